@@ -6,13 +6,13 @@ objectives:
     en: "Can tell which of a system's data should be recorded as events."
   log-that-stays:
     ko: "토픽에 이벤트가 쌓이고 보관되었다가 지워지는 방식을 설명할 수 있다."
-    en: "Can explain how events are added to a topic, kept there and deleted."
+    en: "Can explain how events are appended to a topic, retained and deleted."
   writers-and-readers:
     ko: "프로듀서, 브로커, 컨슈머가 맡은 일을 자기 시스템에 대입할 수 있다."
-    en: "Can say who in a system is the producer, the broker and the consumer, and what each of them does."
+    en: "Can identify the producers, brokers and consumers in a system, and say what each one does."
   right-tool:
     ko: "Kafka에 맡길 일과 데이터베이스나 API 호출에 맡길 일을 구분할 수 있다."
-    en: "Can tell work for Kafka from work for a database or an API call."
+    en: "Can tell which jobs suit Kafka and which suit a database or an API call."
 questions:
   - id: parking-events
     kind: multiple-choice
@@ -21,30 +21,30 @@ questions:
     scoring: right-minus-wrong
     ask:
       ko: "주차장 관리 시스템이 다루는 데이터입니다. **이벤트**, 곧 일어난 일 한 건으로 기록하기에 알맞은 것을 모두 고르세요."
-      en: "These are data of a car park's system. Tick everything that is fit to be recorded as an **event**, that is, as one thing that happened."
+      en: "A car park system handles the data below. Select everything that should be recorded as an **event**, that is, as a single thing that happened."
     choices:
       - text: { ko: "지금 지하 2층의 빈자리는 41면입니다.", en: "Level B2 now has 41 free spaces." }
         why:
           ko: "그 순간의 상태입니다. 차가 들어오고 나간 이벤트를 세면 언제든지 다시 구할 수 있습니다."
-          en: "That is a state at one moment. It can be worked out again from the cars that came and went."
+          en: "That is the state at one moment. You can recompute it at any time from the entry and exit events."
       - text: { ko: "14:05에 차량 1234가 입구 B를 통과했습니다.", en: "At 14:05 car 1234 passed entrance B." }
         correct: true
         why:
           ko: "언제 무엇이 어떻게 되었는지 말해 주는, 이미 일어난 일입니다."
-          en: "It has happened, and it says when, what and where."
-      - text: { ko: "차량 1234의 주차 요금을 계산해 주세요.", en: "Work out the parking fee of car 1234." }
+          en: "It describes something that has already happened, and says when, what and where."
+      - text: { ko: "차량 1234의 주차 요금을 계산해 주세요.", en: "Calculate the parking fee for car 1234." }
         why:
           ko: "답을 바라는 요청입니다. 아직 아무 일도 일어나지 않았습니다."
-          en: "That is a request which waits for an answer; nothing has happened yet."
+          en: "That is a request that expects a response. Nothing has happened yet."
       - text: { ko: "차량 1234가 정산기 2에서 3,000원을 냈습니다.", en: "Car 1234 paid 3,000 won at machine 2." }
         correct: true
         why:
           ko: "결제라는 사실이 생겼습니다. 정산팀도 통계팀도 이 기록을 읽어 쓸 수 있습니다."
           en: "A payment was made. Both accounting and statistics can use this record."
-      - text: { ko: "출구 C의 차단기를 14:31에 올리세요.", en: "Raise the barrier of exit C at 14:31." }
+      - text: { ko: "출구 C의 차단기를 14:31에 올리세요.", en: "Raise the barrier at exit C at 14:31." }
         why:
           ko: "앞으로 하라는 명령입니다. 차단기가 정말 올라갔는지는 이 데이터로 알 수 없습니다."
-          en: "That is an order for the future. It does not say whether the barrier ever went up."
+          en: "That is a command to do something in the future. It does not say whether the barrier ever went up."
     source: https://kafka.apache.org/43/getting-started/introduction/#main-concepts-and-terminology
 
   - id: refund-per-booking
@@ -56,26 +56,26 @@ questions:
         공연 예매 서비스에서 취소가 일어날 때마다 이벤트를 남깁니다. 정산팀은 이 이벤트만 읽어 **예매마다 돌려줄 금액**을 구하려고 합니다.
         어떤 형식으로 남겨야 할까요?
       en: |
-        A ticket service records an event for every cancellation. From these events alone, accounting wants to know **how much to refund for each booking**.
-        Which form should the events have?
+        A ticketing service records an event for every cancellation. The accounting team needs to work out **how much to refund for each booking** from these events alone.
+        Which format should the events use?
     choices:
       - text: "`CANCELLED show=S-7 refund=42000 seatsLeft=118 at=21:14`"
         why:
           ko: "환불액과 남은 좌석 수는 있지만, 어느 예매에 돌려줄 돈인지 알 수 없습니다."
-          en: "It tells an amount and the seats that are left, but not which booking the money is for."
+          en: "It gives the amount and the seats left, but not which booking the refund is for."
       - text: "`CANCELLED booking=R-81 refund=yes seatsLeft=118 at=21:14`"
         why:
           ko: "돌려준다는 것만 있고 금액이 없습니다. 읽는 쪽이 예매 서비스에 다시 물어봐야 합니다."
-          en: "It says that there is a refund, but not how much. Readers would have to ask the booking service."
+          en: "It says that a refund is due, but not how much. Readers would have to query the booking service."
       - text: "`CANCELLED booking=R-81 refund=42000 at=21:14`"
         correct: true
         why:
           ko: "무엇이(예매 번호) 어떻게 되었고(취소) 얼마인지(환불액)가 이벤트 안에 모두 있습니다."
-          en: "What (the booking), what happened (cancelled) and how much (the refund) are all in the event."
+          en: "The event holds everything needed: which booking, what happened to it (cancelled) and how much to refund."
       - text: "`REFUNDED show=S-7 count=31 sum=1184000 at=21:14`"
         why:
           ko: "공연 하나를 모두 더한 값은 예매별로 다시 나눌 수 없습니다. 이벤트는 일어난 일 한 건씩 남깁니다."
-          en: "The sum of a whole show cannot be split into bookings again. Record each thing that happened by itself."
+          en: "The total for a whole show cannot be broken down by booking. Record one event for each thing that happened."
     source: https://kafka.apache.org/43/getting-started/introduction/#main-concepts-and-terminology
 
   - id: bikes-still-out
@@ -96,7 +96,7 @@ questions:
         09:20:44  BIKE-12  RETURNED
         ```
       en: |
-        This is what a topic of a bike-sharing service holds, read from the first record to the last. Which bike is **still out**? Give its number, with or without `BIKE-`.
+        These are all the records in a bike-sharing service's topic, from first to last. Which bike is **still out**? Enter its number, with or without `BIKE-`.
 
         ```text
         09:01:12  BIKE-07  RENTED
@@ -113,14 +113,14 @@ questions:
       - when: [ "BIKE-12", "12", "12번" ]
         why:
           ko: "`BIKE-12`는 마지막 줄에서 돌아왔습니다. 자전거마다 가장 나중에 일어난 일을 보세요."
-          en: "`BIKE-12` came back in the last line. Look at what happened last to each bike."
+          en: "`BIKE-12` was returned in the last line. Look at the latest event for each bike."
       - when: [ "BIKE-31", "31", "31번" ]
         why:
           ko: "`BIKE-31`은 09:09:58에 돌아왔습니다."
-          en: "`BIKE-31` came back at 09:09:58."
+          en: "`BIKE-31` was returned at 09:09:58."
     explain:
       ko: "지금의 상태는 이벤트를 차례로 읽어 계산할 수 있습니다. `BIKE-07`은 한 번 돌아왔다가 다시 나갔습니다."
-      en: "The present state follows from the events, read in order. `BIKE-07` came back once and went out again."
+      en: "You can derive the current state by reading the events in order. `BIKE-07` was returned once and then rented again."
     accept: [ "BIKE-07", "bike-7", "7번", "07", "7", "7번 자전거", "BIKE 07" ]
     reject: [ "BIKE-12", "31", "BIKE-07, BIKE-12" ]
     solution:
@@ -138,22 +138,22 @@ questions:
         병동의 체온 기록 토픽에 환자 P-20의 체온이 `36.5`가 아니라 `365`로 들어갔습니다. 간호 기록, 경보, 통계 서비스가 이 토픽을 읽습니다.
         값을 바로잡는 방법으로 알맞은 것은 무엇인가요?
       en: |
-        In a ward's topic of temperatures, patient P-20 has `365` where it should be `36.5`. Nursing records, alarms and statistics read this topic.
-        How should the value be put right?
+        In a hospital ward's temperature topic, a reading for patient P-20 was recorded as `365` instead of `36.5`. The nursing records, alarm and statistics services all read this topic.
+        How should you correct the value?
     choices:
       - text: { ko: "그 레코드를 찾아 값을 `36.5`로 고쳐 씁니다.", en: "Find that record and overwrite its value with `36.5`." }
         why:
           ko: "이미 쓴 레코드를 고치는 기능은 없습니다. 있다고 해도 벌써 읽어 간 서비스는 알지 못합니다."
-          en: "A record cannot be changed once it is written. If it could, services that have read it would not notice."
+          en: "A record cannot be changed once it is written. Even if it could, services that had already read it would not notice."
       - text: { ko: "체온을 정정한다는 이벤트를 새로 씁니다.", en: "Write a new event saying that the value was wrong." }
         correct: true
         why:
           ko: "새 이벤트는 토픽 끝에 붙으므로 세 서비스가 모두 읽습니다. 잘못 적었다가 고쳤다는 사실도 남습니다."
-          en: "It is added at the end, so all three services will read it, and the history stays honest."
+          en: "The new event is appended to the topic, so all three services will read it. The history also shows that a correction was made."
       - text: { ko: "토픽을 지우고 다시 만듭니다.", en: "Delete the topic and start again." }
         why:
           ko: "한 건을 고치려고 다른 환자의 기록까지 없애게 됩니다."
-          en: "That would throw away everybody's records to mend a single one."
+          en: "That would throw away every patient's records to fix a single one."
       - text: { ko: "세 서비스의 데이터베이스를 저마다 고칩니다.", en: "Correct the databases of the three services one by one." }
         why:
           ko: "토픽에는 잘못된 값만 남습니다. 나중에 이 토픽을 읽는 서비스가 같은 실수를 이어받습니다."
@@ -173,30 +173,30 @@ questions:
         화 24:00  대여 중 118대
         ```
       en: |
-        This is what a scooter rental saves every night. "How often were scooters taken on Tuesday?" asks the owner, and nobody can tell. What has to be saved to answer such questions from now on?
+        A scooter rental company saves the figure below every night. The owner asks, "How many rentals were there on Tuesday?", and nobody can answer. What should the company store so that it can answer such questions in future?
 
         ```text
         Mon 24:00  in use: 118
         Tue 24:00  in use: 118
         ```
     choices:
-      - text: { ko: "대여와 반납이 있을 때마다 그 일을 한 건씩", en: "Each rental and each return, one by one, as it happens" }
+      - text: { ko: "대여와 반납이 있을 때마다 그 일을 한 건씩", en: "Every rental and every return, as it happens" }
         correct: true
         why:
           ko: "일어난 일을 모두 남기면 횟수도, 어느 시각에 몇 대가 나가 있었는지도 셀 수 있습니다."
-          en: "From what has happened you can count the rentals, and also how many were out at any time."
-      - text: { ko: "대여 중인 대수를 하루 한 번이 아니라 한 시간마다", en: "The number in use, but every hour" }
+          en: "With a record of everything that happened, you can count the rentals and also tell how many scooters were out at any time."
+      - text: { ko: "대여 중인 대수를 하루 한 번이 아니라 한 시간마다", en: "The number in use, saved every hour" }
         why:
           ko: "한 시간 안에 빌렸다가 돌려준 킥보드는 여전히 보이지 않습니다."
-          en: "A scooter that is taken and brought back within the hour still leaves no trace."
-      - text: { ko: "밤마다 전날보다 늘거나 줄어든 대수", en: "Every night, how many more or fewer are in use than the night before" }
+          en: "A scooter that is rented and returned within the hour still leaves no trace."
+      - text: { ko: "밤마다 전날보다 늘거나 줄어든 대수", en: "The change in the number in use since the previous night" }
         why:
           ko: "화요일에는 0이 저장됩니다. 빌려 간 만큼 돌아왔다는 것만 알 수 있습니다."
-          en: "For Tuesday that is 0. It only tells that as many came back as were taken."
-      - text: { ko: "밤마다 대여 중인 킥보드의 번호를 모두", en: "Every night, the numbers of all scooters in use" }
+          en: "For Tuesday that would be 0, which only tells you that as many scooters were returned as were rented."
+      - text: { ko: "밤마다 대여 중인 킥보드의 번호를 모두", en: "The IDs of all scooters in use, saved every night" }
         why:
           ko: "자세해졌지만 여전히 그 순간의 상태입니다. 낮에 있었던 일은 알 수 없습니다."
-          en: "There is more detail, but it is still the state of one moment. It does not tell what happened by day."
+          en: "That is more detailed, but still a snapshot of one moment. It does not show what happened during the day."
     source: https://kafka.apache.org/43/getting-started/introduction/#main-concepts-and-terminology
 
   - id: a-letter-found-later
@@ -217,11 +217,11 @@ questions:
             gone: [0, 1, 2]
         ```
       en: |
-        This topic tells which letters were posted, so far in the order in which they were. But one is missing: it was posted between numbers 4 and 5. This has just been noticed, and a record is written for it. **Which number** does it get?
+        This topic records letters in the order they were posted. You have just noticed that one letter, posted between records 4 and 5, was missed, so you write a record for it now. **Which number** does the new record get?
 
         ```figure
         type: log
-        alt: The topic held records 0 to 7. Records 0 to 2 were deleted when their time was over.
+        alt: The topic held records 0 to 7. Records 0 to 2 were deleted when their retention time expired.
         rows:
           - name: letters
             from: 0
@@ -233,21 +233,21 @@ questions:
       - when: "5"
         why:
           ko: "사이에 끼워 넣을 수는 없습니다. 이미 쓴 레코드의 번호는 바뀌지 않습니다."
-          en: "Nothing can be put in between. What is written keeps its number."
+          en: "You cannot insert a record in the middle. Existing records keep their numbers."
       - when: "0"
         why:
           ko: "지워진 레코드의 번호는 다시 쓰지 않습니다."
-          en: "The numbers of deleted records are not used again."
+          en: "The numbers of deleted records are never reused."
       - when: "7"
         why:
           ko: "7번은 이미 있습니다. 새 레코드는 그다음에 붙습니다."
-          en: "There is a number 7 already. A new record comes after it."
+          en: "Record 7 already exists. A new record is appended after it."
     accept: [ "8", "8번" ]
     reject: [ "5", "0", "7" ]
     solution:
       text:
         ko: "레코드는 언제나 로그의 **끝**에 붙습니다. 중간에 끼워 넣을 수 없고, 지워진 레코드의 번호도 다시 쓰지 않습니다."
-        en: "A record is always appended at the **end** of the log. Nothing is inserted in between, and the numbers of deleted records are not reused."
+        en: "A record is always appended to the **end** of the log. Nothing is inserted in the middle, and the numbers of deleted records are not reused."
       steps:
         - say: { ko: "마지막 번호의 다음 번호", en: "The number after the last one" }
           value: 7 + 1
@@ -261,24 +261,24 @@ questions:
     scoring: adjacent-pairs
     ask:
       ko: "토픽마다 보존 기간이 다릅니다. **먼저 지워지는** 측정값부터 놓으세요. (보존 기간이 지나면 바로 지워진다고 가정합니다.)"
-      en: "Each of these records is in a topic with a retention time of its own. Begin with the one that is **deleted first**. (Suppose that records are deleted as soon as their time is over.)"
+      en: "Each of these records is in a topic with a different retention time. Put them in order, starting with the one that is **deleted first**. (Assume that records are deleted as soon as they expire.)"
     items:
       - text: { ko: "2일에 기록, 3일 동안 보관. 한 서비스가 읽었다.", en: "Written on the 2nd, kept for 3 days. One service has read it." }
         why:
           ko: "5일에 지웁니다. 그때까지는 다른 서비스도 읽을 수 있습니다."
-          en: "It goes on the 5th. Until then other services can read it, too."
+          en: "It is deleted on the 5th. Until then, other services can read it too."
       - text: { ko: "5일에 기록, 1일 동안 보관. 아무도 읽지 않았다.", en: "Written on the 5th, kept for 1 day. Nobody has read it." }
         why:
           ko: "6일에 지웁니다. 읽지 않았다고 기다려 주지 않습니다."
-          en: "It goes on the 6th. That nobody has read it makes no difference."
+          en: "It is deleted on the 6th, even though nobody has read it."
       - text: { ko: "1일에 기록, 7일 동안 보관. 모든 서비스가 읽었다.", en: "Written on the 1st, kept for 7 days. Every service has read it." }
         why:
           ko: "8일에 지웁니다. 모두 읽었어도 기간이 끝날 때까지 남습니다."
-          en: "It goes on the 8th. It stays until then, although everybody has read it."
+          en: "It is deleted on the 8th. It stays until then, even though every service has read it."
       - text: { ko: "4일에 기록, 5일 동안 보관. 값이 틀려 새로 기록했다.", en: "Written on the 4th, kept for 5 days. It was wrong, so a new one was written." }
         why:
           ko: "9일에 지웁니다. 틀린 값도 고치거나 지우지 않고, 바로잡는 이벤트를 덧붙입니다."
-          en: "It goes on the 9th. A wrong value is not changed or removed; an event that corrects it is added."
+          en: "It is deleted on the 9th. A wrong value is not changed or removed; a correcting event is appended instead."
     source: https://kafka.apache.org/43/implementation/log/#deletes
 
   - id: alarm-does-both
@@ -303,18 +303,18 @@ questions:
           - [ 휴대폰 앱, 당직자 ]
         ```
       en: |
-        A factory's temperature alarm works as drawn. Choose the words for the blanks.
+        The diagram shows a factory's temperature alarm system. Choose the right word for each blank.
 
         ```figure
         type: flow
-        alt: Sensors write to topic temps. The judging service reads temps and writes to topic alarms. A phone app reads alarms and tells the person on duty.
+        alt: Sensors write to topic temps. The checker service reads temps and writes to topic alarms. A phone app reads alarms and notifies the person on duty.
         columns:
-          - [ sensors, topic temps, judge ]
+          - [ sensors, topic temps, checker ]
           - [ staff, phone app, topic alarms ]
         arrows:
           - [ sensors, topic temps ]
-          - [ topic temps, judge ]
-          - [ judge, topic alarms ]
+          - [ topic temps, checker ]
+          - [ checker, topic alarms ]
           - [ topic alarms, phone app ]
           - [ phone app, staff ]
         ```
@@ -322,7 +322,7 @@ questions:
       ko: |
         판정 서비스는 `temps` 토픽의 [[first]]이면서 `alarms` 토픽의 [[second]]입니다. 두 토픽을 디스크에 보관하는 서버는 [[keeper]]입니다.
       en: |
-        For topic `temps` the judging service is the [[first]], and for topic `alarms` it is the [[second]]. The server that keeps both topics on its disk is the [[keeper]].
+        The checker service is a [[first]] of the `temps` topic and a [[second]] for the `alarms` topic. The server that stores both topics on disk is the [[keeper]].
     blanks:
       first:
         choices:
@@ -341,7 +341,7 @@ questions:
         answer: { ko: "프로듀서", en: "producer" }
         why:
           ko: "판정 결과를 `alarms` 토픽에 쓰기 때문입니다. 한 프로그램이 두 역할을 함께 맡을 수 있습니다."
-          en: "It writes its findings to `alarms`. One program may play both parts."
+          en: "It writes its results to `alarms`. One application can play both roles."
       keeper:
         choices:
           - { ko: "프로듀서", en: "producer" }
@@ -350,7 +350,7 @@ questions:
         answer: { ko: "브로커", en: "broker" }
         why:
           ko: "저장은 Kafka 서버인 브로커가 맡습니다. 그림에는 토픽으로만 나타나 있습니다."
-          en: "Storing is the work of the Kafka server, the broker. In the picture you only see its topics."
+          en: "The broker, which is the Kafka server, stores the records. The diagram shows only its topics."
     accept:
       - { first: "컨슈머", second: "프로듀서", keeper: "브로커" }
     reject:
@@ -372,7 +372,7 @@ questions:
         Node may not be available.
         ```
       en: |
-        A developer adds the Kafka client library to a chat service and sends the first message to `localhost:9092`. This warning comes again and again. What is missing?
+        A developer adds the Kafka client library to a chat service and sends the first message to `localhost:9092`. The service logs this warning repeatedly. What is missing?
 
         ```text
         WARN [Producer clientId=producer-1] Connection to node -1
@@ -380,23 +380,23 @@ questions:
         Node may not be available.
         ```
     choices:
-      - text: { ko: "메시지를 담을 토픽이 없습니다.", en: "The topic for the messages is missing." }
+      - text: { ko: "메시지를 담을 토픽이 없습니다.", en: "The topic for the messages does not exist." }
         why:
           ko: "토픽이 없다는 답도 브로커가 해 줍니다. 여기서는 접속부터 되지 않았습니다."
-          en: "It takes a broker to say that a topic is missing. Here not even the connection was made."
+          en: "Only a broker can report that a topic does not exist. Here the client could not even connect."
       - text: { ko: "실행 중인 브로커가 없습니다.", en: "No broker is running there." }
         correct: true
         why:
           ko: "라이브러리는 브로커에 접속하는 도구일 뿐입니다. Kafka 서버를 따로 실행해야 합니다."
-          en: "The library only connects to a broker. The Kafka server is a program of its own that has to be started."
-      - text: { ko: "메시지를 받아 갈 컨슈머가 접속해 있지 않습니다.", en: "No consumer is connected to take the messages." }
+          en: "The library only connects to a broker. The Kafka server is a separate program that you have to start."
+      - text: { ko: "메시지를 받아 갈 컨슈머가 접속해 있지 않습니다.", en: "No consumer is connected to read the messages." }
         why:
           ko: "프로듀서는 컨슈머가 있는지 확인하지 않습니다. 접속하는 상대는 브로커입니다."
-          en: "A producer does not care whether there are consumers. What it connects to is a broker."
-      - text: { ko: "메시지를 JSON으로 바꾸는 설정을 넣지 않았습니다.", en: "The setting that turns messages into JSON is not there." }
+          en: "A producer does not check whether there are consumers. It connects to a broker."
+      - text: { ko: "메시지를 JSON으로 바꾸는 설정을 넣지 않았습니다.", en: "No setting converts the messages to JSON." }
         why:
           ko: "메시지의 형식은 접속한 다음의 문제입니다."
-          en: "How messages are written only matters once there is a connection."
+          en: "The message format only matters once the client has connected."
     source: https://kafka.apache.org/43/getting-started/quickstart/#step-2-start-the-kafka-environment
 
   - id: waiting-for-readers
@@ -405,15 +405,15 @@ questions:
     objective: writers-and-readers
     ask:
       ko: "방송사의 자막 서비스가 `subtitles` 토픽에 자막을 쓰고 앱과 웹이 읽습니다. 앱이 아직 읽는 중이면 자막 서비스는 다음 자막을 쓰지 못하고 기다립니다."
-      en: "A broadcaster's subtitle service writes to topic `subtitles`, and an app and a website read it. While the app is still reading, the subtitle service has to wait before it can write the next line."
+      en: "A broadcaster's subtitle service writes to the `subtitles` topic, which an app and a website read. While the app is still reading, the subtitle service has to wait before it can write the next line."
     answer: false
     why:
       "true":
         ko: "쓰는 쪽과 읽는 쪽은 토픽을 사이에 두고 저마다의 속도로 일합니다. 자막 서비스는 앱이 어디까지 읽었는지 알지 못합니다."
-        en: "With the topic between them, writer and readers work at their own speeds. The subtitle service does not know how far the app has read."
+        en: "With a topic between them, the writer and the readers each work at their own pace. The subtitle service does not know how far the app has read."
       "false":
         ko: "자막은 토픽에 쌓이고, 앱은 자기가 읽던 곳에서 이어 읽습니다."
-        en: "The lines are kept in the topic, and the app goes on reading where it was."
+        en: "The subtitles are stored in the topic, and the app continues from where it left off."
     source: https://kafka.apache.org/43/getting-started/introduction/#main-concepts-and-terminology
 
   - id: bytes-are-bytes
@@ -422,15 +422,15 @@ questions:
     objective: writers-and-readers
     ask:
       ko: "브로커는 메시지의 내용이 JSON인지 사진인지 알지 못한 채 받은 바이트를 그대로 보관합니다."
-      en: "A broker keeps the bytes that it gets and does not know whether they are JSON or a picture."
+      en: "A broker stores the bytes it receives without knowing whether they are JSON or an image."
     answer: true
     why:
       "true":
         ko: "내용을 어떻게 해석할지는 쓰는 쪽과 읽는 쪽이 약속합니다."
-        en: "How to understand the content is agreed between those who write and those who read."
+        en: "Producers and consumers agree between themselves on how to interpret the bytes."
       "false":
         ko: "브로커에는 내용을 해석하는 기능이 없습니다. 그래서 쓰는 쪽과 읽는 쪽이 형식을 미리 약속해야 합니다."
-        en: "A broker does not interpret contents. That is why writers and readers have to agree on a format."
+        en: "A broker does not interpret message contents, so producers and consumers have to agree on a format."
     source: https://kafka.apache.org/43/design/design/#efficiency
 
   - id: four-jobs
@@ -439,28 +439,28 @@ questions:
     objective: right-tool
     ask:
       ko: "온라인 강의 서비스를 만들고 있습니다. 할 일마다 알맞은 수단을 연결하세요."
-      en: "You are building a service for online lessons. Match each job with what suits it."
+      en: "You are building an online learning platform. Match each task with the right tool."
     pairs:
-      - left: { ko: "회원의 현재 등급을 화면에 보여 주기", en: "Show a member's present level on a page" }
+      - left: { ko: "회원의 현재 등급을 화면에 보여 주기", en: "Show a member's current tier on a page" }
         right: { ko: "데이터베이스 조회", en: "A database query" }
         why:
           ko: "키 하나로 지금 값을 바로 찾는 일은 데이터베이스가 잘합니다. 토픽에는 그런 조회 기능이 없습니다."
-          en: "Finding one present value by its key is what databases are good at. A topic has no such query."
-      - left: { ko: "카드가 승인되었는지 결제 창에서 바로 알려 주기", en: "Tell at the checkout, at once, whether the card was accepted" }
+          en: "Databases are good at looking up a current value by key. A topic does not support such queries."
+      - left: { ko: "카드가 승인되었는지 결제 창에서 바로 알려 주기", en: "Tell the customer at checkout whether their card was accepted" }
         right: { ko: "결제사 API 호출", en: "A call to the payment provider's API" }
         why:
           ko: "화면이 답을 기다리고 있으므로 물어보고 바로 답을 받아야 합니다."
-          en: "The page is waiting for the answer, so ask and get it directly."
-      - left: { ko: "수강 신청 소식을 메일, 정산, 추천 서비스가 저마다 처리하기", en: "Let mailing, accounting and recommendations each deal with new enrolments" }
+          en: "The page is waiting for the result, so it needs a direct request and response."
+      - left: { ko: "수강 신청 소식을 메일, 정산, 추천 서비스가 저마다 처리하기", en: "Let the email, accounting and recommendation services each process new enrolments" }
         right: { ko: "Kafka 토픽에 기록", en: "A record in a Kafka topic" }
         why:
           ko: "한 번 기록하면 여러 서비스가 자기 속도로 읽을 수 있습니다."
-          en: "Written once, it can be read by several services at their own speeds."
-      - left: { ko: "3 GB짜리 강의 영상 보관하기", en: "Keep the video of a lesson, 3 GB large" }
+          en: "You write it once, and several services can read it at their own pace."
+      - left: { ko: "3 GB짜리 강의 영상 보관하기", en: "Store a 3 GB lesson video" }
         right: { ko: "객체 저장소에 업로드", en: "An upload to object storage" }
         why:
           ko: "Kafka는 작은 메시지를 많이 다루도록 만들어졌고, 기본 설정은 메시지 하나를 약 1 MB로 제한합니다. 영상의 주소만 이벤트에 담습니다."
-          en: "Kafka is made for many small messages; by default one may have about 1 MB. Put only the video's address into an event."
+          en: "Kafka is designed for large numbers of small messages, and by default limits each to about 1 MB. Put only the video's URL in the event."
     source: https://kafka.apache.org/43/getting-started/uses/
 
   - id: most-to-gain
@@ -469,25 +469,25 @@ questions:
     objective: right-tool
     ask:
       ko: "네 팀이 Kafka를 쓰고 싶다고 신청했습니다. Kafka의 장점을 가장 많이 살릴 수 있는 일은 무엇인가요?"
-      en: "Four teams have asked for Kafka. Whose work has the most to gain from it?"
+      en: "Four teams have asked to use Kafka. Which use case would benefit from it most?"
     choices:
-      - text: { ko: "직원 40명의 점심 투표 결과를 한 화면에 보여 줍니다.", en: "Showing on one page how 40 employees voted for lunch." }
+      - text: { ko: "직원 40명의 점심 투표 결과를 한 화면에 보여 줍니다.", en: "Showing on a single page how 40 employees voted for lunch." }
         why:
           ko: "데이터가 적고 읽는 곳도 하나입니다. 데이터베이스 테이블 하나면 충분합니다."
           en: "There is little data and one reader. A single database table will do."
-      - text: { ko: "우편번호를 입력하면 그에 맞는 주소를 찾아 줍니다.", en: "Looking up the address that belongs to a postcode." }
+      - text: { ko: "우편번호를 입력하면 그에 맞는 주소를 찾아 줍니다.", en: "Looking up the address that matches a postcode." }
         why:
           ko: "바뀌지 않는 데이터에서 값을 찾는 조회입니다. 새로 일어나는 일이 없습니다."
-          en: "That is a search in data that hardly change. Nothing new happens there."
-      - text: { ko: "버스 위치를 도착 안내와 배차 분석에 함께 씁니다.", en: "Using bus positions for arrivals and for planning." }
+          en: "That is a lookup in data that rarely changes. There is no stream of new events."
+      - text: { ko: "버스 위치를 도착 안내와 배차 분석에 함께 씁니다.", en: "Using bus locations for arrival times and planning." }
         correct: true
         why:
           ko: "새 데이터가 쉬지 않고 들어오고, 목적이 다른 여러 서비스가 같은 데이터를 읽습니다."
-          en: "New data keep coming, and services with different purposes read the same data."
+          en: "New data arrives continuously, and several services read the same data for different purposes."
       - text: { ko: "로그인할 때 비밀번호가 맞는지 확인합니다.", en: "Checking the password when somebody logs in." }
         why:
           ko: "그 자리에서 맞다, 틀리다 하는 답이 필요한 요청입니다."
-          en: "That is a request that needs its yes or no on the spot."
+          en: "That is a request that needs an immediate yes or no."
     source: https://kafka.apache.org/43/getting-started/uses/
 
   - id: coupon-at-the-till
@@ -499,26 +499,26 @@ questions:
         매장 계산대에서 쿠폰을 찍으면 쓸 수 있는지 바로 화면에 나와야 합니다. 한 동료가 "계산대가 Kafka 토픽에 질문을 쓰고, 쿠폰 서비스가 다른 토픽에 답을 쓰게 하자"고 합니다.
         어떤 대답이 알맞을까요?
       en: |
-        When a coupon is scanned at a shop's till, the screen has to say at once whether it is valid. A colleague suggests: "Let the till write a question to a Kafka topic, and let the coupon service write the answer to another."
+        When a coupon is scanned at a shop's till, the screen must show immediately whether it is valid. A colleague suggests: "The till could write a request to one Kafka topic, and the coupon service could write the response to another."
         What is the best reply?
     choices:
-      - text: { ko: "좋습니다. 토픽을 거치면 API보다 답이 빨리 옵니다.", en: "Good: by way of topics the answer comes sooner than from an API." }
+      - text: { ko: "좋습니다. 토픽을 거치면 API보다 답이 빨리 옵니다.", en: "Good idea: the response will arrive faster through topics than from an API." }
         why:
           ko: "쓰고 읽는 단계가 두 번 더 생기므로 직접 물어보는 것보다 빨라질 수 없습니다."
-          en: "Two more rounds of writing and reading cannot be faster than asking directly."
-      - text: { ko: "확인은 API로 하고, 쿠폰을 썼다는 사실만 토픽에 남깁시다.", en: "Check by API, and record in a topic that the coupon has been used." }
+          en: "Two extra rounds of writing and reading cannot be faster than a direct call."
+      - text: { ko: "확인은 API로 하고, 쿠폰을 썼다는 사실만 토픽에 남깁시다.", en: "Validate through an API, and record the coupon's use in a topic." }
         correct: true
         why:
           ko: "바로 답이 필요한 확인은 직접 묻고, 여러 서비스가 알아야 할 사실은 이벤트로 남기는 것이 알맞습니다."
-          en: "Ask directly where an answer is needed at once; record as an event what several services should know."
-      - text: { ko: "질문과 답을 토픽 하나에 쓰고, 계산대가 골라 읽게 합시다.", en: "Put both into one topic, and let the till pick out its answer." }
+          en: "Call the service directly when you need an immediate response, and record an event when several services need to know what happened."
+      - text: { ko: "질문과 답을 토픽 하나에 쓰고, 계산대가 골라 읽게 합시다.", en: "Put both in one topic, and have the till pick out its own response." }
         why:
           ko: "계산대마다 다른 계산대의 질문과 답까지 읽으며 자기 것을 골라내야 합니다."
-          en: "Each till would have to read the questions and answers of all the others to find its own."
-      - text: { ko: "쿠폰 목록을 토픽에 넣고, 계산대가 검색하게 합시다.", en: "Put all coupons into a topic, and let the till search it." }
+          en: "Each till would have to read every other till's requests and responses to find its own."
+      - text: { ko: "쿠폰 목록을 토픽에 넣고, 계산대가 검색하게 합시다.", en: "Put all the coupons in a topic, and have the till search it." }
         why:
           ko: "토픽은 순서대로 읽는 기록입니다. 쿠폰 번호로 한 건을 찾아 주는 기능은 없습니다."
-          en: "A topic is read in order. It cannot look up a single record by a coupon's number."
+          en: "A topic is read sequentially. You cannot look up a single record by coupon number."
     source: https://kafka.apache.org/43/getting-started/uses/#messaging
 
   - id: records-left
@@ -535,26 +535,26 @@ questions:
         택배 조회 토픽에 매일 {perDay}건이 들어오고, 보존 기간은 {kept}일입니다. 토픽을 쓰기 시작한 지 {age}일이 지났고, 통계 서비스가 매일 밤 그날의 레코드를 끝까지 읽었습니다.
         보존 기간이 지난 레코드는 바로 지워진다고 할 때, 지금 토픽에 남은 레코드는 **몇 건**인가요?
       en: |
-        A parcel-tracking topic gets {perDay} records a day and keeps them for {kept} days. It has been in use for {age} days, and every night a statistics service reads all records of the day.
-        Suppose that records are deleted as soon as their time is over. **How many records** are in the topic now?
+        A parcel-tracking topic receives {perDay} records a day and retains them for {kept} days. It has been in use for {age} days, and every night a statistics service reads all of that day's records.
+        Assume that records are deleted as soon as they expire. **How many records** are in the topic now?
     answer: min(kept, age) * perDay
     mistakes:
       - when: "0"
         why:
           ko: "읽은 레코드도 그대로 남습니다. 지우는 기준은 읽었는지가 아니라 보존 기간입니다."
-          en: "Records stay after they are read. What counts is how long they are kept."
+          en: "Records stay in the topic after they are read. Only the retention time decides when they are deleted."
       - when: age * perDay
         why:
           ko: "지금까지 들어온 전부입니다. 보존 기간보다 오래된 레코드는 지워졌습니다."
-          en: "That is everything that ever came in. What is older than the retention time is gone."
+          en: "That is everything ever written. Records older than the retention time have been deleted."
       - when: kept * perDay
         why:
           ko: "토픽을 쓴 날이 보존 기간보다 짧습니다. 아직 그만큼 쌓이지 않았습니다."
-          en: "The topic is younger than its retention time: so much has not come in yet."
+          en: "The topic is younger than its retention time, so it has not received that many records yet."
       - when: perDay
         why:
           ko: "하루치만 남는 것이 아닙니다. 보존 기간 안의 레코드가 모두 있습니다."
-          en: "It holds more than one day: everything within the retention time."
+          en: "The topic holds more than one day's records: it keeps everything within the retention time."
     accept:
       - { given: { perDay: 2000, kept: 3, age: 10 }, text: "6000" }
       - { given: { perDay: 5000, kept: 14, age: 5 }, text: "25,000건" }
@@ -566,9 +566,9 @@ questions:
     solution:
       text:
         ko: "레코드는 읽어도 지워지지 않고 보존 기간이 지나야 지워집니다. 토픽을 쓴 기간과 보존 기간 중 짧은 쪽만큼 남아 있습니다."
-        en: "Reading deletes nothing; only retention does. The topic holds the shorter of its age and its retention time."
+        en: "Reading deletes nothing; only retention does. The topic holds records for its age or its retention time, whichever is shorter."
       steps:
-        - say: { ko: "남아 있는 날수", en: "Days that are still stored" }
+        - say: { ko: "남아 있는 날수", en: "Days still stored" }
           name: d
           value: min(kept, age)
         - say: { ko: "레코드 수", en: "Records" }
@@ -596,11 +596,11 @@ questions:
               8: 발송 서비스
         ```
       en: |
-        The mailing service has read all records of this topic up to number 7. A statistics service, made today, reads **from the first record that is still there**. How many does it get?
+        The mailing service has read every record in this topic, up to number 7. A new statistics service starts today and reads **from the earliest remaining record**. How many records does it receive?
 
         ```figure
         type: log
-        alt: The topic held records 0 to 7. Records 0 to 2 were deleted when their time was over. The mailing service has read up to 7 and waits for 8.
+        alt: The topic held records 0 to 7. Records 0 to 2 were deleted when their retention time expired. The mailing service has read up to 7 and waits for 8.
         rows:
           - name: letters
             from: 0
@@ -614,21 +614,21 @@ questions:
       - when: "0"
         why:
           ko: "발송 서비스가 읽었다고 레코드가 없어지지 않습니다. 서비스마다 읽은 위치가 따로 있습니다."
-          en: "Records do not vanish because the mailing service read them. Each service has a position of its own."
+          en: "Records do not disappear when the mailing service reads them. Each service has its own position."
       - when: "8"
         why:
           ko: "흐리게 그린 레코드는 이미 지워져서 누구도 읽을 수 없습니다."
-          en: "The faint records are deleted; nobody can read them any more."
+          en: "The faded records have been deleted, so nobody can read them any more."
       - when: "4"
         why:
           ko: "3번부터 7번까지 세면 3, 4, 5, 6, 7입니다. 양 끝을 모두 넣어 세어 보세요."
-          en: "From 3 to 7 there are 3, 4, 5, 6 and 7: count both ends."
+          en: "The range from 3 to 7 contains 3, 4, 5, 6 and 7. Count both ends."
     accept: [ "5", "5건" ]
     reject: [ "0", "8", "4" ]
     solution:
       text:
         ko: "다른 서비스가 어디까지 읽었는지는 상관없습니다. 지워지지 않은 3번부터 7번까지를 모두 받습니다."
-        en: "How far another service has read does not matter. The new one gets all records that were not deleted, 3 to 7."
+        en: "It does not matter how far another service has read. The new one receives all the remaining records, 3 to 7."
       steps:
         - say: { ko: "양 끝을 포함한 개수", en: "Records, counting both ends" }
           value: 7 - 3 + 1

@@ -3,16 +3,16 @@ section: "1.2"
 objectives:
   caller-waits:
     ko: "서비스를 직접 호출로만 이으면 한 곳의 지연과 장애가 왜 번지는지 설명할 수 있다."
-    en: "Can explain why delays and failures spread where services only call each other directly."
+    en: "Can explain why delays and failures spread when services only call each other directly."
   buffer-peaks:
     ko: "요청이 몰릴 때 토픽에 얼마나 쌓이고 언제 줄어드는지 계산할 수 있다."
-    en: "Can work out how much piles up in a topic during a rush, and when it shrinks again."
+    en: "Can calculate how large a backlog builds up in a topic during a peak, and when it starts to shrink."
   catch-up:
     ko: "멈췄던 서비스가 밀린 일을 따라잡을 수 있는지 판단할 수 있다."
-    en: "Can judge whether a service that was down will catch up with its work."
+    en: "Can judge whether a service will catch up after an outage."
   worth-it:
     ko: "어떤 시스템에 Kafka가 필요하고 어떤 시스템에는 지나친지 판단할 수 있다."
-    en: "Can judge which systems need Kafka and for which it is too much."
+    en: "Can judge when a system needs Kafka and when Kafka is overkill."
 questions:
   - id: signup-response
     kind: numeric
@@ -29,24 +29,24 @@ questions:
         메일과 쿠폰은 각 서비스가 토픽에서 가입 소식을 읽어 처리하도록 바꾸었습니다. API는 회원 정보를 저장하고 토픽에 한 번 쓴 뒤({write} ms) 응답합니다.
         이제 응답까지 **몇 ms**가 걸리나요?
       en: |
-        A sign-up API does three things in turn before it answers: it saves the member ({save} ms), sends a welcome mail ({mail} ms) and issues a coupon ({coupon} ms).
-        It is changed: the mail and coupon services now read about new members from a topic. The API saves the member, writes once to the topic ({write} ms) and answers.
-        How many **ms** does the answer take now?
+        A sign-up API does three things in sequence before it responds: it saves the member ({save} ms), sends a welcome email ({mail} ms) and issues a coupon ({coupon} ms).
+        After a redesign, the email and coupon services read sign-ups from a topic. The API saves the member, writes once to the topic ({write} ms) and responds.
+        What is the response time now, in **ms**?
     answer: save + write
     unit: ms
     mistakes:
       - when: save + mail + coupon
         why:
           ko: "바꾸기 전의 시간입니다. 이제 API는 메일과 쿠폰을 기다리지 않습니다."
-          en: "That is the time before the change. The API no longer waits for mail and coupon."
+          en: "That is the response time before the change. The API no longer waits for the email and the coupon."
       - when: save + mail + coupon + write
         why:
           ko: "메일과 쿠폰은 응답한 뒤에, 다른 서비스가 처리합니다. 응답 시간에는 들어가지 않습니다."
-          en: "Mail and coupon are done by other services, after the answer. They are not part of this time."
+          en: "Other services handle the email and the coupon after the API has responded, so they do not add to the response time."
       - when: save
         why:
           ko: "토픽에 쓰는 시간도 응답 전에 들어갑니다."
-          en: "Writing to the topic happens before the answer, too."
+          en: "The API also writes to the topic before it responds."
       - when: write
         why:
           ko: "회원 정보 저장은 지금도 API가 직접 합니다."
@@ -61,7 +61,7 @@ questions:
     solution:
       text:
         ko: "API는 자기가 직접 하는 일만 기다립니다. 메일과 쿠폰은 응답한 뒤에 각 서비스가 토픽을 읽어 처리하므로 응답 시간에 들어가지 않습니다."
-        en: "The API waits only for what it does itself. The mail and coupon services read the topic on their own, so their time is no longer part of the response."
+        en: "The API waits only for what it does itself. The email and coupon services read the topic on their own, so their time is no longer part of the response."
       steps:
         - say: { ko: "회원 저장 + 토픽에 쓰기", en: "Saving the member + writing to the topic" }
           value: save + write
@@ -79,26 +79,26 @@ questions:
 
         손님이 답을 **먼저** 받는 쇼핑몰부터 놓으세요. 호출은 하나씩 차례로 합니다.
       en: |
-        In four shops a customer presses "Order" at the same moment. Today the stock server takes 1 second for its work, the mail server 3 seconds and the points server 10 seconds. To write to a topic takes next to no time.
+        Customers of four online shops click "Order" at the same moment. Today the stock server takes 1 second to do its work, the mail server 3 seconds and the points server 10 seconds. Writing to a topic takes almost no time.
 
-        Begin with the shop whose customer gets an answer **first**. Calls are made one after the other.
+        Put the shops in order, starting with the one whose customer gets a response **first**. Calls are made one at a time.
     items:
       - text: { ko: "주문 서버가 토픽에 쓴다. 재고, 메일, 포인트 서버가 그 토픽을 읽는다.", en: "The order server writes to a topic, which the stock, mail and points servers read." }
         why:
           ko: "토픽에 쓰고 바로 답합니다. 나머지 서버가 얼마나 걸리든 손님은 기다리지 않습니다."
-          en: "It answers as soon as it has written. However long the others take, the customer does not wait."
+          en: "The order server responds as soon as it has written. However long the others take, the customer does not wait."
       - text: { ko: "주문 서버가 메일 서버를 호출하고 토픽에 쓴다. 토픽을 읽은 재고 서버가 포인트 서버를 호출한다.", en: "The order server calls the mail server and writes to a topic. The stock server reads that topic and calls the points server." }
         why:
           ko: "메일 서버의 3초만 기다립니다. 포인트 서버를 기다리는 것은 재고 서버이고, 그 사이에 토픽이 있어 주문 서버까지 번지지 않습니다."
-          en: "It waits the 3 seconds of the mail server. Only the stock server waits for points, and the topic in between keeps that from the order server."
+          en: "The order server waits only 3 seconds for the mail server. The stock server waits for the points server, but the topic shields the order server from that delay."
       - text: { ko: "주문 서버가 재고 서버와 메일 서버를 호출하고 토픽에 쓴다. 포인트 서버가 그 토픽을 읽는다.", en: "The order server calls the stock and mail servers and writes to a topic, which the points server reads." }
         why:
           ko: "1초와 3초를 더해 4초를 기다립니다."
-          en: "It waits 1 second and 3 seconds, which makes 4."
+          en: "The order server waits 1 second and then 3 seconds, 4 in total."
       - text: { ko: "주문 서버가 재고 서버를 호출하고, 재고 서버가 포인트 서버를 호출한다. 메일 서버는 토픽을 읽는다.", en: "The order server calls the stock server, which calls the points server. The mail server reads a topic." }
         why:
           ko: "재고 서버도 포인트 서버의 응답을 기다리므로 11초가 걸립니다. 부른 적 없는 서버의 지연이 손님에게까지 번집니다."
-          en: "The stock server has to wait for points, so it takes 11 seconds. A server that was never called directly delays the customer."
+          en: "The stock server has to wait for the points server, so the order takes 11 seconds. The customer is delayed by a server that the order server never called."
     source: https://kafka.apache.org/43/getting-started/uses/#messaging
 
   - id: not-even-the-menu
@@ -114,7 +114,7 @@ questions:
         19:04:10 ERROR GET /menu: no free thread, answered 503
         ```
       en: |
-        For each order, the order server of a food app calls the points server. One evening customers could not order, and **not even see the menu**, which takes no points at all. Why did the menu stop, too?
+        A food delivery app's order server calls the points server for every order. One evening customers could not place orders, or **even see the menu**, which does not involve points at all. Why did the menu fail too?
 
         ```text
         19:04:10 INFO  200 threads: 200 wait for POST http://points/add
@@ -125,19 +125,19 @@ questions:
         correct: true
         why:
           ko: "기다리는 주문이 스레드를 모두 차지해 다른 일을 할 스레드가 없었습니다. 주문을 토픽에 쓰고 바로 끝냈다면 이런 일이 없습니다."
-          en: "Orders that wait had taken every thread, and none was left for anything else. Had they been written to a topic, no thread would have waited."
-      - text: { ko: "메뉴 화면도 손님의 포인트를 보여 주려고 포인트 서버를 호출했습니다.", en: "The page with the menu called the points server as well, to show the customer's points." }
+          en: "Blocked orders had tied up every thread, leaving none for other requests. If the orders had been written to a topic, no thread would have been left waiting."
+      - text: { ko: "메뉴 화면도 손님의 포인트를 보여 주려고 포인트 서버를 호출했습니다.", en: "The menu page also called the points server, to show the customer's points." }
         why:
           ko: "로그에는 메뉴 요청이 시작도 못 했다고 나옵니다. 맡을 스레드가 없었습니다."
-          en: "By the log, the request for the menu was never begun: there was no thread for it."
-      - text: { ko: "메뉴를 보는 손님이 평소보다 훨씬 많았습니다.", en: "Far more customers than usual saw the menu." }
+          en: "The log shows that the menu request never started, because there was no free thread for it."
+      - text: { ko: "메뉴를 보는 손님이 평소보다 훨씬 많았습니다.", en: "Far more customers than usual viewed the menu." }
         why:
           ko: "스레드 200개 가운데 메뉴를 보여 주던 것은 하나도 없습니다."
-          en: "Of the 200 threads not one was busy with the menu."
-      - text: { ko: "메뉴 데이터가 지워졌습니다.", en: "The data of the menu had been lost." }
+          en: "None of the 200 threads was serving the menu."
+      - text: { ko: "메뉴 데이터가 지워졌습니다.", en: "The menu data had been lost." }
         why:
           ko: "데이터는 그대로입니다. 포인트 서버가 다시 응답하면 메뉴도 곧 나옵니다."
-          en: "The data is still there. Once the points server answers again, so does the menu."
+          en: "The data is still there. The menu comes back as soon as the points server responds again."
     source: https://kafka.apache.org/43/getting-started/uses/#messaging
 
   - id: ticket-rush
@@ -153,14 +153,14 @@ questions:
         공연 예매가 열리고 {minutes}분 동안 신청이 초당 {rate}건씩 들어와 토픽에 쌓입니다. 좌석을 배정하는 서비스는 초당 {done}건까지 처리합니다.
         {minutes}분이 지난 순간 아직 처리하지 못한 신청은 **몇 건**인가요?
       en: |
-        When ticket sales open, {rate} requests a second go into a topic for {minutes} minutes. The service that assigns seats can handle {done} a second.
-        **How many requests** are still waiting when the {minutes} minutes are over?
+        When ticket sales open, {rate} requests per second are written to a topic for {minutes} minutes. The seat allocation service can handle {done} per second.
+        **How many requests** are still waiting at the end of the {minutes} minutes?
     answer: max(0, rate - done) * minutes * 60
     mistakes:
       - when: rate * minutes * 60
         why:
           ko: "들어온 전부입니다. 그동안 처리한 신청을 빼야 합니다."
-          en: "That is everything that came in. Take off what was handled meanwhile."
+          en: "That is the total that arrived. Subtract the requests that were handled in the meantime."
       - when: (rate - done) * minutes
         why:
           ko: "속도는 초 단위이고 시간은 분 단위입니다. 60을 곱하세요."
@@ -168,11 +168,11 @@ questions:
       - when: max(0, rate - done)
         why:
           ko: "1초 동안 밀리는 양입니다. 몰린 시간 전체로 계산하세요."
-          en: "That is what piles up in one second. Take the whole time."
+          en: "That is how much the backlog grows in one second. Calculate it for the whole period."
       - when: (done - rate) * minutes * 60
         why:
           ko: "처리 속도가 더 빠르면 들어오는 대로 처리되므로 밀리는 신청이 없습니다."
-          en: "Where the service is faster than the requests, nothing has to wait."
+          en: "If the service handles requests faster than they arrive, no backlog builds up."
     accept:
       - { given: { rate: 900, done: 400, minutes: 10 }, text: "300,000건" }
       - { given: { rate: 1500, done: 700, minutes: 5 }, text: "240000" }
@@ -209,7 +209,7 @@ questions:
         18:40   waiting: 12,000
         ```
       en: |
-        This log tells, every ten minutes, how many delivery orders were waiting in a topic at dinner time. Fill in the blanks.
+        This log shows how many delivery orders were waiting in a topic during the dinner rush, at ten-minute intervals. Fill in the blanks.
 
         ```text
         18:00   waiting:      0
@@ -223,26 +223,26 @@ questions:
         주문이 처리 능력보다 빨리 들어오던 때는 [[rush]]까지입니다. 18:10부터 10분 동안은 처리한 것보다 [[more]]건이 더 들어왔습니다.
         18:30 이후의 속도가 이어지면 [[empty]]에 밀린 주문이 없어집니다.
       en: |
-        Orders came in faster than they were handled until [[rush]]. In the ten minutes from 18:10, [[more]] more came in than were handled.
-        If things go on as they do since 18:30, no order is waiting at [[empty]].
+        Orders arrived faster than they were handled until [[rush]]. In the ten minutes from 18:10, [[more]] more orders arrived than were handled.
+        If the trend since 18:30 continues, the backlog will be cleared at [[empty]].
     blanks:
       rush:
         choices: [ "18:10", "18:20", "18:30", "18:40" ]
         answer: "18:20"
         why:
           ko: "밀린 주문이 늘던 마지막 시각입니다. 그 뒤로는 들어오는 것보다 처리하는 것이 많아 줄어듭니다."
-          en: "Up to then the number grows. Afterwards more is handled than comes in, so it shrinks."
+          en: "The backlog grows until then. After that, orders are handled faster than they arrive, so it shrinks."
       more:
         answer: "15000"
         why:
           ko: "24,000에서 9,000을 뺀 만큼 더 밀렸습니다."
-          en: "The pile grew from 9,000 to 24,000."
+          en: "The backlog grew from 9,000 to 24,000."
       empty:
         choices: [ "18:50", "19:00", "19:10", "19:20" ]
         answer: "19:00"
         why:
           ko: "10분마다 6,000건씩 줄어듭니다. 18:40에 남은 12,000건은 20분이면 없어집니다."
-          en: "It shrinks by 6,000 every ten minutes. The 12,000 of 18:40 take another 20 minutes."
+          en: "The backlog shrinks by 6,000 every ten minutes, so the 12,000 orders left at 18:40 take another 20 minutes."
     accept:
       - { rush: "18:20", more: "15,000", empty: "19:00" }
       - { rush: "18:20", more: "15000", empty: "19:00" }
@@ -270,7 +270,7 @@ questions:
           목: 160000
         ```
       en: |
-        A travel agency's orders go by way of a topic to a service that makes the e-tickets. These are the orders that were still waiting at midnight. What has to change to bring them down?
+        A travel agency sends its orders through a topic to a service that issues e-tickets. The chart shows how many orders were still waiting at midnight each day. What would reduce the backlog?
 
         ```figure
         type: bars
@@ -283,23 +283,23 @@ questions:
           Thu: 160000
         ```
     choices:
-      - text: { ko: "항공권을 만드는 서비스가 하루에 더 많이 처리하게 합니다.", en: "Let the service make more tickets a day." }
+      - text: { ko: "항공권을 만드는 서비스가 하루에 더 많이 처리하게 합니다.", en: "Make the service issue more tickets per day." }
         correct: true
         why:
           ko: "토픽은 일을 쌓아 둘 뿐 대신하지 않습니다. 들어오는 것보다 많이 처리해야 줄어듭니다."
-          en: "A topic keeps the work, it does not do it. The pile only shrinks when more is done than comes in."
+          en: "A topic stores the work but does not do it. The backlog shrinks only when orders are processed faster than they arrive."
       - text: { ko: "Kafka 서버를 한 대 더 둡니다.", en: "Add another Kafka server." }
         why:
           ko: "Kafka는 주문을 문제없이 받고 있습니다. 항공권을 만드는 속도는 그대로입니다."
-          en: "Kafka takes in the orders without trouble. Tickets are made no faster by it."
-      - text: { ko: "토픽의 보존 기간을 늘립니다.", en: "Raise the topic's retention time." }
+          en: "Kafka is accepting the orders without difficulty. Another server would not issue tickets any faster."
+      - text: { ko: "토픽의 보존 기간을 늘립니다.", en: "Increase the topic's retention time." }
         why:
           ko: "읽기 전에 지워지는 일은 막을 수 있지만, 기다리는 주문은 계속 늘어납니다."
-          en: "That may keep orders from being deleted unread, but there will be more and more of them."
-      - text: { ko: "주문 서버가 토픽을 거치지 않고 항공권 서비스를 직접 호출합니다.", en: "Let the order server call the ticket service directly, without the topic." }
+          en: "That may stop orders being deleted before they are read, but the backlog will keep growing."
+      - text: { ko: "주문 서버가 토픽을 거치지 않고 항공권 서비스를 직접 호출합니다.", en: "Have the order server call the ticket service directly, without the topic." }
         why:
           ko: "기다리는 곳이 토픽에서 주문 서버로 바뀔 뿐입니다. 이제는 손님이 기다립니다."
-          en: "Then the waiting is done in the order server in place of the topic: by the customers."
+          en: "That only moves the wait from the topic to the order server. Now it is the customers who wait."
     source: https://kafka.apache.org/43/getting-started/uses/#messaging
 
   - id: faster-receipts
@@ -308,15 +308,15 @@ questions:
     objective: buffer-peaks
     ask:
       ko: "영수증 서비스가 초당 50장까지 만들 수 있습니다. 결제 서버와 영수증 서비스 사이에 토픽을 두면 초당 50장보다 많이 만들 수 있게 됩니다."
-      en: "A receipt service can make 50 receipts a second. With a topic between the payment server and this service, it can make more than 50 a second."
+      en: "A receipt service can generate up to 50 receipts per second. Putting a topic between the payment server and this service lets it generate more than 50 per second."
     answer: false
     why:
       "true":
         ko: "토픽은 영수증 서비스가 처리할 때까지 결제를 보관할 뿐입니다. 더 빨리 만들려면 서비스를 고치거나 늘려야 합니다."
-        en: "The topic only keeps payments until the service gets to them. To make more receipts, improve the service or run more of it."
+        en: "The topic only stores the payments until the service gets to them. To generate more receipts, speed the service up or run more instances."
       "false":
         ko: "처리 능력은 그대로이고, 몰릴 때 결제가 막히지 않게 될 뿐입니다."
-        en: "The service is as fast as before. What changes is that payments are not held up during a rush."
+        en: "The service's throughput stays the same. The difference is that payments are not held up during a peak."
     source: https://kafka.apache.org/43/design/design/#push-vs-pull
 
   - id: minutes-to-catch-up
@@ -333,19 +333,19 @@ questions:
         송금 알림 서비스가 {down}분 동안 멈췄다가 다시 켜졌습니다. 송금은 그동안에도 지금도 초당 {rate}건씩 토픽에 들어오고, 알림 서비스는 초당 {speed}건을 처리합니다.
         다시 켜진 뒤 밀린 알림이 없어질 때까지 **몇 분**이 걸리나요?
       en: |
-        A service that notifies people of bank transfers was down for {down} minutes. Then as now, {rate} transfers a second go into the topic. The service can handle {speed} a second.
-        After its restart, how many **minutes** does it take until nothing is waiting any more?
+        A service that sends bank transfer notifications was down for {down} minutes. Transfers keep arriving in the topic at {rate} per second, both during and after the outage. The service can handle {speed} per second.
+        After it restarts, how many **minutes** does it take to clear the backlog?
     answer: down * rate / (speed - rate)
     unit: min
     mistakes:
       - when: down * rate / speed
         why:
           ko: "따라잡는 동안에도 새 송금이 들어옵니다. 밀린 것을 줄이는 데 쓰이는 속도는 둘의 차이입니다."
-          en: "New transfers keep coming meanwhile. Only the difference of the two speeds makes the pile smaller."
+          en: "New transfers keep arriving while the service catches up. The backlog shrinks only by the difference between the two rates."
       - when: down
         why:
           ko: "멈춘 시간만큼 걸리는 것은 처리 속도가 들어오는 속도의 두 배일 때뿐입니다."
-          en: "It takes as long as the outage only when the service is twice as fast as the transfers come in."
+          en: "Catching up takes as long as the outage only if the service processes transfers at twice the rate they arrive."
     accept:
       - { given: { down: 60, rate: 100, speed: 400 }, text: "20" }
       - { given: { down: 30, rate: 300, speed: 400 }, text: "90분" }
@@ -360,7 +360,7 @@ questions:
         - say: { ko: "멈춘 동안 밀린 건수", en: "Backlog from the outage" }
           name: b
           value: down * 60 * rate
-        - say: { ko: "1초에 줄어드는 건수", en: "Reduction each second" }
+        - say: { ko: "1초에 줄어드는 건수", en: "Reduction per second" }
           name: n
           value: speed - rate
         - say: { ko: "걸리는 시간(분)", en: "Minutes needed" }
@@ -375,25 +375,25 @@ questions:
       ko: |
         도로 센서가 밤낮없이 초당 500건을 토픽에 씁니다. 분석 서비스는 초당 450건을 처리하고, 토픽의 보존 기간은 7일입니다. 이대로 몇 달을 두면 어떻게 될까요?
       en: |
-        Road sensors write 500 records a second to a topic, day and night. The service that analyses them handles 450 a second, and the topic keeps records for 7 days. What happens if this goes on for months?
+        Road sensors write 500 records per second to a topic, around the clock. The analysis service handles 450 per second, and the topic retains records for 7 days. What happens if this goes on for months?
     choices:
-      - text: { ko: "토픽이 완충해 주므로 분석 서비스가 결국 따라잡습니다.", en: "Thanks to the topic, the service will catch up with the sensors in the end." }
+      - text: { ko: "토픽이 완충해 주므로 분석 서비스가 결국 따라잡습니다.", en: "The topic acts as a buffer, so the service eventually catches up." }
         why:
           ko: "따라잡으려면 한가한 때가 있어야 합니다. 여기서는 매초 50건씩 늘기만 합니다."
-          en: "To catch up there have to be quiet hours. Here 50 more are waiting every second."
-      - text: { ko: "브로커가 초당 450건까지만 받고 나머지는 거절합니다.", en: "The broker accepts 450 a second and refuses the rest." }
+          en: "The service could only catch up during quiet periods. Here the backlog grows by 50 records every second."
+      - text: { ko: "브로커가 초당 450건까지만 받고 나머지는 거절합니다.", en: "The broker accepts 450 per second and rejects the rest." }
         why:
           ko: "브로커는 읽는 쪽의 속도에 맞추어 쓰기를 막지 않습니다."
-          en: "A broker does not limit writing to the speed of the readers."
+          en: "A broker does not throttle writes to match the speed of the consumers."
       - text: { ko: "일부 기록이 분석되기도 전에 토픽에서 지워집니다.", en: "Some records are deleted before they are read." }
         correct: true
         why:
           ko: "밀린 양이 계속 늘어 7일 치를 넘으면, 오래된 것부터 지워집니다. 분석 서비스를 늘려야 합니다."
-          en: "The pile keeps growing until the oldest records in it are 7 days old. The service needs more capacity."
-      - text: { ko: "센서의 쓰기가 점점 느려져 초당 450건이 됩니다.", en: "The sensors slow down until they write 450 a second." }
+          en: "The backlog keeps growing until its oldest records are 7 days old and get deleted. The service needs more capacity."
+      - text: { ko: "센서의 쓰기가 점점 느려져 초당 450건이 됩니다.", en: "The sensors slow down until they write 450 per second." }
         why:
           ko: "센서는 읽는 쪽이 얼마나 밀렸는지 알지 못하고 계속 씁니다."
-          en: "The sensors do not know how far the readers are behind; they go on writing."
+          en: "The sensors do not know how far behind the consumers are, so they keep writing."
     source: https://kafka.apache.org/43/implementation/log/#deletes
 
   - id: after-the-long-weekend
@@ -409,23 +409,23 @@ questions:
         신문사의 기사 색인 서비스가 연휴에 {down}시간 동안 멈춰 있었습니다. 멈출 때까지 들어온 기사는 모두 읽었고, 기사 토픽의 보존 기간은 {kept}시간입니다.
         다시 켰을 때 이미 지워져 읽지 못하는 기사는 **몇 시간 분량**인가요? (보존 기간이 지나면 바로 지워진다고 가정합니다.)
       en: |
-        Over a long weekend, a newspaper's index service was down for {down} hours. It had read every article up to then. The topic of articles keeps records for {kept} hours.
-        When the service starts again, **how many hours** of articles are gone before it could read them? (Suppose that records are deleted as soon as their time is over.)
+        Over a long weekend, a newspaper's indexing service was down for {down} hours. It had read every article up to the outage. The articles topic retains records for {kept} hours.
+        When the service restarts, **how many hours** of articles have been deleted before it could read them? (Assume that records are deleted as soon as they expire.)
     answer: max(0, down - kept)
     unit: h
     mistakes:
       - when: down
         why:
           ko: "멈춘 동안 들어온 기사 가운데 보존 기간 안의 것은 아직 토픽에 있습니다."
-          en: "Of the articles that came in meanwhile, those within the retention time are still there."
+          en: "Articles that arrived during the outage are still in the topic if they are within the retention time."
       - when: kept
         why:
           ko: "그만큼은 아직 남아 있어서 읽을 수 있는 분량입니다."
-          en: "That much is still there and can be read."
+          en: "That is how much is still in the topic and can be read."
       - when: "0"
         why:
           ko: "보존 기간보다 오래 멈춰 있었습니다. 그 기간보다 오래된 기사는 지워졌습니다."
-          en: "The service was down for longer than the topic keeps its records. What is older is gone."
+          en: "The outage lasted longer than the retention time, so the older articles have been deleted."
     accept:
       - { given: { kept: 72, down: 96 }, text: "24" }
       - { given: { kept: 48, down: 12 }, text: "0시간" }
@@ -449,15 +449,15 @@ questions:
     objective: catch-up
     ask:
       ko: "합격 문자를 보내는 서비스가 한 시간 멈춰 있는 동안 합격자 발표가 토픽에 기록되었습니다. 서비스를 다시 켜면 그 문자들은 늦게라도 나갑니다."
-      en: "Exam results were written to a topic while the service that texts them to candidates was down for an hour. Once the service is back, those messages still go out, if late."
+      en: "Exam results were written to a topic while the service that texts them to candidates was down for an hour. Once the service is back, those texts are still sent, just late."
     answer: true
     why:
       "true":
         ko: "서비스는 멈추기 전에 읽던 곳부터 이어 읽습니다. 한 시간이면 보존 기간(기본 7일) 안이라 모두 남아 있습니다."
-        en: "The service goes on from where it stopped reading. After an hour everything is still there: the default retention time is 7 days."
+        en: "The service resumes from where it stopped reading. After an hour everything is still there, as the default retention time is 7 days."
       "false":
         ko: "그동안의 기록은 토픽에 남아 있고, 서비스는 멈추기 전에 읽던 곳부터 이어 읽습니다."
-        en: "The records of that hour are still in the topic, and the service goes on from where it stopped reading."
+        en: "The records from that hour are still in the topic, and the service resumes from where it stopped reading."
     source: https://kafka.apache.org/43/design/design/#consumer-position
 
   - id: reasons-to-adopt
@@ -467,31 +467,31 @@ questions:
     scoring: right-minus-wrong
     ask:
       ko: "은행의 여러 팀이 겪는 문제입니다. Kafka를 도입할 이유가 되는 것을 모두 고르세요."
-      en: "These are problems of teams in a bank. Tick every one that is a reason to adopt Kafka."
+      en: "Teams at a bank report the problems below. Select all that are good reasons to adopt Kafka."
     choices:
       - text: { ko: "출금하기 전에 잔액이 충분한지 확인해야 합니다.", en: "Before a withdrawal, the balance has to be checked." }
         why:
           ko: "지금 값을 바로 알아야 하는 확인입니다. 계좌 데이터베이스에 물어봅니다."
-          en: "That check needs the present value at once: ask the accounts database."
+          en: "That check needs the current value immediately, so query the accounts database."
       - text: { ko: "이체 한 건을 정산, 앱, 감사팀이 저마다 씁니다.", en: "Accounting, audit and the app all need each transfer." }
         correct: true
         why:
           ko: "한 번 기록하면 세 서비스가 따로 읽습니다. 이체 서버가 셋을 일일이 부르지 않아도 됩니다."
-          en: "Recorded once, it is read by all three, and the transfer server need not call each of them."
+          en: "The transfer is recorded once and all three read it. The transfer server does not have to call each of them."
       - text: { ko: "상담원이 고객 이름으로 계좌를 찾는 데 오래 걸립니다.", en: "It takes agents too long to find an account by a customer's name." }
         why:
           ko: "검색이 느린 문제입니다. 데이터베이스의 인덱스부터 살펴보세요."
           en: "That is a slow search. Look at the database's indexes first."
-      - text: { ko: "월급날 아침이면 보낼 문자가 평소의 20배입니다.", en: "On paydays there are 20 times as many texts." }
+      - text: { ko: "월급날 아침이면 보낼 문자가 평소의 20배입니다.", en: "On paydays there are 20 times as many texts to send." }
         correct: true
         why:
           ko: "토픽에 쌓아 두고 보낼 수 있는 속도로 보내면 됩니다."
-          en: "Let them wait in a topic and send them as fast as you can."
-      - text: { ko: "통계 서버를 점검할 때마다 송금까지 멈춥니다.", en: "Transfers stop whenever the statistics server is in maintenance." }
+          en: "The texts can wait in a topic and be sent at a rate the service can manage."
+      - text: { ko: "통계 서버를 점검할 때마다 송금까지 멈춥니다.", en: "Transfers stop during statistics server maintenance." }
         correct: true
         why:
           ko: "송금 서버가 토픽에 쓰기만 하면 통계 서버가 멈춰도 송금은 계속됩니다."
-          en: "If transfers are only written to a topic, they go on without the statistics server."
+          en: "If the transfer server only writes to a topic, transfers continue while the statistics server is down."
       - text: { ko: "지점장이 한 달에 한 번 보고서 파일을 내려받습니다.", en: "Once a month, branch managers download a report." }
         why:
           ko: "드물게 파일 하나를 받는 일입니다. 새 서버를 운영할 이유가 되지 않습니다."
@@ -508,25 +508,25 @@ questions:
         새로 온 개발자가 "문자가 실패하면 예약도 실패하니 브로커 3대로 Kafka를 도입하자"고 합니다. 어떤 조언이 가장 알맞을까요?
       en: |
         A bakery's website takes 30 orders a day on a single server and texts the owner for each of them.
-        A new developer says: "If the text fails, the order fails. Let us set up Kafka with 3 brokers." What is the best advice?
+        A new developer says: "If the text fails, the order fails too. Let's set up Kafka with 3 brokers." What is the best advice?
     choices:
-      - text: { ko: "브로커를 한 대로 줄이면 부담 없이 도입할 수 있습니다.", en: "With one broker, not three, it is no trouble." }
+      - text: { ko: "브로커를 한 대로 줄이면 부담 없이 도입할 수 있습니다.", en: "Use one broker instead of three, and it is no trouble." }
         why:
           ko: "한 대라도 설치하고 감시하고 업그레이드해야 합니다. 하루 30건에는 지나친 일입니다."
-          en: "Even one has to be installed, watched and upgraded: too much for 30 orders a day."
-      - text: { ko: "보낼 문자를 예약 DB에 적어 두고 다시 보내면 충분합니다.", en: "Note the text in the orders database and send it again later; that will do." }
+          en: "Even one broker has to be installed, monitored and upgraded. That is overkill for 30 orders a day."
+      - text: { ko: "보낼 문자를 예약 DB에 적어 두고 다시 보내면 충분합니다.", en: "Just save the text in the orders database and retry sending it later." }
         correct: true
         why:
           ko: "읽는 곳이 하나이고 양도 적으니, 이미 있는 데이터베이스로 같은 효과를 얻을 수 있습니다."
-          en: "There is one reader and little to send, so the database that is already there does the same job."
-      - text: { ko: "예약을 앞으로 DB 대신 Kafka에만 저장하면 서버를 더 줄일 수 있습니다.", en: "Keep the orders in Kafka in place of the database, and you will even save a server." }
+          en: "With one reader and so little traffic, the existing database does the same job."
+      - text: { ko: "예약을 앞으로 DB 대신 Kafka에만 저장하면 서버를 더 줄일 수 있습니다.", en: "Store the orders in Kafka instead of the database, and you even save a server." }
         why:
           ko: "예약을 날짜나 이름으로 찾으려면 데이터베이스가 있어야 합니다."
           en: "To find orders by day or by name you still need a database."
-      - text: { ko: "문자가 실패하는 한 Kafka 없이는 예약을 받을 수 없습니다.", en: "As long as texts fail, there is no way round Kafka." }
+      - text: { ko: "문자가 실패하는 한 Kafka 없이는 예약을 받을 수 없습니다.", en: "As long as texts can fail, there is no way round Kafka." }
         why:
           ko: "문자와 예약을 따로 처리하기만 하면 됩니다. 그 방법이 Kafka만은 아닙니다."
-          en: "The text only has to be separated from the order, and Kafka is just one way to do so."
+          en: "You only need to decouple the text from the order, and Kafka is just one way to do that."
     source: https://kafka.apache.org/43/getting-started/uses/
 
   - id: trouble-and-relief
@@ -535,28 +535,28 @@ questions:
     objective: caller-waits
     ask:
       ko: "쇼핑몰에서 서비스끼리 직접 호출하다가 겪은 일입니다. 사이에 Kafka 토픽을 두었다면 무엇 덕분에 피했을지 연결하세요."
-      en: "This happened in a shop whose services call each other directly. Match each trouble with what would have prevented it, had there been a Kafka topic in between."
+      en: "These problems occurred in an online shop whose services call each other directly. Match each problem with the reason why a Kafka topic between the services would have prevented it."
     pairs:
-      - left: { ko: "포인트 서버가 멈춘 20분 동안 주문도 받지 못했습니다.", en: "No orders were taken for the 20 minutes in which the points server hung." }
-        right: { ko: "쓰는 쪽은 브로커의 응답만 기다립니다.", en: "Writers wait for the broker alone." }
+      - left: { ko: "포인트 서버가 멈춘 20분 동안 주문도 받지 못했습니다.", en: "No orders could be taken during the 20 minutes that the points server was unresponsive." }
+        right: { ko: "쓰는 쪽은 브로커의 응답만 기다립니다.", en: "Producers wait only for the broker." }
         why:
           ko: "주문 서버는 토픽에 쓰고 나면 포인트 서버를 기다릴 일이 없습니다."
           en: "Once the order server has written to the topic, it has no reason to wait for the points server."
-      - left: { ko: "할인이 시작되자 메일 서버가 감당하지 못하고 쓰러졌습니다.", en: "When the sale began, the mail server broke down under the load." }
-        right: { ko: "읽는 쪽이 스스로 가져갑니다.", en: "Readers fetch for themselves." }
+      - left: { ko: "할인이 시작되자 메일 서버가 부하를 견디지 못하고 멈췄습니다.", en: "When the sale began, the mail server crashed under the load." }
+        right: { ko: "읽는 쪽이 스스로 가져갑니다.", en: "Consumers pull messages themselves." }
         why:
           ko: "메일 서버가 할 수 있는 만큼만 가져가고, 나머지는 토픽에서 기다립니다."
-          en: "The mail server takes what it can handle. The rest waits in the topic."
-      - left: { ko: "새벽에 점검한 통계 서버의 보고서에 그 시간의 매출이 빠졌습니다.", en: "The statistics server was off for maintenance at night. Its report lacks the sales of those hours." }
-        right: { ko: "어디까지 읽었는지가 남아 있습니다.", en: "It is remembered how far each reader has got." }
+          en: "The mail server fetches only what it can handle. The rest waits in the topic."
+      - left: { ko: "새벽에 점검한 통계 서버의 보고서에 그 시간의 매출이 빠졌습니다.", en: "The statistics server was down for maintenance overnight, and its report is missing the sales from those hours." }
+        right: { ko: "어디까지 읽었는지가 남아 있습니다.", en: "Each consumer's position is saved." }
         why:
           ko: "점검이 끝나면 멈췄던 곳부터 읽으므로 그사이의 주문도 셉니다."
-          en: "After maintenance it reads on from where it stopped, so it counts those orders, too."
-      - left: { ko: "추천 팀은 주문 팀이 코드를 고쳐 줄 때까지 3주를 기다렸습니다.", en: "The recommendations team waited three weeks until the orders team had changed its code." }
-        right: { ko: "보내는 프로그램에는 받을 곳의 목록이 없습니다.", en: "Senders have no list of receivers." }
+          en: "After maintenance it resumes from where it stopped, so it counts those orders too."
+      - left: { ko: "추천 팀은 주문 팀이 코드를 고쳐 줄 때까지 3주를 기다렸습니다.", en: "The recommendations team waited three weeks for the orders team to change its code." }
+        right: { ko: "보내는 프로그램에는 받을 곳의 목록이 없습니다.", en: "Producers keep no list of recipients." }
         why:
           ko: "추천 팀이 토픽을 읽기 시작하면 됩니다. 주문 팀은 할 일이 없습니다."
-          en: "The recommendations team just starts to read the topic. The orders team has nothing to do."
+          en: "The recommendations team simply starts reading the topic. The orders team does not have to do anything."
     source: https://kafka.apache.org/43/getting-started/introduction/#main-concepts-and-terminology
 
   - id: no-text-no-appointment
@@ -575,7 +575,7 @@ questions:
         21:03:41 ERROR appointment R-5521 rolled back, answered 500
         ```
       en: |
-        This is the log of a hospital's booking server. What has to change so that appointments can be made even while the text message service is down?
+        This log is from a hospital's booking server. What has to change so that appointments can be booked even while the text message service is down?
 
         ```text
         21:03:11 INFO  appointment R-5521 saved
@@ -584,23 +584,23 @@ questions:
         21:03:41 ERROR appointment R-5521 rolled back, answered 500
         ```
     choices:
-      - text: { ko: "문자 서비스를 기다리는 시간을 60초로 늘립니다.", en: "Let the server wait for up to 60 seconds." }
+      - text: { ko: "문자 서비스를 기다리는 시간을 60초로 늘립니다.", en: "Increase the timeout to 60 seconds." }
         why:
           ko: "멈춘 서비스는 60초 뒤에도 답하지 않습니다. 환자만 더 오래 기다립니다."
-          en: "A service that is down will not answer after 60 seconds either. Patients just wait longer."
+          en: "A service that is down will not respond after 60 seconds either. Patients just wait longer."
       - text: { ko: "예약되었다는 이벤트를 토픽에 쓰고, 문자 서비스가 그것을 읽게 합니다.", en: "Write the appointment to a topic that the message service reads." }
         correct: true
         why:
           ko: "예약 서버는 문자 서비스를 기다리지 않습니다. 문자는 서비스가 돌아온 뒤에 나갑니다."
-          en: "The booking server then does not wait for it. The messages go out once the service is back."
+          en: "The booking server then no longer waits for the message service. The messages go out once that service is back."
       - text: { ko: "예약 서버를 두 대로 늘립니다.", en: "Run two booking servers." }
         why:
           ko: "두 대가 똑같이 문자 서비스를 기다리다 실패합니다."
           en: "Both would wait for the text message service, and both would fail."
-      - text: { ko: "문자를 먼저 보낸 다음 예약을 저장하도록 순서를 바꿉니다.", en: "Send the message first and save the appointment after it." }
+      - text: { ko: "문자를 먼저 보낸 다음 예약을 저장하도록 순서를 바꿉니다.", en: "Send the message first and save the appointment afterwards." }
         why:
           ko: "여전히 문자가 나가야 예약됩니다. 저장에 실패하면 잘못된 문자까지 나갑니다."
-          en: "There is still no appointment without a message, and if saving fails, a wrong message has gone out."
+          en: "An appointment still depends on sending the message, and if saving then fails, a false confirmation has gone out."
     source: https://kafka.apache.org/43/getting-started/introduction/#main-concepts-and-terminology
 
   - id: game-night
@@ -624,11 +624,11 @@ questions:
           22시~23시: 300
         ```
       en: |
-        This is how fast the scores of an online game come into a topic. The ranking service can handle 1,000 a second. At what time are **the most** scores waiting?
+        The chart shows the rate at which an online game's scores arrive in a topic. The ranking service can handle 1,000 per second. At what time are **the most** scores waiting?
 
         ```figure
         type: bars
-        alt: Scores a second are 400 from 19:00, 1,800 from 20:00, 1,300 from 21:00 and 300 from 22:00.
+        alt: Scores per second are 400 from 19:00, 1,800 from 20:00, 1,300 from 21:00 and 300 from 22:00.
         unit: scores/s
         bars:
           19:00-20:00: 400
@@ -640,18 +640,18 @@ questions:
       - text: "20:00"
         why:
           ko: "20시까지는 처리 능력보다 적게 들어와서 밀린 것이 없습니다."
-          en: "Until 20:00 less came in than can be handled, so nothing is waiting."
+          en: "Until 20:00, scores arrived more slowly than the service can handle them, so there is no backlog."
       - text: "21:00"
         why:
           ko: "가장 빨리 들어온 시간이 막 끝났지만, 다음 한 시간도 처리 능력보다 많이 들어와 더 밀립니다."
-          en: "The fastest hour is over, but the next one also brings more than can be handled, so the pile still grows."
+          en: "The busiest hour is over, but the next hour also exceeds the service's capacity, so the backlog keeps growing."
       - text: "22:00"
         correct: true
         why:
           ko: "들어오는 속도가 초당 1,000건 아래로 내려갈 때까지는 계속 쌓입니다."
-          en: "It goes on growing until less than 1,000 a second come in."
+          en: "The backlog keeps growing until the arrival rate drops below 1,000 per second."
       - text: "23:00"
         why:
           ko: "22시부터는 들어오는 것보다 많이 처리하므로 밀린 점수가 줄어듭니다."
-          en: "From 22:00 more is handled than comes in, so the pile shrinks."
+          en: "From 22:00, scores are handled faster than they arrive, so the backlog shrinks."
     source: https://kafka.apache.org/43/design/design/#motivation

@@ -3,16 +3,16 @@ section: "1.4"
 objectives:
   follow-an-order:
     ko: "주문 하나가 여러 토픽과 서비스를 거쳐 가는 길을 따라갈 수 있다."
-    en: "Can follow an order on its way through topics and services."
+    en: "Can trace an order through topics and services."
   try-it:
     ko: "콘솔 도구로 토픽에 쓰고 읽으며, 예상과 다를 때 원인을 찾을 수 있다."
-    en: "Can write to and read from a topic with the console tools, and find out why something unexpected happens."
+    en: "Can produce to and consume from a topic with the console tools, and troubleshoot unexpected results."
   read-the-console:
     ko: "콘솔에 출력된 레코드에서 키, 값, 오프셋을 읽어 낼 수 있다."
-    en: "Can read key, value and offset of records in the console's output."
+    en: "Can identify a record's key, value and offset in console output."
   bookmark:
     ko: "오프셋을 보고 어디까지 읽었고 얼마나 남았는지 알 수 있다."
-    en: "Can tell from offsets how far somebody has read and how much is left."
+    en: "Can use offsets to tell how far a consumer has read and how much is left."
 questions:
   - id: clinic-console
     kind: cloze
@@ -30,7 +30,7 @@ questions:
         Offset:4   K-31   DONE
         ```
       en: |
-        A clinic's topic with one partition was read from the beginning. Put numbers into the blanks.
+        This is the output of reading a clinic's single-partition topic from the beginning. Enter a number in each blank.
 
         ```text
         Offset:0   K-31   CHECKED_IN
@@ -43,7 +43,7 @@ questions:
       ko: |
         환자 K-31에 관한 레코드의 수는 [[own]], 진료실에 들어갔다는 레코드의 오프셋은 [[room]]입니다. 지금 새 환자가 접수하면 그 레코드의 오프셋은 [[next]]입니다.
       en: |
-        The number of records about patient K-31 is [[own]]. The offset of the record that says the patient went into a room is [[room]]. If a new patient checks in now, the offset of that record will be [[next]].
+        The number of records for patient K-31 is [[own]]. The record showing that the patient entered the consulting room has offset [[room]]. If a new patient checks in now, that record will have offset [[next]].
     blanks:
       own:
         answer: "3"
@@ -54,12 +54,12 @@ questions:
         answer: "2"
         why:
           ko: "`IN_ROOM` 줄의 `Offset` 값입니다. 0부터 세므로 세 번째 줄이 2입니다."
-          en: "That is the `Offset` in the line with `IN_ROOM`. Counting starts at 0, so the third line has 2."
+          en: "Look at `Offset` on the `IN_ROOM` line. Offsets start at 0, so the third line has offset 2."
       next:
         answer: "5"
         why:
           ko: "새 레코드는 끝에 붙고, 마지막 번호보다 하나 큰 번호를 받습니다."
-          en: "A new record is added at the end and gets the next number after the last."
+          en: "A new record is appended to the end and gets the next offset after the last one."
     accept:
       - { own: "3", room: "2", next: "5" }
       - { own: "3개", room: "2번", next: "5" }
@@ -80,37 +80,37 @@ questions:
         CreateTime:1797609548682  Partition:0  Offset:3  K-33  CHECKED_IN
         ```
       en: |
-        This is one record as the console consumer prints it. Match its parts with what they mean.
+        The console consumer printed this record. Match each part with its meaning.
 
         ```text
         CreateTime:1797609548682  Partition:0  Offset:3  K-33  CHECKED_IN
         ```
     pairs:
       - left: "`CreateTime:1797609548682`"
-        right: { ko: "프로듀서가 레코드를 만든 시각", en: "When the producer made the record" }
+        right: { ko: "프로듀서가 레코드를 만든 시각", en: "When the producer created the record" }
         why:
           ko: "1970년 1월 1일부터 센 밀리초입니다."
-          en: "It is given in milliseconds since 1 January 1970."
+          en: "It is in milliseconds since 1 January 1970."
       - left: "`Partition:0`"
-        right: { ko: "토픽을 나눈 조각 가운데 레코드가 들어 있는 곳", en: "In which part of the topic the record is" }
+        right: { ko: "토픽을 나눈 조각 가운데 레코드가 들어 있는 곳", en: "Which part of the topic holds the record" }
         why:
           ko: "토픽은 하나 이상의 파티션으로 이루어지고, 번호는 0부터 시작합니다."
           en: "A topic has one or more partitions, numbered from 0."
       - left: "`Offset:3`"
-        right: { ko: "그 조각 안에서 몇 번째인지 알려 주는 번호", en: "Where the record stands within that part" }
+        right: { ko: "그 조각 안에서 몇 번째인지 알려 주는 번호", en: "The record's position within that part" }
         why:
           ko: "브로커가 저장하면서 0, 1, 2, …로 붙입니다."
           en: "The broker numbers records as it stores them: 0, 1, 2 and so on."
       - left: "`K-33`"
-        right: { ko: "누구 또는 무엇에 관한 레코드인지 나타내는 키", en: "The key: whom or what the record is about" }
+        right: { ko: "누구 또는 무엇에 관한 레코드인지 나타내는 키", en: "The key: who or what the record is about" }
         why:
           ko: "같은 환자의 레코드는 키가 같습니다."
-          en: "Records of the same patient have the same key."
+          en: "Records for the same patient have the same key."
       - left: "`CHECKED_IN`"
-        right: { ko: "일어난 일을 담은 값", en: "The value: what has happened" }
+        right: { ko: "일어난 일을 담은 값", en: "The value: what happened" }
         why:
           ko: "값에는 글자뿐 아니라 JSON 같은 여러 데이터를 담을 수 있습니다."
-          en: "A value may also hold more than a word, JSON for example."
+          en: "A value can hold more than a single word, such as a JSON document."
     source: https://kafka.apache.org/43/getting-started/introduction/#main-concepts-and-terminology
 
   - id: name-with-a-slip
@@ -127,7 +127,7 @@ questions:
         id 1 : {{bookigns=UNKNOWN_TOPIC_OR_PARTITION}
         ```
       en: |
-        Cinema bookings were sent with the console producer to a broker with default settings. At first there was the warning below, then nothing more. But whoever reads topic `bookings` gets nothing. Where are the messages?
+        You sent cinema bookings with the console producer to a broker with default settings. The producer printed the warning below at first, then nothing more. But a consumer of the `bookings` topic receives nothing. Where are the messages?
 
         ```text
         WARN [Producer clientId=console-producer] The metadata response
@@ -138,20 +138,20 @@ questions:
       - text: { ko: "프로듀서의 메모리에서 토픽이 생기기를 기다립니다.", en: "In the producer's memory, waiting for the topic to be created." }
         why:
           ko: "없던 토픽은 그때 자동으로 만들어졌습니다. 계속 기다리는 중이라면 경고도 되풀이됩니다."
-          en: "The missing topic was created by itself. If the producer were still waiting, the warning would be repeated."
+          en: "The missing topic was created automatically. If the producer were still waiting, the warning would keep repeating."
       - text: { ko: "이름을 잘못 쓴 새 토픽에 저장되었습니다.", en: "In a new topic with the misspelt name." }
         correct: true
         why:
           ko: "이름이 `bookigns`입니다. 기본 설정에서는 없는 토픽에 쓰면 그 이름으로 토픽이 만들어지므로 오타가 오류로 드러나지 않습니다."
-          en: "It says `bookigns`. By default, writing to a topic that does not exist creates it, so a slip of the finger is no error."
-      - text: { ko: "`bookings` 토픽에 있고, 읽는 쪽이 아직 못 찾았습니다.", en: "In `bookings`, where the reader has not found them yet." }
+          en: "The warning says `bookigns`. By default, writing to a topic that does not exist creates it, so a typo causes no error."
+      - text: { ko: "`bookings` 토픽에 있고, 읽는 쪽이 아직 못 찾았습니다.", en: "In `bookings`, but the consumer has not found them yet." }
         why:
           ko: "브로커는 비슷한 이름을 짐작해 주지 않습니다. 경고에 적힌 이름을 다시 보세요."
-          en: "A broker does not guess names. Look again at the one in the warning."
-      - text: { ko: "브로커가 거절해 아무 데도 없습니다.", en: "Nowhere: the broker refused them." }
+          en: "A broker does not guess which name you meant. Look again at the name in the warning."
+      - text: { ko: "브로커가 거절해 아무 데도 없습니다.", en: "Nowhere: the broker rejected them." }
         why:
           ko: "복구할 수 있는(recoverable) 문제라고 되어 있고, 거절되었다면 프로듀서에 오류가 나왔을 것입니다."
-          en: "The warning calls the problem recoverable. Had they been refused, the producer would have shown an error."
+          en: "The warning says that the issue is recoverable. If the messages had been rejected, the producer would have shown an error."
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_auto.create.topics.enable
 
   - id: names-of-topics
@@ -162,7 +162,7 @@ questions:
       ko: |
         메시지를 분명히 보냈는데 어느 토픽에 들어갔는지 모르겠습니다. `localhost:9092` 브로커에 있는 **토픽의 이름을 모두** 보는 명령을 작성하세요.
       en: |
-        You are sure that you sent a message, but not to which topic. Write the command that shows **the names of all topics** of the broker at `localhost:9092`.
+        You know that you sent a message, but not which topic it went to. Write the command that lists **the names of all topics** on the broker at `localhost:9092`.
     answers:
       - kafka-topics.sh --bootstrap-server localhost:9092 --list
     optional: [ --command-config, --exclude-internal ]
@@ -171,15 +171,15 @@ questions:
         credit: 0.5
         why:
           ko: "`--describe`는 토픽마다 파티션과 복제본까지 보여 줍니다. 이름만 볼 때는 `--list`를 씁니다."
-          en: "`--describe` shows the partitions and replicas of every topic. For names alone there is `--list`."
+          en: "`--describe` shows the partitions and replicas of every topic. To see only the names, use `--list`."
       - when: { lacks: [ --bootstrap-server ] }
         why:
           ko: "어느 브로커에 물어볼지 `--bootstrap-server`로 알려 주어야 합니다."
-          en: "The tool has to be told which broker to ask: `--bootstrap-server`."
+          en: "Use `--bootstrap-server` to tell the tool which broker to connect to."
       - when: { tool: kafka-console-consumer }
         why:
           ko: "콘솔 컨슈머는 토픽의 내용을 읽습니다. 토픽의 이름을 알아야 쓸 수 있습니다."
-          en: "The console consumer reads what is in a topic, and you have to know its name."
+          en: "The console consumer reads the contents of a topic, and you need to know the topic's name first."
       - when: { tool: kafka-consumer-groups }
         why:
           ko: "이 도구가 보여 주는 것은 토픽이 아니라 컨슈머 그룹입니다."
@@ -207,26 +207,26 @@ questions:
         동료가 오전에 `quiz` 토픽에 메시지 6건을 보냈습니다. 오후에 콘솔 컨슈머를 다른 옵션 없이 켜고 10분을 기다렸지만 화면이 비어 있습니다.
         그때 동료가 7번째 메시지를 보내면 화면에 무엇이 나올까요?
       en: |
-        In the morning a colleague sent 6 messages to topic `quiz`. In the afternoon you start the console consumer without further options and wait for 10 minutes. The window stays empty.
-        Now the colleague sends the 7th message. What appears?
+        In the morning, a colleague sent 6 messages to the `quiz` topic. In the afternoon, you start the console consumer with no extra options and wait for 10 minutes. Nothing is printed.
+        Your colleague now sends a 7th message. What does the consumer print?
     choices:
-      - text: { ko: "1번째부터 7번째까지 한꺼번에 나옵니다.", en: "The first to the 7th, all at once." }
+      - text: { ko: "1번째부터 7번째까지 한꺼번에 나옵니다.", en: "Messages 1 to 7, all at once." }
         why:
           ko: "옵션이 없으면 오전에 쌓인 메시지는 건너뜁니다. 처음부터 보려면 `--from-beginning`을 붙여 다시 켜야 합니다."
-          en: "Without options, what came in before is skipped. To see it, start again with `--from-beginning`."
+          en: "By default, the consumer skips messages that were already in the topic. To see them, restart it with `--from-beginning`."
       - text: { ko: "7번째 메시지만 나옵니다.", en: "Only the 7th message." }
         correct: true
         why:
           ko: "콘솔 컨슈머는 따로 말해 주지 않으면 켠 뒤에 들어온 메시지만 읽습니다. 토픽이 빈 것은 아니었습니다."
-          en: "Unless told otherwise, the console consumer reads what comes in after its start. The topic was not empty."
-      - text: { ko: "컨슈머를 다시 켤 때까지 아무것도 안 나옵니다.", en: "Nothing, until the consumer is started again." }
+          en: "By default, the console consumer reads only messages that arrive after it starts. The topic was not empty."
+      - text: { ko: "컨슈머를 다시 켤 때까지 아무것도 안 나옵니다.", en: "Nothing, until the consumer is restarted." }
         why:
           ko: "컨슈머는 정상으로 기다리는 중입니다. 새 메시지는 곧바로 나옵니다."
-          en: "The consumer is well and waiting. A new message appears at once."
-      - text: { ko: "메시지가 더 모일 때까지 아무것도 안 나옵니다.", en: "Nothing, until more messages have come in." }
+          en: "The consumer is running normally and waiting. A new message appears immediately."
+      - text: { ko: "메시지가 더 모일 때까지 아무것도 안 나옵니다.", en: "Nothing, until more messages arrive." }
         why:
           ko: "메시지가 모이기를 기다리지 않습니다. 기본 설정에서는 한 건만 들어와도 곧바로 나옵니다."
-          en: "It does not wait for messages to pile up. By default a single one appears at once."
+          en: "The consumer does not wait for messages to accumulate. By default, even a single one appears immediately."
     source: https://kafka.apache.org/43/getting-started/quickstart/#step-5-read-the-events
 
   - id: two-windows
@@ -235,15 +235,15 @@ questions:
     objective: try-it
     ask:
       ko: "터미널 두 개를 열고 같은 토픽을 읽는 콘솔 컨슈머를 그룹 이름 없이 하나씩 켰습니다. 새로 들어온 메시지는 두 화면에 모두 나옵니다."
-      en: "In each of two terminals runs a console consumer of the same topic, started without a group name. A new message appears in both windows."
+      en: "You open two terminals and start a console consumer in each, on the same topic and without a group name. A new message appears in both terminals."
     answer: true
     why:
       "true":
         ko: "그룹 이름을 주지 않으면 켤 때마다 새 그룹이 되므로, 두 컨슈머는 서로 상관없이 모든 메시지를 받습니다."
-        en: "Without a name each of them is a group of its own, so both get every message."
+        en: "Without a group name, each consumer gets its own group, so both receive every message."
       "false":
         ko: "한쪽이 읽었다고 메시지가 없어지지 않습니다. 그룹 이름 없이 켠 콘솔 컨슈머는 저마다 다른 그룹이라 메시지를 나누어 갖지도 않습니다."
-        en: "A message does not vanish when one of them reads it. Nor do they share messages: without a name each is a group of its own."
+        en: "A message does not disappear when one consumer reads it. Nor do the two split the messages: without a group name, each is in its own group."
     source: https://kafka.apache.org/43/getting-started/quickstart/#step-5-read-the-events
 
   - id: starts-at-three
@@ -261,7 +261,7 @@ questions:
         Offset:2  seat B8     Offset:5  seat D9
         ```
       en: |
-        A theatre's display of seats reads a topic as group `display`. The command was the same both times, with `--from-beginning`, yet the second run did not start at 0. Why?
+        A theatre's seat display reads a topic as the group `display`. Both runs used the same command, including `--from-beginning`, yet the second run did not start at offset 0. Why?
 
         ```text
         first run             second run
@@ -274,19 +274,19 @@ questions:
         why:
           ko: "읽어도 지워지지 않습니다. 다른 그룹으로 읽으면 0번부터 나옵니다."
           en: "Reading deletes nothing. Any other group would still start at 0."
-      - text: { ko: "그룹이 읽은 위치가 저장되어 있어 그다음부터 읽었습니다.", en: "The group's position had been saved, and it went on from there." }
+      - text: { ko: "그룹이 읽은 위치가 저장되어 있어 그다음부터 읽었습니다.", en: "The group's position was saved, and it resumed from there." }
         correct: true
         why:
           ko: "`--from-beginning`은 저장된 위치가 없는 그룹에만 통합니다. 그래서 안내판을 껐다 켜도 같은 좌석을 다시 부르지 않습니다."
-          en: "`--from-beginning` only matters for a group without a saved position. Thus the display does not repeat seats after a restart."
+          en: "`--from-beginning` applies only to a group with no saved position. That is why the display does not repeat seats after a restart."
       - text: { ko: "브로커가 앞의 세 건을 다른 파티션으로 옮겼습니다.", en: "The broker had moved them to another partition." }
         why:
           ko: "한번 쓴 레코드는 파티션을 옮기지 않습니다."
-          en: "Once written, records do not change their partition."
-      - text: { ko: "토픽이 끝까지 읽혀 번호를 새로 매겼습니다.", en: "The records were numbered anew." }
+          en: "Once written, a record never moves to another partition."
+      - text: { ko: "토픽이 끝까지 읽혀 번호를 새로 매겼습니다.", en: "The records had been renumbered." }
         why:
           ko: "오프셋은 저장할 때 정해지고 바뀌지 않습니다."
-          en: "An offset is given when the record is stored, and stays."
+          en: "An offset is assigned when the record is stored, and never changes."
     source: https://kafka.apache.org/43/design/design/#consumer-position
 
   - id: labels-to-print
@@ -302,26 +302,26 @@ questions:
         세탁 공장의 라벨 프린터가 파티션이 하나인 토픽에서 의뢰를 읽습니다. 오프셋 {done}번 의뢰까지 인쇄하고 위치를 저장한 뒤 종이가 떨어져 멈췄습니다.
         토픽의 마지막 레코드는 오프셋 {last}번입니다. 종이를 채운 지금 밀려 있는 의뢰는 **몇 건**인가요?
       en: |
-        A laundry's label printer reads its jobs from a topic with one partition. It had printed everything up to offset {done} and saved its position when it ran out of paper.
-        The last record in the topic has offset {last}. The paper is in again: **how many jobs** are waiting?
+        A laundry's label printer reads its jobs from a single-partition topic. It had printed every job up to and including offset {done}, and saved its position, when it ran out of paper.
+        The last record in the topic has offset {last}. Now that the paper has been refilled, **how many jobs** are waiting?
     answer: last - done
     mistakes:
       - when: last - done + 1
         why:
           ko: "{done}번은 이미 인쇄했습니다. 그다음 번호부터 세세요."
-          en: "Number {done} is printed already. Start counting with the next."
+          en: "Offset {done} has already been printed. Start counting from the next one."
       - when: last - done - 1
         why:
           ko: "마지막 {last}번도 인쇄해야 합니다."
-          en: "The last one, number {last}, has to be printed, too."
+          en: "The last job, at offset {last}, has to be printed too."
       - when: last
         why:
           ko: "앞부분은 멈추기 전에 인쇄했습니다."
-          en: "The first part was printed before the printer stopped."
+          en: "The earlier jobs were printed before the printer stopped."
       - when: last + 1
         why:
           ko: "토픽에 있는 전부입니다. 이미 인쇄한 것을 빼세요."
-          en: "That is everything in the topic. Take off what is printed."
+          en: "That is everything in the topic. Subtract the jobs that have been printed."
     accept:
       - { given: { last: 50, done: 20 }, text: "30건" }
       - { given: { last: 95, done: 12 }, text: "83" }
@@ -352,14 +352,14 @@ questions:
         자판기 회사가 새 토픽(파티션 하나)을 만들고, 음료 한 잔을 팔 때마다 진행 상황을 레코드 {steps}건으로 남깁니다. 지금까지 {cups}잔을 팔았습니다.
         토픽에 있는 **마지막 레코드의 오프셋**은 몇인가요?
       en: |
-        A company has made a new topic with one partition for its drinks machines. For each cup sold, {steps} records are written. So far {cups} cups were sold.
+        A vending machine company creates a new single-partition topic and writes {steps} records for each cup it sells. It has sold {cups} cups so far.
         What is the **offset of the last record** in the topic?
     answer: cups * steps - 1
     mistakes:
       - when: cups * steps
         why:
           ko: "레코드의 수입니다. 오프셋은 0부터 세므로 마지막 번호는 하나 작습니다. 이 번호는 다음 레코드가 받습니다."
-          en: "That is how many records there are. Offsets start at 0, so the last one is one less; the next record will get this number."
+          en: "That is the number of records. Offsets start at 0, so the last offset is one less. The next record will get this offset."
       - when: cups - 1
         why:
           ko: "한 잔에 레코드가 {steps}건씩 쌓입니다."
@@ -392,15 +392,15 @@ questions:
     objective: bookmark
     ask:
       ko: "레코드의 오프셋은 컨슈머가 레코드를 읽을 때 순서대로 붙입니다."
-      en: "The offset of a record is given by the consumer, in the order in which it reads."
+      en: "A record's offset is assigned by the consumer, in the order it reads the records."
     answer: false
     why:
       "true":
         ko: "오프셋은 브로커가 저장하면서 붙입니다. 그래서 누가 언제 읽어도 같은 레코드는 번호가 같습니다."
-        en: "The broker gives it when it stores the record. So a record has the same number for everybody who reads it."
+        en: "The broker assigns the offset when it stores the record, so a record has the same offset no matter who reads it."
       "false":
         ko: "브로커가 저장할 때 정해지므로 모든 컨슈머에게 같은 번호로 보입니다."
-        en: "It is set when the broker stores the record, and every consumer sees the same number."
+        en: "The offset is assigned when the broker stores the record, and every consumer sees the same number."
     source: https://kafka.apache.org/43/implementation/log/
 
   - id: no-word-of-42
@@ -432,7 +432,7 @@ questions:
         Offset:2  42  PAID
         ```
       en: |
-        Prescriptions in a pharmacy go the way drawn here. Customer 42 was never told that the medicine is ready. These are the contents of the two topics. Where do you look first?
+        The diagram shows how prescriptions flow through a pharmacy. Customer 42 was never told that their medicine was ready. Given the contents of the two topics below, where do you look first?
 
         ```figure
         type: flow
@@ -458,20 +458,20 @@ questions:
       - text: { ko: "접수 앱이 42번 처방전을 빠뜨렸는지", en: "The reception app: was 42 ever sent?" }
         why:
           ko: "`scripts` 토픽에 42번의 접수와 결제가 있으므로 접수 앱은 할 일을 했습니다."
-          en: "Topic `scripts` has 42 as received and paid, so the app has done its part."
+          en: "The `scripts` topic shows 42 as received and paid, so the app has done its part."
       - text: { ko: "안내판이 42번 레코드를 읽고도 놓쳤는지", en: "The notice board: did it read record 42 and lose it?" }
         why:
           ko: "`bags` 토픽에 42번이 없으므로 안내판은 알 방법이 없었습니다."
-          en: "Topic `bags` has nothing about 42, so the board could not know."
+          en: "The `bags` topic has no record for 42, so the board had no way of knowing."
       - text: { ko: "조제대에서 42번 약을 다 지었는지", en: "The dispensary: has 42 been packed?" }
         correct: true
         why:
           ko: "42번은 `scripts`까지 왔지만 `bags`에는 없습니다. 둘 사이에 있는 조제대에서 끊겼습니다."
-          en: "42 came as far as `scripts` and never to `bags`. Between the two is the dispensary."
+          en: "Prescription 42 reached `scripts` but never reached `bags`. The dispensary sits between the two."
       - text: { ko: "브로커가 42번을 지웠는지", en: "The broker: did it delete 42?" }
         why:
           ko: "`bags` 토픽의 오프셋이 0부터 빠짐없이 이어집니다. 중간 것 하나만 지워지는 일도 없습니다."
-          en: "The offsets in `bags` start at 0 without a gap, and no single record would be deleted from the middle."
+          en: "The offsets in `bags` run from 0 with no gaps, and a single record would not be deleted from the middle."
     source: https://kafka.apache.org/43/getting-started/uses/#stream-processing
 
   - id: how-long-it-took
@@ -484,24 +484,24 @@ questions:
         피자 가게가 네 토픽에 이벤트를 남깁니다. 본사에서 **주문한 때부터 문 앞에 도착할 때까지** 걸린 시간을 주문별로 알고 싶어 합니다.
         새 분석 서비스가 읽어야 할 토픽을 모두 고르세요. 모든 이벤트에는 주문 번호와 시각이 있습니다.
       en: |
-        A pizza shop writes events to four topics. The head office wants to know, for each order, how long it took **from the order to the customer's door**.
-        Tick every topic that the new service has to read. All events have the order's number and a time.
+        A pizza shop writes events to four topics. Head office wants to know how long each order took, **from ordering to arrival at the customer's door**.
+        Select every topic that the new analytics service has to read. Every event has an order number and a timestamp.
     choices:
-      - text: { ko: "`orders`: 손님이 주문했습니다.", en: "`orders`: a customer has ordered." }
+      - text: { ko: "`orders`: 손님이 주문했습니다.", en: "`orders`: a customer placed an order." }
         correct: true
         why:
           ko: "재기 시작하는 시각이 여기에 있습니다."
-          en: "Here is the time at which to start."
+          en: "This topic has the start time."
       - text: { ko: "`oven`: 피자가 오븐에 들어가거나 나왔습니다.", en: "`oven`: a pizza went into the oven or came out." }
         why:
           ko: "중간 과정입니다. 전체 시간을 재는 데는 필요하지 않습니다."
-          en: "That is on the way and not needed for the whole time."
+          en: "That is an intermediate step, which you do not need for the total time."
       - text: { ko: "`doorstep`: 피자를 건넸습니다.", en: "`doorstep`: the pizza was handed over." }
         correct: true
         why:
           ko: "끝나는 시각이 여기에 있습니다. 주문 번호가 같은 두 이벤트의 시각을 빼면 됩니다."
-          en: "Here is the time at which to stop. Take the difference of the two events with the same number."
-      - text: { ko: "`riders`: 배달원이 가게를 나섰습니다.", en: "`riders`: a rider has left the shop." }
+          en: "This topic has the end time. Take the difference between the two events with the same order number."
+      - text: { ko: "`riders`: 배달원이 가게를 나섰습니다.", en: "`riders`: a rider left the shop." }
         why:
           ko: "가게를 떠난 시각일 뿐, 문 앞에 도착한 시각이 아닙니다."
           en: "That is when the rider left, not when the pizza arrived."
@@ -524,7 +524,7 @@ questions:
         | 올빼미 | `bags-1` | 없음 |
         | 참새 | `bags-2` | `bags-3` |
       en: |
-        The programs that handle suitcases at an airport are named after birds. One suitcase is scanned. In which order do they work on it?
+        The programs that handle suitcases at an airport are named after birds. When a suitcase is scanned, in what order do they process it?
 
         | program | reads | writes |
         |---|---|---|
@@ -536,7 +536,7 @@ questions:
       - text: { ko: "두루미", en: "crane" }
         why:
           ko: "읽는 토픽이 없으니 여기서 시작합니다. 두루미는 프로듀서이기만 합니다."
-          en: "It reads no topic, so this is where it begins. The crane is only a producer."
+          en: "It reads no topic, so the flow starts here. The crane is only a producer."
       - text: { ko: "참새", en: "sparrow" }
         why:
           ko: "두루미가 쓴 `bags-2`를 읽습니다."
@@ -544,9 +544,9 @@ questions:
       - text: { ko: "제비", en: "swallow" }
         why:
           ko: "참새가 쓴 `bags-3`을 읽습니다. 읽고 쓰므로 컨슈머이면서 프로듀서입니다."
-          en: "It reads `bags-3`, which the sparrow writes. As it reads and writes, it is consumer and producer."
+          en: "It reads `bags-3`, which the sparrow writes. It both reads and writes, so it is a consumer and a producer."
       - text: { ko: "올빼미", en: "owl" }
         why:
           ko: "제비가 쓴 `bags-1`을 읽고 더 쓰지 않습니다. 여기서 끝납니다."
-          en: "It reads `bags-1`, which the swallow writes, and writes nothing. This is the end."
+          en: "It reads `bags-1`, which the swallow writes, and writes nothing. The flow ends here."
     source: https://kafka.apache.org/43/getting-started/uses/#stream-processing

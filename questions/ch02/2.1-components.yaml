@@ -3,45 +3,45 @@ section: "2.1"
 objectives:
   who-does-what:
     ko: "프로듀서, 브로커, 컨트롤러, 컨슈머 가운데 어디에 문제가 있는지 증상으로 짐작할 수 있다."
-    en: "Can tell from symptoms whether a producer, a broker, the controllers or a consumer is in trouble."
+    en: "Can tell from the symptoms whether the problem lies with a producer, a broker, the controllers or a consumer."
   topic-in-parts:
     ko: "토픽이 파티션으로 나뉘어 여러 브로커에 놓이는 구조를 읽어 낼 수 있다."
-    en: "Can see how a topic is divided into partitions that lie on several brokers."
+    en: "Can work out how a topic is split into partitions across several brokers."
   groups-share:
     ko: "컨슈머 그룹이 파티션을 나누어 맡는 규칙과 한계를 설명할 수 있다."
-    en: "Can explain how a consumer group shares partitions, and where that ends."
+    en: "Can explain how a consumer group shares partitions, and the limits of that sharing."
   finding-the-leader:
     ko: "클라이언트가 레코드를 보낼 브로커를 찾는 과정을 설명할 수 있다."
-    en: "Can explain how a client finds the broker to which a record goes."
+    en: "Can explain how a client finds the broker to send a record to."
 questions:
   - id: what-stopped
     kind: matching
     level: understand
     objective: who-does-what
     ask:
-      ko: "한 배송 회사의 Kafka에서 밤사이 생긴 일입니다. 증상마다 멈춘 것을 연결하세요. 이 회사의 토픽에는 복제본이 없습니다."
-      en: "These things happened overnight in the Kafka of a delivery company, whose topics have no replicas. Match each symptom with what had stopped."
+      ko: "한 배송 회사의 Kafka에서 밤사이 생긴 일입니다. 증상마다 멈춘 것을 연결하세요. 이 회사는 토픽을 복제하지 않습니다."
+      en: "A delivery company saw these symptoms in its Kafka system overnight. Its topics are not replicated. Match each symptom with the component that had stopped."
     pairs:
-      - left: { ko: "레코드는 계속 들어오는데 고객에게 알림이 가지 않았습니다.", en: "Records kept coming in, but customers got no notifications." }
+      - left: { ko: "레코드는 계속 들어오는데 고객에게 알림이 가지 않았습니다.", en: "Records kept arriving, but customers received no notifications." }
         right: { ko: "컨슈머", en: "A consumer" }
         why:
           ko: "토픽에는 쌓이고 있으므로 읽어서 알림을 보내는 쪽이 멈췄습니다."
-          en: "They are in the topic, so it is the reader which sends the notifications that stopped."
-      - left: { ko: "토픽의 끝이 새벽 2시부터 그대로이고, 읽는 쪽은 모두 다 읽었습니다.", en: "The end of a topic has not moved since 2 a.m., and all readers have read everything." }
+          en: "The records are in the topic, so the application that reads them and sends the notifications has stopped."
+      - left: { ko: "토픽의 끝이 새벽 2시부터 그대로이고, 읽는 쪽은 모두 다 읽었습니다.", en: "A topic's end offset has not moved since 2 a.m., and everything in it has been read." }
         right: { ko: "프로듀서", en: "A producer" }
         why:
           ko: "새로 들어오는 레코드가 없습니다. 쓰는 쪽부터 살펴보세요."
-          en: "Nothing new comes in. Look at those who write."
-      - left: { ko: "한 토픽의 파티션 6개 가운데 2개에만 쓰지도 읽지도 못했습니다.", en: "Of a topic's 6 partitions, 2 could be neither written nor read." }
+          en: "No new records are arriving. Check the applications that write to the topic."
+      - left: { ko: "한 토픽의 파티션 6개 가운데 2개에만 쓰지도 읽지도 못했습니다.", en: "2 of a topic's 6 partitions were unavailable for both reads and writes." }
         right: { ko: "브로커 한 대", en: "One broker" }
         why:
           ko: "그 브로커에 있던 파티션만 멈췄습니다. 나머지 파티션은 다른 브로커에 있습니다."
-          en: "Only the partitions on that broker are out. The others lie on other brokers."
-      - left: { ko: "쓰고 읽는 일은 되는데 새 토픽을 만들 수 없었습니다.", en: "Writing and reading went on, but no new topic could be made." }
-        right: { ko: "컨트롤러의 과반수", en: "Most of the controllers" }
+          en: "Only the partitions on that broker are offline. The rest are on other brokers."
+      - left: { ko: "쓰고 읽는 일은 되는데 새 토픽을 만들 수 없었습니다.", en: "Reads and writes continued, but no new topics could be created." }
+        right: { ko: "컨트롤러의 과반수", en: "A majority of the controllers" }
         why:
           ko: "토픽을 만들고 리더를 정하는 일은 컨트롤러가 맡습니다. 이미 있는 파티션은 브로커가 계속 처리합니다."
-          en: "Controllers create topics and choose leaders. Brokers go on serving the partitions that exist."
+          en: "Controllers create topics and elect leaders. Brokers keep serving the existing partitions."
     source: https://kafka.apache.org/43/operations/kraft/#controllers
 
   - id: folders-of-a-broker
@@ -63,7 +63,7 @@ questions:
         replication-offset-checkpoint
         ```
       en: |
-        This is the data directory of one broker. How many **partitions of topic `trips`** are on this broker?
+        This is one broker's data directory. How many **partitions of the `trips` topic** are on this broker?
 
         ```text
         $ ls data
@@ -80,7 +80,7 @@ questions:
       - when: "3"
         why:
           ko: "`trips-eu-0`은 다른 토픽 `trips-eu`의 파티션 0입니다. 마지막 `-` 뒤의 숫자가 파티션 번호입니다."
-          en: "`trips-eu-0` is partition 0 of another topic, `trips-eu`. The partition is the number after the last `-`."
+          en: "`trips-eu-0` is partition 0 of a different topic, `trips-eu`. The partition number comes after the last `-`."
       - when: "5"
         why:
           ko: "`trips-5`는 파티션이 5개라는 뜻이 아니라 5번 파티션이라는 뜻입니다."
@@ -88,16 +88,16 @@ questions:
       - when: "6"
         why:
           ko: "토픽 전체의 파티션이 6개일 수는 있지만, 이 브로커에는 그중 일부만 있습니다."
-          en: "The whole topic may have 6, but only some of them are on this broker."
+          en: "The topic may have 6 partitions in total, but only some of them are on this broker."
     explain:
       ko: "디렉터리 이름은 `토픽-파티션` 모양입니다. 여기에는 `trips` 토픽의 1번과 5번 파티션이 있고, 나머지는 다른 브로커에 있습니다."
-      en: "Directories are named after topic and partition. Partitions 1 and 5 of `trips` are here; the others are on other brokers."
+      en: "Each directory is named after its topic and partition. Partitions 1 and 5 of `trips` are here; the rest are on other brokers."
     accept: [ "2", "2개" ]
     reject: [ "3", "6", "5" ]
     solution:
       text:
         ko: "폴더 이름에서 마지막 `-` 뒤의 번호를 떼면 토픽 이름이 남습니다. 정확히 `trips`가 남는 것은 `trips-1`과 `trips-5`입니다."
-        en: "Remove the number after the last `-` from a folder's name, and the topic's name is left. Exactly `trips` is left of `trips-1` and `trips-5`."
+        en: "To get the topic name, remove the last `-` and the number after it from the directory name. Only `trips-1` and `trips-5` leave exactly `trips`."
     source: https://kafka.apache.org/43/implementation/log/
 
   - id: record-512
@@ -108,25 +108,25 @@ questions:
       ko: |
         고객 센터에서 "`refunds` 토픽의 512번 레코드가 이상하니 봐 달라"고 합니다. `refunds` 토픽은 파티션이 8개입니다. 레코드를 찾으려면 무엇을 더 물어봐야 할까요?
       en: |
-        The help desk writes: "There is something wrong with record 512 of topic `refunds`. Please have a look." The topic has 8 partitions. What else do you have to know to find the record?
+        The help desk writes: "There is something wrong with record 512 in the `refunds` topic. Could you take a look?" The topic has 8 partitions. What else do you need to know to find the record?
     choices:
       - text: { ko: "레코드를 저장한 브로커의 주소", en: "The address of the broker that stores it" }
         why:
           ko: "파티션을 알면 어느 브로커에 있는지는 클라이언트가 알아서 찾습니다."
-          en: "Once the partition is known, the client finds the broker by itself."
-      - text: { ko: "레코드가 있는 파티션", en: "The number of its partition" }
+          en: "Once you know the partition, the client finds the broker automatically."
+      - text: { ko: "레코드가 있는 파티션", en: "The partition that it is in" }
         correct: true
         why:
           ko: "오프셋은 파티션마다 0부터 따로 셉니다. 512번 레코드가 최대 8개 있을 수 있습니다."
-          en: "Each partition counts its offsets from 0, so there may be up to 8 records with number 512."
+          en: "Each partition numbers its offsets from 0, so up to 8 records could have offset 512."
       - text: { ko: "레코드를 보낸 프로듀서의 이름", en: "The name of the producer that sent it" }
         why:
           ko: "프로듀서의 이름으로는 레코드를 찾을 수 없습니다. 위치는 토픽, 파티션, 오프셋으로 정해집니다."
-          en: "Records are not found by their producers. Topic, partition and offset say where a record is."
-      - text: { ko: "더 물어볼 것 없이 바로 조회 가능", en: "Nothing else; that is all it takes" }
+          en: "You cannot look up a record by its producer. A record is located by topic, partition and offset."
+      - text: { ko: "더 물어볼 것 없이 바로 조회 가능", en: "Nothing else; that is enough to find it" }
         why:
           ko: "파티션이 하나인 토픽이라면 충분합니다. 여기서는 어느 파티션의 512번인지 알 수 없습니다."
-          en: "That would do for a topic with one partition. Here you do not know which 512 is meant."
+          en: "That would be enough for a single-partition topic. Here you do not know which partition's offset 512 is meant."
     source: https://kafka.apache.org/43/implementation/log/
 
   - id: half-way-through-the-firewall
@@ -143,7 +143,7 @@ questions:
         Node may not be available.
         ```
       en: |
-        A new server sends game scores, and some of them fail. Its settings say only `bootstrap.servers=kafka-1:9092`; the brokers are `kafka-1`, `kafka-2` and `kafka-3`. What is the most likely cause?
+        A new server sends game scores, but some of the sends fail. Its configuration lists only `bootstrap.servers=kafka-1:9092`, and the brokers are `kafka-1`, `kafka-2` and `kafka-3`. What is the most likely cause?
 
         ```text
         WARN [Producer clientId=producer-1] Connection to node 2
@@ -151,23 +151,23 @@ questions:
         Node may not be available.
         ```
     choices:
-      - text: { ko: "설정에 `kafka-2`가 없어서 프로듀서가 그 주소를 모릅니다.", en: "The producer does not know `kafka-2`, as it is not in the settings." }
+      - text: { ko: "설정에 `kafka-2`가 없어서 프로듀서가 그 주소를 모릅니다.", en: "The producer does not know about `kafka-2`, as it is not in the configuration." }
         why:
           ko: "경고에 `kafka-2`의 주소가 나옵니다. `kafka-1`이 알려 주었기 때문에 접속을 시도한 것입니다."
-          en: "The warning shows its address. The producer has it from `kafka-1` and tried to connect."
-      - text: { ko: "`kafka-1`이 바빠서 받은 점수를 `kafka-2`로 넘기지 못합니다.", en: "`kafka-1` is too busy to pass the scores on to `kafka-2`." }
+          en: "The warning shows that broker's address. The producer learnt it from `kafka-1` and tried to connect."
+      - text: { ko: "`kafka-1`이 바빠서 받은 점수를 `kafka-2`로 넘기지 못합니다.", en: "`kafka-1` is too busy to forward the scores to `kafka-2`." }
         why:
           ko: "브로커가 대신 전달해 주지 않습니다. 경고를 남긴 것도 브로커가 아니라 프로듀서입니다."
-          en: "Brokers do not pass records on for a producer. And it is the producer that gives the warning, not a broker."
-      - text: { ko: "새 서버에서 `kafka-2`로 가는 길이 방화벽에 막혀 있습니다.", en: "A firewall stands between the new server and `kafka-2`." }
+          en: "Brokers do not forward records on a producer's behalf. Also, the warning comes from the producer, not from a broker."
+      - text: { ko: "새 서버에서 `kafka-2`로 가는 길이 방화벽에 막혀 있습니다.", en: "A firewall blocks traffic from the new server to `kafka-2`." }
         correct: true
         why:
           ko: "프로듀서는 파티션의 리더 브로커에 직접 보냅니다. 그래서 클라이언트는 모든 브로커에 접속할 수 있어야 합니다."
-          en: "A producer sends straight to the leader of each partition, so clients must be able to reach every broker."
+          en: "A producer sends directly to each partition's leader, so clients must be able to reach every broker."
       - text: { ko: "점수를 읽는 컨슈머가 `kafka-2`에 접속해 있지 않습니다.", en: "No consumer is connected to `kafka-2`." }
         why:
           ko: "쓰기는 컨슈머가 있는지와 상관없습니다."
-          en: "Writing has nothing to do with consumers."
+          en: "Writes do not depend on whether any consumer is connected."
     source: https://kafka.apache.org/43/design/design/#the-producer
 
   - id: all-taken-already
@@ -176,15 +176,15 @@ questions:
     objective: groups-share
     ask:
       ko: "수영장 예약 토픽의 파티션은 3개이고, 문자 서비스의 컨슈머 3개가 하나씩 읽고 있습니다. 이제 통계 서비스가 자기 그룹으로 같은 토픽을 구독하면, 남은 파티션이 없어 아무것도 받지 못합니다."
-      en: "A swimming pool's topic of bookings has 3 partitions, and 3 consumers of the text message service read one each. If the statistics service now subscribes to the topic with a group of its own, it gets nothing, as no partition is left."
+      en: "A swimming pool's bookings topic has 3 partitions, and the text message service's 3 consumers read one each. If the statistics service now subscribes to the topic with its own group, it receives nothing, because no partitions are left."
     answer: false
     why:
       "true":
         ko: "파티션을 나누어 맡는 것은 같은 그룹 안에서의 일입니다. 다른 그룹이 몇 개를 읽든 상관없습니다."
-        en: "Partitions are shared out within one group. What another group reads does not matter."
+        en: "Partitions are divided up within each group. It does not matter what another group is reading."
       "false":
         ko: "그룹마다 모든 파티션을 따로 읽습니다. 통계 서비스는 컨슈머 하나로도 세 파티션을 모두 받습니다."
-        en: "Each group reads all partitions for itself. Even with a single consumer the statistics service gets all 3."
+        en: "Each group reads all the partitions independently. Even with a single consumer, the statistics service gets all 3."
     source: https://kafka.apache.org/43/getting-started/introduction/#main-concepts-and-terminology
 
   - id: first-record-of-the-day
@@ -206,7 +206,7 @@ questions:
 
         프로듀서에게 필요해지는 순서대로 브로커를 놓으세요.
       en: |
-        A cluster has 4 brokers. A producer that has just started sends 3 records to topic `meters`: the first goes to partition 2, the next to 0 and the last to 1. Each is sent after the one before it was stored.
+        A cluster has 4 brokers. A producer that has just started sends 3 records to the `meters` topic: the first goes to partition 2, the second to partition 0 and the last to partition 1. It sends each record only after the previous one has been stored.
 
         ```text
         bootstrap.servers=broker3:9092
@@ -221,11 +221,11 @@ questions:
       - text: { ko: "브로커 3", en: "broker 3" }
         why:
           ko: "설정에 적힌 브로커에 먼저 접속해 파티션과 리더의 목록을 받습니다."
-          en: "It first connects to the broker in its settings, which tells it the partitions and their leaders."
+          en: "The producer first connects to the broker in its configuration, which returns the partitions and their leaders."
       - text: { ko: "브로커 1", en: "broker 1" }
         why:
           ko: "첫 레코드가 들어갈 파티션 2의 리더입니다. 브로커 3을 거치지 않고 직접 보냅니다."
-          en: "It leads partition 2, where the first record goes. The producer sends it there directly, not by way of broker 3."
+          en: "It leads partition 2, where the first record goes. The producer sends to it directly, not through broker 3."
       - text: { ko: "브로커 4", en: "broker 4" }
         why:
           ko: "파티션 0의 리더입니다."
@@ -244,23 +244,23 @@ questions:
       ko: |
         병동별 침대 상태가 파티션이 5개인 `beds` 토픽에 들어옵니다. 한 그룹의 컨슈머 `C1`, `C2`가 최대한 고르게 나누어 읽도록 파티션의 담당을 정하세요. 알맞은 답은 여러 가지입니다.
       en: |
-        The state of hospital beds goes into topic `beds` with 5 partitions. Consumers `C1` and `C2` of one group are to share them as evenly as possible. Choose an owner for each partition. There is more than one right answer.
+        Hospital bed status updates are written to the `beds` topic, which has 5 partitions. Consumers `C1` and `C2` are in the same group. Assign each partition to one of them, as evenly as possible. There is more than one correct answer.
     of: partitions
     items: [ beds-0, beds-1, beds-2, beds-3, beds-4 ]
     owners: [ C1, C2 ]
     rule: balanced
     why:
       ko: "파티션 하나는 한 컨슈머가 맡으므로 5개를 똑같이 나눌 수는 없습니다. 한쪽이 3개, 다른 쪽이 2개를 맡으면 가장 고릅니다."
-      en: "A partition has one owner, so 5 cannot be halved. Three and two is as even as it gets."
+      en: "Each partition goes to one consumer, so 5 partitions cannot be split equally. Three and two is as even as it gets."
     mistakes:
       - when: { beds-0: [ C1 ], beds-1: [ C1 ], beds-2: [ C1 ], beds-3: [ C1 ] }
         why:
           ko: "`C1`이 4개 이상을 맡으면 `C2`와 차이가 큽니다. 하나를 넘기세요."
-          en: "With 4 or more for `C1` the difference is too large. Hand one over."
+          en: "With 4 or more partitions on `C1`, the split is too uneven. Move one to the other consumer."
       - when: { beds-0: [ C2 ], beds-1: [ C2 ], beds-2: [ C2 ], beds-3: [ C2 ] }
         why:
           ko: "`C2`가 4개 이상을 맡으면 `C1`과 차이가 큽니다. 하나를 넘기세요."
-          en: "With 4 or more for `C2` the difference is too large. Hand one over."
+          en: "With 4 or more partitions on `C2`, the split is too uneven. Move one to the other consumer."
     source: https://kafka.apache.org/43/design/design/#consumer-position
 
   - id: share-of-the-stream
@@ -277,8 +277,8 @@ questions:
         CCTV 분석 결과가 파티션이 {partitions}개인 토픽에 초당 {rate} MB씩 들어옵니다. 데이터는 파티션마다 같은 양이고, 파티션의 리더는 브로커 {brokers}대에 최대한 고르게 놓여 있습니다.
         **리더를 맡은 브로커 한 대**가 프로듀서에게서 받는 양은 초당 몇 MB인가요?
       en: |
-        Results from surveillance cameras go into a topic with {partitions} partitions, {rate} MB a second. Each partition gets the same share, and their leaders are spread over {brokers} brokers as evenly as possible.
-        How many MB a second does **one broker that leads any of them** receive from producers?
+        CCTV analysis results are written at {rate} MB per second to a topic with {partitions} partitions. Each partition receives the same share, and the leaders are spread as evenly as possible across {brokers} brokers.
+        How many MB per second does **each broker that leads a partition** receive from producers?
     answer: rate / min(partitions, brokers)
     unit: MB/s
     units: { MB/s: 1, MB: 1, MBps: 1 }
@@ -286,15 +286,15 @@ questions:
       - when: rate / partitions
         why:
           ko: "파티션 하나가 받는 양입니다. 브로커 한 대가 리더를 맡은 파티션이 여러 개입니다."
-          en: "That is what one partition gets. Here a broker leads several of them."
+          en: "That is what one partition receives. Here each broker leads several partitions."
       - when: rate / brokers
         why:
           ko: "파티션이 브로커보다 적어서 쉬는 브로커가 있습니다. 받는 브로커는 파티션 수만큼뿐입니다."
-          en: "There are fewer partitions than brokers, so some brokers get nothing. Only as many as there are partitions receive data."
+          en: "There are fewer partitions than brokers, so some brokers receive nothing. Only one broker per partition receives data."
       - when: rate
         why:
           ko: "토픽 전체가 받는 양입니다. 파티션을 나누어 맡은 브로커들이 함께 받습니다."
-          en: "That is what the whole topic gets. The brokers that lead its partitions share it."
+          en: "That is what the whole topic receives. It is split between the brokers that lead its partitions."
     accept:
       - { given: { rate: 60, partitions: 12, brokers: 3 }, text: "20 MB" }
       - { given: { rate: 60, partitions: 2, brokers: 6 }, text: "30" }
@@ -310,7 +310,7 @@ questions:
         - say: { ko: "리더를 가진 브로커 수", en: "Brokers that lead a partition" }
           name: n
           value: min(partitions, brokers)
-        - say: { ko: "한 대가 받는 양", en: "Share of each" }
+        - say: { ko: "한 대가 받는 양", en: "Share per broker" }
           value: rate / n
           unit: MB/s
     source: https://kafka.apache.org/43/getting-started/introduction/#main-concepts-and-terminology
@@ -321,15 +321,15 @@ questions:
     objective: who-does-what
     ask:
       ko: "컨트롤러 역할만 맡은 서버의 디스크에는 프로듀서가 보낸 레코드가 저장되지 않습니다."
-      en: "A server that is only a controller has none of the producers' records on its disk."
+      en: "A controller-only server stores none of the producers' records on its disk."
     answer: true
     why:
       "true":
         ko: "컨트롤러는 어떤 토픽이 있고 누가 리더인지 같은 클러스터의 정보만 저장합니다."
-        en: "Controllers keep what is known about the cluster: which topics there are, who leads what."
+        en: "Controllers store only information about the cluster, such as which topics exist and which broker leads each partition."
       "false":
         ko: "레코드는 브로커가 저장합니다. 컨트롤러가 저장하는 것은 토픽과 리더에 관한 정보입니다."
-        en: "Brokers store records. What controllers store is information about topics and leaders."
+        en: "Brokers store records. Controllers store information about topics and leaders."
     source: https://kafka.apache.org/43/operations/kraft/#process-roles
 
   - id: fourth-scoreboard
@@ -348,7 +348,7 @@ questions:
         board   console-consumer-c98a1c41-…  1
         ```
       en: |
-        Scores appeared too late, so a fourth consumer was added to the three of the scoreboard. It is no faster at all. What has to change?
+        Match scores were appearing late, so the scoreboard was scaled from three consumers to four. It is no faster than before. What needs to change?
 
         ```text
         GROUP   CONSUMER-ID                  #PARTITIONS
@@ -361,20 +361,20 @@ questions:
       - text: { ko: "네 번째 컨슈머를 다시 시작해 파티션을 받게 합니다.", en: "Restart the fourth consumer, so that it gets a partition." }
         why:
           ko: "나누어 줄 파티션이 3개뿐입니다. 다시 시작하면 다른 컨슈머가 놀 뿐입니다."
-          en: "There are only 3 to be shared. After a restart, another consumer may be the idle one."
-      - text: { ko: "토픽의 파티션을 4개 이상으로 늘립니다.", en: "Give the topic 4 partitions or more." }
+          en: "There are only 3 partitions to assign. A restart might just leave a different consumer idle."
+      - text: { ko: "토픽의 파티션을 4개 이상으로 늘립니다.", en: "Increase the topic to at least 4 partitions." }
         correct: true
         why:
           ko: "한 그룹에서 파티션 하나는 한 컨슈머만 읽습니다. 파티션이 3개면 넷째 컨슈머는 할 일이 없습니다."
-          en: "Within a group, a partition has one reader. With 3 partitions, a fourth consumer has nothing to do."
+          en: "Within a group, each partition is read by only one consumer. With 3 partitions, a fourth consumer has nothing to do."
       - text: { ko: "네 번째 컨슈머를 새 그룹으로 옮깁니다.", en: "Move the fourth consumer to a group of its own." }
         why:
-          ko: "새 그룹은 모든 점수를 처음부터 따로 받습니다. 원래 그룹의 일이 줄지 않습니다."
-          en: "A new group gets all scores once more for itself. The first group has as much to do as before."
+          ko: "새 그룹은 모든 점수를 따로 받습니다. 원래 그룹의 일이 줄지 않습니다."
+          en: "A new group receives all the scores independently. The original group has as much work as before."
       - text: { ko: "브로커를 한 대 더 늘립니다.", en: "Add a broker." }
         why:
           ko: "브로커가 늘어도 토픽의 파티션은 저절로 늘지 않습니다."
-          en: "With another broker the topic still has 3 partitions."
+          en: "Adding a broker does not add partitions: the topic still has 3."
     source: https://kafka.apache.org/43/design/design/#consumer-position
 
   - id: one-box-is-dark
@@ -384,7 +384,7 @@ questions:
     scoring: right-minus-wrong
     ask:
       ko: |
-        복제본 없이 만든 토픽 `meters`가 그림처럼 놓여 있는데 브로커 2가 꺼졌습니다. 맞는 설명을 모두 고르세요.
+        복제 없이 만든 토픽 `meters`가 그림처럼 놓여 있는데 브로커 2가 꺼졌습니다. 맞는 설명을 모두 고르세요.
 
         ```figure
         type: boxes
@@ -403,7 +403,7 @@ questions:
               - leader: meters-2
         ```
       en: |
-        Topic `meters` was made without replicas and lies on the brokers as drawn. Broker 2 is down. Tick everything that is true.
+        The `meters` topic is not replicated, and its partitions are placed as shown in the diagram. Broker 2 is down. Select every statement that is true.
 
         ```figure
         type: boxes
@@ -430,20 +430,20 @@ questions:
       - text: { ko: "어느 파티션에도 쓸 수 없습니다.", en: "No partition can be written to." }
         why:
           ko: "파티션은 저마다 따로 움직입니다. `meters-1`만 멈췄습니다."
-          en: "Each partition works by itself. Only `meters-1` is out."
+          en: "Partitions are independent of one another. Only `meters-1` is offline."
       - text: { ko: "브로커 2가 돌아오면 `meters-1`의 레코드를 다시 읽을 수 있습니다.", en: "When broker 2 is back, the records in `meters-1` can be read again." }
         correct: true
         why:
           ko: "레코드는 브로커 2의 디스크에 남아 있습니다. 디스크가 망가졌다면 잃습니다."
-          en: "They are still on its disk. Had the disk broken, they would be lost."
+          en: "The records are still on that broker's disk. If the disk had failed, they would be lost."
       - text: { ko: "`meters-1`의 레코드는 브로커 1이나 3에서 읽을 수 있습니다.", en: "The records in `meters-1` can be read from broker 1 or 3." }
         why:
-          ko: "복제본이 없으므로 `meters-1`은 브로커 2에만 있습니다."
-          en: "Without replicas, `meters-1` is only on broker 2."
-      - text: { ko: "새 레코드는 `meters-1` 대신 새로 생긴 `meters-4`에 들어갑니다.", en: "New records go to a new partition `meters-4` in place of `meters-1`." }
+          ko: "복제하지 않았으므로 `meters-1`은 브로커 2에만 있습니다."
+          en: "Without replication, `meters-1` exists only on broker 2."
+      - text: { ko: "새 레코드는 `meters-1` 대신 새로 생긴 `meters-4`에 들어갑니다.", en: "New records go to a new partition, `meters-4`, instead of `meters-1`." }
         why:
           ko: "브로커가 꺼져도 파티션이 새로 생기지 않습니다."
-          en: "No partition is created because a broker is down."
+          en: "Kafka does not create a new partition when a broker goes down."
     source: https://kafka.apache.org/43/design/design/#replication
 
   - id: leaders-of-a-topic
@@ -456,7 +456,7 @@ questions:
       ko: |
         `localhost:9092` 클러스터에서 `{topic}` 토픽에 파티션이 몇 개 있고 **파티션마다 어느 브로커가 리더인지** 보는 명령을 작성하세요.
       en: |
-        Write the command that shows how many partitions topic `{topic}` has and **which broker leads each of them**. The cluster is at `localhost:9092`.
+        Write the command that shows how many partitions the `{topic}` topic has and **which broker leads each of them**. The cluster is at `localhost:9092`.
     answers:
       - kafka-topics.sh --bootstrap-server localhost:9092 --describe --topic {topic}
     optional: [ --command-config, --exclude-internal ]
@@ -464,20 +464,20 @@ questions:
       - when: { has: [ --list ] }
         why:
           ko: "`--list`는 토픽의 이름만 보여 줍니다."
-          en: "`--list` only shows the names of topics."
+          en: "`--list` shows only topic names."
       - when: { lacks: [ --topic ] }
         credit: 0.5
         why:
           ko: "`--topic`이 없으면 모든 토픽이 나옵니다. 볼 토픽을 지정하세요."
-          en: "Without `--topic` every topic is shown. Name the one you want."
+          en: "Without `--topic`, the output covers every topic. Specify the one you want."
       - when: { tool: kafka-consumer-groups }
         why:
           ko: "그 도구는 컨슈머 그룹이 어디까지 읽었는지 보여 줍니다. 리더는 토픽의 정보입니다."
-          en: "That tool shows how far consumer groups have read. Leaders belong to the topic."
+          en: "That tool shows how far consumer groups have read. Leaders are part of a topic's description."
       - when: { tool: kafka-metadata-quorum }
         why:
           ko: "그 도구가 보여 주는 리더는 컨트롤러의 리더입니다. 파티션의 리더는 토픽을 조회해야 나옵니다."
-          en: "The leader shown by that tool is the one of the controllers. For partitions, look at the topic."
+          en: "That tool shows the leader of the controller quorum. For partition leaders, describe the topic."
     accept:
       - { given: { topic: trips }, text: "bin/kafka-topics.sh --describe --topic trips --bootstrap-server localhost:9092" }
       - { given: { topic: scores }, text: "kafka-topics --bootstrap-server=localhost:9092 --topic=scores --describe" }
@@ -510,7 +510,7 @@ questions:
         Partition: 2  Leader: 2        Partition: 5  Leader: 1
         ```
       en: |
-        Taxis send records of their trips with the taxi's number as the key. The first lines were read from the topic; below are the leaders of its partitions. To **which broker** does the next record of `taxi-3` go? Give its number. (The number of partitions stays the same.)
+        Taxis send trip records keyed by taxi number. The first lines below were read from the topic, and the rest show its partition leaders. **Which broker** receives the next record for `taxi-3`? Enter its ID. (The number of partitions does not change.)
 
         ```text
         Partition:5  Offset:0  taxi-3  START
@@ -526,21 +526,21 @@ questions:
       - when: "2"
         why:
           ko: "택시 번호 3과 파티션 3은 관계가 없습니다. `taxi-3`의 레코드가 들어 있는 파티션을 먼저 찾으세요."
-          en: "Taxi 3 has nothing to do with partition 3. First find the partition that has the records of `taxi-3`."
+          en: "Taxi 3 has nothing to do with partition 3. First find the partition that holds the records for `taxi-3`."
       - when: "5"
         why:
           ko: "5는 파티션의 번호입니다. 그 파티션의 리더가 몇 번 브로커인지 보세요."
-          en: "5 is the partition. Now see which broker leads it."
+          en: "5 is the partition number. Now check which broker leads that partition."
       - when: "3"
         why:
           ko: "키에 있는 숫자는 브로커 번호가 아닙니다. 키로 파티션이 정해지고, 그 파티션의 리더가 레코드를 받습니다."
-          en: "The number in the key is not a broker. The key decides about the partition, and its leader gets the record."
+          en: "The number in the key is not a broker ID. The key determines the partition, and that partition's leader receives the record."
     accept: [ "1", "1번" ]
     reject: [ "2", "3", "5" ]
     solution:
       text:
         ko: "키 → 파티션 → 리더 순서로 따라갑니다. `taxi-3`의 레코드는 파티션 5에 있고, 같은 키는 같은 파티션으로 갑니다. 파티션 5의 리더는 브로커 1입니다."
-        en: "Follow key → partition → leader. The record of `taxi-3` is in partition 5, and the same key always goes to the same partition. The leader of partition 5 is broker 1."
+        en: "Follow key → partition → leader. The record for `taxi-3` is in partition 5, and the same key always goes to the same partition. The leader of partition 5 is broker 1."
     source: https://kafka.apache.org/43/design/design/#the-producer
 
   - id: five-in-the-list
@@ -550,13 +550,13 @@ questions:
     retired: true
     ask:
       ko: "브로커가 5대인 클러스터의 모든 파티션에 쓰려면 프로듀서의 `bootstrap.servers`에 5대를 모두 적어야 합니다."
-      en: "To write to all partitions of a cluster with 5 brokers, a producer needs all 5 of them in `bootstrap.servers`."
+      en: "To write to every partition in a cluster of 5 brokers, a producer must list all 5 in `bootstrap.servers`."
     answer: false
     why:
       "true":
         ko: "처음 접속한 브로커가 나머지 브로커와 파티션의 리더를 알려 줍니다. 한 대가 꺼졌을 때를 생각해 두세 대쯤 적으면 됩니다."
-        en: "The first broker tells about all others and about who leads which partition. Two or three are enough, in case one of them is down."
+        en: "The first broker it reaches returns all the other brokers and the partition leaders. Listing two or three is enough, in case one is down."
       "false":
         ko: "목록은 처음 접속할 때만 쓰입니다. 그래도 한 대만 적으면 그 한 대가 꺼졌을 때 시작하지 못합니다."
-        en: "The list only serves for the first contact. Yet with a single entry a client cannot start while that broker is down."
+        en: "The list is used only for the initial connection. With a single entry, though, a client cannot start while that broker is down."
     source: https://kafka.apache.org/43/configuration/producer-configs/#producerconfigs_bootstrap.servers

@@ -3,16 +3,16 @@ section: "2.2"
 objectives:
   cluster-metadata:
     ko: "메타데이터가 무엇이고 KRaft에서 어디에 저장되는지 설명할 수 있다."
-    en: "Can explain what metadata is and where KRaft keeps it."
+    en: "Can explain what metadata is and where KRaft stores it."
   majority:
     ko: "컨트롤러가 몇 대까지 멈춰도 되는지 계산하고, 그보다 많이 멈추면 생기는 일을 안다."
-    en: "Can work out how many controllers may fail, and knows what happens when more do."
+    en: "Can calculate how many controller failures a cluster tolerates, and knows what happens when more fail."
   why-kraft:
     ko: "KRaft가 ZooKeeper를 대신하면서 무엇이 나아졌는지 설명할 수 있다."
-    en: "Can explain what became better when KRaft replaced ZooKeeper."
+    en: "Can explain what improved when KRaft replaced ZooKeeper."
   leaving-zookeeper:
     ko: "설정과 명령에서 ZooKeeper 시절의 흔적을 알아보고 4.x로 옮기는 길을 말할 수 있다."
-    en: "Can recognise what is left from ZooKeeper in settings and commands, and knows the way to 4.x."
+    en: "Can recognise ZooKeeper-era settings and commands, and knows the upgrade path to 4.x."
 questions:
   - id: will-not-start
     kind: single-choice
@@ -35,7 +35,7 @@ questions:
         which has no default value.
         ```
       en: |
-        One broker of a healthy 3.9 cluster was upgraded to 4.3 and kept its settings. Now it does not start. What should be done so that no data is lost?
+        You upgraded one broker in a healthy 3.9 cluster to 4.3 without changing its configuration, and now it will not start. How do you fix this without losing data?
 
         ```properties
         broker.id=1
@@ -53,16 +53,16 @@ questions:
       - text: { ko: "설정에 `process.roles=broker`를 더합니다.", en: "Add the line `process.roles=broker`." }
         why:
           ko: "토픽과 리더의 정보는 아직 ZooKeeper에 있습니다. 4.3은 그것을 읽지 못하므로 한 줄로 해결되지 않습니다."
-          en: "What is known of topics and leaders is still in ZooKeeper, which 4.3 cannot read. One line will not mend that."
-      - text: { ko: "3.9로 되돌리고, 클러스터를 KRaft로 옮긴 뒤에 올립니다.", en: "Go back to 3.9, move the cluster to KRaft, then upgrade." }
+          en: "The topic and leader metadata is still in ZooKeeper, which 4.3 cannot read. One extra line will not fix that."
+      - text: { ko: "3.9로 되돌리고, 클러스터를 KRaft로 옮긴 뒤에 올립니다.", en: "Roll back to 3.9, migrate the cluster to KRaft, then upgrade." }
         correct: true
         why:
           ko: "4.0부터 ZooKeeper 모드가 없어졌습니다. ZooKeeper의 정보를 KRaft로 옮기는 기능은 3.x에만 있고, 3.9가 마지막입니다."
-          en: "ZooKeeper mode is gone since 4.0. Only 3.x can move its data to KRaft, and 3.9 is the last of them."
-      - text: { ko: "ZooKeeper를 4.3과 맞는 최신 버전으로 올립니다.", en: "Upgrade ZooKeeper to a version that fits 4.3." }
+          en: "ZooKeeper mode was removed in 4.0. Only 3.x can migrate ZooKeeper metadata to KRaft, and 3.9 is the last 3.x release."
+      - text: { ko: "ZooKeeper를 4.3과 맞는 최신 버전으로 올립니다.", en: "Upgrade ZooKeeper to a version that supports 4.3." }
         why:
           ko: "4.3에 맞는 ZooKeeper는 없습니다. 어떤 버전이든 접속하지 않습니다."
-          en: "There is none. Kafka 4.3 does not connect to any ZooKeeper."
+          en: "No such version exists. Kafka 4.3 does not connect to ZooKeeper at all."
       - text: { ko: "`log.dirs`를 비우고 새 브로커로 다시 시작합니다.", en: "Empty `log.dirs` and start it as a new broker." }
         why:
           ko: "데이터만 잃고 같은 오류가 납니다."
@@ -88,7 +88,7 @@ questions:
         zookeeper is not a recognized option
         ```
       en: |
-        A script from years ago fails on the new cluster. Rewrite its command so that it makes the same topic with Kafka 4.3, whose broker is at `localhost:9092`.
+        A script written years ago fails on the new cluster. Rewrite the command so that it creates the same topic on the Kafka 4.3 broker at `localhost:9092`.
 
         ```text
         $ kafka-topics.sh --zookeeper zk1:2181 \
@@ -108,17 +108,17 @@ questions:
       - when: { has: [ --broker-list ] }
         why:
           ko: "`--broker-list`도 예전 옵션입니다. 지금은 모든 도구가 같은 옵션으로 브로커의 주소를 받습니다."
-          en: "`--broker-list` is of the past as well. Today all tools take the broker's address by the same option."
+          en: "`--broker-list` is obsolete too. All the tools now use the same option for the broker address."
       - when: { lacks: [ --replication-factor ] }
         credit: 0.5
         why:
           ko: "복제 계수가 빠졌습니다. 같은 토픽을 만들려면 원래 명령의 값을 그대로 옮기세요."
-          en: "The replication factor is missing. To make the same topic, keep the values of the old command."
+          en: "The replication factor is missing. To create the same topic, keep the values from the old command."
       - when: { lacks: [ --partitions ] }
         credit: 0.5
         why:
           ko: "파티션 수가 빠졌습니다. 같은 토픽을 만들려면 원래 명령의 값을 그대로 옮기세요."
-          en: "The number of partitions is missing. To make the same topic, keep the values of the old command."
+          en: "The number of partitions is missing. To create the same topic, keep the values from the old command."
     accept:
       - { given: { topic: news, p: 3 }, text: "bin/kafka-topics.sh --create --topic news --partitions 3 --replication-factor 2 --bootstrap-server localhost:9092" }
       - { given: { topic: radio, p: 6 }, text: "kafka-topics --bootstrap-server=localhost:9092 --create --topic=radio --replication-factor=2 --partitions=6" }
@@ -130,7 +130,7 @@ questions:
     solution:
       text:
         ko: "지금의 도구는 ZooKeeper가 아니라 브로커에 요청합니다. `--zookeeper zk1:2181`을 `--bootstrap-server localhost:9092`로 바꾸고, 나머지 옵션은 그대로 둡니다."
-        en: "Today's tools talk to a broker, not to ZooKeeper. Replace `--zookeeper zk1:2181` with `--bootstrap-server localhost:9092` and keep the other options."
+        en: "The tools now talk to a broker, not to ZooKeeper. Replace `--zookeeper zk1:2181` with `--bootstrap-server localhost:9092` and keep the other options."
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#adding-and-removing-topics
 
   - id: how-many-may-fail
@@ -143,21 +143,21 @@ questions:
       ko: |
         컨트롤러 {controllers}대로 이루어진 쿼럼이 있습니다. 메타데이터를 계속 바꿀 수 있으려면 **최대 몇 대**까지 멈춰도 되나요?
       en: |
-        A quorum has {controllers} controllers. **At most how many** of them may be down so that metadata can still be changed?
+        A quorum has {controllers} controllers. What is the **maximum number** that can be down while metadata can still be changed?
     answer: floor((controllers - 1) / 2)
     mistakes:
       - when: floor(controllers / 2)
         why:
           ko: "짝수일 때 절반이 멈추면 남은 절반은 과반수가 아닙니다. 절반보다 **많이** 남아 있어야 합니다."
-          en: "If half of an even number is down, the other half is no majority. **More** than half must remain."
+          en: "If half of an even number of controllers are down, the other half is not a majority. **More** than half must stay up."
       - when: floor(controllers / 2) + 1
         why:
           ko: "멈춰도 되는 수가 아니라 남아 있어야 하는 수입니다."
-          en: "That is how many must remain, not how many may fail."
+          en: "That is how many must stay up, not how many can fail."
       - when: controllers - 1
         why:
           ko: "한 대만 남으면 과반수가 되지 않아 아무것도 결정하지 못합니다."
-          en: "A single one that is left is no majority and cannot decide anything."
+          en: "A single remaining controller is not a majority, so it cannot make any decisions."
     accept:
       - { given: { controllers: 3 }, text: "1대" }
       - { given: { controllers: 4 }, text: "1" }
@@ -170,7 +170,7 @@ questions:
     solution:
       text:
         ko: "메타데이터를 바꾸려면 컨트롤러의 **과반수**가 살아 있어야 합니다. 정확히 절반은 과반수가 아닙니다."
-        en: "Changing metadata needs a **majority** of the controllers. Exactly half is not a majority."
+        en: "Changing metadata requires a **majority** of the controllers. Exactly half is not a majority."
       steps:
         - say: { ko: "절반", en: "Half of them" }
           name: h
@@ -178,7 +178,7 @@ questions:
         - say: { ko: "과반수", en: "Majority" }
           name: m
           value: h + 1
-        - say: { ko: "멈춰도 되는 수", en: "May be down" }
+        - say: { ko: "멈춰도 되는 수", en: "Can be down" }
           value: controllers - m
     source: https://kafka.apache.org/43/operations/kraft/#controllers
 
@@ -202,7 +202,7 @@ questions:
         703  PARTITION_CHANGE_RECORD  1  isr [2,3,1]
         ```
       en: |
-        These are all the lines about a museum's ticket topic in a cluster's metadata log, shortened; 0 and 1 after the type are partitions. **Which broker** leads partition {part} now? Give its number.
+        Below, in shortened form, are all the entries for a museum's ticket topic in a cluster's metadata log. The 0 or 1 after the record type is the partition number. **Which broker** leads partition {part} now? Enter its ID.
 
         ```text
         311  PARTITION_RECORD         0  isr [1,3,2]  leader 1
@@ -217,11 +217,11 @@ questions:
       - when: "1"
         why:
           ko: "맨 처음에 파티션 0의 리더였습니다. 메타데이터는 로그를 끝까지 차례로 읽어야 지금의 모습이 됩니다."
-          en: "That was the leader of partition 0 at the start. The present state is what you have after reading the log to its end."
+          en: "That was the original leader of partition 0. To get the current state, read the log through to the end."
       - when: if(part = 0, 2, 3)
         why:
           ko: "다른 파티션의 줄입니다. 종류 다음의 번호를 보세요."
-          en: "That belongs to the other partition. Look at the number after the type."
+          en: "That is the other partition's leader. Check the number after the record type."
     accept:
       - { given: { part: 0 }, text: "3" }
       - { given: { part: 1 }, text: "2" }
@@ -231,7 +231,7 @@ questions:
     solution:
       text:
         ko: "파티션 {part}의 줄만 위에서부터 적용합니다. 변경 레코드에는 바뀐 항목만 적히므로 `leader`가 적힌 마지막 줄이 지금의 리더입니다. 파티션 0은 540번 줄에서 브로커 3으로 바뀌었고, 파티션 1은 처음의 브로커 2 그대로입니다."
-        en: "Apply the lines of partition {part} from top to bottom. A change record lists only what changed, so the last line with `leader` counts. Partition 0 moved to broker 3 in line 540; partition 1 still has its first leader, broker 2."
+        en: "Apply the entries for partition {part} from top to bottom. A change record lists only what changed, so the last entry with `leader` gives the current leader. Partition 0 moved to broker 3 in entry 540; partition 1 still has its original leader, broker 2."
     source: https://kafka.apache.org/43/operations/kraft/#dump-log-tool
 
   - id: who-is-who-in-the-quorum
@@ -251,7 +251,7 @@ questions:
         CurrentObservers:  [{{"id": 4, …}, {{"id": 5, …}]
         ```
       en: |
-        You have just taken over a cluster. This is part of what a tool says about it. Put numbers into the blanks.
+        You have just taken over a cluster, and this is part of its status output. Enter a number in each blank.
 
         ```text
         $ kafka-metadata-quorum.sh … describe --status
@@ -265,23 +265,23 @@ questions:
       ko: |
         이 클러스터의 서버는 모두 [[all]]대입니다. 지금 메타데이터를 관리하는 활성 컨트롤러의 번호는 [[active]]이고, 투표권 없이 메타데이터를 따라 읽기만 하는 서버는 [[watching]]대입니다.
       en: |
-        The number of servers in this cluster is [[all]]. The active controller, which manages the metadata now, has the id [[active]]. The number of servers that just follow the metadata, without a vote, is [[watching]].
+        This cluster has [[all]] servers in total. The active controller, which currently manages the metadata, has ID [[active]]. The number of servers that only follow the metadata, without voting, is [[watching]].
     blanks:
       all:
         answer: "5"
         why:
           ko: "투표하는 컨트롤러 3대와 따라 읽는 브로커 2대를 더합니다."
-          en: "There are 3 controllers that vote and 2 brokers that follow."
+          en: "There are 3 voting controllers and 2 brokers that follow the metadata."
       active:
         answer: "2"
         why:
           ko: "`LeaderId`가 활성 컨트롤러의 번호입니다. `LeaderEpoch`는 리더가 바뀔 때마다 커지는 숫자입니다."
-          en: "`LeaderId` is the active controller. `LeaderEpoch` is a number that grows with every new leader."
+          en: "`LeaderId` is the ID of the active controller. `LeaderEpoch` is a counter that increases with every new leader."
       watching:
         answer: "2"
         why:
           ko: "`CurrentObservers`에 있는 4번과 5번입니다. 컨트롤러 역할이 없는 브로커가 여기에 나옵니다."
-          en: "Numbers 4 and 5 under `CurrentObservers`. That is where brokers appear which are not controllers."
+          en: "They are nodes 4 and 5 under `CurrentObservers`, which lists the brokers that are not controllers."
     accept:
       - { all: "5", active: "2", watching: "2" }
       - { all: "5대", active: "2번", watching: "2대" }
@@ -297,35 +297,35 @@ questions:
     scoring: right-minus-wrong
     ask:
       ko: "영화 평점 클러스터에서 **컨트롤러가 메타데이터로 관리하는** 것을 모두 고르세요."
-      en: "In a cluster for film ratings, tick everything that **controllers manage as metadata**."
+      en: "A cluster stores film ratings. Select everything that the **controllers manage as metadata**."
     choices:
-      - text: { ko: "사용자가 어떤 영화에 준 별점", en: "The stars that a user gave to a film" }
+      - text: { ko: "사용자가 어떤 영화에 준 별점", en: "The star rating that a user gave a film" }
         why:
           ko: "프로듀서가 보낸 레코드의 내용입니다. 브로커가 토픽의 파티션에 저장합니다."
           en: "That is the content of a producer's record, which brokers store in a topic's partitions."
-      - text: { ko: "`ratings` 토픽의 파티션 수", en: "The number of partitions of topic `ratings`" }
+      - text: { ko: "`ratings` 토픽의 파티션 수", en: "The number of partitions in the `ratings` topic" }
         correct: true
         why:
           ko: "어떤 토픽이 어떻게 나뉘어 있는지는 클러스터 전체가 알아야 하는 메타데이터입니다."
-          en: "How a topic is divided has to be known in the whole cluster: it is metadata."
+          en: "The whole cluster needs to know how a topic is partitioned, so this is metadata."
       - text: { ko: "추천 서비스가 마지막으로 읽은 위치", en: "How far the recommendation service has read" }
         why:
           ko: "컨슈머 그룹이 읽은 위치는 브로커에 있는 `__consumer_offsets` 토픽에 저장됩니다."
-          en: "Positions of consumer groups are kept in topic `__consumer_offsets` on the brokers."
+          en: "Consumer group offsets are stored on the brokers, in the `__consumer_offsets` topic."
       - text: { ko: "`ratings-0` 파티션의 리더인 브로커", en: "Which broker leads partition `ratings-0`" }
         correct: true
         why:
           ko: "리더는 컨트롤러가 정하고 메타데이터에 기록합니다."
-          en: "Controllers choose leaders and record them in the metadata."
-      - text: { ko: "`ratings` 토픽에 정한 보존 기간", en: "The retention time set for topic `ratings`" }
+          en: "Controllers elect leaders and record them in the metadata."
+      - text: { ko: "`ratings` 토픽에 정한 보존 기간", en: "The retention time set for the `ratings` topic" }
         correct: true
         why:
           ko: "토픽의 설정도 메타데이터입니다. 모든 브로커가 같은 값을 알아야 합니다."
-          en: "Settings of topics are metadata, too: all brokers have to know the same value."
+          en: "Topic configuration is metadata too, because all brokers must use the same value."
       - text: { ko: "`ratings-0`에 쌓인 레코드의 수", en: "How many records there are in `ratings-0`" }
         why:
           ko: "레코드가 들어올 때마다 바뀌는 값이며, 파티션의 리더 브로커가 압니다."
-          en: "That changes with every record. The broker that leads the partition knows it."
+          en: "That changes with every record. It is tracked by the broker that leads the partition."
     source: https://kafka.apache.org/43/operations/kraft/#dump-log-tool
 
   - id: down-to-one
@@ -336,25 +336,25 @@ questions:
       ko: |
         컨트롤러 3대와 브로커 5대를 따로 둔 클러스터에서 컨트롤러 2대가 멈췄습니다. 음악 재생 기록은 계속 토픽에 들어오고 있습니다. 이때 브로커 한 대까지 꺼지면, 그 브로커가 리더이던 파티션은 어떻게 되나요? 파티션마다 복제본이 3개 있습니다.
       en: |
-        A cluster has 3 controllers and, on other servers, 5 brokers. 2 of the controllers are down. Records of songs that are played keep coming into the topics. Now a broker fails as well. What becomes of the partitions that it led? Each partition has 3 replicas.
+        A cluster has 3 controllers and 5 brokers, all on separate servers. 2 of the controllers are down, but song play records keep arriving in the topics. Now a broker fails as well. What happens to the partitions that it led? Each partition has 3 replicas.
     choices:
-      - text: { ko: "남은 컨트롤러 한 대가 새 리더를 정합니다.", en: "The last controller chooses new leaders." }
+      - text: { ko: "남은 컨트롤러 한 대가 새 리더를 정합니다.", en: "The remaining controller elects new leaders." }
         why:
           ko: "한 대는 과반수가 아니므로 결정할 수 없습니다."
-          en: "One of three is no majority and cannot decide."
-      - text: { ko: "복제본이 있어도 새 리더가 정해지지 않아 쓸 수 없습니다.", en: "In spite of their replicas they get no new leader and cannot be written." }
+          en: "One out of three is not a majority, so it cannot make that decision."
+      - text: { ko: "복제본이 있어도 새 리더가 정해지지 않아 쓸 수 없습니다.", en: "Despite their replicas, they get no new leader and cannot accept writes." }
         correct: true
         why:
           ko: "리더를 바꾸려면 컨트롤러의 과반수가 동의해야 합니다. 메타데이터가 멈춘 동안 이미 정해진 리더는 계속 일하지만, 잃은 리더는 대신할 수 없습니다."
-          en: "A new leader takes a majority of controllers. Leaders that exist go on working meanwhile, but a lost one is not replaced."
-      - text: { ko: "남은 브로커 네 대가 투표해서 파티션마다 새 리더를 직접 뽑습니다.", en: "The other four brokers vote and choose a new leader for each partition themselves." }
+          en: "Electing a new leader requires a majority of the controllers. Existing leaders keep working in the meantime, but a failed one cannot be replaced."
+      - text: { ko: "남은 브로커 네 대가 투표해서 파티션마다 새 리더를 직접 뽑습니다.", en: "The other four brokers vote and elect a new leader for each partition themselves." }
         why:
           ko: "브로커에는 투표권이 없습니다. 파티션의 리더는 컨트롤러가 정합니다."
-          en: "Brokers have no vote. Controllers choose the leaders of partitions."
-      - text: { ko: "컨트롤러가 멈춘 때부터 이미 모든 파티션이 쓰기를 거절하고 있었습니다.", en: "Nothing: all partitions have refused writes ever since the controllers failed." }
+          en: "Brokers do not vote. Partition leaders are elected by the controllers."
+      - text: { ko: "컨트롤러가 멈춘 때부터 이미 모든 파티션이 쓰기를 거절하고 있었습니다.", en: "Nothing: all partitions have been rejecting writes since the controllers failed." }
         why:
           ko: "재생 기록이 계속 들어오고 있었습니다. 리더가 살아 있는 파티션은 컨트롤러 없이도 한동안 쓰기를 받습니다."
-          en: "Records kept coming in. A partition whose leader is up takes writes without controllers for a while."
+          en: "Records were still arriving. A partition whose leader is up keeps accepting writes for a while without the controllers."
     source: https://kafka.apache.org/43/operations/kraft/#controllers
 
   - id: pages-of-a-diary
@@ -373,7 +373,7 @@ questions:
         289  PARTITION_CHANGE_RECORD  1  isr [5]
         ```
       en: |
-        The metadata log of KRaft was opened with `kafka-dump-log.sh`. These lines, shortened, are about topic `songs`; 0 and 1 after the type are partitions. What happened between 105 and 288?
+        These shortened entries for the `songs` topic were read from the KRaft metadata log with `kafka-dump-log.sh`. The 0 or 1 after the record type is the partition number. What happened between entries 105 and 288?
 
         ```text
         103  TOPIC_RECORD      songs
@@ -386,20 +386,20 @@ questions:
       - text: { ko: "활성 컨트롤러가 4번에서 5번으로 바뀌었습니다.", en: "The active controller changed from 4 to 5." }
         why:
           ko: "여기 나오는 리더는 파티션의 리더인 브로커입니다. 컨트롤러와는 다릅니다."
-          en: "These leaders are brokers that lead a partition. Controllers are something else."
+          en: "The leaders shown here are partition leaders, which are brokers, not controllers."
       - text: { ko: "브로커 4가 멈췄습니다.", en: "Broker 4 went down." }
         correct: true
         why:
           ko: "두 파티션의 ISR에서 4번이 함께 빠졌고, 4번이 리더였던 파티션 0의 리더가 5번으로 바뀌었습니다."
-          en: "Number 4 left the ISR of both partitions, and partition 0, which it led, got 5 as its new leader."
-      - text: { ko: "복제본 수를 2에서 1로 줄였습니다.", en: "The topic was cut down to one replica." }
+          en: "Broker 4 left the ISR of both partitions, and leadership of partition 0 moved from it to broker 5."
+      - text: { ko: "복제본 수를 2에서 1로 줄였습니다.", en: "The topic was reduced to one replica." }
         why:
-          ko: "`replicas`는 바뀌지 않았습니다. 4번은 돌아오면 다시 복제본이 됩니다."
-          en: "`replicas` has not changed. When 4 is back, it is a replica again."
-      - text: { ko: "토픽을 지우고 새로 만들었습니다.", en: "The topic was deleted and made anew." }
+          ko: "`replicas`는 바뀌지 않았습니다. 4번은 여전히 복제본이고, 돌아와 따라잡으면 다시 ISR에 들어갑니다."
+          en: "`replicas` has not changed. Broker 4 is still a replica, and rejoins the ISR once it is back and has caught up."
+      - text: { ko: "토픽을 지우고 새로 만들었습니다.", en: "The topic was deleted and recreated." }
         why:
           ko: "새로 만들었다면 `TOPIC_RECORD`가 한 번 더 있어야 합니다."
-          en: "Then there would be another `TOPIC_RECORD`."
+          en: "In that case there would be another `TOPIC_RECORD`."
     source: https://kafka.apache.org/43/operations/kraft/#dump-log-tool
 
   - id: where-records-were
@@ -408,15 +408,15 @@ questions:
     objective: cluster-metadata
     ask:
       ko: "ZooKeeper를 쓰던 3.x 클러스터에서는 프로듀서가 보낸 레코드가 ZooKeeper에 저장되었습니다."
-      en: "In 3.x clusters with ZooKeeper, the records of producers were stored in ZooKeeper."
+      en: "In ZooKeeper-based 3.x clusters, the records that producers sent were stored in ZooKeeper."
     answer: false
     why:
       "true":
         ko: "레코드는 그때도 브로커의 디스크에 있었습니다. ZooKeeper에는 토픽의 목록이나 리더 같은 메타데이터를 두었습니다."
-        en: "Records were on the brokers' disks then, too. ZooKeeper held metadata such as the list of topics and their leaders."
+        en: "Records were stored on the brokers' disks then too. ZooKeeper held metadata, such as the list of topics and the partition leaders."
       "false":
         ko: "ZooKeeper가 맡은 것은 메타데이터였습니다. 그래서 KRaft로 옮길 때 레코드는 옮기지 않습니다."
-        en: "ZooKeeper's part was the metadata. That is why moving to KRaft does not move any records."
+        en: "ZooKeeper stored the metadata. That is why migrating to KRaft does not move any records."
     source: https://kafka.apache.org/43/getting-started/zk2kraft/
 
   - id: a-log-like-any-other
@@ -425,15 +425,15 @@ questions:
     objective: why-kraft
     ask:
       ko: "KRaft에서는 메타데이터의 변경도 로그에 차례로 기록됩니다. 브로커는 컨슈머가 토픽을 읽듯 이 로그를 따라 읽으며 최신 상태를 유지합니다."
-      en: "In KRaft, changes to the metadata are written to a log, one after the other. Brokers keep up to date by reading this log, much as a consumer reads a topic."
+      en: "In KRaft, metadata changes are appended to a log in order. Brokers stay up to date by reading this log, much as a consumer reads a topic."
     answer: true
     why:
       "true":
         ko: "잠시 끊겼던 브로커도 읽던 곳부터 바뀐 것만 이어 읽으면 됩니다."
-        en: "A broker that was cut off for a moment reads on from where it was and gets just the changes."
+        en: "A broker that was briefly disconnected resumes where it left off and fetches only the changes."
       "false":
         ko: "메타데이터는 `__cluster_metadata`라는 로그에 쌓입니다. 브로커는 이 로그에서 바뀐 것을 읽어 갑니다."
-        en: "Metadata goes into a log called `__cluster_metadata`, from which brokers read what has changed."
+        en: "Metadata is written to a log called `__cluster_metadata`, and brokers read the changes from it."
     source: https://kafka.apache.org/43/operations/kraft/#dump-log-tool
 
   - id: quick-to-take-over
@@ -444,25 +444,25 @@ questions:
       ko: |
         파티션이 20만 개인 클러스터가 있습니다. ZooKeeper를 쓰던 때에는 활성 컨트롤러가 꺼지면 다음 컨트롤러가 일을 시작하기까지 오래 걸렸는데, KRaft로 옮기자 금방 끝납니다. 왜 그럴까요?
       en: |
-        A cluster has 200,000 partitions. With ZooKeeper, when the active controller failed it took long until the next one was at work. With KRaft it is soon done. Why?
+        A cluster has 200,000 partitions. With ZooKeeper, when the active controller failed, the next one took a long time to take over. With KRaft, failover is quick. Why?
     choices:
-      - text: { ko: "다음 컨트롤러가 메타데이터를 이미 메모리에 갖고 있습니다.", en: "The next controller already has all metadata in its own memory." }
+      - text: { ko: "다음 컨트롤러가 메타데이터를 이미 메모리에 갖고 있습니다.", en: "The next controller already has all the metadata in memory." }
         correct: true
         why:
           ko: "대기 중인 컨트롤러도 메타데이터 로그를 계속 따라 읽습니다. 예전에는 새 컨트롤러가 ZooKeeper에서 전부 읽어 와야 했습니다."
-          en: "Standby controllers follow the metadata log all the time. Formerly, a new controller first had to read everything from ZooKeeper."
-      - text: { ko: "컨트롤러가 꺼지면 브로커들이 리더를 정합니다.", en: "Brokers choose leaders while it is gone." }
+          en: "Standby controllers follow the metadata log continuously. With ZooKeeper, a new controller first had to load all the metadata."
+      - text: { ko: "컨트롤러가 꺼지면 브로커들이 리더를 정합니다.", en: "Brokers elect leaders while the controller is down." }
         why:
           ko: "리더를 정하는 것은 KRaft에서도 컨트롤러의 일입니다."
-          en: "With KRaft, too, choosing leaders is the controller's work."
-      - text: { ko: "KRaft는 파티션의 정보를 저장하지 않아 읽을 것이 적습니다.", en: "KRaft does not store partitions, so there is little to read." }
+          en: "In KRaft, too, electing leaders is the controller's job."
+      - text: { ko: "KRaft는 파티션의 정보를 저장하지 않아 읽을 것이 적습니다.", en: "KRaft does not store partition metadata, so there is little to load." }
         why:
           ko: "파티션과 리더의 정보는 그대로 있어야 합니다. 저장하는 곳과 방법이 달라졌습니다."
-          en: "Partitions and leaders still have to be recorded. What changed is where and how."
-      - text: { ko: "컨트롤러 세 대가 모두 동시에 활성이라서 넘겨받을 일이 없습니다.", en: "All three controllers are active at the same time, so nothing is taken over." }
+          en: "Partitions and leaders still have to be recorded. What changed is where and how they are stored."
+      - text: { ko: "컨트롤러 세 대가 모두 동시에 활성이라서 넘겨받을 일이 없습니다.", en: "All three controllers are active at once, so there is no failover." }
         why:
           ko: "활성 컨트롤러는 한 대뿐입니다. 나머지는 따라 읽으며 대기합니다."
-          en: "One controller is active. The others follow and stand by."
+          en: "Only one controller is active. The others follow the log as standbys."
     source: https://cwiki.apache.org/confluence/display/KAFKA/KIP-500%3A+Replace+ZooKeeper+with+a+Self-Managed+Metadata+Quorum
 
   - id: road-to-four
@@ -473,24 +473,24 @@ questions:
     scoring: adjacent-pairs
     ask:
       ko: "네 클러스터를 4.3으로 옮기려고 합니다. 브로커의 버전, 브로커 설정의 한 줄, 가장 오래된 클라이언트의 버전을 적었습니다. 남은 단계가 **적은** 것부터 놓으세요. 브로커를 올리는 것, 클라이언트를 올리는 것, KRaft로 옮기는 것이 각각 한 단계이고, 브로커를 두 번 올리면 두 단계입니다."
-      en: "Four clusters are to become 4.3 clusters. You see the version of their brokers, one line of the brokers' settings and the version of the oldest client. Begin with the cluster that has the **fewest** steps to go. An upgrade of the brokers, an upgrade of the clients and the move to KRaft are one step each; brokers that are upgraded twice take two steps."
+      en: "Four clusters need to be upgraded to 4.3. Each item shows the broker version, one line of the broker configuration and the version of the oldest client. Put them in order, starting with the cluster that needs the **fewest** steps. A broker upgrade, a client upgrade and the migration to KRaft each count as one step, so upgrading the brokers twice counts as two."
     items:
       - text: { ko: "브로커 3.3, `process.roles=broker`, 클라이언트 2.8", en: "brokers 3.3, `process.roles=broker`, client 2.8" }
         why:
           ko: "1단계입니다. 이미 KRaft를 쓰므로 브로커를 바로 4.3으로 올립니다. 3.3부터 그럴 수 있습니다."
-          en: "It has 1 step to go. It runs on KRaft already, so the brokers can be upgraded to 4.3 at once, as is possible from 3.3 on."
+          en: "It needs 1 step. It already runs on KRaft, so the brokers can be upgraded straight to 4.3, which is possible from 3.3 onwards."
       - text: { ko: "브로커 3.9, `zookeeper.connect=zk1:2181`, 클라이언트 2.8", en: "brokers 3.9, `zookeeper.connect=zk1:2181`, client 2.8" }
         why:
           ko: "2단계입니다. 4.x는 ZooKeeper의 메타데이터를 읽지 못하므로 KRaft로 옮긴 다음 브로커를 올립니다."
-          en: "It has 2 steps to go. 4.x cannot read metadata in ZooKeeper, so it moves to KRaft, and then the brokers are upgraded."
+          en: "It needs 2 steps. 4.x cannot read metadata from ZooKeeper, so migrate to KRaft and then upgrade the brokers."
       - text: { ko: "브로커 3.9, `zookeeper.connect=zk1:2181`, 클라이언트 1.1", en: "brokers 3.9, `zookeeper.connect=zk1:2181`, client 1.1" }
         why:
           ko: "3단계입니다. 4.x의 브로커는 2.1보다 오래된 클라이언트와 통신하지 못합니다. 클라이언트도 미리 올려야 합니다."
-          en: "It has 3 steps to go. Brokers of 4.x cannot talk to clients older than 2.1, so these have to be upgraded first, too."
+          en: "It needs 3 steps. 4.x brokers do not support clients older than 2.1, so the clients must be upgraded first too."
       - text: { ko: "브로커 3.3, `zookeeper.connect=zk1:2181`, 클라이언트 1.1", en: "brokers 3.3, `zookeeper.connect=zk1:2181`, client 1.1" }
         why:
           ko: "4단계입니다. 3.3은 아직 KRaft로 옮겨 갈 수 없습니다. 브로커를 3.9로 올리고, KRaft로 옮기고, 클라이언트를 올린 다음, 4.3으로 올립니다."
-          en: "It has 4 steps to go. 3.3 cannot move over to KRaft yet. Its brokers are upgraded to 3.9, it moves to KRaft, the clients are upgraded, and then it goes to 4.3."
+          en: "It needs 4 steps. 3.3 cannot migrate to KRaft. Upgrade the brokers to 3.9, migrate to KRaft, upgrade the clients, and then upgrade to 4.3."
     source: https://kafka.apache.org/43/getting-started/upgrade/
 
   - id: lines-of-two-ages
@@ -499,25 +499,25 @@ questions:
     objective: leaving-zookeeper
     ask:
       ko: "회사의 여러 서버에서 찾은 설정입니다. 각 줄을 보고 알 수 있는 것을 연결하세요."
-      en: "These lines were found on different servers of a company. Match each with what it tells about its server."
+      en: "You find these configuration lines on different servers at a company. Match each line with what it tells you about the server."
     pairs:
       - left: "`zookeeper.connect=zk1:2181`"
-        right: { ko: "다른 시스템이 메타데이터를 맡던 시절의 설정입니다.", en: "It dates from when another system kept the metadata." }
+        right: { ko: "다른 시스템이 메타데이터를 맡던 시절의 설정입니다.", en: "It dates from when a separate system stored the metadata." }
         why:
           ko: "3.9까지 쓰였습니다. 4.0부터는 이 줄이 남아 있어도 ZooKeeper에 접속하지 않습니다."
-          en: "It was in use up to 3.9. Since 4.0, Kafka does not connect to ZooKeeper even if the line is still there."
+          en: "This setting was used up to 3.9. Since 4.0, Kafka does not connect to ZooKeeper even if the line is still there."
       - left: "`process.roles=controller`"
-        right: { ko: "메타데이터만 관리하고 레코드는 받지 않습니다.", en: "It manages metadata and takes no records." }
+        right: { ko: "메타데이터만 관리하고 레코드는 받지 않습니다.", en: "It manages metadata and receives no records." }
         why:
           ko: "역할이 컨트롤러뿐인 서버입니다."
-          en: "Its only role is that of a controller."
+          en: "This server has only the controller role."
       - left: "`process.roles=broker`"
         right: { ko: "레코드를 저장하고 쿼럼의 투표에는 참여하지 않습니다.", en: "It stores records and does not vote in the quorum." }
         why:
           ko: "투표는 컨트롤러 역할이 있는 서버만 합니다."
-          en: "Only servers with the role of a controller vote."
+          en: "Only servers with the controller role vote."
       - left: "`process.roles=broker,controller`"
-        right: { ko: "두 역할을 한 프로세스에서 맡습니다.", en: "It does both in one process." }
+        right: { ko: "두 역할을 한 프로세스에서 맡습니다.", en: "It performs both roles in one process." }
         why:
           ko: "개발 환경이나 작은 클러스터에 편합니다. 중요한 운영 환경에서는 나누는 것이 좋습니다."
           en: "That is handy for development and small clusters. For critical systems, separate the roles."
@@ -535,21 +535,21 @@ questions:
       ko: |
         증권사가 컨트롤러 {planned}대를 점검하려고 내린 사이에 {failed}대가 고장 나더라도 새 토픽을 만들 수 있기를 바랍니다. 컨트롤러는 **적어도 몇 대** 있어야 하나요?
       en: |
-        A stockbroker takes {planned} of its controllers down for maintenance. Even if {failed} more of them fail meanwhile, it must be possible to create topics. **At least how many** controllers does it need?
+        A stockbroker takes {planned} of its controllers down for maintenance. It must still be able to create topics even if {failed} more fail in the meantime. What is the **minimum number** of controllers it needs?
     answer: 2 * (planned + failed) + 1
     mistakes:
       - when: planned + failed + 1
         why:
           ko: "한 대만 남기면 과반수가 아닙니다. 멈춘 것보다 남은 것이 많아야 합니다."
-          en: "One that is left is no majority. More must be up than down."
+          en: "A single remaining controller is not a majority. More must be up than down."
       - when: 2 * (planned + failed)
         why:
           ko: "절반이 멈추면 과반수가 되지 않습니다. 한 대가 더 있어야 합니다."
-          en: "With half of them down there is no majority. It takes one more."
+          en: "With half of them down there is no majority. You need one more."
       - when: 2 * failed + 1
         why:
           ko: "점검하느라 내린 컨트롤러도 멈춘 것으로 세어야 합니다."
-          en: "Those in maintenance are down as well and have to be counted."
+          en: "Controllers in maintenance are down too, so count them as well."
     accept:
       - { given: { planned: 1, failed: 1 }, text: "5대" }
       - { given: { planned: 2, failed: 1 }, text: "7" }
@@ -567,6 +567,6 @@ questions:
         - say: { ko: "살아 있어야 하는 수", en: "Must be up" }
           name: u
           value: d + 1
-        - say: { ko: "전체", en: "In all" }
+        - say: { ko: "전체", en: "Total" }
           value: d + u
     source: https://kafka.apache.org/43/operations/kraft/#controllers

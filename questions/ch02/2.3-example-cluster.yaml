@@ -3,16 +3,16 @@ section: "2.3"
 objectives:
   read-the-layout:
     ko: "그림이나 도구의 출력에서 파티션의 리더와 복제본이 어디 있는지 읽어 낼 수 있다."
-    en: "Can read from a picture or a tool's output where the leaders and replicas of partitions are."
+    en: "Can locate partition leaders and replicas in a diagram or in tool output."
   follow-a-record:
     ko: "레코드가 리더와 팔로워를 거쳐 컨슈머에 닿는 과정을 설명할 수 있다."
-    en: "Can explain how a record gets to consumers by way of leader and followers."
+    en: "Can explain how a record reaches consumers through the leader and its followers."
   one-server-down:
     ko: "서버 한 대가 멈추고 돌아올 때 무엇이 바뀌고 무엇이 그대로인지 안다."
     en: "Knows what changes, and what does not, when one server fails and comes back."
   size-the-cluster:
     ko: "예시 구조에서 브로커가 맡는 복제본과 트래픽을 계산할 수 있다."
-    en: "Can work out how many replicas and how much traffic the brokers of an example have to carry."
+    en: "Can calculate how many replicas and how much traffic the brokers in an example cluster handle."
 questions:
   - id: who-keeps-what
     kind: cloze
@@ -44,7 +44,7 @@ questions:
               - follower: tolls-2
         ```
       en: |
-        Topic `tolls` of a motorway lies on the brokers as drawn. Put numbers into the blanks.
+        The diagram shows how a motorway's `tolls` topic is laid out across the brokers. Enter a number in each blank.
 
         ```figure
         type: boxes
@@ -71,23 +71,23 @@ questions:
       ko: |
         이 토픽의 복제 계수는 [[factor]]입니다. 브로커 2가 멈추면 복제본이 하나만 남는 파티션의 수는 [[alone]]입니다. 모든 브로커가 켜져 있을 때, 클라이언트가 이 토픽의 레코드를 보내거나 읽으려고 접속할 일이 없는 브로커의 번호는 [[idle]]입니다. (리더가 어디인지 묻는 첫 접속은 빼고 생각합니다.)
       en: |
-        The replication factor of this topic is [[factor]]. If broker 2 stops, the number of partitions with a single replica left is [[alone]]. While all brokers are up, the number of the broker that no client contacts to send or read records of this topic is [[idle]]. (Leave aside the first contact, in which a client asks where the leaders are.)
+        This topic's replication factor is [[factor]]. If broker 2 stops, the number of partitions left with a single replica is [[alone]]. While all brokers are up, clients never contact broker [[idle]] to produce or consume this topic's records. (Ignore the initial connection, in which a client asks where the leaders are.)
     blanks:
       factor:
         answer: "2"
         why:
           ko: "파티션마다 리더 하나와 팔로워 하나, 모두 두 벌이 있습니다."
-          en: "Of each partition there are two: one leader and one follower."
+          en: "Each partition has two replicas: one leader and one follower."
       alone:
         answer: "3"
         why:
           ko: "브로커 2에는 `tolls-1`과 `tolls-3`의 리더뿐 아니라 `tolls-0`의 팔로워도 있습니다. 셋 모두 다른 브로커에 하나씩만 남습니다."
-          en: "Broker 2 has the leaders of `tolls-1` and `tolls-3`, but also a follower of `tolls-0`. Of each of the three, one replica is left elsewhere."
+          en: "Broker 2 holds the leaders of `tolls-1` and `tolls-3`, and also a follower of `tolls-0`. Each of the three is left with one replica on another broker."
       idle:
         answer: "4"
         why:
           ko: "브로커 4에는 팔로워만 있습니다. 클라이언트는 기본적으로 리더에게 보내고 리더에서 읽습니다."
-          en: "Broker 4 only has a follower. By default, clients send records to leaders and read them from leaders."
+          en: "Broker 4 holds only a follower. By default, clients produce to leaders and consume from leaders."
     accept:
       - { factor: "2", alone: "3", idle: "4" }
       - { factor: "2", alone: "3개", idle: "4번" }
@@ -110,22 +110,22 @@ questions:
         도서관 대출 토픽을 파티션 {partitions}개, 복제 계수 {copies}로 만들어 브로커 {brokers}대에 고르게 놓았습니다.
         브로커 한 대에 있는 **복제본**은 몇 개인가요? (리더도 복제본으로 셉니다.)
       en: |
-        A library's topic of loans has {partitions} partitions and replication factor {copies}, evenly spread over {brokers} brokers.
-        How many **replicas** are on one broker? (A leader counts as a replica, too.)
+        A library's loans topic has {partitions} partitions and a replication factor of {copies}, and is spread evenly across {brokers} brokers.
+        How many **replicas** does each broker hold? (Leaders count as replicas too.)
     answer: partitions * copies / brokers
     mistakes:
       - when: partitions / brokers
         why:
           ko: "리더만 센 수입니다. 팔로워까지 모두 세세요."
-          en: "Those are only the leaders. Count the followers as well."
+          en: "That counts only the leaders. Count the followers as well."
       - when: partitions * copies
         why:
           ko: "클러스터 전체에 있는 복제본의 수입니다. 브로커 수로 나누세요."
-          en: "That is how many there are in the whole cluster: divide by the brokers."
+          en: "That is the total for the whole cluster. Divide it by the number of brokers."
       - when: partitions * (copies - 1) / brokers
         why:
           ko: "팔로워만 센 수입니다. 리더도 복제본입니다."
-          en: "Those are only the followers. Leaders are replicas, too."
+          en: "That counts only the followers. Leaders are replicas too."
     accept:
       - { given: { partitions: 12, copies: 3, brokers: 4 }, text: "9개" }
       - { given: { partitions: 6, copies: 2, brokers: 3 }, text: "4" }
@@ -136,12 +136,12 @@ questions:
     solution:
       text:
         ko: "복제 계수는 리더를 포함한 복제본의 수입니다."
-        en: "The replication factor counts all replicas of a partition, the leader included."
+        en: "The replication factor counts all of a partition's replicas, including the leader."
       steps:
         - say: { ko: "전체 복제본", en: "Replicas in the cluster" }
           name: n
           value: partitions * copies
-        - say: { ko: "브로커 한 대", en: "On one broker" }
+        - say: { ko: "브로커 한 대", en: "Per broker" }
           value: n / brokers
     source: https://kafka.apache.org/43/design/design/#replication
 
@@ -158,8 +158,8 @@ questions:
         지하철 개찰 기록이 초당 {rate} MB씩 복제 계수 {copies}인 토픽에 들어옵니다. 컨슈머 그룹 {groups}개가 저마다 모든 기록을 밀리지 않고 읽습니다.
         브로커들이 **팔로워와 컨슈머에게 내보내는** 양은 모두 합쳐 초당 몇 MB인가요? (압축은 생각하지 않습니다.)
       en: |
-        The gates of an underground railway write {rate} MB a second to a topic with replication factor {copies}. Each of {groups} consumer groups reads everything and keeps up.
-        How many MB a second do the brokers **send out to followers and consumers**, all together? (Leave compression aside.)
+        An underground railway's ticket gates write {rate} MB per second to a topic with a replication factor of {copies}. Each of {groups} consumer groups reads every record without falling behind.
+        In total, how many MB per second do the brokers **send to followers and consumers**? (Ignore compression.)
     answer: rate * (copies - 1) + rate * groups
     unit: MB/s
     units: { MB/s: 1, MB: 1, MBps: 1 }
@@ -167,19 +167,19 @@ questions:
       - when: rate * groups
         why:
           ko: "팔로워에게 복제하는 양이 빠졌습니다."
-          en: "What goes to the followers is missing."
+          en: "You left out the replication traffic to the followers."
       - when: rate * copies + rate * groups
         why:
           ko: "리더에는 프로듀서가 보낸 것이 이미 있습니다. 복제로 나가는 것은 팔로워 몫뿐입니다."
-          en: "The leader has the records from the producer. Only followers get copies."
+          en: "The leader already has the records from the producer. It sends copies only to the followers."
       - when: rate * (copies - 1)
         why:
           ko: "컨슈머 그룹이 읽어 가는 양이 빠졌습니다."
-          en: "What the consumer groups read is missing."
+          en: "You left out the data that the consumer groups read."
       - when: rate
         why:
           ko: "들어오는 양입니다. 같은 기록이 팔로워와 그룹마다 한 번씩 나갑니다."
-          en: "That is what comes in. It goes out once for each follower and each group."
+          en: "That is the incoming rate. The same data goes out once for each follower and once for each group."
     accept:
       - { given: { rate: 20, copies: 3, groups: 3 }, text: "100 MB" }
       - { given: { rate: 10, copies: 2, groups: 5 }, text: "60" }
@@ -200,7 +200,7 @@ questions:
           name: c
           value: rate * groups
           unit: MB/s
-        - say: { ko: "합계", en: "In all" }
+        - say: { ko: "합계", en: "Total" }
           value: f + c
           unit: MB/s
     source: https://kafka.apache.org/43/design/design/#replication
@@ -223,7 +223,7 @@ questions:
         Partition: 3  Leader: 4  Replicas: 4,1,2  Isr: 4,1,2
         ```
       en: |
-        Of four brokers, number 3 is off for maintenance. If broker {dead} fails now as well, **which broker** becomes the new leader of partition {part}? Give its number. The controllers are on other servers, and all of them are well.
+        A cluster has four brokers, and broker 3 is down for maintenance. If broker {dead} now fails as well, **which broker** becomes the new leader of partition {part}? Enter its ID. The controllers run on separate servers and are all healthy.
 
         ```text
         Partition: 0  Leader: 1  Replicas: 1,2,3  Isr: 1,2
@@ -236,11 +236,11 @@ questions:
       - when: "3"
         why:
           ko: "브로커 3은 꺼져 있어서 어느 `Isr`에도 없습니다. ISR에 있는 브로커만 리더가 될 수 있습니다."
-          en: "Broker 3 is off and in no `Isr`. Only brokers in the ISR can become leader."
+          en: "Broker 3 is down and is not in any `Isr`. Only brokers in the ISR can become the leader."
       - when: dead
         why:
           ko: "방금 꺼진 브로커는 리더를 맡을 수 없습니다."
-          en: "That is the broker that has just failed; it cannot lead."
+          en: "That broker has just failed, so it cannot be the leader."
       - when: "2"
         why:
           ko: "`Replicas` 목록에서 먼저 나오는 브로커부터 봅니다. 켜져 있고 `Isr`에 있는 첫 번째 브로커를 찾으세요."
@@ -274,7 +274,7 @@ questions:
         Partition: 2  Leader: 3  Replicas: 3,1,2  Isr: 1,2,3
         ```
       en: |
-        Broker 2 was down and has just come back. It used to lead partition 1. The cluster has default settings. What should be done?
+        Broker 2 was down and has just come back. It used to lead partition 1. The cluster uses the default settings. What should you do?
 
         ```text
         Partition: 0  Leader: 1  Replicas: 1,2,3  Isr: 1,2,3
@@ -282,23 +282,23 @@ questions:
         Partition: 2  Leader: 3  Replicas: 3,1,2  Isr: 1,2,3
         ```
     choices:
-      - text: { ko: "브로커 2가 아직 데이터를 따라잡지 못했으니 다시 시작합니다.", en: "Restart broker 2: it has not caught up with the data." }
+      - text: { ko: "브로커 2가 아직 데이터를 따라잡지 못했으니 다시 시작합니다.", en: "Restart broker 2, as it has not caught up with the data." }
         why:
           ko: "`Isr`에 2가 모두 들어 있으므로 이미 따라잡았습니다."
-          en: "2 is in every `Isr`, so it has caught up."
+          en: "Broker 2 is in every `Isr`, so it has caught up."
       - text: { ko: "잠시 기다리면 브로커 2가 다시 리더를 맡습니다.", en: "Nothing: broker 2 will soon be the leader again." }
         correct: true
         why:
           ko: "컨트롤러가 5분마다 확인해서 `Replicas`의 첫 번째 브로커에 리더를 돌려줍니다. 그때까지도 읽기와 쓰기에는 문제가 없습니다."
-          en: "Every 5 minutes the controller checks and gives the lead back to the first broker in `Replicas`. Reading and writing work all the time."
-      - text: { ko: "브로커 3을 껐다가 켜서 파티션 1의 리더를 브로커 2로 넘깁니다.", en: "Stop and start broker 3, so that the lead goes to broker 2." }
+          en: "The controller checks every 5 minutes and returns leadership to the first broker in `Replicas`. Reads and writes work normally in the meantime."
+      - text: { ko: "브로커 3을 껐다가 켜서 파티션 1의 리더를 브로커 2로 넘깁니다.", en: "Restart broker 3, so that leadership moves to broker 2." }
         why:
           ko: "멀쩡한 브로커를 끄면 파티션 2의 리더까지 바뀝니다. 그럴 필요가 없습니다."
-          en: "That would stop a healthy broker and move the lead of partition 2 as well. There is no need."
+          en: "That would stop a healthy broker and move the leadership of partition 2 as well. There is no need."
       - text: { ko: "파티션 1을 다른 브로커로 재할당합니다.", en: "Reassign partition 1." }
         why:
           ko: "복제본은 이미 모두 제자리에 있습니다. 데이터를 옮길 까닭이 없습니다."
-          en: "All replicas are where they belong. There is no reason to move any data."
+          en: "All the replicas are already in the right place. There is no reason to move any data."
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#balancing-leadership
 
   - id: one-of-three-is-off
@@ -310,30 +310,30 @@ questions:
       ko: |
         서버 세 대가 저마다 브로커와 컨트롤러를 겸하고, 모든 토픽의 복제 계수는 3입니다. 서버 한 대가 밤새 꺼져 있었습니다. 그동안의 일로 맞는 것을 모두 고르세요.
       en: |
-        Each of three servers is both broker and controller, and all topics have replication factor 3. One server was off all night. Tick everything that is true of that night.
+        Three servers each act as both broker and controller, and every topic has a replication factor of 3. One server was down all night. Select every statement that is true of that night.
     choices:
-      - text: { ko: "꺼져 있는 동안에도 새 토픽을 만들 수 있었습니다.", en: "New topics could be created in spite of this." }
+      - text: { ko: "꺼져 있는 동안에도 새 토픽을 만들 수 있었습니다.", en: "New topics could still be created." }
         correct: true
         why:
           ko: "컨트롤러 3대 가운데 2대가 남아 과반수를 유지했습니다."
-          en: "2 of 3 controllers are a majority."
-      - text: { ko: "그 서버가 리더인 파티션에는 쓸 수 없었습니다.", en: "Partitions that it led could not be written." }
+          en: "2 of the 3 controllers were still up, which is a majority."
+      - text: { ko: "그 서버가 리더인 파티션에는 쓸 수 없었습니다.", en: "The partitions it led could not be written to." }
         why:
           ko: "남은 두 서버에 복제본이 있어 그중 하나가 리더를 이어받았습니다."
-          en: "The other two have replicas, and one of them took the lead."
-      - text: { ko: "파티션마다 복제본이 두 벌만 최신이었습니다.", en: "Of each partition, only two replicas were up to date." }
+          en: "The other two servers have replicas, and one of them took over as leader."
+      - text: { ko: "파티션마다 복제본이 두 벌만 최신이었습니다.", en: "Only two replicas of each partition were up to date." }
         correct: true
         why:
           ko: "꺼진 서버의 복제본은 그동안 새 레코드를 받지 못합니다. 돌아오면 빠진 부분을 리더에서 복사합니다."
-          en: "The replicas on the server that is off get no new records. Back again, it copies what it missed from the leaders."
+          en: "The replicas on the failed server receive no new records. When it comes back, it copies what it missed from the leaders."
       - text: { ko: "한 대가 더 꺼져도 버틸 수 있었습니다.", en: "Losing another server would have done no harm." }
         why:
           ko: "컨트롤러가 한 대만 남으면 과반수가 아니어서, 꺼진 브로커를 대신할 리더를 정하지 못합니다."
-          en: "A single controller is no majority and cannot choose leaders in place of the lost ones."
+          en: "A single controller is not a majority, so it cannot elect leaders to replace the lost ones."
       - text: { ko: "그날 밤의 레코드는 그 서버에 영영 없습니다.", en: "That server will never have that night's records." }
         why:
           ko: "다시 켜지면 리더에서 빠진 레코드를 복사해 따라잡습니다."
-          en: "Once it is on again, it copies them from the leaders and catches up."
+          en: "Once it is back up, it copies them from the leaders and catches up."
     source: https://kafka.apache.org/43/design/design/#replication
 
   - id: a-vote-on-its-way
@@ -344,16 +344,16 @@ questions:
     scoring: adjacent-pairs
     ask:
       ko: "브로커가 7대인 클러스터에 복제 계수가 3인 `votes` 토픽이 있습니다. 투표 앱이 표를 한 장 보내고, 5개의 서비스가 저마다 그 표를 읽습니다. 모두 기본 설정입니다. 수가 **작은** 것부터 놓으세요."
-      en: "A cluster has 7 brokers, and its topic `votes` has replication factor 3. The voting app sends a single vote, and 5 services read it, each for itself. All settings are the defaults. Put these numbers in order, the **smallest** first."
+      en: "A cluster has 7 brokers, and its `votes` topic has a replication factor of 3. The voting app sends a single vote, and 5 services each read it independently. All settings are the defaults. Put these counts in order, **smallest** first."
     items:
       - text: { ko: "팔로워에게서 표를 읽는 서비스", en: "Services that read the vote from a follower" }
         why:
           ko: "0개입니다. 기본 설정에서는 모두 리더에게서 읽습니다."
           en: "There are 0: by default all of them read from the leader."
-      - text: { ko: "투표 앱에게서 표를 받는 브로커", en: "Brokers that get the vote from the app" }
+      - text: { ko: "투표 앱에게서 표를 받는 브로커", en: "Brokers that receive the vote from the app" }
         why:
           ko: "1대입니다. 앱은 리더에게만 보냅니다."
-          en: "There is 1: the app sends it to the leader alone."
+          en: "There is 1: the app sends only to the leader."
       - text: { ko: "다른 브로커에게서 표를 복사해 가는 브로커", en: "Brokers that copy the vote from another broker" }
         why:
           ko: "2대입니다. 팔로워들이 리더에게서 가져갑니다."
@@ -365,7 +365,7 @@ questions:
       - text: { ko: "표를 저장하지 않는 브로커", en: "Brokers that do not store the vote" }
         why:
           ko: "4대입니다. 이 파티션의 복제본이 없는 브로커입니다."
-          en: "There are 4, those without a replica of this partition."
+          en: "There are 4: the brokers with no replica of this partition."
     source: https://kafka.apache.org/43/design/design/#replication
 
   - id: what-success-means
@@ -376,25 +376,25 @@ questions:
       ko: |
         헌혈 예약 서비스가 기본 설정(`acks=all`)으로 레코드를 보내고 성공 응답을 받았습니다. 토픽의 복제본 3개는 모두 ISR에 있습니다. 이 순간 확실한 것은 무엇인가요?
       en: |
-        A blood donation service sends a record with default settings (`acks=all`) and is told that it succeeded. All 3 replicas are in the ISR. What is certain at this moment?
+        A blood donation booking service sends a record with the default settings (`acks=all`) and receives a success response. All 3 replicas are in the ISR. What is guaranteed at this point?
     choices:
-      - text: { ko: "이 토픽을 읽는 모든 컨슈머 그룹이 레코드를 처리했습니다.", en: "All consumer groups of the topic have handled the record." }
+      - text: { ko: "이 토픽을 읽는 모든 컨슈머 그룹이 레코드를 처리했습니다.", en: "Every consumer group of the topic has processed the record." }
         why:
           ko: "프로듀서가 받는 응답은 저장에 관한 것입니다. 누가 읽었는지는 담고 있지 않습니다."
-          en: "The answer is about storing. It says nothing of who has read."
-      - text: { ko: "리더 한 곳에만 레코드가 있고 팔로워는 이제 복사하기 시작합니다.", en: "Only the leader has it, and the followers begin to copy it now." }
+          en: "The response only confirms that the record is stored. It says nothing about who has read it."
+      - text: { ko: "리더 한 곳에만 레코드가 있고 팔로워는 이제 복사하기 시작합니다.", en: "Only the leader has it, and the followers now start copying it." }
         why:
           ko: "그것은 `acks=1`일 때입니다. `all`이면 복사가 끝난 다음에 응답합니다."
-          en: "That would be `acks=1`. With `all` the answer comes after they have copied it."
+          en: "That describes `acks=1`. With `all`, the leader responds only after the followers have copied the record."
       - text: { ko: "브로커 세 대에 레코드가 있습니다.", en: "Three brokers have the record." }
         correct: true
         why:
           ko: "`acks=all`은 ISR에 있는 복제본이 모두 받은 뒤에 응답합니다. 리더가 바로 꺼져도 레코드는 남습니다."
-          en: "With `acks=all` the answer comes when all replicas in the ISR have it. It survives even if the leader fails at once."
+          en: "With `acks=all`, the leader responds once every replica in the ISR has the record. The record survives even if the leader fails immediately afterwards."
       - text: { ko: "컨트롤러가 레코드의 내용을 확인했습니다.", en: "A controller has checked the record." }
         why:
           ko: "컨트롤러는 레코드가 오가는 길에 없습니다."
-          en: "Records do not pass the controllers."
+          en: "Records do not pass through the controllers."
     source: https://kafka.apache.org/43/configuration/producer-configs/#producerconfigs_acks
 
   - id: nearest-copy
@@ -403,15 +403,15 @@ questions:
     objective: follow-a-record
     ask:
       ko: "컨슈머는 따로 설정하지 않아도 자기와 가장 가까운 브로커에 있는 팔로워에서 레코드를 읽습니다."
-      en: "Without any special settings, a consumer reads from the follower on the broker that is nearest to it."
+      en: "Without any extra configuration, a consumer reads from the follower on the nearest broker."
     answer: false
     why:
       "true":
-        ko: "기본 설정에서는 리더에서 읽습니다. 가까운 팔로워에서 읽게 하려면 브로커와 컨슈머에 랙 위치를 설정해야 합니다."
-        en: "By default it reads from the leader. To read from a nearby follower, brokers and consumers have to be told their racks."
+        ko: "기본 설정에서는 리더에서 읽습니다. 가까운 팔로워에서 읽게 하려면 브로커와 컨슈머에 랙(rack) 위치를 설정해야 합니다."
+        en: "By default it reads from the leader. To read from a nearby follower, you have to configure racks on both the brokers and the consumers."
       "false":
         ko: "쓰기처럼 읽기도 파티션의 리더가 맡습니다. 팔로워에서 읽으려면 브로커와 컨슈머에 설정을 더해야 합니다."
-        en: "Like writing, reading is the leader's work. To read from followers, brokers and consumers need more settings."
+        en: "The leader serves reads as well as writes. Reading from followers needs extra configuration on the brokers and the consumers."
     source: https://kafka.apache.org/43/configuration/consumer-configs/#consumerconfigs_client.rack
 
   - id: never-side-by-side
@@ -425,10 +425,10 @@ questions:
     why:
       "true":
         ko: "한 브로커에 두 벌을 두면 그 브로커가 꺼질 때 함께 잃으므로 의미가 없습니다. 그래서 복제 계수는 브로커 수보다 클 수 없습니다."
-        en: "Two copies on one broker would be lost together. That is why the replication factor cannot be larger than the number of brokers."
+        en: "Two copies on one broker would be lost together. That is why the replication factor cannot exceed the number of brokers."
       "false":
         ko: "Kafka는 그런 배치를 거절합니다. 브로커가 꺼질 때 두 벌을 함께 잃기 때문입니다."
-        en: "Kafka refuses such a layout, for both copies would be lost with that broker."
+        en: "Kafka rejects such an assignment, because both copies would be lost if that broker failed."
     source: https://kafka.apache.org/43/design/design/#replication
 
   - id: place-the-copies
@@ -439,7 +439,7 @@ questions:
       ko: |
         박물관 입장 기록 토픽 `visits`(파티션 3개, 복제 계수 2)를 브로커 세 대에 놓으려고 합니다. **리더도 복제본도** 브로커마다 같은 수가 되도록 고르세요. 줄마다 먼저 고른 브로커가 리더입니다. 알맞은 답은 여러 가지입니다.
       en: |
-        Topic `visits` of a museum (3 partitions, replication factor 2) is to be placed on three brokers. Choose so that each broker has as many **leaders** and as many **replicas** as the others. The first broker of a row is the leader. There is more than one right answer.
+        Place a museum's `visits` topic (3 partitions, replication factor 2) on three brokers, so that every broker has the same number of **leaders** and the same number of **replicas**. The first broker in each row is the leader. There is more than one correct answer.
     of: replicas
     items: [ visits-0, visits-1, visits-2 ]
     owners: [ "1", "2", "3" ]
@@ -447,16 +447,16 @@ questions:
     rule: balanced
     why:
       ko: "리더를 브로커 1, 2, 3에 하나씩 두고, 팔로워는 리더가 아닌 브로커에 하나씩 둡니다. 예를 들면 1-2, 2-3, 3-1입니다."
-      en: "Give each broker one leader, and put each follower on another broker than its leader, one a broker: 1-2, 2-3, 3-1 for example."
+      en: "Give each broker one leader and one follower, and keep each follower on a different broker from its leader. For example: 1-2, 2-3, 3-1."
     mistakes:
       - when: { visits-0: [ "1", "2" ], visits-1: [ "1", "2" ], visits-2: [ "1", "2" ] }
         why:
           ko: "브로커 3이 비어 있고 브로커 1이 모든 쓰기를 받습니다."
-          en: "Broker 3 is empty, and broker 1 takes every write."
+          en: "Broker 3 is empty, and broker 1 handles every write."
       - when: { visits-0: [ "1", "2" ], visits-1: [ "1", "3" ], visits-2: [ "2", "3" ] }
         why:
           ko: "복제본은 두 개씩이지만 브로커 1이 리더를 둘 맡고 브로커 3은 하나도 맡지 않습니다."
-          en: "Each has two replicas, but broker 1 leads two partitions and broker 3 none."
+          en: "Each broker has two replicas, but broker 1 leads two partitions and broker 3 leads none."
     source: https://kafka.apache.org/43/design/design/#replication
 
   - id: who-is-missing
@@ -473,7 +473,7 @@ questions:
         Partition: 2  Leader: 3  Replicas: 3,1,2  Isr: 3,2
         ```
       en: |
-        You are told that one of three brokers is down, and you look at a topic. **Which broker** is it? Give its number.
+        An alert says that one of your three brokers is down, so you describe a topic. **Which broker** is down? Enter its ID.
 
         ```text
         Partition: 0  Leader: 2  Replicas: 1,2,3  Isr: 2,3
@@ -492,7 +492,7 @@ questions:
           en: "Broker 3 leads partition 2 and is in every `Isr`."
     explain:
       ko: "`Replicas`에는 있는데 어느 `Isr`에도 없는 번호를 찾으면 됩니다. 파티션 0의 리더도 1번에서 2번으로 넘어가 있습니다."
-      en: "Look for the number that is in `Replicas` but in no `Isr`. Partition 0 has also gone from 1 to 2."
+      en: "Look for the ID that is in `Replicas` but not in any `Isr`. Leadership of partition 0 has also moved from broker 1 to broker 2."
     accept: [ "1", "1번" ]
     reject: [ "2", "3" ]
     solution:
@@ -510,24 +510,24 @@ questions:
         오디션 프로그램의 `votes` 토픽은 파티션이 3개이고 브로커 3대에 놓여 있습니다. 집계 컨슈머는 3대이고, 한 대가 초당 1,000표까지 셉니다. 결승전에는 초당 8,000표가 예상됩니다. 브로커는 그만큼 받을 여유가 있습니다.
         집계가 늦지 않으려면 무엇을 준비해야 하나요?
       en: |
-        Topic `votes` of a talent show has 3 partitions on 3 brokers. Three consumers of the counting service handle up to 1,000 votes a second each. In the final, 8,000 a second are expected, which the brokers can easily take.
-        What has to be prepared so that counting keeps up?
+        A talent show's `votes` topic has 3 partitions on 3 brokers. The counting service has three consumers, each of which handles up to 1,000 votes per second. You expect 8,000 votes per second during the final, which the brokers can easily handle.
+        How should you prepare so that the count keeps up?
     choices:
       - text: { ko: "집계 컨슈머를 같은 그룹에 9대까지 늘립니다.", en: "Run 9 counting consumers in the same group." }
         why:
           ko: "파티션이 3개라서 3대만 일하고 6대는 쉽니다."
-          en: "With 3 partitions, 3 of them work and 6 are idle."
-      - text: { ko: "복제 계수를 3으로 높여 읽을 수 있는 곳을 세 배로 만듭니다.", en: "Raise the replication factor to 3, so that there are three times as many places to read." }
+          en: "With 3 partitions, only 3 consumers would work and 6 would be idle."
+      - text: { ko: "복제 계수를 3으로 높여 읽을 수 있는 곳을 세 배로 만듭니다.", en: "Raise the replication factor to 3, to triple the number of places to read from." }
         why:
           ko: "복제본은 같은 표의 사본입니다. 한 그룹에서 나누어 읽을 수 있는 단위는 여전히 파티션 3개입니다."
-          en: "Replicas are copies of the same votes. What a group can share is still 3 partitions."
-      - text: { ko: "파티션과 집계 컨슈머를 모두 9개로 늘립니다.", en: "Have 9 partitions as well as 9 counting consumers." }
+          en: "Replicas are copies of the same votes. The group still has only 3 partitions to share."
+      - text: { ko: "파티션과 집계 컨슈머를 모두 9개로 늘립니다.", en: "Scale to 9 partitions and 9 counting consumers." }
         correct: true
         why:
           ko: "9대가 함께 세면 초당 9,000표까지 감당합니다. 그러려면 나누어 맡을 파티션도 9개 있어야 합니다."
-          en: "Together, 9 consumers can take 9,000 votes a second, and for that there must be 9 partitions to share."
+          en: "Together, 9 consumers can handle 9,000 votes per second, but only if there are 9 partitions for them to share."
       - text: { ko: "브로커를 9대로 늘립니다.", en: "Run 9 brokers." }
         why:
           ko: "브로커는 이미 여유가 있습니다. 막히는 곳은 표를 세는 컨슈머입니다."
-          en: "The brokers have room to spare. What is too slow is the counting."
+          en: "The brokers have spare capacity. The bottleneck is the counting consumers."
     source: https://kafka.apache.org/43/design/design/#consumer-position

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../schemas/bank.schema.json
 section: "3.1"
 objectives:
-  producer-job: { ko: "프로듀서가 하는 일과 브로커, 컨슈머가 하는 일을 구분할 수 있다.", en: "Can tell the producer's work from that of brokers and consumers." }
-  record-content: { ko: "레코드에 무엇을 담을지 정하고, 보내는 양과 크기를 따져 볼 수 있다.", en: "Can decide what goes into a record, and judge its size and the volume sent." }
+  producer-job: { ko: "프로듀서가 하는 일과 브로커, 컨슈머가 하는 일을 구분할 수 있다.", en: "Can distinguish what a producer does from what brokers and consumers do." }
+  record-content: { ko: "레코드에 무엇을 담을지 정하고, 보내는 양과 크기를 따져 볼 수 있다.", en: "Can decide what goes into a record, and estimate its size and the volume sent." }
   first-settings: { ko: "프로듀서가 시작하는 데 필요한 설정을 쓰고, 접속과 직렬화 오류의 원인을 찾을 수 있다.", en: "Can write the settings that a producer needs to start, and find the cause of connection and serialization errors." }
-  async-send: { ko: "`send()`가 반환된 뒤에 일어나는 일을 설명하고 프로듀서를 안전하게 끝낼 수 있다.", en: "Can explain what happens after `send()` has returned, and end a producer safely." }
+  async-send: { ko: "`send()`가 반환된 뒤에 일어나는 일을 설명하고 프로듀서를 안전하게 끝낼 수 있다.", en: "Can explain what happens after `send()` returns, and shut down a producer safely." }
 questions:
   - id: producer-role
     kind: single-choice
@@ -12,25 +12,25 @@ questions:
     objective: producer-job
     ask:
       ko: "쇼핑몰의 재고 서비스가 ‘상품 입고’ 이벤트를 Kafka로 보냅니다. 이 서비스에 들어 있는 프로듀서가 **직접** 하는 일은 무엇인가요?"
-      en: "The stock service of a shop sends “goods received” events to Kafka. What does the producer inside that service do **itself**?"
+      en: "An online shop's stock service sends “goods received” events to Kafka. What does the producer in that service do **itself**?"
     choices:
-      - text: { ko: "이벤트를 기다리는 컨슈머를 찾아 레코드를 하나씩 전달합니다.", en: "It finds the consumers that wait for events and hands them the records." }
+      - text: { ko: "이벤트를 기다리는 컨슈머를 찾아 레코드를 하나씩 전달합니다.", en: "It finds the consumers that are waiting for events and delivers records to them." }
         why:
           ko: "프로듀서는 컨슈머를 알지 못합니다. 둘 사이에는 브로커에 저장된 토픽이 있습니다."
-          en: "A producer knows no consumers. Between them stands the topic, stored on brokers."
+          en: "A producer knows nothing about consumers. The topic, stored on the brokers, sits between them."
       - text: { ko: "쓸 파티션을 정하고, 그 파티션을 맡은 리더 브로커로 레코드를 보냅니다.", en: "It picks a partition and sends the record straight to the broker that leads it." }
         correct: true
         why:
           ko: "파티션은 프로듀서가 고릅니다. 중간에 나누어 주는 서버 없이 리더 브로커로 바로 보냅니다."
-          en: "The producer does the picking and sends to the leader directly, with no dispatcher in between."
+          en: "The producer chooses the partition and sends directly to its leader, with no routing layer in between."
       - text: { ko: "리더와 팔로워 브로커에 같은 레코드를 각각 한 번씩 보냅니다.", en: "It sends the same record to the leader and to each follower." }
         why:
           ko: "프로듀서는 리더에게만 보냅니다. 팔로워는 리더에서 스스로 복사해 갑니다."
-          en: "A producer sends to the leader alone. Followers copy from the leader by themselves."
+          en: "A producer sends only to the leader. The followers replicate from the leader themselves."
       - text: { ko: "보존 기간이 지난 레코드를 찾아 토픽에서 지웁니다.", en: "It looks for records past their retention time and deletes them." }
         why:
           ko: "저장과 삭제는 브로커의 일입니다."
-          en: "Keeping and deleting records is the broker's work."
+          en: "Retaining and deleting records is the broker's job."
     source: https://kafka.apache.org/43/design/design/#the-producer
 
   - id: record-parts
@@ -39,28 +39,28 @@ questions:
     objective: record-content
     ask:
       ko: "배달 앱이 라이더의 위치를 레코드로 보냅니다. 각 정보를 레코드의 어느 부분에 담아야 할까요?"
-      en: "A delivery app sends the positions of its riders as records. Which part of a record is the place for each piece of information?"
+      en: "A delivery app sends its riders' locations as records. Which part of the record should hold each piece of information?"
     pairs:
-      - left: { ko: "라이더 ID. 같은 라이더의 위치는 순서대로 읽혀야 합니다.", en: "The rider's ID: positions of one rider have to be read in order" }
+      - left: { ko: "라이더 ID. 같은 라이더의 위치는 순서대로 읽혀야 합니다.", en: "The rider's ID: each rider's locations must be read in order" }
         right: { ko: "키(key)", en: "key" }
         why:
           ko: "키가 같은 레코드는 같은 파티션으로 가므로 순서가 유지됩니다."
-          en: "Records with the same key go to the same partition, which keeps their order."
+          en: "Records with the same key go to the same partition, which preserves their order."
       - left: { ko: "위도, 경도, 속도가 들어 있는 JSON", en: "JSON with latitude, longitude and speed" }
         right: { ko: "값(value)", en: "value" }
         why:
           ko: "전달하려는 내용은 값에 담습니다."
-          en: "The content that is to be passed on is the value."
-      - left: { ko: "요청을 추적하는 ID. 본문을 풀지 않고도 읽어야 합니다.", en: "A trace ID that must be readable without decoding the content" }
+          en: "The payload goes in the value."
+      - left: { ko: "요청을 추적하는 ID. 본문을 풀지 않고도 읽어야 합니다.", en: "A trace ID that must be readable without decoding the payload" }
         right: { ko: "헤더(headers)", en: "headers" }
         why:
           ko: "헤더는 본문과 별도로 붙는 이름과 값의 목록입니다. 본문의 형식을 몰라도 읽을 수 있습니다."
-          en: "Headers are names and values beside the content; they can be read without knowing its format."
-      - left: { ko: "위치를 측정한 시각. 전송은 몇 초 뒤에 이루어집니다.", en: "The time of the measurement, which is sent some seconds later" }
+          en: "Headers are name-value pairs kept separate from the payload, so you can read them without knowing its format."
+      - left: { ko: "위치를 측정한 시각. 전송은 몇 초 뒤에 이루어집니다.", en: "The time the location was measured, a few seconds before it is sent" }
         right: { ko: "타임스탬프(timestamp)", en: "timestamp" }
         why:
           ko: "지정하지 않으면 `send()`를 호출한 시각이 들어갑니다. 측정한 시각을 남기려면 직접 지정합니다."
-          en: "Without one, the time of the call to `send()` is used. To keep the time of the measurement, set it."
+          en: "By default, the timestamp is the time of the `send()` call. To keep the measurement time, set it explicitly."
     extra:
       - { ko: "오프셋(offset)", en: "offset" }
     source: https://kafka.apache.org/43/javadoc/org/apache/kafka/clients/producer/ProducerRecord.html
@@ -81,7 +81,7 @@ questions:
 
         프로듀서를 어떻게 고치면 되나요?
       en: |
-        Hikers carry devices that save their positions in the mountains and send them all once there is a network. A map draws the routes by the times of the records, and everything seems to have happened at one moment.
+        Hikers carry devices that store their locations while in the mountains and send them all once they have a signal. A map service draws each route using the record timestamps, and every point appears to have been measured at the same moment.
 
         ```text
         CreateTime: 14:00:03   hiker-7   {{"at":"11:32","alt":812}
@@ -89,25 +89,25 @@ questions:
         CreateTime: 14:00:03   hiker-7   {{"at":"12:10","alt":951}
         ```
 
-        What should the producer do?
+        How should you fix the producer?
     choices:
-      - text: { ko: "위치를 잰 시각을 레코드의 타임스탬프로 넣습니다.", en: "Set each record's timestamp to the time of the measurement." }
+      - text: { ko: "위치를 잰 시각을 레코드의 타임스탬프로 넣습니다.", en: "Set each record's timestamp to the measurement time." }
         correct: true
         why:
           ko: "타임스탬프를 정하지 않으면 보낸 시각이 들어갑니다. 이 단말기에서는 잰 시각과 몇 시간씩 다릅니다."
-          en: "A record without a timestamp gets the time of sending, which is hours later here."
-      - text: { ko: "잰 시각을 키로 정해, 브로커가 순서대로 정렬하게 합니다.", en: "Use the measured time as the key, and let the brokers sort by it." }
+          en: "A record with no timestamp gets the time it was sent, which here is hours later."
+      - text: { ko: "잰 시각을 키로 정해, 브로커가 순서대로 정렬하게 합니다.", en: "Use the measurement time as the key, so that the brokers sort by it." }
         why:
           ko: "브로커는 키로 정렬하지 않습니다. 같은 등산객의 위치가 여러 파티션으로 흩어질 뿐입니다."
-          en: "Brokers do not sort by key. It would only scatter the positions of a hiker over the partitions."
-      - text: { ko: "위치마다 몇 초씩 간격을 두고 보냅니다.", en: "Wait for some seconds between one position and the next." }
+          en: "Brokers do not sort by key. This would only scatter each hiker's locations across partitions."
+      - text: { ko: "위치마다 몇 초씩 간격을 두고 보냅니다.", en: "Wait a few seconds between sending each location." }
         why:
           ko: "시각이 서로 달라질 뿐, 여전히 보낸 시각입니다."
-          en: "The times would differ, but they would still be times of sending."
-      - text: { ko: "시각을 비워 두고, 브로커가 받은 시각을 적게 합니다.", en: "Leave the time out, and let the brokers write the time of arrival." }
+          en: "The timestamps would differ, but they would still be send times."
+      - text: { ko: "시각을 비워 두고, 브로커가 받은 시각을 적게 합니다.", en: "Omit the timestamp, and have the brokers record the arrival time." }
         why:
           ko: "한꺼번에 보내면 받은 시각도 모두 14:00:03입니다."
-          en: "Sent together, they also arrive together: it would be 14:00:03 for all of them."
+          en: "Records that are sent together also arrive together, so they would all still show 14:00:03."
     source: https://kafka.apache.org/43/javadoc/org/apache/kafka/clients/producer/ProducerRecord.html
 
   - id: console-producer
@@ -120,7 +120,7 @@ questions:
       ko: |
         터미널에 입력한 줄을 `localhost:9092` 브로커의 `{topic}` 토픽에 메시지로 보내려고 합니다. 콘솔 도구를 실행하는 명령을 작성하세요.
       en: |
-        Lines typed into the terminal are to become messages in topic `{topic}` of the broker at `localhost:9092`. Write the command that starts the console tool.
+        You want to send each line that you type in the terminal as a message to the `{topic}` topic on the broker at `localhost:9092`. Write the command that starts the console tool.
     answers:
       - kafka-console-producer.sh --bootstrap-server localhost:9092 --topic {topic}
     # None of these changes which messages arrive where.
@@ -129,11 +129,11 @@ questions:
       - when: { tool: kafka-console-consumer }
         why:
           ko: "`kafka-console-consumer.sh`는 읽는 도구입니다. 보낼 때는 `kafka-console-producer.sh`를 씁니다."
-          en: "`kafka-console-consumer.sh` reads. To send, use `kafka-console-producer.sh`."
+          en: "`kafka-console-consumer.sh` reads messages. To send them, use `kafka-console-producer.sh`."
       - when: { has: [ --broker-list ] }
         why:
           ko: "`--broker-list`는 Kafka 4.0에서 없어진 옵션입니다. `--bootstrap-server`를 씁니다."
-          en: "`--broker-list` went with Kafka 4.0: use `--bootstrap-server`."
+          en: "`--broker-list` was removed in Kafka 4.0. Use `--bootstrap-server`."
     accept:
       - { given: { topic: orders }, text: "bin/kafka-console-producer.sh --topic orders --bootstrap-server localhost:9092" }
       - { given: { topic: clicks }, text: "kafka-console-producer --bootstrap-server=b1:9092 --topic=clicks" }
@@ -145,7 +145,7 @@ questions:
     solution:
       text:
         ko: "입력한 줄을 레코드로 보내는 도구는 `kafka-console-producer.sh`입니다. 접속할 곳(`--bootstrap-server`)과 보낼 토픽(`--topic {topic}`)만 있으면 됩니다."
-        en: "`kafka-console-producer.sh` sends each line that you type as a record. It needs only where to connect (`--bootstrap-server`) and where to write (`--topic {topic}`)."
+        en: "`kafka-console-producer.sh` sends each line that you type as a record. It needs only a broker to connect to (`--bootstrap-server`) and a topic to write to (`--topic {topic}`)."
     source: https://kafka.apache.org/43/getting-started/quickstart/#step-4-write-some-events-into-the-topic
 
   - id: producer-properties
@@ -160,9 +160,9 @@ questions:
         - 처음 접속할 브로커: `broker1:9092`, `broker2:9092`
         - 직렬화 클래스: `org.apache.kafka.common.serialization.StringSerializer`
       en: |
-        Write the three required settings of a producer whose keys and values are strings.
+        Write the three required settings for a producer whose keys and values are strings.
 
-        - brokers to contact first: `broker1:9092`, `broker2:9092`
+        - brokers for the initial connection: `broker1:9092`, `broker2:9092`
         - serializer class: `org.apache.kafka.common.serialization.StringSerializer`
     answers:
       - |
@@ -173,7 +173,7 @@ questions:
       - when: { has: key.deserializer }
         why:
           ko: "`deserializer`는 바이트를 객체로 되돌리는 컨슈머의 설정입니다. 보내는 쪽은 `serializer`입니다."
-          en: "A `deserializer` turns bytes back and belongs to consumers. A sender has a `serializer`."
+          en: "A `deserializer` turns bytes back into objects and is a consumer setting. A producer needs a `serializer`."
       - when: { has: group.id }
         why:
           ko: "`group.id`는 컨슈머 그룹의 이름입니다. 프로듀서에는 그룹이 없습니다."
@@ -209,28 +209,28 @@ questions:
     scoring: adjacent-pairs
     ask:
       ko: "날씨 측정값 한 건을 `send()`로 보내고 바로 `close()`를 부르는 Java 프로그램입니다. 레코드를 1분까지 모았다가 보내도록 설정했고(`linger.ms=60000`), 브로커는 모두 정상입니다. 일어나는 순서대로 놓으세요."
-      en: "A Java program sends one weather reading with `send()` and calls `close()` right after. The producer may gather records for a minute before it sends them (`linger.ms=60000`), and all brokers are well. Put in order what happens."
+      en: "A Java program sends one weather reading with `send()` and immediately calls `close()`. The producer is configured to batch records for up to a minute (`linger.ms=60000`), and all the brokers are healthy. Put these events in order."
     items:
-      - text: { ko: "레코드가 프로듀서의 메모리에 들어갑니다.", en: "The record is put into the producer's memory." }
+      - text: { ko: "레코드가 프로듀서의 메모리에 들어갑니다.", en: "The record is buffered in the producer's memory." }
         why:
           ko: "`send()`가 하는 일은 여기까지입니다."
           en: "That is all that `send()` does."
-      - text: { ko: "`send()`가 돌아옵니다.", en: "`send()` returns." }
+      - text: { ko: "`send()`가 반환됩니다.", en: "`send()` returns." }
         why:
           ko: "브로커의 응답을 기다리지 않습니다. 아직 아무것도 보내지 않았습니다."
-          en: "It waits for no broker. Nothing has been sent yet."
+          en: "It does not wait for a broker to respond. Nothing has been sent yet."
       - text: { ko: "레코드가 브로커에 도착합니다.", en: "The record arrives at a broker." }
         why:
-          ko: "`close()`가 불리면 1분을 기다리지 않고 남은 레코드를 보냅니다."
-          en: "Once `close()` is called, what is left is sent without waiting for the minute to pass."
-      - text: { ko: "콜백이 불립니다.", en: "The callback is called." }
+          ko: "`close()`가 호출되면 1분을 기다리지 않고 남은 레코드를 보냅니다."
+          en: "Calling `close()` sends any buffered records without waiting for the full minute."
+      - text: { ko: "콜백이 호출됩니다.", en: "The callback is invoked." }
         why:
           ko: "브로커의 응답이 와야 성공인지 압니다."
-          en: "Only the broker's answer tells whether it was a success."
-      - text: { ko: "`close()`가 돌아옵니다.", en: "`close()` returns." }
+          en: "The producer knows whether the send succeeded only when the broker responds."
+      - text: { ko: "`close()`가 반환됩니다.", en: "`close()` returns." }
         why:
           ko: "남은 레코드의 결과를 모두 받은 뒤입니다. 이제 프로그램을 끝내도 잃는 것이 없습니다."
-          en: "By now the outcome of every record is known, and the program can end without losing any."
+          en: "By now the result of every send is known, so the program can exit without losing any records."
     source: https://kafka.apache.org/43/javadoc/org/apache/kafka/clients/producer/KafkaProducer.html
 
   - id: daily-volume
@@ -245,8 +245,8 @@ questions:
         지하철 개찰구의 기록을 모으는 프로듀서가 초당 {rate}건, 한 건에 {size} KB인 메시지를 하루 종일 보냅니다. 압축과 복제를 생각하지 않으면
         하루에 보내는 양은 **몇 GB**인가요? (1 GB = 1,000,000 KB)
       en: |
-        A producer collects what the ticket gates of a metro record: {rate} messages a second of {size} KB each, all day long.
-        Without compression and replication, **how many GB** is that a day? (1 GB = 1,000,000 KB)
+        A producer collects ticket gate events from a metro system and sends {rate} messages per second, each {size} KB in size, all day.
+        Ignoring compression and replication, **how many GB** does it send per day? (1 GB = 1,000,000 KB)
     answer: rate * size * 86400 / 1000000
     unit: GB
     units: { GB: 1, MB: 0.001, TB: 1000 }
@@ -255,12 +255,12 @@ questions:
       - when: rate * size * 3600 / 1000000
         why:
           ko: "한 시간 분량입니다. 하루는 86,400초입니다."
-          en: "That is one hour. A day has 86,400 seconds."
+          en: "That is the volume for one hour. A day has 86,400 seconds."
       - when: rate * size * 86400 / 1000
         credit: 0.5
         why:
           ko: "MB 단위의 값입니다. GB로 바꾸려면 1000으로 더 나누세요."
-          en: "That is in MB: divide by 1000 once more."
+          en: "That is the volume in MB. Divide by 1000 again to get GB."
     accept:
       - { given: { rate: 500, size: 2 }, text: "86.4 GB" }
       - { given: { rate: 200, size: 1 }, text: "17.28" }
@@ -271,7 +271,7 @@ questions:
     solution:
       text:
         ko: "1초의 양을 구한 뒤 하루(86,400초)를 곱하고 단위를 바꿉니다."
-        en: "Work out one second, multiply by the 86,400 seconds of a day, then convert the unit."
+        en: "Calculate the volume per second, multiply by the 86,400 seconds in a day, then convert the unit."
       steps:
         - say: { ko: "1초", en: "One second" }
           name: s
@@ -292,15 +292,15 @@ questions:
     objective: producer-job
     ask:
       ko: "토픽을 읽는 컨슈머가 하나도 실행되고 있지 않으면, 프로듀서가 보낸 메시지는 브로커에 저장되지 않습니다."
-      en: "If no consumer of a topic is running, the messages of a producer are not stored by the broker."
+      en: "If no consumer is reading a topic, the broker does not store the messages that a producer sends to it."
     answer: false
     why:
       "true":
         ko: "브로커는 컨슈머가 있는지와 관계없이 로그에 기록합니다. 나중에 시작한 컨슈머도 보존 기간 안이라면 읽을 수 있습니다."
-        en: "The broker writes to its log no matter who reads. A consumer that starts later reads them within the retention time."
+        en: "The broker appends them to its log whether or not anyone is reading. A consumer that starts later can read them within the retention time."
       "false":
         ko: "프로듀서와 컨슈머는 서로를 몰라도 됩니다. 컨슈머가 밤새 멈춰 있어도 메시지는 토픽에서 기다립니다."
-        en: "Producers and consumers need not know of each other: messages wait in the topic even if the consumer is down all night."
+        en: "Producers and consumers do not need to know about each other. Messages wait in the topic even if the consumer is down all night."
     source: https://kafka.apache.org/43/getting-started/introduction/#main-concepts-and-terminology
 
   - id: lost-at-exit
@@ -322,7 +322,7 @@ questions:
 
         무엇을 고쳐야 할까요?
       en: |
-        This program sends 100 grades. It ends without an exception, yet the topic holds only some of them or none.
+        This program sends 100 grades. It exits without an exception, yet only some of them, or none, reach the topic.
 
         ```java
         var producer =
@@ -333,21 +333,21 @@ questions:
         System.exit(0);
         ```
 
-        What has to change?
+        How do you fix it?
     choices:
       - text: { ko: "반복문이 끝난 뒤 `producer.close()`를 호출합니다.", en: "Call `producer.close()` after the loop." }
         correct: true
         why:
           ko: "프로세스가 끝나면 버퍼에 남은 레코드도 사라집니다. `close()`는 그것을 모두 보낸 뒤 닫습니다."
-          en: "What is still in the buffer is gone with the process. `close()` sends it first."
-      - text: { ko: "프로그램보다 컨슈머를 먼저 시작해 레코드를 받게 합니다.", en: "Start a consumer before the program, so that somebody receives the records." }
+          en: "Records that are still in the buffer are lost when the process exits. `close()` sends them first."
+      - text: { ko: "프로그램보다 컨슈머를 먼저 시작해 레코드를 받게 합니다.", en: "Start a consumer before the program, so that something receives the records." }
         why:
           ko: "브로커는 컨슈머가 없어도 저장합니다. 여기서는 레코드가 브로커에 도착하지 못했습니다."
-          en: "Brokers store records without any consumer. These never reached a broker."
-      - text: { ko: "`batch.size`를 늘려, 100건이 한 배치에 들어가게 합니다.", en: "Raise `batch.size` so that 100 records fit into one batch." }
+          en: "Brokers store records even when there is no consumer. These records never reached a broker."
+      - text: { ko: "`batch.size`를 늘려, 100건이 한 배치에 들어가게 합니다.", en: "Increase `batch.size` so that all 100 records fit in one batch." }
         why:
           ko: "한 배치에 들어가지 않는 레코드는 다음 배치에 담깁니다. 버려지지 않습니다."
-          en: "What does not fit goes into the next batch; nothing is dropped."
+          en: "Records that do not fit go into the next batch. Nothing is dropped."
       - text: { ko: "`send()`가 실패하면 예외를 잡아 다시 호출합니다.", en: "Catch the exception when `send()` fails, and call it again." }
         why:
           ko: "예외는 나지 않았습니다. 레코드를 보내기도 전에 프로세스가 끝났습니다."
@@ -370,7 +370,7 @@ questions:
 
         이 레코드를 거절한 것은 무엇일까요?
       en: |
-        An X-ray report of about 3 MB was sent by a producer with default settings. This came back (the setting's name is masked):
+        A producer with default settings sent an X-ray report of about 3 MB and got this exception (the setting's name is masked):
 
         ```text
         RecordTooLargeException: The message is 3000089 bytes when
@@ -378,25 +378,25 @@ questions:
         of the ********** configuration.
         ```
 
-        What refused the record?
+        What rejected the record?
     choices:
-      - text: { ko: "`batch.size`보다 큰 레코드를 담지 못한 배치", en: "The batch, which takes no record larger than `batch.size`" }
+      - text: { ko: "`batch.size`보다 큰 레코드를 담지 못한 배치", en: "The batch, which cannot hold a record larger than `batch.size`" }
         why:
           ko: "`batch.size`(16,384바이트)보다 큰 레코드는 혼자 한 배치가 되어 전송됩니다."
-          en: "A record larger than `batch.size` (16,384 bytes) travels in a batch of its own."
-      - text: { ko: "`message.max.bytes`를 확인한 리더 브로커", en: "The leader, which compared it with `message.max.bytes`" }
+          en: "A record larger than `batch.size` (16,384 bytes) is sent in a batch of its own."
+      - text: { ko: "`message.max.bytes`를 확인한 리더 브로커", en: "The leader, which checked it against `message.max.bytes`" }
         why:
           ko: "브로커의 기본값은 1,048,588바이트로 로그의 숫자와 다릅니다. 이 레코드는 브로커까지 가지 못했습니다."
           en: "The broker's default is 1,048,588 bytes, not the number in the log. The record never got that far."
-      - text: { ko: "`max.request.size`를 확인한 프로듀서", en: "The producer, which compared it with `max.request.size`" }
+      - text: { ko: "`max.request.size`를 확인한 프로듀서", en: "The producer, which checked it against `max.request.size`" }
         correct: true
         why:
           ko: "기본값이 1,048,576바이트입니다. 이 값을 늘리면 브로커의 `message.max.bytes`(토픽은 `max.message.bytes`)도 함께 늘려야 합니다."
-          en: "Its default is 1,048,576 bytes. When raising it, raise the broker's `message.max.bytes` (topic: `max.message.bytes`) too."
-      - text: { ko: "`buffer.memory`가 가득 찬 프로듀서의 버퍼", en: "The producer's buffer, whose `buffer.memory` was used up" }
+          en: "Its default is 1,048,576 bytes. If you raise it, raise the broker's `message.max.bytes` (topic: `max.message.bytes`) too."
+      - text: { ko: "`buffer.memory`가 가득 찬 프로듀서의 버퍼", en: "The producer's buffer, which had run out of `buffer.memory`" }
         why:
           ko: "버퍼는 기본 33,554,432바이트입니다. 가득 차면 기다리다가 다른 예외를 냅니다."
-          en: "The buffer holds 33,554,432 bytes. When it is full, `send()` waits and then fails with another exception."
+          en: "The buffer holds 33,554,432 bytes by default. When it is full, `send()` blocks and then fails with a different exception."
     source: https://kafka.apache.org/43/configuration/producer-configs/#producerconfigs_max.request.size
 
   - id: producer-in-brief
@@ -413,10 +413,10 @@ questions:
         - `send()`가 돌려주는 것: [[result]]
         - 종료하기 전에 부르는 메서드: [[end]]
       en: |
-        - turns key and value into bytes: [[ser]]
-        - the broker that takes the record and writes it: the partition's [[who]]
+        - what turns the key and value into bytes: [[ser]]
+        - the broker that receives and stores the record: the partition's [[who]]
         - what `send()` returns: [[result]]
-        - method to call before the program ends: [[end]]
+        - the method to call before the program exits: [[end]]
     blanks:
       ser:
         choices: [ serializer, deserializer, interceptor ]
@@ -429,19 +429,19 @@ questions:
         answer: leader
         why:
           ko: "쓰기는 리더만 받습니다. 팔로워는 리더에서 복사해 갑니다."
-          en: "Only the leader takes writes. Followers copy from it."
+          en: "Only the leader accepts writes. Followers replicate from it."
       result:
         choices: [ Future, Offset, Partition ]
         answer: Future
         why:
           ko: "`Future<RecordMetadata>`를 돌려줍니다. 오프셋과 파티션은 나중에 그 안에 담깁니다."
-          en: "It returns a `Future<RecordMetadata>`, which will hold offset and partition later."
+          en: "It returns a `Future<RecordMetadata>`, which later provides the offset and partition."
       end:
         choices: [ "close()", "poll()", "subscribe()" ]
         answer: "close()"
         why:
           ko: "`close()`는 버퍼에 남은 레코드를 보내고 자원을 정리합니다. 나머지 둘은 컨슈머의 메서드입니다."
-          en: "`close()` sends what is buffered and frees resources. The other two belong to consumers."
+          en: "`close()` sends any buffered records and releases resources. The other two are consumer methods."
     accept:
       - { ser: serializer, who: leader, result: Future, end: "close()" }
     reject:
@@ -455,23 +455,23 @@ questions:
     scoring: right-minus-wrong
     ask:
       ko: "프로듀서로 첫 메시지를 보내 보려고 합니다. 지금은 **정하지 않아도** 메시지가 토픽에 기록되는 것을 모두 고르세요."
-      en: "You want to send a first message with a producer. Pick everything that you may **leave out** for now, and the message still ends up in a topic."
+      en: "You are sending your first message with a producer. Select everything that you can **leave out** and still have the message written to a topic."
     choices:
       - text: { ko: "레코드의 키", en: "the record's key" }
         correct: true
         why:
           ko: "키가 없으면 프로듀서가 파티션을 알아서 고릅니다."
-          en: "Without a key the producer picks a partition by itself."
-      - text: { ko: "토픽의 이름", en: "the topic's name" }
+          en: "Without a key, the producer picks a partition itself."
+      - text: { ko: "토픽의 이름", en: "the topic name" }
         why:
           ko: "어디에 쓸지 모르면 보낼 수 없습니다. `ProducerRecord`를 만들 때 `IllegalArgumentException`이 발생합니다."
-          en: "Without it there is nowhere to write to: creating the `ProducerRecord` throws `IllegalArgumentException`."
-      - text: { ko: "파티션 번호", en: "the partition's number" }
+          en: "Without it there is nowhere to write to, so creating the `ProducerRecord` throws an `IllegalArgumentException`."
+      - text: { ko: "파티션 번호", en: "the partition number" }
         correct: true
         why:
           ko: "지정하지 않으면 키의 해시나 프로듀서의 기본 규칙으로 정해집니다."
-          en: "Otherwise the key's hash or the producer's default rule decides."
-      - text: { ko: "처음 접속할 브로커의 주소", en: "the address of a broker to contact first" }
+          en: "If you omit it, the key's hash or the producer's default strategy determines the partition."
+      - text: { ko: "처음 접속할 브로커의 주소", en: "a broker address for the initial connection" }
         why:
           ko: "기본값이 없는 필수 설정입니다. 빠지면 프로듀서를 만들 때 `ConfigException`이 발생합니다."
           en: "It is required and has no default: creating the producer fails with a `ConfigException`."
@@ -479,11 +479,11 @@ questions:
         correct: true
         why:
           ko: "부가 정보일 뿐이라 비어 있어도 됩니다."
-          en: "They are extra information and may be empty."
+          en: "Headers are optional extra information."
       - text: { ko: "값을 바이트로 바꿀 클래스", en: "the class that turns the value into bytes" }
         why:
           ko: "브로커는 바이트만 저장합니다. 값이 문자열이어도 어떤 클래스로 바꿀지 정해 주어야 합니다."
-          en: "Brokers store bytes alone. Even for strings you have to name the class."
+          en: "Brokers store only bytes. You have to specify a serializer class even for strings."
     source: https://kafka.apache.org/43/javadoc/org/apache/kafka/clients/producer/ProducerRecord.html
 
   - id: serializer-setting
@@ -510,18 +510,18 @@ questions:
         .serialization.StringSerializer specified in **********
         ```
 
-        Which setting has to become `IntegerSerializer`? Give its name.
+        Which setting must be changed to `IntegerSerializer`? Enter its name.
     answers: [ "value.serializer", "VALUE_SERIALIZER_CLASS_CONFIG" ]
     pattern: "value\\.serializer\\s*[=:].*|ProducerConfig\\.VALUE_SERIALIZER_CLASS_CONFIG"
     mistakes:
       - when: [ "value.deserializer" ]
         why:
           ko: "`value.deserializer`는 컨슈머가 바이트를 되돌릴 때 쓰는 설정입니다."
-          en: "`value.deserializer` is how a consumer turns bytes back."
+          en: "`value.deserializer` is the consumer setting that turns bytes back into objects."
       - when: [ "key.serializer" ]
         why:
           ko: "키는 문자열인 닉네임이라 그대로 두면 됩니다. 바꾸지 못한 것은 값입니다."
-          en: "The key is a nickname, a string, and is fine. It is the value that could not be converted."
+          en: "The key is a nickname, which is a string, so it is fine. It is the value that could not be serialized."
     accept: [ "value.serializer", " Value.Serializer ", "value.serializer=org.apache.kafka.common.serialization.IntegerSerializer" ]
     reject: [ "value.deserializer", "key.serializer", "serializer" ]
     solution:
@@ -546,7 +546,7 @@ questions:
 
         가장 먼저 확인할 것은 무엇인가요?
       en: |
-        A booking service worked on a laptop. Moved into a container, it cannot send messages. The broker runs on another server.
+        A booking service worked on a laptop, but cannot send messages now that it runs in a container. The broker is on another server.
 
         ```text
         WARN [Producer clientId=booking] Connection to node -1
@@ -559,20 +559,20 @@ questions:
       - text: { ko: "보내려는 토픽이 브로커에 있는지", en: "whether the topic exists on the broker" }
         why:
           ko: "토픽은 접속한 뒤에야 물어볼 수 있습니다. 이 로그는 접속조차 못 했다는 뜻입니다."
-          en: "A topic can only be asked for once there is a connection. Here there is none."
+          en: "A client can only ask about a topic once it has connected. This log shows that it could not connect."
       - text: { ko: "서비스의 `bootstrap.servers` 값", en: "the service's `bootstrap.servers`" }
         correct: true
         why:
           ko: "컨테이너 안에서 `localhost`는 컨테이너 자신입니다. 브로커가 있는 서버의 주소로 바꿔야 합니다."
-          en: "Inside a container `localhost` is the container itself. The setting has to name the broker's server."
+          en: "Inside a container, `localhost` is the container itself. The setting must point to the broker's server."
       - text: { ko: "브로커의 `node.id`가 -1로 되어 있는지", en: "whether the broker's `node.id` is set to -1" }
         why:
           ko: "-1은 아직 번호를 모르는 첫 접속 대상이라는 뜻입니다. 브로커의 설정이 아닙니다."
-          en: "Here -1 stands for a first contact whose number is not known yet; it is no setting of the broker."
-      - text: { ko: "키와 값의 직렬화 클래스가 맞는지", en: "whether the serializer classes fit the key and the value" }
+          en: "Here -1 is a placeholder for a bootstrap server whose ID is not yet known. It is not a broker setting."
+      - text: { ko: "키와 값의 직렬화 클래스가 맞는지", en: "whether the serializer classes match the key and the value" }
         why:
           ko: "직렬화가 잘못되면 접속과 관계없이 `SerializationException`이 납니다."
-          en: "A wrong serializer shows as a `SerializationException`, whatever the connection does."
+          en: "The wrong serializer causes a `SerializationException`, regardless of the connection."
     source: https://kafka.apache.org/43/configuration/producer-configs/#producerconfigs_bootstrap.servers
 
   - id: one-for-all-threads
@@ -581,15 +581,15 @@ questions:
     objective: async-send
     ask:
       ko: "웹 서버의 요청 처리 스레드 20개가 `KafkaProducer` 객체 하나를 함께 써도 됩니다."
-      en: "The 20 request threads of a web server may share a single `KafkaProducer`."
+      en: "A web server's 20 request threads can safely share a single `KafkaProducer`."
     answer: true
     why:
       "true":
         ko: "`KafkaProducer`는 여러 스레드에서 동시에 불러도 안전합니다. 함께 쓰면 배치도 더 잘 모여 보통 더 빠릅니다."
-        en: "`KafkaProducer` is thread-safe. Shared, it gathers larger batches and is usually faster."
+        en: "`KafkaProducer` is thread-safe. A shared instance builds larger batches and is usually faster."
       "false":
         ko: "한 스레드만 써야 하는 것은 `KafkaConsumer`입니다. 프로듀서를 요청마다 만들면 연결과 버퍼가 그만큼 늘어 느려집니다."
-        en: "It is `KafkaConsumer` that belongs to one thread. A producer for each request would cost connections and buffers, and time."
+        en: "It is `KafkaConsumer` that must be used from a single thread. Creating a producer per request wastes connections and buffers, and is slower."
     source: https://kafka.apache.org/43/javadoc/org/apache/kafka/clients/producer/KafkaProducer.html
 
   - id: send-returns-at-once
@@ -608,28 +608,28 @@ questions:
 
         `send()`가 반환된 순간, 이 레코드는 어디에 있었을까요?
       en: |
-        These times were taken while a Java producer sent one record.
+        These timings were measured while a Java producer sent one record.
 
         ```text
         from calling send() to its return     0.05 ms
         from calling send() to the callback   7.80 ms
         ```
 
-        Where was the record at the moment when `send()` returned?
+        Where was the record when `send()` returned?
     choices:
-      - text: { ko: "리더 브로커의 로그", en: "In the log of the leader" }
+      - text: { ko: "리더 브로커의 로그", en: "In the leader's log" }
         why:
           ko: "로그에 기록되었다는 응답은 콜백으로 옵니다. `send()`는 그 응답을 기다리지 않습니다."
-          en: "That it was written is told by the callback, and `send()` does not wait for it."
+          en: "The callback reports that the record was written, and `send()` does not wait for that."
       - text: { ko: "프로듀서의 메모리", en: "In the producer's memory" }
         correct: true
         why:
           ko: "`send()`는 레코드를 버퍼에 넣고 바로 돌아옵니다. 전송은 백그라운드 스레드가 맡습니다."
-          en: "`send()` puts the record into a buffer and returns; a background thread does the sending."
+          en: "`send()` puts the record in a buffer and returns. A background thread sends it."
       - text: { ko: "모든 ISR 복제본의 로그", en: "In the logs of all in-sync replicas" }
         why:
           ko: "`acks=all`이면 7.80 ms에 온 응답이 그것을 뜻합니다. 0.05 ms에는 아직 보내지도 않았습니다."
-          en: "With `acks=all` that is what the answer at 7.80 ms means. At 0.05 ms nothing had been sent."
+          en: "With `acks=all`, that is what the response at 7.80 ms confirms. At 0.05 ms nothing had been sent."
       - text: { ko: "컨슈머의 수신 버퍼", en: "In a consumer's receive buffer" }
         why:
           ko: "컨슈머는 브로커에 기록된 레코드를 나중에 가져갑니다."
@@ -671,8 +671,8 @@ questions:
           en: "All three records"
         correct: true
         why:
-          ko: "`try` 블록을 나갈 때 `close()`가 불리고, `close()`는 `linger.ms`를 기다리지 않고 남은 레코드를 보낸 뒤에 돌아옵니다."
-          en: "Leaving the `try` block calls `close()`, which sends what is left without waiting for `linger.ms` and returns only afterwards."
+          ko: "`try` 블록을 나갈 때 `close()`가 호출되고, `close()`는 `linger.ms`를 기다리지 않고 남은 레코드를 보낸 뒤에 돌아옵니다."
+          en: "Leaving the `try` block calls `close()`, which sends the buffered records without waiting for `linger.ms` and only then returns."
       - text:
           ko: "첫 번째 레코드만"
           en: "Only the first record"
@@ -681,10 +681,10 @@ questions:
           en: "All three wait in the same buffer. The first is not sent ahead of the others."
       - text:
           ko: "아무것도 없고, 1분 뒤에 저장됩니다."
-          en: "Nothing yet; they follow a minute later"
+          en: "Nothing yet; they arrive a minute later"
         why:
           ko: "`linger.ms`는 배치를 모으는 최대 시간입니다. 블록이 끝날 때 프로듀서에 무슨 일이 생기는지 보세요."
-          en: "`linger.ms` is only the longest that a batch waits. Look at what happens to the producer when the block ends."
+          en: "`linger.ms` is only the maximum time that a batch waits. Look at what happens to the producer when the block ends."
       - text:
           ko: "아무것도 없고, 모두 사라집니다."
           en: "Nothing; they are all lost"
@@ -713,7 +713,7 @@ questions:
         producer.close(Duration.ZERO);
         ```
       en: |
-        To shut down faster, somebody gave `close()` a time limit. `linger.ms=60000`, and no batch fills up. With healthy brokers, how many records are **certain** to be stored in the topic?
+        To shut down faster, this code passes a timeout to `close()`. The producer has `linger.ms=60000`, and no batch fills up. With healthy brokers, how many records are **certain** to be stored in the topic?
 
         ```java
         for (int i = 0; i < {early}; i++)
@@ -728,11 +728,11 @@ questions:
       - when: early + late
         why:
           ko: "인자가 없는 `close()`라면 그렇습니다. 제한 시간이 0이면 버퍼가 비기를 기다리지 않습니다."
-          en: "That holds for `close()` without an argument. With a limit of zero it does not wait for the buffer to empty."
+          en: "That would be true of `close()` with no argument. With a timeout of zero, it does not wait for the buffer to drain."
       - when: "0"
         why:
           ko: "가운데의 `flush()`는 `linger.ms`와 상관없이 그때까지의 레코드를 보냅니다."
-          en: "The `flush()` in the middle sends everything up to that point, whatever `linger.ms` is."
+          en: "The `flush()` in the middle sends everything up to that point, regardless of `linger.ms`."
     accept:
       - { given: { early: 12, late: 4 }, text: "12" }
     reject:
@@ -745,7 +745,7 @@ questions:
         - say: { ko: "`send()`에 넘긴 레코드", en: "Records passed to `send()`" }
           name: sent
           value: early + late
-        - say: { ko: "버려질 수 있는 레코드를 빼면", en: "Without those that may be discarded" }
+        - say: { ko: "버려질 수 있는 레코드를 빼면", en: "Minus those that may be discarded" }
           value: sent - late
     source: https://kafka.apache.org/43/javadoc/org/apache/kafka/clients/producer/KafkaProducer.html
 
@@ -767,7 +767,7 @@ questions:
         }
         ```
       en: |
-        `photo` is within the limit of the producer but larger than the `max.message.bytes` of the topic, so the broker rejects it. What does this code leave behind?
+        `photo` is within the producer's size limit but larger than the topic's `max.message.bytes`, so the broker rejects it. What is the result of running this code?
 
         ```java
         try {{
@@ -785,13 +785,13 @@ questions:
         correct: true
         why:
           ko: "`send()`는 버퍼에 넣고 바로 돌아옵니다. 브로커의 거절은 나중에 `Future`나 콜백으로만 전해지는데, 이 코드는 둘 다 보지 않습니다."
-          en: "`send()` returns once the record is buffered. The rejection arrives later, through the `Future` or a callback, and this code looks at neither."
+          en: "`send()` returns once the record is buffered. The rejection arrives later, through the `Future` or a callback, and this code checks neither."
       - text:
           ko: "로그는 `failed`, 레코드는 없음"
           en: "`failed` in the log, and no record"
         why:
           ko: "브로커의 응답이 올 때에는 이미 `try` 블록을 벗어난 뒤입니다."
-          en: "By the time the broker answers, the `try` block is over."
+          en: "By the time the broker responds, the `try` block has already finished."
       - text:
           ko: "로그는 `sent`, 레코드는 나뉘어 저장됨"
           en: "`sent` in the log, and the record in pieces"

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../schemas/bank.schema.json
 section: "3.2"
 objectives:
-  topic-for-a-kind: { ko: "이벤트의 종류와 쓰임에 맞게 토픽을 나눌 수 있다.", en: "Can divide events into topics by their kind and use." }
-  topic-names: { ko: "규칙에 맞는 토픽 이름을 짓고, 이름 때문에 생긴 문제를 풀 수 있다.", en: "Can name topics by the rules, and solve problems that come from a name." }
-  create-and-inspect: { ko: "토픽을 만들고 살펴보며, 없는 토픽에 보냈을 때 생기는 일을 설명할 수 있다.", en: "Can create and inspect a topic, and explain what happens when one is missing." }
-  kept-for-a-while: { ko: "레코드가 토픽에 얼마나 오래, 몇 건 남아 있는지 말할 수 있다.", en: "Can tell for how long records stay in a topic, and how many there are." }
+  topic-for-a-kind: { ko: "이벤트의 종류와 쓰임에 맞게 토픽을 나눌 수 있다.", en: "Can organise events into topics by type and purpose." }
+  topic-names: { ko: "규칙에 맞는 토픽 이름을 짓고, 이름 때문에 생긴 문제를 풀 수 있다.", en: "Can choose valid topic names, and fix problems caused by a name." }
+  create-and-inspect: { ko: "토픽을 만들고 살펴보며, 없는 토픽에 보냈을 때 생기는 일을 설명할 수 있다.", en: "Can create and inspect a topic, and explain what happens when you write to one that does not exist." }
+  kept-for-a-while: { ko: "레코드가 토픽에 얼마나 오래, 몇 건 남아 있는지 말할 수 있다.", en: "Can tell how long records stay in a topic, and how many it holds." }
 questions:
   - id: beds-and-heartbeats
     kind: single-choice
@@ -28,25 +28,25 @@ questions:
         | bed assigned | 2,000 a day | 1 year | admission, cleaning |
         | heart rate | 5,000 a second | 6 hours | intensive care screens |
 
-        Which layout of topics is a good one?
+        What is the best way to organise the topics?
     choices:
       - text: { ko: "한 토픽에 모으고, 레코드마다 보존 기간을 적어 보냅니다.", en: "One topic for both, with the retention time written into each record" }
         why:
           ko: "보존 기간은 레코드가 아니라 토픽에 정합니다. 화면은 심박수를 찾으려고 병상 이벤트까지 읽게 됩니다."
-          en: "Retention is set for a topic, not for a record. And every reader would have to sift through both kinds."
+          en: "Retention is set per topic, not per record. Every consumer would also have to sift through both kinds of event."
       - text: { ko: "이벤트 종류마다 토픽을 두고, 보존 기간을 따로 정합니다.", en: "A topic for each kind of event, each with its own retention" }
         correct: true
         why:
           ko: "양, 보관 기간, 읽는 서비스가 다르면 토픽을 나눕니다. 설정과 권한도 토픽마다 정할 수 있습니다."
-          en: "Events that differ in volume, retention and readers belong in different topics. Settings and permissions are per topic, too."
-      - text: { ko: "읽는 서비스마다 토픽을 두고, 필요한 이벤트를 복사해 보냅니다.", en: "A topic for each reading service, with copies of the events that it needs" }
+          en: "Events that differ in volume, retention and consumers belong in different topics. Settings and permissions are also per topic."
+      - text: { ko: "읽는 서비스마다 토픽을 두고, 필요한 이벤트를 복사해 보냅니다.", en: "A topic for each consuming service, with copies of the events that it needs" }
         why:
           ko: "한 토픽을 여러 서비스가 함께 읽을 수 있으므로 복사본이 필요 없습니다. 서비스가 늘 때마다 프로듀서도 고쳐야 합니다."
-          en: "Many services can read one topic, so no copies are needed. Here each new reader would mean a change of the producer."
-      - text: { ko: "환자마다 토픽을 두고, 그 환자의 이벤트만 보냅니다.", en: "A topic for each patient, with only the events of that patient" }
+          en: "Many services can read one topic, so copies are unnecessary. You would also have to change the producer for every new consumer."
+      - text: { ko: "환자마다 토픽을 두고, 그 환자의 이벤트만 보냅니다.", en: "A topic for each patient, with only that patient's events" }
         why:
           ko: "토픽 수가 환자 수만큼 늘어 관리할 수 없습니다. 환자는 레코드의 키로 구분합니다."
-          en: "That means as many topics as patients. Patients are told apart by the record's key."
+          en: "You would have as many topics as patients. Use the record key to tell patients apart."
     source: https://kafka.apache.org/43/getting-started/introduction/#main-concepts-and-terminology
 
   - id: two-teams-one-event
@@ -55,15 +55,15 @@ questions:
     objective: topic-for-a-kind
     ask:
       ko: "‘결제 완료’ 이벤트를 정산팀과 알림팀이 모두 읽어야 한다면, 프로듀서는 두 팀의 토픽에 한 번씩 보내야 합니다."
-      en: "If both the accounting team and the notification team need “payment completed” events, the producer has to send each event twice, to a topic of either team."
+      en: "If both the accounting team and the notification team need “payment completed” events, the producer has to send each event twice, once to each team's topic."
     answer: false
     why:
       "true":
         ko: "토픽 하나를 여러 팀이 각자의 컨슈머 그룹으로 읽습니다. 프로듀서는 한 번만 보내면 됩니다."
-        en: "Teams read the same topic, each with a consumer group of its own. The producer sends once."
+        en: "Both teams read the same topic, each with its own consumer group. The producer sends each event once."
       "false":
         ko: "읽는 쪽이 늘어도 프로듀서는 그대로입니다. 토픽은 받는 사람이 아니라 이벤트의 종류를 기준으로 나눕니다."
-        en: "More readers change nothing for the producer. Topics are divided by kinds of events, not by who receives them."
+        en: "Adding consumers changes nothing for the producer. Topics are organised by event type, not by recipient."
     source: https://kafka.apache.org/43/getting-started/introduction/#main-concepts-and-terminology
 
   - id: names-for-scores
@@ -73,22 +73,22 @@ questions:
     scoring: right-minus-wrong
     ask:
       ko: "게임 회사에서 점수를 모을 토픽의 이름을 고르고 있습니다. Kafka가 **받아 주는** 이름을 모두 고르세요."
-      en: "A game company looks for a name for its topic of scores. Pick every name that Kafka **accepts**."
+      en: "A game company is choosing a name for its scores topic. Select every name that Kafka **accepts**."
     choices:
       - text: "`game.scores.v2`"
         correct: true
         why:
           ko: "영문자, 숫자, `.`, `_`, `-`를 쓸 수 있습니다."
-          en: "Latin letters, digits, `.`, `_` and `-` may be used."
+          en: "Latin letters, digits, `.`, `_` and `-` are allowed."
       - text: "`game/scores`"
         why:
           ko: "토픽 이름은 디스크의 폴더 이름에 쓰입니다. `/`는 들어갈 수 없습니다."
-          en: "The name becomes part of a folder's name on disk, so it cannot have a `/`."
+          en: "The topic name is used in directory names on disk, so it cannot contain `/`."
       - text: "`2026-Scores`"
         correct: true
         why:
           ko: "숫자로 시작해도 되고 대문자도 됩니다. 다만 `2026-scores`와는 다른 토픽입니다."
-          en: "It may begin with a digit and have capitals. It is not the same topic as `2026-scores`, though."
+          en: "A name can start with a digit and contain capitals. It is a different topic from `2026-scores`, though."
       - text: "`game scores`"
         why:
           ko: "빈칸은 쓸 수 없습니다. `-`나 `.`으로 낱말을 잇습니다."
@@ -119,32 +119,32 @@ questions:
 
         Kafka가 이 이름을 거절한 까닭은 무엇인가요?
       en: |
-        A cluster has a topic `chat.room`. Creating `chat_room` beside it fails:
+        A cluster already has a topic named `chat.room`. Creating `chat_room` fails:
 
         ```text
         Error while executing topic command :
         Topic 'chat_room' collides with existing topic: chat.room
         ```
 
-        Why does Kafka refuse this name?
+        Why does Kafka reject this name?
     choices:
-      - text: { ko: "토픽 이름에는 `_`를 쓸 수 없기 때문입니다.", en: "`_` is not allowed in the name of a topic." }
+      - text: { ko: "토픽 이름에는 `_`를 쓸 수 없기 때문입니다.", en: "`_` is not allowed in a topic name." }
         why:
           ko: "`_`도 쓸 수 있는 문자입니다. `chat.room`이 없었다면 만들어졌을 것입니다."
-          en: "It is allowed. Without `chat.room` the topic would have been created."
-      - text: { ko: "`chat`으로 시작하는 토픽은 하나만 둘 수 있기 때문입니다.", en: "Only a single topic may have a name that begins with `chat`." }
+          en: "It is allowed. If `chat.room` did not exist, the topic would have been created."
+      - text: { ko: "`chat`으로 시작하는 토픽은 하나만 둘 수 있기 때문입니다.", en: "Only one topic can have a name that begins with `chat`." }
         why:
           ko: "앞부분이 같아도 됩니다. `chat-room`이나 `chat.image`는 만들 수 있습니다."
-          en: "Names may begin alike: `chat-room` or `chat.image` would be fine."
-      - text: { ko: "`chat.room`을 지우는 작업이 아직 끝나지 않았기 때문입니다.", en: "`chat.room` is being deleted, and that has not finished yet." }
+          en: "Topics can share a prefix: `chat-room` or `chat.image` would be fine."
+      - text: { ko: "`chat.room`을 지우는 작업이 아직 끝나지 않았기 때문입니다.", en: "`chat.room` is being deleted, and the deletion has not finished yet." }
         why:
           ko: "삭제 중인지와 관계없습니다. 이름이 한 글자만 다른 두 토픽이 부딪힌 것입니다."
-          en: "Deletion plays no part. These are two names that differ in a single character."
-      - text: { ko: "지표 이름에서는 `.`이 `_`로 바뀌어 둘을 구분할 수 없기 때문입니다.", en: "In the names of metrics `.` becomes `_`, and the two cannot be told apart." }
+          en: "This has nothing to do with deletion. The collision is between two names that differ by a single character."
+      - text: { ko: "지표 이름에서는 `.`이 `_`로 바뀌어 둘을 구분할 수 없기 때문입니다.", en: "In metric names `.` becomes `_`, so the two would be identical." }
         correct: true
         why:
           ko: "두 토픽의 지표가 한 이름으로 섞입니다. 그래서 `.`과 `_` 중 하나만 쓰기로 정해 두는 것이 좋습니다."
-          en: "The metrics of both topics would mix under one name. Settle on one of the two characters."
+          en: "The metrics for both topics would be merged under one name. Standardise on one of the two characters."
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#adding-and-removing-topics
 
   - id: parking-topic
@@ -160,8 +160,8 @@ questions:
         주차장 센서의 이벤트를 받을 `{topic}` 토픽을 `localhost:9092` 클러스터에 만들려고 합니다.
         파티션은 {partitions}개, 복제 계수는 {copies}입니다. 명령을 작성하세요.
       en: |
-        Sensors of car parks will send their events to topic `{topic}`, which does not exist yet.
-        Create it on the cluster at `localhost:9092` with {partitions} partitions and a replication factor of {copies}. Write the command.
+        Car park sensors will send their events to the `{topic}` topic, which does not exist yet.
+        Write the command that creates it on the cluster at `localhost:9092`, with {partitions} partitions and a replication factor of {copies}.
     answers:
       - kafka-topics.sh --bootstrap-server localhost:9092 --create --topic {topic} --partitions {partitions} --replication-factor {copies}
     optional: [ --if-not-exists, --command-config ]
@@ -169,16 +169,16 @@ questions:
       - when: { value: { --partitions: "{copies}" } }
         why:
           ko: "두 숫자가 바뀌었습니다. `--partitions`는 나누는 수, `--replication-factor`는 복사하는 수입니다."
-          en: "The two numbers are swapped: `--partitions` divides the topic, `--replication-factor` copies it."
+          en: "The two numbers are swapped: `--partitions` sets how many parts the topic has, and `--replication-factor` how many copies."
       - when: { lacks: [ --replication-factor ] }
         credit: 0.5
         why:
           ko: "`--replication-factor`가 없으면 브로커의 기본값(보통 1)으로 만들어집니다. 브로커 하나만 고장 나도 읽을 수 없게 됩니다."
-          en: "Without `--replication-factor` the broker's default counts, usually 1: a single failure and the topic cannot be read."
+          en: "Without `--replication-factor`, the broker's default applies, usually 1. A single broker failure then makes the data unreadable."
       - when: { has: [ --zookeeper ] }
         why:
           ko: "`--zookeeper`는 없어진 옵션입니다. 브로커의 주소를 `--bootstrap-server`로 지정합니다."
-          en: "`--zookeeper` is gone. Name a broker with `--bootstrap-server`."
+          en: "`--zookeeper` has been removed. Specify a broker with `--bootstrap-server`."
     accept:
       - { given: { topic: parking-events, partitions: 6, copies: 3 }, text: "bin/kafka-topics.sh --create --topic parking-events --partitions 6 --replication-factor 3 --bootstrap-server localhost:9092" }
       - { given: { topic: gate-events, partitions: 12, copies: 2 }, text: "kafka-topics --bootstrap-server=localhost:9092 --create --if-not-exists --topic=gate-events --replication-factor=2 --partitions=12" }
@@ -189,7 +189,7 @@ questions:
     solution:
       text:
         ko: "`kafka-topics.sh --create`에 이름(`--topic {topic}`), 파티션 수(`--partitions {partitions}`), 복제 계수(`--replication-factor {copies}`)를 줍니다. 생략한 값에는 브로커의 기본값이 쓰입니다."
-        en: "Give `kafka-topics.sh --create` the name (`--topic {topic}`), the partition count (`--partitions {partitions}`) and the replication factor (`--replication-factor {copies}`). Whatever you leave out gets the broker's default."
+        en: "Give `kafka-topics.sh --create` the name (`--topic {topic}`), the partition count (`--partitions {partitions}`) and the replication factor (`--replication-factor {copies}`). Anything you omit uses the broker's default."
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#adding-and-removing-topics
 
   - id: describe-rides
@@ -211,7 +211,7 @@ questions:
             Partition: 5  Leader: 3  Replicas: 3,1,2  Isr: 3,1,2
         ```
       en: |
-        This is a topic that takes the positions of taxis (lines are broken, some columns left out). Fill in the numbers.
+        This output describes a topic that receives taxi locations (lines are wrapped and some columns omitted). Fill in the numbers.
 
         ```text
         Topic: ride-locations  PartitionCount: 6
@@ -229,7 +229,7 @@ questions:
         - 레코드 한 건이 저장되는 브로커의 수: [[copies]]
         - 레코드를 보관하는 시간: [[hours]]시간
       en: |
-        - number of the broker that a producer contacts to write to partition 4: [[leader]]
+        - ID of the broker that a producer contacts to write to partition 4: [[leader]]
         - how many brokers store each record: [[copies]]
         - how long a record is kept: [[hours]] hours
     blanks:
@@ -237,12 +237,12 @@ questions:
         answer: "2"
         why:
           ko: "쓰기는 파티션의 리더가 받습니다. 파티션 4의 `Leader`는 2입니다."
-          en: "The partition's leader takes writes, and the `Leader` of partition 4 is 2."
+          en: "Writes go to the partition's leader, and the `Leader` of partition 4 is 2."
       copies:
         answer: "3"
         why:
           ko: "`ReplicationFactor`가 3이므로 브로커 세 대에 복제본이 하나씩 있습니다."
-          en: "`ReplicationFactor` is 3: three brokers have a replica each."
+          en: "`ReplicationFactor` is 3, so three brokers each hold a replica."
       hours:
         answer: 86400000 / 3600000
         why:
@@ -273,7 +273,7 @@ questions:
 
         무슨 일이 있었던 걸까요?
       en: |
-        The positions that buses send do not show on the map. The program in the buses reports no error, and the map reads topic `bus-positions`.
+        The locations that buses send are not appearing on the map. The on-board program reports no errors, and the map reads the `bus-positions` topic.
 
         ```text
         $ kafka-topics.sh \
@@ -286,19 +286,19 @@ questions:
 
         What has happened?
     choices:
-      - text: { ko: "버스가 이름을 잘못 적었고, 그 이름의 토픽이 저절로 생겼습니다.", en: "The buses misspell the name, and a topic of that name came to be." }
+      - text: { ko: "버스가 이름을 잘못 적었고, 그 이름의 토픽이 저절로 생겼습니다.", en: "The buses misspell the name, and that topic was created automatically." }
         correct: true
         why:
           ko: "브로커의 기본 설정(`auto.create.topics.enable=true`)에서는 없는 토픽에 쓰면 새로 만들어집니다. 그래서 운영 환경에서는 이 기능을 끄기도 합니다."
-          en: "By default (`auto.create.topics.enable=true`) writing to a missing topic creates it. Many turn this off in production."
-      - text: { ko: "`bus-positions`가 가득 차서, 브로커가 두 번째 토픽에 이어 쓰고 있습니다.", en: "`bus-positions` is full, and the broker goes on writing in a second topic." }
+          en: "By default (`auto.create.topics.enable=true`), writing to a topic that does not exist creates it. Many teams turn this off in production."
+      - text: { ko: "`bus-positions`가 가득 차서, 브로커가 두 번째 토픽에 이어 쓰고 있습니다.", en: "`bus-positions` is full, so the broker is continuing in a second topic." }
         why:
           ko: "토픽에는 그런 한도가 없습니다. 오래된 레코드가 지워지며 자리가 생깁니다."
           en: "Topics have no such limit: old records are deleted to make room."
       - text: { ko: "브로커가 `bus-positions`의 복제본을 다른 이름으로 저장했습니다.", en: "The broker stores a replica of `bus-positions` under another name." }
         why:
           ko: "복제본은 다른 브로커에 같은 이름으로 저장되며, 목록에 따로 나오지 않습니다."
-          en: "Replicas have the same name on other brokers, and are not listed."
+          en: "Replicas are stored under the same name on other brokers, and are not listed separately."
       - text: { ko: "지도가 레코드를 모두 읽어서, 브로커가 토픽을 새로 만들었습니다.", en: "The map has read all records, so the broker started a new topic." }
         why:
           ko: "읽는다고 토픽이 비거나 바뀌지 않습니다."
@@ -321,7 +321,7 @@ questions:
 
         무엇을 해야 할까요?
       en: |
-        In a newly deployed service `send()` hangs for a while and then fails. Other services on the same cluster are fine.
+        In a newly deployed service, `send()` blocks for a while and then fails. Other services on the same cluster are fine.
 
         ```text
         WARN  The metadata response from the cluster reported a recoverable issue
@@ -329,25 +329,25 @@ questions:
         ERROR TimeoutException: Topic hospital-beds not present in metadata after 60000 ms.
         ```
 
-        What has to be done?
+        What should you do?
     choices:
       - text: { ko: "`max.block.ms`를 늘려, `hospital-beds`가 나타나기를 기다립니다.", en: "Raise `max.block.ms`, and wait for `hospital-beds` to appear." }
         why:
           ko: "없는 토픽은 더 기다려도 생기지 않습니다. 멈춰 있는 시간만 길어집니다."
-          en: "A missing topic does not appear by waiting. The service would only hang for longer."
+          en: "Waiting will not make a missing topic appear. The service would only block for longer."
       - text: { ko: "`hospital-beds`를 읽는 컨슈머를 먼저 시작합니다.", en: "Start the consumer that reads `hospital-beds` first." }
         why:
           ko: "컨슈머가 있는지는 쓰기와 관계가 없습니다."
-          en: "Whether anybody reads does not matter for writing."
+          en: "Writes do not depend on whether any consumer is reading."
       - text: { ko: "`hospital-beds` 토픽을 만듭니다.", en: "Create the topic `hospital-beds`." }
         correct: true
         why:
           ko: "브로커가 그런 토픽을 모른다고 답했습니다. `auto.create.topics.enable=false`인 클러스터에서는 직접 만들어야 합니다."
-          en: "The broker answered that it knows no such topic. With `auto.create.topics.enable=false` somebody has to create it."
+          en: "The broker responded that it does not know this topic. With `auto.create.topics.enable=false`, you have to create it yourself."
       - text: { ko: "`hospital-beds`를 맡은 브로커를 `bootstrap.servers`에 적습니다.", en: "Add the broker that leads `hospital-beds` to `bootstrap.servers`." }
         why:
           ko: "어느 브로커에 접속하든 토픽이 어디 있는지 알려 줍니다. 접속한 브로커가 그런 토픽은 없다고 답했습니다."
-          en: "Any broker can tell where a topic is. The one that was asked answered that there is none."
+          en: "Any broker can tell a client where a topic is. This one responded that the topic does not exist."
     source: https://kafka.apache.org/43/configuration/producer-configs/#producerconfigs_max.block.ms
 
   - id: statistics-start-late
@@ -356,15 +356,15 @@ questions:
     objective: kept-for-a-while
     ask:
       ko: "보존 기간이 7일인 토픽을 정산 서비스가 끝까지 읽었습니다. 오늘 만든 통계 서비스도 사흘 전의 레코드부터 읽을 수 있습니다."
-      en: "A topic keeps records for 7 days, and the accounting service has read it to the end. A statistics service that was built today can still read it from three days ago on."
+      en: "A topic retains records for 7 days, and the accounting service has read it to the end. A statistics service that was built today can still read the records from three days ago onwards."
     answer: true
     why:
       "true":
         ko: "레코드는 읽어도 사라지지 않고 보존 기간이 지나야 지워집니다. 나중에 생긴 서비스도 남아 있는 레코드를 모두 읽을 수 있습니다."
-        en: "Records go when their retention time is over, not when they are read. A latecomer can read whatever is still there."
+        en: "Records are deleted when their retention time expires, not when they are read. A new service can read whatever is still there."
       "false":
         ko: "읽은 메시지를 지우는 것은 일반적인 메시지 큐입니다. Kafka의 토픽은 보존 기간 동안 레코드를 그대로 둡니다."
-        en: "Deleting what was read is what message queues do. A Kafka topic keeps its records for the whole retention time."
+        en: "Traditional message queues delete messages once they are read. A Kafka topic keeps its records for the whole retention time."
     source: https://kafka.apache.org/43/getting-started/introduction/#main-concepts-and-terminology
 
   - id: readings-left
@@ -392,7 +392,7 @@ questions:
 
         지금 이 토픽에 남아 있는 레코드는 모두 몇 건인가요? (트랜잭션과 컴팩션은 쓰지 않습니다.)
       en: |
-        A topic of temperature readings has two partitions. These are the first offset of each, and the offset that will be written next.
+        A topic of temperature readings has two partitions. The output shows each partition's earliest offset and the next offset to be written.
 
         ```text
         $ kafka-get-offsets.sh … --topic temperature --time earliest
@@ -409,11 +409,11 @@ questions:
       - when: b0 + b1
         why:
           ko: "지금까지 쓴 레코드의 수입니다. 앞부분은 보존 기간이 지나 지워졌으므로 첫 오프셋을 빼야 합니다."
-          en: "That is how many were ever written. The oldest are gone, so take off the first offsets."
+          en: "That is how many records were ever written. The oldest have been deleted, so subtract the earliest offsets."
       - when: b0 - a0
         why:
           ko: "파티션 0만 계산했습니다. 토픽의 레코드는 두 파티션에 나뉘어 있습니다."
-          en: "That is partition 0 alone. The records of the topic are in both."
+          en: "That counts only partition 0. The topic's records are spread across both partitions."
     accept:
       - { given: { a0: 1200, a1: 800, b0: 4000, b1: 3100 }, text: "5,100건" }
       - { given: { a0: 0, a1: 2500, b0: 9000, b1: 7100 }, text: "13600" }
@@ -423,7 +423,7 @@ questions:
     solution:
       text:
         ko: "`latest`는 다음에 쓸 오프셋이고 `earliest`는 남아 있는 첫 오프셋이므로, 둘의 차이가 그 파티션의 레코드 수입니다."
-        en: "`latest` is the next offset to be written and `earliest` the first one left, so their difference is the number of records in the partition."
+        en: "`latest` is the next offset to be written and `earliest` is the first one remaining, so their difference is the number of records in the partition."
       steps:
         - say: { ko: "파티션 0", en: "Partition 0" }
           name: x
@@ -431,7 +431,7 @@ questions:
         - say: { ko: "파티션 1", en: "Partition 1" }
           name: y
           value: b1 - a1
-        - say: { ko: "합계", en: "In all" }
+        - say: { ko: "합계", en: "Total" }
           value: x + y
     source: https://kafka.apache.org/43/implementation/log/
 
@@ -443,14 +443,14 @@ questions:
       days: { pick: [ 2, 3, 10, 30 ] }
     ask:
       ko: "출입문 기록을 {days}일 동안 보관하려고 합니다. 토픽의 `retention.ms`에 넣을 값은 얼마인가요?"
-      en: "The log of a building's doors has to be kept for {days} days. Which value does the topic's `retention.ms` get?"
+      en: "A building's door access log must be kept for {days} days. What value should you set for the topic's `retention.ms`?"
     answer: days * 86400000
     unit: ms
     mistakes:
       - when: days * 86400
         why:
           ko: "초 단위의 값입니다. `retention.ms`는 밀리초이므로 1,000을 더 곱해야 합니다. 이대로 두면 몇 분 만에 지워집니다."
-          en: "That is in seconds. `retention.ms` takes milliseconds, 1,000 times as many; like this, records would go after minutes."
+          en: "That is in seconds. `retention.ms` is in milliseconds, so multiply by 1,000. With this value, records would expire within minutes."
       - when: days * 1440
         why:
           ko: "분 단위의 값입니다. 1분은 60,000밀리초입니다."
@@ -482,23 +482,23 @@ questions:
     objective: topic-for-a-kind
     ask:
       ko: "공연 예매 서비스의 토픽마다 바라는 것이 다릅니다. 토픽에 어떤 설정을 하면 될까요?"
-      en: "The topics of a ticket office have different needs. Which setting of a topic answers each of them?"
+      en: "A ticketing service's topics have different requirements. Match each requirement with the topic setting that meets it."
     pairs:
-      - left: { ko: "예매 기록은 환불이 끝나는 60일 뒤까지 남긴다.", en: "Bookings stay until refunds end after 60 days." }
+      - left: { ko: "예매 기록은 환불이 끝나는 60일 뒤까지 남긴다.", en: "Bookings must be kept until the refund period ends after 60 days." }
         right: "`retention.ms`"
         why:
           ko: "레코드를 얼마나 오래 둘지 밀리초로 정합니다."
-          en: "It says for how long records are kept, in milliseconds."
-      - left: { ko: "좌석마다 마지막 상태만 있으면 된다.", en: "Of each seat only the latest state is needed." }
+          en: "It sets how long records are kept, in milliseconds."
+      - left: { ko: "좌석마다 마지막 상태만 있으면 된다.", en: "Only the latest state of each seat is needed." }
         right: "`cleanup.policy`"
         why:
           ko: "`compact`로 두면 키마다 마지막 레코드만 남깁니다."
-          en: "With `compact` the last record of each key is what remains."
-      - left: { ko: "2 MB짜리 좌석 배치도도 받는다.", en: "Seating plans of 2 MB have to fit in." }
+          en: "With `compact`, only the latest record for each key is kept."
+      - left: { ko: "2 MB짜리 좌석 배치도도 받는다.", en: "The topic must accept 2 MB seating plans." }
         right: "`max.message.bytes`"
         why:
           ko: "토픽이 받는 배치의 최대 크기입니다. 기본값은 약 1 MB입니다."
-          en: "It is the largest batch that the topic takes, about 1 MB by default."
+          en: "It sets the largest batch that the topic accepts, about 1 MB by default."
     extra: [ "`linger.ms`", "`group.id`" ]
     source: https://kafka.apache.org/43/configuration/topic-configs/
 
@@ -510,12 +510,12 @@ questions:
     scoring: adjacent-pairs
     ask:
       ko: "클러스터에 `bus.seoul_1` 토픽이 있었습니다. 다음 명령을 하나씩 실행했고, 넷 모두 **한 번에 성공**했습니다. 실행한 순서대로 놓으세요."
-      en: "There was a topic `bus.seoul_1` in the cluster. These four commands were run one by one, and each of them **succeeded at the first try**. Put them in the order in which they were run."
+      en: "A cluster had a topic named `bus.seoul_1`. These four commands were run one at a time, and each **succeeded on the first try**. Put them in the order they were run."
     items:
       - text: { ko: "`bus.seoul_1` 토픽을 지웠다.", en: "Delete `bus.seoul_1`." }
         why:
           ko: "`.`과 `_`만 다른 이름은 함께 있을 수 없습니다. 이 토픽이 있는 동안에는 나머지 두 이름으로 만들 수 없습니다."
-          en: "Names that only differ in `.` and `_` cannot exist together. While this topic was there, neither of the other two could be created."
+          en: "Names that differ only in `.` and `_` cannot coexist. While this topic existed, neither of the other two could be created."
       - text: { ko: "`bus_seoul_1` 토픽을 만들었다.", en: "Create `bus_seoul_1`." }
         why:
           ko: "충돌하던 토픽이 사라져 만들 수 있습니다."
@@ -523,9 +523,9 @@ questions:
       - text: { ko: "`bus_seoul_1` 토픽을 지웠다.", en: "Delete `bus_seoul_1`." }
         why:
           ko: "다음 이름도 이 이름과 충돌하므로 먼저 지워야 합니다."
-          en: "The next name collides with this one as well, so it has to go."
+          en: "The next name collides with this one too, so this topic has to be deleted first."
       - text: { ko: "`bus_seoul.1` 토픽을 만들었다.", en: "Create `bus_seoul.1`." }
         why:
           ko: "지표에서는 세 이름이 모두 `bus_seoul_1`이 됩니다. 그래서 Kafka는 한 번에 하나만 허용합니다."
-          en: "In metrics all three names turn into `bus_seoul_1`. That is why Kafka allows only one of them at a time."
+          en: "In metric names, all three become `bus_seoul_1`. That is why Kafka allows only one of them at a time."
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#modifying-topics

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../schemas/bank.schema.json
 section: "3.4"
 objectives:
-  key-decides: { ko: "키가 있는 레코드가 어느 파티션으로 가는지 알아낼 수 있다.", en: "Can find out to which partition a record with a key goes." }
-  without-a-key: { ko: "키가 없는 레코드가 파티션에 나뉘는 방식을 설명할 수 있다.", en: "Can explain how records without a key are spread over partitions." }
-  your-own-choice: { ko: "파티션을 직접 정하는 방법과 그 우선순위를 적용할 수 있다.", en: "Can apply the ways of choosing a partition yourself, and which of them wins." }
-  after-growing: { ko: "파티션을 늘리면 키와 순서에 어떤 일이 생기는지 예측할 수 있다.", en: "Can predict what adding partitions does to keys and order." }
-  a-good-key: { ko: "순서를 지키면서도 한쪽에 몰리지 않는 키를 고를 수 있다.", en: "Can choose a key that keeps the order needed without piling records up in one place." }
+  key-decides: { ko: "키가 있는 레코드가 어느 파티션으로 가는지 알아낼 수 있다.", en: "Can work out which partition a keyed record goes to." }
+  without-a-key: { ko: "키가 없는 레코드가 파티션에 나뉘는 방식을 설명할 수 있다.", en: "Can explain how records without a key are spread across partitions." }
+  your-own-choice: { ko: "파티션을 직접 정하는 방법과 그 우선순위를 적용할 수 있다.", en: "Can choose a record's partition explicitly, and knows which method takes precedence." }
+  after-growing: { ko: "파티션을 늘리면 키와 순서에 어떤 일이 생기는지 예측할 수 있다.", en: "Can predict how adding partitions affects keys and ordering." }
+  a-good-key: { ko: "순서를 지키면서도 한쪽에 몰리지 않는 키를 고를 수 있다.", en: "Can choose a key that preserves the required order without creating a hot partition." }
 questions:
   - id: hash-of-a-room
     kind: numeric
@@ -22,8 +22,8 @@ questions:
         채팅 토픽에 파티션이 {n}개 있습니다. Java 프로듀서가 키 `{key}`로 구한 murmur2 해시는 {hash}입니다(부호 비트를 뺀 값).
         이 키의 메시지는 **몇 번** 파티션에 기록되나요?
       en: |
-        A chat topic has {n} partitions. For key `{key}` the Java producer computes the murmur2 hash {hash} (without its sign bit).
-        What is the **number** of the partition that gets the messages with this key?
+        A chat topic has {n} partitions. For the key `{key}`, the Java producer computes the murmur2 hash {hash} (with the sign bit cleared).
+        **Which partition** do messages with this key go to? Enter its number.
     answer: partition(key, n)
     mistakes:
       - when: partition(key, n) + 1
@@ -75,7 +75,7 @@ questions:
 
         같은 프로듀서가 키 `{bus}`인 기록을 하나 더 보내면 그 기록의 **오프셋**은 몇 번일까요?
       en: |
-        These arrivals of buses are the last ones that were written to a topic with {n} partitions.
+        These are the most recent bus arrivals written to a topic with {n} partitions.
 
         ```text
         Partition:{=partition('bus-7', n)}  Offset:{shared:raw}  bus-7   city hall
@@ -90,11 +90,11 @@ questions:
       - when: if(bus == 'bus-7', shared + 1, shared + 3)
         why:
           ko: "같은 키는 늘 같은 파티션으로 가고, 오프셋은 파티션마다 셉니다. `{bus}`의 파티션에서 마지막 레코드를 찾으세요."
-          en: "The same key always goes to the same partition, and offsets are counted in each partition. Find the last record in the partition of `{bus}`."
+          en: "The same key always goes to the same partition, and offsets are counted per partition. Find the last record in the partition that `{bus}` goes to."
       - when: partition(bus, n)
         why:
           ko: "파티션 번호는 맞습니다. 그 파티션에서 받을 오프셋을 쓰세요."
-          en: "That is the right partition. Write the offset that the record gets there."
+          en: "That is the right partition. Now enter the offset that the record gets there."
     accept:
       - { given: { n: 4, bus: bus-7, shared: 31, own: 72 }, text: "34" }
       - { given: { n: 10, bus: bus-12, shared: 31, own: 72 }, text: "73번" }
@@ -107,7 +107,7 @@ questions:
         ko: "같은 키는 같은 파티션으로 가고, 오프셋은 키가 아니라 **파티션마다** 셉니다. `bus-7`은 `bus-3`과 한 파티션을 쓰고, `bus-12`는 다른 파티션에 있습니다."
         en: "The same key goes to the same partition, and offsets are counted **per partition**, not per key. `bus-7` shares its partition with `bus-3`; `bus-12` is in another one."
       steps:
-        - say: { ko: "`{bus}`가 가는 파티션의 마지막 오프셋", en: "Last offset in the partition of `{bus}`" }
+        - say: { ko: "`{bus}`가 가는 파티션의 마지막 오프셋", en: "Last offset in the partition for `{bus}`" }
           name: l
           value: if(bus == 'bus-7', shared + 2, own)
         - say: { ko: "다음 오프셋", en: "Next offset" }
@@ -133,7 +133,7 @@ questions:
 
         파티션 4에만 쌓인 까닭은 무엇인가요?
       en: |
-        20 short messages **without a key** were sent to a new topic. Then the next offset of each partition was looked up.
+        You sent 20 short messages **without a key** to a new topic, then looked up each partition's next offset.
 
         ```text
         reviews:0:0
@@ -146,23 +146,23 @@ questions:
 
         Why are they all in partition 4?
     choices:
-      - text: { ko: "키가 없는 레코드는 한 파티션에 모이도록 정해져 있어서", en: "Records without a key belong together in one partition." }
+      - text: { ko: "키가 없는 레코드는 한 파티션에 모이도록 정해져 있어서", en: "Records without a key always go to one fixed partition." }
         why:
           ko: "정해진 파티션은 없습니다. 다시 실행하면 다른 번호에 쌓이고, 많이 보내면 여섯 곳에 고루 나뉩니다."
-          en: "There is no such partition. Another run picks another number, and a large volume reaches all six."
-      - text: { ko: "나머지 다섯 파티션의 리더가 쓰기를 받지 않아서", en: "The leaders of the other five take no writes." }
+          en: "There is no fixed partition. Another run may pick a different one, and a larger volume would be spread across all six."
+      - text: { ko: "나머지 다섯 파티션의 리더가 쓰기를 받지 않아서", en: "The other five partitions' leaders are not accepting writes." }
         why:
-          ko: "리더가 없는 파티션이 있어도 프로듀서는 남은 파티션에 나누어 씁니다. 여기서는 모두 정상입니다."
-          en: "Then the producer would use the partitions that are left. Here all are healthy."
-      - text: { ko: "배치를 채울 만큼 쓸 때까지 같은 파티션을 이어 써서", en: "It stays with a partition until a batch is filled." }
+          ko: "프로듀서는 리더가 없는 파티션을 건너뜁니다. 하지만 여기서는 여섯 파티션 모두 오프셋이 조회되었으므로 리더가 정상입니다."
+          en: "A producer does skip partitions that have no leader. But all six reported an offset here, so their leaders are healthy."
+      - text: { ko: "배치를 채울 만큼 쓸 때까지 같은 파티션을 이어 써서", en: "The producer sticks to one partition until a batch fills." }
         correct: true
         why:
           ko: "적어도 `batch.size`(16 KB)만큼 쓴 뒤에야 다른 파티션으로 옮깁니다. 한곳에 모아 보내야 요청이 줄어듭니다."
-          en: "It moves on after `batch.size` (16 KB) at the earliest. Gathering in one place saves requests."
-      - text: { ko: "내용이 비슷해서 해시 값이 모두 같게 나와서", en: "Their contents are alike and give the same hash." }
+          en: "It switches partition only after writing at least `batch.size` (16 KB). Batching records for one partition means fewer requests."
+      - text: { ko: "내용이 비슷해서 해시 값이 모두 같게 나와서", en: "The messages are similar, so they have the same hash." }
         why:
           ko: "해시는 키로 구합니다. 값은 파티션을 고르는 데 쓰이지 않습니다."
-          en: "The hash is taken of the key. The value plays no part in choosing a partition."
+          en: "Only the key is hashed. The value plays no part in choosing a partition."
     source: https://kafka.apache.org/43/configuration/producer-configs/#producerconfigs_partitioner.class
 
   - id: number-and-key
@@ -180,7 +180,7 @@ questions:
 
         `chat`에는 파티션이 6개 있습니다. 이 메시지는 어디에 기록될까요?
       en: |
-        So far all messages with key `room-7` went to partition 1. A new colleague writes this:
+        So far, every message with the key `room-7` has gone to partition 1. A new colleague writes this code:
 
         ```java
         producer.send(new ProducerRecord<>(
@@ -189,23 +189,23 @@ questions:
 
         `chat` has 6 partitions. Where does this message go?
     choices:
-      - text: { ko: "키가 가리키는 파티션 1", en: "To partition 1, where the key points" }
+      - text: { ko: "키가 가리키는 파티션 1", en: "To partition 1, as the key determines" }
         why:
           ko: "레코드에 파티션 번호가 있으면 키의 해시는 계산하지 않습니다."
-          en: "With a partition number in the record, the key is not hashed at all."
+          en: "When the record specifies a partition, the key is not hashed at all."
       - text: { ko: "코드에 적힌 파티션 4", en: "To partition 4, as the code says" }
         correct: true
         why:
           ko: "직접 적은 번호가 가장 우선합니다. 그래서 이 방의 메시지는 두 파티션에 흩어지고 순서가 깨질 수 있습니다."
-          en: "A number in the record wins over everything. This room's messages are now in two partitions, and their order may break."
-      - text: { ko: "파티션 1과 4에 하나씩", en: "To partitions 1 and 4, a copy to each" }
+          en: "An explicit partition number overrides everything else. This room's messages are now in two partitions and may be read out of order."
+      - text: { ko: "파티션 1과 4에 하나씩", en: "To both partitions 1 and 4, one copy each" }
         why:
           ko: "레코드 하나는 한 파티션에만 기록됩니다."
           en: "A record goes to a single partition."
-      - text: { ko: "아무 데도 기록되지 않고 예외 발생", en: "Nowhere: the two disagree, and `send()` throws" }
+      - text: { ko: "아무 데도 기록되지 않고 예외 발생", en: "Nowhere: they conflict, so `send()` throws" }
         why:
           ko: "서로 달라도 오류가 아닙니다. 예외는 6처럼 없는 번호를 적었을 때 납니다."
-          en: "They need not agree. What fails is a partition that does not exist, such as 6."
+          en: "They do not have to agree. The send fails only if the partition does not exist, such as 6."
     source: https://kafka.apache.org/43/javadoc/org/apache/kafka/clients/producer/ProducerRecord.html
 
   - id: which-rule-first
@@ -216,24 +216,24 @@ questions:
     scoring: longest-run
     ask:
       ko: "Java 프로듀서가 파티션이 6개(0–5)인 토픽에 레코드를 보냅니다. 파티션을 정할 때 쓸 수 있는 값이 레코드마다 둘 이상입니다. 들어갈 파티션의 번호가 **작은** 레코드부터 놓으세요."
-      en: "A Java producer sends records to a topic with 6 partitions (0–5). For each record there is more than one value that could decide on the partition. Begin with the record whose partition has the **smallest** number."
+      en: "A Java producer sends records to a topic with 6 partitions (0–5). For each record, more than one rule could determine the partition. Put the records in order, starting with the one that goes to the **lowest** partition number."
     items:
-      - text: { ko: "키의 해시로는 4, 직접 만든 파티셔너로는 0", en: "The key's hash says 4, a partitioner of your own says 0" }
+      - text: { ko: "키의 해시로는 4, 직접 만든 파티셔너로는 0", en: "The key's hash gives 4, and a custom partitioner gives 0" }
         why:
           ko: "파티션 0입니다. `partitioner.class`로 지정한 클래스가 있으면 키의 해시는 쓰지 않습니다."
-          en: "It goes to 0. With a class named in `partitioner.class` the key's hash is not used."
-      - text: { ko: "직접 만든 파티셔너로는 5, 레코드에 적힌 번호는 1", en: "A partitioner of your own says 5, the record itself names 1" }
+          en: "It goes to 0. When `partitioner.class` names a custom class, the key's hash is not used."
+      - text: { ko: "직접 만든 파티셔너로는 5, 레코드에 적힌 번호는 1", en: "A custom partitioner gives 5, and the record itself specifies 1" }
         why:
           ko: "파티션 1입니다. 레코드에 적힌 번호는 다른 규칙보다 우선합니다."
-          en: "It goes to 1. A number in the record wins over all other rules."
-      - text: { ko: "지금 채우는 배치는 파티션 0, 키의 해시로는 3", en: "The batch being filled is for 0, the key's hash says 3" }
+          en: "It goes to 1. A partition specified in the record overrides all other rules."
+      - text: { ko: "지금 채우는 배치는 파티션 0, 키의 해시로는 3", en: "The current batch is for 0, and the key's hash gives 3" }
         why:
           ko: "파티션 3입니다. 키가 있으면 채우던 배치를 따르지 않습니다."
-          en: "It goes to 3. A record with a key does not follow the batch that is being filled."
-      - text: { ko: "키의 해시로는 2, 지금 채우는 배치는 파티션 4, `partitioner.ignore.keys=true`", en: "The key's hash says 2, the batch being filled is for 4, and `partitioner.ignore.keys=true`" }
+          en: "It goes to 3. A keyed record does not follow the current batch."
+      - text: { ko: "키의 해시로는 2, 지금 채우는 배치는 파티션 4, `partitioner.ignore.keys=true`", en: "The key's hash gives 2, the current batch is for 4, and `partitioner.ignore.keys=true`" }
         why:
           ko: "파티션 4입니다. 키를 무시하도록 설정했으므로 키가 없는 레코드처럼 채우던 배치에 들어갑니다."
-          en: "It goes to 4. As keys are ignored, it joins the batch that is being filled, like a record without one."
+          en: "It goes to 4. Keys are ignored, so it joins the current batch, like a record without a key."
     source: https://kafka.apache.org/43/javadoc/org/apache/kafka/clients/producer/KafkaProducer.html
 
   - id: famous-streamer
@@ -247,9 +247,9 @@ questions:
         순서는 필요 없지만, 통계 서비스가 쓰므로 **키는 레코드에 그대로 남아야** 합니다.
         기록이 모든 파티션에 고루 가도록 프로듀서 설정 **한 줄**을 작성하세요.
       en: |
-        Views of live streams have the stream's ID as their key. One famous streamer floods a single partition.
-        Order does not matter, but the statistics need **the key to stay in the record**.
-        Write **one** producer setting that spreads the views over all partitions.
+        View events for live streams are keyed by stream ID. One popular streamer is flooding a single partition.
+        Order does not matter, but the statistics service needs **the key to stay in the record**.
+        Write **one** producer setting that spreads the events across all partitions.
     answers:
       - partitioner.ignore.keys=true
       - partitioner.class=org.apache.kafka.clients.producer.RoundRobinPartitioner
@@ -257,11 +257,11 @@ questions:
       - when: { has: partitioner.adaptive.partitioning.enable }
         why:
           ko: "이 설정은 키가 없는 레코드를 빠른 브로커로 더 보낼지 정합니다. 키가 있는 레코드는 여전히 해시를 따릅니다."
-          en: "That one sends more of the keyless records to fast brokers. Records with a key still follow its hash."
+          en: "That setting sends more of the keyless records to faster brokers. Keyed records are still partitioned by their hash."
       - when: { has: key.serializer }
         why:
           ko: "직렬화 방법을 바꿔도 같은 방송의 키는 같은 바이트가 되어 한 파티션에 모입니다."
-          en: "Another serializer gives other bytes, but the same ones for each view of that stream."
+          en: "A different serializer produces different bytes, but they are still the same for every event of that stream."
     accept:
       - "partitioner.ignore.keys = TRUE"
       - "partitioner.class=org.apache.kafka.clients.producer.RoundRobinPartitioner"
@@ -272,7 +272,7 @@ questions:
     solution:
       text:
         ko: "키가 있으면 기본 파티셔너는 키의 해시로 파티션을 정합니다. `partitioner.ignore.keys=true`로 두면 키는 레코드에 남긴 채 파티션을 고를 때만 무시합니다. 대신 같은 키의 순서는 더 이상 보장되지 않습니다."
-        en: "By default the hash of the key picks the partition. With `partitioner.ignore.keys=true` the key stays in the record but is ignored when the partition is chosen. The price is that records of one key are no longer kept in order."
+        en: "By default, the key's hash determines the partition. With `partitioner.ignore.keys=true`, the key stays in the record but is ignored when the partition is chosen. The trade-off is that records with the same key are no longer kept in order."
     source: https://kafka.apache.org/43/configuration/producer-configs/#producerconfigs_partitioner.ignore.keys
 
   - id: account-after-growing
@@ -290,8 +290,8 @@ questions:
         계좌 이체 토픽의 파티션을 {old}개에서 {new}개로 늘렸습니다. 키 `{key}`의 murmur2 해시는 {hash}이고, 늘리기 전의 이체는 파티션 {=partition(key, old)}에 있습니다.
         프로듀서가 새 파티션 수를 알게 된 뒤 이 계좌의 이체를 보내면 **몇 번** 파티션에 기록되나요?
       en: |
-        A topic of transfers grew from {old} to {new} partitions. The murmur2 hash of key `{key}` is {hash}, and its earlier transfers are in partition {=partition(key, old)}.
-        Once the producer knows the new number, what is the **number** of the partition that gets the next transfer of this account?
+        A transfers topic was expanded from {old} to {new} partitions. The murmur2 hash of the key `{key}` is {hash}, and this account's earlier transfers are in partition {=partition(key, old)}.
+        Once the producer knows the new partition count, **which partition** does this account's next transfer go to? Enter its number.
     answer: partition(key, new)
     mistakes:
       - when: partition(key, old)
@@ -301,7 +301,7 @@ questions:
       - when: new - 1
         why:
           ko: "새로 생긴 파티션이라고 먼저 쓰지는 않습니다. 해시를 새 파티션 수로 나눈 나머지로 정해집니다."
-          en: "New partitions get no preference. The remainder of the hash by the new number decides."
+          en: "New partitions are not preferred. The partition is the remainder of the hash divided by the new count."
     accept:
       - { given: { key: acct-2, hash: 2084802707, old: 4, new: 8 }, text: "3" }
       - { given: { key: acct-6, hash: 1867250925, old: 4, new: 8 }, text: "5번" }
@@ -336,32 +336,32 @@ questions:
 
         해지가 먼저 처리된 까닭은 무엇인가요?
       en: |
-        At 10:05 today a topic grew from 4 to 6 partitions. Since then some accounts are closed before they are opened. This is what the topic holds:
+        At 10:05 today, a topic was expanded from 4 to 6 partitions. Since then, some account closures have been processed before the account was opened. The topic holds these records:
 
         ```text
         10:02:11  Partition:3  Offset:8120  acct-2  OPENED
         10:07:40  Partition:5  Offset:3     acct-2  CLOSED
         ```
 
-        Why was the closing processed first?
+        Why was the closure processed first?
     choices:
-      - text: { ko: "계좌의 새 기록이 다른 파티션으로 가서, 밀려 있던 파티션 3보다 먼저 읽혔습니다.", en: "The account moved to another partition, which was read before the backlog of partition 3." }
+      - text: { ko: "계좌의 새 기록이 다른 파티션으로 가서, 밀려 있던 파티션 3보다 먼저 읽혔습니다.", en: "The key now maps to another partition, which was read before the backlog in partition 3." }
         correct: true
         why:
           ko: "나누는 수가 4에서 6으로 바뀌어 같은 키가 다른 파티션으로 갔습니다. 두 파티션 사이에는 순서가 없습니다."
-          en: "Dividing by 6 in place of 4 sent the same key elsewhere, and between two partitions there is no order."
-      - text: { ko: "오프셋이 작은 레코드부터 읽기 때문에, 오프셋 3이 8120보다 먼저 처리되었습니다.", en: "Consumers read small offsets first, whatever the partition, so offset 3 came before offset 8120." }
+          en: "Dividing by 6 instead of 4 sent the same key to a different partition, and there is no ordering across partitions."
+      - text: { ko: "오프셋이 작은 레코드부터 읽기 때문에, 오프셋 3이 8120보다 먼저 처리되었습니다.", en: "Consumers read the lowest offsets first, across all partitions, so offset 3 came before offset 8120." }
         why:
           ko: "오프셋은 파티션마다 따로 셉니다. 컨슈머가 서로 다른 파티션의 오프셋을 비교하지는 않습니다."
-          en: "Each partition counts its own offsets. No consumer compares them across partitions."
-      - text: { ko: "개설 기록이 재시도되는 사이에, 해지 기록이 먼저 저장되었습니다.", en: "The opening was being sent again, and the closing overtook it." }
+          en: "Each partition has its own offsets. Consumers never compare offsets across partitions."
+      - text: { ko: "개설 기록이 재시도되는 사이에, 해지 기록이 먼저 저장되었습니다.", en: "The opening record was being retried, and the closure overtook it." }
         why:
           ko: "개설은 10:02에 이미 기록되어 있습니다. 쓰기가 늦은 것이 아니라 읽기의 순서가 바뀌었습니다."
-          en: "The opening was written at 10:02. It is the reading that changed its order, not the writing."
-      - text: { ko: "개설 기록이 새 파티션으로 옮겨지는 사이에, 해지 기록이 먼저 읽혔습니다.", en: "The opening was being moved to a new partition, and the closing overtook it." }
+          en: "The opening record was written at 10:02. The records were written in order but read out of order."
+      - text: { ko: "개설 기록이 새 파티션으로 옮겨지는 사이에, 해지 기록이 먼저 읽혔습니다.", en: "The opening record was being moved to a new partition, and the closure overtook it." }
         why:
           ko: "이미 기록된 레코드는 옮겨지지 않습니다. 개설 기록은 파티션 3에 그대로 있습니다."
-          en: "Stored records are never moved. The opening is still in partition 3."
+          en: "Stored records are never moved. The opening record is still in partition 3."
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#modifying-topics
 
   - id: stored-records-stay
@@ -375,10 +375,10 @@ questions:
     why:
       "true":
         ko: "새 파티션은 빈 채로 시작합니다. 늘린 뒤에 보낸 레코드만 새 파티션에 들어갑니다."
-        en: "New partitions start empty. They get records that are sent from then on."
+        en: "New partitions start empty and receive only records sent after the change."
       "false":
         ko: "기존 레코드는 제자리에 남습니다. 그래서 한 키의 기록이 옛 파티션과 새 파티션에 나뉘어 있을 수 있습니다."
-        en: "Stored records stay where they are, so the history of one key may lie in an old and a new partition."
+        en: "Stored records stay where they are, so one key's history may be split between an old partition and a new one."
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#modifying-topics
 
   - id: weather-by-region
@@ -394,14 +394,14 @@ questions:
         날씨 측정값을 파티션이 {n}개인 토픽에 보냅니다. 키는 지역 이름이고 지역은 {regions}곳입니다.
         측정값이 하나도 없는 파티션은 **적어도 몇 개**일까요? (0개일 수도 있습니다.)
       en: |
-        Weather readings go to a topic with {n} partitions. The key is the name of the region, and there are {regions} regions.
-        **At least** how many partitions have no readings at all? (The answer may be 0.)
+        Weather readings are sent to a topic with {n} partitions. The key is the region name, and there are {regions} regions.
+        What is the **minimum** number of partitions that receive no readings at all? (The answer may be 0.)
     answer: max(0, n - regions)
     mistakes:
       - when: min(n, regions)
         why:
           ko: "측정값이 들어 있을 수 있는 파티션의 수입니다. 나머지가 비어 있습니다."
-          en: "That many partitions may hold readings. The others are empty."
+          en: "That is how many partitions can hold readings. The rest are empty."
       - when: n - 1
         why:
           ko: "키가 다르면 다른 파티션으로 갈 수 있습니다. 모두 한곳에 모이지는 않습니다."
@@ -426,10 +426,10 @@ questions:
         ko: "키 하나는 파티션 하나로만 가므로 쓰이는 파티션은 많아야 키의 수만큼입니다. 키가 겹치면 빈 파티션은 더 늘어납니다."
         en: "Each key goes to one partition, so no more partitions are used than there are keys. Keys that collide leave even more partitions empty."
       steps:
-        - say: { ko: "쓰일 수 있는 파티션", en: "Partitions used at most" }
+        - say: { ko: "쓰일 수 있는 파티션", en: "Maximum partitions used" }
           name: u
           value: min(n, regions)
-        - say: { ko: "반드시 비는 파티션", en: "Empty at least" }
+        - say: { ko: "반드시 비는 파티션", en: "Minimum partitions left empty" }
           value: n - u
     source: https://kafka.apache.org/43/design/design/#load-balancing
 
@@ -451,7 +451,7 @@ questions:
 
         같은 플레이어의 기록이 흩어진 까닭은 무엇인가요?
       en: |
-        A score service (Java) and a penalty service (C#, Confluent.Kafka) send to the same topic, with the player's ID as key. It has had 6 partitions from the start.
+        A score service (Java) and a penalty service (C#, Confluent.Kafka) write to the same topic, using the player ID as the key. The topic has always had 6 partitions.
 
         ```text
         service         key        partition
@@ -461,25 +461,25 @@ questions:
         penalty (C#)    player-2   1
         ```
 
-        Why are the records of one player scattered?
+        Why are one player's records in different partitions?
     choices:
-      - text: { ko: "프로듀서마다 맡는 파티션이 따로 있습니다.", en: "Each producer has partitions of its own to write to." }
+      - text: { ko: "프로듀서마다 맡는 파티션이 따로 있습니다.", en: "Each producer has its own partitions to write to." }
         why:
           ko: "파티션을 나누어 맡는 것은 컨슈머입니다. 프로듀서는 어느 파티션에나 쓸 수 있습니다."
-          en: "It is consumers that share out partitions. A producer may write to any of them."
+          en: "Only consumers divide up partitions. A producer can write to any of them."
       - text: { ko: "두 클라이언트가 키의 해시를 다르게 계산합니다.", en: "The two clients compute different hashes of the key." }
         correct: true
         why:
           ko: "Java는 murmur2, librdkafka를 쓰는 C#과 Python 등은 CRC32가 기본입니다. 그쪽에 `partitioner=murmur2_random`을 설정하면 같아집니다."
-          en: "Java uses murmur2; clients built on librdkafka (C#, Python and others) use CRC32 by default. Set `partitioner=murmur2_random` there and they agree."
+          en: "Java uses murmur2; clients built on librdkafka (C#, Python and others) use CRC32 by default. Set `partitioner=murmur2_random` on those clients to match Java."
       - text: { ko: "C# 서비스는 키를 빼고 파티션에 번갈아 씁니다.", en: "The C# service leaves out the key and writes to the partitions in turn." }
         why:
           ko: "조회 결과에 키가 있습니다. 키는 도착했지만 파티션을 고른 방법이 다릅니다."
-          en: "The keys are there to be seen. They arrived, but the partition was chosen differently."
-      - text: { ko: "브로커는 키를 보지 않고 한가한 파티션에 씁니다.", en: "The broker ignores the key and writes to a quiet partition." }
+          en: "The output shows the keys, so they were sent. The difference is in how the partition was chosen."
+      - text: { ko: "브로커는 키를 보지 않고 한가한 파티션에 씁니다.", en: "The broker ignores the key and writes to the least busy partition." }
         why:
           ko: "파티션은 프로듀서가 정합니다. 브로커는 받은 파티션에 그대로 기록합니다."
-          en: "The producer chooses the partition, and the broker writes where it is told to."
+          en: "The producer chooses the partition, and the broker writes the record there."
     source: https://github.com/confluentinc/librdkafka/blob/master/CONFIGURATION.md
 
   - id: seven-as-text
@@ -488,15 +488,15 @@ questions:
     objective: a-good-key
     ask:
       ko: "주문 번호 7을 한 서비스는 `Long` 키로, 다른 서비스는 문자열 키 `\"7\"`로 보냅니다. 둘 다 Java 프로듀서라도 서로 다른 파티션에 기록될 수 있습니다."
-      en: "One service sends order number 7 as a `Long` key, another sends it as the string `\"7\"`. Even if both are Java producers, the records may end up in different partitions."
+      en: "One service sends order number 7 as a `Long` key, and another sends it as the string `\"7\"`. Even if both are Java producers, the records may end up in different partitions."
     answer: true
     why:
       "true":
         ko: "해시는 직렬화한 바이트로 구합니다. `Long` 7은 8바이트, 문자열 `\"7\"`은 1바이트라서 결과가 다릅니다."
-        en: "The hash is taken of the serialized bytes: eight of them for the `Long`, one for the string."
+        en: "The hash is computed from the serialized bytes: eight bytes for the `Long`, and one for the string."
       "false":
         ko: "프로듀서는 7이라는 뜻이 아니라 바이트를 봅니다. 파티션이 6개인 토픽에 실제로 보내면 5번과 3번으로 갈라집니다."
-        en: "The producer sees bytes, not the number 7. In a topic with 6 partitions they really go to 5 and 3."
+        en: "The producer hashes bytes, not the number 7. In a topic with 6 partitions, the two records actually go to partitions 5 and 3."
     source: https://kafka.apache.org/43/configuration/producer-configs/#producerconfigs_key.serializer
 
   - id: guests-pile-up
@@ -525,12 +525,12 @@ questions:
 
         어떻게 고치면 고르게 나뉠까요?
       en: |
-        The clicks in a shop pile up in one partition. 60% of its visitors are not signed in.
+        An online shop's click events are piling up in one partition. 60% of its visitors are not signed in.
 
         ```figure
         type: bars
-        alt: Partition 0 takes 980 records a second, partition 1 takes 7,030, partition 2 takes 1,010, and partition 3 takes 970.
-        unit: a second
+        alt: Partition 0 receives 980 records per second, partition 1 receives 7,030, partition 2 receives 1,010, and partition 3 receives 970.
+        unit: records/s
         bars:
           partition 0: 980
           partition 1: 7030
@@ -543,25 +543,25 @@ questions:
         producer.send(new ProducerRecord<>("clicks", key, click));
         ```
 
-        What spreads them evenly?
+        Which change would spread them evenly?
     choices:
-      - text: { ko: "파티션을 4개에서 8개로 늘려, 몰린 기록을 나눕니다.", en: "Raise the partitions from 4 to 8, to divide what has piled up." }
+      - text: { ko: "파티션을 4개에서 8개로 늘려, 몰린 기록을 나눕니다.", en: "Increase the partition count from 4 to 8, to split up the hot partition." }
         why:
           ko: "같은 키는 여전히 한 파티션으로 갑니다. 몰리는 자리만 바뀔 수 있습니다."
-          en: "The same key still goes to one partition. At most the pile moves."
-      - text: { ko: "`\"\"` 대신 `\"guest\"`처럼 뜻이 분명한 키를 씁니다.", en: "Use a clearer key such as `\"guest\"` in place of `\"\"`." }
+          en: "The same key still goes to one partition. At best, the hot spot moves."
+      - text: { ko: "`\"\"` 대신 `\"guest\"`처럼 뜻이 분명한 키를 씁니다.", en: "Use a clearer key such as `\"guest\"` instead of `\"\"`." }
         why:
           ko: "모든 방문자가 같은 키를 쓰는 것은 그대로입니다. 다른 파티션 하나에 다시 몰립니다."
-          en: "All guests would still have one key, and pile up in one partition again."
-      - text: { ko: "로그인하지 않은 방문자는 `\"\"` 대신 `null`을 키로 보냅니다.", en: "For visitors who are not signed in, send `null` as the key in place of `\"\"`." }
+          en: "All guests would still share one key, so their clicks would still pile up in one partition."
+      - text: { ko: "로그인하지 않은 방문자는 `\"\"` 대신 `null`을 키로 보냅니다.", en: "For visitors who are not signed in, send a `null` key instead of `\"\"`." }
         correct: true
         why:
           ko: "빈 문자열도 키라서 늘 같은 파티션으로 갑니다. `null`이면 키가 없는 레코드로 보고 여러 파티션에 나눕니다."
-          en: "An empty string is a key like any other, and has its partition. With `null` there is no key, and the records are spread."
-      - text: { ko: "`batch.size`를 줄여, 파티션을 더 자주 바꾸게 합니다.", en: "Lower `batch.size`, so that the producer changes partitions more often." }
+          en: "An empty string is a key like any other and always maps to the same partition. With `null` there is no key, so the records are spread out."
+      - text: { ko: "`batch.size`를 줄여, 파티션을 더 자주 바꾸게 합니다.", en: "Lower `batch.size`, so that the producer switches partitions more often." }
         why:
           ko: "배치마다 파티션을 바꾸는 것은 키가 없을 때입니다. 여기서는 모든 기록에 키가 있습니다."
-          en: "That is how records without a key are spread. Here every record has one."
+          en: "That applies only to records without a key. Here every record has one."
     source: https://kafka.apache.org/43/configuration/producer-configs/#producerconfigs_partitioner.class
 
   - id: keys-for-a-chat
@@ -570,23 +570,23 @@ questions:
     objective: a-good-key
     ask:
       ko: "채팅 서비스의 토픽마다 알맞은 키를 고르세요. 한 사람이 여러 방에서 이야기합니다."
-      en: "Choose the key for each topic of a chat service. People talk in several rooms."
+      en: "Choose the right key for each of a chat service's topics. Each user may chat in several rooms."
     pairs:
-      - left: { ko: "방에 들어온 사람에게 대화를 오간 순서대로 보여 준다.", en: "Whoever enters a room sees its conversation in order." }
-        right: { ko: "방 ID", en: "the room's ID" }
+      - left: { ko: "방에 들어온 사람에게 대화를 오간 순서대로 보여 준다.", en: "Anyone who enters a room sees its conversation in order." }
+        right: { ko: "방 ID", en: "the room ID" }
         why:
           ko: "한 방의 메시지가 한 파티션에 모여야 오간 순서대로 읽힙니다."
-          en: "The messages of a room have to share a partition to be read in order."
-      - left: { ko: "이름을 바꾼 기록을 순서대로 적용해 마지막 이름을 보여 준다.", en: "Changes of names are applied in order, so that the latest name shows." }
-        right: { ko: "사용자 ID", en: "the user's ID" }
+          en: "A room's messages must be in the same partition to be read in order."
+      - left: { ko: "이름을 바꾼 기록을 순서대로 적용해 마지막 이름을 보여 준다.", en: "Name changes are applied in order, so that the latest name is shown." }
+        right: { ko: "사용자 ID", en: "the user ID" }
         why:
           ko: "순서가 필요한 것은 같은 사람의 기록끼리입니다."
-          en: "Order matters among the changes of one person."
+          en: "Order matters only among one user's changes."
       - left: { ko: "매분 전체 메시지 수를 센다. 순서는 상관없다.", en: "All messages are counted each minute, in any order." }
         right: { ko: "키 없음", en: "no key" }
         why:
           ko: "순서가 필요 없으면 키를 두지 않는 편이 고르게 나뉩니다."
-          en: "Where order does not matter, records spread best without a key."
+          en: "When order does not matter, records spread most evenly without a key."
     extra:
       - { ko: "메시지마다 새로 만든 ID", en: "a new ID for each message" }
       - { ko: "방의 종류(개인, 단체)", en: "the kind of room (private, group)" }
@@ -604,8 +604,8 @@ questions:
         센서마다 값이 순서대로 읽히는지 시험하려고 합니다. 터미널에 `sensor-3{mark}21.5`처럼 입력하면
         `{mark}` 앞은 키, 뒤는 값이 되어 `{topic}` 토픽에 기록되도록 콘솔 프로듀서를 실행하세요. 브로커는 `localhost:9092`입니다.
       en: |
-        You want to test that the readings of each sensor stay in order. Start the console producer so that a line such as `sensor-3{mark}21.5`
-        goes to topic `{topic}`, with what is before `{mark}` as the key and what is after it as the value. The broker is at `localhost:9092`.
+        You want to test that each sensor's readings stay in order. Start the console producer so that a line such as `sensor-3{mark}21.5`
+        is written to the `{topic}` topic, with the text before `{mark}` as the key and the text after it as the value. The broker is at `localhost:9092`.
     answers:
       - "kafka-console-producer.sh --bootstrap-server localhost:9092 --topic {topic} --reader-property parse.key=true --reader-property key.separator={mark}"
     optional: [ --sync, --timeout, --batch-size, --compression-codec, --request-required-acks, --request-timeout-ms, --max-block-ms, --command-config, --command-property ]
@@ -613,7 +613,7 @@ questions:
       - when: { lacks: [ --reader-property ] }
         why:
           ko: "그대로 실행하면 한 줄 전체가 값이 되고 키는 비어 있습니다. 줄을 나누는 방법을 `--reader-property`로 알려 줍니다."
-          en: "Like this the whole line becomes the value, without a key. `--reader-property` says how to split it."
+          en: "With this command, the whole line becomes the value and there is no key. Use `--reader-property` to specify how to split the line."
     accept:
       - { given: { topic: greenhouse, mark: ":" }, text: "kafka-console-producer.sh --bootstrap-server localhost:9092 --topic greenhouse --reader-property key.separator=: --reader-property parse.key=true" }
       - { given: { topic: elevators, mark: "/" }, text: "bin/kafka-console-producer.sh --topic elevators --bootstrap-server localhost:9092 --property \"parse.key=true\" --property \"key.separator=/\"" }
@@ -640,7 +640,7 @@ questions:
             new ProducerRecord<>("ledger", text));
         ```
       en: |
-        All day, this code sends the deposits and withdrawals of accounts to a topic with 6 partitions. Consumers sometimes get a withdrawal before an earlier deposit to the same account. Why?
+        This code sends account deposits and withdrawals to a topic with 6 partitions throughout the day. Consumers sometimes receive a withdrawal before an earlier deposit to the same account. Why?
 
         ```java
         String text = account + ":" + amount;
@@ -654,13 +654,13 @@ questions:
         correct: true
         why:
           ko: "인자가 둘인 생성자는 토픽과 값만 받습니다. 키가 없으면 배치마다 파티션이 바뀔 수 있으므로 `account`를 키로 따로 넘겨야 합니다."
-          en: "The constructor with two arguments takes a topic and a value. Without a key the partition can change from batch to batch, so pass `account` as the key."
+          en: "The two-argument constructor takes a topic and a value. Without a key the partition can change from batch to batch, so pass `account` as the key."
       - text:
           ko: "금액까지 키에 들어 있습니다."
           en: "The amount is part of the key."
         why:
           ko: "`text`는 키가 아닙니다. 생성자의 인자 수를 세어 보세요."
-          en: "`text` is not the key. Count the arguments of the constructor."
+          en: "`text` is not the key. Count the constructor's arguments."
       - text:
           ko: "`send()`의 결과를 기다리지 않습니다."
           en: "The result of `send()` is not awaited."
@@ -691,7 +691,7 @@ questions:
         }
         ```
       en: |
-        This code sends the states of a parcel, in order, to a topic with 12 partitions. In which order do consumers get the three states of one parcel?
+        This code sends a parcel's status updates, in order, to a topic with 12 partitions. In what order do consumers receive the three updates for one parcel?
 
         ```java
         for (var state : List.of("packed", "shipped", "delivered")) {{
@@ -710,13 +710,13 @@ questions:
           en: "There are three different keys, which may go to different partitions, and there is no order between partitions. The key should be `parcel` alone."
       - text:
           ko: "키의 앞부분이 같아서 보낸 순서대로 받습니다."
-          en: "As sent, because the keys start alike."
+          en: "As sent, because the keys share a prefix."
         why:
           ko: "해시는 키 전체로 계산합니다. 앞부분이 같아도 소용없습니다."
           en: "The whole key is hashed. A common prefix makes no difference."
       - text:
           ko: "`get()`으로 기다려서 보낸 순서대로 받습니다."
-          en: "As sent, because `get()` waits for each."
+          en: "As sent, because `get()` waits for each send."
         why:
           ko: "저장되는 시각은 차례대로이지만, 컨슈머가 파티션들을 읽는 속도는 저마다 다릅니다."
           en: "They are stored one after another, but consumers read different partitions at different speeds."
@@ -758,7 +758,7 @@ questions:
         correct: true
         why:
           ko: "두 번째 인자는 파티션 번호이고 키의 해시보다 우선합니다. 한 트럭의 레코드가 세 파티션에 흩어져 순서를 잃습니다."
-          en: "The second argument is a partition number, which overrides the hash of the key. The records of one truck are spread over three partitions and lose their order."
+          en: "The second argument is a partition number, which overrides the key's hash. One truck's records are spread across three partitions and lose their order."
       - text: "`s1 s4`"
         why:
           ko: "`i`는 1부터 시작하므로 첫 레코드의 `i % 3`은 0이 아닙니다."
@@ -770,7 +770,7 @@ questions:
       - text: "`s1 s2 s3 s4 s5 s6`"
         why:
           ko: "키의 해시는 레코드에 파티션 번호가 없을 때만 쓰입니다."
-          en: "The hash of the key is used only when the record names no partition."
+          en: "The key's hash is used only when the record does not specify a partition."
     source: https://kafka.apache.org/43/javadoc/org/apache/kafka/clients/producer/ProducerRecord.html
 
   - id: code-one-key-two-topics

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../schemas/bank.schema.json
 section: "3.5"
 objectives:
-  how-sure: { ko: "`acks`에 따라 무엇이 확인되고 무엇을 잃을 수 있는지 판단할 수 있다.", en: "Can judge what each value of `acks` confirms, and what may still be lost." }
-  once-and-in-order: { ko: "재시도, 제한 시간, 멱등 프로듀서를 함께 맞추어 중복과 순서 문제를 막을 수 있다.", en: "Can fit retries, timeouts and the idempotent producer together so that nothing is duplicated or out of order." }
-  bigger-batches: { ko: "`linger.ms`, `batch.size`, `compression.type`으로 요청과 전송량을 줄일 수 있다.", en: "Can cut requests and traffic with `linger.ms`, `batch.size` and `compression.type`." }
+  how-sure: { ko: "`acks`에 따라 무엇이 확인되고 무엇을 잃을 수 있는지 판단할 수 있다.", en: "Can judge what each `acks` value guarantees, and what can still be lost." }
+  once-and-in-order: { ko: "재시도, 제한 시간, 멱등 프로듀서를 함께 맞추어 중복과 순서 문제를 막을 수 있다.", en: "Can combine retries, timeouts and the idempotent producer to prevent duplicates and reordering." }
+  bigger-batches: { ko: "`linger.ms`, `batch.size`, `compression.type`으로 요청과 전송량을 줄일 수 있다.", en: "Can reduce requests and traffic with `linger.ms`, `batch.size` and `compression.type`." }
   full-buffer: { ko: "브로커가 느릴 때 `buffer.memory`와 `max.block.ms`가 하는 일을 예측할 수 있다.", en: "Can predict what `buffer.memory` and `max.block.ms` do while brokers are slow." }
 questions:
   - id: what-ok-means
@@ -12,23 +12,23 @@ questions:
     objective: how-sure
     ask:
       ko: "ISR에 브로커가 셋인 파티션에 레코드를 보냈고, 콜백이 “성공”이라고 알려 주었습니다. 그때 알 수 있는 것과 프로듀서의 설정을 연결하세요."
-      en: "A record was sent to a partition with three brokers in its ISR, and the callback says “success”. Match what you know at that moment with the producer's setting."
+      en: "A record was sent to a partition with three brokers in its ISR, and the callback reports “success”. Match what you know at that moment with the producer setting."
     pairs:
-      - left: { ko: "브로커가 받기는 했는지도 알 수 없다.", en: "You cannot even tell whether a broker got it." }
+      - left: { ko: "브로커가 받기는 했는지도 알 수 없다.", en: "You cannot even tell whether a broker received it." }
         right: "`acks=0`"
         why:
           ko: "브로커의 응답을 기다리지 않습니다. 도착하지 않아도 성공으로 보입니다."
-          en: "No answer is waited for, so a record that never arrived counts as a success, too."
-      - left: { ko: "브로커가 기록했지만, 곧바로 고장 나면 레코드도 사라질 수 있다.", en: "A broker wrote it, but if that one fails right now, the record may be gone." }
+          en: "The producer does not wait for a response, so even a record that never arrived counts as a success."
+      - left: { ko: "브로커가 기록했지만, 곧바로 고장 나면 레코드도 사라질 수 있다.", en: "A broker stored it, but if that broker fails right now, the record may be lost." }
         right: "`acks=1`"
         why:
           ko: "팔로워가 복사했는지는 아직 모릅니다."
-          en: "Whether followers have copied it is not known yet."
+          en: "You do not yet know whether the followers have replicated it."
       - left: { ko: "리더가 곧바로 고장 나도 레코드는 다른 브로커에 있다.", en: "If the leader fails right now, the record is on other brokers." }
         right: "`acks=all`"
         why:
           ko: "Kafka 3.0부터 기본값입니다. ISR에 있는 복제본이 빠짐없이 받은 뒤에 성공을 알립니다."
-          en: "This is the default since Kafka 3.0. Success is told once every replica in the ISR has the record."
+          en: "This is the default since Kafka 3.0. Success is reported once every replica in the ISR has the record."
     extra:
       - "`acks=2`"
     source: https://kafka.apache.org/43/configuration/producer-configs/#producerconfigs_acks
@@ -49,7 +49,7 @@ questions:
 
         프로듀서의 어떤 설정이 이런 일을 막을까요?
       en: |
-        A seat was confirmed as sold, but the topic does not have it. This is what happened at the time:
+        A seat was confirmed as sold, but the record is missing from the topic. This is what happened at the time:
 
         ```text
         10:00:00.120  booking   success: seats-0, offset 812
@@ -57,25 +57,25 @@ questions:
         10:00:02.540  broker 2  new leader of seats-0, next offset 812
         ```
 
-        Which setting of the producer prevents this?
+        Which producer setting would have prevented this?
     choices:
       - text: "`acks=all`"
         correct: true
         why:
           ko: "리더만 기록한 뒤 성공을 알린 것은 `acks=1`이었기 때문입니다. `all`이면 팔로워도 받은 뒤에 알립니다. 토픽의 `min.insync.replicas=2`와 함께 씁니다."
-          en: "Success was reported once the leader alone had it: that is `acks=1`. With `all` the followers have it, too. Use it with `min.insync.replicas=2` on the topic."
+          en: "Success was reported when only the leader had the record, which means `acks=1`. With `all`, it is reported only once the followers have it too. Combine it with `min.insync.replicas=2` on the topic."
       - text: "`retries=10`"
         why:
           ko: "재시도는 실패를 알았을 때 합니다. 프로듀서는 이미 성공했다고 알고 있습니다."
-          en: "Retries follow a failure. This producer believes that it succeeded."
+          en: "The producer retries only after a failure, and this one believes that the write succeeded."
       - text: "`linger.ms=0`"
         why:
           ko: "조금 빨리 보낼 뿐입니다. 팔로워가 복사하기 전에 리더가 꺼지면 똑같이 사라집니다."
-          en: "It sends a little earlier. If the leader dies before followers have copied, the record is gone all the same."
+          en: "That only sends the record slightly earlier. If the leader fails before the followers have copied it, the record is still lost."
       - text: "`linger.ms=1000`"
         why:
           ko: "레코드를 모으려고 보내기 전에 기다리는 시간입니다. 팔로워가 복사하기를 기다리지는 않습니다."
-          en: "That is a wait before sending, to gather records. It does not wait for followers to copy them."
+          en: "That is how long the producer waits to fill a batch before sending. It does not wait for the followers to copy the records."
     source: https://kafka.apache.org/43/configuration/producer-configs/#producerconfigs_acks
 
   - id: one-replica-short
@@ -94,7 +94,7 @@ questions:
 
         이 레코드는 어떻게 될까요?
       en: |
-        One broker is down for maintenance, and a payment service logs lines like this. Its producer has default settings.
+        One broker is down for maintenance, and a payment service keeps logging lines like this. Its producer uses the default settings.
 
         ```text
         WARN Got error produce response with correlation id 10
@@ -102,25 +102,25 @@ questions:
         (2147483642 attempts left). Error: NOT_ENOUGH_REPLICAS
         ```
 
-        What becomes of this record?
+        What happens to this record?
     choices:
-      - text: { ko: "리더에는 이미 기록되었고, 브로커가 돌아오면 나머지로 복사됩니다.", en: "The leader has it already, and the others copy it once the broker is back." }
+      - text: { ko: "리더에는 이미 기록되었고, 브로커가 돌아오면 나머지로 복사됩니다.", en: "The leader already has it, and the others copy it once the broker is back." }
         why:
           ko: "복제본이 `min.insync.replicas`보다 적으면 리더도 기록하지 않고 거절합니다."
-          en: "With fewer replicas in sync than `min.insync.replicas`, the leader refuses and writes nothing."
-      - text: { ko: "남은 횟수가 0이 될 때까지 며칠이고 다시 보냅니다.", en: "It is sent again for days, until no attempts are left." }
+          en: "With fewer in-sync replicas than `min.insync.replicas`, the leader rejects the record without writing it."
+      - text: { ko: "남은 횟수가 0이 될 때까지 며칠이고 다시 보냅니다.", en: "It is retried for days, until no attempts are left." }
         why:
           ko: "횟수보다 `delivery.timeout.ms`(2분)가 먼저 끝납니다."
-          en: "`delivery.timeout.ms` (2 minutes) is over long before the attempts are."
+          en: "`delivery.timeout.ms` (2 minutes) expires long before the attempts run out."
       - text: { ko: "복제본이 충분한 다른 파티션을 골라 그곳에 기록합니다.", en: "The producer picks another partition that has enough replicas." }
         why:
           ko: "한번 정한 파티션은 재시도할 때 바꾸지 않습니다."
-          en: "A retry keeps the partition that was chosen."
+          en: "A retry goes to the partition that was originally chosen."
       - text: { ko: "2분 안에 복제본이 돌아오면 기록되고, 그렇지 않으면 예외와 함께 실패합니다.", en: "It is written if the replica returns within 2 minutes; otherwise it fails with an exception." }
         correct: true
         why:
           ko: "`delivery.timeout.ms`의 기본값이 2분입니다. 그동안 다시 보내다가 `TimeoutException`을 콜백에 알립니다."
-          en: "That is the default of `delivery.timeout.ms`. Until then it is retried; then the callback gets a `TimeoutException`."
+          en: "That is the default `delivery.timeout.ms`. The producer retries until it expires, and then the callback receives a `TimeoutException`."
     source: https://kafka.apache.org/43/configuration/producer-configs/#producerconfigs_delivery.timeout.ms
 
   - id: parcel-twice
@@ -140,7 +140,7 @@ questions:
 
         중복이 생기는 까닭은 무엇인가요?
       en: |
-        Whenever the network drops for a moment, some parcels are in the topic twice. The service uses the Java producer of Kafka 4.3 and calls `send()` once for each parcel.
+        Whenever the network drops briefly, some parcels appear in the topic twice. The service uses the Kafka 4.3 Java producer and calls `send()` once per parcel.
 
         ```properties
         bootstrap.servers=kafka-1:9092,kafka-2:9092
@@ -154,20 +154,20 @@ questions:
       - text: { ko: "브로커를 두 대 적어서, 레코드를 두 곳에 보냅니다.", en: "Two brokers are listed, and each gets the record." }
         why:
           ko: "처음 접속할 후보일 뿐입니다. 레코드는 파티션의 리더 한 곳으로만 갑니다."
-          en: "Those are first contacts. A record goes to one place, the partition's leader."
-      - text: { ko: "`acks=1`을 적어서, 멱등 프로듀서가 꺼졌습니다.", en: "`acks=1` has switched the idempotent producer off." }
+          en: "Those are only for the initial connection. Each record goes to one broker, the partition's leader."
+      - text: { ko: "`acks=1`을 적어서, 멱등 프로듀서가 꺼졌습니다.", en: "Setting `acks=1` has disabled the idempotent producer." }
         correct: true
         why:
           ko: "멱등 프로듀서는 기본으로 켜져 있지만 `acks=all`이 필요합니다. `acks=1`이면 로그에 한 줄만 남기고 꺼지며, 응답을 못 받아 다시 보낸 레코드가 중복됩니다."
-          en: "It is on by default but needs `acks=all`. With `acks=1` it goes off with no more than a line in the log, and a record that is sent again for want of an answer is stored twice."
+          en: "Idempotence is enabled by default but requires `acks=all`. With `acks=1` it is disabled with only a line in the log, so a record that is retried after a lost response is stored twice."
       - text: { ko: "`client.id`를 고정해서, 재접속할 때 이전 레코드를 다시 보냅니다.", en: "The fixed `client.id` makes it resend old records after reconnecting." }
         why:
           ko: "`client.id`는 로그와 지표에 보이는 이름입니다. 보낼 레코드를 정하지 않습니다."
-          en: "`client.id` is a name for logs and metrics. It does not decide what is sent."
-      - text: { ko: "`max.request.size`가 커서, 한 요청이 두 번에 나뉘어 기록됩니다.", en: "`max.request.size` is so large that a request is written in two goes." }
+          en: "`client.id` is just a name that appears in logs and metrics. It does not affect what is sent."
+      - text: { ko: "`max.request.size`가 커서, 한 요청이 두 번에 나뉘어 기록됩니다.", en: "`max.request.size` is so large that a request is written in two parts." }
         why:
           ko: "요청의 최대 크기일 뿐입니다. 배치는 통째로 기록되거나 거절됩니다."
-          en: "It limits the size of a request. A batch is written whole or refused."
+          en: "That setting only limits the size of a request. A batch is either written in full or rejected."
     source: https://kafka.apache.org/43/configuration/producer-configs/#producerconfigs_enable.idempotence
 
   - id: answer-within-ten-seconds
@@ -185,14 +185,14 @@ questions:
 
         브로커의 응답은 요청마다 4초까지만 기다리기로 했습니다. 필요한 설정 두 줄을 작성하세요.
       en: |
-        Within 10 seconds after `send()` has returned, a kiosk has to tell its customer whether the order went through. With that limit alone set, the producer does not start:
+        A kiosk must tell its customer whether an order went through within 10 seconds of `send()` returning. With only that timeout set, the producer fails to start:
 
         ```text
         ConfigException: delivery.timeout.ms should be equal to
         or larger than linger.ms + request.timeout.ms
         ```
 
-        It was decided to wait at most 4 seconds for the answer to each request. Write the two settings that this takes.
+        You decide to wait at most 4 seconds for the response to each request. Write the two settings you need.
     answers:
       - |
         delivery.timeout.ms=10000
@@ -201,15 +201,15 @@ questions:
       - when: { key: delivery.timeout.ms, value: "10" }
         why:
           ko: "단위는 초가 아니라 밀리초입니다. 10초는 10000입니다."
-          en: "The unit is milliseconds, not seconds: 10 seconds are 10000."
+          en: "The unit is milliseconds, not seconds: 10 seconds is 10000."
       - when: { lacks: request.timeout.ms }
         why:
           ko: "`request.timeout.ms`의 기본값은 30초라서 10초 안에 들어가지 않습니다. 함께 줄여야 합니다."
-          en: "`request.timeout.ms` is 30 seconds by default, which does not fit into 10. Lower it, too."
+          en: "`request.timeout.ms` is 30 seconds by default, which does not fit within 10 seconds. Lower it too."
       - when: { has: max.block.ms }
         why:
           ko: "`max.block.ms`는 `send()`가 돌아오기 전까지의 시간입니다. 여기서 정할 것은 `send()` 뒤의 제한 시간입니다."
-          en: "`max.block.ms` is about the time before `send()` returns. What is limited here comes after."
+          en: "`max.block.ms` limits the time before `send()` returns. Here you need to limit the time after it returns."
     accept:
       - |
         request.timeout.ms = 4000
@@ -225,7 +225,7 @@ questions:
     solution:
       text:
         ko: "재시도를 포함한 전체 한도는 `delivery.timeout.ms`, 요청 하나의 한도는 `request.timeout.ms`입니다. 뒤의 것은 기본값이 30초라서 함께 줄여야 오류 메시지의 조건을 만족합니다."
-        en: "`delivery.timeout.ms` limits the whole send, retries included, and `request.timeout.ms` limits one request. The latter defaults to 30 seconds, so it must be lowered too, or the rule in the error message is broken."
+        en: "`delivery.timeout.ms` limits the whole send, retries included, and `request.timeout.ms` limits one request. The latter defaults to 30 seconds, so you must lower it too to meet the condition in the error message."
       steps:
         - say: "`delivery.timeout.ms`"
           value: 10 * 1000
@@ -241,15 +241,15 @@ questions:
     objective: once-and-in-order
     ask:
       ko: "기본 설정의 프로듀서는 응답을 기다리지 않고 요청을 5개까지 잇달아 보냅니다. 그중 첫 요청이 실패해 다시 보내도 한 파티션 안의 순서는 지켜집니다."
-      en: "With default settings a producer sends up to 5 requests without waiting for answers. Even if the first of them fails and is sent again, the order within a partition is kept."
+      en: "With default settings a producer sends up to 5 requests without waiting for responses. Even if the first one fails and is retried, the order within a partition is preserved."
     answer: true
     why:
       "true":
         ko: "멱등 프로듀서는 배치에 순번을 매기고, 브로커는 순번이 건너뛴 배치를 받지 않습니다. 그래서 다시 보낸 배치가 제자리에 들어갑니다."
-        en: "The idempotent producer numbers its batches, and a broker takes none out of turn. The one that is sent again gets its place."
+        en: "The idempotent producer gives each batch a sequence number, and the broker rejects any batch that is out of sequence. The retried batch therefore ends up in the right place."
       "false":
         ko: "순서가 바뀌는 것은 멱등 프로듀서를 껐을 때입니다. 켜져 있으면 순번이 어긋난 배치를 브로커가 거절합니다."
-        en: "That happens with the idempotent producer switched off. With it, brokers refuse a batch whose number is not next."
+        en: "Reordering happens only when idempotence is disabled. With it enabled, the broker rejects any batch that is out of sequence."
     source: https://kafka.apache.org/43/configuration/producer-configs/#producerconfigs_max.in.flight.requests.per.connection
 
   - id: when-the-batch-leaves
@@ -272,25 +272,25 @@ questions:
 
         새 배치는 몇 KB가 모였을 때 보낼 준비가 되나요? (1 KB = 1,024바이트. 압축하지 않으며, 레코드에 덧붙는 정보의 크기는 무시합니다.)
       en: |
-        Heart rates arrive for one partition at a steady {rate} KB a millisecond. These are the producer's settings:
+        Heart rate readings for one partition arrive at a steady {rate} KB per millisecond. The producer has these settings:
 
         ```properties
         batch.size={=size * 1024:raw}
         linger.ms={linger}
         ```
 
-        How many KB has a new batch gathered when it is ready to be sent? (1 KB = 1,024 bytes. There is no compression; ignore what the format adds to each record.)
+        How many KB does a new batch hold when it becomes ready to send? (1 KB = 1,024 bytes. There is no compression, and you can ignore per-record overhead.)
     answer: min(size, rate * linger)
     unit: KB
     mistakes:
       - when: rate * linger
         why:
           ko: "`linger.ms` 동안 들어오는 양입니다. 배치는 그 전에 가득 차서 바로 보낼 수 있습니다."
-          en: "That much comes in during `linger.ms`. The batch is full before, and ready at once."
+          en: "That is how much arrives during `linger.ms`. The batch fills up before then and is ready immediately."
       - when: size
         why:
           ko: "가득 찬 배치의 크기입니다. 그 전에 `linger.ms`가 지나 덜 찬 채로 보냅니다."
-          en: "That is a full batch. `linger.ms` is over before, so it leaves partly filled."
+          en: "That is a full batch. `linger.ms` expires first, so the batch is sent partly filled."
     accept:
       - { given: { size: 16, rate: 4, linger: 10 }, text: "16 KB" }
       - { given: { size: 64, rate: 2, linger: 20 }, text: "40" }
@@ -307,7 +307,7 @@ questions:
           name: b
           value: size
           unit: KB
-        - say: { ko: "`linger.ms` 동안 모이는 양", en: "Gathered within `linger.ms`" }
+        - say: { ko: "`linger.ms` 동안 모이는 양", en: "Accumulated during `linger.ms`" }
           name: g
           value: rate * linger
           unit: KB
@@ -322,15 +322,15 @@ questions:
     objective: bigger-batches
     ask:
       ko: "`linger.ms`를 5에서 100으로 바꾸면, 쉴 새 없이 들어오는 로그도 레코드마다 100밀리초씩 늦게 도착합니다."
-      en: "After raising `linger.ms` from 5 to 100, each record of a busy log arrives 100 milliseconds late."
+      en: "If you raise `linger.ms` from 5 to 100, every record in a busy stream of logs arrives 100 milliseconds late."
     answer: false
     why:
       "true":
         ko: "바쁠 때는 배치가 금방 가득 차서 바로 나갑니다. 늦어지는 것은 한산할 때 드문드문 오는 레코드입니다."
-        en: "When it is busy, batches fill quickly and leave at once. It is the odd record in quiet hours that waits."
+        en: "Under heavy load, batches fill quickly and are sent immediately. Only the occasional records in quiet periods have to wait."
       "false":
         ko: "`linger.ms`는 덜 찬 배치가 기다리는 한도입니다. 배치가 커지면 요청이 줄어 오히려 빨라지기도 합니다."
-        en: "`linger.ms` limits how long a partly filled batch waits. Larger batches mean fewer requests, and that may even be faster."
+        en: "`linger.ms` limits how long a partly filled batch waits. Larger batches mean fewer requests, which can even be faster."
     source: https://kafka.apache.org/43/configuration/producer-configs/#producerconfigs_linger.ms
 
   - id: gzip-makes-it-bigger
@@ -354,7 +354,7 @@ questions:
 
         무엇을 바꾸어야 압축의 효과를 볼까요?
       en: |
-        A service sends hundreds of bus positions a second. With compression on, its traffic grew a little. These are measured sizes of a batch:
+        A service sends hundreds of bus locations per second. After compression was enabled, its traffic increased slightly. These batch sizes were measured:
 
         | records in the batch | no compression | gzip |
         |---|---|---|
@@ -367,25 +367,25 @@ questions:
             producer.send(record(position)).get();
         ```
 
-        What makes the compression worth it?
+        Which change would make compression pay off?
     choices:
       - text: { ko: "`compression.type`을 압축률이 더 높은 `zstd`로 바꿉니다.", en: "Set `compression.type` to `zstd`, which compresses better." }
         why:
           ko: "한 건짜리 배치에는 되풀이되는 내용이 거의 없어 어떤 방식으로도 줄지 않습니다."
-          en: "A single record repeats too little for any method to make it smaller."
-      - text: { ko: "`get()`을 빼고, 결과는 콜백에서 확인합니다.", en: "Leave out `get()` and look at the result in a callback." }
+          en: "A single record has too little repetition for any codec to shrink it."
+      - text: { ko: "`get()`을 빼고, 결과는 콜백에서 확인합니다.", en: "Remove `get()`, and check the result in a callback." }
         correct: true
         why:
           ko: "매번 응답을 기다리면 배치마다 한 건만 담깁니다. 이어서 보내면 여러 건이 한 배치로 압축됩니다."
-          en: "Waiting for each answer means one record a batch. Sent one after the other, they are compressed together."
-      - text: { ko: "`linger.ms`를 100으로 늘려, 레코드가 모이기를 기다립니다.", en: "Raise `linger.ms` to 100, so that more records are gathered." }
+          en: "Waiting for each response means one record per batch. Without the wait, several records are compressed together in one batch."
+      - text: { ko: "`linger.ms`를 100으로 늘려, 레코드가 모이기를 기다립니다.", en: "Raise `linger.ms` to 100, so that more records accumulate." }
         why:
           ko: "`get()`이 응답을 기다리는 동안 다음 레코드가 오지 않습니다. 한 건을 100밀리초 늦게 보낼 뿐입니다."
-          en: "While `get()` waits, no further record comes. The one that is there leaves 100 milliseconds later."
-      - text: { ko: "반복문 안에서 `flush()`를 불러, 레코드를 함께 보냅니다.", en: "Call `flush()` in the loop, so that more records leave together." }
+          en: "While `get()` blocks, no more records are added. The single record is just sent 100 milliseconds later."
+      - text: { ko: "반복문 안에서 `flush()`를 불러, 레코드를 함께 보냅니다.", en: "Call `flush()` in the loop, so that more records are sent together." }
         why:
           ko: "`flush()`는 버퍼에 있는 것을 바로 내보냅니다. 이 코드에서는 그때마다 한 건뿐입니다."
-          en: "`flush()` sends what is in the buffer right away, and here that is one record each time."
+          en: "`flush()` sends whatever is in the buffer immediately, and here that is one record each time."
     source: https://kafka.apache.org/43/design/design/#end-to-end-batch-compression
 
   - id: half-empty-batches
@@ -394,7 +394,7 @@ questions:
     objective: bigger-batches
     ask:
       ko: |
-        브로커가 요청이 너무 많아 힘들어합니다. 여러 스레드가 쉬지 않고 보내는 프로듀서의 설정과 지표입니다.
+        요청이 너무 많아 브로커의 부하가 높습니다. 여러 스레드가 쉬지 않고 보내는 프로듀서의 설정과 지표입니다.
 
         ```text
         batch.size = 16384        batch-size-avg           640
@@ -403,32 +403,32 @@ questions:
 
         요청 수를 가장 크게 줄이는 방법은 무엇인가요?
       en: |
-        Brokers suffer from too many requests. These are the settings and metrics of a producer that many threads keep busy.
+        The brokers are overloaded with requests. These are the settings and metrics of a producer that many threads send to continuously.
 
         ```text
         batch.size = 16384        batch-size-avg           640
         linger.ms  = 0            records-per-request-avg  2.1
         ```
 
-        What reduces the number of requests most?
+        Which change reduces the number of requests the most?
     choices:
       - text: { ko: "`batch.size`를 65536으로 늘립니다.", en: "Raise `batch.size` to 65536." }
         why:
           ko: "평균 640바이트로 지금의 한도도 4%밖에 채우지 못합니다. 한도를 늘려도 달라지지 않습니다."
-          en: "At 640 bytes on average, batches use 4% of the present limit. A higher one changes nothing."
+          en: "At 640 bytes on average, batches use only 4% of the current limit. A higher limit changes nothing."
       - text: { ko: "`linger.ms`를 20으로 늘립니다.", en: "Raise `linger.ms` to 20." }
         correct: true
         why:
           ko: "지금은 모일 틈 없이 보냅니다. 20밀리초만 기다려도 여러 스레드의 레코드가 한 요청에 모입니다."
-          en: "Now nothing waits long enough to gather. In 20 milliseconds records of many threads fill a request."
+          en: "At the moment, records are sent before they can accumulate. A wait of 20 milliseconds lets records from many threads share a request."
       - text: { ko: "`acks`를 1로 낮춥니다.", en: "Lower `acks` to 1." }
         why:
           ko: "응답이 조금 빨리 올 뿐 요청은 줄지 않습니다. 잃을 위험만 커집니다."
-          en: "Answers come a little earlier, but there are no fewer requests. What grows is the risk of losing records."
+          en: "Responses arrive slightly sooner, but there are just as many requests. It only increases the risk of losing records."
       - text: { ko: "`buffer.memory`를 두 배로 늘립니다.", en: "Double `buffer.memory`." }
         why:
           ko: "보내지 못한 레코드를 더 오래 쌓아 둘 뿐입니다."
-          en: "It lets more unsent records pile up, and no more."
+          en: "That only lets more unsent records pile up."
     source: https://kafka.apache.org/43/configuration/producer-configs/#producerconfigs_linger.ms
 
   - id: seconds-of-buffer
@@ -444,23 +444,23 @@ questions:
         공장의 센서 서비스가 초당 {rate} MB를 보냅니다. `buffer.memory`는 {memory} MB이고, 나머지 설정은 기본값입니다.
         브로커와 연결이 완전히 끊기면 `send()`는 **몇 초 뒤부터** 바로 돌아오지 않고 기다리게 되나요? (압축하지 않으며, 끊기기 전 버퍼는 비어 있었습니다.)
       en: |
-        The sensors of a factory send {rate} MB a second. `buffer.memory` is {memory} MB, and all else is left at its default.
-        The connection to all brokers is lost. **After how many seconds** does `send()` begin to wait instead of returning at once? (No compression; the buffer was empty before.)
+        A factory's sensor service sends {rate} MB per second. `buffer.memory` is {memory} MB, and all other settings are the defaults.
+        The producer loses its connection to all the brokers. **After how many seconds** does `send()` start to block instead of returning immediately? (There is no compression, and the buffer starts empty.)
     answer: memory / rate
     unit: s
     mistakes:
       - when: memory / rate + 60
         why:
           ko: "그때는 예외가 납니다. 버퍼가 찬 뒤 `max.block.ms`(60초) 동안 기다리다가 실패하므로, 기다리기 시작하는 것은 60초 전입니다."
-          en: "That is when it fails. It waits for `max.block.ms` (60 seconds) before, and waiting begins as soon as the buffer is full."
+          en: "That is when `send()` fails. It starts blocking as soon as the buffer is full, and then waits for `max.block.ms` (60 seconds) before failing."
       - when: memory * rate
         why:
           ko: "버퍼의 크기를 초당 들어오는 양으로 나누어야 차는 데 걸리는 시간이 나옵니다."
-          en: "Divide the size of the buffer by what comes in each second."
+          en: "Divide the buffer size by the amount that arrives each second."
       - when: "120"
         why:
           ko: "`delivery.timeout.ms`의 기본값입니다. 보내지 못한 레코드를 포기하는 시간이며, 버퍼는 그 전에 찹니다."
-          en: "That is `delivery.timeout.ms`, when unsent records are given up. The buffer is full before."
+          en: "That is `delivery.timeout.ms`, after which the producer gives up on unsent records. The buffer fills before then."
     accept:
       - { given: { memory: 32, rate: 4 }, text: "8초" }
       - { given: { memory: 96, rate: 2 }, text: "48 s" }
@@ -472,7 +472,7 @@ questions:
     solution:
       text:
         ko: "보내지 못한 레코드는 버퍼에 쌓이고, `send()`는 버퍼가 가득 찰 때까지 바로 돌아옵니다. `max.block.ms`는 그 뒤에 기다리는 시간이라 계산에 들어가지 않습니다."
-        en: "Unsent records collect in the buffer, and `send()` returns at once until the buffer is full. `max.block.ms` is how long it waits after that, so it plays no part here."
+        en: "Unsent records accumulate in the buffer, and `send()` returns immediately until the buffer is full. `max.block.ms` is how long it blocks after that, so it plays no part here."
       steps:
         - say: { ko: "버퍼가 차는 데 걸리는 시간(초)", en: "Seconds until the buffer is full" }
           value: memory / rate
@@ -508,19 +508,19 @@ questions:
         why:
           ko: "여기 나온 메모리는 프로듀서의 버퍼입니다. 33,554,432바이트는 `buffer.memory`의 기본값입니다."
           en: "The memory in the message is the producer's own: 33,554,432 bytes is the default of `buffer.memory`."
-      - text: { ko: "레코드 하나가 16,384바이트보다 커서, 배치에 담지 못했습니다.", en: "One record is larger than 16,384 bytes and fits into no batch." }
+      - text: { ko: "레코드 하나가 16,384바이트보다 커서, 배치에 담지 못했습니다.", en: "One record is larger than 16,384 bytes and does not fit in a batch." }
         why:
           ko: "16,384바이트는 새 배치에 필요한 자리(`batch.size`)입니다. 더 큰 레코드는 큰 배치를 따로 만듭니다."
-          en: "16,384 bytes is the room that a new batch needs (`batch.size`). A larger record gets a larger batch."
-      - text: { ko: "보내는 속도보다 빨리 쌓여, 1분 동안 자리가 나지 않았습니다.", en: "Records came faster than they left: no room for a whole minute." }
+          en: "16,384 bytes is the space that a new batch needs (`batch.size`). A larger record gets a larger batch."
+      - text: { ko: "보내는 속도보다 빨리 쌓여, 1분 동안 자리가 나지 않았습니다.", en: "Records arrived faster than they were sent, leaving no room for a minute." }
         correct: true
         why:
           ko: "브로커가 느리거나 보내는 양이 많으면 버퍼가 찹니다. `send()`는 `max.block.ms`만큼 기다린 뒤 포기합니다."
-          en: "Slow brokers or too many records fill the buffer. `send()` waits for `max.block.ms` and gives up."
-      - text: { ko: "응답이 1분 동안 없어, 보낸 배치를 브로커가 버렸습니다.", en: "There was no answer for a minute, so the broker dropped the batch." }
+          en: "Slow brokers or too many records fill the buffer. `send()` blocks for `max.block.ms` and then gives up."
+      - text: { ko: "응답이 1분 동안 없어, 보낸 배치를 브로커가 버렸습니다.", en: "There was no response for a whole minute, so the broker dropped the batch." }
         why:
           ko: "이 레코드는 버퍼에 들어가지도 못했습니다. 브로커는 아직 알지 못합니다."
-          en: "This record did not even get into the buffer. The broker knows nothing of it."
+          en: "This record never even reached the buffer. The broker knows nothing about it."
     source: https://kafka.apache.org/43/configuration/producer-configs/#producerconfigs_max.block.ms
 
   - id: what-you-get-for-free
@@ -529,7 +529,7 @@ questions:
     objective: once-and-in-order
     ask:
       ko: "동료가 Kafka 3.9를 쓰던 서비스의 클라이언트를 4.3으로 올리며 묻습니다. “설정 파일에 아무것도 안 적으면 어떻게 돌아가?” 4.3의 기본값을 고르세요."
-      en: "A colleague moves a service from the client of Kafka 3.9 to that of 4.3 and asks: “What do I get if the file sets none of these?” Choose the defaults of 4.3."
+      en: "A colleague is upgrading a service's Kafka client from 3.9 to 4.3 and asks: “What do I get if I don't set any of these?” Choose the 4.3 defaults."
     text:
       ko: |
         - 성공을 알리기 전에 기다리는 응답(`acks`): [[acks]]
@@ -537,8 +537,8 @@ questions:
         - 배치가 차기를 기다리는 밀리초(`linger.ms`): [[linger]]
         - 압축(`compression.type`): [[comp]]
       en: |
-        - answers to wait for before it is a success (`acks`): [[acks]]
-        - keep what is sent again from being stored twice (`enable.idempotence`): [[idem]]
+        - acknowledgements required before a send succeeds (`acks`): [[acks]]
+        - prevent retries from creating duplicates (`enable.idempotence`): [[idem]]
         - milliseconds to wait for a batch to fill (`linger.ms`): [[linger]]
         - compression (`compression.type`): [[comp]]
     blanks:
@@ -553,19 +553,19 @@ questions:
         answer: "true"
         why:
           ko: "3.0부터 켜져 있습니다. `acks`를 낮추면 꺼집니다."
-          en: "It has been on since 3.0. A lower `acks` turns it off."
+          en: "It has been enabled since 3.0. Lowering `acks` disables it."
       linger:
         choices: [ "0", "5", "100" ]
         answer: "5"
         why:
           ko: "3.x에서는 0이었고 4.0부터 5입니다. 조금 기다려 더 큰 배치로 보냅니다."
-          en: "It was 0 in 3.x and is 5 since 4.0: a short wait for larger batches."
+          en: "It was 0 in 3.x and has been 5 since 4.0. The short wait produces larger batches."
       comp:
         choices: [ none, lz4, gzip ]
         answer: none
         why:
           ko: "압축은 기본으로 꺼져 있어서 직접 켜야 합니다."
-          en: "Compression is off until you switch it on."
+          en: "Compression is off unless you enable it."
     accept:
       - { acks: all, idem: "true", linger: "5", comp: none }
     reject:
@@ -579,35 +579,35 @@ questions:
     scoring: right-minus-wrong
     ask:
       ko: "은행 이체를 보내는 프로듀서입니다. 이체가 **사라질** 위험을 실제로 줄이는 것을 모두 고르세요."
-      en: "A producer sends bank transfers. Pick everything that really lowers the risk of a transfer being **lost**."
+      en: "A producer sends bank transfers. Select everything that actually reduces the risk of a transfer being **lost**."
     choices:
       - text: { ko: "`acks=1`을 `acks=all`로 바꿉니다.", en: "Change `acks=1` to `acks=all`." }
         correct: true
         why:
           ko: "리더가 고장 나도 다른 복제본에 남고, 멱등 프로듀서도 다시 켜집니다."
-          en: "The record survives the loss of the leader, and the idempotent producer is on again."
-      - text: { ko: "`retries=0`으로 두어 다시 보내지 않게 합니다.", en: "Set `retries=0` so that nothing is sent again." }
+          en: "The record survives a leader failure, and the idempotent producer is enabled again."
+      - text: { ko: "`retries=0`으로 두어 다시 보내지 않게 합니다.", en: "Set `retries=0` so that nothing is resent." }
         why:
           ko: "잠깐의 장애에도 이체를 잃습니다. 중복은 멱등 프로듀서가 막아 줍니다."
-          en: "Then the shortest failure loses transfers. Duplicates are what the idempotent producer is there for."
+          en: "Even a brief failure would then lose transfers. The idempotent producer already prevents duplicates."
       - text: { ko: "콜백에서 예외를 확인하고 실패한 이체를 따로 남깁니다.", en: "Check for an exception in the callback, and record transfers that failed." }
         correct: true
         why:
-          ko: "제한 시간이 지나면 프로듀서는 포기합니다. 그 사실을 아는 것은 콜백뿐입니다."
-          en: "After the timeout the producer gives up, and the callback is where you learn of it."
-      - text: { ko: "`linger.ms=0`으로 두어 바로 보냅니다.", en: "Set `linger.ms=0` to send at once." }
+          ko: "제한 시간이 지나면 프로듀서는 포기합니다. 그 사실은 콜백에서 알 수 있습니다."
+          en: "After the timeout the producer gives up, and the callback is where you find out."
+      - text: { ko: "`linger.ms=0`으로 두어 바로 보냅니다.", en: "Set `linger.ms=0` to send immediately." }
         why:
           ko: "5밀리초 빨라질 뿐 도착이 보장되지는 않습니다."
-          en: "That saves 5 milliseconds and makes arrival no surer."
+          en: "That saves 5 milliseconds but does not make delivery any more reliable."
       - text: { ko: "`acks=all`로 보내고 토픽의 `min.insync.replicas`를 2로 올립니다.", en: "Send with `acks=all` and raise the topic's `min.insync.replicas` to 2." }
         correct: true
         why:
           ko: "1이면 ISR에 리더만 남았을 때 `acks=all`도 리더 하나의 응답으로 끝납니다."
-          en: "At 1, `acks=all` is content with the leader when no other replica is in sync."
+          en: "With a value of 1, `acks=all` succeeds with only the leader's copy when no other replica is in sync."
       - text: { ko: "`max.in.flight.requests.per.connection`을 10으로 올립니다.", en: "Raise `max.in.flight.requests.per.connection` to 10." }
         why:
           ko: "멱등 프로듀서는 5까지만 허용합니다. 4.3에서는 `ConfigException`이 나며 시작하지 못합니다."
-          en: "The idempotent producer allows 5 at most. In 4.3 this ends in a `ConfigException` at the start."
+          en: "The idempotent producer allows at most 5. In 4.3, the producer fails to start with a `ConfigException`."
     source: https://kafka.apache.org/43/design/design/#message-delivery-semantics
 
   - id: code-acks-zero-and-get
@@ -624,7 +624,7 @@ questions:
         log("offset " + result.offset());
         ```
       en: |
-        This producer has `acks=0`. The connection is fine, but the broker drops the record because it exceeds the size limit of the topic. How does the code end?
+        This producer has `acks=0`. The connection is fine, but the broker drops the record because it exceeds the topic's size limit. What happens when the code runs?
 
         ```java
         var result = producer.send(
@@ -644,7 +644,7 @@ questions:
           en: "It logs `offset 0`."
         why:
           ko: "오프셋은 브로커가 응답으로 알려 주는 값입니다."
-          en: "The offset is something that the broker reports in its response."
+          en: "The offset comes from the broker's response."
       - text:
           ko: "`get()`이 예외를 던집니다."
           en: "`get()` throws an exception."
@@ -681,7 +681,7 @@ questions:
         }
         ```
       en: |
-        Somebody added their own retries to an idempotent producer (the default). The broker is slow for a moment, so every `get()` times out, but a few seconds later all pending requests succeed. **How many times** is this payment stored?
+        A developer has added their own retry loop around an idempotent producer (the default). The broker is briefly slow, so every `get()` times out, but a few seconds later all the pending requests succeed. **How many times** is this payment stored?
 
         ```java
         var payment = new ProducerRecord<>("pay", "p-81", "9900");
@@ -699,11 +699,11 @@ questions:
       - when: "1"
         why:
           ko: "멱등성은 프로듀서가 **스스로** 다시 보낸 배치만 걸러 냅니다. `send()`를 다시 부르면 새 레코드입니다."
-          en: "Idempotence filters only batches that the producer resends **by itself**. Another call of `send()` is a new record."
+          en: "Idempotence deduplicates only the batches that the producer retries **by itself**. Another call to `send()` creates a new record."
       - when: "0"
         why:
           ko: "`get()`의 시간 초과는 기다리기를 그만둘 뿐 전송을 취소하지 않습니다."
-          en: "A timeout of `get()` ends the waiting. It does not cancel the send."
+          en: "When `get()` times out, it only stops waiting. It does not cancel the send."
     accept:
       - { given: { tries: 4 }, text: "4" }
     reject:
@@ -711,9 +711,9 @@ questions:
     solution:
       text:
         ko: "`get()`이 시간을 넘겨도 레코드는 계속 전송됩니다. `send()`를 부를 때마다 새 순번을 받으므로 브로커는 중복인 줄 모릅니다. 재시도는 프로듀서에 맡기고 `delivery.timeout.ms`로 한도를 정하세요."
-        en: "A record is still sent after `get()` has timed out. Every call of `send()` gets a new sequence number, so the broker sees no duplicate. Leave retries to the producer and limit them with `delivery.timeout.ms`."
+        en: "A record is still sent after `get()` has timed out. Every call to `send()` gets a new sequence number, so the broker sees no duplicate. Leave retries to the producer and limit them with `delivery.timeout.ms`."
       steps:
-        - say: { ko: "`send()`를 부른 횟수", en: "Calls of `send()`" }
+        - say: { ko: "`send()`를 부른 횟수", en: "Calls to `send()`" }
           value: tries
     source: https://kafka.apache.org/43/configuration/producer-configs/#producerconfigs_enable.idempotence
 
@@ -735,7 +735,7 @@ questions:
         }
         ```
       en: |
-        The two records leave in separate requests, one right after the other. The first is **not stored** because of a temporary error and succeeds on an automatic retry. Meanwhile the second succeeds at once. What is in the partition?
+        The two records are sent in separate requests, one right after the other. The first is **not stored** because of a transient error, and then succeeds on an automatic retry. Meanwhile, the second succeeds immediately. What does the partition contain?
 
         ```java
         props.put("enable.idempotence", "false");
@@ -755,11 +755,11 @@ questions:
       - text: "`open shut`"
         why:
           ko: "멱등성을 켜거나 요청을 한 번에 하나만 보낼 때의 결과입니다."
-          en: "That takes idempotence, or only one request in flight."
+          en: "That requires idempotence, or only one request in flight."
       - text: "`open shut open`"
         why:
           ko: "첫 요청이 저장되고 응답만 사라졌을 때의 결과입니다."
-          en: "That would follow if the first request had been stored and only its response lost."
+          en: "That would happen if the first request had been stored and only its response lost."
       - text: "`shut`"
         why:
           ko: "멱등성을 꺼도 재시도는 계속합니다."
@@ -782,7 +782,7 @@ questions:
         }
         ```
       en: |
-        This job reads unsent rows from a database and sends them with a default producer. For one row the process dies right after `get()` returns, before `markSent()`, and is then restarted. What becomes of that row?
+        This job reads unsent rows from a database and sends them using a producer with default settings. For one row, the process dies right after `get()` returns and before `markSent()`, and is then restarted. What happens to that row?
 
         ```java
         for (var row : db.unsentRows()) {{
@@ -853,16 +853,16 @@ questions:
         correct: true
         why:
           ko: "지금은 레코드가 메모리에만 있을 때 표시합니다. `get()`이나 콜백으로 성공을 확인한 뒤에 표시하면, 최악의 경우에도 중복일 뿐입니다."
-          en: "Now a row is marked while its record is only in memory. If it is marked after `get()` or a callback reports success, the worst case is a duplicate."
+          en: "Currently, a row is marked while its record is only in memory. If it is marked after `get()` or a callback reports success, the worst case is a duplicate."
       - text:
           ko: "`markSent()`를 `send()` 앞으로 옮깁니다."
           en: "Call `markSent()` before `send()` instead of after it."
         why:
           ko: "표시만 되고 보내지 못하는 구간이 더 길어집니다."
-          en: "That widens the gap in which a row is marked but not sent."
+          en: "That widens the window in which a row is marked but not sent."
       - text:
           ko: "토픽의 `min.insync.replicas`를 더 높입니다."
-          en: "Raise the `min.insync.replicas` of the topic."
+          en: "Raise the topic's `min.insync.replicas` setting."
         why:
           ko: "사라진 레코드는 브로커에 도착한 적이 없습니다."
           en: "The lost records never reached a broker."
@@ -889,7 +889,7 @@ questions:
         log("200 OK");
         ```
       en: |
-        So that web requests never stall, this producer has `max.block.ms=0`. The brokers are unreachable and the buffer is full. What happens to a new click when this code runs?
+        This producer has `max.block.ms=0` so that web requests never stall. The brokers are unreachable and the buffer is full. What happens to a new click when this code runs?
 
         ```java
         producer.send(

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../schemas/bank.schema.json
 section: "3.7"
 objectives:
-  read-a-log: { ko: "파티션 그림에서 오프셋, 순서, 복사된 범위를 읽을 수 있다.", en: "Can read offsets, order and what has been copied from a picture of partitions." }
-  read-a-flow: { ko: "화살표 그림에서 누가 누구에게 무엇을 보내는지 읽을 수 있다.", en: "Can read from arrows who sends what to whom." }
-  read-the-keys: { ko: "키와 파티션의 그림에서 규칙을 찾아 다음 레코드의 자리를 예측할 수 있다.", en: "Can find the rule in a picture of keys and partitions, and predict where the next record goes." }
-  draw-a-conclusion: { ko: "브로커와 지표의 그림을 보고 무엇을 할지 정할 수 있다.", en: "Can decide what to do from a picture of brokers or metrics." }
+  read-a-log: { ko: "파티션 그림에서 오프셋, 순서, 복사된 범위를 읽을 수 있다.", en: "Can read offsets, ordering and replication progress from a diagram of partitions." }
+  read-a-flow: { ko: "화살표 그림에서 누가 누구에게 무엇을 보내는지 읽을 수 있다.", en: "Can tell from a flow diagram who sends what to whom." }
+  read-the-keys: { ko: "키와 파티션의 그림에서 규칙을 찾아 다음 레코드의 자리를 예측할 수 있다.", en: "Can spot the pattern in a diagram of keys and partitions, and predict where the next record goes." }
+  draw-a-conclusion: { ko: "브로커와 지표의 그림을 보고 무엇을 할지 정할 수 있다.", en: "Can decide what to do from a diagram of brokers or a chart of metrics." }
 questions:
   - id: cleared-but-not-new
     kind: numeric
@@ -27,32 +27,32 @@ questions:
 
         여름에 **남은 레코드도 모두** 지워졌습니다. 겨울에 첫 기록이 들어오면 오프셋은 얼마인가요?
       en: |
-        This topic of a ski resort is used in winter only. Faint records were past their retention time and are deleted.
+        This ski resort topic is used only in winter. The faded records have passed their retention time and been deleted.
 
         ```figure
         type: log
-        alt: The partition had offsets 0 to {last}. 0 to 3 are faint, the others are still there.
+        alt: The partition had offsets 0 to {last}. 0 to 3 are faded, and the others are still there.
         rows:
           - name: lifts-0
             to: {last:raw}
             gone: [ 0, 1, 2, 3 ]
         ```
 
-        In summer **all the others** are deleted as well. What is the offset of the first report of the next winter?
+        Over the summer, **all the remaining records** are deleted too. What offset does the first record of the next winter get?
     answer: last + 1
     mistakes:
       - when: "0"
         why:
           ko: "비어 있어도 새 파티션이 아닙니다. 지워진 번호는 다시 쓰지 않습니다."
-          en: "It is empty, but it is not new. Numbers of deleted records are not used again."
+          en: "The partition is empty, but it is not new. The offsets of deleted records are never reused."
       - when: "4"
         why:
           ko: "그림에서 남아 있는 첫 레코드입니다. 새 레코드는 언제나 끝에 붙습니다."
-          en: "That is the first one left in the picture. New records always join at the end."
+          en: "That is the first remaining record in the diagram. New records are always appended to the end."
       - when: last
         why:
           ko: "그 번호는 지난겨울의 마지막 기록이 썼습니다. 하나 더 큽니다."
-          en: "The last report of the old winter had that number. It is one more."
+          en: "Last winter's final record had that offset. The next one is one higher."
     accept:
       - { given: { last: 5 }, text: "6" }
       - { given: { last: 9 }, text: "10번" }
@@ -62,7 +62,7 @@ questions:
     solution:
       text:
         ko: "레코드를 모두 지워도 오프셋은 0으로 돌아가지 않고 이어서 매겨집니다."
-        en: "Even when all records are deleted, offsets do not restart at 0. They continue."
+        en: "Even when all the records are deleted, offsets continue from where they were. They do not restart at 0."
       steps:
         - say: { ko: "마지막 오프셋의 다음", en: "The offset after the last one" }
           value: last + 1
@@ -98,11 +98,11 @@ questions:
 
         같은 프로듀서가 네 객실의 이벤트를 하나씩 더 보냅니다. 각각 어느 파티션에 기록될까요?
       en: |
-        A hotel sends events of its rooms, with the room as key. This is what has been written so far:
+        A hotel sends room events, keyed by room number. This is what has been written so far:
 
         ```figure
         type: log
-        alt: Partition 0 has records of room-7 and room-1. Partition 1 has records of room-3. Partition 2 has records of room-5 and room-6.
+        alt: Partition 0 has records for room-7 and room-1. Partition 1 has records for room-3. Partition 2 has records for room-5 and room-6.
         rows:
           - name: partition 0
             to: 4
@@ -120,7 +120,7 @@ questions:
               2: room-6
         ```
 
-        The same producer sends one more event for each of four rooms. Which partition gets each of them?
+        The same producer sends one more event for each of four rooms. Which partition does each event go to?
     text:
       ko: |
         - `room-3`: [[three]]
@@ -138,41 +138,41 @@ questions:
           - { ko: "파티션 0", en: "partition 0" }
           - { ko: "파티션 1", en: "partition 1" }
           - { ko: "파티션 2", en: "partition 2" }
-          - { ko: "이 그림으로는 알 수 없음", en: "not to be told from this" }
+          - { ko: "이 그림으로는 알 수 없음", en: "cannot tell from the diagram" }
         answer: { ko: "파티션 1", en: "partition 1" }
         why:
           ko: "`room-3`의 기록이 파티션 1에 있습니다. 키가 같으면 파티션도 같습니다."
-          en: "Its earlier record is in partition 1. The same key keeps its partition."
+          en: "This room's earlier record is in partition 1, and the same key always goes to the same partition."
       six:
         choices:
           - { ko: "파티션 0", en: "partition 0" }
           - { ko: "파티션 1", en: "partition 1" }
           - { ko: "파티션 2", en: "partition 2" }
-          - { ko: "이 그림으로는 알 수 없음", en: "not to be told from this" }
+          - { ko: "이 그림으로는 알 수 없음", en: "cannot tell from the diagram" }
         answer: { ko: "파티션 2", en: "partition 2" }
         why:
           ko: "`room-5`와 파티션을 함께 쓰지만, 제 키를 따라 늘 파티션 2로 갑니다."
-          en: "It shares partition 2 with `room-5`, and its key leads there every time."
+          en: "It shares partition 2 with `room-5`, and its key always maps to that partition."
       one:
         choices:
           - { ko: "파티션 0", en: "partition 0" }
           - { ko: "파티션 1", en: "partition 1" }
           - { ko: "파티션 2", en: "partition 2" }
-          - { ko: "이 그림으로는 알 수 없음", en: "not to be told from this" }
+          - { ko: "이 그림으로는 알 수 없음", en: "cannot tell from the diagram" }
         answer: { ko: "파티션 0", en: "partition 0" }
         why:
           ko: "번호가 1이라서 파티션 1로 가는 것이 아닙니다. 해시로 정해진 자리가 파티션 0입니다."
-          en: "That its number is 1 does not matter: the hash of the key has its place in partition 0."
+          en: "The 1 in the room number is irrelevant: the key's hash maps to partition 0."
       nine:
         choices:
           - { ko: "파티션 0", en: "partition 0" }
           - { ko: "파티션 1", en: "partition 1" }
           - { ko: "파티션 2", en: "partition 2" }
-          - { ko: "이 그림으로는 알 수 없음", en: "not to be told from this" }
-        answer: { ko: "이 그림으로는 알 수 없음", en: "not to be told from this" }
+          - { ko: "이 그림으로는 알 수 없음", en: "cannot tell from the diagram" }
+        answer: { ko: "이 그림으로는 알 수 없음", en: "cannot tell from the diagram" }
         why:
           ko: "처음 보는 키입니다. 해시를 계산해 보아야 알 수 있고, 빈자리가 많은 쪽으로 가지도 않습니다."
-          en: "This key is new. It takes the hash to know, and free space plays no part."
+          en: "This key is new, so you would have to compute its hash. Free space plays no part."
     accept:
       - { three: "파티션 1", six: "파티션 2", one: "파티션 0", nine: "이 그림으로는 알 수 없음" }
     reject:
@@ -210,7 +210,7 @@ questions:
 
         어느 설정과 가장 잘 맞는 그림인가요?
       en: |
-        A producer got six loans from six libraries and sent them without a pause. The labels tell in which order they were sent.
+        A producer received six loan records from six libraries and sent them back to back. The labels show the order in which they were sent.
 
         ```figure
         type: log
@@ -233,25 +233,25 @@ questions:
               1: 6th
         ```
 
-        Which of these fits the picture best?
+        Which configuration best matches the diagram?
     choices:
       - text: { ko: "`partitioner.class`가 `RoundRobinPartitioner`", en: "`partitioner.class` is `RoundRobinPartitioner`" }
         correct: true
         why:
           ko: "카드를 돌리듯 한 건마다 다음 파티션으로 넘어갑니다."
-          en: "With every record it goes on to the next partition, as one deals cards."
-      - text: { ko: "키가 없고 `partitioner.class`도 정하지 않음", en: "No key, and nothing set for `partitioner.class`" }
+          en: "It moves to the next partition with every record, like dealing cards."
+      - text: { ko: "키가 없고 `partitioner.class`도 정하지 않음", en: "No key, and `partitioner.class` is not set" }
         why:
           ko: "그러면 배치를 채우려고 한 파티션에 이어서 씁니다. 작은 기록 여섯 건이라면 한 줄에 모입니다."
-          en: "Then it stays with a partition to fill a batch. Six small records would stand in one row."
-      - text: { ko: "모든 기록에 같은 키를 붙이고 `partitioner.class`는 정하지 않음", en: "The same key for all of them, and nothing set for `partitioner.class`" }
+          en: "The producer would then stick to one partition to fill a batch, so six small records would all be in one row."
+      - text: { ko: "모든 기록에 같은 키를 붙이고 `partitioner.class`는 정하지 않음", en: "The same key for every record, and `partitioner.class` is not set" }
         why:
           ko: "키가 같으면 같은 파티션입니다. 여섯 건이 한 줄에 모입니다."
-          en: "One key means one partition: all six would stand in one row."
-      - text: { ko: "기록마다 파티션 번호를 0으로 정하고 `partitioner.class`는 그대로 둠", en: "Partition 0 named in each record, with `partitioner.class` as it was" }
+          en: "One key means one partition, so all six would be in one row."
+      - text: { ko: "기록마다 파티션 번호를 0으로 정하고 `partitioner.class`는 그대로 둠", en: "Partition 0 specified in each record, with the default `partitioner.class`" }
         why:
           ko: "레코드에 적은 번호가 먼저입니다. 여섯 건이 모두 파티션 0에 있어야 합니다."
-          en: "A number in the record comes first. All six would be in partition 0."
+          en: "A partition specified in the record takes precedence, so all six would be in partition 0."
     source: https://kafka.apache.org/43/configuration/producer-configs/#producerconfigs_partitioner.class
 
   - id: fill-in-the-stations
@@ -261,7 +261,7 @@ questions:
     shuffle: false
     ask:
       ko: |
-        프로듀서의 속을 그린 그림에서 이름이 지워졌습니다. 각 자리에 들어갈 것을 연결하세요.
+        프로듀서의 내부를 그린 그림에서 이름이 지워졌습니다. 각 자리에 들어갈 것을 연결하세요.
 
         ```figure
         type: flow
@@ -280,7 +280,7 @@ questions:
           - [ D, 브로커 ]
         ```
       en: |
-        This is the inside of a producer, with its names wiped off. What belongs in each place?
+        This diagram shows the inside of a producer, with the labels removed. Match each position with its component.
 
         ```figure
         type: flow
@@ -308,17 +308,17 @@ questions:
         right: { ko: "파티셔너", en: "partitioner" }
         why:
           ko: "키의 바이트를 보고 파티션 번호를 붙입니다."
-          en: "It looks at the bytes of the key and adds a partition number."
+          en: "It looks at the key's bytes and assigns a partition number."
       - left: "C"
-        right: { ko: "파티션별 버퍼", en: "buffer for each partition" }
+        right: { ko: "파티션별 버퍼", en: "per-partition buffer" }
         why:
           ko: "레코드를 모아 배치로 만듭니다."
-          en: "Here records gather until they are a batch."
+          en: "Records accumulate here to form batches."
       - left: "D"
         right: { ko: "전송 스레드", en: "sender thread" }
         why:
           ko: "준비된 배치를 요청에 담아 리더로 보냅니다."
-          en: "It puts batches that are ready into a request to the leader."
+          en: "It puts the batches that are ready into a request and sends it to the leader."
     extra:
       - { ko: "컨슈머 그룹", en: "consumer group" }
     source: https://kafka.apache.org/43/javadoc/org/apache/kafka/clients/producer/KafkaProducer.html
@@ -354,7 +354,7 @@ questions:
 
         프로듀서는 어떻게 보냈을까요?
       en: |
-        24 signed votes were sent without a pause. Each has about 4 KB, and the labels tell in which order they were sent.
+        A producer sent 24 signed votes back to back. Each is about 4 KB, and the labels show the order in which they were sent.
 
         ```figure
         type: log
@@ -379,23 +379,23 @@ questions:
 
         How did the producer send them?
     choices:
-      - text: { ko: "투표한 사람의 ID를 키로 정해 보냈습니다.", en: "With the voter's ID as key" }
+      - text: { ko: "투표한 사람의 ID를 키로 정해 보냈습니다.", en: "With the voter's ID as the key" }
         why:
           ko: "사람마다 해시가 달라 차례와 관계없이 흩어집니다. 이웃한 여덟 건이 한곳에 모이지 않습니다."
-          en: "Each voter has another hash. The votes would be scattered, not lined up in eights."
+          en: "Each voter has a different hash, so the votes would be scattered, not grouped in runs of eight."
       - text: { ko: "`RoundRobinPartitioner`로 보냈습니다.", en: "With `RoundRobinPartitioner`" }
         why:
           ko: "한 건마다 파티션을 바꾸므로 이웃한 차례가 같은 파티션에 놓이지 않습니다."
-          en: "That changes the partition with every record, so neighbours would not share one."
+          en: "That switches partition with every record, so consecutive votes would not be in the same partition."
       - text: { ko: "키 없이 기본 설정으로 보냈습니다.", en: "Without a key, with default settings" }
         correct: true
         why:
           ko: "키가 없으면 배치를 채우도록 한 파티션에 이어 쓰다가 다음 파티션으로 옮깁니다. 그래서 이웃한 차례가 뭉쳐 있습니다."
-          en: "Without a key the producer stays with a partition to fill its batches, then moves on. So neighbours are found together."
-      - text: { ko: "모든 투표에 같은 키를 붙여 보냈습니다.", en: "With one and the same key for all votes" }
+          en: "Without a key, the producer sticks to one partition to fill its batches, then moves on. That is why consecutive votes are grouped together."
+      - text: { ko: "모든 투표에 같은 키를 붙여 보냈습니다.", en: "With the same fixed key for all the votes" }
         why:
           ko: "그러면 24건이 모두 한 파티션에 있어야 합니다."
-          en: "Then all 24 would be in one partition."
+          en: "In that case, all 24 would be in one partition."
     source: https://kafka.apache.org/43/configuration/producer-configs/#producerconfigs_partitioner.class
 
   - id: room-for-the-festival
@@ -421,11 +421,11 @@ questions:
 
         축제 동안 모든 브로커의 양이 **같은 비율로** 늘어납니다. 지금보다 몇 % **더** 많아졌을 때 한계에 닿는 브로커가 처음 나오나요?
       en: |
-        This is what brokers receive at their busiest; they take in who enters a music festival. Each can receive up to 120 MB a second.
+        These brokers receive the entry records for a music festival. The chart shows their usual peak traffic. Each broker can receive up to 120 MB per second.
 
         ```figure
         type: bars
-        alt: Broker 1 receives {one} MB a second, broker 2 receives {two} MB, and broker 3 receives 24 MB.
+        alt: Broker 1 receives {one} MB per second, broker 2 receives {two} MB, and broker 3 receives 24 MB.
         unit: MB/s
         bars:
           broker 1: {one:raw}
@@ -433,7 +433,7 @@ questions:
           broker 3: 24
         ```
 
-        During the festival, traffic grows **by the same share** on all brokers. By how many % has it grown when the first of them reaches its limit?
+        During the festival, traffic grows **by the same percentage** on every broker. By what percentage has it grown when the first broker reaches its limit?
     answer: 120 / max(one, two) * 100 - 100
     unit: "%"
     mistakes:
@@ -441,11 +441,11 @@ questions:
         credit: 0.5
         why:
           ko: "한계를 지금 양과 비교한 비율입니다. 늘어난 몫은 여기서 지금의 100%를 뺀 것입니다."
-          en: "That compares the limit with the present amount. The growth is what comes on top of the present 100%."
+          en: "That is the limit as a percentage of current traffic. To get the growth, subtract the current 100%."
       - when: 120 / min(one, two, 24) * 100 - 100
         why:
           ko: "가장 한가한 브로커로 계산했습니다. 가장 바쁜 브로커가 먼저 한계에 닿습니다."
-          en: "That goes by the broker with least to do. The busiest one reaches its limit first."
+          en: "That is based on the least busy broker. The busiest one reaches its limit first."
     accept:
       - { given: { one: 60, two: 20 }, text: "100%" }
       - { given: { one: 30, two: 48 }, text: "150" }
@@ -455,7 +455,7 @@ questions:
     solution:
       text:
         ko: "모두 같은 비율로 늘면 지금 가장 많이 받는 브로커가 먼저 한도에 닿습니다."
-        en: "If all grow by the same share, the broker that receives most today reaches the limit first."
+        en: "If they all grow by the same percentage, the broker that receives the most today reaches its limit first."
       steps:
         - say: { ko: "가장 바쁜 브로커", en: "The busiest broker" }
           name: m
@@ -465,7 +465,7 @@ questions:
           name: r
           value: 120 - m
           unit: MB/s
-        - say: { ko: "지금의 양에 대한 비율", en: "As a share of today's traffic" }
+        - say: { ko: "지금의 양에 대한 비율", en: "As a percentage of today's traffic" }
           value: r / m * 100
           unit: "%"
     source: https://kafka.apache.org/43/operations/monitoring/
@@ -490,7 +490,7 @@ questions:
 
         오프셋 7의 신고를 보낸 프로듀서는 아직 성공 응답을 받지 못했습니다.
       en: |
-        This partition takes emergency calls. Both replicas are in sync, and the producer sends with `acks=all`.
+        This partition receives emergency calls. Both replicas are in sync, and the producer uses `acks=all`.
 
         ```figure
         type: log
@@ -502,15 +502,15 @@ questions:
             to: 5
         ```
 
-        The producer that sent the call at offset 7 has not been told of a success yet.
+        The producer that sent the call at offset 7 has not yet received a success response.
     answer: true
     why:
       "true":
         ko: "팔로워가 오프셋 7까지 복사해야 리더가 성공을 알립니다. 지금 리더가 고장 나도 프로듀서는 실패로 알고 다시 보낼 수 있습니다."
-        en: "The leader answers once the follower has copied offset 7. If the leader fails now, the producer knows of no success and sends again."
+        en: "The leader responds only once the follower has copied offset 7. If the leader fails now, the producer gets no acknowledgement and can retry."
       "false":
         ko: "리더가 기록하자마자 응답하는 것은 `acks=1`입니다. `acks=all`에서는 ISR의 팔로워를 기다립니다."
-        en: "Answering as soon as the leader has it is `acks=1`. With `acks=all` it waits for the in-sync follower."
+        en: "The leader responds as soon as it has the record only with `acks=1`. With `acks=all`, it waits for the in-sync follower."
     source: https://kafka.apache.org/43/design/design/#replication
 
   - id: four-claims-of-a-museum
@@ -538,7 +538,7 @@ questions:
 
         이 그림에서 **알 수 있는** 것을 모두 고르세요.
       en: |
-        This topic holds the entries to a museum. Faint records are past their retention time and deleted.
+        This topic holds a museum's admission records. The faded records have passed their retention time and been deleted.
 
         ```figure
         type: log
@@ -554,35 +554,35 @@ questions:
             to: 3
         ```
 
-        Pick everything that **can be told** from this picture.
+        Select everything that you **can conclude** from this diagram.
     choices:
-      - text: { ko: "파티션 0에 다음으로 쓸 레코드의 오프셋은 7입니다.", en: "The next record of partition 0 gets offset 7." }
+      - text: { ko: "파티션 0에 다음으로 쓸 레코드의 오프셋은 7입니다.", en: "The next record in partition 0 gets offset 7." }
         correct: true
         why:
           ko: "앞의 레코드가 지워져도 번호는 이어집니다."
-          en: "Numbers go on, whatever is deleted at the beginning."
-      - text: { ko: "파티션 1의 레코드는 모두 파티션 0의 단체 관람보다 먼저 기록되었습니다.", en: "All records of partition 1 were written before the group in partition 0." }
+          en: "Offsets keep counting up, even when earlier records are deleted."
+      - text: { ko: "파티션 1의 레코드는 모두 파티션 0의 단체 관람보다 먼저 기록되었습니다.", en: "All the records in partition 1 were written before the group in partition 0." }
         why:
           ko: "오프셋이 작다고 먼저 기록된 것은 아닙니다. 다른 파티션끼리는 비교할 수 없습니다."
-          en: "Smaller offsets do not mean earlier. Different partitions cannot be compared."
+          en: "Offsets in different partitions cannot be compared, so a lower offset does not mean earlier."
       - text: { ko: "단체 관람이 개인 관람보다 먼저 기록되었습니다.", en: "The group was written before the single visitor." }
         correct: true
         why:
           ko: "같은 파티션 안에서는 오프셋이 작은 쪽이 먼저입니다."
-          en: "Within a partition the smaller offset came first."
+          en: "Within a partition, the record with the lower offset was written first."
       - text: { ko: "지워진 레코드는 컨슈머가 이미 읽은 것입니다.", en: "The deleted records had been read by a consumer." }
         why:
           ko: "보존 기간이 지나면 읽지 않은 레코드도 지워집니다."
-          en: "Past their retention time records go, read or not."
-      - text: { ko: "지금 토픽에서 읽을 수 있는 레코드는 9건입니다.", en: "9 records of the topic can be read now." }
+          en: "Records are deleted when their retention time expires, whether or not they have been read."
+      - text: { ko: "지금 토픽에서 읽을 수 있는 레코드는 9건입니다.", en: "9 records can currently be read from the topic." }
         correct: true
         why:
           ko: "파티션 0에 5건(2–6), 파티션 1에 4건(0–3)이 남아 있습니다."
           en: "5 are left in partition 0 (2 to 6) and 4 in partition 1 (0 to 3)."
-      - text: { ko: "다음 입장 기록은 덜 찬 파티션 1에 기록됩니다.", en: "The next entry goes to partition 1, which has fewer records." }
+      - text: { ko: "다음 입장 기록은 덜 찬 파티션 1에 기록됩니다.", en: "The next admission goes to partition 1, which has fewer records." }
         why:
           ko: "프로듀서는 빈자리를 보고 고르지 않습니다. 키나 채우고 있던 배치에 따라 정해집니다."
-          en: "Producers do not look for room. The key decides, or the batch that is being filled."
+          en: "Producers do not look for the emptiest partition. The key determines the partition or, without a key, the batch currently being filled."
     source: https://kafka.apache.org/43/getting-started/introduction/#main-concepts-and-terminology
 
   - id: two-turnstiles
@@ -607,7 +607,7 @@ questions:
 
         이 그림은 잘못되었습니다. 파티션 하나에는 프로듀서 하나만 쓸 수 있습니다.
       en: |
-        Producers at two gates of a stadium write to the same topic.
+        Producers at two stadium gates write to the same topic.
 
         ```figure
         type: flow
@@ -621,15 +621,15 @@ questions:
           - [ South gate, Partition 1 ]
         ```
 
-        This picture is wrong: a partition can have one producer and no more.
+        This diagram is wrong, because only one producer can write to a partition.
     answer: false
     why:
       "true":
         ko: "하나로 정해지는 것은 한 그룹 안에서 파티션을 읽는 컨슈머입니다. 쓰는 쪽은 몇이든 상관없고, 레코드는 도착한 순서대로 섞여 쌓입니다."
-        en: "One per partition is the rule for the consumers of a group. Any number of producers may write, and their records are stored as they arrive."
+        en: "The one-per-partition rule applies to the consumers in a group. Any number of producers can write to a partition, and their records are stored as they arrive."
       "false":
         ko: "여러 프로듀서의 레코드가 도착한 순서대로 한 파티션에 섞여 쌓입니다."
-        en: "Records of many producers are stored side by side in one partition, in the order of their arrival."
+        en: "Records from many producers are interleaved in one partition, in order of arrival."
     source: https://kafka.apache.org/43/getting-started/introduction/#main-concepts-and-terminology
 
   - id: broker-two-is-down
@@ -658,11 +658,11 @@ questions:
 
         빈칸에 알맞은 숫자를 쓰세요.
       en: |
-        This is a cluster after broker 2 has stopped. The topic has a replication factor of 2, and all replicas that are alive are in the ISR.
+        The diagram shows a cluster after broker 2 has stopped. The topic has a replication factor of 2, and all the live replicas are in the ISR.
 
         ```figure
         type: boxes
-        alt: Broker 1 leads partition 0 and follows in partition 2. Broker 2 is down. Broker 3 leads partitions 1 and 2.
+        alt: Broker 1 leads partition 0 and is a follower for partition 2. Broker 2 is down. Broker 3 leads partitions 1 and 2.
         boxes:
           - name: broker 1
             items:
@@ -685,7 +685,7 @@ questions:
       en: |
         - how many partitions consumers can read now: [[readable]]
         - how many partitions have a single replica left: [[alone]]
-        - number of the partition that takes writes with `acks=all` if `min.insync.replicas=2`: [[writable]]
+        - which partition accepts writes with `acks=all` if `min.insync.replicas=2`: [[writable]]
     blanks:
       readable:
         answer: "3"
@@ -696,12 +696,12 @@ questions:
         answer: "2"
         why:
           ko: "파티션 0은 브로커 1에만, 파티션 1은 브로커 3에만 남았습니다."
-          en: "Partition 0 is left on broker 1 alone, and partition 1 on broker 3 alone."
+          en: "Partition 0 remains only on broker 1, and partition 1 only on broker 3."
       writable:
         answer: "2"
         why:
           ko: "살아 있는 복제본이 둘인 것은 파티션 2뿐입니다. 나머지는 `NOT_ENOUGH_REPLICAS`로 거절됩니다."
-          en: "Partition 2 alone has two live replicas. The others refuse with `NOT_ENOUGH_REPLICAS`."
+          en: "Only partition 2 has two live replicas. The others reject writes with `NOT_ENOUGH_REPLICAS`."
     accept:
       - { readable: "3", alone: "2", writable: "2" }
       - { readable: "3개", alone: "2개", writable: "2" }
@@ -734,11 +734,11 @@ questions:
 
         이대로 늘어난다면 9:03에서 **몇 분 뒤**에 `send()`가 멈추어 기다리기 시작할까요?
       en: |
-        Since the brokers became slow, the buffer in use by the producer of a weather app was measured each minute. Its `buffer.memory` is 32 MB.
+        The brokers have slowed down, and the chart shows the buffer usage of a weather app's producer, measured every minute. Its `buffer.memory` is 32 MB.
 
         ```figure
         type: bars
-        alt: The buffer in use was {start} MB at 9:00, {=start + grow} MB at 9:01, {=start + 2 * grow} MB at 9:02 and {=start + 3 * grow} MB at 9:03.
+        alt: Buffer usage was {start} MB at 9:00, {=start + grow} MB at 9:01, {=start + 2 * grow} MB at 9:02 and {=start + 3 * grow} MB at 9:03.
         unit: MB
         bars:
           "9:00": {start:raw}
@@ -747,18 +747,18 @@ questions:
           "9:03": {=start + 3 * grow:raw}
         ```
 
-        If this goes on, **how many minutes** after 9:03 does `send()` stop and wait?
+        At this rate, **how many minutes** after 9:03 does `send()` start to block?
     answer: (32 - start) / grow - 3
     unit: min
     mistakes:
       - when: (32 - start) / grow
         why:
           ko: "9:00부터 센 시간입니다. 9:03까지 이미 3분이 지났습니다."
-          en: "That counts from 9:00. At 9:03 three of those minutes are over."
+          en: "That counts from 9:00. By 9:03, three of those minutes have already passed."
       - when: 32 / grow
         why:
           ko: "빈 버퍼가 차는 시간입니다. 9:03에는 이미 일부가 차 있습니다."
-          en: "That is for an empty buffer. At 9:03 part of it is in use."
+          en: "That is how long an empty buffer takes to fill. At 9:03, part of it is already in use."
     accept:
       - { given: { start: 8, grow: 3 }, text: "5분" }
       - { given: { start: 2, grow: 3 }, text: "7" }
@@ -768,7 +768,7 @@ questions:
     solution:
       text:
         ko: "`send()`는 버퍼가 가득 차면 기다립니다. 그림에서 버퍼는 1분에 {grow} MB씩 늘어납니다."
-        en: "`send()` starts to wait when the buffer is full. In the picture the buffer grows by {grow} MB a minute."
+        en: "`send()` starts to block when the buffer is full. In the chart, usage grows by {grow} MB per minute."
       steps:
         - say: { ko: "9:03의 사용량", en: "In use at 9:03" }
           name: u
@@ -804,7 +804,7 @@ questions:
             gone: [ 0, 1, 2, 3 ]
         ```
       en: |
-        Faint boxes are deleted records. Read these numbers from the picture and put them in order, the **smallest** first.
+        The faded boxes are deleted records. Read these numbers from the diagram and put them in order, **smallest** first.
 
         ```figure
         type: log
@@ -818,14 +818,14 @@ questions:
             gone: [ 0, 1, 2, 3 ]
         ```
     items:
-      - text: { ko: "리더가 지금 사라지면 함께 사라질 레코드의 수", en: "How many records would be lost with the leader now" }
+      - text: { ko: "리더가 지금 사라지면 함께 사라질 레코드의 수", en: "How many records would be lost if the leader failed now" }
         why:
           ko: "2개입니다. 8과 9는 팔로워가 아직 복사하지 않았습니다."
           en: "There are 2: the follower has not copied 8 and 9 yet."
-      - text: { ko: "처음부터 읽는 컨슈머가 받을 첫 오프셋", en: "The first offset that a consumer gets if it reads from the beginning" }
+      - text: { ko: "처음부터 읽는 컨슈머가 받을 첫 오프셋", en: "The first offset that a consumer receives if it reads from the beginning" }
         why:
           ko: "4입니다. 앞이 지워져도 번호를 다시 매기지 않습니다."
-          en: "It is 4. Offsets are not counted anew when the first records are deleted."
+          en: "It is 4. Offsets are not renumbered when the first records are deleted."
       - text: { ko: "리더에 남아 있는 레코드의 수", en: "How many records the leader still has" }
         why:
           ko: "4부터 9까지 6개입니다."
@@ -833,7 +833,7 @@ questions:
       - text: { ko: "다음에 쓸 레코드가 받을 오프셋", en: "The offset of the next record to be written" }
         why:
           ko: "10입니다. 새 레코드는 리더의 끝에 붙습니다."
-          en: "It is 10. New records join at the leader's end."
+          en: "It is 10. New records are appended to the end of the leader's log."
     source: https://kafka.apache.org/43/implementation/log/
 
   - id: rebuild-from-the-picture
@@ -866,11 +866,11 @@ questions:
 
         시험용 클러스터 `localhost:9092`에 파티션 수와 복제 계수가 같은 `stock` 토픽을 만드는 명령을 작성하세요.
       en: |
-        This is topic `stock` on the production cluster.
+        The diagram shows the `stock` topic on the production cluster.
 
         ```figure
         type: boxes
-        alt: Broker 1 leads partitions 0 and 3 and follows in partition 2. Broker 2 leads partition 1 and follows in partition 0. Broker 3 leads partition 2 and follows in partitions 1 and 3.
+        alt: Broker 1 leads partitions 0 and 3 and is a follower for partition 2. Broker 2 leads partition 1 and is a follower for partition 0. Broker 3 leads partition 2 and is a follower for partitions 1 and 3.
         boxes:
           - name: broker 1
             items:
@@ -888,7 +888,7 @@ questions:
               - follower: partition 3
         ```
 
-        On the test cluster at `localhost:9092`, create a topic `stock` with as many partitions and the same replication factor. Write the command.
+        Write the command that creates a `stock` topic with the same partition count and replication factor on the test cluster at `localhost:9092`.
     answers:
       - kafka-topics.sh --bootstrap-server localhost:9092 --create --topic stock --partitions 4 --replication-factor 2
     optional: [ --if-not-exists, --command-config ]
@@ -896,7 +896,7 @@ questions:
       - when: { value: { --partitions: "8" } }
         why:
           ko: "상자에 든 것을 모두 세면 복제본까지 8개입니다. 파티션은 0부터 3까지 4개입니다."
-          en: "Everything in the boxes makes 8, replicas included. The partitions are 0 to 3, which makes 4."
+          en: "Counting every item in the boxes gives 8, but that includes the replicas. There are 4 partitions, 0 to 3."
       - when: { value: { --replication-factor: "3" } }
         why:
           ko: "브로커는 3대지만 파티션마다 리더 하나와 팔로워 하나, 복제본은 둘입니다."
@@ -904,7 +904,7 @@ questions:
       - when: { value: { --replication-factor: "1" } }
         why:
           ko: "리더도 복제본의 하나입니다. 리더와 팔로워를 합쳐 둘입니다."
-          en: "The leader is a replica, too. With the follower that makes two."
+          en: "The leader is a replica too. Together with the follower, that makes two."
     accept:
       - "bin/kafka-topics.sh --create --topic stock --partitions 4 --replication-factor 2 --bootstrap-server localhost:9092"
       - "kafka-topics --bootstrap-server=localhost:9092 --create --if-not-exists --topic=stock --replication-factor=2 --partitions=4"
@@ -915,7 +915,7 @@ questions:
     solution:
       text:
         ko: "그림에는 파티션 0부터 3까지 4개가 있고, 파티션마다 리더 하나와 팔로워 하나가 있습니다. 그래서 `--partitions 4`, `--replication-factor 2`입니다. 브로커가 3대라는 것은 복제 계수와 상관없습니다."
-        en: "The picture has 4 partitions, 0 to 3, each with one leader and one follower. That gives `--partitions 4` and `--replication-factor 2`. Having 3 brokers does not make the replication factor 3."
+        en: "The diagram shows 4 partitions, 0 to 3, each with one leader and one follower. That gives `--partitions 4` and `--replication-factor 2`. Having 3 brokers does not make the replication factor 3."
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#adding-and-removing-topics
 
   - id: leader-sends-more
@@ -945,23 +945,23 @@ questions:
 
         이 파티션 때문에 리더 브로커가 **내보내는** 양은 초당 몇 MB인가요?
       en: |
-        Views of film trailers are written to one partition at {rate} MB a second. The replication factor is {copies}, and two consumer groups read along without falling behind.
+        Film trailer views are written to one partition at {rate} MB per second. The replication factor is {copies}, and two consumer groups read the partition without falling behind.
 
         ```figure
         type: flow
-        alt: A producer writes to the leader. Three arrows leave the leader, one to all followers together, one to the billing group and one to the tips group.
+        alt: A producer writes to the leader. Three arrows leave the leader, one to all followers together, one to the billing group and one to the recommendations group.
         columns:
           - Producer
           - Leader
-          - [ All followers, Billing, Tips ]
+          - [ All followers, Billing, Recommendations ]
         arrows:
           - [ Producer, Leader, write ]
           - [ Leader, All followers, copy ]
           - [ Leader, Billing, read ]
-          - [ Leader, Tips, read ]
+          - [ Leader, Recommendations, read ]
         ```
 
-        How many MB a second does the leader's broker **send out** because of this partition?
+        How many MB per second does the leader's broker **send out** for this partition?
     answer: rate * (copies - 1 + 2)
     unit: MB/s
     units: { "MB/s": 1, MB: 1 }
@@ -969,15 +969,15 @@ questions:
       - when: rate * (copies + 2)
         why:
           ko: "복제 계수에는 리더 자신도 들어갑니다. 리더가 자기에게 보내지는 않습니다."
-          en: "The replication factor counts the leader, too, and it does not send to itself."
+          en: "The replication factor includes the leader, which does not send data to itself."
       - when: rate * 2
         why:
           ko: "컨슈머 그룹만 세었습니다. 팔로워도 리더에서 복사해 갑니다."
-          en: "Those are the consumer groups. Followers copy from the leader, too."
+          en: "That counts only the consumer groups. Followers also fetch from the leader."
       - when: rate
         why:
           ko: "리더가 받는 양입니다. 팔로워와 그룹 하나하나에 같은 양이 나갑니다."
-          en: "That is what comes in. The same amount goes out to each follower and to each group."
+          en: "That is the incoming rate. The same amount goes out to each follower and to each group."
     accept:
       - { given: { rate: 5, copies: 3 }, text: "20" }
       - { given: { rate: 8, copies: 2 }, text: "24 MB/s" }
@@ -1018,7 +1018,7 @@ questions:
 
         그런데 서버의 CPU가 모자랍니다. 효과를 거의 잃지 않고 CPU를 아끼려면 무엇을 해야 할까요?
       en: |
-        One producer sends to four topics. This is what zstd compression made of them, with the size before as 100.
+        One producer sends to four topics with zstd compression enabled. The chart shows each topic's compressed size, where the uncompressed size is 100.
 
         ```figure
         type: bars
@@ -1030,25 +1030,25 @@ questions:
           photos: 99
         ```
 
-        But now the server is short of CPU. What saves CPU and loses next to nothing of this?
+        The server is now short of CPU. Which change saves CPU while keeping almost all the benefit?
     choices:
-      - text: { ko: "웹 로그를 압축하지 않는 프로듀서로 따로 보냅니다.", en: "Send the web logs by a producer of their own, without compression." }
+      - text: { ko: "웹 로그를 압축하지 않는 프로듀서로 따로 보냅니다.", en: "Send the web logs through a separate producer, without compression." }
         why:
           ko: "가장 많이 줄어든 토픽입니다. 전송량이 여섯 배 넘게 늘어납니다."
-          en: "They gain most. Their traffic would be more than six times what it is."
-      - text: { ko: "사진을 압축하지 않는 프로듀서로 따로 보냅니다.", en: "Send the photos by a producer of their own, without compression." }
+          en: "They benefit the most. Their traffic would grow more than sixfold."
+      - text: { ko: "사진을 압축하지 않는 프로듀서로 따로 보냅니다.", en: "Send the photos through a separate producer, without compression." }
         correct: true
         why:
           ko: "사진 파일(JPEG)은 이미 압축되어 있어 더 줄지 않습니다. CPU만 씁니다."
-          en: "Photos (JPEG) are compressed already and get no smaller. All it costs is CPU."
+          en: "Photos (JPEG) are already compressed and get no smaller, so compressing them only wastes CPU."
       - text: { ko: "네 토픽의 `linger.ms`를 0으로 낮춰 배치를 작게 합니다.", en: "Lower `linger.ms` to 0 for all topics, which makes batches smaller." }
         why:
           ko: "배치가 작아지면 압축 효과가 떨어지고 요청은 늘어납니다."
-          en: "Smaller batches compress worse, and there are more requests."
+          en: "Smaller batches compress less well and need more requests."
       - text: { ko: "압축을 모두 끄고 `batch.size`를 늘립니다.", en: "Switch compression off and raise `batch.size`." }
         why:
           ko: "CPU는 남지만 세 토픽의 전송량이 몇 배로 늘어납니다."
-          en: "That frees the CPU, but the traffic of three topics grows several times over."
+          en: "That frees up CPU, but traffic on three of the topics grows several times over."
     source: https://kafka.apache.org/43/design/design/#end-to-end-batch-compression
 
   - id: lift-reports-again
@@ -1081,11 +1081,11 @@ questions:
 
         같은 프로듀서가 키 `lift-4`로 기록 {more}건을 더 보냅니다. 그 사이 다른 기록이 없다면 **마지막** 기록의 오프셋은 얼마인가요?
       en: |
-        This topic takes the reports of the lifts in a ski resort.
+        This topic receives reports from a ski resort's lifts.
 
         ```figure
         type: log
-        alt: Partition 0 has offsets 0 to {p0}, and offset 1 is a report of lift-1. Partition 1 has offsets 0 to {p1}, and offset 2 is a report of lift-4.
+        alt: Partition 0 has offsets 0 to {p0}, and offset 1 is a report from lift-1. Partition 1 has offsets 0 to {p1}, and offset 2 is a report from lift-4.
         rows:
           - name: partition 0
             to: {p0:raw}
@@ -1097,21 +1097,21 @@ questions:
               2: lift-4
         ```
 
-        The same producer sends {more} more reports with key `lift-4`, and nobody else writes meanwhile. What is the offset of the **last** of them?
+        The same producer sends {more} more reports with the key `lift-4`, and nothing else is written in the meantime. What is the offset of the **last** one?
     answer: p1 + more
     mistakes:
       - when: p0 + more
         why:
           ko: "파티션 0에 이어 세었습니다. `lift-4`의 기록은 파티션 1에 쌓입니다."
-          en: "That goes on from partition 0. The reports of `lift-4` gather in partition 1."
+          en: "That continues from partition 0. The reports from `lift-4` go to partition 1."
       - when: p1 + 1
         why:
           ko: "첫 번째로 보낸 기록의 오프셋입니다. 한 건마다 1씩 늘어납니다."
-          en: "That is the first of them. Each record adds 1."
+          en: "That is the offset of the first one. Each record adds 1."
       - when: p0 + p1 + 1 + more
         why:
           ko: "오프셋은 토픽 전체가 아니라 파티션마다 따로 셉니다."
-          en: "Offsets are counted in each partition, not over the topic."
+          en: "Offsets are counted per partition, not across the topic."
     accept:
       - { given: { p0: 4, p1: 7, more: 2 }, text: "9" }
       - { given: { p0: 9, p1: 3, more: 4 }, text: "7번" }
@@ -1153,7 +1153,7 @@ questions:
 
         지워야 할 화살표는 무엇인가요?
       en: |
-        This picture is for newcomers: it shows how the records of one partition travel. One of its arrows is wrong.
+        This diagram for new starters shows how one partition's records flow. One of its arrows is wrong.
 
         ```figure
         type: flow
@@ -1169,21 +1169,21 @@ questions:
           - [ Leader, Consumer group ]
         ```
 
-        Which arrow has to go?
+        Which arrow should be removed?
     choices:
       - text: { ko: "프로듀서 → 리더", en: "producer → leader" }
         why:
           ko: "쓰기는 파티션의 리더가 받으므로 꼭 필요한 화살표입니다."
-          en: "The partition's leader takes the writes, so this one is needed."
+          en: "Writes go to the partition's leader, so this arrow is needed."
       - text: { ko: "프로듀서 → 팔로워", en: "producer → follower" }
         correct: true
         why:
           ko: "프로듀서는 리더에게만 씁니다. 팔로워는 리더에서 스스로 복사해 갑니다."
-          en: "A producer writes to the leader alone. The follower copies from there by itself."
+          en: "A producer writes only to the leader. The follower fetches from the leader itself."
       - text: { ko: "리더 → 팔로워", en: "leader → follower" }
         why:
           ko: "이 복사가 없으면 리더가 고장 났을 때 레코드를 잃습니다."
-          en: "Without this copying, a failure of the leader would lose records."
+          en: "Without this replication, a leader failure would lose records."
       - text: { ko: "리더 → 컨슈머 그룹", en: "leader → consumer group" }
         why:
           ko: "컨슈머는 기본으로 리더에서 읽습니다."
@@ -1222,7 +1222,7 @@ questions:
 
         프로듀서는 어떻게 보냈을까요?
       en: |
-        12 votes were sent without a pause. Each has about 7 KB, and the labels tell in which order they were sent.
+        A producer sent 12 votes back to back. Each is about 7 KB, and the labels show the order in which they were sent.
 
         ```figure
         type: log
@@ -1247,23 +1247,23 @@ questions:
 
         How did the producer send them?
     choices:
-      - text: { ko: "투표한 사람의 ID를 키로 정해 보냈습니다.", en: "With the voter's ID as key" }
+      - text: { ko: "투표한 사람의 ID를 키로 정해 보냈습니다.", en: "With the voter's ID as the key" }
         why:
           ko: "사람마다 해시가 달라 차례와 관계없이 흩어집니다. 넷씩 나란히 놓이지 않습니다."
-          en: "Each voter has another hash. The votes would be scattered, not lined up in fours."
+          en: "Each voter has a different hash, so the votes would be scattered, not grouped in runs of four."
       - text: { ko: "`RoundRobinPartitioner`로 보냈습니다.", en: "With `RoundRobinPartitioner`" }
         why:
           ko: "한 건마다 파티션을 바꾸므로 이웃한 차례가 같은 파티션에 놓이지 않습니다."
-          en: "That changes the partition with every record, so neighbours would not share one."
+          en: "That switches partition with every record, so consecutive votes would not be in the same partition."
       - text: { ko: "키 없이 기본 설정으로 보냈습니다.", en: "Without a key, with default settings" }
         correct: true
         why:
           ko: "키가 없으면 배치를 채우도록 한 파티션에 이어 쓰다가 다음 파티션으로 옮깁니다. 그래서 이웃한 차례가 뭉쳐 있습니다."
-          en: "Without a key the producer stays with a partition to fill its batches, then moves on. So neighbours are found together."
-      - text: { ko: "모든 투표에 같은 키를 붙여 보냈습니다.", en: "With one and the same key for all votes" }
+          en: "Without a key, the producer sticks to one partition to fill its batches, then moves on. That is why consecutive votes are grouped together."
+      - text: { ko: "모든 투표에 같은 키를 붙여 보냈습니다.", en: "With the same fixed key for all the votes" }
         why:
           ko: "그러면 12건이 모두 한 파티션에 있어야 합니다."
-          en: "Then all 12 would be in one partition."
+          en: "In that case, all 12 would be in one partition."
     source: https://kafka.apache.org/43/configuration/producer-configs/#producerconfigs_partitioner.class
 
   - id: leader-goes-up-in-smoke
@@ -1291,7 +1291,7 @@ questions:
 
         이 순간 브로커 1의 디스크가 망가져 브로커 2가 리더가 됩니다. 성공했다던 레코드 중 **몇 건**을 잃나요?
       en: |
-        This is a partition of a topic that takes election results. The producer sent with `acks=1` and was told that every record in the picture is a success.
+        This partition belongs to a topic that receives election results. The producer used `acks=1` and got a success response for every record in the diagram.
 
         ```figure
         type: log
@@ -1303,21 +1303,21 @@ questions:
             to: {follower:raw}
         ```
 
-        At this moment the disk of broker 1 breaks, and broker 2 becomes the leader. **How many** of those successful records are lost?
+        At this moment, broker 1's disk fails and broker 2 becomes the leader. **How many** of those acknowledged records are lost?
     answer: leader - follower
     mistakes:
       - when: "0"
         why:
           ko: "`acks=1`의 성공은 리더가 기록했다는 뜻입니다. 팔로워가 복사하지 못한 레코드는 리더와 함께 사라집니다."
-          en: "With `acks=1` success means that the leader had it. What the follower had not copied is gone with the leader."
+          en: "With `acks=1`, success means only that the leader stored the record. Anything the follower had not copied is lost with the leader."
       - when: leader + 1
         why:
           ko: "리더에 있던 전체 레코드의 수입니다. 팔로워가 복사한 것은 남습니다."
-          en: "That is everything the leader had. What the follower has copied remains."
+          en: "That is everything the leader had. The records that the follower copied survive."
       - when: leader - follower - 1
         why:
           ko: "팔로워의 마지막 레코드 다음부터 리더의 마지막 레코드까지 모두 세어 보세요."
-          en: "Count from the record after the follower's last to the leader's last, both included."
+          en: "Count from the record after the follower's last one up to and including the leader's last one."
     accept:
       - { given: { leader: 9, follower: 6 }, text: "3건" }
       - { given: { leader: 11, follower: 3 }, text: "8" }
@@ -1362,7 +1362,7 @@ questions:
 
         컨슈머가 파티션 0을 끝까지 읽고 나서 파티션 1을 읽었습니다. 손님의 화면에 나타난 순서대로 놓으세요.
       en: |
-        The records of one parcel were sent **without a key** and ended up in two partitions.
+        One parcel's records were sent **without a key** and ended up in two partitions.
 
         ```figure
         type: log
@@ -1380,20 +1380,20 @@ questions:
               2: loaded
         ```
 
-        The consumer read partition 0 to its end and partition 1 after that. Put the states in the order in which the customer saw them.
+        The consumer read partition 0 to the end, and then partition 1. Put the statuses in the order the customer saw them.
     items:
       - text: { ko: "접수", en: "accepted" }
         why:
           ko: "파티션 0의 첫 기록입니다."
-          en: "It is the first in partition 0."
+          en: "It is the first record in partition 0."
       - text: { ko: "배달", en: "delivered" }
         why:
           ko: "파티션 0을 먼저 다 읽었으므로 분류보다 앞에 나타납니다."
-          en: "Partition 0 was read first, so this shows before the parcel is sorted."
+          en: "Partition 0 was read first, so this appears before the parcel is sorted."
       - text: { ko: "분류", en: "sorted" }
         why:
           ko: "파티션 1은 나중에 읽었습니다. 송장 번호를 키로 썼다면 네 기록이 한 파티션에 모였을 것입니다."
-          en: "Partition 1 came later. With the parcel's number as key all four would share a partition."
+          en: "Partition 1 was read later. With the tracking number as the key, all four records would be in the same partition."
       - text: { ko: "상차", en: "loaded" }
         why:
           ko: "파티션 1 안에서는 분류 다음입니다."

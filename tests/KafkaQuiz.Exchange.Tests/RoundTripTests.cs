@@ -55,7 +55,7 @@ public sealed partial class RoundTripTests
         var result = QuestionExporter.Write([OwnQuestion.Read(yaml, "bank-a").Question!], options);
 
         Assert.Equal("1번 문제", Assert.Single(QuestionImporter.Read(result.File).Items).Title);
-        string[] expected = ["Of questions in two languages, only the Korean text is exported.", "Sources are left out."];
+        string[] expected = ["Only the Korean text of bilingual questions is exported.", "Sources are left out."];
         Assert.Equal(expected, result.Omissions.Select(omission => omission.En));
     }
 

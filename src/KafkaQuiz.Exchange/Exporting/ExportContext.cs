@@ -49,7 +49,7 @@ internal sealed partial class ExportContext(Question question, ExportOptions opt
     public void LoseGrading(string ko, string en) => Add(new(new(ko, en), ChangesGrading: true));
 
     public void LoseScoring(string ko, string en) =>
-        LoseGrading($"이 형식에는 같은 부분 점수 방식이 없습니다. {ko}", $"The format lacks this rule of partial credit. {en}");
+        LoseGrading($"이 형식에는 같은 부분 점수 방식이 없습니다. {ko}", $"The format does not support this partial credit rule. {en}");
 
     public void LosePattern() =>
         LoseGrading("정규식은 내보내지 않습니다. 목록에 있는 답만 인정됩니다.", "Regular expressions are left out: only the listed answers count.");
@@ -62,7 +62,7 @@ internal sealed partial class ExportContext(Question question, ExportOptions opt
         foreach (var part in FigureText.Split(text?.In(options.Language) ?? ""))
         {
             if (part.Figure is not null)
-                Lose("데이터로 그리는 그림은 설명 글로 바꿨습니다.", "A figure that is drawn from data is replaced by its description.");
+                Lose("데이터로 그리는 그림은 설명 글로 바꿨습니다.", "Figures generated from data are replaced by their descriptions.");
             html.Append(Markdown.ToHtml(part.Figure?.Alt ?? part.Markdown, pipeline));
         }
 

@@ -79,7 +79,7 @@ internal sealed partial class MoodleWriter(string title) : IFormatWriter
                 return ("ordering", Ordering(ordering, context));
             case ClozeVariant cloze:
                 if (cloze.Scoring != ClozeScoring.PerBlank && cloze.Blanks.Count > 1)
-                    context.LoseScoring("빈칸마다 점수를 줍니다.", "Every blank earns its share.");
+                    context.LoseScoring("빈칸마다 점수를 줍니다.", "Each blank is scored separately.");
                 if (cloze.Points != cloze.Blanks.Count)
                     context.Lose("Moodle에서는 빈칸 하나가 1점입니다. 퀴즈에서 배점을 조정하세요.", "In Moodle each blank is worth 1 point. Set the mark in the quiz.");
                 return ("cloze", []);
@@ -93,7 +93,7 @@ internal sealed partial class MoodleWriter(string title) : IFormatWriter
         string notes = context.Html(question.Notes);
         if (question.Rubric.Count > 0)
         {
-            context.Lose("채점 기준은 채점자용 안내 글로 바꿨습니다.", "The rubric becomes a text for graders.");
+            context.Lose("채점 기준은 채점자용 안내 글로 바꿨습니다.", "The rubric is exported as information for graders.");
             var items = question.Rubric.Select(item => $"<li>{context.Html(item.Text)} ({Number(item.Points)})</li>");
             notes += $"<ul>{string.Concat(items)}</ul>";
         }
@@ -111,7 +111,8 @@ internal sealed partial class MoodleWriter(string title) : IFormatWriter
     private static IEnumerable<XElement> MultipleChoice(MultipleChoiceVariant question, ExportContext context)
     {
         if (question.Scoring != MultipleChoiceScoring.RightMinusWrong)
-            context.LoseScoring("(고른 정답 수 − 고른 오답 수) ÷ 정답 수로 채점합니다.", "It scores (right ticked − wrong ticked) ÷ right.");
+            context.LoseScoring("(선택한 정답 수 − 선택한 오답 수) ÷ 정답 수로 채점합니다.",
+                "Scored as (correct selections − incorrect selections) ÷ number of correct choices.");
         decimal share = 100m / question.Choices.Count(choice => choice.Correct);
         return Choices(question.Choices, share, -share, isSingle: false, context);
     }
@@ -164,7 +165,7 @@ internal sealed partial class MoodleWriter(string title) : IFormatWriter
     private static IEnumerable<XElement> Matching(MatchingVariant question, ExportContext context)
     {
         if (question.Scoring != MatchingScoring.PerPair)
-            context.LoseScoring("짝마다 점수를 줍니다.", "Every pair earns its share.");
+            context.LoseScoring("짝마다 점수를 줍니다.", "Each pair is scored separately.");
         yield return new("shuffleanswers", true);
         foreach (var right in question.Rights)
         {
@@ -181,7 +182,7 @@ internal sealed partial class MoodleWriter(string title) : IFormatWriter
     private static IEnumerable<XElement> Ordering(OrderingVariant question, ExportContext context)
     {
         if (question.Scoring == OrderingScoring.LongestRun)
-            context.LoseScoring("LONGEST_ORDERED_SUBSET 방식으로 채점합니다.", "It scores by LONGEST_ORDERED_SUBSET.");
+            context.LoseScoring("LONGEST_ORDERED_SUBSET 방식으로 채점합니다.", "Scored by LONGEST_ORDERED_SUBSET.");
         yield return new("layouttype", "VERTICAL");
         yield return new("selecttype", "ALL");
         yield return new("selectcount", question.Items.Count);
@@ -229,7 +230,7 @@ internal sealed partial class MoodleWriter(string title) : IFormatWriter
         {
             string wanted = Number(decimal.Round(percent, 2));
             context.LoseGrading(
-                $"가중치 {wanted}%는 Moodle이 허용하는 {Number(weight)}%로 바꿨습니다.", $"The weight {wanted}% became {Number(weight)}%, which Moodle accepts.");
+                $"가중치 {wanted}%는 Moodle이 허용하는 {Number(weight)}%로 바꿨습니다.", $"The weight {wanted}% was changed to {Number(weight)}%, which Moodle accepts.");
         }
 
         XAttribute[] attributes = [new("fraction", Number(weight)), new("format", format)];

@@ -54,7 +54,7 @@ internal sealed class QtiItemWriter(QuestionVariant variant, ExportContext conte
                 return "multiple_choice_question";
             case MultipleChoiceVariant multiple:
                 if (multiple.Scoring != MultipleChoiceScoring.AllOrNothing)
-                    context.LoseScoring("파일에는 모두 맞혀야 점수를 받는 것으로 기록됩니다.", "The file states all or nothing.");
+                    context.LoseScoring("파일에는 모두 맞혀야 점수를 받는 것으로 기록됩니다.", "The question is exported as all-or-nothing.");
                 context.Lose("Canvas는 복수 정답 문제에 자체 부분 점수 규칙을 적용할 수 있습니다.", "Canvas may apply its own partial credit to multiple answers.");
                 AddChoices(multiple.Choices, "Multiple");
                 AddScore(new XElement("and", multiple.Choices.Select(choice => choice.Correct ? Test(choice.Key) : new XElement("not", Test(choice.Key)))));
@@ -84,7 +84,7 @@ internal sealed class QtiItemWriter(QuestionVariant variant, ExportContext conte
                 return "matching_question";
             case OrderingVariant ordering:
                 if (ordering.Scoring != OrderingScoring.Exact)
-                    context.LoseScoring("순서가 모두 맞아야 점수를 줍니다.", "Only the whole order earns points.");
+                    context.LoseScoring("순서가 모두 맞아야 점수를 줍니다.", "Points are awarded only if the whole order is correct.");
                 context.Lose("Canvas의 Classic Quizzes에는 순서 배열 유형이 없습니다.", "Canvas's Classic Quizzes have no ordering questions.");
                 AddResponse(Response, "Ordered", null, ordering.Items.Select(item => Label(item.Key, context.Html(item.Text), true)));
                 AddScore(ordering.InOrder.Select(item => Test(item.Key)));
@@ -110,7 +110,7 @@ internal sealed class QtiItemWriter(QuestionVariant variant, ExportContext conte
     private void WriteMatching(MatchingVariant question)
     {
         if (question.Scoring != MatchingScoring.PerPair)
-            context.LoseScoring("짝마다 점수를 줍니다.", "Every pair earns its share.");
+            context.LoseScoring("짝마다 점수를 줍니다.", "Each pair is scored separately.");
         foreach (var left in question.Lefts)
         {
             var labels = question.Rights.Select(right => Label(right.Key, context.Plain(right.Text), false));
@@ -123,7 +123,7 @@ internal sealed class QtiItemWriter(QuestionVariant variant, ExportContext conte
     {
         bool hasOnlyMenus = question.Blanks.All(blank => blank is MenuBlank);
         if (question.Scoring != ClozeScoring.PerBlank && question.Blanks.Count > 1)
-            context.LoseScoring("빈칸마다 점수를 줍니다.", "Every blank earns its share.");
+            context.LoseScoring("빈칸마다 점수를 줍니다.", "Each blank is scored separately.");
         foreach (var blank in question.Blanks)
         {
             string name = BlankName(blank);
@@ -145,7 +145,8 @@ internal sealed class QtiItemWriter(QuestionVariant variant, ExportContext conte
             return text.Matches.Answers;
         }
 
-        context.LoseGrading("선택형 빈칸과 숫자 빈칸은 글자 그대로 비교하는 입력 칸이 됩니다.", "Menus and number blanks become fields that are compared as text.");
+        context.LoseGrading("선택형 빈칸과 숫자 빈칸은 글자 그대로 비교하는 입력 칸이 됩니다.",
+            "Drop-downs and numeric blanks become fields that are compared as text.");
         return [blank is MenuBlank menu ? context.Plain(menu.Options.Single(option => option.Correct).Text) : blank.RightValue];
     }
 
@@ -154,7 +155,7 @@ internal sealed class QtiItemWriter(QuestionVariant variant, ExportContext conte
         if (match.Pattern is not null)
             context.LosePattern();
         if (match.CaseMatters)
-            context.LoseGrading("대소문자를 구분하지 않습니다.", "Upper and lower case do not differ.");
+            context.LoseGrading("대소문자를 구분하지 않습니다.", "Answers are not case-sensitive.");
     }
 
     private void NameMistakeLosses(IReadOnlyList<decimal> credits)

@@ -76,7 +76,7 @@ public static class QuestionExporter
             if (question.Kind is QuestionKind.Command or QuestionKind.Config or QuestionKind.Assignment)
             {
                 string kind = question.Kind.Name();
-                context.LoseGrading($"이 형식에는 {kind} 유형이 없습니다.", $"The format has no questions of the kind {kind}.");
+                context.LoseGrading($"이 형식에는 {kind} 유형이 없습니다.", $"The format does not support the question type {kind}.");
                 entries.Add(new(question.Id, 0, context.Losses));
                 continue;
             }
@@ -104,8 +104,8 @@ public static class QuestionExporter
         if (questions.Any(question => question.Info.Ask.Ko != question.Info.Ask.En))
         {
             yield return language == Language.Ko
-                ? new("두 언어로 쓴 문제는 한국어만 내보냅니다.", "Of questions in two languages, only the Korean text is exported.")
-                : new("두 언어로 쓴 문제는 영어만 내보냅니다.", "Of questions in two languages, only the English text is exported.");
+                ? new("두 언어로 쓴 문제는 한국어만 내보냅니다.", "Only the Korean text of bilingual questions is exported.")
+                : new("두 언어로 쓴 문제는 영어만 내보냅니다.", "Only the English text of bilingual questions is exported.");
         }
 
         var keys = questions.SelectMany(question => QuestionYaml.ToTree(question))
@@ -113,7 +113,7 @@ public static class QuestionExporter
         if (keys.Contains("source"))
             yield return new("출처는 내보내지 않습니다.", "Sources are left out.");
         if (keys.Contains("level"))
-            yield return new("문제의 수준은 내보내지 않습니다.", "The levels of questions are left out.");
+            yield return new("문제의 수준은 내보내지 않습니다.", "Question levels are left out.");
         if (keys.Contains("solution"))
             yield return new("단계별 풀이는 내보내지 않습니다.", "Worked solutions are left out.");
     }

@@ -50,8 +50,8 @@ internal static partial class AnswerKeys
         if (answers.Any(answer => Math.Abs(Math.Abs(answer.Percent) - (100m / right)) > 0.5m))
         {
             builder.Lose(
-                "선택지별 가중치 대신 (고른 정답 수 − 고른 오답 수) ÷ 정답 수로 채점합니다.",
-                "The weights of the choices are replaced by (right ticked − wrong ticked) ÷ right.");
+                "선택지별 가중치 대신 (선택한 정답 수 − 선택한 오답 수) ÷ 정답 수로 채점합니다.",
+                "Choice weights are replaced by (correct selections − incorrect selections) ÷ number of correct choices.");
         }
     }
 
@@ -124,7 +124,7 @@ internal static partial class AnswerKeys
             string left = builder.Markdown(side.Left);
             string right = builder.Plain(side.Right);
             if (!seen.Add((left, right)))
-                builder.Lose("중복된 짝은 하나만 남겼습니다.", "A pair that is repeated is kept once.");
+                builder.Lose("중복된 짝은 하나만 남겼습니다.", "Duplicate pairs are removed.");
             else if (left.Length > 0)
                 pairs.Add(builder.WithReason(new JsonObject { ["left"] = left, ["right"] = right }, side.Feedback));
             else if (right.Length > 0)
@@ -184,7 +184,7 @@ internal static partial class AnswerKeys
         if (right.Count > 1)
         {
             throw new ImportException(
-                $"하나만 고르는 문제인데 정답이 {right.Count}개입니다.", $"Only one choice can be picked, but {right.Count} are marked as right.");
+                $"하나만 선택하는 문제인데 정답이 {right.Count}개입니다.", $"Only one choice can be picked, but {right.Count} are marked as correct.");
         }
 
         return right.Count == 1 ? right[0] : throw ImportException.NoKey();
@@ -198,7 +198,7 @@ internal static partial class AnswerKeys
             string text = builder.Markdown(answer.Text);
             if (text.Length == 0 && !isRight(answer))
             {
-                builder.Lose("내용이 없는 선택지는 뺐습니다.", "Choices without a text are left out.");
+                builder.Lose("내용이 없는 선택지는 제외했습니다.", "Empty choices are left out.");
                 continue;
             }
 

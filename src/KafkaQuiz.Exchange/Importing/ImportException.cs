@@ -20,5 +20,5 @@ internal sealed class ImportException(LocalizedText reason) : Exception(reason.E
     public static ImportException NoKey() => new("만점을 받는 정답이 없습니다.", "No answer earns full marks.");
 
     public static ImportException UnknownKind(string kind) =>
-        new($"지원하지 않는 문제 유형입니다: {kind}", $"This kind of question is not supported: {kind}");
+        new($"지원하지 않는 문제 유형입니다: {kind}", $"This question type is not supported: {kind}");
 }

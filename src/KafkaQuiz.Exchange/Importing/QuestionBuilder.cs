@@ -134,7 +134,7 @@ internal sealed class QuestionBuilder
             return;
         decimal points = ParseNumber(text);
         if (points is < 0.01m or > 100)
-            Lose($"배점 {text}점은 범위(0.01~100)를 벗어나 1점으로 바꿨습니다.", $"{text} points is out of range (0.01 to 100) and became 1.");
+            Lose($"배점 {text}점은 범위(0.01~100)를 벗어나 1점으로 바꿨습니다.", $"{text} points is out of range (0.01 to 100) and was changed to 1.");
         else if (points != 1)
             Tree["points"] = points;
         else

@@ -73,8 +73,8 @@ public static partial class QuestionImporter
                 "quiz" => ("moodle-xml", MoodleReader.Read(root)),
                 "questestinterop" => ("qti", QtiPackage.ReadDocument(root)),
                 "manifest" => throw new ImportException(
-                    "QTI 패키지의 목차 파일입니다. 압축을 풀지 말고 zip 파일 전체를 고르세요.",
-                    "This is only the table of contents of a QTI package. Choose the whole zip file."),
+                    "QTI 패키지의 매니페스트 파일입니다. 압축을 풀지 말고 zip 파일 전체를 선택하세요.",
+                    "This is only the manifest of a QTI package. Choose the whole zip file."),
                 _ => throw UnknownFormat(),
             };
         }

@@ -32,7 +32,7 @@ internal static class SafeArchive
         }
         catch (Exception error) when (error is InvalidDataException or IOException or NotSupportedException)
         {
-            throw new ImportException("압축 파일이 손상되었거나 암호가 걸려 있습니다.", "The archive is damaged or has a password.");
+            throw new ImportException("압축 파일이 손상되었거나 암호가 걸려 있습니다.", "The archive is damaged or is password-protected.");
         }
     }
 }

@@ -20,7 +20,7 @@ internal static partial class SafeXml
         if (DeclaresLatin1().IsMatch(start) && !Utf8.IsValid(file))
             return CodePagesEncodingProvider.Instance.GetEncoding(1252)!.GetString(file);
         return SavedText.Read(file, out _) ?? throw new ImportException(
-            "텍스트 파일이 아니거나 인코딩을 알 수 없습니다. UTF-8로 저장해 주세요.", "This is not a text file, or its encoding is not known. Save it as UTF-8.");
+            "텍스트 파일이 아니거나 인코딩을 알 수 없습니다. UTF-8로 저장해 주세요.", "This is not a text file, or its encoding is unknown. Save it as UTF-8.");
     }
 
     public static XElement Parse(string text)

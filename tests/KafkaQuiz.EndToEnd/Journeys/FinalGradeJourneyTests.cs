@@ -76,7 +76,7 @@ public sealed class FinalGradeJourneyTests(Chromium chromium)
         await OpenTabAsync(page, "members");
         await page.Locator("main a[href$='/roster']").First.ClickAsync();
         await UploadAsync(page, Roster);
-        await PressAsync(page, "명단에 넣기");
+        await PressAsync(page, "명단에 추가");
         await page.WaitForURLAsync("**/members*");
     }
 

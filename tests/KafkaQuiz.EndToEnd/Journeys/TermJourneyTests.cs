@@ -43,7 +43,7 @@ public sealed class TermJourneyTests(Chromium chromium)
         // The one thing that the class asks for is done.
         await learner.Locator("main a[href^='/classes/']").First.ClickAsync();
         await Expect(learner.Locator(".work .badge.accent")).ToHaveTextAsync("100점");
-        await Expect(learner.Locator(".class-completion")).ToContainTextAsync("조건 1개 가운데 1개를 채웠습니다");
+        await Expect(learner.Locator(".class-completion")).ToContainTextAsync("조건 1개 중 1개를 충족했습니다");
         await learner.LookAsync();
         await AnalyseAsync(instructor);
     }
@@ -64,14 +64,14 @@ public sealed class TermJourneyTests(Chromium chromium)
         await page.Locator("a[href$='/assignments/new']").ClickAsync();
         await page.Locator("a[href$='/assignments/new?what=questions']").ClickAsync();
         // The script counts once the search listens.
-        await Expect(page.Locator("#quiz-count")).ToHaveTextAsync("모두 0문제");
+        await Expect(page.Locator("#quiz-count")).ToHaveTextAsync("총 0문제");
         foreach (var question in asked)
         {
             await page.Locator("#quiz-search").FillAsync(question);
             await page.Locator($"[name=pick][value='{question}']").CheckAsync();
         }
 
-        await Expect(page.Locator("#quiz-count")).ToHaveTextAsync("모두 2문제");
+        await Expect(page.Locator("#quiz-count")).ToHaveTextAsync("총 2문제");
         await page.Locator("form.class-form > details > summary").ClickAsync();
         await page.Locator("#title").FillAsync("중간시험");
         await page.Locator("#minutes").FillAsync("30");
@@ -109,7 +109,7 @@ public sealed class TermJourneyTests(Chromium chromium)
         await line.Locator("[name=member]").CheckAsync();
         await instructor.Locator("#minutes").FillAsync("5");
         await instructor.Locator("#act button[formaction]").ClickAsync();
-        await Expect(instructor.Locator("p.alert.good")).ToContainTextAsync("1명에게 시간을 더 주었습니다");
+        await Expect(instructor.Locator("p.alert.good")).ToContainTextAsync("1명에게 추가 시간을 부여했습니다");
         await Expect(open.Locator("[data-clock-said]")).ToContainTextAsync("시간이 늘었습니다");
 
         await instructor.Locator("#act [name=all]").CheckAsync();

@@ -27,8 +27,8 @@ public sealed class DisplayNameTests(TestSite site) : IClassFixture<TestSite>
     public void A_byte_order_mark_read_in_the_wrong_order_is_no_part_of_a_name() => Assert.Equal("홍길동", DisplayName.Read("\uFFFE홍길동", out _));
 
     [Theory]
-    [InlineData(null, "이름을 적어")]
-    [InlineData("   ", "이름을 적어")]
+    [InlineData(null, "이름을 입력해")]
+    [InlineData("   ", "이름을 입력해")]
     [InlineData(Invisible, "보이지 않는 문자로만")]
     [InlineData("\u200D", "보이지 않는 문자로만")]
     [InlineData("\u3164", "보이지 않는 문자로만")]

@@ -104,7 +104,7 @@ internal static partial class GiftReader
             builder.SourceKind = isSingle ? "single-choice" : "multiple-choice";
             RefuseUnescapedSigns(key, answers, isChoice: true);
             if (answers.TrueForAll(answer => answer.Percent <= 0))
-                throw new ImportException("정답이 없습니다. 정답 앞에는 ~ 대신 =를 쓰세요.", "No choice is right. Write = in place of ~ before the right one.");
+                throw new ImportException("정답이 없습니다. 정답 앞에는 ~ 대신 =를 쓰세요.", "No choice is marked as correct. Write = instead of ~ before the correct one.");
             if (isSingle)
                 builder.SingleChoice(answers);
             else

@@ -19,7 +19,7 @@ internal static partial class MoodleCloze
         builder.Cloze(text with { Text = marked });
         builder.Points(weights.Sum().ToString(System.Globalization.CultureInfo.InvariantCulture));
         if (weights.Distinct().Count() > 1)
-            builder.Lose("빈칸별 배점 대신 모든 빈칸에 같은 점수를 줍니다.", "Every blank earns the same share, in place of its own weight.");
+            builder.Lose("빈칸별 배점 대신 모든 빈칸에 같은 점수를 줍니다.", "All blanks are weighted equally; individual weights are ignored.");
     }
 
     private static string Blank(QuestionBuilder builder, string type, List<WeightedAnswer> answers)

@@ -53,7 +53,8 @@ internal sealed partial class MoodleReader(XElement question, QuestionBuilder bu
         if (question.Children("hint").Any(hint => !Text(hint).IsEmpty))
             builder.Lose("힌트는 가져오지 않습니다.", "Hints are left out.");
         if (question.Elements().Any(child => child.Name.LocalName.EndsWith("correctfeedback", StringComparison.Ordinal) && !Text(child).IsEmpty))
-            builder.Lose("정답·부분 정답·오답 공통 피드백은 가져오지 않습니다.", "The combined feedback for right, partly right and wrong answers is left out.");
+            builder.Lose("정답·부분 정답·오답 공통 피드백은 가져오지 않습니다.",
+                "The combined feedback for correct, partially correct and incorrect answers is left out.");
     }
 
     private void BuildKey(string type, SourceText text)
@@ -153,7 +154,7 @@ internal sealed partial class MoodleReader(XElement question, QuestionBuilder bu
         if (units.Count > 1)
             builder.Tree["units"] = units;
         if (units.Count > 0 && question.ChildText("unitgradingtype") is "1" or "2")
-            builder.Lose("단위를 쓰지 않아도 감점하지 않습니다.", "Leaving out the unit costs no points.");
+            builder.Lose("단위를 쓰지 않아도 감점하지 않습니다.", "There is no penalty for omitting the unit.");
     }
 
     private WeightedNumber Number(XElement answer, bool isFormula)
@@ -175,7 +176,7 @@ internal sealed partial class MoodleReader(XElement question, QuestionBuilder bu
         if (grading is not ("ALL_OR_NOTHING" or "RELATIVE_NEXT_EXCLUDE_LAST"))
         {
             string scoring = builder.Tree["scoring"]!.ToString();
-            builder.Lose($"부분 점수는 {grading} 대신 {scoring} 방식으로 계산합니다.", $"Partial credit follows {scoring} in place of {grading}.");
+            builder.Lose($"부분 점수는 {grading} 대신 {scoring} 방식으로 계산합니다.", $"Partial credit uses {scoring} instead of {grading}.");
         }
 
         if (question.ChildText("selecttype") is "RANDOM" or "CONTIGUOUS")

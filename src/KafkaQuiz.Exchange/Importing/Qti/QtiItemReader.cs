@@ -37,7 +37,7 @@ internal sealed partial class QtiItemReader(XElement item, QuestionBuilder build
         builder.Points(Metadata(item, "points_possible"));
         builder.Explain(rules.Feedback("general_fb"));
         if (!rules.Feedback("correct_fb").IsEmpty || !rules.Feedback("general_incorrect_fb").IsEmpty)
-            builder.Lose("정답·오답 공통 피드백은 가져오지 않습니다.", "The general feedback for right and wrong answers is left out.");
+            builder.Lose("정답·오답 공통 피드백은 가져오지 않습니다.", "The general feedback for correct and incorrect answers is left out.");
         else if (rules.HasUnreadFeedback)
             builder.Lose("일부 피드백이나 힌트, 모범 답안은 가져오지 않습니다.", "Some feedback, a hint or a sample solution is left out.");
         if (item.Descendants().Any(element => element.Name.LocalName is "mataudio" or "matvideo" or "matapplet" or "matapplication"))
@@ -155,7 +155,7 @@ internal sealed partial class QtiItemReader(XElement item, QuestionBuilder build
         if (hasSeveralRanges || exactValues.Any(value => value < Math.Min(low, high) || value > Math.Max(low, high)))
             throw new ImportException("숫자 문제의 정답은 하나여야 하는데 여러 개입니다.", "A numeric question has one answer, but this has several.");
         if (Bound("vargt") is not null || Bound("varlt") is not null)
-            builder.Lose("허용 범위의 양 끝 값도 정답으로 처리합니다.", "Both ends of the accepted range count as right.");
+            builder.Lose("허용 범위의 양 끝 값도 정답으로 처리합니다.", "Both ends of the accepted range count as correct.");
         return new((low + high) / 2, Math.Abs(high - low) / 2, rules.Percent(condition), rules.Feedback(condition));
     }
 
@@ -187,7 +187,7 @@ internal sealed partial class QtiItemReader(XElement item, QuestionBuilder build
             var left = QtiRules.Material(response.Child("material"));
             if (left.IsEmpty)
             {
-                builder.Lose("왼쪽 내용이 없는 짝은 뺐습니다.", "Pairs without a left side are left out.");
+                builder.Lose("왼쪽 내용이 없는 짝은 제외했습니다.", "Pairs without a left side are left out.");
                 continue;
             }
 
@@ -259,7 +259,7 @@ internal sealed partial class QtiItemReader(XElement item, QuestionBuilder build
         if (rules.Scoring is [var only] && QtiRules.Required(only).Select(test => test.AttributeText("respident")).Distinct().Count() > 1)
             builder.Tree["scoring"] = "all-or-nothing";
         else if (rules.Scoring.Any(condition => rules.Percent(condition) < 99))
-            builder.Lose("부분별 배점 대신 모든 부분에 같은 점수를 줍니다.", "Every part earns the same share, in place of its own weight.");
+            builder.Lose("부분별 배점 대신 모든 부분에 같은 점수를 줍니다.", "All parts are weighted equally; individual weights are ignored.");
     }
 
     [GeneratedRegex(@"\[([^\[\]]{1,100})\]")]

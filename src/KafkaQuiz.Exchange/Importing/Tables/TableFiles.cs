@@ -66,7 +66,7 @@ internal static class TableFiles
             // The library throws exceptions of many types at a damaged file.
             throw new ImportException(
                 "Excel 파일로 읽을 수 없습니다. 손상되었거나 암호가 걸려 있거나 한글·Word 문서일 수 있습니다.",
-                "This cannot be read as a workbook. It may be damaged, have a password, or be a word processor's document.");
+                "This file cannot be read as a workbook. It may be damaged, password-protected or a word-processing document.");
         }
     }
 

@@ -21,8 +21,9 @@ internal sealed partial class TableReader(AnswerColumn answerColumn)
     public bool NeedsAnswerColumn { get; private set; }
 
     public static ImportException NoAnswerColumn() => new(
-        "'문제'와 보기 열은 있지만 '정답' 열이 없습니다. 정답이 있는 열의 제목을 '정답'으로 바꾸세요.",
-        "There are columns for the question and its choices, but none is called 'Answer'. Give the column of answers that title.");
+        "'문제'와 선택지 열은 있지만 '정답' 열이 없습니다. 정답이 있는 열의 제목을 '정답'으로 바꾸세요.",
+        "There are columns for the question and its choices, but none is called 'Answer'. Rename the column that contains the "
+        + "answers to 'Answer'.");
 
     public IEnumerable<SourceItem> Read(List<Sheet> sheets)
     {
@@ -32,7 +33,7 @@ internal sealed partial class TableReader(AnswerColumn answerColumn)
     }
 
     private static ImportException NoHeader() =>
-        new("'문제'와 '정답' 열 제목을 찾지 못했습니다.", "The column titles 'Question' and 'Answer' were not found.");
+        new("'문제'와 '정답' 열 제목을 찾지 못했습니다.", "The column headers 'Question' and 'Answer' were not found.");
 
     private IEnumerable<SourceItem> ReadSheet(Sheet sheet)
     {
@@ -89,7 +90,7 @@ internal sealed partial class TableReader(AnswerColumn answerColumn)
             if (title.Length > 0)
                 builder.Lose($"'{title}' 열은 가져오지 않습니다.", $"The column '{title}' is left out.");
             else
-                builder.Lose($"제목이 없는 {index + 1}번째 열은 가져오지 않습니다.", $"Column {index + 1}, which has no title, is left out.");
+                builder.Lose($"제목이 없는 {index + 1}번째 열은 가져오지 않습니다.", $"Column {index + 1}, which has no header, is left out.");
         }
     }
 
@@ -107,14 +108,14 @@ internal sealed partial class TableReader(AnswerColumn answerColumn)
         if (cells.Contains(DateCell))
         {
             throw new ImportException(
-                "날짜로 바뀐 셀이 있습니다. 셀 서식을 텍스트로 바꾸고 다시 입력하세요.", "A cell became a date. Format it as text and type it again.");
+                "날짜로 바뀐 셀이 있습니다. 셀 서식을 텍스트로 바꾸고 다시 입력하세요.", "A cell was converted to a date. Format it as text and type it again.");
         }
 
         if (cells.FirstOrDefault(FormulaError().IsMatch) is { } error)
         {
             throw new ImportException(
                 $"수식 오류({error})가 있는 셀이 있습니다. 셀 서식을 텍스트로 바꾸고 다시 입력하세요.",
-                $"A cell holds the error of a formula ({error}). Format it as text and type it again.");
+                $"A cell contains a formula error ({error}). Format it as text and type it again.");
         }
 
         if (!row.HasChoices && row.Question.ToUpperInvariant() is "합계" or "총점" or "계" or "TOTAL" or "SUM")
@@ -154,13 +155,13 @@ internal sealed partial class TableReader(AnswerColumn answerColumn)
         if (isByNumber && row.IsPlainNumber && layout.ZeroRow is { } zeroRow)
         {
             throw new ImportException(
-                $"{zeroRow}행의 정답이 0입니다. 보기를 0부터 세었다면 정답이 모두 하나씩 밀립니다. 보기 번호는 1부터 세어 주세요.",
+                $"{zeroRow}행의 정답이 0입니다. 선택지를 0부터 세었다면 정답이 모두 하나씩 밀립니다. 선택지 번호는 1부터 세어 주세요.",
                 $"The answer in row {zeroRow} is 0. If choices are counted from 0, every key would be off by one. Count them from 1.");
         }
 
         int[] right = isByNumber ? row.ByNumber : row.ByText;
         if (right.Length == 0)
-            throw new ImportException($"정답에 해당하는 보기가 없습니다: '{row.Answer}'", $"No choice matches the answer '{row.Answer}'.");
+            throw new ImportException($"정답에 해당하는 선택지가 없습니다: '{row.Answer}'", $"No choice matches the answer '{row.Answer}'.");
         var answers = row.Choices.Index().Where(choice => choice.Item.Length > 0)
             .Select(choice => new WeightedAnswer(SourceText.Plain(choice.Item), right.Contains(choice.Index) ? 100 : 0)).ToList();
         if (right.Length == 1)
@@ -180,7 +181,7 @@ internal sealed partial class TableReader(AnswerColumn answerColumn)
         if (row.ByText.Length == 0)
         {
             if (answerColumn == AnswerColumn.Text)
-                builder.Lose("정답과 내용이 같은 보기가 없어 보기 번호로 읽었습니다.", "No choice has the answer's text, so it was read as a number.");
+                builder.Lose("정답과 내용이 같은 선택지가 없어 선택지 번호로 읽었습니다.", "No choice has the answer's text, so it was read as a number.");
             return true;
         }
 
@@ -190,14 +191,14 @@ internal sealed partial class TableReader(AnswerColumn answerColumn)
         {
             NeedsAnswerColumn = true;
             throw new ImportException(
-                $"정답 '{row.Answer}'이(가) 보기 번호인지 보기 내용인지 알 수 없습니다. 정답 열을 어느 쪽으로 읽을지 정해 주세요.",
-                $"The answer '{row.Answer}' may be a choice's number or its text. Say how the answer column is to be read.");
+                $"정답 '{row.Answer}'이(가) 선택지 번호인지 선택지 내용인지 알 수 없습니다. 정답 열을 어느 쪽으로 읽을지 정해 주세요.",
+                $"The answer '{row.Answer}' may be a choice's number or its text. Specify how to read the answer column.");
         }
 
         if (answerColumn == AnswerColumn.Detect)
         {
             var (ko, en) = reading == AnswerColumn.Number ? ("번호", "number") : ("내용", "text");
-            builder.Lose($"다른 행과 마찬가지로 정답을 보기의 {ko} 기준으로 읽었습니다.", $"The answer was read as a choice's {en}, as in the other rows.");
+            builder.Lose($"다른 행과 마찬가지로 정답을 선택지의 {ko} 기준으로 읽었습니다.", $"The answer was read as a choice's {en}, as in the other rows.");
         }
 
         return reading == AnswerColumn.Number;

@@ -40,7 +40,7 @@ internal sealed partial class HtmlToMarkdown(QuestionBuilder builder, bool mayKe
             if (name == "img")
                 builder.LoseImage(element.GetAttribute("src") ?? "");
             else
-                builder.Lose($"서식 없는 글에는 <{name}> 요소를 쓸 수 없습니다.", $"A <{name}> element cannot be kept in a plain text.");
+                builder.Lose($"서식 없는 글에는 <{name}> 요소를 쓸 수 없습니다.", $"A <{name}> element cannot be kept in plain text.");
         }
     }
 
@@ -125,7 +125,7 @@ internal sealed partial class HtmlToMarkdown(QuestionBuilder builder, bool mayKe
             return "";
         if (element.Matches(Removed))
         {
-            builder.Lose($"<{element.LocalName}> 요소는 뺐습니다.", $"A <{element.LocalName}> element is left out.");
+            builder.Lose($"<{element.LocalName}> 요소는 제외했습니다.", $"A <{element.LocalName}> element is left out.");
             return "";
         }
 
@@ -136,11 +136,11 @@ internal sealed partial class HtmlToMarkdown(QuestionBuilder builder, bool mayKe
             "h1" or "h2" or "h3" or "h4" or "h5" or "h6" => Paragraph(Wrap(Children(element), "**")),
             "b" or "strong" => Wrap(Children(element), "**"),
             "i" or "em" => Wrap(Children(element), "*"),
-            "u" => Changed(Wrap(Children(element), "**"), "밑줄은 굵은 글씨로 바꿨습니다.", "Underlined text became bold."),
+            "u" => Changed(Wrap(Children(element), "**"), "밑줄은 굵은 글씨로 바꿨습니다.", "Underlined text was converted to bold."),
             "s" or "del" or "strike" => Wrap(Children(element), "~~"),
             "sup" => Changed($"^({Children(element)})", "위 첨자는 ^( )로 바꿨습니다.", "Superscripts are written as ^( )."),
             "sub" => Changed($"\\_({Children(element)})", "아래 첨자는 _( )로 바꿨습니다.", "Subscripts are written as _( )."),
-            "math" => Changed(Children(element), "MathML 수식은 일반 텍스트로 바꿨습니다.", "MathML formulas became plain text."),
+            "math" => Changed(Children(element), "MathML 수식은 일반 텍스트로 바꿨습니다.", "MathML formulas were converted to plain text."),
             "code" or "tt" or "kbd" => InlineCode(Spaces().Replace(element.TextContent, " ")),
             "pre" => CodeBlock(element),
             "blockquote" => Paragraph("> " + Blocks(element).Replace("\n", "\n> ", StringComparison.Ordinal)),
@@ -190,7 +190,7 @@ internal sealed partial class HtmlToMarkdown(QuestionBuilder builder, bool mayKe
             return text;
         if (Uri.TryCreate(href, UriKind.Absolute, out var address) && address.Scheme is "https" or "http")
             return $"[{text}](<{address.AbsoluteUri}>)";
-        return Changed(text, "웹 주소가 아닌 링크는 글자만 남겼습니다.", "Only the text is kept of a link that is not a web address.");
+        return Changed(text, "웹 주소가 아닌 링크는 글자만 남겼습니다.", "Links that are not web addresses are converted to plain text.");
     }
 
     private string Image(IElement image)

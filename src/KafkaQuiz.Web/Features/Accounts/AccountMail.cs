@@ -23,7 +23,7 @@ internal sealed class AccountMail(Mailbox box)
     public void RoleChanged(User user, KoreanSentence whatKo, string whatEn) => Send(
         user,
         "KafkaQuiz 역할이 바뀌었습니다", "Your role in KafkaQuiz was changed",
-        $"{whatKo}\n\n관리자가 바꾼 것입니다. 궁금한 점은 관리자에게 문의하세요.",
+        $"{whatKo}\n\n관리자가 변경했습니다. 궁금한 점은 관리자에게 문의하세요.",
         $"{whatEn}\n\nAn administrator made this change. Contact them if you have questions.");
 
     /// <summary>Tells a learner that a certificate no longer counts.</summary>
@@ -45,7 +45,7 @@ internal sealed class AccountMail(Mailbox box)
         Send(
             user,
             "KafkaQuiz 수료증이 취소되었습니다", "Your KafkaQuiz certificate was revoked",
-            $"{(ofClass ? $"‘{className}’ 수업의 " : "")}수료증 {number}이 취소되었습니다. 배지도 더 이상 유효하지 않습니다.\n\n이유: {reason}\n\n{nextKo}",
+            $"{(ofClass ? $"‘{className}’ 수업의 " : "")}수료증 {number}이 취소되었습니다. 배지도 더 이상 유효하지 않습니다.\n\n사유: {reason}\n\n{nextKo}",
             $"The certificate {number}{(ofClass ? $" of the class ‘{className}’" : "")} was revoked, and its badge is no longer valid.\n\nReason: {reason}\n\n{nextEn}");
     }
 
@@ -58,7 +58,7 @@ internal sealed class AccountMail(Mailbox box)
     public void PasswordReset(User user, string link) => Send(
         user,
         "KafkaQuiz 비밀번호 재설정", "Set a new KafkaQuiz password",
-        $"아래 주소에서 새 비밀번호를 정하세요. 한 시간 동안 한 번만 쓸 수 있습니다.\n\n{link}\n\n요청하지 않았다면 이 메일을 무시하세요.",
+        $"아래 주소에서 새 비밀번호를 정하세요. 한 시간 동안 한 번만 사용할 수 있습니다.\n\n{link}\n\n요청하지 않았다면 이 메일을 무시하세요.",
         $"Use this link to set a new password. It can be used once and expires in an hour.\n\n{link}\n\nIf you did not request this, ignore this e-mail.",
         PasswordLink.Lifetime);
 

@@ -33,8 +33,8 @@ internal static class DisplayName
         else if (!runes.Any(IsSeen))
         {
             fault = name.Length == 0 && string.IsNullOrWhiteSpace(typed)
-                ? T("이름을 적어 주세요.", "Enter a name.")
-                : T("보이지 않는 문자로만 된 이름입니다. 보이는 글자를 하나 이상 적어 주세요.", "This name contains only invisible characters. Enter at least one visible character.");
+                ? T("이름을 입력해 주세요.", "Enter a name.")
+                : T("보이지 않는 문자로만 된 이름입니다. 보이는 글자를 하나 이상 입력해 주세요.", "This name contains only invisible characters. Enter at least one visible character.");
         }
         else if (ResidentNumber.IsIn(name))
         {
@@ -43,7 +43,7 @@ internal static class DisplayName
         else
         {
             fault = name.Length > maxLength
-                ? T($"이름이 너무 깁니다. {maxLength}자 이내로 적어 주세요.", $"Too long: a name can have up to {maxLength} characters.")
+                ? T($"이름이 너무 깁니다. {maxLength}자 이내로 입력해 주세요.", $"Too long: a name can have up to {maxLength} characters.")
                 : "";
         }
 

@@ -70,7 +70,7 @@ internal sealed class ManageBank(KafkaQuizDbContext database, UserManager<User> 
         var colleague = await users.FindByAddressAsync(email);
         bool isInstructor = colleague is not null && (await users.GetRolesAsync(colleague)).Any(role => role is Roles.Instructor or Roles.Administrator);
         if (colleague is null || colleague.Id == bank.UserId || (!isInstructor && access != "none"))
-            return new("email", T("이 주소를 쓰는 다른 강사 계정이 없습니다.", "No other instructor has an account with this e-mail address."));
+            return new("email", T("이 주소를 사용하는 다른 강사 계정이 없습니다.", "No other instructor has an account with this e-mail address."));
 
         await database.InOneTransactionAsync(
             async () =>
@@ -88,7 +88,7 @@ internal sealed class ManageBank(KafkaQuizDbContext database, UserManager<User> 
     private static (string Name, FormErrors Errors) ReadName(string? typed)
     {
         string name = Remark.Read(typed).ReplaceLineEndings(" ");
-        string? error = name.Length == 0 ? T("이름을 적어 주세요.", "Enter a name.") : Remark.Fault(name, QuestionBank.NameMaxLength);
+        string? error = name.Length == 0 ? T("이름을 입력해 주세요.", "Enter a name.") : Remark.Fault(name, QuestionBank.NameMaxLength);
         return (name, error is null ? [] : new FormErrors("name", error));
     }
 }

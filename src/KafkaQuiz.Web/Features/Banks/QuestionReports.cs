@@ -27,7 +27,7 @@ internal sealed class QuestionReports(KafkaQuizDbContext database, AttemptReader
         var run = await attempts.FindAsync(learner, attempt, cancellationToken);
         if (run?.Items.ElementAtOrDefault(position - 1)?.Variant.QuestionId is not { } id) return null;
         string text = Remark.Read(typed);
-        string? error = text.Length == 0 ? T("어떤 문제가 있는지 적어 주세요.", "Describe the problem.") : Remark.Fault(text, QuestionReportEntry.TextMaxLength);
+        string? error = text.Length == 0 ? T("어떤 문제가 있는지 입력해 주세요.", "Describe the problem.") : Remark.Fault(text, QuestionReportEntry.TextMaxLength);
         if (error is not null) return new("text", error);
         if (!OwnQuestion.IsOwn(id))
         {

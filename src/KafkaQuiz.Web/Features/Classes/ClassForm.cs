@@ -36,13 +36,13 @@ public sealed record ClassForm(string? Name, string? Term, string? TimeZone)
         if (ReadOptional(Term, out fault) is not { } term) errors["term"] = fault;
         else classroom.Term = term;
         var zone = string.IsNullOrWhiteSpace(TimeZone) ? ReaderZone.Current.Zone : ReaderZone.Find(TimeZone.Trim());
-        if (zone is null || zone.Id.Length > Classroom.TimeZoneMaxLength) errors["timeZone"] = T("목록에 있는 시간대를 골라 주세요.", "Choose a time zone from the list, such as Asia/Seoul.");
+        if (zone is null || zone.Id.Length > Classroom.TimeZoneMaxLength) errors["timeZone"] = T("목록에 있는 시간대를 선택해 주세요.", "Choose a time zone from the list, such as Asia/Seoul.");
         else classroom.TimeZone = zone.Id;
-        if (DropLowest is < 0 or > MostDropped) errors["dropLowest"] = T($"0에서 {MostDropped} 사이의 정수를 적어 주세요.", $"Enter a whole number from 0 to {MostDropped}.");
+        if (DropLowest is < 0 or > MostDropped) errors["dropLowest"] = T($"0에서 {MostDropped} 사이의 정수를 입력해 주세요.", $"Enter a whole number from 0 to {MostDropped}.");
         else classroom.DropLowest = DropLowest ?? classroom.DropLowest;
         classroom.RemindsOfDue = RemindsOfDue ?? classroom.RemindsOfDue;
         if (RecordYears is < 0 or > RecordRetention.MaxYears)
-            errors["recordYears"] = T($"0에서 {RecordRetention.MaxYears} 사이의 정수를 적어 주세요.", $"Enter a whole number from 0 to {RecordRetention.MaxYears}.");
+            errors["recordYears"] = T($"0에서 {RecordRetention.MaxYears} 사이의 정수를 입력해 주세요.", $"Enter a whole number from 0 to {RecordRetention.MaxYears}.");
         else if (RecordYears is { } years) (classroom.KeepsRecords, classroom.RecordYears) = (years > 0, years);
         return errors;
     }

@@ -115,7 +115,7 @@ internal sealed class CopyClass(ClassAccess access, KafkaQuizDbContext database,
         if (string.IsNullOrWhiteSpace(typed)) return null;
         // A year of two digits, or one digit too many, is a slip.
         if (DateOnly.TryParseExact(typed.Trim(), DayFormat, CultureInfo.InvariantCulture, DateTimeStyles.None, out var day) && day.Year is >= 2000 and < 2200) return day;
-        errors[field] = T("날짜를 2027-03-02처럼 적어 주세요.", "Enter a date such as 2027-03-02.");
+        errors[field] = T("날짜를 2027-03-02처럼 입력해 주세요.", "Enter a date such as 2027-03-02.");
         return null;
     }
 }

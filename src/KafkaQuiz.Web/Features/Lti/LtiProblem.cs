@@ -16,7 +16,7 @@ internal sealed record LtiProblem(string Code, string Ko, string En, string Deta
     /// <summary>For the person who ran into the problem.</summary>
     public string Message => Remedy is null
         ? T(Ko, En)
-        : T($"{Ko} 계속 그러면 KafkaQuiz 관리자에게 알려 주세요.", $"{En} If this goes on, tell the KafkaQuiz administrator.");
+        : T($"{Ko} 문제가 계속되면 KafkaQuiz 관리자에게 알려 주세요.", $"{En} If the problem persists, contact the KafkaQuiz administrator.");
 
     /// <summary>For the administrator.</summary>
     public LocalizedText Diagnosis => Remedy is null ? new(Ko, En) : new($"{Ko} {Remedy.Ko}", $"{En} {Remedy.En}");

@@ -58,7 +58,7 @@ internal sealed partial class PlatformHttp(HttpMessageHandler handler, TimeProvi
                 return Fail(
                     "redirect",
                     "LMS가 다른 주소로 리디렉션했습니다. 리디렉션은 따라가지 않으니 최종 주소를 등록하세요.",
-                    "The LMS answered with a redirect, which is not followed. Register the final address.",
+                    "The LMS responded with a redirect, which is not followed. Register the final address.",
                     $"{address}: HTTP {status}");
             }
 
@@ -72,7 +72,7 @@ internal sealed partial class PlatformHttp(HttpMessageHandler handler, TimeProvi
         }
         catch (HttpRequestException error) when (error.HttpRequestError == HttpRequestError.ConfigurationLimitExceeded)
         {
-            return Fail("too-large", "LMS의 응답이 8MB를 넘습니다.", "The answer of the LMS is larger than 8 MB.", address);
+            return Fail("too-large", "LMS의 응답이 8MB를 넘습니다.", "The LMS response is larger than 8 MB.", address);
         }
         catch (HttpRequestException error)
         {
@@ -80,7 +80,7 @@ internal sealed partial class PlatformHttp(HttpMessageHandler handler, TimeProvi
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            return Fail("timeout", "LMS가 20초 안에 응답하지 않았습니다.", "The LMS did not answer within 20 seconds.", address);
+            return Fail("timeout", "LMS가 20초 안에 응답하지 않았습니다.", "The LMS did not respond within 20 seconds.", address);
         }
     }
 

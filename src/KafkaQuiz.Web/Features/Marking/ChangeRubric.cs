@@ -117,7 +117,7 @@ internal sealed class ChangeRubric(
         {
             string text = Remark.Read(row.Text);
             if (text.Length == 0 && (row.Id is not null || string.IsNullOrWhiteSpace(row.Points))) continue;
-            if (text.Length == 0) errors[$"text-{index}"] = T("채점 기준을 입력하세요.", "Describe the item.");
+            if (text.Length == 0) errors[$"text-{index}"] = T("채점 기준을 입력하세요.", "Enter a description.");
             else if (Remark.Fault(text, RubricItem.MaxTextLength) is { } fault) errors[$"text-{index}"] = fault;
 
             if (TypedNumber.Points(row.Points ?? "") is not { } points || !RubricItem.AllowsPoints(points))
@@ -140,7 +140,7 @@ internal sealed class ChangeRubric(
         }
 
         if (items.Count > RubricItem.MaxCount)
-            errors[""] = T($"채점 기준은 {RubricItem.MaxCount}개까지 둘 수 있습니다.", $"A rubric has at most {RubricItem.MaxCount} items.");
+            errors[""] = T($"채점 기준은 {RubricItem.MaxCount}개까지 둘 수 있습니다.", $"A rubric can have up to {RubricItem.MaxCount} items.");
         return items;
     }
 }

@@ -158,7 +158,8 @@ internal sealed class PreviewRegrade(
                let given = Fraction.Of(one.Given.Points)
                select new RegradeChange(
                    one.Learner, one.Evaluation, one.TakenAt, given, one.Lacks.Count > 0 ? given : Fraction.Of(one.Verdict.Points), Fraction.Of(one.Verdict.MaxPoints),
-                   one.Lacks.Count > 0 ? new("저장된 증거로는 새 검사를 판정할 수 없습니다.", "The stored evidence is not enough for the new checks.") : null),
+                   one.Lacks.Count > 0 ? new("저장된 채점 근거로는 새 검사를 판정할 수 없습니다.",
+                       "The stored evidence is not enough for the new checks.") : null),
         ];
         return (changes, all - changes.Count);
     }

@@ -45,7 +45,7 @@ public sealed record RegradeForm(Guid? Id, string? Question, string? Lab, Guid? 
         // A question that the course no longer has is found by its id alone; PostgreSQL takes none with a NUL.
         if (run.Subject.Length is 0 or > 128 || run.Subject.Contains('\0', StringComparison.Ordinal))
         {
-            errors["question"] = T("문제의 id를 4.3/idle-consumer처럼 적어 주세요.", "Enter a question id, such as 4.3/idle-consumer.");
+            errors["question"] = T("문제의 id를 4.3/idle-consumer처럼 입력해 주세요.", "Enter a question id, such as 4.3/idle-consumer.");
             return;
         }
 
@@ -57,19 +57,19 @@ public sealed record RegradeForm(Guid? Id, string? Question, string? Lab, Guid? 
 
         run.Mode = mode;
         if (mode is RegradeMode.FullMarks or RegradeMode.FullMarksBefore) return;
-        if (question is null) errors["mode"] = T("지금 코스에 없는 문제라 만점만 줄 수 있습니다.", "The course no longer has this question, so you can only give full marks.");
+        if (question is null) errors["mode"] = T("현재 코스에 없는 문제라 만점만 줄 수 있습니다.", "The course no longer has this question, so you can only give full marks.");
         else if (mode == RegradeMode.Accepted) FillAccepted(run, question, errors);
     }
 
     private void FillAccepted(RegradeRun run, Question question, FormErrors errors)
     {
         run.Accepted = Remark.Read(Accepted);
-        if (run.Accepted.Length == 0) errors["accepted"] = T("정답으로 인정할 답을 적어 주세요.", "Enter the answer to accept as correct.");
+        if (run.Accepted.Length == 0) errors["accepted"] = T("정답으로 인정할 답을 입력해 주세요.", "Enter the answer to accept as correct.");
         else if (run.Accepted.Length > RegradeRun.AcceptedMaxLength)
-            errors["accepted"] = T($"답은 {RegradeRun.AcceptedMaxLength}자까지 적을 수 있습니다.", $"An answer can have up to {RegradeRun.AcceptedMaxLength} characters.");
+            errors["accepted"] = T($"답은 {RegradeRun.AcceptedMaxLength}자까지 입력할 수 있습니다.", $"An answer can have up to {RegradeRun.AcceptedMaxLength} characters.");
         else if (question.IsParameterised)
-            errors["accepted"] = T("학습자마다 다른 값으로 나온 문제입니다. 문제를 고친 뒤 다시 채점하세요.", "Each learner got different values. Correct the question, then regrade with the corrected version.");
+            errors["accepted"] = T("학습자마다 다른 값으로 나온 문제입니다. 문제를 수정한 뒤 다시 채점하세요.", "Each learner got different values. Correct the question, then regrade with the corrected version.");
         else if (!AcceptedAnswer.CanBe(question.Vary(0), run.Accepted))
-            errors["accepted"] = T("이 문제의 답으로 읽을 수 없습니다. 학습자가 낸 그대로 적어 주세요.", "This is not a valid answer to the question. Enter it as a learner would.");
+            errors["accepted"] = T("이 문제의 답 형식에 맞지 않습니다. 학습자가 입력하는 형식대로 입력해 주세요.", "This is not a valid answer to the question. Enter it as a learner would.");
     }
 }

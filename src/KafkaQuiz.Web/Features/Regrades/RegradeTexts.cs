@@ -23,19 +23,19 @@ internal static class RegradeTexts
 
     public static string Of(RegradeMode mode) => mode switch
     {
-        RegradeMode.Accepted => T("이 답도 정답으로 인정", "Accept one more answer"),
+        RegradeMode.Accepted => T("복수 정답 인정", "Accept an additional answer"),
         RegradeMode.FullMarks => T("모두에게 만점", "Full marks for everybody"),
-        RegradeMode.FullMarksBefore => T("이전 버전을 푼 사람에게 만점", "Full marks for those who got an earlier version"),
-        _ => T("고친 문제로 채점", "Regrade with the corrected question"),
+        RegradeMode.FullMarksBefore => T("이전 버전을 푼 학습자에게 만점", "Full marks for those who got an earlier version"),
+        _ => T("수정한 문제로 채점", "Regrade with the corrected question"),
     };
 
     /// <summary>What it does, below its name.</summary>
     public static string Help(RegradeMode mode) => mode switch
     {
-        RegradeMode.Accepted => T("아래에 적은 답을 낸 사람에게 만점을 줍니다.", "Everybody who gave the answer below gets full marks."),
-        RegradeMode.FullMarks => T("문제에 오류가 있을 때 씁니다. 답하지 않은 사람도 점수를 받습니다.", "Use this for a flawed question. Learners who did not answer also get the points."),
-        RegradeMode.FullMarksBefore => T("문제를 이미 고쳤을 때 씁니다. 고친 문제에 낸 답은 그대로 둡니다.", "Use this if the question has already been corrected. Answers to the corrected version are not changed."),
-        _ => T("이전 버전에 낸 답을 지금의 정답으로 다시 채점합니다. 묻는 내용이 바뀌었으면 그대로 둡니다.", "Answers to earlier versions are regraded against the current answer key, unless the question now asks something else."),
+        RegradeMode.Accepted => T("아래에 입력한 답을 제출한 학습자에게 만점을 줍니다.", "Everybody who gave the answer below gets full marks."),
+        RegradeMode.FullMarks => T("문제에 오류가 있을 때 사용합니다. 답하지 않은 학습자도 점수를 받습니다.", "Use this for a flawed question. Learners who did not answer also get the points."),
+        RegradeMode.FullMarksBefore => T("문제를 이미 수정했을 때 사용합니다. 수정한 버전에 제출된 답은 변경하지 않습니다.", "Use this if the question has already been corrected. Answers to the corrected version are not changed."),
+        _ => T("이전 버전에 제출된 답을 현재 정답으로 다시 채점합니다. 묻는 내용이 바뀌었으면 그대로 둡니다.", "Answers to earlier versions are regraded against the current answer key, unless the question now asks something else."),
     };
 
     /// <summary>The question's id, or the lab's title.</summary>

@@ -44,10 +44,10 @@ public sealed class AttemptRuleTests(ClassPeople people) : IClassFixture<ClassPe
         var browser = people[Who.Instructor];
         await browser.OpenAsync("/analysis/chapters/4");
         await FollowAsync("main a[href='/analysis/chapters/4?attempts=last']");
-        Assert.Contains("마지막으로 끝낸 풀이 1회", browser.Text, StringComparison.Ordinal);
+        Assert.Contains("마지막으로 제출한 시도 1회", browser.Text, StringComparison.Ordinal);
         await FollowAsync($"table.items a[href='/analysis/questions/{one.Id}?attempts=last']");
         await FollowAsync("main a[href*='/answers?']");
-        Assert.Contains("마지막으로 끝낸 풀이", browser.Text, StringComparison.Ordinal);
+        Assert.Contains("마지막으로 제출한 시도", browser.Text, StringComparison.Ordinal);
         Assert.Equal("0%", browser.Page.QuerySelector("table.given tbody td.number")!.TextContent);
         await FollowAsync($".breadcrumbs a[href='/analysis/questions/{one.Id}?attempts=last']");
         await FollowAsync(".breadcrumbs a[href='/analysis/chapters/4?attempts=last']");
@@ -56,7 +56,7 @@ public sealed class AttemptRuleTests(ClassPeople people) : IClassFixture<ClassPe
         string analysis = $"/classes/{made.Class.Id}/analysis", quiz = $"/classes/{made.Class.Id}/assignments/{made.Quiz.Id}/analysis";
         await browser.OpenAsync(analysis);
         await FollowAsync($"main a[href='{analysis}?attempts=best']");
-        Assert.Contains("실습은 무엇을 고르든 성적에 반영된 채점으로", browser.Text, StringComparison.Ordinal);
+        Assert.Contains("실습은 항상 성적에 반영된 채점으로", browser.Text, StringComparison.Ordinal);
         await FollowAsync($"h3 a[href='{quiz}?attempts=best']");
         await FollowAsync($"table.items a[href^='{quiz}/{one.Id}?attempts=best']");
         await FollowAsync("main a[href*='/answers?']");
@@ -107,7 +107,7 @@ public sealed class AttemptRuleTests(ClassPeople people) : IClassFixture<ClassPe
         }
 
         await people[Who.Instructor].OpenAsync("/analysis?attempts=worst");
-        Assert.Contains("처음 끝낸 풀이", people[Who.Instructor].Text, StringComparison.Ordinal);
+        Assert.Contains("처음 제출한 시도", people[Who.Instructor].Text, StringComparison.Ordinal);
     }
 
     private SingleChoiceQuestion Choice(string chapter, int skip = 0) => people.Site.Questions.OfType<SingleChoiceQuestion>()

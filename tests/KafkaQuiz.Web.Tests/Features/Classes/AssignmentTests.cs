@@ -309,7 +309,7 @@ public sealed class AssignmentTests : IAsyncLifetime
         await _instructor.OpenAsync(form);
         await _instructor.SubmitAsync(form, ("dueAt", InHours(4)));
         await _learner.OpenAsync($"{form}/members/{(await StandingAsync()).MemberId}");
-        Assert.Contains("자동 채점 점수가 100점으로 바뀜", _learner.Text, StringComparison.Ordinal);
+        Assert.Contains("자동 채점 점수가 100점으로 변경됨", _learner.Text, StringComparison.Ordinal);
         Assert.Contains("이유: 과제 설정이 바뀌어", _learner.Text, StringComparison.Ordinal);
     }
 
@@ -354,7 +354,7 @@ public sealed class AssignmentTests : IAsyncLifetime
 
         // Without it nobody could hand in late, whatever that is to earn.
         await _instructor.SubmitAsync(_class + "/assignments", ("closesAt", ""), ("weight", "1"), ("lateHours", "24"), ("latePercent", "90"));
-        Assert.Contains("늦은 제출 마감도 적어 주세요", _instructor.Page.QuerySelector("#closesAt-error")!.TextContent, StringComparison.Ordinal);
+        Assert.Contains("지각 제출 마감도 입력해야 합니다", _instructor.Page.QuerySelector("#closesAt-error")!.TextContent, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -366,7 +366,7 @@ public abstract partial class ExamTests(ClassPeople people)
             Assert.Equal(HttpStatusCode.OK, changed.StatusCode);
         Assert.Equal(100m, await ResultAsync(people[Who.Learner], assignment, made));
         await people[Who.Learner].OpenAsync($"/classes/{made.Class.Id}");
-        Assert.Contains("학습자가 보낸 증거", people[Who.Learner].Text, StringComparison.Ordinal);
+        Assert.Contains("학습자가 제출한 채점 근거", people[Who.Learner].Text, StringComparison.Ordinal);
         await people[Who.Instructor].OpenAsync($"/classes/{made.Class.Id}/grades");
         Assert.Contains("100†", people[Who.Instructor].Text, StringComparison.Ordinal);
     }

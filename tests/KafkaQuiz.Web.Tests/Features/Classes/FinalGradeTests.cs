@@ -37,7 +37,7 @@ public abstract class FinalGradeTests(ClassPeople people)
         Assert.Equal(("B", true), (row.GetProperty("letter").GetString(), row.GetProperty("boundaryTie").GetBoolean()));
 
         string own = $"/final-grades/{term.Member(Who.Classmate)}";
-        Assert.Contains("이유", await term.RefusedAsync(HttpMethod.Put, own, new { letter = "A" }), StringComparison.Ordinal);
+        Assert.Contains("사유", await term.RefusedAsync(HttpMethod.Put, own, new { letter = "A" }), StringComparison.Ordinal);
         Assert.Contains(
             "A, B, F, I", await term.RefusedAsync(HttpMethod.Put, own, new { letter = "Z", why = "오타" }), StringComparison.Ordinal);
         await term.Instructor.OpenAsync(term.Address + own);
@@ -130,7 +130,7 @@ public abstract class FinalGradeTests(ClassPeople people)
         Assert.Contains("바뀌었습니다", await term.RefusedAsync(HttpMethod.Post, Finalise, new { version = seen }), StringComparison.Ordinal);
         Assert.Contains("칸이 1개", await term.RefusedAsync(HttpMethod.Post, Finalise, new { }), StringComparison.Ordinal);
         await term.CallAsync(HttpMethod.Post, $"/assignments/{term.Made.Quiz.Id}/start", who: Who.Classmate);
-        Assert.Contains("풀고 있는", await term.RefusedAsync(HttpMethod.Post, Finalise, new { blanksAsZero = true }), StringComparison.Ordinal);
+        Assert.Contains("진행 중인 시도", await term.RefusedAsync(HttpMethod.Post, Finalise, new { blanksAsZero = true }), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -126,7 +126,7 @@ public sealed class LiveTests(ClassPeople people) : IClassFixture<ClassPeople>
         await assistant.OpenAsync(address + "/live");
         await assistant.SubmitAsync(address + "/messages", ("text", "아무도 고르지 않음"));
         Assert.Equal(HttpStatusCode.UnprocessableEntity, assistant.Status);
-        Assert.Contains("학습자를 골라", assistant.Text, StringComparison.Ordinal);
+        Assert.Contains("학습자를 선택해", assistant.Text, StringComparison.Ordinal);
         await assistant.SubmitAsync(address + "/messages", ("all", "1"), ("text", Text));
         Assert.Equal(address + "/live", assistant.Address);
         // Closing is for instructors.

@@ -52,6 +52,31 @@ public sealed class PracticalExamTests
     }
 
     [Fact]
+    public async Task An_exam_shows_no_time_estimate_no_advice_to_restart_and_no_kind_of_cluster_beside_its_score()
+    {
+        await using var room = await OpenAsync();
+        var learner = await room.EnrolAsync();
+        var browser = learner.Browser;
+        await PracticeSession.StartAsync(room.Site, Lab, browser);
+        await browser.OpenAsync($"/labs/{Lab}");
+        Assert.Contains("예상 소요 시간", browser.Page.QuerySelector(".lab-header")!.TextContent, StringComparison.Ordinal);
+        Assert.Contains("다시 시작", browser.Page.QuerySelector(".lab")!.TextContent, StringComparison.Ordinal);
+
+        var exam = await room.AssignAsync(new { what = $"lab:{Lab}", practicalExam = true, minutes = 10 });
+        var work = await BeginExamAsync(room, learner, exam);
+        await browser.SubmitAsync($"{work.Path}/evaluate");
+        Assert.DoesNotContain("예상 소요 시간", browser.Page.QuerySelector(".lab-header")!.TextContent, StringComparison.Ordinal);
+        Assert.DoesNotContain("다시 시작", browser.Page.QuerySelector(".lab")!.TextContent, StringComparison.Ordinal);
+
+        await IncidentPageTests.SolveAsync(room.Site, work);
+        await browser.SubmitAsync($"{work.Path}/evaluate");
+        room.Site.Time.Advance(TimeSpan.FromMinutes(11));
+        await browser.OpenAsync($"/classes/{room.ClassId}");
+        Assert.Matches(@"\d", browser.Page.QuerySelector(".work .badge.accent")!.TextContent);
+        Assert.DoesNotContain("연습 클러스터", browser.Page.QuerySelector(".work")!.TextContent, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Neither_earlier_practice_nor_work_after_the_time_limit_counts_and_there_is_no_second_attempt()
     {
         await using var room = await OpenAsync();
@@ -89,7 +114,7 @@ public sealed class PracticalExamTests
         Assert.Equal("시험을 보는 중입니다", browser.Page.QuerySelector(".next-step .eyebrow")!.TextContent);
         Assert.Equal("/labs/first-event", browser.Page.QuerySelector(".next-step a.primary")!.GetAttribute("href"));
         await browser.OpenAsync($"/classes/{room.ClassId}");
-        Assert.Contains("끝나는 시각", browser.Page.QuerySelector(".work")!.TextContent, StringComparison.Ordinal);
+        Assert.Contains("종료 시각", browser.Page.QuerySelector(".work")!.TextContent, StringComparison.Ordinal);
         Assert.Equal("이어서 풀기", browser.Page.QuerySelector(".work button")!.TextContent);
 
         room.Site.Time.Advance(TimeSpan.FromMinutes(10));
@@ -98,6 +123,52 @@ public sealed class PracticalExamTests
         Assert.NotNull(browser.Page.QuerySelector(".work a[href='/labs/first-event']"));
         await browser.OpenAsync("/");
         Assert.DoesNotContain("시험을 보는 중입니다", browser.Text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("at-once")]
+    [InlineData("by-hand")]
+    public async Task The_result_page_links_to_the_review_once_the_exam_is_over_and_released_and_offers_no_second_start(string release)
+    {
+        const string Review = $"a[href='/labs/{Lab}#review']";
+        await using var room = await OpenAsync();
+        var browser = (await room.EnrolAsync()).Browser;
+        var exam = await room.AssignAsync(new { what = $"lab:{Lab}", practicalExam = true, minutes = 10, release });
+        await CallAsync(browser, HttpMethod.Post, exam + "/start");
+        await browser.OpenAsync($"/classes/{room.ClassId}");
+        string result = browser.Page.QuerySelector(".work h3 a")!.GetAttribute("href")!;
+
+        await browser.OpenAsync(result);
+        Assert.Null(browser.Page.QuerySelector(Review));
+        Assert.Equal("이어서 풀기", browser.Page.QuerySelector("form[action$='/start'] button")!.TextContent);
+
+        room.Site.Time.Advance(TimeSpan.FromMinutes(10));
+        if (release == "by-hand")
+        {
+            await browser.OpenAsync(result);
+            Assert.Null(browser.Page.QuerySelector(Review));
+            await StatusAsync(room.Instructor, HttpMethod.Post, exam + "/release");
+        }
+
+        await browser.OpenAsync(result);
+        Assert.NotNull(browser.Page.QuerySelector(Review));
+        Assert.Null(browser.Page.QuerySelector("form[action$='/start']"));
+    }
+
+    [Fact]
+    public async Task An_untitled_exam_is_called_a_practical_exam_and_keeps_its_header_in_the_exported_gradebook()
+    {
+        await using var room = await OpenAsync();
+        var browser = (await room.EnrolAsync()).Browser;
+        await room.AssignAsync(new { what = $"lab:{Lab}", practicalExam = true, minutes = 10 });
+
+        await browser.OpenAsync($"/classes/{room.ClassId}");
+        string title = browser.Page.QuerySelector(".work h3")!.TextContent;
+        var export = new Uri($"/classes/{room.ClassId}/grades.csv", UriKind.Relative);
+        string file = await room.Instructor.Http.GetStringAsync(export, TestContext.Current.CancellationToken);
+
+        Assert.StartsWith("실기 시험: ", title, StringComparison.Ordinal);
+        Assert.Contains($"\"실습: {title["실기 시험: ".Length..]}\"", file, StringComparison.Ordinal);
     }
 
     [Fact]

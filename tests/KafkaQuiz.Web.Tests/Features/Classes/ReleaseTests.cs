@@ -142,7 +142,7 @@ public sealed class ReleaseTests
         var running = await BeginAsync(slow, exam);
 
         await room.Instructor.OpenAsync(page + "/overview");
-        Assert.Contains("그 시도가 끝나면", Confirmation(await room.Instructor.SubmitAsync(page + "/release")), StringComparison.Ordinal);
+        Assert.Contains("모두 제출하면", Confirmation(await room.Instructor.SubmitAsync(page + "/release")), StringComparison.Ordinal);
         Assert.Null(await ResultAsync(quick, exam));
 
         await room.SubmitAsync(slow, running);
@@ -151,7 +151,7 @@ public sealed class ReleaseTests
         Assert.Contains("결과를 공개했습니다", Confirmation(reloaded), StringComparison.Ordinal);
 
         await room.Instructor.OpenAsync(page);
-        Assert.Contains("모두에게 닫았습니다", Confirmation(await room.Instructor.SubmitAsync(page + "/close")), StringComparison.Ordinal);
+        Assert.Contains("모든 학습자의 과제를 마감했습니다", Confirmation(await room.Instructor.SubmitAsync(page + "/close")), StringComparison.Ordinal);
 
         static string Confirmation(IDocument shown) => shown.GetElementById("confirmation")!.TextContent;
     }

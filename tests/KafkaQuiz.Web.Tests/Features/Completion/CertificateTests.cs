@@ -48,7 +48,7 @@ public sealed class CertificateTests : IClassFixture<CertificateTests.PublicSite
     }
 
     [Theory]
-    [InlineData("", "이름을 적어 주세요")]
+    [InlineData("", "이름을 입력해 주세요")]
     [InlineData("김😀서연", "😀")]
     [InlineData("\u202E연서김", "U+202E")]
     public async Task A_name_that_the_certificate_cannot_show_comes_back_with_what_to_do(string name, string told)

@@ -34,7 +34,7 @@ public sealed class ClassCompletionTests(TestSite site) : IClassFixture<TestSite
         await TakeQuizAsync(player, right: false);
         await instructor.OpenAsync(address + "/completion?state=open");
         Assert.Contains("4장 퀴즈 70점 이상: 지금 0점", instructor.Text, StringComparison.Ordinal);
-        Assert.Contains("바꾼 조건은", instructor.Text, StringComparison.Ordinal);
+        Assert.Contains("변경한 조건은", instructor.Text, StringComparison.Ordinal);
         own.Time.Advance(RecordClassCompletions.Grace);
         await TakeQuizAsync(player, right: true);
         await learner.OpenAsync(address);
@@ -48,7 +48,7 @@ public sealed class ClassCompletionTests(TestSite site) : IClassFixture<TestSite
         await SetRuleAsync(instructor, address, ("chapter-5", "100"));
         own.Time.Advance(RecordClassCompletions.Grace);
         await instructor.OpenAsync(address + "/completion?state=done");
-        Assert.DoesNotContain("바꾼 조건은", instructor.Text, StringComparison.Ordinal);
+        Assert.DoesNotContain("변경한 조건은", instructor.Text, StringComparison.Ordinal);
         Assert.Contains(number, instructor.Text, StringComparison.Ordinal);
         var sheet = (await instructor.Http.GetStringAsync(new Uri(address + "/completion.csv", UriKind.Relative), Token)).Split('\n', StringSplitOptions.TrimEntries);
         Assert.EndsWith("\"남은 조건\",\"상태\"", sheet[0], StringComparison.Ordinal);
@@ -85,7 +85,7 @@ public sealed class ClassCompletionTests(TestSite site) : IClassFixture<TestSite
 
         await instructor.OpenAsync(address + "/completion");
         Assert.Contains("수료 1명 / 학습자 2명", instructor.Text, StringComparison.Ordinal);
-        Assert.Contains("9장 퀴즈 70점 이상: 아직 풀지 않음", instructor.Text, StringComparison.Ordinal);
+        Assert.Contains("9장 퀴즈 70점 이상: 미응시", instructor.Text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -116,7 +116,7 @@ public sealed class ClassCompletionTests(TestSite site) : IClassFixture<TestSite
         Assert.Contains("수료까지", learner.Text, StringComparison.Ordinal);
 
         await SetRuleAsync(instructor, address, ("by", "none"));
-        Assert.Contains("이 수업에는 수료가 없습니다.", instructor.Text, StringComparison.Ordinal);
+        Assert.Contains("이 수업은 수료 기능을 사용하지 않습니다.", instructor.Text, StringComparison.Ordinal);
         await site.PassAsync(await site.IdAsync(email));
         await CatchUpAsync(site);
         await learner.OpenAsync(address);

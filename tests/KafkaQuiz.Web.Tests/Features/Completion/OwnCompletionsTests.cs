@@ -104,7 +104,7 @@ public abstract class OwnCompletionsTests
         Assert.Equal([(first, "on-the-way", required - 1, false)], await OpenRowsAsync(manager, $"?state=on-the-way&to={then.AddDays(2):yyyy-MM-dd}"));
         await manager.OpenAsync("/completions?state=on-the-way");
         Assert.Contains($"조건 {required}개 중 {required - 1}개", manager.Text, StringComparison.Ordinal);
-        Assert.Contains("14일 넘게 쉼", manager.Text, StringComparison.Ordinal);
+        Assert.Contains("14일 넘게 학습 기록 없음", manager.Text, StringComparison.Ordinal);
         const string usual = "\"이름\",\"이메일\",\"수료 일시\",\"발급번호\",\"발급 일시\",\"취소 일시\"";
         string csv = await manager.Http.GetStringAsync(new Uri("/completions/csv", UriKind.Relative), Token);
         Assert.Contains(usual + ",\"학번·사번\",\"학과·부서\"\r\n", csv, StringComparison.Ordinal);

@@ -58,7 +58,7 @@ public sealed class ConsentTests(TestSite site) : IClassFixture<TestSite>
         var browser = site.Browser();
         await browser.OpenAsync("/privacy");
 
-        var readers = Assert.Single(browser.Page.QuerySelectorAll("main li"), line => line.TextContent.Contains("마지막으로 학습한 날", StringComparison.Ordinal));
+        var readers = Assert.Single(browser.Page.QuerySelectorAll("main li"), line => line.TextContent.Contains("마지막 학습일", StringComparison.Ordinal));
         Assert.Contains("교육 담당자", readers.TextContent, StringComparison.Ordinal);
         Assert.Contains("강사", readers.TextContent, StringComparison.Ordinal);
     }

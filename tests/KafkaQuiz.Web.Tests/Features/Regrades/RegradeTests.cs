@@ -34,7 +34,7 @@ public sealed class RegradeTests(TestSite site) : IClassFixture<TestSite>
         var administrator = await RoleSteps.BrowserAsync(site, Roles.Administrator);
 
         await administrator.OpenAsync($"/regrades/new?question={question.Id}");
-        Assert.Contains("오르는 답 1개, 내려가는 답 1개", administrator.Text, StringComparison.Ordinal);
+        Assert.Contains("상승 1건, 하락 1건", administrator.Text, StringComparison.Ordinal);
         Assert.True(await site.DatabaseAsync(database => database.Set<AccessRecord>().AnyAsync(look => look.Kind == AccessKind.Regrades && look.Subject == question.Id, Token)));
         await administrator.SubmitAsync("/regrades", ("why", "정답이 잘못되어 있었습니다"));
         var regrade = administrator.Address;
@@ -49,7 +49,7 @@ public sealed class RegradeTests(TestSite site) : IClassFixture<TestSite>
         var item = (await ReadAsync(learner, raised)).Items[0];
         Assert.Equal((then.ContentHash, true), (item.Variant.ContentHash, item.Judge().IsRight));
         await administrator.OpenAsync($"/regrades/new?question={question.Id}");
-        Assert.Contains("달라지는 것이 없습니다", administrator.Text, StringComparison.Ordinal);
+        Assert.Contains("점수 변동이 없습니다", administrator.Text, StringComparison.Ordinal);
 
         await administrator.OpenAsync(regrade);
         await administrator.SubmitAsync(regrade + "/undo");
@@ -289,10 +289,10 @@ public sealed class RegradeTests(TestSite site) : IClassFixture<TestSite>
         var assignment = new Assignment { Scope = "8", DueAt = site.Time.GetUtcNow().AddHours(-1), LateCredit = "24:50" };
         var member = await AssignAsync(teacher, id, assignment, attempt);
         var work = $"/classes/{assignment.ClassId}/assignments/{assignment.Id}/members/{member}";
-        await ReadsAsync(learner, work, ("늦게 내서 50점의 50%인 25점", "late, so 50% of 50: 25"));
+        await ReadsAsync(learner, work, ("지각 제출, 50점의 50%인 25점", "late, so 50% of 50: 25"));
 
         await RegradeAsync(await RoleSteps.BrowserAsync(site, Roles.Administrator), new { question = question.Id, why = "…" });
-        await ReadsAsync(learner, work, ("늦게 내서 100점의 50%인 50점", "late, so 50% of 100: 50"));
+        await ReadsAsync(learner, work, ("지각 제출, 100점의 50%인 50점", "late, so 50% of 100: 50"));
 
         using (var decided = await instructor.CallAsync(HttpMethod.Put, "/api/v1" + work, new { grade = "80", why = "결석계를 냈습니다" })) Assert.Equal(HttpStatusCode.NoContent, decided.StatusCode);
         await ReadsAsync(learner, work, ("홍길동 님이 80점으로 정했습니다. 이유: 결석계를 냈습니다", "홍길동 set the grade to 80. Reason: 결석계를 냈습니다"));
@@ -325,8 +325,8 @@ public sealed class RegradeTests(TestSite site) : IClassFixture<TestSite>
 
         await ReadsAsync(
             learner, $"/classes/{assignment.ClassId}/assignments/{assignment.Id}/members/{member}",
-            ("제때 제출, 100점", "submitted on time: 100"),
-            ("학습자가 보낸 증거", "Evidence sent by the learner"),
+            ("기한 내 제출, 100점", "submitted on time: 100"),
+            ("학습자가 제출한 채점 근거", "Evidence submitted by the learner"),
             ("재채점: 1 → 2. 이유: 검사가 틀렸습니다", "Regraded: 1 → 2. Reason: 검사가 틀렸습니다"));
     }
 

@@ -111,8 +111,8 @@ internal static class AdministrationEndpoints
     {
         ChangeRole.Outcome.NoSuchRole => T("역할은 learner, education-manager, instructor, administrator 중 하나입니다.", "The role must be learner, education-manager, instructor or administrator."),
         ChangeRole.Outcome.LastAdministrator => T(
-            "마지막 관리자입니다. 먼저 다른 관리자를 정하세요.", "This is the last administrator. Appoint another one first."),
-        _ => T("그런 사용자가 없습니다.", "There is no such user."),
+            "마지막 관리자입니다. 먼저 다른 관리자를 지정하세요.", "This is the last administrator. Appoint another one first."),
+        _ => T("사용자를 찾을 수 없습니다.", "There is no such user."),
     };
 
     private static async Task<RazorComponentResult> Page(

@@ -43,7 +43,7 @@ internal sealed class ChangeRole(KafkaQuizDbContext database, UserSessions sessi
         if (await database.UserRoles.Where(row => row.UserId == id).Select(row => row.RoleId).ToListAsync(cancellationToken) is [var held] && held == ids[role]) return Outcome.Done;
         // Who is new to a role reads where to begin.
         if (role == Roles.Instructor) mail.RoleChanged(user, "강사가 되었습니다. 이제 위쪽 메뉴의 ‘수업’에서 수업을 만들고 과제를 낼 수 있습니다.", "You are an instructor now. Create classes and assign work under “Classes” in the menu.");
-        else if (role == Roles.EducationManager) mail.RoleChanged(user, "교육 담당자가 되었습니다. 이제 위쪽 메뉴의 ‘수료 현황’에서 누가 수료했고 누가 아직 배우는 중인지 볼 수 있습니다.", "You are an education manager now. See who has completed the course and who is still in progress under “Completions” in the menu.");
+        else if (role == Roles.EducationManager) mail.RoleChanged(user, "교육 담당자가 되었습니다. 이제 위쪽 메뉴의 ‘수료 현황’에서 수료자와 학습 중인 학습자를 볼 수 있습니다.", "You are an education manager now. See who has completed the course and who is still in progress under “Completions” in the menu.");
         else mail.RoleChanged(user, $"역할이 바뀌었습니다: {RoleTexts.Korean(role)}", $"The role was changed: {role}");
         await database.UserRoles.Where(row => row.UserId == id).ExecuteDeleteAsync(cancellationToken);
         database.UserRoles.Add(new() { UserId = id, RoleId = ids[role] });

@@ -34,12 +34,12 @@ internal sealed class PrivacyNotice(Settings settings)
     [
         new(
             T("본인 확인과 로그인", "Identifying you and signing you in"),
-            T("이메일, 이름, 비밀번호(되돌릴 수 없게 바꾼 값), 로그인한 브라우저와 시각", "E-mail address, name, password (as a hash), browsers and times of signing in"),
+            T("이메일, 이름, 비밀번호(단방향 암호화), 로그인한 브라우저와 시각", "E-mail address, name, password (as a hash), sign-in browsers and times"),
             UntilDeleted),
         new(
             T("채점, 진도와 수료 확인", "Grading, progress and completion"),
-            T("문제의 답과 점수, 실습에서 적은 것과 채점할 때 본 클러스터의 상태", "Answers and points, what you write in labs and the state of your cluster when it was graded"),
-            T("계정을 삭제할 때까지. 고른 답과 점수는 그 뒤에도 이름 없는 통계로 남습니다", "Until you delete your account. Choices and points stay in statistics without your name")),
+            T("문제의 답과 점수, 실습에서 입력한 내용과 채점 시점의 클러스터 상태", "Answers and points, what you write in labs and the state of your cluster when it was graded"),
+            T("계정을 삭제할 때까지. 선택한 답과 점수는 그 뒤에도 익명 통계로 남습니다", "Until you delete your account. Choices and points stay in statistics without your name")),
     ];
 
     /// <summary>What the staff of a class sees of its learners.</summary>
@@ -48,8 +48,8 @@ internal sealed class PrivacyNotice(Settings settings)
         new(
             T("수업 운영과 성적 처리, 공지와 마감 알림", "Running the class and grading it; announcements and due reminders"),
             T(
-                "이름, 이메일, 학번, 학과, 분반과 조, 시험에서 더 받는 시간, 이 수업 과제의 답과 점수와 제출 시각, 시험을 푼 브라우저, 채운 수료 조건과 마지막으로 학습한 날, 지금 하고 있는 실습과 그 클러스터의 모습, 강사가 보낸 메시지, 공지를 본 시각과 마감 알림을 보낸 시각",
-                "Name, e-mail address, student number, department, section and team; extra time in exams; answers, points and times of this class's assignments; the browsers on which you sat its exams; requirements for completion that you meet, and when you last learned something; the lab you are working on and its cluster; messages from instructors; when you saw announcements and were reminded of due work"),
+                "이름, 이메일, 학번, 학과, 분반과 조, 시험 추가 시간, 이 수업 과제의 답과 점수와 제출 시각, 시험에 응시한 브라우저, 충족한 수료 조건과 마지막 학습일, 진행 중인 실습과 그 클러스터의 상태, 강사가 보낸 메시지, 공지를 본 시각과 마감 알림을 보낸 시각",
+                "Name, e-mail address, student number, department, section and team; extra time in exams; answers, points and times of this class's assignments; the browsers on which you sat its exams; completion requirements met and date of last activity; the lab you are working on and its cluster; messages from instructors; when you saw announcements and were reminded of due work"),
             KeptInClass + T(". 참여할 때 보존 기간을 안내한 수업은 그 기간을 따릅니다", ". A class that states a retention period when you join keeps its records for that period")),
     ];
 
@@ -62,7 +62,7 @@ internal sealed class PrivacyNotice(Settings settings)
         string period = T(
             $"기관이 기록을 보존하는 수업(명단이 있는 수업)에서는 나가거나 계정을 삭제한 뒤에도 이름, 학번, 이메일, 성적이 {recordYears}년 동안 남습니다",
             $"If the institution keeps this class's records, as it does for a class with a roster, your name, number, address and grades stay for {years} after you leave or delete your account");
-        if (ClassMonths > 0) period += T($". 수업을 보관한 뒤 {ClassMonths}개월이 먼저 지나면 그때 지웁니다",
+        if (ClassMonths > 0) period += T($". 수업을 보관한 뒤 {ClassMonths}개월이 먼저 지나면 그때 삭제합니다",
             $", but at most {Plural(ClassMonths, "month")} after the class is archived");
         return [OfClass[0] with { HowLong = period }];
     }
@@ -75,11 +75,11 @@ internal sealed class PrivacyNotice(Settings settings)
             foreach (var line in OfAccount.Concat(OfClass)) yield return line;
             yield return new(
                 T("수료증 발급과 확인", "Issuing and checking certificates"),
-                T("수료증에 적은 이름, 발급번호, 수료일", "The name on the certificate, its number, the completion date"),
+                T("수료증에 기재한 이름, 발급번호, 수료일", "The name on the certificate, its number, the completion date"),
                 UntilDeleted);
             yield return new(
-                T("개인정보 접근 기록", "A record of who looked at personal data"),
-                T("강사, 조교, 교육 담당자, 관리자의 이름과 언제 누구의 무엇을 보았는지", "Names of instructors, assistants, education managers and administrators, and whose data they looked at and when"),
+                T("개인정보 접근 기록", "Access log for personal data"),
+                T("강사, 조교, 교육 담당자, 관리자의 이름과 열람 일시, 열람 대상과 항목", "Names of instructors, assistants, education managers and administrators, and whose data they accessed and when"),
                 T($"{AccessMonths}개월", $"{AccessMonths} months"));
             if (settings.Oidc is not null)
             {
@@ -92,8 +92,8 @@ internal sealed class PrivacyNotice(Settings settings)
             if (TellsOthers)
             {
                 yield return new(
-                    T("조직의 다른 시스템에 학습 기록 알리기", "Telling other systems of the organisation about your learning"),
-                    T("이름 대신 쓰는 번호, 제출하고 통과하고 마친 것과 점수", "An id in place of your name; what you handed in, passed and completed, with points"),
+                    T("조직의 다른 시스템에 학습 기록 전송", "Sending learning records to the organisation's other systems"),
+                    T("이름을 대신하는 식별자, 제출·통과·완료 내역과 점수", "An id in place of your name; what you submitted, passed and completed, with points"),
                     T("받는 시스템이 정한 기간", "As long as those systems keep it"));
             }
 
@@ -103,8 +103,8 @@ internal sealed class PrivacyNotice(Settings settings)
                 T("브라우저에 저장한 쿠키와 그 브라우저에서 푼 기록", "A cookie in your browser and what you answered there"),
                 settings.GuestDays == 0
                     ? T("서버를 운영하는 동안", "As long as the server runs")
-                    : T($"{settings.GuestDays}일 동안 다시 오지 않으면 지웁니다",
-                        $"Deleted if you do not come back for {Plural(settings.GuestDays, "day")}"));
+                    : T($"{settings.GuestDays}일 동안 접속하지 않으면 삭제합니다",
+                        $"Deleted if you do not return for {Plural(settings.GuestDays, "day")}"));
         }
     }
 

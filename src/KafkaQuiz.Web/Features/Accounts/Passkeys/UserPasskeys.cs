@@ -83,7 +83,7 @@ internal sealed class UserPasskeys(
         if (await password.NeedsSignInAsync(http, user)) return new("", CurrentPassword.SignInAgain);
         if (user.PasswordHash is not null && !await password.IsRightOrRecentAsync(http, user, currentPassword, cancellationToken))
             return new("remove-password", CurrentPassword.Fault);
-        mail.Changed(user, $"패스키를 지웠습니다: {passkey.Name}", $"A passkey was removed: {passkey.Name}");
+        mail.Changed(user, $"패스키를 삭제했습니다: {passkey.Name}", $"A passkey was removed: {passkey.Name}");
         await users.RemovePasskeyAsync(user, passkey.CredentialId);
         return [];
     }

@@ -16,7 +16,7 @@ internal sealed class ChangePassword(
         var user = (await users.FindByIdAsync(http.User.UserId().ToString()))!;
         if (!await current.IsRightAsync(user, currentPassword)) return new("current", CurrentPassword.Fault);
         if (PasswordRules.Fault(newPassword ?? "", user.Email, user.DisplayName) is { } fault) return new("new", fault);
-        if (NormalPasswords.Normal(newPassword!) == NormalPasswords.Normal(currentPassword!)) return new("new", T("현재 비밀번호와 다른 비밀번호를 정하세요.", "The new password must differ from the current one."));
+        if (NormalPasswords.Normal(newPassword!) == NormalPasswords.Normal(currentPassword!)) return new("new", T("현재 비밀번호와 다른 비밀번호를 입력하세요.", "The new password must differ from the current one."));
 
         user.PasswordHash = users.PasswordHasher.HashPassword(user, newPassword!);
         mail.Changed(user, "비밀번호를 바꿨습니다.", "The password was changed.");

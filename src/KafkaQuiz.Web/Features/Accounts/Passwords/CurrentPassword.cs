@@ -14,7 +14,7 @@ internal sealed class CurrentPassword(UserManager<User> users, UserSessions sess
     public static string Fault => T("현재 비밀번호가 맞지 않습니다.", "The current password is incorrect.");
 
     public static string SignInAgain => T(
-        "비밀번호가 없는 계정은 로그인한 뒤 10분 안에만 이 작업을 할 수 있습니다. 다시 로그인해 주세요. LMS에서 들어왔다면 LMS에서 다시 열어 주세요.",
+        "비밀번호가 없는 계정은 로그인한 뒤 10분 안에만 이 작업을 할 수 있습니다. 다시 로그인해 주세요. LMS에서 접속했다면 LMS에서 다시 열어 주세요.",
         "An account without a password can do this only within 10 minutes of signing in. Sign in again, or open the site again from your LMS.");
 
     /// <summary>Checks that the owner is present: by the password or, for an account that has none, by a recent sign-in.</summary>

@@ -43,11 +43,11 @@ internal sealed class PasswordRules : IPasswordValidator<User>
         if (password.EnumerateRunes().Count() < MinLength)
             return T($"비밀번호가 너무 짧습니다. {MinLength}자 이상으로 정하세요.", $"Too short: use at least {MinLength} characters.");
         if (CommonPasswords.Contains(password))
-            return T("널리 쓰여 쉽게 뚫리는 비밀번호입니다. 다른 비밀번호를 정하세요.", "This password is too common. Choose a different one.");
+            return T("너무 흔한 비밀번호입니다. 다른 비밀번호를 입력하세요.", "This password is too common. Choose a different one.");
         if (password.Distinct().Count() < 4 || IsGuessable(password, email, displayName))
         {
             return T(
-                "이름, 이메일, 카프카 같은 단어에 몇 글자만 더한 비밀번호는 쉽게 추측됩니다. 다른 단어를 더하세요.",
+                "이름, 이메일, Kafka 같은 단어에 몇 글자만 더한 비밀번호는 쉽게 추측됩니다. 다른 단어를 더하세요.",
                 "This password is easy to guess: it is mostly your name, your e-mail address or words such as Kafka. Add other words.");
         }
 

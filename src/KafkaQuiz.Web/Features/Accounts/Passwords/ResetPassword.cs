@@ -12,7 +12,7 @@ internal sealed class ResetPassword(UserManager<User> users, UserSessions sessio
 {
     public async Task<FormErrors> HandleAsync(ResetPasswordForm form, CancellationToken cancellationToken)
     {
-        var expired = T("링크가 만료되었거나 이미 쓰였습니다. 새 링크를 요청하세요.", "The link has expired or has already been used. Request a new one.");
+        var expired = T("링크가 만료되었거나 이미 사용되었습니다. 새 링크를 요청하세요.", "The link has expired or has already been used. Request a new one.");
         if (await FindAsync(form) is not { } user) return new("", expired);
         if (PasswordRules.Fault(form.Password ?? "", user.Email, user.DisplayName) is { } fault) return new("password", fault);
 

@@ -22,9 +22,9 @@ internal sealed class DeleteAccount(
         var user = (await users.FindByIdAsync(http.User.UserId().ToString()))!;
         if (await password.CheckOwnerAsync(http, user, currentPassword, "delete-password") is { } refusal) return refusal;
         if ((await users.FindByAddressAsync(email))?.Id != user.Id)
-            return new("delete-email", T("확인을 위해 이 계정의 이메일을 그대로 적어 주세요.", "To confirm, enter this account's e-mail address."));
+            return new("delete-email", T("확인을 위해 이 계정의 이메일을 그대로 입력해 주세요.", "To confirm, enter this account's e-mail address."));
         if (await users.IsInRoleAsync(user, Roles.Administrator) && (await users.GetUsersInRoleAsync(Roles.Administrator)).Count == 1)
-            return new("", T("마지막 관리자입니다. 먼저 다른 관리자를 정하세요.", "This is the last administrator. Appoint another one first."));
+            return new("", T("마지막 관리자입니다. 먼저 다른 관리자를 지정하세요.", "This is the last administrator. Appoint another one first."));
 
         await signIn.SignOutAsync();
         await database.InOneTransactionAsync(

@@ -8,7 +8,7 @@ internal static class SignInTexts
     public static string WrongPassword => T("이메일이나 비밀번호가 맞지 않습니다.", "Incorrect e-mail address or password.");
 
     public static string WrongCode => T(
-        "코드가 맞지 않거나 이미 쓴 코드입니다. 앱에 새로 나온 코드를 적어 주세요.",
+        "코드가 맞지 않거나 이미 사용한 코드입니다. 앱에 새로 나온 코드를 입력해 주세요.",
         "The code is incorrect or has already been used. Enter the current code from your app.");
 
     public static string Locked => T(

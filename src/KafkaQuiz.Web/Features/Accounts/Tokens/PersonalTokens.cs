@@ -36,7 +36,7 @@ internal sealed class PersonalTokens(KafkaQuizDbContext database, TimeProvider t
         var days = wanted.Days ?? DefaultDays;
         if (name is null) errors["name"] = nameFault;
         if (scopes.Count == 0 || scopes.Count != wanted.Scopes!.Distinct().Count())
-            errors["scopes"] = T("권한을 read, write, admin 중에서 하나 이상 고르세요.", "Choose at least one of the scopes read, write and admin.");
+            errors["scopes"] = T("권한을 read, write, admin 중에서 하나 이상 선택하세요.", "Choose at least one of the scopes read, write and admin.");
         if (days is < 1 or > MaxDays) errors["days"] = T($"유효 기간은 1~{MaxDays}일입니다.", $"The lifetime must be 1 to {MaxDays} days.");
         if (errors.Count > 0) return (null, errors);
         if (await Standing(user).CountAsync(cancellationToken) >= MaxTokens)

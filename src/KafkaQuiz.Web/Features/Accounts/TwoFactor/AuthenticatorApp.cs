@@ -46,7 +46,7 @@ internal sealed class AuthenticatorApp(
         if (await password.CheckOwnerAsync(http, user, currentPassword, "password") is { } refusal) return (null, refusal);
         var typed = Visible.Code(code);
         if (!await codes.TakeAsync(users, user, typed))
-            return (null, new("code", T("코드가 맞지 않습니다. 휴대전화의 시각이 맞는지 확인하고 새 코드를 적어 주세요.", "The code is incorrect. Check the time on your phone and enter the current code.")));
+            return (null, new("code", T("코드가 맞지 않습니다. 휴대전화의 시각이 맞는지 확인하고 새 코드를 입력해 주세요.", "The code is incorrect. Check the time on your phone and enter the current code.")));
         var recovery = await ChangeAsync(
             http, user, "2단계 인증을 켰습니다.", "Two-factor authentication was turned on.",
             async () =>

@@ -84,7 +84,7 @@ internal static class EditorFields
 
     public static IEnumerable<EditorField> Image() =>
     [
-        new("figure", T("그림 경로 (비우면 그림을 뺍니다)", "Image path (clear it to remove the image)"), FieldType.Text),
+        new("figure", T("그림 경로 (비워 두면 그림을 삭제합니다)", "Image path (clear it to remove the image)"), FieldType.Text),
         new("figure-alt", T("그림 설명 (스크린 리더용)", "Image description (for screen readers)"), FieldType.Text),
     ];
 
@@ -104,7 +104,7 @@ internal static class EditorFields
         [
             Choices(),
             Shuffle(),
-            Scoring(AllOrNothing(""), ("right-minus-wrong", T("고른 정답 − 고른 오답", "Right minus wrong")), ("per-choice", T("선택지마다", "Per choice"))),
+            Scoring(AllOrNothing(""), ("right-minus-wrong", T("선택한 정답 − 선택한 오답", "Right minus wrong")), ("per-choice", T("선택지마다", "Per choice"))),
         ],
         QuestionKind.TrueFalse =>
         [
@@ -144,10 +144,10 @@ internal static class EditorFields
             {
                 Columns = [new("left", T("왼쪽", "Left"), FieldType.Text), new("right", T("오른쪽", "Right"), FieldType.Text), Why()],
             },
-            new("extra", T("짝이 없는 오른쪽 보기 (한 줄에 하나씩)", "Extra right-hand items without a match (one per line)"), FieldType.Lines),
+            new("extra", T("짝이 없는 오른쪽 항목 (한 줄에 하나씩)", "Extra right-hand items without a match (one per line)"), FieldType.Lines),
             Scoring(("", T("짝마다", "Per pair")), AllOrNothing("all-or-nothing")),
         ],
-        QuestionKind.Command => [Answers(), new("optional", T("있어도 되고 없어도 되는 옵션 (한 줄에 하나씩)", "Options that may be omitted (one per line)"), FieldType.Lines)],
+        QuestionKind.Command => [Answers(), new("optional", T("생략 가능한 옵션 (한 줄에 하나씩)", "Options that may be omitted (one per line)"), FieldType.Lines)],
         QuestionKind.Essay =>
         [
             new("rubric", T("채점 기준 (선택, 감점은 음수로)", "Rubric (optional; a deduction is negative)"), FieldType.Rows)
@@ -156,7 +156,7 @@ internal static class EditorFields
             },
             new("notes", T("채점자용 메모 (선택)", "Notes for markers (optional)"), FieldType.LongText)
             {
-                Help = T("학습자에게는 보이지 않습니다. 모범 답안을 보여 주려면 해설에 쓰세요.", "Learners never see them. A model answer for learners goes into the explanation."),
+                Help = T("학습자에게는 보이지 않습니다. 모범 답안을 보여 주려면 해설에 쓰세요.", "Learners cannot see these notes. To show them a model answer, put it in the explanation."),
             },
             new("lines", T("답안 칸의 줄 수 (기본 10줄)", "Lines for the answer (default 10)"), FieldType.Number),
         ],
@@ -172,7 +172,7 @@ internal static class EditorFields
             new("items", T("파티션 (한 줄에 하나씩)", "Partitions (one per line)"), FieldType.Lines),
             new("owners", T("컨슈머나 브로커 (한 줄에 하나씩)", "Consumers or brokers (one per line)"), FieldType.Lines),
             Select("rule", T("규칙", "Rule"), ("", T("아래의 정답대로", "Use the answer below")), ("range", "range"), ("round-robin", "round-robin"), ("balanced", "balanced")),
-            new("answer", T("정답 (규칙을 고르지 않았을 때)", "Answer, if no rule is chosen"), FieldType.Yaml) { Help = "orders-0: [C1]" },
+            new("answer", T("정답 (규칙을 선택하지 않았을 때)", "Answer, if no rule is chosen"), FieldType.Yaml) { Help = "orders-0: [C1]" },
         ],
     };
 
@@ -186,9 +186,9 @@ internal static class EditorFields
     private static EditorField Answers() => new("answers", T("정답 (한 줄에 하나씩)", "Correct answers (one per line)"), FieldType.Lines);
 
     private static EditorField Shuffle() =>
-        Select("shuffle", T("선택지 순서", "Choice order"), ("", T("섞기", "Shuffled")), ("false", T("쓴 순서대로", "As written")));
+        Select("shuffle", T("선택지 순서", "Choice order"), ("", T("섞기", "Shuffled")), ("false", T("입력한 순서대로", "As written")));
 
-    private static (string, string) AllOrNothing(string value) => (value, T("모두 맞아야 점수", "All or nothing"));
+    private static (string, string) AllOrNothing(string value) => (value, T("부분 점수 없음", "All or nothing"));
 
     private static EditorField Scoring(params (string, string)[] options) => Select("scoring", T("부분 점수", "Partial credit"), options);
 

@@ -107,7 +107,7 @@ internal sealed class EditorPages(BankAccess access, ReadBank read, SaveQuestion
             if (result.Status == SaveStatus.Conflict)
             {
                 errors[""] = T(
-                    "편집하는 동안 다른 사람이나 다른 탭에서 이 문제를 저장해서 저장하지 않았습니다. 아래의 차이를 반영한 뒤 다시 저장하세요.",
+                    "편집하는 동안 다른 사용자나 다른 탭에서 이 문제를 변경하여 저장하지 못했습니다. 아래의 변경 내용을 반영한 뒤 다시 저장하세요.",
                     "Nothing was saved: somebody else, or another tab, has saved this question. Merge the differences, then save again.");
                 state = state with { HasConflict = true, Revision = result.Stored!.Revision };
             }
@@ -125,7 +125,7 @@ internal sealed class EditorPages(BankAccess access, ReadBank read, SaveQuestion
     {
         if (QuestionYaml.Parse(yaml, out _) is not JsonObject tree)
         {
-            errors["image"] = T("YAML의 오류를 고친 뒤 그림을 올려 주세요.", "Correct the YAML before you add an image.");
+            errors["image"] = T("YAML의 오류를 수정한 뒤 그림을 올려 주세요.", "Correct the YAML before you add an image.");
             return yaml;
         }
 

@@ -58,7 +58,7 @@ public sealed record EditorState(OpenBank Bank, string Name, string Yaml, string
     /// <summary>What is said of a problem. A fix that is written as YAML does not help in the form, so the form leaves it out.</summary>
     internal string Describe(QuestionProblem problem)
     {
-        if (FindEmptyField(problem) is not null) return Language.T("내용을 입력하세요.", "Fill this in.");
+        if (FindEmptyField(problem) is not null) return Language.T("내용을 입력하세요.", "This field is required.");
         bool isYamlFix = problem.Fault.Fix?.En.Contains('`', StringComparison.Ordinal) == true;
         return Form is not null && isYamlFix ? problem.Fault.Message.Shown() : problem.Text.Shown();
     }

@@ -112,7 +112,7 @@ internal sealed class ManageLabs(KafkaQuizDbContext database, CurrentCourse cour
             },
             cancellationToken);
         if (isAdded) return (lab, []);
-        return (null, new("", T($"실습은 {MaxLabs}개까지 만들 수 있습니다. 쓰지 않는 실습을 지우세요.", $"You can have {MaxLabs} labs. Delete one that you do not use.")));
+        return (null, new("", T($"실습은 {MaxLabs}개까지 만들 수 있습니다. 사용하지 않는 실습을 삭제하세요.", $"You can have up to {MaxLabs} labs. Delete one that you no longer use.")));
     }
 
     public async Task<FormErrors> DeleteAsync(InstructorLab lab, CancellationToken cancellationToken)
@@ -120,7 +120,7 @@ internal sealed class ManageLabs(KafkaQuizDbContext database, CurrentCourse cour
         bool isDeleted = await database.InOneTransactionAsync(
             () => InstructorLabErasure.DeleteUnusedAsync(database, lab.Id, cancellationToken), cancellationToken);
         if (isDeleted) return [];
-        return new("", T("과제로 낸 실습은 지울 수 없습니다.", "A lab that an assignment uses cannot be deleted."));
+        return new("", T("과제로 낸 실습은 삭제할 수 없습니다.", "A lab cannot be deleted while an assignment uses it."));
     }
 
     public async Task<object> ExportAsync(Guid user, CancellationToken cancellationToken) =>

@@ -29,7 +29,7 @@ internal sealed class SolutionChecks(TimeSpan timeout) : IDisposable
             return
             [
                 T($"풀이가 {timeout.TotalSeconds:0}초 안에 끝나지 않았습니다. 끝나지 않는 명령이나 성립하지 않는 `wait`가 있는지 확인하세요.",
-                    $"The solution did not finish within {timeout.TotalSeconds:0} s. Look for an endless command or `wait`."),
+                    $"The solution did not finish within {timeout.TotalSeconds:0} s. Look for a command or `wait` that never finishes."),
             ];
         }
     }

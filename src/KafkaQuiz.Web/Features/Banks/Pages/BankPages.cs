@@ -24,7 +24,7 @@ internal sealed class BankPages(BankAccess access, ReadBank read, ManageBank man
     }
 
     public static FormErrors NotCopied() => new("question", T(
-        "코스에 없는 문제입니다. 4.3/idle-consumer처럼 id를 적어 주세요.", "The course has no such question. Enter an id such as 4.3/idle-consumer."));
+        "코스에 없는 문제입니다. 4.3/idle-consumer처럼 id를 입력해 주세요.", "The course has no such question. Enter an id such as 4.3/idle-consumer."));
 
     private static async Task<IResult> ListAsync(HttpContext http, BankAccess access, CancellationToken cancellationToken) =>
         new RazorComponentResult<BankListPage>(new { Banks = await access.ListAsync(http.User, cancellationToken) });

@@ -30,7 +30,7 @@ internal static class ExchangePages
     {
         var opened = access.Opened(bank);
         byte[] file = await ReadFileAsync(form, cancellationToken);
-        if (file.Length == 0) return Upload(opened, new("file", T("가져올 파일을 골라 주세요.", "Choose a file to import.")));
+        if (file.Length == 0) return Upload(opened, new("file", T("가져올 파일을 선택해 주세요.", "Choose a file to import.")));
 
         string action = form["do"].ToString();
         bool confirms = action is "publish" or "draft";

@@ -20,9 +20,9 @@ public sealed record AnnouncementForm(string? Title, string? Text, bool? ByMail)
         // It becomes the subject of a mail.
         var title = Title is null ? announcement.Title : string.Join(' ', Remark.Read(Title).Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
         var text = Text is null ? announcement.Text : Remark.Read(Text);
-        if (title.Length == 0) errors["title"] = T("제목을 적어 주세요.", "Enter a title.");
+        if (title.Length == 0) errors["title"] = T("제목을 입력해 주세요.", "Enter a title.");
         else if (Remark.Fault(title, ClassAnnouncement.TitleMaxLength) is { } fault) errors["title"] = fault;
-        if (text.Length == 0) errors["text"] = T("알릴 내용을 적어 주세요.", "Enter the text of the announcement.");
+        if (text.Length == 0) errors["text"] = T("공지 내용을 입력해 주세요.", "Enter the text of the announcement.");
         else if (Remark.Fault(text, ClassAnnouncement.TextMaxLength) is { } fault) errors["text"] = fault;
         if (errors.Count == 0) (announcement.Title, announcement.Text) = (title, text);
         return errors;

@@ -147,7 +147,7 @@ public sealed record AssignmentForm(
     internal FormErrors Fill(Assignment assignment, bool isNew, CourseContent content, TimeZoneInfo zone)
     {
         var errors = new FormErrors();
-        if (isNew && !FillWhat(assignment, content)) errors["what"] = T("과제로 낼 퀴즈나 실습을 목록에서 골라 주세요.", "Choose a chapter quiz or a lab to assign.");
+        if (isNew && !FillWhat(assignment, content)) errors["what"] = T("과제로 낼 퀴즈나 실습을 목록에서 선택해 주세요.", "Choose a chapter quiz or a lab to assign.");
         if (ClassForm.ReadOptional(Title ?? assignment.Title, out var fault) is { } title) assignment.Title = title;
         else errors["title"] = fault;
         var timesBefore = (assignment.DueAt, assignment.ClosesAt);
@@ -158,9 +158,9 @@ public sealed record AssignmentForm(
         // New times are the plan from now on, also after "Close now".
         if (timesBefore != (assignment.DueAt, assignment.ClosesAt)) assignment.ClosedEarlyAt = null;
         if (assignment.ClosesAt < assignment.DueAt)
-            errors["closesAt"] = T("늦은 제출은 마감 뒤에 끝나야 합니다. 받지 않으려면 비워 두세요.", "The late deadline must be after the due date. Leave it empty if you do not accept late work.");
+            errors["closesAt"] = T("지각 제출 마감은 마감 이후여야 합니다. 지각 제출을 받지 않으려면 비워 두세요.", "The late deadline must be after the due date. Leave it empty if you do not accept late work.");
         if (assignment.OpensAt >= (assignment.ClosesAt ?? DateTimeOffset.MaxValue))
-            errors["opensAt"] = T("시작이 마감보다 앞서야 합니다.", "The opening time must be before the due date.");
+            errors["opensAt"] = T("시작 일시는 마감 일시보다 빨라야 합니다.", "The opening time must be before the due date.");
         if (Attempts is not null) assignment.Attempts = Whole("attempts", Attempts, "번", 0, MostAttempts, errors) ?? 0;
         if (Counting is not null)
         {
@@ -172,14 +172,14 @@ public sealed record AssignmentForm(
         {
             if (TypedNumber.Read(Weight) is { } weight && weight is >= 0 and <= MostWeight && decimal.Round(weight, 2) == weight)
                 assignment.Weight = (int)(weight * Assignment.WeightUnit);
-            else errors["weight"] = T($"비중은 0에서 {MostWeight} 사이의 수이고 소수점 아래 두 자리까지 적을 수 있습니다.", $"The weight must be a number from 0 to {MostWeight}, with up to two decimal places.");
+            else errors["weight"] = T($"비중은 0에서 {MostWeight} 사이의 숫자로 소수 둘째 자리까지 입력할 수 있습니다.", $"The weight must be a number from 0 to {MostWeight}, with up to two decimal places.");
         }
 
         if (Late is not null)
         {
             assignment.LateCredit = Steps(errors);
             if (!MayTakeNoLateWork && assignment.LateCredit.Length > 0 && assignment.DueAt is not null && assignment.ClosesAt == assignment.DueAt)
-                errors.TryAdd("closesAt", T("늦은 제출의 점수 비율을 정했으니 늦은 제출 마감도 적어 주세요. 받지 않으려면 점수 비율을 비우세요.", "You set credit for late work, so also enter a late deadline. If you do not accept late work, clear the credit."));
+                errors.TryAdd("closesAt", T("지각 제출 인정 비율을 설정하려면 지각 제출 마감도 입력해야 합니다. 지각 제출을 받지 않으려면 인정 비율을 비워 두세요.", "You set credit for late work, so also enter a late deadline. If you do not accept late work, clear the credit."));
         }
 
         assignment.AlwaysCounts = AlwaysCounts ?? assignment.AlwaysCounts;
@@ -207,7 +207,7 @@ public sealed record AssignmentForm(
             return;
         }
 
-        if (IsPracticalExam == true) errors.TryAdd("minutes", T("실기 시험의 제한 시간을 적어 주세요.", "Enter the time limit of the practical exam."));
+        if (IsPracticalExam == true) errors.TryAdd("minutes", T("실기 시험의 제한 시간을 입력해 주세요.", "Enter the time limit of the practical exam."));
         assignment.Release = ResultRelease.AtOnce;
         (assignment.ReleaseAt, assignment.ScheduledReleaseAt, assignment.ReleaseRequestedAt) = (null, null, null);
     }
@@ -232,15 +232,15 @@ public sealed record AssignmentForm(
         // AssignmentSchedule works out the time of a new setting. EarlierRelease keeps results that are out released.
         if (before != (assignment.Release, assignment.ScheduledReleaseAt)) (assignment.ReleaseAt, assignment.ReleaseRequestedAt) = (null, null);
         if (assignment is { Release: ResultRelease.AtTime, ScheduledReleaseAt: null })
-            errors.TryAdd("releaseAt", T("결과를 공개할 시각을 적어 주세요.", "Enter when to release the results."));
+            errors.TryAdd("releaseAt", T("결과를 공개할 시각을 입력해 주세요.", "Enter when to release the results."));
         if (assignment is { Release: ResultRelease.WhenClosed, ClosesAt: null })
-            errors["release"] = T("마감이 없으면 ‘모두 마감된 뒤’가 오지 않습니다. 마감을 정하거나 다른 때를 골라 주세요.", "An assignment without a due date never closes. Set a due date, or choose another release option.");
+            errors["release"] = T("마감이 없는 과제에는 ‘모두 마감된 뒤’를 사용할 수 없습니다. 마감을 설정하거나 다른 공개 시점을 선택해 주세요.", "An assignment without a due date never closes. Set a due date, or choose another release option.");
     }
 
     private void FillOffline(Assignment assignment, FormErrors errors)
     {
         // The course has no name for it. It has a day at most: nothing opens or closes.
-        if (assignment.Title.Length == 0) errors.TryAdd("title", T("제목을 적어 주세요.", "Enter a title."));
+        if (assignment.Title.Length == 0) errors.TryAdd("title", T("제목을 입력해 주세요.", "Enter a title."));
         (assignment.OpensAt, assignment.ClosesAt) = (null, null);
         if (assignment.Release is not (ResultRelease.AtOnce or ResultRelease.ByHand))
             errors["release"] = T("오프라인 과제의 결과는 바로(at-once) 또는 직접(by-hand) 공개합니다.", "Results of offline work are released immediately (at-once) or manually (by-hand).");
@@ -256,7 +256,7 @@ public sealed record AssignmentForm(
         if (assignment.Title.Length == 0)
             assignment.Title = QuestionTexts.Shorten(lab.Title.Shown().ReplaceLineEndings(" "), User.DisplayNameMaxLength);
         if (!assignment.Accepts(LabEvidence.PracticeCluster))
-            errors.TryAdd("evidence", T("직접 만든 실습은 연습 클러스터에서만 채점합니다.", "A lab of your own is graded on a practice cluster only."));
+            errors.TryAdd("evidence", T("직접 만든 실습은 연습 클러스터에서만 채점합니다.", "Custom labs can only be graded on a practice cluster."));
     }
 
     /// <summary>
@@ -276,7 +276,7 @@ public sealed record AssignmentForm(
         if (accepted.Count == 0 || accepted.Exists(name => !kinds.Any(kind => AssignmentTexts.Key(kind) == name)))
         {
             errors["evidence"] = T(
-                "practice-cluster, own-cluster, self-reported 가운데 하나 이상을 골라 주세요.", "Choose at least one of practice-cluster, own-cluster and self-reported.");
+                "practice-cluster, own-cluster, self-reported 가운데 하나 이상을 선택해 주세요.", "Choose at least one of practice-cluster, own-cluster and self-reported.");
             return;
         }
 
@@ -307,7 +307,7 @@ public sealed record AssignmentForm(
         if (typed is null || (now is not null && typed == ClassTime.Write(now, zone))) return now;
         if (string.IsNullOrWhiteSpace(typed)) return null;
         var read = ClassTime.Read(typed, zone);
-        if (read is null) errors[field] = T("날짜와 시각을 2027-03-02 23:59처럼 적어 주세요.", "Enter a date and time such as 2027-03-02 23:59.");
+        if (read is null) errors[field] = T("날짜와 시각을 2027-03-02 23:59처럼 입력해 주세요.", "Enter a date and time such as 2027-03-02 23:59.");
         return read;
     }
 
@@ -321,7 +321,7 @@ public sealed record AssignmentForm(
     {
         if (string.IsNullOrWhiteSpace(typed)) return null;
         if (TypedNumber.Whole(typed, unit) is { } number && number >= least && number <= most) return number;
-        errors[field] = T($"{least}에서 {most} 사이의 정수를 적어 주세요.", $"Enter a whole number from {least} to {most}.");
+        errors[field] = T($"{least}에서 {most} 사이의 정수를 입력해 주세요.", $"Enter a whole number from {least} to {most}.");
         return null;
     }
 
@@ -331,11 +331,11 @@ public sealed record AssignmentForm(
         foreach (var (hours, percent) in Late!.Where(step => !string.IsNullOrWhiteSpace(step.Hours) || !string.IsNullOrWhiteSpace(step.Percent)))
         {
             if (Whole("late", hours ?? "", "시간", 1, MostHours, errors) is { } until && Whole("late", percent ?? "", "%", 0, 100, errors) is { } left) steps.Add((until, left));
-            else errors.TryAdd("late", T("단계마다 시간과 점수를 모두 적어 주세요.", "Enter both the hours and the percentage for each step."));
+            else errors.TryAdd("late", T("구간마다 시간과 인정 비율을 모두 입력해 주세요.", "Enter both the hours and the percentage for each step."));
         }
 
         if (steps.Count > LateCredit.MostSteps || steps.DistinctBy(step => step.Hours).Count() < steps.Count)
-            errors["late"] = T($"시간이 서로 다른 단계를 {LateCredit.MostSteps}개까지 둘 수 있습니다.", $"You can add up to {LateCredit.MostSteps} steps, each with a different number of hours.");
+            errors["late"] = T($"구간은 {LateCredit.MostSteps}개까지 추가할 수 있으며 시간이 서로 달라야 합니다.", $"You can add up to {LateCredit.MostSteps} steps, each with a different number of hours.");
         return LateCredit.Write(steps);
     }
 }

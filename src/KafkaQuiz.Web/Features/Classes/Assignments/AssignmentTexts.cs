@@ -13,7 +13,15 @@ namespace KafkaQuiz.Web.Features.Classes.Assignments;
 internal static class AssignmentTexts
 {
     /// <summary>The instructor's title, else what the course calls it.</summary>
-    public static string Title(Assignment assignment, CourseContent content) =>
+    public static string Title(Assignment assignment, CourseContent content)
+    {
+        if (assignment.Title.Length > 0 || !assignment.IsPracticalExam()) return ColumnTitle(assignment, content);
+        string lab = content.Lab(assignment.Scope)?.Title.Shown() ?? assignment.Scope;
+        return T($"실기 시험: {lab}", $"Practical exam: {lab}");
+    }
+
+    /// <summary>The header in an exported gradebook. Scripts read it, so an untitled practical exam keeps the header of a lab.</summary>
+    public static string ColumnTitle(Assignment assignment, CourseContent content) =>
         assignment.Title.Length > 0 ? assignment.Title
         : assignment.Kind == AssignmentKind.Quiz ? Composed(QuizPlan.Read(assignment.Questions).Count)
         : Natural(assignment.Kind, assignment.Scope, content);
@@ -35,7 +43,7 @@ internal static class AssignmentTexts
     {
         AttemptCounting.Last => T("마지막 시도", "Last attempt"),
         AttemptCounting.Mean => T("모든 시도의 평균", "Average of all attempts"),
-        _ => T("점수가 가장 높은 시도", "Best attempt"),
+        _ => T("최고 점수 시도", "Best attempt"),
     };
 
     public static string Key(AttemptCounting counting) => counting switch
@@ -50,9 +58,9 @@ internal static class AssignmentTexts
     public static string Of(ResultRelease release) => release switch
     {
         ResultRelease.WhenClosed => T("모두 마감된 뒤", "After it closes for everybody"),
-        ResultRelease.AtTime => T("정한 시각에", "At a set time"),
-        ResultRelease.ByHand => T("내가 공개할 때", "When I release them"),
-        _ => T("제출하면 바로", "Immediately after submission"),
+        ResultRelease.AtTime => T("지정한 시각에", "At a set time"),
+        ResultRelease.ByHand => T("수동 공개", "Manually"),
+        _ => T("제출 즉시", "Immediately after submission"),
     };
 
     public static string Key(ResultRelease release) => release switch
@@ -65,8 +73,8 @@ internal static class AssignmentTexts
 
     public static string Of(LabEvidence evidence) => evidence switch
     {
-        LabEvidence.OwnCluster => T("서버가 읽은 학습자의 클러스터", "The learner's cluster, read by the server"),
-        LabEvidence.SelfReported => T("학습자가 보낸 증거", "Evidence sent by the learner"),
+        LabEvidence.OwnCluster => T("학습자의 클러스터(서버가 조회)", "The learner's cluster, read by the server"),
+        LabEvidence.SelfReported => T("학습자가 제출한 채점 근거", "Evidence submitted by the learner"),
         _ => T("연습 클러스터", "Practice cluster"),
     };
 

@@ -90,7 +90,7 @@ internal sealed class EditAssignment(
         }
 
         return await Untouched(id).ExecuteDeleteAsync(cancellationToken) == 1 ? assignment : new FormErrors("", T(
-            "이미 시작한 학습자가 있어 지울 수 없습니다. 성적에서 빼려면 비중을 0으로 바꾸세요.", "Learners have already started this assignment, so it cannot be deleted. Set its weight to 0 to exclude it from the grades."));
+            "이미 시작한 학습자가 있어 삭제할 수 없습니다. 성적에서 빼려면 비중을 0으로 바꾸세요.", "Learners have already started this assignment, so it cannot be deleted. Set its weight to 0 to exclude it from the grades."));
     }
 
     /// <summary>
@@ -138,7 +138,7 @@ internal sealed class EditAssignment(
     }
 
     private FormErrors WouldEnd(Assignment assignment, int attempts) => new(assignment.ClosesAt <= time.GetUtcNow() ? "dueAt" : "minutes", T(
-        $"이대로 저장하면 지금 풀고 있는 {attempts}명의 답이 바로 제출됩니다. 시각을 확인하세요. 정말 끝내려면 ‘지금 닫기’를 누르세요.",
+        $"이대로 저장하면 응시 중인 {attempts}명의 답이 바로 제출됩니다. 시각을 확인하세요. 모두 종료하려면 ‘지금 마감’을 누르세요.",
         $"Saving would immediately submit {(attempts == 1 ? "an attempt" : $"{attempts} attempts")} in progress. Check the time. To end them all, use “Close now”."));
 
     private async Task<Assignment> NewAsync(Guid classId, CancellationToken cancellationToken)

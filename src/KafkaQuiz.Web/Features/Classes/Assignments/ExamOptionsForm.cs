@@ -42,7 +42,7 @@ public sealed record ExamOptionsForm(string? AccessCode, string? Group, string? 
         if (group.Length > User.DisplayNameMaxLength || team.Length > User.DisplayNameMaxLength)
         {
             errors["audience"] = T(
-                $"이름이 {User.DisplayNameMaxLength}자를 넘는 분반이나 조는 대상으로 정할 수 없습니다.",
+                $"이름이 {User.DisplayNameMaxLength}자를 넘는 분반이나 조는 대상으로 지정할 수 없습니다.",
                 $"An assignment cannot be limited to a section or team whose name is longer than {User.DisplayNameMaxLength} characters.");
             return;
         }
@@ -62,12 +62,12 @@ public sealed record ExamOptionsForm(string? AccessCode, string? Group, string? 
         }
         else if (assignment.Kind is AssignmentKind.Lab or AssignmentKind.Offline && !assignment.IsPracticalExam())
         {
-            errors["accessCode"] = T("응시 코드는 퀴즈와 실기 시험에만 정할 수 있습니다.", "Only a quiz or a practical exam can have an access code.");
+            errors["accessCode"] = T("응시 코드는 퀴즈와 실기 시험에만 설정할 수 있습니다.", "Only a quiz or a practical exam can have an access code.");
         }
         else if (code.Length is < MinCodeLength or > Assignment.AccessCodeMaxLength || code.Any(char.IsControl))
         {
             errors["accessCode"] = T(
-                $"응시 코드는 {MinCodeLength}자에서 {Assignment.AccessCodeMaxLength}자까지 한 줄로 적어 주세요.",
+                $"응시 코드는 {MinCodeLength}자에서 {Assignment.AccessCodeMaxLength}자까지 한 줄로 입력해 주세요.",
                 $"The access code must be a single line of {MinCodeLength} to {Assignment.AccessCodeMaxLength} characters.");
         }
         else

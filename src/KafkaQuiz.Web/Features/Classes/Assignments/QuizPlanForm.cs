@@ -63,7 +63,7 @@ public sealed record QuizPlanForm(
         foreach (var (scope, count) in Parts.Where(part => !string.IsNullOrWhiteSpace(part.Count)))
         {
             if (TypedNumber.Whole(count!) is not { } number || number is < 0 or > QuizPlan.MostQuestions)
-                return Wrong(errors, T($"{scope}: 0에서 {QuizPlan.MostQuestions} 사이의 정수를 적어 주세요.", $"{scope}: enter a whole number from 0 to {QuizPlan.MostQuestions}."));
+                return Wrong(errors, T($"{scope}: 0에서 {QuizPlan.MostQuestions} 사이의 정수를 입력해 주세요.", $"{scope}: enter a whole number from 0 to {QuizPlan.MostQuestions}."));
             if (number > 0) parts.Add(new(scope, number));
         }
 
@@ -71,11 +71,11 @@ public sealed record QuizPlanForm(
         foreach (var (entry, typed) in TypedPoints)
         {
             if (!Picked.Contains(entry) && !parts.Exists(part => part.Scope == entry))
-                return Wrong(errors, T($"'{entry}'에 배점을 적었지만 퀴즈에 넣지 않았습니다.", $"'{entry}' has points but is not in the quiz."));
+                return Wrong(errors, T($"'{entry}'에 배점을 입력했지만 퀴즈에 포함되어 있지 않습니다.", $"'{entry}' has points but is not in the quiz."));
             if (TypedNumber.Points(typed!) is not { } set || set is <= 0 or > MaxPoints || decimal.Round(set, 2) != set)
             {
                 return Wrong(errors, T(
-                    $"{entry}: 배점은 0.01에서 {MaxPoints} 사이이고 소수점 아래 두 자리까지 적을 수 있습니다.",
+                    $"{entry}: 배점은 0.01에서 {MaxPoints} 사이이고 소수 둘째 자리까지 입력할 수 있습니다.",
                     $"{entry}: points must be a number from 0.01 to {MaxPoints}, with up to two decimal places."));
             }
 
@@ -98,12 +98,12 @@ public sealed record QuizPlanForm(
         if (plan.Kinds.FirstOrDefault(name => !QuestionKinds.TryParse(name, out _)) is { } kind)
             return Wrong(errors, T($"'{kind}' 유형은 없습니다.", $"There is no question type '{kind}'."));
         if (plan.Count is 0 or > QuizPlan.MostQuestions)
-            return Wrong(errors, T($"문제를 1개에서 {QuizPlan.MostQuestions}개까지 골라 주세요.", $"Choose 1 to {QuizPlan.MostQuestions} questions."));
+            return Wrong(errors, T($"문제를 1개에서 {QuizPlan.MostQuestions}개까지 선택해 주세요.", $"Choose 1 to {QuizPlan.MostQuestions} questions."));
         int found = ComposedQuiz.Draw(content, plan, 0).Count;
         if (found < plan.Count)
         {
             return Wrong(errors, T(
-                $"고른 범위에서 조건에 맞는 문제는 {found}개뿐입니다. 수를 줄이거나 다른 절을 더하세요.",
+                $"선택한 범위에서 조건에 맞는 문제는 {found}개뿐입니다. 수를 줄이거나 다른 절을 추가하세요.",
                     $"Your selection has only {Plural(found, "question")}. Reduce the number or add more sections."));
         }
 

@@ -85,13 +85,13 @@ internal sealed class ReopenAttempt(ClassAccess access, KafkaQuizDbContext datab
         if (!assigned.HeldBack || !(assigned.AwaitsMarking || assignment.HoldsResults(now)))
         {
             return new("", T(
-                "학습자가 결과를 볼 수 있는 시도라 다시 열 수 없습니다. 대신 추가 시도를 주세요.", "The learner can see the results of this attempt, so it cannot be reopened. Give them an extra attempt instead."));
+                "학습자가 결과를 볼 수 있는 시도라 다시 열 수 없습니다. 대신 추가 시도를 부여하세요.", "The learner can see the results of this attempt, so it cannot be reopened. Give them an extra attempt instead."));
         }
 
         if (another == AssignedStart.Running) return new("", T("이 학습자는 이미 다른 시도를 풀고 있습니다.", "This learner is already working on another attempt."));
-        if (form.Minutes is < 0 or > MostMinutes) return new("minutes", T($"0에서 {MostMinutes} 사이의 정수를 적어 주세요.", $"Enter a whole number from 0 to {MostMinutes}."));
+        if (form.Minutes is < 0 or > MostMinutes) return new("minutes", T($"0에서 {MostMinutes} 사이의 정수를 입력해 주세요.", $"Enter a whole number from 0 to {MostMinutes}."));
         return form.Minutes is null or 0 && left < TimeSpan.FromMinutes(1)
-            ? new("minutes", T("제출될 때 남은 시간이 없었습니다. 몇 분을 더 줄지 적어 주세요.", "No time was left when the attempt was submitted. Enter how many minutes to add."))
+            ? new("minutes", T("제출될 때 남은 시간이 없었습니다. 추가 시간을 입력해 주세요.", "No time was left when the attempt was submitted. Enter how many minutes to add."))
             : [];
     }
 }

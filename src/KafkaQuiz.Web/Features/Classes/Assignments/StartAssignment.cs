@@ -45,9 +45,9 @@ internal sealed class StartAssignment(
         if (!seat.Sees(assignment, hasWork)) return default;
         if (!assignment.IsPracticalExam() && Elsewhere(assignment) is { } elsewhere) return elsewhere;
         if (seat.Class.FinalisedAt is not null)
-            return new FormErrors("", T("성적이 확정된 수업입니다. 과제를 더 받지 않습니다.", "The grades are finalised, so this class no longer accepts submissions."));
+            return new FormErrors("", T("성적이 확정된 수업입니다. 더 이상 제출할 수 없습니다.", "The grades are finalised, so this class no longer accepts submissions."));
         if (seat.Class.ArchivedAt is not null)
-            return new FormErrors("", T("보관한 수업입니다. 과제를 더 받지 않습니다.", "This class is archived and no longer accepts submissions."));
+            return new FormErrors("", T("보관한 수업입니다. 더 이상 제출할 수 없습니다.", "This class is archived and no longer accepts submissions."));
         if (assignment.IsPracticalExam())
         {
             var reason = seat.IsStaff ? null : LearnerRefusal(assignment, member, accessCode);
@@ -84,7 +84,7 @@ internal sealed class StartAssignment(
     {
         if (assignment.Kind == AssignmentKind.Lab) return new BegunWork(null, assignment.Scope);
         if (assignment.Kind != AssignmentKind.Offline) return null;
-        return new FormErrors("", T("오프라인 과제라 여기에서 시작할 것이 없습니다. 점수가 나오면 수업 화면에 나타납니다.", "This is an offline assignment, so there is nothing to start here. Your grade will appear on the class page."));
+        return new FormErrors("", T("오프라인 과제는 온라인으로 응시하지 않습니다. 점수는 채점 후 수업 화면에 표시됩니다.", "This is an offline assignment, so there is nothing to start here. Your grade will appear on the class page."));
     }
 
     /// <summary>An attempt with the questions of a quiz.</summary>

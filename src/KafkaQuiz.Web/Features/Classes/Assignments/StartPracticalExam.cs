@@ -28,7 +28,7 @@ internal sealed class StartPracticalExam(KafkaQuizDbContext database, LabSession
         if (current?.Session.Id == sessionId)
             return new BegunWork(null, assignment.Scope);
         if (current?.Exam is { IsRunning: true })
-            return new FormErrors("", T("이 실습으로 치르는 다른 시험이 진행 중입니다.", "You are taking another exam on this lab."));
+            return new FormErrors("", T("같은 실습의 다른 실기 시험에 응시 중입니다.", "You are already taking another exam that uses this lab."));
 
         var standing = await database.Set<AssignmentStanding>().AsNoTracking()
             .SingleOrDefaultAsync(row => row.AssignmentId == assignment.Id && row.MemberId == member.Id, cancellationToken);

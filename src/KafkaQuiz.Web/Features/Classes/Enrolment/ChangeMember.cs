@@ -82,7 +82,7 @@ internal sealed class ChangeMember(
 
     /// <summary>Why nothing is written about somebody whose data was erased.</summary>
     internal static FormErrors Erased() => new("", T(
-        "개인정보가 지워진 학습자입니다. 점수만 이름 없이 남아 있고 바꿀 수 없습니다.", "This learner's personal data was erased. Only anonymous results remain, and they cannot be changed."));
+        "개인정보가 삭제된 학습자입니다. 익명 처리된 점수만 남아 있으며 수정할 수 없습니다.", "This learner's personal data was erased. Only anonymous results remain, and they cannot be changed."));
 
     /// <summary>The roster entry without an account that has the number which a learner was just given.</summary>
     private async Task<MemberEntry?> FreeEntryAsync(ClassMember member, CancellationToken cancellationToken)
@@ -121,7 +121,7 @@ internal sealed class ChangeMember(
     {
         var known = new KnownMembers(await members.OfAsync(member.ClassId, cancellationToken));
         if (!known.WithNumber(member.StudentNumber).Exists(entry => entry.Member.Id != member.Id && entry.Member.RemovedAt is null)) return [];
-        return new("verified", T("같은 학번의 구성원이 있습니다. 둘을 합치거나 학번을 고치세요.", "Another member has this student number. Merge the two members, or correct the number."));
+        return new("verified", T("같은 학번의 구성원이 있습니다. 둘을 합치거나 학번을 수정하세요.", "Another member has this student number. Merge the two members, or correct the number."));
     }
 
     private Task<ClassMember?> FindAsync(Guid classId, Guid id, CancellationToken cancellationToken) =>
@@ -132,7 +132,7 @@ internal sealed class ChangeMember(
     {
         if (before == ClassRole.Instructor && member.Role != ClassRole.Instructor && await IsLastInstructorAsync(member, cancellationToken)) return LastInstructor();
         if (before == ClassRole.Instructor || member.Role != ClassRole.Instructor || await MayTeachAsync(member, cancellationToken)) return [];
-        return new("role", T("강사로 정하려면 먼저 관리자가 이 계정에 강사 역할을 주어야 합니다.", "An administrator must first give this account the instructor role."));
+        return new("role", T("강사로 지정하려면 먼저 관리자가 이 계정에 강사 역할을 부여해야 합니다.", "An administrator must first give this account the instructor role."));
     }
 
     private async Task<bool> IsLastInstructorAsync(ClassMember member, CancellationToken cancellationToken) =>
@@ -146,5 +146,5 @@ internal sealed class ChangeMember(
         select role.Name).AnyAsync(name => name == Roles.Instructor || name == Roles.Administrator, cancellationToken);
 
     private static FormErrors LastInstructor() =>
-        new("", T("이 수업의 유일한 강사입니다. 먼저 다른 강사를 정하세요.", "This is the only instructor of the class. Appoint another one first."));
+        new("", T("이 수업의 유일한 강사입니다. 먼저 다른 강사를 지정하세요.", "This is the only instructor of the class. Appoint another one first."));
 }

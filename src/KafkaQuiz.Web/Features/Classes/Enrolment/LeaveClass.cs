@@ -32,7 +32,7 @@ internal sealed class LeaveClass(
                 var works = database.Set<AssignedAttempt>().Where(work => work.MemberId == member.Id);
                 // Nothing is handed in to an archived class, so that nobody can be asked to.
                 if (seat.Class.ArchivedAt is null && await works.AnyAsync(work => work.HandedInAt == null, cancellationToken))
-                    return new FormErrors("", T("풀고 있는 과제가 있습니다. 먼저 제출한 뒤에 나가세요.", "You have an assignment in progress. Submit it before you leave."));
+                    return new FormErrors("", T("진행 중인 과제가 있습니다. 먼저 제출한 뒤에 나가세요.", "You have an assignment in progress. Submit it before you leave."));
                 // What came of these is not told by leaving: others may still be at the same exam. Among them may be one that nobody handed in before the class was archived. It would
                 // be the learner's own then, who could hand it in and read what is right.
                 var now = time.GetUtcNow();

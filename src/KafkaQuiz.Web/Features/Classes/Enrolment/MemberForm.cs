@@ -59,7 +59,7 @@ public sealed record MemberForm(string? Role, string? Name, string? StudentNumbe
         if (!string.IsNullOrWhiteSpace(CertificateName) || DeclineCertificateName == true) member.RequestedCertificateName = "";
         if (TimeFactor is not { } factor) return errors;
         if (factor is >= 1 and <= MostTime && decimal.Round(factor, 2) == factor) member.MoreTime = (int)((factor - 1) * 100);
-        else errors["timeFactor"] = T($"1에서 {MostTime} 사이의 수를 1.5처럼 적어 주세요.", $"Enter a number from 1 to {MostTime}, such as 1.5.");
+        else errors["timeFactor"] = T($"1에서 {MostTime} 사이의 숫자를 1.5처럼 입력해 주세요.", $"Enter a number from 1 to {MostTime}, such as 1.5.");
         return errors;
     }
 
@@ -77,7 +77,7 @@ public sealed record MemberForm(string? Role, string? Name, string? StudentNumbe
     {
         var number = ClassForm.ReadOptional(TypedText.Plain(typed ?? ""), out fault);
         if (number is null || number.Length <= ClassMember.StudentNumberMaxLength) return number;
-        fault = T($"학번은 {ClassMember.StudentNumberMaxLength}자까지 적을 수 있습니다.", $"A student number can have up to {ClassMember.StudentNumberMaxLength} characters.");
+        fault = T($"학번은 {ClassMember.StudentNumberMaxLength}자까지 입력할 수 있습니다.", $"A student number can have up to {ClassMember.StudentNumberMaxLength} characters.");
         return null;
     }
 }

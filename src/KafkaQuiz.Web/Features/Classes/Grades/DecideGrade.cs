@@ -75,7 +75,7 @@ internal sealed class DecideGrade(ClassAccess access, KafkaQuizDbContext databas
         {
             if (string.IsNullOrWhiteSpace(form.Grade)) standing.Given = null;
             else if (TypedGrade.Read(form.Grade, outOf) is { } grade) standing.Given = grade;
-            else errors["grade"] = T($"0에서 {outOf:0.##} 사이의 점수를 적어 주세요. 비우면 자동 채점 점수로 돌아갑니다.", $"Enter a grade from 0 to {outOf:0.##}, or leave it empty to use the calculated grade.");
+            else errors["grade"] = T($"0에서 {outOf:0.##} 사이의 점수를 입력해 주세요. 비워 두면 자동 채점 점수로 돌아갑니다.", $"Enter a grade from 0 to {outOf:0.##}, or leave it empty to use the calculated grade.");
         }
 
         standing.Excused = form.Excused ?? standing.Excused;
@@ -83,18 +83,18 @@ internal sealed class DecideGrade(ClassAccess access, KafkaQuizDbContext databas
         if (Remark.Fault(standing.Comment, AssignmentStanding.CommentMaxLength) is { } comment) errors["comment"] = comment;
         if (form.DueAt is not null) Extension.Fill(standing, form.DueAt, assignment, zone, errors);
         standing.MoreAttempts = form.MoreAttempts ?? standing.MoreAttempts;
-        if (standing.MoreAttempts is < 0 or > MostAttempts) errors["moreAttempts"] = T($"0에서 {MostAttempts} 사이의 정수를 적어 주세요.", $"Enter a whole number from 0 to {MostAttempts}.");
+        if (standing.MoreAttempts is < 0 or > MostAttempts) errors["moreAttempts"] = T($"0에서 {MostAttempts} 사이의 정수를 입력해 주세요.", $"Enter a whole number from 0 to {MostAttempts}.");
         // What was given bit by bit may be more than can be typed here, and stays.
         if (form.MoreMinutes is { } minutes && minutes != standing.MoreMinutes)
         {
             standing.MoreMinutes = minutes;
-            if (minutes is < 0 or > MostMinutes) errors["moreMinutes"] = T($"0에서 {MostMinutes} 사이의 정수를 적어 주세요.", $"Enter a whole number from 0 to {MostMinutes}.");
+            if (minutes is < 0 or > MostMinutes) errors["moreMinutes"] = T($"0에서 {MostMinutes} 사이의 정수를 입력해 주세요.", $"Enter a whole number from 0 to {MostMinutes}.");
         }
 
         var why = Remark.Read(form.Why);
         if (Remark.Fault(why, GradeChange.WhyMaxLength) is { } fault) errors["why"] = fault;
         else if ((given, excused) != (standing.Given, standing.Excused) && why.Length == 0 && !(assignment.Kind == AssignmentKind.Offline && given is null && excused == standing.Excused))
-            errors["why"] = T("성적을 바꾸는 이유를 적어 주세요. 학습자에게도 보입니다.", "Enter a reason for the grade change. The learner will see it.");
+            errors["why"] = T("성적을 바꾸는 사유를 입력해 주세요. 학습자에게도 보입니다.", "Enter a reason for the grade change. The learner will see it.");
         return errors;
     }
 }

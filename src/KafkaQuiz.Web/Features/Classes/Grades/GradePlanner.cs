@@ -28,7 +28,7 @@ internal sealed class GradePlanner(
         if (ImportedGrade.Parse(cell, maximum) is not { } grade) return skipped with { Note = ImportedGrade.NoGrade(cell, maximum) };
         string comment = comments is null ? "" : Remark.Read(row.OthersAsWritten[comments.Index]);
         if (Remark.Fault(comment, AssignmentStanding.CommentMaxLength) is { } error)
-            return skipped with { Note = T($"의견: {error}", $"Comment: {error}") };
+            return skipped with { Note = T($"코멘트: {error}", $"Comment: {error}") };
 
         var standing = standings.GetValueOrDefault(member.Id);
         // What is missing when it has closed counts as 0 already.
@@ -78,7 +78,7 @@ internal sealed class GradePlanner(
     private static string Explain(ImportedGrade grade, AssignmentStanding? standing)
     {
         if (grade.IsExcuse) return "";
-        if (standing?.Excused == true) return T("면제된 학습자입니다. 면제를 풀어야 점수가 반영됩니다.", "This learner is excused. The grade counts only if they are no longer excused.");
-        return grade.Value.Kind == GradeValueKind.Absent ? T("결시는 0점으로 넣습니다.", "An absence is imported as 0.") : "";
+        if (standing?.Excused == true) return T("면제된 학습자입니다. 면제를 해제해야 점수가 반영됩니다.", "This learner is excused. The grade counts only if they are no longer excused.");
+        return grade.Value.Kind == GradeValueKind.Absent ? T("결시는 0점으로 처리합니다.", "An absence is imported as 0.") : "";
     }
 }

@@ -31,8 +31,8 @@ internal sealed class GradeRowMatcher(IReadOnlyList<MemberEntry> entries)
             return MemberMatch.Doubtful(found, T("아직 본인 확인이 되지 않은 계정입니다.", "This account has not been approved yet."));
         if (!found.IsDuplicate) return new(found);
         return new(found, T(
-            "같은 학번을 입력한 계정이 승인을 기다리고 있습니다. 점수는 명단의 사람에게 들어갑니다.",
-            "An account that claims this number is waiting for approval. The grade goes to the person on the roster."));
+            "같은 학번을 입력한 계정이 승인을 기다리고 있습니다. 점수는 명단 항목에 반영됩니다.",
+            "An account that claims this number is awaiting approval. The grade goes to the roster entry."));
     }
 
     private static string SharedNumber =>

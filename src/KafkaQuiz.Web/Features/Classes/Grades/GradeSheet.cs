@@ -37,7 +37,7 @@ internal static class GradeSheet
 
     private static SheetTable Of(GradeTable table, CourseContent content)
     {
-        List<string> titles = [.. table.Assignments.Select(assignment => AssignmentTexts.Title(assignment, content))];
+        List<string> titles = [.. table.Assignments.Select(assignment => AssignmentTexts.ColumnTitle(assignment, content))];
         var categories = table.Seat.Class.GetCategories();
         bool drops = categories.Count == 0 ? table.Seat.Class.DropLowest > 0 : categories.Any(category => category.DropLowest > 0);
         string[] dropped = drops ? [T("총점에서 뺀 과제", "Left out of the total")] : [];

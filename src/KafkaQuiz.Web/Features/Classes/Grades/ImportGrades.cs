@@ -170,7 +170,7 @@ internal sealed class ImportGrades(ClassAccess access, KafkaQuizDbContext databa
         grades = [];
         // A body may leave out what its type promises.
         if (form.Grades is null || form.Grades.Any(entry => entry is null))
-            return new("grades", T("학습자마다 점수를 grades에 적어 주세요.", "List a grade for each learner in “grades”."));
+            return new("grades", T("학습자마다 점수를 grades에 입력해 주세요.", "List a grade for each learner in “grades”."));
         if (!TypedGrade.CanBeFullMarks(outOf)) return new("outOf", TypedGrade.FullMarksFault);
         foreach (var entry in form.Grades)
         {
@@ -180,7 +180,7 @@ internal sealed class ImportGrades(ClassAccess access, KafkaQuizDbContext databa
             string? comment = entry.Comment is null ? null : Remark.Read(entry.Comment);
             if (Remark.Fault(comment ?? "", AssignmentStanding.CommentMaxLength) is { } error) return new("grades", error);
             if (!grades.TryAdd(entry.Member, (grade, comment)) && grades[entry.Member].Grade.Result != grade.Result)
-                return new("grades", T("한 학습자에게 점수가 둘 이상입니다. 하나만 고르세요.", "A learner has several grades. Choose one of them."));
+                return new("grades", T("한 학습자에게 점수가 둘 이상입니다. 하나만 선택하세요.", "A learner has several grades. Choose one of them."));
         }
 
         return Remark.Fault(Remark.Read(form.Why), GradeChange.WhyMaxLength) is { } why ? new("why", why) : [];

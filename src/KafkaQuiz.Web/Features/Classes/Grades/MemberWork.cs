@@ -58,6 +58,9 @@ public sealed record WorkView(
 
     /// <summary>The sign-ins that worked on the attempts of an exam, the earliest first.</summary>
     public IReadOnlyList<AttemptDevice> Devices { get; init; } = [];
+
+    /// <summary>When the member's attempt at a practical exam ends or ended; null if they have not begun one.</summary>
+    public DateTimeOffset? ExamEndsAt { get; init; }
 }
 
 /// <summary>Reads a member's work for an assignment: for the class's staff, and for the member.</summary>
@@ -109,11 +112,23 @@ internal sealed class MemberWork(
             [.. decisions.Select(one => new Decision(one.Change, one.By))])
         {
             Devices = devices,
+            ExamEndsAt = await ExamEndAsync(assignment, standing, cancellationToken),
             IsDropped = seat.Class is not { DropLowest: 0, GradeCategories: null }
                 && (await gradebook.TotalAsync(seat.Class, entry.Member, isTold: !seat.IsStaff, cancellationToken))
                     .Dropped.Contains(assignmentId),
         };
         return seat.IsStaff || !assignment.HoldsResults(time.GetUtcNow()) ? view : WithoutResults(view);
+    }
+
+    private async Task<DateTimeOffset?> ExamEndAsync(Assignment assignment, AssignmentStanding standing, CancellationToken cancellationToken)
+    {
+        if (!assignment.IsPracticalExam()) return null;
+        var sessionId = PracticalExams.SessionId(assignment.Id, standing.MemberId);
+        var start = await database.Set<LabSession>()
+            .Where(session => session.Id == sessionId)
+            .Select(session => (DateTimeOffset?)session.StartedAt)
+            .SingleOrDefaultAsync(cancellationToken);
+        return start is { } startedAt ? PracticalExams.EndOf(assignment, standing, startedAt) : null;
     }
 
     /// <summary>The same for a learner whose results are held back: what they handed in, and the time that they were given.</summary>

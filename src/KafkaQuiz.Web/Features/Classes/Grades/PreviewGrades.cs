@@ -116,9 +116,10 @@ internal sealed class PreviewGrades(ClassAccess access, ClassMembers members, Ka
             {
                 CultureInfo.CurrentUICulture = CultureInfo.GetCultureInfo(language);
                 titles.Add(AssignmentTexts.Title(assignment, course.Content));
+                titles.Add(AssignmentTexts.ColumnTitle(assignment, course.Content));
             }
 
-            return titles;
+            return [.. titles.Distinct()];
         }
         finally
         {

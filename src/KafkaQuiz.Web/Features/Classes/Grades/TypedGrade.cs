@@ -13,7 +13,7 @@ internal static class TypedGrade
     private const int MostPoints = 1000;
 
     /// <summary>What is said of full marks that cannot be: of a number that <see cref="CanBeFullMarks"/> refuses, and of what is no number.</summary>
-    public static string FullMarksFault => T($"만점은 0보다 크고 {MostPoints} 이하인 수입니다.", $"Full marks must be greater than 0 and at most {MostPoints}.");
+    public static string FullMarksFault => T($"만점은 0보다 크고 {MostPoints} 이하여야 합니다.", $"Full marks must be greater than 0 and at most {MostPoints}.");
 
     public static bool CanBeFullMarks(decimal points) => points is > 0 and <= MostPoints;
 

@@ -129,7 +129,7 @@ internal sealed class DecideFinalGrades(
     private static FormErrors? CheckReason(string? typed)
     {
         string why = Remark.Read(typed);
-        if (why.Length == 0) return new("why", T("이유를 적어 주세요. 변경 기록에 남습니다.", "Give a reason. It is kept in the history."));
+        if (why.Length == 0) return new("why", T("사유를 입력해 주세요. 변경 기록에 남습니다.", "Give a reason. It is kept in the history."));
         return Remark.Fault(why, GradeChange.WhyMaxLength) is { } error ? new("why", error) : null;
     }
 
@@ -168,8 +168,8 @@ internal sealed class DecideFinalGrades(
         if (running > 0)
         {
             return T(
-                $"아직 풀고 있는 시도가 {running}개 있습니다. 끝나기를 기다리거나 그 과제를 닫으세요.",
-                $"Attempts still in progress: {running}. Wait for them, or close their assignment.");
+                $"진행 중인 시도가 {running}개 있습니다. 끝날 때까지 기다리거나 해당 과제를 마감하세요.",
+                $"{Plural(running, "attempt")} still in progress. Wait until all are submitted, or close the assignment.");
         }
 
         // Their work is not in anybody's total yet, and nobody can be approved once the grades are locked.
@@ -178,7 +178,7 @@ internal sealed class DecideFinalGrades(
         {
             return T(
                 $"승인 대기 중인 계정이 {unapproved}개 있습니다. 구성원에서 먼저 승인하거나 내보내세요.",
-                $"Accounts awaiting approval: {unapproved}. Approve or remove them under Members first.");
+                $"{Plural(unapproved, "account")} still awaiting approval. Approve or remove unapproved accounts under Members first.");
         }
 
         // Without a roster such accounts count, and the registrar would get two letters for one number.
@@ -186,29 +186,31 @@ internal sealed class DecideFinalGrades(
         if (duplicates > 0)
         {
             return T(
-                $"다른 학습자와 같은 학번을 입력한 계정이 {duplicates}개 있습니다. ‘구성원 → 본인 확인’에서 합치거나 학번을 고치세요.",
-                $"Accounts with another learner's student number: {duplicates}. Merge or correct them under Members → Review first.");
+                $"다른 학습자와 같은 학번을 입력한 계정이 {duplicates}개 있습니다. ‘구성원 → 본인 확인’에서 합치거나 학번을 수정하세요.",
+                $"Found {Plural(duplicates, "account")} with another learner's student number. Merge or correct the duplicates under "
+                + "Members → Review first.");
         }
 
         if (table.Rows.Count(row => row is { IsWaiting: true, Letter: null }) is > 0 and int waiting)
         {
             return T(
-                $"서술형 채점을 기다리는 학습자가 {waiting}명 있습니다. 채점하거나, 그 과제의 점수를 직접 매기거나 면제하세요.",
-                $"Learners with an essay that is not marked: {waiting}. Mark them, or grade or excuse the assignment by hand.");
+                $"서술형 채점을 기다리는 학습자가 {waiting}명 있습니다. 채점하거나, 그 과제의 점수를 직접 입력하거나 면제하세요.",
+                $"Essays from {Plural(waiting, "learner")} are not marked yet. Mark them, enter the grades manually, or excuse the "
+                + "assignment.");
         }
 
         var letters = table.Letters;
         if (table.Rows.FirstOrDefault(row => row.Letter is null || !letters.Contains(row.Letter)) is { } ungraded)
         {
             return T(
-                $"{ungraded.Entry.Name}: 등급 기준에 있는 등급이 없습니다. 점수를 넣거나 등급을 직접 정하세요.",
+                $"{ungraded.Entry.Name}: 등급 기준에 맞는 등급이 없습니다. 점수를 입력하거나 등급을 직접 지정하세요.",
                 $"{ungraded.Entry.Name} has no letter grade on this scale. Enter their grades, or set the letter manually.");
         }
 
         if (table.Blanks == 0 || blanksAsZero) return null;
         return T(
-            $"점수가 없는 칸이 {table.Blanks}개 있습니다. 점수를 넣거나 면제하거나, 0점으로 처리한다고 확인해 주세요.",
-            $"Blank grades: {table.Blanks}. Grade or excuse them, or confirm that they count as 0.");
+            $"점수가 없는 칸이 {table.Blanks}개 있습니다. 점수를 입력하거나 면제하거나, 0점으로 처리한다고 확인해 주세요.",
+            $"The gradebook has {Plural(table.Blanks, "blank grade")}. Grade or excuse the work, or confirm that blanks count as 0.");
     }
 
     private FinalGradeChange NewChange(FinalGradeTable table, FinalGradeAction action, ClaimsPrincipal user)

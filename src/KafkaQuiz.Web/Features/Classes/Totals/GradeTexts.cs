@@ -76,6 +76,6 @@ internal static class GradeTexts
     {
         string text = $"{category.Name} {Number(category.Weight)}%";
         if (category.DropLowest == 0) return text;
-        return text + T($"(낮은 점수 {category.DropLowest}개 제외)", $" (lowest {category.DropLowest} dropped)");
+        return text + T($"(최저 점수 {category.DropLowest}개 제외)", $" (lowest {category.DropLowest} dropped)");
     }
 }

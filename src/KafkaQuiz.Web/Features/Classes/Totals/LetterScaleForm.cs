@@ -59,14 +59,14 @@ public sealed record LetterScaleForm(
         if (Method is not (Cutoffs or Quotas)) errors["method"] = T("cutoffs나 quotas여야 합니다.", "Must be cutoffs or quotas.");
         if (Ties is not (null or "" or Lower or Higher)) errors["ties"] = T("lower나 higher여야 합니다.", "Must be lower or higher.");
         decimal? passMark = string.IsNullOrWhiteSpace(PassMark) ? 0 : GradeTexts.ParsePercent(PassMark);
-        if (passMark is null) errors["passMark"] = T("0에서 100 사이의 점수를 적어 주세요.", "Enter a total from 0 to 100.");
+        if (passMark is null) errors["passMark"] = T("0에서 100 사이의 점수를 입력해 주세요.", "Enter a total from 0 to 100.");
 
         var bands = new List<LetterBand>();
         foreach (var (letter, limit) in Bands)
         {
             if (string.IsNullOrWhiteSpace(letter) && string.IsNullOrWhiteSpace(limit)) continue;
             if (GradeTexts.ParsePercent(limit) is { } value) bands.Add(new(NormalizeLetter(letter), value));
-            else errors.TryAdd("bands", T("등급마다 0에서 100 사이의 수를 적어 주세요.", "Each letter needs a number from 0 to 100."));
+            else errors.TryAdd("bands", T("등급마다 0에서 100 사이의 숫자를 입력해 주세요.", "Each letter needs a number from 0 to 100."));
         }
 
         bool isCurve = Method == Quotas;
@@ -83,7 +83,7 @@ public sealed record LetterScaleForm(
 
     private static string? FindProblem(LetterScale scale)
     {
-        if (scale.Bands.Count is 0 or > MaxBands) return T($"등급을 1개에서 {MaxBands}개까지 적어 주세요.", $"Enter from 1 to {MaxBands} letters.");
+        if (scale.Bands.Count is 0 or > MaxBands) return T($"등급을 1개에서 {MaxBands}개까지 입력해 주세요.", $"Enter 1 to {MaxBands} letter grades.");
         var letters = scale.GetLetters();
         bool areValid = letters.All(letter => letter.Length is > 0 and <= FinalGradeChange.LetterMaxLength);
         if (!areValid || letters.Distinct(StringComparer.Ordinal).Count() < letters.Count)
@@ -97,7 +97,7 @@ public sealed record LetterScaleForm(
         if (scale.Method == LetterMethod.Cutoffs)
         {
             if (neighbours.All(pair => pair.First.Limit > pair.Second.Limit)) return null;
-            return T("높은 등급부터 적고, 기준 점수는 아래로 갈수록 낮아야 합니다.", "List the best letter first: each cut-off must be lower than the one above.");
+            return T("높은 등급부터 입력하고, 기준 점수는 아래로 갈수록 낮아야 합니다.", "List the best letter first: each cut-off must be lower than the one above.");
         }
 
         if (neighbours.All(pair => pair.First.Limit < pair.Second.Limit) && scale.Bands[^1].Limit == 100) return null;

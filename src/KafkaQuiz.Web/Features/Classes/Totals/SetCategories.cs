@@ -55,7 +55,7 @@ internal sealed class SetCategories(ClassAccess access, KafkaQuizDbContext datab
                 if (named.Intersect(assignments.Select(assignment => assignment.Id)).Count() != named.Count)
                 {
                     return new FormErrors("", T(
-                        "이 수업의 과제만, 하나의 영역에만 넣을 수 있습니다.",
+                        "이 수업의 과제만 지정할 수 있으며, 과제마다 영역은 하나여야 합니다.",
                         "Each assignment must belong to this class and be in only one category."));
                 }
 
@@ -86,7 +86,7 @@ internal sealed class SetCategories(ClassAccess access, KafkaQuizDbContext datab
 
             if (GradeTexts.ParsePercent(input.Weight) is not { } weight)
             {
-                return T($"{name}: 반영 비율을 0에서 100 사이로 적어 주세요.", $"{name}: enter a weight from 0 to 100.");
+                return T($"{name}: 반영 비율을 0에서 100 사이로 입력해 주세요.", $"{name}: enter a weight from 0 to 100.");
             }
 
             int? drop = string.IsNullOrWhiteSpace(input.DropLowest) ? 0 : TypedNumber.Whole(input.DropLowest);
@@ -94,7 +94,7 @@ internal sealed class SetCategories(ClassAccess access, KafkaQuizDbContext datab
             {
                 return T(
                     $"{name}: 제외할 점수는 0에서 {ClassForm.MostDropped}개까지입니다.",
-                    $"{name}: you can drop 0 to {ClassForm.MostDropped} results.");
+                    $"{name}: you can drop 0 to {ClassForm.MostDropped} grades.");
             }
 
             categories.Add(new(categories.Count + 1, name, weight, drop.Value));

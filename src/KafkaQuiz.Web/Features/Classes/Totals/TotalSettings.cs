@@ -26,7 +26,7 @@ internal static class TotalSettings
         if (form.Bonus is not null)
         {
             decimal? bonus = string.IsNullOrWhiteSpace(form.Bonus) ? 0 : GradeTexts.ParsePercent(form.Bonus);
-            if (bonus is null) errors["bonus"] = T("0에서 100 사이의 수를 적거나 비워 두세요.", "Enter a number from 0 to 100, or leave it empty.");
+            if (bonus is null) errors["bonus"] = T("0에서 100 사이의 숫자를 적거나 비워 두세요.", "Enter a number from 0 to 100, or leave it empty.");
             assignment.Bonus = (int)((bonus ?? 0) * 100);
         }
 

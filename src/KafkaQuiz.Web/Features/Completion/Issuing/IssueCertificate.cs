@@ -61,7 +61,7 @@ internal sealed class IssueCertificate(
         if (CertificateFont.Missing(name) is not { Count: > 0 } missing) return name;
         var letters = string.Join(' ', missing);
         fault = T(
-            $"수료증에 인쇄할 수 없는 글자가 있습니다: {letters} 한글, 한자나 로마자로 적어 주세요.",
+            $"수료증에 인쇄할 수 없는 글자가 있습니다: {letters} 한글, 한자나 로마자로 입력해 주세요.",
             $"The certificate cannot print these characters: {letters} Write the name in Latin, Korean or Chinese characters.");
         return null;
     }

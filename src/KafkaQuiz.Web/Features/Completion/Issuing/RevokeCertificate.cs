@@ -24,7 +24,7 @@ internal sealed class RevokeCertificate(KafkaQuizDbContext database, AccountMail
             .SingleOrDefaultAsync(one => one.Number == read, cancellationToken);
         if (certificate is null) return null;
         var why = Remark.Read(reason);
-        if (why.Length == 0) return new("reason", T("취소하는 이유를 적어 주세요. 학습자에게도 보입니다.", "Enter a reason. The learner will see it."));
+        if (why.Length == 0) return new("reason", T("취소하는 사유를 입력해 주세요. 학습자에게도 보입니다.", "Enter a reason. The learner will see it."));
         if (Remark.Fault(why, IssuedCertificate.ReasonMaxLength) is { } fault) return new("reason", fault);
         if (certificate.RevokedAt is not null) return [];
 

@@ -41,10 +41,10 @@ public sealed record ClassRuleForm(
             JudgedFrom = string.IsNullOrWhiteSpace(JudgedFrom) ? null : ClassTime.Read(JudgedFrom, zone),
         };
         if (rule.Labs.FirstOrDefault(lab => content.Lab(lab) is null) is { } unknown) errors["labs"] = T($"코스에 없는 실습입니다: {unknown}", $"The course has no such lab: {unknown}");
-        if (rule.Labs.Count > 0 && rule.Evidence.Count == 0) errors["evidence"] = T("실습을 무엇으로 인정할지 하나 이상 골라 주세요.", "Choose at least one kind of evidence for labs.");
-        if (rule.JudgedFrom is null && !string.IsNullOrWhiteSpace(JudgedFrom)) errors["judgedFrom"] = T("날짜와 시각을 2027-06-20 18:00처럼 적어 주세요.", "Enter a date and time such as 2027-06-20 18:00.");
+        if (rule.Labs.Count > 0 && rule.Evidence.Count == 0) errors["evidence"] = T("실습에서 인정할 채점 근거를 하나 이상 선택해 주세요.", "Choose at least one kind of evidence for labs.");
+        if (rule.JudgedFrom is null && !string.IsNullOrWhiteSpace(JudgedFrom)) errors["judgedFrom"] = T("날짜와 시각을 2027-06-20 18:00처럼 입력해 주세요.", "Enter a date and time such as 2027-06-20 18:00.");
         else if (rule is { LeastTotal: not null, JudgedFrom: null })
-            errors["judgedFrom"] = T("총점은 과제를 낼 때마다 바뀝니다. 학기가 끝나 판정할 때를 정해 주세요.", "The total changes with every new assignment. Enter the date on which it becomes final.");
+            errors["judgedFrom"] = T("총점은 과제를 낼 때마다 바뀝니다. 학기 말의 수료 판정 시작일을 입력해 주세요.", "The total changes with every new assignment. Enter the date on which it becomes final.");
         if (errors.Count == 0 && rule is { Chapters.Count: 0, Labs.Count: 0, Assignments.Count: 0, LeastTotal: null })
             errors[""] = T("조건을 하나 이상 정해 주세요.", "Set at least one requirement.");
         return rule;
@@ -79,7 +79,7 @@ public sealed record ClassRuleForm(
     private static decimal? Number(string typed, FormErrors errors, string field)
     {
         if (TypedNumber.Points(typed) is { } number && number is > 0 and <= 100 && decimal.Round(number, 4) == number) return number;
-        errors[field] = T("0보다 크고 100 이하인 점수를 적거나, 조건에 넣지 않으려면 비우세요.", "Enter a score greater than 0 and at most 100, or leave it empty if none is required.");
+        errors[field] = T("0보다 크고 100 이하인 점수를 입력하거나, 조건에 넣지 않으려면 비우세요.", "Enter a score greater than 0 and at most 100, or leave it empty if none is required.");
         return null;
     }
 }

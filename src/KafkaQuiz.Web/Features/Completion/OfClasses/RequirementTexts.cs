@@ -14,7 +14,7 @@ internal static class RequirementTexts
 {
     /// <summary>Said of a class that has no completion.</summary>
     public static string None => T(
-        "이 수업에는 수료가 없습니다. 학습자에게 수료 조건이 나오지 않고 수료를 기록하지 않습니다.",
+        "이 수업은 수료 기능을 사용하지 않습니다. 학습자에게 수료 조건이 나오지 않고 수료를 기록하지 않습니다.",
         "This class does not track completion. Learners see no requirements, and nothing is recorded.");
 
     /// <summary>What is asked for: <c>2장 퀴즈 70점 이상</c>.</summary>
@@ -34,16 +34,16 @@ internal static class RequirementTexts
         RequirementKind.Total => T($"최종 총점 {Least(requirement)}점 이상", $"Final total: {Least(requirement)} or more"),
         _ => requirement.MetAt is { } since
             ? T($"수료 판정 시작: {Day(since, zone)}", $"Completion counts from {Day(since, zone)}")
-            : T("수료를 판정하는 날", "Date from which completion counts"),
+            : T("수료 판정 시작일", "Date from which completion counts"),
     };
 
     /// <summary>How the learner stands with what is open: <c>지금 55점</c>.</summary>
     public static string Now(Requirement requirement) => requirement switch
     {
-        { Kind: RequirementKind.Day } => T("아직 오지 않음", "not reached yet"),
-        { Result: { } result } => T($"지금 {Points(result)}점", $"now {Points(result)}"),
-        { Kind: RequirementKind.Chapter } => T("아직 풀지 않음", "not taken yet"),
-        _ => T("아직 하지 않음", "not done yet"),
+        { Kind: RequirementKind.Day } => T("판정 시작 전", "not reached yet"),
+        { Result: { } result } => T($"현재 {Points(result)}점", $"currently {Points(result)}"),
+        { Kind: RequirementKind.Chapter } => T("미응시", "not taken yet"),
+        _ => T("미완료", "not done yet"),
     };
 
     /// <summary>Both together: <c>2장 퀴즈 70점 이상: 지금 55점</c>.</summary>

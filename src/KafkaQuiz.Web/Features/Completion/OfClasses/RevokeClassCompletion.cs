@@ -27,7 +27,7 @@ internal sealed class RevokeClassCompletion(
     {
         if (await FindAsync(user, classId, memberId, cancellationToken) is not ({ } member, { } completion)) return default;
         var why = Remark.Read(reason);
-        if (why.Length == 0) return new FormErrors("reason", T("취소하는 이유를 적어 주세요. 학습자에게도 보입니다.", "Enter a reason. The learner will see it."));
+        if (why.Length == 0) return new FormErrors("reason", T("취소하는 사유를 입력해 주세요. 학습자에게도 보입니다.", "Enter a reason. The learner will see it."));
         if (Remark.Fault(why, CompletedCourse.ReasonMaxLength) is { } fault) return new FormErrors("reason", fault);
         if (completion.RevokedAt is not null) return member;
 

@@ -39,7 +39,7 @@ internal sealed class SetTrainingDetails(ClassAccess access, KafkaQuizDbContext 
         int? minutes = TrainingHours.ParseMinutes(form.Hours, errors);
         if ((start is null) != (end is null) || start > end)
         {
-            errors.TryAdd("end", T("시작일과 그 뒤의 종료일을 함께 적거나, 둘 다 비우세요.", "Enter both a start date and a later end date, or leave both empty."));
+            errors.TryAdd("end", T("시작일과 그 뒤의 종료일을 함께 입력하거나, 둘 다 비우세요.", "Enter both a start date and a later end date, or leave both empty."));
         }
 
         if (errors.Count > 0) return errors;
@@ -60,7 +60,7 @@ internal sealed class SetTrainingDetails(ClassAccess access, KafkaQuizDbContext 
         if (string.IsNullOrWhiteSpace(typed)) return null;
         bool isDay = DateOnly.TryParseExact(typed.Trim(), DayFormat, CultureInfo.InvariantCulture, DateTimeStyles.None, out var day);
         if (isDay && day.Year is >= 2000 and < 2200) return new DateTimeOffset(day, TimeOnly.MinValue, Korea).ToUniversalTime();
-        errors[field] = T("날짜를 2027-03-02처럼 적어 주세요.", "Enter a date such as 2027-03-02.");
+        errors[field] = T("날짜를 2027-03-02처럼 입력해 주세요.", "Enter a date such as 2027-03-02.");
         return null;
     }
 }

@@ -21,8 +21,16 @@ public static class CompletionStates
     internal static string Text(string state) => state switch
     {
         Done => T("수료함", "Completed"),
-        OnTheWay => T("배우는 중", "On the way"),
-        NotBegun => T("시작하지 않음", "Not begun"),
+        OnTheWay => T("학습 중", "In progress"),
+        NotBegun => T("시작 전", "Not started"),
         _ => T("모두", "All"),
+    };
+
+    /// <summary>The value in an exported report. Scripts filter on it, so it does not follow the wording of the page.</summary>
+    internal static string FileValue(string state) => state switch
+    {
+        Done => T("수료함", "Completed"),
+        OnTheWay => T("배우는 중", "On the way"),
+        _ => T("시작하지 않음", "Not begun"),
     };
 }

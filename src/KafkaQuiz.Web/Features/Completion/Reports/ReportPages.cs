@@ -123,7 +123,7 @@ internal static class ReportPages
 
     private static SheetValue[] OpenValues(CompletionRow row) =>
     [
-        CompletionStates.Text(row.State), (decimal?)row.Met, (decimal?)row.Required, row.LastActiveAt,
+        CompletionStates.FileValue(row.State), (decimal?)row.Met, (decimal?)row.Required, row.LastActiveAt,
         row.ActiveLately switch { true => T("예", "yes"), false => T("아니요", "no"), _ => "" },
     ];
 }

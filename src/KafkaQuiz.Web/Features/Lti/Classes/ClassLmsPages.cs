@@ -32,7 +32,7 @@ internal static class ClassLmsPages
         {
             "roster" => T(
                 $"명단을 동기화했습니다. 추가 {added ?? 0}명, 제외 {removed ?? 0}명입니다.",
-                $"The roster was synchronised. Added: {added ?? 0}. Removed: {removed ?? 0}."),
+                $"Roster synchronised: {added ?? 0} added, {removed ?? 0} removed."),
             "resend" => T("곧 다시 보냅니다. 잠시 뒤 새로 고침해 결과를 확인하세요.", "The grades will be sent shortly. Reload this page in a moment."),
             "columns" => T("곧 성적 열을 만듭니다. 잠시 뒤 새로 고침해 결과를 확인하세요.", "The columns will be created shortly. Reload this page in a moment."),
             _ => null,

@@ -35,7 +35,7 @@ internal sealed class PickContent(KafkaQuizDbContext database, CurrentCourse cou
     {
         var assignments = await AssignmentsAsync(classroom, cancellationToken);
         List<ContentChoice> choices =
-            [new(T("코스 전체", "The whole course"), WholeCourse, T("수업 첫 화면과 총점", "The class's page, with the total grade"))];
+            [new(T("코스 전체", "The whole course"), WholeCourse, T("수업 첫 화면과 총점", "Class home page and total grade"))];
         foreach (var assignment in assignments)
         {
             string title = AssignmentTexts.Title(assignment, course.Content) + (assignment.IsDraft ? $" ({AssignmentTexts.Draft})" : "");
@@ -57,9 +57,9 @@ internal sealed class PickContent(KafkaQuizDbContext database, CurrentCourse cou
         var assignments = await AssignmentsAsync(classroom, cancellationToken);
         HashSet<string> assignable = mayAssign ? [.. CourseWork().Select(choice => choice.Value)] : [];
         if (values.Count == 0 || values.Any(value => value != WholeCourse && Find(value) is null && !assignable.Contains(value)))
-            return new FormErrors("", T("추가할 항목을 목록에서 골라 주세요.", "Choose from the list what to add."));
+            return new FormErrors("", T("추가할 항목을 목록에서 선택해 주세요.", "Select the items to add."));
         if (values.Count > 1 && !launch.Message.DeepLinking!.AcceptsMany)
-            return new FormErrors("", T("LMS의 이 화면에서는 하나만 고를 수 있습니다.", "The LMS takes only one item here."));
+            return new FormErrors("", T("LMS의 이 화면에서는 하나만 선택할 수 있습니다.", "The LMS accepts only one item here."));
 
         List<PickedContent> picked = [];
         foreach (string value in values)

@@ -147,7 +147,7 @@ internal sealed class LaunchAccounts(
         {
             return new("email", T(
                 "이 이메일로 가입한 계정이 이미 있습니다. 본인의 계정이면 아래에서 연결하세요.",
-                "An account with this address exists already. If it is yours, link it below."));
+                "An account with this address already exists. If it is yours, link it below."));
         }
 
         var now = time.GetUtcNow();
@@ -180,7 +180,7 @@ internal sealed class LaunchAccounts(
         }
 
         string lms = launch.Registration.Name;
-        mail.Changed(user, $"LMS({lms}) 계정을 이 계정에 연결했습니다.", $"An account of the LMS {lms} was linked to this account.");
+        mail.Changed(user, $"LMS({lms}) 계정을 이 계정에 연결했습니다.", $"Your {lms} account was linked to this account.");
         if ((await users.AddLoginAsync(user, LoginOf(launch))).Succeeded) return [];
         mail.TakeBack();
         return new("", TryAgain);

@@ -41,11 +41,11 @@ internal static class LaunchProblems
 
     public static LtiProblem State { get; } = new(
         "state",
-        "이 브라우저에서 시작한 실행이 아닙니다. LMS에서 다시 열고, 계속 안 되면 쿠키를 허용하거나 새 창에서 여세요.",
+        "이 브라우저에서 시작한 실행이 아닙니다. LMS에서 다시 열고, 문제가 계속되면 쿠키를 허용하거나 새 창에서 여세요.",
         "This launch was not started in this browser. Open it again in the LMS. If that fails too, allow cookies or use a new window.");
 
     public static LtiProblem Expired { get; } = new(
-        "expired", "실행이 만료되었거나 이미 끝났습니다. LMS에서 다시 열어 주세요.", "This launch has expired or is finished. Open it again in the LMS.");
+        "expired", "실행이 만료되었거나 이미 끝났습니다. LMS에서 다시 열어 주세요.", "This launch has expired or has already been used. Open it again in the LMS.");
 
     public static LtiProblem PlatformError(string? error, string? description) => new(
         "platform-error",
@@ -95,14 +95,14 @@ internal static class LaunchProblems
         "The token is expired or not valid yet.",
         detail)
     {
-        Remedy = new("계속 그러면 두 서버의 시계를 확인하세요.", "If this goes on, check the clocks of both servers."),
+        Remedy = new("문제가 계속되면 두 서버의 시계를 확인하세요.", "If the problem persists, check the clocks of both servers."),
     };
 
     public static LtiProblem Nonce { get; } = new(
         "nonce", "다른 실행을 위해 발급된 토큰입니다. LMS에서 다시 열어 주세요.", "The token belongs to another launch. Open the link again in the LMS.");
 
     public static LtiProblem UsedNonce { get; } = new(
-        "used-nonce", "이미 사용한 토큰입니다. LMS에서 다시 열어 주세요.", "This token has been used already. Open the link again in the LMS.");
+        "used-nonce", "이미 사용한 토큰입니다. LMS에서 다시 열어 주세요.", "This token has already been used. Open the link again in the LMS.");
 
     public static LtiProblem UnknownDeployment(string deploymentId) => new(
         UnknownDeploymentCode,
@@ -114,12 +114,12 @@ internal static class LaunchProblems
     };
 
     public static LtiProblem NoCourse { get; } = new(
-        "no-course", "LMS의 강좌 안에서 열어 주세요.", "Open KafkaQuiz from within a course of the LMS.");
+        "no-course", "LMS의 강좌 안에서 열어 주세요.", "Open KafkaQuiz from within an LMS course.");
 
     public static LtiProblem ReturnAddress(string? address) => new(
         "unregistered-address",
         "선택 결과를 보낼 주소가 등록되지 않았습니다.",
-        "The address to return the selection to is not registered.",
+        "The deep linking return URL is not registered.",
         PlatformOrigins.ReadOrigin(address) ?? "deep_link_return_url")
     {
         Remedy = new("등록 정보의 ‘LMS 주소’에 추가하세요.", "Add it to the registration's LMS addresses."),
@@ -142,7 +142,8 @@ internal static class LaunchProblems
         "An education manager's account cannot create classes. Ask an administrator for the instructor role.");
 
     public static LtiProblem Locked { get; } = new(
-        "locked", "비밀번호를 여러 번 틀려 계정이 잠겼습니다. 10분 뒤에 다시 열어 주세요.", "The account is locked after wrong passwords. Try again in 10 minutes.");
+        "locked", "비밀번호를 여러 번 틀려 계정이 잠겼습니다. 10분 뒤에 다시 열어 주세요.",
+            "The account is locked after too many failed sign-in attempts. Try again in 10 minutes.");
 
     public static LtiProblem Archived { get; } = new(
         "archived", "보관된 수업에는 새로 참여할 수 없습니다.", "The class is archived, so nobody can join it.");
@@ -150,16 +151,16 @@ internal static class LaunchProblems
     public static LtiProblem Removed { get; } = new(
         "removed",
         "이 수업에서 나갔거나 강사가 내보낸 계정입니다. 다시 참여하려면 강사에게 문의하세요.",
-        "This account left the class or was removed from it. Ask the instructor to let you in again.");
+        "This account left the class or was removed from it. Ask the instructor to readmit you.");
 
     public static LtiProblem DeletedAccount { get; } = new(
         "deleted-account",
-        "이 수업에서 쓰던 계정이 삭제되었습니다. 수업 코드로 참여한 뒤, 강사에게 예전 기록과 합쳐 달라고 요청하세요.",
+        "이 수업에서 사용하던 계정이 삭제되었습니다. 참여 코드로 참여한 뒤, 강사에게 예전 기록과 합쳐 달라고 요청하세요.",
         "The account that you used in this class was deleted. Join with the class code, and ask the instructor to merge it with your earlier record.");
 
     public static LtiProblem NoAssignment(Guid id) => new(
         "no-assignment",
         "이 링크의 과제가 아직 공개되지 않았거나, 내 과제가 아니거나, 삭제되었습니다.",
-        "The assignment of this link is not published yet, is not assigned to you, or has been deleted.",
+        "The linked assignment is not published yet, is not assigned to you, or has been deleted.",
         id.ToString());
 }

@@ -36,7 +36,7 @@ internal sealed class LinkCourse(
         // The form was sent twice, or a colleague was quicker.
         if (await launches.CourseOf(launch).AnyAsync(cancellationToken)) return [];
         var chosen = await ChooseClassAsync(user, choice, cancellationToken);
-        if (chosen.Value is not { } classroom) return chosen.Errors ?? new("", T("수업을 골라 주세요.", "Choose a class."));
+        if (chosen.Value is not { } classroom) return chosen.Errors ?? new("", T("수업을 선택해 주세요.", "Choose a class."));
 
         var now = time.GetUtcNow();
         database.Add(new LtiCourse

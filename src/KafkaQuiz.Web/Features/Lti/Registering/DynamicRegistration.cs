@@ -106,10 +106,10 @@ internal sealed class DynamicRegistration(
 
     private static LtiProblem Foreign(string name, string? address) => new(
         "unregistered-address",
-        "LMS가 등록 링크에 적은 것과 다른 주소를 알려 왔습니다. LMS의 주소가 맞다면 그 주소도 넣어 링크를 다시 만드세요.",
-        "The LMS named an address that the registration link does not cover. If it belongs to the LMS, create a link that includes it.",
+        "LMS가 등록 링크에 입력한 것과 다른 주소를 반환했습니다. LMS의 주소가 맞다면 그 주소도 넣어 링크를 다시 만드세요.",
+        "The LMS returned an address that the registration link does not cover. If it belongs to the LMS, create a link that includes it.",
         $"{name}={address}");
 
     private static LtiProblem Unusable(string detail) => new(
-        "registration-refused", "LMS가 등록을 거부했거나 응답을 쓸 수 없습니다.", "The LMS refused the registration, or its answer cannot be used.", detail);
+        "registration-refused", "LMS가 등록을 거부했거나 응답이 올바르지 않습니다.", "The LMS rejected the registration or sent an invalid response.", detail);
 }

@@ -74,7 +74,7 @@ internal sealed class ManageRegistrations(KafkaQuizDbContext database, TimeProvi
             row => row.Id != registration.Id && row.Issuer == registration.Issuer && row.ClientId == registration.ClientId,
             cancellationToken);
         if (isTaken)
-            return new FormErrors("clientId", T("발급자와 클라이언트 ID가 같은 등록이 이미 있습니다.", "This issuer and client id are registered already."));
+            return new FormErrors("clientId", T("발급자와 클라이언트 ID가 같은 등록이 이미 있습니다.", "This issuer and client id are already registered."));
 
         registration.DisabledAt = form.Disabled == true ? registration.DisabledAt ?? now : null;
         database.Entry(registration).State = id is null ? EntityState.Added : EntityState.Modified;

@@ -45,11 +45,11 @@ public sealed record RegistrationForm(string? Name, string? Product, IReadOnlyLi
     internal List<string> DeploymentIds => Clean(Deployments);
 
     private static string AddressError => T(
-        "https://로 시작하는 전체 주소를 적어 주세요. http://는 이 컴퓨터(localhost)에만 쓸 수 있습니다.",
+        "https://로 시작하는 전체 주소를 입력해 주세요. http://는 이 컴퓨터(localhost)에만 쓸 수 있습니다.",
         "Enter a full address that starts with https://. Plain http:// is allowed for this computer (localhost) only.");
 
     private static string IdError => T(
-        $"LMS에 표시된 값을 그대로 적어 주세요({LtiRegistration.IdMaxLength}자 이내).",
+        $"LMS에 표시된 값을 그대로 입력해 주세요({LtiRegistration.IdMaxLength}자 이내).",
         $"Enter the value as the LMS shows it, up to {LtiRegistration.IdMaxLength} characters.");
 
     internal static RegistrationForm From(LtiRegistration registration, IReadOnlyList<string> deployments) =>
@@ -76,7 +76,7 @@ public sealed record RegistrationForm(string? Name, string? Product, IReadOnlyLi
 
         var origins = Clean(Sites).ConvertAll(PlatformOrigins.ReadOrigin);
         if (origins.Count == 0 || origins.Contains(null)) errors["sites"] = AddressError;
-        else if (origins.Count > MaxSites) errors["sites"] = T($"주소는 {MaxSites}개까지 적을 수 있습니다.", $"Enter up to {MaxSites} addresses.");
+        else if (origins.Count > MaxSites) errors["sites"] = T($"주소는 {MaxSites}개까지 입력할 수 있습니다.", $"Enter up to {MaxSites} addresses.");
         else registration.SiteOrigins = string.Join(' ', origins.Distinct());
         return errors;
     }
@@ -95,7 +95,7 @@ public sealed record RegistrationForm(string? Name, string? Product, IReadOnlyLi
         registration.AuthorizationServer =
             string.IsNullOrWhiteSpace(AuthorizationServer) ? "" : ReadId("authorizationServer", AuthorizationServer, "");
         if (DeploymentIds.Count > MaxDeployments)
-            errors["deployments"] = T($"배포 ID는 {MaxDeployments}개까지 적을 수 있습니다.", $"Enter up to {MaxDeployments} deployment ids.");
+            errors["deployments"] = T($"배포 ID는 {MaxDeployments}개까지 입력할 수 있습니다.", $"Enter up to {MaxDeployments} deployment ids.");
         else if (!DeploymentIds.TrueForAll(IsId)) errors["deployments"] = IdError;
         return errors;
 

@@ -31,11 +31,11 @@ internal static class LmsProblems
         LmsProblem.Unavailable => new(
             "unavailable",
             "LMS가 응답하지 않습니다. 자동으로 다시 시도합니다.",
-            "The LMS is not responding. It will be tried again automatically."),
+            "The LMS is not responding. The request will be retried automatically."),
         LmsProblem.RateLimited => new(
             "rate-limited",
             "LMS가 요청 속도를 제한하고 있습니다. 잠시 뒤 자동으로 이어서 진행합니다.",
-            "The LMS is limiting the rate of requests. The work continues automatically after a pause."),
+            "The LMS is rate-limiting requests. Synchronisation will resume automatically."),
         LmsProblem.NotAuthorised => new(
             "not-authorised",
             "LMS가 접근을 거부했습니다. LMS 관리자에게 이 도구의 권한과 공개 키 주소를 확인해 달라고 요청하세요.",
@@ -51,7 +51,7 @@ internal static class LmsProblems
         LmsProblem.InvalidResponse => new(
             "invalid-response",
             "LMS의 응답을 읽을 수 없습니다. 계속되면 LMS 관리자에게 알리세요.",
-            "The response of the LMS could not be read. If this continues, tell its administrator."),
+            "The LMS response could not be read. If this continues, tell its administrator."),
         LmsProblem.NotFound => new(
             "not-found",
             "LMS에서 강좌나 성적 열을 찾을 수 없습니다. 삭제되었거나 게시되지 않았는지 확인하세요.",
@@ -66,11 +66,12 @@ internal static class LmsProblems
             "This person is not a learner of the course in the LMS. Check their enrolment there, or synchronise the roster."),
         LmsProblem.NewerInLms => new(
             "newer-in-lms",
-            "LMS에 더 나중에 기록된 점수가 있습니다. 자동으로 다시 보내며, 계속되면 두 서버의 시계를 확인해야 합니다.",
-            "The LMS has a score with a later time. It will be sent again automatically; if this continues, the servers' clocks differ."),
+            "LMS에 더 최근의 점수가 있습니다. 자동으로 다시 보내며, 계속되면 두 서버의 시계를 확인해야 합니다.",
+            "The LMS has a more recent score. The grade will be resent automatically; if the problem persists, check the clocks of "
+            + "both servers."),
         LmsProblem.NoAttemptsLeft => new(
             "no-attempts-left",
-            "LMS 과제의 제출 횟수를 모두 썼습니다. LMS에서 횟수 제한을 푼 뒤 다시 보내세요.",
+            "LMS 과제의 제출 횟수를 모두 사용했습니다. LMS에서 횟수 제한을 해제한 뒤 다시 보내세요.",
             "The learner has used all attempts of the assignment in the LMS. Remove the limit there, then send again."),
         LmsProblem.EmptyRoster => new(
             "empty-roster",
@@ -78,8 +79,8 @@ internal static class LmsProblems
             "The LMS sent a roster without learners, so nobody was removed. The course may have ended or be unpublished."),
         LmsProblem.Disabled => new(
             "disabled",
-            "관리자가 이 LMS와의 연동을 중지했습니다. 다시 켜면 밀린 점수를 보냅니다.",
-            "An administrator has disabled this LMS. Waiting grades are sent once it is enabled again."),
-        _ => new("refused", "LMS가 요청을 거부했습니다.", "The LMS refused the request."),
+            "관리자가 이 LMS와의 연동을 중지했습니다. 다시 켜면 대기 중인 점수를 보냅니다.",
+            "An administrator has disabled this LMS. Pending grades are sent once it is enabled again."),
+        _ => new("refused", "LMS가 요청을 거부했습니다.", "The LMS rejected the request."),
     };
 }

@@ -8,7 +8,7 @@ internal static class AccessTexts
 {
     /// <summary>Why something is not shown.</summary>
     public static string NotNoted => T(
-        "학습자의 기록을 누가 보았는지 남겨야 하는데, 지금은 저장할 수 없어 보여 드리지 않았습니다. 잠시 뒤에 다시 여세요.",
+        "학습자 기록의 열람 내역을 저장할 수 없어 화면을 표시하지 못했습니다. 잠시 후 다시 시도하세요.",
         "Access to learners' data must be logged, but the log cannot be written right now, so this page is not shown. Try again in a moment.");
 
     public static string Of(AccessKind kind) => kind switch
@@ -19,8 +19,8 @@ internal static class AccessTexts
         AccessKind.GradesFile => T("성적표 파일", "The gradebook file"),
         AccessKind.Work => T("내 과제의 결과", "Your assignment result"),
         AccessKind.Answers => T("내 답", "Your answers"),
-        AccessKind.Evidence => T("내 실습을 채점한 근거", "The evidence for your lab result"),
-        AccessKind.QuestionAnswers => T("한 문제에 모인 답(이름 없이)", "The answers to a question, without names"),
+        AccessKind.Evidence => T("내 실습의 채점 근거", "The evidence for your lab result"),
+        AccessKind.QuestionAnswers => T("문제별 응답(익명)", "The answers to a question, without names"),
         AccessKind.Completions => T("수료자 명단", "The list of completions"),
         AccessKind.Completion => T("내 수료 조건과 결과", "Your progress towards completion"),
         AccessKind.Regrades => T("재채점한 점수", "Points changed by a regrade"),

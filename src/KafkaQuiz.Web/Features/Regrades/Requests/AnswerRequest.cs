@@ -26,7 +26,7 @@ internal sealed class AnswerRequest(ReadRequests requests, IDurableWriter writer
         var errors = new FormErrors();
         var share = Share(form.Points, view.Item, errors);
         var why = Remark.Read(form.Why);
-        if (why.Length == 0) errors["why"] = T("학습자에게 알릴 이유를 적어 주세요.", "Give the learner a reason.");
+        if (why.Length == 0) errors["why"] = T("학습자에게 알릴 사유를 입력해 주세요.", "Give the learner a reason.");
         else if (Remark.Fault(why, RegradeRequest.TextMaxLength) is { } fault) errors["why"] = fault;
         if (errors.Count > 0) return errors;
 
@@ -37,7 +37,7 @@ internal sealed class AnswerRequest(ReadRequests requests, IDurableWriter writer
             // A second click finds what the first one answered.
             return await requests.FindAsync(user, id, cancellationToken) is { } answered && IsSame(answered, request, share)
                 ? answered.Entry.Request
-                : new FormErrors("", T("이미 답한 요청입니다.", "This request has already been answered."));
+                : new FormErrors("", T("이미 답변한 요청입니다.", "This request has already been answered."));
         }
 
         // More points may pass the last chapter that the course asked for.
@@ -57,7 +57,7 @@ internal sealed class AnswerRequest(ReadRequests requests, IDurableWriter writer
         if (string.IsNullOrWhiteSpace(typed)) return null;
         var max = Fraction.Of(item.Variant.Points);
         if (TypedNumber.Points(typed) is { } points && points >= 0 && Fraction.Of(points) <= max) return Fraction.Of(points) / max;
-        errors["points"] = T($"0에서 {Words.Points(max)} 사이의 점수를 적어 주세요.", $"Enter 0 to {Words.Points(max)} points.");
+        errors["points"] = T($"0에서 {Words.Points(max)} 사이의 점수를 입력해 주세요.", $"Enter 0 to {Words.Points(max)} points.");
         return null;
     }
 

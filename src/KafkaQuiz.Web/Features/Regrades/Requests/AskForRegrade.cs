@@ -29,14 +29,14 @@ internal sealed class AskForRegrade(AttemptReader reader, ClassAccess access, ID
     {
         if (await FindAsync(user, form.Attempt, form.Position, cancellationToken) is null) return default;
         var why = Remark.Read(form.Why);
-        if (why.Length == 0) return new FormErrors("why", T("무엇이 잘못되었는지 적어 주세요.", "Describe what is wrong."));
+        if (why.Length == 0) return new FormErrors("why", T("요청 사유를 입력해 주세요.", "Describe what is wrong."));
         if (Remark.Fault(why, RegradeRequest.TextMaxLength) is { } fault) return new FormErrors("why", fault);
         var now = time.GetUtcNow();
         var request = new RegradeRequest { Id = Guid.CreateVersion7(now), AttemptId = form.Attempt, Position = form.Position, AskedAt = now, Why = why };
         // A second click finds what the first one asked.
         return await writer.WriteAsync(state => WriteAsync(state, request), cancellationToken) is { } open && open.Why == why
             ? open
-            : new FormErrors("", T("이 문제에는 아직 답을 기다리는 요청이 있습니다.", "You already have a pending request for this question."));
+            : new FormErrors("", T("이 문제에는 답변 대기 중인 요청이 있습니다.", "You already have a pending request for this question."));
     }
 
     /// <returns>The request that waits for an answer then: this one or an earlier one.</returns>

@@ -51,7 +51,7 @@ public sealed class DuplicateFlagTests(ClassPeople people) : IClassFixture<Class
 
         Assert.Equal("20260002,박둘,,,70,P,2", LineOf(await LinesAsync(course, "final-grades"), "박둘"));
         await course.Instructor.OpenAsync(course.Page + "/members/review");
-        Assert.Contains("승인함", course.Instructor.Text, StringComparison.Ordinal);
+        Assert.Contains("승인됨", course.Instructor.Text, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -269,7 +269,7 @@ public sealed class FileImportTests(ClassPeople people) : IClassFixture<ClassPeo
         var page = await course.Instructor.UploadAsync(course.Page + "/roster", OnLeave(2000));
         foreach (var box in page.QuerySelectorAll("input[name=take]").OfType<IHtmlInputElement>()) box.SetAttribute("checked", "");
         await course.Instructor.SubmitAsync(course.Page + "/roster/import");
-        Assert.Contains("새로 넣은 사람 2000명", course.Instructor.Text, StringComparison.Ordinal);
+        Assert.Contains("추가 2000명", course.Instructor.Text, StringComparison.Ordinal);
 
         static byte[] OnLeave(int count) =>
             Encoding.UTF8.GetBytes("명단\n학번,학적상태\n" + string.Concat(Enumerable.Range(20260001, count).Select(number => $"{number},휴학\n")));

@@ -75,7 +75,7 @@ public abstract class MemberIdentityTests(ClassPeople people)
         var (hana, dul) = (await SignUpAsync("김하나"), await SignUpAsync("박둘"));
         var (first, second) = (await course.JoinAsync(hana, "2026-12345"), await course.JoinAsync(dul, Dul));
         await course.Instructor.OpenAsync(course.Page);
-        Assert.Contains("결정할 일이 2건", course.Instructor.Text, StringComparison.Ordinal);
+        Assert.Contains("구성원 항목이 2건", course.Instructor.Text, StringComparison.Ordinal);
 
         await course.Instructor.OpenAsync(course.Page + "/members/review");
         await course.Instructor.SubmitAsync(course.Page + "/members/approve");
@@ -83,7 +83,7 @@ public abstract class MemberIdentityTests(ClassPeople people)
         Assert.Equal([Hana, Dul], (await course.LearnersAsync()).Select(member => member.Text("studentNumber")));
 
         await course.Instructor.SubmitAsync(course.Page + "/members/review");
-        Assert.Contains("승인을 기다리는 계정 1개", course.Instructor.Text, StringComparison.Ordinal);
+        Assert.Contains("승인 대기 계정 1개", course.Instructor.Text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -220,7 +220,7 @@ public abstract class MemberIdentityTests(ClassPeople people)
         Assert.Contains("나가기를 요청했습니다", hana.Browser.Text, StringComparison.Ordinal);
         Assert.Equal(member, (await course.GetAsync("/members/review")).GetProperty("leaveRequests")[0].GetGuid());
         await Patience.UntilAsync(
-            () => people.Site.MailSubjects.Any(subject => subject.Contains("나가기 요청", StringComparison.Ordinal)), "a mail about the request");
+            () => people.Site.MailSubjects.Any(subject => subject.Contains("나가기를 요청", StringComparison.Ordinal)), "a mail about the request");
 
         await course.Instructor.OpenAsync(course.Page + "/members/review");
         await course.Instructor.SubmitAsync(course.Page + "/members/review");

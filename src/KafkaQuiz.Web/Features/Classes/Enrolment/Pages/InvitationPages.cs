@@ -63,7 +63,7 @@ internal static class InvitationPages
     private static RazorComponentResult<JoinPage> NoLongerGood() => new RazorComponentResult<JoinPage>(new
     {
         Problem = T(
-            "이미 사용했거나 기간이 지난 초대입니다. 강사에게 새 초대를 부탁하거나, 수업 코드를 받았다면 여기에 입력하세요.",
+            "이미 사용했거나 만료된 초대입니다. 강사에게 새 초대를 요청하거나, 참여 코드를 받았다면 여기에 입력하세요.",
             "This invitation has been used or has expired. Ask the instructor for a new one, or enter the class code if you have it."),
     })
     { StatusCode = StatusCodes.Status404NotFound };

@@ -52,7 +52,7 @@ internal static class JoinPages
     {
         Code = code,
         Problem = T(
-            "이 코드로 참여할 수 있는 수업이 없습니다. 코드를 다시 확인하고, 그래도 안 되면 강사에게 새 코드를 받으세요.",
+            "이 코드로 참여할 수 있는 수업이 없습니다. 코드를 다시 확인하고, 문제가 계속되면 강사에게 새 코드를 요청하세요.",
             "No open class has this code. Check the code, or ask the instructor for a new one."),
     })
     { StatusCode = StatusCodes.Status404NotFound };

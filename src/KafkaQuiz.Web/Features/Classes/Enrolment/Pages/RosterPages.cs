@@ -36,7 +36,7 @@ internal static class RosterPages
         if (await SheetUpload.ReadAsync(form, cancellationToken) is not { } file)
         {
             return await access.FindAsync(http.User, id, ClassAct.Manage, cancellationToken) is { } seat
-                ? Page(seat, new FormErrors("file", T("명단 파일을 골라 주세요.", "Choose the roster file.")), form["sheet"])
+                ? Page(seat, new FormErrors("file", T("명단 파일을 선택해 주세요.", "Choose the roster file.")), form["sheet"])
                 : TypedResults.NotFound();
         }
 

@@ -52,10 +52,10 @@ public sealed record PlannedRow(RosterRow Row, RosterPlan Plan, bool IsSure)
     {
         null => "",
         { Member.UserId: null } => T(
-            "같은 이름이 학번 없이 명단에 있습니다. 같은 사람이면 표시하세요.",
+            "같은 이름이 학번 없이 명단에 있습니다. 같은 사람이면 선택하세요.",
             "The roster has this name without a student number. Tick the row if this is the same person."),
         _ => T(
-            $"같은 이름으로 학번 없이 참여한 학습자가 있습니다({Namesake.Email}). 같은 사람이면 표시하세요.",
+            $"같은 이름으로 학번 없이 참여한 학습자가 있습니다({Namesake.Email}). 같은 사람이면 선택하세요.",
             $"A learner with this name has joined without a student number ({Namesake.Email}). Tick the row if this is the same person."),
     };
 }
@@ -147,9 +147,9 @@ internal sealed class ImportRoster(ClassAccess access, ClassMembers members, Kaf
         if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is null) return default;
         // A body may leave out what its type promises.
         if (people is null || people.Any(person => person is null))
-            return new FormErrors("people", T("명단에 올릴 사람들을 people에 적어 주세요.", "List the people for the roster in “people”."));
+            return new FormErrors("people", T("명단에 추가할 학습자를 people에 입력해 주세요.", "List the people for the roster in “people”."));
         if (people.Count > SheetUpload.MaxPeople)
-            return new FormErrors("people", T($"한 번에 {SheetUpload.MaxPeople}명까지 넣을 수 있습니다.", $"You can add up to {SheetUpload.MaxPeople} people at a time."));
+            return new FormErrors("people", T($"한 번에 {SheetUpload.MaxPeople}명까지 추가할 수 있습니다.", $"You can add up to {SheetUpload.MaxPeople} people at a time."));
         return await database.InOneTransactionAsync(() => ImportAsync(classId, people, cancellationToken), cancellationToken);
     }
 

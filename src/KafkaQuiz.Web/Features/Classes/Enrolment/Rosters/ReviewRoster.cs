@@ -100,7 +100,7 @@ internal sealed class ReviewRoster(ClassAccess access, ClassMembers members, Ros
         async Task<ClassAnswer<RosterChange>> MergeOrRefuseAsync()
         {
             if (keep is not (null or "" or "member" or "other"))
-                return new FormErrors(RosterChanges.KeepField, T("member나 other를 적어 주세요.", "Enter “member” or “other”."));
+                return new FormErrors(RosterChanges.KeepField, T("member나 other를 입력해 주세요.", "Enter “member” or “other”."));
             bool? prefersOther = string.IsNullOrEmpty(keep) ? null : keep == "other";
             return await changes.MergeAsync(classId, member, other, prefersOther, user.UserId(), cancellationToken);
         }

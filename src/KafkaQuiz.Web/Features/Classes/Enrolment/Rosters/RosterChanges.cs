@@ -35,7 +35,7 @@ internal sealed class RosterChanges(KafkaQuizDbContext database, MemberRecords r
         if (edit.Conflicts.Count == 0) return await ApplyAsync(classId, RosterChangeKind.Merge, edit, by, cancellationToken);
         string titles = await TitlesAsync(edit.Conflicts, cancellationToken);
         return new FormErrors(KeepField, T(
-            $"두 항목의 점수가 서로 다른 과제가 있습니다: {titles}. 어느 쪽 점수를 쓸지 고르세요.",
+            $"두 항목의 점수가 서로 다른 과제가 있습니다: {titles}. 어느 쪽 점수를 쓸지 선택하세요.",
             $"The two entries have different grades for: {titles}. Choose which grades to keep."));
     }
 
@@ -47,7 +47,7 @@ internal sealed class RosterChanges(KafkaQuizDbContext database, MemberRecords r
         if (member.Identity.IsUnverified || other.Identity.IsUnverified)
         {
             return new FormErrors("", T(
-                "본인 확인이 되지 않은 계정에는 맞바꿀 명단 항목이 없습니다. 명단의 사람과 합치세요.",
+                "본인 확인이 되지 않은 계정에는 맞바꿀 명단 항목이 없습니다. 해당 명단 항목과 합치세요.",
                 "An unapproved account has no roster entry to swap. Merge it with the correct entry instead."));
         }
 
@@ -55,7 +55,7 @@ internal sealed class RosterChanges(KafkaQuizDbContext database, MemberRecords r
         if (edit.Conflicts.Count == 0) return await ApplyAsync(classId, RosterChangeKind.Swap, edit, by, cancellationToken);
         string titles = await TitlesAsync(edit.Conflicts, cancellationToken);
         return new FormErrors("", T(
-            $"맞바꾸면 직접 준 점수가 한 사람에게 둘이 됩니다: {titles}. 먼저 하나를 지우세요.",
+            $"맞바꾸면 한 학습자에게 직접 입력한 점수가 두 개 생깁니다: {titles}. 먼저 하나를 삭제하세요.",
             $"The swap would give one person two manually entered grades for: {titles}. Clear one of them first."));
     }
 
@@ -81,7 +81,7 @@ internal sealed class RosterChanges(KafkaQuizDbContext database, MemberRecords r
         Guid[] ids = [change.MemberId, change.OtherId];
         var later = changes.Where(row => row.Sequence > change.Sequence && row.UndoneAt == null);
         if (await later.AnyAsync(row => ids.Contains(row.MemberId) || ids.Contains(row.OtherId), cancellationToken))
-            return new FormErrors("", T("같은 사람에 대한 나중 변경을 먼저 되돌리세요.", "Undo the later changes to these people first."));
+            return new FormErrors("", T("이 구성원의 이후 변경을 먼저 되돌리세요.", "Undo the later changes to these people first."));
 
         var edit = ReadSnapshot(change);
         var current = new MemberRecord[ids.Length];
@@ -149,7 +149,7 @@ internal sealed class RosterChanges(KafkaQuizDbContext database, MemberRecords r
         (await database.Set<Classroom>().AsNoTracking().SingleAsync(row => row.Id == classId, cancellationToken)).GradesLocked;
 
     private static FormErrors Locked() => new("", T(
-        "성적을 확정했거나 보관한 수업에서는 성적이 옮겨지는 명단 변경을 할 수 없습니다. 먼저 확정을 해제하거나 수업을 다시 여세요.",
+        "성적을 확정했거나 보관한 수업에서는 명단 항목 간에 성적을 옮길 수 없습니다. 먼저 확정을 해제하거나 수업을 다시 여세요.",
         "The grades are finalised or the class is archived, so grades cannot be moved between entries. Reopen the grades or the class first."));
 
     private async Task<string> TitlesAsync(IReadOnlyList<Guid> ids, CancellationToken cancellationToken)

@@ -77,14 +77,14 @@ internal sealed class RosterMatcher(IEnumerable<MemberEntry> entries)
         if (_known.WithNumber(person.StudentNumber).Find(entry => !entry.Member.IsUnverified) is { } similar)
         {
             return MemberMatch.Doubtful(null, T(
-                $"학번이 거의 같은 사람이 명단에 있습니다({similar.Name}, {similar.Member.StudentNumber}). 다른 사람이면 표시하세요.",
+                $"학번이 거의 같은 사람이 명단에 있습니다({similar.Name}, {similar.Member.StudentNumber}). 다른 사람이면 선택하세요.",
                 $"{similar.Name} has nearly the same number ({similar.Member.StudentNumber}). Tick the row if this is somebody else."));
         }
 
         if (string.IsNullOrWhiteSpace(person.StudentNumber) && _known.WithName(person.Name).Exists(entry => entry.Member.Name.Length > 0))
         {
             return MemberMatch.Doubtful(null, T(
-                "같은 이름이 명단에 이미 있습니다. 다른 사람이면 표시하세요.", "The roster already has this name. Tick the row if this is somebody else."));
+                "같은 이름이 명단에 이미 있습니다. 다른 사람이면 선택하세요.", "The roster already has this name. Tick the row if this is somebody else."));
         }
 
         if (Claimants(person).Count == 0) return new(Entry: null);
@@ -98,7 +98,7 @@ internal sealed class RosterMatcher(IEnumerable<MemberEntry> entries)
         if (NameLetters.Differ(found.Member.Name, person.Name))
         {
             return MemberMatch.Doubtful(found, T(
-                $"명단에 있는 이름은 {found.Name}입니다. 같은 사람일 때만 표시하세요.",
+                $"명단에 있는 이름은 {found.Name}입니다. 같은 사람일 때만 선택하세요.",
                 $"The name on the roster is {found.Name}. Tick the row only if this is the same person."));
         }
 
@@ -113,6 +113,6 @@ internal sealed class RosterMatcher(IEnumerable<MemberEntry> entries)
         _known.WithEmail(person.Email).Find(entry => !entry.Member.IsUnverified && entry.Member.Id != except?.Member.Id);
 
     private static string SharedAddress(MemberEntry holder) => T(
-        $"이메일이 같은 다른 사람이 명단에 있습니다({holder.Name}, {holder.Member.StudentNumber}). 표시하면 두 사람 모두 명단에 남습니다.",
+        $"이메일이 같은 다른 사람이 명단에 있습니다({holder.Name}, {holder.Member.StudentNumber}). 선택하면 두 사람 모두 명단에 남습니다.",
         $"{holder.Name} ({holder.Member.StudentNumber}) has the same e-mail address. If you tick the row, both stay on the roster.");
 }

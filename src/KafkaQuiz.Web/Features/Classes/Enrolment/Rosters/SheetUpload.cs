@@ -28,7 +28,7 @@ internal static class SheetUpload
     public static readonly JsonSerializerOptions Json = new(JsonSerializerOptions.Web) { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     public static string LimitsText =>
-        T($"{MaxBytes / 1024 / 1024}MB, {MaxPeople:N0}명까지 읽습니다.", $"Up to {MaxBytes / 1024 / 1024} MB and {MaxPeople:N0} people.");
+        T($"{MaxBytes / 1024 / 1024}MB, {MaxPeople:N0}명까지 가져올 수 있습니다.", $"Up to {MaxBytes / 1024 / 1024} MB and {MaxPeople:N0} people.");
 
     /// <summary>Lets a form have long fields, and a ticked box for every person.</summary>
     public static RouteHandlerBuilder WithLargeForm(this RouteHandlerBuilder route, BodyLimit limit) =>

@@ -91,7 +91,7 @@ internal static class GradeImportApi
         if (roster.OtherColumns.Count == 0) return new("column", T("파일에 점수가 있는 열이 없습니다.", "The file has no column with grades."));
         string titles = string.Join(", ", roster.OtherColumns.Select(column => $"{column.Letter}: {column.Title}"));
         return new("column", T(
-            $"점수가 있는 열의 제목이나 문자를 column에 적어 주세요. 파일에 있는 열: {titles}",
+            $"점수가 있는 열의 제목이나 문자를 column에 입력해 주세요. 파일에 있는 열: {titles}",
             $"Specify the grade column in “column”, by its header or letter. The file has: {titles}"));
     }
 

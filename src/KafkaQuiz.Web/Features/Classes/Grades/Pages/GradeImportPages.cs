@@ -57,7 +57,7 @@ internal static class GradeImportPages
     {
         if (await SheetUpload.ReadAsync(form, cancellationToken) is not { } file)
         {
-            var missing = new FormErrors("file", T("점수 파일을 골라 주세요.", "Choose the grade file."));
+            var missing = new FormErrors("file", T("점수 파일을 선택해 주세요.", "Choose the grade file."));
             return await PageAsync(http, id, assignment, access, works, form, missing, cancellationToken);
         }
 

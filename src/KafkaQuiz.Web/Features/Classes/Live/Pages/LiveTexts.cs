@@ -16,17 +16,17 @@ internal static class LiveTexts
     public static string Of(LiveCell cell) => cell switch
     {
         LiveCell.Skipped => T("건너뜀", "Skipped"),
-        LiveCell.Now => T("지금", "Working on it"),
+        LiveCell.Now => T("푸는 중", "Working on it"),
         LiveCell.Stuck => T("막힘", "Stuck"),
-        LiveCell.Answered => T("답함", "Answered"),
-        LiveCell.Right => T("맞음", "Correct"),
-        LiveCell.Partly => T("일부 맞음", "Partly correct"),
-        LiveCell.Wrong => T("틀림", "Incorrect"),
+        LiveCell.Answered => T("응답함", "Answered"),
+        LiveCell.Right => T("정답", "Correct"),
+        LiveCell.Partly => T("부분 정답", "Partly correct"),
+        LiveCell.Wrong => T("오답", "Incorrect"),
         LiveCell.Done => T("완료", "Done"),
         LiveCell.Holding => T("유지 중", "Holding"),
-        LiveCell.Broken => T("깨짐", "Broken"),
+        LiveCell.Broken => T("유지 실패", "Broken"),
         LiveCell.NotGradable => T("채점 불가", "Not gradable"),
-        _ => T("아직", "Not yet"),
+        _ => T("미완료", "Not yet"),
     };
 
     public static string Sign(LiveCell cell) => cell switch

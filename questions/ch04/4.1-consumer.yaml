@@ -29,10 +29,10 @@ questions:
         correct: true
         why:
           ko: "Kafka에서 읽기는 로그를 바꾸지 않습니다. 언제 지울지는 `retention.ms`, `retention.bytes` 같은 토픽의 보존 설정이 정합니다."
-          en: "Reading never changes the log. When data goes is decided by the topic's retention, such as `retention.ms` and `retention.bytes`."
+          en: "Reading never changes the log. The topic's retention settings, such as `retention.ms` and `retention.bytes`, decide when data is deleted."
       - text:
           ko: "브로커가 읽기 완료를 확인한 뒤 로그에서 삭제합니다."
-          en: "The broker deletes it once it knows that it was read."
+          en: "The broker deletes it once it has confirmed the read."
         why:
           ko: "메시지를 꺼내면 사라지는 큐의 방식입니다. Kafka는 누가 읽었는지와 관계없이 레코드를 보관합니다."
           en: "That is how a queue behaves. Kafka keeps records no matter who has read them."
@@ -41,7 +41,7 @@ questions:
           en: "It is deleted when every consumer group has committed past it."
         why:
           ko: "커밋은 그룹의 읽은 위치를 적어 두는 일일 뿐이며, 로그 삭제와는 관련이 없습니다."
-          en: "A commit only notes how far a group has read; it has nothing to do with deleting data."
+          en: "A commit only records how far a group has read; it has nothing to do with deleting data."
       - text:
           ko: "읽음 표시가 붙어서 다른 컨슈머는 더 이상 읽지 못합니다."
           en: "It is marked as read, so no other consumer can read it."
@@ -100,13 +100,13 @@ questions:
         correct: true
         why:
           ko: "컨슈머는 메타데이터로 리더를 알아낸 뒤 리더에게 fetch 요청을 보냅니다."
-          en: "The consumer learns the leader from metadata and sends its fetch requests to it."
+          en: "The consumer finds the leader in the metadata and sends its fetch requests there."
       - text:
           ko: "`bootstrap.servers`에 적은 첫 번째 브로커"
           en: "The first broker listed in `bootstrap.servers`"
         why:
           ko: "`bootstrap.servers`는 클러스터에 처음 접속할 때만 쓰입니다. 그 브로커가 데이터를 중계해 주지는 않습니다."
-          en: "`bootstrap.servers` is for the first contact only. That broker does not relay data."
+          en: "`bootstrap.servers` is only used for the initial connection. That broker does not relay data."
       - text:
           ko: "브로커 1, 2, 3을 번갈아 가며"
           en: "Brokers 1, 2 and 3, in turn"
@@ -135,28 +135,28 @@ questions:
     scoring: adjacent-pairs
     ask:
       ko: "오프셋을 직접 커밋하는 Java 컨슈머를 처음 실행했습니다. 일어나는 일을 순서대로 놓으세요."
-      en: "A Java consumer that commits offsets itself runs for the first time. Put in order what happens."
+      en: "A Java consumer that commits offsets manually runs for the first time. Put the events in order."
     items:
       - text: { ko: "`subscribe()`가 돌아옵니다.", en: "`subscribe()` returns." }
         why:
           ko: "읽을 토픽의 이름만 적어 둡니다. 아직 그룹의 멤버가 아닙니다."
-          en: "It only notes the names of topics. The consumer is not in the group yet."
+          en: "This only records the topic names. The consumer has not joined the group yet."
       - text: { ko: "`poll()`을 처음 부릅니다.", en: "`poll()` is called for the first time." }
         why:
           ko: "이때 그룹에 참여합니다."
-          en: "This is what joins the group."
-      - text: { ko: "읽을 파티션이 정해집니다.", en: "It is settled which partitions to read." }
+          en: "This is when the consumer joins the group."
+      - text: { ko: "읽을 파티션이 정해집니다.", en: "The consumer is assigned its partitions." }
         why:
           ko: "그룹이 멤버들에게 나누어 줍니다."
-          en: "The group hands them out to its members."
+          en: "The group distributes the partitions among its members."
       - text: { ko: "애플리케이션이 첫 레코드를 처리합니다.", en: "The application processes the first record." }
         why:
           ko: "맡은 파티션의 레코드를 `poll()`이 돌려줍니다."
-          en: "`poll()` returns records of the partitions that it was given."
+          en: "`poll()` returns records from the assigned partitions."
       - text: { ko: "`commitSync()`가 돌아옵니다.", en: "`commitSync()` returns." }
         why:
           ko: "처리한 뒤에 커밋해야 중간에 꺼져도 빠뜨리지 않습니다."
-          en: "Committing after the work means that nothing is missed if it dies in between."
+          en: "Committing after processing means that no record is missed if the consumer crashes in between."
     source: https://kafka.apache.org/43/javadoc/org/apache/kafka/clients/consumer/KafkaConsumer.html
 
   - id: required-settings
@@ -169,8 +169,8 @@ questions:
         `new KafkaConsumer<>(props)`로 컨슈머를 만들고 `subscribe()`로 토픽을 구독하려고 합니다.
         `props`에 **없으면 예외가 발생하는** 설정을 모두 고르세요.
       en: |
-        You create a consumer with `new KafkaConsumer<>(props)` and `subscribe()` to a topic.
-        Pick every setting whose absence from `props` **leads to an exception**.
+        You create a consumer with `new KafkaConsumer<>(props)` and call `subscribe()` for a topic.
+        Select all the settings that **cause an exception if they are missing** from `props`.
     choices:
       - text: "`bootstrap.servers`"
         correct: true
@@ -195,11 +195,11 @@ questions:
       - text: "`auto.offset.reset`"
         why:
           ko: "기본값이 `latest`이므로 적지 않아도 동작합니다."
-          en: "It defaults to `latest`, so it may be left out."
+          en: "It defaults to `latest`, so you can omit it."
       - text: "`max.poll.records`"
         why:
           ko: "기본값이 500이므로 적지 않아도 동작합니다."
-          en: "It defaults to 500, so it may be left out."
+          en: "It defaults to 500, so you can omit it."
     source: https://kafka.apache.org/43/configuration/consumer-configs/#consumerconfigs_key.deserializer
 
   - id: what-brokers-store
@@ -220,13 +220,13 @@ questions:
         correct: true
         why:
           ko: "브로커는 키와 값을 바이트 배열로만 다룹니다. 의미를 부여하는 일은 클라이언트의 몫입니다."
-          en: "To a broker keys and values are just bytes. Giving them a meaning is the client's job."
+          en: "To a broker, keys and values are just bytes. Interpreting them is the client's job."
       - text:
           ko: "압축된 레코드 배치의 압축을 풀어 개별 레코드로 나눕니다."
           en: "It decompresses a record batch and splits it into records."
         why:
           ko: "압축 해제도 컨슈머가 하지만, 배치에 적힌 코덱을 보고 자동으로 처리합니다. 역직렬화기와는 별개입니다."
-          en: "The consumer does decompress, but on its own, by the codec named in the batch. That is not the deserializer."
+          en: "The consumer does decompress batches, but automatically, using the codec named in the batch. The deserializer is not involved."
       - text:
           ko: "브로커에 JSON으로 저장된 값의 스키마를 검사합니다."
           en: "It checks the schema of the value that the broker stores as JSON."
@@ -235,7 +235,7 @@ questions:
           en: "The broker does not know that it is JSON. Only special deserializers with a schema registry check schemas."
       - text:
           ko: "레코드를 읽을 권한이 있는지 브로커에 확인합니다."
-          en: "It asks the broker whether the record may be read."
+          en: "It checks with the broker that the client may read the record."
         why:
           ko: "권한은 브로커가 ACL로 확인합니다. 역직렬화기는 받은 바이트만 다룹니다."
           en: "Authorisation is done by the broker with ACLs. A deserializer only sees bytes."
@@ -247,28 +247,28 @@ questions:
     objective: consumer-code
     ask:
       ko: "`KafkaConsumer`로 프로그램을 만들고 있습니다. 하려는 일에 맞는 메서드를 연결하세요."
-      en: "You write programs with `KafkaConsumer`. Match each aim with the method for it."
+      en: "You are writing an application with `KafkaConsumer`. Match each goal to the method that achieves it."
     pairs:
       - left: { ko: "서버를 한 대 더 켜면 두 대가 일을 나누어 맡는다.", en: "When a second server is started, the two share the work." }
         right: "`subscribe()`"
         why:
           ko: "토픽만 정하고, 파티션은 그룹이 나누어 줍니다."
-          en: "It names topics only. Which partitions come is left to the group."
-      - left: { ko: "점검 도구 두 개가 저마다 파티션 3을 읽는다.", en: "Two tools for tests each read partition 3." }
+          en: "You name only the topics, and the group assigns the partitions."
+      - left: { ko: "점검 도구 두 개가 저마다 파티션 3을 읽는다.", en: "Two diagnostic tools each read partition 3." }
         right: "`assign()`"
         why:
           ko: "파티션을 직접 고릅니다. 그룹 관리를 쓰지 않으므로 서로 나누지 않습니다."
-          en: "It picks partitions by hand. There is no group management, so nothing is shared out."
-      - left: { ko: "보고서를 다시 만들려고 어제 것부터 읽는다.", en: "A report is made again, with yesterday's records first." }
+          en: "You choose the partitions yourself. There is no group management, so the tools do not split them."
+      - left: { ko: "보고서를 다시 만들려고 어제 것부터 읽는다.", en: "You go back to yesterday's records to rebuild a report." }
         right: "`seek()`"
         why:
           ko: "다음에 읽을 오프셋을 정합니다. 커밋한 오프셋은 그대로입니다."
-          en: "It sets the offset to read next. The committed offset stays."
-      - left: { ko: "레코드가 없어 한참 기다리는 중에도 종료 신호에 바로 답한다.", en: "A signal to stop is obeyed at once, even during a long wait for records." }
+          en: "It sets the next offset to read. The committed offset does not change."
+      - left: { ko: "레코드가 없어 한참 기다리는 중에도 종료 신호에 바로 답한다.", en: "The application responds to a shutdown signal immediately, even during a long wait for records." }
         right: "`wakeup()`"
         why:
           ko: "다른 스레드에서 `poll()`의 대기를 끝냅니다. 다른 스레드가 불러도 되는 메서드는 이것뿐입니다."
-          en: "It ends a waiting `poll()` from another thread. No other method may be called from there."
+          en: "It interrupts a blocked `poll()` from another thread. It is the only method that is safe to call from another thread."
     extra:
       - "`commitSync()`"
       - "`pause()`"
@@ -283,8 +283,8 @@ questions:
         `localhost:9092` 브로커의 `orders` 토픽에 이미 쌓여 있는 메시지를 **맨 처음부터** 터미널에 출력하려고 합니다.
         Kafka에 포함된 콘솔 도구로 명령을 작성하세요. 컨슈머 그룹은 지정하지 않습니다.
       en: |
-        Print the messages already in topic `orders` of the broker at `localhost:9092`, **from the very first**, to the terminal.
-        Write the command with the console tool that comes with Kafka. Do not name a consumer group.
+        You want to print the messages already in topic `orders` to the terminal, **starting with the very first**. The broker is at `localhost:9092`.
+        Write the command, using the console tool that ships with Kafka. Do not specify a consumer group.
     answers:
       - kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic orders --from-beginning
     optional: [ --formatter-property, --property, --timeout-ms, --command-config, --max-messages ]
@@ -296,11 +296,11 @@ questions:
       - when: { has: [ --zookeeper ] }
         why:
           ko: "`--zookeeper` 옵션은 오래전에 제거되었습니다. 브로커 주소를 `--bootstrap-server`로 지정합니다."
-          en: "`--zookeeper` was removed long ago. Name a broker with `--bootstrap-server`."
+          en: "`--zookeeper` was removed long ago. Specify the broker with `--bootstrap-server`."
       - when: { lacks: [ --from-beginning ] }
         why:
           ko: "`--from-beginning`이 없으면 명령을 실행한 뒤에 들어온 메시지만 보입니다."
-          en: "Without `--from-beginning` only messages that arrive after the start are shown."
+          en: "Without `--from-beginning`, you only see messages that arrive after the command starts."
     accept:
       - kafka-console-consumer.sh --topic orders --from-beginning --bootstrap-server=localhost:9092
       - kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic orders --from-beginning --property print.key=true --timeout-ms 5000
@@ -329,7 +329,7 @@ questions:
         you must provide a valid group.id in the consumer configuration.
         ```
       en: |
-        A new consumer ends right after its start with this exception. Which code leads to it?
+        A new consumer exits with this exception as soon as it starts. What did its code do?
 
         ```text
         org.apache.kafka.common.errors.InvalidGroupIdException:
@@ -343,7 +343,7 @@ questions:
         correct: true
         why:
           ko: "`subscribe()`는 그룹이 파티션을 나누어 주는 방식이라 `group.id`가 반드시 있어야 합니다."
-          en: "`subscribe()` lets the group hand out partitions, so `group.id` is a must."
+          en: "With `subscribe()`, the group assigns the partitions, so `group.id` is required."
       - text:
           ko: "`group.id` 없이 `assign()`과 `poll()`만 썼습니다."
           en: "It only used `assign()` and `poll()`, without a `group.id`."
@@ -352,16 +352,16 @@ questions:
           en: "`assign()` and `poll()` alone use neither group management nor commits, so it works without `group.id`."
       - text:
           ko: "다른 멤버가 쓰는 `client.id`로 `subscribe()`를 호출했습니다."
-          en: "It called `subscribe()` with a `client.id` that another member has."
+          en: "It called `subscribe()` with the same `client.id` as another member."
         why:
           ko: "`client.id`는 요청을 구분하는 이름표라서 겹쳐도 그룹에 참여할 수 있습니다."
           en: "`client.id` is a label for requests; duplicates do not keep a consumer out of a group."
       - text:
           ko: "아무도 쓰지 않는 `group.id`로 `subscribe()`를 호출했습니다."
-          en: "It called `subscribe()` with a `group.id` that nobody else has."
+          en: "It called `subscribe()` with a `group.id` that nobody else uses."
         why:
           ko: "그룹은 미리 만들어 둘 필요가 없습니다. 첫 멤버가 참여할 때 만들어집니다."
-          en: "A group need not be created first: it comes to be when its first member joins."
+          en: "You do not need to create a group in advance. It is created when its first member joins."
     source: https://kafka.apache.org/43/configuration/consumer-configs/#consumerconfigs_group.id
 
   - id: one-consumer-many-threads
@@ -373,7 +373,7 @@ questions:
         처리량을 높이려고 `KafkaConsumer` 객체 하나를 스레드 4개가 함께 쓰면서 각자 `poll()`을 호출하게 했더니
         `ConcurrentModificationException`이 발생합니다. 원인을 바르게 설명한 것은 무엇인가요?
       en: |
-        To go faster, four threads share one `KafkaConsumer` and each calls `poll()`.
+        To increase throughput, four threads share one `KafkaConsumer` and each calls `poll()`.
         The result is a `ConcurrentModificationException`. What is the cause?
     choices:
       - text:
@@ -385,22 +385,22 @@ questions:
           en: "Use one consumer per thread, or let one thread poll and hand the processing to others."
       - text:
           ko: "토픽의 파티션이 4개보다 적어서 남는 스레드가 생겼습니다."
-          en: "The topic has fewer than four partitions, so threads are left over."
+          en: "The topic has fewer than four partitions, so some threads have no work."
         why:
           ko: "파티션이 적으면 놀고 있는 컨슈머가 생길 뿐, 이 예외는 나지 않습니다."
           en: "Too few partitions leave consumers idle; they do not cause this exception."
       - text:
           ko: "네 스레드가 같은 오프셋을 커밋하려고 해서 브로커가 거절했습니다."
-          en: "All four tried to commit the same offset and the broker refused."
+          en: "All four threads tried to commit the same offset, and the broker rejected it."
         why:
           ko: "이 예외는 요청을 보내기 전에 클라이언트가 스레드를 확인하는 단계에서 발생합니다. 브로커와는 무관합니다."
           en: "The exception comes from a thread check inside the client, before any request is sent."
       - text:
           ko: "스레드마다 `group.id`를 다르게 지정하지 않았습니다."
-          en: "The threads did not have different values of `group.id`."
+          en: "The threads were not each given a different `group.id`."
         why:
           ko: "`group.id`는 컨슈머 객체의 설정이지 스레드의 설정이 아닙니다. 값을 나누면 오히려 중복으로 읽게 됩니다."
-          en: "`group.id` belongs to the consumer, not to a thread; different groups would read everything twice."
+          en: "`group.id` is set per consumer, not per thread. Separate groups would also read the same records more than once."
     source: https://kafka.apache.org/43/javadoc/org/apache/kafka/clients/consumer/KafkaConsumer.html
 
   - id: client-properties
@@ -416,9 +416,9 @@ questions:
         - 컨슈머 그룹: `billing`
         - 키와 값 모두 `org.apache.kafka.common.serialization.StringDeserializer`로 역직렬화
       en: |
-        Write consumer settings as `key=value`, one a line:
+        Write the consumer settings for the following, one `key=value` per line:
 
-        - first broker to contact: `broker1:9092`
+        - broker for the initial connection: `broker1:9092`
         - consumer group: `billing`
         - key and value both deserialized by `org.apache.kafka.common.serialization.StringDeserializer`
     answers:
@@ -431,11 +431,11 @@ questions:
       - when: { has: key.serializer }
         why:
           ko: "`key.serializer`는 프로듀서 설정입니다. 컨슈머는 바이트를 되돌리므로 `key.deserializer`를 씁니다."
-          en: "`key.serializer` is for producers. A consumer turns bytes back, so it takes `key.deserializer`."
+          en: "`key.serializer` is a producer setting. A consumer turns bytes back into objects, so it needs `key.deserializer`."
       - when: { has: bootstrap.server }
         why:
           ko: "설정 키는 `bootstrap.servers`입니다. `--bootstrap-server`는 명령줄 도구의 옵션 이름입니다."
-          en: "The key is `bootstrap.servers`; `--bootstrap-server` is the option of the command-line tools."
+          en: "The setting is `bootstrap.servers`; `--bootstrap-server` is a command-line option."
       - when: { lacks: group.id }
         why:
           ko: "그룹 이름을 정하는 `group.id`가 없습니다."
@@ -482,13 +482,13 @@ questions:
         처음부터 끝까지 읽으려면, 레코드를 돌려받는 `poll()` 호출이 **최소 몇 번** 필요한가요?
       en: |
         A topic holds {records} records and no more arrive. One consumer with `max.poll.records={batch:raw}` reads all of them.
-        **At least how many** `poll()` calls that return records does it take?
+        What is the **minimum number** of non-empty `poll()` calls it needs?
     answer: ceil(records / batch)
     mistakes:
       - when: floor(records / batch)
         why:
           ko: "나누어떨어지지 않으면 나머지를 가져올 `poll()`이 한 번 더 필요합니다."
-          en: "What is left over after the division takes one more `poll()`."
+          en: "The remainder needs one more `poll()`."
       - when: records
         why:
           ko: "`poll()` 한 번은 레코드 한 건이 아니라 최대 `max.poll.records`건을 돌려줍니다."
@@ -504,7 +504,7 @@ questions:
         ko: "`poll()` 한 번은 많아야 `max.poll.records`건을 돌려줍니다. 마지막에 남는 몇 건에도 호출이 한 번 필요합니다."
         en: "One `poll()` returns at most `max.poll.records` records. The last few records need a call of their own."
       steps:
-        - say: { ko: "레코드 수 ÷ 한 번의 최대 건수", en: "Records ÷ maximum for one call" }
+        - say: { ko: "레코드 수 ÷ 한 번의 최대 건수", en: "Records ÷ maximum per call" }
           value: ceil(records / batch)
     source: https://kafka.apache.org/43/configuration/consumer-configs/#consumerconfigs_max.poll.records
 
@@ -527,7 +527,7 @@ questions:
         metadata.max.age.ms=300000
         ```
       en: |
-        A consumer does not start. Write the name of the key **whose value has to change** in its settings.
+        A consumer fails to start. Which setting **needs a different value**? Enter its name.
 
         ```text
         WARN Couldn't resolve server old-kafka:9092 as DNS resolution failed for old-kafka
@@ -545,15 +545,15 @@ questions:
       - when: [ "bootstrap-server", "--bootstrap-server", "bootstrap.server" ]
         why:
           ko: "명령줄 도구의 옵션이 `--bootstrap-server`입니다. 클라이언트 설정 키는 점으로 잇고 끝에 s가 붙습니다."
-          en: "`--bootstrap-server` is the option of the tools. The client key has a dot and ends in s."
+          en: "`--bootstrap-server` is a command-line option. The client setting uses a dot and ends in s."
       - when: [ "zookeeper.connect" ]
         why:
           ko: "ZooKeeper는 4.0에서 완전히 제거되었고, 컨슈머는 그 전에도 브로커에 직접 접속했습니다."
-          en: "ZooKeeper is gone since 4.0, and consumers talked to brokers directly long before."
+          en: "ZooKeeper was removed in 4.0, and consumers connected directly to brokers long before that."
       - when: [ "metadata.broker.list", "broker.list" ]
         why:
           ko: "`metadata.broker.list`는 아주 오래된 프로듀서와 librdkafka에서 쓰는 이름입니다."
-          en: "`metadata.broker.list` is a name of very old producers and of librdkafka."
+          en: "`metadata.broker.list` is the name used by very old producers and by librdkafka."
     accept: [ "bootstrap.servers", " Bootstrap.Servers ", "bootstrap.servers=kafka-1:9092" ]
     reject: [ "bootstrap-server", "zookeeper.connect", "group.id" ]
     solution:
@@ -577,10 +577,10 @@ questions:
     why:
       "true":
         ko: "목록은 첫 접속에만 쓰입니다. 2대 중 한 대에만 접속되면 메타데이터로 5대를 모두 알아내고 각 리더에 직접 연결합니다."
-        en: "The list is only for the first contact. Once one of the two answers, the metadata names all five and the consumer connects to each leader."
+        en: "The list is only used for the initial connection. Once either broker responds, the consumer discovers all five from the metadata and connects to each leader."
       "false":
         ko: "다만 적어 둔 2대가 모두 내려가 있으면 시작할 수 없으므로 여러 대를 적어 둡니다."
-        en: "But if both listed brokers are down the consumer cannot start, so list more than one."
+        en: "However, the consumer cannot start if both listed brokers are down, which is why you list several."
     source: https://kafka.apache.org/43/configuration/consumer-configs/#consumerconfigs_bootstrap.servers
 
   - id: subscribe-or-assign
@@ -589,29 +589,29 @@ questions:
     objective: consumer-code
     ask:
       ko: "빈칸을 채워 두 가지 읽기 방식의 차이를 완성하세요."
-      en: "Complete the difference between the two ways to read."
+      en: "Fill in the blanks to compare the two ways of consuming."
     text:
       ko: |
         토픽 이름만 알려 주고 파티션 분배는 그룹에 맡기려면 [[group-way]] 메서드를 씁니다.
         읽을 파티션을 코드에서 직접 고르려면 [[manual-way]] 메서드를 쓰며, 이때 멤버가 늘거나 줄어도 리밸런스는 [[rebalance]].
         한 컨슈머에서 두 방식을 함께 쓸 수 [[both]].
       en: |
-        To name only topics and leave the partitions to the group, use [[group-way]].
-        To pick partitions in code, use [[manual-way]]; a rebalance then [[rebalance]] when members come and go.
-        One consumer [[both]] use both ways together.
+        To specify only the topics and let the group assign the partitions, use [[group-way]].
+        To choose the partitions in code, use [[manual-way]]; a rebalance then [[rebalance]] when members join or leave.
+        A single consumer [[both]] use both approaches at once.
     blanks:
       group-way:
         choices: [ "subscribe()", "assign()", "seek()" ]
         answer: "subscribe()"
         why:
           ko: "`subscribe()`를 쓰면 그룹이 멤버들에게 파티션을 나누어 줍니다."
-          en: "With `subscribe()` the group shares the partitions out among its members."
+          en: "With `subscribe()`, the group distributes the partitions among its members."
       manual-way:
         choices: [ "subscribe()", "assign()", "poll()" ]
         answer: "assign()"
         why:
           ko: "`assign()`은 지정한 파티션만 읽으며 그룹의 분배에 참여하지 않습니다."
-          en: "`assign()` reads just the named partitions and takes no part in the group's sharing."
+          en: "With `assign()`, the consumer reads only the partitions you specify and takes no part in group assignment."
       rebalance:
         choices:
           - { ko: "일어납니다", en: "happens" }
@@ -619,7 +619,7 @@ questions:
         answer: { ko: "일어나지 않습니다", en: "does not happen" }
         why:
           ko: "그룹 관리에 참여하지 않으므로, 장애가 나도 파티션을 넘겨받을 컨슈머가 없습니다."
-          en: "It is outside group management, so nobody takes over after a failure either."
+          en: "The consumer does not use group management, so no other consumer takes over if it fails."
       both:
         choices:
           - { ko: "있습니다", en: "can" }
@@ -654,7 +654,7 @@ questions:
         }
         ```
       en: |
-        A partition holds {total} records, and each `poll()` returns {batch} of them. **How many times** is `process()` called until this consumer has read to the end?
+        A partition holds {total} records, and each `poll()` returns {batch} of them. **How many times** is `process()` called by the time this consumer reaches the end?
 
         ```java
         while (running) {{
@@ -676,9 +676,9 @@ questions:
     solution:
       text:
         ko: "`poll()`은 돌려준 레코드 전체만큼 위치를 옮깁니다. 이 코드는 그중 첫 건만 처리하고 나머지는 잃습니다."
-        en: "`poll()` moves the position past all records that it returns. This code processes the first of them and loses the rest."
+        en: "`poll()` moves the position past all the records it returns. This code processes the first of them and loses the rest."
       steps:
-        - say: { ko: "레코드를 돌려주는 `poll()`의 횟수", en: "Calls of `poll()` that return records" }
+        - say: { ko: "레코드를 돌려주는 `poll()`의 횟수", en: "`poll()` calls that return records" }
           value: total / batch
     source: https://kafka.apache.org/43/javadoc/org/apache/kafka/clients/consumer/KafkaConsumer.html
 
@@ -699,7 +699,7 @@ questions:
         }
         ```
       en: |
-        To see first whether there is anything to read, this code calls `poll()` an extra time. The partition has offsets 0 to 7, and every `poll()` returns 2 records. Which offsets are processed?
+        To check whether there is anything to read, this code calls `poll()` an extra time. The partition has offsets 0 to 7, and every `poll()` returns 2 records. Which offsets are processed?
 
         ```java
         var wait = Duration.ofSeconds(1);
@@ -714,7 +714,7 @@ questions:
         correct: true
         why:
           ko: "확인하려고 부른 `poll()`도 레코드를 가져가며 위치를 옮깁니다. 그 결과를 버렸으므로 절반을 잃습니다."
-          en: "The `poll()` that only checks also takes records and moves the position. Its result is thrown away, so half of the records are lost."
+          en: "The `poll()` in the check also fetches records and advances the position. Its result is discarded, so half the records are lost."
       - text: "`0 1 4 5`"
         why:
           ko: "맨 처음의 두 건을 받는 것은 `if` 안의 `poll()`입니다."
@@ -726,7 +726,7 @@ questions:
       - text: "`0 1`"
         why:
           ko: "커밋하지 않았다고 같은 레코드에 머무르지는 않습니다."
-          en: "A consumer does not stay on the same records for lack of a commit."
+          en: "A consumer does not stay on the same records just because it has not committed."
     source: https://kafka.apache.org/43/javadoc/org/apache/kafka/clients/consumer/KafkaConsumer.html
 
   - id: code-catch-outside-the-loop
@@ -777,7 +777,7 @@ questions:
       - text: "`0`"
         why:
           ko: "예외를 잡았으므로 `while`은 계속 돕니다."
-          en: "The exception is caught, so the `while` loop goes on."
+          en: "The exception is caught, so the `while` loop continues."
     source: https://kafka.apache.org/43/javadoc/org/apache/kafka/clients/consumer/KafkaConsumer.html
 
   - id: code-subscribe-twice
@@ -793,7 +793,7 @@ questions:
         consumer.subscribe(List.of("refunds"));
         ```
       en: |
-        A line was added so that refunds are handled too. From which topics does this consumer now get records?
+        A line was added so that refunds are handled too. Which topics does this consumer now receive records from?
 
         ```java
         consumer.subscribe(List.of("orders"));
@@ -815,14 +815,14 @@ questions:
           en: "The second call is not ignored."
       - text:
           ko: "두 토픽 모두"
-          en: "Both of the topics"
+          en: "Both topics"
         why:
           ko: "한 번의 호출에 두 토픽을 함께 넘겼을 때의 결과입니다."
-          en: "That takes a single call with both topics."
+          en: "That requires a single call that lists both topics."
       - text:
           ko: "없음. 둘째 줄에서 예외가 납니다."
           en: "None; the second line throws"
         why:
           ko: "구독은 바꿀 수 있습니다. 예외는 `subscribe()`와 `assign()`을 섞을 때 납니다."
-          en: "A subscription may be changed. It is mixing `subscribe()` with `assign()` that throws."
+          en: "You can change a subscription. An exception is thrown only if you mix `subscribe()` with `assign()`."
     source: https://kafka.apache.org/43/javadoc/org/apache/kafka/clients/consumer/KafkaConsumer.html

@@ -3,13 +3,13 @@ section: "4.2"
 objectives:
   why-pull:
     ko: "Kafka가 push가 아니라 pull을 택한 이유와 그 결과를 설명할 수 있다."
-    en: "Can explain why Kafka lets consumers pull, and what follows from it."
+    en: "Can explain why Kafka consumers pull data, and what the consequences are."
   long-poll:
     ko: "데이터가 없을 때 브로커와 컨슈머가 어떻게 기다리는지 계산할 수 있다."
-    en: "Can work out how broker and consumer wait while there is no data."
+    en: "Can work out how the broker and the consumer wait when there is no data."
   fetch-settings:
     ko: "fetch 설정으로 한 번에 받는 양과 지연 시간을 조절할 수 있다."
-    en: "Can tune how much arrives at once, and how soon, with the fetch settings."
+    en: "Can use the fetch settings to tune fetch size and latency."
   catch-up:
     ko: "컨슈머가 뒤처졌을 때 따라잡는 데 걸리는 시간을 구할 수 있다."
     en: "Can work out how long a consumer that has fallen behind needs to catch up."
@@ -22,7 +22,7 @@ questions:
       ko: |
         새 통계 서버가 다른 네트워크에 있는 Kafka 토픽을 읽으려고 합니다. 두 네트워크 사이의 방화벽은 모두 막혀 있습니다. 꼭 필요한 것만 연다면, 어느 방향의 연결을 열어 달라고 해야 하나요?
       en: |
-        A new statistics server is to read a Kafka topic in another network. The firewall between the two networks lets nothing through. No more is opened than it takes. Which connections do you ask for?
+        A new statistics server needs to read a Kafka topic in another network. The firewall between the two networks blocks all traffic. If you open only what is strictly necessary, which connections must be allowed?
     choices:
       - text:
           ko: "통계 서버에서 브로커로 가는 연결"
@@ -30,7 +30,7 @@ questions:
         correct: true
         why:
           ko: "컨슈머가 브로커에 연결해 레코드를 달라고 합니다. 레코드는 그 연결의 응답으로 옵니다."
-          en: "The consumer connects to a broker and asks for records. They come back as the answer, on the same connection."
+          en: "The consumer connects to a broker and requests records. They come back in the response, over the same connection."
       - text:
           ko: "브로커에서 통계 서버로 가는 연결"
           en: "From the brokers to the statistics server"
@@ -39,16 +39,16 @@ questions:
           en: "That would be right if brokers pushed. A Kafka broker never opens a connection to a consumer."
       - text:
           ko: "양쪽 방향의 연결"
-          en: "Those in both directions"
+          en: "Connections in both directions"
         why:
           ko: "요청과 응답은 컨슈머가 연 연결 하나로 오갑니다."
-          en: "Request and answer share the one connection that the consumer has opened."
+          en: "Requests and responses both travel over the connection that the consumer opened."
       - text:
           ko: "통계 서버에서 레코드를 보내는 서비스들로 가는 연결"
-          en: "From the statistics server to the services that send the records"
+          en: "From the statistics server to the services that produce the records"
         why:
           ko: "컨슈머는 프로듀서를 알지 못합니다. 둘 다 브로커하고만 이야기합니다."
-          en: "A consumer does not know the producers. Both talk to brokers only."
+          en: "A consumer knows nothing about the producers. Both talk only to brokers."
     source: https://kafka.apache.org/43/design/design/#push-vs-pull
 
   - id: slow-consumer
@@ -64,21 +64,21 @@ questions:
         10분 동안 이 상태가 이어지면 어떤 일이 일어날까요?
       en: |
         A topic receives {inrate} records a second; its only consumer can process {outrate} a second.
-        What happens if this goes on for 10 minutes?
+        What happens if this continues for 10 minutes?
     choices:
       - text:
           ko: "컨슈머는 제 속도로 읽고, 읽지 않은 레코드가 늘어납니다."
-          en: "The consumer goes on reading at its own pace, and the lag grows."
+          en: "The consumer keeps reading at its own pace, and the lag grows."
         correct: true
         why:
           ko: "레코드는 브로커의 로그에 안전하게 남아 있습니다. 보존 기간 안에 따라잡기만 하면 잃는 것은 없습니다."
-          en: "The records wait safely in the log. Nothing is lost as long as it catches up within the retention."
+          en: "The records are safe in the log. Nothing is lost as long as the consumer catches up within the retention period."
       - text:
           ko: "브로커가 계속 보내서, 컨슈머의 메모리가 가득 찹니다."
           en: "The broker keeps sending, and the consumer's memory fills up."
         why:
           ko: "push 방식에서 생기는 문제입니다. 컨슈머는 요청한 만큼만 받으며 fetch 크기에 상한이 있습니다."
-          en: "That is the trouble with push. A consumer receives only what it asks for, and fetches are limited in size."
+          en: "That is a problem with push. A consumer receives only what it requests, and fetches are limited in size."
       - text:
           ko: "브로커가 프로듀서를 늦추어, 컨슈머의 속도에 맞춥니다."
           en: "The broker slows the producers down to the consumer's pace."
@@ -99,23 +99,23 @@ questions:
     objective: fetch-settings
     ask:
       ko: "컨슈머를 운영하다가 바꾸고 싶은 점이 생겼습니다. 어느 설정의 값을 바꾸면 되는지 연결하세요."
-      en: "While running consumers you want something to change. Match each wish with the setting to adjust."
+      en: "You want to change how your consumers behave. Match each situation to the setting you would adjust."
     pairs:
-      - left: { ko: "한산한 토픽에 레코드가 하나 들어올 때마다 응답이 오간다. 더 모아서 받고 싶다.", en: "On a quiet topic there is an answer for every single record. More of them should come together." }
+      - left: { ko: "한산한 토픽에 레코드가 하나 들어올 때마다 응답이 오간다. 더 모아서 받고 싶다.", en: "On a quiet topic, the broker sends a response for every single record. You want larger batches." }
         right: "`fetch.min.bytes`"
         why:
           ko: "기본값은 1바이트라서 데이터가 조금이라도 있으면 바로 응답합니다. 값을 키우면 모아서 보냅니다."
-          en: "The default is 1 byte: any data is answered at once. Raised, it makes the broker gather more."
-      - left: { ko: "모아서 받게 했더니 밤에는 레코드가 3초씩 늦게 온다. 1초 안에는 받고 싶다.", en: "Since they come together, records are 3 seconds late at night. They should be here within one." }
+          en: "The default is 1 byte, so the broker responds as soon as it has any data. A higher value makes it wait for more."
+      - left: { ko: "모아서 받게 했더니 밤에는 레코드가 3초씩 늦게 온다. 1초 안에는 받고 싶다.", en: "Now that fetches are batched, records arrive 3 seconds late at night. You need them within one second." }
         right: "`fetch.max.wait.ms`"
         why:
           ko: "모자라도 이 시간이 지나면 있는 만큼 응답합니다. 기본값은 500ms입니다."
-          en: "When it is over the broker answers with what there is. The default is 500 ms."
-      - left: { ko: "받은 것을 한 번에 너무 많이 건네받아, 다 처리하기 전에 그룹에서 빠진다.", en: "The code is handed so much at once that it is dropped from the group before it has finished." }
+          en: "When this time is up, the broker responds with whatever it has. The default is 500 ms."
+      - left: { ko: "받은 것을 한 번에 너무 많이 건네받아, 다 처리하기 전에 그룹에서 빠진다.", en: "The application gets so many records at once that it is removed from the group before it finishes processing them." }
         right: "`max.poll.records`"
         why:
           ko: "기본값은 500건입니다. 이미 받아 둔 레코드를 나누어 돌려줄 뿐 네트워크로 오가는 양은 그대로입니다."
-          en: "The default is 500. It portions out what was fetched and does not change the network traffic."
+          en: "The default is 500. It limits how many of the fetched records are returned per call and does not affect network traffic."
     extra:
       - "`auto.commit.interval.ms`"
       - "`heartbeat.interval.ms`"
@@ -137,8 +137,8 @@ questions:
         `fetch.max.wait.ms={wait:raw}`입니다. 브로커는 요청을 받고 약 몇 ms 뒤에 응답할까요?
       en: |
         A consumer sends a fetch request when there is nothing to read.
-        Then data arrives evenly at {rate} KB a second. `fetch.min.bytes` amounts to {need} KB and
-        `fetch.max.wait.ms={wait:raw}`. About how many ms after the request does the broker answer?
+        Data then arrives at a steady {rate} KB per second. `fetch.min.bytes` is set to the equivalent of {need} KB, and
+        `fetch.max.wait.ms={wait:raw}`. About how many ms after the request does the broker respond?
     answer: min(need * 1000 / rate, wait)
     unit: ms
     units: { ms: 1, s: 1000 }
@@ -147,11 +147,11 @@ questions:
       - when: wait
         why:
           ko: "`fetch.max.wait.ms`는 상한입니다. 그 전에 `fetch.min.bytes`만큼 모이면 브로커는 바로 응답합니다."
-          en: "`fetch.max.wait.ms` is a limit: once `fetch.min.bytes` is there the broker answers at once."
+          en: "`fetch.max.wait.ms` is an upper limit. The broker responds earlier if `fetch.min.bytes` of data is available."
       - when: need * 1000 / rate + wait
         why:
           ko: "두 시간을 더하지 않습니다. 두 조건 중 먼저 채워지는 쪽에서 응답합니다."
-          en: "The two times are not added: the condition met first decides."
+          en: "The two times do not add up. The broker responds as soon as either condition is met."
     accept:
       - { given: { rate: 50, need: 20, wait: 1000 }, text: "400 ms" }
       - { given: { rate: 50, need: 20, wait: 1000 }, text: "0.4 s" }
@@ -161,13 +161,13 @@ questions:
       - { given: { rate: 50, need: 20, wait: 1000 }, text: "1400" }
     explain:
       ko: "데이터가 `fetch.min.bytes`만큼 모이거나 `fetch.max.wait.ms`가 지나는 것, 둘 중 먼저 일어나는 쪽에서 응답합니다."
-      en: "The broker answers when `fetch.min.bytes` are there or `fetch.max.wait.ms` is over, whichever comes first."
+      en: "The broker responds when `fetch.min.bytes` of data is available or `fetch.max.wait.ms` has elapsed, whichever comes first."
     solution:
       text:
         ko: "두 조건이 각각 언제 채워지는지 구해 비교합니다."
         en: "Work out when each of the two conditions is met, and compare."
       steps:
-        - say: { ko: "{need} KB가 모이는 시간", en: "Time until {need} KB have arrived" }
+        - say: { ko: "{need} KB가 모이는 시간", en: "Time to accumulate {need} KB" }
           name: t
           value: need / rate * 1000
           unit: ms
@@ -200,21 +200,21 @@ questions:
         fetch.max.wait.ms={wait:raw}
         ```
 
-        How many fetch requests does this consumer send **in 1 minute** of the night? (Leave aside the time on the network.)
+        How many fetch requests does this consumer send **in 1 minute** at night? (Ignore network latency.)
     answer: 60000 / wait
     mistakes:
       - when: "0"
         why:
           ko: "브로커가 먼저 알려 주는 일은 없습니다. 빈 응답을 받으면 컨슈머가 다시 요청합니다."
-          en: "A broker never speaks first. After each empty answer the consumer asks again."
+          en: "A broker never notifies the consumer. After each empty response, the consumer sends another request."
       - when: "1"
         why:
           ko: "브로커는 요청 하나를 `fetch.max.wait.ms`까지만 붙들고 있습니다. 그 뒤 빈 응답을 보내면 다음 요청이 옵니다."
-          en: "A broker holds a request no longer than `fetch.max.wait.ms`. Then it answers with nothing, and the next request comes."
+          en: "A broker holds a request for at most `fetch.max.wait.ms`. It then sends an empty response, and the next request follows."
       - when: 1000 / wait
         why:
           ko: "1초 동안의 횟수입니다. 1분은 60초입니다."
-          en: "That is how many there are in a second. A minute has 60."
+          en: "That is the number per second. A minute has 60 seconds."
     accept:
       - { given: { wait: 500 }, text: "120" }
       - { given: { wait: 3000 }, text: "20" }
@@ -224,7 +224,7 @@ questions:
     solution:
       text:
         ko: "줄 레코드가 없으면 브로커는 `fetch.max.wait.ms`만큼 기다렸다가 빈 응답을 보내고, 컨슈머는 곧바로 다시 요청합니다."
-        en: "With nothing to return, the broker holds a request for `fetch.max.wait.ms` and then answers with no records. The consumer asks again at once."
+        en: "With nothing to return, the broker holds a request for `fetch.max.wait.ms` and then sends an empty response. The consumer immediately sends the next request."
       steps:
         - say: { ko: "1분", en: "One minute" }
           name: m
@@ -243,12 +243,12 @@ questions:
         단순한 pull 방식은 데이터가 없을 때 컨슈머가 요청과 빈 응답을 쉴 새 없이 반복하는 약점이 있습니다.
         Kafka는 이 문제를 어떻게 해결하나요?
       en: |
-        A naive pull makes a consumer with nothing to read repeat requests and empty answers in a tight loop.
+        In a naive pull design, a consumer with nothing to read spins in a tight loop of requests and empty responses.
         How does Kafka avoid that?
     choices:
       - text:
           ko: "데이터가 생기거나 시간이 다 될 때까지 응답을 미룹니다."
-          en: "The broker holds its answer until there is data or a set time has passed."
+          en: "The broker holds its response until data arrives or a timeout expires."
         correct: true
         why:
           ko: "long poll이라고 합니다. `fetch.min.bytes`와 `fetch.max.wait.ms`가 이 대기를 조절합니다."
@@ -258,19 +258,19 @@ questions:
           en: "The broker sends new data without a request."
         why:
           ko: "Kafka 브로커는 컨슈머에게 먼저 데이터를 보내지 않습니다. 항상 요청에 대한 응답으로만 보냅니다."
-          en: "A Kafka broker never sends data unasked; it only answers requests."
+          en: "A Kafka broker never pushes data to a consumer; it only responds to requests."
       - text:
           ko: "빈 응답을 받을 때마다 컨슈머가 다음 요청을 두 배씩 늦춥니다."
-          en: "After each empty answer the consumer doubles the pause before its next request."
+          en: "After each empty response, the consumer doubles the delay before its next request."
         why:
           ko: "그렇게 하면 오래 조용하던 토픽에 데이터가 들어왔을 때 늦게 알아차립니다. Kafka는 브로커 쪽에서 기다립니다."
-          en: "That would notice new data late after a quiet time. Kafka waits on the broker's side instead."
+          en: "The consumer would then be slow to notice new data after a quiet period. Kafka waits on the broker side instead."
       - text:
           ko: "커밋을 받을 때까지 브로커가 다음 요청을 거절합니다."
-          en: "The broker refuses the next request until the consumer commits."
+          en: "The broker rejects the next request until the consumer commits."
         why:
           ko: "커밋과 fetch는 서로 독립적입니다. 커밋하지 않아도 계속 읽을 수 있습니다."
-          en: "Commits and fetches are independent: one can read on without committing."
+          en: "Commits and fetches are independent: a consumer can keep reading without committing."
     source: https://kafka.apache.org/43/design/design/#push-vs-pull
 
   - id: batching
@@ -281,15 +281,15 @@ questions:
       ko: |
         pull 방식에서는 뒤처져 있던 컨슈머가 현재 위치 뒤에 쌓인 레코드를 (설정한 최대 크기까지) 한 번에 묶어서 받아 갈 수 있습니다.
       en: |
-        With pull, a consumer that has fallen behind can take the records after its position in one large batch (up to a set size).
+        With pull, a consumer that has fallen behind can fetch the records after its position in one large batch (up to a configured size).
     answer: true
     why:
       "true":
         ko: "컨슈머가 받을 준비가 되었을 때 요청하므로, 따로 지연을 늘리지 않고도 큰 배치로 보낼 수 있습니다."
-        en: "The consumer asks when it is ready, so batches grow without adding latency."
+        en: "The consumer fetches when it is ready, so it gets large batches without added latency."
       "false":
         ko: "push에서는 지금 보낼지 더 모을지 브로커가 추측해야 하지만, pull에서는 쌓인 만큼 한꺼번에 가져갈 수 있습니다."
-        en: "Under push the broker must guess whether to send or to wait; under pull all that has piled up can be taken at once."
+        en: "With push, the broker must guess whether to send now or wait for more. With pull, the consumer can fetch whatever has accumulated in one go."
     source: https://kafka.apache.org/43/design/design/#push-vs-pull
 
   - id: catch-up-time
@@ -306,8 +306,8 @@ questions:
         장애로 멈췄던 컨슈머를 다시 시작했습니다. 밀린 레코드는 {backlog}건이고 지금도 초당 {inrate}건이 들어옵니다.
         컨슈머가 초당 {outrate}건을 처리한다면 밀린 레코드를 모두 따라잡는 데 **몇 초**가 걸리나요?
       en: |
-        A consumer is started again after an outage. {backlog} records are waiting and {inrate} more arrive every second.
-        It processes {outrate} a second. After **how many seconds** has it caught up?
+        A consumer is restarted after an outage. It has a backlog of {backlog} records, and {inrate} more arrive every second.
+        It processes {outrate} per second. **How many seconds** does it take to catch up?
     answer: backlog / (outrate - inrate)
     unit: s
     units: { s: 1, sec: 1, seconds: 1, 초: 1, 분: 60, min: 60 }
@@ -317,11 +317,11 @@ questions:
         credit: 0.3
         why:
           ko: "따라잡는 동안에도 새 레코드가 들어옵니다. 줄어드는 속도는 처리 속도에서 유입 속도를 뺀 값입니다."
-          en: "Records keep arriving meanwhile: the backlog shrinks by the rate out minus the rate in."
+          en: "Records keep arriving in the meantime, so the backlog shrinks at the processing rate minus the incoming rate."
       - when: backlog / (outrate + inrate)
         why:
           ko: "유입은 밀린 양을 늘리므로 더하지 않고 빼야 합니다."
-          en: "What arrives adds to the backlog: subtract it, do not add it."
+          en: "Incoming records add to the backlog, so subtract their rate instead of adding it."
     accept:
       - { given: { backlog: 60000, inrate: 200, outrate: 800 }, text: "100" }
       - { given: { backlog: 120000, inrate: 300, outrate: 700 }, text: "300초" }
@@ -332,9 +332,9 @@ questions:
     solution:
       text:
         ko: "따라잡는 동안에도 새 레코드가 들어오므로, 밀린 양은 두 속도의 차이만큼씩 줄어듭니다."
-        en: "New records keep arriving while the consumer catches up, so the backlog shrinks by the difference of the two rates."
+        en: "New records keep arriving while the consumer catches up, so the backlog shrinks by the difference between the two rates."
       steps:
-        - say: { ko: "1초에 줄어드는 건수", en: "Reduction each second" }
+        - say: { ko: "1초에 줄어드는 건수", en: "Backlog cleared per second" }
           name: n
           value: outrate - inrate
         - say: { ko: "걸리는 시간(초)", en: "Seconds needed" }
@@ -348,16 +348,16 @@ questions:
     scoring: adjacent-pairs
     ask:
       ko: "읽을 레코드가 없던 파티션에, 컨슈머의 요청이 도착한 때부터 0.1초마다 1,000바이트씩 들어옵니다. 컨슈머마다 설정이 다릅니다. 브로커의 응답을 **먼저** 받는 것부터 놓으세요."
-      en: "A partition had nothing new to read. From the moment at which a consumer's request arrives, 1,000 bytes come in every 0.1 seconds. The consumers have different settings. Begin with the one that the broker answers **first**."
+      en: "A partition has no new records. From the moment a consumer's request arrives, 1,000 bytes are produced every 0.1 seconds. Order these consumer configurations, starting with the one that gets a response **first**."
     items:
       - text: "`fetch.min.bytes=1`, `fetch.max.wait.ms=500`"
         why:
           ko: "0.1초입니다. 데이터가 조금이라도 생기면 바로 응답합니다."
-          en: "It takes 0.1 seconds. The broker answers as soon as there is any data."
+          en: "It takes 0.1 seconds. The broker responds as soon as there is any data."
       - text: "`fetch.min.bytes=50000`, `fetch.max.wait.ms=250`"
         why:
           ko: "0.25초입니다. 50,000바이트는 아직 멀었지만, 시간이 다 되어 있는 만큼 보냅니다."
-          en: "It takes 0.25 seconds. There is still far less than 50,000 bytes, but the time is up and the broker sends what it has."
+          en: "It takes 0.25 seconds. The broker has far fewer than 50,000 bytes, but the time is up, so it sends what it has."
       - text: "`fetch.min.bytes=4000`, `fetch.max.wait.ms=1000`"
         why:
           ko: "0.4초입니다. 시간이 남았어도 4,000바이트가 모이면 응답합니다."
@@ -365,7 +365,7 @@ questions:
       - text: "`fetch.min.bytes=10000`, `fetch.max.wait.ms=600`"
         why:
           ko: "0.6초입니다. 10,000바이트는 1초 뒤에야 모이므로 시간이 먼저 다 됩니다."
-          en: "It takes 0.6 seconds. 10,000 bytes would take 1 second, so the time is up before."
+          en: "It takes 0.6 seconds. Accumulating 10,000 bytes would take 1 second, so the time runs out first."
     source: https://kafka.apache.org/43/configuration/consumer-configs/#consumerconfigs_fetch.min.bytes
 
   - id: gather-data
@@ -377,8 +377,8 @@ questions:
         메시지가 조금씩 자주 들어오는 토픽이라 작은 fetch 응답이 너무 많이 오갑니다.
         데이터가 **65536바이트** 모이면 응답하고, 모이지 않더라도 **1초**가 지나면 응답하도록 하는 컨슈머 설정 두 줄을 작성하세요.
       en: |
-        Small messages arrive often, so there are too many small fetch answers.
-        Write the two consumer settings that make the broker answer at **65536 bytes**, or after **1 second** at the latest.
+        Messages trickle into a topic, which results in too many small fetch responses.
+        Write the two consumer settings that make the broker respond once it has **65536 bytes**, or after **1 second** at the latest.
     answers:
       - |
         fetch.min.bytes=65536
@@ -388,15 +388,15 @@ questions:
       - when: { has: fetch.max.bytes }
         why:
           ko: "`fetch.max.bytes`는 응답 크기의 상한입니다. 최소로 모을 양은 `fetch.min.bytes`로 정합니다."
-          en: "`fetch.max.bytes` limits an answer. The amount to gather first is `fetch.min.bytes`."
+          en: "`fetch.max.bytes` caps the size of a response. The minimum amount to wait for is `fetch.min.bytes`."
       - when: { key: fetch.max.wait.ms, value: "1" }
         why:
           ko: "이름 끝의 `ms`는 밀리초입니다. 1초는 1000입니다."
-          en: "`ms` at the end means milliseconds: one second is 1000."
+          en: "The `ms` suffix means milliseconds: one second is 1000."
       - when: { has: linger.ms }
         why:
           ko: "`linger.ms`는 프로듀서가 배치를 모으는 시간입니다. 컨슈머에서는 `fetch.max.wait.ms`를 씁니다."
-          en: "`linger.ms` is how long a producer gathers a batch. A consumer uses `fetch.max.wait.ms`."
+          en: "`linger.ms` is how long a producer waits to fill a batch. A consumer uses `fetch.max.wait.ms`."
     accept:
       - |
         fetch.max.wait.ms = 1000
@@ -417,7 +417,7 @@ questions:
     solution:
       text:
         ko: "모을 양은 바이트 단위로 `fetch.min.bytes=65536`, 기다릴 한도는 밀리초 단위로 `fetch.max.wait.ms=1000`에 적습니다."
-        en: "The amount to gather is in bytes, `fetch.min.bytes=65536`. The time limit is in milliseconds, `fetch.max.wait.ms=1000`."
+        en: "The minimum amount is in bytes: `fetch.min.bytes=65536`. The time limit is in milliseconds: `fetch.max.wait.ms=1000`."
     source: https://kafka.apache.org/43/configuration/consumer-configs/#consumerconfigs_fetch.min.bytes
 
   - id: push-problems
@@ -430,8 +430,8 @@ questions:
         팀에서 "브로커가 메시지를 바로 밀어 주는 push가 더 단순하지 않나요?"라는 의견이 나왔습니다.
         push 방식을 택할 때 실제로 감수해야 하는 문제를 모두 고르세요.
       en: |
-        A teammate says: "Would it not be simpler if the broker pushed messages at once?"
-        Pick every problem that a push design really brings.
+        A teammate asks: "Wouldn't it be simpler if the broker pushed messages straight away?"
+        Select all the real drawbacks of a push design.
     choices:
       - text:
           ko: "브로커가 처리 속도보다 빠르게 보내면 컨슈머가 감당하지 못합니다."
@@ -439,7 +439,7 @@ questions:
         correct: true
         why:
           ko: "전송 속도를 브로커가 정하기 때문입니다. Kafka 설계 문서는 이를 서비스 거부 공격에 빗댑니다."
-          en: "Because the broker sets the rate. Kafka's design page compares it to a denial of service."
+          en: "With push, the broker sets the rate. Kafka's design documentation likens this to a denial-of-service attack."
       - text:
           ko: "바로 보낼지 모아서 보낼지를 브로커가 컨슈머의 상태를 모른 채 정해야 합니다."
           en: "The broker must choose between sending now and batching without knowing the consumer's state."
@@ -453,13 +453,13 @@ questions:
         correct: true
         why:
           ko: "실시간 알림과 야간 배치가 같은 토픽을 읽는 경우를 떠올려 보세요."
-          en: "Think of a live alert and a nightly batch job that read the same topic."
+          en: "Think of a real-time alerting service and a nightly batch job that read the same topic."
       - text:
           ko: "메시지를 디스크에 저장할 수 없어 브로커가 재시작하면 모두 사라집니다."
-          en: "Messages cannot be kept on disk, so all are gone when the broker restarts."
+          en: "Messages cannot be stored on disk, so they are all lost when the broker restarts."
         why:
           ko: "저장 방식과 전달 방식은 별개입니다. 디스크에 저장하는 push 시스템도 많습니다."
-          en: "Storage and delivery are separate matters; many push systems store on disk."
+          en: "Storage and delivery are separate concerns; many push systems store messages on disk."
       - text:
           ko: "한 토픽을 두 종류 이상의 컨슈머가 구독하도록 만들 수 없습니다."
           en: "A topic cannot have more than one kind of subscriber."
@@ -474,27 +474,27 @@ questions:
     objective: why-pull
     ask:
       ko: "Kafka에서 데이터가 움직이는 방향을 완성하세요."
-      en: "Complete how data moves in Kafka."
+      en: "Fill in the blanks to describe how data moves in Kafka."
     text:
       ko: |
         프로듀서는 브로커로 데이터를 [[in]] 하고, 컨슈머는 브로커에서 데이터를 [[out]] 합니다.
         읽는 속도는 [[pace]] 쪽에서 정하며, 어디부터 읽을지는 요청에 담긴 [[where]] 값으로 알립니다.
       en: |
         Producers [[in]] data to the broker, and consumers [[out]] data from it.
-        The pace of reading is set by the [[pace]], and each request says where to start by its [[where]].
+        The pace of reading is set by the [[pace]], and each request specifies the [[where]] to start from.
     blanks:
       in:
         choices: [ push, pull ]
         answer: push
         why:
           ko: "프로듀서는 보낼 데이터가 생기면 브로커로 보냅니다."
-          en: "A producer sends data to the broker when it has some."
+          en: "A producer sends data to the broker whenever it has something to send."
       out:
         choices: [ push, pull ]
         answer: pull
         why:
           ko: "컨슈머는 fetch 요청을 보내 가져옵니다."
-          en: "A consumer takes it with fetch requests."
+          en: "A consumer retrieves data by sending fetch requests."
       pace:
         choices: [ broker, consumer, controller ]
         answer: consumer
@@ -529,7 +529,7 @@ questions:
 
         그런데 브로커에서 받는 데이터의 양은 거의 그대로입니다. 이유는 무엇일까요?
       en: |
-        To save network traffic someone changed a consumer's settings like this.
+        To reduce network traffic, someone changed a consumer's settings as follows.
 
         ```diff
         -max.poll.records=500
@@ -537,21 +537,21 @@ questions:
          fetch.min.bytes=1
         ```
 
-        The data received from the brokers hardly changed. Why?
+        The amount of data received from the brokers hardly changed. Why?
     choices:
       - text:
           ko: "받아 둔 레코드를 10건씩 나누어 줄 뿐이기 때문입니다."
-          en: "What was fetched is only handed out 10 at a time."
+          en: "The fetched records are just returned 10 at a time."
         correct: true
         why:
           ko: "`max.poll.records`는 이미 받은 레코드를 나누는 크기입니다. fetch 크기는 `fetch.max.bytes`, `max.partition.fetch.bytes`로 조절합니다."
-          en: "`max.poll.records` portions out what is already there. Fetches are sized by `fetch.max.bytes` and `max.partition.fetch.bytes`."
+          en: "`max.poll.records` only limits how many of the fetched records each call returns. Fetch size is controlled by `fetch.max.bytes` and `max.partition.fetch.bytes`."
       - text:
           ko: "브로커가 허용하는 최솟값이 500이라서 10으로 낮춘 값이 무시되기 때문입니다."
           en: "The broker enforces a minimum of 500, so the value of 10 is ignored."
         why:
           ko: "`max.poll.records`는 클라이언트에서만 쓰이며 1 이상이면 됩니다. 브로커는 이 값을 알지 못합니다."
-          en: "`max.poll.records` exists only in the client and may be 1 or more; the broker never sees it."
+          en: "`max.poll.records` is a client-side setting and can be as low as 1; the broker never sees it."
       - text:
           ko: "낮춘 값이 다음 리밸런스가 끝난 뒤부터 적용되기 때문입니다."
           en: "A lower value takes effect only after the next rebalance."
@@ -560,10 +560,10 @@ questions:
           en: "It is read when the consumer is created and has nothing to do with rebalances."
       - text:
           ko: "한 번에 10건만 읽으면 나머지 490건을 매번 다시 전송받기 때문입니다."
-          en: "With 10 taken, the other 490 are sent again each time."
+          en: "After 10 are read, the other 490 are sent again each time."
         why:
           ko: "아직 돌려주지 않은 레코드는 컨슈머가 보관하고 있어 다시 받지 않습니다."
-          en: "What is not yet handed out is kept by the consumer and not fetched again."
+          en: "The consumer buffers the records it has not returned yet and does not fetch them again."
     source: https://kafka.apache.org/43/configuration/consumer-configs/#consumerconfigs_max.poll.records
 
   - id: twenty-of-five-hundred
@@ -581,22 +581,22 @@ questions:
 
         읽지 않은 레코드가 20건뿐이면, `poll()`은 500건이 모이기를 기다리지 않고 20건을 돌려줍니다.
       en: |
-        These are the settings of a consumer that reads a library's returns.
+        A consumer that reads a library's book returns has these settings.
 
         ```properties
         max.poll.records=500
         fetch.min.bytes=1
         ```
 
-        When only 20 records are unread, `poll()` returns these 20 and does not wait until there are 500.
+        If there are only 20 unread records, `poll()` returns those 20 without waiting for 500.
     answer: true
     why:
       "true":
         ko: "`max.poll.records`는 한 번에 건네는 **최대** 건수입니다. 그만큼 모으라는 뜻이 아닙니다."
-        en: "`max.poll.records` says how many are handed out **at most**, not how many to gather."
+        en: "`max.poll.records` is the **maximum** number of records returned per call, not a number to wait for."
       "false":
         ko: "모으며 기다리게 하는 설정은 `fetch.min.bytes`인데, 여기서는 1바이트만 있어도 응답합니다."
-        en: "The setting that makes anybody wait is `fetch.min.bytes`, and here a single byte is enough."
+        en: "The setting that causes waiting is `fetch.min.bytes`, and here a single byte is enough."
     source: https://kafka.apache.org/43/configuration/consumer-configs/#consumerconfigs_max.poll.records
 
   - id: why-pull
@@ -622,13 +622,13 @@ questions:
           en: "The broker can track per message what each consumer has read."
         why:
           ko: "반대입니다. Kafka 컨슈머는 파티션마다 숫자 하나(오프셋)만으로 위치를 나타내며, 메시지별 상태를 두지 않습니다."
-          en: "It is the other way round: a position is one number per partition, with no state per message."
+          en: "Quite the opposite: a consumer's position is a single number per partition, with no per-message state."
       - text:
           ko: "새 메시지가 컨슈머에 도착하는 시간이 push보다 항상 짧아집니다."
           en: "New messages always reach the consumer sooner than with push."
         why:
           ko: "지연 시간만 보면 push가 유리할 수 있습니다. Kafka는 long poll로 그 차이를 줄입니다."
-          en: "For latency alone push may be ahead. Kafka narrows the gap with long polling."
+          en: "Push can have lower latency. Kafka narrows the gap with long polling."
       - text:
           ko: "컨슈머가 브로커에 연결을 열어 두지 않아도 메시지를 받을 수 있습니다."
           en: "A consumer receives messages without an open connection to the broker."
@@ -653,14 +653,14 @@ questions:
 
         fetch 요청이 도착했을 때 읽지 않은 데이터는 20,000바이트뿐이고 새 데이터는 들어오지 않습니다. 브로커는 어떻게 응답하나요?
       en: |
-        These are a consumer's settings.
+        A consumer has these settings.
 
         ```properties
         fetch.min.bytes=100000
         fetch.max.wait.ms=500
         ```
 
-        When its fetch request arrives only 20,000 bytes are unread, and no new data comes in. What does the broker do?
+        When its fetch request arrives, only 20,000 bytes are unread, and no new data comes in. What does the broker do?
     choices:
       - text:
           ko: "500ms를 기다린 뒤 20,000바이트를 보냅니다."
@@ -668,25 +668,25 @@ questions:
         correct: true
         why:
           ko: "최소 크기를 채우지 못해도 최대 대기 시간이 지나면 있는 만큼 보냅니다."
-          en: "When the wait is over it sends what it has, although the minimum was not reached."
+          en: "When the wait is over, the broker sends what it has, even if the minimum was not reached."
       - text:
           ko: "500ms를 기다린 뒤 빈 응답을 보내고 데이터는 다음 요청으로 미룹니다."
-          en: "It waits 500 ms, then answers with nothing and keeps the data for the next request."
+          en: "It waits 500 ms, then sends an empty response and keeps the data for the next request."
         why:
           ko: "이미 있는 데이터를 감추지는 않습니다. 대기 시간이 끝나면 있는 만큼 보냅니다."
-          en: "It never holds back data that is there once the wait is over."
+          en: "Once the wait is over, the broker never holds back available data."
       - text:
           ko: "100,000바이트가 모일 때까지 시간 제한 없이 기다립니다."
-          en: "It waits without limit until 100,000 bytes are there."
+          en: "It waits indefinitely until 100,000 bytes are available."
         why:
           ko: "`fetch.max.wait.ms`가 바로 이 대기에 상한을 두는 설정입니다."
-          en: "`fetch.max.wait.ms` puts the limit on exactly this wait."
+          en: "`fetch.max.wait.ms` exists to limit this wait."
       - text:
           ko: "데이터가 있으므로 20,000바이트를 곧바로 보냅니다."
           en: "There is data, so it sends the 20,000 bytes at once."
         why:
           ko: "`fetch.min.bytes`가 기본값 1일 때의 동작입니다. 여기서는 100,000바이트를 기다립니다."
-          en: "That holds for the default `fetch.min.bytes` of 1. Here it waits for 100,000."
+          en: "That is the behaviour with the default `fetch.min.bytes` of 1. Here the broker waits for 100,000 bytes."
     source: https://kafka.apache.org/43/configuration/consumer-configs/#consumerconfigs_fetch.min.bytes
 
   - id: lower-bound-setting
@@ -705,7 +705,7 @@ questions:
         max.partition.fetch.bytes=1048576
         ```
       en: |
-        When a single record comes in, the consumer gets it 10 seconds later. Write the name of the setting that makes the broker **wait until it has gathered 1 MB**.
+        When a single record arrives, the consumer receives it 10 seconds later. Which setting makes the broker **wait until it has 1 MB**? Enter its name.
 
         ```properties
         fetch.max.bytes=52428800
@@ -719,15 +719,15 @@ questions:
       - when: [ "fetch.max.bytes", "max.partition.fetch.bytes" ]
         why:
           ko: "이 설정은 응답 크기의 상한입니다. 하한은 `fetch.min.bytes`입니다."
-          en: "That one is an upper limit. The lower one is `fetch.min.bytes`."
+          en: "That is an upper limit. The lower limit is `fetch.min.bytes`."
       - when: [ "batch.size" ]
         why:
           ko: "`batch.size`는 프로듀서가 배치를 모을 때 쓰는 설정입니다."
-          en: "`batch.size` is how a producer sizes its batches."
+          en: "`batch.size` is a producer setting that controls the size of its batches."
     accept: [ "fetch.min.bytes", "FETCH.MIN.BYTES", "fetch.min.bytes=1048576" ]
     reject: [ "fetch.max.bytes", "batch.size", "min.bytes" ]
     solution:
       text:
         ko: "브로커를 기다리게 하는 것은 응답 크기의 **하한**인 `fetch.min.bytes`입니다. `fetch.max.bytes`와 `max.partition.fetch.bytes`는 상한이라서 기다리게 하지 않습니다."
-        en: "What makes the broker wait is the **lower** limit of a response, `fetch.min.bytes`. `fetch.max.bytes` and `max.partition.fetch.bytes` are upper limits and never cause a wait."
+        en: "The broker waits because of the **lower** limit on the response size, `fetch.min.bytes`. `fetch.max.bytes` and `max.partition.fetch.bytes` are upper limits and never cause a wait."
     source: https://kafka.apache.org/43/configuration/consumer-configs/#consumerconfigs_fetch.min.bytes

@@ -3,10 +3,10 @@ section: "4.3"
 objectives:
   share-or-copy:
     ko: "그룹 안에서는 나누어 읽고, 그룹끼리는 모두 읽는다는 것을 적용할 수 있다."
-    en: "Knows that members of a group share records, while every group gets all of them."
+    en: "Can apply the rule that the members of a group split the records, while each group receives all of them."
   idle-members:
     ko: "파티션보다 컨슈머가 많을 때 누가 일하는지 계산할 수 있다."
-    en: "Can work out which consumers do the work when there are more of them than partitions."
+    en: "Can work out which consumers are active when there are more consumers than partitions."
   inspect-a-group:
     ko: "`kafka-consumer-groups.sh`로 그룹의 상태를 읽을 수 있다."
     en: "Can read the state of a group with `kafka-consumer-groups.sh`."
@@ -22,7 +22,7 @@ questions:
       ko: |
         파티션이 3개인 `orders` 토픽을 그룹 `billing`의 컨슈머 4개가 구독합니다. 파티션을 받지 못한 네 번째 컨슈머는 어떻게 될까요?
       en: |
-        `orders` has 3 partitions. Four consumers of group `billing` subscribe to it. What becomes of the fourth?
+        `orders` has 3 partitions. Four consumers in group `billing` subscribe to it. What becomes of the fourth?
     choices:
       - text:
           ko: "그룹에 남아 대기하다가 파티션이 비면 넘겨받습니다."
@@ -30,16 +30,16 @@ questions:
         correct: true
         why:
           ko: "한 그룹 안에서 파티션 하나는 한 컨슈머만 읽습니다. 남는 컨슈머는 예비 멤버가 됩니다."
-          en: "Within a group one consumer reads a partition. Whoever is left over is a spare."
+          en: "Within a group, each partition is read by only one consumer. Any extra consumers act as standbys."
       - text:
           ko: "다른 컨슈머와 파티션 하나를 나누어 읽습니다."
-          en: "It shares a partition with another member."
+          en: "It shares a partition with another consumer."
         why:
           ko: "컨슈머 그룹에서는 두 멤버가 같은 파티션을 동시에 소유하지 않습니다."
           en: "Two members of a consumer group never own a partition at the same time."
       - text:
           ko: "그룹에 참여하지 못하고 예외가 발생해 종료됩니다."
-          en: "It cannot join the group and ends with an exception."
+          en: "It fails to join the group and exits with an exception."
         why:
           ko: "멤버 수가 파티션 수보다 많아도 참여할 수 있습니다. 받는 파티션이 없을 뿐입니다."
           en: "A group may have more members than partitions; some just get none."
@@ -48,7 +48,7 @@ questions:
           en: "The topic grows to 4 partitions and it gets the new one."
         why:
           ko: "파티션 수는 저절로 늘지 않습니다. 관리자가 직접 늘려야 합니다."
-          en: "Partitions are never added by themselves; an administrator has to do it."
+          en: "Partitions are never added automatically; an administrator has to add them."
     source: https://kafka.apache.org/43/design/design/#consumer-position
 
   - id: two-groups-delivery
@@ -97,17 +97,17 @@ questions:
     choices:
       - text:
           ko: "`C1`과 `D1`이 각각 받습니다."
-          en: "`C1` and `D1`, each of them."
+          en: "Both `C1` and `D1`."
         correct: true
         why:
           ko: "그룹마다 한 번씩 전달됩니다. 그룹 안에서는 `P1`을 맡은 컨슈머 하나만 받습니다."
-          en: "It is delivered once to each group, there to the one consumer that owns `P1`."
+          en: "The record is delivered once per group, to the consumer that owns `P1`."
       - text:
           ko: "`C1`, `C2`, `D1`이 모두 받습니다."
-          en: "`C1`, `C2` and `D1`, all of them."
+          en: "All of `C1`, `C2` and `D1`."
         why:
           ko: "`C2`는 `P2`만 맡고 있으므로 `P1`의 레코드를 받지 않습니다."
-          en: "`C2` owns only `P2`, so it does not get records of `P1`."
+          en: "`C2` owns only `P2`, so it does not get records from `P1`."
       - text:
           ko: "`C1`과 `D1` 중 먼저 요청한 하나만 받습니다."
           en: "Whichever of `C1` and `D1` asks first."
@@ -116,10 +116,10 @@ questions:
           en: "Groups do not compete: each keeps its own offsets and reads every record."
       - text:
           ko: "`C1`이 받고, 처리가 끝나면 `D1`에 넘겨집니다."
-          en: "`C1`, and once it is done the record goes on to `D1`."
+          en: "`C1`, which passes it on to `D1` after processing."
         why:
           ko: "그룹 사이에는 순서나 의존 관계가 없습니다. `D1`은 `C1`과 무관하게 직접 읽습니다."
-          en: "Groups do not depend on each other; `D1` reads for itself."
+          en: "Groups do not depend on each other; `D1` reads independently."
     source: https://kafka.apache.org/43/design/design/#consumer-position
 
   - id: which-server-is-stuck
@@ -137,7 +137,7 @@ questions:
         gates  2          41200           89740           48540  /10.0.3.17
         ```
       en: |
-        Since noon the entries at some underground stations show up late. This is the group that reads them (some columns left out). **Which server** do you log in to, to see what its program says? Write the address.
+        Since noon, ticket gate entries from some underground stations have been showing up late. You describe the group that consumes them (some columns omitted). **Which server** should you log in to in order to check the application log? Enter its address.
 
         ```text
         TOPIC  PARTITION  CURRENT-OFFSET  LOG-END-OFFSET  LAG    HOST
@@ -150,17 +150,17 @@ questions:
       - when: [ "10.0.3.22", "/10.0.3.22" ]
         why:
           ko: "이 서버가 맡은 파티션에 레코드가 가장 많이 들어왔지만, 모두 읽었습니다. 밀린 양은 `LAG`에서 봅니다."
-          en: "Its partition has taken the most records, but all of them were read. What is behind shows under `LAG`."
+          en: "This server's partition has received the most records, but they have all been read. The backlog is shown under `LAG`."
       - when: [ "10.0.3.14", "/10.0.3.14" ]
         why:
           ko: "방금 들어온 1건만 남았습니다. 4만 건 넘게 밀린 파티션이 따로 있습니다."
-          en: "It has one fresh record to go. Another partition is more than 40,000 behind."
+          en: "This server has just one new record left to read. Another partition is more than 40,000 behind."
     accept: [ "10.0.3.17", "/10.0.3.17" ]
     reject: [ "10.0.3.22", "gates-2" ]
     solution:
       text:
         ko: "`LAG`이 큰 줄을 찾습니다. 파티션 2만 48540건이 밀려 있고, 그 줄의 `HOST`인 `10.0.3.17`이 이 파티션을 맡은 컨슈머의 서버입니다."
-        en: "Look for the line with a large `LAG`. Only partition 2 is behind, by 48540 records. The `HOST` of that line, `10.0.3.17`, runs the consumer that owns it."
+        en: "Look for the row with a large `LAG`. Only partition 2 is behind, by 48540 records. The `HOST` in that row, `10.0.3.17`, runs the consumer that owns it."
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#managing-consumer-groups
 
   - id: one-letter-too-few
@@ -178,7 +178,7 @@ questions:
         resevations
         ```
       en: |
-        A consumer was stopped, its settings file was tidied up, and it was deployed again. Now it handles new bookings, but not those that came in meanwhile. This is the list of groups. What has happened?
+        A consumer was stopped and redeployed with a tidied-up configuration file. It now processes new bookings, but not those that arrived while it was down. Here is the list of groups. What happened?
 
         ```text
         $ kafka-consumer-groups.sh \
@@ -189,29 +189,29 @@ questions:
     choices:
       - text:
           ko: "오타가 난 이름으로 새 그룹이 생겼습니다."
-          en: "A slip in the name has made a new group."
+          en: "A typo in the name created a new group."
         correct: true
         why:
           ko: "그룹은 첫 컨슈머가 참여할 때 저절로 생깁니다. 새 그룹에는 커밋이 없으므로 기본 설정에서는 맨 끝부터 읽습니다."
-          en: "A group comes into being when its first consumer joins. The new one has no commits, so by default it reads from the end."
+          en: "A group is created automatically when its first consumer joins. The new group has no committed offsets, so by default it starts at the end."
       - text:
           ko: "새 코디네이터가 그룹을 나누었습니다."
           en: "A new coordinator split the group."
         why:
           ko: "코디네이터가 바뀌어도 그룹의 이름과 커밋은 그대로입니다."
-          en: "Another coordinator takes over a group with its name and commits."
+          en: "When the coordinator changes, the group keeps its name and its committed offsets."
       - text:
           ko: "그룹을 명령으로 미리 만들지 않아 임시 그룹에 들어갔습니다."
-          en: "Nobody had created the group by a command, so a temporary one is used."
+          en: "The group was not created in advance, so a temporary one is being used."
         why:
           ko: "그룹을 만드는 명령도, 임시 그룹도 없습니다. 컨슈머의 `group.id`가 곧 그룹의 이름입니다."
-          en: "There is no such command and no temporary group: the consumer's `group.id` is the name."
+          en: "There is no command to create a group, and there are no temporary groups. The consumer's `group.id` is the group's name."
       - text:
           ko: "예약이 보존 기간을 넘겨 지워졌습니다."
           en: "Retention had deleted the bookings."
         why:
           ko: "그렇다면 목록에 이름이 하나만 있었을 것입니다. 기본 보존 기간은 7일이기도 합니다."
-          en: "Then there would be one name in the list. Besides, records stay for 7 days by default."
+          en: "In that case the list would show only one name. Besides, records are retained for 7 days by default."
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#managing-consumer-groups
 
   - id: new-service-reads-all
@@ -225,7 +225,7 @@ questions:
         이 조건에 필요한 컨슈머 설정 두 줄을 작성하세요.
       en: |
         Group `billing` already reads topic `orders`. A new fraud detection service has to read it too,
-        as group `fraud` and **from the oldest record that is still there**. Write the two consumer settings that this takes.
+        as group `fraud` and **from the oldest available record**. Write the two consumer settings it needs.
     answers:
       - |
         group.id=fraud
@@ -238,11 +238,11 @@ questions:
       - when: { key: auto.offset.reset, value: latest }
         why:
           ko: "`latest`이면 새 그룹은 시작한 뒤에 들어온 레코드만 읽습니다."
-          en: "With `latest` a new group reads only what arrives after its start."
+          en: "With `latest`, a new group reads only the records that arrive after it starts."
       - when: { key: auto.offset.reset, value: beginning }
         why:
           ko: "`auto.offset.reset`의 값은 `earliest`입니다. `beginning`은 다른 도구에서 쓰는 표현입니다."
-          en: "The value is `earliest`; `beginning` is a word of other tools."
+          en: "The value is `earliest`; `beginning` is the term that other tools use."
     accept:
       - |
         auto.offset.reset = earliest
@@ -291,7 +291,7 @@ questions:
       - when: { tool: kafka-topics }
         why:
           ko: "토픽 도구는 그룹을 알지 못합니다. `kafka-consumer-groups.sh`를 쓰세요."
-          en: "The topic tool knows nothing of groups. Use `kafka-consumer-groups.sh`."
+          en: "The topics tool knows nothing about groups. Use `kafka-consumer-groups.sh`."
     accept:
       - { given: { group: billing }, text: "bin/kafka-consumer-groups.sh --describe --group=billing --bootstrap-server localhost:9092" }
       - { given: { group: settlement }, text: "kafka-consumer-groups --bootstrap-server b1:9092 --group settlement --describe --offsets" }
@@ -314,8 +314,8 @@ questions:
         컨슈머 그룹 `billing`의 **각 파티션을 어느 멤버가 맡고 있는지** 보려고 합니다.
         `localhost:9092`에 연결하는 명령을 작성하세요.
       en: |
-        Show **which member owns each partition** in consumer group `billing`.
-        Write the command against `localhost:9092`.
+        Write the command that shows **which member owns each partition** in consumer group `billing`.
+        The cluster is at `localhost:9092`.
     answers:
       - kafka-consumer-groups.sh --bootstrap-server localhost:9092 --describe --group billing --members --verbose
       - kafka-consumer-groups.sh --bootstrap-server localhost:9092 --describe --group billing
@@ -359,7 +359,7 @@ questions:
           GroupNotEmptyException: The group is not empty.
         ```
       en: |
-        Someone wanted to delete a group that seemed unused and got this error. What does it mean?
+        You try to delete a group that you believe is unused and get this error. What does it mean?
 
         ```text
         Error: Deletion of some consumer groups failed:
@@ -369,29 +369,29 @@ questions:
     choices:
       - text:
           ko: "이 그룹에 아직 실행 중인 컨슈머가 있습니다."
-          en: "A consumer of this group is still running."
+          en: "A consumer in this group is still running."
         correct: true
         why:
           ko: "활성 멤버가 있는 그룹은 지울 수 없습니다. `--members`로 누가 쓰는지 먼저 확인하세요."
-          en: "A group with active members cannot be deleted. See with `--members` who is using it."
+          en: "A group with active members cannot be deleted. Use `--members` to see who is using it."
       - text:
           ko: "이 그룹이 커밋한 오프셋이 아직 남아 있습니다."
           en: "Offsets committed by this group still exist."
         why:
           ko: "멤버가 없다면 커밋한 오프셋이 있어도 그룹과 함께 지워집니다."
-          en: "Without members the group is deleted along with its committed offsets."
+          en: "If a group has no members, it is deleted along with its committed offsets."
       - text:
           ko: "구독한 토픽에 읽지 않은 레코드가 남아 있습니다."
           en: "Its topics hold records that it has not read."
         why:
           ko: "랙이 남아 있는지는 그룹 삭제와 관계가 없습니다."
-          en: "Lag does not matter for deleting a group."
+          en: "Lag does not prevent a group from being deleted."
       - text:
           ko: "구독한 토픽을 먼저 삭제해야 합니다."
           en: "The topics that it subscribes to must be deleted first."
         why:
           ko: "토픽과 그룹은 따로 관리됩니다. 토픽을 지울 필요가 없습니다."
-          en: "Topics and groups are separate; no topic needs to go."
+          en: "Topics and groups are managed separately; you do not need to delete any topic."
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#managing-consumer-groups
 
   - id: group-terms
@@ -400,28 +400,28 @@ questions:
     objective: group-life
     ask:
       ko: "컨슈머를 운영하는 사람들의 이야기입니다. 무엇을 두고 하는 말인지 연결하세요."
-      en: "People who run consumers talk. Match what they say with what they speak of."
+      en: "These remarks come from engineers who run consumers. Match each remark to what it refers to."
     pairs:
-      - left: { ko: "\"메일과 문자가 이 값을 똑같이 쓰는 바람에, 주문마다 한쪽만 나갔어요.\"", en: "“Mail and SMS had the same value here, so each order got only one of them.”" }
+      - left: { ko: "\"메일과 문자가 이 값을 똑같이 쓰는 바람에, 주문마다 한쪽만 나갔어요.\"", en: "“The email and SMS services had the same value for this, so each order triggered only one of them.”" }
         right: "`group.id`"
         why:
           ko: "값이 같으면 한 그룹이 되어 파티션을 나눕니다. 둘 다 모든 주문을 받으려면 값이 달라야 합니다."
-          en: "With the same value they are one group and share the partitions. To get every order, each needs its own."
+          en: "With the same value, they form one group and split the partitions. To receive every order, each needs its own value."
       - left: { ko: "\"이 값을 정한 뒤로는 금방 재시작하면 아무것도 옮겨 가지 않아요.\"", en: "“Since we set this, a quick restart no longer moves anything.”" }
         right: "`group.instance.id`"
         why:
           ko: "재시작한 컨슈머를 같은 멤버로 알아봅니다."
-          en: "It makes a restarted consumer known as the same member."
-      - left: { ko: "\"한 대를 더 켜자 맡은 것이 바뀌었어요.\"", en: "“We started one more, and the others had something else to read.”" }
+          en: "It lets the group recognise a restarted consumer as the same member."
+      - left: { ko: "\"한 대를 더 켜자 맡은 것이 바뀌었어요.\"", en: "“We started one more instance, and the others' assignments changed.”" }
         right: { ko: "리밸런스", en: "Rebalance" }
         why:
           ko: "멤버나 파티션이 바뀌면 담당을 다시 나눕니다."
-          en: "When members or partitions change, the partitions are shared out anew."
+          en: "When members or partitions change, the partitions are reassigned."
       - left: { ko: "\"이 브로커가 꺼지자 커밋이 잠깐 실패했어요.\"", en: "“When this broker went down, commits failed for a moment.”" }
         right: { ko: "그룹 코디네이터", en: "Group coordinator" }
         why:
           ko: "그룹의 멤버와 커밋한 오프셋을 관리하는 브로커입니다. 꺼지면 다른 브로커가 이어받습니다."
-          en: "That broker looks after the group's members and committed offsets. When it stops, another takes over."
+          en: "This broker manages the group's members and committed offsets. If it goes down, another broker takes over."
     extra:
       - "`client.id`"
       - { ko: "활성 컨트롤러", en: "Active controller" }
@@ -440,10 +440,10 @@ questions:
     why:
       "true":
         ko: "그룹마다 읽은 위치를 따로 관리합니다. 한 그룹이 늦어도 다른 그룹의 읽기는 막히지 않습니다."
-        en: "Each group has its own position. One that is late does not hold up another."
+        en: "Each group tracks its own position. A lagging group does not hold up another."
       "false":
         ko: "그래서 실시간 서비스와 배치 작업이 같은 토픽을 함께 써도 됩니다."
-        en: "That is why a live service and a batch job can share a topic."
+        en: "That is why a real-time service and a batch job can share a topic."
     source: https://kafka.apache.org/43/design/design/#consumer-position
 
   - id: shared-group-by-accident
@@ -455,12 +455,12 @@ questions:
         결제 서비스의 설정을 복사해 알림 서비스를 만들면서 `group.id=payment`를 바꾸지 않았습니다.
         두 서비스는 파티션이 4개인 `orders`만 구독하며 인스턴스를 2개씩 실행합니다. 어떤 증상이 나타날까요?
       en: |
-        The notification service was made from a copy of the payment service's settings, with `group.id=payment` left in.
-        Both subscribe only to `orders` (4 partitions) and run 2 instances each. What will be seen?
+        The notification service's configuration was copied from the payment service, and `group.id=payment` was left unchanged.
+        Both subscribe only to `orders` (4 partitions) and run 2 instances each. What symptom will you see?
     choices:
       - text:
           ko: "두 서비스가 주문을 나누어 받아서, 결제도 알림도 일부가 빠집니다."
-          en: "They share out the orders, so that some payments and some notifications are missing."
+          en: "The services split the orders, so some payments and some notifications are missed."
         correct: true
         why:
           ko: "네 컨슈머가 한 그룹이 되어 파티션을 하나씩 맡습니다. 용도가 다른 서비스는 그룹을 나누어야 합니다."
@@ -473,16 +473,16 @@ questions:
           en: "Within a group each partition has one reader, so they cannot both get every order."
       - text:
           ko: "알림 서비스가 파티션을 받지 못하고, 결제만 처리됩니다."
-          en: "The notification service gets no partition, and only payments go on."
+          en: "The notification service gets no partitions, and only payments are processed."
         why:
           ko: "새 멤버가 들어오면 리밸런스가 일어나 파티션을 다시 나눕니다. 4개 파티션에 멤버 4개라서 모두 하나씩 받습니다."
           en: "A new member triggers a rebalance: with 4 partitions and 4 members each gets one."
       - text:
           ko: "알림 서비스가 오류를 내며 꺼지고, 결제만 처리됩니다."
-          en: "The notification service ends with an error, and only payments go on."
+          en: "The notification service exits with an error, and only payments are processed."
         why:
           ko: "`group.id`가 같으면 같은 그룹의 새 멤버로 받아들입니다. 오류가 없어서 더 찾기 어렵습니다."
-          en: "The same `group.id` just makes it a new member. With no error it is hard to notice."
+          en: "With the same `group.id`, it simply joins as a new member. There is no error, which makes the problem hard to spot."
     source: https://kafka.apache.org/43/configuration/consumer-configs/#consumerconfigs_group.id
 
   - id: empty-group
@@ -498,7 +498,7 @@ questions:
         billing   broker1:9092  (1)                          ...     0
         ```
       en: |
-        All consumers of a group have stopped, but its committed offsets remain. What does the column `STATE` show: `Stable`, `Empty` or `Dead`?
+        All consumers of a group have stopped, but its committed offsets remain. What does the `STATE` column show: `Stable`, `Empty` or `Dead`?
 
         ```text
         GROUP     COORDINATOR (ID)      ASSIGNMENT-STRATEGY  STATE   #MEMBERS
@@ -509,11 +509,11 @@ questions:
       - when: [ "Dead" ]
         why:
           ko: "`Dead`는 오프셋까지 사라져 그룹 자체가 없어지는 상태입니다."
-          en: "`Dead` is a group that is gone, offsets and all."
+          en: "`Dead` means that the group no longer exists, and neither do its offsets."
       - when: [ "Stable" ]
         why:
           ko: "`Stable`은 멤버가 있고 파티션 분배가 끝난 상태입니다."
-          en: "`Stable` means that there are members and the partitions are shared out."
+          en: "`Stable` means that the group has members and its partitions have been assigned."
     accept: [ "Empty", "empty" ]
     reject: [ "Dead", "Stable", "Inactive" ]
     solution:
@@ -530,24 +530,24 @@ questions:
     scoring: adjacent-pairs
     ask:
       ko: "네 그룹이 `subscribe()`로 토픽을 읽고, 레코드를 처리했을 때만 직접 커밋했습니다. 나머지는 모두 기본 설정입니다. 커밋한 오프셋이 **먼저** 지워지는 그룹부터 놓으세요."
-      en: "Four groups read topics with `subscribe()` and committed by themselves, only when they had processed records. Everything else is as by default. Begin with the group whose committed offsets are deleted **first**."
+      en: "Four groups consume with `subscribe()` and commit manually, only after processing records. All other settings are at their defaults. Order the groups, starting with the one whose committed offsets are deleted **first**."
     items:
-      - text: { ko: "3일에 마지막으로 커밋하고 그날 모두 떠났다.", en: "It last committed on the 3rd, and everybody left on that day." }
+      - text: { ko: "3일에 마지막으로 커밋하고 그날 모두 떠났다.", en: "It last committed on the 3rd, and all members left that day." }
         why:
           ko: "10일에 지워집니다. 그룹이 비고 7일이 지난 날입니다."
-          en: "They go on the 10th, 7 days after the group became empty."
-      - text: { ko: "1일에 마지막으로 커밋하고, 새 레코드를 기다리다가 5일에 모두 떠났다.", en: "It last committed on the 1st, waited for new records, and everybody left on the 5th." }
+          en: "The offsets expire on the 10th, 7 days after the group became empty."
+      - text: { ko: "1일에 마지막으로 커밋하고, 새 레코드를 기다리다가 5일에 모두 떠났다.", en: "It last committed on the 1st and waited for new records until all members left on the 5th." }
         why:
           ko: "12일에 지워집니다. 커밋한 날이 아니라 그룹이 빈 날부터 셉니다."
-          en: "They go on the 12th. What counts is the day on which the group became empty, not that of the commit."
-      - text: { ko: "2일에 모두 떠났다가, 6일에 한 멤버가 돌아와 7일에 다시 떠났다.", en: "Everybody left on the 2nd. One member came back on the 6th and left again on the 7th." }
+          en: "The offsets expire on the 12th. The period starts when the group becomes empty, not at the last commit."
+      - text: { ko: "2일에 모두 떠났다가, 6일에 한 멤버가 돌아와 7일에 다시 떠났다.", en: "All members left on the 2nd. One member came back on the 6th and left again on the 7th." }
         why:
           ko: "14일에 지워집니다. 7일이 지나기 전에 멤버가 돌아왔으므로 처음부터 다시 셉니다."
-          en: "They go on the 14th. As a member came back within 7 days, the count began anew."
+          en: "The offsets expire on the 14th. A member came back within 7 days, so the timer was reset."
       - text: { ko: "1일에 마지막으로 커밋했고, 한 멤버가 지금도 새 레코드를 기다린다.", en: "It last committed on the 1st, and one member is still waiting for new records." }
         why:
           ko: "지워지지 않습니다. 멤버가 있고 토픽을 구독하는 동안에는 오래된 커밋도 남습니다."
-          en: "They are not deleted. As long as a member subscribes to the topic, even old commits stay."
+          en: "The offsets do not expire. As long as a member subscribes to the topic, even old commits are kept."
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_offsets.retention.minutes
 
   - id: share-evenly
@@ -560,7 +560,7 @@ questions:
         한 컨슈머에 몰리지 않도록 **최대한 고르게** 나누어 보세요. 답은 여러 가지입니다.
       en: |
         Consumers `C1` and `C2` of group `billing` share the 5 partitions of `orders`.
-        Share them **as evenly as possible**. There is more than one right answer.
+        Assign them **as evenly as possible**. There is more than one right answer.
     of: partitions
     items: [ orders-0, orders-1, orders-2, orders-3, orders-4 ]
     owners: [ C1, C2 ]
@@ -572,7 +572,7 @@ questions:
       - when: { orders-0: [ C1 ], orders-1: [ C1 ], orders-2: [ C1 ], orders-3: [ C1 ], orders-4: [ C1 ] }
         why:
           ko: "모두 `C1`에 몰려 `C2`는 놀게 됩니다. 그룹은 파티션을 나누려고 만드는 것입니다."
-          en: "`C1` has everything and `C2` idles. Sharing is what a group is for."
+          en: "`C1` has every partition and `C2` is idle. The point of a group is to share the work."
     source: https://kafka.apache.org/43/design/design/#consumer-position
 
   - id: test-group-deleted
@@ -588,7 +588,7 @@ questions:
         Deletion of requested consumer groups ('trial') was successful.
         ```
       en: |
-        A trial is over: all consumers were stopped and the group `trial` was deleted. Pick everything that is true.
+        After a trial, all consumers were stopped and the group `trial` was deleted. Select all the true statements.
 
         ```text
         Deletion of requested consumer groups ('trial') was successful.
@@ -596,36 +596,36 @@ questions:
     choices:
       - text:
           ko: "이 그룹이 커밋한 오프셋도 사라졌습니다."
-          en: "The offsets that it had committed are gone, too."
+          en: "The group's committed offsets were deleted too."
         correct: true
         why:
           ko: "그룹을 삭제하면 어디까지 읽었는지도 함께 지워집니다."
-          en: "With the group goes the note of how far it had read."
+          en: "Deleting a group also deletes the record of how far it had read."
       - text:
           ko: "같은 `group.id`로 컨슈머를 시작하면 그룹이 다시 생깁니다."
-          en: "A consumer that starts with the same `group.id` makes the group anew."
+          en: "Starting a consumer with the same `group.id` recreates the group."
         correct: true
         why:
           ko: "첫 컨슈머가 참여할 때 생깁니다. 커밋이 없는 새 그룹으로 시작합니다."
-          en: "It comes to be when its first consumer joins, and it starts without commits."
+          en: "The group is created when its first consumer joins, and it starts with no committed offsets."
       - text:
           ko: "이 그룹만 읽던 토픽의 레코드가 지워졌습니다."
-          en: "Records of topics that only this group had read were deleted."
+          en: "Records in topics that only this group had read were deleted."
         why:
           ko: "레코드는 토픽의 보존 설정이 지웁니다. 누가 읽었는지와는 관계없습니다."
-          en: "Retention deletes records, whoever has read them or not."
+          en: "Records are deleted by retention, regardless of who has read them."
       - text:
           ko: "다른 그룹은 리밸런스를 거쳐 `trial`이 맡던 파티션을 넘겨받습니다."
           en: "Other groups rebalance and take over the partitions that `trial` had."
         why:
           ko: "그룹마다 따로 모든 파티션을 읽습니다. 그룹끼리 넘겨받는 것은 없습니다."
-          en: "Each group reads all partitions for itself, and nothing passes from one to another."
+          en: "Each group reads all partitions independently; nothing is handed over between groups."
       - text:
           ko: "컨슈머가 실행 중이었어도 똑같이 삭제되었을 것입니다."
-          en: "It would have been deleted just the same with a consumer running."
+          en: "The deletion would also have succeeded with a consumer running."
         why:
           ko: "멤버가 있는 그룹은 삭제되지 않습니다. 먼저 모두 멈춰야 합니다."
-          en: "A group with members is not deleted. They have to be stopped first."
+          en: "A group with members cannot be deleted. You have to stop them first."
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#managing-consumer-groups
 
   - id: describe-columns
@@ -643,7 +643,7 @@ questions:
         orders  2          0               31              31   app-2
         ```
       en: |
-        This is what describing group `billing` shows. Fill in the blanks.
+        This is the output of describing group `billing`. Fill in the blanks.
 
         ```text
         TOPIC   PARTITION  CURRENT-OFFSET  LOG-END-OFFSET  LAG  CLIENT-ID
@@ -657,13 +657,13 @@ questions:
         세 파티션에서 아직 처리하지 않은 레코드는 모두 [[total]]건입니다.
       en: |
         `app-1` owns [[owned]] partitions. The offset that the group committed for partition 1 is [[committed]],
-        and over the three partitions [[total]] records are still to be processed.
+        and across the three partitions, [[total]] records are still to be processed.
     blanks:
       owned:
         answer: "2"
         why:
           ko: "`CLIENT-ID`가 `app-1`인 행이 두 개입니다."
-          en: "Two rows carry `app-1` as their `CLIENT-ID`."
+          en: "Two rows have `app-1` as their `CLIENT-ID`."
       committed:
         answer: "16"
         why:
@@ -694,7 +694,7 @@ questions:
         correct: true
         why:
           ko: "`offsets.retention.minutes`의 기본값이 10080분(7일)입니다. 그보다 오래 멈추면 시작 위치를 `auto.offset.reset`이 정합니다."
-          en: "`offsets.retention.minutes` is 10080 (7 days). After a longer stop `auto.offset.reset` decides where to start."
+          en: "By default, `offsets.retention.minutes` is 10080 (7 days). After a longer break, `auto.offset.reset` decides where the group starts."
       - text: { ko: "24시간", en: "24 hours" }
         why:
           ko: "Kafka 2.0 이전의 기본값(1440분)입니다. 주말만 쉬어도 사라져서 7일로 늘었습니다."
@@ -702,11 +702,11 @@ questions:
       - text: { ko: "세션 타임아웃이 지날 때까지", en: "Until the session timeout has passed" }
         why:
           ko: "세션 타임아웃은 멤버가 살아 있는지 판단하는 시간입니다. 오프셋 보관과는 관계가 없습니다."
-          en: "The session timeout tells whether a member lives; it has nothing to do with keeping offsets."
+          en: "The session timeout determines whether a member is alive; it has nothing to do with offset retention."
       - text: { ko: "토픽을 삭제할 때까지 계속", en: "For as long as the topic exists" }
         why:
           ko: "그룹이 비어 있으면 보관 기간이 지난 뒤 사라집니다. 멤버가 있는 동안에는 만료되지 않습니다."
-          en: "In an empty group they expire after the retention time; while there are members they do not."
+          en: "An empty group's offsets expire after the retention period. They do not expire while the group has members."
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_offsets.retention.minutes
 
   - id: idle-count
@@ -773,7 +773,7 @@ questions:
       - when: records * groups * members
         why:
           ko: "한 그룹 안에서는 레코드 하나를 한 컨슈머만 받습니다. 컨슈머 수를 곱하지 않습니다."
-          en: "Within a group one consumer gets a record. Do not multiply by the members."
+          en: "Within a group, each record goes to only one consumer. Do not multiply by the number of members."
       - when: records
         why:
           ko: "그룹은 서로 독립적이어서 그룹마다 모든 레코드를 받습니다."
@@ -781,7 +781,7 @@ questions:
       - when: records * members
         why:
           ko: "레코드가 여러 번 전달되는 기준은 컨슈머가 아니라 그룹입니다."
-          en: "It is groups, not consumers, that each get their own copy."
+          en: "Each group gets its own copy of a record, not each consumer."
     require: [ "groups != members" ]
     accept:
       - { given: { records: 1000, groups: 2, members: 3 }, text: "2000" }
@@ -806,7 +806,7 @@ questions:
     scoring: right-minus-wrong
     ask:
       ko: "컨슈머 그룹에 대한 설명으로 옳은 것을 모두 고르세요."
-      en: "Pick every true statement about consumer groups."
+      en: "Select all the true statements about consumer groups."
     choices:
       - text:
           ko: "작업을 나누어 처리하려면 여러 컨슈머에 같은 `group.id`를 지정합니다."
@@ -817,11 +817,11 @@ questions:
           en: "Members of one group share the partitions, as workers of a queue would."
       - text:
           ko: "서비스마다 모든 레코드를 받게 하려면 `group.id`를 서로 다르게 지정합니다."
-          en: "To let every service have all records, give each its own `group.id`."
+          en: "To deliver every record to every service, give each its own `group.id`."
         correct: true
         why:
           ko: "그룹마다 독립적으로 모든 레코드를 읽으므로 발행-구독처럼 동작합니다."
-          en: "Each group reads everything on its own, as in publish-subscribe."
+          en: "Each group reads every record independently, as in publish-subscribe."
       - text:
           ko: "한 컨슈머가 파티션을 여러 개 맡을 수 있습니다."
           en: "One consumer may own several partitions."
@@ -834,13 +834,13 @@ questions:
           en: "A group must first be created with `kafka-consumer-groups.sh --create`."
         why:
           ko: "그런 옵션은 없습니다. 첫 컨슈머가 참여하면 그룹이 만들어집니다."
-          en: "There is no such option: a group comes to be when its first consumer joins."
+          en: "There is no such option: a group is created when its first consumer joins."
       - text:
           ko: "한 그룹의 컨슈머는 반드시 같은 서버에서 실행되어야 합니다."
           en: "The consumers of a group must run on the same host."
         why:
           ko: "여러 서버에 흩어져 있어도 됩니다. 그래야 서버 하나가 고장 나도 다른 멤버가 이어받습니다."
-          en: "They may be spread over hosts, which is how others can take over when one host fails."
+          en: "They can run on different hosts, which lets the others take over when one host fails."
     source: https://kafka.apache.org/43/getting-started/introduction/#main-concepts-and-terminology
 
   - id: code-random-group-id
@@ -856,7 +856,7 @@ questions:
         props.put("auto.offset.reset", "earliest");
         ```
       en: |
-        This code configures a service that mails coupons. There is one instance, and it commits everything that it has processed. What happens when it is **restarted**?
+        This code configures a service that emails coupons. There is one instance, and it commits everything that it has processed. What happens when it is **restarted**?
 
         ```java
         props.put("group.id", "coupons-" + UUID.randomUUID());
@@ -865,17 +865,17 @@ questions:
     choices:
       - text:
           ko: "토픽에 남은 모든 쿠폰을 다시 보냅니다."
-          en: "It mails every coupon in the topic again."
+          en: "It emails every coupon in the topic again."
         correct: true
         why:
           ko: "시작할 때마다 새 그룹이 되어 커밋된 오프셋이 없습니다. `earliest`에 따라 처음부터 읽습니다."
-          en: "Each start creates a new group without committed offsets, so `earliest` sends it to the beginning."
+          en: "Each start creates a new group without committed offsets, so with `earliest` it reads from the beginning."
       - text:
           ko: "마지막으로 커밋한 자리에서 이어 갑니다."
-          en: "It resumes at the offset that it committed last."
+          en: "It resumes from the last offset that it committed."
         why:
           ko: "오프셋은 그룹 이름으로 저장됩니다. 이름이 그대로인지 보세요."
-          en: "Offsets are stored under the name of the group. Check whether that name stays the same."
+          en: "Offsets are stored under the group name. Check whether that name stays the same."
       - text:
           ko: "멈춰 있던 동안의 쿠폰을 건너뜁니다."
           en: "It skips the coupons that arrived while it was down."
@@ -906,7 +906,7 @@ questions:
         }
         ```
       en: |
-        For availability, this code runs on two servers at once, both with `group.id=payouts`. How are the payout requests that arrive from then on processed?
+        For availability, this code runs on two servers at once, both with `group.id=payouts`. How are new payout requests processed?
 
         ```java
         consumer.assign(List.of(new TopicPartition("payouts", 0)));
@@ -922,22 +922,22 @@ questions:
         correct: true
         why:
           ko: "`assign()`은 그룹의 파티션 할당을 거치지 않습니다. 둘 다 같은 파티션을 읽어 지급이 두 번 나갑니다. `subscribe()`를 써야 합니다."
-          en: "`assign()` bypasses the assignment of the group. Both read the same partition, and every payout is made twice. Use `subscribe()`."
+          en: "`assign()` bypasses group assignment. Both read the same partition, and every payout is made twice. Use `subscribe()`."
       - text:
           ko: "한 서버가 처리하고 다른 서버는 대기합니다."
           en: "One server processes them while the other stands by."
         why:
           ko: "`subscribe()`로 그룹에 참여했을 때의 동작입니다."
-          en: "That is how members behave that joined with `subscribe()`."
+          en: "That is how consumers behave when they join the group with `subscribe()`."
       - text:
           ko: "커밋을 공유하므로 두 서버가 나누어 처리합니다."
-          en: "The servers split them, since they share the commits."
+          en: "The servers split them, since they share committed offsets."
         why:
           ko: "커밋된 오프셋은 읽기 시작할 때만 봅니다. 그 뒤의 위치는 각자의 메모리에 있습니다."
           en: "The committed offset is read only at the start. After that each consumer keeps its own position."
       - text:
           ko: "나중에 시작한 서버가 예외로 끝납니다."
-          en: "The server that starts later ends with an exception."
+          en: "The server that starts later exits with an exception."
         why:
           ko: "브로커는 한 파티션을 여러 컨슈머가 읽는 것을 막지 않습니다."
           en: "Brokers do not stop several consumers from reading one partition."

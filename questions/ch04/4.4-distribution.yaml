@@ -3,13 +3,13 @@ section: "4.4"
 objectives:
   assignors:
     ko: "할당 전략에 따라 파티션이 누구에게 가는지 계산할 수 있다."
-    en: "Can work out who gets which partition under each assignor."
+    en: "Can work out which consumer gets which partition under each assignor."
   scale-out:
     ko: "처리량을 늘리거나 순서를 지키려면 무엇을 바꿀지 정할 수 있다."
-    en: "Can decide what to change for more throughput, or to keep the order."
+    en: "Can decide what to change to increase throughput or preserve ordering."
   rebalance:
     ko: "리밸런스가 언제 일어나고 그동안 무엇이 멈추는지 설명할 수 있다."
-    en: "Can explain when a group rebalances and what stops in the meantime."
+    en: "Can explain when a group rebalances and what pauses in the meantime."
   stay-in-the-group:
     ko: "느린 컨슈머가 그룹에서 제외되지 않도록 시간 설정을 맞출 수 있다."
     en: "Can set the timeouts so that a slow consumer is not removed from its group."
@@ -26,24 +26,24 @@ questions:
         각 파티션의 담당을 정하세요.
       en: |
         Consumers `C1`, `C2` and `C3` subscribe to `orders`, which has 7 partitions.
-        `RangeAssignor` cuts the partitions, in order, into **runs of neighbours**; what does not divide evenly goes to the **first consumers**, one each.
-        Who owns which partition?
+        `RangeAssignor` splits the partitions, in numerical order, into **contiguous ranges**. If they do not divide evenly, the **first consumers** get one extra each.
+        Assign each partition to its consumer.
     of: partitions
     items: [ orders-0, orders-1, orders-2, orders-3, orders-4, orders-5, orders-6 ]
     owners: [ C1, C2, C3 ]
     rule: range
     why:
       ko: "7 ÷ 3 = 2, 나머지 1이므로 `C1`이 3개(0~2), `C2`가 2개(3~4), `C3`이 2개(5~6)를 맡습니다."
-      en: "7 ÷ 3 is 2 with 1 left over: `C1` owns three (0–2), `C2` two (3–4), `C3` two (5–6)."
+      en: "7 ÷ 3 is 2 with a remainder of 1, so `C1` owns three (0–2), `C2` two (3–4) and `C3` two (5–6)."
     mistakes:
       - when: { orders-0: [ C1 ], orders-1: [ C2 ], orders-2: [ C3 ] }
         why:
           ko: "하나씩 돌아가며 나누는 것은 `RoundRobinAssignor`입니다. Range는 연속된 구간으로 나눕니다."
-          en: "Dealing them out in turn is `RoundRobinAssignor`. Range gives runs of neighbours."
+          en: "Assigning partitions in turn is what `RoundRobinAssignor` does. Range assigns contiguous ranges."
       - when: { orders-4: [ C3 ], orders-5: [ C3 ], orders-6: [ C3 ] }
         why:
           ko: "남는 파티션은 마지막이 아니라 첫 번째 컨슈머가 맡습니다."
-          en: "What is left over goes to the first consumer, not to the last."
+          en: "The extra partition goes to the first consumer, not the last."
     source: https://kafka.apache.org/43/javadoc/org/apache/kafka/clients/consumer/RangeAssignor.html
 
   - id: the-second-one-leaves
@@ -54,7 +54,7 @@ questions:
       ko: |
         `StickyAssignor`를 쓰는 그룹에서 `C1`은 `flights-0`과 `flights-1`을, `C2`는 `flights-2`와 `flights-3`을, `C3`은 `flights-4`와 `flights-5`를 읽습니다. `C2`가 종료되었습니다. 리밸런스가 끝난 뒤의 담당을 정하세요. 답은 여러 가지입니다.
       en: |
-        In a group with `StickyAssignor`, `C1` reads `flights-0` and `flights-1`, `C2` reads `flights-2` and `flights-3`, and `C3` reads `flights-4` and `flights-5`. `C2` stops. Who owns what after the rebalance? There is more than one right answer.
+        In a group that uses `StickyAssignor`, `C1` reads `flights-0` and `flights-1`, `C2` reads `flights-2` and `flights-3`, and `C3` reads `flights-4` and `flights-5`. `C2` stops. What is the assignment after the rebalance? There is more than one right answer.
     of: partitions
     items: [ flights-0, flights-1, flights-2, flights-3, flights-4, flights-5 ]
     owners: [ C1, C3 ]
@@ -62,12 +62,12 @@ questions:
     owned: { flights-0: C1, flights-1: C1, flights-2: C2, flights-3: C2, flights-4: C3, flights-5: C3 }
     why:
       ko: "`C1`과 `C3`은 맡던 것을 그대로 두고, `C2`가 남긴 두 개를 하나씩 나누어 받습니다."
-      en: "`C1` and `C3` keep what they have, and each gets one of the two that `C2` has left."
+      en: "`C1` and `C3` keep their partitions, and each takes one of the two that `C2` owned."
     mistakes:
       - when: { flights-0: [ C1 ], flights-1: [ C3 ], flights-2: [ C1 ], flights-3: [ C3 ], flights-4: [ C1 ], flights-5: [ C3 ] }
         why:
           ko: "처음부터 번갈아 다시 나누면 `flights-1`과 `flights-4`가 옮길 필요도 없이 주인이 바뀝니다."
-          en: "Dealing them out anew moves `flights-1` and `flights-4`, which could have stayed."
+          en: "Reassigning everything from scratch moves `flights-1` and `flights-4` unnecessarily."
     source: https://kafka.apache.org/43/javadoc/org/apache/kafka/clients/consumer/StickyAssignor.html
 
   - id: round-robin-two-topics
@@ -82,24 +82,24 @@ questions:
         각 파티션의 담당을 정하세요.
       en: |
         `C1` and `C2` both subscribe to `orders` (3 partitions) and `payments` (3 partitions).
-        `RoundRobinAssignor` **lines up** the partitions of all topics by topic name and number and deals them out in turn.
-        Who owns which partition?
+        `RoundRobinAssignor` puts the partitions of all topics **in a single list**, sorted by topic name and partition number, and assigns them to the consumers in turn.
+        Assign each partition to its consumer.
     of: partitions
     items: [ orders-0, orders-1, orders-2, payments-0, payments-1, payments-2 ]
     owners: [ C1, C2 ]
     rule: round-robin
     why:
       ko: "`orders-0`부터 `C1`, `C2`, `C1`, `C2`… 순서로 이어지므로 `payments-0`은 `C2`부터 시작합니다. 두 컨슈머가 3개씩 맡습니다."
-      en: "From `orders-0` it goes `C1`, `C2`, `C1`, `C2` and so on, so `payments-0` falls to `C2`. Each owns 3."
+      en: "Starting with `orders-0`, the order is `C1`, `C2`, `C1`, `C2` and so on, so `payments-0` goes to `C2`. Each consumer owns 3."
     mistakes:
       - when: { orders-0: [ C1 ], orders-1: [ C2 ], orders-2: [ C1 ], payments-0: [ C1 ] }
         why:
           ko: "토픽이 바뀌어도 차례를 처음으로 되돌리지 않습니다. `orders-2` 다음은 `C2` 차례입니다."
-          en: "The turn does not start over with a new topic: after `orders-2` it is `C2`'s."
+          en: "The rotation does not restart with each topic: after `orders-2`, it is `C2`'s turn."
       - when: { orders-0: [ C1 ], orders-1: [ C1 ] }
         why:
           ko: "연속된 구간으로 나누는 것은 `RangeAssignor`입니다."
-          en: "Runs of neighbours are what `RangeAssignor` gives."
+          en: "Contiguous ranges are what `RangeAssignor` produces."
     source: https://kafka.apache.org/43/javadoc/org/apache/kafka/clients/consumer/RoundRobinAssignor.html
 
   - id: a-third-consumer-joins
@@ -111,8 +111,8 @@ questions:
         `CooperativeStickyAssignor`를 쓰는 그룹에서 `C1`은 `seats-0`, `seats-1`, `seats-2`를, `C2`는 `seats-3`, `seats-4`, `seats-5`를 읽고 있습니다.
         `C3`이 새로 참여합니다. 리밸런스가 끝난 뒤의 담당을 정하세요. 조건에 맞으면 어느 파티션을 넘기든 정답입니다.
       en: |
-        In a group with `CooperativeStickyAssignor`, `C1` reads `seats-0`, `seats-1` and `seats-2`, and `C2` reads `seats-3`, `seats-4` and `seats-5`.
-        `C3` joins. Who owns what after the rebalance? Any partitions may move as long as the assignor's rules hold.
+        In a group that uses `CooperativeStickyAssignor`, `C1` reads `seats-0`, `seats-1` and `seats-2`, and `C2` reads `seats-3`, `seats-4` and `seats-5`.
+        `C3` joins. What is the assignment after the rebalance? Any assignment that follows the assignor's rules is correct.
     of: partitions
     items: [ seats-0, seats-1, seats-2, seats-3, seats-4, seats-5 ]
     owners: [ C1, C2, C3 ]
@@ -120,12 +120,12 @@ questions:
     owned: { seats-0: C1, seats-1: C1, seats-2: C1, seats-3: C2, seats-4: C2, seats-5: C2 }
     why:
       ko: "세 컨슈머가 2개씩 맡습니다. `C1`과 `C2`는 하나씩만 `C3`에 넘기고 나머지는 계속 읽습니다."
-      en: "Each of the three owns 2. `C1` and `C2` hand one each to `C3` and read on with the rest."
+      en: "Each of the three consumers owns 2. `C1` and `C2` each hand one partition to `C3` and keep reading the rest."
     mistakes:
       - when: { seats-0: [ C1 ], seats-1: [ C1 ], seats-2: [ C2 ], seats-3: [ C2 ], seats-4: [ C3 ], seats-5: [ C3 ] }
         why:
           ko: "고르게 나누었지만 `seats-2`까지 옮겼습니다. 이 전략은 꼭 필요한 파티션만 옮깁니다."
-          en: "It is even, but `seats-2` moved as well. This assignor moves only what it must."
+          en: "This is balanced, but `seats-2` moved as well. This assignor moves only the partitions that it has to."
     source: https://kafka.apache.org/43/configuration/consumer-configs/#consumerconfigs_partition.assignment.strategy
 
   - id: largest-share
@@ -141,18 +141,18 @@ questions:
         파티션이 {partitions}개인 토픽 하나를 컨슈머 {consumers}개로 이루어진 그룹이 구독합니다.
         파티션을 최대한 고르게 나누면, 가장 많이 맡은 컨슈머의 파티션은 몇 개인가요?
       en: |
-        A group of {consumers} consumers subscribes to one topic with {partitions} partitions, shared as evenly as possible.
+        A group of {consumers} consumers subscribes to one topic with {partitions} partitions, distributed as evenly as possible.
         How many partitions does the busiest consumer own?
     answer: ceil(partitions / consumers)
     mistakes:
       - when: floor(partitions / consumers)
         why:
           ko: "나머지 파티션도 누군가 맡아야 하므로 일부 컨슈머는 하나를 더 가집니다."
-          en: "What is left over must go somewhere: some consumers own one more."
+          en: "The remaining partitions need owners too, so some consumers get one more."
       - when: floor(partitions / consumers) + partitions % consumers
         why:
           ko: "나머지를 한 컨슈머에 몰아주지 않고 여러 컨슈머에 하나씩 나눕니다."
-          en: "What is left over is spread one by one, not heaped on a single consumer."
+          en: "The remaining partitions go to different consumers, one each, not all to a single consumer."
     accept:
       - { given: { partitions: 8, consumers: 3 }, text: "3" }
       - { given: { partitions: 20, consumers: 6 }, text: "4" }
@@ -177,8 +177,8 @@ questions:
         파티션이 6개인 토픽을 컨슈머 6개로 읽는데 랙이 계속 늘어납니다. 컨슈머를 9개로 늘려도 처리량이 그대로입니다.
         9개가 모두 일하게 하려면 무엇을 해야 하나요?
       en: |
-        Six consumers read a topic of 6 partitions and the lag keeps growing. With 9 consumers the throughput is the same.
-        What makes all 9 work?
+        Six consumers read a topic with 6 partitions, and the lag keeps growing. Scaling out to 9 consumers does not increase throughput.
+        What do you need to do to keep all 9 busy?
     choices:
       - text:
           ko: "토픽의 파티션을 9개 이상으로 늘립니다."
@@ -186,7 +186,7 @@ questions:
         correct: true
         why:
           ko: "그룹의 병렬성은 파티션 수를 넘지 못합니다. 단, 늘린 뒤에는 같은 키가 다른 파티션으로 갈 수 있습니다."
-          en: "A group is never more parallel than its partitions. Mind that afterwards a key may map to another partition."
+          en: "A group's parallelism is limited by the number of partitions. Note that after the increase, a key may map to a different partition."
       - text:
           ko: "컨슈머마다 복제본을 하나씩 둡니다."
           en: "Give each consumer a replica of its own."
@@ -204,7 +204,7 @@ questions:
           en: "Give each consumer a `client.id` of its own."
         why:
           ko: "`client.id`는 로그와 지표에 쓰이는 이름표이며 파티션 분배와는 관계가 없습니다."
-          en: "`client.id` is a label for logs and metrics and does not affect sharing."
+          en: "`client.id` is a label for logs and metrics and does not affect partition assignment."
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#modifying-topics
 
   - id: add-partitions
@@ -218,7 +218,7 @@ questions:
       ko: |
         `localhost:9092` 클러스터의 `orders` 토픽은 파티션이 6개입니다. 데이터를 유지한 채 파티션을 **{to}개로** 늘리는 명령을 작성하세요.
       en: |
-        Topic `orders` on the cluster at `localhost:9092` has 6 partitions. Write the command that grows it **to {to}** and keeps its data.
+        Topic `orders` on the cluster at `localhost:9092` has 6 partitions. Write the command that increases the partition count **to {to}** without losing data.
     answers:
       - kafka-topics.sh --bootstrap-server localhost:9092 --alter --topic orders --partitions {to:raw}
     optional: [ --command-config ]
@@ -226,7 +226,7 @@ questions:
       - when: { has: [ --create ] }
         why:
           ko: "이미 있는 토픽은 `--create`로 만들 수 없습니다. `--alter`를 씁니다."
-          en: "The topic exists already: use `--alter`, not `--create`."
+          en: "The topic already exists: use `--alter`, not `--create`."
       - when: { value: { --partitions: "{=to - 6}" } }
         why:
           ko: "`--partitions`에는 더할 개수가 아니라 늘린 뒤의 **전체** 개수를 적습니다."
@@ -255,31 +255,30 @@ questions:
       ko: |
         한 고객의 이벤트는 발생한 순서대로 처리되어야 합니다. 파티션이 여러 개인 토픽을 한 그룹의 여러 컨슈머가 읽을 때 순서를 지키려면 어떻게 해야 하나요?
       en: |
-        The events of one customer must be processed in the order in which they happened. Several consumers of one group read
-        a topic with several partitions. What keeps that order?
+        Each customer's events must be processed in the order in which they happened. The topic has several partitions and is read by several consumers in one group. How do you preserve the order?
     choices:
       - text:
           ko: "프로듀서가 고객 ID를 키로 보내 같은 고객을 한 파티션에 모읍니다."
-          en: "The producer sends the customer ID as the key of each record."
+          en: "The producer uses the customer ID as the key of each record."
         correct: true
         why:
           ko: "순서는 파티션 안에서만 보장됩니다. 한 파티션은 그룹에서 한 컨슈머만 읽으므로 고객별 순서가 유지됩니다."
-          en: "Order holds within a partition, and one member reads it, so each customer's order is kept."
+          en: "Order is guaranteed only within a partition. Each partition is read by one member, so each customer's events stay in order."
       - text:
           ko: "그룹 코디네이터가 오프셋 순서대로 컨슈머에 레코드를 나누어 줍니다."
           en: "The group coordinator hands records to consumers in the order of their offsets."
         why:
           ko: "코디네이터는 파티션만 나누어 줍니다. 레코드를 하나씩 나누어 주지 않습니다."
-          en: "The coordinator shares out partitions, not single records."
+          en: "The coordinator distributes partitions, not individual records."
       - text:
           ko: "컨슈머를 파티션 수와 똑같이 실행하면 토픽 전체의 순서가 맞추어집니다."
-          en: "With as many consumers as partitions the whole topic is in order."
+          en: "Running as many consumers as partitions keeps the whole topic in order."
         why:
           ko: "서로 다른 파티션의 레코드 사이에는 정해진 순서가 없습니다. 컨슈머 수를 맞추어도 마찬가지입니다."
-          en: "Records of different partitions have no order among them, however many consumers there are."
+          en: "There is no ordering across partitions, however many consumers there are."
       - text:
           ko: "모든 컨슈머가 `isolation.level=read_committed`를 쓰면 순서가 지켜집니다."
-          en: "All consumers use `isolation.level=read_committed`, which keeps the order."
+          en: "All consumers use `isolation.level=read_committed`, which preserves the order."
         why:
           ko: "트랜잭션이 커밋된 레코드만 읽게 하는 설정이며, 파티션 사이의 순서를 만들지는 않습니다."
           en: "That setting hides records of open or aborted transactions; it creates no order across partitions."
@@ -292,20 +291,20 @@ questions:
     scoring: right-minus-wrong
     ask:
       ko: "그룹 `billing`에 리밸런스를 일으키는 일을 모두 고르세요."
-      en: "Pick everything that makes group `billing` rebalance."
+      en: "Select all the events that trigger a rebalance in group `billing`."
     choices:
       - text: { ko: "`billing`에 새 컨슈머가 참여합니다.", en: "A new consumer joins `billing`." }
         correct: true
         why:
           ko: "새 멤버에게도 파티션을 나누어 주어야 합니다."
-          en: "The new member has to get its share."
+          en: "The new member has to be assigned its share of the partitions."
       - text:
           ko: "`billing`의 컨슈머가 `max.poll.interval.ms` 안에 `poll()`을 부르지 못합니다."
-          en: "A consumer of `billing` does not call `poll()` within `max.poll.interval.ms`."
+          en: "A consumer in `billing` does not call `poll()` within `max.poll.interval.ms`."
         correct: true
         why:
           ko: "멈춘 것으로 보고 그룹에서 제외하며, 맡고 있던 파티션을 다른 멤버에게 넘깁니다."
-          en: "It counts as stuck, is removed, and its partitions go to others."
+          en: "The consumer is considered stuck and removed from the group, and its partitions go to other members."
       - text:
           ko: "구독 중인 토픽의 파티션이 늘어납니다."
           en: "A subscribed topic gets more partitions."
@@ -315,13 +314,13 @@ questions:
           en: "The new partitions need owners."
       - text:
           ko: "`analytics` 그룹의 컨슈머가 종료됩니다."
-          en: "A consumer of group `analytics` stops."
+          en: "A consumer in group `analytics` stops."
         why:
           ko: "그룹은 서로 독립적이므로 다른 그룹의 변화는 영향을 주지 않습니다."
           en: "Groups are independent of each other."
       - text:
           ko: "`billing`의 컨슈머가 오프셋을 커밋합니다."
-          en: "A consumer of `billing` commits its offsets."
+          en: "A consumer in `billing` commits its offsets."
         why:
           ko: "커밋은 읽은 위치를 저장할 뿐 파티션 담당을 바꾸지 않습니다."
           en: "A commit stores a position; it does not change who owns what."
@@ -330,7 +329,7 @@ questions:
           en: "Producers send more data to a subscribed topic."
         why:
           ko: "파티션은 데이터양이나 부하에 따라 다시 나누어지지 않습니다."
-          en: "Partitions are not moved because of load."
+          en: "Partitions are not reassigned based on load."
     source: https://kafka.apache.org/43/configuration/consumer-configs/#consumerconfigs_max.poll.interval.ms
 
   - id: kicked-out-while-working
@@ -347,8 +346,8 @@ questions:
         was longer than the configured max.poll.interval.ms …
         ```
       en: |
-        A consumer needs about 1 second per record because of calls to an external API. All settings are defaults.
-        It logs this regularly, and records that it had processed come again. What helps best?
+        A consumer takes about 1 second per record because it calls an external API. All settings are at their defaults.
+        It regularly logs this warning and reprocesses records that it has already handled. What is the best fix?
 
         ```text
         WARN consumer poll timeout has expired. This means the time between subsequent calls to poll()
@@ -357,29 +356,29 @@ questions:
     choices:
       - text:
           ko: "`max.poll.records`를 줄여 한 번에 덜 받습니다."
-          en: "Lower `max.poll.records` so that less comes at once."
+          en: "Lower `max.poll.records` to get fewer records per call."
         correct: true
         why:
           ko: "기본값으로는 500건 × 1초 = 500초가 걸려 `max.poll.interval.ms`(300초)를 넘깁니다. 한 번에 받는 건수를 줄이면 됩니다."
-          en: "By default 500 records × 1 s = 500 s, which is over `max.poll.interval.ms` (300 s). Take fewer records at a time."
+          en: "With the defaults, 500 records × 1 s = 500 s, which exceeds `max.poll.interval.ms` (300 s). Poll fewer records at a time."
       - text:
           ko: "`session.timeout.ms`를 늘려 하트비트가 늦게 도착해도 기다리게 합니다."
           en: "Raise `session.timeout.ms` so that late heartbeats are tolerated."
         why:
           ko: "하트비트는 별도의 스레드가 보내므로 처리가 길어도 끊기지 않습니다. 문제는 `poll()` 간격입니다."
-          en: "Heartbeats come from a thread of their own and go on during long work. The gap between polls is the trouble."
+          en: "Heartbeats are sent from a background thread and continue during long processing. The problem is the time between polls."
       - text:
           ko: "`fetch.max.wait.ms`를 늘려 브로커가 더 오래 기다리게 합니다."
           en: "Raise `fetch.max.wait.ms` so that the broker waits longer."
         why:
           ko: "fetch 응답을 기다리는 시간에 관한 설정입니다. 애플리케이션의 처리 시간과는 무관합니다."
-          en: "That is about waiting for data in a fetch, not about the application's work."
+          en: "That setting controls how long a fetch waits for data. It has nothing to do with processing time."
       - text:
           ko: "그룹에 컨슈머를 더 넣어 컨슈머마다 맡는 파티션을 줄입니다."
           en: "Add consumers so that each owns fewer partitions."
         why:
           ko: "파티션이 하나뿐이어도 `poll()`은 500건까지 돌려줄 수 있습니다. 같은 일이 다시 일어납니다."
-          en: "Even a single partition can yield 500 records per poll, and the same happens again."
+          en: "Even a single partition can yield 500 records per poll, so the problem would recur."
     source: https://kafka.apache.org/43/configuration/consumer-configs/#consumerconfigs_max.poll.interval.ms
 
   - id: poll-budget
@@ -395,18 +394,18 @@ questions:
         (처리 외의 시간은 무시하세요.)
       en: |
         Processing one record takes up to {each:raw} ms. `max.poll.interval.ms` is the default (300000).
-        What is the **largest** `max.poll.records` for which processing a whole poll, one record after another, stays within that time?
-        (Ignore everything but processing.)
+        What is the **largest** `max.poll.records` that lets the consumer process all the records from one poll, one after another, within that time?
+        (Ignore any time spent outside processing.)
     answer: floor(300000 / each)
     mistakes:
       - when: ceil(300000 / each)
         why:
           ko: "올림하면 마지막 한 건 때문에 300초를 넘깁니다. 내림해야 합니다."
-          en: "Rounded up, the last record goes over 300 s. Round down."
+          en: "If you round up, the last record takes the total over 300 s. Round down."
       - when: "500"
         why:
           ko: "500은 `max.poll.records`의 기본값입니다. 이 처리 시간이면 300초를 넘깁니다."
-          en: "500 is the default of `max.poll.records`; at this pace it goes over 300 s."
+          en: "500 is the default for `max.poll.records`; at this rate, processing would exceed 300 s."
       - when: floor(45000 / each)
         why:
           ko: "`session.timeout.ms`(45초)로 계산했습니다. 처리 시간을 제한하는 것은 `max.poll.interval.ms`입니다."
@@ -421,9 +420,9 @@ questions:
     solution:
       text:
         ko: "`poll()`로 받은 레코드를 모두 처리하고 `max.poll.interval.ms` 안에 다시 `poll()`을 불러야 합니다. 한 건만 더 받아도 시간을 넘기므로 내림합니다."
-        en: "All records of one `poll()` must be processed before `max.poll.interval.ms` runs out. One more record would exceed it, so round down."
+        en: "All the records from one `poll()` must be processed before `max.poll.interval.ms` runs out. One more record would exceed it, so round down."
       steps:
-        - say: { ko: "제한 시간 ÷ 한 건의 처리 시간", en: "Time limit ÷ time for one record" }
+        - say: { ko: "제한 시간 ÷ 한 건의 처리 시간", en: "Time limit ÷ time per record" }
           value: floor(300000 / each)
     source: https://kafka.apache.org/43/configuration/consumer-configs/#consumerconfigs_max.poll.interval.ms
 
@@ -450,7 +449,7 @@ questions:
 
         리밸런스가 끝난 뒤 `P2`, `P3`은 어떻게 되나요?
       en: |
-        Consumer `C2` dies.
+        Consumer `C2` crashes.
 
         ```figure
         type: boxes
@@ -465,21 +464,21 @@ questions:
             items: [ P4, P5 ]
         ```
 
-        What becomes of `P2` and `P3` once the rebalance is over?
+        What happens to `P2` and `P3` once the rebalance has finished?
     choices:
       - text:
           ko: "남은 `C1`과 `C3`이 넘겨받아 커밋된 오프셋부터 이어서 읽습니다."
-          en: "`C1` and `C3` read on from the committed offsets."
+          en: "`C1` and `C3` take over and resume from the committed offsets."
         correct: true
         why:
           ko: "커밋하지 않은 부분은 다시 읽게 되므로 중복 처리에 대비해야 합니다."
-          en: "What `C2` had not committed is read again, so be ready for duplicates."
+          en: "Any records that `C2` had not committed are read again, so be prepared for duplicates."
       - text:
           ko: "`C2`가 돌아올 때까지 아무도 읽지 않고 기다립니다."
           en: "Nobody reads them until `C2` is back."
         why:
           ko: "세션 타임아웃이 지나면 `C2`를 그룹에서 제외하고 파티션을 다른 멤버에게 넘깁니다."
-          en: "After the session timeout `C2` is removed and its partitions go to others."
+          en: "After the session timeout, `C2` is removed from the group and its partitions go to other members."
       - text:
           ko: "남은 컨슈머가 넘겨받아 맨 처음 오프셋부터 다시 읽습니다."
           en: "The others take them over and read from the very first offset."
@@ -488,10 +487,10 @@ questions:
           en: "Committed offsets belong to the group and stay valid when the owner changes."
       - text:
           ko: "`P2`, `P3`의 데이터가 `P0`, `P1`, `P4`, `P5`로 옮겨집니다."
-          en: "The data of `P2` and `P3` moves to `P0`, `P1`, `P4` and `P5`."
+          en: "The data in `P2` and `P3` moves to `P0`, `P1`, `P4` and `P5`."
         why:
           ko: "리밸런스는 읽는 담당만 바꿉니다. 브로커에 있는 데이터는 옮기지 않습니다."
-          en: "A rebalance changes who reads. Data on the brokers does not move."
+          en: "A rebalance only changes which consumer reads a partition. Data on the brokers does not move."
     source: https://kafka.apache.org/43/design/design/#consumer-position
 
   - id: failure-to-takeover
@@ -501,24 +500,24 @@ questions:
     scoring: longest-run
     ask:
       ko: "컨슈머 하나가 일을 멈췄습니다. 따로 적지 않은 설정은 모두 기본값입니다. 맡던 파티션이 다른 컨슈머에게 **빨리** 넘어가는 것부터 놓으세요."
-      en: "A consumer has stopped working. All settings that are not named are the defaults. Begin with the case in which its partitions go to another consumer **soonest**."
+      en: "A consumer has stopped working. Unless stated otherwise, all settings are at their defaults. Order the cases, starting with the one in which its partitions are reassigned **soonest**."
     items:
-      - text: { ko: "`close()`를 불러 끝냈다.", en: "It was ended with `close()`." }
+      - text: { ko: "`close()`를 불러 끝냈다.", en: "It was shut down with `close()`." }
         why:
           ko: "그룹을 떠난다고 알리므로 바로 리밸런스합니다."
-          en: "It says that it leaves the group, so the rebalance begins at once."
-      - text: { ko: "이름을 고정한 멤버(static member)였고, `session.timeout.ms=20000`이었다. `close()`로 끝냈다.", en: "It was a static member, with a fixed name, and had `session.timeout.ms=20000`. It was ended with `close()`." }
+          en: "The consumer tells the group that it is leaving, so the rebalance starts immediately."
+      - text: { ko: "이름을 고정한 정적 멤버(static member)였고, `session.timeout.ms=20000`이었다. `close()`로 끝냈다.", en: "It was a static member (one with a fixed ID) with `session.timeout.ms=20000`, and was shut down with `close()`." }
         why:
           ko: "20초 뒤입니다. 이름을 고정한 멤버는 곧 돌아올 수 있으므로 떠난다고 알리지 않습니다."
-          en: "It takes 20 seconds. A member with a fixed name may soon be back, so it does not say that it leaves."
+          en: "It takes 20 seconds. A static member may be back soon, so it does not tell the group that it is leaving."
       - text: { ko: "서버의 전원이 꺼졌다.", en: "Its server lost power." }
         why:
           ko: "45초 뒤입니다. 하트비트가 끊기고 `session.timeout.ms`의 기본값이 지나야 제외됩니다."
-          en: "It takes 45 seconds: heartbeats have stopped, and the default `session.timeout.ms` has to pass."
-      - text: { ko: "레코드 하나를 처리하다가 무한 반복에 빠졌다.", en: "It got into an endless loop while processing a record." }
+          en: "It takes 45 seconds. Heartbeats stop, and the member is removed when the default `session.timeout.ms` expires."
+      - text: { ko: "레코드 하나를 처리하다가 무한 루프에 빠졌다.", en: "It got stuck in an infinite loop while processing a record." }
         why:
           ko: "5분 뒤입니다. 하트비트는 다른 스레드가 계속 보내므로, `poll()`을 부르지 않은 시간(`max.poll.interval.ms`)으로 알아챕니다."
-          en: "It takes 5 minutes. Another thread keeps sending heartbeats, so it is only noticed by the time without a `poll()` (`max.poll.interval.ms`)."
+          en: "It takes 5 minutes. A background thread keeps sending heartbeats, so the problem is detected only by the time since the last `poll()` (`max.poll.interval.ms`)."
     source: https://kafka.apache.org/43/configuration/consumer-configs/#consumerconfigs_max.poll.interval.ms
 
   - id: eager-and-cooperative
@@ -530,34 +529,33 @@ questions:
         `partition.assignment.strategy`를 `RangeAssignor`에서 `CooperativeStickyAssignor`로 바꾸면
         새 컨슈머가 참여할 때의 리밸런스가 어떻게 달라지나요?
       en: |
-        How does a rebalance for a new member change when `partition.assignment.strategy` goes from `RangeAssignor`
-        to `CooperativeStickyAssignor`?
+        You change `partition.assignment.strategy` from `RangeAssignor` to `CooperativeStickyAssignor`. How does the rebalance differ when a new consumer joins?
     choices:
       - text:
           ko: "옮길 파티션만 반납하고 나머지는 계속 읽습니다."
-          en: "Only the partitions that move are given up; the others are read on."
+          en: "Only the partitions that move are revoked; the rest are still read."
         correct: true
         why:
           ko: "점진적(cooperative) 리밸런스입니다. Range 같은 eager 방식에서는 모두 반납한 뒤 다시 받습니다."
-          en: "That is a cooperative rebalance. The eager way, as with Range, gives up everything first."
+          en: "This is a cooperative rebalance. An eager assignor such as Range revokes all partitions first and then reassigns them."
       - text:
           ko: "모두 반납하지만 처리가 끝난 레코드까지 자동으로 커밋합니다."
-          en: "All are given up, but what was processed is committed automatically."
+          en: "All partitions are revoked, but processed records are committed automatically."
         why:
           ko: "커밋 방식은 할당 전략과 무관합니다. 이 전략의 특징은 반납하는 파티션을 줄이는 것입니다."
-          en: "Commits are independent of the assignor. What it changes is how much is given up."
+          en: "Commits are independent of the assignor. What this assignor changes is how many partitions are revoked."
       - text:
           ko: "리밸런스가 일어나지 않고 새 멤버는 다음 재시작 때 참여합니다."
           en: "There is no rebalance; the new member joins at the next restart."
         why:
           ko: "리밸런스는 일어납니다. 다만 두 단계로 나누어 필요한 파티션만 옮깁니다."
-          en: "It does happen, in two steps that move only what must move."
+          en: "A rebalance still happens, in two phases that move only the necessary partitions."
       - text:
           ko: "컨슈머 대신 브로커가 파티션 분배를 계산합니다."
-          en: "The broker works out the assignment in place of a consumer."
+          en: "The broker computes the assignment instead of a consumer."
         why:
           ko: "`group.protocol=consumer`(KIP-848)의 특징입니다. `CooperativeStickyAssignor`는 classic 프로토콜에서 그룹 리더인 컨슈머가 계산합니다."
-          en: "That is `group.protocol=consumer` (KIP-848). With the classic protocol the group leader, a consumer, does it."
+          en: "That describes `group.protocol=consumer` (KIP-848). With the classic protocol, the assignment is computed by the group leader, which is a consumer."
     source: https://kafka.apache.org/43/configuration/consumer-configs/#consumerconfigs_partition.assignment.strategy
 
   - id: assignors
@@ -569,29 +567,29 @@ questions:
         토픽 `a`와 `b`에 파티션이 3개씩 있고, 두 컨슈머 `C1`과 `C2`가 한 그룹으로 읽습니다. 나중에 `C3`이 들어옵니다. 할당 전략과 일어나는 일을 연결하세요.
         괄호의 숫자는 파티션 번호입니다.
       en: |
-        Topics `a` and `b` have 3 partitions each. Two consumers, `C1` and `C2`, read them as one group; later `C3` joins. Match each assignor with what happens.
-        The numbers in brackets are partitions.
+        Topics `a` and `b` have 3 partitions each. Two consumers, `C1` and `C2`, read them as one group; later `C3` joins. Match each assignor to its behaviour.
+        The numbers in brackets are partition numbers.
     pairs:
       - left: "`RangeAssignor`"
         right: { ko: "처음에 `C1`은 a(0,1)과 b(0,1)을 맡는다.", en: "At first `C1` owns a(0,1) and b(0,1)." }
         why:
           ko: "토픽마다 이어진 구간으로 나누고, 남는 것은 앞쪽 컨슈머가 맡습니다."
-          en: "It cuts each topic into runs of neighbours, and the first consumer gets what is left over."
+          en: "It splits each topic into contiguous ranges, and the first consumer gets the extra partition."
       - left: "`RoundRobinAssignor`"
-        right: { ko: "처음에 `C1`은 a(0,2)와 b(1)을 맡고, `C3`이 오면 a(0)과 b(0)을 맡는다.", en: "At first `C1` owns a(0,2) and b(1), and once `C3` is there, a(0) and b(0)." }
+        right: { ko: "처음에 `C1`은 a(0,2)와 b(1)을 맡고, `C3`이 오면 a(0)과 b(0)을 맡는다.", en: "At first `C1` owns a(0,2) and b(1); after `C3` joins, it owns a(0) and b(0)." }
         why:
           ko: "모든 파티션을 한 줄로 세워 하나씩 나눕니다. 컨슈머가 늘면 처음부터 다시 나누어 담당이 많이 바뀝니다."
-          en: "It deals out all partitions in one line. With another consumer it deals anew, and many change hands."
+          en: "It assigns all the partitions in turn from a single list. When a consumer joins, it starts from scratch, so many partitions move."
       - left: "`StickyAssignor`"
-        right: { ko: "`C3`이 오면 `C1`은 맡던 셋 가운데 둘을 다시 맡지만, 그동안은 아무것도 읽지 않는다.", en: "When `C3` comes, `C1` gets two of its three again, but reads nothing meanwhile." }
+        right: { ko: "`C3`이 오면 `C1`은 맡던 셋 가운데 둘을 다시 맡지만, 그동안은 아무것도 읽지 않는다.", en: "When `C3` joins, `C1` gets two of its three partitions back, but reads nothing in the meantime." }
         why:
           ko: "되도록 그대로 두지만, eager 방식이라 일단 모두 반납합니다."
-          en: "It leaves things where they are if it can, but being eager it has everything given up first."
+          en: "It preserves existing assignments where it can, but it is an eager assignor, so all partitions are revoked first."
       - left: "`CooperativeStickyAssignor`"
-        right: { ko: "`C3`이 오면 `C1`은 맡던 셋 가운데 하나만 내놓고, 나머지는 계속 읽는다.", en: "When `C3` comes, `C1` gives up one of its three and reads the others on." }
+        right: { ko: "`C3`이 오면 `C1`은 맡던 셋 가운데 하나만 내놓고, 나머지는 계속 읽는다.", en: "When `C3` joins, `C1` gives up one of its three partitions and keeps reading the others." }
         why:
           ko: "옮길 파티션만 반납합니다."
-          en: "Only what moves is given up."
+          en: "Only the partitions that move are revoked."
     source: https://kafka.apache.org/43/configuration/consumer-configs/#consumerconfigs_partition.assignment.strategy
 
   - id: turn-on-kip-848
@@ -610,8 +608,8 @@ questions:
         partition.assignment.strategy=org.apache.kafka.clients.consumer.CooperativeStickyAssignor
         ```
       en: |
-        Change these settings so that the consumer uses the new rebalance protocol of Kafka 4.x (KIP-848).
-        Leave out what that protocol does not allow.
+        Change these settings so that the consumer uses the new rebalance protocol in Kafka 4.x (KIP-848).
+        Remove any settings that the new protocol does not support.
 
         ```properties
         group.id=billing
@@ -626,11 +624,11 @@ questions:
       - when: { has: session.timeout.ms }
         why:
           ko: "`session.timeout.ms cannot be set when group.protocol=CONSUMER` 예외가 납니다. 이 값은 브로커의 `group.consumer.session.timeout.ms`가 정합니다."
-          en: "It fails with `session.timeout.ms cannot be set when group.protocol=CONSUMER`. The broker's `group.consumer.session.timeout.ms` decides."
+          en: "It fails with `session.timeout.ms cannot be set when group.protocol=CONSUMER`. The timeout is now set by the broker's `group.consumer.session.timeout.ms`."
       - when: { has: partition.assignment.strategy }
         why:
           ko: "새 프로토콜에서는 브로커가 할당을 계산하므로 이 설정을 함께 쓰면 예외가 납니다. 필요하면 `group.remote.assignor`를 씁니다."
-          en: "The broker works out the assignment now, so this setting leads to an exception. There is `group.remote.assignor` instead."
+          en: "The broker now computes the assignment, so this setting causes an exception. Use `group.remote.assignor` if you need to choose an assignor."
       - when: { lacks: group.protocol }
         why:
           ko: "4.x에서도 기본값은 `classic`입니다. `group.protocol=consumer`를 적어야 새 프로토콜을 씁니다."
@@ -638,7 +636,7 @@ questions:
       - when: { key: group.protocol, value: classic }
         why:
           ko: "`classic`은 기존 프로토콜입니다."
-          en: "`classic` is the former protocol."
+          en: "`classic` is the old protocol."
     accept:
       - |
         group.protocol = consumer
@@ -663,7 +661,7 @@ questions:
     solution:
       text:
         ko: "`group.protocol=consumer`로 새 프로토콜을 켭니다. 이 프로토콜에서는 세션 타임아웃과 파티션 할당을 브로커가 정하므로 `session.timeout.ms`와 `partition.assignment.strategy`는 지워야 합니다. `group.id`는 그대로 둡니다."
-        en: "`group.protocol=consumer` turns the new protocol on. There the broker decides the session timeout and the assignment, so `session.timeout.ms` and `partition.assignment.strategy` must go. `group.id` stays."
+        en: "`group.protocol=consumer` enables the new protocol. With it, the broker controls the session timeout and the assignment, so remove `session.timeout.ms` and `partition.assignment.strategy`. Keep `group.id`."
     source: https://kafka.apache.org/43/operations/consumer-rebalance-protocol/#consumer
 
   - id: the-neighbours-reshuffle
@@ -672,15 +670,15 @@ questions:
     objective: rebalance
     ask:
       ko: "그룹 `seating`과 `catering`은 항공권 예약 토픽을 함께 구독하고, 둘 다 `RangeAssignor`를 씁니다. `seating`에 컨슈머가 들어와 리밸런스가 일어나는 동안에도 `catering`은 계속 읽습니다."
-      en: "The groups `seating` and `catering` both subscribe to an airline's topic of bookings, each with `RangeAssignor`. While `seating` rebalances for a new consumer, `catering` reads on."
+      en: "The groups `seating` and `catering` both subscribe to an airline's bookings topic, and both use `RangeAssignor`. While `seating` rebalances because a new consumer has joined, `catering` keeps reading."
     answer: true
     why:
       "true":
         ko: "리밸런스는 그룹 하나의 일입니다. 쉬는 것은 `seating`의 컨슈머뿐입니다."
-        en: "A rebalance is a matter of one group. Only the consumers of `seating` pause."
+        en: "A rebalance affects only one group. Only the consumers in `seating` pause."
       "false":
         ko: "같은 토픽을 읽어도 그룹마다 파티션을 따로 나눕니다. eager 방식으로 모두 멈추는 범위도 한 그룹입니다."
-        en: "Each group divides the partitions for itself, even of the same topic. With an eager assignor everybody pauses, but everybody in that one group."
+        en: "Each group assigns partitions independently, even for the same topic. An eager assignor pauses every member, but only in that one group."
     source: https://kafka.apache.org/43/design/design/#consumer-position
 
   - id: three-timers
@@ -689,7 +687,7 @@ questions:
     objective: stay-in-the-group
     ask:
       ko: "컨슈머의 세 가지 시간 설정과 기본값입니다. 빈칸을 채우세요. (classic 프로토콜)"
-      en: "Three timers of a consumer and their defaults. Fill in the blanks. (classic protocol)"
+      en: "Fill in the blanks about a consumer's three timing settings and their defaults (classic protocol)."
     text:
       ko: |
         컨슈머는 `heartbeat.interval.ms`(기본 [[heartbeat]]ms)마다 하트비트를 보냅니다.
@@ -697,8 +695,8 @@ questions:
         하트비트를 보내고 있어도 [[poll]](기본 300000ms) 안에 `poll()`을 부르지 않으면 그룹에서 빠집니다.
       en: |
         A consumer sends heartbeats every `heartbeat.interval.ms` ([[heartbeat]] ms by default).
-        Without a heartbeat for `session.timeout.ms` (45000 ms) the [[who]] removes the member.
-        Even with heartbeats it leaves the group when it does not call `poll()` within [[poll]] (300000 ms).
+        If no heartbeat arrives for `session.timeout.ms` (45000 ms), the [[who]] removes the member.
+        Even while sending heartbeats, a consumer leaves the group if it does not call `poll()` within [[poll]] (300000 ms).
     blanks:
       heartbeat:
         answer: "3000"
@@ -719,7 +717,7 @@ questions:
         answer: max.poll.interval.ms
         why:
           ko: "살아는 있지만 일을 진행하지 못하는 멤버를 찾아내는 설정입니다."
-          en: "It finds members that live but make no progress."
+          en: "This setting detects members that are alive but making no progress."
     accept:
       - { heartbeat: "3000", who: "그룹 코디네이터", poll: max.poll.interval.ms }
     reject:
@@ -735,34 +733,34 @@ questions:
         컨슈머 4개가 있는 그룹이 파티션이 2개씩인 토픽 10개를 구독합니다. 할당 전략은 `RangeAssignor`입니다.
         조회해 보니 두 컨슈머만 바쁘고 나머지는 파티션이 없습니다. 원인과 해결책을 바르게 짝지은 것은 무엇인가요?
       en: |
-        A group of 4 consumers subscribes to 10 topics of 2 partitions each, with `RangeAssignor`.
-        Two consumers are busy and the others have no partition. Which pair of cause and cure is right?
+        A group of 4 consumers subscribes to 10 topics with 2 partitions each and uses `RangeAssignor`.
+        Two consumers are busy, and the others have no partitions. Which option gives the correct cause and fix?
     choices:
       - text:
           ko: "전략이 토픽마다 따로 나눔 → 토픽 전체를 함께 나누는 전략 사용"
-          en: "The assignor takes topics one by one → use one that takes all at once"
+          en: "Each topic is assigned on its own → use an assignor that spans all the topics"
         correct: true
         why:
           ko: "Range는 토픽마다 따로 나누므로 파티션 2개는 늘 앞의 두 멤버에게 갑니다. `RoundRobinAssignor`나 sticky 계열은 20개를 5개씩 나눕니다."
-          en: "Range shares each topic by itself: its 2 partitions always go to the first two. RoundRobin or the sticky ones share the 20 as 5 each."
+          en: "Range assigns each topic separately, so its 2 partitions always go to the first two members. RoundRobin and the sticky assignors split the 20 partitions into 5 each."
       - text:
           ko: "컨슈머가 파티션보다 많아서 남음 → 컨슈머를 2개로 축소"
-          en: "There are more consumers than partitions → go down to 2 consumers"
+          en: "There are more consumers than partitions → scale down to 2 consumers"
         why:
           ko: "파티션은 모두 20개라서 4개가 나누어 맡기에 충분합니다."
-          en: "There are 20 partitions in all, enough for 4 consumers."
+          en: "There are 20 partitions in total, enough for 4 consumers."
       - text:
           ko: "두 컨슈머의 세션이 만료됨 → `session.timeout.ms` 증가"
           en: "The sessions of two consumers have expired → raise `session.timeout.ms`"
         why:
           ko: "세션이 만료되었다면 멤버 목록에 나타나지 않습니다. 여기서는 멤버이지만 파티션이 0개입니다."
-          en: "Then they would not be listed. Here they are members with 0 partitions."
+          en: "If their sessions had expired, they would not be listed as members. Here they are members with 0 partitions."
       - text:
           ko: "토픽의 리더가 두 브로커에 몰림 → 선호 리더 선출 실행"
-          en: "Leaders are on two brokers only → run a preferred leader election"
+          en: "Leaders are concentrated on two brokers → run a preferred leader election"
         why:
           ko: "리더의 위치는 컨슈머에 파티션을 나누는 일과 관계가 없습니다."
-          en: "Where leaders are does not matter for sharing partitions among consumers."
+          en: "Leader placement has no effect on how partitions are assigned to consumers."
     source: https://kafka.apache.org/43/javadoc/org/apache/kafka/clients/consumer/RangeAssignor.html
 
   - id: static-member-setting
@@ -774,8 +772,8 @@ questions:
         배포할 때마다 컨슈머가 잠깐씩 재시작하면서 리밸런스가 일어납니다.
         세션 타임아웃 안에 돌아온 컨슈머가 **같은 멤버로 인정받아 리밸런스를 피하게** 하는 컨슈머 설정의 이름은 무엇인가요?
       en: |
-        Each deployment restarts consumers for a moment and causes rebalances.
-        Which consumer setting makes one that is back within the session timeout **count as the same member, with no rebalance**?
+        Every deployment briefly restarts the consumers and triggers rebalances.
+        Which consumer setting lets a consumer that returns within the session timeout **rejoin as the same member, without a rebalance**?
     answers: [ "group.instance.id" ]
     pattern: "group\\.instance\\.id ?[=:].*"
     mistakes:
@@ -790,13 +788,13 @@ questions:
       - when: [ "member.id" ]
         why:
           ko: "멤버 ID는 재시작할 때마다 새로 정해지며, 설정으로 지정하지 않습니다."
-          en: "A member id is made anew at each restart and is not a setting."
+          en: "A new member ID is generated at every restart; it is not a setting."
     accept: [ "group.instance.id", "group.instance.id=sensor-1" ]
     reject: [ "client.id", "group.id", "member.id" ]
     solution:
       text:
         ko: "보통의 컨슈머는 시작할 때마다 새 멤버 ID를 받습니다. `group.instance.id`로 인스턴스마다 고정된 이름을 주면, 세션 타임아웃 안에 돌아온 컨슈머는 맡았던 파티션을 그대로 돌려받습니다."
-        en: "An ordinary consumer gets a new member id at every start. `group.instance.id` gives each instance a fixed name, so one that returns within the session timeout gets its partitions back."
+        en: "An ordinary consumer gets a new member ID every time it starts. `group.instance.id` gives each instance a fixed name, so one that returns within the session timeout gets its partitions back."
     source: https://kafka.apache.org/43/design/design/#static-membership
 
   - id: range-two-topics
@@ -810,23 +808,23 @@ questions:
         `RangeAssignor`는 **토픽마다 따로** 구간을 나눕니다. 각 파티션의 담당을 정하세요.
       en: |
         `C1` and `C2` both subscribe to `orders` (3 partitions) and `payments` (3 partitions).
-        `RangeAssignor` shares out **each topic by itself**. Who owns which partition?
+        `RangeAssignor` assigns **each topic separately**. Assign each partition to its consumer.
     of: partitions
     items: [ orders-0, orders-1, orders-2, payments-0, payments-1, payments-2 ]
     owners: [ C1, C2 ]
     rule: range
     why:
       ko: "토픽마다 `C1`이 2개, `C2`가 1개를 받으므로 합치면 4개와 2개가 됩니다. 토픽이 많아질수록 앞쪽 컨슈머에 더 몰립니다."
-      en: "`C1` gets 2 and `C2` 1 of each topic: 4 against 2. The more topics, the more the first consumers carry."
+      en: "From each topic, `C1` gets 2 partitions and `C2` gets 1, for totals of 4 and 2. The more topics there are, the greater the skew towards the first consumers."
     mistakes:
       - when: { orders-0: [ C1 ], orders-1: [ C1 ], orders-2: [ C1 ], payments-0: [ C2 ], payments-1: [ C2 ], payments-2: [ C2 ] }
         why:
           ko: "모든 파티션을 한 줄로 세워 나누지 않습니다. Range는 토픽마다 따로 나눕니다."
-          en: "It does not line up all partitions; Range shares out topic by topic."
+          en: "Range does not put all the partitions in one list; it assigns each topic separately."
       - when: { orders-0: [ C1 ], orders-1: [ C2 ], orders-2: [ C1 ] }
         why:
           ko: "번갈아 나누는 것은 `RoundRobinAssignor`입니다."
-          en: "Taking turns is `RoundRobinAssignor`."
+          en: "Alternating between consumers is what `RoundRobinAssignor` does."
     source: https://kafka.apache.org/43/javadoc/org/apache/kafka/clients/consumer/RangeAssignor.html
 
   - id: two-readers-of-one-partition
@@ -838,15 +836,15 @@ questions:
       ko: |
         컨슈머 그룹에서 한 파티션에 데이터가 몰리면, 같은 그룹의 컨슈머 두 개가 그 파티션을 함께 읽어 부담을 나눕니다.
       en: |
-        When one partition of a topic gets most of the data, two consumers of the same consumer group read it together to share the load.
+        When one partition of a topic gets most of the data, two consumers in the same consumer group read it together to share the load.
     answer: false
     why:
       "true":
         ko: "컨슈머 그룹에서 파티션 하나의 주인은 언제나 한 컨슈머입니다. 한 파티션에 몰린다면 키를 고르게 나누어야 합니다."
-        en: "In a consumer group a partition has one owner. Where one partition is hot, spread the keys."
+        en: "In a consumer group, a partition always has a single owner. If one partition is hot, distribute the keys more evenly."
       "false":
         ko: "파티션을 함께 읽고 싶다면 컨슈머 그룹이 아니라 공유 그룹(share group, KIP-932)을 써야 합니다."
-        en: "Reading a partition together takes a share group (KIP-932), not a consumer group."
+        en: "To have several consumers read one partition, you need a share group (KIP-932), not a consumer group."
     source: https://kafka.apache.org/43/design/design/#consumer-position
 
   - id: code-poll-to-stay-alive
@@ -890,13 +888,13 @@ questions:
           en: "Every `poll()` returns a new collection."
       - text:
           ko: "작업이 끝난 뒤의 `poll()`에 다시 옵니다."
-          en: "They come again with a `poll()` after the job is done."
+          en: "They are returned again by a `poll()` after the job is done."
         why:
           ko: "한 번 돌려준 레코드는 위치를 되돌리지 않는 한 다시 오지 않습니다."
-          en: "Records that were returned once do not come again unless the position is moved back."
+          en: "Once returned, records are not returned again unless the position is moved back."
       - text:
           ko: "그룹의 다른 컨슈머가 대신 받습니다."
-          en: "Another consumer of the group gets them instead."
+          en: "Another consumer in the group gets them instead."
         why:
           ko: "이 컨슈머가 그룹에 남아 있으므로 파티션도 그대로 맡고 있습니다."
           en: "This consumer stays in the group and keeps its partitions."
@@ -923,7 +921,7 @@ questions:
         }
         ```
       en: |
-        Auto-commit is off, and there is no rebalance listener. While `pending` holds 40 records, their partition moves to another consumer. Both consumers keep running and later save their `pending`. What becomes of those 40 records?
+        Auto-commit is off, and there is no rebalance listener. While `pending` holds 40 records, their partition moves to another consumer. Both consumers keep running and later save their `pending`. What happens to those 40 records?
 
         ```java
         var pending = new ArrayList<String>();
@@ -944,7 +942,7 @@ questions:
         correct: true
         why:
           ko: "새 담당자는 마지막 커밋부터 다시 읽고, 이전 담당자의 목록에도 그대로 남아 있습니다. `onPartitionsRevoked()`에서 저장하고 커밋해야 합니다."
-          en: "The new owner rereads from the last commit, and they are still in the list of the old owner. Save and commit in `onPartitionsRevoked()`."
+          en: "The new owner rereads them from the last committed offset, and they are still in the old owner's list. Save and commit in `onPartitionsRevoked()`."
       - text:
           ko: "이전 담당 컨슈머만 저장합니다."
           en: "Only the old owner saves them."
@@ -980,7 +978,7 @@ questions:
         consumer.commitSync();
         ```
       en: |
-        Stock levels are keyed by product, and `process()` overwrites the level in a database. The code was changed like this for more throughput. What can go wrong even without any failure?
+        Stock levels are keyed by product, and `process()` overwrites the level in a database. The code was changed as follows to increase throughput. What can go wrong even without any failure?
 
         ```java
         var levels = new ArrayList<ConsumerRecord<String, String>>();
@@ -995,13 +993,13 @@ questions:
         correct: true
         why:
           ko: "같은 키의 레코드가 서로 다른 스레드에서 처리되어 순서가 사라집니다. 병렬로 하려면 키나 파티션별로 나눕니다."
-          en: "Records with one key run on different threads and lose their order. To work in parallel, split the records by key or by partition."
+          en: "Records with the same key are processed on different threads, so their order is lost. To process in parallel, split the records by key or by partition."
       - text:
           ko: "처리가 끝나기 전에 오프셋이 커밋됩니다."
           en: "Offsets are committed before the work is done."
         why:
           ko: "병렬 스트림의 `forEach()`는 모든 원소가 끝난 뒤에 돌아옵니다."
-          en: "`forEach()` of a parallel stream returns after all elements are done."
+          en: "`forEach()` on a parallel stream returns only after all elements have been processed."
       - text:
           ko: "스레드마다 같은 레코드를 처리합니다."
           en: "Every thread processes the same records."
@@ -1010,7 +1008,7 @@ questions:
           en: "A stream divides its elements among the threads."
       - text:
           ko: "컨슈머를 여러 스레드에서 써서 예외가 납니다."
-          en: "The consumer throws, as several threads use it."
+          en: "The consumer throws because several threads use it."
         why:
           ko: "다른 스레드는 레코드만 다루고 `consumer`는 건드리지 않습니다."
           en: "The other threads touch only the records, not `consumer`."

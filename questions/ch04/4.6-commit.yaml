@@ -3,13 +3,13 @@ section: "4.6"
 objectives:
   when-to-commit:
     ko: "언제 커밋하느냐에 따라 중복과 누락이 어떻게 달라지는지 설명할 수 있다."
-    en: "Can explain how the moment of the commit decides between duplicates and losses."
+    en: "Can explain how the timing of a commit determines whether records are duplicated or lost."
   auto-commit:
     ko: "자동 커밋이 언제 일어나고 언제 위험한지 판단할 수 있다."
-    en: "Can judge when auto-commit happens and when it is dangerous."
+    en: "Can judge when auto-commit happens and when it is risky."
   manual-commit:
     ko: "수동 커밋을 설정하고 알맞은 메서드로 커밋할 수 있다."
-    en: "Can switch to manual commits and use the right method for them."
+    en: "Can configure manual commits and choose the right commit method."
 questions:
   - id: default-is-auto
     kind: cloze
@@ -17,14 +17,14 @@ questions:
     objective: auto-commit
     ask:
       ko: "아무 설정도 하지 않은 컨슈머의 커밋 방식입니다. 빈칸을 채우세요."
-      en: "How a consumer with default settings commits. Fill in the blanks."
+      en: "Fill in the blanks to describe how a consumer commits with the default settings."
     text:
       ko: |
         `enable.auto.commit`의 기본값은 [[auto]]이며, `auto.commit.interval.ms`의 기본값은 [[interval]]ms입니다.
         커밋되는 위치는 마지막 `poll()`이 [[what]] 레코드의 다음 오프셋입니다.
       en: |
         `enable.auto.commit` is [[auto]] by default and `auto.commit.interval.ms` is [[interval]] ms.
-        What is committed is the offset after the records that the last `poll()` [[what]].
+        The consumer commits the offset after the records that the last `poll()` [[what]].
     blanks:
       auto:
         choices: [ "true", "false" ]
@@ -40,11 +40,11 @@ questions:
       what:
         choices:
           - { ko: "돌려준", en: "returned" }
-          - { ko: "처리를 마친", en: "saw processed" }
+          - { ko: "처리를 마친", en: "finished processing" }
         answer: { ko: "돌려준", en: "returned" }
         why:
           ko: "컨슈머는 애플리케이션이 처리를 마쳤는지 알지 못합니다. 돌려준 위치를 커밋할 뿐입니다."
-          en: "The consumer cannot know what the application has finished. It commits what it returned."
+          en: "The consumer cannot know which records the application has finished processing. It commits whatever it has returned."
     accept:
       - { auto: "true", interval: "5000", what: "돌려준" }
     reject:
@@ -61,8 +61,8 @@ questions:
         정산 서비스의 컨슈머를 그룹 `settlement`로 실행하면서, 오프셋은 **코드에서 직접** 커밋하려고 합니다.
         필요한 설정 두 줄을 작성하세요.
       en: |
-        The settlement service's consumer runs as group `settlement` and commits its offsets **in its own code**.
-        Write the two settings that this takes.
+        The settlement service's consumer runs as group `settlement` and commits its offsets **manually, in code**.
+        Write the two settings it needs.
     answers:
       - |
         group.id=settlement
@@ -79,7 +79,7 @@ questions:
       - when: { has: auto.offset.reset }
         why:
           ko: "`auto.offset.reset`은 시작 위치를 정하는 설정입니다. 커밋 방식과는 관계가 없습니다."
-          en: "`auto.offset.reset` decides where to start; it has nothing to do with how to commit."
+          en: "`auto.offset.reset` decides where to start; it has nothing to do with how offsets are committed."
     accept:
       - |
         # manual commit
@@ -107,25 +107,25 @@ questions:
     objective: when-to-commit
     ask:
       ko: "한 팀이 컨슈머를 **먼저 커밋하고 나서 처리하도록** 만들었습니다. 다음 가운데 이 순서가 가장 잘 어울리는 일은 무엇인가요?"
-      en: "A team has built a consumer that **commits first and then processes** what it got. For which of these jobs does this order fit best?"
+      en: "A team has built a consumer that **commits first and then processes** the records. Which of these jobs is the best fit for that order?"
     choices:
-      - text: { ko: "근처 휴대폰에 \"지금 붕어빵 트럭이 지나갑니다\"라고 알리기", en: "Tell phones nearby that the ice cream van is passing" }
+      - text: { ko: "근처 휴대폰에 \"지금 붕어빵 트럭이 지나갑니다\"라고 알리기", en: "Notify nearby phones that the ice cream van is passing" }
         correct: true
         why:
           ko: "하나쯤 빠져도 괜찮지만, 트럭이 떠난 뒤에 또 알리면 헛걸음을 시킵니다. 중복보다 누락이 나은 드문 경우입니다."
-          en: "One that is missed does little harm, but one that comes again when the van has left sends people out for nothing. It is the rare case where a loss is better than a repeat."
-      - text: { ko: "병원의 검사 결과를 환자의 진료 기록에 저장하기", en: "Store the results of a hospital's laboratory in the patients' files" }
+          en: "A missed notification does little harm, but a duplicate after the van has left sends people out for nothing. This is a rare case where losing a record is better than repeating it."
+      - text: { ko: "병원의 검사 결과를 환자의 진료 기록에 저장하기", en: "Store a hospital's lab results in the patients' medical records" }
         why:
           ko: "처리하다가 꺼지면 결과가 빠집니다. 검사 번호를 고유 키로 저장하면 두 번 저장해도 괜찮으므로 처리한 뒤에 커밋합니다."
-          en: "A crash would leave results out. With the test's number as a unique key, storing one twice does no harm, so commit afterwards."
-      - text: { ko: "급여를 직원의 은행 계좌로 보내 달라고 은행에 요청하기", en: "Ask the bank to pay the wages into the employees' accounts" }
+          en: "A crash would lose results. With the test ID as a unique key, storing a result twice is harmless, so commit after processing."
+      - text: { ko: "급여를 직원의 은행 계좌로 보내 달라고 은행에 요청하기", en: "Ask the bank to pay salaries into employees' accounts" }
         why:
           ko: "누군가는 급여를 받지 못합니다. 요청마다 번호를 붙여 은행이 중복을 거르게 하고, 처리한 뒤에 커밋합니다."
-          en: "Somebody would not be paid. Number the requests so that the bank can skip repeats, and commit afterwards."
+          en: "Someone could go unpaid. Give each request an ID so that the bank can discard duplicates, and commit after processing."
       - text: { ko: "화재 감지기의 신호를 소방서에 전달하기", en: "Report smoke alarms to the fire brigade" }
         why:
           ko: "하나라도 빠지면 안 됩니다. 두 번 전달하는 편이 훨씬 낫습니다."
-          en: "Not one may be missed. To pass it on twice is far better."
+          en: "You cannot afford to miss a single alarm. Reporting one twice is far better."
     source: https://kafka.apache.org/43/design/design/#message-delivery-semantics
 
   - id: semantics
@@ -134,7 +134,7 @@ questions:
     objective: when-to-commit
     ask:
       ko: "커밋 시점에 따라 장애가 났을 때의 보장을 연결하세요."
-      en: "Match when offsets are committed with what a crash can lead to."
+      en: "Match each commit strategy to the guarantee it gives after a crash."
     pairs:
       - left: { ko: "받자마자 커밋하고, 그다음에 처리", en: "Commit on receipt, then process" }
         right: { ko: "at-most-once: 빠질 수 있지만 중복은 없음", en: "At most once: loss, but no duplicates" }
@@ -145,8 +145,8 @@ questions:
         right: { ko: "at-least-once: 중복될 수 있지만 빠지지 않음", en: "At least once: duplicates, but no loss" }
         why:
           ko: "처리 뒤 커밋 전에 멈추면 다시 처리합니다."
-          en: "A crash before the commit leads to processing again."
-      - left: { ko: "처리 결과와 오프셋을 DB의 한 트랜잭션으로 저장", en: "Store result and offset in one database transaction" }
+          en: "A crash before the commit causes records to be processed again."
+      - left: { ko: "처리 결과와 오프셋을 DB의 한 트랜잭션으로 저장", en: "Store the result and the offset in one database transaction" }
         right: { ko: "exactly-once: 결과에 빠짐도 중복도 없음", en: "Exactly once: neither loss nor duplicates in the result" }
         why:
           ko: "둘이 함께 저장되거나 함께 취소됩니다. 재시작할 때 DB에 있는 오프셋으로 `seek()`합니다."
@@ -166,9 +166,9 @@ questions:
 
         {n}건을 모두 저장한 뒤 **한 번만** 커밋하도록 바꾸면 `poll()` 한 번에 받은 레코드를 처리하는 시간이 몇 **ms** 줄어드나요?
       en: |
-        A consumer that stores book reviews gets {n} of them with each `poll()`. To store one takes 2 ms. After each it calls `commitSync()` up to that record, which takes another {commit} ms.
+        A consumer that stores book reviews gets {n} of them per `poll()`. Storing one takes 2 ms. After each review, it calls `commitSync()` up to that record, which takes another {commit} ms.
 
-        It is changed to commit **just once**, when all {n} are stored. By how many **ms** does this shorten the work on the records of one `poll()`?
+        You change it to commit **just once**, after all {n} are stored. How many **ms** does this save per `poll()`?
     answer: (n - 1) * commit
     unit: ms
     mistakes:
@@ -176,11 +176,11 @@ questions:
         credit: 0.5
         why:
           ko: "마지막에 한 번은 커밋합니다. 그 한 번은 줄지 않습니다."
-          en: "One commit is left, at the end. Its time is not saved."
+          en: "There is still one commit at the end, so its time is not saved."
       - when: n * (2 + commit)
         why:
           ko: "지금 걸리는 시간 전체입니다. 저장하는 일은 그대로 남습니다."
-          en: "That is all the time it takes now. The reviews still have to be stored."
+          en: "That is the total time it takes now. The reviews still have to be stored."
     accept:
       - { given: { n: 100, commit: 4 }, text: "396 ms" }
       - { given: { n: 500, commit: 8 }, text: "3,992" }
@@ -237,30 +237,30 @@ questions:
               26: processed, then the crash
         ```
 
-        Pick everything that happens after the restart.
+        Select everything that happens after the restart.
     choices:
-      - text: { ko: "22~26번을 한 번 더 처리합니다.", en: "22 to 26 are processed once more." }
+      - text: { ko: "22~26번을 한 번 더 처리합니다.", en: "Records 22 to 26 are processed again." }
         correct: true
         why:
           ko: "커밋하지 않은 5건이 중복 처리됩니다."
           en: "The five that were not committed are processed twice."
-      - text: { ko: "27번은 처음으로 처리합니다.", en: "27 is processed for the first time." }
+      - text: { ko: "27번은 처음으로 처리합니다.", en: "Record 27 is processed for the first time." }
         correct: true
         why:
           ko: "장애 전에 처리하지 못했으므로 중복이 아닙니다."
           en: "It was not processed before the crash."
-      - text: { ko: "21번을 한 번 더 처리합니다.", en: "21 is processed once more." }
+      - text: { ko: "21번을 한 번 더 처리합니다.", en: "Record 21 is processed again." }
         why:
           ko: "커밋이 22이므로 21번까지는 끝난 것으로 봅니다."
-          en: "With a commit of 22 everything up to 21 is done."
-      - text: { ko: "27~29번은 유실되어 처리되지 않습니다.", en: "27 to 29 are lost and never processed." }
+          en: "The committed offset is 22, so everything up to 21 is considered done."
+      - text: { ko: "27~29번은 유실되어 처리되지 않습니다.", en: "Records 27 to 29 are lost and never processed." }
         why:
           ko: "로그에 남아 있으므로 차례가 되면 읽습니다."
-          en: "They are in the log and are read in their turn."
-      - text: { ko: "재시작한 컨슈머의 `client.id`가 같다면 27번부터 읽습니다.", en: "With the same `client.id` it starts at 27." }
+          en: "They are still in the log and will be read in due course."
+      - text: { ko: "재시작한 컨슈머의 `client.id`가 같다면 27번부터 읽습니다.", en: "With the same `client.id`, it starts at 27." }
         why:
           ko: "시작 위치는 그룹이 커밋한 오프셋으로 정해집니다. `client.id`와는 관계가 없습니다."
-          en: "The start comes from the group's committed offset, not from `client.id`."
+          en: "The starting position comes from the group's committed offset, not from `client.id`."
     source: https://kafka.apache.org/43/design/design/#message-delivery-semantics
 
   - id: auto-commit-and-worker-threads
@@ -272,16 +272,16 @@ questions:
         자동 커밋을 켠 컨슈머가 `poll()`로 받은 레코드를 **작업 스레드 풀에 넘기고 곧바로** 다음 `poll()`을 부릅니다.
         이 구조에서 서버가 갑자기 꺼지면 무엇이 가장 걱정되나요?
       en: |
-        With auto-commit on, a consumer hands the records of each `poll()` to **a pool of worker threads** and **polls again at once**.
-        What is the main worry if the host loses power?
+        With auto-commit on, a consumer hands the records from each `poll()` to **a pool of worker threads** and **immediately polls again**.
+        What is the main risk if the host loses power?
     choices:
       - text:
           ko: "처리가 끝나지 않은 레코드까지 커밋되어 유실될 수 있습니다."
-          en: "Records may be committed before they are done."
+          en: "Records may be committed before they are processed."
         correct: true
         why:
           ko: "자동 커밋은 `poll()`을 부르는 시점에 그전까지 돌려준 위치를 커밋합니다. 스레드 풀에서 대기 중인 레코드도 끝난 것으로 여깁니다."
-          en: "Auto-commit happens in `poll()` and covers all that was returned before, including what waits in the pool."
+          en: "Auto-commit happens in `poll()` and covers everything returned so far, including records still waiting in the pool."
       - text:
           ko: "`poll()`이 너무 자주 불려 세션 타임아웃이 일어날 수 있습니다."
           en: "Polling too often may lead to a session timeout."
@@ -293,13 +293,13 @@ questions:
           en: "The same record is given to several workers and processed twice."
         why:
           ko: "`poll()`은 위치를 앞으로 옮기므로 같은 레코드를 다시 돌려주지 않습니다."
-          en: "`poll()` moves on and does not return a record again."
+          en: "`poll()` advances the position and does not return the same record again."
       - text:
           ko: "커밋이 한 번도 되지 않아 처음부터 다시 읽게 됩니다."
           en: "Nothing is ever committed, so reading starts over."
         why:
           ko: "자동 커밋이 켜져 있으므로 5초 간격으로 커밋됩니다. 오히려 너무 일찍 커밋되는 것이 문제입니다."
-          en: "Auto-commit does commit every 5 seconds; the trouble is that it is too early."
+          en: "Auto-commit does commit every 5 seconds; the problem is that it commits too early."
     source: https://kafka.apache.org/43/javadoc/org/apache/kafka/clients/consumer/KafkaConsumer.html
 
   - id: always-the-same-letter
@@ -316,7 +316,7 @@ questions:
         10:02:13 ERROR letters-2 offset 5120: no such postcode "0O417"
         ```
       en: |
-        This is the log of a consumer that reads the addresses of letters and finds the district for each. The lag of this one partition keeps growing. How should the program be changed?
+        This log comes from a consumer that reads the address on each letter and assigns a delivery district. Lag keeps growing on this partition only. How should you change the application?
 
         ```text
         10:02:11 ERROR letters-2 offset 5120: no such postcode "0O417"
@@ -326,29 +326,29 @@ questions:
     choices:
       - text:
           ko: "몇 번 실패하면 다른 토픽에 따로 보관하고 다음으로 넘어갑니다."
-          en: "After some tries, put the record into another topic and go on."
+          en: "After a few attempts, send the record to another topic and move on."
         correct: true
         why:
           ko: "늘 실패하는 레코드 하나가 뒤의 우편물을 모두 막고 있습니다. 따로 보관해 두면(dead letter topic) 나중에 사람이 고칠 수 있습니다."
-          en: "A record that always fails holds up all letters behind it. Set aside in a dead letter topic, it can be put right later."
+          en: "A record that always fails blocks all the letters behind it. If you send it to a dead letter topic, someone can fix it later."
       - text:
           ko: "몇 번 실패하면 1분 동안 쉬었다가 다시 시도합니다."
-          en: "After some tries, wait for a minute and try again."
+          en: "After a few attempts, wait for a minute and try again."
         why:
           ko: "우편번호가 저절로 맞게 바뀌지는 않습니다. 뒤의 우편물만 더 오래 기다립니다."
-          en: "The postcode will not mend itself. The letters behind it just wait longer."
+          en: "The postcode will not fix itself. The letters behind it just wait longer."
       - text:
           ko: "몇 번 실패하면 프로그램을 끝내고 다시 시작합니다."
-          en: "After some tries, end the program and start it again."
+          en: "After a few attempts, exit the application and restart it."
         why:
           ko: "커밋된 오프셋이 그대로이므로 5120번부터 다시 읽고 같은 오류를 만납니다."
-          en: "The committed offset has not moved, so it begins with 5120 again and fails again."
+          en: "The committed offset has not moved, so the consumer restarts at 5120 and fails again."
       - text:
           ko: "그룹에 컨슈머를 더 넣어, 이 파티션에 밀린 우편물을 나누어 처리합니다."
           en: "Add consumers to the group, so that they share the letters waiting in this partition."
         why:
           ko: "파티션 하나는 한 컨슈머만 읽습니다. 누가 맡아도 5120번에서 막힙니다."
-          en: "One consumer reads a partition, and whoever it is gets stuck at 5120."
+          en: "Only one consumer reads a partition, and whichever one it is gets stuck at 5120."
     source: https://kafka.apache.org/43/design/design/#message-delivery-semantics
 
   - id: commit-in-the-middle
@@ -361,25 +361,25 @@ questions:
         30번째 레코드까지 처리했을 때 프로세스가 강제로 종료되었습니다. 재시작하면 어떻게 되나요?
       en: |
         `poll()` returns 100 records. To be safe, `commitSync()` without arguments is called **after each record**.
-        The process is killed when 30 records are done. What happens after the restart?
+        The process is killed after processing 30 records. What happens after the restart?
     choices:
-      - text: { ko: "101번째부터 읽습니다.", en: "Reading goes on with the 101st." }
+      - text: { ko: "101번째부터 읽습니다.", en: "It resumes with the 101st record." }
         correct: true
         why:
           ko: "인자 없는 `commitSync()`는 마지막 `poll()`이 돌려준 **전체**의 다음 위치를 커밋합니다. 건별로 커밋하려면 오프셋을 직접 넘겨야 합니다."
-          en: "Without arguments `commitSync()` commits the position after **all** that the last `poll()` returned. To commit per record, pass the offsets."
-      - text: { ko: "31번째부터 읽습니다.", en: "Reading goes on with the 31st." }
+          en: "Without arguments, `commitSync()` commits the position after **all** the records that the last `poll()` returned. To commit per record, pass the offsets explicitly."
+      - text: { ko: "31번째부터 읽습니다.", en: "It resumes with the 31st record." }
         why:
           ko: "코드를 쓴 사람이 기대한 동작이지만, `commitSync()`는 어디까지 처리했는지 알지 못합니다."
-          en: "That was the hope, but `commitSync()` does not know how far processing got."
-      - text: { ko: "첫 번째부터 다시 읽습니다.", en: "Reading starts again with the first." }
+          en: "That is what the author intended, but `commitSync()` does not know how far processing has got."
+      - text: { ko: "첫 번째부터 다시 읽습니다.", en: "It starts again with the first record." }
         why:
           ko: "커밋이 이미 여러 번 성공했으므로 처음으로 돌아가지 않습니다."
-          en: "Commits succeeded, so it does not go back."
-      - text: { ko: "30번째부터 다시 읽습니다.", en: "Reading starts again with the 30th." }
+          en: "Several commits have already succeeded, so it does not go back to the start."
+      - text: { ko: "30번째부터 다시 읽습니다.", en: "It starts again with the 30th record." }
         why:
           ko: "커밋된 위치는 30번째가 아니라 100건 전체의 다음입니다."
-          en: "What was committed is the position after all 100, not the 30th."
+          en: "The committed position is after all 100 records, not at the 30th."
     source: https://kafka.apache.org/43/javadoc/org/apache/kafka/clients/consumer/KafkaConsumer.html#commitSync()
 
   - id: sync-and-async
@@ -389,7 +389,7 @@ questions:
     scoring: all-or-nothing
     ask:
       ko: "`commitSync()`와 `commitAsync()`에 대한 설명으로 옳은 것을 모두 고르세요."
-      en: "Pick every true statement about `commitSync()` and `commitAsync()`."
+      en: "Select all the true statements about `commitSync()` and `commitAsync()`."
     choices:
       - text:
           ko: "`commitSync()`는 성공하거나 실패할 때까지 호출한 스레드를 멈춰 둡니다."
@@ -397,33 +397,33 @@ questions:
         correct: true
         why:
           ko: "일시적인 오류는 제한 시간 안에서 스스로 재시도합니다."
-          en: "Within its time limit it retries errors that may pass."
+          en: "It retries transient errors until its timeout expires."
       - text:
           ko: "`commitAsync()`는 실패해도 스스로 재시도하지 않습니다."
-          en: "`commitAsync()` does not retry by itself."
+          en: "`commitAsync()` does not retry automatically."
         correct: true
         why:
           ko: "재시도하면 뒤에 성공한 더 큰 오프셋을 예전 값으로 덮어쓸 수 있기 때문입니다."
-          en: "A retry might overwrite a later, larger offset that had succeeded."
+          en: "A retry could overwrite a higher offset that was committed successfully in the meantime."
       - text:
           ko: "`commitAsync()`의 결과는 콜백으로 확인할 수 있습니다."
-          en: "The result of `commitAsync()` can be seen in a callback."
+          en: "You can check the result of `commitAsync()` in a callback."
         correct: true
         why:
           ko: "`OffsetCommitCallback`으로 성공이나 예외를 받습니다."
-          en: "`OffsetCommitCallback` receives success or the exception."
+          en: "`OffsetCommitCallback` is told of the success or receives the exception."
       - text:
           ko: "`commitAsync()`는 브로커에 커밋을 보내지 않고 메모리에만 저장합니다."
           en: "`commitAsync()` keeps the commit in memory and sends nothing to the broker."
         why:
           ko: "브로커에 요청을 보냅니다. 응답을 기다리지 않을 뿐입니다."
-          en: "It does send the request; it just does not wait for the answer."
+          en: "It does send the request; it just does not wait for the response."
       - text:
           ko: "`commitSync()`를 쓰면 레코드가 정확히 한 번만 처리됩니다."
           en: "With `commitSync()` every record is processed exactly once."
         why:
           ko: "처리한 뒤 커밋하기 전에 장애가 나면 중복됩니다. 호출 방식만으로 exactly-once가 되지는 않습니다."
-          en: "A crash between processing and commit still leads to duplicates."
+          en: "A crash between processing and committing still leads to duplicates."
     source: https://kafka.apache.org/43/javadoc/org/apache/kafka/clients/consumer/KafkaConsumer.html#commitAsync()
 
   - id: async-then-sync
@@ -435,11 +435,11 @@ questions:
       ko: |
         `enable.auto.commit=false`인 컨슈머가 커밋된 오프셋 40부터 읽기 시작했습니다. `poll()`이 40–49를 돌려주었습니다. 반복문에서 오프셋 43의 `record`까지 처리한 뒤, 다음 가운데 하나를 하고 꺼졌습니다.
 
-        다시 켰을 때 **앞에서** 시작하는 것부터 놓으세요. 커밋은 모두 성공했습니다.
+        다시 켰을 때 시작하는 오프셋이 **작은** 것부터 놓으세요. 커밋은 모두 성공했습니다.
       en: |
-        A consumer with `enable.auto.commit=false` began to read at the committed offset, 40. `poll()` returned 40–49. Its loop processed them up to the `record` with offset 43. Then it did one of these and ended.
+        A consumer with `enable.auto.commit=false` starts at the committed offset, 40, and `poll()` returns 40–49. Its loop processes them up to and including the `record` at offset 43. The consumer then does one of the following and exits.
 
-        Begin with the one after which it starts again at the **lowest** offset. All commits succeeded.
+        Order the actions by the offset at which the consumer restarts, **lowest** first. All commits succeed.
     items:
       - text: { ko: "`close()`만 부른다.", en: "It only calls `close()`." }
         why:
@@ -448,11 +448,11 @@ questions:
       - text: { ko: "`record.offset()`을 넘겨 `commitSync`를 부른다.", en: "It calls `commitSync` with `record.offset()`." }
         why:
           ko: "43입니다. 처리한 레코드를 다시 읽습니다. 커밋할 값은 다음에 읽을 위치입니다."
-          en: "It starts at 43 and reads a record that it has processed. What is to be committed is the next one to read."
+          en: "It starts at 43 and rereads a record that it has already processed. The offset to commit is the next one to read."
       - text: { ko: "`record.offset() + 1`을 넘겨 `commitAsync`를 부른다.", en: "It calls `commitAsync` with `record.offset() + 1`." }
         why:
           ko: "44입니다. 처리한 곳까지 정확히 남깁니다."
-          en: "It starts at 44, just behind what was processed."
+          en: "It starts at 44, right after the last record it processed."
       - text: { ko: "인자 없이 `commitSync()`를 부른다.", en: "It calls `commitSync()` without arguments." }
         why:
           ko: "50입니다. `poll()`이 돌려준 것을 모두 커밋하므로 44–49를 건너뜁니다."
@@ -473,7 +473,7 @@ questions:
         12:00:15  commit 8600: ok
         ```
       en: |
-        A consumer processes the answers of a survey in order. Every 5 seconds it calls `commitAsync()` and logs the result. What should be done about the commit that failed?
+        A consumer processes survey responses in order. Every 5 seconds it calls `commitAsync()` and logs the result. What should be done about the commit that failed?
 
         ```text
         12:00:05  commit 8100: ok
@@ -481,23 +481,23 @@ questions:
         12:00:15  commit 8600: ok
         ```
     choices:
-      - text: { ko: "그대로 두고 응답을 계속 처리합니다.", en: "Leave it, and go on processing the answers" }
+      - text: { ko: "그대로 두고 응답을 계속 처리합니다.", en: "Ignore it and keep processing the responses as usual" }
         correct: true
         why:
           ko: "커밋은 \"여기까지 끝냈다\"는 뜻이므로 8600이 앞의 것까지 대신합니다."
-          en: "A commit says \"done up to here\", so 8600 stands for everything before it."
+          en: "A commit means \"done up to here\", so 8600 covers everything before it."
       - text: { ko: "8350을 `commitSync()`로 다시 커밋합니다.", en: "Commit 8350 again, this time with `commitSync()`" }
         why:
           ko: "그룹의 위치가 8600에서 8350으로 되돌아갑니다. 지금 재시작하면 그 사이의 응답을 또 처리합니다."
-          en: "That takes the group back from 8600 to 8350. After a restart it would process the answers in between again."
-      - text: { ko: "8100부터 8349까지의 응답을 다시 처리합니다.", en: "Process the answers from 8100 to 8349 once more" }
+          en: "That moves the group back from 8600 to 8350. After a restart, it would reprocess the responses in between."
+      - text: { ko: "8100부터 8349까지의 응답을 다시 처리합니다.", en: "Reprocess the responses from 8100 to 8349" }
         why:
           ko: "커밋이 실패했을 뿐 응답은 이미 처리했습니다."
-          en: "They have been processed. It was only the commit that failed."
+          en: "They have already been processed. Only the commit failed."
       - text: { ko: "컨슈머를 재시작합니다.", en: "Restart the consumer" }
         why:
           ko: "어긋난 것이 없습니다. 다음 커밋이 성공했으므로 재시작해도 8600부터 읽습니다."
-          en: "They are in order. The next commit has succeeded, and a restart would go on from 8600."
+          en: "Nothing needs repairing. The next commit succeeded, so a restart would simply resume from 8600."
     source: https://kafka.apache.org/43/javadoc/org/apache/kafka/clients/consumer/KafkaConsumer.html
 
   - id: survive-duplicates
@@ -509,41 +509,41 @@ questions:
       ko: |
         처리 후 커밋하는(at-least-once) 정산 컨슈머에서 레코드가 두 번 처리되어도 **결과가 틀어지지 않게** 하는 방법을 모두 고르세요.
       en: |
-        A settlement consumer commits after processing (at least once). Pick every way to keep the **result right** when a record is processed twice.
+        A settlement consumer commits after processing (at least once). Select all the ways to keep the **result correct** when a record is processed twice.
     choices:
       - text:
           ko: "주문 번호를 기본 키로 하여 덮어쓰기(upsert)로 저장합니다."
-          en: "Store by upsert with the order number as the primary key."
+          en: "Upsert the result, using the order number as the primary key."
         correct: true
         why:
           ko: "같은 레코드를 두 번 저장해도 같은 행이 됩니다(멱등)."
-          en: "Storing twice ends in the same row: it is idempotent."
+          en: "Storing the record twice produces the same row: the operation is idempotent."
       - text:
           ko: "이벤트 ID에 유일 제약을 두고, 이미 있으면 처리하지 않습니다."
-          en: "Keep event IDs under a unique constraint and skip those that are known."
+          en: "Put a unique constraint on event IDs and skip any that already exist."
         correct: true
         why:
           ko: "처리 기록과 결과를 한 트랜잭션으로 저장하면 중복을 걸러냅니다."
-          en: "With record and result in one transaction duplicates are filtered out."
+          en: "Storing the event ID and the result in one transaction filters out duplicates."
       - text:
           ko: "처리 결과와 오프셋을 같은 DB 트랜잭션에 저장하고, 시작할 때 그 오프셋으로 `seek()`합니다."
-          en: "Store result and offset in the same database transaction, and `seek()` to that offset at the start."
+          en: "Store the result and the offset in one database transaction, and `seek()` to that offset on startup."
         correct: true
         why:
           ko: "결과와 위치가 함께 바뀌므로 어긋나지 않습니다."
-          en: "Result and position change together and cannot disagree."
+          en: "The result and the position change together, so they cannot get out of step."
       - text:
           ko: "`auto.commit.interval.ms`를 100ms로 줄여 자동 커밋을 씁니다."
-          en: "Use auto-commit with `auto.commit.interval.ms` of 100 ms."
+          en: "Use auto-commit with `auto.commit.interval.ms` lowered to 100 ms."
         why:
           ko: "중복이 줄어들 수는 있지만 없어지지 않으며, 두 번 처리되면 결과는 여전히 틀립니다."
-          en: "There may be fewer duplicates, but each one still spoils the result."
+          en: "There may be fewer duplicates, but each one still corrupts the result."
       - text:
           ko: "잔액에 금액을 더하는 SQL을 재시도 없이 한 번만 실행합니다."
           en: "Add the amount to the balance in SQL, just once and with no retry."
         why:
           ko: "같은 레코드를 다시 받으면 그 SQL이 또 실행되어 금액이 두 번 더해집니다."
-          en: "When the record comes again that SQL runs again, and the amount is added twice."
+          en: "If the record is redelivered, the SQL runs again and the amount is added twice."
     source: https://kafka.apache.org/43/design/design/#message-delivery-semantics
 
   - id: worst-case-duplicates
@@ -558,7 +558,7 @@ questions:
         자동 커밋을 쓰는 컨슈머가 초당 {rate}건을 고르게, `poll()`한 스레드에서 바로 처리합니다. 밀리지 않고 따라가고 있어서 `poll()`은 한 번에 몇 건씩만 돌려줍니다. `auto.commit.interval.ms={interval:raw}`입니다.
         다음 자동 커밋 직전에 강제로 종료되면, 재시작한 뒤 **다시 처리하는** 레코드는 약 몇 건인가요?
       en: |
-        A consumer with auto-commit processes {rate} records a second evenly, right in the polling thread. It keeps up, so each `poll()` returns a few only, with `auto.commit.interval.ms={interval:raw}`.
+        A consumer uses auto-commit with `auto.commit.interval.ms={interval:raw}` and processes a steady {rate} records per second in the polling thread. It has no backlog, so each `poll()` returns only a few records.
         It is killed just before the next auto-commit. About how many records are **processed again** after the restart?
     answer: rate * interval / 1000
     tolerance: 5%
@@ -570,7 +570,7 @@ questions:
       - when: "0"
         why:
           ko: "마지막 커밋 이후에 처리한 레코드는 커밋되지 않았으므로 다시 읽습니다."
-          en: "What was processed after the last commit is not committed and is read again."
+          en: "Records processed since the last commit have not been committed, so they are read again."
       - when: rate
         why:
           ko: "1초 동안의 양입니다. 커밋 간격만큼 곱해야 합니다."
@@ -601,15 +601,15 @@ questions:
       ko: |
         자동 커밋을 켠 컨슈머를 `close()`로 정상 종료하면, 아직 커밋 간격이 되지 않았더라도 현재 위치가 커밋됩니다.
       en: |
-        When a consumer with auto-commit is closed properly with `close()`, its position is committed even if the interval is not yet over.
+        When a consumer with auto-commit is shut down cleanly with `close()`, its position is committed even if the commit interval has not elapsed.
     answer: true
     why:
       "true":
         ko: "그래서 정상 종료와 강제 종료(kill -9)의 중복 건수가 다릅니다."
-        en: "That is why a clean stop and a kill -9 differ in the number of duplicates."
+        en: "That is why a clean shutdown and a kill -9 produce different numbers of duplicates."
       "false":
         ko: "`close()`는 자동 커밋이 켜져 있으면 마지막 위치를 커밋하고 그룹을 떠납니다. 강제 종료에서는 이 과정이 없습니다."
-        en: "With auto-commit on, `close()` commits the last position and leaves the group. A kill skips that."
+        en: "With auto-commit on, `close()` commits the last position and leaves the group. A forced kill skips this step."
     source: https://kafka.apache.org/43/javadoc/org/apache/kafka/clients/consumer/KafkaConsumer.html#close()
 
   - id: commit-stands-still
@@ -640,15 +640,15 @@ questions:
         correct: true
         why:
           ko: "자동 커밋은 `poll()` 안에서 일어납니다. 40건을 마치고 다시 부를 때 9040이 커밋됩니다."
-          en: "Auto-commit happens inside `poll()`. When the 40 are done and it is called again, 9040 is committed."
+          en: "Auto-commit happens inside `poll()`. When the consumer has finished all 40 records and polls again, 9040 is committed."
       - text: { ko: "`poll()`이 500건을 돌려줄 때까지 커밋하지 않습니다.", en: "It does not commit until `poll()` has returned 500 records." }
         why:
           ko: "건수로 정하지 않습니다. 500은 `poll()` 한 번에 건네는 최대 건수의 기본값입니다."
-          en: "No number of records decides. 500 is the default for how many one `poll()` hands out at most."
+          en: "Commits are not triggered by a record count. 500 is the default maximum number of records per `poll()`."
       - text: { ko: "변환이 5초를 넘기면 자동 커밋이 꺼집니다.", en: "Auto-commit turns itself off when the work takes longer than 5 seconds." }
         why:
           ko: "꺼지지 않습니다. 5초는 커밋하고 나서 다음 커밋까지 두는 최소 간격입니다."
-          en: "It stays on. The 5 seconds are the least time between one commit and the next."
+          en: "It stays on. The 5 seconds are the minimum interval between commits."
       - text: { ko: "프로그램이 `close()`를 부를 때까지 커밋하지 않습니다.", en: "It does not commit until the program calls `close()`." }
         why:
           ko: "`close()`도 커밋하지만, 그 전에도 `poll()`을 부를 때마다 5초가 지났으면 커밋합니다."
@@ -664,8 +664,8 @@ questions:
         그룹 `settlement`로 `payments` 토픽을 들여다보되, 이 도구가 **오프셋을 자동으로 커밋하지 않게** 하려고 합니다.
         설정 하나를 명령줄에서 직접 넘기는 콘솔 컨슈머 명령을 작성하세요. 브로커는 `localhost:9092`이고 Kafka는 4.3입니다.
       en: |
-        Look into topic `payments` as group `settlement`, but **without the tool committing offsets automatically**.
-        Write the console consumer command that passes that one setting on the command line. The broker is `localhost:9092`, Kafka is 4.3.
+        You want to inspect topic `payments` as group `settlement`, **without the tool committing offsets automatically**.
+        Write the console consumer command that passes that one setting on the command line. The broker is `localhost:9092` and runs Kafka 4.3.
     answers:
       - kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic payments --group settlement --command-property enable.auto.commit=false
       - kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic payments --group settlement --consumer-property enable.auto.commit=false
@@ -674,11 +674,11 @@ questions:
       - when: { has: [ --property ] }
         why:
           ko: "`--property`는 출력 형식(formatter)에 관한 설정을 넘깁니다. 컨슈머 설정은 `--command-property`로 넘깁니다."
-          en: "`--property` is for the output format. Consumer settings go into `--command-property`."
+          en: "`--property` configures the output formatter. Pass consumer settings with `--command-property`."
       - when: { lacks: [ --group ] }
         why:
           ko: "`--group settlement`가 없으면 임의의 그룹 이름이 쓰입니다."
-          en: "Without `--group settlement` a made-up group name is used."
+          en: "Without `--group settlement`, the tool generates a random group name."
     accept:
       - kafka-console-consumer.sh --bootstrap-server localhost:9092 --group settlement --topic payments --command-property enable.auto.commit=false
       - kafka-console-consumer --consumer-property enable.auto.commit=false --topic payments --group settlement --bootstrap-server localhost:9092 --from-beginning
@@ -687,11 +687,11 @@ questions:
       - kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic payments --command-property enable.auto.commit=false
     explain:
       ko: "4.2부터 `--command-property`가 쓰이며, 이전의 `--consumer-property`는 아직 동작하지만 5.0에서 제거될 예정입니다."
-      en: "`--command-property` came with 4.2. The former `--consumer-property` still works but goes away in 5.0."
+      en: "`--command-property` was introduced in 4.2. The older `--consumer-property` still works but is due to be removed in 5.0."
     solution:
       text:
         ko: "`--topic payments`와 `--group settlement`로 읽을 곳을 정합니다. 자동 커밋을 끄는 전용 옵션은 없으므로 컨슈머 설정을 `--command-property enable.auto.commit=false`로 넘깁니다."
-        en: "`--topic payments` and `--group settlement` say what to read. The tool has no option of its own for auto-commit, so pass the consumer setting with `--command-property enable.auto.commit=false`."
+        en: "`--topic payments` and `--group settlement` say what to read. The tool has no dedicated option for auto-commit, so pass the consumer setting with `--command-property enable.auto.commit=false`."
     source: https://cwiki.apache.org/confluence/display/KAFKA/KIP-1147:+Improve+consistency+of+command-line+arguments
 
   - id: commit-first
@@ -703,25 +703,25 @@ questions:
       ko: |
         레코드를 받자마자 **먼저 커밋하고 나서** 처리하는 컨슈머가 있습니다. 처리하는 도중에 장애가 나면 어떻게 되나요?
       en: |
-        A consumer **commits first** and then processes what it received. What if it crashes while processing?
+        A consumer **commits first** and then processes what it received. What happens if it crashes while processing?
     choices:
-      - text: { ko: "처리하지 못한 레코드를 건너뜁니다.", en: "Records that were not yet processed are skipped." }
+      - text: { ko: "처리하지 못한 레코드를 건너뜁니다.", en: "Records that have not been processed yet are skipped." }
         correct: true
         why:
           ko: "커밋한 위치부터 다시 시작하기 때문입니다. 유실될 수 있지만 중복은 없는 at-most-once입니다."
-          en: "The restart begins at the committed position. Loss is possible, duplicates are not: at most once."
-      - text: { ko: "이미 처리한 레코드부터 다시 처리합니다.", en: "Records that were already processed come again." }
+          en: "The consumer restarts from the committed offset. Records can be lost but not duplicated: at most once."
+      - text: { ko: "이미 처리한 레코드부터 다시 처리합니다.", en: "Records that were already processed are redelivered." }
         why:
           ko: "처리한 뒤에 커밋할 때(at-least-once) 생기는 일입니다."
           en: "That happens when committing after processing (at least once)."
-      - text: { ko: "중복도 누락도 없이 정확히 이어서 처리합니다.", en: "Processing goes on with nothing lost and nothing twice." }
+      - text: { ko: "중복도 누락도 없이 정확히 이어서 처리합니다.", en: "Processing resumes with no loss and no duplicates." }
         why:
           ko: "커밋과 처리가 따로 일어나는 한, 그 사이의 장애를 막을 수 없습니다."
-          en: "While commit and processing are separate steps, a crash can fall in between."
+          en: "As long as committing and processing are separate steps, a crash can occur between them."
       - text: { ko: "브로커가 커밋을 취소해 처음부터 다시 읽습니다.", en: "The broker undoes the commit, and reading starts over." }
         why:
           ko: "브로커는 처리 결과를 알지 못하므로 커밋을 되돌리지 않습니다."
-          en: "The broker knows nothing of the processing and never undoes a commit."
+          en: "The broker knows nothing about processing and never undoes a commit."
     source: https://kafka.apache.org/43/design/design/#message-delivery-semantics
 
   - id: processed-again
@@ -748,7 +748,7 @@ questions:
       - when: "0"
         why:
           ko: "커밋하지 않은 처리는 그룹이 알지 못합니다. 커밋한 위치부터 다시 읽습니다."
-          en: "The group does not know of work that was not committed; it reads from the commit."
+          en: "The group knows nothing about uncommitted work; it resumes from the committed offset."
     accept:
       - { given: { committed: 100, done: 7 }, text: "7" }
     reject:
@@ -777,8 +777,7 @@ questions:
         그다음 레코드에서 실패해 컨슈머를 멈추려고 합니다. 문제를 고친 뒤 **실패한 레코드부터** 다시 처리하려면
         오프셋 몇 번을 커밋하고 종료해야 하나요?
       en: |
-        A `poll()` returned the 20 records {first:raw} to {=first + 19}. The first {bad} were processed, the next one failed, and the consumer
-        is to stop. Which offset should it commit before it ends, so that work goes on **with the failed record** once the trouble is fixed?
+        A `poll()` returned 20 records, offsets {first:raw} to {=first + 19}. The first {bad} were processed, but the next one failed, so you want to stop the consumer. Which offset should it commit before exiting so that it resumes **with the failed record** once the problem is fixed?
     answer: first + bad
     mistakes:
       - when: first + bad + 1
@@ -788,11 +787,11 @@ questions:
       - when: first + bad - 1
         why:
           ko: "이미 성공한 레코드를 한 번 더 처리합니다. 커밋하는 값은 **다음에 처리할** 오프셋입니다."
-          en: "That processes one good record again. A commit names the **next** offset."
+          en: "That reprocesses a record that already succeeded. The committed offset is the **next** one to process."
       - when: first + 20
         why:
           ko: "인자 없는 `commitSync()`가 커밋하는 값입니다. 실패한 레코드와 그 뒤의 레코드를 모두 건너뜁니다."
-          en: "That is what `commitSync()` without arguments would commit; it skips the failed record and all after it."
+          en: "That is what `commitSync()` without arguments would commit; it skips the failed record and everything after it."
     accept:
       - { given: { first: 200, bad: 3 }, text: "203" }
       - { given: { first: 380, bad: 17 }, text: "397" }
@@ -824,7 +823,7 @@ questions:
         that the consumer was kicked out of the group.
         ```
       en: |
-        After a heavy batch `commitSync()` failed with this exception. What had happened?
+        After processing a heavy batch, a consumer calls `commitSync()` and gets this exception. What happened?
 
         ```text
         CommitFailedException: Offset commit cannot be completed since the consumer
@@ -834,11 +833,11 @@ questions:
     choices:
       - text:
           ko: "처리가 너무 오래 걸려 그룹에서 제외되었습니다."
-          en: "Processing took too long, and it had left the group."
+          en: "Processing took too long, so it was removed from the group."
         correct: true
         why:
           ko: "파티션은 다른 멤버에게 넘어갔고 그 레코드들은 다시 처리됩니다. 배치를 줄이거나 `max.poll.interval.ms`를 늘려야 합니다."
-          en: "Others own its partitions and process those records again. Use smaller batches, or raise `max.poll.interval.ms`."
+          en: "Its partitions have moved to other members, which will process those records again. Use smaller batches, or raise `max.poll.interval.ms`."
       - text:
           ko: "커밋하려는 오프셋이 보존 정책으로 로그에서 이미 지워졌습니다."
           en: "Retention had already removed the offset to be committed."
@@ -847,16 +846,16 @@ questions:
           en: "A commit does not check whether the record is still in the log."
       - text:
           ko: "`enable.auto.commit=false`인 상태에서 커밋을 호출했습니다."
-          en: "It committed although `enable.auto.commit=false`."
+          en: "It called commit even though `enable.auto.commit=false`."
         why:
           ko: "자동 커밋을 끄고 직접 커밋하는 것이 정상적인 사용법입니다."
-          en: "Turning auto-commit off and committing by hand is the normal way."
+          en: "Turning auto-commit off and committing manually is normal usage."
       - text:
           ko: "같은 그룹의 다른 컨슈머가 같은 파티션에 더 큰 오프셋을 커밋했습니다."
           en: "Another member had committed a larger offset for the same partition."
         why:
           ko: "커밋은 값의 크기를 비교하지 않습니다. 더 작은 오프셋도 커밋할 수 있습니다."
-          en: "Commits are not compared; a smaller offset may be committed as well."
+          en: "Kafka does not compare committed offsets; you can also commit a lower one."
     source: https://kafka.apache.org/43/javadoc/org/apache/kafka/clients/consumer/CommitFailedException.html
 
   - id: interval-setting
@@ -875,7 +874,7 @@ questions:
         max.poll.interval.ms=600000
         ```
       en: |
-        Each time this consumer is killed it processes up to 10 minutes of records again. Write the name of the setting **whose value should be lowered**.
+        Each time this consumer is killed, it reprocesses up to 10 minutes of records. Which setting **should be lowered**? Enter its name.
 
         ```properties
         group.id=settlement
@@ -898,7 +897,7 @@ questions:
       - when: [ "max.poll.interval.ms", "heartbeat.interval.ms" ]
         why:
           ko: "이 설정은 멤버가 살아 있는지 판단하는 데 쓰입니다."
-          en: "That one is for telling whether a member is alive."
+          en: "That setting is used to determine whether a member is alive."
     accept: [ "auto.commit.interval.ms", "auto.commit.interval.ms=600000" ]
     reject: [ "enable.auto.commit", "auto.commit.interval", "commit.interval.ms" ]
     solution:
@@ -942,7 +941,7 @@ questions:
       - when: "0"
         why:
           ko: "처리한 뒤에 커밋했다면 그렇습니다. `commitSync()`가 어느 줄에 있는지 보세요."
-          en: "That would hold if it committed after processing. Look at where `commitSync()` is."
+          en: "That would be true if it committed after processing. Look at where `commitSync()` is."
       - when: done
         why:
           ko: "그만큼은 이미 보냈습니다."
@@ -981,7 +980,7 @@ questions:
         }
         ```
       en: |
-        Every `poll()` returns {batch} requests for loyalty points, from a partition that starts at offset 0. Auto-commit is off. The server loses power when {done} requests in all have been credited. How many are **credited twice** after recovery?
+        Every `poll()` returns {batch} requests for loyalty points, from a partition that starts at offset 0. Auto-commit is off. The server loses power after a total of {done} requests have been credited. How many are **credited twice** after recovery?
 
         ```java
         while (running) {{
@@ -999,7 +998,7 @@ questions:
       - when: batch
         why:
           ko: "마지막 묶음은 전부 다시 오지만, 그중 일부는 처음 처리되는 것입니다."
-          en: "The whole last batch comes again, but some of it is processed for the first time."
+          en: "The whole last batch is redelivered, but part of it is being processed for the first time."
     accept:
       - { given: { batch: 20, polls: 2, rest: 5 }, text: "5" }
     reject:
@@ -1037,7 +1036,7 @@ questions:
         }
         ```
       en: |
-        Auto-commit is off. `poll()` returned offsets 0 to 9, and at offset 4 `process()` throws an exception that ends the program. At which offset does a restart begin?
+        Auto-commit is off. `poll()` returned offsets 0 to 9, and at offset 4 `process()` throws an exception that ends the program. At which offset does the consumer resume after a restart?
 
         ```java
         try {{
@@ -1085,7 +1084,7 @@ questions:
         }
         ```
       en: |
-        `enable.auto.commit=true`, and nothing is committed yet. Of 6 bookings received, the third fails with a database exception, which leaves the block. Which of those 6 does the next run get?
+        `enable.auto.commit=true`, and nothing has been committed yet. The consumer receives 6 bookings. The third fails with a database exception, which propagates out of the block. Which of those 6 does the next run receive?
 
         ```java
         try (consumer) {{
@@ -1120,7 +1119,7 @@ questions:
           en: "All 6 of them"
         why:
           ko: "프로세스가 강제 종료되어 `close()`가 불리지 않았을 때의 결과입니다."
-          en: "That would follow if the process were killed and `close()` never ran."
+          en: "That would happen if the process were killed and `close()` never ran."
     source: https://kafka.apache.org/43/configuration/consumer-configs/#consumerconfigs_enable.auto.commit
 
   - id: code-forward-then-commit
@@ -1155,7 +1154,7 @@ questions:
         correct: true
         why:
           ko: "레코드가 아직 프로듀서의 버퍼에 있는데 입력은 커밋되었습니다. 전송이 모두 성공한 것을 확인한 뒤에 커밋해야 합니다."
-          en: "The input is committed while the records may still be in the buffer of the producer. Commit only after all sends have succeeded."
+          en: "The input is committed while the records may still be in the producer's buffer. Commit only after all sends have succeeded."
       - text:
           ko: "배송 토픽에 두 번 들어갑니다."
           en: "They reach the shipping topic twice."
@@ -1167,13 +1166,13 @@ questions:
           en: "The restarted producer sends them from its buffer."
         why:
           ko: "버퍼는 메모리에 있어 프로세스와 함께 사라집니다."
-          en: "The buffer is in memory and is gone with the process."
+          en: "The buffer is in memory and is lost when the process dies."
       - text:
           ko: "아무 일도 없습니다. 커밋이 전송을 기다렸습니다."
-          en: "Nothing; the commit has waited for the sends."
+          en: "Nothing; the commit waited for the sends to complete."
         why:
           ko: "컨슈머와 프로듀서는 서로를 모르는 별개의 객체입니다."
-          en: "The consumer and the producer are separate objects that know nothing of each other."
+          en: "The consumer and the producer are separate objects that know nothing about each other."
     source: https://kafka.apache.org/43/design/design/#message-delivery-semantics
 
   - id: code-retry-an-old-commit
@@ -1202,26 +1201,26 @@ questions:
     choices:
       - text:
           ko: "100부터 199까지를 다시 처리합니다."
-          en: "100 to 199 are processed again."
+          en: "Records 100 to 199 are processed again."
         correct: true
         why:
           ko: "나중에 도착한 커밋이 앞의 것을 덮어써 오프셋이 100으로 돌아갑니다. `commitAsync()`가 스스로 재시도하지 않는 이유입니다."
-          en: "The commit that arrives last overwrites the other and moves the offset back to 100. That is why `commitAsync()` does not retry by itself."
+          en: "The commit that arrives last overwrites the other and moves the offset back to 100. That is why `commitAsync()` does not retry automatically."
       - text:
           ko: "100부터 199까지를 처리하지 못하고 잃습니다."
-          en: "100 to 199 are lost without being processed."
+          en: "Records 100 to 199 are lost without being processed."
         why:
           ko: "오프셋이 뒤로 돌아가는 것으로는 레코드를 잃지 않습니다."
           en: "Moving an offset back cannot lose records."
       - text:
           ko: "더 큰 값이 남아 200부터 이어 갑니다."
-          en: "The larger offset stays, and work resumes at 200."
+          en: "The higher offset wins, and it resumes at 200."
         why:
           ko: "브로커는 커밋의 크기를 비교하지 않습니다."
-          en: "The broker does not compare the values of commits."
+          en: "The broker does not compare committed offsets."
       - text:
           ko: "커밋이 충돌해 0부터 다시 처리합니다."
-          en: "The commits conflict, and work restarts at 0."
+          en: "The commits conflict, and it restarts at 0."
         why:
           ko: "두 커밋은 차례로 저장될 뿐 서로를 무효로 만들지 않습니다."
           en: "The commits are stored one after the other; they do not cancel out."
@@ -1248,7 +1247,7 @@ questions:
         }
         ```
       en: |
-        To save commits, this code commits once every {every} records. Auto-commit is off. The first `poll()` returns {batch} records from offset 0, and the process is killed after {done} of them. What is the **committed offset**?
+        To reduce the number of commits, this code commits once every {every} records. Auto-commit is off. The first `poll()` returns {batch} records from offset 0, and the process is killed after {done} of them. What is the **committed offset**?
 
         ```java
         int count = 0;
@@ -1263,7 +1262,7 @@ questions:
       - when: floor(done / every) * every
         why:
           ko: "그렇게 하려면 오프셋을 인자로 넘겨야 합니다. 인자가 없는 `commitSync()`는 `count`를 모릅니다."
-          en: "That takes passing the offset as an argument. `commitSync()` without one knows nothing of `count`."
+          en: "For that, you would have to pass the offset as an argument. Without one, `commitSync()` knows nothing about `count`."
       - when: done
         why:
           ko: "컨슈머는 몇 건이 처리되었는지 모릅니다."
@@ -1275,7 +1274,7 @@ questions:
     solution:
       text:
         ko: "인자가 없는 `commitSync()`는 첫 호출에서 이미 `poll()`이 돌려준 묶음의 끝을 커밋합니다. 그래서 처리하지 못한 {=batch - done}건을 잃습니다."
-        en: "Already at its first call, `commitSync()` without arguments commits the end of what `poll()` returned. The {=batch - done} unprocessed records are lost."
+        en: "The very first call to `commitSync()` without arguments commits the end of the batch that `poll()` returned. The {=batch - done} unprocessed records are lost."
       steps:
         - say: { ko: "돌려받은 마지막 오프셋", en: "Last offset returned" }
           name: last
@@ -1302,7 +1301,7 @@ questions:
         }
         ```
       en: |
-        To avoid making a transfer twice, this code remembers the keys that it has processed. Auto-commit is off, and each transfer has its own number as the key. Which duplicate does it **fail to stop**?
+        To avoid making a transfer twice, this code remembers the keys that it has processed. Auto-commit is off, and each transfer is keyed by a unique ID. Which duplicate does it **fail to prevent**?
 
         ```java
         var seen = new HashSet<String>();
@@ -1320,7 +1319,7 @@ questions:
         correct: true
         why:
           ko: "`seen`은 프로세스와 함께 사라집니다. 처리한 번호는 송금과 같은 데이터베이스 트랜잭션에 저장해야 합니다."
-          en: "`seen` is gone with the process. Store the processed numbers in the same database transaction as the transfer."
+          en: "`seen` is lost when the process dies. Store the processed IDs in the same database transaction as the transfer."
       - text:
           ko: "한 번의 `poll()` 결과에 두 번 들어 있는 송금"
           en: "One that appears twice in the result of a single `poll()`"
@@ -1332,11 +1331,11 @@ questions:
           en: "One that the producer sends again while this process runs"
         why:
           ko: "`seen`은 `while` 밖에 있어 다음 `poll()`에도 남아 있습니다."
-          en: "`seen` is outside the `while` loop and lasts from one `poll()` to the next."
+          en: "`seen` is outside the `while` loop and persists from one `poll()` to the next."
       - text:
           ko: "실행 중에 `seek()`로 되감아 다시 받은 송금"
           en: "One that this process reads again after a `seek()`"
         why:
           ko: "위치를 되돌려도 `seen`은 비워지지 않습니다."
-          en: "Moving the position back does not empty `seen`."
+          en: "Moving the position back does not clear `seen`."
     source: https://kafka.apache.org/43/design/design/#message-delivery-semantics

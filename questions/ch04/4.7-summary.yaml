@@ -6,10 +6,10 @@ objectives:
     en: "Can describe how a record reaches a consumer and is committed."
   read-the-picture:
     ko: "그룹과 파티션의 그림에서 누가 무엇을 읽는지 계산할 수 있다."
-    en: "Can work out from a picture of groups and partitions who reads what."
+    en: "Can work out from a diagram of groups and partitions which consumer reads what."
   diagnose:
     ko: "그룹을 조회한 결과로 문제의 원인을 찾을 수 있다."
-    en: "Can find the cause of a problem from what a group's description shows."
+    en: "Can diagnose a problem from the output of describing a group."
 questions:
   - id: whole-flow
     kind: ordering
@@ -29,7 +29,7 @@ questions:
 
         이 주문 때문에 브로커가 일하는 순서대로 놓으세요.
       en: |
-        A producer that was just started sends an order to `orders-0`. The payment service, which has been reading for a while, processes it and commits.
+        A newly started producer sends an order to `orders-0`. The payment service, which is already consuming the topic, processes the order and commits.
 
         ```text
         1  coordinator of the payment group
@@ -38,24 +38,24 @@ questions:
         4  the producer's bootstrap.servers
         ```
 
-        Put the brokers in the order in which this one record gives them work.
+        Put the brokers in the order in which they do work for this record.
     items:
       - text: { ko: "4번 브로커", en: "broker 4" }
         why:
           ko: "프로듀서가 먼저 접속해 `orders-0`의 리더가 누구인지 묻습니다."
-          en: "The producer first connects to it and asks who leads `orders-0`."
+          en: "The producer connects to this broker first to find the leader of `orders-0`."
       - text: { ko: "3번 브로커", en: "broker 3" }
         why:
           ko: "리더가 로그 끝에 레코드를 덧붙입니다. 이때 오프셋이 정해집니다."
-          en: "The leader appends the record to its log. Here it gets its offset."
+          en: "The leader appends the record to its log. This is when the record gets its offset."
       - text: { ko: "2번 브로커", en: "broker 2" }
         why:
           ko: "팔로워가 복사합니다. ISR이 모두 복사해야 컨슈머가 읽을 수 있습니다."
-          en: "The follower copies it. Consumers can only read what the whole ISR has."
+          en: "The follower replicates the record. Consumers can read it only once every replica in the ISR has it."
       - text: { ko: "1번 브로커", en: "broker 1" }
         why:
           ko: "결제 서비스가 처리한 뒤 커밋하면 코디네이터가 `__consumer_offsets`에 저장합니다."
-          en: "When the payment service has processed the record and commits, the coordinator stores that in `__consumer_offsets`."
+          en: "When the payment service has processed the record and commits, the coordinator stores the offset in `__consumer_offsets`."
     source: https://kafka.apache.org/43/implementation/distribution/#consumer-offset-tracking
 
   - id: notes-in-the-picture
@@ -124,22 +124,22 @@ questions:
             group: group audit
         ```
 
-        Besides these two, {more} new groups have begun to read all of `orders` and to commit. How many **committed offsets** does Kafka now remember for `orders`?
+        Now {more} more groups start reading all of `orders` and committing. How many **committed offsets** does Kafka store for `orders` in total?
     answer: (2 + more) * 4
     mistakes:
       - when: 2 + more
         why:
           ko: "그룹마다 하나로는 모자랍니다. 파티션마다 오프셋을 따로 세므로 어디까지 읽었는지도 따로 기억합니다."
-          en: "One for each group is not enough. Every partition counts its own offsets, so each needs a note of its own."
+          en: "One per group is not enough. Each partition has its own offsets, so progress is stored separately for each partition."
       - when: "4"
         why:
           ko: "파티션마다 하나라면 그룹들이 서로의 위치를 덮어씁니다. 그룹마다 따로 기억합니다."
-          en: "With one for each partition, groups would overwrite each other's. Each group has its own."
+          en: "With only one per partition, groups would overwrite each other's offsets. Each group has its own."
       - when: more * 4
         credit: 0.3
         why:
           ko: "새 그룹의 몫뿐입니다. `billing`과 `audit`도 커밋합니다."
-          en: "That is the new groups alone. `billing` and `audit` commit, too."
+          en: "That counts only the new groups. `billing` and `audit` commit too."
     accept:
       - { given: { more: 3 }, text: "20" }
       - { given: { more: 4 }, text: "24" }
@@ -149,7 +149,7 @@ questions:
     solution:
       text:
         ko: "오프셋은 컨슈머마다가 아니라 **그룹과 파티션의 짝**마다 하나씩 저장됩니다."
-        en: "One offset is stored for each **pair of group and partition**, not for each consumer."
+        en: "One offset is stored for each **combination of group and partition**, not for each consumer."
       steps:
         - say: { ko: "그룹 수", en: "Groups" }
           name: g
@@ -197,7 +197,7 @@ questions:
 
         `C1`의 서버가 고장 나고 리밸런스가 끝났습니다. 이제 `billing`의 랙은 **1초에 몇 건씩** 늘어나나요?
       en: |
-        The four partitions of `orders` take {rate} records a second in all, evenly spread. A consumer can process {able} a second.
+        The four partitions of `orders` receive a total of {rate} records per second, evenly distributed. One consumer can process {able} per second.
 
         ```figure
         type: boxes
@@ -225,17 +225,17 @@ questions:
             group: group audit
         ```
 
-        The server of `C1` breaks down, and the rebalance is over. By how many records does the lag of `billing` now grow **each second**?
+        The server running `C1` fails, and the rebalance completes. By how many records does the lag of `billing` now grow **each second**?
     answer: rate - able
     mistakes:
       - when: "0"
         why:
           ko: "둘이 나누어 읽을 때는 넉넉했습니다. 이제 `C2`가 네 파티션을 모두 맡습니다."
-          en: "While two shared the work there was room to spare. Now `C2` has all four partitions."
+          en: "With two consumers, there was spare capacity. Now `C2` owns all four partitions."
       - when: rate / 2
         why:
           ko: "`C1`의 파티션을 아무도 읽지 않을 때의 값입니다. `C2`가 넘겨받아 처리할 수 있는 만큼 처리합니다."
-          en: "That would be so if nobody read the partitions of `C1`. `C2` takes them over and does what it can."
+          en: "That would be the case if nobody read `C1`'s partitions. `C2` takes them over and processes as much as it can."
     accept:
       - { given: { rate: 1000, able: 850 }, text: "150" }
       - { given: { rate: 1600, able: 900 }, text: "700" }
@@ -247,7 +247,7 @@ questions:
         ko: "리밸런스 뒤에는 `C2`가 네 파티션을 모두 맡습니다. `audit`의 `D5`는 놀고 있어도 다른 그룹이라 도울 수 없습니다."
         en: "After the rebalance `C2` owns all four partitions. `D5` is idle, but it belongs to `audit` and cannot help."
       steps:
-        - say: { ko: "유입량 − `C2`의 처리량", en: "Arrival rate − rate of `C2`" }
+        - say: { ko: "유입량 − `C2`의 처리량", en: "Incoming rate − throughput of `C2`" }
           value: rate - able
     source: https://kafka.apache.org/43/design/design/#consumer-position
 
@@ -266,7 +266,7 @@ questions:
         orders  2          118030          396410          278380  app-3
         ```
       en: |
-        This is group `billing` with 3 consumers, and it has looked like this for hours. What fits best?
+        Group `billing` has 3 consumers and has looked like this for hours. What is the most likely explanation?
 
         ```text
         TOPIC   PARTITION  CURRENT-OFFSET  LOG-END-OFFSET  LAG     CLIENT-ID
@@ -275,12 +275,12 @@ questions:
         orders  2          118030          396410          278380  app-3
         ```
     choices:
-      - text: { ko: "키가 치우쳐 파티션 2에 레코드가 몰리고 있습니다.", en: "Skewed keys send most records to it." }
+      - text: { ko: "키가 치우쳐 파티션 2에 레코드가 몰리고 있습니다.", en: "Key skew is overloading partition 2." }
         correct: true
         why:
           ko: "파티션 2의 로그 끝 오프셋만 다른 파티션의 일곱 배가 넘습니다. 컨슈머를 늘려도 파티션 2를 읽는 것은 하나뿐이므로 키 설계를 살펴야 합니다."
-          en: "Partition 2's log end is over seven times the others'. More consumers do not help, since only one reads it: look at the keys."
-      - text: { ko: "컨슈머가 모자라므로 하나 더 실행하면 해결됩니다.", en: "One more consumer is needed and will solve it." }
+          en: "Partition 2's log end offset is more than seven times that of the others. Adding consumers will not help, because only one can read it. Review the choice of key."
+      - text: { ko: "컨슈머가 모자라므로 하나 더 실행하면 해결됩니다.", en: "There are too few consumers; one more will fix it." }
         why:
           ko: "파티션이 3개라서 네 번째 컨슈머는 일을 받지 못합니다."
           en: "With 3 partitions a fourth consumer gets no work."
@@ -288,10 +288,10 @@ questions:
         why:
           ko: "`CLIENT-ID`에 `app-3`이 보이므로 멤버로 살아 있습니다. 커밋 오프셋도 다른 파티션보다 많이 나아갔습니다."
           en: "`app-3` is listed as its owner, and its committed offset is well ahead of the others'."
-      - text: { ko: "파티션 2의 복제가 늦어져 랙이 커졌습니다.", en: "Replication of partition 2 is late, hence the lag." }
+      - text: { ko: "파티션 2의 복제가 늦어져 랙이 커졌습니다.", en: "Slow replication of partition 2 is causing the lag." }
         why:
           ko: "이 랙은 컨슈머가 뒤처진 양입니다. 팔로워 복제가 늦어지는 것과는 다른 지표입니다."
-          en: "This lag is how far a consumer is behind; followers that replicate late are another matter."
+          en: "This lag measures how far the consumer is behind. Replication lag on followers is a different metric."
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#managing-consumer-groups
 
   - id: consumers-needed
@@ -308,18 +308,18 @@ questions:
         파티션이 {partitions}개인 토픽에 초당 {inrate}건이 들어오고, 들어오는 양은 모든 파티션이 같습니다.
         컨슈머 하나는 초당 {each}건을 처리합니다. 랙이 늘지 않으려면 한 그룹에 컨슈머가 **최소 몇 개** 필요한가요?
       en: |
-        {inrate} records a second arrive at a topic with {partitions} partitions, the same amount at each of them.
-        One consumer processes {each} a second. **At least how many** consumers must a group have to keep the lag from growing?
+        A topic with {partitions} partitions receives {inrate} records per second, evenly distributed across the partitions.
+        One consumer processes {each} per second. What is the **minimum number** of consumers that the group needs to keep the lag from growing?
     answer: ceil(inrate / each)
     mistakes:
       - when: floor(inrate / each)
         why:
           ko: "내림하면 처리 능력이 유입량보다 작아 랙이 계속 늘어납니다."
-          en: "Rounded down, capacity stays below what comes in and the lag grows."
+          en: "If you round down, capacity stays below the incoming rate and the lag grows."
       - when: partitions
         why:
           ko: "파티션 수는 **최대로 늘릴 수 있는** 컨슈머 수입니다. 최소로 필요한 수는 유입량을 컨슈머 하나의 처리량으로 나누어 구합니다."
-          en: "The number of partitions is the **most** that could work. The least is the rate in over the rate of one."
+          en: "The number of partitions is the **maximum** number of active consumers. The minimum is the incoming rate divided by the throughput of one consumer."
     accept:
       - { given: { inrate: 2500, each: 700 }, text: "4" }
       - { given: { inrate: 5300, each: 300 }, text: "18" }
@@ -331,7 +331,7 @@ questions:
         ko: "그룹의 처리량이 유입량 이상이어야 랙이 늘지 않습니다. 여기서는 파티션이 충분하고 컨슈머 수로 나누어떨어집니다."
         en: "The lag stops growing when the group processes at least as much as arrives. Here there are enough partitions, and they divide evenly."
       steps:
-        - say: { ko: "유입량 ÷ 컨슈머 하나의 처리량", en: "Arrival rate ÷ rate of one consumer" }
+        - say: { ko: "유입량 ÷ 컨슈머 하나의 처리량", en: "Incoming rate ÷ throughput per consumer" }
           value: ceil(inrate / each)
     source: https://kafka.apache.org/43/design/design/#push-vs-pull
 
@@ -349,7 +349,7 @@ questions:
         received by the bank:        nothing
         ```
       en: |
-        A customer has not got a refund. Refunds go from a producer to a topic, and from there the consumers of group `refunds` pass them to the bank. This is what you have found out. **Which step** do you look into first?
+        A customer has not received a refund. Refunds are produced to a topic, and consumers in group `refunds` forward them to the bank. Here is what you have found so far. **Which step** should you investigate first?
 
         ```text
         record of this refund:       money-2, offset 5120 (still there)
@@ -357,20 +357,20 @@ questions:
         received by the bank:        nothing
         ```
     choices:
-      - text: { ko: "컨슈머가 레코드를 처리하는 단계", en: "Where the consumer processes the record" }
+      - text: { ko: "컨슈머가 레코드를 처리하는 단계", en: "The consumer, as it processes the record" }
         correct: true
         why:
           ko: "레코드를 받아 그 뒤까지 커밋했는데 은행에는 없습니다. 처리에 실패하고도 넘어갔을 가능성이 큽니다."
-          en: "The group has committed past the record, but the bank has nothing. Most likely processing failed and the consumer went on."
-      - text: { ko: "프로듀서가 쓰는 단계", en: "Where the producer writes the record" }
+          en: "The group has committed past the record, but the bank has nothing. Most likely processing failed and the consumer moved on."
+      - text: { ko: "프로듀서가 쓰는 단계", en: "The producer, as it writes the record" }
         why:
           ko: "레코드가 토픽에 있으므로 이 단계는 끝났습니다."
-          en: "The record is in the topic, so this step is done."
-      - text: { ko: "`poll()`로 기다리는 단계", en: "Where the consumer waits in `poll()`" }
+          en: "The record is in the topic, so this step succeeded."
+      - text: { ko: "`poll()`로 기다리는 단계", en: "The consumer, as it waits in `poll()`" }
         why:
           ko: "아직 받지 못했다면 커밋된 오프셋이 5120 이하일 것입니다."
-          en: "If it were still to come, the committed offset would be 5120 or less."
-      - text: { ko: "보존 기간이 지난 레코드를 토픽에서 지우는 단계", en: "Where records past their retention time are deleted from the topic" }
+          en: "If the consumer had not received the record yet, the committed offset would be 5120 or lower."
+      - text: { ko: "보존 기간이 지난 레코드를 토픽에서 지우는 단계", en: "Retention, as it deletes expired records" }
         why:
           ko: "이 레코드는 아직 남아 있습니다."
           en: "This record is still there."
@@ -382,31 +382,31 @@ questions:
     objective: whole-path
     ask:
       ko: "한 팀이 주고받은 말입니다. 무엇에 관한 말인지 연결하세요."
-      en: "These are messages of a team. Match each with what it is about."
+      en: "These messages come from a team's chat. Match each one to what it refers to."
     pairs:
-      - left: { ko: "\"다섯 번 해도 안 되는 주문은 따로 빼 두고 다음으로 갔어요.\"", en: "“That order failed five times, so I put it aside and went on.”" }
+      - left: { ko: "\"다섯 번 해도 안 되는 주문은 따로 빼 두고 다음으로 갔어요.\"", en: "“That order failed five times, so I set it aside and moved on.”" }
         right: "Dead letter topic"
         why:
           ko: "늘 실패하는 레코드를 따로 모아 두는 토픽입니다. 뒤의 레코드가 막히지 않습니다."
-          en: "That is where records go that fail every time, so that they do not hold up the others."
-      - left: { ko: "\"42번까지 보냈으니 43을 남겨 두었습니다.\"", en: "“Sent everything up to 42, so I left a 43.”" }
+          en: "This topic holds records that keep failing, so that they do not block the others."
+      - left: { ko: "\"42번까지 보냈으니 43을 남겨 두었습니다.\"", en: "“I've sent everything up to 42, so I saved 43.”" }
         right: { ko: "커밋", en: "Commit" }
         why:
           ko: "다음에 읽을 위치를 Kafka에 저장하는 일입니다."
-          en: "That stores in Kafka where to read next."
-      - left: { ko: "\"점심부터 4만에서 줄지를 않네요.\"", en: "“It has been at 40,000 since noon and does not go down.”" }
+          en: "This stores the next position to read in Kafka."
+      - left: { ko: "\"점심부터 4만에서 줄지를 않네요.\"", en: "“It's been at 40,000 since noon and isn't going down.”" }
         right: { ko: "랙", en: "Lag" }
         why:
           ko: "로그 끝과 커밋한 오프셋의 차이, 곧 밀린 레코드의 수입니다."
-          en: "It is the log end minus the committed offset: what is still waiting."
-      - left: { ko: "\"서버 하나를 껐더니 2번이 저에게 왔어요.\"", en: "“One server went off, and now I have number 2.”" }
+          en: "This is the log end offset minus the committed offset: the number of records still waiting."
+      - left: { ko: "\"서버 하나를 껐더니 2번이 저에게 왔어요.\"", en: "“One server was shut down, and now I have number 2.”" }
         right: { ko: "리밸런스", en: "Rebalance" }
         why:
           ko: "떠난 멤버의 파티션을 남은 멤버가 맡습니다."
-          en: "The partitions of a member that left go to those who stay."
+          en: "When a member leaves, its partitions go to the remaining members."
     extra:
       - { ko: "복제 계수", en: "Replication factor" }
-      - { ko: "보존 기간", en: "Retention time" }
+      - { ko: "보존 기간", en: "Retention period" }
     source: https://kafka.apache.org/43/getting-started/introduction/#main-concepts-and-terminology
 
   - id: group-state
@@ -428,7 +428,7 @@ questions:
       - when: { has: [ --describe ], lacks: [ --state ] }
         why:
           ko: "`--describe`만 쓰면 파티션별 오프셋과 랙이 나옵니다. 그룹 상태를 보려면 `--state`를 더하세요."
-          en: "`--describe` alone shows offsets and lag per partition. Add `--state` for the group."
+          en: "`--describe` alone shows offsets and lag per partition. Add `--state` to see the group's state."
       - when: { has: [ --list ] }
         why:
           ko: "`--list`에는 코디네이터와 멤버 수가 나오지 않습니다."
@@ -459,7 +459,7 @@ questions:
         quakes  1          398             437             39   -
         ```
       en: |
-        People report that the app shows no earthquake alerts. This is the group that sends them on to the app (some columns left out). What do you check first?
+        Users report that the app is not showing earthquake alerts. You describe the group that forwards them to the app (some columns omitted). What do you check first?
 
         ```text
         TOPIC   PARTITION  CURRENT-OFFSET  LOG-END-OFFSET  LAG  CONSUMER-ID
@@ -467,23 +467,23 @@ questions:
         quakes  1          398             437             39   -
         ```
     choices:
-      - text: { ko: "속보를 앱으로 보내는 프로그램이 실행 중인지", en: "Whether the program that sends them on is running" }
+      - text: { ko: "속보를 앱으로 보내는 프로그램이 실행 중인지", en: "Whether the forwarding service is up and running" }
         correct: true
         why:
           ko: "`CONSUMER-ID`가 `-`이면 파티션을 맡은 멤버가 없습니다. 프로그램이 꺼졌을 때 이렇게 보입니다."
-          en: "A `-` under `CONSUMER-ID` says that no member owns the partition, as when the program is off."
+          en: "A `-` under `CONSUMER-ID` means that no member owns the partition, which is what you see when the service is down."
       - text: { ko: "한 건의 처리 시간이 얼마인지", en: "How long it takes to process a single alert" }
         why:
           ko: "느린 컨슈머라도 맡은 파티션 옆에 이름이 보입니다. 여기서는 아무도 읽지 않습니다."
-          en: "A slow consumer would still be named beside its partition. Here nobody reads at all."
+          en: "A slow consumer would still be listed next to its partition. Here nothing is consuming at all."
       - text: { ko: "속보의 키가 한 파티션에 몰리지 않았는지", en: "Whether the keys send most alerts to one partition" }
         why:
           ko: "두 파티션이 비슷하게 밀려 있습니다. 키가 몰렸다면 한쪽만 늘어납니다."
-          en: "Both are behind by much the same. With skewed keys only one would be."
+          en: "Both partitions have a similar lag. With key skew, only one would be behind."
       - text: { ko: "지진계가 토픽 `quakes`에 레코드를 쓰고 있는지", en: "Whether the seismographs write to topic `quakes`" }
         why:
           ko: "쓰고 있습니다. 로그의 끝이 커밋된 오프셋보다 앞서 있습니다."
-          en: "They do: the end of the log is ahead of the committed offsets."
+          en: "They are: the log end offsets are ahead of the committed offsets."
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#managing-consumer-groups
 
   - id: true-of-consumers
@@ -493,7 +493,7 @@ questions:
     scoring: right-minus-wrong
     ask:
       ko: "Kafka 컨슈머에 대한 설명으로 옳은 것을 모두 고르세요."
-      en: "Pick every true statement about Kafka consumers."
+      en: "Select all the true statements about Kafka consumers."
     choices:
       - text: { ko: "같은 레코드를 서로 다른 그룹이 각자 읽을 수 있습니다.", en: "Different groups can each read the same record." }
         correct: true
@@ -509,15 +509,15 @@ questions:
         correct: true
         why:
           ko: "순서가 중요하면 같은 키로 보내 한 파티션에 모읍니다."
-          en: "Where order matters, use one key so that records share a partition."
-      - text: { ko: "한 그룹의 컨슈머를 늘리면 처리량이 제한 없이 늘어납니다.", en: "More consumers in a group raise throughput without limit." }
+          en: "Where order matters, use the same key so that the records go to the same partition."
+      - text: { ko: "한 그룹의 컨슈머를 늘리면 처리량이 제한 없이 늘어납니다.", en: "Adding consumers to a group increases throughput without limit." }
         why:
           ko: "파티션 수를 넘는 컨슈머는 일을 받지 못합니다."
           en: "Consumers beyond the number of partitions get no work."
       - text: { ko: "커밋하면 그 앞의 레코드가 로그에서 지워집니다.", en: "A commit deletes the records before it from the log." }
         why:
           ko: "커밋은 위치를 저장할 뿐입니다. 삭제는 보존 정책이 합니다."
-          en: "A commit stores a position; retention deletes."
+          en: "A commit only stores a position. Records are deleted by retention."
       - text: { ko: "브로커가 새 레코드를 컨슈머에 밀어 줍니다.", en: "The broker pushes new records to consumers." }
         why:
           ko: "컨슈머가 fetch 요청으로 가져갑니다."
@@ -530,22 +530,22 @@ questions:
     objective: whole-path
     ask:
       ko: "3.x에서 4.x로 올린 클러스터의 컨슈머에 대한 설명으로 옳은 것은 무엇인가요?"
-      en: "A cluster moved from 3.x to 4.x. What is true of its consumers?"
+      en: "A cluster has been upgraded from 3.x to 4.x. Which statement about its consumers is true?"
     choices:
-      - text: { ko: "새 리밸런스 프로토콜은 설정해야 쓰입니다.", en: "The new rebalance protocol has to be switched on." }
+      - text: { ko: "새 리밸런스 프로토콜은 설정해야 쓰입니다.", en: "The new rebalance protocol has to be enabled explicitly." }
         correct: true
         why:
           ko: "KIP-848은 4.0에서 정식(GA)이 되었고 브로커에서는 켜져 있지만, 클라이언트의 기본값은 아직 `classic`입니다."
-          en: "KIP-848 is GA since 4.0 and on in the brokers, but the client's default is still `classic`."
+          en: "KIP-848 has been GA since 4.0 and is enabled on the brokers, but the client default is still `classic`."
       - text: { ko: "오프셋을 ZooKeeper에 저장하던 컨슈머는 주소만 바꾸면 됩니다.", en: "Consumers that keep offsets in ZooKeeper need only a new address." }
         why:
           ko: "그런 컨슈머는 2.0에서 이미 제거되었습니다. 오프셋은 `__consumer_offsets`에 저장됩니다."
-          en: "Those were removed in 2.0 already; offsets live in `__consumer_offsets`."
-      - text: { ko: "한 파티션을 같은 컨슈머 그룹의 여러 컨슈머가 함께 읽게 됩니다.", en: "Several consumers of a consumer group now read a partition together." }
+          en: "Those consumers were removed back in 2.0; offsets are stored in `__consumer_offsets`."
+      - text: { ko: "한 파티션을 같은 컨슈머 그룹의 여러 컨슈머가 함께 읽게 됩니다.", en: "Several consumers in a consumer group now read a partition together." }
         why:
           ko: "함께 읽는 것은 공유 그룹(share group)이라는 다른 종류의 그룹입니다. 컨슈머 그룹의 규칙은 그대로입니다."
-          en: "That is what share groups do, another kind of group. Consumer groups keep their rule."
-      - text: { ko: "`enable.auto.commit`의 기본값이 `false`로 바뀌었습니다.", en: "The default of `enable.auto.commit` has become `false`." }
+          en: "That describes share groups, which are a different kind of group. The rule for consumer groups has not changed."
+      - text: { ko: "`enable.auto.commit`의 기본값이 `false`로 바뀌었습니다.", en: "The default for `enable.auto.commit` has changed to `false`." }
         why:
           ko: "4.x에서도 기본값은 `true`입니다."
           en: "It is still `true` in 4.x."
@@ -567,9 +567,9 @@ questions:
         | 2 | plate-2 | 2,200 | 9,500 |
         | 3 | plate-2 | 2,100 | 9,300 |
       en: |
-        This group reads number plates from photos and charges for parking. Its lag has changed like this within an hour. Pick everything that helps to bring it down.
+        This group reads number plates from photos and charges for parking. The table shows how its lag changed over one hour. Select all the actions that help to reduce it.
 
-        | partition | read by | lag at 10 | lag at 11 |
+        | partition | consumer | lag at 10 am | lag at 11 am |
         |---|---|---:|---:|
         | 0 | plate-1 | 2,100 | 9,400 |
         | 1 | plate-1 | 2,000 | 9,100 |
@@ -580,24 +580,24 @@ questions:
         correct: true
         why:
           ko: "모든 파티션이 고르게 밀리면 컨슈머가 모자라거나 느린 것입니다. 파티션이 4개이므로 두 개가 더 일할 수 있습니다."
-          en: "When all partitions fall behind alike, consumers are too few or too slow. With 4 partitions there is work for two more."
-      - text: { ko: "사진 한 장을 읽는 시간을 줄입니다.", en: "Make it faster to read a photo." }
+          en: "When all partitions fall behind evenly, the consumers are too few or too slow. With 4 partitions, there is work for two more."
+      - text: { ko: "사진 한 장을 읽는 시간을 줄입니다.", en: "Reduce the time it takes to read a photo." }
         correct: true
         why:
           ko: "한 건을 빨리 끝내면 같은 컨슈머로도 더 많이 처리합니다."
-          en: "The less time each takes, the more the same consumers get done."
-      - text: { ko: "레코드의 키를 바꾸어 고르게 나눕니다.", en: "Choose another key, to spread the records evenly." }
+          en: "The less time each record takes, the more the same consumers can process."
+      - text: { ko: "레코드의 키를 바꾸어 고르게 나눕니다.", en: "Choose a different key to spread the records evenly." }
         why:
           ko: "이미 고르게 나뉘어 있습니다. 키가 몰렸다면 한 파티션만 늘었을 것입니다."
-          en: "They are spread evenly already. With skewed keys one partition would stand out."
+          en: "They are already spread evenly. With key skew, one partition would stand out."
       - text: { ko: "토픽의 파티션을 8개로 늘립니다.", en: "Raise the number of partitions to 8." }
         why:
           ko: "컨슈머 두 개가 두 개씩 더 맡을 뿐, 일하는 손은 그대로입니다."
-          en: "The two consumers would own twice as many, and still be two."
+          en: "Each consumer would own twice as many partitions, but there would still be only two consumers doing the work."
       - text: { ko: "오프셋을 더 자주 커밋합니다.", en: "Commit offsets more often." }
         why:
           ko: "처리한 만큼만 커밋할 수 있습니다. 자주 커밋해도 처리하는 속도는 오르지 않습니다."
-          en: "Only what is processed can be committed, and that gets no faster by committing."
+          en: "You can only commit what has been processed, and committing more often does not speed up processing."
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#checking-consumer-position
 
   - id: chapter-in-a-paragraph
@@ -612,20 +612,20 @@ questions:
         컨슈머는 [[method]] 메서드를 반복해서 부르며 레코드를 가져옵니다. 같은 [[key]] 값을 가진 컨슈머는 파티션을 나누어 맡습니다.
         읽은 위치를 저장하는 커밋은 처리 [[when]]에 해야 빠지는 레코드가 없습니다.
       en: |
-        A consumer calls [[method]] again and again to get records. Consumers with the same [[key]] share the partitions.
-        To lose nothing, commit [[when]] processing.
+        A consumer calls [[method]] repeatedly to fetch records. Consumers with the same [[key]] share the partitions.
+        To avoid losing records, commit [[when]] processing.
     blanks:
       method:
         choices: [ "poll()", "subscribe()", "close()" ]
         answer: "poll()"
         why:
           ko: "구독은 한 번, `poll()`은 계속 부릅니다."
-          en: "Subscribe once, poll forever."
+          en: "You subscribe once, but call `poll()` in a loop."
       key:
         answers: [ "group.id" ]
         why:
           ko: "`group.id`가 그룹을 정합니다."
-          en: "`group.id` makes the group."
+          en: "`group.id` determines which group a consumer belongs to."
       when:
         choices:
           - { ko: "전", en: "before" }
@@ -653,10 +653,10 @@ questions:
     why:
       "true":
         ko: "랙 0은 끝까지 **커밋했다**는 뜻입니다. 처리에 실패한 레코드를 건너뛰었거나 다른 스레드에서 처리 중이어도 0이 될 수 있습니다."
-        en: "Lag 0 means **committed** to the end. Records may have failed and been skipped, or still be in work."
+        en: "A lag of 0 only means that the group has **committed** up to the end. Records may have failed and been skipped, or may still be in progress on another thread."
       "false":
         ko: "랙은 커밋한 위치만 보여 줍니다. 처리 성공 여부는 애플리케이션의 지표와 로그로 확인해야 합니다."
-        en: "Lag shows the committed position. Whether processing succeeded, the application's metrics and logs must tell."
+        en: "Lag reflects only the committed position. To know whether processing succeeded, check the application's metrics and logs."
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#checking-consumer-position
 
   - id: current-offset-column
@@ -672,7 +672,7 @@ questions:
         orders  0          5120            5200            80
         ```
       en: |
-        Write the name of the column that shows **how far the group has committed**.
+        Which column shows **how far the group has committed**? Enter its name.
 
         ```text
         TOPIC   PARTITION  CURRENT-OFFSET  LOG-END-OFFSET  LAG
@@ -726,11 +726,11 @@ questions:
       - text: { ko: "프로듀서가 지금보다 두 배로 많은 레코드를 보낼 때", en: "When the producer sends twice as many records" }
         why:
           ko: "데이터가 늘어도 파티션은 4개이고, 담당은 그대로입니다."
-          en: "There are still 4 partitions with the same owners."
+          en: "There are still 4 partitions, and their owners do not change."
       - text: { ko: "`D1`이 레코드를 처리하지 못하고 랙이 쌓일 때", en: "When `D1` falls behind and builds up lag" }
         why:
           ko: "랙이 크다고 파티션을 나누어 주지 않습니다. `D1`이 그룹에서 빠져야 넘어갑니다."
-          en: "Lag moves nothing: `D1` would have to leave the group."
+          en: "Lag does not cause partitions to be reassigned. `D1` would have to leave the group."
     source: https://kafka.apache.org/43/design/design/#consumer-position
 
   - id: overview-deliveries
@@ -749,7 +749,7 @@ questions:
         그림의 상태에서 프로듀서가 레코드 {n}건을 네 파티션에 똑같이 나누어 보냈습니다.
         `C1`이 받는 레코드와 `D1`이 받는 레코드를 **합하면** 몇 건인가요?
       en: |
-        In the state of the figure the producer sends {n} records, spread evenly over the four partitions.
+        With the assignment shown in the figure, the producer sends {n} records, spread evenly over the four partitions.
         How many records do `C1` and `D1` receive **together**?
     answer: n / 2 + n / 4
     mistakes:
@@ -757,7 +757,7 @@ questions:
         credit: 0.3
         why:
           ko: "`C1`이 받는 양뿐입니다. `D1`은 다른 그룹이므로 자기 파티션의 레코드(4분의 1)를 따로 받습니다."
-          en: "That is only what `C1` gets. `D1` is in another group and receives its own quarter besides."
+          en: "That is only what `C1` gets. `D1` is in another group and receives its own quarter as well."
       - when: n
         why:
           ko: "`C1`은 두 파티션(절반), `D1`은 한 파티션(4분의 1)만 맡습니다."
@@ -775,7 +775,7 @@ questions:
     solution:
       text:
         ko: "두 그룹은 서로 상관없이 모든 레코드를 받습니다. `C1`은 파티션 둘을, `D1`은 하나를 맡습니다."
-        en: "Each group receives every record, whatever the other does. `C1` owns two partitions and `D1` one."
+        en: "Each group receives every record, independently of the other. `C1` owns two partitions and `D1` one."
       steps:
         - say: { ko: "파티션 하나의 레코드", en: "Records in one partition" }
           name: p
@@ -799,12 +799,12 @@ questions:
         - 커밋한 오프셋이 없으면 남아 있는 레코드를 모두 읽습니다.
         - 한 번에 최대 100건씩 받습니다.
       en: |
-        Complete the consumer settings of the settlement service. (Brokers and deserializers are there already: leave them out.)
+        Complete the consumer settings of the settlement service. (The broker addresses and deserializers are already set, so leave them out.)
 
         - The group is `settlement`.
         - Offsets are committed in code after processing.
-        - Without a committed offset it reads all records that are there.
-        - It takes at most 100 records at a time.
+        - If there is no committed offset, it reads all available records.
+        - It polls at most 100 records at a time.
     answers:
       - |
         group.id=settlement
@@ -819,15 +819,15 @@ questions:
       - when: { key: auto.offset.reset, value: latest }
         why:
           ko: "`latest`이면 처음 시작할 때 이미 있던 레코드를 건너뜁니다."
-          en: "`latest` skips what is there at the first start."
+          en: "`latest` skips the existing records when the consumer first starts."
       - when: { has: fetch.max.bytes }
         why:
           ko: "건수를 제한하는 설정은 `max.poll.records`입니다. `fetch.max.bytes`는 응답의 크기(바이트)입니다."
-          en: "The number of records is limited by `max.poll.records`; `fetch.max.bytes` is about bytes."
+          en: "The number of records is limited by `max.poll.records`; `fetch.max.bytes` limits the response size in bytes."
       - when: { lacks: auto.offset.reset }
         why:
           ko: "`auto.offset.reset`이 없으면 기본값 `latest`가 쓰여, 처음 시작할 때 이미 있던 레코드를 건너뜁니다."
-          en: "Without `auto.offset.reset` the default `latest` skips what is there at the first start."
+          en: "Without `auto.offset.reset`, the default `latest` applies and skips the existing records when the consumer first starts."
     accept:
       - |
         max.poll.records = 100
@@ -870,15 +870,15 @@ questions:
         파티션이 6개인 `orders`를 컨슈머 `C1`, `C2`, `C3`이 두 개씩 읽다가 `C2`가 종료되었습니다.
         리밸런스가 끝난 뒤의 담당을 **고르게** 정하세요. 답은 여러 가지입니다.
       en: |
-        `C1`, `C2` and `C3` read two of the 6 partitions of `orders` each, then `C2` stops.
-        Give an **even** assignment for the time after the rebalance. There is more than one right answer.
+        `C1`, `C2` and `C3` each read two of the 6 partitions of `orders`. Then `C2` stops.
+        Give a **balanced** assignment for after the rebalance. There is more than one right answer.
     of: partitions
     items: [ orders-0, orders-1, orders-2, orders-3, orders-4, orders-5 ]
     owners: [ C1, C3 ]
     rule: balanced
     why:
       ko: "남은 두 컨슈머가 3개씩 맡습니다. sticky 방식이라면 원래 맡던 두 개를 그대로 두고 `C2`의 것만 하나씩 나누어 옮깁니다."
-      en: "The two that are left own 3 each. A sticky assignor keeps their own two and moves only what `C2` had."
+      en: "The two remaining consumers own 3 each. A sticky assignor leaves their existing partitions in place and moves only those that `C2` owned."
     source: https://kafka.apache.org/43/javadoc/org/apache/kafka/clients/consumer/StickyAssignor.html
 
   - id: calm-deployments
@@ -892,30 +892,30 @@ questions:
         배포할 때마다 그룹 전체가 수십 초씩 멈춥니다. 컨슈머 20개를 하나씩 재시작하며, 인스턴스 하나의 재시작에는 10초쯤 걸립니다.
         할당 전략은 `RangeAssignor`입니다. 멈춤을 줄이는 데 도움이 되는 것을 모두 고르세요.
       en: |
-        With every deployment the whole group stands still for tens of seconds. 20 consumers are restarted one by one, about 10 seconds each.
-        The assignor is `RangeAssignor`. Pick everything that makes the standstill shorter.
+        Every deployment pauses the whole group for tens of seconds. Its 20 consumers are restarted one by one, and each takes about 10 seconds.
+        The assignor is `RangeAssignor`. Select all the changes that reduce these pauses.
     choices:
       - text: { ko: "`group.instance.id`로 정적 멤버십을 사용합니다.", en: "Use static membership with `group.instance.id`." }
         correct: true
         why:
           ko: "세션 타임아웃(기본 45초) 안에 돌아오면 리밸런스가 일어나지 않습니다."
-          en: "A member that is back within the session timeout (45 s) causes no rebalance."
-      - text: { ko: "`CooperativeStickyAssignor`로 전환합니다.", en: "Move to `CooperativeStickyAssignor`." }
+          en: "A member that returns within the session timeout (45 s) causes no rebalance."
+      - text: { ko: "`CooperativeStickyAssignor`로 전환합니다.", en: "Switch to `CooperativeStickyAssignor`." }
         correct: true
         why:
           ko: "옮길 파티션만 멈추므로 그룹 전체가 서지 않습니다."
           en: "Only partitions that move are paused, not the whole group."
-      - text: { ko: "`group.protocol=consumer`로 전환합니다.", en: "Move to `group.protocol=consumer`." }
+      - text: { ko: "`group.protocol=consumer`로 전환합니다.", en: "Switch to `group.protocol=consumer`." }
         correct: true
         why:
           ko: "KIP-848 프로토콜은 그룹 전체가 기다리는 단계 없이 점진적으로 담당을 옮깁니다."
-          en: "The KIP-848 protocol moves partitions step by step without a barrier for the whole group."
+          en: "The KIP-848 protocol moves partitions incrementally, without making the whole group wait."
       - text: { ko: "`auto.commit.interval.ms`를 짧게 줄입니다.", en: "Shorten `auto.commit.interval.ms`." }
         why:
           ko: "강제 종료 때의 중복은 줄어들 수 있지만, 리밸런스 횟수와 멈추는 시간은 그대로입니다."
-          en: "It may cut duplicates after a crash, but rebalances are as many and as long as before."
+          en: "It may reduce duplicates after a crash, but rebalances remain just as frequent and just as long."
       - text: { ko: "토픽의 복제 계수를 늘립니다.", en: "Raise the topic's replication factor." }
         why:
           ko: "복제는 브로커 장애에 대비하는 것입니다. 컨슈머의 리밸런스와는 관계가 없습니다."
-          en: "Replication is for broker failures and has nothing to do with consumers' rebalances."
+          en: "Replication protects against broker failures and has nothing to do with consumer rebalances."
     source: https://kafka.apache.org/43/design/design/#static-membership

@@ -3,16 +3,16 @@ section: "5.1"
 objectives:
   one-cluster:
     ko: "여러 브로커가 토픽 하나를 나누어 맡는 방식을 설명하고, 브로커마다 얼마나 맡는지 셈할 수 있다."
-    en: "Can explain how brokers share a topic, and work out how much each of them takes on."
+    en: "Can explain how a topic is distributed across brokers and calculate each broker's share."
   find-the-broker:
     ko: "클라이언트가 `bootstrap.servers`에서 시작해 파티션의 리더를 찾는 과정을 설명할 수 있다."
     en: "Can explain how a client gets from `bootstrap.servers` to the leader of a partition."
   who-decides:
     ko: "컨트롤러가 하는 일과 브로커가 하는 일을 구별할 수 있다."
-    en: "Can tell the work of controllers from the work of brokers."
+    en: "Can distinguish the controller's responsibilities from the brokers'."
   grow-a-cluster:
     ko: "브로커를 추가했을 때 저절로 되는 일과 직접 해야 하는 일을 나눌 수 있다."
-    en: "Can say what happens by itself when a broker is added, and what an administrator has to do."
+    en: "Can say what happens automatically when a broker is added, and what an administrator has to do."
 questions:
   - id: one-broker-was-full
     kind: single-choice
@@ -23,34 +23,33 @@ questions:
         모바일 게임의 점수가 초당 90 MB씩 들어와 브로커 한 대의 네트워크가 한계에 이르렀습니다. 브로커를 3대로 늘리고
         파티션이 6개인 토픽을 새로 만들어 옮기자 여유가 생겼습니다. 부하는 어떻게 나뉘었나요?
       en: |
-        Scores of a mobile game came in at 90 MB/s, as much as the network of the one broker could take. With 3 brokers and a new
-        topic of 6 partitions there is room again. How is the load shared now?
+        A mobile game produced scores at 90 MB/s, which saturated the network of its only broker. After a move to 3 brokers and a new topic with 6 partitions, there is headroom again. How is the load distributed now?
     choices:
       - text:
           ko: "브로커마다 리더를 맡은 파티션이 있어, 그 파티션의 쓰기만 받습니다."
-          en: "Each broker leads some of the partitions and takes the writes for those."
+          en: "Each broker leads some of the partitions and handles the writes for those."
         correct: true
         why:
           ko: "파티션 6개의 리더가 세 브로커에 둘씩 흩어지므로, 한 대가 받는 쓰기는 3분의 1로 줄어듭니다."
-          en: "The 6 leaders are spread two to a broker, so each broker takes a third of the writes."
+          en: "The 6 leaders are spread evenly, two per broker, so each broker handles a third of the writes."
       - text:
           ko: "레코드 하나가 세 조각으로 나뉘어 브로커마다 저장되고, 읽을 때 다시 합쳐집니다."
-          en: "Each record is cut into three pieces, stored on the three brokers and put together for reading."
+          en: "Each record is split into three pieces and reassembled when it is read."
         why:
           ko: "나뉘는 단위는 레코드가 아니라 파티션입니다. 레코드는 늘 한 파티션에 온전히 들어갑니다."
-          en: "What is shared out is partitions. A record stays whole, in one partition."
+          en: "Kafka distributes partitions, not pieces of records. A record is always stored whole, in one partition."
       - text:
           ko: "컨트롤러가 레코드를 먼저 받아, 브로커에 나눠 줍니다."
-          en: "The controller takes in all records and hands them out to the brokers."
+          en: "The controller receives all records and distributes them to the brokers."
         why:
           ko: "레코드는 컨트롤러를 거치지 않습니다. 프로듀서가 파티션을 고르고 그 리더에 직접 보냅니다."
-          en: "Records do not pass through a controller: the producer picks a partition and sends to its leader."
+          en: "Records do not pass through a controller: the producer picks a partition and sends directly to its leader."
       - text:
           ko: "원래 있던 브로커가 레코드를 먼저 받아, 넘치는 만큼만 새 브로커로 넘깁니다."
-          en: "The first broker takes in all records and passes on to the others what is too much for it."
+          en: "The original broker receives all records and forwards the overflow to the new brokers."
         why:
           ko: "앞에 서는 브로커는 없습니다. 세 브로커가 동시에 저마다 자기 파티션의 쓰기를 받습니다."
-          en: "No broker stands before the others. All three take writes at the same time, each for its own partitions."
+          en: "No broker sits in front of the others. All three accept writes in parallel, each for its own partitions."
     source: https://kafka.apache.org/43/getting-started/introduction/#main-concepts-and-terminology
 
   - id: only-new-instances-fail
@@ -66,8 +65,7 @@ questions:
         WARN [Producer clientId=booking-9] Connection to node -1 (b1/10.0.1.11:9092) could not be established. Node may not be available.
         ```
       en: |
-        A ticket service runs with `bootstrap.servers=b1:9092`. Broker `b1` is down for maintenance. Instances deployed since then
-        repeat the line below and send nothing, while those that have run since yesterday are fine. Why?
+        A ticket booking service runs with `bootstrap.servers=b1:9092`. Broker `b1` is down for maintenance. Instances deployed since it went down keep logging the line below and cannot produce, while those running since yesterday are fine. Why?
 
         ```text
         WARN [Producer clientId=booking-9] Connection to node -1 (b1/10.0.1.11:9092) could not be established. Node may not be available.
@@ -75,29 +73,29 @@ questions:
     choices:
       - text:
           ko: "새 인스턴스가 아는 주소는 `b1`뿐이라, 다른 브로커의 주소를 물어볼 곳이 없습니다."
-          en: "`b1` is the only address that a new instance knows, so it has nobody to ask for the others."
+          en: "A new instance knows only the address of `b1`, so it cannot discover the other brokers."
         correct: true
         why:
           ko: "전부터 돌던 인스턴스는 메타데이터로 모든 브로커의 주소를 이미 받아 두었습니다. 주소를 두세 개 적어 두면 새 인스턴스도 시작할 수 있습니다."
-          en: "The older instances have long had every broker's address from metadata. With two or three addresses in the setting, new ones would start too."
+          en: "The older instances already have every broker's address from the metadata. With two or three addresses in the setting, new instances could start too."
       - text:
           ko: "`b1`이 클러스터의 대표 브로커여서, 새 클라이언트를 등록하지 못합니다."
-          en: "`b1` is the main broker of the cluster, where new clients have to register."
+          en: "`b1` is the cluster's primary broker, and new clients have to register with it."
         why:
           ko: "대표 브로커나 클라이언트 등록 절차는 없습니다. 어느 브로커에서든 시작할 수 있습니다."
-          en: "There is no main broker and no registration of clients: any broker will do to start from."
+          en: "There is no primary broker and no client registration. A client can bootstrap from any broker."
       - text:
           ko: "예매 토픽의 파티션 리더가 모두 `b1`에 남아 있습니다."
           en: "All partitions of the topic are still led by `b1`."
         why:
           ko: "그렇다면 전부터 돌던 인스턴스도 쓰지 못합니다. 리더는 이미 다른 브로커로 넘어갔습니다."
-          en: "Then the older instances could not write either. Leadership has already moved to other brokers."
+          en: "In that case, the older instances could not write either. Leadership has already moved to other brokers."
       - text:
           ko: "전부터 돌던 인스턴스들이 남은 연결을 다 차지했습니다."
-          en: "The older instances have used up the connections of the brokers that are left."
+          en: "The older instances have used up all the connections to the remaining brokers."
         why:
           ko: "로그는 `b1`에 접속하지 못했다는 내용입니다. 남은 브로커에는 접속을 시도조차 하지 않았습니다."
-          en: "The log speaks of `b1`. The instance has not even tried the brokers that are left."
+          en: "The log is about a failed connection to `b1`. The instance has not even tried the remaining brokers."
     source: https://kafka.apache.org/43/configuration/producer-configs/#producerconfigs_bootstrap.servers
 
   - id: three-starting-points
@@ -109,23 +107,22 @@ questions:
         브로커 `k1`, `k2`, `k3`이 모두 9092 포트에서 클라이언트를 받습니다. 셋 중 어느 브로커가 꺼져 있어도 새 컨슈머가 시작할 수 있도록
         **세 주소를 모두** 적은 설정 한 줄을 작성하세요.
       en: |
-        Brokers `k1`, `k2` and `k3` serve clients on port 9092. Write the one setting, with **all three addresses**, that lets a new
-        consumer start whichever of them is down.
+        Brokers `k1`, `k2` and `k3` serve clients on port 9092. Write the single setting, listing **all three addresses**, that lets a new consumer start no matter which broker is down.
     answers:
       - bootstrap.servers=k1:9092,k2:9092,k3:9092
     mistakes:
       - when: { has: bootstrap.server }
         why:
           ko: "이름 끝에 s가 붙습니다. `--bootstrap-server`는 명령줄 도구의 옵션입니다."
-          en: "The name ends in s. `--bootstrap-server` is an option of the command line tools."
+          en: "The setting's name ends in s. `--bootstrap-server` is a command-line option."
       - when: { key: bootstrap.servers, value: "k1,k2,k3:9092" }
         why:
           ko: "포트는 주소마다 적어야 합니다."
-          en: "Every address needs its port."
+          en: "Each address needs its own port."
       - when: { has: advertised.listeners }
         why:
           ko: "`advertised.listeners`는 브로커가 자기 주소를 알리는 설정입니다. 컨슈머에는 쓰지 않습니다."
-          en: "`advertised.listeners` is how a broker makes its own address known; consumers do not have it."
+          en: "`advertised.listeners` is how a broker advertises its own address; it is not a consumer setting."
     accept:
       - "bootstrap.servers = k1:9092, k2:9092, k3:9092"
       - "bootstrap.servers=k3:9092,k2:9092,k1:9092"
@@ -137,7 +134,7 @@ questions:
     solution:
       text:
         ko: "`bootstrap.servers`에 `호스트:포트`를 쉼표로 이어 적습니다. 그중 하나만 응답하면 클라이언트는 나머지 브로커의 주소를 알게 됩니다."
-        en: "List each `host:port` in `bootstrap.servers`, separated by commas. If any one of them answers, the client learns the addresses of all brokers."
+        en: "List each `host:port` in `bootstrap.servers`, separated by commas. If any one of them responds, the client learns the addresses of all brokers."
     source: https://kafka.apache.org/43/configuration/consumer-configs/#consumerconfigs_bootstrap.servers
 
   - id: from-address-to-leader
@@ -160,7 +157,7 @@ questions:
 
         프로듀서가 꼭 접속해야 하는 브로커가 **적은** 토픽부터 놓으세요.
       en: |
-        The cluster of an underground railway has 6 brokers. Four producers each send records to all partitions of one topic. All have `bootstrap.servers=b1:9092`, and `b1` is broker 1.
+        An underground railway's cluster has 6 brokers. Four producers each send records to all partitions of one topic. All have `bootstrap.servers=b1:9092`, and `b1` is broker 1.
 
         ```text
         topic     leader of each partition
@@ -170,24 +167,24 @@ questions:
         trains    5, 1, 6, 2
         ```
 
-        Put the topics in order, beginning with the one whose producer has to connect to the **fewest** brokers.
+        Order the topics, starting with the one whose producer has to connect to the **fewest** brokers.
     items:
       - text: "`crowding`"
         why:
           ko: "브로커 1대입니다. 처음 접속한 브로커 1이 모든 파티션의 리더입니다."
-          en: "It takes 1 broker. The one it first connects to leads all partitions."
+          en: "It needs only 1 broker: its bootstrap broker leads all the partitions."
       - text: "`doors`"
         why:
           ko: "브로커 1과 2, 2대입니다. 브로커 1에게 리더가 누구인지 듣고 브로커 2에 접속합니다."
-          en: "It takes 2, brokers 1 and 2. Broker 1 tells it who the leader is, and it connects there."
+          en: "It needs 2: brokers 1 and 2. It learns the leader from broker 1 and then connects to it."
       - text: "`tickets`"
         why:
           ko: "브로커 1, 3, 4의 3대입니다. 브로커 1은 레코드를 대신 전해 주지 않습니다."
-          en: "It takes 3: brokers 1, 3 and 4. Broker 1 does not pass records on."
+          en: "It needs 3: brokers 1, 3 and 4. Broker 1 does not forward records."
       - text: "`trains`"
         why:
           ko: "브로커 1, 2, 5, 6의 4대입니다. 브로커 1은 리더이기도 합니다."
-          en: "It takes 4: brokers 1, 2, 5 and 6. Broker 1 is one of the leaders, too."
+          en: "It needs 4: brokers 1, 2, 5 and 6. Broker 1 is also one of the leaders."
     source: https://kafka.apache.org/43/design/protocol/#partitioning-and-bootstrapping
 
   - id: which-broker-gets-the-score
@@ -244,23 +241,23 @@ questions:
           en: "Broker 1, which stores it in its own replica."
         why:
           ko: "브로커 1의 복제본은 팔로워입니다. 팔로워는 프로듀서의 쓰기를 받지 않습니다."
-          en: "That replica is a follower, and followers take no writes from producers."
+          en: "That replica is a follower, and followers do not accept writes from producers."
       - text:
           ko: "브로커 1이 받아 리더인 브로커 2로 넘깁니다."
-          en: "Broker 1, which passes it on to broker 2, the leader."
+          en: "Broker 1, which forwards it to broker 2, the leader."
         why:
           ko: "브로커는 쓰기를 대신 전달하지 않습니다. 리더의 주소를 알려 줄 뿐입니다."
-          en: "Brokers do not pass writes on. They only say where the leader is."
+          en: "Brokers do not forward writes. They only tell the client where the leader is."
       - text:
           ko: "프로듀서가 새로 접속한 브로커 2가 받습니다."
-          en: "Broker 2, to which the producer opens a connection."
+          en: "Broker 2, which the producer connects to directly."
         correct: true
         why:
           ko: "브로커 1에서 받은 메타데이터로 `scores-2`의 리더를 알아낸 뒤 직접 접속합니다."
-          en: "Metadata from broker 1 names the leader of `scores-2`, and the producer connects to it directly."
+          en: "The producer finds the leader of `scores-2` in the metadata from broker 1 and connects to it directly."
       - text:
           ko: "브로커 3이 받아 나머지 두 브로커에 복제합니다."
-          en: "Broker 3, which copies it to the other two."
+          en: "Broker 3, which replicates it to the other two."
         why:
           ko: "브로커 3에는 `scores-2`의 복제본이 없습니다."
           en: "Broker 3 has no replica of `scores-2`."
@@ -274,15 +271,15 @@ questions:
       ko: |
         2021년에 나온 책에는 토픽과 리더의 목록을 ZooKeeper에 둔다고 적혀 있습니다. Kafka 4.3 클러스터도 설정하기에 따라 그렇게 할 수 있습니다.
       en: |
-        A book from 2021 says that the list of topics and leaders is kept in ZooKeeper. With the right settings, a cluster with Kafka 4.3 can do so, too.
+        A book from 2021 says that the list of topics and leaders is kept in ZooKeeper. With the right settings, a Kafka 4.3 cluster can still work that way.
     answer: false
     why:
       "true":
         ko: "4.0에서 ZooKeeper를 쓰는 방식이 없어졌습니다. 이제 컨트롤러들이 직접 보관합니다."
-        en: "Kafka 4.0 did away with ZooKeeper. The controllers keep the list themselves."
+        en: "Kafka 4.0 removed ZooKeeper mode. The controllers now store this metadata themselves."
       "false":
         ko: "4.0부터는 컨트롤러들이 메타데이터를 직접 보관하는 KRaft뿐입니다."
-        en: "Since 4.0 there is only KRaft, in which the controllers keep the metadata themselves."
+        en: "Since 4.0, the only mode is KRaft, in which the controllers store the metadata themselves."
     source: https://kafka.apache.org/43/operations/kraft/#controllers
 
   - id: writes-during-a-handover
@@ -294,16 +291,16 @@ questions:
         컨트롤러 전용 서버 3대 가운데 활성 컨트롤러가 꺼져 다른 컨트롤러가 이어받는 중입니다.
         그동안에도 브로커들은 이미 있는 토픽의 읽기와 쓰기를 처리합니다.
       en: |
-        Of 3 servers that only act as controllers, the active one has died and another is taking over.
-        Meanwhile, the brokers still handle reads and writes of existing topics.
+        A cluster has 3 dedicated controllers. The active controller has failed, and another is taking over.
+        Meanwhile, the brokers still handle reads and writes for existing topics.
     answer: true
     why:
       "true":
         ko: "브로커는 마지막으로 받은 메타데이터로 계속 일합니다. 토픽 생성이나 리더 교체 같은 변경만 잠시 기다립니다."
-        en: "Brokers go on with the metadata that they have. Only changes wait, such as new topics and new leaders."
+        en: "Brokers keep working with the last metadata they received. Only changes, such as creating topics or electing leaders, have to wait."
       "false":
         ko: "레코드는 컨트롤러를 거치지 않습니다. 브로커가 마지막으로 받은 메타데이터만으로도 읽기와 쓰기를 처리할 수 있습니다."
-        en: "Records do not pass through the controller, and the metadata that brokers have is enough to serve clients."
+        en: "Records do not pass through the controller, and the metadata that the brokers already have is enough to serve clients."
     source: https://kafka.apache.org/43/operations/kraft/#controllers
 
   - id: who-does-it
@@ -312,36 +309,36 @@ questions:
     objective: who-decides
     ask:
       ko: "병원의 병상 현황을 `beds` 토픽으로 보내는 클러스터입니다. 다음 일을 누가 하는지 연결하세요."
-      en: "A cluster carries the state of hospital beds in topic `beds`. Who does each of these?"
+      en: "A hospital streams bed occupancy to topic `beds`. Match each task to the component that performs it."
     pairs:
       - left:
           ko: "`beds-0`에 새 레코드를 덧붙이고 프로듀서에 응답한다"
-          en: "Appends a record to `beds-0` and answers the producer"
+          en: "Appends a record to `beds-0` and responds to the producer"
         right: { ko: "`beds-0`의 리더 브로커", en: "The broker that leads `beds-0`" }
         why:
           ko: "쓰기 요청은 파티션의 리더가 처리합니다."
           en: "A partition's leader handles its writes."
       - left:
           ko: "브로커 3이 멈춘 것을 알아차리고 새 리더를 정한다"
-          en: "Notices that broker 3 has stopped and chooses new leaders"
+          en: "Detects that broker 3 has stopped and elects new leaders"
         right: { ko: "활성 컨트롤러", en: "The active controller" }
         why:
           ko: "브로커의 상태를 살피고 리더를 정하는 일은 활성 컨트롤러가 맡습니다."
-          en: "Watching brokers and choosing leaders is the active controller's job."
+          en: "Monitoring brokers and electing leaders is the active controller's job."
       - left:
           ko: "토픽과 리더에 관한 기록을 복제해 두고 교대에 대비한다"
-          en: "Keeps a copy of what is known of topics and leaders, ready to take over"
+          en: "Keeps a copy of the topic and leader metadata, ready to take over"
         right: { ko: "대기 컨트롤러", en: "A standby controller" }
         why:
           ko: "같은 기록을 갖고 있으므로 곧바로 이어받을 수 있습니다."
-          en: "Having the same notes it can take over at once."
+          en: "It has the same metadata, so it can take over immediately."
       - left:
           ko: "병동 이름을 키로 삼아 레코드가 들어갈 파티션을 고른다"
-          en: "Picks the partition of a record, with the ward's name as the key"
+          en: "Chooses a record's partition, using the ward name as the key"
         right: { ko: "프로듀서", en: "The producer" }
         why:
           ko: "파티션은 보내는 쪽에서 정해집니다. 브로커는 요청에 적힌 파티션에 저장합니다."
-          en: "The sender chooses. A broker stores the record in the partition that the request names."
+          en: "The sender chooses the partition. The broker stores the record in the partition named in the request."
     extra:
       - { ko: "컨슈머 그룹", en: "A consumer group" }
     source: https://kafka.apache.org/43/operations/kraft/#controllers
@@ -361,24 +358,24 @@ questions:
         택시 위치를 받는 토픽을 브로커 {brokers}대인 클러스터에 만듭니다. 파티션은 {partitions}개, 복제 계수는 {rf}이고
         리더와 복제본이 모두 고르게 놓였습니다. 빈칸에 알맞은 수를 쓰세요.
       en: |
-        A topic for the positions of taxis is created on a cluster of {brokers} brokers, with {partitions} partitions and replication factor {rf}.
+        A topic for taxi locations is created on a cluster of {brokers} brokers, with {partitions} partitions and replication factor {rf}.
         Leaders and replicas are spread evenly. Fill in the numbers.
     text:
       ko: |
         브로커 한 대가 리더를 맡은 파티션은 [[leaders]]개입니다. 이 토픽의 복제본은 리더까지 합쳐 한 대에 [[replicas]]개씩 있습니다.
       en: |
-        One broker leads [[leaders]] of the partitions. Counting leaders too, each broker has [[replicas]] replicas of this topic.
+        Each broker leads [[leaders]] of the partitions. Including the leaders, each broker holds [[replicas]] replicas of this topic.
     blanks:
       leaders:
         answer: perbroker
         why:
           ko: "리더는 파티션마다 하나이므로 파티션 수를 브로커 수로 나눕니다. {partitions} ÷ {brokers} = {perbroker}"
-          en: "There is one leader a partition, so divide the partitions by the brokers: {partitions} ÷ {brokers} = {perbroker}."
+          en: "Each partition has one leader, so divide the number of partitions by the number of brokers: {partitions} ÷ {brokers} = {perbroker}."
       replicas:
         answer: perbroker * rf
         why:
           ko: "복제본은 모두 {partitions} × {rf} = {=partitions * rf}개입니다. 브로커 {brokers}대로 나누면 {=perbroker * rf}개입니다."
-          en: "There are {partitions} × {rf} = {=partitions * rf} replicas; over {brokers} brokers that makes {=perbroker * rf}."
+          en: "There are {partitions} × {rf} = {=partitions * rf} replicas in total. Spread over {brokers} brokers, that is {=perbroker * rf} each."
     accept:
       - { given: { brokers: 4, perbroker: 2, rf: 3 }, leaders: "2", replicas: "6" }
       - { given: { brokers: 4, perbroker: 5, rf: 2 }, leaders: "5개", replicas: "10" }
@@ -399,9 +396,8 @@ questions:
         WARN [Consumer clientId=tracker-1, groupId=tracker] The metadata response from the cluster reported a recoverable issue with correlation id 14 : {{parcels=UNKNOWN_TOPIC_OR_PARTITION}
         ```
       en: |
-        A new consumer of a parcel service repeats the line below. A colleague sees topic `parcels` with
-        `kafka-topics.sh --bootstrap-server prod-2:9092 --list`. Topics are not created automatically, and the consumer has
-        `bootstrap.servers=stage-1:9092`. What should be fixed first?
+        A new consumer at a delivery company keeps logging the line below. A colleague can see topic `parcels` with `kafka-topics.sh --bootstrap-server prod-2:9092 --list`.
+        Automatic topic creation is off, and the consumer uses `bootstrap.servers=stage-1:9092`. What should you fix first?
 
         ```text
         WARN [Consumer clientId=tracker-1, groupId=tracker] The metadata response from the cluster reported a recoverable issue with correlation id 14 : {{parcels=UNKNOWN_TOPIC_OR_PARTITION}
@@ -409,29 +405,29 @@ questions:
     choices:
       - text:
           ko: "컨슈머의 주소를 `parcels`가 있는 클러스터의 브로커로 바꿉니다."
-          en: "The address: it should be a broker of the cluster that has `parcels`."
+          en: "Point the consumer at one of the brokers in the cluster that has `parcels`."
         correct: true
         why:
           ko: "`stage-1`은 접속에 응답했지만 그 클러스터에는 `parcels`가 없습니다. 토픽은 클러스터마다 따로 있습니다."
-          en: "`stage-1` does answer, but its cluster has no `parcels`. Each cluster has topics of its own."
+          en: "`stage-1` does respond, but its cluster has no `parcels` topic. Each cluster has its own topics."
       - text:
           ko: "다른 브로커는 이 토픽을 모르니, `bootstrap.servers`에 `parcels-0`의 리더를 적습니다."
-          en: "`bootstrap.servers`, which has to name the leader of `parcels-0`: other brokers do not know the topic."
+          en: "List the leader of `parcels-0` in `bootstrap.servers`, since other brokers do not know the topic."
         why:
           ko: "한 클러스터의 브로커는 누구나 클러스터 전체의 토픽을 알려 줍니다. 리더의 주소를 적을 필요가 없습니다."
-          en: "Any broker answers for all topics of its cluster, so nobody needs to write down a leader."
+          en: "Any broker can provide metadata for every topic in its cluster, so you never need to list the leader."
       - text:
           ko: "`parcels`의 오프셋을 새로 받도록, `group.id`를 바꿉니다."
-          en: "The `group.id`, so that the group gets new offsets for `parcels`."
+          en: "Change the consumer's `group.id` to get new offsets for `parcels`."
         why:
           ko: "오프셋이나 그룹의 문제가 아닙니다. 토픽 자체를 찾지 못했습니다."
-          en: "Neither offsets nor the group are at fault: the topic itself was not found."
+          en: "The problem is not the offsets or the group: the topic itself was not found."
       - text:
           ko: "`parcels`의 메타데이터를 새로 받도록, `stage-1`을 재시작합니다."
-          en: "Broker `stage-1`: restart it, so that it gets new metadata for `parcels`."
+          en: "Restart broker `stage-1` so that it gets fresh metadata for `parcels`."
         why:
           ko: "`stage-1`의 메타데이터는 자기 클러스터에 대해 이미 최신입니다. 재시작해도 `parcels`는 생기지 않습니다."
-          en: "For its own cluster `stage-1` is up to date. No restart will bring `parcels` there."
+          en: "`stage-1` already has up-to-date metadata for its own cluster. Restarting it will not make `parcels` appear."
     source: https://kafka.apache.org/43/configuration/consumer-configs/#consumerconfigs_bootstrap.servers
 
   - id: fourth-disk-stays-empty
@@ -451,7 +447,7 @@ questions:
         ```
       en: |
         Disks were filling up, so broker 4 was added. A week later brokers 1, 2 and 3 are as full as before.
-        This is the largest topic, with map data. What has to be done?
+        Here is the largest topic, which holds map data. What do you need to do?
 
         ```text
         Topic: tiles
@@ -466,25 +462,25 @@ questions:
         correct: true
         why:
           ko: "`Replicas` 어디에도 4가 없습니다. 이미 있는 파티션은 `kafka-reassign-partitions.sh`로 옮겨야 새 브로커로 갑니다."
-          en: "No row has a 4 under `Replicas`. Existing partitions only get there with `kafka-reassign-partitions.sh`."
+          en: "Broker 4 does not appear under `Replicas` in any row. Existing partitions move to a new broker only if you reassign them with `kafka-reassign-partitions.sh`."
       - text:
           ko: "프로듀서를 다시 시작해 브로커 4를 알게 합니다."
-          en: "Restart the producers, so that they learn of broker 4."
+          en: "Restart the producers so that they discover broker 4."
         why:
           ko: "프로듀서는 새 브로커를 스스로 알아냅니다. 브로커 4에는 보낼 파티션이 없을 뿐입니다."
-          en: "They learn of it by themselves. It just has no partition that they could send to."
+          en: "Producers discover new brokers automatically. Broker 4 simply has no partitions for them to write to."
       - text:
           ko: "프로듀서의 `bootstrap.servers`에 브로커 4를 추가합니다."
           en: "Add broker 4 to the producers' `bootstrap.servers`."
         why:
           ko: "그 설정은 처음 접속할 주소일 뿐입니다. 데이터가 놓이는 곳은 바뀌지 않습니다."
-          en: "That is only where clients start from. It does not change where data is placed."
+          en: "That setting is only used for the initial connection. It does not change where data is placed."
       - text:
           ko: "복제 계수를 4로 올립니다."
           en: "Raise the replication factor to 4."
         why:
           ko: "복제본이 한 벌 더 생길 뿐, 브로커 1, 2, 3의 디스크에서는 아무것도 빠지지 않습니다."
-          en: "That only adds one more copy. Nothing would leave the disks of brokers 1, 2 and 3."
+          en: "That only adds one more copy. It frees no disk space on brokers 1, 2 and 3."
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#expanding-your-cluster
 
   - id: replicas-to-move
@@ -502,18 +498,18 @@ questions:
         브로커 {old}대에 복제본 {total}개가 고르게 놓여 있습니다. 새 브로커 {added}대를 추가한 뒤, 모든 브로커가 같은 수를 갖도록
         **가장 적게** 옮기려고 합니다. 새 브로커로 옮길 복제본은 모두 몇 개인가요?
       en: |
-        The {total} replicas of a cluster are spread evenly over {old} brokers. You add {added} more and want every broker to hold the same number,
+        A cluster's {total} replicas are spread evenly over {old} brokers. You add {added} more and want every broker to hold the same number,
         with **as few moves as possible**. How many replicas have to move?
     answer: even * added
     mistakes:
       - when: total / old * added
         why:
           ko: "지금 한 대에 있는 수만큼 옮기면 새 브로커가 더 많이 갖게 됩니다. 전체를 늘어난 브로커 수로 나누세요."
-          en: "That is what a broker holds now, and too much for a new one. Divide the total by the new number of brokers."
+          en: "That is based on what each broker holds now, so it would give the new brokers too many. Divide the total by the new number of brokers."
       - when: "0"
         why:
           ko: "이미 있는 파티션은 저절로 옮겨 가지 않습니다."
-          en: "Existing partitions do not move by themselves."
+          en: "Existing partitions do not move automatically."
       - when: total
         why:
           ko: "모두 옮기면 원래 브로커가 비게 됩니다."
@@ -527,7 +523,7 @@ questions:
     solution:
       text:
         ko: "새 브로커가 받을 몫만 옮기면 됩니다. 기존 브로커끼리는 옮길 필요가 없습니다."
-        en: "Only the share of the new brokers has to move. Nothing needs to move between the existing ones."
+        en: "Only the new brokers' share has to move. Nothing needs to move between the existing ones."
       steps:
         - say: { ko: "늘린 뒤 한 대의 몫", en: "Replicas on each broker afterwards" }
           name: s
@@ -543,7 +539,7 @@ questions:
     scoring: right-minus-wrong
     ask:
       ko: "사내 채팅 서비스의 클러스터에 브로커를 한 대 추가하고 그대로 두었습니다. 저절로 일어나는 일을 모두 고르세요."
-      en: "A broker is added to the cluster of a company's chat service, and nothing else is done. What happens by itself?"
+      en: "You add a broker to the cluster behind your company's chat service and do nothing else. Select everything that happens automatically."
     choices:
       - text:
           ko: "실행 중인 클라이언트가 새 브로커의 주소를 알게 됩니다."
@@ -551,7 +547,7 @@ questions:
         correct: true
         why:
           ko: "클라이언트는 메타데이터를 주기적으로 갱신하며, 거기에 브로커 목록이 들어 있습니다."
-          en: "They refresh their metadata from time to time, and the list of brokers is part of it."
+          en: "Clients refresh their metadata periodically, and it includes the list of brokers."
       - text:
           ko: "새 토픽의 파티션을 놓을 때 새 브로커도 후보가 됩니다."
           en: "The new broker is a candidate for the partitions of new topics."
@@ -564,19 +560,19 @@ questions:
           en: "Some partitions of existing topics move over to it."
         why:
           ko: "데이터를 옮기면 네트워크와 디스크를 많이 쓰므로, 언제 무엇을 옮길지 관리자가 정하게 되어 있습니다."
-          en: "Moving data is heavy on network and disks, so when and what to move is left to an administrator."
+          en: "Moving data is heavy on the network and disks, so an administrator decides what to move and when."
       - text:
           ko: "기존 토픽의 복제 계수가 한 단계 올라갑니다."
           en: "The replication factor of existing topics goes up by one."
         why:
           ko: "복제 계수는 토픽을 만들 때 정한 값 그대로입니다."
-          en: "It stays as it was when the topic was created."
+          en: "The replication factor stays at the value set when the topic was created."
       - text:
           ko: "새 브로커가 쓸 `__consumer_offsets` 토픽이 하나 더 생깁니다."
-          en: "A further `__consumer_offsets` topic is created for it."
+          en: "An additional `__consumer_offsets` topic is created for it."
         why:
           ko: "이 토픽은 클러스터에 하나입니다. 그 파티션을 브로커들이 나누어 맡습니다."
-          en: "There is one such topic in a cluster, and the brokers share its partitions."
+          en: "A cluster has only one such topic, and its partitions are spread across the brokers."
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#expanding-your-cluster
 
   - id: through-the-controller
@@ -586,13 +582,13 @@ questions:
     retired: true
     ask:
       ko: "프로듀서가 보낸 레코드는 활성 컨트롤러가 먼저 받아, 알맞은 브로커에 나누어 줍니다."
-      en: "Records from producers go to the active controller first, which hands them out to the right brokers."
+      en: "Records from producers go to the active controller first, which distributes them to the right brokers."
     answer: false
     why:
       "true":
         ko: "컨트롤러는 리더가 누구인지 정할 뿐 레코드를 받지 않습니다. 레코드까지 받는다면 컨트롤러 한 대가 클러스터 전체의 병목이 됩니다."
-        en: "A controller decides who leads, but takes no records. If it did, one machine would hold up the whole cluster."
+        en: "The controller elects leaders but does not receive records. If it did, one machine would become a bottleneck for the whole cluster."
       "false":
         ko: "프로듀서는 메타데이터로 리더를 찾아 직접 보냅니다. 컨트롤러는 그 메타데이터를 관리합니다."
-        en: "Producers find the leader through metadata and send straight to it. The controller looks after that metadata."
+        en: "Producers find the leader through metadata and send straight to it. The controller manages that metadata."
     source: https://kafka.apache.org/43/operations/kraft/#controllers

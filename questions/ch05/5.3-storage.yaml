@@ -3,16 +3,16 @@ section: "5.3"
 objectives:
   folders:
     ko: "파티션이 어느 브로커의 어느 폴더에 저장되는지 설명하고 `log.dirs`를 설정할 수 있다."
-    en: "Can explain in which folder of which broker a partition is stored, and set `log.dirs`."
+    en: "Can explain which broker and directory a partition is stored in, and configure `log.dirs`."
   segments:
     ko: "세그먼트 파일의 이름을 읽고, 언제 새 파일이 시작되고 언제 지워지는지 말할 수 있다."
-    en: "Can read the names of segment files, and say when a new one begins and when one is deleted."
+    en: "Can interpret segment file names, and say when a new segment starts and when an old one is deleted."
   indexes:
     ko: "인덱스로 오프셋의 위치를 찾는 과정을 설명하고 `kafka-dump-log.sh`의 결과를 읽을 수 있다."
-    en: "Can explain how an index leads to an offset, and read what `kafka-dump-log.sh` prints."
+    en: "Can explain how the index is used to locate an offset, and read the output of `kafka-dump-log.sh`."
   disk-usage:
     ko: "파티션이 디스크를 얼마나 쓰는지 도구로 확인하고 해석할 수 있다."
-    en: "Can find out how much disk a partition uses, and interpret the result."
+    en: "Can find out how much disk space a partition uses, and interpret the result."
 questions:
   - id: file-with-the-offset
     kind: numeric
@@ -35,7 +35,7 @@ questions:
         0000000000000000{fourth:raw}.log
         ```
       en: |
-        This is the folder of a partition with cars that passed a toll gate. How many records come before the one with offset {wanted:raw} **in the same file**? (No offsets are missing.)
+        This is the directory of a partition that records cars passing a toll gate. How many records come before the one at offset {wanted:raw} **in the same file**? (No offsets are missing.)
 
         ```text
         00000000000000000000.log
@@ -52,11 +52,11 @@ questions:
       - when: if(wanted > fourth, fourth, if(wanted > third, third, second))
         why:
           ko: "파일 이름은 맞게 골랐습니다. 이름은 그 파일의 **첫** 오프셋이므로, 찾는 오프셋에서 빼세요."
-          en: "That is the right file. Its name is its **first** offset: take it away from the one wanted."
+          en: "That is the right file. Its name is its **first** offset, so subtract that from the target offset."
       - when: wanted - if(wanted > fourth, fourth, if(wanted > third, third, second)) + 1
         why:
           ko: "그 레코드 자신까지 셌습니다. 파일의 첫 레코드 앞에는 아무것도 없습니다."
-          en: "You counted the record itself. Nothing comes before the first one of a file."
+          en: "You included the record itself. The first record in a file has no records before it."
     accept:
       - { given: { second: 1200, third: 2500, fourth: 4200, wanted: 1550 }, text: "350건" }
       - { given: { second: 1200, third: 2500, fourth: 4200, wanted: 3950 }, text: "1,450" }
@@ -96,7 +96,7 @@ questions:
         7400.log    2일 전      방금
         ```
       en: |
-        This partition keeps alerts from a shop's cameras for {days} days. When the segments that are past retention are deleted, **how many records** go? (No offsets are missing.)
+        This partition retains motion alerts from a shop's security cameras for {days} days. When the expired segments are deleted, **how many records** are removed? (No offsets are missing.)
 
         ```text
         file        first record   last record
@@ -111,15 +111,15 @@ questions:
       - when: if(days = 3, 7400, if(days = 5, 5200, 3500)) - 600
         why:
           ko: "첫 레코드가 보존 기간을 넘긴 파일까지 지웠습니다. **마지막** 레코드까지 넘겨야 그 파일이 지워집니다."
-          en: "You deleted a file whose first record is too old. It goes only when its **last** record is, too."
+          en: "You included a file in which only the first record has expired. A file is deleted only when its **last** record has expired too."
       - when: if(days = 3, 5200, if(days = 5, 3500, 1800))
         why:
           ko: "남은 레코드 가운데 가장 오래된 것의 오프셋입니다. 오프셋 600 앞의 레코드는 이미 없었습니다."
-          en: "That is the offset of the oldest record left. Those before offset 600 were gone already."
+          en: "That is the offset of the oldest remaining record. The records before offset 600 had already been deleted."
       - when: "0"
         why:
           ko: "첫 파일은 첫 레코드부터 마지막 레코드까지 모두 보존 기간을 넘겼습니다."
-          en: "The first file is past retention from its first record to its last."
+          en: "Every record in the first file is past the retention period."
     accept:
       - { given: { days: 3 }, text: "4600건" }
       - { given: { days: 7 }, text: "1,200" }
@@ -130,9 +130,9 @@ questions:
     solution:
       text:
         ko: "세그먼트는 **마지막** 레코드까지 {days}일을 넘겨야 통째로 지워집니다. 마지막 레코드가 그보다 최근인 첫 파일부터 남습니다."
-        en: "A segment is deleted as a whole, once its **last** record is more than {days} days old. The first file whose last record is newer stays, with all that follow."
+        en: "A segment is deleted as a whole, once its **last** record is more than {days} days old. The first file whose last record is newer than that is kept, along with all later files."
       steps:
-        - say: { ko: "남는 첫 파일의 첫 오프셋", en: "First offset of the first file that stays" }
+        - say: { ko: "남는 첫 파일의 첫 오프셋", en: "First offset of the first file that is kept" }
           name: k
           value: if(days = 3, 5200, if(days = 5, 3500, 1800))
         - say: { ko: "지워지는 레코드", en: "Records deleted" }
@@ -146,40 +146,40 @@ questions:
     scoring: right-minus-wrong
     ask:
       ko: "날씨 관측 토픽에 레코드가 꾸준히 들어오고 있습니다. 파티션에 새 세그먼트 파일이 시작되는 때를 모두 고르세요."
-      en: "Records keep coming into a topic with weather data. When does a partition begin a new segment file? Pick every case."
+      en: "A weather data topic receives a steady stream of records. Select all the cases in which a partition starts a new segment file."
     choices:
       - text:
           ko: "지금 쓰는 파일이 `segment.bytes`에 이르렀을 때"
-          en: "When the file in use has reached `segment.bytes`"
+          en: "When the active segment reaches `segment.bytes`"
         correct: true
         why:
           ko: "기본값은 1 GB입니다. 넘치게 될 레코드부터 새 파일에 씁니다."
-          en: "That is 1 GB by default. The record that would go beyond it starts a new file."
+          en: "That is 1 GB by default. The record that would exceed the limit goes into a new file."
       - text:
           ko: "지금 쓰는 파일이 `segment.ms`보다 오래되었을 때"
-          en: "When the file in use is older than `segment.ms`"
+          en: "When the active segment is older than `segment.ms`"
         correct: true
         why:
           ko: "기본값은 7일입니다. 레코드가 적은 토픽도 이렇게 파일이 나뉘어 지울 수 있게 됩니다."
-          en: "That is 7 days by default, so that quiet topics get files that can be deleted, too."
+          en: "That is 7 days by default, so even quiet topics roll segments that can later be deleted."
       - text:
           ko: "새 프로듀서가 이 파티션에 처음으로 썼을 때"
           en: "When a new producer writes to this partition for the first time"
         why:
           ko: "누가 썼는지에 따라 파일을 나누지 않습니다. 여러 프로듀서의 레코드가 한 파일에 섞입니다."
-          en: "Files are not divided by who wrote. Records of many producers share one."
+          en: "Segments are not split by producer. Records from many producers share one file."
       - text:
           ko: "컨슈머가 지금 쓰는 파일을 끝까지 읽었을 때"
-          en: "When a consumer has read the file in use to its end"
+          en: "When a consumer reaches the end of the active segment"
         why:
           ko: "읽기는 파일에 아무 흔적도 남기지 않습니다."
-          en: "Reading leaves no trace in the files."
+          en: "Reading does not change the files in any way."
       - text:
           ko: "`kafka-log-dirs.sh`로 크기를 조회했을 때"
           en: "When its size is looked up with `kafka-log-dirs.sh`"
         why:
           ko: "조회만 하는 도구입니다."
-          en: "That tool only looks."
+          en: "That tool is read-only."
     source: https://kafka.apache.org/43/implementation/log/#writes
 
   - id: where-the-scan-starts
@@ -204,7 +204,7 @@ questions:
         offset: 1119 position: 81025
         ```
       en: |
-        A consumer asks for records from offset {wanted:raw} on. With this index, at **which byte** of the `.log` file does the broker begin to scan?
+        A consumer requests records starting at offset {wanted:raw}. Given this index, at **which byte position** in the `.log` file does the broker start scanning?
 
         ```text
         $ kafka-dump-log.sh \
@@ -220,11 +220,11 @@ questions:
       - when: if(wanted >= 1103, 81025, if(wanted >= 1087, 64820, 48615))
         why:
           ko: "찾는 오프셋을 넘는 항목입니다. 거기서부터 훑으면 레코드를 지나칠 수 있어, 넘지 않는 가장 큰 항목에서 시작합니다."
-          en: "That entry is above the offset wanted, and the scan could miss the record. It starts at the largest entry that is not above it."
+          en: "That entry is past the target offset, so a scan from there could miss the record. The broker starts at the largest entry that does not exceed the target."
       - when: "0"
         why:
           ko: "파일 처음부터 훑지 않으려고 인덱스를 둡니다."
-          en: "The index is there to save scanning from the beginning."
+          en: "The index exists so that the broker does not have to scan from the beginning."
     accept:
       - { given: { wanted: 1075 }, text: "32410" }
       - { given: { wanted: 1090 }, text: "48,615" }
@@ -260,7 +260,7 @@ questions:
 
         브로커가 찾는 오프셋입니다. 찾기까지 로그 파일에서 지나쳐야 할 레코드가 **적은** 것부터 놓으세요.
       en: |
-        The file `00000000000000005000.log` has the records from offset 5000 to 5149, one in each batch. This is its index.
+        The file `00000000000000005000.log` holds the records at offsets 5000 to 5149, one per batch. This is its index.
 
         ```text
         offset: 5040 position: 4160
@@ -268,24 +268,24 @@ questions:
         offset: 5120 position: 12480
         ```
 
-        The broker looks for these offsets. Begin with the one for which it has to scan past the **fewest** records in the log file.
+        The broker looks up each of these offsets. Order them by how many records it has to scan past in the log file, **fewest** first.
     items:
       - text: "5125"
         why:
           ko: "5120의 위치에서 시작해 5개를 지나칩니다."
-          en: "It starts where 5120 is and scans past 5."
+          en: "It starts at the position of 5120 and scans past 5 records."
       - text: "5060"
         why:
           ko: "5040의 위치에서 시작해 20개를 지나칩니다."
-          en: "It starts where 5040 is and scans past 20."
+          en: "It starts at the position of 5040 and scans past 20 records."
       - text: "5030"
         why:
           ko: "30개를 지나칩니다. 인덱스에 5030 이하인 줄이 없으므로 파일의 처음인 5000부터 훑습니다."
-          en: "It scans past 30. No entry is at or below 5030, so it starts at the beginning of the file, with 5000."
+          en: "It scans past 30 records. No entry is at or below 5030, so it starts at the beginning of the file, at 5000."
       - text: "5119"
         why:
           ko: "5080의 위치에서 시작해 39개를 지나칩니다. 5120이 바로 옆이지만, 거꾸로 훑지는 않습니다."
-          en: "It starts where 5080 is and scans past 39. 5120 is next to it, but nothing is scanned backwards."
+          en: "It starts at the position of 5080 and scans past 39 records. The entry for 5120 is closer, but the broker never scans backwards."
     source: https://kafka.apache.org/43/implementation/log/#reads
 
   - id: four-times-too-large
@@ -305,8 +305,7 @@ questions:
         baseOffset: 198 lastOffset: 198 count: 1 ... position: 12050 ... size: 88 ... compresscodec: none
         ```
       en: |
-        A server collects readings of thermostats and writes them to Kafka, 200 values of 20 bytes a second. They take more than four times the disk that was planned,
-        so somebody looks into the log. Which change saves the most?
+        A server collects thermostat readings and writes 200 of them per second to Kafka, each 20 bytes long. They use more than four times the planned disk space, so you inspect the log. Which change would save the most space?
 
         ```text
         $ kafka-dump-log.sh \
@@ -318,29 +317,29 @@ questions:
     choices:
       - text:
           ko: "토픽의 `segment.bytes`를 늘려 파일 수를 줄입니다."
-          en: "Raise the topic's `segment.bytes`, for fewer files."
+          en: "Raise the topic's `segment.bytes` so that there are fewer files."
         why:
           ko: "파일이 몇 개든 레코드마다 88바이트를 쓰는 것은 같습니다."
           en: "Each record takes 88 bytes, however many files there are."
       - text:
           ko: "프로듀서의 `linger.ms`를 늘려 레코드를 모아 보냅니다."
-          en: "Raise the producers' `linger.ms`, so that records are sent together."
+          en: "Raise the producer's `linger.ms` so that records are sent together."
         correct: true
         why:
           ko: "`count: 1`은 레코드마다 배치를 따로 만들었다는 뜻입니다. 배치 헤더만 61바이트이므로, 여럿이 한 배치를 쓰면 크게 줄어듭니다."
-          en: "`count: 1` means a batch for every single record. The header of a batch alone is 61 bytes, so sharing one saves a lot."
+          en: "`count: 1` means that every record has its own batch. The batch header alone is 61 bytes, so sharing it among many records saves a lot."
       - text:
           ko: "토픽의 `index.interval.bytes`를 늘려 인덱스에 적는 줄을 줄입니다."
-          en: "Raise the topic's `index.interval.bytes`, so that the index has fewer lines."
+          en: "Raise the topic's `index.interval.bytes` so that the index has fewer entries."
         why:
           ko: "인덱스는 약 4 KB마다 8바이트뿐입니다. 큰 것은 `.log`입니다."
-          en: "The index only takes 8 bytes for about every 4 KB. It is the `.log` that is large."
+          en: "The index uses only 8 bytes for roughly every 4 KB. It is the `.log` file that is large."
       - text:
           ko: "토픽의 파티션을 줄여 폴더마다 붙는 파일을 없앱니다."
-          en: "Have fewer partitions, as each folder brings files of its own."
+          en: "Reduce the partition count, since each directory has its own set of files."
         why:
           ko: "파티션 수는 줄일 수 없고, 폴더에 딸린 파일은 레코드에 비하면 아주 작습니다."
-          en: "Partitions cannot be taken away, and those files are tiny beside the records."
+          en: "You cannot reduce the partition count, and those files are tiny compared with the records."
     source: https://kafka.apache.org/43/implementation/message-format/#record-batch
 
   - id: what-each-file-is-for
@@ -349,28 +348,28 @@ questions:
     objective: indexes
     ask:
       ko: "파티션 폴더에 있는 파일과 그 쓰임을 연결하세요."
-      en: "Match the files in a partition's folder with what they are for."
+      en: "Match each file in a partition's directory to its purpose."
     pairs:
       - left: "`00000000000000001024.log`"
         right: { ko: "레코드 자체를 저장한다", en: "Holds the records themselves" }
         why:
           ko: "로그라는 이름이지만 실행 기록이 아니라 데이터입니다."
-          en: "It is called a log, but it is the data, not a report of what the program did."
+          en: "Despite the name, this file holds the data itself, not application log messages."
       - left: "`00000000000000001024.index`"
-        right: { ko: "오프셋으로 파일 안의 위치를 찾는다", en: "Leads from an offset to a place in the file" }
+        right: { ko: "오프셋으로 파일 안의 위치를 찾는다", en: "Maps an offset to a position in the file" }
         why:
           ko: "컨슈머가 어느 오프셋부터 읽겠다고 할 때 씁니다."
-          en: "It is used when a consumer asks for records from some offset."
+          en: "It is used when a consumer requests records from a given offset."
       - left: "`00000000000000001024.timeindex`"
-        right: { ko: "시각으로 오프셋을 찾는다", en: "Leads from a time to an offset" }
+        right: { ko: "시각으로 오프셋을 찾는다", en: "Maps a timestamp to an offset" }
         why:
           ko: "\"어제 9시부터\"처럼 시각으로 되돌아갈 때 씁니다."
-          en: "It is used to go back to a time, such as nine o'clock yesterday."
+          en: "It is used to rewind to a point in time, such as nine o'clock yesterday."
       - left: "`partition.metadata`"
-        right: { ko: "이 폴더가 어느 토픽의 것인지 적어 둔다", en: "Says to which topic the folder belongs" }
+        right: { ko: "이 폴더가 어느 토픽의 것인지 적어 둔다", en: "Identifies the topic that the directory belongs to" }
         why:
           ko: "토픽 ID가 들어 있어, 이름이 같은 토픽을 지우고 다시 만들어도 구별합니다."
-          en: "It has the topic's id, which tells a topic from an earlier one of the same name."
+          en: "It contains the topic ID, which distinguishes the topic from an earlier one with the same name."
     extra:
       - { ko: "컨슈머 그룹이 커밋한 오프셋을 저장한다", en: "Holds the offsets that consumer groups have committed" }
     source: https://kafka.apache.org/43/implementation/log/
@@ -381,15 +380,15 @@ questions:
     objective: folders
     ask:
       ko: "`log.dirs`에 디스크 두 개를 적으면, 파티션 하나의 레코드가 두 디스크에 절반씩 저장됩니다."
-      en: "With two disks in `log.dirs`, the records of a partition are stored half on one and half on the other."
+      en: "With two disks in `log.dirs`, each partition's records are split evenly between the two."
     answer: false
     why:
       "true":
         ko: "나뉘는 단위는 파티션입니다. 파티션 하나는 폴더 하나이고, 그 폴더는 한 디스크에 통째로 있습니다."
-        en: "Partitions are what is shared out. Each has one folder, which is on one disk as a whole."
+        en: "Data is distributed by partition. Each partition is one directory, which sits entirely on one disk."
       "false":
         ko: "파티션의 폴더는 한 디스크에 통째로 있습니다. 그래서 한 파티션이 디스크 하나보다 커질 수는 없습니다."
-        en: "A partition's folder is on one disk as a whole, so it cannot outgrow that disk."
+        en: "A partition's directory sits entirely on one disk, so a partition cannot grow larger than that disk."
     source: https://kafka.apache.org/43/operations/hardware-and-os/#disks-and-filesystem
 
   - id: two-data-disks
@@ -402,18 +401,18 @@ questions:
         새 브로커에 디스크 두 개를 `/data1`과 `/data2`에 마운트했습니다. Kafka가 두 디스크의 `kafka` 폴더에 파티션을 나누어 저장하도록
         `server.properties`에 넣을 한 줄을 작성하세요.
       en: |
-        A new broker has two disks, mounted at `/data1` and `/data2`. Write the line of `server.properties` that makes Kafka spread partitions over the folder `kafka` on both.
+        A new broker has two disks, mounted at `/data1` and `/data2`. Write the `server.properties` line that makes Kafka spread partitions across the `kafka` directory on each disk.
     answers:
       - log.dirs=/data1/kafka,/data2/kafka
     mistakes:
       - when: { key: log.dirs, value: "/data1,/data2" }
         why:
           ko: "마운트한 위치가 아니라 그 아래의 `kafka` 폴더를 적어야 합니다."
-          en: "That is where the disks are mounted. Name the folder `kafka` on each."
+          en: "Those are the mount points. Specify the `kafka` directory on each disk."
       - when: { key: log.dirs, value: "/data2/kafka" }
         why:
           ko: "같은 설정을 두 줄에 쓰면 마지막 줄만 남습니다. 한 줄에 쉼표로 이어 적으세요."
-          en: "Of two lines with the same key only the last counts. Put both on one line, with a comma."
+          en: "If a key appears on two lines, only the last one counts. Put both paths on one line, separated by a comma."
     accept:
       - "log.dirs = /data1/kafka, /data2/kafka"
       - "log.dirs=/data2/kafka,/data1/kafka"
@@ -426,7 +425,7 @@ questions:
     solution:
       text:
         ko: "`log.dirs` 한 줄에 두 폴더의 전체 경로를 쉼표로 이어 적습니다. 같은 키를 두 줄로 쓰면 마지막 줄만 적용됩니다."
-        en: "Put the full paths of both folders on one `log.dirs` line, separated by a comma. If the key appears on two lines, only the last one counts."
+        en: "Put the full paths of both directories on one `log.dirs` line, separated by a comma. If the key appears on two lines, only the last one counts."
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_log.dirs
 
   - id: one-disk-fills-up
@@ -442,7 +441,7 @@ questions:
         /disk2/kafka   users-0 (2 GB)      coupons-0 (1 GB)
         ```
       en: |
-        These are the two disks of one broker. They are the same size, but only one of them is filling up. How did that come about?
+        One broker's two disks are the same size, but only one of them is filling up. Why?
 
         ```text
         /disk1/kafka   videos-0 (870 GB)   users-1 (2 GB)
@@ -454,26 +453,26 @@ questions:
           en: "The first disk in `log.dirs` has to be full before the next is used."
         why:
           ko: "두 디스크에 이미 파티션이 둘씩 있습니다. 처음부터 번갈아 쓰입니다."
-          en: "Both have two partitions already: they are used in turn from the beginning."
+          en: "Each disk already has two partitions. The broker uses both disks from the start."
       - text:
           ko: "리더는 첫 번째 디스크에, 팔로워는 두 번째 디스크에 놓입니다."
           en: "Leaders go to the first disk, and followers to the second."
         why:
           ko: "디스크를 고를 때 역할은 따지지 않습니다. 역할은 언제든 바뀔 수 있습니다."
-          en: "Which disk is used has nothing to do with leading, which can change at any time."
+          en: "The choice of disk has nothing to do with leadership, which can change at any time."
       - text:
           ko: "파티션의 수를 맞추어 나누었을 뿐, 크기는 따지지 않았습니다."
-          en: "Partitions were shared out by number, and their size was not considered."
+          en: "Partitions were spread by count, with no regard to how large they are."
         correct: true
         why:
           ko: "디스크마다 파티션이 2개씩이라 브로커에게는 고른 상태입니다. `videos`의 파티션을 늘리거나, 큰 파티션을 다른 디스크로 재할당해 풉니다."
-          en: "Two on each disk is even, as a broker sees it. Give `videos` more partitions, or reassign some to other disks."
+          en: "With two partitions on each disk, the broker considers them balanced. Give `videos` more partitions, or reassign some partitions to other disks."
       - text:
           ko: "두 번째 디스크에 문제가 생겨 새 레코드가 첫 번째에만 쌓입니다."
           en: "Something is wrong with the second disk, so new records go to the first."
         why:
           ko: "레코드는 파티션이 있는 디스크에만 쓰입니다. 다른 디스크가 대신 받지 않습니다."
-          en: "Records go to the disk where their partition is. No other disk stands in for it."
+          en: "Records are always written to the disk that holds their partition. Another disk never takes them instead."
     source: https://kafka.apache.org/43/operations/hardware-and-os/#disks-and-filesystem
 
   - id: move-to-a-bigger-disk
@@ -484,15 +483,15 @@ questions:
       ko: |
         디스크를 바꾸려고 브로커를 정상 종료했습니다. 데이터 폴더를 통째로 새 디스크에 복사하고 `log.dirs`를 새 경로로 고쳐 시작하면, 브로커는 예전 레코드를 그대로 갖고 있습니다.
       en: |
-        A broker was stopped to get another disk. Its data folder is copied to the new disk as a whole, and `log.dirs` is changed to the new path. When it starts, the broker still has its old records.
+        You shut a broker down cleanly to replace its disk, copy its entire data directory to the new disk, and point `log.dirs` at the new path. When it starts, the broker still has its old records.
     answer: true
     why:
       "true":
         ko: "파티션은 평범한 폴더와 파일입니다. 브로커의 번호와 폴더의 ID를 담은 `meta.properties`도 함께 옮겨졌으므로 같은 브로커로 이어집니다."
-        en: "Partitions are plain folders and files. With `meta.properties`, which has the broker's number and the folder's id, it carries on as the same broker."
+        en: "Partitions are ordinary directories and files. `meta.properties`, which holds the node ID and the directory ID, was copied too, so it carries on as the same broker."
       "false":
         ko: "경로가 바뀌어도 폴더의 내용이 같으면 됩니다. 파티션의 파일과 `meta.properties`가 모두 있으므로 복제부터 다시 할 필요가 없습니다."
-        en: "The path does not matter as long as the content is the same. All partitions and `meta.properties` are there, so nothing has to be copied from other brokers."
+        en: "The path does not matter as long as the contents are the same. All partitions and `meta.properties` are there, so nothing has to be copied from other brokers."
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_log.dirs
 
   - id: size-of-a-topic
@@ -506,7 +505,7 @@ questions:
         `{topic}` 토픽이 `localhost:9092` 클러스터의 브로커마다 디스크를 얼마나 쓰는지 알고 싶습니다.
         **이 토픽만** 조회하는 명령을 작성하세요.
       en: |
-        How much disk does topic `{topic}` use on each broker of the cluster at `localhost:9092`? Write the command that looks at **this topic only**.
+        How much disk space does topic `{topic}` use on each broker in the cluster at `localhost:9092`? Write the command that reports on **this topic only**.
     answers:
       - kafka-log-dirs.sh --bootstrap-server localhost:9092 --describe --topic-list {topic}
     optional: [ --command-config, --broker-list ]
@@ -514,11 +513,11 @@ questions:
       - when: { tool: kafka-topics.sh }
         why:
           ko: "`kafka-topics.sh`는 파티션이 놓인 브로커를 보여 주지만 크기는 알려 주지 않습니다."
-          en: "`kafka-topics.sh` shows on which brokers partitions are, but not how large they are."
+          en: "`kafka-topics.sh` shows which brokers hold the partitions, but not how large they are."
       - when: { has: [ --topic ] }
         why:
           ko: "이 도구에서는 `--topic-list`로 토픽을 고릅니다."
-          en: "With this tool, `--topic-list` names the topics."
+          en: "This tool selects topics with `--topic-list`."
       - when: { lacks: [ --topic-list ] }
         credit: 0.5
         why:
@@ -533,7 +532,7 @@ questions:
     solution:
       text:
         ko: "디스크 사용량은 `kafka-log-dirs.sh --describe`가 브로커와 폴더별로 보여 줍니다. 이 도구에서 토픽을 고르는 옵션은 `--topic-list {topic}`입니다."
-        en: "`kafka-log-dirs.sh --describe` reports disk usage by broker and folder. In this tool, topics are selected with `--topic-list {topic}`."
+        en: "`kafka-log-dirs.sh --describe` reports disk usage by broker and directory. In this tool, topics are selected with `--topic-list {topic}`."
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/
 
   - id: who-is-behind
@@ -551,7 +550,7 @@ questions:
         broker 2  /disk2/kafka  sensors-0  size 2414556  offsetLag 0
         ```
       en: |
-        This is what `kafka-log-dirs.sh` shows of a topic with replication factor 2, put into lines. No records have been deleted yet. Fill in the blanks.
+        This is the reformatted output of `kafka-log-dirs.sh` for a topic with replication factor 2. No records have been deleted yet. Fill in the blanks.
 
         ```text
         broker 1  /disk1/kafka  sensors-0  size 3451676  offsetLag 0
@@ -563,7 +562,7 @@ questions:
       ko: |
         `sensors-0`에서 뒤처진 복제본은 브로커 [[broker]]의 디스크에 있습니다. 브로커 1에서 이 토픽은 모두 약 [[megabytes]] MB를 씁니다. (1 MB = 1,000,000바이트, 소수점 아래 반올림)
       en: |
-        The replica of `sensors-0` that lags is on a disk of broker [[broker]]. On broker 1 the topic uses about [[megabytes]] MB in all. (1 MB = 1,000,000 bytes, rounded to a whole number)
+        The lagging replica of `sensors-0` is on broker [[broker]]. On broker 1, the topic uses about [[megabytes]] MB in total. (1 MB = 1,000,000 bytes, rounded to a whole number)
     blanks:
       broker:
         answer: "2"
@@ -602,7 +601,7 @@ questions:
         3.4M
         ```
       en: |
-        Measured in two ways, a partition's folder differs in size by a factor of seven. What is the reason?
+        Two ways of measuring a partition's directory give sizes that differ by a factor of seven. Why?
 
         ```text
         $ ls -l sensors-0            # the active segment only
@@ -617,27 +616,27 @@ questions:
     choices:
       - text:
           ko: "활성 세그먼트의 인덱스가 아직 쓰지 않은 자리까지 크기로 잡힙니다."
-          en: "The active segment's indexes count space that they have reserved but not used."
+          en: "The active segment's indexes include reserved space that is not used yet."
         correct: true
         why:
           ko: "인덱스는 10 MB로 만들어 두고 채워 갑니다. 세그먼트가 닫히면 쓴 만큼으로 줄어듭니다. 실제 사용량은 3.4 MB입니다."
-          en: "An index is created with 10 MB and then filled. When the segment is closed, it shrinks to what it holds. 3.4 MB is what is really used."
+          en: "An index is preallocated at 10 MB and filled gradually. When the segment is closed, the index is trimmed to its contents. The actual usage is 3.4 MB."
       - text:
           ko: "디스크가 레코드를 압축해 저장하므로, 파일에 적힌 크기보다 실제로는 적게 쓰입니다."
-          en: "The disk compresses the records, so that they take less room than the size of their file says."
+          en: "The disk compresses the records, so they take up less space than the file size suggests."
         why:
           ko: "큰 것은 `.log`가 아니라 인덱스입니다. 압축은 프로듀서가 하고, 그 크기가 `.log`에 그대로 보입니다."
-          en: "It is the indexes that are large, not the `.log`. Producers compress, and the `.log` shows the result."
+          en: "It is the indexes that are large, not the `.log`. Compression is done by producers, and the size of the `.log` already reflects it."
       - text:
           ko: "지워진 세그먼트가 `ls`에는 아직 남아 있습니다."
           en: "Segments that were deleted are still counted in the first figure."
         why:
           ko: "지워질 파일에는 `.deleted`가 붙습니다. 목록의 파일은 모두 쓰이고 있습니다."
-          en: "Files on their way out end in `.deleted`. All of these are in use."
+          en: "Files that are about to be removed end in `.deleted`. All the files listed here are in use."
       - text:
           ko: "다른 브로커에 있는 복제본의 크기까지 더해졌습니다."
           en: "The first figure includes the replicas on other brokers."
         why:
           ko: "`ls`와 `du`는 이 서버의 폴더만 봅니다."
-          en: "Both commands see only this server's folder."
+          en: "Both commands look only at this server's directory."
     source: https://kafka.apache.org/43/configuration/topic-configs/#topicconfigs_segment.index.bytes

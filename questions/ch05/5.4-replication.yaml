@@ -3,19 +3,19 @@ section: "5.4"
 objectives:
   replicas-and-isr:
     ko: "리더, 팔로워, ISR의 뜻과 복제에 드는 저장 공간을 설명할 수 있다."
-    en: "Can explain leader, followers and ISR, and the storage that replication takes."
+    en: "Can explain leaders, followers and the ISR, and how much storage replication needs."
   when-a-write-counts:
     ko: "`acks`와 `min.insync.replicas`에 따라 쓰기가 언제 성공하고 언제 거절되는지 판단할 수 있다."
-    en: "Can tell from `acks` and `min.insync.replicas` when a write succeeds and when it is refused."
+    en: "Can tell from `acks` and `min.insync.replicas` when a write succeeds and when it is rejected."
   read-the-state:
     ko: "`kafka-topics.sh --describe`의 결과에서 복제 상태를 읽을 수 있다."
-    en: "Can read the state of replication from `kafka-topics.sh --describe`."
+    en: "Can read the replication state from the output of `kafka-topics.sh --describe`."
   set-it-up:
     ko: "토픽과 클러스터에 복제 계수와 `min.insync.replicas`를 설정할 수 있다."
     en: "Can set the replication factor and `min.insync.replicas` for a topic and for a cluster."
   taking-over:
     ko: "리더가 꺼진 뒤 다른 복제본이 이어받는 과정을 설명할 수 있다."
-    en: "Can explain how another replica takes over after the leader has died."
+    en: "Can explain how another replica takes over when the leader fails."
 questions:
   - id: leader-and-followers
     kind: single-choice
@@ -25,20 +25,20 @@ questions:
       ko: "복제 계수가 3인 토픽에서 파티션 하나의 복제본 3개는 어떻게 역할을 나누나요?"
       en: "A topic has replication factor 3. How do the 3 replicas of one of its partitions share the work?"
     choices:
-      - text: { ko: "하나가 쓰기와 읽기를 모두 맡고, 나머지는 그것을 복제합니다.", en: "One takes reads and writes, and the others copy from it." }
+      - text: { ko: "하나가 쓰기와 읽기를 모두 맡고, 나머지는 그것을 복제합니다.", en: "One handles reads and writes, and the others copy from it." }
         correct: true
         why:
           ko: "팔로워는 컨슈머처럼 리더에게 fetch 요청을 보내 로그를 복제합니다."
           en: "Followers send fetch requests to the leader, much as consumers do, and copy its log."
-      - text: { ko: "셋이 저마다 쓰기를 받고, 주기적으로 서로의 내용을 비교해 맞춥니다.", en: "All three take writes and reconcile their contents from time to time." }
+      - text: { ko: "셋이 저마다 쓰기를 받고, 주기적으로 서로의 내용을 비교해 맞춥니다.", en: "All three accept writes and periodically reconcile their contents." }
         why:
           ko: "쓰기는 리더만 받습니다. 그래야 모든 복제본의 오프셋이 같아집니다."
-          en: "Only the leader takes writes, which keeps offsets equal on all replicas."
-      - text: { ko: "하나는 쓰기를, 하나는 읽기를 맡고, 하나는 예비로 대기합니다.", en: "One takes writes, one takes reads, and one is a spare." }
+          en: "Only the leader accepts writes, which keeps offsets identical on all replicas."
+      - text: { ko: "하나는 쓰기를, 하나는 읽기를 맡고, 하나는 예비로 대기합니다.", en: "One handles writes, one handles reads, and one is a standby." }
         why:
           ko: "기본 설정에서는 읽기도 리더가 맡습니다. 팔로워는 복제하다가 리더가 되기도 합니다."
-          en: "By default the leader takes reads as well; followers copy and may become leader."
-      - text: { ko: "파티션을 3등분해 나누어 저장하고, 읽을 때 합칩니다.", en: "Each stores a third of the partition, put together when it is read." }
+          en: "By default, the leader handles reads as well. Followers replicate its log and may later become the leader."
+      - text: { ko: "파티션을 3등분해 나누어 저장하고, 읽을 때 합칩니다.", en: "Each stores a third of the partition, which is reassembled on read." }
         why:
           ko: "복제본은 저마다 파티션 전체를 저장합니다."
           en: "Every replica holds the whole partition."
@@ -68,11 +68,11 @@ questions:
       - text: { ko: "브로커 2, 3", en: "Brokers 2 and 3" }
         why:
           ko: "리더도 ISR에 들어가고, 켜져 있어도 오래 뒤처진 팔로워는 빠집니다."
-          en: "The leader counts too, and a follower that is up but has lagged for long does not."
+          en: "The leader counts too, and a follower that is up but has been lagging for too long does not."
       - text: { ko: "브로커 1, 2, 3", en: "Brokers 1, 2 and 3" }
         why:
           ko: "그것은 배정된 복제본 전체, `Replicas` 열에 나오는 목록입니다."
-          en: "Those are all assigned replicas, shown under `Replicas`."
+          en: "Those are all the assigned replicas, as shown under `Replicas`."
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_replica.lag.time.max.ms
 
   - id: failures-while-writing
@@ -89,17 +89,17 @@ questions:
         복제본이 있는 브로커 가운데 어느 것이든 **최대 몇 대**까지 멈추어도 쓰기가 계속되나요?
       en: |
         A producer with `acks=all` writes to a topic with replication factor {rf} and `min.insync.replicas={minisr}`. All replicas are in the ISR.
-        **At most how many** of the brokers with a replica may fail, whichever they are, while writes go on?
+        What is the **maximum number** of brokers hosting a replica that can fail, in any combination, without stopping writes?
     answer: rf - minisr
     mistakes:
       - when: rf - 1
         why:
           ko: "데이터를 **잃지 않고** 버틸 수 있는 수입니다. 쓰기가 계속되려면 ISR이 `min.insync.replicas` 이상이어야 합니다."
-          en: "That is how many may fail without **losing data**. Writes need an ISR of at least `min.insync.replicas`."
+          en: "That is how many can fail without **losing data**. Writes need an ISR of at least `min.insync.replicas`."
       - when: minisr
         why:
           ko: "`min.insync.replicas`는 멈춰도 되는 수가 아니라 **남아 있어야** 하는 수입니다."
-          en: "`min.insync.replicas` is how many must **remain**, not how many may fail."
+          en: "`min.insync.replicas` is how many must **remain**, not how many can fail."
     accept:
       - { given: { rf: 3, minisr: 2 }, text: "1" }
       - { given: { rf: 7, minisr: 3 }, text: "4" }
@@ -123,33 +123,33 @@ questions:
       ko: |
         브로커 3은 전원 공사로 두 시간 동안 꺼져 있다가 방금 켜졌습니다. 쓰기가 많은 토픽의 `Isr`에는 아직 3이 없습니다. 3은 어떻게 ISR로 돌아오나요?
       en: |
-        Broker 3 was off for two hours while its power line was being replaced, and has just started. A topic with many writes does not have 3 in its `Isr` yet. How does it get back there?
+        Broker 3 was down for two hours because of electrical work and has just restarted. A write-heavy topic does not list 3 in its `Isr` yet. How does the broker rejoin the ISR?
     choices:
       - text:
           ko: "밀린 레코드를 리더에서 모두 가져오면 저절로 돌아옵니다."
-          en: "By itself, once it has copied what it missed from the leader."
+          en: "Automatically, once it has fetched what it missed from the leader."
         correct: true
         why:
           ko: "얼마나 걸릴지는 밀린 양에 달려 있습니다. 그동안 다른 브로커를 끄지 않는 것이 좋습니다."
-          en: "How long that takes depends on how much there is. Better not stop another broker meanwhile."
+          en: "How long this takes depends on how far behind it is. Avoid stopping another broker in the meantime."
       - text:
           ko: "30초(`replica.lag.time.max.ms`)가 지나면 얼마나 밀렸든 돌아옵니다."
-          en: "After 30 seconds (`replica.lag.time.max.ms`), however much it still has to copy."
+          en: "After 30 seconds (`replica.lag.time.max.ms`), however far behind it still is."
         why:
           ko: "30초는 뒤처진 복제본을 **빼는** 기준입니다. 돌아오려면 다 따라잡아야 합니다."
-          en: "The 30 seconds are for **leaving** the ISR. To return, a replica has to catch up."
+          en: "The 30 seconds determine when a replica is **removed** from the ISR. To rejoin, it has to catch up."
       - text:
           ko: "관리자가 `kafka-reassign-partitions.sh`로 복제본을 다시 배치해야 합니다."
-          en: "An administrator has to assign its replicas anew with `kafka-reassign-partitions.sh`."
+          en: "An administrator has to reassign its replicas with `kafka-reassign-partitions.sh`."
         why:
           ko: "꺼져 있는 동안에도 `Replicas`에는 남아 있었습니다. 다시 배치할 것이 없습니다."
-          en: "It has been under `Replicas` all the time, so there is nothing to assign."
+          en: "The broker stayed in `Replicas` the whole time, so there is nothing to reassign."
       - text:
           ko: "ISR에 빈자리가 날 때까지 기다립니다."
-          en: "It waits until there is a free place in the ISR."
+          en: "It waits until a slot in the ISR becomes free."
         why:
           ko: "ISR에는 정해진 자리 수가 없습니다. 복제본이 모두 들어가는 것이 정상입니다."
-          en: "The ISR has no fixed number of places. Normally, all replicas are in it."
+          en: "The ISR has no fixed number of slots. Normally, all replicas are in it."
     source: https://kafka.apache.org/43/design/design/#replication
 
   - id: create-replicated-topic
@@ -180,7 +180,7 @@ questions:
       - when: { value: { --replication-factor: "2" } }
         why:
           ko: "`min.insync.replicas`와 복제 계수를 바꾸어 적었는지 확인하세요."
-          en: "Check whether `min.insync.replicas` and the replication factor have changed places."
+          en: "Check whether you have swapped `min.insync.replicas` and the replication factor."
     accept:
       - { given: { p: 6 }, text: "kafka-topics.sh --create --topic payments --replication-factor 3 --partitions 6 --config min.insync.replicas=2 --bootstrap-server localhost:9092" }
       - { given: { p: 3 }, text: "bin/kafka-topics.sh --bootstrap-server=b1:9092 --create --topic=payments --partitions=3 --replication-factor=3 --config=min.insync.replicas=2" }
@@ -208,7 +208,7 @@ questions:
             Partition: 0  Leader: 2  Replicas: 2,3,1  Isr: 2,1
         ```
       en: |
-        This describes a topic. Fill in the blanks.
+        This is the output of describing a topic. Fill in the blanks.
 
         ```text
         Topic: payments  PartitionCount: 1  ReplicationFactor: 3
@@ -220,8 +220,8 @@ questions:
         프로듀서는 브로커 [[leader]]에 씁니다. 리더를 따라가지 못하는 복제본은 브로커 [[behind]]에 있습니다.
         지금 `acks=all` 쓰기는 [[write]].
       en: |
-        Producers write to broker [[leader]]. The replica that does not keep up is on broker [[behind]].
-        As things are, a write with `acks=all` [[write]].
+        Producers write to broker [[leader]]. The replica that is not keeping up is on broker [[behind]].
+        In this state, a write with `acks=all` [[write]].
     blanks:
       leader:
         answer: "2"
@@ -236,7 +236,7 @@ questions:
       write:
         choices:
           - { ko: "성공합니다", en: "succeeds" }
-          - { ko: "거절됩니다", en: "is refused" }
+          - { ko: "거절됩니다", en: "is rejected" }
         answer: { ko: "성공합니다", en: "succeeds" }
         why:
           ko: "ISR이 2개이므로 `min.insync.replicas=2`를 만족합니다."
@@ -270,7 +270,7 @@ questions:
       - when: { has: [ --list ] }
         why:
           ko: "`--list`는 토픽 이름만 보여 줍니다."
-          en: "`--list` shows only names."
+          en: "`--list` shows only topic names."
     accept:
       - bin/kafka-topics.sh --describe --under-replicated-partitions --bootstrap-server localhost:9092
     reject:
@@ -292,26 +292,26 @@ questions:
         `acks=1` 프로듀서가 성공 응답을 받은 직후 리더 브로커가 꺼졌습니다. 복제 계수는 3이고 팔로워는 둘 다 ISR에 있었습니다.
         새 리더에서 그 레코드를 찾을 수 없습니다. 이유는 무엇인가요?
       en: |
-        Right after a producer with `acks=1` was told that its write had succeeded, the broker with the leader died. The replication factor is 3 and both followers were in the ISR.
+        A producer with `acks=1` receives a successful acknowledgement, and the leader's broker fails immediately afterwards. The replication factor is 3, and both followers were in the ISR.
         The new leader does not have the record. Why?
     choices:
-      - text: { ko: "팔로워가 복제하기 전에 리더가 응답했기 때문입니다.", en: "The leader answered before any follower had copied it." }
+      - text: { ko: "팔로워가 복제하기 전에 리더가 응답했기 때문입니다.", en: "The leader responded before any follower had copied it." }
         correct: true
         why:
           ko: "`acks=1`은 리더의 기록만 기다립니다. 잃으면 안 되는 데이터에는 `acks=all`(3.0부터 기본값)과 `min.insync.replicas=2`를 함께 씁니다."
-          en: "`acks=1` waits for the leader only. What must not be lost takes `acks=all` (the default since 3.0) and `min.insync.replicas=2`."
-      - text: { ko: "ISR이 아닌 복제본이 리더로 뽑혀 데이터를 잃었기 때문입니다.", en: "A replica outside the ISR was made leader, and it lacks the record." }
+          en: "`acks=1` waits only for the leader. For data that must not be lost, use `acks=all` (the default since 3.0) with `min.insync.replicas=2`."
+      - text: { ko: "ISR이 아닌 복제본이 리더로 뽑혀 데이터를 잃었기 때문입니다.", en: "A replica outside the ISR was elected leader, and it lacks the record." }
         why:
           ko: "두 팔로워 모두 ISR에 있었습니다. ISR에 있어도 방금 쓴 레코드는 아직 복제하지 않았을 수 있습니다."
-          en: "Both followers were in the ISR; even so they may not yet have had the newest record."
+          en: "Both followers were in the ISR. Even an in-sync follower may not have fetched the newest record yet."
       - text: { ko: "새 리더가 로그를 비우고 시작하기 때문입니다.", en: "A new leader starts with an empty log." }
         why:
           ko: "새 리더는 자신이 복제해 둔 로그를 그대로 이어서 사용합니다."
-          en: "A new leader goes on with the log that it has copied."
+          en: "A new leader continues with the log that it has already replicated."
       - text: { ko: "컨슈머가 아직 커밋하지 않은 레코드는 새 리더가 지우고 시작하기 때문입니다.", en: "A new leader starts without the records that no consumer has committed." }
         why:
           ko: "컨슈머의 커밋은 레코드의 저장과 관계가 없습니다."
-          en: "Consumers' commits have nothing to do with storing records."
+          en: "Consumer commits have nothing to do with how records are stored."
     source: https://kafka.apache.org/43/configuration/producer-configs/#producerconfigs_acks
 
   - id: how-far-consumers-read
@@ -339,7 +339,7 @@ questions:
             to: {behind}
         ```
       en: |
-        This partition holds the log of an airport's security gates. Each broker has this much of it, and the `Isr` is `1,2`.
+        This partition holds events from an airport's security checkpoints. The figure shows how much of it each broker has, and the `Isr` is `1,2`.
         What is the **offset of the last record** that consumers can read at the moment?
 
         ```figure
@@ -358,11 +358,11 @@ questions:
       - when: end
         why:
           ko: "리더에만 있는 레코드는 아직 커밋되지 않아 컨슈머에게 보이지 않습니다."
-          en: "What only the leader has is not committed yet, so consumers do not get it."
+          en: "Records that only the leader has are not committed yet, so consumers cannot see them."
       - when: behind
         why:
           ko: "브로커 3은 ISR에 없으므로 기다리지 않습니다."
-          en: "Broker 3 is not in the ISR, so nobody waits for it."
+          en: "Broker 3 is not in the ISR, so the leader does not wait for it."
       - when: copied + 1
         why:
           ko: "하이 워터마크의 값입니다. 컨슈머는 그 **앞**의 레코드까지 읽습니다."
@@ -379,7 +379,7 @@ questions:
         ko: "컨슈머는 **ISR의 모든 복제본**이 가진 레코드까지만 읽습니다. 브로커 3은 ISR에 없으므로 세지 않습니다."
         en: "Consumers can read only records that **every replica in the ISR** has. Broker 3 is not in the ISR and does not count."
       steps:
-        - say: { ko: "브로커 1과 2의 마지막 오프셋 중 작은 쪽", en: "The smaller last offset of brokers 1 and 2" }
+        - say: { ko: "브로커 1과 2의 마지막 오프셋 중 작은 쪽", en: "The lower of the last offsets on brokers 1 and 2" }
           value: min(end, copied)
     source: https://kafka.apache.org/43/design/design/#replication
 
@@ -392,8 +392,8 @@ questions:
         브로커 1, 2, 3에 파티션이 3개, 복제 계수가 2인 토픽을 배치합니다. 첫 번째가 리더입니다.
         **리더도 복제본도** 한 브로커에 몰리지 않게 나누어 보세요. 답은 여러 가지입니다.
       en: |
-        Place a topic with 3 partitions and replication factor 2 on brokers 1, 2 and 3. The first of each row is the leader.
-        Neither **leaders nor replicas** may crowd on one broker. There is more than one right answer.
+        Place a topic with 3 partitions and replication factor 2 on brokers 1, 2 and 3. The first broker in each row is the leader.
+        Spread **both the leaders and the replicas** evenly across the brokers. There is more than one right answer.
     of: replicas
     each: 2
     items: [ payments-0, payments-1, payments-2 ]
@@ -401,7 +401,7 @@ questions:
     rule: balanced
     why:
       ko: "브로커마다 리더 1개, 복제본은 모두 2개씩 두면 고르게 나뉩니다. 한 파티션의 복제본은 서로 다른 브로커에 있어야 합니다."
-      en: "One leader and two replicas on each broker is even. Replicas of one partition are on different brokers."
+      en: "In a balanced layout, each broker holds two replicas, one of which is a leader. The replicas of a partition must be on different brokers."
     source: https://kafka.apache.org/43/design/design/#replication
 
   - id: replication-terms
@@ -410,28 +410,28 @@ questions:
     objective: replicas-and-isr
     ask:
       ko: "복제와 관련된 용어와 뜻을 연결하세요."
-      en: "Match the terms of replication."
+      en: "Match each replication term to its meaning."
     pairs:
       - left: { ko: "리더", en: "Leader" }
-        right: { ko: "파티션의 쓰기를 받는 복제본", en: "The replica that takes the partition's writes" }
+        right: { ko: "파티션의 쓰기를 받는 복제본", en: "The replica that accepts the partition's writes" }
         why:
           ko: "파티션마다 리더는 한 번에 하나입니다."
           en: "A partition has one leader at a time."
       - left: "ISR"
-        right: { ko: "리더를 따라잡고 있는 복제본의 목록", en: "The replicas that keep up with the leader" }
+        right: { ko: "리더를 따라잡고 있는 복제본의 목록", en: "The replicas that are keeping up with the leader" }
         why:
           ko: "리더가 멈추면 여기에서 새 리더를 뽑습니다."
-          en: "A new leader is chosen from it."
+          en: "If the leader fails, the new one is elected from this set."
       - left: "high watermark"
-        right: { ko: "컨슈머가 읽을 수 있는 범위의 끝", en: "How far consumers may read" }
+        right: { ko: "컨슈머가 읽을 수 있는 범위의 끝", en: "How far consumers can read" }
         why:
           ko: "ISR에 모두 복제된 곳까지만 컨슈머에게 보입니다."
-          en: "Consumers see what all in-sync replicas have."
+          en: "Consumers see only the records that all in-sync replicas have."
       - left: "`min.insync.replicas`"
         right: { ko: "`acks=all` 쓰기에 필요한 최소 ISR 수", en: "The smallest ISR that accepts a write with `acks=all`" }
         why:
           ko: "ISR이 이보다 적으면 쓰기를 거절합니다."
-          en: "With a smaller ISR the write is refused."
+          en: "With a smaller ISR the write is rejected."
     extra:
       - { ko: "레코드를 보관하는 기간", en: "How long records are kept" }
     source: https://kafka.apache.org/43/design/design/#replication
@@ -459,16 +459,16 @@ questions:
         Replicas: 1,3,2,4  Isr: 4,2,3
         ```
 
-        The brokers that lead this partition break down one after the other and do not come back. Where several replicas could lead, the controller takes the one that comes first under `Replicas`. Put the brokers in the order in which they lead, **beginning with the present leader**. The last one only leads because an administrator forces it to.
+        Each broker that leads this partition fails in turn and does not come back. When several replicas are eligible, the controller picks the one listed first under `Replicas`. Put the brokers in the order in which they become leader, **starting with the current leader**. The last one becomes leader only because an administrator forces the election.
     items:
       - text: { ko: "브로커 2", en: "broker 2" }
         why:
           ko: "지금 리더입니다. `Replicas`에서 앞서지 않아도 일하는 동안에는 그대로입니다."
-          en: "It leads now, and goes on as long as it works, although others come before it."
+          en: "It is the current leader and remains so while it is healthy, even though other brokers are listed before it."
       - text: { ko: "브로커 3", en: "broker 3" }
         why:
           ko: "ISR에 남은 3과 4 가운데 `Replicas`에서 앞섭니다."
-          en: "Of 3 and 4, which are left in the ISR, it comes first under `Replicas`."
+          en: "Brokers 3 and 4 remain in the ISR, and 3 comes first under `Replicas`."
       - text: { ko: "브로커 4", en: "broker 4" }
         why:
           ko: "ISR에 마지막으로 남은 복제본입니다."
@@ -476,7 +476,7 @@ questions:
       - text: { ko: "브로커 1", en: "broker 1" }
         why:
           ko: "ISR에 없으므로 컨트롤러가 스스로 고르지 않습니다. 억지로 리더로 만들면 따라잡지 못한 레코드를 잃습니다."
-          en: "It is not in the ISR, so the controller does not choose it by itself. Once it is forced to lead, the records that it lacks are lost."
+          en: "It is not in the ISR, so the controller does not elect it automatically. If it is forced to lead, the records that it had not replicated are lost."
     source: https://kafka.apache.org/43/design/design/#replication
 
   - id: unclean-election
@@ -487,7 +487,7 @@ questions:
       ko: |
         기본 설정에서 ISR의 복제본이 모두 꺼졌다면, Kafka는 데이터가 뒤처져 있던 팔로워를 리더로 뽑아 곧바로 서비스를 이어 갑니다.
       en: |
-        With default settings, when all replicas of the ISR are down, Kafka elects a follower that had fallen behind as the new leader and goes on at once.
+        With the default settings, if all in-sync replicas are down, Kafka elects a lagging follower as the new leader and resumes service immediately.
     answer: false
     why:
       "true":
@@ -495,7 +495,7 @@ questions:
         en: "`unclean.leader.election.enable` is `false` by default: rather than lose data, the partition waits for a safe replica."
       "false":
         ko: "가용성보다 데이터를 지키는 쪽이 기본입니다. 안전한 복제본이 돌아올 때까지 이 파티션은 읽고 쓸 수 없습니다."
-        en: "By default data comes before availability: until a safe replica is back, the partition can be neither read nor written."
+        en: "By default, durability takes priority over availability: the partition cannot be read or written until a safe replica is back."
     source: https://kafka.apache.org/43/design/design/#replication
 
   - id: more-replicas-than-brokers
@@ -504,25 +504,25 @@ questions:
     objective: set-it-up
     ask:
       ko: "브로커가 3대인 클러스터에서 복제 계수를 4로 하여 토픽을 만들려고 하면 어떻게 되나요?"
-      en: "A cluster has 3 brokers. What happens when a topic is created with replication factor 4?"
+      en: "A cluster has 3 brokers. What happens if you try to create a topic with replication factor 4?"
     choices:
-      - text: { ko: "오류로 거절되고 토픽은 만들어지지 않습니다.", en: "It is refused, and no topic is created." }
+      - text: { ko: "오류로 거절되고 토픽은 만들어지지 않습니다.", en: "It is rejected, and no topic is created." }
         correct: true
         why:
           ko: "`InvalidReplicationFactorException`이 발생합니다. 같은 파티션의 복제본은 서로 다른 브로커에 있어야 하므로 브로커 수를 넘을 수 없습니다."
-          en: "The error is `InvalidReplicationFactorException`: replicas of a partition are on different brokers, so there cannot be more of them than brokers."
+          en: "The error is `InvalidReplicationFactorException`: a partition's replicas must be on different brokers, so there cannot be more replicas than brokers."
       - text: { ko: "복제 계수가 3으로 자동 조정되어 만들어집니다.", en: "It is created with the factor lowered to 3." }
         why:
           ko: "요청한 내구성을 몰래 낮추지 않습니다. 오류로 알려 줍니다."
-          en: "Kafka never silently lowers the durability that was asked for."
+          en: "Kafka never silently lowers the durability that you asked for."
       - text: { ko: "한 브로커가 복제본 두 개를 맡아 만들어집니다.", en: "It is created with two replicas on one broker." }
         why:
           ko: "한 브로커에 같은 파티션을 두 벌 두어도 브로커 장애에 도움이 되지 않으므로 허용하지 않습니다."
           en: "Two copies on one broker are no help when it fails, so that is not allowed."
-      - text: { ko: "만들어지고, 네 번째 브로커가 추가되면 복제됩니다.", en: "It is created, and copied once a fourth broker is there." }
+      - text: { ko: "만들어지고, 네 번째 브로커가 추가되면 복제됩니다.", en: "It is created, and replicated once a fourth broker is added." }
         why:
           ko: "토픽을 만드는 순간에 배치할 브로커가 모두 있어야 합니다."
-          en: "All brokers must be there when the topic is created."
+          en: "All the required brokers must exist when the topic is created."
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#adding-and-removing-topics
 
   - id: broker-defaults
@@ -542,15 +542,15 @@ questions:
       - when: { has: replication.factor }
         why:
           ko: "브로커 설정의 이름은 `default.replication.factor`입니다."
-          en: "The broker's setting is called `default.replication.factor`."
+          en: "The broker setting is called `default.replication.factor`."
       - when: { has: offsets.topic.replication.factor }
         why:
           ko: "`offsets.topic.replication.factor`는 `__consumer_offsets` 토픽에만 적용됩니다."
-          en: "`offsets.topic.replication.factor` is only for `__consumer_offsets`."
+          en: "`offsets.topic.replication.factor` applies only to `__consumer_offsets`."
       - when: { has: min.insync.replicas }
         why:
           ko: "`min.insync.replicas`는 쓰기가 성공하는 조건입니다. 복제본의 수를 정하지 않습니다."
-          en: "`min.insync.replicas` is about when a write succeeds, not about how many replicas there are."
+          en: "`min.insync.replicas` determines when a write succeeds, not how many replicas there are."
     accept:
       - "default.replication.factor = 3"
     reject:
@@ -572,8 +572,7 @@ questions:
         4.3으로 새로 만든 클러스터를 이미 운영하고 있습니다. 값을 따로 정하지 않은 **모든 토픽**에서 `min.insync.replicas`가 2가 되도록
         클러스터 기본값을 바꾸는 명령을 작성하세요. 브로커 주소는 `localhost:9092`입니다.
       en: |
-        A cluster was created with 4.3 and is in service. Write the command that changes its default, so that `min.insync.replicas` is 2 for **all topics**
-        that do not set their own. A broker is at `localhost:9092`.
+        You are running a cluster that was created with 4.3. Write the command that changes the cluster-wide default so that `min.insync.replicas` is 2 for **all topics** that do not override it. The broker is `localhost:9092`.
     answers:
       - kafka-configs.sh --bootstrap-server localhost:9092 --alter --entity-type brokers --entity-default --add-config min.insync.replicas=2
       - kafka-configs.sh --bootstrap-server localhost:9092 --alter --broker-defaults --add-config min.insync.replicas=2
@@ -582,15 +581,15 @@ questions:
       - when: { has: [ --entity-name ] }
         why:
           ko: "이름을 적으면 브로커나 토픽 하나만 바꿉니다. 브로커 하나의 `min.insync.replicas`는 바꿀 수도 없습니다. `--entity-default`를 씁니다."
-          en: "A name stands for one broker or topic, and for one broker this setting cannot be changed at all. Use `--entity-default`."
+          en: "A name targets a single broker or topic, and this setting cannot be changed for a single broker at all. Use `--entity-default`."
       - when: { value: { --entity-type: topics } }
         why:
           ko: "토픽 전체의 기본값은 브로커 쪽 설정입니다. `--entity-type brokers`로 바꿉니다."
-          en: "Defaults for all topics belong to the brokers: `--entity-type brokers`."
+          en: "Defaults for all topics are broker settings, so use `--entity-type brokers`."
       - when: { lacks: [ --alter ] }
         why:
           ko: "바꾸려면 `--alter`가 필요합니다."
-          en: "Changing something takes `--alter`."
+          en: "To change a setting, you need `--alter`."
     accept:
       - bin/kafka-configs.sh --bootstrap-server localhost:9092 --entity-type brokers --entity-default --alter --add-config min.insync.replicas=2
     reject:
@@ -600,7 +599,7 @@ questions:
     solution:
       text:
         ko: "운영 중인 설정은 `kafka-configs.sh --alter`로 바꿉니다. `--entity-type brokers --entity-default`는 클러스터 전체의 기본값을 뜻하고, `--add-config min.insync.replicas=2`가 값을 정합니다. 자기 값이 없는 토픽은 모두 이 값을 따릅니다."
-        en: "Settings of a running cluster are changed with `kafka-configs.sh --alter`. `--entity-type brokers --entity-default` selects the cluster-wide default, and `--add-config min.insync.replicas=2` sets it. Every topic without a value of its own follows it."
+        en: "Settings of a running cluster are changed with `kafka-configs.sh --alter`. `--entity-type brokers --entity-default` selects the cluster-wide default, and `--add-config min.insync.replicas=2` sets it. Every topic that does not override it uses this value."
     source: https://kafka.apache.org/43/operations/eligible-leader-replicas/#tool
 
   - id: changed-the-file-in-vain
@@ -620,8 +619,8 @@ questions:
           DEFAULT_CONFIG:min.insync.replicas=1}
         ```
       en: |
-        A cluster was created with 4.3. `min.insync.replicas=2` was added to `server.properties` on all brokers, and they were restarted, but topics still use 1.
-        This is what broker 1 says of its settings. Why?
+        On a cluster created with 4.3, you add `min.insync.replicas=2` to `server.properties` on every broker and restart them, but topics still use 1.
+        Broker 1 reports the configuration below. Why did the change have no effect?
 
         ```text
         min.insync.replicas=1 sensitive=false
@@ -633,29 +632,29 @@ questions:
     choices:
       - text:
           ko: "브로커가 고친 파일이 아니라 다른 폴더의 설정 파일을 읽었습니다."
-          en: "The broker has read a settings file in another folder, not the one that was changed."
+          en: "The broker read a configuration file in another directory, not the one you changed."
         why:
           ko: "`STATIC_BROKER_CONFIG`가 2입니다. 고친 파일을 제대로 읽었습니다."
-          en: "`STATIC_BROKER_CONFIG` is 2, so it has read the right file."
+          en: "`STATIC_BROKER_CONFIG` is 2, so the broker did read the right file."
       - text:
           ko: "클러스터에 저장된 기본값 1이 파일의 값보다 우선합니다."
-          en: "The default of 1 that is stored in the cluster comes before the file."
+          en: "The default of 1 stored in the cluster takes precedence over the file."
         correct: true
         why:
           ko: "왼쪽에 있는 값이 우선합니다. 4.1부터 새로 만든 클러스터는 처음 시작할 때의 값을 클러스터에 저장하므로, `kafka-configs.sh`로 바꿔야 합니다. 3.x에서는 파일만 고쳐도 됐습니다."
-          en: "The first of the list wins. Clusters created with 4.1 or later store the value of their first start, and `kafka-configs.sh` changes it. Up to 3.x the file was enough."
+          en: "The first entry in the list wins. Clusters created with 4.1 or later store the value from their first startup, so you have to change it with `kafka-configs.sh`. Up to 3.x, editing the file was enough."
       - text:
           ko: "복제 계수가 1인 토픽이 있어 2로 올릴 수 없습니다."
-          en: "A topic with replication factor 1 keeps it from being raised to 2."
+          en: "A topic with replication factor 1 prevents it from being raised to 2."
         why:
           ko: "토픽의 복제 계수는 이 기본값을 바꾸는 데 걸림돌이 되지 않습니다."
-          en: "The replication factor of a topic does not stand in the way of this default."
+          en: "A topic's replication factor does not prevent you from changing this default."
       - text:
           ko: "새 값은 앞으로 만드는 토픽에만 적용됩니다."
-          en: "The new value is only for topics created from now on."
+          en: "The new value applies only to topics created from now on."
         why:
           ko: "기본값을 따르는 토픽에는 이미 있던 것이라도 바로 적용됩니다. 지금은 기본값 자체가 1입니다."
-          en: "Topics that follow the default change with it, old ones too. Here the default itself is still 1."
+          en: "Topics that use the default pick up a change immediately, including existing ones. Here the default itself is still 1."
     source: https://kafka.apache.org/43/operations/eligible-leader-replicas/#tool
 
   - id: slowest-of-the-three
@@ -666,15 +665,15 @@ questions:
       ko: |
         복제 계수 3, `min.insync.replicas=2`이고 복제본 셋이 모두 ISR에 있습니다. `acks=all`로 쓰면 가장 느린 복제본까지 기록한 뒤에야 성공 응답이 옵니다.
       en: |
-        A topic has replication factor 3 and `min.insync.replicas=2`, and all three replicas are in the ISR. With `acks=all`, success comes only when even the slowest of them has the record.
+        A topic has replication factor 3 and `min.insync.replicas=2`, and all three replicas are in the ISR. With `acks=all`, a write is acknowledged only once even the slowest of them has the record.
     answer: true
     why:
       "true":
         ko: "`acks=all`은 **지금 ISR에 있는** 복제본을 모두 기다립니다. `min.insync.replicas`는 ISR이 그보다 작으면 거절한다는 기준일 뿐입니다."
-        en: "`acks=all` waits for everybody who is in the ISR **now**. `min.insync.replicas` only says below which size a write is refused."
+        en: "`acks=all` waits for every replica that is **currently** in the ISR. `min.insync.replicas` only sets the ISR size below which writes are rejected."
       "false":
         ko: "2개만 기다린다고 생각하기 쉽습니다. 하지만 `min.insync.replicas`는 거절하는 기준이고, 응답은 ISR의 셋이 모두 기록해야 나옵니다."
-        en: "It is easy to think that two are enough. But `min.insync.replicas` is for refusing writes; the answer waits for all three of the ISR."
+        en: "It is easy to assume that two are enough. But `min.insync.replicas` is only the threshold for rejecting writes; the acknowledgement waits for all three replicas in the ISR."
     source: https://kafka.apache.org/43/configuration/topic-configs/#topicconfigs_min.insync.replicas
 
   - id: isr-short
@@ -689,7 +688,7 @@ questions:
         INFO [Partition payments-4 broker=21] Shrinking ISR from 23,22,21 to 21,22. Leader: (highWatermark: 5, endOffset: 7).
         ```
       en: |
-        This is from the log of a leader. **Which broker's** replica did not keep up and has left the ISR?
+        This line comes from a leader's log. **Which broker's** replica fell behind and was removed from the ISR?
 
         ```text
         INFO [Partition payments-4 broker=21] Shrinking ISR from 23,22,21 to 21,22. Leader: (highWatermark: 5, endOffset: 7).
@@ -703,7 +702,7 @@ questions:
       - when: [ "21,22", "22,21", "21, 22", "22", "22번", "22번 브로커", "브로커 22", "broker 22" ]
         why:
           ko: "`to` 뒤는 ISR에 **남은** 브로커입니다. 앞의 목록에만 있는 브로커를 찾으세요."
-          en: "What follows `to` is **left** in the ISR. Look for the broker that is only in the first list."
+          en: "The list after `to` shows the brokers that **remain** in the ISR. Look for the broker that appears only in the first list."
     accept: [ "23", "23번 브로커", "Broker 23" ]
     reject: [ "21", "21,22", "4" ]
     solution:
@@ -737,11 +736,11 @@ questions:
       - when: data / brokers
         why:
           ko: "복제 계수를 곱하지 않았습니다. 클러스터 전체에는 데이터의 복제 계수 배가 저장됩니다."
-          en: "The replication factor is missing: the cluster stores that many copies."
+          en: "You left out the replication factor: the cluster stores that many copies."
       - when: data * rf
         why:
           ko: "클러스터 전체의 용량입니다. 브로커 수로 나누세요."
-          en: "That is the whole cluster: divide by the brokers."
+          en: "That is the total for the whole cluster. Divide by the number of brokers."
     accept:
       - { given: { data: 40, rf: 3, brokers: 6 }, text: "20 GB" }
       - { given: { data: 400, rf: 2, brokers: 5 }, text: "160" }
@@ -773,17 +772,17 @@ questions:
         `NotEnoughReplicasException`으로 실패합니다. 데이터 안전을 지키면서 점검 중에도 쓰게 하려면 어떻게 해야 하나요?
       en: |
         A topic has replication factor 3 and `min.insync.replicas=3`. When one broker is down for maintenance all producers with `acks=all`
-        fail with `NotEnoughReplicasException`. What allows writes during maintenance and keeps data safe?
+        fail with `NotEnoughReplicasException`. How can you allow writes during maintenance while keeping the data safe?
     choices:
       - text: { ko: "`min.insync.replicas`를 2로 낮춥니다.", en: "Lower `min.insync.replicas` to 2." }
         correct: true
         why:
           ko: "한 대가 빠져도 두 복제본에 기록되어야 성공하므로, 안전성과 가용성의 균형이 맞습니다."
-          en: "With one broker down a write still needs two replicas: safe and available."
+          en: "With one broker down, a write still needs two replicas, which balances durability and availability."
       - text: { ko: "프로듀서의 `acks`를 1로 낮춥니다.", en: "Lower the producers' `acks` to 1." }
         why:
           ko: "쓰기는 되지만, 리더가 꺼지면 응답을 받은 레코드를 잃을 수 있습니다."
-          en: "Writes work, but records that were acknowledged may be lost with the leader."
+          en: "Writes succeed, but acknowledged records can be lost if the leader fails."
       - text: { ko: "프로듀서의 `retries`를 더 늘립니다.", en: "Raise the producers' `retries`." }
         why:
           ko: "브로커가 돌아올 때까지는 몇 번을 재시도해도 실패합니다."
@@ -791,5 +790,5 @@ questions:
       - text: { ko: "`unclean.leader.election.enable`을 켭니다.", en: "Turn on `unclean.leader.election.enable`." }
         why:
           ko: "리더는 이미 있습니다. 이 설정은 뒤처진 복제본도 리더가 될 수 있게 하여 데이터를 잃을 위험을 키웁니다."
-          en: "There is a leader. This setting lets replicas that lag become leader, which risks data."
+          en: "There is already a leader. This setting lets lagging replicas become leader, which risks data loss."
     source: https://kafka.apache.org/43/configuration/topic-configs/#topicconfigs_min.insync.replicas

@@ -3,16 +3,16 @@ section: "5.5"
 objectives:
   per-partition:
     ko: "리더와 팔로워가 파티션마다 정해진다는 것과 그 이유를 설명할 수 있다."
-    en: "Can explain that leaders and followers are chosen for each partition, and why."
+    en: "Can explain that leaders and followers are assigned per partition, and why."
   who-serves:
     ko: "쓰기와 읽기와 복제 요청을 누가 처리하는지 말할 수 있다."
-    en: "Can say who handles writes, reads and replication."
+    en: "Can say which replica handles writes, reads and replication."
   preferred-leader:
     ko: "선호 리더를 찾고, 리더가 언제 어떻게 돌아오는지 설명할 수 있다."
-    en: "Can find the preferred leader and explain when and how it gets its partition back."
+    en: "Can identify the preferred leader and explain when and how it regains leadership."
   balance-leaders:
     ko: "리더가 한 브로커에 몰린 것을 찾아내고 알맞은 방법으로 풀 수 있다."
-    en: "Can find a broker on which leaders crowd, and choose the right remedy."
+    en: "Can spot leaders that are concentrated on one broker and choose the right fix."
 questions:
   - id: count-the-leaders
     kind: cloze
@@ -32,7 +32,7 @@ questions:
           Partition: 5  Leader: 2  Replicas: 3,2  Isr: 2,3
         ```
       en: |
-        This topic holds the rides of a bicycle rental. Count what broker 2 does in it, and fill in the numbers.
+        This topic holds the rides of a bike-sharing service. Count the roles that broker 2 has, and fill in the numbers.
 
         ```text
         Topic: rides
@@ -45,18 +45,18 @@ questions:
         ```
     text:
       ko: "브로커 2는 파티션 [[leads]]개의 리더이고, [[follows]]개의 팔로워입니다."
-      en: "Broker 2 leads [[leads]] partitions and follows [[follows]]."
+      en: "Broker 2 is the leader for [[leads]] partitions and a follower for [[follows]]."
     blanks:
       leads:
         answer: "3"
         why:
           ko: "`Leader`가 2인 행은 파티션 0, 3, 5입니다. 파티션 5처럼 `Replicas`의 맨 앞이 아니어도 리더일 수 있습니다."
-          en: "`Leader` is 2 in partitions 0, 3 and 5. As in partition 5, a leader need not come first under `Replicas`."
+          en: "`Leader` is 2 for partitions 0, 3 and 5. As partition 5 shows, the leader does not have to be first under `Replicas`."
       follows:
         answer: "2"
         why:
           ko: "`Replicas`에 2가 있지만 `Leader`는 아닌 행은 파티션 1과 4입니다."
-          en: "In partitions 1 and 4 it is among the `Replicas` without being the `Leader`."
+          en: "For partitions 1 and 4, it is listed under `Replicas` but is not the `Leader`."
     accept:
       - { leads: "3", follows: "2" }
       - { leads: "3개", follows: "2개" }
@@ -74,34 +74,34 @@ questions:
         주 서버가 모든 쓰기를 받고 예비 서버는 복제만 하는 데이터베이스를 운영하던 팀이 브로커 3대짜리 Kafka를 받았습니다.
         파티션 12개짜리 토픽에 쓰기가 몰릴 때, 예전 시스템과 무엇이 다를까요?
       en: |
-        A team knows a database in which a primary takes all writes and standbys only copy it. Now it runs Kafka with 3 brokers.
-        When many writes arrive for a topic with 12 partitions, what is different?
+        A team is used to a database in which the primary handles all writes and the standbys only replicate it. It now runs Kafka with 3 brokers.
+        When a topic with 12 partitions is under heavy write load, what is different?
     choices:
       - text:
           ko: "브로커 3대가 모두, 저마다 맡은 파티션의 리더로서 쓰기를 받습니다."
-          en: "All 3 brokers take writes at the same time, each as leader of its own partitions."
+          en: "All 3 brokers accept writes in parallel, each as the leader of its own partitions."
         correct: true
         why:
           ko: "파티션마다 주 서버가 따로 있는 셈입니다. 그래서 예비로 놀고 있는 브로커가 없습니다."
-          en: "It is as if every partition had its own primary, so that no broker stands idle."
+          en: "It is as if every partition had its own primary, so no broker sits idle."
       - text:
           ko: "리더 브로커 한 대가 쓰기를 받다가, 바빠지면 팔로워 브로커에 일부를 넘깁니다."
-          en: "The leading broker takes the writes, and hands some to the following brokers when it is busy."
+          en: "The leader broker accepts the writes and offloads some to the follower brokers when it is busy."
         why:
           ko: "브로커 전체의 리더는 없습니다. 바쁘다고 쓰기를 다른 브로커에 넘기지도 않습니다."
-          en: "No broker leads the others, and none hands writes over because it is busy."
+          en: "There is no cluster-wide leader, and brokers do not offload writes when they are busy."
       - text:
           ko: "팔로워도 쓰기를 받고, 나중에 리더와 내용을 맞춥니다."
-          en: "Followers take writes as well, and sort out the differences with the leader later."
+          en: "Followers accept writes as well, and reconcile them with the leader later."
         why:
           ko: "쓰기는 그 파티션의 리더만 받습니다. 그래야 레코드의 순서가 하나로 정해집니다."
-          en: "Only the leader of a partition takes its writes, which is what gives records one order."
+          en: "Only a partition's leader accepts its writes, which is what gives the records a single order."
       - text:
           ko: "다르지 않습니다. 리더 브로커 한 대만 쓰기를 받습니다."
-          en: "Nothing: one leading broker takes the writes."
+          en: "Nothing: a single leader broker accepts all the writes."
         why:
           ko: "리더는 파티션마다 정해집니다. 파티션 12개의 리더가 세 브로커에 나뉘어 있습니다."
-          en: "Leaders are chosen by partition, and the 12 are spread over the three brokers."
+          en: "Leaders are elected per partition, and the 12 leaders are spread across the three brokers."
     source: https://kafka.apache.org/43/design/design/#replication
 
   - id: all-replicas-on-a-leader
@@ -115,10 +115,10 @@ questions:
     why:
       "true":
         ko: "리더는 파티션마다 따로 정해집니다. 같은 토픽, 같은 브로커라도 파티션이 다르면 역할이 다를 수 있습니다."
-        en: "Each partition has its own leader. On one broker, replicas of different partitions may play different parts."
+        en: "Each partition has its own leader. Replicas of different partitions on the same broker can have different roles."
       "false":
         ko: "`luggage-1`의 리더는 다른 브로커일 수 있습니다. 그러면 브로커 1의 복제본은 팔로워입니다."
-        en: "Another broker may lead `luggage-1`, in which case the replica on broker 1 follows it."
+        en: "Another broker may lead `luggage-1`, in which case the replica on broker 1 is a follower."
     source: https://kafka.apache.org/43/design/design/#replication
 
   - id: what-followers-do
@@ -128,7 +128,7 @@ questions:
     scoring: right-minus-wrong
     ask:
       ko: "항공사의 수하물 추적 토픽이 있는 클러스터입니다. 브로커에는 `broker.rack`과 `replica.selector.class=org.apache.kafka.common.replica.RackAwareReplicaSelector`가 설정되어 있습니다. 팔로워가 하는 일을 모두 고르세요."
-      en: "A topic tracks an airline's luggage. Its brokers have `broker.rack` and `replica.selector.class=org.apache.kafka.common.replica.RackAwareReplicaSelector` in their settings. Pick everything that followers do."
+      en: "A cluster hosts an airline's luggage tracking topic. Its brokers are configured with `broker.rack` and `replica.selector.class=org.apache.kafka.common.replica.RackAwareReplicaSelector`. Select everything that followers do."
     choices:
       - text:
           ko: "리더에게 fetch 요청을 보내 새 레코드를 가져옵니다."
@@ -136,32 +136,32 @@ questions:
         correct: true
         why:
           ko: "리더가 밀어 주는 것이 아니라 팔로워가 당겨 옵니다. 컨슈머와 같은 방식입니다."
-          en: "They pull, as consumers do; the leader does not push."
+          en: "Followers pull, as consumers do; the leader does not push."
       - text:
           ko: "`client.rack`이 자기 랙과 같은 컨슈머의 읽기를 처리합니다."
-          en: "Serve reads of consumers whose `client.rack` is their own rack."
+          en: "Serve reads for consumers whose `client.rack` matches their own rack."
         correct: true
         why:
           ko: "`replica.selector.class` 덕분에 가까운 팔로워가 읽기를 맡습니다. 이 설정이 없으면 리더가 모두 처리합니다."
-          en: "Thanks to `replica.selector.class`, a follower close by serves them. Without it, the leader serves every read."
+          en: "Thanks to `replica.selector.class`, a nearby follower serves these reads. Without it, the leader serves every read."
       - text:
           ko: "프로듀서의 쓰기를 대신 받아 두었다가 리더에게 넘깁니다."
-          en: "Take writes from producers and pass them on to the leader."
+          en: "Accept writes from producers and forward them to the leader."
         why:
           ko: "팔로워에 쓰려고 하면 `NOT_LEADER_OR_FOLLOWER` 오류가 돌아갑니다. 프로듀서가 리더를 다시 찾아야 합니다."
-          en: "A follower answers `NOT_LEADER_OR_FOLLOWER`, and the producer has to find the leader."
+          en: "A follower responds with `NOT_LEADER_OR_FOLLOWER`, and the producer has to find the leader."
       - text:
           ko: "가져온 레코드에 자기 로그의 오프셋을 새로 매겨 저장합니다."
-          en: "Give the records that they copy offsets of their own."
+          en: "Assign their own offsets to the records that they replicate."
         why:
           ko: "오프셋은 리더가 정한 그대로입니다. 그래서 리더가 바뀌어도 컨슈머가 이어 읽을 수 있습니다."
-          en: "Offsets stay as the leader gave them, which is why consumers can go on after a change of leader."
+          en: "Followers keep the offsets that the leader assigned, which is why consumers can resume after a leader change."
       - text:
           ko: "리더가 꺼지면 서로 투표해 새 리더를 뽑습니다."
-          en: "Vote among themselves for a new leader when theirs is gone."
+          en: "Vote among themselves to elect a new leader when the leader fails."
         why:
           ko: "새 리더는 컨트롤러가 정해 알려 줍니다."
-          en: "The controller decides and lets them know."
+          en: "The controller elects the new leader and notifies them."
     source: https://kafka.apache.org/43/design/design/#replication
 
   - id: read-in-the-same-zone
@@ -179,7 +179,7 @@ questions:
         replica.selector.class=org.apache.kafka.common.replica.RackAwareReplicaSelector
         ```
       en: |
-        A cluster spans three availability zones, and traffic between them is expensive. Below are the settings of a broker in `ap-northeast-2a`. The others differ only in `broker.rack`, which is their own zone.
+        A cluster spans three availability zones, and traffic between them is expensive. Below are the settings of a broker in `ap-northeast-2a`. The other brokers differ only in `broker.rack`, which is set to their own zone.
         A consumer runs in `ap-northeast-2c`. Write the one setting that makes it **read from replicas in its own zone**.
 
         ```properties
@@ -192,15 +192,15 @@ questions:
       - when: { has: broker.rack }
         why:
           ko: "`broker.rack`은 브로커의 위치입니다. 컨슈머의 위치는 다른 설정으로 알립니다."
-          en: "`broker.rack` says where a broker is. A consumer has a setting of its own."
+          en: "`broker.rack` specifies a broker's location. Consumers use a different setting for theirs."
       - when: { has: replica.selector.class }
         why:
           ko: "복제본을 고르는 규칙은 브로커에 이미 있습니다. 컨슈머는 자기 위치만 알리면 됩니다."
-          en: "The brokers already have that rule. The consumer only has to say where it is."
+          en: "The brokers already have the replica selector. The consumer only needs to state its location."
       - when: { key: client.rack, value: ap-northeast-2a }
         why:
           ko: "브로커 예시의 영역을 옮겨 적었습니다. 컨슈머가 실행되는 영역을 적어야 합니다."
-          en: "That is the zone of the broker in the example. Write the one in which the consumer runs."
+          en: "That is the zone of the broker in the example. Use the zone in which the consumer runs."
     accept:
       - "client.rack = ap-northeast-2c"
     reject:
@@ -210,7 +210,7 @@ questions:
     solution:
       text:
         ko: "브로커는 컨슈머의 `client.rack`과 `broker.rack`이 같은 복제본을 골라 줍니다. 예시에 나온 브로커의 영역이 아니라 **컨슈머 자신의** 영역을 적어 `client.rack=ap-northeast-2c`로 둡니다."
-        en: "The broker picks a replica whose `broker.rack` equals the consumer's `client.rack`. Name the **consumer's own** zone, not that of the broker shown: `client.rack=ap-northeast-2c`."
+        en: "The broker picks a replica whose `broker.rack` equals the consumer's `client.rack`. Use the **consumer's own** zone, not that of the broker shown: `client.rack=ap-northeast-2c`."
     source: https://kafka.apache.org/43/configuration/consumer-configs/#consumerconfigs_client.rack
 
   - id: nearest-replica
@@ -228,7 +228,7 @@ questions:
         3        zone-c        없음
         ```
       en: |
-        All brokers have `RackAwareReplicaSelector` as their `replica.selector.class`. This is where partition `luggage-0` is. Fill in the blanks.
+        All brokers have `RackAwareReplicaSelector` as their `replica.selector.class`. Partition `luggage-0` is placed as shown. Fill in the blanks.
 
         ```text
         broker   broker.rack   luggage-0
@@ -244,7 +244,7 @@ questions:
         answer: "2"
         why:
           ko: "같은 가용 영역에 따라잡은 팔로워가 있으므로 거기서 읽습니다."
-          en: "There is a follower in its own zone that keeps up, so it reads from that."
+          en: "There is an in-sync follower in the consumer's own zone, so it reads from that follower."
       far:
         answer: "1"
         why:
@@ -266,8 +266,7 @@ questions:
         점검이 끝난 브로커가 모든 ISR에 돌아왔습니다. `localhost:9092` 클러스터의 **모든 토픽**에서
         지금 바로 선호 리더에게 리더를 돌려주는 명령을 작성하세요.
       en: |
-        A broker is back from maintenance, and back in every ISR. Give leadership back to the preferred leaders of
-        **all topics** on the cluster at `localhost:9092`, right now. Write the command.
+        A broker is back from maintenance and has rejoined every ISR. Write the command that immediately returns leadership to the preferred leaders of **all topics** on the cluster at `localhost:9092`.
     answers:
       - kafka-leader-election.sh --bootstrap-server localhost:9092 --election-type preferred --all-topic-partitions
       - kafka-leader-election.sh --bootstrap-server localhost:9092 --election-type PREFERRED --all-topic-partitions
@@ -276,15 +275,15 @@ questions:
       - when: { value: { --election-type: unclean } }
         why:
           ko: "`unclean`은 ISR에 남은 복제본이 없을 때 데이터를 잃을 각오로 쓰는 선출입니다."
-          en: "`unclean` is for partitions with nobody left in the ISR, at the price of losing data."
+          en: "`unclean` is for partitions with no replica left in the ISR, and it can lose data."
       - when: { lacks: [ --election-type ] }
         why:
           ko: "`--election-type`은 꼭 필요합니다. 어떤 선출인지 적어야 합니다."
-          en: "`--election-type` is required: say which kind of election it is."
+          en: "`--election-type` is required: you have to specify the type of election."
       - when: { has: [ --topic ] }
         why:
           ko: "`--topic`은 `--partition`과 함께 파티션 하나만 고를 때 씁니다."
-          en: "`--topic` goes with `--partition`, for a single partition."
+          en: "`--topic` is used with `--partition` to select a single partition."
     accept:
       - bin/kafka-leader-election.sh --election-type PREFERRED --all-topic-partitions --bootstrap-server localhost:9092
     reject:
@@ -305,15 +304,15 @@ questions:
       ko: |
         기본 설정의 클러스터에서 브로커 한 대를 재시작했습니다. 아무 명령을 내리지 않아도 이 브로커는 예전에 맡던 리더를 몇 분 안에 되찾습니다.
       en: |
-        On a cluster with default settings one broker is restarted. Within minutes, and without any command, it leads the same partitions as before.
+        One broker is restarted in a cluster with default settings. Within minutes, and without any manual action, it leads the same partitions as before.
     answer: true
     why:
       "true":
         ko: "`auto.leader.rebalance.enable`의 기본값이 `true`여서, 컨트롤러가 5분마다 선호 리더가 아닌 파티션을 찾아 돌려줍니다."
-        en: "`auto.leader.rebalance.enable` is on by default: every 5 minutes the controller looks for partitions without their preferred leader."
+        en: "`auto.leader.rebalance.enable` is on by default: every 5 minutes the controller looks for partitions that are not led by their preferred leader and moves leadership back."
       "false":
         ko: "컨트롤러가 5분마다 선호 리더가 아닌 파티션을 찾아 돌려줍니다(`auto.leader.rebalance.enable`). 명령은 그보다 빨리 돌려주고 싶을 때 씁니다."
-        en: "Every 5 minutes the controller gives partitions back to their preferred leaders (`auto.leader.rebalance.enable`). The command is for when that is too slow."
+        en: "Every 5 minutes, the controller returns leadership to the preferred leaders (`auto.leader.rebalance.enable`). You need the command only if you do not want to wait."
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_auto.leader.rebalance.enable
 
   - id: who-leads-after-the-election
@@ -332,7 +331,7 @@ questions:
           Partition: 3  Leader: 1  Replicas: 2,1,3  Isr: 1,3,2
         ```
       en: |
-        This is a topic with payments by transit card. Now **preferred leaders are elected** for all its partitions. Who leads each of them afterwards?
+        This is the state of a topic for transit card payments. You run a **preferred leader election** for all its partitions. Which broker leads each partition afterwards?
 
         ```text
         Topic: taps
@@ -348,16 +347,16 @@ questions:
     scoring: per-cell
     why:
       ko: "`Replicas`의 맨 앞이 ISR에 있으면 그 브로커가 리더가 됩니다. 파티션 1의 선호 리더인 브로커 1은 ISR에 없으므로 브로커 2가 계속 리더입니다."
-      en: "The first of `Replicas` becomes leader if it is in the ISR. For partition 1 that is broker 1, which is not, so broker 2 stays."
+      en: "The first broker in `Replicas` becomes the leader if it is in the ISR. For partition 1 that is broker 1, which is not in the ISR, so broker 2 remains the leader."
     mistakes:
       - when: { taps-0: [ "3" ], taps-1: [ "1" ], taps-2: [ "2" ], taps-3: [ "2" ] }
         why:
           ko: "파티션 1의 `Isr`을 보세요. 브로커 1은 아직 따라잡지 못해 리더가 될 수 없습니다."
-          en: "Look at `Isr` of partition 1: broker 1 has not caught up and cannot lead yet."
+          en: "Look at the `Isr` of partition 1: broker 1 has not caught up and cannot lead yet."
       - when: { taps-0: [ "1" ], taps-1: [ "2" ], taps-2: [ "2" ], taps-3: [ "1" ] }
         why:
           ko: "지금의 리더 그대로입니다. 파티션 0과 3은 선호 리더가 ISR에 있으므로 바뀝니다."
-          en: "Those are the present leaders. Partitions 0 and 3 change, as their preferred leaders are in the ISR."
+          en: "Those are the current leaders. Partitions 0 and 3 change, as their preferred leaders are in the ISR."
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#balancing-leadership
 
   - id: one-idle-broker
@@ -378,11 +377,11 @@ questions:
           브로커 3: 5100
         ```
       en: |
-        Broker 2 was restarted 2 minutes ago for a kernel update. Its log has no errors, and it is in the ISR of every partition. What does the picture of the load show?
+        Broker 2 was restarted 2 minutes ago for a kernel update. Its log has no errors, and it is in the ISR of every partition. What does this load chart tell you?
 
         ```figure
         type: bars
-        alt: "Write requests a second: broker 1 has 4,900, broker 2 has 0 and broker 3 has 5,100."
+        alt: "Write requests per second: broker 1 has 4,900, broker 2 has 0 and broker 3 has 5,100."
         unit: requests/s
         bars:
           Broker 1: 4900
@@ -392,29 +391,29 @@ questions:
     choices:
       - text:
           ko: "브로커 2는 복제만 하고 있고, 리더는 아직 돌려받지 못했습니다."
-          en: "Broker 2 is only replicating so far. It has not become leader again yet."
+          en: "Broker 2 is only replicating so far and has not yet regained any leadership."
         correct: true
         why:
           ko: "ISR에 있으니 복제는 정상입니다. 선호 리더 선출을 실행하거나 컨트롤러의 다음 점검을 기다리면 됩니다."
-          en: "Being in the ISR, it replicates well. Elect the preferred leaders, or wait for the controller's next check."
+          en: "It is in the ISR, so replication is healthy. Run a preferred leader election, or wait for the controller's next check."
       - text:
           ko: "클라이언트의 `bootstrap.servers`에 브로커 2가 빠져 있어 요청이 오지 않습니다."
           en: "Broker 2 is missing from the clients' `bootstrap.servers`, so no requests reach it."
         why:
           ko: "클라이언트는 메타데이터로 브로커를 찾으므로, 그 목록에 없어도 리더라면 요청이 갑니다."
-          en: "Clients find brokers through metadata. If it were leading anything, requests would come."
+          en: "Clients find brokers through metadata. If broker 2 led any partitions, it would receive requests."
       - text:
           ko: "브로커 2는 재시작하면서 데이터를 잃었고, 처음부터 다시 복제하고 있습니다."
-          en: "Broker 2 lost its data in the restart, and is copying everything anew."
+          en: "Broker 2 lost its data in the restart and is replicating everything from scratch."
         why:
           ko: "그렇다면 다 따라잡을 때까지 ISR에 들어가지 못합니다."
-          en: "Then it could not be in the ISR yet."
+          en: "In that case, it would not be in the ISR until it had caught up."
       - text:
           ko: "브로커 2는 재시작하면서 활성 컨트롤러가 되었고, 쓰기는 받지 않습니다."
-          en: "Broker 2 became the active controller in the restart, and takes no writes."
+          en: "Broker 2 became the active controller on restart and does not accept writes."
         why:
           ko: "컨트롤러를 겸하더라도 브로커로서 맡은 파티션의 쓰기는 그대로 받습니다."
-          en: "Even a node that is also the controller takes the writes of the partitions that it leads."
+          en: "Even a node that is also the controller accepts writes for the partitions that it leads."
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#balancing-leadership
 
   - id: election-changes-nothing
@@ -432,8 +431,8 @@ questions:
           Partition: 2  Leader: 1  Replicas: 1,2,3  Isr: 1,2,3
         ```
       en: |
-        In a topic with answers from online exams, only broker 1 of the 3 is busy. An election of preferred leaders left things as they are below.
-        What spreads the leaders?
+        For a topic of online exam answers, broker 1 is the only one of the 3 that is busy. A preferred leader election changed nothing, as shown below.
+        How do you spread the leaders across the brokers?
 
         ```text
         Topic: exams
@@ -444,29 +443,29 @@ questions:
     choices:
       - text:
           ko: "컨트롤러가 리더를 다시 나누어 줄 때까지 기다립니다."
-          en: "Wait until the controller shares them out again."
+          en: "Wait for the controller to redistribute the leaders."
         why:
           ko: "컨트롤러도 선호 리더에게 돌려줄 뿐입니다. 이미 모두 선호 리더가 맡고 있습니다."
-          en: "The controller, too, only gives leadership to the preferred ones, who have it already."
+          en: "The controller also only returns leadership to the preferred leaders, and they already have it."
       - text:
           ko: "파티션 1과 2의 복제본 순서를 바꿔 재할당합니다."
-          en: "Reassign partitions 1 and 2 with their replicas in another order."
+          en: "Reassign partitions 1 and 2 with their replicas in a different order."
         correct: true
         why:
           ko: "`Replicas`의 맨 앞이 모두 브로커 1입니다. 순서를 `2,3,1`처럼 바꾸면 선호 리더가 나뉩니다. 데이터는 옮기지 않습니다."
-          en: "Broker 1 comes first everywhere. With an order such as `2,3,1` the preferred leaders differ, and no data has to move."
+          en: "Broker 1 is listed first for every partition. An order such as `2,3,1` changes the preferred leader without moving any data."
       - text:
           ko: "브로커 1을 재시작해 리더를 내려놓게 합니다."
-          en: "Restart broker 1, so that it gives up its partitions."
+          en: "Restart broker 1 so that it gives up leadership."
         why:
           ko: "잠시 다른 브로커로 넘어가지만, 선호 리더인 브로커 1이 몇 분 뒤 모두 되찾습니다."
-          en: "Others take over for a while, but broker 1 is preferred everywhere and gets it all back within minutes."
+          en: "Other brokers take over for a while, but broker 1 is the preferred leader of every partition and regains them all within minutes."
       - text:
           ko: "브로커 2와 3을 ISR에 다시 넣어 리더가 될 자격을 줍니다."
-          en: "Put brokers 2 and 3 back into the ISR, so that they qualify as leaders again."
+          en: "Put brokers 2 and 3 back into the ISR so that they are eligible to lead again."
         why:
           ko: "둘 다 이미 `Isr`에 있습니다. 자격이 아니라 순서의 문제입니다."
-          en: "Both are there already. Their place in the order is the matter, not whether they qualify."
+          en: "Both are already in the ISR. The problem is the replica order, not eligibility."
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#balancing-leadership
 
   - id: more-to-lead
@@ -483,18 +482,18 @@ questions:
         브로커 {brokers}대가 파티션 {partitions}개의 리더를 고르게 나누어 맡고 있습니다. 한 대가 꺼지고 그 몫의 리더를 나머지가 고르게 이어받으면,
         남은 브로커 한 대가 맡는 리더는 **몇 개 늘어나나요?**
       en: |
-        {brokers} brokers lead {partitions} partitions, spread evenly. One stops, and the others take over its share evenly.
-        **How many more** partitions does each of them lead than before?
+        Leadership of {partitions} partitions is spread evenly across {brokers} brokers. One broker stops, and the others take over its share evenly.
+        **How many more** partitions does each remaining broker lead than before?
     answer: times
     mistakes:
       - when: partitions / (brokers - 1)
         why:
           ko: "이어받은 뒤에 맡는 **전체** 수입니다. 원래 맡던 수를 빼세요."
-          en: "That is how many it leads **in all** afterwards. Take away what it had before."
+          en: "That is how many it leads **in total** afterwards. Subtract the number it led before."
       - when: partitions / brokers
         why:
           ko: "꺼진 브로커가 맡던 수입니다. 그것을 남은 브로커가 나누어 맡습니다."
-          en: "That is what the stopped broker led. The others share it between them."
+          en: "That is how many the stopped broker led. They are divided among the remaining brokers."
     accept:
       - { given: { brokers: 4, times: 2 }, text: "2개" }
       - { given: { brokers: 6, times: 5 }, text: "5" }
@@ -541,11 +540,11 @@ questions:
       - when: [ "{now:raw}", "{now:raw}번", "{now:raw}번 브로커", "브로커 {now:raw}", "broker {now:raw}" ]
         why:
           ko: "그 브로커는 **지금** 리더입니다. 선호 리더는 `Replicas`의 맨 앞입니다."
-          en: "That one leads **now**. The preferred leader comes first under `Replicas`."
+          en: "That broker is the **current** leader. The preferred leader is the first one under `Replicas`."
       - when: [ "{other:raw}", "{other:raw}번", "{other:raw}번 브로커", "브로커 {other:raw}", "broker {other:raw}" ]
         why:
           ko: "`Isr`의 순서는 선호와 관계가 없습니다. `Replicas`의 맨 앞을 보세요."
-          en: "The order under `Isr` means nothing here. Look at the first of `Replicas`."
+          en: "The order under `Isr` is irrelevant. Look at the first entry in `Replicas`."
     accept:
       - { given: { first: 14, now: 12, other: 11 }, text: "14" }
       - { given: { first: 14, now: 12, other: 11 }, text: "14번 브로커" }
@@ -583,7 +582,7 @@ questions:
 
         실행한 뒤에 리더의 번호가 **작은** 파티션부터 놓으세요.
       en: |
-        `kafka-leader-election.sh --election-type preferred` is run for all partitions of topic `rides`. This is how they were before.
+        You run `kafka-leader-election.sh --election-type preferred` for all partitions of topic `rides`. This is their state beforehand.
 
         ```text
         Partition: 0  Leader: 2
@@ -596,22 +595,22 @@ questions:
           Replicas: 2,4,1  Isr: 1,2,4
         ```
 
-        Put the partitions in order by the number of their leader afterwards, the **smallest** first.
+        Order the partitions by the ID of their leader after the election, **lowest** first.
     items:
       - text: { ko: "파티션 1", en: "partition 1" }
         why:
           ko: "리더는 그대로 1입니다. 선호 리더인 4가 ISR에 없어 돌아올 수 없습니다."
-          en: "Broker 1 goes on leading. The preferred leader is 4, which is not in the ISR and cannot return yet."
+          en: "Broker 1 remains the leader. The preferred leader, 4, is not in the ISR and cannot take over yet."
       - text: { ko: "파티션 3", en: "partition 3" }
         why:
           ko: "리더가 2가 됩니다. `Replicas`의 첫 번째가 선호 리더입니다."
-          en: "Broker 2 leads it. The first under `Replicas` is the preferred leader."
+          en: "Broker 2 becomes the leader. The first broker under `Replicas` is the preferred leader."
       - text: { ko: "파티션 0", en: "partition 0" }
         why:
           ko: "리더가 3이 됩니다. `Isr`의 순서는 상관없습니다."
-          en: "Broker 3 leads it. The order under `Isr` does not matter."
+          en: "Broker 3 becomes the leader. The order under `Isr` does not matter."
       - text: { ko: "파티션 2", en: "partition 2" }
         why:
           ko: "리더가 4가 됩니다. 4는 이 파티션의 ISR에 있습니다."
-          en: "Broker 4 leads it, for it is in the ISR of this partition."
+          en: "Broker 4 becomes the leader, because it is in this partition's ISR."
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#balancing-leadership

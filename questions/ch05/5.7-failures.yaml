@@ -3,16 +3,16 @@ section: "5.7"
 objectives:
   noticing:
     ko: "컨트롤러가 브로커의 고장을 아는 방법과 걸리는 시간을 설명할 수 있다."
-    en: "Can explain how the controller notices that a broker has died, and how long that takes."
+    en: "Can explain how the controller detects that a broker has failed, and how long that takes."
   next-leader:
     ko: "ISR과 ELR을 보고 다음 리더가 누구인지, 누구를 먼저 켜야 하는지 판단할 수 있다."
-    en: "Can tell from ISR and ELR who leads next, and which broker to start first."
+    en: "Can tell from the ISR and ELR which replica becomes the next leader, and which broker to start first."
   unclean-election:
     ko: "unclean 선출로 무엇을 잃는지 설명하고, 필요할 때 실행할 수 있다."
-    en: "Can explain what an unclean election loses, and run one when there is no other way."
+    en: "Can explain what is lost in an unclean election, and run one when there is no other way."
   what-clients-see:
     ko: "장애 동안 프로듀서와 컨슈머에 나타나는 증상을 해석할 수 있다."
-    en: "Can interpret what producers and consumers show during a failure."
+    en: "Can interpret the symptoms that producers and consumers show during a failure."
 questions:
   - id: two-ways-to-go-down
     kind: single-choice
@@ -31,11 +31,11 @@ questions:
           화요일 정전: 8.6
         ```
       en: |
-        This is the longest delay of a write in a delivery app. On Monday a broker was stopped with `kill`. On Tuesday the same one lost power. What makes the difference?
+        The chart shows the highest write latency in a delivery app. On Monday, a broker was stopped with `kill`. On Tuesday, the same broker lost power. What explains the difference?
 
         ```figure
         type: bars
-        alt: The longest write took 0.2 seconds when the broker was stopped on Monday, and 8.6 seconds at the power cut on Tuesday.
+        alt: The longest write took 0.2 seconds when the broker was stopped on Monday, and 8.6 seconds during the power cut on Tuesday.
         unit: s
         bars:
           Monday, kill: 0.2
@@ -44,29 +44,29 @@ questions:
     choices:
       - text:
           ko: "정상 종료하는 브로커는 맡은 리더를 먼저 넘기지만, 정전은 하트비트가 끊겨야 드러납니다."
-          en: "A broker that is stopped hands its partitions over first, while a power cut only shows by missing heartbeats."
+          en: "A clean shutdown hands over leadership first, but a power cut is detected only through missed heartbeats."
         correct: true
         why:
           ko: "컨트롤러는 `broker.session.timeout.ms`(기본 9초)를 기다린 뒤에야 새 리더를 정합니다."
-          en: "The controller waits for `broker.session.timeout.ms` (9 s) before it chooses new leaders."
+          en: "The controller waits for `broker.session.timeout.ms` (9 s) before it elects new leaders."
       - text:
           ko: "월요일에는 프로듀서가 미리 다른 브로커로 옮겨 갔지만, 화요일에는 관리자가 새 리더를 직접 정할 때까지 기다렸습니다."
-          en: "On Monday producers had moved to other brokers beforehand, and on Tuesday they waited for an administrator to name new leaders."
+          en: "On Monday producers had switched brokers in advance, but on Tuesday they waited for an administrator to pick new leaders."
         why:
           ko: "두 날 모두 컨트롤러가 알아서 새 리더를 정했습니다. 사람이 할 일은 없습니다."
-          en: "On both days the controller chose them by itself. Nobody had to do anything."
+          en: "On both days, the controller elected new leaders automatically. No manual action was needed."
       - text:
           ko: "정전으로 디스크의 로그가 깨져, 남은 브로커들이 데이터를 고치는 동안 쓰기가 멈췄습니다."
-          en: "The power cut damaged logs, and writes stopped while the other brokers repaired the data."
+          en: "The power cut corrupted the logs, and writes stopped while the other brokers repaired the data."
         why:
           ko: "깨진 로그는 그 브로커가 다시 켜질 때 스스로 점검합니다. 남은 브로커의 로그는 온전합니다."
-          en: "A broker checks its own log when it starts again. Those of the others are intact."
+          en: "A broker checks its own logs when it restarts. The other brokers' logs are intact."
       - text:
           ko: "`kill`은 브로커를 바로 재시작하게 하므로 리더가 바뀌지 않았습니다."
           en: "`kill` restarts the broker at once, so leaders did not change."
         why:
           ko: "`kill`은 종료 신호(SIGTERM)입니다. 브로커는 리더를 넘긴 뒤 꺼집니다."
-          en: "`kill` sends the signal to stop (SIGTERM). The broker hands over and goes."
+          en: "`kill` sends a termination signal (SIGTERM). The broker hands over leadership and then shuts down."
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#graceful-shutdown
 
   - id: seconds-until-fenced
@@ -82,21 +82,21 @@ questions:
         전원이 나간 순간부터 컨트롤러가 이 브로커를 제외할 때까지 걸리는 시간을 쓰세요. (컨트롤러의 처리 시간은 무시합니다.)
       en: |
         A broker sends a heartbeat every {beat} s, and `broker.session.timeout.ms` is {=session * 1000}.
-        How long after a power cut does the controller fence it? (Leave out the time that the controller itself needs.)
+        How long after a power cut does the controller fence it? (Ignore the controller's own processing time.)
     text:
       ko: "마지막 하트비트를 막 보낸 직후라면 [[longest]]초, 다음 하트비트를 보내기 직전이라면 [[shortest]]초입니다."
-      en: "It takes [[longest]] s if a heartbeat had just been sent, and [[shortest]] s if the next one was just due."
+      en: "It takes [[longest]] s if a heartbeat had just been sent, and [[shortest]] s if the next one was about to be sent."
     blanks:
       longest:
         answer: session
         why:
           ko: "시간은 **마지막 하트비트**부터 잽니다. 방금 보냈으니 세션 시간을 모두 기다립니다."
-          en: "Time runs from the **last heartbeat**. One was just sent, so the whole session has to pass."
+          en: "The timeout runs from the **last heartbeat**. One had just been sent, so the full session timeout has to elapse."
       shortest:
         answer: session - beat
         why:
           ko: "마지막 하트비트가 이미 {beat}초 전이므로 남은 시간은 {session} − {beat} = {=session - beat}초입니다."
-          en: "The last heartbeat was {beat} s ago already, which leaves {session} − {beat} = {=session - beat} s."
+          en: "The last heartbeat was already {beat} s ago, which leaves {session} − {beat} = {=session - beat} s."
     accept:
       - { given: { session: 9, beat: 2 }, longest: "9", shortest: "7" }
       - { given: { session: 18, beat: 3 }, longest: "18", shortest: "15" }
@@ -121,7 +121,7 @@ questions:
           Partition: 3  Leader: 2  Replicas: 1,2,3  Isr: 2,3    Elr:
         ```
       en: |
-        This is a topic with calls to an emergency room. **Broker 2 dies** now. Who leads each partition? Pick `none` where nobody can. All other brokers are up.
+        This is the state of a topic for emergency room calls. If **broker 2 fails** now, which broker leads each partition? Select `none` if a partition has no leader. All the other brokers are up.
 
         ```text
         Topic: calls  PartitionCount: 4  ReplicationFactor: 3
@@ -138,12 +138,12 @@ questions:
     scoring: per-cell
     why:
       ko: "새 리더는 ISR에 남은 복제본에서 나옵니다. 파티션 2의 ISR에는 브로커 2뿐이고 ELR도 비어 있으므로, 돌아올 때까지 리더가 없습니다. 파티션 1은 리더가 그대로입니다."
-      en: "The next leader comes from what is left of the ISR. For partition 2 that was broker 2 alone, and the ELR is empty, so nobody leads until it is back. Partition 1 keeps its leader."
+      en: "The new leader is elected from the remaining ISR. Partition 2's ISR contained only broker 2 and its ELR is empty, so it has no leader until that broker returns. Partition 1 keeps its leader."
     mistakes:
       - when: { calls-0: [ "3" ], calls-1: [ "3" ], calls-2: [ "3" ], calls-3: [ "1" ] }
         why:
           ko: "`Replicas`의 다음 순서로 골랐습니다. 그 브로커들은 ISR에 없어 최근 레코드가 빠져 있습니다."
-          en: "You took the next of `Replicas`. Those brokers are not in the ISR and lack recent records."
+          en: "You picked the next broker in `Replicas`. Those brokers are not in the ISR and lack recent records."
     source: https://kafka.apache.org/43/design/design/#replicated-logs-quorums-isrs-and-state-machines-oh-my
 
   - id: which-one-to-start
@@ -159,8 +159,7 @@ questions:
         Topic: enrol  Partition: 0  Leader: none  Replicas: 1,2,3  Isr:   Elr: 1,3  LastKnownElr: 1
         ```
       en: |
-        A partition of the course enrolment cannot be used. Broker 2 is up, but behind. Broker 3 was stopped cleanly for maintenance. After that broker 1, the last
-        leader, lost power, and its new power supply will take a day. What brings the partition back soonest, with all its data?
+        A partition of the course enrolment topic is offline. Broker 2 is up but lagging. Broker 3 was shut down cleanly for maintenance. Then broker 1, the last leader, lost power, and a replacement power supply will take a day to arrive. What is the fastest way to bring the partition back without losing data?
 
         ```text
         Topic: enrol  Partition: 0  Leader: none  Replicas: 1,2,3  Isr:   Elr: 1,3  LastKnownElr: 1
@@ -168,26 +167,26 @@ questions:
     choices:
       - text:
           ko: "마지막 리더인 브로커 1이 돌아오기를 기다립니다."
-          en: "Wait for broker 1, as it was the last to lead."
+          en: "Wait for broker 1, since it was the last leader."
         why:
           ko: "하루를 기다릴 필요가 없습니다. 브로커 3도 커밋된 레코드를 모두 갖고 있습니다."
           en: "There is no need to wait a day: broker 3 has every committed record, too."
       - text:
           ko: "점검을 마치고 브로커 3을 켭니다."
-          en: "Finish the maintenance and start broker 3."
+          en: "Finish the work on broker 3 and start it."
         correct: true
         why:
           ko: "브로커 3은 `Elr`에 있고 정상 종료했으므로, 켜지면 곧바로 리더가 됩니다."
-          en: "It is in the `Elr` and was stopped cleanly, so it leads as soon as it is up."
+          en: "Broker 3 is in the `Elr` and was shut down cleanly, so it becomes the leader as soon as it starts."
       - text:
           ko: "브로커 2를 재시작해 ISR에 들어가게 합니다."
-          en: "Restart broker 2, so that it joins the ISR."
+          en: "Restart broker 2 so that it joins the ISR."
         why:
           ko: "리더를 따라잡아야 ISR에 들어가는데, 따라잡을 리더가 없습니다."
-          en: "To join, it has to catch up with a leader, and there is none."
+          en: "To join the ISR, it has to catch up with a leader, and there is none."
       - text:
           ko: "unclean 선출로 브로커 2를 리더로 세웁니다."
-          en: "Make broker 2 the leader by an unclean election."
+          en: "Make broker 2 the leader with an unclean election."
         why:
           ko: "가장 빠르지만 브로커 2에 없는 레코드를 잃습니다."
           en: "That is quick, but it loses the records that broker 2 lacks."
@@ -201,7 +200,7 @@ questions:
     scoring: adjacent-pairs
     ask:
       ko: "꺼진 리더를 대신할 복제본을 찾습니다. **먼저** 고려하는 것부터 순서대로 놓으세요. (4.3에서 새로 만든 클러스터)"
-      en: "A leader is gone and a replica has to take over. Put the candidates in order, the **first choice** first. (A cluster created with 4.3)"
+      en: "A leader has failed, and another replica has to take over. Order the candidates, starting with the **first choice**. (The cluster was created with 4.3.)"
     items:
       - text:
           ko: "ISR에 있는 복제본"
@@ -220,13 +219,13 @@ questions:
           en: "The last leader, once it is back"
         why:
           ko: "정전으로 모두 꺼졌다면 마지막까지 쓰기를 받던 브로커를 기다립니다."
-          en: "If all lost power, the partition waits for the broker that took writes to the end."
+          en: "If every broker lost power, the partition waits for the one that was last to accept writes."
       - text:
           ko: "어느 목록에도 없는, 켜져 있는 복제본"
-          en: "A replica that is up and in none of the lists"
+          en: "A running replica that is not in any of the lists"
         why:
           ko: "최근 레코드가 빠졌을 수 있습니다. 관리자가 unclean 선출을 해야 리더가 되는 마지막 수단입니다."
-          en: "It may lack recent records. Only an unclean election makes it leader, as a last resort."
+          en: "It may lack recent records. It becomes the leader only through an unclean election, as a last resort."
     source: https://kafka.apache.org/43/operations/eligible-leader-replicas/#overview
 
   - id: records-that-go
@@ -252,7 +251,7 @@ questions:
             to: {behind}
         ```
       en: |
-        This partition holds the results of a vote. The disk of broker 1, which led it, has burnt. An unclean election has made broker 2, which lagged behind, the leader.
+        This partition holds voting results. The disk in broker 1, its leader, has burnt out, and an unclean election has made the lagging broker 2 the leader.
         **How many** records are lost?
 
         ```figure
@@ -273,11 +272,11 @@ questions:
       - when: "0"
         why:
           ko: "브로커 1에만 있던 레코드는 돌아오지 않습니다. 그래서 기본으로 꺼져 있는 선출입니다."
-          en: "What only broker 1 had is gone, which is why such elections are off by default."
+          en: "The records that only broker 1 had are gone, which is why unclean elections are disabled by default."
       - when: last + 1
         why:
           ko: "브로커 2에 복제된 레코드는 남습니다."
-          en: "What broker 2 has copied remains."
+          en: "The records that broker 2 had replicated are kept."
     accept:
       - { given: { last: 9, behind: 5 }, text: "4건" }
       - { given: { last: 11, behind: 4 }, text: "7" }
@@ -288,7 +287,7 @@ questions:
     solution:
       text:
         ko: "새 리더의 로그가 기준이 됩니다. 새 리더가 복사하지 못한 레코드는 모두 사라집니다."
-        en: "The log of the new leader becomes the truth. Every record that it had not copied is lost."
+        en: "The new leader's log becomes the source of truth. Every record that it had not replicated is lost."
       steps:
         - say: { ko: "옛 리더의 마지막 오프셋 − 새 리더의 마지막 오프셋", en: "Old leader's last offset − new leader's last offset" }
           value: last - behind
@@ -304,8 +303,8 @@ questions:
         `clicks` 토픽 파티션 4의 ISR과 ELR에 있던 서버가 모두 폐기되었습니다. 광고 클릭 통계라 일부를 잃어도 됩니다.
         `localhost:9092` 클러스터에서 **이 파티션만** 남은 복제본이 리더를 맡게 하는 명령을 작성하세요.
       en: |
-        Every server in the ISR and ELR of partition 4 of `clicks` has been scrapped. It holds statistics on advertisements, some of which may be lost.
-        On the cluster at `localhost:9092`, let a replica that is left lead **this partition only**. Write the command.
+        Every server in the ISR and ELR of partition 4 of `clicks` has been scrapped. The topic holds ad click statistics, so some data loss is acceptable.
+        Write the command that makes a surviving replica the leader of **this partition only** on the cluster at `localhost:9092`.
     answers:
       - kafka-leader-election.sh --bootstrap-server localhost:9092 --election-type unclean --topic clicks --partition 4
       - kafka-leader-election.sh --bootstrap-server localhost:9092 --election-type UNCLEAN --topic clicks --partition 4
@@ -314,15 +313,15 @@ questions:
       - when: { value: { --election-type: preferred } }
         why:
           ko: "`preferred`는 선호 리더가 ISR에 있을 때만 됩니다. 지금은 ISR이 비어 있습니다."
-          en: "`preferred` needs the preferred leader in the ISR, and the ISR is empty."
+          en: "`preferred` requires the preferred leader to be in the ISR, and the ISR is empty."
       - when: { has: [ --all-topic-partitions ] }
         why:
           ko: "리더가 없는 다른 파티션까지 데이터를 잃을 수 있습니다. `--topic`과 `--partition`으로 하나만 고르세요."
-          en: "That puts the data of other leaderless partitions at risk. Name this one with `--topic` and `--partition`."
+          en: "That puts the data of other leaderless partitions at risk. Select just this one with `--topic` and `--partition`."
       - when: { lacks: [ --partition ] }
         why:
           ko: "`--topic`에는 `--partition`이 함께 필요합니다."
-          en: "`--topic` needs `--partition` beside it."
+          en: "`--topic` must be used together with `--partition`."
     accept:
       - bin/kafka-leader-election.sh --topic clicks --partition 4 --election-type UNCLEAN --bootstrap-server localhost:9092
     reject:
@@ -348,10 +347,10 @@ questions:
     why:
       "true":
         ko: "같은 오프셋에 이미 다른 레코드가 쌓였을 수 있어 합칠 수 없습니다. 옛 리더가 자기 로그를 잘라 내고 새 리더를 따라갑니다."
-        en: "Other records may have those offsets by now, so there is nothing to merge into. The old leader cuts its log off and follows the new one."
+        en: "Other records may have been written at those offsets by now, so the logs cannot be merged. The old leader truncates its log and follows the new leader."
       "false":
         ko: "돌아온 브로커는 팔로워입니다. 갈라진 지점부터 자기 로그를 잘라 내고 새 리더의 레코드를 복제합니다."
-        en: "It returns as a follower: it cuts its log off where the two part, and copies the new leader's records."
+        en: "It returns as a follower: it truncates its log at the point where the two diverge and replicates the new leader's records."
     source: https://kafka.apache.org/43/design/design/#unclean-leader-election-what-if-they-all-die
 
   - id: application-notices-little
@@ -362,15 +361,15 @@ questions:
       ko: |
         브로커 한 대가 정전으로 꺼져 8초 동안 일부 파티션에 리더가 없었습니다. 기본 설정의 자바 프로듀서를 쓰는 서비스는 그동안 보낸 레코드를 다시 보낼 필요가 없습니다.
       en: |
-        A broker lost power, and for 8 seconds some partitions had no leader. A service with Java's producer and default settings need not send the records of that time again.
+        A broker lost power, and for 8 seconds some partitions had no leader. A service that uses the Java producer with default settings does not need to resend the records it produced during that time.
     answer: true
     why:
       "true":
         ko: "프로듀서가 레코드를 들고 있다가 새 리더에 다시 보냅니다. `delivery.timeout.ms`(기본 2분) 안에 성공하면 오류가 되지 않습니다."
-        en: "The producer keeps the records and sends them to the new leader. As long as that succeeds within `delivery.timeout.ms` (2 minutes), there is no error."
+        en: "The producer buffers the records and resends them to the new leader. As long as that succeeds within `delivery.timeout.ms` (2 minutes), there is no error."
       "false":
         ko: "프로듀서가 새 리더를 찾아 스스로 다시 보냅니다. 서비스가 오류를 받는 것은 `delivery.timeout.ms`(기본 2분)를 넘겼을 때입니다."
-        en: "The producer finds the new leader and retries by itself. The service gets an error only after `delivery.timeout.ms` (2 minutes)."
+        en: "The producer finds the new leader and retries automatically. The service gets an error only after `delivery.timeout.ms` (2 minutes)."
     source: https://kafka.apache.org/43/configuration/producer-configs/#producerconfigs_delivery.timeout.ms
 
   - id: sent-but-not-seen
@@ -385,7 +384,7 @@ questions:
         Topic: temps  Partition: 0  Leader: 1  Replicas: 3,2,1  Isr: 1  Elr: 3
         ```
       en: |
-        This is a topic with `min.insync.replicas=2`. Temperature sensors write with `acks=1` and keep getting **successes**. A consumer runs without errors, but no new record reaches it. Why?
+        This topic has `min.insync.replicas=2`. Temperature sensors write to it with `acks=1`, and every write **succeeds**. A consumer is running without errors but receives no new records. Why?
 
         ```text
         Topic: temps  Partition: 0  Leader: 1  Replicas: 3,2,1  Isr: 1  Elr: 3
@@ -393,29 +392,29 @@ questions:
     choices:
       - text:
           ko: "컨슈머가 전에 리더였던 브로커 3에 아직도 읽기를 요청합니다."
-          en: "The consumer still asks broker 3, which led the partition before."
+          en: "The consumer is still fetching from broker 3, the previous leader."
         why:
           ko: "컨슈머는 지금의 리더인 브로커 1에서 읽습니다. 접속하지 못했다면 경고가 남습니다."
-          en: "It reads from broker 1, the present leader. If it could not connect, there would be warnings."
+          en: "It reads from broker 1, the current leader. If it could not connect, there would be warnings."
       - text:
           ko: "ISR이 모자라 새 레코드가 하나도 커밋되지 않았습니다."
           en: "The ISR is too small, so the new records are not committed yet."
         correct: true
         why:
           ko: "컨슈머는 커밋된 레코드만 받습니다. 3.7부터는 ISR이 `min.insync.replicas`보다 작으면 커밋되지 않습니다. 브로커 2나 3이 따라잡으면 밀린 레코드가 한꺼번에 보입니다."
-          en: "Consumers get committed records only, and since 3.7 nothing is committed while the ISR is below `min.insync.replicas`. Once broker 2 or 3 has caught up, all of them appear."
+          en: "Consumers get committed records only, and since 3.7 nothing is committed while the ISR is below `min.insync.replicas`. Once broker 2 or 3 has caught up, the pending records all become visible."
       - text:
           ko: "`acks=1`로 쓴 레코드는 리더에 저장되지 않습니다."
           en: "With `acks=1`, records are not stored on the leader."
         why:
           ko: "`acks=1`의 성공 응답은 리더가 자기 로그에 적었다는 뜻입니다."
-          en: "A success with `acks=1` means that the leader has them in its log."
+          en: "A successful write with `acks=1` means that the leader has the record in its log."
       - text:
           ko: "컨슈머의 오프셋이 전에 리더였던 브로커 3과 함께 사라졌습니다."
-          en: "The consumer's offsets were lost with broker 3, which led the partition before."
+          en: "The consumer's offsets were lost with broker 3, the partition's previous leader."
         why:
           ko: "오프셋은 `__consumer_offsets`에 따로 보관되며, 이 파티션의 리더 교체와는 관계가 없습니다."
-          en: "They are kept in `__consumer_offsets` and have nothing to do with the leader of this partition."
+          en: "Offsets are stored in `__consumer_offsets` and have nothing to do with the leader of this partition."
     source: https://kafka.apache.org/43/design/design/#replication
 
   - id: errors-of-a-failover
@@ -424,25 +423,25 @@ questions:
     objective: what-clients-see
     ask:
       ko: "브로커 장애 중에 클라이언트 로그에 남는 오류와 그 뜻을 연결하세요."
-      en: "Match the errors that clients log during a failure with what they mean."
+      en: "Match each error that clients log during a broker failure to its meaning."
     pairs:
       - left: "`NOT_LEADER_OR_FOLLOWER`"
-        right: { ko: "요청을 받은 브로커가 이제 이 파티션을 맡지 않는다", en: "The broker that was asked no longer looks after the partition" }
+        right: { ko: "요청을 받은 브로커가 이제 이 파티션을 맡지 않는다", en: "The broker that received the request no longer serves the partition" }
         why:
           ko: "클라이언트가 메타데이터를 갱신해 새 리더를 찾습니다."
           en: "The client refreshes its metadata and finds the new leader."
       - left: "`NOT_ENOUGH_REPLICAS`"
-        right: { ko: "`acks=all` 쓰기에 필요한 만큼 ISR이 남아 있지 않다", en: "The ISR is smaller than a write with `acks=all` needs" }
+        right: { ko: "`acks=all` 쓰기에 필요한 만큼 ISR이 남아 있지 않다", en: "The ISR is smaller than a write with `acks=all` requires" }
         why:
           ko: "ISR이 `min.insync.replicas`보다 작아 리더가 쓰기를 거절했습니다."
-          en: "It is below `min.insync.replicas`, so the leader refuses the write."
+          en: "The ISR is below `min.insync.replicas`, so the leader rejects the write."
       - left: "`LEADER_NOT_AVAILABLE`"
-        right: { ko: "이 파티션에 지금 리더가 없다", en: "Nobody leads the partition at the moment" }
+        right: { ko: "이 파티션에 지금 리더가 없다", en: "The partition currently has no leader" }
         why:
           ko: "새 리더가 정해지기 전이거나, 리더가 될 복제본이 모두 꺼져 있습니다."
-          en: "A new leader is not chosen yet, or all replicas that could lead are down."
+          en: "A new leader has not been elected yet, or all the eligible replicas are down."
       - left: "`NOT_COORDINATOR`"
-        right: { ko: "컨슈머 그룹을 돌보는 브로커가 바뀌었다", en: "Another broker now looks after the consumer group" }
+        right: { ko: "컨슈머 그룹을 돌보는 브로커가 바뀌었다", en: "Another broker now manages the consumer group" }
         why:
           ko: "컨슈머가 새 코디네이터를 다시 찾습니다."
           en: "The consumer looks for the new coordinator."
@@ -459,40 +458,40 @@ questions:
       ko: |
         음악 재생 기록 토픽(복제 계수 3)에서 브로커 한 대가 꺼지고 다른 브로커가 리더를 이어받았습니다. 이때 사실인 것을 모두 고르세요.
       en: |
-        In a topic with plays of a music service (replication factor 3), one broker has died and others lead its partitions now. Pick everything that is true.
+        A music service stores track plays in a topic with replication factor 3. One broker has failed, and others have taken over as leaders of its partitions. Select all the true statements.
     choices:
       - text:
           ko: "컨슈머는 읽던 오프셋에서 이어 읽습니다."
-          en: "Consumers go on from the offsets at which they were."
+          en: "Consumers resume from the offsets that they had reached."
         correct: true
         why:
           ko: "복제본끼리는 같은 레코드의 오프셋이 같습니다."
           en: "A record has the same offset on all replicas."
       - text:
           ko: "꺼진 브로커는 `Replicas` 목록에 그대로 남습니다."
-          en: "The broker that died is still listed under `Replicas`."
+          en: "The failed broker is still listed under `Replicas`."
         correct: true
         why:
           ko: "배정은 그대로입니다. `Isr`에서만 빠졌다가 따라잡으면 돌아옵니다."
-          en: "It is still assigned. It has left the `Isr` only, and returns once it has caught up."
+          en: "It is still assigned to the partitions. It has only dropped out of the `Isr`, and rejoins once it has caught up."
       - text:
           ko: "프로듀서는 새 리더의 주소로 설정을 바꾸고 재시작해야 합니다."
-          en: "Producers need the new leader's address in their settings, and a restart."
+          en: "Producers must be reconfigured with the new leader's address and restarted."
         why:
           ko: "클라이언트가 메타데이터를 갱신해 스스로 새 리더에 접속합니다."
-          en: "Clients refresh their metadata and connect to the new leader by themselves."
+          en: "Clients refresh their metadata and connect to the new leader automatically."
       - text:
           ko: "새 리더는 복제본 3개가 다시 모일 때까지 읽기만 처리합니다."
-          en: "The new leader serves reads only until there are 3 replicas again."
+          en: "The new leader is read-only until there are 3 replicas again."
         why:
           ko: "ISR이 `min.insync.replicas` 이상이면 쓰기도 바로 받습니다."
-          en: "With an ISR of at least `min.insync.replicas` it takes writes at once."
+          en: "As long as the ISR has at least `min.insync.replicas` members, it accepts writes immediately."
       - text:
           ko: "꺼진 브로커가 돌아오면 그 순간 다시 리더가 됩니다."
-          en: "The broker that died leads again the moment it is back."
+          en: "The failed broker becomes the leader again the moment it is back."
         why:
           ko: "먼저 팔로워로서 밀린 레코드를 따라잡아야 합니다."
-          en: "First it has to catch up, as a follower."
+          en: "It first has to catch up as a follower."
     source: https://kafka.apache.org/43/design/design/#replication
 
   - id: one-group-pauses
@@ -508,7 +507,7 @@ questions:
         INFO [Consumer clientId=gate-1, groupId=gate] Group coordinator b3:9092 (id: 2147483644 rack: null isFenced: false) is unavailable or invalid due to cause: coordinator unavailable. isDisconnected: true. Rediscovery will be attempted.
         ```
       en: |
-        Broker 3 died. Of many consumer groups only `gate` logged the line below, and for a few seconds it could not commit offsets.
+        Broker 3 failed. Of the many consumer groups, only `gate` logged the line below and could not commit offsets for a few seconds.
         The topics that it reads were all led by other brokers. What happened?
 
         ```text
@@ -521,10 +520,10 @@ questions:
         correct: true
         why:
           ko: "그룹은 이름에 따라 `__consumer_offsets`의 한 파티션에 배정되고, 그 리더가 코디네이터입니다. 새 리더가 정해지면 다시 커밋합니다."
-          en: "By its name, a group belongs to one partition of `__consumer_offsets`, whose leader is the coordinator. With a new leader it can commit again."
+          en: "Each group is mapped by name to one partition of `__consumer_offsets`, and that partition's leader is its coordinator. Once a new leader is elected, the group can commit again."
       - text:
           ko: "`gate`만 `bootstrap.servers`에 브로커 3을 썼습니다."
-          en: "Only the consumers of `gate` had broker 3 in their `bootstrap.servers`."
+          en: "Only the consumers in `gate` had broker 3 in their `bootstrap.servers`."
         why:
           ko: "실행 중인 컨슈머는 그 목록이 아니라 메타데이터로 브로커를 찾습니다."
           en: "Running consumers find brokers through metadata, not through that list."

@@ -3,16 +3,16 @@ section: "5.8"
 objectives:
   by-disk:
     ko: "보관할 데이터의 양으로 필요한 브로커 수를 계산할 수 있다."
-    en: "Can work out how many brokers the data to be kept needs."
+    en: "Can calculate how many brokers are needed for the volume of data to retain."
   by-network:
     ko: "브로커 한 대가 받고 보내는 양을 계산해 네트워크가 충분한지 판단할 수 있다."
-    en: "Can work out what one broker receives and sends, and judge whether its network will do."
+    en: "Can calculate a broker's inbound and outbound traffic, and judge whether its network is sufficient."
   one-down:
     ko: "브로커 한 대가 꺼져도 버티도록 여유를 두어 설계할 수 있다."
-    en: "Can plan a cluster that still copes with one broker down."
+    en: "Can size a cluster with enough headroom to lose one broker."
   partition-count:
     ko: "파티션 수가 브로커에 주는 부담과 한계를 설명할 수 있다."
-    en: "Can explain what partitions cost a broker, and what too few of them mean."
+    en: "Can explain the overhead of partitions on a broker, and the limits of having too few."
 questions:
   - id: brokers-for-retention
     kind: numeric
@@ -27,22 +27,21 @@ questions:
         앱의 사용 기록이 하루 {daily} GB씩 들어옵니다. {days}일 동안 보관하고 복제 계수는 3입니다. 브로커마다 디스크가 2,000 GB이고
         **70%까지만** 채우기로 했습니다. 디스크만 따지면 브로커가 **최소 몇 대** 필요한가요?
       en: |
-        An app produces {daily} GB of usage data a day, kept for {days} days with replication factor 3. Each broker has a disk of 2,000 GB
-        that may be filled **up to 70%**. As far as disks go, **at least how many** brokers are needed?
+        An app produces {daily} GB of usage data per day, which is retained for {days} days with replication factor 3. Each broker has a 2,000 GB disk that may be filled **up to 70%**. Considering only disk space, what is the **minimum number** of brokers?
     answer: ceil(daily * days * 3 / 1400)
     mistakes:
       - when: ceil(daily * days * 3 / 2000)
         why:
           ko: "디스크를 100%까지 채우는 계산입니다. 한 대에 담을 수 있는 양은 2,000 GB의 70%인 1,400 GB입니다."
-          en: "That fills the disks to 100%. A broker may hold 70% of 2,000 GB, which is 1,400 GB."
+          en: "That fills the disks to 100%. Each broker can hold 70% of 2,000 GB, which is 1,400 GB."
       - when: ceil(daily * days / 1400)
         why:
           ko: "복제 계수가 빠졌습니다. 클러스터에는 같은 데이터가 3벌 저장됩니다."
-          en: "The replication factor is missing: the cluster stores three copies."
+          en: "You left out the replication factor: the cluster stores three copies."
       - when: floor(daily * days * 3 / 1400)
         why:
           ko: "나머지를 버리면 그만큼 담을 곳이 없습니다. 올림해야 합니다."
-          en: "Rounding down leaves some of the data without a place. Round up."
+          en: "Rounding down leaves no room for some of the data. Round up."
     accept:
       - { given: { daily: 400, days: 7 }, text: "6대" }
       - { given: { daily: 250, days: 14 }, text: "8" }
@@ -53,13 +52,13 @@ questions:
     solution:
       text:
         ko: "복제본까지 포함한 전체 용량을 브로커 한 대에서 실제로 쓸 수 있는 용량으로 나눕니다."
-        en: "Divide all data, replicas included, by the space that one broker may really use."
+        en: "Divide the total data, including replicas, by the usable space on one broker."
       steps:
-        - say: { ko: "전체 용량", en: "All data" }
+        - say: { ko: "전체 용량", en: "Total data" }
           name: t
           value: daily * days * 3
           unit: GB
-        - say: { ko: "한 대에서 쓸 수 있는 용량", en: "Usable on one broker" }
+        - say: { ko: "한 대에서 쓸 수 있는 용량", en: "Usable space per broker" }
           name: u
           value: 2000 * 0.7
           unit: GB
@@ -77,41 +76,41 @@ questions:
         공장 센서 기록을 14일 보관하는 클러스터의 디스크가 석 달 뒤에 가득 찰 것으로 보입니다.
         브로커를 늘리지 않고 **필요한 디스크를 줄이는** 방법을 모두 고르세요.
       en: |
-        A cluster keeps 14 days of readings from a factory, and its disks will be full in three months.
-        Pick every way to **need less disk** without more brokers.
+        A cluster retains 14 days of factory sensor readings, and its disks will be full in three months.
+        Select all the ways to **reduce disk usage** without adding brokers.
     choices:
       - text:
           ko: "프로듀서에서 `compression.type=zstd`로 압축합니다."
-          en: "Let producers compress with `compression.type=zstd`."
+          en: "Have producers compress with `compression.type=zstd`."
         correct: true
         why:
           ko: "브로커는 압축된 배치를 그대로 저장하므로 모든 복제본의 크기가 함께 줄어듭니다."
-          en: "Brokers store batches as they are compressed, so every replica becomes smaller."
+          en: "Brokers store batches in compressed form, so every replica becomes smaller."
       - text:
           ko: "토픽의 보존 기간을 14일에서 7일로 줄입니다."
           en: "Shorten the topic's retention from 14 days to 7."
         correct: true
         why:
           ko: "남아 있는 데이터가 절반쯤으로 줄어듭니다. 다시 읽을 일이 있는 기간인지는 먼저 확인하세요."
-          en: "About half of the data goes. Check first that nobody needs to read back that far."
+          en: "That roughly halves the stored data. First check that nobody needs to read that far back."
       - text:
           ko: "토픽의 파티션을 두 배로 늘려 파티션마다 절반씩 담습니다."
-          en: "Double the partitions, so that each holds half as much."
+          en: "Double the number of partitions so that each holds half as much."
         why:
           ko: "파티션 하나는 작아지지만 전체 양은 그대로입니다."
-          en: "Each partition is smaller, but the sum stays the same."
+          en: "Each partition is smaller, but the total stays the same."
       - text:
           ko: "`min.insync.replicas`를 2에서 1로 낮춥니다."
           en: "Lower `min.insync.replicas` from 2 to 1."
         why:
           ko: "쓰기가 성공하는 조건만 느슨해집니다. 복제본의 수는 복제 계수가 정합니다."
-          en: "That only relaxes when a write succeeds. The replication factor says how many copies there are."
+          en: "That only relaxes the condition for a successful write. The number of copies is set by the replication factor."
       - text:
           ko: "다 읽은 컨슈머 그룹을 지워 레코드가 빨리 사라지게 합니다."
-          en: "Delete groups that have read everything, so that records go sooner."
+          en: "Delete groups that have read everything so that records are removed sooner."
         why:
           ko: "레코드는 누가 읽었는지와 관계없이 보존 설정에 따라 지워집니다."
-          en: "Records are deleted by the retention settings, whoever has read them."
+          en: "Records are deleted according to the retention settings, regardless of who has read them."
     source: https://kafka.apache.org/43/configuration/topic-configs/#topicconfigs_retention.ms
 
   - id: in-and-out
@@ -128,8 +127,8 @@ questions:
         실시간 방송의 채팅을 초당 {writes} MB씩 쓰는 토픽이 있습니다. 복제 계수는 3, 브로커는 {brokers}대이고,
         컨슈머 그룹 {groups}개가 저마다 토픽 전체를 읽습니다. 부하는 고르고 읽기는 모두 리더가 처리합니다. 한 브로커의 통신량을 구하세요.
       en: |
-        Chat of live broadcasts is written to a topic at {writes} MB/s. The replication factor is 3, there are {brokers} brokers, and
-        {groups} consumer groups each read the whole topic. The load is even, and leaders serve all reads. What does one broker receive and send?
+        Live stream chat messages are written to a topic at {writes} MB/s. The replication factor is 3, there are {brokers} brokers, and
+        {groups} consumer groups each read the whole topic. The load is even, and leaders serve all reads. How much does each broker receive and send?
     text:
       ko: "받는 양은 초당 [[in]] MB, 보내는 양은 초당 [[out]] MB입니다."
       en: "It receives [[in]] MB/s and sends [[out]] MB/s."
@@ -138,7 +137,7 @@ questions:
         answer: writes * 3 / brokers
         why:
           ko: "프로듀서에서 오든 리더에서 오든, 복제본 3벌이 모두 어딘가에 도착합니다. {writes} × 3 ÷ {brokers}"
-          en: "All 3 copies have to arrive somewhere, from a producer or from a leader: {writes} × 3 ÷ {brokers}."
+          en: "Each of the 3 copies arrives at some broker, either from a producer or from a leader: {writes} × 3 ÷ {brokers}."
       out:
         answer: writes * (2 + groups) / brokers
         why:
@@ -167,7 +166,7 @@ questions:
         broker-3         48         112
         ```
       en: |
-        This is the traffic of brokers on a 1 Gbps network, with replication factor 3. An analytics service that reads the whole topic is to be added, as **a new consumer group**.
+        This is the traffic on brokers with a 1 Gbps network and replication factor 3. You plan to add an analytics service that reads the whole topic as **a new consumer group**.
         What becomes the bottleneck first?
 
         ```text
@@ -179,29 +178,29 @@ questions:
     choices:
       - text:
           ko: "브로커가 보내는 쪽이 회선의 한계인 초당 125 MB에 닿습니다."
-          en: "What brokers send, which reaches the 125 MB/s that the line can carry."
+          en: "Outbound traffic, which reaches the 125 MB/s limit of the link."
         correct: true
         why:
           ko: "그룹이 하나 늘면 토픽 전체를 한 번 더, 브로커마다 초당 16 MB쯤 더 보내야 합니다. 남은 여유는 14 MB쯤입니다."
-          en: "One more group means sending the whole topic once more, about 16 MB/s for each broker, and only about 14 are left."
+          en: "Another group means sending the whole topic one more time, about 16 MB/s per broker, but there is only about 14 MB/s of headroom."
       - text:
           ko: "브로커가 받는 쪽이 두 배로 늘어 프로듀서의 쓰기가 밀립니다."
-          en: "What brokers receive, which doubles and holds up the producers."
+          en: "Inbound traffic, which doubles and slows down the producers."
         why:
           ko: "컨슈머가 늘어도 받는 양은 거의 그대로입니다. 받는 양은 쓰기와 복제 계수가 정합니다."
-          en: "Consumers hardly change what is received. Writes and the replication factor do."
+          en: "Consumers barely affect inbound traffic. It depends on the write rate and the replication factor."
       - text:
           ko: "새 그룹의 몫으로 레코드가 한 벌 더 저장되어 디스크가 찹니다."
-          en: "The disks, as a further copy of the records is stored for the new group."
+          en: "Disk space, because another copy of the records is stored for the new group."
         why:
           ko: "그룹마다 따로 저장하지 않습니다. 모든 그룹이 같은 로그를 읽습니다."
-          en: "Nothing is stored for a group: they all read the same log."
+          en: "Records are not stored per group: all groups read the same log."
       - text:
           ko: "기존 그룹들이 파티션을 새 그룹에 나누어 주느라 느려집니다."
-          en: "The groups that exist, which have to give up partitions to the new one."
+          en: "The existing groups, which have to give up partitions to the new one."
         why:
           ko: "파티션은 한 그룹 안에서만 나눕니다. 다른 그룹의 담당은 바뀌지 않습니다."
-          en: "Partitions are shared within a group. Other groups keep theirs."
+          en: "Partitions are divided only within a group. Other groups keep their assignments."
     source: https://kafka.apache.org/43/design/design/#replication
 
   - id: eighty-percent-each
@@ -223,12 +222,12 @@ questions:
           브로커 3: 80
         ```
       en: |
-        This is how busy 3 brokers for payment notices are at the peak of the day. The load is even, and above 90% answers become noticeably slow.
-        At least how many brokers does it take to stay fast with one of them down?
+        The chart shows the peak utilisation of 3 brokers that handle payment notifications. The load is even, and responses slow down noticeably above 90%.
+        What is the minimum number of brokers needed to avoid a slowdown when one of them is down?
 
         ```figure
         type: bars
-        alt: Brokers 1, 2 and 3 are each used at 80%.
+        alt: Brokers 1, 2 and 3 are each at 80% utilisation.
         unit: "%"
         bars:
           Broker 1: 80
@@ -237,23 +236,23 @@ questions:
         ```
     shuffle: false
     choices:
-      - text: { ko: "지금의 3대로 충분합니다.", en: "The present 3 are enough." }
+      - text: { ko: "지금의 3대로 충분합니다.", en: "The current 3 are enough." }
         why:
           ko: "두 대가 240%를 나누어 맡으면 한 대에 120%입니다. 능력을 넘으므로 요청이 밀립니다."
-          en: "Two brokers would share 240%, which is 120% each: more than they can do."
-      - text: { ko: "한 대를 더해 4대로 합니다.", en: "4, which is one more." }
+          en: "Two brokers would share 240%, which is 120% each and exceeds their capacity."
+      - text: { ko: "한 대를 더해 4대로 합니다.", en: "4, which is one more than now." }
         correct: true
         why:
           ko: "한 대가 꺼지면 세 대가 240%를 나누어 80%씩 맡습니다. 90%를 넘지 않습니다."
-          en: "With one down, three share 240%, which is 80% each and under the 90%."
-      - text: { ko: "두 대를 더해 5대로 합니다.", en: "5, which is two more." }
+          en: "With one down, three brokers share 240%. That is 80% each, below the 90% threshold."
+      - text: { ko: "두 대를 더해 5대로 합니다.", en: "5, which is two more than now." }
         why:
           ko: "5대면 한 대가 꺼져도 60%씩입니다. 여유롭지만 필요한 최소는 아닙니다."
-          en: "With 5, one down leaves 60% each. That is comfortable, but not the least that will do."
+          en: "With 5 brokers and one down, each runs at 60%. That is comfortable, but it is not the minimum."
       - text: { ko: "예비로 똑같이 3대를 더 두어 6대로 합니다.", en: "6, with a spare for each of the 3." }
         why:
           ko: "브로커마다 짝을 둘 필요는 없습니다. 남은 브로커가 일을 나누어 맡습니다."
-          en: "Brokers need no twins: those that are left share the work."
+          en: "You do not need a spare for every broker: the remaining brokers share the load."
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#balancing-leadership
 
   - id: one-to-spare
@@ -268,18 +267,18 @@ questions:
         버스 도착 정보 서비스는 가장 바쁠 때 초당 {total}천 건을 요청하고, 브로커 한 대는 초당 {each}천 건까지 처리합니다.
         한 대가 꺼져 있어도 모두 처리하려면 브로커가 **적어도 몇 대** 있어야 하나요? 요청은 고르게 나뉩니다.
       en: |
-        A service for bus arrivals makes {total} thousand requests a second at its peak. One broker can handle {each} thousand.
-        **At least how many** brokers does it take to serve them all even with one broker down? Requests are spread evenly.
+        A bus arrival information service makes {total} thousand requests per second at peak. One broker can handle {each} thousand.
+        What is the **minimum number** of brokers needed to serve all requests with one broker down? Requests are spread evenly.
     answer: ceil(total / each) + 1
     mistakes:
       - when: ceil(total / each)
         why:
           ko: "모두 켜져 있을 때 필요한 수입니다. 한 대가 꺼지면 모자랍니다."
-          en: "That is enough while all are up. With one down it is not."
+          en: "That is enough only while all the brokers are up. With one down, it falls short."
       - when: ceil(total / each) * 2
         why:
           ko: "모두 두 벌씩 둘 필요는 없습니다. 한 대의 고장에는 한 대의 여유면 됩니다."
-          en: "There is no need for two of each: one spare covers one failure."
+          en: "You do not need to double the brokers: one spare covers one failure."
     accept:
       - { given: { total: 70, each: 20 }, text: "5" }
       - { given: { total: 110, each: 25 }, text: "6대" }
@@ -292,7 +291,7 @@ questions:
         ko: "한 대가 멈춘 뒤에 남은 브로커만으로 최대 부하를 감당해야 합니다."
         en: "The brokers that remain after one failure must carry the peak on their own."
       steps:
-        - say: { ko: "부하에 필요한 브로커", en: "Brokers for the load" }
+        - say: { ko: "부하에 필요한 브로커", en: "Brokers needed for the load" }
           name: n
           value: ceil(total / each)
         - say: { ko: "여분 한 대를 더하면", en: "With one spare" }
@@ -307,15 +306,15 @@ questions:
       ko: |
         브로커 5대 가운데 한 대가 사흘째 꺼져 있습니다. Kafka는 이 브로커에 있던 복제본을 나머지 네 대에 다시 만들어 복제 계수를 맞춥니다.
       en: |
-        One of 5 brokers has been down for three days. Kafka rebuilds its replicas on the other four, to make up the replication factor.
+        One of 5 brokers has been down for three days. Kafka rebuilds its replicas on the other four to restore the replication factor.
     answer: false
     why:
       "true":
         ko: "복제본의 자리는 저절로 바뀌지 않습니다. 오래 꺼져 있을 브로커라면 관리자가 파티션을 재할당해야 합니다."
-        en: "Replicas do not change places by themselves. If a broker will be away for long, an administrator has to reassign its partitions."
+        en: "Replicas are never moved automatically. If a broker will be down for a long time, an administrator has to reassign its partitions."
       "false":
         ko: "`Replicas` 목록은 그대로이고 `Isr`만 줄어듭니다. 그래서 남은 브로커의 디스크가 갑자기 차는 일은 없습니다."
-        en: "`Replicas` stays as it is and only `Isr` shrinks. So the disks of the others do not suddenly fill up."
+        en: "`Replicas` stays the same and only `Isr` shrinks, so the other brokers' disks do not suddenly fill up."
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#expanding-your-cluster
 
   - id: four-brokers-three-zones
@@ -339,8 +338,8 @@ questions:
             items: [ 브로커 4 ]
         ```
       en: |
-        By calculation, 4 brokers are needed. They go into 3 availability zones, with `broker.rack` set to the zone, and topics have replication factor 3.
-        What is wrong with the layout in the picture?
+        Your sizing calculation calls for 4 brokers. You spread them over 3 availability zones, with `broker.rack` set to the zone, and topics have replication factor 3.
+        What is wrong with the layout in the diagram?
 
         ```figure
         type: boxes
@@ -360,7 +359,7 @@ questions:
         correct: true
         why:
           ko: "파티션마다 영역별로 복제본이 하나씩 놓입니다. 영역 b의 복제본은 모두 브로커 3이 맡고, 영역 a에서는 둘이 나눕니다."
-          en: "Every partition gets one replica in each zone. Broker 3 holds all of zone b's, while two brokers share those of zone a."
+          en: "Every partition gets one replica in each zone. Broker 3 holds all of zone b's replicas, while zone a's are split between two brokers."
       - text:
           ko: "영역 a가 멈추면 복제본 두 개를 한꺼번에 잃는 파티션이 생깁니다."
           en: "When zone a fails, some partitions lose two of their replicas at once."
@@ -369,16 +368,16 @@ questions:
           en: "With `broker.rack`, no partition has two replicas in zone a."
       - text:
           ko: "브로커가 4대로 짝수라서, 파티션의 리더를 뽑는 투표가 비길 때가 있습니다."
-          en: "With 4 brokers, an even number, the vote for a partition's leader can end in a draw."
+          en: "With 4 brokers, an even number, the vote for a partition's leader can end in a tie."
         why:
           ko: "파티션의 리더는 브로커의 투표가 아니라 컨트롤러가 정합니다."
-          en: "Brokers do not vote on that: the controller decides who leads."
+          en: "Brokers do not vote on partition leaders: the controller elects them."
       - text:
           ko: "브로커는 4대이고 복제본은 3벌이라, 브로커 4가 놉니다."
           en: "With 4 brokers and 3 replicas, broker 4 is idle."
         why:
           ko: "복제 계수는 파티션마다의 복제본 수입니다. 브로커가 더 많으면 파티션마다 다른 조합으로 놓입니다."
-          en: "The factor counts the replicas of one partition. With more brokers, partitions use different sets of them."
+          en: "The replication factor is the number of replicas per partition. When there are more brokers than that, different partitions use different sets of brokers."
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#balancing-replicas-across-racks
 
   - id: small-service
@@ -390,14 +389,13 @@ questions:
         하루 2 GB만 쓰는 예약 확인 서비스를 새로 엽니다. 계산으로는 브로커 한 대로도 남습니다. 다만 서버 한 대가 고장 나도 예약 확인은 계속 보내야 하고,
         성공한 쓰기를 잃어서도 안 됩니다. 몇 대로 시작해야 하나요?
       en: |
-        A new service for booking confirmations writes only 2 GB a day, so by calculation a single broker is more than enough. But confirmations have to go on
-        when one server fails, and no successful write may be lost. How many brokers should it start with?
+        A new booking confirmation service writes only 2 GB a day, so on capacity alone a single broker is more than enough. However, confirmations must keep going out if one server fails, and no acknowledged write may be lost. How many brokers should it start with?
     shuffle: false
     choices:
-      - text: { ko: "1대로 시작하고, 매일 밤 디스크를 백업합니다.", en: "1, with a backup of the disk every night." }
+      - text: { ko: "1대로 시작하고, 매일 밤 디스크를 백업합니다.", en: "1, with a nightly backup of the disk." }
         why:
           ko: "한 대가 꺼지면 서비스가 멈추고, 마지막 백업 뒤의 쓰기도 잃습니다."
-          en: "When it fails the service stops, and what was written since the last backup is lost."
+          en: "If it fails, the service stops, and everything written since the last backup is lost."
       - text: { ko: "2대로 시작하고, 복제 계수를 2로 합니다.", en: "2, with a replication factor of 2." }
         why:
           ko: "한 대가 꺼지면 남은 복제본 하나에만 쓰게 됩니다. 두 벌을 고집하면 쓰기가 멈춥니다."
@@ -406,11 +404,11 @@ questions:
         correct: true
         why:
           ko: "한 대가 꺼져도 복제본 두 개에 쓸 수 있습니다. 데이터가 적은 서비스는 용량이 아니라 고장이 브로커 수를 정합니다."
-          en: "With one down there are still two copies of each write. For little data it is failures, not volume, that set the number."
-      - text: { ko: "4대로 시작하고, 두 대씩 번갈아 쉬게 합니다.", en: "4, of which two at a time are switched off." }
+          en: "With one down there are still two copies of each write. For a small service, fault tolerance determines the broker count, not volume."
+      - text: { ko: "4대로 시작하고, 두 대씩 번갈아 쉬게 합니다.", en: "4, with two at a time switched off in turn." }
         why:
           ko: "브로커를 쉬게 하면 그동안 그 복제본은 뒤처집니다. 모두 켜 두고 복제하게 합니다."
-          en: "A broker that is off falls behind. Leave them all on, so that they can replicate."
+          en: "A broker that is switched off falls behind. Keep them all running so that they can replicate."
     source: https://kafka.apache.org/43/design/design/#availability-and-durability-guarantees
 
   - id: map-failed
@@ -427,7 +425,7 @@ questions:
         Caused by: java.lang.OutOfMemoryError: Map failed
         ```
       en: |
-        A service makes separate topics for each of its customers. Half of the memory and of the disk is free. On a day with many new topics a broker stops with this log.
+        A service creates separate topics for each of its customers. Half of the memory and half of the disk space are free, yet on a day when many topics are added, a broker crashes with this log.
         Which limit was reached?
 
         ```text
@@ -437,23 +435,23 @@ questions:
     choices:
       - text:
           ko: "프로세스가 메모리에 매핑할 수 있는 파일 영역의 수"
-          en: "The number of file areas that a process may map into memory"
+          en: "The number of memory-mapped regions that a process can have"
         correct: true
         why:
           ko: "브로커는 세그먼트의 인덱스 파일을 메모리에 매핑합니다. 파티션이 많으면 `vm.max_map_count`에 먼저 닿습니다. 값을 올리거나 파티션을 줄이세요."
-          en: "Brokers map the index files of segments into memory, and with many partitions they run into `vm.max_map_count`. Raise it, or have fewer partitions."
+          en: "Brokers memory-map each segment's index files, so with many partitions they hit `vm.max_map_count`. Raise it, or use fewer partitions."
       - text:
           ko: "`KAFKA_HEAP_OPTS`로 정한 JVM 힙의 크기"
           en: "The size of the JVM heap, set by `KAFKA_HEAP_OPTS`"
         why:
           ko: "힙이 부족하면 `Java heap space`라고 나옵니다. `Map failed`는 힙 밖에서 파일을 매핑하다 실패한 것입니다."
-          en: "That would say `Java heap space`. `Map failed` is about mapping files, outside the heap."
+          en: "Running out of heap would say `Java heap space`. `Map failed` means that mapping a file failed, outside the heap."
       - text:
           ko: "한 클러스터에 만들 수 있는 토픽의 최대 개수"
-          en: "The largest number of topics that a cluster accepts"
+          en: "The maximum number of topics that a cluster allows"
         why:
           ko: "Kafka가 정해 둔 토픽 수의 상한은 없습니다. 파티션이 쓰는 자원이 사실상의 한계입니다."
-          en: "Kafka sets no such number. What partitions use up is the limit in practice."
+          en: "Kafka has no such limit. In practice, the limit is the resources that partitions consume."
       - text:
           ko: "레코드의 키를 파티션에 대응시키는 맵의 크기"
           en: "The size of the map from keys to partitions"
@@ -470,15 +468,15 @@ questions:
       ko: |
         지진 관측 토픽은 파티션이 2개입니다. 쓰기가 밀려 브로커를 6대에서 9대로 늘렸지만, 이 토픽이 받을 수 있는 쓰기는 거의 늘지 않습니다.
       en: |
-        A topic for earthquake sensors has 2 partitions. Writes are held up, so the cluster grows from 6 brokers to 9. Even so, the topic can take hardly any more writes.
+        An earthquake sensor topic has 2 partitions. Writes are backing up, so you grow the cluster from 6 brokers to 9. Even so, the topic's write throughput barely increases.
     answer: true
     why:
       "true":
         ko: "쓰기를 받는 리더가 둘뿐이어서, 일하는 브로커는 여전히 두 대입니다. 파티션부터 늘려야 합니다."
-        en: "Only two leaders take writes, so two brokers do the work as before. What it needs is more partitions."
+        en: "Only two leaders accept writes, so two brokers still do all the work. The topic needs more partitions."
       "false":
         ko: "쓰기는 파티션의 리더만 받습니다. 파티션이 2개면 브로커가 몇 대든 두 대가 모두 받습니다."
-        en: "Only a partition's leader takes writes. With 2 partitions that is two brokers, however many there are."
+        en: "Only a partition's leader accepts writes. With 2 partitions, that means two brokers, however large the cluster is."
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#adding-and-removing-topics
 
   - id: what-is-short
@@ -487,36 +485,36 @@ questions:
     objective: partition-count
     ask:
       ko: "클러스터에서 보이는 증상과 먼저 의심할 것을 연결하세요."
-      en: "Match each symptom of a cluster with what to suspect first."
+      en: "Match each cluster symptom to the first thing you should suspect."
     pairs:
       - left:
           ko: "메모리와 디스크는 남는데, 한 대가 꺼질 때마다 모든 토픽에 다시 쓰기까지 몇 분이 걸린다"
-          en: "Memory and disks are half empty, but each time a broker stops it takes minutes until every topic can be written again"
+          en: "There is plenty of memory and disk space, but whenever a broker stops, it takes minutes for every topic to become writable again"
         right: { ko: "너무 많은 파티션", en: "Too many partitions" }
         why:
           ko: "리더를 새로 정하고 알리는 일은 파티션마다 따로 해야 합니다."
-          en: "Choosing and announcing a leader has to be done for every single partition."
+          en: "Leaders have to be elected and announced for every single partition."
       - left:
           ko: "브로커는 12대인데 바쁜 토픽의 쓰기는 늘 같은 3대가 받는다"
-          en: "There are 12 brokers, but the writes of a busy topic go to the same 3"
+          en: "There are 12 brokers, but a busy topic's writes always go to the same 3"
         right: { ko: "너무 적은 파티션", en: "Too few partitions" }
         why:
           ko: "파티션이 3개면 리더도 3개입니다."
-          en: "3 partitions have 3 leaders."
+          en: "With 3 partitions, there are only 3 leaders."
       - left:
           ko: "보존 기간을 두 배로 늘린 뒤 날마다 여유가 줄어든다"
-          en: "Since retention was doubled, there is a little less to spare every day"
+          en: "Since retention was doubled, there has been a little less headroom every day"
         right: { ko: "디스크 용량", en: "Disk space" }
         why:
           ko: "같은 속도로 써도 두 배가 쌓입니다."
-          en: "Twice as much piles up at the same rate of writes."
+          en: "At the same write rate, twice as much data accumulates."
       - left:
           ko: "컨슈머 그룹을 잇달아 추가하자 모든 그룹의 랙이 함께 커진다"
-          en: "As one consumer group after the other is added, the lag of all of them grows"
+          en: "As more and more consumer groups are added, the lag grows in all of them"
         right: { ko: "네트워크", en: "The network" }
         why:
           ko: "그룹마다 토픽을 한 번씩 더 보내야 하므로 송신이 먼저 막힙니다."
-          en: "Each group needs the topic sent once more, so sending becomes the bottleneck."
+          en: "The topic has to be sent once more for each group, so outbound traffic becomes the bottleneck."
     extra:
       - { ko: "컨트롤러의 수", en: "The number of controllers" }
     source: https://kafka.apache.org/43/operations/hardware-and-os/
@@ -529,7 +527,7 @@ questions:
     scoring: adjacent-pairs
     ask:
       ko: "택배 회사의 토픽들입니다. 클러스터 전체에서 디스크를 **적게** 쓰는 것부터 놓으세요."
-      en: "These are topics of a parcel service. Begin with the one that takes the **least** disk in the whole cluster."
+      en: "These topics belong to a delivery company. Order them by the disk space they use across the whole cluster, **least** first."
     items:
       - text: { ko: "하루 30 GB, 7일 보관, 복제 계수 2", en: "30 GB a day, kept for 7 days, replication factor 2" }
         why:
@@ -538,11 +536,11 @@ questions:
       - text: { ko: "하루 300 GB, 1일 보관, 복제 계수 2", en: "300 GB a day, kept for 1 day, replication factor 2" }
         why:
           ko: "300 × 1 × 2 = 600 GB입니다. 가장 많이 들어오지만 금방 지웁니다."
-          en: "300 × 1 × 2 = 600 GB. Most comes in here, but it is soon deleted."
+          en: "300 × 1 × 2 = 600 GB. This topic receives the most data, but deletes it quickly."
       - text: { ko: "하루 20 GB, 14일 보관, 복제 계수 3", en: "20 GB a day, kept for 14 days, replication factor 3" }
         why:
           ko: "20 × 14 × 3 = 840 GB입니다. 오래 두면 적게 들어와도 많이 쌓입니다."
-          en: "20 × 14 × 3 = 840 GB. What is kept for long piles up, even if little comes in."
+          en: "20 × 14 × 3 = 840 GB. With long retention, even a small inflow adds up."
       - text: { ko: "하루 150 GB, 3일 보관, 복제 계수 3", en: "150 GB a day, kept for 3 days, replication factor 3" }
         why:
           ko: "150 × 3 × 3 = 1,350 GB입니다."

@@ -3,13 +3,13 @@ section: "6.1"
 objectives:
   image-and-container:
     ko: "이미지와 컨테이너를 구분하고, Kafka를 컨테이너로 띄우는 이유를 설명할 수 있다."
-    en: "Can tell an image from a container, and say why Kafka is run in one."
+    en: "Can distinguish an image from a container, and explain why you would run Kafka in a container."
   install-and-start:
     ko: "Amazon Linux 2023에 Docker를 설치하고 재부팅 뒤에도 켜지게 할 수 있다."
-    en: "Can install Docker on Amazon Linux 2023 and have it start after a reboot."
+    en: "Can install Docker on Amazon Linux 2023 and make it start automatically after a reboot."
   fix-permissions:
     ko: "Docker를 처음 쓸 때 나는 권한과 데몬 오류를 고칠 수 있다."
-    en: "Can fix the errors about permissions and the daemon that come with the first use."
+    en: "Can fix the permission and daemon errors that are common when first using Docker."
 questions:
   - id: permission-denied
     kind: single-choice
@@ -23,19 +23,19 @@ questions:
         permission denied while trying to connect to the Docker daemon socket at unix:///var/run/docker.sock
         ```
       en: |
-        Docker is installed and running. `docker ps` says this, while `sudo docker ps` works. What do you do to work without `sudo`?
+        Docker is installed and running. `docker ps` prints this error, but `sudo docker ps` works. What should you do to use Docker without `sudo`?
 
         ```text
         permission denied while trying to connect to the Docker daemon socket at unix:///var/run/docker.sock
         ```
     choices:
-      - text: { ko: "Docker를 지우고 관리자 계정으로 다시 설치합니다.", en: "Remove Docker and install it again as an administrator." }
-        why: { ko: "설치는 제대로 되었습니다. 권한만 없습니다.", en: "The installation is fine. What is missing is a permission." }
-      - text: { ko: "사용자를 `docker` 그룹에 넣고 다시 로그인합니다.", en: "Add the user to the group `docker` and log in again." }
+      - text: { ko: "Docker를 지우고 관리자 계정으로 다시 설치합니다.", en: "Uninstall Docker and install it again as an administrator." }
+        why: { ko: "설치는 제대로 되었습니다. 권한만 없습니다.", en: "The installation is fine. You only lack permission." }
+      - text: { ko: "사용자를 `docker` 그룹에 넣고 다시 로그인합니다.", en: "Add your user to the `docker` group and log in again." }
         correct: true
-        why: { ko: "소켓은 `docker` 그룹만 쓸 수 있습니다. 그룹은 새로 로그인해야 적용됩니다.", en: "The socket belongs to the group `docker`. Groups take effect at the next login." }
+        why: { ko: "소켓은 `docker` 그룹만 쓸 수 있습니다. 그룹은 새로 로그인해야 적용됩니다.", en: "The socket belongs to the `docker` group. Group changes take effect at your next login." }
       - text: { ko: "`systemctl restart docker`로 데몬을 다시 시작합니다.", en: "Restart the daemon with `systemctl restart docker`." }
-        why: { ko: "데몬은 잘 켜져 있습니다. 다시 시작해도 권한은 그대로입니다.", en: "The daemon runs well. A restart changes no permissions." }
+        why: { ko: "데몬은 잘 켜져 있습니다. 다시 시작해도 권한은 그대로입니다.", en: "The daemon is running fine, and restarting it does not change any permissions." }
       - text: { ko: "방화벽에서 9092번 포트를 엽니다.", en: "Open port 9092 in the firewall." }
         why: { ko: "같은 서버의 소켓 파일에 접속하는 것이라 방화벽과 관계없습니다.", en: "This is a socket file on the same server; no firewall is involved." }
     source: https://docs.docker.com/engine/install/linux-postinstall/
@@ -53,7 +53,7 @@ questions:
         Cannot connect to the Docker daemon at unix:///var/run/docker.sock. Is the docker daemon running?
         ```
       en: |
-        Docker was just installed with `dnf`. The first command fails like this. What do you do next?
+        You have just installed Docker with `dnf`, and your first command fails as shown. What do you do next?
 
         ```text
         $ sudo docker run hello-world
@@ -62,13 +62,13 @@ questions:
     choices:
       - text: { ko: "Docker 서비스를 시작합니다.", en: "Start the Docker service." }
         correct: true
-        why: { ko: "Amazon Linux에서는 설치만으로 서비스가 켜지지 않습니다.", en: "On Amazon Linux installing does not start it." }
-      - text: { ko: "`hello-world` 이미지를 먼저 만듭니다.", en: "Build the image `hello-world` first." }
-        why: { ko: "이미지는 저절로 내려받습니다. 데몬이 없어 시작도 못 했습니다.", en: "It is fetched by itself. Without the daemon nothing got that far." }
-      - text: { ko: "`hello-world` 이미지를 먼저 내려받습니다.", en: "Fetch the image `hello-world` first." }
-        why: { ko: "내려받는 일도 데몬이 하므로 같은 오류가 납니다.", en: "That is the daemon's work as well, so the same error would come." }
-      - text: { ko: "사용자를 `docker` 그룹에 넣습니다.", en: "Add your user to the group `docker`." }
-        why: { ko: "`sudo`로 실행했으니 권한은 충분합니다.", en: "With `sudo` there is permission enough." }
+        why: { ko: "Amazon Linux에서는 설치만으로 서비스가 켜지지 않습니다.", en: "On Amazon Linux, installing the package does not start the service." }
+      - text: { ko: "`hello-world` 이미지를 먼저 만듭니다.", en: "Build the `hello-world` image first." }
+        why: { ko: "이미지는 저절로 내려받습니다. 데몬이 없어 시작도 못 했습니다.", en: "Docker pulls the image automatically. Without the daemon, it never got that far." }
+      - text: { ko: "`hello-world` 이미지를 먼저 내려받습니다.", en: "Pull the `hello-world` image first." }
+        why: { ko: "내려받는 일도 데몬이 하므로 같은 오류가 납니다.", en: "Pulling images is also the daemon's job, so you would get the same error." }
+      - text: { ko: "사용자를 `docker` 그룹에 넣습니다.", en: "Add your user to the `docker` group." }
+        why: { ko: "`sudo`로 실행했으니 권한은 충분합니다.", en: "You ran the command with `sudo`, so permissions are not the problem." }
     source: https://docs.docker.com/engine/install/linux-postinstall/
 
   - id: install-in-order
@@ -78,24 +78,24 @@ questions:
     retired: true
     ask:
       ko: "Amazon Linux 2023에 Docker를 설치하고 사용자를 `docker` 그룹에 넣었지만, 아직 다시 로그인하지 않았습니다. 아래 명령은 저마다 Docker를 쓸 권한을 주거나 Docker 서비스가 켜지게 합니다. 그 효과가 이어지는 시간이 **짧은** 명령부터 놓으세요."
-      en: "You have installed Docker on Amazon Linux 2023 and added your user to the group `docker`, but you have not logged in again yet. Each command below either gives you the right to use Docker or has its service started. Begin with the one whose effect lasts for the **shortest** time."
+      en: "You have installed Docker on Amazon Linux 2023 and added your user to the `docker` group, but you have not logged in again yet. Each command below either gives you permission to use Docker or causes its service to start. Order them by how long the effect lasts, **shortest** first."
     items:
       - text: "`sudo docker ps`"
         why:
           ko: "이 명령 하나에만 관리자 권한을 씁니다. 다음 `docker ps`는 다시 거절됩니다."
-          en: "It has the administrator's rights for this one command. The next `docker ps` is refused again."
+          en: "You have administrator privileges for this one command only. The next `docker ps` is denied again."
       - text: "`newgrp docker`"
         why:
           ko: "새로 열린 셸을 끝낼 때까지입니다. 그동안은 `sudo` 없이 됩니다."
-          en: "It lasts until the shell that it opens is closed. As long as that is open, `sudo` is not needed."
+          en: "It lasts until you exit the shell that it opens. Inside that shell, you do not need `sudo`."
       - text: "`sudo systemctl start docker`"
         why:
           ko: "서버를 다시 켤 때까지입니다. 부팅할 때 켜라는 말은 하지 않았습니다."
-          en: "It lasts until the server is restarted. Nothing says that Docker is to start at boot."
+          en: "It lasts until the server is rebooted. This command does not set Docker to start at boot."
       - text: "`sudo systemctl enable docker`"
         why:
           ko: "다시 켠 뒤에도 남습니다. 다만 지금 켜지는 않으므로, 둘 다 하려면 `enable --now`를 씁니다."
-          en: "It outlasts restarts. It does not start Docker now, though; `enable --now` does both."
+          en: "It persists across reboots. It does not start Docker now, though; `enable --now` does both."
     source: https://docs.docker.com/engine/install/linux-postinstall/
 
   - id: gone-after-reboot
@@ -112,7 +112,7 @@ questions:
         Active: inactive (dead)
         ```
       en: |
-        After a reboot a server that worked yesterday has no Kafka container, and `docker` does not answer. What does this tell you?
+        You reboot a server that worked yesterday. Now no Kafka container is running, and `docker` does not respond. What does this output tell you?
 
         ```text
         $ systemctl status docker
@@ -121,14 +121,14 @@ questions:
         ```
     choices:
       - text: { ko: "Docker가 지워졌으므로 다시 설치해야 합니다.", en: "Docker was removed and has to be installed again." }
-        why: { ko: "`loaded`는 서비스 파일이 있다는 뜻입니다. 설치되어 있습니다.", en: "`loaded` means that the service is there: Docker is installed." }
+        why: { ko: "`loaded`는 서비스 파일이 있다는 뜻입니다. 설치되어 있습니다.", en: "`loaded` means that the service file exists, so Docker is installed." }
       - text: { ko: "부팅할 때 켜지도록 등록하지 않았습니다.", en: "It was never set to start at boot." }
         correct: true
-        why: { ko: "`disabled`가 그 뜻입니다. `sudo systemctl enable --now docker`로 해결합니다.", en: "That is what `disabled` says. `sudo systemctl enable --now docker` fixes it." }
+        why: { ko: "`disabled`가 그 뜻입니다. `sudo systemctl enable --now docker`로 해결합니다.", en: "That is what `disabled` means. `sudo systemctl enable --now docker` fixes it." }
       - text: { ko: "디스크가 가득 차 Docker가 스스로 꺼졌습니다.", en: "The disk is full, and Docker has shut down." }
-        why: { ko: "그랬다면 `failed`와 오류가 보입니다.", en: "Then there would be `failed` and an error." }
-      - text: { ko: "Kafka 컨테이너가 Docker를 끝냈습니다.", en: "A Kafka container has ended Docker." }
-        why: { ko: "컨테이너는 호스트의 서비스를 끄지 못합니다.", en: "A container cannot stop services of its host." }
+        why: { ko: "그랬다면 `failed`와 오류가 보입니다.", en: "In that case, you would see `failed` and an error." }
+      - text: { ko: "Kafka 컨테이너가 Docker를 끝냈습니다.", en: "A Kafka container shut Docker down." }
+        why: { ko: "컨테이너는 호스트의 서비스를 끄지 못합니다.", en: "A container cannot stop services on its host." }
     source: https://docs.docker.com/engine/install/linux-postinstall/
 
   - id: image-or-container
@@ -137,17 +137,17 @@ questions:
     objective: image-and-container
     ask:
       ko: "`docker`로 다루는 것들입니다. 설명에 맞는 말을 고르세요."
-      en: "Match each description with Docker's word for it."
+      en: "Match each description to the Docker term."
     pairs:
-      - left: { ko: "Kafka와 Java가 든, 바뀌지 않는 파일 묶음", en: "an unchanging bundle of files with Kafka and Java in it" }
+      - left: { ko: "Kafka와 Java가 든, 바뀌지 않는 파일 묶음", en: "an immutable bundle of files that contains Kafka and Java" }
         right: { ko: "이미지", en: "image" }
-        why: { ko: "한 번 내려받아 여러 번 씁니다.", en: "It is fetched once and used many times." }
-      - left: { ko: "그 묶음으로 실행 중인 브로커", en: "a broker that runs from that bundle" }
+        why: { ko: "한 번 내려받아 여러 번 씁니다.", en: "You pull it once and use it many times." }
+      - left: { ko: "그 묶음으로 실행 중인 브로커", en: "a broker running from that bundle" }
         right: { ko: "컨테이너", en: "container" }
-        why: { ko: "이미지 하나로 여러 개를 띄울 수 있습니다.", en: "One image can start several." }
-      - left: { ko: "컨테이너를 지워도 레코드가 남는 곳", en: "where records stay when the container is removed" }
+        why: { ko: "이미지 하나로 여러 개를 띄울 수 있습니다.", en: "You can start several containers from one image." }
+      - left: { ko: "컨테이너를 지워도 레코드가 남는 곳", en: "where records persist after the container is removed" }
         right: { ko: "볼륨", en: "volume" }
-        why: { ko: "컨테이너 밖에 저장됩니다.", en: "It is kept outside the container." }
+        why: { ko: "컨테이너 밖에 저장됩니다.", en: "It is stored outside the container." }
     extra:
       - { ko: "데몬", en: "daemon" }
     source: https://docs.docker.com/get-started/docker-overview/
@@ -172,7 +172,7 @@ questions:
         kafka-c    apache/kafka:4.3.1   Up 3 minutes
         ```
       en: |
-        This is the state of a server.
+        This is the current state of a server.
 
         ```text
         $ docker images
@@ -187,17 +187,17 @@ questions:
         ```
     text:
       ko: "이미지는 [[images]]개, 컨테이너는 [[containers]]개가 있고, 그중 [[running]]개가 실행 중입니다."
-      en: "The number of images is [[images]]. There are [[containers]] containers, and [[running]] of them are running."
+      en: "The image count is [[images]]. There are [[containers]] containers, and [[running]] of them are running."
     blanks:
       images:
         answer: "1"
-        why: { ko: "세 컨테이너가 같은 이미지를 씁니다.", en: "All three containers use the same one." }
+        why: { ko: "세 컨테이너가 같은 이미지를 씁니다.", en: "All three containers use the same image." }
       containers:
         answer: "3"
-        why: { ko: "`-a`는 멈춘 것도 보여 줍니다.", en: "`-a` lists those that have stopped as well." }
+        why: { ko: "`-a`는 멈춘 것도 보여 줍니다.", en: "`-a` also lists stopped containers." }
       running:
         answer: "2"
-        why: { ko: "`Up`인 것만 셉니다.", en: "Only those that are `Up` count." }
+        why: { ko: "`Up`인 것만 셉니다.", en: "Count only the containers that are `Up`." }
     accept:
       - { images: "1", containers: "3", running: "2" }
     reject:
@@ -211,19 +211,19 @@ questions:
     scoring: right-minus-wrong
     ask:
       ko: "동아리 서버에 Kafka를 컨테이너로 띄우자는 의견이 나왔습니다. 실제로 얻는 것을 모두 고르세요."
-      en: "A club wants to run Kafka on its server in a container. Pick everything that this really brings."
+      en: "A student club is considering running Kafka in a container on its server. Select all the real benefits."
     choices:
-      - text: { ko: "서버에 Java를 따로 설치하지 않아도 됩니다.", en: "No Java has to be installed on the server." }
+      - text: { ko: "서버에 Java를 따로 설치하지 않아도 됩니다.", en: "You do not have to install Java on the server." }
         correct: true
-        why: { ko: "이미지 안에 들어 있습니다.", en: "It is in the image." }
-      - text: { ko: "버전이 다른 Kafka를 나란히 시험해 볼 수 있습니다.", en: "Different versions of Kafka can be tried side by side." }
+        why: { ko: "이미지 안에 들어 있습니다.", en: "Java is included in the image." }
+      - text: { ko: "버전이 다른 Kafka를 나란히 시험해 볼 수 있습니다.", en: "You can try different Kafka versions side by side." }
         correct: true
         why: { ko: "컨테이너끼리 파일이 섞이지 않습니다.", en: "Containers do not share files." }
-      - text: { ko: "레코드가 저절로 다른 서버에 백업됩니다.", en: "Records are backed up to another server by themselves." }
-        why: { ko: "컨테이너가 해 주지 않습니다. 복제는 Kafka의 일입니다.", en: "No container does that. Replication is Kafka's job." }
-      - text: { ko: "서버의 메모리보다 많은 메모리를 쓸 수 있습니다.", en: "It may use more memory than the server has." }
+      - text: { ko: "레코드가 저절로 다른 서버에 백업됩니다.", en: "Records are automatically backed up to another server." }
+        why: { ko: "컨테이너가 해 주지 않습니다. 복제는 Kafka의 일입니다.", en: "Containers do not do that. Replication is Kafka's job." }
+      - text: { ko: "서버의 메모리보다 많은 메모리를 쓸 수 있습니다.", en: "Kafka can use more memory than the server has." }
         why: { ko: "컨테이너도 그 서버의 메모리를 씁니다.", en: "A container uses the server's own memory." }
-      - text: { ko: "브로커 하나로도 고장을 견딥니다.", en: "A single broker then survives a failure." }
+      - text: { ko: "브로커 하나로도 고장을 견딥니다.", en: "Even a single broker can survive a failure." }
         why: { ko: "서버가 꺼지면 컨테이너도 꺼집니다.", en: "When the server is down, so is the container." }
     source: https://docs.docker.com/get-started/docker-overview/
 
@@ -233,15 +233,15 @@ questions:
     objective: image-and-container
     ask:
       ko: "컨테이너를 하나 띄울 때마다 그 안에서 운영 체제의 커널이 하나씩 더 부팅됩니다."
-      en: "Each container that starts boots another operating system kernel inside."
+      en: "Every container that you start boots its own operating system kernel."
     answer: false
     why:
       "true":
         ko: "그것은 가상 머신입니다. 컨테이너는 호스트의 커널을 함께 써서 몇 초면 뜹니다."
-        en: "That is a virtual machine. Containers share the host's kernel, which is why they start in seconds."
+        en: "That describes a virtual machine. Containers share the host's kernel, which is why they start in seconds."
       "false":
         ko: "컨테이너는 호스트의 커널을 함께 쓰는 프로세스입니다. 그래서 가볍습니다."
-        en: "A container is a process that shares the host's kernel. That makes it light."
+        en: "A container is a process that shares the host's kernel. That is what makes it lightweight."
     source: https://docs.docker.com/get-started/docker-overview/
 
   - id: image-stays-as-it-was
@@ -250,15 +250,15 @@ questions:
     objective: image-and-container
     ask:
       ko: "실행 중인 컨테이너 `kafka-a` 안에서 설정 파일을 고쳤습니다. 같은 이미지로 컨테이너를 하나 더 만들면, 거기에는 고치기 전의 파일이 있습니다."
-      en: "Somebody edited a settings file inside the running container `kafka-a`. If another container is made from the same image, it has the file as it was before."
+      en: "You edit a configuration file inside the running container `kafka-a`. If you then create another container from the same image, it has the original, unedited file."
     answer: true
     why:
       "true":
         ko: "고친 내용은 그 컨테이너에만 남습니다. 모두에 적용하려면 시작할 때 설정을 전달하세요."
-        en: "The change is in that one container. To have it in all of them, hand the settings over when they start."
+        en: "The change exists only in that container. To apply it to all of them, pass the settings in at startup."
       "false":
         ko: "컨테이너 안에서 무엇을 고쳐도 이미지는 바뀌지 않습니다. 새 컨테이너는 이미지에서 시작합니다."
-        en: "Nothing that is done in a container changes the image, and the image is what a new one starts from."
+        en: "Nothing you do inside a container changes the image, and every new container starts from the image."
     source: https://docs.docker.com/get-started/docker-overview/
 
   - id: package-tool
@@ -274,7 +274,7 @@ questions:
         sudo: apt: command not found
         ```
       en: |
-        Following a guide from the web, you get this on Amazon Linux 2023. Which command should you use instead?
+        You follow an online guide and get this error on Amazon Linux 2023. Which command should you use instead?
 
         ```text
         $ sudo apt install docker.io
@@ -282,14 +282,14 @@ questions:
         ```
     choices:
       - text: "`sudo apt-get install docker.io`"
-        why: { ko: "`apt-get`도 Debian과 Ubuntu의 명령입니다.", en: "`apt-get` belongs to Debian and Ubuntu as well." }
+        why: { ko: "`apt-get`도 Debian과 Ubuntu의 명령입니다.", en: "`apt-get` is also a Debian and Ubuntu command." }
       - text: "`sudo dnf install docker`"
         correct: true
-        why: { ko: "Amazon Linux 2023은 Fedora 계열이라 `dnf`를 씁니다. 패키지 이름도 다릅니다.", en: "Amazon Linux 2023 is related to Fedora and uses `dnf`. The package has another name, too." }
+        why: { ko: "Amazon Linux 2023은 Fedora 계열이라 `dnf`를 씁니다. 패키지 이름도 다릅니다.", en: "Amazon Linux 2023 is based on Fedora and uses `dnf`. The package name is different too." }
       - text: "`brew install docker`"
         why: { ko: "`brew`는 주로 macOS에서 씁니다.", en: "`brew` is mostly used on macOS." }
       - text: "`sudo snap install docker.io`"
-        why: { ko: "`snap`은 Ubuntu에서 주로 쓰며 여기에는 없습니다.", en: "`snap` belongs to Ubuntu and is not here." }
+        why: { ko: "`snap`은 Ubuntu에서 주로 쓰며 여기에는 없습니다.", en: "`snap` is mainly used on Ubuntu and is not available here." }
     source: https://docs.aws.amazon.com/linux/al2023/ug/package-management.html
 
   - id: group-means-root
@@ -298,17 +298,17 @@ questions:
     objective: fix-permissions
     ask:
       ko: "여러 사람이 쓰는 서버에서 실습생 모두를 `docker` 그룹에 넣자는 제안이 나왔습니다. 무엇을 알려 주어야 할까요?"
-      en: "On a shared server somebody suggests putting every trainee into the group `docker`. What should they know?"
+      en: "Someone suggests adding every trainee to the `docker` group on a shared server. What should you point out?"
     choices:
-      - text: { ko: "이 그룹은 사실상 서버의 관리자 권한과 같습니다.", en: "The group amounts to administering the server." }
+      - text: { ko: "이 그룹은 사실상 서버의 관리자 권한과 같습니다.", en: "It is as good as root access to the host." }
         correct: true
-        why: { ko: "컨테이너에 호스트의 폴더를 붙여 무엇이든 읽고 고칠 수 있습니다.", en: "Members can mount any folder of the host into a container and change it." }
-      - text: { ko: "그룹에 넣으면 컨테이너마다 비밀번호를 물어 불편합니다.", en: "Every container will ask the members for a password." }
-        why: { ko: "컨테이너를 띄울 때 비밀번호를 묻지 않습니다.", en: "Starting a container asks for no password." }
+        why: { ko: "컨테이너에 호스트의 폴더를 붙여 무엇이든 읽고 고칠 수 있습니다.", en: "Members can mount any host directory into a container and read or modify its contents." }
+      - text: { ko: "그룹에 넣으면 컨테이너마다 비밀번호를 물어 불편합니다.", en: "Every container will ask members for a password." }
+        why: { ko: "컨테이너를 띄울 때 비밀번호를 묻지 않습니다.", en: "Starting a container does not require a password." }
       - text: { ko: "한 그룹에는 다섯 명까지만 넣을 수 있습니다.", en: "A group can have five members at most." }
         why: { ko: "그런 제한은 없습니다.", en: "There is no such limit." }
-      - text: { ko: "그룹에 넣어도 이미지를 내려받을 때는 `sudo`가 필요합니다.", en: "Its members will still need `sudo` to fetch images." }
-        why: { ko: "내려받기도 `sudo` 없이 됩니다.", en: "Fetching works without it, too." }
+      - text: { ko: "그룹에 넣어도 이미지를 내려받을 때는 `sudo`가 필요합니다.", en: "Members will still need `sudo` for image pulls." }
+        why: { ko: "내려받기도 `sudo` 없이 됩니다.", en: "Members can pull images without it too." }
     source: https://docs.docker.com/engine/security/#docker-daemon-attack-surface
 
   - id: start-it-again
@@ -319,14 +319,14 @@ questions:
       ko: |
         어제 멈춘 컨테이너 `kafka-b`가 아직 목록에 있습니다. 새로 만들지 않고 **이 컨테이너를 다시 켜는** 명령을 쓰세요.
       en: |
-        The container `kafka-b` was stopped yesterday and is still listed. Write the command that **starts this container again**, without making a new one.
+        The container `kafka-b` was stopped yesterday and is still listed. Write the command that **starts this container again**, without creating a new one.
     answers: [ docker start kafka-b, docker container start kafka-b, sudo docker start kafka-b, docker restart kafka-b ]
     pattern: "(?:\\$ )?(?:sudo )?docker (?:container )?(?:start|restart)(?: -[ai]+)* kafka-b"
     mistakes:
       - when: [ docker run kafka-b, docker run apache/kafka ]
         why:
           ko: "`docker run`은 새 컨테이너를 만듭니다."
-          en: "`docker run` makes a new container."
+          en: "`docker run` creates a new container."
     accept: [ docker start kafka-b, "docker  container start kafka-b", "sudo docker container start kafka-b" ]
     reject: [ docker run kafka-b, docker start, docker start kafka-a ]
     solution:
@@ -347,21 +347,21 @@ questions:
         sudo: amazon-linux-extras: command not found
         ```
       en: |
-        An old guide says `sudo amazon-linux-extras install docker`. Amazon Linux 2023 answers this. What do you do?
+        An old guide tells you to run `sudo amazon-linux-extras install docker`. On Amazon Linux 2023, you get this error. What do you do?
 
         ```text
         sudo: amazon-linux-extras: command not found
         ```
     choices:
-      - text: { ko: "서버를 재부팅한 뒤 같은 명령을 다시 씁니다.", en: "Reboot the server and try the same again." }
-        why: { ko: "없는 명령은 재부팅해도 생기지 않습니다.", en: "A command that is not there does not come with a reboot." }
-      - text: { ko: "기본 저장소에서 `docker` 패키지를 바로 설치합니다.", en: "Install `docker` with the usual package tool." }
+      - text: { ko: "서버를 재부팅한 뒤 같은 명령을 다시 씁니다.", en: "Reboot the server and then run the same command again." }
+        why: { ko: "없는 명령은 재부팅해도 생기지 않습니다.", en: "Rebooting will not install a missing command." }
+      - text: { ko: "기본 저장소에서 `docker` 패키지를 바로 설치합니다.", en: "Install `docker` with the usual package manager." }
         correct: true
-        why: { ko: "extras는 Amazon Linux 2의 방식이었습니다. 2023에서는 `dnf`로 바로 설치합니다.", en: "Extras were the way of Amazon Linux 2. With 2023 `dnf` installs it directly." }
+        why: { ko: "extras는 Amazon Linux 2의 방식이었습니다. 2023에서는 `dnf`로 바로 설치합니다.", en: "Extras were an Amazon Linux 2 mechanism. On 2023, you install the package directly with `dnf`." }
       - text: { ko: "서버를 Amazon Linux 2로 되돌려야 합니다.", en: "Go back to Amazon Linux 2." }
-        why: { ko: "2023에도 Docker 패키지가 있습니다.", en: "2023 has a package for Docker as well." }
+        why: { ko: "2023에도 Docker 패키지가 있습니다.", en: "Amazon Linux 2023 has a Docker package too." }
       - text: { ko: "Docker Desktop을 내려받아 설치합니다.", en: "Download and install Docker Desktop." }
-        why: { ko: "화면이 있는 개인 컴퓨터용입니다. 서버에는 엔진이면 충분합니다.", en: "That is for personal computers. A server needs the engine only." }
+        why: { ko: "화면이 있는 개인 컴퓨터용입니다. 서버에는 엔진이면 충분합니다.", en: "That is for desktop computers. A server needs only Docker Engine." }
     source: https://docs.aws.amazon.com/linux/al2023/ug/compare-with-al2.html
 
   - id: enable-without-now
@@ -371,13 +371,13 @@ questions:
     retired: true
     ask:
       ko: "`sudo systemctl enable docker`를 실행하면(`--now` 없이), 다음에 재부팅할 때는 Docker가 켜지지만 지금은 켜지지 않습니다."
-      en: "`sudo systemctl enable docker`, without `--now`, has Docker start at the next boot but does not start it now."
+      en: "`sudo systemctl enable docker`, without `--now`, makes Docker start at the next boot but does not start it now."
     answer: true
     why:
       "true":
         ko: "`enable`은 등록만 합니다. 지금 켜려면 `start`를 하거나 `--now`를 붙입니다."
-        en: "`enable` only registers it. To start it now use `start`, or add `--now`."
+        en: "`enable` only registers the service to start at boot. To start it now, use `start` or add `--now`."
       "false":
         ko: "`enable`은 부팅할 때 켜지게 등록할 뿐입니다. 지금 켜는 것은 `start`입니다."
-        en: "`enable` registers it for the next boot. Starting it now is `start`."
+        en: "`enable` only registers the service to start at boot. To start it now, you need `start`."
     source: https://docs.docker.com/engine/install/linux-postinstall/

@@ -3,16 +3,16 @@ section: "6.3"
 objectives:
   create-a-topic:
     ko: "토픽을 만들고, 만들어지지 않을 때 까닭을 찾을 수 있다."
-    en: "Can create a topic, and find out why one was not created."
+    en: "Can create a topic, and diagnose why creating one failed."
   send-lines:
     ko: "콘솔 프로듀서로 값과 키를 보낼 수 있다."
     en: "Can send values and keys with the console producer."
   read-them-back:
     ko: "콘솔 컨슈머로 원하는 곳부터 읽고, 보이지 않을 때 까닭을 찾을 수 있다."
-    en: "Can read from the right place with the console consumer, and find out why nothing shows."
+    en: "Can read from the right position with the console consumer, and diagnose why nothing is printed."
   look-inside:
     ko: "토픽과 파티션의 상태를 명령으로 확인할 수 있다."
-    en: "Can check the state of a topic and its partitions by command."
+    en: "Can check the state of a topic and its partitions from the command line."
 questions:
   - id: first-topic
     kind: command
@@ -20,7 +20,7 @@ questions:
     objective: create-a-topic
     ask:
       ko: "`localhost:9092`의 브로커에 파티션이 2개인 토픽 `deliveries`를 만드는 명령을 쓰세요. (복제 계수는 적지 않습니다.)"
-      en: "Write the command that creates the topic `deliveries` with 2 partitions at `localhost:9092`. (Leave out the replication factor.)"
+      en: "Write the command that creates the topic `deliveries` with 2 partitions on the broker at `localhost:9092`. (Do not specify a replication factor.)"
     answers:
       - kafka-topics.sh --bootstrap-server localhost:9092 --create --topic deliveries --partitions 2
     optional: [ --replication-factor, --if-not-exists, --command-config ]
@@ -28,11 +28,11 @@ questions:
       - when: { lacks: [ --partitions ] }
         why:
           ko: "파티션 수를 적지 않으면 브로커의 기본값(보통 1개)으로 만들어집니다."
-          en: "Without a number the broker's default is used, usually 1."
+          en: "If you do not specify the partition count, the broker's default is used, which is usually 1."
       - when: { has: [ --zookeeper ] }
         why:
           ko: "`--zookeeper`는 4.x에 없습니다. 브로커의 주소를 줍니다."
-          en: "`--zookeeper` does not exist in 4.x. Give a broker's address."
+          en: "`--zookeeper` does not exist in 4.x. Specify a broker's address instead."
     accept:
       - kafka-topics.sh --create --topic deliveries --partitions 2 --replication-factor 1 --bootstrap-server localhost:9092
       - docker exec -it kafka /opt/kafka/bin/kafka-topics.sh --bootstrap-server localhost:9092 --create --topic deliveries --partitions 2
@@ -75,11 +75,11 @@ questions:
         why: { ko: "브로커 하나에 파티션은 여러 개 둘 수 있습니다.", en: "One broker can hold many partitions." }
       - text: { ko: "`--replication-factor`를 1로 줄입니다.", en: "Lower `--replication-factor` to 1." }
         correct: true
-        why: { ko: "복제본은 서로 다른 브로커에 두므로, 브로커가 하나면 한 벌만 됩니다.", en: "Each replica needs another broker, so with one there can be one." }
+        why: { ko: "복제본은 서로 다른 브로커에 두므로, 브로커가 하나면 한 벌만 됩니다.", en: "Each replica must be on a different broker, so a single broker allows only one." }
       - text: { ko: "토픽의 이름을 다른 것으로 바꿉니다.", en: "Choose another name for the topic." }
-        why: { ko: "이름은 문제가 아닙니다.", en: "The name is not at fault." }
+        why: { ko: "이름은 문제가 아닙니다.", en: "The name is not the problem." }
       - text: { ko: "같은 명령을 한 번 더 실행합니다.", en: "Run the same command once more." }
-        why: { ko: "브로커가 늘지 않으면 결과도 같습니다.", en: "With as many brokers as before the result is the same." }
+        why: { ko: "브로커가 늘지 않으면 결과도 같습니다.", en: "Unless you add a broker, the result will be the same." }
     source: https://kafka.apache.org/43/getting-started/quickstart/#step-3-create-a-topic-to-store-your-events
 
   - id: same-name-again
@@ -94,7 +94,7 @@ questions:
         Error while executing topic command : Topic 'menu' already exists.
         ```
       en: |
-        A practice script stops at its first line when it is run a second time. What do you add, so that it can run any number of times?
+        A lab script stops at its first line when you run it a second time. What do you add so that it can be run any number of times?
 
         ```text
         Error while executing topic command : Topic 'menu' already exists.
@@ -102,13 +102,13 @@ questions:
     choices:
       - text: "`--if-not-exists`"
         correct: true
-        why: { ko: "이미 있으면 아무것도 하지 않고 넘어갑니다.", en: "If the topic is there, the command does nothing and goes on." }
+        why: { ko: "이미 있으면 아무것도 하지 않고 넘어갑니다.", en: "If the topic already exists, the command does nothing and the script continues." }
       - text: "`--if-exists`"
-        why: { ko: "토픽을 바꾸거나 지울 때 쓰는 옵션입니다. 만드는 명령에 붙이면 거절됩니다.", en: "That goes with changing or deleting a topic. With creating one it is refused." }
+        why: { ko: "토픽을 바꾸거나 지울 때 쓰는 옵션입니다. 만드는 명령에 붙이면 거절됩니다.", en: "That option is for altering or deleting a topic. It is rejected when you create one." }
       - text: "`--alter`"
         why: { ko: "있는 토픽을 바꾸는 명령입니다. 처음 실행할 때 실패합니다.", en: "That changes an existing topic and would fail the first time." }
       - text: "`--delete --if-exists`"
-        why: { ko: "토픽을 지웁니다. 만드는 명령과 함께 쓸 수 없습니다.", en: "That deletes a topic and does not go with creating one." }
+        why: { ko: "토픽을 지웁니다. 만드는 명령과 함께 쓸 수 없습니다.", en: "That deletes a topic and cannot be combined with creating one." }
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#adding-and-removing-topics
 
   - id: nothing-appears
@@ -125,7 +125,7 @@ questions:
           --topic menu
         ```
       en: |
-        Three lines with the lunch menu were sent, and the producer was ended with `Ctrl+C`. Then this consumer was started, and nothing shows. Why?
+        You send three lines of a lunch menu and stop the producer with `Ctrl+C`. You then start this consumer, but it prints nothing. Why?
 
         ```bash
         kafka-console-consumer.sh \
@@ -133,15 +133,15 @@ questions:
           --topic menu
         ```
     choices:
-      - text: { ko: "프로듀서를 끝내면서 보낸 줄도 지워졌습니다.", en: "The lines went when the producer ended." }
-        why: { ko: "보낸 레코드는 프로듀서가 끝나도 토픽에 남습니다.", en: "Records stay in the topic, whatever becomes of the producer." }
-      - text: { ko: "이 컨슈머는 켜진 뒤에 들어온 레코드만 보여 줍니다.", en: "This consumer only shows what comes in after it has started." }
+      - text: { ko: "프로듀서를 끝내면서 보낸 줄도 지워졌습니다.", en: "The lines were deleted when the producer exited." }
+        why: { ko: "보낸 레코드는 프로듀서가 끝나도 토픽에 남습니다.", en: "Records stay in the topic even after the producer exits." }
+      - text: { ko: "이 컨슈머는 켜진 뒤에 들어온 레코드만 보여 줍니다.", en: "This consumer shows only records sent after it starts." }
         correct: true
-        why: { ko: "처음 읽는 그룹은 기본으로 끝에서 시작합니다. 앞의 것도 보려면 `--from-beginning`을 붙입니다.", en: "By default a new group begins at the end. `--from-beginning` shows the earlier ones as well." }
-      - text: { ko: "컨슈머에 `--partitions`를 지정하지 않아 토픽을 찾지 못했습니다.", en: "Without `--partitions` the consumer does not find the topic." }
-        why: { ko: "토픽 이름만 있으면 됩니다.", en: "The topic's name is all that it needs." }
-      - text: { ko: "프로듀서와 컨슈머를 서로 다른 터미널에서 실행했습니다.", en: "Producer and consumer ran in different terminals." }
-        why: { ko: "다른 컴퓨터에서 실행해도 됩니다.", en: "They may even run on different computers." }
+        why: { ko: "처음 읽는 그룹은 기본으로 끝에서 시작합니다. 앞의 것도 보려면 `--from-beginning`을 붙입니다.", en: "By default, a new group starts at the end. Add `--from-beginning` to see the earlier records too." }
+      - text: { ko: "컨슈머에 `--partitions`를 지정하지 않아 토픽을 찾지 못했습니다.", en: "Without `--partitions`, the consumer cannot find the topic." }
+        why: { ko: "토픽 이름만 있으면 됩니다.", en: "The consumer needs only the topic name." }
+      - text: { ko: "프로듀서와 컨슈머를 서로 다른 터미널에서 실행했습니다.", en: "The producer and the consumer ran in different terminals." }
+        why: { ko: "다른 컴퓨터에서 실행해도 됩니다.", en: "They can even run on different machines." }
     source: https://kafka.apache.org/43/getting-started/quickstart/#step-5-read-the-events
 
   - id: send-a-file
@@ -157,7 +157,7 @@ questions:
         해
         ```
       en: |
-        Three lines were sent to topic `weather`, which has one partition. A console consumer, started without options, showed this. Put in order what was done.
+        Three lines were sent to topic `weather`, which has one partition. A console consumer, started with no extra options, printed this. Put the steps in the order in which they happened.
 
         ```text
         rain
@@ -167,19 +167,19 @@ questions:
       - text: { ko: "프로듀서에 `눈`을 입력한다", en: "Type `snow` into the producer" }
         why:
           ko: "토픽에는 있지만 컨슈머에는 나오지 않았습니다. 컨슈머를 켜기 전에 보낸 것입니다."
-          en: "It is in the topic, yet the consumer did not show it: it was sent before the consumer started."
+          en: "This line is in the topic, but the consumer did not print it, so it was sent before the consumer started."
       - text: { ko: "콘솔 컨슈머를 켠다", en: "Start the console consumer" }
         why:
           ko: "옵션 없이 켜면 그때부터 들어오는 것만 보여 줍니다."
-          en: "Without options it only shows what comes in from then on."
+          en: "With no extra options, it shows only records that arrive after it starts."
       - text: { ko: "프로듀서에 `비`를 입력한다", en: "Type `rain` into the producer" }
         why:
           ko: "한 줄이 레코드 하나가 되어 바로 나타납니다."
-          en: "Each line is a record and shows up at once."
+          en: "Each line becomes a record and appears immediately."
       - text: { ko: "프로듀서에 `해`를 입력한다", en: "Type `sun` into the producer" }
         why:
           ko: "한 파티션의 레코드는 보낸 순서대로 나옵니다."
-          en: "Records of one partition appear in the order in which they were sent."
+          en: "Records in one partition appear in the order in which they were sent."
     source: https://kafka.apache.org/43/getting-started/quickstart/#step-4-write-some-events-into-the-topic
 
   - id: lines-and-records
@@ -207,10 +207,10 @@ questions:
     blanks:
       records:
         answer: 5 * copies
-        why: { ko: "한 줄이 레코드 하나입니다. 같은 내용을 다시 보내면 새 레코드가 됩니다.", en: "Each line is a record. The same text sent again is a new one." }
+        why: { ko: "한 줄이 레코드 하나입니다. 같은 내용을 다시 보내면 새 레코드가 됩니다.", en: "Each line becomes a record. Sending the same text again creates a new record." }
       lines:
         answer: 5 * copies
-        why: { ko: "중복을 걸러 내지 않고 모두 보여 줍니다.", en: "All are printed; nothing is filtered out." }
+        why: { ko: "중복을 걸러 내지 않고 모두 보여 줍니다.", en: "The consumer prints every record; it does not filter out duplicates." }
     accept:
       - { given: { copies: 3 }, records: "15", lines: "15" }
     reject:
@@ -233,7 +233,7 @@ questions:
         >12가3456:입차
         ```
       en: |
-        The number plate was meant to be the **key**. With keys printed, the consumer shows `null`. What is missing?
+        You want the number plate to be the **key**, so you enter the line below. When the consumer prints keys, the key is `null`. What is missing?
 
         ```text
         $ kafka-console-producer.sh \
@@ -242,15 +242,15 @@ questions:
         >AB12CDE:arrived
         ```
     choices:
-      - text: { ko: "값을 먼저, 키를 나중에 써야 합니다.", en: "The value comes first, then the key." }
-        why: { ko: "키가 먼저입니다. 그러나 지금은 나누지 않고 통째로 값이 됩니다.", en: "The key comes first. But as it is, nothing is divided: all of it is the value." }
-      - text: { ko: "키와 값을 나누라는 속성을 주지 않았습니다.", en: "Nothing told the producer to divide key and value." }
+      - text: { ko: "값을 먼저, 키를 나중에 써야 합니다.", en: "The value has to come first, then the key." }
+        why: { ko: "키가 먼저입니다. 그러나 지금은 나누지 않고 통째로 값이 됩니다.", en: "The key comes first. But here the line is not split at all, so the whole line becomes the value." }
+      - text: { ko: "키와 값을 나누라는 속성을 주지 않았습니다.", en: "The producer was not told to split key and value." }
         correct: true
         why: { ko: "`parse.key=true`와 `key.separator=:`를 속성으로 주어야 합니다.", en: "It needs the properties `parse.key=true` and `key.separator=:`." }
       - text: { ko: "키는 숫자로만 쓸 수 있습니다.", en: "Keys must be numbers." }
         why: { ko: "어떤 글자든 키가 될 수 있습니다.", en: "A key can be any text." }
-      - text: { ko: "토픽을 만들 때 키를 쓴다고 정하지 않았습니다.", en: "The topic was not created for records with keys." }
-        why: { ko: "토픽에 미리 정할 것은 없습니다. 레코드마다 키가 있을 수도 없을 수도 있습니다.", en: "A topic is not told. Each record may or may not have one." }
+      - text: { ko: "토픽을 만들 때 키를 쓴다고 정하지 않았습니다.", en: "The topic was not created to accept records with keys." }
+        why: { ko: "토픽에 미리 정할 것은 없습니다. 레코드마다 키가 있을 수도 없을 수도 있습니다.", en: "A topic needs no setting for keys. Each record may or may not have one." }
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/
 
   - id: read-it-all
@@ -259,7 +259,7 @@ questions:
     objective: read-them-back
     ask:
       ko: "토픽 `deliveries`에 있는 레코드를 **처음부터** 화면에 보여 주는 명령을 쓰세요. 브로커는 `localhost:9092`입니다."
-      en: "Write the command that prints the records of the topic `deliveries` **from the first one on**. The broker is at `localhost:9092`."
+      en: "Write the command that prints the records in topic `deliveries`, **starting with the first one**. The broker is at `localhost:9092`."
     answers:
       - kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic deliveries --from-beginning
     optional: [ --formatter-property, --property, --timeout-ms, --command-config, --max-messages, --group ]
@@ -267,7 +267,7 @@ questions:
       - when: { lacks: [ --from-beginning ] }
         why:
           ko: "`--from-beginning`이 없으면 켠 다음에 들어온 것만 보입니다."
-          en: "Without `--from-beginning` only what comes in later is shown."
+          en: "Without `--from-beginning`, you see only the records that arrive after the consumer starts."
     accept:
       - kafka-console-consumer.sh --topic deliveries --from-beginning --bootstrap-server localhost:9092 --timeout-ms 5000
     reject:
@@ -285,15 +285,15 @@ questions:
     objective: read-them-back
     ask:
       ko: "파티션이 3개인 토픽에 키 없이 여러 번에 나누어 보낸 줄은, `--from-beginning`으로 읽을 때 보낸 순서와 다르게 나올 수 있습니다."
-      en: "Lines sent without keys, a few at a time, to a topic with 3 partitions may come out in another order when they are read with `--from-beginning`."
+      en: "If you send lines without keys, a few at a time, to a topic with 3 partitions, they may come out in a different order when you read them with `--from-beginning`."
     answer: true
     why:
       "true":
         ko: "순서는 파티션 안에서만 지켜집니다. 컨슈머는 파티션마다 묶어서 가져옵니다."
-        en: "Order holds within a partition. The consumer fetches from one partition after the other."
+        en: "Order is guaranteed only within a partition, and the consumer fetches records in batches, partition by partition."
       "false":
         ko: "토픽 전체의 순서는 지켜지지 않습니다. 같은 파티션의 레코드끼리만 순서가 있습니다."
-        en: "There is no order over the whole topic, only among the records of one partition."
+        en: "There is no ordering across a whole topic, only among the records in one partition."
     source: https://kafka.apache.org/43/getting-started/introduction/#main-concepts-and-terminology
 
   - id: read-describe-output
@@ -311,7 +311,7 @@ questions:
             Partition: 2   Leader: 1   Replicas: 1   Isr: 1
         ```
       en: |
-        This is the topic that was just created.
+        You describe a topic that you have just created.
 
         ```text
         Topic: cars   PartitionCount: 3   ReplicationFactor: 1
@@ -321,14 +321,14 @@ questions:
         ```
     text:
       ko: "가장 큰 파티션 번호는 [[last]]이고, 파티션은 모두 [[broker]]번 브로커에 있습니다. 이 브로커가 꺼지면 쓸 수 있는 파티션은 [[left]]개입니다."
-      en: "The highest partition number is [[last]], and all partitions are on broker [[broker]]. If it goes down, [[left]] partitions can be used."
+      en: "The highest partition number is [[last]], and all partitions are on broker [[broker]]. If it goes down, [[left]] partitions remain available."
     blanks:
       last:
         answer: "2"
-        why: { ko: "번호는 0부터 시작합니다.", en: "Numbers begin at 0." }
+        why: { ko: "번호는 0부터 시작합니다.", en: "Partition numbers start at 0." }
       broker:
         answer: "1"
-        why: { ko: "`Replicas`가 모두 1입니다.", en: "`Replicas` is 1 throughout." }
+        why: { ko: "`Replicas`가 모두 1입니다.", en: "`Replicas` is 1 for every partition." }
       left:
         answer: "0"
         why: { ko: "다른 브로커에 복제본이 없습니다.", en: "No other broker has a replica." }
@@ -344,14 +344,14 @@ questions:
     objective: look-inside
     ask:
       ko: "`greetings` 토픽을 시험하다가 궁금한 점이 생겼습니다. 답을 보여 주는 도구를 고르세요."
-      en: "You try out the topic `greetings` and have some questions. Match each with the tool that shows the answer."
+      en: "You are experimenting with topic `greetings`. Match each thing you want to know to the tool that shows it."
     pairs:
       - left: { ko: "`greetings`에 복제본이 몇 벌 있는지", en: "how many replicas `greetings` has" }
         right: "`kafka-topics.sh`"
         why:
           ko: "`--describe`로 봅니다."
           en: "Use `--describe`."
-      - left: { ko: "지금까지 몇 건이 쌓였는지", en: "how many records have piled up so far" }
+      - left: { ko: "지금까지 몇 건이 쌓였는지", en: "how many records have been written so far" }
         right: "`kafka-get-offsets.sh`"
         why:
           ko: "파티션마다 다음에 쓸 오프셋을 보여 줍니다. 지운 레코드가 없다면 그만큼 쌓인 것입니다."
@@ -372,13 +372,13 @@ questions:
     objective: look-inside
     ask:
       ko: "콘솔 컨슈머로 레코드를 모두 읽고 나면, `kafka-get-offsets.sh`에 나오는 로그 끝의 오프셋이 0으로 돌아갑니다."
-      en: "Once a console consumer has read all records, the end offsets that `kafka-get-offsets.sh` prints go back to 0."
+      en: "Once a console consumer has read all the records, the end offsets that `kafka-get-offsets.sh` prints go back to 0."
     answer: false
     why:
       "true":
         ko: "읽어도 레코드는 남고, 오프셋은 줄어들지 않습니다. 쓸 때만 늘어납니다."
-        en: "Reading leaves records where they are, and offsets never go down. Only writing raises them."
+        en: "Reading does not remove records, and end offsets never decrease. They only grow as records are written."
       "false":
         ko: "읽기는 토픽을 바꾸지 않습니다. 다른 컨슈머가 같은 레코드를 또 읽을 수 있습니다."
-        en: "Reading changes nothing in a topic. Others can read the same records again."
+        en: "Reading does not change a topic. Other consumers can read the same records again."
     source: https://kafka.apache.org/43/getting-started/introduction/#main-concepts-and-terminology

@@ -180,7 +180,7 @@ questions:
         Tue 24:00  in use: 118
         ```
     choices:
-      - text: { ko: "대여와 반납이 있을 때마다 그 일을 한 건씩", en: "Every rental and every return, as it happens" }
+      - text: { ko: "대여와 반납이 있을 때마다 그 일을 한 건씩", en: "Every rental and every return, one by one, as it happens" }
         correct: true
         why:
           ko: "일어난 일을 모두 남기면 횟수도, 어느 시각에 몇 대가 나가 있었는지도 셀 수 있습니다."
@@ -189,7 +189,7 @@ questions:
         why:
           ko: "한 시간 안에 빌렸다가 돌려준 킥보드는 여전히 보이지 않습니다."
           en: "A scooter that is rented and returned within the hour still leaves no trace."
-      - text: { ko: "밤마다 전날보다 늘거나 줄어든 대수", en: "The change in the number in use since the previous night" }
+      - text: { ko: "밤마다 전날보다 늘거나 줄어든 대수", en: "The change in the number in use, compared with the previous night" }
         why:
           ko: "화요일에는 0이 저장됩니다. 빌려 간 만큼 돌아왔다는 것만 알 수 있습니다."
           en: "For Tuesday that would be 0, which only tells you that as many scooters were returned as were rented."
@@ -506,7 +506,7 @@ questions:
         why:
           ko: "쓰고 읽는 단계가 두 번 더 생기므로 직접 물어보는 것보다 빨라질 수 없습니다."
           en: "Two extra rounds of writing and reading cannot be faster than a direct call."
-      - text: { ko: "확인은 API로 하고, 쿠폰을 썼다는 사실만 토픽에 남깁시다.", en: "Validate through an API, and record the coupon's use in a topic." }
+      - text: { ko: "확인은 API로 하고, 쿠폰을 썼다는 사실만 토픽에 남깁시다.", en: "Validate the coupon through an API, and record in a topic that it has been used." }
         correct: true
         why:
           ko: "바로 답이 필요한 확인은 직접 묻고, 여러 서비스가 알아야 할 사실은 이벤트로 남기는 것이 알맞습니다."

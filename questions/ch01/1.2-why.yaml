@@ -514,7 +514,7 @@ questions:
         why:
           ko: "한 대라도 설치하고 감시하고 업그레이드해야 합니다. 하루 30건에는 지나친 일입니다."
           en: "Even one broker has to be installed, monitored and upgraded. That is overkill for 30 orders a day."
-      - text: { ko: "보낼 문자를 예약 DB에 적어 두고 다시 보내면 충분합니다.", en: "Just save the text in the orders database and retry sending it later." }
+      - text: { ko: "보낼 문자를 예약 DB에 적어 두고 다시 보내면 충분합니다.", en: "Save the text in the orders database and send it again later; that is enough." }
         correct: true
         why:
           ko: "읽는 곳이 하나이고 양도 적으니, 이미 있는 데이터베이스로 같은 효과를 얻을 수 있습니다."

@@ -139,7 +139,7 @@ questions:
         why:
           ko: "없던 토픽은 그때 자동으로 만들어졌습니다. 계속 기다리는 중이라면 경고도 되풀이됩니다."
           en: "The missing topic was created automatically. If the producer were still waiting, the warning would keep repeating."
-      - text: { ko: "이름을 잘못 쓴 새 토픽에 저장되었습니다.", en: "In a new topic with the misspelt name." }
+      - text: { ko: "이름을 잘못 쓴 새 토픽에 저장되었습니다.", en: "In a new topic that has the misspelt name." }
         correct: true
         why:
           ko: "이름이 `bookigns`입니다. 기본 설정에서는 없는 토픽에 쓰면 그 이름으로 토픽이 만들어지므로 오타가 오류로 드러나지 않습니다."

@@ -446,7 +446,7 @@ questions:
       en: |
         A cluster has 200,000 partitions. With ZooKeeper, when the active controller failed, the next one took a long time to take over. With KRaft, failover is quick. Why?
     choices:
-      - text: { ko: "다음 컨트롤러가 메타데이터를 이미 메모리에 갖고 있습니다.", en: "The next controller already has all the metadata in memory." }
+      - text: { ko: "다음 컨트롤러가 메타데이터를 이미 메모리에 갖고 있습니다.", en: "The next controller already has all the metadata in its own memory." }
         correct: true
         why:
           ko: "대기 중인 컨트롤러도 메타데이터 로그를 계속 따라 읽습니다. 예전에는 새 컨트롤러가 ZooKeeper에서 전부 읽어 와야 했습니다."

@@ -14,7 +14,7 @@ questions:
       ko: "쇼핑몰의 재고 서비스가 ‘상품 입고’ 이벤트를 Kafka로 보냅니다. 이 서비스에 들어 있는 프로듀서가 **직접** 하는 일은 무엇인가요?"
       en: "An online shop's stock service sends “goods received” events to Kafka. What does the producer in that service do **itself**?"
     choices:
-      - text: { ko: "이벤트를 기다리는 컨슈머를 찾아 레코드를 하나씩 전달합니다.", en: "It finds the consumers that are waiting for events and delivers records to them." }
+      - text: { ko: "이벤트를 기다리는 컨슈머를 찾아 레코드를 하나씩 전달합니다.", en: "It finds the consumers waiting for events and delivers records to them." }
         why:
           ko: "프로듀서는 컨슈머를 알지 못합니다. 둘 사이에는 브로커에 저장된 토픽이 있습니다."
           en: "A producer knows nothing about consumers. The topic, stored on the brokers, sits between them."

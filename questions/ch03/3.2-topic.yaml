@@ -43,7 +43,7 @@ questions:
         why:
           ko: "한 토픽을 여러 서비스가 함께 읽을 수 있으므로 복사본이 필요 없습니다. 서비스가 늘 때마다 프로듀서도 고쳐야 합니다."
           en: "Many services can read one topic, so copies are unnecessary. You would also have to change the producer for every new consumer."
-      - text: { ko: "환자마다 토픽을 두고, 그 환자의 이벤트만 보냅니다.", en: "A topic for each patient, with only that patient's events" }
+      - text: { ko: "환자마다 토픽을 두고, 그 환자의 이벤트만 보냅니다.", en: "A topic for each patient, with only the events for that patient" }
         why:
           ko: "토픽 수가 환자 수만큼 늘어 관리할 수 없습니다. 환자는 레코드의 키로 구분합니다."
           en: "You would have as many topics as patients. Use the record key to tell patients apart."
@@ -140,7 +140,7 @@ questions:
         why:
           ko: "삭제 중인지와 관계없습니다. 이름이 한 글자만 다른 두 토픽이 부딪힌 것입니다."
           en: "This has nothing to do with deletion. The collision is between two names that differ by a single character."
-      - text: { ko: "지표 이름에서는 `.`이 `_`로 바뀌어 둘을 구분할 수 없기 때문입니다.", en: "In metric names `.` becomes `_`, so the two would be identical." }
+      - text: { ko: "지표 이름에서는 `.`이 `_`로 바뀌어 둘을 구분할 수 없기 때문입니다.", en: "In metric names `.` is replaced by `_`, so the two cannot be told apart." }
         correct: true
         why:
           ko: "두 토픽의 지표가 한 이름으로 섞입니다. 그래서 `.`과 `_` 중 하나만 쓰기로 정해 두는 것이 좋습니다."

@@ -56,7 +56,7 @@ questions:
         why:
           ko: "복제본이 늘어도 쓰기는 리더 하나가 받습니다. 복사하는 양만큼 네트워크를 더 씁니다."
           en: "However many replicas there are, a single leader handles the writes. Replication only adds traffic."
-      - text: { ko: "`game-logs`의 파티션 수", en: "the partition count of `game-logs`" }
+      - text: { ko: "`game-logs`의 파티션 수", en: "the number of partitions in `game-logs`" }
         correct: true
         why:
           ko: "파티션이 하나면 리더도 하나입니다. 파티션을 늘리면 리더가 여러 브로커에 나뉩니다."
@@ -166,7 +166,7 @@ questions:
 
         How do you get all four consumers working?
     choices:
-      - text: { ko: "`gps` 토픽의 파티션을 4개로 늘립니다.", en: "Increase the partition count of `gps` to 4." }
+      - text: { ko: "`gps` 토픽의 파티션을 4개로 늘립니다.", en: "Increase the number of partitions in `gps` to 4." }
         correct: true
         why:
           ko: "한 그룹에서 파티션 하나는 한 컨슈머만 읽습니다. 파티션이 두 개면 컨슈머도 두 개까지만 일합니다."

@@ -463,7 +463,7 @@ questions:
 
         Why are one player's records in different partitions?
     choices:
-      - text: { ko: "프로듀서마다 맡는 파티션이 따로 있습니다.", en: "Each producer has its own partitions to write to." }
+      - text: { ko: "프로듀서마다 맡는 파티션이 따로 있습니다.", en: "Each producer has its own set of partitions to write to." }
         why:
           ko: "파티션을 나누어 맡는 것은 컨슈머입니다. 프로듀서는 어느 파티션에나 쓸 수 있습니다."
           en: "Only consumers divide up partitions. A producer can write to any of them."
@@ -553,7 +553,7 @@ questions:
         why:
           ko: "모든 방문자가 같은 키를 쓰는 것은 그대로입니다. 다른 파티션 하나에 다시 몰립니다."
           en: "All guests would still share one key, so their clicks would still pile up in one partition."
-      - text: { ko: "로그인하지 않은 방문자는 `\"\"` 대신 `null`을 키로 보냅니다.", en: "For visitors who are not signed in, send a `null` key instead of `\"\"`." }
+      - text: { ko: "로그인하지 않은 방문자는 `\"\"` 대신 `null`을 키로 보냅니다.", en: "For visitors who are not signed in, send `null` as the key instead of `\"\"`." }
         correct: true
         why:
           ko: "빈 문자열도 키라서 늘 같은 파티션으로 갑니다. `null`이면 키가 없는 레코드로 보고 여러 파티션에 나눕니다."

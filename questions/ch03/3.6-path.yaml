@@ -328,7 +328,7 @@ questions:
         why:
           ko: "저장되었다면 5121 같은 실제 오프셋이 나옵니다. -1은 ‘마지막’이라는 뜻이 아닙니다."
           en: "In that case you would see a real offset, such as 5121. Here -1 does not mean “last”."
-      - text: { ko: "전송에 실패해 저장을 확인하지 못했습니다.", en: "The send failed, so the write was not confirmed." }
+      - text: { ko: "전송에 실패해 저장을 확인하지 못했습니다.", en: "Sending failed, and there is no confirmed write." }
         correct: true
         why:
           ko: "콜백은 실패했을 때도 호출되며, 그때 오프셋은 -1입니다. 까닭은 `exception`에 있으므로 이것이 `null`인지 먼저 확인합니다."

@@ -6,13 +6,13 @@ objectives:
     en: "Can find out which file a running broker reads."
   properties-syntax:
     ko: "`server.properties`의 문법을 알고 잘못 쓴 줄을 고칠 수 있다."
-    en: "Knows the syntax of `server.properties` and can fix a line that is wrong."
+    en: "Knows the syntax of `server.properties` and can fix an invalid line."
   in-a-container:
     ko: "공식 이미지의 컨테이너에 설정을 전달할 수 있다."
-    en: "Can hand settings to a container of the official image."
+    en: "Can pass settings to a container that runs the official image."
   value-in-force:
     ko: "파일에 쓴 값이 실제로 적용되었는지 확인할 수 있다."
-    en: "Can check whether the value in the file is the one in force."
+    en: "Can check whether a value in the file has taken effect."
 questions:
   - id: edited-but-unchanged
     kind: single-choice
@@ -32,15 +32,15 @@ questions:
         java -Xmx1G … kafka.Kafka /etc/kafka/broker-2.properties
         ```
     choices:
-      - text: { ko: "브로커는 명령에 적힌 다른 파일을 읽습니다.", en: "The broker reads another file, the one on its command line." }
+      - text: { ko: "브로커는 명령에 적힌 다른 파일을 읽습니다.", en: "The broker reads a different file, the one that is named on its command line." }
         correct: true
-        why: { ko: "시작할 때 넘긴 파일만 읽습니다. `/etc/kafka/broker-2.properties`를 고쳐야 합니다.", en: "It only reads the file that it was started with: edit `/etc/kafka/broker-2.properties`." }
-      - text: { ko: "두 파일을 모두 읽지만 `/etc`의 값이 항상 우선합니다.", en: "It reads both files, and what is under `/etc` wins." }
-        why: { ko: "읽는 파일은 하나뿐입니다. 정해진 위치를 찾아다니지 않습니다.", en: "There is only one file. A broker does not go looking in other places." }
+        why: { ko: "시작할 때 넘긴 파일만 읽습니다. `/etc/kafka/broker-2.properties`를 고쳐야 합니다.", en: "A broker reads only the file it was started with. Edit `/etc/kafka/broker-2.properties`." }
+      - text: { ko: "두 파일을 모두 읽지만 `/etc`의 값이 항상 우선합니다.", en: "The broker reads both files, and the one in `/etc` takes precedence." }
+        why: { ko: "읽는 파일은 하나뿐입니다. 정해진 위치를 찾아다니지 않습니다.", en: "A broker reads exactly one file. It does not search other locations." }
       - text: { ko: "`-Xmx1G`로는 메모리가 모자라 새 설정을 읽지 못했습니다.", en: "With `-Xmx1G` there was too little memory to read the new settings." }
         why: { ko: "설정 파일은 아주 작습니다. 힙 크기와는 관계없습니다.", en: "Settings take next to no memory." }
-      - text: { ko: "컨트롤러가 파일을 승인할 때까지 예전 값을 씁니다.", en: "Old values stay until the controller has approved the file." }
-        why: { ko: "브로커는 시작할 때 파일을 스스로 읽습니다. 승인 절차는 없습니다.", en: "A broker reads its file by itself when it starts. Nobody approves it." }
+      - text: { ko: "컨트롤러가 파일을 승인할 때까지 예전 값을 씁니다.", en: "The old values apply until the controller approves the file." }
+        why: { ko: "브로커는 시작할 때 파일을 스스로 읽습니다. 승인 절차는 없습니다.", en: "A broker reads its own file at startup. There is no approval step." }
     source: https://kafka.apache.org/43/operations/kraft/
 
   - id: start-with-your-file
@@ -51,7 +51,7 @@ questions:
       ko: |
         Kafka를 내려받은 폴더에서, 직접 만든 설정 파일 `config/lab.properties`로 브로커를 시작하는 명령을 쓰세요.
       en: |
-        In the folder of the Kafka download, write the command that starts a broker with your own settings, `config/lab.properties`.
+        You are in the Kafka installation directory. Write the command that starts a broker with your own configuration file, `config/lab.properties`.
     answers:
       - bin/kafka-server-start.sh config/lab.properties
     optional: [ -daemon ]
@@ -59,7 +59,7 @@ questions:
       - when: { has: [ --config ] }
         why:
           ko: "`--config` 없이 파일 경로만 적습니다."
-          en: "The path stands by itself, without `--config`."
+          en: "Pass the path on its own, without `--config`."
     accept:
       - kafka-server-start.sh config/lab.properties
     reject:
@@ -69,7 +69,7 @@ questions:
     solution:
       text:
         ko: "`bin/kafka-server-start.sh`는 설정 파일의 경로를 옵션 이름 없이 첫 인자로 받습니다. 브로커는 이렇게 넘긴 `config/lab.properties`만 읽고 `server.properties`는 읽지 않습니다."
-        en: "`bin/kafka-server-start.sh` takes the path of the settings file as its first argument, with no option name. The broker reads only that file, `config/lab.properties`, and not `server.properties`."
+        en: "`bin/kafka-server-start.sh` takes the path of the configuration file as its first argument, with no option name. The broker reads only that file, `config/lab.properties`, and not `server.properties`."
     source: https://kafka.apache.org/43/getting-started/quickstart/#step-2-start-the-kafka-environment
 
   - id: three-samples
@@ -78,14 +78,14 @@ questions:
     objective: which-file
     ask:
       ko: "Kafka 4.x를 내려받으면 `config` 폴더에 예제 파일이 있습니다. 어떤 노드를 위한 것인지 고르세요."
-      en: "The folder `config` of a Kafka 4.x download has sample files. Match each with the node that it is for."
+      en: "The `config` directory of a Kafka 4.x download contains sample files. Match each file to the kind of node it configures."
     pairs:
       - left: "`broker.properties`"
         right: { ko: "레코드만 저장하는 노드", en: "a node that only stores records" }
-        why: { ko: "`process.roles=broker`가 들어 있습니다.", en: "It says `process.roles=broker`." }
+        why: { ko: "`process.roles=broker`가 들어 있습니다.", en: "It sets `process.roles=broker`." }
       - left: "`controller.properties`"
-        right: { ko: "메타데이터만 관리하는 노드", en: "a node that only looks after metadata" }
-        why: { ko: "`process.roles=controller`가 들어 있습니다.", en: "It says `process.roles=controller`." }
+        right: { ko: "메타데이터만 관리하는 노드", en: "a node that only manages metadata" }
+        why: { ko: "`process.roles=controller`가 들어 있습니다.", en: "It sets `process.roles=controller`." }
       - left: "`server.properties`"
         right: { ko: "두 가지를 모두 하는 노드", en: "a node that does both" }
         why: { ko: "처음 연습할 때 노드 하나로 시작하는 파일입니다.", en: "It starts a single node, for trying Kafka out." }
@@ -105,21 +105,21 @@ questions:
         ConfigException: Invalid value "168" for configuration log.retention.hours: Not a number of type INT
         ```
       en: |
-        A broker ends with this error as soon as it starts. What has to be fixed in the file?
+        A broker exits with this error at startup. What do you need to fix in the file?
 
         ```text
         ConfigException: Invalid value "168" for configuration log.retention.hours: Not a number of type INT
         ```
     choices:
-      - text: { ko: "값이 너무 크므로 24 이하로 줄입니다.", en: "Lower the value to 24 or less: it is too large." }
-        why: { ko: "168은 기본값과 같은 7일입니다. 크기는 문제가 아닙니다.", en: "168 is the default, 7 days. Its size is fine." }
-      - text: { ko: "숫자를 감싼 따옴표를 지웁니다.", en: "Take the quotes off the number." }
+      - text: { ko: "값을 24 이하로 줄입니다.", en: "Lower the value to 24 or less." }
+        why: { ko: "168은 기본값과 같은 7일입니다. 크기는 문제가 아닙니다.", en: "168 is the default, 7 days. The value is not too large." }
+      - text: { ko: "숫자를 감싼 따옴표를 지웁니다.", en: "Remove the quotes around the number." }
         correct: true
-        why: { ko: "properties 파일에서는 따옴표도 값의 일부입니다. YAML이나 셸과 다릅니다.", en: "In a properties file quotes are part of the value, other than in YAML or a shell." }
-      - text: { ko: "숫자 뒤에 단위 `h`를 붙입니다.", en: "Put the unit `h` behind the number." }
-        why: { ko: "단위는 설정 이름이 정합니다. `168h`도 숫자가 아니라서 거절됩니다.", en: "The setting's name gives the unit. `168h` is refused as well." }
-      - text: { ko: "등호 양쪽의 빈칸을 없앱니다.", en: "Remove the spaces round the equals sign." }
-        why: { ko: "`=` 주위의 빈칸은 무시됩니다. 오류에 보이는 것은 따옴표입니다.", en: "Spaces round `=` do not matter. What the error shows are quotes." }
+        why: { ko: "properties 파일에서는 따옴표도 값의 일부입니다. YAML이나 셸과 다릅니다.", en: "In a properties file, unlike in YAML or a shell, quotes are part of the value." }
+      - text: { ko: "숫자 뒤에 단위 `h`를 붙입니다.", en: "Add the unit `h` after the number." }
+        why: { ko: "단위는 설정 이름이 정합니다. `168h`도 숫자가 아니라서 거절됩니다.", en: "The unit is part of the setting's name. `168h` is not a number either, so it is rejected." }
+      - text: { ko: "등호 양쪽의 빈칸을 없앱니다.", en: "Remove the spaces around the equals sign." }
+        why: { ko: "`=` 주위의 빈칸은 무시됩니다. 오류에 보이는 것은 따옴표입니다.", en: "Spaces around `=` are ignored. What the error shows is a value in quotes." }
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_log.retention.hours
 
   - id: same-key-twice
@@ -153,13 +153,13 @@ questions:
     blanks:
       partitions:
         answer: "6"
-        why: { ko: "같은 키가 여러 번 나오면 **마지막** 값이 남습니다. `#`으로 시작하는 줄은 주석입니다.", en: "Of a repeated key the **last** value stays. A line that begins with `#` is a comment." }
+        why: { ko: "같은 키가 여러 번 나오면 **마지막** 값이 남습니다. `#`으로 시작하는 줄은 주석입니다.", en: "If a key is repeated, the **last** value wins. A line that begins with `#` is a comment." }
       network:
         answer: "5"
-        why: { ko: "`=` 주위의 빈칸은 무시됩니다.", en: "Spaces round `=` do not matter." }
+        why: { ko: "`=` 주위의 빈칸은 무시됩니다.", en: "Spaces around `=` are ignored." }
       io:
         answer: "8"
-        why: { ko: "`!`로 시작하는 줄도 주석이라 기본값 8이 쓰입니다.", en: "A line that begins with `!` is a comment too, which leaves the default of 8." }
+        why: { ko: "`!`로 시작하는 줄도 주석이라 기본값 8이 쓰입니다.", en: "A line that begins with `!` is also a comment, so the default of 8 applies." }
     accept:
       - { partitions: "6", network: "5", io: "8" }
     reject:
@@ -175,15 +175,15 @@ questions:
       ko: |
         보존 기간을 이틀로 줄이려고 파일에 `log.retention.hour=48`을 넣었습니다. 브로커는 정상으로 시작했습니다. 레코드는 얼마나 보관되나요?
       en: |
-        To keep records for two days somebody added `log.retention.hour=48` to the file. The broker started as usual. How long are records kept?
+        To reduce retention to two days, someone added `log.retention.hour=48` to the file. The broker started normally. How long are records retained?
     choices:
-      - text: { ko: "48시간. Kafka가 비슷한 이름을 찾아 적용합니다.", en: "48 hours: Kafka finds the setting with the nearest name." }
-        why: { ko: "비슷한 이름을 추측하지 않습니다.", en: "It does not guess at names." }
-      - text: { ko: "지우지 않음. 모르는 키가 있으면 보존 기능이 꺼집니다.", en: "For ever: an unknown key turns retention off." }
-        why: { ko: "모르는 키는 다른 설정에 영향을 주지 않습니다.", en: "An unknown key has no effect on others." }
+      - text: { ko: "48시간. Kafka가 비슷한 이름을 찾아 적용합니다.", en: "48 hours: Kafka applies the setting with the closest name." }
+        why: { ko: "비슷한 이름을 추측하지 않습니다.", en: "Kafka does not guess which name you meant." }
+      - text: { ko: "지우지 않음. 모르는 키가 있으면 보존 기능이 꺼집니다.", en: "Forever: an unknown key turns retention off." }
+        why: { ko: "모르는 키는 다른 설정에 영향을 주지 않습니다.", en: "An unknown key has no effect on other settings." }
       - text: { ko: "7일. 모르는 키는 오류 없이 무시됩니다.", en: "7 days: an unknown key is ignored without an error." }
         correct: true
-        why: { ko: "올바른 이름은 `log.retention.hours`입니다. 오타는 오류가 나지 않아 더 위험합니다.", en: "The name is `log.retention.hours`. A slip like this is dangerous just because nothing complains." }
+        why: { ko: "올바른 이름은 `log.retention.hours`입니다. 오타는 오류가 나지 않아 더 위험합니다.", en: "The correct name is `log.retention.hours`. A typo like this is dangerous precisely because it causes no error." }
       - text: { ko: "48분. 끝의 `s`가 없으면 단위가 분으로 바뀝니다.", en: "48 minutes: without the `s` the unit is minutes." }
         why: { ko: "분 단위 설정은 `log.retention.minutes`입니다.", en: "The setting for minutes is `log.retention.minutes`." }
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_log.retention.hours
@@ -194,15 +194,15 @@ questions:
     objective: properties-syntax
     ask:
       ko: "Windows에서 데이터 폴더를 `log.dirs=D:\\kafka\\data`라고 쓰면 `D:\\kafka\\data` 폴더가 쓰입니다."
-      en: "On Windows, `log.dirs=D:\\kafka\\data` makes a broker use the folder `D:\\kafka\\data`."
+      en: "On Windows, `log.dirs=D:\\kafka\\data` makes a broker use the directory `D:\\kafka\\data`."
     answer: false
     why:
       "true":
         ko: "properties 파일에서 `\\`는 다음 글자를 특별하게 읽으라는 표시라서 사라집니다. `D:/kafka/data`나 `D:\\\\kafka\\\\data`로 쓰세요."
-        en: "In a properties file `\\` marks the next letter and vanishes. Write `D:/kafka/data` or `D:\\\\kafka\\\\data`."
+        en: "In a properties file, `\\` is an escape character and is dropped. Write `D:/kafka/data` or `D:\\\\kafka\\\\data`."
       "false":
         ko: "`\\`가 사라져 `D:kafkadata`라는 엉뚱한 경로가 됩니다. `D:/kafka/data`로 쓰면 됩니다."
-        en: "The `\\` vanish, which leaves the odd path `D:kafkadata`. `D:/kafka/data` works."
+        en: "Each `\\` is dropped, leaving the unintended path `D:kafkadata`. `D:/kafka/data` works."
     source: https://docs.oracle.com/en/java/javase/17/docs/api/java.base/java/util/Properties.html
 
   - id: setting-as-variable
@@ -213,24 +213,24 @@ questions:
       ko: |
         공식 이미지 `apache/kafka`의 컨테이너에 설정 `log.segment.bytes`를 환경 변수로 전달하려고 합니다. 환경 변수의 **이름**을 쓰세요.
       en: |
-        You want to hand the setting `log.segment.bytes` to a container of the official image `apache/kafka` as an environment variable. Write the variable's **name**.
+        You want to pass the setting `log.segment.bytes` as an environment variable to a container that runs the official `apache/kafka` image. Write the variable's **name**.
     answers: [ KAFKA_LOG_SEGMENT_BYTES ]
     case: exact
     mistakes:
       - when: [ LOG_SEGMENT_BYTES ]
         why:
           ko: "앞에 `KAFKA_`가 있어야 이미지가 설정으로 알아봅니다."
-          en: "The image only takes variables that begin with `KAFKA_`."
+          en: "The image only picks up variables that begin with `KAFKA_`."
       - when: [ KAFKA_LOG.SEGMENT.BYTES, kafka_log_segment_bytes ]
         why:
           ko: "점은 밑줄로, 글자는 모두 대문자로 바꿉니다."
-          en: "Dots become underscores, and all letters are capitals."
+          en: "Dots become underscores, and all letters are upper case."
     accept: [ KAFKA_LOG_SEGMENT_BYTES ]
     reject: [ LOG_SEGMENT_BYTES, kafka_log_segment_bytes, KAFKA_LOG_SEGMENT ]
     solution:
       text:
         ko: "점을 밑줄로 바꾸고(`log_segment_bytes`), 대문자로 쓴 뒤(`LOG_SEGMENT_BYTES`), 앞에 `KAFKA_`를 붙입니다."
-        en: "Replace the dots with underscores (`log_segment_bytes`), write it in capitals (`LOG_SEGMENT_BYTES`), and put `KAFKA_` in front."
+        en: "Replace the dots with underscores (`log_segment_bytes`), convert to upper case (`LOG_SEGMENT_BYTES`) and add the prefix `KAFKA_`."
     source: https://github.com/apache/kafka/blob/trunk/docker/examples/README.md
 
   - id: file-and-variable
@@ -250,7 +250,7 @@ questions:
               KAFKA_NUM_PARTITIONS: "9"
         ```
       en: |
-        A container of the official image was started like this. The folder's `server.properties` says `num.partitions=4`. How many partitions do new topics get by default?
+        A container is started from the official image as shown. The `server.properties` in the mounted directory sets `num.partitions=4`. How many partitions do new topics get by default?
 
         ```yaml
         services:
@@ -261,15 +261,15 @@ questions:
               KAFKA_NUM_PARTITIONS: "9"
         ```
     choices:
-      - text: { ko: "4개. 파일이 환경 변수보다 우선합니다.", en: "4: a file comes before variables." }
-        why: { ko: "반대입니다. 환경 변수의 값이 파일의 값을 덮어씁니다.", en: "It is the other way round: variables replace what the file says." }
-      - text: { ko: "9개. 환경 변수가 파일의 값을 덮어씁니다.", en: "9: a variable replaces the file's value." }
+      - text: { ko: "4개. 파일이 환경 변수보다 우선합니다.", en: "4: the file takes precedence over variables." }
+        why: { ko: "반대입니다. 환경 변수의 값이 파일의 값을 덮어씁니다.", en: "It is the other way round: environment variables override the file." }
+      - text: { ko: "9개. 환경 변수가 파일의 값을 덮어씁니다.", en: "9: the variable overrides the file." }
         correct: true
-        why: { ko: "파일은 공통 설정에, 변수는 컨테이너마다 다른 값에 쓰면 편합니다.", en: "That is handy: common settings in the file, what differs in variables." }
-      - text: { ko: "1개. 둘 다 있으면 이미지의 기본값을 씁니다.", en: "1: with both, the image falls back to its defaults." }
-        why: { ko: "충돌이 아니라 덮어쓰기입니다.", en: "They do not clash; one replaces the other." }
-      - text: { ko: "13개. 두 값을 더합니다.", en: "13: the two are added up." }
-        why: { ko: "설정값은 더해지지 않습니다.", en: "Settings are never added." }
+        why: { ko: "파일은 공통 설정에, 변수는 컨테이너마다 다른 값에 쓰면 편합니다.", en: "This lets you keep shared settings in the file and per-container values in variables." }
+      - text: { ko: "1개. 둘 다 있으면 이미지의 기본값을 씁니다.", en: "1: if both are set, the image falls back to its defaults." }
+        why: { ko: "충돌이 아니라 덮어쓰기입니다.", en: "They do not conflict; one overrides the other." }
+      - text: { ko: "13개. 두 값을 더합니다.", en: "13: the two values are added together." }
+        why: { ko: "설정값은 더해지지 않습니다.", en: "Configuration values are never added together." }
     source: https://github.com/apache/kafka/blob/trunk/docker/examples/README.md
 
   - id: what-is-in-force
@@ -280,7 +280,7 @@ questions:
       ko: |
         2번 브로커에 적용 중인 설정을 **기본값까지 모두** 보고 싶습니다. `localhost:9092`에 접속해 확인하는 명령을 쓰세요.
       en: |
-        You want to see **all** settings in force on broker 2, defaults included. Write the command that asks `localhost:9092` for them.
+        You want to see **all** the settings in effect on broker 2, including defaults. Write the command, connecting to `localhost:9092`.
     answers:
       - kafka-configs.sh --bootstrap-server localhost:9092 --describe --entity-type brokers --entity-name 2 --all
     optional: [ --command-config ]
@@ -288,7 +288,7 @@ questions:
       - when: { lacks: [ --all ] }
         why:
           ko: "`--all`이 없으면 실행 중에 바꾼 동적 설정만 나옵니다."
-          en: "Without `--all` only settings that were changed at run time are listed."
+          en: "Without `--all`, only the dynamic settings changed at runtime are listed."
     accept:
       - kafka-configs.sh --bootstrap-server localhost:9092 --broker 2 --describe --all
     reject:
@@ -296,7 +296,7 @@ questions:
     solution:
       text:
         ko: "`kafka-configs.sh --describe`에 `--entity-type brokers --entity-name 2`로 대상을 정합니다. 그대로는 명령으로 바꾼 값만 나오므로, 파일의 값과 기본값까지 보려면 `--all`을 붙입니다."
-        en: "Point `kafka-configs.sh --describe` at the broker with `--entity-type brokers --entity-name 2`. That shows only values set by command; add `--all` for values from the file and defaults."
+        en: "Point `kafka-configs.sh --describe` at the broker with `--entity-type brokers --entity-name 2`. By itself, that shows only dynamically set values; add `--all` for values from the file and defaults."
     source: https://kafka.apache.org/43/configuration/broker-configs/#updating-broker-configs
 
   - id: nothing-from-the-file
@@ -312,22 +312,22 @@ questions:
         synonyms={{DEFAULT_CONFIG:background.threads=10}
         ```
       en: |
-        You put `background.threads=20` into a settings file and restarted the broker. This is what the running broker reports. What does it tell you?
+        You added `background.threads=20` to a configuration file and restarted the broker. The running broker reports the following. What does this tell you?
 
         ```text
         background.threads=10 sensitive=false
         synonyms={{DEFAULT_CONFIG:background.threads=10}
         ```
     choices:
-      - text: { ko: "Kafka의 기본값이 파일의 값보다 우선합니다.", en: "Kafka's default comes before what is in the file." }
-        why: { ko: "기본값은 맨 마지막입니다. 파일의 값이 있었다면 목록의 앞에 나옵니다.", en: "The default comes last. A value from the file would stand before it in the list." }
-      - text: { ko: "브로커가 읽은 파일에는 그 줄이 없습니다.", en: "The file that the broker read lacks this line." }
+      - text: { ko: "Kafka의 기본값이 파일의 값보다 우선합니다.", en: "Kafka's default takes precedence over the file." }
+        why: { ko: "기본값은 맨 마지막입니다. 파일의 값이 있었다면 목록의 앞에 나옵니다.", en: "The default has the lowest precedence. A value from the file would be listed before it." }
+      - text: { ko: "브로커가 읽은 파일에는 그 줄이 없습니다.", en: "The file the broker read does not contain this line." }
         correct: true
-        why: { ko: "파일에서 읽은 값은 `STATIC_BROKER_CONFIG`로 나옵니다. 다른 파일을 고쳤거나 이름을 잘못 썼습니다.", en: "What comes from the file is listed as `STATIC_BROKER_CONFIG`. You edited another file, or misspelt the name." }
-      - text: { ko: "누군가 명령으로 이 브로커에 10을 정해 두었습니다.", en: "Somebody has set it to 10 on this broker by command." }
+        why: { ko: "파일에서 읽은 값은 `STATIC_BROKER_CONFIG`로 나옵니다. 다른 파일을 고쳤거나 이름을 잘못 썼습니다.", en: "A value from the file is listed as `STATIC_BROKER_CONFIG`. You either edited the wrong file or misspelt the name." }
+      - text: { ko: "누군가 명령으로 이 브로커에 10을 정해 두었습니다.", en: "Someone has dynamically set it to 10 on this broker." }
         why: { ko: "명령으로 정한 값이라면 `DYNAMIC_BROKER_CONFIG`로 나옵니다.", en: "That would be listed as `DYNAMIC_BROKER_CONFIG`." }
-      - text: { ko: "파일의 값은 한도일 뿐이라, 바빠지면 20까지 늘어납니다.", en: "What is in the file is a limit: under load it will go up to 20." }
-        why: { ko: "지금 적용된 값이 10입니다. 20이라는 값은 브로커에 전달되지 않았습니다.", en: "The value in force is 10. The 20 has never reached the broker." }
+      - text: { ko: "파일의 값은 한도일 뿐이라, 바빠지면 20까지 늘어납니다.", en: "The file sets a maximum: under load it rises to 20." }
+        why: { ko: "지금 적용된 값이 10입니다. 20이라는 값은 브로커에 전달되지 않았습니다.", en: "The value in effect is 10. The broker never received the value 20." }
     source: https://kafka.apache.org/43/configuration/broker-configs/#updating-broker-configs
 
   - id: file-change-needs-restart
@@ -341,7 +341,7 @@ questions:
     why:
       "true":
         ko: "파일은 시작할 때 한 번만 읽습니다. 다시 시작하지 않고 바꾸려면 `kafka-configs.sh`를 씁니다."
-        en: "The file is read once, at the start. To change something without a restart, use `kafka-configs.sh`."
+        en: "The file is read once, at startup. To change a setting without a restart, use `kafka-configs.sh`."
       "false":
         ko: "브로커는 파일을 지켜보지 않고 시작할 때 한 번만 읽습니다."
         en: "A broker does not watch its file; it reads it once when it starts."
@@ -355,17 +355,17 @@ questions:
       ko: |
         `docker run apache/kafka:4.3.1`은 잘 시작됩니다. 여기에 `-e KAFKA_NUM_PARTITIONS=3` **하나만** 더했더니 `process.roles`가 없다는 오류로 끝납니다. 왜일까요?
       en: |
-        `docker run apache/kafka:4.3.1` starts well. With nothing but `-e KAFKA_NUM_PARTITIONS=3` added, it ends with an error that `process.roles` is missing. Why?
+        `docker run apache/kafka:4.3.1` starts normally. When you add **only** `-e KAFKA_NUM_PARTITIONS=3`, it exits with an error saying that `process.roles` is missing. Why?
     choices:
-      - text: { ko: "설정을 하나라도 주면 기본 설정은 쓰이지 않습니다.", en: "With any setting given, the image's defaults are off." }
+      - text: { ko: "설정을 하나라도 주면 기본 설정은 쓰이지 않습니다.", en: "Passing any setting disables the image's default configuration." }
         correct: true
-        why: { ko: "그때부터는 필요한 설정을 모두 직접 주어야 합니다. `KAFKA_HEAP_OPTS`처럼 브로커의 설정이 아닌 변수는 상관없습니다.", en: "From then on you have to give all that is needed. Variables that are no settings of the broker, such as `KAFKA_HEAP_OPTS`, do not matter." }
-      - text: { ko: "이 이미지는 파티션 수를 변수로 받지 않습니다.", en: "This image does not take the number of partitions as a variable." }
-        why: { ko: "브로커의 설정은 모두 변수로 줄 수 있습니다.", en: "Every broker setting can be given as a variable." }
-      - text: { ko: "파티션이 3개이면 브로커도 3대가 있어야 시작합니다.", en: "With 3 partitions there must be 3 brokers to start." }
+        why: { ko: "그때부터는 필요한 설정을 모두 직접 주어야 합니다. `KAFKA_HEAP_OPTS`처럼 브로커의 설정이 아닌 변수는 상관없습니다.", en: "You then have to supply every required setting yourself. Variables that are not broker settings, such as `KAFKA_HEAP_OPTS`, do not have this effect." }
+      - text: { ko: "이 이미지는 파티션 수를 변수로 받지 않습니다.", en: "This image does not accept the partition count as an environment variable." }
+        why: { ko: "브로커의 설정은 모두 변수로 줄 수 있습니다.", en: "Any broker setting can be passed as an environment variable." }
+      - text: { ko: "파티션이 3개이면 브로커도 3대가 있어야 시작합니다.", en: "With 3 partitions, Kafka needs 3 brokers to start." }
         why: { ko: "브로커 하나가 파티션을 여러 개 맡을 수 있습니다.", en: "One broker can hold many partitions." }
-      - text: { ko: "`-e`는 이미지 이름 뒤에 써야 합니다.", en: "`-e` belongs behind the image's name." }
-        why: { ko: "`docker run`의 옵션은 이미지 이름 앞에 씁니다.", en: "Options of `docker run` stand in front of the image's name." }
+      - text: { ko: "`-e`는 이미지 이름 뒤에 써야 합니다.", en: "`-e` must come after the image name." }
+        why: { ko: "`docker run`의 옵션은 이미지 이름 앞에 씁니다.", en: "`docker run` options go before the image name." }
     source: https://github.com/apache/kafka/blob/trunk/docker/examples/README.md
 
   - id: read-synonyms
@@ -385,7 +385,7 @@ questions:
           DEFAULT_CONFIG:log.retention.hours=168}
         ```
       en: |
-        The file says `log.retention.hours=48`, and the broker was restarted, yet records are gone after an hour. This is what the running broker reports. What won?
+        The file sets `log.retention.hours=48` and the broker was restarted, yet records are deleted after an hour. The running broker reports the following. Which value takes precedence?
 
         ```text
         log.retention.ms=3600000 sensitive=false
@@ -396,12 +396,12 @@ questions:
         ```
     choices:
       - text: { ko: "Kafka의 기본값 168시간", en: "Kafka's default of 168 hours" }
-        why: { ko: "기본값은 다른 값이 없을 때만 쓰입니다. 목록의 맨 끝에 있습니다.", en: "A default only counts when nothing else is set. It stands last in the list." }
-      - text: { ko: "`server.properties`에 쓴 48시간", en: "The 48 hours of `server.properties`" }
-        why: { ko: "파일의 값은 목록의 두 번째입니다. 앞에 있는 값이 이깁니다.", en: "What the file says comes second. The first in the list wins." }
+        why: { ko: "기본값은 다른 값이 없을 때만 쓰입니다. 목록의 맨 끝에 있습니다.", en: "A default applies only when nothing else is set. It comes last in the list." }
+      - text: { ko: "`server.properties`에 쓴 48시간", en: "The 48 hours in `server.properties`" }
+        why: { ko: "파일의 값은 목록의 두 번째입니다. 앞에 있는 값이 이깁니다.", en: "The value from the file is second in the list. The first entry wins." }
       - text: { ko: "토픽마다 따로 정한 값", en: "A value that was set for each topic" }
-        why: { ko: "토픽에 정한 값이라면 `DYNAMIC_TOPIC_CONFIG`로 나옵니다.", en: "A topic's own value would be a `DYNAMIC_TOPIC_CONFIG`." }
-      - text: { ko: "누군가 명령으로 모든 브로커에 정해 둔 값", en: "A value set by command for all brokers" }
+        why: { ko: "토픽에 정한 값이라면 `DYNAMIC_TOPIC_CONFIG`로 나옵니다.", en: "A topic-level override would be listed as `DYNAMIC_TOPIC_CONFIG`." }
+      - text: { ko: "누군가 명령으로 모든 브로커에 정해 둔 값", en: "A value set dynamically for all brokers" }
         correct: true
-        why: { ko: "`kafka-configs.sh --entity-default`로 정한 값은 클러스터에 저장되어 파일보다 우선합니다.", en: "What `kafka-configs.sh --entity-default` sets is kept in the cluster and comes before the file." }
+        why: { ko: "`kafka-configs.sh --entity-default`로 정한 값은 클러스터에 저장되어 파일보다 우선합니다.", en: "A value set with `kafka-configs.sh --entity-default` is stored in the cluster and takes precedence over the file." }
     source: https://kafka.apache.org/43/configuration/broker-configs/#updating-broker-configs

@@ -3,16 +3,16 @@ section: "7.10"
 objectives:
   static-or-dynamic:
     ko: "다시 시작해야 하는 설정과 실행 중에 바꿀 수 있는 설정을 구분할 수 있다."
-    en: "Can tell settings that need a restart from those that change at run time."
+    en: "Can distinguish settings that require a restart from those that can be changed at runtime."
   precedence:
     ko: "같은 설정이 여러 곳에 있을 때 무엇이 이기는지 판단할 수 있다."
-    en: "Can tell which value wins when a setting stands in several places."
+    en: "Can tell which value takes precedence when a setting is defined in several places."
   rolling-restart:
     ko: "서비스를 멈추지 않고 브로커를 차례로 다시 시작할 수 있다."
-    en: "Can restart brokers one by one without stopping the service."
+    en: "Can perform a rolling restart without interrupting service."
   check-and-undo:
     ko: "바꾼 설정을 확인하고, 잘못되었을 때 되돌릴 수 있다."
-    en: "Can check a changed setting, and undo it when it was wrong."
+    en: "Can verify a configuration change and roll it back if it was wrong."
 questions:
   - id: cannot-update-dynamically
     kind: single-choice
@@ -26,21 +26,21 @@ questions:
         InvalidRequestException: Cannot update these configs dynamically: [log.dirs]
         ```
       en: |
-        You tried to change the data folder of a running broker and got this. How can it be changed?
+        You tried to change a running broker's data directory and got this error. How can you change it?
 
         ```text
         InvalidRequestException: Cannot update these configs dynamically: [log.dirs]
         ```
     choices:
       - text: { ko: "명령에 `--force`를 붙여 다시 실행합니다.", en: "Run the command again with `--force`." }
-        why: { ko: "강제로 바꾸는 옵션은 없습니다.", en: "Nothing forces such a change." }
-      - text: { ko: "모든 브로커의 기본값으로 바꿉니다.", en: "Change the default of all brokers instead." }
-        why: { ko: "기본값으로도 실행 중에 바꿀 수 없는 설정입니다.", en: "As a default it cannot change at run time either." }
-      - text: { ko: "설정 파일을 고치고 브로커를 다시 시작합니다.", en: "Edit the settings file and restart the broker." }
+        why: { ko: "강제로 바꾸는 옵션은 없습니다.", en: "There is no option to force this change." }
+      - text: { ko: "모든 브로커의 기본값으로 바꿉니다.", en: "Set it as the cluster-wide default for all brokers instead." }
+        why: { ko: "기본값으로도 실행 중에 바꿀 수 없는 설정입니다.", en: "It cannot be changed at runtime as a cluster-wide default either." }
+      - text: { ko: "설정 파일을 고치고 브로커를 다시 시작합니다.", en: "Edit the configuration file and restart the broker." }
         correct: true
-        why: { ko: "시작할 때만 읽는 설정입니다.", en: "This setting is only read at the start." }
+        why: { ko: "시작할 때만 읽는 설정입니다.", en: "This setting is read only at startup." }
       - text: { ko: "컨트롤러에 접속해 같은 명령을 실행합니다.", en: "Run the same command against a controller." }
-        why: { ko: "누구에게 보내도 결과가 같습니다.", en: "The answer is the same, whoever is asked." }
+        why: { ko: "누구에게 보내도 결과가 같습니다.", en: "You get the same error whichever node you send it to." }
     source: https://kafka.apache.org/43/configuration/broker-configs/#updating-broker-configs
 
   - id: which-needs-restart
@@ -50,18 +50,18 @@ questions:
     scoring: right-minus-wrong
     ask:
       ko: "브로커를 **다시 시작해야** 바뀌는 설정을 모두 고르세요."
-      en: "Pick every setting that only changes with a **restart** of the broker."
+      en: "Select every setting that requires a broker **restart** to change."
     choices:
       - text: "`node.id`"
         correct: true
-        why: { ko: "노드의 이름표라서 실행 중에 바꿀 수 없습니다.", en: "It is the node's name tag and cannot change while it runs." }
+        why: { ko: "노드의 이름표라서 실행 중에 바꿀 수 없습니다.", en: "It is the node's identity and cannot change while the node is running." }
       - text: "`process.roles`"
         correct: true
-        why: { ko: "노드가 할 일을 시작할 때 정합니다.", en: "What a node does is settled when it starts." }
+        why: { ko: "노드가 할 일을 시작할 때 정합니다.", en: "A node's roles are fixed at startup." }
       - text: "`num.io.threads`"
-        why: { ko: "실행 중에 늘리고 줄일 수 있습니다.", en: "It can go up and down at run time." }
+        why: { ko: "실행 중에 늘리고 줄일 수 있습니다.", en: "It can be raised or lowered at runtime." }
       - text: "`log.retention.ms`"
-        why: { ko: "명령으로 바로 바꿀 수 있습니다.", en: "A command changes it at once." }
+        why: { ko: "명령으로 바로 바꿀 수 있습니다.", en: "It can be changed dynamically and takes effect immediately." }
     source: https://kafka.apache.org/43/configuration/broker-configs/#updating-broker-configs
 
   - id: hours-refused
@@ -77,7 +77,7 @@ questions:
         InvalidRequestException: Cannot update these configs dynamically: [log.retention.hours]
         ```
       en: |
-        You want to set the default retention of all brokers to two days without a restart, and get this error. What works?
+        You try to set the default retention on all brokers to two days without a restart, and you get this error. What should you do?
 
         ```text
         … --add-config log.retention.hours=48
@@ -86,13 +86,13 @@ questions:
     choices:
       - text: { ko: "`log.retention.ms=172800000`으로 바꿉니다.", en: "Set `log.retention.ms=172800000` instead." }
         correct: true
-        why: { ko: "보존 기간은 ms 단위의 설정만 실행 중에 바꿀 수 있습니다.", en: "Of the settings for retention time only the one in ms is dynamic." }
-      - text: { ko: "`log.retention.hours=\"48\"`처럼 따옴표를 붙입니다.", en: "Put quotes round it: `log.retention.hours=\"48\"`." }
-        why: { ko: "값의 모양이 아니라 설정의 종류가 문제입니다.", en: "It is the setting that is refused, not the way its value is written." }
-      - text: { ko: "브로커마다 번호를 적어 세 번 실행합니다.", en: "Run it three times, once for each broker's number." }
-        why: { ko: "브로커 하나에 대해서도 거절됩니다.", en: "For a single broker it is refused as well." }
-      - text: { ko: "보존 기간은 다시 시작하지 않고 바꿀 방법이 없습니다.", en: "Nothing does: retention takes a restart." }
-        why: { ko: "같은 뜻의 동적 설정이 있습니다.", en: "There is a dynamic setting for the same thing." }
+        why: { ko: "보존 기간은 ms 단위의 설정만 실행 중에 바꿀 수 있습니다.", en: "Of the retention time settings, only the one in milliseconds is dynamic." }
+      - text: { ko: "`log.retention.hours=\"48\"`처럼 따옴표를 붙입니다.", en: "Put the value in quotes: `log.retention.hours=\"48\"`." }
+        why: { ko: "값의 모양이 아니라 설정의 종류가 문제입니다.", en: "The problem is the setting itself, not the format of its value." }
+      - text: { ko: "브로커마다 번호를 적어 세 번 실행합니다.", en: "Run it three times, once for each broker ID." }
+        why: { ko: "브로커 하나에 대해서도 거절됩니다.", en: "It is rejected for an individual broker too." }
+      - text: { ko: "보존 기간은 다시 시작하지 않고 바꿀 방법이 없습니다.", en: "Nothing: changing retention requires a restart." }
+        why: { ko: "같은 뜻의 동적 설정이 있습니다.", en: "There is an equivalent dynamic setting." }
     source: https://kafka.apache.org/43/configuration/broker-configs/#updating-broker-configs
 
   - id: four-values
@@ -116,7 +116,7 @@ questions:
 
         레코드를 **짧게** 보관하는 것부터 놓으세요.
       en: |
-        Retention is set in several places. The brackets give each value in hours.
+        Retention is set in several places. Each value is shown in hours in brackets.
 
         ```text
         server.properties of all brokers
@@ -129,24 +129,24 @@ questions:
           retention.ms (48 h)
         ```
 
-        Begin with the case in which records are kept for the **shortest** time.
+        Order these cases by retention time, **shortest** first.
     items:
       - text: { ko: "브로커 2에 있는 `rides` 토픽", en: "topic `rides` on broker 2" }
         why:
           ko: "12시간입니다. 한 브로커에 정한 값이 모든 브로커에 정한 값보다 앞섭니다."
-          en: "They are kept for 12 hours. What is set for one broker comes before what is set for all."
+          en: "Retention is 12 hours. A per-broker value takes precedence over the cluster-wide default."
       - text: { ko: "브로커 1에 있는 `rides` 토픽", en: "topic `rides` on broker 1" }
         why:
           ko: "24시간입니다. 명령으로 정해 클러스터에 저장된 값은 파일보다 앞섭니다."
-          en: "They are kept for 24 hours. What was set by command is kept in the cluster and comes before the file."
+          en: "Retention is 24 hours. A dynamic value is stored in the cluster and takes precedence over the file."
       - text: { ko: "브로커 2에 있는 `audit` 토픽", en: "topic `audit` on broker 2" }
         why:
           ko: "48시간입니다. 토픽의 값은 어느 브로커에서나 이깁니다."
-          en: "They are kept for 48 hours. The topic's own value wins on every broker."
-      - text: { ko: "명령으로 정한 값을 모두 지운 뒤의 `rides` 토픽", en: "topic `rides`, after all that was set by command has been removed" }
+          en: "Retention is 48 hours. A topic-level value takes precedence on every broker."
+      - text: { ko: "명령으로 정한 값을 모두 지운 뒤의 `rides` 토픽", en: "topic `rides`, after all the values set by command are deleted" }
         why:
           ko: "72시간입니다. 가려져 있던 파일의 값이 드러납니다."
-          en: "They are kept for 72 hours. The file's value is no longer hidden."
+          en: "Retention is 72 hours. The value in the file is no longer overridden."
     source: https://kafka.apache.org/43/configuration/broker-configs/#updating-broker-configs
 
   - id: default-entered-by-hand
@@ -164,7 +164,7 @@ questions:
           DEFAULT_CONFIG:log.retention.hours=168}
         ```
       en: |
-        After a test last spring, the topic `arena` was "reset" to 7 days of retention, the default at that time. Now the brokers' default went down to 3 days, and every topic followed but `arena`. What should have been done last spring?
+        After a test last spring, the `arena` topic was "reset" to 7 days of retention, the default at the time. The broker default has now been lowered to 3 days, and every topic except `arena` has picked up the change. What should have been done last spring?
 
         ```text
         retention.ms=604800000 sensitive=false
@@ -174,14 +174,14 @@ questions:
         ```
     choices:
       - text: { ko: "값을 `-1`로 적습니다.", en: "Set the value to `-1`." }
-        why: { ko: "`-1`은 기본값이 아니라 무제한입니다. 레코드가 계속 쌓였을 것입니다.", en: "That is no default but means unlimited: records would have piled up." }
-      - text: { ko: "값을 적은 뒤 브로커를 모두 다시 시작합니다.", en: "Enter the value, and then restart all brokers." }
-        why: { ko: "토픽에 정한 값은 다시 시작해도 남습니다.", en: "A topic's own value survives restarts." }
-      - text: { ko: "토픽에 정한 값을 지웁니다.", en: "Delete the topic's own value." }
+        why: { ko: "`-1`은 기본값이 아니라 무제한입니다. 레코드가 계속 쌓였을 것입니다.", en: "That means unlimited, not default. Records would have piled up." }
+      - text: { ko: "값을 적은 뒤 브로커를 모두 다시 시작합니다.", en: "Set the value, then restart all brokers." }
+        why: { ko: "토픽에 정한 값은 다시 시작해도 남습니다.", en: "A topic-level override survives restarts." }
+      - text: { ko: "토픽에 정한 값을 지웁니다.", en: "Delete the value that was set on the topic." }
         correct: true
-        why: { ko: "`--delete-config`로 지웠다면 기본값이 바뀔 때 함께 따라갔습니다.", en: "With `--delete-config` it would have followed when the default changed." }
-      - text: { ko: "값을 설정 파일에도 적은 뒤 브로커를 모두 다시 시작합니다.", en: "Enter the value in the settings file as well, and then restart all brokers." }
-        why: { ko: "파일의 값은 토픽에 정한 값보다 뒤입니다. `arena`는 그대로였을 것입니다.", en: "What the file says comes after the topic's own value, so nothing would be different for `arena`." }
+        why: { ko: "`--delete-config`로 지웠다면 기본값이 바뀔 때 함께 따라갔습니다.", en: "If the override had been removed with `--delete-config`, the topic would have followed the new default." }
+      - text: { ko: "값을 설정 파일에도 적은 뒤 브로커를 모두 다시 시작합니다.", en: "Set the value in the configuration file too, then restart all brokers." }
+        why: { ko: "파일의 값은 토픽에 정한 값보다 뒤입니다. `arena`는 그대로였을 것입니다.", en: "The topic-level override takes precedence over the file, so nothing would have changed for `arena`." }
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#modifying-topics
 
   - id: undo-a-setting
@@ -192,7 +192,7 @@ questions:
       ko: |
         토픽 `stadium`에 시험 삼아 정했던 `retention.ms`를 없애고 브로커의 기본값을 따르게 하려고 합니다. `localhost:9092`에 접속해 실행할 명령을 쓰세요.
       en: |
-        As a test the topic `stadium` was given a `retention.ms` of its own. Write the command that removes it, so that the topic goes by the brokers' default again, at `localhost:9092`.
+        For a test, `retention.ms` was overridden on the `stadium` topic. Write the command that removes the override so that the topic uses the broker default again. Connect to `localhost:9092`.
     answers:
       - kafka-configs.sh --bootstrap-server localhost:9092 --alter --topic stadium --delete-config retention.ms
     optional: [ --command-config ]
@@ -200,7 +200,7 @@ questions:
       - when: { has: [ --add-config ] }
         why:
           ko: "기본값과 같은 숫자를 넣으면 지금은 같아 보여도, 나중에 기본값이 바뀔 때 따라가지 않습니다."
-          en: "With the default's number added it looks the same now, but it will not follow when the default changes."
+          en: "Setting it to the default value looks the same for now, but the topic will not follow future changes to the default."
       - when: { has: [ --delete ] }
         why:
           ko: "`--delete`는 토픽을 지우는 옵션입니다."
@@ -213,7 +213,7 @@ questions:
     solution:
       text:
         ko: "`kafka-configs.sh --alter --topic stadium`에 `--delete-config retention.ms`를 값 없이 줍니다. 기본값과 같은 숫자를 `--add-config`로 넣으면 토픽의 값이 남아, 나중에 기본값을 바꿔도 따라가지 않습니다."
-        en: "Run `kafka-configs.sh --alter --topic stadium` with `--delete-config retention.ms`, without a value. Setting the default's number with `--add-config` would keep an override that ignores later changes to the default."
+        en: "Run `kafka-configs.sh --alter --topic stadium` with `--delete-config retention.ms`, without a value. Setting it to the default value with `--add-config` would keep an override that ignores later changes to the default."
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#modifying-topics
 
   - id: rolling-order
@@ -223,24 +223,24 @@ questions:
     advanced: true
     ask:
       ko: "브로커 1, 2, 3을 이 순서로 한 대씩 다시 시작했습니다. 앞의 브로커가 모든 ISR에 돌아온 다음에 다음 브로커를 껐습니다. `Replicas: 1,2,3`인 파티션을 그동안 네 번 본 결과입니다. 본 순서대로 놓으세요."
-      en: "Brokers 1, 2 and 3 were restarted one by one, in this order. Each was only stopped once the one before it was back in every ISR. Meanwhile somebody looked four times at a partition with `Replicas: 1,2,3`. Put what they saw in order."
+      en: "Brokers 1, 2 and 3 were restarted one at a time, in that order. Each was stopped only after the previous one had rejoined every ISR. During the rolling restart, someone checked a partition with `Replicas: 1,2,3` four times. Put their observations in order."
     items:
       - text: "`Leader: 2 Isr: 2,3`"
         why:
           ko: "브로커 1이 꺼져 있습니다. 꺼지면서 리더를 2에 넘겼습니다."
-          en: "Broker 1 is off. It handed its leadership to 2 as it stopped."
+          en: "Broker 1 is down. It handed leadership to broker 2 as it shut down."
       - text: "`Leader: 2 Isr: 2,3,1`"
         why:
           ko: "브로커 1이 따라잡아 ISR에 돌아왔습니다. 리더는 바로 돌아오지 않습니다. 이제 2를 꺼도 됩니다."
-          en: "Broker 1 has caught up and is in the ISR again, but does not lead at once. Now 2 may be stopped."
+          en: "Broker 1 has caught up and rejoined the ISR, but it does not regain leadership immediately. Broker 2 can now be stopped."
       - text: "`Leader: 1 Isr: 3,1`"
         why:
           ko: "브로커 2가 꺼져 있습니다."
-          en: "Broker 2 is off."
+          en: "Broker 2 is down."
       - text: "`Leader: 1 Isr: 1,2`"
         why:
           ko: "2가 돌아온 다음 브로커 3이 꺼져 있습니다. 3은 리더가 아니어서 리더는 그대로입니다."
-          en: "With 2 back, broker 3 is off. It did not lead, so the leader is the same."
+          en: "Broker 2 is back and broker 3 is down. Broker 3 was not the leader, so the leader does not change."
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#graceful-shutdown
 
   - id: too-fast
@@ -255,19 +255,19 @@ questions:
         NotEnoughReplicasException: Messages are rejected since there are fewer in-sync replicas than required.
         ```
       en: |
-        Brokers were restarted one by one, ten seconds apart, and producers got this. The replication factor is 3, `min.insync.replicas` 2. What went wrong?
+        The brokers were restarted one by one, ten seconds apart, and producers got this error. The replication factor is 3, and `min.insync.replicas` is 2. What went wrong?
 
         ```text
         NotEnoughReplicasException: Messages are rejected since there are fewer in-sync replicas than required.
         ```
     choices:
-      - text: { ko: "번호가 큰 브로커부터 시작했습니다.", en: "The broker with the highest number went first." }
+      - text: { ko: "번호가 큰 브로커부터 시작했습니다.", en: "The broker with the highest ID was restarted first." }
         why: { ko: "순서는 상관없습니다.", en: "The order does not matter." }
-      - text: { ko: "프로듀서를 먼저 멈추지 않았습니다.", en: "The producers were not stopped first." }
-        why: { ko: "차례로 하면 프로듀서를 멈출 필요가 없습니다.", en: "Done properly, they need not stop at all." }
-      - text: { ko: "앞 브로커가 따라잡기 전에 다음 브로커를 껐습니다.", en: "The next one stopped too soon." }
+      - text: { ko: "프로듀서를 먼저 멈추지 않았습니다.", en: "The producers were not stopped before the brokers were restarted." }
+        why: { ko: "차례로 하면 프로듀서를 멈출 필요가 없습니다.", en: "In a proper rolling restart, producers do not need to stop at all." }
+      - text: { ko: "앞 브로커가 따라잡기 전에 다음 브로커를 껐습니다.", en: "A broker was stopped before the previous one had caught up." }
         correct: true
-        why: { ko: "두 대가 함께 ISR에서 빠져 한 벌만 남았습니다.", en: "With two out of the ISR, one replica was left." }
+        why: { ko: "두 대가 함께 ISR에서 빠져 한 벌만 남았습니다.", en: "Two brokers were out of the ISR at once, leaving only one in-sync replica." }
       - text: { ko: "다시 시작하면서 복제 계수가 1로 줄었습니다.", en: "The restarts lowered the replication factor to 1." }
         why: { ko: "다시 시작해도 복제 계수는 바뀌지 않습니다.", en: "A restart does not change it." }
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#graceful-shutdown
@@ -278,15 +278,15 @@ questions:
     objective: rolling-restart
     ask:
       ko: "설정을 적용하려고 다시 시작할 때, 브로커를 `kill -9`로 끝내면 정상 종료보다 서비스가 더 빨리 돌아옵니다."
-      en: "To apply settings, ending a broker with `kill -9` brings the service back sooner than a clean shutdown."
+      en: "When you restart a broker to apply settings, stopping it with `kill -9` restores service sooner than a clean shutdown."
     answer: false
     why:
       "true":
         ko: "리더를 넘기지 못해 그 파티션이 잠시 멈추고, 시작할 때 로그를 검사하느라 더 오래 걸립니다."
-        en: "Leaderships are not handed over, so partitions stand still for a while, and logs have to be checked at the next start."
+        en: "Leadership is not handed over, so the broker's partitions are briefly unavailable, and log recovery slows down the next startup."
       "false":
         ko: "정상 종료(SIGTERM)는 리더를 먼저 넘기고 로그를 깔끔하게 닫습니다. 시작도 빠릅니다."
-        en: "A clean stop (SIGTERM) hands leaderships over and closes the logs, so the next start is quick, too."
+        en: "A clean shutdown (SIGTERM) hands over leadership and closes the logs, so the next startup is fast too."
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#graceful-shutdown
 
   - id: who-is-behind
@@ -295,7 +295,7 @@ questions:
     objective: rolling-restart
     ask:
       ko: "다음 브로커를 다시 시작하기 전에, ISR이 복제본보다 적은 파티션만 보려고 합니다. `localhost:9092`에 물어보는 명령을 쓰세요."
-      en: "Before the next broker restarts you want to see only those partitions whose ISR is smaller than their set of replicas. Write the command that asks `localhost:9092`."
+      en: "Before restarting the next broker, you want to list only the partitions whose ISR is smaller than their replica set. Write the command, connecting to `localhost:9092`."
     answers:
       - kafka-topics.sh --bootstrap-server localhost:9092 --describe --under-replicated-partitions
     optional: [ --command-config, --exclude-internal ]
@@ -303,7 +303,7 @@ questions:
       - when: { has: [ --unavailable-partitions ] }
         why:
           ko: "리더가 없는 파티션만 보여 줍니다. 뒤처진 복제본은 놓칩니다."
-          en: "That only shows partitions without a leader, not replicas that lag."
+          en: "That shows only partitions with no leader, so it misses lagging replicas."
     accept:
       - kafka-topics.sh --describe --under-replicated-partitions --bootstrap-server localhost:9092
     reject:
@@ -321,17 +321,17 @@ questions:
     objective: check-and-undo
     ask:
       ko: "브로커 12대의 파일에 성능 설정 하나를 새로 넣으려고 합니다. 값이 맞는지 확신이 없습니다. 가장 안전한 방법은 무엇인가요?"
-      en: "A new performance setting is to go into the files of 12 brokers, and you are not sure of the value. What is safest?"
+      en: "You want to add a performance setting to the configuration files of 12 brokers, but you are not sure the value is right. What is the safest approach?"
     choices:
-      - text: { ko: "12대를 한꺼번에 다시 시작해 빨리 끝냅니다.", en: "Restart all 12 at once and have it over." }
-        why: { ko: "그동안 서비스가 멈추고, 값이 틀렸다면 모두 시작하지 못합니다.", en: "The service would stop, and with a wrong value none would start." }
-      - text: { ko: "한 대에 먼저 적용해 하루쯤 지켜봅니다.", en: "Apply it to one and watch for a day." }
+      - text: { ko: "12대를 한꺼번에 다시 시작해 빨리 끝냅니다.", en: "Restart all 12 at once to get it over with." }
+        why: { ko: "그동안 서비스가 멈추고, 값이 틀렸다면 모두 시작하지 못합니다.", en: "That causes an outage, and if the value is invalid, none of the brokers will start." }
+      - text: { ko: "한 대에 먼저 적용해 하루쯤 지켜봅니다.", en: "Apply it to one broker first and monitor that broker for a day." }
         correct: true
-        why: { ko: "문제가 있어도 한 대로 끝나고, 다른 브로커와 비교할 수 있습니다.", en: "If it is wrong, one broker suffers, and you can compare it with the others." }
-      - text: { ko: "파일만 고쳐 두고 다음 고장 때 저절로 적용되기를 기다립니다.", en: "Edit the files and let it take effect at the next crash." }
-        why: { ko: "하필 고장 난 때에 새 문제가 겹칩니다.", en: "Then a new problem would come on top of the crash." }
-      - text: { ko: "절반에는 넣고 절반에는 넣지 않은 채로 둡니다.", en: "Put it into half of them and leave it there." }
-        why: { ko: "설정이 다른 브로커가 섞여 원인을 찾기 어려워집니다.", en: "A lasting mixture makes every later problem harder to find." }
+        why: { ko: "문제가 있어도 한 대로 끝나고, 다른 브로커와 비교할 수 있습니다.", en: "If the value is wrong, only one broker is affected, and you can compare it with the others." }
+      - text: { ko: "파일만 고쳐 두고 다음 고장 때 저절로 적용되기를 기다립니다.", en: "Edit the files and let the next crash apply it." }
+        why: { ko: "하필 고장 난 때에 새 문제가 겹칩니다.", en: "You could end up with a new problem on top of the crash." }
+      - text: { ko: "절반에는 넣고 절반에는 넣지 않은 채로 둡니다.", en: "Apply it to half of the brokers and leave it that way." }
+        why: { ko: "설정이 다른 브로커가 섞여 원인을 찾기 어려워집니다.", en: "Permanently inconsistent settings make later problems harder to diagnose." }
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#graceful-shutdown
 
   - id: kept-over-a-restart
@@ -340,15 +340,15 @@ questions:
     objective: precedence
     ask:
       ko: "브로커 2가 바빠서 `kafka-configs.sh`로 `num.network.threads`를 6으로 늘렸습니다. 설정 파일에 이 값을 적지 않아도, 브로커를 다시 시작한 뒤에 그대로 6입니다."
-      en: "Broker 2 was busy, so its `num.network.threads` was raised to 6 with `kafka-configs.sh`. It is still 6 after a restart, even if the settings file says nothing of it."
+      en: "Broker 2 was busy, so its `num.network.threads` was raised to 6 with `kafka-configs.sh`. It is still 6 after a restart, even though the setting is not in the configuration file."
     answer: true
     why:
       "true":
         ko: "명령으로 정한 값은 브로커의 메모리가 아니라 클러스터의 메타데이터에 저장됩니다."
-        en: "What is set by command is not just in the broker's memory: the cluster keeps it with its metadata."
+        en: "A dynamic value is stored in the cluster metadata, not just in the broker's memory."
       "false":
         ko: "클러스터에 저장된 값이라 다시 시작해도 남습니다. 없애려면 지워야 합니다."
-        en: "The cluster keeps it, so a restart does not remove it. You have to delete it."
+        en: "The value is stored in the cluster, so it survives a restart. To remove it, you have to delete it explicitly."
     source: https://kafka.apache.org/43/configuration/broker-configs/#updating-broker-configs
 
   - id: file-was-ignored
@@ -364,21 +364,21 @@ questions:
         num.io.threads=20 synonyms={{DYNAMIC_BROKER_CONFIG:num.io.threads=20, STATIC_BROKER_CONFIG:num.io.threads=12, DEFAULT_CONFIG:num.io.threads=8}
         ```
       en: |
-        Last year somebody raised the threads by command, in a hurry. Today the file says 12, the broker was restarted, and it still has 20. How do you get it to use the file?
+        Last year, someone hurriedly raised the thread count with a dynamic setting. Today you set it to 12 in the file and restarted the broker, but it is still 20. How do you make the broker use the value in the file?
 
         ```text
         num.io.threads=20 synonyms={{DYNAMIC_BROKER_CONFIG:num.io.threads=20, STATIC_BROKER_CONFIG:num.io.threads=12, DEFAULT_CONFIG:num.io.threads=8}
         ```
     choices:
       - text: { ko: "브로커를 한 번 더 다시 시작합니다.", en: "Restart the broker once more." }
-        why: { ko: "명령으로 정한 값은 다시 시작해도 남습니다.", en: "What was set by command survives every restart." }
-      - text: { ko: "명령으로 정한 값을 지웁니다.", en: "Delete the value that was set by command." }
+        why: { ko: "명령으로 정한 값은 다시 시작해도 남습니다.", en: "A dynamic value survives every restart." }
+      - text: { ko: "명령으로 정한 값을 지웁니다.", en: "Delete the dynamically set value." }
         correct: true
-        why: { ko: "`--delete-config num.io.threads`로 지우면 다음 순서인 파일의 12가 쓰입니다.", en: "After `--delete-config num.io.threads` the next in line counts, the file's 12." }
-      - text: { ko: "파일의 값을 20보다 크게 씁니다.", en: "Write a value above 20 into the file." }
-        why: { ko: "큰 값이 아니라 앞선 순서의 값이 이깁니다.", en: "It is not the larger value that wins but the one first in line." }
+        why: { ko: "`--delete-config num.io.threads`로 지우면 다음 순서인 파일의 12가 쓰입니다.", en: "After `--delete-config num.io.threads`, the next value in order of precedence applies: the 12 in the file." }
+      - text: { ko: "파일의 값을 20보다 크게 씁니다.", en: "Set a value above 20 in the file." }
+        why: { ko: "큰 값이 아니라 앞선 순서의 값이 이깁니다.", en: "The value with the highest precedence wins, not the largest one." }
       - text: { ko: "기본값인 8을 파일에 한 줄 더 적습니다.", en: "Add another line to the file with the default, 8." }
-        why: { ko: "파일의 값은 여전히 뒤로 밀립니다.", en: "Whatever the file says still comes second." }
+        why: { ko: "파일의 값은 여전히 뒤로 밀립니다.", en: "Any value in the file still has lower precedence." }
     source: https://kafka.apache.org/43/configuration/broker-configs/#updating-broker-configs
 
   - id: deleted-value-falls-back
@@ -388,13 +388,13 @@ questions:
     retired: true
     ask:
       ko: "명령으로 정한 브로커 설정을 `--delete-config`로 지우면, `server.properties`에 그 설정이 있을 때는 파일의 값이 다시 쓰입니다."
-      en: "When a broker's setting that was made by command is removed with `--delete-config`, the value in `server.properties` counts again, if there is one."
+      en: "If you remove a dynamic broker setting with `--delete-config`, the value in `server.properties`, if there is one, applies again."
     answer: true
     why:
       "true":
         ko: "지운 값의 다음 순서가 쓰입니다. 파일에도 없으면 기본값입니다."
-        en: "The next in line takes over: the file, or else the default."
+        en: "The next value in order of precedence applies: the file, or failing that, the default."
       "false":
         ko: "지우면 Kafka의 기본값이 아니라 그다음 순서의 값이 쓰입니다. 파일에 있으면 파일의 값입니다."
-        en: "It does not go straight back to Kafka's default. The next in line is the file, if it has a value."
+        en: "The broker does not go straight back to Kafka's default. If the file sets a value, that applies next."
     source: https://kafka.apache.org/43/configuration/broker-configs/#updating-broker-configs

@@ -3,13 +3,13 @@ section: "7.2"
 objectives:
   unique-id:
     ko: "노드마다 겹치지 않는 `node.id`를 정할 수 있다."
-    en: "Can give every node a `node.id` of its own."
+    en: "Can give every node a unique `node.id`."
   cluster-id:
     ko: "클러스터 ID로 노드가 어느 클러스터에 속하는지 구분할 수 있다."
-    en: "Can tell by the cluster id which cluster a node belongs to."
+    en: "Can use the cluster ID to tell which cluster a node belongs to."
   meta-properties:
     ko: "`meta.properties`가 하는 일을 알고, 설정과 맞지 않을 때 고칠 수 있다."
-    en: "Knows what `meta.properties` is for, and can fix a mismatch with the settings."
+    en: "Knows what `meta.properties` is for and can fix a mismatch with the configuration."
 questions:
   - id: copied-file
     kind: single-choice
@@ -19,15 +19,15 @@ questions:
       ko: |
         노드 1의 `server.properties`를 두 번째 서버에 그대로 복사하고, 주소와 폴더만 바꾸었습니다. 스토리지를 포맷하고 시작하니 두 번째 브로커가 클러스터에 들어오지 못하고 같은 오류를 되풀이합니다. 무엇을 바꾸지 않았나요?
       en: |
-        The `server.properties` of node 1 was copied to a second server; only addresses and folders were changed. The storage was formatted, but the second broker cannot join the cluster and repeats the same error. What was left unchanged?
+        Node 1's `server.properties` was copied to a second server, and only the addresses and directories were changed. The storage was formatted, but the second broker cannot join the cluster and keeps logging the same error. Which setting should also have been changed?
     choices:
       - text: "`log.retention.hours`"
-        why: { ko: "보존 기간은 모든 브로커가 같아도 됩니다.", en: "All brokers may have the same retention." }
+        why: { ko: "보존 기간은 모든 브로커가 같아도 됩니다.", en: "It is fine for all brokers to have the same retention." }
       - text: "`node.id`"
         correct: true
-        why: { ko: "한 클러스터에서 번호가 같은 브로커는 함께 등록할 수 없습니다. 두 번째 노드에는 다른 번호를 줍니다.", en: "Two brokers with one number cannot register in a cluster. Give the second node another." }
+        why: { ko: "한 클러스터에서 번호가 같은 브로커는 함께 등록할 수 없습니다. 두 번째 노드에는 다른 번호를 줍니다.", en: "Two brokers with the same ID cannot both register with a cluster. Give the second node a different ID." }
       - text: "`controller.quorum.bootstrap.servers`"
-        why: { ko: "컨트롤러를 찾는 주소는 같은 클러스터의 노드끼리 같아야 합니다.", en: "Nodes of one cluster look for the same controllers." }
+        why: { ko: "컨트롤러를 찾는 주소는 같은 클러스터의 노드끼리 같아야 합니다.", en: "All nodes in a cluster must point to the same controllers." }
       - text: "`num.partitions`"
         why: { ko: "새 토픽의 기본값일 뿐입니다. 등록과는 관계없습니다.", en: "That is a default for new topics and has nothing to do with joining." }
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_node.id
@@ -49,7 +49,7 @@ questions:
         10        broker
         ```
       en: |
-        These are the nodes of a cluster. Pick every `node.id` that the fifth node can have.
+        A cluster has these nodes. Select every `node.id` that you could give a fifth node.
 
         ```text
         node.id   process.roles
@@ -61,16 +61,16 @@ questions:
     choices:
       - text: "`3`"
         correct: true
-        why: { ko: "아직 쓰지 않은 0 이상의 정수입니다.", en: "It is a whole number from 0 up that nobody has." }
+        why: { ko: "아직 쓰지 않은 0 이상의 정수입니다.", en: "It is an unused integer that is 0 or greater." }
       - text: "`500`"
         correct: true
-        why: { ko: "번호가 이어질 필요는 없습니다.", en: "Numbers need not follow one another." }
+        why: { ko: "번호가 이어질 필요는 없습니다.", en: "IDs do not have to be consecutive." }
       - text: "`0`"
-        why: { ko: "컨트롤러가 쓰고 있습니다. 역할이 달라도 번호는 함께 셉니다.", en: "The controller has it. All roles share the numbers." }
+        why: { ko: "컨트롤러가 쓰고 있습니다. 역할이 달라도 번호는 함께 셉니다.", en: "The controller already uses it. IDs must be unique across all roles." }
       - text: "`-1`"
-        why: { ko: "0 이상이어야 합니다.", en: "It must be 0 or more." }
+        why: { ko: "0 이상이어야 합니다.", en: "The ID must be 0 or greater." }
       - text: "`broker-3`"
-        why: { ko: "이름이 아니라 정수만 됩니다.", en: "It takes a whole number, not a name." }
+        why: { ko: "이름이 아니라 정수만 됩니다.", en: "The ID must be an integer, not a name." }
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_node.id
 
   - id: leaders-by-number
@@ -84,10 +84,10 @@ questions:
     why:
       "true":
         ko: "번호는 이름표일 뿐 서열이 아닙니다. 리더는 파티션마다 따로 정해집니다."
-        en: "The number is a name tag, no rank. Each partition has its own leader."
+        en: "The ID is just a label, not a rank. Each partition has its own leader."
       "false":
         ko: "번호는 서로를 구별하는 데만 쓰입니다. 리더는 파티션마다 여러 브로커에 나뉩니다."
-        en: "Numbers only tell nodes apart. Leaders are spread over the brokers."
+        en: "IDs only distinguish one node from another. Partition leaders are spread across the brokers."
     source: https://kafka.apache.org/43/design/design/#replication
 
   - id: old-name-of-the-setting
@@ -102,21 +102,21 @@ questions:
         ConfigException: You must set `node.id` to the same value as `broker.id`.
         ```
       en: |
-        A file that dates from 3.x has `broker.id=2`. Following an example, somebody added `node.id=4`, and now the broker exits with this error. What is the best way to fix it?
+        A configuration file dating from 3.x contains `broker.id=2`. Someone added `node.id=4` from an example, and now the broker exits with this error. What is the best way to fix it?
 
         ```text
         ConfigException: You must set `node.id` to the same value as `broker.id`.
         ```
     choices:
-      - text: { ko: "두 줄을 지워 Kafka가 번호를 정하게 합니다.", en: "Remove both lines and let Kafka choose a number." }
-        why: { ko: "KRaft에서는 번호를 자동으로 만들지 않습니다. 둘 다 없으면 다른 오류로 끝납니다.", en: "With KRaft no number is made up. Without both, the broker ends with another error." }
+      - text: { ko: "두 줄을 지워 Kafka가 번호를 정하게 합니다.", en: "Remove both lines and let Kafka assign an ID." }
+        why: { ko: "KRaft에서는 번호를 자동으로 만들지 않습니다. 둘 다 없으면 다른 오류로 끝납니다.", en: "KRaft does not generate IDs. With neither line, the broker exits with a different error." }
       - text: { ko: "`broker.id`를 지우고 `node.id=2`만 남깁니다.", en: "Remove `broker.id` and keep `node.id=2`." }
         correct: true
-        why: { ko: "`node.id`가 지금의 이름입니다. 저장된 데이터가 있으니 번호는 2를 유지합니다.", en: "`node.id` is today's name. There is data on this node, so it keeps the number 2." }
+        why: { ko: "`node.id`가 지금의 이름입니다. 저장된 데이터가 있으니 번호는 2를 유지합니다.", en: "`node.id` is the current name of the setting. The node already holds data, so it must keep ID 2." }
       - text: { ko: "`broker.id`를 지우고 `node.id=4`만 남깁니다.", en: "Remove `broker.id` and keep `node.id=4`." }
-        why: { ko: "이 노드의 데이터에는 2번으로 적혀 있습니다. 번호가 바뀌면 다음 오류에서 멈춥니다.", en: "This node's data says 2. With another number the next error follows." }
-      - text: { ko: "`broker.id=4`로 바꾸어 둘을 맞춥니다.", en: "Set `broker.id=4` to match the other." }
-        why: { ko: "두 값은 같아지지만, 데이터에 적힌 2와 맞지 않습니다.", en: "Then both agree with each other, but not with the 2 in the data." }
+        why: { ko: "이 노드의 데이터에는 2번으로 적혀 있습니다. 번호가 바뀌면 다음 오류에서 멈춥니다.", en: "This node's data is recorded under ID 2. With a different ID, startup fails with another error." }
+      - text: { ko: "`broker.id=4`로 바꾸어 둘을 맞춥니다.", en: "Set `broker.id=4` so that the two match." }
+        why: { ko: "두 값은 같아지지만, 데이터에 적힌 2와 맞지 않습니다.", en: "The two settings would match each other, but not the ID 2 stored with the data." }
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_broker.id
 
   - id: moved-disk
@@ -131,20 +131,20 @@ questions:
         RuntimeException: Stored node id 2 doesn't match previous node id 5 in /data/kafka/meta.properties.
         ```
       en: |
-        A server was replaced, and the disk of node 2 was moved to the new one. The broker there exits with this error. How do you save the data?
+        A server was replaced, and node 2's disk was moved to the new machine. The broker there exits with this error. How do you fix it without losing the data?
 
         ```text
         RuntimeException: Stored node id 2 doesn't match previous node id 5 in /data/kafka/meta.properties.
         ```
     choices:
-      - text: { ko: "`kafka-storage.sh format`으로 폴더를 새로 포맷합니다.", en: "Format the folder anew with `kafka-storage.sh format`." }
-        why: { ko: "폴더를 비우고 포맷하면 시작은 되지만 데이터를 잃습니다.", en: "To do that you would have to clear the folder, and the data with it." }
+      - text: { ko: "`kafka-storage.sh format`으로 폴더를 새로 포맷합니다.", en: "Reformat the directory with `kafka-storage.sh format`." }
+        why: { ko: "폴더를 비우고 포맷하면 시작은 되지만 데이터를 잃습니다.", en: "You would have to empty the directory first, which destroys the data." }
       - text: { ko: "`meta.properties`를 지우고 다시 시작합니다.", en: "Delete `meta.properties` and start again." }
-        why: { ko: "포맷되지 않은 폴더로 보고 다시 멈춥니다.", en: "The folder then counts as not formatted, and the broker stops again." }
-      - text: { ko: "설정 파일의 번호를 5에서 2로 바꿉니다.", en: "Change the number in the settings from 5 to 2." }
+        why: { ko: "포맷되지 않은 폴더로 보고 다시 멈춥니다.", en: "The directory would then be treated as unformatted, and the broker would exit again." }
+      - text: { ko: "설정 파일의 번호를 5에서 2로 바꿉니다.", en: "Change the node ID in the configuration file from 5 to 2." }
         correct: true
-        why: { ko: "디스크에는 2번으로 적혀 있습니다. 데이터의 주인과 설정을 맞추면 그대로 이어집니다.", en: "The disk says 2. Once the settings agree, the node goes on as before." }
-      - text: { ko: "`meta.properties`의 번호를 2에서 5로 바꿉니다.", en: "Change the number in `meta.properties` from 2 to 5." }
+        why: { ko: "디스크에는 2번으로 적혀 있습니다. 데이터의 주인과 설정을 맞추면 그대로 이어집니다.", en: "The disk belongs to node 2. Once the configuration matches, the node carries on as before." }
+      - text: { ko: "`meta.properties`의 번호를 2에서 5로 바꿉니다.", en: "Change the ID in `meta.properties` from 2 to 5." }
         why: { ko: "시작은 하지만 5번 노드가 됩니다. 이 디스크의 파티션은 2번에 배정되어 있어 쓰이지 않습니다.", en: "It would start as node 5. The partitions on this disk belong to node 2 and would not be used." }
     source: https://kafka.apache.org/43/operations/kraft/#provisioning-nodes
 
@@ -163,7 +163,7 @@ questions:
         directory.id=vQCXxMZXT4CqhoJCue8v_A
         ```
       en: |
-        Disks were put back into servers, some of them in the wrong place. This is the file that a data folder of broker 3 had **before** (comments left out). Compare it with the one that is there now. From the top, which is **the first line that differs**?
+        Some disks were reinstalled in the wrong place. Below is the file that one of broker 3's data directories contained **before** (comments omitted). In each case, compare it with the file that is there now. Reading from the top, which is **the first line that differs**?
 
         ```properties
         version=1
@@ -172,21 +172,21 @@ questions:
         directory.id=vQCXxMZXT4CqhoJCue8v_A
         ```
     pairs:
-      - left: { ko: "브로커 3에 시험용 브로커 3의 디스크를 달았다.", en: "Broker 3 got the disk of broker 3 from the test environment." }
+      - left: { ko: "브로커 3에 시험용 브로커 3의 디스크를 달았다.", en: "Broker 3 was given the disk of broker 3 in the test environment." }
         right: "`cluster.id`"
         why:
           ko: "번호는 같지만 다른 클러스터의 디스크입니다. 같은 클러스터의 노드는 모두 같은 값을 가집니다."
-          en: "The number is the same, but the cluster is another. All nodes of a cluster share this value."
-      - left: { ko: "브로커 3에 같은 클러스터의 브로커 4가 쓰던 디스크를 달았다.", en: "Broker 3 got the disk of broker 4 in the same cluster." }
+          en: "The node ID is the same, but the disk comes from a different cluster. All nodes in a cluster share this value."
+      - left: { ko: "브로커 3에 같은 클러스터의 브로커 4가 쓰던 디스크를 달았다.", en: "Broker 3 was given the disk of broker 4 in the same cluster." }
         right: "`node.id`"
         why:
           ko: "설정 파일의 번호와 달라서 브로커가 시작하지 않습니다."
-          en: "It differs from the number in the settings, so the broker does not start."
-      - left: { ko: "브로커 3의 두 디스크가 서로 자리를 바꾸었다.", en: "The two disks of broker 3 changed places." }
+          en: "It no longer matches the ID in the configuration, so the broker does not start."
+      - left: { ko: "브로커 3의 두 디스크가 서로 자리를 바꾸었다.", en: "Broker 3's two disks were swapped." }
         right: "`directory.id`"
         why:
           ko: "나머지는 모두 같습니다. 이 값만 `log.dirs`에 적은 폴더마다 다릅니다."
-          en: "All the rest is equal. Only this value differs between the folders of `log.dirs`."
+          en: "Everything else is the same. This is the only value that differs between the directories in `log.dirs`."
     extra:
       - "`version`"
     source: https://kafka.apache.org/43/operations/kraft/#provisioning-nodes
@@ -197,14 +197,14 @@ questions:
     objective: cluster-id
     ask:
       ko: "새 클러스터를 만들기 전에, 스토리지를 포맷할 때 쓸 클러스터 ID를 하나 만들려고 합니다. 명령을 쓰세요."
-      en: "Before you set up a new cluster you need a cluster id for formatting its storage. Write the command that makes one."
+      en: "Before you set up a new cluster, you need a cluster ID to format its storage with. Write the command that generates one."
     answers:
       - kafka-storage.sh random-uuid
     mistakes:
       - when: { tool: kafka-cluster.sh }
         why:
           ko: "`kafka-cluster.sh`는 이미 실행 중인 클러스터의 ID를 알려 줍니다."
-          en: "`kafka-cluster.sh` tells the id of a cluster that runs already."
+          en: "`kafka-cluster.sh` reports the ID of a cluster that is already running."
     accept:
       - bin/kafka-storage.sh random-uuid
     reject:
@@ -213,7 +213,7 @@ questions:
     solution:
       text:
         ko: "`kafka-storage.sh`의 하위 명령 `random-uuid`가 새 ID를 출력합니다. 클러스터에 접속하지 않으므로 주소는 필요 없습니다. 한 번만 만들어 모든 노드의 포맷에 같이 씁니다."
-        en: "The subcommand `random-uuid` of `kafka-storage.sh` prints a new id. It contacts no cluster, so it needs no address. Run it once and format every node with the same id."
+        en: "The `random-uuid` subcommand of `kafka-storage.sh` prints a new ID. It does not connect to a cluster, so it needs no address. Run it once and format every node with the same ID."
     source: https://kafka.apache.org/43/getting-started/quickstart/#step-2-start-the-kafka-environment
 
   - id: one-id-for-three
@@ -231,7 +231,7 @@ questions:
         bin/kafka-server-start.sh config/server.properties
         ```
       en: |
-        This script was run on each of three servers, and the nodes do not come together as one cluster. Why?
+        This script was run on each of three servers, but the nodes do not form a single cluster. Why?
 
         ```bash
         ID=$(bin/kafka-storage.sh random-uuid)
@@ -241,14 +241,14 @@ questions:
         ```
     choices:
       - text: { ko: "포맷은 컨트롤러에서만 해야 하기 때문입니다.", en: "Only controllers have to be formatted." }
-        why: { ko: "모든 노드의 데이터 폴더를 포맷해야 합니다.", en: "Every node's data folder has to be." }
-      - text: { ko: "서버마다 다른 클러스터 ID로 포맷했기 때문입니다.", en: "Each server was formatted with another cluster id." }
+        why: { ko: "모든 노드의 데이터 폴더를 포맷해야 합니다.", en: "Every node's data directory must be formatted." }
+      - text: { ko: "서버마다 다른 클러스터 ID로 포맷했기 때문입니다.", en: "Each server was formatted with a different cluster ID." }
         correct: true
-        why: { ko: "ID는 한 번만 만들어 세 서버에 똑같이 써야 합니다.", en: "Make the id once and use the same on all three." }
-      - text: { ko: "`random-uuid`는 브로커가 켜져 있어야 동작하기 때문입니다.", en: "`random-uuid` only works while a broker runs." }
-        why: { ko: "아무 서버에도 접속하지 않고 ID를 만듭니다.", en: "It makes an id without talking to any server." }
-      - text: { ko: "세 서버를 정확히 동시에 시작하지 않았기 때문입니다.", en: "The servers were not started at exactly the same time." }
-        why: { ko: "차례로 시작해도 서로를 찾아 모입니다.", en: "Nodes find each other even if they start one by one." }
+        why: { ko: "ID는 한 번만 만들어 세 서버에 똑같이 써야 합니다.", en: "Generate the ID once and use it on all three servers." }
+      - text: { ko: "`random-uuid`는 브로커가 켜져 있어야 동작하기 때문입니다.", en: "`random-uuid` only works while a broker is running." }
+        why: { ko: "아무 서버에도 접속하지 않고 ID를 만듭니다.", en: "It generates an ID without contacting any server." }
+      - text: { ko: "세 서버를 정확히 동시에 시작하지 않았기 때문입니다.", en: "The three servers were not all started at the same time." }
+        why: { ko: "차례로 시작해도 서로를 찾아 모입니다.", en: "Nodes find each other even if they are started one at a time." }
     source: https://kafka.apache.org/43/operations/kraft/#provisioning-nodes
 
   - id: which-cluster-is-this
@@ -259,7 +259,7 @@ questions:
       ko: |
         두 클러스터의 주소가 헷갈립니다. `kafka-a:9092`에 접속했을 때 나오는 클러스터의 ID를 확인하는 명령을 쓰세요.
       en: |
-        You are no longer sure which cluster is which. Write the command that tells the id of the cluster at `kafka-a:9092`.
+        You have lost track of which cluster is which. Write the command that prints the ID of the cluster at `kafka-a:9092`.
     answers:
       - kafka-cluster.sh cluster-id --bootstrap-server kafka-a:9092
     optional: [ --command-config ]
@@ -268,7 +268,7 @@ questions:
       - when: { tool: kafka-storage.sh }
         why:
           ko: "`kafka-storage.sh`는 이 서버의 데이터 폴더를 다룹니다. 다른 서버에 물어보지 않습니다."
-          en: "`kafka-storage.sh` works on this server's own folders and asks nobody."
+          en: "`kafka-storage.sh` works on local data directories and does not contact other servers."
     accept:
       - kafka-cluster.sh cluster-id -b kafka-a:9092
     reject:
@@ -277,7 +277,7 @@ questions:
     solution:
       text:
         ko: "실행 중인 클러스터의 ID는 `kafka-cluster.sh`의 하위 명령 `cluster-id`로 묻습니다. `--bootstrap-server kafka-a:9092`는 하위 명령 **뒤에** 씁니다."
-        en: "The subcommand `cluster-id` of `kafka-cluster.sh` asks a running cluster for its id. `--bootstrap-server kafka-a:9092` comes **after** the subcommand."
+        en: "The `cluster-id` subcommand of `kafka-cluster.sh` asks a running cluster for its ID. `--bootstrap-server kafka-a:9092` comes **after** the subcommand."
     source: https://kafka.apache.org/43/operations/kraft/
 
   - id: forgot-to-format
@@ -293,22 +293,22 @@ questions:
         java.lang.RuntimeException: No readable meta.properties files found.
         ```
       en: |
-        The first start of a broker on a new server ended like this. What comes next?
+        You start a broker on a new server for the first time, and it exits with this error. What should you do next?
 
         ```text
         ERROR Exiting Kafka due to fatal exception
         java.lang.RuntimeException: No readable meta.properties files found.
         ```
     choices:
-      - text: { ko: "데이터 폴더를 포맷한 뒤 시작합니다.", en: "Format the data folder, then start." }
+      - text: { ko: "데이터 폴더를 포맷한 뒤 시작합니다.", en: "Format the data directory, then start the broker." }
         correct: true
-        why: { ko: "KRaft 노드는 클러스터 ID로 포맷해야 시작합니다. 그때 이 파일이 생깁니다.", en: "A KRaft node has to be formatted with the cluster id first. That writes this file." }
-      - text: { ko: "`config` 폴더에 빈 `meta.properties`를 만듭니다.", en: "Create an empty `meta.properties` in the folder `config`." }
-        why: { ko: "이 파일은 데이터 폴더에 있으며 ID가 적혀 있어야 합니다.", en: "The file belongs in the data folder and has to hold the ids." }
+        why: { ko: "KRaft 노드는 클러스터 ID로 포맷해야 시작합니다. 그때 이 파일이 생깁니다.", en: "A KRaft node must first be formatted with the cluster ID, which creates this file." }
+      - text: { ko: "`config` 폴더에 빈 `meta.properties`를 만듭니다.", en: "Create an empty `meta.properties` in the `config` directory." }
+        why: { ko: "이 파일은 데이터 폴더에 있으며 ID가 적혀 있어야 합니다.", en: "The file belongs in the data directory and must contain the IDs." }
       - text: { ko: "ZooKeeper를 먼저 시작합니다.", en: "Start ZooKeeper first." }
-        why: { ko: "Kafka 4.x는 ZooKeeper를 쓰지 않습니다.", en: "Kafka 4.x does without ZooKeeper." }
-      - text: { ko: "다른 브로커의 `meta.properties`를 `config` 폴더에 복사합니다.", en: "Copy the `meta.properties` of another broker into the folder `config`." }
-        why: { ko: "거기에는 다른 브로커의 번호가 적혀 있고, Kafka는 데이터 폴더에서만 이 파일을 찾습니다.", en: "It holds the other broker's number, and Kafka only looks for it in the data folder." }
+        why: { ko: "Kafka 4.x는 ZooKeeper를 쓰지 않습니다.", en: "Kafka 4.x does not use ZooKeeper." }
+      - text: { ko: "다른 브로커의 `meta.properties`를 `config` 폴더에 복사합니다.", en: "Copy another broker's `meta.properties` into the `config` directory." }
+        why: { ko: "거기에는 다른 브로커의 번호가 적혀 있고, Kafka는 데이터 폴더에서만 이 파일을 찾습니다.", en: "That file contains the other broker's ID, and Kafka looks for it only in the data directory." }
     source: https://kafka.apache.org/43/operations/kraft/#provisioning-nodes
 
   - id: id-after-repair
@@ -317,15 +317,15 @@ questions:
     objective: unique-id
     ask:
       ko: "3번 브로커의 서버와 디스크가 모두 망가졌다면, 빈 디스크를 단 새 서버에 `node.id=3`을 주어 그 자리를 잇게 할 수 있습니다."
-      en: "If broker 3 has lost its server and its disk, a new server with an empty disk can take its place as `node.id=3`."
+      en: "If broker 3's server and disk have both failed, a new server with an empty disk can take its place as `node.id=3`."
     answer: true
     why:
       "true":
         ko: "새 노드를 포맷해 시작하면, 3번이 맡던 복제본을 다른 브로커에서 복사해 옵니다."
-        en: "Formatted and started, it copies the replicas that broker 3 had from the others."
+        en: "Once it is formatted and started, the new node copies broker 3's replicas from the other brokers."
       "false":
         ko: "옛 3번이 다시 켜지지 않는 한 번호를 물려받을 수 있습니다. 다른 번호를 주면 파티션을 따로 옮겨야 합니다."
-        en: "It may inherit the number as long as the old broker 3 never comes back. With another number you would have to move the partitions."
+        en: "It can reuse the ID as long as the old broker 3 never comes back. With a different ID, you would have to reassign the partitions."
     source: https://kafka.apache.org/43/operations/kraft/#provisioning-nodes
 
   - id: ids-of-a-plan
@@ -339,14 +339,14 @@ questions:
       ko: |
         컨트롤러 3대의 `node.id`는 1부터 3까지입니다. 브로커 {brokers}대에는 **101부터** 차례로 번호를 줍니다. 모두 서로 다른 서버입니다.
       en: |
-        Three controllers have the `node.id` 1 to 3. {brokers} brokers are numbered in turn **from 101**. All are on different servers.
+        Three controllers use `node.id` values 1 to 3. The {brokers} brokers are numbered consecutively **from 101**. Each node runs on its own server.
     text:
       ko: "마지막 브로커는 [[last]]번이고, 이 클러스터에 쓰인 번호는 모두 [[count]]개입니다."
-      en: "The last broker has number [[last]], and the cluster uses [[count]] numbers in all."
+      en: "The last broker has ID [[last]], and the cluster uses [[count]] IDs in total."
     blanks:
       last:
         answer: 100 + brokers
-        why: { ko: "101부터 세면 100 + {brokers}입니다.", en: "Counting from 101 that is 100 + {brokers}." }
+        why: { ko: "101부터 세면 100 + {brokers}입니다.", en: "Counting from 101, the last ID is 100 + {brokers}." }
       count:
         answer: 3 + brokers
         why: { ko: "노드마다 하나씩, 컨트롤러 3개와 브로커 {brokers}개입니다.", en: "One for each node: 3 controllers and {brokers} brokers." }
@@ -362,31 +362,31 @@ questions:
     objective: unique-id
     ask:
       ko: "번호를 보기 좋게 맞추려고, 데이터가 있는 브로커를 멈추고 설정의 `node.id`만 7에서 4로 고쳤습니다. 4번은 아무도 쓰지 않습니다. 다시 시작하면 어떻게 되나요?"
-      en: "To tidy up the numbering, you stop a broker that holds data and change only `node.id` in its settings, from 7 to 4. No node uses 4. What happens when you start it?"
+      en: "To tidy up the numbering, you stop a broker that holds data and change only `node.id` in its configuration, from 7 to 4. No node uses 4. What happens when you start it?"
     choices:
       - text:
           ko: "디스크에 적힌 번호와 달라 시작하지 못합니다."
-          en: "It does not start, as its disk names another id."
+          en: "It fails to start, because its disk records a different ID."
         correct: true
         why:
           ko: "번호는 포맷할 때 `meta.properties`에도 적힙니다. 복제본의 배치도 이 번호로 기록되므로, 번호는 노드를 쓰는 동안 바꾸지 않습니다."
-          en: "Formatting also writes the id into `meta.properties`. Replica assignments refer to it too, so a node keeps its id for life."
+          en: "Formatting also writes the ID to `meta.properties`. Replica assignments refer to it too, so a node keeps its ID for life."
       - text:
           ko: "4번으로 시작하고 7번의 복제본을 이어받습니다."
-          en: "It starts as node 4 and takes over the replicas of node 7."
+          en: "It starts as node 4 and takes over all the replicas of node 7."
         why:
           ko: "클러스터에는 노드의 번호를 바꾸는 기능이 없습니다."
-          en: "A cluster has no way to rename a node."
+          en: "Kafka has no way to change a node's ID."
       - text:
           ko: "4번으로 시작하고 예전 데이터를 지웁니다."
           en: "It starts as node 4 and deletes its old data."
         why:
           ko: "Kafka는 설정이 맞지 않는다고 데이터를 지우지 않습니다."
-          en: "Kafka does not delete data because of a mismatch in the settings."
+          en: "Kafka does not delete data because of a configuration mismatch."
       - text:
           ko: "설정을 무시하고 7번으로 시작합니다."
           en: "It ignores the setting and starts as node 7."
         why:
           ko: "브로커는 두 번호 중 어느 쪽이 맞는지 추측하지 않습니다."
-          en: "The broker does not guess which of the two ids is meant."
+          en: "The broker does not guess which of the two IDs is correct."
     source: https://kafka.apache.org/43/operations/kraft/#provisioning-nodes

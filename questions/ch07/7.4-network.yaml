@@ -3,16 +3,16 @@ section: "7.4"
 objectives:
   listen-and-advertise:
     ko: "`listeners`와 `advertised.listeners`의 차이를 설명하고 접속 문제를 고칠 수 있다."
-    en: "Can explain `listeners` and `advertised.listeners`, and fix a connection that fails."
+    en: "Can explain the difference between `listeners` and `advertised.listeners` and fix connection failures."
   several-listeners:
     ko: "안팎의 클라이언트를 위해 리스너를 나누어 설정할 수 있다."
-    en: "Can set up separate listeners for clients inside and outside."
+    en: "Can set up separate listeners for internal and external clients."
   protocol-map:
     ko: "리스너 이름에 보안 프로토콜을 연결할 수 있다."
-    en: "Can give each listener's name its security protocol."
+    en: "Can map listener names to security protocols."
   node-to-node:
     ko: "브로커끼리, 그리고 컨트롤러와 통신하는 리스너를 정할 수 있다."
-    en: "Can choose the listeners for traffic between brokers and with controllers."
+    en: "Can choose the listeners for inter-broker and controller traffic."
 questions:
   - id: connects-then-fails
     kind: single-choice
@@ -26,21 +26,21 @@ questions:
         WARN Connection to node 1 (localhost/127.0.0.1:9092) could not be established.
         ```
       en: |
-        From a laptop the first connection to `kafka.example.com:9092` works, and then this warning repeats. What has to change on the server?
+        A client on a laptop makes its initial connection to `kafka.example.com:9092`, but then keeps logging this warning. What should you change on the server?
 
         ```text
         WARN Connection to node 1 (localhost/127.0.0.1:9092) could not be established.
         ```
     choices:
-      - text: { ko: "`listeners`의 포트를 9093으로 바꿉니다.", en: "The port in `listeners`, to 9093." }
-        why: { ko: "첫 연결이 되었으므로 포트는 열려 있습니다.", en: "The first connection worked, so the port is open." }
-      - text: { ko: "`advertised.listeners`를 서버의 이름으로 바꿉니다.", en: "`advertised.listeners`, to the server's name." }
+      - text: { ko: "`listeners`의 포트를 9093으로 바꿉니다.", en: "Change the port in `listeners` to 9093." }
+        why: { ko: "첫 연결이 되었으므로 포트는 열려 있습니다.", en: "The initial connection succeeded, so the port is open." }
+      - text: { ko: "`advertised.listeners`를 서버의 이름으로 바꿉니다.", en: "Set `advertised.listeners` to the server's hostname." }
         correct: true
-        why: { ko: "브로커가 자기 주소를 `localhost`라고 알려 주어, 노트북이 자기 자신에게 접속합니다.", en: "The broker calls itself `localhost`, so the laptop then tries itself." }
-      - text: { ko: "`node.id`를 노트북의 IP 주소로 바꿉니다.", en: "`node.id`, to the laptop's IP address." }
+        why: { ko: "브로커가 자기 주소를 `localhost`라고 알려 주어, 노트북이 자기 자신에게 접속합니다.", en: "The broker advertises itself as `localhost`, so the laptop tries to connect to itself." }
+      - text: { ko: "`node.id`를 노트북의 IP 주소로 바꿉니다.", en: "Set `node.id` to the laptop's IP address." }
         why: { ko: "`node.id`는 번호일 뿐 주소가 아닙니다.", en: "`node.id` is a number, not an address." }
-      - text: { ko: "`log.dirs`를 네트워크에서도 볼 수 있는 폴더로 바꿉니다.", en: "`log.dirs`, to a folder that can be seen over the network." }
-        why: { ko: "클라이언트는 브로커의 폴더를 직접 읽지 않습니다.", en: "Clients never read a broker's folders." }
+      - text: { ko: "`log.dirs`를 네트워크에서도 볼 수 있는 폴더로 바꿉니다.", en: "Point `log.dirs` to a directory that is shared on the network." }
+        why: { ko: "클라이언트는 브로커의 폴더를 직접 읽지 않습니다.", en: "Clients never read a broker's directories directly." }
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_advertised.listeners
 
   - id: advertise-everything
@@ -55,21 +55,21 @@ questions:
         advertised.listeners cannot use the nonroutable meta-address 0.0.0.0. Use a routable IP address.
         ```
       en: |
-        To accept connections on every network somebody wrote `listeners=PLAINTEXT://0.0.0.0:9092`, and now the broker does not start. The server is called `kafka1.corp`. What is missing?
+        To accept connections on all network interfaces, someone set `listeners=PLAINTEXT://0.0.0.0:9092`, and now the broker does not start. The server's hostname is `kafka1.corp`. Which line should you add?
 
         ```text
         advertised.listeners cannot use the nonroutable meta-address 0.0.0.0. Use a routable IP address.
         ```
     choices:
       - text: "`advertised.listeners=PLAINTEXT://0.0.0.0:9092`"
-        why: { ko: "바로 그 값이 거절된 것입니다. 따로 쓰지 않으면 `listeners`의 값을 알립니다.", en: "That is the value that was refused. Without a line of its own, what `listeners` says is advertised." }
+        why: { ko: "바로 그 값이 거절된 것입니다. 따로 쓰지 않으면 `listeners`의 값을 알립니다.", en: "That is the very value that was rejected. If this setting is absent, the broker advertises the value of `listeners`." }
       - text: "`advertised.listeners=PLAINTEXT://kafka1.corp:9092`"
         correct: true
-        why: { ko: "0.0.0.0은 '어디서든 받겠다'는 뜻이지 찾아갈 수 있는 주소가 아닙니다.", en: "0.0.0.0 means \"from anywhere\". It is no address that anybody could go to." }
+        why: { ko: "0.0.0.0은 '어디서든 받겠다'는 뜻이지 찾아갈 수 있는 주소가 아닙니다.", en: "0.0.0.0 means \"listen on all interfaces\". It is not an address that clients can connect to." }
       - text: "`listener.security.protocol.map=0.0.0.0:PLAINTEXT,kafka1.corp:PLAINTEXT`"
-        why: { ko: "여기에는 주소가 아니라 리스너의 이름을 씁니다.", en: "That takes names of listeners, not addresses." }
+        why: { ko: "여기에는 주소가 아니라 리스너의 이름을 씁니다.", en: "That setting takes listener names, not addresses." }
       - text: "`advertised.listeners=PLAINTEXT://0.0.0.0:9092,PLAINTEXT://kafka1.corp:9092`"
-        why: { ko: "0.0.0.0이 남아 있어 이번에도 거절됩니다.", en: "0.0.0.0 is still among them, so this is refused as well." }
+        why: { ko: "0.0.0.0이 남아 있어 이번에도 거절됩니다.", en: "The list still contains 0.0.0.0, so it is rejected too." }
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_advertised.listeners
 
   - id: steps-of-a-connection
@@ -88,7 +88,7 @@ questions:
 
         컨슈머는 첫 접속에서 코디네이터의 주소까지 알아냅니다. 그룹에 참여해 레코드를 읽다가, 파티션의 리더가 꺼집니다. 컨슈머가 접속하는 순서대로 주소를 놓으세요.
       en: |
-        A consumer has `bootstrap.servers=kafka.corp:9092`. Every broker has `PLAINTEXT://:9092` as its `listeners`. These are the addresses in their `advertised.listeners`.
+        A consumer is configured with `bootstrap.servers=kafka.corp:9092`. On every broker, `listeners` is `PLAINTEXT://:9092`, and the `advertised.listeners` addresses are as follows.
 
         ```text
         a.corp:19092  leader of the partition
@@ -96,24 +96,24 @@ questions:
         c.corp:19092  coordinator of the group
         ```
 
-        On its first connection the consumer learns who the coordinator is. It joins its group and reads records. Then the leader of the partition goes off. Put the addresses in the order in which the consumer connects to them.
+        The consumer discovers its coordinator over its initial connection. It joins its group and consumes records, and then the partition leader goes down. Put the addresses in the order in which the consumer connects to them.
     items:
       - text: "`kafka.corp:9092`"
         why:
           ko: "자기 설정에 적힌 주소에 먼저 접속합니다. `listeners`에 열린 포트만 있으면 됩니다."
-          en: "It begins with the address in its own settings. All this takes is a port that `listeners` has opened."
+          en: "The consumer starts with the address in its own configuration. This only requires a port that is open in `listeners`."
       - text: "`c.corp:19092`"
         why:
           ko: "맡을 파티션부터 받아야 합니다. 이때부터는 브로커가 알려 준 `advertised.listeners`의 주소를 씁니다."
-          en: "It has to be given partitions first. From here on it uses what brokers tell it, their `advertised.listeners`."
+          en: "It first needs a partition assignment. From here on, it uses the addresses that the brokers publish in `advertised.listeners`."
       - text: "`a.corp:19092`"
         why:
           ko: "맡은 파티션의 레코드는 리더에게서 읽습니다."
-          en: "It reads the records of its partition from the leader."
+          en: "It fetches records from the leader of its assigned partition."
       - text: "`b.corp:19092`"
         why:
           ko: "팔로워가 새 리더가 됩니다. 컨슈머는 메타데이터를 다시 받아 이 주소를 압니다."
-          en: "The follower becomes the new leader. The consumer learns of this address by asking for metadata again."
+          en: "The follower becomes the new leader. The consumer finds this address by refreshing its metadata."
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_advertised.listeners
 
   - id: two-doors
@@ -125,8 +125,9 @@ questions:
         브로커 `10.0.0.5`에 리스너 두 개를 엽니다. 사내에서는 `INTERNAL`로 9092 포트, 밖에서는 `EXTERNAL`로 9094 포트입니다. 밖의 클라이언트는 `kafka.example.com`으로 찾아옵니다.
         두 리스너를 모든 네트워크에서 받고(호스트는 비웁니다), 각각 알맞은 주소를 알리도록 `listeners`와 `advertised.listeners` 두 줄을 쓰세요.
       en: |
-        The broker `10.0.0.5` opens two listeners: `INTERNAL` on port 9092 for the office, and `EXTERNAL` on port 9094 for clients elsewhere, who know it as `kafka.example.com`.
-        Write the two lines `listeners` and `advertised.listeners` that accept both on every network (leave the host empty) and advertise the right address for each.
+        The broker at `10.0.0.5` needs two listeners: `INTERNAL` on port 9092 for the office network, and `EXTERNAL` on port 9094 for outside clients, which reach it as `kafka.example.com`.
+
+        Write the `listeners` and `advertised.listeners` lines so that both listeners bind to all interfaces (leave the host empty) and each advertises the right address.
     answers:
       - |
         listeners=INTERNAL://:9092,EXTERNAL://:9094
@@ -138,7 +139,7 @@ questions:
       - when: { lacks: advertised.listeners }
         why:
           ko: "알리는 주소를 정하지 않으면 밖의 클라이언트가 사내 이름을 받습니다."
-          en: "Without it, clients elsewhere are given the server's inside name."
+          en: "Without it, external clients are given the server's internal hostname."
     accept:
       - |
         advertised.listeners = EXTERNAL://kafka.example.com:9094, INTERNAL://10.0.0.5:9092
@@ -168,7 +169,7 @@ questions:
           [PLAINTEXT://:9092, PLAINTEXT://:9094]
         ```
       en: |
-        The office and the factory are to get a listener each, both without encryption. With these two the broker does not start. How do you fix it?
+        The office and the factory each need their own listener, both unencrypted. With the two listeners shown, the broker does not start. How do you fix it?
 
         ```text
         Each listener must have a different name, listeners:
@@ -176,12 +177,12 @@ questions:
         ```
     choices:
       - text: { ko: "하나는 `PLAINTEXT`, 다른 하나는 `SSL`로 이름을 짓습니다.", en: "Name one of them `PLAINTEXT` and the other one `SSL`." }
-        why: { ko: "이름은 달라지지만, `SSL` 리스너는 암호화와 인증서를 요구합니다.", en: "The names would differ, but the one called `SSL` would want encryption and a certificate." }
-      - text: { ko: "이름을 따로 짓고, 둘 다 `PLAINTEXT`로 정합니다.", en: "Name each of them, and map both to `PLAINTEXT`." }
+        why: { ko: "이름은 달라지지만, `SSL` 리스너는 암호화와 인증서를 요구합니다.", en: "The names would differ, but the `SSL` listener would require encryption and a certificate." }
+      - text: { ko: "이름을 따로 짓고, 둘 다 `PLAINTEXT`로 정합니다.", en: "Give each its own name and map both to `PLAINTEXT`." }
         correct: true
-        why: { ko: "이름은 달라야 하지만 프로토콜은 같아도 됩니다. `listener.security.protocol.map`에 적습니다.", en: "Names have to differ, protocols do not. The mapping goes into `listener.security.protocol.map`." }
-      - text: { ko: "이름은 그대로 두고, 같은 포트를 쓰게 합니다.", en: "Keep the names, and let both use one port." }
-        why: { ko: "이름은 여전히 같고, 포트까지 겹칩니다.", en: "The names would still be the same, and now the ports as well." }
+        why: { ko: "이름은 달라야 하지만 프로토콜은 같아도 됩니다. `listener.security.protocol.map`에 적습니다.", en: "Listener names must be unique, but protocols need not be. The mapping goes in `listener.security.protocol.map`." }
+      - text: { ko: "이름은 그대로 두고, 같은 포트를 쓰게 합니다.", en: "Keep the names and put both listeners on the same port." }
+        why: { ko: "이름은 여전히 같고, 포트까지 겹칩니다.", en: "The names would still clash, and now the ports would too." }
       - text: { ko: "이름은 그대로 두고, 두 번째 것은 `advertised.listeners`에만 적습니다.", en: "Keep the names, and list the second one under `advertised.listeners` only." }
         why: { ko: "`listeners`에 없는 포트는 열리지 않습니다.", en: "A port that is not in `listeners` is not opened." }
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_listeners
@@ -198,7 +199,7 @@ questions:
         No security protocol defined for listener OFFICE
         ```
       en: |
-        A listener was given the name `OFFICE`, and the broker does not start. It is meant to be used without encryption. Which setting gets rid of **this error**?
+        You named a listener `OFFICE`, and now the broker does not start. The listener should be unencrypted. Which setting resolves **this error**?
 
         ```text
         No security protocol defined for listener OFFICE
@@ -206,13 +207,13 @@ questions:
     choices:
       - text: "`listener.security.protocol.map=OFFICE:PLAINTEXT,CONTROLLER:PLAINTEXT`"
         correct: true
-        why: { ko: "직접 지은 이름에는 프로토콜을 알려 주어야 합니다. 이 설정을 쓰면 다른 리스너도 모두 적습니다.", en: "A name of your own needs a protocol. Once this setting is there, the other listeners belong in it too." }
+        why: { ko: "직접 지은 이름에는 프로토콜을 알려 주어야 합니다. 이 설정을 쓰면 다른 리스너도 모두 적습니다.", en: "A custom listener name must be mapped to a protocol. Once you set this property, it must list the other listeners too." }
       - text: "`listener.security.protocol.map=PLAINTEXT:OFFICE,PLAINTEXT:CONTROLLER`"
         why: { ko: "순서가 거꾸로입니다. 이름이 앞, 프로토콜이 뒤입니다.", en: "That is the wrong way round: first the name, then the protocol." }
       - text: "`inter.broker.listener.name=OFFICE`"
-        why: { ko: "브로커끼리 쓸 리스너를 고릅니다. 다른 리스너가 없다면 이것도 필요하지만, 프로토콜은 정하지 않습니다.", en: "That picks the listener between brokers. Where there is no other, it is needed as well, but it says nothing of the protocol." }
+        why: { ko: "브로커끼리 쓸 리스너를 고릅니다. 다른 리스너가 없다면 이것도 필요하지만, 프로토콜은 정하지 않습니다.", en: "That selects the inter-broker listener. You need it as well if there is no other listener, but it does not set a protocol." }
       - text: "`advertised.listeners=PLAINTEXT://OFFICE:9092`"
-        why: { ko: "`OFFICE`라는 서버로 찾아가라는 뜻이 됩니다.", en: "That sends clients to a server called `OFFICE`." }
+        why: { ko: "`OFFICE`라는 서버로 찾아가라는 뜻이 됩니다.", en: "That directs clients to a host named `OFFICE`." }
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_listener.security.protocol.map
 
   - id: protocols
@@ -221,20 +222,20 @@ questions:
     objective: protocol-map
     ask:
       ko: "보안 프로토콜이 해 주는 일을 고르세요."
-      en: "Match each security protocol with what it does."
+      en: "Match each security protocol to what it provides."
     pairs:
       - left: "`PLAINTEXT`"
-        right: { ko: "암호화도 로그인도 없음", en: "neither encryption nor a login" }
-        why: { ko: "믿을 수 있는 네트워크나 연습에만 씁니다.", en: "Only for trusted networks and for practice." }
+        right: { ko: "암호화도 로그인도 없음", en: "neither authentication nor encryption" }
+        why: { ko: "믿을 수 있는 네트워크나 연습에만 씁니다.", en: "Use it only on trusted networks or for practice." }
       - left: "`SSL`"
-        right: { ko: "암호화하고, 필요하면 인증서로 확인", en: "encryption, with certificates to identify by if need be" }
-        why: { ko: "TLS를 씁니다. 이름만 옛날식입니다.", en: "It is TLS; only the name is old." }
+        right: { ko: "암호화하고, 필요하면 인증서로 확인", en: "encryption, with optional certificate authentication" }
+        why: { ko: "TLS를 씁니다. 이름만 옛날식입니다.", en: "It uses TLS; the name is historical." }
       - left: "`SASL_PLAINTEXT`"
-        right: { ko: "로그인은 하지만 암호화는 없음", en: "a login, but no encryption" }
-        why: { ko: "누구인지는 알지만 내용을 엿볼 수 있습니다.", en: "It tells who is there, yet others can read along." }
+        right: { ko: "로그인은 하지만 암호화는 없음", en: "login-based authentication without encryption" }
+        why: { ko: "누구인지는 알지만 내용을 엿볼 수 있습니다.", en: "Clients are identified, but others can eavesdrop on the traffic." }
       - left: "`SASL_SSL`"
-        right: { ko: "로그인하고 암호화도 함", en: "a login, and encryption" }
-        why: { ko: "인터넷을 거치는 클라이언트에 알맞습니다.", en: "That is what clients on the internet need." }
+        right: { ko: "로그인하고 암호화도 함", en: "login-based authentication and encryption" }
+        why: { ko: "인터넷을 거치는 클라이언트에 알맞습니다.", en: "This suits clients that connect over the internet." }
     source: https://kafka.apache.org/43/security/listener-configuration/
 
   - id: followers-cannot-copy
@@ -243,29 +244,29 @@ questions:
     objective: node-to-node
     ask:
       ko: |
-        브로커 3대가 `INTERNAL`과 `EXTERNAL` 리스너를 엽니다. 클라이언트는 잘 쓰는데, 복제 트래픽이 모두 인터넷 회선으로 나가 요금이 늘었습니다. 무엇을 확인할까요?
+        브로커 3대가 `INTERNAL`과 `EXTERNAL` 리스너를 엽니다. 클라이언트는 잘 쓰는데, 복제 트래픽이 모두 인터넷 회선으로 나가 요금이 늘었습니다. 무엇이 문제인가요?
 
         ```properties
         advertised.listeners=INTERNAL://10.0.0.5:9092,EXTERNAL://kafka1.example.com:9094
         inter.broker.listener.name=EXTERNAL
         ```
       en: |
-        Three brokers have the listeners `INTERNAL` and `EXTERNAL`. Clients are happy, but all replication goes out over the internet line and costs money. What is wrong?
+        Three brokers each have an `INTERNAL` and an `EXTERNAL` listener. Clients work normally, but all replication traffic goes over the internet link and is driving up costs. What is wrong?
 
         ```properties
         advertised.listeners=INTERNAL://10.0.0.5:9092,EXTERNAL://kafka1.example.com:9094
         inter.broker.listener.name=EXTERNAL
         ```
     choices:
-      - text: { ko: "`INTERNAL`의 포트가 `EXTERNAL`보다 작습니다.", en: "The port of `INTERNAL` is lower than that of `EXTERNAL`." }
+      - text: { ko: "`INTERNAL`의 포트가 `EXTERNAL`보다 작습니다.", en: "The `INTERNAL` port number is lower than the `EXTERNAL` one." }
         why: { ko: "포트 번호의 크기는 의미가 없습니다.", en: "It does not matter which port is lower." }
-      - text: { ko: "브로커끼리 밖으로 난 리스너로 통신합니다.", en: "Brokers talk to each other by the outer listener." }
+      - text: { ko: "브로커끼리 외부용 리스너로 통신합니다.", en: "The brokers are talking to each other over the external listener." }
         correct: true
-        why: { ko: "`inter.broker.listener.name=INTERNAL`로 바꾸면 사내 주소로 복제합니다.", en: "With `inter.broker.listener.name=INTERNAL` they use the addresses inside." }
+        why: { ko: "`inter.broker.listener.name=INTERNAL`로 바꾸면 사내 주소로 복제합니다.", en: "With `inter.broker.listener.name=INTERNAL`, the brokers replicate over their internal addresses." }
       - text: { ko: "`advertised.listeners`에 주소를 하나만 써야 합니다.", en: "`advertised.listeners` should have a single address." }
-        why: { ko: "리스너마다 하나씩 알리는 것이 맞습니다.", en: "One for each listener is right." }
+        why: { ko: "리스너마다 하나씩 알리는 것이 맞습니다.", en: "It is correct to advertise one address per listener." }
       - text: { ko: "팔로워가 컨슈머 그룹에 속하지 않았습니다.", en: "The followers do not belong to a consumer group." }
-        why: { ko: "복제에는 컨슈머 그룹이 필요 없습니다.", en: "Replication needs no group." }
+        why: { ko: "복제에는 컨슈머 그룹이 필요 없습니다.", en: "Replication does not use consumer groups." }
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_inter.broker.listener.name
 
   - id: controller-listener-on-a-broker
@@ -284,7 +285,7 @@ questions:
         controller.quorum.bootstrap.servers=ctrl1:9093
         ```
       en: |
-        These are the settings of a node with the broker's role only. It does not start. What has to go?
+        This broker-only node fails to start. What should you remove from its configuration?
 
         ```properties
         process.roles=broker
@@ -294,15 +295,15 @@ questions:
         controller.quorum.bootstrap.servers=ctrl1:9093
         ```
     choices:
-      - text: { ko: "`controller.quorum.bootstrap.servers` 줄 전체", en: "The whole line `controller.quorum.bootstrap.servers`" }
+      - text: { ko: "`controller.quorum.bootstrap.servers` 줄 전체", en: "The entire `controller.quorum.bootstrap.servers` line" }
         why: { ko: "브로커도 컨트롤러를 찾아가야 하므로 필요합니다.", en: "A broker needs it to find the controllers." }
-      - text: { ko: "`controller.listener.names` 줄 전체", en: "The whole line `controller.listener.names`" }
+      - text: { ko: "`controller.listener.names` 줄 전체", en: "The entire `controller.listener.names` line" }
         why: { ko: "컨트롤러에 접속할 때 쓰므로 브로커에도 필요합니다.", en: "A broker uses it when it connects to a controller." }
       - text: { ko: "`listeners`의 `CONTROLLER://:9093`", en: "`CONTROLLER://:9093` in `listeners`" }
         correct: true
-        why: { ko: "컨트롤러가 아닌 노드는 그 리스너를 열지 않습니다. 접속만 합니다.", en: "A node that is no controller does not open that listener; it only connects to it." }
+        why: { ko: "컨트롤러가 아닌 노드는 그 리스너를 열지 않습니다. 접속만 합니다.", en: "A node that is not a controller does not open the controller listener; it only connects to it." }
       - text: { ko: "`listeners`의 `PLAINTEXT://:9092`", en: "`PLAINTEXT://:9092` in `listeners`" }
-        why: { ko: "클라이언트를 받을 리스너입니다. 없으면 쓸모가 없습니다.", en: "That is for clients. Without it the broker would be of no use." }
+        why: { ko: "클라이언트를 받을 리스너입니다. 없으면 쓸모가 없습니다.", en: "That is the client listener. Without it, the broker would be useless." }
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_controller.listener.names
 
   - id: on-one-address-only
@@ -316,10 +317,10 @@ questions:
     why:
       "true":
         ko: "호스트를 적으면 그 주소로 온 연결만 받습니다. 점검 도구에도 `10.0.0.5:9092`를 적으세요."
-        en: "With a host given, it only accepts connections to that address. Point the health check to `10.0.0.5:9092`."
+        en: "If you specify a host, the listener accepts connections only on that address. Point the health check at `10.0.0.5:9092`."
       "false":
         ko: "호스트를 적은 리스너는 그 주소에서만 받습니다. 모든 주소에서 받으려면 호스트를 비웁니다."
-        en: "A listener with a host only accepts connections there. Left empty, it accepts them on every address."
+        en: "A listener with a host binds only to that address. Leave the host empty to listen on all addresses."
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_listeners
 
   - id: plain-name-is-known
@@ -328,15 +329,15 @@ questions:
     objective: protocol-map
     ask:
       ko: "`listener.security.protocol.map`을 적지 않은 브로커에서 리스너의 이름을 `PLAINTEXT`나 `SSL`처럼 지으면, 프로토콜이 저절로 정해집니다."
-      en: "On a broker without `listener.security.protocol.map`, a listener that is called `PLAINTEXT` or `SSL` gets its protocol by itself."
+      en: "If `listener.security.protocol.map` is not set, a listener named `PLAINTEXT` or `SSL` is mapped to its protocol automatically."
     answer: true
     why:
       "true":
         ko: "기본값이 그 이름들을 이미 알고 있습니다. `INTERNAL`처럼 지은 이름만 알려 주면 됩니다."
-        en: "The default knows those names. Only names of your own, such as `INTERNAL`, have to be assigned."
+        en: "The default map already includes those names. Only custom names, such as `INTERNAL`, need to be mapped."
       "false":
         ko: "`listener.security.protocol.map`의 기본값에 네 프로토콜의 이름이 들어 있습니다."
-        en: "The default of `listener.security.protocol.map` has the names of the four protocols."
+        en: "The default value of `listener.security.protocol.map` includes the names of all four protocols."
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_listener.security.protocol.map
 
   - id: address-each-client-gets
@@ -352,7 +353,7 @@ questions:
         advertised.listeners=LAN://10.1.0.7:9092,WEB://events.example.com:443
         ```
       en: |
-        These are a broker's settings. A consumer is told the address of the listener that it connected to.
+        A broker is configured as follows. A consumer receives the advertised address of the listener it connected to.
 
         ```properties
         listeners=LAN://:9092,WEB://:9094
@@ -360,14 +361,14 @@ questions:
         ```
     text:
       ko: "브로커의 9094번 포트에 접속한 컨슈머는 다음 연결에 [[port]]번 포트를 쓰라는 안내를 받습니다. 그래서 앞단의 장비가 그 포트를 브로커의 [[target]]번 포트로 넘겨 주어야 합니다."
-      en: "A consumer that reached port 9094 of the broker is told to use port [[port]] next. So whatever stands in front has to pass that port on to port [[target]] of the broker."
+      en: "A consumer that connects to the broker's port 9094 is told to use port [[port]] for subsequent connections. The device in front of the broker must therefore forward that port to the broker's port [[target]]."
     blanks:
       port:
         answer: "443"
         why: { ko: "`WEB`이 알리는 주소의 포트입니다.", en: "It is the port that `WEB` advertises." }
       target:
         answer: "9094"
-        why: { ko: "브로커가 실제로 연 포트는 `listeners`에 있습니다.", en: "The port that the broker really opened stands in `listeners`." }
+        why: { ko: "브로커가 실제로 연 포트는 `listeners`에 있습니다.", en: "The port that the broker actually listens on is in `listeners`." }
     accept:
       - { port: "443", target: "9094" }
     reject:
@@ -383,17 +384,17 @@ questions:
       ko: |
         방화벽에 구멍을 하나만 내려고 `listeners=INTERNAL://:9092,EXTERNAL://:9092`라고 썼습니다. 어떻게 되나요?
       en: |
-        To open only one port in the firewall, somebody wrote `listeners=INTERNAL://:9092,EXTERNAL://:9092`. What happens?
+        To open only one port in the firewall, someone set `listeners=INTERNAL://:9092,EXTERNAL://:9092`. What happens?
     choices:
-      - text: { ko: "브로커가 들어온 주소를 보고 알맞은 리스너로 나눕니다.", en: "The broker sorts connections by where they come from." }
-        why: { ko: "리스너는 포트로 구별합니다. 보낸 곳을 보고 나누지 않습니다.", en: "Listeners are told apart by their ports, not by who calls." }
+      - text: { ko: "브로커가 들어온 주소를 보고 알맞은 리스너로 나눕니다.", en: "The broker routes connections by their source address." }
+        why: { ko: "리스너는 포트로 구별합니다. 보낸 곳을 보고 나누지 않습니다.", en: "Listeners are distinguished by port, not by source address." }
       - text: { ko: "먼저 적은 리스너만 열리고 나머지는 무시됩니다.", en: "Only the first listener opens; the other is ignored." }
-        why: { ko: "무시하고 넘어가지 않습니다.", en: "It is not passed over in silence." }
-      - text: { ko: "포트가 겹친다는 오류로 끝납니다.", en: "It ends with an error about the ports." }
+        why: { ko: "무시하고 넘어가지 않습니다.", en: "Kafka does not silently ignore it." }
+      - text: { ko: "포트가 겹친다는 오류로 끝납니다.", en: "The broker exits with a port conflict error." }
         correct: true
-        why: { ko: "`Each listener must have a different port`가 나옵니다.", en: "It says `Each listener must have a different port`." }
+        why: { ko: "`Each listener must have a different port`가 나옵니다.", en: "The error is `Each listener must have a different port`." }
       - text: { ko: "두 번째 리스너가 빈 포트 9093을 자동으로 씁니다.", en: "The second listener moves to 9093, the next free port." }
-        why: { ko: "포트를 대신 골라 주지 않습니다.", en: "No port is chosen for you." }
+        why: { ko: "포트를 대신 골라 주지 않습니다.", en: "Kafka does not pick a port for you." }
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_listeners
 
   - id: same-host-docker
@@ -403,13 +404,13 @@ questions:
     retired: true
     ask:
       ko: "컨테이너의 9092 포트를 호스트에 열어 두기만 하면, `advertised.listeners`가 컨테이너 안에서만 통하는 이름이어도 호스트의 컨슈머가 레코드를 읽을 수 있습니다."
-      en: "Once port 9092 of a container is published, a consumer on the host can read records even if `advertised.listeners` is a name that only works inside the container network."
+      en: "Once port 9092 of a container is published, a consumer on the host can read records even if `advertised.listeners` is a name that resolves only inside the container network."
     answer: false
     why:
       "true":
         ko: "첫 연결은 되지만, 그다음에 받은 이름을 호스트가 찾지 못합니다. 호스트용 리스너를 따로 두세요."
-        en: "The first connection works, but then the host cannot find the name that it is given. Add a listener for the host."
+        en: "The initial connection succeeds, but the host cannot resolve the advertised name. Add a separate listener for the host."
       "false":
         ko: "컨슈머는 브로커가 알려 준 이름으로 다시 접속하므로, 호스트에서도 통하는 주소여야 합니다."
-        en: "The consumer connects again, by the name that the broker gives, so that name has to work on the host."
+        en: "The consumer reconnects using the name that the broker advertises, so that name must resolve on the host."
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_advertised.listeners

@@ -6,13 +6,13 @@ objectives:
     en: "Can set `controller.quorum.bootstrap.servers` so that nodes find their controllers."
   majority:
     ko: "컨트롤러 수로 과반수와 견딜 수 있는 고장을 계산할 수 있다."
-    en: "Can work out from the number of controllers what a majority is and how many failures it survives."
+    en: "Can calculate the majority of a controller quorum and how many failures it tolerates."
   read-quorum:
     ko: "`kafka-metadata-quorum.sh`의 출력을 읽고 쿼럼의 상태를 판단할 수 있다."
-    en: "Can read `kafka-metadata-quorum.sh` and judge the state of the quorum."
+    en: "Can assess the health of the quorum from the output of `kafka-metadata-quorum.sh`."
   change-voters:
     ko: "고정 쿼럼과 동적 쿼럼의 차이를 알고 컨트롤러를 바꿀 수 있다."
-    en: "Knows a static quorum from a dynamic one, and can replace a controller."
+    en: "Knows how static and dynamic quorums differ and can replace a controller."
 questions:
   - id: how-many-may-fail
     kind: cloze
@@ -29,10 +29,10 @@ questions:
     blanks:
       majority:
         answer: floor(voters / 2) + 1
-        why: { ko: "절반보다 많아야 합니다. {voters} ÷ 2의 몫에 1을 더합니다.", en: "It takes more than half: halve {voters}, round down, and add 1." }
+        why: { ko: "절반보다 많아야 합니다. {voters} ÷ 2의 몫에 1을 더합니다.", en: "A majority is more than half: divide {voters} by 2, round down and add 1." }
       failures:
         answer: voters - floor(voters / 2) - 1
-        why: { ko: "전체에서 과반수를 뺀 수입니다. 짝수로 늘리면 견디는 고장은 늘지 않습니다.", en: "That is what is left beyond the majority. One more to make an even number survives no more." }
+        why: { ko: "전체에서 과반수를 뺀 수입니다. 짝수로 늘리면 견디는 고장은 늘지 않습니다.", en: "Subtract the majority from the total. Adding one controller to make the number even does not improve fault tolerance." }
     accept:
       - { given: { voters: 4 }, majority: "3", failures: "1" }
       - { given: { voters: 5 }, majority: "3", failures: "2" }
@@ -56,7 +56,7 @@ questions:
         4       52117         0      Observer
         ```
       en: |
-        A dynamic quorum is getting a new controller, number 4. It was formatted and started, and this is the state now. What is left to do so that it votes, too?
+        You are adding controller 4 to a dynamic quorum. You have formatted and started it, and the quorum now looks like this. What else must you do to make it a voter?
 
         ```text
         NodeId  LogEndOffset  Lag    Status
@@ -67,14 +67,14 @@ questions:
         ```
     choices:
       - text: { ko: "다 따라잡을 때까지 기다립니다.", en: "Wait until it has caught up." }
-        why: { ko: "랙이 0이니 이미 따라잡았습니다. 기다리기만 해서는 옵서버로 남습니다.", en: "With a lag of 0 it has. However long you wait, it stays an observer." }
+        why: { ko: "랙이 0이니 이미 따라잡았습니다. 기다리기만 해서는 옵서버로 남습니다.", en: "Its lag is 0, so it has already caught up. However long you wait, it will remain an observer." }
       - text: { ko: "`add-controller`를 실행합니다.", en: "Register it with `add-controller`." }
         correct: true
-        why: { ko: "메타데이터는 다 받았습니다. 투표자로 등록하는 일만 남았습니다.", en: "It has all the metadata. All that is missing is to make it a voter." }
+        why: { ko: "메타데이터는 다 받았습니다. 투표자로 등록하는 일만 남았습니다.", en: "It has replicated all the metadata. The only step left is to register it as a voter." }
       - text: { ko: "`controller.quorum.bootstrap.servers`에 4번을 더하고 다시 시작합니다.", en: "Add it to `controller.quorum.bootstrap.servers` and restart the nodes." }
-        why: { ko: "쿼럼을 찾아갈 주소를 적는 곳입니다. 투표자를 정하지는 않습니다.", en: "That is where nodes look for the quorum. It does not say who votes." }
+        why: { ko: "쿼럼을 찾아갈 주소를 적는 곳입니다. 투표자를 정하지는 않습니다.", en: "That setting tells nodes where to find the quorum. It does not determine who votes." }
       - text: { ko: "`controller.quorum.voters`에 4번을 더하고 다시 시작합니다.", en: "Add it to `controller.quorum.voters` and restart the nodes." }
-        why: { ko: "고정 쿼럼에서 하는 일입니다. 동적 쿼럼에는 이 설정이 없습니다.", en: "That is how a static quorum changes. A dynamic one does without this setting." }
+        why: { ko: "고정 쿼럼의 설정입니다. 동적 쿼럼에서는 이 설정을 쓰지 않습니다.", en: "That setting belongs to a static quorum. A dynamic quorum does not use it." }
     source: https://kafka.apache.org/43/operations/kraft/#controller-membership-changes
 
   - id: bootstrap-line
@@ -85,18 +85,18 @@ questions:
       ko: |
         컨트롤러 세 대가 `ctrl-a`, `ctrl-b`, `ctrl-c`의 9093 포트에 있습니다. 새 브로커가 이들을 찾을 수 있게 하는 한 줄을 쓰세요. **동적 쿼럼**을 쓰는 클러스터입니다.
       en: |
-        Three controllers listen on port 9093 of `ctrl-a`, `ctrl-b` and `ctrl-c`. Write the line by which a new broker finds them. The cluster has a **dynamic quorum**.
+        Three controllers listen on port 9093 of `ctrl-a`, `ctrl-b` and `ctrl-c`. Write the configuration line that lets a new broker find them. The cluster has a **dynamic quorum**.
     answers:
       - controller.quorum.bootstrap.servers=ctrl-a:9093,ctrl-b:9093,ctrl-c:9093
     mistakes:
       - when: { has: controller.quorum.voters }
         why:
           ko: "`controller.quorum.voters`는 컨트롤러를 고정하는 옛 방식입니다. `1@ctrl-a:9093`처럼 번호도 적어야 합니다."
-          en: "`controller.quorum.voters` is the older way, which fixes the controllers. It also takes numbers, as in `1@ctrl-a:9093`."
+          en: "`controller.quorum.voters` is the older setting, for a fixed set of controllers. It also requires node IDs, as in `1@ctrl-a:9093`."
       - when: { has: bootstrap.servers }
         why:
           ko: "`bootstrap.servers`는 클라이언트의 설정입니다."
-          en: "`bootstrap.servers` is a setting of clients."
+          en: "`bootstrap.servers` is a client setting."
     accept:
       - "controller.quorum.bootstrap.servers = ctrl-c:9093, ctrl-a:9093, ctrl-b:9093"
     reject:
@@ -105,7 +105,7 @@ questions:
     solution:
       text:
         ko: "동적 쿼럼에서는 `controller.quorum.bootstrap.servers`에 컨트롤러의 `호스트:포트`만 쉼표로 이어 적습니다. `1@`처럼 번호를 붙이는 것은 고정 쿼럼의 `controller.quorum.voters`입니다."
-        en: "With a dynamic quorum, `controller.quorum.bootstrap.servers` lists just `host:port` of the controllers, separated by commas. Ids such as `1@` belong to `controller.quorum.voters` of a static quorum."
+        en: "With a dynamic quorum, `controller.quorum.bootstrap.servers` is just a comma-separated list of the controllers' `host:port` addresses. ID prefixes such as `1@` belong in a static quorum's `controller.quorum.voters`."
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_controller.quorum.bootstrap.servers
 
   - id: one-address-only
@@ -114,15 +114,15 @@ questions:
     objective: find-controllers
     ask:
       ko: "`controller.quorum.bootstrap.servers`에 컨트롤러 세 대 가운데 한 대만 적은 브로커도, 그 한 대가 켜져 있는 동안에는 시작해서 활성 컨트롤러를 찾을 수 있습니다."
-      en: "A broker whose `controller.quorum.bootstrap.servers` names one of the three controllers can start and find the active one, as long as the one named is up."
+      en: "A broker whose `controller.quorum.bootstrap.servers` lists only one of the three controllers can still start and find the active controller, as long as the listed one is up."
     answer: true
     why:
       "true":
         ko: "적힌 컨트롤러가 나머지를 알려 줍니다. 그래도 모두 적어 두어야 한 대가 꺼져도 시작할 수 있습니다."
-        en: "The one named tells it of the others. Name them all anyway, so that the broker can start when one is down."
+        en: "The listed controller tells the broker about the others. List them all anyway, so that the broker can start when one is down."
       "false":
         ko: "첫 접속에만 쓰는 목록입니다. 접속한 컨트롤러가 활성 컨트롤러를 알려 줍니다."
-        en: "The list is only for the first contact. Whoever answers tells where the active controller is."
+        en: "The list is used only for the initial connection. Whichever controller responds points the broker to the active one."
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_controller.quorum.bootstrap.servers
 
   - id: missing-both
@@ -138,21 +138,21 @@ questions:
         or controller.quorum.voters must contain a parseable set of controllers.
         ```
       en: |
-        A new node with the role `broker` exits with this error. What is the right thing to do?
+        A new node with the `broker` role exits with this error. What should you do?
 
         ```text
         If using process.roles, either controller.quorum.bootstrap.servers must contain the set of bootstrap controllers
         or controller.quorum.voters must contain a parseable set of controllers.
         ```
     choices:
-      - text: { ko: "자기 리스너들의 주소를 설정에 적습니다.", en: "Put the addresses of its own listeners into its settings." }
+      - text: { ko: "자기 리스너들의 주소를 설정에 적습니다.", en: "Add its own listeners' addresses to its configuration." }
         why: { ko: "브로커가 자기 자신에게 등록할 수는 없습니다.", en: "A broker cannot register with itself." }
-      - text: { ko: "`controller` 역할도 맡깁니다.", en: "Give this node the role `controller` as well." }
-        why: { ko: "역할을 늘려도 다른 컨트롤러의 주소는 여전히 필요합니다.", en: "It would still need to know the others' addresses." }
-      - text: { ko: "컨트롤러들의 주소를 설정에 적습니다.", en: "Put the controllers' addresses into its settings." }
+      - text: { ko: "`controller` 역할도 맡깁니다.", en: "Give this node the `controller` role as well." }
+        why: { ko: "역할을 늘려도 다른 컨트롤러의 주소는 여전히 필요합니다.", en: "It would still need the addresses of the other controllers." }
+      - text: { ko: "컨트롤러들의 주소를 설정에 적습니다.", en: "Add the addresses of the controllers to its configuration." }
         correct: true
-        why: { ko: "브로커는 컨트롤러에 등록해야 일할 수 있습니다. 어디로 갈지 알려 주어야 합니다.", en: "A broker has to register with a controller, so it must know where to go." }
-      - text: { ko: "다른 브로커들의 주소를 설정에 적습니다.", en: "Put the addresses of the other brokers into its settings." }
+        why: { ko: "브로커는 컨트롤러에 등록해야 일할 수 있습니다. 어디로 갈지 알려 주어야 합니다.", en: "A broker must register with a controller, so it needs to know where to find one." }
+      - text: { ko: "다른 브로커들의 주소를 설정에 적습니다.", en: "Add the other brokers' addresses to its configuration." }
         why: { ko: "브로커의 주소는 컨트롤러가 알려 줍니다.", en: "It learns those from the controllers." }
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_controller.quorum.bootstrap.servers
 
@@ -162,7 +162,7 @@ questions:
     objective: read-quorum
     ask:
       ko: "지금 활성 컨트롤러가 몇 번 노드인지, 쿼럼의 **요약**을 보려고 합니다. `localhost:9092`에 물어보는 명령을 쓰세요."
-      en: "You want a **summary** of the quorum, with the number of the active controller. Write the command that asks `localhost:9092`."
+      en: "You want a **summary** of the quorum that shows which node is the active controller. Write the command, connecting to `localhost:9092`."
     answers:
       - kafka-metadata-quorum.sh --bootstrap-server localhost:9092 describe --status
     optional: [ --command-config ]
@@ -170,7 +170,7 @@ questions:
       - when: { has: [ --replication ] }
         why:
           ko: "`--replication`은 노드마다 얼마나 따라왔는지를 표로 보여 줍니다."
-          en: "`--replication` prints a table of how far each node has come."
+          en: "`--replication` prints a table of each node's replication progress."
     accept:
       - kafka-metadata-quorum.sh --command-config admin.properties --bootstrap-server localhost:9092 describe --status
     reject:
@@ -179,7 +179,7 @@ questions:
     solution:
       text:
         ko: "`kafka-metadata-quorum.sh`의 하위 명령 `describe`에 `--status`를 붙이면 `LeaderId`가 든 요약이 나옵니다. `--replication`은 노드별 표를 출력합니다. `--bootstrap-server`는 하위 명령 **앞에** 씁니다."
-        en: "The subcommand `describe` of `kafka-metadata-quorum.sh` prints a summary with `LeaderId` when given `--status`; `--replication` prints a table of nodes. `--bootstrap-server` comes **before** the subcommand."
+        en: "The `describe` subcommand of `kafka-metadata-quorum.sh` prints a summary with `LeaderId` when given `--status`; `--replication` prints a table of nodes. `--bootstrap-server` comes **before** the subcommand."
     source: https://kafka.apache.org/43/operations/kraft/#debugging
 
   - id: lagging-controller
@@ -197,7 +197,7 @@ questions:
         3       18230         0      1766050000233          Follower
         ```
       en: |
-        You check the state of the quorum every morning. Today it looks like this. What do you look into first?
+        You check the state of the quorum every morning. Today it looks like this. What should you investigate first?
 
         ```text
         NodeId  LogEndOffset  Lag    LastCaughtUpTimestamp  Status
@@ -206,15 +206,15 @@ questions:
         3       18230         0      1766050000233          Follower
         ```
     choices:
-      - text: { ko: "2번 컨트롤러의 서버와 네트워크", en: "The server and the network of controller 2" }
+      - text: { ko: "2번 컨트롤러의 서버와 네트워크", en: "The server and network of controller 2" }
         correct: true
-        why: { ko: "2번만 한 시간째 새 메타데이터를 따라잡지 못하고 있습니다.", en: "It is the only one that has not kept up with the metadata, for an hour now." }
-      - text: { ko: "레코드 9,186건을 읽지 못한 컨슈머 그룹", en: "The consumer group that has 9,186 records left to read" }
-        why: { ko: "이 표의 랙은 컨트롤러가 메타데이터를 얼마나 덜 받았는지입니다. 컨슈머 그룹은 나오지 않습니다.", en: "This lag is the metadata that a controller has yet to fetch. Consumer groups are not in the table." }
+        why: { ko: "2번만 한 시간째 새 메타데이터를 따라잡지 못하고 있습니다.", en: "It is the only controller that has fallen behind on metadata, and it has been behind for an hour." }
+      - text: { ko: "레코드 9,186건을 읽지 못한 컨슈머 그룹", en: "The consumer group with 9,186 unread records" }
+        why: { ko: "이 표의 랙은 컨트롤러가 메타데이터를 얼마나 덜 받았는지입니다. 컨슈머 그룹은 나오지 않습니다.", en: "This lag is the metadata that a controller has yet to fetch. Consumer groups do not appear in this table." }
       - text: { ko: "1번 컨트롤러의 부하", en: "The load on controller 1" }
-        why: { ko: "3번도 같은 1번에서 받아 가는데 뒤처지지 않았습니다.", en: "Number 3 fetches from it as well, and keeps up." }
-      - text: { ko: "2번이 리더였던 파티션의 사라진 레코드", en: "Records that are missing from the partitions led by 2" }
-        why: { ko: "메타데이터의 복제 상태일 뿐입니다. 토픽의 레코드는 브로커에 있습니다.", en: "This is only about copies of the metadata. Records of topics are on the brokers." }
+        why: { ko: "3번도 같은 1번에서 받아 가는데 뒤처지지 않았습니다.", en: "Controller 3 also fetches from it and is keeping up." }
+      - text: { ko: "2번이 리더였던 파티션의 사라진 레코드", en: "Records missing from the partitions that node 2 led" }
+        why: { ko: "메타데이터의 복제 상태일 뿐입니다. 토픽의 레코드는 브로커에 있습니다.", en: "This table only shows metadata replication. Topic records are stored on the brokers." }
     source: https://kafka.apache.org/43/operations/kraft/#debugging
 
   - id: read-voters
@@ -235,7 +235,7 @@ questions:
                               {{"id": 13, …}, {{"id": 14, …}]
         ```
       en: |
-        This is the quorum's summary. Pick everything that it tells.
+        This is the quorum summary. Select everything you can conclude from it.
 
         ```text
         LeaderId:            3
@@ -249,15 +249,15 @@ questions:
       - text: { ko: "활성 컨트롤러는 3번 노드입니다.", en: "Node 3 is the active controller." }
         correct: true
         why: { ko: "쿼럼의 리더가 활성 컨트롤러입니다.", en: "The quorum's leader is the active controller." }
-      - text: { ko: "네 노드가 투표권 없이 메타데이터를 받아 갑니다.", en: "Four nodes get the metadata without a vote." }
+      - text: { ko: "네 노드가 투표권 없이 메타데이터를 받아 갑니다.", en: "Four nodes fetch the metadata but do not vote." }
         correct: true
-        why: { ko: "옵서버는 대개 브로커입니다. 읽기만 합니다.", en: "Observers are usually brokers; they only read." }
-      - text: { ko: "토픽의 파티션은 모두 3번이 리더입니다.", en: "Node 3 leads all partitions of the topics." }
+        why: { ko: "옵서버는 대개 브로커입니다. 읽기만 합니다.", en: "Observers are usually brokers. They only read the metadata." }
+      - text: { ko: "토픽의 파티션은 모두 3번이 리더입니다.", en: "Node 3 is the leader of every topic partition." }
         why: { ko: "파티션의 리더와 쿼럼의 리더는 다른 것입니다.", en: "Leading the quorum has nothing to do with leading partitions." }
       - text: { ko: "컨트롤러가 지금까지 12대 있었습니다.", en: "There have been 12 controllers so far." }
-        why: { ko: "에포크는 선거가 있을 때마다 커지는 번호입니다.", en: "The epoch grows with every election." }
-      - text: { ko: "3번이 꺼지면 11번이 활성 컨트롤러가 될 수 있습니다.", en: "Node 11 may become the active controller if 3 fails." }
-        why: { ko: "투표자인 1번과 2번만 이어받을 수 있습니다. 11번은 옵서버입니다.", en: "Only a voter can take over, 1 or 2. Node 11 is an observer." }
+        why: { ko: "에포크는 선거가 있을 때마다 커지는 번호입니다.", en: "The epoch is a counter that increases with every election." }
+      - text: { ko: "3번이 꺼지면 11번이 활성 컨트롤러가 될 수 있습니다.", en: "Node 11 can become the active controller if node 3 fails." }
+        why: { ko: "투표자인 1번과 2번만 이어받을 수 있습니다. 11번은 옵서버입니다.", en: "Only a voter (node 1 or 2) can take over. Node 11 is an observer." }
     source: https://kafka.apache.org/43/operations/kraft/#debugging
 
   - id: static-or-dynamic
@@ -266,19 +266,19 @@ questions:
     objective: change-voters
     ask:
       ko: "세 회사의 운영자가 컨트롤러에 관해 이야기합니다. 어느 설정을 두고 하는 말인가요?"
-      en: "Three operators talk about their controllers. Which setting does each of them speak of?"
+      en: "Three operators are describing their controller configuration. Which setting is each one talking about?"
     pairs:
-      - left: { ko: "\"노드마다 이 줄에 투표자의 번호와 주소를 똑같이 적어 두었어요.\"", en: "“This line lists the id and address of each voter, the same on every node.”" }
+      - left: { ko: "\"노드마다 이 줄에 투표자의 번호와 주소를 똑같이 적어 두었어요.\"", en: "“This line lists every voter's ID and address, and it is the same on every node.”" }
         right: "`controller.quorum.voters`"
         why:
           ko: "고정 쿼럼입니다. 모든 노드에 컨트롤러의 목록이 똑같이 적혀 있습니다."
-          en: "That is a static quorum: the same list of controllers stands on every node."
-      - left: { ko: "\"한 대를 더했지만 이 줄은 그대로예요. 명령으로 끝났습니다.\"", en: "“We added one by command. This line stayed as it was.”" }
+          en: "That is a static quorum: every node is configured with the same list of controllers."
+      - left: { ko: "\"한 대를 더했지만 이 줄은 그대로예요. 명령으로 끝났습니다.\"", en: "“We added a controller with a command and didn't have to touch this line.”" }
         right: "`controller.quorum.bootstrap.servers`"
         why:
           ko: "동적 쿼럼입니다. 처음 찾아갈 주소만 적고, 컨트롤러의 목록은 메타데이터에 둡니다."
-          en: "That is a dynamic quorum. The line only says where to ask first; the list of controllers is part of the metadata."
-      - left: { ko: "\"여기에는 주소도 번호도 없이 `CONTROLLER`라고만 적었어요.\"", en: "“There is no address here and no number, just `CONTROLLER`.”" }
+          en: "That is a dynamic quorum. The line only gives the initial addresses to contact; the list of controllers is stored in the metadata."
+      - left: { ko: "\"여기에는 주소도 번호도 없이 `CONTROLLER`라고만 적었어요.\"", en: "“This line has no address or ID, just `CONTROLLER`.”" }
         right: "`controller.listener.names`"
         why:
           ko: "컨트롤러와 통신할 리스너의 이름입니다."
@@ -294,24 +294,24 @@ questions:
     advanced: true
     ask:
       ko: "동적 쿼럼에서 컨트롤러 3번을 새 서버의 4번으로 바꾸었습니다. 그동안 누군가 `kafka-metadata-quorum.sh`로 상태를 네 번 보았습니다. 본 순서대로 놓으세요."
-      en: "In a dynamic quorum, controller 3 was replaced by number 4 on a new server. Meanwhile somebody looked at the state four times with `kafka-metadata-quorum.sh`. Put what they saw in order."
+      en: "In a dynamic quorum, controller 3 was replaced by controller 4 on a new server. During the replacement, someone checked the quorum four times with `kafka-metadata-quorum.sh`. Put their observations in order."
     items:
       - text: { ko: "4번은 `Observer`이고 랙이 크다.", en: "Node 4 is an `Observer` and has a large lag." }
         why:
           ko: "막 시작한 컨트롤러는 투표권 없이 메타데이터를 받습니다."
-          en: "A controller that has just started fetches the metadata and has no vote."
+          en: "A newly started controller fetches the metadata but does not vote."
       - text: { ko: "4번은 `Observer`이고 랙이 0이다.", en: "Node 4 is an `Observer` and has a lag of 0." }
         why:
           ko: "다 따라잡았습니다. 이제 투표권을 주어도 됩니다."
-          en: "It has caught up. Now it can be given a vote."
-      - text: { ko: "3번과 4번이 모두 `Follower`이다.", en: "Nodes 3 and 4 are both `Follower`." }
+          en: "It has caught up and can now be made a voter."
+      - text: { ko: "3번과 4번이 모두 `Follower`이다.", en: "Nodes 3 and 4 are both listed as `Follower`." }
         why:
           ko: "4번에 투표권을 준 다음입니다. 3번은 그 뒤에 뺍니다."
-          en: "Node 4 has got its vote. Only then is node 3 removed."
-      - text: { ko: "4번은 `Follower`이고 3번은 보이지 않는다.", en: "Node 4 is a `Follower`, and node 3 is not there." }
+          en: "Node 4 is now a voter. Node 3 is removed only after this step."
+      - text: { ko: "4번은 `Follower`이고 3번은 보이지 않는다.", en: "Node 4 is a `Follower`, and node 3 is not listed." }
         why:
           ko: "3번을 쿼럼에서 빼고 서버를 껐습니다."
-          en: "Node 3 was removed from the quorum, and its server switched off."
+          en: "Node 3 has been removed from the quorum and its server shut down."
     source: https://kafka.apache.org/43/operations/kraft/#controller-membership-changes
 
   - id: not-among-voters
@@ -327,7 +327,7 @@ questions:
         If process.roles contains the 'controller' role, the node id 4 must be included in the set of voters controller.quorum.voters=Set(1, 2, 3)
         ```
       en: |
-        A Kafka 4.3 cluster with a static quorum is to get a fourth controller, number 4. The new node exits with this error. What is the supported way to make it a voter while the cluster keeps running?
+        You want to add a fourth controller, node 4, to a Kafka 4.3 cluster with a static quorum. The new node exits with this error. What is the supported way to make it a voter while the cluster keeps running?
 
         ```text
         If process.roles contains the 'controller' role, the node id 4 must be included in the set of voters controller.quorum.voters=Set(1, 2, 3)
@@ -335,13 +335,13 @@ questions:
     choices:
       - text:
           ko: "4번의 `controller.quorum.voters`에만 4번을 더하고 다시 시작합니다."
-          en: "Add 4 to `controller.quorum.voters` of node 4 alone, and start it again."
+          en: "Add it to `controller.quorum.voters` on node 4 only and start it again."
         why:
           ko: "시작은 되지만, 나머지 노드의 목록에는 4번이 없어 그 표를 세지 않습니다."
-          en: "It would start, but the lists of the others lack it, and they do not count its vote."
+          en: "Node 4 would start, but the other nodes do not list it, so they would not count its vote."
       - text:
           ko: "모든 노드의 `controller.quorum.voters`에 4번을 더하고 차례로 다시 시작합니다."
-          en: "Add 4 to `controller.quorum.voters` of every node, and restart them one by one."
+          en: "Add node 4 to `controller.quorum.voters` on every node and do a rolling restart."
         why:
           ko: "다시 시작하는 동안 노드마다 투표자 목록이 다릅니다. Kafka는 이런 변경을 조율하지 않으며 지원하지도 않습니다."
           en: "During the restarts the nodes have different lists of voters. Kafka neither coordinates nor supports such a change."
@@ -366,15 +366,15 @@ questions:
     objective: majority
     ask:
       ko: "컨트롤러 5대를 데이터센터 두 곳에 3대와 2대로 나누어 두면, 어느 한 곳이 통째로 꺼져도 메타데이터를 바꿀 수 있습니다."
-      en: "With 5 controllers, 3 in one data centre and 2 in another, metadata can still change when either of the two is lost as a whole."
+      en: "With 5 controllers, 3 in one data centre and 2 in another, metadata changes are still possible if either data centre goes down completely."
     answer: false
     why:
       "true":
         ko: "3대가 있는 곳이 꺼지면 2대만 남아 과반수가 되지 않습니다. 세 곳에 나누어야 합니다."
-        en: "Without the site that has 3, only 2 are left, which is no majority. It takes three sites."
+        en: "If the site with 3 goes down, only 2 are left, which is not a majority. You need three sites."
       "false":
         ko: "2대만 남는 경우가 있습니다. 두 곳으로는 어떻게 나누어도 한쪽이 과반수를 가집니다."
-        en: "There is the case in which 2 are left. However you divide them over two sites, one has the majority."
+        en: "One of the two outages leaves only 2. However you split the controllers between two sites, one site holds the majority."
     source: https://kafka.apache.org/43/operations/kraft/#controllers
 
   - id: fourth-controller
@@ -384,17 +384,17 @@ questions:
     retired: true
     ask:
       ko: "컨트롤러 3대로 잘 쓰던 팀이 \"더 안전하게\" 4대로 늘리자고 합니다. 어떻게 답하겠습니까?"
-      en: "A team has 3 controllers and wants a fourth \"to be safer\". What do you answer?"
+      en: "A team has 3 controllers and wants a fourth \"to be safer\". What do you tell them?"
     choices:
-      - text: { ko: "견디는 고장의 수가 2대로 늘어 더 안전합니다.", en: "It then survives 2 failures, which is safer." }
-        why: { ko: "4대의 과반수는 3대이므로 여전히 한 대까지만 견딥니다.", en: "A majority of 4 is 3, so it still survives one only." }
-      - text: { ko: "견디는 고장은 그대로입니다. 5대가 낫습니다.", en: "It survives no more failures. Go to 5." }
+      - text: { ko: "견디는 고장의 수가 2대로 늘어 더 안전합니다.", en: "It will tolerate 2 failures, so it is safer." }
+        why: { ko: "4대의 과반수는 3대이므로 여전히 한 대까지만 견딥니다.", en: "A majority of 4 is 3, so the quorum still tolerates only one failure." }
+      - text: { ko: "견디는 고장은 그대로입니다. 5대가 낫습니다.", en: "It tolerates no extra failures. Use 5." }
         correct: true
-        why: { ko: "5대면 과반수가 3대라 두 대까지 견딥니다.", en: "With 5 a majority is 3, and two may fail." }
-      - text: { ko: "짝수는 쓸 수 없어 시작할 때 오류가 납니다.", en: "An even number ends with an error at the start." }
-        why: { ko: "짝수도 동작합니다. 이득이 없을 뿐입니다.", en: "It works. It just gains nothing." }
-      - text: { ko: "컨트롤러가 늘면 프로듀서도 응답을 더 기다립니다.", en: "Producers will wait longer for more controllers." }
-        why: { ko: "레코드는 컨트롤러의 동의를 기다리지 않습니다.", en: "Records do not wait for controllers." }
+        why: { ko: "5대면 과반수가 3대라 두 대까지 견딥니다.", en: "With 5, a majority is 3, so two can fail." }
+      - text: { ko: "짝수는 쓸 수 없어 시작할 때 오류가 납니다.", en: "An even number causes an error at startup." }
+        why: { ko: "짝수도 동작합니다. 이득이 없을 뿐입니다.", en: "An even number works. It just brings no benefit." }
+      - text: { ko: "컨트롤러가 늘면 프로듀서도 응답을 더 기다립니다.", en: "Producers will wait longer with more controllers." }
+        why: { ko: "레코드는 컨트롤러의 동의를 기다리지 않습니다.", en: "Writes do not wait for the controllers." }
     source: https://kafka.apache.org/43/operations/kraft/#controllers
 
   - id: replace-a-controller
@@ -404,22 +404,22 @@ questions:
     retired: true
     ask:
       ko: "동적 쿼럼들입니다. 시작만 하고 `add-controller`를 하지 않은 노드는 '새 노드'라고 적었습니다. 컨트롤러가 몇 대까지 **더** 꺼져도 메타데이터를 바꿀 수 있는지, 그 수가 **적은** 쿼럼부터 놓으세요."
-      en: "These are dynamic quorums. A node that was started, but without `add-controller`, is called a new node here. How many **more** controllers may fail while metadata can still be changed? Begin with the quorum where it is the **fewest**."
+      en: "These are dynamic quorums. A \"new node\" is one that has been started but not added with `add-controller`. How many **more** controller failures can each quorum tolerate? Order the quorums, starting with the **fewest**."
     items:
-      - text: { ko: "컨트롤러 5대 중 2대가 꺼져 있고, 새 노드 4대가 켜져 있다.", en: "2 of its 5 controllers are off, and 4 new nodes are up." }
+      - text: { ko: "컨트롤러 5대 중 2대가 꺼져 있고, 새 노드 4대가 켜져 있다.", en: "2 of its 5 controllers are down, and 4 new nodes are up." }
         why:
           ko: "0대입니다. 5대의 과반수는 3대이고, 딱 3대가 남았습니다. 새 노드에는 투표권이 없습니다."
-          en: "There are 0. The majority of 5 is 3, and just 3 are left. New nodes have no vote."
-      - text: { ko: "컨트롤러 4대가 모두 켜져 있고, 새 노드 2대가 켜져 있다.", en: "All of its 4 controllers are up, and so are 2 new nodes." }
+          en: "It tolerates 0. A majority of 5 is 3, and exactly 3 are left. New nodes do not vote."
+      - text: { ko: "컨트롤러 4대가 모두 켜져 있고, 새 노드 2대가 켜져 있다.", en: "All 4 of its controllers are up, and so are 2 new nodes." }
         why:
           ko: "1대입니다. 4대의 과반수는 3대입니다. 교체하느라 잠깐 4대가 되어도 3대일 때와 여유가 같습니다."
-          en: "There is 1. The majority of 4 is 3. While one is being replaced there may be 4 for a while, with no more to spare than with 3."
-      - text: { ko: "컨트롤러 5대가 모두 켜져 있다.", en: "All of its 5 controllers are up." }
+          en: "It tolerates 1. A majority of 4 is 3. A quorum may briefly have 4 during a replacement, but it tolerates no more failures than with 3."
+      - text: { ko: "컨트롤러 5대가 모두 켜져 있다.", en: "All 5 of its controllers are up." }
         why:
           ko: "2대입니다. 3대가 남으면 과반수입니다."
-          en: "There are 2, for the 3 that are left are a majority."
-      - text: { ko: "컨트롤러 7대가 모두 켜져 있다.", en: "All of its 7 controllers are up." }
+          en: "It tolerates 2, because the remaining 3 are a majority."
+      - text: { ko: "컨트롤러 7대가 모두 켜져 있다.", en: "All 7 of its controllers are up." }
         why:
           ko: "3대입니다. 4대가 남으면 과반수입니다."
-          en: "There are 3, for the 4 that are left are a majority."
+          en: "It tolerates 3, because the remaining 4 are a majority."
     source: https://kafka.apache.org/43/operations/kraft/#controller-membership-changes

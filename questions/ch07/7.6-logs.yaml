@@ -3,13 +3,13 @@ section: "7.6"
 objectives:
   time-settings:
     ko: "보존 기간을 정하는 여러 단위의 설정 가운데 무엇이 적용되는지 판단할 수 있다."
-    en: "Can tell which of the retention settings, in their different units, is in force."
+    en: "Can tell which retention setting applies when several are set in different units."
   size-settings:
     ko: "브로커의 크기 설정을 알맞은 단위와 값으로 쓸 수 있다."
     en: "Can write a broker's size settings with the right unit and value."
   roll-settings:
     ko: "세그먼트가 언제 새로 시작되는지 설정에서 읽을 수 있다."
-    en: "Can read from the settings when a new segment begins."
+    en: "Can work out from the configuration when a new segment is rolled."
   compaction:
     ko: "삭제와 컴팩션 가운데 데이터에 맞는 정책을 고를 수 있다."
     en: "Can choose between deletion and compaction for a given kind of data."
@@ -28,7 +28,7 @@ questions:
         log.retention.ms=21600000
         ```
       en: |
-        Several people have edited this file. How long do topics without settings of their own keep records?
+        Several people have edited this file. How long are records retained in topics that have no overrides?
 
         ```properties
         log.retention.hours=168
@@ -37,14 +37,14 @@ questions:
         ```
     choices:
       - text: { ko: "168시간", en: "168 hours" }
-        why: { ko: "시간 단위는 다른 두 설정이 없을 때만 쓰입니다.", en: "Hours only count where the other two are missing." }
+        why: { ko: "시간 단위는 다른 두 설정이 없을 때만 쓰입니다.", en: "The setting in hours applies only if the other two are unset." }
       - text: { ko: "6시간", en: "6 hours" }
         correct: true
-        why: { ko: "가장 작은 단위인 ms가 이깁니다. 21,600,000 ms는 6시간입니다.", en: "The finest unit wins: 21,600,000 ms are 6 hours." }
+        why: { ko: "가장 작은 단위인 ms가 이깁니다. 21,600,000 ms는 6시간입니다.", en: "The smallest unit takes precedence: 21,600,000 ms is 6 hours." }
       - text: { ko: "48시간", en: "48 hours" }
-        why: { ko: "분 단위는 ms가 없을 때 쓰입니다.", en: "Minutes count where there are no ms." }
+        why: { ko: "분 단위는 ms가 없을 때 쓰입니다.", en: "The setting in minutes applies only if the one in milliseconds is unset." }
       - text: { ko: "셋을 더한 222시간", en: "The sum of the three, 222 hours" }
-        why: { ko: "더하지 않고 하나만 적용합니다.", en: "They are not added; only one is in force." }
+        why: { ko: "더하지 않고 하나만 적용합니다.", en: "The values are not added together; only one applies." }
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_log.retention.ms
 
   - id: keep-a-weekend
@@ -61,11 +61,11 @@ questions:
       - when: days * 24
         why:
           ko: "그것은 시간입니다. 설정의 단위는 분입니다."
-          en: "Those are hours. The setting is in minutes."
+          en: "That is the number of hours. The setting is in minutes."
       - when: days * 86400000
         why:
           ko: "그것은 밀리초입니다. 이 값을 넣으면 수천 년 동안 보관합니다."
-          en: "Those are milliseconds. As minutes they would last for thousands of years."
+          en: "That is the number of milliseconds. Read as minutes, it would keep records for thousands of years."
     accept:
       - { given: { days: 3 }, text: "4,320" }
     reject:
@@ -74,7 +74,7 @@ questions:
     solution:
       text:
         ko: "설정 이름의 끝이 단위입니다. 날수를 분으로 바꿉니다."
-        en: "The end of the setting's name is its unit. Convert the days to minutes."
+        en: "The last part of the setting's name gives its unit. Convert the days to minutes."
       steps:
         - say: { ko: "하루(분)", en: "Minutes in a day" }
           name: d
@@ -91,7 +91,7 @@ questions:
       ko: |
         감사 서버의 브로커는 시간이 지났다고 레코드를 지우면 안 됩니다. 보존 기간을 **무제한**으로 하는 브로커 설정 한 줄을 쓰세요. (크기 제한은 기본값대로 없습니다.)
       en: |
-        The brokers of an audit server must not delete records because of their age. Write the line of a broker's settings that makes retention time **unlimited**. (There is no limit on size, as by default.)
+        The brokers of an audit system must never delete records because of their age. Write the broker configuration line that makes the retention time **unlimited**. (There is no size limit, which is the default.)
     answers:
       - log.retention.ms=-1
       - log.retention.minutes=-1
@@ -100,11 +100,11 @@ questions:
       - when: { key: log.retention.ms, value: "0" }
         why:
           ko: "0은 거절됩니다. 무제한은 `-1`입니다."
-          en: "0 is refused. Unlimited is `-1`."
+          en: "0 is rejected. The value for unlimited is `-1`."
       - when: { has: log.retention.bytes }
         why:
           ko: "크기의 제한입니다. 기본값이 이미 무제한입니다."
-          en: "That is the limit on size, which is unlimited by default."
+          en: "That is the size limit, which is unlimited by default."
     accept: [ "log.retention.ms = -1", log.retention.minutes=-1, log.retention.hours=-1 ]
     reject: [ log.retention.ms=0, log.retention.bytes=-1, log.retention.hours=0 ]
     solution:
@@ -125,21 +125,21 @@ questions:
         Invalid value 10 for configuration log.segment.bytes: Value must be at least 1048576
         ```
       en: |
-        To begin a new file every 10 MB somebody wrote this, and the broker does not start. What should it say?
+        Someone tried to roll a new segment file every 10 MB, and now the broker fails to start with this error. What should the setting be?
 
         ```text
         Invalid value 10 for configuration log.segment.bytes: Value must be at least 1048576
         ```
     choices:
       - text: "`log.segment.bytes=10MB`"
-        why: { ko: "단위를 붙이면 숫자가 아니어서 거절됩니다.", en: "With a unit it is no number and is refused." }
+        why: { ko: "단위를 붙이면 숫자가 아니어서 거절됩니다.", en: "With a unit suffix, the value is not a number and is rejected." }
       - text: "`log.segment.bytes=10485760`"
         correct: true
         why: { ko: "단위는 바이트입니다. 10 × 1,048,576입니다.", en: "The unit is bytes: 10 × 1,048,576." }
       - text: "`log.segment.bytes=1048576`"
-        why: { ko: "시작은 되지만 1 MB마다 나뉩니다.", en: "That starts, but makes a file every 1 MB." }
+        why: { ko: "시작은 되지만 1 MB마다 나뉩니다.", en: "The broker would start, but it would roll a segment every 1 MB." }
       - text: "`log.segment.bytes=10240`"
-        why: { ko: "10 KB라서 여전히 최솟값보다 작습니다.", en: "That is 10 KB, still below the least value." }
+        why: { ko: "10 KB라서 여전히 최솟값보다 작습니다.", en: "That is 10 KB, which is still below the minimum." }
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_log.segment.bytes
 
   - id: bytes-of-a-limit
@@ -150,13 +150,13 @@ questions:
       gib: { pick: [2, 5, 8] }
     ask:
       ko: "파티션마다 {gib} GiB까지만 남기려면 `log.retention.bytes`에 얼마를 넣어야 하나요? (1 GiB = 1,073,741,824바이트)"
-      en: "What value of `log.retention.bytes` keeps {gib} GiB in each partition? (1 GiB = 1,073,741,824 bytes)"
+      en: "What value of `log.retention.bytes` retains up to {gib} GiB per partition? (1 GiB = 1,073,741,824 bytes)"
     answer: gib * 1073741824
     mistakes:
       - when: gib * 1000000000
         why:
           ko: "그것은 {gib} GB입니다. GiB는 1,073,741,824바이트입니다."
-          en: "Those are {gib} GB. A GiB has 1,073,741,824 bytes."
+          en: "That is {gib} GB. A GiB is 1,073,741,824 bytes."
     accept:
       - { given: { gib: 2 }, text: "2147483648" }
       - { given: { gib: 5 }, text: "5,368,709,120" }
@@ -187,7 +187,7 @@ questions:
         log.roll.ms=259200000
         ```
       en: |
-        A partition gets {mb} MB an hour, evenly. These are the broker's settings. (1 GB = 1,000 MB.)
+        A partition receives a steady {mb} MB per hour. The broker is configured as follows. (1 GB = 1,000 MB.)
 
         ```properties
         log.segment.bytes=1000000000
@@ -195,17 +195,17 @@ questions:
         ```
     text:
       ko: "새 파일은 [[hours]]시간마다 시작됩니다. 먼저 닿는 한도는 [[reason]]입니다."
-      en: "A new file begins every [[hours]] hours. The limit that is reached first is [[reason]]."
+      en: "A new segment is rolled every [[hours]] hours. The limit reached first is [[reason]]."
     blanks:
       hours:
         answer: min(1000 / mb, 72)
-        why: { ko: "크기로는 1,000 ÷ {mb}시간, 시간으로는 259,200,000밀리초, 곧 72시간입니다. 짧은 쪽이 먼저입니다.", en: "By size it is 1,000 ÷ {mb} hours, by time 259,200,000 ms, which are 72 hours. The shorter one comes first." }
+        why: { ko: "크기로는 1,000 ÷ {mb}시간, 시간으로는 259,200,000밀리초, 곧 72시간입니다. 짧은 쪽이 먼저입니다.", en: "The size limit is reached after 1,000 ÷ {mb} hours, and the time limit after 259,200,000 ms, or 72 hours. Whichever comes first applies." }
       reason:
         choices:
           - "`{=if(1000 / mb < 72, 'log.segment.bytes', 'log.roll.ms')}`"
           - "`{=if(1000 / mb < 72, 'log.roll.ms', 'log.segment.bytes')}`"
         answer: "`{=if(1000 / mb < 72, 'log.segment.bytes', 'log.roll.ms')}`"
-        why: { ko: "크기가 차는 시간과 72시간을 비교해 짧은 쪽입니다.", en: "Compare the time that it takes to fill a file with 72 hours: it is the shorter one." }
+        why: { ko: "크기가 차는 시간과 72시간을 비교해 짧은 쪽입니다.", en: "Compare the time it takes to fill a segment with 72 hours. The shorter one applies." }
     accept:
       - { given: { mb: 50 }, hours: "20", reason: "`log.segment.bytes`" }
       - { given: { mb: 4 }, hours: "72", reason: "`log.roll.ms`" }
@@ -228,7 +228,7 @@ questions:
         00000000000000007900.log
         ```
       en: |
-        These are the files of a partition. Which one holds the record with offset 5,100?
+        A partition's directory contains these files. Which one holds the record with offset 5,100?
 
         ```text
         00000000000000000000.log
@@ -238,13 +238,13 @@ questions:
         ```
     choices:
       - text: "`00000000000000002400.log`"
-        why: { ko: "이 파일에는 2,400번부터 5,099번까지 있습니다.", en: "This one has 2,400 to 5,099." }
+        why: { ko: "이 파일에는 2,400번부터 5,099번까지 있습니다.", en: "This file holds offsets 2,400 to 5,099." }
       - text: "`00000000000000005100.log`"
         correct: true
-        why: { ko: "파일 이름은 그 안의 첫 오프셋입니다.", en: "A file is named after its first offset." }
+        why: { ko: "파일 이름은 그 안의 첫 오프셋입니다.", en: "A segment file is named after its first offset." }
       - text: "`00000000000000007900.log`"
-        why: { ko: "이 파일은 7,900번부터 시작합니다.", en: "This one begins at 7,900." }
-      - text: { ko: "두 파일에 나뉘어 있습니다.", en: "It is split over two files." }
+        why: { ko: "이 파일은 7,900번부터 시작합니다.", en: "This file starts at offset 7,900." }
+      - text: { ko: "두 파일에 나뉘어 있습니다.", en: "It is split across two files." }
         why: { ko: "레코드 하나가 두 파일에 나뉘지 않습니다.", en: "A record is never split." }
     source: https://kafka.apache.org/43/implementation/log/
 
@@ -256,17 +256,17 @@ questions:
       ko: |
         고객 번호를 키로 배송지를 보내는 토픽입니다. 새로 켜진 서비스는 이 토픽을 처음부터 읽어 **모든 고객의 현재 배송지**를 알아야 합니다. 한 번만 등록하고 3년째 바꾸지 않은 고객도 있습니다. 어떤 정책이 맞나요?
       en: |
-        A topic carries delivery addresses, with the customer's number as the key. A service that starts reads it from the beginning to learn **every customer's present address**. Some have not changed theirs for 3 years. Which policy fits?
+        A topic carries delivery addresses, keyed by customer number. On startup, a service reads it from the beginning to load **every customer's current address**. Some customers have not changed their address in 3 years. Which cleanup policy should the topic use?
     choices:
       - text: { ko: "`delete`에 보존 기간 7일", en: "`delete`, with 7 days of retention" }
-        why: { ko: "일주일 넘게 바꾸지 않은 고객의 주소가 사라집니다.", en: "Whoever has not changed an address for a week would be lost." }
-      - text: { ko: "`delete`에 파티션마다 1 GB", en: "`delete`, with 1 GB for each partition" }
-        why: { ko: "오래된 것부터 지우므로 3년 전 주소가 먼저 사라집니다.", en: "The oldest goes first, which is just the address of 3 years ago." }
+        why: { ko: "일주일 넘게 바꾸지 않은 고객의 주소가 사라집니다.", en: "Any address that had not changed for over a week would be lost." }
+      - text: { ko: "`delete`에 파티션마다 1 GB", en: "`delete`, with a 1 GB limit per partition" }
+        why: { ko: "오래된 것부터 지우므로 3년 전 주소가 먼저 사라집니다.", en: "The oldest records are deleted first, so the address from 3 years ago would be among the first to go." }
       - text: "`compact`"
         correct: true
-        why: { ko: "키마다 가장 최근 값은 오래되어도 남습니다.", en: "The newest value of each key stays, however old it is." }
+        why: { ko: "키마다 가장 최근 값은 오래되어도 남습니다.", en: "The latest value for each key is kept, however old it is." }
       - text: { ko: "`compact,delete`에 보존 기간 30일", en: "`compact,delete`, with 30 days of retention" }
-        why: { ko: "최근 값이라도 30일이 지나면 지워집니다.", en: "Even a newest value goes after 30 days." }
+        why: { ko: "최근 값이라도 30일이 지나면 지워집니다.", en: "Even the latest value would be deleted after 30 days." }
     source: https://kafka.apache.org/43/design/design/#log-compaction
 
   - id: after-compaction
@@ -286,7 +286,7 @@ questions:
         4       park    제주
         ```
       en: |
-        All of these records have been compacted, and the time for which tombstones are kept is over, too. Which records are left?
+        All of these records have been through compaction, and the tombstone retention period has also passed. Which records remain?
 
         ```text
         offset  key     value
@@ -299,13 +299,13 @@ questions:
     choices:
       - text: { ko: "오프셋 2와 4", en: "Offsets 2 and 4" }
         correct: true
-        why: { ko: "`kim`은 최근 값만 남고, `lee`는 null로 지워졌습니다.", en: "Of `kim` the newest value stays; the null has deleted `lee`." }
+        why: { ko: "`kim`은 최근 값만 남고, `lee`는 null로 지워졌습니다.", en: "Only the latest value for `kim` is kept, and the null value deleted `lee`." }
       - text: { ko: "오프셋 0, 1, 4", en: "Offsets 0, 1 and 4" }
-        why: { ko: "처음 값이 아니라 마지막 값이 남습니다.", en: "It is the last value that stays, not the first." }
+        why: { ko: "컴팩션은 처음 값이 아니라 마지막 값을 남깁니다.", en: "Compaction keeps the last value, not the first." }
       - text: { ko: "오프셋 1, 2, 4", en: "Offsets 1, 2 and 4" }
-        why: { ko: "`lee`의 마지막 값은 null입니다. 키를 지우라는 뜻입니다.", en: "The last value of `lee` is null, which deletes the key." }
+        why: { ko: "`lee`의 마지막 값은 null입니다. 키를 지우라는 뜻입니다.", en: "The last value for `lee` is null, which deletes the key." }
       - text: { ko: "오프셋 2, 3, 4", en: "Offsets 2, 3 and 4" }
-        why: { ko: "3은 `lee`의 삭제 표시입니다. 남겨 두는 시간이 지나면 함께 지워집니다.", en: "Offset 3 is the tombstone of `lee`. Once its time is over, it goes as well." }
+        why: { ko: "3은 `lee`의 삭제 표시입니다. 남겨 두는 시간이 지나면 함께 지워집니다.", en: "Offset 3 is the tombstone for `lee`. It is removed too once its retention period has passed." }
     source: https://kafka.apache.org/43/design/design/#log-compaction
 
   - id: compaction-needs-keys
@@ -314,15 +314,15 @@ questions:
     objective: compaction
     ask:
       ko: "`cleanup.policy=compact`인 토픽에 키가 없는 레코드를 보내면 브로커가 거절합니다."
-      en: "A topic with `cleanup.policy=compact` refuses records without a key."
+      en: "A topic with `cleanup.policy=compact` rejects records that have no key."
     answer: true
     why:
       "true":
-        ko: "키마다 최근 값을 남기는 정책이므로, 키가 없으면 무엇의 최근 값인지 알 수 없습니다."
-        en: "The policy keeps the newest value of each key. Without a key there is nothing to go by."
+        ko: "컴팩션은 키마다 최근 값을 남기므로, 키가 없으면 무엇의 최근 값인지 알 수 없습니다."
+        en: "Compaction keeps the latest value for each key, so it cannot work on records without one."
       "false":
         ko: "`InvalidRecordException`으로 거절됩니다. 컴팩션은 키를 기준으로 합니다."
-        en: "The broker answers with an `InvalidRecordException`: compaction goes by the key."
+        en: "The broker responds with an `InvalidRecordException`, because compaction relies on the key."
     source: https://kafka.apache.org/43/design/design/#log-compaction
 
   - id: log-words
@@ -331,17 +331,17 @@ questions:
     objective: size-settings
     ask:
       ko: "브로커의 설정에는 '로그'라는 말이 두 가지 뜻으로 나옵니다. 각 설정이 정하는 것을 고르세요."
-      en: "In a broker's settings \"log\" mostly means the records. Match each setting with what it decides."
+      en: "On a broker, the word \"log\" has two meanings. Match each setting to what it controls."
     pairs:
       - left: "`log.dirs`"
-        right: { ko: "레코드를 저장할 폴더", en: "the folders for records" }
-        why: { ko: "오류 메시지를 쓰는 폴더가 아닙니다.", en: "These are not the folders for error messages." }
+        right: { ko: "레코드를 저장할 폴더", en: "where records are stored" }
+        why: { ko: "오류 메시지를 쓰는 폴더가 아닙니다.", en: "These are not the directories for the broker's application logs." }
       - left: "`log.retention.bytes`"
-        right: { ko: "파티션마다 남길 크기", en: "how much each partition keeps" }
-        why: { ko: "넘으면 오래된 세그먼트부터 지웁니다.", en: "Beyond it the oldest segments go." }
+        right: { ko: "파티션마다 남길 크기", en: "how much data each partition retains" }
+        why: { ko: "넘으면 오래된 세그먼트부터 지웁니다.", en: "Above this size, the oldest segments are deleted." }
       - left: "`log.segment.bytes`"
-        right: { ko: "파일 하나의 최대 크기", en: "how large one file may grow" }
-        why: { ko: "이 크기에 닿으면 새 파일을 시작합니다.", en: "At this size a new file begins." }
+        right: { ko: "파일 하나의 최대 크기", en: "the maximum size of a single file" }
+        why: { ko: "이 크기에 닿으면 새 파일을 시작합니다.", en: "When a segment reaches this size, a new one is rolled." }
     extra:
       - { ko: "브로커가 남기는 오류 메시지의 양", en: "how many error messages a broker writes" }
     source: https://kafka.apache.org/43/configuration/broker-configs/
@@ -352,15 +352,15 @@ questions:
     objective: size-settings
     ask:
       ko: "브로커의 `log.retention.bytes`를 10 GB로 정하면, 파티션이 6개인 토픽은 모두 합쳐 10 GB쯤만 보관합니다."
-      en: "With `log.retention.bytes` set to 10 GB on the brokers, a topic with 6 partitions keeps some 10 GB in all."
+      en: "With `log.retention.bytes` set to 10 GB on the brokers, a topic with 6 partitions retains about 10 GB in total."
     answer: false
     why:
       "true":
         ko: "파티션마다 적용되는 한도입니다. 이 토픽은 60 GB까지 쌓일 수 있으니 디스크를 그만큼 준비해야 합니다."
-        en: "The limit is for each partition. This topic may grow to 60 GB, and the disks have to have room for that."
+        en: "The limit applies per partition. This topic can grow to 60 GB, so size the disks accordingly."
       "false":
         ko: "토픽이 아니라 파티션마다 세는 한도입니다. 파티션이 많을수록 더 많이 쌓입니다."
-        en: "It counts for each partition, not for the topic. The more partitions, the more is kept."
+        en: "The limit applies per partition, not per topic. More partitions means more data is retained."
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_log.retention.bytes
 
   - id: topic-beats-broker
@@ -370,13 +370,13 @@ questions:
     retired: true
     ask:
       ko: "브로커의 `log.retention.hours`를 24로 줄이면, `retention.ms`를 30일로 따로 정해 둔 토픽도 24시간만 보관합니다."
-      en: "With `log.retention.hours` at 24 on the brokers, a topic whose own `retention.ms` says 30 days keeps records for 24 hours only."
+      en: "With `log.retention.hours` set to 24 on the brokers, a topic whose `retention.ms` is set to 30 days retains records for only 24 hours."
     answer: false
     why:
       "true":
         ko: "토픽에 따로 정한 값이 브로커의 값보다 우선합니다. 그 토픽은 30일 동안 보관합니다."
-        en: "A topic's own value comes before the broker's. This one keeps records for 30 days."
+        en: "A topic-level setting overrides the broker's. This topic retains records for 30 days."
       "false":
         ko: "브로커의 값은 따로 정하지 않은 토픽에만 쓰이는 기본값입니다."
-        en: "The broker's value is a default for topics that have none of their own."
+        en: "The broker's value is only the default for topics without an override."
     source: https://kafka.apache.org/43/configuration/topic-configs/

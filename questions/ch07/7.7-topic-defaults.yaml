@@ -9,10 +9,10 @@ objectives:
     en: "Can choose `num.partitions` and `default.replication.factor` for a cluster."
   safe-writes:
     ko: "`min.insync.replicas`가 쓰기에 주는 영향을 계산하고 알맞은 곳에 설정할 수 있다."
-    en: "Can work out what `min.insync.replicas` does to writes, and set it in the right place."
+    en: "Can work out how `min.insync.replicas` affects writes and set it in the right place."
   auto-create:
     ko: "토픽이 저절로 만들어지는 설정의 위험을 설명하고 끌 수 있다."
-    en: "Can explain the danger of topics that create themselves, and switch that off."
+    en: "Can explain the risks of automatic topic creation and disable it."
 questions:
   - id: old-topic-new-default
     kind: single-choice
@@ -27,7 +27,7 @@ questions:
         Topic: refunds    PartitionCount: 6
         ```
       en: |
-        `num.partitions` went from 1 to 6, and all brokers were restarted. This is the next day. Why do the topics differ?
+        `num.partitions` was changed from 1 to 6, and all brokers were restarted. The next day, you see this. Why do the two topics differ?
 
         ```text
         Topic: rides      PartitionCount: 1
@@ -35,14 +35,14 @@ questions:
         ```
     choices:
       - text: { ko: "`rides`에는 레코드가 너무 적습니다.", en: "`rides` has too few records." }
-        why: { ko: "레코드 수를 보고 파티션을 늘리지 않습니다.", en: "Partitions are never added because of the number of records." }
-      - text: { ko: "`rides`는 설정을 바꾸기 전부터 있던 토픽입니다.", en: "`rides` was there before the change." }
+        why: { ko: "레코드 수를 보고 파티션을 늘리지 않습니다.", en: "Kafka never adds partitions based on the number of records." }
+      - text: { ko: "`rides`는 설정을 바꾸기 전부터 있던 토픽입니다.", en: "`rides` was created before the change." }
         correct: true
-        why: { ko: "기본값은 토픽을 만들 때 한 번 쓰입니다. 이미 있는 토픽은 `--alter`로 늘려야 합니다.", en: "The default is used once, when a topic is created. An existing one is changed with `--alter`." }
+        why: { ko: "기본값은 토픽을 만들 때 한 번 쓰입니다. 이미 있는 토픽은 `--alter`로 늘려야 합니다.", en: "The default is applied only when a topic is created. To add partitions to an existing topic, use `--alter`." }
       - text: { ko: "`rides`의 리더인 브로커만 다시 시작되지 않았습니다.", en: "The broker that leads `rides` was not restarted." }
-        why: { ko: "모두 다시 시작했습니다. 그래도 있던 토픽은 바뀌지 않습니다.", en: "All were. It makes no difference to topics that exist." }
+        why: { ko: "모두 다시 시작했습니다. 그래도 있던 토픽은 바뀌지 않습니다.", en: "All brokers were restarted. In any case, a restart does not change existing topics." }
       - text: { ko: "`rides`에는 컨슈머가 너무 적습니다.", en: "`rides` has too few consumers." }
-        why: { ko: "컨슈머 수에 따라 파티션이 늘지 않습니다.", en: "Partitions do not follow the number of consumers." }
+        why: { ko: "컨슈머 수에 따라 파티션이 늘지 않습니다.", en: "The partition count does not change with the number of consumers." }
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_num.partitions
 
   - id: explicit-wins
@@ -64,7 +64,7 @@ questions:
           --create --topic concerts --partitions 10
         ```
       en: |
-        These are the brokers' settings, and a command that was run later.
+        The brokers have these settings, and then you run the command below.
 
         ```properties
         num.partitions=4
@@ -78,17 +78,17 @@ questions:
         ```
     text:
       ko: "`concerts`의 파티션은 [[partitions]]개, 복제 계수는 [[factor]]입니다. 클러스터에는 이 토픽의 복제본이 모두 [[replicas]]개 생깁니다."
-      en: "`concerts` has [[partitions]] partitions and replication factor [[factor]], which makes [[replicas]] replicas in the cluster."
+      en: "`concerts` has [[partitions]] partitions and a replication factor of [[factor]], for a total of [[replicas]] replicas in the cluster."
     blanks:
       partitions:
         answer: "10"
-        why: { ko: "명령에 적은 값이 기본값보다 우선합니다.", en: "What the command says comes before the default." }
+        why: { ko: "명령에 적은 값이 기본값보다 우선합니다.", en: "A value given in the command overrides the default." }
       factor:
         answer: "3"
-        why: { ko: "명령에 없는 것은 기본값을 씁니다.", en: "What it leaves out is taken from the defaults." }
+        why: { ko: "명령에 없는 것은 기본값을 씁니다.", en: "Anything the command omits comes from the defaults." }
       replicas:
         answer: "30"
-        why: { ko: "파티션 10개마다 3벌입니다.", en: "There are 3 of each of the 10 partitions." }
+        why: { ko: "파티션 10개마다 3벌입니다.", en: "Each of the 10 partitions has 3 replicas." }
     accept:
       - { partitions: "10", factor: "3", replicas: "30" }
     reject:
@@ -104,7 +104,7 @@ questions:
       ko: |
         브로커 3대인 운영 클러스터입니다. 아무 옵션 없이 만든 토픽도 **파티션 6개**와 **복제본 3벌**을 가지도록 `server.properties`에 넣을 두 줄을 쓰세요.
       en: |
-        In a production cluster of 3 brokers, topics created without any option should have **6 partitions** and **3 replicas** of each. Write the two lines for `server.properties`.
+        In a production cluster of 3 brokers, topics created without any options should have **6 partitions** with **3 replicas** each. Write the two lines for `server.properties`.
     answers:
       - |
         num.partitions=6
@@ -113,11 +113,11 @@ questions:
       - when: { has: replication.factor }
         why:
           ko: "브로커 설정의 이름은 `default.replication.factor`입니다."
-          en: "The broker's setting is called `default.replication.factor`."
+          en: "The broker setting is called `default.replication.factor`."
       - when: { has: offsets.topic.replication.factor }
         why:
           ko: "커밋을 저장하는 내부 토픽의 설정입니다. 보통 토픽에는 쓰이지 않습니다."
-          en: "That is for the internal topic that holds commits, not for ordinary ones."
+          en: "That applies to the internal topic that stores committed offsets, not to regular topics."
     accept:
       - |
         default.replication.factor = 3
@@ -147,21 +147,21 @@ questions:
         Error while executing topic command : Unable to replicate the partition 3 time(s): The target replication factor of 3 cannot be reached because only 2 broker(s) are registered …
         ```
       en: |
-        On a test cluster with 2 brokers, creating a topic with nothing but a name failed like this. You cannot add a broker. What do you change?
+        On a test cluster with 2 brokers, you try to create a topic by specifying only its name and get this error. You cannot add a broker. What should you change?
 
         ```text
         Error while executing topic command : Unable to replicate the partition 3 time(s): The target replication factor of 3 cannot be reached because only 2 broker(s) are registered …
         ```
     choices:
       - text: { ko: "`num.partitions`를 3에서 2로 줄여 브로커 수에 맞춥니다.", en: "Lower `num.partitions` from 3 to 2." }
-        why: { ko: "파티션은 브로커보다 많아도 됩니다. 문제는 복제본의 수입니다.", en: "There may be more partitions than brokers. It is the replicas that are too many." }
+        why: { ko: "파티션은 브로커보다 많아도 됩니다. 문제는 복제본의 수입니다.", en: "A topic can have more partitions than there are brokers. The problem is the number of replicas." }
       - text: { ko: "`min.insync.replicas`를 3으로 올립니다.", en: "Raise `min.insync.replicas` to 3." }
-        why: { ko: "만들 수 있는 복제본의 수는 그대로입니다.", en: "That makes no more replicas possible." }
+        why: { ko: "만들 수 있는 복제본의 수는 그대로입니다.", en: "That does not change how many replicas can be created." }
       - text: { ko: "`default.replication.factor`를 2로 낮춥니다.", en: "Lower `default.replication.factor` to 2." }
         correct: true
-        why: { ko: "복제본은 서로 다른 브로커에 있어야 하므로 브로커 수를 넘을 수 없습니다.", en: "Each replica needs a broker of its own, so there can be 2 at most." }
-      - text: { ko: "토픽을 만들 때까지 같은 명령을 되풀이합니다.", en: "Repeat the command until it works." }
-        why: { ko: "브로커가 늘지 않으면 결과도 같습니다.", en: "As long as there are 2 brokers it will not." }
+        why: { ko: "복제본은 서로 다른 브로커에 있어야 하므로 브로커 수를 넘을 수 없습니다.", en: "Each replica of a partition must be on a different broker, so there can be at most 2." }
+      - text: { ko: "토픽을 만들 때까지 같은 명령을 되풀이합니다.", en: "Retry the same command until it succeeds." }
+        why: { ko: "브로커가 늘지 않으면 결과도 같습니다.", en: "With only 2 brokers, it will fail every time." }
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_default.replication.factor
 
   - id: outcome-of-a-write
@@ -177,10 +177,10 @@ questions:
       ko: |
         복제 계수가 {factor}이고 `min.insync.replicas`가 {least}인 토픽이 있습니다. 복제본을 가진 브로커 가운데 {down}대가 꺼졌고, 나머지는 리더를 잘 따라가고 있습니다. 프로듀서는 `acks=all`로 보냅니다.
       en: |
-        A topic has replication factor {factor} and `min.insync.replicas` {least}. Its replicas are on {factor} brokers, with {down} of these down and the rest keeping up. Producers send with `acks=all`.
+        A topic has a replication factor of {factor}, and its `min.insync.replicas` is {least}. Its replicas are on {factor} brokers, with {down} of them down and the rest in sync. Producers use `acks=all`.
     text:
       ko: "ISR에 남은 복제본은 [[left]]개이고, 쓰기에 대한 브로커의 응답은 [[result]]입니다. (`NONE`은 오류가 없다는 뜻입니다.)"
-      en: "[[left]] replicas are left in the ISR, and the broker answers a write with [[result]]. (`NONE` means no error.)"
+      en: "The ISR size is now [[left]], and the broker responds to a write with [[result]]. (`NONE` means no error.)"
     blanks:
       left:
         answer: factor - down
@@ -190,7 +190,7 @@ questions:
           - "`{=if(factor - down < least, 'NOT_ENOUGH_REPLICAS', 'NONE')}`"
           - "`{=if(factor - down < least, 'NONE', 'NOT_ENOUGH_REPLICAS')}`"
         answer: "`{=if(factor - down < least, 'NOT_ENOUGH_REPLICAS', 'NONE')}`"
-        why: { ko: "남은 복제본이 {least}개 이상이면 성공, 모자라면 거절입니다.", en: "It is accepted with {least} or more left, and refused with fewer." }
+        why: { ko: "남은 복제본이 {least}개 이상이면 성공, 모자라면 거절입니다.", en: "The write is accepted if at least {least} replicas remain, and rejected otherwise." }
     accept:
       - { given: { factor: 3, least: 2, down: 1 }, left: "2", result: "`NONE`" }
       - { given: { factor: 3, least: 2, down: 2 }, left: "1", result: "`NOT_ENOUGH_REPLICAS`" }
@@ -211,21 +211,21 @@ questions:
         min.insync.replicas=1 synonyms={{DYNAMIC_DEFAULT_BROKER_CONFIG:min.insync.replicas=1, STATIC_BROKER_CONFIG:min.insync.replicas=2, …}
         ```
       en: |
-        A cluster was created with 4.3. `min.insync.replicas=2` went into `server.properties`, all brokers were restarted, and the value is still 1. How do you make it 2 on all brokers?
+        On a cluster created with Kafka 4.3, you add `min.insync.replicas=2` to `server.properties` and restart all the brokers, but the value is still 1. How do you set it to 2 on all brokers?
 
         ```text
         min.insync.replicas=1 synonyms={{DYNAMIC_DEFAULT_BROKER_CONFIG:min.insync.replicas=1, STATIC_BROKER_CONFIG:min.insync.replicas=2, …}
         ```
     choices:
-      - text: { ko: "`kafka-configs.sh`로 모든 브로커의 동적 기본값을 2로 바꿉니다.", en: "Set the dynamic default of all brokers to 2 with `kafka-configs.sh`." }
+      - text: { ko: "`kafka-configs.sh`로 모든 브로커의 동적 기본값을 2로 바꿉니다.", en: "Set the cluster-wide dynamic default to 2 with `kafka-configs.sh`." }
         correct: true
-        why: { ko: "이 클러스터에는 동적 기본값이 이미 있어 파일의 값을 가립니다. `--entity-type brokers --entity-default`로 바꿉니다.", en: "This cluster already has a dynamic default, which hides the file's value. `--entity-type brokers --entity-default` changes it." }
+        why: { ko: "이 클러스터에는 동적 기본값이 이미 있어 파일의 값을 가립니다. `--entity-type brokers --entity-default`로 바꿉니다.", en: "This cluster already has a dynamic default, which overrides the file. Change it with `--entity-type brokers --entity-default`." }
       - text: { ko: "파일의 줄을 맨 위로 옮기고 브로커를 한 대씩 다시 시작합니다.", en: "Move the line to the top of the file and restart the brokers one by one." }
-        why: { ko: "줄의 순서는 상관없습니다. 동적 값이 파일보다 우선합니다.", en: "The order of lines does not matter. A dynamic value comes before the file." }
-      - text: { ko: "모든 브로커의 데이터 폴더를 지우고 다시 포맷합니다.", en: "Clear the data folders of all brokers and format them again." }
-        why: { ko: "레코드를 모두 잃습니다.", en: "That loses all records." }
+        why: { ko: "줄의 순서는 상관없습니다. 동적 값이 파일보다 우선합니다.", en: "The order of lines does not matter. A dynamic value takes precedence over the file." }
+      - text: { ko: "모든 브로커의 데이터 폴더를 지우고 다시 포맷합니다.", en: "Wipe the data directories of all brokers and reformat them." }
+        why: { ko: "레코드를 모두 잃습니다.", en: "You would lose all your records." }
       - text: { ko: "`default.replication.factor`를 2로 낮춥니다.", en: "Lower `default.replication.factor` to 2." }
-        why: { ko: "복제본의 수를 줄일 뿐, 쓰기의 조건은 그대로 1입니다.", en: "That makes fewer replicas, and writes still need one only." }
+        why: { ko: "복제본의 수를 줄일 뿐, 쓰기의 조건은 그대로 1입니다.", en: "That only reduces the number of replicas. Writes would still require just one in-sync replica." }
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_min.insync.replicas
 
   - id: acks-one-passes
@@ -234,15 +234,15 @@ questions:
     objective: safe-writes
     ask:
       ko: "`min.insync.replicas`가 2인 토픽의 ISR에 리더만 남았습니다. 그래도 `acks=1`로 보내는 프로듀서는 성공 응답을 받습니다."
-      en: "A topic has `min.insync.replicas` 2, and the leader is all that is left in the ISR. Even so, a producer with `acks=1` is told that its writes succeed."
+      en: "A topic has `min.insync.replicas` set to 2, and only the leader is left in the ISR. A producer with `acks=1` still gets successful acknowledgements."
     answer: true
     why:
       "true":
         ko: "이 설정은 `acks=all` 쓰기만 막습니다. 성공했어도 레코드는 한 벌뿐입니다."
-        en: "The setting only holds up writes with `acks=all`. There is just one copy of such a record, though."
+        en: "The setting blocks only writes with `acks=all`. The write succeeds, but there is only one copy of the record."
       "false":
         ko: "거절되는 것은 `acks=all` 쓰기입니다. `acks=1`은 리더만 받으면 성공입니다."
-        en: "It is writes with `acks=all` that are refused. With `acks=1` the leader is enough."
+        en: "Only writes with `acks=all` are rejected. With `acks=1`, a write succeeds once the leader has it."
     source: https://kafka.apache.org/43/configuration/topic-configs/#topicconfigs_min.insync.replicas
 
   - id: typo-became-a-topic
@@ -259,7 +259,7 @@ questions:
         weather
         ```
       en: |
-        For half a day no observations have reached the topic `weather`, though the producer reports no error. What does the list of topics tell you?
+        No observations have reached the `weather` topic for half a day, yet the producer reports no errors. What does the topic list tell you?
 
         ```text
         __consumer_offsets
@@ -267,15 +267,15 @@ questions:
         weather
         ```
     choices:
-      - text: { ko: "`__consumer_offsets`가 가득 차 쓰기가 그쪽으로 넘쳤습니다.", en: "`__consumer_offsets` is full, and writes have spilled over." }
-        why: { ko: "내부 토픽은 커밋을 저장합니다. 레코드가 넘쳐 들어가지 않습니다.", en: "That internal topic holds commits. Records never end up there." }
-      - text: { ko: "이름을 잘못 쓴 토픽이 저절로 만들어져 그리로 가고 있습니다.", en: "A misspelt topic created itself and gets the records." }
+      - text: { ko: "`__consumer_offsets`가 가득 차 쓰기가 그쪽으로 넘쳤습니다.", en: "`__consumer_offsets` is full, and writes are overflowing into it." }
+        why: { ko: "내부 토픽은 커밋을 저장합니다. 레코드가 넘쳐 들어가지 않습니다.", en: "That internal topic stores committed offsets. Records from other topics never end up there." }
+      - text: { ko: "이름을 잘못 쓴 토픽이 저절로 만들어져 그리로 가고 있습니다.", en: "The records are going to a misspelt topic that was created automatically." }
         correct: true
-        why: { ko: "`auto.create.topics.enable`의 기본값은 true입니다. 끄면 오타가 바로 오류로 드러납니다.", en: "`auto.create.topics.enable` is true by default. Switched off, a slip shows as an error at once." }
+        why: { ko: "`auto.create.topics.enable`의 기본값은 true입니다. 끄면 오타가 바로 오류로 드러납니다.", en: "`auto.create.topics.enable` is true by default. If you disable it, a typo shows up as an error straight away." }
       - text: { ko: "두 토픽이 서로를 복제하느라 쓰기가 멈췄습니다.", en: "The two topics replicate each other, which blocks writes." }
         why: { ko: "토픽끼리 복제하지 않습니다.", en: "Topics do not replicate each other." }
-      - text: { ko: "컨슈머가 읽은 레코드를 지워 비어 보입니다.", en: "Consumers deleted the records that they had read." }
-        why: { ko: "읽어도 레코드는 남습니다.", en: "Reading deletes nothing." }
+      - text: { ko: "컨슈머가 읽은 레코드를 지워 비어 보입니다.", en: "Consumers deleted the records after reading them." }
+        why: { ko: "읽어도 레코드는 남습니다.", en: "Consuming a record does not delete it." }
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_auto.create.topics.enable
 
   - id: no-surprise-topics
@@ -284,14 +284,14 @@ questions:
     objective: auto-create
     ask:
       ko: "없는 이름으로 보내거나 읽을 때 토픽이 저절로 생기지 않도록, 브로커 설정 한 줄을 쓰세요."
-      en: "Write the line of a broker's settings that keeps topics from being created automatically when somebody writes to or reads from a name that does not exist."
+      en: "Write the broker configuration line that prevents a topic from being created automatically when a client produces to or consumes from a name that does not exist."
     answers:
       - auto.create.topics.enable=false
     mistakes:
       - when: { has: allow.auto.create.topics }
         why:
           ko: "`allow.auto.create.topics`는 컨슈머의 설정입니다. 프로듀서는 여전히 만들 수 있습니다."
-          en: "`allow.auto.create.topics` is a consumer's setting. Producers could still create topics."
+          en: "`allow.auto.create.topics` is a consumer setting. Producers could still create topics."
     accept: [ "auto.create.topics.enable = FALSE" ]
     reject: [ auto.create.topics.enable=true, allow.auto.create.topics=false ]
     solution:
@@ -309,20 +309,20 @@ questions:
       ko: |
         브로커 3대에 토픽 설정이 모두 기본값입니다. 프로듀서가 없는 토픽 `likes`에 처음 보내 저절로 만들어졌습니다. 이 토픽에 대해 맞는 것을 모두 고르세요.
       en: |
-        On 3 brokers all settings for topics have their defaults. A producer wrote to `likes`, which did not exist, and it was created. Pick everything that is true of it.
+        A cluster of 3 brokers uses the defaults for all topic settings. A producer wrote to `likes`, which did not exist, so the topic was created automatically. Select everything that is true of this topic.
     choices:
-      - text: { ko: "파티션이 하나라 컨슈머 그룹에 컨슈머를 늘려도 나누어 읽지 못합니다.", en: "It has one partition, so more consumers in a consumer group cannot share it." }
+      - text: { ko: "파티션이 하나라 컨슈머 그룹에 컨슈머를 늘려도 나누어 읽지 못합니다.", en: "It has one partition, so extra consumers in a group cannot share the work." }
         correct: true
         why: { ko: "`num.partitions`의 기본값은 1입니다.", en: "`num.partitions` is 1 by default." }
-      - text: { ko: "복제본이 하나라 그 브로커가 꺼지면 쓸 수 없습니다.", en: "It has one replica and is gone while that broker is down." }
+      - text: { ko: "복제본이 하나라 그 브로커가 꺼지면 쓸 수 없습니다.", en: "It has one replica, so it is unavailable while that broker is down." }
         correct: true
         why: { ko: "`default.replication.factor`의 기본값도 1입니다.", en: "`default.replication.factor` is 1 by default as well." }
       - text: { ko: "브로커가 3대라 복제본도 3벌입니다.", en: "It has 3 replicas, one on each broker." }
-        why: { ko: "브로커 수에 맞추어 정하지 않습니다.", en: "The number of brokers does not decide it." }
+        why: { ko: "브로커 수에 맞추어 정하지 않습니다.", en: "The replication factor does not adjust to the number of brokers." }
       - text: { ko: "레코드가 많아지면 파티션이 저절로 늘어납니다.", en: "Partitions are added as more records come in." }
-        why: { ko: "직접 늘려야 합니다.", en: "Somebody has to add them." }
-      - text: { ko: "프로듀서가 종료되면 토픽도 함께 지워집니다.", en: "It is deleted once the producer ends." }
-        why: { ko: "저절로 만들어진 토픽도 지울 때까지 남습니다.", en: "However it came about, it stays until it is deleted." }
+        why: { ko: "직접 늘려야 합니다.", en: "You have to add partitions yourself." }
+      - text: { ko: "프로듀서가 종료되면 토픽도 함께 지워집니다.", en: "It is deleted when the producer exits." }
+        why: { ko: "저절로 만들어진 토픽도 지울 때까지 남습니다.", en: "An auto-created topic, like any other, exists until someone deletes it." }
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_auto.create.topics.enable
 
   - id: partitions-for-consumers
@@ -336,13 +336,13 @@ questions:
       ko: |
         드론 영상의 정보를 담는 토픽에 초당 {rate} MB가 들어올 예정입니다. 보통의 컨슈머 그룹이 읽으며, 컨슈머 하나는 초당 {each} MB를 처리합니다. 밀리지 않으려면 파티션이 **적어도** 몇 개 필요한가요?
       en: |
-        A topic for drone footage is to take {rate} MB/s. An ordinary consumer group reads it, in which one consumer handles {each} MB/s. **At least** how many partitions does it need, so that the group can keep up?
+        A topic for drone footage will receive {rate} MB/s. It is read by a regular consumer group in which each consumer can process {each} MB/s. What is the **minimum** number of partitions that lets the group keep up?
     answer: ceil(rate / each)
     mistakes:
       - when: rate
         why:
           ko: "컨슈머 하나가 초당 {each} MB를 처리합니다. 1 MB마다 하나씩 필요하지 않습니다."
-          en: "A consumer handles {each} MB/s, not 1."
+          en: "Each consumer can process {each} MB/s, not just 1 MB/s."
     accept:
       - { given: { rate: 90, each: 20 }, text: "5개" }
       - { given: { rate: 60, each: 15 }, text: "4" }
@@ -351,9 +351,9 @@ questions:
     solution:
       text:
         ko: "그룹에서 일하는 컨슈머는 파티션 수를 넘을 수 없으므로, 필요한 컨슈머 수만큼 파티션이 있어야 합니다."
-        en: "A group cannot have more working consumers than partitions, so the topic needs one partition for each consumer required."
+        en: "A group cannot have more active consumers than partitions, so the topic needs one partition for each consumer required."
       steps:
-        - say: { ko: "유입량 ÷ 컨슈머 하나의 처리량", en: "Arrival rate ÷ rate of one consumer" }
+        - say: { ko: "유입량 ÷ 컨슈머 하나의 처리량", en: "Incoming throughput ÷ throughput per consumer" }
           value: ceil(rate / each)
     source: https://kafka.apache.org/43/getting-started/introduction/#main-concepts-and-terminology
 
@@ -363,23 +363,23 @@ questions:
     objective: defaults-for-new
     ask:
       ko: "다른 토픽은 그대로 두고 한 토픽만 다르게 하려고 합니다. 그 **토픽에** 정할 설정을 고르세요."
-      en: "One topic is to differ while all others stay as they are. Match each wish with the setting to give **to the topic**."
+      en: "You want to change one topic without affecting the others. Match each requirement to the setting you would apply **to the topic**."
     pairs:
-      - left: { ko: "사흘이 지나면 지운다.", en: "Delete after three days." }
+      - left: { ko: "사흘이 지나면 지운다.", en: "Delete records after three days." }
         right: "`retention.ms`"
         why:
           ko: "`log.retention.ms`는 브로커의 기본값입니다. 토픽에서는 앞의 `log.`이 없습니다."
-          en: "`log.retention.ms` is the brokers' default. A topic's setting does without `log.`."
-      - left: { ko: "키마다 마지막 값만 남긴다.", en: "Keep only the last value of each key." }
+          en: "`log.retention.ms` is the broker default. The topic-level name has no `log.` prefix."
+      - left: { ko: "키마다 마지막 값만 남긴다.", en: "Keep only the latest value for each key." }
         right: "`cleanup.policy`"
         why:
           ko: "`compact`로 정합니다. 브로커의 기본값은 `log.cleanup.policy`입니다."
-          en: "Set it to `compact`. The brokers' default is `log.cleanup.policy`."
-      - left: { ko: "100 MB마다 새 파일을 시작한다.", en: "Begin a new file every 100 MB." }
+          en: "Set it to `compact`. The broker default is `log.cleanup.policy`."
+      - left: { ko: "100 MB마다 새 파일을 시작한다.", en: "Roll a new segment every 100 MB." }
         right: "`segment.bytes`"
         why:
           ko: "브로커의 기본값은 `log.segment.bytes`입니다. 토픽에 이 이름을 쓰면 오류가 납니다."
-          en: "The brokers' default is `log.segment.bytes`. A topic refuses that name."
+          en: "The broker default is `log.segment.bytes`. That name is rejected for a topic."
     extra:
       - "`log.retention.ms`"
       - "`log.segment.bytes`"
@@ -392,13 +392,13 @@ questions:
     retired: true
     ask:
       ko: "브로커가 3대일 때 복제 계수와 `min.insync.replicas`를 모두 3으로 두면, 브로커 한 대만 꺼져도 `acks=all` 쓰기가 멈춥니다."
-      en: "On 3 brokers, with both the replication factor and `min.insync.replicas` at 3, a single broker that goes down stops all writes with `acks=all`."
+      en: "With 3 brokers, and both the replication factor and `min.insync.replicas` set to 3, losing a single broker stops all writes with `acks=all`."
     answer: true
     why:
       "true":
         ko: "복제본이 2개만 남아 조건을 채우지 못합니다. 흔히 3과 2를 함께 씁니다."
-        en: "With 2 replicas left the condition is not met. The usual pair is 3 and 2."
+        en: "With only 2 replicas left, the minimum is not met. The usual combination is 3 and 2."
       "false":
         ko: "한 대가 꺼지면 ISR이 2개가 되어 3개라는 조건에 모자랍니다. 고장에 대비할 여유가 없는 설정입니다."
-        en: "One broker down leaves an ISR of 2, short of the 3 that are asked for. There is nothing to spare for a failure."
+        en: "With one broker down, the ISR has 2 replicas, short of the 3 required. This configuration leaves no margin for failure."
     source: https://kafka.apache.org/43/configuration/topic-configs/#topicconfigs_min.insync.replicas

@@ -3,16 +3,16 @@ section: "7.8"
 objectives:
   large-messages:
     ko: "큰 레코드가 거절될 때 함께 바꿀 설정을 찾을 수 있다."
-    en: "Can find the settings that change together when large records are refused."
+    en: "Can identify the settings that must be changed together when large records are rejected."
   internal-topics:
     ko: "내부 토픽의 복제 설정을 클러스터 크기에 맞출 수 있다."
-    en: "Can fit the replication of internal topics to the size of the cluster."
+    en: "Can match the replication settings of internal topics to the cluster size."
   unclean-leader:
     ko: "뒤처진 복제본을 리더로 허용할지 데이터에 맞게 판단할 수 있다."
-    en: "Can judge for given data whether a replica that lags may become leader."
+    en: "Can decide, for a given kind of data, whether an out-of-sync replica may become leader."
   racks-and-groups:
     ko: "랙 정보와 그룹의 대기 시간 설정이 하는 일을 설명할 수 있다."
-    en: "Can explain what rack information and the groups' waiting time do."
+    en: "Can explain rack awareness and the initial rebalance delay."
 questions:
   - id: photo-too-large
     kind: single-choice
@@ -26,21 +26,21 @@ questions:
         RecordTooLargeException: The request included a message larger than the max message size the server will accept.
         ```
       en: |
-        A chat app fails to send pictures of 3 MB as records. The producer's `max.request.size` is 5 MB already. What has to change?
+        A chat app gets this error when it sends 3 MB photos as records. The producer's `max.request.size` is already 5 MB. Which setting needs to change?
 
         ```text
         RecordTooLargeException: The request included a message larger than the max message size the server will accept.
         ```
     choices:
       - text: { ko: "컨슈머의 `fetch.max.bytes`", en: "The consumer's `fetch.max.bytes`" }
-        why: { ko: "아직 저장도 되지 않았습니다. 컨슈머는 관계없습니다.", en: "Nothing has been stored yet, so consumers do not matter." }
+        why: { ko: "아직 저장도 되지 않았습니다. 컨슈머는 관계없습니다.", en: "Nothing has been stored yet, so consumers are not involved." }
       - text: { ko: "토픽의 `max.message.bytes`", en: "The topic's `max.message.bytes`" }
         correct: true
-        why: { ko: "서버가 받는 최대 크기를 넘었다는 오류입니다. 이 토픽만 늘리면 됩니다.", en: "The error says that the server takes no more. Raise it for this topic only." }
+        why: { ko: "서버가 받는 최대 크기를 넘었다는 오류입니다. 이 토픽만 늘리면 됩니다.", en: "The error says that the record exceeds the server's size limit. You only need to raise it for this topic." }
       - text: { ko: "브로커의 `log.segment.bytes`", en: "The brokers' `log.segment.bytes`" }
-        why: { ko: "기본값이 1 GB라 3 MB는 충분히 들어갑니다.", en: "At 1 GB by default it has room for 3 MB." }
+        why: { ko: "기본값이 1 GB라 3 MB는 충분히 들어갑니다.", en: "At 1 GB by default, a segment easily holds 3 MB." }
       - text: { ko: "프로듀서의 `batch.size`", en: "The producer's `batch.size`" }
-        why: { ko: "묶어 보내는 크기입니다. 레코드 하나가 더 커도 보낼 수 있습니다.", en: "That is for gathering records. A single one may be larger." }
+        why: { ko: "묶어 보내는 크기입니다. 레코드 하나가 더 커도 보낼 수 있습니다.", en: "That controls batching. A single record can be larger than the batch size." }
     source: https://kafka.apache.org/43/configuration/topic-configs/#topicconfigs_max.message.bytes
 
   - id: raise-one-topic
@@ -51,7 +51,7 @@ questions:
       ko: |
         지도 타일을 나르는 토픽 `tiles`만 레코드 배치를 **4,000,000바이트**까지 받게 하려고 합니다. `localhost:9092`에 접속해 바꾸는 명령을 쓰세요.
       en: |
-        Only the topic `tiles`, which carries map tiles, should take record batches of up to **4,000,000 bytes**. Write the command that changes it at `localhost:9092`.
+        You want only the `tiles` topic, which carries map tiles, to accept record batches of up to **4,000,000 bytes**. Write the command, connecting to `localhost:9092`.
     answers:
       - kafka-configs.sh --bootstrap-server localhost:9092 --alter --topic tiles --add-config max.message.bytes=4000000
     optional: [ --command-config ]
@@ -59,7 +59,7 @@ questions:
       - when: { value: { --add-config: "message.max.bytes=4000000" } }
         why:
           ko: "`message.max.bytes`는 브로커의 설정 이름입니다. 토픽에서는 단어의 순서가 다릅니다."
-          en: "`message.max.bytes` is the broker's name for it. For a topic the words stand in another order."
+          en: "`message.max.bytes` is the broker setting. The topic setting has the words in a different order."
     accept:
       - kafka-configs.sh --bootstrap-server localhost:9092 --entity-type topics --entity-name tiles --alter --add-config max.message.bytes=4000000
     reject:
@@ -76,16 +76,16 @@ questions:
     objective: large-messages
     ask:
       ko: "한 건이 200 MB인 영상 원본도 Kafka로 보내자는 제안이 나왔습니다. 가장 알맞은 답은 무엇인가요?"
-      en: "Somebody suggests sending original videos of 200 MB each through Kafka. What is the best answer?"
+      en: "Someone suggests sending original video files of 200 MB each through Kafka. What is the best response?"
     choices:
-      - text: { ko: "원본은 객체 저장소에 두고, 그 주소를 레코드로 보냅니다.", en: "Store them elsewhere and send their addresses." }
+      - text: { ko: "원본은 객체 저장소에 두고, 그 주소를 레코드로 보냅니다.", en: "Put the videos in object storage and send their locations." }
         correct: true
-        why: { ko: "브로커는 작은 레코드를 많이 나르는 데 맞추어져 있습니다.", en: "Brokers are made for many small records." }
-      - text: { ko: "모든 브로커의 크기 제한을 없애고, 영상을 그대로 보냅니다.", en: "Lift the limits on all brokers and send the videos as they are." }
-        why: { ko: "메모리와 네트워크를 오래 차지해 다른 토픽까지 느려집니다.", en: "They would take up memory and network and slow other topics down." }
-      - text: { ko: "`compression.type=zstd`를 켜고, 영상을 그대로 보냅니다.", en: "Switch on `compression.type=zstd` and send the videos as they are." }
-        why: { ko: "영상은 이미 압축되어 있어 거의 줄지 않습니다.", en: "Videos are compressed already and hardly shrink." }
-      - text: { ko: "파티션을 200개로 늘려 영상을 나누어 저장하게 합니다.", en: "Make 200 partitions, so that a video is spread over them." }
+        why: { ko: "브로커는 작은 레코드를 많이 나르는 데 맞추어져 있습니다.", en: "Brokers are designed for large numbers of small records." }
+      - text: { ko: "모든 브로커의 크기 제한을 없애고, 영상을 그대로 보냅니다.", en: "Remove the size limits on all brokers and send the videos as they are." }
+        why: { ko: "메모리와 네트워크를 오래 차지해 다른 토픽까지 느려집니다.", en: "The videos would tie up memory and network bandwidth and slow down other topics." }
+      - text: { ko: "`compression.type=zstd`를 켜고, 영상을 그대로 보냅니다.", en: "Enable `compression.type=zstd` and send the videos as they are." }
+        why: { ko: "영상은 이미 압축되어 있어 거의 줄지 않습니다.", en: "Video is already compressed and would barely shrink." }
+      - text: { ko: "파티션을 200개로 늘려 영상을 나누어 저장하게 합니다.", en: "Create 200 partitions so that each video is spread across them." }
         why: { ko: "레코드 하나는 파티션 하나에 통째로 저장됩니다.", en: "A record is stored whole, in one partition." }
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_message.max.bytes
 
@@ -103,7 +103,7 @@ questions:
         because only 1 broker(s) are registered …
         ```
       en: |
-        A test cluster with a single broker was set up by hand. Producers work, but consumer groups get nothing, and the broker keeps logging this. What do you change?
+        You have configured a single-broker test cluster yourself. Producers work, but consumer groups receive nothing, and the broker keeps logging this warning. What should you change?
 
         ```text
         WARN Auto topic creation failed for __consumer_offsets with error 'INVALID_REPLICATION_FACTOR':
@@ -113,13 +113,13 @@ questions:
     choices:
       - text: "`offsets.topic.replication.factor=1`"
         correct: true
-        why: { ko: "커밋을 저장하는 내부 토픽의 기본값은 3입니다. 브로커 하나로는 만들 수 없습니다.", en: "The internal topic for commits wants 3 replicas by default, which one broker cannot give." }
+        why: { ko: "커밋을 저장하는 내부 토픽의 기본값은 3입니다. 브로커 하나로는 만들 수 없습니다.", en: "The internal offsets topic wants 3 replicas by default, which one broker cannot provide." }
       - text: "`default.replication.factor=1`"
-        why: { ko: "보통 토픽에 쓰이며, 정하지 않아도 1입니다. 내부 토픽은 따로 정합니다.", en: "That is for ordinary topics, and 1 by default. Internal topics have settings of their own." }
+        why: { ko: "보통 토픽에 쓰이며, 정하지 않아도 1입니다. 내부 토픽은 따로 정합니다.", en: "That applies to regular topics and already defaults to 1. Internal topics have their own settings." }
       - text: "`transaction.state.log.min.isr=1`"
-        why: { ko: "트랜잭션의 내부 토픽에 쓸 때 필요한 ISR의 크기입니다.", en: "That is how many in-sync replicas a write to the internal topic of transactions needs." }
+        why: { ko: "트랜잭션의 내부 토픽에 쓸 때 필요한 ISR의 크기입니다.", en: "That is the minimum ISR size for writes to the internal transaction state topic." }
       - text: "`transaction.state.log.replication.factor=1`"
-        why: { ko: "트랜잭션의 내부 토픽입니다. 로그에 나온 토픽이 아닙니다.", en: "That is for the internal topic of transactions, not the one in the log." }
+        why: { ko: "트랜잭션의 내부 토픽입니다. 로그에 나온 토픽이 아닙니다.", en: "That applies to the internal transaction state topic, not the topic named in the warning." }
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_offsets.topic.replication.factor
 
   - id: what-internal-topics-hold
@@ -128,17 +128,17 @@ questions:
     objective: internal-topics
     ask:
       ko: "브로커가 만드는 내부 토픽에 무엇이 들어 있는지 고르세요."
-      en: "Match each internal topic with what is in it."
+      en: "Match each internal topic to what it stores."
     pairs:
       - left: "`__consumer_offsets`"
         right: { ko: "그룹이 어디까지 읽었는지", en: "how far groups have read" }
         why: { ko: "커밋한 오프셋이 저장됩니다.", en: "Committed offsets are kept here." }
       - left: "`__transaction_state`"
-        right: { ko: "트랜잭션이 끝났는지", en: "whether transactions have ended" }
-        why: { ko: "트랜잭션 코디네이터가 씁니다.", en: "The transaction coordinator writes it." }
+        right: { ko: "트랜잭션이 끝났는지", en: "whether transactions have completed" }
+        why: { ko: "트랜잭션 코디네이터가 씁니다.", en: "The transaction coordinator writes to it." }
       - left: "`__cluster_metadata`"
-        right: { ko: "토픽과 브로커의 목록", en: "which topics and brokers there are" }
-        why: { ko: "컨트롤러가 관리하는 메타데이터 로그입니다.", en: "It is the controllers' log of metadata." }
+        right: { ko: "토픽과 브로커의 목록", en: "which topics and brokers exist" }
+        why: { ko: "컨트롤러가 관리하는 메타데이터 로그입니다.", en: "It is the metadata log that the controllers maintain." }
     extra:
       - { ko: "삭제한 레코드의 백업", en: "a backup of deleted records" }
     source: https://kafka.apache.org/43/implementation/distribution/#consumer-offset-tracking
@@ -149,15 +149,15 @@ questions:
     objective: internal-topics
     ask:
       ko: "운영 클러스터에서 `offsets.topic.replication.factor`를 1로 두면, 브로커 한 대가 꺼질 때 일부 컨슈머 그룹이 멈춥니다."
-      en: "In production with `offsets.topic.replication.factor` at 1, some consumer groups stop when a single broker goes down."
+      en: "If a production cluster has `offsets.topic.replication.factor` set to 1, some consumer groups stall when a single broker goes down."
     answer: true
     why:
       "true":
         ko: "그 브로커에 커밋이 있던 그룹은 코디네이터를 잃고, 다른 복제본이 없어 돌아올 때까지 기다립니다."
-        en: "Groups whose commits were on that broker lose their coordinator, and without another replica they wait until it is back."
+        en: "Groups whose offsets are stored on that broker lose their coordinator. With no other replica, they have to wait until it comes back."
       "false":
         ko: "토픽의 레코드가 세 벌이어도, 그룹의 커밋이 한 벌뿐이면 그 브로커와 함께 멈춥니다."
-        en: "However often records are replicated, a group whose commits exist once stops with their broker."
+        en: "Even if the topics are replicated, a group whose committed offsets have only one copy stalls when that broker goes down."
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_offsets.topic.replication.factor
 
   - id: meters-or-money
@@ -168,17 +168,17 @@ questions:
       ko: |
         1초마다 새 값이 오는 풍향계 토픽이 있습니다. 잠깐의 값은 잃어도 되지만 **멈추면 안 됩니다**. 최신 복제본을 가진 브로커가 모두 꺼지고 뒤처진 복제본만 남는 일에 대비하려면, 이 토픽에 무엇을 정할까요?
       en: |
-        A topic for wind vanes gets a new value every second. Losing a few is fine, **stopping is not**. Suppose all brokers with an up-to-date replica are down and only one that lags is left. What do you set for this topic?
+        A topic receives a new wind vane reading every second. Losing a few readings is acceptable, but **downtime is not**. What should you set on this topic in case every broker with an in-sync replica goes down and only an out-of-sync replica is left?
     choices:
       - text: "`min.insync.replicas=3`"
-        why: { ko: "조건이 더 까다로워져 더 빨리 멈춥니다.", en: "That asks for more and stops sooner." }
+        why: { ko: "조건이 더 까다로워져 더 빨리 멈춥니다.", en: "That is a stricter requirement, so writes would stop even sooner." }
       - text: "`unclean.leader.election.enable=true`"
         correct: true
-        why: { ko: "뒤처진 복제본도 리더가 될 수 있습니다. 그 복제본에 없던 레코드는 잃습니다.", en: "A replica that lags may then lead. What it does not have is lost." }
+        why: { ko: "뒤처진 복제본도 리더가 될 수 있습니다. 그 복제본에 없던 레코드는 잃습니다.", en: "This lets an out-of-sync replica become leader. Any records it does not have are lost." }
       - text: "`retention.ms=-1`"
         why: { ko: "오래 보관할 뿐, 리더가 없는 문제는 그대로입니다.", en: "Records are kept longer, but there is still no leader." }
       - text: "`message.timestamp.type=LogAppendTime`"
-        why: { ko: "레코드에 어떤 시각을 적을지 정하는 설정입니다.", en: "That decides which time is noted in a record." }
+        why: { ko: "레코드에 어떤 시각을 적을지 정하는 설정입니다.", en: "That determines which timestamp is stored in a record." }
     source: https://kafka.apache.org/43/configuration/topic-configs/#topicconfigs_unclean.leader.election.enable
 
   - id: unclean-for-transfers
@@ -187,15 +187,15 @@ questions:
     objective: unclean-leader
     ask:
       ko: "은행 이체 토픽에 `unclean.leader.election.enable=true`를 써도, `acks=all`로 보내 성공한 이체는 사라지지 않습니다."
-      en: "Even with `unclean.leader.election.enable=true`, a topic for bank transfers never loses one that was sent with `acks=all` and acknowledged."
+      en: "Even with `unclean.leader.election.enable=true`, a topic for bank transfers never loses a transfer that was sent with `acks=all` and acknowledged."
     answer: false
     why:
       "true":
         ko: "뒤처진 복제본이 리더가 되면, 거기에 없던 레코드는 성공한 것이라도 다른 복제본에서까지 잘려 나갑니다."
-        en: "When a replica that lags becomes leader, what it lacks is cut off on the others as well, acknowledged or not."
+        en: "When an out-of-sync replica becomes leader, the records it is missing are truncated from the other replicas too, even if they were acknowledged."
       "false":
         ko: "성공한 레코드라도 새 리더에 없으면 사라집니다. 잃으면 안 되는 데이터에는 기본값인 false를 씁니다."
-        en: "Acknowledged records go, too, if the new leader does not have them. For data that must not be lost keep the default, false."
+        en: "Even acknowledged records are lost if the new leader does not have them. For data that must not be lost, keep the default, false."
     source: https://kafka.apache.org/43/design/design/#unclean-leader-election-what-if-they-all-die
 
   - id: three-zones
@@ -206,20 +206,20 @@ questions:
       ko: |
         가용 영역 세 곳에 브로커가 있습니다. 파티션의 복제본이 서로 다른 영역에 놓이도록, `zone-b`에 있는 브로커의 설정에 넣을 한 줄을 쓰세요.
       en: |
-        The brokers are in three availability zones. Write the line for the settings of a broker in `zone-b` that makes Kafka place the replicas of a partition in different zones.
+        Your brokers run in three availability zones. You want Kafka to place each partition's replicas in different zones. Write the configuration line for a broker in `zone-b`.
     answers:
       - broker.rack=zone-b
     mistakes:
       - when: { has: client.rack }
         why:
           ko: "`client.rack`은 컨슈머가 어느 영역에 있는지 알리는 설정입니다."
-          en: "`client.rack` tells where a consumer is."
+          en: "`client.rack` specifies where a consumer is located."
     accept: [ "broker.rack = zone-b" ]
     reject: [ client.rack=zone-b, broker.rack=zone-a ]
     solution:
       text:
         ko: "브로커마다 자기 위치를 `broker.rack`에 적으면 Kafka가 새 파티션의 복제본을 서로 다른 값의 브로커에 나누어 둡니다. 이 브로커는 `broker.rack=zone-b`입니다."
-        en: "Each broker names its location in `broker.rack`, and Kafka spreads the replicas of new partitions over different values. This broker gets `broker.rack=zone-b`."
+        en: "Each broker declares its location in `broker.rack`, and Kafka spreads the replicas of new partitions across brokers with different values. This broker needs `broker.rack=zone-b`."
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#balancing-replicas-across-racks
 
   - id: racks-of-replicas
@@ -230,7 +230,7 @@ questions:
       ko: |
         브로커 1과 2는 `zone-a`, 브로커 3은 `zone-b`, 브로커 4는 `zone-c`에 있습니다. 복제 계수는 3입니다. 영역 하나를 통째로 잃어도 복제본이 **두 벌** 남도록 놓으세요. 리더는 파티션 번호와 같은 번호의 브로커이며, 줄마다 리더를 먼저 고릅니다.
       en: |
-        Brokers 1 and 2 are in `zone-a`, broker 3 in `zone-b` and broker 4 in `zone-c`. With replication factor 3, place the replicas so that **two** are left whichever zone is lost. Each partition is led by the broker of its number; choose the leader first in each row.
+        Brokers 1 and 2 are in `zone-a`, broker 3 in `zone-b` and broker 4 in `zone-c`. With a replication factor of 3, place the replicas so that **two** survive the loss of any one zone. Each partition is led by the broker with the same number; select the leader first in each row.
     of: replicas
     items: [ alarms-1, alarms-2 ]
     owners: [ "1", "2", "3", "4" ]
@@ -238,12 +238,12 @@ questions:
     answer: { alarms-1: [ "1", "3", "4" ], alarms-2: [ "2", "3", "4" ] }
     why:
       ko: "영역마다 한 벌씩 두어야 합니다. 브로커 1과 2는 같은 영역이라 한 파티션에 함께 쓰지 않습니다."
-      en: "Each zone gets one. Brokers 1 and 2 share a zone, so a partition uses only one of them."
+      en: "Put one replica in each zone. Brokers 1 and 2 share a zone, so a partition uses only one of them."
     mistakes:
       - when: { alarms-1: [ "1", "2", "3" ] }
         why:
           ko: "`zone-a`를 잃으면 브로커 1과 2가 함께 사라져 한 벌만 남습니다."
-          en: "Without `zone-a`, brokers 1 and 2 are both gone, and one replica is left."
+          en: "If `zone-a` fails, brokers 1 and 2 both go down, leaving only one replica."
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#balancing-replicas-across-racks
 
   - id: slow-first-poll
@@ -258,19 +258,19 @@ questions:
         group.initial.rebalance.delay.ms = 3000
         ```
       en: |
-        The first consumer of a new group, with the classic protocol, waits some 3 seconds before it gets partitions. The brokers have their defaults. Why?
+        The first consumer in a new group that uses the classic protocol waits some 3 seconds before it gets partitions. The brokers use the default settings. Why does it wait?
 
         ```text
         group.initial.rebalance.delay.ms = 3000
         ```
     choices:
-      - text: { ko: "토픽이 만들어질 때까지 기다립니다.", en: "It waits until the topic has been created." }
-        why: { ko: "토픽은 이미 있습니다.", en: "The topic exists already." }
-      - text: { ko: "토픽에 레코드가 3초 분량 쌓일 때까지 기다립니다.", en: "It waits until the topic has 3 seconds of records." }
-        why: { ko: "레코드가 하나만 있어도 읽을 수 있습니다.", en: "A single record can be read." }
-      - text: { ko: "함께 시작할 다른 멤버를 기다립니다.", en: "It waits for other members to start." }
+      - text: { ko: "토픽이 만들어질 때까지 기다립니다.", en: "It waits for the topic to be created." }
+        why: { ko: "토픽은 이미 있습니다.", en: "The topic already exists." }
+      - text: { ko: "토픽에 레코드가 3초 분량 쌓일 때까지 기다립니다.", en: "It waits for 3 seconds' worth of records." }
+        why: { ko: "레코드가 하나만 있어도 읽을 수 있습니다.", en: "A consumer can read a topic that has just one record." }
+      - text: { ko: "함께 시작할 다른 멤버를 기다립니다.", en: "It waits for other members to join the group." }
         correct: true
-        why: { ko: "바로 나누면 멤버가 들어올 때마다 리밸런스를 되풀이합니다. 시험에서는 0으로 줄여도 됩니다.", en: "Otherwise each new member would cause another rebalance. For tests, 0 is fine." }
+        why: { ko: "바로 나누면 멤버가 들어올 때마다 리밸런스를 되풀이합니다. 시험에서는 0으로 줄여도 됩니다.", en: "Otherwise, each new member would trigger another rebalance. In tests, you can set it to 0." }
       - text: { ko: "다른 브로커가 커밋된 오프셋을 복사할 때까지 기다립니다.", en: "It waits until another broker has copied the committed offsets." }
         why: { ko: "새 그룹이라 커밋한 것이 없습니다.", en: "A new group has not committed anything." }
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_group.initial.rebalance.delay.ms
@@ -288,7 +288,7 @@ questions:
         serialized which is larger than 1048576, …
         ```
       en: |
-        A topic for satellite images was set to take large records, with `max.message.bytes` at 5,000,000. Still, the program that sends images of 3 MB fails like this. What has to be raised?
+        You raised `max.message.bytes` to 5,000,000 on a topic for satellite images so that it accepts large records. The application that sends 3 MB images still fails with this error. Which setting do you need to raise?
 
         ```text
         RecordTooLargeException: The message is 3145816 bytes when
@@ -296,14 +296,14 @@ questions:
         ```
     choices:
       - text: { ko: "브로커의 `message.max.bytes`", en: "The brokers' `message.max.bytes`" }
-        why: { ko: "토픽에 정한 값이 이보다 앞섭니다. 그리고 이 레코드는 브로커에 가지도 못했습니다.", en: "The topic's own value comes before it. Besides, this record never got as far as a broker." }
+        why: { ko: "토픽에 정한 값이 이보다 앞섭니다. 그리고 이 레코드는 브로커에 가지도 못했습니다.", en: "The topic-level setting overrides it. Besides, this record never reached a broker." }
       - text: { ko: "프로듀서의 `max.request.size`", en: "The producer's `max.request.size`" }
         correct: true
-        why: { ko: "레코드를 바이트로 바꾼 프로듀서가 보내기도 전에 거절했습니다. 서버가 거절했다면 `the server will accept`라는 말이 나옵니다.", en: "The producer turned the record into bytes and refused to send it. Had the server refused, it would say `the server will accept`." }
+        why: { ko: "레코드를 바이트로 바꾼 프로듀서가 보내기도 전에 거절했습니다. 서버가 거절했다면 `the server will accept`라는 말이 나옵니다.", en: "The producer serialised the record and rejected it before sending. If the broker had rejected it, the error would say `the server will accept`." }
       - text: { ko: "컨슈머의 `max.partition.fetch.bytes`", en: "The consumer's `max.partition.fetch.bytes`" }
-        why: { ko: "읽을 때의 설정입니다. 아직 쓰지도 못했습니다.", en: "That is for reading, and nothing has been written yet." }
+        why: { ko: "읽을 때의 설정입니다. 아직 쓰지도 못했습니다.", en: "That applies to consuming, and nothing has been written yet." }
       - text: { ko: "토픽의 `segment.bytes`", en: "The topic's `segment.bytes`" }
-        why: { ko: "파일 하나의 크기입니다. 기본값 1 GB에는 이 레코드가 넉넉히 들어갑니다.", en: "That is the size of a file. The default of 1 GB has plenty of room for this record." }
+        why: { ko: "파일 하나의 크기입니다. 기본값 1 GB에는 이 레코드가 넉넉히 들어갑니다.", en: "That is the size of a segment file. The default of 1 GB leaves plenty of room for this record." }
     source: https://kafka.apache.org/43/configuration/producer-configs/#producerconfigs_max.request.size
 
   - id: size-in-mib
@@ -315,13 +315,13 @@ questions:
       mib: { pick: [2, 3, 6] }
     ask:
       ko: "브로커가 레코드를 {mib} MiB까지 받게 하려면 `message.max.bytes`에 얼마를 넣어야 하나요? (1 MiB = 1,048,576바이트)"
-      en: "What value of `message.max.bytes` lets brokers take records of up to {mib} MiB? (1 MiB = 1,048,576 bytes)"
+      en: "What value of `message.max.bytes` lets brokers accept records of up to {mib} MiB? (1 MiB = 1,048,576 bytes)"
     answer: mib * 1048576
     mistakes:
       - when: mib * 1000000
         why:
           ko: "그것은 {mib} MB입니다. MiB는 조금 더 큽니다."
-          en: "Those are {mib} MB. A MiB is a little more."
+          en: "That is {mib} MB. A MiB is slightly larger."
     accept:
       - { given: { mib: 2 }, text: "2,097,152" }
     reject:

@@ -3,13 +3,13 @@ section: "8.1"
 objectives:
   why-compose:
     ko: "여러 노드를 띄울 때 Docker Compose가 해 주는 일을 설명할 수 있다."
-    en: "Can explain what Docker Compose does when several nodes are to run."
+    en: "Can explain how Docker Compose helps when running several nodes."
   install-plugin:
     ko: "Linux x86_64에 Compose 플러그인을 설치하고 확인할 수 있다."
-    en: "Can install the Compose plugin on Linux x86_64 and check it."
+    en: "Can install the Compose plugin on Linux x86_64 and verify the installation."
   install-faults:
     ko: "설치한 Compose가 실행되지 않는 까닭을 찾을 수 있다."
-    en: "Can find out why an installed Compose does not run."
+    en: "Can diagnose why a Compose installation does not work."
 questions:
   - id: permission-to-run
     kind: single-choice
@@ -26,7 +26,7 @@ questions:
         docker: 'compose' is not a docker command.
         ```
       en: |
-        Compose was downloaded into the right folder, but it is not found. What is missing?
+        You downloaded Compose to the correct directory, but Docker does not recognise it. What should you do?
 
         ```text
         $ ls -l /usr/local/lib/docker/cli-plugins/
@@ -36,14 +36,14 @@ questions:
         ```
     choices:
       - text: { ko: "파일의 이름을 `compose`로 바꿉니다.", en: "Rename the file to `compose`." }
-        why: { ko: "플러그인의 이름은 `docker-`로 시작해야 합니다.", en: "A plugin's name has to begin with `docker-`." }
+        why: { ko: "플러그인의 이름은 `docker-`로 시작해야 합니다.", en: "A plugin's file name must begin with `docker-`." }
       - text: { ko: "파일에 실행 권한을 줍니다.", en: "Make the file executable." }
         correct: true
         why: { ko: "`rw-r--r--`에는 `x`가 없습니다. `sudo chmod +x`로 더합니다.", en: "There is no `x` in `rw-r--r--`. `sudo chmod +x` adds it." }
-      - text: { ko: "파일이 너무 크므로 다시 내려받습니다.", en: "Download it again: it is too large." }
-        why: { ko: "수십 MB가 정상입니다.", en: "Tens of MB are normal." }
+      - text: { ko: "파일이 너무 크므로 다시 내려받습니다.", en: "Download it again, as it is too large." }
+        why: { ko: "수십 MB가 정상입니다.", en: "A size of tens of MB is normal." }
       - text: { ko: "Docker 데몬을 다시 시작합니다.", en: "Restart the Docker daemon." }
-        why: { ko: "플러그인은 명령줄 도구가 찾습니다. 데몬과는 관계없습니다.", en: "Plugins are found by the command-line tool, not by the daemon." }
+        why: { ko: "플러그인은 명령줄 도구가 찾습니다. 데몬과는 관계없습니다.", en: "Plugins are discovered by the Docker CLI, not by the daemon." }
     source: https://docs.docker.com/compose/install/linux/
 
   - id: wrong-processor
@@ -61,7 +61,7 @@ questions:
         cannot execute binary file: Exec format error
         ```
       en: |
-        The same install script was run on a new server, with this result. Why?
+        You ran your usual install script on a new server and got this result. Why?
 
         ```text
         $ uname -m
@@ -70,15 +70,15 @@ questions:
         cannot execute binary file: Exec format error
         ```
     choices:
-      - text: { ko: "내려받는 도중에 파일이 잘렸습니다.", en: "The download was cut off." }
-        why: { ko: "그럴 수도 있지만, `uname`이 더 분명한 까닭을 보여 줍니다.", en: "That could be, but `uname` shows a plainer reason." }
-      - text: { ko: "실행 권한이 없습니다.", en: "It is not executable." }
-        why: { ko: "그랬다면 `Permission denied`가 나옵니다.", en: "That would say `Permission denied`." }
-      - text: { ko: "x86_64용 파일을 ARM 서버에 설치했습니다.", en: "The file is for x86_64, not for ARM." }
+      - text: { ko: "내려받는 도중에 파일이 잘렸습니다.", en: "The download was interrupted." }
+        why: { ko: "그럴 수도 있지만, `uname`이 더 분명한 까닭을 보여 줍니다.", en: "That is possible, but `uname` points to a more obvious cause." }
+      - text: { ko: "실행 권한이 없습니다.", en: "The file is not executable." }
+        why: { ko: "그랬다면 `Permission denied`가 나옵니다.", en: "That would produce `Permission denied`." }
+      - text: { ko: "x86_64용 파일을 ARM 서버에 설치했습니다.", en: "The binary is for x86_64, but the server is ARM." }
         correct: true
         why: { ko: "`aarch64`에는 `docker-compose-linux-aarch64`를 받아야 합니다.", en: "`aarch64` needs `docker-compose-linux-aarch64`." }
-      - text: { ko: "Kafka 이미지를 아직 받지 않았습니다.", en: "The image of Apache Kafka was not fetched yet." }
-        why: { ko: "Compose를 실행하는 데 이미지는 필요 없습니다.", en: "Compose itself needs no image." }
+      - text: { ko: "Kafka 이미지를 아직 받지 않았습니다.", en: "The Kafka image has not been pulled yet." }
+        why: { ko: "Compose를 실행하는 데 이미지는 필요 없습니다.", en: "Compose itself does not need an image to run." }
     source: https://docs.docker.com/compose/install/linux/
 
   - id: install-steps
@@ -88,16 +88,16 @@ questions:
     retired: true
     ask:
       ko: "Docker는 플러그인을 사용자의 폴더, `/usr/local`, `/usr`의 차례로 찾아 처음 나온 것을 씁니다. `lib`는 `libexec`보다 먼저 봅니다. Linux 서버의 네 폴더에 서로 다른 버전의 `docker-compose` 플러그인이 있습니다. Compose의 버전을 확인하고 그 버전의 파일을 지우는 일을, 하나도 남지 않을 때까지 되풀이합니다. 파일이 지워지는 순서대로 폴더를 놓으세요."
-      en: "Docker looks for a plugin in the user's own folder, then under `/usr/local`, then under `/usr`, and runs the first that it finds. It looks in `lib` before `libexec`. On a Linux server, four folders each hold a different version of the plugin `docker-compose`. You check which version Compose reports, delete that file, and go on until none is left. Put the folders in the order in which their files are deleted."
+      en: "Docker searches for a plugin in the user's home directory, then under `/usr/local`, then under `/usr`, and runs the first one it finds. It checks `lib` before `libexec`. On a Linux server, four directories each contain a different version of the `docker-compose` plugin. You check which version Compose reports, delete that file, and repeat until none is left. Put the directories in the order in which their files are deleted."
     items:
       - text: "`~/.docker/cli-plugins`"
         why:
           ko: "자기 홈 폴더의 플러그인이 서버 전체의 것보다 앞섭니다."
-          en: "A plugin in one's own home folder comes before those for the whole server."
+          en: "A plugin in the user's home directory takes precedence over system-wide ones."
       - text: "`/usr/local/lib/docker/cli-plugins`"
         why:
           ko: "모든 사용자가 쓰도록 직접 설치할 때의 폴더입니다. 패키지가 설치한 것보다 앞섭니다."
-          en: "This is where one installs it by hand for all users. It comes before what packages install."
+          en: "This is the location for a manual, system-wide installation. It takes precedence over packaged versions."
       - text: "`/usr/lib/docker/cli-plugins`"
         why:
           ko: "`/usr/local` 다음에 찾습니다."
@@ -105,7 +105,7 @@ questions:
       - text: "`/usr/libexec/docker/cli-plugins`"
         why:
           ko: "마지막으로 찾습니다. Docker의 패키지는 여기에 설치하므로, 직접 설치한 옛 버전이 있으면 가려집니다."
-          en: "It is searched last. Docker's packages install here, so an old version installed by hand hides theirs."
+          en: "It is searched last. Docker's packages install here, so an old, manually installed version shadows the packaged one."
     source: https://github.com/docker/cli/blob/master/cli-plugins/manager/manager_unix.go
 
   - id: show-the-version
@@ -114,18 +114,18 @@ questions:
     objective: install-plugin
     ask:
       ko: "플러그인 방식의 Compose(v2)가 설치되었는지, **버전**을 출력해 확인하는 명령을 쓰세요."
-      en: "Write the command that prints the **version** of Compose as a plugin (v2), to see whether it is installed."
+      en: "Write the command that prints the **version** of the Compose plugin (v2), to confirm that it is installed."
     answers: [ docker compose version, docker compose --version, docker compose -v, sudo docker compose version ]
     pattern: "(?:\\$ )?(?:sudo )?docker compose (?:version(?: --short)?|--version|-v)"
     mistakes:
       - when: [ docker-compose --version, docker-compose version ]
         why:
-          ko: "붙임표가 있는 `docker-compose`는 옛 v1이나 따로 설치한 프로그램입니다."
-          en: "`docker-compose` with a hyphen is the old v1, or a separate program."
+          ko: "하이픈이 있는 `docker-compose`는 옛 v1이나 따로 설치한 프로그램입니다."
+          en: "`docker-compose` with a hyphen is the old v1, or a standalone installation."
       - when: [ docker version, docker --version ]
         why:
           ko: "Docker 자체의 버전입니다."
-          en: "That is the version of Docker itself."
+          en: "That prints the version of Docker itself."
     accept: [ docker compose version, "docker  compose version" ]
     reject: [ docker-compose --version, docker version, docker compose ]
     solution:
@@ -147,7 +147,7 @@ questions:
         -bash: docker-compose: command not found
         ```
       en: |
-        You are following an old blog post and get stuck. The Compose plugin is installed. What do you write instead?
+        You are following an old blog post and get this error. The Compose plugin is installed. What should you run instead?
 
         ```text
         $ docker-compose up -d
@@ -156,13 +156,13 @@ questions:
     choices:
       - text: "`docker compose up -d`"
         correct: true
-        why: { ko: "v2는 `docker`의 하위 명령이라 띄어 씁니다.", en: "v2 is a subcommand of `docker`, so there is a space." }
+        why: { ko: "v2는 `docker`의 하위 명령이라 띄어 씁니다.", en: "v2 is a subcommand of `docker`, so it is written with a space." }
       - text: "`docker run compose up -d`"
         why: { ko: "`compose`라는 이미지를 띄우라는 뜻이 됩니다.", en: "That would run an image called `compose`." }
       - text: "`./docker-compose up -d`"
-        why: { ko: "플러그인은 지금 폴더에 있지 않습니다. `docker`가 자기 폴더에서 찾아 실행합니다.", en: "The plugin is not in this folder but in one that `docker` searches." }
+        why: { ko: "플러그인은 지금 폴더에 있지 않습니다. `docker`가 자기 폴더에서 찾아 실행합니다.", en: "The plugin is not in the current directory. It is in a directory that `docker` searches." }
       - text: "`sudo docker-compose up -d`"
-        why: { ko: "권한 문제가 아닙니다. 관리자에게도 그런 명령은 없습니다.", en: "Rights are not the trouble: the administrator has no such command either." }
+        why: { ko: "권한 문제가 아닙니다. 관리자에게도 그런 명령은 없습니다.", en: "This is not a permissions problem: the command does not exist for root either." }
     source: https://docs.docker.com/compose/intro/history/
 
   - id: what-compose-saves
@@ -172,20 +172,20 @@ questions:
     scoring: right-minus-wrong
     ask:
       ko: "노드 3개를 `docker run`으로 하나씩 띄우던 팀이 Compose로 바꾸려 합니다. 실제로 편해지는 것을 모두 고르세요."
-      en: "A team starts its 3 nodes one by one with `docker run` and wants to use Compose. Pick everything that really gets easier."
+      en: "A team starts its 3 nodes one by one with `docker run` and is switching to Compose. Select everything that actually gets easier."
     choices:
-      - text: { ko: "긴 옵션을 파일에 적어 두고 한 명령으로 모두 띄웁니다.", en: "Long options stand in a file, and one command starts them all." }
+      - text: { ko: "긴 옵션을 파일에 적어 두고 한 명령으로 모두 띄웁니다.", en: "The long options live in a file, and one command starts every node." }
         correct: true
-        why: { ko: "누가 실행해도 같은 구성이 됩니다.", en: "Whoever runs it gets the same set-up." }
-      - text: { ko: "노드끼리 이름으로 찾을 수 있는 네트워크가 생깁니다.", en: "The nodes get a network in which they find each other by name." }
+        why: { ko: "누가 실행해도 같은 구성이 됩니다.", en: "Everyone who runs it gets the same setup." }
+      - text: { ko: "노드끼리 이름으로 찾을 수 있는 네트워크가 생깁니다.", en: "The nodes get a network on which they can reach each other by name." }
         correct: true
-        why: { ko: "서비스 이름이 곧 호스트 이름입니다.", en: "The name of a service is its host name." }
-      - text: { ko: "서버 한 대가 고장 나면 다른 서버로 옮겨 줍니다.", en: "When the server fails, everything moves to another." }
-        why: { ko: "Compose는 서버 한 대 안에서만 일합니다.", en: "Compose works on one server only." }
-      - text: { ko: "Kafka의 복제 계수를 알아서 정해 줍니다.", en: "It chooses Kafka's replication factor." }
-        why: { ko: "무엇이 들었는지 모릅니다. 설정은 직접 적습니다.", en: "It does not know what it runs. You write the settings." }
-      - text: { ko: "이미지를 내려받지 않아도 됩니다.", en: "No image has to be fetched." }
-        why: { ko: "처음에는 똑같이 내려받습니다.", en: "The first time it is fetched as always." }
+        why: { ko: "서비스 이름이 곧 호스트 이름입니다.", en: "Each service name works as a hostname." }
+      - text: { ko: "서버 한 대가 고장 나면 다른 서버로 옮겨 줍니다.", en: "If the server fails, the containers move to another server." }
+        why: { ko: "Compose는 서버 한 대 안에서만 일합니다.", en: "Compose works on a single host only." }
+      - text: { ko: "Kafka의 복제 계수를 알아서 정해 줍니다.", en: "Compose chooses Kafka's replication factor for you." }
+        why: { ko: "무엇이 들었는지 모릅니다. 설정은 직접 적습니다.", en: "Compose knows nothing about what it runs. You write the settings yourself." }
+      - text: { ko: "이미지를 내려받지 않아도 됩니다.", en: "You no longer have to pull an image." }
+        why: { ko: "처음에는 똑같이 내려받습니다.", en: "The image is still pulled on the first run." }
     source: https://docs.docker.com/compose/
 
   - id: one-server-three-nodes
@@ -194,7 +194,7 @@ questions:
     objective: why-compose
     ask:
       ko: "서버 한 대에 Compose로 브로커 3개를 띄우면, 그 서버가 꺼져도 레코드를 계속 읽을 수 있습니다."
-      en: "With 3 brokers run by Compose on one server, records can still be read when that server goes down."
+      en: "If you run 3 brokers with Compose on one server, records can still be read when that server goes down."
     answer: false
     why:
       "true":
@@ -202,7 +202,7 @@ questions:
         en: "All three are on that server and go down with it. That is fine for practice; to survive a failure, use several servers."
       "false":
         ko: "브로커가 셋이어도 서버가 하나면 함께 꺼집니다. 실습용 구성입니다."
-        en: "Three brokers on one server go down together. This is a set-up for practice."
+        en: "Three brokers on one server go down together. This setup is only for practice."
     source: https://docs.docker.com/compose/
 
   - id: parts-of-the-address
@@ -227,7 +227,7 @@ questions:
         ```
     text:
       ko: "내려받는 파일의 이름은 `docker-compose-Linux-[[machine]]`이고, 저장되는 파일의 이름은 경로를 빼고 `[[saved]]`입니다. 다른 버전을 받으려면 주소에서 `[[version]]` 부분을 바꿉니다."
-      en: "The file that is fetched is called `docker-compose-Linux-[[machine]]`, and the saved file, without its folders, is called `[[saved]]`. For another version, change `[[version]]` in the address."
+      en: "The file being downloaded is named `docker-compose-Linux-[[machine]]`, and it is saved as `[[saved]]` (file name only). To get a different version, change `[[version]]` in the URL."
     blanks:
       machine:
         answers: [ x86_64 ]
@@ -237,7 +237,7 @@ questions:
         why: { ko: "`-o`의 경로에서 마지막 부분입니다.", en: "It is the last part of the path after `-o`." }
       version:
         answers: [ v2.39.4, 2.39.4 ]
-        why: { ko: "릴리스의 이름입니다.", en: "It names the release." }
+        why: { ko: "릴리스의 이름입니다.", en: "That is the release name." }
     accept:
       - { machine: x86_64, saved: docker-compose, version: v2.39.4 }
       - { machine: x86_64, saved: /usr/local/lib/docker/cli-plugins/docker-compose, version: 2.39.4 }
@@ -251,17 +251,17 @@ questions:
     objective: install-plugin
     ask:
       ko: "서버의 관리자 권한이 없는 실습생이 **자기 계정에서만** `docker compose`를 쓰려고 합니다. 플러그인을 어디에 두면 되나요?"
-      en: "A trainee without administrator's rights wants `docker compose` **for one account only**. Where does the plugin go?"
+      en: "A trainee without root access wants to use `docker compose` **in their own account only**. Where should the plugin go?"
     choices:
       - text: "`/usr/local/lib/docker/cli-plugins`"
-        why: { ko: "모든 사용자를 위한 폴더라서 관리자 권한이 필요합니다.", en: "That is for all users and takes an administrator." }
+        why: { ko: "모든 사용자를 위한 폴더라서 관리자 권한이 필요합니다.", en: "That directory is system-wide, and writing to it requires root access." }
       - text: "`~/.docker/cli-plugins`"
         correct: true
-        why: { ko: "자기 홈 폴더 아래라서 권한이 있습니다.", en: "It is below the own home folder." }
+        why: { ko: "자기 홈 폴더 아래라서 권한이 있습니다.", en: "It is in the user's home directory, so no special permissions are needed." }
       - text: "`~/.local/bin`"
-        why: { ko: "자기 계정의 명령을 두는 폴더입니다. `docker`는 플러그인을 여기서 찾지 않습니다.", en: "That folder is for one's own commands. `docker` does not look for plugins there." }
+        why: { ko: "자기 계정의 명령을 두는 폴더입니다. `docker`는 플러그인을 여기서 찾지 않습니다.", en: "That directory is for a user's own executables. `docker` does not look for plugins there." }
       - text: "`~/.local/lib/docker/cli-plugins`"
-        why: { ko: "홈 폴더에서는 `.docker` 아래만 찾습니다.", en: "In the home folder, `docker` only looks below `.docker`." }
+        why: { ko: "홈 폴더에서는 `.docker` 아래만 찾습니다.", en: "In the home directory, `docker` looks only under `.docker`." }
     source: https://docs.docker.com/compose/install/linux/
 
   - id: where-things-stand
@@ -270,18 +270,18 @@ questions:
     objective: why-compose
     ask:
       ko: "명령에 나온 이름입니다. Compose에서 무엇이라고 부르는지 연결하세요."
-      en: "These names appear in commands. Match each with what Compose calls it."
+      en: "Match each name in these commands to the kind of thing it is in Compose."
     pairs:
       - left: { ko: "`docker compose logs web`의 `web`", en: "`web` in `docker compose logs web`" }
         right: { ko: "서비스", en: "a service" }
         why:
           ko: "같은 설정으로 띄우는 컨테이너 한 종류입니다. 로그도 서비스마다 볼 수 있습니다."
-          en: "That is one kind of container, with its settings. Each has logs of its own."
+          en: "A service defines one kind of container and its settings. You can view the logs of each service separately."
       - left: { ko: "`docker compose -p lab2 up`의 `lab2`", en: "`lab2` in `docker compose -p lab2 up`" }
         right: { ko: "프로젝트", en: "a project" }
         why:
           ko: "한 파일로 함께 다루는 전부입니다. `-p`로 이름을 바꾸면 같은 파일을 따로 한 벌 더 띄울 수 있습니다."
-          en: "That is all that one file handles. With another name after `-p` the same file can be started a second time."
+          en: "A project is everything that one file manages. With a different name after `-p`, you can run a second copy from the same file."
       - left: { ko: "`docker compose stop`의 `compose`", en: "`compose` in `docker compose stop`" }
         right: { ko: "플러그인", en: "a plugin" }
         why:
@@ -298,15 +298,15 @@ questions:
     objective: install-faults
     ask:
       ko: "Compose 플러그인을 설치했어도, Docker 데몬이 꺼져 있으면 컨테이너를 띄울 수 없습니다."
-      en: "Even with the Compose plugin installed, no container starts while the Docker daemon is off."
+      en: "Even with the Compose plugin installed, you cannot start containers if the Docker daemon is not running."
     answer: true
     why:
       "true":
         ko: "Compose는 데몬에게 일을 시키는 도구입니다. 컨테이너는 데몬이 띄웁니다."
-        en: "Compose only tells the daemon what to do. It is the daemon that starts containers."
+        en: "Compose only tells the daemon what to do. The daemon starts the containers."
       "false":
         ko: "Compose는 스스로 컨테이너를 띄우지 못하고 데몬에 부탁합니다."
-        en: "Compose starts no containers itself; it asks the daemon."
+        en: "Compose does not start containers itself; it asks the daemon to."
     source: https://docs.docker.com/compose/
 
   - id: not-a-download
@@ -322,7 +322,7 @@ questions:
         ./docker-compose: line 1: Not: command not found
         ```
       en: |
-        The version in the address was wrong, yet `curl` ended without an error. Running the file gives an odd message. What shows at once what happened?
+        The download URL had the wrong version, but `curl` exited without an error. Running the file prints a strange message. What is the quickest thing to check to find out what happened?
 
         ```text
         $ docker-compose version
@@ -331,11 +331,11 @@ questions:
     choices:
       - text: { ko: "받은 파일의 크기와 첫 줄", en: "The file's size and its first line" }
         correct: true
-        why: { ko: "프로그램이 아니라 `Not Found`라는 아홉 글자가 저장되었습니다. `curl -f`를 쓰면 이런 때 오류로 끝납니다.", en: "What was saved is no program but the words `Not Found`. With `curl -f` this ends with an error." }
-      - text: { ko: "서버에 남은 메모리", en: "How much memory this server has left" }
-        why: { ko: "메모리가 모자라면 이런 메시지가 나오지 않습니다.", en: "A lack of memory looks different." }
-      - text: { ko: "Docker 데몬의 로그", en: "The log of the Docker daemon" }
-        why: { ko: "데몬까지 가지도 못했습니다.", en: "The daemon was never asked." }
+        why: { ko: "프로그램이 아니라 `Not Found`라는 아홉 글자가 저장되었습니다. `curl -f`를 쓰면 이런 때 오류로 끝납니다.", en: "The file is not a program; it just contains the words `Not Found`. With `curl -f`, the download would have failed with an error." }
+      - text: { ko: "서버에 남은 메모리", en: "The amount of free memory on the server" }
+        why: { ko: "메모리가 모자라면 이런 메시지가 나오지 않습니다.", en: "Running out of memory produces a different error." }
+      - text: { ko: "Docker 데몬의 로그", en: "The Docker daemon's log" }
+        why: { ko: "데몬까지 가지도 못했습니다.", en: "The command never reached the daemon." }
       - text: { ko: "Kafka가 쓰는 포트의 목록", en: "The ports that Kafka uses" }
         why: { ko: "포트와는 관계없습니다.", en: "This has nothing to do with ports." }
     source: https://docs.docker.com/compose/install/linux/
@@ -346,13 +346,13 @@ questions:
     objective: install-plugin
     ask:
       ko: "Docker는 있지만 플러그인 폴더는 아직 없는 서버에 Compose를 직접 설치합니다. `$dir`은 플러그인 폴더, `$url`은 내려받을 주소입니다. 명령을 실행할 순서대로 놓으세요."
-      en: "You install Compose by hand on a server that has Docker but no plugin folder yet. `$dir` is the plugin folder and `$url` the download address. Put the commands in the order in which you run them."
+      en: "You are installing Compose manually on a server that has Docker but no plugin directory yet. `$dir` is the plugin directory and `$url` is the download URL. Put the commands in the order in which you run them."
     scoring: adjacent-pairs
     items:
       - text: "`mkdir -p $dir`"
         why:
           ko: "`curl`은 저장할 폴더를 만들어 주지 않습니다."
-          en: "`curl` does not create the folder that it saves into."
+          en: "`curl` does not create the destination directory."
       - text: "`curl -fL -o $dir/docker-compose $url`"
         why:
           ko: "실행 파일을 Docker가 찾는 이름으로 저장합니다."
@@ -373,7 +373,7 @@ questions:
     objective: why-compose
     ask:
       ko: "브로커 세 대를 Compose로 실행하고 있습니다. 모니터링 도구의 컨테이너도 브로커와 **함께 시작하고 함께 정리**되게 하려면 어떻게 하나요?"
-      en: "Three brokers run under Compose. A container with a monitoring tool should be **started and removed together** with them. What do you do?"
+      en: "You run three brokers with Compose. You want a monitoring tool's container to be **started and removed together** with them. What should you do?"
     choices:
       - text:
           ko: "같은 파일에 서비스를 하나 더합니다."
@@ -381,23 +381,23 @@ questions:
         correct: true
         why:
           ko: "한 파일의 서비스는 한 프로젝트입니다. `up`과 `down`이 함께 적용되고, 같은 네트워크에서 이름으로 서로를 찾습니다."
-          en: "The services of one file form one project. `up` and `down` apply to all, and they find each other by name on a shared network."
+          en: "The services in a file form one project. `up` and `down` apply to all of them, and they reach each other by name on a shared network."
       - text:
           ko: "같은 폴더에서 `docker run`으로 실행합니다."
-          en: "Start it with `docker run` in the same folder."
+          en: "Start it with `docker run` in the same directory."
         why:
           ko: "Compose는 자기가 만들지 않은 컨테이너를 관리하지 않습니다."
           en: "Compose does not manage containers that it did not create."
       - text:
           ko: "브로커의 `ports`에 도구의 포트를 더합니다."
-          en: "Add the port of the tool to the `ports` of a broker."
+          en: "Add the tool's port to a broker's `ports`."
         why:
           ko: "포트를 연다고 컨테이너가 생기지는 않습니다."
           en: "Publishing a port does not create a container."
       - text:
           ko: "도구를 Docker의 플러그인 폴더에 넣습니다."
-          en: "Put the tool into the plugin folder of Docker."
+          en: "Put the tool in Docker's plugin directory."
         why:
           ko: "그 폴더는 `docker`에 하위 명령을 더하는 곳입니다."
-          en: "That folder adds subcommands to `docker`."
+          en: "That directory is for plugins, which add subcommands to `docker`."
     source: https://docs.docker.com/compose/intro/compose-application-model/

@@ -3,16 +3,16 @@ section: "8.2"
 objectives:
   get-the-files:
     ko: "구성 파일을 받아 내용을 확인하고 고정된 버전으로 쓸 수 있다."
-    en: "Can fetch the files of a cluster, look at what they hold, and pin their version."
+    en: "Can download a cluster's configuration files, review them and pin their version."
   read-compose:
     ko: "Compose 파일에서 노드, 포트, 볼륨을 읽을 수 있다."
-    en: "Can read nodes, ports and volumes from a Compose file."
+    en: "Can identify the nodes, ports and volumes in a Compose file."
   map-variables:
     ko: "Compose의 환경 변수를 Kafka의 설정으로 옮겨 읽을 수 있다."
-    en: "Can translate the environment variables of a Compose file into Kafka's settings."
+    en: "Can map the environment variables in a Compose file to Kafka settings."
   adapt-it:
     ko: "받은 파일을 자기 환경에 맞게 고치고 검사할 수 있다."
-    en: "Can adapt the file to one's own surroundings and check it."
+    en: "Can adapt the file to a local environment and validate it."
 questions:
   - id: read-the-ports
     kind: cloze
@@ -29,7 +29,7 @@ questions:
           volumes: [ "data-2:/var/lib/kafka/data" ]
         ```
       en: |
-        This is part of a downloaded file. Its three nodes use 9092, 9094 and 9096 in this way.
+        This is an excerpt from a downloaded file. Its three nodes publish ports 9092, 9094 and 9096 in the same way.
 
         ```yaml
         kafka-2:
@@ -39,7 +39,7 @@ questions:
         ```
     text:
       ko: "이 노드에는 [[who]] [[port]]번 포트로 접속할 수 있고, 레코드는 이 파일에서 이름이 [[volume]]인 볼륨에 저장됩니다."
-      en: "This node can be reached [[who]], on port [[port]], and its records are kept in the volume that this file calls [[volume]]."
+      en: "This node can be reached [[who]], on port [[port]], and its records are stored in the volume named [[volume]] in this file."
     blanks:
       who:
         choices:
@@ -47,13 +47,13 @@ questions:
           - { ko: "인터넷 어디서나", en: "from anywhere on the internet" }
           - { ko: "컨테이너 안에서만", en: "from inside the container only" }
         answer: { ko: "같은 컴퓨터에서만", en: "from the same computer only" }
-        why: { ko: "앞에 `127.0.0.1`이 있으면 이 컴퓨터에서 온 연결만 받습니다.", en: "With `127.0.0.1` in front only connections from this computer are taken." }
+        why: { ko: "앞에 `127.0.0.1`이 있으면 이 컴퓨터에서 온 연결만 받습니다.", en: "The `127.0.0.1` prefix means that only connections from this computer are accepted." }
       port:
         answer: "9094"
-        why: { ko: "가운데 숫자가 호스트의 포트입니다.", en: "The number in the middle is the host's port." }
+        why: { ko: "가운데 숫자가 호스트의 포트입니다.", en: "The middle number is the host port." }
       volume:
         answers: [ data-2 ]
-        why: { ko: "콜론 앞이 볼륨의 이름입니다.", en: "The volume's name stands before the colon." }
+        why: { ko: "콜론 앞이 볼륨의 이름입니다.", en: "The volume name comes before the colon." }
     accept:
       - { who: "같은 컴퓨터에서만", port: "9094", volume: data-2 }
     reject:
@@ -66,25 +66,25 @@ questions:
     objective: map-variables
     ask:
       ko: "구성 파일에 있는 환경 변수입니다. 공식 이미지가 이 값을 어디에 쓰는지 연결하세요."
-      en: "These variables stand in a cluster's file. Match each with what the official image does with its value."
+      en: "These environment variables appear in a cluster's Compose file. Match each to what the official image does with its value."
     pairs:
       - left: "`KAFKA_MIN_INSYNC_REPLICAS`"
-        right: { ko: "`server.properties`에 한 줄로 더한다", en: "It becomes a line of `server.properties`" }
+        right: { ko: "`server.properties`에 한 줄로 더한다", en: "Adds it to `server.properties` as a setting" }
         why:
           ko: "`KAFKA_`를 떼고 소문자로, 밑줄은 점으로 바꾸어 `min.insync.replicas`가 됩니다."
-          en: "Without `KAFKA_`, in small letters and with dots, it is `min.insync.replicas`."
+          en: "Drop `KAFKA_`, convert to lower case and replace underscores with dots to get `min.insync.replicas`."
       - left: "`CLUSTER_ID`"
-        right: { ko: "데이터 폴더를 포맷한다", en: "It formats the data folder with it" }
+        right: { ko: "데이터 폴더를 포맷한다", en: "Uses it to format the data directory" }
         why:
           ko: "브로커의 설정이 아닙니다. 모든 노드에서 같아야 합니다."
-          en: "It is no setting of a broker. It has to be the same on all nodes."
+          en: "It is not a broker setting. It must be the same on all nodes."
       - left: "`KAFKA_HEAP_OPTS`"
-        right: { ko: "Java를 실행할 때 넘긴다", en: "It hands it to Java at the start" }
+        right: { ko: "Java를 실행할 때 넘긴다", en: "Passes it to Java at startup" }
         why:
           ko: "`KAFKA_`로 시작하지만 설정이 아니라 JVM의 메모리 크기입니다."
-          en: "In spite of `KAFKA_` it is no setting but the memory of the JVM."
+          en: "Despite the `KAFKA_` prefix, it is not a broker setting. It sets the JVM heap size."
     extra:
-      - { ko: "토픽을 만들 때 이름으로 쓴다", en: "It names a new topic with it" }
+      - { ko: "토픽을 만들 때 이름으로 쓴다", en: "Uses it as the name of a new topic" }
     source: https://github.com/apache/kafka/blob/trunk/docker/examples/README.md
 
   - id: add-a-setting
@@ -95,24 +95,24 @@ questions:
       ko: |
         세 노드의 `environment`에 `default.replication.factor`를 3으로 정하는 줄을 넣으려 합니다. 콜론(`:`) **앞에** 쓸 이름은 무엇인가요?
       en: |
-        The `environment` of all three nodes gets a line that sets `default.replication.factor` to 3. What name stands **before** the colon (`:`)?
+        You want to add a line to the `environment` of all three nodes that sets `default.replication.factor` to 3. What name goes **before** the colon (`:`)?
     answers: [ KAFKA_DEFAULT_REPLICATION_FACTOR ]
     case: exact
     mistakes:
       - when: [ default.replication.factor ]
         why:
           ko: "환경 변수로는 전달되지 않습니다. 이미지는 `KAFKA_`로 시작하는 것만 읽습니다."
-          en: "As a variable that is not passed on: the image only reads names that begin with `KAFKA_`."
+          en: "That variable would be ignored: the image reads only names that begin with `KAFKA_`."
       - when: [ DEFAULT_REPLICATION_FACTOR ]
         why:
           ko: "앞에 `KAFKA_`가 필요합니다."
-          en: "It needs `KAFKA_` in front."
+          en: "It needs the `KAFKA_` prefix."
     accept: [ KAFKA_DEFAULT_REPLICATION_FACTOR ]
     reject: [ default.replication.factor, DEFAULT_REPLICATION_FACTOR, KAFKA_REPLICATION_FACTOR ]
     solution:
       text:
         ko: "공식 이미지는 `KAFKA_`로 시작하는 환경 변수를 설정으로 바꿉니다. 설정 이름을 대문자로 쓰고 점을 밑줄로 바꾸어 붙이면 `KAFKA_DEFAULT_REPLICATION_FACTOR`입니다."
-        en: "The official image turns environment variables that start with `KAFKA_` into settings. Append the name in capitals, with underscores for dots: `KAFKA_DEFAULT_REPLICATION_FACTOR`."
+        en: "The official image turns environment variables that start with `KAFKA_` into settings. Append the name in upper case, with underscores for dots: `KAFKA_DEFAULT_REPLICATION_FACTOR`."
     source: https://github.com/apache/kafka/blob/trunk/docker/examples/README.md
 
   - id: cluster-id-without-prefix
@@ -127,21 +127,21 @@ questions:
         CLUSTER_ID: c1VzdGVyVHdvVHdvVHdvMg
         ```
       en: |
-        All three nodes have this line. Why is the value the same?
+        All three nodes have this line. Why do they all use the same value?
 
         ```yaml
         CLUSTER_ID: c1VzdGVyVHdvVHdvVHdvMg
         ```
     choices:
-      - text: { ko: "세 노드의 데이터를 한 볼륨에 저장하려고", en: "So that all keep their data in one volume" }
-        why: { ko: "볼륨은 노드마다 따로 있습니다.", en: "Each node has a volume of its own." }
-      - text: { ko: "한 클러스터의 노드로 포맷하려고", en: "So that all are formatted for one cluster" }
+      - text: { ko: "세 노드의 데이터를 한 볼륨에 저장하려고", en: "So that they all store their data in one volume" }
+        why: { ko: "볼륨은 노드마다 따로 있습니다.", en: "Each node has its own volume." }
+      - text: { ko: "한 클러스터의 노드로 포맷하려고", en: "So that they are all formatted for the same cluster" }
         correct: true
-        why: { ko: "컨테이너가 처음 켜질 때 이 값으로 스토리지를 포맷합니다.", en: "At its first start a container formats its storage with this value." }
-      - text: { ko: "클라이언트가 로그인할 비밀번호라서", en: "It is the password for clients" }
-        why: { ko: "비밀번호가 아닙니다. 숨길 필요도 없습니다.", en: "It is no password and needs no hiding." }
-      - text: { ko: "이미지의 버전을 맞추려고", en: "So that all run the same version of the image" }
-        why: { ko: "버전은 `image:`의 태그가 정합니다.", en: "The version is the tag under `image:`." }
+        why: { ko: "컨테이너가 처음 켜질 때 이 값으로 스토리지를 포맷합니다.", en: "On first startup, each container formats its storage with this value." }
+      - text: { ko: "클라이언트가 로그인할 비밀번호라서", en: "Because it is the password that clients use" }
+        why: { ko: "비밀번호가 아닙니다. 숨길 필요도 없습니다.", en: "It is not a password and does not need to be kept secret." }
+      - text: { ko: "이미지의 버전을 맞추려고", en: "So that they all run the same image version" }
+        why: { ko: "버전은 `image:`의 태그가 정합니다.", en: "The version is set by the tag in `image:`." }
     source: https://github.com/apache/kafka/blob/trunk/docker/examples/README.md
 
   - id: latest-tag
@@ -157,21 +157,21 @@ questions:
         ports: [ "127.0.0.1:9092:9092" ]
         ```
       en: |
-        Practice files that worked last term now fail for everybody, though not a letter has changed. What looks most suspicious?
+        A lab that worked last term now fails for everyone, even though its files have not changed at all. What is the most likely cause?
 
         ```yaml
         image: apache/kafka:latest
         ports: [ "127.0.0.1:9092:9092" ]
         ```
     choices:
-      - text: { ko: "학교에서 이번 학기에 9092번 포트를 막았습니다.", en: "The school has closed port 9092 this term." }
-        why: { ko: "`127.0.0.1`로 여는 포트는 자기 컴퓨터 안에서만 쓰여 학교의 네트워크를 거치지 않습니다.", en: "A port on `127.0.0.1` is only used within the computer. The school's network never sees it." }
-      - text: { ko: "`latest`가 이제 다른 버전을 가리킵니다.", en: "`latest` is another version by now." }
+      - text: { ko: "학교에서 이번 학기에 9092번 포트를 막았습니다.", en: "The school has blocked port 9092 this term." }
+        why: { ko: "`127.0.0.1`로 여는 포트는 자기 컴퓨터 안에서만 쓰여 학교의 네트워크를 거치지 않습니다.", en: "A port on `127.0.0.1` is local to the computer. Its traffic never reaches the school's network." }
+      - text: { ko: "`latest`가 이제 다른 버전을 가리킵니다.", en: "`latest` now points to a different version." }
         correct: true
-        why: { ko: "`4.3.1`처럼 버전을 적으면 언제 받아도 같습니다.", en: "With a version such as `4.3.1` it is the same whenever it is fetched." }
+        why: { ko: "`4.3.1`처럼 버전을 적으면 언제 받아도 같습니다.", en: "If you pin a version such as `4.3.1`, you get the same one whenever you pull it." }
       - text: { ko: "학교에서 이번 학기에 컴퓨터의 IP 주소를 바꾸었습니다.", en: "The school has changed the computers' IP addresses this term." }
-        why: { ko: "`127.0.0.1`은 IP 주소가 바뀌어도 언제나 자기 컴퓨터를 가리킵니다.", en: "Whatever its address, `127.0.0.1` always means the computer itself." }
-      - text: { ko: "지난 학기 파일의 유효 기간이 지났습니다.", en: "The files of last term have expired." }
+        why: { ko: "`127.0.0.1`은 IP 주소가 바뀌어도 언제나 자기 컴퓨터를 가리킵니다.", en: "Whatever a computer's IP address is, `127.0.0.1` always refers to the computer itself." }
+      - text: { ko: "지난 학기 파일의 유효 기간이 지났습니다.", en: "Last term's files have expired." }
         why: { ko: "YAML 파일에는 유효 기간이 없습니다.", en: "A YAML file does not expire." }
     source: https://docs.docker.com/reference/compose-file/services/#image
 
@@ -189,22 +189,22 @@ questions:
         <html lang="en" data-color-mode="auto" …>
         ```
       en: |
-        The address of a file seen on GitHub was copied and fetched with `curl -o compose.yaml`. It does not run, and begins like this. What went wrong?
+        You copied the URL of a file you were viewing on GitHub and downloaded it with `curl -o compose.yaml`. Running it fails, and the file begins like this. What went wrong?
 
         ```text
         <!DOCTYPE html>
         <html lang="en" data-color-mode="auto" …>
         ```
     choices:
-      - text: { ko: "파일 대신 웹 페이지를 받았습니다.", en: "A web page was fetched, not the file." }
+      - text: { ko: "파일 대신 웹 페이지를 받았습니다.", en: "You downloaded a web page, not the file." }
         correct: true
-        why: { ko: "Raw 버튼의 주소를 써야 합니다.", en: "Take the address behind the button Raw." }
-      - text: { ko: "`curl`이 YAML을 HTML로 바꾸었습니다.", en: "`curl` has turned YAML into HTML." }
-        why: { ko: "`curl`은 내용을 바꾸지 않습니다.", en: "`curl` changes nothing." }
-      - text: { ko: "파일 이름을 `.html`로 바꾸면 실행됩니다.", en: "It will run once it is called `.html`." }
-        why: { ko: "내용이 웹 페이지라서 이름을 바꾸어도 쓸 수 없습니다.", en: "It holds a web page, whatever it is called." }
-      - text: { ko: "GitHub에 로그인하지 않아 내용이 암호화되었습니다.", en: "Without a login GitHub has encrypted it." }
-        why: { ko: "암호화된 내용이 아니라 평범한 웹 페이지입니다.", en: "This is no encrypted text but an ordinary page." }
+        why: { ko: "Raw 버튼의 주소를 써야 합니다.", en: "Use the URL from the Raw button." }
+      - text: { ko: "`curl`이 YAML을 HTML로 바꾸었습니다.", en: "`curl` converted the YAML to HTML." }
+        why: { ko: "`curl`은 내용을 바꾸지 않습니다.", en: "`curl` does not modify what it downloads." }
+      - text: { ko: "파일 이름을 `.html`로 바꾸면 실행됩니다.", en: "It will run once you rename it to `.html`." }
+        why: { ko: "내용이 웹 페이지라서 이름을 바꾸어도 쓸 수 없습니다.", en: "It contains a web page, whatever you name it." }
+      - text: { ko: "GitHub에 로그인하지 않아 내용이 암호화되었습니다.", en: "GitHub encrypted it because you were not logged in." }
+        why: { ko: "암호화된 내용이 아니라 평범한 웹 페이지입니다.", en: "This is an ordinary web page, not encrypted text." }
     source: https://docs.github.com/en/repositories/working-with-files/using-files/viewing-and-understanding-files
 
   - id: look-before-you-run
@@ -213,15 +213,15 @@ questions:
     objective: get-the-files
     ask:
       ko: "인터넷에서 받은 Compose 파일은 설정일 뿐이라서, 내용을 보지 않고 실행해도 내 컴퓨터의 파일에는 영향을 주지 못합니다."
-      en: "A Compose file from the web is only settings. Run without being looked at, it cannot touch the files of your computer."
+      en: "A Compose file from the internet is only configuration, so even if you run it without reviewing it, it cannot affect the files on your computer."
     answer: false
     why:
       "true":
         ko: "`volumes`로 내 폴더를 컨테이너에 붙여 읽고 고칠 수 있습니다. 이미지와 볼륨을 먼저 확인하세요."
-        en: "With `volumes` it can mount your folders into a container and change them. Look at images and volumes first."
+        en: "With `volumes`, it can mount your directories into a container, which can then read and modify them. Check the images and volumes first."
       "false":
         ko: "어떤 이미지를 쓰고 어느 폴더를 붙이는지 먼저 확인해야 합니다."
-        en: "See first which images it uses and which folders it mounts."
+        en: "Check which images it uses and which directories it mounts before you run it."
     source: https://docs.docker.com/reference/compose-file/services/#volumes
 
   - id: check-without-starting
@@ -230,24 +230,24 @@ questions:
     objective: adapt-it
     ask:
       ko: "고친 `compose.yaml`을 **실행하지 않고** 검사해, 변수까지 채운 최종 내용을 출력하는 명령을 쓰세요."
-      en: "Write the command that checks an edited `compose.yaml` **without starting anything** and prints it with its variables filled in."
+      en: "Write the command that validates an edited `compose.yaml` **without starting anything** and prints it with its variables resolved."
     answers: [ docker compose config, docker compose convert, sudo docker compose config ]
     pattern: "(?:\\$ )?(?:sudo )?docker compose (?:(?:-f|--file) \\S+ )?(?:config|convert)"
     mistakes:
       - when: [ docker compose up, docker compose up -d ]
         why:
           ko: "`up`은 컨테이너를 실제로 띄웁니다."
-          en: "`up` really starts the containers."
+          en: "`up` actually starts the containers."
       - when: [ docker compose ps ]
         why:
           ko: "`ps`는 이미 떠 있는 컨테이너를 보여 줍니다."
-          en: "`ps` lists containers that exist."
+          en: "`ps` lists containers that are already running."
     accept: [ docker compose config, "docker compose -f compose.yaml config" ]
     reject: [ docker compose up -d, docker compose ps, docker config ]
     solution:
       text:
         ko: "`docker compose config`는 파일을 읽어 검사하고 변수를 채운 결과를 출력할 뿐, 컨테이너를 만들지 않습니다. 들여쓰기 실수를 `up` 전에 찾을 수 있습니다."
-        en: "`docker compose config` reads and validates the file and prints it with variables filled in. It creates no containers, so it finds indentation mistakes before `up`."
+        en: "`docker compose config` reads and validates the file and prints it with variables resolved. It creates no containers, so it finds indentation mistakes before `up`."
     source: https://docs.docker.com/reference/cli/docker/compose/config/
 
   - id: port-already-used
@@ -268,7 +268,7 @@ questions:
             HOST://localhost:9092,DOCKER://kafka-1:19092
         ```
       en: |
-        Another program on your computer uses port 9092. To reach `kafka-1` **on port 29092 of the host**, what has to change? Pick everything that is needed. (Other containers use the listener `DOCKER`.)
+        Another program on your computer uses port 9092. What do you need to change to reach `kafka-1` **on host port 29092**? Select everything that is required. (Other containers use the `DOCKER` listener.)
 
         ```yaml
         ports: [ "127.0.0.1:9092:9092" ]
@@ -279,16 +279,16 @@ questions:
             HOST://localhost:9092,DOCKER://kafka-1:19092
         ```
     choices:
-      - text: { ko: "`ports`의 호스트 쪽 숫자", en: "The host's number in `ports`" }
+      - text: { ko: "`ports`의 호스트 쪽 숫자", en: "The host port in `ports`" }
         correct: true
         why: { ko: "`127.0.0.1:29092:9092`가 됩니다.", en: "It becomes `127.0.0.1:29092:9092`." }
-      - text: { ko: "알리는 주소의 `HOST` 부분", en: "The part `HOST` of the advertised address" }
+      - text: { ko: "알리는 주소의 `HOST` 부분", en: "The `HOST` entry in the advertised listeners" }
         correct: true
-        why: { ko: "클라이언트가 다시 접속할 주소도 `localhost:29092`여야 합니다.", en: "Clients connect again, and then `localhost:29092` has to be what they are told." }
-      - text: { ko: "`KAFKA_LISTENERS`의 `CONTROLLER` 부분", en: "The part `CONTROLLER` of `KAFKA_LISTENERS`" }
-        why: { ko: "노드끼리만 쓰는 포트라 그대로 둡니다.", en: "Only nodes use that port. It stays." }
-      - text: { ko: "알리는 주소의 `DOCKER` 부분", en: "The part `DOCKER` of the advertised address" }
-        why: { ko: "컨테이너끼리는 호스트의 포트를 쓰지 않습니다.", en: "Containers do not use the host's ports among themselves." }
+        why: { ko: "클라이언트가 다시 접속할 주소도 `localhost:29092`여야 합니다.", en: "Clients reconnect to the advertised address, so it must be `localhost:29092`." }
+      - text: { ko: "`KAFKA_LISTENERS`의 `CONTROLLER` 부분", en: "The `CONTROLLER` entry in `KAFKA_LISTENERS`" }
+        why: { ko: "노드끼리만 쓰는 포트라 그대로 둡니다.", en: "Only the nodes use that port, so it can stay as it is." }
+      - text: { ko: "알리는 주소의 `DOCKER` 부분", en: "The `DOCKER` entry in the advertised listeners" }
+        why: { ko: "컨테이너끼리는 호스트의 포트를 쓰지 않습니다.", en: "Traffic between containers does not use host ports." }
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_advertised.listeners
 
   - id: count-from-file
@@ -302,14 +302,15 @@ questions:
         구성 파일에 `process.roles`가 `controller`인 서비스 3개와 `broker`인 서비스 {brokers}개가 있습니다. 브로커만 호스트에 포트를 하나씩 열고, 노드마다 이름 있는 볼륨이 하나씩 따로 있습니다.
         이 파일로 띄우면 **이름 있는 볼륨**은 몇 개 생기나요?
       en: |
-        A file has 3 services whose `process.roles` is `controller` and {brokers} with `broker`. Only brokers publish a port, and every node has one named volume of its own.
-        How many **named volumes** are created when it is started?
+        A Compose file has 3 services with `process.roles` set to `controller` and {brokers} with it set to `broker`. Only the brokers publish a port, and every node has its own named volume.
+
+        How many **named volumes** are created when you start the cluster?
     answer: 3 + brokers
     mistakes:
       - when: brokers
         why:
           ko: "컨트롤러도 메타데이터를 저장할 볼륨을 씁니다."
-          en: "Controllers have volumes, too, for their metadata."
+          en: "Controllers also have volumes, to store their metadata."
     accept:
       - { given: { brokers: 4 }, text: "7개" }
     reject:
@@ -336,22 +337,22 @@ questions:
         41 |	kafka-4:
         ```
       en: |
-        A node was added, and the check reports this. What has to be fixed?
+        After you add a node, validation reports this error. What do you need to fix?
 
         ```text
         yaml: line 41: found character that cannot start any token
         41 |	kafka-4:
         ```
     choices:
-      - text: { ko: "이름에 붙임표를 쓰지 않습니다.", en: "Leave the hyphen out of the name." }
-        why: { ko: "`kafka-1`부터 붙임표를 써 왔습니다.", en: "`kafka-1` has one as well." }
-      - text: { ko: "줄 앞의 탭을 빈칸으로 바꿉니다.", en: "Use spaces in place of the tab." }
+      - text: { ko: "이름에서 하이픈을 뺍니다.", en: "Remove the hyphen from the name." }
+        why: { ko: "`kafka-1`에도 하이픈이 있지만 문제가 없습니다.", en: "`kafka-1` also has a hyphen and works." }
+      - text: { ko: "줄 앞의 탭을 빈칸으로 바꿉니다.", en: "Replace the tab with spaces." }
         correct: true
-        why: { ko: "YAML은 들여쓰기에 탭을 허용하지 않습니다.", en: "YAML allows no tabs for indentation." }
-      - text: { ko: "노드는 세 개까지만 넣을 수 있으므로 지웁니다.", en: "Remove it: there may be three nodes at most." }
+        why: { ko: "YAML은 들여쓰기에 탭을 허용하지 않습니다.", en: "YAML does not allow tabs for indentation." }
+      - text: { ko: "노드는 세 개까지만 넣을 수 있으므로 지웁니다.", en: "Remove the node: three is the maximum." }
         why: { ko: "서비스의 수에는 그런 제한이 없습니다.", en: "There is no such limit." }
-      - text: { ko: "이름 뒤에 버전을 적습니다.", en: "Write a version behind the name." }
-        why: { ko: "버전은 `image`에 적습니다.", en: "Versions belong under `image`." }
+      - text: { ko: "이름 뒤에 버전을 적습니다.", en: "Add a version after the name." }
+        why: { ko: "버전은 `image`에 적습니다.", en: "The version goes in `image`." }
     source: https://yaml.org/spec/1.2.2/#61-indentation-spaces
 
   - id: same-network-names
@@ -360,15 +361,15 @@ questions:
     objective: read-compose
     ask:
       ko: "같은 Compose 파일의 컨테이너끼리는 `kafka-2:19092`처럼 서비스 이름으로 접속할 수 있습니다."
-      en: "Containers of one Compose file can reach each other by the name of the service, as in `kafka-2:19092`."
+      en: "Containers defined in the same Compose file can reach each other by service name, as in `kafka-2:19092`."
     answer: true
     why:
       "true":
         ko: "Compose가 만든 네트워크가 서비스 이름을 주소로 바꾸어 줍니다. 호스트에서는 이 이름이 통하지 않습니다."
-        en: "The network that Compose makes turns the names into addresses. On the host these names do not work."
+        en: "The network that Compose creates resolves service names to addresses. These names do not resolve on the host."
       "false":
         ko: "Compose는 프로젝트마다 네트워크를 만들고, 그 안에서는 서비스 이름이 호스트 이름이 됩니다."
-        en: "Compose makes a network for each project, in which a service's name is its host name."
+        en: "Compose creates a network for each project, and on that network each service name is a hostname."
     source: https://docs.docker.com/compose/how-tos/networking/
 
   - id: a-mount-to-distrust
@@ -388,7 +389,7 @@ questions:
             - "/home:/backup"
         ```
       en: |
-        You read a practice file from the internet before you run it. Which part puts **the files on your computer** at risk?
+        You are reviewing a practice file from the internet before running it. Which part puts **the files on your computer** at risk?
 
         ```yaml
         kafka-1:
@@ -403,11 +404,11 @@ questions:
         correct: true
         why:
           ko: "`/`로 시작하는 왼쪽은 호스트의 폴더입니다. 모든 사용자의 홈 폴더가 컨테이너에 연결되는데, Kafka에는 필요 없는 일입니다."
-          en: "A left side that starts with `/` is a folder of the host. This mounts every home folder into the container, which Kafka has no need for."
+          en: "If the left side starts with `/`, it is a host directory. This mounts every user's home directory into the container, which Kafka does not need."
       - text: "`data-1:/var/lib/kafka/data`"
         why:
           ko: "Docker가 따로 관리하는 이름 있는 볼륨입니다."
-          en: "That is a named volume, which Docker keeps apart from your files."
+          en: "That is a named volume, which Docker manages separately from your files."
       - text: "`127.0.0.1:9092:9092`"
         why:
           ko: "이 컴퓨터에서만 접속할 수 있게 포트를 엽니다."
@@ -415,5 +416,5 @@ questions:
       - text: "`apache/kafka:4.3.1`"
         why:
           ko: "버전을 고정한 공식 이미지입니다."
-          en: "That is the official image, with a fixed version."
+          en: "That is the official image, pinned to a specific version."
     source: https://docs.docker.com/engine/storage/bind-mounts/

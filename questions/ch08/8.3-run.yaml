@@ -3,41 +3,41 @@ section: "8.3"
 objectives:
   start-and-watch:
     ko: "세 노드를 한 번에 띄우고 준비되었는지 확인할 수 있다."
-    en: "Can start three nodes at once and see when they are ready."
+    en: "Can start three nodes at once and check that they are ready."
   read-logs:
     ko: "노드가 시작하지 않을 때 로그에서 까닭을 찾을 수 있다."
-    en: "Can find in the logs why a node does not start."
+    en: "Can use the logs to find out why a node does not start."
   stop-one-node:
     ko: "노드 하나를 멈췄을 때 클러스터에 일어나는 일을 설명할 수 있다."
     en: "Can explain what happens to the cluster when one node is stopped."
   right-address:
     ko: "호스트와 컨테이너에서 각각 맞는 주소로 접속할 수 있다."
-    en: "Can connect with the right address from the host and from a container."
+    en: "Can choose the right address for connecting from the host and from a container."
 questions:
   - id: up-in-background
     kind: short-text
     level: recall
     objective: start-and-watch
     ask:
-      ko: "`compose.yaml`이 있는 폴더에서, 세 노드를 모두 **뒤에서** 띄우고 터미널을 바로 돌려받는 명령을 쓰세요."
-      en: "In the folder of `compose.yaml`, write the command that starts all three nodes **in the background** and gives the terminal back."
+      ko: "`compose.yaml`이 있는 폴더에서, 세 노드를 모두 **백그라운드에서** 띄우고 터미널을 바로 돌려받는 명령을 쓰세요."
+      en: "You are in the directory that contains `compose.yaml`. Write the command that starts all three nodes **in the background** and returns you to the prompt."
     answers: [ docker compose up -d, docker compose up --detach, sudo docker compose up -d, docker compose up -d --wait, docker compose up --wait ]
     pattern: "(?:\\$ )?(?:sudo )?docker compose (?:(?:-f|--file) \\S+ )?up(?: --[a-z-]+)* (?:-d|--detach|--wait)(?: --[a-z-]+)*(?: kafka-1 kafka-2 kafka-3)?"
     mistakes:
       - when: [ docker compose up ]
         why:
           ko: "`-d`가 없으면 로그가 계속 나오고, `Ctrl+C`를 누르면 노드도 멈춥니다."
-          en: "Without `-d` the logs go on, and `Ctrl+C` stops the nodes."
+          en: "Without `-d`, the logs keep streaming to the terminal, and `Ctrl+C` stops the nodes."
       - when: [ docker-compose up -d ]
         why:
-          ko: "붙임표가 있는 것은 옛 v1입니다. 플러그인은 띄어 씁니다."
-          en: "With a hyphen it is the old v1. The plugin takes a space."
+          ko: "하이픈이 있는 것은 옛 v1입니다. 플러그인은 띄어 씁니다."
+          en: "The hyphenated command is the old v1. The plugin is invoked with a space."
     accept: [ docker compose up -d, docker compose up --detach, "docker compose -f compose.yaml up -d" ]
     reject: [ docker compose up, docker compose start -d, docker run -d ]
     solution:
       text:
         ko: "`docker compose up`은 파일의 모든 서비스를 만들고 시작합니다. `-d`(`--detach`)를 붙이면 로그를 따라가지 않고 터미널을 돌려줍니다."
-        en: "`docker compose up` creates and starts all services of the file. With `-d` (`--detach`) it returns the terminal instead of following the logs."
+        en: "`docker compose up` creates and starts all the services in the file. With `-d` (`--detach`), it returns to the prompt instead of following the logs."
     source: https://docs.docker.com/reference/cli/docker/compose/up/
 
   - id: started-is-not-ready
@@ -55,7 +55,7 @@ questions:
         kafka-3   Up 2 seconds (health: starting)
         ```
       en: |
-        A script starts the nodes and creates a topic right away, which fails now and then. Run again, it works. What is the best remedy?
+        A script starts the nodes and immediately creates a topic. This occasionally fails, but works on a second run. What is the best fix?
 
         ```text
         NAME      STATUS
@@ -64,15 +64,15 @@ questions:
         kafka-3   Up 2 seconds (health: starting)
         ```
     choices:
-      - text: { ko: "토픽을 만드는 명령을 두 번 적어 둡니다.", en: "Write the command for the topic twice." }
-        why: { ko: "느린 컴퓨터에서는 두 번도 모자랄 수 있습니다.", en: "On a slow computer even twice may be too soon." }
+      - text: { ko: "토픽을 만드는 명령을 두 번 적어 둡니다.", en: "Run the topic creation command twice." }
+        why: { ko: "느린 컴퓨터에서는 두 번도 모자랄 수 있습니다.", en: "On a slow machine, even the second attempt may be too early." }
       - text: { ko: "노드를 띄울 때 `--wait`를 붙입니다.", en: "Start the nodes with `--wait`." }
         correct: true
-        why: { ko: "상태 검사를 통과해야 다음 줄로 넘어갑니다.", en: "The next line only runs once their health checks pass." }
+        why: { ko: "상태 검사를 통과해야 다음 줄로 넘어갑니다.", en: "The script then continues only after the health checks pass." }
       - text: { ko: "노드를 하나로 줄여 더 빨리 뜨게 합니다.", en: "Use a single node, which starts sooner." }
-        why: { ko: "조금 빨라질 뿐 같은 문제가 남습니다.", en: "That is a little quicker, with the same trouble." }
+        why: { ko: "조금 빨라질 뿐 같은 문제가 남습니다.", en: "That is slightly faster, but the problem remains." }
       - text: { ko: "토픽을 먼저 만든 다음 노드를 띄웁니다.", en: "Create the topic before the nodes start." }
-        why: { ko: "브로커가 없으면 토픽을 만들 수 없습니다.", en: "Without a broker there is nowhere to create it." }
+        why: { ko: "브로커가 없으면 토픽을 만들 수 없습니다.", en: "You cannot create a topic without a running broker." }
     source: https://docs.docker.com/reference/cli/docker/compose/up/
 
   - id: exited-with-reason
@@ -88,7 +88,7 @@ questions:
         kafka-3 | java.lang.RuntimeException: Stored node id 2 doesn't match previous node id 3 in /var/lib/kafka/data/meta.properties.
         ```
       en: |
-        Of three nodes only `kafka-3` exits right away. Going by its log, what has to be fixed?
+        Of the three nodes, only `kafka-3` exits immediately. Based on its log, what do you need to fix?
 
         ```text
         $ docker compose logs kafka-3 | grep "node id"
@@ -96,14 +96,14 @@ questions:
         ```
     choices:
       - text: { ko: "`kafka-3`의 `ports`", en: "The `ports` of `kafka-3`" }
-        why: { ko: "포트가 겹쳤다면 `port is already allocated`가 나옵니다.", en: "A clash of ports says `port is already allocated`." }
+        why: { ko: "포트가 겹쳤다면 `port is already allocated`가 나옵니다.", en: "A port conflict produces `port is already allocated`." }
       - text: { ko: "`kafka-3`의 `volumes`", en: "The `volumes` of `kafka-3`" }
         correct: true
-        why: { ko: "2번 노드의 볼륨을 붙였습니다. 복사해 붙이다가 `data-2`를 그대로 둔 것입니다.", en: "It has the volume of node 2: `data-2` was left in when the text was copied." }
+        why: { ko: "2번 노드의 볼륨을 붙였습니다. 복사해 붙이다가 `data-2`를 그대로 둔 것입니다.", en: "It mounts node 2's volume: `data-2` was left unchanged after a copy and paste." }
       - text: { ko: "`kafka-3`의 `image`", en: "The `image` of `kafka-3`" }
-        why: { ko: "같은 이미지를 쓰는 다른 노드는 잘 떴습니다.", en: "The others start well from the same image." }
+        why: { ko: "같은 이미지를 쓰는 다른 노드는 잘 떴습니다.", en: "The other nodes start normally from the same image." }
       - text: { ko: "`kafka-1`의 `CLUSTER_ID`", en: "The `CLUSTER_ID` of `kafka-1`" }
-        why: { ko: "클러스터 ID가 달랐다면 다른 메시지가 나옵니다.", en: "A different cluster id gives another message." }
+        why: { ko: "클러스터 ID가 달랐다면 다른 메시지가 나옵니다.", en: "A mismatched cluster ID produces a different error." }
     source: https://docs.docker.com/reference/cli/docker/compose/logs/
 
   - id: killed-by-memory
@@ -121,7 +121,7 @@ questions:
         kafka-3   Exited (137) 4 seconds ago
         ```
       en: |
-        Three nodes were started on a server with 1 GB of memory, and two went down one after the other. Their logs break off without an error or a word about shutting down. What does this tell you?
+        Three nodes were started on a server with 1 GB of memory, and two went down one after the other. Their logs end abruptly, with no error or shutdown message. What does this tell you?
 
         ```text
         NAME      STATUS
@@ -130,15 +130,15 @@ questions:
         kafka-3   Exited (137) 4 seconds ago
         ```
     choices:
-      - text: { ko: "메모리가 모자라 운영 체제가 강제로 끝냈습니다.", en: "Memory ran out, and the system killed them." }
+      - text: { ko: "메모리가 모자라 운영 체제가 강제로 끝냈습니다.", en: "Memory ran out, and the OS killed them." }
         correct: true
-        why: { ko: "137은 강제 종료(SIGKILL)입니다. 브로커마다 힙이 기본 1 GB라 세 개는 들어가지 않습니다.", en: "137 is a SIGKILL. Each broker has a heap of 1 GB by default, and three do not fit." }
-      - text: { ko: "누군가 `docker compose stop`으로 멈췄습니다.", en: "Somebody ran `docker compose stop`." }
-        why: { ko: "그랬다면 종료 과정이 로그에 남습니다. 이때 137이 나오는 것은 제시간에 끝나지 못했을 때뿐입니다.", en: "The logs would tell of the shutdown. A stop ends with 137 only where it takes too long." }
-      - text: { ko: "Kafka가 137번 포트를 쓰지 못했습니다.", en: "Kafka could not use port 137." }
-        why: { ko: "137은 포트가 아니라 종료 코드입니다.", en: "137 is no port but an exit code." }
+        why: { ko: "137은 강제 종료(SIGKILL)입니다. 브로커마다 힙이 기본 1 GB라 세 개는 들어가지 않습니다.", en: "137 means SIGKILL. Each broker has a 1 GB heap by default, so three do not fit." }
+      - text: { ko: "누군가 `docker compose stop`으로 멈췄습니다.", en: "Someone stopped them with `docker compose stop`." }
+        why: { ko: "그랬다면 종료 과정이 로그에 남습니다. 이때 137이 나오는 것은 제시간에 끝나지 못했을 때뿐입니다.", en: "The logs would show the shutdown. A stop results in 137 only if it times out." }
+      - text: { ko: "Kafka가 137번 포트를 쓰지 못했습니다.", en: "Kafka could not bind to port 137." }
+        why: { ko: "137은 포트가 아니라 종료 코드입니다.", en: "137 is an exit code, not a port." }
       - text: { ko: "노드가 할 일을 모두 마쳤습니다.", en: "The nodes had finished their work." }
-        why: { ko: "브로커는 스스로 끝나지 않습니다.", en: "A broker does not end by itself." }
+        why: { ko: "브로커는 스스로 끝나지 않습니다.", en: "A broker runs until it is stopped." }
     source: https://docs.docker.com/engine/containers/resource_constraints/
 
   - id: follow-one-log
@@ -147,18 +147,18 @@ questions:
     objective: read-logs
     ask:
       ko: "`kafka-2`의 로그만 **계속 이어서** 보는 명령을 쓰세요."
-      en: "Write the command that shows only the log of `kafka-2` and **keeps following it**."
+      en: "Write the command that shows the logs of `kafka-2` only and **follows them** as new lines arrive."
     answers: [ docker compose logs -f kafka-2, docker compose logs --follow kafka-2, docker logs -f kafka-2, docker compose logs kafka-2 -f ]
     pattern: "(?:\\$ )?(?:sudo )?docker (?:compose |container )?logs(?: --?[a-z]+(?:[= ][0-9]+)?)* (?:-f|--follow)(?: --?[a-z]+(?:[= ][0-9]+)?)* kafka-2"
     mistakes:
       - when: [ docker compose logs kafka-2 ]
         why:
           ko: "지금까지의 로그만 보여 주고 끝납니다. `-f`를 붙이세요."
-          en: "That prints what there is and ends. Add `-f`."
+          en: "That prints the logs so far and exits. Add `-f`."
       - when: [ docker compose logs -f ]
         why:
           ko: "세 노드의 로그가 섞여 나옵니다."
-          en: "That mixes the logs of all three."
+          en: "That interleaves the logs of all three nodes."
     accept: [ docker compose logs -f kafka-2, docker logs -f kafka-2, "docker compose logs -f --tail 50 kafka-2" ]
     reject: [ docker compose logs kafka-2, docker compose logs -f, tail -f kafka-2 ]
     solution:
@@ -175,24 +175,24 @@ questions:
       ko: |
         세 노드가 모두 `broker,controller`이고, 토픽의 복제 계수는 3입니다. 활성 컨트롤러인 `kafka-2`를 멈췄습니다.
       en: |
-        All three nodes are `broker,controller`, and topics have replication factor 3. `kafka-2`, the active controller, is stopped.
+        All three nodes run as `broker,controller`, and topics have a replication factor of 3. You stop `kafka-2`, the active controller.
     text:
       ko: "남은 컨트롤러 [[left]]대가 새 활성 컨트롤러를 뽑습니다. `kafka-2`가 리더였던 파티션은 [[partitions]], 각 파티션의 ISR은 [[isr]]개가 됩니다."
-      en: "The [[left]] controllers that are left elect a new active one. Partitions that `kafka-2` led [[partitions]], and each partition has [[isr]] replicas in its ISR."
+      en: "The remaining [[left]] controllers elect a new active controller. The partitions that `kafka-2` led [[partitions]], and each partition has [[isr]] replicas in its ISR."
     blanks:
       left:
         answer: "2"
-        why: { ko: "3대 가운데 2대면 과반수입니다.", en: "Two of three are a majority." }
+        why: { ko: "3대 가운데 2대면 과반수입니다.", en: "Two out of three is a majority." }
       partitions:
         choices:
           - { ko: "다른 노드가 이어받고", en: "are taken over by other nodes" }
-          - { ko: "돌아올 때까지 멈추고", en: "stand still until it is back" }
+          - { ko: "돌아올 때까지 멈추고", en: "are unavailable until it is back" }
           - { ko: "새 토픽으로 옮겨지고", en: "move to a new topic" }
         answer: { ko: "다른 노드가 이어받고", en: "are taken over by other nodes" }
-        why: { ko: "복제본을 가진 노드가 리더가 됩니다.", en: "A node with a replica becomes the leader." }
+        why: { ko: "복제본을 가진 노드가 리더가 됩니다.", en: "Another node that holds a replica becomes the leader." }
       isr:
         answer: "2"
-        why: { ko: "멈춘 노드의 복제본이 빠집니다.", en: "The replica of the stopped node drops out." }
+        why: { ko: "멈춘 노드의 복제본이 빠집니다.", en: "The stopped node's replica drops out of the ISR." }
     accept:
       - { left: "2", partitions: "다른 노드가 이어받고", isr: "2" }
     reject:
@@ -205,15 +205,15 @@ questions:
     objective: stop-one-node
     ask:
       ko: "내부 토픽까지 모든 토픽의 복제 계수가 3인 클러스터에서 컨슈머가 레코드를 읽고 있습니다. 이 컨슈머의 `bootstrap.servers`에는 `localhost:9092`(kafka-1)만 적혀 있습니다. 이때 `kafka-1`을 멈추면, 다른 두 노드가 살아 있어도 컨슈머는 읽기를 이어 갈 수 없습니다."
-      en: "A consumer is reading from a cluster whose topics, internal ones included, all have replication factor 3. The consumer's `bootstrap.servers` names only `localhost:9092` (kafka-1). When `kafka-1` stops now, the consumer cannot go on reading, although the other two nodes are up."
+      en: "A consumer is reading from a cluster in which every topic, including the internal ones, has a replication factor of 3. Its `bootstrap.servers` lists only `localhost:9092` (kafka-1). If `kafka-1` now stops, the consumer cannot continue reading, even though the other two nodes are up."
     answer: false
     why:
       "true":
         ko: "이미 다른 노드의 주소를 알고 있어 이어 갑니다. 이때 새로 시작하는 클라이언트만 접속하지 못합니다."
-        en: "It knows the other nodes' addresses by now and goes on. Only a client that starts now finds nobody."
+        en: "The consumer already knows the other nodes' addresses and carries on. Only a newly started client would fail to connect."
       "false":
         ko: "그 목록은 첫 접속에만 쓰입니다. 돌고 있던 컨슈머는 다른 리더에게서 계속 읽습니다."
-        en: "The list is for the first contact. A consumer that runs goes on with the new leaders."
+        en: "The list is used only for the initial connection. A running consumer continues reading from the new leaders."
     source: https://kafka.apache.org/43/configuration/consumer-configs/#consumerconfigs_bootstrap.servers
 
   - id: from-inside-or-outside
@@ -231,7 +231,7 @@ questions:
           HOST://localhost:9092,DOCKER://kafka-1:19092
         ```
       en: |
-        These settings define the listeners of `kafka-1`. Match each place with the address to use there.
+        These settings define the listeners of `kafka-1`. Match each caller to the address it should use.
 
         ```yaml
         KAFKA_LISTENERS:
@@ -240,15 +240,15 @@ questions:
           HOST://localhost:9092,DOCKER://kafka-1:19092
         ```
     pairs:
-      - left: { ko: "컴퓨터의 터미널에서 실행한 프로듀서", en: "a producer in the computer's own terminal" }
+      - left: { ko: "컴퓨터의 터미널에서 실행한 프로듀서", en: "a producer run in a terminal on the host" }
         right: "`localhost:9092`"
-        why: { ko: "호스트에서는 서비스 이름을 찾지 못합니다.", en: "The host does not know the names of services." }
-      - left: { ko: "같은 Compose 파일의 웹 앱 컨테이너", en: "a web app's container of the same Compose file" }
+        why: { ko: "호스트에서는 서비스 이름을 찾지 못합니다.", en: "Service names do not resolve on the host." }
+      - left: { ko: "같은 Compose 파일의 웹 앱 컨테이너", en: "a web app container in the same Compose file" }
         right: "`kafka-1:19092`"
-        why: { ko: "컨테이너에서 `localhost`는 그 컨테이너 자신입니다.", en: "In a container `localhost` is the container itself." }
-      - left: { ko: "다른 노드의 컨트롤러", en: "the controller of another node" }
+        why: { ko: "컨테이너에서 `localhost`는 그 컨테이너 자신입니다.", en: "Inside a container, `localhost` is the container itself." }
+      - left: { ko: "다른 노드의 컨트롤러", en: "the controller on another node" }
         right: "`kafka-1:9093`"
-        why: { ko: "`CONTROLLER` 리스너의 포트입니다. 클라이언트는 쓰지 않습니다.", en: "That is the port of the listener `CONTROLLER`, which clients do not use." }
+        why: { ko: "`CONTROLLER` 리스너의 포트입니다. 클라이언트는 쓰지 않습니다.", en: "That is the port of the `CONTROLLER` listener, which clients do not use." }
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_advertised.listeners
 
   - id: localhost-in-a-container
@@ -263,21 +263,21 @@ questions:
         notifier | WARN Connection to node -1 (localhost/127.0.0.1:9092) could not be established.
         ```
       en: |
-        A notification service was added to the same Compose file as a container, and says this. Which value has to change?
+        You added a notification service to the same Compose file, and its container logs this warning. Which value do you need to change?
 
         ```text
         notifier | WARN Connection to node -1 (localhost/127.0.0.1:9092) could not be established.
         ```
     choices:
-      - text: { ko: "알림 서비스가 접속하는 브로커의 주소", en: "The broker's address in the service's settings" }
+      - text: { ko: "알림 서비스가 접속하는 브로커의 주소", en: "The broker address that the service uses" }
         correct: true
-        why: { ko: "컨테이너 안의 `localhost`에는 브로커가 없습니다. 서비스 이름과 컨테이너용 포트를 씁니다.", en: "There is no broker on the container's own `localhost`. Use the service's name and the port for containers." }
-      - text: { ko: "모든 브로커의 `KAFKA_NODE_ID`", en: "`KAFKA_NODE_ID` of all brokers" }
-        why: { ko: "노드 번호는 주소와 관계없습니다.", en: "Numbers of nodes have nothing to do with addresses." }
-      - text: { ko: "호스트의 방화벽에서 여는 포트의 번호", en: "The ports that the host's firewall lets through" }
-        why: { ko: "컨테이너끼리는 호스트의 방화벽을 거치지 않습니다.", en: "Containers do not pass the host's firewall among themselves." }
-      - text: { ko: "토픽의 파티션 수", en: "The topic's number of partitions" }
-        why: { ko: "접속도 하지 못했습니다.", en: "It has not even connected." }
+        why: { ko: "컨테이너 안의 `localhost`에는 브로커가 없습니다. 서비스 이름과 컨테이너용 포트를 씁니다.", en: "There is no broker on the container's own `localhost`. Use the broker's service name and the port intended for containers." }
+      - text: { ko: "모든 브로커의 `KAFKA_NODE_ID`", en: "`KAFKA_NODE_ID` on all the brokers" }
+        why: { ko: "노드 번호는 주소와 관계없습니다.", en: "Node IDs have nothing to do with addresses." }
+      - text: { ko: "호스트의 방화벽에서 여는 포트의 번호", en: "The ports allowed by the host's firewall" }
+        why: { ko: "컨테이너끼리는 호스트의 방화벽을 거치지 않습니다.", en: "Traffic between containers does not go through the host's firewall." }
+      - text: { ko: "토픽의 파티션 수", en: "The topic's partition count" }
+        why: { ko: "접속도 하지 못했습니다.", en: "The client has not even connected yet." }
     source: https://docs.docker.com/compose/how-tos/networking/
 
   - id: all-three-in-sight
@@ -286,7 +286,7 @@ questions:
     objective: start-and-watch
     ask:
       ko: "호스트에서 `localhost:9092`에 물어, 컨트롤러 세 대가 **서로 얼마나 따라왔는지** 표로 보는 명령을 쓰세요."
-      en: "From the host, write the command that asks `localhost:9092` for a table of **how far each** of the three controllers has come."
+      en: "Write the command, run on the host against `localhost:9092`, that prints a table showing **how far each** of the three controllers has caught up."
     answers:
       - kafka-metadata-quorum.sh --bootstrap-server localhost:9092 describe --replication
     optional: [ --human-readable, --command-config ]
@@ -294,7 +294,7 @@ questions:
       - when: { has: [ --status ] }
         why:
           ko: "`--status`는 요약만 보여 줍니다. 노드마다의 랙은 나오지 않습니다."
-          en: "`--status` is a summary without the lag of each node."
+          en: "`--status` prints a summary, without the lag of each node."
     accept:
       - kafka-metadata-quorum.sh --bootstrap-server localhost:9092 describe --replication --human-readable
     reject:
@@ -302,7 +302,7 @@ questions:
     solution:
       text:
         ko: "`kafka-metadata-quorum.sh`의 `describe`에 `--replication`을 붙이면 노드마다 `LogEndOffset`과 `Lag`이 한 줄씩 나옵니다. `--status`는 쿼럼 전체의 요약입니다."
-        en: "`describe --replication` of `kafka-metadata-quorum.sh` prints one line for each node, with its `LogEndOffset` and `Lag`. `--status` would summarize the whole quorum."
+        en: "With `describe --replication`, `kafka-metadata-quorum.sh` prints one line for each node, with its `LogEndOffset` and `Lag`. `--status` would summarise the whole quorum."
     source: https://kafka.apache.org/43/operations/kraft/#debugging
 
   - id: second-up
@@ -311,15 +311,15 @@ questions:
     objective: start-and-watch
     ask:
       ko: "세 노드가 잘 돌고 있고 파일이 바뀌지 않았다면, 띄우는 명령을 한 번 더 실행해도 노드는 다시 시작되지 않습니다."
-      en: "While three nodes run well and the file has not changed, running the command that started them once more does not restart them."
+      en: "If three nodes are running normally and the file has not changed, rerunning the command that started them does not restart them."
     answer: true
     why:
       "true":
         ko: "Compose는 파일과 지금 상태를 비교해 달라진 서비스만 다시 만듭니다."
-        en: "Compose compares the file with what there is and only recreates services that have changed."
+        en: "Compose compares the file with the current state and recreates only the services that have changed."
       "false":
         ko: "바뀐 것이 없으면 `Running`이라고만 알려 줍니다. 마음 놓고 되풀이할 수 있습니다."
-        en: "With nothing changed it only says `Running`. It is safe to repeat."
+        en: "If nothing has changed, it just reports `Running`. The command is safe to repeat."
     source: https://docs.docker.com/reference/cli/docker/compose/up/
 
   - id: bring-one-back
@@ -329,28 +329,28 @@ questions:
     retired: true
     ask:
       ko: "세 노드가 모두 브로커이면서 컨트롤러입니다. 토픽 `stock`은 파티션이 6개, 복제 계수가 3, `min.insync.replicas`가 2입니다. 멈춘 `kafka-3`을 다시 켜기 전에 몇 가지를 세어 봅니다. 수가 **작은** 것부터 놓으세요."
-      en: "All three nodes are both broker and controller. Topic `stock` has 6 partitions, replication factor 3 and `min.insync.replicas=2`. `kafka-3` is stopped, and before you bring it back you count a few things. Put them in order, the **smallest** number first."
+      en: "All three nodes act as both broker and controller. The `stock` topic has 6 partitions, a replication factor of 3 and `min.insync.replicas=2`. `kafka-3` is stopped. Before you restart it, you count each of the following. Order them by count, **smallest** first."
     items:
-      - text: { ko: "더 멈출 수 있는 노드 (새 토픽은 계속 만들 수 있어야 합니다)", en: "Other nodes that you may stop (creating topics must still work)" }
+      - text: { ko: "더 멈출 수 있는 노드 (새 토픽은 계속 만들 수 있어야 합니다)", en: "Additional nodes you can stop and still create topics" }
         why:
           ko: "0대입니다. 컨트롤러 세 대의 과반수는 두 대이고, 지금 꼭 두 대가 남았습니다."
-          en: "There are 0. Two is the majority of three controllers, and two is what is left."
+          en: "The count is 0. A majority of three controllers is two, and exactly two are left."
       - text: { ko: "활성 컨트롤러", en: "Active controllers" }
         why:
           ko: "1대입니다. `kafka-3`이 활성 컨트롤러였더라도 남은 두 대가 새로 뽑습니다."
-          en: "There is 1. Had it been `kafka-3`, the other two would have elected a new one."
+          en: "The count is 1. If it had been `kafka-3`, the other two would have elected a new one."
       - text: { ko: "파티션마다 `Isr`에 적힌 노드", en: "Nodes that `Isr` lists for each partition" }
         why:
           ko: "2대입니다. 멈춘 노드는 ISR에서 빠집니다."
-          en: "There are 2. A node that is stopped leaves the ISR."
+          en: "The count is 2. A stopped node drops out of the ISR."
       - text: { ko: "파티션마다 `Replicas`에 적힌 노드", en: "Nodes that `Replicas` lists for each partition" }
         why:
           ko: "3대입니다. 멈춘 노드도 복제본을 맡은 노드로 남아 있다가, 켜지면 따라잡습니다."
-          en: "There are 3. A node that is stopped keeps its replicas and catches up once it is back."
-      - text: { ko: "`acks=all`로 쓸 수 있는 파티션", en: "Partitions that take writes with `acks=all`" }
+          en: "The count is 3. A stopped node keeps its replica assignments and catches up when it comes back."
+      - text: { ko: "`acks=all`로 쓸 수 있는 파티션", en: "Partitions that accept writes with `acks=all`" }
         why:
           ko: "6개 모두입니다. `kafka-3`이 리더였던 파티션은 다른 노드가 이어받았고, 두 벌이면 쓰기에 충분합니다."
-          en: "There are 6, which is all of them. Other nodes lead what `kafka-3` led, and two replicas are enough for a write."
+          en: "The count is 6: all of them. Other nodes have taken over the partitions that `kafka-3` led, and two replicas are enough for a write."
     source: https://kafka.apache.org/43/design/design/#replication
 
   - id: stop-and-return
@@ -359,7 +359,7 @@ questions:
     objective: stop-one-node
     ask:
       ko: "세 노드 중 `kafka-3`을 `docker compose stop`으로 멈췄다가, 레코드가 더 들어온 뒤에 다시 시작합니다. `kafka-3`이 선호 리더인 파티션에서 일어나는 일을 순서대로 놓으세요."
-      en: "Of three nodes you stop `kafka-3` with `docker compose stop`, and start it again after more records have arrived. Put in order what happens to a partition whose preferred leader is `kafka-3`."
+      en: "In a three-node cluster, you stop `kafka-3` with `docker compose stop` and start it again after more records have arrived. For a partition whose preferred leader is `kafka-3`, put these events in order."
     scoring: adjacent-pairs
     items:
       - text:
@@ -367,10 +367,10 @@ questions:
           en: "Another node takes over as the leader."
         why:
           ko: "정상 종료하는 브로커는 리더를 먼저 넘깁니다."
-          en: "A broker that shuts down cleanly hands over its leaderships first."
+          en: "A broker that shuts down cleanly hands over leadership of its partitions first."
       - text:
           ko: "`kafka-3`이 빠진 레코드를 복사하기 시작합니다."
-          en: "`kafka-3` starts to copy the records that it missed."
+          en: "`kafka-3` starts replicating the records it missed."
         why:
           ko: "돌아온 노드는 팔로워로 시작합니다."
           en: "A node that returns starts as a follower."
@@ -379,11 +379,11 @@ questions:
           en: "`kafka-3` rejoins the ISR."
         why:
           ko: "리더를 따라잡아야 ISR에 들어갑니다."
-          en: "It must have caught up with the leader to join the ISR."
+          en: "It must catch up with the leader before it can rejoin the ISR."
       - text:
           ko: "`kafka-3`이 다시 리더가 됩니다."
           en: "`kafka-3` becomes the leader again."
         why:
           ko: "선호 리더도 ISR에 있어야 뽑힙니다."
-          en: "Even the preferred leader is elected only from the ISR."
+          en: "Even the preferred leader must be in the ISR to be elected."
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#balancing-leadership

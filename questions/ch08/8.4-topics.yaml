@@ -3,16 +3,16 @@ section: "8.4"
 objectives:
   replicated-topic:
     ko: "세 노드에 복제되는 토픽을 만들고 복제본이 놓인 곳을 읽을 수 있다."
-    en: "Can create a topic that is replicated over three nodes, and read where its replicas are."
+    en: "Can create a topic replicated across three nodes and see where its replicas are placed."
   write-and-read:
     ko: "클러스터의 어느 노드로든 보내고 읽을 수 있다."
-    en: "Can write and read through any node of the cluster."
+    en: "Can produce and consume through any node in the cluster."
   during-outage:
     ko: "노드가 꺼진 동안 쓰기와 읽기가 어떻게 되는지 예측할 수 있다."
     en: "Can predict what happens to writes and reads while a node is down."
   after-outage:
     ko: "노드가 돌아온 뒤 복제본과 리더가 제자리를 찾았는지 확인할 수 있다."
-    en: "Can check, once a node is back, whether replicas and leaders are where they belong."
+    en: "Can verify that replicas and leaders are back to normal after a node returns."
 questions:
   - id: make-it-safe
     kind: command
@@ -22,7 +22,7 @@ questions:
       ko: |
         세 노드에 모두 복제되는 토픽 `orders-kr`을 만듭니다. 파티션은 3개이고, 쓰기는 **두 벌 이상** 저장되어야 성공입니다. `localhost:9092`에 접속해 한 번에 만드는 명령을 쓰세요.
       en: |
-        The topic `orders-kr` has 3 partitions, replicated to all three nodes, and a write must be stored **at least twice** to succeed. Write the one command that creates it at `localhost:9092`.
+        You need a topic, `orders-kr`, with 3 partitions replicated to all three nodes. A write must be stored on **at least two replicas** to succeed. Write a single command that creates it, connecting to `localhost:9092`.
     answers:
       - kafka-topics.sh --bootstrap-server localhost:9092 --create --topic orders-kr --partitions 3 --replication-factor 3 --config min.insync.replicas=2
     optional: [ --if-not-exists, --command-config ]
@@ -30,11 +30,11 @@ questions:
       - when: { lacks: [ --config ] }
         why:
           ko: "복제본은 세 벌이지만, 한 벌만 저장되어도 성공으로 봅니다. `min.insync.replicas`를 정하세요."
-          en: "There are three replicas, yet one is enough for a write. Set `min.insync.replicas`."
+          en: "That creates three replicas, but a write could still succeed with only one. Set `min.insync.replicas`."
       - when: { value: { --replication-factor: "2" } }
         why:
           ko: "복제 계수는 저장할 벌 수입니다. 세 노드에 모두 두려면 3입니다."
-          en: "The replication factor is the number of copies: 3, to be on all nodes."
+          en: "The replication factor is the number of copies. To have one on every node, it must be 3."
     accept:
       - kafka-topics.sh --create --topic orders-kr --replication-factor 3 --partitions 3 --config min.insync.replicas=2 --bootstrap-server localhost:9092
     reject:
@@ -61,7 +61,7 @@ questions:
         Partition: 2   Leader: 3   Replicas: 3,1,2   Isr: 3,2
         ```
       en: |
-        This is the state of a topic. Which node is down or cannot keep up?
+        This is the state of a topic. Which node is down or falling behind?
 
         ```text
         Partition: 0   Leader: 2   Replicas: 1,2,3   Isr: 2,3
@@ -71,13 +71,13 @@ questions:
     choices:
       - text: { ko: "1번 노드", en: "Node 1" }
         correct: true
-        why: { ko: "모든 파티션의 `Replicas`에는 있지만 `Isr`에는 없습니다.", en: "It is among the `Replicas` of all partitions, but in no `Isr`." }
+        why: { ko: "모든 파티션의 `Replicas`에는 있지만 `Isr`에는 없습니다.", en: "It is in `Replicas` for every partition, but not in any `Isr`." }
       - text: { ko: "2번 노드", en: "Node 2" }
         why: { ko: "두 파티션을 이끌고 있습니다.", en: "It leads two partitions." }
       - text: { ko: "3번 노드", en: "Node 3" }
         why: { ko: "모든 ISR에 있습니다.", en: "It is in every ISR." }
       - text: { ko: "모두 정상", en: "None" }
-        why: { ko: "ISR이 복제본보다 하나씩 적습니다.", en: "Each ISR is one short of the replicas." }
+        why: { ko: "ISR이 복제본보다 하나씩 적습니다.", en: "Each ISR is missing one replica." }
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#adding-and-removing-topics
 
   - id: preferred-places
@@ -113,7 +113,7 @@ questions:
         why: { ko: "파티션 3개의 복제본이 세 노드에 모두 있습니다.", en: "All three partitions have a replica on every node." }
       preferred:
         answer: "2"
-        why: { ko: "`Replicas`의 첫 번째가 선호 리더입니다.", en: "The first of `Replicas` is the preferred leader." }
+        why: { ko: "`Replicas`의 첫 번째가 선호 리더입니다.", en: "The first entry in `Replicas` is the preferred leader." }
     accept:
       - { leads: "1", replicas: "3", preferred: "2" }
     reject:
@@ -126,15 +126,15 @@ questions:
     objective: write-and-read
     ask:
       ko: "`localhost:9092`(kafka-1)에 접속한 프로듀서가 보낸 레코드를, `localhost:9096`(kafka-3)에 접속한 컨슈머도 읽을 수 있습니다."
-      en: "What a producer sends by way of `localhost:9092` (kafka-1) can be read by a consumer that connected to `localhost:9096` (kafka-3)."
+      en: "Records sent by a producer that connected to `localhost:9092` (kafka-1) can be read by a consumer that connected to `localhost:9096` (kafka-3)."
     answer: true
     why:
       "true":
         ko: "어느 노드로 접속하든 같은 클러스터입니다. 클라이언트는 파티션의 리더를 스스로 찾아갑니다."
-        en: "Whichever node you contact, it is one cluster. Clients find the leader of each partition by themselves."
+        en: "Whichever node you connect to, it is the same cluster. Clients find each partition's leader automatically."
       "false":
-        ko: "접속한 주소는 안내소일 뿐입니다. 레코드는 파티션의 리더와 주고받습니다."
-        en: "The address is only where a client asks its way. Records pass between it and the partition's leader."
+        ko: "처음 접속한 주소는 클러스터의 정보를 받는 데만 쓰입니다. 레코드는 파티션의 리더와 주고받습니다."
+        en: "The bootstrap address is used only to discover the cluster. Records are sent to and fetched from the partition leader."
     source: https://kafka.apache.org/43/configuration/consumer-configs/#consumerconfigs_bootstrap.servers
 
   - id: several-addresses
@@ -143,17 +143,17 @@ questions:
     objective: write-and-read
     ask:
       ko: "노드를 하나씩 멈춰 보는 실습입니다. 호스트에서 콘솔 프로듀서를 **언제 새로 켜도** 접속되게 하려면 `--bootstrap-server`에 무엇을 쓰나요?"
-      en: "In an exercise nodes are stopped one by one. What goes behind `--bootstrap-server`, so that a console producer on the host can connect **whenever it is started**?"
+      en: "In a lab, you stop one node at a time. What should you pass to `--bootstrap-server` so that a console producer on the host can connect **whenever you start it**?"
     choices:
       - text: "`localhost:9092`"
-        why: { ko: "첫 노드가 멈춰 있을 때 새로 켜면 접속하지 못합니다.", en: "While the first node is down, a new producer finds nobody." }
+        why: { ko: "첫 노드가 멈춰 있을 때 새로 켜면 접속하지 못합니다.", en: "While the first node is down, a newly started producer cannot connect." }
       - text: "`localhost:9092,localhost:9094,localhost:9096`"
         correct: true
-        why: { ko: "하나가 응답하지 않으면 다음 주소로 갑니다.", en: "If one does not answer, the next is tried." }
+        why: { ko: "하나가 응답하지 않으면 다음 주소로 갑니다.", en: "If one address does not respond, the client tries another." }
       - text: "`localhost:9092,9094,9096`"
-        why: { ko: "`9094`만으로는 주소가 되지 않습니다. 포트마다 호스트를 함께 적습니다.", en: "`9094` alone is no address. Each port needs its host." }
+        why: { ko: "`9094`만으로는 주소가 되지 않습니다. 포트마다 호스트를 함께 적습니다.", en: "`9094` alone is not an address. Each port needs a host." }
       - text: "`kafka-1:9092,kafka-2:9094,kafka-3:9096`"
-        why: { ko: "컨테이너끼리 쓰는 이름이라 호스트에서는 찾지 못합니다.", en: "Containers know each other by these names, but the host does not." }
+        why: { ko: "컨테이너끼리 쓰는 이름이라 호스트에서는 찾지 못합니다.", en: "These names resolve between containers, but not on the host." }
     source: https://kafka.apache.org/43/configuration/producer-configs/#producerconfigs_bootstrap.servers
 
   - id: two-nodes-down
@@ -168,21 +168,21 @@ questions:
         NOT_ENOUGH_REPLICAS
         ```
       en: |
-        A topic with replication factor 3 and `min.insync.replicas=2` is written with `acks=all`. `kafka-1` and then `kafka-2` stop, and producers get this error. The controllers are on **other servers**. What is true of the topic now?
+        Producers are writing with `acks=all` to a topic with a replication factor of 3 and `min.insync.replicas=2`. After `kafka-1` and then `kafka-2` stop, the producers get this error. The controllers run on **separate servers**. What is true of the topic now?
 
         ```text
         NOT_ENOUGH_REPLICAS
         ```
     choices:
-      - text: { ko: "쓰지는 못하지만 읽을 수는 있습니다.", en: "It takes no writes, but what is stored can be read." }
+      - text: { ko: "쓰지는 못하지만 읽을 수는 있습니다.", en: "Writes are rejected, but stored records can be read." }
         correct: true
-        why: { ko: "남은 복제본이 리더로서 읽기에 응답합니다.", en: "The last replica leads and serves reads." }
-      - text: { ko: "읽지도 쓰지도 못하며 레코드를 모두 잃었습니다.", en: "It can neither be read nor written, and all records are lost." }
-        why: { ko: "레코드는 세 노드의 디스크에 그대로 있습니다.", en: "They are still on the disks of all three nodes." }
-      - text: { ko: "한 벌만 저장한 채 쓰기가 이어집니다.", en: "Writes go on, stored only once." }
-        why: { ko: "바로 그 일을 막으려고 거절한 것입니다.", en: "That is just what the refusal prevents." }
-      - text: { ko: "남은 노드에 복제본 두 벌이 새로 만들어집니다.", en: "Two new replicas are made on the last node." }
-        why: { ko: "한 노드에 같은 파티션을 두 벌 두지 않습니다.", en: "A node never holds a partition twice." }
+        why: { ko: "남은 복제본이 리더로서 읽기에 응답합니다.", en: "The remaining replica is the leader and serves reads." }
+      - text: { ko: "읽지도 쓰지도 못하며 레코드를 모두 잃었습니다.", en: "It cannot be read or written, and all its records are lost." }
+        why: { ko: "레코드는 세 노드의 디스크에 그대로 있습니다.", en: "The records are still on the disks of all three nodes." }
+      - text: { ko: "한 벌만 저장한 채 쓰기가 이어집니다.", en: "Writes continue, with only one copy stored." }
+        why: { ko: "바로 그 일을 막으려고 거절한 것입니다.", en: "That is exactly what this error prevents." }
+      - text: { ko: "남은 노드에 복제본 두 벌이 새로 만들어집니다.", en: "Two new replicas are created on the remaining node." }
+        why: { ko: "한 노드에 같은 파티션을 두 벌 두지 않습니다.", en: "A node never holds two replicas of the same partition." }
     source: https://kafka.apache.org/43/configuration/topic-configs/#topicconfigs_min.insync.replicas
 
   - id: count-what-was-sent
@@ -197,14 +197,15 @@ questions:
         복제 계수 3인 토픽에 `acks=all`로 {stop}개를 보냈을 때 리더인 노드를 멈췄습니다. 프로듀서는 잠깐 경고를 낸 뒤 남은 {rest}개를 이어서 보냈습니다. 모두 성공했고 멱등 프로듀서(기본값)입니다.
         토픽에는 레코드가 몇 개 있나요?
       en: |
-        {stop} records had been sent with `acks=all` to a topic with replication factor 3 when the leader's node was stopped. The producer warned for a moment and sent the remaining {rest}. All succeeded, and the producer is idempotent (the default).
-        How many records does the topic hold?
+        A producer had sent {stop} records with `acks=all` to a topic with a replication factor of 3 when the leader's node was stopped. It logged a few warnings and then sent the remaining {rest}. Every send succeeded, and the producer is idempotent (the default).
+
+        How many records does the topic contain?
     answer: stop + rest
     mistakes:
       - when: rest
         why:
           ko: "멈추기 전에 성공한 레코드도 다른 복제본에 있습니다."
-          en: "What succeeded before is on the other replicas as well."
+          en: "The records acknowledged before the stop are on the other replicas too."
     accept:
       - { given: { rest: 150, stop: 60 }, text: "210개" }
     reject:
@@ -232,22 +233,22 @@ questions:
         Partition: 1   Leader: 2   Replicas: 2,3,1   Isr: 2,3,1
         ```
       en: |
-        `kafka-1` was down and started again a minute ago. What does this say?
+        `kafka-1` was down, and you restarted it a minute ago. What does this output tell you about it?
 
         ```text
         Partition: 0   Leader: 2   Replicas: 1,2,3   Isr: 2,3,1
         Partition: 1   Leader: 2   Replicas: 2,3,1   Isr: 2,3,1
         ```
     choices:
-      - text: { ko: "아직 따라잡지 못해 레코드를 복사하고 있습니다.", en: "It has not caught up yet and still copies records." }
+      - text: { ko: "아직 따라잡지 못해 레코드를 복사하고 있습니다.", en: "It has not caught up yet and is still replicating." }
         why: { ko: "ISR에 있으니 따라잡았습니다.", en: "It is in the ISR, so it has caught up." }
-      - text: { ko: "파티션 0의 데이터를 잃어 리더가 될 수 없습니다.", en: "It has lost the data of partition 0 and cannot lead it." }
-        why: { ko: "ISR에 있으면 언제든 리더가 될 수 있습니다.", en: "In the ISR, it could lead at any time." }
-      - text: { ko: "따라잡았지만 아직 리더는 아닙니다.", en: "It has caught up but does not lead yet." }
+      - text: { ko: "파티션 0의 데이터를 잃어 리더가 될 수 없습니다.", en: "It has lost its data for partition 0 and cannot lead it." }
+        why: { ko: "ISR에 있으면 언제든 리더가 될 수 있습니다.", en: "A replica in the ISR can become leader at any time." }
+      - text: { ko: "따라잡았지만 아직 리더는 아닙니다.", en: "It has caught up but is not a leader yet." }
         correct: true
-        why: { ko: "선호 리더로 되돌리는 검사는 몇 분에 한 번 돕니다. 명령으로 바로 되돌릴 수도 있습니다.", en: "Leadership goes back to preferred replicas every few minutes, or at once by command." }
-      - text: { ko: "파티션 0을 따라잡았고, 다시 리더가 되었습니다.", en: "It has the data of partition 0 and leads it again." }
-        why: { ko: "리더는 `Leader`에 적힌 2번입니다. `Replicas`의 첫 번째는 선호 리더일 뿐입니다.", en: "`Leader` says 2. The first of `Replicas` is only the preferred leader." }
+        why: { ko: "선호 리더로 되돌리는 검사는 몇 분에 한 번 돕니다. 명령으로 바로 되돌릴 수도 있습니다.", en: "Leadership returns to the preferred replicas at a check that runs every few minutes. You can also trigger it with a command." }
+      - text: { ko: "파티션 0을 따라잡았고, 다시 리더가 되었습니다.", en: "It has caught up and leads partition 0 again." }
+        why: { ko: "리더는 `Leader`에 적힌 2번입니다. `Replicas`의 첫 번째는 선호 리더일 뿐입니다.", en: "`Leader` is 2. The first entry in `Replicas` is only the preferred leader." }
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#balancing-leadership
 
   - id: back-to-preferred
@@ -256,7 +257,7 @@ questions:
     objective: after-outage
     ask:
       ko: "모든 파티션의 리더를 **선호 리더로 바로 되돌리는** 명령을 쓰세요. 브로커는 `localhost:9092`입니다."
-      en: "Write the command that gives **all partitions back to their preferred leaders at once**, at `localhost:9092`."
+      en: "Write the command that **immediately moves all partitions back to their preferred leaders**, connecting to `localhost:9092`."
     answers:
       - kafka-leader-election.sh --bootstrap-server localhost:9092 --election-type preferred --all-topic-partitions
     optional: [ --command-config ]
@@ -264,7 +265,7 @@ questions:
       - when: { value: { --election-type: unclean } }
         why:
           ko: "`unclean`은 뒤처진 복제본도 리더로 세워 레코드를 잃을 수 있습니다."
-          en: "`unclean` lets replicas lead that lag behind, and can lose records."
+          en: "`unclean` allows out-of-sync replicas to become leader, which can lose records."
     accept:
       - kafka-leader-election.sh --all-topic-partitions --election-type PREFERRED --bootstrap-server localhost:9092
     reject:
@@ -273,7 +274,7 @@ questions:
     solution:
       text:
         ko: "자동으로 돌아가기까지 몇 분을 기다리지 않으려면 `kafka-leader-election.sh`를 실행합니다. 선출의 종류는 `--election-type preferred`, 범위는 `--all-topic-partitions`입니다."
-        en: "To avoid waiting minutes for the automatic return, run `kafka-leader-election.sh`. The kind of election is `--election-type preferred`, and its scope is `--all-topic-partitions`."
+        en: "To avoid waiting several minutes for automatic leader rebalancing, run `kafka-leader-election.sh`. Set the election type with `--election-type preferred` and the scope with `--all-topic-partitions`."
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#balancing-leadership
 
   - id: place-three
@@ -282,7 +283,7 @@ questions:
     objective: replicated-topic
     ask:
       ko: "복제 계수 2인 토픽의 파티션 4개를 노드 1, 2, 3, 4에 놓습니다. 노드마다 복제본 2개, 리더 1개씩 **고르게** 놓으세요. 알맞은 답은 여러 가지입니다."
-      en: "A topic has 4 partitions and replication factor 2. Place them on nodes 1 to 4 so that each has 2 replicas and leads 1 partition. There is more than one right answer."
+      en: "A topic has 4 partitions and a replication factor of 2. Place the replicas on nodes 1 to 4 so that each node holds 2 replicas and leads 1 partition. There is more than one correct answer."
     of: replicas
     items: [ clips-0, clips-1, clips-2, clips-3 ]
     owners: [ "1", "2", "3", "4" ]
@@ -290,7 +291,7 @@ questions:
     rule: balanced
     why:
       ko: "한 노드가 리더인 파티션을 다음 노드가 따라가게 하면 고르게 됩니다."
-      en: "Let each node follow the partition that the one before it leads."
+      en: "Make each node a follower of the partition that the previous node leads."
     source: https://kafka.apache.org/43/design/design/#replication
 
   - id: order-of-a-failover
@@ -299,24 +300,24 @@ questions:
     objective: during-outage
     ask:
       ko: "브로커 4대를 한 대씩 강제로 끝냅니다. 컨트롤러는 따로 켜져 있고, 토픽은 모두 복제 계수가 4입니다. **먼저** 실패하는 쓰기부터 놓으세요."
-      en: "Four brokers are killed one by one. Controllers run elsewhere, and all topics have replication factor 4. Begin with the writes that fail **first**."
+      en: "Four brokers are killed one at a time. The controllers run elsewhere, and all topics have a replication factor of 4. Order these writes, starting with the one that fails **first**."
     items:
-      - text: { ko: "`min.insync.replicas=4`인 토픽에 `acks=all`로", en: "to a topic with `min.insync.replicas=4`, with `acks=all`" }
+      - text: { ko: "`min.insync.replicas=4`인 토픽에 `acks=all`로", en: "an `acks=all` write to a topic with `min.insync.replicas=4`" }
         why:
           ko: "한 대만 끝내도 ISR이 3개로 줄어 실패합니다. 복제본 수와 같은 값은 고장을 하나도 견디지 못합니다."
-          en: "With 1 broker gone, the ISR is down to 3. A value as large as the number of replicas survives no failure at all."
-      - text: { ko: "`min.insync.replicas=3`인 토픽에 `acks=all`로", en: "to a topic with `min.insync.replicas=3`, with `acks=all`" }
+          en: "With 1 broker down, the ISR shrinks to 3. A minimum equal to the replication factor tolerates no failures."
+      - text: { ko: "`min.insync.replicas=3`인 토픽에 `acks=all`로", en: "an `acks=all` write to a topic with `min.insync.replicas=3`" }
         why:
           ko: "2대를 끝내면 ISR에 복제본이 2개만 남아 `NOT_ENOUGH_REPLICAS`가 나옵니다."
-          en: "With 2 brokers gone, the ISR is down to 2, and the answer is `NOT_ENOUGH_REPLICAS`."
-      - text: { ko: "`min.insync.replicas=2`인 토픽에 `acks=all`로", en: "to a topic with `min.insync.replicas=2`, with `acks=all`" }
+          en: "With 2 brokers down, the ISR shrinks to 2, and the write fails with `NOT_ENOUGH_REPLICAS`."
+      - text: { ko: "`min.insync.replicas=2`인 토픽에 `acks=all`로", en: "an `acks=all` write to a topic with `min.insync.replicas=2`" }
         why:
           ko: "3대를 끝내면 ISR에 복제본이 1개만 남습니다."
-          en: "With 3 brokers gone, the ISR is down to 1."
-      - text: { ko: "`min.insync.replicas=3`인 토픽에 `acks=1`로", en: "to a topic with `min.insync.replicas=3`, with `acks=1`" }
+          en: "With 3 brokers down, the ISR shrinks to 1."
+      - text: { ko: "`min.insync.replicas=3`인 토픽에 `acks=1`로", en: "an `acks=1` write to a topic with `min.insync.replicas=3`" }
         why:
           ko: "4대를 모두 끝내야 실패합니다. `min.insync.replicas`는 `acks=all`인 쓰기에만 적용됩니다."
-          en: "They go on until all 4 are gone. `min.insync.replicas` only counts for writes with `acks=all`."
+          en: "These writes succeed until all 4 are down. `min.insync.replicas` applies only to writes with `acks=all`."
     source: https://kafka.apache.org/43/configuration/topic-configs/#topicconfigs_min.insync.replicas
 
   - id: same-group-two-ports
@@ -325,15 +326,15 @@ questions:
     objective: write-and-read
     ask:
       ko: "같은 `group.id`를 쓰는 컨슈머 두 개가 서로 다른 노드의 포트로 접속하면, 같은 레코드를 두 번씩 읽게 됩니다."
-      en: "Two consumers with the same `group.id` that connect to the ports of different nodes both read every record."
+      en: "If two consumers with the same `group.id` connect to different nodes' ports, each of them reads every record."
     answer: false
     why:
       "true":
         ko: "어디로 접속하든 같은 그룹이면 파티션을 나누어 읽습니다. 그룹은 클러스터 전체에서 하나입니다."
-        en: "Wherever they connect, members of one group share the partitions. A group exists once in the whole cluster."
+        en: "Members of the same group share the partitions, wherever they connect. A group is cluster-wide."
       "false":
         ko: "접속한 노드는 상관없습니다. 같은 그룹의 컨슈머는 파티션을 나누어 가집니다."
-        en: "The node does not matter. Members of one group divide the partitions among themselves."
+        en: "It does not matter which node they connect to. Members of the same group divide the partitions among themselves."
     source: https://kafka.apache.org/43/getting-started/introduction/#main-concepts-and-terminology
 
   - id: two-of-three-combined-nodes
@@ -342,7 +343,7 @@ questions:
     objective: during-outage
     ask:
       ko: "세 노드가 모두 브로커와 컨트롤러를 겸하고, 토픽의 복제 계수는 3입니다. `kafka-1`과 `kafka-2`가 **동시에** 강제 종료되었습니다. `kafka-1`이 리더였던 파티션은 어떻게 되나요?"
-      en: "All three nodes are both broker and controller, and a topic has replication factor 3. `kafka-1` and `kafka-2` are killed **at the same moment**. What happens to a partition that `kafka-1` led?"
+      en: "All three nodes act as both broker and controller, and a topic has a replication factor of 3. `kafka-1` and `kafka-2` are killed **at the same moment**. What happens to a partition that `kafka-1` led?"
     choices:
       - text:
           ko: "한 대가 돌아올 때까지 쓸 수도 읽을 수도 없습니다."
@@ -353,19 +354,19 @@ questions:
           en: "`kafka-3` has a replica, but changing the leader takes a majority of the controllers."
       - text:
           ko: "`kafka-3`이 리더가 되어 쓰기와 읽기가 모두 이어집니다."
-          en: "`kafka-3` becomes its leader, and both writes and reads go on."
+          en: "`kafka-3` becomes its leader, and both writes and reads continue."
         why:
           ko: "리더는 컨트롤러가 정합니다. 컨트롤러가 몇 대 남았는지 세어 보세요."
           en: "Leaders are chosen by the controllers. Count how many of them are left."
       - text:
           ko: "`kafka-3`이 리더가 되어 읽기만 이어집니다."
-          en: "`kafka-3` becomes its leader, and only reads go on."
+          en: "`kafka-3` becomes its leader, and only reads continue."
         why:
           ko: "컨트롤러가 다른 서버에 따로 살아 있을 때라면 가능한 일입니다."
-          en: "That could happen if the controllers were alive on other servers."
+          en: "That could happen if the controllers were still running on separate servers."
       - text:
           ko: "레코드가 사라지고 빈 파티션으로 다시 만들어집니다."
-          en: "Its records are lost, and it is created again as an empty partition."
+          en: "Its records are lost, and it is recreated as an empty partition."
         why:
           ko: "레코드는 세 노드의 디스크에 그대로 있습니다."
           en: "The records are still on the disks of all three nodes."

@@ -3,16 +3,16 @@ section: "9.4"
 objectives:
   small-and-cheap:
     ko: "개발과 테스트 환경에서 디스크를 얼마나 줄여도 되는지 판단할 수 있다."
-    en: "Can judge how little disk will do for development and tests."
+    en: "Can judge how far disks can be scaled down for development and testing."
   steady-service:
     ko: "일반 서비스의 디스크를 측정한 부하로 고를 수 있다."
-    en: "Can choose the disks of an ordinary service by its measured load."
+    en: "Can choose disks for a typical service based on its measured load."
   heavy-load:
     ko: "쓰기와 되읽기가 많은 환경에서 먼저 늘릴 것을 고를 수 있다."
-    en: "Can say what to add first where much is written and read again."
+    en: "Can decide what to scale up first for workloads with heavy writes and replays."
   long-keeping:
     ko: "오래 보관해야 하는 데이터를 어디에 둘지 정할 수 있다."
-    en: "Can decide where data belongs that has to be kept for long."
+    en: "Can decide where to store data that needs long-term retention."
 questions:
   - id: laptop-fills-up
     kind: config
@@ -22,7 +22,7 @@ questions:
       ko: |
         노트북에 띄운 연습용 브로커가 디스크를 계속 채웁니다. 따로 설정하지 않은 모든 토픽이 레코드를 **2시간만** 보관하고, 파티션마다 **500,000,000바이트**를 넘으면 오래된 것부터 지우도록 `server.properties`에 쓸 두 줄을 작성하세요.
       en: |
-        A broker for trying things out fills up a laptop's disk. Write the two lines of `server.properties` that make every topic without settings of its own keep records for **2 hours only** and delete the oldest once a partition has more than **500,000,000 bytes**.
+        A practice broker keeps filling up your laptop's disk. Write the two `server.properties` lines that make every topic without overrides retain records for **only 2 hours** and delete the oldest ones once a partition exceeds **500,000,000 bytes**.
     answers:
       - |
         log.retention.hours=2
@@ -31,11 +31,11 @@ questions:
       - when: { has: retention.bytes }
         why:
           ko: "`retention.bytes`는 토픽의 설정 이름입니다. 브로커의 설정은 `log.`으로 시작합니다."
-          en: "`retention.bytes` is a topic's setting. A broker's begins with `log.`."
+          en: "`retention.bytes` is the topic setting. The broker setting begins with `log.`."
       - when: { has: log.segment.bytes }
         why:
           ko: "`log.segment.bytes`는 파일 하나의 크기입니다. 얼마나 남길지는 정하지 않습니다."
-          en: "`log.segment.bytes` is the size of one file. It does not say how much is kept."
+          en: "`log.segment.bytes` is the size of one segment file. It does not control how much is retained."
     accept:
       - |
         log.retention.minutes=120
@@ -67,17 +67,17 @@ questions:
       ko: |
         운영 환경의 볼륨은 초당 250 MB까지 씁니다. 개발자가 노트북의 NVMe에서 부하 시험을 해 보니 브로커가 초당 900 MB를 받았습니다. 이 결과로 말할 수 있는 것은 무엇인가요?
       en: |
-        The volumes in production write 250 MB/s. On the NVMe disk of a laptop a load test got 900 MB/s through a broker. What does this result tell you?
+        Your production volumes can write 250 MB/s. In a load test on a laptop's NVMe disk, a broker handled 900 MB/s. What does this result tell you?
     choices:
-      - text: { ko: "운영 브로커도 초당 900 MB를 받습니다. Kafka의 속도는 코드가 정합니다.", en: "Production brokers will take 900 MB/s too: it is the code that makes Kafka fast." }
-        why: { ko: "운영에서는 볼륨이 250 MB에서 막습니다.", en: "In production the volumes stop at 250 MB/s." }
-      - text: { ko: "브로커 프로그램 자체는 250 MB에서 병목이 되지 않습니다.", en: "The broker's program itself is no bottleneck at 250 MB/s." }
+      - text: { ko: "운영 브로커도 초당 900 MB를 받습니다. Kafka의 속도는 코드가 정합니다.", en: "Production will reach 900 MB/s too, as speed depends on the code." }
+        why: { ko: "운영에서는 볼륨이 250 MB에서 막습니다.", en: "In production, the volumes top out at 250 MB/s." }
+      - text: { ko: "브로커 프로그램 자체는 250 MB에서 병목이 되지 않습니다.", en: "The broker software itself is not a bottleneck at 250 MB/s." }
         correct: true
-        why: { ko: "디스크가 충분할 때의 한계를 본 것입니다. 운영의 한도는 그 볼륨에서 따로 재야 합니다.", en: "It shows what happens when the disk is no limit. What production can do has to be measured on its own volumes." }
-      - text: { ko: "운영 브로커를 노트북으로 바꾸면 비용이 4분의 1로 줄어듭니다.", en: "With laptops as brokers production would cost a quarter." }
-        why: { ko: "속도 하나로 환경을 고르지 않습니다. 노트북은 꺼지고, 복제본도 없습니다.", en: "Speed alone does not decide it. Laptops are switched off, and there was no replica." }
-      - text: { ko: "운영의 복제 계수를 3에서 1로 낮추어야 같은 속도가 나옵니다.", en: "Production needs replication factor 1 to be as fast." }
-        why: { ko: "복제 계수를 낮춰도 볼륨의 한도는 그대로이고, 고장에 약해집니다.", en: "The volumes would have the same limit, and a failure would lose data." }
+        why: { ko: "디스크가 충분할 때의 한계를 본 것입니다. 운영의 한도는 그 볼륨에서 따로 재야 합니다.", en: "The test shows what the broker can do when the disk is not the limit. Production capacity has to be measured on the production volumes." }
+      - text: { ko: "운영 브로커를 노트북으로 바꾸면 비용이 4분의 1로 줄어듭니다.", en: "Running production on laptops would cost a quarter as much." }
+        why: { ko: "속도 하나로 환경을 고르지 않습니다. 노트북은 꺼지고, 복제본도 없습니다.", en: "Speed is not the only criterion. Laptops get switched off, and the test had no replication." }
+      - text: { ko: "운영의 복제 계수를 3에서 1로 낮추어야 같은 속도가 나옵니다.", en: "Production needs a replication factor of 1 to reach the same speed." }
+        why: { ko: "복제 계수를 낮춰도 볼륨의 한도는 그대로이고, 고장에 약해집니다.", en: "The volumes would have the same limit, and a failure would cause data loss." }
     source: https://kafka.apache.org/43/operations/hardware-and-os/
 
   - id: test-cluster-replicas
@@ -86,15 +86,15 @@ questions:
     objective: small-and-cheap
     ask:
       ko: "장애 복구를 시험하는 환경이라면 데이터가 적더라도 운영과 같은 복제 계수로 브로커를 여러 대 두어야 합니다."
-      en: "An environment for testing how failures are survived needs several brokers and production's replication factor, however little data it holds."
+      en: "An environment for testing failure recovery needs several brokers and the same replication factor as production, however little data it holds."
     answer: true
     why:
       "true":
         ko: "리더가 바뀌고 복제본이 따라잡는 모습은 복제본이 있어야 볼 수 있습니다. 줄일 것은 용량과 보존 기간입니다."
-        en: "Without replicas you cannot watch a leader change or a follower catch up. What may shrink is the size and the retention."
+        en: "Without replicas, you cannot observe a leader change or a follower catching up. What you can reduce is capacity and retention."
       "false":
         ko: "복제본이 하나면 브로커를 끄는 순간 토픽이 멈춥니다. 시험하려던 복구를 볼 수 없습니다."
-        en: "With a single replica the topic just stops when its broker does, and there is no recovery to watch."
+        en: "With a single replica, the topic simply goes offline with its broker, and there is no recovery to observe."
     source: https://kafka.apache.org/43/design/design/#replication
 
   - id: environment-and-disk
@@ -103,13 +103,13 @@ questions:
     objective: steady-service
     ask:
       ko: "브로커마다 볼륨이 하나 있습니다. 부하는 고르고, 가장 붐빌 때 들어오는 양은 다음과 같습니다. 감당할 수 있는 볼륨 가운데 **가장 느린 것**을 고르세요."
-      en: "Each broker has one volume, and the load is even. This is what comes in at the busiest time. Match each topic with the **slowest** volume that can take it."
+      en: "Each broker has one volume, and the load is spread evenly. These are the topics' peak ingest rates. Match each topic to the **slowest** volume that can handle it."
     pairs:
       - left: { ko: "초당 600 MB, 복제 계수 2, 브로커 12대", en: "600 MB/s, replication factor 2, 12 brokers" }
         right: { ko: "초당 125 MB", en: "125 MB/s" }
         why:
           ko: "600 × 2 ÷ 12 = 100 MB입니다. 전체는 가장 많지만 브로커가 많아 한 대의 몫은 작습니다."
-          en: "600 × 2 ÷ 12 = 100 MB/s. It is the largest in all, but each of the many brokers has a small share."
+          en: "600 × 2 ÷ 12 = 100 MB/s. This topic has the highest total, but with so many brokers, each one's share is small."
       - left: { ko: "초당 200 MB, 복제 계수 3, 브로커 3대", en: "200 MB/s, replication factor 3, 3 brokers" }
         right: { ko: "초당 250 MB", en: "250 MB/s" }
         why:
@@ -136,8 +136,9 @@ questions:
         좌석 예약 서비스가 가장 붐빌 때 초당 {peak} MB를 보냅니다. 복제 계수는 3, 브로커는 {brokers}대이고 부하가 고릅니다.
         내년에 **두 배**가 된다고 보면, 브로커마다 디스크가 초당 몇 MB를 쓸 수 있어야 하나요?
       en: |
-        At its busiest a seat booking service sends {peak} MB/s. The replication factor is 3, and the load is even over {brokers} brokers.
-        If it **doubles** next year, how many MB/s must the disk of each broker write?
+        At peak, a seat booking service produces {peak} MB/s. The replication factor is 3, and the load is spread evenly across {brokers} brokers.
+
+        If traffic **doubles** next year, how many MB/s must each broker's disk be able to write?
     answer: peak * 3 * 2 / brokers
     unit: MB/s
     units: { "MB/s": 1, MB: 1 }
@@ -169,7 +170,7 @@ questions:
           name: t
           value: n * 3
           unit: MB/s
-        - say: { ko: "브로커 한 대", en: "On each broker" }
+        - say: { ko: "브로커 한 대", en: "Per broker" }
           value: t / brokers
           unit: MB/s
     source: https://kafka.apache.org/43/operations/hardware-and-os/#disks-and-filesystem
@@ -187,22 +188,22 @@ questions:
         MB/s       22   48   25   61   88   12
         ```
       en: |
-        The day's average is 35 MB/s, so a disk was chosen that writes 50 MB/s. This is what the day looked like. What was missed?
+        The daily average is 35 MB/s, so a team chose a disk that can write 50 MB/s. This is the traffic over that day. What did they miss?
 
         ```text
         hour       09   12   15   18   20   23
         MB/s       22   48   25   61   88   12
         ```
     choices:
-      - text: { ko: "디스크는 가장 붐비는 시간에 맞추어야 합니다.", en: "A disk has to be chosen for the busiest hour." }
+      - text: { ko: "디스크는 가장 붐비는 시간에 맞추어야 합니다.", en: "The disk must be sized for the busiest hour." }
         correct: true
-        why: { ko: "18시와 20시에는 한도를 넘어 프로듀서가 기다립니다.", en: "At 18 and 20 hours the limit is exceeded, and producers wait." }
-      - text: { ko: "디스크는 낮 시간의 평균에 맞추어야 합니다.", en: "A disk has to be chosen for the daytime average." }
-        why: { ko: "9시부터 18시까지의 평균은 초당 39 MB뿐인데, 20시에는 88 MB가 들어옵니다.", en: "From 9 to 18 hours the average is a mere 39 MB/s, but 88 MB/s come in at 20 hours." }
+        why: { ko: "18시와 20시에는 한도를 넘어 프로듀서가 기다립니다.", en: "At hours 18 and 20, traffic exceeds the limit and producers have to wait." }
+      - text: { ko: "디스크는 낮 시간의 평균에 맞추어야 합니다.", en: "The disk must be sized for the daytime average." }
+        why: { ko: "9시부터 18시까지의 평균은 초당 39 MB뿐인데, 20시에는 88 MB가 들어옵니다.", en: "The average from hour 9 to hour 18 is only 39 MB/s, but traffic reaches 88 MB/s at hour 20." }
       - text: { ko: "평균을 구할 때 보존 기간을 곱했어야 합니다.", en: "The average should have been multiplied by the retention time." }
-        why: { ko: "그 계산은 용량을 구할 때 합니다. 지금 모자란 것은 속도입니다.", en: "That gives the size. What is missing here is speed." }
-      - text: { ko: "디스크는 하루 평균의 두 배에 맞추어야 합니다.", en: "A disk has to be chosen for twice the day's average." }
-        why: { ko: "두 배는 초당 70 MB로, 20시의 88 MB에 모자랍니다.", en: "That is 70 MB/s, which falls short of the 88 MB/s at 20 hours." }
+        why: { ko: "그 계산은 용량을 구할 때 합니다. 지금 모자란 것은 속도입니다.", en: "That calculation gives capacity. The problem here is throughput." }
+      - text: { ko: "디스크는 하루 평균의 두 배에 맞추어야 합니다.", en: "The disk must be sized for twice the daily average." }
+        why: { ko: "두 배는 초당 70 MB로, 20시의 88 MB에 모자랍니다.", en: "That is 70 MB/s, which falls short of the 88 MB/s at hour 20." }
     source: https://kafka.apache.org/43/operations/monitoring/
 
   - id: replay-every-morning
@@ -221,7 +222,7 @@ questions:
 
         디스크를 그대로 두고 **메모리만** 바꾼다면 무엇이 가장 도움이 될까요?
       en: |
-        Brokers take in clicks on advertisements. Every morning five teams read last night's records from the start, and writes slow down. Last night is 90 GB on each broker.
+        Your brokers ingest ad clicks. Every morning, five teams replay the previous night's records, and writes slow down. One night's records take up 90 GB on each broker.
 
         ```text
         $ free -g
@@ -229,17 +230,17 @@ questions:
         Mem:      32      7      1          24         24
         ```
 
-        If the disks stay and **only memory** changes, what helps most?
+        If you keep the disks and change **only the memory**, what helps most?
     choices:
       - text: { ko: "JVM 힙을 28 GB로 늘립니다.", en: "Raise the JVM heap to 28 GB." }
         why: { ko: "레코드는 힙이 아니라 페이지 캐시에 남습니다. 힙을 늘리면 캐시가 줄어듭니다.", en: "Records stay in the page cache, not on the heap. A larger heap leaves less for the cache." }
-      - text: { ko: "메모리를 128 GB로 늘리고 힙은 그대로 둡니다.", en: "Fit 128 GB of memory and leave the heap as it is." }
+      - text: { ko: "메모리를 128 GB로 늘리고 힙은 그대로 둡니다.", en: "Upgrade to 128 GB of memory and leave the heap as it is." }
         correct: true
-        why: { ko: "어젯밤 기록이 캐시에 남아 있어 다섯 팀이 디스크를 읽지 않습니다.", en: "Last night then still is in the cache, and the five teams read no disk." }
-      - text: { ko: "메모리를 16 GB로 줄여 디스크를 더 자주 쓰게 합니다.", en: "Go down to 16 GB, so that the disk is used more regularly." }
-        why: { ko: "캐시가 줄어 디스크 읽기가 더 늘어납니다.", en: "With less cache there are more reads from disk." }
+        why: { ko: "어젯밤 기록이 캐시에 남아 있어 다섯 팀이 디스크를 읽지 않습니다.", en: "The night's records then stay in the page cache, so the five teams cause no disk reads." }
+      - text: { ko: "메모리를 16 GB로 줄여 디스크를 더 자주 쓰게 합니다.", en: "Reduce memory to 16 GB so that the disk is used more regularly." }
+        why: { ko: "캐시가 줄어 디스크 읽기가 더 늘어납니다.", en: "A smaller cache means more disk reads." }
       - text: { ko: "스왑을 90 GB 만들어 메모리처럼 쓰게 합니다.", en: "Set up 90 GB of swap to serve as memory." }
-        why: { ko: "스왑은 바로 그 디스크에 있습니다. 부담이 더해집니다.", en: "Swap lies on that very disk and adds to its load." }
+        why: { ko: "스왑은 바로 그 디스크에 있습니다. 부담이 더해집니다.", en: "Swap is on that same disk and adds to its load." }
     source: https://kafka.apache.org/43/operations/hardware-and-os/
 
   - id: first-thing-to-add
@@ -252,22 +253,22 @@ questions:
       ko: |
         음악 앱의 재생 기록을 받는 브로커 3대가 있습니다. 브로커마다 초당 {load} MB를 쓰고, 볼륨의 한도는 초당 250 MB입니다. 복제 계수는 3입니다. 점검하려고 한 대를 끕니다.
       en: |
-        Three brokers take in what people play in a music app. Each writes {load} MB/s, and a volume's limit is 250 MB/s. The replication factor is 3. One broker is stopped for maintenance.
+        Three brokers ingest play events from a music app. Each writes {load} MB/s to a volume that is limited to 250 MB/s. The replication factor is 3. You stop one broker for maintenance.
     text:
       ko: "그동안 남은 두 브로커의 볼륨에는 저마다 한도까지 초당 [[room]] MB가 남고, 브로커 한 대가 컨슈머들에게 보내는 양은 점검 전과 비교해 [[change]]."
-      en: "Meanwhile each of the two other brokers has a volume with [[room]] MB/s to spare before its limit, and compared with before, the amount that each of them sends to consumers [[change]]."
+      en: "While it is down, each of the other two brokers has [[room]] MB/s of headroom on its volume, and the amount of data that each sends to consumers [[change]]."
     blanks:
       room:
         answer: 250 - load
         why:
           ko: "복제 계수가 브로커 수와 같아 모든 브로커가 이미 모든 레코드를 저장합니다. 리더가 되어도 쓰는 양은 초당 {load} MB 그대로입니다."
-          en: "There are as many replicas as brokers, so each broker stores every record already. As a leader it still writes {load} MB/s."
+          en: "The replication factor equals the number of brokers, so each broker already stores every record. As a leader it still writes {load} MB/s."
       change:
         choices:
-          - { ko: "늘어납니다", en: "grows" }
-          - { ko: "줄어듭니다", en: "shrinks" }
+          - { ko: "늘어납니다", en: "increases" }
+          - { ko: "줄어듭니다", en: "decreases" }
           - { ko: "그대로입니다", en: "stays the same" }
-        answer: { ko: "늘어납니다", en: "grows" }
+        answer: { ko: "늘어납니다", en: "increases" }
         why:
           ko: "꺼진 브로커가 리더이던 파티션의 레코드도 이제 두 브로커가 나누어 보냅니다."
           en: "Between them, the two now also serve the partitions that the stopped broker led."
@@ -284,20 +285,20 @@ questions:
     scoring: right-minus-wrong
     ask:
       ko: "브로커 3대의 디스크가 모두 쓰기만으로 처리량 한도에 닿았습니다. 복제 계수는 3입니다. 브로커 하나의 디스크가 받는 부담을 **실제로 덜어 주는** 방법을 모두 고르세요."
-      en: "On three brokers, writes alone have taken every disk to its throughput limit. The replication factor is 3. Pick every way that **really takes load off** each disk."
+      en: "In a three-broker cluster, writes alone have pushed every disk to its throughput limit. The replication factor is 3. Select every option that **really reduces the load** on each disk."
     choices:
       - text: { ko: "브로커를 2대 더 두고 파티션을 나누어 옮깁니다.", en: "Add 2 brokers and move partitions to them." }
         correct: true
-        why: { ko: "복제본이 5대로 나뉘어 한 대가 쓰는 양이 줄어듭니다.", en: "The replicas spread over 5 brokers, and each writes less." }
-      - text: { ko: "프로듀서가 배치를 압축해 보내게 합니다.", en: "Let producers send compressed batches." }
+        why: { ko: "복제본이 5대로 나뉘어 한 대가 쓰는 양이 줄어듭니다.", en: "The replicas are spread across 5 brokers, so each one writes less." }
+      - text: { ko: "프로듀서가 배치를 압축해 보내게 합니다.", en: "Have the producers compress their batches." }
         correct: true
         why: { ko: "같은 레코드를 더 적은 바이트로 씁니다.", en: "The same records take fewer bytes." }
-      - text: { ko: "파티션을 두 배로 늘립니다.", en: "Double the partitions." }
-        why: { ko: "같은 디스크에 같은 양이 여러 파일로 흩어질 뿐입니다.", en: "As much goes to the same disks, only into more files." }
+      - text: { ko: "파티션을 두 배로 늘립니다.", en: "Double the number of partitions." }
+        why: { ko: "같은 디스크에 같은 양이 여러 파일로 흩어질 뿐입니다.", en: "The same amount of data goes to the same disks, just in more files." }
       - text: { ko: "보존 기간을 절반으로 줄입니다.", en: "Halve the retention time." }
-        why: { ko: "용량은 줄지만 초당 쓰는 양은 그대로입니다.", en: "That saves room, but as much is written each second." }
+        why: { ko: "용량은 줄지만 초당 쓰는 양은 그대로입니다.", en: "That saves space, but the write rate stays the same." }
       - text: { ko: "컨슈머 그룹을 하나로 합칩니다.", en: "Merge the consumer groups into one." }
-        why: { ko: "쓰기는 그룹 수와 관계없습니다. 서로 다른 서비스가 레코드를 나누어 갖는 문제만 생깁니다.", en: "Writes do not depend on groups. Different services would only begin to take records from each other." }
+        why: { ko: "쓰기는 그룹 수와 관계없습니다. 서로 다른 서비스가 레코드를 나누어 갖는 문제만 생깁니다.", en: "Writes do not depend on the number of groups. Merging them would only make different services take records away from each other." }
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#expanding-your-cluster
 
   - id: seven-years-of-records
@@ -308,17 +309,17 @@ questions:
       ko: |
         카드 승인 기록을 법에 따라 7년 보관해야 합니다. 서비스는 최근 3일 치만 읽고, 옛 기록은 1년에 한두 번 꺼냅니다. 브로커의 빠른 디스크를 가장 덜 쓰는 방법은 무엇인가요?
       en: |
-        Card approvals must by law be kept for 7 years. Services read the last 3 days only; older records are needed once or twice a year. Which way uses the least of the brokers' fast disks?
+        By law, card authorisation records must be retained for 7 years. Services read only the last 3 days; older records are needed once or twice a year. Which approach uses the least space on the brokers' fast disks?
     choices:
-      - text: { ko: "토픽의 보존 기간을 7년으로 두고 디스크를 계속 늘립니다.", en: "Keep the topic for 7 years and go on adding disks." }
-        why: { ko: "거의 읽지 않는 기록이 복제본 세 벌로 빠른 디스크를 차지합니다.", en: "Records that hardly anybody reads would take fast disks three times over." }
-      - text: { ko: "며칠 치만 브로커에 두고 나머지는 객체 저장소로 보냅니다.", en: "Keep some days on the brokers and send the rest to object storage." }
+      - text: { ko: "토픽의 보존 기간을 7년으로 두고 디스크를 계속 늘립니다.", en: "Retain the topic for 7 years and keep adding disks." }
+        why: { ko: "거의 읽지 않는 기록이 복제본 세 벌로 빠른 디스크를 차지합니다.", en: "Three replicas of rarely read records would occupy the fast disks." }
+      - text: { ko: "며칠 치만 브로커에 두고 나머지는 객체 저장소로 보냅니다.", en: "Keep a few days on the brokers and move the rest to object storage." }
         correct: true
-        why: { ko: "계층형 스토리지나 내보내는 컨슈머로 할 수 있습니다. 옛 기록은 느려도 됩니다.", en: "Tiered storage does that, or a consumer that exports them. Old records may be slow to fetch." }
-      - text: { ko: "며칠 치만 리더에 두고, 나머지는 팔로워에만 둡니다.", en: "Keep some days on the leaders and the rest on the followers only." }
-        why: { ko: "팔로워는 리더의 로그를 그대로 따라갑니다. 리더에서 지운 기록은 팔로워에서도 지워집니다.", en: "A follower's log is that of its leader. What is deleted there is deleted on the followers, too." }
-      - text: { ko: "복제 계수를 1로 낮추어 7년 치를 한 벌만 둡니다.", en: "Keep 7 years in one copy with replication factor 1." }
-        why: { ko: "디스크 하나가 고장 나면 되찾을 수 없습니다.", en: "One broken disk, and they are gone for good." }
+        why: { ko: "계층형 스토리지나 내보내는 컨슈머로 할 수 있습니다. 옛 기록은 느려도 됩니다.", en: "You can do this with tiered storage or with a consumer that exports the records. It is fine if old records are slow to fetch." }
+      - text: { ko: "며칠 치만 리더에 두고, 나머지는 팔로워에만 둡니다.", en: "Keep a few days on the leaders and the rest only on the followers." }
+        why: { ko: "팔로워는 리더의 로그를 그대로 따라갑니다. 리더에서 지운 기록은 팔로워에서도 지워집니다.", en: "A follower's log mirrors its leader's. Whatever is deleted on the leader is deleted on the followers too." }
+      - text: { ko: "복제 계수를 1로 낮추어 7년 치를 한 벌만 둡니다.", en: "Keep a single copy of all 7 years, with a replication factor of 1." }
+        why: { ko: "디스크 하나가 고장 나면 되찾을 수 없습니다.", en: "If one disk fails, the records are gone for good." }
     source: https://kafka.apache.org/43/operations/tiered-storage/
 
   - id: tiered-local-part
@@ -340,7 +341,7 @@ questions:
         local.retention.ms={=local * 86400000:raw}
         ```
       en: |
-        These are the settings of a topic with tiered storage. {daily} GB come in a day, and the replication factor is 3. About how many GB stay on **the brokers' disks** in all? (Leave segments aside that were not moved yet.)
+        A topic with tiered storage has these settings. It receives {daily} GB per day, and its replication factor is 3. Roughly how many GB are stored on **the brokers' disks** in total? (Ignore segments that have not been uploaded yet.)
 
         ```properties
         remote.storage.enable=true
@@ -353,11 +354,11 @@ questions:
       - when: daily * total * 3
         why:
           ko: "`retention.ms`는 원격까지 합쳐 보관하는 전체 기간입니다. 브로커에는 `local.retention.ms`만큼만 남습니다."
-          en: "`retention.ms` is the whole time, remote storage included. Brokers keep `local.retention.ms` of it."
+          en: "`retention.ms` is the total retention, including remote storage. Brokers keep data only for `local.retention.ms`."
       - when: daily * local
         why:
           ko: "브로커 쪽의 기록은 복제본 세 벌입니다."
-          en: "On the brokers there are three replicas."
+          en: "The brokers hold three replicas of the data."
     accept:
       - { given: { daily: 200, total: 90, local: 3 }, text: "1800 GB" }
     reject:
@@ -366,12 +367,12 @@ questions:
     solution:
       text:
         ko: "브로커의 디스크에는 `local.retention.ms`만큼만 남습니다. `retention.ms`는 원격 저장소까지 합친 기간입니다."
-        en: "Brokers keep only `local.retention.ms` on their disks. `retention.ms` is the total time, remote storage included."
+        en: "Brokers keep data on their disks only for `local.retention.ms`. `retention.ms` is the total retention, including remote storage."
       steps:
         - say: { ko: "`local.retention.ms`를 날수로", en: "`local.retention.ms` in days" }
           name: d
           value: local
-        - say: { ko: "그동안 들어오는 양", en: "Data of that time" }
+        - say: { ko: "그동안 들어오는 양", en: "Data received in that time" }
           name: k
           value: daily * d
           unit: GB
@@ -386,13 +387,13 @@ questions:
     objective: long-keeping
     ask:
       ko: "계층형 스토리지를 켜면 방금 들어온 레코드도 객체 저장소에서 읽게 되어, 실시간 컨슈머가 느려집니다."
-      en: "With tiered storage even new records are read from object storage, which slows down consumers that read in real time."
+      en: "With tiered storage, even new records are read from object storage, which slows down real-time consumers."
     answer: false
     why:
       "true":
         ko: "원격으로 옮기는 것은 다 쓴 세그먼트입니다. 최근 레코드는 여전히 브로커에서 나갑니다."
-        en: "What moves there are segments that are finished. Recent records still come from the brokers."
+        en: "Only closed segments are moved to remote storage. Recent records are still served from the brokers."
       "false":
         ko: "최근 레코드는 브로커에 있습니다. 원격에서 읽는 것은 브로커에서 이미 지운 옛 기록뿐입니다."
-        en: "Recent records are on the brokers. Only old ones, deleted there already, are fetched from remote storage."
+        en: "Recent records are on the brokers. Only older records that have already been deleted locally are fetched from remote storage."
     source: https://kafka.apache.org/43/operations/tiered-storage/

@@ -3,16 +3,16 @@ section: "9.6"
 objectives:
   full-disk:
     ko: "디스크가 가득 찼을 때 브로커에 일어나는 일을 알고 알맞게 대처할 수 있다."
-    en: "Knows what a full disk does to a broker, and can act on it."
+    en: "Knows what happens to a broker when its disk fills up and how to respond."
   one-disk-fails:
     ko: "디스크 여러 개 가운데 하나가 고장 났을 때의 영향을 RAID와 비교할 수 있다."
-    en: "Can compare what one failed disk does with and without RAID."
+    en: "Can compare the impact of a single disk failure with and without RAID."
   own-disk:
     ko: "브로커의 데이터를 다른 프로그램이나 임시 폴더와 나누어 둘 수 있다."
-    en: "Can keep a broker's data apart from other programs and temporary folders."
+    en: "Can keep a broker's data separate from other programs and out of temporary directories."
   watch-and-grow:
     ko: "디스크가 언제 가득 찰지 예측하고 미리 늘릴 수 있다."
-    en: "Can foresee when a disk will be full, and enlarge it in time."
+    en: "Can predict when a disk will fill up and expand it in time."
 questions:
   - id: broker-vanished
     kind: single-choice
@@ -27,21 +27,21 @@ questions:
         ERROR Shutdown broker because all log dirs in /data/kafka have failed (kafka.log.LogManager)
         ```
       en: |
-        A broker vanished in the night. This is the end of its log, and `df` shows `/data` at 100%. What do you do first?
+        A broker went down overnight. These are the last lines of its log, and `df` shows `/data` at 100%. What should you do first?
 
         ```text
         ERROR Error while appending records to clicks-1 in dir /data/kafka (…LogDirFailureChannel)
         ERROR Shutdown broker because all log dirs in /data/kafka have failed (kafka.log.LogManager)
         ```
     choices:
-      - text: { ko: "브로커를 바로 다시 시작해 오래된 세그먼트를 스스로 지우게 합니다.", en: "Start the broker again at once and let it delete old segments." }
-        why: { ko: "시작하면서도 파일을 써야 합니다. 쓸 자리가 없으면 곧 다시 멈춥니다.", en: "It has to write while it starts, and without room it soon stops again." }
-      - text: { ko: "볼륨을 키우거나 자리를 만든 뒤 브로커를 시작합니다.", en: "Enlarge the volume or make room, then start the broker." }
+      - text: { ko: "브로커를 바로 다시 시작해 오래된 세그먼트를 스스로 지우게 합니다.", en: "Restart the broker immediately and let it delete old segments." }
+        why: { ko: "시작하면서도 파일을 써야 합니다. 쓸 자리가 없으면 곧 다시 멈춥니다.", en: "The broker writes files during startup, so with no free space it would soon stop again." }
+      - text: { ko: "볼륨을 키우거나 자리를 만든 뒤 브로커를 시작합니다.", en: "Expand the volume or free up some space, and then start the broker." }
         correct: true
-        why: { ko: "원인은 남은 용량입니다. 시작하면 꺼져 있던 동안의 레코드를 복제본에서 따라잡습니다.", en: "Room is what is missing. Once started, the broker catches up from the other replicas." }
-      - text: { ko: "`/data/kafka`에서 크기가 큰 `.log` 파일을 골라 지웁니다.", en: "Pick the largest `.log` files in `/data/kafka` and delete them." }
-        why: { ko: "로그 가운데를 비우면 오프셋이 끊기고, 지금 쓰는 파일을 지울 수도 있습니다.", en: "That tears holes into logs and may hit a file that is being written." }
-      - text: { ko: "토픽을 모두 지우고 컨슈머가 다시 만들게 합니다.", en: "Delete all topics and let the consumers create them again." }
+        why: { ko: "원인은 남은 용량입니다. 시작하면 꺼져 있던 동안의 레코드를 복제본에서 따라잡습니다.", en: "The cause is a lack of disk space. Once started, the broker catches up from the other replicas." }
+      - text: { ko: "`/data/kafka`에서 크기가 큰 `.log` 파일을 골라 지웁니다.", en: "Find the largest `.log` files in `/data/kafka` and delete them." }
+        why: { ko: "로그 가운데를 비우면 오프셋이 끊기고, 지금 쓰는 파일을 지울 수도 있습니다.", en: "That leaves gaps in the logs, and you might delete an active segment." }
+      - text: { ko: "토픽을 모두 지우고 컨슈머가 다시 만들게 합니다.", en: "Delete all topics and let the consumers recreate them." }
         why: { ko: "멀쩡한 복제본까지 모두 잃습니다.", en: "That throws away the healthy replicas as well." }
     source: https://kafka.apache.org/43/operations/hardware-and-os/#disks-and-filesystem
 
@@ -51,17 +51,17 @@ questions:
     objective: full-disk
     ask:
       ko: "브로커 3대, 복제 계수 3, `min.insync.replicas=2`인 클러스터에서 한 대의 디스크가 가득 찼습니다. `acks=all`로 보내는 프로듀서에게는 어떻게 보이나요?"
-      en: "In a cluster of 3 brokers, with replication factor 3 and `min.insync.replicas=2`, one broker's disk is full. What do producers with `acks=all` see?"
+      en: "A cluster has 3 brokers, a replication factor of 3 and `min.insync.replicas=2`. One broker's disk fills up. What do producers with `acks=all` see?"
     choices:
-      - text: { ko: "모든 쓰기가 거절되고, 디스크를 비울 때까지 돌아오지 않습니다.", en: "All writes are refused until there is room on that disk again." }
-        why: { ko: "복제본 두 벌이 남아 조건을 채웁니다.", en: "Two replicas are left, which is as many as are asked for." }
-      - text: { ko: "잠깐 오류를 겪고, 가득 찬 브로커가 오래된 레코드를 지우면 계속 씁니다.", en: "Some errors, then writes go on once the full broker has deleted old records." }
-        why: { ko: "Kafka는 자리를 만들려고 보존 설정을 어기지 않습니다. 브로커가 멈춥니다.", en: "Kafka does not break its retention settings to make room. The broker stops." }
-      - text: { ko: "잠깐 오류를 겪고 다시 시도한 뒤, 남은 두 대에 계속 씁니다.", en: "Some errors and retries, then writes go on with the other two." }
+      - text: { ko: "모든 쓰기가 거절되고, 디스크를 비울 때까지 돌아오지 않습니다.", en: "All writes are rejected until space is freed on that disk." }
+        why: { ko: "복제본 두 벌이 남아 조건을 채웁니다.", en: "Two replicas remain, which meets the minimum." }
+      - text: { ko: "잠깐 오류를 겪고, 가득 찬 브로커가 오래된 레코드를 지우면 계속 씁니다.", en: "A few errors, then writes resume once the full broker deletes old records." }
+        why: { ko: "Kafka는 자리를 만들려고 보존 설정을 어기지 않습니다. 브로커가 멈춥니다.", en: "Kafka does not override its retention settings to free up space. The broker shuts down." }
+      - text: { ko: "잠깐 오류를 겪고 다시 시도한 뒤, 남은 두 대에 계속 씁니다.", en: "A few errors and retries, then writes continue on the other two brokers." }
         correct: true
-        why: { ko: "멈춘 브로커가 리더였던 파티션은 다른 복제본이 리더가 됩니다.", en: "Other replicas take over the partitions that it led." }
-      - text: { ko: "남은 두 대에 계속 쓰지만, 가득 찬 브로커로 가던 레코드는 조용히 버려집니다.", en: "Writes go on with the other two, while records for the full broker are silently dropped." }
-        why: { ko: "버려지지 않습니다. 실패한 레코드는 프로듀서가 새 리더에게 다시 보냅니다.", en: "None are dropped. The producer sends what failed again, to the new leader." }
+        why: { ko: "멈춘 브로커가 리더였던 파티션은 다른 복제본이 리더가 됩니다.", en: "Other replicas take over the partitions that the failed broker led." }
+      - text: { ko: "남은 두 대에 계속 쓰지만, 가득 찬 브로커로 가던 레코드는 조용히 버려집니다.", en: "Writes continue on the other two, but records for the full broker are silently dropped." }
+        why: { ko: "버려지지 않습니다. 실패한 레코드는 프로듀서가 새 리더에게 다시 보냅니다.", en: "Nothing is dropped. The producer retries failed sends against the new leader." }
     source: https://kafka.apache.org/43/design/design/#replication
 
   - id: delete-files-by-hand
@@ -70,15 +70,15 @@ questions:
     objective: full-disk
     ask:
       ko: "디스크가 급할 때는 브로커가 켜진 채로 파티션 폴더의 오래된 `.log` 파일을 `rm`으로 지우는 것이, 토픽의 `retention.ms`를 잠시 줄이는 것보다 안전합니다."
-      en: "When room is short, it is safer to remove old `.log` files of a running broker with `rm` than to lower the topic's `retention.ms` for a while."
+      en: "When disk space is running out, it is safer to delete a running broker's old `.log` files with `rm` than to lower the topic's `retention.ms` temporarily."
     answer: false
     why:
       "true":
-        ko: "브로커는 파일이 사라진 것을 모른 채 읽으려다 오류를 냅니다. 보존 기간을 줄이면 브로커가 인덱스까지 함께 정리합니다."
-        en: "The broker does not know that they are gone and fails when it reads them. With shorter retention it cleans up by itself, indexes included."
+        ko: "브로커가 파일을 열어 둔 채라서 공간은 비지 않고, 나중에 보존 검사가 그 파일을 지우려다 실패하면 데이터 폴더 전체를 고장으로 처리합니다. 보존 기간을 줄이면 브로커가 인덱스까지 함께 정리합니다."
+        en: "The broker still has the files open, so no space is freed. When retention later tries to delete them, the broker treats the whole log directory as failed. With a shorter retention time, it cleans up by itself, indexes included."
       "false":
         ko: "지우는 일은 브로커에게 맡겨야 합니다. 보존 기간을 줄이면 오래된 것부터 온전히 정리합니다."
-        en: "Leave the deleting to the broker. With shorter retention it removes the oldest data properly."
+        en: "Leave deletion to the broker. With a shorter retention time, it removes the oldest data cleanly."
     source: https://kafka.apache.org/43/implementation/log/#deletes
 
   - id: free-room-now
@@ -89,7 +89,7 @@ questions:
       ko: |
         디스크가 95% 찼습니다. 다시 만들 수 있는 미리보기 그림 토픽 `previews`가 가장 큽니다. `localhost:9092`에 접속해 이 토픽의 보존 기간을 **1시간**(밀리초로)으로 바꾸는 명령을 쓰세요.
       en: |
-        A disk is 95% full. The largest topic is `previews`, with pictures that can be made again. Write the command that sets its retention to **1 hour** (in milliseconds), at `localhost:9092`.
+        A disk is 95% full. The largest topic is `previews`, which holds images that can be regenerated. Write the command that sets its retention to **1 hour** (in milliseconds), connecting to `localhost:9092`.
     answers:
       - kafka-configs.sh --bootstrap-server localhost:9092 --alter --topic previews --add-config retention.ms=3600000
     optional: [ --command-config ]
@@ -97,11 +97,11 @@ questions:
       - when: { value: { --add-config: "retention.ms=3600" } }
         why:
           ko: "3,600은 초입니다. 1시간은 3,600,000 ms입니다."
-          en: "3,600 are seconds. An hour has 3,600,000 ms."
+          en: "3,600 is the number of seconds. An hour is 3,600,000 ms."
       - when: { has: [ --delete-config ] }
         why:
           ko: "`--delete-config`는 토픽의 값을 없애고 브로커의 기본값으로 되돌립니다."
-          en: "`--delete-config` drops the topic's value and goes back to the broker's default."
+          en: "`--delete-config` removes the topic's override and reverts to the broker default."
     accept:
       - kafka-configs.sh --bootstrap-server localhost:9092 --entity-type topics --entity-name previews --alter --add-config retention.ms=3600000
     reject:
@@ -125,16 +125,16 @@ questions:
       ko: |
         브로커가 디스크 4개를 `log.dirs`에 따로 적어 씁니다. 메타데이터가 없는 네 번째 디스크가 고장 났습니다. 토픽의 복제 계수는 3입니다. 이 브로커는 어떻게 되나요?
       en: |
-        A broker has 4 disks, each named in `log.dirs`. The fourth, which holds no metadata, fails. Topics have replication factor 3. What becomes of this broker?
+        A broker has 4 disks, each listed separately in `log.dirs`. The fourth disk, which holds no metadata, fails. Topics have a replication factor of 3. What happens to this broker?
     choices:
-      - text: { ko: "일을 멈추고, 네 디스크에 있던 복제본이 모두 오프라인이 됩니다.", en: "It stops, and the replicas on its four disks are offline." }
-        why: { ko: "쓸 수 있는 폴더가 남아 있으면 계속 일합니다. 모두 잃어야 멈춥니다.", en: "It works on while a folder is left, and stops when it has lost them all." }
-      - text: { ko: "계속 일하고, 그 디스크에 있던 복제본만 오프라인이 됩니다.", en: "It works on; only the replicas on that disk are offline." }
+      - text: { ko: "일을 멈추고, 네 디스크에 있던 복제본이 모두 오프라인이 됩니다.", en: "It shuts down, and the replicas on all four disks go offline." }
+        why: { ko: "쓸 수 있는 폴더가 남아 있으면 계속 일합니다. 모두 잃어야 멈춥니다.", en: "The broker keeps running as long as it has a usable directory. It shuts down when all of them have failed." }
+      - text: { ko: "계속 일하고, 그 디스크에 있던 복제본만 오프라인이 됩니다.", en: "It keeps running; only the replicas on that disk go offline." }
         correct: true
         why: { ko: "그 파티션들은 다른 브로커의 복제본이 맡습니다.", en: "Replicas on other brokers take over those partitions." }
-      - text: { ko: "나머지 세 디스크의 패리티로 잃은 데이터를 계산해 냅니다.", en: "It works out the lost data from parity on the other three." }
-        why: { ko: "패리티는 RAID 5의 기능입니다. 따로 적은 디스크끼리는 데이터를 나누지 않습니다.", en: "That is what RAID 5 does. Disks that are named one by one share no data." }
-      - text: { ko: "계속 일하지만, 네 디스크에 있던 복제본이 모두 오프라인이 됩니다.", en: "It works on, but the replicas on its four disks are offline." }
+      - text: { ko: "나머지 세 디스크의 패리티로 잃은 데이터를 계산해 냅니다.", en: "It rebuilds the lost data from parity on the other three disks." }
+        why: { ko: "패리티는 RAID 5의 기능입니다. 따로 적은 디스크끼리는 데이터를 나누지 않습니다.", en: "That is what RAID 5 does. Disks that are listed separately share no data." }
+      - text: { ko: "계속 일하지만, 네 디스크에 있던 복제본이 모두 오프라인이 됩니다.", en: "It keeps running, but the replicas on all four disks go offline." }
         why: { ko: "다른 디스크의 파티션은 그대로 서비스합니다.", en: "Partitions on the other disks are served as before." }
     source: https://kafka.apache.org/43/operations/hardware-and-os/#disks-and-filesystem
 
@@ -153,13 +153,13 @@ questions:
         Compare two ways to use {disks} disks of {size} TB in a broker. All of them are {full}% full. The replication factor is 3.
     text:
       ko: "RAID 0으로 묶으면 디스크 하나가 고장 날 때 브로커가 잃는 데이터는 [[striped]] TB이고, `log.dirs`에 따로 적으면 [[single]] TB입니다. 그래서 고장 뒤에 다시 복사할 양은 [[less]] 쪽이 적습니다."
-      en: "As a RAID 0, one failed disk costs the broker [[striped]] TB of data; named one by one in `log.dirs`, it costs [[single]] TB. So there is less to copy again with [[less]]."
+      en: "With RAID 0, one disk failure loses [[striped]] TB of the broker's data; with the disks listed separately in `log.dirs`, it loses [[single]] TB. There is therefore less data to re-replicate with [[less]]."
     blanks:
       striped:
         answer: disks * size * full / 100
         why:
           ko: "RAID 0은 파일을 모든 디스크에 나누어 씁니다. 하나만 없어도 전부 읽을 수 없습니다."
-          en: "A RAID 0 stripes every file over all disks. Without one of them nothing can be read."
+          en: "RAID 0 stripes every file across all the disks. If one fails, nothing can be read."
       single:
         answer: size * full / 100
         why:
@@ -167,12 +167,12 @@ questions:
           en: "Only the partitions on that disk are lost."
       less:
         choices:
-          - { ko: "따로 적는", en: "separate folders" }
-          - { ko: "RAID 0으로 묶는", en: "the RAID 0" }
-        answer: { ko: "따로 적는", en: "separate folders" }
+          - { ko: "따로 적는", en: "separate directories" }
+          - { ko: "RAID 0으로 묶는", en: "RAID 0" }
+        answer: { ko: "따로 적는", en: "separate directories" }
         why:
           ko: "대신 디스크마다 부하가 고르지 않을 수 있습니다."
-          en: "The price is that the load may be uneven over the disks."
+          en: "The trade-off is that the load may be uneven across the disks."
     accept:
       - { given: { disks: 4, size: 2, full: 60 }, striped: "4.8", single: "1.2", less: "따로 적는" }
     reject:
@@ -194,7 +194,7 @@ questions:
         /disk3/kafka:  parcels-2
         ```
       en: |
-        Three servers are both broker and controller. These are the three disks of one of them. What becomes of Kafka on this server when `/disk1` fails?
+        Three servers each act as both broker and controller. One of them has the three disks shown below. What happens to Kafka on this server if `/disk1` fails?
 
         ```text
         $ ls /disk1/kafka /disk2/kafka /disk3/kafka
@@ -203,7 +203,7 @@ questions:
         /disk3/kafka:  parcels-2
         ```
     choices:
-      - text: { ko: "디스크 두 개가 멀쩡해도 통째로 멈춥니다.", en: "It stops, although two disks are well." }
+      - text: { ko: "디스크 두 개가 멀쩡해도 통째로 멈춥니다.", en: "It shuts down, even though two disks are healthy." }
         correct: true
         why:
           ko: "그 디스크에 컨트롤러의 메타데이터가 있습니다. 메타데이터 없이는 일할 수 없습니다."
@@ -211,15 +211,15 @@ questions:
       - text: { ko: "`parcels-0`만 오프라인이 됩니다.", en: "Only `parcels-0` goes offline." }
         why:
           ko: "`/disk2`나 `/disk3`이 고장 났다면 그렇습니다. `/disk1`에는 메타데이터도 있습니다."
-          en: "That would be so for `/disk2` or `/disk3`. But `/disk1` has the metadata, too."
-      - text: { ko: "메타데이터를 `/disk2`에 새로 만들어 이어서 일합니다.", en: "It makes new metadata on `/disk2` and goes on with that." }
+          en: "That is what would happen if `/disk2` or `/disk3` failed, but `/disk1` also holds the metadata."
+      - text: { ko: "메타데이터를 `/disk2`에 새로 만들어 이어서 일합니다.", en: "It recreates the metadata on `/disk2` and keeps running." }
         why:
           ko: "저절로 옮기지 않습니다. 디스크를 바꾸고 폴더를 다시 포맷해야 합니다."
-          en: "It does not move them by itself. The disk has to be replaced and its folder formatted again."
-      - text: { ko: "컨트롤러로만 계속 일합니다.", en: "It goes on, but as a controller." }
+          en: "Kafka does not relocate the metadata automatically. You have to replace the disk and format its directory again."
+      - text: { ko: "컨트롤러로만 계속 일합니다.", en: "It keeps running, but only as a controller." }
         why:
           ko: "잃은 것이 바로 컨트롤러의 메타데이터입니다. 두 역할은 한 프로세스에 있어 함께 멈춥니다."
-          en: "What is lost is the controller's own metadata. Both roles are one process and stop together."
+          en: "It is the controller's own metadata that is lost. Both roles run in one process, so they stop together."
     source: https://kafka.apache.org/43/operations/hardware-and-os/#disks-and-filesystem
 
   - id: gone-after-reboot
@@ -238,7 +238,7 @@ questions:
         log.retention.hours=168
         ```
       en: |
-        After a reboot of its server a broker has no topics at all. Its start-up script formats the data folder when that is empty, so there is no error. This is part of `server.properties`. What looks most suspicious?
+        After its server reboots, a broker has no topics at all. There is no error, because its startup script formats the data directory whenever it is empty. This is part of its `server.properties`. Which line is the most likely cause?
 
         ```properties
         node.id=1
@@ -249,14 +249,14 @@ questions:
         ```
     choices:
       - text: "`process.roles=broker,controller`"
-        why: { ko: "한 노드가 두 역할을 함께 맡아도 토픽은 재부팅 뒤에 남습니다.", en: "A node may have both roles, and its topics survive a reboot all the same." }
+        why: { ko: "한 노드가 두 역할을 함께 맡아도 토픽은 재부팅 뒤에 남습니다.", en: "A node can have both roles and still keep its topics across a reboot." }
       - text: "`log.retention.hours=168`"
-        why: { ko: "7일이 지난 레코드만 지웁니다. 토픽 자체는 남습니다.", en: "That deletes records after 7 days. The topics themselves stay." }
+        why: { ko: "7일이 지난 레코드만 지웁니다. 토픽 자체는 남습니다.", en: "That deletes records after 7 days. The topics themselves remain." }
       - text: "`log.dirs=/tmp/kraft-combined-logs`"
         correct: true
-        why: { ko: "많은 시스템이 부팅할 때 `/tmp`를 비웁니다. 내려받은 예제 설정의 기본값이므로 꼭 바꾸세요.", en: "Many systems empty `/tmp` when they boot. It is what the sample file says, so change it." }
+        why: { ko: "많은 시스템이 부팅할 때 `/tmp`를 비웁니다. 내려받은 예제 설정의 기본값이므로 꼭 바꾸세요.", en: "Many systems clear `/tmp` at boot. This is the value in the sample configuration, so be sure to change it." }
       - text: "`controller.quorum.bootstrap.servers=localhost:9093`"
-        why: { ko: "컨트롤러를 찾는 주소입니다. 노드가 하나라면 맞는 값입니다.", en: "That is where the controller is found, and right for a single node." }
+        why: { ko: "컨트롤러를 찾는 주소입니다. 노드가 하나라면 맞는 값입니다.", en: "That is the controller's address, and it is correct for a single node." }
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_log.dirs
 
   - id: whose-disk
@@ -274,7 +274,7 @@ questions:
         /nfs    8.0T    다른 서버와 함께 쓰는 네트워크 폴더: 두 번째 Kafka 데이터 폴더
         ```
       en: |
-        You review the disks of a new broker. Pick everything that **should be changed** for the broker's sake.
+        You are reviewing the disk layout of a new broker. Select every change that **you should make** to protect the broker.
 
         ```text
         /        50G    operating system, the broker's application logs
@@ -282,18 +282,18 @@ questions:
         /nfs    8.0T    a network folder shared with other servers: second folder for Kafka's data
         ```
     choices:
-      - text: { ko: "데이터베이스 백업을 `/data`가 아닌 곳에 만듭니다.", en: "Make the database backup somewhere other than `/data`." }
+      - text: { ko: "데이터베이스 백업을 `/data`가 아닌 곳에 만듭니다.", en: "Write the database backup somewhere other than `/data`." }
         correct: true
-        why: { ko: "백업이 밤마다 자리와 처리량을 빼앗고, 디스크를 채워 브로커를 멈출 수 있습니다.", en: "Every night it takes room and throughput, and it may fill the disk and stop the broker." }
-      - text: { ko: "`/nfs`를 `log.dirs`에서 뺍니다.", en: "Take `/nfs` out of `log.dirs`." }
+        why: { ko: "백업이 밤마다 자리와 처리량을 빼앗고, 디스크를 채워 브로커를 멈출 수 있습니다.", en: "The backup uses space and throughput every night, and it could fill the disk and bring the broker down." }
+      - text: { ko: "`/nfs`를 `log.dirs`에서 뺍니다.", en: "Remove `/nfs` from `log.dirs`." }
         correct: true
-        why: { ko: "함께 쓰는 네트워크 폴더는 느려지거나 끊기기 쉽고, 파일 잠금도 믿기 어렵습니다.", en: "Shared network folders stall or vanish, and their file locks are not to be relied on." }
+        why: { ko: "함께 쓰는 네트워크 폴더는 느려지거나 끊기기 쉽고, 파일 잠금도 믿기 어렵습니다.", en: "Network shares can stall or disconnect, and their file locking is unreliable." }
       - text: { ko: "운영 체제를 `/data`로 옮겨 디스크를 모두 활용합니다.", en: "Move the operating system to `/data` to use the disks fully." }
-        why: { ko: "Kafka 데이터가 디스크를 채우면 운영 체제까지 멈춥니다. 나누어 두는 것이 맞습니다.", en: "When Kafka's data fills the disk, the system would stop too. They are rightly apart." }
-      - text: { ko: "Kafka 데이터를 `/`로 옮겨 운영 체제와 함께 둡니다.", en: "Move Kafka's data to `/`, beside the operating system." }
-        why: { ko: "50 GB는 금방 차고, 서버 전체가 위험해집니다.", en: "50 GB are soon full, and then the whole server is in danger." }
+        why: { ko: "Kafka 데이터가 디스크를 채우면 운영 체제까지 멈춥니다. 나누어 두는 것이 맞습니다.", en: "If Kafka's data filled the disk, the operating system would fail too. Keeping them separate is correct." }
+      - text: { ko: "Kafka 데이터를 `/`로 옮겨 운영 체제와 함께 둡니다.", en: "Move Kafka's data to `/`, alongside the operating system." }
+        why: { ko: "50 GB는 금방 차고, 서버 전체가 위험해집니다.", en: "50 GB would fill up quickly and put the whole server at risk." }
       - text: { ko: "브로커의 애플리케이션 로그를 `/nfs`에 씁니다.", en: "Write the broker's application logs to `/nfs`." }
-        why: { ko: "네트워크가 끊기면 로그를 쓰다가 브로커가 멈출 수 있습니다.", en: "When the network fails, the broker may hang while it writes them." }
+        why: { ko: "네트워크가 끊기면 로그를 쓰다가 브로커가 멈출 수 있습니다.", en: "If the network fails, the broker may hang while writing them." }
     source: https://kafka.apache.org/43/operations/hardware-and-os/#disks-and-filesystem
 
   - id: days-until-full
@@ -309,8 +309,9 @@ questions:
         설문 응답을 모으는 브로커의 디스크는 2,000 GB이고 지금 {used} GB가 찼습니다. 날마다 {growth} GB씩 늘고, 보존 기간은 아직 한참 남아 지워지는 것이 없습니다.
         **80%**에 닿기까지 며칠 남았나요?
       en: |
-        The disk of a broker that gathers survey answers has 2,000 GB, of which {used} GB are full. It grows by {growth} GB a day, and nothing is old enough to be deleted for a long time.
-        How many days are left until it is **80%** full?
+        A broker that collects survey responses has a 2,000 GB disk, of which {used} GB is in use. Usage grows by {growth} GB per day, and no data will expire for a long time.
+
+        In how many days will the disk be **80%** full?
     answer: (1600 - used) / growth
     unit: d
     units: { 일: 1 }
@@ -318,7 +319,7 @@ questions:
       - when: (2000 - used) / growth
         why:
           ko: "100%가 되는 날입니다. 2,000 GB의 80%는 1,600 GB입니다."
-          en: "That is when it is 100% full. 80% of 2,000 GB are 1,600 GB."
+          en: "That is when it will be 100% full. 80% of 2,000 GB is 1,600 GB."
     accept:
       - { given: { used: 1400, growth: 25 }, text: "8일" }
       - { given: { used: 1200, growth: 40 }, text: "10" }
@@ -327,9 +328,9 @@ questions:
     solution:
       text:
         ko: "디스크 전체가 아니라 80%까지 남은 공간을 하루에 느는 양으로 나눕니다."
-        en: "Divide the space left up to 80%, not up to the whole disk, by the daily growth."
+        en: "Divide the space remaining below the 80% threshold, not the total free space, by the daily growth."
       steps:
-        - say: { ko: "한도", en: "The limit" }
+        - say: { ko: "한도", en: "Threshold" }
           name: l
           value: 2000 * 0.8
           unit: GB
@@ -358,7 +359,7 @@ questions:
           행사: 15
         ```
       en: |
-        An alert goes off when a disk is 95% full. Last month the broker stopped 20 minutes after it. Enlarging a volume takes a day, with all approvals. How should the alert change?
+        An alert fires when a disk is 95% full. Last month, the broker went down 20 minutes after the alert. Expanding a volume takes a day, including approvals. How should you change the alerting?
 
         ```figure
         type: bars
@@ -369,15 +370,15 @@ questions:
           during a sale: 15
         ```
     choices:
-      - text: { ko: "85%에서 울리게 낮춥니다.", en: "Let it go off at 85%." }
-        why: { ko: "행사 때는 85%에서 가득 차기까지 한 시간뿐입니다.", en: "During a sale, 85% leaves one hour until the disk is full." }
-      - text: { ko: "남은 시간으로 알리고, 볼륨은 경보가 울린 뒤에 늘립니다.", en: "Go by the time left, and enlarge once it goes off." }
-        why: { ko: "행사 때는 빈 디스크도 일곱 시간이면 찹니다. 경보가 울린 뒤에 승인을 받으면 늦습니다.", en: "During a sale even an empty disk fills in seven hours. Approvals that begin with the alert come too late." }
-      - text: { ko: "남은 시간으로 알리고, 행사 전에는 미리 늘립니다.", en: "Go by the time left, and enlarge before a sale." }
+      - text: { ko: "85%에서 울리게 낮춥니다.", en: "Lower the threshold to 85%." }
+        why: { ko: "행사 때는 85%에서 가득 차기까지 한 시간뿐입니다.", en: "During a sale, a disk at 85% is only one hour from full." }
+      - text: { ko: "남은 시간으로 알리고, 볼륨은 경보가 울린 뒤에 늘립니다.", en: "Alert on time until full, and expand once the alert fires." }
+        why: { ko: "행사 때는 빈 디스크도 일곱 시간이면 찹니다. 경보가 울린 뒤에 승인을 받으면 늦습니다.", en: "During a sale, even an empty disk fills up in seven hours. An approval process that starts with the alert is too late." }
+      - text: { ko: "남은 시간으로 알리고, 행사 전에는 미리 늘립니다.", en: "Alert on time until full, and expand before a sale." }
         correct: true
-        why: { ko: "평소에는 이틀 전에 알릴 수 있습니다. 행사 때는 빈 디스크도 일곱 시간이면 차므로 미리 늘려 두어야 합니다.", en: "On usual days that can warn two days ahead. During a sale even an empty disk fills in seven hours, so it has to grow beforehand." }
-      - text: { ko: "행사 기간에만 70%로 낮추고, 끝나면 95%로 되돌립니다.", en: "Set it to 70% for the time of a sale, and back to 95% afterwards." }
-        why: { ko: "70%에서 가득 차기까지 두 시간입니다. 볼륨을 늘리는 데는 하루가 걸립니다.", en: "From 70% it takes two hours to fill up. Enlarging the volume takes a day." }
+        why: { ko: "평소에는 이틀 전에 알릴 수 있습니다. 행사 때는 빈 디스크도 일곱 시간이면 차므로 미리 늘려 두어야 합니다.", en: "On normal days, this can give two days' warning. During a sale, even an empty disk fills up in seven hours, so it must be expanded in advance." }
+      - text: { ko: "행사 기간에만 70%로 낮추고, 끝나면 95%로 되돌립니다.", en: "Lower it to 70% during a sale, and restore 95% afterwards." }
+        why: { ko: "70%에서 가득 차기까지 두 시간입니다. 볼륨을 늘리는 데는 하루가 걸립니다.", en: "From 70%, the disk fills up in two hours. Expanding the volume takes a day." }
     source: https://kafka.apache.org/43/operations/monitoring/
 
   - id: twice-the-volume-no-more-room
@@ -395,7 +396,7 @@ questions:
         └─nvme1n1p1  500G  part  /data
         ```
       en: |
-        A broker's network volume was enlarged from 500 to 1,000 GB, but the broker has no more room than before. What is left to do?
+        You expanded a broker's network volume from 500 to 1,000 GB, but the broker has no more space than before. What else do you need to do?
 
         ```text
         $ lsblk
@@ -404,23 +405,23 @@ questions:
         └─nvme1n1p1  500G  part  /data
         ```
     choices:
-      - text: { ko: "디스크의 파티션을 늘리고 이어서 파일 시스템을 늘립니다.", en: "Enlarge the disk's partition, then the file system." }
+      - text: { ko: "디스크의 파티션을 늘리고 이어서 파일 시스템을 늘립니다.", en: "Grow the disk partition, then the file system." }
         correct: true
         why:
           ko: "디스크는 1,000 GB가 되었지만 `/data`의 파티션은 아직 500 GB입니다. 둘 다 쓰는 중에 늘릴 수 있습니다."
-          en: "The disk has its 1,000 GB, but the partition for `/data` still has 500. Both can grow while in use."
-      - text: { ko: "브로커를 재시작해 새 디스크의 크기를 다시 읽게 합니다.", en: "Restart the broker, so that it reads the new size of the disk." }
+          en: "The disk is now 1,000 GB, but the partition for `/data` is still 500 GB. Both the partition and the file system can be grown online."
+      - text: { ko: "브로커를 재시작해 새 디스크의 크기를 다시 읽게 합니다.", en: "Restart the broker so that it picks up the new disk size." }
         why:
           ko: "브로커는 크기를 기억하지 않습니다. 파일 시스템에 자리가 생기면 바로 씁니다."
-          en: "A broker keeps no note of the size. It uses the room as soon as the file system has it."
-      - text: { ko: "Kafka 토픽의 파티션 수를 두 배로 늘립니다.", en: "Double the number of partitions of the Kafka topics." }
+          en: "A broker does not cache the disk size. It can use the space as soon as the file system has it."
+      - text: { ko: "Kafka 토픽의 파티션 수를 두 배로 늘립니다.", en: "Double the number of partitions in the Kafka topics." }
         why:
           ko: "이름만 같은 다른 것입니다. 늘릴 것은 디스크를 나눈 구역인 파티션입니다."
-          en: "Those only share the name. What has to grow is the partition of the disk."
-      - text: { ko: "`/data`의 파일을 지우고 디스크를 다시 포맷합니다.", en: "Delete the files under `/data` and format the disk anew." }
+          en: "Kafka partitions and disk partitions only share a name. It is the disk partition that needs to grow."
+      - text: { ko: "`/data`의 파일을 지우고 디스크를 다시 포맷합니다.", en: "Delete the files under `/data` and reformat the disk." }
         why:
           ko: "데이터를 지우지 않고도 늘릴 수 있습니다."
-          en: "It can grow with all its data in place."
+          en: "You can grow it without deleting any data."
     source: https://docs.aws.amazon.com/ebs/latest/userguide/recognize-expanded-volume-linux.html
 
   - id: mirror-and-replicas
@@ -430,15 +431,15 @@ questions:
     retired: true
     ask:
       ko: "복제 계수가 3인 토픽을 RAID 1(미러링) 위에 두면, 같은 레코드가 디스크 6개에 저장됩니다."
-      en: "With replication factor 3 on top of RAID 1 (mirroring), each record is stored on 6 disks."
+      en: "With a replication factor of 3 on top of RAID 1 (mirroring), each record is stored on 6 disks."
     answer: true
     why:
       "true":
         ko: "브로커 세 대가 저마다 두 벌씩 씁니다. 디스크 고장에 더 강해지지만 용량의 절반을 거기에 씁니다."
-        en: "Three brokers each write two copies. That survives more broken disks, at the cost of half of the capacity."
+        en: "Three brokers each write two copies. That tolerates more disk failures, at the cost of half the capacity."
       "false":
         ko: "복제본 3벌이 저마다 미러로 한 번 더 저장되므로 6벌입니다."
-        en: "Each of the 3 replicas is mirrored once more, which makes 6."
+        en: "Each of the 3 replicas is mirrored, which makes 6 copies."
     source: https://kafka.apache.org/43/operations/hardware-and-os/#disks-and-filesystem
 
   - id: grow-in-order
@@ -448,22 +449,22 @@ questions:
     retired: true
     ask:
       ko: "브로커의 디스크들입니다. 모두 90%가 차면 알림이 옵니다. 알림이 **먼저** 올 디스크부터 놓으세요."
-      en: "These are disks of brokers. Each raises an alert when it is 90% full. Begin with the one whose alert comes **first**."
+      en: "Each of these broker disks triggers an alert when it is 90% full. Order them, starting with the one that alerts **first**."
     items:
-      - text: { ko: "1,000 GB 중 500 GB 사용, 하루 100 GB씩 증가", en: "500 of 1,000 GB used, 100 GB more a day" }
+      - text: { ko: "1,000 GB 중 500 GB 사용, 하루 100 GB씩 증가", en: "500 of 1,000 GB used, growing by 100 GB a day" }
         why:
           ko: "4일 뒤입니다. (900 − 500) ÷ 100 = 4"
-          en: "It comes in 4 days: (900 − 500) ÷ 100 = 4."
-      - text: { ko: "500 GB 중 300 GB 사용, 하루 15 GB씩 증가", en: "300 of 500 GB used, 15 GB more a day" }
+          en: "It alerts in 4 days: (900 − 500) ÷ 100 = 4."
+      - text: { ko: "500 GB 중 300 GB 사용, 하루 15 GB씩 증가", en: "300 of 500 GB used, growing by 15 GB a day" }
         why:
           ko: "10일 뒤입니다. (450 − 300) ÷ 15 = 10"
-          en: "It comes in 10 days: (450 − 300) ÷ 15 = 10."
-      - text: { ko: "4,000 GB 중 3,000 GB 사용, 하루 30 GB씩 증가", en: "3,000 of 4,000 GB used, 30 GB more a day" }
+          en: "It alerts in 10 days: (450 − 300) ÷ 15 = 10."
+      - text: { ko: "4,000 GB 중 3,000 GB 사용, 하루 30 GB씩 증가", en: "3,000 of 4,000 GB used, growing by 30 GB a day" }
         why:
           ko: "20일 뒤입니다. (3,600 − 3,000) ÷ 30 = 20"
-          en: "It comes in 20 days: (3,600 − 3,000) ÷ 30 = 20."
-      - text: { ko: "2,000 GB 중 1,700 GB 사용, 하루 300 GB가 들어오고 300 GB가 보존 기간이 지나 지워짐", en: "1,700 of 2,000 GB used, 300 GB a day come in and 300 GB are past their retention time" }
+          en: "It alerts in 20 days: (3,600 − 3,000) ÷ 30 = 20."
+      - text: { ko: "2,000 GB 중 1,700 GB 사용, 하루 300 GB가 들어오고 300 GB가 보존 기간이 지나 지워짐", en: "1,700 of 2,000 GB used, with 300 GB arriving and 300 GB expiring each day" }
         why:
           ko: "오지 않습니다. 지금 가장 많이 찼지만 더 늘지 않습니다. 남은 자리가 아니라 남은 시간을 봅니다."
-          en: "It does not come. This one is the fullest, but it does not grow. What counts is the time left, not the room left."
+          en: "It never alerts. This disk is the fullest, but its usage is not growing. What matters is the time left, not the space left."
     source: https://kafka.apache.org/43/operations/hardware-and-os/#disks-and-filesystem

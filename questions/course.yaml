@@ -33,7 +33,7 @@ completion:
 
 chapters:
   - number: 1
-    title: { ko: "Kafka란 무엇인가", en: "What Kafka is" }
+    title: { ko: "Kafka란 무엇인가", en: "What is Kafka?" }
     page: 01-intro.md
     sections:
       - id: "1.1"
@@ -69,7 +69,7 @@ chapters:
     page: 03-producer.md
     sections:
       - id: "3.1"
-        title: { ko: "Kafka에 메시지를 보내는 역할: Producer", en: "The producer: what sends messages to Kafka" }
+        title: { ko: "Kafka에 메시지를 보내는 역할: Producer", en: "The producer: sending messages to Kafka" }
         anchor: "31-kafka에-메시지를-보내는-역할-producer"
       - id: "3.2"
         title: { ko: "Producer는 어디로 데이터를 보낼까? → Topic", en: "Where does a producer send data? To a topic" }
@@ -81,13 +81,13 @@ chapters:
         title: { ko: "Partition은 어떻게 정해질까?", en: "How is the partition chosen?" }
         anchor: "34-partition은-어떻게-정해질까"
       - id: "3.5"
-        title: { ko: "메시지를 잘 보내려면? → 설정이 중요해요", en: "Sending messages well is a matter of configuration" }
+        title: { ko: "메시지를 잘 보내려면? → 설정이 중요해요", en: "Configuring producers for reliable delivery" }
         anchor: "35-메시지를-잘-보내려면--설정이-중요해요"
       - id: "3.6"
-        title: { ko: "메시지 전송 흐름 요약", en: "How a message is sent, in short" }
+        title: { ko: "메시지 전송 흐름 요약", en: "Summary: how a message is sent" }
         anchor: "36-메시지-전송-흐름-요약"
       - id: "3.7"
-        title: { ko: "시각화로 정리", en: "The whole in pictures" }
+        title: { ko: "시각화로 정리", en: "A visual summary" }
         anchor: "37-시각화로-정리"
   - number: 4
     title: { ko: "Kafka 컨슈머", en: "Kafka consumers" }
@@ -97,13 +97,13 @@ chapters:
         title: { ko: "Consumer란 무엇인가요?", en: "What is a consumer?" }
         anchor: "41-consumer란-무엇인가요"
       - id: "4.2"
-        title: { ko: "Kafka는 왜 메시지를 push하지 않고, pull 방식일까?", en: "Why does Kafka pull rather than push?" }
+        title: { ko: "Kafka는 왜 메시지를 push하지 않고, pull 방식일까?", en: "Why does Kafka use pull rather than push?" }
         anchor: "42-kafka는-왜-메시지를-push하지-않고-pull-방식일까"
       - id: "4.3"
         title: { ko: "Consumer Group이란?", en: "What is a consumer group?" }
         anchor: "43-consumer-group이란"
       - id: "4.4"
-        title: { ko: "한 Group 내부의 메시지 분배 구조", en: "How messages are shared out within a group" }
+        title: { ko: "한 Group 내부의 메시지 분배 구조", en: "How messages are distributed within a group" }
         anchor: "44-한-group-내부의-메시지-분배-구조"
       - id: "4.5"
         title: { ko: "메시지를 읽은 뒤에는? → Offset 개념", en: "After reading a message: offsets" }
@@ -112,7 +112,7 @@ chapters:
         title: { ko: "자동 커밋 vs 수동 커밋", en: "Automatic and manual commits" }
         anchor: "46-자동-커밋-vs-수동-커밋"
       - id: "4.7"
-        title: { ko: "전체 구조 요약", en: "The whole structure in short" }
+        title: { ko: "전체 구조 요약", en: "Summary: how it all fits together" }
         anchor: "47-전체-구조-요약"
   - number: 5
     title: { ko: "Kafka 클러스터와 브로커", en: "Kafka clusters and brokers" }
@@ -134,7 +134,7 @@ chapters:
         title: { ko: "리더와 팔로워는 파티션 단위로 정해져요", en: "Leaders and followers are per partition" }
         anchor: "55-리더와-팔로워는-파티션-단위로-정해져요"
       - id: "5.6"
-        title: { ko: "왜 Kafka는 3대 이상 브로커 구성이 필요할까?", en: "Why does Kafka need three brokers or more?" }
+        title: { ko: "왜 Kafka는 3대 이상 브로커 구성이 필요할까?", en: "Why does Kafka need at least three brokers?" }
         anchor: "56-왜-kafka는-3대-이상-브로커-구성이-필요할까"
       - id: "5.7"
         title: { ko: "장애 발생 시 Kafka는 어떻게 동작할까?", en: "What does Kafka do when something fails?" }
@@ -153,29 +153,29 @@ chapters:
         title: { ko: "Kafka 브로커 실행", en: "Running a Kafka broker" }
         anchor: "62-kafka-브로커-실행"
       - id: "6.3"
-        title: { ko: "토픽 생성 및 메시지 송수신 테스트 (Producer → Consumer 순)", en: "Creating a topic, sending and receiving messages (producer, then consumer)" }
+        title: { ko: "토픽 생성 및 메시지 송수신 테스트 (Producer → Consumer 순)", en: "Creating a topic, then producing and consuming messages" }
         anchor: "63-토픽-생성-및-메시지-송수신-테스트-producer--consumer-순"
       - id: "6.4"
-        title: { ko: "테스트 종료 및 정리", en: "Ending the test and cleaning up" }
+        title: { ko: "테스트 종료 및 정리", en: "Finishing the test and cleaning up" }
         anchor: "64-테스트-종료-및-정리"
   - number: 7
     title: { ko: "Kafka 브로커 설정 이해하기 (KRaft 기반)", en: "Understanding broker configuration (KRaft)" }
     page: 07-kafka-broker-config.md
     sections:
       - id: "7.1"
-        title: { ko: "설정 파일 위치", en: "Where the configuration file lies" }
+        title: { ko: "설정 파일 위치", en: "Where to find the configuration file" }
         anchor: "71-설정-파일-위치"
       - id: "7.2"
-        title: { ko: "브로커 식별자", en: "The broker's identity" }
+        title: { ko: "브로커 식별자", en: "Broker identity" }
         anchor: "72-브로커-식별자"
       - id: "7.3"
-        title: { ko: "브로커 역할 설정", en: "The broker's roles" }
+        title: { ko: "브로커 역할 설정", en: "Broker roles" }
         anchor: "73-브로커-역할-설정"
       - id: "7.4"
         title: { ko: "네트워크 설정", en: "Network settings" }
         anchor: "74-네트워크-설정"
       - id: "7.5"
-        title: { ko: "컨트롤러 클러스터 설정", en: "The controller cluster" }
+        title: { ko: "컨트롤러 클러스터 설정", en: "Configuring the controller quorum" }
         anchor: "75-컨트롤러-클러스터-설정"
       - id: "7.6"
         title: { ko: "로그 저장 및 메시지 보존 설정", en: "Log storage and message retention" }
@@ -187,26 +187,26 @@ chapters:
         title: { ko: "기타 유용한 설정", en: "Other useful settings" }
         anchor: "78-기타-유용한-설정"
       - id: "7.9"
-        title: { ko: "브로커 3대 구성 예시", en: "An example with three brokers" }
+        title: { ko: "브로커 3대 구성 예시", en: "A three-broker example" }
         anchor: "79-브로커-3대-구성-예시"
       - id: "7.10"
-        title: { ko: "설정 적용 시 주의사항", en: "What to watch when applying settings" }
+        title: { ko: "설정 적용 시 주의사항", en: "Applying configuration changes safely" }
         anchor: "710-설정-적용-시-주의사항"
   - number: 8
-    title: { ko: "Kafka KRaft 클러스터 실습", en: "Kafka KRaft cluster in practice" }
+    title: { ko: "Kafka KRaft 클러스터 실습", en: "Hands-on with a Kafka KRaft cluster" }
     page: 08-kafka-kraft-cluster.md
     sections:
       - id: "8.1"
         title: { ko: "Docker Compose 설치", en: "Installing Docker Compose" }
         anchor: "81-docker-compose-설치-linux-x86_64-기준"
       - id: "8.2"
-        title: { ko: "클러스터 구성 파일 다운로드", en: "Downloading the cluster's files" }
+        title: { ko: "클러스터 구성 파일 다운로드", en: "Downloading the cluster configuration files" }
         anchor: "82-클러스터-구성-파일-다운로드"
       - id: "8.3"
         title: { ko: "Kafka 클러스터 실행", en: "Running the Kafka cluster" }
         anchor: "83-kafka-클러스터-실행"
       - id: "8.4"
-        title: { ko: "토픽 생성 및 메시지 송수신 실습", en: "Creating topics, sending and receiving messages" }
+        title: { ko: "토픽 생성 및 메시지 송수신 실습", en: "Creating topics, producing and consuming messages" }
         anchor: "84-토픽-생성-및-메시지-송수신-실습"
       - id: "8.5"
         title: { ko: "클러스터 종료 및 정리", en: "Stopping the cluster and cleaning up" }
@@ -216,20 +216,20 @@ chapters:
     page: 09-kafka-disk.md
     sections:
       - id: "9.1"
-        title: { ko: "디스크 성능 개념 이해", en: "How disk performance is measured" }
+        title: { ko: "디스크 성능 개념 이해", en: "Understanding disk performance" }
         anchor: "91-디스크-성능-개념-이해"
       - id: "9.2"
-        title: { ko: "디스크 종류 및 성능 비교", en: "Kinds of disks and their performance" }
+        title: { ko: "디스크 종류 및 성능 비교", en: "Disk types and their performance" }
         anchor: "92-디스크-종류-및-성능-비교"
       - id: "9.3"
-        title: { ko: "Kafka 로그 저장 용량 계산법", en: "Computing the capacity of Kafka's logs" }
+        title: { ko: "Kafka 로그 저장 용량 계산법", en: "Calculating storage for Kafka logs" }
         anchor: "93-kafka-로그-저장-용량-계산법"
       - id: "9.4"
         title: { ko: "환경별 디스크 선택 기준", en: "Choosing disks for each environment" }
         anchor: "94-환경별-디스크-선택-기준"
       - id: "9.5"
-        title: { ko: "설정과 함께 고려할 점", en: "Settings to consider together" }
+        title: { ko: "설정과 함께 고려할 점", en: "Disk-related settings" }
         anchor: "95-설정과-함께-고려할-점"
       - id: "9.6"
-        title: { ko: "Kafka 디스크 구성 주의사항", en: "What to watch in a Kafka disk layout" }
+        title: { ko: "Kafka 디스크 구성 주의사항", en: "Common pitfalls in Kafka disk setup" }
         anchor: "96-kafka-디스크-구성-주의사항"

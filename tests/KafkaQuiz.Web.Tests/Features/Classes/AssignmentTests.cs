@@ -310,7 +310,7 @@ public sealed class AssignmentTests : IAsyncLifetime
         await _instructor.SubmitAsync(form, ("dueAt", InHours(4)));
         await _learner.OpenAsync($"{form}/members/{(await StandingAsync()).MemberId}");
         Assert.Contains("자동 채점 점수가 100점으로 변경됨", _learner.Text, StringComparison.Ordinal);
-        Assert.Contains("이유: 과제 설정이 바뀌어", _learner.Text, StringComparison.Ordinal);
+        Assert.Contains("사유: 과제 설정이 바뀌어", _learner.Text, StringComparison.Ordinal);
     }
 
     [Fact]

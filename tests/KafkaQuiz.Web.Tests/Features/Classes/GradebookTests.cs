@@ -114,7 +114,7 @@ public abstract class GradebookTests(ClassPeople people)
         await assistant.SubmitAsync(cell, ("grade", "70"), ("why", "구두로 설명함"), ("comment", "수고했어요 <b>!</b>"));
         await learner.OpenAsync(cell);
         Assert.Contains("70점", learner.Text, StringComparison.Ordinal);
-        Assert.Contains("이유: 구두로 설명함", learner.Text, StringComparison.Ordinal);
+        Assert.Contains("사유: 구두로 설명함", learner.Text, StringComparison.Ordinal);
         Assert.Contains("홍길동 님이 70점으로 정했습니다.", learner.Text, StringComparison.Ordinal);
         Assert.Contains("수고했어요 <b>!</b>", learner.Text, StringComparison.Ordinal);
         await learner.OpenAsync(address);
@@ -180,7 +180,7 @@ public abstract class GradebookTests(ClassPeople people)
         Assert.DoesNotContain("참여하기 전에 마감된 과제", assistant.Text, StringComparison.Ordinal);
         await people[Who.Learner].OpenAsync($"/classes/{made.Class.Id}/assignments/{earlier.Id}/members/{made.Members[Who.Learner].Id}");
         Assert.Contains("면제", people[Who.Learner].Text, StringComparison.Ordinal);
-        Assert.Contains("이유: 참여하기 전에 마감된 과제입니다", people[Who.Learner].Text, StringComparison.Ordinal);
+        Assert.Contains("사유: 참여하기 전에 마감된 과제입니다", people[Who.Learner].Text, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -56,7 +56,7 @@ public sealed class LiveTests(ClassPeople people) : IClassFixture<ClassPeople>
         await instructor.OpenAsync(Page(assignment) + "/live");
         Assert.Equal(2, instructor.Page.QuerySelectorAll(".live-table tbody tr").Length);
         var cells = instructor.Page.QuerySelectorAll(".live-table tbody tr:last-child td[class]").Select(cell => cell.TextContent).ToList();
-        Assert.Equal(["–건너뜀", "–건너뜀", "○맞음"], cells.Order(StringComparer.Ordinal));
+        Assert.Equal(["–건너뜀", "–건너뜀", "○정답"], cells.Order(StringComparer.Ordinal));
         Assert.NotNull(instructor.Page.QuerySelector($".live-table a[href='/classes/{made.Class.Id}/attempts/{attempt}']"));
     }
 

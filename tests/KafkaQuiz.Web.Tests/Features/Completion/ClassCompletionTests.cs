@@ -33,7 +33,7 @@ public sealed class ClassCompletionTests(TestSite site) : IClassFixture<TestSite
 
         await TakeQuizAsync(player, right: false);
         await instructor.OpenAsync(address + "/completion?state=open");
-        Assert.Contains("4장 퀴즈 70점 이상: 지금 0점", instructor.Text, StringComparison.Ordinal);
+        Assert.Contains("4장 퀴즈 70점 이상: 현재 0점", instructor.Text, StringComparison.Ordinal);
         Assert.Contains("변경한 조건은", instructor.Text, StringComparison.Ordinal);
         own.Time.Advance(RecordClassCompletions.Grace);
         await TakeQuizAsync(player, right: true);

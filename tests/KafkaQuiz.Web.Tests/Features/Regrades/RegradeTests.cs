@@ -295,7 +295,7 @@ public sealed class RegradeTests(TestSite site) : IClassFixture<TestSite>
         await ReadsAsync(learner, work, ("지각 제출, 100점의 50%인 50점", "late, so 50% of 100: 50"));
 
         using (var decided = await instructor.CallAsync(HttpMethod.Put, "/api/v1" + work, new { grade = "80", why = "결석계를 냈습니다" })) Assert.Equal(HttpStatusCode.NoContent, decided.StatusCode);
-        await ReadsAsync(learner, work, ("홍길동 님이 80점으로 정했습니다. 이유: 결석계를 냈습니다", "홍길동 set the grade to 80. Reason: 결석계를 냈습니다"));
+        await ReadsAsync(learner, work, ("홍길동 님이 80점으로 정했습니다. 사유: 결석계를 냈습니다", "홍길동 set the grade to 80. Reason: 결석계를 냈습니다"));
     }
 
     [Fact]
@@ -327,7 +327,7 @@ public sealed class RegradeTests(TestSite site) : IClassFixture<TestSite>
             learner, $"/classes/{assignment.ClassId}/assignments/{assignment.Id}/members/{member}",
             ("기한 내 제출, 100점", "submitted on time: 100"),
             ("학습자가 제출한 채점 근거", "Evidence submitted by the learner"),
-            ("재채점: 1 → 2. 이유: 검사가 틀렸습니다", "Regraded: 1 → 2. Reason: 검사가 틀렸습니다"));
+            ("재채점: 1 → 2. 사유: 검사가 틀렸습니다", "Regraded: 1 → 2. Reason: 검사가 틀렸습니다"));
     }
 
     /// <summary>The first single choice of a chapter as it was before its correction, and as it is.</summary>

@@ -120,7 +120,8 @@ internal sealed class MemberWork(
         return seat.IsStaff || !assignment.HoldsResults(time.GetUtcNow()) ? view : WithoutResults(view);
     }
 
-    private async Task<DateTimeOffset?> ExamEndAsync(Assignment assignment, AssignmentStanding standing, CancellationToken cancellationToken)
+    private async Task<DateTimeOffset?> ExamEndAsync(
+        Assignment assignment, AssignmentStanding standing, CancellationToken cancellationToken)
     {
         if (!assignment.IsPracticalExam()) return null;
         var sessionId = PracticalExams.SessionId(assignment.Id, standing.MemberId);

@@ -34,13 +34,13 @@ causes:
     evidence: { fact: under-min-isr }
     happened:
       ko: "티켓 {onset}분 전에 브로커 {broker}번이 비정상 종료되었습니다. 복제 계수와 `min.insync.replicas`가 모두 2라서, 그 브로커에 복제본이 있는 파티션은 최솟값을 채우지 못했습니다. 리더는 `acks=all` 쓰기를 거부했습니다."
-      en: "Broker {broker} crashed {onset} minutes before the ticket. The replication factor and `min.insync.replicas` are both 2, so every partition with a replica there fell below its minimum. Their leaders refused writes with `acks=all`."
+      en: "Broker {broker} crashed {onset} minutes before the ticket. The replication factor and `min.insync.replicas` are both 2, so every partition with a replica there fell below its minimum. Their leaders rejected writes with `acks=all`."
     signal:
       ko: "ISR 차트가 1로 떨어졌고, 로그에 `NOT_ENOUGH_REPLICAS`가 나옵니다. `kafka-topics.sh --describe --under-min-isr-partitions`가 해당 파티션을 보여 줍니다."
       en: "The ISR chart fell to 1, and the logs show `NOT_ENOUGH_REPLICAS`. `kafka-topics.sh --describe --under-min-isr-partitions` lists the partitions."
     remedy:
       ko: "내려간 브로커를 다시 시작해 ISR을 채웁니다. `min.insync.replicas`나 `acks`를 낮추면 복제본 하나에만 있는 레코드가 생깁니다. 복제 계수는 최소 ISR보다 커야 한 대의 장애를 견딥니다."
-      en: "Start what is down, so that the ISR fills up again. Lowering `min.insync.replicas` or `acks` leaves records on a single replica. To survive one failure, the replication factor must exceed the minimum ISR."
+      en: "Restart the failed broker so that the ISR recovers. Lowering `min.insync.replicas` or `acks` leaves records on a single replica. To survive one failure, the replication factor must exceed the minimum ISR."
     right:
       - name: start-the-broker
         does: "kafka-server-start.sh -daemon config/server-{broker}.properties"
@@ -69,7 +69,7 @@ causes:
     evidence: { values: [ "{limit}" ] }
     happened:
       ko: "티켓 {onset}분 전부터 품목이 아주 많은 주문이 들어왔습니다. 그 레코드가 토픽의 `max.message.bytes`({limit}바이트)를 넘어 브로커가 거부했습니다."
-      en: "Orders with very many items began {onset} minutes before the ticket. Their records exceeded the topic's `max.message.bytes` of {limit}, and the broker refused them."
+      en: "Unusually large orders started arriving {onset} minutes before the ticket. Their records exceeded the topic's `max.message.bytes` of {limit}, and the broker rejected them."
     signal:
       ko: "차트는 모두 정상이었지만 프로듀서의 아웃박스가 조금씩 늘었습니다. `RecordTooLargeException`의 `the server will accept`는 브로커 쪽 한도라는 뜻입니다."
       en: "All charts looked normal, but the producer's outbox grew slowly. In the `RecordTooLargeException`, `the server will accept` points to the broker's limit."

@@ -24,9 +24,9 @@ tasks:
           ko: |
             같은 키는 같은 파티션으로 갑니다. 하지만 앞 요청이 실패해 재시도되는 동안 뒤 요청이 먼저 저장될 수 있습니다.
 
-            멱등성 프로듀서(`enable.idempotence=true`)는 시퀀스 번호로 순서를 지킵니다. 전송마다 응답을 기다려도 되지만 느립니다.
+            멱등 프로듀서(`enable.idempotence=true`)는 시퀀스 번호로 순서를 지킵니다. 전송마다 응답을 기다려도 되지만 느립니다.
           en: |
-            Equal keys go to one partition. But while a failed request is retried, a later request can be stored first.
+            Records with the same key go to the same partition. But while a failed request is retried, a later request can be stored first.
 
             An idempotent producer (`enable.idempotence=true`) keeps the order with sequence numbers. Waiting for each acknowledgement works too, but is slower.
     shows:

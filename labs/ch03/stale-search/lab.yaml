@@ -34,7 +34,7 @@ causes:
     evidence: { values: [ "{limit}" ] }
     happened:
       ko: "티켓 {onset}분 전부터 옵션이 아주 많은 상품이 등록되었습니다. 그 레코드가 프로듀서의 `max.request.size`({limit}바이트)를 넘어 브로커에 보내지도 못했습니다."
-      en: "Products with very many variants began {onset} minutes before the ticket. Their records exceeded the producer's `max.request.size` of {limit}, so they never reached a broker."
+      en: "Sellers started listing products with many variants {onset} minutes before the ticket. Their records exceeded the producer's `max.request.size` of {limit}, so they never reached a broker."
     signal:
       ko: "클러스터에는 흔적이 없고, 프로듀서 로그의 `RecordTooLargeException`이 설정 이름까지 알려 줍니다."
       en: "The cluster shows no trace. The `RecordTooLargeException` in the producer's log names the setting."
@@ -65,7 +65,7 @@ causes:
       en: "A deployment changed `group.id` from `{group}` to `indexer-v2`. The new group had no committed offsets, so `auto.offset.reset=latest` started it at the end, past the records that had arrived during the deployment."
     signal:
       ko: "랙이 처리 없이 한 번에 사라졌습니다. 로그에 `Found no committed offset`이 나오고, `kafka-consumer-groups.sh --describe --all-groups`에는 멤버 없이 랙만 쌓인 그룹이 보입니다."
-      en: "Lag vanished without being processed. The log says `Found no committed offset`, and `kafka-consumer-groups.sh --describe --all-groups` shows a group with lag and no members."
+      en: "The lag disappeared at once, although nothing was processed. The log says `Found no committed offset`, and `kafka-consumer-groups.sh --describe --all-groups` shows a group with lag and no members."
     remedy:
       ko: "레코드는 토픽에 남아 있습니다. 예전 그룹 ID로 돌아가거나 새 그룹의 오프셋을 되돌립니다. `auto.offset.reset`은 커밋된 오프셋이 없을 때만 쓰이므로 이제 바꿔도 소용이 없습니다."
       en: "The records are still in the topic. Go back to the old group id, or rewind the new group. `auto.offset.reset` applies only without a committed offset, so changing it now does nothing."

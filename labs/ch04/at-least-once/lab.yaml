@@ -27,9 +27,9 @@ tasks:
 
             비동기 전송은 호출이 끝나도 아직 저장된 것이 아닙니다. 전송 결과를 기다려 성공을 확인한 뒤 커밋하세요. 자동 커밋은 이를 기다리지 않을 수 있습니다.
           en: |
-            A commit promises that you never need these records again, so it must follow the storing of their results.
+            A commit promises that you never need these records again, so it must come after their results are stored.
 
-            An asynchronous send has stored nothing when the call returns. Wait for its outcome, check it, then commit. Auto-commit may not wait for that.
+            When an asynchronous send returns, the record is not stored yet. Wait for its outcome, check it, then commit. Auto-commit may not wait for that.
     shows:
       ko: "커밋은 언제나 결과 뒤에 왔습니다. 그 사이에 죽으면 주문을 다시 처리할 뿐 잃지는 않습니다. 이것이 최소 한 번(at-least-once) 처리입니다."
       en: "Every commit followed its results. A crash between the two repeats orders and loses none: that is at-least-once processing."

@@ -24,7 +24,7 @@ tasks:
     hints:
       - say:
           ko: |
-            다시 해도 실패할 오류(형식 오류)와 다시 하면 될 오류(쓰기 실패)를 구분하세요. 데드 레터는 앞의 것만을 위한 것입니다.
+            다시 해도 실패할 오류(형식 오류)와 다시 하면 될 오류(쓰기 실패)를 구분하세요. 데드 레터 토픽에는 전자만 보냅니다.
 
             값을 바이트 배열로 읽고, 파싱에 실패하면 그 바이트를 그대로 `error` 헤더와 함께 보내세요. 문자열로 바꿨다가 되돌리면 UTF-8이 아닌 바이트가 깨집니다.
           en: |
@@ -47,7 +47,7 @@ tasks:
 
             데드 레터 전송도 응답을 기다린 뒤 커밋하세요.
           en: |
-            A dead letter is a result too. A commit before it is stored may leave the record nowhere.
+            A dead letter is a result too. A commit before it is stored may lose the record.
 
             Wait for the acknowledgement of a dead letter before you commit.
   - id: complete

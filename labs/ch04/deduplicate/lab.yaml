@@ -18,7 +18,7 @@ tasks:
     points: 3
     ask:
       ko: "어느 주문의 결과도 두 번 저장되지 않게 하세요."
-      en: "Store no order's result twice."
+      en: "Do not store any order's result twice."
     check: { program-rule: no-duplicates }
     hints:
       - say:
@@ -27,7 +27,7 @@ tasks:
 
             시작할 때 `payments` 토픽을 끝까지 읽어 처리한 주문 번호를 복원하세요. 프로듀서의 재시도가 만드는 중복은 `enable.idempotence=true`로 막습니다.
           en: |
-            Ids that are kept in memory die with the process. Where is there a lasting record of what has been processed?
+            Ids kept in memory are lost when the process exits. Where is there a durable record of what has been processed?
 
             At start-up, read `payments` to its end and restore the ids from it. `enable.idempotence=true` prevents the duplicates that the producer's own retries cause.
     shows:
@@ -46,9 +46,9 @@ tasks:
 
             비동기 전송은 호출이 끝나도 아직 저장된 것이 아닙니다. 전송 결과를 기다려 성공을 확인한 뒤 커밋하세요. 자동 커밋은 이를 기다리지 않을 수 있습니다.
           en: |
-            A commit promises that you never need these records again, so it must follow the storing of their results.
+            A commit promises that you never need these records again, so it must come after their results are stored.
 
-            An asynchronous send has stored nothing when the call returns. Wait for its outcome, check it, then commit. Auto-commit may not wait for that.
+            When an asynchronous send returns, the record is not stored yet. Wait for its outcome, check it, then commit. Auto-commit may not wait for that.
   - id: complete
     points: 1
     ask:

@@ -34,10 +34,10 @@ causes:
     evidence: { values: [ "{interval}" ] }
     happened:
       ko: "배포에서 `max.poll.records`가 150으로, `max.poll.interval.ms`가 {interval} ms로 바뀌었습니다. 배포하는 동안 쌓인 레코드를 한꺼번에 받자 처리가 제한 시간을 넘겼습니다. 컨슈머는 그룹에서 빠져 커밋하지 못했고, 다시 들어와 같은 레코드를 또 받았습니다."
-      en: "A deployment set `max.poll.records` to 150 and `max.poll.interval.ms` to {interval}. With the backlog of the deployment, one poll took longer than that. The consumer left the group, could not commit, rejoined and got the same records again."
+      en: "A deployment set `max.poll.records` to 150 and `max.poll.interval.ms` to {interval}. With the backlog from the deployment, processing one poll took longer than that. The consumer left the group, could not commit, rejoined and got the same records again."
     signal:
       ko: "처리량은 있는데 커밋된 오프셋은 그대로였습니다. 로그에는 `consumer poll timeout has expired`와 `CommitFailedException`이 반복되고 세대 번호가 계속 올라갑니다."
-      en: "Records were processed, yet the committed offsets stood still. The log repeats `consumer poll timeout has expired` and `CommitFailedException`, and the generation keeps rising."
+      en: "Records were processed, yet the committed offsets did not advance. The log repeats `consumer poll timeout has expired` and `CommitFailedException`, and the generation keeps rising."
     remedy:
       ko: "`max.poll.records` × 레코드당 처리 시간이 `max.poll.interval.ms`보다 넉넉히 작도록 둘 중 하나를 고칩니다. `session.timeout.ms`는 하트비트의 제한 시간이라 상관이 없습니다."
       en: "Change either setting so that `max.poll.records` times the time per record is well below `max.poll.interval.ms`. `session.timeout.ms` governs heartbeats and does not help."
@@ -65,8 +65,8 @@ causes:
       ko: "인스턴스가 1분마다 종료되고 다시 시작했습니다. 로그에는 같은 파티션과 오프셋의 `JsonParseException`이 반복됩니다."
       en: "The instances exited and restarted every minute. The log repeats a `JsonParseException` for the same partition and offset."
     remedy:
-      ko: "그 레코드 하나만 넘깁니다. `on.error=skip`으로 바꾸거나, 컨슈머를 멈추고 그 파티션의 오프셋을 바로 다음으로 옮깁니다. `--to-latest`는 뒤에 밀린 정상 레코드까지 버립니다."
-      en: "Pass over that one record: set `on.error=skip`, or stop the consumers and move that partition's offset just past it. `--to-latest` would also discard the good records behind it."
+      ko: "그 레코드 하나만 건너뜁니다. `on.error=skip`으로 바꾸거나, 컨슈머를 멈추고 그 파티션의 오프셋을 바로 다음으로 옮깁니다. `--to-latest`는 뒤에 밀린 정상 레코드까지 버립니다."
+      en: "Skip only that record: set `on.error=skip`, or stop the consumers and move that partition's offset just past it. `--to-latest` would also discard the good records behind it."
     right:
       - name: skip-bad-records
         does: app set notifier on.error=skip

@@ -32,12 +32,12 @@ tasks:
             Do not commit through the consumer. Add the next offsets to the transaction with the producer's `sendOffsetsToTransaction` (`sendOffsets` in KafkaJS).
     shows:
       ko: "결과와 오프셋은 함께 보이거나 함께 사라집니다. 이 보장은 Kafka 안에서만 성립하며, 외부 API 호출이나 데이터베이스 쓰기는 포함하지 않습니다."
-      en: "Results and offsets appear together or not at all. The guarantee ends at Kafka: it covers no call to another service and no database write."
+      en: "Results and offsets appear together or not at all. The guarantee ends at Kafka: it does not cover calls to other services or database writes."
   - id: safe-commits
     points: 2
     ask:
       ko: "트랜잭션이 중단되거나 커밋 전에 프로그램이 죽어도 그 안의 주문을 건너뛰지 마세요."
-      en: "Skip no order of a transaction that is aborted, or cut short by a crash."
+      en: "Do not skip the orders of a transaction that is aborted or cut short by a crash."
     check: { program-rule: safe-commits }
     hints:
       - say:
@@ -69,7 +69,7 @@ tasks:
     points: 1
     ask:
       ko: "어느 주문의 결과도 두 번 저장되지 않게 하세요."
-      en: "Store no order's result twice."
+      en: "Do not store any order's result twice."
     check: { program-rule: no-duplicates }
     hints:
       - say:

@@ -6,7 +6,7 @@ title: { ko: "결제가 늦게 정산됩니다", en: "Payments arrive late" }
 minutes: 30
 cluster: { brokers: 3 }
 proves:
-  - ko: "랙이 어디에 쌓이는지 보고 처리 지연의 원인을 가릴 수 있다."
+  - ko: "랙이 어디에 쌓이는지 보고 처리 지연의 원인을 찾을 수 있다."
     en: "Can find the cause of a delay from where the lag builds up."
 vars:
   onset: { from: 28, to: 35 }
@@ -33,7 +33,7 @@ causes:
     evidence: { values: [ "{hot}" ] }
     happened:
       ko: "티켓 {onset}분 전부터 고객 `c-{hot}` 하나가 이벤트의 3분의 2를 차지했습니다. 키가 같은 레코드는 모두 한 파티션으로 가므로 그 파티션만 감당하지 못하게 되었습니다."
-      en: "From {onset} minutes before the ticket, the customer `c-{hot}` made two thirds of all events. Records with the same key go to one partition, and that partition alone was overloaded."
+      en: "From {onset} minutes before the ticket, the customer `c-{hot}` generated two thirds of all events. Records with the same key go to one partition, and that partition alone was overloaded."
     signal:
       ko: "전체 랙과 가장 밀린 파티션의 랙이 거의 같았습니다. 그 파티션을 `kafka-console-consumer.sh`로 읽어 보면 같은 키가 반복됩니다."
       en: "The total lag and that of the worst partition were almost the same. Reading that partition with `kafka-console-consumer.sh` shows the same key again and again."
@@ -61,8 +61,8 @@ causes:
       ko: "티켓 {onset}분 전에 `settlement`의 인스턴스가 6개에서 1개로 줄었습니다. 한 건에 {ms} ms가 걸리므로 분당 60건도 처리하지 못하는데, 결제는 분당 120건씩 들어왔습니다."
       en: "`settlement` was scaled from 6 instances to 1, {onset} minutes before the ticket. At {ms} ms per record it handles fewer than 60 a minute, while 120 arrive."
     signal:
-      ko: "기록량은 그대로인데 처리량이 절반으로 줄었고, 랙이 모든 파티션에 고르게 쌓였습니다. `kafka-consumer-groups.sh --describe`에는 멤버 하나가 파티션 6개를 모두 맡고 있습니다."
-      en: "Writes stayed level, processing halved, and lag grew evenly on all partitions. `kafka-consumer-groups.sh --describe` shows one member with all six."
+      ko: "쓰기량은 그대로인데 처리량이 절반으로 줄었고, 랙이 모든 파티션에 고르게 쌓였습니다. `kafka-consumer-groups.sh --describe`에는 멤버 하나가 파티션 6개를 모두 맡고 있습니다."
+      en: "Writes stayed flat, processing halved, and lag grew evenly on all partitions. `kafka-consumer-groups.sh --describe` shows one member with all six."
     remedy:
       ko: "밀린 양까지 따라잡을 수 있게 인스턴스를 파티션 수만큼 늘립니다. 한 번에 더 많이 가져와도 처리 속도는 그대로입니다."
       en: "Scale up to the number of partitions, which leaves capacity for the backlog. Fetching more at once does not make processing faster."

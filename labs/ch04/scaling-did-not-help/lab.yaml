@@ -35,11 +35,11 @@ causes:
         run: app scale rewards 8
     evidence: { fact: idle-consumers }
     happened:
-      ko: "트래픽이 파티션 {partitions}개로 처리할 수 있는 양을 넘었습니다. 그룹 안에서 파티션 하나는 멤버 하나만 읽으므로, 새로 띄운 인스턴스는 파티션을 받지 못하고 놀았습니다."
+      ko: "트래픽이 파티션 {partitions}개로 처리할 수 있는 양을 넘었습니다. 그룹 안에서 파티션 하나는 멤버 하나만 읽으므로, 새로 띄운 인스턴스는 파티션을 할당받지 못해 유휴 상태였습니다."
       en: "Traffic outgrew the {partitions} partitions. Only one member of a group reads a partition, so the additional members got none and stayed idle."
     signal:
       ko: "인스턴스를 늘린 뒤에도 처리량이 그대로였습니다. `kafka-consumer-groups.sh --describe --members`에 파티션이 0개인 멤버가 보입니다."
-      en: "Throughput stayed level after scaling. `kafka-consumer-groups.sh --describe --members` shows members with 0 partitions."
+      en: "Throughput stayed flat after scaling. `kafka-consumer-groups.sh --describe --members` shows members with 0 partitions."
     remedy:
       ko: "파티션을 늘립니다. 클라이언트는 재시작하거나 `metadata.max.age.ms`가 지나야 새 파티션을 압니다. 이미 쌓인 레코드는 옮겨지지 않으므로 따라잡는 데 시간이 걸립니다."
       en: "Add partitions. Clients see them after a restart or after `metadata.max.age.ms`. The backlog stays in the old partitions, so catching up takes a while."
@@ -70,10 +70,10 @@ causes:
     evidence: { values: [ "{interval}" ] }
     happened:
       ko: "배포에서 `max.poll.records`가 150으로, `max.poll.interval.ms`가 {interval} ms로 바뀌었습니다. 배포하는 동안 쌓인 레코드를 한꺼번에 받자 처리가 제한 시간을 넘겼습니다. 컨슈머는 그룹에서 빠져 커밋하지 못했고, 다시 들어와 같은 레코드를 또 받았습니다."
-      en: "A deployment set `max.poll.records` to 150 and `max.poll.interval.ms` to {interval}. With the backlog of the deployment, one poll took longer than that. The consumer left the group, could not commit, rejoined and got the same records again."
+      en: "A deployment set `max.poll.records` to 150 and `max.poll.interval.ms` to {interval}. With the backlog from the deployment, processing one poll took longer than that. The consumer left the group, could not commit, rejoined and got the same records again."
     signal:
       ko: "처리량은 있는데 커밋된 오프셋은 그대로였습니다. 로그에는 `consumer poll timeout has expired`와 `CommitFailedException`이 반복되고 세대 번호가 계속 올라갑니다."
-      en: "Records were processed, yet the committed offsets stood still. The log repeats `consumer poll timeout has expired` and `CommitFailedException`, and the generation keeps rising."
+      en: "Records were processed, yet the committed offsets did not advance. The log repeats `consumer poll timeout has expired` and `CommitFailedException`, and the generation keeps rising."
     remedy:
       ko: "`max.poll.records` × 레코드당 처리 시간이 `max.poll.interval.ms`보다 넉넉히 작도록 둘 중 하나를 고칩니다. `session.timeout.ms`는 하트비트의 제한 시간이라 상관이 없습니다."
       en: "Change either setting so that `max.poll.records` times the time per record is well below `max.poll.interval.ms`. `session.timeout.ms` governs heartbeats and does not help."

@@ -48,7 +48,7 @@ tasks:
           en: |
             Once another thread does the work, what `poll` has returned is no longer what has been processed.
 
-            Turn auto-commit off, and commit only as far as results are stored.
+            Turn auto-commit off, and commit only the orders whose results are stored.
   - id: complete
     points: 1
     ask:

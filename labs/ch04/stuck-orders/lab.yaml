@@ -33,13 +33,13 @@ causes:
     evidence: { fact: poison-record }
     happened:
       ko: "티켓 {onset}분 전에 JSON이 아닌 레코드 하나가 기록되었습니다. `shipping`은 `on.error=retry`에 따라 그 레코드를 끝없이 재시도했고, 같은 파티션의 뒤쪽 주문이 모두 막혔습니다."
-      en: "{onset} minutes before the ticket, one record that is not JSON was written. With `on.error=retry`, `shipping` retried it for ever, which blocked all later orders of that partition."
+      en: "{onset} minutes before the ticket, one record that is not JSON was written. With `on.error=retry`, `shipping` retried it indefinitely, which blocked all later orders of that partition."
     signal:
       ko: "파티션 하나만 커밋된 오프셋이 멈춘 채 랙이 늘었습니다. 로그에는 같은 파티션과 오프셋의 `JsonParseException`이 반복됩니다."
-      en: "One partition's committed offset stood still while its lag grew. The log repeats a `JsonParseException` for the same partition and offset."
+      en: "One partition's committed offset stopped advancing while its lag grew. The log repeats a `JsonParseException` for the same partition and offset."
     remedy:
-      ko: "그 레코드 하나만 넘깁니다. `on.error=skip`으로 바꾸거나, 컨슈머를 멈추고 그 파티션의 오프셋을 바로 다음으로 옮깁니다. `--to-latest`는 뒤에 밀린 정상 레코드까지 버립니다."
-      en: "Pass over that one record: set `on.error=skip`, or stop the consumers and move that partition's offset just past it. `--to-latest` would also discard the good records behind it."
+      ko: "그 레코드 하나만 건너뜁니다. `on.error=skip`으로 바꾸거나, 컨슈머를 멈추고 그 파티션의 오프셋을 바로 다음으로 옮깁니다. `--to-latest`는 뒤에 밀린 정상 레코드까지 버립니다."
+      en: "Skip only that record: set `on.error=skip`, or stop the consumers and move that partition's offset just past it. `--to-latest` would also discard the good records behind it."
     right:
       - name: skip-bad-records
         does: app set shipping on.error=skip
@@ -69,9 +69,9 @@ causes:
     evidence: { values: [ "{host}.internal", "{host}" ] }
     happened:
       ko: "브로커 {broker}번이 `advertised.listeners`의 호스트를 `{host}.internal`로 바꾼 채 재시작했습니다. 다른 브로커는 그 이름으로 접속할 수 있어 복제에는 문제가 없었지만, 클라이언트는 이름을 찾지 못해 그 브로커의 파티션을 쓰지도 읽지도 못했습니다."
-      en: "Broker {broker} was restarted with the host `{host}.internal` in `advertised.listeners`. The other brokers could resolve that name, so replication went on. Clients could not, so they could neither write nor read the partitions that it led."
+      en: "Broker {broker} was restarted with the host `{host}.internal` in `advertised.listeners`. The other brokers could resolve that name, so replication continued. Clients could not, so they could neither write nor read the partitions that it led."
     signal:
-      ko: "ISR은 정상인데 기록량이 3분의 1쯤 줄었습니다. 애플리케이션 로그의 `UnknownHostException`이 노드 번호와 호스트 이름을 알려 줍니다."
+      ko: "ISR은 정상인데 쓰기량이 3분의 1쯤 줄었습니다. 애플리케이션 로그의 `UnknownHostException`이 노드 번호와 호스트 이름을 알려 줍니다."
       en: "All replicas were in sync, yet about a third of the writes stopped. The `UnknownHostException` in the applications' logs names the node and the host."
     remedy:
       ko: "그 브로커의 설정 파일을 고치고 재시작합니다. `bootstrap.servers`는 첫 접속에만 쓰이므로 바꿔도 소용이 없습니다."

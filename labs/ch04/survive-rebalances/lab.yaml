@@ -18,21 +18,21 @@ tasks:
     points: 3
     ask:
       ko: "파티션이 오가는 동안 어느 주문도 두 번 처리되지 않게 하세요."
-      en: "Let no order be processed twice while partitions change hands."
+      en: "Make sure that no order is processed twice when partitions are reassigned."
     check: { program-rule: no-duplicates }
     hints:
       - say:
           ko: |
             파티션을 새로 받은 멤버는 커밋된 오프셋부터 읽습니다. 처리했지만 커밋하지 않은 주문은 다시 처리됩니다.
 
-            파티션을 반납하기 전에 불리는 콜백(Java의 `onPartitionsRevoked`, librdkafka의 revoke 핸들러)에서 커밋하세요. 그런 콜백이 없는 KafkaJS에서는 처리할 때마다 커밋합니다.
+            파티션을 반납하기 전에 호출되는 콜백(Java의 `onPartitionsRevoked`, librdkafka의 revoke 핸들러)에서 커밋하세요. 그런 콜백이 없는 KafkaJS에서는 처리할 때마다 커밋합니다.
           en: |
             The next owner of a partition starts at the committed offset, so it repeats whatever you processed but did not commit.
 
             Commit in the callback that runs before partitions are revoked (`onPartitionsRevoked` in Java, the revoke handler in librdkafka). KafkaJS has none: commit as you process.
     shows:
       ko: "리밸런스는 배포할 때마다 일어납니다. 반납 전에 커밋하면 정상적인 리밸런스에서는 중복이 생기지 않습니다."
-      en: "Every deployment causes a rebalance. With a commit before each revocation, an orderly one repeats nothing."
+      en: "Every deployment causes a rebalance. With a commit before each revocation, a graceful rebalance causes no duplicates."
   - id: no-rewind
     points: 1
     ask:
@@ -46,7 +46,7 @@ tasks:
 
             오프셋을 직접 모아 둔다면 반납한 파티션의 항목을 지우세요.
           en: |
-            A broker does not always check that the member who commits owns the partition.
+            A broker does not always check that the committing member owns the partition.
 
             If you collect offsets yourself, remove those of revoked partitions.
   - id: safe-commits
@@ -62,9 +62,9 @@ tasks:
 
             비동기 전송은 호출이 끝나도 아직 저장된 것이 아닙니다. 전송 결과를 기다려 성공을 확인한 뒤 커밋하세요. 자동 커밋은 이를 기다리지 않을 수 있습니다.
           en: |
-            A commit promises that you never need these records again, so it must follow the storing of their results.
+            A commit promises that you never need these records again, so it must come after their results are stored.
 
-            An asynchronous send has stored nothing when the call returns. Wait for its outcome, check it, then commit. Auto-commit may not wait for that.
+            When an asynchronous send returns, the record is not stored yet. Wait for its outcome, check it, then commit. Auto-commit may not wait for that.
   - id: complete
     points: 1
     ask:

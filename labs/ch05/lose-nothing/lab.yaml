@@ -7,7 +7,7 @@ minutes: 25
 cluster: { brokers: 3, simple: true }
 proves:
   - ko: 응답이 사라지고 리더가 죽어도 레코드를 잃거나 중복하지 않는 프로듀서를 작성할 수 있다.
-    en: Can write a producer that neither loses nor repeats records when acknowledgements vanish and a leader dies.
+    en: Can write a producer that neither loses nor repeats records when acknowledgements are lost and a leader dies.
 program:
   input: { topic: orders, partitions: 1 }
   output: { topic: payments, partitions: 1 }
@@ -17,7 +17,7 @@ tasks:
     points: 2
     ask:
       ko: "연결이 끊기고 리더가 죽어도 모든 주문의 결과가 `payments`에 남게 하세요."
-      en: "Get every order's result into `payments`, although connections break and the leader dies."
+      en: "Get every order's result into `payments`, even when connections drop and the leader dies."
     check: { program-rule: complete }
     hints:
       - say:
@@ -36,7 +36,7 @@ tasks:
     points: 2
     ask:
       ko: "어느 주문의 결과도 두 번 저장되지 않게 하세요."
-      en: "Store no order's result twice."
+      en: "Do not store any order's result twice."
     check: { program-rule: no-duplicates }
     hints:
       - say:

@@ -48,11 +48,11 @@ causes:
       ko: "점검 때 브로커 {b}번과 {c}번을 차례로 재시작하면서 파티션 {partitions}개의 리더가 모두 브로커 {a}번으로 넘어갔습니다. `auto.leader.rebalance.enable`이 꺼져 있어 되돌아오지 않았습니다."
       en: "Maintenance restarted brokers {b} and {c} in turn, and broker {a} took over all {partitions} partitions. `auto.leader.rebalance.enable` is off, so the leaders never moved back."
     signal:
-      ko: "ISR이 두 번 잠깐 줄어든 뒤 기록량이 브로커 한 대의 한도에 머물렀습니다. `kafka-topics.sh --describe`에서 Leader가 모두 같습니다."
+      ko: "ISR이 두 번 잠깐 줄어든 뒤 쓰기량이 브로커 한 대의 한도에 머물렀습니다. `kafka-topics.sh --describe`에서 Leader가 모두 같습니다."
       en: "After two short dips of the ISR, writes stayed at the limit of one broker. `kafka-topics.sh --describe` shows the same Leader everywhere."
     remedy:
       ko: "`kafka-leader-election.sh --election-type preferred`로 선호 리더에게 되돌립니다. 바쁜 브로커를 재시작하면 쏠림이 다른 브로커로 옮겨 갈 뿐입니다."
-      en: "Move them back with `kafka-leader-election.sh --election-type preferred`. Restarting the busy broker only moves the pile to another one."
+      en: "Move them back with `kafka-leader-election.sh --election-type preferred`. Restarting the busy broker only shifts the load to another one."
     right:
       - name: elect-all
         does: kafka-leader-election.sh --election-type preferred --all-topic-partitions
@@ -72,7 +72,7 @@ causes:
     evidence: { values: [ "{hot}" ] }
     happened:
       ko: "티켓 {onset}분 전부터 고객 `c-{hot}` 하나가 이벤트의 3분의 2를 차지했습니다. 키가 같은 레코드는 모두 한 파티션으로 가므로 그 파티션만 감당하지 못하게 되었습니다."
-      en: "From {onset} minutes before the ticket, the customer `c-{hot}` made two thirds of all events. Records with the same key go to one partition, and that partition alone was overloaded."
+      en: "From {onset} minutes before the ticket, the customer `c-{hot}` generated two thirds of all events. Records with the same key go to one partition, and that partition alone was overloaded."
     signal:
       ko: "리더는 고른데 프로듀서의 `Expiring` 오류가 파티션 하나에만 나왔습니다. 그 파티션을 `kafka-console-consumer.sh`로 읽어 보면 같은 키가 반복됩니다."
       en: "The leaders were balanced, and the producer's `Expiring` errors named a single partition. Reading that partition with `kafka-console-consumer.sh` shows the same key again and again."

@@ -2,7 +2,7 @@
 id: gaps-in-the-report
 kind: incident
 section: "7.6"
-title: { ko: "매출 보고서에 구멍이 있습니다", en: "The report has gaps" }
+title: { ko: "매출 보고서에 누락이 있습니다", en: "The report has gaps" }
 minutes: 35
 cluster: { brokers: 3 }
 proves:
@@ -42,7 +42,7 @@ causes:
       ko: "토픽의 `retention.ms`가 {retention} ms로 줄었습니다. 작업은 20분마다 실행되므로, 그 사이의 레코드 일부가 읽히기 전에 삭제되었습니다."
       en: "The topic's `retention.ms` was lowered to {retention}. The job runs every 20 minutes, so part of each interval was deleted before it was read."
     signal:
-      ko: "처리한 양이 기록한 양보다 적었습니다. 컨슈머 로그에는 `is out of range`가, 브로커 로그에는 `Incremented log start offset`이 나옵니다."
+      ko: "처리량이 쓰기량보다 적었습니다. 컨슈머 로그에는 `is out of range`가, 브로커 로그에는 `Incremented log start offset`이 나옵니다."
       en: "Less was processed than written. The consumer logs `is out of range`, and the brokers log `Incremented log start offset`."
     remedy:
       ko: "보존 기간을 컨슈머가 쉬는 가장 긴 시간보다 넉넉히 길게 잡습니다. 더 자주 읽어도 되지만 작은 장애에도 다시 잃습니다. 삭제된 레코드는 오프셋을 되돌려도 돌아오지 않습니다."
@@ -69,7 +69,7 @@ causes:
       en: "A deployment changed `group.id` from `{group}` to `report-v2`. The new group had no committed offsets, so `auto.offset.reset=latest` started it at the end, past the records that had arrived since the previous run."
     signal:
       ko: "랙이 처리 없이 한 번에 사라졌습니다. 로그에 `Found no committed offset`이 나오고, `kafka-consumer-groups.sh --describe --all-groups`에는 멤버 없이 랙만 쌓인 그룹이 보입니다."
-      en: "Lag vanished without being processed. The log says `Found no committed offset`, and `kafka-consumer-groups.sh --describe --all-groups` shows a group with lag and no members."
+      en: "The lag disappeared at once, although nothing was processed. The log says `Found no committed offset`, and `kafka-consumer-groups.sh --describe --all-groups` shows a group with lag and no members."
     remedy:
       ko: "레코드는 토픽에 남아 있습니다. 예전 그룹 ID로 돌아가거나 새 그룹의 오프셋을 되돌립니다. `auto.offset.reset`은 커밋된 오프셋이 없을 때만 쓰이므로 이제 바꿔도 소용이 없습니다."
       en: "The records are still in the topic. Go back to the old group id, or rewind the new group. `auto.offset.reset` applies only without a committed offset, so changing it now does nothing."

@@ -41,8 +41,8 @@ causes:
       ko: "`mobile`의 배포에서 토픽 이름이 `{typo}`로 잘못 적혔습니다. `auto.create.topics.enable`이 켜져 있어 그 토픽이 복제본 하나로 만들어졌고, 쓰기는 모두 성공했습니다."
       en: "A deployment of `mobile` misspelt the topic as `{typo}`. With `auto.create.topics.enable`, that topic was created with one replica, and every write succeeded."
     signal:
-      ko: "기록량은 그대로인데 처리량만 줄고 랙은 늘지 않았습니다. `mobile`의 로그에 `UNKNOWN_TOPIC_OR_PARTITION`이 한 번 나오고, `kafka-topics.sh --list`에 비슷한 이름이 둘 있습니다."
-      en: "Writes stayed level and processing fell, yet lag did not grow. `mobile` logs `UNKNOWN_TOPIC_OR_PARTITION` once, and `kafka-topics.sh --list` shows two similar names."
+      ko: "쓰기량은 그대로인데 처리량만 줄고 랙은 늘지 않았습니다. `mobile`의 로그에 `UNKNOWN_TOPIC_OR_PARTITION`이 한 번 나오고, `kafka-topics.sh --list`에 비슷한 이름이 둘 있습니다."
+      en: "Writes stayed flat and processing fell, yet lag did not grow. `mobile` logs `UNKNOWN_TOPIC_OR_PARTITION` once, and `kafka-topics.sh --list` shows two similar names."
     remedy:
       ko: "이름을 고치고, 잘못 들어간 레코드도 처리합니다. 컨슈머가 그 토픽도 읽게 하거나 레코드를 원래 토픽으로 복사합니다. 운영 클러스터에서는 자동 생성을 끄는 편이 안전합니다."
       en: "Correct the name, and process the stray records too: subscribe to their topic as well, or copy them over. In production it is safer to turn auto-creation off."
@@ -76,7 +76,7 @@ causes:
       en: "The ISR chart fell to 1 when processing dropped. `kafka-topics.sh --describe --under-min-isr-partitions` lists the partitions."
     remedy:
       ko: "내려간 브로커를 다시 시작해 ISR을 채웁니다. `min.insync.replicas`나 `acks`를 낮추면 복제본 하나에만 있는 레코드가 생깁니다. 복제 계수는 최소 ISR보다 커야 한 대의 장애를 견딥니다."
-      en: "Start what is down, so that the ISR fills up again. Lowering `min.insync.replicas` or `acks` leaves records on a single replica. To survive one failure, the replication factor must exceed the minimum ISR."
+      en: "Restart the failed broker so that the ISR recovers. Lowering `min.insync.replicas` or `acks` leaves records on a single replica. To survive one failure, the replication factor must exceed the minimum ISR."
     right:
       - name: start-the-broker
         does: "kafka-server-start.sh -daemon config/server-{broker}.properties"

@@ -35,14 +35,14 @@ causes:
         kill: [ "{first}", "{second}", "{third}" ]
     evidence: { fact: down-nodes }
     happened:
-      ko: "노드 {first}, {second}, {third}번이 한꺼번에 꺼졌습니다. 보터 5대 가운데 2대로는 과반수가 되지 않아 활성 컨트롤러가 없어졌고, 아무도 새 리더를 뽑거나 ISR을 줄이지 못했습니다."
-      en: "Nodes {first}, {second} and {third} went down together. Two of five voters are no majority, so there was no active controller to elect new leaders or shrink an ISR."
+      ko: "노드 {first}, {second}, {third}번이 한꺼번에 꺼졌습니다. 투표자 5대 가운데 2대로는 과반수가 되지 않아 활성 컨트롤러가 없어졌고, 아무도 새 리더를 뽑거나 ISR을 줄이지 못했습니다."
+      en: "Nodes {first}, {second} and {third} went down together. Two of five voters are not a majority, so there was no active controller to elect new leaders or shrink an ISR."
     signal:
       ko: "쓰기는 멈췄는데 ISR 차트는 그대로였습니다. 메타데이터가 더는 바뀌지 않는다는 뜻입니다. `kafka-metadata-quorum.sh describe --status`는 응답하지 않고, 브로커 로그에는 `RaftManager`의 접속 실패가 반복됩니다."
       en: "Writes stopped, yet the ISR chart did not move: metadata could no longer change. `kafka-metadata-quorum.sh describe --status` gets no answer, and the brokers log failed connections of their `RaftManager`."
     remedy:
       ko: "내려간 노드를 데이터 그대로 시작합니다. 한 대만 돌아와도 쿼럼은 살아나지만 복제본을 되찾으려면 모두 필요합니다. 스토리지를 다시 포맷하면 안 됩니다."
-      en: "Start the nodes with their data. One restores the quorum, but the replicas need all of them. Never format their storage again."
+      en: "Start the nodes with their data. One restores the quorum, but the replicas need all of them. Do not reformat their storage."
     right:
       - name: start-all
         does:
@@ -70,7 +70,7 @@ causes:
     evidence: { fact: under-min-isr }
     happened:
       ko: "노드 {first}, {next}번이 꺼졌습니다. 쿼럼은 남아 리더는 옮겨졌지만, 두 노드 모두에 복제본이 있던 파티션은 ISR이 1이 되어 `acks=all` 쓰기를 거부했습니다."
-      en: "Nodes {first} and {next} went down. The quorum survived and leaders moved, but partitions with replicas on both were left with an ISR of 1 and refused writes with `acks=all`."
+      en: "Nodes {first} and {next} went down. The quorum survived and leaders moved, but partitions with replicas on both were left with an ISR of 1 and rejected writes with `acks=all`."
     signal:
       ko: "ISR 차트가 1로 떨어졌고, 로그에 `NOT_ENOUGH_REPLICAS`가 나옵니다. `kafka-topics.sh --describe --under-min-isr-partitions`가 해당 파티션을 보여 줍니다."
       en: "The ISR chart fell to 1, and the logs show `NOT_ENOUGH_REPLICAS`. `kafka-topics.sh --describe --under-min-isr-partitions` lists the partitions."

@@ -41,13 +41,13 @@ causes:
         run: app set tracer sample.percent=100
     evidence: { values: [ "{traces}" ] }
     happened:
-      ko: "`tracer`의 표본 비율이 1%에서 100%로 올라 `{traces}` 토픽이 5분 만에 브로커 {broker}번의 디스크를 채웠습니다. 브로커가 멈추자 복제본이 없는 파티션은 오프라인이 되었습니다."
+      ko: "`tracer`의 샘플링 비율이 1%에서 100%로 올라 `{traces}` 토픽이 5분 만에 브로커 {broker}번의 디스크를 채웠습니다. 브로커가 멈추자 복제본이 없는 파티션은 오프라인이 되었습니다."
       en: "`tracer` went from sampling 1% to 100%, and the topic `{traces}` filled the disk of broker {broker} in five minutes. The broker halted, and its unreplicated partitions went offline."
     signal:
-      ko: "디스크 차트가 100%에 닿은 시각에 기록량이 줄었습니다. 그 브로커의 로그는 `No space left on device`로 끝납니다."
+      ko: "디스크 차트가 100%에 닿은 시각에 쓰기량이 줄었습니다. 그 브로커의 로그는 `No space left on device`로 끝납니다."
       en: "Writes fell when the disk chart reached 100%. That broker's log ends with `No space left on device`."
     remedy:
-      ko: "쏟아지는 쓰기를 멈추고, 추적 토픽을 지우거나 보존 기간을 줄여 공간을 만든 다음 브로커를 시작합니다. 하나만 하면 곧 다시 멈춥니다. `retention.bytes`를 정해 두면 예방할 수 있습니다."
+      ko: "쏟아지는 쓰기를 멈추고, 트레이스 토픽을 지우거나 보존 기간을 줄여 공간을 만든 다음 브로커를 시작합니다. 하나만 하면 곧 다시 멈춥니다. `retention.bytes`를 정해 두면 예방할 수 있습니다."
       en: "Stop the flood, free space by deleting the traces or shortening their retention, and start the broker. With only one of these it soon halts again. `retention.bytes` would have prevented it."
     right:
       - name: delete-the-traces
@@ -83,9 +83,9 @@ causes:
     evidence: { values: [ "{host}.internal", "{host}" ] }
     happened:
       ko: "브로커 {broker}번이 `advertised.listeners`의 호스트를 `{host}.internal`로 바꾼 채 재시작했습니다. 다른 브로커는 그 이름으로 접속할 수 있어 복제에는 문제가 없었지만, 클라이언트는 이름을 찾지 못해 그 브로커의 파티션을 쓰지도 읽지도 못했습니다."
-      en: "Broker {broker} was restarted with the host `{host}.internal` in `advertised.listeners`. The other brokers could resolve that name, so replication went on. Clients could not, so they could neither write nor read the partitions that it led."
+      en: "Broker {broker} was restarted with the host `{host}.internal` in `advertised.listeners`. The other brokers could resolve that name, so replication continued. Clients could not, so they could neither write nor read the partitions that it led."
     signal:
-      ko: "ISR은 정상인데 기록량이 3분의 1쯤 줄었습니다. 애플리케이션 로그의 `UnknownHostException`이 노드 번호와 호스트 이름을 알려 줍니다."
+      ko: "ISR은 정상인데 쓰기량이 3분의 1쯤 줄었습니다. 애플리케이션 로그의 `UnknownHostException`이 노드 번호와 호스트 이름을 알려 줍니다."
       en: "All replicas were in sync, yet about a third of the writes stopped. The `UnknownHostException` in the applications' logs names the node and the host."
     remedy:
       ko: "그 브로커의 설정 파일을 고치고 재시작합니다. `bootstrap.servers`는 첫 접속에만 쓰이므로 바꿔도 소용이 없습니다."

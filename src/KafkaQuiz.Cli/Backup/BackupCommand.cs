@@ -9,11 +9,11 @@ internal static class BackupCommand
 {
     public static Command Make(Speech say)
     {
-        var file = new Argument<string>("FILE") { Description = say.Of("만들 백업 파일", "The backup to write") };
+        var file = new Argument<string>("FILE") { Description = say.Of("만들 백업 파일", "The backup file to create") };
         var data = DataFolder.Option(say);
         var server = DataFolder.ServerOption(say);
         var force = new Option<bool>("--force") { Description = say.Of("이미 있는 파일을 덮어씁니다", "Replace an existing file") };
-        var command = new Command("backup", say.Of("데이터베이스를 백업합니다(서버가 실행 중이어도 됩니다)", "Back up the database, also while the server runs")) { file, data, server, force };
+        var command = new Command("backup", say.Of("데이터베이스를 백업합니다(서버가 실행 중이어도 됩니다)", "Backs up the database, even while the server is running")) { file, data, server, force };
         command.SetAction((parsed, cancel) => RunAsync(say, parsed.GetValue(file)!, parsed.GetValue(data), parsed.GetValue(server), parsed.GetValue(force), cancel));
         return command;
     }
@@ -39,7 +39,7 @@ internal static class BackupCommand
             return Fail(say.Of($"백업하지 못했습니다: {fault.Message}", $"The backup failed: {fault.Message}"));
         }
 
-        Console.WriteLine(say.Of($"백업하고 검사했습니다: {file} ({Size(file)} KiB)", $"Backed up and checked: {file} ({Size(file)} KiB)"));
+        Console.WriteLine(say.Of($"백업과 검증을 완료했습니다: {file} ({Size(file)} KiB)", $"Backup created and verified: {file} ({Size(file)} KiB)"));
         return 0;
     }
 

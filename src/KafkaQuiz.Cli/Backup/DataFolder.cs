@@ -41,7 +41,7 @@ internal static class DataFolder
 
     public static Option<string?> ServerOption(Speech say) => new("--database")
     {
-        Description = say.Of("서버가 쓰는 PostgreSQL(KAFKAQUIZ_DATABASE)", "The PostgreSQL server that it uses (KAFKAQUIZ_DATABASE)"),
+        Description = say.Of("서버가 쓰는 PostgreSQL(KAFKAQUIZ_DATABASE)", "The server's PostgreSQL database (KAFKAQUIZ_DATABASE)"),
     };
 
     public static string Database(string? named) => Path.Combine(Folder(named), "kafkaquiz.db");

@@ -13,12 +13,12 @@ internal static class MoveCommand
         var to = new Option<string>("--to")
         {
             Required = true,
-            Description = say.Of("옮길 곳: PostgreSQL 서버(Host=…;Database=…;Username=…), 또는 SQLite를 둘 데이터 폴더", "Where to: a PostgreSQL server (Host=…;Database=…;Username=…), or a data folder for SQLite"),
+            Description = say.Of("이전 대상: PostgreSQL 서버(Host=…;Database=…;Username=…), 또는 SQLite를 둘 데이터 폴더", "Destination: a PostgreSQL server (Host=…;Database=…;Username=…), or a data folder for SQLite"),
         };
         var data = DataFolder.Option(say);
         var server = DataFolder.ServerOption(say);
-        var replace = new Option<bool>("--replace") { Description = say.Of("옮길 곳에 이미 있는 계정과 기록을 지웁니다", "Delete the accounts and work that are already there") };
-        var command = new Command("move", say.Of("데이터베이스를 통째로 다른 곳에 옮깁니다. 서버를 멈추고 하세요", "Take the whole database to another place; stop the server first")) { to, data, server, replace };
+        var replace = new Option<bool>("--replace") { Description = say.Of("이전 대상에 있는 기존 계정과 기록을 삭제합니다", "Delete existing accounts and work at the destination") };
+        var command = new Command("move", say.Of("데이터베이스 전체를 이전합니다. 먼저 서버를 중지하세요", "Moves the whole database; stop the server first")) { to, data, server, replace };
         command.SetAction((parsed, cancel) => RunAsync(say, parsed.GetValue(to)!, parsed.GetValue(data), parsed.GetValue(server), parsed.GetValue(replace), cancel));
         return command;
     }
@@ -39,7 +39,7 @@ internal static class MoveCommand
             return Fail(fault.Message);
         }
 
-        if (from.Place == to.Place) return Fail(say.Of($"지금 쓰는 곳과 같습니다: {to.Place}", $"That is where it is now: {to.Place}"));
+        if (from.Place == to.Place) return Fail(say.Of($"원본과 대상이 같습니다: {to.Place}", $"Source and destination are the same: {to.Place}"));
         if (ServerDatabase.FileOf(from) is { } database && !File.Exists(database))
             return Fail(say.Of($"데이터베이스가 없습니다: {database}. --data로 폴더를 지정하세요.", $"There is no database at {database}. Set the folder with --data."));
         try
@@ -53,11 +53,11 @@ internal static class MoveCommand
         {
             return Fail(say.Of(
                 $"{to.Place}에 이미 계정이 있습니다. 지우고 옮기려면 --replace를 붙이세요. 아무것도 바꾸지 않았습니다.",
-                $"{to.Place} has accounts already. Add --replace to delete them. Nothing was changed."));
+                $"{to.Place} already has accounts. Add --replace to delete them. Nothing was changed."));
         }
         catch (InvalidDataException fault)
         {
-            return Fail(say.Of($"옮긴 내용이 원본과 달라 취소했습니다: {fault.Message}", $"What arrived differs from the original, so nothing was changed: {fault.Message}"));
+            return Fail(say.Of($"이전한 데이터가 원본과 달라 취소했습니다: {fault.Message}", $"The copy differs from the source, so nothing was changed: {fault.Message}"));
         }
         catch (Exception fault) when ((to.Explain(fault) ?? from.Explain(fault)) is { } why)
         {
@@ -65,11 +65,11 @@ internal static class MoveCommand
         }
         catch (Exception fault) when (fault.GetBaseException() is DbException or IOException or UnauthorizedAccessException)
         {
-            return Fail(say.Of($"옮기기를 끝내지 못했습니다. 원본은 그대로입니다: {fault.GetBaseException().Message}", $"The move was not finished; the original is as it was: {fault.GetBaseException().Message}"));
+            return Fail(say.Of($"이전에 실패했습니다. 원본은 그대로입니다: {fault.GetBaseException().Message}", $"The move failed; the source is unchanged: {fault.GetBaseException().Message}"));
         }
 
-        Console.WriteLine(say.Of($"모두 옮기고 한 줄씩 비교했습니다: {from.Place} → {to.Place}", $"Everything was moved and compared row by row: {from.Place} → {to.Place}"));
-        if (ServerDatabase.FileOf(to) is null) Console.WriteLine(say.Of($"이제 {ServerDatabase.Variable}에 이 서버를 지정하고 시작하세요.", $"Now set {ServerDatabase.Variable} to this server and start."));
+        Console.WriteLine(say.Of($"이전을 완료하고 모든 행을 검증했습니다: {from.Place} → {to.Place}", $"Moved the database and verified every row: {from.Place} → {to.Place}"));
+        if (ServerDatabase.FileOf(to) is null) Console.WriteLine(say.Of($"이제 {ServerDatabase.Variable}에 이 데이터베이스를 지정하고 서버를 시작하세요.", $"Now set {ServerDatabase.Variable} to this database and start the server."));
         return 0;
     }
 

@@ -19,7 +19,7 @@ internal sealed class FullMemory(Speech say, long limit, TextWriter to, TimeProv
         var more = Math.Min(2 * mebibytes, 65_536);
         var line = say.Of(
             $"메모리 {mebibytes} MiB가 가득 차서 새 데이터를 받지 않습니다. 프로듀서에는 \"Policy violation\" 오류로 보입니다. 토픽을 지우거나 보존 기간을 줄이세요. 한도는 시작할 때 --memory로 늘립니다 (예: --memory {more}).",
-            $"The memory of {mebibytes} MiB is full: nothing more is taken, which producers report as \"Policy violation\". Delete a topic or lower its retention. To start with more, use --memory, such as --memory {more}.");
+            $"The memory limit of {mebibytes} MiB is reached and new data is rejected, which producers report as \"Policy violation\". Delete a topic or lower its retention. To start with more, use --memory, such as --memory {more}.");
         _ = Task.Run(() => to.WriteLine(line));
     }
 }

@@ -13,9 +13,9 @@ internal static class GapsCommand
 
     public static Command Make(Speech say)
     {
-        var json = new Option<bool>("--json") { Description = say.Of("JSON으로 씁니다 (두 언어 모두)", "Writes JSON, in both languages") };
+        var json = new Option<bool>("--json") { Description = say.Of("JSON으로 출력합니다 (두 언어 모두)", "Prints JSON, in both languages") };
         var markdown = new Option<bool>("--markdown") { Description = say.Of("docs/reference/practice-cluster-gaps.md의 표를 씁니다", "Writes the table in docs/reference/practice-cluster-gaps.md") };
-        var command = new Command("gaps", say.Of("Apache Kafka 4.3.1과 일부러 다른 점을 보여 줍니다", "Lists where it differs from Apache Kafka 4.3.1 on purpose")) { json, markdown };
+        var command = new Command("gaps", say.Of("Apache Kafka 4.3.1과의 의도적인 차이를 보여 줍니다", "Lists the deliberate differences from Apache Kafka 4.3.1")) { json, markdown };
         command.SetAction(parsed =>
         {
             if (parsed.GetValue(json))

@@ -23,10 +23,10 @@ internal static class StatusView
 
     private static Table Brokers(Speech say, ClusterSnapshot cluster)
     {
-        var table = new Table().Border(TableBorder.Simple).AddColumns(say.Of("브로커", "broker"), say.Of("주소", "address"), say.Of("상태", "state"), say.Of("컨트롤러", "controller"), say.Of("리더", "leads"), say.Of("복제본", "replicas"));
+        var table = new Table().Border(TableBorder.Simple).AddColumns(say.Of("브로커", "broker"), say.Of("주소", "address"), say.Of("상태", "state"), say.Of("컨트롤러", "controller"), say.Of("리더", "leaders"), say.Of("복제본", "replicas"));
         var racks = cluster.Nodes.Any(broker => broker.Rack is not null);
         if (racks)
-            table.AddColumn(say.Of("랙", "rack"));
+            table.AddColumn("rack");
         foreach (var broker in cluster.Nodes)
         {
             List<string> cells = [Number(broker.Id), broker.Address, State(say, broker), broker.Id == cluster.Controller ? say.Of("활성", "active") : "", Number(broker.Leads), Number(broker.Replicas)];
@@ -44,7 +44,7 @@ internal static class StatusView
         var state = broker.Process switch
         {
             NodeProcess.Running => broker.Slowness > TimeSpan.Zero ? $"[yellow]{say.Of("느림", "slow")} {Duration.Show(broker.Slowness)}[/]" : $"[green]{say.Of("실행 중", "running")}[/]",
-            NodeProcess.Starting => $"[yellow]{say.Of("등록을 기다리는 중", "waits to be registered")}[/]",
+            NodeProcess.Starting => $"[yellow]{say.Of("등록을 기다리는 중", "waiting to register")}[/]",
             NodeProcess.Stopped => $"[red]{say.Of("정상 종료됨", "stopped")}[/]",
             NodeProcess.Killed => $"[red]{say.Of("강제 종료됨", "killed")}[/]",
             _ => $"[yellow]{say.Of("멈춰 있음", "hung")}[/]",
@@ -86,7 +86,7 @@ internal static class StatusView
         return
         [
             Markup.Escape(topic.Name),
-            say.Of($"{topic.Partitions.Count}개", $"{topic.Partitions.Count} in all"),
+            say.Of($"{topic.Partitions.Count}개", $"{topic.Partitions.Count} total"),
             string.Join(' ', leaders),
             "",
             under == 0 ? say.Of("모두", "complete") : $"[yellow]{say.Of($"{under}개 부족", $"{under} incomplete")}[/]",

@@ -44,7 +44,7 @@ internal sealed class TunnelMessages(Speech say)
             + "Copy the command and the password again."),
         TunnelStatus.UpgradeRequired => say.Of(
             "중간의 프록시가 WebSocket을 전달하지 않습니다. 서버 운영자에게 Upgrade 헤더를 전달하도록 요청하세요.",
-            "A proxy on the way does not pass WebSockets on. Ask the server's operator to forward the Upgrade header."),
+            "A proxy is not forwarding WebSocket connections. Ask the server's operator to forward the Upgrade header."),
         TunnelStatus.TooManyConnections => say.Of(
             "연결이 너무 많습니다. 쓰지 않는 프로그램을 끝내고, 프로듀서와 컨슈머는 한 번 만들어 재사용하세요.",
             "There are too many connections. Stop programs that you no longer need, and reuse producers and consumers."),

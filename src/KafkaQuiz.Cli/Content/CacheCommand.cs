@@ -8,8 +8,8 @@ internal static class CacheCommand
 {
     public static Command Make(Speech say)
     {
-        var folder = new Argument<string>("FOLDER") { Description = say.Of("읽은 내용을 둘 폴더", "Where to keep it") };
-        var command = new Command("cache", say.Of("코스를 읽어 그 내용을 폴더에 저장합니다", "Reads the course and keeps what it read in a folder")) { folder };
+        var folder = new Argument<string>("FOLDER") { Description = say.Of("캐시를 저장할 폴더", "Folder for the cache") };
+        var command = new Command("cache", say.Of("코스를 읽어 폴더에 캐시합니다", "Parses the course and caches it in a folder")) { folder };
         command.Hidden = true;
         command.SetAction(parsed => Run(say, parsed.GetValue(folder)!));
         return command;

@@ -5,7 +5,7 @@ namespace KafkaQuiz.Cli.Content;
 /// <summary><c>kafkaquiz content …</c>: for who writes questions and labs. Every command exits with 0 where all is well and 1 where it is not.</summary>
 internal static class ContentCommands
 {
-    public static Command Make(Speech say) => new("content", say.Of("문제와 실습을 쓰는 사람을 위한 명령", "For who writes questions and labs"))
+    public static Command Make(Speech say) => new("content", say.Of("문제와 실습 작성자를 위한 명령", "Commands for authors of questions and labs"))
     {
         LintCommand.Make(say),
         StatsCommand.Make(say),

@@ -27,7 +27,7 @@ internal static class ExportCommand
         var variants = new Option<int>("--variants")
         {
             DefaultValueFactory = _ => 5,
-            Description = say.Of("매개변수 문제마다 뽑을 변형 수 (1~20)", "Variants to draw of each parameterised question (1 to 20)"),
+            Description = say.Of("매개변수 문제마다 뽑을 변형 수 (1~20)", "Variants to generate for each parameterised question (1 to 20)"),
         };
         var json = new Option<bool>("--json") { Description = say.Of("결과를 JSON으로 출력", "Print the result as JSON") };
         string description = say.Of("문제를 Moodle XML, QTI 1.2 또는 YAML로 내보냅니다", "Writes questions as Moodle XML, QTI 1.2 or YAML");
@@ -88,7 +88,7 @@ internal static class ExportCommand
             .ToList();
         if (questions.Count == 0)
         {
-            Console.Error.WriteLine(say.Of("course.yaml에 그런 절이 없습니다.", "course.yaml has no such section."));
+            Console.Error.WriteLine(say.Of("course.yaml에 해당 절이 없습니다.", "course.yaml has no such section."));
             return null;
         }
 

@@ -27,7 +27,7 @@ internal static class ImportCommand
         {
             Description = say.Of("정답 열이 보기 번호(number)인지 보기 내용(text)인지", "Whether the answer column holds a choice's number or its text"),
         };
-        string description = say.Of("문제 파일을 읽고 항목별 결과를 보여 줍니다", "Reads a file of questions and says what became of each item");
+        string description = say.Of("문제 파일을 읽고 항목별 결과를 보여 줍니다", "Reads a question file and reports the result for each item");
         var command = new Command("import", description) { file, json, output, answers };
         command.SetAction(parsed =>
         {
@@ -82,7 +82,7 @@ internal static class ImportCommand
         if (!asJson)
             Print(say, report);
         if (report.NeedsAnswerColumn)
-            Console.Error.WriteLine(say.Of("--answer-column number 또는 text를 지정하세요.", "Give --answer-column number or text."));
+            Console.Error.WriteLine(say.Of("--answer-column number 또는 text를 지정하세요.", "Specify --answer-column number or text."));
         if (output is null)
             return 0;
 

@@ -11,10 +11,10 @@ internal static class LintCommand
     {
         var paths = new Argument<string[]>("paths")
         {
-            Description = say.Of("검사할 파일이나 폴더. 생략하면 모두 검사합니다.", "Files or folders; all where none is named."),
+            Description = say.Of("검사할 파일이나 폴더. 생략하면 모두 검사합니다.", "Files or folders to check. Default: all."),
             Arity = ArgumentArity.ZeroOrMore,
         };
-        var command = new Command("lint", say.Of("문제와 실습 파일을 검사합니다", "Checks the files of questions and labs")) { paths };
+        var command = new Command("lint", say.Of("문제와 실습 파일을 검사합니다", "Checks question and lab files")) { paths };
         command.SetAction(parsed => Run(say, parsed.GetValue(paths) ?? []));
         return command;
     }
@@ -36,7 +36,7 @@ internal static class LintCommand
         {
             Console.Error.WriteLine(say.Of(
                 $"'{foreign}'은(는) 문제 은행도, 실습이나 노트 파일도 아니어서 검사할 수 없습니다.",
-                $"'{foreign}' is neither a bank nor a file of a lab or a note: it cannot be checked."));
+                $"'{foreign}' cannot be checked: it is not a question bank, lab or note file."));
             return 2;
         }
 

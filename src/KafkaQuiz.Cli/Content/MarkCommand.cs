@@ -15,11 +15,11 @@ internal static class MarkCommand
     {
         var files = new Argument<string[]>("FILE")
         {
-            Description = say.Of("`content sheet`로 만들어 채운 답안지", "Filled sheets of `content sheet`"),
+            Description = say.Of("`content sheet`로 만들어 채운 답안지", "Completed answer sheets from `content sheet`"),
             Arity = ArgumentArity.OneOrMore,
         };
         var json = new Option<bool>("--json") { Description = say.Of("JSON으로 출력합니다", "Prints JSON") };
-        var command = new Command("mark", say.Of("채운 답안지를 채점해 정답과 다른 답을 보여 줍니다", "Grades filled sheets and shows where their answers differ from the keys")) { files, json };
+        var command = new Command("mark", say.Of("채운 답안지를 채점해 정답과 다른 답을 보여 줍니다", "Grades completed sheets and shows where their answers differ from the keys")) { files, json };
         command.SetAction(parsed => Run(say, parsed.GetValue(files) ?? [], parsed.GetValue(json)));
         return command;
     }
@@ -71,7 +71,7 @@ internal static class MarkCommand
         }
 
         foreach (var bank in marks.Unread.GroupBy(question => question.Section))
-            Console.WriteLine(say.Of($"{bank.Key}절에서 답이 없는 문제: ", $"Without an answer in {bank.Key}: ") + string.Join(", ", bank.Select(question => question.Id)));
+            Console.WriteLine(say.Of($"{bank.Key}절에서 답이 없는 문제: ", $"Unanswered in {bank.Key}: ") + string.Join(", ", bank.Select(question => question.Id)));
         foreach (var kind in marks.Answers.GroupBy(answer => answer.Kind).OrderBy(kind => kind.Key))
             Console.WriteLine($"{kind.Key.Name(),-16}{kind.Count(answer => answer.Agrees)} / {kind.Count()}");
         Console.WriteLine(say.Of(

@@ -18,7 +18,7 @@ internal static class PreviewCommand
     {
         var id = new Argument<string>("id") { Description = say.Of("문제 id (예: 4.3/idle-consumer)", "Id of the question, such as 4.3/idle-consumer") };
         var port = new Option<int>("--port") { Description = say.Of("포트", "Port"), DefaultValueFactory = _ => 5081 };
-        var command = new Command("preview", say.Of("고치는 동안 문제 하나의 화면을 봅니다", "Shows the live page of a question while it is edited")) { id, port };
+        var command = new Command("preview", say.Of("편집 중인 문제를 실시간으로 미리 봅니다", "Shows a live preview of a question while you edit it")) { id, port };
         command.SetAction((parsed, cancel) => Run(say, parsed.GetValue(id)!, parsed.GetValue(port), cancel));
         return command;
     }
@@ -46,7 +46,7 @@ internal static class PreviewCommand
             string address = string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{port}");
             using var web = Start(program, root, data, address);
             Console.WriteLine($"{address}/preview/{id}");
-            Console.WriteLine(say.Of("파일을 저장하면 화면이 바뀝니다. Ctrl+C로 끝냅니다.", "The page follows the file as it is saved. Ctrl+C ends."));
+            Console.WriteLine(say.Of("파일을 저장하면 화면이 바뀝니다. Ctrl+C로 끝냅니다.", "The page updates when you save the file. Press Ctrl+C to exit."));
             await Report(say, watch, web, cancel);
             return web.HasExited ? web.ExitCode : 0;
         }

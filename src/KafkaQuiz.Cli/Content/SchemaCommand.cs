@@ -8,7 +8,7 @@ internal static class SchemaCommand
 {
     public static Command Make(Speech say)
     {
-        var command = new Command("schema", say.Of("파서의 형식에서 JSON Schema 파일을 씁니다", "Writes the JSON Schemas from the parser's shapes"));
+        var command = new Command("schema", say.Of("파서의 정의로 JSON Schema 파일을 생성합니다", "Generates the JSON Schemas from the parser"));
         command.SetAction(_ => Run(say));
         return command;
     }

@@ -13,10 +13,10 @@ internal static class SheetCommand
         var chapter = new Option<int>("--chapter") { Description = say.Of("이 장만 (예: 4)", "Only this chapter, such as 4") };
         var unread = new Option<string[]>("--unread")
         {
-            Description = say.Of("이 답안지들에 답이 없거나 그 뒤로 바뀐 문제만", "Only questions that these filled sheets do not answer, or that have changed since"),
+            Description = say.Of("이 답안지들에 답이 없거나 그 뒤로 바뀐 문제만", "Only questions that these completed sheets do not answer, or that have changed since"),
             AllowMultipleArgumentsPerToken = true,
         };
-        var command = new Command("sheet", say.Of("문제를 정답과 해설 없이 답안지로 출력합니다", "Prints the questions without keys and explanations, as a sheet to fill")) { section, chapter, unread };
+        var command = new Command("sheet", say.Of("문제를 정답과 해설 없이 답안지로 출력합니다", "Prints the questions without keys and explanations, as an answer sheet")) { section, chapter, unread };
         command.SetAction(parsed => Run(say, parsed.GetValue(section), parsed.GetValue(chapter), parsed.GetValue(unread) ?? []));
         return command;
     }
@@ -35,7 +35,7 @@ internal static class SheetCommand
         ];
         if (sections.Length == 0)
         {
-            Console.Error.WriteLine(say.Of("course.yaml에 그런 절이 없습니다.", "course.yaml has no such section."));
+            Console.Error.WriteLine(say.Of("course.yaml에 해당 절이 없습니다.", "course.yaml has no such section."));
             return 2;
         }
 
@@ -43,8 +43,8 @@ internal static class SheetCommand
             return 2;
         Question[] questions = [.. SheetMarks.Of([.. sections.SelectMany(id => content.Bank(id))], filled.Answers).Unread];
         Console.WriteLine(say.Of(
-            $"# 문제 {questions.Length}개. 저마다 마지막 줄의 끝에 답을 쓰세요. 그 줄들만 따로 모아 내도 됩니다.",
-            $"# {questions.Length} questions. Write each answer at the end of the question's last line; those lines alone will do, too."));
+            $"# 문제 {questions.Length}개. 각 문제의 마지막 줄 끝에 답을 쓰세요. 그 줄들만 따로 모아 내도 됩니다.",
+            $"# {questions.Length} questions. Write each answer at the end of the question's last line; those lines alone are enough."));
         foreach (var question in questions)
         {
             Console.WriteLine();

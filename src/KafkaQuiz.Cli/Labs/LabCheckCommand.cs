@@ -26,11 +26,11 @@ internal static class LabCheckCommand
         var lab = new Argument<string>("lab") { Description = say.Of("실습 id", "Id of the lab") };
         var servers = new Option<string?>("--bootstrap-server") { Description = say.Of("내 클러스터의 주소. 기본값 localhost:9092", "Your cluster. Default localhost:9092") };
         var server = new Option<string?>("--server") { Description = say.Of("KafkaQuiz 서버 주소. 토큰은 KAFKAQUIZ_TOKEN에 둡니다", "Address of the KafkaQuiz server; your token is read from KAFKAQUIZ_TOKEN") };
-        var seed = new Option<ulong>("--seed") { Description = say.Of("서버 없이 채점할 때 변수를 뽑는 시드. 기본값 1", "Without a server: the seed of the variables. Default 1"), DefaultValueFactory = _ => 1 };
+        var seed = new Option<ulong>("--seed") { Description = say.Of("서버 없이 채점할 때 변수 생성에 쓸 시드", "Without a server: the seed for the lab's variables"), DefaultValueFactory = _ => 1 };
         var prepare = new Option<bool>("--prepare") { Description = say.Of("실습 준비(토픽과 레코드)를 내 클러스터에서 먼저 실행합니다", "Runs the lab's setup (topics, records) on your cluster first") };
         var answers = new Option<string[]>("--answer") { Description = say.Of("서버 없이 채점할 때의 답. 예: --answer controller=2", "Without a server: an answer, such as --answer controller=2") };
-        var watch = new Option<bool>("--watch") { Description = say.Of("모든 과제를 마칠 때까지 계속 지켜봅니다", "Looks on until every task is done") };
-        var restart = new Option<bool>("--restart") { Description = say.Of("서버 없이 채점할 때 기억한 시작 상태와 답을 지웁니다", "Without a server: forgets the start and the answers that were remembered") };
+        var watch = new Option<bool>("--watch") { Description = say.Of("모든 단계를 마칠 때까지 계속 채점합니다", "Grades until all tasks are done") };
+        var restart = new Option<bool>("--restart") { Description = say.Of("서버 없이 채점할 때 저장된 시작 상태와 답을 지웁니다", "Without a server: clears the saved initial state and answers") };
         var command = new Command("check", say.Of("내 컴퓨터의 클러스터를 채점하고 서버에 제출합니다", "Grades a cluster on your own machine and submits it to the server")) { lab, servers, server, seed, prepare, answers, watch, restart };
         command.SetAction((parsed, cancel) => RunAsync(
             say,
@@ -56,7 +56,7 @@ internal static class LabCheckCommand
         {
             return Refuse(say.Of(
                 $"이 실습은 작업 과정을 보고 채점하므로 연습 클러스터에서만 합니다. 웹 화면에서 시작하거나 {ServerProgram.Typed} lab try {id}를 실행하세요.",
-                $"This lab is judged by how the work was done, so it needs a practice cluster. Start it on its page, or run {ServerProgram.Typed} lab try {id}."));
+                $"This lab grades how the work was done, so it needs a practice cluster. Start it on its page, or run {ServerProgram.Typed} lab try {id}."));
         }
         try
         {
@@ -71,11 +71,11 @@ internal static class LabCheckCommand
     private static async Task<int> SubmitAsync(Speech say, LabDefinition definition, string address, Wish wish, CancellationToken cancel)
     {
         if (!Uri.TryCreate(address, UriKind.Absolute, out var uri) || uri.Scheme is not ("http" or "https"))
-            return Refuse(say.Of($"서버 주소가 아닙니다: '{address}'. 예: https://kafka.example.com", $"'{address}' is no address of a server, such as https://kafka.example.com"));
+            return Refuse(say.Of($"서버 주소가 아닙니다: '{address}'. 예: https://kafka.example.com", $"'{address}' is not a valid server address. Example: https://kafka.example.com"));
         if (Environment.GetEnvironmentVariable("KAFKAQUIZ_TOKEN") is not { Length: > 0 } token)
-            return Refuse(say.Of("계정 화면의 '토큰'에서 토큰을 만들어 KAFKAQUIZ_TOKEN 환경 변수에 넣으세요.", "Make a token on your account page and put it into the environment variable KAFKAQUIZ_TOKEN."));
+            return Refuse(say.Of("계정 화면의 '토큰'에서 토큰을 만들어 KAFKAQUIZ_TOKEN 환경 변수에 넣으세요.", "Create a token on your account page and set it in the KAFKAQUIZ_TOKEN environment variable."));
         if (uri is { Scheme: "http", IsLoopback: false })
-            return Refuse(say.Of("토큰이 암호화되지 않은 채 나가므로 https 주소만 씁니다.", "Use an https address: over http the token would go out unencrypted."));
+            return Refuse(say.Of("https 주소를 사용하세요. http에서는 토큰이 암호화되지 않은 채 전송됩니다.", "Use an https address: over http the token would be sent unencrypted."));
         using var server = new LabServer(uri, token, say.Language == Language.Ko ? "ko" : "en");
         try
         {
@@ -84,8 +84,8 @@ internal static class LabCheckCommand
         catch (LabServerException refused)
         {
             return Refuse(refused.Status == 401
-                ? say.Of("서버가 토큰을 받지 않았습니다. 만료되지 않은 토큰인지 확인하세요.", "The server did not take the token. See whether it has expired.")
-                : say.Of($"서버가 {refused.Status}로 답했습니다. {refused.Message}", $"The server answered {refused.Status}. {refused.Message}"));
+                ? say.Of("서버가 토큰을 거부했습니다. 만료되지 않은 토큰인지 확인하세요.", "The server rejected the token. Check whether it has expired.")
+                : say.Of($"서버 응답: {refused.Status}. {refused.Message}", $"The server returned {refused.Status}. {refused.Message}"));
         }
         catch (HttpRequestException fault)
         {

@@ -10,10 +10,10 @@ internal static class LabLintCommand
     {
         var paths = new Argument<string[]>("paths")
         {
-            Description = say.Of("검사할 실습 폴더. 생략하면 모두 검사합니다.", "Folders of labs; all where none is named."),
+            Description = say.Of("검사할 실습 폴더. 생략하면 모두 검사합니다.", "Lab folders to check. Default: all."),
             Arity = ArgumentArity.ZeroOrMore,
         };
-        var command = new Command("lint", say.Of("실습 파일을 검사합니다", "Checks the files of labs")) { paths };
+        var command = new Command("lint", say.Of("실습 파일을 검사합니다", "Checks lab files")) { paths };
         command.SetAction(parsed => LintCommand.Run(say, parsed.GetValue(paths) ?? [], "labs"));
         return command;
     }

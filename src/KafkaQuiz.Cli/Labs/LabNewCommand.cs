@@ -13,7 +13,7 @@ internal static partial class LabNewCommand
     {
         var id = new Argument<string>("id") { Description = say.Of("새 실습 id. 예: share-the-load", "Id of the new lab, such as share-the-load") };
         var section = new Option<string>("--section") { Required = true, Description = say.Of("실습이 속한 절. 예: 4.2", "The section that it belongs to, such as 4.2") };
-        var command = new Command("new", say.Of("새 실습 폴더를 만듭니다", "Makes the folder of a new lab")) { id, section };
+        var command = new Command("new", say.Of("새 실습 폴더를 만듭니다", "Creates the folder for a new lab")) { id, section };
         command.SetAction(parsed => Run(say, parsed.GetValue(id)!, parsed.GetValue(section)!));
         return command;
     }
@@ -21,7 +21,7 @@ internal static partial class LabNewCommand
     private static int Run(Speech say, string id, string section)
     {
         if (ContentRoot.FindOrSay(say) is not { } root) return 2;
-        if (!Slug().IsMatch(id)) return Refuse(say.Of($"실습 id는 소문자, 숫자, 하이픈으로 씁니다: '{id}'", $"An id has lower-case letters, digits and hyphens: '{id}'"));
+        if (!Slug().IsMatch(id)) return Refuse(say.Of($"실습 id는 소문자, 숫자, 하이픈으로 씁니다: '{id}'", $"An id may contain only lower-case letters, digits and hyphens: '{id}'"));
         if (ContentLoader.Load(root).Content is { } content)
         {
             if (content.Lab(id) is not null) return Refuse(say.Of($"'{id}' 실습이 이미 있습니다.", $"There is already a lab '{id}'."));
@@ -30,13 +30,13 @@ internal static partial class LabNewCommand
         }
         var chapter = int.Parse(section.Split('.')[0], CultureInfo.InvariantCulture);
         var folder = Path.Combine(root, "labs", string.Create(CultureInfo.InvariantCulture, $"ch{chapter:00}"), id);
-        if (Directory.Exists(folder)) return Refuse(say.Of($"폴더가 이미 있습니다: {folder}", $"The folder is already there: {folder}"));
+        if (Directory.Exists(folder)) return Refuse(say.Of($"폴더가 이미 있습니다: {folder}", $"The folder already exists: {folder}"));
         Directory.CreateDirectory(folder);
         File.WriteAllText(Path.Combine(folder, "lab.yaml"), Yaml(id, section));
         File.WriteAllText(Path.Combine(folder, "page.ko.md"), "팀에서 새 토픽이 필요합니다. 왜 필요한지, 무엇을 보고 끝났다고 할 수 있는지 여기에 씁니다.\n\n토픽 이름은 `{topic}`입니다.\n");
         File.WriteAllText(Path.Combine(folder, "page.en.md"), "The team needs a new topic. Say here why, and what shows that the work is done.\n\nThe topic is called `{topic}`.\n");
-        Console.WriteLine(say.Of($"만들었습니다: {folder}", $"Made {folder}"));
-        Console.WriteLine(say.Of($"다음: {ServerProgram.Typed} lab lint, {ServerProgram.Typed} lab test {id}, {ServerProgram.Typed} lab try {id}. 형식은 docs/reference/labs.md에 있습니다.", $"Next: {ServerProgram.Typed} lab lint, {ServerProgram.Typed} lab test {id}, {ServerProgram.Typed} lab try {id}. The form is described in docs/reference/labs.md."));
+        Console.WriteLine(say.Of($"실습 폴더를 만들었습니다: {folder}", $"Created {folder}"));
+        Console.WriteLine(say.Of($"다음: {ServerProgram.Typed} lab lint, {ServerProgram.Typed} lab test {id}, {ServerProgram.Typed} lab try {id}. 형식은 docs/reference/labs.md에 있습니다.", $"Next: {ServerProgram.Typed} lab lint, {ServerProgram.Typed} lab test {id}, {ServerProgram.Typed} lab try {id}. The format is described in docs/reference/labs.md."));
         return 0;
     }
 
@@ -66,8 +66,8 @@ internal static partial class LabNewCommand
               topic-partitions: { topic: "{topic}", equals: "{partitions}" }
             hints:
               - when: { topic-partitions: { topic: "{topic}", not: "{partitions}" } }
-                say: { ko: 토픽은 있지만 파티션 수가 다릅니다., en: "The topic is there, with another number of partitions." }
-              - say: { ko: "토픽 `{topic}`이 아직 없습니다. 이름을 다시 확인하세요.", en: "There is no topic `{topic}` yet. Look at the name again." }
+                say: { ko: 토픽은 있지만 파티션 수가 다릅니다., en: "The topic exists, but has a different number of partitions." }
+              - say: { ko: "토픽 `{topic}`이 아직 없습니다. 이름을 다시 확인하세요.", en: "There is no topic `{topic}` yet. Check the name." }
             shows:
               ko: "파티션 수는 토픽을 만들 때 정해집니다. `kafka-topics.sh --describe --topic {topic}`의 PartitionCount에서 볼 수 있습니다."
               en: "A topic gets its number of partitions when it is created: see PartitionCount in `kafka-topics.sh --describe --topic {topic}`."

@@ -27,11 +27,11 @@ internal static class LabRegradeCommand
         var lab = new Argument<string>("LAB") { Description = say.Of("실습 id", "Id of the lab") };
         var data = DataFolder.Option(say);
         var server = DataFolder.ServerOption(say);
-        var apply = new Option<bool>("--apply") { Description = say.Of("바뀐 판정을 덧붙여 저장합니다. 전의 판정은 그대로 남습니다", "Add the changed verdicts; the earlier ones stay") };
-        var why = new Option<string?>("--why") { Description = say.Of("--apply의 이유", "The reason, with --apply") };
-        var by = new Option<string>("--by") { Description = say.Of("누가 하는지", "Who does it"), DefaultValueFactory = _ => Environment.UserName };
-        var asGiven = new Option<bool>("--as-given") { Description = say.Of("그때의 검사로 다시 채점합니다. 판정이 같아야 합니다", "Grade by the checks of that time: the verdicts must be the same") };
-        var command = new Command("regrade", say.Of("저장된 증거를 오늘의 검사로 다시 채점해 바뀐 판정을 보여 줍니다", "Grades stored evidence by today's checks and shows which verdicts differ")) { lab, data, server, apply, why, by, asGiven };
+        var apply = new Option<bool>("--apply") { Description = say.Of("바뀐 판정을 저장합니다. 이전 판정도 보존됩니다", "Saves the changed verdicts; the earlier ones are kept") };
+        var why = new Option<string?>("--why") { Description = say.Of("재채점 사유(--apply에 필요)", "The reason; required with --apply") };
+        var by = new Option<string>("--by") { Description = say.Of("작업자 이름", "Name of the person regrading"), DefaultValueFactory = _ => Environment.UserName };
+        var asGiven = new Option<bool>("--as-given") { Description = say.Of("당시의 검사로 재채점합니다. 판정이 같아야 합니다", "Regrades with the original checks; the verdicts should not change") };
+        var command = new Command("regrade", say.Of("저장된 증거를 현재 검사로 재채점해 바뀐 판정을 보여 줍니다", "Regrades stored evidence with the current checks and shows which verdicts differ")) { lab, data, server, apply, why, by, asGiven };
         command.SetAction((parsed, cancel) =>
             RunAsync(say, parsed.GetValue(lab)!, parsed.GetValue(data), parsed.GetValue(server), parsed.GetValue(apply), parsed.GetValue(why), parsed.GetValue(by)!, parsed.GetValue(asGiven), cancel));
         return command;
@@ -42,7 +42,7 @@ internal static class LabRegradeCommand
         if (apply && string.IsNullOrWhiteSpace(why)) return Fail(say.Of("--apply에는 이유가 필요합니다. --why \"…\"를 붙이세요.", "--apply needs a reason: add --why \"…\"."));
         if (why?.Trim().Length > RegradeRun.WhyMaxLength || by.Length > RegradeRun.NameMaxLength)
             return Fail(say.Of($"--why는 {RegradeRun.WhyMaxLength}자, --by는 {RegradeRun.NameMaxLength}자까지입니다.", $"--why takes up to {RegradeRun.WhyMaxLength} characters, --by up to {RegradeRun.NameMaxLength}."));
-        if (apply && asGiven) return Fail(say.Of("--as-given은 --apply와 함께 쓸 수 없습니다.", "--as-given does not go with --apply."));
+        if (apply && asGiven) return Fail(say.Of("--as-given은 --apply와 함께 쓸 수 없습니다.", "--as-given cannot be combined with --apply."));
         LabDefinition? lab = null;
         if (!asGiven)
         {
@@ -60,7 +60,7 @@ internal static class LabRegradeCommand
         }
         catch (Exception fault) when (fault.GetBaseException() is DbException or IOException)
         {
-            return Fail(say.Of($"재채점을 끝내지 못했습니다: {fault.GetBaseException().Message}", $"The regrade was not finished: {fault.GetBaseException().Message}"));
+            return Fail(say.Of($"재채점을 끝내지 못했습니다: {fault.GetBaseException().Message}", $"The regrade did not finish: {fault.GetBaseException().Message}"));
         }
     }
 
@@ -83,20 +83,20 @@ internal static class LabRegradeCommand
         var regrader = new LabRegrader(database, lab, EventOutbox.FromEnvironment());
         var (changed, all) = await regrader.FindAsync(id, null, cancel);
         if (changed.Count > 0) AnsiConsole.Write(Table(say, changed));
-        Console.WriteLine(say.Of($"채점 {all}건 중 {changed.Count}건의 판정이 달라집니다.", $"{changed.Count} of {all} evaluations are judged differently."));
+        Console.WriteLine(say.Of($"채점 {all}건 중 {changed.Count}건의 판정이 달라집니다.", $"{changed.Count} of {all} evaluations get a different verdict."));
         var lacking = changed.Count(one => one.Lacks.Count > 0);
         if (lacking > 0) Console.WriteLine(say.Of($"그중 {lacking}건은 저장된 증거로 판정할 수 없어 바꾸지 않습니다.", $"{lacking} of them cannot be decided from the stored evidence and are not changed."));
         var lost = changed.Where(one => one.WasComplete && !one.Verdict.IsComplete && one.Lacks.Count == 0).Select(one => one.Learner).Distinct().Count();
-        if (lost > 0) Console.WriteLine(say.Of($"{lost}명의 완료는 새 판정으로는 완료가 아니지만, 이미 준 완료는 거두지 않습니다.", $"{lost} learners would not have completed it; a completion that was given is not taken back."));
+        if (lost > 0) Console.WriteLine(say.Of($"{lost}명은 새 판정으로는 미완료이지만, 기존 완료 기록은 취소하지 않습니다.", $"{lost} learners would no longer complete the lab, but existing completions are not revoked."));
         if (why is null) return asGiven && changed.Count > 0 ? 1 : 0;
         var (verdicts, completions) = await regrader.ApplyAsync(id, changed, by, why, TimeProvider.System, cancel);
-        Console.WriteLine(say.Of($"판정 {verdicts}건과 완료 {completions}건을 덧붙였습니다.", $"Added {verdicts} verdicts and {completions} completions."));
+        Console.WriteLine(say.Of($"판정 {verdicts}건과 완료 {completions}건을 추가했습니다.", $"Added {verdicts} verdicts and {completions} completions."));
         return 0;
     }
 
     private static Table Table(Speech say, IReadOnlyList<RegradedEvaluation> changed)
     {
-        var table = new Table().AddColumns(say.Of("시각(UTC)", "time (UTC)"), say.Of("학습자", "learner"), say.Of("과제", "task"), say.Of("전", "was"), say.Of("후", "is"), say.Of("점수", "points"));
+        var table = new Table().AddColumns(say.Of("시각(UTC)", "time (UTC)"), say.Of("학습자", "learner"), say.Of("단계", "task"), say.Of("변경 전", "before"), say.Of("변경 후", "after"), say.Of("점수", "points"));
         foreach (var one in changed)
         {
             var (at, learner) = (one.TakenAt.ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture), $"{one.Learner}"[..8]);
@@ -113,10 +113,10 @@ internal static class LabRegradeCommand
     {
         null => "–",
         TaskState.Done => say.Of("완료", "done"),
-        TaskState.Open => say.Of("아직", "open"),
+        TaskState.Open => say.Of("미완료", "open"),
         TaskState.Holding => say.Of("유지 확인 중", "holding"),
-        TaskState.Waiting => say.Of("앞 과제 먼저", "waiting"),
-        TaskState.Broken => say.Of("깨짐", "broken"),
+        TaskState.Waiting => say.Of("이전 단계부터", "waiting"),
+        TaskState.Broken => say.Of("조건 위반", "violated"),
         _ => say.Of("채점 불가", "not gradable"),
     };
 

@@ -23,11 +23,11 @@ internal static class LabTestCommand
     {
         var labs = new Argument<string[]>("labs")
         {
-            Description = say.Of("실습 id. 생략하면 모두 재생합니다.", "Ids of labs; all where none is named."),
+            Description = say.Of("실습 id. 생략하면 모두 재생합니다.", "Lab ids. Default: all."),
             Arity = ArgumentArity.ZeroOrMore,
         };
-        var json = new Option<bool>("--json") { Description = say.Of("결과를 JSON으로 씁니다", "Writes the results as JSON") };
-        var cluster = new Option<string?>("--cluster") { Description = say.Of("practice나 kafka에서만 재생합니다. 생략하면 둘 다", "Only on practice or kafka; both where it is left out") };
+        var json = new Option<bool>("--json") { Description = say.Of("결과를 JSON으로 출력합니다", "Prints the results as JSON") };
+        var cluster = new Option<string?>("--cluster") { Description = say.Of("practice나 kafka에서만 재생합니다. 생략하면 둘 다", "Replays only on practice or only on kafka. Default: both") };
         cluster.AcceptOnlyFromAmong("practice", "kafka");
         var attempts = new Option<string[]>("--attempt")
         {
@@ -132,7 +132,7 @@ internal static class LabTestCommand
 
     private static void WriteTable(Speech say, List<ReplayResult> results)
     {
-        var table = new Table().AddColumns(say.Of("실습", "lab"), say.Of("클러스터", "cluster"), say.Of("시도", "attempt"), say.Of("판정", "verdict"), say.Of("끝나지 않은 과제", "open task"));
+        var table = new Table().AddColumns(say.Of("실습", "lab"), say.Of("클러스터", "cluster"), say.Of("시도", "attempt"), say.Of("판정", "verdict"), say.Of("미완료 단계", "open task"));
         var misjudged = new List<string>();
         foreach (var result in results)
         {
@@ -162,7 +162,7 @@ internal static class LabTestCommand
     }
 
     private static string? Said(Speech say, string? notRun, string? broken) =>
-        notRun is not null ? say.Of("재생하지 않음", "not run") : broken is not null ? say.Of("재생하다 멈춤!", "BROKEN") : null;
+        notRun is not null ? say.Of("재생하지 않음", "not run") : broken is not null ? say.Of("재생 중 오류!", "BROKEN") : null;
 
     /// <summary>For the author of a lab that is judged otherwise than it should be: what was seen.</summary>
     private static string Seen(LabVerdict verdict) => verdict.Fault is { } fault

@@ -17,8 +17,8 @@ internal static class LabTryCommand
     public static Command Make(Speech say)
     {
         var lab = new Argument<string>("lab") { Description = say.Of("실습 id", "Id of the lab") };
-        var seed = new Option<ulong>("--seed") { Description = say.Of("변수를 뽑는 시드. 기본값 1", "Seed of the variables. Default 1"), DefaultValueFactory = _ => 1 };
-        var command = new Command("try", say.Of("연습 클러스터에서 실습을 직접 해 봅니다", "Does a lab by hand on a practice cluster")) { lab, seed };
+        var seed = new Option<ulong>("--seed") { Description = say.Of("변수 생성에 쓸 시드", "Seed for the lab's variables"), DefaultValueFactory = _ => 1 };
+        var command = new Command("try", say.Of("연습 클러스터에서 실습을 직접 해 봅니다", "Lets you do a lab on a practice cluster")) { lab, seed };
         command.SetAction((parsed, cancel) => RunAsync(say, parsed.GetValue(lab)!, parsed.GetValue(seed), cancel));
         return command;
     }
@@ -42,7 +42,7 @@ internal static class LabTryCommand
         foreach (var answer in lab.AnswersOn(practice: true)) Console.WriteLine($"  answer {answer.Id} …  {say.Of(answer.Ask).ReplaceLineEndings(" ")}");
         Console.WriteLine(say.Of(
             $"클러스터: {servers} (이 컴퓨터의 다른 클라이언트는 {await trial.ServersAsync()}). 끝내려면 quit을 입력하세요.",
-            $"Cluster: {servers} (other clients on this computer: {await trial.ServersAsync()}). Type quit to end."));
+            $"Cluster: {servers} (other clients on this computer: {await trial.ServersAsync()}). Type quit to exit."));
         if (lab.Program is not null)
         {
             Console.WriteLine(say.Of(

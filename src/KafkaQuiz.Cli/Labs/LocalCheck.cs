@@ -47,9 +47,9 @@ internal static class LocalCheck
         kept.Save(definition, wish.Seed);
         Show(say, lab, verdict);
         if (isStart && !verdict.IsComplete)
-            Console.WriteLine(say.Of("지금 상태를 실습의 시작으로 기록했습니다. 과제를 한 뒤 다시 실행하세요.", "This state was noted as the start of the lab. Do the tasks, then run this again."));
+            Console.WriteLine(say.Of("현재 상태를 실습의 시작 상태로 기록했습니다. 단계를 진행한 뒤 다시 실행하세요.", "Recorded the lab's initial state. Do the tasks, then run this again."));
         if (!verdict.IsComplete && !wish.Watch && lab.Tasks.Any(task => task.Mode != TaskMode.Level))
-            Console.WriteLine(say.Of("실습하는 동안 지켜봐야 하는 과제가 있습니다. --watch를 붙여 켜 둔 채로 하세요.", "Some tasks must be seen while you work: leave this running with --watch."));
+            Console.WriteLine(say.Of("진행 과정을 확인해야 하는 단계가 있습니다. --watch로 실행해 둔 채 실습하세요.", "Some tasks must be observed while you work: leave this running with --watch."));
         return verdict.IsComplete ? 0 : 1;
 
         async Task<LabVerdict> LookAsync()
@@ -73,7 +73,7 @@ internal static class LocalCheck
             {
                 LabCheckCommand.Refuse(say.Of(
                     $"'{pair}'은(는) 이 실습의 답이 아닙니다. {string.Join(", ", lab.Answers.Select(answer => $"{answer.Id}=…"))} 형식으로 쓰세요.",
-                    $"'{pair}' is no answer of this lab. Write {string.Join(", ", lab.Answers.Select(answer => $"{answer.Id}=…"))}."));
+                    $"'{pair}' is not an answer in this lab. Use {string.Join(", ", lab.Answers.Select(answer => $"{answer.Id}=…"))}."));
                 return null;
             }
             if (TypedAnswer.Read(asked, pair[(at + 1)..], TimeProvider.System.GetUtcNow(), out var answer) is { } problem)

@@ -16,14 +16,14 @@ internal static class ServerCheck
 
     public static async Task<int> RunAsync(Speech say, LabDefinition definition, LabServer server, LabCheckCommand.Wish wish, CancellationToken cancel)
     {
-        if (wish.Answers.Count > 0) return LabCheckCommand.Refuse(say.Of("답은 실습 화면에 적으세요.", "Write answers down on the lab's page."));
+        if (wish.Answers.Count > 0) return LabCheckCommand.Refuse(say.Of("답은 실습 화면에 적으세요.", "Enter your answers on the lab's page."));
         var session = await server.SessionAsync(definition.Id, cancel);
         var known = await server.CollectingAsync(session.Id, cancel);
         if (known.LabHash != definition.ContentHash)
         {
             return LabCheckCommand.Refuse(say.Of(
                 "서버의 실습과 이 저장소의 실습이 다른 버전입니다. 저장소를 서버와 같은 버전으로 맞추거나, 실습 화면에서 다시 시작하세요.",
-                "The server's lab and the one of this checkout are of different versions. Use the server's version, or restart the lab on its page."));
+                "This checkout has a different version of the lab from the server. Use the server's version, or restart the lab on its page."));
         }
         var lab = string.IsNullOrEmpty(known.Filled) ? definition.For(known.Seed) : definition.ReadCollecting(known.Filled);
         if (CheckedCluster.Find(say, wish.Servers, lab) is not { } target) return 2;
@@ -46,7 +46,7 @@ internal static class ServerCheck
         }
         Show(say, lab, verdict);
         if (isStart)
-            Console.WriteLine(say.Of("지금 상태를 실습의 시작으로 기록했습니다. 과제를 한 뒤 다시 실행하세요.", "This state was noted as the start of the lab. Do the tasks, then run this again."));
+            Console.WriteLine(say.Of("현재 상태를 실습의 시작 상태로 기록했습니다. 단계를 진행한 뒤 다시 실행하세요.", "Recorded the lab's initial state. Do the tasks, then run this again."));
         return verdict.Complete ? 0 : 1;
 
         bool IsHeld(LabServer.VerdictSeen seen) => seen.Tasks.Any(task => task.State == "holding" && lab.Tasks.Any(one => one.Id == task.Id && one.Hold > TimeSpan.Zero));

@@ -11,7 +11,7 @@ internal static partial class EnvironmentFile
 {
     public static Option<string?> Option(Speech say) => new("--env-file")
     {
-        Description = say.Of("서비스의 설정 파일(예: /etc/kafkaquiz.env)", "The service's file of settings, such as /etc/kafkaquiz.env"),
+        Description = say.Of("서비스의 설정 파일(예: /etc/kafkaquiz.env)", "The service's settings file, such as /etc/kafkaquiz.env"),
         Recursive = true,
     };
 

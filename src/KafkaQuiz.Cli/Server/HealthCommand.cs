@@ -39,7 +39,7 @@ internal static class HealthCommand
         }
         catch (Exception fault) when (fault is HttpRequestException or OperationCanceledException or UriFormatException)
         {
-            Console.Error.WriteLine(say.Of($"{address}: 서버가 응답하지 않습니다. ({fault.Message})", $"{address}: no server responds. ({fault.Message})"));
+            Console.Error.WriteLine(say.Of($"{address}: 서버가 응답하지 않습니다. ({fault.Message})", $"{address}: the server is not responding. ({fault.Message})"));
             return 1;
         }
     }

@@ -12,7 +12,7 @@ internal static class ServeCommand
     {
         var command = new Command("serve", say.Of(
             "웹 서버를 시작합니다. 데이터는 현재 폴더의 data에 둡니다. 설정: serve --help",
-            "Starts the web server; it keeps its data in the current folder, in data. Settings: serve --help"))
+            "Starts the web server, with its data in ./data. Settings: serve --help"))
         {
             TreatUnmatchedTokensAsErrors = false,
         };

@@ -67,12 +67,12 @@ public sealed class ClusterShellTests : IAsyncLifetime
         var shown = await StatusAsync();
         Assert.Contains("stopped", shown, StringComparison.Ordinal);
         Assert.Matches(@"orders +0 +3 +2,3,1 +3,1 ", shown);
-        Assert.Contains("down already", await SayAsync("stop 2", isOk: false), StringComparison.Ordinal);
-        Assert.Contains("down already", await SayAsync("hang 2", isOk: false), StringComparison.Ordinal);
+        Assert.Contains("already down", await SayAsync("stop 2", isOk: false), StringComparison.Ordinal);
+        Assert.Contains("already down", await SayAsync("hang 2", isOk: false), StringComparison.Ordinal);
         Assert.Contains("start 2", await SayAsync("resume 2", isOk: false), StringComparison.Ordinal);
         Assert.Contains("running again on 127.0.0.1:", await SayAsync("start 2"), StringComparison.Ordinal);
         Assert.Matches(@"orders +0 +3 +2,3,1 +(3,1,2|2,3,1) ", await StatusAsync());
-        Assert.Contains("running already", await SayAsync("start 2"), StringComparison.Ordinal);
+        Assert.Contains("already running", await SayAsync("start 2"), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -80,7 +80,7 @@ public sealed class ClusterShellTests : IAsyncLifetime
     {
         await SayAsync("kill 3");
         Assert.Contains("killed, not fenced yet", await StatusAsync(), StringComparison.Ordinal);
-        Assert.StartsWith("12s have passed: it is 2", await SayAsync("advance 12s"), StringComparison.Ordinal);
+        Assert.StartsWith("Advanced by 12s. Cluster time: 2", await SayAsync("advance 12s"), StringComparison.Ordinal);
         var shown = await StatusAsync();
         Assert.Contains("killed, fenced", shown, StringComparison.Ordinal);
         Assert.Matches(@"single +0 +none +3 ", shown);
@@ -91,10 +91,10 @@ public sealed class ClusterShellTests : IAsyncLifetime
     public async Task A_killed_broker_that_starts_again_waits_for_the_end_of_its_session()
     {
         await SayAsync("kill 2");
-        Assert.Contains("registered once its old session has ended", await SayAsync("start 2"), StringComparison.Ordinal);
-        Assert.Contains("waits to be registered", await StatusAsync(), StringComparison.Ordinal);
+        Assert.Contains("will register once its old session expires", await SayAsync("start 2"), StringComparison.Ordinal);
+        Assert.Contains("waiting to register", await StatusAsync(), StringComparison.Ordinal);
         await SayAsync("advance 15s");
-        Assert.DoesNotContain("waits to be registered", await StatusAsync(), StringComparison.Ordinal);
+        Assert.DoesNotContain("waiting to register", await StatusAsync(), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -104,7 +104,7 @@ public sealed class ClusterShellTests : IAsyncLifetime
         Assert.Contains("hung, not fenced yet", await StatusAsync(), StringComparison.Ordinal);
         Assert.Contains("kill 2 or resume 2", await SayAsync("stop 2", isOk: false), StringComparison.Ordinal);
         await SayAsync("resume 2");
-        Assert.Contains("500ms late", await SayAsync("slow 2"), StringComparison.Ordinal);
+        Assert.Contains("with a delay of 500ms", await SayAsync("slow 2"), StringComparison.Ordinal);
         Assert.Contains("slow 500ms", await StatusAsync(), StringComparison.Ordinal);
         await SayAsync("slow 2 0s");
         Assert.DoesNotContain("slow", await StatusAsync(), StringComparison.Ordinal);
@@ -116,21 +116,21 @@ public sealed class ClusterShellTests : IAsyncLifetime
     [Fact]
     public async Task Many_partitions_take_one_line()
     {
-        Assert.Matches(@"many +40 in all +1×\d+ 2×\d+ 3×\d+ +complete +0", await StatusAsync());
+        Assert.Matches(@"many +40 total +1×\d+ 2×\d+ 3×\d+ +complete +0", await StatusAsync());
         await SayAsync("stop 1");
-        Assert.Matches(@"many +40 in all +2×\d+ 3×\d+ +40 incomplete", await StatusAsync());
+        Assert.Matches(@"many +40 total +2×\d+ 3×\d+ +40 incomplete", await StatusAsync());
     }
 
     [Theory]
-    [InlineData("dance", "There is no command 'dance': help lists them.")]
-    [InlineData("stop", "Name a broker: 1 to 3.")]
+    [InlineData("dance", "Unknown command 'dance'. Type help for a list.")]
+    [InlineData("stop", "Specify a broker: 1 to 3.")]
     [InlineData("stop 9", "There is no broker '9': brokers are 1 to 3.")]
     [InlineData("kill two", "There is no broker 'two': brokers are 1 to 3.")]
-    [InlineData("start 2 now", "What is 'now'? Usage: start 2")]
-    [InlineData("slow 2 soon", "'soon' is no duration that can be used: 500ms, 10s, 5m or 1h30m, at most 1h.")]
-    [InlineData("slow 2 2h", "'2h' is no duration that can be used: 500ms, 10s, 5m or 1h30m, at most 1h.")]
-    [InlineData("advance", "Say by how much: advance 10s.")]
-    [InlineData("advance -1s", "'-1s' is no duration that can be used: 500ms, 10s, 5m or 1h30m, at most 365d.")]
+    [InlineData("start 2 now", "Unexpected argument 'now'. Usage: start 2")]
+    [InlineData("slow 2 soon", "'soon' is not a valid duration. Use a value such as 500ms, 10s, 5m or 1h30m, at most 1h.")]
+    [InlineData("slow 2 2h", "'2h' is not a valid duration. Use a value such as 500ms, 10s, 5m or 1h30m, at most 1h.")]
+    [InlineData("advance", "Specify a duration, for example: advance 10s.")]
+    [InlineData("advance -1s", "'-1s' is not a valid duration. Use a value such as 500ms, 10s, 5m or 1h30m, at most 365d.")]
     public async Task What_cannot_be_done_says_what_can(string line, string answer) => Assert.Equal(answer, await SayAsync(line, isOk: false));
 
     [Fact]

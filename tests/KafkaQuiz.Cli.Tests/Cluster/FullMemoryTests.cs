@@ -20,7 +20,7 @@ public sealed class FullMemoryTests
             var sent = KafkaConsole.RunAsync(
                 $"kafka-producer-perf-test.sh --bootstrap-server {servers} --topic full --num-records 300 --record-size 10000 --throughput -1", console, new ConsoleStreams(output, output), Cancel);
             Assert.Equal(
-                "The memory of 1 MiB is full: nothing more is taken, which producers report as \"Policy violation\". Delete a topic or lower its retention. To start with more, use --memory, such as --memory 2.",
+                "The memory limit of 1 MiB is reached and new data is rejected, which producers report as \"Policy violation\". Delete a topic or lower its retention. To start with more, use --memory, such as --memory 2.",
                 await process.StandardError.ReadLineAsync(Cancel));
             await sent;
             // Hundreds of records were refused; it is told once.

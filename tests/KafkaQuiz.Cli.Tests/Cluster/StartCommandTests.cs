@@ -52,7 +52,7 @@ public sealed class StartCommandTests
             using var kill = Process.Start("kill", ["-" + signal, process.Id.ToString(CultureInfo.InvariantCulture)]);
             var rest = await process.StandardOutput.ReadToEndAsync(Cancel);
             await process.WaitForExitAsync(Cancel);
-            Assert.EndsWith("클러스터를 끝냈습니다.\n", rest, StringComparison.Ordinal);
+            Assert.EndsWith("클러스터를 종료했습니다.\n", rest, StringComparison.Ordinal);
             Assert.Equal(0, process.ExitCode);
         }
         finally
@@ -125,14 +125,14 @@ public sealed class StartCommandTests
             return;
         var (code, output) = await CliProgram.RunAsync(["cluster", "start", "--port", port.ToString(CultureInfo.InvariantCulture)], "quit\n");
         Assert.Equal(2, code);
-        Assert.Equal($"1번 브로커가 쓸 {port}번 포트를 다른 프로그램이 쓰고 있습니다. --port로 다른 번호를 주거나 그 프로그램을 끝내세요 (찾기: ss -ltnp 'sport = :{port}').\n", output);
+        Assert.Equal($"1번 브로커가 쓸 {port}번 포트를 다른 프로그램이 쓰고 있습니다. --port로 다른 포트를 지정하거나 그 프로그램을 종료하세요 (찾기: ss -ltnp 'sport = :{port}').\n", output);
     }
 
     [Theory]
-    [InlineData("--brokers is 1 to 5.", "--brokers", "6")]
-    [InlineData("--port is 1 to 65531.", "--port", "65534")]
-    [InlineData("--config is NAME=VALUE, such as num.partitions=3.", "--config", "num.partitions")]
-    [InlineData("--config: 'num.partition' is no broker config", "--config", "num.partition=3")]
+    [InlineData("--brokers must be 1 to 5.", "--brokers", "6")]
+    [InlineData("--port must be 1 to 65531.", "--port", "65534")]
+    [InlineData("--config must be NAME=VALUE, such as num.partitions=3.", "--config", "num.partitions")]
+    [InlineData("--config: 'num.partition' is not a broker config", "--config", "num.partition=3")]
     [InlineData("--config: Invalid value three for configuration num.partitions: Not a number of type INT", "--config", "num.partitions=three")]
     public async Task A_bad_option_is_named_with_what_it_may_be(string message, params string[] option)
     {

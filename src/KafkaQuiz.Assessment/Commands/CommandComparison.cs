@@ -6,7 +6,7 @@ namespace KafkaQuiz.Assessment.Commands;
 /// <summary>Judges a command line against a right one, option by option.</summary>
 internal static class CommandComparison
 {
-    private static readonly LocalizedText tooMuch = new("필요하지 않은 옵션입니다.", "This option is not wanted here.");
+    private static readonly LocalizedText tooMuch = new("필요하지 않은 옵션입니다.", "This option is not needed here.");
 
     private static readonly LocalizedText missing = new("이 옵션이 빠졌습니다.", "This option is missing.");
 

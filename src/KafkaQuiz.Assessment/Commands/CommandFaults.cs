@@ -13,12 +13,13 @@ internal static class CommandFaults
     public static LocalizedText Unknown(string tool, string option, KafkaTool known)
     {
         if (goneWithZooKeeper.Contains(option))
-            return new($"`{option}`은(는) ZooKeeper를 쓰던 때의 옵션이며, Kafka 4.0부터는 어느 도구에도 없습니다. `--bootstrap-server`를 사용하세요.", $"`{option}` dates from the time of ZooKeeper; since Kafka 4.0 no tool has it. Use `--bootstrap-server`.");
+            return new($"`{option}`은(는) ZooKeeper를 쓰던 때의 옵션이며, Kafka 4.0부터는 어느 도구에도 없습니다. `--bootstrap-server`를 사용하세요.", $"`{option}` is a ZooKeeper-era option and was removed from all tools in Kafka 4.0. Use `--bootstrap-server`.");
         if (option == "--broker-list" && known.Option("--bootstrap-server") is not null)
-            return new("`--broker-list`는 더 이상 쓰지 않습니다. `--bootstrap-server`를 사용하세요.", "`--broker-list` is gone. Use `--bootstrap-server`.");
+            return new("`--broker-list`는 더 이상 쓰지 않습니다. `--bootstrap-server`를 사용하세요.",
+                "`--broker-list` has been removed. Use `--bootstrap-server`.");
         return Spelling.Nearest(option, known.Options) is not { } near
             ? new($"`{tool}`에는 `{option}` 옵션이 없습니다.", $"`{tool}` has no option `{option}`.")
-            : new($"`{tool}`에는 `{option}` 옵션이 없습니다. `{near}`와 비슷합니다.", $"`{tool}` has no option `{option}`; it resembles `{near}`.");
+            : new($"`{tool}`에는 `{option}` 옵션이 없습니다. `{near}`와 비슷합니다.", $"`{tool}` has no option `{option}`. Did you mean `{near}`?");
     }
 
     /// <summary>The option needs a value.</summary>
@@ -26,7 +27,7 @@ internal static class CommandFaults
 
     /// <summary>The tool takes one of the two.</summary>
     public static LocalizedText Together(string option, string other) =>
-        new($"도구가 함께 받지 않는 옵션입니다: `{option}`, `{other}`. 하나만 쓰세요.", $"The tool refuses `{option}` together with `{other}`. Use one of them.");
+        new($"함께 쓸 수 없는 옵션입니다: `{option}`, `{other}`. 하나만 쓰세요.", $"`{option}` cannot be combined with `{other}`. Use one of them.");
 
     /// <summary>The tool takes the option on the other side of its sub-command.</summary>
     public static LocalizedText Misplaced(string option, bool comesFirst) => comesFirst
@@ -36,5 +37,5 @@ internal static class CommandFaults
     /// <summary>The tool takes the option once.</summary>
     public static LocalizedText Repeated(string option) => option == "--add-config"
         ? new("`--add-config`는 한 번만 쓸 수 있습니다. 여러 설정은 쉼표로 이으세요: `--add-config a=1,b=2`.", "`--add-config` can be given only once. Join several settings with commas: `--add-config a=1,b=2`.")
-        : new($"이 도구에서 한 번만 쓸 수 있는 옵션입니다: `{option}`.", $"The tool takes `{option}` only once.");
+        : new($"이 도구에서 한 번만 쓸 수 있는 옵션입니다: `{option}`.", $"`{option}` can be given only once.");
 }

@@ -99,11 +99,11 @@ internal static partial class ShellWords
 
     private static readonly LocalizedText typographic = new(
         "문서 편집기가 바꾼 따옴표(“ ”)나 긴 줄표(–)를 ' \" -- 로 읽었습니다. 터미널은 이 문자를 그대로 읽지 못하므로 실행할 때는 바꿔 입력하세요.",
-        "Typographic quotes (“ ”) or dashes (–) were read as ' \" and --. A terminal does not do that: type the plain ones there.");
+        "Typographic quotes (“ ”) or dashes (–) were read as ' \" and --. A terminal does not convert them: type the plain ones there.");
 
     private static readonly LocalizedText severalCommands = new(
         "명령 하나만 입력해 주세요. 파이프(|), 리다이렉션(<, >), ;, &, 명령 치환은 채점하지 않습니다. 값에 이런 문자가 있으면 따옴표로 감싸 주세요.",
-        "Enter one command only: pipes, redirections, ;, & and command substitution are not graded. Quote a value that holds such a character.");
+        "Enter one command only: pipes, redirections, ;, & and command substitution are not graded. Quote any value that contains these characters.");
 
     // What a terminal prints before the line, or PowerShell's & that starts a path.
     [GeneratedRegex(@"^(?:(?:PS )?[A-Za-z]:\\[^>\n""]*>\s*|\[?[\w.-]+@[\w.-]+[^\n$#%]*[$#%]\s+|[$#%>]\s+)?(?:&\s+(?=[.""'\w]))?", RegexOptions.CultureInvariant)]

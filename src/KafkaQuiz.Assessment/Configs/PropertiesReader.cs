@@ -25,7 +25,7 @@ internal static class PropertiesReader
 
     private static LocalizedText NotALine(int line) => new(
         $"{line}번째 줄을 읽을 수 없습니다. 한 줄에 설정 하나씩 `키=값` 형식으로 적어 주세요. 예: acks=all",
-        $"Line {line} cannot be read. Write one setting a line as `key=value`, for example acks=all.");
+        $"Line {line} cannot be read. Write one setting per line as `key=value`, for example acks=all.");
 }
 
 /// <summary>The lines in order, or what to change so that they can be read.</summary>

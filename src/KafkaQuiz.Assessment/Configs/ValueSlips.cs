@@ -21,7 +21,7 @@ internal static class ValueSlips
         {
             return new(
                 $"값 뒤에 쓴 `{value[comment..].Trim()}`도 값의 일부가 됩니다. 주석은 `#`으로 시작하는 줄에 따로 적으세요.",
-                $"`{value[comment..].Trim()}` behind the value becomes part of it. Write comments on lines of their own that start with `#`.");
+                $"`{value[comment..].Trim()}` after the value becomes part of it. Put comments on their own lines, starting with `#`.");
         }
 
         return value is [.., ';'] && !value.Contains(' ', StringComparison.Ordinal)

@@ -6,7 +6,7 @@ namespace KafkaQuiz.Assessment.Grading;
 /// <summary>Grades the kinds whose answer is a mark beside choices: single-choice, multiple-choice, true-false.</summary>
 internal static class ChoiceGrading
 {
-    private static readonly LocalizedText onlyOne = new("하나만 골라 주세요.", "Choose one only.");
+    private static readonly LocalizedText onlyOne = new("하나만 골라 주세요.", "Choose only one.");
 
     public static GradedResponse Grade(SingleChoiceVariant question, Response response)
     {

@@ -13,17 +13,17 @@ public sealed record Nudge(IReadOnlyList<LocalizedText> About, LocalizedText Tex
 /// <summary>Says what is off in an answer without saying what is right: of the author's reasons only those for what the learner gave.</summary>
 public static class Nudges
 {
-    private static readonly LocalizedText notRight = new("맞지 않습니다.", "Not right.");
+    private static readonly LocalizedText notRight = new("맞지 않습니다.", "Incorrect.");
 
     private static readonly LocalizedText notWanted = new("여기에는 필요하지 않습니다.", "Not needed here.");
 
     private static readonly LocalizedText notMatched = new("짝이 맞지 않습니다.", "Not a match.");
 
-    private static readonly LocalizedText otherTool = new("이 일을 하는 도구가 아닙니다.", "That is not the tool for this.");
+    private static readonly LocalizedText otherTool = new("이 작업에 쓰는 도구가 아닙니다.", "That is not the right tool.");
 
     private static readonly LocalizedText moreMissing = new("빠진 것이 있습니다.", "Something is missing.");
 
-    private static readonly LocalizedText moreRight = new("맞는 것이 더 있습니다.", "More options apply.");
+    private static readonly LocalizedText moreRight = new("정답이 더 있습니다.", "More options apply.");
 
     private static readonly LocalizedText lookAgain = new(
         "문제에서 말한 조건과 맞지 않습니다. 조건을 하나씩 다시 확인해 보세요.", "This does not fit the question. Go through its conditions once more.");
@@ -67,8 +67,8 @@ public static class Nudges
     {
         int right = parts.TakeWhile(part => part.Given == part.Expected).Count();
         return right == 0
-            ? new LocalizedText("첫 번째 자리부터 맞지 않습니다.", "The first place is already off.")
-            : new LocalizedText($"앞의 {right}개는 순서가 맞습니다. 그다음부터 다시 보세요.", $"Right up to place {right}. Look again from there on.");
+            ? new LocalizedText("첫 번째 항목부터 순서가 틀렸습니다.", "The first item is in the wrong position.")
+            : new LocalizedText($"앞의 {right}개는 순서가 맞습니다. 그다음부터 다시 보세요.", $"Correct up to position {right}. Check the rest.");
     }
 
     // Options of a command, lines of a configuration. What is missing is not named: that would be the answer.

@@ -70,5 +70,5 @@ internal static class OrderingGrading
 
     private static LocalizedText EachOnce(int count) => new(
         $"항목마다 1부터 {count}까지의 순서를 한 번씩만 정해 주세요.",
-        $"Give every item a place from 1 to {count}, each once.");
+        $"Give each item a different position from 1 to {count}.");
 }

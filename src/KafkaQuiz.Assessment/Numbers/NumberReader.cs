@@ -86,7 +86,7 @@ public static partial class NumberReader
 
     private static NumberReading BadGrouping() => new(null, new(
         "쉼표는 세 자리마다 자릿수를 구분할 때만 쓸 수 있습니다. 소수점은 마침표로 적어 주세요. 예: 1,234.5",
-        "A comma may only group digits by three; write the decimal point as a period. For example 1,234.5."));
+        "Use commas only as thousands separators, and a dot as the decimal point. For example 1,234.5."));
 
     private static NumberReading WrongUnit(string suffix, string? unit, IReadOnlyDictionary<string, decimal>? units)
     {
@@ -94,8 +94,8 @@ public static partial class NumberReader
             return new(null, new($"‘{suffix}’ 없이 숫자만 입력해 주세요.", $"Enter the number alone, without “{suffix}”."));
         string known = string.Join(", ", units?.Keys.Order(StringComparer.Ordinal) ?? Enumerable.Repeat(unit!, 1));
         return new(null, new(
-            $"‘{suffix}’ 단위는 읽을 수 없습니다. {known} 단위로 적거나 숫자만 입력해 주세요.",
-            $"The unit “{suffix}” is not known here. Use {known}, or enter the number alone."));
+            $"‘{suffix}’ 단위는 인식할 수 없습니다. {known} 단위로 적거나 숫자만 입력해 주세요.",
+            $"The unit “{suffix}” is not recognised. Use {known}, or enter the number alone."));
     }
 
     [GeneratedRegex(@"^(약|대략|총|모두|about|approx\.?|ca\.?|[~≈=])\s*", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]

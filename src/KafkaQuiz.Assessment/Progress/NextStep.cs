@@ -52,7 +52,7 @@ public sealed record NextStep(NextKind Kind, string Scope, LocalizedText Reason)
             .MinBy(section => (section.IsWeak ? 0 : 1, section.LastActivity ?? DateTimeOffset.MinValue));
         return oldest is null ? null : new(NextKind.Refresh, oldest.Section.Id, oldest.IsWeak ? Weak(oldest) : new(
             $"모든 장을 통과했습니다. 가장 오래전에 푼 {oldest.Section.Id}절을 다시 풀어 기억을 유지하세요.",
-            $"You have passed every chapter. Revisit section {oldest.Section.Id}, which you practised longest ago."));
+            $"You have passed every chapter. Revisit section {oldest.Section.Id}, which you have not practised for the longest time."));
     }
 
     /// <summary>The same for whoever has just worked in a chapter, whichever was practised last: what is left to do there comes first.</summary>
@@ -85,7 +85,7 @@ public sealed record NextStep(NextKind Kind, string Scope, LocalizedText Reason)
             return usual;
         bool hasPractised = chapter.Sections.FirstOrDefault(section => section.Questions > 0) is { Mastered: true } or { Started: true, StillToAnswer: 0 };
         return usual is null && !hasPractised ? null : new(NextKind.DoLab, id, new(
-            $"이제 클러스터를 직접 만져 보세요. 설치할 것은 없고 {first.Minutes}분쯤 걸립니다.",
+            $"이제 클러스터에서 직접 실습해 보세요. 설치할 것은 없고 {first.Minutes}분쯤 걸립니다.",
             $"Now try it on a cluster. There is nothing to install, and it takes about {first.Minutes} minutes."));
     }
 

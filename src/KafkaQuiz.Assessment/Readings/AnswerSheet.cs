@@ -14,7 +14,7 @@ public static class AnswerSheet
 
     private static readonly LocalizedText wrongForm = new(
         "문제 id, 해시 8자, 답을 탭으로 나누어 쓰세요. 나머지 글은 들여 쓰거나 #으로 시작하세요.",
-        "Write the question's id, 8 characters of its hash and the answer, with tabs between them. Other text is indented or begins with #.");
+        "Write the question's id, 8 characters of its hash and the answer, separated by tabs. Indent any other text or start it with #.");
 
     /// <summary>The line of a response; without an answer it ends behind the last tab.</summary>
     public static string Write(QuestionVariant variant, Response response)
@@ -58,7 +58,7 @@ public static class AnswerSheet
         return (answers, faults);
     }
 
-    private static LocalizedText SecondAnswer(int first) => new($"이 문제의 답이 {first}번째 줄에 이미 있습니다.", $"Line {first} answers this question already.");
+    private static LocalizedText SecondAnswer(int first) => new($"이 문제의 답이 {first}번째 줄에 이미 있습니다.", $"Line {first} already answers this question.");
 }
 
 /// <summary>An answer as it was written on a sheet.</summary>

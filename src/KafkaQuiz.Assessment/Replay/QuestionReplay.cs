@@ -49,7 +49,7 @@ public static class QuestionReplay
             if (graded.IsRight) continue;
             string wrong = graded.Problem?.En ?? string.Join("; ", graded.Parts.Where(part => !part.Right).Select(part => $"{part.Key} {part.Why?.En}"));
             yield return Fault(variant, "right-not-full",
-                $"정답 {Shown(response)}이(가) 만점이 아닙니다: {graded.Problem?.Ko ?? wrong}", $"The right answer {Shown(response)} does not score full: {wrong}");
+                $"정답 {Shown(response)}이(가) 만점이 아닙니다: {graded.Problem?.Ko ?? wrong}", $"The right answer {Shown(response)} does not earn full points: {wrong}");
         }
     }
 
@@ -66,7 +66,7 @@ public static class QuestionReplay
         foreach (var (response, change) in WrongResponses.Of(variant))
         {
             if (Grader.Grade(variant, response).IsRight)
-                yield return Fault(variant, "wrong-full", $"정답이 아닌 답이 만점입니다 ({change}): {Shown(response)}", $"An answer that is not right scores full ({change}): {Shown(response)}");
+                yield return Fault(variant, "wrong-full", $"정답이 아닌 답이 만점입니다 ({change}): {Shown(response)}", $"A wrong answer earns full points ({change}): {Shown(response)}");
         }
     }
 
@@ -80,12 +80,12 @@ public static class QuestionReplay
             case NumericVariant { Tolerance.Amount: 0 } question when decimal.Round(question.Answer, 6) != question.Answer:
                 yield return Fault(variant, "needs-tolerance",
                     $"정답 {question.Answer}은(는) 소수점 아래가 길어 그대로 입력할 수 없습니다. tolerance를 쓰세요.",
-                    $"Nobody types the answer {question.Answer} exactly. Give a tolerance.");
+                    $"The answer {question.Answer} has too many decimals to type exactly. Set a tolerance.");
                 break;
             case TrueFalseVariant question when Affirms.Any(word => question.WhyFalse.Ko.StartsWith(word, StringComparison.Ordinal) || question.WhyFalse.En.StartsWith(word, StringComparison.Ordinal)):
                 yield return Fault(variant, "why-contradicts",
-                    $"‘틀립니다’ 옆에 놓이는 설명이 ‘{question.WhyFalse.Ko.Split(' ')[0]}’로 시작합니다. 맞았는지는 화면이 말하므로 이유만 쓰세요.",
-                    "The why of \"false\" stands beside “False” and begins with a yes. The page says what is right: write the reason alone.");
+                    $"‘틀립니다’ 옆에 놓이는 설명이 ‘{question.WhyFalse.Ko.Split(' ')[0]}’로 시작합니다. 정답 여부는 화면에 표시되므로 이유만 쓰세요.",
+                    "The explanation shown next to “False” starts with a yes. The page already shows the verdict, so give only the reason.");
                 break;
             case CommandVariant question:
                 foreach (var line in question.Answers.Select(answer => CommandLine.Read(answer, out _)).OfType<CommandLine>())
@@ -95,8 +95,8 @@ public static class QuestionReplay
                     if (KafkaTool.Find(line.Tool) is null)
                     {
                         yield return new(variant.QuestionId, "unknown-tool", new(
-                            $"`{line.Tool}`의 옵션은 알지 못합니다. 옵션과 값의 짝을 모양으로만 판단합니다.",
-                            $"The options of `{line.Tool}` are not known: which of them take a value is guessed by their shape."))
+                            $"`{line.Tool}`의 옵션 정보가 없어, 옵션과 값의 짝을 형태로만 추정합니다.",
+                            $"The options of `{line.Tool}` are unknown, so the grader guesses which of them take a value."))
                         { IsWarning = true };
                     }
                 }
@@ -117,7 +117,8 @@ public static class QuestionReplay
         {
             var tried = Described(variant).Select(mistake => (mistake.Why, Graded: Grader.Grade(variant, mistake.Response))).ToList();
             foreach (var (why, graded) in tried.Where(one => one.Graded.IsRight))
-                yield return Fault(variant, "mistake-full", $"실수로 적어 둔 답이 만점입니다: {why.Ko}", $"A recognised mistake scores full: {why.En}");
+                yield return Fault(variant, "mistake-full", $"실수로 적어 둔 답이 만점입니다: {why.Ko}",
+                    $"A recognised mistake earns full points: {why.En}");
             named = Math.Max(named, tried.Count);
             recognised = Math.Max(recognised, tried.Count(one => one.Graded.Mistake?.Why == one.Why));
         }
@@ -126,7 +127,7 @@ public static class QuestionReplay
         {
             yield return new(question.Id, "mistake-hidden", new(
                 $"적어 둔 실수 {named}개 가운데 {named - recognised}개는 앞의 실수에 가려 인식되지 않습니다.",
-                $"{named - recognised} of {named} mistakes are never recognised: an earlier one fits first."));
+                $"{named - recognised} of {named} mistakes are never recognised: an earlier one matches first."));
         }
 
         foreach (var hidden in WithoutExample(question))
@@ -173,10 +174,10 @@ public static class QuestionReplay
             string wrong = graded.Problem?.En ?? string.Join("; ", graded.Parts.Where(part => !part.Right).Select(part => $"{part.Key} {part.Why?.En}".Trim()));
             yield return example.Accept
                 ? new(question.Id, "accept-not-full", new(
-                    $"accept 예시 {Shown(response)}이(가) 만점이 아닙니다: {graded.Problem?.Ko ?? wrong}", $"The accept example {Shown(response)} does not score full: {wrong}"))
+                    $"accept 예시 {Shown(response)}이(가) 만점이 아닙니다: {graded.Problem?.Ko ?? wrong}", $"The accept example {Shown(response)} does not earn full points: {wrong}"))
                 { Place = example.Place }
                 : new(question.Id, "reject-full", new(
-                    $"reject 예시 {Shown(response)}이(가) 만점입니다.", $"The reject example {Shown(response)} scores full."))
+                    $"reject 예시 {Shown(response)}이(가) 만점입니다.", $"The reject example {Shown(response)} earns full points."))
                 { Place = example.Place };
             yield break;
         }

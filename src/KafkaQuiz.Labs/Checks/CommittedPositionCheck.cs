@@ -14,7 +14,7 @@ internal static class CommittedPositionCheck
             _ => Words.Wanted(
                 Time(check.Time),
                 Words.Text($"{Time(check.Time)} 시점의 위치", $"at the position for {Time(check.Time)}"),
-                "과제에서 말하는 시점의 위치",
+                "지정된 시점의 위치",
                 "at the position for the given time"),
         };
         var expected = CommittedOffsetCheck.Expected(check.Group, check.Topic, check.Partition, place);

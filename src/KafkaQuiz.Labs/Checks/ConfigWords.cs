@@ -48,6 +48,6 @@ internal static class ConfigWords
     private static LocalizedText Level(int source)
     {
         string name = ConfigSources.Name(source);
-        return Words.Wanted(name, new($"{name} 수준", $"the level {name}"), "과제에서 말하는 수준", "the level that the task describes");
+        return Words.Wanted(name, new($"{name} 수준", $"the level {name}"), "이 단계에서 요구하는 수준", "the level that the task describes");
     }
 }

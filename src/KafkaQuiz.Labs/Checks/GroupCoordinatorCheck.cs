@@ -11,7 +11,7 @@ internal static class GroupCoordinatorCheck
         {
             ({ } broker, _) => Words.WantedBrokers([broker]),
             (_, true) => Words.Text("실습을 시작할 때와 같은 브로커", "the same broker as when the lab started"),
-            _ => Words.Text("실습을 시작할 때와 다른 브로커", "another broker than when the lab started"),
+            _ => Words.Text("실습을 시작할 때와 다른 브로커", "a different broker from when the lab started"),
         };
         var subject = Words.Text($"{check.Group} 그룹의 코디네이터", $"the coordinator of group {check.Group}");
         var expected = Words.Sentence($"{subject.Ko}가 {Words.MustBe(which.Ko)}", $"{subject.En} must be {which.En}.");

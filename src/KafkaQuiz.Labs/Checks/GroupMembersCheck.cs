@@ -47,7 +47,7 @@ internal static class GroupMembersCheck
         {
             null => Words.None,
             { Task: null } => Words.Text("실습을 시작할 때부터 있던 ", " that joined before the lab started"),
-            _ => Words.Text("앞 과제 때부터 있던 ", " that joined before the earlier task was done"),
+            _ => Words.Text("이전 단계부터 있던 ", " that joined before the earlier task was done"),
         };
         var conditions = Words.Join(
             [Having("client.id", check.ClientId), Having("group.instance.id", check.InstanceId), Having("host", check.Host)], "", " and");

@@ -29,21 +29,21 @@ internal static class IncidentChecks
     private static LocalizedText Expected(IncidentCheck check) => check switch
     {
         RecoveryCheck { Hold.TotalMinutes: var minutes } => new($"{minutes}분 동안 정상", $"healthy for {minutes} minutes"),
-        DiagnosisCheck => new("맞는 원인과 근거", "the right cause and evidence"),
+        DiagnosisCheck => new("올바른 원인과 근거", "the correct cause and evidence"),
         _ => new("다른 피해 없음", "no other damage"),
     };
 
     private static (bool Holds, LocalizedText Observed) Recovery(RecoveryCheck check, IncidentSeen seen)
     {
         if (seen.Symptoms.Count == 0 && seen.HealthyFor >= check.Hold)
-            return (true, new("서비스가 정상으로 돌아와 유지되고 있습니다.", "The service has recovered and stays healthy."));
+            return (true, new("서비스가 정상으로 돌아와 유지되고 있습니다.", "The service has recovered and is stable."));
         if (seen.HasEnded)
             return (false, new("시뮬레이션 시간이 끝나 애플리케이션이 멈췄습니다.",
                 "The simulation has reached its time limit, and the applications have stopped."));
         if (seen.Symptoms.Count > 0)
             return (false, Describe(seen.Symptoms[0], seen));
         var minutes = (int)seen.HealthyFor.TotalMinutes;
-        return (false, new($"증상이 {minutes}분째 없습니다. 계속 유지되는지 지켜보세요.", $"No symptom for {minutes} min. See whether it lasts."));
+        return (false, new($"증상이 {minutes}분째 없습니다. 계속 유지되는지 지켜보세요.", $"No symptoms for {minutes} min. Keep monitoring."));
     }
 
     private static LocalizedText Describe(IncidentSymptom symptom, IncidentSeen seen)
@@ -55,7 +55,7 @@ internal static class IncidentChecks
                 $"처리되지 않은 이벤트가 {seen.Waiting}건 있고, 가장 오래된 것은 {minutes}분 전에 생겼습니다.",
                 $"Unprocessed events: {seen.Waiting}. The oldest is {minutes} minutes old."),
             IncidentSymptom.Duplicates => new("같은 이벤트가 다시 처리되고 있습니다.", "Events are being processed more than once."),
-            IncidentSymptom.OutOfOrder => new("한 고객의 이벤트가 순서를 어겨 처리되고 있습니다.", "A customer's events are being processed out of order."),
+            IncidentSymptom.OutOfOrder => new("한 고객의 이벤트가 순서가 뒤바뀐 채 처리되고 있습니다.", "A customer's events are being processed out of order."),
             IncidentSymptom.Missing => new("이벤트가 처리되지 않은 채 사라지고 있습니다.", "Events are going missing."),
             _ => new(
                 "이벤트는 처리되지만 원래만큼 복제되지 않거나, 클러스터에 동기화되지 않은 복제본이 있거나, 활성 컨트롤러가 없습니다.",

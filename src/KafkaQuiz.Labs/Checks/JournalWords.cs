@@ -80,11 +80,11 @@ internal static class JournalWords
         if (check.Refused)
         {
             return Words.Text(
-                $"조건에 맞는 쓰기가 거부된 적이 {Words.Exist(count, "번")}", $"The cluster has rejected {Words.ManyOrNo(count, "matching write")}.");
+                $"해당 쓰기가 거부된 적이 {Words.Exist(count, "번")}", $"The cluster has rejected {Words.ManyOrNo(count, "matching write")}.");
         }
         return check.Recompressed
             ? Words.Text($"브로커가 다시 압축한 레코드가 {Words.Exist(count)}", $"The broker has recompressed {Words.ManyOrNo(count, "record")}.")
-            : Words.Text($"조건에 맞게 보낸 레코드가 {Words.Exist(count)}", $"Producers have sent {Words.ManyOrNo(count, "record")} in this way.");
+            : Words.Text($"해당 방식으로 보낸 레코드가 {Words.Exist(count)}", $"Producers have sent {Words.ManyOrNo(count, "record")} in this way.");
     }
 
     public static EventName Events(CreationStalled check) => new(
@@ -117,7 +117,7 @@ internal static class JournalWords
             : Words.Wanted(
                 string.Join(", ", check.Cause),
                 Words.Text($"{causes.Ko} 때문에 ", $" caused by {causes.En}"),
-                "과제에서 말하는 이유로 ",
+                "이 단계에서 설명한 이유로 ",
                 " for the reason that the task describes");
         if (check.Topic is not { } topic) return new($"활성 컨트롤러가 {cause.Ko}바뀐", "change", $" of the active controller{cause.En}");
         var target = Words.Target(topic, check.Partition);
@@ -147,7 +147,7 @@ internal static class JournalWords
     {
         "lost" => new("기존 리더의 중단", "the loss of the leader"),
         "preferred" => new("선호 리더 선출", "a preferred leader election"),
-        "balanced" => new("자동 리더 리밸런싱", "automatic leader rebalancing"),
+        "balanced" => new("자동 리더 리밸런스", "automatic leader rebalancing"),
         "reassigned" => new("재할당", "a reassignment"),
         "unclean" => new("언클린 리더 선출", "an unclean election"),
         "returned" => new("복제본의 복귀", "the return of a replica"),

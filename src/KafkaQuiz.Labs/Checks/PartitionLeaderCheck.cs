@@ -37,7 +37,7 @@ internal static class PartitionLeaderCheck
         {
             wanted.Add(same
                 ? Words.Text("실습을 시작할 때와 같은 브로커", "the same broker as when the lab started")
-                : Words.Text("실습을 시작할 때와 다른 브로커", "another broker than when the lab started"));
+                : Words.Text("실습을 시작할 때와 다른 브로커", "a different broker from when the lab started"));
         }
         var sentences = wanted.ConvertAll(which => PartitionWords.Expected(leader, check.Topic, check.Partition, which));
         // A condition on the leader already says that there is one.

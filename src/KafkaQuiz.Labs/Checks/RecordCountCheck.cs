@@ -15,9 +15,8 @@ internal static class RecordCountCheck
         if (!RecordDigests.TryRead(scene, question, expected, out var reading, out var digest, out var verdict)) return verdict;
         // Of an incomplete count only "at least" is known: more matching records may lie beyond it.
         if (!digest.Complete && !Decided(check.Count, digest.Records)) return RecordDigests.Undecided(question, expected, reading);
-        // It does not name the partition, which a task may ask for.
         var observed = Words.Text(
-            $"조건에 맞는 레코드가 {Words.Exist(digest.Records)}",
+            $"{KoreanSubject(check)}가 {Words.Exist(digest.Records)}",
             $"{Words.ThereAre(digest.Records, "matching record")}.");
         return CheckVerdict.Of(check.Count.Holds(digest.Records), expected, observed, reading.Source);
     }
@@ -29,6 +28,20 @@ internal static class RecordCountCheck
         var surelyHolds = condition.EqualTo is null && condition.AtMost is null
             && seen >= (condition.AtLeast ?? 0) && seen > (condition.Not ?? -1);
         return surelyFails || surelyHolds;
+    }
+
+    /// <summary>Says which records were counted without naming the partition, key or value, which a task may ask for.</summary>
+    private static string KoreanSubject(RecordCount check)
+    {
+        string where = check.Partition is null ? "토픽에" : "해당 파티션에";
+        string which = (check.Key is not null, check.Value is not null || check.ValueBytes is not null) switch
+        {
+            (true, true) => "해당 키와 값의 ",
+            (true, false) => "해당 키의 ",
+            (false, true) => "해당 값의 ",
+            _ => "",
+        };
+        return $"{where} {which}{(check.Since is null ? "" : "새 ")}레코드";
     }
 
     private static LocalizedText Expected(RecordCount check)

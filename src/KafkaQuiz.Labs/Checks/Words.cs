@@ -89,7 +89,7 @@ internal static class Words
     {
         null => None,
         { Task: null } => new("실습을 시작한 뒤 ", " since the lab started"),
-        _ => new("앞 과제를 마친 뒤 ", " since the earlier task was done"),
+        _ => new("이전 단계를 마친 뒤 ", " since the earlier task was done"),
     };
 
     public static string Ids(IEnumerable<int> ids) => string.Join(", ", ids);
@@ -119,14 +119,14 @@ internal static class Words
     /// <param name="observed">The observation.</param>
     /// <param name="subject">What it is about.</param>
     public static LocalizedText Withheld(string fact, LocalizedText observed, LocalizedText subject) => Veil.OfFact(
-        fact, observed, Sentence($"{subject.Ko}은 과제에서 묻는 값이라 표시하지 않습니다.", $"{subject.En} is not shown, because a task asks for it."));
+        fact, observed, Sentence($"{subject.Ko}은 직접 찾아야 하는 값이라 표시하지 않습니다.", $"{subject.En} is not shown, because a task asks for it."));
 
     /// <summary>A value that a task may want the learner to work out, and the words that stand for it until then.</summary>
     public static LocalizedText Wanted(string value, LocalizedText shown, string hiddenKo, string hiddenEn) =>
         Veil.OfWanted(value, isSecret: false, shown, new(hiddenKo, hiddenEn));
 
     public static LocalizedText WantedBrokers(IReadOnlyCollection<int> ids) =>
-        Wanted(Ids(ids), Brokers(ids), "과제에서 말하는 브로커", ids.Count == 1 ? "the broker in question" : "the brokers in question");
+        Wanted(Ids(ids), Brokers(ids), "이 단계에서 요구하는 브로커", ids.Count == 1 ? "the broker in question" : "the brokers in question");
 
     /// <summary>A condition on a number as a Korean and an English phrase: <c>6</c>, <c>40 이상</c> / <c>at least 40</c>.</summary>
     public static LocalizedText Condition(NumberCondition condition) => Bounds(
@@ -150,7 +150,7 @@ internal static class Words
     public static LocalizedText Condition(TextCondition condition)
     {
         var parts = new List<LocalizedText>();
-        var required = new LocalizedText("과제에 맞는 값", "what the task requires");
+        var required = new LocalizedText("요구 사항에 맞는 값", "what the task requires");
         if (condition.EqualTo is { } equal) parts.Add(Quoted(equal, required.Ko, required.En));
         if (condition.OneOf is { } accepted)
         {

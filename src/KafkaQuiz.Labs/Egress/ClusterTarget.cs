@@ -52,7 +52,7 @@ public sealed record ClusterTarget(IReadOnlyList<HostPort> Bootstrap, bool Tls =
         }
         if (entries.Length > MostBootstrapServers)
         {
-            problem = new($"부트스트랩 서버는 {MostBootstrapServers}개까지 입력할 수 있습니다.", $"At most {MostBootstrapServers} bootstrap servers can be named.");
+            problem = new($"부트스트랩 서버는 {MostBootstrapServers}개까지 입력할 수 있습니다.", $"Enter at most {MostBootstrapServers} bootstrap servers.");
             return null;
         }
         var servers = new List<HostPort>();
@@ -63,8 +63,8 @@ public sealed record ClusterTarget(IReadOnlyList<HostPort> Bootstrap, bool Tls =
             if (!HostPort.TryParse(plain, out var server))
             {
                 problem = new(
-                    $"주소가 아닙니다: '{Shorten(entry)}'. 호스트:포트 형식으로 입력하세요. 예: localhost:9092",
-                    $"'{Shorten(entry)}' is no address. Write host:port, for example localhost:9092");
+                    $"올바른 주소가 아닙니다: '{Shorten(entry)}'. 호스트:포트 형식으로 입력하세요. 예: localhost:9092",
+                    $"'{Shorten(entry)}' is not a valid address. Use host:port, for example localhost:9092");
                 return null;
             }
             servers.Add(server);

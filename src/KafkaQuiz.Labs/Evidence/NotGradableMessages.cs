@@ -49,7 +49,7 @@ internal static class NotGradableMessages
             $"브로커가 알려 준 주소 {fault.Detail}에 연결할 수 없습니다. 브로커의 advertised.listeners가 클라이언트에서 접근할 수 있는 주소인지 확인하세요.",
             $"A broker advertises {fault.Detail}, which cannot be reached from here. Check that its advertised.listeners names an address that clients can reach."),
         NotGradableCause.NotAuthorized => new(
-            $"클러스터의 ACL이 {fault.Detail} 조회를 허용하지 않습니다. 입력한 사용자에게 {Right(fault).Ko} 권한을 주세요. 이 권한이 필요 없는 과제는 그대로 채점합니다.",
+            $"클러스터의 ACL이 {fault.Detail} 조회를 허용하지 않습니다. 입력한 사용자에게 {Right(fault).Ko} 권한을 주세요. 이 권한이 필요 없는 단계는 그대로 채점합니다.",
             $"The cluster's ACLs do not allow reading {fault.Detail}. Grant the user {Right(fault).En}. Other tasks are still graded."),
         NotGradableCause.GroupRebalancing => new(
             $"{fault.Detail} 컨슈머 그룹이 리밸런스 중입니다. 잠시 후 다시 채점하세요.",
@@ -67,13 +67,13 @@ internal static class NotGradableMessages
             $"바꾼 답을 저장했습니다. 답을 바꾼 지 {fault.Detail}초가 지나면 채점합니다.",
             $"Your new answer is saved, and will be graded {fault.Detail} seconds after the change."),
         NotGradableCause.TaskNotDone => new(
-            $"앞 과제({fault.Detail})를 먼저 마치세요. 그 뒤에 한 작업만 채점합니다.",
+            $"이전 단계({fault.Detail})를 먼저 마치세요. 그 뒤에 한 작업만 채점합니다.",
             $"Finish the earlier task ({fault.Detail}) first. Only work done after it counts."),
         NotGradableCause.NotTold => new(
             $"이 브로커 버전은 채점에 필요한 정보({fault.Detail})를 알려 주지 않습니다. Kafka 4.x 클러스터를 연결하세요.",
             $"This broker version does not report what the grader needs ({fault.Detail}). Connect a Kafka 4.x cluster."),
         NotGradableCause.NoJournal => new(
-            "이 과제는 작업 과정을 보고 채점하며, 그 기록은 연습 클러스터에만 남습니다. 연습 클러스터에서 실습하세요.",
+            "이 단계는 작업 과정을 보고 채점하며, 그 기록은 연습 클러스터에만 남습니다. 연습 클러스터에서 실습하세요.",
             "This task grades how the work was done, which only a practice cluster records. Do the lab on a practice cluster."),
         NotGradableCause.NotCollected => new(
             $"채점에 필요한 정보({fault.Detail})가 수집되지 않았습니다. 다시 채점해도 같으면 알려 주세요.",

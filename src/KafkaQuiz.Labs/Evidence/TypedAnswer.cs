@@ -17,7 +17,7 @@ public static partial class TypedAnswer
         answer = null;
         var text = typed.Trim();
         if (text.Length == 0) return null;
-        if (text.Length > Longest) return new($"{Longest}자 이내로 입력하세요.", $"Write at most {Longest} characters.");
+        if (text.Length > Longest) return new($"{Longest}자 이내로 입력하세요.", $"Enter at most {Longest} characters.");
         decimal? number = null;
         switch (asked.Kind)
         {
@@ -27,7 +27,7 @@ public static partial class TypedAnswer
                 number = value;
                 break;
             case AnswerKind.Choice when asked.Choices.All(choice => choice.Value != text):
-                return new("보기 중에서 고르세요.", "Choose one of those that are shown.");
+                return new("보기 중에서 고르세요.", "Choose one of the options.");
         }
         answer = new AnswerSeen(text, number, now);
         return null;

@@ -18,7 +18,7 @@ internal static class CommitRules
             var (ko, en) = RunNarration.Orders(lost.Select(record => record.Order));
             string at = RunNarration.Seconds(entry.At);
             var summary = new LocalizedText(
-                $"프로그램이 {at}초에 죽었다면 {ko}이 유실되었을 것입니다.", $"Had the program crashed at {at} s, {en} would be lost.");
+                $"프로그램이 {at}초에 비정상 종료되었다면 {ko}이 유실되었을 것입니다.", $"Had the program crashed at {at} s, {en} would have been lost.");
             var missing = MissingResult.Diagnose(history, lost[0], entry);
             return history.Explain(
                 summary, missing.Cause, [lost[0].Order], entry, [ledger.LastCommit(lost[0].Partition), .. missing.Context]);
@@ -42,7 +42,8 @@ internal static class CommitRules
             var (ko, en) = RunNarration.Orders(exposed.Select(record => record.Order));
             string at = RunNarration.Seconds(entry.At);
             var summary = new LocalizedText(
-                $"프로그램이 {at}초에 죽었다면 {ko}이 두 번 처리되었을 것입니다.", $"Had the program crashed at {at} s, {en} would be processed twice.");
+                $"프로그램이 {at}초에 비정상 종료되었다면 {ko}이 두 번 처리되었을 것입니다.",
+                $"Had the program crashed at {at} s, {en} would have been processed twice.");
             LocalizedText cause = entry.Kind == RunEventKind.Written
                 ? new("결과를 트랜잭션 밖에서 썼습니다.", "The result was written outside a transaction.")
                 : new("트랜잭션에 결과는 있었지만 그 주문 다음의 오프셋은 없었습니다.", "The transaction held the result, but no offset past its order.");

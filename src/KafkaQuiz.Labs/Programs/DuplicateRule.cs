@@ -33,7 +33,7 @@ internal static class DuplicateRule
         {
             return (new(
                 $"파티션을 넘겨줄 때 커밋된 오프셋이 주문 {order}번을 포함하지 않아 다른 멤버가 다시 처리했습니다.",
-                $"When the partition was handed over, the committed offset did not cover order {order}, so the other member redid it."),
+                $"When the partition was handed over, the committed offset did not cover order {order}, so the other member repeated it."),
                 [commit, groupChange, handover]);
         }
         if (first.Actor == RunActor.OtherMember)

@@ -13,7 +13,7 @@ internal static class OutputRules
         if (history.First(RunEventKind.UnknownResult) is { } unknown)
         {
             return history.Explain(
-                new("출력 토픽에 약속과 다른 레코드가 있습니다.", "The output holds a record that breaks the contract."),
+                new("출력 토픽에 요구 사항과 다른 레코드가 있습니다.", "The output contains a record that breaks the contract."),
                 new("결과의 값이 정상 주문의 값으로 시작하지 않습니다.", "Its value does not begin with the value of a valid order."),
                 [],
                 unknown);
@@ -94,7 +94,7 @@ internal static class OutputRules
             bool wasRefused = history.Before(misplaced).Any(entry => entry.Kind == RunEventKind.WriteRefused && entry.Concerns(order));
             LocalizedText cause = wasRefused
                 ? new("재시도하면 되는 쓰기 오류 뒤에 주문을 데드 레터 토픽으로 보냈습니다.", "It went there after a write error that a retry would have fixed.")
-                : new("이 레코드는 약속한 형식에 맞습니다.", "The record has the agreed format.");
+                : new("이 레코드는 형식이 올바릅니다.", "The record is well-formed.");
             var summary = new LocalizedText($"정상인 주문 {order}번이 데드 레터 토픽에 있습니다.", $"Order {order} is valid, but has a dead letter.");
             return history.Explain(summary, cause, [order], misplaced);
         }
@@ -141,7 +141,7 @@ internal static class OutputRules
             string took = RunNarration.Seconds(write.At - sent.At);
             double needed = RunContract.SlowOrderTime.TotalSeconds;
             return history.Explain(
-                new($"주문 {order}번의 결과가 처리가 끝나기 전에 저장되었습니다.", $"The result of order {order} came before its processing could be over."),
+                new($"주문 {order}번의 결과가 처리가 끝나기 전에 저장되었습니다.", $"The result of order {order} was written before processing could finish."),
                 new($"{needed}초 걸리는 주문인데 {took}초 만에 결과를 썼습니다.", $"It takes {needed} s, but the result was written after {took} s."),
                 [order],
                 write);

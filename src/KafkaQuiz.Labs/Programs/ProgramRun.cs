@@ -35,7 +35,7 @@ public enum RunState
     /// <summary>The history is complete.</summary>
     Finished,
 
-    /// <summary>The practice cluster went to sleep during the run.</summary>
+    /// <summary>The practice cluster was suspended during the run.</summary>
     Slept,
 
     /// <summary>Somebody advanced the time, deleted a topic or stopped a broker during the run.</summary>

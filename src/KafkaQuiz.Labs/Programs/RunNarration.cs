@@ -40,10 +40,10 @@ public static class RunNarration
     internal static LocalizedText Status(RunState state) => state switch
     {
         RunState.Waiting => new("준비되었습니다. 프로그램을 실행하세요.", "The lab is ready. Start your program."),
-        RunState.Running => new("실행 중입니다. 끝나면 채점합니다.", "The run is under way. It is judged when it ends."),
+        RunState.Running => new("실행 중입니다. 끝나면 채점합니다.", "The run is in progress and will be graded when it ends."),
         RunState.Slept => new(
-            "실행 도중에 연습 클러스터가 절전 상태가 되어 이번 실행은 채점하지 않습니다. 프로그램을 종료하고 새 실행을 준비하세요.",
-            "The practice cluster went to sleep during the run, so the run does not count. Stop your program and prepare a new run."),
+            "실행 도중에 연습 클러스터가 일시 중지되어 이번 실행은 채점하지 않습니다. 프로그램을 종료하고 새 실행을 준비하세요.",
+            "The practice cluster was suspended during the run, so the run does not count. Stop your program and prepare a new run."),
         RunState.Disturbed => new(
             "실행 도중에 시간, 토픽 또는 브로커가 바뀌어 이번 실행은 채점하지 않습니다. 프로그램을 종료하고 새 실행을 준비하세요.",
             "The time, a topic or a broker was changed during the run, so it does not count. Stop your program and prepare a new run."),
@@ -53,7 +53,7 @@ public static class RunNarration
     internal static LocalizedText Ending(ProgramRun run)
     {
         if (run.Ending == RunEnding.Completed)
-            return new($"{run.Rounds}개 라운드가 모두 끝났습니다.", $"All {run.Rounds} rounds were played.");
+            return new($"{run.Rounds}개 라운드가 모두 끝났습니다.", $"All {run.Rounds} rounds were completed.");
 
         double silence = RunContract.MaxSilence.TotalSeconds;
         double duration = RunContract.MaxDuration.TotalSeconds;
@@ -103,27 +103,27 @@ public static class RunNarration
             RunEventKind.DeadLettered => new($"{ko}을 데드 레터 토픽에 씀", $"Wrote {en} to the dead-letter topic"),
             RunEventKind.UnknownResult => new($"어느 주문과도 맞지 않는 결과를 씀: {detail}", $"Wrote a result that matches no order: {detail}"),
             RunEventKind.WrongKey => new($"{ko}의 키가 고객 ID가 아님", $"Did not use the customer as the key of {en}"),
-            RunEventKind.UnknownDeadLetter => new($"입력에 없는 값을 데드 레터 토픽에 씀: {detail}", $"Wrote a changed dead letter: {detail}"),
-            RunEventKind.MissingHeader => new($"{ko}의 데드 레터에 error 헤더가 없음", $"Gave the dead letter of {en} no error header"),
+            RunEventKind.UnknownDeadLetter => new($"입력에 없는 값을 데드 레터 토픽에 씀: {detail}", $"Wrote an altered dead letter: {detail}"),
+            RunEventKind.MissingHeader => new($"{ko}의 데드 레터에 error 헤더가 없음", $"Wrote the dead letter of {en} without an error header"),
             RunEventKind.Committed when entry.Transaction is not null => new(
                 $"파티션 {partition}의 오프셋({offset})을 트랜잭션에 추가", $"Added offset {offset} of partition {partition} to the transaction"),
             RunEventKind.Committed => new($"파티션 {partition}의 오프셋 {offset} 커밋", $"Committed offset {offset} of partition {partition}"),
-            RunEventKind.CommitRefused => new($"커밋이 거부됨({detail})", $"Tried to commit, and was refused ({detail})"),
+            RunEventKind.CommitRefused => new($"커밋이 거부됨({detail})", $"Had a commit rejected ({detail})"),
             RunEventKind.TransactionCommitted => new("트랜잭션 커밋", "Committed the transaction"),
             RunEventKind.TransactionAborted => new("트랜잭션 중단", "Aborted the transaction"),
             RunEventKind.Joined => new("그룹에 참여", "Joined the group"),
-            RunEventKind.Assigned when detail is "" => new("할당받은 파티션 없음", "Now has no partition"),
-            RunEventKind.Assigned => new($"할당받은 파티션: {detail}", $"Now has these partitions: {detail}"),
+            RunEventKind.Assigned when detail is "" => new("할당받은 파티션 없음", "Was assigned no partitions"),
+            RunEventKind.Assigned => new($"할당받은 파티션: {detail}", $"Was assigned partitions: {detail}"),
             RunEventKind.Left => new("그룹에서 나감", "Left the group"),
             RunEventKind.Expired => new("제때 응답하지 않아 그룹에서 제외됨", "Was removed from the group for not responding in time"),
             RunEventKind.Disconnected => new("연결을 닫음", "Closed its connections"),
             RunEventKind.WriteHeld => new($"{ko}의 쓰기를 저장하지 않고 지연시킴", $"Stalled the write of {en} before storing it"),
-            RunEventKind.WriteRefused => new($"{ko}의 쓰기를 거부(NOT_ENOUGH_REPLICAS)", $"Refused the write of {en} (NOT_ENOUGH_REPLICAS)"),
+            RunEventKind.WriteRefused => new($"{ko}의 쓰기를 거부(NOT_ENOUGH_REPLICAS)", $"Rejected the write of {en} (NOT_ENOUGH_REPLICAS)"),
             RunEventKind.RequestLost => new($"{ko}의 쓰기를 저장하기 전에 연결을 끊음", $"Cut the connection before the write of {en} was stored"),
             RunEventKind.AckLost => new($"{ko}의 쓰기를 저장한 뒤 응답 없이 연결을 끊음", $"Cut the connection instead of acknowledging {en}"),
             RunEventKind.LeaderKilled when entry.Orders is [] => new("리더를 강제 종료", "Killed the leader"),
             RunEventKind.LeaderKilled => new($"{ko}이 복제되기 전에 리더를 강제 종료", $"Killed the leader before it had replicated {en}"),
-            _ => new("트랜잭션의 오프셋을 거부(ILLEGAL_GENERATION)", "Refused the offsets of the transaction (ILLEGAL_GENERATION)"),
+            _ => new("트랜잭션의 오프셋을 거부(ILLEGAL_GENERATION)", "Rejected the offsets of the transaction (ILLEGAL_GENERATION)"),
         };
     }
 

@@ -75,7 +75,7 @@ public static class LabSetup
 
     private static LocalizedText Touched(string topic) => new(
         $"{topic} 토픽에 이미 다른 레코드가 있어 준비를 멈췄습니다. 실습을 다시 시작하면 새 이름으로 준비할 수 있습니다.",
-        $"The topic {topic} already holds other records, so nothing was changed. Restart the lab to prepare under fresh names.");
+        $"The topic {topic} already holds other records, so nothing was changed. Restart the lab to get new topic names.");
 
     private static LocalizedText Refused(string reason) => new(
         $"클러스터가 준비 작업을 거부했습니다: {reason}. 권한과 브로커 수를 확인하거나 아래 명령을 직접 실행하세요.",

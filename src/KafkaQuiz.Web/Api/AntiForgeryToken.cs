@@ -11,7 +11,7 @@ internal static class AntiForgeryToken
     internal sealed record Answer(string Header, string Token);
 
     public static void Map(IEndpointRouteBuilder api) => api.MapGet("/anti-forgery-token", Handle).AllowAnonymous().WithTags("session")
-        .WithSummary("The header that calls with a cookie send when they change something; new after signing in or out");
+        .WithSummary("The header required for writes that use a cookie; it changes on sign-in and sign-out");
 
     private static Ok<Answer> Handle(HttpContext http, IAntiforgery antiforgery)
     {

@@ -22,7 +22,7 @@ internal static class Remark
     /// <param name="most">Characters that are kept.</param>
     /// <returns>Why it is refused and what to do, or null.</returns>
     public static string? Fault(string text, int most) =>
-        text.Length > most ? T($"{most}자까지 적을 수 있는데 {text.Length}자입니다.", $"The limit is {most} characters, but this has {text.Length}.")
+        text.Length > most ? T($"{most}자까지 입력할 수 있습니다(현재 {text.Length}자).", $"The limit is {most} characters, but this has {text.Length}.")
         : ResidentNumber.IsIn(text) ? ResidentNumberFault
         : null;
 }

@@ -84,10 +84,10 @@ internal static partial class FaultPages
     [LoggerMessage(LogLevel.Error, "Not saved: the disk of the database is full")]
     private static partial void LogFull(ILogger log);
 
-    [LoggerMessage(LogLevel.Warning, "Not saved: another process writes the database for too long")]
+    [LoggerMessage(LogLevel.Warning, "Not saved: another process has locked the database for too long")]
     private static partial void LogBusy(ILogger log);
 
-    [LoggerMessage(LogLevel.Error, "Not answered: the database server cannot be reached")]
+    [LoggerMessage(LogLevel.Error, "Request failed: the database server cannot be reached")]
     private static partial void LogUnreachable(ILogger log);
 
     private static Task AnswerAsync(HttpContext http, int status)

@@ -8,13 +8,13 @@ internal static class FaultTexts
 {
     public static string Title(int status) => status switch
     {
-        400 => T("요청을 이해할 수 없습니다", "Invalid request"),
+        400 => T("잘못된 요청입니다", "Invalid request"),
         401 => T("로그인이 필요합니다", "Sign in first"),
-        403 => T("볼 수 있는 권한이 없습니다", "Access denied"),
+        403 => T("접근 권한이 없습니다", "Access denied"),
         404 => T("페이지를 찾을 수 없습니다", "Not found"),
-        405 => T("이 주소에서는 할 수 없는 동작입니다", "Method not allowed"),
+        405 => T("허용되지 않는 요청 방식입니다", "Method not allowed"),
         409 => T("그사이 내용이 바뀌었습니다", "This has changed in the meantime"),
-        413 => T("보낸 내용이 너무 큽니다", "Request too large"),
+        413 => T("요청 크기가 너무 큽니다", "Request too large"),
         415 => T("지원하지 않는 형식입니다", "Unsupported format"),
         429 => T("요청이 너무 많습니다", "Too many requests"),
         503 => T("잠시 이용할 수 없습니다", "Temporarily unavailable"),

@@ -25,7 +25,7 @@ internal sealed record GatewaySettings(IPEndPoint Listen, string PublicHost, int
         "PEM file with the gateway's TLS certificate and its chain. It is read again when it changes.");
     public static readonly Setting KeySetting = new("kafka-key", "",
         "그 인증서의 개인 키가 들어 있는 PEM 파일입니다. 비우면 인증서 파일에서 읽습니다.",
-        "PEM file with the private key of that certificate. Empty: it is in the certificate's file.");
+        "PEM file with the private key of that certificate. Empty: it is read from the certificate file.");
 
     /// <summary>In the order of the help text.</summary>
     public static readonly IReadOnlyList<Setting> All = [ListenSetting, AddressSetting, CertificateSetting, KeySetting];

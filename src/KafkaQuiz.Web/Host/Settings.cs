@@ -23,7 +23,7 @@ internal sealed record Settings
     public static readonly Setting ContentAt = new("content", ".",
         "questions(course.yaml과 문제 은행)와 labs(실습) 폴더가 들어 있는 폴더입니다.", "Folder that holds questions (course.yaml and the banks) and labs.");
     public static readonly Setting CourseAt = new("course-url", "",
-        "강의 사이트의 주소입니다. 절마다 그 페이지로 가는 링크가 생깁니다. 비우면 링크를 두지 않습니다.", "Address of the course's own site; each section then links to its page there. Empty: no links.");
+        "강의 사이트의 주소입니다. 절마다 해당 페이지 링크를 표시합니다. 비우면 표시하지 않습니다.", "Address of the course's own site; each section then links to its page there. Empty: no links.");
     public static readonly Setting LabNetworksAllowed = new("lab-networks", "127.0.0.0/8",
         "실습에서 접속해도 되는 클러스터의 네트워크(CIDR)입니다. 쉼표로 구분합니다. 기본값에서 localhost는 IPv4로 접속합니다.", "Networks (CIDR, comma-separated) of clusters that labs may connect to. By default localhost is reached over IPv4.");
     public static readonly Setting PracticeMost = new("practice-clusters", "250",
@@ -35,7 +35,7 @@ internal sealed record Settings
         "아무도 쓰지 않는 연습 클러스터를 디스크에 저장하고 일시 중지할 때까지의 시간(분, 1~10080)입니다.", "Idle minutes after which a practice cluster is suspended to disk, 1 to 10080.");
     public static readonly Setting PublicAt = new("public-url", "",
         "학습자가 브라우저에 입력하는 주소이며 경로(https://host/quiz)를 붙여도 됩니다. 메일 링크와 패스키에 쓰입니다. 비우면 요청의 주소를 씁니다.",
-        "Address that learners type, with or without a path (https://host/quiz); used in e-mail links and for passkeys. Empty: that of the request.");
+        "Address that learners type, with or without a path (https://host/quiz); used in e-mail links and for passkeys. Empty: the request's address.");
     public static readonly Setting IssuerName = new("issuer", "KafkaQuiz",
         "수료증과 배지를 발급하는 기관의 이름입니다(100자 이내).", "Name of the organisation that issues certificates and badges, up to 100 characters.");
     public static readonly Setting RegistrationMode = new("registration", "open",
@@ -43,18 +43,18 @@ internal sealed record Settings
     public static readonly Setting GuestMode = new("guests", "on",
         "on이면 가입하지 않고도 풀어 볼 수 있습니다.", "on: practising without an account is allowed.");
     public static readonly Setting GuestLifetime = new("guest-days", "30",
-        "이 기간(일) 동안 다시 오지 않은 손님의 기록을 지웁니다. 15일 이상으로 정하고, 0이면 지우지 않습니다.",
+        "이 기간(일) 동안 접속하지 않은 손님의 기록을 지웁니다. 15일 이상으로 정하고, 0이면 지우지 않습니다.",
         "Days of inactivity after which guests and their work are deleted; at least 15, or 0 for never.");
     public static readonly Setting PrivacyContactAt = new("privacy-contact", "",
-        "개인정보를 책임지는 사람의 이름과 연락처입니다. /privacy 화면에 나옵니다.", "Name and contact details of the person responsible for personal data; shown on /privacy.");
+        "개인정보 보호책임자의 이름과 연락처입니다. /privacy 화면에 나옵니다.", "Name and contact details of the person responsible for personal data; shown on /privacy.");
     public static readonly Setting ClassLifetime = new("keep-classes-months", "0",
         "수업을 보관하고 이 기간(개월, 1~1200)이 지나면 학습자의 이름과 글을 지우고 점수만 이름 없이 남깁니다. 0이면 자동으로 지우지 않습니다.",
         "Months after which learners' names and texts are erased from an archived class, 1 to 1200; results stay without names. 0: nothing is erased automatically.");
     public static readonly Setting InstructorCompletions = new("instructor-completions", "all",
         "강사가 수료 현황(/completions)에서 누구를 볼지 정합니다. all이면 모든 수료자를, own-classes이면 맡은 수업(보관한 수업 포함)의 학습자만 봅니다. 교육 담당자와 관리자는 언제나 모두 봅니다.",
-        "Whom instructors see on /completions. all: everybody who completed the course; own-classes: only learners of their own classes, archived ones included. Education managers and administrators always see everybody.");
+        "Who instructors can see on /completions. all: everybody who completed the course; own-classes: only learners of their own classes, archived ones included. Education managers and administrators always see everybody.");
     public static readonly Setting ProxiesTrusted = new("trusted-proxies", "",
-        "X-Forwarded-* 헤더를 믿을 리버스 프록시의 네트워크(CIDR)입니다. 비우면 무시합니다.", "Networks (CIDR) of reverse proxies whose X-Forwarded-* headers count. Empty: none do.");
+        "X-Forwarded-* 헤더를 신뢰할 리버스 프록시의 네트워크(CIDR)입니다. 비우면 무시합니다.", "Networks (CIDR) of reverse proxies whose X-Forwarded-* headers are trusted. Empty: none.");
     public static readonly Setting RequestRate = new("rate-limit", "100",
         "방문자 한 명이 초당 보낼 수 있는 요청 수입니다. 0이면 제한하지 않습니다.", "Requests per second that one visitor may send; 0: unlimited.");
     public static readonly Setting LogAs = new("log-format", "text",
@@ -63,9 +63,9 @@ internal sealed record Settings
         "OpenTelemetry 추적과 지표를 보낼 OTLP 주소입니다. 비우면 보내지 않습니다.", "OTLP endpoint for OpenTelemetry traces and metrics. Empty: none are sent.");
     public static readonly Setting SmtpAt = new("smtp", "",
         "메일 서버(smtp://사용자:비밀번호@호스트:587)입니다. smtps://와 465 포트는 처음부터 암호화합니다. 비우면 data/mail에 파일로 남깁니다.",
-        "Mail server (smtp://user:password@host:587); smtps:// and port 465 are encrypted from the start. Empty: mails are left as files in data/mail.");
+        "Mail server (smtp://user:password@host:587); smtps:// and port 465 are encrypted from the start. Empty: e-mails are saved as files in data/mail.");
     public static readonly Setting MailSender = new("mail-from", "kafkaquiz@localhost",
-        "메일을 보내는 사람의 주소입니다.", "Sender of e-mails.");
+        "메일의 발신 주소입니다.", "Sender address of e-mails.");
     public static readonly Setting MailPace = new("mail-rate", "30",
         "모든 노드를 합쳐 1분에 메일 서버로 보내는 메일 수입니다. 0이면 제한하지 않습니다.",
         "Maximum e-mails per minute that all nodes together send to the mail server. 0: no limit.");
@@ -78,7 +78,7 @@ internal sealed record Settings
         "메일 서버용 OAuth 2 클라이언트 시크릿입니다.", "OAuth 2 client secret for the mail server.");
     public static readonly Setting SmtpScope = new("smtp-scope", "",
         "요청할 OAuth 2 스코프입니다. Microsoft 365는 https://outlook.office365.com/.default입니다.",
-        "OAuth 2 scope to ask for; https://outlook.office365.com/.default for Microsoft 365.");
+        "OAuth 2 scope to request; https://outlook.office365.com/.default for Microsoft 365.");
     public static readonly Setting SmtpRefreshToken = new("smtp-refresh-token", "",
         "OAuth 2 리프레시 토큰(Gmail 등)입니다. 비우면 클라이언트 자격 증명 방식을 씁니다.",
         "OAuth 2 refresh token, as for Gmail. Empty: the client credentials grant.");

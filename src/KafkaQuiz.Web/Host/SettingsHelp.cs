@@ -12,7 +12,7 @@ internal static class SettingsHelp
         text.AppendLine("KafkaQuiz: Apache Kafka 강의의 퀴즈와 실습 서버 / quiz and lab server of an Apache Kafka course");
         text.AppendLine();
         text.AppendLine(CultureInfo.InvariantCulture, $"사용법 / usage: {Typed.Run} [--NAME VALUE]...");
-        text.AppendLine("모든 설정은 환경 변수로도 줄 수 있습니다. / Every setting is also an environment variable.");
+        text.AppendLine("모든 설정은 환경 변수로도 지정할 수 있습니다. / Every setting is also an environment variable.");
         foreach (var setting in Settings.All)
         {
             text.AppendLine();

@@ -51,32 +51,32 @@ internal static class StartFaults
         if (chain.Any(one => one is AddressInUseException or SocketException { SocketErrorCode: SocketError.AddressAlreadyInUse }))
         {
             return $"{settings.Listen}: 다른 프로그램이 이미 쓰는 포트입니다. 그 프로그램을 끝내거나 다른 포트로 시작하세요(예: {Typed.Run} --listen http://localhost:5081). / "
-                + $"another program uses this port. Stop it, or start with another port, for example {Typed.Run} --listen http://localhost:5081.";
+                + $"this port is in use by another program. Stop it, or use another port, for example {Typed.Run} --listen http://localhost:5081.";
         }
 
         if (chain.Any(one => one is SocketException { SocketErrorCode: SocketError.AccessDenied }))
         {
             return $"{settings.Listen}: 이 포트를 쓸 권한이 없습니다. 1024 이상의 포트로 시작하세요(예: {Typed.Run} --listen http://localhost:5080). / "
-                + $"this port is not allowed. Take one of 1024 or more, for example {Typed.Run} --listen http://localhost:5080.";
+                + $"no permission to use this port. Use port 1024 or higher, for example {Typed.Run} --listen http://localhost:5080.";
         }
 
         if (chain.Any(one => one is SocketException { SocketErrorCode: SocketError.AddressNotAvailable }))
         {
             return $"{settings.Listen}: 이 컴퓨터의 주소가 아닙니다. 모든 주소에서 받으려면 {Typed.Run} --listen http://0.0.0.0:5080 으로 시작하세요. / "
-                + $"not an address of this machine. To listen at all of its addresses, start with {Typed.Run} --listen http://0.0.0.0:5080.";
+                + $"not an address of this machine. To listen on all of its addresses, start with {Typed.Run} --listen http://0.0.0.0:5080.";
         }
 
         if (fault is InvalidOperationException && settings.Listen.Contains("https://", StringComparison.Ordinal) && fault.Message.Contains("certificate", StringComparison.OrdinalIgnoreCase))
         {
             return $"{settings.Listen}: https에는 인증서가 필요합니다. http로 받고 앞에 리버스 프록시를 두거나, ASPNETCORE_Kestrel__Certificates__Default__Path에 인증서 파일을 지정하세요. / "
-                + "https needs a certificate. Listen with http behind a reverse proxy, or set ASPNETCORE_Kestrel__Certificates__Default__Path.";
+                + "https needs a certificate. Use http behind a reverse proxy, or set ASPNETCORE_Kestrel__Certificates__Default__Path.";
         }
 
         return fault switch
         {
             UnauthorizedAccessException or IOException or DbException =>
                 $"{settings.Data}: 데이터 폴더에 쓸 수 없습니다. 권한과 남은 공간을 확인하거나 다른 폴더로 시작하세요({Typed.Run} --data 폴더). / "
-                + $"the data folder cannot be written. Check its permissions and free space, or start with another: {Typed.Run} --data FOLDER. ({fault.Message})",
+                + $"the data folder is not writable. Check its permissions and free space, or start with another: {Typed.Run} --data FOLDER. ({fault.Message})",
             _ => null,
         };
     }

@@ -36,9 +36,9 @@ public sealed class NudgesTests
     {
         var command = Variants.Command("kafka-topics.sh --describe --topic orders");
         Assert.Equal(["Something is missing."], Said(command, Response.Of("text", "kafka-topics.sh --topic orders")));
-        Assert.Equal(["`--topic` Not right.", "Something is missing."], Said(command, Response.Of("text", "kafka-topics.sh --topic payments")));
+        Assert.Equal(["`--topic` Incorrect.", "Something is missing."], Said(command, Response.Of("text", "kafka-topics.sh --topic payments")));
         Assert.Equal(["choice c why c", "More options apply."], Said(Variants.Multiple(MultipleChoiceScoring.PerChoice), Response.Of("choice", "a", "c")));
-        Assert.Equal(["Right up to place 1. Look again from there on."], Said(Variants.Ordering(OrderingScoring.Exact), Response.Of("order", "k1", "k3", "k2", "k4")));
+        Assert.Equal(["Correct up to position 1. Check the rest."], Said(Variants.Ordering(OrderingScoring.Exact), Response.Of("order", "k1", "k3", "k2", "k4")));
     }
 
     [Fact]

@@ -101,7 +101,7 @@ public sealed class AnswerSheetTests
 
         Assert.Equal([("4.3/sample", "b", 2), ("4.3/other", "two words", 5)], answers.Select(answer => (answer.QuestionId, answer.Text, answer.Place.Line)));
         Assert.Equal([7, 8], faults.Select(fault => fault.Place.Line));
-        Assert.Equal("Line 2 answers this question already.", faults[1].Problem.En);
+        Assert.Equal("Line 2 already answers this question.", faults[1].Problem.En);
     }
 
     [Fact]

@@ -19,8 +19,8 @@ public sealed class ProgramRuleTests
 
         var verdict = Judge(ProgramRule.SafeCommits, run);
 
-        Assert.Equal("Had the program crashed at 5.00 s, orders 2 to 4 would be lost.", verdict.Observed.En);
-        Assert.Equal("프로그램이 5.00초에 죽었다면 주문 2~4번이 유실되었을 것입니다.", verdict.Observed.Ko);
+        Assert.Equal("Had the program crashed at 5.00 s, orders 2 to 4 would have been lost.", verdict.Observed.En);
+        Assert.Equal("프로그램이 5.00초에 비정상 종료되었다면 주문 2~4번이 유실되었을 것입니다.", verdict.Observed.Ko);
         Assert.Contains("still waiting for its acknowledgement", verdict.CounterExample!.Cause.En, StringComparison.Ordinal);
         Assert.Equal(
             [
@@ -40,7 +40,7 @@ public sealed class ProgramRuleTests
 
     [Theory]
     [InlineData(RunState.Waiting, "Start your program")]
-    [InlineData(RunState.Slept, "went to sleep during the run")]
+    [InlineData(RunState.Slept, "was suspended during the run")]
     [InlineData(RunState.Disturbed, "does not count")]
     public void An_unfinished_run_is_not_judged(RunState state, string words)
     {

@@ -10,7 +10,7 @@ namespace KafkaQuiz.Web.Tests.Labs;
 public sealed class IncidentPageTests(TestSite site) : IClassFixture<TestSite>
 {
     internal const string Lab = "late-payments";
-    internal const string ReviewHeading = "무슨 일이 있었나";
+    internal const string ReviewHeading = "장애 경위";
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 

@@ -30,7 +30,7 @@ public sealed record FormGuess(Language Language, int Questions, double Right, d
     /// <summary>The fault that the course has where the score is more than 10 points above chance; null where it is not, or where there are too few questions to tell.</summary>
     public ReplayFault? Fault => Questions < Enough || Right - Chance <= Most ? null : new("course", "form-tells", new(
         $"{Score.Ko} 차이가 10%p를 넘으면 안 됩니다. 정답이 가장 눈에 띄는 문제: {string.Join(", ", Clearest)}",
-        $"{Score.En} That may be at most 10 points more. The right choice stands out most in {string.Join(", ", Clearest)}"));
+        $"{Score.En} The gap must not exceed 10 percentage points. The right choice stands out most in {string.Join(", ", Clearest)}"));
 
     /// <summary>The score in each language; none where there are no questions of other chapters to learn from.</summary>
     public static IReadOnlyList<FormGuess> Of(CourseContent content)

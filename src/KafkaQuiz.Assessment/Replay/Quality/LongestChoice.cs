@@ -20,7 +20,7 @@ internal static class LongestChoice
                 string name = language == Language.Ko ? "한국어" : "영어";
                 yield return new(bank[0].Section, "longest-is-right", new(
                     $"{name}에서 단일 선택 문제 {variants.Count}개 중 {longest.Count}개는 가장 긴 선택지가 정답입니다. 4분의 1 이하여야 합니다: {string.Join(", ", longest)}",
-                    $"In {language}, the longest choice is right in {longest.Count} of {variants.Count} single-choice questions; it may be in a quarter: {string.Join(", ", longest)}"));
+                    $"In {language}, the longest choice is right in {longest.Count} of {variants.Count} single-choice questions; the limit is a quarter: {string.Join(", ", longest)}"));
             }
         }
     }

@@ -42,7 +42,7 @@ public static class IncidentTasks
 
         그 시각 앞뒤의 로그를 읽으세요. 배포나 재시작이 있었나요? 처음 나온 WARN이나 ERROR는 무엇인가요?
 
-        모든 파티션의 문제인지 일부의 문제인지 가리세요: {DescribeGroups}, {DescribeTopics}
+        모든 파티션의 문제인지 일부의 문제인지 확인하세요: {DescribeGroups}, {DescribeTopics}
         """,
         $"""
         Start with the charts: when did it begin, and on which side? Fewer writes point to producers or brokers, growing lag to consumers.
@@ -57,7 +57,7 @@ public static class IncidentTasks
         "Skipped records are recovered by moving the offsets back. Other damage cannot be undone: restart the lab."));
 
     private static readonly LabHint diagnosisHint = new(null, new LocalizedText(
-        "증상이 아니라 그것을 일으킨 원인을 고르고, 고치기 전의 값을 근거로 적으세요. 로그와 '내가 한 일'에 이전 값이 남아 있습니다.",
+        "증상이 아니라 그것을 일으킨 원인을 고르고, 고치기 전의 값을 근거로 적으세요. 로그와 '작업 기록'에 이전 값이 남아 있습니다.",
         "Choose what caused the symptom, and quote the value from before your fix. The logs and “Your steps” still have it."));
 
     public static IReadOnlyList<LabTaskOutline> Outlines { get; } = [new(Recover, 4), new(NoDamage, 3), new(Diagnose, 3)];
@@ -65,7 +65,9 @@ public static class IncidentTasks
     public static IReadOnlyList<LabAnswer> Answers { get; } =
     [
         new(CauseAnswer, AnswerKind.Choice, new("원인은 무엇이었나요?", "What was the cause?"), null, IncidentCauses.All),
-        new(EvidenceAnswer, AnswerKind.Text, new("근거(선택한 원인의 괄호 안 항목, 순서 무관)", "The evidence that your choice asks for, in any order"), null, []),
+        new(EvidenceAnswer, AnswerKind.Text, new(
+            "근거(선택한 원인의 괄호 안에 적힌 항목, 순서 무관)",
+            "Evidence (the items in brackets after your chosen cause, in any order)"), null, []),
     ];
 
     internal static IReadOnlyList<LabTask> Create(Incident incident)
@@ -73,13 +75,26 @@ public static class IncidentTasks
         var delay = incident.Service.MaxDelay.TotalMinutes;
         var hold = incident.Service.Hold.TotalMinutes;
         var recover = new LocalizedText(
-            $"서비스를 복구하세요. 밀린 이벤트까지 모두 처리되고, 새 이벤트가 기존 복제 계수대로 복제되고 {delay}분 안에 처리되며, "
-            + $"클러스터의 복제본이 모두 동기화된 상태가 클러스터 시간으로 **{hold}분** 동안 이어져야 합니다. 시간은 앞당길 수 있습니다.",
-            $"Restore the service. The backlog must be processed, new events must be replicated as before and take at most "
-            + $"{delay} minutes, and all replicas in the cluster must be in sync, for **{hold} minutes** of cluster time. "
-            + "You can fast-forward.");
+            $"""
+            서비스를 복구하고, 정상 상태를 클러스터 시간으로 **{hold}분** 동안 유지하세요. 시간은 앞당길 수 있습니다.
+
+            정상 상태의 조건:
+
+            - 밀린 이벤트가 모두 처리되었습니다.
+            - 새 이벤트가 기존 복제 계수대로 복제되고 {delay}분 안에 처리됩니다.
+            - 클러스터의 모든 복제본이 동기화되어 있습니다.
+            """,
+            $"""
+            Restore the service and keep it healthy for **{hold} minutes** of cluster time. You can fast-forward.
+
+            The service is healthy when:
+
+            - The backlog has been processed.
+            - New events are replicated as before and processed within {delay} minutes.
+            - All replicas in the cluster are in sync.
+            """);
         var noDamage = new LocalizedText(
-            "다른 피해를 내지 마세요. 정상 이벤트를 건너뛰거나 지우지 말고, 토픽과 프로듀서의 내구성 설정은 잠깐이라도 낮추지 마세요.",
+            "추가 피해를 일으키지 마세요. 정상 이벤트를 건너뛰거나 지우지 말고, 토픽과 프로듀서의 내구성 설정은 잠깐이라도 낮추지 마세요.",
             "Cause no other damage. Do not skip or delete valid events, and do not weaken the durability of the topic or its producers, "
             + "even briefly.");
         var diagnose = new LocalizedText(

@@ -57,7 +57,7 @@ internal sealed class ApiDocument([FromKeyedServices(ApiDocument.Name)] IOpenApi
         {
             Title = "KafkaQuiz",
             Version = Name,
-            Description = "Quizzes and labs of an Apache Kafka course. Personal access tokens are made on the account page. "
+            Description = "Quizzes and labs of an Apache Kafka course. Create personal access tokens on the account page. "
                 + "`Accept-Language` (`ko` or `en`) selects the language of texts. Errors are problem details (RFC 9457).",
         };
         // Relative, so that one document is right under every host name.
@@ -76,8 +76,8 @@ internal sealed class ApiDocument([FromKeyedServices(ApiDocument.Name)] IOpenApi
                 Type = SecuritySchemeType.ApiKey,
                 In = ParameterLocation.Cookie,
                 Name = "kq.session",
-                Description = $"What signing in sets; over HTTPS it is called {CookieNames.GetPrefix(path)}kq.session. "
-                    + "A call that changes something also sends the header of GET /api/v1/anti-forgery-token.",
+                Description = $"The session cookie set at sign-in; over HTTPS it is called {CookieNames.GetPrefix(path)}kq.session. "
+                    + "Write requests must also send the header returned by GET /api/v1/anti-forgery-token.",
             },
         };
     }

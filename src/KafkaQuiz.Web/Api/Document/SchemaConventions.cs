@@ -119,7 +119,7 @@ internal static class SchemaConventions
     private static void DescribeProblem(OpenApiSchema schema)
     {
         schema.Description = "Problem details (RFC 9457). `detail` says what to do, in the language of the request.";
-        schema.Properties!["traceId"] = new OpenApiSchema { Type = JsonSchemaType.String, Description = "Finds the request in the log." };
+        schema.Properties!["traceId"] = new OpenApiSchema { Type = JsonSchemaType.String, Description = "The request's id in the log." };
         // The RFC allows further members.
         schema.AdditionalProperties = new OpenApiSchema();
     }

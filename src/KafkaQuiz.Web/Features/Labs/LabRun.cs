@@ -23,6 +23,9 @@ public sealed record LabRun(LabSession Session, Lab Lab)
     /// <summary>Set if the session is an attempt at a practical exam.</summary>
     public LabExam? Exam { get; init; }
 
+    /// <summary>False in a practical exam, until it is over and its results are released.</summary>
+    internal bool CanRestart => Exam is not { IsRestricted: true };
+
     /// <summary>The learner opened the review of an unsolved incident.</summary>
     internal bool HasGivenUp => Answers.ContainsKey(IncidentTasks.GaveUp);
 

@@ -73,7 +73,7 @@ internal sealed class StartAttempt(
         if (questions.Count == 0 && withheld?.Count > 0 && QuestionDraw.Pool(content, request.Kind, request.Scope).Any())
         {
             return Result.Refuse(T(
-                "여기 문제는 시험에도 나오는 문제입니다. 시험 결과가 공개된 뒤에 연습하거나 다른 절을 골라 주세요.",
+                "이 범위의 문제는 시험에도 출제됩니다. 시험 결과가 공개된 뒤에 연습하거나 다른 절을 골라 주세요.",
                 "These questions are also in an exam. Practise them once the exam results are released, or choose another section."));
         }
 
@@ -160,7 +160,7 @@ internal sealed class StartAttempt(
     internal static string Why(AssignedStart refused) => refused switch
     {
         AssignedStart.NotOpenYet => T("아직 시작할 수 없는 과제입니다. 수업 화면에서 시작 시각을 확인하세요.", "This assignment is not open yet. See the class page for its opening time."),
-        AssignedStart.Closed => T("마감된 과제입니다. 사정이 있다면 강사에게 연장을 부탁하세요.", "This assignment is closed. If you need an extension, ask your instructor."),
+        AssignedStart.Closed => T("마감된 과제입니다. 사정이 있다면 강사에게 연장을 요청하세요.", "This assignment is closed. If you need an extension, ask your instructor."),
         _ => T("시도 횟수를 모두 썼습니다.", "You have used all your attempts."),
     };
 

@@ -31,7 +31,7 @@ internal static class Words
         TrueFalseVariant => T("맞는지 틀리는지 고르세요.", "Is it true or false?"),
         NumericVariant => T("숫자로 답하세요.", "Answer with a number."),
         ShortTextVariant => T("짧게 답하세요.", "Answer briefly."),
-        EssayVariant => T("답을 서술하세요. 강사나 조교가 읽고 채점합니다.", "Answer in your own words. The staff will read and mark it."),
+        EssayVariant => T("답을 서술하세요. 강사나 조교가 읽고 채점합니다.", "Answer in your own words. The teaching staff will mark it."),
         ClozeVariant => T("칸마다 답을 쓰거나 고르세요.", "Type or choose an answer for each blank."),
         OrderingVariant => T("위에서 아래로 순서대로 놓으세요.", "Put them in order, from top to bottom."),
         MatchingVariant => T("항목마다 알맞은 것을 고르세요.", "Choose the match for each item."),

@@ -53,7 +53,7 @@ export async function send(action, fields) {
     const answer = await fetch(action, { method: "POST", headers: { "X-Quiet": "1", "Accept": "application/json" }, body: new URLSearchParams(fields) });
     if (answer.ok) return null;
     const problem = await answer.json().catch(() => null);
-    return problem?.detail ?? words("서버가 받지 못했습니다. 페이지를 새로 고친 뒤 다시 해 보세요.", "The server rejected the request. Reload the page and try again.");
+    return problem?.detail ?? words("서버가 요청을 거부했습니다. 페이지를 새로 고친 뒤 다시 해 보세요.", "The server rejected the request. Reload the page and try again.");
   } catch {
     return words("서버에 연결할 수 없습니다. 잠시 후 다시 해 보세요.", "The server cannot be reached. Try again in a moment.");
   }

@@ -35,7 +35,7 @@ if (live?.dataset.live) {
     const now = done();
     const ticked = now.filter((id) => !before.includes(id));
     if (ticked.length > 0) {
-      said.textContent = live.querySelector(".lab-done strong")?.textContent ?? (english ? `${now.length} tasks done` : `과제 ${now.length}개 완료`);
+      said.textContent = live.querySelector(".lab-done strong")?.textContent ?? (english ? `${now.length} tasks done` : `${now.length}개 단계 완료`);
       showTicked(now.length, live.querySelectorAll("[data-task]").length);
     }
   });
@@ -63,8 +63,8 @@ function showTicked(now, all) {
   note.className = "lab-ticked";
   const link = document.createElement("a");
   link.href = "#tasks";
-  link.textContent = now === all ? (english ? "See what comes next" : "다음에 할 일 보기") : english ? "Next task" : "다음 과제 보기";
-  note.replaceChildren(`✓ ${now === all ? (english ? "The lab is complete." : "실습을 완료했습니다.") : english ? `${now} of ${all} tasks done.` : `과제 ${all}개 가운데 ${now}개를 마쳤습니다.`} `, link);
+  link.textContent = now === all ? (english ? "See what comes next" : "다음에 할 일 보기") : english ? "Next task" : "다음 단계 보기";
+  note.replaceChildren(`✓ ${now === all ? (english ? "The lab is complete." : "실습을 완료했습니다.") : english ? `${now} of ${all} tasks done.` : `${all}단계 중 ${now}단계를 마쳤습니다.`} `, link);
   prompt.before(note);
 }
 

@@ -18,7 +18,7 @@ internal sealed class ConnectCluster(KafkaQuizDbContext database, LabSessions se
 
     /// <summary>The same for a lab that an instructor wrote.</summary>
     public static LocalizedText OwnLabOnlyPractice { get; } = new(
-        "강사가 만든 실습은 연습 클러스터에서만 할 수 있습니다.", "A lab that an instructor wrote runs on a practice cluster only.");
+        "강사가 만든 실습은 연습 클러스터에서만 할 수 있습니다.", "Labs written by instructors run only on a practice cluster.");
 
     public static LocalizedText WhyOnlyPractice(LabDefinition lab) => OwnLab.IsOwn(lab.Id) ? OwnLabOnlyPractice : OnlyPractice;
 
@@ -32,7 +32,7 @@ internal sealed class ConnectCluster(KafkaQuizDbContext database, LabSessions se
         if (await sessions.FindAsync(learner, sessionId, cancellationToken) is not { } run) return null;
         if (run.Lab.Definition.IsPracticeOnly) return new Result(false, WhyOnlyPractice(run.Lab.Definition));
         if (run.Exam is { IsRestricted: true })
-            return new Result(false, new("실기 시험은 연습 클러스터에서만 치릅니다.", "A practical exam is taken on a practice cluster."));
+            return new Result(false, new("실기 시험은 연습 클러스터에서만 치릅니다.", "Practical exams run only on a practice cluster."));
         if (form.ToTarget(out var problem) is not { } target) return new Result(false, problem);
 
         var trial = new LabSession

@@ -29,20 +29,20 @@ internal static class LabApi
         var labs = api.MapGroup("/labs").WithTags("labs");
         labs.MapGet("", ListAsync).WithSummary("Every lab");
         labs.MapGet("{lab}/session", CurrentAsync).WithName("getCurrentLabSession").WithSummary("Your session of a lab, without starting one");
-        labs.MapPost("{lab}/sessions", StartAsync).WithMetadata(AtBench.Here).WithSummary("Start a lab or go on with it; restart=true draws fresh variables");
+        labs.MapPost("{lab}/sessions", StartAsync).WithMetadata(AtBench.Here).WithSummary("Start or resume a lab; restart=true generates new variables");
         var sessions = api.MapGroup("/lab-sessions/{session:guid}").WithTags("labs");
-        sessions.MapGet("", GetAsync).WithSummary("A session of yours");
+        sessions.MapGet("", GetAsync).WithSummary("One of your lab sessions");
         sessions.MapPut("cluster", ConnectAsync).RequireRateLimiting(RateLimits.Costly).WithSummary("Connect your cluster; the password is write-only");
-        sessions.MapDelete("cluster", DisconnectAsync).WithMetadata(AtBench.Here).WithSummary("Forget the cluster and its password");
+        sessions.MapDelete("cluster", DisconnectAsync).WithMetadata(AtBench.Here).WithSummary("Disconnect and delete the stored password");
         sessions.MapPost("setup", PrepareAsync).RequireRateLimiting(RateLimits.Costly).WithSummary("Let the server prepare your cluster");
-        sessions.MapPut("answers", AnswerAsync).WithMetadata(AtBench.Here).WithSummary("Write answers down; those that are not named stay");
+        sessions.MapPut("answers", AnswerAsync).WithMetadata(AtBench.Here).WithSummary("Save answers; omitted answers are unchanged");
         sessions.MapPost("evaluations", EvaluateAsync).WithMetadata(AtBench.Here).RequireRateLimiting(RateLimits.Costly).WithSummary("Grade now");
         sessions.MapConnectionApi();
         sessions.MapGet("collecting", CollectingAsync).WithSummary("What ./kafkaquiz lab check needs in order to collect evidence on your own machine");
         sessions.MapPost("evidence", SubmitAsync).WithMetadata(SubmitEvidence.Limit).RequireRateLimiting(RateLimits.Costly).WithSummary("Evidence that was collected on your own machine; graded again here and marked as self-reported");
         sessions.MapProgramApi();
         sessions.MapGet("evaluations", HistoryAsync).WithSummary("Your evaluations, newest first");
-        sessions.MapGet("verdict", VerdictAsync).WithSummary("The verdict of the newest evaluation");
+        sessions.MapGet("verdict", VerdictAsync).WithSummary("The verdict of the latest evaluation");
         sessions.MapGroup("").WithMetadata(AtBench.Here).MapPracticeApi();
         sessions.MapGroup("").WithMetadata(AtBench.Here).MapIncidentApi();
         sessions.MapGet("events", EventsAsync).WithMetadata(AtBench.Streaming).WithSummary("Verdicts as they change (server-sent events)");
@@ -70,7 +70,7 @@ internal static class LabApi
         HttpContext http, string lab, StartJson? body, StartLab start, CancellationToken cancellationToken) =>
         await start.HandleAsync(http.User.UserId(), lab, body?.Restart == true, SentId.ForNew(http), cancellationToken) is { } run
             ? TypedResults.Ok(LabSessionJson.Of(run))
-            : Problem(404, T("그런 실습이 없습니다.", "There is no such lab."));
+            : Problem(404, T("해당 실습을 찾을 수 없습니다.", "There is no such lab."));
 
     private static async Task<Results<Ok<LabSessionJson>, ProblemHttpResult>> CurrentAsync(
         HttpContext http, string lab, LabSessions sessions, CancellationToken cancellationToken) =>
@@ -167,7 +167,7 @@ internal static class LabApi
         await foreach (var verdict in verdicts.WithCancellation(cancellationToken)) yield return new SseItem<string>(JsonSerializer.Serialize(LabVerdictJson.Of(run, verdict), json), "verdict");
     }
 
-    private static ProblemHttpResult NoSession() => Problem(404, T("그런 실습 세션이 없습니다.", "There is no such lab session."));
+    private static ProblemHttpResult NoSession() => Problem(404, T("해당 실습 세션을 찾을 수 없습니다.", "There is no such lab session."));
 
     private static ProblemHttpResult Problem(int status, string detail) => TypedResults.Problem(detail, statusCode: status);
 }

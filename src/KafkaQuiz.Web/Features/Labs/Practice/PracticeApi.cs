@@ -14,16 +14,16 @@ internal static class PracticeApi
 {
     public static void MapPracticeApi(this RouteGroupBuilder sessions)
     {
-        sessions.MapPut("practice", StartAsync).RequireRateLimiting(RateLimits.Costly).WithSummary("Work on a practice cluster: made, prepared for the lab, ready when this returns");
+        sessions.MapPut("practice", StartAsync).RequireRateLimiting(RateLimits.Costly).WithSummary("Create a practice cluster and prepare it for the lab; returns when it is ready");
         sessions.MapGet("practice", LookAsync).WithSummary("The practice cluster as it is now: nodes, topics, groups");
         sessions.MapPost("practice/brokers/{node:int}", ActAsync).WithSummary("start, stop, kill, hang, slow, cut-off or heal a node");
-        sessions.MapPost("practice/time", AdvanceAsync).WithSummary("Move time on, in seconds: 10, 60, 600, 3600, 86400 or 604800");
+        sessions.MapPost("practice/time", AdvanceAsync).WithSummary("Fast-forward time, in seconds: 10, 60, 600, 3600, 86400 or 604800");
         sessions.MapPost("practice/terminal", EnterAsync).WithSummary("Enter a line in the terminal; what it prints is in the transcript");
-        sessions.MapGet("practice/terminal", TranscriptAsync).WithSummary("The terminal's transcript from a position on");
+        sessions.MapGet("practice/terminal", TranscriptAsync).WithSummary("The terminal's transcript, starting at a position");
         sessions.MapPost("practice/terminal/interrupt", InterruptAsync).WithSummary("Ctrl+C");
         sessions.MapPost("practice/terminal/end-input", EndInputAsync).WithSummary("Ctrl+D: ends the running command's input");
-        sessions.MapPost("practice/terminal/completions", CompleteAsync).WithSummary("What may stand at the caret");
-        sessions.MapPut("practice/files", SaveFileAsync).WithMetadata(WorkPractice.FileLimit).WithSummary("Save a file of the terminal's");
+        sessions.MapPost("practice/terminal/completions", CompleteAsync).WithSummary("Completions at the cursor position");
+        sessions.MapPut("practice/files", SaveFileAsync).WithMetadata(WorkPractice.FileLimit).WithSummary("Save a terminal file");
     }
 
     /// <param name="Action">start, stop, kill, hang, slow, cut-off, heal.</param>

@@ -38,7 +38,7 @@ internal sealed class WorkPractice(LabSessions sessions, PracticeBenches benches
     public async Task<LocalizedText?> ActAsync(Guid learner, Guid session, string? action, int node, CancellationToken cancellationToken)
     {
         if (action is null || !Workbench.Actions.TryGetValue(action, out var what))
-            return new($"이런 동작은 없습니다. 다음 중 하나를 쓰세요: {string.Join(", ", Workbench.Actions.Keys)}", $"There is no such action. Use one of: {string.Join(", ", Workbench.Actions.Keys)}");
+            return new($"지원하지 않는 동작입니다. 다음 중 하나를 쓰세요: {string.Join(", ", Workbench.Actions.Keys)}", $"There is no such action. Use one of: {string.Join(", ", Workbench.Actions.Keys)}");
         try
         {
             return await DoAsync(learner, session, ActAndRecordAsync, cancellationToken);

@@ -92,11 +92,11 @@ internal static class ProgramEndpoints
             return TypedResults.File(zip, DownloadStarter.MediaType, name);
         string problem = T(
             "시작 프로젝트가 없습니다. 프로그래밍 실습의 세션과 language(java, python, csharp, node)를 지정하세요.",
-            "There is no such starter project. Name a session of a programming lab, and a language: java, python, csharp or node.");
+            "There is no such starter project. Specify a programming lab session and a language: java, python, csharp or node.");
         return TypedResults.Problem(problem, statusCode: StatusCodes.Status404NotFound);
     }
 
     private static ProblemHttpResult NoProgrammingLab() => TypedResults.Problem(
-        T("연습 클러스터에서 진행 중인 프로그래밍 실습의 세션이 아닙니다.", "This is not a session of a programming lab on a practice cluster."),
+        T("연습 클러스터에서 진행 중인 프로그래밍 실습의 세션이 아닙니다.", "This is not a programming lab session on a practice cluster."),
         statusCode: StatusCodes.Status404NotFound);
 }

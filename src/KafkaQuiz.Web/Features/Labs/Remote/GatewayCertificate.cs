@@ -34,7 +34,7 @@ internal sealed class GatewayCertificate
             throw new UnusableSettingException(
                 GatewaySettings.CertificateSetting,
                 $"인증서나 개인 키({key})를 읽을 수 없습니다. 서버가 읽을 수 있는, 암호화하지 않은 PEM 파일을 지정하세요.",
-                $"the certificate or its key ({key}) cannot be read. Name unencrypted PEM files that the server may read.",
+                $"the certificate or its key ({key}) cannot be read. Specify unencrypted PEM files that the server can read.",
                 exception);
         }
     }

@@ -19,11 +19,11 @@ internal static class AttemptApi
         var attempts = api.MapGroup("/attempts").WithTags("attempts").AddEndpointFilter(DeviceLog.FilterAsync);
         attempts.MapGet("", ListAsync).WithSummary("Your attempts, newest first");
         attempts.MapPost("", StartAsync).WithSummary("Start a practice or a chapter quiz; the same id again returns the same attempt");
-        attempts.MapGet("{id:guid}", GetAsync).WithSummary("An attempt with its questions and answers; outcomes once they may be told");
+        attempts.MapGet("{id:guid}", GetAsync).WithSummary("An attempt with its questions and answers, and outcomes once released");
         attempts.MapPost("{id:guid}/items/{position:int}/check", CheckAsync).WithSummary("Grade one answer now, in a practice with feedback after each question");
-        attempts.MapPost("{id:guid}/items/{position:int}/tries", TryAgainAsync).WithSummary("Answer a checked question again, which changes no grade, or ask for the answer");
+        attempts.MapPost("{id:guid}/items/{position:int}/tries", TryAgainAsync).WithSummary("Retry a checked question without changing its grade, or reveal the answer");
         attempts.MapPost("{id:guid}/submit", SubmitAsync).WithSummary("Submit; submitting again changes nothing");
-        attempts.MapPost("{id:guid}/retry", RetryAsync).WithSummary("Start a practice of what was not right");
+        attempts.MapPost("{id:guid}/retry", RetryAsync).WithSummary("Start a practice of the questions you missed");
         SaveApi.Map(attempts);
         ClockApi.Map(attempts);
     }
@@ -177,7 +177,7 @@ internal static class AttemptApi
     /// <summary>Why a practice cannot have as many questions as was asked for.</summary>
     internal static string WrongLength => T($"questions는 1에서 {QuestionDraw.Longest} 사이의 정수여야 합니다.", $"questions must be a whole number from 1 to {QuestionDraw.Longest}.");
 
-    internal static ProblemHttpResult NoSuchAttempt() => Problem(404, T("그런 시도가 없습니다.", "There is no such attempt."));
+    internal static ProblemHttpResult NoSuchAttempt() => Problem(404, T("해당 시도를 찾을 수 없습니다.", "There is no such attempt."));
 
     internal static ProblemHttpResult AlreadySubmitted() =>
         Problem(409, T("이미 제출한 시도입니다. 답을 더 받지 않습니다.", "This attempt has been submitted and no longer accepts answers."));
@@ -187,5 +187,5 @@ internal static class AttemptApi
     private static ProblemHttpResult HeldBack() => Problem(409, Words.Withheld);
 
     private static ProblemHttpResult Busy() =>
-        Problem(409, T("답이 계속 들어오고 있습니다. 잠시 뒤에 다시 시도하세요.", "Answers are still being saved. Try again in a moment."));
+        Problem(409, T("답을 저장하는 중입니다. 잠시 뒤에 다시 시도하세요.", "Answers are still being saved. Try again in a moment."));
 }

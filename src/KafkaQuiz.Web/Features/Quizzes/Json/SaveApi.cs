@@ -82,7 +82,7 @@ internal static class SaveApi
             SaveStatus.Closed => AttemptApi.Problem(409, T(
                 "과제가 마감되어 저장하지 않았습니다. 그때까지 저장된 답으로 제출됩니다.", "The assignment is closed, so nothing was saved. The answers saved earlier will be submitted.")),
             SaveStatus.NoSuchItem => AttemptApi.Problem(400, T(
-                "그 번호의 문제가 없습니다. 아무것도 저장하지 않았습니다.", "There is no question at that position. Nothing was saved.")),
+                "해당 번호의 문제가 없습니다. 아무것도 저장하지 않았습니다.", "There is no question at that position. Nothing was saved.")),
             _ => AttemptApi.NoSuchAttempt(),
         };
     }

@@ -16,7 +16,7 @@ internal static class ReviewApi
         var review = api.MapGroup("/review").WithTags("review");
         review.MapGet("", GetAsync).WithSummary("What to review today and on the next days, and what to practise next for each objective");
         review.MapPost("", StartAsync).WithSummary("Start a practice of up to 20 questions that are due, or that cover an objective");
-        review.MapPut("exam", SetExamAsync).WithSummary("Set the date of an exam, and reviews are timed for it");
+        review.MapPut("exam", SetExamAsync).WithSummary("Set an exam date to schedule reviews for");
         review.MapDelete("exam", ClearExamAsync).WithSummary("Remove the exam date");
     }
 

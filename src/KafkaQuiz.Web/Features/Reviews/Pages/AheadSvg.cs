@@ -19,7 +19,7 @@ internal static class AheadSvg
         var svg = new StringBuilder();
         int total = schedule.Ahead.Sum(day => day.Questions), most = Math.Max(1, schedule.Ahead.Max(day => day.Questions));
         var label = T(
-            $"앞으로 {ReviewSchedule.DaysAhead}일 동안 복습할 문제 {total}개. 날마다 몇 개인지는 아래 표에 있습니다.",
+            $"앞으로 {ReviewSchedule.DaysAhead}일 동안 복습할 문제 {total}개. 날짜별 문제 수는 아래 표에 있습니다.",
             $"Reviews in the next {ReviewSchedule.DaysAhead} days: {Plural(total, "question")}. The table below lists each day.");
         svg.Append(CultureInfo.InvariantCulture, $"<svg viewBox=\"0 0 {Step * ReviewSchedule.DaysAhead} 140\" role=\"img\" aria-label=\"{FigureHtml.Text(label)}\">");
         foreach (var (at, (day, questions)) in schedule.Ahead.Index())

@@ -70,7 +70,7 @@ tasks:
     hints:
       - when: { record-count: { topic: "{topic}", value: "{token}", at-least: 2 } }
         say:
-          ko: "같은 이벤트가 두 번 이상 기록되었습니다. 카프카는 내용이 같아도 보낸 만큼 모두 저장하고, 한 건만 골라 지울 수 없습니다. 실습을 다시 시작해 새 토픽에서 해 보세요."
+          ko: "같은 이벤트가 두 번 이상 기록되었습니다. Kafka는 내용이 같아도 보낸 만큼 모두 저장하고, 한 건만 골라 지울 수 없습니다. 실습을 다시 시작해 새 토픽에서 해 보세요."
           en: "The same event was written more than once. Kafka keeps every record it receives, even duplicates, and you cannot delete a single record. Restart the lab to work on a fresh topic."
       - say:
           ko: "다른 이벤트도 함께 들어 있습니다. 콘솔 프로듀서에서는 끝내려고 친 `exit`나 빈 줄도 레코드가 됩니다. 로그에 한 번 쓴 레코드는 고칠 수 없습니다. 실습을 다시 시작해 새 토픽에서 해 보세요."

@@ -54,7 +54,7 @@ tasks:
           ko: |
             어디까지 읽었는지는 **그룹마다** 커밋으로 남습니다. 그룹 `{billing}`의 커밋은 아직 없습니다.
 
-            `kafka-console-consumer.sh`는 `--group`으로 정한 그룹으로 읽고, 읽은 위치를 저절로 커밋합니다. 이름을 정하지 않으면 임의의 이름으로 읽습니다. 새 그룹은 기본값으로 끝에서부터 읽으므로, 처음부터 읽으라는 옵션도 필요합니다.
+            `kafka-console-consumer.sh`는 `--group`으로 정한 그룹으로 읽고, 읽은 위치를 자동으로 커밋합니다. 이름을 정하지 않으면 임의의 이름으로 읽습니다. 새 그룹은 기본값으로 끝에서부터 읽으므로, 처음부터 읽으라는 옵션도 필요합니다.
 
             `kafka-console-consumer.sh --topic {topic} --group {billing} --from-beginning`을 실행하고, 레코드가 모두 나오면 `Ctrl+C`로 끝내세요.
           en: |
@@ -130,7 +130,7 @@ tasks:
     hints:
       - when: { earliest-offset: { topic: "{topic}", partition: 0, at-least: 1 } }
         say:
-          ko: "앞쪽 레코드가 지워졌습니다. 카프카에서는 읽은 레코드를 지울 필요가 없습니다. 실습을 다시 시작하세요."
+          ko: "앞쪽 레코드가 지워졌습니다. Kafka에서는 읽은 레코드를 지울 필요가 없습니다. 실습을 다시 시작하세요."
           en: "Records were deleted from the start of the log. In Kafka, you do not need to delete records after reading them. Restart the lab."
       - when: { end-offset: { topic: "{topic}", partition: 0, at-least: "{=records + 1}" } }
         say:

@@ -108,7 +108,7 @@ tasks:
           en: "That is not the number of voters. It may differ from the number of brokers, and observers, which only follow, do not count."
       - say:
           ko: |
-            투표자는 쿼럼의 리더를 뽑을 때 표를 던지는 컨트롤러입니다. ZooKeeper를 쓰던 때에는 이런 쿼럼이 카프카 안에 없었습니다.
+            투표자는 쿼럼의 리더를 뽑을 때 표를 던지는 컨트롤러입니다. ZooKeeper를 쓰던 때에는 이런 쿼럼이 Kafka 안에 없었습니다.
 
             메타데이터 쿼럼의 상태를 보여 주는 도구가 투표자의 목록도 보여 줍니다.
 

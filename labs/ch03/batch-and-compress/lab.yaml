@@ -47,7 +47,7 @@ tasks:
           en: "There are fewer than {records} records so far."
       - say:
           ko: |
-            `{topic}`이 비어 있습니다. 보낸 레코드는 되돌릴 수 없으니, 보내기 전에 아래 과제의 배치와 압축까지 함께 정하세요.
+            `{topic}`이 비어 있습니다. 보낸 레코드는 되돌릴 수 없으니, 보내기 전에 아래 단계의 배치와 압축까지 함께 정하세요.
 
             레코드를 많이 보낼 때는 `kafka-producer-perf-test.sh`가 편합니다. 파일에 담은 값을 원하는 수만큼 보내고, 프로듀서 설정도 받습니다.
 

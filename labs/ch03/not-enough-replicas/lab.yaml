@@ -5,7 +5,7 @@ title: { ko: "복제본이 모자라면 쓰지 않기", en: "Reject writes when 
 minutes: 30
 proves:
   - { ko: "min.insync.replicas와 acks=all로, 복제본이 모자랄 때 쓰기를 거부하게 할 수 있다.", en: "Can use min.insync.replicas and acks=all to reject writes while too few replicas are available." }
-  - { ko: "거부된 쓰기의 오류를 알아보고, 복구한 뒤 다시 쓸 수 있다.", en: "Can recognize the error for a rejected write, and write again after recovery." }
+  - { ko: "거부된 쓰기의 오류를 알아보고, 복구한 뒤 다시 쓸 수 있다.", en: "Can recognise the error for a rejected write, and write again after recovery." }
 cluster: { brokers: 3 }
 vars:
   topic: { name: payments }
@@ -38,7 +38,7 @@ tasks:
             Set it on the topic.
       - when: { topic-config: { topic: "{topic}", key: min.insync.replicas, equals: 3 } }
         say:
-          ko: "복제본이 2개뿐인 토픽에서는 ISR이 3이 될 수 없습니다. 카프카 4.x는 복제 계수까지만 요구하지만, 오래된 버전은 평소에도 `acks=all` 쓰기를 모두 거부합니다."
+          ko: "복제본이 2개뿐인 토픽에서는 ISR이 3이 될 수 없습니다. Kafka 4.x는 복제 계수까지만 요구하지만, 오래된 버전은 평소에도 `acks=all` 쓰기를 모두 거부합니다."
           en: "A topic with 2 replicas can never have 3 in the ISR. Kafka 4.x caps the requirement at the replication factor; older versions reject every `acks=all` write, even when all brokers are healthy."
       - when: { topic-config: { topic: "{topic}", key: min.insync.replicas, equals: 1, source: topic } }
         say:

@@ -48,7 +48,7 @@ tasks:
     hints:
       - when: { committed-position: { group: "{group}", topic: "{topic}", at: "{moment}" } }
         say:
-          ko: "그룹이 이미 되돌아가 있지만, 끝에 있는 것은 확인하지 못했습니다. 끝으로 옮기고, 이 과제가 완료로 바뀐 뒤에 되돌리세요."
+          ko: "그룹이 이미 되돌아가 있지만, 끝에 있는 것은 확인하지 못했습니다. 끝으로 옮기고, 이 단계가 완료로 바뀐 뒤에 되돌리세요."
           en: "The group is already rewound, but it was not seen at the end. Move it to the end, and rewind it once this task is marked as done."
       - when: { all: [ { group-exists: { group: "{group}" } }, { not: { committed-offset: { group: "{group}", topic: "{topic}", at-least: 0 } } } ] }
         say:

@@ -5,10 +5,10 @@ title: { ko: "쏠린 리더를 제자리로", en: Restore the preferred leaders 
 minutes: 20
 cluster: { brokers: 3 }
 proves:
-  - { ko: "재시작한 뒤 리더가 한쪽으로 쏠린 것을 알아볼 수 있다.", en: "Can recognize that leaders are unbalanced after a restart." }
+  - { ko: "재시작한 뒤 리더가 한쪽으로 쏠린 것을 알아볼 수 있다.", en: "Can recognise that leaders are unbalanced after a restart." }
   - { ko: "선호 리더 선출로 리더를 첫 번째 복제본으로 되돌릴 수 있다.", en: "Can move leadership back to the first replica with a preferred leader election." }
 elsewhere:
-  ko: "내 클러스터에는 리더가 바뀐 이유가 기록되지 않습니다. 첫 번째 과제가 완료된 것을 확인한 뒤에 브로커를 다시 실행하세요."
+  ko: "내 클러스터에는 리더가 바뀐 이유가 기록되지 않습니다. 첫 번째 단계가 완료된 것을 확인한 뒤에 브로커를 다시 실행하세요."
   en: "Your own cluster does not record why a leader changed, so leave the broker down until the first task is done."
 vars:
   topic: { name: inventory }

@@ -107,7 +107,7 @@ tasks:
           en: "The ISR is back to 3 replicas: the broker returned before enough records were written. Stop a broker again, and then send."
       - when: { end-offset: { topic: "{topic}", since: outage, at-least: "{count}" } }
         say:
-          ko: "레코드는 들어왔지만, 이번 장애 중에 `acks=all`로 쓴 것으로 확인된 레코드는 {count}건이 되지 않습니다. 브로커를 멈춘 채로 `acks=all`로 보내고, 이 과제가 완료된 뒤에 브로커를 다시 실행하세요. 내 클러스터에서는 토픽을 다시 만들고 멱등 프로듀서로만 보내야 확인할 수 있습니다."
+          ko: "레코드는 들어왔지만, 이번 장애 중에 `acks=all`로 쓴 것으로 확인된 레코드는 {count}건이 되지 않습니다. 브로커를 멈춘 채로 `acks=all`로 보내고, 이 단계가 완료된 뒤에 브로커를 다시 실행하세요. 내 클러스터에서는 토픽을 다시 만들고 멱등 프로듀서로만 보내야 확인할 수 있습니다."
           en: "Records have arrived, but fewer than {count} are known to have been written with `acks=all` during this outage. Keep the broker down, send with `acks=all`, and start the broker only once this task is done. On your own cluster, recreate the topic and use only an idempotent producer; otherwise the writes cannot be verified."
       - when: { end-offset: { topic: "{topic}", since: outage, at-least: 1 } }
         say:

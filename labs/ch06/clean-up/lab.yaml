@@ -132,7 +132,7 @@ tasks:
 
             Double-check the name, then run `kafka-topics.sh --delete --topic {topic}`
       - say:
-          ko: "토픽이 보이지 않습니다. 5초 동안 다시 생기지 않는지 지켜보는 중입니다. 그대로라면 과제가 완료됩니다."
+          ko: "토픽이 보이지 않습니다. 5초 동안 다시 생기지 않는지 지켜보는 중입니다. 그대로라면 단계가 완료됩니다."
           en: "The topic is gone. The task completes if it stays deleted for five seconds."
   - id: group-gone
     points: 2

@@ -67,7 +67,7 @@ tasks:
     hints:
       - when: { record-count: { topic: "{topic}", value: "{message}", at-least: 2 } }
         say:
-          ko: "같은 메시지가 두 번 이상 들어갔습니다. 카프카의 레코드는 하나만 골라 지울 수 없습니다. 실습을 다시 시작해 새 토픽에서 해 보세요."
+          ko: "같은 메시지가 두 번 이상 들어갔습니다. Kafka의 레코드는 하나만 골라 지울 수 없습니다. 실습을 다시 시작해 새 토픽에서 해 보세요."
           en: "The message was sent more than once. Kafka cannot delete individual records, so restart the lab to get a fresh topic."
       - when: { end-offset: { topic: "{topic}", at-least: 1 } }
         say:

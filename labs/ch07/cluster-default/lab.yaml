@@ -6,7 +6,7 @@ minutes: 20
 proves:
   - ko: "모든 브로커에 적용되는 동적 기본값을 재시작 없이 설정할 수 있다."
     en: "Can set a dynamic default for all brokers without a restart."
-  - ko: "설정값이 어느 단계(토픽, 브로커, 클러스터 기본값, 파일)에서 왔는지 읽을 수 있다."
+  - ko: "설정값이 어느 수준(토픽, 브로커, 클러스터 기본값, 파일)에서 왔는지 읽을 수 있다."
     en: "Can tell at which level a value is set: topic, broker, cluster-wide default or file."
 cluster: { brokers: 3 }
 vars:

@@ -96,7 +96,7 @@ tasks:
           ko: |
             아직 지워지지 않았습니다. 브로커는 `log.retention.check.interval.ms`(기본 5분)마다 한 번씩 지울 세그먼트를 찾습니다.
 
-            시간을 앞으로 돌리면 바로 볼 수 있습니다.
+            시간을 앞당기면 바로 볼 수 있습니다.
           en: |
             Nothing has been deleted yet. A broker checks for segments to delete every `log.retention.check.interval.ms`, 5 minutes by default.
 

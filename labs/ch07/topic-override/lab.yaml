@@ -99,7 +99,7 @@ tasks:
           ko: |
             값은 7일로 보이지만 기본값을 물려받은 것입니다. 기본값이 바뀌면 함께 바뀝니다.
 
-            같은 값이라도 토픽에 직접 설정해야 고정됩니다. 위 과제와 같은 방법으로 토픽 `{pinned}`에 `retention.ms`를 설정하세요.
+            같은 값이라도 토픽에 직접 설정해야 고정됩니다. 위 단계와 같은 방법으로 토픽 `{pinned}`에 `retention.ms`를 설정하세요.
           en: |
             It shows 7 days, but that value is inherited and will change with the default.
 

@@ -36,7 +36,7 @@ tasks:
           en: "The listener `INTERNAL` exists but advertises a different address."
       - say:
           ko: |
-            `INTERNAL`이라는 리스너를 알리는 브로커가 없습니다. 이름은 과제에 적힌 그대로 쓰세요.
+            `INTERNAL`이라는 리스너를 알리는 브로커가 없습니다. 이름은 단계 설명에 적힌 그대로 쓰세요.
 
             설정 파일의 `listeners`와 `advertised.listeners`에 모두 `INTERNAL://`로 시작하는 주소를 적습니다. 직접 지은 이름이므로 `listener.security.protocol.map`에도 있어야 합니다.
           en: |
@@ -65,7 +65,7 @@ tasks:
           en: "`EXTERNAL` is not listening at the address it advertises. After the first connection, clients use **the advertised address**, not the one they started with."
       - when: { all: [ { advertised-listeners: { name: EXTERNAL } }, { broker-count: { equals: 1 } } ] }
         say:
-          ko: "`EXTERNAL`은 있지만 과제와 다른 주소를 알리고 있습니다."
+          ko: "`EXTERNAL`은 있지만 지정된 것과 다른 주소를 알리고 있습니다."
           en: "The listener `EXTERNAL` exists but does not advertise the address in the task."
       - say:
           ko: |

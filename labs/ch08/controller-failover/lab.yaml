@@ -9,7 +9,7 @@ proves:
   - { ko: "컨트롤러 쿼럼의 활성 컨트롤러를 찾을 수 있다.", en: "Can find the active controller of a controller quorum." }
   - { ko: "활성 컨트롤러가 멈추면 다른 투표자가 새 에포크의 리더가 된다는 것을 확인할 수 있다.", en: "Can show that another voter leads a new epoch when the active controller stops." }
 elsewhere:
-  ko: "내 클러스터에서는 노드가 멈춰 있는 것이 확인되어야 합니다. 첫 과제가 완료로 바뀐 뒤에 노드를 다시 실행하세요."
+  ko: "내 클러스터에서는 노드가 멈춰 있는 것이 확인되어야 합니다. 첫 단계가 완료로 바뀐 뒤에 노드를 다시 실행하세요."
   en: "On your own cluster, the grader has to see the node while it is down. Start it again only after the first task is marked as done."
 vars:
   topic: { name: after-failover }

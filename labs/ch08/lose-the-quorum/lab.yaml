@@ -8,7 +8,7 @@ proves:
   - { ko: "투표자 과반이 멈추면 메타데이터를 바꿀 수 없다는 것을 확인할 수 있다.", en: "Can show that metadata cannot change while a majority of voters is down." }
   - { ko: "데이터를 지우지 않고 쿼럼을 복구할 수 있다.", en: "Can restore the quorum without deleting data." }
 elsewhere:
-  ko: "내 클러스터에서는 쿼럼이 없을 때 토픽을 만들어 보았는지 보이지 않습니다. 그래서 그 과제는 답만으로 채점하고, 그때 토픽 목록에 무엇이 나오는지도 함께 묻습니다."
+  ko: "내 클러스터에서는 쿼럼이 없을 때 토픽을 만들어 보았는지 보이지 않습니다. 그래서 해당 단계는 답만으로 채점하고, 그때 토픽 목록에 무엇이 나오는지도 함께 묻습니다."
   en: "Your own cluster does not show whether you tried to create the topic while there was no quorum, so that task is graded on your answers alone. An extra question asks what the topic list shows at that point."
 vars:
   kept: { name: ledger }
@@ -21,7 +21,7 @@ answers:
       - { value: created, text: { ko: "바로 만들어진다", en: "It is created immediately" } }
       - { value: no-leader, text: { ko: "만들어지지만 리더가 없다", en: "It is created, but has no leader" } }
       - { value: timeout, text: { ko: "응답을 기다리다 시간 초과로 실패한다", en: "It waits for a response and fails with a timeout" } }
-      - { value: denied, text: { ko: "권한이 없다는 오류가 난다", en: "An authorization error is returned" } }
+      - { value: denied, text: { ko: "권한이 없다는 오류가 난다", en: "An authorisation error is returned" } }
   # One of four choices is soon guessed. Where no journal tells that the learner tried, what else there was to see is asked for together with it.
   - id: listed
     kind: choice

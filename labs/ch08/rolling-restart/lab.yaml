@@ -33,7 +33,7 @@ tasks:
         - replication-factor: { topic: "{topic}", equals: 3 }
     hints:
       - say:
-          ko: "두 대 이상이 함께 멈췄거나, 돌아온 브로커가 ISR에 들어오기 전에 다음 브로커를 멈췄습니다. 이 과제는 되돌릴 수 없으니 실습을 다시 시작하세요."
+          ko: "두 대 이상이 함께 멈췄거나, 돌아온 브로커가 ISR에 들어오기 전에 다음 브로커를 멈췄습니다. 이 단계는 되돌릴 수 없으니 실습을 다시 시작하세요."
           en: "Two brokers were down at once, or you stopped the next one before the previous one had rejoined the ISR. This cannot be undone: restart the lab."
   - id: broker-1
     points: 1
@@ -102,7 +102,7 @@ tasks:
       ko: "한 대가 빠진 동안 나머지 두 대가 모든 파티션의 리더를 맡습니다. `kafka-topics.sh --describe`의 Leader 열에서 확인하세요."
       en: "While one broker is down, the other two lead all partitions: see the Leader column of `kafka-topics.sh --describe`."
     mode: each
-    ask: { ko: "브로커 한 대가 멈춘 것을 확인하세요. 이때부터의 쓰기를 다음 과제에서 셉니다.", en: "Confirm that one broker is down. The next task counts the records written from then on." }
+    ask: { ko: "브로커 한 대가 멈춘 것을 확인하세요. 이때부터의 쓰기를 다음 단계에서 셉니다.", en: "Confirm that one broker is down. The next task counts the records written from then on." }
     check: { broker-count: { equals: 2 } }
     hints:
       - say: { ko: "아직 브로커 세 대가 모두 실행 중입니다.", en: "All three brokers are still running." }
@@ -151,7 +151,7 @@ tasks:
           en: "Some numbers are missing, and records were sent with `acks=0`. Such records can be lost when a broker stops. Send the missing numbers again with `acks=all`."
       - when: { record-count: { topic: "{topic}", value: { contains: "{word}-" }, at-least: 25 } }
         say:
-          ko: "아직 빠진 번호가 있습니다. 과제의 현재 상태에 나온 번호를 보내세요."
+          ko: "아직 빠진 번호가 있습니다. 이 단계의 현재 상태에 나온 번호를 보내세요."
           en: "Some numbers are still missing. Send the ones listed in this task's status."
       - say:
           ko: |

@@ -54,7 +54,7 @@ tasks:
             Check the missing node's log: its cluster id may differ, its `node.id` may clash with another node's, or it may lack the broker role.
       - when: { all: [ { broker-count: { at-least: 3 } }, { bootstrap-servers: { same-cluster: true } } ] }
         say:
-          ko: "브로커 세 대가 한 클러스터이지만 과제에 적힌 주소가 아닌 곳에 있습니다. 클라이언트용 리스너의 포트를 확인하세요. 직접 운영하는 클러스터라면 연결할 때 세 주소를 모두 적으세요."
+          ko: "브로커 세 대가 한 클러스터이지만 단계 설명에 적힌 주소가 아닌 곳에 있습니다. 클라이언트용 리스너의 포트를 확인하세요. 직접 운영하는 클러스터라면 연결할 때 세 주소를 모두 적으세요."
           en: "The three brokers form one cluster, but not at the addresses in the task. Check the client listener ports. If you use your own cluster, enter all three addresses when you connect it."
       - say:
           ko: "주소 가운데 다른 클러스터이거나 응답하지 않는 것이 있거나, 두 노드가 같은 주소를 알립니다. 클러스터 ID와 `listeners`, `advertised.listeners`의 포트를 확인하세요."

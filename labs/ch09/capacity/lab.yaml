@@ -172,7 +172,7 @@ tasks:
           en: "You left out the replicas. The total disk space has to hold them too."
       - when: { not: { answer-number: { answer: logs, equals: "{logs}", tolerance: 1% } } }
         say:
-          ko: "이 답은 로그의 용량에서 나옵니다. 위 과제부터 맞히세요."
+          ko: "이 답은 로그의 용량에서 나옵니다. 위 단계부터 맞히세요."
           en: "This follows from the size of the logs. Get that right first."
       - say:
           ko: |

@@ -71,7 +71,7 @@ tasks:
           ko: |
             아직 기본값인 1 GiB입니다. 보존은 세그먼트를 통째로 지우는데, 첫 세그먼트가 1 GiB가 될 때까지는 지울 세그먼트가 없습니다.
 
-            토픽 설정 `segment.bytes`를 1,048,576으로 바꾸세요. 위 과제와 같은 도구로 바꿉니다.
+            토픽 설정 `segment.bytes`를 1,048,576으로 바꾸세요. 위 단계와 같은 도구로 바꿉니다.
           en: |
             It is still the default of 1 GiB. Retention deletes whole segments, so there is nothing to delete until the first one reaches 1 GiB.
 
@@ -149,7 +149,7 @@ tasks:
           ko: "상한이 지우는 것보다 많이 지워졌습니다. 상한은 그 크기만큼은 남겨 둡니다. `retention.ms`나 `kafka-delete-records.sh`로 지운 것이 아닌지 확인하고, 레코드를 다시 보내 보세요."
           en: "More was deleted than the limit accounts for: it always leaves at least the configured size. Check whether `retention.ms` or `kafka-delete-records.sh` deleted the records, and write them again."
       - say:
-          ko: "아직 상한을 넘는 파티션이 있습니다. `kafka-log-dirs.sh --describe --topic-list {topic}`으로 크기를 보면서 다음 검사(5분 간격)를 기다리세요. 연습 클러스터에서는 시간을 앞으로 돌릴 수 있습니다."
+          ko: "아직 상한을 넘는 파티션이 있습니다. `kafka-log-dirs.sh --describe --topic-list {topic}`으로 크기를 보면서 다음 검사(5분 간격)를 기다리세요. 연습 클러스터에서는 시간을 앞당길 수 있습니다."
           en: "A partition is still over the limit. Check the sizes with `kafka-log-dirs.sh --describe --topic-list {topic}` and wait for the next retention check, at most 5 minutes away. On a practice cluster you can fast-forward time."
   - id: by-size-alone
     points: 1

@@ -364,7 +364,7 @@ questions:
     objective: writers-and-readers
     ask:
       ko: |
-        채팅 서비스에 Kafka 클라이언트 라이브러리를 넣고 `localhost:9092`로 첫 메시지를 보냈더니 같은 경고가 되풀이됩니다. 무엇이 빠졌을까요?
+        채팅 서비스에 Kafka 클라이언트 라이브러리를 넣고 `localhost:9092`로 첫 메시지를 보냈더니 같은 경고가 반복됩니다. 무엇이 빠졌을까요?
 
         ```text
         WARN [Producer clientId=producer-1] Connection to node -1
@@ -409,7 +409,7 @@ questions:
     answer: false
     why:
       "true":
-        ko: "쓰는 쪽과 읽는 쪽은 토픽을 사이에 두고 저마다의 속도로 일합니다. 자막 서비스는 앱이 어디까지 읽었는지 알지 못합니다."
+        ko: "쓰는 쪽과 읽는 쪽은 토픽을 사이에 두고 저마다의 속도로 동작합니다. 자막 서비스는 앱이 어디까지 읽었는지 알지 못합니다."
         en: "With a topic between them, the writer and the readers each work at their own pace. The subtitle service does not know how far the app has read."
       "false":
         ko: "자막은 토픽에 쌓이고, 앱은 자기가 읽던 곳에서 이어 읽습니다."

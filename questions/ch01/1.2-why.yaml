@@ -85,7 +85,7 @@ questions:
     items:
       - text: { ko: "주문 서버가 토픽에 쓴다. 재고, 메일, 포인트 서버가 그 토픽을 읽는다.", en: "The order server writes to a topic, which the stock, mail and points servers read." }
         why:
-          ko: "토픽에 쓰고 바로 답합니다. 나머지 서버가 얼마나 걸리든 손님은 기다리지 않습니다."
+          ko: "토픽에 쓰고 바로 응답합니다. 나머지 서버가 얼마나 걸리든 손님은 기다리지 않습니다."
           en: "The order server responds as soon as it has written. However long the others take, the customer does not wait."
       - text: { ko: "주문 서버가 메일 서버를 호출하고 토픽에 쓴다. 토픽을 읽은 재고 서버가 포인트 서버를 호출한다.", en: "The order server calls the mail server and writes to a topic. The stock server reads that topic and calls the points server." }
         why:
@@ -97,7 +97,7 @@ questions:
           en: "The order server waits 1 second and then 3 seconds, 4 in total."
       - text: { ko: "주문 서버가 재고 서버를 호출하고, 재고 서버가 포인트 서버를 호출한다. 메일 서버는 토픽을 읽는다.", en: "The order server calls the stock server, which calls the points server. The mail server reads a topic." }
         why:
-          ko: "재고 서버도 포인트 서버의 응답을 기다리므로 11초가 걸립니다. 부른 적 없는 서버의 지연이 손님에게까지 번집니다."
+          ko: "재고 서버도 포인트 서버의 응답을 기다리므로 11초가 걸립니다. 호출한 적 없는 서버의 지연이 손님에게까지 번집니다."
           en: "The stock server has to wait for the points server, so the order takes 11 seconds. The customer is delayed by a server that the order server never called."
     source: https://kafka.apache.org/43/getting-started/uses/#messaging
 
@@ -473,10 +473,10 @@ questions:
         why:
           ko: "지금 값을 바로 알아야 하는 확인입니다. 계좌 데이터베이스에 물어봅니다."
           en: "That check needs the current value immediately, so query the accounts database."
-      - text: { ko: "이체 한 건을 정산, 앱, 감사팀이 저마다 씁니다.", en: "Accounting, audit and the app all need each transfer." }
+      - text: { ko: "이체 한 건을 정산, 앱, 감사팀이 각각 활용합니다.", en: "Accounting, audit and the app all need each transfer." }
         correct: true
         why:
-          ko: "한 번 기록하면 세 서비스가 따로 읽습니다. 이체 서버가 셋을 일일이 부르지 않아도 됩니다."
+          ko: "한 번 기록하면 세 서비스가 따로 읽습니다. 이체 서버가 셋을 일일이 호출하지 않아도 됩니다."
           en: "The transfer is recorded once and all three read it. The transfer server does not have to call each of them."
       - text: { ko: "상담원이 고객 이름으로 계좌를 찾는 데 오래 걸립니다.", en: "It takes agents too long to find an account by a customer's name." }
         why:
@@ -507,26 +507,26 @@ questions:
         동네 빵집의 예약 사이트는 서버 한 대로 하루 30건의 예약을 받고, 예약이 들어오면 주인에게 문자를 한 통 보냅니다.
         새로 온 개발자가 "문자가 실패하면 예약도 실패하니 브로커 3대로 Kafka를 도입하자"고 합니다. 어떤 조언이 가장 알맞을까요?
       en: |
-        A bakery's website takes 30 orders a day on a single server and texts the owner for each of them.
-        A new developer says: "If the text fails, the order fails too. Let's set up Kafka with 3 brokers." What is the best advice?
+        A bakery's website takes 30 orders a day on a single server and sends the owner a text message for each one.
+        A new developer says: "If the text message fails, the order fails too. Let's set up Kafka with 3 brokers." What is the best advice?
     choices:
-      - text: { ko: "브로커를 한 대로 줄이면 부담 없이 도입할 수 있습니다.", en: "Use one broker instead of three, and it is no trouble." }
+      - text: { ko: "브로커를 한 대로 줄이면 부담 없이 도입할 수 있습니다.", en: "With one broker instead of three, Kafka is hardly any extra work." }
         why:
           ko: "한 대라도 설치하고 감시하고 업그레이드해야 합니다. 하루 30건에는 지나친 일입니다."
           en: "Even one broker has to be installed, monitored and upgraded. That is overkill for 30 orders a day."
-      - text: { ko: "보낼 문자를 예약 DB에 적어 두고 다시 보내면 충분합니다.", en: "Save the text in the orders database and send it again later; that is enough." }
+      - text: { ko: "보낼 문자를 예약 DB에 적어 두고 다시 보내면 충분합니다.", en: "Just store pending text messages in the orders database and retry them." }
         correct: true
         why:
           ko: "읽는 곳이 하나이고 양도 적으니, 이미 있는 데이터베이스로 같은 효과를 얻을 수 있습니다."
           en: "With one reader and so little traffic, the existing database does the same job."
-      - text: { ko: "예약을 앞으로 DB 대신 Kafka에만 저장하면 서버를 더 줄일 수 있습니다.", en: "Store the orders in Kafka instead of the database, and you even save a server." }
+      - text: { ko: "예약을 앞으로 DB 대신 Kafka에만 저장하면 서버를 더 줄일 수 있습니다.", en: "Store the orders in Kafka instead of the database, which even saves a server." }
         why:
           ko: "예약을 날짜나 이름으로 찾으려면 데이터베이스가 있어야 합니다."
           en: "To find orders by day or by name you still need a database."
-      - text: { ko: "문자가 실패하는 한 Kafka 없이는 예약을 받을 수 없습니다.", en: "As long as texts can fail, there is no way round Kafka." }
+      - text: { ko: "문자가 실패하는 한 Kafka 없이는 예약을 받을 수 없습니다.", en: "As long as text messages can fail, you cannot take orders without Kafka." }
         why:
           ko: "문자와 예약을 따로 처리하기만 하면 됩니다. 그 방법이 Kafka만은 아닙니다."
-          en: "You only need to decouple the text from the order, and Kafka is just one way to do that."
+          en: "You only need to decouple the text message from the order, and Kafka is just one way to do that."
     source: https://kafka.apache.org/43/getting-started/uses/
 
   - id: trouble-and-relief

@@ -8,7 +8,7 @@ objectives:
     ko: "메시지의 순서가 지켜지는 범위를 알고 알맞은 키를 고를 수 있다."
     en: "Knows the scope of Kafka's ordering guarantee, and can choose a key accordingly."
   scale-by-sharing:
-    ko: "Kafka가 많은 양을 처리할 수 있는 까닭을 설명하고 필요한 컨슈머 수를 구할 수 있다."
+    ko: "Kafka가 많은 양을 처리할 수 있는 이유를 설명하고 필요한 컨슈머 수를 구할 수 있다."
     en: "Can explain how Kafka achieves high throughput, and calculate how many consumers are needed."
   other-tools:
     ko: "메시지 큐나 Pub/Sub이 더 어울리는 일을 알아볼 수 있다."
@@ -39,7 +39,7 @@ questions:
         why:
           ko: "컨슈머 그룹이 읽은 메시지에는 그런 표시가 붙지 않습니다. 어디까지 읽었는지만 기억합니다."
           en: "Consumer groups do not flag individual messages. Kafka stores only how far each group has read."
-      - text: { ko: "이미 읽은 거래라서 은행 DB의 백업으로 계산합니다.", en: "They are already read, so use a database backup." }
+      - text: { ko: "이미 읽은 거래라서 은행 DB의 백업으로 계산합니다.", en: "Use a database backup, since the records have been consumed." }
         why:
           ko: "꺼내면 없어지는 큐라면 그래야 했을 것입니다. Kafka에서는 보존 기간 안이면 다시 읽을 수 있습니다."
           en: "You would have to with a queue that deletes messages as they are read. In Kafka you can reread them within the retention time."
@@ -223,7 +223,7 @@ questions:
     objective: scale-by-sharing
     ask:
       ko: |
-        바쁜 시험용 서버에 100바이트짜리 메시지 5,000건을 두 번 보낸 결과입니다. 서버와 메시지는 같습니다. 두 번째가 훨씬 빠른 까닭은 무엇인가요?
+        바쁜 테스트용 서버에 100바이트짜리 메시지 5,000건을 두 번 보낸 결과입니다. 서버와 메시지는 같습니다. 두 번째가 훨씬 빠른 이유는 무엇인가요?
 
         ```text
         $ kafka-producer-perf-test.sh … --command-property batch.size=1

@@ -109,7 +109,7 @@ questions:
       - left: "`CHECKED_IN`"
         right: { ko: "일어난 일을 담은 값", en: "The value: what happened" }
         why:
-          ko: "값에는 글자뿐 아니라 JSON 같은 여러 데이터를 담을 수 있습니다."
+          ko: "값에는 문자열뿐 아니라 JSON 같은 여러 데이터를 담을 수 있습니다."
           en: "A value can hold more than a single word, such as a JSON document."
     source: https://kafka.apache.org/43/getting-started/introduction/#main-concepts-and-terminology
 
@@ -137,7 +137,7 @@ questions:
     choices:
       - text: { ko: "프로듀서의 메모리에서 토픽이 생기기를 기다립니다.", en: "In the producer's memory, waiting for the topic to be created." }
         why:
-          ko: "없던 토픽은 그때 자동으로 만들어졌습니다. 계속 기다리는 중이라면 경고도 되풀이됩니다."
+          ko: "없던 토픽은 그때 자동으로 만들어졌습니다. 계속 기다리는 중이라면 경고도 반복됩니다."
           en: "The missing topic was created automatically. If the producer were still waiting, the warning would keep repeating."
       - text: { ko: "이름을 잘못 쓴 새 토픽에 저장되었습니다.", en: "In a new topic that has the misspelt name." }
         correct: true

@@ -322,7 +322,7 @@ questions:
           en: "It is still a number, so it is added silently. Whoever updates the app first appears to have run a thousand times as far. The unit is part of the format."
       - text: { ko: "`\"distance\": \"5km\"`처럼 단위를 붙여 보냅니다.", en: "The number is sent with its unit: `\"distance\": \"5km\"`." }
         why:
-          ko: "숫자가 아니라 글자라서 오류가 나므로 금방 알아차립니다."
+          ko: "숫자가 아니라 문자열이라서 오류가 나므로 금방 알아차립니다."
           en: "That is a string, not a number, so the service raises an error and you notice quickly."
     source: https://kafka.apache.org/43/getting-started/introduction/#main-concepts-and-terminology
 
@@ -378,7 +378,7 @@ questions:
         why:
           ko: "아직 읽지 않은 결제가 5,120건입니다. 이 값(`LAG`)이 늘면 알려 주는 감시를 해 두어야 고객보다 먼저 알 수 있습니다."
           en: "It has 5,120 unread payments. Set an alert on this number (`LAG`), and you will know before your customers do."
-      - text: { ko: "토픽의 보존 기간이 지났는지", en: "Whether the topic's retention time is over" }
+      - text: { ko: "토픽의 보존 기간이 지났는지", en: "Whether the payment has expired from the topic" }
         why:
           ko: "한 시간은 기본 보존 기간(7일)에 한참 못 미치고, 읽을 결제가 남아 있다고 나옵니다."
           en: "An hour is far less than the default of 7 days, and the output shows payments left to read."
@@ -447,7 +447,7 @@ questions:
         why:
           ko: "보존 기간이 지나면 브로커가 지웁니다."
           en: "Brokers delete them when the retention time expires."
-      - text: { ko: "점검 중인 서비스의 메시지를 따로 모아 둡니다.", en: "Setting messages aside while a service is in maintenance." }
+      - text: { ko: "점검 중인 서비스의 메시지를 따로 모아 둡니다.", en: "Storing messages separately for a service that is down for maintenance." }
         why:
           ko: "토픽이 바로 그 일을 합니다. 점검이 끝나면 이어서 읽습니다."
           en: "The topic already does that. After maintenance, the service resumes where it left off."
@@ -461,7 +461,7 @@ questions:
       ko: "토픽으로 이어진 서비스를 운영하는 사람들의 대화입니다. 말마다 가리키는 것을 연결하세요."
       en: "These remarks come from engineers who run services connected by topics. Match each remark with the concept it describes."
     pairs:
-      - left: { ko: "\"정산이 아직 3,000건 뒤에 있어요.\"", en: "\"Accounting is still 3,000 behind.\"" }
+      - left: { ko: "\"정산이 아직 3,000건 밀려 있어요.\"", en: "\"Accounting is still 3,000 behind.\"" }
         right: { ko: "랙", en: "Lag" }
         why:
           ko: "토픽의 끝과 읽은 위치의 차이를 랙이라고 합니다."

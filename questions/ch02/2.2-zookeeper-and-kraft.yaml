@@ -345,7 +345,7 @@ questions:
       - text: { ko: "복제본이 있어도 새 리더가 정해지지 않아 쓸 수 없습니다.", en: "Despite their replicas, they get no new leader and cannot accept writes." }
         correct: true
         why:
-          ko: "리더를 바꾸려면 컨트롤러의 과반수가 동의해야 합니다. 메타데이터가 멈춘 동안 이미 정해진 리더는 계속 일하지만, 잃은 리더는 대신할 수 없습니다."
+          ko: "리더를 바꾸려면 컨트롤러의 과반수가 동의해야 합니다. 메타데이터가 멈춘 동안 이미 정해진 리더는 계속 동작하지만, 잃은 리더는 대신할 수 없습니다."
           en: "Electing a new leader requires a majority of the controllers. Existing leaders keep working in the meantime, but a failed one cannot be replaced."
       - text: { ko: "남은 브로커 네 대가 투표해서 파티션마다 새 리더를 직접 뽑습니다.", en: "The other four brokers vote and elect a new leader for each partition themselves." }
         why:

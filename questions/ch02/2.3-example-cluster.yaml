@@ -5,7 +5,7 @@ objectives:
     ko: "그림이나 도구의 출력에서 파티션의 리더와 복제본이 어디 있는지 읽어 낼 수 있다."
     en: "Can locate partition leaders and replicas in a diagram or in tool output."
   follow-a-record:
-    ko: "레코드가 리더와 팔로워를 거쳐 컨슈머에 닿는 과정을 설명할 수 있다."
+    ko: "레코드가 리더와 팔로워를 거쳐 컨슈머에 도달하는 과정을 설명할 수 있다."
     en: "Can explain how a record reaches consumers through the leader and its followers."
   one-server-down:
     ko: "서버 한 대가 멈추고 돌아올 때 무엇이 바뀌고 무엇이 그대로인지 안다."
@@ -297,7 +297,7 @@ questions:
           en: "That would stop a healthy broker and move the leadership of partition 2 as well. There is no need."
       - text: { ko: "파티션 1을 다른 브로커로 재할당합니다.", en: "Reassign partition 1." }
         why:
-          ko: "복제본은 이미 모두 제자리에 있습니다. 데이터를 옮길 까닭이 없습니다."
+          ko: "복제본은 이미 모두 제자리에 있습니다. 데이터를 옮길 이유가 없습니다."
           en: "All the replicas are already in the right place. There is no reason to move any data."
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#balancing-leadership
 

@@ -4,7 +4,7 @@ objectives:
   producer-job: { ko: "프로듀서가 하는 일과 브로커, 컨슈머가 하는 일을 구분할 수 있다.", en: "Can distinguish what a producer does from what brokers and consumers do." }
   record-content: { ko: "레코드에 무엇을 담을지 정하고, 보내는 양과 크기를 따져 볼 수 있다.", en: "Can decide what goes into a record, and estimate its size and the volume sent." }
   first-settings: { ko: "프로듀서가 시작하는 데 필요한 설정을 쓰고, 접속과 직렬화 오류의 원인을 찾을 수 있다.", en: "Can write the settings that a producer needs to start, and find the cause of connection and serialization errors." }
-  async-send: { ko: "`send()`가 반환된 뒤에 일어나는 일을 설명하고 프로듀서를 안전하게 끝낼 수 있다.", en: "Can explain what happens after `send()` returns, and shut down a producer safely." }
+  async-send: { ko: "`send()`가 반환된 뒤에 일어나는 일을 설명하고 프로듀서를 안전하게 종료할 수 있다.", en: "Can explain what happens after `send()` returns, and shut down a producer safely." }
 questions:
   - id: producer-role
     kind: single-choice
@@ -208,7 +208,7 @@ questions:
     objective: async-send
     scoring: adjacent-pairs
     ask:
-      ko: "날씨 측정값 한 건을 `send()`로 보내고 바로 `close()`를 부르는 Java 프로그램입니다. 레코드를 1분까지 모았다가 보내도록 설정했고(`linger.ms=60000`), 브로커는 모두 정상입니다. 일어나는 순서대로 놓으세요."
+      ko: "날씨 측정값 한 건을 `send()`로 보내고 바로 `close()`를 호출하는 Java 프로그램입니다. 레코드를 1분까지 모았다가 보내도록 설정했고(`linger.ms=60000`), 브로커는 모두 정상입니다. 일어나는 순서대로 놓으세요."
       en: "A Java program sends one weather reading with `send()` and immediately calls `close()`. The producer is configured to batch records for up to a minute (`linger.ms=60000`), and all the brokers are healthy. Put these events in order."
     items:
       - text: { ko: "레코드가 프로듀서의 메모리에 들어갑니다.", en: "The record is buffered in the producer's memory." }
@@ -229,7 +229,7 @@ questions:
           en: "The producer knows whether the send succeeded only when the broker responds."
       - text: { ko: "`close()`가 반환됩니다.", en: "`close()` returns." }
         why:
-          ko: "남은 레코드의 결과를 모두 받은 뒤입니다. 이제 프로그램을 끝내도 잃는 것이 없습니다."
+          ko: "남은 레코드의 결과를 모두 받은 뒤입니다. 이제 프로그램을 종료해도 잃는 것이 없습니다."
           en: "By now the result of every send is known, so the program can exit without losing any records."
     source: https://kafka.apache.org/43/javadoc/org/apache/kafka/clients/producer/KafkaProducer.html
 
@@ -309,7 +309,7 @@ questions:
     objective: async-send
     ask:
       ko: |
-        성적 100건을 보내는 프로그램입니다. 예외 없이 끝났는데 토픽에는 일부만 들어 있거나 하나도 없습니다.
+        성적 100건을 보내는 프로그램입니다. 예외 없이 종료되었는데 토픽에는 일부만 들어 있거나 하나도 없습니다.
 
         ```java
         var producer =
@@ -338,7 +338,7 @@ questions:
       - text: { ko: "반복문이 끝난 뒤 `producer.close()`를 호출합니다.", en: "Call `producer.close()` after the loop." }
         correct: true
         why:
-          ko: "프로세스가 끝나면 버퍼에 남은 레코드도 사라집니다. `close()`는 그것을 모두 보낸 뒤 닫습니다."
+          ko: "프로세스가 종료되면 버퍼에 남은 레코드도 사라집니다. `close()`는 그것을 모두 보낸 뒤 닫습니다."
           en: "Records that are still in the buffer are lost when the process exits. `close()` sends them first."
       - text: { ko: "프로그램보다 컨슈머를 먼저 시작해 레코드를 받게 합니다.", en: "Start a consumer before the program, so that something receives the records." }
         why:
@@ -350,7 +350,7 @@ questions:
           en: "Records that do not fit go into the next batch. Nothing is dropped."
       - text: { ko: "`send()`가 실패하면 예외를 잡아 다시 호출합니다.", en: "Catch the exception when `send()` fails, and call it again." }
         why:
-          ko: "예외는 나지 않았습니다. 레코드를 보내기도 전에 프로세스가 끝났습니다."
+          ko: "예외는 나지 않았습니다. 레코드를 보내기도 전에 프로세스가 종료되었습니다."
           en: "There was no exception: the process ended before the records were sent."
     source: https://kafka.apache.org/43/javadoc/org/apache/kafka/clients/producer/KafkaProducer.html
 
@@ -410,8 +410,8 @@ questions:
       ko: |
         - 키와 값을 바이트로 바꾸는 것: [[ser]]
         - 레코드를 받아 기록하는 브로커: 파티션의 [[who]]
-        - `send()`가 돌려주는 것: [[result]]
-        - 종료하기 전에 부르는 메서드: [[end]]
+        - `send()`가 반환하는 것: [[result]]
+        - 종료하기 전에 호출하는 메서드: [[end]]
       en: |
         - what turns the key and value into bytes: [[ser]]
         - the broker that receives and stores the record: the partition's [[who]]
@@ -434,7 +434,7 @@ questions:
         choices: [ Future, Offset, Partition ]
         answer: Future
         why:
-          ko: "`Future<RecordMetadata>`를 돌려줍니다. 오프셋과 파티션은 나중에 그 안에 담깁니다."
+          ko: "`Future<RecordMetadata>`를 반환합니다. 오프셋과 파티션은 나중에 그 안에 담깁니다."
           en: "It returns a `Future<RecordMetadata>`, which later provides the offset and partition."
       end:
         choices: [ "close()", "poll()", "subscribe()" ]
@@ -526,7 +526,7 @@ questions:
     reject: [ "value.deserializer", "key.serializer", "serializer" ]
     solution:
       text:
-        ko: "예외는 `Integer`를 `StringSerializer`로 바꿀 수 없다고 말합니다. `Integer`인 것은 점수, 곧 레코드의 **값**이므로 `value.serializer`를 고칩니다. 키인 닉네임은 문자열이라 그대로 둡니다."
+        ko: "예외는 `Integer`를 `StringSerializer`로 바꿀 수 없다고 나옵니다. `Integer`인 것은 점수, 곧 레코드의 **값**이므로 `value.serializer`를 고칩니다. 키인 닉네임은 문자열이라 그대로 둡니다."
         en: "The exception says that `StringSerializer` was given an `Integer`. The `Integer` is the score, which is the record's **value**, so `value.serializer` must change. The key, a nickname, is a string and stays as it is."
     source: https://kafka.apache.org/43/configuration/producer-configs/#producerconfigs_value.serializer
 
@@ -585,7 +585,7 @@ questions:
     answer: true
     why:
       "true":
-        ko: "`KafkaProducer`는 여러 스레드에서 동시에 불러도 안전합니다. 함께 쓰면 배치도 더 잘 모여 보통 더 빠릅니다."
+        ko: "`KafkaProducer`는 여러 스레드에서 동시에 호출해도 안전합니다. 함께 쓰면 배치도 더 잘 모여 보통 더 빠릅니다."
         en: "`KafkaProducer` is thread-safe. A shared instance builds larger batches and is usually faster."
       "false":
         ko: "한 스레드만 써야 하는 것은 `KafkaConsumer`입니다. 프로듀서를 요청마다 만들면 연결과 버퍼가 그만큼 늘어 느려집니다."
@@ -624,7 +624,7 @@ questions:
       - text: { ko: "프로듀서의 메모리", en: "In the producer's memory" }
         correct: true
         why:
-          ko: "`send()`는 레코드를 버퍼에 넣고 바로 돌아옵니다. 전송은 백그라운드 스레드가 맡습니다."
+          ko: "`send()`는 레코드를 버퍼에 넣고 바로 반환됩니다. 전송은 백그라운드 스레드가 맡습니다."
           en: "`send()` puts the record in a buffer and returns. A background thread sends it."
       - text: { ko: "모든 ISR 복제본의 로그", en: "In the logs of all in-sync replicas" }
         why:
@@ -671,7 +671,7 @@ questions:
           en: "All three records"
         correct: true
         why:
-          ko: "`try` 블록을 나갈 때 `close()`가 호출되고, `close()`는 `linger.ms`를 기다리지 않고 남은 레코드를 보낸 뒤에 돌아옵니다."
+          ko: "`try` 블록을 나갈 때 `close()`가 호출되고, `close()`는 `linger.ms`를 기다리지 않고 남은 레코드를 보낸 뒤에 반환됩니다."
           en: "Leaving the `try` block calls `close()`, which sends the buffered records without waiting for `linger.ms` and only then returns."
       - text:
           ko: "첫 번째 레코드만"
@@ -689,7 +689,7 @@ questions:
           ko: "아무것도 없고, 모두 사라집니다."
           en: "Nothing; they are all lost"
         why:
-          ko: "프로듀서를 닫지 않고 프로세스가 끝날 때의 일입니다."
+          ko: "프로듀서를 닫지 않고 프로세스가 종료될 때의 일입니다."
           en: "That happens when the process ends without closing the producer."
     source: https://kafka.apache.org/43/javadoc/org/apache/kafka/clients/producer/KafkaProducer.html
 
@@ -755,7 +755,7 @@ questions:
     objective: async-send
     ask:
       ko: |
-        `photo`는 프로듀서의 한도보다 작지만 토픽의 `max.message.bytes`보다 커서 브로커가 거절합니다. 이 코드는 무엇을 남기나요?
+        `photo`는 프로듀서의 한도보다 작지만 토픽의 `max.message.bytes`보다 커서 브로커가 거절합니다. 이 코드의 실행 결과는 무엇인가요?
 
         ```java
         try {{
@@ -784,7 +784,7 @@ questions:
           en: "`sent` in the log, and no record"
         correct: true
         why:
-          ko: "`send()`는 버퍼에 넣고 바로 돌아옵니다. 브로커의 거절은 나중에 `Future`나 콜백으로만 전해지는데, 이 코드는 둘 다 보지 않습니다."
+          ko: "`send()`는 버퍼에 넣고 바로 반환됩니다. 브로커의 거절은 나중에 `Future`나 콜백으로만 전해지는데, 이 코드는 둘 다 보지 않습니다."
           en: "`send()` returns once the record is buffered. The rejection arrives later, through the `Future` or a callback, and this code checks neither."
       - text:
           ko: "로그는 `failed`, 레코드는 없음"
@@ -802,6 +802,6 @@ questions:
           ko: "로그는 `sent`와 `failed`, 레코드는 없음"
           en: "`sent` and `failed` in the log, and no record"
         why:
-          ko: "전송 스레드의 오류는 `send()`를 부른 스레드의 `catch`로 오지 않습니다."
+          ko: "전송 스레드의 오류는 `send()`를 호출한 스레드의 `catch`로 오지 않습니다."
           en: "An error on the sender thread does not reach the `catch` of the thread that called `send()`."
     source: https://kafka.apache.org/43/javadoc/org/apache/kafka/clients/producer/KafkaProducer.html

@@ -91,7 +91,7 @@ questions:
           en: "A name can start with a digit and contain capitals. It is a different topic from `2026-scores`, though."
       - text: "`game scores`"
         why:
-          ko: "빈칸은 쓸 수 없습니다. `-`나 `.`으로 낱말을 잇습니다."
+          ko: "빈칸은 쓸 수 없습니다. `-`나 `.`으로 단어를 연결합니다."
           en: "Spaces are not allowed. Join words with `-` or `.`."
       - text: { ko: "`게임-점수` (한글 이름)", en: "`게임-점수` (a Korean name)" }
         why:
@@ -117,7 +117,7 @@ questions:
         Topic 'chat_room' collides with existing topic: chat.room
         ```
 
-        Kafka가 이 이름을 거절한 까닭은 무엇인가요?
+        Kafka가 이 이름을 거절한 이유는 무엇인가요?
       en: |
         A cluster already has a topic named `chat.room`. Creating `chat_room` fails:
 
@@ -293,7 +293,7 @@ questions:
           en: "By default (`auto.create.topics.enable=true`), writing to a topic that does not exist creates it. Many teams turn this off in production."
       - text: { ko: "`bus-positions`가 가득 차서, 브로커가 두 번째 토픽에 이어 쓰고 있습니다.", en: "`bus-positions` is full, so the broker is continuing in a second topic." }
         why:
-          ko: "토픽에는 그런 한도가 없습니다. 오래된 레코드가 지워지며 자리가 생깁니다."
+          ko: "토픽에는 그런 한도가 없습니다. 오래된 레코드가 지워지며 공간이 생깁니다."
           en: "Topics have no such limit: old records are deleted to make room."
       - text: { ko: "브로커가 `bus-positions`의 복제본을 다른 이름으로 저장했습니다.", en: "The broker stores a replica of `bus-positions` under another name." }
         why:
@@ -342,11 +342,11 @@ questions:
       - text: { ko: "`hospital-beds` 토픽을 만듭니다.", en: "Create the topic `hospital-beds`." }
         correct: true
         why:
-          ko: "브로커가 그런 토픽을 모른다고 답했습니다. `auto.create.topics.enable=false`인 클러스터에서는 직접 만들어야 합니다."
+          ko: "브로커가 그런 토픽을 모른다고 응답했습니다. `auto.create.topics.enable=false`인 클러스터에서는 직접 만들어야 합니다."
           en: "The broker responded that it does not know this topic. With `auto.create.topics.enable=false`, you have to create it yourself."
       - text: { ko: "`hospital-beds`를 맡은 브로커를 `bootstrap.servers`에 적습니다.", en: "Add the broker that leads `hospital-beds` to `bootstrap.servers`." }
         why:
-          ko: "어느 브로커에 접속하든 토픽이 어디 있는지 알려 줍니다. 접속한 브로커가 그런 토픽은 없다고 답했습니다."
+          ko: "어느 브로커에 접속하든 토픽이 어디 있는지 알려 줍니다. 접속한 브로커가 그런 토픽은 없다고 응답했습니다."
           en: "Any broker can tell a client where a topic is. This one responded that the topic does not exist."
     source: https://kafka.apache.org/43/configuration/producer-configs/#producerconfigs_max.block.ms
 

@@ -12,7 +12,7 @@ questions:
     objective: spread-the-load
     ask:
       ko: |
-        게임 로그를 받는 클러스터에서 브로커 한 대가 네트워크 한계에 닿았습니다. 브로커를 한 대 더 추가했지만 달라지지 않았습니다.
+        게임 로그를 받는 클러스터에서 브로커 한 대가 네트워크 한계에 도달했습니다. 브로커를 한 대 더 추가했지만 달라지지 않았습니다.
 
         ```figure
         type: bars
@@ -105,8 +105,7 @@ questions:
         A streaming site's chat messages go to a topic with {partitions} partitions, and each partition receives {rate} MB per second.
         The leaders are spread as evenly as possible across {brokers} brokers. How many MB per second does the broker with the most leaders receive from producers?
     answer: ceil(partitions / brokers) * rate
-    unit: MB
-    units: { "MB/s": 1 }
+    unit: MB/s
     mistakes:
       - when: partitions * rate
         why:
@@ -122,6 +121,7 @@ questions:
           en: "That is the figure for a broker with fewer leaders. The remaining partitions need a leader too."
     accept:
       - { given: { partitions: 4, brokers: 3, rate: 6 }, text: "12" }
+      - { given: { partitions: 4, brokers: 3, rate: 6 }, text: "12 MB" }
       - { given: { partitions: 11, brokers: 4, rate: 5 }, text: "15 MB/s" }
     reject:
       - { given: { partitions: 4, brokers: 3, rate: 6 }, text: "8" }
@@ -196,7 +196,7 @@ questions:
     require: [ "max(ceil(target / write), ceil(target / read)) != write", "max(ceil(target / write), ceil(target / read)) != read" ]
     ask:
       ko: |
-        카드 승인 토픽은 초당 {target} MB를 받아야 합니다. 시험해 보니 파티션 하나에 쓸 수 있는 양은 초당 {write} MB이고,
+        카드 승인 토픽은 초당 {target} MB를 받아야 합니다. 테스트해 보니 파티션 하나에 쓸 수 있는 양은 초당 {write} MB이고,
         컨슈머 하나가 처리할 수 있는 양은 초당 {read} MB입니다. 쓰기도 읽기도 밀리지 않으려면 파티션이 **최소 몇 개** 필요한가요?
       en: |
         A card payments topic must handle {target} MB per second. In a test, one partition accepted {write} MB per second,
@@ -260,22 +260,22 @@ questions:
           Partition: 0  Leader: 2  Replicas: 2,1,3  Isr: 2,1,3
         ```
 
-        Why is it no faster?
+        Why did processing not speed up?
     choices:
-      - text: { ko: "복제본이 늘어도 나누어 읽을 파티션은 여전히 하나입니다.", en: "There are more replicas, but still one partition to share." }
+      - text: { ko: "복제본이 늘어도 나누어 읽을 파티션은 여전히 하나입니다.", en: "The topic has more replicas, but still only one partition." }
         correct: true
         why:
           ko: "복제본은 고장에 대비한 사본입니다. 한 그룹에서 파티션 하나는 컨슈머 하나가 읽습니다."
           en: "Replicas are copies that protect against failures. Within a group, a partition is read by one consumer, however many replicas it has."
-      - text: { ko: "복제본이 늘어도 예전 레코드는 원래 브로커에만 남아 있습니다.", en: "There are more replicas, but they still lack the old records." }
+      - text: { ko: "복제본이 늘어도 예전 레코드는 원래 브로커에만 남아 있습니다.", en: "The topic has more replicas, but the new ones lack the old records." }
         why:
           ko: "새 복제본은 남아 있는 레코드를 모두 복사합니다. `Isr`에 있으면 다 따라잡은 것입니다."
           en: "A new replica copies all the retained records. The replicas in `Isr` have caught up."
-      - text: { ko: "컨슈머마다 읽을 브로커를 따로 정해 주지 않았습니다.", en: "Nobody has told the consumers which broker to read from." }
+      - text: { ko: "컨슈머마다 읽을 브로커를 따로 정해 주지 않았습니다.", en: "The consumers have not been told which broker to read from." }
         why:
           ko: "어느 브로커에서 읽든 한 파티션을 두 컨슈머가 나누어 맡지는 않습니다."
           en: "Whichever broker they read from, two consumers in a group never share a partition."
-      - text: { ko: "복제본이 늘어도 컨슈머가 더 있어야 나누어 읽습니다.", en: "There are more replicas, but they still need more consumers." }
+      - text: { ko: "복제본이 늘어도 컨슈머가 더 있어야 나누어 읽습니다.", en: "The topic has more replicas, but it also needs more consumers." }
         why:
           ko: "컨슈머를 더 넣어도 쉬는 컨슈머만 늘어납니다."
           en: "Any additional consumers would be idle as well."
@@ -330,7 +330,7 @@ questions:
     ask:
       ko: |
         열차가 터널에 있는 동안 재어 둔 온도를 10분 늦게 보냅니다. 레코드의 타임스탬프는 온도를 잰 시각입니다.
-        브로커는 이 레코드를 파티션의 시각 순서에 맞는 자리에 끼워 넣습니다.
+        브로커는 이 레코드를 파티션의 시각 순서에 맞는 위치에 끼워 넣습니다.
       en: |
         A train takes temperature readings in a tunnel and sends them 10 minutes later. Each record's timestamp is the time of the reading.
         The broker inserts these records into the partition in timestamp order.
@@ -518,7 +518,7 @@ questions:
         why:
           ko: "계좌 번호를 키로 보내면 한 계좌의 이체가 한 파티션에 모입니다."
           en: "With the account number as the key, all of an account's transfers go to one partition."
-      - left: { ko: "서버 한 대의 디스크가 타자 이체의 3분의 1이 사라졌다.", en: "One server's disk burnt out, and a third of the transfers were lost." }
+      - left: { ko: "서버 한 대의 디스크가 고장 나서 이체의 3분의 1이 사라졌다.", en: "One server's disk failed, and a third of the transfers were lost." }
         right: { ko: "복제 계수를 높인다", en: "Raise the replication factor" }
         why:
           ko: "파티션은 나눈 조각이고 복제본은 사본입니다. 고장에 대비하는 것은 사본입니다."

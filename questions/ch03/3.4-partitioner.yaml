@@ -131,7 +131,7 @@ questions:
         reviews:5:0
         ```
 
-        파티션 4에만 쌓인 까닭은 무엇인가요?
+        파티션 4에만 쌓인 이유는 무엇인가요?
       en: |
         You sent 20 short messages **without a key** to a new topic, then looked up each partition's next offset.
 
@@ -334,7 +334,7 @@ questions:
         10:07:40  Partition:5  Offset:3     acct-2  CLOSED
         ```
 
-        해지가 먼저 처리된 까닭은 무엇인가요?
+        해지가 먼저 처리된 이유는 무엇인가요?
       en: |
         At 10:05 today, a topic was expanded from 4 to 6 partitions. Since then, some account closures have been processed before the account was opened. The topic holds these records:
 
@@ -449,7 +449,7 @@ questions:
         벌점(C#)     player-2   1
         ```
 
-        같은 플레이어의 기록이 흩어진 까닭은 무엇인가요?
+        같은 플레이어의 기록이 흩어진 이유는 무엇인가요?
       en: |
         A score service (Java) and a penalty service (C#, Confluent.Kafka) write to the same topic, using the player ID as the key. The topic has always had 6 partitions.
 
@@ -547,7 +547,7 @@ questions:
     choices:
       - text: { ko: "파티션을 4개에서 8개로 늘려, 몰린 기록을 나눕니다.", en: "Increase the partition count from 4 to 8, to split up the hot partition." }
         why:
-          ko: "같은 키는 여전히 한 파티션으로 갑니다. 몰리는 자리만 바뀔 수 있습니다."
+          ko: "같은 키는 여전히 한 파티션으로 갑니다. 몰리는 파티션만 바뀔 수 있습니다."
           en: "The same key still goes to one partition. At best, the hot spot moves."
       - text: { ko: "`\"\"` 대신 `\"guest\"`처럼 뜻이 분명한 키를 씁니다.", en: "Use a clearer key such as `\"guest\"` instead of `\"\"`." }
         why:
@@ -569,8 +569,8 @@ questions:
     level: understand
     objective: a-good-key
     ask:
-      ko: "채팅 서비스의 토픽마다 알맞은 키를 고르세요. 한 사람이 여러 방에서 이야기합니다."
-      en: "Choose the right key for each of a chat service's topics. Each user may chat in several rooms."
+      ko: "채팅 서비스의 토픽마다, 필요한 순서를 지키면서 레코드를 가장 고르게 나누는 키를 고르세요. 한 사람이 여러 방에서 이야기합니다."
+      en: "For each of a chat service's topics, choose the key that keeps the required order and spreads the records best. Each user may chat in several rooms."
     pairs:
       - left: { ko: "방에 들어온 사람에게 대화를 오간 순서대로 보여 준다.", en: "Anyone who enters a room sees its conversation in order." }
         right: { ko: "방 ID", en: "the room ID" }
@@ -588,7 +588,7 @@ questions:
           ko: "순서가 필요 없으면 키를 두지 않는 편이 고르게 나뉩니다."
           en: "When order does not matter, records spread most evenly without a key."
     extra:
-      - { ko: "메시지마다 새로 만든 ID", en: "a new ID for each message" }
+      - { ko: "기기의 종류(휴대폰, PC)", en: "the kind of device (phone, PC)" }
       - { ko: "방의 종류(개인, 단체)", en: "the kind of room (private, group)" }
     source: https://kafka.apache.org/43/design/design/#load-balancing
 
@@ -601,7 +601,7 @@ questions:
       mark: { pick: [ ":", "=", "/" ] }
     ask:
       ko: |
-        센서마다 값이 순서대로 읽히는지 시험하려고 합니다. 터미널에 `sensor-3{mark}21.5`처럼 입력하면
+        센서마다 값이 순서대로 읽히는지 테스트하려고 합니다. 터미널에 `sensor-3{mark}21.5`처럼 입력하면
         `{mark}` 앞은 키, 뒤는 값이 되어 `{topic}` 토픽에 기록되도록 콘솔 프로듀서를 실행하세요. 브로커는 `localhost:9092`입니다.
       en: |
         You want to test that each sensor's readings stay in order. Start the console producer so that a line such as `sensor-3{mark}21.5`

@@ -28,7 +28,7 @@ questions:
         right: "`acks=all`"
         why:
           ko: "Kafka 3.0부터 기본값입니다. ISR에 있는 복제본이 빠짐없이 받은 뒤에 성공을 알립니다."
-          en: "This is the default since Kafka 3.0. Success is reported once every replica in the ISR has the record."
+          en: "This has been the default since Kafka 3.0. Success is reported once every replica in the ISR has the record."
     extra:
       - "`acks=2`"
     source: https://kafka.apache.org/43/configuration/producer-configs/#producerconfigs_acks
@@ -110,7 +110,7 @@ questions:
           en: "With fewer in-sync replicas than `min.insync.replicas`, the leader rejects the record without writing it."
       - text: { ko: "남은 횟수가 0이 될 때까지 며칠이고 다시 보냅니다.", en: "It is retried for days, until no attempts are left." }
         why:
-          ko: "횟수보다 `delivery.timeout.ms`(2분)가 먼저 끝납니다."
+          ko: "횟수보다 `delivery.timeout.ms`(2분)가 먼저 만료됩니다."
           en: "`delivery.timeout.ms` (2 minutes) expires long before the attempts run out."
       - text: { ko: "복제본이 충분한 다른 파티션을 골라 그곳에 기록합니다.", en: "The producer picks another partition that has enough replicas." }
         why:
@@ -129,7 +129,7 @@ questions:
     objective: once-and-in-order
     ask:
       ko: |
-        네트워크가 잠깐 끊겼다 붙으면 같은 택배 접수가 토픽에 두 번 들어갑니다. 서비스는 Kafka 4.3의 Java 프로듀서를 쓰고, `send()`는 접수마다 한 번만 부릅니다.
+        네트워크가 잠깐 끊겼다 붙으면 같은 택배 접수가 토픽에 두 번 들어갑니다. 서비스는 Kafka 4.3의 Java 프로듀서를 쓰고, `send()`는 접수마다 한 번만 호출합니다.
 
         ```properties
         bootstrap.servers=kafka-1:9092,kafka-2:9092
@@ -138,7 +138,7 @@ questions:
         max.request.size=2097152
         ```
 
-        중복이 생기는 까닭은 무엇인가요?
+        중복이 생기는 이유는 무엇인가요?
       en: |
         Whenever the network drops briefly, some parcels appear in the topic twice. The service uses the Kafka 4.3 Java producer and calls `send()` once per parcel.
 
@@ -176,7 +176,7 @@ questions:
     objective: once-and-in-order
     ask:
       ko: |
-        키오스크는 `send()`가 돌아온 뒤 10초 안에 접수가 되었는지 손님에게 알려야 합니다. 제한 시간만 10초로 줄였더니 프로듀서가 시작하지 못합니다.
+        키오스크는 `send()`가 반환된 뒤 10초 안에 접수가 되었는지 손님에게 알려야 합니다. 제한 시간만 10초로 줄였더니 프로듀서가 시작하지 못합니다.
 
         ```text
         ConfigException: delivery.timeout.ms should be equal to
@@ -208,7 +208,7 @@ questions:
           en: "`request.timeout.ms` is 30 seconds by default, which does not fit within 10 seconds. Lower it too."
       - when: { has: max.block.ms }
         why:
-          ko: "`max.block.ms`는 `send()`가 돌아오기 전까지의 시간입니다. 여기서 정할 것은 `send()` 뒤의 제한 시간입니다."
+          ko: "`max.block.ms`는 `send()`가 반환되기 전까지의 시간입니다. 여기서 정할 것은 `send()` 뒤의 제한 시간입니다."
           en: "`max.block.ms` limits the time before `send()` returns. Here you need to limit the time after it returns."
     accept:
       - |
@@ -371,7 +371,7 @@ questions:
     choices:
       - text: { ko: "`compression.type`을 압축률이 더 높은 `zstd`로 바꿉니다.", en: "Set `compression.type` to `zstd`, which compresses better." }
         why:
-          ko: "한 건짜리 배치에는 되풀이되는 내용이 거의 없어 어떤 방식으로도 줄지 않습니다."
+          ko: "한 건짜리 배치에는 반복되는 내용이 거의 없어 어떤 방식으로도 줄지 않습니다."
           en: "A single record has too little repetition for any codec to shrink it."
       - text: { ko: "`get()`을 빼고, 결과는 콜백에서 확인합니다.", en: "Remove `get()`, and check the result in a callback." }
         correct: true
@@ -382,7 +382,7 @@ questions:
         why:
           ko: "`get()`이 응답을 기다리는 동안 다음 레코드가 오지 않습니다. 한 건을 100밀리초 늦게 보낼 뿐입니다."
           en: "While `get()` blocks, no more records are added. The single record is just sent 100 milliseconds later."
-      - text: { ko: "반복문 안에서 `flush()`를 불러, 레코드를 함께 보냅니다.", en: "Call `flush()` in the loop, so that more records are sent together." }
+      - text: { ko: "반복문 안에서 `flush()`를 호출해, 레코드를 함께 보냅니다.", en: "Call `flush()` in the loop, so that more records are sent together." }
         why:
           ko: "`flush()`는 버퍼에 있는 것을 바로 내보냅니다. 이 코드에서는 그때마다 한 건뿐입니다."
           en: "`flush()` sends whatever is in the buffer immediately, and here that is one record each time."
@@ -442,7 +442,7 @@ questions:
     ask:
       ko: |
         공장의 센서 서비스가 초당 {rate} MB를 보냅니다. `buffer.memory`는 {memory} MB이고, 나머지 설정은 기본값입니다.
-        브로커와 연결이 완전히 끊기면 `send()`는 **몇 초 뒤부터** 바로 돌아오지 않고 기다리게 되나요? (압축하지 않으며, 끊기기 전 버퍼는 비어 있었습니다.)
+        브로커와 연결이 완전히 끊기면 `send()`는 **몇 초 뒤부터** 바로 반환되지 않고 기다리게 되나요? (압축하지 않으며, 끊기기 전 버퍼는 비어 있었습니다.)
       en: |
         A factory's sensor service sends {rate} MB per second. `buffer.memory` is {memory} MB, and all other settings are the defaults.
         The producer loses its connection to all the brokers. **After how many seconds** does `send()` start to block instead of returning immediately? (There is no compression, and the buffer starts empty.)
@@ -471,7 +471,7 @@ questions:
       - { given: { memory: 32, rate: 4 }, text: "120" }
     solution:
       text:
-        ko: "보내지 못한 레코드는 버퍼에 쌓이고, `send()`는 버퍼가 가득 찰 때까지 바로 돌아옵니다. `max.block.ms`는 그 뒤에 기다리는 시간이라 계산에 들어가지 않습니다."
+        ko: "보내지 못한 레코드는 버퍼에 쌓이고, `send()`는 버퍼가 가득 찰 때까지 바로 반환됩니다. `max.block.ms`는 그 뒤에 기다리는 시간이라 계산에 들어가지 않습니다."
         en: "Unsent records accumulate in the buffer, and `send()` returns immediately until the buffer is full. `max.block.ms` is how long it blocks after that, so it plays no part here."
       steps:
         - say: { ko: "버퍼가 차는 데 걸리는 시간(초)", en: "Seconds until the buffer is full" }
@@ -504,18 +504,18 @@ questions:
 
         What does it mean?
     choices:
-      - text: { ko: "브로커의 디스크가 가득 차서, 새 배치를 기록할 자리가 없습니다.", en: "The brokers' disks are full and have no room for another batch." }
+      - text: { ko: "브로커의 디스크가 가득 차서, 새 배치를 기록할 공간이 없습니다.", en: "The brokers' disks are full and have no room for another batch." }
         why:
           ko: "여기 나온 메모리는 프로듀서의 버퍼입니다. 33,554,432바이트는 `buffer.memory`의 기본값입니다."
           en: "The memory in the message is the producer's own: 33,554,432 bytes is the default of `buffer.memory`."
       - text: { ko: "레코드 하나가 16,384바이트보다 커서, 배치에 담지 못했습니다.", en: "One record is larger than 16,384 bytes and does not fit in a batch." }
         why:
-          ko: "16,384바이트는 새 배치에 필요한 자리(`batch.size`)입니다. 더 큰 레코드는 큰 배치를 따로 만듭니다."
+          ko: "16,384바이트는 새 배치에 필요한 공간(`batch.size`)입니다. 더 큰 레코드는 큰 배치를 따로 만듭니다."
           en: "16,384 bytes is the space that a new batch needs (`batch.size`). A larger record gets a larger batch."
-      - text: { ko: "보내는 속도보다 빨리 쌓여, 1분 동안 자리가 나지 않았습니다.", en: "Records arrived faster than they were sent, leaving no room for a minute." }
+      - text: { ko: "레코드가 전송보다 빨리 쌓여, 1분 동안 빈 공간이 없었습니다.", en: "Records arrived faster than they were sent, leaving no room for a minute." }
         correct: true
         why:
-          ko: "브로커가 느리거나 보내는 양이 많으면 버퍼가 찹니다. `send()`는 `max.block.ms`만큼 기다린 뒤 포기합니다."
+          ko: "브로커가 느리거나 레코드가 너무 많으면 버퍼가 찹니다. `send()`는 `max.block.ms`만큼 기다린 뒤 포기합니다."
           en: "Slow brokers or too many records fill the buffer. `send()` blocks for `max.block.ms` and then gives up."
       - text: { ko: "응답이 1분 동안 없어, 보낸 배치를 브로커가 버렸습니다.", en: "There was no response for a whole minute, so the broker dropped the batch." }
         why:
@@ -595,10 +595,10 @@ questions:
         why:
           ko: "제한 시간이 지나면 프로듀서는 포기합니다. 그 사실은 콜백에서 알 수 있습니다."
           en: "After the timeout the producer gives up, and the callback is where you find out."
-      - text: { ko: "`linger.ms=0`으로 두어 바로 보냅니다.", en: "Set `linger.ms=0` to send immediately." }
+      - text: { ko: "`delivery.timeout.ms`를 줄여 이체가 버퍼에 오래 머물지 않게 합니다.", en: "Lower `delivery.timeout.ms` so that transfers do not stay in the buffer for long." }
         why:
-          ko: "5밀리초 빨라질 뿐 도착이 보장되지는 않습니다."
-          en: "That saves 5 milliseconds but does not make delivery any more reliable."
+          ko: "더 빨리 보내는 것이 아니라 더 일찍 포기할 뿐입니다. 장애가 나면 실패하는 이체가 늘어납니다."
+          en: "The producer does not send any sooner; it only gives up sooner, so more transfers fail during an outage."
       - text: { ko: "`acks=all`로 보내고 토픽의 `min.insync.replicas`를 2로 올립니다.", en: "Send with `acks=all` and raise the topic's `min.insync.replicas` to 2." }
         correct: true
         why:
@@ -616,7 +616,7 @@ questions:
     objective: how-sure
     ask:
       ko: |
-        이 프로듀서는 `acks=0`입니다. 연결은 정상이지만 브로커는 이 레코드가 토픽의 크기 한도를 넘는다며 버립니다. 코드는 어떻게 끝나나요?
+        이 프로듀서는 `acks=0`입니다. 연결은 정상이지만 브로커는 이 레코드가 토픽의 크기 한도를 넘는다며 버립니다. 코드의 실행 결과는 무엇인가요?
 
         ```java
         var result = producer.send(
@@ -633,14 +633,14 @@ questions:
         ```
     choices:
       - text:
-          ko: "`offset -1`을 남깁니다."
+          ko: "`offset -1`을 출력합니다."
           en: "It logs `offset -1`."
         correct: true
         why:
           ko: "`acks=0`은 소켓에 쓰면 성공입니다. 응답이 없으니 오프셋도 거절도 알 수 없고, `get()`으로 기다려도 유실을 막지 못합니다."
           en: "With `acks=0`, writing to the socket counts as success. No response means no offset and no rejection, so waiting with `get()` does not prevent the loss."
       - text:
-          ko: "`offset 0`을 남깁니다."
+          ko: "`offset 0`을 출력합니다."
           en: "It logs `offset 0`."
         why:
           ko: "오프셋은 브로커가 응답으로 알려 주는 값입니다."
@@ -698,7 +698,7 @@ questions:
     mistakes:
       - when: "1"
         why:
-          ko: "멱등성은 프로듀서가 **스스로** 다시 보낸 배치만 걸러 냅니다. `send()`를 다시 부르면 새 레코드입니다."
+          ko: "멱등성은 프로듀서가 **스스로** 다시 보낸 배치만 걸러 냅니다. `send()`를 다시 호출하면 새 레코드입니다."
           en: "Idempotence deduplicates only the batches that the producer retries **by itself**. Another call to `send()` creates a new record."
       - when: "0"
         why:
@@ -710,10 +710,10 @@ questions:
       - { given: { tries: 4 }, text: "1" }
     solution:
       text:
-        ko: "`get()`이 시간을 넘겨도 레코드는 계속 전송됩니다. `send()`를 부를 때마다 새 순번을 받으므로 브로커는 중복인 줄 모릅니다. 재시도는 프로듀서에 맡기고 `delivery.timeout.ms`로 한도를 정하세요."
+        ko: "`get()`이 시간을 넘겨도 레코드는 계속 전송됩니다. `send()`를 호출할 때마다 새 순번을 받으므로 브로커는 중복인 줄 모릅니다. 재시도는 프로듀서에 맡기고 `delivery.timeout.ms`로 한도를 정하세요."
         en: "A record is still sent after `get()` has timed out. Every call to `send()` gets a new sequence number, so the broker sees no duplicate. Leave retries to the producer and limit them with `delivery.timeout.ms`."
       steps:
-        - say: { ko: "`send()`를 부른 횟수", en: "Calls to `send()`" }
+        - say: { ko: "`send()`를 호출한 횟수", en: "Calls to `send()`" }
           value: tries
     source: https://kafka.apache.org/43/configuration/producer-configs/#producerconfigs_enable.idempotence
 
@@ -772,7 +772,7 @@ questions:
     objective: once-and-in-order
     ask:
       ko: |
-        데이터베이스에서 아직 보내지 않은 행을 읽어 기본 설정의 프로듀서로 보냅니다. 어떤 행의 `get()`이 돌아온 직후, `markSent()` 전에 프로세스가 죽었다가 다시 시작됩니다. 그 행은 어떻게 되나요?
+        데이터베이스에서 아직 보내지 않은 행을 읽어 기본 설정의 프로듀서로 보냅니다. 어떤 행의 `get()`이 반환된 직후, `markSent()` 전에 프로세스가 죽었다가 다시 시작됩니다. 그 행은 어떻게 되나요?
 
         ```java
         for (var row : db.unsentRows()) {{
@@ -815,7 +815,7 @@ questions:
           ko: "토픽에 저장되지 않습니다."
           en: "It is not stored in the topic at all."
         why:
-          ko: "`get()`이 돌아왔다면 브로커가 이미 저장한 것입니다."
+          ko: "`get()`이 반환되었다면 브로커가 이미 저장한 것입니다."
           en: "Once `get()` has returned, the broker has stored it."
     source: https://kafka.apache.org/43/design/design/#message-delivery-semantics
 
@@ -903,7 +903,7 @@ questions:
           en: "It is dropped, and nobody notices."
         correct: true
         why:
-          ko: "자리를 얻지 못한 레코드는 바로 실패하고, 그 오류는 콜백과 `Future`로 전해집니다. 빈 콜백이 그것을 삼킵니다."
+          ko: "공간을 얻지 못한 레코드는 바로 실패하고, 그 오류는 콜백과 `Future`로 전해집니다. 빈 콜백이 그것을 삼킵니다."
           en: "A record that gets no buffer space fails at once, and the error goes to the callback and the `Future`. The empty callback swallows it."
       - text:
           ko: "가장 오래된 레코드를 밀어내고 버퍼에 들어갑니다."
@@ -918,7 +918,7 @@ questions:
           ko: "프로듀서의 버퍼는 메모리에만 있습니다."
           en: "The producer buffers in memory only."
       - text:
-          ko: "버퍼에 자리가 날 때까지 `send()`가 기다립니다."
+          ko: "버퍼에 공간이 날 때까지 `send()`가 기다립니다."
           en: "`send()` waits until the buffer has room."
         why:
           ko: "그 기다리는 시간이 `max.block.ms`입니다."

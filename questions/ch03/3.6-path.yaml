@@ -12,8 +12,8 @@ questions:
     objective: the-way
     scoring: adjacent-pairs
     ask:
-      ko: "환자의 체온을 보내는 프로듀서 넷이 저마다 다른 문제로 실패합니다. 모두 방금 시작해 첫 레코드를 보냅니다. `send()`에서 브로커까지 가는 길에서, 레코드가 `send()`에 **가까운 곳에서** 멈추는 것부터 놓으세요."
-      en: "Four producers send patient temperatures, and each fails for a different reason. All of them have just started and are sending their first record. Order the failures along the path from `send()` to the broker, starting with the record that gets stuck **closest** to `send()`."
+      ko: "환자의 체온을 보내는 프로듀서 넷이 저마다 다른 문제로 실패합니다. 모두 방금 시작해 토픽의 메타데이터가 아직 없는 채로 첫 레코드를 보냅니다. `send()`에서 브로커까지 가는 길에서, 레코드가 `send()`에 **가까운 곳에서** 멈추는 것부터 놓으세요."
+      en: "Four producers send patient temperatures, and each fails for a different reason. All of them are sending their first record and have no topic metadata yet. Order the failures along the path from `send()` to the broker, starting with the record that gets stuck **closest** to `send()`."
     items:
       - text: { ko: "보낼 토픽이 없고, 자동으로 만들어지지도 않는다.", en: "The topic does not exist and is not created automatically." }
         why:
@@ -71,7 +71,7 @@ questions:
     objective: two-threads
     scoring: right-minus-wrong
     ask:
-      ko: "웹 요청을 처리하는 스레드가 `producer.send(record, callback)`을 부릅니다. 정상일 때 **이 스레드가 직접** 하는 일을 모두 고르세요."
+      ko: "웹 요청을 처리하는 스레드가 `producer.send(record, callback)`을 호출합니다. 정상일 때 **이 스레드가 직접** 하는 일을 모두 고르세요."
       en: "A thread that is handling a web request calls `producer.send(record, callback)`. Select everything that **this thread itself** does in normal operation."
     choices:
       - text: { ko: "키와 값의 직렬화", en: "serializing the key and value" }
@@ -90,16 +90,16 @@ questions:
           en: "A custom partitioner also runs on this thread."
       - text: { ko: "실패한 배치를 다시 보내기", en: "retrying a failed batch" }
         why:
-          ko: "재시도도 전송 스레드의 일입니다. `send()`를 부른 쪽은 알아채지 못합니다."
+          ko: "재시도도 전송 스레드의 일입니다. `send()`를 호출한 쪽은 알아채지 못합니다."
           en: "The sender thread handles retries too. The caller of `send()` is not aware of them."
       - text: { ko: "버퍼의 배치에 넣기", en: "adding the record to a buffered batch" }
         correct: true
         why:
-          ko: "버퍼에 자리가 없으면 이 스레드가 기다립니다."
+          ko: "버퍼에 공간이 없으면 이 스레드가 기다립니다."
           en: "If the buffer is full, this is the thread that blocks."
       - text: { ko: "성공했을 때의 콜백 실행", en: "running the callback after success" }
         why:
-          ko: "응답을 받은 전송 스레드가 콜백을 부릅니다."
+          ko: "응답을 받은 전송 스레드가 콜백을 호출합니다."
           en: "The sender thread receives the response and invokes the callback."
     source: https://kafka.apache.org/43/javadoc/org/apache/kafka/clients/producer/KafkaProducer.html
 
@@ -331,7 +331,7 @@ questions:
       - text: { ko: "전송에 실패해 저장을 확인하지 못했습니다.", en: "Sending failed, and there is no confirmed write." }
         correct: true
         why:
-          ko: "콜백은 실패했을 때도 호출되며, 그때 오프셋은 -1입니다. 까닭은 `exception`에 있으므로 이것이 `null`인지 먼저 확인합니다."
+          ko: "콜백은 실패했을 때도 호출되며, 그때 오프셋은 -1입니다. 이유는 `exception`에 있으므로 이것이 `null`인지 먼저 확인합니다."
           en: "The callback also runs after a failure, and the offset is then -1. `exception` gives the reason, so always check first whether it is `null`."
       - text: { ko: "아직 저장하는 중이라 오프셋이 정해지지 않았습니다.", en: "It is still being saved and has no offset yet." }
         why:
@@ -371,7 +371,7 @@ questions:
     choices:
       - text: { ko: "첫 배치가 `batch.size`만큼 차기를 기다렸습니다.", en: "It waited for the first batch to reach `batch.size`." }
         why:
-          ko: "배치가 차기를 기다리는 것은 전송 스레드입니다. `send()`는 넣기만 하고 돌아옵니다."
+          ko: "배치가 차기를 기다리는 것은 전송 스레드입니다. `send()`는 넣기만 하고 반환됩니다."
           en: "It is the sender thread that waits for a batch to fill. `send()` just adds the record and returns."
       - text: { ko: "컨슈머가 접속하기를 기다렸습니다.", en: "It waited for a consumer to connect." }
         why:
@@ -418,9 +418,9 @@ questions:
 
         What does the service's code need to do about this record?
     choices:
-      - text: { ko: "같은 레코드로 `send()`를 다시 부릅니다.", en: "Call `send()` again with the same record." }
+      - text: { ko: "같은 레코드로 `send()`를 다시 호출합니다.", en: "Call `send()` again with the same record." }
         why:
-          ko: "프로듀서도 다시 보내고 있으므로 두 번 저장됩니다. 멱등 프로듀서도 새로 부른 `send()`는 다른 레코드로 봅니다."
+          ko: "프로듀서도 다시 보내고 있으므로 두 번 저장됩니다. 멱등 프로듀서도 새로 호출한 `send()`는 다른 레코드로 봅니다."
           en: "The producer is already retrying it, so it would be stored twice. Even the idempotent producer treats a second `send()` as a new record."
       - text: { ko: "프로듀서를 닫고 다른 브로커로 새로 만듭니다.", en: "Close the producer and create one for another broker." }
         why:
@@ -481,7 +481,7 @@ questions:
         ko: "같은 파티션의 콜백은 보낸 순서대로 호출됩니다. 파티션이 다르면 먼저 응답한 쪽이 앞섭니다."
         en: "Within a partition, callbacks run in the order the records were sent. Across partitions, they run in the order the responses arrive."
       "false":
-        ko: "콜백은 여러 스레드에서 뒤섞여 호출되지 않습니다. 전송 스레드 하나가 파티션마다 순서대로 부릅니다."
+        ko: "콜백은 여러 스레드에서 뒤섞여 호출되지 않습니다. 전송 스레드 하나가 파티션마다 순서대로 호출합니다."
         en: "Callbacks are not spread across threads. A single sender thread runs them in order for each partition."
     source: https://kafka.apache.org/43/javadoc/org/apache/kafka/clients/producer/KafkaProducer.html
 
@@ -490,18 +490,18 @@ questions:
     level: understand
     objective: two-threads
     ask:
-      ko: "은행 일괄 작업의 코드를 읽고 있습니다. 메서드가 언제 돌아오는지 연결하세요."
+      ko: "은행 일괄 작업의 코드를 읽고 있습니다. 메서드가 언제 반환되는지 연결하세요."
       en: "You are reading the code of a bank's nightly batch job. Match each call with the point at which it returns."
     pairs:
       - left: "`producer.send(record)`"
         right: { ko: "레코드가 버퍼에 들어갔을 때", en: "when the record is in the buffer" }
         why:
-          ko: "버퍼에 자리가 있으면 바로 돌아옵니다."
+          ko: "버퍼에 공간이 있으면 바로 반환됩니다."
           en: "If the buffer has room, it returns immediately."
       - left: "`producer.send(record).get()`"
         right: { ko: "이 레코드의 결과가 나왔을 때", en: "when this record's result is known" }
         why:
-          ko: "성공하면 오프셋을 돌려주고 실패하면 예외를 던집니다."
+          ko: "성공하면 오프셋을 반환하고 실패하면 예외를 던집니다."
           en: "It returns the offset on success, and throws an exception on failure."
       - left: "`producer.flush()`"
         right: { ko: "지금까지 보낸 레코드의 결과가 모두 나왔을 때", en: "when the results of all records sent so far are known" }
@@ -511,7 +511,7 @@ questions:
       - left: "`producer.close()`"
         right: { ko: "남은 레코드를 처리하고 연결을 모두 끊었을 때", en: "when the remaining records are handled and all connections are closed" }
         why:
-          ko: "그 뒤에 `send()`를 부르면 `IllegalStateException`이 납니다."
+          ko: "그 뒤에 `send()`를 호출하면 `IllegalStateException`이 납니다."
           en: "Calling `send()` after that throws an `IllegalStateException`."
     source: https://kafka.apache.org/43/javadoc/org/apache/kafka/clients/producer/KafkaProducer.html
 
@@ -535,12 +535,12 @@ questions:
 
         빈칸을 채우세요.
       en: |
-        Bids in a live auction are arriving late, so you trace one of them. Bids are placed only occasionally.
+        Bids in a live auction are arriving late, so you trace one of them. Traffic is light, with long gaps between bids.
 
         ```text
-        t={begin:raw} ms  send() called, returns at once
+        t={begin:raw} ms  send() called, returns immediately
         t={=begin + left:raw} ms  batch sent
-        t={=begin + left + trip:raw} ms  answer arrives, callback called
+        t={=begin + left + trip:raw} ms  response received, callback invoked
         ```
 
         Fill in the blanks.
@@ -557,7 +557,7 @@ questions:
       waited:
         answer: left
         why:
-          ko: "`send()`가 돌아온 뒤 배치가 나갈 때까지입니다."
+          ko: "`send()`가 반환된 뒤 배치가 나갈 때까지입니다."
           en: "That is the time from `send()` returning until the batch was sent."
       trip:
         answer: trip
@@ -632,7 +632,7 @@ questions:
       photos: { from: 2, to: 4 }
     ask:
       ko: |
-        작은 메모와 큰 사진을 보냅니다. 메모는 모두 저장되고, 사진은 토픽의 크기 한도를 넘어 모두 거절됩니다. 마지막 줄은 어떤 **숫자**를 남기나요?
+        작은 메모와 큰 사진을 보냅니다. 메모는 모두 저장되고, 사진은 토픽의 크기 한도를 넘어 모두 거절됩니다. 마지막 줄은 어떤 **숫자**를 출력하나요?
 
         ```java
         var stored = new AtomicInteger();
@@ -665,7 +665,7 @@ questions:
           en: "That is how many are actually stored. Check whether this callback looks at `error`."
       - when: "0"
         why:
-          ko: "`flush()`는 모든 전송이 끝나고 콜백이 호출된 뒤에 돌아옵니다."
+          ko: "`flush()`는 모든 전송이 끝나고 콜백이 호출된 뒤에 반환됩니다."
           en: "`flush()` returns after all sends have completed and their callbacks have run."
     accept:
       - { given: { memos: 6, photos: 3 }, text: "9" }
@@ -686,7 +686,7 @@ questions:
     objective: two-threads
     ask:
       ko: |
-        파일의 세 줄을 보낸 뒤 파일을 지웁니다. 브로커는 마지막 줄(`photo`)만 너무 크다며 거절합니다. 어떻게 끝나나요?
+        파일의 세 줄을 보낸 뒤 파일을 지웁니다. 브로커는 마지막 줄(`photo`)만 너무 크다며 거절합니다. 실행 결과는 무엇인가요?
 
         ```java
         for (var line : List.of("one", "two", photo))
@@ -760,7 +760,7 @@ questions:
           en: "They are stored in one partition, out of order."
         correct: true
         why:
-          ko: "프로듀서는 `send()`가 호출된 순서를 지킬 뿐입니다. 어느 스레드가 먼저 부를지는 정해져 있지 않습니다."
+          ko: "프로듀서는 `send()`가 호출된 순서를 지킬 뿐입니다. 어느 스레드가 먼저 호출할지는 정해져 있지 않습니다."
           en: "The producer only preserves the order in which `send()` is called, and any of the threads may call it first."
       - text:
           ko: "스레드마다 서로 다른 파티션에 저장됩니다."
@@ -788,7 +788,7 @@ questions:
     objective: the-answer
     ask:
       ko: |
-        파티션이 여러 개인 토픽에 매장마다 다른 키로 매출을 보냅니다. `get()`이 예외 없이 돌아왔을 때 **확실한** 것은 무엇인가요?
+        파티션이 여러 개인 토픽에 매장마다 다른 키로 매출을 보냅니다. `get()`이 예외 없이 반환되었을 때 **확실한** 것은 무엇인가요?
 
         ```java
         Future<RecordMetadata> last = null;

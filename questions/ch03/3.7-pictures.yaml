@@ -3,7 +3,7 @@ section: "3.7"
 objectives:
   read-a-log: { ko: "파티션 그림에서 오프셋, 순서, 복사된 범위를 읽을 수 있다.", en: "Can read offsets, ordering and replication progress from a diagram of partitions." }
   read-a-flow: { ko: "화살표 그림에서 누가 누구에게 무엇을 보내는지 읽을 수 있다.", en: "Can tell from a flow diagram who sends what to whom." }
-  read-the-keys: { ko: "키와 파티션의 그림에서 규칙을 찾아 다음 레코드의 자리를 예측할 수 있다.", en: "Can spot the pattern in a diagram of keys and partitions, and predict where the next record goes." }
+  read-the-keys: { ko: "키와 파티션의 그림에서 규칙을 찾아 다음 레코드의 위치를 예측할 수 있다.", en: "Can spot the pattern in a diagram of keys and partitions, and predict where the next record goes." }
   draw-a-conclusion: { ko: "브로커와 지표의 그림을 보고 무엇을 할지 정할 수 있다.", en: "Can decide what to do from a diagram of brokers or a chart of metrics." }
 questions:
   - id: cleared-but-not-new
@@ -161,7 +161,7 @@ questions:
           - { ko: "이 그림으로는 알 수 없음", en: "cannot tell from the diagram" }
         answer: { ko: "파티션 0", en: "partition 0" }
         why:
-          ko: "번호가 1이라서 파티션 1로 가는 것이 아닙니다. 해시로 정해진 자리가 파티션 0입니다."
+          ko: "번호가 1이라서 파티션 1로 가는 것이 아닙니다. 해시로 정해진 곳이 파티션 0입니다."
           en: "The 1 in the room number is irrelevant: the key's hash maps to partition 0."
       nine:
         choices:
@@ -171,7 +171,7 @@ questions:
           - { ko: "이 그림으로는 알 수 없음", en: "cannot tell from the diagram" }
         answer: { ko: "이 그림으로는 알 수 없음", en: "cannot tell from the diagram" }
         why:
-          ko: "처음 보는 키입니다. 해시를 계산해 보아야 알 수 있고, 빈자리가 많은 쪽으로 가지도 않습니다."
+          ko: "처음 보는 키입니다. 해시를 계산해 보아야 알 수 있고, 빈 공간이 많은 쪽으로 가지도 않습니다."
           en: "This key is new, so you would have to compute its hash. Free space plays no part."
     accept:
       - { three: "파티션 1", six: "파티션 2", one: "파티션 0", nine: "이 그림으로는 알 수 없음" }
@@ -261,7 +261,7 @@ questions:
     shuffle: false
     ask:
       ko: |
-        프로듀서의 내부를 그린 그림에서 이름이 지워졌습니다. 각 자리에 들어갈 것을 연결하세요.
+        프로듀서의 내부를 그린 그림에서 이름이 지워졌습니다. 토픽의 메타데이터는 이미 받아 둔 상태입니다. 각 위치에 들어갈 것을 연결하세요.
 
         ```figure
         type: flow
@@ -280,7 +280,7 @@ questions:
           - [ D, 브로커 ]
         ```
       en: |
-        This diagram shows the inside of a producer, with the labels removed. Match each position with its component.
+        This diagram shows the inside of a producer, with the labels removed. The producer has already fetched the topic's metadata. Match each position with its component.
 
         ```figure
         type: flow
@@ -419,7 +419,7 @@ questions:
           브로커 3: 24
         ```
 
-        축제 동안 모든 브로커의 양이 **같은 비율로** 늘어납니다. 지금보다 몇 % **더** 많아졌을 때 한계에 닿는 브로커가 처음 나오나요?
+        축제 동안 모든 브로커의 양이 **같은 비율로** 늘어납니다. 지금보다 몇 % **더** 많아졌을 때 한계에 도달하는 브로커가 처음 나오나요?
       en: |
         These brokers receive the entry records for a music festival. The chart shows their usual peak traffic. Each broker can receive up to 120 MB per second.
 
@@ -444,7 +444,7 @@ questions:
           en: "That is the limit as a percentage of current traffic. To get the growth, subtract the current 100%."
       - when: 120 / min(one, two, 24) * 100 - 100
         why:
-          ko: "가장 한가한 브로커로 계산했습니다. 가장 바쁜 브로커가 먼저 한계에 닿습니다."
+          ko: "가장 한가한 브로커로 계산했습니다. 가장 바쁜 브로커가 먼저 한계에 도달합니다."
           en: "That is based on the least busy broker. The busiest one reaches its limit first."
     accept:
       - { given: { one: 60, two: 20 }, text: "100%" }
@@ -454,7 +454,7 @@ questions:
       - { given: { one: 30, two: 48 }, text: "300" }
     solution:
       text:
-        ko: "모두 같은 비율로 늘면 지금 가장 많이 받는 브로커가 먼저 한도에 닿습니다."
+        ko: "모두 같은 비율로 늘면 지금 가장 많이 받는 브로커가 먼저 한도에 도달합니다."
         en: "If they all grow by the same percentage, the broker that receives the most today reaches its limit first."
       steps:
         - say: { ko: "가장 바쁜 브로커", en: "The busiest broker" }
@@ -490,7 +490,7 @@ questions:
 
         오프셋 7의 신고를 보낸 프로듀서는 아직 성공 응답을 받지 못했습니다.
       en: |
-        This partition receives emergency calls. Both replicas are in sync, and the producer uses `acks=all`.
+        This partition receives emergency calls. Both replicas are in the ISR, and the producer uses `acks=all`.
 
         ```figure
         type: log
@@ -542,14 +542,14 @@ questions:
 
         ```figure
         type: log
-        alt: Partition 0 had offsets 0 to 6, of which 0 and 1 are deleted. Partition 1 has offsets 0 to 3, none of them deleted. In partition 0 offset 4 is a group and offset 5 a single visitor.
+        alt: Partition 0 had offsets 0 to 6, of which 0 and 1 are deleted. Partition 1 has offsets 0 to 3, none of them deleted. In partition 0 offset 4 is a school visit and offset 5 a solo visit.
         rows:
           - name: partition 0
             to: 6
             gone: [ 0, 1 ]
             marks:
-              4: group
-              5: single
+              4: school
+              5: solo
           - name: partition 1
             to: 3
         ```
@@ -561,11 +561,11 @@ questions:
         why:
           ko: "앞의 레코드가 지워져도 번호는 이어집니다."
           en: "Offsets keep counting up, even when earlier records are deleted."
-      - text: { ko: "파티션 1의 레코드는 모두 파티션 0의 단체 관람보다 먼저 기록되었습니다.", en: "All the records in partition 1 were written before the group in partition 0." }
+      - text: { ko: "파티션 1의 레코드는 모두 파티션 0의 단체 관람보다 먼저 기록되었습니다.", en: "All the records in partition 1 were written before the school visit in partition 0." }
         why:
           ko: "오프셋이 작다고 먼저 기록된 것은 아닙니다. 다른 파티션끼리는 비교할 수 없습니다."
           en: "Offsets in different partitions cannot be compared, so a lower offset does not mean earlier."
-      - text: { ko: "단체 관람이 개인 관람보다 먼저 기록되었습니다.", en: "The group was written before the single visitor." }
+      - text: { ko: "단체 관람이 개인 관람보다 먼저 기록되었습니다.", en: "The school visit was recorded before the solo visit." }
         correct: true
         why:
           ko: "같은 파티션 안에서는 오프셋이 작은 쪽이 먼저입니다."
@@ -581,7 +581,7 @@ questions:
           en: "5 are left in partition 0 (2 to 6) and 4 in partition 1 (0 to 3)."
       - text: { ko: "다음 입장 기록은 덜 찬 파티션 1에 기록됩니다.", en: "The next admission goes to partition 1, which has fewer records." }
         why:
-          ko: "프로듀서는 빈자리를 보고 고르지 않습니다. 키나 채우고 있던 배치에 따라 정해집니다."
+          ko: "프로듀서는 빈 공간을 보고 고르지 않습니다. 키나 채우고 있던 배치에 따라 정해집니다."
           en: "Producers do not look for the emptiest partition. The key determines the partition or, without a key, the batch currently being filled."
     source: https://kafka.apache.org/43/getting-started/introduction/#main-concepts-and-terminology
 
@@ -864,7 +864,7 @@ questions:
               - follower: 파티션 3
         ```
 
-        시험용 클러스터 `localhost:9092`에 파티션 수와 복제 계수가 같은 `stock` 토픽을 만드는 명령을 작성하세요.
+        테스트용 클러스터 `localhost:9092`에 파티션 수와 복제 계수가 같은 `stock` 토픽을 만드는 명령을 작성하세요.
       en: |
         The diagram shows the `stock` topic on the production cluster.
 

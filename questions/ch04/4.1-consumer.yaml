@@ -137,11 +137,11 @@ questions:
       ko: "오프셋을 직접 커밋하는 Java 컨슈머를 처음 실행했습니다. 일어나는 일을 순서대로 놓으세요."
       en: "A Java consumer that commits offsets manually runs for the first time. Put the events in order."
     items:
-      - text: { ko: "`subscribe()`가 돌아옵니다.", en: "`subscribe()` returns." }
+      - text: { ko: "`subscribe()`가 반환됩니다.", en: "`subscribe()` returns." }
         why:
           ko: "읽을 토픽의 이름만 적어 둡니다. 아직 그룹의 멤버가 아닙니다."
           en: "This only records the topic names. The consumer has not joined the group yet."
-      - text: { ko: "`poll()`을 처음 부릅니다.", en: "`poll()` is called for the first time." }
+      - text: { ko: "`poll()`을 처음 호출합니다.", en: "`poll()` is called for the first time." }
         why:
           ko: "이때 그룹에 참여합니다."
           en: "This is when the consumer joins the group."
@@ -151,9 +151,9 @@ questions:
           en: "The group distributes the partitions among its members."
       - text: { ko: "애플리케이션이 첫 레코드를 처리합니다.", en: "The application processes the first record." }
         why:
-          ko: "맡은 파티션의 레코드를 `poll()`이 돌려줍니다."
+          ko: "맡은 파티션의 레코드를 `poll()`이 반환합니다."
           en: "`poll()` returns records from the assigned partitions."
-      - text: { ko: "`commitSync()`가 돌아옵니다.", en: "`commitSync()` returns." }
+      - text: { ko: "`commitSync()`가 반환됩니다.", en: "`commitSync()` returns." }
         why:
           ko: "처리한 뒤에 커밋해야 중간에 꺼져도 빠뜨리지 않습니다."
           en: "Committing after processing means that no record is missed if the consumer crashes in between."
@@ -264,10 +264,10 @@ questions:
         why:
           ko: "다음에 읽을 오프셋을 정합니다. 커밋한 오프셋은 그대로입니다."
           en: "It sets the next offset to read. The committed offset does not change."
-      - left: { ko: "레코드가 없어 한참 기다리는 중에도 종료 신호에 바로 답한다.", en: "The application responds to a shutdown signal immediately, even during a long wait for records." }
+      - left: { ko: "레코드가 없어 한참 기다리는 중에도 종료 신호에 바로 반응한다.", en: "The application responds to a shutdown signal immediately, even during a long wait for records." }
         right: "`wakeup()`"
         why:
-          ko: "다른 스레드에서 `poll()`의 대기를 끝냅니다. 다른 스레드가 불러도 되는 메서드는 이것뿐입니다."
+          ko: "다른 스레드에서 `poll()`의 대기를 중단시킵니다. 다른 스레드가 호출해도 되는 메서드는 이것뿐입니다."
           en: "It interrupts a blocked `poll()` from another thread. It is the only method that is safe to call from another thread."
     extra:
       - "`commitSync()`"
@@ -479,7 +479,7 @@ questions:
     ask:
       ko: |
         토픽에 레코드가 {records}건 쌓여 있고 더는 들어오지 않습니다. `max.poll.records={batch:raw}`인 컨슈머 하나가
-        처음부터 끝까지 읽으려면, 레코드를 돌려받는 `poll()` 호출이 **최소 몇 번** 필요한가요?
+        처음부터 끝까지 읽으려면, 레코드를 반환하는 `poll()` 호출이 **최소 몇 번** 필요한가요?
       en: |
         A topic holds {records} records and no more arrive. One consumer with `max.poll.records={batch:raw}` reads all of them.
         What is the **minimum number** of non-empty `poll()` calls it needs?
@@ -491,7 +491,7 @@ questions:
           en: "The remainder needs one more `poll()`."
       - when: records
         why:
-          ko: "`poll()` 한 번은 레코드 한 건이 아니라 최대 `max.poll.records`건을 돌려줍니다."
+          ko: "`poll()` 한 번은 레코드 한 건이 아니라 최대 `max.poll.records`건을 반환합니다."
           en: "One `poll()` returns up to `max.poll.records` records, not one."
     accept:
       - { given: { records: 1200, batch: 500 }, text: "3" }
@@ -501,7 +501,7 @@ questions:
       - { given: { records: 1200, batch: 500 }, text: "2.4" }
     solution:
       text:
-        ko: "`poll()` 한 번은 많아야 `max.poll.records`건을 돌려줍니다. 마지막에 남는 몇 건에도 호출이 한 번 필요합니다."
+        ko: "`poll()` 한 번은 많아야 `max.poll.records`건을 반환합니다. 마지막에 남는 몇 건에도 호출이 한 번 필요합니다."
         en: "One `poll()` returns at most `max.poll.records` records. The last few records need a call of their own."
       steps:
         - say: { ko: "레코드 수 ÷ 한 번의 최대 건수", en: "Records ÷ maximum per call" }
@@ -558,7 +558,7 @@ questions:
     reject: [ "bootstrap-server", "zookeeper.connect", "group.id" ]
     solution:
       text:
-        ko: "경고는 `old-kafka:9092`라는 주소를 찾지 못했다고 말합니다. 접속할 주소를 적는 설정은 `bootstrap.servers`입니다. `client.id`에도 비슷한 글자가 있지만 그것은 이름표일 뿐입니다."
+        ko: "경고는 `old-kafka:9092`라는 주소를 찾지 못했다고 나옵니다. 접속할 주소를 적는 설정은 `bootstrap.servers`입니다. `client.id`에도 비슷한 문자열이 있지만 그것은 이름표일 뿐입니다."
         en: "The warning says that the address `old-kafka:9092` cannot be resolved. Addresses to connect to are set in `bootstrap.servers`. `client.id` looks similar, but it is only a label."
     source: https://kafka.apache.org/43/configuration/consumer-configs/#consumerconfigs_bootstrap.servers
 
@@ -644,7 +644,7 @@ questions:
       total: { compute: batch * polls }
     ask:
       ko: |
-        파티션 하나에 레코드 {total}건이 있고, `poll()`은 한 번에 {batch}건씩 돌려줍니다. 이 컨슈머가 끝까지 읽는 동안 `process()`는 **몇 번** 불리나요?
+        파티션 하나에 레코드 {total}건이 있고, `poll()`은 한 번에 {batch}건씩 반환합니다. 이 컨슈머가 끝까지 읽는 동안 `process()`는 **몇 번** 호출되나요?
 
         ```java
         while (running) {{
@@ -675,10 +675,10 @@ questions:
       - { given: { batch: 10, polls: 4 }, text: "40" }
     solution:
       text:
-        ko: "`poll()`은 돌려준 레코드 전체만큼 위치를 옮깁니다. 이 코드는 그중 첫 건만 처리하고 나머지는 잃습니다."
+        ko: "`poll()`은 반환한 레코드 전체만큼 위치를 옮깁니다. 이 코드는 그중 첫 건만 처리하고 나머지는 잃습니다."
         en: "`poll()` moves the position past all the records it returns. This code processes the first of them and loses the rest."
       steps:
-        - say: { ko: "레코드를 돌려주는 `poll()`의 횟수", en: "`poll()` calls that return records" }
+        - say: { ko: "레코드를 반환하는 `poll()`의 횟수", en: "`poll()` calls that return records" }
           value: total / batch
     source: https://kafka.apache.org/43/javadoc/org/apache/kafka/clients/consumer/KafkaConsumer.html
 
@@ -688,7 +688,7 @@ questions:
     objective: consumer-code
     ask:
       ko: |
-        읽을 것이 있는지 먼저 확인하려고 `poll()`을 한 번 더 부릅니다. 파티션에 오프셋 0부터 7까지 있고 `poll()`마다 2건씩 온다면, 처리되는 오프셋은 무엇인가요?
+        읽을 것이 있는지 먼저 확인하려고 `poll()`을 한 번 더 호출합니다. 파티션에 오프셋 0부터 7까지 있고 `poll()`마다 2건씩 온다면, 처리되는 오프셋은 무엇인가요?
 
         ```java
         var wait = Duration.ofSeconds(1);
@@ -713,7 +713,7 @@ questions:
       - text: "`2 3 6 7`"
         correct: true
         why:
-          ko: "확인하려고 부른 `poll()`도 레코드를 가져가며 위치를 옮깁니다. 그 결과를 버렸으므로 절반을 잃습니다."
+          ko: "확인하려고 호출한 `poll()`도 레코드를 가져가며 위치를 옮깁니다. 그 결과를 버렸으므로 절반을 잃습니다."
           en: "The `poll()` in the check also fetches records and advances the position. Its result is discarded, so half the records are lost."
       - text: "`0 1 4 5`"
         why:
@@ -768,7 +768,7 @@ questions:
           en: "The exception leaves the `for` loop, and 2 and 3, which were already fetched, are dropped too. To skip one record, put the `try` inside the loop."
       - text: "`0 2 3 4 5 6 7`"
         why:
-          ko: "로그의 문구와 달리, 예외는 `for` 전체를 끝냅니다."
+          ko: "로그의 문구와 달리, 예외는 `for` 전체를 중단시킵니다."
           en: "Whatever the log message says, the exception ends the whole `for` loop."
       - text: "`0 0 0 …`"
         why:

@@ -114,7 +114,7 @@ questions:
       - left: { ko: "받은 것을 한 번에 너무 많이 건네받아, 다 처리하기 전에 그룹에서 빠진다.", en: "The application gets so many records at once that it is removed from the group before it finishes processing them." }
         right: "`max.poll.records`"
         why:
-          ko: "기본값은 500건입니다. 이미 받아 둔 레코드를 나누어 돌려줄 뿐 네트워크로 오가는 양은 그대로입니다."
+          ko: "기본값은 500건입니다. 이미 받아 둔 레코드를 나누어 반환할 뿐 네트워크로 오가는 양은 그대로입니다."
           en: "The default is 500. It limits how many of the fetched records are returned per call and does not affect network traffic."
     extra:
       - "`auto.commit.interval.ms`"
@@ -499,7 +499,7 @@ questions:
         choices: [ broker, consumer, controller ]
         answer: consumer
         why:
-          ko: "컨슈머가 `poll()`을 부르는 만큼만 데이터를 받습니다."
+          ko: "컨슈머가 `poll()`을 호출하는 만큼만 데이터를 받습니다."
           en: "It receives only as much as it polls for."
       where:
         choices: [ offset, timestamp, key ]
@@ -562,7 +562,7 @@ questions:
           ko: "한 번에 10건만 읽으면 나머지 490건을 매번 다시 전송받기 때문입니다."
           en: "After 10 are read, the other 490 are sent again each time."
         why:
-          ko: "아직 돌려주지 않은 레코드는 컨슈머가 보관하고 있어 다시 받지 않습니다."
+          ko: "아직 반환하지 않은 레코드는 컨슈머가 보관하고 있어 다시 받지 않습니다."
           en: "The consumer buffers the records it has not returned yet and does not fetch them again."
     source: https://kafka.apache.org/43/configuration/consumer-configs/#consumerconfigs_max.poll.records
 
@@ -579,7 +579,7 @@ questions:
         fetch.min.bytes=1
         ```
 
-        읽지 않은 레코드가 20건뿐이면, `poll()`은 500건이 모이기를 기다리지 않고 20건을 돌려줍니다.
+        읽지 않은 레코드가 20건뿐이면, `poll()`은 500건이 모이기를 기다리지 않고 20건을 반환합니다.
       en: |
         A consumer that reads a library's book returns has these settings.
 

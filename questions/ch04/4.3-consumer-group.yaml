@@ -341,8 +341,8 @@ questions:
       - kafka-consumer-groups.sh --bootstrap-server localhost:9092 --list
     solution:
       text:
-        ko: "`kafka-consumer-groups.sh --describe --group billing`에서 시작합니다. `--members`만 붙이면 멤버마다 파티션의 개수만 나오고, `--verbose`까지 붙여야 어느 파티션인지 나옵니다."
-        en: "Start with `kafka-consumer-groups.sh --describe --group billing`. With `--members` alone you see only how many partitions each member has; adding `--verbose` lists which ones."
+        ko: "`kafka-consumer-groups.sh --describe --group billing`은 파티션마다 담당 멤버를 보여 줍니다. 멤버별로 보려고 `--members`만 붙이면 멤버마다 파티션의 개수만 나오고, `--verbose`까지 붙여야 어느 파티션인지 나옵니다."
+        en: "`kafka-consumer-groups.sh --describe --group billing` shows the owner of each partition. With `--members` alone you see only how many partitions each member has; adding `--verbose` lists which ones."
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#managing-consumer-groups
 
   - id: delete-running-group
@@ -582,7 +582,7 @@ questions:
     scoring: right-minus-wrong
     ask:
       ko: |
-        시험이 끝나 컨슈머를 모두 멈추고 그룹 `trial`을 삭제했습니다. 옳은 것을 모두 고르세요.
+        테스트가 끝나 컨슈머를 모두 멈추고 그룹 `trial`을 삭제했습니다. 옳은 것을 모두 고르세요.
 
         ```text
         Deletion of requested consumer groups ('trial') was successful.
@@ -871,7 +871,7 @@ questions:
           ko: "시작할 때마다 새 그룹이 되어 커밋된 오프셋이 없습니다. `earliest`에 따라 처음부터 읽습니다."
           en: "Each start creates a new group without committed offsets, so with `earliest` it reads from the beginning."
       - text:
-          ko: "마지막으로 커밋한 자리에서 이어 갑니다."
+          ko: "마지막으로 커밋한 위치에서 이어 갑니다."
           en: "It resumes from the last offset that it committed."
         why:
           ko: "오프셋은 그룹 이름으로 저장됩니다. 이름이 그대로인지 보세요."
@@ -936,7 +936,7 @@ questions:
           ko: "커밋된 오프셋은 읽기 시작할 때만 봅니다. 그 뒤의 위치는 각자의 메모리에 있습니다."
           en: "The committed offset is read only at the start. After that each consumer keeps its own position."
       - text:
-          ko: "나중에 시작한 서버가 예외로 끝납니다."
+          ko: "나중에 시작한 서버가 예외로 종료됩니다."
           en: "The server that starts later exits with an exception."
         why:
           ko: "브로커는 한 파티션을 여러 컨슈머가 읽는 것을 막지 않습니다."

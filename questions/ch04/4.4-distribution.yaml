@@ -197,7 +197,7 @@ questions:
           ko: "`max.poll.records`를 9배로 늘립니다."
           en: "Multiply `max.poll.records` by 9."
         why:
-          ko: "한 번에 돌려받는 레코드가 많아질 뿐, 놀고 있는 컨슈머는 여전히 파티션이 없습니다."
+          ko: "한 번에 반환되는 레코드가 많아질 뿐, 놀고 있는 컨슈머는 여전히 파티션이 없습니다."
           en: "That returns more records per poll; the idle consumers still have no partition."
       - text:
           ko: "컨슈머마다 `client.id`를 하나씩 정합니다."
@@ -299,7 +299,7 @@ questions:
           ko: "새 멤버에게도 파티션을 나누어 주어야 합니다."
           en: "The new member has to be assigned its share of the partitions."
       - text:
-          ko: "`billing`의 컨슈머가 `max.poll.interval.ms` 안에 `poll()`을 부르지 못합니다."
+          ko: "`billing`의 컨슈머가 `max.poll.interval.ms` 안에 `poll()`을 호출하지 못합니다."
           en: "A consumer in `billing` does not call `poll()` within `max.poll.interval.ms`."
         correct: true
         why:
@@ -377,7 +377,7 @@ questions:
           ko: "그룹에 컨슈머를 더 넣어 컨슈머마다 맡는 파티션을 줄입니다."
           en: "Add consumers so that each owns fewer partitions."
         why:
-          ko: "파티션이 하나뿐이어도 `poll()`은 500건까지 돌려줄 수 있습니다. 같은 일이 다시 일어납니다."
+          ko: "파티션이 하나뿐이어도 `poll()`은 500건까지 반환할 수 있습니다. 같은 일이 다시 일어납니다."
           en: "Even a single partition can yield 500 records per poll, so the problem would recur."
     source: https://kafka.apache.org/43/configuration/consumer-configs/#consumerconfigs_max.poll.interval.ms
 
@@ -419,7 +419,7 @@ questions:
       - { given: { each: 700 }, text: "64" }
     solution:
       text:
-        ko: "`poll()`로 받은 레코드를 모두 처리하고 `max.poll.interval.ms` 안에 다시 `poll()`을 불러야 합니다. 한 건만 더 받아도 시간을 넘기므로 내림합니다."
+        ko: "`poll()`로 받은 레코드를 모두 처리하고 `max.poll.interval.ms` 안에 다시 `poll()`을 호출해야 합니다. 한 건만 더 받아도 시간을 넘기므로 내림합니다."
         en: "All the records from one `poll()` must be processed before `max.poll.interval.ms` runs out. One more record would exceed it, so round down."
       steps:
         - say: { ko: "제한 시간 ÷ 한 건의 처리 시간", en: "Time limit ÷ time per record" }
@@ -499,16 +499,16 @@ questions:
     objective: rebalance
     scoring: longest-run
     ask:
-      ko: "컨슈머 하나가 일을 멈췄습니다. 따로 적지 않은 설정은 모두 기본값입니다. 맡던 파티션이 다른 컨슈머에게 **빨리** 넘어가는 것부터 놓으세요."
+      ko: "컨슈머 하나가 처리를 멈췄습니다. 따로 적지 않은 설정은 모두 기본값입니다. 맡던 파티션이 다른 컨슈머에게 **빨리** 넘어가는 것부터 놓으세요."
       en: "A consumer has stopped working. Unless stated otherwise, all settings are at their defaults. Order the cases, starting with the one in which its partitions are reassigned **soonest**."
     items:
-      - text: { ko: "`close()`를 불러 끝냈다.", en: "It was shut down with `close()`." }
+      - text: { ko: "`close()`를 호출해 종료했다.", en: "It was shut down with `close()`." }
         why:
           ko: "그룹을 떠난다고 알리므로 바로 리밸런스합니다."
           en: "The consumer tells the group that it is leaving, so the rebalance starts immediately."
-      - text: { ko: "이름을 고정한 정적 멤버(static member)였고, `session.timeout.ms=20000`이었다. `close()`로 끝냈다.", en: "It was a static member (one with a fixed ID) with `session.timeout.ms=20000`, and was shut down with `close()`." }
+      - text: { ko: "인스턴스 ID를 지정한 정적 멤버(static member)였고, `session.timeout.ms=20000`이었다. `close()`로 종료했다.", en: "It was a static member (one with a fixed instance ID) with `session.timeout.ms=20000`, and was shut down with `close()`." }
         why:
-          ko: "20초 뒤입니다. 이름을 고정한 멤버는 곧 돌아올 수 있으므로 떠난다고 알리지 않습니다."
+          ko: "20초 뒤입니다. 정적 멤버는 곧 돌아올 수 있으므로 떠난다고 알리지 않습니다."
           en: "It takes 20 seconds. A static member may be back soon, so it does not tell the group that it is leaving."
       - text: { ko: "서버의 전원이 꺼졌다.", en: "Its server lost power." }
         why:
@@ -516,7 +516,7 @@ questions:
           en: "It takes 45 seconds. Heartbeats stop, and the member is removed when the default `session.timeout.ms` expires."
       - text: { ko: "레코드 하나를 처리하다가 무한 루프에 빠졌다.", en: "It got stuck in an infinite loop while processing a record." }
         why:
-          ko: "5분 뒤입니다. 하트비트는 다른 스레드가 계속 보내므로, `poll()`을 부르지 않은 시간(`max.poll.interval.ms`)으로 알아챕니다."
+          ko: "5분 뒤입니다. 하트비트는 다른 스레드가 계속 보내므로, `poll()`을 호출하지 않은 시간(`max.poll.interval.ms`)으로 알아챕니다."
           en: "It takes 5 minutes. A background thread keeps sending heartbeats, so the problem is detected only by the time since the last `poll()` (`max.poll.interval.ms`)."
     source: https://kafka.apache.org/43/configuration/consumer-configs/#consumerconfigs_max.poll.interval.ms
 
@@ -565,15 +565,15 @@ questions:
     ask:
       ko: |
         토픽 `a`와 `b`에 파티션이 3개씩 있고, 두 컨슈머 `C1`과 `C2`가 한 그룹으로 읽습니다. 나중에 `C3`이 들어옵니다. 할당 전략과 일어나는 일을 연결하세요.
-        괄호의 숫자는 파티션 번호입니다.
+        괄호 안의 숫자는 파티션 번호입니다. 예를 들어 b(1,2)는 토픽 `b`의 파티션 1과 2입니다.
       en: |
         Topics `a` and `b` have 3 partitions each. Two consumers, `C1` and `C2`, read them as one group; later `C3` joins. Match each assignor to its behaviour.
-        The numbers in brackets are partition numbers.
+        The numbers in parentheses are partition numbers: b(1,2) means partitions 1 and 2 of topic `b`.
     pairs:
       - left: "`RangeAssignor`"
         right: { ko: "처음에 `C1`은 a(0,1)과 b(0,1)을 맡는다.", en: "At first `C1` owns a(0,1) and b(0,1)." }
         why:
-          ko: "토픽마다 이어진 구간으로 나누고, 남는 것은 앞쪽 컨슈머가 맡습니다."
+          ko: "토픽마다 연속된 구간으로 나누고, 남는 것은 앞쪽 컨슈머가 맡습니다."
           en: "It splits each topic into contiguous ranges, and the first consumer gets the extra partition."
       - left: "`RoundRobinAssignor`"
         right: { ko: "처음에 `C1`은 a(0,2)와 b(1)을 맡고, `C3`이 오면 a(0)과 b(0)을 맡는다.", en: "At first `C1` owns a(0,2) and b(1); after `C3` joins, it owns a(0) and b(0)." }
@@ -692,7 +692,7 @@ questions:
       ko: |
         컨슈머는 `heartbeat.interval.ms`(기본 [[heartbeat]]ms)마다 하트비트를 보냅니다.
         `session.timeout.ms`(기본 45000ms) 동안 하트비트가 없으면 [[who]]가 멤버를 제외합니다.
-        하트비트를 보내고 있어도 [[poll]](기본 300000ms) 안에 `poll()`을 부르지 않으면 그룹에서 빠집니다.
+        하트비트를 보내고 있어도 [[poll]](기본 300000ms) 안에 `poll()`을 호출하지 않으면 그룹에서 빠집니다.
       en: |
         A consumer sends heartbeats every `heartbeat.interval.ms` ([[heartbeat]] ms by default).
         If no heartbeat arrives for `session.timeout.ms` (45000 ms), the [[who]] removes the member.
@@ -738,7 +738,7 @@ questions:
     choices:
       - text:
           ko: "전략이 토픽마다 따로 나눔 → 토픽 전체를 함께 나누는 전략 사용"
-          en: "Each topic is assigned on its own → use an assignor that spans all the topics"
+          en: "Each topic is assigned separately → use an assignor that balances across topics"
         correct: true
         why:
           ko: "Range는 토픽마다 따로 나누므로 파티션 2개는 늘 앞의 두 멤버에게 갑니다. `RoundRobinAssignor`나 sticky 계열은 20개를 5개씩 나눕니다."
@@ -853,7 +853,7 @@ questions:
     objective: stay-in-the-group
     ask:
       ko: |
-        오래 걸리는 작업 중에 그룹에서 빠지지 않으려고 `poll()`을 계속 부릅니다. 작업 중에 토픽에 새로 들어온 레코드는 어떻게 되나요?
+        오래 걸리는 작업 중에 그룹에서 빠지지 않으려고 `poll()`을 계속 호출합니다. 작업 중에 토픽에 새로 들어온 레코드는 어떻게 되나요?
 
         ```java
         var videos = consumer.poll(Duration.ofSeconds(1));
@@ -884,13 +884,13 @@ questions:
           ko: "실행 중인 작업의 `videos`에 더해집니다."
           en: "They are added to `videos` for the running job."
         why:
-          ko: "`poll()`은 부를 때마다 새 묶음을 돌려줍니다."
+          ko: "`poll()`은 호출할 때마다 새 묶음을 반환합니다."
           en: "Every `poll()` returns a new collection."
       - text:
           ko: "작업이 끝난 뒤의 `poll()`에 다시 옵니다."
           en: "They are returned again by a `poll()` after the job is done."
         why:
-          ko: "한 번 돌려준 레코드는 위치를 되돌리지 않는 한 다시 오지 않습니다."
+          ko: "한 번 반환한 레코드는 위치를 되돌리지 않는 한 다시 오지 않습니다."
           en: "Once returned, records are not returned again unless the position is moved back."
       - text:
           ko: "그룹의 다른 컨슈머가 대신 받습니다."
@@ -998,7 +998,7 @@ questions:
           ko: "처리가 끝나기 전에 오프셋이 커밋됩니다."
           en: "Offsets are committed before the work is done."
         why:
-          ko: "병렬 스트림의 `forEach()`는 모든 원소가 끝난 뒤에 돌아옵니다."
+          ko: "병렬 스트림의 `forEach()`는 모든 원소가 끝난 뒤에 반환됩니다."
           en: "`forEach()` on a parallel stream returns only after all elements have been processed."
       - text:
           ko: "스레드마다 같은 레코드를 처리합니다."

@@ -422,13 +422,13 @@ questions:
           ko: "`--dry-run`을 붙여 같은 명령을 다시 실행합니다."
           en: "Run the same command again with `--dry-run`."
         why:
-          ko: "활성 멤버가 있으면 `--dry-run`도 같은 오류로 끝납니다. 게다가 오프셋을 바꾸지도 않습니다."
+          ko: "활성 멤버가 있으면 `--dry-run`도 같은 오류로 실패합니다. 게다가 오프셋을 바꾸지도 않습니다."
           en: "With active members, `--dry-run` fails with the same error, and it would not change any offsets anyway."
       - text:
           ko: "그룹 상태가 `Stable`이 될 때까지 기다립니다."
           en: "Wait for the group to become `Stable`."
         why:
-          ko: "이미 `Stable`입니다. 멤버가 일하고 있다는 뜻이며, `Empty`가 되어야 합니다."
+          ko: "이미 `Stable`입니다. 멤버가 실행 중이라는 뜻이며, `Empty`가 되어야 합니다."
           en: "The group is already `Stable`, which means that it has active members. It has to be `Empty`."
       - text:
           ko: "`orders` 토픽의 쓰기를 멈추도록 프로듀서를 종료합니다."
@@ -485,7 +485,7 @@ questions:
       - left: "B"
         right: { ko: "컨슈머의 현재 위치(position)", en: "Consumer's current position" }
         why:
-          ko: "다음 `poll()`은 7번부터 돌려줍니다. 이 값은 컨슈머의 메모리에만 있습니다."
+          ko: "다음 `poll()`은 7번부터 반환합니다. 이 값은 컨슈머의 메모리에만 있습니다."
           en: "The next `poll()` starts at 7. This value exists only in the consumer's memory."
       - left: "C"
         right: { ko: "로그 끝 오프셋", en: "Log end offset" }
@@ -502,7 +502,7 @@ questions:
     objective: next-offset
     ask:
       ko: |
-        자동 커밋을 끈 컨슈머가 `poll()`로 받은 레코드를 커밋하지 않으면, 다음 `poll()`은 같은 레코드를 다시 돌려줍니다.
+        자동 커밋을 끈 컨슈머가 `poll()`로 받은 레코드를 커밋하지 않으면, 다음 `poll()`은 같은 레코드를 다시 반환합니다.
       en: |
         Auto-commit is off. If a consumer does not commit the records from a `poll()`, the next `poll()` returns the same records again.
     answer: false
@@ -659,7 +659,7 @@ questions:
       o: { pick: [40, 125, 300] }
     ask:
       ko: |
-        오류가 난 레코드를 눈으로 확인하려고 합니다. `orders` 토픽의 파티션 {p}에서 오프셋 {o}번 레코드 **한 건만** 출력하고 끝나는
+        오류가 난 레코드를 눈으로 확인하려고 합니다. `orders` 토픽의 파티션 {p}에서 오프셋 {o}번 레코드 **한 건만** 출력하고 종료하는
         콘솔 컨슈머 명령을 작성하세요. 브로커는 `localhost:9092`입니다.
       en: |
         You want to inspect a record that caused an error. Write the console consumer command that prints **only the record** at offset {o} in partition {p} of topic `orders` and then exits. The broker is `localhost:9092`.
@@ -686,7 +686,7 @@ questions:
       - { given: { p: 1, o: 40 }, text: "kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic orders --partition 1 --offset 41 --max-messages 1" }
     solution:
       text:
-        ko: "오프셋은 파티션마다 따로 매기므로 `--offset {o}`에는 `--partition {p}`도 필요합니다. 콘솔 컨슈머는 그 자리부터 계속 읽으므로 `--max-messages 1`로 한 건 뒤에 끝나게 합니다."
+        ko: "오프셋은 파티션마다 따로 매기므로 `--offset {o}`에는 `--partition {p}`도 필요합니다. 콘솔 컨슈머는 그 위치부터 계속 읽으므로 `--max-messages 1`로 한 건 뒤에 종료하게 합니다."
         en: "Offsets are counted per partition, so `--offset {o}` also needs `--partition {p}`. The console consumer would keep reading from there; `--max-messages 1` makes it exit after one record."
     source: https://kafka.apache.org/43/getting-started/quickstart/
 
@@ -757,7 +757,7 @@ questions:
           en: "At the oldest record that is left"
         correct: true
         why:
-          ko: "이 리스너는 파티션을 받을 때마다 불려 과거 전체를 반복합니다. 한 번만 되감으려면 그룹을 멈추고 `--reset-offsets`를 씁니다."
+          ko: "이 리스너는 파티션을 받을 때마다 호출되어 과거 전체를 반복합니다. 한 번만 되감으려면 그룹을 멈추고 `--reset-offsets`를 씁니다."
           en: "The listener runs at every assignment and replays the whole history. To rewind once, stop the group and use `--reset-offsets`."
       - text:
           ko: "그룹이 커밋한 오프셋"
@@ -884,7 +884,7 @@ questions:
     objective: rewind
     ask:
       ko: |
-        실패한 레코드를 다시 받으려고 `seek()`를 부릅니다. 첫 `poll()`은 파티션의 전부인 오프셋 0부터 3까지를 돌려주고, 오프셋 1은 처음 한 번만 실패합니다. 처리에 **성공하는** 순서는 무엇인가요?
+        실패한 레코드를 다시 받으려고 `seek()`를 호출합니다. 첫 `poll()`은 파티션의 전부인 오프셋 0부터 3까지를 반환하고, 오프셋 1은 처음 한 번만 실패합니다. 처리에 **성공하는** 순서는 무엇인가요?
 
         ```java
         while (running) {{

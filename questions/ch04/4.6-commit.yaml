@@ -39,17 +39,17 @@ questions:
           en: "It commits every 5 seconds."
       what:
         choices:
-          - { ko: "돌려준", en: "returned" }
+          - { ko: "반환한", en: "returned" }
           - { ko: "처리를 마친", en: "finished processing" }
-        answer: { ko: "돌려준", en: "returned" }
+        answer: { ko: "반환한", en: "returned" }
         why:
-          ko: "컨슈머는 애플리케이션이 처리를 마쳤는지 알지 못합니다. 돌려준 위치를 커밋할 뿐입니다."
+          ko: "컨슈머는 애플리케이션이 처리를 마쳤는지 알지 못합니다. 반환한 위치를 커밋할 뿐입니다."
           en: "The consumer cannot know which records the application has finished processing. It commits whatever it has returned."
     accept:
-      - { auto: "true", interval: "5000", what: "돌려준" }
+      - { auto: "true", interval: "5000", what: "반환한" }
     reject:
-      - { auto: "false", interval: "5000", what: "돌려준" }
-      - { auto: "true", interval: "5", what: "돌려준" }
+      - { auto: "false", interval: "5000", what: "반환한" }
+      - { auto: "true", interval: "5", what: "반환한" }
     source: https://kafka.apache.org/43/configuration/consumer-configs/#consumerconfigs_auto.commit.interval.ms
 
   - id: switch-to-manual
@@ -269,7 +269,7 @@ questions:
     objective: auto-commit
     ask:
       ko: |
-        자동 커밋을 켠 컨슈머가 `poll()`로 받은 레코드를 **작업 스레드 풀에 넘기고 곧바로** 다음 `poll()`을 부릅니다.
+        자동 커밋을 켠 컨슈머가 `poll()`로 받은 레코드를 **작업 스레드 풀에 넘기고 곧바로** 다음 `poll()`을 호출합니다.
         이 구조에서 서버가 갑자기 꺼지면 무엇이 가장 걱정되나요?
       en: |
         With auto-commit on, a consumer hands the records from each `poll()` to **a pool of worker threads** and **immediately polls again**.
@@ -280,19 +280,19 @@ questions:
           en: "Records may be committed before they are processed."
         correct: true
         why:
-          ko: "자동 커밋은 `poll()`을 부르는 시점에 그전까지 돌려준 위치를 커밋합니다. 스레드 풀에서 대기 중인 레코드도 끝난 것으로 여깁니다."
+          ko: "자동 커밋은 `poll()`을 호출하는 시점에 그전까지 반환한 위치를 커밋합니다. 스레드 풀에서 대기 중인 레코드도 끝난 것으로 여깁니다."
           en: "Auto-commit happens in `poll()` and covers everything returned so far, including records still waiting in the pool."
       - text:
-          ko: "`poll()`이 너무 자주 불려 세션 타임아웃이 일어날 수 있습니다."
+          ko: "`poll()`이 너무 자주 호출되어 세션 타임아웃이 일어날 수 있습니다."
           en: "Polling too often may lead to a session timeout."
         why:
-          ko: "`poll()`을 자주 부르는 것은 문제가 되지 않습니다."
+          ko: "`poll()`을 자주 호출하는 것은 문제가 되지 않습니다."
           en: "Polling often does no harm."
       - text:
           ko: "같은 레코드가 여러 작업 스레드에 넘겨져 두 번 처리됩니다."
           en: "The same record is given to several workers and processed twice."
         why:
-          ko: "`poll()`은 위치를 앞으로 옮기므로 같은 레코드를 다시 돌려주지 않습니다."
+          ko: "`poll()`은 위치를 앞으로 옮기므로 같은 레코드를 다시 반환하지 않습니다."
           en: "`poll()` advances the position and does not return the same record again."
       - text:
           ko: "커밋이 한 번도 되지 않아 처음부터 다시 읽게 됩니다."
@@ -338,7 +338,7 @@ questions:
           ko: "우편번호가 저절로 맞게 바뀌지는 않습니다. 뒤의 우편물만 더 오래 기다립니다."
           en: "The postcode will not fix itself. The letters behind it just wait longer."
       - text:
-          ko: "몇 번 실패하면 프로그램을 끝내고 다시 시작합니다."
+          ko: "몇 번 실패하면 프로그램을 종료하고 다시 시작합니다."
           en: "After a few attempts, exit the application and restart it."
         why:
           ko: "커밋된 오프셋이 그대로이므로 5120번부터 다시 읽고 같은 오류를 만납니다."
@@ -357,7 +357,7 @@ questions:
     objective: when-to-commit
     ask:
       ko: |
-        `poll()`이 100건을 돌려줍니다. 안전하게 하려고 **한 건을 처리할 때마다** 인자 없는 `commitSync()`를 호출했습니다.
+        `poll()`이 100건을 반환합니다. 안전하게 하려고 **한 건을 처리할 때마다** 인자 없는 `commitSync()`를 호출했습니다.
         30번째 레코드까지 처리했을 때 프로세스가 강제로 종료되었습니다. 재시작하면 어떻게 되나요?
       en: |
         `poll()` returns 100 records. To be safe, `commitSync()` without arguments is called **after each record**.
@@ -366,7 +366,7 @@ questions:
       - text: { ko: "101번째부터 읽습니다.", en: "It resumes with the 101st record." }
         correct: true
         why:
-          ko: "인자 없는 `commitSync()`는 마지막 `poll()`이 돌려준 **전체**의 다음 위치를 커밋합니다. 건별로 커밋하려면 오프셋을 직접 넘겨야 합니다."
+          ko: "인자 없는 `commitSync()`는 마지막 `poll()`이 반환한 **전체**의 다음 위치를 커밋합니다. 건별로 커밋하려면 오프셋을 직접 넘겨야 합니다."
           en: "Without arguments, `commitSync()` commits the position after **all** the records that the last `poll()` returned. To commit per record, pass the offsets explicitly."
       - text: { ko: "31번째부터 읽습니다.", en: "It resumes with the 31st record." }
         why:
@@ -433,7 +433,7 @@ questions:
     scoring: adjacent-pairs
     ask:
       ko: |
-        `enable.auto.commit=false`인 컨슈머가 커밋된 오프셋 40부터 읽기 시작했습니다. `poll()`이 40–49를 돌려주었습니다. 반복문에서 오프셋 43의 `record`까지 처리한 뒤, 다음 가운데 하나를 하고 꺼졌습니다.
+        `enable.auto.commit=false`인 컨슈머가 커밋된 오프셋 40부터 읽기 시작했습니다. `poll()`이 40–49를 반환했습니다. 반복문에서 오프셋 43의 `record`까지 처리한 뒤, 다음 가운데 하나를 하고 꺼졌습니다.
 
         다시 켰을 때 시작하는 오프셋이 **작은** 것부터 놓으세요. 커밋은 모두 성공했습니다.
       en: |
@@ -441,21 +441,21 @@ questions:
 
         Order the actions by the offset at which the consumer restarts, **lowest** first. All commits succeed.
     items:
-      - text: { ko: "`close()`만 부른다.", en: "It only calls `close()`." }
+      - text: { ko: "`close()`만 호출한다.", en: "It only calls `close()`." }
         why:
           ko: "40입니다. 자동 커밋을 껐으므로 닫을 때도 커밋하지 않습니다."
           en: "It starts at 40. Without auto-commit, closing does not commit either."
-      - text: { ko: "`record.offset()`을 넘겨 `commitSync`를 부른다.", en: "It calls `commitSync` with `record.offset()`." }
+      - text: { ko: "`record.offset()`을 넘겨 `commitSync`를 호출한다.", en: "It calls `commitSync` with `record.offset()`." }
         why:
           ko: "43입니다. 처리한 레코드를 다시 읽습니다. 커밋할 값은 다음에 읽을 위치입니다."
           en: "It starts at 43 and rereads a record that it has already processed. The offset to commit is the next one to read."
-      - text: { ko: "`record.offset() + 1`을 넘겨 `commitAsync`를 부른다.", en: "It calls `commitAsync` with `record.offset() + 1`." }
+      - text: { ko: "`record.offset() + 1`을 넘겨 `commitAsync`를 호출한다.", en: "It calls `commitAsync` with `record.offset() + 1`." }
         why:
-          ko: "44입니다. 처리한 곳까지 정확히 남깁니다."
+          ko: "44입니다. 처리한 곳까지 정확히 커밋합니다."
           en: "It starts at 44, right after the last record it processed."
-      - text: { ko: "인자 없이 `commitSync()`를 부른다.", en: "It calls `commitSync()` without arguments." }
+      - text: { ko: "인자 없이 `commitSync()`를 호출한다.", en: "It calls `commitSync()` without arguments." }
         why:
-          ko: "50입니다. `poll()`이 돌려준 것을 모두 커밋하므로 44–49를 건너뜁니다."
+          ko: "50입니다. `poll()`이 반환한 것을 모두 커밋하므로 44–49를 건너뜁니다."
           en: "It starts at 50. This commits everything that `poll()` returned, so 44–49 are skipped."
     source: https://kafka.apache.org/43/javadoc/org/apache/kafka/clients/consumer/KafkaConsumer.html#commitSync()
 
@@ -465,7 +465,7 @@ questions:
     objective: manual-commit
     ask:
       ko: |
-        설문 응답을 차례로 처리하는 컨슈머가 5초마다 `commitAsync()`를 부르고 결과를 로그에 남깁니다. 오류가 난 커밋은 어떻게 해야 하나요?
+        설문 응답을 차례로 처리하는 컨슈머가 5초마다 `commitAsync()`를 호출하고 결과를 로그에 남깁니다. 오류가 난 커밋은 어떻게 해야 하나요?
 
         ```text
         12:00:05  commit 8100: ok
@@ -555,7 +555,7 @@ questions:
       interval: { pick: [2000, 5000, 10000] }
     ask:
       ko: |
-        자동 커밋을 쓰는 컨슈머가 초당 {rate}건을 고르게, `poll()`한 스레드에서 바로 처리합니다. 밀리지 않고 따라가고 있어서 `poll()`은 한 번에 몇 건씩만 돌려줍니다. `auto.commit.interval.ms={interval:raw}`입니다.
+        자동 커밋을 쓰는 컨슈머가 초당 {rate}건을 고르게, `poll()`한 스레드에서 바로 처리합니다. 밀리지 않고 따라가고 있어서 `poll()`은 한 번에 몇 건씩만 반환합니다. `auto.commit.interval.ms={interval:raw}`입니다.
         다음 자동 커밋 직전에 강제로 종료되면, 재시작한 뒤 **다시 처리하는** 레코드는 약 몇 건인가요?
       en: |
         A consumer uses auto-commit with `auto.commit.interval.ms={interval:raw}` and processes a steady {rate} records per second in the polling thread. It has no backlog, so each `poll()` returns only a few records.
@@ -636,12 +636,12 @@ questions:
         14:01:15  9031 done    committed offset: 9000
         ```
     choices:
-      - text: { ko: "아직 다음 `poll()`을 부르지 않았습니다.", en: "It has not called `poll()` again yet." }
+      - text: { ko: "아직 다음 `poll()`을 호출하지 않았습니다.", en: "It has not called `poll()` again yet." }
         correct: true
         why:
-          ko: "자동 커밋은 `poll()` 안에서 일어납니다. 40건을 마치고 다시 부를 때 9040이 커밋됩니다."
+          ko: "자동 커밋은 `poll()` 안에서 일어납니다. 40건을 마치고 다시 호출할 때 9040이 커밋됩니다."
           en: "Auto-commit happens inside `poll()`. When the consumer has finished all 40 records and polls again, 9040 is committed."
-      - text: { ko: "`poll()`이 500건을 돌려줄 때까지 커밋하지 않습니다.", en: "It does not commit until `poll()` has returned 500 records." }
+      - text: { ko: "`poll()`이 500건을 반환할 때까지 커밋하지 않습니다.", en: "It does not commit until `poll()` has returned 500 records." }
         why:
           ko: "건수로 정하지 않습니다. 500은 `poll()` 한 번에 건네는 최대 건수의 기본값입니다."
           en: "Commits are not triggered by a record count. 500 is the default maximum number of records per `poll()`."
@@ -649,9 +649,9 @@ questions:
         why:
           ko: "꺼지지 않습니다. 5초는 커밋하고 나서 다음 커밋까지 두는 최소 간격입니다."
           en: "It stays on. The 5 seconds are the minimum interval between commits."
-      - text: { ko: "프로그램이 `close()`를 부를 때까지 커밋하지 않습니다.", en: "It does not commit until the program calls `close()`." }
+      - text: { ko: "프로그램이 `close()`를 호출할 때까지 커밋하지 않습니다.", en: "It does not commit until the program calls `close()`." }
         why:
-          ko: "`close()`도 커밋하지만, 그 전에도 `poll()`을 부를 때마다 5초가 지났으면 커밋합니다."
+          ko: "`close()`도 커밋하지만, 그 전에도 `poll()`을 호출할 때마다 5초가 지났으면 커밋합니다."
           en: "`close()` commits as well, but so does every `poll()` that comes 5 seconds or more after the last commit."
     source: https://kafka.apache.org/43/configuration/consumer-configs/#consumerconfigs_auto.commit.interval.ms
 
@@ -915,7 +915,7 @@ questions:
       done: { from: 11, to: 19 }
     ask:
       ko: |
-        자동 커밋은 꺼져 있습니다. 첫 `poll()`이 문자 메시지 {batch}건을 돌려주었고, 그중 {done}건을 보낸 직후 프로세스가 강제 종료됩니다. 다시 시작한 뒤에도 **끝내 보내지 않는** 메시지는 몇 건인가요?
+        자동 커밋은 꺼져 있고, `process()`는 문자 메시지 한 건을 발송합니다. 첫 `poll()`이 문자 메시지 {batch}건을 반환했고, 그중 {done}건을 보낸 직후 프로세스가 강제 종료됩니다. 다시 시작한 뒤에도 **끝내 보내지 않는** 메시지는 몇 건인가요?
 
         ```java
         while (running) {{
@@ -926,7 +926,7 @@ questions:
         }
         ```
       en: |
-        Auto-commit is off. The first `poll()` returns {batch} text messages, and the process is killed right after it has sent {done} of them. How many are **never sent**, even after a restart?
+        Auto-commit is off, and `process()` sends one text message. The first `poll()` returns {batch} text messages, and the process is killed right after it has sent {done} of them. How many are **never sent**, even after a restart?
 
         ```java
         while (running) {{
@@ -980,7 +980,7 @@ questions:
         }
         ```
       en: |
-        Every `poll()` returns {batch} requests for loyalty points, from a partition that starts at offset 0. Auto-commit is off. The server loses power after a total of {done} requests have been credited. How many are **credited twice** after recovery?
+        Every `poll()` returns {batch} requests to award loyalty points, from a partition that starts at offset 0. Auto-commit is off. The server loses power after a total of {done} requests have been processed. How many are **processed twice** after recovery?
 
         ```java
         while (running) {{
@@ -1024,7 +1024,7 @@ questions:
     objective: manual-commit
     ask:
       ko: |
-        자동 커밋은 꺼져 있습니다. `poll()`이 오프셋 0부터 9까지 돌려주었고, 오프셋 4에서 `process()`가 예외를 던져 프로그램이 끝납니다. 다시 시작하면 어느 오프셋부터 읽나요?
+        자동 커밋은 꺼져 있습니다. `poll()`이 오프셋 0부터 9까지 반환했고, 오프셋 4에서 `process()`가 예외를 던져 프로그램이 종료됩니다. 다시 시작하면 어느 오프셋부터 읽나요?
 
         ```java
         try {{
@@ -1051,7 +1051,7 @@ questions:
       - text: "10"
         correct: true
         why:
-          ko: "인자가 없는 `commitSync()`는 `poll()`이 돌려준 전부를 커밋합니다. `finally`는 예외가 나도 실행되므로 4부터 9까지를 잃습니다."
+          ko: "인자가 없는 `commitSync()`는 `poll()`이 반환한 전부를 커밋합니다. `finally`는 예외가 나도 실행되므로 4부터 9까지를 잃습니다."
           en: "`commitSync()` without arguments commits everything that `poll()` returned. `finally` runs after an exception too, so 4 to 9 are lost."
       - text: "4"
         why:
@@ -1100,13 +1100,13 @@ questions:
           en: "None of them"
         correct: true
         why:
-          ko: "블록을 나갈 때 불리는 `close()`가 자동 커밋을 합니다. 받은 6건이 모두 커밋되어 처리하지 못한 4건을 잃습니다."
+          ko: "블록을 나갈 때 호출되는 `close()`가 자동 커밋을 합니다. 받은 6건이 모두 커밋되어 처리하지 못한 4건을 잃습니다."
           en: "Leaving the block calls `close()`, which auto-commits. All 6 are committed, and the 4 unprocessed ones are lost."
       - text:
           ko: "세 번째부터 받습니다."
           en: "The third and those after it"
         why:
-          ko: "자동 커밋은 처리한 위치가 아니라 `poll()`이 돌려준 위치를 커밋합니다."
+          ko: "자동 커밋은 처리한 위치가 아니라 `poll()`이 반환한 위치를 커밋합니다."
           en: "Auto-commit commits what `poll()` returned, not what was processed."
       - text:
           ko: "네 번째부터 받습니다."
@@ -1118,7 +1118,7 @@ questions:
           ko: "6건을 모두 다시 받습니다."
           en: "All 6 of them"
         why:
-          ko: "프로세스가 강제 종료되어 `close()`가 불리지 않았을 때의 결과입니다."
+          ko: "프로세스가 강제 종료되어 `close()`가 호출되지 않았을 때의 결과입니다."
           en: "That would happen if the process were killed and `close()` never ran."
     source: https://kafka.apache.org/43/configuration/consumer-configs/#consumerconfigs_enable.auto.commit
 
@@ -1128,7 +1128,7 @@ questions:
     objective: when-to-commit
     ask:
       ko: |
-        주문을 읽어 배송 토픽으로 넘깁니다. 자동 커밋은 꺼져 있습니다. `commitSync()`가 돌아온 **직후에** 프로세스가 강제 종료되면, 방금 읽은 주문에 어떤 일이 생길 수 있나요?
+        주문을 읽어 배송 토픽으로 넘깁니다. 자동 커밋은 꺼져 있습니다. `commitSync()`가 반환된 **직후에** 프로세스가 강제 종료되면, 방금 읽은 주문에 어떤 일이 생길 수 있나요?
 
         ```java
         for (var order : consumer.poll(Duration.ofSeconds(1))) {{
@@ -1181,7 +1181,7 @@ questions:
     objective: manual-commit
     ask:
       ko: |
-        오프셋 100의 커밋이 실패했는데, 그 콜백은 오프셋 200의 커밋을 보낸 뒤에야 불립니다. 200의 커밋도, 그다음에 도착한 재시도도 성공합니다. 바로 그때 컨슈머가 죽으면 어떻게 되나요?
+        오프셋 100의 커밋이 실패했는데, 그 콜백은 오프셋 200의 커밋을 보낸 뒤에야 호출됩니다. 200의 커밋도, 그다음에 도착한 재시도도 성공합니다. 바로 그때 컨슈머가 죽으면 어떻게 되나요?
 
         ```java
         consumer.commitAsync((offsets, error) -> {{
@@ -1236,7 +1236,7 @@ questions:
       done: { from: 43, to: 49 }
     ask:
       ko: |
-        커밋을 줄이려고 {every}건마다 한 번만 커밋합니다. 자동 커밋은 꺼져 있습니다. 첫 `poll()`이 오프셋 0부터 {batch}건을 돌려주었고, {done}건을 처리한 뒤 프로세스가 강제 종료됩니다. **커밋된 오프셋**은 얼마인가요?
+        커밋을 줄이려고 {every}건마다 한 번만 커밋합니다. 자동 커밋은 꺼져 있습니다. 첫 `poll()`이 오프셋 0부터 {batch}건을 반환했고, {done}건을 처리한 뒤 프로세스가 강제 종료됩니다. **커밋된 오프셋**은 얼마인가요?
 
         ```java
         int count = 0;
@@ -1273,10 +1273,10 @@ questions:
       - { given: { every: 10, batch: 70, done: 45 }, text: "40" }
     solution:
       text:
-        ko: "인자가 없는 `commitSync()`는 첫 호출에서 이미 `poll()`이 돌려준 묶음의 끝을 커밋합니다. 그래서 처리하지 못한 {=batch - done}건을 잃습니다."
+        ko: "인자가 없는 `commitSync()`는 첫 호출에서 이미 `poll()`이 반환한 묶음의 끝을 커밋합니다. 그래서 처리하지 못한 {=batch - done}건을 잃습니다."
         en: "The very first call to `commitSync()` without arguments commits the end of the batch that `poll()` returned. The {=batch - done} unprocessed records are lost."
       steps:
-        - say: { ko: "돌려받은 마지막 오프셋", en: "Last offset returned" }
+        - say: { ko: "반환된 마지막 오프셋", en: "Last offset returned" }
           name: last
           value: batch - 1
         - say: { ko: "커밋되는 값", en: "Value committed" }
@@ -1324,7 +1324,7 @@ questions:
           ko: "한 번의 `poll()` 결과에 두 번 들어 있는 송금"
           en: "One that appears twice in the result of a single `poll()`"
         why:
-          ko: "두 번째에는 `add()`가 `false`를 돌려줍니다."
+          ko: "두 번째에는 `add()`가 `false`를 반환합니다."
           en: "The second time, `add()` returns `false`."
       - text:
           ko: "실행 중에 프로듀서가 1분 뒤 또 보낸 송금"

@@ -2,7 +2,7 @@
 section: "4.7"
 objectives:
   whole-path:
-    ko: "레코드 하나가 컨슈머에 닿아 커밋되기까지를 차례로 설명할 수 있다."
+    ko: "레코드 하나가 컨슈머에 전달되어 커밋되기까지를 차례로 설명할 수 있다."
     en: "Can describe how a record reaches a consumer and is committed."
   read-the-picture:
     ko: "그룹과 파티션의 그림에서 누가 무엇을 읽는지 계산할 수 있다."
@@ -27,7 +27,7 @@ questions:
         4번  프로듀서의 bootstrap.servers
         ```
 
-        이 주문 때문에 브로커가 일하는 순서대로 놓으세요.
+        이 주문이 처리되는 과정에 관여하는 순서대로 브로커를 놓으세요.
       en: |
         A newly started producer sends an order to `orders-0`. The payment service, which is already consuming the topic, processes the order and commits.
 
@@ -38,7 +38,7 @@ questions:
         4  the producer's bootstrap.servers
         ```
 
-        Put the brokers in the order in which they do work for this record.
+        Put the brokers in the order in which they become involved in handling this record.
     items:
       - text: { ko: "4번 브로커", en: "broker 4" }
         why:
@@ -384,22 +384,22 @@ questions:
       ko: "한 팀이 주고받은 말입니다. 무엇에 관한 말인지 연결하세요."
       en: "These messages come from a team's chat. Match each one to what it refers to."
     pairs:
-      - left: { ko: "\"다섯 번 해도 안 되는 주문은 따로 빼 두고 다음으로 갔어요.\"", en: "“That order failed five times, so I set it aside and moved on.”" }
+      - left: { ko: "\"다섯 번 실패한 주문은 따로 빼 두고 다음 주문으로 넘어갔어요.\"", en: "“That order failed five times, so I set it aside and moved on.”" }
         right: "Dead letter topic"
         why:
           ko: "늘 실패하는 레코드를 따로 모아 두는 토픽입니다. 뒤의 레코드가 막히지 않습니다."
           en: "This topic holds records that keep failing, so that they do not block the others."
-      - left: { ko: "\"42번까지 보냈으니 43을 남겨 두었습니다.\"", en: "“I've sent everything up to 42, so I saved 43.”" }
+      - left: { ko: "\"오프셋 42까지 처리해서, 다음에 읽을 위치로 43을 저장했어요.\"", en: "“We've processed everything up to offset 42, so we saved 43 as the place to resume.”" }
         right: { ko: "커밋", en: "Commit" }
         why:
           ko: "다음에 읽을 위치를 Kafka에 저장하는 일입니다."
           en: "This stores the next position to read in Kafka."
-      - left: { ko: "\"점심부터 4만에서 줄지를 않네요.\"", en: "“It's been at 40,000 since noon and isn't going down.”" }
+      - left: { ko: "\"점심때부터 4만 건이 밀린 채 줄지를 않네요.\"", en: "“We've been 40,000 records behind since noon, and we aren't catching up.”" }
         right: { ko: "랙", en: "Lag" }
         why:
           ko: "로그 끝과 커밋한 오프셋의 차이, 곧 밀린 레코드의 수입니다."
           en: "This is the log end offset minus the committed offset: the number of records still waiting."
-      - left: { ko: "\"서버 하나를 껐더니 2번이 저에게 왔어요.\"", en: "“One server was shut down, and now I have number 2.”" }
+      - left: { ko: "\"서버 하나를 껐더니 파티션 2가 제 컨슈머로 넘어왔어요.\"", en: "“One server was shut down, and partition 2 moved to my consumer.”" }
         right: { ko: "리밸런스", en: "Rebalance" }
         why:
           ko: "떠난 멤버의 파티션을 남은 멤버가 맡습니다."
@@ -558,7 +558,7 @@ questions:
     scoring: right-minus-wrong
     ask:
       ko: |
-        사진에서 번호판을 읽어 주차 요금을 매기는 그룹입니다. 한 시간 사이에 랙이 이렇게 바뀌었습니다. 랙을 줄이는 데 도움이 되는 것을 모두 고르세요.
+        사진에서 번호판을 읽어 주차 요금을 매기는 그룹입니다. 한 시간 사이에 랙이 이렇게 바뀌었습니다. 그것 하나만 해도 랙을 줄이는 데 도움이 되는 조치를 모두 고르세요.
 
         | 파티션 | 맡은 컨슈머 | 10시의 랙 | 11시의 랙 |
         |---|---|---:|---:|
@@ -567,7 +567,7 @@ questions:
         | 2 | plate-2 | 2,200 | 9,500 |
         | 3 | plate-2 | 2,100 | 9,300 |
       en: |
-        This group reads number plates from photos and charges for parking. The table shows how its lag changed over one hour. Select all the actions that help to reduce it.
+        This group reads number plates from photos and charges for parking. The table shows how its lag changed over one hour. Select all the actions that, each on its own, help to reduce it.
 
         | partition | consumer | lag at 10 am | lag at 11 am |
         |---|---|---:|---:|
@@ -592,7 +592,7 @@ questions:
           en: "They are already spread evenly. With key skew, one partition would stand out."
       - text: { ko: "토픽의 파티션을 8개로 늘립니다.", en: "Raise the number of partitions to 8." }
         why:
-          ko: "컨슈머 두 개가 두 개씩 더 맡을 뿐, 일하는 손은 그대로입니다."
+          ko: "컨슈머 두 개가 두 개씩 더 맡을 뿐, 처리하는 컨슈머의 수는 그대로입니다."
           en: "Each consumer would own twice as many partitions, but there would still be only two consumers doing the work."
       - text: { ko: "오프셋을 더 자주 커밋합니다.", en: "Commit offsets more often." }
         why:
@@ -609,7 +609,7 @@ questions:
       en: "Fill in the blanks of this summary of chapter 4."
     text:
       ko: |
-        컨슈머는 [[method]] 메서드를 반복해서 부르며 레코드를 가져옵니다. 같은 [[key]] 값을 가진 컨슈머는 파티션을 나누어 맡습니다.
+        컨슈머는 [[method]] 메서드를 반복해서 호출하며 레코드를 가져옵니다. 같은 [[key]] 값을 가진 컨슈머는 파티션을 나누어 맡습니다.
         읽은 위치를 저장하는 커밋은 처리 [[when]]에 해야 빠지는 레코드가 없습니다.
       en: |
         A consumer calls [[method]] repeatedly to fetch records. Consumers with the same [[key]] share the partitions.
@@ -619,7 +619,7 @@ questions:
         choices: [ "poll()", "subscribe()", "close()" ]
         answer: "poll()"
         why:
-          ko: "구독은 한 번, `poll()`은 계속 부릅니다."
+          ko: "구독은 한 번, `poll()`은 계속 호출합니다."
           en: "You subscribe once, but call `poll()` in a loop."
       key:
         answers: [ "group.id" ]

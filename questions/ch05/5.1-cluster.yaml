@@ -59,7 +59,7 @@ questions:
     ask:
       ko: |
         공연 예매 서비스는 `bootstrap.servers=b1:9092`로 실행됩니다. 점검하느라 브로커 `b1`을 내린 사이에 배포한 인스턴스만
-        아래 로그를 되풀이하며 예매를 보내지 못합니다. 어제부터 돌던 인스턴스는 멀쩡합니다. 왜 그럴까요?
+        아래 로그를 반복하며 예매를 보내지 못합니다. 어제부터 돌던 인스턴스는 멀쩡합니다. 왜 그럴까요?
 
         ```text
         WARN [Producer clientId=booking-9] Connection to node -1 (b1/10.0.1.11:9092) could not be established. Node may not be available.
@@ -296,7 +296,7 @@ questions:
     answer: true
     why:
       "true":
-        ko: "브로커는 마지막으로 받은 메타데이터로 계속 일합니다. 토픽 생성이나 리더 교체 같은 변경만 잠시 기다립니다."
+        ko: "브로커는 마지막으로 받은 메타데이터로 계속 동작합니다. 토픽 생성이나 리더 교체 같은 변경만 잠시 기다립니다."
         en: "Brokers keep working with the last metadata they received. Only changes, such as creating topics or electing leaders, have to wait."
       "false":
         ko: "레코드는 컨트롤러를 거치지 않습니다. 브로커가 마지막으로 받은 메타데이터만으로도 읽기와 쓰기를 처리할 수 있습니다."
@@ -389,7 +389,7 @@ questions:
     objective: one-cluster
     ask:
       ko: |
-        물류 회사의 새 컨슈머가 아래 로그를 되풀이합니다. 같은 시각 동료는 `kafka-topics.sh --bootstrap-server prod-2:9092 --list`로
+        물류 회사의 새 컨슈머가 아래 로그를 반복합니다. 같은 시각 동료는 `kafka-topics.sh --bootstrap-server prod-2:9092 --list`로
         `parcels` 토픽을 보고 있습니다. 토픽 자동 생성은 꺼져 있고, 컨슈머의 설정은 `bootstrap.servers=stage-1:9092`입니다. 무엇부터 고쳐야 할까요?
 
         ```text
@@ -404,7 +404,7 @@ questions:
         ```
     choices:
       - text:
-          ko: "컨슈머의 주소를 `parcels`가 있는 클러스터의 브로커로 바꿉니다."
+          ko: "컨슈머가 접속할 주소를 `parcels`가 있는 클러스터의 브로커로 바꿉니다."
           en: "Point the consumer at one of the brokers in the cluster that has `parcels`."
         correct: true
         why:

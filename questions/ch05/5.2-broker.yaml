@@ -20,12 +20,12 @@ questions:
     objective: stores-and-serves
     ask:
       ko: |
-        항공권 예약 토픽의 레코드는 JSON입니다. 환불 서비스는 `"status": "CANCELLED"`인 것만 필요합니다. 불필요한 레코드를 받지 않으려고 브로커에서 걸러 달라고 합니다. 어떻게 답해야 하나요?
+        항공권 예약 토픽의 레코드는 JSON입니다. 환불 팀은 `"status": "CANCELLED"`인 것만 필요합니다. 그래서 나머지 레코드는 브로커에서 필터링해 달라고 요청합니다. 어떻게 답해야 하나요?
       en: |
         The records in a flight bookings topic are JSON. The refund team needs only those with `"status": "CANCELLED"` and asks you to have the brokers filter out the rest. What do you tell them?
     choices:
       - text:
-          ko: "브로커는 JSON을 읽을 수 있으니, 토픽 설정에 걸러 낼 필드와 값을 적습니다."
+          ko: "브로커는 JSON을 읽을 수 있으니, 토픽 설정에 필터 조건을 추가합니다."
           en: "Brokers can parse JSON, so add the filter to the topic configuration."
         why:
           ko: "그런 토픽 설정은 없습니다. 브로커는 값이 JSON인지도 모릅니다."
@@ -37,15 +37,15 @@ questions:
           ko: "`group.id`는 컨슈머를 묶는 이름일 뿐 레코드를 고르지 않습니다."
           en: "`group.id` is just the name of a group of consumers. It does not select records."
       - text:
-          ko: "브로커는 내용을 보지 않으니, 모두 받은 뒤에 컨슈머가 거릅니다."
-          en: "Brokers do not look inside a record, so the consumer has to do the filtering."
+          ko: "브로커는 내용을 보지 않으니, 컨슈머가 모두 받아 필터링합니다."
+          en: "Brokers do not inspect record contents, so the consumer has to do the filtering."
         correct: true
         why:
           ko: "브로커는 바이트를 받은 그대로 저장하고 보냅니다. 취소만 자주 필요하다면 취소 레코드를 모으는 토픽을 따로 만듭니다."
           en: "Brokers store and serve the bytes exactly as they receive them. If cancellations are needed often, give them their own topic."
       - text:
-          ko: "브로커는 레코드를 골라 맡을 수 있으니, 취소된 예약만 저장할 브로커를 둡니다."
-          en: "Brokers can choose what they store, so add one for cancelled bookings only."
+          ko: "브로커는 레코드를 골라 저장할 수 있으니, 취소된 예약 전용 브로커를 추가합니다."
+          en: "Brokers can choose which records to store, so add a broker just for cancellations."
         why:
           ko: "브로커가 맡는 것은 파티션이지 레코드의 종류가 아닙니다."
           en: "Brokers are assigned partitions, not types of records."
@@ -172,7 +172,7 @@ questions:
           ko: "JVM 힙을 6 GB에서 48 GB로 늘려, 브로커가 메모리를 더 쓰게 합니다."
           en: "Raise the JVM heap from 6 GB to 48 GB, so that the broker has more memory."
         why:
-          ko: "힙이 캐시의 자리를 빼앗습니다. 브로커는 레코드를 힙이 아니라 페이지 캐시에 둡니다."
+          ko: "힙이 캐시가 쓸 메모리를 차지합니다. 브로커는 레코드를 힙이 아니라 페이지 캐시에 둡니다."
           en: "A larger heap would take memory away from the cache. Brokers keep records in the page cache, not on the heap."
       - text:
           ko: "서버를 재부팅해 캐시를 비웁니다."
@@ -224,7 +224,7 @@ questions:
     pairs:
       - left: "`INCONSISTENT_CLUSTER_ID in FETCH response`"
         right:
-          ko: "시험용 클러스터의 ID로 저장 폴더를 포맷했다"
+          ko: "테스트용 클러스터의 ID로 저장 폴더를 포맷했다"
           en: "Its storage was formatted with the test cluster's ID"
         why:
           ko: "컨트롤러가 다른 클러스터의 서버로 보고 거절합니다."
@@ -294,8 +294,8 @@ questions:
       - { given: { n: 4 }, text: "kafka-storage.sh format --config broker-4.properties" }
     solution:
       text:
-        ko: "`kafka-storage.sh format`에 **기존 클러스터의** ID(`--cluster-id`)와 이 브로커의 설정 파일(`--config`)을 줍니다. `--standalone`은 새 쿼럼의 첫 컨트롤러를 만들 때만 쓰므로 붙이지 않습니다."
-        en: "Give `kafka-storage.sh format` the ID of the **existing** cluster (`--cluster-id`) and this broker's configuration file (`--config`). Leave out `--standalone`, which is only for the first controller of a new quorum."
+        ko: "`kafka-storage.sh format`에 **기존 클러스터의** ID(`--cluster-id`)와 이 브로커의 설정 파일(`--config`)을 줍니다. `--standalone`은 새 쿼럼의 첫 컨트롤러를 만들 때만 쓰므로 붙이지 않습니다. 컨트롤러가 아닌 브로커에서는 `--no-initial-controllers`를 붙여도 되고 생략해도 됩니다."
+        en: "Give `kafka-storage.sh format` the ID of the **existing** cluster (`--cluster-id`) and this broker's configuration file (`--config`). Leave out `--standalone`, which is only for the first controller of a new quorum. On a broker that is not a controller, `--no-initial-controllers` is optional."
     source: https://kafka.apache.org/43/operations/kraft/#provisioning-nodes
 
   - id: read-the-roles
@@ -417,7 +417,7 @@ questions:
           ko: "세 서버 가운데 한 대만 `controller`로 바꿉니다."
           en: "Give one of the three servers only the `controller` role."
         why:
-          ko: "나머지 두 대는 여전히 겸하고 있고, 컨트롤러는 과반수가 제때 답해야 합니다."
+          ko: "나머지 두 대는 여전히 겸하고 있고, 컨트롤러는 과반수가 제때 응답해야 합니다."
           en: "The other two would still have both roles, and a majority of the controllers has to respond in time."
       - text:
           ko: "세 서버의 `process.roles`에서 `controller`를 뺍니다."
@@ -491,7 +491,7 @@ questions:
         why:
           ko: "거의 끊기지 않습니다. 꺼지기 전에 리더를 다른 브로커에 넘깁니다."
           en: "There is almost no interruption. The broker hands over leadership before it shuts down."
-      - text: { ko: "복제 계수 1. `kafka-server-stop.sh`로 껐고, 5초 뒤에 다시 일한다.", en: "Replication factor 1. It was stopped with `kafka-server-stop.sh` and is back in service after 5 seconds." }
+      - text: { ko: "복제 계수 1. `kafka-server-stop.sh`로 껐고, 5초 뒤에 서비스를 재개한다.", en: "Replication factor 1. It was stopped with `kafka-server-stop.sh` and is back in service after 5 seconds." }
         why:
           ko: "5초입니다. 정상 종료해도 넘겨받을 복제본이 없으면 브로커가 돌아와야 합니다."
           en: "It takes 5 seconds. Even with a clean shutdown, there is no other replica to take over, so producers must wait for the broker to return."
@@ -501,7 +501,7 @@ questions:
           en: "It takes a little over 9 seconds. Leadership was not handed over, so the controller has to detect the failure and elect a new leader."
       - text: { ko: "복제 계수 1. `kill -9`로 껐고, 바로 다시 켰지만 로그를 검사하느라 40초가 걸린다.", en: "Replication factor 1. It was killed with `kill -9` and restarted immediately, but spends 40 seconds checking its logs." }
         why:
-          ko: "40초입니다. 깨끗이 끝났다는 기록이 없으면 시작할 때 로그의 끝을 검사합니다."
+          ko: "40초입니다. 정상 종료되었다는 기록이 없으면 시작할 때 로그의 끝을 검사합니다."
           en: "It takes 40 seconds. If there is no clean-shutdown marker, the broker checks the ends of its logs on startup."
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#graceful-shutdown
 

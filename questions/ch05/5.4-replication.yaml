@@ -85,10 +85,10 @@ questions:
     require: [ "minisr < rf", "rf - minisr != rf - 1", "rf - minisr != minisr" ]
     ask:
       ko: |
-        복제 계수 {rf}, `min.insync.replicas={minisr}`인 토픽에 `acks=all` 프로듀서가 씁니다. 복제본은 모두 ISR에 있습니다.
+        복제 계수 {rf}, `min.insync.replicas={minisr}`인 토픽에 `acks=all` 프로듀서가 씁니다. 복제본은 모두 ISR에 있고, 컨트롤러는 별도의 서버에서 실행됩니다.
         복제본이 있는 브로커 가운데 어느 것이든 **최대 몇 대**까지 멈추어도 쓰기가 계속되나요?
       en: |
-        A producer with `acks=all` writes to a topic with replication factor {rf} and `min.insync.replicas={minisr}`. All replicas are in the ISR.
+        A producer with `acks=all` writes to a topic with replication factor {rf} and `min.insync.replicas={minisr}`. All replicas are in the ISR, and the controllers run on separate servers.
         What is the **maximum number** of brokers hosting a replica that can fail, in any combination, without stopping writes?
     answer: rf - minisr
     mistakes:
@@ -384,6 +384,7 @@ questions:
     source: https://kafka.apache.org/43/design/design/#replication
 
   - id: place-replicas
+    retired: true
     kind: assignment
     level: apply
     objective: set-it-up
@@ -463,7 +464,7 @@ questions:
     items:
       - text: { ko: "브로커 2", en: "broker 2" }
         why:
-          ko: "지금 리더입니다. `Replicas`에서 앞서지 않아도 일하는 동안에는 그대로입니다."
+          ko: "지금 리더입니다. `Replicas`에서 앞서지 않아도 정상인 동안에는 그대로입니다."
           en: "It is the current leader and remains so while it is healthy, even though other brokers are listed before it."
       - text: { ko: "브로커 3", en: "broker 3" }
         why:
@@ -665,7 +666,7 @@ questions:
       ko: |
         복제 계수 3, `min.insync.replicas=2`이고 복제본 셋이 모두 ISR에 있습니다. `acks=all`로 쓰면 가장 느린 복제본까지 기록한 뒤에야 성공 응답이 옵니다.
       en: |
-        A topic has replication factor 3 and `min.insync.replicas=2`, and all three replicas are in the ISR. With `acks=all`, a write is acknowledged only once even the slowest of them has the record.
+        A topic has replication factor 3 and `min.insync.replicas=2`, and all three replicas are in the ISR. With `acks=all`, a write is acknowledged only after all three, including the slowest, have the record.
     answer: true
     why:
       "true":

@@ -20,7 +20,7 @@ questions:
     objective: per-partition
     ask:
       ko: |
-        공유 자전거의 대여 기록을 담은 토픽입니다. 브로커 2가 맡은 역할을 세어 빈칸에 쓰세요.
+        공유 자전거의 대여 기록을 담은 토픽입니다. 출력에서 브로커 2의 역할을 확인하고 빈칸을 채우세요.
 
         ```text
         Topic: rides
@@ -32,7 +32,7 @@ questions:
           Partition: 5  Leader: 2  Replicas: 3,2  Isr: 2,3
         ```
       en: |
-        This topic holds the rides of a bike-sharing service. Count the roles that broker 2 has, and fill in the numbers.
+        This topic holds the rides of a bike-sharing service. Check broker 2's role in each partition, and fill in the numbers.
 
         ```text
         Topic: rides
@@ -44,8 +44,8 @@ questions:
           Partition: 5  Leader: 2  Replicas: 3,2  Isr: 2,3
         ```
     text:
-      ko: "브로커 2는 파티션 [[leads]]개의 리더이고, [[follows]]개의 팔로워입니다."
-      en: "Broker 2 is the leader for [[leads]] partitions and a follower for [[follows]]."
+      ko: "브로커 2가 리더인 파티션은 [[leads]]개, 팔로워인 파티션은 [[follows]]개입니다."
+      en: "Broker 2 is the leader for [[leads]] partitions and a follower for [[follows]] partitions."
     blanks:
       leads:
         answer: "3"

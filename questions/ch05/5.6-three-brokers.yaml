@@ -2,7 +2,7 @@
 section: "5.6"
 objectives:
   majority:
-    ko: "컨트롤러가 과반수로 일하는 이유와, 몇 대까지 꺼져도 되는지 설명할 수 있다."
+    ko: "컨트롤러가 과반수로 동작하는 이유와, 몇 대까지 꺼져도 되는지 설명할 수 있다."
     en: "Can explain why controllers need a majority, and how many of them can fail."
   three-and-two:
     ko: "복제 계수 3과 `min.insync.replicas=2`를 함께 쓰는 이유를 다른 조합과 비교해 설명할 수 있다."
@@ -59,7 +59,7 @@ questions:
     answer: false
     why:
       "true":
-        ko: "꺼져 있는 동안에는 아무것도 복사하지 못했습니다. 서비스를 잇는 대신 한 벌뿐인 레코드를 받아들인 설정입니다."
+        ko: "꺼져 있는 동안에는 아무것도 복사하지 못했습니다. 서비스를 계속하는 대신 한 벌뿐인 레코드를 받아들인 설정입니다."
         en: "The broker replicated nothing while it was down. These settings keep the service available, at the cost of having only one copy of some records."
       "false":
         ko: "어제부터 쓴 레코드는 남은 브로커에만 있습니다."
@@ -316,8 +316,8 @@ questions:
     objective: two-brokers
     ask:
       ko: |
-        브로커 2대로 새로 만든 시험용 클러스터입니다. 쓰기는 되고, 파티션을 직접 지정해 읽는 것도 됩니다. 그런데 컨슈머 그룹으로 읽으면 오류도 없이 한 건도 오지 않습니다.
-        활성 컨트롤러의 로그에는 이런 줄이 되풀이됩니다. 원인은 무엇인가요?
+        브로커 2대로 새로 만든 테스트용 클러스터입니다. 쓰기는 되고, 파티션을 직접 지정해 읽는 것도 됩니다. 그런데 컨슈머 그룹으로 읽으면 오류도 없이 한 건도 오지 않습니다.
+        활성 컨트롤러의 로그에는 이런 줄이 반복됩니다. 원인은 무엇인가요?
 
         ```text
         CreateTopics result(s): CreatableTopic(name='__consumer_offsets', numPartitions=50, replicationFactor=3, ...): INVALID_REPLICATION_FACTOR
@@ -371,8 +371,8 @@ questions:
         Select everything that **is possible now** but was not with 2 nodes and replication factor 2.
     choices:
       - text:
-          ko: "한 대가 꺼진 동안에도 레코드를 두 벌씩 저장하기"
-          en: "Storing two copies of each record while one node is down"
+          ko: "한 대가 꺼진 동안에도 새 레코드를 노드 두 대에 저장하기"
+          en: "Storing each new record on two nodes while one node is down"
         correct: true
         why:
           ko: "2대일 때는 남은 한 대에 한 벌만 저장할 수 있었습니다."
@@ -470,7 +470,7 @@ questions:
         ```
     choices:
       - text:
-          ko: "됩니다. 브로커 1이 켜졌으니 세 대가 모두 일하고 있습니다."
+          ko: "됩니다. 브로커 1이 켜졌으니 세 대가 모두 동작하고 있습니다."
           en: "Yes. With broker 1 up, all three are in service."
         why:
           ko: "켜진 것과 따라잡은 것은 다릅니다. 브로커 1은 아직 이 파티션들의 ISR에 없습니다."
@@ -534,10 +534,10 @@ questions:
         ```
     choices:
       - text:
-          ko: "브로커의 디스크에 새 토픽을 담을 자리가 있는지"
+          ko: "브로커의 디스크에 새 토픽을 담을 공간이 있는지"
           en: "Whether the brokers' disks have room for a new topic"
         why:
-          ko: "새 토픽은 거의 자리를 차지하지 않습니다. 디스크가 찼다면 기존 쓰기부터 실패합니다."
+          ko: "새 토픽은 거의 공간을 차지하지 않습니다. 디스크가 찼다면 기존 쓰기부터 실패합니다."
           en: "A new topic takes up almost no space. If the disks were full, existing writes would fail first."
       - text:
           ko: "컨트롤러가 두 대 이상 살아 있는지"

@@ -199,8 +199,8 @@ questions:
     advanced: true
     scoring: adjacent-pairs
     ask:
-      ko: "꺼진 리더를 대신할 복제본을 찾습니다. **먼저** 고려하는 것부터 순서대로 놓으세요. (4.3에서 새로 만든 클러스터)"
-      en: "A leader has failed, and another replica has to take over. Order the candidates, starting with the **first choice**. (The cluster was created with 4.3.)"
+      ko: "꺼진 리더를 대신할 복제본을 찾습니다. **먼저** 고려하는 것부터 순서대로 놓으세요. (4.3에서 새로 만든 클러스터입니다. 자동 unclean 선출은 꺼져 있지만 관리자가 직접 실행할 수는 있습니다.)"
+      en: "A leader has failed, and another replica has to take over. Order the candidates, starting with the **first choice**. (The cluster was created with 4.3. Automatic unclean election is off, but an administrator can start one.)"
     items:
       - text:
           ko: "ISR에 있는 복제본"
@@ -238,7 +238,7 @@ questions:
     require: [ "last - behind != behind + 1", "last - behind != behind" ]
     ask:
       ko: |
-        투표 결과를 담은 파티션입니다. 리더였던 브로커 1은 디스크가 타 버렸고, 뒤처져 있던 브로커 2를 unclean 선출로 리더로 세웠습니다.
+        투표 결과를 담은 파티션입니다. 리더였던 브로커 1은 디스크가 완전히 고장 났고, 뒤처져 있던 브로커 2를 unclean 선출로 리더로 세웠습니다.
         잃은 레코드는 **몇 건**인가요?
 
         ```figure
@@ -251,7 +251,7 @@ questions:
             to: {behind}
         ```
       en: |
-        This partition holds voting results. The disk in broker 1, its leader, has burnt out, and an unclean election has made the lagging broker 2 the leader.
+        This partition holds voting results. The disk in broker 1, its leader, has failed permanently, and an unclean election has made the lagging broker 2 the leader.
         **How many** records are lost?
 
         ```figure
@@ -271,7 +271,7 @@ questions:
           en: "That is how many broker 2 **still has**."
       - when: "0"
         why:
-          ko: "브로커 1에만 있던 레코드는 돌아오지 않습니다. 그래서 기본으로 꺼져 있는 선출입니다."
+          ko: "브로커 1에만 있던 레코드는 복구되지 않습니다. 그래서 기본으로 꺼져 있는 선출입니다."
           en: "The records that only broker 1 had are gone, which is why unclean elections are disabled by default."
       - when: last + 1
         why:
@@ -441,7 +441,7 @@ questions:
           ko: "새 리더가 정해지기 전이거나, 리더가 될 복제본이 모두 꺼져 있습니다."
           en: "A new leader has not been elected yet, or all the eligible replicas are down."
       - left: "`NOT_COORDINATOR`"
-        right: { ko: "컨슈머 그룹을 돌보는 브로커가 바뀌었다", en: "Another broker now manages the consumer group" }
+        right: { ko: "컨슈머 그룹을 관리하는 브로커가 바뀌었다", en: "Another broker now manages the consumer group" }
         why:
           ko: "컨슈머가 새 코디네이터를 다시 찾습니다."
           en: "The consumer looks for the new coordinator."

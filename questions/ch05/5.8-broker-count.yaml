@@ -177,7 +177,7 @@ questions:
         ```
     choices:
       - text:
-          ko: "브로커가 보내는 쪽이 회선의 한계인 초당 125 MB에 닿습니다."
+          ko: "브로커가 보내는 쪽이 회선의 한계인 초당 125 MB에 도달합니다."
           en: "Outbound traffic, which reaches the 125 MB/s limit of the link."
         correct: true
         why:
@@ -209,12 +209,12 @@ questions:
     objective: one-down
     ask:
       ko: |
-        결제 알림을 처리하는 브로커 3대의 가장 바쁜 시간대 사용률입니다. 부하는 고르게 나뉘어 있고, 능력의 90%를 넘기면 응답이 눈에 띄게 느려집니다.
+        결제 알림을 처리하는 브로커 3대의 가장 바쁜 시간대 사용률입니다. 부하는 고르게 나뉘어 있고, 처리 용량의 90%를 넘기면 응답이 눈에 띄게 느려집니다.
         한 대가 꺼져도 느려지지 않으려면 브로커가 적어도 몇 대여야 하나요?
 
         ```figure
         type: bars
-        alt: 브로커 1, 2, 3이 모두 능력의 80%를 쓰고 있습니다.
+        alt: 브로커 1, 2, 3이 모두 처리 용량의 80%를 쓰고 있습니다.
         unit: "%"
         bars:
           브로커 1: 80
@@ -238,7 +238,7 @@ questions:
     choices:
       - text: { ko: "지금의 3대로 충분합니다.", en: "The current 3 are enough." }
         why:
-          ko: "두 대가 240%를 나누어 맡으면 한 대에 120%입니다. 능력을 넘으므로 요청이 밀립니다."
+          ko: "두 대가 240%를 나누어 맡으면 한 대에 120%입니다. 처리 용량을 넘으므로 요청이 밀립니다."
           en: "Two brokers would share 240%, which is 120% each and exceeds their capacity."
       - text: { ko: "한 대를 더해 4대로 합니다.", en: "4, which is one more than now." }
         correct: true
@@ -260,14 +260,14 @@ questions:
     level: apply
     objective: one-down
     given:
-      total: { pick: [70, 90, 110, 130] }
-      each: { pick: [15, 20, 25] }
+      total: { pick: [70000, 90000, 110000, 130000] }
+      each: { pick: [15000, 20000, 25000] }
     ask:
       ko: |
-        버스 도착 정보 서비스는 가장 바쁠 때 초당 {total}천 건을 요청하고, 브로커 한 대는 초당 {each}천 건까지 처리합니다.
+        버스 도착 정보 서비스는 가장 바쁠 때 초당 {total}건을 요청하고, 브로커 한 대는 초당 {each}건까지 처리합니다.
         한 대가 꺼져 있어도 모두 처리하려면 브로커가 **적어도 몇 대** 있어야 하나요? 요청은 고르게 나뉩니다.
       en: |
-        A bus arrival information service makes {total} thousand requests per second at peak. One broker can handle {each} thousand.
+        A bus arrival information service makes {total} requests per second at peak. One broker can handle {each}.
         What is the **minimum number** of brokers needed to serve all requests with one broker down? Requests are spread evenly.
     answer: ceil(total / each) + 1
     mistakes:
@@ -280,12 +280,12 @@ questions:
           ko: "모두 두 벌씩 둘 필요는 없습니다. 한 대의 고장에는 한 대의 여유면 됩니다."
           en: "You do not need to double the brokers: one spare covers one failure."
     accept:
-      - { given: { total: 70, each: 20 }, text: "5" }
-      - { given: { total: 110, each: 25 }, text: "6대" }
+      - { given: { total: 70000, each: 20000 }, text: "5" }
+      - { given: { total: 110000, each: 25000 }, text: "6대" }
     reject:
-      - { given: { total: 70, each: 20 }, text: "4" }
-      - { given: { total: 110, each: 25 }, text: "5" }
-      - { given: { total: 110, each: 25 }, text: "10" }
+      - { given: { total: 70000, each: 20000 }, text: "4" }
+      - { given: { total: 110000, each: 25000 }, text: "5" }
+      - { given: { total: 110000, each: 25000 }, text: "10" }
     solution:
       text:
         ko: "한 대가 멈춘 뒤에 남은 브로커만으로 최대 부하를 감당해야 합니다."
@@ -310,7 +310,7 @@ questions:
     answer: false
     why:
       "true":
-        ko: "복제본의 자리는 저절로 바뀌지 않습니다. 오래 꺼져 있을 브로커라면 관리자가 파티션을 재할당해야 합니다."
+        ko: "복제본의 배치는 저절로 바뀌지 않습니다. 오래 꺼져 있을 브로커라면 관리자가 파티션을 재할당해야 합니다."
         en: "Replicas are never moved automatically. If a broker will be down for a long time, an administrator has to reassign its partitions."
       "false":
         ko: "`Replicas` 목록은 그대로이고 `Isr`만 줄어듭니다. 그래서 남은 브로커의 디스크가 갑자기 차는 일은 없습니다."
@@ -389,23 +389,23 @@ questions:
         하루 2 GB만 쓰는 예약 확인 서비스를 새로 엽니다. 계산으로는 브로커 한 대로도 남습니다. 다만 서버 한 대가 고장 나도 예약 확인은 계속 보내야 하고,
         성공한 쓰기를 잃어서도 안 됩니다. 몇 대로 시작해야 하나요?
       en: |
-        A new booking confirmation service writes only 2 GB a day, so on capacity alone a single broker is more than enough. However, confirmations must keep going out if one server fails, and no acknowledged write may be lost. How many brokers should it start with?
+        A new booking confirmation service writes only 2 GB a day, so on capacity alone a single broker is more than enough. However, confirmations must keep going out if one server fails, and no acknowledged write may be lost. How many brokers should you start with?
     shuffle: false
     choices:
-      - text: { ko: "1대로 시작하고, 매일 밤 디스크를 백업합니다.", en: "1, with a nightly backup of the disk." }
+      - text: { ko: "1대로 시작하고, 매일 밤 디스크를 백업합니다.", en: "1 broker, with a nightly backup of the disk." }
         why:
           ko: "한 대가 꺼지면 서비스가 멈추고, 마지막 백업 뒤의 쓰기도 잃습니다."
           en: "If it fails, the service stops, and everything written since the last backup is lost."
-      - text: { ko: "2대로 시작하고, 복제 계수를 2로 합니다.", en: "2, with a replication factor of 2." }
+      - text: { ko: "2대로 시작하고, 복제 계수를 2로 합니다.", en: "2 brokers, with a replication factor of 2." }
         why:
-          ko: "한 대가 꺼지면 남은 복제본 하나에만 쓰게 됩니다. 두 벌을 고집하면 쓰기가 멈춥니다."
+          ko: "한 대가 꺼지면 남은 복제본 하나에만 쓰게 됩니다. 복제본 두 개를 요구하면 쓰기가 멈춥니다."
           en: "With one down, only one copy is written; if you insist on two, writes stop."
-      - text: { ko: "3대로 시작하고, 복제 계수를 3으로 합니다.", en: "3, with a replication factor of 3." }
+      - text: { ko: "3대로 시작하고, 복제 계수를 3으로 합니다.", en: "3 brokers, with a replication factor of 3." }
         correct: true
         why:
           ko: "한 대가 꺼져도 복제본 두 개에 쓸 수 있습니다. 데이터가 적은 서비스는 용량이 아니라 고장이 브로커 수를 정합니다."
           en: "With one down there are still two copies of each write. For a small service, fault tolerance determines the broker count, not volume."
-      - text: { ko: "4대로 시작하고, 두 대씩 번갈아 쉬게 합니다.", en: "4, with two at a time switched off in turn." }
+      - text: { ko: "4대로 시작하고, 두 대씩 번갈아 쉬게 합니다.", en: "4 brokers, running in alternating pairs." }
         why:
           ko: "브로커를 쉬게 하면 그동안 그 복제본은 뒤처집니다. 모두 켜 두고 복제하게 합니다."
           en: "A broker that is switched off falls behind. Keep them all running so that they can replicate."
@@ -438,7 +438,7 @@ questions:
           en: "The number of memory-mapped regions that a process can have"
         correct: true
         why:
-          ko: "브로커는 세그먼트의 인덱스 파일을 메모리에 매핑합니다. 파티션이 많으면 `vm.max_map_count`에 먼저 닿습니다. 값을 올리거나 파티션을 줄이세요."
+          ko: "브로커는 세그먼트의 인덱스 파일을 메모리에 매핑합니다. 파티션이 많으면 `vm.max_map_count`에 먼저 걸립니다. 값을 올리거나 파티션을 줄이세요."
           en: "Brokers memory-map each segment's index files, so with many partitions they hit `vm.max_map_count`. Raise it, or use fewer partitions."
       - text:
           ko: "`KAFKA_HEAP_OPTS`로 정한 JVM 힙의 크기"
@@ -488,7 +488,7 @@ questions:
       en: "Match each cluster symptom to the first thing you should suspect."
     pairs:
       - left:
-          ko: "메모리와 디스크는 남는데, 한 대가 꺼질 때마다 모든 토픽에 다시 쓰기까지 몇 분이 걸린다"
+          ko: "메모리와 디스크는 남는데, 브로커 한 대가 꺼질 때마다 모든 토픽의 쓰기가 재개되기까지 몇 분이 걸린다"
           en: "There is plenty of memory and disk space, but whenever a broker stops, it takes minutes for every topic to become writable again"
         right: { ko: "너무 많은 파티션", en: "Too many partitions" }
         why:
@@ -502,7 +502,7 @@ questions:
           ko: "파티션이 3개면 리더도 3개입니다."
           en: "With 3 partitions, there are only 3 leaders."
       - left:
-          ko: "보존 기간을 두 배로 늘린 뒤 날마다 여유가 줄어든다"
+          ko: "보존 기간을 두 배로 늘린 뒤 날마다 여유분이 조금씩 줄어든다"
           en: "Since retention was doubled, there has been a little less headroom every day"
         right: { ko: "디스크 용량", en: "Disk space" }
         why:

@@ -127,7 +127,7 @@ questions:
         why: { ko: "`disabled`가 그 뜻입니다. `sudo systemctl enable --now docker`로 해결합니다.", en: "That is what `disabled` means. `sudo systemctl enable --now docker` fixes it." }
       - text: { ko: "디스크가 가득 차 Docker가 스스로 꺼졌습니다.", en: "The disk is full, and Docker has shut down." }
         why: { ko: "그랬다면 `failed`와 오류가 보입니다.", en: "In that case, you would see `failed` and an error." }
-      - text: { ko: "Kafka 컨테이너가 Docker를 끝냈습니다.", en: "A Kafka container shut Docker down." }
+      - text: { ko: "Kafka 컨테이너가 Docker를 종료시켰습니다.", en: "A Kafka container shut Docker down." }
         why: { ko: "컨테이너는 호스트의 서비스를 끄지 못합니다.", en: "A container cannot stop services on its host." }
     source: https://docs.docker.com/engine/install/linux-postinstall/
 
@@ -142,7 +142,7 @@ questions:
       - left: { ko: "Kafka와 Java가 든, 바뀌지 않는 파일 묶음", en: "an immutable bundle of files that contains Kafka and Java" }
         right: { ko: "이미지", en: "image" }
         why: { ko: "한 번 내려받아 여러 번 씁니다.", en: "You pull it once and use it many times." }
-      - left: { ko: "그 묶음으로 실행 중인 브로커", en: "a broker running from that bundle" }
+      - left: { ko: "격리된 환경에서 실행 중인 브로커 인스턴스", en: "a running, isolated instance of the broker" }
         right: { ko: "컨테이너", en: "container" }
         why: { ko: "이미지 하나로 여러 개를 띄울 수 있습니다.", en: "You can start several containers from one image." }
       - left: { ko: "컨테이너를 지워도 레코드가 남는 곳", en: "where records persist after the container is removed" }
@@ -187,7 +187,7 @@ questions:
         ```
     text:
       ko: "이미지는 [[images]]개, 컨테이너는 [[containers]]개가 있고, 그중 [[running]]개가 실행 중입니다."
-      en: "The image count is [[images]]. There are [[containers]] containers, and [[running]] of them are running."
+      en: "Number of images: [[images]]. Number of containers: [[containers]]. Number of running containers: [[running]]."
     blanks:
       images:
         answer: "1"
@@ -216,7 +216,7 @@ questions:
       - text: { ko: "서버에 Java를 따로 설치하지 않아도 됩니다.", en: "You do not have to install Java on the server." }
         correct: true
         why: { ko: "이미지 안에 들어 있습니다.", en: "Java is included in the image." }
-      - text: { ko: "버전이 다른 Kafka를 나란히 시험해 볼 수 있습니다.", en: "You can try different Kafka versions side by side." }
+      - text: { ko: "버전이 다른 Kafka를 나란히 테스트해 볼 수 있습니다.", en: "You can try different Kafka versions side by side." }
         correct: true
         why: { ko: "컨테이너끼리 파일이 섞이지 않습니다.", en: "Containers do not share files." }
       - text: { ko: "레코드가 저절로 다른 서버에 백업됩니다.", en: "Records are automatically backed up to another server." }
@@ -341,7 +341,7 @@ questions:
     objective: install-and-start
     ask:
       ko: |
-        옛 안내서에는 `sudo amazon-linux-extras install docker`라고 나옵니다. Amazon Linux 2023에서는 이렇게 답합니다. 어떻게 할까요?
+        옛 안내서에는 `sudo amazon-linux-extras install docker`라고 나옵니다. Amazon Linux 2023에서는 이렇게 출력됩니다. 어떻게 할까요?
 
         ```text
         sudo: amazon-linux-extras: command not found

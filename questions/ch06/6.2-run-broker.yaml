@@ -5,7 +5,7 @@ objectives:
     ko: "공식 이미지로 브로커를 띄우고, 포트와 데이터가 어떻게 되는지 설명할 수 있다."
     en: "Can run a broker from the official image, and explain how its port and data are handled."
   format-and-start:
-    ko: "내려받은 Kafka를 포맷하고 시작하며, 시작하지 않는 까닭을 찾을 수 있다."
+    ko: "내려받은 Kafka를 포맷하고 시작하며, 시작하지 않는 원인을 찾을 수 있다."
     en: "Can format and start Kafka from the downloaded distribution, and diagnose startup failures."
   reach-it:
     ko: "다른 컴퓨터에서도 접속할 수 있게 주소를 설정할 수 있다."
@@ -34,7 +34,7 @@ questions:
           -p 9092:9092 apache/kafka:4.3.1
         ```
     choices:
-      - text: { ko: "호스트의 포트를 컨테이너의 포트로 잇습니다.", en: "It maps a port on the host to one in the container." }
+      - text: { ko: "호스트의 포트를 컨테이너의 포트에 연결합니다.", en: "It maps a port on the host to one in the container." }
         correct: true
         why:
           ko: "컨테이너 밖의 클라이언트가 `localhost:9092`로 브로커에 접속할 수 있게 됩니다."
@@ -345,7 +345,7 @@ questions:
         why:
           ko: "포맷은 폴더를 준비할 뿐입니다. 브로커는 따로 실행해야 합니다."
           en: "Formatting only prepares the directory. You still have to start the broker."
-      - left: { ko: "브로커가 실행 중인지는 확인했다. 이제 요청에 답하는지 보고 싶다.", en: "The broker process is running. Now you want to check whether it responds to requests." }
+      - left: { ko: "브로커가 실행 중인지는 확인했다. 이제 요청에 응답하는지 보고 싶다.", en: "The broker process is running. Now you want to check whether it responds to requests." }
         right: "`kafka-topics.sh`"
         why:
           ko: "`--list`가 오류 없이 끝나면 브로커가 응답한 것입니다. 목록이 비어 있어도 됩니다."

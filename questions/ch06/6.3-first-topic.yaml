@@ -2,13 +2,13 @@
 section: "6.3"
 objectives:
   create-a-topic:
-    ko: "토픽을 만들고, 만들어지지 않을 때 까닭을 찾을 수 있다."
+    ko: "토픽을 만들고, 만들어지지 않을 때 원인을 찾을 수 있다."
     en: "Can create a topic, and diagnose why creating one failed."
   send-lines:
     ko: "콘솔 프로듀서로 값과 키를 보낼 수 있다."
     en: "Can send values and keys with the console producer."
   read-them-back:
-    ko: "콘솔 컨슈머로 원하는 곳부터 읽고, 보이지 않을 때 까닭을 찾을 수 있다."
+    ko: "콘솔 컨슈머로 원하는 곳부터 읽고, 보이지 않을 때 원인을 찾을 수 있다."
     en: "Can read from the right position with the console consumer, and diagnose why nothing is printed."
   look-inside:
     ko: "토픽과 파티션의 상태를 명령으로 확인할 수 있다."
@@ -117,7 +117,7 @@ questions:
     objective: read-them-back
     ask:
       ko: |
-        프로듀서로 점심 메뉴 세 줄을 보내고 `Ctrl+C`로 끝냈습니다. 그다음 컨슈머를 켰는데 아무것도 보이지 않습니다. 왜일까요?
+        프로듀서로 점심 메뉴 세 줄을 보내고 `Ctrl+C`로 종료했습니다. 그다음 컨슈머를 켰는데 아무것도 보이지 않습니다. 왜일까요?
 
         ```bash
         kafka-console-consumer.sh \
@@ -133,8 +133,8 @@ questions:
           --topic menu
         ```
     choices:
-      - text: { ko: "프로듀서를 끝내면서 보낸 줄도 지워졌습니다.", en: "The lines were deleted when the producer exited." }
-        why: { ko: "보낸 레코드는 프로듀서가 끝나도 토픽에 남습니다.", en: "Records stay in the topic even after the producer exits." }
+      - text: { ko: "프로듀서를 종료하면서 보낸 줄도 지워졌습니다.", en: "The lines were deleted when the producer exited." }
+        why: { ko: "보낸 레코드는 프로듀서가 종료되어도 토픽에 남습니다.", en: "Records stay in the topic even after the producer exits." }
       - text: { ko: "이 컨슈머는 켜진 뒤에 들어온 레코드만 보여 줍니다.", en: "This consumer shows only records sent after it starts." }
         correct: true
         why: { ko: "처음 읽는 그룹은 기본으로 끝에서 시작합니다. 앞의 것도 보려면 `--from-beginning`을 붙입니다.", en: "By default, a new group starts at the end. Add `--from-beginning` to see the earlier records too." }
@@ -248,7 +248,7 @@ questions:
         correct: true
         why: { ko: "`parse.key=true`와 `key.separator=:`를 속성으로 주어야 합니다.", en: "It needs the properties `parse.key=true` and `key.separator=:`." }
       - text: { ko: "키는 숫자로만 쓸 수 있습니다.", en: "Keys must be numbers." }
-        why: { ko: "어떤 글자든 키가 될 수 있습니다.", en: "A key can be any text." }
+        why: { ko: "어떤 문자열이든 키가 될 수 있습니다.", en: "A key can be any text." }
       - text: { ko: "토픽을 만들 때 키를 쓴다고 정하지 않았습니다.", en: "The topic was not created to accept records with keys." }
         why: { ko: "토픽에 미리 정할 것은 없습니다. 레코드마다 키가 있을 수도 없을 수도 있습니다.", en: "A topic needs no setting for keys. Each record may or may not have one." }
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/
@@ -343,7 +343,7 @@ questions:
     level: recall
     objective: look-inside
     ask:
-      ko: "`greetings` 토픽을 시험하다가 궁금한 점이 생겼습니다. 답을 보여 주는 도구를 고르세요."
+      ko: "`greetings` 토픽을 테스트하다가 궁금한 점이 생겼습니다. 답을 보여 주는 도구를 고르세요."
       en: "You are experimenting with topic `greetings`. Match each thing you want to know to the tool that shows it."
     pairs:
       - left: { ko: "`greetings`에 복제본이 몇 벌 있는지", en: "how many replicas `greetings` has" }

@@ -2,10 +2,10 @@
 section: "6.4"
 objectives:
   delete-topics:
-    ko: "토픽을 지우고, 지운 토픽이 다시 나타나는 까닭을 설명할 수 있다."
+    ko: "토픽을 지우고, 지운 토픽이 다시 나타나는 이유를 설명할 수 있다."
     en: "Can delete a topic, and explain why a deleted one may come back."
   stop-cleanly:
-    ko: "프로듀서, 컨슈머, 브로커를 안전한 순서로 끝낼 수 있다."
+    ko: "프로듀서, 컨슈머, 브로커를 안전한 순서로 종료할 수 있다."
     en: "Can shut down producers, consumers and brokers in a safe order."
   remove-containers:
     ko: "컨테이너, 이미지, 볼륨 가운데 무엇을 지우면 무엇이 사라지는지 판단할 수 있다."
@@ -30,7 +30,7 @@ questions:
         correct: true
         why: { ko: "자동 생성이 켜져 있으면 이름을 쓰기만 해도 기본값으로 만들어집니다. 먼저 클라이언트를 끄세요.", en: "With automatic topic creation on, simply using the name creates the topic with default settings. Stop the clients first." }
       - text: { ko: "브로커가 휴지통에서 되살렸습니다.", en: "The broker restored it from its recycle bin." }
-        why: { ko: "Kafka에는 휴지통이 없습니다. 지운 레코드는 돌아오지 않습니다.", en: "Kafka has no recycle bin. Deleted records do not come back." }
+        why: { ko: "Kafka에는 휴지통이 없습니다. 지운 레코드는 복구되지 않습니다.", en: "Kafka has no recycle bin. Deleted records do not come back." }
       - text: { ko: "다른 브로커의 복제본이 토픽을 되돌려 놓았습니다.", en: "A replica on another broker brought it back." }
         why: { ko: "삭제는 모든 복제본에 적용됩니다.", en: "Deletion applies to all replicas." }
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_auto.create.topics.enable
@@ -118,7 +118,7 @@ questions:
           en: "It takes 10 seconds. This option makes the consumer exit when no record arrives for that long."
       - text: { ko: "방금 실행한 `kafka-topics.sh --list`", en: "A `kafka-topics.sh --list` that was just started" }
         why:
-          ko: "1분 뒤입니다. 답할 브로커를 기다리다가 시간 초과로 끝납니다."
+          ko: "1분 뒤입니다. 답할 브로커를 기다리다가 시간 초과로 실패합니다."
           en: "It takes 1 minute. It waits for a broker to respond until it times out."
       - text: { ko: "방금 보낸 레코드의 응답을 기다리는 Java 프로듀서", en: "A Java producer waiting for the acknowledgement of a record it has just sent" }
         why:
@@ -126,7 +126,7 @@ questions:
           en: "It takes 2 minutes. The producer retries until `delivery.timeout.ms` expires and then reports a failure."
       - text: { ko: "옵션 없이 켠 콘솔 컨슈머", en: "A console consumer with no extra options" }
         why:
-          ko: "포기하지 않습니다. 브로커가 돌아오기를 끝없이 기다리므로 `Ctrl+C`로 끝내야 합니다. 그래서 클라이언트부터 끝냅니다."
+          ko: "포기하지 않습니다. 브로커가 돌아오기를 끝없이 기다리므로 `Ctrl+C`로 종료해야 합니다. 그래서 클라이언트부터 종료합니다."
           en: "It never gives up. It waits for the broker until you press `Ctrl+C`, which is why you stop the clients first."
     source: https://kafka.apache.org/43/configuration/producer-configs/#producerconfigs_delivery.timeout.ms
 
@@ -242,7 +242,7 @@ questions:
         Local Volumes   2       1        3.1GB     900MB (29%)
         ```
     text:
-      ko: "멈춘 채 남은 컨테이너는 [[stopped]]개, 아무도 쓰지 않는 볼륨은 [[unused]]개입니다. 되찾을 수 있는 자리는 [[most]]에 가장 많습니다."
+      ko: "멈춘 채 남은 컨테이너는 [[stopped]]개, 아무도 쓰지 않는 볼륨은 [[unused]]개입니다. 회수할 수 있는 공간은 [[most]]에 가장 많습니다."
       en: "The number of stopped containers is [[stopped]], and the number of unused volumes is [[unused]]. You can reclaim the most space from the [[most]]."
     blanks:
       stopped:
@@ -317,7 +317,7 @@ questions:
     level: apply
     objective: leave-nothing
     ask:
-      ko: "클라우드 서버에서 실습을 마치고 컨테이너를 모두 지웠습니다. 다음 달에도 요금이 나왔습니다. 가장 그럴듯한 까닭은 무엇인가요?"
+      ko: "클라우드 서버에서 실습을 마치고 컨테이너를 모두 지웠습니다. 다음 달에도 요금이 나왔습니다. 가장 그럴듯한 이유는 무엇인가요?"
       en: "You finish a lab on a cloud server and remove all the containers. The next month, you are billed again. What is the most likely reason?"
     choices:
       - text: { ko: "토픽에 보낸 레코드마다 요금이 붙습니다.", en: "You are charged for every record sent to a topic." }
@@ -337,15 +337,15 @@ questions:
     objective: stop-cleanly
     retired: true
     ask:
-      ko: "콘솔 컨슈머를 `Ctrl+C`로 끝내도 토픽의 레코드는 지워지지 않습니다."
+      ko: "콘솔 컨슈머를 `Ctrl+C`로 종료해도 토픽의 레코드는 지워지지 않습니다."
       en: "Stopping a console consumer with `Ctrl+C` does not delete any records from the topic."
     answer: true
     why:
       "true":
-        ko: "컨슈머는 읽기만 합니다. 끝내면 `Processed a total of … messages`라는 줄만 남깁니다."
+        ko: "컨슈머는 읽기만 합니다. 종료하면 `Processed a total of … messages`라는 줄만 남깁니다."
         en: "A consumer only reads. On exit, it just prints `Processed a total of … messages`."
       "false":
-        ko: "컨슈머를 어떻게 끝내든 토픽은 그대로입니다."
+        ko: "컨슈머를 어떻게 종료하든 토픽은 그대로입니다."
         en: "However you stop a consumer, the topic is unaffected."
     source: https://kafka.apache.org/43/getting-started/quickstart/#step-5-read-the-events
 
@@ -354,7 +354,7 @@ questions:
     level: understand
     objective: stop-cleanly
     ask:
-      ko: "브로커는 `docker run -d`로 실행 중입니다. 다른 터미널에서 `memo` 토픽을 읽던 콘솔 컨슈머를 `Ctrl+C`로 끝냈습니다. 지금 상태는 어떤가요?"
+      ko: "브로커는 `docker run -d`로 실행 중입니다. 다른 터미널에서 `memo` 토픽을 읽던 콘솔 컨슈머를 `Ctrl+C`로 종료했습니다. 지금 상태는 어떤가요?"
       en: "A broker was started with `docker run -d`. In another terminal, you press `Ctrl+C` to stop a console consumer that was reading topic `memo`. What is the state now?"
     choices:
       - text:
@@ -368,7 +368,7 @@ questions:
           ko: "브로커는 실행 중이고, 읽은 레코드는 지워졌습니다."
           en: "The broker is up, and the records that were read are deleted."
         why:
-          ko: "레코드는 읽거나 컨슈머가 끝난다고 지워지지 않습니다."
+          ko: "레코드는 읽거나 컨슈머를 종료한다고 지워지지 않습니다."
           en: "Neither reading records nor stopping a consumer deletes them."
       - text:
           ko: "브로커는 실행 중이고, 토픽은 지워졌습니다."

@@ -99,7 +99,7 @@ questions:
     objective: properties-syntax
     ask:
       ko: |
-        브로커가 시작하자마자 다음 오류로 끝납니다. 파일에서 무엇을 고쳐야 하나요?
+        브로커가 시작하자마자 다음 오류로 종료됩니다. 파일에서 무엇을 고쳐야 하나요?
 
         ```text
         ConfigException: Invalid value "168" for configuration log.retention.hours: Not a number of type INT
@@ -198,7 +198,7 @@ questions:
     answer: false
     why:
       "true":
-        ko: "properties 파일에서 `\\`는 다음 글자를 특별하게 읽으라는 표시라서 사라집니다. `D:/kafka/data`나 `D:\\\\kafka\\\\data`로 쓰세요."
+        ko: "properties 파일에서 `\\`는 다음 문자를 특별하게 읽으라는 표시라서 사라집니다. `D:/kafka/data`나 `D:\\\\kafka\\\\data`로 쓰세요."
         en: "In a properties file, `\\` is an escape character and is dropped. Write `D:/kafka/data` or `D:\\\\kafka\\\\data`."
       "false":
         ko: "`\\`가 사라져 `D:kafkadata`라는 엉뚱한 경로가 됩니다. `D:/kafka/data`로 쓰면 됩니다."
@@ -223,7 +223,7 @@ questions:
           en: "The image only picks up variables that begin with `KAFKA_`."
       - when: [ KAFKA_LOG.SEGMENT.BYTES, kafka_log_segment_bytes ]
         why:
-          ko: "점은 밑줄로, 글자는 모두 대문자로 바꿉니다."
+          ko: "점은 밑줄로, 영문자는 모두 대문자로 바꿉니다."
           en: "Dots become underscores, and all letters are upper case."
     accept: [ KAFKA_LOG_SEGMENT_BYTES ]
     reject: [ LOG_SEGMENT_BYTES, kafka_log_segment_bytes, KAFKA_LOG_SEGMENT ]
@@ -305,7 +305,7 @@ questions:
     objective: value-in-force
     ask:
       ko: |
-        설정 파일에 `background.threads=20`을 넣고 브로커를 다시 시작했습니다. 실행 중인 브로커는 이렇게 답합니다. 여기서 무엇을 알 수 있나요?
+        설정 파일에 `background.threads=20`을 넣고 브로커를 다시 시작했습니다. 실행 중인 브로커의 설정을 조회하면 이렇게 출력됩니다. 여기서 무엇을 알 수 있나요?
 
         ```text
         background.threads=10 sensitive=false
@@ -353,7 +353,7 @@ questions:
     objective: in-a-container
     ask:
       ko: |
-        `docker run apache/kafka:4.3.1`은 잘 시작됩니다. 여기에 `-e KAFKA_NUM_PARTITIONS=3` **하나만** 더했더니 `process.roles`가 없다는 오류로 끝납니다. 왜일까요?
+        `docker run apache/kafka:4.3.1`은 잘 시작됩니다. 여기에 `-e KAFKA_NUM_PARTITIONS=3` **하나만** 더했더니 `process.roles`가 없다는 오류로 종료됩니다. 왜일까요?
       en: |
         `docker run apache/kafka:4.3.1` starts normally. When you add **only** `-e KAFKA_NUM_PARTITIONS=3`, it exits with an error saying that `process.roles` is missing. Why?
     choices:

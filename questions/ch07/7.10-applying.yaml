@@ -5,7 +5,7 @@ objectives:
     ko: "다시 시작해야 하는 설정과 실행 중에 바꿀 수 있는 설정을 구분할 수 있다."
     en: "Can distinguish settings that require a restart from those that can be changed at runtime."
   precedence:
-    ko: "같은 설정이 여러 곳에 있을 때 무엇이 이기는지 판단할 수 있다."
+    ko: "같은 설정이 여러 곳에 있을 때 무엇이 우선하는지 판단할 수 있다."
     en: "Can tell which value takes precedence when a setting is defined in several places."
   rolling-restart:
     ko: "서비스를 멈추지 않고 브로커를 차례로 다시 시작할 수 있다."
@@ -106,26 +106,26 @@ questions:
         ```text
         모든 브로커의 server.properties
           log.retention.hours (72시간)
-        명령으로 모든 브로커에
+        모든 브로커의 동적 설정
           log.retention.ms (24시간)
-        명령으로 브로커 2에만
+        브로커 2의 동적 설정
           log.retention.ms (12시간)
-        명령으로 audit 토픽에
+        audit 토픽의 동적 설정
           retention.ms (48시간)
         ```
 
         레코드를 **짧게** 보관하는 것부터 놓으세요.
       en: |
-        Retention is set in several places. Each value is shown in hours in brackets.
+        Retention is set in several places. The values in parentheses are converted to hours.
 
         ```text
         server.properties of all brokers
           log.retention.hours (72 h)
-        by command, for all brokers
+        dynamic config for all brokers
           log.retention.ms (24 h)
-        by command, for broker 2 only
+        dynamic config for broker 2 only
           log.retention.ms (12 h)
-        by command, for topic audit
+        dynamic config for topic audit
           retention.ms (48 h)
         ```
 
@@ -133,17 +133,17 @@ questions:
     items:
       - text: { ko: "브로커 2에 있는 `rides` 토픽", en: "topic `rides` on broker 2" }
         why:
-          ko: "12시간입니다. 한 브로커에 정한 값이 모든 브로커에 정한 값보다 앞섭니다."
+          ko: "12시간입니다. 한 브로커에 정한 값이 모든 브로커에 정한 값보다 우선합니다."
           en: "Retention is 12 hours. A per-broker value takes precedence over the cluster-wide default."
       - text: { ko: "브로커 1에 있는 `rides` 토픽", en: "topic `rides` on broker 1" }
         why:
-          ko: "24시간입니다. 명령으로 정해 클러스터에 저장된 값은 파일보다 앞섭니다."
+          ko: "24시간입니다. 클러스터에 저장된 동적 설정은 파일보다 우선합니다."
           en: "Retention is 24 hours. A dynamic value is stored in the cluster and takes precedence over the file."
       - text: { ko: "브로커 2에 있는 `audit` 토픽", en: "topic `audit` on broker 2" }
         why:
-          ko: "48시간입니다. 토픽의 값은 어느 브로커에서나 이깁니다."
+          ko: "48시간입니다. 토픽의 값은 어느 브로커에서나 우선합니다."
           en: "Retention is 48 hours. A topic-level value takes precedence on every broker."
-      - text: { ko: "명령으로 정한 값을 모두 지운 뒤의 `rides` 토픽", en: "topic `rides`, after all the values set by command are deleted" }
+      - text: { ko: "동적 설정을 모두 지운 뒤의 `rides` 토픽", en: "topic `rides`, after all the dynamic configs are deleted" }
         why:
           ko: "72시간입니다. 가려져 있던 파일의 값이 드러납니다."
           en: "Retention is 72 hours. The value in the file is no longer overridden."
@@ -155,7 +155,7 @@ questions:
     objective: check-and-undo
     ask:
       ko: |
-        지난봄 시험을 마친 뒤 토픽 `arena`의 보존 기간을 당시 기본값인 7일로 "되돌려" 놓았습니다. 이번에 브로커의 기본값을 3일로 줄였더니 다른 토픽은 모두 줄었는데 `arena`만 7일입니다. 지난봄에 어떻게 했어야 하나요?
+        지난봄 테스트를 마친 뒤 토픽 `arena`의 보존 기간을 당시 기본값인 7일로 "되돌려" 놓았습니다. 이번에 브로커의 기본값을 3일로 줄였더니 다른 토픽은 모두 줄었는데 `arena`만 7일입니다. 지난봄에 어떻게 했어야 하나요?
 
         ```text
         retention.ms=604800000 sensitive=false
@@ -173,15 +173,15 @@ questions:
           DEFAULT_CONFIG:log.retention.hours=168}
         ```
     choices:
-      - text: { ko: "값을 `-1`로 적습니다.", en: "Set the value to `-1`." }
+      - text: { ko: "값을 `-1`로 설정했어야 합니다.", en: "Set the value to `-1`." }
         why: { ko: "`-1`은 기본값이 아니라 무제한입니다. 레코드가 계속 쌓였을 것입니다.", en: "That means unlimited, not default. Records would have piled up." }
-      - text: { ko: "값을 적은 뒤 브로커를 모두 다시 시작합니다.", en: "Set the value, then restart all brokers." }
+      - text: { ko: "값을 설정한 뒤 브로커를 모두 다시 시작했어야 합니다.", en: "Set the value, then restart all brokers." }
         why: { ko: "토픽에 정한 값은 다시 시작해도 남습니다.", en: "A topic-level override survives restarts." }
-      - text: { ko: "토픽에 정한 값을 지웁니다.", en: "Delete the value that was set on the topic." }
+      - text: { ko: "토픽에 정한 값을 지웠어야 합니다.", en: "Delete the value that was set on the topic." }
         correct: true
-        why: { ko: "`--delete-config`로 지웠다면 기본값이 바뀔 때 함께 따라갔습니다.", en: "If the override had been removed with `--delete-config`, the topic would have followed the new default." }
-      - text: { ko: "값을 설정 파일에도 적은 뒤 브로커를 모두 다시 시작합니다.", en: "Set the value in the configuration file too, then restart all brokers." }
-        why: { ko: "파일의 값은 토픽에 정한 값보다 뒤입니다. `arena`는 그대로였을 것입니다.", en: "The topic-level override takes precedence over the file, so nothing would have changed for `arena`." }
+        why: { ko: "`--delete-config`로 지웠다면 기본값이 바뀔 때 함께 바뀌었을 것입니다.", en: "If the override had been removed with `--delete-config`, the topic would have followed the new default." }
+      - text: { ko: "값을 설정 파일에도 적은 뒤 브로커를 모두 다시 시작했어야 합니다.", en: "Set the value in the configuration file too, then restart all brokers." }
+        why: { ko: "토픽에 정한 값이 파일의 값보다 우선합니다. `arena`는 그대로였을 것입니다.", en: "The topic-level override takes precedence over the file, so nothing would have changed for `arena`." }
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#modifying-topics
 
   - id: undo-a-setting
@@ -277,7 +277,7 @@ questions:
     level: understand
     objective: rolling-restart
     ask:
-      ko: "설정을 적용하려고 다시 시작할 때, 브로커를 `kill -9`로 끝내면 정상 종료보다 서비스가 더 빨리 돌아옵니다."
+      ko: "설정을 적용하려고 다시 시작할 때, 브로커를 `kill -9`로 종료하면 정상 종료보다 서비스가 더 빨리 복구됩니다."
       en: "When you restart a broker to apply settings, stopping it with `kill -9` restores service sooner than a clean shutdown."
     answer: false
     why:
@@ -294,7 +294,7 @@ questions:
     level: apply
     objective: rolling-restart
     ask:
-      ko: "다음 브로커를 다시 시작하기 전에, ISR이 복제본보다 적은 파티션만 보려고 합니다. `localhost:9092`에 물어보는 명령을 쓰세요."
+      ko: "다음 브로커를 다시 시작하기 전에, ISR이 복제본보다 적은 파티션만 보려고 합니다. `localhost:9092`에 접속해 조회하는 명령을 쓰세요."
       en: "Before restarting the next broker, you want to list only the partitions whose ISR is smaller than their replica set. Write the command, connecting to `localhost:9092`."
     answers:
       - kafka-topics.sh --bootstrap-server localhost:9092 --describe --under-replicated-partitions

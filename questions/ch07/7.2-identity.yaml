@@ -17,7 +17,7 @@ questions:
     objective: unique-id
     ask:
       ko: |
-        노드 1의 `server.properties`를 두 번째 서버에 그대로 복사하고, 주소와 폴더만 바꾸었습니다. 스토리지를 포맷하고 시작하니 두 번째 브로커가 클러스터에 들어오지 못하고 같은 오류를 되풀이합니다. 무엇을 바꾸지 않았나요?
+        노드 1의 `server.properties`를 두 번째 서버에 그대로 복사하고, 주소와 폴더만 바꾸었습니다. 스토리지를 포맷하고 시작하니 두 번째 브로커가 클러스터에 들어오지 못하고 같은 오류를 반복합니다. 무엇을 바꾸지 않았나요?
       en: |
         Node 1's `server.properties` was copied to a second server, and only the addresses and directories were changed. The storage was formatted, but the second broker cannot join the cluster and keeps logging the same error. Which setting should also have been changed?
     choices:
@@ -96,7 +96,7 @@ questions:
     objective: unique-id
     ask:
       ko: |
-        3.x 시절부터 쓰던 파일에 `broker.id=2`가 있습니다. 예제를 따라 `node.id=4`를 더했더니 브로커가 이렇게 끝납니다. 어떻게 고치는 것이 좋을까요?
+        3.x 시절부터 쓰던 파일에 `broker.id=2`가 있습니다. 예제를 따라 `node.id=4`를 더했더니 브로커가 이렇게 종료됩니다. 어떻게 고치는 것이 좋을까요?
 
         ```text
         ConfigException: You must set `node.id` to the same value as `broker.id`.
@@ -109,7 +109,7 @@ questions:
         ```
     choices:
       - text: { ko: "두 줄을 지워 Kafka가 번호를 정하게 합니다.", en: "Remove both lines and let Kafka assign an ID." }
-        why: { ko: "KRaft에서는 번호를 자동으로 만들지 않습니다. 둘 다 없으면 다른 오류로 끝납니다.", en: "KRaft does not generate IDs. With neither line, the broker exits with a different error." }
+        why: { ko: "KRaft에서는 번호를 자동으로 만들지 않습니다. 둘 다 없으면 다른 오류로 종료됩니다.", en: "KRaft does not generate IDs. With neither line, the broker exits with a different error." }
       - text: { ko: "`broker.id`를 지우고 `node.id=2`만 남깁니다.", en: "Remove `broker.id` and keep `node.id=2`." }
         correct: true
         why: { ko: "`node.id`가 지금의 이름입니다. 저장된 데이터가 있으니 번호는 2를 유지합니다.", en: "`node.id` is the current name of the setting. The node already holds data, so it must keep ID 2." }
@@ -125,7 +125,7 @@ questions:
     objective: meta-properties
     ask:
       ko: |
-        서버를 바꾸면서 2번 노드의 디스크를 옮겨 달았습니다. 새 서버의 브로커가 이 오류로 끝납니다. 데이터를 살리려면 무엇을 해야 하나요?
+        서버를 바꾸면서 2번 노드의 디스크를 옮겨 달았습니다. 새 서버의 브로커가 이 오류로 종료됩니다. 데이터를 살리려면 무엇을 해야 하나요?
 
         ```text
         RuntimeException: Stored node id 2 doesn't match previous node id 5 in /data/kafka/meta.properties.
@@ -154,7 +154,7 @@ questions:
     objective: meta-properties
     ask:
       ko: |
-        서버에 디스크를 다시 달면서 자리가 바뀌었습니다. 아래는 브로커 3의 데이터 폴더에 **전에** 있던 파일입니다(주석 생략). 지금 그 폴더에 있는 파일과 비교하면, 위에서부터 **처음으로 다른 줄**은 무엇인가요?
+        점검을 마치고 디스크를 다시 장착하다가 디스크가 뒤바뀌었습니다. 아래는 브로커 3의 데이터 폴더에 **전에** 있던 파일입니다(주석 생략). 지금 그 폴더에 있는 파일과 비교하면, 위에서부터 **처음으로 다른 줄**은 무엇인가요?
 
         ```properties
         version=1
@@ -163,7 +163,7 @@ questions:
         directory.id=vQCXxMZXT4CqhoJCue8v_A
         ```
       en: |
-        Some disks were reinstalled in the wrong place. Below is the file that one of broker 3's data directories contained **before** (comments omitted). In each case, compare it with the file that is there now. Reading from the top, which is **the first line that differs**?
+        Some disks were mixed up when they were put back after maintenance. Below is the file that one of broker 3's data directories contained **before** (comments omitted). In each case, compare it with the file that is there now. Reading from the top, which is **the first line that differs**?
 
         ```properties
         version=1
@@ -172,17 +172,17 @@ questions:
         directory.id=vQCXxMZXT4CqhoJCue8v_A
         ```
     pairs:
-      - left: { ko: "브로커 3에 시험용 브로커 3의 디스크를 달았다.", en: "Broker 3 was given the disk of broker 3 in the test environment." }
+      - left: { ko: "브로커 3에 테스트 클러스터의 브로커 3이 쓰던 디스크를 장착했다.", en: "Broker 3 was given the disk of broker 3 in the test cluster." }
         right: "`cluster.id`"
         why:
           ko: "번호는 같지만 다른 클러스터의 디스크입니다. 같은 클러스터의 노드는 모두 같은 값을 가집니다."
           en: "The node ID is the same, but the disk comes from a different cluster. All nodes in a cluster share this value."
-      - left: { ko: "브로커 3에 같은 클러스터의 브로커 4가 쓰던 디스크를 달았다.", en: "Broker 3 was given the disk of broker 4 in the same cluster." }
+      - left: { ko: "브로커 3에 같은 클러스터의 브로커 4가 쓰던 디스크를 장착했다.", en: "Broker 3 was given the disk of broker 4 in the same cluster." }
         right: "`node.id`"
         why:
           ko: "설정 파일의 번호와 달라서 브로커가 시작하지 않습니다."
           en: "It no longer matches the ID in the configuration, so the broker does not start."
-      - left: { ko: "브로커 3의 두 디스크가 서로 자리를 바꾸었다.", en: "Broker 3's two disks were swapped." }
+      - left: { ko: "브로커 3의 두 디스크가 서로 바뀌었다.", en: "Broker 3's two disks were swapped." }
         right: "`directory.id`"
         why:
           ko: "나머지는 모두 같습니다. 이 값만 `log.dirs`에 적은 폴더마다 다릅니다."
@@ -276,7 +276,7 @@ questions:
       - kafka-storage.sh random-uuid
     solution:
       text:
-        ko: "실행 중인 클러스터의 ID는 `kafka-cluster.sh`의 하위 명령 `cluster-id`로 묻습니다. `--bootstrap-server kafka-a:9092`는 하위 명령 **뒤에** 씁니다."
+        ko: "실행 중인 클러스터의 ID는 `kafka-cluster.sh`의 하위 명령 `cluster-id`로 조회합니다. `--bootstrap-server kafka-a:9092`는 하위 명령 **뒤에** 씁니다."
         en: "The `cluster-id` subcommand of `kafka-cluster.sh` asks a running cluster for its ID. `--bootstrap-server kafka-a:9092` comes **after** the subcommand."
     source: https://kafka.apache.org/43/operations/kraft/
 
@@ -286,7 +286,7 @@ questions:
     objective: meta-properties
     ask:
       ko: |
-        새 서버에서 브로커를 처음 시작하자 이렇게 끝났습니다. 다음에 할 일은 무엇인가요?
+        새 서버에서 브로커를 처음 시작하자 이렇게 종료되었습니다. 다음에 할 일은 무엇인가요?
 
         ```text
         ERROR Exiting Kafka due to fatal exception
@@ -316,7 +316,7 @@ questions:
     level: understand
     objective: unique-id
     ask:
-      ko: "3번 브로커의 서버와 디스크가 모두 망가졌다면, 빈 디스크를 단 새 서버에 `node.id=3`을 주어 그 자리를 잇게 할 수 있습니다."
+      ko: "3번 브로커의 서버와 디스크가 모두 망가졌다면, 빈 디스크를 단 새 서버에 `node.id=3`을 주어 그 브로커를 대체하게 할 수 있습니다."
       en: "If broker 3's server and disk have both failed, a new server with an empty disk can take its place as `node.id=3`."
     answer: true
     why:

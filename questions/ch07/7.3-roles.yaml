@@ -25,14 +25,14 @@ questions:
           ko: "그 브로커가 리더였던 파티션은 새 리더가 정해질 때까지 기다립니다."
           en: "The partitions it led are unavailable until new leaders are elected."
       - left: { ko: "활성 컨트롤러", en: "The active controller" }
-        right: { ko: "레코드는 그대로 오가고, 곧 토픽도 다시 만들 수 있다", en: "Records keep flowing, and topics can soon be created again" }
+        right: { ko: "레코드는 그대로 오가지만, 토픽 생성이 잠깐 멈춘다", en: "Records keep flowing, but topic creation pauses briefly" }
         why:
-          ko: "레코드는 컨트롤러를 거치지 않습니다. 대기하던 컨트롤러 하나가 자리를 이어받습니다."
+          ko: "레코드는 컨트롤러를 거치지 않습니다. 대기하던 컨트롤러 하나가 역할을 이어받습니다."
           en: "Records do not pass through controllers. A standby controller takes over."
       - left: { ko: "대기하던 컨트롤러 한 대", en: "A standby controller" }
         right: { ko: "레코드를 쓰는 일도, 토픽을 만드는 일도 끊기지 않는다", en: "Neither writes nor topic creation is interrupted" }
         why:
-          ko: "활성 컨트롤러가 그대로 일하고 있어 이어받을 일이 없습니다."
+          ko: "활성 컨트롤러가 그대로 동작하고 있어 이어받을 일이 없습니다."
           en: "The active controller is still running, so no failover is needed."
     extra:
       - { ko: "저장된 레코드가 사라진다", en: "Stored records are lost" }
@@ -65,7 +65,7 @@ questions:
     objective: set-roles
     ask:
       ko: |
-        브로커가 이렇게 끝납니다. 이 노드는 레코드를 저장하고 메타데이터도 관리해야 합니다. 어떻게 고칠까요?
+        브로커가 이렇게 종료됩니다. 이 노드는 레코드를 저장하고 메타데이터도 관리해야 합니다. 어떻게 고칠까요?
 
         ```text
         Invalid value brokers for configuration process.roles: String must be one of: broker, controller
@@ -81,7 +81,7 @@ questions:
         correct: true
         why: { ko: "두 역할을 쉼표로 이어 씁니다. 복수형이 아닙니다.", en: "The role names are singular and separated by a comma." }
       - text: "`process.roles=brokers,controllers`"
-        why: { ko: "이름이 복수형인 역할은 없어, 같은 오류로 끝납니다.", en: "Role names are not plural, so you get the same error." }
+        why: { ko: "이름이 복수형인 역할은 없어, 같은 오류로 종료됩니다.", en: "Role names are not plural, so you get the same error." }
       - text: "`process.roles=\"broker\",\"controller\"`"
         why: { ko: "따옴표도 값이 되어 거절됩니다.", en: "The quotes would become part of the values, which would be rejected." }
       - text: "`process.roles=brokers,controller`"
@@ -137,10 +137,10 @@ questions:
     answer: false
     why:
       "true":
-        ko: "기본값이 없는 필수 설정입니다. 3.x에서는 빼면 ZooKeeper 방식으로 시작했지만, 이제는 오류로 끝납니다."
+        ko: "기본값이 없는 필수 설정입니다. 3.x에서는 빼면 ZooKeeper 방식으로 시작했지만, 이제는 오류로 종료됩니다."
         en: "The setting is required and has no default. In 3.x, omitting it meant ZooKeeper mode; now the node exits with an error."
       "false":
-        ko: "빠지면 `Missing required configuration` 오류로 끝납니다. 역할은 반드시 적어야 합니다."
+        ko: "빠지면 `Missing required configuration` 오류로 종료됩니다. 역할은 반드시 적어야 합니다."
         en: "Without it, the node exits with `Missing required configuration`. You must always specify a role."
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_process.roles
 
@@ -180,7 +180,7 @@ questions:
     level: apply
     objective: combined-or-apart
     ask:
-      ko: "개발자 두 명이 함께 쓰는 시험용 서버가 하나 있습니다. 잃어도 되는 데이터만 다룹니다. Kafka를 어떻게 띄우는 것이 알맞을까요?"
+      ko: "개발자 두 명이 함께 쓰는 테스트용 서버가 하나 있습니다. 잃어도 되는 데이터만 다룹니다. Kafka를 어떻게 띄우는 것이 알맞을까요?"
       en: "Two developers share a single test server, and its data is disposable. What is the most suitable way to run Kafka on it?"
     choices:
       - text: { ko: "컨트롤러 3대와 브로커 3대를 한 서버에서 프로세스 여섯 개로", en: "3 controllers and 3 brokers, as six processes on this server" }
@@ -189,7 +189,7 @@ questions:
         why: { ko: "컨트롤러가 없어 시작하지 못합니다.", en: "It cannot start up without a controller." }
       - text: { ko: "두 역할을 모두 맡은 노드 하나로", en: "One node with both roles" }
         correct: true
-        why: { ko: "프로세스 하나로 끝납니다. 운영에서 쓰기에는 약하지만 시험에는 충분합니다.", en: "That takes a single process. It is not resilient enough for production, but it is fine for testing." }
+        why: { ko: "프로세스 하나면 됩니다. 운영에서 쓰기에는 약하지만 시험에는 충분합니다.", en: "That takes a single process. It is not resilient enough for production, but it is fine for testing." }
       - text: { ko: "컨트롤러 역할만 가진 노드 하나로", en: "One controller-only node" }
         why: { ko: "레코드를 저장할 곳이 없습니다.", en: "There would be nowhere to store records." }
     source: https://kafka.apache.org/43/operations/kraft/

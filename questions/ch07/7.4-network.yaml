@@ -138,7 +138,7 @@ questions:
     mistakes:
       - when: { lacks: advertised.listeners }
         why:
-          ko: "알리는 주소를 정하지 않으면 밖의 클라이언트가 사내 이름을 받습니다."
+          ko: "`advertised.listeners`를 정하지 않으면 밖의 클라이언트가 사내 이름을 받습니다."
           en: "Without it, external clients are given the server's internal hostname."
     accept:
       - |
@@ -152,7 +152,7 @@ questions:
         advertised.listeners=INTERNAL://kafka.example.com:9092,EXTERNAL://10.0.0.5:9094
     solution:
       text:
-        ko: "두 줄 모두 리스너마다 `이름://호스트:포트`를 쉼표로 이어 적습니다. `listeners`에서는 호스트를 비웁니다. `advertised.listeners`에는 각 리스너의 클라이언트가 닿을 수 있는 주소, 곧 `INTERNAL`에 `10.0.0.5`, `EXTERNAL`에 `kafka.example.com`을 적습니다."
+        ko: "두 줄 모두 리스너마다 `이름://호스트:포트`를 쉼표로 이어 적습니다. `listeners`에서는 호스트를 비웁니다. `advertised.listeners`에는 각 리스너의 클라이언트가 접속할 수 있는 주소, 곧 `INTERNAL`에 `10.0.0.5`, `EXTERNAL`에 `kafka.example.com`을 적습니다."
         en: "Both lines list `NAME://host:port` for each listener, separated by commas. In `listeners` the host stays empty. `advertised.listeners` gives the address that each listener's clients can reach: `10.0.0.5` for `INTERNAL` and `kafka.example.com` for `EXTERNAL`."
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_listeners
 
@@ -213,7 +213,7 @@ questions:
       - text: "`inter.broker.listener.name=OFFICE`"
         why: { ko: "브로커끼리 쓸 리스너를 고릅니다. 다른 리스너가 없다면 이것도 필요하지만, 프로토콜은 정하지 않습니다.", en: "That selects the inter-broker listener. You need it as well if there is no other listener, but it does not set a protocol." }
       - text: "`advertised.listeners=PLAINTEXT://OFFICE:9092`"
-        why: { ko: "`OFFICE`라는 서버로 찾아가라는 뜻이 됩니다.", en: "That directs clients to a host named `OFFICE`." }
+        why: { ko: "`OFFICE`라는 서버로 접속하라는 뜻이 됩니다.", en: "That directs clients to a host named `OFFICE`." }
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_listener.security.protocol.map
 
   - id: protocols
@@ -296,7 +296,7 @@ questions:
         ```
     choices:
       - text: { ko: "`controller.quorum.bootstrap.servers` 줄 전체", en: "The entire `controller.quorum.bootstrap.servers` line" }
-        why: { ko: "브로커도 컨트롤러를 찾아가야 하므로 필요합니다.", en: "A broker needs it to find the controllers." }
+        why: { ko: "브로커도 컨트롤러에 접속해야 하므로 필요합니다.", en: "A broker needs it to find the controllers." }
       - text: { ko: "`controller.listener.names` 줄 전체", en: "The entire `controller.listener.names` line" }
         why: { ko: "컨트롤러에 접속할 때 쓰므로 브로커에도 필요합니다.", en: "A broker uses it when it connects to a controller." }
       - text: { ko: "`listeners`의 `CONTROLLER://:9093`", en: "`CONTROLLER://:9093` in `listeners`" }
@@ -365,7 +365,7 @@ questions:
     blanks:
       port:
         answer: "443"
-        why: { ko: "`WEB`이 알리는 주소의 포트입니다.", en: "It is the port that `WEB` advertises." }
+        why: { ko: "`WEB`의 advertised 주소에 적힌 포트입니다.", en: "It is the port that `WEB` advertises." }
       target:
         answer: "9094"
         why: { ko: "브로커가 실제로 연 포트는 `listeners`에 있습니다.", en: "The port that the broker actually listens on is in `listeners`." }
@@ -390,7 +390,7 @@ questions:
         why: { ko: "리스너는 포트로 구별합니다. 보낸 곳을 보고 나누지 않습니다.", en: "Listeners are distinguished by port, not by source address." }
       - text: { ko: "먼저 적은 리스너만 열리고 나머지는 무시됩니다.", en: "Only the first listener opens; the other is ignored." }
         why: { ko: "무시하고 넘어가지 않습니다.", en: "Kafka does not silently ignore it." }
-      - text: { ko: "포트가 겹친다는 오류로 끝납니다.", en: "The broker exits with a port conflict error." }
+      - text: { ko: "포트가 겹친다는 오류로 종료됩니다.", en: "The broker exits with a port conflict error." }
         correct: true
         why: { ko: "`Each listener must have a different port`가 나옵니다.", en: "The error is `Each listener must have a different port`." }
       - text: { ko: "두 번째 리스너가 빈 포트 9093을 자동으로 씁니다.", en: "The second listener moves to 9093, the next free port." }

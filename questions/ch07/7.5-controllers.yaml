@@ -11,7 +11,7 @@ objectives:
     ko: "`kafka-metadata-quorum.sh`의 출력을 읽고 쿼럼의 상태를 판단할 수 있다."
     en: "Can assess the health of the quorum from the output of `kafka-metadata-quorum.sh`."
   change-voters:
-    ko: "고정 쿼럼과 동적 쿼럼의 차이를 알고 컨트롤러를 바꿀 수 있다."
+    ko: "정적 쿼럼과 동적 쿼럼의 차이를 알고 컨트롤러를 바꿀 수 있다."
     en: "Knows how static and dynamic quorums differ and can replace a controller."
 questions:
   - id: how-many-may-fail
@@ -74,7 +74,7 @@ questions:
       - text: { ko: "`controller.quorum.bootstrap.servers`에 4번을 더하고 다시 시작합니다.", en: "Add it to `controller.quorum.bootstrap.servers` and restart the nodes." }
         why: { ko: "쿼럼을 찾아갈 주소를 적는 곳입니다. 투표자를 정하지는 않습니다.", en: "That setting tells nodes where to find the quorum. It does not determine who votes." }
       - text: { ko: "`controller.quorum.voters`에 4번을 더하고 다시 시작합니다.", en: "Add it to `controller.quorum.voters` and restart the nodes." }
-        why: { ko: "고정 쿼럼의 설정입니다. 동적 쿼럼에서는 이 설정을 쓰지 않습니다.", en: "That setting belongs to a static quorum. A dynamic quorum does not use it." }
+        why: { ko: "정적 쿼럼의 설정입니다. 동적 쿼럼에서는 이 설정을 쓰지 않습니다.", en: "That setting belongs to a static quorum. A dynamic quorum does not use it." }
     source: https://kafka.apache.org/43/operations/kraft/#controller-membership-changes
 
   - id: bootstrap-line
@@ -104,7 +104,7 @@ questions:
       - bootstrap.servers=ctrl-a:9093,ctrl-b:9093,ctrl-c:9093
     solution:
       text:
-        ko: "동적 쿼럼에서는 `controller.quorum.bootstrap.servers`에 컨트롤러의 `호스트:포트`만 쉼표로 이어 적습니다. `1@`처럼 번호를 붙이는 것은 고정 쿼럼의 `controller.quorum.voters`입니다."
+        ko: "동적 쿼럼에서는 `controller.quorum.bootstrap.servers`에 컨트롤러의 `호스트:포트`만 쉼표로 이어 적습니다. `1@`처럼 번호를 붙이는 것은 정적 쿼럼의 `controller.quorum.voters`입니다."
         en: "With a dynamic quorum, `controller.quorum.bootstrap.servers` is just a comma-separated list of the controllers' `host:port` addresses. ID prefixes such as `1@` belong in a static quorum's `controller.quorum.voters`."
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_controller.quorum.bootstrap.servers
 
@@ -131,7 +131,7 @@ questions:
     objective: find-controllers
     ask:
       ko: |
-        새 노드가 이렇게 끝납니다. 노드의 역할은 `broker`입니다. 가장 알맞은 조치는 무엇인가요?
+        새 노드가 이렇게 종료됩니다. 노드의 역할은 `broker`입니다. 가장 알맞은 조치는 무엇인가요?
 
         ```text
         If using process.roles, either controller.quorum.bootstrap.servers must contain the set of bootstrap controllers
@@ -151,7 +151,7 @@ questions:
         why: { ko: "역할을 늘려도 다른 컨트롤러의 주소는 여전히 필요합니다.", en: "It would still need the addresses of the other controllers." }
       - text: { ko: "컨트롤러들의 주소를 설정에 적습니다.", en: "Add the addresses of the controllers to its configuration." }
         correct: true
-        why: { ko: "브로커는 컨트롤러에 등록해야 일할 수 있습니다. 어디로 갈지 알려 주어야 합니다.", en: "A broker must register with a controller, so it needs to know where to find one." }
+        why: { ko: "브로커는 컨트롤러에 등록해야 동작할 수 있습니다. 어디로 갈지 알려 주어야 합니다.", en: "A broker must register with a controller, so it needs to know where to find one." }
       - text: { ko: "다른 브로커들의 주소를 설정에 적습니다.", en: "Add the other brokers' addresses to its configuration." }
         why: { ko: "브로커의 주소는 컨트롤러가 알려 줍니다.", en: "It learns those from the controllers." }
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_controller.quorum.bootstrap.servers
@@ -161,7 +161,7 @@ questions:
     level: recall
     objective: read-quorum
     ask:
-      ko: "지금 활성 컨트롤러가 몇 번 노드인지, 쿼럼의 **요약**을 보려고 합니다. `localhost:9092`에 물어보는 명령을 쓰세요."
+      ko: "지금 활성 컨트롤러가 몇 번 노드인지, 쿼럼의 **요약**을 보려고 합니다. `localhost:9092`에 접속해 조회하는 명령을 쓰세요."
       en: "You want a **summary** of the quorum that shows which node is the active controller. Write the command, connecting to `localhost:9092`."
     answers:
       - kafka-metadata-quorum.sh --bootstrap-server localhost:9092 describe --status
@@ -271,9 +271,9 @@ questions:
       - left: { ko: "\"노드마다 이 줄에 투표자의 번호와 주소를 똑같이 적어 두었어요.\"", en: "“This line lists every voter's ID and address, and it is the same on every node.”" }
         right: "`controller.quorum.voters`"
         why:
-          ko: "고정 쿼럼입니다. 모든 노드에 컨트롤러의 목록이 똑같이 적혀 있습니다."
+          ko: "정적 쿼럼입니다. 모든 노드에 컨트롤러의 목록이 똑같이 적혀 있습니다."
           en: "That is a static quorum: every node is configured with the same list of controllers."
-      - left: { ko: "\"한 대를 더했지만 이 줄은 그대로예요. 명령으로 끝났습니다.\"", en: "“We added a controller with a command and didn't have to touch this line.”" }
+      - left: { ko: "\"한 대를 더했지만 이 줄은 그대로예요. 명령만 실행하면 됐어요.\"", en: "“We added a controller with a command and didn't have to touch this line.”" }
         right: "`controller.quorum.bootstrap.servers`"
         why:
           ko: "동적 쿼럼입니다. 처음 찾아갈 주소만 적고, 컨트롤러의 목록은 메타데이터에 둡니다."
@@ -321,7 +321,7 @@ questions:
     advanced: true
     ask:
       ko: |
-        고정 쿼럼을 쓰는 Kafka 4.3 클러스터에 네 번째 컨트롤러(4번)를 더하려고 합니다. 새 노드를 시작하니 이렇게 끝납니다. 클러스터를 멈추지 않고 4번을 투표자로 만드는, Kafka가 지원하는 방법은 무엇인가요?
+        정적 쿼럼을 쓰는 Kafka 4.3 클러스터에 네 번째 컨트롤러(4번)를 더하려고 합니다. 새 노드를 시작하니 이렇게 종료됩니다. 클러스터를 멈추지 않고 4번을 투표자로 만드는, Kafka가 지원하는 방법은 무엇인가요?
 
         ```text
         If process.roles contains the 'controller' role, the node id 4 must be included in the set of voters controller.quorum.voters=Set(1, 2, 3)
@@ -353,7 +353,7 @@ questions:
           ko: "`kraft.version`을 1로 올리면 투표자 목록이 메타데이터 로그에 저장됩니다. 4번을 `controller.quorum.bootstrap.servers`로 시작해 따라잡게 한 뒤 더합니다."
           en: "With `kraft.version` 1 the voters are stored in the metadata log. Start node 4 with `controller.quorum.bootstrap.servers`, let it catch up, and add it."
       - text:
-          ko: "고정 쿼럼을 그대로 두고 `add-controller`로 더합니다."
+          ko: "정적 쿼럼을 그대로 두고 `add-controller`로 더합니다."
           en: "Keep the static quorum, and add it with `add-controller`."
         why:
           ko: "`kraft.version`이 0인 클러스터는 이 명령을 거절합니다."

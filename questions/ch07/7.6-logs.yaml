@@ -40,7 +40,7 @@ questions:
         why: { ko: "시간 단위는 다른 두 설정이 없을 때만 쓰입니다.", en: "The setting in hours applies only if the other two are unset." }
       - text: { ko: "6시간", en: "6 hours" }
         correct: true
-        why: { ko: "가장 작은 단위인 ms가 이깁니다. 21,600,000 ms는 6시간입니다.", en: "The smallest unit takes precedence: 21,600,000 ms is 6 hours." }
+        why: { ko: "가장 작은 단위인 ms가 우선합니다. 21,600,000 ms는 6시간입니다.", en: "The smallest unit takes precedence: 21,600,000 ms is 6 hours." }
       - text: { ko: "48시간", en: "48 hours" }
         why: { ko: "분 단위는 ms가 없을 때 쓰입니다.", en: "The setting in minutes applies only if the one in milliseconds is unset." }
       - text: { ko: "셋을 더한 222시간", en: "The sum of the three, 222 hours" }
@@ -194,7 +194,7 @@ questions:
         log.roll.ms=259200000
         ```
     text:
-      ko: "새 파일은 [[hours]]시간마다 시작됩니다. 먼저 닿는 한도는 [[reason]]입니다."
+      ko: "새 파일은 [[hours]]시간마다 시작됩니다. 먼저 도달하는 한도는 [[reason]]입니다."
       en: "A new segment is rolled every [[hours]] hours. The limit reached first is [[reason]]."
     blanks:
       hours:
@@ -341,7 +341,7 @@ questions:
         why: { ko: "넘으면 오래된 세그먼트부터 지웁니다.", en: "Above this size, the oldest segments are deleted." }
       - left: "`log.segment.bytes`"
         right: { ko: "파일 하나의 최대 크기", en: "the maximum size of a single file" }
-        why: { ko: "이 크기에 닿으면 새 파일을 시작합니다.", en: "When a segment reaches this size, a new one is rolled." }
+        why: { ko: "이 크기에 도달하면 새 파일을 시작합니다.", en: "When a segment reaches this size, a new one is rolled." }
     extra:
       - { ko: "브로커가 남기는 오류 메시지의 양", en: "how many error messages a broker writes" }
     source: https://kafka.apache.org/43/configuration/broker-configs/

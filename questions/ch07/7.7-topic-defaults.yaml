@@ -141,7 +141,7 @@ questions:
     objective: partitions-and-copies
     ask:
       ko: |
-        브로커 2대인 시험 클러스터에서 이름만 지정해 토픽을 만들다가 이 오류가 났습니다. 브로커를 늘릴 수 없다면 무엇을 바꿀까요?
+        브로커 2대인 테스트 클러스터에서 이름만 지정해 토픽을 만들다가 이 오류가 났습니다. 브로커를 늘릴 수 없다면 무엇을 바꿀까요?
 
         ```text
         Error while executing topic command : Unable to replicate the partition 3 time(s): The target replication factor of 3 cannot be reached because only 2 broker(s) are registered …
@@ -160,7 +160,7 @@ questions:
       - text: { ko: "`default.replication.factor`를 2로 낮춥니다.", en: "Lower `default.replication.factor` to 2." }
         correct: true
         why: { ko: "복제본은 서로 다른 브로커에 있어야 하므로 브로커 수를 넘을 수 없습니다.", en: "Each replica of a partition must be on a different broker, so there can be at most 2." }
-      - text: { ko: "토픽을 만들 때까지 같은 명령을 되풀이합니다.", en: "Retry the same command until it succeeds." }
+      - text: { ko: "토픽을 만들 때까지 같은 명령을 반복합니다.", en: "Retry the same command until it succeeds." }
         why: { ko: "브로커가 늘지 않으면 결과도 같습니다.", en: "With only 2 brokers, it will fail every time." }
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_default.replication.factor
 

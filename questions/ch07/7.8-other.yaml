@@ -95,7 +95,7 @@ questions:
     objective: internal-topics
     ask:
       ko: |
-        브로커가 하나인 시험 클러스터를 직접 설정했습니다. 프로듀서는 잘 보내는데 컨슈머 그룹은 아무것도 받지 못하고, 브로커 로그에 이런 줄이 반복됩니다. 무엇을 바꿀까요?
+        브로커가 하나인 테스트 클러스터를 직접 설정했습니다. 프로듀서는 잘 보내는데 컨슈머 그룹은 아무것도 받지 못하고, 브로커 로그에 이런 줄이 반복됩니다. 무엇을 바꿀까요?
 
         ```text
         WARN Auto topic creation failed for __consumer_offsets with error 'INVALID_REPLICATION_FACTOR':
@@ -113,7 +113,7 @@ questions:
     choices:
       - text: "`offsets.topic.replication.factor=1`"
         correct: true
-        why: { ko: "커밋을 저장하는 내부 토픽의 기본값은 3입니다. 브로커 하나로는 만들 수 없습니다.", en: "The internal offsets topic wants 3 replicas by default, which one broker cannot provide." }
+        why: { ko: "커밋을 저장하는 내부 토픽의 기본값은 3입니다. 브로커 하나로는 만들 수 없습니다.", en: "The internal offsets topic requires 3 replicas by default, which one broker cannot provide." }
       - text: "`default.replication.factor=1`"
         why: { ko: "보통 토픽에 쓰이며, 정하지 않아도 1입니다. 내부 토픽은 따로 정합니다.", en: "That applies to regular topics and already defaults to 1. Internal topics have their own settings." }
       - text: "`transaction.state.log.min.isr=1`"
@@ -252,13 +252,13 @@ questions:
     objective: racks-and-groups
     ask:
       ko: |
-        클래식 프로토콜을 쓰는 새 그룹의 첫 컨슈머가 3초쯤 기다렸다가 파티션을 받습니다. 브로커의 설정은 기본값입니다. 왜 기다릴까요?
+        클래식 프로토콜을 쓰는 새 그룹에 첫 컨슈머가 참여하면, 그룹 코디네이터는 파티션 할당을 시작하기 전에 약 3초를 기다립니다. 브로커의 설정은 기본값입니다. 왜 기다릴까요?
 
         ```text
         group.initial.rebalance.delay.ms = 3000
         ```
       en: |
-        The first consumer in a new group that uses the classic protocol waits some 3 seconds before it gets partitions. The brokers use the default settings. Why does it wait?
+        When the first consumer joins a new group that uses the classic protocol, the group coordinator waits about 3 seconds before partitions are assigned. The brokers use the default settings. Why does the coordinator wait?
 
         ```text
         group.initial.rebalance.delay.ms = 3000
@@ -270,7 +270,7 @@ questions:
         why: { ko: "레코드가 하나만 있어도 읽을 수 있습니다.", en: "A consumer can read a topic that has just one record." }
       - text: { ko: "함께 시작할 다른 멤버를 기다립니다.", en: "It waits for other members to join the group." }
         correct: true
-        why: { ko: "바로 나누면 멤버가 들어올 때마다 리밸런스를 되풀이합니다. 시험에서는 0으로 줄여도 됩니다.", en: "Otherwise, each new member would trigger another rebalance. In tests, you can set it to 0." }
+        why: { ko: "바로 나누면 멤버가 들어올 때마다 리밸런스를 반복합니다. 테스트에서는 0으로 줄여도 됩니다.", en: "Otherwise, each new member would trigger another rebalance. In tests, you can set it to 0." }
       - text: { ko: "다른 브로커가 커밋된 오프셋을 복사할 때까지 기다립니다.", en: "It waits until another broker has copied the committed offsets." }
         why: { ko: "새 그룹이라 커밋한 것이 없습니다.", en: "A new group has not committed anything." }
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_group.initial.rebalance.delay.ms
@@ -296,7 +296,7 @@ questions:
         ```
     choices:
       - text: { ko: "브로커의 `message.max.bytes`", en: "The brokers' `message.max.bytes`" }
-        why: { ko: "토픽에 정한 값이 이보다 앞섭니다. 그리고 이 레코드는 브로커에 가지도 못했습니다.", en: "The topic-level setting overrides it. Besides, this record never reached a broker." }
+        why: { ko: "토픽에 정한 값이 이보다 우선합니다. 그리고 이 레코드는 브로커에 가지도 못했습니다.", en: "The topic-level setting overrides it. Besides, this record never reached a broker." }
       - text: { ko: "프로듀서의 `max.request.size`", en: "The producer's `max.request.size`" }
         correct: true
         why: { ko: "레코드를 바이트로 바꾼 프로듀서가 보내기도 전에 거절했습니다. 서버가 거절했다면 `the server will accept`라는 말이 나옵니다.", en: "The producer serialised the record and rejected it before sending. If the broker had rejected it, the error would say `the server will accept`." }

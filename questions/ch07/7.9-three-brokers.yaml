@@ -27,7 +27,7 @@ questions:
         node.id                              11               12               13
         listeners의 포트                      9092             9092             9092
         log.dirs                             /data/kafka      /data/kafka      /mnt/kafka
-        controller.quorum.bootstrap.servers  c1,c2,c3:9093    c1,c2,c3:9093    t1,t2,t3:9093
+        controller.quorum.bootstrap.servers  c1:9093,c2:9093  c1:9093,c2:9093  t1:9093,t2:9093
         ```
       en: |
         You started a broker on each of three servers, but broker 13 does not appear in the cluster. Their settings are shown side by side. What is the cause?
@@ -37,14 +37,14 @@ questions:
         node.id                              11               12               13
         port in listeners                    9092             9092             9092
         log.dirs                             /data/kafka      /data/kafka      /mnt/kafka
-        controller.quorum.bootstrap.servers  c1,c2,c3:9093    c1,c2,c3:9093    t1,t2,t3:9093
+        controller.quorum.bootstrap.servers  c1:9093,c2:9093  c1:9093,c2:9093  t1:9093,t2:9093
         ```
     choices:
       - text: { ko: "세 브로커가 같은 포트를 씁니다.", en: "All three use the same port." }
         why: { ko: "서버가 다르면 포트가 같아도 됩니다.", en: "Brokers on different servers can use the same port." }
       - text: { ko: "브로커 13의 데이터 폴더가 다릅니다.", en: "Broker 13 uses a different data directory." }
         why: { ko: "폴더는 서버마다 달라도 됩니다.", en: "The directory can differ from server to server." }
-      - text: { ko: "브로커 13이 다른 컨트롤러를 찾아갑니다.", en: "Broker 13 points to different controllers." }
+      - text: { ko: "브로커 13이 다른 컨트롤러에 접속합니다.", en: "Broker 13 points to different controllers." }
         correct: true
         why: { ko: "한 클러스터의 노드에는 같은 컨트롤러를 적어야 합니다. 다른 클러스터의 설정을 복사해 온 것 같습니다.", en: "All nodes in a cluster must use the same controllers. This line was probably copied from another cluster." }
       - text: { ko: "브로커의 번호가 1부터 시작하지 않습니다.", en: "The brokers' node IDs are not numbered from 1." }
@@ -176,7 +176,7 @@ questions:
         6@k3:9093:tZ5gMj8DTiOe3aXh2PvKyw
         ```
     text:
-      ko: "`k2`의 설정 파일에는 `node.id=`[[id]]라고 적혀 있어야 합니다. 9093은 [[port]] 리스너의 포트이고, 줄 끝의 긴 글자는 [[last]]의 ID입니다."
+      ko: "`k2`의 설정 파일에는 `node.id=`[[id]]라고 적혀 있어야 합니다. 9093은 [[port]] 리스너의 포트이고, 줄 끝의 긴 문자열은 [[last]]의 ID입니다."
       en: "The configuration of `k2` must contain `node.id=`[[id]]. 9093 is the port of the listener for [[port]], and the long string at the end is the ID of [[last]]."
     blanks:
       id:
@@ -207,7 +207,7 @@ questions:
     objective: bring-it-up
     ask:
       ko: |
-        새 클러스터의 노드 1을 켜고, 1분 뒤에 노드 2와 3을 켰습니다. 노드 1의 로그에는 그 1분 동안 이런 경고가 되풀이되었고, 그 뒤로는 없습니다. 무엇을 해야 하나요?
+        새 클러스터의 노드 1을 켜고, 1분 뒤에 노드 2와 3을 켰습니다. 노드 1의 로그에는 그 1분 동안 이런 경고가 반복되었고, 그 뒤로는 없습니다. 무엇을 해야 하나요?
 
         ```text
         [RaftManager id=1] Connection to node 2 (k2/10.0.0.2:9093)
@@ -242,7 +242,7 @@ questions:
     objective: bring-it-up
     ask:
       ko: |
-        `k1`에 물어본 결과입니다. 세 노드가 하나의 클러스터로 모였다고 볼 수 있나요?
+        `k1`에서 조회한 결과입니다. 세 노드가 하나의 클러스터로 모였다고 볼 수 있나요?
 
         ```text
         ClusterId:         Vnc9Ly6aSXq_PMfFnqrtaw
@@ -288,7 +288,7 @@ questions:
     mistakes:
       - when: { has: min.insync.replicas }
         why:
-          ko: "몇 벌이 받아야 성공인지를 정합니다. 복제본의 수는 늘지 않습니다."
+          ko: "복제본 몇 개가 받아야 성공인지를 정합니다. 복제본의 수는 늘지 않습니다."
           en: "That sets how many replicas must have a record for a write to succeed. It does not add replicas."
     accept:
       - |
@@ -319,7 +319,7 @@ questions:
     scoring: right-minus-wrong
     ask:
       ko: |
-        세 노드는 처음부터 아래 설정으로 시작했고, 토픽의 `min.insync.replicas`는 2입니다. 노드 2가 한 시간 동안 꺼져 있습니다. **누구에게나** 평소처럼 되는 일을 모두 고르세요.
+        세 노드는 처음부터 아래 설정으로 시작했고, 토픽의 `min.insync.replicas`는 2입니다. 노드 2가 한 시간 동안 꺼져 있습니다. **모든 클라이언트에서** 평소처럼 동작하는 것을 모두 고르세요.
 
         ```properties
         default.replication.factor=3

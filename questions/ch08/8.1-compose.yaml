@@ -8,7 +8,7 @@ objectives:
     ko: "Linux x86_64에 Compose 플러그인을 설치하고 확인할 수 있다."
     en: "Can install the Compose plugin on Linux x86_64 and verify the installation."
   install-faults:
-    ko: "설치한 Compose가 실행되지 않는 까닭을 찾을 수 있다."
+    ko: "설치한 Compose가 실행되지 않는 원인을 찾을 수 있다."
     en: "Can diagnose why a Compose installation does not work."
 questions:
   - id: permission-to-run
@@ -71,7 +71,7 @@ questions:
         ```
     choices:
       - text: { ko: "내려받는 도중에 파일이 잘렸습니다.", en: "The download was interrupted." }
-        why: { ko: "그럴 수도 있지만, `uname`이 더 분명한 까닭을 보여 줍니다.", en: "That is possible, but `uname` points to a more obvious cause." }
+        why: { ko: "그럴 수도 있지만, `uname`이 더 분명한 이유를 보여 줍니다.", en: "That is possible, but `uname` points to a more obvious cause." }
       - text: { ko: "실행 권한이 없습니다.", en: "The file is not executable." }
         why: { ko: "그랬다면 `Permission denied`가 나옵니다.", en: "That would produce `Permission denied`." }
       - text: { ko: "x86_64용 파일을 ARM 서버에 설치했습니다.", en: "The binary is for x86_64, but the server is ARM." }
@@ -87,7 +87,7 @@ questions:
     objective: install-plugin
     retired: true
     ask:
-      ko: "Docker는 플러그인을 사용자의 폴더, `/usr/local`, `/usr`의 차례로 찾아 처음 나온 것을 씁니다. `lib`는 `libexec`보다 먼저 봅니다. Linux 서버의 네 폴더에 서로 다른 버전의 `docker-compose` 플러그인이 있습니다. Compose의 버전을 확인하고 그 버전의 파일을 지우는 일을, 하나도 남지 않을 때까지 되풀이합니다. 파일이 지워지는 순서대로 폴더를 놓으세요."
+      ko: "Docker는 플러그인을 사용자의 폴더, `/usr/local`, `/usr`의 차례로 찾아 처음 나온 것을 씁니다. `lib`는 `libexec`보다 먼저 봅니다. Linux 서버의 네 폴더에 서로 다른 버전의 `docker-compose` 플러그인이 있습니다. Compose의 버전을 확인하고 그 버전의 파일을 지우는 일을, 하나도 남지 않을 때까지 반복합니다. 파일이 지워지는 순서대로 폴더를 놓으세요."
       en: "Docker searches for a plugin in the user's home directory, then under `/usr/local`, then under `/usr`, and runs the first one it finds. It checks `lib` before `libexec`. On a Linux server, four directories each contain a different version of the `docker-compose` plugin. You check which version Compose reports, delete that file, and repeat until none is left. Put the directories in the order in which their files are deleted."
     items:
       - text: "`~/.docker/cli-plugins`"
@@ -181,7 +181,7 @@ questions:
         correct: true
         why: { ko: "서비스 이름이 곧 호스트 이름입니다.", en: "Each service name works as a hostname." }
       - text: { ko: "서버 한 대가 고장 나면 다른 서버로 옮겨 줍니다.", en: "If the server fails, the containers move to another server." }
-        why: { ko: "Compose는 서버 한 대 안에서만 일합니다.", en: "Compose works on a single host only." }
+        why: { ko: "Compose는 서버 한 대 안에서만 동작합니다.", en: "Compose works on a single host only." }
       - text: { ko: "Kafka의 복제 계수를 알아서 정해 줍니다.", en: "Compose chooses Kafka's replication factor for you." }
         why: { ko: "무엇이 들었는지 모릅니다. 설정은 직접 적습니다.", en: "Compose knows nothing about what it runs. You write the settings yourself." }
       - text: { ko: "이미지를 내려받지 않아도 됩니다.", en: "You no longer have to pull an image." }
@@ -315,23 +315,23 @@ questions:
     objective: install-faults
     ask:
       ko: |
-        버전을 잘못 적어 없는 파일을 받으려 했지만 `curl`은 오류 없이 끝났습니다. 실행하면 이상한 메시지가 나옵니다. 무엇을 확인하면 바로 알 수 있나요?
+        버전을 잘못 적어 없는 파일을 받으려 했지만 `curl`은 오류 없이 종료되었습니다. 실행하면 이상한 메시지가 나옵니다. 무엇을 확인하면 바로 알 수 있나요?
 
         ```text
-        $ docker-compose version
+        $ ./docker-compose version
         ./docker-compose: line 1: Not: command not found
         ```
       en: |
         The download URL had the wrong version, but `curl` exited without an error. Running the file prints a strange message. What is the quickest thing to check to find out what happened?
 
         ```text
-        $ docker-compose version
+        $ ./docker-compose version
         ./docker-compose: line 1: Not: command not found
         ```
     choices:
       - text: { ko: "받은 파일의 크기와 첫 줄", en: "The file's size and its first line" }
         correct: true
-        why: { ko: "프로그램이 아니라 `Not Found`라는 아홉 글자가 저장되었습니다. `curl -f`를 쓰면 이런 때 오류로 끝납니다.", en: "The file is not a program; it just contains the words `Not Found`. With `curl -f`, the download would have failed with an error." }
+        why: { ko: "프로그램이 아니라 `Not Found`라는 문자열이 저장되었습니다. `curl -f`를 쓰면 이런 때 오류로 종료됩니다.", en: "The file is not a program; it just contains the words `Not Found`. With `curl -f`, the download would have failed with an error." }
       - text: { ko: "서버에 남은 메모리", en: "The amount of free memory on the server" }
         why: { ko: "메모리가 모자라면 이런 메시지가 나오지 않습니다.", en: "Running out of memory produces a different error." }
       - text: { ko: "Docker 데몬의 로그", en: "The Docker daemon's log" }

@@ -121,7 +121,7 @@ questions:
     objective: map-variables
     ask:
       ko: |
-        세 노드에 모두 이런 줄이 있습니다. 같은 값을 쓰는 까닭은 무엇인가요?
+        세 노드에 모두 이런 줄이 있습니다. 같은 값을 쓰는 이유는 무엇인가요?
 
         ```yaml
         CLUSTER_ID: c1VzdGVyVHdvVHdvVHdvMg
@@ -282,12 +282,12 @@ questions:
       - text: { ko: "`ports`의 호스트 쪽 숫자", en: "The host port in `ports`" }
         correct: true
         why: { ko: "`127.0.0.1:29092:9092`가 됩니다.", en: "It becomes `127.0.0.1:29092:9092`." }
-      - text: { ko: "알리는 주소의 `HOST` 부분", en: "The `HOST` entry in the advertised listeners" }
+      - text: { ko: "advertised 주소의 `HOST` 부분", en: "The `HOST` entry in the advertised listeners" }
         correct: true
         why: { ko: "클라이언트가 다시 접속할 주소도 `localhost:29092`여야 합니다.", en: "Clients reconnect to the advertised address, so it must be `localhost:29092`." }
       - text: { ko: "`KAFKA_LISTENERS`의 `CONTROLLER` 부분", en: "The `CONTROLLER` entry in `KAFKA_LISTENERS`" }
         why: { ko: "노드끼리만 쓰는 포트라 그대로 둡니다.", en: "Only the nodes use that port, so it can stay as it is." }
-      - text: { ko: "알리는 주소의 `DOCKER` 부분", en: "The `DOCKER` entry in the advertised listeners" }
+      - text: { ko: "advertised 주소의 `DOCKER` 부분", en: "The `DOCKER` entry in the advertised listeners" }
         why: { ko: "컨테이너끼리는 호스트의 포트를 쓰지 않습니다.", en: "Traffic between containers does not use host ports." }
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_advertised.listeners
 

@@ -5,7 +5,7 @@ objectives:
     ko: "세 노드를 한 번에 띄우고 준비되었는지 확인할 수 있다."
     en: "Can start three nodes at once and check that they are ready."
   read-logs:
-    ko: "노드가 시작하지 않을 때 로그에서 까닭을 찾을 수 있다."
+    ko: "노드가 시작하지 않을 때 로그에서 원인을 찾을 수 있다."
     en: "Can use the logs to find out why a node does not start."
   stop-one-node:
     ko: "노드 하나를 멈췄을 때 클러스터에 일어나는 일을 설명할 수 있다."
@@ -130,15 +130,15 @@ questions:
         kafka-3   Exited (137) 4 seconds ago
         ```
     choices:
-      - text: { ko: "메모리가 모자라 운영 체제가 강제로 끝냈습니다.", en: "Memory ran out, and the OS killed them." }
+      - text: { ko: "메모리가 모자라 운영 체제가 강제로 종료했습니다.", en: "Memory ran out, and the OS killed them." }
         correct: true
         why: { ko: "137은 강제 종료(SIGKILL)입니다. 브로커마다 힙이 기본 1 GB라 세 개는 들어가지 않습니다.", en: "137 means SIGKILL. Each broker has a 1 GB heap by default, so three do not fit." }
       - text: { ko: "누군가 `docker compose stop`으로 멈췄습니다.", en: "Someone stopped them with `docker compose stop`." }
-        why: { ko: "그랬다면 종료 과정이 로그에 남습니다. 이때 137이 나오는 것은 제시간에 끝나지 못했을 때뿐입니다.", en: "The logs would show the shutdown. A stop results in 137 only if it times out." }
+        why: { ko: "그랬다면 종료 과정이 로그에 남습니다. 이때 137이 나오는 것은 제시간에 종료되지 못했을 때뿐입니다.", en: "The logs would show the shutdown. A stop results in 137 only if it times out." }
       - text: { ko: "Kafka가 137번 포트를 쓰지 못했습니다.", en: "Kafka could not bind to port 137." }
         why: { ko: "137은 포트가 아니라 종료 코드입니다.", en: "137 is an exit code, not a port." }
       - text: { ko: "노드가 할 일을 모두 마쳤습니다.", en: "The nodes had finished their work." }
-        why: { ko: "브로커는 스스로 끝나지 않습니다.", en: "A broker runs until it is stopped." }
+        why: { ko: "브로커는 스스로 종료되지 않습니다.", en: "A broker runs until it is stopped." }
     source: https://docs.docker.com/engine/containers/resource_constraints/
 
   - id: follow-one-log
@@ -153,7 +153,7 @@ questions:
     mistakes:
       - when: [ docker compose logs kafka-2 ]
         why:
-          ko: "지금까지의 로그만 보여 주고 끝납니다. `-f`를 붙이세요."
+          ko: "지금까지의 로그만 보여 주고 종료됩니다. `-f`를 붙이세요."
           en: "That prints the logs so far and exits. Add `-f`."
       - when: [ docker compose logs -f ]
         why:
@@ -163,7 +163,7 @@ questions:
     reject: [ docker compose logs kafka-2, docker compose logs -f, tail -f kafka-2 ]
     solution:
       text:
-        ko: "`docker compose logs` 뒤에 서비스 이름 `kafka-2`를 쓰면 그 노드의 로그만 나옵니다. `-f`(`--follow`)를 붙이면 끝나지 않고 새 줄을 계속 보여 줍니다."
+        ko: "`docker compose logs` 뒤에 서비스 이름 `kafka-2`를 쓰면 그 노드의 로그만 나옵니다. `-f`(`--follow`)를 붙이면 종료되지 않고 새 줄을 계속 보여 줍니다."
         en: "`docker compose logs` followed by the service name `kafka-2` shows only that node's log. With `-f` (`--follow`) it keeps printing new lines."
     source: https://docs.docker.com/reference/cli/docker/compose/logs/
 
@@ -285,8 +285,8 @@ questions:
     level: apply
     objective: start-and-watch
     ask:
-      ko: "호스트에서 `localhost:9092`에 물어, 컨트롤러 세 대가 **서로 얼마나 따라왔는지** 표로 보는 명령을 쓰세요."
-      en: "Write the command, run on the host against `localhost:9092`, that prints a table showing **how far each** of the three controllers has caught up."
+      ko: "호스트에서 `localhost:9092`에 접속해, 컨트롤러 세 대 **각각의 메타데이터 복제 진행 상황**을 표로 보는 명령을 쓰세요."
+      en: "Write the command, run on the host against `localhost:9092`, that prints a table of the **metadata replication progress of each** of the three controllers."
     answers:
       - kafka-metadata-quorum.sh --bootstrap-server localhost:9092 describe --replication
     optional: [ --human-readable, --command-config ]
@@ -318,7 +318,7 @@ questions:
         ko: "Compose는 파일과 지금 상태를 비교해 달라진 서비스만 다시 만듭니다."
         en: "Compose compares the file with the current state and recreates only the services that have changed."
       "false":
-        ko: "바뀐 것이 없으면 `Running`이라고만 알려 줍니다. 마음 놓고 되풀이할 수 있습니다."
+        ko: "바뀐 것이 없으면 `Running`이라고만 알려 줍니다. 마음 놓고 반복할 수 있습니다."
         en: "If nothing has changed, it just reports `Running`. The command is safe to repeat."
     source: https://docs.docker.com/reference/cli/docker/compose/up/
 

@@ -20,9 +20,9 @@ questions:
     objective: replicated-topic
     ask:
       ko: |
-        세 노드에 모두 복제되는 토픽 `orders-kr`을 만듭니다. 파티션은 3개이고, 쓰기는 **두 벌 이상** 저장되어야 성공입니다. `localhost:9092`에 접속해 한 번에 만드는 명령을 쓰세요.
+        세 노드에 모두 복제되는 토픽 `orders-kr`을 만듭니다. 파티션은 3개이고, `acks=all`로 보낸 쓰기는 **복제본 두 개 이상**에 저장되어야 성공입니다. `localhost:9092`에 접속해 한 번에 만드는 명령을 쓰세요.
       en: |
-        You need a topic, `orders-kr`, with 3 partitions replicated to all three nodes. A write must be stored on **at least two replicas** to succeed. Write a single command that creates it, connecting to `localhost:9092`.
+        You need a topic, `orders-kr`, with 3 partitions replicated to all three nodes. A write with `acks=all` must be stored on **at least two replicas** to succeed. Write a single command that creates it, connecting to `localhost:9092`.
     answers:
       - kafka-topics.sh --bootstrap-server localhost:9092 --create --topic orders-kr --partitions 3 --replication-factor 3 --config min.insync.replicas=2
     optional: [ --if-not-exists, --command-config ]
@@ -33,7 +33,7 @@ questions:
           en: "That creates three replicas, but a write could still succeed with only one. Set `min.insync.replicas`."
       - when: { value: { --replication-factor: "2" } }
         why:
-          ko: "복제 계수는 저장할 벌 수입니다. 세 노드에 모두 두려면 3입니다."
+          ko: "복제 계수는 복제본의 수입니다. 세 노드에 모두 두려면 3입니다."
           en: "The replication factor is the number of copies. To have one on every node, it must be 3."
     accept:
       - kafka-topics.sh --create --topic orders-kr --replication-factor 3 --partitions 3 --config min.insync.replicas=2 --bootstrap-server localhost:9092
@@ -282,8 +282,8 @@ questions:
     level: apply
     objective: replicated-topic
     ask:
-      ko: "복제 계수 2인 토픽의 파티션 4개를 노드 1, 2, 3, 4에 놓습니다. 노드마다 복제본 2개, 리더 1개씩 **고르게** 놓으세요. 알맞은 답은 여러 가지입니다."
-      en: "A topic has 4 partitions and a replication factor of 2. Place the replicas on nodes 1 to 4 so that each node holds 2 replicas and leads 1 partition. There is more than one correct answer."
+      ko: "복제 계수 2인 토픽의 파티션 4개를 노드 1, 2, 3, 4에 놓습니다. 노드마다 복제본 2개, 리더 1개씩 **고르게** 놓으세요. 줄마다 첫 번째 노드가 리더입니다. 알맞은 답은 여러 가지입니다."
+      en: "A topic has 4 partitions and a replication factor of 2. Place the replicas on nodes 1 to 4 so that each node holds 2 replicas and leads 1 partition. The first node in each row is the leader. There is more than one correct answer."
     of: replicas
     items: [ clips-0, clips-1, clips-2, clips-3 ]
     owners: [ "1", "2", "3", "4" ]
@@ -299,24 +299,24 @@ questions:
     level: understand
     objective: during-outage
     ask:
-      ko: "브로커 4대를 한 대씩 강제로 끝냅니다. 컨트롤러는 따로 켜져 있고, 토픽은 모두 복제 계수가 4입니다. **먼저** 실패하는 쓰기부터 놓으세요."
+      ko: "브로커 4대를 한 대씩 강제로 종료합니다. 컨트롤러는 따로 켜져 있고, 토픽은 모두 복제 계수가 4입니다. **먼저** 실패하는 쓰기부터 놓으세요."
       en: "Four brokers are killed one at a time. The controllers run elsewhere, and all topics have a replication factor of 4. Order these writes, starting with the one that fails **first**."
     items:
       - text: { ko: "`min.insync.replicas=4`인 토픽에 `acks=all`로", en: "an `acks=all` write to a topic with `min.insync.replicas=4`" }
         why:
-          ko: "한 대만 끝내도 ISR이 3개로 줄어 실패합니다. 복제본 수와 같은 값은 고장을 하나도 견디지 못합니다."
+          ko: "한 대만 종료해도 ISR이 3개로 줄어 실패합니다. 복제본 수와 같은 값은 고장을 하나도 견디지 못합니다."
           en: "With 1 broker down, the ISR shrinks to 3. A minimum equal to the replication factor tolerates no failures."
       - text: { ko: "`min.insync.replicas=3`인 토픽에 `acks=all`로", en: "an `acks=all` write to a topic with `min.insync.replicas=3`" }
         why:
-          ko: "2대를 끝내면 ISR에 복제본이 2개만 남아 `NOT_ENOUGH_REPLICAS`가 나옵니다."
+          ko: "2대를 종료하면 ISR에 복제본이 2개만 남아 `NOT_ENOUGH_REPLICAS`가 나옵니다."
           en: "With 2 brokers down, the ISR shrinks to 2, and the write fails with `NOT_ENOUGH_REPLICAS`."
       - text: { ko: "`min.insync.replicas=2`인 토픽에 `acks=all`로", en: "an `acks=all` write to a topic with `min.insync.replicas=2`" }
         why:
-          ko: "3대를 끝내면 ISR에 복제본이 1개만 남습니다."
+          ko: "3대를 종료하면 ISR에 복제본이 1개만 남습니다."
           en: "With 3 brokers down, the ISR shrinks to 1."
       - text: { ko: "`min.insync.replicas=3`인 토픽에 `acks=1`로", en: "an `acks=1` write to a topic with `min.insync.replicas=3`" }
         why:
-          ko: "4대를 모두 끝내야 실패합니다. `min.insync.replicas`는 `acks=all`인 쓰기에만 적용됩니다."
+          ko: "4대를 모두 종료해야 실패합니다. `min.insync.replicas`는 `acks=all`인 쓰기에만 적용됩니다."
           en: "These writes succeed until all 4 are down. `min.insync.replicas` applies only to writes with `acks=all`."
     source: https://kafka.apache.org/43/configuration/topic-configs/#topicconfigs_min.insync.replicas
 

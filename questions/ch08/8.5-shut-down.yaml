@@ -8,7 +8,7 @@ objectives:
     ko: "설정을 바꾼 클러스터를 깨끗하게 다시 시작할 수 있다."
     en: "Can start over cleanly after the cluster's settings have changed."
   shut-down-order:
-    ko: "클러스터를 안전하게 끄는 방법과 그 까닭을 설명할 수 있다."
+    ko: "클러스터를 안전하게 끄는 방법과 그 이유를 설명할 수 있다."
     en: "Can shut a cluster down safely and say why."
   find-remains:
     ko: "정리한 뒤에 남은 것을 찾을 수 있다."
@@ -20,7 +20,7 @@ questions:
     objective: find-remains
     ask:
       ko: |
-        노드를 세 개 띄웠는데 하나가 보이지 않습니다. 스스로 끝난 노드까지 **이 폴더의 컨테이너를 모두** 보여 주는 Compose 명령을 쓰세요.
+        노드를 세 개 띄웠는데 하나가 보이지 않습니다. 스스로 종료된 노드까지 **이 폴더의 컨테이너를 모두** 보여 주는 Compose 명령을 쓰세요.
 
         ```text
         $ docker compose ps
@@ -42,12 +42,12 @@ questions:
     mistakes:
       - when: [ docker compose ps ]
         why:
-          ko: "실행 중인 컨테이너만 나옵니다. 끝난 것까지 보는 옵션이 필요합니다."
+          ko: "실행 중인 컨테이너만 나옵니다. 종료된 것까지 보는 옵션이 필요합니다."
           en: "That lists only running containers. You need an option to include those that have exited."
       - when: [ docker ps -a, docker ps --all, docker container ls -a ]
         credit: 0.5
         why:
-          ko: "끝난 컨테이너도 나오지만, 다른 프로젝트의 것까지 섞여 있습니다."
+          ko: "종료된 컨테이너도 나오지만, 다른 프로젝트의 것까지 섞여 있습니다."
           en: "That includes exited containers, but mixes in the containers of all other projects."
       - when: [ docker compose ls, docker compose ls -a ]
         why:
@@ -57,7 +57,7 @@ questions:
     reject: [ docker compose ps, docker ps -a, docker compose ls ]
     solution:
       text:
-        ko: "`docker compose ps`는 실행 중인 컨테이너만 보여 줍니다. `-a`(`--all`)를 붙이면 끝난 컨테이너도 종료 코드와 함께 나옵니다."
+        ko: "`docker compose ps`는 실행 중인 컨테이너만 보여 줍니다. `-a`(`--all`)를 붙이면 종료된 컨테이너도 종료 코드와 함께 나옵니다."
         en: "`docker compose ps` lists only running containers. With `-a` (`--all`) it also lists those that have exited, with their exit code."
     source: https://docs.docker.com/reference/cli/docker/compose/ps/
 
@@ -207,7 +207,7 @@ questions:
     objective: shut-down-order
     ask:
       ko: |
-        파티션이 아주 많은 브로커를 멈추면 늘 10초 만에 이렇게 끝나고, 다음 시작이 오래 걸립니다. 무엇을 바꾸면 좋을까요?
+        파티션이 아주 많은 브로커를 멈추면 늘 10초 만에 이렇게 종료되고, 다음 시작이 오래 걸립니다. 무엇을 바꾸면 좋을까요?
 
         ```text
         kafka-1   Exited (137)
@@ -221,11 +221,11 @@ questions:
     choices:
       - text: { ko: "멈출 때 기다려 주는 시간을 늘립니다.", en: "Give it more time to shut down." }
         correct: true
-        why: { ko: "Docker는 기본으로 10초를 기다린 뒤 강제로 끝냅니다. `stop_grace_period`를 늘리면 로그를 닫을 수 있습니다.", en: "By default, Docker waits 10 seconds and then kills the container. With a longer `stop_grace_period`, the broker has time to close its logs." }
+        why: { ko: "Docker는 기본으로 10초를 기다린 뒤 강제로 종료합니다. `stop_grace_period`를 늘리면 로그를 닫을 수 있습니다.", en: "By default, Docker waits 10 seconds and then kills the container. With a longer `stop_grace_period`, the broker has time to close its logs." }
       - text: { ko: "메모리를 두 배로 늘립니다.", en: "Double its memory." }
-        why: { ko: "137은 강제로 끝났다는 뜻입니다. 멈추라고 한 지 10초 뒤라면 메모리 때문이 아닙니다.", en: "137 means the process was killed. When that happens ten seconds after a stop request, memory is not the cause." }
-      - text: { ko: "브로커를 `docker kill`로 끝냅니다.", en: "Stop it with `docker kill` instead." }
-        why: { ko: "강제로 끝내는 것을 더 빨리 할 뿐입니다.", en: "That only kills it sooner." }
+        why: { ko: "137은 강제로 종료되었다는 뜻입니다. 멈추라고 한 지 10초 뒤라면 메모리 때문이 아닙니다.", en: "137 means the process was killed. When that happens ten seconds after a stop request, memory is not the cause." }
+      - text: { ko: "브로커를 `docker kill`로 종료합니다.", en: "Stop it with `docker kill` instead." }
+        why: { ko: "강제로 종료하는 것을 더 빨리 할 뿐입니다.", en: "That only kills it sooner." }
       - text: { ko: "파티션의 복제 계수를 1로 줄입니다.", en: "Lower the replication factor to 1." }
         why: { ko: "레코드를 지킬 복제본이 사라집니다.", en: "That leaves no extra replicas to protect the records." }
     source: https://docs.docker.com/reference/compose-file/services/#stop_grace_period
@@ -302,7 +302,7 @@ questions:
         local     lab_data-3
         ```
     text:
-      ko: "실습이 남긴 볼륨은 [[count]]개입니다. 목록을 한꺼번에 비우면 안 되는 까닭은 [[other]]가 다른 일에 쓰이기 때문입니다."
+      ko: "실습이 남긴 볼륨은 [[count]]개입니다. 목록을 한꺼번에 비우면 안 되는 이유는 [[other]]가 다른 일에 쓰이기 때문입니다."
       en: "The exercise left [[count]] volumes behind. You should not remove everything in the list, because [[other]] belongs to something else."
     blanks:
       count:

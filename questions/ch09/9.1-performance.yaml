@@ -67,7 +67,7 @@ questions:
       size: { pick: [8, 16, 32, 64, 128, 256] }
     ask:
       ko: |
-        볼륨의 한도는 **3,000 IOPS**와 **초당 125 MB**이며, 둘 중 먼저 닿는 쪽에서 막힙니다.
+        볼륨의 한도는 **3,000 IOPS**와 **초당 125 MB**이며, 둘 중 먼저 도달하는 한도에 걸립니다.
         애플리케이션이 {size} KB씩 쉬지 않고 쓰면 **1분 동안** 몇 MB까지 쓸 수 있나요? (1 MB = 1,000 KB)
       en: |
         A volume is limited to **3,000 IOPS** and **125 MB/s**, and is throttled at whichever limit it reaches first.
@@ -84,7 +84,7 @@ questions:
           en: "That is the amount per second. Multiply by 60 for a minute."
       - when: max(3000 * size / 1000, 125) * 60
         why:
-          ko: "두 한도 가운데 **작은** 쪽이 먼저 닿습니다."
+          ko: "두 한도 가운데 **작은** 쪽에 먼저 걸립니다."
           en: "The **smaller** of the two limits is reached first."
     accept:
       - { given: { size: 16 }, text: "2,880" }
@@ -167,7 +167,7 @@ questions:
           ko: "헤드가 움직이는 동안에는 아무것도 쓰지 못합니다. 순차 쓰기만 할 때의 속도는 혼자 쓸 때만 나옵니다."
           en: "Nothing is written while the head is seeking. An HDD reaches its sequential speed only when nothing else competes for it."
       - text:
-          ko: "데이터베이스가 디스크 용량을 차지해 브로커가 새 세그먼트 파일을 만들 자리를 매번 오래 찾기 때문입니다."
+          ko: "데이터베이스가 디스크 용량을 차지해 브로커가 새 세그먼트 파일을 만들 공간을 매번 오래 찾기 때문입니다."
           en: "The database uses up space, so allocating each new segment file takes longer."
         why:
           ko: "남은 용량이 줄어도 파일을 만드는 시간은 거의 그대로입니다."
@@ -196,10 +196,10 @@ questions:
     answer: true
     why:
       "true":
-        ko: "HDD도 이어진 자리에 쓸 때는 초당 100 MB를 넘습니다. HDD가 약한 것은 흩어진 자리를 오갈 때입니다."
+        ko: "HDD도 순차 쓰기는 초당 100 MB를 넘습니다. HDD가 약한 것은 랜덤 I/O입니다."
         en: "An HDD can write more than 100 MB/s sequentially. Its weakness is random access."
       "false":
-        ko: "HDD가 느린 것은 흩어진 자리를 오갈 때입니다. 이어서 쓸 때는 초당 100 MB를 넘으므로 60 MB는 감당합니다."
+        ko: "HDD가 느린 것은 랜덤 I/O를 할 때입니다. 순차 쓰기는 초당 100 MB를 넘으므로 60 MB는 감당합니다."
         en: "An HDD is slow at random access. It can write more than 100 MB/s sequentially, so 60 MB/s is well within its capability."
     source: https://kafka.apache.org/43/design/design/#persistence
 
@@ -274,14 +274,14 @@ questions:
           ko: "읽기는 초당 3 KB뿐입니다. 디스크를 채운 것은 쓰기입니다."
           en: "Reads are only 3 KB/s. It is the writes that are saturating the disk."
       - text:
-          ko: "쓰기가 처리량 한도에 닿아 줄을 서서 기다리고 있습니다."
+          ko: "쓰기가 처리량 한도에 걸려 큐에서 대기하고 있습니다."
           en: "Writes have reached the throughput limit and are queueing."
         correct: true
         why:
           ko: "249,600 kB/s는 한도인 초당 250 MB입니다. 95개가 대기하고(aqu-sz) 쓰기 하나가 49 ms 걸립니다."
           en: "249,600 kB/s is right at the 250 MB/s limit. There are 95 requests in the queue (aqu-sz), and each write takes 49 ms."
       - text:
-          ko: "쓰기 요청이 너무 작아 처리량은 남고 IOPS 한도에 먼저 닿았습니다."
+          ko: "쓰기 요청이 너무 작아 처리량은 남고 IOPS 한도에 먼저 도달했습니다."
           en: "The writes are so small that they hit the IOPS limit with throughput to spare."
         why:
           ko: "요청 하나가 평균 128 kB이고, 초당 옮기는 양이 이미 한도입니다."
@@ -375,7 +375,7 @@ questions:
       en: "A server with 64 GB of memory is dedicated to one broker, and many consumers read recent records. How should you allocate the memory?"
     choices:
       - text: { ko: "힙은 58 GB쯤으로 두고, 나머지는 운영 체제에 남깁니다.", en: "Give the heap about 58 GB and leave the rest to the OS." }
-        why: { ko: "브로커는 레코드를 힙에 쌓아 두지 않습니다. 큰 힙은 캐시를 빼앗고 GC만 길게 합니다.", en: "A broker does not keep records on its heap. A large heap takes memory away from the cache and lengthens garbage collection." }
+        why: { ko: "브로커는 레코드를 힙에 쌓아 두지 않습니다. 큰 힙은 캐시가 쓸 메모리를 줄이고 GC만 길게 합니다.", en: "A broker does not keep records on its heap. A large heap takes memory away from the cache and lengthens garbage collection." }
       - text: { ko: "힙은 6 GB쯤으로 두고 나머지는 비워 둡니다.", en: "Give the heap about 6 GB and leave the rest free." }
         correct: true
         why: { ko: "비워 둔 메모리는 운영 체제가 캐시로 씁니다. 최근 레코드가 거기서 나갑니다.", en: "The operating system uses free memory as its cache, and recent records are served from there." }
@@ -413,13 +413,13 @@ questions:
           B (at most 500 MB/s): 500
         ```
     choices:
-      - text: { ko: "A입니다. 작은 요청이 많으면 횟수의 한도가 먼저 닿습니다.", en: "A: with many small requests, the IOPS limit is reached first." }
+      - text: { ko: "A입니다. 작은 요청이 많으면 IOPS 한도에 먼저 걸립니다.", en: "A: with many small requests, the IOPS limit is reached first." }
         correct: true
         why: { ko: "B는 1 KB를 500번 쓰면 초당 0.5 MB에서 멈춥니다. 처리량 한도는 써 보지도 못합니다.", en: "At 500 writes of 1 KB per second, B tops out at 0.5 MB/s, nowhere near its throughput limit." }
       - text: { ko: "B입니다. 초당 옮기는 양이 두 배라 어떤 일이든 두 배 빠릅니다.", en: "B: it has twice the throughput, so any workload runs twice as fast." }
         why: { ko: "처리량 한도는 큰 요청을 이어서 보낼 때만 채울 수 있습니다.", en: "Only a stream of large requests can reach the throughput limit." }
-      - text: { ko: "같습니다. 1 KB 값은 어느 쪽의 한도에도 닿지 않습니다.", en: "Neither: 1 KB values are too small to reach the limits of either." }
-        why: { ko: "크기는 작아도 횟수의 한도가 있습니다. B는 초당 500번뿐입니다.", en: "However small the requests are, their number is limited: B handles only 500 per second." }
+      - text: { ko: "같습니다. 1 KB 값은 어느 쪽의 한도에도 걸리지 않습니다.", en: "Neither: 1 KB values are too small to reach the limits of either." }
+        why: { ko: "크기는 작아도 IOPS 한도가 있습니다. B는 초당 500번뿐입니다.", en: "However small the requests are, their number is limited: B handles only 500 per second." }
       - text: { ko: "B입니다. IOPS가 낮을수록 요청 하나에 집중해 지연 시간이 짧아집니다.", en: "B: with fewer IOPS, it can focus on each request and respond sooner." }
         why: { ko: "IOPS 한도가 낮으면 요청이 오래 기다립니다.", en: "A low IOPS limit makes requests wait longer." }
     source: https://docs.aws.amazon.com/ebs/latest/userguide/ebs-volume-types.html

@@ -25,8 +25,8 @@ questions:
         Gas meter readings arrive at 20 MB/s and are retained for a year. Consumers read them as they arrive; old readings are fetched only for audits. Disk cost is the main concern. Which option is best?
     choices:
       - text: { ko: "SSD. 초당 20 MB는 HDD에 벅차고, 감사 때도 너무 느립니다.", en: "SSDs: 20 MB/s is too much for an HDD, and audits would be slow." }
-        why: { ko: "HDD도 이어서 쓸 때는 초당 100 MB를 넘고, 감사는 급하지 않습니다.", en: "An HDD writes more than 100 MB/s sequentially, and audits are not urgent." }
-      - text: { ko: "HDD. 이어서 쓰는 20 MB는 감당하면서 1 GB당 가격이 낮습니다.", en: "HDDs: they handle 20 MB/s sequentially and cost the least per GB." }
+        why: { ko: "HDD도 순차 쓰기는 초당 100 MB를 넘고, 감사는 급하지 않습니다.", en: "An HDD writes more than 100 MB/s sequentially, and audits are not urgent." }
+      - text: { ko: "HDD. 초당 20 MB의 순차 쓰기는 감당하면서 1 GB당 가격이 낮습니다.", en: "HDDs: they handle 20 MB/s sequentially and cost the least per GB." }
         correct: true
         why: { ko: "필요한 것은 속도가 아니라 용량입니다. 감사 때는 조금 느려도 됩니다.", en: "This workload needs capacity, not speed. It is fine if audits are a little slow." }
       - text: { ko: "램 디스크. 컨슈머가 들어오는 대로 읽으므로 디스크가 필요 없습니다.", en: "A RAM disk: consumers read immediately, so no disk is needed." }
@@ -63,7 +63,7 @@ questions:
         why: { ko: "디스크를 바꿔도 레코드의 크기는 같습니다.", en: "Records are the same size on any disk." }
       - text: { ko: "새벽에 겹치는 읽기와 쓰기의 지연 시간", en: "Latency at night, when reads and writes overlap" }
         correct: true
-        why: { ko: "읽는 자리와 쓰는 자리가 달라 HDD의 헤드가 오갑니다. SSD에는 옮길 헤드가 없습니다.", en: "The reads and writes are in different places, so an HDD's head has to seek back and forth. An SSD has no head to move." }
+        why: { ko: "읽는 위치와 쓰는 위치가 달라 HDD의 헤드가 오갑니다. SSD에는 옮길 헤드가 없습니다.", en: "The reads and writes are in different places, so an HDD's head has to seek back and forth. An SSD has no head to move." }
       - text: { ko: "브로커가 갑자기 꺼졌을 때 레코드가 남아 있을 확률", en: "The chance that records survive a broker failure" }
         why: { ko: "그것은 다른 브로커의 복제본이 정합니다.", en: "That depends on the replicas on other brokers." }
     source: https://kafka.apache.org/43/operations/hardware-and-os/#disks-and-filesystem
@@ -303,21 +303,21 @@ questions:
     scoring: right-minus-wrong
     ask:
       ko: |
-        위성 사진의 정보를 받는 브로커들은 클라우드 서버에 달린 로컬 NVMe 디스크를 씁니다. 디스크가 모두 85% 찼고 데이터는 줄일 수 없습니다. 자리를 늘리는 데 **정말로 도움이 되는** 방법을 모두 고르세요.
+        위성 사진의 정보를 받는 브로커들은 클라우드 서버에 달린 로컬 NVMe 디스크를 씁니다. 디스크가 모두 85% 찼고 데이터는 줄일 수 없습니다. 용량을 늘리는 데 **정말로 도움이 되는** 방법을 모두 고르세요.
       en: |
         Brokers that ingest satellite data store their logs on the local NVMe disks of cloud servers. All the disks are 85% full, and no data can be deleted. Select every option that **really adds capacity**.
     choices:
       - text: { ko: "브로커를 더 두고 파티션을 나누어 옮깁니다.", en: "Add brokers and move some of the partitions to them." }
         correct: true
         why:
-          ko: "새 서버의 디스크만큼 자리가 늘어납니다."
+          ko: "새 서버의 디스크만큼 공간이 늘어납니다."
           en: "The new servers add their own disk capacity."
       - text: { ko: "디스크가 더 큰 서버로 한 대씩 바꾸고 로그를 다시 복사하게 합니다.", en: "Replace the servers one by one with ones that have larger disks, and let them re-replicate." }
         correct: true
         why:
           ko: "로컬 디스크의 크기는 서버의 종류에 달려 있습니다. 새 서버는 비어 있으므로 다른 브로커에서 복사합니다."
           en: "Local disk size depends on the instance type. Each new server starts empty, so it copies the logs from the other brokers."
-      - text: { ko: "브로커가 일하는 동안 로컬 디스크의 크기를 늘립니다.", en: "Resize the local disks while the brokers are running." }
+      - text: { ko: "브로커가 실행 중인 동안 로컬 디스크의 크기를 늘립니다.", en: "Resize the local disks while the brokers are running." }
         why:
           ko: "네트워크 볼륨에서만 되는 일입니다. 로컬 디스크는 서버에 달린 그대로입니다."
           en: "That works only for network volumes. A local disk's size is fixed by the server."
@@ -325,9 +325,9 @@ questions:
         why:
           ko: "로컬 디스크는 서버와 떨어질 수 없습니다. 서버를 멈추면 내용도 사라집니다."
           en: "A local disk cannot be detached from its server, and its contents are lost when the server is stopped."
-      - text: { ko: "남은 자리를 모을 수 있게 서버를 멈추었다가 시작합니다.", en: "Stop and start the servers to consolidate the free space." }
+      - text: { ko: "남은 공간을 모을 수 있게 서버를 멈추었다가 시작합니다.", en: "Stop and start the servers to consolidate the free space." }
         why:
-          ko: "자리는 생기지만, 로그가 모두 사라졌기 때문입니다."
+          ko: "공간은 생기지만, 로그가 모두 사라졌기 때문입니다."
           en: "You would get free space, but only because all the logs would be erased."
     source: https://docs.aws.amazon.com/AWSEC2/latest/UserGuide/InstanceStorage.html
 
@@ -385,16 +385,16 @@ questions:
       fast: { pick: [110, 170] }
     ask:
       ko: |
-        자율주행 시험 기록을 받는 브로커가 디스크에 초당 {need} MB를 씁니다. 아래 볼륨 가운데 **한 종류만** 골라 필요한 만큼 답니다. 파티션은 볼륨마다 고르게 나뉘고, 용량은 어느 쪽이든 충분합니다. 가장 싼 방법은 한 달에 몇 달러인가요?
+        자율주행 시험 기록을 받는 브로커가 디스크에 초당 {need} MB를 씁니다. 아래 볼륨 가운데 **한 종류만** 골라 필요한 만큼 연결합니다. 파티션은 볼륨마다 고르게 나뉘고, 용량은 어느 쪽이든 충분합니다. 이 처리량을 감당하는 가장 싼 구성의 월 요금은 모두 몇 달러인가요?
 
-        | 볼륨 | 최대 처리량 | 한 개의 한 달 값 |
+        | 볼륨 | 최대 처리량 | 개당 월 요금 |
         |---|---|---|
         | A | 125 MB/s | 40달러 |
         | B | 500 MB/s | {fast}달러 |
       en: |
-        A broker ingests data from self-driving test cars and writes {need} MB/s to its disks. You choose **one type** of volume and attach as many as you need. Partitions are spread evenly across the volumes, and either type has enough capacity. How many dollars a month does the cheapest option cost?
+        A broker ingests data from self-driving test cars and writes {need} MB/s to its disks. You choose **one type** of volume and attach as many as you need. Partitions are spread evenly across the volumes, and either type has enough capacity. What is the total monthly cost, in dollars, of the cheapest setup that provides this throughput?
 
-        | volume | maximum throughput | monthly price each |
+        | volume | maximum throughput | monthly price per volume |
         |---|---|---|
         | A | 125 MB/s | 40 dollars |
         | B | 500 MB/s | {fast} dollars |
@@ -402,7 +402,7 @@ questions:
     mistakes:
       - when: "40"
         why:
-          ko: "볼륨 A 하나로는 처리량이 모자랍니다. 조건을 채운 다음에 값을 비교합니다."
+          ko: "볼륨 A 하나로는 처리량이 모자랍니다. 조건을 채운 다음에 가격을 비교합니다."
           en: "A single type A volume does not have enough throughput. Meet the requirements first, then compare prices."
       - when: max(ceil(need / 125) * 40, fast)
         why:

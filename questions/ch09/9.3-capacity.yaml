@@ -77,11 +77,11 @@ questions:
     ask:
       ko: |
         온실의 센서 {sensors}개가 **10초마다** {size}바이트짜리 값을 하나씩 보냅니다. 복제하기 전, **하루**에 쌓이는 데이터는 몇 GB인가요?
-        (1 GB = 10억 바이트, 압축과 헤더는 무시합니다.)
+        (1 GB = 10억 바이트, 압축과 헤더는 무시합니다. 소수 둘째 자리까지 구하세요.)
       en: |
         {sensors} greenhouse sensors each send a {size}-byte value **every 10 seconds**. How many GB of data is that **per day**, before replication?
 
-        (1 GB = 1 billion bytes; ignore compression and headers.)
+        (1 GB = 1 billion bytes; ignore compression and headers. Round to two decimal places.)
     answer: sensors * size * 8640 / 1000000000
     unit: GB
     tolerance: 1%
@@ -199,7 +199,7 @@ questions:
       - text: { ko: "행사 때 들어오는 양이 평소보다 늘 수 있습니다.", en: "Traffic may be higher than usual, for example during a sale." }
         correct: true
         why: { ko: "평균으로 계산한 용량은 몰리는 날에 넘칩니다.", en: "A disk sized for the average will overflow on a busy day." }
-      - text: { ko: "파티션을 옮기는 동안 새 복제본이 자리를 더 차지합니다.", en: "New replicas take up extra space while partitions are reassigned." }
+      - text: { ko: "파티션을 옮기는 동안 새 복제본이 공간을 더 차지합니다.", en: "New replicas take up extra space while partitions are reassigned." }
         correct: true
         why: { ko: "옮기기가 끝날 때까지 옛 복제본과 새 복제본이 함께 있습니다.", en: "Until a reassignment completes, the old and new replicas both exist." }
       - text: { ko: "컨슈머가 읽을 때마다 복제본이 하나씩 생깁니다.", en: "Every consumer that reads the data creates a copy." }
@@ -271,7 +271,7 @@ questions:
     objective: by-size
     ask:
       ko: |
-        토픽 `thumbnails`는 파티션이 4개입니다. 파티션마다 마지막 세그먼트는 무시할 때 **복제본 한 벌을 통틀어 약 8 GB**(1 GB = 10억 바이트)만 남도록, `localhost:9092`에 접속해 이미 있는 토픽의 설정 **하나**를 바꾸는 명령을 쓰세요.
+        이미 있는 토픽 `thumbnails`는 파티션이 4개입니다. 이 토픽이 **복제 전 기준으로 모두 합쳐 약 8 GB**만 보존하도록 설정 **하나**를 바꾸는 명령을 쓰세요. `localhost:9092`에 접속합니다. (각 파티션의 마지막 세그먼트는 무시하고, 1 GB = 10억 바이트입니다.)
       en: |
         The existing topic `thumbnails` has 4 partitions. Write the command that changes **one** of its settings so that **the topic retains about 8 GB in total, before replication**. Connect to `localhost:9092`. (Ignore the last segment of each partition; 1 GB = 1 billion bytes.)
     answers:
@@ -314,9 +314,9 @@ questions:
       en: |
         A topic has both `retention.ms=604800000` (7 days) and `retention.bytes=50000000000` (50 GB). One of its partitions receives 20 GB per day. Roughly how many days of records does that partition retain?
     choices:
-      - text: { ko: "2.5일. 먼저 닿는 한도가 지웁니다.", en: "2.5: whichever limit is reached first applies." }
+      - text: { ko: "2.5일. 먼저 도달한 한도를 따릅니다.", en: "2.5: whichever limit is reached first applies." }
         correct: true
-        why: { ko: "50 ÷ 20 = 2.5일이면 크기의 한도에 닿습니다. 두 설정은 따로 검사합니다.", en: "The size limit is reached after 50 ÷ 20 = 2.5 days. The two limits are checked independently." }
+        why: { ko: "50 ÷ 20 = 2.5일이면 크기 한도에 도달합니다. 두 설정은 따로 검사합니다.", en: "The size limit is reached after 50 ÷ 20 = 2.5 days. The two limits are checked independently." }
       - text: { ko: "7일. 기간을 정하면 크기는 무시합니다.", en: "7: if a time limit is set, the size limit is ignored." }
         why: { ko: "두 설정 모두 효력이 있습니다.", en: "Both settings apply." }
       - text: { ko: "7일. 두 조건을 모두 넘어야 지웁니다.", en: "7: records are deleted once both limits are exceeded." }
@@ -434,7 +434,7 @@ questions:
         segment.bytes=1073741824
         ```
 
-        그런데 지난주 월요일 레코드가 아직 읽히기도 합니다. 가장 알맞은 설명은 무엇인가요?
+        그런데 5일 전의 레코드가 아직 읽히기도 합니다. 가장 알맞은 설명은 무엇인가요?
       en: |
         A topic for inspection reports receives a few records a day. Its `retention.ms` was set to one day; the other settings are defaults.
 
@@ -444,7 +444,7 @@ questions:
         segment.bytes=1073741824
         ```
 
-        Yet records from last Monday can sometimes still be read. What is the best explanation?
+        Yet records that are 5 days old can sometimes still be read. What is the best explanation?
     choices:
       - text: { ko: "레코드가 적은 토픽에는 보존 설정이 적용되지 않습니다.", en: "Retention does not apply to topics with so few records." }
         why: { ko: "레코드 수와 관계없이 적용됩니다.", en: "Retention applies regardless of the number of records." }

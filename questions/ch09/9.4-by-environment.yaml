@@ -65,7 +65,7 @@ questions:
     objective: small-and-cheap
     ask:
       ko: |
-        운영 환경의 볼륨은 초당 250 MB까지 씁니다. 개발자가 노트북의 NVMe에서 부하 시험을 해 보니 브로커가 초당 900 MB를 받았습니다. 이 결과로 말할 수 있는 것은 무엇인가요?
+        운영 환경의 볼륨은 초당 250 MB까지 씁니다. 개발자가 노트북의 NVMe에서 부하 테스트를 해 보니 브로커가 초당 900 MB를 받았습니다. 이 결과로 말할 수 있는 것은 무엇인가요?
       en: |
         Your production volumes can write 250 MB/s. In a load test on a laptop's NVMe disk, a broker handled 900 MB/s. What does this result tell you?
     choices:
@@ -85,7 +85,7 @@ questions:
     level: understand
     objective: small-and-cheap
     ask:
-      ko: "장애 복구를 시험하는 환경이라면 데이터가 적더라도 운영과 같은 복제 계수로 브로커를 여러 대 두어야 합니다."
+      ko: "장애 복구를 테스트하는 환경이라면 데이터가 적더라도 운영과 같은 복제 계수로 브로커를 여러 대 두어야 합니다."
       en: "An environment for testing failure recovery needs several brokers and the same replication factor as production, however little data it holds."
     answer: true
     why:
@@ -93,7 +93,7 @@ questions:
         ko: "리더가 바뀌고 복제본이 따라잡는 모습은 복제본이 있어야 볼 수 있습니다. 줄일 것은 용량과 보존 기간입니다."
         en: "Without replicas, you cannot observe a leader change or a follower catching up. What you can reduce is capacity and retention."
       "false":
-        ko: "복제본이 하나면 브로커를 끄는 순간 토픽이 멈춥니다. 시험하려던 복구를 볼 수 없습니다."
+        ko: "복제본이 하나면 브로커를 끄는 순간 토픽이 멈춥니다. 테스트하려던 복구를 볼 수 없습니다."
         en: "With a single replica, the topic simply goes offline with its broker, and there is no recovery to observe."
     source: https://kafka.apache.org/43/design/design/#replication
 
@@ -284,7 +284,7 @@ questions:
     objective: heavy-load
     scoring: right-minus-wrong
     ask:
-      ko: "브로커 3대의 디스크가 모두 쓰기만으로 처리량 한도에 닿았습니다. 복제 계수는 3입니다. 브로커 하나의 디스크가 받는 부담을 **실제로 덜어 주는** 방법을 모두 고르세요."
+      ko: "브로커 3대의 디스크가 모두 쓰기만으로 처리량 한도에 도달했습니다. 복제 계수는 3입니다. 브로커 하나의 디스크가 받는 부담을 **실제로 덜어 주는** 방법을 모두 고르세요."
       en: "In a three-broker cluster, writes alone have pushed every disk to its throughput limit. The replication factor is 3. Select every option that **really reduces the load** on each disk."
     choices:
       - text: { ko: "브로커를 2대 더 두고 파티션을 나누어 옮깁니다.", en: "Add 2 brokers and move partitions to them." }

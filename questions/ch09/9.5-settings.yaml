@@ -142,7 +142,7 @@ questions:
           segment.ms=604800000
         ```
       en: |
-        A disk is 70% full. Ten minutes ago, you lowered `retention.ms` from 7 days to 1 on the largest topic, which was created two days ago, but no space has been freed. The topic's settings are below; a segment takes three days to fill. What else should you change so that, **from tomorrow**, records are deleted soon after they are a day old?
+        A disk is 70% full. Ten minutes ago, you lowered `retention.ms` from 7 days to 1 day on the largest topic, which was created two days ago, but no space has been freed. The topic's settings are below; a segment takes three days to fill. What else should you change so that, **from tomorrow**, records are deleted soon after they are a day old?
 
         ```text
         Dynamic configs for topic camera-events are:
@@ -196,7 +196,7 @@ questions:
     objective: retention-and-room
     ask:
       ko: |
-        브로커가 시작할 때 남긴 설정의 일부입니다. 시험 중인 토픽의 `retention.ms`를 1분으로 바꾸고 지켜봅니다.
+        브로커가 시작할 때 남긴 설정의 일부입니다. 테스트 중인 토픽의 `retention.ms`를 1분으로 바꾸고 지켜봅니다.
 
         ```text
         log.retention.check.interval.ms = 300000
@@ -307,7 +307,7 @@ questions:
       threads: { pick: [2, 4, 8] }
     ask:
       ko: |
-        `log.dirs`에 폴더가 {disks}개 있고 `num.recovery.threads.per.data.dir`은 {threads}입니다. 비정상 종료 뒤에 시작할 때, 로그를 검사하는 스레드는 모두 몇 개까지 일하나요?
+        `log.dirs`에 폴더가 {disks}개 있고 `num.recovery.threads.per.data.dir`은 {threads}입니다. 비정상 종료 뒤에 시작할 때, 로그를 검사하는 스레드는 모두 몇 개까지 동작하나요?
       en: |
         `log.dirs` lists {disks} directories, and `num.recovery.threads.per.data.dir` is {threads}. When the broker starts after a crash, what is the maximum number of threads that recover logs?
     answer: disks * threads

@@ -35,8 +35,8 @@ questions:
         ```
     choices:
       - text: { ko: "브로커를 바로 다시 시작해 오래된 세그먼트를 스스로 지우게 합니다.", en: "Restart the broker immediately and let it delete old segments." }
-        why: { ko: "시작하면서도 파일을 써야 합니다. 쓸 자리가 없으면 곧 다시 멈춥니다.", en: "The broker writes files during startup, so with no free space it would soon stop again." }
-      - text: { ko: "볼륨을 키우거나 자리를 만든 뒤 브로커를 시작합니다.", en: "Expand the volume or free up some space, and then start the broker." }
+        why: { ko: "시작하면서도 파일을 써야 합니다. 쓸 공간이 없으면 곧 다시 멈춥니다.", en: "The broker writes files during startup, so with no free space it would soon stop again." }
+      - text: { ko: "볼륨을 키우거나 공간을 확보한 뒤 브로커를 시작합니다.", en: "Expand the volume or free up some space, and then start the broker." }
         correct: true
         why: { ko: "원인은 남은 용량입니다. 시작하면 꺼져 있던 동안의 레코드를 복제본에서 따라잡습니다.", en: "The cause is a lack of disk space. Once started, the broker catches up from the other replicas." }
       - text: { ko: "`/data/kafka`에서 크기가 큰 `.log` 파일을 골라 지웁니다.", en: "Find the largest `.log` files in `/data/kafka` and delete them." }
@@ -53,10 +53,10 @@ questions:
       ko: "브로커 3대, 복제 계수 3, `min.insync.replicas=2`인 클러스터에서 한 대의 디스크가 가득 찼습니다. `acks=all`로 보내는 프로듀서에게는 어떻게 보이나요?"
       en: "A cluster has 3 brokers, a replication factor of 3 and `min.insync.replicas=2`. One broker's disk fills up. What do producers with `acks=all` see?"
     choices:
-      - text: { ko: "모든 쓰기가 거절되고, 디스크를 비울 때까지 돌아오지 않습니다.", en: "All writes are rejected until space is freed on that disk." }
+      - text: { ko: "모든 쓰기가 거절되고, 디스크를 비울 때까지 복구되지 않습니다.", en: "All writes are rejected until space is freed on that disk." }
         why: { ko: "복제본 두 벌이 남아 조건을 채웁니다.", en: "Two replicas remain, which meets the minimum." }
       - text: { ko: "잠깐 오류를 겪고, 가득 찬 브로커가 오래된 레코드를 지우면 계속 씁니다.", en: "A few errors, then writes resume once the full broker deletes old records." }
-        why: { ko: "Kafka는 자리를 만들려고 보존 설정을 어기지 않습니다. 브로커가 멈춥니다.", en: "Kafka does not override its retention settings to free up space. The broker shuts down." }
+        why: { ko: "Kafka는 공간을 확보하려고 보존 설정을 어기지 않습니다. 브로커가 멈춥니다.", en: "Kafka does not override its retention settings to free up space. The broker shuts down." }
       - text: { ko: "잠깐 오류를 겪고 다시 시도한 뒤, 남은 두 대에 계속 씁니다.", en: "A few errors and retries, then writes continue on the other two brokers." }
         correct: true
         why: { ko: "멈춘 브로커가 리더였던 파티션은 다른 복제본이 리더가 됩니다.", en: "Other replicas take over the partitions that the failed broker led." }
@@ -69,7 +69,7 @@ questions:
     level: recall
     objective: full-disk
     ask:
-      ko: "디스크가 급할 때는 브로커가 켜진 채로 파티션 폴더의 오래된 `.log` 파일을 `rm`으로 지우는 것이, 토픽의 `retention.ms`를 잠시 줄이는 것보다 안전합니다."
+      ko: "디스크 공간이 부족해 급할 때는 브로커가 켜진 채로 파티션 폴더의 오래된 `.log` 파일을 `rm`으로 지우는 것이, 토픽의 `retention.ms`를 잠시 줄이는 것보다 안전합니다."
       en: "When disk space is running out, it is safer to delete a running broker's old `.log` files with `rm` than to lower the topic's `retention.ms` temporarily."
     answer: false
     why:
@@ -87,7 +87,7 @@ questions:
     objective: full-disk
     ask:
       ko: |
-        디스크가 95% 찼습니다. 다시 만들 수 있는 미리보기 그림 토픽 `previews`가 가장 큽니다. `localhost:9092`에 접속해 이 토픽의 보존 기간을 **1시간**(밀리초로)으로 바꾸는 명령을 쓰세요.
+        디스크가 95% 찼습니다. 다시 만들 수 있는 미리보기 이미지 토픽 `previews`가 가장 큽니다. `localhost:9092`에 접속해 이 토픽의 보존 기간을 **1시간**(밀리초로)으로 바꾸는 명령을 쓰세요.
       en: |
         A disk is 95% full. The largest topic is `previews`, which holds images that can be regenerated. Write the command that sets its retention to **1 hour** (in milliseconds), connecting to `localhost:9092`.
     answers:
@@ -127,14 +127,14 @@ questions:
       en: |
         A broker has 4 disks, each listed separately in `log.dirs`. The fourth disk, which holds no metadata, fails. Topics have a replication factor of 3. What happens to this broker?
     choices:
-      - text: { ko: "일을 멈추고, 네 디스크에 있던 복제본이 모두 오프라인이 됩니다.", en: "It shuts down, and the replicas on all four disks go offline." }
-        why: { ko: "쓸 수 있는 폴더가 남아 있으면 계속 일합니다. 모두 잃어야 멈춥니다.", en: "The broker keeps running as long as it has a usable directory. It shuts down when all of them have failed." }
-      - text: { ko: "계속 일하고, 그 디스크에 있던 복제본만 오프라인이 됩니다.", en: "It keeps running; only the replicas on that disk go offline." }
+      - text: { ko: "종료되고, 디스크 4개 모두의 복제본이 오프라인이 됩니다.", en: "It shuts down, and the replicas on all four disks go offline." }
+        why: { ko: "쓸 수 있는 폴더가 남아 있으면 계속 동작합니다. 모두 잃어야 멈춥니다.", en: "The broker keeps running as long as it has a usable directory. It shuts down when all of them have failed." }
+      - text: { ko: "계속 동작하고, 그 디스크에 있던 복제본만 오프라인이 됩니다.", en: "It keeps running; only the replicas on that disk go offline." }
         correct: true
         why: { ko: "그 파티션들은 다른 브로커의 복제본이 맡습니다.", en: "Replicas on other brokers take over those partitions." }
       - text: { ko: "나머지 세 디스크의 패리티로 잃은 데이터를 계산해 냅니다.", en: "It rebuilds the lost data from parity on the other three disks." }
         why: { ko: "패리티는 RAID 5의 기능입니다. 따로 적은 디스크끼리는 데이터를 나누지 않습니다.", en: "That is what RAID 5 does. Disks that are listed separately share no data." }
-      - text: { ko: "계속 일하지만, 네 디스크에 있던 복제본이 모두 오프라인이 됩니다.", en: "It keeps running, but the replicas on all four disks go offline." }
+      - text: { ko: "계속 동작하지만, 디스크 4개 모두의 복제본이 오프라인이 됩니다.", en: "It keeps running, but the replicas on all four disks go offline." }
         why: { ko: "다른 디스크의 파티션은 그대로 서비스합니다.", en: "Partitions on the other disks are served as before." }
     source: https://kafka.apache.org/43/operations/hardware-and-os/#disks-and-filesystem
 
@@ -206,17 +206,17 @@ questions:
       - text: { ko: "디스크 두 개가 멀쩡해도 통째로 멈춥니다.", en: "It shuts down, even though two disks are healthy." }
         correct: true
         why:
-          ko: "그 디스크에 컨트롤러의 메타데이터가 있습니다. 메타데이터 없이는 일할 수 없습니다."
+          ko: "그 디스크에 컨트롤러의 메타데이터가 있습니다. 메타데이터 없이는 동작할 수 없습니다."
           en: "That disk holds the controller's metadata, without which the node cannot work."
       - text: { ko: "`parcels-0`만 오프라인이 됩니다.", en: "Only `parcels-0` goes offline." }
         why:
           ko: "`/disk2`나 `/disk3`이 고장 났다면 그렇습니다. `/disk1`에는 메타데이터도 있습니다."
           en: "That is what would happen if `/disk2` or `/disk3` failed, but `/disk1` also holds the metadata."
-      - text: { ko: "메타데이터를 `/disk2`에 새로 만들어 이어서 일합니다.", en: "It recreates the metadata on `/disk2` and keeps running." }
+      - text: { ko: "메타데이터를 `/disk2`에 새로 만들어 계속 동작합니다.", en: "It recreates the metadata on `/disk2` and keeps running." }
         why:
           ko: "저절로 옮기지 않습니다. 디스크를 바꾸고 폴더를 다시 포맷해야 합니다."
           en: "Kafka does not relocate the metadata automatically. You have to replace the disk and format its directory again."
-      - text: { ko: "컨트롤러로만 계속 일합니다.", en: "It keeps running, but only as a controller." }
+      - text: { ko: "컨트롤러로만 계속 동작합니다.", en: "It keeps running, but only as a controller." }
         why:
           ko: "잃은 것이 바로 컨트롤러의 메타데이터입니다. 두 역할은 한 프로세스에 있어 함께 멈춥니다."
           en: "It is the controller's own metadata that is lost. Both roles run in one process, so they stop together."
@@ -277,17 +277,17 @@ questions:
         You are reviewing the disk layout of a new broker. Select every change that **you should make** to protect the broker.
 
         ```text
-        /        50G    operating system, the broker's application logs
-        /data   2.0T    Kafka's data, a database backup made every night
-        /nfs    8.0T    a network folder shared with other servers: second folder for Kafka's data
+        /        50G    operating system and the broker's application logs
+        /data   2.0T    Kafka data and nightly database backups
+        /nfs    8.0T    second Kafka data directory (a network share that other servers also use)
         ```
     choices:
       - text: { ko: "데이터베이스 백업을 `/data`가 아닌 곳에 만듭니다.", en: "Write the database backup somewhere other than `/data`." }
         correct: true
-        why: { ko: "백업이 밤마다 자리와 처리량을 빼앗고, 디스크를 채워 브로커를 멈출 수 있습니다.", en: "The backup uses space and throughput every night, and it could fill the disk and bring the broker down." }
+        why: { ko: "백업이 밤마다 공간과 처리량을 차지하고, 디스크를 채워 브로커를 멈출 수 있습니다.", en: "The backup uses space and throughput every night, and it could fill the disk and bring the broker down." }
       - text: { ko: "`/nfs`를 `log.dirs`에서 뺍니다.", en: "Remove `/nfs` from `log.dirs`." }
         correct: true
-        why: { ko: "함께 쓰는 네트워크 폴더는 느려지거나 끊기기 쉽고, 파일 잠금도 믿기 어렵습니다.", en: "Network shares can stall or disconnect, and their file locking is unreliable." }
+        why: { ko: "함께 쓰는 네트워크 폴더는 느려지거나 끊기기 쉽고, 파일 잠금도 신뢰하기 어렵습니다.", en: "Network shares can stall or disconnect, and their file locking is unreliable." }
       - text: { ko: "운영 체제를 `/data`로 옮겨 디스크를 모두 활용합니다.", en: "Move the operating system to `/data` to use the disks fully." }
         why: { ko: "Kafka 데이터가 디스크를 채우면 운영 체제까지 멈춥니다. 나누어 두는 것이 맞습니다.", en: "If Kafka's data filled the disk, the operating system would fail too. Keeping them separate is correct." }
       - text: { ko: "Kafka 데이터를 `/`로 옮겨 운영 체제와 함께 둡니다.", en: "Move Kafka's data to `/`, alongside the operating system." }
@@ -307,7 +307,7 @@ questions:
     ask:
       ko: |
         설문 응답을 모으는 브로커의 디스크는 2,000 GB이고 지금 {used} GB가 찼습니다. 날마다 {growth} GB씩 늘고, 보존 기간은 아직 한참 남아 지워지는 것이 없습니다.
-        **80%**에 닿기까지 며칠 남았나요?
+        **80%**에 도달하기까지 며칠 남았나요?
       en: |
         A broker that collects survey responses has a 2,000 GB disk, of which {used} GB is in use. Usage grows by {growth} GB per day, and no data will expire for a long time.
 
@@ -372,12 +372,12 @@ questions:
     choices:
       - text: { ko: "85%에서 울리게 낮춥니다.", en: "Lower the threshold to 85%." }
         why: { ko: "행사 때는 85%에서 가득 차기까지 한 시간뿐입니다.", en: "During a sale, a disk at 85% is only one hour from full." }
-      - text: { ko: "남은 시간으로 알리고, 볼륨은 경보가 울린 뒤에 늘립니다.", en: "Alert on time until full, and expand once the alert fires." }
+      - text: { ko: "가득 찰 때까지 남은 시간을 경보 기준으로 삼고, 볼륨은 경보가 울린 뒤에 늘립니다.", en: "Alert on the estimated time until the disk is full, and expand the volume once the alert fires." }
         why: { ko: "행사 때는 빈 디스크도 일곱 시간이면 찹니다. 경보가 울린 뒤에 승인을 받으면 늦습니다.", en: "During a sale, even an empty disk fills up in seven hours. An approval process that starts with the alert is too late." }
-      - text: { ko: "남은 시간으로 알리고, 행사 전에는 미리 늘립니다.", en: "Alert on time until full, and expand before a sale." }
+      - text: { ko: "가득 찰 때까지 남은 시간을 경보 기준으로 삼고, 볼륨은 행사 전에 늘립니다.", en: "Alert on the estimated time until the disk is full, and expand the volume before a sale." }
         correct: true
         why: { ko: "평소에는 이틀 전에 알릴 수 있습니다. 행사 때는 빈 디스크도 일곱 시간이면 차므로 미리 늘려 두어야 합니다.", en: "On normal days, this can give two days' warning. During a sale, even an empty disk fills up in seven hours, so it must be expanded in advance." }
-      - text: { ko: "행사 기간에만 70%로 낮추고, 끝나면 95%로 되돌립니다.", en: "Lower it to 70% during a sale, and restore 95% afterwards." }
+      - text: { ko: "행사 기간에만 경보 기준을 70%로 낮추고, 행사가 끝나면 95%로 되돌립니다.", en: "Lower the threshold to 70% during a sale, and set it back to 95% when the sale ends." }
         why: { ko: "70%에서 가득 차기까지 두 시간입니다. 볼륨을 늘리는 데는 하루가 걸립니다.", en: "From 70%, the disk fills up in two hours. Expanding the volume takes a day." }
     source: https://kafka.apache.org/43/operations/monitoring/
 
@@ -387,7 +387,7 @@ questions:
     objective: watch-and-grow
     ask:
       ko: |
-        브로커의 네트워크 볼륨을 500 GB에서 1,000 GB로 늘렸습니다. 그런데 브로커가 쓸 수 있는 자리는 그대로입니다. 무엇을 해야 하나요?
+        브로커의 네트워크 볼륨을 500 GB에서 1,000 GB로 늘렸습니다. 그런데 브로커가 쓸 수 있는 공간은 그대로입니다. 무엇을 해야 하나요?
 
         ```text
         $ lsblk
@@ -412,7 +412,7 @@ questions:
           en: "The disk is now 1,000 GB, but the partition for `/data` is still 500 GB. Both the partition and the file system can be grown online."
       - text: { ko: "브로커를 재시작해 새 디스크의 크기를 다시 읽게 합니다.", en: "Restart the broker so that it picks up the new disk size." }
         why:
-          ko: "브로커는 크기를 기억하지 않습니다. 파일 시스템에 자리가 생기면 바로 씁니다."
+          ko: "브로커는 크기를 기억하지 않습니다. 파일 시스템에 공간이 생기면 바로 씁니다."
           en: "A broker does not cache the disk size. It can use the space as soon as the file system has it."
       - text: { ko: "Kafka 토픽의 파티션 수를 두 배로 늘립니다.", en: "Double the number of partitions in the Kafka topics." }
         why:
@@ -465,6 +465,6 @@ questions:
           en: "It alerts in 20 days: (3,600 − 3,000) ÷ 30 = 20."
       - text: { ko: "2,000 GB 중 1,700 GB 사용, 하루 300 GB가 들어오고 300 GB가 보존 기간이 지나 지워짐", en: "1,700 of 2,000 GB used, with 300 GB arriving and 300 GB expiring each day" }
         why:
-          ko: "오지 않습니다. 지금 가장 많이 찼지만 더 늘지 않습니다. 남은 자리가 아니라 남은 시간을 봅니다."
+          ko: "오지 않습니다. 지금 가장 많이 찼지만 더 늘지 않습니다. 남은 공간이 아니라 남은 시간을 봅니다."
           en: "It never alerts. This disk is the fullest, but its usage is not growing. What matters is the time left, not the space left."
     source: https://kafka.apache.org/43/operations/hardware-and-os/#disks-and-filesystem

@@ -42,7 +42,7 @@ internal static class ShortAnswer
         NumericVariant { Unit: { } unit } => new($"숫자 (단위: {unit})", $"a number (in {unit})"),
         NumericVariant => new("숫자", "a number"),
         CommandVariant => new("명령 한 줄. 옵션의 순서는 상관없습니다.", "one command line; the order of options does not matter"),
-        ConfigVariant => new(@"설정을 한 줄에. 줄이 바뀌는 곳에는 \n을 씁니다.", @"the settings in one line, with \n for each line break"),
+        ConfigVariant => new(@"설정을 모두 한 줄로 쓰고, 줄바꿈은 \n으로 표시합니다.", @"the settings on one line, with \n for each line break"),
         OrderingVariant => new("처음부터 순서대로 글자를, 쉼표로 나누어", "the letters in order, from the first to the last, with commas between them"),
         MatchingVariant question => Blanks(question.Lefts.Select((_, at) => $"{at + 1}>"), "번호마다 글자 하나", "a letter for each number"),
         ClozeVariant question when question.Blanks.Any(blank => blank is MenuBlank) =>

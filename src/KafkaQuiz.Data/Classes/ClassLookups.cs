@@ -32,12 +32,19 @@ public static class ClassLookups
         ClassRows.Assignments.ReadAsync(database, $"""AS assignment WHERE "ClassId" = @p1 AND {PublishedAssignments.Rule}""", classId);
 
     /// <summary>The names of a class's instructors, in the order in which they were added.</summary>
+    // The condition in brackets is that of the index of staff, which SQLite uses only if it is repeated. Otherwise it reads every learner.
     public static ValueTask<List<string>> InstructorNamesAsync(IReadTransaction database, Guid classId) => database.QueryAsync(
         """
         SELECT member."Name", account."DisplayName" FROM "ClassMembers" AS member JOIN "Users" AS account ON account."Id" = member."UserId"
-        WHERE member."ClassId" = @p1 AND member."Role" = 2 AND member."RemovedAt" IS NULL ORDER BY member."AddedAt"
+        WHERE member."ClassId" = @p1 AND (member."Role" <> 0 OR member."RemovedAt" IS NOT NULL)
+            AND member."Role" = 2 AND member."RemovedAt" IS NULL
+        ORDER BY member."AddedAt"
         """,
         row => row.GetString(0) is { Length: > 0 } name ? name : row.GetString(1), classId);
+
+    /// <summary>Whether the staff has listed any learner of a class, so that accounts which join by code need approval.</summary>
+    public static async ValueTask<bool> HasRosterAsync(IReadTransaction database, Guid classId) =>
+        (await database.QueryAsync($"{UnapprovedMembers.SelectRoster("@p1")} LIMIT 1", _ => true, classId)).Count > 0;
 
     /// <returns>Null where the class has no assignment with this id.</returns>
     public static async ValueTask<Assignment?> FindAssignmentAsync(IReadTransaction database, Guid classId, Guid id) =>

@@ -2,14 +2,24 @@ using KafkaQuiz.Data.Reading;
 
 namespace KafkaQuiz.Data.Completion;
 
-/// <summary>The read that precedes judging a completion.</summary>
+/// <summary>The reads that precede judging a completion.</summary>
 public static class CompletionLookups
 {
     public static readonly Rows<CompletedCourse> Completions = new("CompletedCourses");
 
+    public static readonly Rows<StoredClassRule> ClassRules = new("ClassRules");
+
+    /// <summary>The rule that an instructor set; null where the class is completed with the course.</summary>
+    public static async ValueTask<StoredClassRule?> FindRuleAsync(IReadTransaction database, Guid classId) =>
+        (await ClassRules.ReadAsync(database, """WHERE "ClassId" = @p1""", classId)).SingleOrDefault();
+
     /// <summary>All completions of a learner, of the course and of classes, including revoked ones.</summary>
     public static ValueTask<List<CompletedCourse>> OfLearnerAsync(IReadTransaction database, Guid learner) =>
         Completions.ReadAsync(database, """WHERE "LearnerId" = @p1""", learner);
+
+    /// <summary>The completions of the course by members of a class.</summary>
+    public static ValueTask<List<CompletedCourse>> OfCourseInClassAsync(IReadTransaction database, Guid classId) => Completions.ReadAsync(
+        database, """WHERE "ClassId" IS NULL AND "LearnerId" IN (SELECT "UserId" FROM "ClassMembers" WHERE "ClassId" = @p1)""", classId);
 
     /// <summary>The labs that a learner completed, and whether the learner is in a class or has completed something before.</summary>
     public static async ValueTask<(IReadOnlyList<string> Labs, bool HasClassOrCompletion)> PrerequisitesAsync(IReadTransaction database, Guid learner)

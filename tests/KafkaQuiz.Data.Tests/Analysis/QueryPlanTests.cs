@@ -2,11 +2,13 @@ using System.Data.Common;
 using KafkaQuiz.Data.Accounts;
 using KafkaQuiz.Data.Analysis;
 using KafkaQuiz.Data.Attempts;
+using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Data.Reading;
 
 namespace KafkaQuiz.Data.Tests.Analysis;
 
-/// <summary>How SQLite finds what statistics ask for.</summary>
+/// <summary>How SQLite finds what statistics and the class page ask for.</summary>
 public sealed class QueryPlanTests(TemporaryDatabase database) : IClassFixture<TemporaryDatabase>
 {
     private static readonly DateTimeOffset Now = new(2026, 12, 24, 9, 0, 0, TimeSpan.Zero);
@@ -39,6 +41,28 @@ public sealed class QueryPlanTests(TemporaryDatabase database) : IClassFixture<T
         // This partial index holds only the attempts that wait for marking.
         plan.Remove("SCAN AssignedAttempts USING INDEX IX_AssignedAttempts_AwaitsMarking");
         Assert.DoesNotContain(plan, step => step.StartsWith("SCAN", StringComparison.Ordinal) && !step.Contains("COVERING INDEX", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task The_instructors_of_a_class_are_found_without_reading_its_learners()
+    {
+        var plan = await PlanAsync(state => ClassLookups.InstructorNamesAsync(state, Guid.NewGuid()));
+
+        Assert.Equal("SEARCH member USING INDEX IX_ClassMembers_NotLearning (ClassId=?)", plan[0]);
+    }
+
+    [Theory]
+    [InlineData(1, 4)]
+    [InlineData(51, 8)]
+    public async Task The_work_that_counts_towards_a_completion_is_found_by_its_learners(int count, int steps)
+    {
+        Guid[] learners = [.. Enumerable.Range(0, count).Select(_ => Guid.NewGuid())];
+
+        var plan = await PlanAsync(state => state.BatchAsync(
+            () => CompletedWork.BestQuizzesAsync(state, learners), () => CompletedWork.FirstLabsAsync(state, learners)));
+
+        Assert.Equal(steps, plan.Count);
+        Assert.All(plan, step => Assert.StartsWith("SEARCH", step, StringComparison.Ordinal));
     }
 
     /// <summary>Finished attempts, each the first at its quiz.</summary>

@@ -29,6 +29,7 @@ public sealed class RowsTests(TemporaryDatabase database) : IClassFixture<Tempor
         Same(ClassRows.Attempts);
         Same(ClassRows.MessageReads);
         Same(CompletionLookups.Completions);
+        Same(CompletionLookups.ClassRules);
         Same(EventOutbox.Waiting);
         Same(LabWrites.Evaluations);
         Same(LabWrites.Completions);

@@ -73,6 +73,29 @@ public sealed class DatabaseTrafficTests
     }
 
     [Fact]
+    public async Task A_learners_class_page_takes_eleven_round_trips_and_parses_no_statement()
+    {
+        var server = await PostgreSqlServer.SharedAsync(Token);
+        await using var tap = new PostgreSqlTap(server);
+        var database = tap.AddressOf(await server.CreateDatabaseAsync(Token));
+        await using var room = await ExamRoom.OpenAsync(site => site.With("KAFKAQUIZ_DATABASE", database));
+        var learner = await room.EnrolAsync();
+        await room.AssignAsync(new { what = "quiz:4", minutes = 60, attempts = 1 });
+
+        // The least of several: background jobs and new connections use the same wire.
+        List<DatabaseTraffic> visits = [];
+        for (int i = 0; i < 20; i++)
+        {
+            tap.TakeCounts();
+            using var page = await learner.Browser.CallAsync(HttpMethod.Get, $"/classes/{room.ClassId}");
+            page.EnsureSuccessStatusCode();
+            visits.Add(tap.TakeCounts());
+        }
+
+        Assert.Equal((11, 0), (visits.Min(visit => visit.RoundTrips), visits.Min(visit => visit.Parses)));
+    }
+
+    [Fact]
     public async Task Learners_who_start_and_submit_an_exam_together_never_conflict_and_its_release_waits_for_exactly_them()
     {
         var server = await PostgreSqlServer.SharedAsync(Token);

@@ -16,7 +16,7 @@ namespace KafkaQuiz.Web.Features.Completion;
 
 /// <summary>Writes down that a learner completed the course, once, with the rule of that moment.</summary>
 internal sealed class RecordCompletion(
-    KafkaQuizDbContext database, IDatabaseReader reader, IDatabaseEngine engine, CompletedLabs done, RecordClassCompletions classes, CurrentCourse course, LearnerEvents events, TimeProvider time, ILogger<RecordCompletion> log)
+    KafkaQuizDbContext database, IDatabaseReader reader, IDatabaseEngine engine, RecordClassCompletions classes, CurrentCourse course, LearnerEvents events, TimeProvider time, ILogger<RecordCompletion> log)
     : IProgressListener
 {
     private static readonly JsonSerializerOptions json = CompletionJson.Options;
@@ -51,7 +51,7 @@ internal sealed class RecordCompletion(
         if (await rows.SingleOrDefaultAsync(cancellationToken) is { } known) return known;
 
         var content = course.Content;
-        var labs = (await done.FirstAsync(database.Users.Where(user => user.Id == learner).Select(user => user.Id), cancellationToken))[learner].ToList();
+        var labs = (await reader.ReadLatestAsync(state => CompletedWork.FirstLabsAsync(state, [learner]), cancellationToken))[learner].ToList();
         if (!content.Course.Completion.RequiredLabs.All(lab => labs.Exists(done => done.Id == lab))) return null;
         if (CompletionRecord.Of(content, await QuizzesAsync(learner, cancellationToken), labs) is not { } record) return null;
 

@@ -115,7 +115,7 @@ internal sealed class ClassMembers(ClassAccess access, KafkaQuizDbContext databa
     }
 
     internal async Task<bool> AwaitsApprovalAsync(ClassMember member, CancellationToken cancellationToken) =>
-        member.IsUnverified && await RosterReview.RosterEntries(database.Set<ClassMember>(), member.ClassId).AnyAsync(cancellationToken);
+        member.IsUnverified && await reader.ReadAsync(state => ClassLookups.HasRosterAsync(state, member.ClassId), cancellationToken);
 
     /// <summary>How many accounts of a class await approval.</summary>
     internal async Task<int> CountAwaitingApprovalAsync(Guid classId, CancellationToken cancellationToken)

@@ -70,7 +70,7 @@ internal sealed class ClassCompletionReport(ClassAccess access, ClassMembers mem
     {
         if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is not { } seat) return null;
         var open = await record.Open.Where(member => member.ClassId == classId).ToListAsync(cancellationToken);
-        var (rule, standings) = await record.HandleAsync(seat.Class, open, cancellationToken);
+        var (rule, standings, _) = await record.HandleAsync(seat.Class, open, cancellationToken);
         var completions = (await database.Set<CompletedCourse>().AsNoTracking().Where(completed => completed.ClassId == classId).ToListAsync(cancellationToken))
             .OrderBy(completed => completed.RevokedAt is null).ThenBy(completed => completed.RecordedAt).GroupBy(completed => completed.LearnerId).ToDictionary(of => of.Key, of => of.Last());
         var certificates = await database.Set<IssuedCertificate>().AsNoTracking().Where(certificate => certificate.Completion!.ClassId == classId && certificate.RevokedAt == null)

@@ -1,9 +1,8 @@
-using KafkaQuiz.Assessment;
 using KafkaQuiz.Assessment.Progress;
 using KafkaQuiz.Data;
-using KafkaQuiz.Data.Attempts;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Completion;
+using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Classes.Assignments;
 using KafkaQuiz.Web.Features.Classes.Grades;
@@ -15,14 +14,15 @@ namespace KafkaQuiz.Web.Features.Completion.OfClasses;
 /// How learners of a class stand with what completes it: read in a few queries however many there are. Results that are held back count as if they were not
 /// there; of those in a learner's progress none is.
 /// </summary>
-internal sealed class JudgeClass(KafkaQuizDbContext database, CompletedLabs labs, Gradebook gradebook, TimeProvider time)
+internal sealed class JudgeClass(
+    KafkaQuizDbContext database, ContextReader reader, CompletedLabs labs, Gradebook gradebook, TimeProvider time)
 {
     /// <summary>Of so many members, or fewer, the work is read by who they are; of more that of the whole class.</summary>
     private const int Few = 100;
 
     /// <summary>The rule that an instructor set; null where the class is completed with the course.</summary>
-    public Task<StoredClassRule?> FindRuleAsync(Guid classId, CancellationToken cancellationToken) =>
-        database.Set<StoredClassRule>().AsNoTracking().SingleOrDefaultAsync(rule => rule.ClassId == classId, cancellationToken);
+    public ValueTask<StoredClassRule?> FindRuleAsync(Guid classId, CancellationToken cancellationToken) =>
+        reader.ReadAsync(state => CompletionLookups.FindRuleAsync(state, classId), cancellationToken);
 
     /// <summary>False if the instructor chose that the class has no completion.</summary>
     public async Task<bool> HasCompletionAsync(Guid classId, CancellationToken cancellationToken)
@@ -41,11 +41,15 @@ internal sealed class JudgeClass(KafkaQuizDbContext database, CompletedLabs labs
     {
         if (members.Count == 0) return new Dictionary<Guid, ClassStanding>();
         var now = time.GetUtcNow();
-        var learners = Learners(classroom.Id, members);
-        var quizzes = rule.Chapters.Count == 0 ? None<QuizResult>() : await QuizzesAsync(learners, cancellationToken);
-        var done = rule.Labs.Count == 0 ? None<CompletedLab>()
-            : Enum.GetValues<LabEvidence>().All(kind => rule.Evidence.Contains(kind)) ? await labs.FirstAsync(learners, cancellationToken)
-            : await labs.AllAsync(learners, rule.Labs, cancellationToken);
+        Guid[] learners = [.. members.Select(member => member.UserId!.Value)];
+        bool acceptsAnyEvidence = Enum.GetValues<LabEvidence>().All(kind => rule.Evidence.Contains(kind));
+        var (quizzes, done) = await reader.ReadAsync(
+            state => state.BatchAsync(
+                () => CompletedWork.BestQuizzesAsync(state, rule.Chapters.Count > 0 ? learners : []),
+                () => CompletedWork.FirstLabsAsync(state, rule.Labs.Count > 0 && acceptsAnyEvidence ? learners : [])),
+            cancellationToken);
+        if (rule.Labs.Count > 0 && !acceptsAnyEvidence)
+            done = await labs.AllAsync(Learners(classroom.Id, members), rule.Labs, cancellationToken);
         var grades = rule.Assignments.Count > 0 || rule.LeastTotal is not null ? await GradesAsync(classroom, members, cancellationToken) : [];
         return members.ToDictionary(member => member.Id, member =>
         {
@@ -71,18 +75,6 @@ internal sealed class JudgeClass(KafkaQuizDbContext database, CompletedLabs labs
         return members.Select(member => member.UserId!.Value);
     }
 
-    /// <summary>The best quiz of each chapter, which is all that a rule asks.</summary>
-    public async Task<ILookup<Guid, QuizResult>> QuizzesAsync(IQueryable<Guid> learners, CancellationToken cancellationToken)
-    {
-        var quizzes = await (
-            from standing in database.Set<QuizStanding>()
-            where learners.Contains(standing.LearnerId)
-            join attempt in database.Set<Attempt>() on standing.BestAttemptId equals attempt.Id
-            select new { standing.LearnerId, attempt.Scope, attempt.Points, attempt.MaxPoints, attempt.SubmittedAt }).ToListAsync(cancellationToken);
-        return quizzes.ToLookup(quiz => quiz.LearnerId, quiz => new QuizResult(
-            int.Parse(quiz.Scope, provider: null), Fraction.Parse(quiz.Points!) / Fraction.Parse(quiz.MaxPoints), quiz.SubmittedAt!.Value));
-    }
-
     /// <summary>Results by assignment, and the final total, with nothing for what was not handed in or is not told yet: while a term runs it can only grow.</summary>
     private async Task<Dictionary<Guid, (Dictionary<string, decimal?> Results, decimal? Total)>> GradesAsync(
         Classroom classroom, IReadOnlyList<ClassMember> members, CancellationToken cancellationToken)
@@ -102,6 +94,4 @@ internal sealed class JudgeClass(KafkaQuizDbContext database, CompletedLabs labs
             return (results, AssignmentTexts.Exact(row.FinalTotal));
         });
     }
-
-    private static ILookup<Guid, T> None<T>() => Enumerable.Empty<T>().ToLookup(_ => Guid.Empty);
 }

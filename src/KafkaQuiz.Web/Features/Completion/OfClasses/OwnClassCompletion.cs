@@ -46,8 +46,9 @@ internal sealed class OwnClassCompletion(
         if (completion is null)
         {
             // Whoever met the last part by a grade or a day that came has it written with this visit.
-            var (_, standings) = await record.HandleAsync(seat.Class, [member], cancellationToken);
-            (open, completion) = (standings[member.Id].Requirements, await FindAsync(classId, learner, cancellationToken));
+            var (_, standings, isCompleted) = await record.HandleAsync(seat.Class, [member], cancellationToken);
+            open = standings[member.Id].Requirements;
+            if (isCompleted) completion = await FindAsync(classId, learner, cancellationToken);
         }
 
         var own = completion is null

@@ -3,6 +3,7 @@ using KafkaQuiz.Data;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Data.Engines;
+using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Course;
 using Microsoft.EntityFrameworkCore;
@@ -11,7 +12,8 @@ namespace KafkaQuiz.Web.Features.Completion.OfClasses;
 
 /// <summary>Writes down who completed a class, once, with the rule of that moment. Whom an instructor took it back from is not judged again.</summary>
 internal sealed class RecordClassCompletions(
-    KafkaQuizDbContext database, IDatabaseEngine engine, JudgeClass judge, CurrentCourse course, TimeProvider time, ILogger<RecordClassCompletions> log)
+    KafkaQuizDbContext database, ContextReader reader, IDatabaseEngine engine, JudgeClass judge, CurrentCourse course, TimeProvider time,
+    ILogger<RecordClassCompletions> log)
 {
     /// <summary>How long a new rule waits before it completes anything: a completion stays, so that a slip must be mended before.</summary>
     public static readonly TimeSpan Grace = TimeSpan.FromHours(1);
@@ -60,14 +62,16 @@ internal sealed class RecordClassCompletions(
     /// <param name="classroom">The class.</param>
     /// <param name="members">From <see cref="Open"/>.</param>
     /// <param name="cancellationToken">Ends the work.</param>
-    /// <returns>The rule, where the class has one of its own, and how each stands with it or with the course, by member.</returns>
-    public async Task<(ClassRule? Rule, IReadOnlyDictionary<Guid, ClassStanding> Standings)> HandleAsync(
+    /// <returns>
+    /// The rule, where the class has one of its own; how each stands with it or with the course, by member; and whether anybody completed.
+    /// </returns>
+    public async Task<(ClassRule? Rule, IReadOnlyDictionary<Guid, ClassStanding> Standings, bool AnyCompleted)> HandleAsync(
         Classroom classroom, IReadOnlyList<ClassMember> members, CancellationToken cancellationToken)
     {
         var (rule, isNew) = await RuleAsync(classroom, cancellationToken);
         var standings = await judge.OfAsync(classroom, rule ?? ClassRule.Of(course.Content), members, cancellationToken);
-        if (!isNew) await WriteAsync(classroom, members, rule, standings, cancellationToken);
-        return (rule, standings);
+        bool anyCompleted = !isNew && await WriteAsync(classroom, members, rule, standings, cancellationToken) > 0;
+        return (rule, standings, anyCompleted);
     }
 
     // Where nobody asks how learners stand, a class without a rule needs no more than who completed the course.
@@ -87,11 +91,13 @@ internal sealed class RecordClassCompletions(
             ? ((ClassRule?)CompletionJson.Read<ClassRule>(stored.Rule), GetWaitEnd(stored, time.GetUtcNow()) is not null)
             : (null, false);
 
-    private async Task WriteAsync(
+    /// <returns>How many of the members completed the class.</returns>
+    private async Task<int> WriteAsync(
         Classroom classroom, IReadOnlyList<ClassMember> members, ClassRule? rule, IReadOnlyDictionary<Guid, ClassStanding> standings, CancellationToken cancellationToken)
     {
-        foreach (var (member, record) in await FindRecordsAsync(classroom, members, rule, standings, cancellationToken))
-            await AddAsync(classroom, member, record, time.GetUtcNow(), cancellationToken);
+        var records = await FindRecordsAsync(classroom, members, rule, standings, cancellationToken);
+        foreach (var (member, record) in records) await AddAsync(classroom, member, record, time.GetUtcNow(), cancellationToken);
+        return records.Count;
     }
 
     private async Task<List<(ClassMember Member, ClassRecord Record)>> FindRecordsAsync(
@@ -123,12 +129,14 @@ internal sealed class RecordClassCompletions(
     /// <summary>Those of the members who completed the course, by user.</summary>
     private async Task<Dictionary<Guid, ClassRecord>> CoursesAsync(Guid classId, IReadOnlyList<ClassMember> members, CancellationToken cancellationToken)
     {
-        var completions = database.Set<CompletedCourse>().AsNoTracking().Where(completed => completed.ClassId == null);
-        var ofClass = database.Set<ClassMember>().Where(member => member.ClassId == classId);
-        var courses = await (members is [{ UserId: var single }]
-            ? completions.Where(completed => completed.LearnerId == single)
-            : completions.Where(completed => ofClass.Any(member => member.UserId == completed.LearnerId))).ToListAsync(cancellationToken);
-        return courses.ToDictionary(completed => completed.LearnerId, completed => new ClassRecord(completed.CompletedAt, null, [], RecordCompletion.Read(completed)));
+        var completions = await reader.ReadAsync(
+            state => members is [{ UserId: { } single }]
+                ? CompletionLookups.OfLearnerAsync(state, single)
+                : CompletionLookups.OfCourseInClassAsync(state, classId),
+            cancellationToken);
+        return completions.Where(completed => completed.ClassId is null).ToDictionary(
+            completed => completed.LearnerId,
+            completed => new ClassRecord(completed.CompletedAt, null, [], RecordCompletion.Read(completed)));
     }
 
     private async Task AddAsync(Classroom classroom, ClassMember member, ClassRecord record, DateTimeOffset now, CancellationToken cancellationToken)

@@ -9,6 +9,7 @@ using KafkaQuiz.Data.Attempts;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Data.Labs;
+using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Completion.OfClasses;
 using KafkaQuiz.Web.Features.Course;
@@ -48,7 +49,9 @@ internal sealed record OpenLearner(Guid Id, string Name, string Email, DateTimeO
 /// Who has not completed the course, or their class, so that somebody can remind them. One read finds them all with their last activity, for which it looks into two indices and at nobody's
 /// history; what is met of the requirements is read for those alone that are shown.
 /// </summary>
-internal sealed class OpenLearners(CompletionAccess access, ClassMembers members, JudgeClass judge, KafkaQuizDbContext database, CurrentCourse course, TimeProvider time)
+internal sealed class OpenLearners(
+    CompletionAccess access, ClassMembers members, JudgeClass judge, KafkaQuizDbContext database, ContextReader reader,
+    CurrentCourse course, TimeProvider time)
 {
     /// <summary>Days without activity after which somebody may need a reminder.</summary>
     public const int ActiveDays = 14;
@@ -172,7 +175,7 @@ internal sealed class OpenLearners(CompletionAccess access, ClassMembers members
         var pass = Fraction.Of(asked.Completion.ChapterPass);
         var labs = asked.Completion.RequiredLabs;
         var chapters = asked.Chapters.Select(chapter => chapter.Number).ToHashSet();
-        var quizzes = await judge.QuizzesAsync(database.Users.Where(user => learners.Contains(user.Id)).Select(user => user.Id), cancellationToken);
+        var quizzes = await reader.ReadAsync(state => CompletedWork.BestQuizzesAsync(state, learners), cancellationToken);
         var done = await database.Set<LabCompletion>().Where(lab => learners.Contains(lab.LearnerId) && labs.Contains(lab.LabId))
             .GroupBy(lab => lab.LearnerId).Select(own => new { own.Key, Count = own.Count() }).ToDictionaryAsync(own => own.Key, own => own.Count, cancellationToken);
         foreach (var learner in learners)

@@ -14,7 +14,7 @@ internal static class LocalCheck
     {
         var lab = definition.For(wish.Seed);
         if (CheckedCluster.Find(say, wish.Servers, lab) is not { } target) return 2;
-        var kept = wish.Restart ? LocalLab.Open(definition, wish.Seed) with { Baseline = null, Memory = LabMemory.Empty, Answers = new Dictionary<string, AnswerSeen>() } : LocalLab.Open(definition, wish.Seed);
+        var kept = wish.Restart ? LocalLab.Begin(definition) : Resume(say, definition, wish.Seed);
         if (Answered(say, lab, kept, wish.Answers) is not { } answered) return 2;
         kept = answered;
         if (wish.Prepare)
@@ -60,6 +60,20 @@ internal static class LocalCheck
             kept = kept with { Memory = memory };
             return seen;
         }
+    }
+
+    private static LocalLab Resume(Speech say, LabDefinition definition, ulong seed)
+    {
+        var saved = LocalLab.Read(definition, seed);
+        if (saved?.LabHash == definition.ContentHash) return saved;
+        if (saved is not null)
+        {
+            Console.Error.WriteLine(say.Of(
+                "지난 검사 이후 실습이 바뀌어 처음부터 다시 시작합니다. 이전에 입력한 답은 다시 입력하세요.",
+                "The lab has changed since your last check, so it starts again. Enter your earlier answers again."));
+        }
+
+        return LocalLab.Begin(definition);
     }
 
     /// <summary>What is remembered with the answers that were given now; null with a word on why one cannot be read.</summary>

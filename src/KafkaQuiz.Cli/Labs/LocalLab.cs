@@ -15,18 +15,19 @@ namespace KafkaQuiz.Cli.Labs;
 /// <param name="Answers">By id.</param>
 internal sealed record LocalLab(string LabHash, ClusterEvidence? Baseline, LabMemory Memory, IReadOnlyDictionary<string, AnswerSeen> Answers)
 {
-    /// <summary>Reads it, or begins.</summary>
-    public static LocalLab Open(LabDefinition lab, ulong seed)
+    /// <summary>The state of a lab that has just begun.</summary>
+    public static LocalLab Begin(LabDefinition lab) => new(lab.ContentHash, null, LabMemory.Empty, new Dictionary<string, AnswerSeen>());
+
+    /// <summary>What an earlier run saved, perhaps for another version of the lab; null if there is nothing to read.</summary>
+    public static LocalLab? Read(LabDefinition lab, ulong seed)
     {
-        var fresh = new LocalLab(lab.ContentHash, null, LabMemory.Empty, new Dictionary<string, AnswerSeen>());
         try
         {
-            var kept = JsonSerializer.Deserialize<LocalLab>(File.ReadAllText(PathOf(lab, seed)), EvidenceJson.Options);
-            return kept?.LabHash == lab.ContentHash ? kept : fresh;
+            return JsonSerializer.Deserialize<LocalLab>(File.ReadAllText(PathOf(lab, seed)), EvidenceJson.Options);
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or JsonException)
         {
-            return fresh;
+            return null;
         }
     }
 

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
+using System.Text.Json.Nodes;
 using Confluent.Kafka;
 using KafkaQuiz.Bench;
 using KafkaQuiz.Content;
@@ -63,6 +64,23 @@ public sealed class LabCheckTests : IDisposable
         }
         var (code, output) = await CheckAsync("manual-commit", "--bootstrap-server", servers, "--answer", FormattableString.Invariant($"settled={settled}"));
         Assert.True(code == 0, output);
+    }
+
+    [Fact]
+    public async Task A_lab_that_changed_since_the_last_check_says_that_it_starts_again()
+    {
+        await using var bench = await Workbench.StartAsync(new WorkbenchOptions(), Cancel);
+        var servers = (await bench.ServersAsync([]))!;
+        var first = await CheckAsync("manual-commit", "--bootstrap-server", servers, "--prepare");
+        var file = Assert.Single(Directory.GetFiles(_home, "manual-commit-*.json", SearchOption.AllDirectories));
+        var saved = JsonNode.Parse(await File.ReadAllTextAsync(file, Cancel))!;
+        saved["labHash"] = "an earlier version";
+        await File.WriteAllTextAsync(file, saved.ToJsonString(), Cancel);
+
+        var second = await CheckAsync("manual-commit", "--bootstrap-server", servers);
+
+        Assert.DoesNotContain("실습이 바뀌어", first.Output, StringComparison.Ordinal);
+        Assert.Contains("실습이 바뀌어 처음부터 다시 시작합니다", second.Output, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -31,7 +31,7 @@ internal static class LabRegradeCommand
         var why = new Option<string?>("--why") { Description = say.Of("재채점 사유(--apply에 필요)", "The reason; required with --apply") };
         var by = new Option<string>("--by") { Description = say.Of("작업자 이름", "Name of the person regrading"), DefaultValueFactory = _ => Environment.UserName };
         var asGiven = new Option<bool>("--as-given") { Description = say.Of("당시의 검사로 재채점합니다. 판정이 같아야 합니다", "Regrades with the original checks; the verdicts should not change") };
-        var command = new Command("regrade", say.Of("저장된 증거를 현재 검사로 재채점해 바뀐 판정을 보여 줍니다", "Regrades stored evidence with the current checks and shows which verdicts differ")) { lab, data, server, apply, why, by, asGiven };
+        var command = new Command("regrade", say.Of("저장된 채점 근거를 현재 검사로 재채점해 바뀐 판정을 보여 줍니다", "Regrades stored evidence with the current checks and shows which verdicts differ")) { lab, data, server, apply, why, by, asGiven };
         command.SetAction((parsed, cancel) =>
             RunAsync(say, parsed.GetValue(lab)!, parsed.GetValue(data), parsed.GetValue(server), parsed.GetValue(apply), parsed.GetValue(why), parsed.GetValue(by)!, parsed.GetValue(asGiven), cancel));
         return command;
@@ -85,7 +85,7 @@ internal static class LabRegradeCommand
         if (changed.Count > 0) AnsiConsole.Write(Table(say, changed));
         Console.WriteLine(say.Of($"채점 {all}건 중 {changed.Count}건의 판정이 달라집니다.", $"{changed.Count} of {all} evaluations get a different verdict."));
         var lacking = changed.Count(one => one.Lacks.Count > 0);
-        if (lacking > 0) Console.WriteLine(say.Of($"그중 {lacking}건은 저장된 증거로 판정할 수 없어 바꾸지 않습니다.", $"{lacking} of them cannot be decided from the stored evidence and are not changed."));
+        if (lacking > 0) Console.WriteLine(say.Of($"그중 {lacking}건은 저장된 채점 근거로 판정할 수 없어 바꾸지 않습니다.", $"{lacking} of them cannot be decided from the stored evidence and are not changed."));
         var lost = changed.Where(one => one.WasComplete && !one.Verdict.IsComplete && one.Lacks.Count == 0).Select(one => one.Learner).Distinct().Count();
         if (lost > 0) Console.WriteLine(say.Of($"{lost}명은 새 판정으로는 미완료이지만, 기존 완료 기록은 취소하지 않습니다.", $"{lost} learners would no longer complete the lab, but existing completions are not revoked."));
         if (why is null) return asGiven && changed.Count > 0 ? 1 : 0;

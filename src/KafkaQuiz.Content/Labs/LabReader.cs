@@ -229,16 +229,16 @@ internal static class LabReader
         foreach (var item in node["tasks"]!.Items)
         {
             foreach (var after in Words(item["after"]).Where(word => !ids.Contains(word.Text)))
-                faults.Error(after, "unknown-task", $"'{after.Text}' 과제가 이 과제보다 앞에 없습니다.", $"No task '{after.Text}' comes before this one.", DidYouMean.Fix(after.Text, ids));
+                faults.Error(after, "unknown-task", $"'{after.Text}' 단계가 이 단계보다 앞에 없습니다.", $"No task '{after.Text}' comes before this one.", DidYouMean.Fix(after.Text, ids));
             if (!ids.Add(item["id"]!.Text))
-                faults.Error(item["id"]!, "duplicate-id", $"'{item["id"]!.Text}' 과제가 이미 있습니다.", $"There is already a task '{item["id"]!.Text}'.");
+                faults.Error(item["id"]!, "duplicate-id", $"'{item["id"]!.Text}' 단계가 이미 있습니다.", $"There is already a task '{item["id"]!.Text}'.");
         }
 
         // An instructor's lab has no attempts but its solution.
         if (faults.IsRelaxed)
             return;
         foreach (var fails in node["wrong"]!.Items.SelectMany(item => Words(item["fails"])).Where(word => !ids.Contains(word.Text)))
-            faults.Error(fails, "unknown-task", $"'{fails.Text}' 과제가 없습니다.", $"There is no task '{fails.Text}'.", DidYouMean.Fix(fails.Text, ids));
+            faults.Error(fails, "unknown-task", $"'{fails.Text}' 단계가 없습니다.", $"There is no task '{fails.Text}'.", DidYouMean.Fix(fails.Text, ids));
         var names = new HashSet<string>(StringComparer.Ordinal);
         foreach (var name in (node["right"]?.Items ?? []).Concat(node["wrong"]!.Items).Select(item => item["name"]!).Where(name => !names.Add(name.Text)))
             faults.Error(name, "duplicate-id", $"'{name.Text}' 시도가 이미 있습니다.", $"There is already an attempt '{name.Text}'.");

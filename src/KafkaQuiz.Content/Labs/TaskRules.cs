@@ -60,7 +60,7 @@ internal static class TaskRules
         // Without it the check would have nothing to count from; a hint that has nothing just does not show.
         foreach (string id in task.Check.Everything().SelectMany(check => check.Marks).Distinct().Where(id => !before.Contains(id)))
         {
-            faults.Error(place, "needs-after", $"검사가 '{id}' 과제부터 세는데 `after`에 그 과제가 없습니다.", $"The check counts from task '{id}', which is not in `after`.",
+            faults.Error(place, "needs-after", $"검사가 '{id}' 단계부터 세는데 `after`에 그 단계가 없습니다.", $"The check counts from task '{id}', which is not in `after`.",
                 new($"`after: {id}` 줄을 추가하세요.", $"Add `after: {id}`."));
         }
         var answers = lab.Answers.Select(answer => answer.Id).ToHashSet(StringComparer.Ordinal);
@@ -89,12 +89,12 @@ internal static class TaskRules
     private static IEnumerable<string> Named(string? id) => id is null ? [] : [id];
 
     private static void UnknownTask(string id, Lab lab, YamlNode place, FaultList faults) =>
-        faults.Error(place, "unknown-task", $"'{id}' 과제가 없습니다.", $"There is no task '{id}'.", DidYouMean.Fix(id, lab.Tasks.Select(other => other.Id)));
+        faults.Error(place, "unknown-task", $"'{id}' 단계가 없습니다.", $"There is no task '{id}'.", DidYouMean.Fix(id, lab.Tasks.Select(other => other.Id)));
 
     private static void UnknownAnswer(string id, IEnumerable<string> answers, YamlNode place, FaultList faults) =>
         faults.Error(place, "unknown-answer", $"'{id}' 답이 `answers`에 없습니다.", $"There is no answer '{id}' under `answers`.", DidYouMean.Fix(id, answers));
 
     private static void EndlessWait(string id, YamlNode place, FaultList faults) =>
-        faults.Error(place, "not-for-mode", $"'{id}'는 모든 과제가 끝나야 끝나는 과제(mode: always)라서 기다릴 수 없습니다.", $"'{id}' (mode: always) ends with the last of the other tasks: none can wait for it.",
-            new("그 과제에 `until`을 쓰거나 다른 과제를 가리키세요.", "Give that task an `until`, or name another."));
+        faults.Error(place, "not-for-mode", $"'{id}'는 모든 단계가 끝나야 끝나는 단계(mode: always)라서 기다릴 수 없습니다.", $"'{id}' (mode: always) ends with the last of the other tasks: none can wait for it.",
+            new("그 단계에 `until`을 쓰거나 다른 단계를 가리키세요.", "Give that task an `until`, or name another."));
 }

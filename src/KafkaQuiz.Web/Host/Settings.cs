@@ -62,8 +62,8 @@ internal sealed record Settings
     public static readonly Setting OtlpAt = new("otlp", "",
         "OpenTelemetry 추적과 지표를 보낼 OTLP 주소입니다. 비우면 보내지 않습니다.", "OTLP endpoint for OpenTelemetry traces and metrics. Empty: none are sent.");
     public static readonly Setting SmtpAt = new("smtp", "",
-        "메일 서버(smtp://사용자:비밀번호@호스트:587)입니다. smtps://와 465 포트는 처음부터 암호화합니다. 비우면 data/mail에 파일로 남깁니다.",
-        "Mail server (smtp://user:password@host:587); smtps:// and port 465 are encrypted from the start. Empty: e-mails are saved as files in data/mail.");
+        "메일 서버(smtp://사용자:비밀번호@호스트:587)입니다. smtps://와 465 포트는 처음부터 암호화합니다. 비우면 데이터 폴더의 mail 폴더에 파일로 저장합니다.",
+        "Mail server (smtp://user:password@host:587); smtps:// and port 465 are encrypted from the start. Empty: e-mails are saved in the mail subfolder of the data folder.");
     public static readonly Setting MailSender = new("mail-from", "kafkaquiz@localhost",
         "메일의 발신 주소입니다.", "Sender address of e-mails.");
     public static readonly Setting MailPace = new("mail-rate", "30",

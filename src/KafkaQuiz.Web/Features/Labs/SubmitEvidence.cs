@@ -51,14 +51,14 @@ internal sealed class SubmitEvidence(LabSessions sessions, LabGrading grading, T
             return new Result(
                 null,
                 new(
-                    $"증거가 {MostBytes / 1024 / 1024} MiB를 넘어 받을 수 없습니다. 파티션과 컨슈머가 더 적은 새 클러스터에서 다시 실행하세요.",
+                    $"채점 근거가 {MostBytes / 1024 / 1024} MiB를 넘어 받을 수 없습니다. 파티션과 컨슈머가 더 적은 새 클러스터에서 다시 실행하세요.",
                     $"The evidence exceeds the limit of {MostBytes / 1024 / 1024} MiB. Run it again on a fresh cluster with fewer partitions and consumers."),
                 StatusCodes.Status413PayloadTooLarge);
         }
         if (Parse(text) is not { } evidence || !CanBeGraded(run, evidence))
         {
             return new Result(null, new(
-                "증거를 읽을 수 없습니다. 서버와 같은 버전의 kafkaquiz로 `lab check`를 다시 실행하세요.",
+                "채점 근거를 읽을 수 없습니다. 서버와 같은 버전의 kafkaquiz로 `lab check`를 다시 실행하세요.",
                 "The evidence cannot be read. Run `lab check` again with the same kafkaquiz version as the server."));
         }
         var verdict = await grading.JudgeAsync(run, Timed(evidence), LabEvaluationBy.SelfReported, null, cancellationToken);

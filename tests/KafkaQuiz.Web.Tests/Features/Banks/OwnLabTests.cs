@@ -44,7 +44,7 @@ public abstract partial class OwnLabTests(ClassPeople people)
         Assert.Matches("(?s)12행.*- reboot: now", Instructor.Page.GetElementById("editor-problems")!.TextContent);
 
         await Instructor.SubmitAsync(editor, ("yaml", ClusterLab($"console: {Create}2")), ("do", "publish"));
-        Assert.Contains("완료되지 않은 과제: create", Instructor.Text, StringComparison.Ordinal);
+        Assert.Contains("완료되지 않은 단계: create", Instructor.Text, StringComparison.Ordinal);
         Assert.Equal(HttpStatusCode.BadRequest, await Instructor.StatusAsync(HttpMethod.Post, assignments, new { what = "lab:" + lab }));
 
         await Instructor.SubmitAsync(editor, ("do", "try"));

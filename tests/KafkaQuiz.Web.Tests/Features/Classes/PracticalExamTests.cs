@@ -111,7 +111,7 @@ public sealed class PracticalExamTests
         await CallAsync(browser, HttpMethod.Post, exam + "/start");
 
         await browser.OpenAsync("/");
-        Assert.Equal("시험을 보는 중입니다", browser.Page.QuerySelector(".next-step .eyebrow")!.TextContent);
+        Assert.Equal("시험 응시 중", browser.Page.QuerySelector(".next-step .eyebrow")!.TextContent);
         Assert.Equal("/labs/first-event", browser.Page.QuerySelector(".next-step a.primary")!.GetAttribute("href"));
         await browser.OpenAsync($"/classes/{room.ClassId}");
         Assert.Contains("종료 시각", browser.Page.QuerySelector(".work")!.TextContent, StringComparison.Ordinal);
@@ -122,7 +122,7 @@ public sealed class PracticalExamTests
         Assert.Null(browser.Page.QuerySelector(".work form"));
         Assert.NotNull(browser.Page.QuerySelector(".work a[href='/labs/first-event']"));
         await browser.OpenAsync("/");
-        Assert.DoesNotContain("시험을 보는 중입니다", browser.Text, StringComparison.Ordinal);
+        Assert.DoesNotContain("시험 응시 중", browser.Text, StringComparison.Ordinal);
     }
 
     [Theory]

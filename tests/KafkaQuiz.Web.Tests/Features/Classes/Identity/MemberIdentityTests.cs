@@ -34,7 +34,7 @@ public abstract class MemberIdentityTests(ClassPeople people)
 
         Assert.Null(await course.ResultAsync(exam, member, hana));
         await hana.Browser.OpenAsync(course.Page);
-        Assert.Contains("본인을 확인하고 있습니다", hana.Browser.Text, StringComparison.Ordinal);
+        Assert.Contains("강사의 승인을 기다리고 있습니다", hana.Browser.Text, StringComparison.Ordinal);
         Assert.Equal(0, (await course.PostAsync("/members/approve")).Number("approved"));
 
         await course.PutAsync($"/members/{member}", new { studentNumber = Hana });

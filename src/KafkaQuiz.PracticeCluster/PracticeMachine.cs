@@ -113,7 +113,7 @@ public sealed class PracticeMachine : IAsyncDisposable
         _machine.Loop.RunAsync(() => ValueTask.FromResult(_machine.IsHere(host) && _machine.Ports.TryGetValue(port, out var real) ? $"127.0.0.1:{real}" : null));
 
     /// <summary>Connects a client of a gateway or tunnel to a broker, which advertises that gateway's or tunnel's ports to it.</summary>
-    /// <returns>The connection, or null where a local client's would be refused.</returns>
+    /// <returns>The connection, or null where a local client's would be refused. See also <see cref="RemotePort.StatusIndex"/>.</returns>
     public Task<Stream?> ConnectRemoteAsync(RemotePort port, CancellationToken cancel) =>
         RemoteRouting.ConnectAsync(_machine, port, cancel);
 

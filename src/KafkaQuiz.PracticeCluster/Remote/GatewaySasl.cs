@@ -8,6 +8,12 @@ using KafkaQuiz.Protocol.Messages;
 
 namespace KafkaQuiz.Practice.Remote;
 
+/// <summary>A client whose credentials are right, and which has not been told so yet.</summary>
+/// <param name="Route">What serves it.</param>
+/// <param name="Confirmation">The frame that completes SASL.</param>
+/// <param name="MayCloseUnconfirmed">Whether it takes a close before that frame for a connection error rather than a failed login.</param>
+internal sealed record GatewayLogin(GatewayRoute Route, byte[] Confirmation, bool MayCloseUnconfirmed);
+
 /// <summary>
 /// The requests before the gateway knows a client's cluster: ApiVersions, SaslHandshake and one SASL/PLAIN token (RFC 4616). Nothing
 /// beyond the token is read, so the stream can be handed on as it is.
@@ -25,9 +31,9 @@ internal static class GatewaySasl
 
     private static readonly Listener Listener = new("GATEWAY", "SASL_SSL", "", 0, isController: false);
 
-    /// <returns>The result of <paramref name="verify"/>, or null if the client was refused.</returns>
+    /// <returns>Null if the client was refused.</returns>
     /// <exception cref="MalformedMessageException">A request is malformed, too large or out of turn.</exception>
-    public static async Task<GatewayRoute?> AuthenticateAsync(
+    public static async Task<GatewayLogin?> AuthenticateAsync(
         Stream stream, Func<string, string, Task<GatewayRoute?>> verify, CancellationToken cancel)
     {
         var handshake = await ReadHandshakeAsync(stream, cancel);
@@ -38,22 +44,17 @@ internal static class GatewaySasl
             return null;
 
         var frame = await ReadFrameAsync(stream, cancel);
+        // After version 0, which kafka-python uses, tokens have no header. An empty one means success.
         if (handshake.Header.Version == 0)
-        {
-            // After version 0, which kafka-python uses, tokens have no header. An empty one means success.
-            var accepted = await VerifyAsync(frame, verify);
-            if (accepted is not null)
-                await stream.WriteAsync(new byte[sizeof(int)], cancel);
-            return accepted;
-        }
+            return await VerifyAsync(frame, new byte[sizeof(int)], verify);
 
         var request = RequestFrame.Read(frame, Listener, key => key == ApiKey.SaslAuthenticate);
-        var route = await VerifyAsync(((SaslAuthenticateRequest)request.Request!).AuthBytes, verify);
-        var response = route is null
-            ? new SaslAuthenticateResponse { ErrorCode = ErrorCode.SaslAuthenticationFailed, ErrorMessage = WrongCredentials }
-            : new SaslAuthenticateResponse { ErrorMessage = "" };
-        await RespondAsync(stream, request.Header, response, cancel);
-        return route;
+        var confirmation = Serialize(request.Header, new SaslAuthenticateResponse { ErrorMessage = "" });
+        if (await VerifyAsync(((SaslAuthenticateRequest)request.Request!).AuthBytes, confirmation, verify) is { } login)
+            return login;
+        var refusal = new SaslAuthenticateResponse { ErrorCode = ErrorCode.SaslAuthenticationFailed, ErrorMessage = WrongCredentials };
+        await RespondAsync(stream, request.Header, refusal, cancel);
+        return null;
     }
 
     private static async Task<RequestFrame> ReadHandshakeAsync(Stream stream, CancellationToken cancel)
@@ -75,11 +76,17 @@ internal static class GatewaySasl
         }
     }
 
-    private static async Task<GatewayRoute?> VerifyAsync(ReadOnlyMemory<byte> token, Func<string, string, Task<GatewayRoute?>> verify)
+    private static async Task<GatewayLogin?> VerifyAsync(
+        ReadOnlyMemory<byte> token, byte[] confirmation, Func<string, string, Task<GatewayRoute?>> verify)
     {
         if (Encoding.UTF8.GetString(token.Span).Split('\0') is not [var identity, var user, var password])
             return null;
-        return identity.Length == 0 || identity == user ? await verify(user, password) : null;
+        if ((identity.Length > 0 && identity != user) || await verify(user, password) is not { } route)
+            return null;
+
+        // KafkaJS's own PLAIN gives up if the connection ends during SASL, and librdkafka reports an authentication error. Both leave the
+        // optional identity empty. kafka-python and the KafkaJS configuration on the lab's page fill it in, and both retry.
+        return new GatewayLogin(route, confirmation, MayCloseUnconfirmed: identity.Length > 0);
     }
 
     private static async Task<byte[]> ReadFrameAsync(Stream stream, CancellationToken cancel)
@@ -94,9 +101,12 @@ internal static class GatewaySasl
         return frame;
     }
 
-    private static async Task RespondAsync(Stream stream, RequestHeader header, IResponse response, CancellationToken cancel)
+    private static ValueTask RespondAsync(Stream stream, RequestHeader header, IResponse response, CancellationToken cancel) =>
+        stream.WriteAsync(Serialize(header, response), cancel);
+
+    private static byte[] Serialize(RequestHeader header, IResponse response)
     {
         using var frame = Frame.Write(response, header.Version, header.CorrelationId);
-        await stream.WriteAsync(frame.Written.ToArray(), cancel);
+        return frame.Written.ToArray();
     }
 }

@@ -14,6 +14,9 @@ namespace KafkaQuiz.Practice.Remote;
 /// </summary>
 public sealed class KafkaGateway : IAsyncDisposable
 {
+    /// <summary>How long a slow route may delay the end of SASL. Clients give a login about ten seconds.</summary>
+    private static readonly TimeSpan MaxConfirmationDelay = TimeSpan.FromSeconds(5);
+
     private readonly KafkaGatewayOptions _options;
     private readonly PortRange _ports;
     private readonly UnauthenticatedConnections _unauthenticated;
@@ -51,12 +54,12 @@ public sealed class KafkaGateway : IAsyncDisposable
             socket.NoDelay = true;
             // A hung broker never closes idle connections, so only this detects a client that has vanished.
             socket.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.KeepAlive, true);
-            var transport = new LimitedNetworkStream(socket) { RemainingBytes = _options.MaxUnauthenticatedBytes };
+            var transport = new GatewayTransport(socket) { RemainingBytes = _options.MaxUnauthenticatedBytes };
             await using var tls = new SslStream(transport);
-            if (await AuthenticateAsync(tls, ((IPEndPoint)socket.RemoteEndPoint!).Address, stopping) is not { } route)
+            if (await AuthenticateAsync(tls, ((IPEndPoint)socket.RemoteEndPoint!).Address, stopping) is not { } login)
                 return;
             transport.RemainingBytes = long.MaxValue;
-            await route(tls, new RemotePort(Bootstrap, index), stopping);
+            await RouteAsync(login, tls, transport, new RemotePort(Bootstrap, index), stopping);
         }
         catch (Exception exception)
         {
@@ -69,7 +72,7 @@ public sealed class KafkaGateway : IAsyncDisposable
         }
     }
 
-    private async Task<GatewayRoute?> AuthenticateAsync(SslStream tls, IPAddress client, CancellationToken stopping)
+    private async Task<GatewayLogin?> AuthenticateAsync(SslStream tls, IPAddress client, CancellationToken stopping)
     {
         using var timeout = new CancellationTokenSource(_options.AuthenticationTimeout, _options.Time);
         using var entry = _unauthenticated.Add(client);
@@ -80,16 +83,30 @@ public sealed class KafkaGateway : IAsyncDisposable
             tls, (user, password) => _options.Authenticate(user, password, limit.Token), limit.Token);
     }
 
-    /// <summary>Fails once the client has sent more than it may. <see cref="SslStream"/> reads only through this overload.</summary>
-    private sealed class LimitedNetworkStream(Socket socket) : NetworkStream(socket, ownsSocket: true)
+    /// <summary>
+    /// A shared port cannot refuse a connection. Instead, SASL completes only once the route uses the stream, so that a client never takes
+    /// a stopped broker for a connected one and sends it records.
+    /// </summary>
+    private async Task RouteAsync(
+        GatewayLogin login, SslStream tls, GatewayTransport transport, RemotePort port, CancellationToken stopping)
     {
-        public long RemainingBytes { get; set; }
-
-        public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
+        transport.HoldNextWrite();
+        await tls.WriteAsync(login.Confirmation, stopping);
+        try
         {
-            var length = await base.ReadAsync(buffer, cancellationToken);
-            RemainingBytes -= length;
-            return RemainingBytes >= 0 ? length : throw new IOException("The client sent too much before it authenticated.");
+            await using var overdue = _options.Time.CreateTimer(
+                _ => transport.Release(), null, MaxConfirmationDelay, Timeout.InfiniteTimeSpan);
+            await login.Route(tls, port, stopping);
+        }
+        finally
+        {
+            if (transport.IsHolding && !login.MayCloseUnconfirmed)
+            {
+                // The confirmation and the close arrive together, so librdkafka reads both before it sends anything.
+                transport.HoldNextWrite();
+                await tls.ShutdownAsync();
+                transport.Release();
+            }
         }
     }
 }

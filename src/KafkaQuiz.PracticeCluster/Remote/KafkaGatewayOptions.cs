@@ -8,6 +8,9 @@ namespace KafkaQuiz.Practice.Remote;
 public delegate Task<GatewayRoute?> GatewayAuthenticator(string user, string password, CancellationToken cancel);
 
 /// <summary>Serves an authenticated connection until it ends. The gateway closes the stream afterwards.</summary>
+/// <remarks>
+/// The client's login completes with the first asynchronous read or write. A route refuses the connection by returning without one.
+/// </remarks>
 public delegate Task GatewayRoute(Stream client, RemotePort port, CancellationToken stopping);
 
 /// <summary>The settings of a <see cref="KafkaGateway"/>.</summary>

@@ -4,7 +4,10 @@ using KafkaQuiz.Labs.Egress;
 
 namespace KafkaQuiz.Practice.Remote;
 
-/// <summary>The learner's end of a tunnel: Kafka ports on loopback, each connection to which becomes a WebSocket to the server.</summary>
+/// <summary>
+/// The learner's end of a tunnel: Kafka ports on loopback, each connection to which becomes a WebSocket to the server. The port of a
+/// stopped broker is closed, so that clients are refused as they are locally.
+/// </summary>
 public sealed class KafkaTunnel : IAsyncDisposable
 {
     // A redirect would drop the password, and is a sign of a wrong address.
@@ -12,6 +15,9 @@ public sealed class KafkaTunnel : IAsyncDisposable
     private readonly Uri _url;
     private readonly string _password;
     private readonly PortRange _ports;
+    private readonly Lock _gate = new();
+    private TaskCompletionSource _statusKnown = new();
+    private Task _watching = Task.CompletedTask;
 
     /// <summary>Binds the ports. Clients are served after <see cref="Start"/>.</summary>
     /// <param name="url">The tunnel's address, as the lab's page shows it.</param>
@@ -45,6 +51,7 @@ public sealed class KafkaTunnel : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         await _ports.DisposeAsync();
+        await _watching;
         _http.Dispose();
     }
 
@@ -60,6 +67,8 @@ public sealed class KafkaTunnel : IAsyncDisposable
             var result = await OpenAsync(index, stopping);
             report(result with { Stream = null });
             await using var server = result.Stream;
+            if (result.Status is TunnelStatus.Open or TunnelStatus.BrokerDown)
+                await EnsureWatchingAsync(stopping);
             if (server is not null)
                 await StreamRelay.RunAsync(client, server, stopping);
         }
@@ -70,6 +79,48 @@ public sealed class KafkaTunnel : IAsyncDisposable
         finally
         {
             socket.Dispose();
+        }
+    }
+
+    /// <summary>
+    /// Completes once the ports match the brokers, so a client learns no address before that. Only a client's connection starts the watch:
+    /// an idle tunnel must not resume a suspended cluster.
+    /// </summary>
+    private Task EnsureWatchingAsync(CancellationToken stopping)
+    {
+        lock (_gate)
+        {
+            if (_watching.IsCompleted)
+            {
+                var known = _statusKnown = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+                _watching = Task.Run(() => WatchAsync(known, stopping), CancellationToken.None);
+            }
+
+            return _statusKnown.Task;
+        }
+    }
+
+    private async Task WatchAsync(TaskCompletionSource known, CancellationToken stopping)
+    {
+        try
+        {
+            // An older server refuses this index, and all ports stay open.
+            await using var status = (await OpenAsync(RemotePort.StatusIndex, stopping)).Stream;
+            var stopped = new byte[1];
+            while (status is not null && await status.ReadAsync(stopped, stopping) > 0)
+            {
+                _ports.CloseOnly(stopped[0]);
+                known.TrySetResult();
+            }
+        }
+        catch (Exception exception) when (StreamRelay.IsDisconnect(exception) || exception is NotSupportedException)
+        {
+            // The latter is from an aborted WebSocket. The next client's connection starts another watch.
+        }
+        finally
+        {
+            _ports.CloseOnly(0);
+            known.TrySetResult();
         }
     }
 }

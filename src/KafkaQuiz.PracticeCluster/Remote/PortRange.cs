@@ -15,12 +15,25 @@ internal sealed class PortRange : IAsyncDisposable
     private const int FreePortsFrom = 10_000;
     private const int FreePortsTo = 19_000;
 
-    private readonly List<Socket> _listeners;
+    private static readonly TimeSpan ReopenInterval = TimeSpan.FromSeconds(1);
+
+    private readonly Lock _gate = new();
+    private readonly List<IPEndPoint> _endpoints;
+    private readonly Dictionary<IPEndPoint, Socket> _listeners;
+    private readonly List<Task> _accepting = [];
     private readonly ConcurrentDictionary<Task, bool> _connections = new();
     private readonly CancellationTokenSource _stopping = new();
-    private Task _accepting = Task.CompletedTask;
+    private readonly Timer _reopening;
+    private Handler? _handler;
+    private int _closed;
 
-    private PortRange(List<Socket> listeners) => (_listeners, FirstPort) = (listeners, PortOf(listeners[0]));
+    private PortRange(List<Socket> listeners)
+    {
+        _endpoints = listeners.ConvertAll(listener => (IPEndPoint)listener.LocalEndPoint!);
+        _listeners = _endpoints.Zip(listeners).ToDictionary();
+        _reopening = new Timer(_ => Update());
+        FirstPort = _endpoints[0].Port;
+    }
 
     /// <summary>Serves a connection and disposes its socket. <c>index</c> is that of <see cref="RemotePort"/>.</summary>
     public delegate Task Handler(Socket socket, int index, CancellationToken stopping);
@@ -34,7 +47,7 @@ internal sealed class PortRange : IAsyncDisposable
     {
         for (var attempt = 1; ; attempt++)
         {
-            var first = firstPort == 0 ? RandomNumberGenerator.GetInt32(FreePortsFrom, FreePortsTo) : firstPort;
+            var first = firstPort == 0 ? RandomFirstPort() : firstPort;
             try
             {
                 return new PortRange(ListenOnAll(addresses, first));
@@ -46,17 +59,39 @@ internal sealed class PortRange : IAsyncDisposable
         }
     }
 
-    public void Start(Handler handler) => _accepting = Task.WhenAll(_listeners.Select(listener => AcceptAsync(listener, handler)));
+    public void Start(Handler handler)
+    {
+        lock (_gate)
+        {
+            _handler = handler;
+            _accepting.AddRange(_listeners.Select(pair => AcceptAsync(pair.Value, pair.Key.Port - FirstPort)));
+        }
+    }
+
+    /// <summary>Stops listening on the ports whose bits are set, and listens on all others. Open connections are not affected.</summary>
+    public void CloseOnly(int indexBits)
+    {
+        lock (_gate)
+            _closed = indexBits;
+        Update();
+    }
 
     public async ValueTask DisposeAsync()
     {
         await _stopping.CancelAsync();
-        await _accepting;
-        _listeners.ForEach(listener => listener.Dispose());
+        Task accepting;
+        lock (_gate)
+            accepting = Task.WhenAll(_accepting);
+        await accepting;
+        await _reopening.DisposeAsync();
+        foreach (var listener in _listeners.Values)
+            listener.Dispose();
         await Task.WhenAll(_connections.Keys);
     }
 
-    private static int PortOf(Socket socket) => ((IPEndPoint)socket.LocalEndPoint!).Port;
+    /// <summary>Such ranges overlap wholly or not at all, so the first port, which stays open, reserves those that close.</summary>
+    private static int RandomFirstPort() =>
+        FreePortsFrom + (RandomNumberGenerator.GetInt32((FreePortsTo - FreePortsFrom) / RemotePort.Count) * RemotePort.Count);
 
     private static List<Socket> ListenOnAll(IReadOnlyList<IPAddress> addresses, int firstPort)
     {
@@ -111,19 +146,50 @@ internal sealed class PortRange : IAsyncDisposable
         }
     }
 
-    private async Task AcceptAsync(Socket listener, Handler handler)
+    private void Update()
     {
-        var index = PortOf(listener) - FirstPort;
+        lock (_gate)
+        {
+            if (_stopping.IsCancellationRequested)
+                return;
+            _accepting.RemoveAll(accepting => accepting.IsCompleted);
+            foreach (var endpoint in _endpoints)
+            {
+                var isClosed = (_closed & (1 << (endpoint.Port - FirstPort))) != 0;
+                if (isClosed && _listeners.Remove(endpoint, out var listener))
+                    listener.Dispose();
+                else if (!isClosed && !_listeners.ContainsKey(endpoint))
+                    Reopen(endpoint);
+            }
+        }
+    }
+
+    private void Reopen(IPEndPoint endpoint)
+    {
+        try
+        {
+            var listener = _listeners[endpoint] = ListenOn(endpoint.Address, endpoint.Port);
+            _accepting.Add(AcceptAsync(listener, endpoint.Port - FirstPort));
+        }
+        catch (PortRangeException)
+        {
+            // Another program took the port while it was closed.
+            _reopening.Change(ReopenInterval, Timeout.InfiniteTimeSpan);
+        }
+    }
+
+    private async Task AcceptAsync(Socket listener, int index)
+    {
         while (!_stopping.IsCancellationRequested)
         {
             try
             {
                 var socket = await listener.AcceptAsync(_stopping.Token);
-                var connection = Task.Run(() => handler(socket, index, _stopping.Token));
+                var connection = Task.Run(() => _handler!(socket, index, _stopping.Token));
                 _connections[connection] = true;
                 _ = connection.ContinueWith(ended => _connections.TryRemove(ended, out _), TaskScheduler.Default);
             }
-            catch (OperationCanceledException)
+            catch (Exception exception) when (exception is OperationCanceledException or ObjectDisposedException)
             {
                 return;
             }

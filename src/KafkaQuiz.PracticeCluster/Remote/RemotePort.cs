@@ -18,4 +18,10 @@ public sealed record RemotePort(HostPort Bootstrap, int Index)
 
     /// <summary>The highest bootstrap port that leaves room for the brokers' ports.</summary>
     public const int MaxBootstrapPort = ushort.MaxValue - MaxBrokers;
+
+    /// <summary>
+    /// The index of no port. A tunnel that connects to it receives one byte at once and another after each change, in which bit n is set
+    /// while the broker behind index n is stopped.
+    /// </summary>
+    public const int StatusIndex = Count;
 }

@@ -11,6 +11,9 @@ internal static class RemoteRouting
     /// <inheritdoc cref="PracticeMachine.ConnectRemoteAsync"/>
     public static async Task<Stream?> ConnectAsync(Machine machine, RemotePort port, CancellationToken cancel)
     {
+        if (port.Index == RemotePort.StatusIndex)
+            return new PortStatusStream(machine);
+
         var target = await machine.Loop.RunAsync(() => ValueTask.FromResult(FindSocket(machine, port.Index)));
         if (target is null)
             return null;
@@ -37,13 +40,18 @@ internal static class RemoteRouting
         return position < 0 ? null : (port.Bootstrap.Host, port.Bootstrap.Port + 1 + position);
     }
 
+    /// <summary>The byte that <see cref="RemotePort.StatusIndex"/> describes. Only on the loop.</summary>
+    public static byte StoppedPorts(Machine machine) =>
+        (byte)Enumerable.Range(1, BrokerIds(machine).Count).Where(index => FindSocket(machine, index) is null).Sum(index => 1 << index);
+
     /// <summary>Stopped brokers are included, so that the others keep their ports.</summary>
     private static List<int> BrokerIds(Machine machine) =>
         [.. machine.Nodes.Where(node => node.Config.IsBroker).Select(node => node.Id).Distinct().Order().Take(RemotePort.MaxBrokers)];
 
     private static ListeningSocket? FindSocket(Machine machine, int index)
     {
-        var listening = machine.Nodes.Where(node => ClientSocket(node) is { IsOpen: true });
+        // A node's sockets close a moment after its process has ended.
+        var listening = machine.Nodes.Where(node => node.IsThere && ClientSocket(node) is { IsOpen: true });
         if (index > 0)
         {
             var ids = BrokerIds(machine);

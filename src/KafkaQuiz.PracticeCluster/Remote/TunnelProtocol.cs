@@ -43,6 +43,9 @@ public static class TunnelProtocol
         var socket = new ClientWebSocket();
         socket.Options.CollectHttpResponseDetails = true;
         socket.Options.KeepAliveInterval = KeepAliveInterval;
+        // If this one broke unnoticed, the port of a stopped broker would stay closed after the broker has come back.
+        if (port.Index == RemotePort.StatusIndex)
+            socket.Options.KeepAliveTimeout = KeepAliveInterval;
         socket.Options.SetRequestHeader("Authorization", PasswordPrefix + password);
         if (header is var (name, value))
             socket.Options.SetRequestHeader(name, value);
@@ -80,7 +83,7 @@ public static class TunnelProtocol
         if (!HostPort.TryParse(request.Query["bootstrap"].ToString(), out var bootstrap) || bootstrap.Port > RemotePort.MaxBootstrapPort)
             return null;
         var isNumber = int.TryParse(request.Query["index"], NumberStyles.None, CultureInfo.InvariantCulture, out var index);
-        return isNumber && index < RemotePort.Count ? new RemotePort(bootstrap, index) : null;
+        return isNumber && index <= RemotePort.StatusIndex ? new RemotePort(bootstrap, index) : null;
     }
 
     /// <summary>The server's side: completes the handshake.</summary>

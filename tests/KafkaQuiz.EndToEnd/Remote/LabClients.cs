@@ -11,8 +11,8 @@ internal enum KafkaClientKind
     KafkaJs,
 }
 
-/// <summary>The learner's program of <c>Remote/Programs</c> in three clients, each configured as the lab's page says.</summary>
-internal sealed class LabClients(LearnerNetwork network, string classes, string certificateFile)
+/// <summary>A learner's program of <c>Remote/Programs</c> in three clients, each configured as the lab's page says.</summary>
+internal sealed class LabClients(LearnerNetwork network, string program, string classes, string certificateFile)
 {
     /// <summary>Debian's interpreter, which has Debian's confluent_kafka.</summary>
     private const string Python = "/usr/bin/python3";
@@ -42,7 +42,7 @@ internal sealed class LabClients(LearnerNetwork network, string classes, string 
     }
 
     public Task CompileAsync(CancellationToken cancel) => Commands
-        .In(classes, "javac", "-J-XX:TieredStopAtLevel=1", "-cp", ClassPath, "-d", classes, Path.Combine(Sources, "Billing.java"))
+        .In(classes, "javac", "-J-XX:TieredStopAtLevel=1", "-cp", ClassPath, "-d", classes, Path.Combine(Sources, $"{program}.java"))
         .RunAsync(cancel);
 
     /// <summary>The page's configuration for the gateway, with the lines that the reference gives for a private CA.</summary>
@@ -53,7 +53,17 @@ internal sealed class LabClients(LearnerNetwork network, string classes, string 
         _ => gateway.GetProperty("kafkaJs").GetString()!,
     };
 
-    public static string TunnelConfig(KafkaClientKind client, string servers) =>
+    /// <summary>Runs <c>kafkaquiz connect</c> on free ports, with the connection details of a lab's page.</summary>
+    public RunningProgram StartTunnel(string folder, JsonElement details)
+    {
+        var url = details.GetProperty("tunnelUrl").GetString()!;
+        var connect = network.Command(folder, "dotnet", Repository.CliDll, "connect", url, "--port", "0");
+        connect.Environment["KAFKAQUIZ_LAB_PASSWORD"] = details.GetProperty("password").GetString();
+        return new RunningProgram(connect);
+    }
+
+    /// <summary>For a tunnel or a local broker.</summary>
+    public static string PlainConfig(KafkaClientKind client, string servers) =>
         client == KafkaClientKind.KafkaJs ? $"const kafka = new Kafka({{ brokers: ['{servers}'] }});" : $"bootstrap.servers={servers}";
 
     /// <summary>Writes the configuration into <paramref name="folder"/>, and returns the command that uses it.</summary>
@@ -61,13 +71,16 @@ internal sealed class LabClients(LearnerNetwork network, string classes, string 
     {
         File.WriteAllText(Path.Combine(folder, client == KafkaClientKind.KafkaJs ? "client.js" : "client.properties"), config + "\n");
         if (client == KafkaClientKind.Java)
-            return network.Command(folder, "java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", ClassPath, "Billing");
-        if (client == KafkaClientKind.Librdkafka) return network.Command(folder, Python, Path.Combine(Sources, "billing.py"));
+            return network.Command(folder, "java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", ClassPath, program);
+        if (client == KafkaClientKind.Librdkafka) return network.Command(folder, Python, Script("py"));
 
-        var node = network.Command(folder, "node", Path.Combine(Sources, "billing.js"));
+        var node = network.Command(folder, "node", Script("js"));
         node.Environment["NODE_PATH"] = NodeModules;
         node.Environment["NODE_EXTRA_CA_CERTS"] = certificateFile;
         node.Environment["KAFKAJS_NO_PARTITIONER_WARNING"] = "1";
         return node;
     }
+
+    private string Script(string extension) => Directory.GetFiles(Sources, $"*.{extension}")
+        .Single(file => Path.GetFileNameWithoutExtension(file).Equals(program, StringComparison.OrdinalIgnoreCase));
 }

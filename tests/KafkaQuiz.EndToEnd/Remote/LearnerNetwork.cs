@@ -17,6 +17,9 @@ internal sealed class LearnerNetwork : IAsyncDisposable
 
     private LearnerNetwork(string? name, IPAddress serverAddress) => (_name, ServerAddress) = (name, serverAddress);
 
+    /// <summary>No other computer: programs also reach the server's loopback ports.</summary>
+    public static LearnerNetwork ThisComputer { get; } = new(null, IPAddress.Loopback);
+
     /// <summary>The address of this computer as the programs see it.</summary>
     public IPAddress ServerAddress { get; }
 
@@ -29,7 +32,7 @@ internal sealed class LearnerNetwork : IAsyncDisposable
         var name = "kq" + Convert.ToHexStringLower(random);
         var server = new IPAddress([198, 18, random[0], (byte)((random[1] & 0xFC) + 1)]);
         var learner = new IPAddress([198, 18, random[0], (byte)((random[1] & 0xFC) + 2)]);
-        if (!await TryIpAsync($"netns add {name}")) return new LearnerNetwork(null, IPAddress.Loopback);
+        if (!await TryIpAsync($"netns add {name}")) return ThisComputer;
 
         var network = new LearnerNetwork(name, server);
         string[] steps =
@@ -45,7 +48,7 @@ internal sealed class LearnerNetwork : IAsyncDisposable
         {
             if (await TryIpAsync(step)) continue;
             await network.DisposeAsync();
-            return new LearnerNetwork(null, IPAddress.Loopback);
+            return ThisComputer;
         }
 
         return network;

@@ -3,7 +3,6 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using KafkaQuiz.EndToEnd.Support;
 using KafkaQuiz.TestKit;
-using Repository = KafkaQuiz.EndToEnd.Support.Repository;
 
 namespace KafkaQuiz.EndToEnd.Remote;
 
@@ -27,7 +26,7 @@ public sealed class RemoteClientTests
         await using var network = await LearnerNetwork.CreateAsync();
         using var folder = new TemporaryFolder();
         using var certificate = new TestCertificate(network.ServerAddress);
-        var clients = new LabClients(network, folder.Sub("classes"), certificate.CertificateFile);
+        var clients = new LabClients(network, "Billing", folder.Sub("classes"), certificate.CertificateFile);
         await clients.CompileAsync(Cancel);
 
         var front = new IPEndPoint(network.ServerAddress, ServerProcess.FreePort());
@@ -63,20 +62,18 @@ public sealed class RemoteClientTests
         async Task CompleteLabAsync(ServerProcess home, KafkaClientKind client, bool usesTunnel)
         {
             using var http = home.Client();
-            var session = await StartLabAsync(http);
+            var lab = new LabCalls(http, SitePath);
+            var session = await lab.StartAsync(Lab);
             var details = await http.GetFromJsonAsync<JsonElement>(new Uri(entry.Address, $"{session}/practice/connection"), Cancel);
             var work = folder.Sub(details.GetProperty("userName").GetString()!);
 
-            var url = details.GetProperty("tunnelUrl").GetString()!;
-            var connect = network.Command(work, "dotnet", Repository.CliDll, "connect", url, "--port", "0");
-            connect.Environment["KAFKAQUIZ_LAB_PASSWORD"] = details.GetProperty("password").GetString();
-            await using var tunnel = usesTunnel ? new RunningProgram(connect) : null;
+            await using var tunnel = usesTunnel ? clients.StartTunnel(work, details) : null;
             var config = tunnel is null
                 ? clients.GatewayConfig(client, details.GetProperty("gateway"))
-                : LabClients.TunnelConfig(client, await tunnel.ReadAfterAsync("bootstrap.servers="));
+                : LabClients.PlainConfig(client, await tunnel.ReadAfterAsync("bootstrap.servers="));
 
             await using var program = new RunningProgram(clients.Prepare(client, work, config));
-            var verdict = await WaitForVerdictAsync(http, session, program);
+            var verdict = await WaitForVerdictAsync(lab, session, program);
             Assert.True(verdict.GetProperty("complete").GetBoolean(), $"{client}: {verdict}\n{program.Output}\n{tunnel?.Output}");
         }
     }
@@ -93,39 +90,17 @@ public sealed class RemoteClientTests
         return await Nginx.StartAsync(folder, site + $"server {{ listen {health.Authority}; return 200; }}", health, Cancel);
     }
 
-    /// <summary>A new guest starts the lab on a practice cluster, which then runs on the node that was asked.</summary>
-    /// <returns>The session's path in the API.</returns>
-    private static async Task<string> StartLabAsync(HttpClient http)
-    {
-        await CallAsync(http, HttpMethod.Post, $"{SitePath}/api/v1/guest");
-        var started = await CallAsync(http, HttpMethod.Post, $"{SitePath}/api/v1/labs/{Lab}/sessions");
-        var session = $"{SitePath}/api/v1/lab-sessions/{started.GetProperty("id")}";
-        await CallAsync(http, HttpMethod.Put, $"{session}/practice");
-        return session;
-    }
-
-    private static async Task<JsonElement> WaitForVerdictAsync(HttpClient http, string session, RunningProgram program)
+    private static async Task<JsonElement> WaitForVerdictAsync(LabCalls lab, string session, RunningProgram program)
     {
         await Patience.UntilAsync(
             async () =>
             {
                 program.AssertRunning();
-                var run = await http.GetFromJsonAsync<JsonElement>(new Uri($"{session}/run", UriKind.Relative), Cancel);
+                var run = await lab.GetAsync($"{session}/run");
                 return run.GetProperty("state").GetString() is not ("waiting" or "running");
             },
             "the run has ended",
             TimeSpan.FromSeconds(1));
-        return await CallAsync(http, HttpMethod.Post, $"{session}/evaluations");
-    }
-
-    private static async Task<JsonElement> CallAsync(HttpClient http, HttpMethod method, string path)
-    {
-        var token = await http.GetFromJsonAsync<JsonElement>(new Uri($"{SitePath}/api/v1/anti-forgery-token", UriKind.Relative), Cancel);
-        using var request = new HttpRequestMessage(method, new Uri(path, UriKind.Relative));
-        request.Headers.Add(token.GetProperty("header").GetString()!, token.GetProperty("token").GetString());
-        using var response = await http.SendAsync(request, Cancel);
-        var body = await response.Content.ReadAsStringAsync(Cancel);
-        Assert.True(response.IsSuccessStatusCode, $"{method} {path}: {(int)response.StatusCode} {body}");
-        return body.Length == 0 ? default : JsonSerializer.Deserialize<JsonElement>(body);
+        return await lab.CallAsync(HttpMethod.Post, $"{session}/evaluations");
     }
 }

@@ -23,6 +23,9 @@ internal sealed class RunningProgram : IAsyncDisposable
     public void AssertRunning() =>
         Assert.False(_process.HasExited, $"{string.Join(' ', _process.StartInfo.ArgumentList)} ended:\n{Output}");
 
+    /// <summary>Needs <see cref="ProcessStartInfo.RedirectStandardInput"/>.</summary>
+    public Task WriteLineAsync(string line) => _process.StandardInput.WriteLineAsync(line);
+
     /// <summary>Waits for a line that begins with <paramref name="prefix"/>, and returns the rest of it.</summary>
     public async Task<string> ReadAfterAsync(string prefix)
     {

@@ -5,6 +5,7 @@ using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
+using System.Text;
 using KafkaQuiz.Practice.Remote;
 using KafkaQuiz.Protocol;
 using KafkaQuiz.Protocol.Client;
@@ -134,6 +135,38 @@ public sealed class GatewayLimitTests : IDisposable
         Assert.Contains("only PLAIN", refused.Message, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("user", 0)]
+    [InlineData("", sizeof(int))]
+    public async Task A_refused_client_is_closed_before_SASL_completes_only_if_it_names_an_identity(string identity, int confirmationSize)
+    {
+        await using var gateway = KafkaGateway.Start(Routing((_, _, _) => Task.CompletedTask));
+        await using var client = await ConnectAsync(gateway);
+
+        await SendTokenAsync(client, identity);
+
+        Assert.Equal(new byte[confirmationSize], await ReadAsync(client, confirmationSize));
+        await AssertClosedAsync(client);
+    }
+
+    [Fact]
+    public async Task A_route_that_takes_long_does_not_make_the_login_time_out()
+    {
+        var routed = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        await using var gateway = KafkaGateway.Start(Routing((_, _, stopping) =>
+        {
+            routed.SetResult();
+            return Task.Delay(Timeout.Infinite, stopping);
+        }));
+        await using var client = await ConnectAsync(gateway);
+        await SendTokenAsync(client, "user");
+        await routed.Task.WaitAsync(Patience.Limit, Cancel);
+
+        _time.Advance(_options.AuthenticationTimeout / 2);
+
+        Assert.Empty(await ReceiveAsync(client));
+    }
+
     public void Dispose()
     {
         _certificate.Dispose();
@@ -166,14 +199,19 @@ public sealed class GatewayLimitTests : IDisposable
         return bytes;
     }
 
-    /// <summary>As kafka-python does: after SaslHandshake version 0, the token has no request header.</summary>
     private static async Task AuthenticateAsync(Stream stream)
+    {
+        await SendTokenAsync(stream, "user");
+        Assert.Empty(await ReceiveAsync(stream));
+    }
+
+    /// <summary>As kafka-python does: after SaslHandshake version 0, the token has no request header.</summary>
+    private static async Task SendTokenAsync(Stream stream, string identity)
     {
         await SendAsync(stream, new SaslHandshakeRequest { Mechanism = "PLAIN" }, 0);
         await ReceiveAsync(stream);
-        var token = "user\0user\0secret"u8.ToArray();
+        var token = Encoding.UTF8.GetBytes($"{identity}\0user\0secret");
         await stream.WriteAsync(SizePrefix(token.Length).Concat(token).ToArray(), Cancel);
-        Assert.Empty(await ReceiveAsync(stream));
     }
 
     private static async Task AssertEchoesAsync(Stream stream, int length)
@@ -185,6 +223,9 @@ public sealed class GatewayLimitTests : IDisposable
     }
 
     private static async Task AssertClosedAsync(Stream stream) => await Assert.ThrowsAnyAsync<IOException>(() => ReadAsync(stream, 1));
+
+    private KafkaGatewayOptions Routing(GatewayRoute route) =>
+        _options with { Authenticate = (_, _, _) => Task.FromResult<GatewayRoute?>(route) };
 
     private async Task<SslStream> ConnectAsync(KafkaGateway gateway, IPAddress? from = null)
     {

@@ -72,12 +72,27 @@ public sealed class RemoteAccessTests(RemoteSite site) : IClassFixture<RemoteSit
 
         await AssertClosesAsync(connection);
         Assert.False(await learner.ReachesAsync(way, 1));
+        if (way == Way.Tunnel) await Patience.UntilAsync(() => learner.TunnelRefusesAsync(1), "the port is closed");
         Assert.True(await learner.ReachesAsync(way, 2));
         Assert.True(await learner.ReachesAsync(way, 0));
         Assert.False(await learner.ReachesAsync(way, 4));
 
         await learner.ActAsync("start", 1);
         await Patience.UntilAsync(() => learner.ReachesAsync(way, 1), "the broker is back");
+    }
+
+    [Fact]
+    public async Task A_tunnel_opens_the_port_of_a_stopped_broker_while_the_cluster_sleeps_and_closes_it_after_a_client_woke_it()
+    {
+        await using var learner = await RemoteLearner.StartAsync(site);
+        await learner.ActAsync("kill", 3);
+        Assert.True(await learner.ReachesAsync(Way.Tunnel));
+        await Patience.UntilAsync(() => learner.TunnelRefusesAsync(3), "the port is closed");
+
+        await site.Benches.HandOverAsync(site.Benches.Awake.Single(awake => awake.Session == learner.Work.Session));
+
+        await Patience.UntilAsync(async () => !await learner.TunnelRefusesAsync(3), "the port is open");
+        await Patience.UntilAsync(() => learner.TunnelRefusesAsync(3), "these connections have woken the cluster, and the port is closed");
     }
 
     [Theory]
@@ -256,10 +271,36 @@ public sealed class RemoteAccessTests(RemoteSite site) : IClassFixture<RemoteSit
         site.Site.Time.Advance(RemoteConnections.RenewalInterval);
         await Patience.UntilAsync(() => bench.UsedAt > usedAt, "the connection counts as use");
 
-        var now = site.Site.Time.GetUtcNow();
-        await site.Site.DatabaseAsync(database => database.Set<LabSession>().Where(row => row.Id == learner.Work.Session)
-            .ExecuteUpdateAsync(set => set.SetProperty(row => row.EndedAt, now), Cancel));
+        await EndSessionAsync(learner);
         await AssertClosesAsync(connection, () => site.Site.Time.Advance(RemoteConnections.RenewalInterval));
+    }
+
+    [Fact]
+    public async Task Watching_the_stopped_brokers_does_not_keep_the_bench_awake_and_ends_with_the_session()
+    {
+        await using var learner = await RemoteLearner.StartAsync(site);
+        await learner.ActAsync("kill", 2);
+        using var http = new HttpMessageInvoker(new SocketsHttpHandler());
+        var port = new RemotePort(new HostPort("localhost", 9092), RemotePort.StatusIndex);
+        var opened = await TunnelProtocol.OpenAsync(http, new Uri(learner.Details.TunnelUrl), learner.Details.Password, port, null, Cancel);
+        await using var status = opened.Stream!;
+        var stopped = new byte[1];
+        await status.ReadExactlyAsync(stopped, Cancel);
+        Assert.Equal(1 << 2, stopped[0]);
+        var bench = site.Benches.Awake.Single(awake => awake.Session == learner.Work.Session);
+        var usedAt = bench.UsedAt;
+
+        await EndSessionAsync(learner);
+        var reading = status.CopyToAsync(Stream.Null, Cancel);
+        await Patience.UntilAsync(
+            () =>
+            {
+                site.Site.Time.Advance(RemoteConnections.RenewalInterval);
+                return reading.IsCompleted;
+            },
+            "the watch has ended");
+
+        Assert.Equal(usedAt, bench.UsedAt);
     }
 
     [Theory]
@@ -350,6 +391,13 @@ public sealed class RemoteAccessTests(RemoteSite site) : IClassFixture<RemoteSit
         site.Site.Time.Advance(TimeSpan.FromMinutes(1));
 
         Assert.True(await learner.ReachesAsync(Way.Gateway));
+    }
+
+    private async Task EndSessionAsync(RemoteLearner learner)
+    {
+        var now = site.Site.Time.GetUtcNow();
+        await site.Site.DatabaseAsync(database => database.Set<LabSession>().Where(row => row.Id == learner.Work.Session)
+            .ExecuteUpdateAsync(set => set.SetProperty(row => row.EndedAt, now), Cancel));
     }
 
     private static async Task<List<string?>> TopicsAsync(KafkaConnection connection) =>

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Http.Json;
+using System.Net.Sockets;
 using Confluent.Kafka;
 using KafkaQuiz.Practice.Remote;
 using KafkaQuiz.Protocol.Client;
@@ -88,9 +89,24 @@ internal sealed class RemoteLearner : IAsyncDisposable
             await connection.SendAsync(new Protocol.Messages.DescribeClusterRequest(), cancel: Cancel);
             return true;
         }
-        catch (KafkaClientException exception) when (exception.Fault == KafkaClientFault.Closed)
+        catch (KafkaClientException exception) when (exception.Fault is KafkaClientFault.Closed or KafkaClientFault.Unreachable)
         {
             return false;
+        }
+    }
+
+    /// <summary>Whether the tunnel refuses a TCP connection to that port.</summary>
+    public async Task<bool> TunnelRefusesAsync(int index)
+    {
+        using var client = new TcpClient();
+        try
+        {
+            await client.ConnectAsync(IPAddress.Loopback, _tunnel.FirstPort + index, Cancel);
+            return false;
+        }
+        catch (SocketException exception)
+        {
+            return exception.SocketErrorCode == SocketError.ConnectionRefused;
         }
     }
 

@@ -39,6 +39,7 @@ public sealed class RemoteNodesTests
 
             await learner.ActAsync("kill", 2);
             Assert.False(await learner.ReachesAsync(way, 2));
+            if (way == Way.Tunnel) await Patience.UntilAsync(() => learner.TunnelRefusesAsync(2), "the port is closed");
             Assert.False(second.Benches.IsAwake(learner.Work.Session));
         }
 

@@ -38,12 +38,24 @@ internal sealed record GatewayConfig(string BootstrapServers, string Java, strin
             sasl.username={user}
             sasl.password={password}
             """;
+        // KafkaJS's own PLAIN cannot report a stopped broker as a connection error, and send() then loses records (remote-access.md).
         string kafkaJs = $$"""
             const kafka = new Kafka({
               brokers: ["{{servers}}"],
               ssl: true,
-              sasl: { mechanism: "plain", username: "{{user}}", password: "{{password}}" },
+              sasl: { mechanism: "plain", authenticationProvider: retriablePlain("{{user}}", "{{password}}") },
             });
+
+            function retriablePlain(username, password) {
+              const token = Buffer.from(`size${username}\0${username}\0${password}`);
+              token.writeInt32BE(token.length - 4);
+              return ({ saslAuthenticate }) => ({
+                authenticate: () => saslAuthenticate({ request: { encode: () => token } }).catch((error) => {
+                  if (error.name === "KafkaJSConnectionClosedError") error.name = "KafkaJSConnectionError";
+                  throw error;
+                }),
+              });
+            }
             """;
         return new GatewayConfig(servers, java, librdkafka, kafkaJs);
     }

@@ -65,7 +65,6 @@ internal sealed class GatewayService(
     {
         if (!Guid.TryParse(user, out var session)) return null;
         if (await credentials.VerifyAsync(session, password, cancellationToken) is not { } access) return null;
-        // If the broker is down, the connection closes after SASL has succeeded. Clients retry that, but give up after a failed login.
         return (stream, port, stopping) =>
             connections.ServeAsync(new RemoteClient(access, port, IsRelayed: false), () => Task.FromResult(stream), stopping);
     }

@@ -8,19 +8,24 @@ namespace KafkaQuiz.Web.Features.Labs.Remote;
 /// <param name="Access">Whose cluster it may use.</param>
 /// <param name="Port">The port to which it connected.</param>
 /// <param name="IsRelayed">Whether another node passed it on. It is not passed on again.</param>
-internal sealed record RemoteClient(LabAccess Access, RemotePort Port, bool IsRelayed);
+internal sealed record RemoteClient(LabAccess Access, RemotePort Port, bool IsRelayed)
+{
+    /// <summary>Not a Kafka client, but a tunnel that watches which brokers are stopped.</summary>
+    public bool IsWatcher => Port.Index == RemotePort.StatusIndex;
+}
 
 /// <summary>Connects remote clients to their practice cluster, on this node or on the one that runs it.</summary>
 internal sealed class RemoteConnections(
     PracticeBenches benches, LabCredentials credentials, IDatabaseEngine engine, TimeProvider time, NodeRelay? relay = null)
 {
     /// <summary>On one node, over all of a learner's labs. A client needs up to ten for three brokers.</summary>
+    /// <remarks>Watchers are counted apart, and have the same limit.</remarks>
     public const int MaxPerLearner = 100;
 
     /// <summary>Less than the shortest idle time after which a bench is suspended.</summary>
     public static readonly TimeSpan RenewalInterval = TimeSpan.FromSeconds(45);
 
-    private readonly Dictionary<Guid, int> _countByLearner = [];
+    private readonly Dictionary<(Guid Learner, bool IsWatcher), int> _counts = [];
 
     /// <summary>Serves a connection until it ends.</summary>
     /// <param name="client">Who connects.</param>
@@ -29,7 +34,8 @@ internal sealed class RemoteConnections(
     /// <returns><see cref="TunnelStatus.Open"/> if it was served, or else the reason for the refusal.</returns>
     public async Task<TunnelStatus> ServeAsync(RemoteClient client, Func<Task<Stream>> accept, CancellationToken stopping)
     {
-        if (!TryCount(client.Access.Learner)) return TunnelStatus.TooManyConnections;
+        var owner = (client.Access.Learner, client.IsWatcher);
+        if (!TryCount(owner)) return TunnelStatus.TooManyConnections;
         try
         {
             var (result, bench) = await ConnectAsync(client, stopping);
@@ -38,7 +44,7 @@ internal sealed class RemoteConnections(
 
             await using var stream = await accept();
             using var ended = CancellationTokenSource.CreateLinkedTokenSource(stopping);
-            var renewal = RenewAsync(client.Access, bench, ended);
+            var renewal = RenewAsync(client.Access, client.IsWatcher ? null : bench, ended);
             try
             {
                 await StreamRelay.RunAsync(stream, broker, ended.Token);
@@ -53,7 +59,7 @@ internal sealed class RemoteConnections(
         }
         finally
         {
-            Uncount(client.Access.Learner);
+            Uncount(owner);
         }
     }
 
@@ -77,7 +83,7 @@ internal sealed class RemoteConnections(
     }
 
     /// <summary>Keeps the bench awake, and ends the connection once its password has expired.</summary>
-    /// <remarks>A relayed connection has no bench on this node.</remarks>
+    /// <remarks>A relayed connection has no bench on this node, and a watcher keeps none awake.</remarks>
     private async Task RenewAsync(LabAccess access, PracticeBench? bench, CancellationTokenSource connection)
     {
         while (!connection.IsCancellationRequested)
@@ -95,22 +101,22 @@ internal sealed class RemoteConnections(
         }
     }
 
-    private bool TryCount(Guid learner)
+    private bool TryCount((Guid Learner, bool IsWatcher) owner)
     {
-        lock (_countByLearner)
+        lock (_counts)
         {
-            int count = _countByLearner.GetValueOrDefault(learner);
+            int count = _counts.GetValueOrDefault(owner);
             if (count >= MaxPerLearner) return false;
-            _countByLearner[learner] = count + 1;
+            _counts[owner] = count + 1;
             return true;
         }
     }
 
-    private void Uncount(Guid learner)
+    private void Uncount((Guid Learner, bool IsWatcher) owner)
     {
-        lock (_countByLearner)
+        lock (_counts)
         {
-            if (--_countByLearner[learner] == 0) _countByLearner.Remove(learner);
+            if (--_counts[owner] == 0) _counts.Remove(owner);
         }
     }
 }

@@ -1,3 +1,5 @@
+using KafkaQuiz.Basics;
+
 namespace KafkaQuiz.Labs.Evidence;
 
 /// <summary>What a practice cluster wrote down of the learner's work. Other clusters write nothing down.</summary>
@@ -113,15 +115,15 @@ public sealed record JournalEvent(long Number, long Last, DateTimeOffset At, Jou
     internal bool IsOf(string? topic, int? partition) => Topic == topic && (partition is null || Partition == partition);
 
     /// <summary>Both in one, or null where they do not follow each other.</summary>
-    internal JournalEvent? With(JournalEvent next) => Kind switch
+    internal JournalEvent? With(JournalEvent next)
     {
-        // Who goes back to the start, or has not begun yet, is told from who has come somewhere.
-        // A rewind begins a new event, which keeps the offset that it left.
-        JournalEventKind.Committed => To > 0 == next.To > 0 && next.To >= To
-            ? this with { Last = next.Last, At = next.At, Lead = next.Lead > Lead ? next.Lead : Lead, To = next.To }
-            : null,
-        JournalEventKind.Refused => this with { Last = next.Last, At = next.At, To = To + next.To },
-        _ when next.From <= To && next.To >= From => this with { Last = next.Last, At = next.At, From = Math.Min(From ?? 0, next.From ?? 0), To = Math.Max(To ?? 0, next.To ?? 0) },
-        _ => null,
-    };
+        JournalSpan earlier = new(From, To, Lead), later = new(next.From, next.To, next.Lead);
+        var joined = Kind switch
+        {
+            JournalEventKind.Committed => earlier.WithCommit(later),
+            JournalEventKind.Refused => earlier.WithRefusals(later),
+            _ => earlier.WithRecords(later),
+        };
+        return joined is { } span ? this with { Last = next.Last, At = next.At, From = span.From, To = span.To, Lead = span.Lead } : null;
+    }
 }

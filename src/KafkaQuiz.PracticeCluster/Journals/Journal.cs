@@ -139,17 +139,20 @@ internal sealed class Journal(VirtualTime time)
     }
 
     /// <summary>Both in one, or null where they do not follow each other.</summary>
-    private static JournalEntry? Joined(JournalEntry first, JournalEntry next) => first.Kind switch
+    private static JournalEntry? Joined(JournalEntry first, JournalEntry next)
     {
-        // Of what is committed the last counts, of what is refused how often. Who goes back to the start, or has not begun yet, is told from who has come somewhere.
-        // A rewind begins a new entry, which keeps the offset that it left.
-        JournalKind.Committed when first.To > 0 == next.To > 0 && next.To >= first.To =>
-            first with { Last = next.Last, At = next.At, Lead = Math.Max(first.Lead, next.Lead), To = next.To },
-        JournalKind.Refused => first with { Last = next.Last, At = next.At, To = first.To + next.To },
-        JournalKind.Read or JournalKind.Written when next.From <= first.To && next.To >= first.From =>
-            first with { Last = next.Last, At = next.At, From = Math.Min(first.From, next.From), To = Math.Max(first.To, next.To) },
-        _ => null,
-    };
+        JournalSpan earlier = new(first.From, first.To, first.Lead), later = new(next.From, next.To, next.Lead);
+        var joined = first.Kind switch
+        {
+            JournalKind.Committed => earlier.WithCommit(later),
+            JournalKind.Refused => earlier.WithRefusals(later),
+            JournalKind.Read or JournalKind.Written => earlier.WithRecords(later),
+            _ => null,
+        };
+        return joined is ({ } from, { } to, { } lead)
+            ? first with { Last = next.Last, At = next.At, From = from, To = to, Lead = lead }
+            : null;
+    }
 
     /// <summary>The older half in as few entries as can be; where that is not enough, the oldest are forgotten.</summary>
     private List<JournalEntry> Shortened()

@@ -142,7 +142,7 @@ internal sealed class BrokerLink(EgressSession egress, ClusterTarget target, Hos
         var stream = await egress.ConnectAsync(address, purpose.Advertised, CancellationToken.None);
         var options = new KafkaClientOptions
         {
-            Timeout = purpose.Patience,
+            Timeout = purpose.Patience ?? egress.Policy.Timeouts.Request,
             MaxResponseSize = EvidenceLimits.ResponseBytes,
             Tls = (purpose.Tls ?? target.Tls) ? TlsTrust.For(target, address.Host) : null,
             Sasl = purpose.Sasl ?? true ? target.Sasl : null,
@@ -170,8 +170,8 @@ internal sealed class BrokerLink(EgressSession egress, ClusterTarget target, Hos
 /// <param name="Advertised">True where a broker named the address, false where the learner did.</param>
 internal sealed record LinkPurpose(string Name, bool Advertised)
 {
-    /// <summary>Limit of a request, and of each step of opening.</summary>
-    public TimeSpan Patience { get; init; } = EvidenceLimits.Request;
+    /// <summary>Limit of a request, and of each step of opening; null for that of the policy.</summary>
+    public TimeSpan? Patience { get; init; }
 
     /// <summary>Whether TLS is spoken; null: as the learner said.</summary>
     public bool? Tls { get; init; }

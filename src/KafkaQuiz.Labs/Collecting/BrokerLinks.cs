@@ -11,13 +11,15 @@ internal sealed class BrokerLinks(EgressSession egress, ClusterTarget target, Li
 {
     private static readonly TimeSpan Idle = TimeSpan.FromMinutes(1);
 
-    private readonly LinkPurpose _named = new("bootstrap", Advertised: false) { Patience = patience ?? EvidenceLimits.Request };
-    private readonly LinkPurpose _advertisedBy = new("broker", Advertised: true) { Patience = patience ?? EvidenceLimits.Request };
+    private readonly LinkPurpose _named = new("bootstrap", Advertised: false) { Patience = patience };
+    private readonly LinkPurpose _advertisedBy = new("broker", Advertised: true) { Patience = patience };
     private readonly ConcurrentDictionary<(HostPort, LinkPurpose), BrokerLink> _links = new();
     private IReadOnlyList<HostPort> _advertised = [];
     private BrokerLink? _answered;
 
     public ClusterTarget Target => target;
+
+    public EvidenceTimeouts Timeouts => egress.Policy.Timeouts;
 
     /// <summary>How often somebody waited for a broker as long as the limits allow, for nothing.</summary>
     public int WaitedInVain => _links.Values.Sum(link => link.WaitedInVain);

@@ -62,7 +62,7 @@ public sealed class ClusterConnection : IAsyncDisposable
     {
         ArgumentNullException.ThrowIfNull(needs);
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancel);
-        limit.CancelAfter(EvidenceLimits.Collection);
+        limit.CancelAfter(_links.Timeouts.Collection);
         try
         {
             await _chain.BeginAsync(needs, limit.Token);

@@ -66,7 +66,7 @@ internal static class OffsetReader
             ReplicaId = -1,
             // As a reader of committed data sees the end.
             IsolationLevel = 1,
-            TimeoutMs = (int)EvidenceLimits.Request.TotalMilliseconds,
+            TimeoutMs = (int)look.Links.Timeouts.Request.TotalMilliseconds,
             Topics = [.. partitions.GroupBy(p => p.Topic).Select(topic => new ListOffsetsRequest.ListOffsetsTopic
             {
                 Name = topic.Key,

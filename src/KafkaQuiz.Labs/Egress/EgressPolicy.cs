@@ -63,8 +63,11 @@ public sealed class EgressPolicy
         if (entries.Length == 0) return Loopback;
         return [.. entries.Select(entry => IPNetwork.TryParse(entry, out var network)
             ? network
-            : throw new FormatException($"KAFKAQUIZ_LAB_NETWORKS: '{entry}' is no network; write it as 10.1.0.0/16. (네트워크가 아닙니다: '{entry}'. 10.1.0.0/16처럼 쓰세요.)"))];
+            : throw new FormatException($"KAFKAQUIZ_LAB_NETWORKS: '{entry}' is not a valid network; write it like 10.1.0.0/16. (네트워크가 아닙니다: '{entry}'. 10.1.0.0/16처럼 쓰세요.)"))];
     }
+
+    /// <summary>How long the clusters that are reached under this policy are waited for.</summary>
+    public EvidenceTimeouts Timeouts { get; init; } = EvidenceTimeouts.Default;
 
     /// <summary>Further ports of this machine that are denied, asked at every connection: those of other learners' practice clusters.</summary>
     public Func<int, bool>? DeniesPort { get; set; }
@@ -100,7 +103,8 @@ public sealed class EgressPolicy
     }
 
     /// <summary>A policy that resolves and connects as this one, and reaches only those ports of this machine.</summary>
-    public EgressPolicy Only(Func<int, bool> ports) => new(Loopback, onlyPorts: ports, resolve: _resolve, connect: _connect);
+    public EgressPolicy Only(Func<int, bool> ports) =>
+        new(Loopback, onlyPorts: ports, resolve: _resolve, connect: _connect) { Timeouts = Timeouts };
 
     /// <summary>Connects to an allowed address, and to that address only.</summary>
     /// <exception cref="NotGradableException">It is not allowed.</exception>

@@ -45,7 +45,7 @@ internal sealed class EgressSession(EgressPolicy policy)
         foreach (var endpoint in allowed)
         {
             using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancel);
-            limit.CancelAfter(EvidenceLimits.Request);
+            limit.CancelAfter(policy.Timeouts.Request);
             try
             {
                 return await policy.ConnectAsync(endpoint, limit.Token);

@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace KafkaQuiz.Labs.Evidence;
 
 /// <summary>Bounds of one collection, so that no cluster, however large or hostile, costs more than this.</summary>
@@ -44,19 +42,12 @@ public static class EvidenceLimits
     /// <summary>Most earlier looks that evidence from a learner's own machine may bring along.</summary>
     public const int EarlierLooks = 20;
 
-    /// <summary>
-    /// Stretches the time limits for tests, whose cluster shares a busy process with the grader. It comes from the runtimeconfig.json of
-    /// a process, and is no setting of the product.
-    /// </summary>
-    private static readonly int TimeFactor =
-        Convert.ToInt32(AppContext.GetData("KafkaQuiz.Labs.TimeFactor") ?? 1, CultureInfo.InvariantCulture);
-
-    /// <summary>Limit of one request.</summary>
-    public static readonly TimeSpan Request = TimeSpan.FromSeconds(4) * TimeFactor;
+    /// <summary>Default limit of one request; see <see cref="EvidenceTimeouts"/>.</summary>
+    public static readonly TimeSpan Request = TimeSpan.FromSeconds(4);
 
     /// <summary>How long a broker that answers everything else is waited for to say who leads the controller quorum; after that nobody does.</summary>
     public static readonly TimeSpan Controller = TimeSpan.FromSeconds(4);
 
-    /// <summary>Limit of a whole collection.</summary>
-    public static readonly TimeSpan Collection = TimeSpan.FromSeconds(10) * TimeFactor;
+    /// <summary>Default limit of a whole collection; see <see cref="EvidenceTimeouts"/>.</summary>
+    public static readonly TimeSpan Collection = TimeSpan.FromSeconds(10);
 }

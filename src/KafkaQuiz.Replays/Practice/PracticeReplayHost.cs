@@ -41,6 +41,8 @@ internal sealed class PracticeReplayCluster(Workbench bench, Lab lab) : IReplayC
     /// <summary>Where console steps run, if not in the workbench's own terminal. It is disposed of with the cluster.</summary>
     public ConsoleSession? SeparateConsole { get; init; }
 
+    public EvidenceTimeouts Timeouts { get; init; } = EvidenceTimeouts.Default;
+
     public TimeProvider Time => bench.Time;
 
     public IncidentBench? Incident => bench.Incident;

@@ -2,6 +2,7 @@ using KafkaQuiz.Console;
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Egress;
+using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Replay;
 using KafkaQuiz.Labs.Verdicts;
 
@@ -16,11 +17,16 @@ public static class SolutionCheck
     // One of the seeds with which the lab was validated.
     private const ulong Seed = 1;
 
+    /// <summary>With <see cref="EvidenceTimeouts.Default"/>.</summary>
+    public static Task<IReadOnlyList<LocalizedText>> RunAsync(LabDefinition lab, CancellationToken cancel) =>
+        RunAsync(lab, EvidenceTimeouts.Default, cancel);
+
     /// <summary>Runs the setup and the solution, and grades the result as a learner's.</summary>
     /// <param name="lab">A lab that <see cref="OwnLab.Read"/> accepted.</param>
+    /// <param name="timeouts">Of the grader.</param>
     /// <param name="cancel">Ends it. A client that is in the middle of a request may take longer to notice.</param>
     /// <returns>Why the solution does not pass; empty if it does.</returns>
-    public static async Task<IReadOnlyList<LocalizedText>> RunAsync(LabDefinition lab, CancellationToken cancel)
+    public static async Task<IReadOnlyList<LocalizedText>> RunAsync(LabDefinition lab, EvidenceTimeouts timeouts, CancellationToken cancel)
     {
         ArgumentNullException.ThrowIfNull(lab);
         if (!OwnLab.IsOwn(lab.Id)) throw new ArgumentException("Only an instructor's lab is known to keep the limits.", nameof(lab));
@@ -28,7 +34,7 @@ public static class SolutionCheck
         ReplayResult result;
         try
         {
-            result = await new LabReplay(new ConfinedHost()).RunAsync(lab, Seed, attempt => attempt == LabReplay.Solution, cancel);
+            result = await new LabReplay(new ConfinedHost(timeouts)).RunAsync(lab, Seed, attempt => attempt == LabReplay.Solution, cancel);
         }
         catch (Exception error) when (error is StepFailedException or InvalidOperationException or NotGradableException)
         {
@@ -49,15 +55,15 @@ public static class SolutionCheck
         if (task.WaitsFor.Count > 0)
         {
             string earlier = string.Join(", ", task.WaitsFor);
-            return new($"완료되지 않은 과제: {task.Id}. 먼저 완료해야 하는 과제: {earlier}", $"Task {task.Id} is not done. It waits for: {earlier}");
+            return new($"완료되지 않은 단계: {task.Id}. 먼저 완료해야 하는 단계: {earlier}", $"Task {task.Id} is not done. It waits for: {earlier}");
         }
 
         return new(
-            $"완료되지 않은 과제: {task.Id}. 기대한 상태: {task.Check.Expected.Ko} / 확인한 상태: {task.Check.Observed.Ko}",
+            $"완료되지 않은 단계: {task.Id}. 기대한 상태: {task.Check.Expected.Ko} / 확인한 상태: {task.Check.Observed.Ko}",
             $"Task {task.Id} is not done. Expected: {task.Check.Expected.En} / observed: {task.Check.Observed.En}");
     }
 
-    private sealed class ConfinedHost : IReplayHost
+    private sealed class ConfinedHost(EvidenceTimeouts timeouts) : IReplayHost
     {
         public string Name => "practice";
 
@@ -72,7 +78,7 @@ public static class SolutionCheck
             var console = new ConsoleSession(
                 terminal.Cluster)
             { Files = terminal.Files, Time = bench.Time, Language = ConsoleLanguage.English };
-            return new PracticeReplayCluster(bench, lab) { SeparateConsole = console };
+            return new PracticeReplayCluster(bench, lab) { SeparateConsole = console, Timeouts = timeouts };
         }
     }
 }

@@ -23,6 +23,9 @@ public interface IReplayCluster : IAsyncDisposable
     /// <summary>The clock that the cluster goes by.</summary>
     TimeProvider Time { get; }
 
+    /// <summary>How long the grader waits for it.</summary>
+    EvidenceTimeouts Timeouts => EvidenceTimeouts.Default;
+
     /// <summary>What clients and the grader connect to now; null while there is nothing.</summary>
     Task<string?> ServersAsync(CancellationToken cancel);
 

@@ -15,7 +15,7 @@ public sealed class LabLook(Lab lab, IReplayCluster cluster) : IAsyncDisposable
 {
     private static readonly TimeSpan Between = TimeSpan.FromMilliseconds(500);
 
-    private readonly EgressPolicy _policy = new();
+    private readonly EgressPolicy _policy = new() { Timeouts = cluster.Timeouts };
     private readonly EvidenceNeeds _needs = EvidenceNeeds.Of(lab);
     private readonly Dictionary<string, AnswerSeen> _answers = new(StringComparer.Ordinal);
     private ClusterConnection? _connection;

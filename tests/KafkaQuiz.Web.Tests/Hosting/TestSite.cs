@@ -7,6 +7,7 @@ using KafkaQuiz.Data;
 using KafkaQuiz.Data.Engines;
 using KafkaQuiz.Data.Sqlite;
 using KafkaQuiz.Labs.Egress;
+using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Operations;
 using KafkaQuiz.TestKit;
 using KafkaQuiz.Web.Features.Banks.OwnLabs;
@@ -180,6 +181,9 @@ public sealed class TestSite : WebApplicationFactory<Program>
         }
     }
 
+    /// <summary>A stall of the machine must not make a lab "not gradable".</summary>
+    internal static EvidenceTimeouts GraderTimeouts { get; } = new(EvidenceLimits.Request * 5, EvidenceLimits.Collection * 5);
+
     protected override void ConfigureWebHost(IWebHostBuilder builder)
     {
         CourseSetup.Read = ReadCourse;
@@ -192,7 +196,8 @@ public sealed class TestSite : WebApplicationFactory<Program>
             services.Replace(ServiceDescriptor.Singleton<TimeProvider>(Time));
             // A busy machine may need longer than the product waits.
             services.Replace(ServiceDescriptor.Singleton(provider => OpenDatabase(provider.GetRequiredService<Settings>())));
-            services.Replace(ServiceDescriptor.Singleton(_ => new SolutionChecks(Patience.Limit)));
+            services.Replace(ServiceDescriptor.Singleton(_ => new SolutionChecks(Patience.Limit, GraderTimeouts)));
+            services.Replace(ServiceDescriptor.Singleton(GraderTimeouts));
             services.Replace(ServiceDescriptor.Singleton(_ => new PlatformHttp(PlatformHttp.CreateHandler(), Time, Patience.Limit)));
             services.AddSingleton<EgressConnector>(ConnectAsync);
             services.AddSingleton<IStartupFilter>(_contract);

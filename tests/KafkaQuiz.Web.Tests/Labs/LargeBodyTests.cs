@@ -46,7 +46,8 @@ public sealed class LargeBodyTests : IDisposable
         var collecting = await http.GetFromJsonAsync<JsonElement>(new Uri($"/api/v1/lab-sessions/{session}/collecting", UriKind.Relative), Cancel);
         var lab = TestSite.RealCourse.Lab("first-event")!.For(collecting.GetProperty("seed").GetUInt64());
         await using var cluster = await PracticeCluster.StartAsync(new PracticeClusterOptions { Brokers = 1 }, Cancel);
-        await using var connection = await ClusterConnection.OpenAsync(new ClusterTarget(ClusterTarget.ParseBootstrap(cluster.BootstrapServers, out _)!), new EgressPolicy(), TimeProvider.System, Cancel);
+        var policy = new EgressPolicy { Timeouts = TestSite.GraderTimeouts };
+        await using var connection = await ClusterConnection.OpenAsync(new ClusterTarget(ClusterTarget.ParseBootstrap(cluster.BootstrapServers, out _)!), policy, TimeProvider.System, Cancel);
         string evidence = EvidenceJson.Write(await connection.CollectAsync(EvidenceNeeds.Of(lab), null, null, Cancel));
 
         foreach (var (bytes, status) in new[] { (Mebibyte + 1, HttpStatusCode.OK), (4 * Mebibyte, HttpStatusCode.OK), ((4 * Mebibyte) + 1, HttpStatusCode.RequestEntityTooLarge) })

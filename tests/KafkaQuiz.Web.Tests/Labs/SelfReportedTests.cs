@@ -76,7 +76,8 @@ public sealed class SelfReportedTests(TestSite site) : IClassFixture<TestSite>
     private static async Task<ClusterEvidence> CollectAsync(PracticeCluster cluster, Lab lab)
     {
         var target = new ClusterTarget(ClusterTarget.ParseBootstrap(cluster.BootstrapServers, out _)!);
-        await using var connection = await ClusterConnection.OpenAsync(target, new EgressPolicy(), TimeProvider.System, Cancel);
+        var policy = new EgressPolicy { Timeouts = TestSite.GraderTimeouts };
+        await using var connection = await ClusterConnection.OpenAsync(target, policy, TimeProvider.System, Cancel);
         return await connection.CollectAsync(EvidenceNeeds.Of(lab), null, null, Cancel);
     }
 

@@ -1,4 +1,5 @@
 using KafkaQuiz.Labs.Egress;
+using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Labs.Clusters;
@@ -21,7 +22,11 @@ internal static class LabsSetup
 {
     public static void AddLabs(this IServiceCollection services, Settings settings)
     {
-        services.AddSingleton(provider => new EgressPolicy(settings.LabNetworks, connect: provider.GetService<EgressConnector>()));
+        services.AddSingleton(EvidenceTimeouts.Default);
+        services.AddSingleton(provider => new EgressPolicy(settings.LabNetworks, connect: provider.GetService<EgressConnector>())
+        {
+            Timeouts = provider.GetRequiredService<EvidenceTimeouts>(),
+        });
         services.AddHostedService<OwnPorts>();
         services.AddSingleton<ClusterSecret>();
         services.AddSingleton<SleepingBenches>();

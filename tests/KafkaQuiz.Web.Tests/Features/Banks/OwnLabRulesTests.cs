@@ -104,7 +104,7 @@ public sealed class OwnLabRulesTests
     {
         var copy = Read(OwnLab.Copy(TestSite.RealCourse.Lab("manual-commit")!, [])).Lab!;
 
-        Assert.Empty(await SolutionCheck.RunAsync(copy, Token));
+        Assert.Empty(await SolutionCheck.RunAsync(copy, TestSite.GraderTimeouts, Token));
     }
 
     [Fact]
@@ -112,7 +112,7 @@ public sealed class OwnLabRulesTests
     {
         var lab = Read(ClusterLab("console: kafka-server-start.sh config/server.properties")).Lab!;
 
-        var failure = Assert.Single(await SolutionCheck.RunAsync(lab, Token));
+        var failure = Assert.Single(await SolutionCheck.RunAsync(lab, TestSite.GraderTimeouts, Token));
 
         Assert.Contains("step 1", failure.En, StringComparison.Ordinal);
         Assert.Contains("no computer to run nodes on", failure.En, StringComparison.Ordinal);

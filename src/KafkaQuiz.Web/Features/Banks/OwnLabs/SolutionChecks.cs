@@ -1,12 +1,13 @@
 using KafkaQuiz.Bench;
 using KafkaQuiz.Content.Labs;
+using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Web.Languages;
 using static KafkaQuiz.Web.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Banks.OwnLabs;
 
 /// <summary>Checks the solutions of instructors' labs, one at a time on each node and each for a limited time.</summary>
-internal sealed class SolutionChecks(TimeSpan timeout) : IDisposable
+internal sealed class SolutionChecks(TimeSpan timeout, EvidenceTimeouts? grading = null) : IDisposable
 {
     public static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(60);
 
@@ -42,7 +43,7 @@ internal sealed class SolutionChecks(TimeSpan timeout) : IDisposable
         limit.CancelAfter(timeout);
         try
         {
-            var failures = await SolutionCheck.RunAsync(lab, limit.Token);
+            var failures = await SolutionCheck.RunAsync(lab, grading ?? EvidenceTimeouts.Default, limit.Token);
             limit.Token.ThrowIfCancellationRequested();
             return [.. failures.Select(failure => failure.Shown())];
         }

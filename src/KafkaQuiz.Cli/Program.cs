@@ -12,8 +12,9 @@ var say = Speech.From(args);
 // Every option after "serve" is the server's, --help too, and the server starts sooner without the parser of the other commands.
 if (args is ["serve", .. var options]) return await ServeCommand.RunAsync(say, options, here: true);
 
+ParserTexts.UseLanguage(say);
 var environmentFile = EnvironmentFile.Option(say);
-var root = new RootCommand(say.Of("KafkaQuiz 명령줄 도구", "The command line of KafkaQuiz"))
+var root = new RootCommand(say.Of("KafkaQuiz 명령줄 도구", "The KafkaQuiz command-line tool"))
 {
     Speech.Option,
     environmentFile,
@@ -27,9 +28,7 @@ var root = new RootCommand(say.Of("KafkaQuiz 명령줄 도구", "The command lin
     ClusterCommands.Make(say),
     ConnectCommand.Make(say),
 };
+ParserTexts.CompleteTranslation(say, root);
 var parsed = root.Parse(args);
 if (parsed.Errors.Count == 0 && parsed.GetValue(environmentFile) is { } file && !EnvironmentFile.TryApply(say, file)) return 2;
-// After SIGINT or SIGTERM a command has two seconds to end. A cluster must delete its file of passwords, also on a busy machine.
-var invocation = new InvocationConfiguration();
-if (args is ["cluster", "start", ..]) invocation.ProcessTerminationTimeout = TimeSpan.FromSeconds(30);
-return await parsed.InvokeAsync(invocation);
+return await parsed.InvokeAsync(Invocation.For(parsed));

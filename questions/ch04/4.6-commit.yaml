@@ -16,7 +16,7 @@ questions:
     level: recall
     objective: auto-commit
     ask:
-      ko: "아무 설정도 하지 않은 컨슈머의 커밋 방식입니다. 빈칸을 채우세요."
+      ko: "커밋 설정을 따로 하지 않은 컨슈머의 커밋 방식입니다. 빈칸을 채우세요."
       en: "Fill in the blanks to describe how a consumer commits with the default settings."
     text:
       ko: |

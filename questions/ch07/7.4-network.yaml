@@ -123,7 +123,7 @@ questions:
     ask:
       ko: |
         브로커 `10.0.0.5`에 리스너 두 개를 엽니다. 사내에서는 `INTERNAL`로 9092 포트, 밖에서는 `EXTERNAL`로 9094 포트입니다. 밖의 클라이언트는 `kafka.example.com`으로 찾아옵니다.
-        두 리스너를 모든 네트워크에서 받고(호스트는 비웁니다), 각각 알맞은 주소를 알리도록 `listeners`와 `advertised.listeners` 두 줄을 쓰세요.
+        두 리스너가 모든 네트워크에서 연결을 받고(호스트는 비웁니다), 각각 알맞은 주소를 알리도록 `listeners`와 `advertised.listeners` 두 줄을 쓰세요.
       en: |
         The broker at `10.0.0.5` needs two listeners: `INTERNAL` on port 9092 for the office network, and `EXTERNAL` on port 9094 for outside clients, which reach it as `kafka.example.com`.
 

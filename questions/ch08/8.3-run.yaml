@@ -310,8 +310,8 @@ questions:
     level: understand
     objective: start-and-watch
     ask:
-      ko: "세 노드가 잘 돌고 있고 파일이 바뀌지 않았다면, 띄우는 명령을 한 번 더 실행해도 노드는 다시 시작되지 않습니다."
-      en: "If three nodes are running normally and the file has not changed, rerunning the command that started them does not restart them."
+      ko: "세 노드가 정상 동작 중이고 Compose 파일이 바뀌지 않았다면, 시작할 때 쓴 명령을 한 번 더 실행해도 노드는 다시 시작되지 않습니다."
+      en: "If three nodes are running normally and the Compose file has not changed, rerunning the command that started them does not restart them."
     answer: true
     why:
       "true":

@@ -11,16 +11,30 @@ function load(file) {
   return Object.fromEntries(pairs);
 }
 
+/** SASL/PLAIN that reports a stopped broker as a connection error. With KafkaJS's own, send() can lose records at the gateway. */
+function retriablePlain(username, password) {
+  const token = Buffer.from(`size${username}\0${username}\0${password}`);
+  token.writeInt32BE(token.length - 4);
+  return ({ saslAuthenticate }) => ({
+    authenticate: () => saslAuthenticate({ request: { encode: () => token } }).catch((error) => {
+      if (error.name === "KafkaJSConnectionClosedError") error.name = "KafkaJSConnectionError";
+      throw error;
+    }),
+  });
+}
+
 /** Translates client.properties, in the format of Java or of librdkafka, for KafkaJS. */
 function connection() {
   const settings = load("client.properties");
   const protocol = settings["security.protocol"]?.toUpperCase() ?? "PLAINTEXT";
   const login = (name) => settings[`sasl.${name}`] ?? settings["sasl.jaas.config"]?.match(`${name}="([^"]*)"`)?.[1];
   const mechanism = settings["sasl.mechanism"]?.toLowerCase();
+  const [username, password] = [login("username"), login("password")];
+  const authenticationProvider = mechanism === "plain" ? retriablePlain(username, password) : undefined;
   return {
     brokers: settings["bootstrap.servers"].split(",").map((address) => address.trim()),
     ssl: protocol.endsWith("SSL"),
-    sasl: protocol.startsWith("SASL") ? { mechanism, username: login("username"), password: login("password") } : undefined,
+    sasl: protocol.startsWith("SASL") ? { mechanism, username, password, authenticationProvider } : undefined,
   };
 }
 

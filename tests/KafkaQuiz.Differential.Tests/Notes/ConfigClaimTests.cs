@@ -12,7 +12,7 @@ public sealed class ConfigClaimTests(KafkaTools tools) : IAsyncDisposable
     private static readonly string[] OneBroker = ["--broker", "1"];
     private static readonly string[] AllBrokers = ["--broker-defaults"];
 
-    private readonly SingleNode _node = new(tools.Folder);
+    private readonly SingleNode _node = SingleNodes.Create(tools.Folder);
     private bool _isRunning;
 
     public ValueTask DisposeAsync() => new(StopAsync());
@@ -91,7 +91,7 @@ public sealed class ConfigClaimTests(KafkaTools tools) : IAsyncDisposable
     [NeedsKafka]
     public async Task In_a_file_the_smaller_unit_of_time_wins_and_of_two_equal_names_the_last()
     {
-        CourseNotes.AssertSays("7.6", "**ms come before minutes, and minutes before hours**");
+        CourseNotes.AssertSays("7.6", "**ms overrides minutes, and minutes overrides hours**");
         CourseNotes.AssertSays("7.1", "If a name appears twice, the **last** value counts.");
         await StartAsync(
             "log.retention.minutes=5", "log.retention.minutes = 10", "log.retention.hours=1", "log.roll.ms=5000000", "log.roll.hours=1");

@@ -29,6 +29,16 @@ internal static partial class CourseNotes
 
     public static IEnumerable<string> Sections => All.Value.Select(note => note.Section);
 
+    /// <summary>Every paragraph, as <c>4.3/idle-members</c>.</summary>
+    public static IEnumerable<string> Paragraphs =>
+        All.Value.SelectMany(note => note.En.Paragraphs.Select(paragraph => $"{note.Section}/{paragraph.Anchor}"));
+
+    /// <summary>The source folder of the tests of the notes.</summary>
+    public static string TestFolder => Path.Combine(TestKit.Repository.Root, "tests", "KafkaQuiz.Differential.Tests", "Notes");
+
+    /// <summary>The path of a program in <c>Notes/Java</c>, as <see cref="JavaProgram"/> takes it.</summary>
+    public static string Program(string name) => Path.Combine(TestFolder, "Java", name);
+
     /// <summary>The text of a note, in one line.</summary>
     public static string TextOf(string section, Language language) =>
         CourseBanks.OneLine(Text(All.Value.Single(note => note.Section == section), language));

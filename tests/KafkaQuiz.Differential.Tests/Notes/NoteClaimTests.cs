@@ -71,8 +71,8 @@ public sealed class NoteClaimTests(ClusterPair clusters, KafkaTools tools)
     [NeedsKafka]
     public async Task A_static_quorum_takes_another_voter_only_after_its_upgrade_to_a_dynamic_one()
     {
-        var first = new SingleNode(tools.Folder);
-        var second = new SingleNode(tools.Folder);
+        var first = SingleNodes.Create(tools.Folder);
+        var second = SingleNodes.Create(tools.Folder);
         first.Write("first.properties", $"controller.quorum.voters=1@{first.Controller}", "controller.quorum.bootstrap.servers=");
         second.Write(
             "second.properties", "process.roles=controller", "node.id=2", $"listeners=CONTROLLER://{second.Controller}",
@@ -93,6 +93,12 @@ public sealed class NoteClaimTests(ClusterPair clusters, KafkaTools tools)
             await tools.UntilAsync(upgrade, "upgraded to 1");
 
             await tools.UntilAsync(add, "Added controller 2");
+
+            string directory = Basics.JavaProperties.Load(File.ReadAllText(Path.Combine(second.Data, "meta.properties")))["directory.id"];
+            string[] remove = [.. quorum, "remove-controller", "--controller-id", "2", $"--controller-directory-id={directory}"];
+
+            // The command is repeated until it fails because controller 2 is no longer a voter.
+            await tools.UntilAsync(remove, "from the set of voters [ReplicaKey(id=1,");
         }
         finally
         {
@@ -240,10 +246,8 @@ public sealed class NoteClaimTests(ClusterPair clusters, KafkaTools tools)
     private Task<string> ProduceAsync(string servers, string topic, string lines)
     {
         string[] keys = ["--reader-property", "parse.key=true", "--reader-property", "key.separator=,"];
-
-        // Its own defaults give up after three retries and 1.5 seconds for a request, which a busy machine can exceed.
-        string[] patient = ["--command-property", "retries=2147483647", "--command-property", "request.timeout.ms=30000"];
-        return tools.SucceedAsync(["kafka-console-producer", "--bootstrap-server", servers, "--topic", topic, .. keys, .. patient], lines);
+        return tools.SucceedAsync(
+            ["kafka-console-producer", "--bootstrap-server", servers, "--topic", topic, .. keys, .. ToolSteps.PatientProducer], lines);
     }
 
     private Task<string> ConsumeAsync(string servers, string topic, int count, params string[] options) => tools.SucceedAsync(

@@ -23,9 +23,9 @@ public sealed class ReplicationClaimTests(KafkaTools tools)
         await cluster.StopAsync(3);
 
         byte[] batch = Batch("payment");
-        Assert.Equal(ErrorCode.None, await WriteAsync(conversation, ProduceOf(topic, batch, acks: 1), 1));
+        Assert.Equal(ErrorCode.None, await conversation.WriteAsync(ProduceOf(topic, batch, acks: 1), 1));
         await Patience.UntilAsync(async () => await StoredAsync(conversation, topic.Name, 2) == batch.Length, "broker 2 has the first");
-        Assert.Equal(ErrorCode.RequestTimedOut, await WriteAsync(conversation, ProduceOf(topic, batch, timeout: 1000), 1));
+        Assert.Equal(ErrorCode.RequestTimedOut, await conversation.WriteAsync(ProduceOf(topic, batch, timeout: 1000), 1));
         await Patience.UntilAsync(async () => await StoredAsync(conversation, topic.Name, 2) == 2 * batch.Length, "broker 2 has both");
 
         // Broker 2 confirmed the first record by fetching the second, yet nothing is committed.
@@ -42,7 +42,7 @@ public sealed class ReplicationClaimTests(KafkaTools tools)
         await using var conversation = await cluster.StartAllAsync();
         var topic = await conversation.TopicAsync("last", [[1, 2, 3]], ("min.insync.replicas", "2"));
         byte[] batch = Batch("payment");
-        Assert.Equal(ErrorCode.None, await WriteAsync(conversation, ProduceOf(topic, batch, timeout: Patience.Milliseconds), 1));
+        Assert.Equal(ErrorCode.None, await conversation.WriteAsync(ProduceOf(topic, batch, timeout: Patience.Milliseconds), 1));
 
         // A follower learns the high watermark with its next fetch, and below min.insync.replicas a new leader does not advance it.
         await conversation.UntilAsync(FetchOf(topic, 0), response => response.Responses[0].Partitions[0].HighWatermark == 1, broker: 3);
@@ -50,8 +50,8 @@ public sealed class ReplicationClaimTests(KafkaTools tools)
         await cluster.StopAsync(2);
 
         await conversation.DescribedAsync(topic.Name, 3, partition => partition is { LeaderId: 3, IsrNodes: [3], ReplicaNodes: [1, 2, 3] });
-        Assert.Equal(ErrorCode.NotEnoughReplicas, await WriteAsync(conversation, ProduceOf(topic, batch), 3));
-        Assert.Equal(ErrorCode.None, await WriteAsync(conversation, ProduceOf(topic, batch, acks: 1), 3));
+        Assert.Equal(ErrorCode.NotEnoughReplicas, await conversation.WriteAsync(ProduceOf(topic, batch), 3));
+        Assert.Equal(ErrorCode.None, await conversation.WriteAsync(ProduceOf(topic, batch, acks: 1), 3));
         Assert.Equal(batch.Length, await ReadAsync(conversation, topic, partition: 0, broker: 3));
     }
 
@@ -87,20 +87,12 @@ public sealed class ReplicationClaimTests(KafkaTools tools)
             foreach (var (partition, leader) in leaders.Index())
             {
                 var request = ProduceOf(topic, batch, partition, timeout: Patience.Milliseconds);
-                Assert.Equal(ErrorCode.None, await WriteAsync(conversation, request, leader));
+                Assert.Equal(ErrorCode.None, await conversation.WriteAsync(request, leader));
                 sent[leader - 1] += await ReadAsync(conversation, topic, partition, leader, offset);
             }
 
             return sent;
         }
-    }
-
-    /// <summary>The answer of a broker once it knows that it leads.</summary>
-    private static async Task<ErrorCode> WriteAsync(Conversation conversation, ProduceRequest request, int broker)
-    {
-        return CodeOf(await conversation.UntilAsync(request, response => CodeOf(response) != ErrorCode.NotLeaderOrFollower, broker));
-
-        static ErrorCode CodeOf(ProduceResponse response) => response.Responses[0].PartitionResponses[0].ErrorCode;
     }
 
     /// <returns>The bytes of the records that a consumer gets.</returns>

@@ -7,9 +7,16 @@ internal static class ToolSteps
 {
     public const string ClusterId = "MkU3OEVBNTcwNTJENDM2Qg";
 
+    /// <summary>The file that a broker leaves in each data folder when it shuts down cleanly.</summary>
+    public const string CleanShutdownMarker = ".kafka_cleanshutdown";
+
     /// <summary>Settings with which a node neither gives up nor is fenced on a busy machine.</summary>
     public static readonly string[] PatientNode =
         ["broker.session.timeout.ms=3600000", $"initial.broker.registration.timeout.ms={Patience.Milliseconds}"];
+
+    /// <summary>The console producer's own defaults give up after three retries and 1.5 seconds, which a busy machine can exceed.</summary>
+    public static readonly string[] PatientProducer =
+        ["--command-property", "retries=2147483647", "--command-property", "request.timeout.ms=30000"];
 
     /// <returns>Its standard output.</returns>
     public static async Task<string> SucceedAsync(this KafkaTools tools, string[] words, string? input = null)

@@ -1,0 +1,170 @@
+using System.Net;
+using System.Net.Sockets;
+using Confluent.Kafka;
+using KafkaQuiz.Differential.Tests.Banks;
+using KafkaQuiz.Differential.Tests.Recording;
+using KafkaQuiz.Protocol.Client;
+using KafkaQuiz.Protocol.Messages;
+using static KafkaQuiz.Differential.Tests.Recording.RecordSteps;
+
+namespace KafkaQuiz.Differential.Tests.Notes;
+
+/// <summary>What the notes say about a broker's settings file, identity, listeners and disks.</summary>
+[Collection(nameof(CourseBanks))]
+public sealed class BrokerClaimTests(KafkaTools tools) : IAsyncDisposable
+{
+    private readonly OwnNode _node = new(tools);
+
+    private Conversation Kafka => _node.Conversation;
+
+    public ValueTask DisposeAsync() => _node.DisposeAsync();
+
+    [NeedsKafka]
+    public async Task A_new_partition_goes_to_the_folder_with_the_fewest_and_old_ones_stay_when_a_disk_is_added()
+    {
+        string[] disks = [_node.Files.Data + "-a", _node.Files.Data + "-b", _node.Files.Data + "-c"];
+        string metadata = $"metadata.log.dir={_node.Files.Data}";
+        await _node.StartAsync(metadata, $"log.dirs={disks[0]},{disks[1]}");
+        var large = await Kafka.TopicAsync("large", [[1]]);
+        await Kafka.AppendAsync(large, Batch(new string('x', 900_000)));
+        foreach (string name in new[] { "second", "third", "fourth" })
+            await Kafka.TopicAsync(name, [[1]]);
+        Assert.Equal([2, 2], disks[..2].Select(Partitions));
+
+        await _node.StartAsync(metadata, $"log.dirs={string.Join(',', disks)}");
+        Assert.Equal([2, 2, 0], disks.Select(Partitions));
+        await Kafka.TopicAsync("new", [[1], [1]]);
+
+        Assert.Equal([2, 2, 2], disks.Select(Partitions));
+        Assert.All(disks, disk =>
+        {
+            var identity = Basics.JavaProperties.Load(File.ReadAllText(Path.Combine(disk, "meta.properties")));
+            Assert.Equal((ToolSteps.ClusterId, "1"), (identity["cluster.id"], identity["node.id"]));
+            Assert.Contains("directory.id", identity.Keys);
+        });
+
+        static int Partitions(string disk) => Directory.GetDirectories(disk, "note-*").Length;
+    }
+
+    [NeedsKafka]
+    public async Task Only_a_clean_shutdown_leaves_a_marker_and_without_it_the_ends_of_the_logs_are_checked()
+    {
+        await _node.StartAsync();
+        var topic = await Kafka.TopicAsync("kept", [[1]]);
+        await Kafka.AppendAsync(topic, Batch("whole"));
+        await Kafka.AppendAsync(topic, Batch("damaged"));
+        string marker = Path.Combine(_node.Files.Data, ToolSteps.CleanShutdownMarker);
+        Assert.False(File.Exists(marker));
+        await _node.StopAsync(1);
+        Assert.True(File.Exists(marker));
+
+        await _node.StartAsync();
+        await Kafka.HoldsAsync(topic, "0:whole 1:damaged");
+        await _node.StopAsync(1);
+
+        // What a power cut leaves behind: no marker, and a last batch that did not reach the disk whole.
+        File.Delete(marker);
+        using (var log = File.OpenWrite(Path.Combine(_node.Files.Data, topic.Name + "-0", "00000000000000000000.log")))
+        {
+            log.Seek(-2, SeekOrigin.End);
+            log.WriteByte(0);
+        }
+
+        await _node.StartAsync();
+        await Kafka.HoldsAsync(topic, "0:whole");
+    }
+
+    [NeedsKafka]
+    public async Task New_defaults_for_partitions_spare_old_topics_but_a_new_size_limit_reaches_them()
+    {
+        await _node.StartAsync();
+        await Kafka.CreateAsync("old");
+
+        await _node.StartAsync(
+            "num.partitions = 3", "#num.partitions=4", "!num.partitions=5", "message.max.bytes=5000", @"broker.rack=C:\kafka");
+        await Kafka.CreateAsync("new");
+        await Kafka.CreateAsync("explicit", partitions: 2);
+
+        foreach (var (topic, partitions) in new[] { ("old", 1), ("new", 3), ("explicit", 2) })
+            Assert.Equal(partitions, (await Kafka.ReplicasAsync(topic)).Count);
+        await tools.UntilAsync(_node.Tool("kafka-configs", "--describe", "--all", "--topic", "old"), " max.message.bytes=5000 ");
+        await tools.UntilAsync(_node.Tool("kafka-configs", "--describe", "--all", "--broker", "1"), " broker.rack=C:kafka ");
+    }
+
+    [NeedsKafka]
+    public async Task A_client_is_told_the_advertised_address_of_its_listener_and_fails_if_that_is_wrong()
+    {
+        // A socket that is bound and does not listen keeps everybody else from the port.
+        using var wrong = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+        wrong.Bind(new IPEndPoint(IPAddress.Loopback, 0));
+        var (inside, controller) = (_node.Files.Servers, _node.Files.Controller);
+        string outside = SingleNodes.Create(tools.Folder).Servers;
+        await _node.StartAsync(
+            $"listeners=INSIDE://{inside},OUTSIDE://{outside},CONTROLLER://{controller}",
+            $"advertised.listeners=INSIDE://{inside},OUTSIDE://{wrong.LocalEndPoint}",
+            "listener.security.protocol.map=INSIDE:PLAINTEXT,OUTSIDE:PLAINTEXT,CONTROLLER:PLAINTEXT", "inter.broker.listener.name=INSIDE");
+        var topic = await Kafka.TopicAsync("reached", [[1]]);
+
+        Assert.Equal(inside, await AdvertisedAtAsync(inside));
+        Assert.Equal(wrong.LocalEndPoint!.ToString(), await AdvertisedAtAsync(outside));
+
+        var refused = new TaskCompletionSource();
+        using var producer = new ProducerBuilder<Null, string>(new ProducerConfig { BootstrapServers = outside })
+            .SetLogHandler((_, _) => { })
+            .SetErrorHandler((_, error) =>
+            {
+                if (error.Reason.Contains($"{wrong.LocalEndPoint} failed", StringComparison.Ordinal))
+                    refused.TrySetResult();
+            })
+            .Build();
+        producer.Produce(topic.Name, new() { Value = "lost" });
+        await refused.Task.WaitAsync(Patience.Limit, TestContext.Current.CancellationToken);
+        await Kafka.HoldsAsync(topic, "");
+
+        static async Task<string> AdvertisedAtAsync(string listener)
+        {
+            var cancel = TestContext.Current.CancellationToken;
+            var address = IPEndPoint.Parse(listener);
+            await using var connection = await KafkaConnection.OpenAsync(address, new() { Timeout = Patience.Limit }, cancel);
+            var broker = Assert.Single((await connection.SendAsync(new MetadataRequest { Topics = [] }, null, cancel)).Brokers);
+            return $"{broker.Host}:{broker.Port}";
+        }
+    }
+
+    /// <summary>A folder fails when the broker cannot write to it, here at its next checkpoint.</summary>
+    [NeedsKafka]
+    public async Task A_broker_survives_a_failed_folder_unless_it_is_the_first_which_holds_its_metadata_or_the_last()
+    {
+        CourseNotes.AssertSays("9.6", "ERROR Shutdown broker because all log dirs in /data/kafka have failed");
+        CourseNotes.AssertSays("9.6", "By default that is the first folder in `log.dirs`");
+        await _node.StartAsync();
+        var brokers = SingleNodes.Create(tools.Folder, 2);
+        string[] common =
+        [
+            $"controller.quorum.bootstrap.servers={_node.Files.Controller}", "log.initial.task.delay.ms=0",
+            "log.flush.offset.checkpoint.interval.ms=100",
+        ];
+        var (first, second, only) = (brokers[0].Data, brokers[0].Data + "-b", brokers[1].Data);
+        await using var several = await NodeProcess.StartAsync(
+            tools, brokers[0], ["node.id=2", $"log.dirs={first},{second},{first}-c", .. common]);
+        await using var single = await NodeProcess.StartAsync(
+            tools, brokers[1], ["node.id=3", $"metadata.log.dir={only}-metadata", .. common]);
+        await several.LogsAsync("Kafka Server started");
+        await single.LogsAsync("Kafka Server started");
+        string[] create = ["--create", "--topic", "trips", "--replica-assignment", "2,2,2"];
+        await tools.SucceedAsync(_node.Tool("kafka-topics", create));
+        await tools.UntilAsync(_node.Tool("kafka-get-offsets", "--topic", "trips"), "trips:0:0\ntrips:1:0\ntrips:2:0");
+        int lost = Enumerable.Range(0, 3).Single(partition => Directory.Exists(Path.Combine(second, $"trips-{partition}")));
+        int kept = (lost + 1) % 3;
+
+        Directory.Move(second, second + "-failed");
+        await Kafka.DescribedAsync("trips", 1, partition => partition.LeaderId == (partition.PartitionIndex == lost ? -1 : 2));
+        await tools.UntilAsync(_node.Tool("kafka-get-offsets", "--topic-partitions", $"trips:{kept}"), $"trips:{kept}:0");
+
+        Directory.Move(first, first + "-failed");
+        await several.LogsAsync($"Shutdown broker because the metadata log dir {first} has failed");
+        Directory.Move(only, only + "-failed");
+        await single.LogsAsync($"ERROR Shutdown broker because all log dirs in {only} have failed");
+        await Patience.UntilAsync(() => several.HasEnded && single.HasEnded, "both brokers have stopped");
+    }
+}

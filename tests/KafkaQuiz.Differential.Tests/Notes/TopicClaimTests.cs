@@ -1,0 +1,231 @@
+using KafkaQuiz.Differential.Tests.Banks;
+using KafkaQuiz.Differential.Tests.Recording;
+using KafkaQuiz.Protocol;
+using KafkaQuiz.Protocol.Messages;
+using static KafkaQuiz.Differential.Tests.Recording.RecordSteps;
+
+namespace KafkaQuiz.Differential.Tests.Notes;
+
+/// <summary>What the notes say about topics, their files, retention and compaction, tried on one node.</summary>
+[Collection(nameof(CourseBanks))]
+public sealed class TopicClaimTests(SharedNode shared, KafkaTools tools) : IClassFixture<SharedNode>
+{
+    private const long Hour = 3_600_000;
+
+    private static readonly (string, string) SmallestSegments = ("segment.bytes", "1048576");
+
+    /// <summary>Two of these fit into the smallest segment.</summary>
+    private static readonly byte[] Large = Batch(new string('x', 400_000));
+
+    private OwnNode Node => shared.Node;
+
+    private Conversation Kafka => Node.Conversation;
+
+    [NeedsKafka]
+    public async Task A_name_has_up_to_249_Latin_letters_digits_dots_underscores_and_hyphens_and_its_case_matters()
+    {
+        foreach (string name in new[] { new string('n', 249), "Seats.2_a-b", "seats.2_a-b" })
+            Assert.Equal(ErrorCode.None, await Kafka.CreateAsync(name));
+        foreach (string name in new[] { new string('n', 250), "two words", "좌석", "a/b" })
+            Assert.Equal(ErrorCode.InvalidTopicException, await Kafka.CreateAsync(name));
+    }
+
+    [NeedsKafka]
+    public async Task If_not_exists_avoids_the_error_for_a_name_that_is_taken()
+    {
+        string[] create = Node.Tool("kafka-topics", "--create", "--topic", "greetings");
+        await tools.SucceedAsync(create);
+
+        Assert.Equal(1, (await tools.RunAsync(create)).Code);
+        await tools.SucceedAsync([.. create, "--if-not-exists"]);
+    }
+
+    [NeedsKafka]
+    public async Task A_producer_or_a_consumer_creates_a_missing_topic_with_the_defaults_even_after_it_was_deleted()
+    {
+        await tools.SucceedAsync(Node.Tool("kafka-console-producer", ["--topic", "cofee", .. ToolSteps.PatientProducer]), "latte\n");
+        var misspelt = await Kafka.FindAsync("cofee");
+        Assert.Equal([[1]], await Kafka.ReplicasAsync("cofee"));
+        await Kafka.HoldsAsync(misspelt, "0:latte");
+
+        string[] consumer = Node.Tool(
+            "kafka-console-consumer", "--topic", "cofee", "--from-beginning", "--command-property", "metadata.max.age.ms=100");
+        await tools.StartAsync("reader", consumer, "latte");
+        try
+        {
+            await tools.SucceedAsync(Node.Tool("kafka-topics", "--delete", "--topic", "cofee"));
+            await Patience.UntilAsync(async () => (await Kafka.FindAsync("cofee")).Id != misspelt.Id, "the topic is created again");
+            await tools.UntilAsync(Node.Tool("kafka-get-offsets", "--topic", "cofee"), "cofee:0:0");
+        }
+        finally
+        {
+            await tools.EndAsync("reader");
+        }
+    }
+
+    [NeedsKafka]
+    public async Task The_console_consumer_is_a_new_group_at_each_start_and_skips_old_records_unless_told_otherwise()
+    {
+        var topic = await Kafka.TopicAsync("console", [[1]]);
+        await Kafka.AppendAsync(topic, Batch("old"));
+        string[] consumer = Node.Tool("kafka-console-consumer", "--topic", topic.Name, "--max-messages", "1");
+
+        string[] committing = [.. consumer, "--from-beginning", "--command-property", "enable.auto.commit=true"];
+        Assert.Equal("old\n", await tools.SucceedAsync(committing));
+        Assert.Equal("old\n", await tools.SucceedAsync(committing));
+        Assert.Equal($"{topic.Name}:0:1\n", await tools.SucceedAsync(Node.Tool("kafka-get-offsets", "--topic", topic.Name)));
+
+        // Nothing tells when it has found the end, so records keep coming until it has printed one.
+        var reading = tools.SucceedAsync(consumer);
+        await Patience.UntilAsync(
+            async () =>
+            {
+                await Kafka.AppendAsync(topic, Batch("new"));
+                return reading.IsCompleted;
+            },
+            "the consumer prints a record");
+        Assert.Equal("new\n", await reading);
+    }
+
+    [NeedsKafka]
+    public async Task A_fetch_is_answered_when_enough_data_is_there_or_its_time_is_up()
+    {
+        var topic = await Kafka.TopicAsync("polled", [[1]]);
+        int twoBatches = 2 * Batch("a").Length;
+        await Kafka.QuietlyAsync(new MetadataRequest { Topics = [] }, over: "waiting");
+        var waiting = Kafka.QuietlyAsync(FetchOf(topic, 0, wait: Patience.Milliseconds, minBytes: twoBatches), over: "waiting");
+
+        Assert.Equal("", LogSteps.TextOf(await Kafka.QuietlyAsync(FetchOf(topic, 0, wait: 50))));
+        await Kafka.AppendAsync(topic, Batch("a"));
+        Assert.Equal("0:a", LogSteps.TextOf(await Kafka.QuietlyAsync(FetchOf(topic, 0, wait: 50, minBytes: twoBatches))));
+        Assert.False(waiting.IsCompleted);
+
+        await Kafka.AppendAsync(topic, Batch("b"));
+        Assert.Equal("0:a 1:b", LogSteps.TextOf(await waiting));
+    }
+
+    [NeedsKafka]
+    public async Task A_batch_that_is_sent_again_is_stored_twice_unless_it_is_numbered_and_numbers_keep_the_order()
+    {
+        var topic = await Kafka.TopicAsync("resent", [[1]]);
+        var request = new InitProducerIdRequest { TransactionalId = null, TransactionTimeoutMs = 60_000 };
+        long producer = (await Kafka.UntilAsync(request, response => response.ErrorCode == ErrorCode.None)).ProducerId;
+
+        foreach (byte[] batch in new[] { Batch("plain"), Batch("plain"), Numbered(0), Numbered(0) })
+            await Kafka.AppendAsync(topic, batch);
+        Assert.Equal(ErrorCode.OutOfOrderSequenceNumber, await Kafka.WriteAsync(ProduceOf(topic, Numbered(2))));
+        foreach (int sequence in new[] { 1, 2, 3, 4, 0 })
+            await Kafka.AppendAsync(topic, Numbered(sequence));
+
+        await Kafka.HoldsAsync(topic, "0:plain 1:plain 2:n0 3:n1 4:n2 5:n3 6:n4");
+
+        byte[] Numbered(int sequence) =>
+            new RecordBatchBuilder { ProducerId = producer, ProducerEpoch = 0, BaseSequence = sequence }
+                .Build([Record(null, $"n{sequence}")]);
+    }
+
+    [NeedsKafka]
+    public async Task Max_message_bytes_is_a_limit_of_each_topic()
+    {
+        var usual = await Kafka.TopicAsync("usual", [[1]]);
+        var photos = await Kafka.TopicAsync("photos", [[1]], ("max.message.bytes", "3000000"));
+        byte[] photo = Batch(new string('x', 2_000_000));
+
+        Assert.Equal(ErrorCode.MessageTooLarge, await Kafka.WriteAsync(ProduceOf(usual, photo)));
+        await Kafka.AppendAsync(photos, photo);
+    }
+
+    [NeedsKafka]
+    public async Task Each_partition_has_a_folder_of_segments_that_are_named_after_their_first_offset_and_roll_by_size_or_age()
+    {
+        var topic = await Kafka.TopicAsync("rolled", [[1], [1]], SmallestSegments, ("segment.ms", "60000"));
+        for (int batch = 0; batch < 5; batch++)
+            await Kafka.AppendAsync(topic, Large);
+        foreach (long after in new[] { 0, 1000, 2000, Hour })
+            await Kafka.AppendAsync(topic, At(after), partition: 1);
+
+        Assert.Equal(["00000000000000000000.log", "00000000000000000002.log", "00000000000000000004.log"], Files(topic.Name, "*.log"));
+        Assert.Equal(["00000000000000000000.log", "00000000000000000003.log"], Files(topic.Name, "*.log", partition: 1));
+    }
+
+    [NeedsKafka]
+    public async Task The_index_has_an_entry_for_about_every_4_KB_and_reserves_10_MB_while_its_segment_is_active()
+    {
+        var topic = await Kafka.TopicAsync("indexed", [[1]]);
+        byte[] batch = Batch(new string('x', 500), new string('y', 500));
+        for (int count = 0; count < 20; count++)
+            await Kafka.AppendAsync(topic, batch);
+        string segment = Path.Combine(Node.Files.Data, topic.Name + "-0", "00000000000000000000");
+
+        Assert.Equal(10 << 20, new FileInfo(segment + ".index").Length);
+        Assert.InRange(new FileInfo(segment + ".timeindex").Length, (10 << 20) - 12, 10 << 20);
+        string log = await tools.SucceedAsync(["kafka-dump-log", "--files", segment + ".log"]);
+        Assert.Contains("baseOffset: 2 lastOffset: 3 count: 2 ", log, StringComparison.Ordinal);
+
+        // Four batches are just over 4 KB. An entry has the last offset of a batch, and the position at which the batch starts.
+        string index = await tools.SucceedAsync(["kafka-dump-log", "--files", segment + ".index"]);
+        Assert.Equal(
+            [.. Enumerable.Range(1, 4).Select(entry => $"offset: {(8 * entry) + 1} position: {4 * entry * batch.Length}")],
+            index.Split('\n').Where(line => line.StartsWith("offset:", StringComparison.Ordinal)));
+    }
+
+    [NeedsKafka]
+    public async Task Retention_deletes_whole_segments_read_or_not_once_their_newest_record_is_old_and_offsets_go_on()
+    {
+        var topic = await Kafka.TopicAsync(
+            "expired", [[1]], ("retention.ms", "-1"), ("segment.ms", $"{200 * Hour}"), ("file.delete.delay.ms", $"{Hour}"));
+
+        // The first segment is old, the second has an old and a recent record, and the third is active.
+        foreach (long hours in new[] { -500, -499, -199, 0, 2 })
+            await Kafka.AppendAsync(topic, At(hours * Hour));
+        Assert.Equal(3, Files(topic.Name, "*.log").Count);
+        await AlterAsync(topic.Name, $"retention.ms={72 * Hour}");
+
+        Assert.Equal(2, await Kafka.MovedStartAsync(topic.Name));
+        await Patience.UntilAsync(() => Files(topic.Name, "*.log.deleted").Count == 1, "the file waits for its deletion");
+        Assert.Equal("2:v 3:v", LogSteps.TextOf(await Kafka.QuietlyAsync(FetchOf(topic, 2))));
+        Assert.Equal($"{topic.Name}:0:5\n", await tools.SucceedAsync(Node.Tool("kafka-get-offsets", "--topic", topic.Name)));
+    }
+
+    [NeedsKafka]
+    public async Task Retention_bytes_applies_to_each_partition_before_the_time_is_up_and_keeps_at_least_that_much()
+    {
+        var topic = await Kafka.TopicAsync("limited", [[1], [1]], SmallestSegments);
+        foreach (int partition in new[] { 0, 0, 0, 0, 0, 0, 1, 1, 1 })
+            await Kafka.AppendAsync(topic, Large, partition: partition);
+
+        await AlterAsync(topic.Name, "retention.bytes=1000000");
+
+        Assert.Equal(2, await Kafka.MovedStartAsync(topic.Name));
+        await Patience.UntilAsync(() => Files(topic.Name, "*.log").Count == 2, "two segments with 1.6 MB are left");
+        Assert.Equal(["00000000000000000000.log", "00000000000000000002.log"], Files(topic.Name, "*.log", partition: 1));
+    }
+
+    [NeedsKafka]
+    public async Task Compaction_keeps_the_newest_value_of_each_key_at_its_offset_and_refuses_records_without_a_key()
+    {
+        var topic = await Kafka.TopicAsync("stock", [[1]], ("cleanup.policy", "compact"), ("segment.ms", "60000"));
+        Assert.Equal(ErrorCode.InvalidRecord, await Kafka.WriteAsync(ProduceOf(topic, Batch("no key"))));
+        (string Key, string? Value)[] changes =
+            [("apples", "5"), ("pears", "1"), ("apples", "7"), ("pears", "2"), ("plums", "3"), ("plums", null)];
+        foreach (var (key, value) in changes)
+            await Kafka.AppendAsync(topic, new RecordBatchBuilder().Build([Record(key, value)]));
+
+        // The active segment is never compacted.
+        await Kafka.AppendAsync(topic, new RecordBatchBuilder().Build([Record("figs", "1", Hour)]));
+
+        await Kafka.HoldsAsync(topic, "2:apples=7 3:pears=2 5:plums=null");
+    }
+
+    /// <summary>A batch of one record, so many milliseconds after yesterday.</summary>
+    private static byte[] At(long after) => new RecordBatchBuilder().Build([Record(null, "v", after)]);
+
+    private List<string> Files(string topic, string pattern, int partition = 0) =>
+    [
+        .. new DirectoryInfo(Path.Combine(Node.Files.Data, $"{topic}-{partition}")).GetFiles(pattern)
+            .Select(file => file.Name).Order(StringComparer.Ordinal),
+    ];
+
+    private Task<string> AlterAsync(string topic, string setting) =>
+        tools.SucceedAsync(Node.Tool("kafka-configs", "--alter", "--topic", topic, "--add-config", setting));
+}

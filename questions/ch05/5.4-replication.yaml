@@ -170,8 +170,8 @@ questions:
     mistakes:
       - when: { lacks: [ --replication-factor ] }
         why:
-          ko: "`--replication-factor`가 없으면 브로커의 `default.replication.factor`(기본값 1)가 쓰입니다."
-          en: "Without `--replication-factor` the broker's `default.replication.factor` (1) applies."
+          ko: "`--replication-factor`가 없으면 클러스터의 `default.replication.factor`(기본값 1)가 쓰입니다."
+          en: "Without `--replication-factor` the cluster's `default.replication.factor` (1) applies."
       - when: { lacks: [ --config ] }
         credit: 0.5
         why:
@@ -532,11 +532,11 @@ questions:
     objective: set-it-up
     ask:
       ko: |
-        브로커가 3대인 클러스터입니다. 복제 계수를 적지 않고 만든 토픽도 **복제본 3개**에 저장되도록
-        브로커의 `server.properties`에 넣을 한 줄을 작성하세요.
+        브로커와 컨트롤러를 겸하는 노드 3대로 된 클러스터입니다. 복제 계수를 적지 않고 만든 토픽도 **복제본 3개**에 저장되도록
+        각 노드의 `server.properties`에 넣을 한 줄을 작성하세요.
       en: |
-        A cluster has 3 brokers. Topics that are created without a replication factor should still get **3 replicas**.
-        Write the line for the brokers' `server.properties`.
+        A cluster has 3 nodes, each both broker and controller. Topics that are created without a replication factor should still get **3 replicas**.
+        Write the line for the nodes' `server.properties`.
     answers:
       - default.replication.factor=3
     mistakes:

@@ -20,14 +20,14 @@ questions:
     objective: defaults-for-new
     ask:
       ko: |
-        `num.partitions`를 1에서 6으로 바꾸고 모든 브로커를 다시 시작했습니다. 다음 날 확인한 결과입니다. 왜 다를까요?
+        `num.partitions`를 1에서 6으로 바꾸고 모든 브로커와 컨트롤러를 다시 시작했습니다. 다음 날 확인한 결과입니다. 왜 다를까요?
 
         ```text
         Topic: rides      PartitionCount: 1
         Topic: refunds    PartitionCount: 6
         ```
       en: |
-        `num.partitions` was changed from 1 to 6, and all brokers were restarted. The next day, you see this. Why do the two topics differ?
+        `num.partitions` was changed from 1 to 6, and all brokers and controllers were restarted. The next day, you see this. Why do the two topics differ?
 
         ```text
         Topic: rides      PartitionCount: 1
@@ -51,7 +51,7 @@ questions:
     objective: defaults-for-new
     ask:
       ko: |
-        브로커의 설정과, 그 뒤에 실행한 명령입니다.
+        모든 브로커와 컨트롤러의 설정과, 그 뒤에 실행한 명령입니다.
 
         ```properties
         num.partitions=4
@@ -64,7 +64,7 @@ questions:
           --create --topic concerts --partitions 10
         ```
       en: |
-        The brokers have these settings, and then you run the command below.
+        All brokers and controllers have these settings, and then you run the command below.
 
         ```properties
         num.partitions=4
@@ -102,9 +102,9 @@ questions:
     objective: partitions-and-copies
     ask:
       ko: |
-        브로커 3대인 운영 클러스터입니다. 아무 옵션 없이 만든 토픽도 **파티션 6개**와 **복제본 3벌**을 가지도록 `server.properties`에 넣을 두 줄을 쓰세요.
+        브로커와 컨트롤러를 겸하는 노드 3대로 된 클러스터입니다. 아무 옵션 없이 만든 토픽도 **파티션 6개**와 **복제본 3벌**을 가지도록 `server.properties`에 넣을 두 줄을 쓰세요.
       en: |
-        In a production cluster of 3 brokers, topics created without any options should have **6 partitions** with **3 replicas** each. Write the two lines for `server.properties`.
+        In a cluster of 3 nodes, each both broker and controller, topics created without any options should have **6 partitions** with **3 replicas** each. Write the two lines for `server.properties`.
     answers:
       - |
         num.partitions=6
@@ -131,8 +131,8 @@ questions:
         offsets.topic.replication.factor=3
     solution:
       text:
-        ko: "옵션 없이 만든 토픽은 브로커의 기본값을 받습니다. 파티션 수는 `num.partitions=6`, 복제본 수는 `default.replication.factor=3`입니다. 앞의 설정에는 `default`가 붙지 않습니다."
-        en: "A topic created without options gets the broker's defaults: `num.partitions=6` for partitions and `default.replication.factor=3` for replicas. Only the second name starts with `default`."
+        ko: "옵션 없이 만든 토픽은 노드의 기본값을 받습니다. 파티션 수는 `num.partitions=6`, 복제본 수는 `default.replication.factor=3`입니다. 앞의 설정에는 `default`가 붙지 않습니다."
+        en: "A topic created without options gets the nodes' defaults: `num.partitions=6` for partitions and `default.replication.factor=3` for replicas. Only the second name starts with `default`."
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_default.replication.factor
 
   - id: too-few-brokers

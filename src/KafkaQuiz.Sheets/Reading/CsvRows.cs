@@ -38,10 +38,17 @@ internal static partial class CsvRows
         for (int number = 1; rows.Count <= most && reader.Read(); number++)
         {
             open |= broken;
-            var row = new RawRow(number, [], broken);
+            // Excel can save a million empty rows below the data, so an empty value costs no row and no cell.
+            RawRow? row = null;
+            for (int column = 0; column < Math.Min(reader.FieldCount, RawRow.MostColumns + 1); column++)
+            {
+                if (reader.GetString(column) is not { Length: > 0 } value) continue;
+                row ??= new RawRow(number, [], broken);
+                row.Set(column, Cell(value));
+            }
+
             broken = false;
-            for (int column = 0; column < Math.Min(reader.FieldCount, RawRow.MostColumns + 1); column++) row.Set(column, Cell(reader.GetString(column)));
-            if (row.Cells.Count > 0) rows.Add(row);
+            if (row is { Cells.Count: > 0 }) rows.Add(row);
         }
 
         open |= broken;

@@ -931,16 +931,16 @@ questions:
 
         ```figure
         type: flow
-        alt: 프로듀서가 리더에 쓰고, 리더에서 화살표가 셋 나갑니다. 하나는 모든 팔로워로, 나머지는 정산 그룹과 추천 그룹으로 갑니다.
+        alt: 프로듀서가 리더에 쓰고, 리더에서 화살표가 셋 나갑니다. 하나는 모든 팔로워로, 나머지는 정산 그룹과 검색 그룹으로 갑니다.
         columns:
           - 프로듀서
           - 리더
-          - [ 모든 팔로워, 정산 그룹, 추천 그룹 ]
+          - [ 모든 팔로워, 정산 그룹, 검색 그룹 ]
         arrows:
           - [ 프로듀서, 리더, 쓰기 ]
           - [ 리더, 모든 팔로워, 복사 ]
           - [ 리더, 정산 그룹, 읽기 ]
-          - [ 리더, 추천 그룹, 읽기 ]
+          - [ 리더, 검색 그룹, 읽기 ]
         ```
 
         이 파티션 때문에 리더 브로커가 **내보내는** 양은 초당 몇 MB인가요?
@@ -949,16 +949,16 @@ questions:
 
         ```figure
         type: flow
-        alt: A producer writes to the leader. Three arrows leave the leader, one to all followers together, one to the billing group and one to the recommendations group.
+        alt: A producer writes to the leader. Three arrows leave the leader, one to all followers together, one to the billing group and one to the search group.
         columns:
           - Producer
           - Leader
-          - [ All followers, Billing, Recommendations ]
+          - [ All followers, Billing, Search ]
         arrows:
           - [ Producer, Leader, write ]
           - [ Leader, All followers, copy ]
           - [ Leader, Billing, read ]
-          - [ Leader, Recommendations, read ]
+          - [ Leader, Search, read ]
         ```
 
         How many MB per second does the leader's broker **send out** for this partition?

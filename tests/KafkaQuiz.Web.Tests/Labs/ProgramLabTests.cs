@@ -33,7 +33,7 @@ public sealed class ProgramLabTests
 
         Assert.Contains(run.GetProperty("timeline").EnumerateArray(), entry => entry.GetProperty("kind").GetString() == "write-held");
         var task = work.Browser.Page.QuerySelector("[data-task=safe-commits][data-state=open]")!;
-        Assert.Contains("죽었다면 주문", task.TextContent, StringComparison.Ordinal);
+        Assert.Contains("비정상 종료되었다면 주문", task.TextContent, StringComparison.Ordinal);
         Assert.Contains("커밋", task.QuerySelector(".run-timeline .violation")!.TextContent, StringComparison.Ordinal);
         using var graded = await work.Browser.CallAsync(HttpMethod.Post, $"/api/v1/lab-sessions/{work.Session}/evaluations");
         var verdict = await graded.Content.ReadFromJsonAsync<JsonElement>(Cancel);

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
 
@@ -6,26 +7,24 @@ namespace KafkaQuiz.Differential.Tests.Banks;
 /// <summary>A node that is broker and controller at once, with loopback ports and a data folder of its own, as its settings file says it.</summary>
 internal sealed class SingleNode
 {
+    private static readonly ConcurrentBag<Socket> Reservations = [];
+
     private readonly string _folder;
     private readonly string _settings;
 
     /// <param name="folder">Where its files are.</param>
     public SingleNode(string folder)
     {
-        using var clients = new TcpListener(IPAddress.Loopback, 0);
-        using var controllers = new TcpListener(IPAddress.Loopback, 0);
-        clients.Start();
-        controllers.Start();
         _folder = folder;
-        Servers = clients.LocalEndpoint.ToString()!;
-        Controller = controllers.LocalEndpoint.ToString()!;
+        Servers = ReserveAddress();
+        Controller = ReserveAddress();
         Data = Path.Combine(folder, "data-" + Path.GetRandomFileName());
         _settings = $"""
             process.roles=broker,controller
             node.id=1
-            listeners=PLAINTEXT://{Servers},CONTROLLER://{controllers.LocalEndpoint}
+            listeners=PLAINTEXT://{Servers},CONTROLLER://{Controller}
             controller.listener.names=CONTROLLER
-            controller.quorum.bootstrap.servers={controllers.LocalEndpoint}
+            controller.quorum.bootstrap.servers={Controller}
             log.dirs={Data}
             log.cleaner.dedupe.buffer.size=10485760
 
@@ -40,6 +39,20 @@ internal sealed class SingleNode
 
     /// <summary>Its data folder, which formatting makes.</summary>
     public string Data { get; }
+
+    public static List<SingleNode> Several(string folder, int count) => [.. Enumerable.Range(0, count).Select(_ => new SingleNode(folder))];
+
+    /// <summary>
+    /// A loopback address that stays reserved before a node starts and while it is stopped. The system gives nobody else the port of a
+    /// socket that is bound, and as long as that socket does not listen, Kafka can bind the port too.
+    /// </summary>
+    public static string ReserveAddress()
+    {
+        var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+        Reservations.Add(socket);
+        socket.Bind(new IPEndPoint(IPAddress.Loopback, 0));
+        return socket.LocalEndPoint!.ToString()!;
+    }
 
     /// <summary>Writes its settings file; of two lines with the same key the last counts.</summary>
     /// <param name="file">Path below the folder.</param>

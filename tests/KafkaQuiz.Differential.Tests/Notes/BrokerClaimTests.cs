@@ -1,5 +1,5 @@
 using System.Net;
-using System.Net.Sockets;
+using System.Text.Json;
 using Confluent.Kafka;
 using KafkaQuiz.Differential.Tests.Banks;
 using KafkaQuiz.Differential.Tests.Recording;
@@ -44,6 +44,69 @@ public sealed class BrokerClaimTests(KafkaTools tools) : IAsyncDisposable
         });
 
         static int Partitions(string disk) => Directory.GetDirectories(disk, "note-*").Length;
+    }
+
+    [NeedsKafka]
+    public async Task A_reassignment_moves_a_replica_with_its_records_to_another_folder_of_its_broker()
+    {
+        string[] disks = [_node.Files.Data, _node.Files.Data + "-b"];
+        await _node.StartAsync($"log.dirs={string.Join(',', disks)}");
+        var topic = await Kafka.TopicAsync("moved", [[1]]);
+        await Kafka.AppendAsync(topic, Batch("trip"));
+        string target = disks.Single(disk => !Holds(disk));
+        var move = new { topic = topic.Name, partition = 0, replicas = (int[])[1], log_dirs = (string[])[target] };
+        string file = Path.Combine(tools.Folder, "folders.json");
+        string plan = JsonSerializer.Serialize(new { version = 1, partitions = new[] { move } });
+        await File.WriteAllTextAsync(file, plan, TestContext.Current.CancellationToken);
+
+        await tools.SucceedAsync(_node.Tool("kafka-reassign-partitions", "--reassignment-json-file", file, "--execute"));
+
+        await Patience.UntilAsync(() => disks.Where(Holds).SequenceEqual([target]), "only the other folder has the replica");
+        await Kafka.HoldsAsync(topic, "0:trip");
+
+        bool Holds(string disk) => Directory.Exists(Path.Combine(disk, topic.Name + "-0"));
+    }
+
+    [NeedsKafka]
+    public async Task Five_folders_with_three_recovery_threads_each_are_checked_by_fifteen_threads()
+    {
+        CourseNotes.AssertSays("9.5", "With 5 folders and a value of 3, 15 threads check at once.");
+        await _node.StartAsync();
+        var files = new SingleNode(tools.Folder);
+        string[] disks = [.. Enumerable.Range(0, 5).Select(disk => $"{files.Data}-{disk}")];
+        for (int partition = 0; partition < 4 * disks.Length; partition++)
+            Directory.CreateDirectory(Path.Combine(disks[partition % disks.Length], $"trips-{partition}"));
+        string[] settings =
+        [
+            "node.id=2", $"controller.quorum.bootstrap.servers={_node.Files.Controller}", $"log.dirs={string.Join(',', disks)}",
+            "num.recovery.threads.per.data.dir=3",
+        ];
+
+        await using var broker = await NodeProcess.StartAsync(tools, files, settings);
+        await broker.LogsAsync("Loaded 20 logs");
+
+        Assert.Equal(15, broker.Log.Where(line => line.StartsWith("log-recovery-", StringComparison.Ordinal)).Distinct().Count());
+    }
+
+    [NeedsKafka]
+    public async Task A_new_group_collects_members_and_assigns_nothing_during_the_initial_delay()
+    {
+        const int Hour = 3_600_000;
+        await _node.StartAsync($"group.initial.rebalance.delay.ms={Hour}");
+        await Kafka.CoordinatorAsync("new");
+        var describe = new DescribeGroupsRequest { Groups = ["new"] };
+        var joins = new List<Task>();
+        foreach (string member in new[] { "first", "second" })
+        {
+            await Kafka.QuietlyAsync(new MetadataRequest { Topics = [] }, over: member);
+
+            // Version 3 joins with a single request.
+            joins.Add(Kafka.QuietlyAsync(GroupSteps.JoinOf("new", "", session: Hour / 2, rebalance: Hour), version: 3, over: member));
+            await Kafka.UntilAsync(describe, response => response.Groups[0].Members.Count == joins.Count);
+        }
+
+        Assert.Equal("PreparingRebalance", (await Kafka.QuietlyAsync(describe)).Groups[0].GroupState);
+        Assert.DoesNotContain(joins, join => join.IsCompleted);
     }
 
     [NeedsKafka]
@@ -94,26 +157,23 @@ public sealed class BrokerClaimTests(KafkaTools tools) : IAsyncDisposable
     [NeedsKafka]
     public async Task A_client_is_told_the_advertised_address_of_its_listener_and_fails_if_that_is_wrong()
     {
-        // A socket that is bound and does not listen keeps everybody else from the port.
-        using var wrong = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-        wrong.Bind(new IPEndPoint(IPAddress.Loopback, 0));
         var (inside, controller) = (_node.Files.Servers, _node.Files.Controller);
-        string outside = SingleNodes.Create(tools.Folder).Servers;
+        var (outside, wrong) = (SingleNode.ReserveAddress(), SingleNode.ReserveAddress());
         await _node.StartAsync(
             $"listeners=INSIDE://{inside},OUTSIDE://{outside},CONTROLLER://{controller}",
-            $"advertised.listeners=INSIDE://{inside},OUTSIDE://{wrong.LocalEndPoint}",
+            $"advertised.listeners=INSIDE://{inside},OUTSIDE://{wrong}",
             "listener.security.protocol.map=INSIDE:PLAINTEXT,OUTSIDE:PLAINTEXT,CONTROLLER:PLAINTEXT", "inter.broker.listener.name=INSIDE");
         var topic = await Kafka.TopicAsync("reached", [[1]]);
 
         Assert.Equal(inside, await AdvertisedAtAsync(inside));
-        Assert.Equal(wrong.LocalEndPoint!.ToString(), await AdvertisedAtAsync(outside));
+        Assert.Equal(wrong, await AdvertisedAtAsync(outside));
 
         var refused = new TaskCompletionSource();
         using var producer = new ProducerBuilder<Null, string>(new ProducerConfig { BootstrapServers = outside })
             .SetLogHandler((_, _) => { })
             .SetErrorHandler((_, error) =>
             {
-                if (error.Reason.Contains($"{wrong.LocalEndPoint} failed", StringComparison.Ordinal))
+                if (error.Reason.Contains($"{wrong} failed", StringComparison.Ordinal))
                     refused.TrySetResult();
             })
             .Build();
@@ -138,7 +198,7 @@ public sealed class BrokerClaimTests(KafkaTools tools) : IAsyncDisposable
         CourseNotes.AssertSays("9.6", "ERROR Shutdown broker because all log dirs in /data/kafka have failed");
         CourseNotes.AssertSays("9.6", "By default that is the first folder in `log.dirs`");
         await _node.StartAsync();
-        var brokers = SingleNodes.Create(tools.Folder, 2);
+        var brokers = SingleNode.Several(tools.Folder, 2);
         string[] common =
         [
             $"controller.quorum.bootstrap.servers={_node.Files.Controller}", "log.initial.task.delay.ms=0",

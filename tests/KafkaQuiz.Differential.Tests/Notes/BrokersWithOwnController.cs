@@ -17,7 +17,7 @@ internal sealed class BrokersWithOwnController(KafkaTools tools) : IDifferential
     /// <summary>A broker that does not run until <see cref="StartEmptyAsync"/>.</summary>
     public const int Spare = 5;
 
-    private readonly List<SingleNode> _nodes = SingleNodes.Create(tools.Folder, Spare);
+    private readonly List<SingleNode> _nodes = SingleNode.Several(tools.Folder, Spare);
     private readonly List<int> _running = [];
     private readonly HashSet<int> _stoppedInSession = [];
     private readonly string _name = $"own-controller-{Guid.NewGuid():N}";
@@ -31,8 +31,8 @@ internal sealed class BrokersWithOwnController(KafkaTools tools) : IDifferential
     public string[] Quorum =>
         ["controller.quorum.bootstrap.servers=", $"controller.quorum.voters={Controller}@{_nodes[Controller - 1].Controller}"];
 
-    /// <summary>Further lines for the file of a broker, which the controller does not get.</summary>
-    public Func<int, string[]> SettingsOfBroker { get; init; } = _ => [];
+    /// <summary>Further lines for the file of a broker, given its id and its client address. The controller does not get them.</summary>
+    public Func<int, string, string[]> SettingsOfBroker { get; init; } = (_, _) => [];
 
     /// <param name="settings">Further lines for every node's file.</param>
     public async Task<Conversation> StartAllAsync(params string[] settings)
@@ -54,7 +54,7 @@ internal sealed class BrokersWithOwnController(KafkaTools tools) : IDifferential
             Directory.Delete(node.Data, recursive: true);
         string[] role = id == Controller
             ? ["process.roles=controller", $"listeners=CONTROLLER://{node.Controller}"]
-            : ["process.roles=broker", $"listeners=PLAINTEXT://{node.Servers}", .. SettingsOfBroker(id)];
+            : ["process.roles=broker", $"listeners=PLAINTEXT://{node.Servers}", .. SettingsOfBroker(id, node.Servers)];
         node.Write(
             FileOf(id),
             [

@@ -119,6 +119,69 @@ public sealed class ClientClaimTests(ClientRun seen, KafkaTools tools) : IClassF
     }
 
     [NeedsKafka]
+    public async Task The_CSharp_producer_loses_what_it_has_not_sent_unless_it_is_flushed()
+    {
+        var topic = await TestTopic.CreateAsync(seen.Node.BootstrapServers, new List<int> { 1 });
+        foreach (string value in new[] { "lost", "flushed" })
+        {
+            using var producer = topic.Producer(new() { LingerMs = 900_000, MessageTimeoutMs = 1_000_000 });
+            producer.Produce(topic.Name, new() { Value = value });
+            if (value == "flushed")
+                Assert.Equal(0, producer.Flush(Patience.Limit));
+        }
+
+        Assert.Equal(["flushed"], topic.Read(0, 1));
+    }
+
+    [NeedsKafka]
+    public async Task The_Python_producer_loses_what_it_has_not_sent_unless_it_is_flushed_and_is_not_idempotent_by_default()
+    {
+        Assert.SkipUnless(ExamplePrograms.HasPython, "Debian's python3-confluent-kafka is not installed");
+        var topic = await TestTopic.CreateAsync(seen.Node.BootstrapServers, new List<int> { 1 });
+        string program = $$"""
+            from confluent_kafka import Producer
+            server = {"bootstrap.servers": "{{seen.Node.BootstrapServers}}"}
+            lingering = Producer({**server, "linger.ms": 900000, "message.timeout.ms": 1000000})
+            lingering.produce("{{topic.Name}}", "lost")
+            producer = Producer(server)
+            producer.produce("{{topic.Name}}", "flushed")
+            producer.flush()
+            """;
+
+        await ExamplePrograms.RunAsync("python", program, tools.Folder);
+
+        Assert.Equal(["flushed"], topic.Read(0, 1));
+        var batch = Assert.Single(await BatchesAsync(topic.Name));
+        Assert.Equal((-1L, 1), (batch.ProducerId, batch.Count));
+    }
+
+    [NeedsKafka]
+    public async Task Acks_1_turns_idempotence_off_with_a_line_in_the_log()
+    {
+        Assert.StartsWith("INFO Idempotence will be disabled because acks is set to 1", seen["log with acks=1"], StringComparison.Ordinal);
+        Assert.Equal(-1, Assert.Single(await BatchesAsync("leader-only")).ProducerId);
+    }
+
+    [NeedsKafka]
+    public void One_consumer_reads_each_partition_in_order_but_not_the_topic() =>
+        Assert.Matches("^(0213|1302)$", seen["order of records that alternate between two partitions"]);
+
+    [NeedsKafka]
+    public void CommitSync_retries_after_a_transient_error_and_commitAsync_does_not()
+    {
+        Assert.Equal("RetriableCommitFailedException", seen["commitAsync after a transient error"]);
+        Assert.Equal("{late-0=7}", seen["commits once the error has passed"]);
+    }
+
+    /// <summary>A client cannot see the lookup, so this asks the broker's own class.</summary>
+    [NeedsKafka]
+    public void A_lookup_starts_at_the_largest_index_entry_that_is_not_above_the_offset()
+    {
+        CourseNotes.AssertSays("5.3", "which is 1055, and scans the file from byte 16,205 on");
+        Assert.Equal("[16205, 16205, 32410]", seen["positions for 1060, 1070 and 1071"]);
+    }
+
+    [NeedsKafka]
     public void A_consumer_reads_on_without_a_commit_restarts_at_the_commit_and_leaves_the_records_to_other_groups()
     {
         Assert.Equal("[0, 1, 2, 3, 4]", seen["first five"]);

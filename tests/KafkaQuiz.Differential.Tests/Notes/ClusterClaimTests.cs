@@ -123,7 +123,7 @@ public sealed class ClusterClaimTests(SharedCluster shared, KafkaTools tools) : 
 
         async Task AssertRefusedAsync(int id, string cluster, string error)
         {
-            var node = SingleNodes.Create(tools.Folder);
+            var node = new SingleNode(tools.Folder);
             await using var broker = await NodeProcess.StartAsync(tools, node, [$"node.id={id}", .. Cluster.Quorum], cluster);
             await broker.LogsAsync(error);
         }

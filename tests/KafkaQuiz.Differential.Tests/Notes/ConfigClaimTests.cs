@@ -12,7 +12,7 @@ public sealed class ConfigClaimTests(KafkaTools tools) : IAsyncDisposable
     private static readonly string[] OneBroker = ["--broker", "1"];
     private static readonly string[] AllBrokers = ["--broker-defaults"];
 
-    private readonly SingleNode _node = SingleNodes.Create(tools.Folder);
+    private readonly SingleNode _node = new(tools.Folder);
     private bool _isRunning;
 
     public ValueTask DisposeAsync() => new(StopAsync());

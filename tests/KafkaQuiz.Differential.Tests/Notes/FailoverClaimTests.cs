@@ -204,7 +204,7 @@ public sealed class FailoverClaimTests(KafkaTools tools) : IAsyncDisposable
     [NeedsKafka]
     public async Task Three_nodes_formatted_with_one_list_of_voters_serve_once_two_run_and_then_all_catch_up()
     {
-        var nodes = SingleNodes.Create(tools.Folder, 3);
+        var nodes = SingleNode.Several(tools.Folder, 3);
         string voters = string.Join(',', nodes.Select((node, at) => $"{at + 1}@{node.Controller}:{at + 1}kU3OEVBNTcwNTJENDM2Qg"));
         string controllers = $"controller.quorum.bootstrap.servers={string.Join(',', nodes.Select(node => node.Controller))}";
         string[] quorum = ["kafka-metadata-quorum", "--bootstrap-server", nodes[1].Servers, "describe"];

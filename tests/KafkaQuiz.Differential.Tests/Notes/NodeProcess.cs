@@ -20,6 +20,8 @@ internal sealed class NodeProcess : IAsyncDisposable
 
     public bool HasEnded => _java.HasExited;
 
+    public IEnumerable<string> Log => _log;
+
     /// <summary>Formats and starts a broker. The settings must say where its controller is.</summary>
     public static async Task<NodeProcess> StartAsync(
         KafkaTools tools, SingleNode broker, string[] settings, string cluster = ToolSteps.ClusterId)

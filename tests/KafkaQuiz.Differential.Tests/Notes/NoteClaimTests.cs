@@ -71,8 +71,8 @@ public sealed class NoteClaimTests(ClusterPair clusters, KafkaTools tools)
     [NeedsKafka]
     public async Task A_static_quorum_takes_another_voter_only_after_its_upgrade_to_a_dynamic_one()
     {
-        var first = SingleNodes.Create(tools.Folder);
-        var second = SingleNodes.Create(tools.Folder);
+        var first = new SingleNode(tools.Folder);
+        var second = new SingleNode(tools.Folder);
         first.Write("first.properties", $"controller.quorum.voters=1@{first.Controller}", "controller.quorum.bootstrap.servers=");
         second.Write(
             "second.properties", "process.roles=controller", "node.id=2", $"listeners=CONTROLLER://{second.Controller}",

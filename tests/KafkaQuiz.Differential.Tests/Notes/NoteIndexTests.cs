@@ -42,6 +42,11 @@ public sealed class NoteIndexTests
         Assert.True(hasClaims ? entry.NothingToRun is null : Reasons.Contains(entry.NothingToRun), paragraph);
     });
 
+    [Fact]
+    public void An_untested_claim_says_why_it_cannot_run_or_that_its_test_is_not_written() => Assert.All(
+        Index.Values.Select(entry => entry.Untested).OfType<string>(),
+        untested => Assert.Matches(@"\. (Cannot run, as \w|Not written)", untested));
+
     private sealed record Entry
     {
         public List<string> Tests { get; init; } = [];

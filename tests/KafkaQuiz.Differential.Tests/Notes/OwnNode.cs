@@ -23,7 +23,7 @@ internal sealed class OwnNode : IDifferentialCluster
     public OwnNode(KafkaTools tools)
     {
         _tools = tools;
-        Files = SingleNodes.Create(tools.Folder);
+        Files = new(tools.Folder);
         Conversation = new(this, new Symbols(new Dictionary<string, string>()), "note");
     }
 

@@ -95,6 +95,53 @@ public sealed class ReplicationClaimTests(KafkaTools tools)
         }
     }
 
+    /// <summary>Notes 2.3, 3.5, 5.6, 5.8 and 7.4.</summary>
+    [NeedsKafka]
+    public async Task Each_follower_gets_a_copy_over_the_internal_listener_and_two_failures_lose_only_the_acks_1_record()
+    {
+        CourseNotes.AssertSays("3.5", "| `1` | the leader wrote it | the leader fails before others have copied it |");
+        const int Spare = BrokersWithOwnController.Spare;
+        string inside = SingleNode.ReserveAddress();
+        await using var relay = new Relay(inside);
+        await using var cluster = new BrokersWithOwnController(tools)
+        {
+            SettingsOfBroker = (broker, clients) =>
+            {
+                string own = broker == 1 ? inside : SingleNode.ReserveAddress();
+                return
+                [
+                    $"listeners=PLAINTEXT://{clients},INSIDE://{own}", "inter.broker.listener.name=INSIDE",
+                    $"advertised.listeners=PLAINTEXT://{clients},INSIDE://{(broker == 1 ? relay.Address : own)}",
+                    "listener.security.protocol.map=PLAINTEXT:PLAINTEXT,INSIDE:PLAINTEXT,CONTROLLER:PLAINTEXT",
+                ];
+            },
+        };
+        await using var kafka = await cluster.StartAllAsync("replica.socket.timeout.ms=3600000");
+        await cluster.StartEmptyAsync(Spare);
+        await kafka.UntilAsync(new MetadataRequest { Topics = [] }, response => response.Brokers.Count == 4);
+        var measured = await kafka.TopicAsync("measured", [[1, 2, 3]]);
+        byte[] batch = Batch(new string('x', 900_000));
+
+        await kafka.AppendAsync(measured, batch);
+        Assert.Equal(batch.Length, await ReadAsync(kafka, measured, partition: 0, broker: 1));
+
+        // The remainder is the protocol's own traffic.
+        Assert.Equal(2, relay.BytesSent / batch.Length);
+
+        var wide = await kafka.TopicAsync("wide", [[1, 2, 3]], ("min.insync.replicas", "2"));
+        await cluster.ReassignAsync(wide.Name, 1, 2, 3, Spare);
+        await kafka.DescribedAsync(wide.Name, 1, partition => partition.IsrNodes.Count == 4);
+        await kafka.AppendAsync(wide, Batch("copied"));
+        await relay.CutAsync();
+        Assert.Equal(ErrorCode.None, await kafka.WriteAsync(ProduceOf(wide, Batch("lost"), acks: 1)));
+        await cluster.StopAsync(1);
+        await cluster.StopAsync(3);
+
+        await kafka.DescribedAsync(wide.Name, 2, partition => partition is { LeaderId: 2, IsrNodes.Count: 2 });
+        await kafka.AppendAsync(wide, Batch("next"), broker: 2);
+        await kafka.HoldsAsync(wide, "0:copied 1:next", broker: 2);
+    }
+
     /// <returns>The bytes of the records that a consumer gets.</returns>
     private static async Task<long> ReadAsync(Conversation conversation, (string, Guid) topic, int partition, int broker, long offset = 0)
     {

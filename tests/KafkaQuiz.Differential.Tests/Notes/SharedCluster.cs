@@ -8,7 +8,7 @@ public sealed class SharedCluster(KafkaTools tools) : IAsyncLifetime
 {
     internal BrokersWithOwnController Cluster { get; } = new(tools)
     {
-        SettingsOfBroker = broker =>
+        SettingsOfBroker = (broker, _) =>
         [
             broker == 3 ? "broker.rack=b" : "broker.rack=a", "num.partitions=2", "default.replication.factor=3",
             "replica.selector.class=org.apache.kafka.common.replica.RackAwareReplicaSelector",

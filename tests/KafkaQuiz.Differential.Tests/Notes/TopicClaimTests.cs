@@ -88,6 +88,22 @@ public sealed class TopicClaimTests(SharedNode shared, KafkaTools tools) : IClas
     }
 
     [NeedsKafka]
+    public async Task A_dry_run_shows_the_new_offset_and_only_execute_commits_it()
+    {
+        var topic = await TestTopic.CreateAsync(Node.BootstrapServers, new List<int> { 1 });
+        await topic.WriteAsync(0, ["a", "b", "c"]);
+        await Kafka.CoordinatorAsync(topic.Name);
+        string[] reset = Node.Tool("kafka-consumer-groups", "--group", topic.Name, "--topic", topic.Name, "--reset-offsets");
+        await tools.SucceedAsync([.. reset, "--to-offset", "1", "--execute"]);
+
+        Assert.Matches($@"{topic.Name} +0 +3\s", await tools.SucceedAsync([.. reset, "--to-latest", "--dry-run"]));
+        Assert.Equal(1, topic.Committed());
+
+        await tools.SucceedAsync([.. reset, "--to-latest", "--execute"]);
+        Assert.Equal(3, topic.Committed());
+    }
+
+    [NeedsKafka]
     public async Task A_fetch_is_answered_when_enough_data_is_there_or_its_time_is_up()
     {
         var topic = await Kafka.TopicAsync("polled", [[1]]);

@@ -1,6 +1,6 @@
 # What shows the claims of each paragraph of the study notes. NoteIndexTests checks this file against the notes and the tests.
 #   tests           tests of this project that assert the paragraph's claims on a real Kafka
-#   untested        claims about Kafka that none of them shows
+#   untested        claims about Kafka that none of them shows, then "Cannot run, as ..." or "Not written"
 #   nothing-to-run  why the paragraph makes no claim about Kafka's observable behaviour
 # A differential scenario counts only for a condition that it waits for: the rest it merely compares with the practice cluster.
 
@@ -48,7 +48,7 @@
 1.3/other-tools:
   tests:
     - ClientClaimTests.Two_members_of_a_share_group_read_one_partition
-  untested: The release that introduced share groups.
+  untested: The release that introduced share groups. Cannot run, as it needs older releases.
 
 1.4/follow-an-order:
   nothing-to-run: analogy
@@ -63,7 +63,7 @@
   tests:
     - NoteClaimTests.The_console_consumer_prints_offset_key_and_value_and_a_commit_overrides_from_beginning
     - ClientClaimTests.Records_of_two_producers_are_appended_unchanged_and_numbered_from_0_whatever_their_timestamps
-  untested: The name of the option in older releases.
+  untested: The former name of the option. Cannot run, as it needs older releases.
 1.4/bookmark:
   tests:
     - NoteClaimTests.The_console_consumer_prints_offset_key_and_value_and_a_commit_overrides_from_beginning
@@ -116,16 +116,17 @@
     - NoteClaimTests.With_two_of_three_combined_nodes_down_writes_fail_and_no_leader_is_elected
     - FailoverClaimTests.Without_a_controller_writes_and_reads_go_on_but_no_topic_is_created
     - FailoverClaimTests.Three_nodes_formatted_with_one_list_of_voters_serve_once_two_run_and_then_all_catch_up
-  untested: Quorums of 4 and 5; the tests use 3.
+    - QuorumClaimTests.Four_controllers_need_three
+    - QuorumClaimTests.Of_five_split_controllers_only_three_that_are_in_step_decide_unless_the_others_have_another_list
 2.2/why-kraft:
   tests:
     - ControllerLossScenarios.Controller_that_is_killed_is_followed_by_another
-  untested: How fast a standby takes over, and how ZooKeeper compared.
+  untested: How fast a standby takes over, also compared with ZooKeeper. Cannot run, as it is a matter of performance.
 2.2/leaving-zookeeper:
   tests:
     - MessageTests.What_a_question_quotes_of_a_tool_is_what_it_prints
     - NoteSettingTests.Every_setting_that_a_note_names_exists
-  untested: Upgrade paths and clients older than 2.1, which need other releases.
+  untested: Upgrade paths and clients older than 2.1. Cannot run, as it needs older releases.
 
 2.3/read-the-layout:
   tests:
@@ -148,7 +149,7 @@
     - FailoverClaimTests.Leaders_and_replicas_are_spread_evenly_and_a_new_broker_gets_only_new_or_reassigned_partitions
     - ClusterClaimTests.Every_replica_is_a_whole_copy_and_the_controller_stores_topics_and_settings_but_no_records
     - ClientClaimTests.Each_partition_has_one_owner_in_every_group_and_an_idle_member_takes_over
-  untested: The bytes sent to followers are not measured.
+    - ReplicationClaimTests.Each_follower_gets_a_copy_over_the_internal_listener_and_two_failures_lose_only_the_acks_1_record
 
 3.1/producer-job:
   tests:
@@ -173,7 +174,8 @@
     - NoteExampleTests.The_CSharp_examples_do_what_the_notes_say
     - NoteExampleTests.The_Python_examples_do_what_the_notes_say
     - CodeQuestionTests.The_code_of_a_question_compiles_and_does_what_its_key_says
-  untested: "That the Python and C# producers lose records without a flush, which is a race."
+    - ClientClaimTests.The_CSharp_producer_loses_what_it_has_not_sent_unless_it_is_flushed
+    - ClientClaimTests.The_Python_producer_loses_what_it_has_not_sent_unless_it_is_flushed_and_is_not_idempotent_by_default
 
 3.2/topic-for-a-kind:
   tests:
@@ -186,7 +188,7 @@
   tests:
     - TopicClaimTests.A_name_has_up_to_249_Latin_letters_digits_dots_underscores_and_hyphens_and_its_case_matters
     - MessageTests.What_a_question_quotes_of_a_tool_is_what_it_prints
-  untested: "That topics cannot be renamed: there is no request to try."
+  untested: That topics cannot be renamed. Cannot run, as there is no request to try.
 3.2/create-and-inspect:
   tests:
     - CommandTests.Every_Kafka_command_in_a_note_does_what_it_says
@@ -211,12 +213,12 @@
   tests:
     - ClientClaimTests.Records_of_two_producers_are_appended_unchanged_and_numbered_from_0_whatever_their_timestamps
     - ClientClaimTests.The_hash_of_the_serialized_key_decides_the_partition_and_an_empty_string_is_a_key
-  untested: That partitions may be read in any order, which no single run can show.
+    - ClientClaimTests.One_consumer_reads_each_partition_in_order_but_not_the_topic
 3.3/how-many:
   tests:
     - CommandTests.Every_Kafka_command_in_a_note_does_what_it_says
     - MessageTests.What_a_question_quotes_of_a_tool_is_what_it_prints
-  untested: The cost of many partitions, which is a matter of performance.
+  untested: The cost of many partitions. Cannot run, as it is a matter of performance.
 
 3.4/key-decides:
   tests:
@@ -249,20 +251,20 @@
     - CodeQuestionTests.The_code_of_a_question_compiles_and_does_what_its_key_says
     - ReplicationClaimTests.Acks_all_waits_for_the_whole_ISR_even_when_min_insync_replicas_have_the_record
     - ReplicationClaimTests.With_a_separate_controller_the_last_replica_leads_serves_reads_and_refuses_acks_all
-  untested: The loss of a record with acks=1 when the leader fails; only its precondition is shown.
+    - ReplicationClaimTests.Each_follower_gets_a_copy_over_the_internal_listener_and_two_failures_lose_only_the_acks_1_record
 3.5/once-and-in-order:
   tests:
     - NoteSettingTests.A_default_that_a_note_states_is_Kafkas
     - NoteSettingTests.Kafka_accepts_and_refuses_settings_as_the_notes_say
     - TopicClaimTests.A_batch_that_is_sent_again_is_stored_twice_unless_it_is_numbered_and_numbers_keep_the_order
     - FailoverClaimTests.With_min_insync_replicas_3_and_one_broker_down_the_producer_retries_until_its_delivery_timeout
-  untested: The line in the log when acks=1 turns idempotence off.
+    - ClientClaimTests.Acks_1_turns_idempotence_off_with_a_line_in_the_log
 3.5/bigger-batches:
   tests:
     - NoteSettingTests.A_default_that_a_note_states_is_Kafkas
     - ClientClaimTests.A_full_batch_leaves_before_linger_ms_and_batches_for_one_leader_share_a_request
     - ClientClaimTests.Batches_stay_compressed_and_waiting_for_each_record_makes_batches_of_one_that_gain_nothing
-  untested: The exact sizes in the figure, and the default of 3.x.
+  untested: The figure's exact sizes and the default of 3.x. Cannot run, as it needs the measured records and older releases.
 3.5/full-buffer:
   tests:
     - NoteSettingTests.A_default_that_a_note_states_is_Kafkas
@@ -273,7 +275,7 @@
     - NoteExampleTests.The_CSharp_examples_do_what_the_notes_say
     - NoteExampleTests.The_Python_examples_do_what_the_notes_say
     - ClientClaimTests.By_default_the_CSharp_producer_hashes_differently_from_Java_and_is_not_idempotent
-  untested: "That idempotence is off by default in Python; C# uses the same library."
+    - ClientClaimTests.The_Python_producer_loses_what_it_has_not_sent_unless_it_is_flushed_and_is_not_idempotent_by_default
 
 3.6/the-way:
   tests:
@@ -421,7 +423,7 @@
     - NoteExampleTests.The_Java_examples_do_what_the_notes_say
     - NoteExampleTests.The_CSharp_examples_do_what_the_notes_say
     - NoteExampleTests.The_Python_examples_do_what_the_notes_say
-  untested: That --dry-run changes nothing, and --to-latest.
+    - TopicClaimTests.A_dry_run_shows_the_new_offset_and_only_execute_commits_it
 
 4.6/when-to-commit:
   tests:
@@ -441,7 +443,8 @@
     - NoteExampleTests.The_CSharp_examples_do_what_the_notes_say
     - NoteExampleTests.The_Python_examples_do_what_the_notes_say
     - ClientClaimTests.CommitSync_waits_for_the_response_and_commitAsync_does_not
-  untested: Which errors commitSync retries and that commitAsync does not; the commit behaviour of a Spring listener.
+    - ClientClaimTests.CommitSync_retries_after_a_transient_error_and_commitAsync_does_not
+  untested: When a Spring listener commits. Cannot run, as it needs Spring.
 
 4.7/whole-path:
   tests:
@@ -475,7 +478,7 @@
     - BrokerLossScenarios.Leader_that_is_killed_is_replaced_and_comes_back_as_a_follower
     - ClusterClaimTests.Every_replica_is_a_whole_copy_and_the_controller_stores_topics_and_settings_but_no_records
     - FailoverClaimTests.Without_a_controller_writes_and_reads_go_on_but_no_topic_is_created
-  untested: ZooKeeper in 3.x.
+  untested: ZooKeeper in 3.x. Cannot run, as it needs older releases.
 5.1/grow-a-cluster:
   tests:
     - FailoverClaimTests.Leaders_and_replicas_are_spread_evenly_and_a_new_broker_gets_only_new_or_reassigned_partitions
@@ -484,7 +487,7 @@
   tests:
     - ClientClaimTests.Records_of_two_producers_are_appended_unchanged_and_numbered_from_0_whatever_their_timestamps
     - ClusterClaimTests.Every_replica_is_a_whole_copy_and_the_controller_stores_topics_and_settings_but_no_records
-  untested: The page cache, which belongs to the operating system.
+  untested: The page cache. Cannot run, as it belongs to the operating system.
 5.2/identity:
   tests:
     - CommandTests.Every_Kafka_command_in_a_note_does_what_it_says
@@ -500,7 +503,7 @@
   tests:
     - FailoverClaimTests.A_stopped_leader_is_replaced_from_the_ISR_returns_as_a_follower_and_leads_after_a_preferred_election
     - BrokerClaimTests.Only_a_clean_shutdown_leaves_a_marker_and_without_it_the_ends_of_the_logs_are_checked
-  untested: kafka-server-stop.sh, which signals every Kafka process on the machine.
+  untested: kafka-server-stop.sh. Cannot run, as it signals every Kafka process on the machine.
 
 5.3/folders:
   tests:
@@ -515,13 +518,13 @@
   tests:
     - NoteSettingTests.A_default_that_a_note_states_is_Kafkas
     - TopicClaimTests.The_index_has_an_entry_for_about_every_4_KB_and_reserves_10_MB_while_its_segment_is_active
-  untested: Which entry a lookup starts from, which a client cannot see.
+    - ClientClaimTests.A_lookup_starts_at_the_largest_index_entry_that_is_not_above_the_offset
 5.3/disk-usage:
   tests:
     - CommandTests.Every_Kafka_command_in_a_note_does_what_it_says
     - NoteClaimTests.A_follower_that_lags_is_smaller_shows_an_offsetLag_of_0_and_does_not_hold_up_acks_all
     - TopicClaimTests.The_index_has_an_entry_for_about_every_4_KB_and_reserves_10_MB_while_its_segment_is_active
-  untested: What du reports, which depends on the file system.
+  untested: What du reports. Cannot run, as it depends on the file system.
 
 5.4/replicas-and-isr:
   tests:
@@ -546,7 +549,7 @@
     - NodeTests.A_cluster_keeps_its_smallest_ISR_whatever_the_file_says_later
     - NodeTests.What_a_question_quotes_of_a_node_is_what_it_says
     - ClusterClaimTests.A_created_topic_gets_the_controllers_defaults_and_an_automatic_one_the_brokers
-  untested: The release that introduced the stored value.
+  untested: The release that introduced the stored value. Cannot run, as it needs older releases.
 5.4/taking-over:
   tests:
     - BrokerLossScenarios.Leader_that_is_killed_is_replaced_and_comes_back_as_a_follower
@@ -579,7 +582,9 @@
     - ControllerLossScenarios.Controller_that_is_killed_is_followed_by_another
     - FailoverClaimTests.Without_a_controller_writes_and_reads_go_on_but_no_topic_is_created
     - ClusterClaimTests.Controllers_vote_and_brokers_observe
-  untested: Quorums of 2, 4 and 5, and a network partition.
+    - QuorumClaimTests.Two_controllers_need_both
+    - QuorumClaimTests.Four_controllers_need_three
+    - QuorumClaimTests.Of_five_split_controllers_only_three_that_are_in_step_decide_unless_the_others_have_another_list
 5.6/three-and-two:
   tests:
     - NoteClaimTests.With_one_of_three_combined_nodes_down_writes_reads_and_groups_go_on
@@ -598,20 +603,21 @@
     - NoteClaimTests.With_one_of_three_combined_nodes_down_writes_reads_and_groups_go_on
     - NoteClaimTests.With_two_of_three_combined_nodes_down_writes_fail_and_no_leader_is_elected
     - FailoverClaimTests.A_stopped_leader_is_replaced_from_the_ISR_returns_as_a_follower_and_leads_after_a_preferred_election
-  untested: Five controllers with replication factor 4.
+    - QuorumClaimTests.Of_five_split_controllers_only_three_that_are_in_step_decide_unless_the_others_have_another_list
+    - ReplicationClaimTests.Each_follower_gets_a_copy_over_the_internal_listener_and_two_failures_lose_only_the_acks_1_record
 
 5.7/noticing:
   tests:
     - NoteSettingTests.A_default_that_a_note_states_is_Kafkas
     - BrokerLossScenarios.Leader_that_is_killed_is_replaced_and_comes_back_as_a_follower
     - FailoverClaimTests.A_stopped_leader_is_replaced_from_the_ISR_returns_as_a_follower_and_leads_after_a_preferred_election
-  untested: The 7 to 9 seconds, which follow from the two defaults.
+  untested: The 7 to 9 seconds, which follow from the two defaults. Cannot run, as a busy machine stretches any duration.
 5.7/next-leader:
   tests:
     - ReplicationClaimTests.With_one_of_three_brokers_stopped_the_others_store_as_much_as_before_and_send_more
     - FailoverClaimTests.With_an_empty_ISR_a_cleanly_stopped_replica_of_the_ELR_leads_and_a_lagging_one_does_not
     - FailoverClaimTests.After_a_power_cut_a_replica_leaves_the_ELR_and_an_unclean_election_loses_what_only_the_old_leader_had
-  untested: The release that made the ELR the default.
+  untested: The release that made the ELR the default. Cannot run, as it needs older releases.
 5.7/unclean-election:
   tests:
     - NoteSettingTests.A_default_that_a_note_states_is_Kafkas
@@ -625,7 +631,7 @@
     - CoordinatorLossScenarios.Coordinator_that_is_killed_is_followed_by_one_that_knows_everything
     - ClusterClaimTests.Any_broker_names_all_brokers_and_leaders_and_only_the_leader_takes_writes
     - FailoverClaimTests.With_min_insync_replicas_3_and_one_broker_down_the_producer_retries_until_its_delivery_timeout
-  untested: The release that introduced the rule for acks=1.
+  untested: The release that introduced the rule for acks=1. Cannot run, as it needs older releases.
 
 5.8/by-disk:
   tests:
@@ -636,7 +642,7 @@
   tests:
     - ReplicationClaimTests.With_one_of_three_brokers_stopped_the_others_store_as_much_as_before_and_send_more
     - ClusterClaimTests.Every_replica_is_a_whole_copy_and_the_controller_stores_topics_and_settings_but_no_records
-  untested: The bytes sent to followers are not measured.
+    - ReplicationClaimTests.Each_follower_gets_a_copy_over_the_internal_listener_and_two_failures_lose_only_the_acks_1_record
 5.8/one-down:
   tests:
     - ReplicationClaimTests.With_one_of_three_brokers_stopped_the_others_store_as_much_as_before_and_send_more
@@ -646,7 +652,7 @@
   tests:
     - FailoverClaimTests.Leaders_and_replicas_are_spread_evenly_and_a_new_broker_gets_only_new_or_reassigned_partitions
     - TopicClaimTests.Each_partition_has_a_folder_of_segments_that_are_named_after_their_first_offset_and_roll_by_size_or_age
-  untested: The memory mappings and their limit, which belong to the operating system.
+  untested: The memory mappings and their limit. Cannot run, as they belong to the operating system.
 
 6.1/image-and-container:
   nothing-to-run: another product
@@ -667,7 +673,7 @@
     - NoteClaimTests.The_settings_of_a_note_are_accepted_by_the_client_or_node_that_they_are_for
     - NoteSettingTests.Kafka_accepts_and_refuses_settings_as_the_notes_say
     - BrokerClaimTests.A_client_is_told_the_advertised_address_of_its_listener_and_fails_if_that_is_wrong
-  untested: The sample settings of the download, which the tested distribution does not have.
+  untested: The sample settings of the download. Cannot run, as the tested distribution does not have them.
 6.2/check-it:
   tests:
     - CommandTests.Every_Kafka_command_in_a_note_does_what_it_says
@@ -684,7 +690,7 @@
   tests:
     - CommandTests.Every_Kafka_command_in_a_note_does_what_it_says
     - NoteClaimTests.The_console_consumer_prints_offset_key_and_value_and_a_commit_overrides_from_beginning
-  untested: The prompt, which needs a terminal.
+  untested: The prompt. Not written, as the tests run the tools without a terminal.
 6.3/read-them-back:
   tests:
     - CommandTests.Every_Kafka_command_in_a_note_does_what_it_says
@@ -713,7 +719,7 @@
   tests:
     - CommandTests.Every_Kafka_command_in_a_note_does_what_it_says
     - NodeTests.Lines_that_a_bank_puts_into_a_nodes_file_are_in_force_after_a_restart
-  untested: The three sample files, which the tested distribution does not have.
+  untested: The three sample files. Cannot run, as the tested distribution does not have them.
 7.1/properties-syntax:
   tests:
     - NoteSettingTests.Kafka_accepts_and_refuses_settings_as_the_notes_say
@@ -722,7 +728,7 @@
 7.1/in-a-container:
   tests:
     - ClientClaimTests.The_image_turns_variables_into_settings_except_the_heap_and_the_cluster_id
-  untested: How the image combines variables, a mounted folder and its own defaults, which needs Docker.
+  untested: How the image combines variables, a mounted folder and its own defaults. Cannot run, as it needs Docker.
 7.1/value-in-force:
   tests:
     - ConfigClaimTests.The_most_specific_value_wins_survives_a_restart_and_gives_way_to_the_next_when_deleted
@@ -759,13 +765,14 @@
     - NoteClaimTests.With_one_of_three_combined_nodes_down_writes_reads_and_groups_go_on
     - ControllerLossScenarios.Controller_that_is_killed_is_followed_by_another
     - NoteClaimTests.With_two_of_three_combined_nodes_down_writes_fail_and_no_leader_is_elected
-  untested: That a busy broker slows its controller, and a quorum of 4.
+    - QuorumClaimTests.Four_controllers_need_three
+  untested: That a busy broker slows its controller. Cannot run, as it is a matter of performance.
 
 7.4/listen-and-advertise:
   tests:
     - NoteSettingTests.Kafka_accepts_and_refuses_settings_as_the_notes_say
     - BrokerClaimTests.A_client_is_told_the_advertised_address_of_its_listener_and_fails_if_that_is_wrong
-  untested: "Binding to every interface: the tests listen on loopback only."
+  untested: Binding to every interface. Cannot run, as tests may listen on loopback only.
 7.4/several-listeners:
   tests:
     - NoteClaimTests.The_settings_of_a_note_are_accepted_by_the_client_or_node_that_they_are_for
@@ -775,11 +782,11 @@
   tests:
     - NoteSettingTests.Kafka_accepts_and_refuses_settings_as_the_notes_say
     - BrokerClaimTests.A_client_is_told_the_advertised_address_of_its_listener_and_fails_if_that_is_wrong
-  untested: The table of protocols, which SecureKafkaTests in KafkaQuiz.Labs.Tests exercises without reading the note.
+  untested: The table of protocols. Not written, as SecureKafkaTests in KafkaQuiz.Labs.Tests already connects with all four.
 7.4/node-to-node:
   tests:
     - NoteSettingTests.Kafka_accepts_and_refuses_settings_as_the_notes_say
-  untested: That replication uses the inter-broker listener.
+    - ReplicationClaimTests.Each_follower_gets_a_copy_over_the_internal_listener_and_two_failures_lose_only_the_acks_1_record
 
 7.5/find-controllers:
   tests:
@@ -790,17 +797,19 @@
     - ControllerLossScenarios.Controller_that_is_killed_is_followed_by_another
     - NoteClaimTests.With_two_of_three_combined_nodes_down_writes_fail_and_no_leader_is_elected
     - FailoverClaimTests.Three_nodes_formatted_with_one_list_of_voters_serve_once_two_run_and_then_all_catch_up
-  untested: Quorums of 1 and 2 that lose a controller.
+    - FailoverClaimTests.Without_a_controller_writes_and_reads_go_on_but_no_topic_is_created
+    - QuorumClaimTests.Two_controllers_need_both
 7.5/read-quorum:
   tests:
     - CommandTests.Every_Kafka_command_in_a_note_does_what_it_says
     - ClusterClaimTests.Controllers_vote_and_brokers_observe
     - FailoverClaimTests.Three_nodes_formatted_with_one_list_of_voters_serve_once_two_run_and_then_all_catch_up
-  untested: That a lagging controller does not count towards the majority.
+    - QuorumClaimTests.Of_five_split_controllers_only_three_that_are_in_step_decide_unless_the_others_have_another_list
 7.5/change-voters:
   tests:
     - NoteClaimTests.A_static_quorum_takes_another_voter_only_after_its_upgrade_to_a_dynamic_one
-  untested: That an edited list of voters is unsafe, and the release that introduced the upgrade.
+    - QuorumClaimTests.Of_five_split_controllers_only_three_that_are_in_step_decide_unless_the_others_have_another_list
+  untested: The release that introduced the upgrade. Cannot run, as it needs older releases.
 
 7.6/time-settings:
   tests:
@@ -869,7 +878,7 @@
   tests:
     - NoteSettingTests.A_default_that_a_note_states_is_Kafkas
     - ClusterClaimTests.Replicas_go_to_different_racks_so_a_broker_alone_in_its_rack_holds_more
-  untested: The initial wait of a new group, which is a duration.
+    - BrokerClaimTests.A_new_group_collects_members_and_assigns_nothing_during_the_initial_delay
 
 7.9/same-and-different:
   tests:
@@ -918,7 +927,7 @@
 8.2/map-variables:
   tests:
     - ClientClaimTests.The_image_turns_variables_into_settings_except_the_heap_and_the_cluster_id
-  untested: That the image formats its storage with CLUSTER_ID, which needs Docker.
+  untested: That the image formats its storage with CLUSTER_ID. Cannot run, as it needs Docker.
 8.2/adapt-it:
   tests:
     - BrokerClaimTests.A_client_is_told_the_advertised_address_of_its_listener_and_fails_if_that_is_wrong
@@ -980,7 +989,7 @@
     - ClientClaimTests.Records_of_two_producers_are_appended_unchanged_and_numbered_from_0_whatever_their_timestamps
     - TopicClaimTests.Each_partition_has_a_folder_of_segments_that_are_named_after_their_first_offset_and_roll_by_size_or_age
 9.1/page-cache:
-  untested: That a broker responds before it flushes, which only a power cut would show.
+  untested: That a broker responds before it flushes. Cannot run, as only a power cut would show it.
 9.1/read-iostat:
   nothing-to-run: another product
 
@@ -1026,15 +1035,15 @@
   tests:
     - ClusterClaimTests.Every_replica_is_a_whole_copy_and_the_controller_stores_topics_and_settings_but_no_records
     - ClientClaimTests.A_consumer_reads_on_without_a_commit_restarts_at_the_commit_and_leaves_the_records_to_other_groups
-  untested: Which remedy helps, which is a matter of performance.
+  untested: Which remedy helps. Cannot run, as it is a matter of performance.
 9.4/long-keeping:
-  untested: Tiered storage, which needs a plugin that Kafka does not ship.
+  untested: Tiered storage. Cannot run, as it needs a plugin that Kafka does not ship.
 
 9.5/data-folders:
   tests:
     - NoteClaimTests.The_settings_of_a_note_are_accepted_by_the_client_or_node_that_they_are_for
     - BrokerClaimTests.A_new_partition_goes_to_the_folder_with_the_fewest_and_old_ones_stay_when_a_disk_is_added
-  untested: Moving a replica between the folders of one broker with kafka-reassign-partitions.sh.
+    - BrokerClaimTests.A_reassignment_moves_a_replica_with_its_records_to_another_folder_of_its_broker
 9.5/retention-and-room:
   tests:
     - NoteSettingTests.A_default_that_a_note_states_is_Kafkas
@@ -1042,22 +1051,22 @@
     - TopicClaimTests.Each_partition_has_a_folder_of_segments_that_are_named_after_their_first_offset_and_roll_by_size_or_age
     - TopicClaimTests.Retention_bytes_applies_to_each_partition_before_the_time_is_up_and_keeps_at_least_that_much
 9.5/leave-flush-alone:
-  untested: The cost of flushing, which is a matter of performance.
+  untested: The cost of flushing. Cannot run, as it is a matter of performance.
 9.5/threads:
   tests:
     - NoteSettingTests.A_default_that_a_note_states_is_Kafkas
-  untested: How many threads check the logs at startup.
+    - BrokerClaimTests.Five_folders_with_three_recovery_threads_each_are_checked_by_fifteen_threads
 
 9.6/full-disk:
   tests:
     - BrokerClaimTests.A_broker_survives_a_failed_folder_unless_it_is_the_first_which_holds_its_metadata_or_the_last
     - TopicClaimTests.Retention_deletes_whole_segments_read_or_not_once_their_newest_record_is_old_and_offsets_go_on
     - FailoverClaimTests.A_stopped_leader_is_replaced_from_the_ISR_returns_as_a_follower_and_leads_after_a_preferred_election
-  untested: "A disk that is really full: the test makes the folder fail by moving it."
+  untested: A disk that is really full; the test moves the folder instead. Cannot run, as it needs a file system of its own.
 9.6/one-disk-fails:
   tests:
     - BrokerClaimTests.A_broker_survives_a_failed_folder_unless_it_is_the_first_which_holds_its_metadata_or_the_last
 9.6/own-disk:
-  untested: The sample settings of the download, which the tested distribution does not have.
+  untested: The sample settings of the download. Cannot run, as the tested distribution does not have them.
 9.6/watch-and-grow:
   nothing-to-run: arithmetic

@@ -1,6 +1,8 @@
+import java.io.StringWriter;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.*;
 import java.util.concurrent.*;
@@ -13,6 +15,12 @@ import org.apache.kafka.common.*;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.serialization.*;
 import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.storage.internals.log.OffsetIndex;
+import org.apache.logging.log4j.Level;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.core.Logger;
+import org.apache.logging.log4j.core.appender.WriterAppender;
+import org.apache.logging.log4j.core.layout.PatternLayout;
 import scala.collection.immutable.Map$;
 import scala.jdk.javaapi.CollectionConverters;
 
@@ -31,6 +39,8 @@ public class ClientClaims {
     private static Admin admin;
 
     public static void main(String[] arguments) throws Exception {
+        // Otherwise log4j configures the class loader of this source file, and not that of Kafka.
+        System.setProperty("log4j2.contextSelector", "org.apache.logging.log4j.core.selector.BasicContextSelector");
         server = arguments[0];
         // If something never happens, the output so far shows what.
         CompletableFuture.delayedExecutor(Long.parseLong(arguments[1]), TimeUnit.SECONDS).execute(() -> Runtime.getRuntime().halt(0));
@@ -39,7 +49,8 @@ public class ClientClaims {
             ClientClaims::records, ClientClaims::keys, ClientClaims::noKeys, ClientClaims::ownChoice, ClientClaims::sending,
             ClientClaims::threads, ClientClaims::batches, ClientClaims::failures, ClientClaims::positions, ClientClaims::resets,
             ClientClaims::polling, ClientClaims::autoCommit, ClientClaims::members, ClientClaims::assignors, ClientClaims::rebalances,
-            ClientClaims::shareGroup, ClientClaims::variables);
+            ClientClaims::shareGroup, ClientClaims::variables, ClientClaims::acrossPartitions, ClientClaims::commitRetries,
+            ClientClaims::index, ClientClaims::leaderOnly);
         for (Step step : steps) {
             try {
                 step.run();
@@ -403,6 +414,68 @@ public class ClientClaims {
         var variables = Map.of("KAFKA_MESSAGE_MAX_BYTES", "1", "KAFKA_NUM_PARTITIONS", "2", "KAFKA_HEAP_OPTS", "-Xmx1g", "CLUSTER_ID", "c");
         var lines = KafkaDockerWrapper$.MODULE$.getServerConfigsFromEnv(Map$.MODULE$.from(CollectionConverters.asScala(variables)));
         see("settings from variables", new TreeSet<>(CollectionConverters.asJava(lines)));
+    }
+
+    private static void acrossPartitions() throws Exception {
+        String topic = topic("parcels", 2);
+        try (var producer = producer(); var consumer = consumer()) {
+            for (int number = 0; number < 4; number++)
+                producer.send(new ProducerRecord<>(topic, number % 2, null, "" + number)).get();
+            consumer.assign(List.of(new TopicPartition(topic, 0), new TopicPartition(topic, 1)));
+            var values = take(consumer, 4).stream().map(ConsumerRecord::value).toList();
+            see("order of records that alternate between two partitions", String.join("", values));
+        }
+    }
+
+    /** A commit for a topic that does not exist yet fails with a transient error. */
+    private static void commitRetries() throws Exception {
+        try (var consumer = consumer("group.id", "retries")) {
+            var failure = new CompletableFuture<String>();
+            consumer.commitAsync(
+                Map.of(new TopicPartition("late", 1), new OffsetAndMetadata(5)),
+                (offsets, error) -> failure.complete(error == null ? "nothing" : error.getClass().getSimpleName()));
+            consumer.assign(List.of(new TopicPartition(topic("early", 1), 0)));
+            until(() -> consumer.poll(MOMENT).isEmpty() && failure.isDone());
+            see("commitAsync after a transient error", failure.get());
+
+            double before = (double) metric(consumer.metrics(), "commit-total");
+            new Thread(new FutureTask<>(() -> {
+                while ((double) metric(consumer.metrics(), "commit-total") == before)
+                    Thread.sleep(MOMENT.toMillis());
+                return topic("late", 2);
+            })).start();
+            consumer.commitSync(Map.of(new TopicPartition("late", 0), new OffsetAndMetadata(7)));
+        }
+        var commits = new HashMap<TopicPartition, Long>();
+        admin.listConsumerGroupOffsets("retries").partitionsToOffsetAndMetadata().get()
+            .forEach((partition, commit) -> commits.put(partition, commit.offset()));
+        see("commits once the error has passed", commits);
+    }
+
+    private static void index() throws Exception {
+        var folder = Files.createTempDirectory("kafkaquiz-index-").toFile();
+        try (var index = new OffsetIndex(folder.toPath().resolve("00000000000000001024.index").toFile(), 1024, 80)) {
+            index.append(1055, 16_205);
+            index.append(1071, 32_410);
+            var positions = IntStream.of(1060, 1070, 1071).mapToObj(offset -> index.lookup(offset).position());
+            see("positions for 1060, 1070 and 1071", positions.toList());
+        } finally {
+            Utils.delete(folder);
+        }
+    }
+
+    private static void leaderOnly() throws Exception {
+        var log = new StringWriter();
+        var layout = PatternLayout.newBuilder().withPattern("%p %m%n").build();
+        var appender = WriterAppender.createAppender(layout, null, log, "claims", false, true);
+        appender.start();
+        var logger = (Logger) LogManager.getLogger(ProducerConfig.class);
+        logger.addAppender(appender);
+        logger.setLevel(Level.INFO);
+        try (var producer = producer("acks", "1")) {
+            producer.send(new ProducerRecord<>(topic("leader-only", 1), "value")).get();
+        }
+        see("log with acks=1", log.toString().lines().filter(line -> line.contains("Idempotence")).findFirst().orElse("nothing"));
     }
 
     /** Polls until the group is stable with these members, and they own so many partitions in the same generation. */

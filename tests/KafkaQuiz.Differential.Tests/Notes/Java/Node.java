@@ -1,4 +1,8 @@
 import org.apache.logging.log4j.Level;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.core.LogEvent;
+import org.apache.logging.log4j.core.Logger;
+import org.apache.logging.log4j.core.appender.AbstractAppender;
 import org.apache.logging.log4j.core.config.Configurator;
 
 /** A Kafka node that logs at level INFO. Run: java -cp "$KAFKA_HOME/libs/*" Node.java SETTINGS_FILE */
@@ -7,6 +11,15 @@ public class Node {
         // Otherwise log4j configures the class loader of this source file, and not that of Kafka.
         System.setProperty("log4j2.contextSelector", "org.apache.logging.log4j.core.selector.BasicContextSelector");
         Configurator.setRootLevel(Level.INFO);
+        // Kafka's layout leaves out the thread, so the threads that load the logs at startup print their names.
+        var threads = new AbstractAppender("threads", null, null, true, null) {
+            @Override public void append(LogEvent event) {
+                if (event.getThreadName().startsWith("log-recovery-"))
+                    System.err.println(event.getThreadName());
+            }
+        };
+        threads.start();
+        ((Logger) LogManager.getRootLogger()).addAppender(threads);
         kafka.Kafka.main(arguments);
     }
 }

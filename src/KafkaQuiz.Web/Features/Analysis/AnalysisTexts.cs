@@ -43,7 +43,8 @@ internal static class AnalysisTexts
         Finding.Idle => T("거의 아무도 선택하지 않습니다. 실제로 자주 하는 오해로 바꾸세요.", "Hardly anybody chooses it. Replace it with a common misconception."),
         _ when item is null || item.N == 0 => T("아직 응답이 없습니다.", "Nobody has answered it yet."),
         _ when Findings.Tentative(item) is { } tentative => Cautiously(item, Advice(item, tentative)),
-        _ when !Findings.HasEnough(item) => T($"응답이 {Findings.LeastAnswers}개 모이면 분석합니다.", $"It is evaluated once it has {Findings.LeastAnswers} answers."),
+        _ when !Findings.HasEnough(item) =>
+            T($"응답이 {Findings.LeastAnswers}개 모이면 분석합니다.", $"Findings appear after {Findings.LeastAnswers} answers."),
         _ => T("발견된 문제점이 없습니다.", "No problems found."),
     };
 
@@ -94,6 +95,13 @@ internal static class AnalysisTexts
 
     /// <summary>A number with up to two places: <c>14.25</c>.</summary>
     public static string Number(Estimate estimate) => estimate.Value is { } value ? Signed(value.ToString("0.##", CultureInfo.InvariantCulture)) : "–";
+
+    /// <summary>A number of points with its unit; a dash alone where there is no value.</summary>
+    public static string Points(Estimate estimate)
+    {
+        string number = Number(estimate);
+        return estimate.Value is null ? number : T($"{number}점", number == "1" ? "1 point" : $"{number} points");
+    }
 
     /// <summary>How many answers: <c>답 68개</c>.</summary>
     public static string Answers(int n) => T($"응답 {n}개", n == 1 ? "1 answer" : $"{n} answers");

@@ -195,7 +195,7 @@ public sealed class AnalysisTests(TestSite site) : IClassFixture<TestSite>
 
     [Theory]
     [InlineData("ko", "분석합니다", "발견된 문제점이 없습니다", "먼저 확인하세요")]
-    [InlineData("en", "It is evaluated once it has 30 answers", "No problems found", "Check that the correct answer is marked")]
+    [InlineData("en", "Findings appear after 30 answers", "No problems found", "Check that the correct answer is marked")]
     public async Task A_question_that_runs_backwards_is_named_with_what_to_do_but_only_tentatively_before_thirty_answers(string language, string few, string fine, string backwards)
     {
         string chapter = language == "ko" ? "6" : "7";

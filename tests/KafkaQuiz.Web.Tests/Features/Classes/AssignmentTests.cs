@@ -62,6 +62,33 @@ public sealed class AssignmentTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_deadline_in_the_past_is_saved_with_a_warning_that_links_to_the_form()
+    {
+        await _instructor.OpenAsync(_class + "/assignments/new");
+        await _instructor.SubmitAsync(_class + "/assignments", ("what", "quiz:4"), ("opensAt", ""), ("dueAt", InHours(-48)));
+        Assert.Contains("미제출(0점)", _instructor.Page.QuerySelector("#confirmation")!.TextContent, StringComparison.Ordinal);
+        string form = _instructor.Page.QuerySelector("#confirmation a")!.GetAttribute("href")!;
+
+        await _instructor.OpenAsync(form);
+        await _instructor.SubmitAsync(form, ("closesAt", InHours(48)));
+        Assert.Contains("지각 제출로", _instructor.Page.QuerySelector("#confirmation")!.TextContent, StringComparison.Ordinal);
+
+        await _instructor.OpenAsync(form);
+        await _instructor.SubmitAsync(form, ("dueAt", InHours(24)));
+        Assert.Equal(_class, _instructor.Address);
+        Assert.Null(_instructor.Page.QuerySelector("#confirmation"));
+    }
+
+    [Fact]
+    public async Task Zero_attempts_means_no_limit_as_the_hint_says()
+    {
+        await _instructor.OpenAsync(await AssignAsync(("what", "quiz:4"), ("attempts", "0")));
+
+        Assert.Empty(_instructor.Page.QuerySelector("#attempts")!.GetAttribute("value") ?? "");
+        Assert.Contains("비워 두거나 0을 입력하면 횟수 제한이 없습니다", _instructor.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task An_answer_after_the_closing_time_is_refused_and_what_was_saved_is_handed_in_as_of_that_time()
     {
         var form = await AssignAsync(("what", "quiz:4"), ("dueAt", InHours(2)));

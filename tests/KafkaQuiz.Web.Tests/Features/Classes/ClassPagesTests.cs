@@ -53,6 +53,8 @@ public sealed class ClassPagesTests(TestSite site) : IClassFixture<TestSite>
         await learner.OpenAsync("/join?code=" + code.Replace("-", " ", StringComparison.Ordinal).ToLowerInvariant());
         Assert.Equal("/join/" + code, learner.Address);
 
+        await learner.OpenAsync("/join?code=");
+        Assert.Equal("참여 코드를 입력해 주세요.", learner.Page.QuerySelector("#code-error")!.TextContent);
         await learner.OpenAsync("/join?code=ABCD-2345");
         Assert.Equal(HttpStatusCode.NotFound, learner.Status);
         Assert.Contains("강사에게 새 코드를", learner.Text, StringComparison.Ordinal);

@@ -89,6 +89,13 @@ public sealed class PracticalExamTests
 
         var work = await BeginExamAsync(room, learner, exam, new { accessCode = "room 4711" });
         await learner.Browser.SubmitAsync($"{work.Path}/evaluate");
+        Assert.Null(learner.Browser.Page.QuerySelector(".lab-header .badge.good"));
+        await learner.Browser.OpenAsync($"/classes/{room.ClassId}");
+        await learner.Browser.OpenAsync(learner.Browser.Page.QuerySelector(".work h3 a")!.GetAttribute("href")!);
+        var listed = learner.Browser.Page.QuerySelectorAll(".work-attempts li > a + span");
+        Assert.NotEmpty(listed);
+        Assert.All(listed, points => Assert.StartsWith("0 / ", points.TextContent, StringComparison.Ordinal));
+        await learner.Browser.OpenAsync($"/labs/{Lab}");
         Assert.Equal("in-progress", await AssignedLabTests.StateAsync(room, exam));
         room.Site.Time.Advance(TimeSpan.FromMinutes(10));
         Assert.Equal("handed-in", await AssignedLabTests.StateAsync(room, exam));

@@ -111,6 +111,9 @@ public sealed class CertificateTests : IClassFixture<CertificateTests.PublicSite
         var other = _site.SecureBrowser();
         await other.OpenAsync("/certificates/2026-00000-00000");
         Assert.Equal(HttpStatusCode.NotFound, other.Status);
+        await other.OpenAsync("/certificates?number=");
+        Assert.Contains("발급번호를 입력해 주세요.", other.Text, StringComparison.Ordinal);
+        Assert.DoesNotContain("이 번호의 수료증이 없습니다", other.Text, StringComparison.Ordinal);
         await other.OpenAsync("/certificates?number=12");
         Assert.Equal(HttpStatusCode.UnprocessableEntity, other.Status);
     }

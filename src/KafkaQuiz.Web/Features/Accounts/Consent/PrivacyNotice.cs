@@ -61,7 +61,8 @@ internal sealed class PrivacyNotice(Settings settings)
         string years = recordYears == 1 ? "1 year" : $"{recordYears} years";
         string period = T(
             $"기관이 기록을 보존하는 수업(명단이 있는 수업)에서는 나가거나 계정을 삭제한 뒤에도 이름, 학번, 이메일, 성적이 {recordYears}년 동안 남습니다",
-            $"If the institution keeps this class's records, as it does for a class with a roster, your name, number, address and grades stay for {years} after you leave or delete your account");
+            $"If the institution keeps this class's records, as it does for a class with a roster, your name, student number, "
+            + $"e-mail address and grades stay for {years} after you leave or delete your account");
         if (ClassMonths > 0) period += T($". 수업을 보관한 뒤 {ClassMonths}개월이 먼저 지나면 그때 삭제합니다",
             $", but at most {Plural(ClassMonths, "month")} after the class is archived");
         return [OfClass[0] with { HowLong = period }];

@@ -108,4 +108,11 @@ internal static class AssignmentTexts
     public static decimal? Exact(int? millionths) => millionths is { } result ? Exact(result) : null;
 
     public static string Weight(int hundredths) => ((decimal)hundredths / Assignment.WeightUnit).ToString("0.##", CultureInfo.InvariantCulture);
+
+    /// <summary>What "Close now" does to the work in progress.</summary>
+    public static string CloseHelp(Assignment assignment) =>
+        T("기한을 연장받은 학습자를 포함해 모두 마감되고, ", "The assignment closes for everybody, including learners with an extension. ")
+        + (assignment.Kind == AssignmentKind.Lab
+            ? T("지금까지의 최고 점수가 반영됩니다.", "Each learner's best score so far counts.")
+            : T("응시 중인 퀴즈는 저장된 답으로 자동 제출됩니다.", "Quizzes in progress are submitted with their saved answers."));
 }

@@ -55,6 +55,12 @@ public sealed record QuizPlanForm(
         Points = plan.Points.ToDictionary(entry => entry.Key, entry => (string?)entry.Value.ToString("0.##", CultureInfo.InvariantCulture)),
     };
 
+    /// <summary>A chapter or section by its name, since a bare number in a message reads as the typed value.</summary>
+    private static string Label(string entry) =>
+        !entry.All(sign => char.IsAsciiDigit(sign) || sign == '.') ? entry
+        : entry.Contains('.', StringComparison.Ordinal) ? T($"{entry}절", $"Section {entry}")
+        : T($"{entry}장", $"Chapter {entry}");
+
     /// <summary>Reads the plan.</summary>
     /// <returns>Null where something is wrong with it, as <paramref name="errors"/> say.</returns>
     internal QuizPlan? Read(CourseContent content, FormErrors errors)
@@ -63,7 +69,12 @@ public sealed record QuizPlanForm(
         foreach (var (scope, count) in Parts.Where(part => !string.IsNullOrWhiteSpace(part.Count)))
         {
             if (TypedNumber.Whole(count!) is not { } number || number is < 0 or > QuizPlan.MostQuestions)
-                return Wrong(errors, T($"{scope}: 0에서 {QuizPlan.MostQuestions} 사이의 정수를 입력해 주세요.", $"{scope}: enter a whole number from 0 to {QuizPlan.MostQuestions}."));
+            {
+                return Wrong(errors, T(
+                    $"{Label(scope)}: 0에서 {QuizPlan.MostQuestions} 사이의 정수를 입력해 주세요.",
+                    $"{Label(scope)}: enter a whole number from 0 to {QuizPlan.MostQuestions}."));
+            }
+
             if (number > 0) parts.Add(new(scope, number));
         }
 
@@ -75,8 +86,8 @@ public sealed record QuizPlanForm(
             if (TypedNumber.Points(typed!) is not { } set || set is <= 0 or > MaxPoints || decimal.Round(set, 2) != set)
             {
                 return Wrong(errors, T(
-                    $"{entry}: 배점은 0.01에서 {MaxPoints} 사이이고 소수 둘째 자리까지 입력할 수 있습니다.",
-                    $"{entry}: points must be a number from 0.01 to {MaxPoints}, with up to two decimal places."));
+                    $"{Label(entry)}: 배점은 0.01에서 {MaxPoints} 사이이고 소수 둘째 자리까지 입력할 수 있습니다.",
+                    $"{Label(entry)}: points must be a number from 0.01 to {MaxPoints}, with up to two decimal places."));
             }
 
             points.Add(entry, set);

@@ -184,8 +184,16 @@ internal sealed class MemberWork(
     {
         var times = AssignmentTimes.Of(assignment, standing);
         var from = times.OpensAt ?? DateTimeOffset.MinValue;
+        var evaluations = database.Set<LabEvaluation>().AsNoTracking();
+        if (assignment.IsPracticalExam())
+        {
+            // Practice of the same lab is no part of the exam.
+            var sessionId = PracticalExams.SessionId(assignment.Id, standing.MemberId);
+            evaluations = evaluations.Where(look => look.Session!.Id == sessionId || look.Id == standing.WorkId);
+        }
+
         // The one that counts is among them, however many came after it.
-        var looks = await database.Set<LabEvaluation>().AsNoTracking()
+        var looks = await evaluations
             .Where(look => look.Session!.LearnerId == learner && look.Session.LabId == assignment.Scope && look.Graded && look.TakenAt >= from)
             .OrderByDescending(look => look.Id == standing.WorkId).ThenByDescending(look => look.TakenAt).Take(MostLooks)
             .Select(look => new LabLook(look.Id, look.TakenAt, look.By, look.Points, look.MaxPoints, look.VerifiedBy))

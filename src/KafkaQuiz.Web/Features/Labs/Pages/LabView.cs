@@ -13,7 +13,7 @@ namespace KafkaQuiz.Web.Features.Labs.Pages;
 /// <param name="Verdict">Of the newest evaluation; null before the first.</param>
 /// <param name="History">Evaluations, newest first.</param>
 /// <param name="Commands">The setup as commands.</param>
-/// <param name="Passed">Whether the learner completed the lab at some time.</param>
+/// <param name="Passed">Whether the learner completed the lab at some time; in a practical exam, in the exam itself.</param>
 public sealed record LabViewModel(
     LabDefinition Definition, LabRun? Run, LabVerdict? Verdict, IReadOnlyList<EvaluationEntry> History, IReadOnlyList<string> Commands, bool Passed)
 {
@@ -51,13 +51,14 @@ internal sealed class LabView(
         benches.Ask(run.Session.Id, OpenFacts.Of(run.Lab, run.Memory));
         var latest = await evaluations.LatestAsync(run.Session.Id, cancellationToken);
         var verdict = latest is null ? null : VerdictJson.ReadVerdict(latest.Verdict);
+        var history = await evaluations.HandleAsync(id, run.Session.Id, cancellationToken);
         return new LabViewModel(
             run.Lab.Definition,
             run,
             verdict,
-            await evaluations.HandleAsync(id, run.Session.Id, cancellationToken),
+            history,
             LabSetup.Commands(run.Lab, run.Servers),
-            passed)
+            run.Exam is null ? passed : history.Any(entry => entry.Complete))
         {
             Bench = bench,
             Incident = await IncidentView.ReadAsync(bench?.Bench),

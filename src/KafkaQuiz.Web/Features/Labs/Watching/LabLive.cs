@@ -107,8 +107,10 @@ internal static class LabLive
             await using var scope = services.CreateAsyncScope();
             var next = verdict.IsComplete ? await scope.ServiceProvider.GetRequiredService<NextSteps>().AfterAsync(run.Session.LearnerId, run.Lab.Definition, cancellationToken) : null;
             var records = scope.ServiceProvider.GetRequiredService<LabRecords>();
-            bool isPassed = TaskList.WasUndone(verdict)
-                && (await records.OfAsync(run.Session.LearnerId, cancellationToken)).Contains(run.Session.LabId);
+            var evaluations = scope.ServiceProvider.GetRequiredService<ListEvaluations>();
+            bool isPassed = TaskList.WasUndone(verdict) && (run.Exam is null
+                ? (await records.OfAsync(run.Session.LearnerId, cancellationToken)).Contains(run.Session.LabId)
+                : (await evaluations.HandleAsync(run.Session.LearnerId, run.Session.Id, cancellationToken)).Any(entry => entry.Complete));
             string html = await Fragment.RenderAsync<TaskList>(
                 services,
                 (nameof(TaskList.Run), run),

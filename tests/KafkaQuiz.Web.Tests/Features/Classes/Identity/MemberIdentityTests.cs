@@ -75,7 +75,7 @@ public abstract class MemberIdentityTests(ClassPeople people)
         var (hana, dul) = (await SignUpAsync("김하나"), await SignUpAsync("박둘"));
         var (first, second) = (await course.JoinAsync(hana, "2026-12345"), await course.JoinAsync(dul, Dul));
         await course.Instructor.OpenAsync(course.Page);
-        Assert.Contains("구성원 항목이 2건", course.Instructor.Text, StringComparison.Ordinal);
+        Assert.Contains("확인할 요청이 2건", course.Instructor.Text, StringComparison.Ordinal);
 
         await course.Instructor.OpenAsync(course.Page + "/members/review");
         await course.Instructor.SubmitAsync(course.Page + "/members/approve");

@@ -24,6 +24,9 @@ internal static class AssignmentPages
     /// <summary>In the address of the class: the assignment that was just closed.</summary>
     public const string ClosedParameter = "closed";
 
+    /// <summary>In the address of the class: the assignment that was just saved with a deadline in the past.</summary>
+    public const string OverdueParameter = "overdue";
+
     public static void Map(IEndpointRouteBuilder classes)
     {
         classes.MapGet("{id:guid}/assignments/new", ShowNewAsync);
@@ -46,6 +49,14 @@ internal static class AssignmentPages
     /// <summary>Where an instructor sees a question with its answer, before it is picked.</summary>
     public static string QuestionAddress(Guid id, string question) => $"{ClassPages.Address(id)}/questions?question={Uri.EscapeDataString(question)}";
 
+    /// <summary>Whether learners are already late or missing. Offline work is usually entered after its date, and is never missing.</summary>
+    public static bool IsOverdue(Assignment assignment, DateTimeOffset now) =>
+        assignment.Kind != AssignmentKind.Offline && (assignment.DueAt <= now || assignment.ClosesAt <= now);
+
+    /// <summary>A past deadline may be intended, so it is saved. It may also be a mistyped year, so the next page warns of it.</summary>
+    private static SeeOther Saved(Assignment assignment, TimeProvider time) =>
+        new(ClassPages.Address(assignment.ClassId) + (IsOverdue(assignment, time.GetUtcNow()) ? $"?{OverdueParameter}={assignment.Id}" : ""));
+
     private static async Task<IResult> ShowNewAsync(
         HttpContext http, Guid id, string? what, ClassAccess access, CurrentCourse course, TimeProvider time, CancellationToken cancellationToken) =>
         await access.FindAsync(http.User, id, ClassAct.Manage, cancellationToken) is { } seat
@@ -64,12 +75,13 @@ internal static class AssignmentPages
     }
 
     private static async Task<IResult> CreateAsync(
-        HttpContext http, Guid id, IFormCollection form, EditAssignment edit, ClassAccess access, CurrentCourse course, CancellationToken cancellationToken)
+        HttpContext http, Guid id, IFormCollection form, EditAssignment edit, ClassAccess access, CurrentCourse course,
+        TimeProvider time, CancellationToken cancellationToken)
     {
         var typed = Read(form);
         return await edit.HandleAsync(http.User, id, null, typed, cancellationToken) switch
         {
-            { Value: not null } => new SeeOther(ClassPages.Address(id)),
+            { Value: { } saved } => Saved(saved, time),
             { Errors: { } errors } => Page((await access.FindAsync(http.User, id, ClassAct.Manage, cancellationToken))!, null, typed, errors, course),
             _ => TypedResults.NotFound(),
         };
@@ -88,10 +100,10 @@ internal static class AssignmentPages
 
     private static async Task<IResult> ChangeAsync(
         HttpContext http, Guid id, Guid assignment, IFormCollection form, EditAssignment edit, ClassAccess access, AssignedWorks works, CurrentCourse course,
-        CancellationToken cancellationToken) =>
+        TimeProvider time, CancellationToken cancellationToken) =>
         await edit.HandleAsync(http.User, id, assignment, ReadChanges(form), cancellationToken) switch
         {
-            { Value: not null } => new SeeOther(ClassPages.Address(id)),
+            { Value: { } saved } => Saved(saved, time),
             { Errors: { } errors } => await PageAsync(http, id, assignment, access, works, course, Read(form), errors, cancellationToken),
             _ => TypedResults.NotFound(),
         };
@@ -99,10 +111,10 @@ internal static class AssignmentPages
     /// <summary>The button of a list, or the one that takes an assignment back to a draft. The form of a draft publishes it with what was typed there.</summary>
     private static async Task<IResult> PublishAsync(
         HttpContext http, Guid id, Guid assignment, IFormCollection form, EditAssignment edit, ClassAccess access, AssignedWorks works, CurrentCourse course,
-        CancellationToken cancellationToken) =>
+        TimeProvider time, CancellationToken cancellationToken) =>
         await edit.HandleAsync(http.User, id, assignment, AssignmentForm.ToBe(draft: form["to"] == "draft"), cancellationToken) switch
         {
-            { Value: not null } => new SeeOther(ClassPages.Address(id)),
+            { Value: { } saved } => Saved(saved, time),
             { Errors: { } errors } => await PageAsync(http, id, assignment, access, works, course, null, errors, cancellationToken),
             _ => TypedResults.NotFound(),
         };

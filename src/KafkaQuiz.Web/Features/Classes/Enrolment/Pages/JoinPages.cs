@@ -51,7 +51,7 @@ internal static class JoinPages
     private static RazorComponentResult<JoinPage> NoSuchCode(string code) => new RazorComponentResult<JoinPage>(new
     {
         Code = code,
-        Problem = T(
+        Problem = string.IsNullOrWhiteSpace(code) ? T("참여 코드를 입력해 주세요.", "Enter the class code.") : T(
             "이 코드로 참여할 수 있는 수업이 없습니다. 코드를 다시 확인하고, 문제가 계속되면 강사에게 새 코드를 요청하세요.",
             "No open class has this code. Check the code, or ask the instructor for a new one."),
     })

@@ -23,8 +23,8 @@ internal static class LiveTexts
         LiveCell.Partly => T("부분 정답", "Partly correct"),
         LiveCell.Wrong => T("오답", "Incorrect"),
         LiveCell.Done => T("완료", "Done"),
-        LiveCell.Holding => T("유지 중", "Holding"),
-        LiveCell.Broken => T("유지 실패", "Broken"),
+        LiveCell.Holding => T("조건 유지 중", "Condition met so far"),
+        LiveCell.Broken => T("조건 위반", "Condition violated"),
         LiveCell.NotGradable => T("채점 불가", "Not gradable"),
         _ => T("미완료", "Not yet"),
     };

@@ -370,11 +370,12 @@ public sealed class AssignmentTests : IAsyncLifetime
     [Fact]
     public async Task Times_are_typed_by_the_clock_of_the_class_and_a_form_that_contradicts_itself_is_refused()
     {
-        await AssignAsync(("what", "quiz:4"), ("dueAt", "2027-03-02T23:59"));
-        Assert.Equal(new DateTimeOffset(2027, 3, 2, 14, 59, 0, TimeSpan.Zero), await _site.DatabaseAsync(database => database.Set<Assignment>().Select(one => one.DueAt).SingleAsync(Token)));
+        int year = _site.Time.GetUtcNow().Year + 1;
+        await AssignAsync(("what", "quiz:4"), ("dueAt", $"{year}-03-02T23:59"));
+        Assert.Equal(new DateTimeOffset(year, 3, 2, 14, 59, 0, TimeSpan.Zero), await _site.DatabaseAsync(database => database.Set<Assignment>().Select(one => one.DueAt).SingleAsync(Token)));
 
         await _instructor.OpenAsync(_class + "/assignments/new");
-        await _instructor.SubmitAsync(_class + "/assignments", ("what", "quiz:4"), ("dueAt", "2027-03-02T23:59"), ("closesAt", "2027-03-01T23:59"), ("weight", "viel"));
+        await _instructor.SubmitAsync(_class + "/assignments", ("what", "quiz:4"), ("dueAt", $"{year}-03-02T23:59"), ("closesAt", $"{year}-03-01T23:59"), ("weight", "viel"));
         Assert.Equal(HttpStatusCode.UnprocessableEntity, _instructor.Status);
         // The reader goes on at the first of them, which names what is wrong with it.
         Assert.Equal(2, _instructor.Page.QuerySelectorAll("main [aria-invalid=true][autofocus][aria-describedby$='-error']").Length);

@@ -115,7 +115,7 @@ internal static class LabRegradeCommand
         TaskState.Done => say.Of("완료", "done"),
         TaskState.Open => say.Of("미완료", "open"),
         TaskState.Holding => say.Of("유지 확인 중", "holding"),
-        TaskState.Waiting => say.Of("이전 단계부터", "waiting"),
+        TaskState.Waiting => say.Of("이전 단계 먼저 완료", "waiting"),
         TaskState.Broken => say.Of("조건 위반", "violated"),
         _ => say.Of("채점 불가", "not gradable"),
     };

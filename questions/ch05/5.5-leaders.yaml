@@ -257,10 +257,48 @@ questions:
       - { near: "2", far: "3" }
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_replica.selector.class
 
+  - id: election-refused
+    kind: single-choice
+    level: apply
+    objective: preferred-leader
+    ask:
+      ko: |
+        점검 스크립트가 한 시간 동안 꺼져 있던 브로커 2를 시작하고, 곧바로 `kafka-leader-election.sh`를 `--election-type preferred`로 실행합니다. 선출은 `PreferredLeaderNotAvailableException`으로 실패했고, 그때 파티션의 상태는 아래와 같았습니다. 브로커 2가 리더를 되찾게 하려면 스크립트를 어떻게 고쳐야 하나요?
+
+        ```text
+        Partition: 0 Leader: 3 Replicas: 2,3,1 Isr: 3,1
+        ```
+      en: |
+        A maintenance script starts broker 2, which has been down for an hour, and immediately runs `kafka-leader-election.sh` with `--election-type preferred`. The election fails with `PreferredLeaderNotAvailableException`, with the partition in the state below. How should you change the script so that broker 2 gets its leadership back?
+
+        ```text
+        Partition: 0 Leader: 3 Replicas: 2,3,1 Isr: 3,1
+        ```
+    choices:
+      - text: { ko: "선출의 종류를 `preferred`에서 `unclean`으로 바꿉니다.", en: "Change the election type from `preferred` to `unclean`." }
+        why:
+          ko: "`unclean`은 리더가 없는 파티션에 쓰는 마지막 수단입니다. 이 파티션에는 리더가 있습니다."
+          en: "`unclean` is a last resort for a partition without a leader. This partition has one."
+      - text: { ko: "브로커 2가 `Isr`에 나타난 뒤에 선출합니다.", en: "Run the election once broker 2 appears in `Isr`." }
+        correct: true
+        why:
+          ko: "돌아온 브로커는 밀린 레코드를 따라잡아 ISR에 들어온 뒤에야 리더를 넘겨받습니다. 그때까지는 브로커 3이 계속 리더입니다."
+          en: "A returning broker can take over only after it has caught up and rejoined the ISR. Until then, broker 3 remains the leader."
+      - text: { ko: "브로커 3을 끈 뒤에 선출합니다.", en: "Run the election after stopping broker 3." }
+        why:
+          ko: "리더는 브로커 1로 넘어가고, 최신 복제본은 하나만 남습니다."
+          en: "Leadership would pass to broker 1, and only one up-to-date replica would be left."
+      - text: { ko: "`--bootstrap-server`에 브로커 2의 주소를 줍니다.", en: "Pass broker 2's address to `--bootstrap-server`." }
+        why:
+          ko: "어느 브로커에 접속하든 리더는 컨트롤러가 같은 기준으로 정합니다."
+          en: "Whichever broker you connect to, the controller chooses the leader by the same rules."
+    source: https://kafka.apache.org/43/operations/basic-kafka-operations/#balancing-leadership
+
   - id: give-it-back-now
     kind: command
     level: apply
     objective: preferred-leader
+    retired: true
     ask:
       ko: |
         점검이 끝난 브로커가 모든 ISR에 돌아왔습니다. `localhost:9092` 클러스터의 **모든 토픽**에서

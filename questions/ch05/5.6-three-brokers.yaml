@@ -170,10 +170,50 @@ questions:
           en: "That sets how many replicas must take part in a write. It does not create any."
     source: https://kafka.apache.org/43/operations/basic-kafka-operations/#increasing-replication-factor
 
+  - id: dead-but-still-in-sync
+    kind: single-choice
+    level: analyse
+    objective: majority
+    ask:
+      ko: |
+        물류 창고의 노드 3대가 모두 브로커와 컨트롤러를 겸하고, 토픽은 복제 계수 3, `min.insync.replicas=2`입니다. 정전으로 노드 1과 2가 동시에 꺼졌습니다.
+        10분이 지났는데도 노드 3이 리더인 파티션의 ISR에는 꺼진 두 노드가 그대로 남아 있고, `acks=all` 쓰기는 타임아웃으로 끝납니다. ISR이 왜 줄어들지 않을까요?
+      en: |
+        A warehouse runs 3 nodes, each acting as both broker and controller. Its topics have replication factor 3 and `min.insync.replicas=2`. A power cut takes down nodes 1 and 2 at the same moment.
+        After 10 minutes, both are still in the ISR of a partition that node 3 leads, and writes with `acks=all` time out. Why has the ISR not shrunk?
+    choices:
+      - text:
+          ko: "ISR은 `min.insync.replicas`보다 작아질 수 없습니다."
+          en: "An ISR cannot become smaller than `min.insync.replicas`."
+        why:
+          ko: "ISR은 그보다 작아질 수 있습니다. 이 설정은 그럴 때 `acks=all` 쓰기를 거절하게 합니다."
+          en: "It can. The setting makes the leader reject writes with `acks=all` when that happens."
+      - text:
+          ko: "ISR의 변경을 확정할 컨트롤러가 모자랍니다."
+          en: "Too few controllers are left to commit a change to the ISR."
+        correct: true
+        why:
+          ko: "ISR도 메타데이터라서 컨트롤러의 과반수가 기록해야 바뀝니다. 한 대만 남았으니 리더는 꺼진 복제본을 계속 기다립니다. 노드를 하나라도 되살려야 합니다."
+          en: "The ISR is metadata, so a majority of the controllers must record any change to it. With only one left, the leader keeps waiting for the dead replicas. Bring at least one node back."
+      - text:
+          ko: "정상 종료한 브로커만 ISR에서 빠집니다."
+          en: "A broker is removed from the ISR only if it shuts down cleanly."
+        why:
+          ko: "한 대만 정전되었다면 그 브로커는 곧 ISR에서 빠졌을 것입니다."
+          en: "If only one node had lost power, it would soon have been removed from the ISR."
+      - text:
+          ko: "ISR은 파티션의 리더가 바뀔 때만 갱신됩니다."
+          en: "The ISR is updated only when the partition gets a new leader."
+        why:
+          ko: "평소에는 리더가 그대로여도 멈추거나 뒤처진 팔로워가 ISR에서 빠집니다."
+          en: "Normally, a follower that stops or lags leaves the ISR even though the leader stays the same."
+    source: https://kafka.apache.org/43/operations/kraft/#controllers
+
   - id: ask-the-quorum
     kind: command
     level: apply
     objective: majority
+    retired: true
     ask:
       ko: |
         `localhost:9092` 클러스터에서 지금 활성 컨트롤러가 누구이고 투표하는 컨트롤러가 모두 몇 대인지 확인하는 명령을 작성하세요.

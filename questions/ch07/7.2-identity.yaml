@@ -280,10 +280,63 @@ questions:
         en: "The `cluster-id` subcommand of `kafka-cluster.sh` asks a running cluster for its ID. `--bootstrap-server kafka-a:9092` comes **after** the subcommand."
     source: https://kafka.apache.org/43/operations/kraft/
 
+  - id: format-an-added-disk
+    kind: cloze
+    level: apply
+    objective: meta-properties
+    ask:
+      ko: |
+        데이터 폴더가 `/disk1/kafka`와 `/disk2/kafka`인 브로커에 디스크를 하나 더 달았습니다. 브로커를 끄고 `log.dirs`에 빈 폴더 `/disk3/kafka`를 더했습니다.
+        이제 `kafka-storage.sh format`을 실행합니다. 이미 포맷된 폴더는 건너뛰도록 `--ignore-formatted`를 붙입니다. 아래는 `/disk1/kafka/meta.properties`입니다. 빈칸을 채우세요.
+
+        ```properties
+        version=1
+        cluster.id=Rk7dPq2xTmuB5nWc0aLs9g
+        node.id=7
+        directory.id=hY3vN8eJQ4Cz6tKb1oXfUw
+        ```
+      en: |
+        You are adding a disk to a broker whose data directories are `/disk1/kafka` and `/disk2/kafka`. You have stopped the broker and added the empty directory `/disk3/kafka` to `log.dirs`.
+        Next you run `kafka-storage.sh format`, with `--ignore-formatted` to skip the directories that are already formatted. Below is `/disk1/kafka/meta.properties`. Fill in the blanks.
+
+        ```properties
+        version=1
+        cluster.id=Rk7dPq2xTmuB5nWc0aLs9g
+        node.id=7
+        directory.id=hY3vN8eJQ4Cz6tKb1oXfUw
+        ```
+    text:
+      ko: "`-t`에는 이 파일의 [[line]] 값을 줍니다. 포맷이 끝나면 이 브로커의 `meta.properties`는 모두 [[files]]개이고, 새 디스크에 기록된 노드 번호는 [[node]]입니다."
+      en: "For `-t`, pass the value of [[line]] from this file. Afterwards, the number of `meta.properties` files on this broker is [[files]], and the node ID recorded on the new disk is [[node]]."
+    blanks:
+      line:
+        choices: [ cluster.id, node.id, directory.id ]
+        answer: cluster.id
+        why:
+          ko: "`-t`는 이 디스크가 어디 소속인지 알려 줍니다. 노드 번호는 설정 파일에서 읽고, 폴더의 ID는 도구가 새로 만듭니다."
+          en: "`-t` says where the disk belongs. The tool reads the node ID from the configuration and generates the directory's ID itself."
+      files:
+        answer: 3
+        why:
+          ko: "이 파일은 브로커마다가 아니라 데이터 폴더마다 하나씩 있습니다."
+          en: "There is one such file per data directory, not per broker."
+      node:
+        answer: 7
+        why:
+          ko: "노드 번호는 디스크가 아니라 노드를 가리킵니다. 한 브로커의 데이터 폴더에는 모두 같은 번호가 기록됩니다."
+          en: "The node ID identifies the node, not the disk. All of a broker's data directories record the same one."
+    accept:
+      - { line: cluster.id, files: "3", node: "7" }
+    reject:
+      - { line: directory.id, files: "3", node: "7" }
+      - { line: cluster.id, files: "1", node: "8" }
+    source: https://kafka.apache.org/43/operations/kraft/#provisioning-nodes
+
   - id: forgot-to-format
     kind: single-choice
     level: apply
     objective: meta-properties
+    retired: true
     ask:
       ko: |
         새 서버에서 브로커를 처음 시작하자 이렇게 종료되었습니다. 다음에 할 일은 무엇인가요?

@@ -14,10 +14,67 @@ objectives:
     ko: "정적 쿼럼과 동적 쿼럼의 차이를 알고 컨트롤러를 바꿀 수 있다."
     en: "Knows how static and dynamic quorums differ and can replace a controller."
 questions:
+  - id: room-for-maintenance
+    kind: cloze
+    level: apply
+    objective: majority
+    ask:
+      ko: |
+        오늘 밤 컨트롤러 서버를 점검하기에 앞서 쿼럼을 확인했습니다. 4번은 한 시간째 `LogEndOffset`이 그대로이고, 내일에야 고칠 수 있습니다. 빈칸에 알맞은 수를 쓰세요.
+
+        ```text
+        NodeId  LogEndOffset  Lag    Status
+        1       70412         0      Leader
+        2       70412         0      Follower
+        3       70412         0      Follower
+        4       61200         9212   Follower
+        5       70412         0      Follower
+        11      70412         0      Observer
+        12      70412         0      Observer
+        ```
+      en: |
+        You check the quorum before tonight's maintenance of the controller servers. Node 4's `LogEndOffset` has not moved for an hour, and the node cannot be repaired until tomorrow. Fill in the numbers.
+
+        ```text
+        NodeId  LogEndOffset  Lag    Status
+        1       70412         0      Leader
+        2       70412         0      Follower
+        3       70412         0      Follower
+        4       61200         9212   Follower
+        5       70412         0      Follower
+        11      70412         0      Observer
+        12      70412         0      Observer
+        ```
+    text:
+      ko: "지금 과반수를 채우는 데 보탬이 되는 노드는 모두 [[counted]]대입니다. 점검하는 동안에도 메타데이터를 바꿀 수 있으려면, 그중 동시에 끌 수 있는 것은 많아야 [[spare]]대입니다."
+      en: "Right now, a total of [[counted]] nodes can count towards a majority. To keep metadata changes possible during the maintenance, you can stop at most [[spare]] of them at a time."
+    blanks:
+      counted:
+        answer: 4
+        why:
+          ko: "새 변경을 기록할 수 있는 투표자만 셉니다. 리더도 투표자입니다. 옵서버는 투표하지 않고, 복제가 멈춘 컨트롤러는 변경을 기록하지 못합니다."
+          en: "Count only the voters that can record a new change, including the leader. Observers do not vote, and a controller that has stopped replicating records nothing."
+      spare:
+        answer: 1
+        why:
+          ko: "과반수는 뒤처진 컨트롤러까지 포함한 투표자 전체로 계산합니다. 잘 따라오는 투표자가 그만큼은 켜져 있어야 합니다."
+          en: "The majority is calculated from all voters, including the one that lags. That many up-to-date voters must stay running."
+    accept:
+      - { counted: "4", spare: "1" }
+    reject:
+      - { counted: "5", spare: "2" }
+      - { counted: "6", spare: "2" }
+      - { counted: "3", spare: "0" }
+    explain:
+      ko: "투표자가 5대이므로 과반수는 3대입니다. 잘 따라오는 투표자는 1, 2, 3, 5번의 4대이니 여유는 1대입니다. 뒤처진 컨트롤러는 꺼진 것으로 치고 계획하세요."
+      en: "With 5 voters, a majority is 3. The 4 that are up to date are nodes 1, 2, 3 and 5, which leaves 1 to spare. Plan as if the lagging controller were down."
+    source: https://kafka.apache.org/43/operations/kraft/#controllers
+
   - id: how-many-may-fail
     kind: cloze
     level: apply
     objective: majority
+    retired: true
     given:
       voters: { pick: [3, 4, 5, 6, 7] }
     ask:

@@ -39,7 +39,7 @@ public sealed class FailoverClaimTests(KafkaTools tools) : IAsyncDisposable
         Assert.Contains(votes.Name, listed, StringComparison.Ordinal);
         Assert.DoesNotContain(unaffected.Name, listed, StringComparison.Ordinal);
         var tooEarly = await tools.RunAsync(_cluster.Election("preferred", votes.Name));
-        Assert.Contains("PreferredLeaderNotAvailableException", tooEarly.Output + tooEarly.Errors, StringComparison.Ordinal);
+        MessageTests.AssertQuoted("5.5/election-refused", "PreferredLeaderNotAvailableException", tooEarly.Output + tooEarly.Errors);
 
         await _cluster.StartAsync(2);
         await kafka.DescribedAsync(votes.Name, 1, partition => partition is { LeaderId: 3, IsrNodes.Count: 3 });

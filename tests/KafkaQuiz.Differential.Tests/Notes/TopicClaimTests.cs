@@ -1,5 +1,7 @@
+using System.Text.Json;
 using KafkaQuiz.Differential.Tests.Banks;
 using KafkaQuiz.Differential.Tests.Recording;
+using KafkaQuiz.Labs.LocalKafka;
 using KafkaQuiz.Protocol;
 using KafkaQuiz.Protocol.Messages;
 using static KafkaQuiz.Differential.Tests.Recording.RecordSteps;
@@ -28,6 +30,30 @@ public sealed class TopicClaimTests(SharedNode shared, KafkaTools tools) : IClas
             Assert.Equal(ErrorCode.None, await Kafka.CreateAsync(name));
         foreach (string name in new[] { new string('n', 250), "two words", "좌석", "a/b" })
             Assert.Equal(ErrorCode.InvalidTopicException, await Kafka.CreateAsync(name));
+    }
+
+    [NeedsKafka]
+    public async Task In_a_terminal_the_console_producer_prints_its_prompt_before_anything_is_typed()
+    {
+        Assert.SkipUnless(ExamplePrograms.HasPython, "Debian's python3-confluent-kafka is not installed");
+        CourseNotes.AssertSays("6.3", "The `>` prompt means that it is waiting for input.");
+        string[] command = Node.Tool(KafkaHome.Find(out _)!.Tool("kafka-console-producer")!, "--topic", "greetings");
+
+        // The tool prompts only in a terminal, which .NET cannot open. Ctrl+D is typed once the prompt is there.
+        string[] printed = await ExamplePrograms.RunAsync("python", $"""
+            import os, pty, subprocess, sys
+            screen, terminal = pty.openpty()
+            producer = subprocess.Popen({JsonSerializer.Serialize(command)}, stdin=terminal, stdout=terminal)
+            os.close(terminal)
+            shown = b""
+            while not shown.endswith(b">"):
+                shown += os.read(screen, 4096)
+            print(shown.decode())
+            os.write(screen, bytes([4]))
+            sys.exit(producer.wait())
+            """, tools.Folder);
+
+        Assert.Equal(">", printed[^1]);
     }
 
     [NeedsKafka]

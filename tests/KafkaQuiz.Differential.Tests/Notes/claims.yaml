@@ -690,7 +690,7 @@
   tests:
     - CommandTests.Every_Kafka_command_in_a_note_does_what_it_says
     - NoteClaimTests.The_console_consumer_prints_offset_key_and_value_and_a_commit_overrides_from_beginning
-  untested: The prompt. Not written, as the tests run the tools without a terminal.
+    - TopicClaimTests.In_a_terminal_the_console_producer_prints_its_prompt_before_anything_is_typed
 6.3/read-them-back:
   tests:
     - CommandTests.Every_Kafka_command_in_a_note_does_what_it_says
@@ -782,7 +782,9 @@
   tests:
     - NoteSettingTests.Kafka_accepts_and_refuses_settings_as_the_notes_say
     - BrokerClaimTests.A_client_is_told_the_advertised_address_of_its_listener_and_fails_if_that_is_wrong
-  untested: The table of protocols. Not written, as SecureKafkaTests in KafkaQuiz.Labs.Tests already connects with all four.
+  untested: >-
+    The table of protocols. Not written here: SecureKafkaTests in KafkaQuiz.Labs.Tests connects with all four,
+    but no test authenticates with a client certificate.
 7.4/node-to-node:
   tests:
     - NoteSettingTests.Kafka_accepts_and_refuses_settings_as_the_notes_say

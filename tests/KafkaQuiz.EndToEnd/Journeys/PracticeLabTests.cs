@@ -140,7 +140,7 @@ public sealed partial class PracticeLabTests(Chromium chromium)
 
         await page.GetByRole(AriaRole.Button, new() { Name = "부트스트랩 주소 복사" }).ClickAsync();
         Assert.Equal(await page.Locator("#servers-now").InnerTextAsync(), await page.EvaluateAsync<string>("navigator.clipboard.readText()"));
-        await page.GetByRole(AriaRole.Button, new() { Name = "브로커 1 응답 지연" }).ClickAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "브로커 1 느리게" }).ClickAsync();
         await Expect(page.Locator("[data-node='1']")).ToContainTextAsync("500 ms 느림", Patient);
         await page.AssertNoViolationsAsync();
         await ShootAsync(page, "a-broker-of-ones-own");

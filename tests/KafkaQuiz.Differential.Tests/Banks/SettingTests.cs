@@ -2,13 +2,16 @@ using System.Text.RegularExpressions;
 using KafkaQuiz.Basics;
 using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Differential.Tests.Clusters;
+using KafkaQuiz.Differential.Tests.Notes;
 
 namespace KafkaQuiz.Differential.Tests.Banks;
 
 /// <summary>Settings that the banks name are Kafka's, and so are their defaults.</summary>
 [Collection(nameof(CourseBanks))]
-public sealed partial class SettingTests(ClusterPair clusters)
+public sealed partial class SettingTests(ClusterPair clusters, KafkaTools tools)
 {
+    private const string MetaProperties = "meta.properties";
+
     [NeedsKafka]
     public async Task Settings_that_a_bank_calls_right_are_taken_by_a_client_or_a_node()
     {
@@ -38,6 +41,10 @@ public sealed partial class SettingTests(ClusterPair clusters)
         // A word may name a setting of anybody's; a source says whose it is.
         var words = CourseBanks.Questions.Where(question => question is ClozeQuestion or ShortTextQuestion)
             .SelectMany(question => RightWords(question.Vary(0)).Select(word => (question.Id, Name: word.Trim('`')))).Distinct().ToList();
+        // A question about meta.properties may ask for one of its keys, which are not settings.
+        var keys = await KeysOfMetaPropertiesAsync();
+        words.RemoveAll(
+            word => keys.Contains(word.Name) && CourseBanks.WordsOf(word.Id).Contains(MetaProperties, StringComparison.Ordinal));
         var asked = words.Where(word => SettingName().IsMatch(word.Name)).SelectMany(word => scopes.Select(scope => (Place: $"{word.Id}: {word.Name}", Scope: scope, word.Name)))
             .Concat(words.Where(word => word.Name.StartsWith("KAFKA_", StringComparison.Ordinal)).Select(word => (Place: $"{word.Id}: {word.Name}", Scope: "image", word.Name)))
             .Concat(CourseBanks.Questions.Select(question => (question.Id, Anchor: SettingAnchor().Match(question.Info.Source.ToString()))).Where(source => source.Anchor.Success)
@@ -55,6 +62,16 @@ public sealed partial class SettingTests(ClusterPair clusters)
         var answers = await KafkaSettings.AskAsync(await CourseBanks.ServersAsync(clusters), requests);
         Assert.All(StatedDefaults.All.Zip(answers), one => Assert.Equal(one.First.Value, one.Second.Defaults.GetValueOrDefault(one.First.Setting)));
         Assert.All(StatedDefaults.All, stated => Assert.True(Says(stated.Question, stated.Words, stated.Value), $"{stated.Question} does not say any more: {stated.Words}"));
+    }
+
+    /// <summary>The keys that Kafka writes when it formats a data folder.</summary>
+    private async Task<HashSet<string>> KeysOfMetaPropertiesAsync()
+    {
+        const string Settings = "formatted.properties";
+        var node = new SingleNode(tools.Folder);
+        node.Write(Settings);
+        await tools.SucceedAsync(["kafka-storage", "format", "--standalone", "-t", ToolSteps.ClusterId, "-c", Settings]);
+        return [.. JavaProperties.Load(await File.ReadAllTextAsync(Path.Combine(node.Data, MetaProperties))).Keys];
     }
 
     private static bool Says(string id, string words, string value)

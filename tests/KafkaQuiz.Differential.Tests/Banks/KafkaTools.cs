@@ -13,6 +13,9 @@ public sealed class KafkaTools : IAsyncDisposable
     /// <summary>What relative paths on their command lines are relative to.</summary>
     public string Folder { get; } = Directory.CreateTempSubdirectory("kafkaquiz-tools-").FullName;
 
+    /// <summary>The process id of the JVM, once a tool has run.</summary>
+    internal int ProcessId => _java!.Id;
+
     public async ValueTask DisposeAsync()
     {
         if (_java is { } java)

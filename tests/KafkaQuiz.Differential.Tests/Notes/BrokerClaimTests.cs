@@ -191,10 +191,11 @@ public sealed class BrokerClaimTests(KafkaTools tools) : IAsyncDisposable
         }
     }
 
-    /// <summary>A folder fails when the broker cannot write to it, here at its next checkpoint.</summary>
+    /// <summary>A folder fails when the broker cannot write to it, here at its next checkpoint: it is gone, or has no space left.</summary>
     [NeedsKafka]
     public async Task A_broker_survives_a_failed_folder_unless_it_is_the_first_which_holds_its_metadata_or_the_last()
     {
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "Only Linux has /dev/full");
         CourseNotes.AssertSays("9.6", "ERROR Shutdown broker because all log dirs in /data/kafka have failed");
         CourseNotes.AssertSays("9.6", "By default that is the first folder in `log.dirs`");
         await _node.StartAsync();
@@ -223,8 +224,22 @@ public sealed class BrokerClaimTests(KafkaTools tools) : IAsyncDisposable
 
         Directory.Move(first, first + "-failed");
         await several.LogsAsync($"Shutdown broker because the metadata log dir {first} has failed");
-        Directory.Move(only, only + "-failed");
+        await Patience.UntilAsync(() => TryFill(only), "the next checkpoint finds no space");
         await single.LogsAsync($"ERROR Shutdown broker because all log dirs in {only} have failed");
         await Patience.UntilAsync(() => several.HasEnded && single.HasEnded, "both brokers have stopped");
+    }
+
+    /// <summary>Sends the next checkpoint to the device that is always full. False while the broker is writing one.</summary>
+    private static bool TryFill(string folder)
+    {
+        try
+        {
+            File.CreateSymbolicLink(Path.Combine(folder, "recovery-point-offset-checkpoint.tmp"), "/dev/full");
+            return true;
+        }
+        catch (IOException)
+        {
+            return false;
+        }
     }
 }

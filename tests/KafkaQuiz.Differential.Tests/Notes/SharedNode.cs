@@ -7,7 +7,8 @@ public sealed class SharedNode(KafkaTools tools) : IAsyncLifetime
 {
     internal OwnNode Node { get; } = new(tools);
 
-    public async ValueTask InitializeAsync() => await Node.StartAsync();
+    /// <summary>The node writes down every second, not every minute, how far each log is flushed.</summary>
+    public async ValueTask InitializeAsync() => await Node.StartAsync("log.flush.offset.checkpoint.interval.ms=1000");
 
     public ValueTask DisposeAsync() => Node.DisposeAsync();
 }

@@ -1,3 +1,5 @@
+using System.Diagnostics;
+using System.Globalization;
 using System.Text.Json;
 using KafkaQuiz.Differential.Tests.Banks;
 using KafkaQuiz.Differential.Tests.Recording;
@@ -209,6 +211,58 @@ public sealed class TopicClaimTests(SharedNode shared, KafkaTools tools) : IClas
         Assert.Equal(
             [.. Enumerable.Range(1, 4).Select(entry => $"offset: {(8 * entry) + 1} position: {4 * entry * batch.Length}")],
             index.Split('\n').Where(line => line.StartsWith("offset:", StringComparison.Ordinal)));
+    }
+
+    [NeedsKafka]
+    public async Task The_reserved_part_of_an_index_takes_no_space_on_the_disk()
+    {
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "The note describes Linux");
+        CourseNotes.AssertSays("5.3", "look like 10 MB each, but that is only reserved space. `du` shows what is actually used.");
+        var topic = await Kafka.TopicAsync("sparse", [[1]]);
+        await Kafka.AppendAsync(topic, Batch("small"));
+        var folder = new DirectoryInfo(Path.Combine(Node.Files.Data, topic.Name + "-0"));
+
+        using var du = Process.Start(new ProcessStartInfo("du", ["-sk", folder.FullName]) { RedirectStandardOutput = true })!;
+        string printed = await du.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken);
+
+        Assert.InRange(folder.GetFiles("*index").Sum(file => file.Length), 19 << 20, 20 << 20);
+        Assert.InRange(int.Parse(printed.Split('\t')[0], CultureInfo.InvariantCulture), 0, 1024);
+    }
+
+    [NeedsKafka]
+    public async Task A_broker_maps_the_two_indexes_of_each_segment_into_memory()
+    {
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "Only Linux lists the mappings in /proc");
+        CourseNotes.AssertSays("5.8", "for each segment a broker maps 2 index files into memory");
+        var topic = await Kafka.TopicAsync("mapped", [[1]], SmallestSegments);
+        for (int count = 0; count < 5; count++)
+            await Kafka.AppendAsync(topic, Large);
+
+        var mapped = File.ReadLines($"/proc/{tools.ProcessId}/maps")
+            .Where(line => line.Contains($"/{topic.Name}-0/", StringComparison.Ordinal))
+            .Select(line => line[(line.LastIndexOf('/') + 1)..]).Distinct().Order(StringComparer.Ordinal).ToList();
+
+        Assert.Equal(3, Files(topic.Name, "*.log").Count);
+        Assert.Equal(6, mapped.Count);
+        Assert.Equal(Files(topic.Name, "*index"), mapped);
+    }
+
+    /// <summary>The recovery point of a log is the offset up to which the broker has flushed it.</summary>
+    [NeedsKafka]
+    public async Task A_record_is_acknowledged_and_read_before_it_is_flushed_unless_the_topic_asks_for_a_flush()
+    {
+        CourseNotes.AssertSays("9.1", "The broker responds at that point; the operating system writes to the disk later.");
+        var cached = await Kafka.TopicAsync("cached", [[1]]);
+        await Kafka.AppendAsync(cached, Batch("trip"));
+        await Kafka.HoldsAsync(cached, "0:trip");
+        var flushed = await Kafka.TopicAsync("flushed", [[1]], ("flush.messages", "1"));
+        await Kafka.AppendAsync(flushed, Batch("trip"));
+
+        // A checkpoint that has the later write is also later than the first.
+        string checkpoint = Path.Combine(Node.Files.Data, "recovery-point-offset-checkpoint");
+        await Patience.UntilAsync(() => File.ReadLines(checkpoint).Contains($"{flushed.Name} 0 1"), "the flush is in the checkpoint");
+
+        Assert.Contains($"{cached.Name} 0 0", File.ReadLines(checkpoint));
     }
 
     [NeedsKafka]

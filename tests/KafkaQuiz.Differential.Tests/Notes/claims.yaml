@@ -48,7 +48,7 @@
 1.3/other-tools:
   tests:
     - ClientClaimTests.Two_members_of_a_share_group_read_one_partition
-  untested: The release that introduced share groups. Cannot run, as it needs older releases.
+    - ReleaseClaimTests.Share_groups_are_on_from_release_4_2
 
 1.4/follow-an-order:
   nothing-to-run: analogy
@@ -126,7 +126,8 @@
   tests:
     - MessageTests.What_a_question_quotes_of_a_tool_is_what_it_prints
     - NoteSettingTests.Every_setting_that_a_note_names_exists
-  untested: Upgrade paths and clients older than 2.1. Cannot run, as it needs older releases.
+    - ReleaseClaimTests.The_oldest_metadata_that_Kafka_supports_is_that_of_release_3_3
+  untested: The migration in 3.9, and clients older than 2.1. Cannot run, as it needs older releases.
 
 2.3/read-the-layout:
   tests:
@@ -524,7 +525,7 @@
     - CommandTests.Every_Kafka_command_in_a_note_does_what_it_says
     - NoteClaimTests.A_follower_that_lags_is_smaller_shows_an_offsetLag_of_0_and_does_not_hold_up_acks_all
     - TopicClaimTests.The_index_has_an_entry_for_about_every_4_KB_and_reserves_10_MB_while_its_segment_is_active
-  untested: What du reports. Cannot run, as it depends on the file system.
+    - TopicClaimTests.The_reserved_part_of_an_index_takes_no_space_on_the_disk
 
 5.4/replicas-and-isr:
   tests:
@@ -549,7 +550,7 @@
     - NodeTests.A_cluster_keeps_its_smallest_ISR_whatever_the_file_says_later
     - NodeTests.What_a_question_quotes_of_a_node_is_what_it_says
     - ClusterClaimTests.A_created_topic_gets_the_controllers_defaults_and_an_automatic_one_the_brokers
-  untested: The release that introduced the stored value. Cannot run, as it needs older releases.
+    - ReleaseClaimTests.A_new_cluster_stores_its_minimum_ISR_from_release_4_1
 5.4/taking-over:
   tests:
     - BrokerLossScenarios.Leader_that_is_killed_is_replaced_and_comes_back_as_a_follower
@@ -617,7 +618,7 @@
     - ReplicationClaimTests.With_one_of_three_brokers_stopped_the_others_store_as_much_as_before_and_send_more
     - FailoverClaimTests.With_an_empty_ISR_a_cleanly_stopped_replica_of_the_ELR_leads_and_a_lagging_one_does_not
     - FailoverClaimTests.After_a_power_cut_a_replica_leaves_the_ELR_and_an_unclean_election_loses_what_only_the_old_leader_had
-  untested: The release that made the ELR the default. Cannot run, as it needs older releases.
+    - ReleaseClaimTests.The_ELR_is_on_from_release_4_1
 5.7/unclean-election:
   tests:
     - NoteSettingTests.A_default_that_a_note_states_is_Kafkas
@@ -652,7 +653,8 @@
   tests:
     - FailoverClaimTests.Leaders_and_replicas_are_spread_evenly_and_a_new_broker_gets_only_new_or_reassigned_partitions
     - TopicClaimTests.Each_partition_has_a_folder_of_segments_that_are_named_after_their_first_offset_and_roll_by_size_or_age
-  untested: The memory mappings and their limit. Cannot run, as they belong to the operating system.
+    - TopicClaimTests.A_broker_maps_the_two_indexes_of_each_segment_into_memory
+  untested: Linux's limit on the number of mappings. Cannot run, as it belongs to the operating system.
 
 6.1/image-and-container:
   nothing-to-run: another product
@@ -782,9 +784,7 @@
   tests:
     - NoteSettingTests.Kafka_accepts_and_refuses_settings_as_the_notes_say
     - BrokerClaimTests.A_client_is_told_the_advertised_address_of_its_listener_and_fails_if_that_is_wrong
-  untested: >-
-    The table of protocols. Not written here: SecureKafkaTests in KafkaQuiz.Labs.Tests connects with all four,
-    but no test authenticates with a client certificate.
+    - ProtocolClaimTests.Each_protocol_encrypts_and_authenticates_as_the_table_says_and_SSL_can_require_a_client_certificate
 7.4/node-to-node:
   tests:
     - NoteSettingTests.Kafka_accepts_and_refuses_settings_as_the_notes_say
@@ -991,7 +991,9 @@
     - ClientClaimTests.Records_of_two_producers_are_appended_unchanged_and_numbered_from_0_whatever_their_timestamps
     - TopicClaimTests.Each_partition_has_a_folder_of_segments_that_are_named_after_their_first_offset_and_roll_by_size_or_age
 9.1/page-cache:
-  untested: That a broker responds before it flushes. Cannot run, as only a power cut would show it.
+  tests:
+    - TopicClaimTests.A_record_is_acknowledged_and_read_before_it_is_flushed_unless_the_topic_asks_for_a_flush
+  untested: Which reads the page cache serves. Cannot run, as it belongs to the operating system.
 9.1/read-iostat:
   nothing-to-run: another product
 
@@ -1064,7 +1066,6 @@
     - BrokerClaimTests.A_broker_survives_a_failed_folder_unless_it_is_the_first_which_holds_its_metadata_or_the_last
     - TopicClaimTests.Retention_deletes_whole_segments_read_or_not_once_their_newest_record_is_old_and_offsets_go_on
     - FailoverClaimTests.A_stopped_leader_is_replaced_from_the_ISR_returns_as_a_follower_and_leads_after_a_preferred_election
-  untested: A disk that is really full; the test moves the folder instead. Cannot run, as it needs a file system of its own.
 9.6/one-disk-fails:
   tests:
     - BrokerClaimTests.A_broker_survives_a_failed_folder_unless_it_is_the_first_which_holds_its_metadata_or_the_last

@@ -1,0 +1,59 @@
+using KafkaQuiz.Differential.Tests.Banks;
+
+namespace KafkaQuiz.Differential.Tests.Notes;
+
+/// <summary>What the notes say about earlier releases, as far as Kafka can still format a cluster for them.</summary>
+[Collection(nameof(CourseBanks))]
+public sealed class ReleaseClaimTests(KafkaTools tools)
+{
+    [NeedsKafka]
+    public async Task Share_groups_are_on_from_release_4_2()
+    {
+        CourseNotes.AssertSays("1.3", "share groups (since 4.2)");
+        Assert.Contains("share.version=0", await FeaturesAsync("4.1"));
+        Assert.Contains("share.version=1", await FeaturesAsync("4.2"));
+    }
+
+    [NeedsKafka]
+    public async Task The_ELR_is_on_from_release_4_1()
+    {
+        CourseNotes.AssertSays("5.7", "Clusters created with 4.1 or later have the ELR by default.");
+        Assert.Contains("eligible.leader.replicas.version=0", await FeaturesAsync("4.0"));
+        Assert.Contains("eligible.leader.replicas.version=1", await FeaturesAsync("4.1"));
+    }
+
+    [NeedsKafka]
+    public async Task The_oldest_metadata_that_Kafka_supports_is_that_of_release_3_3()
+    {
+        CourseNotes.AssertSays("2.2", "can be upgraded straight from 3.3 or later");
+
+        var run = await tools.RunAsync(Mapping("3.2"));
+
+        Assert.Contains("Supported metadata.version are: 3.3-", run.Output + run.Errors, StringComparison.Ordinal);
+    }
+
+    [NeedsKafka]
+    public async Task A_new_cluster_stores_its_minimum_ISR_from_release_4_1()
+    {
+        CourseNotes.AssertSays("5.4", "clusters created with 4.1 or later **store** `min.insync.replicas` **in the cluster**");
+        const string Settings = "release.properties";
+        foreach (var (release, source) in new[] { ("4.0", "STATIC_BROKER_CONFIG"), ("4.1", "DYNAMIC_DEFAULT_BROKER_CONFIG") })
+        {
+            await using var node = new OwnNode(tools);
+            node.Files.Write(Settings);
+            await tools.SucceedAsync(
+                ["kafka-storage", "format", "--standalone", "--release-version", release, "-t", ToolSteps.ClusterId, "-c", Settings]);
+
+            await node.StartAsync("min.insync.replicas=2");
+
+            await tools.UntilAsync(
+                node.Tool("kafka-configs", "--describe", "--all", "--broker", "1"), $"synonyms={{{source}:min.insync.replicas=2");
+        }
+    }
+
+    private static string[] Mapping(string release) => ["kafka-storage", "version-mapping", "--release-version", release];
+
+    /// <summary>The feature levels with which a new cluster of that release starts.</summary>
+    private async Task<string[]> FeaturesAsync(string release) =>
+        (await tools.SucceedAsync(Mapping(release))).Split('\n', StringSplitOptions.TrimEntries);
+}

@@ -18,6 +18,7 @@ questions:
     kind: cloze
     level: apply
     objective: majority
+    retired: true
     given:
       n: { pick: [4, 6, 7, 8, 9] }
     ask:
@@ -44,6 +45,53 @@ questions:
       - { given: { n: 4 }, needed: "2", spare: "2" }
       - { given: { n: 7 }, needed: "3", spare: "4" }
     source: https://kafka.apache.org/43/operations/kraft/#controllers
+
+  - id: replicas-for-patch-day
+    kind: numeric
+    level: apply
+    objective: one-at-a-time
+    given:
+      minisr: { pick: [2, 3] }
+      failures: { pick: [1, 2] }
+    ask:
+      ko: |
+        브로커가 9대이고 컨트롤러는 별도 서버에 있는 클러스터에 결제 토픽을 만듭니다. `min.insync.replicas`는 {minisr}입니다. 보안 패치를 하는 날에는 브로커를 한 대씩 내립니다.
+        한 대를 내린 동안 **어느 브로커든 {failures}대가 더 고장 나도** 모든 파티션에 `acks=all` 쓰기가 계속되어야 합니다. 복제 계수는 **최소** 얼마여야 하나요?
+      en: |
+        You are creating a payments topic with a `min.insync.replicas` of {minisr}, on a cluster with 9 brokers and dedicated controllers. On patch day, the brokers are taken down one at a time.
+        While one is down, writes with `acks=all` must continue on every partition, even if you lose **any {failures} of the other brokers** as well. What is the **smallest** replication factor that guarantees this?
+    answer: minisr + 1 + failures
+    mistakes:
+      - when: minisr + failures
+        why:
+          ko: "패치하려고 내린 브로커도 ISR에서 빠집니다. 그 몫의 복제본이 하나 더 필요합니다."
+          en: "The broker that is being patched leaves the ISR too, so you need one more replica."
+      - when: 1 + failures
+        why:
+          ko: "동시에 꺼질 수 있는 브로커의 수입니다. 그만큼 꺼진 뒤에도 복제본이 `min.insync.replicas`만큼 남아야 합니다."
+          en: "That is how many brokers can be down at once. Another `min.insync.replicas` replicas must still be running."
+      - when: "9"
+        why:
+          ko: "모든 브로커에 복제하면 조건은 만족하지만, 더 적은 복제본으로도 충분합니다."
+          en: "A replica on every broker would work, but fewer are enough."
+    accept:
+      - { given: { minisr: 2, failures: 1 }, text: "4" }
+      - { given: { minisr: 3, failures: 2 }, text: "6" }
+    reject:
+      - { given: { minisr: 2, failures: 1 }, text: "3" }
+      - { given: { minisr: 3, failures: 2 }, text: "3" }
+      - { given: { minisr: 2, failures: 2 }, text: "9" }
+    solution:
+      text:
+        ko: "최악의 경우에는 꺼진 브로커가 모두 같은 파티션의 복제본을 가지고 있습니다. 그때도 ISR에 `min.insync.replicas`만큼 남아야 합니다. 브로커가 많아도 이 계산은 달라지지 않습니다."
+        en: "In the worst case, all the brokers that are down hold replicas of the same partition. Its ISR must still have `min.insync.replicas` members, however many brokers the cluster has."
+      steps:
+        - say: { ko: "동시에 꺼지는 브로커", en: "Brokers down at once" }
+          name: down
+          value: 1 + failures
+        - say: { ko: "복제 계수", en: "Replication factor" }
+          value: minisr + down
+    source: https://kafka.apache.org/43/configuration/topic-configs/#topicconfigs_min.insync.replicas
 
   - id: one-copy-since-yesterday
     kind: true-false

@@ -68,7 +68,7 @@ internal static class LabStartCommand
         }
 
         Console.WriteLine(say.Of(
-            $"{folder} 폴더에 시작 프로젝트를 만들었습니다. 실행 방법은 그 안의 README.md에 있습니다.",
+            $"{folder} 폴더에 시작 프로젝트를 만들었습니다. 실행 방법은 그 안의 README.ko.md에 있습니다.",
             $"Created the starter project in {folder}. Its README.md says how to run it."));
         return 0;
     }

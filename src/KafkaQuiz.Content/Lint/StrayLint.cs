@@ -9,7 +9,7 @@ internal static class StrayLint
     private static readonly string[] texts = [".yaml", ".yml", ".md", ".txt"];
 
     /// <summary>For people and for Docker, not for the course.</summary>
-    private static readonly string[] besides = ["README.md", "compose.yaml"];
+    private static readonly string[] besides = ["README.md", "README.ko.md", "compose.yaml"];
 
     public static IEnumerable<Fault> Check(string root)
     {

@@ -113,7 +113,7 @@ internal static class Slips
         try
         {
             string folder = Directory.CreateDirectory(Path.Combine(root, "questions", "ch04")).FullName;
-            foreach (string name in new[] { "4.3-test.yaml", "4.3-more.yml", "README.md" })
+            foreach (string name in new[] { "4.3-test.yaml", "4.3-more.yml", "README.md", "README.ko.md" })
                 System.IO.File.WriteAllText(Path.Combine(folder, name), "");
             return [.. StrayLint.Check(root)];
         }

@@ -62,8 +62,10 @@ public sealed class ProgramLabTests
         {
             using var download = await work.Browser.CallAsync(HttpMethod.Get, address);
             await using var zip = new ZipArchive(await download.Content.ReadAsStreamAsync(Cancel));
-            Assert.Equal(["README.md", "app.py", "client.properties", "lab.properties", "lab.py"], zip.Entries.Select(entry => entry.Name));
-            using var settings = new StreamReader(await zip.Entries[2].OpenAsync(Cancel));
+            Assert.Equal(
+                ["README.ko.md", "README.md", "app.py", "client.properties", "lab.properties", "lab.py"],
+                zip.Entries.Select(entry => entry.Name));
+            using var settings = new StreamReader(await zip.GetEntry("client.properties")!.OpenAsync(Cancel));
             Assert.Contains(await work.ServersAsync(), await settings.ReadToEndAsync(Cancel), StringComparison.Ordinal);
         }
 

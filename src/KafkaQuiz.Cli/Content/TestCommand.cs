@@ -30,7 +30,7 @@ internal static class TestCommand
             return 1;
         if (section is not null && loaded.Content.Course.Sections.All(known => known.Id != section))
         {
-            Console.Error.WriteLine(say.Of($"course.yaml에 {section} 절이 없습니다.", $"course.yaml has no section {section}."));
+            Console.Error.WriteLine(say.Of($"course.yaml에 {section}절이 없습니다.", $"course.yaml has no section {section}."));
             return 2;
         }
 

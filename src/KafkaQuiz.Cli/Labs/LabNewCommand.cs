@@ -26,7 +26,7 @@ internal static partial class LabNewCommand
         {
             if (content.Lab(id) is not null) return Refuse(say.Of($"'{id}' 실습이 이미 있습니다.", $"There is already a lab '{id}'."));
             if (content.Course.Chapters.SelectMany(chapter => chapter.Sections).All(known => known.Id != section))
-                return Refuse(say.Of($"course.yaml에 {section} 절이 없습니다.", $"course.yaml has no section {section}."));
+                return Refuse(say.Of($"course.yaml에 {section}절이 없습니다.", $"course.yaml has no section {section}."));
         }
         var chapter = int.Parse(section.Split('.')[0], CultureInfo.InvariantCulture);
         var folder = Path.Combine(root, "labs", string.Create(CultureInfo.InvariantCulture, $"ch{chapter:00}"), id);

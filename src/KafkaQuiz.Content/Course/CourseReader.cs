@@ -80,7 +80,7 @@ internal static class CourseReader
             {
                 string expected = string.Create(CultureInfo.InvariantCulture, $"{number}.{++place}");
                 if (part["id"]!.Text != expected)
-                    faults.Error(part["id"]!, "wrong-order", $"{expected} 절이 올 자리입니다.", $"Section {expected} belongs here.");
+                    faults.Error(part["id"]!, "wrong-order", $"{expected}절이 올 자리입니다.", $"Section {expected} belongs here.");
             }
         }
     }

@@ -29,7 +29,7 @@ internal static class GlossaryReader
         if (faults.Errors > 0)
             return [];
         foreach (var section in node["terms"]!.Entries.Select(entry => entry.Value["section"]).OfType<YamlNode>().Where(section => !sections.Contains(section.Text)))
-            faults.Error(section, "unknown-section", $"course.yaml에 {section.Text} 절이 없습니다.", $"course.yaml has no section {section.Text}.");
+            faults.Error(section, "unknown-section", $"course.yaml에 {section.Text}절이 없습니다.", $"course.yaml has no section {section.Text}.");
         return
         [
             .. node["terms"]!.Entries.Select(entry => new GlossaryTerm(

@@ -27,7 +27,7 @@ internal static class LabLint
             }
             else if (!known.Contains(task.Objective))
             {
-                yield return new("unknown-objective", FaultSeverity.Error, place, new($"{lab.Section} 절에 없는 목표입니다: '{task.Objective}'", $"Section {lab.Section} has no objective '{task.Objective}'."), DidYouMean.Fix(task.Objective, known));
+                yield return new("unknown-objective", FaultSeverity.Error, place, new($"{lab.Section}절에 없는 목표입니다: '{task.Objective}'", $"Section {lab.Section} has no objective '{task.Objective}'."), DidYouMean.Fix(task.Objective, known));
             }
         }
     }

@@ -4,23 +4,12 @@ process.env.KAFKAJS_NO_PARTITIONER_WARNING = "1";
 const fs = require("node:fs");
 const { setTimeout: sleep } = require("node:timers/promises");
 const { Kafka, logLevel } = require("kafkajs");
+const retriablePlain = require("./retriable-plain");
 
 function load(file) {
   const lines = fs.readFileSync(file, "utf8").split("\n").map((line) => line.trim());
   const pairs = lines.filter((line) => line.includes("=") && !line.startsWith("#")).map((line) => line.split(/\s*=\s*(.*)/, 2));
   return Object.fromEntries(pairs);
-}
-
-/** SASL/PLAIN that reports a stopped broker as a connection error. With KafkaJS's own, send() can lose records at the gateway. */
-function retriablePlain(username, password) {
-  const token = Buffer.from(`size${username}\0${username}\0${password}`);
-  token.writeInt32BE(token.length - 4);
-  return ({ saslAuthenticate }) => ({
-    authenticate: () => saslAuthenticate({ request: { encode: () => token } }).catch((error) => {
-      if (error.name === "KafkaJSConnectionClosedError") error.name = "KafkaJSConnectionError";
-      throw error;
-    }),
-  });
 }
 
 /** Translates client.properties, in the format of Java or of librdkafka, for KafkaJS. */

@@ -21,6 +21,8 @@ internal sealed record ConnectionDetails(string UserName, string Password, strin
 /// <param name="KafkaJs">JavaScript that creates a KafkaJS client.</param>
 internal sealed record GatewayConfig(string BootstrapServers, string Java, string Librdkafka, string KafkaJs)
 {
+    private static readonly string RetriablePlain = ReadRetriablePlain();
+
     /// <summary>Host names, user names and passwords contain no character that these formats would have to escape.</summary>
     public static GatewayConfig Create(string servers, string user, string password)
     {
@@ -46,20 +48,19 @@ internal sealed record GatewayConfig(string BootstrapServers, string Java, strin
               sasl: { mechanism: "plain", authenticationProvider: retriablePlain("{{user}}", "{{password}}") },
             });
 
-            function retriablePlain(username, password) {
-              const token = Buffer.from(`size${username}\0${username}\0${password}`);
-              token.writeInt32BE(token.length - 4);
-              return ({ saslAuthenticate }) => ({
-                authenticate: () => saslAuthenticate({ request: { encode: () => token } }).catch((error) => {
-                  if (error.name === "KafkaJSConnectionClosedError") error.name = "KafkaJSConnectionError";
-                  throw error;
-                }),
-              });
-            }
+            {{RetriablePlain}}
             """;
         return new GatewayConfig(servers, java, librdkafka, kafkaJs);
     }
 
     /// <summary>Never shows the password.</summary>
     public override string ToString() => BootstrapServers;
+
+    /// <summary>The function of the Node.js starter, without its module's comment and export.</summary>
+    private static string ReadRetriablePlain()
+    {
+        using var reader = new StreamReader(typeof(GatewayConfig).Assembly.GetManifestResourceStream("retriable-plain.js")!);
+        string source = reader.ReadToEnd();
+        return source[source.IndexOf("function ", StringComparison.Ordinal)..(source.LastIndexOf('}') + 1)];
+    }
 }

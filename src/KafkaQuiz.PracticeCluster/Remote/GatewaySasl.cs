@@ -12,7 +12,8 @@ namespace KafkaQuiz.Practice.Remote;
 /// <param name="Route">What serves it.</param>
 /// <param name="Confirmation">The frame that completes SASL.</param>
 /// <param name="MayCloseUnconfirmed">Whether it takes a close before that frame for a connection error rather than a failed login.</param>
-internal sealed record GatewayLogin(GatewayRoute Route, byte[] Confirmation, bool MayCloseUnconfirmed);
+/// <param name="VersionsRequest">The ApiVersions frame that the gateway answered, unless the client repeats it.</param>
+internal sealed record GatewayLogin(GatewayRoute Route, byte[] Confirmation, bool MayCloseUnconfirmed, byte[]? VersionsRequest);
 
 /// <summary>
 /// The requests before the gateway knows a client's cluster: ApiVersions, SaslHandshake and one SASL/PLAIN token (RFC 4616). Nothing
@@ -36,7 +37,7 @@ internal static class GatewaySasl
     public static async Task<GatewayLogin?> AuthenticateAsync(
         Stream stream, Func<string, string, Task<GatewayRoute?>> verify, CancellationToken cancel)
     {
-        var handshake = await ReadHandshakeAsync(stream, cancel);
+        var (handshake, versions) = await ReadHandshakeAsync(stream, cancel);
         var isPlain = ((SaslHandshakeRequest)handshake.Request!).Mechanism == Mechanism;
         var error = isPlain ? ErrorCode.None : ErrorCode.UnsupportedSaslMechanism;
         await RespondAsync(stream, handshake.Header, new SaslHandshakeResponse { ErrorCode = error, Mechanisms = [Mechanism] }, cancel);
@@ -46,19 +47,20 @@ internal static class GatewaySasl
         var frame = await ReadFrameAsync(stream, cancel);
         // After version 0, which kafka-python uses, tokens have no header. An empty one means success.
         if (handshake.Header.Version == 0)
-            return await VerifyAsync(frame, new byte[sizeof(int)], verify);
+            return await VerifyAsync(frame, new byte[sizeof(int)], versions, verify);
 
         var request = RequestFrame.Read(frame, Listener, key => key == ApiKey.SaslAuthenticate);
         var confirmation = Serialize(request.Header, new SaslAuthenticateResponse { ErrorMessage = "" });
-        if (await VerifyAsync(((SaslAuthenticateRequest)request.Request!).AuthBytes, confirmation, verify) is { } login)
+        if (await VerifyAsync(((SaslAuthenticateRequest)request.Request!).AuthBytes, confirmation, versions, verify) is { } login)
             return login;
         var refusal = new SaslAuthenticateResponse { ErrorCode = ErrorCode.SaslAuthenticationFailed, ErrorMessage = WrongCredentials };
         await RespondAsync(stream, request.Header, refusal, cancel);
         return null;
     }
 
-    private static async Task<RequestFrame> ReadHandshakeAsync(Stream stream, CancellationToken cancel)
+    private static async Task<(RequestFrame Handshake, byte[]? VersionsRequest)> ReadHandshakeAsync(Stream stream, CancellationToken cancel)
     {
+        byte[]? versions = null;
         for (var answered = 0; ; answered++)
         {
             var mayAskVersions = answered < MaxApiVersionsRequests;
@@ -66,7 +68,14 @@ internal static class GatewaySasl
             var request = RequestFrame.Read(
                 frame, Listener, key => key == ApiKey.SaslHandshake || (key == ApiKey.ApiVersions && mayAskVersions));
             if (request.Request is SaslHandshakeRequest)
-                return request;
+                return (request, versions);
+
+            // Java uses version 0 here. It asks again after SASL, and so waits for the broker by itself.
+            if (request.Request is not null && request.Header.Version > 0)
+            {
+                using var copy = Frame.Write(request.Header, request.Request);
+                versions = copy.Written.ToArray();
+            }
 
             // Feature levels belong to a cluster. The Java client, which uses them, asks again after it has authenticated.
             if (request.Request is null)
@@ -77,7 +86,7 @@ internal static class GatewaySasl
     }
 
     private static async Task<GatewayLogin?> VerifyAsync(
-        ReadOnlyMemory<byte> token, byte[] confirmation, Func<string, string, Task<GatewayRoute?>> verify)
+        ReadOnlyMemory<byte> token, byte[] confirmation, byte[]? versions, Func<string, string, Task<GatewayRoute?>> verify)
     {
         if (Encoding.UTF8.GetString(token.Span).Split('\0') is not [var identity, var user, var password])
             return null;
@@ -86,10 +95,10 @@ internal static class GatewaySasl
 
         // KafkaJS's own PLAIN gives up if the connection ends during SASL, and librdkafka reports an authentication error. Both leave the
         // optional identity empty. kafka-python and the KafkaJS configuration on the lab's page fill it in, and both retry.
-        return new GatewayLogin(route, confirmation, MayCloseUnconfirmed: identity.Length > 0);
+        return new GatewayLogin(route, confirmation, MayCloseUnconfirmed: identity.Length > 0, versions);
     }
 
-    private static async Task<byte[]> ReadFrameAsync(Stream stream, CancellationToken cancel)
+    public static async Task<byte[]> ReadFrameAsync(Stream stream, CancellationToken cancel)
     {
         var prefix = new byte[sizeof(int)];
         await stream.ReadExactlyAsync(prefix, cancel);

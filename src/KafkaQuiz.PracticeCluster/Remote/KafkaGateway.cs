@@ -14,9 +14,6 @@ namespace KafkaQuiz.Practice.Remote;
 /// </summary>
 public sealed class KafkaGateway : IAsyncDisposable
 {
-    /// <summary>How long a slow route may delay the end of SASL. Clients give a login about ten seconds.</summary>
-    private static readonly TimeSpan MaxConfirmationDelay = TimeSpan.FromSeconds(5);
-
     private readonly KafkaGatewayOptions _options;
     private readonly PortRange _ports;
     private readonly UnauthenticatedConnections _unauthenticated;
@@ -55,11 +52,11 @@ public sealed class KafkaGateway : IAsyncDisposable
             // A hung broker never closes idle connections, so only this detects a client that has vanished.
             socket.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.KeepAlive, true);
             var transport = new GatewayTransport(socket) { RemainingBytes = _options.MaxUnauthenticatedBytes };
-            await using var tls = new SslStream(transport);
+            await using var tls = new GatewayStream(transport, _options.Time);
             if (await AuthenticateAsync(tls, ((IPEndPoint)socket.RemoteEndPoint!).Address, stopping) is not { } login)
                 return;
             transport.RemainingBytes = long.MaxValue;
-            await RouteAsync(login, tls, transport, new RemotePort(Bootstrap, index), stopping);
+            await tls.RouteAsync(login, new RemotePort(Bootstrap, index), stopping);
         }
         catch (Exception exception)
         {
@@ -81,32 +78,5 @@ public sealed class KafkaGateway : IAsyncDisposable
         await tls.AuthenticateAsServerAsync(server, limit.Token);
         return await GatewaySasl.AuthenticateAsync(
             tls, (user, password) => _options.Authenticate(user, password, limit.Token), limit.Token);
-    }
-
-    /// <summary>
-    /// A shared port cannot refuse a connection. Instead, SASL completes only once the route uses the stream, so that a client never takes
-    /// a stopped broker for a connected one and sends it records.
-    /// </summary>
-    private async Task RouteAsync(
-        GatewayLogin login, SslStream tls, GatewayTransport transport, RemotePort port, CancellationToken stopping)
-    {
-        transport.HoldNextWrite();
-        await tls.WriteAsync(login.Confirmation, stopping);
-        try
-        {
-            await using var overdue = _options.Time.CreateTimer(
-                _ => transport.Release(), null, MaxConfirmationDelay, Timeout.InfiniteTimeSpan);
-            await login.Route(tls, port, stopping);
-        }
-        finally
-        {
-            if (transport.IsHolding && !login.MayCloseUnconfirmed)
-            {
-                // The confirmation and the close arrive together, so librdkafka reads both before it sends anything.
-                transport.HoldNextWrite();
-                await tls.ShutdownAsync();
-                transport.Release();
-            }
-        }
     }
 }

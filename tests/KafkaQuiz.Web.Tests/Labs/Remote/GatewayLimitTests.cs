@@ -167,6 +167,56 @@ public sealed class GatewayLimitTests : IDisposable
         Assert.Empty(await ReceiveAsync(client));
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_client_that_asked_for_the_versions_is_logged_in_only_if_the_broker_answers_that_request_in_time(bool answers)
+    {
+        using var listener = new TcpListener(IPAddress.Loopback, 0);
+        listener.Start();
+        await using var gateway = KafkaGateway.Start(Routing(async (stream, _, stopping) =>
+        {
+            using var toBroker = new TcpClient();
+            await toBroker.ConnectAsync((IPEndPoint)listener.LocalEndpoint, stopping);
+            if (await stream.WaitForBrokerAsync(toBroker.GetStream(), stopping)) await stream.CopyToAsync(stream, stopping);
+        }));
+        await using var client = await ConnectAsync(gateway);
+        await AskVersionsAsync(client, 3);
+        await SendTokenAsync(client, "user");
+        using var broker = await listener.AcceptTcpClientAsync(Cancel).AsTask().WaitAsync(Patience.Limit, Cancel);
+        Assert.Contains("librdkafka", Encoding.UTF8.GetString(await ReceiveAsync(broker.GetStream())), StringComparison.Ordinal);
+
+        _time.Advance(TimeSpan.FromSeconds(answers ? 9 : 10));
+
+        if (answers)
+        {
+            await broker.GetStream().WriteAsync(SizePrefix(1).Append((byte)0).ToArray(), Cancel);
+            Assert.Empty(await ReceiveAsync(client));
+            await AssertEchoesAsync(client, 1);
+        }
+        else
+        {
+            await AssertClosedAsync(client);
+        }
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_client_that_asked_for_the_versions_as_Java_does_or_not_at_all_is_logged_in_without_waiting(bool asks)
+    {
+        await using var gateway = KafkaGateway.Start(Routing(async (stream, _, stopping) =>
+        {
+            if (await stream.WaitForBrokerAsync(Stream.Null, stopping)) await stream.CopyToAsync(stream, stopping);
+        }));
+        await using var client = await ConnectAsync(gateway);
+        if (asks) await AskVersionsAsync(client, 0);
+
+        await AuthenticateAsync(client);
+
+        await AssertEchoesAsync(client, 1);
+    }
+
     public void Dispose()
     {
         _certificate.Dispose();
@@ -197,6 +247,12 @@ public sealed class GatewayLimitTests : IDisposable
         var bytes = new byte[length];
         await stream.ReadExactlyAsync(bytes, Cancel).AsTask().WaitAsync(Patience.Limit, Cancel);
         return bytes;
+    }
+
+    private static async Task AskVersionsAsync(Stream stream, short version)
+    {
+        await SendAsync(stream, new ApiVersionsRequest { ClientSoftwareName = "librdkafka", ClientSoftwareVersion = "1" }, version);
+        await ReceiveAsync(stream);
     }
 
     private static async Task AuthenticateAsync(Stream stream)

@@ -65,8 +65,10 @@ internal sealed class GatewayService(
     {
         if (!Guid.TryParse(user, out var session)) return null;
         if (await credentials.VerifyAsync(session, password, cancellationToken) is not { } access) return null;
-        return (stream, port, stopping) =>
-            connections.ServeAsync(new RemoteClient(access, port, IsRelayed: false), () => Task.FromResult(stream), stopping);
+        return (stream, port, stopping) => connections.ServeAsync(
+            new RemoteClient(access, port, IsRelayed: false),
+            async broker => await stream.WaitForBrokerAsync(broker, stopping) ? stream : null,
+            stopping);
     }
 
     private void LogError(Exception exception)

@@ -29,10 +29,10 @@ internal sealed class RemoteConnections(
 
     /// <summary>Serves a connection until it ends.</summary>
     /// <param name="client">Who connects.</param>
-    /// <param name="accept">Returns the client's stream. It is called only if the broker has accepted the connection.</param>
+    /// <param name="accept">Takes the connection that the broker has accepted. Returns the client's stream, or null to refuse it.</param>
     /// <param name="stopping">Ends the connection.</param>
     /// <returns><see cref="TunnelStatus.Open"/> if it was served, or else the reason for the refusal.</returns>
-    public async Task<TunnelStatus> ServeAsync(RemoteClient client, Func<Task<Stream>> accept, CancellationToken stopping)
+    public async Task<TunnelStatus> ServeAsync(RemoteClient client, Func<Stream, Task<Stream?>> accept, CancellationToken stopping)
     {
         var owner = (client.Access.Learner, client.IsWatcher);
         if (!TryCount(owner)) return TunnelStatus.TooManyConnections;
@@ -42,7 +42,9 @@ internal sealed class RemoteConnections(
             await using var broker = result.Stream;
             if (broker is null) return result.Status;
 
-            await using var stream = await accept();
+            await using var stream = await accept(broker);
+            if (stream is null) return TunnelStatus.BrokerDown;
+
             using var ended = CancellationTokenSource.CreateLinkedTokenSource(stopping);
             var renewal = RenewAsync(client.Access, client.IsWatcher ? null : bench, ended);
             try

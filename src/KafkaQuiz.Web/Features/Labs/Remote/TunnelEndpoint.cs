@@ -30,7 +30,8 @@ internal static class TunnelEndpoint
         try
         {
             // Not RequestAborted: what a client sent just before it left must still reach the broker.
-            var status = await connections.ServeAsync(client, () => TunnelProtocol.AcceptAsync(http), lifetime.ApplicationStopping);
+            var status = await connections.ServeAsync(
+                client, async _ => await TunnelProtocol.AcceptAsync(http), lifetime.ApplicationStopping);
             return status == TunnelStatus.Open ? TypedResults.Empty : Refuse(status);
         }
         catch (Exception exception) when (http.Response.HasStarted && StreamRelay.IsDisconnect(exception))

@@ -24,21 +24,24 @@ public sealed class GatewayStream : SslStream
 
     /// <summary>
     /// Locally, a client sends a broker nothing else until it has answered ApiVersions. The gateway has answered that request itself, so
-    /// this passes it on and waits in the client's place. A route calls it before it uses this stream.
+    /// this passes it on and waits in the client's place. A route calls it before it uses the client's stream.
     /// </summary>
+    /// <param name="client">The stream that the gateway gave the route.</param>
+    /// <param name="broker">The connection that the broker has accepted.</param>
+    /// <param name="cancel">Ends the waiting.</param>
     /// <returns>False if the broker stays silent or closes. The route then refuses the connection.</returns>
-    public async Task<bool> WaitForBrokerAsync(Stream broker, CancellationToken cancel)
+    public static async Task<bool> WaitForBrokerAsync(Stream client, Stream broker, CancellationToken cancel)
     {
         ArgumentNullException.ThrowIfNull(broker);
-        if (_versionsRequest is null)
+        if (client is not GatewayStream { _versionsRequest: { } request } gateway)
             return true;
 
-        _overdue?.Change(Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
-        using var timeout = new CancellationTokenSource(MaxBrokerSilence, _time);
+        gateway._overdue?.Change(Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+        using var timeout = new CancellationTokenSource(MaxBrokerSilence, gateway._time);
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancel);
         try
         {
-            await broker.WriteAsync(_versionsRequest, limit.Token);
+            await broker.WriteAsync(request, limit.Token);
             await GatewaySasl.ReadFrameAsync(broker, limit.Token);
             return true;
         }

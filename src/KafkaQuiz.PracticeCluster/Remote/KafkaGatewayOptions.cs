@@ -11,7 +11,7 @@ public delegate Task<GatewayRoute?> GatewayAuthenticator(string user, string pas
 /// <remarks>
 /// The client's login completes with the first asynchronous read or write. A route refuses the connection by returning without one.
 /// </remarks>
-public delegate Task GatewayRoute(GatewayStream client, RemotePort port, CancellationToken stopping);
+public delegate Task GatewayRoute(Stream client, RemotePort port, CancellationToken stopping);
 
 /// <summary>The settings of a <see cref="KafkaGateway"/>.</summary>
 public sealed record KafkaGatewayOptions

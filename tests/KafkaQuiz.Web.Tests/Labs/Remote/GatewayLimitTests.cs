@@ -178,7 +178,7 @@ public sealed class GatewayLimitTests : IDisposable
         {
             using var toBroker = new TcpClient();
             await toBroker.ConnectAsync((IPEndPoint)listener.LocalEndpoint, stopping);
-            if (await stream.WaitForBrokerAsync(toBroker.GetStream(), stopping)) await stream.CopyToAsync(stream, stopping);
+            if (await GatewayStream.WaitForBrokerAsync(stream, toBroker.GetStream(), stopping)) await stream.CopyToAsync(stream, stopping);
         }));
         await using var client = await ConnectAsync(gateway);
         await AskVersionsAsync(client, 3);
@@ -207,7 +207,7 @@ public sealed class GatewayLimitTests : IDisposable
     {
         await using var gateway = KafkaGateway.Start(Routing(async (stream, _, stopping) =>
         {
-            if (await stream.WaitForBrokerAsync(Stream.Null, stopping)) await stream.CopyToAsync(stream, stopping);
+            if (await GatewayStream.WaitForBrokerAsync(stream, Stream.Null, stopping)) await stream.CopyToAsync(stream, stopping);
         }));
         await using var client = await ConnectAsync(gateway);
         if (asks) await AskVersionsAsync(client, 0);

@@ -67,7 +67,7 @@ internal sealed class GatewayService(
         if (await credentials.VerifyAsync(session, password, cancellationToken) is not { } access) return null;
         return (stream, port, stopping) => connections.ServeAsync(
             new RemoteClient(access, port, IsRelayed: false),
-            async broker => await stream.WaitForBrokerAsync(broker, stopping) ? stream : null,
+            async broker => await GatewayStream.WaitForBrokerAsync(stream, broker, stopping) ? stream : null,
             stopping);
     }
 

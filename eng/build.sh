@@ -32,8 +32,8 @@ build_if_stale() {
   local stamp="artifacts/$1.built" what="$2" analyzers=false
   [ "${3:-}" = analyzers ] && analyzers=true
   mkdir -p artifacts
-  if [ -f "$stamp" ] && [ -z "$(find src tests eng Directory.*.props global.json nuget.config .editorconfig KafkaQuiz.sln \
-      \( -name bin -o -name obj -o -name '*.nupkg' \) -prune -o -newer "$stamp" -type f -print -quit)" ]; then
+  if [ -f "$stamp" ] && [ -z "$(find src tests eng labs/starters/node Directory.*.props global.json nuget.config .editorconfig \
+      KafkaQuiz.sln \( -name bin -o -name obj -o -name '*.nupkg' \) -prune -o -newer "$stamp" -type f -print -quit)" ]; then
     return 0
   fi
   need_dotnet

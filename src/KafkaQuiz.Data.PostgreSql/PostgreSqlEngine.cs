@@ -12,6 +12,16 @@ namespace KafkaQuiz.Data.PostgreSql;
 /// <summary>A database on a PostgreSQL server, which several web nodes may share.</summary>
 public sealed class PostgreSqlEngine : IDatabaseEngine, IAsyncDisposable, IDisposable
 {
+    /// <summary>
+    /// Settings for connections that find a few rows by an index. The planner prefers to scan a table while it is small, and a prepared
+    /// statement keeps that plan while an exam fills the table. A serializable transaction would also conflict on every row that it
+    /// scans. A scan that cannot be avoided then looks so expensive that the server would compile it to machine code each time.
+    /// </summary>
+    private static readonly string[] LookupsByKey = ["enable_seqscan=off", "jit=off"];
+
+    /// <summary>For frequent reads, whose best plan does not depend on their values and costs more to make than to run.</summary>
+    private const string PlanOnce = "plan_cache_mode=force_generic_plan";
+
     private readonly ServerRoute _route;
     private readonly ConnectionPool _pool;
 
@@ -73,12 +83,18 @@ public sealed class PostgreSqlEngine : IDatabaseEngine, IAsyncDisposable, IDispo
         .ReplaceService<IModelCustomizer, ServerModel>()
         .UseIdentityStores();
 
-    // Serializable transactions watch what they read. By an index that is a few rows; a scan, which the planner prefers in small tables, is all of them.
-    public IDurableWriter CreateWriter() =>
-        new SerializableWrites(
-            new ConnectionPool(_route, SerializableWrites.AtOnce, _route.LockTimeoutSetting, _route.IdleTimeoutSetting, "enable_seqscan=off"));
+    public IDurableWriter CreateWriter() => new SerializableWrites(
+        new ConnectionPool(_route, SerializableWrites.AtOnce, [_route.LockTimeoutSetting, _route.IdleTimeoutSetting, .. LookupsByKey]));
 
-    public IDatabaseReader CreateReader() => new RepeatableReads(new ConnectionPool(_route, size: null, _route.LockTimeoutSetting));
+    public IDatabaseReader CreateReader()
+    {
+        // Both kinds of reads together keep to the address's pool size, unless that is 1.
+        int size = _route.CopyAddress().MaxPoolSize;
+        int sharedSize = Math.Clamp(size - 1, 1, SharedRoundTrips.MaxConnections);
+        var sharedPool = new ConnectionPool(_route, sharedSize, [_route.LockTimeoutSetting, PlanOnce, .. LookupsByKey]);
+        var ownPool = new ConnectionPool(_route, Math.Max(1, size - sharedSize), _route.LockTimeoutSetting);
+        return new RepeatableReads(ownPool, new SharedRoundTrips(sharedPool, sharedSize));
+    }
 
     /// <summary>Finds out whether a pooler stands before the server. The tables are left to <see cref="MigrateAsync"/>.</summary>
     public async Task<bool> TryPrepareAsync(CancellationToken cancellationToken)

@@ -1,5 +1,4 @@
 using System.Data;
-using System.Data.Common;
 using KafkaQuiz.Data.Writing;
 using Npgsql;
 
@@ -9,25 +8,22 @@ namespace KafkaQuiz.Data.PostgreSql;
 /// The statements of one piece of work on a server. BEGIN goes with the first of them and COMMIT with those that are still queued, so
 /// neither costs a round trip of its own where that can be helped. Disposing it rolls back what was not committed.
 /// </summary>
-internal sealed class ServerTransaction : IWriteTransaction, IAsyncDisposable
+internal sealed class ServerTransaction : ServerReads, IWriteTransaction, IAsyncDisposable
 {
     private readonly NpgsqlConnection _connection;
     private readonly TimeSpan _timeout;
-    private readonly StatementPipeline _pipeline;
-    private bool _isOpen;
+    private bool _isOpen = true;
 
     /// <param name="connection">Of <paramref name="pool"/>.</param>
     /// <param name="pool">Has the settings.</param>
-    /// <param name="begin">The BEGIN statement; null for reads without a transaction around them all.</param>
-    public ServerTransaction(NpgsqlConnection connection, ConnectionPool pool, string? begin)
+    /// <param name="begin">The BEGIN statement.</param>
+    public ServerTransaction(NpgsqlConnection connection, ConnectionPool pool, string begin)
+        : base((statements, holdsThread) => RoundTrip.RunAsync(connection, pool.StatementTimeout, statements, holdsThread))
     {
         _connection = connection;
         _timeout = pool.StatementTimeout;
-        _pipeline = new StatementPipeline(connection, _timeout, snapshotPerRoundTrip: begin is null);
-        if (begin is null) return;
-        _isOpen = true;
-        _pipeline.Add(new Statement(begin));
-        foreach (var setting in pool.TransactionSettings) _pipeline.Add(new Statement(setting));
+        Pipeline.Add(new Statement(begin));
+        foreach (var setting in pool.TransactionSettings) Pipeline.Add(new Statement(setting));
     }
 
     /// <summary>Whether this is a learner's READ COMMITTED transaction, which has to take its own locks.</summary>
@@ -35,43 +31,26 @@ internal sealed class ServerTransaction : IWriteTransaction, IAsyncDisposable
 
     public ValueTask LockAsync(Guid id)
     {
-        if (IsForLearner) _pipeline.Add(WriteGate.LockId(id));
+        if (IsForLearner) Pipeline.Add(WriteGate.LockId(id));
         return ValueTask.CompletedTask;
     }
 
     public ValueTask<int> ExecuteLastAsync(string sql, params ReadOnlySpan<object?> values)
     {
         var last = new Statement(sql, values);
-        _pipeline.Add(last);
+        Pipeline.Add(last);
         return CommitAndCountAsync(last);
     }
 
     public ValueTask<int> ExecuteAsync(string sql, params ReadOnlySpan<object?> values) => SendAsync(new ChangeStatement(sql, values));
 
-    public int Execute(string sql, params ReadOnlySpan<object?> values) => _pipeline.SendNow(new ChangeStatement(sql, values));
+    public int Execute(string sql, params ReadOnlySpan<object?> values) => Pipeline.SendNow(new ChangeStatement(sql, values));
 
     public ValueTask QueueAsync(string sql, params ReadOnlySpan<object?> values)
     {
-        _pipeline.Add(new Statement(sql, values));
+        Pipeline.Add(new Statement(sql, values));
         return ValueTask.CompletedTask;
     }
-
-    public ValueTask<List<T>> QueryAsync<T>(string sql, Func<DbDataReader, T> read, params ReadOnlySpan<object?> values) =>
-        SendAsync(new QueryStatement<T>(sql, read, values));
-
-    public List<T> Query<T>(string sql, Func<DbDataReader, T> read, params ReadOnlySpan<object?> values) =>
-        _pipeline.SendNow(new QueryStatement<T>(sql, read, values));
-
-    public ValueTask RunBatchAsync(IReadOnlyList<Func<ValueTask>> parts)
-    {
-        _pipeline.Hold();
-        var running = parts.Select(async part => await part()).ToList();
-        _pipeline.Release();
-        return new ValueTask(Task.WhenAll(running));
-    }
-
-    // A restore puts other tables in the place of these (SchemaBeside.ExchangeAsync).
-    public async ValueTask<long> HistoryAsync() => (await QueryAsync("""SELECT to_regclass('"Attempts"')::oid::bigint""", row => row.GetInt64(0)))[0];
 
     /// <summary>Sends what is queued, and commits.</summary>
     public async ValueTask CommitAsync()
@@ -83,7 +62,7 @@ internal sealed class ServerTransaction : IWriteTransaction, IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        if (!_isOpen || !_pipeline.HasSent || _connection.State != ConnectionState.Open) return;
+        if (!_isOpen || !Pipeline.HasSent || _connection.State != ConnectionState.Open) return;
         try
         {
             // The driver would roll back as it closes the connection, but without a deadline.
@@ -101,11 +80,5 @@ internal sealed class ServerTransaction : IWriteTransaction, IAsyncDisposable
     {
         await CommitAsync();
         return last.Command.RecordsAffected;
-    }
-
-    private ValueTask<T> SendAsync<T>(Statement<T> statement)
-    {
-        _pipeline.Add(statement);
-        return new ValueTask<T>(statement.Task);
     }
 }

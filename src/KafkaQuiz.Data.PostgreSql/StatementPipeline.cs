@@ -1,18 +1,16 @@
-using Npgsql;
-
 namespace KafkaQuiz.Data.PostgreSql;
 
-/// <summary>
-/// Sends statements over one connection in the order in which they came, and all that wait in one round trip. A round trip begins when
-/// the connection is free, somebody awaits a result, and nobody holds the pipeline.
-/// </summary>
-/// <param name="connection">Open.</param>
-/// <param name="timeout">For the server's answer to one round trip.</param>
-/// <param name="snapshotPerRoundTrip">Whether several statements that go together get a read-only transaction of their own.</param>
-internal sealed class StatementPipeline(NpgsqlConnection connection, TimeSpan timeout, bool snapshotPerRoundTrip)
-{
-    public const string BeginSnapshot = "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY";
+/// <summary>Sends statements in one round trip, and reads their rows.</summary>
+/// <param name="statements">In the order in which they run.</param>
+/// <param name="holdsThread">Whether the caller blocks until the server answers.</param>
+internal delegate Task StatementSender(List<Statement> statements, bool holdsThread);
 
+/// <summary>
+/// Sends the statements of one piece of work in the order in which they came, and all that wait in one round trip. A round trip begins
+/// when the previous one has ended, somebody awaits a result, and nobody holds the pipeline.
+/// </summary>
+internal sealed class StatementPipeline(StatementSender send)
+{
     private readonly Lock _gate = new();
     private List<Statement> _waiting = [];
     private int _holds;
@@ -73,7 +71,8 @@ internal sealed class StatementPipeline(NpgsqlConnection connection, TimeSpan ti
     {
         try
         {
-            if (_error is null) await RoundTripAsync(statements, holdsThread);
+            HasSent = true;
+            if (_error is null) await send(statements, holdsThread);
         }
 #pragma warning disable CA1031 // Every error is passed on to those who await the statements.
         catch (Exception error)
@@ -100,30 +99,5 @@ internal sealed class StatementPipeline(NpgsqlConnection connection, TimeSpan ti
 
         awaited[^1].Finish(error);
         if (othersWait) Release();
-    }
-
-    private async Task RoundTripAsync(List<Statement> statements, bool holdsThread)
-    {
-        await using var batch = new NpgsqlBatch(connection);
-        bool needsSnapshot = snapshotPerRoundTrip && statements.Count > 1;
-        if (needsSnapshot) batch.BatchCommands.Add(new NpgsqlBatchCommand(BeginSnapshot));
-        foreach (var statement in statements) batch.BatchCommands.Add(statement.Command);
-        if (needsSnapshot) batch.BatchCommands.Add(new NpgsqlBatchCommand("COMMIT"));
-
-        HasSent = true;
-        NpgsqlDataReader reader;
-        using (StatementDeadline.Start(connection, timeout)) reader = holdsThread ? batch.ExecuteReader() : await batch.ExecuteReaderAsync();
-        await using (reader)
-        {
-            // The reader passes over statements that have no rows.
-            bool hasMoreResults = false;
-            foreach (var query in statements.Where(statement => statement.ReturnsRows))
-            {
-                while (await reader.ReadAsync()) query.ReadRow(reader);
-                hasMoreResults = await reader.NextResultAsync();
-            }
-
-            if (hasMoreResults) throw new InvalidOperationException("A statement that was sent as a change returned rows.");
-        }
     }
 }

@@ -19,8 +19,8 @@ public interface IDatabaseReader
     /// <summary>
     /// Runs work whose statements need not all see the same state: a single statement, a single batch
     /// (<see cref="IReadTransaction.RunBatchAsync"/>), or rows that never change. Each statement or batch sees one state with
-    /// everything that
-    /// was committed before it. On a database server that saves the transaction and its round trip.
+    /// everything that was committed before it. On a database server it needs no transaction of its own, and may share its round trip
+    /// with other requests, which then wait for its rows too.
     /// </summary>
     ValueTask<T> ReadLatestAsync<T>(Func<IReadTransaction, ValueTask<T>> work, CancellationToken cancellationToken) =>
         ReadAsync<T>(work, cancellationToken);

@@ -63,7 +63,8 @@ internal sealed class PublishedBankCache(IDatabaseReader database)
         if (cached is not null && cached.Stamp.Revision >= stamp.Revision) return cached;
 
         long? since = cached?.Stamp.Revision;
-        var changed = await database.ReadLatestAsync(state => BankReads.ChangedSinceAsync(state, key, since), cancellationToken);
+        // The first read is of the whole bank, which other requests should not wait for in a shared round trip.
+        var changed = await database.ReadAsync(state => BankReads.ChangedSinceAsync(state, key, since), cancellationToken);
         var before = cached?.Bank ?? new OwnBank(key, []);
         return new Copy(stamp, before.With(changed.Select(row => (row.Position, Parse(row)))));
     }

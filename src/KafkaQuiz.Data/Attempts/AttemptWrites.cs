@@ -14,9 +14,14 @@ namespace KafkaQuiz.Data.Attempts;
 /// </summary>
 public static class AttemptWrites
 {
-    // Each by its key, whatever an engine believes of the size of the table.
+    // No engine turns a scalar subquery into a join, so each is found by its key, whatever the engine believes of the size of the table.
     private static readonly ManyRows Shown = new(
-        "", first => $"""SELECT "ContentHash", "Seed" FROM "ShownQuestions" WHERE "ContentHash" = @p{first} AND "Seed" = @p{first + 1}""", " UNION ALL ", "", columns: 2);
+        "SELECT wanted.column1, wanted.column2 FROM (",
+        """
+        ) AS wanted
+        WHERE (SELECT 1 FROM "ShownQuestions" WHERE "ContentHash" = wanted.column1 AND "Seed" = wanted.column2) IS NOT NULL
+        """,
+        columns: 2);
 
     /// <summary>Begins an attempt. The same id again changes nothing.</summary>
     /// <remarks>It only adds rows, which their keys guard, so it may run by <see cref="IDurableWriter.WriteReadCommittedAsync"/>.</remarks>

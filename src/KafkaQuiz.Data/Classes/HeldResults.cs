@@ -15,6 +15,26 @@ public static class HeldResults
     /// <summary>The rule, with the server's time as second parameter.</summary>
     private static readonly string AreHeld = $"""member."Role" = 0 AND {WithheldAssignments.Condition("@p2")}""";
 
+    private static readonly string HeldOrTimedQuizzes =
+        $"""
+        SELECT assignment."Questions", assignment."OpensAt", assignment."Release", assignment."ReleaseAt", member."RemovedAt",
+            member."Id", member."ClassId"
+        FROM "ClassMembers" AS member
+        JOIN "Classes" AS class ON class."Id" = member."ClassId" AND class."ArchivedAt" IS NULL
+        JOIN "Assignments" AS assignment ON assignment."ClassId" = class."Id" AND {PublishedAssignments.Rule}
+        WHERE member."UserId" = @p1 AND ({AreHeld} OR (member."Role" = 0 AND assignment."Minutes" > 0))
+        """;
+
+    // The member is a parameter, not a join: PostgreSQL would read the attempts of the whole class to find one learner's.
+    private static readonly string QuestionsOfHeldAttempts =
+        $"""
+        SELECT item."QuestionId" FROM "Assignments" AS assignment
+        JOIN "AssignedAttempts" AS assigned ON assigned."AssignmentId" = assignment."Id" AND assigned."MemberId" = @p1
+        JOIN "AttemptItems" AS item ON item."AttemptId" = assigned."AttemptId"
+        WHERE assignment."ClassId" = @p4 AND assigned."AttemptId" <> @p3
+            AND ({WithheldAssignments.Condition("@p2")} OR (assignment."Minutes" > 0 AND assigned."HandedInAt" IS NULL))
+        """;
+
     private static readonly HashSet<string> None = [];
 
     /// <summary>Ids of the attempts whose results are held back now.</summary>
@@ -54,30 +74,21 @@ public static class HeldResults
     {
         // Nearly everybody is asked no more than this.
         var quizzes = await database.QueryAsync(
-            $"""
-            SELECT assignment."Questions", assignment."OpensAt", assignment."Release", assignment."ReleaseAt", member."RemovedAt" FROM "ClassMembers" AS member
-            JOIN "Classes" AS class ON class."Id" = member."ClassId" AND class."ArchivedAt" IS NULL
-            JOIN "Assignments" AS assignment ON assignment."ClassId" = class."Id" AND {PublishedAssignments.Rule}
-            WHERE member."UserId" = @p1 AND ({AreHeld} OR (member."Role" = 0 AND assignment."Minutes" > 0))
-            """,
+            HeldOrTimedQuizzes,
             row => (
                 Plan: row.GetString(0),
-                IsOpen: !(row.GetInstantOrNull(1) > now) && ((ResultRelease)row.GetInt32(2)).Holds(row.GetInstantOrNull(3), now) && row.IsDBNull(4)),
+                IsOpen: !(row.GetInstantOrNull(1) > now) && ((ResultRelease)row.GetInt32(2)).Holds(row.GetInstantOrNull(3), now)
+                    && row.IsDBNull(4),
+                Member: row.GetGuid(5),
+                Class: row.GetGuid(6)),
             learner, now);
         if (quizzes.Count == 0) return None;
 
-        var questions = await database.QueryAsync(
-            $"""
-            SELECT item."QuestionId" FROM "ClassMembers" AS member
-            JOIN "Classes" AS class ON class."Id" = member."ClassId" AND class."ArchivedAt" IS NULL
-            JOIN "Assignments" AS assignment ON assignment."ClassId" = class."Id"
-            JOIN "AssignedAttempts" AS assigned ON assigned."AssignmentId" = assignment."Id" AND assigned."MemberId" = member."Id"
-            JOIN "AttemptItems" AS item ON item."AttemptId" = assigned."AttemptId"
-            WHERE member."UserId" = @p1 AND assigned."AttemptId" <> @p3
-                AND ({AreHeld} OR (member."Role" = 0 AND assignment."Minutes" > 0 AND assigned."HandedInAt" IS NULL))
-            """,
-            row => row.GetString(0), learner, now, attempt);
-        return questions.Concat(quizzes.Where(quiz => quiz.IsOpen).SelectMany(quiz => QuizPlan.Read(quiz.Plan).Picked)).ToHashSet(StringComparer.Ordinal);
+        var picked = quizzes.Where(quiz => quiz.IsOpen).SelectMany(quiz => QuizPlan.Read(quiz.Plan).Picked);
+        var questions = picked.ToHashSet(StringComparer.Ordinal);
+        foreach (var (member, classId) in quizzes.Select(quiz => (quiz.Member, quiz.Class)).Distinct())
+            questions.UnionWith(await database.QueryAsync(QuestionsOfHeldAttempts, row => row.GetString(0), member, now, attempt, classId));
+        return questions;
     }
 
     /// <summary>The questions withheld in an attempt of this kind. An instructor's trial needs only their own: they may read the other keys.</summary>

@@ -55,6 +55,25 @@ public sealed partial class EveryPageTests(TestSite site) : IClassFixture<TestSi
     }
 
     [Fact]
+    public async Task A_browser_keeps_the_styles_and_scripts_of_a_page_but_revalidates_a_file_without_a_fingerprint()
+    {
+        var browser = site.Browser();
+        var page = await browser.OpenAsync("/");
+        var files = page.QuerySelectorAll("link[rel=stylesheet], script[src]")
+            .Select(part => part.GetAttribute("href") ?? part.GetAttribute("src")!).ToList();
+
+        Assert.NotEmpty(files);
+        foreach (var file in files) Assert.Contains("immutable", await CacheControlAsync(file), StringComparison.Ordinal);
+        Assert.Equal("no-cache", await CacheControlAsync("/js/outbox.js"));
+
+        async Task<string> CacheControlAsync(string file)
+        {
+            using var answer = await browser.Http.GetAsync(new Uri(file, UriKind.Relative), Token);
+            return answer.Headers.CacheControl!.ToString();
+        }
+    }
+
+    [Fact]
     public void Every_form_post_needs_an_anti_forgery_token_but_the_named_exceptions()
     {
         string[] exceptions = ["/language", "/lti/launch", "/lti/login", "/lti/window", "/theme", "/time-zone", "/unsubscribe"];

@@ -95,7 +95,11 @@ internal sealed class JoinClass(KafkaQuizDbContext database, ClassMembers member
         // Somebody who was removed takes no other entry.
         var rows = database.Set<ClassMember>().AsNoTracking().Where(row => row.ClassId == member.ClassId);
         if (await rows.AnyAsync(row => row.UserId == member.UserId, cancellationToken)) return false;
-        var present = await rows.Where(row => row.RemovedAt == null && row.ErasedAt == null).ToListAsync(cancellationToken);
+        // An entry can only match by its invitation, address or number, so the others of a large class are not read.
+        bool hasNumber = member.StudentNumber.Length > 0;
+        var present = await rows.Where(row => row.RemovedAt == null && row.ErasedAt == null)
+            .Where(row => row.Id == invitedTo || row.Email != "" || (hasNumber && row.StudentNumber != ""))
+            .ToListAsync(cancellationToken);
         if (invitedTo is not null)
             return present.Find(row => row.Id == invitedTo) is { } invited && await TakeEntryAsync(invited, member, present, cancellationToken);
 

@@ -21,7 +21,7 @@ internal static class CompletionSetup
 {
     public static void AddCompletion(this IServiceCollection services)
     {
-        services.AddScoped<CompletedLabs>().AddScoped<JudgeClass>().AddScoped<RecordClassCompletions>();
+        services.AddScoped<JudgeClass>().AddScoped<RecordClassCompletions>();
         services.AddScoped<SetClassRule>().AddScoped<OwnClassCompletion>().AddScoped<ClassCompletionReport>().AddScoped<RevokeClassCompletion>();
         services.AddScoped<RecordCompletion>().AddScoped<MissedCompletions>().AddHostedService<MissedCompletionsTimer>();
         services.AddScoped<IssuerKeys>().AddScoped<StatusLists>().AddSingleton<StatusLists.Signed>();

@@ -2,6 +2,7 @@ using KafkaQuiz.Assessment.Progress;
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Completion;
+using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Classes.Assignments;
@@ -14,8 +15,7 @@ namespace KafkaQuiz.Web.Features.Completion.OfClasses;
 /// How learners of a class stand with what completes it: read in a few queries however many there are. Results that are held back count as if they were not
 /// there; of those in a learner's progress none is.
 /// </summary>
-internal sealed class JudgeClass(
-    KafkaQuizDbContext database, ContextReader reader, CompletedLabs labs, Gradebook gradebook, TimeProvider time)
+internal sealed class JudgeClass(KafkaQuizDbContext database, ContextReader reader, Gradebook gradebook, TimeProvider time)
 {
     /// <summary>Of so many members, or fewer, the work is read by who they are; of more that of the whole class.</summary>
     private const int Few = 100;
@@ -49,7 +49,7 @@ internal sealed class JudgeClass(
                 () => CompletedWork.FirstLabsAsync(state, rule.Labs.Count > 0 && acceptsAnyEvidence ? learners : [])),
             cancellationToken);
         if (rule.Labs.Count > 0 && !acceptsAnyEvidence)
-            done = await labs.AllAsync(Learners(classroom.Id, members), rule.Labs, cancellationToken);
+            done = await AllLabCompletionsAsync(Learners(classroom.Id, members), rule.Labs, cancellationToken);
         var grades = rule.Assignments.Count > 0 || rule.LeastTotal is not null ? await GradesAsync(classroom, members, cancellationToken) : [];
         return members.ToDictionary(member => member.Id, member =>
         {
@@ -57,6 +57,22 @@ internal sealed class JudgeClass(
             var (results, total) = grades.GetValueOrDefault(member.Id, (new Dictionary<string, decimal?>(), null));
             return ClassStanding.Of(rule, new([.. quizzes[user]], [.. done[user]], results, total), now);
         });
+    }
+
+    /// <summary>
+    /// Every completion of some labs, by learner, for rules that accept only some kinds of evidence: a lab that was done again on another
+    /// cluster has other evidence. An evaluation that a regrade found complete counts too.
+    /// </summary>
+    private async Task<ILookup<Guid, CompletedLab>> AllLabCompletionsAsync(
+        IQueryable<Guid> learners, IReadOnlyList<string> labIds, CancellationToken cancellationToken)
+    {
+        var completions =
+            from evaluation in database.Set<LabEvaluation>()
+            where (evaluation.Complete || database.Set<LabRegrading>().Any(again => again.EvaluationId == evaluation.Id && again.Complete))
+                && labIds.Contains(evaluation.Session!.LabId) && learners.Contains(evaluation.Session.LearnerId)
+            select new { evaluation.Session!.LearnerId, evaluation.Session.LabId, evaluation.TakenAt, evaluation.VerifiedBy };
+        var labs = await completions.ToListAsync(cancellationToken);
+        return labs.ToLookup(lab => lab.LearnerId, lab => new CompletedLab(lab.LabId, lab.VerifiedBy, lab.TakenAt));
     }
 
     private IQueryable<Guid> Learners(Guid classId, IReadOnlyList<ClassMember> judged)

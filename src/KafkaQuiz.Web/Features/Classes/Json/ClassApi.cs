@@ -20,7 +20,7 @@ internal static class ClassApi
         classes.MapPut("{id:guid}", ChangeAsync).WithSummary("Change name, term or time zone; what is left out stays");
         classes.MapPost("{id:guid}/copy", CopyAsync).TakeOnce().WithSummary("Copy a class for the next term: the same assignments on new dates, and no members but you");
         classes.MapPut("{id:guid}/archived", ArchiveAsync).WithSummary("Archive a class, or take it up again");
-        classes.MapPost("{id:guid}/join-code", OpenAsync).WithSummary("A new join code; the old one ends");
+        classes.MapPost("{id:guid}/join-code", OpenAsync).WithSummary("Create a new class code; the old one stops working");
         classes.MapDelete("{id:guid}/join-code", CloseAsync).WithSummary("Close joining");
         EnrolmentApi.Map(api, classes);
         AssignmentApi.Map(classes);

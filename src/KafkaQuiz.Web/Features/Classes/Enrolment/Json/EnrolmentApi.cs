@@ -12,7 +12,7 @@ internal static class EnrolmentApi
     public static void Map(IEndpointRouteBuilder api, IEndpointRouteBuilder classes)
     {
         var join = api.MapGroup("/join").RequireAuthorization(AccountPolicies.Account).WithTags("classes");
-        join.MapGet("{code}", FindAsync).WithSummary("The class that a join code leads to");
+        join.MapGet("{code}", FindAsync).WithSummary("The class that a class code leads to");
         join.MapPost("{code}", JoinAsync).Queued().WithSummary("Join a class as a learner; joining again changes nothing");
 
         classes.MapGet("{id:guid}/members", MembersAsync).WithSummary("The members, removed ones too, for the class's staff");

@@ -24,6 +24,7 @@ internal sealed class ConnectionPool : IDisposable
         _settings = settings;
         var address = route.CopyAddress();
         address.MaxPoolSize = size ?? address.MaxPoolSize;
+        address.MinPoolSize = Math.Min(address.MinPoolSize, address.MaxPoolSize);
         if (address.CommandTimeout > 0) address.CommandTimeout += DriverGraceSeconds;
         _pooled = NpgsqlDataSource.Create(address);
 

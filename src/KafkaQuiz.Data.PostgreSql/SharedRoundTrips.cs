@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Npgsql;
 
 namespace KafkaQuiz.Data.PostgreSql;
 
@@ -17,12 +18,15 @@ internal sealed class SharedRoundTrips(ConnectionPool pool, int connections) : I
     /// <summary>Limits how many requests wait for each other's rows.</summary>
     private const int MaxReadsPerRoundTrip = 64;
 
+    /// <summary>However long a read has waited for its turn, the server gets this long to answer it.</summary>
+    private static readonly TimeSpan MinStatementTimeout = TimeSpan.FromSeconds(1);
+
     private readonly Lock _gate = new();
-    private readonly Queue<Read> _waiting = new();
+    private readonly List<Read> _waiting = [];
     private int _running;
 
     /// <param name="statements">Queries, which all see one state.</param>
-    /// <param name="began">The timestamp from which the wait for a connection counts.</param>
+    /// <param name="began">The timestamp from which its time limits count.</param>
     /// <exception cref="SharedRoundTripException">The round trip failed, perhaps for a statement of another request.</exception>
     public Task SendAsync(List<Statement> statements, long began)
     {
@@ -31,7 +35,9 @@ internal sealed class SharedRoundTrips(ConnectionPool pool, int connections) : I
         {
             if (_running == connections)
             {
-                _waiting.Enqueue(read);
+                _waiting.Add(read);
+                var timeLeft = pool.MaxWait - Stopwatch.GetElapsedTime(began);
+                read.Deadline = new Timer(_ => GiveUp(read), null, Max(timeLeft, TimeSpan.Zero), Timeout.InfiniteTimeSpan);
                 return read.Task;
             }
 
@@ -50,11 +56,12 @@ internal sealed class SharedRoundTrips(ConnectionPool pool, int connections) : I
         Exception? error = null;
         try
         {
-            // The first has waited longest. If its time runs out, the others try again with their own.
-            var timeLeft = pool.MaxWait - Stopwatch.GetElapsedTime(reads[0].Began);
-            await using var connection = await pool.OpenAsync(timeLeft, CancellationToken.None);
+            // The oldest read sets the limits. If its time runs out, the others try again with their own.
+            var waited = Stopwatch.GetElapsedTime(reads.Min(read => read.Began));
+            var timeout = pool.StatementTimeout == TimeSpan.Zero ? TimeSpan.Zero : Max(pool.StatementTimeout - waited, MinStatementTimeout);
+            await using var connection = await pool.OpenAsync(pool.MaxWait - waited, CancellationToken.None);
             var statements = RoundTrip.InOneSnapshot([.. reads.SelectMany(read => read.Statements)]);
-            await RoundTrip.RunAsync(connection, pool.StatementTimeout, statements, holdsThread: false);
+            await RoundTrip.RunAsync(connection, timeout, statements, holdsThread: false);
         }
 #pragma warning disable CA1031 // Every error is passed on to those who await the reads.
         catch (Exception fault)
@@ -81,17 +88,34 @@ internal sealed class SharedRoundTrips(ConnectionPool pool, int connections) : I
                 return null;
             }
 
-            List<Read> reads = [];
-            while (reads.Count < MaxReadsPerRoundTrip && _waiting.TryDequeue(out var read)) reads.Add(read);
+            var reads = _waiting[..Math.Min(_waiting.Count, MaxReadsPerRoundTrip)];
+            _waiting.RemoveRange(0, reads.Count);
+            foreach (var read in reads) read.Deadline?.Dispose();
             return reads;
         }
     }
+
+    private void GiveUp(Read read)
+    {
+        lock (_gate)
+        {
+            if (!_waiting.Remove(read)) return;
+            read.Deadline?.Dispose();
+        }
+
+        read.Finish(new NpgsqlException("Other reads take all connections."));
+    }
+
+    private static TimeSpan Max(TimeSpan first, TimeSpan second) => first > second ? first : second;
 
     private sealed class Read(List<Statement> statements, long began) : TaskCompletionSource
     {
         public List<Statement> Statements => statements;
 
         public long Began => began;
+
+        /// <summary>Ends its wait for a connection.</summary>
+        public Timer? Deadline { get; set; }
 
         public void Finish(Exception? error)
         {

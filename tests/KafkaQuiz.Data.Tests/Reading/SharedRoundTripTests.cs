@@ -1,6 +1,8 @@
 using System.Data.Common;
+using System.Diagnostics;
 using KafkaQuiz.Data.PostgreSql;
 using KafkaQuiz.Data.Reading;
+using KafkaQuiz.Data.Writing;
 using Microsoft.EntityFrameworkCore;
 using Npgsql;
 
@@ -86,6 +88,32 @@ public sealed class SharedRoundTripTests(PostgreSqlDatabase database) : IClassFi
         await ReleaseAsync();
 
         Assert.Equal(1, await count);
+    }
+
+    [Fact]
+    public async Task A_minimum_pool_size_above_the_shared_connections_is_accepted()
+    {
+        await using var engine = new PostgreSqlEngine(PostgreSqlAddress.Read(database.Address + ";Minimum Pool Size=9"));
+        var reader = engine.CreateReader();
+        using var disposal = (IDisposable)reader;
+
+        Assert.Equal([1], await reader.ReadLatestAsync(state => state.QueryAsync("SELECT 1", row => row.GetInt32(0)), Token));
+    }
+
+    [Fact]
+    public async Task A_read_whose_time_is_over_leaves_the_queue_while_the_connections_are_still_busy()
+    {
+        var route = new ServerRoute(new NpgsqlConnectionStringBuilder(database.Address));
+        using var shared = new SharedRoundTrips(new ConnectionPool(route, size: 1), connections: 1);
+        var blocked = shared.SendAsync([new IgnoredQuery("SELECT pg_advisory_xact_lock_shared(26)", [])], Stopwatch.GetTimestamp());
+        long anHourAgo = Stopwatch.GetTimestamp() - (3600 * Stopwatch.Frequency);
+
+        var error = await Assert.ThrowsAsync<NpgsqlException>(() => shared.SendAsync([new IgnoredQuery("SELECT 1", [])], anHourAgo));
+
+        Assert.Equal(StorageFault.Unreachable, PostgreSqlFaults.Of(error));
+        Assert.False(blocked.IsCompleted);
+        await ReleaseAsync();
+        await blocked;
     }
 
     private async Task<T> ReadAsync<T>(string sql, Func<DbDataReader, T> read, params object?[] values) =>

@@ -47,6 +47,10 @@ public sealed class LeaveClassTests(ClassPeople people) : IClassFixture<ClassPeo
         Assert.Equal(HttpStatusCode.UnprocessableEntity, learner.Status);
 
         people.Site.Time.Advance(TimeSpan.FromMinutes(1));
+        await KeepPlaceAsync("");
+        await JoinAsync("-");
+        Assert.Equal(HttpStatusCode.UnprocessableEntity, learner.Status);
+
         await KeepPlaceAsync("20270002");
         await JoinAsync("20270002");
         Assert.Equal(address, learner.Address);

@@ -143,7 +143,7 @@ internal sealed class JoinClass(KafkaQuizDbContext database, ClassMembers member
     }
 
     private static bool HasNumber(ClassMember member, string number) =>
-        number.Length > 0 && StudentNumbers.Normalize(member.StudentNumber) == StudentNumbers.Normalize(number);
+        StudentNumbers.Normalize(number) is { Length: > 0 } normal && StudentNumbers.Normalize(member.StudentNumber) == normal;
 
     /// <summary>When somebody left the class by themselves; null for everybody else.</summary>
     private Task<DateTimeOffset?> LeftAtAsync(ClassMember member, CancellationToken cancellationToken) =>

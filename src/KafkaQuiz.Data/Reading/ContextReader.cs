@@ -14,4 +14,14 @@ public sealed class ContextReader(KafkaQuizDbContext database, IDatabaseReader r
         database.Database.CurrentTransaction is null
             ? reader.ReadLatestAsync(work, cancellationToken)
             : work(new ContextStatements(database));
+
+    /// <summary>
+    /// The same for work that reads the rows of one learner or of many. Those of many go through <c>IDatabaseReader.ReadAsync</c>, so
+    /// that no other request waits for them in a shared round trip.
+    /// </summary>
+    public ValueTask<T> ReadLearnersAsync<T>(
+        int learners, Func<IReadTransaction, ValueTask<T>> work, CancellationToken cancellationToken) =>
+        learners == 1 || database.Database.CurrentTransaction is not null
+            ? ReadAsync(work, cancellationToken)
+            : reader.ReadAsync<T>(work, cancellationToken);
 }

@@ -148,7 +148,8 @@ internal sealed class Gradebook(ClassAccess access, ClassMembers members, Contex
     {
         Guid? only = learners.Count == 1 ? learners[0].Member.Id : null;
         // A finalisation reads in its own transaction, so that no result can change between reading and storing it.
-        var (assignments, read) = await reader.ReadAsync(
+        var (assignments, read) = await reader.ReadLearnersAsync(
+            learners.Count,
             state => state.BatchAsync(
                 () => ClassLookups.PublishedAsync(state, classroom.Id), () => GradeReads.StandingsAsync(state, classroom.Id, only)),
             cancellationToken);

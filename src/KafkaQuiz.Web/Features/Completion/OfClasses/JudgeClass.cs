@@ -43,7 +43,8 @@ internal sealed class JudgeClass(KafkaQuizDbContext database, ContextReader read
         var now = time.GetUtcNow();
         Guid[] learners = [.. members.Select(member => member.UserId!.Value)];
         bool acceptsAnyEvidence = Enum.GetValues<LabEvidence>().All(kind => rule.Evidence.Contains(kind));
-        var (quizzes, done) = await reader.ReadAsync(
+        var (quizzes, done) = await reader.ReadLearnersAsync(
+            learners.Length,
             state => state.BatchAsync(
                 () => CompletedWork.BestQuizzesAsync(state, rule.Chapters.Count > 0 ? learners : []),
                 () => CompletedWork.FirstLabsAsync(state, rule.Labs.Count > 0 && acceptsAnyEvidence ? learners : [])),

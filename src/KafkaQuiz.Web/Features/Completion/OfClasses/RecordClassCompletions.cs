@@ -129,7 +129,8 @@ internal sealed class RecordClassCompletions(
     /// <summary>Those of the members who completed the course, by user.</summary>
     private async Task<Dictionary<Guid, ClassRecord>> CoursesAsync(Guid classId, IReadOnlyList<ClassMember> members, CancellationToken cancellationToken)
     {
-        var completions = await reader.ReadAsync(
+        var completions = await reader.ReadLearnersAsync(
+            members.Count,
             state => members is [{ UserId: { } single }]
                 ? CompletionLookups.OfLearnerAsync(state, single)
                 : CompletionLookups.OfCourseInClassAsync(state, classId),

@@ -175,7 +175,8 @@ internal sealed class OpenLearners(
         var pass = Fraction.Of(asked.Completion.ChapterPass);
         var labs = asked.Completion.RequiredLabs;
         var chapters = asked.Chapters.Select(chapter => chapter.Number).ToHashSet();
-        var quizzes = await reader.ReadAsync(state => CompletedWork.BestQuizzesAsync(state, learners), cancellationToken);
+        var quizzes = await reader.ReadLearnersAsync(
+            learners.Count, state => CompletedWork.BestQuizzesAsync(state, learners), cancellationToken);
         var done = await database.Set<LabCompletion>().Where(lab => learners.Contains(lab.LearnerId) && labs.Contains(lab.LabId))
             .GroupBy(lab => lab.LearnerId).Select(own => new { own.Key, Count = own.Count() }).ToDictionaryAsync(own => own.Key, own => own.Count, cancellationToken);
         foreach (var learner in learners)

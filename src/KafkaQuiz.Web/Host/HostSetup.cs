@@ -23,14 +23,8 @@ internal static class HostSetup
         });
         // Also outside development, so that the build output serves the site's files without a publish step.
         builder.WebHost.UseStaticWebAssets();
-        if (!builder.Environment.IsDevelopment())
-        {
-            // ASP.NET Core takes a build output for a developer's machine: it would have browsers revalidate every style sheet on every
-            // page, and look on the disk for a new file at every address.
-            builder.Configuration["EnableStaticAssetsDevelopmentCaching"] = "true";
-            builder.Configuration["DisableStaticAssetNotFoundRuntimeFallback"] = "true";
-        }
-
+        // ASP.NET Core takes a build output for a developer's machine, and would have browsers revalidate every file on every page.
+        if (!builder.Environment.IsDevelopment()) builder.Configuration["EnableStaticAssetsDevelopmentCaching"] = "true";
         builder.Services.AddResponseCompression(options =>
         {
             // Anti-forgery tokens differ in every answer, and nothing else that is secret stands in a page.

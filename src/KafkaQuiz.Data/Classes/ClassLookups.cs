@@ -34,14 +34,23 @@ public static class ClassLookups
     /// <summary>The names of a class's instructors, in the order in which they were added.</summary>
     // The condition in brackets is that of the index of staff, which SQLite uses only if it is repeated. Otherwise it reads every learner.
     // The account is a subquery, because PostgreSQL may begin a join by reading all accounts.
-    public static ValueTask<List<string>> InstructorNamesAsync(IReadTransaction database, Guid classId) => database.QueryAsync(
-        """
-        SELECT member."Name", (SELECT "DisplayName" FROM "Users" WHERE "Id" = member."UserId") FROM "ClassMembers" AS member
-        WHERE member."ClassId" = @p1 AND (member."Role" <> 0 OR member."RemovedAt" IS NOT NULL)
-            AND member."Role" = 2 AND member."RemovedAt" IS NULL AND member."UserId" IS NOT NULL
-        ORDER BY member."AddedAt"
-        """,
-        row => row.GetString(0) is { Length: > 0 } name ? name : row.GetString(1), classId);
+    public static async ValueTask<List<string>> InstructorNamesAsync(IReadTransaction database, Guid classId)
+    {
+        var instructors = await database.QueryAsync(
+            """
+            SELECT member."Name", (SELECT "DisplayName" FROM "Users" WHERE "Id" = member."UserId") FROM "ClassMembers" AS member
+            WHERE member."ClassId" = @p1 AND (member."Role" <> 0 OR member."RemovedAt" IS NOT NULL)
+                AND member."Role" = 2 AND member."RemovedAt" IS NULL
+            ORDER BY member."AddedAt"
+            """,
+            row => (InClass: row.GetString(0), OfAccount: row.GetStringOrNull(1)), classId);
+        return
+        [
+            .. from name in instructors
+               where name.OfAccount is not null
+               select name.InClass.Length > 0 ? name.InClass : name.OfAccount!,
+        ];
+    }
 
     /// <summary>Whether the staff has listed any learner of a class, so that accounts which join by code need approval.</summary>
     public static async ValueTask<bool> HasRosterAsync(IReadTransaction database, Guid classId) =>

@@ -65,7 +65,7 @@ public sealed class ProgramLabTests
             Assert.Equal(
                 ["README.ko.md", "README.md", "app.py", "client.properties", "lab.properties", "lab.py"],
                 zip.Entries.Select(entry => entry.Name));
-            using var settings = new StreamReader(await zip.GetEntry("client.properties")!.OpenAsync(Cancel));
+            using var settings = new StreamReader(await zip.Entries.Single(entry => entry.Name == "client.properties").OpenAsync(Cancel));
             Assert.Contains(await work.ServersAsync(), await settings.ReadToEndAsync(Cancel), StringComparison.Ordinal);
         }
 

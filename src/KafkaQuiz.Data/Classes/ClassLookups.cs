@@ -34,6 +34,7 @@ public static class ClassLookups
     /// <summary>The names of a class's instructors, in the order in which they were added.</summary>
     // The condition in brackets is that of the index of staff, which SQLite uses only if it is repeated. Otherwise it reads every learner.
     // The account is a subquery, because PostgreSQL may begin a join by reading all accounts.
+    // Members without an account are dropped afterwards, because that condition makes SQLite choose the index of all members.
     public static async ValueTask<List<string>> InstructorNamesAsync(IReadTransaction database, Guid classId)
     {
         var instructors = await database.QueryAsync(
@@ -54,7 +55,7 @@ public static class ClassLookups
 
     /// <summary>Whether the staff has listed any learner of a class, so that accounts which join by code need approval.</summary>
     public static async ValueTask<bool> HasRosterAsync(IReadTransaction database, Guid classId) =>
-        (await database.QueryAsync($"{UnapprovedMembers.SelectRoster("@p1")} LIMIT 1", _ => true, classId)).Count > 0;
+        (await database.QueryAsync($"{RosterRule.Select("@p1")} LIMIT 1", _ => true, classId)).Count > 0;
 
     /// <returns>Null where the class has no assignment with this id.</returns>
     public static async ValueTask<Assignment?> FindAssignmentAsync(IReadTransaction database, Guid classId, Guid id) =>

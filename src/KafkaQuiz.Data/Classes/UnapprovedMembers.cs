@@ -12,17 +12,9 @@ internal static class UnapprovedMembers
     /// <summary>For statements whose first parameter is an assignment.</summary>
     public static readonly string InClassOfAssignment = SelectIds("""(SELECT "ClassId" FROM "Assignments" WHERE "Id" = @p1)""");
 
-    /// <summary>Returns a row for each roster entry of a class.</summary>
-    public static string SelectRoster(string classId) =>
-        $"""
-        SELECT 1 FROM "ClassMembers" AS listed
-        WHERE listed."ClassId" = {classId} AND listed."Role" = 0 AND NOT listed."IsUnverified" AND listed."ErasedAt" IS NULL
-            AND (listed."UserId" IS NULL OR listed."Name" <> '')
-        """;
-
     private static string SelectIds(string classId) =>
         $"""
         SELECT waiting."Id" FROM "ClassMembers" AS waiting
-        WHERE waiting."ClassId" = {classId} AND waiting."IsUnverified" AND EXISTS ({SelectRoster(classId)})
+        WHERE waiting."ClassId" = {classId} AND waiting."IsUnverified" AND EXISTS ({RosterRule.Select(classId)})
         """;
 }

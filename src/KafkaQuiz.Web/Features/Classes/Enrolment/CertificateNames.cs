@@ -1,6 +1,5 @@
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Classes;
-using KafkaQuiz.Web.Features.Classes.Rosters;
 using Microsoft.EntityFrameworkCore;
 using static KafkaQuiz.Web.Languages.Language;
 
@@ -47,7 +46,7 @@ internal sealed class CertificateNames(KafkaQuizDbContext database)
     {
         foreach (var member in enrolments.Where(enrolment => enrolment.IsUnverified))
         {
-            if (!await RosterReview.RosterEntries(database.Set<ClassMember>(), member.ClassId).AnyAsync(cancellationToken)) continue;
+            if (!await RosterRule.Entries(database.Set<ClassMember>(), member.ClassId).AnyAsync(cancellationToken)) continue;
             var running = database.Set<Classroom>().Where(classroom => classroom.Id == member.ClassId && classroom.ArchivedAt == null);
             if (classId is not null || await running.AnyAsync(cancellationToken)) return member;
         }

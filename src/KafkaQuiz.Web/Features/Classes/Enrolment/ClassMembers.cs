@@ -120,7 +120,7 @@ internal sealed class ClassMembers(ClassAccess access, KafkaQuizDbContext databa
     /// <summary>How many accounts of a class await approval.</summary>
     internal async Task<int> CountAwaitingApprovalAsync(Guid classId, CancellationToken cancellationToken)
     {
-        var roster = RosterReview.RosterEntries(database.Set<ClassMember>(), classId);
+        var roster = RosterRule.Entries(database.Set<ClassMember>(), classId);
         return await database.Set<ClassMember>()
             .Where(member => member.ClassId == classId && member.Role == ClassRole.Learner && member.RemovedAt == null)
             .CountAsync(member => member.IsUnverified && roster.Any(), cancellationToken);

@@ -116,7 +116,7 @@ internal sealed class JoinClass(KafkaQuizDbContext database, ClassMembers member
         if (account.EmailConfirmed && byAddress is [var own] && IsOpen(own)) return await TakeEntryAsync(own, member, present, cancellationToken);
         if (leftAt is not null && !present.Exists(row => IsOpen(row) && (byAddress.Contains(row) || HasNumber(row, member.StudentNumber)))) return false;
         // The provider says who somebody is, but not that they belong to a class whose roster has no free entry for them.
-        var roster = RosterReview.RosterEntries(rows, member.ClassId);
+        var roster = RosterRule.Entries(rows, member.ClassId);
         if (isNumberProvided && (byNumber.Count > 0 || await roster.AnyAsync(cancellationToken))) member.IsUnverified = true;
         return await database.InsertIfAbsentAsync(member, cancellationToken);
 

@@ -3,7 +3,6 @@ using KafkaQuiz.Assessment.Totals;
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Completion;
-using KafkaQuiz.Web.Features.Classes.Rosters;
 using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Completion.Reports;
@@ -35,7 +34,7 @@ internal sealed class DepartmentRates(CompletionAccess access, KafkaQuizDbContex
 
         var completions = database.Set<CompletedCourse>().Where(completed => completed.RevokedAt == null);
         // As in a class's own figures, an unverified account is left out only where a roster may have its person too.
-        var withRoster = await RosterReview.RosterEntries(database.Set<ClassMember>())
+        var withRoster = await RosterRule.Entries(database.Set<ClassMember>())
             .Where(member => classIds.Contains(member.ClassId))
             .Select(member => member.ClassId)
             .Distinct()

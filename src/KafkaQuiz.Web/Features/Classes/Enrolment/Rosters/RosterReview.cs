@@ -48,20 +48,7 @@ public sealed class RosterReview
     public int RecentDepartures(DateTimeOffset now) =>
         Departures.Count(entry => entry.Member.RemovedAt is null && entry.Member.LeftAt > now - DepartureIsNews);
 
-    internal static bool HasRoster(IEnumerable<MemberEntry> entries) => entries.Select(entry => entry.Member).Any(IsRosterEntry);
-
-    /// <summary>Whether the staff, and not the learner, said who a member is.</summary>
-    private static bool IsRosterEntry(ClassMember member) =>
-        member is { Role: ClassRole.Learner, IsUnverified: false, ErasedAt: null } && (member.UserId is null || member.Name.Length > 0);
-
-    /// <summary><see cref="HasRoster"/> for a class whose members are not loaded.</summary>
-    internal static IQueryable<ClassMember> RosterEntries(IQueryable<ClassMember> members, Guid classId) =>
-        RosterEntries(members.Where(member => member.ClassId == classId));
-
-    /// <summary>The roster entries of any class.</summary>
-    internal static IQueryable<ClassMember> RosterEntries(IQueryable<ClassMember> members) => members.Where(member =>
-        member.Role == ClassRole.Learner && !member.IsUnverified && member.ErasedAt == null
-        && (member.UserId == null || member.Name != ""));
+    internal static bool HasRoster(IEnumerable<MemberEntry> entries) => entries.Select(entry => entry.Member).Any(RosterRule.IsEntry);
 
     private static List<RosterClaim> FindClaims(List<MemberEntry> learners, bool hasRoster)
     {

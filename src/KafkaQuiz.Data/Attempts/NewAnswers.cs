@@ -21,7 +21,6 @@ public static class NewAnswers
         SELECT @p1, given.column1, given.column2, given.column3, @p3 FROM (VALUES
         """,
         first => $" (@p{first + 3}, @p{first + 4}, @p{first + 5}, @p{first + 6}, @p{first + 7})",
-        ",",
         """
         ) AS given
         WHERE EXISTS (SELECT 1 FROM "Attempts" WHERE "Id" = @p1 AND "LearnerId" = @p2 AND "SubmittedAt" IS NULL)

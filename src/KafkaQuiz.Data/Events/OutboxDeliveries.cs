@@ -12,7 +12,7 @@ public static class OutboxDeliveries
     private static readonly Rows<OutboxDelivery> Deliveries = new("OutboxDeliveries");
 
     private static readonly ManyRows MarkRouted = new(
-        """UPDATE "OutboxEvents" SET "IsRouted" = TRUE WHERE "Sequence" IN (""", first => $"@p{first}", ", ", ")", columns: 1);
+        """UPDATE "OutboxEvents" SET "IsRouted" = TRUE WHERE "Sequence" IN (""", first => $"@p{first}", ")", columns: 1);
 
     /// <summary>Whether any event waits to be routed.</summary>
     public static async ValueTask<bool> AnyUnroutedAsync(IReadTransaction database) =>

@@ -6,10 +6,9 @@ namespace KafkaQuiz.Data.Writing;
 /// </summary>
 /// <param name="before">What comes before the rows.</param>
 /// <param name="row">What stands for one row, by the number of its first value: <c>@p1</c>, <c>@p2</c>, ….</param>
-/// <param name="between">What comes between two rows.</param>
 /// <param name="after">What comes after them.</param>
 /// <param name="columns">Values of a row.</param>
-internal sealed class ManyRows(string before, Func<int, string> row, string between, string after, int columns)
+internal sealed class ManyRows(string before, Func<int, string> row, string after, int columns)
 {
     /// <summary>Rows in one statement at most: as many as a quiz has questions.</summary>
     public const int Most = 20;
@@ -18,10 +17,10 @@ internal sealed class ManyRows(string before, Func<int, string> row, string betw
 
     /// <summary>Rows of an <c>INSERT</c>.</summary>
     public ManyRows(string before, string after, int columns)
-        : this(before + " VALUES ", first => $"({string.Join(", ", Enumerable.Range(first, columns).Select(number => $"@p{number}"))})", ", ", after, columns)
+        : this(before + " VALUES ", first => $"({string.Join(", ", Enumerable.Range(first, columns).Select(number => $"@p{number}"))})", after, columns)
     {
     }
 
     /// <summary>The statement about so many rows, 1 to <see cref="Most"/>.</summary>
-    public string Of(int rows) => _texts[rows] ??= before + string.Join(between, Enumerable.Range(0, rows).Select(at => row((at * columns) + 1))) + after;
+    public string Of(int rows) => _texts[rows] ??= before + string.Join(", ", Enumerable.Range(0, rows).Select(at => row((at * columns) + 1))) + after;
 }

@@ -12,12 +12,15 @@ namespace KafkaQuiz.Data.PostgreSql;
 /// <summary>A database on a PostgreSQL server, which several web nodes may share.</summary>
 public sealed class PostgreSqlEngine : IDatabaseEngine, IAsyncDisposable, IDisposable
 {
-    /// <summary>
-    /// Settings for connections that find a few rows by an index. The planner prefers to scan a table while it is small, and a prepared
-    /// statement keeps that plan while an exam fills the table. A serializable transaction would also conflict on every row that it
-    /// scans. A scan that cannot be avoided then looks so expensive that the server would compile it to machine code each time.
-    /// </summary>
-    private static readonly string[] LookupsByKey = ["enable_seqscan=off", "jit=off"];
+    /// <summary>Settings for connections that find a few rows by an index.</summary>
+    private static readonly string[] LookupsByKey =
+    [
+        // The planner prefers to scan a table while it is small, and a prepared statement keeps that plan while an exam fills the table.
+        // A serializable transaction would also conflict on every row that it scans.
+        "enable_seqscan=off",
+        // With that setting, an unavoidable scan looks so expensive that the server would compile it to machine code each time.
+        "jit=off",
+    ];
 
     /// <summary>For frequent reads, whose best plan does not depend on their values and costs more to make than to run.</summary>
     private const string PlanOnce = "plan_cache_mode=force_generic_plan";

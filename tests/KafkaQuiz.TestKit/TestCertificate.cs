@@ -4,9 +4,12 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace KafkaQuiz.TestKit;
 
-/// <summary>A self-signed server certificate for one IP address, as PEM files in a temporary folder.</summary>
+/// <summary>A self-signed server certificate for one IP address and <see cref="Wildcard"/>, as PEM files in a temporary folder.</summary>
 public sealed class TestCertificate : IDisposable
 {
+    /// <summary>Under a top-level domain that is reserved for tests.</summary>
+    public const string Wildcard = "*.kafka.test";
+
     private readonly string _folder = Directory.CreateTempSubdirectory("kafkaquiz-tls-").FullName;
     private readonly IPAddress _address;
 
@@ -30,6 +33,7 @@ public sealed class TestCertificate : IDisposable
         var request = new CertificateRequest("CN=KafkaQuiz test", key, HashAlgorithmName.SHA256);
         var names = new SubjectAlternativeNameBuilder();
         names.AddIpAddress(_address);
+        names.AddDnsName(Wildcard);
         request.CertificateExtensions.Add(names.Build());
         var now = TimeProvider.System.GetUtcNow();
         using var certificate = request.CreateSelfSigned(now.AddDays(-1), now.AddDays(1));

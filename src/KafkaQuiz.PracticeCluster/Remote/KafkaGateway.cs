@@ -53,7 +53,7 @@ public sealed class KafkaGateway : IAsyncDisposable
             socket.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.KeepAlive, true);
             var transport = new GatewayTransport(socket) { RemainingBytes = _options.MaxUnauthenticatedBytes };
             await using var tls = new GatewayStream(transport, _options.Time);
-            if (await AuthenticateAsync(tls, ((IPEndPoint)socket.RemoteEndPoint!).Address, stopping) is not { } login)
+            if (await AuthenticateAsync(tls, socket, index, stopping) is not { } login)
                 return;
             transport.RemainingBytes = long.MaxValue;
             await tls.RouteAsync(login, new RemotePort(Bootstrap, index), stopping);
@@ -69,14 +69,26 @@ public sealed class KafkaGateway : IAsyncDisposable
         }
     }
 
-    private async Task<GatewayLogin?> AuthenticateAsync(SslStream tls, IPAddress client, CancellationToken stopping)
+    private async Task<GatewayLogin?> AuthenticateAsync(SslStream tls, Socket socket, int index, CancellationToken stopping)
     {
         using var timeout = new CancellationTokenSource(_options.AuthenticationTimeout, _options.Time);
-        using var entry = _unauthenticated.Add(client);
+        using var entry = _unauthenticated.Add(((IPEndPoint)socket.RemoteEndPoint!).Address);
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, entry.Evicted, stopping);
-        var server = new SslServerAuthenticationOptions { ServerCertificateContext = _options.Certificate(), AllowRenegotiation = false };
-        await tls.AuthenticateAsServerAsync(server, limit.Token);
+        await tls.AuthenticateAsServerAsync(
+            (_, hello, _, cancel) => GreetAsync(socket, hello.ServerName, index, cancel), state: null, limit.Token);
         return await GatewaySasl.AuthenticateAsync(
             tls, (user, password) => _options.Authenticate(user, password, limit.Token), limit.Token);
+    }
+
+    private async ValueTask<SslServerAuthenticationOptions> GreetAsync(Socket socket, string host, int index, CancellationToken cancel)
+    {
+        if (index > 0 && _options.IsBrokerStopped is { } isStopped && await isStopped(host, index, cancel))
+        {
+            // A reset, which clients treat like a refusal. After an orderly close, librdkafka would report a TLS error.
+            socket.Close(timeout: 0);
+            throw new IOException("The broker is stopped.");
+        }
+
+        return new SslServerAuthenticationOptions { ServerCertificateContext = _options.Certificate(), AllowRenegotiation = false };
     }
 }

@@ -13,6 +13,12 @@ public delegate Task<GatewayRoute?> GatewayAuthenticator(string user, string pas
 /// </remarks>
 public delegate Task GatewayRoute(Stream client, RemotePort port, CancellationToken stopping);
 
+/// <summary>Says, before TLS is set up, whether the broker that a client dials is known to be stopped.</summary>
+/// <param name="host">The name in the client's TLS greeting (SNI), or an empty text. The client has proved nothing yet.</param>
+/// <param name="index">That of <see cref="RemotePort"/>. It is never the bootstrap port's.</param>
+/// <param name="cancel">Ends the client's time to authenticate.</param>
+public delegate Task<bool> GatewayBrokerCheck(string host, int index, CancellationToken cancel);
+
 /// <summary>The settings of a <see cref="KafkaGateway"/>.</summary>
 public sealed record KafkaGatewayOptions
 {
@@ -29,6 +35,9 @@ public sealed record KafkaGatewayOptions
     public required Func<SslStreamCertificateContext> Certificate { get; init; }
 
     public required GatewayAuthenticator Authenticate { get; init; }
+
+    /// <summary>Where it says yes, the connection is reset during the TLS handshake. By default, only routes refuse connections.</summary>
+    public GatewayBrokerCheck? IsBrokerStopped { get; init; }
 
     /// <summary>Receives the exception that ended a connection, unless the client caused it.</summary>
     public required Action<Exception> OnError { get; init; }

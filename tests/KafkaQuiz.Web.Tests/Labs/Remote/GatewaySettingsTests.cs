@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Http.Json;
 using System.Net.Sockets;
@@ -48,6 +49,8 @@ public sealed class GatewaySettingsTests(TestSite site) : IClassFixture<TestSite
     [InlineData("0.0.0.0:9092", "", "0.0.0.0:9092", "quiz.example.com", null)]
     [InlineData("9092", "kafka.example.com", "127.0.0.1:9092", "kafka.example.com", null)]
     [InlineData(":9092", "kafka.example.com:19092", "0.0.0.0:9092", "kafka.example.com", 19092)]
+    [InlineData("9092", "*.kafka.example.com", "127.0.0.1:9092", "*.kafka.example.com", null)]
+    [InlineData("9092", "*.kafka.example.com:19092", "127.0.0.1:9092", "*.kafka.example.com", 19092)]
     [InlineData("[::]:9092", "[2001:db8::1]", "[::]:9092", "2001:db8::1", null)]
     public void Addresses_are_read_as_meant(string listen, string address, string endpoint, string host, int? port)
     {
@@ -63,6 +66,10 @@ public sealed class GatewaySettingsTests(TestSite site) : IClassFixture<TestSite
     [InlineData("kafka-listen", "0.0.0.0:65531", "KAFKAQUIZ_KAFKA_LISTEN")]
     [InlineData("kafka-listen", "quiz.example.com:9092", "KAFKAQUIZ_KAFKA_LISTEN")]
     [InlineData("kafka-public-address", "https://quiz.example.com", "KAFKAQUIZ_KAFKA_PUBLIC_ADDRESS")]
+    [InlineData("kafka-public-address", "*", "KAFKAQUIZ_KAFKA_PUBLIC_ADDRESS")]
+    [InlineData("kafka-public-address", "*.:9092", "KAFKAQUIZ_KAFKA_PUBLIC_ADDRESS")]
+    [InlineData("kafka-public-address", "*.*.example.com", "KAFKAQUIZ_KAFKA_PUBLIC_ADDRESS")]
+    [InlineData("kafka-public-address", "kafka-*.example.com", "KAFKAQUIZ_KAFKA_PUBLIC_ADDRESS")]
     [InlineData("kafka-certificate", "", "KAFKAQUIZ_KAFKA_CERTIFICATE")]
     [InlineData("public-url", "", "KAFKAQUIZ_PUBLIC_URL")]
     public void A_wrong_or_missing_setting_is_named(string name, string value, string variable) =>
@@ -80,6 +87,23 @@ public sealed class GatewaySettingsTests(TestSite site) : IClassFixture<TestSite
         Assert.Contains($"port {endpoint.Port} cannot be opened", await ExplainAsync(gateway), StringComparison.Ordinal);
         var withoutKey = await ExplainAsync(gateway with { KeyFile = certificate.CertificateFile });
         Assert.StartsWith("KAFKAQUIZ_KAFKA_CERTIFICATE", withoutKey, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(TestCertificate.Wildcard, false)]
+    [InlineData("*.other.test", true)]
+    [InlineData("*.deeper.kafka.test", true)]
+    [InlineData("kafka.test", true)]
+    public void A_certificate_that_does_not_cover_the_public_host_is_reported_at_start(string host, bool isReported)
+    {
+        using var certificate = new TestCertificate(IPAddress.Loopback);
+        var gateway = new GatewaySettings(new(IPAddress.Loopback, 0), host, null, certificate.CertificateFile, certificate.KeyFile);
+        var lines = new ConcurrentQueue<string>();
+        using var log = new RemoteSite.RecordedLog(lines);
+
+        _ = new GatewayCertificate(gateway, TimeProvider.System, log);
+
+        Assert.Equal(isReported, lines.Any(line => line.Contains($"is not valid for {host},", StringComparison.Ordinal)));
     }
 
     private static (GatewaySettings? Gateway, List<string> Errors) Parse(params (string Name, string Value)[] changes)

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Http.Json;
+using System.Net.Security;
 using System.Net.Sockets;
 using Confluent.Kafka;
 using KafkaQuiz.Practice.Remote;
@@ -36,6 +37,9 @@ internal sealed class RemoteLearner : IAsyncDisposable
 
     public ConnectionDetails Details { get; }
 
+    /// <summary>The gateway's host name, as the site hands it out.</summary>
+    public string Host => Details.Gateway!.BootstrapServers.Split(':')[0];
+
     public TunnelStatus? LastTunnelStatus { get; private set; }
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
@@ -68,13 +72,16 @@ internal sealed class RemoteLearner : IAsyncDisposable
     /// <param name="way">To the cluster.</param>
     /// <param name="index">0 for the bootstrap port, or a broker's number.</param>
     /// <param name="credentials">For the gateway; by default the learner's own.</param>
-    public Task<KafkaConnection> ConnectAsync(Way way, int index = 0, (string User, string Password)? credentials = null)
+    /// <param name="host">That the client names in the TLS handshake; by default none.</param>
+    public Task<KafkaConnection> ConnectAsync(
+        Way way, int index = 0, (string User, string Password)? credentials = null, string host = "127.0.0.1")
     {
         var options = new KafkaClientOptions { Timeout = Patience.Limit };
         if (way == Way.Gateway)
         {
             var (user, password) = credentials ?? (Details.UserName, Details.Password);
-            options = options with { Tls = RemoteSite.Trusting(_entry.Certificate), Sasl = new(SaslMechanism.Plain, user, password) };
+            var tls = RemoteSite.Trusting(_entry.Certificate, host);
+            options = options with { Tls = tls, Sasl = new(SaslMechanism.Plain, user, password) };
         }
 
         return KafkaConnection.OpenAsync(new IPEndPoint(IPAddress.Loopback, FirstPort(way) + index), options, Cancel);
@@ -92,6 +99,23 @@ internal sealed class RemoteLearner : IAsyncDisposable
         catch (KafkaClientException exception) when (exception.Fault is KafkaClientFault.Closed or KafkaClientFault.Unreachable)
         {
             return false;
+        }
+    }
+
+    /// <summary>Whether the gateway resets the TLS handshake of a client that names this host, by default the learner's own.</summary>
+    public async Task<bool> GatewayResetsAsync(int index, string? host = null)
+    {
+        using var client = new TcpClient();
+        await client.ConnectAsync(IPAddress.Loopback, _entry.GatewayPort + index, Cancel);
+        await using var tls = new SslStream(client.GetStream());
+        try
+        {
+            await tls.AuthenticateAsClientAsync(RemoteSite.Trusting(_entry.Certificate, host ?? Host), Cancel);
+            return false;
+        }
+        catch (IOException exception) when (exception.InnerException is SocketException { SocketErrorCode: SocketError.ConnectionReset })
+        {
+            return true;
         }
     }
 

@@ -3,6 +3,7 @@ using System.Net.Sockets;
 using KafkaQuiz.Protocol.Client;
 using KafkaQuiz.Protocol.Messages;
 using KafkaQuiz.TestKit;
+using KafkaQuiz.Web.Features.Labs.Practice.Sharing;
 using KafkaQuiz.Web.Host.Nodes;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -57,5 +58,39 @@ public sealed class RemoteNodesTests
         ValueTask<Stream> ConnectToFirstAsync(SocketsHttpConnectionContext context, CancellationToken cancel) => isReachable
             ? KafkaClientOptions.ConnectDirectly(new IPEndPoint(IPAddress.Loopback, first.Address.Port), cancel)
             : throw new SocketException((int)SocketError.ConnectionRefused);
+    }
+
+    [Fact]
+    public async Task A_node_resets_the_handshake_for_a_stopped_broker_on_another_node_and_does_not_take_the_cluster_over()
+    {
+        var database = await (await PostgreSqlServer.SharedAsync(Cancel)).CreateDatabaseAsync(Cancel);
+        await using var first = new RemoteSite(
+            site => site.With("KAFKAQUIZ_DATABASE", database).With("KAFKAQUIZ_NODE_URL", "http://first.test"), TestCertificate.Wildcard);
+        var isReachable = true;
+        NodeTransport transport = () => new SocketsHttpHandler
+        {
+            UseProxy = false,
+            ConnectCallback = (_, cancel) => isReachable
+                ? KafkaClientOptions.ConnectDirectly(new IPEndPoint(IPAddress.Loopback, first.Address.Port), cancel)
+                : throw new SocketException((int)SocketError.ConnectionRefused),
+            PooledConnectionLifetime = TimeSpan.Zero,
+        };
+        await using var second = new RemoteSite(
+            site => site.With("KAFKAQUIZ_DATABASE", database).With(services => services.AddSingleton(transport)), TestCertificate.Wildcard);
+        await using var learner = await RemoteLearner.StartAsync(first, entry: second);
+
+        await learner.ActAsync("kill", 2);
+
+        Assert.True(await learner.GatewayResetsAsync(2));
+        await using var connection = await learner.ConnectAsync(Way.Gateway, 1, host: learner.Host);
+        var brokers = (await connection.SendAsync(new MetadataRequest(), cancel: Cancel)).Brokers;
+        Assert.Equal([learner.Host], brokers.Select(broker => broker.Host).Distinct());
+        using var withoutPass = await learner.Work.Browser.Http.GetAsync(new Uri($"{learner.Details.TunnelUrl}?stopped=2"), Cancel);
+        Assert.Equal(HttpStatusCode.Forbidden, withoutPass.StatusCode);
+
+        isReachable = false;
+        Assert.False(await learner.GatewayResetsAsync(2));
+        var isWanted = await first.Site.Services.GetRequiredService<SharedBenches>().HeldAsync(Cancel);
+        Assert.False(isWanted[learner.Work.Session]);
     }
 }

@@ -22,12 +22,12 @@ public sealed class RemoteSite : IAsyncDisposable
     {
     }
 
-    internal RemoteSite(Func<TestSite, TestSite> configure)
+    internal RemoteSite(Func<TestSite, TestSite> configure, string publicAddress = "127.0.0.1")
     {
         Site = configure(new TestSite())
             .With("KAFKAQUIZ_LISTEN", "http://127.0.0.1:0")
             .With("KAFKAQUIZ_KAFKA_LISTEN", "127.0.0.1:0")
-            .With("KAFKAQUIZ_KAFKA_PUBLIC_ADDRESS", "127.0.0.1")
+            .With("KAFKAQUIZ_KAFKA_PUBLIC_ADDRESS", publicAddress)
             .With("KAFKAQUIZ_KAFKA_CERTIFICATE", Certificate.CertificateFile)
             .With("KAFKAQUIZ_KAFKA_KEY", Certificate.KeyFile)
             .With(services => services.AddLogging(logging => logging
@@ -54,9 +54,9 @@ public sealed class RemoteSite : IAsyncDisposable
     public TestBrowser Browser() => new(Site, "en", Address.ToString());
 
     /// <summary>Options that accept the certificate's current version and no other.</summary>
-    public static SslClientAuthenticationOptions Trusting(TestCertificate trusted) => new()
+    public static SslClientAuthenticationOptions Trusting(TestCertificate trusted, string host = "127.0.0.1") => new()
     {
-        TargetHost = "127.0.0.1",
+        TargetHost = host,
         RemoteCertificateValidationCallback = (_, certificate, _, _) => certificate?.GetCertHashString() == trusted.Thumbprint,
     };
 
@@ -66,7 +66,7 @@ public sealed class RemoteSite : IAsyncDisposable
         Certificate.Dispose();
     }
 
-    private sealed class RecordedLog(ConcurrentQueue<string> lines) : ILoggerProvider, ILogger
+    internal sealed class RecordedLog(ConcurrentQueue<string> lines) : ILoggerProvider, ILogger
     {
         public ILogger CreateLogger(string categoryName) => this;
 

@@ -24,7 +24,7 @@ internal sealed record GatewayConfig(string BootstrapServers, string Java, strin
     private static readonly string RetriablePlain = ReadRetriablePlain();
 
     /// <summary>Host names, user names and passwords contain no character that these formats would have to escape.</summary>
-    public static GatewayConfig Create(string servers, string user, string password)
+    public static GatewayConfig Create(string servers, string user, string password, bool isOwnHost = false)
     {
         string common = $"""
             bootstrap.servers={servers}
@@ -40,17 +40,18 @@ internal sealed record GatewayConfig(string BootstrapServers, string Java, strin
             sasl.username={user}
             sasl.password={password}
             """;
-        // KafkaJS's own PLAIN cannot report a stopped broker as a connection error, and send() then loses records (remote-access.md).
+        // On a shared host, KafkaJS's own PLAIN takes a stopped broker for connected, and send() loses records (remote-access.md).
+        string login = isOwnHost
+            ? $"username: \"{user}\", password: \"{password}\""
+            : $"authenticationProvider: retriablePlain(\"{user}\", \"{password}\")";
         string kafkaJs = $$"""
             const kafka = new Kafka({
               brokers: ["{{servers}}"],
               ssl: true,
-              sasl: { mechanism: "plain", authenticationProvider: retriablePlain("{{user}}", "{{password}}") },
+              sasl: { mechanism: "plain", {{login}} },
             });
-
-            {{RetriablePlain}}
             """;
-        return new GatewayConfig(servers, java, librdkafka, kafkaJs);
+        return new GatewayConfig(servers, java, librdkafka, isOwnHost ? kafkaJs : $"{kafkaJs}\n\n{RetriablePlain}");
     }
 
     /// <summary>Never shows the password.</summary>

@@ -15,7 +15,9 @@ internal sealed class DescribeConnection(Settings settings, LabCredentials crede
         string user = LabCredentials.UserName(session);
         string password = credentials.IssuePassword(session, request.HttpContext.User);
         string tunnelUrl = PublicAddress.Of(settings, request, TunnelEndpoint.PathOf(session));
-        var config = gateway.Bootstrap is { } bootstrap ? GatewayConfig.Create(bootstrap.ToString(), user, password) : null;
+        var config = gateway.BootstrapOf(session, credentials.StampOf(request.HttpContext.User)) is { } bootstrap
+            ? GatewayConfig.Create(bootstrap.ToString(), user, password, settings.Gateway!.HasWildcard)
+            : null;
         return new ConnectionDetails(user, password, tunnelUrl, config);
     }
 }

@@ -80,7 +80,7 @@ internal sealed class GatewayCertificate
         using var parsed = X509Certificate2.CreateFromPem(pem.Certificate, pem.Key);
         // TLS on Windows cannot use a key that was loaded from PEM.
         var certificate = X509CertificateLoader.LoadPkcs12(parsed.Export(X509ContentType.Pkcs12), password: null);
-        if (!certificate.MatchesHostname(_settings.PublicHost))
+        if (!certificate.MatchesHostname(_settings.SampleHost))
             _log.LogWarning("The Kafka gateway's certificate is not valid for {Host}, so clients will refuse it", _settings.PublicHost);
         var chain = new X509Certificate2Collection();
         chain.ImportFromPem(pem.Certificate);

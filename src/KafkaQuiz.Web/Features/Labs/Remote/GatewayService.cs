@@ -10,6 +10,7 @@ internal sealed class GatewayService(
     Settings settings,
     LabCredentials credentials,
     RemoteConnections connections,
+    SessionHosts hosts,
     EgressPolicy egress,
     IDatabaseEngine engine,
     TimeProvider time,
@@ -17,8 +18,12 @@ internal sealed class GatewayService(
 {
     private KafkaGateway? _gateway;
 
-    /// <summary>The <c>bootstrap.servers</c> of learners' clients; null if the gateway is off.</summary>
+    /// <summary>The public host, which may be a wildcard, and the first port; null if the gateway is off.</summary>
     public HostPort? Bootstrap { get; private set; }
+
+    /// <summary>The <c>bootstrap.servers</c> of a session's clients; null if the gateway is off.</summary>
+    public HostPort? BootstrapOf(Guid session, string securityStamp) =>
+        Bootstrap is { } shared ? Own(shared, session, securityStamp) : null;
 
     public Task StartAsync(CancellationToken cancellationToken)
     {
@@ -36,6 +41,9 @@ internal sealed class GatewayService(
 
     public ValueTask DisposeAsync() => Interlocked.Exchange(ref _gateway, null)?.DisposeAsync() ?? ValueTask.CompletedTask;
 
+    private HostPort Own(HostPort shared, Guid session, string securityStamp) =>
+        settings.Gateway!.HasWildcard ? shared with { Host = SessionHosts.LabelOf(session, securityStamp) + shared.Host[1..] } : shared;
+
     private KafkaGateway Listen(GatewaySettings gateway)
     {
         try
@@ -47,6 +55,7 @@ internal sealed class GatewayService(
                 PublicPort = gateway.PublicPort,
                 Certificate = new GatewayCertificate(gateway, time, log).Current,
                 Authenticate = AuthenticateAsync,
+                IsBrokerStopped = gateway.HasWildcard ? IsBrokerStoppedAsync : null,
                 OnError = LogError,
                 Time = time,
             });
@@ -61,12 +70,16 @@ internal sealed class GatewayService(
         }
     }
 
+    private async Task<bool> IsBrokerStoppedAsync(string host, int index, CancellationToken cancellationToken) =>
+        await hosts.FindSessionAsync(host, cancellationToken) is { } session
+        && await connections.IsStoppedAsync(session, index, isRelayed: false, cancellationToken);
+
     private async Task<GatewayRoute?> AuthenticateAsync(string user, string password, CancellationToken cancellationToken)
     {
         if (!Guid.TryParse(user, out var session)) return null;
         if (await credentials.VerifyAsync(session, password, cancellationToken) is not { } access) return null;
         return (stream, port, stopping) => connections.ServeAsync(
-            new RemoteClient(access, port, IsRelayed: false),
+            new RemoteClient(access, port with { Bootstrap = Own(port.Bootstrap, session, access.SecurityStamp) }, IsRelayed: false),
             async broker => await GatewayStream.WaitForBrokerAsync(stream, broker, stopping) ? stream : null,
             stopping);
     }

@@ -43,11 +43,13 @@ internal sealed class LabCredentials(
 
     public static string UserName(Guid session) => session.ToString("N");
 
+    public string StampOf(ClaimsPrincipal user) => user.FindFirstValue(identity.Value.ClaimsIdentity.SecurityStampClaimType) ?? "";
+
     /// <summary>The caller has checked that the session belongs to the user.</summary>
     public string IssuePassword(Guid session, ClaimsPrincipal user)
     {
         var issuer = user.FindSignInId().GetValueOrDefault();
-        string stamp = user.FindFirstValue(identity.Value.ClaimsIdentity.SecurityStampClaimType) ?? "";
+        string stamp = StampOf(user);
         return Base64Url.EncodeToString(ProtectorFor(session).Protect([.. issuer.ToByteArray(), .. Encoding.UTF8.GetBytes(stamp)]));
     }
 

@@ -20,9 +20,7 @@ internal sealed class NodeRelay(BenchForwarding forwarding, SharedBenches shared
         if (holder.Url is not null)
         {
             var url = new Uri(holder.Url + TunnelEndpoint.PathOf(session));
-            var request = new PassedOn(
-                time.GetUtcNow(), HttpMethods.Get, url.AbsolutePath, User: null, url.Scheme, url.Authority, From: null);
-            var pass = (NodePass.Header, passes.Write(request));
+            var pass = (NodePass.Header, PassFor(url));
             var result = await TunnelProtocol.OpenAsync(forwarding.Http, url, client.Access.Password, client.Port, pass, cancellationToken);
             // The password was just verified, so a 403 means that the other node rejects this one's pass.
             if (result.Status is not (TunnelStatus.Failed or TunnelStatus.WrongCredentials)) return result;
@@ -32,4 +30,27 @@ internal sealed class NodeRelay(BenchForwarding forwarding, SharedBenches shared
         await shared.AskForAsync(session, holder.Id, cancellationToken);
         return new TunnelResult(TunnelStatus.ClusterUnavailable);
     }
+
+    /// <summary>Asks the node that runs the cluster whether the broker behind a port is stopped.</summary>
+    /// <returns>False also if no other node runs it, or that one does not answer.</returns>
+    public async Task<bool> IsStoppedAsync(Guid session, int index, CancellationToken cancellationToken)
+    {
+        if (await shared.HolderAsync(session, cancellationToken) is not { Url: { } node }) return false;
+        var url = new Uri(FormattableString.Invariant($"{node}{TunnelEndpoint.PathOf(session)}?{TunnelEndpoint.StoppedQuery}={index}"));
+        using var request = new HttpRequestMessage(HttpMethod.Get, url);
+        request.Headers.Add(NodePass.Header, PassFor(url));
+        try
+        {
+            using var response = await forwarding.Http.SendAsync(request, cancellationToken);
+            return (TunnelStatus)response.StatusCode == TunnelStatus.BrokerDown;
+        }
+        catch (Exception exception) when (
+            exception is HttpRequestException or OperationCanceledException && !cancellationToken.IsCancellationRequested)
+        {
+            return false;
+        }
+    }
+
+    private string PassFor(Uri url) =>
+        passes.Write(new PassedOn(time.GetUtcNow(), HttpMethods.Get, url.AbsolutePath, User: null, url.Scheme, url.Authority, From: null));
 }

@@ -1,4 +1,5 @@
 using KafkaQuiz.Data.Engines;
+using KafkaQuiz.Labs.Egress;
 using KafkaQuiz.Practice.Remote;
 using KafkaQuiz.Web.Features.Labs.Practice;
 
@@ -24,6 +25,9 @@ internal sealed class RemoteConnections(
 
     /// <summary>Less than the shortest idle time after which a bench is suspended.</summary>
     public static readonly TimeSpan RenewalInterval = TimeSpan.FromSeconds(45);
+
+    /// <summary>The status names no address.</summary>
+    private static readonly RemotePort StatusPort = new(new HostPort("", 0), RemotePort.StatusIndex);
 
     private readonly Dictionary<(Guid Learner, bool IsWatcher), int> _counts = [];
 
@@ -63,6 +67,20 @@ internal sealed class RemoteConnections(
         {
             Uncount(owner);
         }
+    }
+
+    /// <summary>
+    /// Whether the cluster runs and the broker behind a port does not. The client has not authenticated, so this neither resumes the
+    /// cluster, nor keeps it awake, nor moves it to this node.
+    /// </summary>
+    public async Task<bool> IsStoppedAsync(Guid session, int index, bool isRelayed, CancellationToken cancellationToken)
+    {
+        if (benches.Awake.Find(awake => awake.Session == session) is not { } bench)
+            return !isRelayed && relay is not null && await relay.IsStoppedAsync(session, index, cancellationToken);
+
+        await using var status = await bench.Bench.Machine.ConnectRemoteAsync(StatusPort, cancellationToken);
+        var stopped = new byte[1];
+        return await status!.ReadAsync(stopped, cancellationToken) > 0 && (stopped[0] & (1 << index)) != 0;
     }
 
     /// <summary>Nothing waits or retries here, because Kafka clients reconnect by themselves.</summary>

@@ -14,6 +14,7 @@ internal static class RemoteSetup
     {
         if (settings.Database.Length > 0) services.AddSingleton<NodeRelay>();
         services.AddSingleton<LabCredentials>();
+        services.AddSingleton<SessionHosts>();
         services.AddSingleton<RemoteConnections>();
         services.AddSingleton<DescribeConnection>();
         services.AddSingleton<GatewayService>();

@@ -1,3 +1,4 @@
+using System.Globalization;
 using KafkaQuiz.Practice.Remote;
 using KafkaQuiz.Web.Host;
 using KafkaQuiz.Web.Host.Nodes;
@@ -8,6 +9,9 @@ namespace KafkaQuiz.Web.Features.Labs.Remote;
 /// <summary>The server's end of <c>kafkaquiz connect</c>: one WebSocket for each Kafka connection.</summary>
 internal static class TunnelEndpoint
 {
+    /// <summary>With a port's index in it, another node only asks whether that broker is stopped. It has no password yet.</summary>
+    public const string StoppedQuery = "stopped";
+
     public static string PathOf(Guid session) => $"/tunnel/{LabCredentials.UserName(session)}";
 
     /// <summary>Only the session's password opens it. Cookies count for nothing, so another site's script cannot use them here.</summary>
@@ -20,13 +24,20 @@ internal static class TunnelEndpoint
     private static async Task<IResult> ServeAsync(
         HttpContext http, Guid session, LabCredentials credentials, RemoteConnections connections, IHostApplicationLifetime lifetime)
     {
+        bool isRelayed = http.Features.Get<PassedOn>() is not null;
+        if (isRelayed && int.TryParse(http.Request.Query[StoppedQuery], CultureInfo.InvariantCulture, out int index))
+        {
+            bool isStopped = await connections.IsStoppedAsync(session, index, isRelayed, http.RequestAborted);
+            return isStopped ? Refuse(TunnelStatus.BrokerDown) : TypedResults.NoContent();
+        }
+
         string password = TunnelProtocol.ReadPassword(http.Request);
         if (await credentials.VerifyAsync(session, password, http.RequestAborted) is not { } access)
             return Refuse(TunnelStatus.WrongCredentials);
         if (!http.WebSockets.IsWebSocketRequest) return Refuse(TunnelStatus.UpgradeRequired);
         if (TunnelProtocol.ReadPort(http.Request) is not { } port) return TypedResults.BadRequest();
 
-        var client = new RemoteClient(access, port, IsRelayed: http.Features.Get<PassedOn>() is not null);
+        var client = new RemoteClient(access, port, isRelayed);
         try
         {
             // Not RequestAborted: what a client sent just before it left must still reach the broker.

@@ -45,6 +45,16 @@ internal sealed class LabClients(LearnerNetwork network, string program, string 
         .In(classes, "javac", "-J-XX:TieredStopAtLevel=1", "-cp", ClassPath, "-d", classes, Path.Combine(Sources, $"{program}.java"))
         .RunAsync(cancel);
 
+    /// <summary>Builds a library for <c>LD_PRELOAD</c> that resolves the names under <c>.test</c>, and returns its path.</summary>
+    public async Task<string> CompileResolverAsync(CancellationToken cancel)
+    {
+        Assert.SkipWhen(Commands.Find("gcc") is null, "Needs gcc, which builds the resolver for wildcard names");
+        var library = Path.Combine(classes, "test-names.so");
+        var source = Path.Combine(Sources, "test-names.c");
+        await Commands.In(classes, "gcc", "-shared", "-fPIC", "-o", library, source, "-ldl").RunAsync(cancel);
+        return library;
+    }
+
     /// <summary>The page's configuration for the gateway, with the lines that the reference gives for a private CA.</summary>
     public string GatewayConfig(KafkaClientKind client, JsonElement gateway) => client switch
     {

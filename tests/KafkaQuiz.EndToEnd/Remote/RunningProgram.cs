@@ -20,6 +20,10 @@ internal sealed class RunningProgram : IAsyncDisposable
 
     public string Output => string.Join('\n', _lines);
 
+    /// <summary>The rest of each line that begins with <paramref name="prefix"/>.</summary>
+    public IEnumerable<string> LinesAfter(string prefix) =>
+        _lines.Where(line => line.StartsWith(prefix, StringComparison.Ordinal)).Select(line => line[prefix.Length..]);
+
     public void AssertRunning() =>
         Assert.False(_process.HasExited, $"{string.Join(' ', _process.StartInfo.ArgumentList)} ended:\n{Output}");
 
@@ -34,11 +38,11 @@ internal sealed class RunningProgram : IAsyncDisposable
             () =>
             {
                 AssertRunning();
-                found = _lines.FirstOrDefault(line => line.StartsWith(prefix, StringComparison.Ordinal));
+                found = LinesAfter(prefix).FirstOrDefault();
                 return found is not null;
             },
             $"a line that begins with {prefix}");
-        return found![prefix.Length..];
+        return found!;
     }
 
     public async ValueTask DisposeAsync()

@@ -10,7 +10,7 @@ using KafkaQuiz.TestKit;
 
 namespace KafkaQuiz.EndToEnd.Remote;
 
-/// <summary>A producer fares the same locally, at the gateway and in the tunnel when a leader stops, hangs or is cut off.</summary>
+/// <summary>Clients fare the same locally, at the gateway and in the tunnel when a leader stops, hangs or is cut off.</summary>
 [Trait("Category", "External")]
 public sealed class StoppedBrokerTests
 {
@@ -19,44 +19,49 @@ public sealed class StoppedBrokerTests
     private enum Way
     {
         Local,
+
+        /// <summary>Under one host name for all learners. The page gives KafkaJS a PLAIN of its own there.</summary>
         Gateway,
+
+        /// <summary>Under a host name for each session. KafkaJS uses its built-in PLAIN.</summary>
+        WildcardGateway,
         Tunnel,
     }
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Each_record_is_stored_once_when_its_leader_fails_and_the_client_uses_the_broker_again_when_it_is_back()
+    public async Task Each_record_is_stored_and_read_once_when_its_leader_fails_and_the_client_uses_the_broker_again_when_it_is_back()
     {
         LabClients.SkipIfMissing();
         using var folder = new TemporaryFolder();
         using var certificate = new TestCertificate(IPAddress.Loopback);
         var clients = new LabClients(LearnerNetwork.ThisComputer, "Send", folder.Sub("classes"), certificate.CertificateFile);
+        var resolver = await clients.CompileResolverAsync(Cancel);
         await clients.CompileAsync(Cancel);
-        var settings = new Dictionary<string, string>
-        {
-            ["KAFKAQUIZ_KAFKA_LISTEN"] = "127.0.0.1:0",
-            ["KAFKAQUIZ_KAFKA_PUBLIC_ADDRESS"] = "127.0.0.1",
-            ["KAFKAQUIZ_KAFKA_CERTIFICATE"] = certificate.CertificateFile,
-            ["KAFKAQUIZ_KAFKA_KEY"] = certificate.KeyFile,
-        };
-        await using var server = await ServerProcess.StartAsync(folder.Sub("server"), Cancel, environment: settings);
+        await using var server = await StartServerAsync(folder.Sub("server"), "127.0.0.1", certificate);
+        await using var wildcardServer = await StartServerAsync(folder.Sub("wildcard"), TestCertificate.Wildcard, certificate);
 
         // These mostly wait for a timeout, so they run beside the others.
         var connecting = Task.WhenAll(Enum.GetValues<Way>().Select(ConnectToHungBrokerAsync));
         List<string> outcomes = [];
         foreach (var client in Enum.GetValues<KafkaClientKind>())
-            outcomes.AddRange(await Task.WhenAll(Enum.GetValues<Way>().Select(way => SendAsync(client, way))));
+            outcomes.AddRange(await Task.WhenAll(Enum.GetValues<Way>().Select(way => SendAndReadAsync(client, way))));
 
         const string Stored = ": spread 2 1 1, pinned 1, hang 1 1, cut-off 1 1";
-        Assert.All(outcomes, outcome => Assert.EndsWith(Stored, outcome, StringComparison.Ordinal));
+        const string Read = "; read-stop 0 before, read-stop 1 during, read-stop 2 after, "
+            + "read-cut-off 0 before, read-cut-off 1 during, read-cut-off 2 after";
+        Assert.All(outcomes, outcome => Assert.EndsWith(Stored + Read, outcome, StringComparison.Ordinal));
         Assert.All(await connecting, outcome => Assert.EndsWith(": spread 0 0 1", outcome, StringComparison.Ordinal));
 
-        async Task<string> SendAsync(KafkaClientKind client, Way way)
+        Task<Cluster> StartClusterAsync(string name, Way way) =>
+            Cluster.StartAsync(way == Way.WildcardGateway ? wildcardServer : server, clients, way, folder.Sub($"{name}-{way}"));
+
+        async Task<string> SendAndReadAsync(KafkaClientKind client, Way way)
         {
-            await using var cluster = await Cluster.StartAsync(server, clients, way, folder.Sub($"{client}-{way}"));
+            await using var cluster = await StartClusterAsync($"{client}", way);
             await cluster.CreateTopicAsync("pinned", [Failing]);
-            await using var program = cluster.StartProgram(client);
+            await using var program = cluster.StartProgram(client, resolver);
 
             // The client learns all leaders, but needs no connection to the broker that stops.
             await AskAsync(program, "spread 0");
@@ -79,19 +84,51 @@ public sealed class StoppedBrokerTests
                 await program.ReadAfterAsync($"sent {fault} 1");
             }
 
-            return $"{client}, {way}: {await cluster.CountRecordsAsync()}";
+            var stored = await cluster.CountRecordsAsync();
+            await ReadThroughFaultAsync(cluster, program, "stop", "start");
+            await ReadThroughFaultAsync(cluster, program, "cut-off", "heal");
+            return $"{client}, {way}: {stored}; {string.Join(", ", program.LinesAfter("read "))}";
         }
 
         // librdkafka gives up on the new connection, and sends the record to the next leader without having to retry it.
         async Task<string> ConnectToHungBrokerAsync(Way way)
         {
-            await using var cluster = await Cluster.StartAsync(server, clients, way, folder.Sub($"hung-{way}"));
+            await using var cluster = await StartClusterAsync("hung", way);
             await cluster.ActAsync("hang");
-            await using var program = cluster.StartProgram(KafkaClientKind.Librdkafka);
+            await using var program = cluster.StartProgram(KafkaClientKind.Librdkafka, resolver);
             await AskAsync(program, "spread 2");
             await cluster.ActAsync("start");
             return $"{way}: {await cluster.CountRecordsAsync()}";
         }
+    }
+
+    private static Task<ServerProcess> StartServerAsync(string folder, string publicAddress, TestCertificate certificate) =>
+        ServerProcess.StartAsync(folder, Cancel, environment: new Dictionary<string, string>
+        {
+            ["KAFKAQUIZ_KAFKA_LISTEN"] = "127.0.0.1:0",
+            ["KAFKAQUIZ_KAFKA_PUBLIC_ADDRESS"] = publicAddress,
+            ["KAFKAQUIZ_KAFKA_CERTIFICATE"] = certificate.CertificateFile,
+            ["KAFKAQUIZ_KAFKA_KEY"] = certificate.KeyFile,
+        });
+
+    /// <summary>A consumer reads a partition that gets a record before its leader fails, one meanwhile, and one afterwards.</summary>
+    private static async Task ReadThroughFaultAsync(Cluster cluster, RunningProgram program, string fault, string repair)
+    {
+        var topic = $"read-{fault}";
+        await cluster.CreateTopicAsync(topic, [Failing, 1, 2]);
+        await cluster.WriteAsync(topic, "before");
+        await program.WriteLineAsync($"read {topic} {await cluster.ChooseGroupAsync(topic)}");
+        await program.ReadAfterAsync($"read {topic} 0");
+
+        await cluster.ActAsync(fault);
+        await cluster.AwaitFailoverAsync(topic);
+        await cluster.WriteAsync(topic, "during");
+        // A cut-off leader keeps answering its consumers, which therefore look for no other.
+        if (fault == "stop") await program.ReadAfterAsync($"read {topic} 1");
+
+        await cluster.ActAsync(repair);
+        await cluster.WriteAsync(topic, "after");
+        await program.ReadAfterAsync($"read {topic} 2");
     }
 
     private static async Task AskAsync(RunningProgram program, string line)
@@ -134,12 +171,14 @@ public sealed class StoppedBrokerTests
             return cluster;
         }
 
-        public RunningProgram StartProgram(KafkaClientKind client)
+        public RunningProgram StartProgram(KafkaClientKind client, string resolver)
         {
-            var config = way == Way.Gateway
+            var config = way is Way.Gateway or Way.WildcardGateway
                 ? clients.GatewayConfig(client, _details.GetProperty("gateway"))
                 : LabClients.PlainConfig(client, Servers);
+            if (way == Way.WildcardGateway) Assert.DoesNotContain("authenticationProvider", config, StringComparison.Ordinal);
             var start = clients.Prepare(client, folder, config);
+            start.Environment["LD_PRELOAD"] = resolver;
             start.RedirectStandardInput = true;
             return new RunningProgram(start);
         }
@@ -149,6 +188,10 @@ public sealed class StoppedBrokerTests
 
         public async Task CreateTopicAsync(string name, params List<int>[] replicas)
         {
+            // A broker that has only just come back would not become the leader.
+            await using var broker = await ConnectToFirstAsync();
+            await Patience.UntilAsync(
+                async () => (await broker.SendAsync(new MetadataRequest(), cancel: Cancel)).Brokers.Count == 3, "all brokers are in");
             var config = new AdminClientConfig { BootstrapServers = _local };
             using var admin = new AdminClientBuilder(config).SetLogHandler((_, _) => { }).Build();
             var topic = new TopicSpecification
@@ -161,12 +204,34 @@ public sealed class StoppedBrokerTests
             _topics.Add(topic);
         }
 
+        public async Task WriteAsync(string topic, string value)
+        {
+            var config = new ProducerConfig { BootstrapServers = _local, EnableIdempotence = true };
+            using var producer = new ProducerBuilder<Null, string>(config).SetLogHandler((_, _) => { }).Build();
+            await producer.ProduceAsync(topic, new() { Value = value }, Cancel);
+        }
+
+        /// <summary>One that the failing broker does not coordinate, or chance would decide which records are read twice.</summary>
+        public async Task<string> ChooseGroupAsync(string prefix)
+        {
+            await using var broker = await ConnectToFirstAsync();
+            var request = new FindCoordinatorRequest();
+            var attempt = 0;
+            await Patience.UntilAsync(
+                async () =>
+                {
+                    request = new FindCoordinatorRequest { Key = $"{prefix}-{attempt++}" };
+                    return (await broker.SendAsync(request, 3, Cancel)).NodeId is > 0 and not Failing;
+                },
+                "a group has another coordinator");
+            return request.Key;
+        }
+
         /// <summary>Skips the broker's session timeout. Only the first broker is asked: the failing one is silent or out of date.</summary>
         public async Task AwaitFailoverAsync(string topic)
         {
             await _lab.CallAsync(HttpMethod.Post, $"{_practice}/time", new { seconds = 10 });
-            var first = new IPEndPoint(IPAddress.Loopback, new Uri($"tcp://{_local}").Port);
-            await using var broker = await KafkaConnection.OpenAsync(first, new() { Timeout = Patience.Limit }, Cancel);
+            await using var broker = await ConnectToFirstAsync();
             await Patience.UntilAsync(
                 async () => (await broker.SendAsync(new MetadataRequest { Topics = [new() { Name = topic }] }, cancel: Cancel))
                     .Topics[0].Partitions.All(partition => partition.LeaderId != Failing),
@@ -189,6 +254,9 @@ public sealed class StoppedBrokerTests
             if (_tunnel is not null) await _tunnel.DisposeAsync();
             http.Dispose();
         }
+
+        private Task<KafkaConnection> ConnectToFirstAsync() => KafkaConnection.OpenAsync(
+            new IPEndPoint(IPAddress.Loopback, new Uri($"tcp://{_local}").Port), new() { Timeout = Patience.Limit }, Cancel);
 
         private async Task StartAsync()
         {

@@ -11,7 +11,6 @@ internal static class JavaProgram
 {
     public static Process Start(string name, string folder, params string[] arguments)
     {
-        var java = Environment.GetEnvironmentVariable("JAVA_HOME") is { Length: > 0 } home ? Path.Combine(home, "bin", "java") : "java";
         string[] all =
         [
             // The first compiler tier only, as for the nodes: it lives for a minute or two.
@@ -21,7 +20,7 @@ internal static class JavaProgram
             Path.Combine(AppContext.BaseDirectory, "Java", name + ".java"),
             .. arguments,
         ];
-        var start = new ProcessStartInfo(java, all)
+        var start = new ProcessStartInfo(OfJdk("java"), all)
         {
             WorkingDirectory = folder,
             RedirectStandardInput = true,
@@ -30,6 +29,10 @@ internal static class JavaProgram
         };
         return Process.Start(start)!;
     }
+
+    /// <summary>The command for a program of the JDK, such as <c>javac</c>.</summary>
+    public static string OfJdk(string name) =>
+        Environment.GetEnvironmentVariable("JAVA_HOME") is { Length: > 0 } home ? Path.Combine(home, "bin", name) : name;
 
     /// <summary>The folder of the distribution. Without one no test comes here.</summary>
     public static string Home => KafkaHome.Find(out var reason)?.Directory ?? throw new InvalidOperationException(reason);

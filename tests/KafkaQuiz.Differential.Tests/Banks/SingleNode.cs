@@ -40,6 +40,9 @@ internal sealed class SingleNode
     /// <summary>Its data folder, which formatting makes.</summary>
     public string Data { get; }
 
+    /// <summary>The lines that make it the only voter of a static quorum, which is formatted without further options.</summary>
+    public string[] OnlyVoter => ["controller.quorum.bootstrap.servers=", $"controller.quorum.voters=1@{Controller}"];
+
     public static List<SingleNode> Several(string folder, int count) => [.. Enumerable.Range(0, count).Select(_ => new SingleNode(folder))];
 
     /// <summary>

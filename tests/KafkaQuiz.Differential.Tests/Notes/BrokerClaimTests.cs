@@ -1,3 +1,5 @@
+using System.Diagnostics;
+using System.Globalization;
 using System.Net;
 using System.Text.Json;
 using Confluent.Kafka;
@@ -65,6 +67,54 @@ public sealed class BrokerClaimTests(KafkaTools tools) : IAsyncDisposable
         await Kafka.HoldsAsync(topic, "0:trip");
 
         bool Holds(string disk) => Directory.Exists(Path.Combine(disk, topic.Name + "-0"));
+    }
+
+    [NeedsKafka]
+    public async Task Tiered_storage_takes_closed_segments_serves_those_past_local_retention_and_deletes_them_after_retention_ms()
+    {
+        CourseNotes.AssertSays("9.4", "moves closed segments to object storage and leaves `local.retention.ms` of them on the brokers");
+        const long Hour = 3_600_000;
+        string remote = Directory.CreateDirectory(_node.Files.Data + "-remote").FullName, plugin = _node.Files.Data + "-plugin";
+        string[] compile =
+        [
+            "-J-XX:TieredStopAtLevel=1", "-proc:none", "-cp", Path.Combine(JavaProgram.Home, "libs", "*"), "-d", plugin,
+            CourseNotes.Program("FolderStorage.java"),
+        ];
+        await Shell.RunAsync(new ProcessStartInfo(JavaProgram.OfJdk("javac"), compile)).SucceedAsync();
+        const string Metadata = "rlmm.config.remote.log.metadata";
+        await _node.StartAsync(
+            "remote.log.storage.system.enable=true", "remote.log.storage.manager.class.name=FolderStorage",
+            $"remote.log.storage.manager.class.path={plugin}", $"rsm.config.folder={remote}", "remote.log.manager.task.interval.ms=100",
+            $"remote.fetch.max.wait.ms={Patience.Milliseconds}", "remote.log.metadata.manager.listener.name=PLAINTEXT",
+            $"{Metadata}.topic.num.partitions=1", $"{Metadata}.topic.replication.factor=1", $"{Metadata}.topic.min.isr=1",
+            $"{Metadata}.initialization.retry.max.timeout.ms={Patience.Milliseconds}",
+            $"{Metadata}.consume.wait.ms={Patience.Milliseconds}");
+        var topic = await Kafka.TopicAsync(
+            "tiered", [[1]], ("remote.storage.enable", "true"), ("retention.ms", "-1"), ("segment.ms", $"{200 * Hour}"));
+        string local = Path.Combine(_node.Files.Data, topic.Name + "-0");
+
+        // The segment at offset 0 is old, the one at 2 has a recent record, and the one at 4 is active.
+        foreach (long hours in new[] { -500, -499, -199, 0, 2 })
+            await Kafka.AppendAsync(topic, new Protocol.RecordBatchBuilder().Build([Record(null, "v", hours * Hour)]));
+        await AlterAsync($"local.retention.ms={72 * Hour}");
+
+        await Patience.UntilAsync(() => Offsets(remote) is [0, 2] && Offsets(local) is [2, 4], "the old segment has left the broker");
+        Assert.Equal("2:v 3:v", LogSteps.TextOf(await Kafka.QuietlyAsync(FetchOf(topic, 2))));
+        await Kafka.HoldsAsync(topic, "0:v 1:v");
+        Assert.Equal([0], Offsets(remote, "*.read"));
+
+        await AlterAsync($"retention.ms={100 * Hour}");
+        Assert.Equal(2, await Kafka.MovedStartAsync(topic.Name));
+        await Patience.UntilAsync(() => Offsets(remote) is [2], "the old segment is deleted");
+
+        Task AlterAsync(string setting) =>
+            tools.SucceedAsync(_node.Tool("kafka-configs", "--alter", "--topic", topic.Name, "--add-config", setting));
+
+        static int[] Offsets(string folder, string pattern = "*.log") =>
+        [
+            .. Directory.GetFiles(folder, pattern)
+                .Select(file => int.Parse(Path.GetFileNameWithoutExtension(file), CultureInfo.InvariantCulture)).Order(),
+        ];
     }
 
     [NeedsKafka]

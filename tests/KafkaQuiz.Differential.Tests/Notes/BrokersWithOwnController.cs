@@ -66,6 +66,14 @@ internal sealed class BrokersWithOwnController(KafkaTools tools) : IDifferential
         await StartAsync(id);
     }
 
+    /// <summary>Restarts the controller with a further line in its file.</summary>
+    public async Task RestartControllerAsync(string setting)
+    {
+        await StopAsync(Controller);
+        await File.AppendAllTextAsync(Path.Combine(tools.Folder, FileOf(Controller)), "\n" + setting);
+        await StartAsync(Controller);
+    }
+
     public string DataOf(int id) => _nodes[id - 1].Data;
 
     /// <summary>The command line of a tool that connects to the brokers that run.</summary>

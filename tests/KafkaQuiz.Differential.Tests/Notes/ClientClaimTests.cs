@@ -90,6 +90,46 @@ public sealed class ClientClaimTests(ClientRun seen, KafkaTools tools) : IClassF
     }
 
     [NeedsKafka]
+    public async Task A_batch_of_100_bus_positions_has_the_sizes_of_the_figure()
+    {
+        var sizes = new Dictionary<string, int>();
+        foreach (string codec in new[] { "none", "lz4", "gzip", "zstd" })
+        {
+            var batch = Assert.Single(await BatchesAsync("positions-" + codec));
+            Assert.Equal(100, batch.Count);
+            sizes[codec] = batch.Size;
+        }
+
+        // Kafka brings its own lz4 and zstd. Its gzip is the system's zlib, whose implementations differ a little.
+        const int Gzip = 2199;
+        string bars = $"lz4: {sizes["lz4"]}, gzip: {Gzip}, zstd: {sizes["zstd"]} }}";
+        CourseNotes.AssertSays("3.5", $"none: {sizes["none"]}, {bars}");
+        Assert.Contains($": {sizes["none"]}, {bars}", CourseNotes.TextOf("3.5", Content.Language.Ko), StringComparison.Ordinal);
+        Assert.InRange(sizes["gzip"], Gzip * 9 / 10, Gzip * 11 / 10);
+    }
+
+    [NeedsKafka]
+    public async Task Records_that_make_one_batch_for_one_partition_make_ten_smaller_ones_for_ten()
+    {
+        CourseNotes.AssertSays("3.3", "producers, which batch per partition, send smaller batches");
+        Assert.Equal(100, Assert.Single(await BatchesAsync("spread-1")).Count);
+
+        int records = 0;
+        for (int partition = 0; partition < 10; partition++)
+            records += Assert.Single(await BatchesAsync("spread-10", partition)).Count;
+        Assert.Equal(100, records);
+    }
+
+    /// <summary>A session ends 7 to 9 seconds after a crash, by the two defaults. The controller notices that at its next check.</summary>
+    [NeedsKafka]
+    public void The_controller_checks_sessions_about_once_a_second()
+    {
+        CourseNotes.AssertSays("5.7", "that time is up 7 to 9 seconds later");
+        CourseNotes.AssertSays("5.7", "The controller checks about once a second");
+        Assert.Equal(1125, Number("milliseconds between checks of 9-second sessions"));
+    }
+
+    [NeedsKafka]
     public void Errors_of_the_producer_say_where_it_stopped_and_a_failed_record_has_offset_minus_1()
     {
         Assert.Contains("Can't convert value", seen["wrong serializer"], StringComparison.Ordinal);

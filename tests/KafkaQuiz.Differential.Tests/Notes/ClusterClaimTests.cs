@@ -56,6 +56,38 @@ public sealed class ClusterClaimTests(SharedCluster shared, KafkaTools tools) : 
     }
 
     [NeedsKafka]
+    public async Task More_brokers_or_compression_lower_what_a_broker_writes_and_partitions_or_reads_leave_the_total_as_it_is()
+    {
+        CourseNotes.AssertSays("9.4", "| writes per second | more brokers to spread the partitions over, compression, or faster disks |");
+        CourseNotes.AssertSays("9.4", "More partitions or fewer consumer groups hardly change how much is written to disk.");
+        Protocol.Record[] records = [.. Enumerable.Range(0, 100).Select(stop => Record(null, $"the position of bus 7 at stop {stop}"))];
+        byte[] plain = new RecordBatchBuilder().Build(records);
+        byte[] compressed = new RecordBatchBuilder { Compression = CompressionType.Gzip }.Build(records);
+
+        Assert.Equal([3 * plain.Length, 0, 0], await StoredAsync("one-partition", plain, [1]));
+        Assert.Equal([3 * plain.Length, 0, 0], await StoredAsync("three-partitions", plain, [1, 1, 1]));
+        Assert.Equal([plain.Length, plain.Length, plain.Length], await StoredAsync("three-brokers", plain, [1, 2, 3]));
+        Assert.InRange((await StoredAsync("compressed", compressed, [1]))[0], 1, plain.Length);
+
+        // The bytes in the segments of each broker, after three batches were written and read.
+        async Task<long[]> StoredAsync(string name, byte[] batch, int[] leaders)
+        {
+            var topic = await Kafka.TopicAsync(name, [.. leaders.Select(leader => new[] { leader })]);
+            foreach (int partition in Enumerable.Range(0, 3).Select(write => write % leaders.Length))
+            {
+                await Kafka.AppendAsync(topic, batch, leaders[partition], partition);
+                Assert.NotEmpty(LogSteps.BatchesOf(await Kafka.QuietlyAsync(FetchOf(topic, 0, partition), leaders[partition])));
+            }
+
+            return
+            [
+                .. Enumerable.Range(1, 3).Select(broker => new DirectoryInfo(Cluster.DataOf(broker)).GetDirectories(topic.Name + "-*")
+                    .SelectMany(folder => folder.GetFiles("*.log")).Sum(file => file.Length)),
+            ];
+        }
+    }
+
+    [NeedsKafka]
     public async Task Controllers_vote_and_brokers_observe()
     {
         string[] status = Cluster.Tool("kafka-metadata-quorum", "describe", "--status");

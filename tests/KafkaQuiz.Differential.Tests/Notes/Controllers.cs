@@ -56,6 +56,15 @@ internal sealed class Controllers(KafkaTools tools) : IAsyncDisposable
         return active;
     }
 
+    /// <summary>Waits until a controller answers with the latest change. It describes settings from the metadata in its memory.</summary>
+    public async Task KnowsLatestChangeAsync(int id)
+    {
+        var request = new DescribeConfigsRequest { Resources = [new() { ResourceType = BrokerResource, ResourceName = "" }] };
+        await Patience.UntilAsync(
+            async () => (await TrySendAsync(id, request))?.Results[0].Configs.Exists(config => config.Value == $"{_retention}") == true,
+            $"controller {id} knows the latest change");
+    }
+
     /// <summary>An active controller without a majority holds the request until it resigns, and then refuses it like the others.</summary>
     public async Task AssertRefuseAsync(params int[] side)
     {
@@ -84,11 +93,17 @@ internal sealed class Controllers(KafkaTools tools) : IAsyncDisposable
                 },
             ],
         };
+        return (await TrySendAsync(id, request))?.Responses[0].ErrorCode;
+    }
+
+    private async Task<TResponse?> TrySendAsync<TResponse>(int id, IRequest<TResponse> request)
+        where TResponse : class, IResponse
+    {
         try
         {
             var address = IPEndPoint.Parse(_nodes[id - 1].Controller);
             await using var connection = await KafkaConnection.OpenAsync(address, new() { Timeout = Patience.Limit });
-            return (await connection.SendAsync(request)).Responses[0].ErrorCode;
+            return await connection.SendAsync(request);
         }
         catch (KafkaClientException)
         {

@@ -161,6 +161,31 @@ public sealed class FailoverClaimTests(KafkaTools tools) : IAsyncDisposable
     }
 
     [NeedsKafka]
+    public async Task A_broker_that_stops_unannounced_leads_until_its_session_expires_and_then_each_of_its_partitions_gets_a_new_leader()
+    {
+        CourseNotes.AssertSays("5.7", "the controller fences the broker and elects new leaders for its partitions");
+        CourseNotes.AssertSays("3.3", "more leaders have to move when a broker fails");
+        await using var kafka = await _cluster.StartAllAsync("controlled.shutdown.enable=false");
+
+        // On a busy machine the short session of broker 1 can expire too. With a minimum ISR of 2 it then stays eligible.
+        var topic = await kafka.TopicAsync("orphaned", [.. Enumerable.Repeat<int[]>([3, 1], 6)], ("min.insync.replicas", "2"));
+        await _cluster.StopAsync(3);
+
+        // Once broker 1 knows of a later change, it has every decision that the controller made before.
+        Assert.Equal(ErrorCode.None, await kafka.CreateAsync("later", partitions: 1, replicas: 3));
+        await kafka.FindAsync("later");
+        var metadata = await kafka.QuietlyAsync(new MetadataRequest { Topics = [new() { Name = topic.Name }] });
+        Assert.Equal(Enumerable.Repeat(3, 6), metadata.Topics[0].Partitions.Select(partition => partition.LeaderId));
+
+        await _cluster.RestartControllerAsync("broker.session.timeout.ms=3000");
+
+        await kafka.UntilAsync(
+            new DescribeClusterRequest { IncludeFencedBrokers = true },
+            response => response.Brokers.Exists(broker => broker is { BrokerId: 3, IsFenced: true }));
+        await kafka.DescribedAsync(topic.Name, 1, partition => partition.LeaderId == 1);
+    }
+
+    [NeedsKafka]
     public async Task With_an_empty_ISR_a_cleanly_stopped_replica_of_the_ELR_leads_and_a_lagging_one_does_not()
     {
         CourseNotes.AssertSays("5.7", "Replicas: 1,2,3 Isr: Elr: 1,3 LastKnownElr: 1");

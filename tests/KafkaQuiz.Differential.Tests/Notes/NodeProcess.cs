@@ -18,6 +18,8 @@ internal sealed class NodeProcess : IAsyncDisposable
         java.BeginOutputReadLine();
     }
 
+    public int Id => _java.Id;
+
     public bool HasEnded => _java.HasExited;
 
     public IEnumerable<string> Log => _log;

@@ -61,6 +61,7 @@ internal static class NoteSettings
         ("9.5", "broker", "log.retention.check.interval.ms", "300000", "(5 minutes by default)"),
         ("9.5", "broker", "num.io.threads", "8", "reading and writing disks | 8 |"),
         ("9.5", "broker", "num.recovery.threads.per.data.dir", "2", "at startup | 2 |"),
+        ("9.6", "broker", "log.dir", "/tmp/kafka-logs", "Kafka's default is `/tmp/kafka-logs`"),
     ];
 
     /// <summary>

@@ -17,6 +17,22 @@ public sealed class QuorumClaimTests(KafkaTools tools) : IAsyncDisposable
     public Task Four_controllers_need_three() => AssertMajorityAsync(voters: 4, majority: 3);
 
     [NeedsKafka]
+    public async Task Standby_controllers_have_the_metadata_in_memory_before_one_of_them_takes_over()
+    {
+        CourseNotes.AssertSays("2.2", "Standby controllers read the metadata all the time and keep it in memory.");
+        int[] all = [1, 2, 3];
+        await _controllers.StartAsync(all, voters: 3);
+        int active = await _controllers.ChangeAsync(all);
+        int[] standbys = [.. all.Where(id => id != active)];
+
+        foreach (int id in standbys)
+            await _controllers.KnowsLatestChangeAsync(id);
+
+        await _controllers.StopAsync(active);
+        await _controllers.ChangeAsync(standbys);
+    }
+
+    [NeedsKafka]
     public async Task Of_five_split_controllers_only_three_that_are_in_step_decide_unless_the_others_have_another_list()
     {
         CourseNotes.AssertSays("5.6", "| 5 | 3 | 2 |");

@@ -15,6 +15,28 @@ public sealed class ReleaseClaimTests(KafkaTools tools)
     }
 
     [NeedsKafka]
+    public async Task The_new_consumer_protocol_is_on_from_release_4_0()
+    {
+        CourseNotes.AssertSays("4.4", "generally available since Kafka 4.0");
+        Assert.Contains("group.version=0", await FeaturesAsync("3.9"));
+        Assert.Contains("group.version=1", await FeaturesAsync("4.0"));
+    }
+
+    [NeedsKafka]
+    public async Task A_node_does_not_start_with_the_settings_of_a_ZooKeeper_cluster()
+    {
+        CourseNotes.AssertSays("5.1", "Kafka 4 cannot keep this metadata in ZooKeeper");
+        string file = Path.Combine(tools.Folder, "zookeeper.properties");
+        string[] lines = ["broker.id=1", $"zookeeper.connect={SingleNode.ReserveAddress()}"];
+        await File.WriteAllLinesAsync(file, lines, TestContext.Current.CancellationToken);
+
+        var run = await tools.RunAsync(["kafka-server-start", file]);
+
+        Assert.Equal(1, run.Code);
+        Assert.Contains("Missing required configuration \"process.roles\"", run.Errors, StringComparison.Ordinal);
+    }
+
+    [NeedsKafka]
     public async Task The_ELR_is_on_from_release_4_1()
     {
         CourseNotes.AssertSays("5.7", "Clusters created with 4.1 or later have the ELR by default.");

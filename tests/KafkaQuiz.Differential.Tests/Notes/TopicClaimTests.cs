@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
+using System.Security.Cryptography;
 using System.Text.Json;
 using KafkaQuiz.Differential.Tests.Banks;
 using KafkaQuiz.Differential.Tests.Recording;
@@ -21,6 +22,8 @@ public sealed class TopicClaimTests(SharedNode shared, KafkaTools tools) : IClas
     /// <summary>Two of these fit into the smallest segment.</summary>
     private static readonly byte[] Large = Batch(new string('x', 400_000));
 
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
     private OwnNode Node => shared.Node;
 
     private Conversation Kafka => Node.Conversation;
@@ -32,6 +35,46 @@ public sealed class TopicClaimTests(SharedNode shared, KafkaTools tools) : IClas
             Assert.Equal(ErrorCode.None, await Kafka.CreateAsync(name));
         foreach (string name in new[] { new string('n', 250), "two words", "좌석", "a/b" })
             Assert.Equal(ErrorCode.InvalidTopicException, await Kafka.CreateAsync(name));
+    }
+
+    [NeedsKafka]
+    public async Task No_request_tool_option_or_setting_renames_a_topic()
+    {
+        CourseNotes.AssertSays("3.2", "Topics cannot be renamed");
+        var topic = await Kafka.TopicAsync("named", [[1]]);
+
+        string requests = await tools.SucceedAsync(Node.Tool("kafka-broker-api-versions"));
+        var help = await tools.RunAsync(["kafka-topics", "--help"]);
+        string settings = await tools.SucceedAsync(Node.Tool("kafka-configs", "--describe", "--all", "--topic", topic.Name));
+
+        var aboutTopics = requests.Split('\n', StringSplitOptions.TrimEntries).Select(line => line.Split('(')[0])
+            .Where(name => name.Contains("Topic", StringComparison.Ordinal));
+        Assert.Equal(["CreateTopics", "DeleteTopics", "DescribeTopicPartitions"], aboutTopics);
+        Assert.Contains("--alter", help.Output + help.Errors, StringComparison.Ordinal);
+        Assert.DoesNotContain("rename", requests + help.Output + help.Errors, StringComparison.OrdinalIgnoreCase);
+        Assert.DoesNotMatch(@"name\S*=", settings);
+    }
+
+    [NeedsKafka]
+    public async Task A_broker_no_longer_offers_the_first_versions_of_the_fetch_request()
+    {
+        CourseNotes.AssertSays("2.2", "4.x brokers have dropped old versions of the protocol");
+
+        Assert.Contains("Fetch(1): 4 to ", await tools.SucceedAsync(Node.Tool("kafka-broker-api-versions")), StringComparison.Ordinal);
+    }
+
+    [NeedsKafka]
+    public async Task The_console_consumer_takes_the_deprecated_option_property_for_formatter_property()
+    {
+        CourseNotes.AssertSays("1.4", "(the option's deprecated name is `--property`)");
+        var topic = await Kafka.TopicAsync("formatted", [[1]]);
+        await Kafka.AppendAsync(topic, Batch("ORDERED"));
+        string[] first = ["--topic", topic.Name, "--partition", "0", "--offset", "0", "--max-messages", "1"];
+
+        var run = await tools.RunAsync(Node.Tool("kafka-console-consumer", [.. first, "--property", "print.offset=true"]));
+
+        Assert.EndsWith("Offset:0\tORDERED\n", run.Output, StringComparison.Ordinal);
+        Assert.Matches("--property is deprecated .* Use --formatter-property instead", run.Output + run.Errors);
     }
 
     [NeedsKafka]
@@ -245,6 +288,99 @@ public sealed class TopicClaimTests(SharedNode shared, KafkaTools tools) : IClas
         Assert.Equal(3, Files(topic.Name, "*.log").Count);
         Assert.Equal(6, mapped.Count);
         Assert.Equal(Files(topic.Name, "*index"), mapped);
+    }
+
+    /// <summary>A small program maps a broker's index, since a JVM that runs out of mappings may crash instead of reporting it.</summary>
+    [NeedsKafka]
+    public async Task A_process_can_map_an_index_only_until_it_has_max_map_count_mappings()
+    {
+        Assert.SkipUnless(ExamplePrograms.HasPython, "Debian's python3-confluent-kafka is not installed");
+        CourseNotes.AssertSays("5.8", "Linux limits the number of such mappings by `vm.max_map_count`");
+        long limit = long.Parse(File.ReadLines("/proc/sys/vm/max_map_count").First(), CultureInfo.InvariantCulture);
+        Assert.SkipWhen(limit > 1 << 20, "This machine allows too many memory mappings to use them up");
+        var topic = await Kafka.TopicAsync("exhausted", [[1]]);
+        string index = Path.Combine(Node.Files.Data, topic.Name + "-0", "00000000000000000000.index");
+
+        // Python's own mmap keeps a file descriptor for each mapping. Some are released at the end, so that Python can go on.
+        string[] printed = await ExamplePrograms.RunAsync("python", $"""
+            import collections, ctypes, errno, mmap, os
+            libc = ctypes.CDLL(None, use_errno=True)
+            libc.mmap.restype = ctypes.c_long
+            index = os.open({JsonSerializer.Serialize(index)}, os.O_RDONLY)
+            size, zero = ctypes.c_size_t(1), ctypes.c_long(0)
+            count, last = len(open("/proc/self/maps").readlines()), collections.deque(maxlen=20)
+            while count < 2 * {limit} and (address := libc.mmap(None, size, mmap.PROT_READ, mmap.MAP_SHARED, index, zero)) != -1:
+                count += 1
+                last.append(address)
+            error = ctypes.get_errno()
+            for address in last:
+                libc.munmap(ctypes.c_long(address), size)
+            print(errno.errorcode.get(error), count, sep="\n")
+            """, tools.Folder);
+
+        Assert.Equal("ENOMEM", printed[0]);
+        Assert.InRange(long.Parse(printed[1], CultureInfo.InvariantCulture), limit - 20, limit + 20);
+    }
+
+    [NeedsKafka]
+    public async Task A_broker_keeps_a_file_open_for_each_partition()
+    {
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "Only Linux lists the open files in /proc");
+        CourseNotes.AssertSays("3.3", "brokers keep more files open");
+        foreach (int partitions in new[] { 1, 10 })
+        {
+            var topic = await Kafka.TopicAsync($"open-{partitions}", [.. Enumerable.Repeat<int[]>([1], partitions)]);
+
+            var open = new DirectoryInfo($"/proc/{tools.ProcessId}/fd").GetFileSystemInfos().Select(file => file.LinkTarget ?? "")
+                .Where(file => file.Contains($"/{topic.Name}-", StringComparison.Ordinal) && Path.GetExtension(file) == ".log");
+
+            Assert.Equal(partitions, open.Distinct().Count());
+        }
+    }
+
+    /// <summary>
+    /// Linux counts the bytes that a process had to get from a disk. Other threads of the JVM read too, and pages can leave or stay in
+    /// the cache for reasons of their own, so each step is repeated until nothing has disturbed it.
+    /// </summary>
+    [NeedsKafka]
+    public async Task New_records_are_served_without_a_disk_read_and_those_that_left_the_page_cache_come_from_the_disk_once()
+    {
+        CourseNotes.AssertSays("9.1", "Consumers that keep up are served from the cache.");
+        CourseNotes.AssertSays("5.2", "consumers that keep up do not wait for a disk");
+        const string Evict = """dd if=/dev/null of="$1" oflag=nocache conv=notrunc,fdatasync count=0 status=none""";
+        const int Most = 300_000;
+        string probe = Path.Combine(tools.Folder, "probe");
+        await File.WriteAllBytesAsync(probe, RandomNumberGenerator.GetBytes(Large.Length), Cancel);
+        var (code, counters) = await Shell.RunAsync(Evict + """ && cat "$1" >/dev/null && cat /proc/$$/io""", probe);
+        Assert.SkipUnless(code == 0 && ReadBytes(counters) > Most, "Reads from the disk cannot be counted on this file system");
+        var topic = await Kafka.TopicAsync("paged", [[1]]);
+        string segment = Path.Combine(Node.Files.Data, topic.Name + "-0", "00000000000000000000.log");
+        long offset = -1;
+
+        await Patience.UntilAsync(async () => await WriteAndFetchAsync(isEvicted: false) == 0, "a new record needs no disk read");
+        await Patience.UntilAsync(
+            async () => await WriteAndFetchAsync(isEvicted: true) > Most && await FetchAsync() == 0, "an old one needs a single read");
+
+        async Task<long> WriteAndFetchAsync(bool isEvicted)
+        {
+            // Random digits, so that a file system that compresses has as much to read.
+            await Kafka.AppendAsync(topic, Batch(RandomNumberGenerator.GetHexString(2 * Large.Length)));
+            offset++;
+            if (isEvicted)
+                await Shell.RunAsync(Evict, segment).SucceedAsync();
+            return await FetchAsync();
+        }
+
+        async Task<long> FetchAsync()
+        {
+            string file = $"/proc/{tools.ProcessId}/io";
+            long before = ReadBytes(await File.ReadAllTextAsync(file, Cancel));
+            Assert.Single(LogSteps.BatchesOf(await Kafka.QuietlyAsync(FetchOf(topic, offset))));
+            return ReadBytes(await File.ReadAllTextAsync(file, Cancel)) - before;
+        }
+
+        static long ReadBytes(string counters) =>
+            long.Parse(counters.Split("read_bytes: ")[1].Split('\n')[0], CultureInfo.InvariantCulture);
     }
 
     /// <summary>The recovery point of a log is the offset up to which the broker has flushed it.</summary>

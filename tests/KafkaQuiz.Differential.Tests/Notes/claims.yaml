@@ -1,6 +1,6 @@
 # What shows the claims of each paragraph of the study notes. NoteIndexTests checks this file against the notes and the tests.
 #   tests           tests of this project that assert the paragraph's claims on a real Kafka
-#   untested        claims about Kafka that none of them shows, then "Cannot run, as ..." or "Not written"
+#   documented      claims that Kafka's jars cannot show: each with what it is about, and the primary source that it was checked against
 #   nothing-to-run  why the paragraph makes no claim about Kafka's observable behaviour
 # A differential scenario counts only for a condition that it waits for: the rest it merely compares with the practice cluster.
 
@@ -63,7 +63,7 @@
   tests:
     - NoteClaimTests.The_console_consumer_prints_offset_key_and_value_and_a_commit_overrides_from_beginning
     - ClientClaimTests.Records_of_two_producers_are_appended_unchanged_and_numbered_from_0_whatever_their_timestamps
-  untested: The former name of the option. Cannot run, as it needs older releases.
+    - TopicClaimTests.The_console_consumer_takes_the_deprecated_option_property_for_formatter_property
 1.4/bookmark:
   tests:
     - NoteClaimTests.The_console_consumer_prints_offset_key_and_value_and_a_commit_overrides_from_beginning
@@ -121,13 +121,25 @@
 2.2/why-kraft:
   tests:
     - ControllerLossScenarios.Controller_that_is_killed_is_followed_by_another
-  untested: How fast a standby takes over, also compared with ZooKeeper. Cannot run, as it is a matter of performance.
+    - QuorumClaimTests.Standby_controllers_have_the_metadata_in_memory_before_one_of_them_takes_over
+  documented:
+    - claim: With ZooKeeper, a new controller first read all metadata (onControllerFailover).
+      about: older releases
+      source: https://github.com/apache/kafka/blob/3.7.1/core/src/main/scala/kafka/controller/KafkaController.scala
 2.2/leaving-zookeeper:
   tests:
     - MessageTests.What_a_question_quotes_of_a_tool_is_what_it_prints
     - NoteSettingTests.Every_setting_that_a_note_names_exists
     - ReleaseClaimTests.The_oldest_metadata_that_Kafka_supports_is_that_of_release_3_3
-  untested: The migration in 3.9, and clients older than 2.1. Cannot run, as it needs older releases.
+    - ReleaseClaimTests.A_node_does_not_start_with_the_settings_of_a_ZooKeeper_cluster
+    - TopicClaimTests.A_broker_no_longer_offers_the_first_versions_of_the_fetch_request
+  documented:
+    - claim: 3.9 is the last release that migrates from ZooKeeper to KRaft.
+      about: older releases
+      source: https://kafka.apache.org/43/operations/kraft/#zookeeper-to-kraft-migration
+    - claim: Clients must be of 2.1 or later.
+      about: older releases
+      source: https://kafka.apache.org/40/getting-started/upgrade/
 
 2.3/read-the-layout:
   tests:
@@ -189,7 +201,7 @@
   tests:
     - TopicClaimTests.A_name_has_up_to_249_Latin_letters_digits_dots_underscores_and_hyphens_and_its_case_matters
     - MessageTests.What_a_question_quotes_of_a_tool_is_what_it_prints
-  untested: That topics cannot be renamed. Cannot run, as there is no request to try.
+    - TopicClaimTests.No_request_tool_option_or_setting_renames_a_topic
 3.2/create-and-inspect:
   tests:
     - CommandTests.Every_Kafka_command_in_a_note_does_what_it_says
@@ -219,7 +231,9 @@
   tests:
     - CommandTests.Every_Kafka_command_in_a_note_does_what_it_says
     - MessageTests.What_a_question_quotes_of_a_tool_is_what_it_prints
-  untested: The cost of many partitions. Cannot run, as it is a matter of performance.
+    - TopicClaimTests.A_broker_keeps_a_file_open_for_each_partition
+    - FailoverClaimTests.A_broker_that_stops_unannounced_leads_until_its_session_expires_and_then_each_of_its_partitions_gets_a_new_leader
+    - ClientClaimTests.Records_that_make_one_batch_for_one_partition_make_ten_smaller_ones_for_ten
 
 3.4/key-decides:
   tests:
@@ -265,7 +279,7 @@
     - NoteSettingTests.A_default_that_a_note_states_is_Kafkas
     - ClientClaimTests.A_full_batch_leaves_before_linger_ms_and_batches_for_one_leader_share_a_request
     - ClientClaimTests.Batches_stay_compressed_and_waiting_for_each_record_makes_batches_of_one_that_gain_nothing
-  untested: The figure's exact sizes and the default of 3.x. Cannot run, as it needs the measured records and older releases.
+    - ClientClaimTests.A_batch_of_100_bus_positions_has_the_sizes_of_the_figure
 3.5/full-buffer:
   tests:
     - NoteSettingTests.A_default_that_a_note_states_is_Kafkas
@@ -389,6 +403,7 @@
     - ClientClaimTests.The_hash_of_the_serialized_key_decides_the_partition_and_an_empty_string_is_a_key
 4.4/rebalance:
   tests:
+    - ReleaseClaimTests.The_new_consumer_protocol_is_on_from_release_4_0
     - NoteSettingTests.Kafka_accepts_and_refuses_settings_as_the_notes_say
     - ClientLogTests.The_Java_client_reports_faults_with_the_level_logger_and_words_of_the_simulation
     - ClientClaimTests.Eager_rebalances_revoke_all_partitions_and_the_others_only_those_that_move
@@ -445,7 +460,10 @@
     - NoteExampleTests.The_Python_examples_do_what_the_notes_say
     - ClientClaimTests.CommitSync_waits_for_the_response_and_commitAsync_does_not
     - ClientClaimTests.CommitSync_retries_after_a_transient_error_and_commitAsync_does_not
-  untested: When a Spring listener commits. Cannot run, as it needs Spring.
+  documented:
+    - claim: A listener turns auto-commit off and commits after each poll, or after each record with the ack mode RECORD.
+      about: Spring
+      source: https://github.com/spring-projects/spring-kafka/blob/v4.1.1/spring-kafka-docs/src/main/antora/modules/ROOT/pages/kafka/receiving-messages/message-listener-container.adoc#committing-offsets
 
 4.7/whole-path:
   tests:
@@ -479,7 +497,8 @@
     - BrokerLossScenarios.Leader_that_is_killed_is_replaced_and_comes_back_as_a_follower
     - ClusterClaimTests.Every_replica_is_a_whole_copy_and_the_controller_stores_topics_and_settings_but_no_records
     - FailoverClaimTests.Without_a_controller_writes_and_reads_go_on_but_no_topic_is_created
-  untested: ZooKeeper in 3.x. Cannot run, as it needs older releases.
+    - ReleaseClaimTests.A_node_does_not_start_with_the_settings_of_a_ZooKeeper_cluster
+    - NoteSettingTests.Every_setting_that_a_note_names_exists
 5.1/grow-a-cluster:
   tests:
     - FailoverClaimTests.Leaders_and_replicas_are_spread_evenly_and_a_new_broker_gets_only_new_or_reassigned_partitions
@@ -488,7 +507,7 @@
   tests:
     - ClientClaimTests.Records_of_two_producers_are_appended_unchanged_and_numbered_from_0_whatever_their_timestamps
     - ClusterClaimTests.Every_replica_is_a_whole_copy_and_the_controller_stores_topics_and_settings_but_no_records
-  untested: The page cache. Cannot run, as it belongs to the operating system.
+    - TopicClaimTests.New_records_are_served_without_a_disk_read_and_those_that_left_the_page_cache_come_from_the_disk_once
 5.2/identity:
   tests:
     - CommandTests.Every_Kafka_command_in_a_note_does_what_it_says
@@ -504,7 +523,11 @@
   tests:
     - FailoverClaimTests.A_stopped_leader_is_replaced_from_the_ISR_returns_as_a_follower_and_leads_after_a_preferred_election
     - BrokerClaimTests.Only_a_clean_shutdown_leaves_a_marker_and_without_it_the_ends_of_the_logs_are_checked
-  untested: kafka-server-stop.sh. Cannot run, as it signals every Kafka process on the machine.
+    - ProcessClaimTests.One_process_serves_both_roles_and_on_SIGTERM_it_flushes_its_logs_and_leaves_the_marker
+  documented:
+    - claim: kafka-server-stop.sh sends SIGTERM.
+      about: files outside the jars
+      source: https://github.com/apache/kafka/blob/trunk/bin/kafka-server-stop.sh
 
 5.3/folders:
   tests:
@@ -612,7 +635,8 @@
     - NoteSettingTests.A_default_that_a_note_states_is_Kafkas
     - BrokerLossScenarios.Leader_that_is_killed_is_replaced_and_comes_back_as_a_follower
     - FailoverClaimTests.A_stopped_leader_is_replaced_from_the_ISR_returns_as_a_follower_and_leads_after_a_preferred_election
-  untested: The 7 to 9 seconds, which follow from the two defaults. Cannot run, as a busy machine stretches any duration.
+    - FailoverClaimTests.A_broker_that_stops_unannounced_leads_until_its_session_expires_and_then_each_of_its_partitions_gets_a_new_leader
+    - ClientClaimTests.The_controller_checks_sessions_about_once_a_second
 5.7/next-leader:
   tests:
     - ReplicationClaimTests.With_one_of_three_brokers_stopped_the_others_store_as_much_as_before_and_send_more
@@ -632,7 +656,6 @@
     - CoordinatorLossScenarios.Coordinator_that_is_killed_is_followed_by_one_that_knows_everything
     - ClusterClaimTests.Any_broker_names_all_brokers_and_leaders_and_only_the_leader_takes_writes
     - FailoverClaimTests.With_min_insync_replicas_3_and_one_broker_down_the_producer_retries_until_its_delivery_timeout
-  untested: The release that introduced the rule for acks=1. Cannot run, as it needs older releases.
 
 5.8/by-disk:
   tests:
@@ -654,7 +677,12 @@
     - FailoverClaimTests.Leaders_and_replicas_are_spread_evenly_and_a_new_broker_gets_only_new_or_reassigned_partitions
     - TopicClaimTests.Each_partition_has_a_folder_of_segments_that_are_named_after_their_first_offset_and_roll_by_size_or_age
     - TopicClaimTests.A_broker_maps_the_two_indexes_of_each_segment_into_memory
-  untested: Linux's limit on the number of mappings. Cannot run, as it belongs to the operating system.
+    - TopicClaimTests.A_process_can_map_an_index_only_until_it_has_max_map_count_mappings
+    - FailoverClaimTests.A_broker_that_stops_unannounced_leads_until_its_session_expires_and_then_each_of_its_partitions_gets_a_new_leader
+  documented:
+    - claim: The default of vm.max_map_count is 65,530.
+      about: Linux
+      source: https://docs.kernel.org/admin-guide/sysctl/vm.html#max-map-count
 
 6.1/image-and-container:
   nothing-to-run: another product
@@ -675,7 +703,6 @@
     - NoteClaimTests.The_settings_of_a_note_are_accepted_by_the_client_or_node_that_they_are_for
     - NoteSettingTests.Kafka_accepts_and_refuses_settings_as_the_notes_say
     - BrokerClaimTests.A_client_is_told_the_advertised_address_of_its_listener_and_fails_if_that_is_wrong
-  untested: The sample settings of the download. Cannot run, as the tested distribution does not have them.
 6.2/check-it:
   tests:
     - CommandTests.Every_Kafka_command_in_a_note_does_what_it_says
@@ -721,7 +748,10 @@
   tests:
     - CommandTests.Every_Kafka_command_in_a_note_does_what_it_says
     - NodeTests.Lines_that_a_bank_puts_into_a_nodes_file_are_in_force_after_a_restart
-  untested: The three sample files. Cannot run, as the tested distribution does not have them.
+  documented:
+    - claim: The download has server.properties, broker.properties and controller.properties, with these roles.
+      about: files outside the jars
+      source: https://github.com/apache/kafka/tree/trunk/config
 7.1/properties-syntax:
   tests:
     - NoteSettingTests.Kafka_accepts_and_refuses_settings_as_the_notes_say
@@ -730,7 +760,13 @@
 7.1/in-a-container:
   tests:
     - ClientClaimTests.The_image_turns_variables_into_settings_except_the_heap_and_the_cluster_id
-  untested: How the image combines variables, a mounted folder and its own defaults. Cannot run, as it needs Docker.
+    - ImageClaimTests.Given_no_settings_the_image_uses_its_defaults_and_formats_its_storage_with_CLUSTER_ID
+    - ImageClaimTests.Variables_override_a_mounted_file_which_replaces_the_defaults
+    - ImageClaimTests.A_single_variable_replaces_all_defaults_so_that_process_roles_is_missing
+  documented:
+    - claim: The image runs KafkaDockerWrapper with /mnt/shared/config as the mounted folder.
+      about: files outside the jars
+      source: https://github.com/apache/kafka/blob/trunk/docker/jvm/launch
 7.1/value-in-force:
   tests:
     - ConfigClaimTests.The_most_specific_value_wins_survives_a_restart_and_gives_way_to_the_next_when_deleted
@@ -768,13 +804,13 @@
     - ControllerLossScenarios.Controller_that_is_killed_is_followed_by_another
     - NoteClaimTests.With_two_of_three_combined_nodes_down_writes_fail_and_no_leader_is_elected
     - QuorumClaimTests.Four_controllers_need_three
-  untested: That a busy broker slows its controller. Cannot run, as it is a matter of performance.
+    - ProcessClaimTests.One_process_serves_both_roles_and_on_SIGTERM_it_flushes_its_logs_and_leaves_the_marker
 
 7.4/listen-and-advertise:
   tests:
     - NoteSettingTests.Kafka_accepts_and_refuses_settings_as_the_notes_say
     - BrokerClaimTests.A_client_is_told_the_advertised_address_of_its_listener_and_fails_if_that_is_wrong
-  untested: Binding to every interface. Cannot run, as tests may listen on loopback only.
+    - ProcessClaimTests.An_empty_host_or_0_0_0_0_accepts_connections_on_every_interface_and_an_address_only_on_its_own
 7.4/several-listeners:
   tests:
     - NoteClaimTests.The_settings_of_a_note_are_accepted_by_the_client_or_node_that_they_are_for
@@ -811,7 +847,10 @@
   tests:
     - NoteClaimTests.A_static_quorum_takes_another_voter_only_after_its_upgrade_to_a_dynamic_one
     - QuorumClaimTests.Of_five_split_controllers_only_three_that_are_in_step_decide_unless_the_others_have_another_list
-  untested: The release that introduced the upgrade. Cannot run, as it needs older releases.
+  documented:
+    - claim: 4.1 added the upgrade from a static to a dynamic quorum.
+      about: older releases
+      source: https://kafka.apache.org/43/operations/kraft/#upgrade
 
 7.6/time-settings:
   tests:
@@ -929,7 +968,7 @@
 8.2/map-variables:
   tests:
     - ClientClaimTests.The_image_turns_variables_into_settings_except_the_heap_and_the_cluster_id
-  untested: That the image formats its storage with CLUSTER_ID. Cannot run, as it needs Docker.
+    - ImageClaimTests.Given_no_settings_the_image_uses_its_defaults_and_formats_its_storage_with_CLUSTER_ID
 8.2/adapt-it:
   tests:
     - BrokerClaimTests.A_client_is_told_the_advertised_address_of_its_listener_and_fails_if_that_is_wrong
@@ -993,7 +1032,11 @@
 9.1/page-cache:
   tests:
     - TopicClaimTests.A_record_is_acknowledged_and_read_before_it_is_flushed_unless_the_topic_asks_for_a_flush
-  untested: Which reads the page cache serves. Cannot run, as it belongs to the operating system.
+    - TopicClaimTests.New_records_are_served_without_a_disk_read_and_those_that_left_the_page_cache_come_from_the_disk_once
+  documented:
+    - claim: Every read goes into the page cache, and when memory runs short, other cached pages make room.
+      about: Linux
+      source: https://docs.kernel.org/admin-guide/mm/concepts.html#page-cache
 9.1/read-iostat:
   nothing-to-run: another product
 
@@ -1039,9 +1082,12 @@
   tests:
     - ClusterClaimTests.Every_replica_is_a_whole_copy_and_the_controller_stores_topics_and_settings_but_no_records
     - ClientClaimTests.A_consumer_reads_on_without_a_commit_restarts_at_the_commit_and_leaves_the_records_to_other_groups
-  untested: Which remedy helps. Cannot run, as it is a matter of performance.
+    - ClusterClaimTests.More_brokers_or_compression_lower_what_a_broker_writes_and_partitions_or_reads_leave_the_total_as_it_is
+    - TopicClaimTests.New_records_are_served_without_a_disk_read_and_those_that_left_the_page_cache_come_from_the_disk_once
+    - TopicClaimTests.Retention_deletes_whole_segments_read_or_not_once_their_newest_record_is_old_and_offsets_go_on
 9.4/long-keeping:
-  untested: Tiered storage. Cannot run, as it needs a plugin that Kafka does not ship.
+  tests:
+    - BrokerClaimTests.Tiered_storage_takes_closed_segments_serves_those_past_local_retention_and_deletes_them_after_retention_ms
 
 9.5/data-folders:
   tests:
@@ -1055,7 +1101,10 @@
     - TopicClaimTests.Each_partition_has_a_folder_of_segments_that_are_named_after_their_first_offset_and_roll_by_size_or_age
     - TopicClaimTests.Retention_bytes_applies_to_each_partition_before_the_time_is_up_and_keeps_at_least_that_much
 9.5/leave-flush-alone:
-  untested: The cost of flushing. Cannot run, as it is a matter of performance.
+  tests:
+    - ProcessClaimTests.With_a_flush_interval_of_one_record_the_thread_that_handles_a_write_flushes_it
+    - TopicClaimTests.A_record_is_acknowledged_and_read_before_it_is_flushed_unless_the_topic_asks_for_a_flush
+    - FailoverClaimTests.A_stopped_leader_is_replaced_from_the_ISR_returns_as_a_follower_and_leads_after_a_preferred_election
 9.5/threads:
   tests:
     - NoteSettingTests.A_default_that_a_note_states_is_Kafkas
@@ -1070,6 +1119,7 @@
   tests:
     - BrokerClaimTests.A_broker_survives_a_failed_folder_unless_it_is_the_first_which_holds_its_metadata_or_the_last
 9.6/own-disk:
-  untested: The sample settings of the download. Cannot run, as the tested distribution does not have them.
+  tests:
+    - NoteSettingTests.A_default_that_a_note_states_is_Kafkas
 9.6/watch-and-grow:
   nothing-to-run: arithmetic

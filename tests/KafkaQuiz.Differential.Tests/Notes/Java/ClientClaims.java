@@ -15,6 +15,7 @@ import org.apache.kafka.common.*;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.serialization.*;
 import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.controller.QuorumController;
 import org.apache.kafka.storage.internals.log.OffsetIndex;
 import org.apache.logging.log4j.Level;
 import org.apache.logging.log4j.LogManager;
@@ -50,7 +51,7 @@ public class ClientClaims {
             ClientClaims::threads, ClientClaims::batches, ClientClaims::failures, ClientClaims::positions, ClientClaims::resets,
             ClientClaims::polling, ClientClaims::autoCommit, ClientClaims::members, ClientClaims::assignors, ClientClaims::rebalances,
             ClientClaims::shareGroup, ClientClaims::variables, ClientClaims::acrossPartitions, ClientClaims::commitRetries,
-            ClientClaims::index, ClientClaims::leaderOnly);
+            ClientClaims::index, ClientClaims::leaderOnly, ClientClaims::codecs, ClientClaims::spread, ClientClaims::sessionChecks);
         for (Step step : steps) {
             try {
                 step.run();
@@ -217,6 +218,43 @@ public class ClientClaims {
                 single.send(new ProducerRecord<>("single", "the position of bus 7 at stop " + stop)).get();
             }
         }
+    }
+
+    /** The records of the figure in note 3.5. Their timestamps are fixed too, since they are part of the batch. */
+    private static void codecs() throws Exception {
+        for (String codec : List.of("none", "lz4", "gzip", "zstd")) {
+            String topic = topic("positions-" + codec, 1, "retention.ms", "-1");
+            var random = new Random(1);
+            try (var producer = lingering("compression.type", codec)) {
+                for (int number = 0; number < 100; number++) {
+                    long time = 1_800_000_000L + number;
+                    String bus = "bus-" + (1000 + random.nextInt(20));
+                    String position = String.format(
+                        Locale.ROOT,
+                        "{\"busId\":\"%s\",\"route\":\"472\",\"latitude\":37.5%04d,\"longitude\":127.0%04d,\"speed\":%d,"
+                            + "\"status\":\"IN_SERVICE\",\"timestamp\":%d}",
+                        bus, random.nextInt(10_000), random.nextInt(10_000), random.nextInt(60), time);
+                    producer.send(new ProducerRecord<>(topic, null, (long) number, bus, position));
+                }
+            }
+        }
+    }
+
+    private static void spread() throws Exception {
+        for (int partitions : List.of(1, 10)) {
+            String topic = topic("spread-" + partitions, partitions);
+            try (var producer = lingering()) {
+                for (int key = 0; key < 100; key++)
+                    producer.send(new ProducerRecord<>(topic, "bus-" + key, "here"));
+            }
+        }
+    }
+
+    /** The period is no setting, and Kafka does not log it. */
+    private static void sessionChecks() throws Exception {
+        var period = QuorumController.class.getDeclaredMethod("maybeFenceStaleBrokerPeriodNs", long.class);
+        period.setAccessible(true);
+        see("milliseconds between checks of 9-second sessions", (long) period.invoke(null, 9_000_000_000L) / 1_000_000);
     }
 
     private static void failures() throws Exception {

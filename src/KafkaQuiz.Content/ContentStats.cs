@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using KafkaQuiz.Content.Questions;
+using static KafkaQuiz.Content.EnglishText;
 
 namespace KafkaQuiz.Content;
 
@@ -81,13 +82,13 @@ public sealed record SectionStats(
     private IEnumerable<LocalizedText> FindGaps(IReadOnlyList<Question> bank)
     {
         if (Questions < LeastQuestions)
-            yield return new($"문제 {LeastQuestions - Questions}개", $"{LeastQuestions - Questions} questions");
+            yield return new($"문제 {LeastQuestions - Questions}개", Plural(LeastQuestions - Questions, "question"));
         foreach (string level in QuestionShapes.Levels.Words.Where(level => !Levels.ContainsKey(level)))
             yield return new($"'{level}' 수준", $"the level '{level}'");
         if (Levels.GetValueOrDefault(QuestionShapes.Levels.Words[(int)Level.Recall]) * RecallOneIn > Math.Max(Questions, LeastQuestions))
             yield return new($"암기만 묻지 않는 문제(암기는 {RecallOneIn}분의 1까지)", $"questions that ask for more than recall (at most one in {RecallOneIn} may)");
         if (Kinds.Count < LeastKinds)
-            yield return new($"문제 종류 {LeastKinds - Kinds.Count}가지", $"{LeastKinds - Kinds.Count} more kinds");
+            yield return new($"문제 종류 {LeastKinds - Kinds.Count}가지", Plural(LeastKinds - Kinds.Count, "more kind"));
         if (Shown < LeastShown)
             yield return new("읽을 자료(설정, 출력, 그림)", "something real to read (a file, output, a figure)");
         if (!Note)

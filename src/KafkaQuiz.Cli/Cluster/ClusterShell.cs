@@ -1,6 +1,7 @@
 using System.Globalization;
 using KafkaQuiz.Content;
 using KafkaQuiz.Practice;
+using static KafkaQuiz.Content.EnglishText;
 
 namespace KafkaQuiz.Cli.Cluster;
 
@@ -66,7 +67,9 @@ internal sealed class ClusterShell
         if (broker.Process == NodeProcess.Hung)
             return Fault($"{broker.Id}번 브로커는 멈춰 있어 정상 종료할 수 없습니다. kill {broker.Id}나 resume {broker.Id} 명령을 쓰세요.", $"Broker {broker.Id} is hung and cannot shut down cleanly: kill {broker.Id} or resume {broker.Id}.");
         await _cluster.StopBrokerAsync(broker.Id);
-        return Done($"{broker.Id}번 브로커를 정상 종료했습니다. 맡고 있던 리더 {broker.Leads}개를 넘기고 ISR에서 나왔습니다.", $"Broker {broker.Id} has shut down: it handed over {broker.Leads} leaders and left the ISRs.");
+        return Done(
+            $"{broker.Id}번 브로커를 정상 종료했습니다. 맡고 있던 리더 {broker.Leads}개를 넘기고 ISR에서 나왔습니다.",
+            $"Broker {broker.Id} has shut down: it handed over {Plural(broker.Leads, "leader")} and left the ISRs.");
     }
 
     private async Task<ShellReply> KillAsync(ClusterSnapshot.Node broker)

@@ -1,6 +1,7 @@
 using System.Globalization;
 using KafkaQuiz.Practice;
 using Spectre.Console;
+using static KafkaQuiz.Content.EnglishText;
 
 namespace KafkaQuiz.Cli.Cluster;
 
@@ -12,7 +13,10 @@ internal sealed class TextShellOutput(Speech say) : ShellOutput
     public override void Ready(PracticeCluster cluster, PracticeClusterOptions options, string? clientConfig, TimeSpan took)
     {
         Console.WriteLine(cluster.BootstrapServers);
-        Console.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{say.Of($"브로커 {options.Brokers}개가 {took.TotalMilliseconds:0} ms 만에 준비되었습니다. 데이터는 메모리에만 있으며 종료하면 사라집니다.", $"{options.Brokers} brokers, ready in {took.TotalMilliseconds:0} ms. Data is kept in memory only and is lost on exit.")}"));
+        string milliseconds = took.TotalMilliseconds.ToString("0", CultureInfo.InvariantCulture);
+        Console.WriteLine(say.Of(
+            $"브로커 {options.Brokers}개가 {milliseconds} ms 만에 준비되었습니다. 데이터는 메모리에만 있으며 종료하면 사라집니다.",
+            $"{Plural(options.Brokers, "broker")}, ready in {milliseconds} ms. Data is kept in memory only and is lost on exit."));
         if (clientConfig is not null)
             Console.WriteLine(say.Of($"SASL과 ACL이 켜져 있습니다. 슈퍼 유저의 접속 설정(비밀번호 포함, 종료할 때 삭제): {clientConfig} (예: kafka-topics.sh --command-config)", $"SASL and ACLs are on. A super user's client config, with the password, deleted on exit: {clientConfig} (as in kafka-topics.sh --command-config)"));
         Console.WriteLine(StandardInput.IsTerminal

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using KafkaQuiz.Content;
 using Spectre.Console;
+using static KafkaQuiz.Content.EnglishText;
 
 namespace KafkaQuiz.Cli.Content;
 
@@ -45,7 +46,7 @@ internal static class LintCommand
             Write(say, fault);
         int errors = faults.Count(fault => fault.Severity == FaultSeverity.Error);
         int warnings = faults.Count - errors;
-        Console.WriteLine(say.Of($"오류 {errors}개, 경고 {warnings}개", $"{errors} errors, {warnings} warnings"));
+        Console.WriteLine(say.Of($"오류 {errors}개, 경고 {warnings}개", $"{Plural(errors, "error")}, {Plural(warnings, "warning")}"));
         return errors == 0 ? 0 : 1;
     }
 

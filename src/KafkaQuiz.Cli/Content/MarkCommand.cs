@@ -3,6 +3,7 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using KafkaQuiz.Assessment.Readings;
 using KafkaQuiz.Content.Questions;
+using static KafkaQuiz.Content.EnglishText;
 
 namespace KafkaQuiz.Cli.Content;
 
@@ -76,6 +77,8 @@ internal static class MarkCommand
             Console.WriteLine($"{kind.Key.Name(),-16}{kind.Count(answer => answer.Agrees)} / {kind.Count()}");
         Console.WriteLine(say.Of(
             $"답 {marks.Answers.Count}개 중 {marks.Agreed}개({marks.Agreement.ToPercent()}%)가 정답과 같습니다. 답이 없는 문제는 {marks.Unread.Count}개입니다.",
-            $"{marks.Agreed} of {marks.Answers.Count} answers agree with the key ({marks.Agreement.ToPercent()}%); {marks.Unread.Count} questions have no answer."));
+            $"{marks.Agreed} of {Plural(marks.Answers.Count, "answer")} {(marks.Agreed == 1 ? "agrees" : "agree")} with the key "
+            + $"({marks.Agreement.ToPercent()}%); "
+            + $"{Plural(marks.Unread.Count, "question")} {(marks.Unread.Count == 1 ? "has" : "have")} no answer."));
     }
 }

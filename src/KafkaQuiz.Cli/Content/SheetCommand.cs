@@ -1,6 +1,7 @@
 using System.CommandLine;
 using KafkaQuiz.Assessment.Readings;
 using KafkaQuiz.Content.Questions;
+using static KafkaQuiz.Content.EnglishText;
 
 namespace KafkaQuiz.Cli.Content;
 
@@ -44,7 +45,8 @@ internal static class SheetCommand
         Question[] questions = [.. SheetMarks.Of([.. sections.SelectMany(id => content.Bank(id))], filled.Answers).Unread];
         Console.WriteLine(say.Of(
             $"# 문제 {questions.Length}개. 각 문제의 마지막 줄 끝에 답을 쓰세요. 그 줄들만 따로 모아 내도 됩니다.",
-            $"# {questions.Length} questions. Write each answer at the end of the question's last line; those lines alone are enough."));
+            $"# {Plural(questions.Length, "question")}. "
+            + "Write each answer at the end of the question's last line; those lines alone are enough."));
         foreach (var question in questions)
         {
             Console.WriteLine();

@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Globalization;
 using KafkaQuiz.Content;
 using Spectre.Console;
+using static KafkaQuiz.Content.EnglishText;
 
 namespace KafkaQuiz.Cli.Content;
 
@@ -53,7 +54,9 @@ internal static class StatsCommand
         SectionStats[] lacking = [.. stats.Sections.Where(section => section.Missing.Count > 0)];
         foreach (var section in lacking)
             Console.WriteLine(say.Of($"{section.Section}절에 부족한 것: ", $"Section {section.Section} lacks: ") + string.Join(", ", section.Missing.Select(say.Of)));
-        Console.WriteLine(say.Of($"문제 {stats.Total}개, 실습 {stats.Labs}개, 부족한 것이 있는 절 {lacking.Length}개", $"{stats.Total} questions, {stats.Labs} labs, {lacking.Length} sections with gaps"));
+        Console.WriteLine(say.Of(
+            $"문제 {stats.Total}개, 실습 {stats.Labs}개, 부족한 것이 있는 절 {lacking.Length}개",
+            $"{Plural(stats.Total, "question")}, {Plural(stats.Labs, "lab")}, {Plural(lacking.Length, "section")} with gaps"));
     }
 
     private static string Number(int count) => count == 0 ? "·" : count.ToString(CultureInfo.InvariantCulture);

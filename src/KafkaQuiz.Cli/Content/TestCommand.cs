@@ -3,6 +3,7 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using KafkaQuiz.Assessment.Replay;
 using KafkaQuiz.Content.Questions;
+using static KafkaQuiz.Content.EnglishText;
 
 namespace KafkaQuiz.Cli.Content;
 
@@ -83,6 +84,7 @@ internal static class TestCommand
         int examples = questions.Sum(question => question.Examples.Count);
         Console.WriteLine(say.Of(
             $"문제 {questions.Length}개를 {seeds}가지 변형으로, 예시 {examples}개를 채점했습니다: 실패 {failures}개, 경고 {faults.Length - failures}개",
-            $"Graded {questions.Length} questions in {seeds} variants each and {examples} examples: {failures} failures, {faults.Length - failures} warnings"));
+            $"Graded {Plural(questions.Length, "question")} in {Plural(seeds, "variant")} each and {Plural(examples, "example")}: "
+            + $"{Plural(failures, "failure")}, {Plural(faults.Length - failures, "warning")}"));
     }
 }

@@ -13,6 +13,7 @@ using KafkaQuiz.Operations;
 using KafkaQuiz.Operations.Regrades;
 using Microsoft.EntityFrameworkCore;
 using Spectre.Console;
+using static KafkaQuiz.Content.EnglishText;
 
 namespace KafkaQuiz.Cli.Labs;
 
@@ -83,14 +84,24 @@ internal static class LabRegradeCommand
         var regrader = new LabRegrader(database, lab, EventOutbox.FromEnvironment());
         var (changed, all) = await regrader.FindAsync(id, null, cancel);
         if (changed.Count > 0) AnsiConsole.Write(Table(say, changed));
-        Console.WriteLine(say.Of($"채점 {all}건 중 {changed.Count}건의 판정이 달라집니다.", $"{changed.Count} of {all} evaluations get a different verdict."));
+        Console.WriteLine(say.Of(
+            $"채점 {all}건 중 {changed.Count}건의 판정이 달라집니다.",
+            $"{changed.Count} of {Plural(all, "evaluation")} {(changed.Count == 1 ? "gets" : "get")} a different verdict."));
         var lacking = changed.Count(one => one.Lacks.Count > 0);
         if (lacking > 0) Console.WriteLine(say.Of($"그중 {lacking}건은 저장된 채점 근거로 판정할 수 없어 바꾸지 않습니다.", $"{lacking} of them cannot be decided from the stored evidence and are not changed."));
         var lost = changed.Where(one => one.WasComplete && !one.Verdict.IsComplete && one.Lacks.Count == 0).Select(one => one.Learner).Distinct().Count();
-        if (lost > 0) Console.WriteLine(say.Of($"{lost}명은 새 판정으로는 미완료이지만, 기존 완료 기록은 취소하지 않습니다.", $"{lost} learners would no longer complete the lab, but existing completions are not revoked."));
+        if (lost > 0)
+        {
+            Console.WriteLine(say.Of(
+                $"{lost}명은 새 판정으로는 미완료이지만, 기존 완료 기록은 취소하지 않습니다.",
+                $"{Plural(lost, "learner")} would no longer complete the lab, but existing completions are not revoked."));
+        }
+
         if (why is null) return asGiven && changed.Count > 0 ? 1 : 0;
         var (verdicts, completions) = await regrader.ApplyAsync(id, changed, by, why, TimeProvider.System, cancel);
-        Console.WriteLine(say.Of($"판정 {verdicts}건과 완료 {completions}건을 추가했습니다.", $"Added {verdicts} verdicts and {completions} completions."));
+        Console.WriteLine(say.Of(
+            $"판정 {verdicts}건과 완료 {completions}건을 추가했습니다.",
+            $"Added {Plural(verdicts, "verdict")} and {Plural(completions, "completion")}."));
         return 0;
     }
 

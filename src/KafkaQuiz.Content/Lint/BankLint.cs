@@ -1,4 +1,5 @@
 using KafkaQuiz.Content.Questions;
+using static KafkaQuiz.Content.EnglishText;
 
 namespace KafkaQuiz.Content.Lint;
 
@@ -14,7 +15,9 @@ internal static class BankLint
     public static void Check(IReadOnlyList<ReadQuestion> bank, FaultList faults)
     {
         if (bank.Count < LeastQuestions)
-            faults.Add(FaultSeverity.Warning, 1, 1, "small-bank", new($"문제가 {bank.Count}개입니다. {LeastQuestions}개 이상이어야 합니다.", $"There are {bank.Count} questions; there should be at least {LeastQuestions}."));
+            faults.Add(FaultSeverity.Warning, 1, 1, "small-bank", new(
+                $"문제가 {bank.Count}개입니다. {LeastQuestions}개 이상이어야 합니다.",
+                $"The bank has {Plural(bank.Count, "question")}; there should be at least {LeastQuestions}."));
         if (bank.Count >= LeastQuestions && bank.CountBy(item => item.Question.Level).MaxBy(level => level.Value) is var most && most.Value > bank.Count * LargestShare)
         {
             string level = QuestionShapes.Levels.Words[(int)most.Key];

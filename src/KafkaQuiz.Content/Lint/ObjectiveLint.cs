@@ -1,4 +1,5 @@
 using KafkaQuiz.Content.Questions;
+using static KafkaQuiz.Content.EnglishText;
 
 namespace KafkaQuiz.Content.Lint;
 
@@ -20,7 +21,9 @@ internal static class ObjectiveLint
             int asked = bank.Count(item => item.Question.Info.Objective == objective.Id);
             if (asked < LeastQuestions)
             {
-                faults.Add(FaultSeverity.Warning, 1, 1, "objective-unasked", new($"'{objective.Id}' 목표를 묻는 문제가 {asked}개입니다. {LeastQuestions}개 이상이어야 합니다.", $"{asked} questions measure '{objective.Id}'; there should be at least {LeastQuestions}."));
+                faults.Add(FaultSeverity.Warning, 1, 1, "objective-unasked", new(
+                    $"'{objective.Id}' 목표를 묻는 문제가 {asked}개입니다. {LeastQuestions}개 이상이어야 합니다.",
+                    $"'{objective.Id}' is measured by {Plural(asked, "question")}; there should be at least {LeastQuestions}."));
             }
         }
     }

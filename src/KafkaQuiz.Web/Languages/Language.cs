@@ -23,12 +23,8 @@ internal static class Language
     /// <summary>The same for a text that is put together: Korean particles follow the words filled in.</summary>
     public static string T(KoreanSentence ko, string en) => Current == English ? en : ko.ToString();
 
-    /// <summary>A number with an English noun that has a regular plural: <c>1 account</c>, <c>2.5 points</c>.</summary>
-    public static string Plural(decimal count, string noun)
-    {
-        string number = count.ToString("0.##", CultureInfo.InvariantCulture);
-        return number == "1" ? $"1 {noun}" : $"{number} {noun}s";
-    }
+    /// <inheritdoc cref="Content.EnglishText.Plural"/>
+    public static string Plural(decimal count, string noun) => Content.EnglishText.Plural(count, noun);
 
     /// <summary>The text of <paramref name="language"/>, for what is read outside a request (e-mail).</summary>
     public static string In(string language, KoreanSentence ko, string en) => language == English ? en : ko.ToString();

@@ -149,6 +149,8 @@ public sealed class ContentCommandTests : IDisposable
         Assert.Equal(0, code);
         Assert.Contains("토픽 이름은?", sheet, StringComparison.Ordinal);
         Assert.DoesNotContain("__consumer_offsets", sheet, StringComparison.Ordinal);
+        var (_, english) = await Run("content", "sheet", "--chapter", "1", "--lang", "en");
+        Assert.StartsWith("# 1 question. ", english, StringComparison.Ordinal);
 
         string file = Path.Combine(root, "filled.txt");
         File.WriteAllText(file, sheet.TrimEnd('\n') + "__consumer_offsets");

@@ -67,7 +67,7 @@ public sealed class LabRegradeTests : IAsyncLifetime
     {
         var (code, output) = await CliProgram.RunAsync(["lab", "regrade", Id, "--data", folder, "--apply", "--why", "12 was a slip", "--by", "kim", "--lang", "en"]);
         Assert.True(code == 0, output);
-        Assert.Contains("Added 1 verdicts and 1 completions", output, StringComparison.Ordinal);
+        Assert.Contains("Added 1 verdict and 1 completion.", output, StringComparison.Ordinal);
         await using var database = Open();
         var row = Assert.Single(await database.Set<LabRegrading>().ToListAsync(Cancel));
         Assert.Equal(("kim", "12 was a slip", today.ContentHash, true, 400), (row.By, row.Why, row.LabHash, row.Complete, row.Points));

@@ -24,7 +24,9 @@ internal static class ApiSetup
         AntiForgeryToken.Map(api);
         // An address that nobody serves is not found, for everyone, and never a redirection to the sign-in page. It names a content type, as endpoints with a body do: one that
         // takes any would be chosen for every request without a body, and so take it from an endpoint whose body is optional.
-        app.MapFallback("/api/{**rest}", () => TypedResults.NotFound()).Accepts<object>("application/json").ExcludeFromDescription();
+        // Not MapFallback: the request delegate generator drops its pattern, and it would answer for the pages too.
+        app.Map("/api/{**rest}", () => TypedResults.NotFound()).WithOrder(int.MaxValue)
+            .Accepts<object>("application/json").ExcludeFromDescription();
         return api;
     }
 }

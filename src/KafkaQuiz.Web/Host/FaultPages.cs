@@ -35,7 +35,7 @@ internal static partial class FaultPages
     /// </summary>
     private static PathString? FormsPage(HttpContext http)
     {
-        // The router says 405, or 404 where a file of the site could have that name. A page that was not found by its own handler stays so.
+        // The router says 405, or 404 where a page's route differs only by a constraint. A 404 from a page's own handler stays.
         if (http.Response.StatusCode != StatusCodes.Status405MethodNotAllowed && (http.Response.StatusCode != StatusCodes.Status404NotFound || http.GetEndpoint() is not null)) return null;
         var endpoints = http.RequestServices.GetRequiredService<EndpointDataSource>();
         string[] address = http.Request.Path.Value!.Split('/')[1..];

@@ -46,8 +46,8 @@ public sealed class EveryEndpointTests(ClassPeople people) : IClassFixture<Class
         // A launch is open to the browser that began it, and to no other.
         "GET /lti/launches/{id}", "POST /lti/launches/{id}/account", "POST /lti/launches/{id}/link", "POST /lti/launches/{id}/class",
         "POST /lti/launches/{id}/join", "POST /lti/launches/{id}/content", "POST /lti/window",
-        // Files of the site that are asked for by another name than theirs today.
-        "GET /{path}", "HEAD /{path}",
+        // It answers 404.
+        "GET /api/{rest}",
 
         "GET /api/v1/anti-forgery-token", "GET /api/v1/course", "GET /api/v1/sections/{id}/note", "GET /api/v1/glossary", "GET /api/v1/privacy",
         "GET /api/v1/certificates/{number}", "POST /api/v1/guest", "POST /api/v1/sign-up", "POST /api/v1/sign-in", "POST /api/v1/sign-in/second-factor",

@@ -1,6 +1,8 @@
 using System.Net;
 using KafkaQuiz.Web.Host;
 using KafkaQuiz.Web.Tests.Hosting;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace KafkaQuiz.Web.Tests.Host;
 
@@ -57,6 +59,30 @@ public sealed class HostTests(TestSite site) : IClassFixture<TestSite>
         using var answer = await site.Browser().Http.GetAsync(new Uri(address, UriKind.Relative), Token);
 
         Assert.Equal((HttpStatusCode.Redirect, page), (answer.StatusCode, answer.Headers.Location?.OriginalString));
+    }
+
+    /// <summary>Any other would answer in the router's place, and that of a build output would hide this from tests.</summary>
+    [Fact]
+    public void Only_the_API_has_a_catch_all_route() => Assert.Equal(
+        ["/api/{**rest}"],
+        site.Services.GetRequiredService<EndpointDataSource>().Endpoints.OfType<RouteEndpoint>()
+            .Where(route => route.RoutePattern.Parameters.Any(part => part.IsCatchAll)).Select(route => route.RoutePattern.RawText));
+
+    [Theory]
+    [InlineData("HEAD", "/sign-out", HttpStatusCode.Redirect)]
+    [InlineData("PUT", "/sign-out", HttpStatusCode.MethodNotAllowed)]
+    [InlineData("POST", "/glossary", HttpStatusCode.MethodNotAllowed)]
+    [InlineData("POST", "/nowhere", HttpStatusCode.NotFound)]
+    [InlineData("HEAD", "/nowhere", HttpStatusCode.NotFound)]
+    [InlineData("GET", "/css/nowhere.css", HttpStatusCode.NotFound)]
+    [InlineData("HEAD", "/css/base.css", HttpStatusCode.OK)]
+    [InlineData("POST", "/api/v1/nowhere.json", HttpStatusCode.NotFound)]
+    public async Task A_wrong_method_is_told_apart_from_an_unknown_address(string method, string address, HttpStatusCode status)
+    {
+        using var request = new HttpRequestMessage(new HttpMethod(method), new Uri(address, UriKind.Relative));
+        using var answer = await site.Browser().Http.SendAsync(request, Token);
+
+        Assert.Equal(status, answer.StatusCode);
     }
 
     [Fact]

@@ -16,6 +16,18 @@ internal sealed class LabRecords(KafkaQuizDbContext database, ResultWriter resul
     public async Task<IReadOnlyCollection<string>> OfAsync(Guid learner, CancellationToken cancellationToken) =>
         await database.Set<LabCompletion>().Where(completion => completion.LearnerId == learner).Select(completion => completion.LabId).ToListAsync(cancellationToken);
 
+    /// <summary>Whether the learner completed the session's lab at some time. In an exam, earlier practice does not count.</summary>
+    public async Task<bool> IsPassedAsync(LabRun run, CancellationToken cancellationToken)
+    {
+        var session = run.Session;
+        if (run.Exam is null) return (await OfAsync(session.LearnerId, cancellationToken)).Contains(session.LabId);
+        return await database.Set<LabEvaluation>().Where(evaluation => evaluation.SessionId == session.Id).AnyAsync(
+            evaluation => database.Set<LabRegrading>().Where(regrading => regrading.EvaluationId == evaluation.Id)
+                .OrderByDescending(regrading => regrading.At).Select(regrading => (bool?)regrading.Complete).FirstOrDefault()
+                ?? evaluation.Complete,
+            cancellationToken);
+    }
+
     public async Task MoveAsync(Guid guest, Guid account, CancellationToken cancellationToken)
     {
         var moving = database.Set<LabCompletion>().Where(completion => completion.LearnerId == guest);

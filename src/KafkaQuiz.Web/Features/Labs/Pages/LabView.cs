@@ -45,8 +45,8 @@ internal sealed class LabView(
     {
         if (await catalog.FindAsync(learner, lab, cancellationToken) is not { } definition) return null;
         if (learner is not { } id) return new LabViewModel(definition, null, null, [], [], false);
-        var passed = (await records.OfAsync(id, cancellationToken)).Contains(lab);
-        if (await sessions.CurrentAsync(id, lab, cancellationToken) is not { } run) return new LabViewModel(definition, null, null, [], [], passed);
+        if (await sessions.CurrentAsync(id, lab, cancellationToken) is not { } run)
+            return new LabViewModel(definition, null, null, [], [], (await records.OfAsync(id, cancellationToken)).Contains(lab));
         var bench = run.Session.IsPractice ? await benches.FindAsync(run.Session.Id, makesRoom: true, cancellationToken) : null;
         benches.Ask(run.Session.Id, OpenFacts.Of(run.Lab, run.Memory));
         var latest = await evaluations.LatestAsync(run.Session.Id, cancellationToken);
@@ -58,7 +58,7 @@ internal sealed class LabView(
             verdict,
             history,
             LabSetup.Commands(run.Lab, run.Servers),
-            run.Exam is null ? passed : history.Any(entry => entry.Complete))
+            await records.IsPassedAsync(run, cancellationToken))
         {
             Bench = bench,
             Incident = await IncidentView.ReadAsync(bench?.Bench),

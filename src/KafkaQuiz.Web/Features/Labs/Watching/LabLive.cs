@@ -107,10 +107,7 @@ internal static class LabLive
             await using var scope = services.CreateAsyncScope();
             var next = verdict.IsComplete ? await scope.ServiceProvider.GetRequiredService<NextSteps>().AfterAsync(run.Session.LearnerId, run.Lab.Definition, cancellationToken) : null;
             var records = scope.ServiceProvider.GetRequiredService<LabRecords>();
-            var evaluations = scope.ServiceProvider.GetRequiredService<ListEvaluations>();
-            bool isPassed = TaskList.WasUndone(verdict) && (run.Exam is null
-                ? (await records.OfAsync(run.Session.LearnerId, cancellationToken)).Contains(run.Session.LabId)
-                : (await evaluations.HandleAsync(run.Session.LearnerId, run.Session.Id, cancellationToken)).Any(entry => entry.Complete));
+            bool isPassed = TaskList.WasUndone(verdict) && await records.IsPassedAsync(run, cancellationToken);
             string html = await Fragment.RenderAsync<TaskList>(
                 services,
                 (nameof(TaskList.Run), run),

@@ -32,4 +32,7 @@ public enum GradeChangeKind
 
     /// <summary>The result moved between roster entries.</summary>
     RosterChange = 9,
+
+    /// <summary>The member ended their practical exam before its time was up. This entry is the only record of that.</summary>
+    HandedInEarly = 10,
 }

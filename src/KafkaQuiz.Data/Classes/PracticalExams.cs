@@ -31,6 +31,24 @@ public static class PracticalExams
     public static DateTimeOffset EndOf(Assignment exam, AssignmentStanding? standing, DateTimeOffset startedAt) =>
         AssignmentTimes.Of(exam, standing).ClosingOf(startedAt) ?? throw new ArgumentException("It has no time limit.", nameof(exam));
 
+    /// <summary>When a member's exam ends or ended, by handing in or by <see cref="EndOf"/>; null if they have not begun it.</summary>
+    public static async ValueTask<DateTimeOffset?> FindEndAsync(
+        IReadTransaction database, Assignment exam, AssignmentStanding? standing, Guid member)
+    {
+        var (start, handedInAt) = await database.BatchAsync(
+            () => FindStartAsync(database, exam.Id, member), () => FindHandInAsync(database, exam.Id, member));
+        return start is { } startedAt ? handedInAt ?? EndOf(exam, standing, startedAt) : null;
+    }
+
+    /// <summary>When a member handed an exam in early; null if they have not. Later work does not count, whatever time is left.</summary>
+    public static async ValueTask<DateTimeOffset?> FindHandInAsync(IReadTransaction database, Guid exam, Guid member)
+    {
+        var times = await database.QueryAsync(
+            """SELECT "At" FROM "GradeChanges" WHERE "AssignmentId" = @p1 AND "MemberId" = @p2 AND "Kind" = @p3 ORDER BY "At" LIMIT 1""",
+            row => row.GetInstant(0), exam, member, (int)GradeChangeKind.HandedInEarly);
+        return times.Count > 0 ? times[0] : null;
+    }
+
     /// <summary>When a member began an exam; null if they have not.</summary>
     public static async ValueTask<DateTimeOffset?> FindStartAsync(IReadTransaction database, Guid exam, Guid member)
     {
@@ -41,14 +59,21 @@ public static class PracticalExams
 
     /// <summary>The members whose time is running, each with its end.</summary>
     internal static async ValueTask<List<(Guid Member, DateTimeOffset EndsAt)>> RunningAsync(
-        IReadTransaction database, Assignment exam, Dictionary<Guid, AssignmentStanding> standings, DateTimeOffset now) =>
-    [
-        .. from session in await AssignedLabs.SessionsAsync(database, exam)
-           where session.Id == SessionId(exam.Id, session.Member)
-           let endsAt = EndOf(exam, standings.GetValueOrDefault(session.Member), session.StartedAt)
-           where endsAt > now
-           select (session.Member, endsAt),
-    ];
+        IReadTransaction database, Assignment exam, Dictionary<Guid, AssignmentStanding> standings, DateTimeOffset now)
+    {
+        var handedIn = await database.QueryAsync(
+            """SELECT "MemberId" FROM "GradeChanges" WHERE "AssignmentId" = @p1 AND "Kind" = @p2""",
+            row => row.GetGuid(0), exam.Id, (int)GradeChangeKind.HandedInEarly);
+        var sessions = await AssignedLabs.SessionsAsync(database, exam);
+        return
+        [
+            .. from session in sessions
+               where session.Id == SessionId(exam.Id, session.Member) && !handedIn.Contains(session.Member)
+               let endsAt = EndOf(exam, standings.GetValueOrDefault(session.Member), session.StartedAt)
+               where endsAt > now
+               select (session.Member, endsAt),
+        ];
+    }
 
     /// <summary>False for most ordinary sessions, which saves them a query.</summary>
     public static bool MayBeSessionId(Guid session) => session.Version == CustomVersion;

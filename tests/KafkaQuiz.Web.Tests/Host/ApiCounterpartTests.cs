@@ -82,6 +82,7 @@ public sealed class ApiCounterpartTests(TestSite site) : IClassFixture<TestSite>
         ["/labs/{lab}/sessions/{session}/interrupt"] = ["POST /lab-sessions/{session}/practice/terminal/interrupt"],
         ["/labs/{lab}/sessions/{session}/applications"] = ["POST /lab-sessions/{session}/practice/applications"],
         ["/labs/{lab}/sessions/{session}/review"] = ["POST /lab-sessions/{session}/review"],
+        ["/labs/{lab}/sessions/{session}/hand-in"] = ["POST /lab-sessions/{session}/exam/hand-in"],
         ["/labs/{lab}/sessions/{session}/run"] = ["PUT /lab-sessions/{session}/run"],
         ["/labs/{lab}/sessions/{session}/end-input"] = ["POST /lab-sessions/{session}/practice/terminal/end-input"],
         ["/labs/{lab}/sessions/{session}/files"] = ["PUT /lab-sessions/{session}/practice/files"],

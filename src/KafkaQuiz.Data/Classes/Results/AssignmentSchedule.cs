@@ -82,7 +82,7 @@ public static class AssignmentSchedule
         if (exam.ReleaseAt < endsAt) await UpdateAsync(database, exam, startedAt);
     }
 
-    /// <summary>Brings forward a release that was waiting for a practical exam whose session has just been deleted.</summary>
+    /// <summary>Brings forward a release that was waiting for a practical exam that was just handed in or deleted.</summary>
     public static async ValueTask PracticalExamWithdrawnAsync(IWriteTransaction database, Guid examId, DateTimeOffset now)
     {
         if (await ResultRows.AssignmentAsync(database, examId) is not { } exam || !exam.HoldsResults(now)) return;

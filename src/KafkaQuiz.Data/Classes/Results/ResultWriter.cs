@@ -67,6 +67,22 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
         await SettleAsync(database, assignment, member, standing, standing, cause, at);
     }
 
+    /// <summary>Ends a member's practical exam before its time is up. It does nothing unless the exam is running.</summary>
+    /// <remarks>The history entry names no user: it outlives the erasure of the member's data, and would tell who they were.</remarks>
+    public async ValueTask HandInPracticalExamAsync(IWriteTransaction database, Guid examId, Guid memberId, string why, DateTimeOffset at)
+    {
+        if (await ResultRows.AssignmentAsync(database, examId) is not { } exam || !exam.IsPracticalExam()) return;
+        var standing = await ResultRows.StandingAsync(database, examId, memberId) ?? Empty(exam, memberId);
+        if (await PracticalExams.FindHandInAsync(database, examId, memberId) is not null) return;
+        if (await PracticalExams.FindEndAsync(database, exam, standing, memberId) is not { } endsAt || endsAt <= at) return;
+
+        // The release and the recount both read this entry, so it is stored first.
+        var edit = new ResultEdit(GradeChangeKind.HandedInEarly, Guid.Empty, why, at);
+        await ResultRows.History.InsertAllAsync(database, [edit.ToEntry(standing)]);
+        await AssignmentSchedule.PracticalExamWithdrawnAsync(database, examId, at);
+        await RecountAsync(database, examId, memberId, ResultCause.NewWork, at);
+    }
+
     /// <summary>Counts what a user's lab work earns in their classes.</summary>
     /// <param name="database">The transaction that stores, regrades or moves the work.</param>
     /// <param name="user">Whose work it is.</param>

@@ -1,4 +1,5 @@
 using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Web.Features.Labs.Exams;
 using static KafkaQuiz.Web.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Classes;
@@ -25,6 +26,7 @@ internal static class StandardReasons
     private static readonly HashSet<string> Fixed = new(StringComparer.Ordinal)
     {
         Closed, HandedInByStaff, Accommodation, SettingsChanged, RosterCorrected, Imported, JoinedLate, Graded, MaximumChanged, Unlocked,
+        HandInExam.Reason,
     };
 
     /// <summary>The reason of an entry in the reader's language. What a person typed stays as it is.</summary>

@@ -50,7 +50,7 @@ internal static class LabsSetup
         services.AddScoped<WorkPractice>();
         services.AddScoped<ChangeApplication>();
         services.AddScoped<IncidentReviews>();
-        services.AddScoped<LabExams>();
+        services.AddScoped<LabExams>().AddScoped<HandInExam>();
         services.AddScoped<PrepareRun>().AddScoped<DownloadStarter>();
         services.AddScoped<ConnectCluster>();
         services.AddScoped<DisconnectCluster>();
@@ -78,6 +78,7 @@ internal static class LabsSetup
         pages.MapProgramRoutes();
         pages.MapPracticeRoutes();
         pages.MapIncidentRoutes();
+        pages.MapExamRoutes();
         pages.MapLiveRoute();
     }
 

@@ -47,7 +47,7 @@ function start(form) {
   addEventListener("pageshow", (event) => { if (event.persisted) location.reload(); });
   outbox.send();
   const clock = document.querySelector("[data-clock]");
-  if (clock) startClock(clock, () => outbox.send(), showNotes);
+  if (clock) startClock(clock, { save: () => outbox.send(), tell: showNotes });
   else askForNotes();
 
   function find(position) { return form.querySelector(`[data-question="${position}"]`); }

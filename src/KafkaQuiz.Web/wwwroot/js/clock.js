@@ -1,4 +1,5 @@
-// The time that an attempt has left. The server's clock decides: this one counts down between two answers of the server, hears within seconds of
+// The time that a quiz attempt or a practical exam has left (Layout/Countdown.razor).
+// The server's clock decides: this one counts down between two answers of the server, hears within seconds of
 // time that was added, and opens the attempt when it is over, by which the server hands it in. The same answer holds what the class's staff writes.
 const minute = 60_000;
 const hour = 60 * minute;
@@ -12,10 +13,11 @@ const seldom = minute;
 
 /**
  * @param {HTMLElement} clock
- * @param {() => void} save sends the answers that still wait
- * @param {(notes: import("./staff-notes.js").Note[]) => void} tell shows what the staff wrote
+ * @param {object} [page]
+ * @param {() => void} [page.save] sends the answers that still wait
+ * @param {(notes: import("./staff-notes.js").Note[]) => void} [page.tell] shows what the staff wrote
  */
-export function startClock(clock, save, tell) {
+export function startClock(clock, { save = () => {}, tell = () => {} } = {}) {
   const left = /** @type {HTMLElement} */ (clock.querySelector("[data-clock-left]"));
   const status = /** @type {HTMLElement} */ (clock.querySelector("[data-clock-said]"));
   const isExam = "timed" in clock.dataset;

@@ -1,4 +1,5 @@
 // The lab page: live ticks, and buttons that copy commands. Without it the page is graded by its button.
+import { startClock } from "./clock.js";
 import { keepIncidentPanels } from "./incident.js";
 import { offerCommands } from "./lab-commands.js";
 import { keepFiles } from "./lab-files.js";
@@ -7,7 +8,7 @@ import { sendQuietly, showPictures } from "./lab-picture.js";
 import { showRun } from "./lab-run.js";
 import { openStream } from "./lab-stream.js";
 import { openTerminal } from "./lab-terminal.js";
-import { askForNotes } from "./staff-notes.js";
+import { askForNotes, showNotes } from "./staff-notes.js";
 
 const live = document.getElementById("live");
 
@@ -71,7 +72,10 @@ function showTicked(now, all) {
 arrangePanels();
 sendQuietly();
 keepIncidentPanels();
-askForNotes();
+
+const clock = document.querySelector("[data-clock]");
+if (clock) startClock(clock, { tell: showNotes });
+else askForNotes();
 
 for (const block of document.querySelectorAll("[data-copy], .lab-text .prose pre")) {
   const button = document.createElement("button");

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Net;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Tests.Labs;
@@ -195,7 +196,7 @@ public sealed class PracticalExamTests
         await IncidentPageTests.SolveAsync(room.Site, work);
         await browser.SubmitAsync($"{work.Path}/evaluate");
 
-        Assert.Contains("따로 제출할 것은 없습니다", browser.Page.QuerySelector(".lab-done")!.TextContent, StringComparison.Ordinal);
+        Assert.Contains("제출하지 않아도 이 점수가 반영됩니다", browser.Page.QuerySelector(".lab-done")!.TextContent, StringComparison.Ordinal);
         Assert.Null(browser.Page.QuerySelector(".lab-done a"));
         await browser.OpenAsync($"/classes/{room.ClassId}");
         Assert.Equal("결과 공개 전", browser.Page.QuerySelector(".work .badge")!.TextContent);
@@ -217,6 +218,80 @@ public sealed class PracticalExamTests
         Assert.Null(await ResultAsync(early, exam));
         room.Site.Time.Advance(TimeSpan.FromMinutes(3));
         Assert.Equal(0, await ResultAsync(early, exam));
+    }
+
+    [Fact]
+    public async Task The_lab_page_and_the_exam_page_count_down_to_an_end_that_extra_time_moves()
+    {
+        await using var room = await OpenAsync();
+        var browser = (await room.EnrolAsync()).Browser;
+        var exam = await room.AssignAsync(new { what = "lab:first-event", practicalExam = true, minutes = 10 });
+        await CallAsync(browser, HttpMethod.Post, exam + "/start");
+        await browser.OpenAsync($"/classes/{room.ClassId}");
+        string[] pages = ["/labs/first-event", browser.Page.QuerySelector(".work h3 a")!.GetAttribute("href")!];
+
+        foreach (var page in pages)
+        {
+            var clock = (await browser.OpenAsync(page)).QuerySelector("#exam [data-clock]")!;
+            // The database keeps fewer digits of the start than the clock has.
+            Assert.InRange(long.Parse(clock.GetAttribute("data-left")!, CultureInfo.InvariantCulture), 599_999, 600_000);
+            Assert.Equal(page, clock.GetAttribute("data-page"));
+            Assert.NotNull(clock.QuerySelector("[data-clock-end]:not([hidden]) time"));
+        }
+
+        string address = browser.Page.QuerySelector("[data-clock]")!.GetAttribute("data-clock")!;
+        var before = await CallAsync(browser, HttpMethod.Get, address);
+        await StatusAsync(room.Instructor, HttpMethod.Post, exam + "/time", new { minutes = 5, why = "정전" });
+        var after = await CallAsync(browser, HttpMethod.Get, address);
+        Assert.Equal(before.GetProperty("closesAt").GetDateTimeOffset().AddMinutes(5), after.GetProperty("closesAt").GetDateTimeOffset());
+        Assert.Equal(HttpStatusCode.NotFound, await StatusAsync(room.Instructor, HttpMethod.Get, address));
+        Assert.Equal(HttpStatusCode.NotFound, await StatusAsync(room.Instructor, HttpMethod.Post, address + "/hand-in"));
+
+        room.Site.Time.Advance(TimeSpan.FromMinutes(15));
+        Assert.Equal(HttpStatusCode.NoContent, await StatusAsync(browser, HttpMethod.Post, address + "/hand-in"));
+        Assert.Empty(await HandInsAsync(room));
+        Assert.Contains("시간이 다 되어", (await browser.OpenAsync(pages[0])).QuerySelector("#exam")!.TextContent, StringComparison.Ordinal);
+        Assert.Null(browser.Page.QuerySelector("[data-clock], #hand-in"));
+        Assert.Contains("실기 시험 종료", (await browser.OpenAsync(pages[1])).QuerySelector("#exam")!.TextContent, StringComparison.Ordinal);
+        Assert.Null(browser.Page.QuerySelector("[data-clock]"));
+    }
+
+    [Fact]
+    public async Task Handing_in_grades_once_more_ends_the_exam_for_good_and_lets_the_release_go_ahead()
+    {
+        await using var room = await OpenAsync();
+        var (solver, quitter) = (await room.EnrolAsync(), await room.EnrolAsync());
+        var releaseAt = room.Minute.AddMinutes(5);
+        var exam = await room.AssignAsync(new { what = $"lab:{Lab}", practicalExam = true, minutes = 60, release = "at-time", releaseAt });
+        var (solved, quit) = (await BeginExamAsync(room, solver, exam), await BeginExamAsync(room, quitter, exam));
+        string api = $"/api/v1/lab-sessions/{quit.Session}/exam";
+
+        await quitter.Browser.SubmitAsync($"{quit.Path}/hand-in");
+        Assert.Contains("실기 시험을 제출했습니다", quitter.Browser.Page.QuerySelector("#exam")!.TextContent, StringComparison.Ordinal);
+        Assert.Null(quitter.Browser.Page.QuerySelector("[data-clock], #hand-in"));
+        room.Site.Time.Advance(TimeSpan.FromMinutes(6));
+        await quitter.Browser.SendAgainAsync();
+        Assert.Equal(HttpStatusCode.NoContent, await StatusAsync(quitter.Browser, HttpMethod.Post, api + "/hand-in"));
+        var entry = Assert.Single(await HandInsAsync(room));
+        Assert.Equal(Guid.Empty, entry.By);
+        Assert.Equal(entry.At, (await CallAsync(quitter.Browser, HttpMethod.Get, api)).GetProperty("submittedAt").GetDateTimeOffset());
+
+        // Neither extra time nor later work changes it, and the review waits for the release.
+        await StatusAsync(room.Instructor, HttpMethod.Post, exam + "/time", new { minutes = 5, why = "정전" });
+        await IncidentPageTests.SolveAsync(room.Site, quit);
+        await quitter.Browser.SubmitAsync($"{quit.Path}/evaluate");
+        Assert.Contains("실습을 완료했습니다", quitter.Browser.Text, StringComparison.Ordinal);
+        Assert.DoesNotContain(IncidentPageTests.ReviewHeading, quitter.Browser.Text, StringComparison.Ordinal);
+        Assert.Null(await ResultAsync(quitter, exam));
+
+        await IncidentPageTests.SolveAsync(room.Site, solved);
+        await StatusAsync(solver.Browser, HttpMethod.Post, $"/api/v1/lab-sessions/{solved.Session}/exam/hand-in");
+        Assert.Equal(0, await ResultAsync(quitter, exam));
+        Assert.InRange((await ResultAsync(solver, exam))!.Value, 1, 100);
+        await solver.Browser.OpenAsync($"/classes/{room.ClassId}");
+        await solver.Browser.OpenAsync(solver.Browser.Page.QuerySelector(".work h3 a")!.GetAttribute("href")!);
+        Assert.Contains("실기 시험을 미리 제출했습니다", solver.Browser.Text, StringComparison.Ordinal);
+        Assert.Null(solver.Browser.Page.QuerySelector("[data-clock], form[action$='/start']"));
     }
 
     [Fact]
@@ -268,6 +343,10 @@ public sealed class PracticalExamTests
         Assert.Equal(0, stored.Minutes);
         Assert.Equal(ResultRelease.AtOnce, stored.Release);
     }
+
+    private static Task<List<GradeChange>> HandInsAsync(ExamRoom room) => room.Site.DatabaseAsync(database =>
+        database.Set<GradeChange>().AsNoTracking().Where(change => change.Kind == GradeChangeKind.HandedInEarly)
+            .ToListAsync(TestContext.Current.CancellationToken));
 
     private static async Task<PracticeSession> BeginExamAsync(ExamRoom room, Examinee learner, string exam, object? body = null)
     {

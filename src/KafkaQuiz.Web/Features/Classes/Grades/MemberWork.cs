@@ -5,6 +5,7 @@ using KafkaQuiz.Data.Accounts;
 using KafkaQuiz.Data.Attempts;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Labs;
+using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Web.Features.Labs;
 using KafkaQuiz.Web.Features.Quizzes;
@@ -66,7 +67,7 @@ public sealed record WorkView(
 /// <summary>Reads a member's work for an assignment: for the class's staff, and for the member.</summary>
 internal sealed class MemberWork(
     ClassAccess access, ClassMembers members, KafkaQuizDbContext database, AttemptReader reader, LabVersions versions, Gradebook gradebook,
-    ExamineeKeys keys, TimeProvider time)
+    ExamineeKeys keys, ContextReader rows, TimeProvider time)
 {
     /// <summary>Lab evaluations that are listed at most.</summary>
     private const int MostLooks = 50;
@@ -124,12 +125,8 @@ internal sealed class MemberWork(
         Assignment assignment, AssignmentStanding standing, CancellationToken cancellationToken)
     {
         if (!assignment.IsPracticalExam()) return null;
-        var sessionId = PracticalExams.SessionId(assignment.Id, standing.MemberId);
-        var start = await database.Set<LabSession>()
-            .Where(session => session.Id == sessionId)
-            .Select(session => (DateTimeOffset?)session.StartedAt)
-            .SingleOrDefaultAsync(cancellationToken);
-        return start is { } startedAt ? PracticalExams.EndOf(assignment, standing, startedAt) : null;
+        return await rows.ReadAsync(
+            state => PracticalExams.FindEndAsync(state, assignment, standing, standing.MemberId), cancellationToken);
     }
 
     /// <summary>The same for a learner whose results are held back: what they handed in, and the time that they were given.</summary>

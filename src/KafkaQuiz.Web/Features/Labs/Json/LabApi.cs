@@ -5,6 +5,7 @@ using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Labs.Clusters;
+using KafkaQuiz.Web.Features.Labs.Exams;
 using KafkaQuiz.Web.Features.Labs.Incidents;
 using KafkaQuiz.Web.Features.Labs.Practice;
 using KafkaQuiz.Web.Features.Labs.Practice.Sharing;
@@ -41,6 +42,7 @@ internal static class LabApi
         sessions.MapGet("collecting", CollectingAsync).WithSummary("What ./kafkaquiz lab check needs in order to collect evidence on your own machine");
         sessions.MapPost("evidence", SubmitAsync).WithMetadata(SubmitEvidence.Limit).RequireRateLimiting(RateLimits.Costly).WithSummary("Evidence that was collected on your own machine; graded again here and marked as self-reported");
         sessions.MapProgramApi();
+        sessions.MapExamApi();
         sessions.MapGet("evaluations", HistoryAsync).WithSummary("Your evaluations, newest first");
         sessions.MapGet("verdict", VerdictAsync).WithSummary("The verdict of the latest evaluation");
         sessions.MapGroup("").WithMetadata(AtBench.Here).MapPracticeApi();

@@ -1,0 +1,56 @@
+using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Web.Features.Accounts;
+using KafkaQuiz.Web.Features.Labs.Pages;
+using KafkaQuiz.Web.Features.Labs.Practice.Sharing;
+using KafkaQuiz.Web.Features.Messages;
+using KafkaQuiz.Web.Host;
+using Microsoft.AspNetCore.Http.HttpResults;
+using static KafkaQuiz.Web.Languages.Language;
+
+namespace KafkaQuiz.Web.Features.Labs.Exams;
+
+/// <summary>The time of a practical exam, and handing it in: for the page and under <c>/api/v1</c>.</summary>
+internal static class ExamEndpoints
+{
+    public static void MapExamRoutes(this IEndpointRouteBuilder site) =>
+        site.MapPost("/labs/{lab}/sessions/{session:guid}/hand-in", HandInFromPageAsync)
+            .RequireAuthorization().RequireRateLimiting(RateLimits.Costly).ExcludeFromDescription();
+
+    public static void MapExamApi(this RouteGroupBuilder sessions)
+    {
+        sessions.MapGet("exam", GetTimeAsync)
+            .WithSummary("When a practical exam ends, by the server's clock, and unread messages from your instructors");
+        sessions.MapPost("exam/hand-in", HandInAsync).WithMetadata(AtBench.Here).RequireRateLimiting(RateLimits.Costly)
+            .WithSummary("Grade a practical exam once more and end it early; an exam that is over stays as it is");
+    }
+
+    /// <summary>It has the fields of a quiz attempt's time, so that one script counts both down.</summary>
+    /// <param name="Now">The server's time.</param>
+    /// <param name="ClosesAt">When the learner's time is up, extra time included.</param>
+    /// <param name="SubmittedAt">When the learner handed in early; null if they have not.</param>
+    /// <param name="Messages">What the staff of the class wrote and the learner has not read yet.</param>
+    internal sealed record PracticalExamTimeJson(
+        DateTimeOffset Now, DateTimeOffset ClosesAt, DateTimeOffset? SubmittedAt, IReadOnlyList<StaffMessage> Messages);
+
+    private static async Task<IResult> HandInFromPageAsync(
+        HttpContext http, string lab, Guid session, HandInExam handIn, CancellationToken cancellationToken) =>
+        await handIn.HandleAsync(http.User.UserId(), session, cancellationToken)
+            ? new SeeOther(LabPages.Address(lab))
+            : TypedResults.NotFound();
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> HandInAsync(
+        HttpContext http, Guid session, HandInExam handIn, CancellationToken cancellationToken) =>
+        await handIn.HandleAsync(http.User.UserId(), session, cancellationToken) ? TypedResults.NoContent() : NoExam();
+
+    private static async Task<Results<Ok<PracticalExamTimeJson>, ProblemHttpResult>> GetTimeAsync(
+        HttpContext http, Guid session, LabExams exams, OwnMessages messages, TimeProvider time, CancellationToken cancellationToken)
+    {
+        var learner = http.User.UserId();
+        if (await exams.FindAsync(learner, session, cancellationToken) is not var (lab, exam)) return NoExam();
+        var unread = await messages.AtLabAsync(learner, lab, cancellationToken) ?? [];
+        return TypedResults.Ok(new PracticalExamTimeJson(time.GetUtcNow(), exam.EndsAt, exam.HandedInAt, unread));
+    }
+
+    private static ProblemHttpResult NoExam() =>
+        TypedResults.Problem(T("해당 실기 시험을 찾을 수 없습니다.", "There is no such practical exam."), statusCode: StatusCodes.Status404NotFound);
+}

@@ -288,7 +288,10 @@ public sealed class PracticalExamTests
         await StatusAsync(solver.Browser, HttpMethod.Post, $"/api/v1/lab-sessions/{solved.Session}/exam/hand-in");
         Assert.Equal(0, await ResultAsync(quitter, exam));
         Assert.InRange((await ResultAsync(solver, exam))!.Value, 1, 100);
+        await solver.Browser.OpenAsync("/");
+        Assert.DoesNotContain("시험 응시 중", solver.Browser.Text, StringComparison.Ordinal);
         await solver.Browser.OpenAsync($"/classes/{room.ClassId}");
+        Assert.Null(solver.Browser.Page.QuerySelector(".work form"));
         await solver.Browser.OpenAsync(solver.Browser.Page.QuerySelector(".work h3 a")!.GetAttribute("href")!);
         Assert.Contains("실기 시험을 미리 제출했습니다", solver.Browser.Text, StringComparison.Ordinal);
         Assert.Null(solver.Browser.Page.QuerySelector("[data-clock], form[action$='/start']"));

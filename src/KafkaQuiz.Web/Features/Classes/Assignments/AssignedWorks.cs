@@ -113,10 +113,10 @@ internal sealed class AssignedWorks(KafkaQuizDbContext database, ContextReader r
     /// <summary>The attempt of a practical exam is a lab session, and so is not among the assigned attempts.</summary>
     private async Task<AssignedWork> WithExamSessionAsync(AssignedWork work, ClassMember member, CancellationToken cancellationToken)
     {
-        var start = await reader.ReadAsync(state => PracticalExams.FindStartAsync(state, work.Assignment.Id, member.Id), cancellationToken);
-        if (start is not { } startedAt) return work;
+        var end = await reader.ReadAsync(
+            state => PracticalExams.FindEndAsync(state, work.Assignment, work.Standing, member.Id), cancellationToken);
+        if (end is not { } endsAt) return work;
 
-        var endsAt = PracticalExams.EndOf(work.Assignment, work.Standing, startedAt);
         return work with { Begun = 1, RunsUntil = endsAt > work.Now ? endsAt : null };
     }
 }

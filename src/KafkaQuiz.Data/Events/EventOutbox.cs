@@ -20,7 +20,8 @@ public sealed class EventOutbox(IEnumerable<string> types)
 
     public static readonly Rows<OutboxEvent> Waiting = new("OutboxEvents");
 
-    private static readonly ManyRows Sent = new("""DELETE FROM "OutboxEvents" WHERE "Sequence" IN (""", first => $"@p{first}", ")", columns: 1);
+    private static readonly ManyRows Sent =
+        new("""DELETE FROM "OutboxEvents" WHERE "Sequence" IN (""", first => $"@p{first}", ")", columns: 1);
 
     private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
     {

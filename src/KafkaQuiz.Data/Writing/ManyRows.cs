@@ -17,10 +17,15 @@ internal sealed class ManyRows(string before, Func<int, string> row, string afte
 
     /// <summary>Rows of an <c>INSERT</c>.</summary>
     public ManyRows(string before, string after, int columns)
-        : this(before + " VALUES ", first => $"({string.Join(", ", Enumerable.Range(first, columns).Select(number => $"@p{number}"))})", after, columns)
+        : this(
+            before + " VALUES ",
+            first => $"({string.Join(", ", Enumerable.Range(first, columns).Select(number => $"@p{number}"))})",
+            after,
+            columns)
     {
     }
 
     /// <summary>The statement about so many rows, 1 to <see cref="Most"/>.</summary>
-    public string Of(int rows) => _texts[rows] ??= before + string.Join(", ", Enumerable.Range(0, rows).Select(at => row((at * columns) + 1))) + after;
+    public string Of(int rows) =>
+        _texts[rows] ??= before + string.Join(", ", Enumerable.Range(0, rows).Select(at => row((at * columns) + 1))) + after;
 }

@@ -90,7 +90,7 @@ public sealed class ClientClaimTests(ClientRun seen, KafkaTools tools) : IClassF
     }
 
     [NeedsKafka]
-    public async Task A_batch_of_100_bus_positions_has_the_sizes_of_the_figure()
+    public async Task A_batch_of_100_GPS_readings_has_the_sizes_of_the_figure()
     {
         var sizes = new Dictionary<string, int>();
         foreach (string codec in new[] { "none", "lz4", "gzip", "zstd" })

@@ -279,7 +279,7 @@
     - NoteSettingTests.A_default_that_a_note_states_is_Kafkas
     - ClientClaimTests.A_full_batch_leaves_before_linger_ms_and_batches_for_one_leader_share_a_request
     - ClientClaimTests.Batches_stay_compressed_and_waiting_for_each_record_makes_batches_of_one_that_gain_nothing
-    - ClientClaimTests.A_batch_of_100_bus_positions_has_the_sizes_of_the_figure
+    - ClientClaimTests.A_batch_of_100_GPS_readings_has_the_sizes_of_the_figure
 3.5/full-buffer:
   tests:
     - NoteSettingTests.A_default_that_a_note_states_is_Kafkas

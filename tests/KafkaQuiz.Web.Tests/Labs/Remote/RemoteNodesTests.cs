@@ -4,6 +4,7 @@ using KafkaQuiz.Protocol.Client;
 using KafkaQuiz.Protocol.Messages;
 using KafkaQuiz.TestKit;
 using KafkaQuiz.Web.Features.Labs.Practice.Sharing;
+using KafkaQuiz.Web.Features.Labs.Remote;
 using KafkaQuiz.Web.Host.Nodes;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -66,13 +67,18 @@ public sealed class RemoteNodesTests
         var database = await (await PostgreSqlServer.SharedAsync(Cancel)).CreateDatabaseAsync(Cancel);
         await using var first = new RemoteSite(
             site => site.With("KAFKAQUIZ_DATABASE", database).With("KAFKAQUIZ_NODE_URL", "http://first.test"), TestCertificate.Wildcard);
-        var isReachable = true;
+        var (isReachable, hangs) = (true, false);
+        var asked = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         NodeTransport transport = () => new SocketsHttpHandler
         {
             UseProxy = false,
-            ConnectCallback = (_, cancel) => isReachable
-                ? KafkaClientOptions.ConnectDirectly(new IPEndPoint(IPAddress.Loopback, first.Address.Port), cancel)
-                : throw new SocketException((int)SocketError.ConnectionRefused),
+            ConnectCallback = async (_, cancel) =>
+            {
+                if (hangs && asked.TrySetResult()) await Task.Delay(Timeout.Infinite, cancel);
+                return isReachable
+                    ? await KafkaClientOptions.ConnectDirectly(new IPEndPoint(IPAddress.Loopback, first.Address.Port), cancel)
+                    : throw new SocketException((int)SocketError.ConnectionRefused);
+            },
             PooledConnectionLifetime = TimeSpan.Zero,
         };
         await using var second = new RemoteSite(
@@ -90,6 +96,11 @@ public sealed class RemoteNodesTests
 
         isReachable = false;
         Assert.False(await learner.GatewayResetsAsync(2));
+        hangs = true;
+        var resets = learner.GatewayResetsAsync(2);
+        await asked.Task.WaitAsync(Patience.Limit, Cancel);
+        second.Site.Time.Advance(NodeRelay.StoppedQueryTimeout);
+        Assert.False(await resets.WaitAsync(Patience.Limit, Cancel));
         var isWanted = await first.Site.Services.GetRequiredService<SharedBenches>().HeldAsync(Cancel);
         Assert.False(isWanted[learner.Work.Session]);
     }

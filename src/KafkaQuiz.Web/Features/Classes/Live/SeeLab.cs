@@ -49,7 +49,7 @@ internal sealed class SeeLab(
     public async Task<PracticePicture?> PictureAsync(Guid session)
     {
         // Not by FindAsync, which wakes it and counts as use.
-        if (benches.Awake.Find(bench => bench.Session == session) is not { } awake) return null;
+        if (benches.FindAwake(session) is not { } awake) return null;
         try
         {
             return await awake.LookAsync();

@@ -45,6 +45,9 @@ internal sealed class PracticeBenches : IHostedService, IAsyncDisposable
 
     public bool IsAwake(Guid session) => _benches.ContainsKey(session);
 
+    /// <summary>The session's bench if it is awake here. This neither wakes it nor counts as use.</summary>
+    public PracticeBench? FindAwake(Guid session) => _benches.GetValueOrDefault(session);
+
     /// <summary>Those that are awake here now.</summary>
     public List<PracticeBench> Awake => [.. _benches.Values];
 

@@ -10,6 +10,9 @@ namespace KafkaQuiz.Web.Features.Labs.Remote;
 /// </summary>
 internal sealed class NodeRelay(BenchForwarding forwarding, SharedBenches shared, NodePass passes, TimeProvider time)
 {
+    /// <summary>The client's handshake waits for the answer, so a node that hangs must not use up its time to authenticate.</summary>
+    public static readonly TimeSpan StoppedQueryTimeout = TimeSpan.FromSeconds(2);
+
     /// <returns>Null if this node runs the cluster or may resume it.</returns>
     public async Task<TunnelResult?> TryRelayAsync(RemoteClient client, CancellationToken cancellationToken)
     {
@@ -32,16 +35,18 @@ internal sealed class NodeRelay(BenchForwarding forwarding, SharedBenches shared
     }
 
     /// <summary>Asks the node that runs the cluster whether the broker behind a port is stopped.</summary>
-    /// <returns>False also if no other node runs it, or that one does not answer.</returns>
+    /// <returns>False also if no other node runs it, or that one does not answer in time.</returns>
     public async Task<bool> IsStoppedAsync(Guid session, int index, CancellationToken cancellationToken)
     {
         if (await shared.HolderAsync(session, cancellationToken) is not { Url: { } node }) return false;
         var url = new Uri(FormattableString.Invariant($"{node}{TunnelEndpoint.PathOf(session)}?{TunnelEndpoint.StoppedQuery}={index}"));
         using var request = new HttpRequestMessage(HttpMethod.Get, url);
         request.Headers.Add(NodePass.Header, PassFor(url));
+        using var timeout = new CancellationTokenSource(StoppedQueryTimeout, time);
+        using var waiting = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
         try
         {
-            using var response = await forwarding.Http.SendAsync(request, cancellationToken);
+            using var response = await forwarding.Http.SendAsync(request, waiting.Token);
             return (TunnelStatus)response.StatusCode == TunnelStatus.BrokerDown;
         }
         catch (Exception exception) when (

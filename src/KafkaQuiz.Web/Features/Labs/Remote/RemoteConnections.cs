@@ -75,7 +75,7 @@ internal sealed class RemoteConnections(
     /// </summary>
     public async Task<bool> IsStoppedAsync(Guid session, int index, bool isRelayed, CancellationToken cancellationToken)
     {
-        if (benches.Awake.Find(awake => awake.Session == session) is not { } bench)
+        if (benches.FindAwake(session) is not { } bench)
             return !isRelayed && relay is not null && await relay.IsStoppedAsync(session, index, cancellationToken);
 
         await using var status = await bench.Bench.Machine.ConnectRemoteAsync(StatusPort, cancellationToken);

@@ -3,6 +3,14 @@ using KafkaQuiz.Data.Reading;
 
 namespace KafkaQuiz.Data.Classes;
 
+/// <summary>A member's attempt at a practical exam.</summary>
+/// <param name="Exam">The assignment.</param>
+/// <param name="Member">Id of the member.</param>
+/// <param name="Role">Staff can try an exam too.</param>
+/// <param name="EndsAt">When the member's time is up, extra time included.</param>
+/// <param name="HandedInAt">When the member handed in early; null if they have not.</param>
+public sealed record PracticalExamAttempt(Assignment Exam, Guid Member, ClassRole Role, DateTimeOffset EndsAt, DateTimeOffset? HandedInAt);
+
 /// <summary>
 /// A practical exam is a lab assignment with a time limit. A member has one attempt: the lab session whose id is derived from the
 /// assignment and the member. The session's primary key therefore prevents a second attempt.
@@ -11,6 +19,30 @@ public static class PracticalExams
 {
     /// <summary>RFC 9562 reserves this UUID version for custom layouts.</summary>
     private const int CustomVersion = 8;
+
+    /// <summary>The assignments of a session's lab in its learner's classes. SQL cannot compute which one the session belongs to.</summary>
+    private const string Candidates =
+        """
+        "LabSessions" AS session
+        JOIN "ClassMembers" AS member ON member."UserId" = session."LearnerId"
+        JOIN "Assignments" AS assignment ON assignment."ClassId" = member."ClassId" AND assignment."Scope" = session."LabId"
+        """;
+
+    private static readonly string HandIn = SelectHandIn("@p1", "@p2");
+
+    private static readonly string CandidateExams =
+        $"""
+        SELECT {ClassRows.Assignments.ColumnsOf("assignment")}, member."Id", member."Role", session."StartedAt",
+            ({SelectHandIn("assignment.\"Id\"", "member.\"Id\"")})
+        FROM {Candidates} WHERE session."Id" = @p1 AND session."LearnerId" = @p2
+        """;
+
+    private static readonly string CandidateStandings =
+        $"""
+        SELECT {ClassRows.Standings.ColumnsOf("standing")} FROM {Candidates}
+        JOIN "AssignmentStandings" AS standing ON standing."AssignmentId" = assignment."Id" AND standing."MemberId" = member."Id"
+        WHERE session."Id" = @p1
+        """;
 
     public static bool IsPracticalExam(this Assignment assignment) => assignment is { Kind: AssignmentKind.Lab, Minutes: > 0 };
 
@@ -31,6 +63,28 @@ public static class PracticalExams
     public static DateTimeOffset EndOf(Assignment exam, AssignmentStanding? standing, DateTimeOffset startedAt) =>
         AssignmentTimes.Of(exam, standing).ClosingOf(startedAt) ?? throw new ArgumentException("It has no time limit.", nameof(exam));
 
+    /// <summary>The attempt that a learner's lab session is. Every examinee's page asks every few seconds, so it is one batch.</summary>
+    /// <returns>Null if the learner has no such session, or it belongs to no practical exam.</returns>
+    public static async ValueTask<PracticalExamAttempt?> FindAttemptAsync(IReadTransaction database, Guid learner, Guid session)
+    {
+        int next = ClassRows.Assignments.Columns.Count;
+        var (candidates, standings) = await database.BatchAsync(
+            () => database.QueryAsync(
+                CandidateExams,
+                row => (Exam: ClassRows.Assignments.Read(row), Member: row.GetGuid(next), Role: (ClassRole)row.GetInt32(next + 1),
+                    StartedAt: row.GetInstant(next + 2), HandedInAt: row.GetInstantOrNull(next + 3)),
+                session, learner),
+            () => database.QueryAsync(CandidateStandings, ClassRows.Standings.Read, session));
+        foreach (var (exam, member, role, startedAt, handedInAt) in candidates)
+        {
+            if (!exam.IsPracticalExam() || SessionId(exam.Id, member) != session) continue;
+            var standing = standings.Find(found => found.AssignmentId == exam.Id && found.MemberId == member);
+            return new PracticalExamAttempt(exam, member, role, EndOf(exam, standing, startedAt), handedInAt);
+        }
+
+        return null;
+    }
+
     /// <summary>When a member's exam ends or ended, by handing in or by <see cref="EndOf"/>; null if they have not begun it.</summary>
     public static async ValueTask<DateTimeOffset?> FindEndAsync(
         IReadTransaction database, Assignment exam, AssignmentStanding? standing, Guid member)
@@ -43,9 +97,7 @@ public static class PracticalExams
     /// <summary>When a member handed an exam in early; null if they have not. Later work does not count, whatever time is left.</summary>
     public static async ValueTask<DateTimeOffset?> FindHandInAsync(IReadTransaction database, Guid exam, Guid member)
     {
-        var times = await database.QueryAsync(
-            """SELECT "At" FROM "GradeChanges" WHERE "AssignmentId" = @p1 AND "MemberId" = @p2 AND "Kind" = @p3 ORDER BY "At" LIMIT 1""",
-            row => row.GetInstant(0), exam, member, (int)GradeChangeKind.HandedInEarly);
+        var times = await database.QueryAsync(HandIn, row => row.GetInstant(0), exam, member);
         return times.Count > 0 ? times[0] : null;
     }
 
@@ -61,9 +113,9 @@ public static class PracticalExams
     internal static async ValueTask<List<(Guid Member, DateTimeOffset EndsAt)>> RunningAsync(
         IReadTransaction database, Assignment exam, Dictionary<Guid, AssignmentStanding> standings, DateTimeOffset now)
     {
-        var handedIn = await database.QueryAsync(
+        HashSet<Guid> handedIn = [.. await database.QueryAsync(
             """SELECT "MemberId" FROM "GradeChanges" WHERE "AssignmentId" = @p1 AND "Kind" = @p2""",
-            row => row.GetGuid(0), exam.Id, (int)GradeChangeKind.HandedInEarly);
+            row => row.GetGuid(0), exam.Id, (int)GradeChangeKind.HandedInEarly)];
         var sessions = await AssignedLabs.SessionsAsync(database, exam);
         return
         [
@@ -77,4 +129,12 @@ public static class PracticalExams
 
     /// <summary>False for most ordinary sessions, which saves them a query.</summary>
     public static bool MayBeSessionId(Guid session) => session.Version == CustomVersion;
+
+    /// <summary>The statement for the time of a hand-in, given SQL expressions for the two ids.</summary>
+    private static string SelectHandIn(string exam, string member) =>
+        $"""
+        SELECT entry."At" FROM "GradeChanges" AS entry
+        WHERE entry."AssignmentId" = {exam} AND entry."MemberId" = {member} AND entry."Kind" = {(int)GradeChangeKind.HandedInEarly}
+        ORDER BY entry."At" LIMIT 1
+        """;
 }

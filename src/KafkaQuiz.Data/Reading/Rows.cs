@@ -53,6 +53,9 @@ public sealed class Rows<T>(string table)
         foreach (var some in rows.Chunk(ManyRows.Most)) await database.QueueAsync(_insert.Of(some.Length), ValuesOfAll(some));
     }
 
+    /// <summary><see cref="Columns"/> for a statement that joins the table under an alias.</summary>
+    internal string ColumnsOf(string alias) => string.Join(", ", Columns.Select(name => $"{alias}.\"{name}\""));
+
     /// <summary>The statement that adds a row or overwrites the one with its key. Its parameters are <see cref="ValuesOf"/>.</summary>
     internal string Upsert(params string[] key)
     {

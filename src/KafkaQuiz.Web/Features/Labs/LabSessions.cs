@@ -39,7 +39,7 @@ internal sealed class LabSessions(KafkaQuizDbContext database, IDatabaseReader r
     {
         if (session is null) return null;
         var lab = await versions.OfAsync(database, session, cancellationToken);
-        var exam = await exams.FindAsync(session, cancellationToken);
+        var exam = await exams.FindAsync(session.LearnerId, session.Id, cancellationToken);
         return new LabRun(session, exam is { IsRestricted: true } ? LabExams.WithoutHelp(lab) : lab) { Exam = exam };
     }
 }

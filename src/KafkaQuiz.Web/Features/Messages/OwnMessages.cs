@@ -18,7 +18,7 @@ internal sealed class OwnMessages(IDatabaseReader reader, IDurableWriter writer,
     public ValueTask<List<StaffMessage>?> AtLabAsync(Guid learner, string lab, CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow();
-        return reader.ReadAsync(state => StaffMessages.AtLabAsync(state, learner, lab, now), cancellationToken);
+        return reader.ReadLatestAsync(state => StaffMessages.AtLabAsync(state, learner, lab, now), cancellationToken);
     }
 
     /// <summary>The learner has read a message.</summary>

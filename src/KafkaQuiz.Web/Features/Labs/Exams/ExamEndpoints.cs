@@ -21,7 +21,8 @@ internal static class ExamEndpoints
         sessions.MapGet("exam", GetTimeAsync)
             .WithSummary("When a practical exam ends, by the server's clock, and unread messages from your instructors");
         sessions.MapPost("exam/hand-in", HandInAsync).WithMetadata(AtBench.Here).RequireRateLimiting(RateLimits.Costly)
-            .WithSummary("Grade a practical exam once more and end it early; an exam that is over stays as it is");
+            .ProducesProblem(StatusCodes.Status409Conflict)
+            .WithSummary("Grade a practical exam once more and end it early; if that grading cannot be completed, the exam keeps running");
     }
 
     /// <summary>It has the fields of a quiz attempt's time, so that one script counts both down.</summary>
@@ -33,21 +34,29 @@ internal static class ExamEndpoints
         DateTimeOffset Now, DateTimeOffset ClosesAt, DateTimeOffset? SubmittedAt, IReadOnlyList<StaffMessage> Messages);
 
     private static async Task<IResult> HandInFromPageAsync(
-        HttpContext http, string lab, Guid session, HandInExam handIn, CancellationToken cancellationToken) =>
-        await handIn.HandleAsync(http.User.UserId(), session, cancellationToken)
-            ? new SeeOther(LabPages.Address(lab))
-            : TypedResults.NotFound();
+        HttpContext http, string lab, Guid session, HandInExam handIn, LabView view, CancellationToken cancellationToken) =>
+        await handIn.HandleAsync(http.User.UserId(), session, cancellationToken) switch
+        {
+            null => TypedResults.NotFound(),
+            { Refusal: { } refusal } => await LabPages.ViewAsync(http, lab, view, refusal, null, cancellationToken),
+            _ => new SeeOther(LabPages.Address(lab)),
+        };
 
     private static async Task<Results<NoContent, ProblemHttpResult>> HandInAsync(
         HttpContext http, Guid session, HandInExam handIn, CancellationToken cancellationToken) =>
-        await handIn.HandleAsync(http.User.UserId(), session, cancellationToken) ? TypedResults.NoContent() : NoExam();
+        await handIn.HandleAsync(http.User.UserId(), session, cancellationToken) switch
+        {
+            null => NoExam(),
+            { Refusal: { } refusal } => TypedResults.Problem(refusal, statusCode: StatusCodes.Status409Conflict),
+            _ => TypedResults.NoContent(),
+        };
 
     private static async Task<Results<Ok<PracticalExamTimeJson>, ProblemHttpResult>> GetTimeAsync(
         HttpContext http, Guid session, LabExams exams, OwnMessages messages, TimeProvider time, CancellationToken cancellationToken)
     {
         var learner = http.User.UserId();
-        if (await exams.FindAsync(learner, session, cancellationToken) is not var (lab, exam)) return NoExam();
-        var unread = await messages.AtLabAsync(learner, lab, cancellationToken) ?? [];
+        if (await exams.FindAsync(learner, session, cancellationToken) is not { } exam) return NoExam();
+        var unread = await messages.AtLabAsync(learner, exam.LabId, cancellationToken) ?? [];
         return TypedResults.Ok(new PracticalExamTimeJson(time.GetUtcNow(), exam.EndsAt, exam.HandedInAt, unread));
     }
 

@@ -21,7 +21,7 @@ public sealed record LiveLearner(Guid Member, string Name, string StudentNumber,
     /// <summary>When the attempt closes; null: never.</summary>
     public DateTimeOffset? ClosesAt { get; init; }
 
-    /// <summary>Null while the attempt runs.</summary>
+    /// <summary>When the quiz attempt or the practical exam was handed in; null if it was not.</summary>
     public DateTimeOffset? HandedInAt { get; init; }
 
     /// <summary>When an attempt that runs was graded last: it was handed in then, and opened again later. Null for all others.</summary>
@@ -89,6 +89,19 @@ public static class LiveReads
         WHERE member."ClassId" = @p1 AND {Learners} ORDER BY session."StartedAt" DESC
         """;
 
+    private const string HandIns =
+        """
+        SELECT entry."MemberId", entry."At", session."Id", session."StartedAt", graded."Id",
+            (SELECT COUNT(*) FROM "LabRegradings" AS again WHERE again."EvaluationId" = graded."Id")
+        FROM "GradeChanges" AS entry
+        JOIN "ClassMembers" AS member ON member."Id" = entry."MemberId"
+        JOIN "LabSessions" AS session ON session."LearnerId" = member."UserId" AND session."LabId" = @p3
+        LEFT JOIN "LabEvaluations" AS graded ON graded."Id" = (
+            SELECT look."Id" FROM "LabEvaluations" AS look
+            WHERE look."SessionId" = session."Id" AND look."Graded" AND look."TakenAt" <= entry."At" ORDER BY look."TakenAt" DESC LIMIT 1)
+        WHERE entry."AssignmentId" = @p1 AND entry."Kind" = @p2
+        """;
+
     // CROSS JOIN keeps SQLite at this order, as in AnswerReads: pages that are open are few, sessions that were once begun are many.
     private const string AtLabs =
         $"""
@@ -137,6 +150,29 @@ public static class LiveReads
             classId, lab);
         // Two requests may have begun a lab at the same moment: the newer one is in use.
         return [.. learners.DistinctBy(learner => learner.Member)];
+    }
+
+    /// <summary>The same for a practical exam. Learners who handed in appear with their work as it was at that time.</summary>
+    public static async ValueTask<List<LiveLearner>> AtPracticalExamAsync(IReadTransaction database, Assignment exam)
+    {
+        var (learners, rows) = await database.BatchAsync(
+            () => AtLabAsync(database, exam.ClassId, exam.Scope),
+            () => database.QueryAsync(
+                HandIns,
+                row => (Member: row.GetGuid(0), At: row.GetInstant(1), Session: row.GetGuid(2), StartedAt: row.GetInstant(3),
+                    Mark: row.GetGuidOrNull(4) is { } id ? new WorkMark(id, 0, row.GetInt32(5)) : (WorkMark?)null),
+                exam.Id, (int)GradeChangeKind.HandedInEarly, exam.Scope));
+        var handIns = rows.Where(row => row.Session == PracticalExams.SessionId(exam.Id, row.Member))
+            .OrderBy(row => row.At).DistinctBy(row => row.Member).ToDictionary(row => row.Member);
+        return learners.ConvertAll(learner => handIns.TryGetValue(learner.Member, out var handIn)
+            ? learner with
+            {
+                Work = learner.Work ?? handIn.Session,
+                StartedAt = handIn.StartedAt,
+                Mark = handIn.Mark,
+                HandedInAt = handIn.At,
+            }
+            : learner);
     }
 
     /// <summary>The learners of a class who have the page of a lab open now, whichever it is.</summary>

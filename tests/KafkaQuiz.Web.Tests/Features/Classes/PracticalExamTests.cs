@@ -1,6 +1,8 @@
 using System.Globalization;
 using System.Net;
 using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Labs;
+using KafkaQuiz.Web.Features.Labs;
 using KafkaQuiz.Web.Tests.Labs;
 using Microsoft.EntityFrameworkCore;
 using static KafkaQuiz.Web.Tests.Features.Classes.ExamRoom;
@@ -11,6 +13,9 @@ namespace KafkaQuiz.Web.Tests.Features.Classes;
 public sealed class PracticalExamTests
 {
     private const string Lab = IncidentPageTests.Lab;
+
+    /// <summary>It needs no cluster.</summary>
+    private const string PaperLab = "size-the-brokers";
 
     [Fact]
     public async Task An_exam_has_a_fresh_cluster_and_no_hint_review_or_restart_until_its_results_are_released()
@@ -283,6 +288,11 @@ public sealed class PracticalExamTests
         Assert.Contains("실습을 완료했습니다", quitter.Browser.Text, StringComparison.Ordinal);
         Assert.DoesNotContain(IncidentPageTests.ReviewHeading, quitter.Browser.Text, StringComparison.Ordinal);
         Assert.Null(await ResultAsync(quitter, exam));
+        var live = (await CallAsync(room.Instructor, HttpMethod.Get, exam + "/live")).GetProperty("learners").EnumerateArray()
+            .ToDictionary(row => row.GetProperty("member").GetGuid());
+        Assert.Equal("finished", live[quitter.Member].GetProperty("state").GetString());
+        Assert.Equal(0, live[quitter.Member].GetProperty("done").GetInt32());
+        Assert.NotEqual("finished", live[solver.Member].GetProperty("state").GetString());
 
         await IncidentPageTests.SolveAsync(room.Site, solved);
         await StatusAsync(solver.Browser, HttpMethod.Post, $"/api/v1/lab-sessions/{solved.Session}/exam/hand-in");
@@ -293,8 +303,117 @@ public sealed class PracticalExamTests
         await solver.Browser.OpenAsync($"/classes/{room.ClassId}");
         Assert.Null(solver.Browser.Page.QuerySelector(".work form"));
         await solver.Browser.OpenAsync(solver.Browser.Page.QuerySelector(".work h3 a")!.GetAttribute("href")!);
-        Assert.Contains("실기 시험을 미리 제출했습니다", solver.Browser.Text, StringComparison.Ordinal);
+        var history = solver.Browser.Page.QuerySelectorAll(".decisions li")
+            .Single(item => item.TextContent.Contains("실기 시험을 미리 제출했습니다", StringComparison.Ordinal));
+        Assert.Equal("학습자", history.QuerySelector("bdi")!.TextContent);
+        Assert.StartsWith("미리 제출", history.Children[1].TextContent, StringComparison.Ordinal);
         Assert.Null(solver.Browser.Page.QuerySelector("[data-clock], form[action$='/start']"));
+    }
+
+    [Fact]
+    public async Task A_hand_in_is_refused_while_the_cluster_cannot_be_graded_and_resumes_one_that_is_only_suspended()
+    {
+        await using var room = await OpenAsync(site => site.With("KAFKAQUIZ_PRACTICE_CLUSTERS", "1"));
+        var (other, learner) = (await room.EnrolAsync(), await room.EnrolAsync());
+        var exam = await room.AssignAsync(new { what = "lab:first-event", practicalExam = true, minutes = 10 });
+        var work = await BeginExamAsync(room, learner, exam, lab: "first-event");
+        var benches = TwoNodes.Benches(room.Site);
+        await benches.HandOverAsync(benches.FindAwake(work.Session)!);
+        var occupying = await PracticeSession.StartAsync(room.Site, "six-partitions", other.Browser);
+
+        Assert.Equal(HttpStatusCode.Conflict, await HandInAsync(work));
+        await learner.Browser.SubmitAsync($"{work.Path}/hand-in");
+        Assert.Contains("제출하지 않았습니다", learner.Browser.Page.QuerySelector("[role=alert]")!.TextContent, StringComparison.Ordinal);
+        Assert.NotNull(learner.Browser.Page.QuerySelector("#hand-in"));
+        Assert.Empty(await HandInsAsync(room));
+
+        await CallAsync(other.Browser, HttpMethod.Delete, $"/api/v1/lab-sessions/{occupying.Session}/cluster");
+        Assert.False(benches.IsAwake(work.Session));
+        Assert.Equal(HttpStatusCode.NoContent, await HandInAsync(work));
+        Assert.Equal(0, await ResultAsync(learner, exam));
+    }
+
+    [Fact]
+    public async Task A_hand_in_is_refused_until_a_changed_answer_is_graded()
+    {
+        await using var room = await OpenAsync();
+        var learner = await room.EnrolAsync();
+        var exam = await room.AssignAsync(new { what = $"lab:{PaperLab}", practicalExam = true, minutes = 60 });
+        var work = await BeginExamAsync(room, learner, exam, lab: PaperLab);
+        // Each change waits longer, the last one for longer than a grading does.
+        for (int guess = 1; guess <= 8; guess++)
+        {
+            var answers = new { stored = guess.ToString(CultureInfo.InvariantCulture) };
+            await CallAsync(learner.Browser, HttpMethod.Put, $"/api/v1/lab-sessions/{work.Session}/answers", new { answers });
+        }
+
+        Assert.Equal(HttpStatusCode.Conflict, await HandInAsync(work));
+        Assert.Empty(await HandInsAsync(room));
+        room.Site.Time.Advance(TimeSpan.FromMinutes(20));
+        Assert.Equal(HttpStatusCode.NoContent, await HandInAsync(work));
+        Assert.Single(await HandInsAsync(room));
+    }
+
+    [Fact]
+    public async Task With_no_server_started_or_no_run_a_learner_can_hand_in_and_roster_changes_leave_it_with_the_session()
+    {
+        await using var room = await OpenAsync();
+        var (learner, other) = (await room.EnrolAsync(), await room.EnrolAsync());
+        foreach (string lab in new[] { "reachable-broker", "keep-order" })
+        {
+            var exam = await room.AssignAsync(new { what = $"lab:{lab}", practicalExam = true, minutes = 10 });
+            Assert.Equal(HttpStatusCode.NoContent, await HandInAsync(await BeginExamAsync(room, learner, exam, lab: lab)));
+        }
+
+        string[] changes = [$"{learner.Member}/swap/{other.Member}", $"{other.Member}/merge/{learner.Member}"];
+        foreach (string change in changes)
+        {
+            await CallAsync(room.Instructor, HttpMethod.Post, $"{room.Address}/members/{change}");
+            Assert.Equal([learner.Member, learner.Member], (await HandInsAsync(room)).Select(entry => entry.MemberId));
+        }
+    }
+
+    [Fact]
+    public async Task An_instructors_own_hand_in_does_not_keep_an_exam_from_being_withdrawn_or_deleted_but_a_learners_does()
+    {
+        await using var room = await OpenAsync();
+        var form = new { what = "lab:reachable-broker", practicalExam = true, minutes = 10 };
+        var (tried, taken) = (await room.AssignAsync(form), await room.AssignAsync(form));
+        await HandInAsync(await BeginExamAsync(room, new Examinee(room.Instructor, Guid.Empty), tried, lab: "reachable-broker"));
+        await HandInAsync(await BeginExamAsync(room, await room.EnrolAsync(), taken, lab: "reachable-broker"));
+        Assert.Equal(2, (await HandInsAsync(room)).Count);
+
+        await CallAsync(room.Instructor, HttpMethod.Put, tried, new { draft = true });
+        await CallAsync(room.Instructor, HttpMethod.Delete, tried);
+        Assert.Equal(HttpStatusCode.BadRequest, await StatusAsync(room.Instructor, HttpMethod.Put, taken, new { draft = true }));
+        Assert.Equal(HttpStatusCode.BadRequest, await StatusAsync(room.Instructor, HttpMethod.Delete, taken));
+    }
+
+    [Fact]
+    public async Task An_exam_stays_completed_after_more_gradings_than_its_history_lists()
+    {
+        await using var room = await OpenAsync();
+        var learner = await room.EnrolAsync();
+        var exam = await room.AssignAsync(new { what = $"lab:{PaperLab}", practicalExam = true, minutes = 10 });
+        var work = await BeginExamAsync(room, learner, exam, lab: PaperLab);
+        await learner.Browser.SubmitAsync($"{work.Path}/evaluate");
+        Assert.Null(learner.Browser.Page.QuerySelector(".lab-header .badge.good"));
+
+        await room.Site.DatabaseAsync(async database =>
+        {
+            var graded = await database.Set<LabEvaluation>()
+                .FirstAsync(evaluation => evaluation.SessionId == work.Session, TestContext.Current.CancellationToken);
+            for (int age = 1; age <= ListEvaluations.Most + 1; age++)
+            {
+                var copy = (LabEvaluation)database.Entry(graded).CurrentValues.ToObject();
+                (copy.Id, copy.TakenAt, copy.Complete) = (Guid.NewGuid(), graded.TakenAt.AddSeconds(-age), age > ListEvaluations.Most);
+                database.Add(copy);
+            }
+
+            return await database.SaveChangesAsync(TestContext.Current.CancellationToken);
+        });
+
+        Assert.NotNull((await learner.Browser.OpenAsync($"/labs/{PaperLab}")).QuerySelector(".lab-header .badge.good"));
     }
 
     [Fact]
@@ -351,11 +470,15 @@ public sealed class PracticalExamTests
         database.Set<GradeChange>().AsNoTracking().Where(change => change.Kind == GradeChangeKind.HandedInEarly)
             .ToListAsync(TestContext.Current.CancellationToken));
 
-    private static async Task<PracticeSession> BeginExamAsync(ExamRoom room, Examinee learner, string exam, object? body = null)
+    private static Task<HttpStatusCode> HandInAsync(PracticeSession work) =>
+        StatusAsync(work.Browser, HttpMethod.Post, $"/api/v1/lab-sessions/{work.Session}/exam/hand-in");
+
+    private static async Task<PracticeSession> BeginExamAsync(
+        ExamRoom room, Examinee learner, string exam, object? body = null, string lab = Lab)
     {
         await CallAsync(learner.Browser, HttpMethod.Post, exam + "/start", body);
-        await learner.Browser.OpenAsync($"/labs/{Lab}");
+        await learner.Browser.OpenAsync($"/labs/{lab}");
         Assert.NotNull(learner.Browser.Page.QuerySelector("#exam"));
-        return PracticeSession.Of(room.Site, Lab, learner.Browser);
+        return PracticeSession.Of(room.Site, lab, learner.Browser);
     }
 }

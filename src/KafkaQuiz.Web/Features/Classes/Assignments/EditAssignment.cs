@@ -101,7 +101,9 @@ internal sealed class EditAssignment(
         && !database.Set<AssignedAttempt>().Any(attempt => attempt.AssignmentId == id)
         && !database.Set<AssignmentStanding>().Any(standing => standing.AssignmentId == id && (standing.OwnMinutes == 0 || standing.HandedInAt != null)
             && database.Set<ClassMember>().Any(member => member.Id == standing.MemberId && member.Role == ClassRole.Learner))
-        && !database.Set<GradeChange>().Any(change => change.AssignmentId == id && change.Kind != GradeChangeKind.Accommodation));
+        && !database.Set<GradeChange>().Any(change => change.AssignmentId == id && change.Kind != GradeChangeKind.Accommodation
+            && (change.Kind != GradeChangeKind.HandedInEarly
+                || database.Set<ClassMember>().Any(member => member.Id == change.MemberId && member.Role == ClassRole.Learner))));
 
     /// <summary>
     /// What a form may choose from: the course, the user's banks and labs, and what the assignment already takes from a colleague's.

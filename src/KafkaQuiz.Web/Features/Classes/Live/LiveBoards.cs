@@ -82,7 +82,9 @@ internal sealed class LiveBoards(IDatabaseReader reader, CurrentCourse course, I
         var outsiders = await Audiences.OutsidersAsync(state, assignment);
         if (assignment.Kind == AssignmentKind.Lab)
         {
-            var atLab = await LiveReads.AtLabAsync(state, classId, assignment.Scope);
+            var atLab = assignment.IsPracticalExam()
+                ? await LiveReads.AtPracticalExamAsync(state, assignment)
+                : await LiveReads.AtLabAsync(state, classId, assignment.Scope);
             atLab.RemoveAll(learner => outsiders.Contains(learner.Member));
             await known.ReadAsync(atLab, marks => TasksAsync(state, marks));
             // Before the first grading every task is open.
@@ -112,7 +114,8 @@ internal sealed class LiveBoards(IDatabaseReader reader, CurrentCourse course, I
                        steps.Max(step => step.LastAt) ?? learner.StartedAt!.Value)];
     }
 
-    private static LiveWork Work(LiveLearner learner, List<LiveStep> tasks) => new(learner, tasks, tasks.Count > 0 && tasks.All(task => task.Cell == LiveCell.Done));
+    private static LiveWork Work(LiveLearner learner, List<LiveStep> tasks) =>
+        new(learner, tasks, learner.HandedInAt is not null || (tasks.Count > 0 && tasks.All(task => task.Cell == LiveCell.Done)));
 
     /// <summary>What is right shows once a quiz is handed in. One that was opened again has grades before that.</summary>
     private static List<LiveStep> Shown(LiveLearner learner, List<LiveStep> questions) => learner.HandedInAt is not null

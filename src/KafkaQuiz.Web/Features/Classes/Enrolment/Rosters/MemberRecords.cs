@@ -1,6 +1,7 @@
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Classes.Results;
+using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.Mail;
 using KafkaQuiz.Data.Privacy;
 using KafkaQuiz.Data.Writing;
@@ -30,6 +31,14 @@ internal sealed class MemberRecords(KafkaQuizDbContext database, ResultWriter re
         var assignments = database.Set<Assignment>().Where(assignment => assignment.ClassId == classId).Select(assignment => assignment.Id);
         var begun = database.Set<AssignedAttempt>().Where(attempt => assignments.Contains(attempt.AssignmentId) && attempt.MemberId == id);
         foreach (var assignment in await begun.Select(attempt => attempt.AssignmentId).ToListAsync(cancellationToken)) work.TryAdd(assignment, null);
+
+        // A practical exam that was begun is work even without a result: its hand-in and extra time must stay with its session.
+        var sessions = await database.Set<LabSession>().Where(session => session.LearnerId == member.UserId)
+            .Select(session => session.Id).ToHashSetAsync(cancellationToken);
+        foreach (var assignment in await assignments.ToListAsync(cancellationToken))
+        {
+            if (sessions.Contains(PracticalExams.SessionId(assignment, id))) work.TryAdd(assignment, null);
+        }
 
         return new(id, member.UserId, RosterIdentity.FromMember(member), decisions, await ItemsAsync(id, cancellationToken))
         {

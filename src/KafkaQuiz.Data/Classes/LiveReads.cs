@@ -1,4 +1,5 @@
 using System.Data.Common;
+using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Reading;
 
 namespace KafkaQuiz.Data.Classes;
@@ -18,7 +19,7 @@ public readonly record struct WorkMark(Guid Id, int Answers, int Grades);
 /// <param name="Mark">What there is to be read of it; null while there is nothing.</param>
 public sealed record LiveLearner(Guid Member, string Name, string StudentNumber, Guid? Work, DateTimeOffset? StartedAt, WorkMark? Mark)
 {
-    /// <summary>When the attempt closes; null: never.</summary>
+    /// <summary>When the quiz attempt or the practical exam closes, extra time included; null: never.</summary>
     public DateTimeOffset? ClosesAt { get; init; }
 
     /// <summary>When the quiz attempt or the practical exam was handed in; null if it was not.</summary>
@@ -89,17 +90,17 @@ public static class LiveReads
         WHERE member."ClassId" = @p1 AND {Learners} ORDER BY session."StartedAt" DESC
         """;
 
-    private const string HandIns =
-        """
-        SELECT entry."MemberId", entry."At", session."Id", session."StartedAt", graded."Id",
-            (SELECT COUNT(*) FROM "LabRegradings" AS again WHERE again."EvaluationId" = graded."Id")
-        FROM "GradeChanges" AS entry
-        JOIN "ClassMembers" AS member ON member."Id" = entry."MemberId"
-        JOIN "LabSessions" AS session ON session."LearnerId" = member."UserId" AND session."LabId" = @p3
-        LEFT JOIN "LabEvaluations" AS graded ON graded."Id" = (
-            SELECT look."Id" FROM "LabEvaluations" AS look
-            WHERE look."SessionId" = session."Id" AND look."Graded" AND look."TakenAt" <= entry."At" ORDER BY look."TakenAt" DESC LIMIT 1)
-        WHERE entry."AssignmentId" = @p1 AND entry."Kind" = @p2
+    // A row for each session of the lab, because SQL cannot compute which one is the exam.
+    private const string AtPracticalExam =
+        $"""
+        SELECT member."Id", member."Name", account."DisplayName", member."StudentNumber", session."Id", session."StartedAt",
+            session."EndedAt", member."MoreTime", session."WatchedUntil", session."Servers",
+            (SELECT entry."At" FROM "GradeChanges" AS entry
+                WHERE entry."AssignmentId" = @p3 AND entry."MemberId" = member."Id" AND entry."Kind" = @p4 ORDER BY entry."At" LIMIT 1)
+        FROM "ClassMembers" AS member
+        LEFT JOIN "Users" AS account ON account."Id" = member."UserId"
+        LEFT JOIN "LabSessions" AS session ON session."LearnerId" = member."UserId" AND session."LabId" = @p2
+        WHERE member."ClassId" = @p1 AND {Learners} ORDER BY session."StartedAt" DESC
         """;
 
     // CROSS JOIN keeps SQLite at this order, as in AnswerReads: pages that are open are few, sessions that were once begun are many.
@@ -109,6 +110,15 @@ public static class LiveReads
         FROM "LabSessions" AS session CROSS JOIN "ClassMembers" AS member
         LEFT JOIN "Users" AS account ON account."Id" = member."UserId"
         WHERE session."WatchedUntil" > @p2 AND session."EndedAt" IS NULL AND member."UserId" = session."LearnerId" AND member."ClassId" = @p1 AND {Learners}
+        """;
+
+    private static readonly string GradedUntil =
+        $"""
+        SELECT graded."SessionId", graded."Id", (SELECT COUNT(*) FROM "LabRegradings" AS again WHERE again."EvaluationId" = graded."Id")
+        FROM (VALUES {string.Join(", ", Enumerable.Range(1, Most).Select(at => $"(@p{at}, @p{Most + at})"))}) AS ends
+        JOIN "LabEvaluations" AS graded ON graded."Id" = (
+            SELECT look."Id" FROM "LabEvaluations" AS look
+            WHERE look."SessionId" = ends.column1 AND look."Graded" AND look."TakenAt" <= ends.column2 ORDER BY look."TakenAt" DESC LIMIT 1)
         """;
 
     private static readonly string Traces =
@@ -146,33 +156,55 @@ public static class LiveReads
     {
         var learners = await database.QueryAsync(
             AtLab,
-            row => Learner(row, Evaluation(row)) with { OpenUntil = row.IsDBNull(9) ? null : row.GetInstantOrNull(8) ?? DateTimeOffset.MinValue },
+            row => Learner(row, Evaluation(row)) with { OpenUntil = OpenUntil(row) },
             classId, lab);
         // Two requests may have begun a lab at the same moment: the newer one is in use.
         return [.. learners.DistinctBy(learner => learner.Member)];
     }
 
-    /// <summary>The same for a practical exam. Learners who handed in appear with their work as it was at that time.</summary>
+    /// <summary>
+    /// The learners of a class with their attempts at a practical exam. Practice of the same lab is left out, and so are gradings
+    /// after the hand-in or the end of the learner's time.
+    /// </summary>
     public static async ValueTask<List<LiveLearner>> AtPracticalExamAsync(IReadTransaction database, Assignment exam)
     {
-        var (learners, rows) = await database.BatchAsync(
-            () => AtLabAsync(database, exam.ClassId, exam.Scope),
+        var (rows, standings) = await database.BatchAsync(
             () => database.QueryAsync(
-                HandIns,
-                row => (Member: row.GetGuid(0), At: row.GetInstant(1), Session: row.GetGuid(2), StartedAt: row.GetInstant(3),
-                    Mark: row.GetGuidOrNull(4) is { } id ? new WorkMark(id, 0, row.GetInt32(5)) : (WorkMark?)null),
-                exam.Id, (int)GradeChangeKind.HandedInEarly, exam.Scope));
-        var handIns = rows.Where(row => row.Session == PracticalExams.SessionId(exam.Id, row.Member))
-            .OrderBy(row => row.At).DistinctBy(row => row.Member).ToDictionary(row => row.Member);
-        return learners.ConvertAll(learner => handIns.TryGetValue(learner.Member, out var handIn)
-            ? learner with
+                AtPracticalExam,
+                row => (
+                    Learner: Learner(row, null) with
+                    {
+                        MoreTime = row.GetInt32(7),
+                        OpenUntil = OpenUntil(row),
+                        HandedInAt = row.GetInstantOrNull(10),
+                    },
+                    IsInUse: row.IsDBNull(6)),
+                exam.ClassId, exam.Scope, exam.Id, (int)GradeChangeKind.HandedInEarly),
+            () => ResultRows.StandingsAsync(database, exam.Id));
+
+        var learners = new List<LiveLearner>();
+        var attempts = new Dictionary<Guid, LiveLearner>();
+        foreach (var sessions in rows.GroupBy(row => row.Learner.Member))
+        {
+            var id = PracticalExams.SessionId(exam.Id, sessions.Key);
+            if (sessions.FirstOrDefault(row => row.Learner.Work == id).Learner is not { StartedAt: { } startedAt } learner)
             {
-                Work = learner.Work ?? handIn.Session,
-                StartedAt = handIn.StartedAt,
-                Mark = handIn.Mark,
-                HandedInAt = handIn.At,
+                learners.Add(sessions.First().Learner with { Work = null, StartedAt = null, HandedInAt = null, OpenUntil = null });
+                continue;
             }
-            : learner);
+
+            attempts[id] = learner with
+            {
+                // Staff can open only the session in use, which is another one if the learner restarted the lab after the exam.
+                Work = sessions.FirstOrDefault(row => row.IsInUse).Learner?.Work ?? id,
+                ClosesAt = PracticalExams.EndOf(exam, standings.GetValueOrDefault(sessions.Key), startedAt),
+            };
+        }
+
+        var ends = attempts.Select(one => (Session: one.Key, End: one.Value.HandedInAt ?? one.Value.ClosesAt!.Value));
+        var marks = await GradedUntilAsync(database, ends);
+        learners.AddRange(attempts.Select(one => marks.TryGetValue(one.Key, out var mark) ? one.Value with { Mark = mark } : one.Value));
+        return learners;
     }
 
     /// <summary>The learners of a class who have the page of a lab open now, whichever it is.</summary>
@@ -209,6 +241,27 @@ public static class LiveReads
             foreach (var (id, verdict) in await database.QueryAsync(Verdicts, row => (row.GetGuid(0), row.GetString(1)), ManyIds.Filled(some))) verdicts[id] = verdict;
         return verdicts;
     }
+
+    /// <summary>For each session, its last grading up to and including a time. Sessions without one are left out.</summary>
+    private static async ValueTask<Dictionary<Guid, WorkMark>> GradedUntilAsync(
+        IReadTransaction database, IEnumerable<(Guid Session, DateTimeOffset End)> ends)
+    {
+        var marks = new Dictionary<Guid, WorkMark>();
+        foreach (var some in ends.Chunk(Most))
+        {
+            // As in ManyIds, the last one fills the remaining places.
+            var filled = Enumerable.Range(0, Most).Select(at => some[Math.Min(at, some.Length - 1)]).ToList();
+            object?[] values = [.. filled.Select(one => (object?)one.Session), .. filled.Select(one => (object?)one.End)];
+            var rows = await database.QueryAsync(
+                GradedUntil, row => (row.GetGuid(0), new WorkMark(row.GetGuid(1), 0, row.GetInt32(2))), values);
+            foreach (var (session, mark) in rows) marks[session] = mark;
+        }
+
+        return marks;
+    }
+
+    private static DateTimeOffset? OpenUntil(DbDataReader row) =>
+        row.IsDBNull(9) ? null : row.GetInstantOrNull(8) ?? DateTimeOffset.MinValue;
 
     private static LiveLearner Learner(DbDataReader row, WorkMark? mark) => new(
         row.GetGuid(0), row.GetString(1) is { Length: > 0 } name ? name : row.GetStringOrNull(2) ?? "", row.GetString(3), row.GetGuidOrNull(4), row.GetInstantOrNull(5), mark);

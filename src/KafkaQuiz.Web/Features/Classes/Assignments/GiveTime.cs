@@ -21,17 +21,26 @@ public sealed record TimeForm(IReadOnlyList<Guid>? Members, int? Minutes, string
     protected override bool IsUnlimited => Members is null;
 }
 
+/// <summary>The outcome of giving extra time.</summary>
+/// <param name="Members">How many members got it.</param>
+/// <param name="HandedIn">How many got no minutes because they have handed in the practical exam.</param>
+public sealed record GivenTime(int Members, int HandedIn)
+{
+    /// <summary>From the query of the page that reports it; null if the query has none.</summary>
+    internal static GivenTime? From(int? given, int? handedIn) => given is { } members ? new(members, handedIn ?? 0) : null;
+}
+
 /// <summary>Gives one member, some or all more time. Attempts that run have it at once; each member's history says who gave it, when and why.</summary>
 internal sealed class GiveTime(ClassAccess access, KafkaQuizDbContext database, ResultWriter results, TimeProvider time)
 {
     private const int MostMinutes = 24 * 60;
 
-    /// <returns>How many members got it.</returns>
-    public async Task<ClassAnswer<int>> HandleAsync(ClaimsPrincipal user, Guid classId, Guid assignmentId, TimeForm form, CancellationToken cancellationToken)
+    public async Task<ClassAnswer<GivenTime>> HandleAsync(
+        ClaimsPrincipal user, Guid classId, Guid assignmentId, TimeForm form, CancellationToken cancellationToken)
     {
         if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is not { } seat) return default;
         var chosen = form.Members?.Distinct().ToList();
-        return await database.InOneTransactionAsync<ClassAnswer<int>>(
+        return await database.InOneTransactionAsync<ClassAnswer<GivenTime>>(
             async () =>
             {
                 var assignment = await database.Set<Assignment>().AsNoTracking().SingleOrDefaultAsync(one => one.Id == assignmentId && one.ClassId == classId, cancellationToken);
@@ -40,17 +49,26 @@ internal sealed class GiveTime(ClassAccess access, KafkaQuizDbContext database, 
                 members = chosen is null ? members.Where(member => member.Role == ClassRole.Learner) : members.Where(member => chosen.Contains(member.Id));
                 var ids = await members.Select(member => member.Id).ToListAsync(cancellationToken);
                 if (Check(form, assignment, ids.Count, chosen?.Count, ReaderZone.Find(seat.Class.TimeZone)!) is { Count: > 0 } errors) return errors;
+                // A hand-in is final, so minutes are of no use. A later due date still applies: it decides whether the work was late.
+                var handedIn = form.Minutes is not null && assignment.IsPracticalExam()
+                    ? await HandedInAsync(assignmentId, cancellationToken)
+                    : [];
                 var changed = await results.ApplyAsync(
                     new ContextStatements(database), assignment, ids, standing =>
                     {
-                        standing.MoreMinutes += form.Minutes ?? 0;
+                        if (!handedIn.Contains(standing.MemberId)) standing.MoreMinutes += form.Minutes ?? 0;
                         if (form.DueAt is not null) Extension.Fill(standing, form.DueAt, assignment, ReaderZone.Find(seat.Class.TimeZone)!, []);
                     },
                     new ResultEdit(GradeChangeKind.Decision, user.UserId(), Remark.Read(form.Why), time.GetUtcNow()));
-                return changed.Count;
+                return new GivenTime(changed.Count, ids.Count(handedIn.Contains));
             },
             cancellationToken);
     }
+
+    private Task<HashSet<Guid>> HandedInAsync(Guid exam, CancellationToken cancellationToken) => database.Set<GradeChange>()
+        .Where(entry => entry.AssignmentId == exam && entry.Kind == GradeChangeKind.HandedInEarly)
+        .Select(entry => entry.MemberId)
+        .ToHashSetAsync(cancellationToken);
 
     private static FormErrors Check(TimeForm form, Assignment assignment, int found, int? chosen, TimeZoneInfo zone)
     {

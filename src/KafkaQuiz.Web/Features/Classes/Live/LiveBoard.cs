@@ -16,8 +16,17 @@ public enum LiveState
 
     NotBegun,
 
-    /// <summary>Handed in, or all tasks done.</summary>
+    /// <summary>Handed in, out of time, or all tasks done.</summary>
     Finished,
+}
+
+/// <summary>What ended a learner's practical exam.</summary>
+public enum PracticalExamEnd
+{
+    HandIn,
+
+    /// <summary>Their time ran out or the assignment closed. Extra time reopens the exam.</summary>
+    TimeUp,
 }
 
 /// <summary>How far a learner is with one question or task.</summary>
@@ -86,6 +95,9 @@ public sealed record LiveRow(Guid Member, string Name, string StudentNumber, Liv
 
     /// <summary>When the exam ends that they are taking; null for all others.</summary>
     public DateTimeOffset? EndsAt { get; init; }
+
+    /// <summary>What ended their practical exam; null while it has not ended, and for other assignments.</summary>
+    public PracticalExamEnd? EndedBy { get; init; }
 
     /// <summary>Whether somebody else of the class has the same name: then the student number stands beside it.</summary>
     public bool HasNamesake { get; init; }

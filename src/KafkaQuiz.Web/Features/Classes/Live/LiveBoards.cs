@@ -89,8 +89,9 @@ internal sealed class LiveBoards(IDatabaseReader reader, CurrentCourse course, I
             await known.ReadAsync(atLab, marks => TasksAsync(state, marks));
             // Before the first grading every task is open.
             List<LiveStep> fresh = [.. content.Lab(assignment.Scope)?.Tasks.Select(task => new LiveStep(task.Id, null, null, LiveCell.Open)) ?? []];
-            var tasks = atLab.Select(learner => Work(learner, learner.Work is null ? [] : known.Of(learner) ?? fresh)).ToList();
-            return LiveJudge.Board(assignment, tasks, [.. fresh.Select(step => step.Key)], time.GetUtcNow());
+            var now = time.GetUtcNow();
+            var tasks = atLab.Select(learner => Work(learner, learner.Work is null ? [] : known.Of(learner) ?? fresh, now)).ToList();
+            return LiveJudge.Board(assignment, tasks, [.. fresh.Select(step => step.Key)], now);
         }
 
         var learners = await LiveReads.AtQuizAsync(state, classId, assignmentId);
@@ -114,8 +115,14 @@ internal sealed class LiveBoards(IDatabaseReader reader, CurrentCourse course, I
                        steps.Max(step => step.LastAt) ?? learner.StartedAt!.Value)];
     }
 
-    private static LiveWork Work(LiveLearner learner, List<LiveStep> tasks) =>
-        new(learner, tasks, learner.HandedInAt is not null || (tasks.Count > 0 && tasks.All(task => task.Cell == LiveCell.Done)));
+    private static LiveWork Work(LiveLearner learner, List<LiveStep> tasks, DateTimeOffset now)
+    {
+        PracticalExamEnd? end = learner.HandedInAt is not null ? PracticalExamEnd.HandIn
+            : learner.ClosesAt <= now ? PracticalExamEnd.TimeUp
+            : null;
+        bool isAllDone = tasks.Count > 0 && tasks.All(task => task.Cell == LiveCell.Done);
+        return new(learner, tasks, end is not null || isAllDone) { EndedBy = end };
+    }
 
     /// <summary>What is right shows once a quiz is handed in. One that was opened again has grades before that.</summary>
     private static List<LiveStep> Shown(LiveLearner learner, List<LiveStep> questions) => learner.HandedInAt is not null

@@ -37,6 +37,8 @@ internal static class LiveJudge
     {
         var cells = work.Steps.Select(step => step.Cell).ToArray();
         if (work.Learner.StartedAt is not { } started) return (LiveState.NotBegun, default, cells);
+        // An open task of an ended practical exam was not skipped: the learner may have tried it or never reached it.
+        if (work.EndedBy is not null) return (LiveState.Finished, default, cells);
         int last = -1;
         int furthest = -1;
         for (int at = 0; at < cells.Length; at++)
@@ -78,6 +80,7 @@ internal static class LiveJudge
             Work = work.Learner.Work,
             Quiet = now.State == LiveState.Stuck ? (int)now.Quiet.TotalMinutes : null,
             MoreTime = work.Learner.MoreTime,
+            EndedBy = work.EndedBy,
             Done = now.Cells.Count(cell => cell is LiveCell.Answered or LiveCell.Right or LiveCell.Partly or LiveCell.Wrong or LiveCell.Done),
             Place = place,
         };

@@ -12,5 +12,9 @@ internal sealed record LiveStep(string Key, DateTimeOffset? FirstAt, DateTimeOff
 /// <summary>What a learner has done for an assignment.</summary>
 /// <param name="Learner">Who, and since when.</param>
 /// <param name="Steps">In the order in which this learner is asked; none before anything was begun.</param>
-/// <param name="IsFinished">Handed in, or all tasks done.</param>
-internal sealed record LiveWork(LiveLearner Learner, IReadOnlyList<LiveStep> Steps, bool IsFinished);
+/// <param name="IsFinished">Handed in, out of time, or all tasks done.</param>
+internal sealed record LiveWork(LiveLearner Learner, IReadOnlyList<LiveStep> Steps, bool IsFinished)
+{
+    /// <inheritdoc cref="LiveRow.EndedBy"/>
+    public PracticalExamEnd? EndedBy { get; init; }
+}

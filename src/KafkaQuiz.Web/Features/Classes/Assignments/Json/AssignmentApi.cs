@@ -147,7 +147,8 @@ internal static class AssignmentApi
     internal sealed record PartJson(string From, int Count);
 
     /// <param name="Members">How many members got more time.</param>
-    internal sealed record TimeGivenJson(int Members);
+    /// <param name="HandedIn">How many got no minutes because they have handed in the practical exam.</param>
+    internal sealed record TimeGivenJson(int Members, int HandedIn);
 
     /// <param name="Members">Only the attempts of these members are handed in, and the assignment stays open; left out, it closes for everybody.</param>
     internal sealed record CloseJson(IReadOnlyList<Guid>? Members) : GuardedBody
@@ -306,7 +307,8 @@ internal static class AssignmentApi
 
     private static async Task<Results<Ok<TimeGivenJson>, NotFound, ValidationProblem>> GiveTimeAsync(
         HttpContext http, Guid id, Guid assignment, TimeForm body, GiveTime give, CancellationToken cancellationToken) =>
-        (await give.HandleAsync(http.User, id, assignment, body, cancellationToken)).ToApi(members => new TimeGivenJson(members));
+        (await give.HandleAsync(http.User, id, assignment, body, cancellationToken))
+            .ToApi(given => new TimeGivenJson(given.Members, given.HandedIn));
 
     private static async Task<Results<Ok<ClosedJson>, NotFound, ValidationProblem>> CloseAsync(
         HttpContext http, Guid id, Guid assignment, CloseJson? body, CloseAssignment close, CancellationToken cancellationToken) =>

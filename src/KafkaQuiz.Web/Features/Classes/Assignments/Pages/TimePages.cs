@@ -19,8 +19,9 @@ internal static class TimePages
     }
 
     private static Task<IResult> ShowAsync(
-        HttpContext http, Guid id, Guid assignment, int? given, ClassMembers members, AssignedWorks works, CancellationToken cancellationToken) =>
-        PageAsync(http, id, assignment, members, works, new([], null, null, null), "", [], given, cancellationToken);
+        HttpContext http, Guid id, Guid assignment, int? given, int? handedIn, ClassMembers members, AssignedWorks works,
+        CancellationToken cancellationToken) => PageAsync(
+        http, id, assignment, members, works, new([], null, null, null), "", [], GivenTime.From(given, handedIn), cancellationToken);
 
     private static async Task<IResult> GiveAsync(
         HttpContext http, Guid id, Guid assignment, IFormCollection form, GiveTime give, ClassMembers members, AssignedWorks works, CancellationToken cancellationToken)
@@ -36,15 +37,19 @@ internal static class TimePages
         var asked = new TimeForm(form["all"] == "1" ? null : chosen, minutes, string.IsNullOrWhiteSpace(due) ? null : due, form["why"]);
         return await give.HandleAsync(http.User, id, assignment, asked, cancellationToken) switch
         {
-            { IsDone: true, Value: var given } => new SeeOther(string.Create(CultureInfo.InvariantCulture, $"{LivePages.Back(form, id, assignment, http.Request.Path)}?given={given}")),
+            { IsDone: true, Value: { } given } => new SeeOther(LivePages.Back(form, id, assignment, http.Request.Path) + Query(given)),
             { Errors: { } errors } => await PageAsync(http, id, assignment, members, works, asked, typed, errors, null, cancellationToken),
             _ => TypedResults.NotFound(),
         };
     }
 
+    private static string Query(GivenTime given) => given.HandedIn > 0
+        ? string.Create(CultureInfo.InvariantCulture, $"?given={given.Members}&handedIn={given.HandedIn}")
+        : string.Create(CultureInfo.InvariantCulture, $"?given={given.Members}");
+
     private static async Task<IResult> PageAsync(
-        HttpContext http, Guid id, Guid assignment, ClassMembers members, AssignedWorks works, TimeForm form, string minutes, FormErrors errors, int? given,
-        CancellationToken cancellationToken) =>
+        HttpContext http, Guid id, Guid assignment, ClassMembers members, AssignedWorks works, TimeForm form, string minutes,
+        FormErrors errors, GivenTime? given, CancellationToken cancellationToken) =>
         await members.HandleAsync(http.User, id, cancellationToken) is { } list && await works.FindAsync(list.Seat, assignment, cancellationToken) is { } found
             ? new RazorComponentResult<TimePage>(new
             {

@@ -47,7 +47,15 @@ internal static class LiveApi
     /// </param>
     /// <param name="TimeFactor">How many times as long as the others they have in every exam; 1 for most.</param>
     internal sealed record LiveLearnerJson(
-        Guid Member, string Name, string StudentNumber, string State, int? QuietMinutes, Guid? Work, int Done, IReadOnlyList<string> Cells, decimal TimeFactor);
+        Guid Member, string Name, string StudentNumber, string State, int? QuietMinutes, Guid? Work, int Done,
+        IReadOnlyList<string> Cells, decimal TimeFactor)
+    {
+        /// <summary>When the timed exam that they are working on ends, extra time included, UTC; else null.</summary>
+        public DateTimeOffset? EndsAt { get; init; }
+
+        /// <summary>What ended their practical exam: <c>hand-in</c> or <c>time-up</c>; else null.</summary>
+        public string? EndedBy { get; init; }
+    }
 
     /// <param name="Members">For how many members it is.</param>
     internal sealed record SentJson(int Members);
@@ -70,7 +78,11 @@ internal static class LiveApi
                 board.At, board.EndsAt, board.Columns, board.Worst,
                 [.. board.Rows.Select(row => new LiveLearnerJson(
                     row.Member, row.Name, row.StudentNumber, Names.Kebab(row.State), row.Quiet, row.Work, row.Done, [.. row.Cells.Select(cell => Names.Kebab(cell))],
-                    MemberTexts.TimeFactor(row.MoreTime)))]))
+                    MemberTexts.TimeFactor(row.MoreTime))
+                {
+                    EndsAt = row.EndsAt,
+                    EndedBy = row.EndedBy is { } end ? Names.Kebab(end) : null,
+                })]))
             : TypedResults.NotFound();
 
     private static async Task<Results<Ok<SentJson>, NotFound, ValidationProblem>> SendAsync(

@@ -1,5 +1,6 @@
 using System.Net.ServerSentEvents;
 using KafkaQuiz.Web.Features.Accounts;
+using KafkaQuiz.Web.Features.Classes.Assignments;
 using KafkaQuiz.Web.Features.Classes.Pages;
 using KafkaQuiz.Web.Features.Labs.Practice.Sharing;
 using KafkaQuiz.Web.Features.Labs.Watching;
@@ -50,11 +51,14 @@ internal static class LivePages
     /// <summary>Members who are ticked; what is no id is nobody.</summary>
     public static List<Guid> Members(IFormCollection form) => [.. form["member"].Select(one => Guid.TryParse(one, out var member) ? member : Guid.Empty)];
 
-    private static Task<IResult> ShowAsync(HttpContext http, Guid id, Guid assignment, int? given, ReadLive read, SendMessage messages, CancellationToken cancellationToken) =>
-        PageAsync(http, id, assignment, read, messages, null, [], given, cancellationToken);
+    private static Task<IResult> ShowAsync(
+        HttpContext http, Guid id, Guid assignment, int? given, int? handedIn, ReadLive read, SendMessage messages,
+        CancellationToken cancellationToken) =>
+        PageAsync(http, id, assignment, read, messages, null, [], GivenTime.From(given, handedIn), cancellationToken);
 
     private static async Task<IResult> PageAsync(
-        HttpContext http, Guid id, Guid assignment, ReadLive read, SendMessage messages, MessageForm? typed, FormErrors errors, int? given, CancellationToken cancellationToken) =>
+        HttpContext http, Guid id, Guid assignment, ReadLive read, SendMessage messages, MessageForm? typed, FormErrors errors,
+        GivenTime? given, CancellationToken cancellationToken) =>
         await read.HandleAsync(http.User, id, assignment, cancellationToken) is (var seat, var board)
             ? new RazorComponentResult<LivePage>(new
             {

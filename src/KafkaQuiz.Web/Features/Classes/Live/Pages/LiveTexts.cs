@@ -1,4 +1,5 @@
 using KafkaQuiz.Content;
+using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Quizzes;
 using static KafkaQuiz.Web.Languages.Language;
 
@@ -11,7 +12,11 @@ internal static class LiveTexts
     public static readonly IReadOnlyList<LiveCell> OfQuizzes = [LiveCell.Answered, LiveCell.Now, LiveCell.Stuck, LiveCell.Skipped, LiveCell.Right, LiveCell.Partly, LiveCell.Wrong];
 
     /// <summary>The same of a lab's.</summary>
-    public static readonly IReadOnlyList<LiveCell> OfLabs = [LiveCell.Done, LiveCell.Now, LiveCell.Stuck, LiveCell.Skipped, LiveCell.Holding, LiveCell.Broken, LiveCell.NotGradable];
+    public static readonly IReadOnlyList<LiveCell> OfLabs =
+    [
+        LiveCell.Done, LiveCell.Open, LiveCell.Now, LiveCell.Stuck, LiveCell.Skipped, LiveCell.Holding, LiveCell.Broken,
+        LiveCell.NotGradable,
+    ];
 
     public static string Of(LiveCell cell) => cell switch
     {
@@ -26,7 +31,7 @@ internal static class LiveTexts
         LiveCell.Holding => T("조건 유지 중", "Condition met so far"),
         LiveCell.Broken => T("조건 위반", "Condition violated"),
         LiveCell.NotGradable => T("채점 불가", "Not gradable"),
-        _ => T("미완료", "Not yet"),
+        _ => T("미완료", "Not done"),
     };
 
     public static string Sign(LiveCell cell) => cell switch
@@ -55,7 +60,18 @@ internal static class LiveTexts
         _ => null,
     };
 
-    public static string Of(LiveState state, bool isLab) => state switch
+    /// <summary>The label of a count in the summary. In a practical exam, learners finish in three ways.</summary>
+    public static string Tally(LiveState state, LiveBoard board) =>
+        state == LiveState.Finished && board.Assignment.IsPracticalExam() ? T("종료", "Finished") : Of(state, board.IsLab);
+
+    public static string Of(LiveRow row, bool isLab) => row.EndedBy switch
+    {
+        PracticalExamEnd.HandIn => T("제출함", "Handed in"),
+        PracticalExamEnd.TimeUp => T("시간 종료", "Time is up"),
+        _ => Of(row.State, isLab),
+    };
+
+    private static string Of(LiveState state, bool isLab) => state switch
     {
         LiveState.Stuck => T("막힘", "Stuck"),
         LiveState.Working => T("진행 중", "Working"),
@@ -64,12 +80,12 @@ internal static class LiveTexts
         _ => isLab ? T("모두 완료", "All done") : T("제출함", "Submitted"),
     };
 
-    public static string Tone(LiveState state) => state switch
+    public static string Tone(LiveRow row) => row.State switch
     {
         LiveState.Stuck => "bad",
         LiveState.Working => "accent",
         LiveState.Away => "weak",
-        LiveState.Finished => "good",
+        LiveState.Finished when row.EndedBy is null || row.Done == row.Cells.Count => "good",
         _ => "",
     };
 

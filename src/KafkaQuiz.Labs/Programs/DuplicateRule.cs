@@ -54,6 +54,13 @@ internal static class DuplicateRule
             return (new("같은 주문이 입력에 두 번 있었고, 둘 다 처리했습니다.", "The order was in the input twice, and the program processed both."), []);
         if (between.Exists(entry => entry.Kind == RunEventKind.Fetched && entry.Concerns(order)))
         {
+            if (between.FindLast(entry => entry.Kind == RunEventKind.CommitRefused) is { } rejected)
+            {
+                return (new(
+                    "커밋이 거부된 뒤, 이미 결과를 쓴 주문을 다시 가져와 또 처리했습니다.",
+                    "After a commit was rejected, the program fetched and processed the order again."), [commit, groupChange, rejected]);
+            }
+
             return (new("이미 결과를 쓴 주문을 다시 가져와 또 처리했습니다.", "The program fetched the order again after it had written its result."),
                 [commit, groupChange]);
         }

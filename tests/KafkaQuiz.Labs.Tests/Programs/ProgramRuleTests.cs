@@ -80,6 +80,18 @@ public sealed class ProgramRuleTests
     }
 
     [Fact]
+    public void A_duplicate_after_a_rejected_commit_shows_the_rejection()
+    {
+        var rejected = new RunEvent(RunEventKind.CommitRefused, RunActor.Program) { Detail = "IllegalGeneration" };
+        var run = Completed(Sent(1), Fetched(1), Written(1), rejected, Fetched(1), Written(1), Committed(1));
+
+        var example = Judge(ProgramRule.NoDuplicates, run).CounterExample!;
+
+        Assert.StartsWith("After a commit was rejected", example.Cause.En, StringComparison.Ordinal);
+        Assert.Contains(example.Timeline, entry => entry.Text.En == "Had a commit rejected (IllegalGeneration)");
+    }
+
+    [Fact]
     public void Every_event_is_told_in_words_of_its_own()
     {
         var entries = Enum.GetValues<RunEventKind>().Select(kind => RunNarration.ToTimelineEntry(Sent(1) with { Kind = kind })).ToList();

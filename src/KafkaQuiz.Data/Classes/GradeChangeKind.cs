@@ -33,6 +33,9 @@ public enum GradeChangeKind
     /// <summary>The result moved between roster entries.</summary>
     RosterChange = 9,
 
-    /// <summary>The member ended their practical exam before its time was up. This entry is the only record of that.</summary>
+    /// <summary>
+    /// The member's practical exam was handed in: by the member before their time was up, or by the staff member who closed the exam
+    /// after it had used extra time. This entry is the only record of that, and its time is the exam's end.
+    /// </summary>
     HandedInEarly = 10,
 }

@@ -111,7 +111,14 @@ public static class PracticalExams
 
     /// <summary>The members whose time is running, each with its end.</summary>
     internal static async ValueTask<List<(Guid Member, DateTimeOffset EndsAt)>> RunningAsync(
-        IReadTransaction database, Assignment exam, Dictionary<Guid, AssignmentStanding> standings, DateTimeOffset now)
+        IReadTransaction database, Assignment exam, Dictionary<Guid, AssignmentStanding> standings, DateTimeOffset now) =>
+        [.. from attempt in await NotHandedInAsync(database, exam, standings)
+            where attempt.EndsAt > now
+            select (attempt.Member, attempt.EndsAt)];
+
+    /// <summary>The attempts that are running or whose time is up.</summary>
+    internal static async ValueTask<List<(Guid Member, DateTimeOffset StartedAt, DateTimeOffset EndsAt)>> NotHandedInAsync(
+        IReadTransaction database, Assignment exam, Dictionary<Guid, AssignmentStanding> standings)
     {
         HashSet<Guid> handedIn = [.. await database.QueryAsync(
             """SELECT "MemberId" FROM "GradeChanges" WHERE "AssignmentId" = @p1 AND "Kind" = @p2""",
@@ -121,9 +128,7 @@ public static class PracticalExams
         [
             .. from session in sessions
                where session.Id == SessionId(exam.Id, session.Member) && !handedIn.Contains(session.Member)
-               let endsAt = EndOf(exam, standings.GetValueOrDefault(session.Member), session.StartedAt)
-               where endsAt > now
-               select (session.Member, endsAt),
+               select (session.Member, session.StartedAt, EndOf(exam, standings.GetValueOrDefault(session.Member), session.StartedAt)),
         ];
     }
 

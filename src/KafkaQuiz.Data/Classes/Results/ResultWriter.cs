@@ -83,6 +83,26 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
         await RecountAsync(database, examId, memberId, ResultCause.NewWork, at);
     }
 
+    /// <summary>
+    /// Hands in the attempts at a practical exam that have used extra time, each as of its end or of now. Call it before closing the
+    /// exam: closing removes everybody's extra minutes, and the work done in them would otherwise stop counting.
+    /// </summary>
+    public static async ValueTask HandInExtendedAttemptsAsync(
+        IWriteTransaction database, Assignment exam, Guid by, string why, DateTimeOffset now)
+    {
+        if (!exam.IsPracticalExam()) return;
+        var standings = await ResultRows.StandingsAsync(database, exam.Id);
+        var entries = new List<GradeChange>();
+        foreach (var (member, startedAt, endsAt) in await PracticalExams.NotHandedInAsync(database, exam, standings))
+        {
+            var end = endsAt < now ? endsAt : now;
+            if (end > startedAt.AddMinutes(exam.Minutes))
+                entries.Add(new ResultEdit(GradeChangeKind.HandedInEarly, by, why, end).ToEntry(standings[member]));
+        }
+
+        await ResultRows.History.InsertAllAsync(database, entries);
+    }
+
     /// <summary>Counts what a user's lab work earns in their classes.</summary>
     /// <param name="database">The transaction that stores, regrades or moves the work.</param>
     /// <param name="user">Whose work it is.</param>

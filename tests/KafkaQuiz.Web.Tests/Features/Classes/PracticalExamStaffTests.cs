@@ -72,6 +72,34 @@ public sealed class PracticalExamStaffTests
         Assert.Contains("채점 결과 0점", staff.Text, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Closing_keeps_what_was_earned_in_extra_time_whether_that_is_running_used_up_or_ended_by_a_hand_in()
+    {
+        await using var room = await OpenAsync();
+        Examinee[] learners = [await room.EnrolAsync(), await room.EnrolAsync(), await room.EnrolAsync()];
+        var exam = await room.AssignAsync(new { what = $"lab:{Lab}", practicalExam = true, minutes = 10 });
+        var sessions = new List<PracticeSession>();
+        foreach (var (learner, minutes) in learners.Zip([10, 3, 10]))
+        {
+            sessions.Add(await BeginExamAsync(room, learner, exam));
+            await CallAsync(room.Instructor, HttpMethod.Post, exam + "/time", new { minutes, members = new[] { learner.Member } });
+        }
+
+        room.Site.Time.Advance(TimeSpan.FromMinutes(12));
+        foreach (var work in sessions) await SolveFirstTaskAsync(work);
+        await learners[2].Browser.SubmitAsync($"{sessions[2].Path}/hand-in");
+        room.Site.Time.Advance(TimeSpan.FromMinutes(2));
+        await CallAsync(room.Instructor, HttpMethod.Post, exam + "/close");
+
+        foreach (var (learner, work) in learners.Zip(sessions))
+        {
+            Assert.Equal(50, await ResultAsync(learner, exam));
+            var row = await RowAsync(room, exam, learner);
+            Assert.Equal(("finished", "hand-in", 1), Progress(row));
+            Assert.Null((await learner.Browser.OpenAsync($"/labs/{Lab}")).QuerySelector($"form[action='{work.Path}/hand-in']"));
+        }
+    }
+
     private static string PageOf(string exam) => exam["/api/v1".Length..];
 
     private static (string? State, string? EndedBy, int Done) Progress(JsonElement row) =>

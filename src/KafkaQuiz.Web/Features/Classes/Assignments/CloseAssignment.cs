@@ -56,8 +56,9 @@ internal sealed class CloseAssignment(ClassAccess access, KafkaQuizDbContext dat
 
                 // As it is stored: what ends now is over for whoever asks next.
                 var now = new DateTimeOffset(UtcInstantConverter.ToStored(time.GetUtcNow()));
-                await CloseAsync(assignment, now, cancellationToken);
                 var statements = new ContextStatements(database);
+                await ResultWriter.HandInExtendedAttemptsAsync(statements, assignment, user.UserId(), StandardReasons.Closed, now);
+                await CloseAsync(assignment, now, cancellationToken);
                 await results.ApplyAsync(
                     statements, assignment, before.Keys, standing =>
                     {

@@ -21,7 +21,10 @@ public sealed record AnswerSeen(string Text, decimal? Number, DateTimeOffset At)
         if (before is null) return given;
         if (given is null) return before with { Text = "", Number = null, CountsFrom = null };
         if (given.Text == before.Text) return before;
-        var changes = (before.Changes ?? 0) + 1;
-        return given with { Changes = changes, CountsFrom = given.At + TimeSpan.FromSeconds(waits[Math.Min(changes, waits.Length) - 1]) };
+        var changed = given with { Changes = (before.Changes ?? 0) + 1 };
+        return changed with { CountsFrom = changed.EndOfWait() };
     }
+
+    /// <summary>When the wait after its last change ends; null if it was never changed.</summary>
+    public DateTimeOffset? EndOfWait() => Changes is > 0 ? At.AddSeconds(waits[Math.Min(Changes.Value, waits.Length) - 1]) : null;
 }

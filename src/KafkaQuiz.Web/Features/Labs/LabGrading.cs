@@ -63,9 +63,11 @@ internal sealed class LabGrading(
         }
     }
 
-    /// <summary>What a change of makes a watch store an evaluation: the states of the tasks, not numbers that move.</summary>
-    public static string States(LabVerdict verdict) =>
-        verdict.Fault is { } fault ? fault.Cause.ToString() : string.Join(',', verdict.Tasks.Select(task => task.State == TaskState.Holding ? TaskState.Open : task.State));
+    /// <summary>What a change of makes a watch store an evaluation: the tasks' states and points, not numbers that move.</summary>
+    public static string States(LabVerdict verdict) => verdict.Fault is { } fault
+        ? fault.Cause.ToString()
+        : string.Join(',', verdict.Tasks.Select(task =>
+            (task.State == TaskState.Holding ? TaskState.Open : task.State, Hundredths: (int)(task.Points * 100))));
 
     /// <returns>False where the session changed since it was read: then nothing was stored.</returns>
     private async Task<bool> StoreAsync(

@@ -16,12 +16,14 @@ internal sealed class LabRecords(KafkaQuizDbContext database, ResultWriter resul
     public async Task<IReadOnlyCollection<string>> OfAsync(Guid learner, CancellationToken cancellationToken) =>
         await database.Set<LabCompletion>().Where(completion => completion.LearnerId == learner).Select(completion => completion.LabId).ToListAsync(cancellationToken);
 
-    /// <summary>Whether the learner completed the session's lab at some time. In an exam, earlier practice does not count.</summary>
+    /// <summary>Whether the learner completed the session's lab at some time. In an exam, only work during it counts.</summary>
     public async Task<bool> IsPassedAsync(LabRun run, CancellationToken cancellationToken)
     {
         var session = run.Session;
         if (run.Exam is null) return (await OfAsync(session.LearnerId, cancellationToken)).Contains(session.LabId);
-        return await database.Set<LabEvaluation>().Where(evaluation => evaluation.SessionId == session.Id).AnyAsync(
+        var end = run.Exam.CountsUntil;
+        var counted = database.Set<LabEvaluation>().Where(evaluation => evaluation.SessionId == session.Id && evaluation.TakenAt <= end);
+        return await counted.AnyAsync(
             evaluation => database.Set<LabRegrading>().Where(regrading => regrading.EvaluationId == evaluation.Id)
                 .OrderByDescending(regrading => regrading.At).Select(regrading => (bool?)regrading.Complete).FirstOrDefault()
                 ?? evaluation.Complete,

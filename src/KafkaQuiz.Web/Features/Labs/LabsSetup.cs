@@ -50,7 +50,7 @@ internal static class LabsSetup
         services.AddScoped<WorkPractice>();
         services.AddScoped<ChangeApplication>();
         services.AddScoped<IncidentReviews>();
-        services.AddScoped<LabExams>().AddScoped<HandInExam>();
+        services.AddScoped<LabExams>().AddScoped<HandInExam>().AddScoped<GradeExamWork>();
         services.AddScoped<PrepareRun>().AddScoped<DownloadStarter>();
         services.AddScoped<ConnectCluster>();
         services.AddScoped<DisconnectCluster>();

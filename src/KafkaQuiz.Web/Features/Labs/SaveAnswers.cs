@@ -4,6 +4,7 @@ using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Verdicts;
+using KafkaQuiz.Web.Features.Labs.Exams;
 using KafkaQuiz.Web.Features.Labs.Practice;
 using Microsoft.EntityFrameworkCore;
 
@@ -15,7 +16,7 @@ namespace KafkaQuiz.Web.Features.Labs;
 /// often an answer was changed is kept also when it is cleared; see <see cref="AnswerSeen.After"/>.
 /// </summary>
 internal sealed class SaveAnswers(
-    IDurableWriter writer, LabSessions sessions, LabGrading grading, PracticeBenches benches, TimeProvider time)
+    IDurableWriter writer, LabSessions sessions, LabGrading grading, PracticeBenches benches, GradeExamWork gradeExam, TimeProvider time)
 {
     /// <summary>How often it is tried again because the session changed meanwhile: a watch remembers something in it.</summary>
     private const int MostTries = 8;
@@ -35,7 +36,8 @@ internal sealed class SaveAnswers(
             {
                 if (!typed.TryGetValue(asked.Id, out var text)) continue;
                 if (Read(run, asked, text, time.GetUtcNow(), out var answer) is { } problem) problems[asked.Id] = problem;
-                else if (AnswerSeen.After(answers.GetValueOrDefault(asked.Id), answer) is { } kept) answers[asked.Id] = kept;
+                else if (AnswerSeen.After(answers.GetValueOrDefault(asked.Id), answer) is { } kept)
+                    answers[asked.Id] = run.Exam?.IsLastChange(kept) == true ? kept with { CountsFrom = null } : kept;
             }
             var written = VerdictJson.Write(answers);
             if (written == run.Session.Answers) return new Result(problems);
@@ -44,6 +46,8 @@ internal sealed class SaveAnswers(
             if (isSaved)
             {
                 if (run.Lab.Incident is not null) await GradeIncidentAsync(sessionId, cancellationToken);
+                else if (run.Exam is not null && await sessions.OpenAsync(sessionId, cancellationToken) is { } saved)
+                    await gradeExam.HandleAsync(saved, cancellationToken);
                 return new Result(problems);
             }
 
@@ -55,12 +59,16 @@ internal sealed class SaveAnswers(
     private static LocalizedText? Read(LabRun run, LabAnswer asked, string? text, DateTimeOffset now, out AnswerSeen? answer)
     {
         var problem = TypedAnswer.Read(asked, text ?? "", now, out answer);
-        if (problem is not null || run.Lab.Incident is null)
+        if (problem is not null || !run.Answers.TryGetValue(asked.Id, out var before) || before.Text == (answer?.Text ?? ""))
             return problem;
 
         // An incident has few causes and its verdict shows at once, so even one change would let a learner try them in turn.
-        return run.Answers.TryGetValue(asked.Id, out var before) && before.Text != (answer?.Text ?? "")
-            ? new LocalizedText("저장한 답은 바꿀 수 없습니다.", "A saved answer cannot be changed.")
+        if (run.Lab.Incident is not null) return new LocalizedText("저장한 답은 바꿀 수 없습니다.", "A saved answer cannot be changed.");
+
+        return run.Exam?.IsLastChange(before) == true
+            ? new LocalizedText(
+                "시험 종료 직전에 바꾼 답은 바로 채점되며 다시 바꿀 수 없습니다.",
+                "An answer changed just before the end of the exam is graded immediately and cannot be changed again.")
             : null;
     }
 

@@ -3,6 +3,7 @@ import { startClock } from "./clock.js";
 import { keepIncidentPanels } from "./incident.js";
 import { offerCommands } from "./lab-commands.js";
 import { keepFiles } from "./lab-files.js";
+import { warnBeforeHandIn } from "./lab-hand-in.js";
 import { arrangePanels } from "./lab-panels.js";
 import { sendQuietly, showPictures } from "./lab-picture.js";
 import { showRun } from "./lab-run.js";
@@ -72,6 +73,7 @@ function showTicked(now, all) {
 arrangePanels();
 sendQuietly();
 keepIncidentPanels();
+warnBeforeHandIn();
 
 const clock = document.querySelector("[data-clock]");
 if (clock) startClock(clock, { tell: showNotes });

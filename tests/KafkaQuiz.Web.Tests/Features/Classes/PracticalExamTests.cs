@@ -5,6 +5,7 @@ using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Web.Features.Labs;
 using KafkaQuiz.Web.Tests.Labs;
 using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
 using static KafkaQuiz.Web.Tests.Features.Classes.ExamRoom;
 
 namespace KafkaQuiz.Web.Tests.Features.Classes;
@@ -272,7 +273,7 @@ public sealed class PracticalExamTests
         string api = $"/api/v1/lab-sessions/{quit.Session}/exam";
 
         await quitter.Browser.SubmitAsync($"{quit.Path}/hand-in");
-        Assert.Contains("실기 시험을 제출했습니다", quitter.Browser.Page.QuerySelector("#exam")!.TextContent, StringComparison.Ordinal);
+        Assert.Contains("실기 시험이 제출되었습니다", quitter.Browser.Page.QuerySelector("#exam")!.TextContent, StringComparison.Ordinal);
         Assert.Null(quitter.Browser.Page.QuerySelector("[data-clock], #hand-in"));
         room.Site.Time.Advance(TimeSpan.FromMinutes(6));
         await quitter.Browser.SendAgainAsync();
@@ -287,6 +288,7 @@ public sealed class PracticalExamTests
         await quitter.Browser.SubmitAsync($"{quit.Path}/evaluate");
         Assert.Contains("실습을 완료했습니다", quitter.Browser.Text, StringComparison.Ordinal);
         Assert.DoesNotContain(IncidentPageTests.ReviewHeading, quitter.Browser.Text, StringComparison.Ordinal);
+        Assert.Null(quitter.Browser.Page.QuerySelector(".lab-header .badge.good"));
         Assert.Null(await ResultAsync(quitter, exam));
         var live = (await CallAsync(room.Instructor, HttpMethod.Get, exam + "/live")).GetProperty("learners").EnumerateArray()
             .ToDictionary(row => row.GetProperty("member").GetGuid());
@@ -304,7 +306,7 @@ public sealed class PracticalExamTests
         Assert.Null(solver.Browser.Page.QuerySelector(".work form"));
         await solver.Browser.OpenAsync(solver.Browser.Page.QuerySelector(".work h3 a")!.GetAttribute("href")!);
         var history = solver.Browser.Page.QuerySelectorAll(".decisions li")
-            .Single(item => item.TextContent.Contains("실기 시험을 미리 제출했습니다", StringComparison.Ordinal));
+            .Single(item => item.TextContent.Contains("미리 제출", StringComparison.Ordinal));
         Assert.Equal("학습자", history.QuerySelector("bdi")!.TextContent);
         Assert.StartsWith("미리 제출", history.Children[1].TextContent, StringComparison.Ordinal);
         Assert.Null(solver.Browser.Page.QuerySelector("[data-clock], form[action$='/start']"));
@@ -347,11 +349,57 @@ public sealed class PracticalExamTests
             await CallAsync(learner.Browser, HttpMethod.Put, $"/api/v1/lab-sessions/{work.Session}/answers", new { answers });
         }
 
+        await learner.Browser.OpenAsync($"/labs/{PaperLab}");
+        Assert.Contains("채점 대기", learner.Browser.Page.QuerySelector("[data-task=stored]")!.TextContent, StringComparison.Ordinal);
         Assert.Equal(HttpStatusCode.Conflict, await HandInAsync(work));
         Assert.Empty(await HandInsAsync(room));
         room.Site.Time.Advance(TimeSpan.FromMinutes(20));
         Assert.Equal(HttpStatusCode.NoContent, await HandInAsync(work));
         Assert.Single(await HandInsAsync(room));
+    }
+
+    [Fact]
+    public async Task Work_done_in_time_counts_without_JavaScript_and_without_pressing_the_grading_button()
+    {
+        await using var room = await OpenAsync();
+        var learner = await room.EnrolAsync();
+        var exam = await room.AssignAsync(new { what = "lab:six-partitions", practicalExam = true, minutes = 10 });
+        var work = await BeginExamAsync(room, learner, exam, lab: "six-partitions");
+        await work.RunAsync($"kafka-topics.sh --bootstrap-server localhost:9092 --create --topic {work.Topic} --partitions 6");
+        await learner.Browser.OpenAsync("/labs/six-partitions");
+
+        room.Site.Time.Advance(TimeSpan.FromMinutes(11));
+        Assert.InRange((await ResultAsync(learner, exam))!.Value, 50, 100);
+        await learner.Browser.OpenAsync("/labs/six-partitions");
+        Assert.Equal(
+            $"{exam}/members/{learner.Member}",
+            "/api/v1" + learner.Browser.Page.QuerySelector("#exam a")!.GetAttribute("href"));
+    }
+
+    [Fact]
+    public async Task An_answer_whose_wait_would_outlast_the_exam_counts_at_once_and_cannot_be_changed_again()
+    {
+        await using var room = await OpenAsync();
+        var learner = await room.EnrolAsync();
+        var exam = await room.AssignAsync(new { what = $"lab:{PaperLab}", practicalExam = true, minutes = 1 });
+        var work = await BeginExamAsync(room, learner, exam, lab: PaperLab);
+        await using var scope = room.Site.Services.CreateAsyncScope();
+        var sessions = scope.ServiceProvider.GetRequiredService<LabSessions>();
+        var run = await sessions.OpenAsync(work.Session, TestContext.Current.CancellationToken);
+        string correct = run!.Lab.Vars["stored"];
+        await learner.Browser.SubmitAsync($"{work.Path}/answers", ("answer-stored", "1"));
+        Assert.Equal(0, await ResultAsync(learner, exam));
+
+        room.Site.Time.Advance(TimeSpan.FromSeconds(56));
+        await learner.Browser.SubmitAsync($"{work.Path}/answers", ("answer-stored", correct));
+        Assert.Equal(25, await ResultAsync(learner, exam));
+        await learner.Browser.SubmitAsync($"{work.Path}/answers", ("answer-stored", "2"));
+        Assert.Contains("다시 바꿀 수 없습니다", learner.Browser.Page.QuerySelector("#answers .error")!.TextContent, StringComparison.Ordinal);
+
+        await CallAsync(room.Instructor, HttpMethod.Post, exam + "/time", new { minutes = 5 });
+        await learner.Browser.SubmitAsync($"{work.Path}/answers", ("answer-stored", "2"));
+        Assert.Null(learner.Browser.Page.QuerySelector("#answers .error"));
+        Assert.Equal("2", learner.Browser.Page.QuerySelector("#answer-stored")!.GetAttribute("value"));
     }
 
     [Fact]

@@ -26,15 +26,15 @@ internal sealed class HandInExam(
         if (await exams.FindAsync(learner, session, cancellationToken) is not { } exam) return null;
         if (!exam.IsRunning) return new HandInOutcome();
 
-        // Without JavaScript, work since the last press of the button has not been graded yet. This also resumes a suspended cluster.
+        // The newest work may not have been graded yet. This also resumes a suspended cluster.
         var verdict = await evaluate.HandleAsync(learner, session, cancellationToken);
         if (verdict is not null && FindObstacle(verdict, benches.IsAwake(session)) is { } obstacle)
         {
             // The time may have run out during the grading.
             if (await exams.FindAsync(learner, session, cancellationToken) is not { IsRunning: true }) return new HandInOutcome();
             return new HandInOutcome(T(
-                $"마지막 채점을 끝내지 못해 제출하지 않았습니다. 시험은 계속 진행 중입니다. {obstacle}",
-                $"The last grading could not be completed, so the exam was not handed in and is still running. {obstacle}"));
+                $"아직 제출하지 않았습니다. 시험은 계속 진행 중입니다. {obstacle}",
+                $"The exam has not been handed in and is still running. {obstacle}"));
         }
 
         await database.InOneTransactionAsync(

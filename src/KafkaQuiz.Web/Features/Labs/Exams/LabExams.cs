@@ -1,6 +1,7 @@
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Reading;
+using KafkaQuiz.Labs.Evidence;
 
 namespace KafkaQuiz.Web.Features.Labs.Exams;
 
@@ -10,6 +11,9 @@ namespace KafkaQuiz.Web.Features.Labs.Exams;
 /// <param name="IsRestricted">The exam is running or its results are withheld: there are no hints, no review and no restart.</param>
 public sealed record LabExam(DateTimeOffset EndsAt, bool IsRunning, bool IsRestricted)
 {
+    /// <summary>A watch needs a moment to grade an answer after its wait.</summary>
+    private static readonly TimeSpan GradingMargin = TimeSpan.FromSeconds(3);
+
     /// <summary>When the learner handed in early; null if they have not.</summary>
     public DateTimeOffset? HandedInAt { get; init; }
 
@@ -18,6 +22,17 @@ public sealed record LabExam(DateTimeOffset EndsAt, bool IsRunning, bool IsRestr
     internal Guid AssignmentId { get; init; }
 
     internal Guid MemberId { get; init; }
+
+    internal Guid ClassId { get; init; }
+
+    /// <summary>Gradings after this time do not count.</summary>
+    internal DateTimeOffset CountsUntil => HandedInAt ?? EndsAt;
+
+    /// <summary>
+    /// Whether the wait after an answer's last change would outlast the exam. Such an answer is graded at once, so that it counts, and
+    /// cannot be changed again, so that trying values still does not pay.
+    /// </summary>
+    internal bool IsLastChange(AnswerSeen answer) => IsRunning && answer.EndOfWait() + GradingMargin > EndsAt;
 }
 
 /// <summary>Finds out whether a session belongs to a practical exam.</summary>
@@ -45,6 +60,7 @@ internal sealed class LabExams(ContextReader reader, TimeProvider time)
             LabId = attempt.Exam.Scope,
             AssignmentId = attempt.Exam.Id,
             MemberId = attempt.Member,
+            ClassId = attempt.Exam.ClassId,
         };
     }
 }

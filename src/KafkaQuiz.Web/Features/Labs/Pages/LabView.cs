@@ -2,6 +2,7 @@ using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Checks;
 using KafkaQuiz.Labs.Setup;
 using KafkaQuiz.Labs.Verdicts;
+using KafkaQuiz.Web.Features.Labs.Exams;
 using KafkaQuiz.Web.Features.Labs.Incidents;
 using KafkaQuiz.Web.Features.Labs.Practice;
 
@@ -36,9 +37,10 @@ public sealed record LabViewModel(
     public NextStep? Next { get; init; }
 }
 
-/// <summary>Reads what a lab's page shows.</summary>
+/// <summary>Reads what a lab's page shows. A running exam is graded first.</summary>
 internal sealed class LabView(
-    LabCatalog catalog, LabSessions sessions, ListEvaluations evaluations, LabRecords records, NextSteps next, PracticeBenches benches)
+    LabCatalog catalog, LabSessions sessions, ListEvaluations evaluations, LabRecords records, NextSteps next, PracticeBenches benches,
+    GradeExamWork gradeExam)
 {
     /// <returns>Null where there is no such lab.</returns>
     public async Task<LabViewModel?> OfAsync(Guid? learner, string lab, CancellationToken cancellationToken)
@@ -49,6 +51,7 @@ internal sealed class LabView(
             return new LabViewModel(definition, null, null, [], [], (await records.OfAsync(id, cancellationToken)).Contains(lab));
         var bench = run.Session.IsPractice ? await benches.FindAsync(run.Session.Id, makesRoom: true, cancellationToken) : null;
         benches.Ask(run.Session.Id, OpenFacts.Of(run.Lab, run.Memory));
+        await gradeExam.HandleAsync(run, cancellationToken);
         var latest = await evaluations.LatestAsync(run.Session.Id, cancellationToken);
         var verdict = latest is null ? null : VerdictJson.ReadVerdict(latest.Verdict);
         var history = await evaluations.HandleAsync(id, run.Session.Id, cancellationToken);

@@ -1,0 +1,23 @@
+using KafkaQuiz.Data.Labs;
+using KafkaQuiz.Web.Features.Labs.Practice;
+using KafkaQuiz.Web.Features.Labs.Watching;
+
+namespace KafkaQuiz.Web.Features.Labs.Exams;
+
+/// <summary>
+/// Grades a running exam without being asked. Only gradings before its end count, and a page has no live stream without JavaScript or
+/// without a cluster, so work would otherwise be lost whenever the learner did not press the button in time.
+/// </summary>
+internal sealed class GradeExamWork(LabGrading grading, ListEvaluations evaluations, PracticeBenches benches, LabWatches watches)
+{
+    /// <summary>Does nothing for other sessions. Like a watch, it stores the verdict only if it differs from the last one.</summary>
+    public async Task HandleAsync(LabRun run, CancellationToken cancellationToken)
+    {
+        var session = run.Session;
+        if (run.Exam is not { IsRunning: true } || (session.IsPractice && !benches.IsAwake(session.Id))) return;
+
+        var last = await evaluations.LatestVerdictAsync(session.Id, cancellationToken);
+        var verdict = await grading.LookAsync(run, LabEvaluationBy.Watch, last is null ? "" : LabGrading.States(last), cancellationToken);
+        if (verdict is not null && verdict.Tasks.Any(task => task.HoldLeft is not null)) watches.Keep(session.Id);
+    }
+}

@@ -24,7 +24,7 @@ public sealed record TimeForm(IReadOnlyList<Guid>? Members, int? Minutes, string
 /// <summary>The outcome of giving extra time.</summary>
 /// <param name="Members">How many members got it.</param>
 /// <param name="HandedIn">How many got no minutes because they have handed in the practical exam.</param>
-public sealed record GivenTime(int Members, int HandedIn)
+internal sealed record GivenTime(int Members, int HandedIn)
 {
     /// <summary>From the query of the page that reports it; null if the query has none.</summary>
     internal static GivenTime? From(int? given, int? handedIn) => given is { } members ? new(members, handedIn ?? 0) : null;

@@ -59,7 +59,8 @@ internal static class TimePages
                 Form = form,
                 Minutes = minutes,
                 Errors = errors,
-                Given = given,
+                Given = given?.Members,
+                HandedIn = given?.HandedIn ?? 0,
             }).WithStatus(errors)
             : TypedResults.NotFound();
 }

@@ -67,7 +67,8 @@ internal static class LivePages
                 Sent = await messages.SentAsync(assignment, cancellationToken),
                 Errors = errors,
                 Typed = typed,
-                Given = given,
+                Given = given?.Members,
+                HandedIn = given?.HandedIn ?? 0,
             }).WithStatus(errors)
             : TypedResults.NotFound();
 

@@ -47,7 +47,7 @@ internal sealed class SaveAnswers(
             {
                 if (run.Lab.Incident is not null) await GradeIncidentAsync(sessionId, cancellationToken);
                 else if (run.Exam is not null && await sessions.OpenAsync(sessionId, cancellationToken) is { } saved)
-                    await gradeExam.HandleAsync(saved, cancellationToken);
+                    await gradeExam.HandleAsync(saved, hasNewAnswer: true, cancellationToken);
                 return new Result(problems);
             }
 
@@ -67,8 +67,8 @@ internal sealed class SaveAnswers(
 
         return run.Exam?.IsLastChange(before) == true
             ? new LocalizedText(
-                "시험 종료 직전에 바꾼 답은 바로 채점되며 다시 바꿀 수 없습니다.",
-                "An answer changed just before the end of the exam is graded immediately and cannot be changed again.")
+                $"저장하지 않았습니다. 종료 직전에 바꾼 답({before.Text})이 이미 채점되어 다시 바꿀 수 없습니다.",
+                $"Not saved. Your change just before the end ({before.Text}) has been graded and is final.")
             : null;
     }
 

@@ -388,6 +388,7 @@ public sealed class PracticalExamTests
         var run = await sessions.OpenAsync(work.Session, TestContext.Current.CancellationToken);
         string correct = run!.Lab.Vars["stored"];
         await learner.Browser.SubmitAsync($"{work.Path}/answers", ("answer-stored", "1"));
+        Assert.Contains("'1'", learner.Browser.Page.QuerySelector("[data-task=stored]")!.TextContent, StringComparison.Ordinal);
         Assert.Equal(0, await ResultAsync(learner, exam));
 
         room.Site.Time.Advance(TimeSpan.FromSeconds(56));

@@ -10,13 +10,16 @@ namespace KafkaQuiz.Web.Features.Labs.Exams;
 /// </summary>
 internal sealed class GradeExamWork(LabGrading grading, ListEvaluations evaluations, PracticeBenches benches, LabWatches watches)
 {
-    /// <summary>Does nothing for other sessions. Like a watch, it stores the verdict only if it differs from the last one.</summary>
-    public async Task HandleAsync(LabRun run, CancellationToken cancellationToken)
+    /// <summary>Does nothing for other sessions. Like a watch, it stores the verdict only if the tasks' states have changed.</summary>
+    /// <param name="run">The session.</param>
+    /// <param name="hasNewAnswer">Stores it in any case, because its text quotes the answer.</param>
+    /// <param name="cancellationToken">Of the request.</param>
+    public async Task HandleAsync(LabRun run, bool hasNewAnswer, CancellationToken cancellationToken)
     {
         var session = run.Session;
         if (run.Exam is not { IsRunning: true } || (session.IsPractice && !benches.IsAwake(session.Id))) return;
 
-        var last = await evaluations.LatestVerdictAsync(session.Id, cancellationToken);
+        var last = hasNewAnswer ? null : await evaluations.LatestVerdictAsync(session.Id, cancellationToken);
         var verdict = await grading.LookAsync(run, LabEvaluationBy.Watch, last is null ? "" : LabGrading.States(last), cancellationToken);
         if (verdict is not null && verdict.Tasks.Any(task => task.HoldLeft is not null)) watches.Keep(session.Id);
     }

@@ -51,7 +51,7 @@ internal sealed class LabView(
             return new LabViewModel(definition, null, null, [], [], (await records.OfAsync(id, cancellationToken)).Contains(lab));
         var bench = run.Session.IsPractice ? await benches.FindAsync(run.Session.Id, makesRoom: true, cancellationToken) : null;
         benches.Ask(run.Session.Id, OpenFacts.Of(run.Lab, run.Memory));
-        await gradeExam.HandleAsync(run, cancellationToken);
+        await gradeExam.HandleAsync(run, hasNewAnswer: false, cancellationToken);
         var latest = await evaluations.LatestAsync(run.Session.Id, cancellationToken);
         var verdict = latest is null ? null : VerdictJson.ReadVerdict(latest.Verdict);
         var history = await evaluations.HandleAsync(id, run.Session.Id, cancellationToken);

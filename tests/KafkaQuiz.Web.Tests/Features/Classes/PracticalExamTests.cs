@@ -371,6 +371,7 @@ public sealed class PracticalExamTests
         room.Site.Time.Advance(TimeSpan.FromMinutes(11));
         Assert.InRange((await ResultAsync(learner, exam))!.Value, 50, 100);
         await learner.Browser.OpenAsync("/labs/six-partitions");
+        Assert.Matches(@"않습니다\.\s+강사가.*고치세요\.\s+결과 보기", learner.Browser.Page.QuerySelector("#exam")!.TextContent);
         Assert.Equal(
             $"{exam}/members/{learner.Member}",
             "/api/v1" + learner.Browser.Page.QuerySelector("#exam a")!.GetAttribute("href"));

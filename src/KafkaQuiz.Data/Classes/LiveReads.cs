@@ -91,12 +91,11 @@ public static class LiveReads
         """;
 
     // A row for each session of the lab, because SQL cannot compute which one is the exam.
-    private const string AtPracticalExam =
+    private static readonly string AtPracticalExam =
         $"""
         SELECT member."Id", member."Name", account."DisplayName", member."StudentNumber", session."Id", session."StartedAt",
             session."EndedAt", member."MoreTime", session."WatchedUntil", session."Servers",
-            (SELECT entry."At" FROM "GradeChanges" AS entry
-                WHERE entry."AssignmentId" = @p3 AND entry."MemberId" = member."Id" AND entry."Kind" = @p4 ORDER BY entry."At" LIMIT 1)
+            ({PracticalExams.SelectHandIn("@p3", "member.\"Id\"")})
         FROM "ClassMembers" AS member
         LEFT JOIN "Users" AS account ON account."Id" = member."UserId"
         LEFT JOIN "LabSessions" AS session ON session."LearnerId" = member."UserId" AND session."LabId" = @p2
@@ -179,7 +178,7 @@ public static class LiveReads
                         HandedInAt = row.GetInstantOrNull(10),
                     },
                     IsInUse: row.IsDBNull(6)),
-                exam.ClassId, exam.Scope, exam.Id, (int)GradeChangeKind.HandedInEarly),
+                exam.ClassId, exam.Scope, exam.Id),
             () => ResultRows.StandingsAsync(database, exam.Id));
 
         var learners = new List<LiveLearner>();

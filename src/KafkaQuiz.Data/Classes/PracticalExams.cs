@@ -63,7 +63,7 @@ public static class PracticalExams
     public static DateTimeOffset EndOf(Assignment exam, AssignmentStanding? standing, DateTimeOffset startedAt) =>
         AssignmentTimes.Of(exam, standing).ClosingOf(startedAt) ?? throw new ArgumentException("It has no time limit.", nameof(exam));
 
-    /// <summary>The attempt that a learner's lab session is. Every examinee's page asks every few seconds, so it is one batch.</summary>
+    /// <summary>Finds the exam attempt of a lab session. Every open exam page polls this, so it takes one round trip.</summary>
     /// <returns>Null if the learner has no such session, or it belongs to no practical exam.</returns>
     public static async ValueTask<PracticalExamAttempt?> FindAttemptAsync(IReadTransaction database, Guid learner, Guid session)
     {
@@ -136,7 +136,7 @@ public static class PracticalExams
     public static bool MayBeSessionId(Guid session) => session.Version == CustomVersion;
 
     /// <summary>The statement for the time of a hand-in, given SQL expressions for the two ids.</summary>
-    private static string SelectHandIn(string exam, string member) =>
+    internal static string SelectHandIn(string exam, string member) =>
         $"""
         SELECT entry."At" FROM "GradeChanges" AS entry
         WHERE entry."AssignmentId" = {exam} AND entry."MemberId" = {member} AND entry."Kind" = {(int)GradeChangeKind.HandedInEarly}

@@ -63,7 +63,7 @@ internal sealed class LabGrading(
         }
     }
 
-    /// <summary>What a change of makes a watch store an evaluation: the tasks' states and points, not numbers that move.</summary>
+    /// <summary>The tasks' states and points. A watch stores an evaluation when these change, not when an observed value does.</summary>
     public static string States(LabVerdict verdict) => verdict.Fault is { } fault
         ? fault.Cause.ToString()
         : string.Join(',', verdict.Tasks.Select(task =>

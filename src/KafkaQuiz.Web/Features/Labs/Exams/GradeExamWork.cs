@@ -10,7 +10,7 @@ namespace KafkaQuiz.Web.Features.Labs.Exams;
 /// </summary>
 internal sealed class GradeExamWork(LabGrading grading, ListEvaluations evaluations, PracticeBenches benches, LabWatches watches)
 {
-    /// <summary>Does nothing for other sessions. Like a watch, it stores the verdict only if the tasks' states have changed.</summary>
+    /// <summary>Does nothing for other sessions. Like a watch, it stores the verdict only if a task's state or points changed.</summary>
     /// <param name="run">The session.</param>
     /// <param name="hasNewAnswer">Stores it in any case, because its text quotes the answer.</param>
     /// <param name="cancellationToken">Of the request.</param>

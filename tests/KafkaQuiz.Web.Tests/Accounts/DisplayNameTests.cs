@@ -73,6 +73,19 @@ public sealed class DisplayNameTests(TestSite site) : IClassFixture<TestSite>
     }
 
     [Fact]
+    public async Task An_address_with_a_resident_registration_number_is_refused_with_that_reason()
+    {
+        var browser = site.Browser();
+        await browser.OpenAsync("/sign-up");
+
+        await browser.SubmitAsync(
+            "/sign-up", ("email", "kim9001011000000@example.com"), ("name", "김하나"), ("password", AccountSteps.Password));
+
+        Assert.Equal(HttpStatusCode.UnprocessableEntity, browser.Status);
+        Assert.Contains("주민등록번호", browser.Page.QuerySelector("#email-error")!.TextContent, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task An_address_copied_with_invisible_characters_or_typed_in_full_width_is_the_same_address()
     {
         var email = await site.Browser().SignUpAsync("\u200Bｎａｍｅ＠example.com");

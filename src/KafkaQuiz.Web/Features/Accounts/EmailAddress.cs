@@ -13,7 +13,10 @@ internal static class EmailAddress
     /// <summary>RFC 5321, 4.5.3.1.3.</summary>
     private const int MaxLength = 254;
 
-    public static string Fault => T("이메일 주소를 name@example.com처럼 입력해 주세요.", "Enter an e-mail address such as name@example.com.");
+    /// <summary>Why <see cref="Read"/> refused the text.</summary>
+    public static string FaultOf(string? typed) => ResidentNumber.IsIn(Clean(typed))
+        ? Remark.ResidentNumberFault
+        : T("이메일 주소를 name@example.com처럼 입력해 주세요.", "Enter an e-mail address such as name@example.com.");
 
     /// <returns>The bare address, or null if it is none.</returns>
     public static string? Read(string? typed) =>

@@ -16,7 +16,7 @@ internal sealed class CreateAccount(
         var errors = new FormErrors();
         var address = EmailAddress.Read(email);
         var displayName = DisplayName.Read(name, out var nameFault);
-        if (address is null) errors["email"] = EmailAddress.Fault;
+        if (address is null) errors["email"] = EmailAddress.FaultOf(email);
         if (displayName is null) errors["name"] = nameFault;
         if (errors.Count > 0) return (null, errors);
 

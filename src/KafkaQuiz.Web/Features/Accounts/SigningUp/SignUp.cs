@@ -31,7 +31,7 @@ internal sealed class SignUp(
         var errors = new FormErrors();
         var email = EmailAddress.Read(form.Email);
         var name = DisplayName.Read(form.Name, out var nameFault);
-        if (email is null) errors["email"] = EmailAddress.Fault;
+        if (email is null) errors["email"] = EmailAddress.FaultOf(form.Email);
         if (name is null) errors["name"] = nameFault;
         if (PasswordRules.Fault(form.Password ?? "", form.Email, form.Name) is { } fault) errors["password"] = fault;
         if (form.Agreement.Read(out var consentFault) is not { } consent) errors[Agreement.Field] = consentFault;

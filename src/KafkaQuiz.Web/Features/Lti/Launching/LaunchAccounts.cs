@@ -66,7 +66,7 @@ internal sealed class LaunchAccounts(
         string? name = DisplayName.Read(typedName, out string nameError);
         if (name is null) errors["name"] = nameError;
         string? email = EmailAddress.Read(typedEmail);
-        if (email is null) errors["email"] = EmailAddress.Fault;
+        if (email is null) errors["email"] = EmailAddress.FaultOf(typedEmail);
         int? consentVersion = new Agreement(consent, IsAsked: true).Read(out string consentError);
         if (consentVersion is null) errors[Agreement.Field] = consentError;
         if (name is null || email is null || consentVersion is null) return errors;

@@ -201,6 +201,17 @@ public sealed class LaunchTests(TestSite site) : IClassFixture<TestSite>
     }
 
     [Fact]
+    public async Task A_pseudonymous_address_is_accepted_although_its_digits_resemble_a_resident_registration_number()
+    {
+        await using var lms = await WithClassAsync(site);
+        var learner = lms.Enrol("박학생", LmsRoles.Learner) with { Email = "b6db9001011000000d66e452ae5c6e3a@lms.example" };
+
+        await lms.FirstLaunchAsync(site.SecureBrowser(), new(lms.Course, learner));
+
+        Assert.Single(await lms.LearnersAsync());
+    }
+
+    [Fact]
     public async Task An_instructor_who_previews_as_a_learner_keeps_the_class()
     {
         await using var lms = await WithClassAsync(site, LmsMode.Moodle);

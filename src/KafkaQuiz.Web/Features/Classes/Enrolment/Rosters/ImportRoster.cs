@@ -236,7 +236,7 @@ internal sealed class ImportRoster(ClassAccess access, ClassMembers members, Kaf
         if (MemberForm.ReadNumber(Given(person.StudentNumber) ?? current.Number, out error) is not { } number) return null;
         if ((Given(person.Email) is { } typed ? EmailAddress.Read(typed) : current.Email) is not { } email)
         {
-            error = EmailAddress.Fault;
+            error = EmailAddress.FaultOf(person.Email);
             return null;
         }
 

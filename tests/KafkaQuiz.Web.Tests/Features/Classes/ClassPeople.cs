@@ -60,6 +60,7 @@ public class ClassPeople : IAsyncLifetime
 
     private readonly Dictionary<Who, TestBrowser> _browsers = [];
     private readonly Dictionary<Who, Guid> _ids = [];
+    private int _codes;
 
     public TestSite Site { get; } = new();
 
@@ -185,7 +186,9 @@ public class ClassPeople : IAsyncLifetime
         return Site.DisposeAsync();
     }
 
-    private static string Code() => string.Concat(Guid.NewGuid().ToString("n").ToUpperInvariant().Where(letter => letter is not ('0' or '1')).Take(8));
+    /// <summary>Counted, because a site has hundreds of classes and their codes must differ. The digits are 2 to 9, as in codes.</summary>
+    private string Code() =>
+        "TC" + string.Concat(Convert.ToString(Interlocked.Increment(ref _codes), 8).PadLeft(6, '0').Select(digit => (char)(digit + 2)));
 }
 
 /// <summary>The same with a PostgreSQL server: tests that take both run on each engine.</summary>

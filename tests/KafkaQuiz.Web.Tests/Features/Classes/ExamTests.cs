@@ -206,9 +206,10 @@ public abstract partial class ExamTests(ClassPeople people)
         var (learner, instructor) = (people[Who.Learner], people[Who.Instructor]);
         var assignment = await AssignAsync(made, new { what = "quiz:5", minutes = 60, release = "by-hand" });
         var before = await TextAsync(learner, "/api/v1/progress");
-        var known = await TextAsync(learner, "/api/v1/review");
+        var known = await TextAsync(learner, "/api/v1/review") + await TextAsync(learner, "/api/v1/me/export");
         var attempt = await BeginAsync(Who.Learner, assignment);
-        // What an objective named before the exam, such as bootstrap.servers, is no secret of it.
+        // What an objective or the learner's own answer named before the exam is no secret of it: a setting that is a mistake
+        // in one question, such as default.replication.factor, is the right answer to another.
         var secrets = AnswerSecrets.Of(await QuizPlayer.VariantsAsync(people.Site, attempt)).Where(secret => !known.Contains(secret, StringComparison.Ordinal)).ToList();
         Assert.NotEmpty(secrets);
         await SubmitAllRightAsync(Who.Learner, attempt);

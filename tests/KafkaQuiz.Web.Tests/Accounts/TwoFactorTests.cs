@@ -1,5 +1,6 @@
 using System.Net;
 using KafkaQuiz.Data.Accounts;
+using KafkaQuiz.Web.Features.Accounts.TwoFactor;
 using KafkaQuiz.Web.Tests.Hosting;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.EntityFrameworkCore;
@@ -52,6 +53,15 @@ public sealed class TwoFactorTests(TestSite site) : IClassFixture<TestSite>
 
         var stored = await site.DatabaseAsync(database => database.UserTokens.Select(token => token.Value).ToListAsync(Token));
         Assert.DoesNotContain(stored, value => value!.Contains(recovery[1], StringComparison.OrdinalIgnoreCase));
+    }
+
+    [Fact]
+    public void A_recovery_code_is_hashed_as_in_earlier_releases_with_100000_rounds_of_PBKDF2()
+    {
+        // Computed with Python's hashlib.pbkdf2_hmac. Test sites use fewer rounds.
+        const string Stored = "ECBCA769C62569A3F2AAF3A3BE490D64CF80F9D3";
+
+        Assert.Equal(Stored, new RecoveryCodeHasher().Hash(Guid.Parse("01a2b6a7-398e-7344-8d64-022403f66a68"), " bcdfg-23456 "));
     }
 
     [Fact]

@@ -1,20 +1,35 @@
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.PostgreSql;
+using KafkaQuiz.Data.Sqlite;
 using KafkaQuiz.TestKit;
 using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Tests.Hosting;
 
-/// <summary>PostgreSQL databases for test sites. The migrations run once, on a template; copying it is much quicker than running them again.</summary>
+/// <summary>Databases for test sites. The migrations run once, on a template; copying it is much quicker than running them again.</summary>
 internal static class MigratedDatabases
 {
     private static readonly Lazy<Task<string>> Template = new(CreateTemplateAsync);
+    private static readonly Lazy<byte[]> SqliteTemplate = new(() => Task.Run(CreateSqliteTemplateAsync).GetAwaiter().GetResult());
 
-    /// <summary>A new database with all tables, as <c>KAFKAQUIZ_DATABASE</c> takes it.</summary>
+    /// <summary>Writes a new SQLite database with all tables.</summary>
+    public static void CreateSqlite(string file) => File.WriteAllBytes(file, SqliteTemplate.Value);
+
+    /// <summary>A new PostgreSQL database with all tables, as <c>KAFKAQUIZ_DATABASE</c> takes it.</summary>
     public static async Task<string> CreateAsync()
     {
         var server = await PostgreSqlServer.SharedAsync(CancellationToken.None);
         return await server.CopyDatabaseAsync(await Template.Value, CancellationToken.None);
+    }
+
+    private static async Task<byte[]> CreateSqliteTemplateAsync()
+    {
+        var folder = Directory.CreateTempSubdirectory("kafkaquiz-template-");
+        string file = Path.Combine(folder.FullName, "kafkaquiz.db");
+        Assert.True(await new SqliteEngine(file, folder.FullName).TryPrepareAsync(CancellationToken.None));
+        byte[] template = await File.ReadAllBytesAsync(file, CancellationToken.None);
+        folder.Delete(recursive: true);
+        return template;
     }
 
     private static async Task<string> CreateTemplateAsync()

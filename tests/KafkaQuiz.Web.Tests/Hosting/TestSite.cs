@@ -10,6 +10,7 @@ using KafkaQuiz.Labs.Egress;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Operations;
 using KafkaQuiz.TestKit;
+using KafkaQuiz.Web.Features.Accounts.TwoFactor;
 using KafkaQuiz.Web.Features.Banks.OwnLabs;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Lti;
@@ -152,11 +153,14 @@ public sealed class TestSite : WebApplicationFactory<Program>
 
     private static LoadedContent ReadCourse(string folder, ContentCache cache) => folder == Repository.Root ? Course.Value : ContentLoader.Load(folder, cache);
 
-    private IDatabaseEngine OpenDatabase(Settings settings) => ServerDatabase.Open(settings.Database, settings.Data) switch
+    private IDatabaseEngine OpenDatabase(Settings settings)
     {
-        SqliteEngine sqlite => new SqliteEngine(sqlite.Place, Path.Combine(settings.Data, "backups")) { MaxWait = MaxLockWait },
-        var server => server,
-    };
+        var engine = ServerDatabase.Open(settings.Database, settings.Data);
+        if (engine is not SqliteEngine) return engine;
+
+        if (Directory.Exists(settings.Data) && !File.Exists(engine.Place)) MigratedDatabases.CreateSqlite(engine.Place);
+        return new SqliteEngine(engine.Place, Path.Combine(settings.Data, "backups")) { MaxWait = MaxLockWait };
+    }
 
     private static string CreateDatabase() => Task.Run(MigratedDatabases.CreateAsync).GetAwaiter().GetResult();
 
@@ -203,6 +207,7 @@ public sealed class TestSite : WebApplicationFactory<Program>
             services.AddSingleton<IStartupFilter>(_contract);
             // A password check that takes 0.1 s, as it should, would take most of the time of the tests.
             services.Configure<PasswordHasherOptions>(options => options.IterationCount = 1000);
+            services.Replace(ServiceDescriptor.Singleton(new RecoveryCodeHasher { Iterations = 1000 }));
             services.AddSingleton<IMailTransport>(provider => new CopiedMail(new MailFolder(provider.GetRequiredService<Settings>(), Time), _letters));
             foreach (var configure in _services) configure(services);
         });

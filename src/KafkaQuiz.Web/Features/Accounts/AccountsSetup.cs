@@ -29,7 +29,7 @@ internal static class AccountsSetup
 
     public static void AddAccounts(this IServiceCollection services, Settings settings)
     {
-        services.AddScoped<IUserStore<User>, AccountStore>();
+        services.AddSingleton<RecoveryCodeHasher>().AddScoped<IUserStore<User>, AccountStore>();
         services.AddSingleton<NormalPasswords>().AddSingleton<IPasswordHasher<User>>(provider => provider.GetRequiredService<NormalPasswords>());
         services.AddIdentityCore<User>(Configure)
             .AddRoles<Role>()

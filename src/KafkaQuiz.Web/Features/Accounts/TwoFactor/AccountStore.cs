@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using System.Text;
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Accounts;
 using KafkaQuiz.Data.Engines;
@@ -14,12 +13,10 @@ namespace KafkaQuiz.Web.Features.Accounts.TwoFactor;
 /// Identity's store, except that recovery codes are kept as slow, salted hashes and the keys of authenticator apps encrypted:
 /// Identity keeps both readable. OWASP ASVS 5.0 asks for the former of secrets of less than 112 bits (6.5.2).
 /// </summary>
-internal sealed class AccountStore(KafkaQuizDbContext database, IDatabaseEngine engine, IDataProtectionProvider protection)
+internal sealed class AccountStore(
+    KafkaQuizDbContext database, IDatabaseEngine engine, IDataProtectionProvider protection, RecoveryCodeHasher recoveryHasher)
     : UserStore<User, Role, KafkaQuizDbContext, Guid>(database)
 {
-    private const int Iterations = 100_000;
-    private const int HashBytes = 20;
-
     private readonly IDataProtector _keys = protection.CreateProtector("KafkaQuiz.Accounts.AuthenticatorKey.v1");
 
     public override Task<IdentityResult> CreateAsync(User user, CancellationToken cancellationToken = default) =>
@@ -29,10 +26,10 @@ internal sealed class AccountStore(KafkaQuizDbContext database, IDatabaseEngine 
         SaveAsync(user, () => base.UpdateAsync(user, cancellationToken));
 
     public override Task ReplaceCodesAsync(User user, IEnumerable<string> recoveryCodes, CancellationToken cancellationToken) =>
-        base.ReplaceCodesAsync(user, recoveryCodes.Select(code => Hash(user, code)), cancellationToken);
+        base.ReplaceCodesAsync(user, recoveryCodes.Select(code => recoveryHasher.Hash(user.Id, code)), cancellationToken);
 
     public override Task<bool> RedeemCodeAsync(User user, string code, CancellationToken cancellationToken) =>
-        base.RedeemCodeAsync(user, Hash(user, code), cancellationToken);
+        base.RedeemCodeAsync(user, recoveryHasher.Hash(user.Id, code), cancellationToken);
 
     public override Task SetAuthenticatorKeyAsync(User user, string key, CancellationToken cancellationToken) =>
         base.SetAuthenticatorKeyAsync(user, _keys.Protect(key), cancellationToken);
@@ -62,8 +59,4 @@ internal sealed class AccountStore(KafkaQuizDbContext database, IDatabaseEngine 
             return IdentityResult.Failed(ErrorDescriber.DuplicateUserName(user.UserName ?? ""));
         }
     }
-
-    // The user's id is the salt; hexadecimal, for Identity joins the codes with semicolons.
-    private static string Hash(User user, string code) => Convert.ToHexString(Rfc2898DeriveBytes.Pbkdf2(
-        Encoding.UTF8.GetBytes(code.Trim().ToUpperInvariant()), user.Id.ToByteArray(), Iterations, HashAlgorithmName.SHA512, HashBytes));
 }

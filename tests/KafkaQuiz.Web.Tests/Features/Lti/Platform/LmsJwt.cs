@@ -6,12 +6,13 @@ using System.Text.Json.Nodes;
 namespace KafkaQuiz.TestPlatform;
 
 /// <summary>A signing key of the platform.</summary>
-internal sealed record LmsKey(string Id, RSAParameters Parameters)
+/// <remarks>It keeps the key object, because importing a private key tests its primes, which takes far longer than signing.</remarks>
+internal sealed record LmsKey(string Id, RSA Rsa, RSAParameters Parameters)
 {
     public static LmsKey Create(int bits = 2048)
     {
-        using var rsa = RSA.Create(bits);
-        return new LmsKey(Guid.NewGuid().ToString("N"), rsa.ExportParameters(includePrivateParameters: true));
+        var rsa = RSA.Create(bits);
+        return new LmsKey(Guid.NewGuid().ToString("N"), rsa, rsa.ExportParameters(includePrivateParameters: false));
     }
 
     public JsonObject ToJwk(bool withAlgorithm)
@@ -40,13 +41,18 @@ internal sealed record LmsJwt(JsonObject Header, JsonObject Claims, byte[] Signe
         var header = new JsonObject { ["typ"] = "JWT", ["alg"] = algorithm, ["kid"] = key.Id };
         string signedPart = $"{Encode(header)}.{Encode(claims)}";
         byte[] bytes = Encoding.ASCII.GetBytes(signedPart);
-        using var rsa = RSA.Create(key.Parameters);
-        byte[] signature = algorithm switch
+        byte[] signature;
+        // Tests that run in parallel share a key.
+        lock (key.Rsa)
         {
-            "RS256" => rsa.SignData(bytes, HashAlgorithmName.SHA256, RSASignaturePadding.Pkcs1),
-            "HS256" => HMACSHA256.HashData(Encoding.ASCII.GetBytes(rsa.ExportSubjectPublicKeyInfoPem()), bytes),
-            _ => [],
-        };
+            signature = algorithm switch
+            {
+                "RS256" => key.Rsa.SignData(bytes, HashAlgorithmName.SHA256, RSASignaturePadding.Pkcs1),
+                "HS256" => HMACSHA256.HashData(Encoding.ASCII.GetBytes(key.Rsa.ExportSubjectPublicKeyInfoPem()), bytes),
+                _ => [],
+            };
+        }
+
         return $"{signedPart}.{Base64Url.EncodeToString(signature)}";
     }
 

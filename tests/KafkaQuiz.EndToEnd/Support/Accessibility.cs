@@ -7,10 +7,17 @@ namespace KafkaQuiz.EndToEnd.Support;
 /// <summary>WCAG 2.2 AA as far as axe can tell.</summary>
 internal static class Accessibility
 {
-    private static readonly AxeRunOptions Rules = new()
-    {
-        RunOnly = new RunOnlyOptions { Type = "tag", Values = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"] },
-    };
+    private static readonly string[] Tags = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"];
+
+    private static readonly string AxeScript = new BundledAxeScriptProvider().GetScript();
+
+    /// <summary>With resultTypes, axe still runs every rule, but does not describe each element that passed.</summary>
+    private const string RunAxe = """
+        async tags => {
+            const found = await axe.run({ runOnly: { type: "tag", values: tags }, resultTypes: ["violations"] });
+            return found.violations.map(v => [`${v.id} (${v.impact}): ${v.help}`, ...v.nodes.map(node => node.html)].join("\n    "));
+        }
+        """;
 
     /// <summary>Texts of which a line holds one or two letters: a word that has no room is broken into a column. What only screen readers find is one pixel wide.</summary>
     private const string Columns = """
@@ -32,10 +39,8 @@ internal static class Accessibility
     /// <summary>Fails naming every violation on the page as it stands.</summary>
     public static async Task AssertNoViolationsAsync(this IPage page)
     {
-        var found = await page.RunAxe(Rules);
-        Assert.True(
-            found.Violations.Length == 0,
-            $"{page.Url}\n" + string.Join('\n', found.Violations.Select(v => $"{v.Id} ({v.Impact}): {v.Help}\n    {string.Join("\n    ", v.Nodes.Select(n => n.Html))}")));
+        var violations = await FindViolationsAsync(page);
+        Assert.True(violations.Length == 0, $"{page.Url}\n{string.Join('\n', violations)}");
     }
 
     /// <summary>Nothing that axe finds fault with, and nothing wider than the screen.</summary>
@@ -58,5 +63,20 @@ internal static class Accessibility
             var columns = await page.EvaluateAsync<string[]>(Columns);
             Assert.True(columns.Length == 0, $"{page.Url} at {width} breaks into letters: {string.Join(" | ", columns)}");
         }
+    }
+
+    private static async Task<string[]> FindViolationsAsync(IPage page)
+    {
+        if (page.Frames.Count > 1) return await FindViolationsInFramesAsync(page);
+
+        if (await page.EvaluateAsync<bool>("typeof axe === 'undefined'")) await page.EvaluateAsync($"() => {{ {AxeScript}\n}}");
+        return await page.EvaluateAsync<string[]>(RunAxe, Tags);
+    }
+
+    /// <summary>The library reaches frames of other origins. It opens a second tab for every check, so other pages do without it.</summary>
+    private static async Task<string[]> FindViolationsInFramesAsync(IPage page)
+    {
+        var found = await page.RunAxe(new AxeRunOptions { RunOnly = new RunOnlyOptions { Type = "tag", Values = [.. Tags] } });
+        return [.. found.Violations.Select(v => $"{v.Id} ({v.Impact}): {v.Help}\n    {string.Join("\n    ", v.Nodes.Select(n => n.Html))}")];
     }
 }

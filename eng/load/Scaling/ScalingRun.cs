@@ -12,6 +12,9 @@ internal sealed class ScalingRun(LoadOptions options, PostgreSqlServer postgres,
 {
     private const int QuizLearners = 8;
 
+    /// <summary>A comparison reports the round with the median ratio, so the number is odd.</summary>
+    private const int ComparedRounds = 3;
+
     /// <summary>Attempts whose database time is measured, for each second of <c>--seconds</c>.</summary>
     private const int AttemptsPerSecond = 50;
 
@@ -44,34 +47,41 @@ internal sealed class ScalingRun(LoadOptions options, PostgreSqlServer postgres,
 
     private async Task CompareEnginesAsync()
     {
-        var sqlite = await QuizzesAsync("", checkout: null, Scenario.OnePage, Scenario.OneByOne);
-        var server = await QuizzesAsync(await postgres.CreateDatabaseAsync(cancellationToken), null, Scenario.OnePage, Scenario.OneByOne);
-        Row($"PostgreSQL against SQLite, 20 answers in one save", Ratio(server[0], sqlite[0]), "0.7");
-        Row($"the same, one answer at a time", Ratio(server[1], sqlite[1]), "0.7");
+        await using var sqlite = await ServerProcess.StartAsync("", cancellationToken);
+        await using (var server = await ServerProcess.StartAsync(await postgres.CreateDatabaseAsync(cancellationToken), cancellationToken))
+        {
+            Row($"PostgreSQL against SQLite, 20 answers in one save", await CompareAsync(Scenario.OnePage, server, sqlite), "0.7");
+            Row($"the same, one answer at a time", await CompareAsync(Scenario.OneByOne, server, sqlite), "0.7");
+        }
+
         if (options.Baseline is null)
         {
             Row($"SQLite against the baseline", $"not measured: needs `--baseline`", "1.2");
             return;
         }
 
-        var baseline = await QuizzesAsync("", options.Baseline, Scenario.OnePage);
-        Row($"SQLite against the baseline, 20 answers in one save", Ratio(sqlite[0], baseline[0]), "1.2");
-
-        static FormattableString Ratio(LoadRun run, LoadRun other)
-        {
-            var (rate, otherRate) = (run.AttemptsPerSecond, other.AttemptsPerSecond);
-            var cpu = string.Create(CultureInfo.InvariantCulture, $"{run.ServerCpuMs:0.0} against {other.ServerCpuMs:0.0} ms");
-            return $"{rate / otherRate:0.00} ({rate:0} against {otherRate:0} attempts/s; {cpu} of node CPU each)";
-        }
+        // A new server, so that neither has more attempts stored than the other.
+        await using var current = await ServerProcess.StartAsync("", cancellationToken);
+        await using var baseline = await ServerProcess.StartAsync("", options.Baseline, cancellationToken);
+        Row($"SQLite against the baseline, 20 answers in one save", await CompareAsync(Scenario.OnePage, current, baseline), "1.2");
     }
 
-    private async Task<List<LoadRun>> QuizzesAsync(string database, string? checkout, params Scenario[] scenarios)
+    /// <summary>Two servers take turns, so that a change in the machine's speed affects both. The first round only warms them up.</summary>
+    private async Task<FormattableString> CompareAsync(Scenario scenario, ServerProcess server, ServerProcess other)
     {
-        await using var node = await ServerProcess.StartAsync(database, checkout, cancellationToken);
         var quizzes = options with { Learners = QuizLearners };
-        List<LoadRun> runs = [];
-        foreach (var scenario in scenarios) runs.Add(await LoadRun.RunAsync(scenario, node.Url, node, quizzes, cancellationToken));
-        return runs;
+        List<(LoadRun Run, LoadRun Other)> rounds = [];
+        for (int round = 0; round <= ComparedRounds; round++)
+        {
+            var run = await LoadRun.TakeAsync(scenario, server.Url, quizzes, server, cancellationToken);
+            var otherRun = await LoadRun.TakeAsync(scenario, other.Url, quizzes, other, cancellationToken);
+            if (round > 0) rounds.Add((run, otherRun));
+        }
+
+        var median = rounds.OrderBy(round => round.Run.AttemptsPerSecond / round.Other.AttemptsPerSecond).ElementAt(ComparedRounds / 2);
+        var (rate, otherRate) = (median.Run.AttemptsPerSecond, median.Other.AttemptsPerSecond);
+        var cpu = string.Create(CultureInfo.InvariantCulture, $"{median.Run.ServerCpuMs:0.0} against {median.Other.ServerCpuMs:0.0} ms");
+        return $"{rate / otherRate:0.00} ({rate:0} against {otherRate:0} attempts/s; {cpu} of node CPU each)";
     }
 
     private async Task MeasureGrowthAsync()

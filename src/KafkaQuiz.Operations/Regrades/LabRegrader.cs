@@ -271,7 +271,7 @@ public sealed class LabRegrader(KafkaQuizDbContext database, LabDefinition? lab,
     private static LabDefinition Archived(LabVersion version) => LabArchive.Read(version.Canonical, new LocalizedText(version.PageKo, version.PageEn));
 
     /// <summary>The newest row is in force, also where the clocks of two nodes differ a little.</summary>
-    private static DateTimeOffset After(LabRegrading? latest, DateTimeOffset now) => latest is not null && latest.At >= now ? latest.At.AddMilliseconds(1) : now;
+    private static DateTimeOffset After(LabRegrading? latest, DateTimeOffset now) => StoredTime.After(latest?.At, now);
 
     private static string Who(Guid? user, string name) => user is { } id ? $"{id}" : name;
 

@@ -40,6 +40,20 @@ public sealed class TotalsTests(ClassPeople people) : IClassFixture<ClassPeople>
     }
 
     [Fact]
+    public async Task Assignments_that_are_created_within_one_microsecond_are_stored_with_different_times()
+    {
+        var clock = people.Site.Time;
+        if (clock.GetUtcNow().Nanosecond == 0) clock.Advance(TimeSpan.FromTicks(1));
+        var term = await GradedClass.CreateAsync(people);
+
+        await term.AddOfflineAsync("기말고사");
+
+        var times = await people.Site.DatabaseAsync(database => database.Set<Assignment>()
+            .Where(assignment => assignment.ClassId == term.Made.Class.Id).Select(assignment => assignment.CreatedAt).ToListAsync(Token));
+        Assert.Equal(3, times.Distinct().Count());
+    }
+
+    [Fact]
     public async Task Correcting_the_maximum_on_the_page_keeps_the_points_that_were_entered()
     {
         var term = await GradedClass.CreateAsync(people);

@@ -152,8 +152,8 @@ internal sealed class EditAssignment(
             .Select(assignment => (DateTimeOffset?)assignment.CreatedAt)
             .FirstOrDefaultAsync(cancellationToken);
 
-        // Lists and exports order by this time, so it has to increase even if the clock was set back or another node's is ahead.
-        var createdAt = latest >= now ? latest.Value.AddMicroseconds(1) : now;
+        // Lists and exports order by this time.
+        var createdAt = StoredTime.After(latest, now);
         return new Assignment { Id = Guid.CreateVersion7(now), ClassId = classId, Weight = Assignment.WeightUnit, CreatedAt = createdAt };
     }
 }

@@ -77,6 +77,7 @@ internal static class Accessibility
     private static async Task<string[]> FindViolationsInFramesAsync(IPage page)
     {
         var found = await page.RunAxe(new AxeRunOptions { RunOnly = new RunOnlyOptions { Type = "tag", Values = [.. Tags] } });
-        return [.. found.Violations.Select(v => $"{v.Id} ({v.Impact}): {v.Help}\n    {string.Join("\n    ", v.Nodes.Select(n => n.Html))}")];
+        return [.. found.Violations.Select(violation => string.Join(
+            "\n    ", violation.Nodes.Select(node => node.Html).Prepend($"{violation.Id} ({violation.Impact}): {violation.Help}")))];
     }
 }

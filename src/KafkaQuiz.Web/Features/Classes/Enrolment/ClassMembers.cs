@@ -159,7 +159,9 @@ internal sealed class ClassMembers(ClassAccess access, KafkaQuizDbContext databa
         return [.. from row in rows
                    let name = row.Member.ErasedAt is not null ? T("삭제된 학습자", "Deleted learner") : row.Member.Name.Length > 0 ? row.Member.Name : row.Name ?? ""
                    let entry = new MemberEntry(row.Member, name, row.Email ?? row.Member.Email) { IsEmailConfirmed = row.IsConfirmed }
-                   orderby row.Member.Role descending, row.Member.ErasedAt is not null, row.Member.StudentNumber, entry.Name
+                   // The ids keep namesakes in the same order in every list and export.
+                   orderby row.Member.Role descending, row.Member.ErasedAt is not null, row.Member.StudentNumber, entry.Name,
+                       row.Member.UserId, row.Member.Id
                    select entry];
     }
 }

@@ -1,62 +1,87 @@
-using System.Diagnostics;
 using Npgsql;
 
 namespace KafkaQuiz.Data.PostgreSql;
 
-/// <summary>Places for those who write at once, each in one of its own or one in all of them. They are had in the order of coming.</summary>
+/// <summary>Limits concurrent writes. A write takes one place or all of them, in the order of arrival.</summary>
+/// <remarks>
+/// Whoever frees a place assigns it to the next in line. If each waiter had to wake up before the next could be admitted, a busy thread
+/// pool would leave places empty. The runtime's <c>ConcurrencyLimiter</c> does not admit those behind a waiter that gave up.
+/// </remarks>
 /// <param name="count">How many there are.</param>
-/// <param name="longest">How long somebody waits at most.</param>
-internal sealed class Places(int count, TimeSpan longest) : IDisposable
+/// <param name="longest">The maximum wait.</param>
+internal sealed class Places(int count, TimeSpan longest)
 {
-    private readonly SemaphoreSlim _free = new(count);
-
-    /// <summary>
-    /// Of the one who takes places now. Two who each had some of them would wait for each other, and who wants all would wait for each place behind everybody else, while those that it
-    /// has already stand empty.
-    /// </summary>
-    private readonly SemaphoreSlim _turn = new(1);
+    private readonly Lock _gate = new();
+    private readonly LinkedList<Waiter> _waiting = [];
+    private int _taken;
 
     /// <returns>One place, until it is disposed.</returns>
-    public async Task<IDisposable> OneAsync(CancellationToken cancellationToken) => await TakeAsync(1, cancellationToken);
+    public Task<IDisposable> OneAsync(CancellationToken cancellationToken) => TakeAsync(1, cancellationToken);
 
     /// <returns>All places, until they are disposed: nobody else has one.</returns>
-    public async Task<IDisposable> AllAsync(CancellationToken cancellationToken) => await TakeAsync(count, cancellationToken);
+    public Task<IDisposable> AllAsync(CancellationToken cancellationToken) => TakeAsync(count, cancellationToken);
 
-    public void Dispose()
+    private async Task<IDisposable> TakeAsync(int wanted, CancellationToken cancellationToken)
     {
-        _free.Dispose();
-        _turn.Dispose();
-    }
+        cancellationToken.ThrowIfCancellationRequested();
+        var waiter = new Waiter(this, wanted);
+        lock (_gate)
+        {
+            _waiting.AddLast(waiter.Node);
+            AdmitWaiters();
+        }
 
-    private async Task<Taken> TakeAsync(int wanted, CancellationToken cancellationToken)
-    {
-        var came = Stopwatch.GetTimestamp();
-        await WaitAsync(_turn, came, cancellationToken);
-        int taken = 0;
         try
         {
-            for (; taken < wanted; taken++) await WaitAsync(_free, came, cancellationToken);
-            return new Taken(this, taken);
+            await waiter.Admitted.Task.WaitAsync(longest, cancellationToken);
+            return waiter;
         }
-        catch
+        catch (Exception fault) when (fault is TimeoutException or OperationCanceledException)
         {
-            if (taken > 0) _free.Release(taken);
+            waiter.Dispose();
+            if (fault is TimeoutException) throw new NpgsqlException("Other writes take all connections.");
             throw;
         }
-        finally
+    }
+
+    /// <summary>Frees the waiter's places, or takes it out of the queue if it has none yet.</summary>
+    private void Leave(Waiter waiter)
+    {
+        lock (_gate)
         {
-            _turn.Release();
+            if (waiter.Admitted.Task.IsCompleted) _taken -= waiter.Wanted;
+            else _waiting.Remove(waiter.Node);
+            AdmitWaiters();
         }
     }
 
-    private async Task WaitAsync(SemaphoreSlim places, long came, CancellationToken cancellationToken)
+    private void AdmitWaiters()
     {
-        var left = longest - Stopwatch.GetElapsedTime(came);
-        if (!await places.WaitAsync(left > TimeSpan.Zero ? left : TimeSpan.Zero, cancellationToken)) throw new NpgsqlException("Other writes take all connections.");
+        while (_waiting.First?.Value is { } next && _taken + next.Wanted <= count)
+        {
+            _waiting.RemoveFirst();
+            _taken += next.Wanted;
+            next.Admitted.SetResult();
+        }
     }
 
-    private sealed class Taken(Places places, int count) : IDisposable
+    private sealed class Waiter : IDisposable
     {
-        public void Dispose() => places._free.Release(count);
+        private readonly Places _places;
+
+        public Waiter(Places places, int wanted)
+        {
+            _places = places;
+            Wanted = wanted;
+            Node = new(this);
+        }
+
+        public int Wanted { get; }
+
+        public LinkedListNode<Waiter> Node { get; }
+
+        public TaskCompletionSource Admitted { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        public void Dispose() => _places.Leave(this);
     }
 }

@@ -97,7 +97,6 @@ internal sealed class SerializableWrites(ConnectionPool pool) : IDurableWriter, 
     {
         _stopped ??= new(TaskCreationOptions.RunContinuationsAsynchronously);
         if (Volatile.Read(ref _running) > 0) await _stopped.Task;
-        _places.Dispose();
         pool.Dispose();
     }
 

@@ -72,7 +72,8 @@ internal sealed record ExamRun(
 
     private static async Task<ExamRun> SitAsync(LoadOptions options, ExamServers servers, ExamClass made, CancellationToken cancellationToken)
     {
-        Sitting[] sittings = [.. made.Learners.Select((browser, at) => new Sitting(browser, made.Exam, new Random(at)))];
+        Sitting[] sittings =
+            [.. made.Learners.Select((browser, at) => new Sitting(browser, made.Exam, new Random(at)) { WaitsForClosing = options.Closes })];
         var (serversBefore, clientBefore, clock) = (servers.ProcessorTime, Environment.CpuUsage.TotalTime, Stopwatch.StartNew());
         var databaseBefore = options.DatabaseTime?.Invoke();
         using var over = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
@@ -80,6 +81,7 @@ internal sealed record ExamRun(
         var killing = servers.KillAsync(options, halfway, over.Token);
         await using var watch = options.Watches ? new LiveWatch(made.Instructor, made.Exam, sittings) : null;
         var giving = watch?.GiveTimeAsync(halfway, over.Token) ?? Task.CompletedTask;
+        var closing = options.Closes ? CloseAsync(made, sittings, over.Token) : Task.CompletedTask;
         // A single server that is killed while somebody opens a page is seen by them, whatever it does: nobody hands in before it is back.
         var lastBell = options is { Kills: true, Nodes: 1 } or { KillsDatabase: true, Kills: false } ? killing : Task.CompletedTask;
         var (within, total) = (TimeSpan.FromSeconds(Math.Min(10, options.Seconds / 6.0)), TimeSpan.FromSeconds(options.Seconds));
@@ -87,6 +89,7 @@ internal sealed record ExamRun(
         try
         {
             await Task.WhenAll(sittings.Select(sitting => sitting.SitAsync(within * pace.NextDouble(), total * (0.7 + (pace.NextDouble() / 8)), lastBell, cancellationToken)));
+            await closing;
         }
         finally
         {
@@ -108,6 +111,13 @@ internal sealed record ExamRun(
             Live = live,
             Clock = clocks,
         };
+    }
+
+    /// <summary>The instructor closes the exam once every answer is saved.</summary>
+    private static async Task CloseAsync(ExamClass made, Sitting[] sittings, CancellationToken over)
+    {
+        while (!Array.TrueForAll(sittings, sitting => sitting.HasAnswered)) await Task.Delay(50, over);
+        await made.Instructor.AskAsync(HttpMethod.Post, made.Exam.TrimStart('/') + "/close", new { }, over);
     }
 
     /// <summary>Ends when half of all answers are there and everybody has begun.</summary>

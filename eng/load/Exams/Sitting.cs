@@ -11,12 +11,16 @@ namespace KafkaQuiz.Load.Exams;
 /// <param name="random">The learner's pace.</param>
 internal sealed class Sitting(SiteBrowser browser, string exam, Random random)
 {
-    /// <summary>js/clock.js asks so often how much time is left.</summary>
-    private static readonly TimeSpan ClockAsksEvery = TimeSpan.FromSeconds(4);
-
     private readonly ConcurrentDictionary<int, string> acknowledged = new();
     private readonly ConcurrentQueue<string> errors = new();
+    private readonly TaskCompletionSource closed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private long begunAt;
+
+    /// <summary>As in js/clock.js: the server's last answer sets it.</summary>
+    private TimeSpan pollInterval = TimeSpan.FromSeconds(4);
+
+    /// <summary>Whether the learner leaves the page open until the exam is closed, instead of handing in.</summary>
+    public bool WaitsForClosing { get; init; }
 
     /// <summary>Id of the attempt; empty before it has begun.</summary>
     public string Attempt { get; private set; } = "";
@@ -36,6 +40,9 @@ internal sealed class Sitting(SiteBrowser browser, string exam, Random random)
 
     /// <summary>Answers that the server said it has.</summary>
     public int Acknowledged => acknowledged.Count;
+
+    /// <summary>Whether the server has acknowledged or refused every answer.</summary>
+    public bool HasAnswered { get; private set; }
 
     /// <param name="begins">When the learner begins, from now.</param>
     /// <param name="lasts">How long it takes them to answer everything.</param>
@@ -69,9 +76,9 @@ internal sealed class Sitting(SiteBrowser browser, string exam, Random random)
             await sending;
         }
 
+        HasAnswered = true;
         await lastBell;
-        var review = await GoAsync(() => browser.OpenAsync($"/attempts/{Attempt}/review", Pages, cancellationToken), cancellationToken);
-        await GoAsync(() => browser.PressAsync(review, "/attempts/" + Attempt, "submit", Pages, cancellationToken), cancellationToken);
+        await (WaitsForClosing ? OpenWhenClosedAsync(cancellationToken) : HandInAsync(cancellationToken));
         await ended.CancelAsync();
         await clock;
     }
@@ -86,6 +93,18 @@ internal sealed class Sitting(SiteBrowser browser, string exam, Random random)
     public void Acknowledge(GivenAnswer answer) => acknowledged[answer.Position] = Written(answer.Response);
 
     public void See(string error) => errors.Enqueue(error);
+
+    private async Task HandInAsync(CancellationToken cancellationToken)
+    {
+        var review = await GoAsync(() => browser.OpenAsync($"/attempts/{Attempt}/review", Pages, cancellationToken), cancellationToken);
+        await GoAsync(() => browser.PressAsync(review, "/attempts/" + Attempt, "submit", Pages, cancellationToken), cancellationToken);
+    }
+
+    private async Task OpenWhenClosedAsync(CancellationToken cancellationToken)
+    {
+        await closed.Task.WaitAsync(cancellationToken);
+        await GoAsync(() => browser.OpenAsync("/attempts/" + Attempt, Pages, cancellationToken), cancellationToken);
+    }
 
     /// <summary>Goes to a page. Where it does not come the learner sees an error, and tries again after a second.</summary>
     private async Task<Page> GoAsync(Func<Task<Page>> go, CancellationToken cancellationToken)
@@ -109,12 +128,15 @@ internal sealed class Sitting(SiteBrowser browser, string exam, Random random)
     /// <summary>The countdown of the page. Without an answer it goes on by itself.</summary>
     private async Task AskTimeAsync(CancellationToken ended)
     {
-        while (!ended.IsCancellationRequested)
+        while (!ended.IsCancellationRequested && !closed.Task.IsCompleted)
         {
             try
             {
-                await Task.Delay(ClockAsksEvery, ended);
-                Hear(await browser.CallAsync(HttpMethod.Get, $"attempts/{Attempt}/time", null, ended));
+                await Task.Delay(pollInterval, ended);
+                var clock = await browser.CallAsync(HttpMethod.Get, $"attempts/{Attempt}/time", null, ended);
+                if (clock.TryGetProperty("pollAfterSeconds", out var seconds)) pollInterval = TimeSpan.FromSeconds(seconds.GetInt32());
+                if (IsOver(clock)) closed.TrySetResult();
+                Hear(clock);
             }
             catch (Exception fault) when (fault is HttpRequestException or OperationCanceledException)
             {
@@ -122,6 +144,10 @@ internal sealed class Sitting(SiteBrowser browser, string exam, Random random)
             }
         }
     }
+
+    private static bool IsOver(JsonElement clock) =>
+        clock.GetProperty("closesAt") is { ValueKind: JsonValueKind.String } closes
+        && closes.GetDateTimeOffset() <= clock.GetProperty("now").GetDateTimeOffset();
 
     /// <summary>Notes when the attempt has the minutes that were given. What learners get back after a server was away is less.</summary>
     private void Hear(JsonElement clock)

@@ -14,6 +14,8 @@ internal static class HostSetup
     {
         builder.Services.AddSingleton(settings);
         builder.Services.AddSingleton(TimeProvider.System);
+        builder.Services.AddSingleton<RequestBacklog>();
+        builder.Services.AddTransient<RequestQueue>();
         builder.Services.Configure<HostOptions>(options => options.ShutdownTimeout = DrainFor);
         builder.WebHost.UseUrls(settings.Listen);
         builder.WebHost.ConfigureKestrel(kestrel =>

@@ -1,34 +1,63 @@
 namespace KafkaQuiz.Web.Host;
 
 /// <summary>
-/// Lets a few requests of an endpoint run at once, and the others wait in the order in which they came. It is for the requests with which
-/// a whole class joins or enters an exam. Run all at once, they would delay the saves of those who have begun, and time out in the database.
+/// Lets a few requests of one kind run at once, and the others wait in the order of arrival. It is for what a whole class does together:
+/// joining, entering an exam and submitting. Run all at once, these would delay other learners' saves, and time out in the database.
 /// </summary>
-internal static class RequestQueue
+/// <param name="backlog">Counts those who wait.</param>
+internal sealed class RequestQueue(RequestBacklog backlog) : IDisposable
 {
     public static readonly int MaxRunning = Math.Max(4, 2 * Environment.ProcessorCount);
 
     /// <summary>After this long a request runs without a turn, before a proxy gives up on it. Nobody is refused.</summary>
     private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(45);
 
-    /// <summary>Gives the endpoint a queue of its own.</summary>
-    public static RouteHandlerBuilder Queued(this RouteHandlerBuilder endpoint) =>
-        endpoint.AddEndpointFilterFactory((_, next) => Before(next));
+    private readonly SemaphoreSlim _turns = new(MaxRunning);
 
-    public static EndpointFilterDelegate Before(EndpointFilterDelegate next)
+    public async Task<T> RunAsync<T>(Func<Task<T>> work, CancellationToken cancellationToken)
     {
-        var turns = new SemaphoreSlim(MaxRunning);
-        return async context =>
+        bool hasTurn = await backlog.CountAsync(_turns.WaitAsync(MaxWait, cancellationToken));
+        try
         {
-            bool hasTurn = await turns.WaitAsync(MaxWait, context.HttpContext.RequestAborted);
-            try
-            {
-                return await next(context);
-            }
-            finally
-            {
-                if (hasTurn) turns.Release();
-            }
-        };
+            return await work();
+        }
+        finally
+        {
+            if (hasTurn) _turns.Release();
+        }
     }
+
+    public void Dispose() => _turns.Dispose();
+}
+
+/// <summary>How many requests wait in all <see cref="RequestQueue"/>s of this node.</summary>
+internal sealed class RequestBacklog
+{
+    private int _count;
+
+    public int Count => Volatile.Read(ref _count);
+
+    /// <summary>Counts one request until its wait ends.</summary>
+    public async Task<T> CountAsync<T>(Task<T> wait)
+    {
+        Interlocked.Increment(ref _count);
+        try
+        {
+            return await wait;
+        }
+        finally
+        {
+            Interlocked.Decrement(ref _count);
+        }
+    }
+}
+
+internal static class QueuedEndpoints
+{
+    /// <summary>Gives the endpoint a <see cref="RequestQueue"/> of its own.</summary>
+    public static RouteHandlerBuilder Queued(this RouteHandlerBuilder endpoint) => endpoint.AddEndpointFilterFactory((factory, next) =>
+    {
+        var queue = factory.ApplicationServices.GetRequiredService<RequestQueue>();
+        return async context => await queue.RunAsync(() => next(context).AsTask(), context.HttpContext.RequestAborted);
+    });
 }

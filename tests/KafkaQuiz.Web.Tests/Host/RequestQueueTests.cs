@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using KafkaQuiz.Web.Host;
-using Microsoft.AspNetCore.Http;
 
 namespace KafkaQuiz.Web.Tests.Host;
 
@@ -10,15 +9,17 @@ public sealed class RequestQueueTests
     public async Task A_request_waits_for_a_turn_and_gets_that_of_one_that_failed_unless_its_client_has_left()
     {
         var running = new ConcurrentQueue<TaskCompletionSource<object?>>();
-        var queued = RequestQueue.Before(context =>
+        var backlog = new RequestBacklog();
+        using var queue = new RequestQueue(backlog);
+        Task<object?> RunAsync(string kind)
         {
-            if (context.Arguments is ["quick"]) return ValueTask.FromResult<object?>("done");
+            if (kind == "quick") return Task.FromResult<object?>("done");
             var work = new TaskCompletionSource<object?>();
             running.Enqueue(work);
-            return new ValueTask<object?>(work.Task);
-        });
-        Task<object?> SendAsync(string kind, CancellationToken aborted) =>
-            queued(EndpointFilterInvocationContext.Create(new DefaultHttpContext { RequestAborted = aborted }, kind)).AsTask();
+            return work.Task;
+        }
+
+        Task<object?> SendAsync(string kind, CancellationToken aborted) => queue.RunAsync(() => RunAsync(kind), aborted);
         using var leaving = new CancellationTokenSource();
         var token = TestContext.Current.CancellationToken;
 
@@ -27,11 +28,13 @@ public sealed class RequestQueueTests
         var waiting = SendAsync("quick", token);
 
         Assert.False(waiting.IsCompleted);
+        Assert.Equal(2, backlog.Count);
         await leaving.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => left);
         running.First().SetException(new InvalidOperationException());
         await Assert.ThrowsAsync<InvalidOperationException>(() => first[0]);
         Assert.Equal("done", await waiting);
         Assert.Equal(RequestQueue.MaxRunning, running.Count);
+        Assert.Equal(0, backlog.Count);
     }
 }

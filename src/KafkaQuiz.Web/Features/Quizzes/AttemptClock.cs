@@ -1,6 +1,7 @@
 using KafkaQuiz.Data.Attempts;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Reading;
+using KafkaQuiz.Web.Host;
 
 namespace KafkaQuiz.Web.Features.Quizzes;
 
@@ -12,11 +13,25 @@ public sealed record AttemptTime(DateTimeOffset Now, DateTimeOffset? ClosesAt, D
 {
     /// <summary>What the staff of the class wrote and the learner has not read yet.</summary>
     public IReadOnlyList<StaffMessage> Messages { get; init; } = [];
+
+    /// <summary>Seconds to wait before asking again: 4, and up to 20 while many learners wait to enter or submit an exam.</summary>
+    public int PollAfterSeconds { get; init; } = AttemptClock.MinPollSeconds;
 }
 
 /// <summary>Tells pages of running attempts when they close, and what the staff of the class writes. They ask every few seconds, so that it is one small read.</summary>
-internal sealed class AttemptClock(IDatabaseReader database, TimeProvider time)
+internal sealed class AttemptClock(IDatabaseReader database, RequestBacklog backlog, TimeProvider time)
 {
+    public const int MinPollSeconds = 4;
+
+    private const int MaxPollSeconds = 20;
+
+    /// <summary>The interval grows once more than 100 requests wait, so an ordinary class never notices it.</summary>
+    private const int WaitingRequestsPerSecond = 25;
+
+    /// <summary>Polling is most of a large exam's load, so it gives way to learners who are still waiting to get in.</summary>
+    public static int GetPollSeconds(int waitingRequests) =>
+        Math.Clamp(waitingRequests / WaitingRequestsPerSecond, MinPollSeconds, MaxPollSeconds);
+
     /// <returns>Null where there is no attempt of that id or it is another learner's.</returns>
     public async ValueTask<AttemptTime?> HandleAsync(Guid learner, Guid attempt, CancellationToken cancellationToken)
     {
@@ -24,13 +39,17 @@ internal sealed class AttemptClock(IDatabaseReader database, TimeProvider time)
         return await database.ReadLatestAsync(state => ReadAsync(state, learner, attempt, now), cancellationToken);
     }
 
-    private static async ValueTask<AttemptTime?> ReadAsync(IReadTransaction state, Guid learner, Guid attempt, DateTimeOffset now)
+    private async ValueTask<AttemptTime?> ReadAsync(IReadTransaction state, Guid learner, Guid attempt, DateTimeOffset now)
     {
         // Asked most often in exams, so the messages go in the same round trip.
         var (times, messages) = await state.BatchAsync(
             () => AttemptLookups.FindTimesAsync(state, learner, attempt),
             () => StaffMessages.AtAttemptAsync(state, learner, attempt, now));
         if (times is not var (closesAt, submittedAt, isAssigned)) return null;
-        return new AttemptTime(now, closesAt, submittedAt) { Messages = isAssigned ? messages : [] };
+        return new AttemptTime(now, closesAt, submittedAt)
+        {
+            Messages = isAssigned ? messages : [],
+            PollAfterSeconds = GetPollSeconds(backlog.Count),
+        };
     }
 }

@@ -5,12 +5,22 @@ using KafkaQuiz.Data.Attempts;
 using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Events;
+using KafkaQuiz.Web.Host;
 
 namespace KafkaQuiz.Web.Features.Quizzes;
 
 /// <summary>Grades answers and writes the grades, again from the start where an answer came in between. Shared by check and submit.</summary>
-internal sealed class GradeAttempt(AttemptReader reader, IDurableWriter writer, ResultWriter results, LearnerEvents events, TimeProvider time)
+internal sealed class GradeAttempt(
+    AttemptReader reader,
+    IDurableWriter writer,
+    ResultWriter results,
+    LearnerEvents events,
+    [FromKeyedServices(GradeAttempt.SubmissionQueue)] RequestQueue submissions,
+    TimeProvider time)
 {
+    /// <summary>The service key of the queue in which submissions of assignments wait.</summary>
+    public const string SubmissionQueue = "submissions";
+
     /// <summary>How often an answer may come in between before the learner is asked to try again.</summary>
     private const int Tries = 5;
 
@@ -40,15 +50,11 @@ internal sealed class GradeAttempt(AttemptReader reader, IDurableWriter writer, 
             if (isOverdue) now = attempt.Assigned!.ClosesAt!.Value;
             var grading = ToGrade(attempt, which, reason, submit) with { IsOverdue = isOverdue };
             if (grading.Grades.Count == 0 && !submit) return (GradeOutcome.Done, attempt);
-            var outcome = await writer.WriteForLearnerAsync(
-                learner,
-                async database =>
-                {
-                    var written = await AttemptWrites.GradeAsync(database, results, learner, id, grading, now);
-                    if (written == GradeOutcome.Done && grading.SubmittedWithPoints is { } points) await events.SubmittedAsync(database, attempt.Attempt, points, now);
-                    return written;
-                },
-                cancellationToken);
+            // A class submits together. Only the write waits, so a submission is dated when it arrived and the wait cannot make it late.
+            // It also stands if the learner closes the page meanwhile.
+            var outcome = submit && attempt.Assigned is not null
+                ? await submissions.RunAsync(() => WriteAsync(attempt.Attempt, grading, now, CancellationToken.None), CancellationToken.None)
+                : await WriteAsync(attempt.Attempt, grading, now, cancellationToken);
             // The write has decided whether the attempt now waits for a marker.
             if (outcome == GradeOutcome.Done && grading.Grades.Any(grade => grade.IsPending))
                 return (outcome, await reader.FindAsync(learner, id, cancellationToken));
@@ -56,6 +62,18 @@ internal sealed class GradeAttempt(AttemptReader reader, IDurableWriter writer, 
             if (outcome == GradeOutcome.NotFound || (outcome == GradeOutcome.Changed && tried == Tries)) return (outcome, attempt);
         }
     }
+
+    private Task<GradeOutcome> WriteAsync(Attempt attempt, NewGrades grading, DateTimeOffset now, CancellationToken cancellationToken) =>
+        writer.WriteForLearnerAsync(
+            attempt.LearnerId,
+            async database =>
+            {
+                var written = await AttemptWrites.GradeAsync(database, results, attempt.LearnerId, attempt.Id, grading, now);
+                if (written == GradeOutcome.Done && grading.SubmittedWithPoints is { } points)
+                    await events.SubmittedAsync(database, attempt, points, now);
+                return written;
+            },
+            cancellationToken);
 
     private static RunAttempt After(RunAttempt before, NewGrades grading, DateTimeOffset now)
     {

@@ -19,6 +19,7 @@ internal static class QuizzesSetup
         services.AddSingleton<PublishedBankCache>();
         services.AddScoped<PublishedBanks>();
         services.AddScoped<AttemptReader>();
+        services.AddKeyedSingleton<RequestQueue>(GradeAttempt.SubmissionQueue);
         services.AddScoped<GradeAttempt>();
         services.AddScoped<StartAttempt>();
         services.AddScoped<SaveResponses>();

@@ -25,6 +25,8 @@ export function startClock(clock, { save = () => {}, tell = () => {} } = {}) {
   let end = clock.dataset.left ? performance.now() + Number(clock.dataset.left) : Infinity;
   let saidAt = remaining();
   let next = 0;
+  // A busy server asks for a longer interval.
+  let interval = often;
   let ending = false;
 
   setInterval(tick, 1_000);
@@ -37,7 +39,7 @@ export function startClock(clock, { save = () => {}, tell = () => {} } = {}) {
 
   function plan() {
     clearTimeout(next);
-    next = setTimeout(ask, isExam || remaining() < hour || document.visibilityState === "visible" ? often : seldom);
+    next = setTimeout(ask, isExam || remaining() < hour || document.visibilityState === "visible" ? interval : seldom);
   }
 
   function tick() {
@@ -57,7 +59,8 @@ export function startClock(clock, { save = () => {}, tell = () => {} } = {}) {
     try {
       const answer = await fetch(/** @type {string} */ (clock.dataset.clock), { headers: { Accept: "application/json" }, cache: "no-store" });
       if (!answer.ok) return false;
-      const { now, closesAt, submittedAt, messages } = await answer.json();
+      const { now, closesAt, submittedAt, messages, pollAfterSeconds } = await answer.json();
+      interval = pollAfterSeconds ? pollAfterSeconds * 1_000 : often;
       tell(messages);
       if (submittedAt) open();
       else move(closesAt ? (asked + performance.now()) / 2 + Date.parse(closesAt) - Date.parse(now) : Infinity);

@@ -5,6 +5,8 @@ using KafkaQuiz.Data.Accounts;
 using KafkaQuiz.Data.Attempts;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Classes.Assignments;
+using KafkaQuiz.Web.Features.Quizzes;
+using KafkaQuiz.Web.Host;
 using KafkaQuiz.Web.Tests.Accounts;
 using KafkaQuiz.Web.Tests.Features.Quizzes;
 using KafkaQuiz.Web.Tests.Hosting;
@@ -105,6 +107,52 @@ public sealed class AssignmentTests : IAsyncLifetime
             (await database.Set<Attempt>().SingleAsync(one => one.Id == attempt, Token)).SubmittedAt, (await database.Set<AssignedAttempt>().SingleAsync(Token)).ClosesAt));
         Assert.Equal(closes, submitted);
         Assert.Equal(1, await _site.DatabaseAsync(database => database.Set<Grade>().CountAsync(grade => grade.AttemptId == attempt && grade.Fraction == "1", Token)));
+    }
+
+    [Fact]
+    public async Task A_submission_that_waits_past_the_deadline_is_on_time_even_if_its_learner_has_left()
+    {
+        var attempt = await BeginAsync(await AssignAsync(("what", "quiz:4"), ("dueAt", InHours(2)), ("closesAt", InHours(48))));
+        var learner = await _site.DatabaseAsync(database => database.Set<Attempt>().Select(one => one.LearnerId).SingleAsync(Token));
+        var classmates = new TaskCompletionSource<bool>();
+        var busy = QueueSubmissions(RequestQueue.MaxRunning, classmates.Task);
+        await using var scope = _site.Services.CreateAsyncScope();
+        using var page = new CancellationTokenSource();
+
+        var submitting = scope.ServiceProvider.GetRequiredService<SubmitAttempt>().HandleAsync(learner, attempt, page.Token);
+        var backlog = _site.Services.GetRequiredService<RequestBacklog>();
+        await Patience.UntilAsync(() => backlog.Count == 1, "the submission waits in the queue");
+        await page.CancelAsync();
+        _site.Time.Advance(TimeSpan.FromHours(3));
+        classmates.SetResult(true);
+        await busy;
+        // What follows the write may notice that the page is gone.
+        await ((Task)submitting).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+
+        Assert.True(await StandingAsync() is { HandedInAt: not null, IsLate: false });
+    }
+
+    [Theory]
+    [InlineData(0, 4)]
+    [InlineData(100, 4)]
+    [InlineData(250, 10)]
+    [InlineData(3000, 20)]
+    public async Task Pages_poll_less_often_while_many_requests_wait_and_as_usual_afterwards(int waiting, int seconds)
+    {
+        var attempt = await BeginAsync(await AssignAsync(("what", "quiz:4")));
+        async Task<int> PollAfterAsync()
+        {
+            using var answer = await _learner.CallAsync(HttpMethod.Get, $"/api/v1/attempts/{attempt}/time");
+            return (await QuizPlayer.ReadAsync(answer)).GetProperty("pollAfterSeconds").GetInt32();
+        }
+
+        var classmates = new TaskCompletionSource<bool>();
+        var busy = QueueSubmissions(RequestQueue.MaxRunning + waiting, classmates.Task);
+        Assert.Equal(seconds, await PollAfterAsync());
+
+        classmates.SetResult(true);
+        await busy;
+        Assert.Equal(4, await PollAfterAsync());
     }
 
     [Fact]
@@ -452,6 +500,13 @@ public sealed class AssignmentTests : IAsyncLifetime
     {
         using var answer = await _learner.CallAsync(HttpMethod.Get, $"/api/v1/attempts/{attempt}/time");
         return (await QuizPlayer.ReadAsync(answer)).GetProperty("closesAt").GetDateTimeOffset();
+    }
+
+    /// <summary>Fills the queue of submissions with work that lasts until <paramref name="done"/>.</summary>
+    private Task<bool[]> QueueSubmissions(int count, Task<bool> done)
+    {
+        var queue = _site.Services.GetRequiredKeyedService<RequestQueue>(GradeAttempt.SubmissionQueue);
+        return Task.WhenAll(Enumerable.Range(0, count).Select(_ => queue.RunAsync(() => done, Token)));
     }
 
     private Task<AssignmentStanding> StandingAsync() => _site.DatabaseAsync(database => database.Set<AssignmentStanding>().AsNoTracking().SingleAsync(Token));

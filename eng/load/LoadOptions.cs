@@ -42,6 +42,7 @@ internal sealed record LoadOptions(Uri? Url, int Learners, int Seconds, int? Rat
         exam, live:
           --kill               시험 중간에 서버를 강제로 끝내고 다시 띄움. 서버가 여럿이면 20초마다 하나씩
                                kills the server in the middle and starts it again; of several one every 20 s
+          --sign-in            학습자가 시험 직전에 로그인함 / learners sign in right before they start
           --close              학습자가 제출하는 대신 강사가 시험을 마감해서 모든 응시가 한꺼번에 끝남
                                the instructor closes the exam instead of learners handing in, so all attempts end at once
           --nodes N            PostgreSQL 하나를 함께 쓰는 서버의 수 / servers that share one PostgreSQL, 1-9   (1)
@@ -64,6 +65,9 @@ internal sealed record LoadOptions(Uri? Url, int Learners, int Seconds, int? Rat
 
     /// <summary>Of an exam: whether the PostgreSQL that was started for it is killed once.</summary>
     public bool KillsDatabase { get; init; }
+
+    /// <summary>Of an exam: whether learners sign in right before they start.</summary>
+    public bool SignsIn { get; init; }
 
     /// <summary>Of an exam: whether the instructor closes it once everybody has answered.</summary>
     public bool Closes { get; init; }
@@ -94,6 +98,7 @@ internal sealed record LoadOptions(Uri? Url, int Learners, int Seconds, int? Rat
                 "--json" => options with { Json = true },
                 "--engines" => options with { ComparesEngines = true },
                 "--kill" => options with { Kills = true },
+                "--sign-in" => options with { SignsIn = true },
                 "--close" => options with { Closes = true },
                 "--kill-database" => options with { KillsDatabase = true },
                 _ => null,
@@ -139,7 +144,7 @@ internal sealed record LoadOptions(Uri? Url, int Learners, int Seconds, int? Rat
         }
 
         bool isForExams = options is { Nodes: > 1 } or { Kills: true } or { KillsDatabase: true } or { Database.Length: > 0 }
-            or { Closes: true };
+            or { SignsIn: true } or { Closes: true };
         bool isOdd = options.ComparesEngines && options is { Url: not null } or { Scenarios: [Scenario.Home or Scenario.Gradebook or Scenario.Exam or Scenario.Live or Scenario.Analysis or Scenario.Roster] };
         // Its classes come into the database of a server that was started for it.
         isOdd |= options is { Url: not null, Scenarios: [Scenario.Gradebook or Scenario.Analysis or Scenario.Roster] };

@@ -66,6 +66,11 @@ internal sealed record ExamRun(
             }
         }
 
+        if (options.SignsIn)
+        {
+            foreach (var browser in made.Learners) await browser.SignOutAsync(cancellationToken);
+        }
+
         Console.Error.WriteLine("시험 시작 / the exam begins");
         return await SitAsync(options, servers, made, cancellationToken);
     }
@@ -73,7 +78,10 @@ internal sealed record ExamRun(
     private static async Task<ExamRun> SitAsync(LoadOptions options, ExamServers servers, ExamClass made, CancellationToken cancellationToken)
     {
         Sitting[] sittings =
-            [.. made.Learners.Select((browser, at) => new Sitting(browser, made.Exam, new Random(at)) { WaitsForClosing = options.Closes })];
+        [
+            .. made.Learners.Select((browser, at) =>
+                new Sitting(browser, made.Exam, new Random(at)) { SignsIn = options.SignsIn, WaitsForClosing = options.Closes }),
+        ];
         var (serversBefore, clientBefore, clock) = (servers.ProcessorTime, Environment.CpuUsage.TotalTime, Stopwatch.StartNew());
         var databaseBefore = options.DatabaseTime?.Invoke();
         using var over = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);

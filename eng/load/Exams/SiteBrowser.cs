@@ -48,6 +48,25 @@ internal sealed partial class SiteBrowser(Uri server, string email, Decompressio
         await TakeTokenAsync(cancellationToken);
     }
 
+    /// <summary>Opens the sign-in form, sends it, and follows it to the home page.</summary>
+    public async Task<Page> SignInAsync(Latencies pages, CancellationToken cancellationToken)
+    {
+        const string SignIn = "/sign-in";
+        var page = await OpenAsync(SignIn, pages, cancellationToken);
+        // If an earlier try failed only at the home page, the learner is signed in and was sent there.
+        if (page.Address == SignIn)
+            page = await PostAsync(page, SignIn, [new("email", email), new("password", Password)], pages, cancellationToken);
+        await TakeTokenAsync(cancellationToken);
+        return page;
+    }
+
+    public async Task SignOutAsync(CancellationToken cancellationToken)
+    {
+        await CallAsync(HttpMethod.Post, "sign-out", new { }, cancellationToken);
+        // The header's token belongs to the session that has ended, and would take precedence over the form's.
+        http.DefaultRequestHeaders.Clear();
+    }
+
     /// <summary>Signs up as an instructor and makes a class.</summary>
     /// <param name="administratorCode">Makes the account an administrator, who may teach.</param>
     /// <param name="cancellationToken">Ends the waiting.</param>
@@ -98,12 +117,8 @@ internal sealed partial class SiteBrowser(Uri server, string email, Decompressio
     /// <param name="button">Its value; empty for one without.</param>
     /// <param name="pages">As for <see cref="OpenAsync"/>.</param>
     /// <param name="cancellationToken">Ends the waiting.</param>
-    public async Task<Page> PressAsync(Page page, string action, string button, Latencies pages, CancellationToken cancellationToken)
-    {
-        if (FormToken().Match(page.Html) is not { Success: true } token) throw new InvalidOperationException($"{page.Address} has no form.");
-        using var form = new FormUrlEncodedContent([new("__RequestVerificationToken", WebUtility.HtmlDecode(token.Groups[1].Value)), new("action", button)]);
-        return await ShowAsync(HttpMethod.Post, action, form, pages, cancellationToken);
-    }
+    public Task<Page> PressAsync(Page page, string action, string button, Latencies pages, CancellationToken cancellationToken) =>
+        PostAsync(page, action, [new("action", button)], pages, cancellationToken);
 
     /// <summary>Reads what the server tells an open page, line by line, until it says no more.</summary>
     public async IAsyncEnumerable<string> FollowAsync(string address, [EnumeratorCancellation] CancellationToken cancellationToken)
@@ -115,6 +130,16 @@ internal sealed partial class SiteBrowser(Uri server, string email, Decompressio
     }
 
     public void Dispose() => http.Dispose();
+
+    private async Task<Page> PostAsync(
+        Page page, string action, KeyValuePair<string, string>[] fields, Latencies pages, CancellationToken cancellationToken)
+    {
+        if (FormToken().Match(page.Html) is not { Success: true } token)
+            throw new InvalidOperationException($"{page.Address} has no form.");
+        string value = WebUtility.HtmlDecode(token.Groups[1].Value);
+        using var form = new FormUrlEncodedContent([new("__RequestVerificationToken", value), .. fields]);
+        return await ShowAsync(HttpMethod.Post, action, form, pages, cancellationToken);
+    }
 
     private async Task<Page> ShowAsync(HttpMethod method, string address, HttpContent? form, Latencies pages, CancellationToken cancellationToken)
     {

@@ -19,6 +19,9 @@ internal sealed class Sitting(SiteBrowser browser, string exam, Random random)
     /// <summary>As in js/clock.js: the server's last answer sets it.</summary>
     private TimeSpan pollInterval = TimeSpan.FromSeconds(4);
 
+    /// <summary>Whether the learner signs in first.</summary>
+    public bool SignsIn { get; init; }
+
     /// <summary>Whether the learner leaves the page open until the exam is closed, instead of handing in.</summary>
     public bool WaitsForClosing { get; init; }
 
@@ -51,6 +54,7 @@ internal sealed class Sitting(SiteBrowser browser, string exam, Random random)
     public async Task SitAsync(TimeSpan begins, TimeSpan lasts, Task lastBell, CancellationToken cancellationToken)
     {
         await Task.Delay(begins, cancellationToken);
+        if (SignsIn) await GoAsync(() => browser.SignInAsync(Pages, cancellationToken), cancellationToken);
         var classroom = await GoAsync(() => browser.OpenAsync(exam[..exam.IndexOf("/assignments/", StringComparison.Ordinal)], Pages, cancellationToken), cancellationToken);
         begunAt = Stopwatch.GetTimestamp();
         var page = await GoAsync(() => browser.PressAsync(classroom, exam + "/start", "", Pages, cancellationToken), cancellationToken);

@@ -2,28 +2,32 @@ namespace KafkaQuiz.Web.Host;
 
 /// <summary>
 /// Lets a few requests of one kind run at once, and the others wait in the order of arrival. It is for what a whole class does together:
-/// joining, entering an exam and submitting. Run all at once, these would delay other learners' saves, and time out in the database.
+/// signing in, joining, entering an exam and submitting. All at once, these would delay others' saves, and time out in the database.
 /// </summary>
 /// <param name="backlog">Counts those who wait.</param>
 internal sealed class RequestQueue(RequestBacklog backlog) : IDisposable
 {
     public static readonly int MaxRunning = Math.Max(4, 2 * Environment.ProcessorCount);
 
-    /// <summary>After this long a request runs without a turn, before a proxy gives up on it. Nobody is refused.</summary>
-    private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(45);
-
     private readonly SemaphoreSlim _turns = new(MaxRunning);
 
-    public async Task<T> RunAsync<T>(Func<Task<T>> work, CancellationToken cancellationToken)
+    /// <summary>The wait ends before a proxy gives up on the request.</summary>
+    public TimeSpan MaxWait { get; init; } = TimeSpan.FromSeconds(45);
+
+    /// <summary>Runs the work in its turn, or without one after <see cref="MaxWait"/>. Nobody is refused.</summary>
+    public Task<T> RunAsync<T>(Func<Task<T>> work, CancellationToken cancellationToken) => RunAsync(work, work, cancellationToken);
+
+    /// <summary>Runs the work in its turn, or <paramref name="withoutTurn"/> instead after <see cref="MaxWait"/>.</summary>
+    public async Task<T> RunAsync<T>(Func<Task<T>> work, Func<Task<T>> withoutTurn, CancellationToken cancellationToken)
     {
-        bool hasTurn = await backlog.CountAsync(_turns.WaitAsync(MaxWait, cancellationToken));
+        if (!await backlog.CountAsync(_turns.WaitAsync(MaxWait, cancellationToken))) return await withoutTurn();
         try
         {
             return await work();
         }
         finally
         {
-            if (hasTurn) _turns.Release();
+            _turns.Release();
         }
     }
 

@@ -37,4 +37,19 @@ public sealed class RequestQueueTests
         Assert.Equal(RequestQueue.MaxRunning, running.Count);
         Assert.Equal(0, backlog.Count);
     }
+
+    [Fact]
+    public async Task A_request_that_gets_no_turn_in_time_runs_without_one_and_frees_none()
+    {
+        using var queue = new RequestQueue(new RequestBacklog()) { MaxWait = TimeSpan.Zero };
+        var token = TestContext.Current.CancellationToken;
+        var slow = new TaskCompletionSource<string>();
+        var running = Enumerable.Range(0, RequestQueue.MaxRunning).Select(_ => queue.RunAsync(() => slow.Task, token)).ToList();
+
+        Assert.Equal("done", await queue.RunAsync(() => Task.FromResult("done"), token));
+        Assert.Equal("refused", await queue.RunAsync(() => Task.FromResult("done"), () => Task.FromResult("refused"), token));
+
+        slow.SetResult("done");
+        await Task.WhenAll(running);
+    }
 }

@@ -31,6 +31,7 @@ internal static class AccountsSetup
     {
         services.AddSingleton<RecoveryCodeHasher>().AddScoped<IUserStore<User>, AccountStore>();
         services.AddSingleton<NormalPasswords>().AddSingleton<IPasswordHasher<User>>(provider => provider.GetRequiredService<NormalPasswords>());
+        services.AddKeyedSingleton<RequestQueue>(PasswordQueue.ServiceKey);
         services.AddIdentityCore<User>(Configure)
             .AddRoles<Role>()
             .AddEntityFrameworkStores<KafkaQuizDbContext>()

@@ -50,10 +50,8 @@ internal sealed class GradeAttempt(
             if (isOverdue) now = attempt.Assigned!.ClosesAt!.Value;
             var grading = ToGrade(attempt, which, reason, submit) with { IsOverdue = isOverdue };
             if (grading.Grades.Count == 0 && !submit) return (GradeOutcome.Done, attempt);
-            // A class submits together. Only the write waits, so a submission is dated when it arrived and the wait cannot make it late.
-            // It also stands if the learner closes the page meanwhile.
             var outcome = submit && attempt.Assigned is not null
-                ? await submissions.RunAsync(() => WriteAsync(attempt.Attempt, grading, now, CancellationToken.None), CancellationToken.None)
+                ? await WriteInTurnAsync(attempt.Attempt, grading, now)
                 : await WriteAsync(attempt.Attempt, grading, now, cancellationToken);
             // The write has decided whether the attempt now waits for a marker.
             if (outcome == GradeOutcome.Done && grading.Grades.Any(grade => grade.IsPending))
@@ -62,6 +60,13 @@ internal sealed class GradeAttempt(
             if (outcome == GradeOutcome.NotFound || (outcome == GradeOutcome.Changed && tried == Tries)) return (outcome, attempt);
         }
     }
+
+    /// <summary>
+    /// A class submits together. Only the write waits, so a submission is dated when it arrived and the wait cannot make it late. It is not
+    /// cancelled, because a learner who has pressed the button may well close the page.
+    /// </summary>
+    private Task<GradeOutcome> WriteInTurnAsync(Attempt attempt, NewGrades grading, DateTimeOffset now) =>
+        submissions.RunAsync(() => WriteAsync(attempt, grading, now, CancellationToken.None), CancellationToken.None);
 
     private Task<GradeOutcome> WriteAsync(Attempt attempt, NewGrades grading, DateTimeOffset now, CancellationToken cancellationToken) =>
         writer.WriteForLearnerAsync(

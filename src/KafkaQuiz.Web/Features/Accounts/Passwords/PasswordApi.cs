@@ -20,7 +20,7 @@ internal static class PasswordApi
         passwords.MapPost("/password/forgot", ForgotAsync).TakeOnce().AllowAnonymous().RequireRateLimiting(RateLimits.SignIn)
             .WithSummary("Mail a link for a new password; the answer does not tell whether the address has an account")
             .ProducesProblem(StatusCodes.Status503ServiceUnavailable);
-        passwords.MapPost("/password/reset", ResetAsync).AllowAnonymous().RequireRateLimiting(RateLimits.SignIn)
+        passwords.MapPost("/password/reset", ResetAsync).AllowAnonymous().RequireRateLimiting(RateLimits.SignIn).QueuedForHashing()
             .WithSummary("Set a password with user and code of the mailed link; all sessions end");
         passwords.MapPut("/me/password", ChangeAsync).RequireAuthorization(AccountPolicies.Account)
             .WithSummary("Change the password; all other sessions end");

@@ -12,7 +12,7 @@ internal static class PasswordEndpoints
         site.MapGet("/password/forgot", RazorComponentResult (bool? sent) => new RazorComponentResult<ForgotPasswordPage>(new { Sent = sent ?? false, Errors = new FormErrors() }));
         site.MapPost("/password/forgot", Forgot).TakeOnce().RequireRateLimiting(RateLimits.SignIn);
         site.MapGet("/password/reset", async (ResetPassword reset, string? user, string? code) => await Page(reset, new(user, code, null), []));
-        site.MapPost("/password/reset", Reset).RequireRateLimiting(RateLimits.SignIn);
+        site.MapPost("/password/reset", Reset).RequireRateLimiting(RateLimits.SignIn).QueuedForHashing();
     }
 
     private static async Task<Results<RazorComponentResult, RedirectHttpResult>> Forgot(

@@ -1,5 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 using KafkaQuiz.Web.Api;
+using KafkaQuiz.Web.Features.Accounts.Passwords;
 using KafkaQuiz.Web.Host;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -23,7 +24,7 @@ internal static class SignInApi
     public static void MapApi(IEndpointRouteBuilder api)
     {
         var session = api.MapGroup("").WithMetadata(TokenScope.BrowserOnly).WithTags("session");
-        session.MapPost("/sign-in", SignInAsync).AllowAnonymous().RequireRateLimiting(RateLimits.SignIn)
+        session.MapPost("/sign-in", SignInAsync).AllowAnonymous().RequireRateLimiting(RateLimits.SignIn).QueuedForHashing()
             .WithSummary("Sign in with a password; a guest's work goes to the account").ProducesProblem(StatusCodes.Status401Unauthorized);
         session.MapPost("/sign-in/second-factor", SecondFactorAsync).AllowAnonymous().RequireRateLimiting(RateLimits.SignIn)
             .WithSummary("Finish a sign-in with a code").ProducesProblem(StatusCodes.Status401Unauthorized);

@@ -1,3 +1,4 @@
+using KafkaQuiz.Web.Features.Accounts.Passwords;
 using KafkaQuiz.Web.Host;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
@@ -9,7 +10,7 @@ internal static class SignInEndpoints
     public static void Map(IEndpointRouteBuilder site)
     {
         site.MapGet("/sign-in", Show);
-        site.MapPost("/sign-in", Submit).RequireRateLimiting(RateLimits.SignIn);
+        site.MapPost("/sign-in", Submit).RequireRateLimiting(RateLimits.SignIn).QueuedForHashing();
         site.MapGet("/sign-in/second-factor", ShowSecondFactor);
         site.MapPost("/sign-in/second-factor", SubmitSecondFactor).RequireRateLimiting(RateLimits.SignIn);
         site.MapPost("/sign-out", (Delegate)SignOutAsync);

@@ -2,6 +2,7 @@ using System.ComponentModel.DataAnnotations;
 using System.Globalization;
 using KafkaQuiz.Web.Api;
 using KafkaQuiz.Web.Features.Accounts.Administration;
+using KafkaQuiz.Web.Features.Accounts.Passwords;
 using KafkaQuiz.Web.Host;
 using Microsoft.AspNetCore.Http.HttpResults;
 using static KafkaQuiz.Web.Languages.Language;
@@ -20,7 +21,7 @@ internal static class SignUpApi
         int? Consent);
 
     public static void MapApi(IEndpointRouteBuilder api) => api.MapPost("/sign-up", SignUpAsync).AllowAnonymous()
-        .WithMetadata(TokenScope.BrowserOnly).RequireRateLimiting(RateLimits.SignUp).WithTags("session")
+        .WithMetadata(TokenScope.BrowserOnly).RequireRateLimiting(RateLimits.SignUp).QueuedForHashing().WithTags("session")
         .WithSummary("Make an account and sign in with it; a guest's work becomes the account's").ProducesProblem(StatusCodes.Status409Conflict);
 
     private static async Task<Results<Created, ValidationProblem, ProblemHttpResult>> SignUpAsync(

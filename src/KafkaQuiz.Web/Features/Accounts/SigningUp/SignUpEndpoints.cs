@@ -1,3 +1,4 @@
+using KafkaQuiz.Web.Features.Accounts.Passwords;
 using KafkaQuiz.Web.Features.Privacy;
 using KafkaQuiz.Web.Host;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -10,7 +11,7 @@ internal static class SignUpEndpoints
     public static void Map(IEndpointRouteBuilder site)
     {
         site.MapGet("/sign-up", Show);
-        site.MapPost("/sign-up", Submit).RequireRateLimiting(RateLimits.SignUp);
+        site.MapPost("/sign-up", Submit).RequireRateLimiting(RateLimits.SignUp).QueuedForHashing();
     }
 
     private static async Task<Results<RazorComponentResult, RedirectHttpResult>> Show(

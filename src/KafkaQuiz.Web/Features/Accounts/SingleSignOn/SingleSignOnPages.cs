@@ -1,3 +1,4 @@
+using KafkaQuiz.Web.Features.Accounts.Passwords;
 using KafkaQuiz.Web.Features.Accounts.SigningIn;
 using KafkaQuiz.Web.Features.Privacy;
 using KafkaQuiz.Web.Host;
@@ -23,7 +24,7 @@ internal static class SingleSignOnPages
         site.MapGet(StartPath, StartAsync);
         site.MapGet(ContinuePath, ContinueAsync);
         site.MapPost("/sign-in/sso/create", CreateAsync).RequireRateLimiting(RateLimits.SignUp);
-        site.MapPost("/sign-in/sso/link", LinkAsync).RequireRateLimiting(RateLimits.SignIn);
+        site.MapPost("/sign-in/sso/link", LinkAsync).RequireRateLimiting(RateLimits.SignIn).QueuedForHashing();
     }
 
     private static async Task<IResult> StartAsync(HttpContext http, string? returnUrl, ILogger<ExternalSignIn> log)

@@ -1,6 +1,7 @@
 using KafkaQuiz.Data.Accounts;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Accounts;
+using KafkaQuiz.Web.Features.Accounts.Passwords;
 using KafkaQuiz.Web.Features.Accounts.SigningIn;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Classes.Assignments;
@@ -36,7 +37,7 @@ internal sealed class LaunchSteps(
         var launch = site.MapGroup("/lti/launches/{id:guid}");
         launch.MapGet("", (HttpContext http, Guid id, LaunchSteps steps) => steps.HandleAsync(http, id, "", FormCollection.Empty));
         MapStep(launch, "account");
-        MapStep(launch, "link").RequireRateLimiting(RateLimits.SignIn);
+        MapStep(launch, "link").RequireRateLimiting(RateLimits.SignIn).QueuedForHashing();
         MapStep(launch, "class");
         MapStep(launch, "join");
         MapStep(launch, "content");

@@ -25,12 +25,11 @@ internal sealed class AttemptClock(IDatabaseReader database, RequestBacklog back
 
     private const int MaxPollSeconds = 20;
 
-    /// <summary>The interval grows once more than 100 requests wait, so an ordinary class never notices it.</summary>
-    private const int WaitingRequestsPerSecond = 25;
+    /// <summary>So the interval exceeds its minimum only when 125 requests wait, which an ordinary class never reaches.</summary>
+    private const int BacklogPerPollSecond = 25;
 
     /// <summary>Polling is most of a large exam's load, so it gives way to learners who are still waiting to get in.</summary>
-    public static int GetPollSeconds(int waitingRequests) =>
-        Math.Clamp(waitingRequests / WaitingRequestsPerSecond, MinPollSeconds, MaxPollSeconds);
+    private int PollSeconds => Math.Clamp(backlog.Count / BacklogPerPollSecond, MinPollSeconds, MaxPollSeconds);
 
     /// <returns>Null where there is no attempt of that id or it is another learner's.</returns>
     public async ValueTask<AttemptTime?> HandleAsync(Guid learner, Guid attempt, CancellationToken cancellationToken)
@@ -49,7 +48,7 @@ internal sealed class AttemptClock(IDatabaseReader database, RequestBacklog back
         return new AttemptTime(now, closesAt, submittedAt)
         {
             Messages = isAssigned ? messages : [],
-            PollAfterSeconds = GetPollSeconds(backlog.Count),
+            PollAfterSeconds = PollSeconds,
         };
     }
 }

@@ -6,7 +6,7 @@ namespace KafkaQuiz.Web.Features.Quizzes;
 /// Tells, in a practice with feedback after each question, whether the answer in force is right. It is then graded and takes no other
 /// answer that counts. Where it is not right the learner may go on trying (<see cref="TryAgain"/>), and is asked again later (<see cref="RetryWrong"/>).
 /// </summary>
-internal sealed class CheckAnswer(GradeAttempt grading, AttemptReader reader)
+internal sealed class CheckAnswer(GradeAttempt grading, AttemptReader reader, TimeProvider time)
 {
     internal enum Outcome
     {
@@ -35,7 +35,8 @@ internal sealed class CheckAnswer(GradeAttempt grading, AttemptReader reader)
         if (attempt.Attempt.Feedback != FeedbackTiming.Each) return Outcome.AtTheEnd;
         // An answer that cannot be read (a word where a number is asked) costs nothing: the learner is told and may change it.
         if (item.Grade is null && item.Judge().Status != Assessment.Grading.GradeStatus.Graded) return Outcome.NothingToCheck;
-        var (graded, _) = await grading.HandleAsync(learner, id, one => one.Position == position, GradeReasons.Check, submit: false, ifOverdue: false, cancellationToken);
+        var (graded, _) = await grading.HandleAsync(
+            attempt, time.GetUtcNow(), one => one.Position == position, GradeReasons.Check, submit: false, ifOverdue: false, cancellationToken);
         return graded switch
         {
             GradeOutcome.Done => Outcome.Done,

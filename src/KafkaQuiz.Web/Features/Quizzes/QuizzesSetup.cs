@@ -19,12 +19,12 @@ internal static class QuizzesSetup
         services.AddSingleton<PublishedBankCache>();
         services.AddScoped<PublishedBanks>();
         services.AddScoped<AttemptReader>();
-        services.AddKeyedSingleton<RequestQueue>(GradeAttempt.SubmissionQueue);
         services.AddScoped<GradeAttempt>();
         services.AddScoped<StartAttempt>();
         services.AddScoped<SaveResponses>();
         services.AddScoped<CheckAnswer>();
         services.AddScoped<TryAgain>();
+        services.AddKeyedSingleton<RequestQueue>(SubmitAttempt.QueueKey);
         services.AddScoped<SubmitAttempt>();
         services.AddScoped<RetryWrong>();
         services.AddSingleton<ExamineeKeys>();

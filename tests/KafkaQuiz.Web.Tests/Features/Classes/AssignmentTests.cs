@@ -20,7 +20,12 @@ namespace KafkaQuiz.Web.Tests.Features.Classes;
 public sealed class AssignmentTests : IAsyncLifetime
 {
     // The clock is moved here and nobody else moves attempts.
-    private readonly TestSite _site = new TestSite().With(services => services.Remove(services.Single(service => service.ImplementationType == typeof(OverdueAttemptsTimer))));
+    private readonly TestSite _site = new TestSite().With(services => services.Remove(services.Single(service => service.ImplementationType == typeof(OverdueAttemptsTimer))))
+        // A stall of the machine must not end a wait in the queue.
+        .With(services => services.AddKeyedSingleton(
+            SubmitAttempt.QueueKey,
+            (provider, _) => new RequestQueue(provider.GetRequiredService<RequestBacklog>()) { MaxWait = Patience.Limit }));
+
     private TestBrowser _instructor = null!;
     private TestBrowser _learner = null!;
     private string _class = "";
@@ -109,27 +114,58 @@ public sealed class AssignmentTests : IAsyncLifetime
         Assert.Equal(1, await _site.DatabaseAsync(database => database.Set<Grade>().CountAsync(grade => grade.AttemptId == attempt && grade.Fraction == "1", Token)));
     }
 
-    [Fact]
-    public async Task A_submission_that_waits_past_the_deadline_is_on_time_even_if_its_learner_has_left()
+    [Theory]
+    [InlineData(null, false)]
+    [InlineData(1, false)]
+    [InlineData(3, true)]
+    public async Task A_submission_that_waits_past_the_deadline_is_late_only_if_an_answer_is_and_stands_if_the_page_is_closed(
+        int? answersAfterHours, bool isLate)
     {
         var attempt = await BeginAsync(await AssignAsync(("what", "quiz:4"), ("dueAt", InHours(2)), ("closesAt", InHours(48))));
-        var learner = await _site.DatabaseAsync(database => database.Set<Attempt>().Select(one => one.LearnerId).SingleAsync(Token));
         var classmates = new TaskCompletionSource<bool>();
         var busy = QueueSubmissions(RequestQueue.MaxRunning, classmates.Task);
-        await using var scope = _site.Services.CreateAsyncScope();
         using var page = new CancellationTokenSource();
+        var submitting = SubmitAsync(attempt, page.Token);
+        await UntilOneRequestWaitsAsync();
 
-        var submitting = scope.ServiceProvider.GetRequiredService<SubmitAttempt>().HandleAsync(learner, attempt, page.Token);
-        var backlog = _site.Services.GetRequiredService<RequestBacklog>();
-        await Patience.UntilAsync(() => backlog.Count == 1, "the submission waits in the queue");
         await page.CancelAsync();
+        if (answersAfterHours is { } hours)
+        {
+            _site.Time.Advance(TimeSpan.FromHours(hours));
+            using var saved = await SaveAsync(attempt, (await RightAnswersAsync(attempt))[0]);
+            Assert.Equal(HttpStatusCode.OK, saved.StatusCode);
+        }
+
         _site.Time.Advance(TimeSpan.FromHours(3));
         classmates.SetResult(true);
         await busy;
-        // What follows the write may notice that the page is gone.
-        await ((Task)submitting).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
 
-        Assert.True(await StandingAsync() is { HandedInAt: not null, IsLate: false });
+        Assert.Equal(GradeOutcome.Done, await submitting);
+        var standing = await StandingAsync();
+        Assert.Equal((isLate, answersAfterHours is not null), (standing.IsLate, standing.Earned > 0));
+    }
+
+    [Fact]
+    public async Task The_staff_hands_in_without_waiting_and_a_submission_that_still_waits_does_not_undo_their_reopening()
+    {
+        var form = await AssignAsync(("what", "quiz:4"), ("release", "by-hand"));
+        var attempt = await BeginAsync(form);
+        var member = await _site.DatabaseAsync(database => database.Set<AssignedAttempt>().Select(one => one.MemberId).SingleAsync(Token));
+        var classmates = new TaskCompletionSource<bool>();
+        var busy = QueueSubmissions(RequestQueue.MaxRunning, classmates.Task);
+        var submitting = SubmitAsync(attempt, Token);
+        await UntilOneRequestWaitsAsync();
+
+        using var closed = await _instructor.CallAsync(HttpMethod.Post, $"/api/v1{form}/close", new { members = new[] { member } });
+        Assert.Equal(1, (await QuizPlayer.ReadAsync(closed)).GetProperty("running").GetInt32());
+        string reopen = $"/api/v1{_class}/attempts/{attempt}/reopen";
+        using var reopened = await _instructor.CallAsync(HttpMethod.Post, reopen, new { minutes = 30 });
+        Assert.Equal(HttpStatusCode.NoContent, reopened.StatusCode);
+        classmates.SetResult(true);
+        await busy;
+
+        Assert.Equal(GradeOutcome.Changed, await submitting);
+        Assert.Null(await _site.DatabaseAsync(database => database.Set<Attempt>().Select(one => one.SubmittedAt).SingleAsync(Token)));
     }
 
     [Theory]
@@ -502,10 +538,20 @@ public sealed class AssignmentTests : IAsyncLifetime
         return (await QuizPlayer.ReadAsync(answer)).GetProperty("closesAt").GetDateTimeOffset();
     }
 
+    private async Task<GradeOutcome> SubmitAsync(Guid attempt, CancellationToken pageClosed)
+    {
+        var learner = await _site.DatabaseAsync(database => database.Set<Attempt>().Select(one => one.LearnerId).SingleAsync(Token));
+        await using var scope = _site.Services.CreateAsyncScope();
+        return (await scope.ServiceProvider.GetRequiredService<SubmitAttempt>().HandleAsync(learner, attempt, pageClosed)).Outcome;
+    }
+
+    private Task UntilOneRequestWaitsAsync() =>
+        Patience.UntilAsync(() => _site.Services.GetRequiredService<RequestBacklog>().Count == 1, "the submission waits in the queue");
+
     /// <summary>Fills the queue of submissions with work that lasts until <paramref name="done"/>.</summary>
     private Task<bool[]> QueueSubmissions(int count, Task<bool> done)
     {
-        var queue = _site.Services.GetRequiredKeyedService<RequestQueue>(GradeAttempt.SubmissionQueue);
+        var queue = _site.Services.GetRequiredKeyedService<RequestQueue>(SubmitAttempt.QueueKey);
         return Task.WhenAll(Enumerable.Range(0, count).Select(_ => queue.RunAsync(() => done, Token)));
     }
 

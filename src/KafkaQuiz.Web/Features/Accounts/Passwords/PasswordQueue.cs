@@ -3,7 +3,7 @@ using KafkaQuiz.Web.Host;
 namespace KafkaQuiz.Web.Features.Accounts.Passwords;
 
 /// <summary>
-/// One queue for the requests with which a whole class hashes passwords at once. A hash blocks a thread on purpose, so hundreds of
+/// One queue for the requests with which a whole class hashes passwords at once. A hash is deliberately slow, so hundreds of
 /// them would stall every other request, including the saves of an exam in progress.
 /// </summary>
 internal static class PasswordQueue

@@ -27,7 +27,11 @@ internal sealed class CloseAssignment(ClassAccess access, KafkaQuizDbContext dat
             select new { attempt.Id, attempt.LearnerId, assigned.MemberId }).ToListAsync(cancellationToken);
         var handedIn = new List<Guid>();
         foreach (var one in running)
-            if ((await submit.HandleAsync(one.LearnerId, one.Id, cancellationToken)).Outcome == GradeOutcome.Done) handedIn.Add(one.MemberId);
+        {
+            var (outcome, _) = await submit.HandleForStaffAsync(one.LearnerId, one.Id, cancellationToken);
+            if (outcome == GradeOutcome.Done) handedIn.Add(one.MemberId);
+        }
+
         await database.InOneTransactionAsync(
             async () =>
             {

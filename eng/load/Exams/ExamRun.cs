@@ -96,8 +96,10 @@ internal sealed record ExamRun(
         var pace = new Random(options.Learners);
         try
         {
-            await Task.WhenAll(sittings.Select(sitting => sitting.SitAsync(within * pace.NextDouble(), total * (0.7 + (pace.NextDouble() / 8)), lastBell, cancellationToken)));
-            await closing;
+            var sitting = Task.WhenAll(sittings.Select(one =>
+                one.SitAsync(within * pace.NextDouble(), total * (0.7 + (pace.NextDouble() / 8)), lastBell, cancellationToken)));
+            // Each waits for the other, so the first failure has to end the run.
+            await foreach (var ended in Task.WhenEach(sitting, closing)) await ended;
         }
         finally
         {

@@ -36,7 +36,8 @@ internal sealed class CheckAnswer(GradeAttempt grading, AttemptReader reader, Ti
         // An answer that cannot be read (a word where a number is asked) costs nothing: the learner is told and may change it.
         if (item.Grade is null && item.Judge().Status != Assessment.Grading.GradeStatus.Graded) return Outcome.NothingToCheck;
         var (graded, _) = await grading.HandleAsync(
-            attempt, time.GetUtcNow(), one => one.Position == position, GradeReasons.Check, submit: false, ifOverdue: false, cancellationToken);
+            attempt, time.GetUtcNow(), one => one.Position == position, GradeReasons.Check, submit: false, ifOverdue: false,
+            cancellationToken);
         return graded switch
         {
             GradeOutcome.Done => Outcome.Done,

@@ -20,7 +20,8 @@ namespace KafkaQuiz.Web.Tests.Features.Classes;
 public sealed class AssignmentTests : IAsyncLifetime
 {
     // The clock is moved here and nobody else moves attempts.
-    private readonly TestSite _site = new TestSite().With(services => services.Remove(services.Single(service => service.ImplementationType == typeof(OverdueAttemptsTimer))))
+    private readonly TestSite _site = new TestSite()
+        .With(services => services.Remove(services.Single(service => service.ImplementationType == typeof(OverdueAttemptsTimer))))
         // A stall of the machine must not end a wait in the queue.
         .With(services => services.AddKeyedSingleton(
             SubmitAttempt.QueueKey,

@@ -1,4 +1,5 @@
 using System.Net.Security;
+using System.Security.Cryptography;
 
 namespace KafkaQuiz.Practice.Remote;
 
@@ -49,6 +50,23 @@ public sealed class GatewayStream : SslStream
         {
             // The latter is from an aborted WebSocket to another node.
             return false;
+        }
+    }
+
+    public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default) =>
+        _transport.Decryption.ReadAsync(() => base.ReadAsync(buffer, cancellationToken));
+
+    /// <summary>Closes the sending direction. It may be called while <see cref="ReadAsync"/> is running.</summary>
+    /// <exception cref="IOException">The connection is broken, for example by a record that did not decrypt.</exception>
+    public override async Task ShutdownAsync()
+    {
+        try
+        {
+            await _transport.Decryption.ShutdownAsync(base.ShutdownAsync);
+        }
+        catch (CryptographicException exception)
+        {
+            throw new IOException("The TLS connection is broken.", exception);
         }
     }
 

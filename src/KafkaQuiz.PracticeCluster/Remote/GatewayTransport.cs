@@ -10,6 +10,8 @@ internal sealed class GatewayTransport(Socket socket) : NetworkStream(socket, ow
     private byte[] _held = [];
     private bool _holdsNextWrite;
 
+    public DecryptionLock Decryption { get; } = new();
+
     /// <summary>Reading fails once the client has sent more than this.</summary>
     public long RemainingBytes { get; set; }
 
@@ -45,7 +47,7 @@ internal sealed class GatewayTransport(Socket socket) : NetworkStream(socket, ow
     public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
     {
         Release();
-        var length = await base.ReadAsync(buffer, cancellationToken);
+        var length = await Decryption.WaitForSocketAsync(base.ReadAsync(buffer, cancellationToken));
         RemainingBytes -= length;
         return RemainingBytes >= 0 ? length : throw new IOException("The client sent too much before it authenticated.");
     }

@@ -15,7 +15,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace KafkaQuiz.Web.Tests.Labs.Remote;
 
-/// <summary>What a client may do at the gateway before it has authenticated. Behind this gateway, an echo stands for the cluster.</summary>
+/// <summary>How the gateway admits, limits and closes connections. Behind it, an echo or a socket stands for the cluster.</summary>
 public sealed class GatewayLimitTests : IDisposable
 {
     private readonly TestCertificate _certificate = new(IPAddress.Loopback);
@@ -217,6 +217,61 @@ public sealed class GatewayLimitTests : IDisposable
         await AssertEchoesAsync(client, 1);
     }
 
+    [Fact]
+    public async Task A_client_that_is_still_sending_when_its_broker_closes_is_closed_in_order()
+    {
+        using var listener = new TcpListener(IPAddress.Loopback, 0);
+        listener.Start();
+        await using var gateway = KafkaGateway.Start(RelayingTo(listener));
+
+        // The close has to coincide with the decryption of a record, so one connection proves little.
+        for (var connection = 0; connection < 100; connection++)
+        {
+            await using var client = await ConnectAsync(gateway);
+            await AuthenticateAsync(client);
+            using var broker = await listener.AcceptTcpClientAsync(Cancel).AsTask().WaitAsync(Patience.Limit, Cancel);
+            var fromGateway = broker.GetStream();
+            var closed = client.ReadAsync(new byte[1], Cancel).AsTask();
+            var sending = Task.Run(
+                async () =>
+                {
+                    while (!closed.IsCompleted) await client.WriteAsync(new byte[16 * 1024], Cancel);
+                },
+                Cancel);
+            await ReadAsync(fromGateway, 64 * 1024);
+            var draining = fromGateway.CopyToAsync(Stream.Null, Cancel);
+
+            broker.Client.Shutdown(SocketShutdown.Send);
+
+            Assert.Equal(0, await closed.WaitAsync(Patience.Limit, Cancel));
+            await sending.WaitAsync(Patience.Limit, Cancel);
+            await client.ShutdownAsync();
+            await draining.WaitAsync(Patience.Limit, Cancel);
+        }
+    }
+
+    [Fact]
+    public async Task A_client_that_sends_a_broken_TLS_record_is_closed_without_an_error_of_the_gateway()
+    {
+        using var listener = new TcpListener(IPAddress.Loopback, 0);
+        listener.Start();
+        await using var gateway = KafkaGateway.Start(RelayingTo(listener));
+        using var socket = new TcpClient();
+        await socket.ConnectAsync(IPAddress.Loopback, gateway.FirstPort, Cancel);
+        var plain = socket.GetStream();
+        await using var client = new SslStream(plain);
+        await client.AuthenticateAsClientAsync(RemoteSite.Trusting(_certificate), Cancel);
+        await AuthenticateAsync(client);
+        using var broker = await listener.AcceptTcpClientAsync(Cancel).AsTask().WaitAsync(Patience.Limit, Cancel);
+
+        // The header of 32 bytes of application data, which do not decrypt.
+        await plain.WriteAsync(new byte[] { 23, 3, 3, 0, 32 }.Concat(new byte[32]).ToArray(), Cancel);
+        await AssertClosedAsync(broker.GetStream());
+        broker.Close();
+
+        await AssertClosedAsync(client);
+    }
+
     public void Dispose()
     {
         _certificate.Dispose();
@@ -282,6 +337,13 @@ public sealed class GatewayLimitTests : IDisposable
 
     private KafkaGatewayOptions Routing(GatewayRoute route) =>
         _options with { Authenticate = (_, _, _) => Task.FromResult<GatewayRoute?>(route) };
+
+    private KafkaGatewayOptions RelayingTo(TcpListener broker) => Routing(async (client, _, stopping) =>
+    {
+        using var toBroker = new TcpClient();
+        await toBroker.ConnectAsync((IPEndPoint)broker.LocalEndpoint, stopping);
+        await StreamRelay.RunAsync(client, toBroker.GetStream(), stopping);
+    });
 
     private async Task<SslStream> ConnectAsync(KafkaGateway gateway, IPAddress? from = null)
     {

@@ -11,7 +11,7 @@ internal static class AntiForgeryToken
     internal sealed record Answer(string Header, string Token);
 
     public static void Map(IEndpointRouteBuilder api) => api.MapGet("/anti-forgery-token", Handle).AllowAnonymous().WithTags("session")
-        .WithSummary("The header required for writes that use a cookie; it changes on sign-in and sign-out");
+        .WithSummary("Get the anti-forgery header required for cookie-authenticated writes; it changes on sign-in and sign-out");
 
     private static Ok<Answer> Handle(HttpContext http, IAntiforgery antiforgery)
     {

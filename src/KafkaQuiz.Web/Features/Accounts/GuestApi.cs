@@ -11,7 +11,8 @@ internal static class GuestApi
     internal sealed record GuestJson(Guid Id);
 
     public static void MapApi(IEndpointRouteBuilder api) => api.MapPost("/guest", StartAsync).AllowAnonymous()
-        .WithMetadata(TokenScope.BrowserOnly).WithTags("session").WithSummary("Become a guest, held by a cookie; signing up keeps the guest's work")
+        .WithMetadata(TokenScope.BrowserOnly).WithTags("session")
+        .WithSummary("Start a cookie-based guest session; signing up keeps the guest's work")
         .ProducesProblem(StatusCodes.Status403Forbidden);
 
     private static async Task<Results<Ok<GuestJson>, ProblemHttpResult>> StartAsync(HttpContext http, Guests guests) =>

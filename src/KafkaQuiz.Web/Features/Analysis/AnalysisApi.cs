@@ -15,11 +15,12 @@ internal static class AnalysisApi
     public static void Map(IEndpointRouteBuilder api)
     {
         var analysis = api.MapGroup("/analysis").RequireAuthorization(AccountPolicies.Instructor).WithTags("analysis");
-        analysis.MapGet("/questions", CourseAsync).WithSummary("How every question fares, from one finished attempt of each learner: the first, the last or the best; of one chapter or all");
+        analysis.MapGet("/questions", CourseAsync)
+            .WithSummary("Get item analysis for one or all chapters, using each learner's first, last or best finished attempt");
         analysis.MapGet("/questions/{section}/{name}", QuestionAsync).WithholdKeysFromExaminees()
-            .WithSummary("How one question fares: its options, parameters and versions");
+            .WithSummary("Get item analysis for a question, by option, parameter and version");
         analysis.MapGet("/questions/{section}/{name}/answers", AnswersAsync).WithholdKeysFromExaminees()
-            .WithSummary("The answers behind a figure, without who gave them");
+            .WithSummary("List the anonymised answers behind a statistic");
     }
 
     /// <param name="Value">Null where the figure does not exist.</param>

@@ -10,10 +10,10 @@ internal static class CourseApi
 {
     public static void MapCourseApi(this IEndpointRouteBuilder api)
     {
-        api.MapGet("/course", Course).AllowAnonymous().WithTags("course").WithSummary("The course outline");
-        api.MapGet("/sections/{id}/note", Note).AllowAnonymous().WithTags("course").WithSummary("The study note of a section, Markdown");
-        api.MapGet("/glossary", Glossary).AllowAnonymous().WithTags("course").WithSummary("The glossary in both languages");
-        api.MapGet("/progress", ProgressAsync).WithTags("course").WithSummary("Your progress, weak sections and next step");
+        api.MapGet("/course", Course).AllowAnonymous().WithTags("course").WithSummary("Get the course outline");
+        api.MapGet("/sections/{id}/note", Note).AllowAnonymous().WithTags("course").WithSummary("Get a section's study note as Markdown");
+        api.MapGet("/glossary", Glossary).AllowAnonymous().WithTags("course").WithSummary("Get the glossary in both languages");
+        api.MapGet("/progress", ProgressAsync).WithTags("course").WithSummary("Get your progress, weak sections and next step");
     }
 
     /// <param name="Section">The section.</param>

@@ -26,8 +26,9 @@ internal static class PrivacyEndpoints
     public static void MapApi(IEndpointRouteBuilder api)
     {
         api.MapGet("/privacy", (PrivacyNotice notice) => TypedResults.Ok(new NoticeJson(PrivacyNotice.Version, notice.Contact, [.. notice.All]))).AllowAnonymous()
-            .WithTags("account").WithSummary("Which personal data is kept, why and for how long");
-        api.MapPut("/me/consent", PutAsync).RequireAuthorization(AccountPolicies.Account).WithTags("account").WithSummary("Agree to the notice on personal data");
+            .WithTags("account").WithSummary("Get the privacy notice: what personal data is stored, why and for how long");
+        api.MapPut("/me/consent", PutAsync).RequireAuthorization(AccountPolicies.Account).WithTags("account")
+            .WithSummary("Consent to the privacy notice");
     }
 
     private static async Task<Results<RedirectHttpResult, RazorComponentResult>> AgreeAsync(

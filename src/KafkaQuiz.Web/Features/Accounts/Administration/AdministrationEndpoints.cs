@@ -38,12 +38,14 @@ internal static class AdministrationEndpoints
         var admin = api.MapGroup("/admin/users").RequireAuthorization(AccountPolicies.Administrator)
             .WithMetadata(new TokenScope(TokenScope.Admin)).WithTags("administration");
         admin.MapGet("", async (UserList list, string? search, int? page, CancellationToken cancellationToken) =>
-            TypedResults.Ok(await list.HandleAsync(search, page ?? 1, cancellationToken))).WithSummary("The accounts, by e-mail address, 50 a page");
-        admin.MapPost("", PostAsync).TakeOnce().WithSummary("Make an account for someone else");
-        admin.MapPut("/{id:guid}/role", PutRole).WithSummary("Make someone a learner, education manager, instructor or administrator")
+            TypedResults.Ok(await list.HandleAsync(search, page ?? 1, cancellationToken)))
+                .WithSummary("List accounts by e-mail address, 50 per page");
+        admin.MapPost("", PostAsync).TakeOnce().WithSummary("Create an account for another user");
+        admin.MapPut("/{id:guid}/role", PutRole).WithSummary("Set a user's role: learner, education manager, instructor or administrator")
             .ProducesProblem(StatusCodes.Status422UnprocessableEntity);
-        admin.MapPost("/{id:guid}/password-link", PostLink).TakeOnce().WithSummary("Make a link by which the account's owner sets a password");
-        admin.MapPost("/{id:guid}/sessions/end", PostEnd).WithSummary("Sign someone out of every browser");
+        admin.MapPost("/{id:guid}/password-link", PostLink).TakeOnce()
+            .WithSummary("Create a link that lets the account's owner set a password");
+        admin.MapPost("/{id:guid}/sessions/end", PostEnd).WithSummary("Sign a user out of all browsers");
     }
 
     private static async Task<RazorComponentResult> ShowAsync(

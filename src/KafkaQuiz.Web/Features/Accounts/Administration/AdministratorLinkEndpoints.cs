@@ -18,7 +18,7 @@ internal static class AdministratorLinkEndpoints
 
     public static void MapApi(IEndpointRouteBuilder api) => api.MapPost("/administrator", PostAsync)
         .RequireAuthorization(AccountPolicies.Account).WithMetadata(TokenScope.BrowserOnly).RequireRateLimiting(RateLimits.SignIn)
-        .WithTags("administration").WithSummary("Become the first administrator by the one-time code");
+        .WithTags("administration").WithSummary("Become the first administrator with the one-time code");
 
     private static async Task<Results<NoContent, NotFound>> PostAsync(
         HttpContext http, CodeJson body, AdministratorLink link, CancellationToken cancellationToken) =>

@@ -26,10 +26,11 @@ internal static class MailEndpoints
     public static void MapApi(IEndpointRouteBuilder api)
     {
         var account = api.MapGroup("/me").RequireAuthorization(AccountPolicies.Account).WithTags("account");
-        account.MapPut("/class-mail", PutAsync).WithSummary("Turn e-mails of your classes on or off: announcements and reminders");
-        account.MapPost("/email", PostAsync).TakeOnce().RequireRateLimiting(RateLimits.OwnMail).WithSummary("E-mail yourself a link that confirms your address; it works for an hour");
+        account.MapPut("/class-mail", PutAsync).WithSummary("Turn class e-mails (announcements and reminders) on or off");
+        account.MapPost("/email", PostAsync).TakeOnce().RequireRateLimiting(RateLimits.OwnMail)
+            .WithSummary("Send yourself an e-mail confirmation link, valid for one hour");
         api.MapPost(ConfirmAddress.Path, PostConfirmAsync).AllowAnonymous().RequireRateLimiting(RateLimits.SignIn).WithTags("account")
-            .WithSummary("Confirm an address with user and code of the mailed link");
+            .WithSummary("Confirm an e-mail address with the user and code from the confirmation link");
     }
 
     private static async Task<IResult> ChooseAsync(HttpContext http, ChooseClassMail choose, [FromForm] string? on, CancellationToken cancellationToken)

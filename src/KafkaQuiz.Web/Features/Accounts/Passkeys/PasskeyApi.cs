@@ -32,17 +32,18 @@ internal static class PasskeyApi
         var session = api.MapGroup("/passkeys").AllowAnonymous().WithMetadata(TokenScope.BrowserOnly)
             .RequireRateLimiting(RateLimits.SignIn).WithTags("passkeys");
         session.MapPost("/sign-in-options", async (UserPasskeys passkeys) => Options(await passkeys.RequestOptionsAsync()))
-            .WithSummary("Options for navigator.credentials.get").Produces<JsonElement>();
-        session.MapPost("/sign-in", SignInAsync).WithSummary("Sign in with a passkey, which stands for both factors")
+            .WithSummary("Get options for navigator.credentials.get").Produces<JsonElement>();
+        session.MapPost("/sign-in", SignInAsync).WithSummary("Sign in with a passkey, which counts as both factors")
             .ProducesProblem(StatusCodes.Status401Unauthorized);
 
         var own = api.MapGroup("/me/passkeys").RequireAuthorization(AccountPolicies.Account).WithTags("passkeys");
-        own.MapGet("", ListAsync).WithSummary("Your passkeys");
+        own.MapGet("", ListAsync).WithSummary("List your passkeys");
         var changes = own.MapGroup("").WithMetadata(TokenScope.BrowserOnly);
         changes.MapPost("/options", async (HttpContext http, UserPasskeys passkeys) => Options(await passkeys.CreationOptionsAsync(http)))
-            .WithSummary("Options for navigator.credentials.create").Produces<JsonElement>();
+            .WithSummary("Get options for navigator.credentials.create").Produces<JsonElement>();
         changes.MapPost("", AddAsync).WithSummary("Register a passkey");
-        changes.MapDelete("/{id}", RemoveAsync).WithSummary("Remove a passkey; ten minutes after signing in the body with the password is needed");
+        changes.MapDelete("/{id}", RemoveAsync)
+            .WithSummary("Remove a passkey; the body must contain your password unless you signed in within the last ten minutes");
     }
 
     private static ContentHttpResult Options(string json) => TypedResults.Content(json, "application/json");

@@ -18,12 +18,12 @@ internal static class PasswordApi
     {
         var passwords = api.MapGroup("").WithMetadata(TokenScope.BrowserOnly).WithTags("passwords");
         passwords.MapPost("/password/forgot", ForgotAsync).TakeOnce().AllowAnonymous().RequireRateLimiting(RateLimits.SignIn)
-            .WithSummary("Mail a link for a new password; the answer does not tell whether the address has an account")
+            .WithSummary("Send a password reset link; the response does not reveal whether the address has an account")
             .ProducesProblem(StatusCodes.Status503ServiceUnavailable);
         passwords.MapPost("/password/reset", ResetAsync).AllowAnonymous().RequireRateLimiting(RateLimits.SignIn).QueuedForHashing()
-            .WithSummary("Set a password with user and code of the mailed link; all sessions end");
+            .WithSummary("Reset a password with the user and code from the reset link; ends all sessions");
         passwords.MapPut("/me/password", ChangeAsync).RequireAuthorization(AccountPolicies.Account)
-            .WithSummary("Change the password; all other sessions end");
+            .WithSummary("Change your password; ends all other sessions");
     }
 
     private static async Task<Results<Accepted, ProblemHttpResult>> ForgotAsync(HttpContext http, ForgotJson body, ForgotPassword forgot) =>

@@ -33,18 +33,18 @@ internal static class AccountApi
     public static void MapApi(IEndpointRouteBuilder api)
     {
         var me = api.MapGroup("/me").WithTags("account");
-        me.MapGet("", ShowMe).WithSummary("Who you are, guests too");
+        me.MapGet("", ShowMe).WithSummary("Get the current user or guest");
         me.MapGet("/export", async (HttpContext http, ExportAccount export, CancellationToken cancellationToken) =>
             TypedResults.Ok(await export.HandleAsync(http.User.UserId(), cancellationToken)))
-            .RequireRateLimiting(RateLimits.Costly).WithSummary("Everything that is kept about you");
+            .RequireRateLimiting(RateLimits.Costly).WithSummary("Export all data stored about you");
 
         var account = me.MapGroup("").RequireAuthorization(AccountPolicies.Account);
-        account.MapPut("/name", PutName).WithSummary("Change the name that others see");
-        account.MapGet("/sessions", Sessions).WithSummary("Browsers that are signed in, the latest first");
+        account.MapPut("/name", PutName).WithSummary("Update your display name");
+        account.MapGet("/sessions", Sessions).WithSummary("List your browser sessions, most recent first");
         var browser = account.MapGroup("").WithMetadata(TokenScope.BrowserOnly);
-        browser.MapDelete("/sessions/{id:guid}", EndSession).WithSummary("Sign one browser out");
-        browser.MapPost("/sessions/end-others", EndOtherSessions).WithSummary("Sign all other browsers out");
-        browser.MapPost("/delete", Delete).WithSummary("Delete the account with everything that belongs to it, for good");
+        browser.MapDelete("/sessions/{id:guid}", EndSession).WithSummary("End a browser session");
+        browser.MapPost("/sessions/end-others", EndOtherSessions).WithSummary("End all other browser sessions");
+        browser.MapPost("/delete", Delete).WithSummary("Permanently delete your account and all its data");
     }
 
     private static async Task<Ok<Me>> ShowMe(HttpContext http, AccountOverview overview, CancellationToken cancellationToken)

@@ -25,10 +25,11 @@ internal static class SignInApi
     {
         var session = api.MapGroup("").WithMetadata(TokenScope.BrowserOnly).WithTags("session");
         session.MapPost("/sign-in", SignInAsync).AllowAnonymous().RequireRateLimiting(RateLimits.SignIn).QueuedForHashing()
-            .WithSummary("Sign in with a password; a guest's work goes to the account").ProducesProblem(StatusCodes.Status401Unauthorized);
+            .WithSummary("Sign in with a password; a guest's work is transferred to the account")
+            .ProducesProblem(StatusCodes.Status401Unauthorized);
         session.MapPost("/sign-in/second-factor", SecondFactorAsync).AllowAnonymous().RequireRateLimiting(RateLimits.SignIn)
-            .WithSummary("Finish a sign-in with a code").ProducesProblem(StatusCodes.Status401Unauthorized);
-        session.MapPost("/sign-out", (Delegate)SignOutAsync).WithSummary("End this session");
+            .WithSummary("Complete sign-in with a second-factor code").ProducesProblem(StatusCodes.Status401Unauthorized);
+        session.MapPost("/sign-out", (Delegate)SignOutAsync).WithSummary("Sign out of the current session");
     }
 
     private static async Task<Results<Ok<SignInJson>, ProblemHttpResult>> SignInAsync(

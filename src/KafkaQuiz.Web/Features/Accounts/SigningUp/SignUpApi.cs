@@ -22,7 +22,8 @@ internal static class SignUpApi
 
     public static void MapApi(IEndpointRouteBuilder api) => api.MapPost("/sign-up", SignUpAsync).AllowAnonymous()
         .WithMetadata(TokenScope.BrowserOnly).RequireRateLimiting(RateLimits.SignUp).QueuedForHashing().WithTags("session")
-        .WithSummary("Make an account and sign in with it; a guest's work becomes the account's").ProducesProblem(StatusCodes.Status409Conflict);
+        .WithSummary("Create an account and sign in; a guest's work is transferred to the account")
+        .ProducesProblem(StatusCodes.Status409Conflict);
 
     private static async Task<Results<Created, ValidationProblem, ProblemHttpResult>> SignUpAsync(
         HttpContext http, SignUpJson body, SignUp signUp, CancellationToken cancellationToken)

@@ -22,9 +22,11 @@ internal static class TokenEndpoints
     {
         var tokens = api.MapGroup("/me/tokens").RequireAuthorization(AccountPolicies.Account).WithTags("tokens");
         tokens.MapGet("", async (HttpContext http, PersonalTokens all, CancellationToken cancellationToken) =>
-            TypedResults.Ok(await all.ListAsync(http.User.UserId(), cancellationToken))).WithSummary("Your tokens that still count, newest first");
+            TypedResults.Ok(await all.ListAsync(http.User.UserId(), cancellationToken)))
+                .WithSummary("List your active tokens, newest first");
         // A stolen token must not outlive itself.
-        tokens.MapPost("", Create).TakeOnce().WithMetadata(TokenScope.BrowserOnly).WithSummary("Make a token; it is shown once");
+        tokens.MapPost("", Create).TakeOnce().WithMetadata(TokenScope.BrowserOnly)
+            .WithSummary("Create a token; its value is returned only once");
         tokens.MapDelete("/{id:guid}", Delete).WithSummary("Revoke a token");
     }
 

@@ -21,10 +21,10 @@ internal static class TwoFactorApi
         var own = api.MapGroup("/me/two-factor").RequireAuthorization(AccountPolicies.Account)
             .WithMetadata(TokenScope.BrowserOnly).WithTags("second factor");
         own.MapGet("", async (HttpContext http, AuthenticatorApp app) => TypedResults.Ok(await app.ShowAsync(http)))
-            .WithSummary("Whether it is on; else the key for an authenticator app");
-        own.MapPost("", TurnOnAsync).WithSummary("Turn it on; answers the recovery codes");
-        own.MapPost("/off", TurnOffAsync).WithSummary("Turn it off");
-        own.MapPost("/recovery-codes", RenewCodesAsync).WithSummary("Make new recovery codes; the old ones stop working");
+            .WithSummary("Get the two-factor authentication status and, if it is off, the key for an authenticator app");
+        own.MapPost("", TurnOnAsync).WithSummary("Turn on two-factor authentication; returns the recovery codes");
+        own.MapPost("/off", TurnOffAsync).WithSummary("Turn off two-factor authentication");
+        own.MapPost("/recovery-codes", RenewCodesAsync).WithSummary("Generate new recovery codes, invalidating the old ones");
     }
 
     private static async Task<Results<Ok<CodesJson>, ValidationProblem>> TurnOnAsync(

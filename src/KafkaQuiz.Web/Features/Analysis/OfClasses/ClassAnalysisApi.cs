@@ -10,11 +10,12 @@ internal static class ClassAnalysisApi
 {
     public static void Map(IEndpointRouteBuilder classes)
     {
-        classes.MapGet("{id:guid}/analysis", ShowAsync).WithSummary("Item analysis of the class's assignments, or of one of them, for the class's staff");
+        classes.MapGet("{id:guid}/analysis", ShowAsync)
+            .WithSummary("Get item analysis for one or all assignments of a class (class staff only)");
         classes.MapGet("{id:guid}/assignments/{assignment:guid}/analysis/{section}/{name}", QuestionAsync).WithholdKeysFromExaminees()
-            .WithSummary("Item analysis of one question in an assignment: its options, parameters and versions");
+            .WithSummary("Get item analysis for a question in an assignment, by option, parameter and version");
         classes.MapGet("{id:guid}/assignments/{assignment:guid}/analysis/{section}/{name}/answers", AnswersAsync).WithholdKeysFromExaminees()
-            .WithSummary("The answers behind a figure of an assignment, without names");
+            .WithSummary("List the anonymised answers behind an assignment's statistic");
     }
 
     /// <param name="Id">Of the assignment.</param>

@@ -17,33 +17,37 @@ internal static class BankApi
     public static void Map(IEndpointRouteBuilder api)
     {
         var banks = api.MapBanks().WithTags("banks");
-        banks.MapGet("", ListAsync).WithSummary("The banks that you own or that are shared with you");
-        banks.MapPost("", CreateAsync).TakeOnce().WithSummary("Create a private bank of questions");
+        banks.MapGet("", ListAsync).WithSummary("List the question banks that you own or that are shared with you");
+        banks.MapPost("", CreateAsync).TakeOnce().WithSummary("Create a private question bank");
 
         var bank = banks.MapOneBank();
         bank.MapPut("", RenameAsync).WithSummary("Rename a bank");
-        bank.MapDelete("", DeleteAsync).WithSummary("Delete a bank that no assignment uses");
-        bank.MapGet("/shares", ListSharesAsync).WithSummary("The colleagues with whom a bank is shared");
+        bank.MapDelete("", DeleteAsync).WithSummary("Delete a bank that is not used by any assignment");
+        bank.MapGet("/shares", ListSharesAsync).WithSummary("List the colleagues a bank is shared with");
         bank.MapPut("/shares", ShareAsync).WithSummary("Share a bank with a colleague, or stop sharing it");
-        bank.MapGet("/questions", SearchAsync).For(BankRole.Reader).WithSummary("List or search the questions of a bank");
-        bank.MapGet("/questions/{name}", FindAsync).For(BankRole.Reader).WithSummary("A question as YAML, with its key");
+        bank.MapGet("/questions", SearchAsync).For(BankRole.Reader).WithSummary("List or search the questions in a bank");
+        bank.MapGet("/questions/{name}", FindAsync).For(BankRole.Reader).WithSummary("Get a question as YAML, including its answer key");
         bank.MapPut("/questions/{name}", SaveAsync).For(BankRole.Editor).ProducesProblem(StatusCodes.Status409Conflict)
-            .WithSummary("Save or publish a question; 409 if somebody else has saved it since your revision");
-        bank.MapPut("/questions/{name}/retired", RetireAsync).For(BankRole.Editor).WithSummary("Stop drawing a question, or draw it again");
-        bank.MapGet("/questions/{name}/versions", ListVersionsAsync).For(BankRole.Reader).WithSummary("The published versions of a question");
-        bank.MapPost("/copies", CopyAsync).For(BankRole.Editor).TakeOnce().WithSummary("Copy a course question into a bank, as a draft");
+            .WithSummary("Save or publish a question; returns 409 if someone else has saved it since your revision");
+        bank.MapPut("/questions/{name}/retired", RetireAsync).For(BankRole.Editor)
+            .WithSummary("Retire a question so that it is no longer drawn, or restore it");
+        bank.MapGet("/questions/{name}/versions", ListVersionsAsync).For(BankRole.Reader)
+            .WithSummary("List the published versions of a question");
+        bank.MapPost("/copies", CopyAsync).For(BankRole.Editor).TakeOnce().WithSummary("Copy a course question into a bank as a draft");
         bank.MapPost("/images", UploadAsync).For(BankRole.Editor).WithMetadata(new BodyLimit(QuestionImage.MaxBytes * 2))
-            .WithSummary("Upload an image (the body: PNG, JPEG, GIF or WebP as it is)");
+            .WithSummary("Upload an image; send the PNG, JPEG, GIF or WebP file as the raw request body");
         bank.MapPost("/import", ImportAsync).For(BankRole.Editor).WithMetadata(new BodyLimit(ExchangePages.MaxBodyBytes))
             .RequireRateLimiting(RateLimits.Costly)
-            .WithSummary("Import questions (the body: the file as it is); mode is review (default, writes nothing), draft or publish");
+            .WithSummary("Import questions from a file sent as the raw request body; "
+                + "mode is review (the default, a dry run), draft or publish");
         bank.MapGet("/export", ExportAsync).For(BankRole.Reader).RequireRateLimiting(RateLimits.Costly)
-            .WithSummary("Export the published questions as moodle, qti or yaml, with what the format cannot hold");
-        bank.MapGet("/reports", ListReportsAsync).For(BankRole.Editor).WithSummary("Learners' open reports about the questions of a bank");
+            .WithSummary("Export published questions as moodle, qti or yaml, and report what the format cannot represent");
+        bank.MapGet("/reports", ListReportsAsync).For(BankRole.Editor)
+            .WithSummary("List learners' open reports about the questions in a bank");
         bank.MapPost("/reports/{report:guid}/resolve", ResolveAsync).For(BankRole.Editor).WithSummary("Mark a report as resolved");
 
         api.MapPut("/attempts/{id:guid}/items/{position:int}/report", ReportAsync).RequireAuthorization(AccountPolicies.Account)
-            .WithTags("banks").WithSummary("Report a problem with a question of your attempt");
+            .WithTags("banks").WithSummary("Report a problem with a question in your attempt");
     }
 
     private static Results<NoContent, NotFound, ValidationProblem> ToResult(FormErrors? errors) => errors switch

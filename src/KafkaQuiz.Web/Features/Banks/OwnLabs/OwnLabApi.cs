@@ -34,15 +34,15 @@ internal static class OwnLabApi
     public static void Map(IEndpointRouteBuilder api)
     {
         var labs = api.MapGroup("/own-labs").RequireAuthorization(AccountPolicies.Instructor).WithTags("banks");
-        labs.MapGet("", ListAsync).WithSummary("The labs that you wrote");
-        labs.MapPost("", CreateAsync).TakeOnce().WithSummary("Create a private lab, from an example or as a copy of a course lab");
-        labs.MapGet("/{lab}", FindAsync).WithSummary("A lab of yours as YAML, with its errors");
+        labs.MapGet("", ListAsync).WithSummary("List the labs you have written");
+        labs.MapPost("", CreateAsync).TakeOnce().WithSummary("Create a private lab from an example or by copying a course lab");
+        labs.MapGet("/{lab}", FindAsync).WithSummary("Get one of your labs as YAML, with its validation errors");
         labs.MapPut("/{lab}", SaveAsync).RequireRateLimiting(RateLimits.Costly).ProducesProblem(StatusCodes.Status409Conflict)
-            .WithSummary("Save or publish a lab; 409 if it was saved elsewhere since your revision");
-        labs.MapDelete("/{lab}", DeleteAsync).WithSummary("Delete a lab that no assignment uses");
-        labs.MapGet("/{lab}/versions", ListVersionsAsync).WithSummary("The published versions of a lab");
+            .WithSummary("Save or publish a lab; returns 409 if it has been saved elsewhere since your revision");
+        labs.MapDelete("/{lab}", DeleteAsync).WithSummary("Delete a lab that is not used by any assignment");
+        labs.MapGet("/{lab}/versions", ListVersionsAsync).WithSummary("List the published versions of a lab");
         labs.MapPost("/{lab}/trial", TryAsync).WithMetadata(AtBench.Here).RequireRateLimiting(RateLimits.Costly)
-            .WithSummary("Start a new session of the saved draft on a practice cluster; /labs/{lab}/session then has it");
+            .WithSummary("Start a new session of the saved draft on a practice cluster; retrieve it from /labs/{lab}/session");
     }
 
     private static async Task<Ok<List<OwnLabEntry>>> ListAsync(HttpContext http, ManageLabs labs, CancellationToken cancellationToken) =>

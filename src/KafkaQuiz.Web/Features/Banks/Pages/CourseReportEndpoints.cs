@@ -19,7 +19,7 @@ internal static class CourseReportEndpoints
     public static void MapApi(IEndpointRouteBuilder api)
     {
         var reports = api.MapGroup(Address).RequireAuthorization(AccountPolicies.Administrator).WithTags("banks");
-        reports.MapGet("", ListAsync).WithSummary("Learners' open reports about the course's questions: the oldest 200");
+        reports.MapGet("", ListAsync).WithSummary("List the 200 oldest open learner reports about course questions");
         reports.MapPost("/{report:guid}/resolve", ResolveAsync).WithSummary("Mark a report about a course question as resolved");
     }
 

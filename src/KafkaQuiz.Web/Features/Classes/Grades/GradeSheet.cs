@@ -17,8 +17,10 @@ internal static class GradeSheet
     /// <summary>The same for pages and the API.</summary>
     public static void Map(IEndpointRouteBuilder classes)
     {
-        classes.MapGet("{id:guid}/grades.csv", CsvAsync).RequireRateLimiting(RateLimits.Costly).WithSummary("The gradebook as a CSV file that opens in Excel");
-        classes.MapGet("{id:guid}/grades.xlsx", WorkbookAsync).RequireRateLimiting(RateLimits.Costly).WithSummary("The gradebook as an Excel workbook");
+        classes.MapGet("{id:guid}/grades.csv", CsvAsync).RequireRateLimiting(RateLimits.Costly)
+            .WithSummary("Download the gradebook as an Excel-compatible CSV file");
+        classes.MapGet("{id:guid}/grades.xlsx", WorkbookAsync).RequireRateLimiting(RateLimits.Costly)
+            .WithSummary("Download the gradebook as an Excel workbook");
     }
 
     private static async Task<Results<PushStreamHttpResult, NotFound>> CsvAsync(

@@ -14,14 +14,15 @@ internal static class ClassApi
     public static void Map(IEndpointRouteBuilder api)
     {
         var classes = MapGroup(api);
-        classes.MapGet("", ListAsync).WithSummary("Your classes, newest first");
-        classes.MapPost("", CreateAsync).TakeOnce().WithSummary("Make a class (role instructor)");
-        classes.MapGet("{id:guid}", GetAsync).WithSummary("A class of yours");
-        classes.MapPut("{id:guid}", ChangeAsync).WithSummary("Change name, term or time zone; what is left out stays");
-        classes.MapPost("{id:guid}/copy", CopyAsync).TakeOnce().WithSummary("Copy a class for the next term: the same assignments on new dates, and no members but you");
-        classes.MapPut("{id:guid}/archived", ArchiveAsync).WithSummary("Archive a class, or take it up again");
-        classes.MapPost("{id:guid}/join-code", OpenAsync).WithSummary("Create a new class code; the old one stops working");
-        classes.MapDelete("{id:guid}/join-code", CloseAsync).WithSummary("Close joining");
+        classes.MapGet("", ListAsync).WithSummary("List your classes, newest first");
+        classes.MapPost("", CreateAsync).TakeOnce().WithSummary("Create a class (requires the instructor role)");
+        classes.MapGet("{id:guid}", GetAsync).WithSummary("Get one of your classes");
+        classes.MapPut("{id:guid}", ChangeAsync).WithSummary("Update a class's name, term or time zone; omitted fields are unchanged");
+        classes.MapPost("{id:guid}/copy", CopyAsync).TakeOnce()
+            .WithSummary("Copy a class for the next term, with the same assignments on new dates and you as the only member");
+        classes.MapPut("{id:guid}/archived", ArchiveAsync).WithSummary("Archive or unarchive a class");
+        classes.MapPost("{id:guid}/join-code", OpenAsync).WithSummary("Create a new class code, invalidating the old one");
+        classes.MapDelete("{id:guid}/join-code", CloseAsync).WithSummary("Disable joining by class code");
         EnrolmentApi.Map(api, classes);
         AssignmentApi.Map(classes);
         GradeApi.Map(classes);

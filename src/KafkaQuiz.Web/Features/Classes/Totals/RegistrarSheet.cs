@@ -15,10 +15,10 @@ internal static class RegistrarSheet
     {
         classes.MapGet("{id:guid}/final-grades.csv", CsvAsync)
             .RequireRateLimiting(RateLimits.Costly)
-            .WithSummary("Final totals and letters for the registrar, as a CSV file");
+            .WithSummary("Download final totals and letter grades for the registrar as a CSV file");
         classes.MapGet("{id:guid}/final-grades.xlsx", WorkbookAsync)
             .RequireRateLimiting(RateLimits.Costly)
-            .WithSummary("Final totals and letters for the registrar, as an Excel workbook");
+            .WithSummary("Download final totals and letter grades for the registrar as an Excel workbook");
     }
 
     private static async Task<Results<PushStreamHttpResult, NotFound>> CsvAsync(

@@ -33,12 +33,12 @@ internal static class DesignEndpoints
             .RequireAuthorization(AccountPolicies.Administrator)
             .WithMetadata(new TokenScope(TokenScope.Admin))
             .WithTags("administration");
-        design.MapGet("", GetAsync).WithSummary("Whether certificates have a logo and a seal, and the hours of the course");
-        design.MapPut("", SetHoursAsync).WithSummary("Set the hours that new certificates of the course state; null for none");
-        design.MapGet("{image}", GetImageAsync).WithSummary("The image that is printed as the logo or the seal");
+        design.MapGet("", GetAsync).WithSummary("Get the certificate design: whether there is a logo and a seal, and the course hours");
+        design.MapPut("", SetHoursAsync).WithSummary("Set the hours shown on new course certificates; null for none");
+        design.MapGet("{image}", GetImageAsync).WithSummary("Get the logo or seal image printed on certificates");
         design.MapPut("{image}", PutImageAsync).WithMetadata(Limit)
-            .WithSummary("Upload the logo or the seal: the body is a PNG or JPEG file");
-        design.MapDelete("{image}", DeleteImageAsync).WithSummary("Remove the logo or the seal");
+            .WithSummary("Upload the logo or seal; send the PNG or JPEG file as the raw request body");
+        design.MapDelete("{image}", DeleteImageAsync).WithSummary("Remove the logo or seal");
     }
 
     /// <param name="HasLogo">Whether a logo is printed.</param>

@@ -35,23 +35,28 @@ internal static class CompletionApi
     public static void Map(IEndpointRouteBuilder api)
     {
         var own = api.MapGroup("/me/certificate").RequireAuthorization(AccountPolicies.Account).WithTags("certificates");
-        own.MapGet("", OwnAsync).WithSummary("Whether you completed the course, and your certificate");
-        own.MapPost("", IssueAsync).WithSummary("Have your certificate made with the name that you confirm");
-        own.MapGet("/pdf", CertificatePages.PdfAsync).RequireRateLimiting(RateLimits.Costly).WithSummary("The certificate, PDF");
+        own.MapGet("", OwnAsync).WithSummary("Get your course completion status and certificate");
+        own.MapPost("", IssueAsync).WithSummary("Issue your course certificate in the name that you confirm");
+        own.MapGet("/pdf", CertificatePages.PdfAsync).RequireRateLimiting(RateLimits.Costly)
+            .WithSummary("Download your course certificate as a PDF file");
         own.MapGet("/badge", (HttpContext http, OwnCertificate certificate, CertificateFiles files, CancellationToken cancellationToken) =>
             CertificatePages.FileAsync(http, certificate, files.BadgeAsync, "json", "application/json", cancellationToken))
-            .RequireRateLimiting(RateLimits.Costly).WithSummary("The badge, an Open Badges 3.0 credential with a Data Integrity proof");
+            .RequireRateLimiting(RateLimits.Costly)
+            .WithSummary("Download your course badge as an Open Badges 3.0 credential with a Data Integrity proof");
         own.MapGet("/jwt", (HttpContext http, OwnCertificate certificate, CertificateFiles files, CancellationToken cancellationToken) =>
             CertificatePages.FileAsync(http, certificate, files.JwtAsync, "jwt", "application/jwt", cancellationToken))
-            .RequireRateLimiting(RateLimits.Costly).WithSummary("The badge as a signed JWT");
+            .RequireRateLimiting(RateLimits.Costly).WithSummary("Download your course badge as a signed JWT");
 
-        api.MapGet("/certificates/{number}", CheckAsync).AllowAnonymous().WithTags("certificates").WithSummary("Whether a certificate is genuine and counts, for whoever has its number");
+        api.MapGet("/certificates/{number}", CheckAsync).AllowAnonymous().WithTags("certificates")
+            .WithSummary("Verify that a certificate is genuine and valid; available to anyone who has its number");
 
         api.MapGet("/completions", ReportAsync).RequireAuthorization(AccountPolicies.Completions).WithMetadata(new TokenScope(TokenScope.Admin)).WithTags("administration")
-            .WithSummary("Who completed the course or a class, or is still to do so, the latest first, 50 a page; for education managers, administrators, and instructors, who may be limited to learners of their own classes");
+            .WithSummary("List completed or outstanding course and class completions, most recent first, 50 per page; "
+                + "for education managers, administrators and instructors (who may be limited to learners in their own classes)");
         var admin = api.MapGroup("/admin").RequireAuthorization(AccountPolicies.Administrator).WithMetadata(new TokenScope(TokenScope.Admin)).WithTags("administration");
         admin.MapPost("/certificates/{number}/revoke", RevokeAsync).WithSummary("Revoke a certificate and its badge");
-        admin.MapPost("/issuer-key", ReplaceKeyAsync).TakeOnce().WithSummary("Sign badges with a new key; those that were signed stay valid");
+        admin.MapPost("/issuer-key", ReplaceKeyAsync).TakeOnce()
+            .WithSummary("Rotate the badge signing key; badges already signed remain valid");
     }
 
     private static async Task<Ok<OwnJson>> OwnAsync(

@@ -11,9 +11,12 @@ internal static class ClassCertificateFiles
     /// <summary>The same for pages and the API.</summary>
     public static void Map(IEndpointRouteBuilder classes)
     {
-        classes.MapGet("{id:guid}/certificate/pdf", PdfAsync).RequireRateLimiting(RateLimits.Costly).WithSummary("Your certificate of the class, PDF");
-        classes.MapGet("{id:guid}/certificate/badge", BadgeAsync).RequireRateLimiting(RateLimits.Costly).WithSummary("The badge, an Open Badges 3.0 credential with a Data Integrity proof");
-        classes.MapGet("{id:guid}/certificate/jwt", JwtAsync).RequireRateLimiting(RateLimits.Costly).WithSummary("The badge as a signed JWT");
+        classes.MapGet("{id:guid}/certificate/pdf", PdfAsync).RequireRateLimiting(RateLimits.Costly)
+            .WithSummary("Download your class certificate as a PDF file");
+        classes.MapGet("{id:guid}/certificate/badge", BadgeAsync).RequireRateLimiting(RateLimits.Costly)
+            .WithSummary("Download your class badge as an Open Badges 3.0 credential with a Data Integrity proof");
+        classes.MapGet("{id:guid}/certificate/jwt", JwtAsync).RequireRateLimiting(RateLimits.Costly)
+            .WithSummary("Download your class badge as a signed JWT");
     }
 
     private static async Task<Results<FileContentHttpResult, NotFound>> PdfAsync(

@@ -15,8 +15,10 @@ internal static class ClassCompletionSheet
     /// <summary>The same for pages and the API.</summary>
     public static void Map(IEndpointRouteBuilder classes)
     {
-        classes.MapGet("{id:guid}/completion.csv", CsvAsync).RequireRateLimiting(RateLimits.Costly).WithSummary("Who completed the class, and what the others lack, as a CSV file that opens in Excel");
-        classes.MapGet("{id:guid}/completion.xlsx", WorkbookAsync).RequireRateLimiting(RateLimits.Costly).WithSummary("Who completed the class, and what the others lack, as an Excel workbook");
+        classes.MapGet("{id:guid}/completion.csv", CsvAsync).RequireRateLimiting(RateLimits.Costly)
+            .WithSummary("Download each learner's completion status and unmet requirements as an Excel-compatible CSV file");
+        classes.MapGet("{id:guid}/completion.xlsx", WorkbookAsync).RequireRateLimiting(RateLimits.Costly)
+            .WithSummary("Download each learner's completion status and unmet requirements as an Excel workbook");
     }
 
     private static async Task<Results<PushStreamHttpResult, NotFound>> CsvAsync(

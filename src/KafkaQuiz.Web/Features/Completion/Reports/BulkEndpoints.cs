@@ -20,13 +20,13 @@ internal static class BulkEndpoints
             .RequireAuthorization(AccountPolicies.Completions)
             .WithMetadata(new TokenScope(TokenScope.Admin))
             .WithTags("administration");
-        report.MapGet("/departments", GetRatesAsync).WithSummary("Completion rates by department, of the learners on rosters");
+        report.MapGet("/departments", GetRatesAsync).WithSummary("Get completion rates by department for learners on rosters");
         report.MapPost("/certificates", IssueAsync)
             .RequireRateLimiting(RateLimits.Costly)
-            .WithSummary("Issue the missing certificates of classes in the names on their rosters, up to 500 at once");
+            .WithSummary("Issue missing class certificates using the names on the rosters, up to 500 per request");
         report.MapGet("/certificates.zip", DownloadAsync)
             .RequireRateLimiting(RateLimits.Costly)
-            .WithSummary("The certificates in force as PDF files in one ZIP file, up to 500");
+            .WithSummary("Download up to 500 valid certificates as a ZIP archive of PDF files");
     }
 
     /// <param name="of"><c>classes</c> for completions of classes; left out, those of the whole course.</param>

@@ -19,10 +19,10 @@ internal static class ExamEndpoints
     public static void MapExamApi(this RouteGroupBuilder sessions)
     {
         sessions.MapGet("exam", GetTimeAsync)
-            .WithSummary("When a practical exam ends, by the server's clock, and unread messages from your instructors");
+            .WithSummary("Get a practical exam's end time by the server's clock, and unread messages from your instructors");
         sessions.MapPost("exam/hand-in", HandInAsync).WithMetadata(AtBench.Here).RequireRateLimiting(RateLimits.Costly)
             .ProducesProblem(StatusCodes.Status409Conflict)
-            .WithSummary("Grade a practical exam once more and end it early; if that grading cannot be completed, the exam keeps running");
+            .WithSummary("Grade a practical exam one last time and end it early; if grading cannot be completed, the exam continues");
     }
 
     /// <summary>It has the fields of a quiz attempt's time, so that one script counts both down.</summary>

@@ -15,10 +15,12 @@ internal static class IncidentApi
 {
     public static void MapIncidentApi(this RouteGroupBuilder sessions)
     {
-        sessions.MapGet("practice/incident", GetIncidentAsync).WithSummary("An incident's applications, metrics and logs, and your steps");
+        sessions.MapGet("practice/incident", GetIncidentAsync)
+            .WithSummary("Get an incident's applications, metrics and logs, and the steps you have taken");
         sessions.MapPost("practice/applications", ChangeApplicationAsync)
-            .WithSummary("Change, scale or restart an application of an incident");
-        sessions.MapPost("review", OpenIncidentReviewAsync).WithSummary("Open an incident's review; this ends grading if it is not solved");
+            .WithSummary("Reconfigure, scale or restart an application in an incident");
+        sessions.MapPost("review", OpenIncidentReviewAsync)
+            .WithSummary("Open an incident's review; this ends grading if the incident is unsolved");
     }
 
     /// <param name="Name">The application.</param>

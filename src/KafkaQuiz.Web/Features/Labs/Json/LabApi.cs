@@ -28,26 +28,34 @@ internal static class LabApi
     public static void MapLabApi(this IEndpointRouteBuilder api)
     {
         var labs = api.MapGroup("/labs").WithTags("labs");
-        labs.MapGet("", ListAsync).WithSummary("Every lab");
-        labs.MapGet("{lab}/session", CurrentAsync).WithName("getCurrentLabSession").WithSummary("Your session of a lab, without starting one");
-        labs.MapPost("{lab}/sessions", StartAsync).WithMetadata(AtBench.Here).WithSummary("Start or resume a lab; restart=true generates new variables");
+        labs.MapGet("", ListAsync).WithSummary("List all labs");
+        labs.MapGet("{lab}/session", CurrentAsync).WithName("getCurrentLabSession")
+            .WithSummary("Get your current session for a lab without starting one");
+        labs.MapPost("{lab}/sessions", StartAsync).WithMetadata(AtBench.Here)
+            .WithSummary("Start or resume a lab; restart=true generates new variables");
         var sessions = api.MapGroup("/lab-sessions/{session:guid}").WithTags("labs");
-        sessions.MapGet("", GetAsync).WithSummary("One of your lab sessions");
-        sessions.MapPut("cluster", ConnectAsync).RequireRateLimiting(RateLimits.Costly).WithSummary("Connect your cluster; the password is write-only");
-        sessions.MapDelete("cluster", DisconnectAsync).WithMetadata(AtBench.Here).WithSummary("Disconnect and delete the stored password");
-        sessions.MapPost("setup", PrepareAsync).RequireRateLimiting(RateLimits.Costly).WithSummary("Let the server prepare your cluster");
+        sessions.MapGet("", GetAsync).WithSummary("Get one of your lab sessions");
+        sessions.MapPut("cluster", ConnectAsync).RequireRateLimiting(RateLimits.Costly)
+            .WithSummary("Connect your cluster; the password is write-only");
+        sessions.MapDelete("cluster", DisconnectAsync).WithMetadata(AtBench.Here)
+            .WithSummary("Disconnect your cluster and delete the stored password");
+        sessions.MapPost("setup", PrepareAsync).RequireRateLimiting(RateLimits.Costly)
+            .WithSummary("Prepare your cluster for the lab from the server");
         sessions.MapPut("answers", AnswerAsync).WithMetadata(AtBench.Here).WithSummary("Save answers; omitted answers are unchanged");
-        sessions.MapPost("evaluations", EvaluateAsync).WithMetadata(AtBench.Here).RequireRateLimiting(RateLimits.Costly).WithSummary("Grade now");
+        sessions.MapPost("evaluations", EvaluateAsync).WithMetadata(AtBench.Here).RequireRateLimiting(RateLimits.Costly)
+            .WithSummary("Grade the lab now");
         sessions.MapConnectionApi();
-        sessions.MapGet("collecting", CollectingAsync).WithSummary("What ./kafkaquiz lab check needs in order to collect evidence on your own machine");
-        sessions.MapPost("evidence", SubmitAsync).WithMetadata(SubmitEvidence.Limit).RequireRateLimiting(RateLimits.Costly).WithSummary("Evidence that was collected on your own machine; graded again here and marked as self-reported");
+        sessions.MapGet("collecting", CollectingAsync)
+            .WithSummary("Get the data that ./kafkaquiz lab check needs to collect evidence on your own machine");
+        sessions.MapPost("evidence", SubmitAsync).WithMetadata(SubmitEvidence.Limit).RequireRateLimiting(RateLimits.Costly)
+            .WithSummary("Submit evidence collected on your own machine; the server grades it again and marks it as self-reported");
         sessions.MapProgramApi();
         sessions.MapExamApi();
-        sessions.MapGet("evaluations", HistoryAsync).WithSummary("Your evaluations, newest first");
-        sessions.MapGet("verdict", VerdictAsync).WithSummary("The verdict of the latest evaluation");
+        sessions.MapGet("evaluations", HistoryAsync).WithSummary("List your evaluations, newest first");
+        sessions.MapGet("verdict", VerdictAsync).WithSummary("Get the verdict of the latest evaluation");
         sessions.MapGroup("").WithMetadata(AtBench.Here).MapPracticeApi();
         sessions.MapGroup("").WithMetadata(AtBench.Here).MapIncidentApi();
-        sessions.MapGet("events", EventsAsync).WithMetadata(AtBench.Streaming).WithSummary("Verdicts as they change (server-sent events)");
+        sessions.MapGet("events", EventsAsync).WithMetadata(AtBench.Streaming).WithSummary("Stream verdict changes as server-sent events");
     }
 
     /// <param name="Restart">End the session in use and draw fresh variables.</param>

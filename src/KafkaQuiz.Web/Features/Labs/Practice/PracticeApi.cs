@@ -14,15 +14,17 @@ internal static class PracticeApi
 {
     public static void MapPracticeApi(this RouteGroupBuilder sessions)
     {
-        sessions.MapPut("practice", StartAsync).RequireRateLimiting(RateLimits.Costly).WithSummary("Create a practice cluster and prepare it for the lab; returns when it is ready");
-        sessions.MapGet("practice", LookAsync).WithSummary("The practice cluster as it is now: nodes, topics, groups");
-        sessions.MapPost("practice/brokers/{node:int}", ActAsync).WithSummary("start, stop, kill, hang, slow, cut-off or heal a node");
-        sessions.MapPost("practice/time", AdvanceAsync).WithSummary("Fast-forward time, in seconds: 10, 60, 600, 3600, 86400 or 604800");
-        sessions.MapPost("practice/terminal", EnterAsync).WithSummary("Enter a line in the terminal; what it prints is in the transcript");
-        sessions.MapGet("practice/terminal", TranscriptAsync).WithSummary("The terminal's transcript, starting at a position");
-        sessions.MapPost("practice/terminal/interrupt", InterruptAsync).WithSummary("Ctrl+C");
-        sessions.MapPost("practice/terminal/end-input", EndInputAsync).WithSummary("Ctrl+D: ends the running command's input");
-        sessions.MapPost("practice/terminal/completions", CompleteAsync).WithSummary("Completions at the cursor position");
+        sessions.MapPut("practice", StartAsync).RequireRateLimiting(RateLimits.Costly)
+            .WithSummary("Create a practice cluster and prepare it for the lab; returns when it is ready");
+        sessions.MapGet("practice", LookAsync).WithSummary("Get the current state of the practice cluster: nodes, topics and groups");
+        sessions.MapPost("practice/brokers/{node:int}", ActAsync)
+            .WithSummary("Apply an action to a node: start, stop, kill, hang, slow, cut-off or heal");
+        sessions.MapPost("practice/time", AdvanceAsync).WithSummary("Fast-forward time by 10, 60, 600, 3600, 86400 or 604800 seconds");
+        sessions.MapPost("practice/terminal", EnterAsync).WithSummary("Send a line to the terminal; its output appears in the transcript");
+        sessions.MapGet("practice/terminal", TranscriptAsync).WithSummary("Get the terminal transcript from a given position");
+        sessions.MapPost("practice/terminal/interrupt", InterruptAsync).WithSummary("Interrupt the running command (Ctrl+C)");
+        sessions.MapPost("practice/terminal/end-input", EndInputAsync).WithSummary("End the running command's input (Ctrl+D)");
+        sessions.MapPost("practice/terminal/completions", CompleteAsync).WithSummary("List completions at the cursor position");
         sessions.MapPut("practice/files", SaveFileAsync).WithMetadata(WorkPractice.FileLimit).WithSummary("Save a terminal file");
     }
 

@@ -28,10 +28,10 @@ internal static class ProgramEndpoints
     {
         var routes = sessions.MapGroup("").WithMetadata(AtBench.Here);
         routes.MapPut("run", PrepareAsync).RequireRateLimiting(RateLimits.Costly)
-            .WithSummary("Prepare a run of a programming lab: empty topics, no group, and the first orders");
-        routes.MapGet("run", ReadAsync).WithSummary("The latest run of a programming lab, with its history once it is finished");
+            .WithSummary("Prepare a programming lab run with empty topics, no consumer group and the first orders");
+        routes.MapGet("run", ReadAsync).WithSummary("Get the latest run of a programming lab, including its history once it has finished");
         routes.MapGet("starter", DownloadAsync).Produces<Stream>(contentType: DownloadStarter.MediaType)
-            .WithSummary("The starter project of a programming lab as a ZIP file; language is java, python, csharp or node");
+            .WithSummary("Download a programming lab's starter project as a ZIP file; language is java, python, csharp or node");
     }
 
     /// <summary>Events <c>run</c>: the run as HTML, whenever its state or round changes.</summary>

@@ -25,7 +25,7 @@ internal static class RemoteSetup
     public static void MapConnectionApi(this RouteGroupBuilder sessions) => sessions
         .MapGet("practice/connection", DescribeAsync)
         .WithMetadata(new TokenScope(TokenScope.Write))
-        .WithSummary("Addresses and credentials with which your own programs reach the practice cluster");
+        .WithSummary("Get the addresses and credentials for connecting your own programs to the practice cluster");
 
     private static async Task<Results<Ok<ConnectionDetails>, ProblemHttpResult>> DescribeAsync(
         HttpContext http, Guid session, LabSessions sessions, DescribeConnection describe, CancellationToken cancellationToken)

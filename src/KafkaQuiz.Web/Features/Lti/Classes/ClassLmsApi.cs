@@ -12,15 +12,17 @@ internal static class ClassLmsApi
     {
         var classes = ClassApi.MapGroup(api);
         classes.MapGet("{id:guid}/lms", ReadAsync)
-            .WithSummary("The LMS courses linked to a class, their grade columns, and the grades that wait or were refused");
+            .WithSummary("List the LMS courses linked to a class, with their grade columns and any pending or rejected grades");
         classes.MapPost("{id:guid}/lms/roster", SyncRosterAsync).WithSummary("Synchronise the roster with the linked LMS courses now");
         classes.MapPost("{id:guid}/lms/resend", ResendAsync)
-            .WithSummary("Send waiting and refused grades again, of one member or of all; all=true includes those that the LMS has taken");
+            .WithSummary("Resend pending and rejected grades for one or all members; "
+                + "all=true also resends grades that the LMS has accepted");
         classes.MapPost("{id:guid}/lms/columns", RequestColumnsAsync)
-            .WithSummary("Create the missing grade columns in the LMS, of one assignment or of all published ones");
+            .WithSummary("Create missing grade columns in the LMS for one assignment or all published assignments");
         classes.MapPut("{id:guid}/lms/courses/{course:guid}/nightly", SetNightlyAsync)
             .WithSummary("Turn the nightly roster synchronisation on or off");
-        classes.MapDelete("{id:guid}/lms/courses/{course:guid}", UnlinkAsync).WithSummary("Unlink an LMS course; members and grades stay");
+        classes.MapDelete("{id:guid}/lms/courses/{course:guid}", UnlinkAsync)
+            .WithSummary("Unlink an LMS course; members and grades are kept");
     }
 
     /// <param name="Courses">In the order in which they were linked.</param>

@@ -19,14 +19,15 @@ internal static class RegistrationApi
     {
         var lms = api.MapGroup("/admin/lms").RequireAuthorization(AccountPolicies.Administrator)
             .WithMetadata(new TokenScope(TokenScope.Admin)).WithTags("administration");
-        lms.MapGet("/registrations", ListAsync).WithSummary("The registered learning management systems");
-        lms.MapPost("/registrations", AddAsync).TakeOnce().WithSummary("Register an LMS by hand");
+        lms.MapGet("/registrations", ListAsync).WithSummary("List the registered learning management systems");
+        lms.MapPost("/registrations", AddAsync).TakeOnce().WithSummary("Register an LMS manually");
         lms.MapPut("/registrations/{id:guid}", ReplaceAsync).WithSummary("Replace all settings of a registration");
-        lms.MapDelete("/registrations/{id:guid}", DeleteAsync).WithSummary("Delete a registration that is turned off");
-        lms.MapPost("/links", CreateLink).WithSummary("Create a link for dynamic registration from a name, a product and sites");
-        lms.MapGet("/signing-key", ReadKeyAsync).WithSummary("The key that signs messages to an LMS");
-        lms.MapPost("/keys/{key}/retire", RetireKeyAsync).WithSummary("Retire a signing key, so that the next one signs");
-        lms.MapGet("/failures", ListFailuresAsync).WithSummary("The newest failed launches, registrations, roster reads and scores");
+        lms.MapDelete("/registrations/{id:guid}", DeleteAsync).WithSummary("Delete a disabled registration");
+        lms.MapPost("/links", CreateLink).WithSummary("Create a dynamic registration link from a name, a product and sites");
+        lms.MapGet("/signing-key", ReadKeyAsync).WithSummary("Get the key used to sign messages to an LMS");
+        lms.MapPost("/keys/{key}/retire", RetireKeyAsync).WithSummary("Retire a signing key and switch to the next one");
+        lms.MapGet("/failures", ListFailuresAsync)
+            .WithSummary("List the most recent failed launches, registrations, roster reads and score submissions");
     }
 
     private static async Task<Ok<List<RegisteredLms>>> ListAsync(ManageRegistrations registrations, CancellationToken cancellationToken) =>

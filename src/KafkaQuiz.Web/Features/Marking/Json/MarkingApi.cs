@@ -18,13 +18,14 @@ internal static class MarkingApi
     {
         var classes = ClassApi.MapGroup(api);
         classes.MapGet(EssayRoute.AssignmentPattern, ListAsync)
-            .WithSummary("The essay questions of an assignment, and how many answers wait for a mark");
+            .WithSummary("List an assignment's essay questions with the number of answers awaiting marking");
         classes.MapGet(EssayRoute.Pattern, GetAsync)
-            .WithSummary("Every learner's essay for one question, with the rubric; anonymous=true leaves out the names");
+            .WithSummary("Get every learner's essay for a question, with the rubric; anonymous=true omits names");
         classes.MapPut(EssayRoute.Pattern + "/answers/{attempt:guid}", MarkAsync)
-            .WithSummary("Mark an essay; 409 if its grade has changed since you read it");
+            .WithSummary("Mark an essay; returns 409 if its grade has changed since you read it");
         classes.MapPut(EssayRoute.Pattern + "/rubric", ChangeRubricAsync)
-            .WithSummary("Replace the rubric, and with it the marks that used a changed item; 409 if it has changed since you read it");
+            .WithSummary("Replace the rubric and update the marks that use a changed item; "
+                + "returns 409 if it has changed since you read it");
     }
 
     /// <summary>An essay question that somebody has answered.</summary>

@@ -17,13 +17,15 @@ internal static class AttemptApi
     public static void MapAttemptApi(this IEndpointRouteBuilder api)
     {
         var attempts = api.MapGroup("/attempts").WithTags("attempts").AddEndpointFilter(DeviceLog.FilterAsync);
-        attempts.MapGet("", ListAsync).WithSummary("Your attempts, newest first");
-        attempts.MapPost("", StartAsync).WithSummary("Start a practice or a chapter quiz; the same id again returns the same attempt");
-        attempts.MapGet("{id:guid}", GetAsync).WithSummary("An attempt with its questions and answers, and outcomes once released");
-        attempts.MapPost("{id:guid}/items/{position:int}/check", CheckAsync).WithSummary("Grade one answer now, in a practice with feedback after each question");
-        attempts.MapPost("{id:guid}/items/{position:int}/tries", TryAgainAsync).WithSummary("Retry a checked question without changing its grade, or reveal the answer");
-        attempts.MapPost("{id:guid}/submit", SubmitAsync).WithSummary("Submit; submitting again changes nothing");
-        attempts.MapPost("{id:guid}/retry", RetryAsync).WithSummary("Start a practice of the questions you missed");
+        attempts.MapGet("", ListAsync).WithSummary("List your attempts, newest first");
+        attempts.MapPost("", StartAsync).WithSummary("Start a practice or a chapter quiz; reusing an id returns the same attempt");
+        attempts.MapGet("{id:guid}", GetAsync).WithSummary("Get an attempt with its questions and answers, and its outcomes once released");
+        attempts.MapPost("{id:guid}/items/{position:int}/check", CheckAsync)
+            .WithSummary("Grade one answer immediately, in a practice with feedback after each question");
+        attempts.MapPost("{id:guid}/items/{position:int}/tries", TryAgainAsync)
+            .WithSummary("Retry a checked question without changing its grade, or reveal the answer");
+        attempts.MapPost("{id:guid}/submit", SubmitAsync).WithSummary("Submit an attempt; submitting again has no effect");
+        attempts.MapPost("{id:guid}/retry", RetryAsync).WithSummary("Start a practice with the questions you missed");
         SaveApi.Map(attempts);
         ClockApi.Map(attempts);
     }

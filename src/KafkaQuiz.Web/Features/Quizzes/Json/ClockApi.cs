@@ -7,7 +7,8 @@ namespace KafkaQuiz.Web.Features.Quizzes.Json;
 internal static class ClockApi
 {
     public static void Map(IEndpointRouteBuilder attempts) =>
-        attempts.MapGet("{id:guid}/time", GetAsync).WithSummary("When an attempt closes, by the server's clock, and unread messages from your instructors");
+        attempts.MapGet("{id:guid}/time", GetAsync)
+            .WithSummary("Get an attempt's closing time by the server's clock, and unread messages from your instructors");
 
     private static async Task<Results<Ok<AttemptTime>, ProblemHttpResult>> GetAsync(HttpContext http, Guid id, AttemptClock clock, CancellationToken cancellationToken) =>
         await clock.HandleAsync(http.User.UserId(), id, cancellationToken) is { } time ? TypedResults.Ok(time) : AttemptApi.NoSuchAttempt();

@@ -14,8 +14,8 @@ internal static class SaveApi
 {
     public static void Map(IEndpointRouteBuilder attempts)
     {
-        attempts.MapPost("{id:guid}/responses", ManyAsync).WithSummary("Save answers; acknowledged when they are on disk");
-        attempts.MapPut("{id:guid}/responses/{position:int}", OneAsync).WithSummary("Save one answer; acknowledged when it is on disk");
+        attempts.MapPost("{id:guid}/responses", ManyAsync).WithSummary("Save answers; responds once they are written to disk");
+        attempts.MapPut("{id:guid}/responses/{position:int}", OneAsync).WithSummary("Save one answer; responds once it is written to disk");
     }
 
     /// <param name="Position">1 for the first question.</param>

@@ -17,11 +17,13 @@ internal static class RegradeApi
     public static void Map(IEndpointRouteBuilder api)
     {
         var regrades = api.MapGroup("/regrades").RequireAuthorization(AccountPolicies.Account).WithTags("regrades");
-        regrades.MapGet("", ListAsync).WithSummary("Regrades, newest first: of one class, or all that you may see");
-        regrades.MapPost("", StartAsync).RequireRateLimiting(RateLimits.Costly).WithSummary("Regrade a question or a lab; the same id again changes nothing");
-        regrades.MapPost("/preview", PreviewAsync).RequireRateLimiting(RateLimits.Costly).WithSummary("Preview a regrade: what would change for each learner, 100 a page; nothing is written");
-        regrades.MapGet("/{id:guid}", GetAsync).WithSummary("A regrade, its progress, and the points that it changed");
-        regrades.MapPost("/{id:guid}/undo", UndoAsync).WithSummary("Undo a regrade: every answer gets its earlier points again");
+        regrades.MapGet("", ListAsync).WithSummary("List regrades for one class, or all that you can access, newest first");
+        regrades.MapPost("", StartAsync).RequireRateLimiting(RateLimits.Costly)
+            .WithSummary("Regrade a question or a lab; reusing an id has no effect");
+        regrades.MapPost("/preview", PreviewAsync).RequireRateLimiting(RateLimits.Costly)
+            .WithSummary("Preview how a regrade would affect each learner, 100 per page, without saving");
+        regrades.MapGet("/{id:guid}", GetAsync).WithSummary("Get a regrade with its progress and point changes");
+        regrades.MapPost("/{id:guid}/undo", UndoAsync).WithSummary("Undo a regrade, restoring every answer's previous points");
         RequestApi.Map(regrades);
     }
 

@@ -10,10 +10,13 @@ internal static class RequestApi
 {
     public static void Map(IEndpointRouteBuilder regrades)
     {
-        regrades.MapGet("/requests", ListAsync).WithSummary("Regrade requests of a class, for its staff; without a class, your own requests");
-        regrades.MapPost("/requests", AskAsync).WithSummary("Ask for a regrade of one answer in a submitted assignment");
-        regrades.MapGet("/requests/{id:guid}", GetAsync).WithSummary("A regrade request with the answer that it is about, for the class's staff");
-        regrades.MapPut("/requests/{id:guid}", AnswerAsync).WithSummary("Answer a regrade request: give new points, or say why they stay the same");
+        regrades.MapGet("/requests", ListAsync)
+            .WithSummary("List a class's regrade requests (class staff only), or your own if no class is given");
+        regrades.MapPost("/requests", AskAsync).WithSummary("Request a regrade of one answer in a submitted assignment");
+        regrades.MapGet("/requests/{id:guid}", GetAsync)
+            .WithSummary("Get a regrade request with the answer it refers to (class staff only)");
+        regrades.MapPut("/requests/{id:guid}", AnswerAsync)
+            .WithSummary("Respond to a regrade request by awarding new points or explaining why they are unchanged");
     }
 
     /// <summary>A request.</summary>

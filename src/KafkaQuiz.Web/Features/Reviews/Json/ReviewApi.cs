@@ -14,9 +14,10 @@ internal static class ReviewApi
     public static void Map(IEndpointRouteBuilder api)
     {
         var review = api.MapGroup("/review").WithTags("review");
-        review.MapGet("", GetAsync).WithSummary("What to review today and on the next days, and what to practise next for each objective");
-        review.MapPost("", StartAsync).WithSummary("Start a practice of up to 20 questions that are due, or that cover an objective");
-        review.MapPut("exam", SetExamAsync).WithSummary("Set an exam date to schedule reviews for");
+        review.MapGet("", GetAsync)
+            .WithSummary("Get your review schedule for today and the coming days, and what to practise next for each objective");
+        review.MapPost("", StartAsync).WithSummary("Start a practice of up to 20 questions that are due or that cover an objective");
+        review.MapPut("exam", SetExamAsync).WithSummary("Set an exam date for review scheduling");
         review.MapDelete("exam", ClearExamAsync).WithSummary("Remove the exam date");
     }
 

@@ -9,11 +9,13 @@ internal static class AnnouncementApi
 {
     public static void Map(IEndpointRouteBuilder classes)
     {
-        classes.MapGet("{id:guid}/announcements", ListAsync).WithSummary("Announcements to the class, newest first");
-        classes.MapPost("{id:guid}/announcements", WriteAsync).TakeOnce().WithSummary("Announce something to the whole class, by e-mail too if you like");
-        classes.MapPut("{id:guid}/announcements/{announcement:guid}", ChangeAsync).WithSummary("Correct an announcement; what is left out stays, and nothing is mailed");
+        classes.MapGet("{id:guid}/announcements", ListAsync).WithSummary("List a class's announcements, newest first");
+        classes.MapPost("{id:guid}/announcements", WriteAsync).TakeOnce()
+            .WithSummary("Post an announcement to the whole class, and optionally send it by e-mail");
+        classes.MapPut("{id:guid}/announcements/{announcement:guid}", ChangeAsync)
+            .WithSummary("Update an announcement; omitted fields are unchanged and no e-mail is sent");
         classes.MapDelete("{id:guid}/announcements/{announcement:guid}", DeleteAsync).WithSummary("Delete an announcement");
-        classes.MapPost("{id:guid}/announcements/read", ReadAsync).WithSummary("Mark all announcements of a class as read");
+        classes.MapPost("{id:guid}/announcements/read", ReadAsync).WithSummary("Mark all announcements in a class as read");
     }
 
     private static async Task<Results<Ok<IReadOnlyList<SeenAnnouncement>>, NotFound>> ListAsync(HttpContext http, Guid id, ReadAnnouncements read, CancellationToken cancellationToken) =>

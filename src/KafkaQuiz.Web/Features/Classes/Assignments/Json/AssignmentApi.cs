@@ -18,16 +18,24 @@ internal static class AssignmentApi
 {
     public static void Map(IEndpointRouteBuilder classes)
     {
-        classes.MapGet("{id:guid}/assignments", ListAsync).WithSummary("What is assigned, and how you stand with it");
-        classes.MapPost("{id:guid}/assignments", CreateAsync).TakeOnce().WithSummary("Assign a chapter's quiz, a quiz of your own questions, a lab, or offline work such as a paper exam");
-        classes.MapPut("{id:guid}/assignments/{assignment:guid}", ChangeAsync).WithSummary("Change an assignment, or publish a draft; what is left out stays, results follow at once");
-        classes.MapDelete("{id:guid}/assignments/{assignment:guid}", DeleteAsync).WithSummary("Delete an assignment that nobody has begun");
+        classes.MapGet("{id:guid}/assignments", ListAsync).WithSummary("List assignments with your results");
+        classes.MapPost("{id:guid}/assignments", CreateAsync).TakeOnce()
+            .WithSummary("Create an assignment: a chapter quiz, a quiz of your own questions, a lab, or offline work such as a paper exam");
+        classes.MapPut("{id:guid}/assignments/{assignment:guid}", ChangeAsync)
+            .WithSummary("Update an assignment or publish a draft; omitted fields are unchanged and results are updated immediately");
+        classes.MapDelete("{id:guid}/assignments/{assignment:guid}", DeleteAsync)
+            .WithSummary("Delete an assignment that nobody has started");
         classes.MapPost("{id:guid}/assignments/{assignment:guid}/start", StartAsync).RequireRateLimiting(RateLimits.Costly).Queued()
-            .WithSummary("Begin an attempt of a quiz, or go on with the one that runs");
-        classes.MapPost("{id:guid}/assignments/{assignment:guid}/try", TryAsync).WithSummary("Take a quiz as learners get it, for its instructors: the attempt belongs to no assignment and counts nowhere");
-        classes.MapPost("{id:guid}/assignments/{assignment:guid}/time", GiveTimeAsync).TakeOnce().WithSummary("Give some or all learners more time; attempts in progress get it at once");
-        classes.MapPost("{id:guid}/assignments/{assignment:guid}/close", CloseAsync).WithSummary("Close an assignment now: attempts in progress are handed in, of everybody or of some members");
-        classes.MapPost("{id:guid}/assignments/{assignment:guid}/release", ReleaseAsync).WithSummary("Show learners the results of a quiz now");
+            .WithSummary("Start a quiz attempt, or resume the attempt in progress");
+        classes.MapPost("{id:guid}/assignments/{assignment:guid}/try", TryAsync)
+            .WithSummary("Try a quiz as learners see it (class instructors only); "
+                + "the attempt is not linked to an assignment and does not count");
+        classes.MapPost("{id:guid}/assignments/{assignment:guid}/time", GiveTimeAsync).TakeOnce()
+            .WithSummary("Grant extra time to some or all learners; applies immediately to attempts in progress");
+        classes.MapPost("{id:guid}/assignments/{assignment:guid}/close", CloseAsync)
+            .WithSummary("Close an assignment now for some or all members, submitting their attempts in progress");
+        classes.MapPost("{id:guid}/assignments/{assignment:guid}/release", ReleaseAsync)
+            .WithSummary("Release quiz results to learners now");
     }
 
     /// <param name="What">

@@ -12,15 +12,16 @@ internal static class EnrolmentApi
     public static void Map(IEndpointRouteBuilder api, IEndpointRouteBuilder classes)
     {
         var join = api.MapGroup("/join").RequireAuthorization(AccountPolicies.Account).WithTags("classes");
-        join.MapGet("{code}", FindAsync).WithSummary("The class that a class code leads to");
-        join.MapPost("{code}", JoinAsync).Queued().WithSummary("Join a class as a learner; joining again changes nothing");
+        join.MapGet("{code}", FindAsync).WithSummary("Look up a class by its class code");
+        join.MapPost("{code}", JoinAsync).Queued().WithSummary("Join a class as a learner; joining again has no effect");
 
-        classes.MapGet("{id:guid}/members", MembersAsync).WithSummary("The members, removed ones too, for the class's staff");
-        classes.MapPut("{id:guid}/members/{member:guid}", ChangeMemberAsync).WithSummary("Change what is said of a member; what is left out stays");
+        classes.MapGet("{id:guid}/members", MembersAsync).WithSummary("List members, including removed ones (class staff only)");
+        classes.MapPut("{id:guid}/members/{member:guid}", ChangeMemberAsync).WithSummary("Update a member; omitted fields are unchanged");
         classes.MapDelete("{id:guid}/members/{member:guid}", RemoveAsync).WithSummary("Remove a member; their work and grades are kept");
-        classes.MapPost("{id:guid}/members/{member:guid}/restore", RestoreAsync).WithSummary("Let a removed member in again");
+        classes.MapPost("{id:guid}/members/{member:guid}/restore", RestoreAsync).WithSummary("Restore a removed member");
         classes.MapPost("{id:guid}/leave", LeaveAsync)
-            .WithSummary("Leave a class in which you learn: it keeps your results without your name. Where it keeps records, this asks an instructor");
+            .WithSummary("Leave a class as a learner; your results are kept without your name. "
+                + "If the class retains records, this sends a request to an instructor instead");
     }
 
     /// <param name="StudentNumber">학번, for the instructor's list; may be left out.</param>

@@ -15,10 +15,10 @@ internal static class InvitationApi
     public static void Map(IEndpointRouteBuilder api, IEndpointRouteBuilder classes)
     {
         classes.MapPost("{id:guid}/invitations", InviteAsync).TakeOnce().RequireRateLimiting(RateLimits.Costly)
-            .WithSummary("E-mail a personal link to people on the roster who have not joined; at most one a day to each address");
+            .WithSummary("E-mail invitation links to people on the roster who have not joined; at most one per address per day");
         var invitations = api.MapGroup("/invitations").RequireAuthorization(AccountPolicies.Account).WithTags("classes");
-        invitations.MapGet("{code}", FindAsync).WithSummary("The class that a personal link leads to");
-        invitations.MapPost("{code}", AcceptAsync).WithSummary("Join the class by a personal link, under the name on the roster");
+        invitations.MapGet("{code}", FindAsync).WithSummary("Look up a class by its invitation link");
+        invitations.MapPost("{code}", AcceptAsync).WithSummary("Accept an invitation and join the class under the name on the roster");
     }
 
     /// <param name="Members">Ids of members; left out, all who have not joined.</param>

@@ -13,8 +13,9 @@ internal static class RosterApi
     public static void Map(IEndpointRouteBuilder classes)
     {
         classes.MapPost("{id:guid}/roster", PreviewAsync).WithMetadata(SheetUpload.PreviewLimit).RequireRateLimiting(RateLimits.Costly)
-            .WithSummary("Read a roster file (the body: .xlsx, .xls or CSV as it is) and tell what would come of each row; nothing is written");
-        classes.MapPost("{id:guid}/members", ImportAsync).WithMetadata(SheetUpload.ConfirmLimit).TakeOnce().WithSummary("Put people on the list; who is there already is known by number or address");
+            .WithSummary("Preview each row of a roster file without saving; send the .xlsx, .xls or CSV file as the raw request body");
+        classes.MapPost("{id:guid}/members", ImportAsync).WithMetadata(SheetUpload.ConfirmLimit).TakeOnce()
+            .WithSummary("Add people to the roster; existing members are matched by student number or e-mail address");
     }
 
     /// <param name="Row">Its number in the file.</param>

@@ -12,14 +12,15 @@ internal static class RosterReviewApi
     public static void Map(IEndpointRouteBuilder classes)
     {
         classes.MapGet("{id:guid}/members/review", ReadAsync)
-            .WithSummary("Claims, duplicates and requests that wait for an instructor, and the latest merges, swaps and splits");
-        classes.MapPost("{id:guid}/members/approve", ApproveAsync).WithSummary("Link the accounts whose claims match to their roster entries");
+            .WithSummary("List claims, duplicates and requests awaiting instructor review, and recent merges, swaps and splits");
+        classes.MapPost("{id:guid}/members/approve", ApproveAsync)
+            .WithSummary("Approve matching claims, linking the accounts to their roster entries");
         classes.MapPost("{id:guid}/members/{member:guid}/merge/{other:guid}", MergeAsync).TakeOnce()
-            .WithSummary("Make one member of two entries of the same person; keep=member or keep=other says whose grade counts where both have one");
+            .WithSummary("Merge two entries for the same person; keep=member or keep=other selects whose grade to keep when both have one");
         classes.MapPost("{id:guid}/members/{member:guid}/swap/{other:guid}", SwapAsync).TakeOnce()
-            .WithSummary("Exchange the roster entries of two members; each account keeps its own work");
+            .WithSummary("Swap the roster entries of two members; each account keeps its own work");
         classes.MapPost("{id:guid}/members/{member:guid}/split", SplitAsync).TakeOnce()
-            .WithSummary("Detach an account from its roster entry; the account keeps its own work and waits for approval");
+            .WithSummary("Unlink an account from its roster entry; the account keeps its own work and awaits approval");
         classes.MapPost("{id:guid}/roster-changes/{change:guid}/undo", UndoAsync).WithSummary("Undo a merge, swap or split");
         classes.MapDelete("{id:guid}/leave", WithdrawAsync).WithSummary("Withdraw your request to leave a class");
     }

@@ -15,15 +15,20 @@ internal static class GradeApi
 {
     public static void Map(IEndpointRouteBuilder classes)
     {
-        classes.MapGet("{id:guid}/grades", ListAsync).WithSummary("Learners against assignments, with totals, for the class's staff");
+        classes.MapGet("{id:guid}/grades", ListAsync)
+            .WithSummary("Get the gradebook: each learner's results by assignment, with totals (class staff only)");
         GradeSheet.Map(classes);
-        classes.MapGet("{id:guid}/assignments/{assignment:guid}/members/{member:guid}", GetAsync).WithSummary("One member's assignment: result, work, every decision with who, when and why; members see their own");
-        classes.MapPut("{id:guid}/assignments/{assignment:guid}/members/{member:guid}", DecideAsync).WithSummary("Override, excuse, comment or extend; what is left out stays");
-        classes.MapPost("{id:guid}/members/{member:guid}/excuse", ExcuseAsync).WithSummary("Excuse a learner who joined late from all that had closed by then");
-        classes.MapGet("{id:guid}/assignments/{assignment:guid}/members/{member:guid}/evaluations/{evaluation:guid}", EvidenceAsync).WithSummary("What was seen of a learner's cluster, and the verdict; members see their own");
-        classes.MapGet("{id:guid}/attempts/{attempt:guid}", AnswersAsync).WithSummary("A learner's attempt with the answers");
+        classes.MapGet("{id:guid}/assignments/{assignment:guid}/members/{member:guid}", GetAsync)
+            .WithSummary("Get a member's result, work and grade history (who, when and why) for an assignment; members can view their own");
+        classes.MapPut("{id:guid}/assignments/{assignment:guid}/members/{member:guid}", DecideAsync)
+            .WithSummary("Override a grade, excuse a learner, comment or grant an extension; omitted fields are unchanged");
+        classes.MapPost("{id:guid}/members/{member:guid}/excuse", ExcuseAsync)
+            .WithSummary("Excuse a learner who joined late from all assignments that closed before they joined");
+        classes.MapGet("{id:guid}/assignments/{assignment:guid}/members/{member:guid}/evaluations/{evaluation:guid}", EvidenceAsync)
+            .WithSummary("Get the evidence collected from a learner's cluster, with the verdict; members can view their own");
+        classes.MapGet("{id:guid}/attempts/{attempt:guid}", AnswersAsync).WithSummary("Get a learner's attempt with its answers");
         classes.MapPost("{id:guid}/attempts/{attempt:guid}/reopen", ReopenAsync)
-            .WithSummary("Open an attempt again that was handed in by mistake: the learner has the time that was left then; only while results are held back");
+            .WithSummary("Reopen an attempt submitted by mistake, restoring the learner's remaining time; only while results are withheld");
     }
 
     /// <param name="Assignments">The columns.</param>

@@ -15,9 +15,9 @@ internal static class GradeImportApi
     public static void Map(IEndpointRouteBuilder classes)
     {
         classes.MapPost("{id:guid}/assignments/{assignment:guid}/grades/preview", PreviewAsync).WithMetadata(SheetUpload.PreviewLimit).RequireRateLimiting(RateLimits.Costly)
-            .WithSummary("Read a file with grades (the body: .xlsx, .xls or CSV as it is) and tell what would come of each row; nothing is written");
+            .WithSummary("Preview each row of a grade file without saving; send the .xlsx, .xls or CSV file as the raw request body");
         classes.MapPost("{id:guid}/assignments/{assignment:guid}/grades", ImportAsync).WithMetadata(SheetUpload.ConfirmLimit)
-            .WithSummary("Give learners their grades for an assignment, all or none; each is in the history with who, when and why");
+            .WithSummary("Import grades for an assignment atomically; the grade history records who set each grade, when and why");
     }
 
     /// <param name="Column">Title of the column from which the grades were read.</param>

@@ -16,14 +16,18 @@ internal static class LiveApi
 {
     public static void Map(IEndpointRouteBuilder api, IEndpointRouteBuilder classes)
     {
-        classes.MapGet("{id:guid}/assignments/{assignment:guid}/live", GetAsync).WithSummary("How far each learner is with an assignment, and who is stuck where; ask at most once a second");
-        classes.MapPost("{id:guid}/assignments/{assignment:guid}/messages", SendAsync).TakeOnce().WithSummary("Send a message to learners working on an assignment; their pages show it within 5 seconds");
-        classes.MapGet("{id:guid}/live", LabsAsync).WithSummary("Learners who have a lab page open, whether assigned or not");
+        classes.MapGet("{id:guid}/assignments/{assignment:guid}/live", GetAsync)
+            .WithSummary("Get each learner's progress on an assignment, including where they are stuck; poll at most once per second");
+        classes.MapPost("{id:guid}/assignments/{assignment:guid}/messages", SendAsync).TakeOnce()
+            .WithSummary("Send a message to learners working on an assignment; their pages show it within 5 seconds");
+        classes.MapGet("{id:guid}/live", LabsAsync)
+            .WithSummary("List learners who have a lab page open, whether or not the lab is assigned");
         classes.MapGet("{id:guid}/members/{member:guid}/labs/{session:guid}", LabAsync).WithMetadata(AtBench.Seen)
-            .WithSummary("A learner's lab: the latest verdict, and the practice cluster while it is awake");
+            .WithSummary("Get a learner's lab session with its latest verdict and, while it is running, its practice cluster");
 
         var own = api.MapGroup("/me/messages").RequireAuthorization(AccountPolicies.Account).WithTags("classes");
-        own.MapGet("", ListAsync).WithSummary("Unread messages from your instructors about a lab; those about a quiz come with the time of its attempt");
+        own.MapGet("", ListAsync)
+            .WithSummary("List unread lab messages from your instructors; quiz messages are returned by /attempts/{id}/time");
         own.MapPost("{message:guid}/read", ReadAsync).WithSummary("Mark a message as read");
     }
 

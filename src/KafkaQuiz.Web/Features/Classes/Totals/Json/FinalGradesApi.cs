@@ -12,13 +12,13 @@ internal static class FinalGradesApi
     public static void Map(IEndpointRouteBuilder classes)
     {
         classes.MapGet("{id:guid}/final-grades", GetAsync)
-            .WithSummary("Final totals, ranks and letters, with their distribution and history");
+            .WithSummary("Get final totals, ranks and letter grades, with their distribution and history");
         classes.MapPut("{id:guid}/final-grades/scale", SetScaleAsync)
-            .WithSummary("Set the letter scale: by cut-offs or by quotas");
+            .WithSummary("Set the letter grade scale, using cut-offs or quotas");
         classes.MapPut("{id:guid}/final-grades/{member:guid}", OverrideAsync)
-            .WithSummary("Override one learner's letter with a reason; an empty letter removes the override");
+            .WithSummary("Override a learner's letter grade with a reason; an empty letter removes the override");
         classes.MapPost("{id:guid}/final-grades/finalise", FinaliseAsync)
-            .WithSummary("Finalise the grades: letters are stored, and nothing can change until they are reopened");
+            .WithSummary("Finalise grades: store the letter grades and block changes until the grades are reopened");
         classes.MapPost("{id:guid}/final-grades/reopen", ReopenAsync)
             .WithSummary("Reopen finalised grades with a reason");
         RegistrarSheet.Map(classes);

@@ -16,13 +16,13 @@ internal static class TotalsApi
     public static void Map(IEndpointRouteBuilder classes)
     {
         classes.MapGet("{id:guid}/categories", GetCategoriesAsync)
-            .WithSummary("The weighted categories of the total, with their assignments");
+            .WithSummary("List the weighted grade categories with their assignments");
         classes.MapPut("{id:guid}/categories", SetCategoriesAsync)
             .WithSummary("Replace all categories; with an empty list the total is the weighted mean of all assignments");
         classes.MapGet("{id:guid}/grades/own", GetOwnAsync)
-            .WithSummary("Your current and final total, and your letter once the grades are finalised");
+            .WithSummary("Get your current and final totals, and your letter grade once grades are finalised");
         classes.MapGet("{id:guid}/assignments/{assignment:guid}/overview", GetOverviewAsync)
-            .WithSummary("Who has handed in an assignment, and the distribution of its results");
+            .WithSummary("Get each learner's submission status for an assignment, and the distribution of results");
         FinalGradesApi.Map(classes);
     }
 

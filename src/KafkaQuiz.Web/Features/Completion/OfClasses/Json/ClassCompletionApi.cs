@@ -12,14 +12,20 @@ internal static class ClassCompletionApi
 {
     public static void Map(IEndpointRouteBuilder classes)
     {
-        classes.MapGet("{id:guid}/completion", ReportAsync).WithSummary("Who completed the class and when, and what the others lack, for the class's staff");
+        classes.MapGet("{id:guid}/completion", ReportAsync)
+            .WithSummary("List each learner's completion status, completion date and unmet requirements (class staff only)");
         ClassCompletionSheet.Map(classes);
-        classes.MapPut("{id:guid}/completion/rule", SetAsync).WithSummary("Set the completion requirements, or that the class has no completion; requirements take effect after an hour, and earlier completions stay");
-        classes.MapDelete("{id:guid}/completion/rule", ClearAsync).WithSummary("Remove the requirements: completing the course completes the class");
-        classes.MapPost("{id:guid}/completion/{member:guid}/revoke", RevokeAsync).WithSummary("Revoke a learner's completion, with its certificate");
+        classes.MapPut("{id:guid}/completion/rule", SetAsync)
+            .WithSummary("Set the completion requirements, or turn completion off for the class; "
+                + "requirements take effect after one hour, and existing completions are kept");
+        classes.MapDelete("{id:guid}/completion/rule", ClearAsync)
+            .WithSummary("Remove the completion requirements, so that completing the course completes the class");
+        classes.MapPost("{id:guid}/completion/{member:guid}/revoke", RevokeAsync)
+            .WithSummary("Revoke a learner's completion and its certificate");
         classes.MapPost("{id:guid}/completion/{member:guid}/restore", RestoreAsync).WithSummary("Restore a revoked completion");
-        classes.MapGet("{id:guid}/completion/own", OwnAsync).WithSummary("What you still need to complete the class, and your certificate");
-        classes.MapPost("{id:guid}/certificate", IssueAsync).WithSummary("Issue your certificate of the class in the name that you confirm");
+        classes.MapGet("{id:guid}/completion/own", OwnAsync)
+            .WithSummary("Get your remaining completion requirements and your class certificate");
+        classes.MapPost("{id:guid}/certificate", IssueAsync).WithSummary("Issue your class certificate in the name that you confirm");
         ClassCertificateFiles.Map(classes);
         CompletionSettingApi.Map(classes);
     }

@@ -11,13 +11,13 @@ internal static class CompletionSettingApi
     public static void Map(IEndpointRouteBuilder classes)
     {
         classes.MapGet("{id:guid}/completion/apply", PreviewAsync)
-            .WithSummary("Preview who completes the class if the changed requirements are applied now");
+            .WithSummary("Preview who would complete the class if the changed requirements were applied now");
         classes.MapPost("{id:guid}/completion/apply", ApplyAsync)
-            .WithSummary("Apply the changed requirements now, without waiting for an hour");
+            .WithSummary("Apply the changed requirements now, skipping the one-hour delay");
         classes.MapGet("{id:guid}/completion/certificate", GetTrainingAsync)
-            .WithSummary("The period and hours that new certificates of the class state");
+            .WithSummary("Get the period and hours shown on new class certificates");
         classes.MapPut("{id:guid}/completion/certificate", SetTrainingAsync)
-            .WithSummary("Replace the period and hours that new certificates of the class state");
+            .WithSummary("Replace the period and hours shown on new class certificates");
     }
 
     /// <param name="Member">Id of the member.</param>

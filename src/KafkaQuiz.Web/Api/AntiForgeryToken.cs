@@ -7,7 +7,7 @@ namespace KafkaQuiz.Web.Api;
 internal static class AntiForgeryToken
 {
     /// <param name="Header">Name of the request header.</param>
-    /// <param name="Token">Its value.</param>
+    /// <param name="Token">The header's value.</param>
     internal sealed record Answer(string Header, string Token);
 
     public static void Map(IEndpointRouteBuilder api) => api.MapGet("/anti-forgery-token", Handle).AllowAnonymous().WithTags("session")

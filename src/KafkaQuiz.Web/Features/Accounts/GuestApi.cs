@@ -7,7 +7,7 @@ namespace KafkaQuiz.Web.Features.Accounts;
 /// <summary><c>POST /api/v1/guest</c>: a client starts without an account, as a visitor of the pages does with the first quiz or lab.</summary>
 internal static class GuestApi
 {
-    /// <param name="Id">Of the guest; of the user who calls, if there is one already.</param>
+    /// <param name="Id">Id of the new guest, or of the caller if they already have a session.</param>
     internal sealed record GuestJson(Guid Id);
 
     public static void MapApi(IEndpointRouteBuilder api) => api.MapPost("/guest", StartAsync).AllowAnonymous()

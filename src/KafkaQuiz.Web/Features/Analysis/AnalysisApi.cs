@@ -23,16 +23,18 @@ internal static class AnalysisApi
             .WithSummary("List the anonymised answers behind a statistic");
     }
 
-    /// <param name="Value">Null where the figure does not exist.</param>
-    /// <param name="N">Number of answers behind it.</param>
-    /// <param name="Low">Lower end of the interval of 95 %, or null.</param>
-    /// <param name="High">Its upper end.</param>
+    /// <param name="Value">Null if the statistic is undefined.</param>
+    /// <param name="N">Number of answers it is based on.</param>
+    /// <param name="Low">Lower bound of the 95% interval, or null.</param>
+    /// <param name="High">Upper bound of the 95% interval, or null.</param>
     internal sealed record FigureJson(double? Value, int N, double? Low, double? High)
     {
         public static FigureJson Of(Estimate estimate) => new(estimate.Value, estimate.N, estimate.Between?.Low, estimate.Between?.High);
     }
 
-    /// <summary>The figures of docs/reference/item-analysis.md in their units: facility and curve 0 to 1, the others in percent.</summary>
+    /// <summary>
+    /// Item statistics (see docs/reference/item-analysis.md). Facility and curve range from 0 to 1; the others are percentages.
+    /// </summary>
     internal sealed record ItemJson(
         FigureJson Facility, FigureJson StandardDeviation, FigureJson Discrimination, FigureJson Efficiency, IReadOnlyList<FigureJson> Curve, FigureJson IntendedWeight, FigureJson EffectiveWeight)
     {
@@ -41,7 +43,9 @@ internal static class AnalysisApi
             FigureJson.Of(item.IntendedWeight), FigureJson.Of(item.EffectiveWeight));
     }
 
-    /// <summary>A quiz as a whole: mean, standard deviation and standard error in points, alpha and error ratio in percent.</summary>
+    /// <summary>
+    /// Statistics for a whole quiz. Mean, standard deviation and standard error are in points; alpha and error ratio are percentages.
+    /// </summary>
     internal sealed record WholeJson(
         FigureJson Mean, FigureJson StandardDeviation, FigureJson Skewness, FigureJson Kurtosis, FigureJson Alpha, FigureJson ErrorRatio, FigureJson StandardError)
     {
@@ -51,26 +55,29 @@ internal static class AnalysisApi
     }
 
     /// <param name="Number">The chapter.</param>
-    /// <param name="Attempts">How many count.</param>
-    /// <param name="Questions">By the order of the course.</param>
-    /// <param name="Quiz">Null for practices, and where nobody took it.</param>
+    /// <param name="Attempts">Number of attempts included.</param>
+    /// <param name="Questions">In course order.</param>
+    /// <param name="Quiz">Null for practices, or if nobody has taken the quiz.</param>
     internal sealed record ChapterJson(int Number, int Attempts, IReadOnlyList<QuestionJson> Questions, WholeJson? Quiz);
 
     /// <param name="Id">Full id.</param>
-    /// <param name="Figures">Null without answers.</param>
-    /// <param name="Finding">The gravest fault, or null: <c>runs-backwards</c>, <c>under-guessing</c>, <c>too-hard</c>, <c>too-easy</c>, <c>tells-little</c>.</param>
-    /// <param name="Advice">What to do, in the reader's language.</param>
+    /// <param name="Figures">Null if there are no answers.</param>
+    /// <param name="Finding">
+    /// The most serious problem, or null: <c>runs-backwards</c>, <c>under-guessing</c>, <c>too-hard</c>, <c>too-easy</c>,
+    /// <c>tells-little</c>.
+    /// </param>
+    /// <param name="Advice">Recommended action, in the request's language.</param>
     internal sealed record QuestionJson(string Id, ItemJson? Figures, string? Finding, string Advice);
 
     /// <param name="Id">Full id.</param>
     /// <param name="Version">Content hash of the version.</param>
-    /// <param name="Figures">Null without answers.</param>
-    /// <param name="RandomGuess">What guessing earns, 0 to 1, or null.</param>
-    /// <param name="Finding">The gravest fault, or null.</param>
-    /// <param name="Advice">What to do, in the reader's language.</param>
-    /// <param name="Options">What could be answered.</param>
-    /// <param name="Values">By the values of the parameters.</param>
-    /// <param name="Versions">All versions, the newest first.</param>
+    /// <param name="Figures">Null if there are no answers.</param>
+    /// <param name="RandomGuess">Expected score from random guessing, 0 to 1, or null.</param>
+    /// <param name="Finding">The most serious problem, or null.</param>
+    /// <param name="Advice">Recommended action, in the request's language.</param>
+    /// <param name="Options">Statistics for each answer option.</param>
+    /// <param name="Values">Statistics for each parameter value.</param>
+    /// <param name="Versions">All versions, newest first.</param>
     internal sealed record QuestionReportJson(
         string Id, string Version, ItemJson? Figures, double? RandomGuess, string? Finding, string Advice, IReadOnlyList<OptionJson> Options,
         IReadOnlyList<ValueJson> Values, IReadOnlyList<VersionJson> Versions)
@@ -82,23 +89,25 @@ internal static class AnalysisApi
             [.. found.Answers.Versions.Select(one => new VersionJson(one.ContentHash, one.IsCurrent, one.First, one.Last, ItemJson.Of(one.Item)))]);
     }
 
-    /// <param name="Text">As its author wrote it; or as learners typed it.</param>
-    /// <param name="Right">Whether it belongs to the right answer.</param>
-    /// <param name="Figures">The mark is 1 for who chose it: facility is their share, discrimination the point-biserial correlation.</param>
+    /// <param name="Text">The option as its author wrote it, or as learners typed it.</param>
+    /// <param name="Right">Whether it is part of the correct answer.</param>
+    /// <param name="Figures">
+    /// Choosing the option scores 1, so facility is the share who chose it and discrimination is the point-biserial correlation.
+    /// </param>
     /// <param name="Finding"><c>tempts-the-best</c>, <c>idle</c> or null.</param>
     internal sealed record OptionJson(string Text, bool Right, ItemJson Figures, string? Finding);
 
     /// <param name="Parameter">Name of the parameter.</param>
     /// <param name="Value">Its value.</param>
     /// <param name="Differs">Whether it was clearly harder or easier than the other values.</param>
-    /// <param name="Figures">Of those who were shown it.</param>
+    /// <param name="Figures">Statistics for the learners who were shown this value.</param>
     internal sealed record ValueJson(string Parameter, string Value, bool Differs, ItemJson Figures);
 
     internal sealed record VersionJson(string ContentHash, bool Current, DateTimeOffset? First, DateTimeOffset? Last, ItemJson? Figures);
 
-    /// <param name="Total">On all pages.</param>
-    /// <param name="Page">From 1, 50 answers each.</param>
-    /// <param name="Answers">The newest first.</param>
+    /// <param name="Total">Number of answers across all pages.</param>
+    /// <param name="Page">Page number, starting at 1; 50 answers per page.</param>
+    /// <param name="Answers">Newest first.</param>
     internal sealed record AnswersJson(int Total, int Page, IReadOnlyList<AnswerJson> Answers)
     {
         public static AnswersJson Of(AnswerPage found) => new(found.Total, found.Page, [.. found.Shown.Select(answer => new AnswerJson(
@@ -107,11 +116,13 @@ internal static class AnalysisApi
     }
 
     /// <param name="Seed">The variant that was shown.</param>
-    /// <param name="Fields">The answer, by field, as it was sent: with the keys that the variant gave to what could be chosen.</param>
-    /// <param name="Mark">Share of the points, 0 to 1.</param>
-    /// <param name="Total">Share of the points of the whole attempt.</param>
-    /// <param name="Words">The answer in words: what was chosen, ordered or matched, as its author wrote it, or what was typed. Empty where nothing was answered.</param>
-    /// <param name="Options">Numbers of the options that it chose, from 1, in the order of the question's <c>options</c>.</param>
+    /// <param name="Fields">The answer as submitted, by field, using the option keys of this variant.</param>
+    /// <param name="Mark">Fraction of the points earned, 0 to 1.</param>
+    /// <param name="Total">Fraction of the points earned in the whole attempt.</param>
+    /// <param name="Words">
+    /// The answer as text: the options chosen, ordered or matched, in the author's wording, or the text typed. Empty if unanswered.
+    /// </param>
+    /// <param name="Options">Numbers of the chosen options, starting at 1, in the order of the question's <c>options</c>.</param>
     internal sealed record AnswerJson(
         ulong Seed, IReadOnlyDictionary<string, IReadOnlyList<string>> Fields, double Mark, double Total, IReadOnlyList<string> Words, IReadOnlyList<int> Options);
 
@@ -139,13 +150,13 @@ internal static class AnalysisApi
 
     /// <param name="answers">The use case.</param>
     /// <param name="section">Section of the question.</param>
-    /// <param name="name">Its name in the section.</param>
+    /// <param name="name">Name of the question within the section.</param>
     /// <param name="from"><c>quizzes</c> (default) or <c>practices</c>.</param>
-    /// <param name="attempts">Which attempt of each learner: <c>first</c> (default), <c>last</c> or <c>best</c>.</param>
-    /// <param name="version">Beginning of a content hash; left out, the present version.</param>
-    /// <param name="option">Number of an option, from 1, or <c>none</c>.</param>
-    /// <param name="value">A value of a parameter: <c>days:7</c>.</param>
-    /// <param name="page">From 1.</param>
+    /// <param name="attempts">Which of each learner's attempts to use: <c>first</c> (default), <c>last</c> or <c>best</c>.</param>
+    /// <param name="version">Prefix of a content hash; defaults to the current version.</param>
+    /// <param name="option">Option number, starting at 1, or <c>none</c>.</param>
+    /// <param name="value">A parameter value, such as <c>days:7</c>.</param>
+    /// <param name="page">Page number, starting at 1.</param>
     /// <param name="cancellationToken">Ends the reading.</param>
     private static async Task<Results<Ok<AnswersJson>, NotFound, ProblemHttpResult>> AnswersAsync(
         ListAnswers answers, string section, string name, string? from, string? attempts, string? version, string? option, string? value, int? page,

@@ -18,12 +18,12 @@ internal static class CourseApi
 
     /// <param name="Section">The section.</param>
     /// <param name="Intro">Markdown above the first heading.</param>
-    /// <param name="Paragraphs">What follows each heading.</param>
+    /// <param name="Paragraphs">The content under each heading.</param>
     internal sealed record NoteJson(string Section, string Intro, IReadOnlyList<ParagraphJson> Paragraphs);
 
-    /// <param name="Anchor">Name of the paragraph in the section's page.</param>
+    /// <param name="Anchor">The paragraph's anchor on the section's page.</param>
     /// <param name="Title">Its heading.</param>
-    /// <param name="Text">Markdown; figures are fenced blocks <c>figure</c>.</param>
+    /// <param name="Text">Markdown; figures are fenced <c>figure</c> blocks.</param>
     internal sealed record ParagraphJson(string Anchor, string Title, string Text);
 
     internal sealed record TermJson(string Id, string Ko, string En, string Means, string? Section);
@@ -35,15 +35,18 @@ internal static class CourseApi
     internal sealed record SectionJson(string Id, string Title, int Questions);
 
     /// <param name="Complete">Whether the course is complete.</param>
-    /// <param name="Chapters">In the order of the course.</param>
-    /// <param name="RequiredLabs">Labs that the course asks for, in its order.</param>
-    /// <param name="Next">What to do next; null where there are no questions.</param>
+    /// <param name="Chapters">In course order.</param>
+    /// <param name="RequiredLabs">The labs that the course requires, in course order.</param>
+    /// <param name="Next">The recommended next step; null if there are no questions.</param>
     internal sealed record ProgressJson(bool Complete, IReadOnlyList<ChapterProgressJson> Chapters, IReadOnlyList<RequiredLabJson> RequiredLabs, NextJson? Next)
     {
-        /// <summary>Days of this week on which you practised, the week beginning on Monday. Days are those of Korea for readers of Korean, else of UTC, unless a browser told its time zone.</summary>
+        /// <summary>
+        /// The days on which you practised this week, which starts on Monday. Dates use the browser's time zone if it reported one;
+        /// otherwise Korean time for Korean and UTC for other languages.
+        /// </summary>
         public IReadOnlyList<DateOnly> Week { get; init; } = [];
 
-        /// <summary>Where <c>next</c> is a lab: how to go on if you leave it for later; else null.</summary>
+        /// <summary>If <c>next</c> is a lab, the step to take if you postpone it; otherwise null.</summary>
         public NextJson? Otherwise { get; init; }
     }
 
@@ -51,23 +54,23 @@ internal static class CourseApi
 
     /// <param name="Number">The chapter.</param>
     /// <param name="Mastery">0 to 1, an exact fraction.</param>
-    /// <param name="BestQuiz">Best share of its quiz, an exact fraction; null before the first.</param>
+    /// <param name="BestQuiz">Best quiz score, as an exact fraction; null before the first quiz.</param>
     /// <param name="Passed">Whether its quiz is passed.</param>
-    /// <param name="Sections">In the order of the course.</param>
+    /// <param name="Sections">In course order.</param>
     internal sealed record ChapterProgressJson(int Number, string Mastery, string? BestQuiz, bool Passed, IReadOnlyList<SectionProgressJson> Sections);
 
     /// <param name="Id">The section.</param>
-    /// <param name="Questions">How many it has.</param>
-    /// <param name="Answered">How many of them were graded.</param>
+    /// <param name="Questions">Number of questions in the section.</param>
+    /// <param name="Answered">Number of those questions that have been graded.</param>
     /// <param name="Mastery">0 to 1, an exact fraction.</param>
     /// <param name="Mastered">Whether it is mastered.</param>
     /// <param name="Weak">Whether it needs work.</param>
-    /// <param name="Retired">How many more were graded that are no longer asked; their marks count, too.</param>
+    /// <param name="Retired">Number of additional graded questions that are now retired; their marks still count.</param>
     internal sealed record SectionProgressJson(string Id, int Questions, int Answered, string Mastery, bool Mastered, bool Weak, int Retired);
 
     /// <param name="Kind"><c>PractiseSection</c>, <c>DoLab</c>, <c>TakeChapterQuiz</c> or <c>Refresh</c>.</param>
     /// <param name="Scope">Section, lab or chapter.</param>
-    /// <param name="Reason">Why.</param>
+    /// <param name="Reason">Why this step is recommended.</param>
     internal sealed record NextJson(string Kind, string Scope, string Reason);
 
     private static Ok<CourseJson> Course(CurrentCourse course)

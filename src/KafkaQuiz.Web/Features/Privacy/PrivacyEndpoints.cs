@@ -9,12 +9,12 @@ namespace KafkaQuiz.Web.Features.Privacy;
 /// <summary>The notice on personal data, and the consent of those who had an account before it.</summary>
 internal static class PrivacyEndpoints
 {
-    /// <param name="Version">Send it as <c>consent</c> when a user whom you showed this signs up or joins a class.</param>
-    /// <param name="Contact">Who answers for personal data; may be empty.</param>
-    /// <param name="Data">Everything that is kept.</param>
+    /// <param name="Version">Send this as <c>consent</c> when a user who has seen this notice signs up or joins a class.</param>
+    /// <param name="Contact">The contact responsible for personal data; may be empty.</param>
+    /// <param name="Data">All data that is stored.</param>
     internal sealed record NoticeJson(int Version, string Contact, IReadOnlyList<NoticeLine> Data);
 
-    /// <param name="Version">Of the notice that the user read.</param>
+    /// <param name="Version">Version of the notice that the user read.</param>
     internal sealed record ConsentJson([property: Required] int? Version);
 
     public static void Map(IEndpointRouteBuilder site)

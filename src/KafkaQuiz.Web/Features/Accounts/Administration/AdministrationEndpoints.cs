@@ -16,11 +16,13 @@ internal static class AdministrationEndpoints
 
     internal sealed record NewAccountJson([property: Required] string? Email, string? Name);
 
-    /// <param name="PasswordLink">Where the owner sets a password, once: the first within a week, a new one within an hour.</param>
-    /// <param name="Mailed">False where the server sends no mail: then hand the link on yourself.</param>
+    /// <param name="PasswordLink">
+    /// Single-use link for setting a password. It is valid for a week for the first password, and for an hour for a reset.
+    /// </param>
+    /// <param name="Mailed">False if the server does not send e-mail; in that case, pass the link on yourself.</param>
     internal sealed record CreatedAccountJson(string PasswordLink, bool Mailed);
 
-    /// <param name="Ended">How many browsers were signed out.</param>
+    /// <param name="Ended">Number of browsers that were signed out.</param>
     internal sealed record EndedJson(int Ended);
 
     public static void Map(IEndpointRouteBuilder site)

@@ -7,7 +7,7 @@ namespace KafkaQuiz.Web.Features.Accounts.Administration;
 
 internal static class AdministratorLinkEndpoints
 {
-    /// <param name="Code">The end of the link that the server printed at its start.</param>
+    /// <param name="Code">The code at the end of the link that the server printed at startup.</param>
     internal sealed record CodeJson([property: Required] string? Code);
 
     public static void Map(IEndpointRouteBuilder site)

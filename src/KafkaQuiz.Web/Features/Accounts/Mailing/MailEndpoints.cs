@@ -9,7 +9,7 @@ namespace KafkaQuiz.Web.Features.Accounts.Mailing;
 /// <summary>What an account says about mail: the part of the account page, the link of a confirmation mail, and the same for the API.</summary>
 internal static class MailEndpoints
 {
-    /// <param name="On">Whether announcements and reminders of classes also come by mail.</param>
+    /// <param name="On">Whether class announcements and reminders are also sent by e-mail.</param>
     internal sealed record ClassMailJson(bool? On);
 
     public static void Map(IEndpointRouteBuilder site)

@@ -13,18 +13,18 @@ namespace KafkaQuiz.Web.Features.Accounts.Passkeys;
 /// <summary>Passkeys for a client that can reach an authenticator: options, its answer, the list.</summary>
 internal static class PasskeyApi
 {
-    /// <param name="Credential">What <c>credential.toJSON()</c> gave (WebAuthn Level 3), as an object.</param>
+    /// <param name="Credential">The result of <c>credential.toJSON()</c> (WebAuthn Level 3), as an object.</param>
     internal sealed record SignInJson([property: Required] JsonElement? Credential);
 
-    /// <param name="Credential">What <c>credential.toJSON()</c> gave (WebAuthn Level 3), as an object.</param>
-    /// <param name="Name">1 to 60 characters, for the list.</param>
-    /// <param name="Password">The current one.</param>
+    /// <param name="Credential">The result of <c>credential.toJSON()</c> (WebAuthn Level 3), as an object.</param>
+    /// <param name="Name">Display name, 1 to 60 characters.</param>
+    /// <param name="Password">The current password.</param>
     internal sealed record NewPasskeyJson([property: Required] JsonElement? Credential, string? Name, string? Password);
 
-    /// <param name="Password">The current one.</param>
+    /// <param name="Password">The current password.</param>
     internal sealed record PasswordJson(string? Password);
 
-    /// <param name="Id">Of the credential, hexadecimal.</param>
+    /// <param name="Id">Credential id, in hexadecimal.</param>
     internal sealed record PasskeyJson(string Id, string Name, DateTimeOffset CreatedAt);
 
     public static void MapApi(IEndpointRouteBuilder api)

@@ -10,8 +10,8 @@ internal static class PasswordApi
 {
     internal sealed record ForgotJson(string? Email);
 
-    /// <param name="Current">The password in use.</param>
-    /// <param name="New">8 to 256 characters, none of the common ones.</param>
+    /// <param name="Current">The current password.</param>
+    /// <param name="New">8 to 256 characters; common passwords are rejected.</param>
     internal sealed record ChangeJson(string? Current, [property: Required] string? New);
 
     public static void MapApi(IEndpointRouteBuilder api)

@@ -9,15 +9,17 @@ namespace KafkaQuiz.Web.Features.Accounts.Profile;
 
 internal static class AccountApi
 {
-    /// <param name="Id">Of the user.</param>
+    /// <param name="Id">Id of the user.</param>
     /// <param name="Email">Null for a guest.</param>
-    /// <param name="Role">The strongest: learner, education-manager, instructor or administrator.</param>
+    /// <param name="Role">The user's highest role: learner, education-manager, instructor or administrator.</param>
     internal sealed record Me(Guid Id, string Name, string? Email, bool IsGuest, string Role)
     {
-        /// <summary>Whether the owner of the address confirmed it. Classes mail to no other, unless it is on their roster.</summary>
+        /// <summary>
+        /// Whether the address is confirmed. A class sends e-mail only to confirmed addresses and addresses on its roster.
+        /// </summary>
         public bool EmailConfirmed { get; init; }
 
-        /// <summary>Whether announcements and reminders of classes also come by mail.</summary>
+        /// <summary>Whether class announcements and reminders are also sent by e-mail.</summary>
         public bool ClassMail { get; init; }
     }
 
@@ -26,8 +28,8 @@ internal static class AccountApi
     /// <param name="Current">True for the session of this request.</param>
     internal sealed record Session(Guid Id, string Browser, DateTimeOffset CreatedAt, DateTimeOffset LastSeenAt, bool Current);
 
-    /// <param name="Email">The account's address, to confirm.</param>
-    /// <param name="Password">The current one.</param>
+    /// <param name="Email">The account's e-mail address, as confirmation.</param>
+    /// <param name="Password">The current password.</param>
     internal sealed record DeleteJson(string? Email, string? Password);
 
     public static void MapApi(IEndpointRouteBuilder api)

@@ -14,11 +14,13 @@ internal static class SignInApi
     /// <param name="Remember">Stay signed in when the browser closes; default false.</param>
     internal sealed record PasswordJson([property: Required] string? Email, [property: Required] string? Password, bool? Remember);
 
-    /// <param name="Code">Of the authenticator app (six digits), or a recovery code.</param>
+    /// <param name="Code">A six-digit code from the authenticator app, or a recovery code.</param>
     /// <param name="Remember">As in the first step; default false.</param>
     internal sealed record CodeJson([property: Required] string? Code, bool? Remember);
 
-    /// <param name="SecondFactorNeeded">True: not signed in yet; send the code to <c>sign-in/second-factor</c> with the cookie of this answer.</param>
+    /// <param name="SecondFactorNeeded">
+    /// If true, sign-in is not complete: send the code to <c>sign-in/second-factor</c> with the cookie from this response.
+    /// </param>
     internal sealed record SignInJson(bool SecondFactorNeeded);
 
     public static void MapApi(IEndpointRouteBuilder api)

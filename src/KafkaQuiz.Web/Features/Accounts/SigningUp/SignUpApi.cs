@@ -11,8 +11,12 @@ namespace KafkaQuiz.Web.Features.Accounts.SigningUp;
 
 internal static class SignUpApi
 {
-    /// <param name="AdministratorCode">The code of the administrator's link, which opens a registration that is closed; else left out.</param>
-    /// <param name="Consent">Version of the notice on personal data (<c>GET /api/v1/privacy</c>) to which the user agreed. Left out, a page asks them later.</param>
+    /// <param name="AdministratorCode">
+    /// The code from the administrator link, which allows sign-up while registration is closed; otherwise omit it.
+    /// </param>
+    /// <param name="Consent">
+    /// Version of the privacy notice (<c>GET /api/v1/privacy</c>) that the user accepted. If omitted, the site asks for consent later.
+    /// </param>
     internal sealed record SignUpJson(
         [property: Required] string? Email,
         [property: Required] string? Name,

@@ -6,7 +6,7 @@ namespace KafkaQuiz.Web.Features.Accounts.Tokens;
 
 internal static class TokenEndpoints
 {
-    /// <param name="Token">Shown here and never again.</param>
+    /// <param name="Token">Returned only once.</param>
     internal sealed record CreatedToken(string Token);
 
     public static void Map(IEndpointRouteBuilder site)

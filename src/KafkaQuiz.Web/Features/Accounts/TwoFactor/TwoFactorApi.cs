@@ -6,14 +6,14 @@ namespace KafkaQuiz.Web.Features.Accounts.TwoFactor;
 
 internal static class TwoFactorApi
 {
-    /// <param name="Password">The current one.</param>
+    /// <param name="Password">The current password.</param>
     internal sealed record PasswordJson(string? Password);
 
-    /// <param name="Password">The current one.</param>
-    /// <param name="Code">What the authenticator app shows for the key.</param>
+    /// <param name="Password">The current password.</param>
+    /// <param name="Code">The code that the authenticator app shows for the key.</param>
     internal sealed record TurnOnJson(string? Password, [property: Required] string? Code);
 
-    /// <param name="RecoveryCodes">Shown here and never again; each signs in once.</param>
+    /// <param name="RecoveryCodes">Returned only once. Each code is valid for one sign-in.</param>
     internal sealed record CodesJson(IReadOnlyList<string> RecoveryCodes);
 
     public static void MapApi(IEndpointRouteBuilder api)

@@ -18,21 +18,23 @@ internal static class ClassAnalysisApi
             .WithSummary("List the anonymised answers behind an assignment's statistic");
     }
 
-    /// <param name="Id">Of the assignment.</param>
+    /// <param name="Id">Id of the assignment.</param>
     /// <param name="Title">Its title.</param>
-    /// <param name="Learners">How many handed something in.</param>
-    /// <param name="Quiz">The quiz as a whole; null for a lab, and while nobody took it.</param>
-    /// <param name="Questions">What was asked, by the order of the course; empty for a lab.</param>
-    /// <param name="Tasks">Of a lab, in its order; else empty.</param>
-    /// <param name="WithQuiz">Of a lab that is asked for by itself: how far its points go with those of the quiz of its chapter, in percent.</param>
+    /// <param name="Learners">Number of learners who submitted work.</param>
+    /// <param name="Quiz">Statistics for the whole quiz; null for a lab, or if nobody has taken it.</param>
+    /// <param name="Questions">The questions asked, in course order; empty for a lab.</param>
+    /// <param name="Tasks">The lab's tasks, in order; empty for other assignments.</param>
+    /// <param name="WithQuiz">
+    /// For a lab requested on its own: the correlation of its scores with those of its chapter's quiz, as a percentage.
+    /// </param>
     internal sealed record AssignmentFiguresJson(
         Guid Id, string Title, int Learners, AnalysisApi.WholeJson? Quiz, IReadOnlyList<AskedJson> Questions, IReadOnlyList<AnalysisApi.QuestionJson> Tasks, AnalysisApi.FigureJson WithQuiz);
 
     /// <param name="Id">Full id.</param>
     /// <param name="Version">Content hash of the version that was asked.</param>
-    /// <param name="Figures">Of this version.</param>
-    /// <param name="Finding">The gravest fault, or null.</param>
-    /// <param name="Advice">What to do, in the reader's language.</param>
+    /// <param name="Figures">Statistics for this version.</param>
+    /// <param name="Finding">The most serious problem, or null.</param>
+    /// <param name="Advice">Recommended action, in the request's language.</param>
     internal sealed record AskedJson(string Id, string Version, AnalysisApi.ItemJson Figures, string? Finding, string Advice);
 
     private static async Task<Results<Ok<IReadOnlyList<AssignmentFiguresJson>>, NotFound, ProblemHttpResult>> ShowAsync(

@@ -6,9 +6,9 @@ using KafkaQuiz.Web.Languages;
 namespace KafkaQuiz.Web.Features.Banks.Json;
 
 /// <summary>A bank.</summary>
-/// <param name="Key">Names it in addresses, and in the <c>from</c> of an assignment's <c>draw</c>.</param>
-/// <param name="Name">What its owner calls it.</param>
-/// <param name="Role">The caller's: <c>owner</c>, <c>editor</c> or <c>reader</c>.</param>
+/// <param name="Key">Identifies the bank in URLs and in the <c>from</c> of an assignment's <c>draw</c>.</param>
+/// <param name="Name">The name given by its owner.</param>
+/// <param name="Role">The caller's role: <c>owner</c>, <c>editor</c> or <c>reader</c>.</param>
 internal sealed record BankJson(string Key, string Name, string Role)
 {
     public static BankJson From(OpenBank bank) => new(bank.Key, bank.Bank.Name, bank.Role.ToString().ToLowerInvariant());
@@ -18,8 +18,8 @@ internal sealed record BankJson(string Key, string Name, string Role)
 /// <param name="Name">Up to 100 characters.</param>
 internal sealed record BankNameBody(string? Name);
 
-/// <summary>With whom a bank is shared, and how.</summary>
-/// <param name="Email">The address of an instructor's account.</param>
+/// <summary>A colleague's access to a bank.</summary>
+/// <param name="Email">The e-mail address of an instructor's account.</param>
 /// <param name="Access"><c>read</c>, <c>edit</c> or <c>none</c>.</param>
 internal sealed record BankShareBody(string? Email, string? Access);
 
@@ -27,8 +27,8 @@ internal sealed record BankShareBody(string? Email, string? Access);
 /// <param name="Question">Its full id: <c>4.3/idle-consumer</c>.</param>
 internal sealed record QuestionCopyBody(string? Question);
 
-/// <summary>Whether a question is still drawn.</summary>
-/// <param name="Retired">True to stop drawing it. A question that was never published is then deleted.</param>
+/// <summary>Whether a question is retired.</summary>
+/// <param name="Retired">True to stop drawing the question. A question that was never published is deleted instead.</param>
 internal sealed record QuestionRetiredBody(bool Retired);
 
 /// <summary>A problem with a question.</summary>
@@ -39,22 +39,22 @@ internal sealed record QuestionReportBody(string? Text);
 /// <param name="Figure">The value for a question's <c>figure</c>.</param>
 internal sealed record BankImageJson(string Figure);
 
-/// <summary>An error, or advice.</summary>
-/// <param name="Path">The field: <c>choices.0.text</c>.</param>
-/// <param name="Line">Its line in the YAML, from 1.</param>
-/// <param name="IsError">Whether it keeps the question from being published.</param>
+/// <summary>A validation error or warning.</summary>
+/// <param name="Path">Path of the field, such as <c>choices.0.text</c>.</param>
+/// <param name="Line">Line number in the YAML, starting at 1.</param>
+/// <param name="IsError">Whether it prevents publishing the question.</param>
 /// <param name="Message">What is wrong.</param>
 internal sealed record QuestionProblemJson(string Path, int Line, bool IsError, string Message);
 
-/// <summary>A question of a bank, with its key.</summary>
-/// <param name="Id">The full id, as an assignment's <c>pick</c> and a regrade take it.</param>
-/// <param name="Title">What lists call it.</param>
+/// <summary>A question in a bank, including its answer key.</summary>
+/// <param name="Id">The full id, as used in an assignment's <c>pick</c> and in regrades.</param>
+/// <param name="Title">The title shown in lists.</param>
 /// <param name="Yaml">The working copy.</param>
-/// <param name="Revision">To send with the next change.</param>
-/// <param name="PublishedVersion">The version that assignments ask; 0 if there is none yet.</param>
+/// <param name="Revision">Send this with the next update.</param>
+/// <param name="PublishedVersion">The version used by assignments; 0 if none is published yet.</param>
 /// <param name="HasDraft">Whether the working copy differs from that version.</param>
 /// <param name="IsRetired">Whether it is no longer drawn.</param>
-/// <param name="Problems">What the validator says of the working copy.</param>
+/// <param name="Problems">Validation errors and warnings for the working copy.</param>
 internal sealed record BankQuestionJson(
     string Id, string Title, string Yaml, int Revision, int PublishedVersion, bool HasDraft, bool IsRetired, IReadOnlyList<QuestionProblemJson> Problems)
 {
@@ -64,19 +64,19 @@ internal sealed record BankQuestionJson(
 }
 
 /// <summary>One item of an imported file.</summary>
-/// <param name="Number">1 for the first of the file.</param>
+/// <param name="Number">Position in the file, starting at 1.</param>
 /// <param name="Location">Its line, row or archive entry.</param>
 /// <param name="Title">Its name, or the beginning of its text.</param>
 /// <param name="Id">The full id of the question; null if it is skipped.</param>
 /// <param name="Kind">The kind of the question; null if it is skipped.</param>
-/// <param name="Losses">What the item had that the question does not.</param>
+/// <param name="Losses">Features of the item that could not be imported.</param>
 /// <param name="Reason">Why it is skipped; null if it is imported.</param>
 internal sealed record ImportItemJson(int Number, string Location, string Title, string? Id, string? Kind, IReadOnlyList<string> Losses, string? Reason);
 
-/// <summary>What became of each item of a file.</summary>
+/// <summary>The import result for each item in a file.</summary>
 /// <param name="Imported">The items that are, or in a dry run would be, imported.</param>
-/// <param name="Skipped">All others.</param>
-/// <param name="NeedsAnswerColumn">Whether rows were skipped that <c>answerColumn</c> would decide.</param>
+/// <param name="Skipped">The items that are not imported.</param>
+/// <param name="NeedsAnswerColumn">Whether any rows were skipped that setting <c>answerColumn</c> would resolve.</param>
 internal sealed record QuestionImportJson(IReadOnlyList<ImportItemJson> Imported, IReadOnlyList<ImportItemJson> Skipped, bool NeedsAnswerColumn)
 {
     public static QuestionImportJson From(ImportReport report)
@@ -88,16 +88,16 @@ internal sealed record QuestionImportJson(IReadOnlyList<ImportItemJson> Imported
     }
 }
 
-/// <summary>What an export holds of a question.</summary>
+/// <summary>The export result for one question.</summary>
 /// <param name="Id">Its full id.</param>
-/// <param name="Variants">How many items the file has for it; 0 if the format cannot hold it.</param>
-/// <param name="Losses">What the format cannot hold.</param>
+/// <param name="Variants">Number of items in the file for this question; 0 if the format cannot represent it.</param>
+/// <param name="Losses">Features of the question that the format cannot represent.</param>
 internal sealed record ExportItemJson(string Id, int Variants, IReadOnlyList<string> Losses);
 
 /// <summary>An exported bank.</summary>
-/// <param name="FileName">A name for the file.</param>
+/// <param name="FileName">Suggested file name.</param>
 /// <param name="File">The file, in Base64.</param>
 /// <param name="Questions">One entry for each published question.</param>
-/// <param name="Omissions">What the format holds of no question, such as sources.</param>
+/// <param name="Omissions">Data that the format omits for every question, such as sources.</param>
 internal sealed record QuestionExportJson(
     string FileName, byte[] File, IReadOnlyList<ExportItemJson> Questions, IReadOnlyList<string> Omissions);

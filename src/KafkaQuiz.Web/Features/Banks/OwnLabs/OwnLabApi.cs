@@ -8,20 +8,20 @@ using Microsoft.AspNetCore.Http.HttpResults;
 namespace KafkaQuiz.Web.Features.Banks.OwnLabs;
 
 /// <summary>A lab to create.</summary>
-/// <param name="CopyOf">The id of a course lab; left out for a small example.</param>
+/// <param name="CopyOf">Id of the course lab to copy; omit it to start from a small example.</param>
 internal sealed record NewOwnLabBody(string? CopyOf);
 
 /// <summary>A lab to save.</summary>
 /// <param name="Yaml">The lab. It is saved as a draft, even with errors.</param>
-/// <param name="Revision">The revision that the change began from.</param>
-/// <param name="Publish">Whether it then becomes the next version, for which its solution must pass its checks.</param>
+/// <param name="Revision">The revision that this change is based on.</param>
+/// <param name="Publish">Whether to also publish it as the next version. Publishing requires the lab's solution to pass its checks.</param>
 internal sealed record OwnLabBody(string? Yaml, int? Revision, bool? Publish);
 
-/// <summary>An instructor's lab as it is saved.</summary>
-/// <param name="Id">An assignment names it as <c>lab:ID</c>.</param>
-/// <param name="Title">Of the last working copy without errors.</param>
+/// <summary>An instructor's saved lab.</summary>
+/// <param name="Id">Assignments refer to the lab as <c>lab:ID</c>.</param>
+/// <param name="Title">Title of the last working copy that had no errors.</param>
 /// <param name="Yaml">The working copy.</param>
-/// <param name="Revision">To send with the next save.</param>
+/// <param name="Revision">Send this with the next save.</param>
 /// <param name="PublishedVersion">The version that learners get; 0 if there is none yet.</param>
 /// <param name="HasDraft">Whether it has changes that are not published.</param>
 /// <param name="Problems">Errors and warnings of the working copy.</param>

@@ -39,7 +39,7 @@ internal static class ClassApi
     public static RouteGroupBuilder MapGroup(IEndpointRouteBuilder api) =>
         api.MapGroup("/classes").RequireAuthorization(AccountPolicies.Account).WithTags("classes").AddEndpointFilter(GradeLockFilter.RunAsync);
 
-    /// <param name="Archived">Whether it is archived from now on.</param>
+    /// <param name="Archived">True to archive the class, false to unarchive it.</param>
     internal sealed record ArchivedJson(bool Archived);
 
     private static async Task<Ok<IReadOnlyList<ClassJson>>> ListAsync(HttpContext http, ClassAccess access, CancellationToken cancellationToken) =>

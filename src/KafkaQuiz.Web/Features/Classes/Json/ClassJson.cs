@@ -4,24 +4,27 @@ namespace KafkaQuiz.Web.Features.Classes.Json;
 
 /// <summary>A class.</summary>
 /// <param name="Id">Its id.</param>
-/// <param name="Name">What it is called.</param>
+/// <param name="Name">The class name.</param>
 /// <param name="Term">Its term; may be empty.</param>
-/// <param name="TimeZone">Identifier of the IANA database.</param>
-/// <param name="Role">What you are in it: <c>learner</c>, <c>assistant</c> or <c>instructor</c>.</param>
-/// <param name="ArchivedAt">UTC; null while it runs.</param>
-/// <param name="JoinCode">For its staff: the code by which learners join; null while joining is closed, and for learners.</param>
-/// <param name="DropLowest">How many of the lowest results a learner's total leaves out at most.</param>
-/// <param name="TimeFactor">Of you as a learner: how many times as long as others you have in every exam; 1 for most.</param>
+/// <param name="TimeZone">An IANA time zone identifier.</param>
+/// <param name="Role">Your role in the class: <c>learner</c>, <c>assistant</c> or <c>instructor</c>.</param>
+/// <param name="ArchivedAt">UTC; null unless the class is archived.</param>
+/// <param name="JoinCode">The class code that learners join with. Returned only to class staff; null while joining is disabled.</param>
+/// <param name="DropLowest">The maximum number of lowest results dropped from a learner's total.</param>
+/// <param name="TimeFactor">Your time limit multiplier for every exam, as a learner; normally 1.</param>
 internal sealed record ClassJson(
     Guid Id, string Name, string Term, string TimeZone, string Role, DateTimeOffset? ArchivedAt, string? JoinCode, int DropLowest, decimal TimeFactor)
 {
-    /// <summary>Whether learners are mailed a day before work is due that they have not handed in.</summary>
+    /// <summary>Whether learners are e-mailed a reminder one day before unsubmitted work is due.</summary>
     public bool RemindsOfDue { get; init; }
 
-    /// <summary>In the list of your classes: whether there is an announcement that you have not seen.</summary>
+    /// <summary>Whether there is an unread announcement. Set only when listing your classes.</summary>
     public bool HasNews { get; init; }
 
-    /// <summary>For how many years the record of a learner who leaves is kept; 0 where leaving erases the name. For a learner, their own period.</summary>
+    /// <summary>
+    /// Number of years a learner's record is kept after they leave; 0 if leaving erases the name. A learner sees their own retention
+    /// period.
+    /// </summary>
     public int RecordYears { get; init; }
 
     /// <summary>When you asked to leave the class, UTC; null if you have not.</summary>
@@ -43,46 +46,50 @@ internal sealed record ClassJson(
     public static ClassJson Of(Classroom classroom) => Of(new ClassSeat(classroom, null, ClassRole.Instructor));
 }
 
-/// <summary>A class with those who teach it.</summary>
+/// <summary>A class with its instructors.</summary>
 internal sealed record ClassDetailJson(ClassJson Class, IReadOnlyList<string> Teachers, int Learners);
 
-/// <summary>What a join code leads to.</summary>
+/// <summary>The class that a class code belongs to.</summary>
 /// <param name="Id">Id of the class.</param>
-/// <param name="Name">What it is called.</param>
+/// <param name="Name">The class name.</param>
 /// <param name="Term">Its term; may be empty.</param>
 /// <param name="Teachers">Names of its instructors.</param>
-/// <param name="IsMember">Whether you belong to it already.</param>
+/// <param name="IsMember">Whether you are already a member.</param>
 internal sealed record InvitationJson(Guid Id, string Name, string Term, IReadOnlyList<string> Teachers, bool IsMember)
 {
-    /// <summary>The retention period to show before joining: for how many years the class may keep your record after you leave; 0 for none.</summary>
+    /// <summary>
+    /// The retention period to show before joining: the number of years the class may keep your record after you leave; 0 for none.
+    /// </summary>
     public int RecordYears { get; init; }
 }
 
-/// <summary>A member as the class's staff sees them.</summary>
-/// <param name="Id">Of the member in this class.</param>
-/// <param name="Name">The name on the roster, else that of the account.</param>
+/// <summary>A member, as seen by class staff.</summary>
+/// <param name="Id">Id of the member in this class.</param>
+/// <param name="Name">The name on the roster, or otherwise the account's name.</param>
 /// <param name="Email">May be empty.</param>
 /// <param name="Role"><c>learner</c>, <c>assistant</c> or <c>instructor</c>.</param>
 /// <param name="StudentNumber">May be empty.</param>
 /// <param name="Department">May be empty.</param>
 /// <param name="Group">Empty for none.</param>
-/// <param name="HasJoined">False where only the roster knows them.</param>
+/// <param name="HasJoined">False if the person is on the roster but has not joined.</param>
 /// <param name="AddedAt">UTC.</param>
-/// <param name="RemovedAt">UTC; null while they belong to the class.</param>
-/// <param name="InvitedAt">When a mail last invited them, UTC; null where none did.</param>
-/// <param name="ErasedAt">Since when their results have no name, UTC; null for everybody else.</param>
-/// <param name="TimeFactor">How many times as long as the others they have in every exam; 1 for most.</param>
+/// <param name="RemovedAt">UTC; null unless the member was removed.</param>
+/// <param name="InvitedAt">When the last invitation was e-mailed, UTC; null if none was sent.</param>
+/// <param name="ErasedAt">When the member's name was erased from their results, UTC; otherwise null.</param>
+/// <param name="TimeFactor">The member's time limit multiplier for every exam; normally 1.</param>
 internal sealed record MemberJson(
     Guid Id, string Name, string Email, string Role, string StudentNumber, string Department, string Group, bool HasJoined, DateTimeOffset AddedAt, DateTimeOffset? RemovedAt,
     DateTimeOffset? InvitedAt, DateTimeOffset? ErasedAt, decimal TimeFactor)
 {
-    /// <summary>Why the last mail to them could not be sent, in the mail server's words; null where it was, or is still tried.</summary>
+    /// <summary>The mail server's error for the last e-mail to this member; null if it was sent or is still being retried.</summary>
     public string? MailFault { get; init; }
 
     /// <summary>The team within the group; empty for none.</summary>
     public string Team { get; init; } = "";
 
-    /// <summary>False for an account that joined with the class code and is not approved yet: its student number is only what it typed.</summary>
+    /// <summary>
+    /// False for an account that joined with the class code and is not yet approved; its student number is self-reported.
+    /// </summary>
     public bool Verified { get; init; }
 
     /// <summary>Whether another learner has the same student number.</summary>
@@ -91,13 +98,13 @@ internal sealed record MemberJson(
     /// <summary>When they asked to leave or deleted their account, UTC; null if no request is open.</summary>
     public DateTimeOffset? LeaveRequestedAt { get; init; }
 
-    /// <summary>When they left at their own wish, UTC; null for everybody else.</summary>
+    /// <summary>When they left voluntarily, UTC; otherwise null.</summary>
     public DateTimeOffset? LeftAt { get; init; }
 
-    /// <summary>The name that was approved for certificates besides the roster's; empty for none.</summary>
+    /// <summary>A name approved for certificates in addition to the roster name; empty for none.</summary>
     public string CertificateName { get; init; } = "";
 
-    /// <summary>The name that they asked for; empty for none.</summary>
+    /// <summary>The certificate name that they requested; empty for none.</summary>
     public string RequestedCertificateName { get; init; } = "";
 
     public static MemberJson Of(MemberEntry entry) => new(

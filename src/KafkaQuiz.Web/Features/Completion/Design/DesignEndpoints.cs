@@ -43,10 +43,10 @@ internal static class DesignEndpoints
 
     /// <param name="HasLogo">Whether a logo is printed.</param>
     /// <param name="HasSeal">Whether a seal is printed.</param>
-    /// <param name="Hours">What new certificates of the whole course state; null for none.</param>
+    /// <param name="Hours">The hours shown on new course certificates; null for none.</param>
     internal sealed record CertificateDesignJson(bool HasLogo, bool HasSeal, decimal? Hours);
 
-    /// <param name="Hours">What new certificates of the whole course state; null for none.</param>
+    /// <param name="Hours">The hours shown on new course certificates; null for none.</param>
     internal sealed record CourseHoursJson(decimal? Hours);
 
     private static async Task<IResult> ShowAsync(string? saved, CertificateDesigns designs, CancellationToken cancellationToken) =>

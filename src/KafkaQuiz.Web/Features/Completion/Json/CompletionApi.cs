@@ -13,23 +13,23 @@ namespace KafkaQuiz.Web.Features.Completion.Json;
 /// <summary>Completions and certificates for programs.</summary>
 internal static class CompletionApi
 {
-    /// <param name="CompletedAt">When the course was completed; null while it is not.</param>
+    /// <param name="CompletedAt">When the course was completed; null if it has not been.</param>
     /// <param name="Certificate">The newest certificate; null before the first.</param>
-    /// <param name="HasBadge">Whether a badge can be had: not where the server has no public address.</param>
+    /// <param name="HasBadge">Whether a badge is available; false if the server has no public address.</param>
     internal sealed record OwnJson(DateTimeOffset? CompletedAt, CertificateJson? Certificate, bool HasBadge);
 
-    /// <param name="RevokedReason">What the administrator wrote; null while the certificate counts.</param>
-    /// <param name="MayBeReplaced">Whether another one can be had after this one was revoked.</param>
+    /// <param name="RevokedReason">The administrator's reason; null unless the certificate is revoked.</param>
+    /// <param name="MayBeReplaced">Whether a replacement can be issued after revocation.</param>
     internal sealed record CertificateJson(string Number, string Name, DateTimeOffset IssuedAt, DateTimeOffset? RevokedAt, string? RevokedReason, bool MayBeReplaced);
 
-    /// <param name="Name">As it will stand on the certificate; it cannot be changed later.</param>
+    /// <param name="Name">The name to print on the certificate; it cannot be changed later.</param>
     internal sealed record NameJson(string? Name);
 
-    /// <param name="Reason">For the learner, up to 500 characters.</param>
-    /// <param name="MayBeReplaced">Whether the learner may have another one made, as with a corrected name.</param>
+    /// <param name="Reason">Shown to the learner; up to 500 characters.</param>
+    /// <param name="MayBeReplaced">Whether the learner may request a replacement, for example with a corrected name.</param>
     internal sealed record RevocationJson(string? Reason, bool MayBeReplaced);
 
-    /// <param name="Total">How many there are on all pages.</param>
+    /// <param name="Total">Number of entries across all pages.</param>
     internal sealed record ReportJson(int Total, IReadOnlyList<CompletionRow> Completions);
 
     public static void Map(IEndpointRouteBuilder api)
@@ -77,13 +77,19 @@ internal static class CompletionApi
     private static async Task<Results<Ok<CheckedCertificate>, NotFound>> CheckAsync(string number, CheckCertificate check, CancellationToken cancellationToken) =>
         await check.HandleAsync(number, cancellationToken) is { } found ? TypedResults.Ok(found) : TypedResults.NotFound();
 
-    /// <param name="from">First day in Korea, yyyy-MM-dd: of the completion; of who is on the way, of the last activity; of who has not begun, of signing up or joining.</param>
-    /// <param name="to">Last day in Korea, yyyy-MM-dd.</param>
-    /// <param name="search">Part of the name, student number, department, address or class, or a certificate's number.</param>
-    /// <param name="of"><c>classes</c> for completions of classes: all for education managers and administrators, those of their own for instructors; <c>all</c> for both kinds; left out, those of the course.</param>
-    /// <param name="class">Id of a class: only its learners.</param>
-    /// <param name="state"><c>done</c>, <c>on-the-way</c>, <c>not-begun</c> or <c>all</c>; left out, <c>done</c>.</param>
-    /// <param name="page">From 1.</param>
+    /// <param name="from">
+    /// Start date in Korean time, yyyy-MM-dd. Filters by completion date; by last activity for learners in progress; and by sign-up or join
+    /// date for those who have not started.
+    /// </param>
+    /// <param name="to">End date (inclusive) in Korean time, yyyy-MM-dd.</param>
+    /// <param name="search">Part of a name, student number, department, e-mail address or class, or a certificate number.</param>
+    /// <param name="of">
+    /// <c>classes</c> for class completions (all classes for education managers and administrators, their own for instructors), or
+    /// <c>all</c> for both kinds. Defaults to course completions.
+    /// </param>
+    /// <param name="class">Id of a class; returns only its learners.</param>
+    /// <param name="state"><c>done</c> (default), <c>on-the-way</c>, <c>not-begun</c> or <c>all</c>.</param>
+    /// <param name="page">Page number, starting at 1.</param>
     private static async Task<Ok<ReportJson>> ReportAsync(
         HttpContext http, CompletionReport report, string? from, string? to, string? search, string? of, string? @class, string? state, int? page, CancellationToken cancellationToken)
     {

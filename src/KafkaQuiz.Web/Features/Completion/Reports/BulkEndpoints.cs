@@ -29,17 +29,17 @@ internal static class BulkEndpoints
             .WithSummary("Download up to 500 valid certificates as a ZIP archive of PDF files");
     }
 
-    /// <param name="of"><c>classes</c> for completions of classes; left out, those of the whole course.</param>
-    /// <param name="class">Id of a class: only its learners.</param>
+    /// <param name="of"><c>classes</c> for class completions; defaults to course completions.</param>
+    /// <param name="class">Id of a class; includes only its learners.</param>
     private static async Task<Ok<IReadOnlyList<DepartmentRate>>> GetRatesAsync(
         HttpContext http, string? of, string? @class, DepartmentRates rates, CancellationToken cancellationToken) =>
         TypedResults.Ok(await rates.HandleAsync(http.User, ReportPages.Filter(null, null, null, of, @class, null), cancellationToken));
 
-    /// <param name="from">First day of completion in Korea, yyyy-MM-dd.</param>
-    /// <param name="to">Last day.</param>
-    /// <param name="search">Part of a name, number, department, address or class.</param>
-    /// <param name="of"><c>classes</c> or <c>all</c>; left out, the whole course.</param>
-    /// <param name="class">Id of a class: only its learners.</param>
+    /// <param name="from">Earliest completion date in Korean time, yyyy-MM-dd.</param>
+    /// <param name="to">Latest completion date.</param>
+    /// <param name="search">Part of a name, number, department, e-mail address or class.</param>
+    /// <param name="of"><c>classes</c> or <c>all</c>; defaults to course completions.</param>
+    /// <param name="class">Id of a class; includes only its learners.</param>
     private static async Task<Results<Ok<BulkIssue>, ValidationProblem>> IssueAsync(
         HttpContext http,
         string? from,
@@ -55,11 +55,11 @@ internal static class BulkEndpoints
         return TypedResults.Ok(result);
     }
 
-    /// <param name="from">First day of completion in Korea, yyyy-MM-dd.</param>
-    /// <param name="to">Last day.</param>
-    /// <param name="search">Part of a name, number, department, address or class.</param>
-    /// <param name="of"><c>classes</c> or <c>all</c>; left out, the whole course.</param>
-    /// <param name="class">Id of a class: only its learners.</param>
+    /// <param name="from">Earliest completion date in Korean time, yyyy-MM-dd.</param>
+    /// <param name="to">Latest completion date.</param>
+    /// <param name="search">Part of a name, number, department, e-mail address or class.</param>
+    /// <param name="of"><c>classes</c> or <c>all</c>; defaults to course completions.</param>
+    /// <param name="class">Id of a class; includes only its learners.</param>
     private static async Task<Results<PushStreamHttpResult, ValidationProblem>> DownloadAsync(
         HttpContext http,
         string? from,

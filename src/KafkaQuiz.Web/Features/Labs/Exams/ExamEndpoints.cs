@@ -25,11 +25,13 @@ internal static class ExamEndpoints
             .WithSummary("Grade a practical exam one last time and end it early; if grading cannot be completed, the exam continues");
     }
 
-    /// <summary>It has the fields of a quiz attempt's time, so that one script counts both down.</summary>
+    /// <summary>
+    /// The timing of a practical exam. It has the same fields as a quiz attempt's time, so one countdown script can handle both.
+    /// </summary>
     /// <param name="Now">The server's time.</param>
-    /// <param name="ClosesAt">When the learner's time is up, extra time included.</param>
-    /// <param name="SubmittedAt">When the learner handed in early; null if they have not.</param>
-    /// <param name="Messages">What the staff of the class wrote and the learner has not read yet.</param>
+    /// <param name="ClosesAt">When the learner's time runs out, including extra time.</param>
+    /// <param name="SubmittedAt">When the learner submitted early; null if they have not.</param>
+    /// <param name="Messages">Unread messages from class staff.</param>
     internal sealed record PracticalExamTimeJson(
         DateTimeOffset Now, DateTimeOffset ClosesAt, DateTimeOffset? SubmittedAt, IReadOnlyList<StaffMessage> Messages);
 

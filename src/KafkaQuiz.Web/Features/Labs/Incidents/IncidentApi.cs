@@ -29,7 +29,7 @@ internal static class IncidentApi
     /// <param name="Restart">Restart it even if the settings are unchanged.</param>
     internal sealed record ApplicationChangeJson([property: Required] string? Name, string? Settings, int? Instances, bool? Restart);
 
-    /// <summary>Times are those of the cluster's clock.</summary>
+    /// <summary>Times use the cluster's clock.</summary>
     internal sealed record IncidentJson(
         DateTimeOffset Now,
         DateTimeOffset? TicketAt,

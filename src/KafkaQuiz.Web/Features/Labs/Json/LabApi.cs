@@ -58,13 +58,13 @@ internal static class LabApi
         sessions.MapGet("events", EventsAsync).WithMetadata(AtBench.Streaming).WithSummary("Stream verdict changes as server-sent events");
     }
 
-    /// <param name="Restart">End the session in use and draw fresh variables.</param>
+    /// <param name="Restart">End the current session and generate new variables.</param>
     internal sealed record StartJson(bool Restart);
 
-    /// <param name="Answers">By id of the answer; an empty text clears one.</param>
+    /// <param name="Answers">Keyed by answer id; an empty string clears the answer.</param>
     internal sealed record AnswersJson(IReadOnlyDictionary<string, string?> Answers);
 
-    /// <param name="Labs">By the order of the course.</param>
+    /// <param name="Labs">In course order.</param>
     internal sealed record LabsJson(IReadOnlyList<LabSummaryJson> Labs);
 
     /// <param name="Evaluations">At most 50.</param>

@@ -8,15 +8,15 @@ using KafkaQuiz.Web.Languages;
 namespace KafkaQuiz.Web.Features.Labs.Json;
 
 /// <summary>A lab in the list.</summary>
-/// <param name="Id">Of the lab.</param>
-/// <param name="Section">Of the course that it belongs to.</param>
-/// <param name="Title">In the reader's language.</param>
-/// <param name="Minutes">That it takes.</param>
-/// <param name="Brokers">That its cluster needs; 0 where it needs no cluster.</param>
-/// <param name="Points">At most.</param>
+/// <param name="Id">Id of the lab.</param>
+/// <param name="Section">The course section that it belongs to.</param>
+/// <param name="Title">In the request's language.</param>
+/// <param name="Minutes">Estimated duration.</param>
+/// <param name="Brokers">Number of brokers required; 0 if the lab needs no cluster.</param>
+/// <param name="Points">Maximum points.</param>
 /// <param name="Passed">Whether the learner has completed it.</param>
-/// <param name="PracticeOnly">Whether it takes no cluster of the learner's own.</param>
-/// <param name="Elsewhere">What is judged by another rule on a cluster of the learner's own; null where nothing is.</param>
+/// <param name="PracticeOnly">Whether the lab cannot be done on the learner's own cluster.</param>
+/// <param name="Elsewhere">What is graded differently on the learner's own cluster; null if nothing is.</param>
 internal sealed record LabSummaryJson(string Id, string Section, string Title, int Minutes, int Brokers, decimal Points, bool Passed, bool PracticeOnly, string? Elsewhere)
 {
     /// <summary><c>standard</c>, <c>program</c> or <c>incident</c>. Only standard labs count towards the course.</summary>
@@ -31,16 +31,18 @@ internal sealed record LabSummaryJson(string Id, string Section, string Title, i
 }
 
 /// <summary>A session: the lab with the learner's variables.</summary>
-/// <param name="Id">Of the session.</param>
+/// <param name="Id">Id of the session.</param>
 /// <param name="Lab">The lab's id.</param>
 /// <param name="StartedAt">UTC.</param>
-/// <param name="Vars">The learner's names and numbers; what they are to find out is not among them.</param>
+/// <param name="Vars">The learner's names and numbers, excluding values that they must find out.</param>
 /// <param name="Page">Markdown.</param>
 /// <param name="Tasks">In order.</param>
 /// <param name="Cluster">Bootstrap servers, or null before a cluster is connected.</param>
 /// <param name="NeedsSetup">Whether the cluster must be prepared first.</param>
-/// <param name="SetupCommands">The same preparation by Kafka's own tools, for a learner who does it alone; empty where the lab needs none.</param>
-/// <param name="Answers">What the learner is asked to find out, with what was answered.</param>
+/// <param name="SetupCommands">
+/// The equivalent setup commands using Kafka's own tools, for manual setup; empty if the lab needs no setup.
+/// </param>
+/// <param name="Answers">The lab's questions, with the learner's answers.</param>
 internal sealed record LabSessionJson(
     Guid Id, string Lab, DateTimeOffset StartedAt, IReadOnlyDictionary<string, string> Vars, string Page, IReadOnlyList<LabTaskJson> Tasks, string? Cluster, bool NeedsSetup,
     IReadOnlyList<string> SetupCommands, IReadOnlyList<LabAnswerJson> Answers)
@@ -59,15 +61,20 @@ internal sealed record LabSessionJson(
 }
 
 /// <summary>
-/// What a collector on the learner's own machine must know. Nothing of it is a key, and of a cluster that the server sees itself nothing is told at all: the collector has no work there.
+/// The data that a collector needs on the learner's own machine. It contains no answer keys, and nothing about a cluster that the server
+/// inspects directly, since that needs no collector.
 /// </summary>
 /// <param name="Lab">The lab's id.</param>
-/// <param name="LabHash">Content hash of the version that the session was started with: a collector with another one collects for other checks.</param>
-/// <param name="Seed">The learner's names and numbers follow from it, and what they are to find out does not.</param>
-/// <param name="Baseline">Evidence of the start (JSON), or null before the first.</param>
-/// <param name="Memory">What grading remembers (JSON); empty for nothing.</param>
-/// <param name="Answers">What was written down (JSON); empty for nothing.</param>
-/// <param name="Filled">The lab with the learner's variables (JSON): its setup, and what checks look at; empty where a cluster is connected.</param>
+/// <param name="LabHash">
+/// Content hash of the lab version that the session started with. A collector with a different version would collect for different checks.
+/// </param>
+/// <param name="Seed">Determines the learner's names and numbers, but not the values that they must find out.</param>
+/// <param name="Baseline">Evidence of the initial state (JSON), or null before the first collection.</param>
+/// <param name="Memory">State kept between evaluations (JSON); empty if there is none.</param>
+/// <param name="Answers">The saved answers (JSON); empty if there are none.</param>
+/// <param name="Filled">
+/// The lab with the learner's variables filled in (JSON): its setup and what its checks inspect. Empty if a cluster is connected.
+/// </param>
 internal sealed record CollectingJson(string Lab, string LabHash, ulong Seed, string? Baseline, string Memory, string Answers, string Filled)
 {
     public static CollectingJson Of(LabRun run)
@@ -80,13 +87,13 @@ internal sealed record CollectingJson(string Lab, string LabHash, ulong Seed, st
     }
 }
 
-/// <summary>A question that the learner answers in the lab's page.</summary>
-/// <param name="Id">Of the answer.</param>
+/// <summary>A question that the learner answers on the lab's page.</summary>
+/// <param name="Id">Id of the answer.</param>
 /// <param name="Kind"><c>text</c>, <c>number</c>, <c>choice</c>.</param>
 /// <param name="Ask">Markdown.</param>
-/// <param name="Unit">Of a number, or null.</param>
+/// <param name="Unit">The unit of a numeric answer, or null.</param>
 /// <param name="Choices">Values and texts; empty for the other kinds.</param>
-/// <param name="Answer">As typed, or null before it is given.</param>
+/// <param name="Answer">The answer as typed, or null if there is none yet.</param>
 /// <param name="SavedAt">UTC, or null.</param>
 internal sealed record LabAnswerJson(string Id, string Kind, string Ask, string? Unit, IReadOnlyList<AnswerChoiceJson> Choices, string? Answer, DateTimeOffset? SavedAt)
 {
@@ -95,18 +102,18 @@ internal sealed record LabAnswerJson(string Id, string Kind, string Ask, string?
         given is { Text.Length: > 0 } ? given.Text : null, given is { Text.Length: > 0 } ? given.At : null);
 }
 
-/// <summary>A choice of an answer.</summary>
+/// <summary>One choice for an answer.</summary>
 internal sealed record AnswerChoiceJson(string Value, string Text);
 
-/// <summary>A task; what it checks is not told.</summary>
+/// <summary>A task; its checks are not revealed.</summary>
 internal sealed record LabTaskJson(string Id, decimal Points, string Ask);
 
 /// <summary>A verdict.</summary>
-/// <param name="TakenAt">When the evidence was taken, UTC.</param>
-/// <param name="NotGradable">Why nothing could be judged, or null.</param>
+/// <param name="TakenAt">When the evidence was collected, UTC.</param>
+/// <param name="NotGradable">Why the lab could not be graded, or null.</param>
 /// <param name="Complete">Whether every task is done.</param>
-/// <param name="Points">Earned.</param>
-/// <param name="MaxPoints">Of the lab.</param>
+/// <param name="Points">Points earned.</param>
+/// <param name="MaxPoints">Maximum points for the lab.</param>
 /// <param name="Tasks">In the lab's order.</param>
 internal sealed record LabVerdictJson(
     DateTimeOffset TakenAt, NotGradableJson? NotGradable, bool Complete, decimal Points, decimal MaxPoints, IReadOnlyList<TaskVerdictJson> Tasks)
@@ -122,20 +129,24 @@ internal sealed record LabVerdictJson(
         [.. verdict.Tasks.Select(task => TaskVerdictJson.Of(task, run))]);
 }
 
-/// <summary>Why something could not be judged, and what to do.</summary>
+/// <summary>Why grading was not possible, and what to do.</summary>
 internal sealed record NotGradableJson(string Cause, string Message);
 
 /// <summary>A task's verdict with its evidence.</summary>
-/// <param name="Id">Of the task.</param>
+/// <param name="Id">Id of the task.</param>
 /// <param name="State"><c>done</c>, <c>open</c>, <c>holding</c>, <c>waiting</c>, <c>broken</c>, <c>not-gradable</c>.</param>
-/// <param name="Points">Earned.</param>
-/// <param name="MaxPoints">Of the task.</param>
-/// <param name="Expected">What must be seen.</param>
-/// <param name="Observed">What was seen.</param>
-/// <param name="Source">Where it was read; null where it was not.</param>
-/// <param name="Hint">Markdown, or null. Its paragraphs are steps, from an idea to the command: show one after the other.</param>
-/// <param name="BrokenAt">When a condition that must always hold was violated first, UTC; null where it was not.</param>
-/// <param name="Shows">Of a done task: what this proves and where it can be seen, Markdown; null before, and where the lab says nothing.</param>
+/// <param name="Points">Points earned.</param>
+/// <param name="MaxPoints">Maximum points for the task.</param>
+/// <param name="Expected">The expected state.</param>
+/// <param name="Observed">The observed state.</param>
+/// <param name="Source">Where the observation was read from; null if nothing was read.</param>
+/// <param name="Hint">
+/// Markdown, or null. Each paragraph is a step, from a general idea to the exact command; reveal them one at a time.
+/// </param>
+/// <param name="BrokenAt">When an invariant was first violated, UTC; null if it never was.</param>
+/// <param name="Shows">
+/// For a completed task: what it demonstrates and where to see it, in Markdown. Null until then, or if the lab has no such text.
+/// </param>
 internal sealed record TaskVerdictJson(
     string Id, string State, decimal Points, decimal MaxPoints, string Expected, string Observed, SourceJson? Source, string? Hint, DateTimeOffset? BrokenAt, string? Shows)
 {

@@ -37,27 +37,30 @@ internal static class PracticeApi
     internal sealed record LineJson(string? Line);
 
     /// <param name="Line">As typed so far.</param>
-    /// <param name="Caret">0 to its length.</param>
+    /// <param name="Caret">Cursor position, from 0 to the length of the line.</param>
     internal sealed record CaretJson(string? Line, int Caret);
 
     internal sealed record FileJson([property: Required] string? Path, string? Text);
 
-    /// <param name="Position">Of its first character.</param>
+    /// <param name="Position">Position of the chunk's first character.</param>
     /// <param name="Kind">typed, stdin, output, error, notice, exit.</param>
     internal sealed record ChunkJson(long Position, string Kind, int Job, string Text);
 
-    /// <param name="End">Where to read on.</param>
-    /// <param name="Busy">Whether a command runs.</param>
+    /// <param name="End">The position to continue reading from.</param>
+    /// <param name="Busy">Whether a command is running.</param>
     internal sealed record TranscriptJson(long End, bool Busy, IReadOnlyList<ChunkJson> Chunks);
 
-    /// <param name="Start">Where the word begins that the items replace.</param>
+    /// <param name="Start">Start of the word that the items replace.</param>
     internal sealed record CompletionsJson(int Start, int End, IReadOnlyList<CompletionJson> Items);
 
     internal sealed record CompletionJson(string Text, string Help, bool Continues);
 
-    /// <param name="Servers">Addresses for clients on the server's own computer, or null while nothing runs.</param>
-    /// <param name="Cluster">Null before a server was started.</param>
-    /// <param name="RestoredFrom">Its server ended unexpectedly, and it went on on another from this moment, UTC: what came after may be missing. Else null.</param>
+    /// <param name="Servers">Addresses for clients on the server's own machine, or null if nothing is running.</param>
+    /// <param name="Cluster">Null until a server has been started.</param>
+    /// <param name="RestoredFrom">
+    /// If the cluster's host server stopped unexpectedly and the cluster was restored on another: the restore point, UTC. Later changes may
+    /// be missing. Otherwise null.
+    /// </param>
     internal sealed record PictureJson(string? Servers, ClusterJson? Cluster, DateTimeOffset? RestoredFrom);
 
     private static async Task<Results<NoContent, ProblemHttpResult>> StartAsync(HttpContext http, Guid session, StartPractice start, CancellationToken cancellationToken) =>

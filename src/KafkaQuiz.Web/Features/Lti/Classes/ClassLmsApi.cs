@@ -29,9 +29,9 @@ internal static class ClassLmsApi
     /// <param name="Unlinked">Ids of the learners who are in none of the courses.</param>
     internal sealed record ClassLmsJson(IReadOnlyList<LmsCourseJson> Courses, IReadOnlyList<Guid> Unlinked);
 
-    /// <param name="Id">Of the link.</param>
+    /// <param name="Id">Id of the link.</param>
     /// <param name="Lms">The name of the LMS.</param>
-    /// <param name="Title">The course's title there.</param>
+    /// <param name="Title">The course's title in the LMS.</param>
     /// <param name="Nightly">Whether the roster is synchronised every night.</param>
     /// <param name="RosterSyncedAt">UTC; null before the first synchronisation.</param>
     /// <param name="RosterProblem">Why the latest synchronisation failed; null if it did not.</param>
@@ -52,11 +52,11 @@ internal static class ClassLmsApi
     /// <param name="Member">Id of the learner.</param>
     /// <param name="Assignment">Null for the total.</param>
     /// <param name="Result">Out of 100; null clears the cell.</param>
-    /// <param name="Excused">The learner is excused.</param>
-    /// <param name="Refusal">Why the LMS refused it; null while it waits.</param>
+    /// <param name="Excused">Whether the learner is excused.</param>
+    /// <param name="Refusal">Why the LMS rejected it; null while it is pending.</param>
     internal sealed record UnsentGradeJson(Guid Member, Guid? Assignment, decimal? Result, bool Excused, LmsNotice? Refusal);
 
-    /// <param name="Nightly">Whether the roster is synchronised every night from now on.</param>
+    /// <param name="Nightly">Whether to synchronise the roster every night.</param>
     internal sealed record LmsNightlyJson(bool Nightly);
 
     private static async Task<Results<Ok<ClassLmsJson>, NotFound>> ReadAsync(

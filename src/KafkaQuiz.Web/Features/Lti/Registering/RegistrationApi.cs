@@ -8,7 +8,7 @@ namespace KafkaQuiz.Web.Features.Lti.Registering;
 /// <summary>What the administrator's LMS pages do, for programs.</summary>
 internal static class RegistrationApi
 {
-    /// <param name="Url">The address to enter in the LMS. It registers one LMS, within a week.</param>
+    /// <param name="Url">The URL to enter in the LMS. It can register one LMS and is valid for a week.</param>
     internal sealed record RegistrationLinkJson(string Url);
 
     /// <param name="Id">The key id, as in the published key set.</param>

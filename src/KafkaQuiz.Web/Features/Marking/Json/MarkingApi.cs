@@ -31,53 +31,53 @@ internal static class MarkingApi
     /// <summary>An essay question that somebody has answered.</summary>
     /// <param name="Question">Its full id.</param>
     /// <param name="Ask">Markdown.</param>
-    /// <param name="Essays">Answers that are not blank.</param>
-    /// <param name="Waiting">Those that are not marked yet.</param>
+    /// <param name="Essays">Number of non-blank answers.</param>
+    /// <param name="Waiting">Number of those awaiting marking.</param>
     internal sealed record EssayProgressJson(string Question, string Ask, int Essays, int Waiting);
 
     /// <summary>One question with every learner's essay.</summary>
-    /// <param name="Rubric">What markers look for.</param>
+    /// <param name="Rubric">The marking criteria.</param>
     /// <param name="Essays">In a stable order that does not follow the roster.</param>
     internal sealed record MarkingSheetJson(RubricJson Rubric, IReadOnlyList<EssayJson> Essays);
 
-    /// <summary>The rubric by which an assignment marks a question.</summary>
-    /// <param name="Items">In their order.</param>
-    /// <param name="OutOf">The points of a full mark on the rubric's scale.</param>
-    /// <param name="Revision">Send it back with a change.</param>
+    /// <summary>The rubric that an assignment uses to mark a question.</summary>
+    /// <param name="Items">In order.</param>
+    /// <param name="OutOf">Maximum points on the rubric's scale.</param>
+    /// <param name="Revision">Send this back when you update the rubric.</param>
     internal sealed record RubricJson(IReadOnlyList<RubricItemJson> Items, decimal OutOf, int Revision);
 
     /// <summary>A learner's essay.</summary>
     /// <param name="Attempt">Id of the attempt.</param>
     /// <param name="Member">Id of the member; null if anonymous.</param>
     /// <param name="Name">The learner's name; null if anonymous.</param>
-    /// <param name="Ask">The question as this learner got it, Markdown.</param>
-    /// <param name="Notes">The author's notes for markers, Markdown; or null.</param>
+    /// <param name="Ask">The question as shown to this learner, in Markdown.</param>
+    /// <param name="Notes">The author's notes for markers, in Markdown; or null.</param>
     /// <param name="Text">The answer, plain text.</param>
-    /// <param name="Points">What it earns in the attempt; null while it waits.</param>
+    /// <param name="Points">Points earned in the attempt; null while it awaits marking.</param>
     /// <param name="Mark">Null if nobody has marked it.</param>
-    /// <param name="Revision">Send it back with a mark.</param>
+    /// <param name="Revision">Send this back with a mark.</param>
     internal sealed record EssayJson(
         Guid Attempt, Guid? Member, string? Name, string Ask, string? Notes, string Text, decimal? Points, MarkJson? Mark, int Revision);
 
-    /// <summary>A mark. It needs an item or an adjustment.</summary>
+    /// <summary>A mark. It requires at least one rubric item or an adjustment.</summary>
     /// <param name="Revision">The essay's <c>revision</c> as you read it.</param>
     /// <param name="Items">Ids of the rubric items that apply.</param>
-    /// <param name="Adjustment">Points added to those of the items; may be negative.</param>
-    /// <param name="Comment">For the learner.</param>
+    /// <param name="Adjustment">Points added to the items' total; may be negative.</param>
+    /// <param name="Comment">Comment for the learner.</param>
     internal sealed record MarkInput(int Revision, IReadOnlyList<int>? Items, decimal? Adjustment, string? Comment);
 
-    /// <summary>A whole rubric. An item that is left out is removed.</summary>
+    /// <summary>A complete rubric. Omitted items are removed.</summary>
     /// <param name="Revision">The rubric's <c>revision</c> as you read it.</param>
-    /// <param name="Items">In their order.</param>
+    /// <param name="Items">In order.</param>
     internal sealed record RubricInput(int Revision, IReadOnlyList<RubricItemInput> Items);
 
     /// <summary>An item of a rubric.</summary>
-    /// <param name="Id">Leave it out for a new item.</param>
+    /// <param name="Id">Omit for a new item.</param>
     /// <param name="Text">Markdown.</param>
     /// <param name="Points">Negative for a deduction.</param>
     internal sealed record RubricItemInput(int? Id, string Text, decimal Points);
 
-    /// <summary>What a change of the rubric did.</summary>
+    /// <summary>The result of a rubric change.</summary>
     /// <param name="Changed">The number of essays whose points changed.</param>
     internal sealed record RubricChangeJson(int Changed);
 

@@ -30,25 +30,28 @@ internal static class AttemptApi
         ClockApi.Map(attempts);
     }
 
-    /// <param name="Id">Chosen by the client (any UUID); left out, the server chooses.</param>
+    /// <param name="Id">Client-generated id (any UUID); if omitted, the server generates one.</param>
     /// <param name="Kind"><c>section-practice</c>, <c>chapter-practice</c> or <c>chapter-quiz</c>.</param>
     /// <param name="Scope">Section (<c>4.3</c>) or chapter (<c>4</c>).</param>
     /// <param name="Feedback"><c>each</c> or <c>end</c> (default); a quiz is always <c>end</c>.</param>
     internal sealed record StartJson(Guid? Id, string Kind, string Scope, string? Feedback)
     {
-        /// <summary>How many questions a practice asks at most, 1 to 20; left out, 10 of a section and 15 of a chapter. A quiz has its own number.</summary>
+        /// <summary>
+        /// Maximum number of questions in a practice, 1 to 20. Defaults to 10 for a section and 15 for a chapter. A quiz sets its own
+        /// number.
+        /// </summary>
         public int? Questions { get; init; }
     }
 
-    /// <param name="Id">Id of the new attempt, chosen by the client; left out, the server chooses.</param>
+    /// <param name="Id">Client-generated id for the new attempt; if omitted, the server generates one.</param>
     internal sealed record RetryJson(Guid? Id);
 
     /// <param name="Response">Fields by name, as when saving.</param>
-    /// <param name="Tell">Ends the tries: the answer is told. Then no response is needed.</param>
+    /// <param name="Tell">Stops retrying and reveals the answer. No response is needed in that case.</param>
     internal sealed record TryJson(JsonElement Response, bool Tell = false);
 
     /// <param name="Attempts">At most 30.</param>
-    /// <param name="Before">Value of <c>before</c> for the next page; null on the last.</param>
+    /// <param name="Before">Value of <c>before</c> for the next page; null on the last page.</param>
     internal sealed record ListJson(IReadOnlyList<AttemptSummaryJson> Attempts, string? Before);
 
     private static async Task<Results<Ok<ListJson>, ProblemHttpResult>> ListAsync(

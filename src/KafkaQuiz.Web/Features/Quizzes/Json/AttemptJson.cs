@@ -9,14 +9,14 @@ namespace KafkaQuiz.Web.Features.Quizzes.Json;
 /// <summary>An attempt in a list.</summary>
 /// <param name="Id">Its id.</param>
 /// <param name="Kind"><c>section-practice</c>, <c>chapter-practice</c>, <c>chapter-quiz</c>, <c>class-quiz</c>, <c>review</c> or <c>trial</c>.</param>
-/// <param name="Scope">Section (<c>4.3</c>) or chapter (<c>4</c>); empty for questions from all over the course.</param>
+/// <param name="Scope">Section (<c>4.3</c>) or chapter (<c>4</c>); empty for questions from across the course.</param>
 /// <param name="Feedback"><c>each</c> or <c>end</c>.</param>
-/// <param name="RetryOf">The attempt whose wrong answers it asks again.</param>
-/// <param name="Questions">How many.</param>
+/// <param name="RetryOf">The attempt whose missed questions this one repeats.</param>
+/// <param name="Questions">Number of questions.</param>
 /// <param name="StartedAt">UTC.</param>
-/// <param name="SubmittedAt">UTC; null while it runs.</param>
-/// <param name="Points">Points earned, an exact fraction; null while it runs, and until its results are released.</param>
-/// <param name="MaxPoints">Points to be had, an exact fraction.</param>
+/// <param name="SubmittedAt">UTC; null while in progress.</param>
+/// <param name="Points">Points earned, as an exact fraction; null while in progress and until results are released.</param>
+/// <param name="MaxPoints">Maximum points, as an exact fraction.</param>
 internal sealed record AttemptSummaryJson(
     Guid Id, string Kind, string Scope, string Feedback, Guid? RetryOf, int Questions, DateTimeOffset StartedAt, DateTimeOffset? SubmittedAt,
     string? Points, string MaxPoints)
@@ -26,13 +26,13 @@ internal sealed record AttemptSummaryJson(
         attempt.StartedAt, attempt.SubmittedAt, attempt.Points, attempt.MaxPoints);
 }
 
-/// <summary>An attempt with its questions, the answers in force and, as far as they may be told, what came of them.</summary>
+/// <summary>An attempt with its questions, current answers and any outcomes that have been released.</summary>
 internal sealed record AttemptJson(AttemptSummaryJson Attempt, IReadOnlyList<ItemJson> Items)
 {
-    /// <summary>What it changed in each section; told where a submitted attempt is read, else null.</summary>
+    /// <summary>The change in mastery for each section. Returned when you get a submitted attempt; otherwise null.</summary>
     public IReadOnlyList<GainJson>? Gains { get; init; }
 
-    /// <summary>It has an essay that is not marked yet. Until it is, the learner gets no points and no outcomes.</summary>
+    /// <summary>Whether an essay is awaiting marking. Until it is marked, the learner sees no points or outcomes.</summary>
     public bool AwaitsMarking { get; init; }
 
     /// <param name="run">The attempt.</param>
@@ -47,27 +47,27 @@ internal sealed record AttemptJson(AttemptSummaryJson Attempt, IReadOnlyList<Ite
     };
 }
 
-/// <summary>What an attempt changed in a section.</summary>
+/// <summary>How an attempt changed the mastery of a section.</summary>
 /// <param name="Section">Its id.</param>
 /// <param name="Before">Mastery without the attempt, 0 to 1, an exact fraction.</param>
-/// <param name="After">Mastery with it.</param>
-/// <param name="Mastered">Whether the section is mastered since this attempt.</param>
+/// <param name="After">Mastery with the attempt.</param>
+/// <param name="Mastered">Whether the section became mastered with this attempt.</param>
 internal sealed record GainJson(string Section, string Before, string After, bool Mastered)
 {
     public static GainJson Of(SectionGain gain) => new(gain.After.Section.Id, gain.Before.Mastery.ToString(), gain.After.Mastery.ToString(), gain.IsNowMastered);
 }
 
-/// <summary>A question of an attempt.</summary>
-/// <param name="Position">1 for the first.</param>
-/// <param name="Question">What is asked.</param>
-/// <param name="Response">The answer in force; empty where there is none.</param>
-/// <param name="Sequence">Its number; the next save has a higher one.</param>
-/// <param name="GivenAt">When it was given, UTC; null where there is none.</param>
-/// <param name="Outcome">Null until it may be told.</param>
+/// <summary>A question in an attempt.</summary>
+/// <param name="Position">Starts at 1.</param>
+/// <param name="Question">The question.</param>
+/// <param name="Response">The current answer; empty if there is none.</param>
+/// <param name="Sequence">The answer's sequence number; the next save must use a higher one.</param>
+/// <param name="GivenAt">When the answer was given, UTC; null if there is none.</param>
+/// <param name="Outcome">Null until it is released.</param>
 internal sealed record ItemJson(
     int Position, QuestionJson Question, IReadOnlyDictionary<string, IReadOnlyList<string>> Response, int Sequence, DateTimeOffset? GivenAt, OutcomeJson? Outcome)
 {
-    /// <summary>With <c>hold=true</c>, where the answer is wrong and may be tried again: what is off. Null elsewhere.</summary>
+    /// <summary>With <c>hold=true</c>, hints about what is wrong with an incorrect answer that can be retried; otherwise null.</summary>
     public IReadOnlyList<NudgeJson>? Nudges { get; init; }
 
     public static ItemJson Of(RunAttempt run, RunItem item, bool hold)
@@ -86,8 +86,8 @@ internal sealed record ItemJson(
         response.Names.ToDictionary(name => name, name => response[name], StringComparer.Ordinal);
 }
 
-/// <summary>Something that is off in an answer.</summary>
-/// <param name="About">The parts of the answer that it is about, Markdown; empty for the whole.</param>
+/// <summary>A hint about a mistake in an answer.</summary>
+/// <param name="About">The parts of the answer that it refers to, in Markdown; empty for the whole answer.</param>
 /// <param name="Text">Markdown.</param>
 internal sealed record NudgeJson(IReadOnlyList<string> About, string Text)
 {

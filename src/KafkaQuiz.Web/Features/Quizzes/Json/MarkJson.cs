@@ -2,10 +2,10 @@ using KafkaQuiz.Data.Marking;
 
 namespace KafkaQuiz.Web.Features.Quizzes.Json;
 
-/// <summary>How a person marked an essay.</summary>
+/// <summary>The mark given to an essay.</summary>
 /// <param name="Items">The rubric items that apply.</param>
-/// <param name="Adjustment">Points that the marker added to theirs; may be negative.</param>
-/// <param name="OutOf">The points of a full mark on the rubric's scale.</param>
+/// <param name="Adjustment">Points that the marker added to the items' total; may be negative.</param>
+/// <param name="OutOf">Maximum points on the rubric's scale.</param>
 /// <param name="Comment">Plain text; may be empty.</param>
 internal sealed record MarkJson(IReadOnlyList<RubricItemJson> Items, decimal Adjustment, decimal OutOf, string Comment)
 {

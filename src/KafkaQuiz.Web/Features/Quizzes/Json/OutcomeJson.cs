@@ -3,24 +3,26 @@ using KafkaQuiz.Web.Languages;
 
 namespace KafkaQuiz.Web.Features.Quizzes.Json;
 
-/// <summary>What came of an answer; told only once it is graded.</summary>
+/// <summary>The outcome of an answer; returned only after grading.</summary>
 /// <param name="Status"><c>graded</c>, <c>unanswered</c>, <c>invalid</c>, or <c>waiting</c> for an essay that is not marked and has no points yet.</param>
-/// <param name="Fraction">Share of the points by the grade in force, exact: <c>2/3</c>; <c>0</c> where a practice left the question open.</param>
-/// <param name="Points">Points by the grade in force.</param>
-/// <param name="Right">A response that earns every point.</param>
-/// <param name="Mistake">The recognised mistake, Markdown.</param>
-/// <param name="Problem">Why the answer could not be read.</param>
-/// <param name="Explain">Explanation, Markdown.</param>
-/// <param name="Source">Where a reader can check it.</param>
-/// <param name="Parts">A verdict for each choice, blank, pair, place, row or line.</param>
+/// <param name="Fraction">
+/// Fraction of the points under the current grade, exact: <c>2/3</c>; <c>0</c> if the question was left unanswered in a practice.
+/// </param>
+/// <param name="Points">Points under the current grade.</param>
+/// <param name="Right">A response that earns full marks.</param>
+/// <param name="Mistake">The recognised mistake, in Markdown.</param>
+/// <param name="Problem">Why the answer could not be parsed.</param>
+/// <param name="Explain">Explanation, in Markdown.</param>
+/// <param name="Source">A source for verifying the answer.</param>
+/// <param name="Parts">A verdict for each choice, blank, pair, position, row or line.</param>
 internal sealed record OutcomeJson(
     string Status, string Fraction, decimal Points, IReadOnlyDictionary<string, IReadOnlyList<string>> Right, string? Mistake, string? Problem,
     string? Explain, Uri Source, IReadOnlyList<PartJson> Parts)
 {
-    /// <summary>Every grade that the answer had, oldest first, where it was graded more than once.</summary>
+    /// <summary>The answer's grade history, oldest first, if it was graded more than once.</summary>
     public IReadOnlyList<RevisionJson> History { get; init; } = [];
 
-    /// <summary>The worked solution with the numbers of this variant, Markdown; null where the question has none.</summary>
+    /// <summary>The worked solution with the numbers of this variant, in Markdown; null if the question has none.</summary>
     public string? Solution { get; init; }
 
     /// <summary>Null unless it is a marked essay.</summary>
@@ -43,11 +45,14 @@ internal sealed record OutcomeJson(
     }
 }
 
-/// <summary>How one part of an answer was judged.</summary>
+/// <summary>The verdict for one part of an answer.</summary>
 internal sealed record PartJson(string Key, bool Right, string? Why, string? Given, string? Expected);
 
-/// <summary>A grade that an answer has or had.</summary>
-/// <param name="Fraction">Share of the points, exact.</param>
+/// <summary>A current or previous grade of an answer.</summary>
+/// <param name="Fraction">Fraction of the points, exact.</param>
 /// <param name="At">UTC.</param>
-/// <param name="Why"><c>check</c>, <c>submit</c>, <c>undo</c> (a regrade was undone), <c>mark</c>, <c>rubric</c> (a rubric item was changed), or the words of who gave it.</param>
+/// <param name="Why">
+/// <c>check</c>, <c>submit</c>, <c>undo</c> (a regrade was undone), <c>mark</c>, <c>rubric</c> (a rubric item was changed), or the reason
+/// entered by the grader.
+/// </param>
 internal sealed record RevisionJson(string Fraction, DateTimeOffset At, string Why);

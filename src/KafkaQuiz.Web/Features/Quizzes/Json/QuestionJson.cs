@@ -4,14 +4,14 @@ using KafkaQuiz.Web.Languages;
 
 namespace KafkaQuiz.Web.Features.Quizzes.Json;
 
-/// <summary>A question as the API shows it, in the request's language and without anything that tells the answer.</summary>
+/// <summary>A question in the request's language, without anything that reveals the answer.</summary>
 /// <param name="Id">Full id: <c>4.3/idle-consumer</c>.</param>
 /// <param name="Kind"><c>single-choice</c>, …</param>
 /// <param name="Level"><c>recall</c>, <c>understand</c>, <c>apply</c> or <c>analyse</c>.</param>
-/// <param name="Points">Points for a right answer.</param>
+/// <param name="Points">Points for a correct answer.</param>
 /// <param name="Ask">Markdown.</param>
-/// <param name="Figure">Address of the figure, or null.</param>
-/// <param name="FigureAlt">What it shows.</param>
+/// <param name="Figure">URL of the figure, or null.</param>
+/// <param name="FigureAlt">Alternative text for the figure.</param>
 internal sealed record QuestionJson(
     string Id, string Kind, string Level, decimal Points, string Ask, [property: SiteAddress] string? Figure, string? FigureAlt)
 {
@@ -42,7 +42,7 @@ internal sealed record QuestionJson(
     /// <summary>assignment: values.</summary>
     public IReadOnlyList<string>? Owners { get; init; }
 
-    /// <summary>assignment: values a row takes.</summary>
+    /// <summary>assignment: the number of values that each row takes.</summary>
     public int? Each { get; init; }
 
     /// <summary>essay: the suggested height of the field <c>text</c>, in lines.</summary>
@@ -77,10 +77,10 @@ internal sealed record QuestionJson(
     private static OptionJson Option(VariantChoice choice) => new(choice.Key, choice.Text.Shown());
 }
 
-/// <summary>Something to choose.</summary>
+/// <summary>An option to choose.</summary>
 internal sealed record OptionJson(string Key, string Text);
 
-/// <summary>A blank of a cloze.</summary>
+/// <summary>A blank in a cloze question.</summary>
 /// <param name="Name">As in <c>[[name]]</c>.</param>
 /// <param name="Type"><c>menu</c>, <c>number</c> or <c>text</c>.</param>
 /// <param name="Options">A menu's options.</param>

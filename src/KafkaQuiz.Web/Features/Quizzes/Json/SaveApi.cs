@@ -18,29 +18,32 @@ internal static class SaveApi
         attempts.MapPut("{id:guid}/responses/{position:int}", OneAsync).WithSummary("Save one answer; responds once it is written to disk");
     }
 
-    /// <param name="Position">1 for the first question.</param>
-    /// <param name="Sequence">Your number of this change, 1 or more, counting up by question; left out, the next one.</param>
+    /// <param name="Position">Question position, starting at 1.</param>
+    /// <param name="Sequence">
+    /// Your sequence number for this change, 1 or more, increasing per question; defaults to the next number.
+    /// </param>
     /// <param name="Response">
-    /// Fields by name (docs/reference/questions.md, "Responses"); an empty object takes the answer back. A field that the question does not have is refused.
+    /// Fields by name (docs/reference/questions.md, "Responses"); an empty object clears the answer. Fields that the question does not have
+    /// are rejected.
     /// </param>
     internal sealed record ItemJson(int Position, int? Sequence, [property: Required] JsonElement Response);
 
     /// <param name="Responses">At least one.</param>
     internal sealed record RequestJson(IReadOnlyList<ItemJson> Responses);
 
-    /// <param name="Sequence">Your number of this change, 1 or more; left out, the next one.</param>
-    /// <param name="Response">Fields by name; an empty object takes the answer back.</param>
+    /// <param name="Sequence">Your sequence number for this change, 1 or more; defaults to the next number.</param>
+    /// <param name="Response">Fields by name; an empty object clears the answer.</param>
     internal sealed record OneJson(int? Sequence, [property: Required] JsonElement Response);
 
-    /// <param name="Position">1 for the first question.</param>
-    /// <param name="Sequence">Number of the answer in force now.</param>
+    /// <param name="Position">Question position, starting at 1.</param>
+    /// <param name="Sequence">Sequence number of the current answer.</param>
     /// <param name="Result">
-    /// <c>saved</c>; <c>late</c>: kept, a newer one is in force; <c>conflict</c>: another answer has this number, send it again with a higher
-    /// one; <c>already-graded</c>: the question takes no other answer.
+    /// <c>saved</c>; <c>late</c>: stored, but a newer answer is current; <c>conflict</c>: another answer has this sequence number, so
+    /// resend with a higher one; <c>already-graded</c>: the question accepts no more answers.
     /// </param>
     /// <param name="Problem">
-    /// What to change so that the answer is read as it was meant (a word where a number is asked), in the reader's language; null where nothing is. It
-    /// tells nothing of whether the answer is right.
+    /// How to fix an answer that cannot be parsed as intended (such as a word instead of a number), in the request's language; otherwise
+    /// null. It does not reveal whether the answer is correct.
     /// </param>
     internal sealed record SavedJson(int Position, int? Sequence, string Result, string? Problem);
 

@@ -31,17 +31,17 @@ internal static class RegradeApi
     /// <param name="Id">Its id.</param>
     /// <param name="Kind"><c>question</c> or <c>lab</c>.</param>
     /// <param name="Subject">Id of the question or the lab.</param>
-    /// <param name="Class">The class whose work it is; null for that of all learners.</param>
+    /// <param name="Class">The class whose work is regraded; null for all learners.</param>
     /// <param name="Mode"><c>corrected</c>, <c>accepted</c>, <c>full-marks</c> or <c>full-marks-before</c>.</param>
-    /// <param name="NeverLower">Nobody gets fewer points.</param>
+    /// <param name="NeverLower">Whether the regrade never lowers anyone's points.</param>
     /// <param name="Why">The reason.</param>
-    /// <param name="By">Who did it; empty where that account was deleted.</param>
+    /// <param name="By">The user who started it; empty if that account was deleted.</param>
     /// <param name="At">UTC.</param>
-    /// <param name="Total">Works that it looks at.</param>
-    /// <param name="Left">Works that are still to do.</param>
-    /// <param name="Unlike">Works that cannot be graded by the new version and were left.</param>
-    /// <param name="FinishedAt">UTC; null while it works.</param>
-    /// <param name="UndoneAt">UTC; null while it counts.</param>
+    /// <param name="Total">Number of submissions to check.</param>
+    /// <param name="Left">Number of submissions remaining.</param>
+    /// <param name="Unlike">Number of submissions left unchanged because the new version cannot grade them.</param>
+    /// <param name="FinishedAt">UTC; null while in progress.</param>
+    /// <param name="UndoneAt">UTC; null unless it was undone.</param>
     internal sealed record RegradeJson(
         Guid Id, string Kind, string Subject, Guid? Class, string Mode, bool NeverLower, string Why, string By, DateTimeOffset At, int Total, int Left, int Unlike,
         DateTimeOffset? FinishedAt, DateTimeOffset? UndoneAt)
@@ -52,37 +52,37 @@ internal static class RegradeApi
     }
 
     /// <param name="Regrade">The regrade.</param>
-    /// <param name="Changed">Answers that have other points.</param>
-    /// <param name="Page">From 1, 100 a page.</param>
-    /// <param name="Marks">Those of the page, the oldest work first.</param>
+    /// <param name="Changed">Number of answers whose points changed.</param>
+    /// <param name="Page">Page number, starting at 1; 100 entries per page.</param>
+    /// <param name="Marks">The entries on this page, oldest submission first.</param>
     internal sealed record RegradeDetailJson(RegradeJson Regrade, int Changed, int Page, IReadOnlyList<MarkJson> Marks);
 
     /// <param name="Learner">Name of the learner.</param>
     /// <param name="At">UTC.</param>
-    /// <param name="Was">Points before.</param>
-    /// <param name="Is">Points after.</param>
-    /// <param name="Max">Points to be had.</param>
+    /// <param name="Was">Points before the regrade.</param>
+    /// <param name="Is">Points after the regrade.</param>
+    /// <param name="Max">Maximum points.</param>
     internal sealed record MarkJson(string Learner, DateTimeOffset At, decimal Was, decimal Is, decimal Max);
 
-    /// <param name="Raised">Answers that get more points.</param>
-    /// <param name="Lowered">Answers that get fewer.</param>
-    /// <param name="Same">Answers that keep theirs.</param>
-    /// <param name="Unlike">Answers that cannot be graded by the new version and are left.</param>
-    /// <param name="Page">From 1.</param>
-    /// <param name="Pages">How many there are.</param>
-    /// <param name="Changes">Those of the page.</param>
+    /// <param name="Raised">Number of answers that would gain points.</param>
+    /// <param name="Lowered">Number of answers that would lose points.</param>
+    /// <param name="Same">Number of answers whose points would not change.</param>
+    /// <param name="Unlike">Number of answers left unchanged because the new version cannot grade them.</param>
+    /// <param name="Page">Page number, starting at 1.</param>
+    /// <param name="Pages">Number of pages.</param>
+    /// <param name="Changes">The changes on this page.</param>
     internal sealed record PreviewJson(int Raised, int Lowered, int Same, int Unlike, int Page, int Pages, IReadOnlyList<ChangeJson> Changes);
 
     /// <param name="Learner">Name of the learner.</param>
     /// <param name="Work">Id of the attempt or the lab's evaluation.</param>
     /// <param name="At">UTC.</param>
-    /// <param name="Was">Points now.</param>
-    /// <param name="Is">Points after it.</param>
-    /// <param name="Max">Points to be had.</param>
-    /// <param name="Unlike">Why it is left; null where it is graded.</param>
-    /// <param name="ResultWas">Result of the assignment now, 0 to 100; null where there is none.</param>
-    /// <param name="ResultIs">The same after it.</param>
-    /// <param name="StudentNumber">Of the learner on the roster of the class; may be empty.</param>
+    /// <param name="Was">Current points.</param>
+    /// <param name="Is">Points after the regrade.</param>
+    /// <param name="Max">Maximum points.</param>
+    /// <param name="Unlike">Why it is skipped; null if it is regraded.</param>
+    /// <param name="ResultWas">The current assignment result, 0 to 100; null if there is none.</param>
+    /// <param name="ResultIs">The assignment result after the regrade.</param>
+    /// <param name="StudentNumber">The learner's student number on the class roster; may be empty.</param>
     internal sealed record ChangeJson(
         string Learner, Guid Work, DateTimeOffset At, decimal Was, decimal Is, decimal Max, string? Unlike, decimal? ResultWas, decimal? ResultIs, string StudentNumber);
 

@@ -19,17 +19,17 @@ internal static class RequestApi
             .WithSummary("Respond to a regrade request by awarding new points or explaining why they are unchanged");
     }
 
-    /// <summary>A request.</summary>
+    /// <summary>A regrade request.</summary>
     /// <param name="Id">Its id.</param>
-    /// <param name="Learner">Who asks.</param>
+    /// <param name="Learner">The learner who made the request.</param>
     /// <param name="Assignment">Id of the assignment.</param>
     /// <param name="Attempt">Id of the attempt.</param>
-    /// <param name="Position">1 for its first question.</param>
+    /// <param name="Position">Position of the question in the attempt, starting at 1.</param>
     /// <param name="AskedAt">UTC.</param>
-    /// <param name="Why">The learner's words.</param>
+    /// <param name="Why">The learner's reason.</param>
     /// <param name="AnsweredAt">UTC; null while it is open.</param>
-    /// <param name="Granted">Whether the answer got other points.</param>
-    /// <param name="Answer">What the learner is told.</param>
+    /// <param name="Granted">Whether the answer's points were changed.</param>
+    /// <param name="Answer">The reply to the learner.</param>
     internal sealed record RequestJson(
         Guid Id, string Learner, Guid Assignment, Guid Attempt, int Position, DateTimeOffset AskedAt, string Why, DateTimeOffset? AnsweredAt, bool Granted, string Answer)
     {
@@ -39,8 +39,8 @@ internal static class RequestApi
     }
 
     /// <param name="Request">The request.</param>
-    /// <param name="Response">The answer that it is about.</param>
-    /// <param name="Outcome">What came of it.</param>
+    /// <param name="Response">The answer that the request refers to.</param>
+    /// <param name="Outcome">The outcome of that answer.</param>
     internal sealed record RequestDetailJson(RequestJson Request, IReadOnlyDictionary<string, IReadOnlyList<string>> Response, OutcomeJson Outcome);
 
     private static async Task<Results<Ok<IReadOnlyList<RequestJson>>, NotFound>> ListAsync(HttpContext http, Guid? @class, ReadRequests requests, CancellationToken cancellationToken)

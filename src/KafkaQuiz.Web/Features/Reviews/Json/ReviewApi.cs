@@ -21,32 +21,35 @@ internal static class ReviewApi
         review.MapDelete("exam", ClearExamAsync).WithSummary("Remove the exam date");
     }
 
-    /// <summary>Reviews. Days are those of Korea for readers of Korean, else of UTC, unless a browser told its time zone.</summary>
-    /// <param name="Due">Ids of the questions that are due today, first what is most likely forgotten.</param>
-    /// <param name="Exam">The day of the exam; null where there is none ahead.</param>
-    /// <param name="Days">Today and the next days.</param>
-    /// <param name="Objectives">Those that you were graded in, the weakest first.</param>
+    /// <summary>
+    /// Your review schedule. Dates use the browser's time zone if it reported one; otherwise Korean time for Korean and UTC for other
+    /// languages.
+    /// </summary>
+    /// <param name="Due">Ids of the questions due today, those most likely to be forgotten first.</param>
+    /// <param name="Exam">The exam date; null if there is no upcoming exam.</param>
+    /// <param name="Days">Today and the coming days.</param>
+    /// <param name="Objectives">The objectives that you have been graded on, weakest first.</param>
     internal sealed record ReviewJson(IReadOnlyList<string> Due, DateOnly? Exam, IReadOnlyList<DayJson> Days, IReadOnlyList<ObjectiveJson> Objectives);
 
     /// <param name="Day">The day.</param>
-    /// <param name="Questions">How many fall on it.</param>
+    /// <param name="Questions">Number of questions due on that day.</param>
     internal sealed record DayJson(DateOnly Day, int Questions);
 
     /// <param name="Id">Section and name: <c>4.3/idle-members</c>.</param>
-    /// <param name="Text">What one can do then, Markdown.</param>
+    /// <param name="Text">What the learner will be able to do, in Markdown.</param>
     /// <param name="Mastery">0 to 1, an exact fraction.</param>
-    /// <param name="Lab">Id of the lab to do next; null where its questions are the next thing.</param>
+    /// <param name="Lab">Id of the lab to do next; null if the objective's questions come next.</param>
     internal sealed record ObjectiveJson(string Id, string Text, string Mastery, string? Lab);
 
-    /// <param name="Id">Of the new attempt, chosen by the client; left out, the server chooses.</param>
-    /// <param name="Objective">As <c>objectives</c> names it; left out, what is due today.</param>
+    /// <param name="Id">Client-generated id for the new attempt; if omitted, the server generates one.</param>
+    /// <param name="Objective">An id from <c>objectives</c>; defaults to the questions due today.</param>
     internal sealed record StartJson(Guid? Id, string? Objective)
     {
-        /// <summary>How many questions at most, 1 to 20; left out, 20.</summary>
+        /// <summary>Maximum number of questions, 1 to 20; defaults to 20.</summary>
         public int? Questions { get; init; }
     }
 
-    /// <param name="Day"><c>2027-06-14</c>.</param>
+    /// <param name="Day">A date such as <c>2027-06-14</c>.</param>
     internal sealed record ExamJson(string? Day);
 
     private static async Task<Ok<ReviewJson>> GetAsync(HttpContext http, ReadReviews reviews, ReadObjectives objectives, CancellationToken cancellationToken)

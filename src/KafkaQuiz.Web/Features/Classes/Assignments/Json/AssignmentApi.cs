@@ -39,55 +39,65 @@ internal static class AssignmentApi
     }
 
     /// <param name="What">
-    /// <c>quiz:4</c> for the quiz of chapter 4, <c>lab:six-partitions</c> for a lab, <c>questions</c> for a quiz of your own questions, <c>offline</c> for work that is done
-    /// elsewhere; only for a new assignment.
+    /// <c>quiz:4</c> for the quiz of chapter 4, <c>lab:six-partitions</c> for a lab, <c>questions</c> for a quiz of your own questions, or
+    /// <c>offline</c> for work done elsewhere. Only used when creating an assignment.
     /// </param>
-    /// <param name="Title">Your own title; empty for the course's.</param>
-    /// <param name="OpensAt">With its distance from UTC, or by the clock of the class (<c>2027-03-02T09:00</c>); empty: open at once.</param>
-    /// <param name="DueAt">The same; empty: no due time.</param>
-    /// <param name="ClosesAt">Until when late work is taken; empty: it closes when it is due.</param>
-    /// <param name="Attempts">Of a quiz; 0: as many as one likes.</param>
+    /// <param name="Title">A custom title; empty to use the title from the course.</param>
+    /// <param name="OpensAt">With a UTC offset, or in the class's time zone (<c>2027-03-02T09:00</c>); empty to open immediately.</param>
+    /// <param name="DueAt">Same format as the opening time; empty for no due time.</param>
+    /// <param name="ClosesAt">The deadline for late work; empty to close at the due time.</param>
+    /// <param name="Attempts">Number of quiz attempts allowed; 0 for unlimited.</param>
     /// <param name="Counting"><c>best</c>, <c>last</c> or <c>mean</c>.</param>
-    /// <param name="Weight">In the total, beside those of the other assignments.</param>
-    /// <param name="Late">What late work earns; empty: all of it.</param>
-    /// <param name="Questions">What a quiz of your own asks; attempts that have begun keep their questions.</param>
-    /// <param name="Minutes">How long an attempt lasts; 0: as long as the assignment is open.</param>
-    /// <param name="Release">When learners see results of a quiz: <c>at-once</c>, <c>when-closed</c>, <c>at-time</c> or <c>by-hand</c>.</param>
-    /// <param name="ReleaseAt">The time of <c>at-time</c>, typed as <paramref name="DueAt"/>.</param>
-    /// <param name="Evidence">What counts for a lab: <c>practice-cluster</c>, <c>own-cluster</c>, <c>self-reported</c>. A new assignment takes all.</param>
-    /// <param name="MaxPoints">Full marks of offline work; left out, 100.</param>
-    /// <param name="AlwaysCounts">The total never leaves it out, though the class drops the lowest results.</param>
+    /// <param name="Weight">Weight in the total, relative to the other assignments.</param>
+    /// <param name="Late">Credit for late work; empty for full credit.</param>
+    /// <param name="Questions">The questions of a custom quiz. Attempts already started keep their questions.</param>
+    /// <param name="Minutes">Time limit per attempt; 0 allows as long as the assignment is open.</param>
+    /// <param name="Release">
+    /// When quiz results are released to learners: <c>at-once</c>, <c>when-closed</c>, <c>at-time</c> or <c>by-hand</c>.
+    /// </param>
+    /// <param name="ReleaseAt">The release time for <c>at-time</c>, in the same format as <paramref name="DueAt"/>.</param>
+    /// <param name="Evidence">
+    /// Evidence accepted for a lab: <c>practice-cluster</c>, <c>own-cluster</c>, <c>self-reported</c>. A new assignment accepts all by
+    /// default.
+    /// </param>
+    /// <param name="MaxPoints">Maximum points for offline work; defaults to 100.</param>
+    /// <param name="AlwaysCounts">Whether it always counts towards the total, even if the class drops the lowest results.</param>
     internal sealed record AssignmentInput(
         string? What, string? Title, string? OpensAt, string? DueAt, string? ClosesAt, int? Attempts, string? Counting, decimal? Weight, IReadOnlyList<LateStepJson>? Late,
         PlanJson? Questions, int? Minutes, string? Release, string? ReleaseAt, IReadOnlyList<string>? Evidence, decimal? MaxPoints, bool? AlwaysCounts)
     {
-        /// <summary>Whether only the staff of the class sees it; left out, a new assignment is published at once. One that somebody has begun is no draft any more.</summary>
+        /// <summary>
+        /// Whether only class staff can see it. If omitted, a new assignment is published immediately. An assignment that someone has
+        /// started cannot be a draft.
+        /// </summary>
         public bool? Draft { get; init; }
 
-        /// <summary>Makes a lab a practical exam, which needs <c>minutes</c> and may have <c>release</c> and <c>accessCode</c>.</summary>
+        /// <summary>
+        /// Makes a lab a practical exam, which requires <c>minutes</c> and may have <c>release</c> and <c>accessCode</c>.
+        /// </summary>
         public bool? PracticalExam { get; init; }
 
-        /// <summary>What learners must send to begin an attempt of a quiz, 4 to 40 characters; empty for nothing.</summary>
+        /// <summary>The code that learners must send to start a quiz attempt, 4 to 40 characters; empty for none.</summary>
         public string? AccessCode { get; init; }
 
-        /// <summary>The only section (a member's <c>group</c>) that gets it; empty for all.</summary>
+        /// <summary>Restricts the assignment to one section (a member's <c>group</c>); empty for all.</summary>
         public string? AudienceGroup { get; init; }
 
-        /// <summary>The only team that gets it; empty for all.</summary>
+        /// <summary>Restricts the assignment to one team; empty for all.</summary>
         public string? AudienceTeam { get; init; }
 
         /// <summary>The name of its category (see <c>/categories</c>); empty for none.</summary>
         public string? Category { get; init; }
 
-        /// <summary>Above 0 for extra credit: the points that full marks add to the total.</summary>
+        /// <summary>Greater than 0 for extra credit: the points that full marks add to the total.</summary>
         public decimal? Bonus { get; init; }
 
-        /// <summary>Whether a new <c>maxPoints</c> keeps the points that were entered; left out, it keeps their percentages.</summary>
+        /// <summary>Whether changing <c>maxPoints</c> keeps the points already entered. If omitted, their percentages are kept.</summary>
         public bool? KeepPoints { get; init; }
 
         /// <summary>
-        /// True hides results that are out until the time that <c>release</c> names; false keeps them released. The default is
-        /// false, but true when an open assignment moves away from <c>at-once</c>.
+        /// True withholds already released results until the time set by <c>release</c>; false keeps them released. Defaults to false, or
+        /// to true when an open assignment changes from <c>at-once</c> to another setting.
         /// </summary>
         public bool? WithholdAgain { get; init; }
 
@@ -116,17 +126,23 @@ internal static class AssignmentApi
         };
     }
 
-    /// <summary>What a quiz asks that an instructor composed.</summary>
-    /// <param name="Draw">Drawn anew for each attempt.</param>
-    /// <param name="Pick">Full ids (<c>4.3/idle-consumer</c>) of questions that everybody gets.</param>
-    /// <param name="Levels">Only these are drawn: <c>recall</c>, <c>understand</c>, <c>apply</c>, <c>analyse</c>; empty for all.</param>
-    /// <param name="Kinds">Only these are drawn: <c>single-choice</c>, …; empty for all.</param>
+    /// <summary>The questions of a quiz composed by an instructor.</summary>
+    /// <param name="Draw">Questions drawn separately for each attempt.</param>
+    /// <param name="Pick">Full ids (<c>4.3/idle-consumer</c>) of the questions that every learner gets.</param>
+    /// <param name="Levels">Levels to draw from: <c>recall</c>, <c>understand</c>, <c>apply</c>, <c>analyse</c>; empty for all.</param>
+    /// <param name="Kinds">Question kinds to draw from: <c>single-choice</c>, …; empty for all.</param>
     internal sealed record PlanJson(IReadOnlyList<PartJson>? Draw, IReadOnlyList<string>? Pick, IReadOnlyList<string>? Levels, IReadOnlyList<string>? Kinds)
     {
-        /// <summary>Whether everybody gets the questions in one order: those of <c>pick</c> as listed, then the drawn ones. Left out, each attempt is shuffled.</summary>
+        /// <summary>
+        /// Whether every learner gets the questions in the same order: <c>pick</c> as listed, then the drawn questions. If omitted, each
+        /// attempt is shuffled.
+        /// </summary>
         public bool? FixedOrder { get; init; }
 
-        /// <summary>Points by the id of a picked question, or by the <c>from</c> of a draw for each of its questions. Other questions keep their own.</summary>
+        /// <summary>
+        /// Points per question, keyed by the id of a picked question or by the <c>from</c> of a draw. Other questions keep their own
+        /// points.
+        /// </summary>
         public IReadOnlyDictionary<string, decimal>? Points { get; init; }
 
         public static PlanJson? Of(Assignment assignment)
@@ -151,67 +167,73 @@ internal static class AssignmentApi
     }
 
     /// <param name="From">Section (<c>4.3</c>) or chapter (<c>4</c>).</param>
-    /// <param name="Count">So many questions.</param>
+    /// <param name="Count">Number of questions to draw.</param>
     internal sealed record PartJson(string From, int Count);
 
-    /// <param name="Members">How many members got more time.</param>
-    /// <param name="HandedIn">How many got no minutes because they have handed in the practical exam.</param>
+    /// <param name="Members">Number of members who were given extra time.</param>
+    /// <param name="HandedIn">Number of members who got no extra minutes because they had already submitted the practical exam.</param>
     internal sealed record TimeGivenJson(int Members, int HandedIn);
 
-    /// <param name="Members">Only the attempts of these members are handed in, and the assignment stays open; left out, it closes for everybody.</param>
+    /// <param name="Members">
+    /// Submits only these members' attempts and leaves the assignment open. If omitted, the assignment closes for everyone.
+    /// </param>
     internal sealed record CloseJson(IReadOnlyList<Guid>? Members) : GuardedBody
     {
         protected override bool IsUnlimited => Members is null;
     }
 
-    /// <param name="Running">How many attempts were running.</param>
+    /// <param name="Running">Number of attempts that were in progress.</param>
     internal sealed record ClosedJson(int Running);
 
-    /// <param name="Hours">Up to so many hours after the due time.</param>
-    /// <param name="Percent">So much of the points is left.</param>
+    /// <param name="Hours">Applies up to this many hours after the due time.</param>
+    /// <param name="Percent">Percentage of the points awarded.</param>
     internal sealed record LateStepJson(int Hours, int Percent);
 
     /// <summary>An assignment.</summary>
     /// <param name="Id">Its id.</param>
     /// <param name="Kind"><c>chapter-quiz</c>, <c>quiz</c>, <c>lab</c> or <c>offline</c>.</param>
     /// <param name="Scope">The chapter, or the lab's id; empty for a quiz of the instructor's own questions and for offline work.</param>
-    /// <param name="Title">As pages name it.</param>
-    /// <param name="OpensAt">UTC; null: open from the beginning.</param>
-    /// <param name="DueAt">UTC; null: no due time.</param>
-    /// <param name="ClosesAt">UTC; null: it stays open.</param>
-    /// <param name="Attempts">Of a quiz; 0: as many as one likes.</param>
+    /// <param name="Title">The display title.</param>
+    /// <param name="OpensAt">UTC; null if it is open from the start.</param>
+    /// <param name="DueAt">UTC; null if there is no due time.</param>
+    /// <param name="ClosesAt">UTC; null if it stays open.</param>
+    /// <param name="Attempts">Number of quiz attempts allowed; 0 for unlimited.</param>
     /// <param name="Counting"><c>best</c>, <c>last</c> or <c>mean</c>.</param>
-    /// <param name="Weight">In the total.</param>
-    /// <param name="Late">What late work earns.</param>
-    /// <param name="Minutes">How long an attempt lasts; 0: as long as the assignment is open.</param>
-    /// <param name="Release">When learners see results: <c>at-once</c>, <c>when-closed</c>, <c>at-time</c> or <c>by-hand</c>.</param>
-    /// <param name="ReleaseAt">UTC; null where it is at once, and while nobody can say.</param>
-    /// <param name="Evidence">What counts for a lab.</param>
-    /// <param name="MaxPoints">Full marks, in which people give grades of offline work; 100 for all other. Results are always out of 100.</param>
-    /// <param name="AlwaysCounts">The total never leaves it out, though the class drops the lowest results.</param>
+    /// <param name="Weight">Weight in the total.</param>
+    /// <param name="Late">Credit for late work.</param>
+    /// <param name="Minutes">Time limit per attempt; 0 allows as long as the assignment is open.</param>
+    /// <param name="Release">
+    /// When results are released to learners: <c>at-once</c>, <c>when-closed</c>, <c>at-time</c> or <c>by-hand</c>.
+    /// </param>
+    /// <param name="ReleaseAt">UTC; null if results are released immediately or the time is not yet known.</param>
+    /// <param name="Evidence">Evidence accepted for a lab.</param>
+    /// <param name="MaxPoints">
+    /// The maximum points used when grading offline work; 100 for other kinds. Results are always out of 100.
+    /// </param>
+    /// <param name="AlwaysCounts">Whether it always counts towards the total, even if the class drops the lowest results.</param>
     internal sealed record AssignmentJson(
         Guid Id, string Kind, string Scope, string Title, DateTimeOffset? OpensAt, DateTimeOffset? DueAt, DateTimeOffset? ClosesAt, int Attempts, string Counting,
         decimal Weight, IReadOnlyList<LateStepJson> Late, int Minutes, string Release, DateTimeOffset? ReleaseAt, IReadOnlyList<string> Evidence, decimal MaxPoints, bool AlwaysCounts)
     {
-        /// <summary>What a quiz of the instructor's own asks; for instructors alone.</summary>
+        /// <summary>The questions of a custom quiz; returned only to instructors.</summary>
         public PlanJson? Questions { get; init; }
 
-        /// <summary>Only the staff of the class sees it. Learners are told of no draft.</summary>
+        /// <summary>Whether only class staff can see it. Drafts are never returned to learners.</summary>
         public bool Draft { get; init; }
 
-        /// <summary>Whether learners need an access code to begin an attempt.</summary>
+        /// <summary>Whether learners need an access code to start an attempt.</summary>
         public bool HasAccessCode { get; init; }
 
-        /// <summary>The code; for instructors alone.</summary>
+        /// <summary>The access code; returned only to instructors.</summary>
         public string? AccessCode { get; init; }
 
-        /// <summary>The only section that gets it; empty for all.</summary>
+        /// <summary>The section it is restricted to; empty for all.</summary>
         public string AudienceGroup { get; init; } = "";
 
-        /// <summary>The only team that gets it; empty for all.</summary>
+        /// <summary>The team it is restricted to; empty for all.</summary>
         public string AudienceTeam { get; init; } = "";
 
-        /// <summary>Above 0 for extra credit: the points that full marks add to the total.</summary>
+        /// <summary>Greater than 0 for extra credit: the points that full marks add to the total.</summary>
         public decimal Bonus { get; init; }
 
         /// <summary>The same for an instructor of the class, who just changed it.</summary>
@@ -234,19 +256,19 @@ internal static class AssignmentApi
         };
     }
 
-    /// <summary>An assignment as you meet it.</summary>
-    /// <param name="Assignment">With the times that hold for you.</param>
-    /// <param name="MayBegin">Whether you can begin or go on now.</param>
-    /// <param name="AttemptsLeft">Null for as many as you like.</param>
-    /// <param name="Running">Your attempt that runs, or null.</param>
-    /// <param name="Result">Your result, 0 to 100; null where there is none.</param>
-    /// <param name="Excused">It does not count for you.</param>
-    /// <param name="Late">What counts was handed in late.</param>
-    /// <param name="Comment">What your instructor wrote.</param>
-    /// <param name="HandedInAt">UTC; null while nothing was.</param>
-    /// <param name="HeldBack">You handed in, and the results are not released yet.</param>
-    /// <param name="VerifiedBy">What the result of a lab rests on; null where there is none.</param>
-    /// <param name="Dropped">Your total leaves the result out, as it is one of the lowest.</param>
+    /// <summary>An assignment with your status and result.</summary>
+    /// <param name="Assignment">The assignment, with the times that apply to you.</param>
+    /// <param name="MayBegin">Whether you can start or resume it now.</param>
+    /// <param name="AttemptsLeft">Null if attempts are unlimited.</param>
+    /// <param name="Running">Your attempt in progress, or null.</param>
+    /// <param name="Result">Your result, 0 to 100; null if there is none.</param>
+    /// <param name="Excused">Whether you are excused, so that it does not count for you.</param>
+    /// <param name="Late">Whether the work that counts was submitted late.</param>
+    /// <param name="Comment">Your instructor's comment.</param>
+    /// <param name="HandedInAt">UTC; null if nothing has been submitted.</param>
+    /// <param name="HeldBack">Whether you have submitted but the results are not yet released.</param>
+    /// <param name="VerifiedBy">The evidence that a lab result is based on; null if there is none.</param>
+    /// <param name="Dropped">Whether the result is dropped from your total as one of the lowest.</param>
     internal sealed record AssignedJson(
         AssignmentJson Assignment, bool MayBegin, int? AttemptsLeft, Guid? Running, decimal? Result, bool Excused, bool Late, string Comment, DateTimeOffset? HandedInAt,
         bool HeldBack, string? VerifiedBy, bool Dropped)
@@ -254,21 +276,21 @@ internal static class AssignmentApi
         /// <summary>Your result out of the assignment's <c>maxPoints</c>; null if there is none.</summary>
         public decimal? Points { get; init; }
 
-        /// <summary>The percentage of its points that work handed in now keeps.</summary>
+        /// <summary>The percentage of credit that work submitted now would receive.</summary>
         public int LateCreditNow { get; init; }
 
-        /// <summary>You have no result yet, because an essay is not marked.</summary>
+        /// <summary>Whether your result is pending because an essay is not yet marked.</summary>
         public bool Waiting { get; init; }
     }
 
-    /// <param name="Attempt">Of a quiz: go on at <c>/api/v1/attempts/{id}</c>.</param>
-    /// <param name="Lab">Of a lab: its id. What is graded while the assignment is open counts.</param>
+    /// <param name="Attempt">For a quiz: the attempt to continue at <c>/api/v1/attempts/{id}</c>.</param>
+    /// <param name="Lab">For a lab: its id. Work graded while the assignment is open counts.</param>
     internal sealed record BegunJson(Guid? Attempt, string? Lab);
 
-    /// <param name="Attempt">Id of the new attempt, chosen by the client; left out, the server chooses.</param>
+    /// <param name="Attempt">Client-generated id for the new attempt; if omitted, the server generates one.</param>
     internal sealed record StartJson(Guid? Attempt)
     {
-        /// <summary>The assignment's access code, if it has one. An attempt in progress goes on without it.</summary>
+        /// <summary>The assignment's access code, if it has one. Not needed to resume an attempt in progress.</summary>
         public string? AccessCode { get; init; }
     }
 

@@ -24,8 +24,8 @@ internal static class EnrolmentApi
                 + "If the class retains records, this sends a request to an instructor instead");
     }
 
-    /// <param name="StudentNumber">학번, for the instructor's list; may be left out.</param>
-    /// <param name="Consent">Version of the notice on personal data (<c>GET /api/v1/privacy</c>) to which the user agreed; may be left out.</param>
+    /// <param name="StudentNumber">Optional student number (학번) for the instructor's roster.</param>
+    /// <param name="Consent">Optional. Version of the privacy notice (<c>GET /api/v1/privacy</c>) that the user accepted.</param>
     internal sealed record JoinJson(string? StudentNumber, int? Consent);
 
     private static async Task<Results<Ok<InvitationJson>, NotFound>> FindAsync(HttpContext http, string code, JoinClass join, CancellationToken cancellationToken) =>

@@ -21,17 +21,17 @@ internal static class InvitationApi
         invitations.MapPost("{code}", AcceptAsync).WithSummary("Accept an invitation and join the class under the name on the roster");
     }
 
-    /// <param name="Members">Ids of members; left out, all who have not joined.</param>
+    /// <param name="Members">Member ids; defaults to all members who have not joined.</param>
     internal sealed record InviteJson(IReadOnlyList<Guid>? Members) : GuardedBody
     {
         protected override bool IsUnlimited => Members is null;
     }
 
     /// <param name="Class">The class.</param>
-    /// <param name="Name">For whom the place is kept, as the roster says it.</param>
+    /// <param name="Name">The invited person's name on the roster.</param>
     internal sealed record KeptPlaceJson(InvitationJson Class, string Name);
 
-    /// <param name="Consent">Version of the notice on personal data (<c>GET /api/v1/privacy</c>) to which the user agreed; may be left out.</param>
+    /// <param name="Consent">Optional. Version of the privacy notice (<c>GET /api/v1/privacy</c>) that the user accepted.</param>
     internal sealed record AcceptJson(int? Consent);
 
     private static async Task<Results<Ok<InvitedMembers>, NotFound, ValidationProblem>> InviteAsync(

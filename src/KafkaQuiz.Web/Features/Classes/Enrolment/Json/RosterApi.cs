@@ -18,11 +18,11 @@ internal static class RosterApi
             .WithSummary("Add people to the roster; existing members are matched by student number or e-mail address");
     }
 
-    /// <param name="Row">Its number in the file.</param>
-    /// <param name="Verdict"><c>taken</c>, <c>doubtful</c>: look at it, or <c>skipped</c>.</param>
-    /// <param name="Plan">If it is taken: <c>add</c>, <c>update</c>, <c>same</c>, <c>removed</c>; else <c>skip</c>.</param>
-    /// <param name="Person">Who; null where the row names nobody.</param>
-    /// <param name="Notes">Why.</param>
+    /// <param name="Row">Row number in the file.</param>
+    /// <param name="Verdict"><c>taken</c>, <c>doubtful</c> (needs review) or <c>skipped</c>.</param>
+    /// <param name="Plan">For an accepted row: <c>add</c>, <c>update</c>, <c>same</c> or <c>removed</c>; otherwise <c>skip</c>.</param>
+    /// <param name="Person">The person in the row; null if it identifies nobody.</param>
+    /// <param name="Notes">The reasons for this outcome.</param>
     internal sealed record RowJson(int Row, string Verdict, string Plan, RosterEntry? Person, IReadOnlyList<string> Notes);
 
     /// <param name="People">At most 2,000.</param>

@@ -28,7 +28,7 @@ internal static class RosterReviewApi
     /// <param name="Claims">Accounts that joined with the class code and are not approved yet.</param>
     /// <param name="Duplicates">Ids of verified members who share a student number.</param>
     /// <param name="LeaveRequests">Ids of members who asked to leave or deleted their account. Remove them, or decline.</param>
-    /// <param name="NameRequests">Ids of members who asked for another name on their certificate.</param>
+    /// <param name="NameRequests">Ids of members who requested a different name on their certificate.</param>
     /// <param name="Changes">The latest 200, newest first.</param>
     internal sealed record RosterReviewJson(
         IReadOnlyList<RosterClaimJson> Claims,
@@ -38,23 +38,23 @@ internal static class RosterReviewApi
         IReadOnlyList<RosterChangeJson> Changes);
 
     /// <param name="Member">Id of the member who joined.</param>
-    /// <param name="Entry">Id of the member whose number, address or name it has; null if there is none.</param>
-    /// <param name="Matches">Whether approving in bulk links the two.</param>
+    /// <param name="Entry">Id of the member with the same student number, e-mail address or name; null if there is none.</param>
+    /// <param name="Matches">Whether bulk approval would link the two.</param>
     internal sealed record RosterClaimJson(Guid Member, Guid? Entry, bool Matches);
 
-    /// <param name="Id">Of the change, for undo.</param>
+    /// <param name="Id">Id of the change, used to undo it.</param>
     /// <param name="Kind"><c>merge</c>, <c>swap</c> or <c>split</c>.</param>
-    /// <param name="Member">The first member; after a merge, the one that stayed.</param>
-    /// <param name="Other">The second; after a split, the new entry.</param>
+    /// <param name="Member">The first member; after a merge, the one that was kept.</param>
+    /// <param name="Other">The second member; after a split, the new entry.</param>
     /// <param name="At">UTC.</param>
-    /// <param name="UndoneAt">UTC; null while it is in force.</param>
+    /// <param name="UndoneAt">UTC; null unless the change was undone.</param>
     internal sealed record RosterChangeJson(Guid Id, string Kind, Guid Member, Guid Other, DateTimeOffset At, DateTimeOffset? UndoneAt)
     {
         public static RosterChangeJson From(RosterChange change) =>
             new(change.Id, change.Kind.ToString().ToLowerInvariant(), change.MemberId, change.OtherId, change.At, change.UndoneAt);
     }
 
-    /// <param name="Members">Ids of the members who joined; left out, all whose claims match.</param>
+    /// <param name="Members">Ids of the members who joined; defaults to all whose claims match.</param>
     internal sealed record ApproveClaimsJson(IReadOnlyList<Guid>? Members) : GuardedBody
     {
         protected override bool IsUnlimited => Members is null;

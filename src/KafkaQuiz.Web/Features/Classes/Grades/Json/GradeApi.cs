@@ -31,73 +31,78 @@ internal static class GradeApi
             .WithSummary("Reopen an attempt submitted by mistake, restoring the learner's remaining time; only while results are withheld");
     }
 
-    /// <param name="Assignments">The columns.</param>
-    /// <param name="Learners">The lines.</param>
+    /// <param name="Assignments">The gradebook's columns.</param>
+    /// <param name="Learners">The gradebook's rows.</param>
     internal sealed record GradesJson(IReadOnlyList<AssignmentApi.AssignmentJson> Assignments, IReadOnlyList<LearnerJson> Learners);
 
     /// <param name="Member">Id of the member.</param>
-    /// <param name="Name">Who.</param>
+    /// <param name="Name">The learner's name.</param>
     /// <param name="StudentNumber">May be empty.</param>
     /// <param name="Group">May be empty.</param>
-    /// <param name="Total">The current total, which leaves blanks out: 0 to 100; null while nothing counts.</param>
+    /// <param name="Total">The current total, 0 to 100, excluding blanks; null if nothing counts yet.</param>
     /// <param name="Results">In the order of the assignments.</param>
     internal sealed record LearnerJson(Guid Member, string Name, string StudentNumber, string Group, decimal? Total, IReadOnlyList<ResultJson> Results)
     {
-        /// <summary>0 to 100, with blanks as 0; null if nothing counts or a result waits for marking.</summary>
+        /// <summary>0 to 100, with blanks as 0; null if nothing counts or a result is awaiting marking.</summary>
         public decimal? FinalTotal { get; init; }
 
         /// <summary>The current mean of each category, 0 to 100, in the order of <c>/categories</c>.</summary>
         public IReadOnlyList<decimal?> Categories { get; init; } = [];
 
-        /// <summary>Whether another learner has the same student number, so that an instructor has to decide who is who.</summary>
+        /// <summary>Whether another learner has the same student number, which an instructor must resolve.</summary>
         public bool Duplicate { get; init; }
     }
 
-    /// <param name="Result">0 to 100; null where there is none.</param>
-    /// <param name="Late">It was handed in late.</param>
-    /// <param name="Given">A person gave it.</param>
-    /// <param name="Excused">It does not count.</param>
-    /// <param name="Missing">It is closed, nothing was handed in, and it counts as 0.</param>
-    /// <param name="VerifiedBy">What the result of a lab rests on: <c>practice-cluster</c>, <c>own-cluster</c>, <c>self-reported</c>; null for others.</param>
-    /// <param name="Dropped">It is one of the lowest results, and the total leaves it out.</param>
+    /// <param name="Result">0 to 100; null if there is none.</param>
+    /// <param name="Late">Whether it was submitted late.</param>
+    /// <param name="Given">Whether the grade was entered manually.</param>
+    /// <param name="Excused">Whether the learner is excused, so that it does not count.</param>
+    /// <param name="Missing">Whether the assignment closed with nothing submitted, so that it counts as 0.</param>
+    /// <param name="VerifiedBy">
+    /// The evidence that a lab result is based on: <c>practice-cluster</c>, <c>own-cluster</c> or <c>self-reported</c>; null for other
+    /// assignments.
+    /// </param>
+    /// <param name="Dropped">Whether the result is dropped from the total as one of the lowest.</param>
     internal sealed record ResultJson(decimal? Result, bool Late, bool Given, bool Excused, bool Missing, string? VerifiedBy, bool Dropped)
     {
         /// <summary>The result out of the assignment's <c>maxPoints</c>; null if there is none.</summary>
         public decimal? Points { get; init; }
 
-        /// <summary>There is no result yet: the current total leaves it out, and the final total counts it as 0.</summary>
+        /// <summary>Whether there is no result yet. The current total excludes it, and the final total counts it as 0.</summary>
         public bool Blank { get; init; }
 
-        /// <summary>An essay is not marked yet. The current total leaves the result out, and there is no final total.</summary>
+        /// <summary>Whether an essay is awaiting marking. The current total excludes the result, and there is no final total.</summary>
         public bool Waiting { get; init; }
     }
 
     /// <param name="Member">Id of the member.</param>
-    /// <param name="Name">Who.</param>
-    /// <param name="Assignment">With the times that hold for them.</param>
-    /// <param name="Result">In force, 0 to 100; null where there is none.</param>
-    /// <param name="Earned">What the work earned.</param>
-    /// <param name="Excused">It does not count.</param>
-    /// <param name="Comment">For the member.</param>
-    /// <param name="MoreAttempts">Beyond those of all.</param>
+    /// <param name="Name">The learner's name.</param>
+    /// <param name="Assignment">The assignment, with the times that apply to this member.</param>
+    /// <param name="Result">The effective result, 0 to 100; null if there is none.</param>
+    /// <param name="Earned">The result earned by the work itself.</param>
+    /// <param name="Excused">Whether the learner is excused, so that it does not count.</param>
+    /// <param name="Comment">Comment for the member.</param>
+    /// <param name="MoreAttempts">Extra attempts granted to this member.</param>
     /// <param name="Attempts">Ids of the attempts, oldest first.</param>
     /// <param name="Evaluations">Ids of a lab's evaluations, newest first.</param>
-    /// <param name="Counted">The one that counts.</param>
+    /// <param name="Counted">The attempt or evaluation that counts.</param>
     /// <param name="Decisions">Newest first.</param>
-    /// <param name="MoreMinutes">Beyond those of all.</param>
-    /// <param name="VerifiedBy">What the result of a lab rests on; null for others.</param>
-    /// <param name="HeldBack">The results are not released to you yet, and left out here.</param>
-    /// <param name="Regrades">Of a lab's evaluations, oldest first.</param>
-    /// <param name="Dropped">The total leaves the result out, as it is one of the lowest.</param>
+    /// <param name="MoreMinutes">Extra minutes granted to this member.</param>
+    /// <param name="VerifiedBy">The evidence that a lab result is based on; null for other assignments.</param>
+    /// <param name="HeldBack">Whether the results are omitted because they are not yet released to you.</param>
+    /// <param name="Regrades">Regrades of a lab's evaluations, oldest first.</param>
+    /// <param name="Dropped">Whether the result is dropped from the total as one of the lowest.</param>
     internal sealed record WorkJson(
         Guid Member, string Name, AssignmentApi.AssignmentJson Assignment, decimal? Result, decimal? Earned, bool Excused, string Comment, int MoreAttempts,
         IReadOnlyList<Guid> Attempts, IReadOnlyList<Guid> Evaluations, Guid? Counted, IReadOnlyList<DecisionJson> Decisions, int MoreMinutes, string? VerifiedBy, bool HeldBack,
         IReadOnlyList<GradedAgainJson> Regrades, bool Dropped)
     {
-        /// <summary>The sign-ins that worked on the attempts of an exam, the earliest first. Two for one attempt mean a second device.</summary>
+        /// <summary>
+        /// The browser sessions used for an exam's attempts, earliest first. Two for the same attempt indicate a second device.
+        /// </summary>
         public IReadOnlyList<AttemptDeviceJson> Devices { get; init; } = [];
 
-        /// <summary>There is no result yet, because an essay is not marked.</summary>
+        /// <summary>Whether the result is pending because an essay is not yet marked.</summary>
         public bool Waiting { get; init; }
     }
 
@@ -106,30 +111,34 @@ internal static class GradeApi
     /// <param name="Browser">Its User-Agent header.</param>
     internal sealed record AttemptDeviceJson(Guid Attempt, DateTimeOffset FirstSeenAt, string Browser);
 
-    /// <param name="Evaluation">What was graded again.</param>
+    /// <param name="Evaluation">The evaluation that was regraded.</param>
     /// <param name="At">UTC.</param>
-    /// <param name="By">Name of who did it; empty where that account was deleted.</param>
+    /// <param name="By">Name of the user who regraded it; empty if that account was deleted.</param>
     /// <param name="Why">The reason.</param>
-    /// <param name="Was">Points before.</param>
-    /// <param name="Is">Points after it.</param>
+    /// <param name="Was">Points before the regrade.</param>
+    /// <param name="Is">Points after the regrade.</param>
     internal sealed record GradedAgainJson(Guid Evaluation, DateTimeOffset At, string By, string Why, decimal Was, decimal Is);
 
     /// <param name="At">UTC.</param>
-    /// <param name="By">Name of who decided; empty where that account was deleted.</param>
+    /// <param name="By">Name of the user who made the decision; empty if that account was deleted.</param>
     /// <param name="Why">The reason.</param>
-    /// <param name="Grade">0 to 100; null where what was earned counts.</param>
-    /// <param name="Excused">It does not count.</param>
-    /// <param name="DueAt">The member's own due time, UTC, or null.</param>
-    /// <param name="MoreMinutes">That the member had beyond those of all.</param>
-    /// <param name="Earned">What the work had earned at that time, 0 to 100; where the assignment was changed, what it earns by that.</param>
+    /// <param name="Grade">0 to 100; null if the earned result applies.</param>
+    /// <param name="Excused">Whether the learner is excused, so that it does not count.</param>
+    /// <param name="DueAt">The member's individual due time, UTC, or null.</param>
+    /// <param name="MoreMinutes">Extra minutes granted to the member.</param>
+    /// <param name="Earned">
+    /// The result earned at that time, 0 to 100; for a change to the assignment, the result earned after that change.
+    /// </param>
     internal sealed record DecisionJson(DateTimeOffset At, string By, string Why, decimal? Grade, bool Excused, DateTimeOffset? DueAt, int MoreMinutes, decimal? Earned);
 
-    /// <param name="Assignments">From how many assignments the learner was excused.</param>
+    /// <param name="Assignments">Number of assignments the learner was excused from.</param>
     internal sealed record ExcusedJson(int Assignments);
 
     /// <param name="TakenAt">UTC.</param>
-    /// <param name="Verdict">By the checks of that time.</param>
-    /// <param name="Evidence">What was seen; for the learner null until the lab is done or over, as it says what the lab asks for.</param>
+    /// <param name="Verdict">The verdict from the checks in effect at that time.</param>
+    /// <param name="Evidence">
+    /// The collected evidence. It reveals the lab's answers, so it is null for the learner until the lab is completed or closed.
+    /// </param>
     internal sealed record EvidenceJson(DateTimeOffset TakenAt, JsonElement Verdict, JsonElement? Evidence);
 
     private static async Task<Results<Ok<GradesJson>, NotFound>> ListAsync(

@@ -21,9 +21,9 @@ internal static class GradeImportApi
     }
 
     /// <param name="Column">Title of the column from which the grades were read.</param>
-    /// <param name="OutOf">Full marks.</param>
+    /// <param name="OutOf">Maximum points.</param>
     /// <param name="Rows">Every row of the file.</param>
-    /// <param name="Absent">Learners who have no grade for offline work, neither before nor in the file.</param>
+    /// <param name="Absent">Learners with no grade for this offline work, either already recorded or in the file.</param>
     internal sealed record PreviewJson(string Column, decimal OutOf, IReadOnlyList<GradeRowJson> Rows, IReadOnlyList<AbsentJson> Absent)
     {
         /// <summary>The maximum that the file states for the column; null if it states none.</summary>
@@ -41,16 +41,19 @@ internal static class GradeImportApi
         };
     }
 
-    /// <param name="Row">Its number in the file.</param>
-    /// <param name="Plan">If it is taken: <c>set</c> or <c>same</c>; else <c>skip</c>.</param>
-    /// <param name="Sure">False where a person has to decide.</param>
-    /// <param name="Member">Id of the learner; null where the class has none.</param>
-    /// <param name="Name">Of the learner, else as the file has it.</param>
-    /// <param name="Grade">As the file has it, and out of the file's maximum (<c>37/40</c>) where that is not the assignment's. Send it to the import.</param>
-    /// <param name="Before">In force now, 0 to 100; null where there is nothing.</param>
-    /// <param name="After">The grade of the file, 0 to 100; null where there is none.</param>
-    /// <param name="Comment">For the learner to read; null where the file has none.</param>
-    /// <param name="Notes">Why.</param>
+    /// <param name="Row">Row number in the file.</param>
+    /// <param name="Plan">For an accepted row: <c>set</c> or <c>same</c>; otherwise <c>skip</c>.</param>
+    /// <param name="Sure">False if the row needs manual review.</param>
+    /// <param name="Member">Id of the learner; null if no learner in the class matches.</param>
+    /// <param name="Name">The learner's name or, if there is no match, the name in the file.</param>
+    /// <param name="Grade">
+    /// The grade as written in the file, with the file's maximum (<c>37/40</c>) if that differs from the assignment's. Send this value to
+    /// the import.
+    /// </param>
+    /// <param name="Before">The current grade, 0 to 100; null if there is none.</param>
+    /// <param name="After">The grade in the file, 0 to 100; null if there is none.</param>
+    /// <param name="Comment">Comment for the learner; null if the file has none.</param>
+    /// <param name="Notes">The reasons for this outcome.</param>
     internal sealed record GradeRowJson(
         int Row, string Plan, bool Sure, Guid? Member, string? Name, string Grade, decimal? Before, decimal? After, string? Comment, IReadOnlyList<string> Notes)
     {
@@ -61,7 +64,7 @@ internal static class GradeImportApi
     }
 
     /// <param name="Member">Id of the learner.</param>
-    /// <param name="Name">Who.</param>
+    /// <param name="Name">The learner's name.</param>
     /// <param name="StudentNumber">May be empty.</param>
     internal sealed record AbsentJson(Guid Member, string Name, string StudentNumber);
 

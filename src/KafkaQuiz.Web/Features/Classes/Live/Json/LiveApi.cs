@@ -31,49 +31,51 @@ internal static class LiveApi
         own.MapPost("{message:guid}/read", ReadAsync).WithSummary("Mark a message as read");
     }
 
-    /// <param name="At">When it was read, UTC.</param>
-    /// <param name="EndsAt">When the last attempt that runs ends, or else the assignment closes, UTC; null: never.</param>
-    /// <param name="Columns">The questions or tasks; none before anybody has begun a quiz.</param>
-    /// <param name="StopsMost">What stops most learners; null where nothing stops two of them.</param>
-    /// <param name="Learners">Those who are stuck first.</param>
+    /// <param name="At">When this snapshot was taken, UTC.</param>
+    /// <param name="EndsAt">
+    /// When the last attempt in progress ends, or otherwise when the assignment closes, UTC; null if there is no end time.
+    /// </param>
+    /// <param name="Columns">The questions or tasks; empty for a quiz that nobody has started.</param>
+    /// <param name="StopsMost">The obstacle that blocks the most learners; null unless it blocks at least two.</param>
+    /// <param name="Learners">Learners who are stuck are listed first.</param>
     internal sealed record LiveJson(DateTimeOffset At, DateTimeOffset? EndsAt, IReadOnlyList<LiveColumn> Columns, LiveObstacle? StopsMost, IReadOnlyList<LiveLearnerJson> Learners);
 
     /// <param name="Member">Id of the member.</param>
-    /// <param name="Name">Who.</param>
+    /// <param name="Name">The learner's name.</param>
     /// <param name="StudentNumber">May be empty.</param>
     /// <param name="State"><c>stuck</c>, <c>working</c>, <c>away</c>, <c>not-begun</c> or <c>finished</c>.</param>
-    /// <param name="QuietMinutes">Of who is stuck: minutes since there was anything new; else null.</param>
-    /// <param name="Work">Id of the attempt, or of the lab's session; null before anything was begun.</param>
-    /// <param name="Done">Questions that are answered, or tasks that are done.</param>
+    /// <param name="QuietMinutes">For a stuck learner, minutes since their last progress; otherwise null.</param>
+    /// <param name="Work">Id of the attempt or lab session; null if the learner has not started.</param>
+    /// <param name="Done">Number of questions answered or tasks completed.</param>
     /// <param name="Cells">
     /// In the order of the columns: <c>open</c>, <c>skipped</c>, <c>now</c>, <c>stuck</c>, <c>answered</c>, <c>right</c>, <c>partly</c>, <c>wrong</c>, <c>done</c>, <c>holding</c>,
     /// <c>broken</c>, <c>not-gradable</c>.
     /// </param>
-    /// <param name="TimeFactor">How many times as long as the others they have in every exam; 1 for most.</param>
+    /// <param name="TimeFactor">The member's time limit multiplier for every exam; normally 1.</param>
     internal sealed record LiveLearnerJson(
         Guid Member, string Name, string StudentNumber, string State, int? QuietMinutes, Guid? Work, int Done,
         IReadOnlyList<string> Cells, decimal TimeFactor)
     {
-        /// <summary>When the timed exam that they are working on ends, extra time included, UTC; else null.</summary>
+        /// <summary>When the timed exam that they are working on ends, extra time included, UTC; otherwise null.</summary>
         public DateTimeOffset? EndsAt { get; init; }
 
-        /// <summary>What ended their practical exam: <c>hand-in</c> or <c>time-up</c>; else null.</summary>
+        /// <summary>What ended their practical exam: <c>hand-in</c> or <c>time-up</c>; otherwise null.</summary>
         public string? EndedBy { get; init; }
     }
 
-    /// <param name="Members">For how many members it is.</param>
+    /// <param name="Members">Number of recipients.</param>
     internal sealed record SentJson(int Members);
 
-    /// <param name="Labs">By lab and name.</param>
+    /// <param name="Labs">Sorted by lab and name.</param>
     internal sealed record LabsNowJson(IReadOnlyList<LabNow> Labs);
 
     /// <param name="Member">Id of the member.</param>
     /// <param name="Lab">Id of the lab.</param>
-    /// <param name="Verdict">Of the newest evaluation; null before the first.</param>
-    /// <param name="Cluster">As the learner sees it; null where no practice cluster is awake.</param>
+    /// <param name="Verdict">The verdict of the latest evaluation; null before the first.</param>
+    /// <param name="Cluster">The cluster as the learner sees it; null if no practice cluster is running.</param>
     internal sealed record SeenLabJson(Guid Member, string Lab, JsonElement? Verdict, ClusterJson? Cluster);
 
-    /// <param name="Messages">The oldest first.</param>
+    /// <param name="Messages">Oldest first.</param>
     internal sealed record MessagesJson(IReadOnlyList<StaffMessage> Messages);
 
     private static async Task<Results<Ok<LiveJson>, NotFound>> GetAsync(HttpContext http, Guid id, Guid assignment, ReadLive read, CancellationToken cancellationToken) =>

@@ -30,10 +30,10 @@ internal static class FinalGradesApi
 
     /// <param name="Method"><c>cutoffs</c> or <c>quotas</c>.</param>
     /// <param name="Bands">The passing letters, best first.</param>
-    /// <param name="FailLetter">Left out, <c>F</c>.</param>
+    /// <param name="FailLetter">Defaults to <c>F</c>.</param>
     /// <param name="Ties">With quotas, the letter for a tie across a boundary: <c>lower</c> (the default) or <c>higher</c>.</param>
     /// <param name="PassMark">With quotas: totals below it fail.</param>
-    /// <param name="PerSection">With quotas: whether each section is ranked by itself and has its own quotas.</param>
+    /// <param name="PerSection">With quotas: whether each section is ranked separately and has its own quotas.</param>
     internal sealed record LetterScaleJson(
         string? Method, IReadOnlyList<LetterBandJson>? Bands, string? FailLetter, string? Ties, decimal? PassMark, bool? PerSection)
     {
@@ -58,14 +58,14 @@ internal static class FinalGradesApi
     /// <param name="Member">Id of the member.</param>
     /// <param name="Name">The learner's name.</param>
     /// <param name="StudentNumber">May be empty.</param>
-    /// <param name="CurrentTotal">0 to 100, without blanks.</param>
+    /// <param name="CurrentTotal">0 to 100, excluding blanks.</param>
     /// <param name="FinalTotal">0 to 100, with blanks as 0. Rank and letter use it rounded to two decimals.</param>
     /// <param name="Blanks">Assignments without a result.</param>
-    /// <param name="Rank">From 1; null without a scale or a total.</param>
-    /// <param name="Letter">The letter in force.</param>
-    /// <param name="ScaleLetter">What the scale gives.</param>
+    /// <param name="Rank">Starts at 1; null without a scale or a total.</param>
+    /// <param name="Letter">The effective letter grade.</param>
+    /// <param name="ScaleLetter">The letter grade according to the scale.</param>
     /// <param name="BoundaryTie">Whether the tie rule decided <paramref name="ScaleLetter"/>.</param>
-    /// <param name="OverrideReason">Null unless the letter was set by hand.</param>
+    /// <param name="OverrideReason">Null unless the letter grade was overridden.</param>
     /// <param name="Duplicate">Whether another member has the same student number.</param>
     internal sealed record FinalGradeJson(
         Guid Member,
@@ -83,18 +83,18 @@ internal static class FinalGradesApi
 
     /// <param name="Action"><c>override</c>, <c>finalise</c> or <c>reopen</c>.</param>
     /// <param name="At">UTC.</param>
-    /// <param name="By">Name of who decided; empty if that account was deleted.</param>
-    /// <param name="Member">Of an override: whose letter.</param>
-    /// <param name="Letter">Of an override: the letter; empty if the override was removed.</param>
+    /// <param name="By">Name of the user who made the decision; empty if that account was deleted.</param>
+    /// <param name="Member">For an override: the member it applies to.</param>
+    /// <param name="Letter">For an override: the letter grade; empty if the override was removed.</param>
     /// <param name="Why">The reason.</param>
     internal sealed record FinalGradeChangeJson(string Action, DateTimeOffset At, string By, Guid? Member, string Letter, string Why);
 
     /// <param name="FinalisedAt">UTC; null while the grades are open.</param>
     /// <param name="Version">Changes with any total or letter; pass it when you finalise.</param>
     /// <param name="Scale">Null until one is set.</param>
-    /// <param name="Distribution">Of the final totals.</param>
+    /// <param name="Distribution">Distribution of the final totals.</param>
     /// <param name="Letters">How many learners have each letter.</param>
-    /// <param name="Learners">By student number.</param>
+    /// <param name="Learners">Sorted by student number.</param>
     /// <param name="History">Newest first.</param>
     internal sealed record FinalGradesJson(
         DateTimeOffset? FinalisedAt,
@@ -110,7 +110,7 @@ internal static class FinalGradesApi
     internal sealed record LetterOverrideJson(string? Letter, string? Why);
 
     /// <param name="BlanksAsZero">Confirms that blank grades count as 0; required if there are any.</param>
-    /// <param name="Version">If given, the call is refused when the grades have changed since they were read.</param>
+    /// <param name="Version">If given, the request is rejected if the grades have changed since they were read.</param>
     internal sealed record FinaliseJson(bool? BlanksAsZero, string? Version);
 
     /// <param name="Why">The reason, up to 500 characters.</param>

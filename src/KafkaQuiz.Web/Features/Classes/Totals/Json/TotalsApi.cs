@@ -29,18 +29,18 @@ internal static class TotalsApi
     /// <param name="Name">Unique within the class.</param>
     /// <param name="Weight">Percent of the total; all weights add up to 100.</param>
     /// <param name="DropLowest">How many of each learner's lowest results in this category are dropped.</param>
-    /// <param name="Assignments">Ids of its assignments. One that is in no category does not count.</param>
+    /// <param name="Assignments">Ids of its assignments. An assignment without a category does not count.</param>
     internal sealed record CategoryJson(string? Name, decimal? Weight, int? DropLowest, IReadOnlyList<Guid>? Assignments);
 
-    /// <param name="Categories">In the order in which they are shown.</param>
+    /// <param name="Categories">In display order.</param>
     internal sealed record CategoriesJson(IReadOnlyList<CategoryJson>? Categories);
 
-    /// <param name="CurrentTotal">0 to 100, of the work that is graded or closed; null while there is none.</param>
+    /// <param name="CurrentTotal">0 to 100, based on graded or closed work; null if there is none yet.</param>
     /// <param name="FinalTotal">0 to 100, with blank and unreleased results as 0; null if nothing counts.</param>
     /// <param name="Letter">Null until the grades are finalised and all results are released.</param>
     internal sealed record OwnTotalsJson(decimal? CurrentTotal, decimal? FinalTotal, string? Letter);
 
-    /// <param name="Mean">0 to 100; null without results, like the next three.</param>
+    /// <param name="Mean">0 to 100; null if there are no results, as are the median, lowest and highest.</param>
     /// <param name="Median">0 to 100.</param>
     /// <param name="Lowest">0 to 100.</param>
     /// <param name="Highest">0 to 100.</param>
@@ -60,15 +60,15 @@ internal static class TotalsApi
     /// <param name="StudentNumber">May be empty.</param>
     /// <param name="State"><c>handed-in</c>, <c>in-progress</c>, <c>not-yet</c>, <c>missing</c> or <c>excused</c>.</param>
     /// <param name="Result">0 to 100; null if there is none.</param>
-    /// <param name="Points">The same, out of the assignment's <c>maxPoints</c>.</param>
-    /// <param name="Late">Whether it was handed in late.</param>
-    /// <param name="AwaitsApproval">Whether the account has yet to be approved; the distribution then leaves it out.</param>
+    /// <param name="Points">The result out of the assignment's <c>maxPoints</c>.</param>
+    /// <param name="Late">Whether it was submitted late.</param>
+    /// <param name="AwaitsApproval">Whether the account is awaiting approval; if so, it is excluded from the distribution.</param>
     internal sealed record SubmissionJson(
         Guid Member, string Name, string StudentNumber, string State, decimal? Result, decimal? Points, bool Late, bool AwaitsApproval);
 
-    /// <param name="Assignment">The assignment; for instructors with its questions.</param>
-    /// <param name="Distribution">With missing work as 0, like the gradebook's mean.</param>
-    /// <param name="Learners">By student number; empty for a draft.</param>
+    /// <param name="Assignment">The assignment; includes its questions for instructors.</param>
+    /// <param name="Distribution">Missing work counts as 0, as in the gradebook's mean.</param>
+    /// <param name="Learners">Sorted by student number; empty for a draft.</param>
     internal sealed record AssignmentOverviewJson(
         AssignmentApi.AssignmentJson Assignment, DistributionJson Distribution, IReadOnlyList<SubmissionJson> Learners);
 

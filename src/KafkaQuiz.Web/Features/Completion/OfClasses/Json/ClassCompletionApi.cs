@@ -30,18 +30,25 @@ internal static class ClassCompletionApi
         CompletionSettingApi.Map(classes);
     }
 
-    /// <summary>What completes a class. What is left out is not asked for.</summary>
-    /// <param name="Chapters">Least result of a chapter's quiz, 0 to 100, by number of the chapter.</param>
+    /// <summary>The completion requirements of a class. An omitted field sets no requirement.</summary>
+    /// <param name="Chapters">Minimum chapter quiz result, 0 to 100, keyed by chapter number.</param>
     /// <param name="Labs">Ids of labs.</param>
-    /// <param name="Evidence"><c>practice-cluster</c>, <c>own-cluster</c>, <c>self-reported</c>; left out, each kind counts.</param>
-    /// <param name="Assignments">Least result of an assignment, 0 to 100, by id.</param>
-    /// <param name="Total">Least total, 0 to 100; what was not handed in counts as nothing.</param>
-    /// <param name="JudgedFrom">With its distance from UTC, or by the clock of the class (<c>2027-06-20T18:00</c>). Asked for with a total.</param>
+    /// <param name="Evidence">
+    /// Accepted evidence: <c>practice-cluster</c>, <c>own-cluster</c>, <c>self-reported</c>. Defaults to all.
+    /// </param>
+    /// <param name="Assignments">Minimum assignment result, 0 to 100, keyed by assignment id.</param>
+    /// <param name="Total">Minimum total, 0 to 100; unsubmitted work counts as 0.</param>
+    /// <param name="JudgedFrom">
+    /// The earliest completion time, with a UTC offset or in the class's time zone (<c>2027-06-20T18:00</c>). Required with a minimum
+    /// total.
+    /// </param>
     internal sealed record RuleJson(
         IReadOnlyDictionary<string, decimal?>? Chapters, IReadOnlyList<string>? Labs, IReadOnlyList<string>? Evidence, IReadOnlyDictionary<string, decimal?>? Assignments, decimal? Total,
         string? JudgedFrom)
     {
-        /// <summary>The class has no completion: its learners see no requirements, and nothing is recorded. All else is left aside then.</summary>
+        /// <summary>
+        /// Turns completion off: learners see no requirements and nothing is recorded. All other fields are then ignored.
+        /// </summary>
         public bool NoCompletion { get; init; }
 
         public ClassRuleForm ToForm() => new(Typed(Chapters), Labs ?? [], Evidence, Typed(Assignments), Typed(Total), JudgedFrom) { NoCompletion = NoCompletion };
@@ -60,50 +67,52 @@ internal static class ClassCompletionApi
     }
 
     /// <param name="Kind"><c>chapter</c>, <c>lab</c>, <c>assignment</c>, <c>total</c> or <c>day</c>.</param>
-    /// <param name="Of">Number of the chapter, id of the lab or assignment; else empty.</param>
-    /// <param name="Least">0 to 100; null where no result is asked for.</param>
-    /// <param name="Result">0 to 100; null where there is none.</param>
+    /// <param name="Of">The chapter number, or the id of the lab or assignment; otherwise empty.</param>
+    /// <param name="Least">The minimum result, 0 to 100; null if no result is required.</param>
+    /// <param name="Result">0 to 100; null if there is none.</param>
     /// <param name="Met">Whether it is met.</param>
-    /// <param name="Text">The same in words.</param>
+    /// <param name="Text">The requirement as readable text.</param>
     internal sealed record RequirementJson(string Kind, string Of, decimal? Least, decimal? Result, bool Met, string Text);
 
     /// <param name="Member">Id of the member.</param>
-    /// <param name="Name">Who.</param>
+    /// <param name="Name">The learner's name.</param>
     /// <param name="StudentNumber">May be empty.</param>
     /// <param name="Group">May be empty.</param>
-    /// <param name="CompletedAt">UTC; null while something is open.</param>
-    /// <param name="RevokedAt">UTC; null while the completion counts.</param>
-    /// <param name="Certificate">Number of the certificate that counts; null where there is none.</param>
-    /// <param name="Missing">What is still open.</param>
+    /// <param name="CompletedAt">UTC; null while any requirement is unmet.</param>
+    /// <param name="RevokedAt">UTC; null unless the completion is revoked.</param>
+    /// <param name="Certificate">Number of the valid certificate; null if there is none.</param>
+    /// <param name="Missing">The unmet requirements.</param>
     internal sealed record LearnerJson(
         Guid Member, string Name, string StudentNumber, string Group, DateTimeOffset? CompletedAt, DateTimeOffset? RevokedAt, string? Certificate, IReadOnlyList<RequirementJson> Missing)
     {
-        /// <summary>Whether they completed the class and that counts; of somebody whose data was erased nothing more is known.</summary>
+        /// <summary>Whether they have a valid completion. This is all that remains for a learner whose data was erased.</summary>
         public bool Completed { get; init; }
     }
 
-    /// <param name="Rule">Null where the class is completed with the course.</param>
-    /// <param name="Learners">Those that were asked for.</param>
+    /// <param name="Rule">Null if completing the course completes the class.</param>
+    /// <param name="Learners">The learners who match the filters.</param>
     internal sealed record ReportJson(RuleJson? Rule, IReadOnlyList<LearnerJson> Learners);
 
-    /// <param name="CompletedAt">UTC; null while something is open.</param>
-    /// <param name="RevokedAt">UTC; null while the completion counts.</param>
-    /// <param name="RevokedReason">What the instructor wrote.</param>
+    /// <param name="CompletedAt">UTC; null while any requirement is unmet.</param>
+    /// <param name="RevokedAt">UTC; null unless the completion is revoked.</param>
+    /// <param name="RevokedReason">The instructor's reason.</param>
     /// <param name="Certificate">Number of the newest certificate; null before the first.</param>
-    /// <param name="Requirements">What the class asks for; once completed, how it was then; empty where the class has no completion.</param>
+    /// <param name="Requirements">
+    /// The class's requirements or, once completed, the requirements as they stood then; empty if completion is turned off.
+    /// </param>
     internal sealed record OwnJson(
         DateTimeOffset? CompletedAt, DateTimeOffset? RevokedAt, string? RevokedReason, string? Certificate, IReadOnlyList<RequirementJson> Requirements);
 
-    /// <param name="Reason">For the learner, up to 500 characters.</param>
+    /// <param name="Reason">Shown to the learner; up to 500 characters.</param>
     internal sealed record ReasonJson(string? Reason);
 
-    /// <param name="Name">As it will stand on the certificate; it cannot be changed later.</param>
+    /// <param name="Name">The name to print on the certificate; it cannot be changed later.</param>
     internal sealed record ConfirmedJson(string? Name);
 
-    /// <param name="search">Part of a name, a student number or an address.</param>
+    /// <param name="search">Part of a name, student number or e-mail address.</param>
     /// <param name="group">Only members of that group.</param>
-    /// <param name="state"><c>done</c>, <c>open</c> or <c>revoked</c>; left out, all.</param>
-    /// <param name="sort"><c>number</c>, <c>name</c>, <c>date</c> or <c>missing</c>; with <c>-</c> before it the other way round.</param>
+    /// <param name="state"><c>done</c>, <c>open</c> or <c>revoked</c>; defaults to all.</param>
+    /// <param name="sort"><c>number</c>, <c>name</c>, <c>date</c> or <c>missing</c>; prefix with <c>-</c> to reverse the order.</param>
     private static async Task<Results<Ok<ReportJson>, NotFound>> ReportAsync(
         HttpContext http, Guid id, string? search, string? group, string? state, string? sort, ClassCompletionReport report, CurrentCourse course, CancellationToken cancellationToken)
     {

@@ -25,15 +25,15 @@ internal static class CompletionSettingApi
     /// <param name="StudentNumber">May be empty.</param>
     internal sealed record CompletingJson(Guid Member, string Name, string StudentNumber);
 
-    /// <param name="WaitsUntil">UTC: when the requirements take effect by themselves; null if they are in effect.</param>
-    /// <param name="Completing">Who completes the class by them.</param>
-    /// <param name="Version">Pass it when you apply them.</param>
+    /// <param name="WaitsUntil">When the requirements take effect automatically, UTC; null if they are already in effect.</param>
+    /// <param name="Completing">The learners who would complete the class under these requirements.</param>
+    /// <param name="Version">Pass this when you apply the requirements.</param>
     internal sealed record RulePreviewJson(DateTimeOffset? WaitsUntil, IReadOnlyList<CompletingJson> Completing, string Version);
 
-    /// <param name="Version">If given, the call is refused when the preview is out of date.</param>
+    /// <param name="Version">If given, the request is rejected if the preview is out of date.</param>
     internal sealed record ApplyRuleJson(string? Version);
 
-    /// <param name="Start">The first day, yyyy-MM-dd; without both days, the period runs from enrolment to completion.</param>
+    /// <param name="Start">The first day, yyyy-MM-dd. If both dates are omitted, the period runs from enrolment to completion.</param>
     /// <param name="End">The last day, yyyy-MM-dd.</param>
     /// <param name="Hours">Null for none.</param>
     internal sealed record TrainingJson(string? Start, string? End, decimal? Hours);

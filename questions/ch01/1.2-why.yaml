@@ -323,6 +323,7 @@ questions:
     kind: numeric
     level: apply
     objective: catch-up
+    retired: true
     given:
       down: { pick: [20, 30, 60] }
       rate: { pick: [100, 200, 300] }

@@ -240,6 +240,7 @@ questions:
     kind: assignment
     level: apply
     objective: groups-share
+    retired: true
     ask:
       ko: |
         병동별 침대 상태가 파티션이 5개인 `beds` 토픽에 들어옵니다. 한 그룹의 컨슈머 `C1`, `C2`가 최대한 고르게 나누어 읽도록 파티션의 담당을 정하세요. 알맞은 답은 여러 가지입니다.

@@ -358,6 +358,7 @@ questions:
     kind: single-choice
     level: analyse
     objective: record-content
+    retired: true
     ask:
       ko: |
         약 3 MB인 X선 판독 결과를 기본 설정의 프로듀서로 보내자 다음 예외가 났습니다. (설정 이름은 가렸습니다.)

@@ -922,6 +922,7 @@ questions:
     kind: numeric
     level: analyse
     objective: read-a-flow
+    retired: true
     given:
       rate: { pick: [ 5, 8, 12, 15 ] }
       copies: { pick: [ 2, 3 ] }

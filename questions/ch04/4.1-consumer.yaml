@@ -278,6 +278,7 @@ questions:
     kind: command
     level: apply
     objective: reads-and-stays
+    retired: true
     ask:
       ko: |
         `localhost:9092` 브로커의 `orders` 토픽에 이미 쌓여 있는 메시지를 **맨 처음부터** 터미널에 출력하려고 합니다.

@@ -298,6 +298,7 @@ questions:
     kind: numeric
     level: apply
     objective: read-the-picture
+    retired: true
     given:
       inrate: { from: 2100, to: 5300, step: 400 }
       each: { pick: [ 300, 450, 700 ] }

@@ -392,6 +392,7 @@ questions:
     kind: single-choice
     level: analyse
     objective: roles
+    retired: true
     ask:
       ko: |
         음식 주문이 몰리는 정오마다 토픽 생성과 리더 교체가 몇 분씩 밀립니다. 서버 3대의 설정은 모두 아래와 같고, 그 시간에는 CPU와 디스크를 100% 씁니다. 무엇이 근본적인 해결책인가요?

@@ -156,6 +156,7 @@ questions:
     kind: command
     level: apply
     objective: set-it-up
+    retired: true
     given:
       p: { pick: [3, 6, 12] }
     ask:
@@ -530,6 +531,7 @@ questions:
     kind: config
     level: apply
     objective: set-it-up
+    retired: true
     ask:
       ko: |
         브로커와 컨트롤러를 겸하는 노드 3대로 된 클러스터입니다. 복제 계수를 적지 않고 만든 토픽도 **복제본 3개**에 저장되도록

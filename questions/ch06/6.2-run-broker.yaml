@@ -359,6 +359,7 @@ questions:
     kind: command
     level: apply
     objective: check-it
+    retired: true
     ask:
       ko: "`localhost:9092`의 브로커가 응답하는지 확인하려고 합니다. **토픽 이름을 모두 나열하는** 명령을 작성하세요."
       en: "You want to check whether the broker at `localhost:9092` is responding. Write the command that **lists the names of all topics**."
@@ -468,3 +469,24 @@ questions:
           ko: "두 컨테이너는 서로 다른 클러스터이므로 데이터를 공유하지 않습니다."
           en: "The two containers are separate clusters and share no data."
     source: https://kafka.apache.org/43/getting-started/docker/
+
+  - id: nothing-in-the-list
+    kind: single-choice
+    level: apply
+    objective: check-it
+    ask:
+      ko: |
+        브로커를 처음 띄우고 `kafka-topics.sh`로 토픽 목록을 조회했습니다. 명령은 오류 없이 바로 끝났는데 토픽 이름이 하나도 나오지 않습니다. 브로커는 어떤 상태인가요?
+      en: |
+        You start a broker for the first time and list its topics with `kafka-topics.sh`. The command exits right away without an error, but it prints no topic names. What state is the broker in?
+    choices:
+      - text: { ko: "요청에 응답하고 있고, 토픽이 아직 없습니다.", en: "It is answering requests and has no topics yet." }
+        correct: true
+        why: { ko: "목록이 비어 있어도 오류 없이 끝났다면 브로커가 응답한 것입니다.", en: "If the command ends without an error, the broker has answered, even if the list is empty." }
+      - text: { ko: "실행 중이지만 데이터 폴더가 포맷되지 않았습니다.", en: "It is running, but its data directory is not formatted." }
+        why: { ko: "포맷하지 않은 노드는 시작조차 하지 못합니다.", en: "A node that has not been formatted does not start at all." }
+      - text: { ko: "시작 도중에 종료되어 요청을 받지 못했습니다.", en: "It exited during startup and never got the request." }
+        why: { ko: "브로커가 응답하지 않았다면 명령이 오류 없이 끝나지 않습니다.", en: "Without a response from the broker, the command would not end cleanly." }
+      - text: { ko: "ZooKeeper에 연결되기를 기다리고 있습니다.", en: "It is waiting for a connection to ZooKeeper." }
+        why: { ko: "Kafka 4.x는 ZooKeeper를 쓰지 않습니다.", en: "Kafka 4.x does not use ZooKeeper." }
+    source: https://kafka.apache.org/43/operations/basic-kafka-operations/

@@ -18,6 +18,7 @@ questions:
     kind: command
     level: apply
     objective: create-a-topic
+    retired: true
     ask:
       ko: "`localhost:9092`의 브로커에 파티션이 2개인 토픽 `deliveries`를 만드는 명령을 쓰세요. (복제 계수는 적지 않습니다.)"
       en: "Write the command that creates the topic `deliveries` with 2 partitions on the broker at `localhost:9092`. (Do not specify a replication factor.)"
@@ -382,3 +383,24 @@ questions:
         ko: "읽기는 토픽을 바꾸지 않습니다. 다른 컨슈머가 같은 레코드를 또 읽을 수 있습니다."
         en: "Reading does not change a topic. Other consumers can read the same records again."
     source: https://kafka.apache.org/43/getting-started/introduction/#main-concepts-and-terminology
+
+  - id: tools-in-the-container
+    kind: single-choice
+    level: apply
+    objective: create-a-topic
+    ask:
+      ko: |
+        공식 이미지로 띄운 브로커가 `broker`라는 컨테이너에서 실행 중입니다. 토픽을 만들려는데 호스트에는 Docker만 있고 Kafka 도구는 없습니다. 이 컨테이너에 들어 있는 도구를 쓰려면 `kafka-topics.sh` 앞에 무엇을 붙여야 하나요?
+      en: |
+        A broker from the official image is running in a container named `broker`. You want to create a topic, but the host has only Docker and none of the Kafka tools. What do you put in front of `kafka-topics.sh` to use the copy in this container?
+    choices:
+      - text: "`docker exec -it broker /opt/kafka/bin/`"
+        correct: true
+        why: { ko: "실행 중인 `broker` 컨테이너 안에서 도구를 실행합니다.", en: "This runs the tool inside the running `broker` container." }
+      - text: "`docker run -it broker /opt/kafka/bin/`"
+        why: { ko: "`docker run`은 이미지로 새 컨테이너를 만듭니다. `broker`는 이미지 이름이 아닙니다.", en: "`docker run` creates a new container from an image, and `broker` is not an image." }
+      - text: "`docker exec -it apache/kafka /opt/kafka/bin/`"
+        why: { ko: "`apache/kafka`는 이미지 이름입니다. 이런 이름의 컨테이너는 없습니다.", en: "`apache/kafka` is the image. No container has that name." }
+      - text: "`docker start -i broker /opt/kafka/bin/`"
+        why: { ko: "`docker start`는 멈춘 컨테이너를 시작할 뿐, 실행할 명령을 받지 않습니다.", en: "`docker start` starts a stopped container. It does not take a command to run." }
+    source: https://docs.docker.com/reference/cli/docker/container/exec/

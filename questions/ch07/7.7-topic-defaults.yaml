@@ -203,6 +203,7 @@ questions:
     kind: single-choice
     level: analyse
     objective: safe-writes
+    retired: true
     ask:
       ko: |
         4.3으로 새로 만든 클러스터입니다. `server.properties`에 `min.insync.replicas=2`를 넣고 모두 다시 시작했는데도 값이 1입니다. 2를 모든 브로커에 적용하려면 어떻게 해야 하나요?
@@ -402,3 +403,38 @@ questions:
         ko: "한 대가 꺼지면 ISR이 2개가 되어 3개라는 조건에 모자랍니다. 고장에 대비할 여유가 없는 설정입니다."
         en: "With one broker down, the ISR has 2 replicas, short of the 3 required. This configuration leaves no margin for failure."
     source: https://kafka.apache.org/43/configuration/topic-configs/#topicconfigs_min.insync.replicas
+
+  - id: what-reaches-old-topics
+    kind: single-choice
+    level: analyse
+    objective: defaults-for-new
+    ask:
+      ko: |
+        클러스터에 토픽이 둘 있습니다.
+
+        | 토픽 | 복제 계수 | 토픽에 지정한 `retention.ms` |
+        |---|---|---|
+        | `clicks` | 1 | 없음 |
+        | `invoices` | 1 | 30일 |
+
+        모든 브로커와 컨트롤러에서 `default.replication.factor`를 1에서 3으로, `log.retention.ms`를 7일에서 2일로 바꾸고 재시작했습니다. 두 토픽에서 무엇이 달라지나요?
+      en: |
+        A cluster has two topics.
+
+        | Topic | Replication factor | `retention.ms` set on the topic |
+        |---|---|---|
+        | `clicks` | 1 | not set |
+        | `invoices` | 1 | 30 days |
+
+        On all brokers and controllers, you change `default.replication.factor` from 1 to 3 and `log.retention.ms` from 7 days to 2 days, then restart them. What changes for these topics?
+    choices:
+      - text: { ko: "두 토픽의 보존 기간만", en: "Only the retention of both topics" }
+        why: { ko: "토픽에 지정한 값이 브로커의 기본값보다 우선합니다.", en: "A value set on a topic takes precedence over the brokers' default." }
+      - text: { ko: "`clicks`의 보존 기간만", en: "Only the retention of `clicks`" }
+        correct: true
+        why: { ko: "보존 기간은 토픽에 지정한 값이 없으면 브로커의 현재 기본값을 따릅니다. 복제 계수의 기본값은 토픽을 만들 때만 쓰입니다.", en: "A topic with no retention of its own follows the brokers' current default. The default replication factor is used only at creation." }
+      - text: { ko: "`clicks`의 보존 기간과 두 토픽의 복제 계수", en: "The retention of `clicks` and the replication factor of both" }
+        why: { ko: "기본값을 바꿔도 이미 있는 토픽의 복제본은 늘지 않습니다.", en: "Changing the default adds no replicas to an existing topic." }
+      - text: { ko: "달라지는 것이 없음", en: "Nothing at all" }
+        why: { ko: "모든 기본값이 토픽을 만들 때만 쓰이는 것은 아닙니다.", en: "Not every default is used only when a topic is created." }
+    source: https://kafka.apache.org/43/configuration/topic-configs/#topicconfigs_retention.ms

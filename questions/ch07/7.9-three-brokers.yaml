@@ -353,6 +353,7 @@ questions:
     kind: assignment
     level: apply
     objective: survive-one
+    retired: true
     ask:
       ko: |
         브로커 3대에 파티션 3개인 토픽을 복제 계수 2로 놓습니다. 복제본의 수와 리더의 수가 브로커마다 **고르게** 되도록 고르세요. 줄마다 먼저 고른 브로커가 리더입니다.
@@ -510,4 +511,39 @@ questions:
       "false":
         ko: "데이터 폴더에는 노드 1의 번호가 적혀 있습니다. 노드마다 따로 포맷해야 합니다."
         en: "The directory contains node 1's ID. Each node must be formatted separately."
+    source: https://kafka.apache.org/43/operations/kraft/#provisioning-nodes
+
+  - id: review-the-format-plan
+    kind: single-choice
+    level: analyse
+    objective: bring-it-up
+    ask:
+      ko: |
+        브로커와 컨트롤러를 겸하는 노드 세 대로 새 클러스터를 만듭니다. 동료가 노드마다 포맷할 때 넘길 값을 정리했습니다. `DIR_`로 시작하는 값은 디렉터리 ID입니다. 포맷하기 전에 무엇을 고쳐야 하나요?
+
+        ```text
+        node  cluster ID  --initial-controllers
+        k1    ID_A        1@k1:9093:DIR_1
+        k2    ID_A        2@k2:9093:DIR_2
+        k3    ID_A        3@k3:9093:DIR_3
+        ```
+      en: |
+        You are building a new cluster of three nodes, each both broker and controller. A colleague has listed the values to format each node with. The values starting with `DIR_` are directory IDs. What has to change before you format them?
+
+        ```text
+        node  cluster ID  --initial-controllers
+        k1    ID_A        1@k1:9093:DIR_1
+        k2    ID_A        2@k2:9093:DIR_2
+        k3    ID_A        3@k3:9093:DIR_3
+        ```
+    choices:
+      - text: { ko: "노드마다 세 항목을 모두 넘깁니다.", en: "Pass all three entries to each node." }
+        correct: true
+        why: { ko: "세 노드는 같은 클러스터 ID와 같은 투표자 목록으로 포맷해야 합니다. 지금은 목록에 자기 자신만 있습니다.", en: "All three nodes need the same cluster ID and the same list of voters. Here, each node lists only itself." }
+      - text: { ko: "노드마다 클러스터 ID를 따로 만듭니다.", en: "Generate a separate cluster ID for each node." }
+        why: { ko: "한 클러스터의 노드는 클러스터 ID가 같아야 합니다.", en: "The nodes of one cluster must share its cluster ID." }
+      - text: { ko: "세 항목의 디렉터리 ID를 하나로 맞춥니다.", en: "Use one directory ID in all three entries." }
+        why: { ko: "디렉터리 ID는 컨트롤러마다 따로 만듭니다.", en: "Each controller gets its own directory ID." }
+      - text: { ko: "세 항목의 포트를 서로 다르게 합니다.", en: "Use a different port in each entry." }
+        why: { ko: "서버가 다르면 포트는 같아도 됩니다.", en: "Nodes on different servers can use the same port." }
     source: https://kafka.apache.org/43/operations/kraft/#provisioning-nodes

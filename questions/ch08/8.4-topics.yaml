@@ -281,6 +281,7 @@ questions:
     kind: assignment
     level: apply
     objective: replicated-topic
+    retired: true
     ask:
       ko: "복제 계수 2인 토픽의 파티션 4개를 노드 1, 2, 3, 4에 놓습니다. 노드마다 복제본 2개, 리더 1개씩 **고르게** 놓으세요. 줄마다 첫 번째 노드가 리더입니다. 알맞은 답은 여러 가지입니다."
       en: "A topic has 4 partitions and a replication factor of 2. Place the replicas on nodes 1 to 4 so that each node holds 2 replicas and leads 1 partition. The first node in each row is the leader. There is more than one correct answer."
@@ -371,3 +372,28 @@ questions:
           ko: "레코드는 세 노드의 디스크에 그대로 있습니다."
           en: "The records are still on the disks of all three nodes."
     source: https://kafka.apache.org/43/operations/kraft/#controllers
+
+  - id: new-reader-on-the-last-node
+    kind: single-choice
+    level: analyse
+    objective: during-outage
+    ask:
+      ko: |
+        세 노드가 모두 브로커와 컨트롤러를 겸하고, 내부 토픽을 포함한 모든 토픽은 복제 계수가 3, `min.insync.replicas`가 2입니다. `kafka-1`과 `kafka-2`가 꺼졌고, `stock-1`의 리더는 그전부터 `kafka-3`입니다.
+
+        레코드가 남아 있는지 보려고 `kafka-3`에 접속하는 컨슈머를 새 그룹으로 시작했습니다. 처음부터 읽게 했는데도 `stock-1`의 레코드조차 나오지 않습니다. 왜 그럴까요?
+      en: |
+        All three nodes act as both broker and controller. Every topic, including the internal ones, has a replication factor of 3 and a `min.insync.replicas` of 2. `kafka-1` and `kafka-2` are down, and `kafka-3` was already the leader of `stock-1`.
+
+        To check that the records are still there, you start a consumer in a new group, connecting to `kafka-3` and reading from the beginning. It receives nothing, not even from `stock-1`. Why?
+    choices:
+      - text: { ko: "그룹에 참여하는 데 필요한 쓰기가 되지 않습니다.", en: "Joining a group takes a write, which cannot succeed." }
+        correct: true
+        why: { ko: "`stock-1` 자체는 읽을 수 있지만, 두 대가 꺼진 동안에는 쓰기가 되지 않아 새 컨슈머가 그룹에 들어가지 못합니다.", en: "`stock-1` itself is readable, but writes fail while two nodes are down, so a new consumer cannot join a group." }
+      - text: { ko: "`min.insync.replicas`가 읽기 요청에도 적용됩니다.", en: "`min.insync.replicas` applies to read requests as well." }
+        why: { ko: "이 설정은 `acks=all` 쓰기의 조건입니다. 남은 노드가 이미 리더인 파티션은 읽을 수 있습니다.", en: "It is a condition for writes with `acks=all`. A partition that the last node already leads can be read." }
+      - text: { ko: "`stock-1`의 레코드가 꺼진 두 노드에만 있습니다.", en: "The records of `stock-1` are only on the stopped nodes." }
+        why: { ko: "복제 계수가 3이므로 `kafka-3`에도 복제본이 있습니다.", en: "With a replication factor of 3, `kafka-3` has a replica too." }
+      - text: { ko: "컨슈머는 토픽을 만들 때 접속한 노드로 접속해야 합니다.", en: "A consumer must connect to the node used to create the topic." }
+        why: { ko: "처음 접속하는 노드는 메타데이터를 알려 줄 뿐이어서 어느 노드든 됩니다.", en: "The first node only provides the metadata, so any node will do." }
+    source: https://kafka.apache.org/43/design/design/#replication

@@ -86,11 +86,11 @@ public sealed record SectionStats(
         foreach (string level in QuestionShapes.Levels.Words.Where(level => !Levels.ContainsKey(level)))
             yield return new($"'{level}' 수준", $"the level '{level}'");
         if (Levels.GetValueOrDefault(QuestionShapes.Levels.Words[(int)Level.Recall]) * RecallOneIn > Math.Max(Questions, LeastQuestions))
-            yield return new($"암기만 묻지 않는 문제(암기는 {RecallOneIn}분의 1까지)", $"questions that ask for more than recall (at most one in {RecallOneIn} may)");
+            yield return new($"암기만 묻지 않는 문제(암기는 {RecallOneIn}분의 1까지)", $"questions that ask for more than recall (at most one in {RecallOneIn} may be recall only)");
         if (Kinds.Count < LeastKinds)
             yield return new($"문제 종류 {LeastKinds - Kinds.Count}가지", Plural(LeastKinds - Kinds.Count, "more kind"));
         if (Shown < LeastShown)
-            yield return new("읽을 자료(설정, 출력, 그림)", "something real to read (a file, output, a figure)");
+            yield return new("읽을 자료(설정, 출력, 그림)", "realistic material to read (a file, output, a figure)");
         if (!Note)
             yield return new("핵심 정리", "the study note");
         if (Objectives == 0)

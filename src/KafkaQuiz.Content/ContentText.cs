@@ -9,12 +9,12 @@ internal static class ContentText
         string? text = SavedText.Read(bytes, out bool fromCodePage);
         if (text is null)
         {
-            faults.Add(FaultSeverity.Error, 1, 1, "bad-encoding", new("파일의 인코딩을 알 수 없습니다. UTF-8도 UTF-16도 CP949도 아닙니다.", "The encoding of this file is not known: it is neither UTF-8 nor UTF-16 nor CP949."),
+            faults.Add(FaultSeverity.Error, 1, 1, "bad-encoding", new("파일의 인코딩을 알 수 없습니다. UTF-8도 UTF-16도 CP949도 아닙니다.", "The file's encoding is not recognised: it is not UTF-8, UTF-16 or CP949."),
                 new("편집기에서 UTF-8로 저장하세요.", "Save it as UTF-8."));
         }
         else if (fromCodePage)
         {
-            faults.Add(FaultSeverity.Warning, 1, 1, "not-utf-8", new("UTF-8이 아니라 CP949(EUC-KR)로 저장된 파일이라 그렇게 읽었습니다.", "This file is saved as CP949 (EUC-KR), not as UTF-8, and was read so."),
+            faults.Add(FaultSeverity.Warning, 1, 1, "not-utf-8", new("UTF-8이 아니라 CP949(EUC-KR)로 저장된 파일이라 그렇게 읽었습니다.", "This file is encoded in CP949 (EUC-KR) instead of UTF-8, and was read as CP949."),
                 new("편집기에서 UTF-8로 다시 저장하세요.", "Save it as UTF-8."));
         }
 

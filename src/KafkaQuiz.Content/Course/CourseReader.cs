@@ -74,13 +74,13 @@ internal static class CourseReader
         {
             number++;
             if (ItemReader.Number(item["number"], 0) != number)
-                faults.Error(item["number"]!, "wrong-order", $"{number}장이 올 자리입니다.", $"Chapter {number} belongs here.");
+                faults.Error(item["number"]!, "wrong-order", $"{number}장이 올 자리입니다.", $"Expected chapter {number} here.");
             int place = 0;
             foreach (var part in item["sections"]!.Items)
             {
                 string expected = string.Create(CultureInfo.InvariantCulture, $"{number}.{++place}");
                 if (part["id"]!.Text != expected)
-                    faults.Error(part["id"]!, "wrong-order", $"{expected}절이 올 자리입니다.", $"Section {expected} belongs here.");
+                    faults.Error(part["id"]!, "wrong-order", $"{expected}절이 올 자리입니다.", $"Expected section {expected} here.");
             }
         }
     }

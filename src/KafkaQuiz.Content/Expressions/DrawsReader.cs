@@ -10,7 +10,7 @@ internal static class DrawsReader
     public const string NamePattern = "^[a-z][a-zA-Z0-9_]{0,23}$";
 
     private static readonly string[] reserved = ["and", "or", "not", "true", "false", "raw", "i", "min", "max", "floor", "ceil", "round", "abs", "if", "iso"];
-    private static readonly LocalizedText nameCalled = new("매개변수 이름(소문자로 시작, 문자·숫자·_)", "a parameter's name (starts with a small letter; letters, digits, _)");
+    private static readonly LocalizedText nameCalled = new("매개변수 이름(소문자로 시작, 문자·숫자·_)", "a parameter name (starts with a lower-case letter; letters, digits, _)");
     private static readonly MapShape range = new(
         Key.Required("from", NumberShape.Any), Key.Required("to", NumberShape.Any), Key.Optional("step", new NumberShape(0.000001m, 1e15m)));
 
@@ -20,7 +20,7 @@ internal static class DrawsReader
 
     private static readonly MapShape pick = new(Key.Required("pick", new ListShape(TextShape.Any, 2, 32)));
     private static readonly MapShape compute = new(Key.Required("compute", TextShape.Any));
-    private static readonly MapShape name = new(Key.Required("name", new WordShape("^[a-z][a-z0-9.-]{1,40}$", new("이름(소문자, 숫자, -)", "a name (small letters, digits, -)"))));
+    private static readonly MapShape name = new(Key.Required("name", new WordShape("^[a-z][a-z0-9.-]{1,40}$", new("이름(소문자, 숫자, -)", "a name (lower-case letters, digits, -)"))));
 
     private static readonly MapShape word = new(Key.Required("word", NumberShape.Whole(4, 24)));
 
@@ -49,7 +49,7 @@ internal static class DrawsReader
         var ordered = InOrder(parameters);
         if (ordered.Count == parameters.Count)
             return new(WithSecrecy(ordered), must);
-        faults.Error(given!, "cyclic-parameters", "`compute`들이 서로를 참조합니다.", "These `compute` use one another.");
+        faults.Error(given!, "cyclic-parameters", "`compute`들이 서로를 참조합니다.", "The `compute` expressions have a circular dependency.");
         return null;
     }
 
@@ -86,7 +86,7 @@ internal static class DrawsReader
     {
         if (reserved.Contains(key.Text))
         {
-            faults.Error(key, "reserved-name", $"매개변수 이름으로 쓸 수 없습니다: '{key.Text}'", $"'{key.Text}' cannot name a parameter.");
+            faults.Error(key, "reserved-name", $"매개변수 이름으로 쓸 수 없습니다: '{key.Text}'", $"'{key.Text}' cannot be used as a parameter name.");
             return null;
         }
 
@@ -141,7 +141,7 @@ internal static class DrawsReader
     {
         if (to > from && (to - from) / step <= 1_000_000)
             return new RangeParameter(name, from, to, step);
-        faults.Error(node, "bad-range", "`to`는 `from`보다 커야 하고, 값은 100만 개 이하여야 합니다.", "`to` must be above `from`, with a million values at most.");
+        faults.Error(node, "bad-range", "`to`는 `from`보다 커야 하고, 값은 100만 개 이하여야 합니다.", "`to` must be greater than `from`, and the range can have at most a million values.");
         return null;
     }
 

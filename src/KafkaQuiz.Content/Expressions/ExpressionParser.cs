@@ -160,7 +160,7 @@ internal sealed class ExpressionParser(string source)
         if (!Call.Functions.TryGetValue(word, out var count))
         {
             string known = string.Join(", ", Call.Functions.Keys);
-            throw new ExpressionException(new($"'{word}' 함수가 없습니다. 쓸 수 있는 함수: {known}", $"There is no function '{word}'. Known: {known}"), start);
+            throw new ExpressionException(new($"'{word}' 함수가 없습니다. 쓸 수 있는 함수: {known}", $"There is no function '{word}'. Available functions: {known}"), start);
         }
 
         var arguments = new List<Term> { Or() };
@@ -170,7 +170,7 @@ internal sealed class ExpressionParser(string source)
         return arguments.Count >= count.Min && arguments.Count <= count.Max
             ? new Call(word, arguments)
             : throw new ExpressionException(
-                new($"'{word}'의 인자 수가 맞지 않습니다.", $"'{word}' takes another number of arguments."), start);
+                new($"'{word}'의 인자 수가 맞지 않습니다.", $"Wrong number of arguments for '{word}'."), start);
     }
 
     private string Identifier()
@@ -219,9 +219,9 @@ internal sealed class ExpressionParser(string source)
     private ExpressionException Unexpected()
     {
         if (at >= source.Length)
-            return new(new($"식이 끝나지 않았습니다: `{source}`", $"The expression `{source}` is not complete."), at);
+            return new(new($"식이 끝나지 않았습니다: `{source}`", $"The expression `{source}` is incomplete."), at);
         var (ko, en) = source[at] == '{' ? (". 식에서는 매개변수를 중괄호 없이 씁니다.", " In an expression, write a parameter without braces.") : ("", "");
         return new(new($"식을 읽을 수 없습니다: `{source}`의 {at + 1}번째 글자 '{source[at]}'{ko}",
-            $"Character {at + 1} of `{source}`, '{source[at]}', cannot be read.{en}"), at);
+            $"Unexpected character '{source[at]}' at position {at + 1} of `{source}`.{en}"), at);
     }
 }

@@ -104,7 +104,7 @@ internal static class Template
 
     private static ExpressionException Unclosed(int column) => new(
         new("`{` 다음에는 매개변수 이름이나 `=식`과 `}`가 와야 합니다. 중괄호 글자는 `{{`로 씁니다.",
-            "`{` must be followed by a parameter or `=expression`, and `}`. Write `{{` for the brace itself."), column);
+            "`{` must be followed by a parameter or `=expression`, and `}`. Write `{{` for a literal brace."), column);
 
     private sealed record Part(string Text, Expression? Expression, bool Raw);
 }

@@ -138,12 +138,12 @@ internal sealed record Call(string Function, IReadOnlyList<Term> Arguments) : Te
     private decimal Place(string key, decimal partitions)
     {
         if (partitions is < 1 or > 100_000 || partitions != decimal.Truncate(partitions))
-            throw new ExpressionException(new($"파티션 수가 아닙니다: {partitions}", $"{partitions} is no number of partitions."));
+            throw new ExpressionException(new($"파티션 수가 아닙니다: {partitions}", $"{partitions} is not a valid partition count."));
         return Function == "partition" ? Murmur2.Partition(Encoding.UTF8.GetBytes(key), (int)partitions) : CoordinatorPartition.Of(key, (int)partitions);
     }
 
     // As Kafka's tools take it: --to-datetime 2026-01-05T09:00:00.000Z.
     private static string Time(decimal milliseconds) => milliseconds is >= 0 and < 253_402_300_800_000
         ? DateTimeOffset.FromUnixTimeMilliseconds((long)milliseconds).ToString("yyyy-MM-dd'T'HH:mm:ss.fff'Z'", CultureInfo.InvariantCulture)
-        : throw new ExpressionException(new($"시각이 아닌 값입니다: {milliseconds}", $"{milliseconds} is no time."));
+        : throw new ExpressionException(new($"시각이 아닌 값입니다: {milliseconds}", $"{milliseconds} is not a valid time."));
 }

@@ -97,7 +97,7 @@ internal static class FigureReader
         var columns = node["columns"]!.Items.Select(LabShapes.Words).ToList();
         var names = columns.SelectMany(column => column).ToHashSet(StringComparer.Ordinal);
         foreach (var end in node["arrows"]!.Items.SelectMany(arrow => arrow.Items.Take(2)).Where(end => !names.Contains(end.Text)))
-            faults.Error(end, "unknown-item", $"`columns`에 없는 이름입니다: '{end.Text}'", $"'{end.Text}' is not among `columns`.", DidYouMean.Fix(end.Text, names));
+            faults.Error(end, "unknown-item", $"`columns`에 없는 이름입니다: '{end.Text}'", $"'{end.Text}' is not in `columns`.", DidYouMean.Fix(end.Text, names));
         return new(alt, columns, [.. node["arrows"]!.Items.Select(arrow => new FlowArrow(arrow.Items[0].Text, arrow.Items[1].Text, arrow.Items.Count > 2 ? arrow.Items[2].Text : ""))]);
     }
 }

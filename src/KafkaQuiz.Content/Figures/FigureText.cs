@@ -38,7 +38,7 @@ public static class FigureText
         }
 
         if (inside)
-            parts.Add(new(string.Join('\n', gathered), null, new("그림을 닫는 ```가 없습니다.", "The ``` that ends the figure is missing."), started));
+            parts.Add(new(string.Join('\n', gathered), null, new("그림을 닫는 ```가 없습니다.", "The figure's closing ``` is missing."), started));
         else
             Text(parts, gathered, started);
         return parts;

@@ -23,7 +23,7 @@ public static partial class GlossaryUse
 
     private static IEnumerable<LocalizedText> Avoided(string prose, Language language, GlossaryTerm term) =>
         term.Avoid.In(language).Where(word => Begins(prose, word)).Select(word => new LocalizedText(
-            $"용어집의 말과 다릅니다: '{word}' → '{term.Name.In(language)}'", $"The {language} text has another word than the glossary's for '{term.Name.En}'."));
+            $"용어집의 말과 다릅니다: '{word}' → '{term.Name.In(language)}'", $"The {language} text does not use the glossary term for '{term.Name.En}'."));
 
     private static IEnumerable<LocalizedText> OneSided(LocalizedText prose, GlossaryTerm term)
     {
@@ -33,7 +33,7 @@ public static partial class GlossaryUse
         bool english = both.En.Any(word => Begins(prose.En, word));
         if (korean != english)
         {
-            yield return new($"'{term.Name.Ko}'({term.Name.En})에 해당하는 말이 한 언어에만 있습니다.", $"Only one language speaks of '{term.Name.En}'.");
+            yield return new($"'{term.Name.Ko}'({term.Name.En})에 해당하는 말이 한 언어에만 있습니다.", $"Only one language mentions '{term.Name.En}'.");
         }
     }
 

@@ -96,7 +96,7 @@ internal static class LabReader
         YamlNode node, LocalizedText? page, YamlNode pagePlace, IReadOnlyCollection<string> sections, FaultList faults, bool triesAttempts)
     {
         if (page is null)
-            faults.Error(node, "missing-page", "page.ko.md나 page.en.md가 없습니다.", "page.ko.md or page.en.md is missing.", new("lab.yaml 옆에 두 파일을 두세요.", "Put both beside lab.yaml."));
+            faults.Error(node, "missing-page", "page.ko.md나 page.en.md가 없습니다.", "page.ko.md or page.en.md is missing.", new("lab.yaml 옆에 두 파일을 두세요.", "Put both next to lab.yaml."));
         if (!sections.Contains(node["section"]!.Text))
             faults.Error(node["section"]!, "unknown-section", $"course.yaml에 {node["section"]!.Text}절이 없습니다.", $"course.yaml has no section {node["section"]!.Text}.");
         var draws = DrawsReader.Read(node["vars"], null, faults) ?? Draws.None;

@@ -38,7 +38,7 @@ internal static class LabShapes
     public static Key IfKnown { get; } = Key.Optional("if-known", TruthShape.Any);
 
     /// <summary>Settings of a client, as librdkafka names them.</summary>
-    public static Key ClientConfig { get; } = Key.Optional("config", new DictionaryShape(@"^[a-z0-9.]+$", new("설정 이름", "a setting's name"), TextShape.Any, 1, 16));
+    public static Key ClientConfig { get; } = Key.Optional("config", new DictionaryShape(@"^[a-z0-9.]+$", new("설정 이름", "a setting name"), TextShape.Any, 1, 16));
 
     /// <summary><c>since-start: true</c>, or <c>since: task</c>.</summary>
     public static Key[] Since { get; } = [Key.Optional("since-start", TruthShape.Any), Key.Optional("since", QuestionShapes.Slug)];

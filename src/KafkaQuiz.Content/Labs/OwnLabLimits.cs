@@ -45,7 +45,7 @@ internal static partial class OwnLabLimits
     {
         if (drawn.Keys.FirstOrDefault(key => drawn[key].ToString()!.Length > MaxVariableLength) is not { } name) return true;
         Refuse(lab["vars"]![name]!, faults, new(
-            $"변수의 값은 {MaxVariableLength}자까지입니다.", $"The value of a variable has at most {MaxVariableLength} characters."));
+            $"변수의 값은 {MaxVariableLength}자까지입니다.", $"The value of a variable can have at most {MaxVariableLength} characters."));
         return false;
     }
 
@@ -55,7 +55,7 @@ internal static partial class OwnLabLimits
         if (lab.Tasks.Sum(task => task.Checks.Count()) > MaxChecks)
         {
             Refuse(node["tasks"]!, faults, new(
-                $"검사는 힌트의 것을 포함해 {MaxChecks}개까지입니다.", $"A lab has at most {MaxChecks} checks, including those of hints."));
+                $"검사는 힌트의 것을 포함해 {MaxChecks}개까지입니다.", $"A lab can have at most {MaxChecks} checks, including those in hints."));
         }
 
         if (node["setup"] is not { } setup) return;
@@ -90,22 +90,22 @@ internal static partial class OwnLabLimits
         string allowed = string.Join(", ", clientSettings);
         return new LocalizedText(
             $"쓸 수 없는 클라이언트 설정입니다: {setting}. 쓸 수 있는 설정: {allowed}",
-            $"The client setting {setting} is not allowed. These are: {allowed}");
+            $"The client setting {setting} is not allowed. Allowed settings: {allowed}");
     }
 
     private static LocalizedText? FindExcess(List<LabStep> steps)
     {
         var writes = steps.OfType<Produce>().ToList();
         if (writes.Sum(write => (long)write.Records) > MaxRecords)
-            return new LocalizedText($"레코드는 모두 합쳐 {MaxRecords}개까지입니다.", $"At most {MaxRecords} records may be written in all.");
+            return new LocalizedText($"레코드는 모두 합쳐 {MaxRecords}개까지입니다.", $"At most {MaxRecords} records may be written in total.");
         if (writes.Sum(EstimateBytes) > MaxRecordMegabytes * 1024L * 1024)
         {
             return new LocalizedText(
-                $"레코드는 모두 합쳐 {MaxRecordMegabytes} MB까지입니다.", $"The records may have at most {MaxRecordMegabytes} MB in all.");
+                $"레코드는 모두 합쳐 {MaxRecordMegabytes} MB까지입니다.", $"The records may total at most {MaxRecordMegabytes} MB.");
         }
 
         if (steps.OfType<CreateTopic>().Sum(topic => topic.Partitions) > MaxPartitions)
-            return new LocalizedText($"파티션은 모두 합쳐 {MaxPartitions}개까지입니다.", $"At most {MaxPartitions} partitions may be created in all.");
+            return new LocalizedText($"파티션은 모두 합쳐 {MaxPartitions}개까지입니다.", $"At most {MaxPartitions} partitions may be created in total.");
         if (steps.Count(step => step is ConsoleStep { Background: true }) > MaxBackgroundTools)
         {
             return new LocalizedText(
@@ -113,7 +113,7 @@ internal static partial class OwnLabLimits
         }
 
         return steps.Sum(step => Duration(step).TotalDays) > MaxDays
-            ? new LocalizedText($"`advance`와 `wait`는 모두 합쳐 {MaxDays}일까지입니다.", $"`advance` and `wait` may take at most {MaxDays} days in all.")
+            ? new LocalizedText($"`advance`와 `wait`는 모두 합쳐 {MaxDays}일까지입니다.", $"`advance` and `wait` may take at most {MaxDays} days in total.")
             : null;
     }
 

@@ -65,8 +65,8 @@ internal sealed class SecretRules(IReadOnlySet<string> secrets, FaultList faults
     {
         foreach (string name in Template.Marks(text).SelectMany(mark => mark.Names).Where(secrets.Contains).Distinct())
         {
-            faults.Error(place, "secret-shown", $"'{name}'은(는) 학습자가 알아낼 비밀 변수라서 여기에 쓸 수 없습니다.", $"'{name}' is a secret that learners are to find out; it cannot stand here.",
-                new("검사의 `equals` 같은 비교 값이나 준비 단계의 레코드에만 쓰세요.", "Use it only in what a check compares with (`equals`) and in the records of the setup."));
+            faults.Error(place, "secret-shown", $"'{name}'은(는) 학습자가 알아낼 비밀 변수라서 여기에 쓸 수 없습니다.", $"'{name}' is a secret that learners must discover, so it cannot be used here.",
+                new("검사의 `equals` 같은 비교 값이나 준비 단계의 레코드에만 쓰세요.", "Use it only in a check's expected value (`equals`) and in the setup's records."));
         }
     }
 }

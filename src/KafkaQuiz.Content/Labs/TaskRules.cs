@@ -16,8 +16,8 @@ internal static class TaskRules
         }
         if (lab.Definition.Cluster.Machine != lab.Servers.Count > 0)
         {
-            faults.Error(node["cluster"]!, "machine-and-servers", "`machine: true`와 `servers`는 함께 씁니다.", "`machine: true` and `servers` go together.",
-                new("채점기가 볼 주소를 `servers`에 적으세요.", "Name in `servers` where the grader is to look."));
+            faults.Error(node["cluster"]!, "machine-and-servers", "`machine: true`와 `servers`는 함께 씁니다.", "`machine: true` and `servers` must be used together.",
+                new("채점기가 볼 주소를 `servers`에 적으세요.", "List the addresses that the grader should connect to in `servers`."));
         }
     }
 
@@ -38,8 +38,8 @@ internal static class TaskRules
         string[] foreign = task.Mode == TaskMode.Always ? ["hold"] : ["since", "until"];
         foreach (string key in foreign.Where(key => place[key] is not null))
         {
-            faults.Error(place[key]!, "not-for-mode", $"이 mode에서는 '{key}' 키를 쓸 수 없습니다.", $"'{key}' does not go with this mode.",
-                new("`since`와 `until`은 `mode: always`에만, `hold`는 그 밖의 mode에만 씁니다.", "`since` and `until` go with `mode: always` only, `hold` with the others."));
+            faults.Error(place[key]!, "not-for-mode", $"이 mode에서는 '{key}' 키를 쓸 수 없습니다.", $"'{key}' is not allowed with this mode.",
+                new("`since`와 `until`은 `mode: always`에만, `hold`는 그 밖의 mode에만 씁니다.", "`since` and `until` are allowed only with `mode: always`, and `hold` only with the other modes."));
         }
         foreach (string id in Named(task.Since).Concat(Named(task.Until)))
         {
@@ -60,7 +60,7 @@ internal static class TaskRules
         // Without it the check would have nothing to count from; a hint that has nothing just does not show.
         foreach (string id in task.Check.Everything().SelectMany(check => check.Marks).Distinct().Where(id => !before.Contains(id)))
         {
-            faults.Error(place, "needs-after", $"검사가 '{id}' 단계부터 세는데 `after`에 그 단계가 없습니다.", $"The check counts from task '{id}', which is not in `after`.",
+            faults.Error(place, "needs-after", $"검사가 '{id}' 단계부터 세는데 `after`에 그 단계가 없습니다.", $"The check is measured from task '{id}', which is not in `after`.",
                 new($"`after: {id}` 줄을 추가하세요.", $"Add `after: {id}`."));
         }
         var answers = lab.Answers.Select(answer => answer.Id).ToHashSet(StringComparer.Ordinal);
@@ -68,7 +68,7 @@ internal static class TaskRules
             UnknownAnswer(id, answers, place, faults);
         if (lab.Definition.Cluster.Brokers == 0 && task.Checks.Any(check => check is not (AnswerGiven or AnswerText or AnswerNumber or AllOf or AnyOf or Not)))
         {
-            faults.Error(place, "needs-cluster", "클러스터를 쓰지 않는 실습(brokers: 0)의 검사는 답만 볼 수 있습니다.", "In a lab without a cluster (brokers: 0) checks can look at answers only.",
+            faults.Error(place, "needs-cluster", "클러스터를 쓰지 않는 실습(brokers: 0)의 검사는 답만 볼 수 있습니다.", "In a lab without a cluster (brokers: 0), checks can only use answers.",
                 new("`cluster: { brokers: 1 }`로 바꾸세요.", "Write `cluster: { brokers: 1 }`."));
         }
     }
@@ -95,6 +95,6 @@ internal static class TaskRules
         faults.Error(place, "unknown-answer", $"'{id}' 답이 `answers`에 없습니다.", $"There is no answer '{id}' under `answers`.", DidYouMean.Fix(id, answers));
 
     private static void EndlessWait(string id, YamlNode place, FaultList faults) =>
-        faults.Error(place, "not-for-mode", $"'{id}'는 모든 단계가 끝나야 끝나는 단계(mode: always)라서 기다릴 수 없습니다.", $"'{id}' (mode: always) ends with the last of the other tasks: none can wait for it.",
-            new("그 단계에 `until`을 쓰거나 다른 단계를 가리키세요.", "Give that task an `until`, or name another."));
+        faults.Error(place, "not-for-mode", $"'{id}'는 모든 단계가 끝나야 끝나는 단계(mode: always)라서 기다릴 수 없습니다.", $"'{id}' (mode: always) ends only when all other tasks are done, so no task can wait for it.",
+            new("그 단계에 `until`을 쓰거나 다른 단계를 가리키세요.", "Give that task an `until`, or choose another task."));
 }

@@ -22,7 +22,7 @@ internal static class BankLint
         {
             string level = QuestionShapes.Levels.Words[(int)most.Key];
             faults.Add(FaultSeverity.Warning, 1, 1, "level-spread", new($"문제 {bank.Count}개 중 {most.Value}개가 '{level}' 수준입니다.", $"{most.Value} of {bank.Count} questions are at the level '{level}'."),
-                new("다른 수준의 문제를 더하세요.", "Add questions of other levels."));
+                new("다른 수준의 문제를 더하세요.", "Add questions at other levels."));
         }
 
         foreach (var item in bank)
@@ -38,8 +38,8 @@ internal static class BankLint
         int wrong = question.Choices.Where(choice => !choice.Correct).Max(choice => choice.Text.Ko.Length);
         if (right > 20 && right > wrong * 1.6)
         {
-            faults.Warning(item.Node["choices"]!, "longest-is-right", $"정답({right}자)이 다른 선택지(최대 {wrong}자)보다 눈에 띄게 깁니다.", $"The right choice ({right} characters) stands out: the others have at most {wrong}.",
-                new("정답을 줄이거나 오답을 구체적으로 쓰세요.", "Shorten it, or make the others as specific."));
+            faults.Warning(item.Node["choices"]!, "longest-is-right", $"정답({right}자)이 다른 선택지(최대 {wrong}자)보다 눈에 띄게 깁니다.", $"The correct choice ({right} characters) stands out: the others have at most {wrong}.",
+                new("정답을 줄이거나 오답을 구체적으로 쓰세요.", "Shorten it, or make the others equally specific."));
         }
     }
 }

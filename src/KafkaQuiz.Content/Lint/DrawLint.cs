@@ -35,7 +35,7 @@ internal static class DrawLint
         }
         catch (ExpressionException fault)
         {
-            faults.Add(FaultSeverity.Error, item.Node.Line, item.Node.Column, "draw-fails", fault.Problem, new("`require`로 그런 값을 빼거나 식을 고치세요.", "Leave such values out with `require`, or mend the expression."));
+            faults.Add(FaultSeverity.Error, item.Node.Line, item.Node.Column, "draw-fails", fault.Problem, new("`require`로 그런 값을 빼거나 식을 고치세요.", "Exclude such values with `require`, or fix the expression."));
             return;
         }
 
@@ -58,7 +58,7 @@ internal static class DrawLint
             bool always = Enumerable.Range(0, (int)Draws).Select(seed => question.Info.Draws.Try((ulong)seed, question.Id, 0)).OfType<IReadOnlyDictionary<string, Value>>()
                 .All(values => question.Tolerance.Allows(question.Answer.Number(values), when.Number(values)));
             if (always)
-                faults.Error(item.Node["mistakes"]!.Items[at]["when"]!, "mistake-is-right", $"언제나 정답과 같은 값입니다: `{when}`", $"`{when}` is always the right answer.");
+                faults.Error(item.Node["mistakes"]!.Items[at]["when"]!, "mistake-is-right", $"언제나 정답과 같은 값입니다: `{when}`", $"`{when}` is always the correct answer.");
         }
     }
 
@@ -96,7 +96,7 @@ internal static class DrawLint
                 continue;
             string values = string.Join(", ", variant.Head.Values.Select(value => $"{value.Key}={value.Value}"));
             string when = values.Length == 0 ? "" : $" ({values})";
-            faults.Error(at, code, $"같은 글이 두 번 나옵니다{when}: '{twice.Key}'", $"'{twice.Key}' is there twice{when}.", new("글을 바꾸거나 `require`로 그런 값을 빼세요.", "Change the text, or leave such values out with `require`."));
+            faults.Error(at, code, $"같은 글이 두 번 나옵니다{when}: '{twice.Key}'", $"'{twice.Key}' appears twice{when}.", new("글을 바꾸거나 `require`로 그런 값을 빼세요.", "Change the text, or exclude such values with `require`."));
         }
     }
 

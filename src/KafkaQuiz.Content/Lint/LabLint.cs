@@ -23,7 +23,7 @@ internal static class LabLint
         {
             if (task.Objective is null)
             {
-                yield return new("no-objective", FaultSeverity.Warning, place, new($"'{task.Id}' 단계에 `objective`가 없습니다.", $"The task '{task.Id}' names no `objective`."), null);
+                yield return new("no-objective", FaultSeverity.Warning, place, new($"'{task.Id}' 단계에 `objective`가 없습니다.", $"The task '{task.Id}' has no `objective`."), null);
             }
             else if (!known.Contains(task.Objective))
             {

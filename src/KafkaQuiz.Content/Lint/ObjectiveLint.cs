@@ -15,7 +15,7 @@ internal static class ObjectiveLint
         if (objectives.Count == 0)
             return;
         foreach (var item in bank.Where(item => item.Question.Info.Objective is null))
-            faults.Warning(item.Node, "no-objective", $"'{item.Question.Id}' 문제에 `objective`가 없습니다.", $"'{item.Question.Id}' names no `objective`.");
+            faults.Warning(item.Node, "no-objective", $"'{item.Question.Id}' 문제에 `objective`가 없습니다.", $"'{item.Question.Id}' has no `objective`.");
         foreach (var objective in objectives)
         {
             int asked = bank.Count(item => item.Question.Info.Objective == objective.Id);

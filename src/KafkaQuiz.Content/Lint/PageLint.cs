@@ -6,7 +6,7 @@ namespace KafkaQuiz.Content.Lint;
 /// <summary>What texts write that the site does not show as it is meant.</summary>
 internal static partial class PageLint
 {
-    private static readonly LocalizedText asText = new("그림 파일은 설명 글로만 보입니다.", "Picture files are shown by their description only.");
+    private static readonly LocalizedText asText = new("그림 파일은 설명 글로만 보입니다.", "For image files, only the description is shown.");
 
     private static readonly LocalizedText draw = new("```figure 블록으로 그리세요(docs/reference/questions.md).", "Draw it with a ```figure block (docs/reference/questions.md).");
 

@@ -19,7 +19,7 @@ internal static class StrayLint
                from file in Directory.EnumerateFiles(folder, "*", SearchOption.AllDirectories)
                where IsText(file) && !read.Contains(file)
                select new Fault("unread-file", FaultSeverity.Error, new(Path.GetRelativePath(root, file).Replace('\\', '/'), 1, 1),
-                   new("이 이름으로 이 폴더에 있는 파일은 읽지 않습니다.", "A file of this name is not read in this folder."),
+                   new("이 이름으로 이 폴더에 있는 파일은 읽지 않습니다.", "A file with this name is ignored in this folder."),
                    new("문제는 questions/ch04/4.3-이름.yaml, 노트는 questions/ch04/4.3.note.ko.md, 실습은 labs/ch04/이름/lab.yaml과 page.ko.md, page.en.md입니다.",
                        "Banks are questions/ch04/4.3-name.yaml, notes questions/ch04/4.3.note.en.md, labs labs/ch04/name/lab.yaml with page.ko.md and page.en.md."));
     }

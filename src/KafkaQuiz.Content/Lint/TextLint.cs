@@ -14,9 +14,9 @@ internal static partial class TextLint
         if (node is YamlMap)
             CheckBoth(node, text, faults);
         else if (Hangul().IsMatch(text.Ko))
-            faults.Error(node, "missing-translation", "한국어 글에 영어가 없습니다.", "A Korean text without English.", new("{ ko: …, en: … }로 쓰세요.", "Write { ko: …, en: … }."));
+            faults.Error(node, "missing-translation", "한국어 글에 영어가 없습니다.", "The Korean text has no English translation.", new("{ ko: …, en: … }로 쓰세요.", "Write { ko: …, en: … }."));
         else if (Prose().IsMatch(text.En))
-            faults.Warning(node, "missing-translation", "영어 문장으로 보이는데 한국어가 없습니다.", "This looks like an English sentence without Korean.", new("{ ko: …, en: … }로 쓰세요.", "Write { ko: …, en: … }."));
+            faults.Warning(node, "missing-translation", "영어 문장으로 보이는데 한국어가 없습니다.", "This looks like an English sentence without a Korean translation.", new("{ ko: …, en: … }로 쓰세요.", "Write { ko: …, en: … }."));
         if (text.Ko.Length > MaxLength || text.En.Length > MaxLength)
             faults.Warning(node, "too-long", $"글이 너무 깁니다({MaxLength}자 이하).", $"The text is too long (at most {MaxLength} characters).");
         PageLint.Check(node, text, faults);
@@ -24,7 +24,7 @@ internal static partial class TextLint
             return;
         foreach (string phrase in AllOfTheAbove().Matches(text.Ko + "\n" + text.En).Select(match => match.Value))
         {
-            faults.Error(node, "all-of-the-above", $"'{phrase}' 같은 선택지는 쓰지 않습니다.", $"'{phrase}' is not used as a choice.", new("multiple-choice로 바꾸거나 구체적인 선택지를 쓰세요.", "Make it multiple-choice, or write a choice of its own."));
+            faults.Error(node, "all-of-the-above", $"'{phrase}' 같은 선택지는 쓰지 않습니다.", $"'{phrase}' should not be used as a choice.", new("multiple-choice로 바꾸거나 구체적인 선택지를 쓰세요.", "Make it multiple-choice, or write a choice that stands on its own."));
         }
     }
 
@@ -36,14 +36,14 @@ internal static partial class TextLint
     {
         if (text.IsSame)
         {
-            faults.Warning(node, "same-text", "두 언어의 글이 같습니다.", "Both languages have the same text.", new("언어와 무관하면 글 하나로 쓰세요.", "Where the language does not matter, write it once."));
+            faults.Warning(node, "same-text", "두 언어의 글이 같습니다.", "Both languages have the same text.", new("언어와 무관하면 글 하나로 쓰세요.", "If the language does not matter, write it once."));
             return;
         }
 
         if (!Hangul().IsMatch(text.Ko))
             faults.Error(node["ko"]!, "no-hangul", "한국어 글에 한글이 없습니다.", "The Korean text has no Hangul.");
         if (Hangul().IsMatch(text.En) && Hangul().IsMatch(Code().Replace(text.En, "")))
-            faults.Error(node["en"]!, "hangul-in-english", "영어 글에 한글이 있습니다.", "The English text has Hangul in it.");
+            faults.Error(node["en"]!, "hangul-in-english", "영어 글에 한글이 있습니다.", "The English text contains Hangul.");
     }
 
     [GeneratedRegex("[가-힣]")]

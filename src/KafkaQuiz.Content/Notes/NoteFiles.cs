@@ -24,7 +24,7 @@ internal static partial class NoteFiles
             }
 
             if (!ko!.Text!.Paragraphs.Select(paragraph => paragraph.Anchor).SequenceEqual(en!.Text!.Paragraphs.Select(paragraph => paragraph.Anchor)))
-                faults.Add(Missing(en, "marks-differ", new("두 언어의 노트에 있는 `{#이름}`이 다릅니다.", "The `{#name}` of the headings differ between the languages.")));
+                faults.Add(Missing(en, "marks-differ", new("두 언어의 노트에 있는 `{#이름}`이 다릅니다.", "The headings' `{#name}` anchors differ between the languages.")));
             pairs.Add(new(section, ko.Text!, en.Text!));
         }
 

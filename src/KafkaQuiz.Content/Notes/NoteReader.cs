@@ -32,7 +32,7 @@ internal static partial class NoteReader
             if (Heading().Match(line) is { Success: true } heading)
                 yield return (heading.Groups["anchor"].Value, heading.Groups["title"].Value, at + 1);
             else
-                faults.Add(FaultSeverity.Error, at + 1, 1, "note-heading", new("노트의 제목은 `## 제목 {#이름}`으로 씁니다.", "A heading of a note is written `## Title {#name}`."));
+                faults.Add(FaultSeverity.Error, at + 1, 1, "note-heading", new("노트의 제목은 `## 제목 {#이름}`으로 씁니다.", "Write note headings as `## Title {#name}`."));
         }
     }
 

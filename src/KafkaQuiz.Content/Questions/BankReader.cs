@@ -32,7 +32,7 @@ internal static class BankReader
         }
 
         if (!Path.GetFileName(faults.File).StartsWith(section.Text + "-", StringComparison.Ordinal))
-            faults.Warning(section, "wrong-file", $"파일 이름은 '{section.Text}-'로 시작해야 합니다.", $"The file's name should start with '{section.Text}-'.");
+            faults.Warning(section, "wrong-file", $"파일 이름은 '{section.Text}-'로 시작해야 합니다.", $"The file name should start with '{section.Text}-'.");
         var ids = new HashSet<string>(StringComparer.Ordinal);
         var read = new List<ReadQuestion>();
         foreach (var item in list.Items)
@@ -57,7 +57,7 @@ internal static class BankReader
             .Select(entry => new Objective(section, entry.Key.Text, ItemReader.Localized(entry.Value))).ToList() ?? [];
         foreach (var named in questions.Select(item => item.Node[QuestionShapes.Objective]).OfType<YamlNode>().Where(named => objectives.All(objective => objective.Id != named.Text)))
         {
-            faults.Error(named, "unknown-objective", $"`objectives`에 없는 목표입니다: '{named.Text}'", $"'{named.Text}' is not among `objectives`.", DidYouMean.Fix(named.Text, objectives.Select(objective => objective.Id)));
+            faults.Error(named, "unknown-objective", $"`objectives`에 없는 목표입니다: '{named.Text}'", $"'{named.Text}' is not in `objectives`.", DidYouMean.Fix(named.Text, objectives.Select(objective => objective.Id)));
         }
 
         return objectives;

@@ -35,7 +35,7 @@ internal sealed partial class ItemReader(IReadOnlySet<string> names, IReadOnlyLi
             var en = ExpressionReader.CheckMarks(node["en"]!, node["en"]!.Text, names, faults);
             if (ko.Count + en.Count > 0 && !ko.ToHashSet().SetEquals(en))
             {
-                faults.Error(node["en"]!, "marks-differ", $"두 언어의 표시가 다릅니다. ko: {List(ko)}, en: {List(en)}", $"The marks differ between the languages. ko: {List(ko)}, en: {List(en)}",
+                faults.Error(node["en"]!, "marks-differ", $"두 언어의 표시가 다릅니다. ko: {List(ko)}, en: {List(en)}", $"The placeholders differ between the languages. ko: {List(ko)}, en: {List(en)}",
                     new("같은 매개변수를 두 언어에 모두 쓰세요.", "Use the same parameters in both languages."));
             }
         }
@@ -131,8 +131,8 @@ internal sealed partial class ItemReader(IReadOnlySet<string> names, IReadOnlyLi
         }
         catch (Exception fault) when (fault is ArgumentException or NotSupportedException)
         {
-            faults.Error(node, "bad-pattern", $"정규식으로 쓸 수 없습니다: {fault.Message}", $"This is no regular expression that can be used: {fault.Message}",
-                new("되돌아가기가 필요한 구문(역참조, 전방 탐색)은 쓸 수 없습니다.", "Constructs that need backtracking (back references, lookarounds) cannot be used."));
+            faults.Error(node, "bad-pattern", $"정규식으로 쓸 수 없습니다: {fault.Message}", $"Invalid regular expression: {fault.Message}",
+                new("되돌아가기가 필요한 구문(역참조, 전방 탐색)은 쓸 수 없습니다.", "Constructs that need backtracking (backreferences, lookarounds) cannot be used."));
         }
     }
 

@@ -65,7 +65,7 @@ internal static class QuestionReader
         string? sourceText = node["source"]?.Text;
         bool isLink = Uri.TryCreate(sourceText, UriKind.Absolute, out var source) && source.Scheme is "https" or "http";
         if (!isLink && !isOwn)
-            faults.Error(node["source"]!, "bad-form", "주소로 읽을 수 없습니다.", "This is no address.");
+            faults.Error(node["source"]!, "bad-form", "주소로 읽을 수 없습니다.", "This is not a valid URL.");
         var question = kinds[node["kind"]!.Text].Make(read, node, new QuestionInfo
         {
             Id = section + "/" + node["id"]!.Text,

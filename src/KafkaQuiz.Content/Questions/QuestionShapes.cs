@@ -9,9 +9,9 @@ internal static class QuestionShapes
 {
     public const string SlugPattern = "^[a-z0-9]+(-[a-z0-9]+)*$";
 
-    public static WordShape Slug { get; } = new(SlugPattern, new("이름(소문자와 숫자를 '-'로 이은 것)", "a name (small letters and digits joined by '-')"));
+    public static WordShape Slug { get; } = new(SlugPattern, new("이름(소문자와 숫자를 '-'로 이은 것)", "a name (lower-case letters and digits joined by '-')"));
 
-    public static WordShape Section { get; } = new(@"^[1-9][0-9]*\.[1-9][0-9]*$", new("절 번호", "a section's number"), new("\"4.3\"처럼 따옴표로 감싸 쓰세요.", "Write it in quotes, like \"4.3\"."));
+    public static WordShape Section { get; } = new(@"^[1-9][0-9]*\.[1-9][0-9]*$", new("절 번호", "a section number"), new("\"4.3\"처럼 따옴표로 감싸 쓰세요.", "Write it in quotes, like \"4.3\"."));
 
     public static EnumShape Levels { get; } = new("recall", "understand", "apply", "analyse");
 
@@ -31,7 +31,7 @@ internal static class QuestionShapes
 
     public static EnumShape Case { get; } = new("ignore", "exact");
 
-    public static Shape GivenValues { get; } = new DictionaryShape(DrawsReader.NamePattern, new("매개변수 이름", "a parameter's name"), TextShape.Any, 1, 12);
+    public static Shape GivenValues { get; } = new DictionaryShape(DrawsReader.NamePattern, new("매개변수 이름", "a parameter name"), TextShape.Any, 1, 12);
 
     /// <summary>Examples whose answer is one text.</summary>
     public static Shape Examples { get; } = new NamedShape("examples", () => new ListShape(
@@ -66,7 +66,7 @@ internal static class QuestionShapes
         Key.Optional("explain", LocalizedShape.Any),
         Key.Optional(Solution, WorkedSolution.Shape),
         Key.Optional("figure", new RelaxedShape(
-            new WordShape(@"^figures/[A-Za-z0-9._-]+\.(svg|png)$", new("그림 경로(figures/….svg)", "a figure's path (figures/….svg)")),
+            new WordShape(@"^figures/[A-Za-z0-9._-]+\.(svg|png)$", new("그림 경로(figures/….svg)", "a figure path (figures/….svg)")),
             new WordShape(@"^figures/[0-9a-f]{64}\z", new("업로드한 그림의 경로", "the path of an uploaded image")))),
         Key.Optional("figure-alt", LocalizedShape.Any),
         Key.RequiredInCourse("source", new RelaxedShape(

@@ -44,7 +44,7 @@ internal sealed class TaggedShape(LocalizedText called, IReadOnlyDictionary<stri
 
         if (node.Entries.Count != 1)
         {
-            faults.Error(node, "wrong-count", $"여기에는 키가 하나인 맵({called.Ko})이 와야 합니다.", $"This must be {called.En}: a map with one key.");
+            faults.Error(node, "wrong-count", $"여기에는 키가 하나인 맵({called.Ko})이 와야 합니다.", $"Expected {called.En}: a map with one key.");
             return;
         }
 

@@ -9,7 +9,7 @@ internal sealed class DictionaryShape(string keyPattern, LocalizedText keyCalled
 {
     private readonly Regex regex = new(keyPattern, RegexOptions.CultureInvariant);
 
-    public override LocalizedText Called => new($"맵(키: {keyCalled.Ko})", $"a map by {keyCalled.En}");
+    public override LocalizedText Called => new($"맵(키: {keyCalled.Ko})", $"a map in which each key is {keyCalled.En}");
 
     public override void Check(YamlNode node, FaultList faults)
     {
@@ -20,7 +20,7 @@ internal sealed class DictionaryShape(string keyPattern, LocalizedText keyCalled
         }
 
         if (node.Entries.Count < min || node.Entries.Count > max)
-            faults.Error(node, "wrong-count", $"{node.Entries.Count}개가 있습니다. {min}–{max}개여야 합니다.", $"There are {node.Entries.Count}; there must be {min} to {max}.");
+            faults.Error(node, "wrong-count", $"{node.Entries.Count}개가 있습니다. {min}–{max}개여야 합니다.", $"Expected {min} to {max} entries, but found {node.Entries.Count}.");
         MapShape.CheckRepeats(node, faults);
         foreach (var (key, child) in node.Entries)
         {

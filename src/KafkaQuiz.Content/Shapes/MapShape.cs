@@ -46,7 +46,7 @@ internal sealed class MapShape(params Key[] keys) : Shape
         {
             var key = entries[at].Key;
             if (seen is null ? IsAmong(entries, at, key.Text) : !seen.Add(key.Text))
-                faults.Error(key, "repeated-key", $"'{key.Text}' 키가 두 번 나옵니다.", $"The key '{key.Text}' is there twice.", new("하나를 지우세요.", "Remove one."));
+                faults.Error(key, "repeated-key", $"'{key.Text}' 키가 두 번 나옵니다.", $"The key '{key.Text}' appears twice.", new("하나를 지우세요.", "Remove one."));
         }
     }
 
@@ -75,7 +75,7 @@ internal sealed class MapShape(params Key[] keys) : Shape
             if (byName.TryGetValue(name.Text, out var key))
                 key.Shape.Check(value, faults);
             else
-                faults.Error(name, "unknown-key", $"알 수 없는 키입니다: '{name.Text}'", $"'{name.Text}' is not a key here.", DidYouMean.Fix(name.Text, byName.Keys));
+                faults.Error(name, "unknown-key", $"알 수 없는 키입니다: '{name.Text}'", $"'{name.Text}' is not a valid key here.", DidYouMean.Fix(name.Text, byName.Keys));
         }
 
         foreach (var key in keys)
@@ -93,19 +93,19 @@ internal sealed class MapShape(params Key[] keys) : Shape
         if (ExactlyOne.Length > 0 && ExactlyOne.Count(key => node[key] is not null) != 1)
         {
             string list = string.Join(", ", ExactlyOne);
-            faults.Error(node, "exactly-one", $"다음 중 정확히 하나가 있어야 합니다: {list}", $"Exactly one of these must be there: {list}");
+            faults.Error(node, "exactly-one", $"다음 중 정확히 하나가 있어야 합니다: {list}", $"Exactly one of these keys is required: {list}");
         }
 
         if (AtLeastOne.Length > 0 && !AtLeastOne.Any(key => node[key] is not null))
         {
             string list = string.Join(", ", AtLeastOne);
-            faults.Error(node, "at-least-one", $"다음 중 하나 이상이 있어야 합니다: {list}", $"At least one of these must be there: {list}");
+            faults.Error(node, "at-least-one", $"다음 중 하나 이상이 있어야 합니다: {list}", $"At least one of these keys is required: {list}");
         }
 
         if (Together.Length > 0 && Together.Count(key => node[key] is not null) is var there && there > 0 && there < Together.Length)
         {
             string list = string.Join(", ", Together);
-            faults.Error(node, "together", $"다음은 함께 있어야 합니다: {list}", $"These come together: {list}");
+            faults.Error(node, "together", $"다음은 함께 있어야 합니다: {list}", $"These keys must be used together: {list}");
         }
     }
 

@@ -39,7 +39,7 @@ internal sealed class NumberShape(decimal min, decimal max, bool whole = false, 
         }
         else if (number < min || (below ? number >= max : number > max))
         {
-            faults.Error(node, "out-of-range", $"범위를 벗어난 값입니다: {node.Text}. 필요한 값: {Called.Ko}", $"{node.Text} is out of range: {Called.En}.");
+            faults.Error(node, "out-of-range", $"범위를 벗어난 값입니다: {node.Text}. 필요한 값: {Called.Ko}", $"{node.Text} is out of range: expected {Called.En}.");
         }
     }
 

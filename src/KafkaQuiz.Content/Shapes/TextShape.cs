@@ -55,7 +55,7 @@ internal sealed class EnumShape(params string[] words) : Shape
         if (node is not YamlScalar { Type: not ScalarType.Null })
             Wrong(node, faults);
         else if (!words.Contains(node.Text))
-            faults.Error(node, "unknown-value", $"쓸 수 없는 값입니다: '{node.Text}'", $"'{node.Text}' is not known here.", DidYouMean.Fix(node.Text, words));
+            faults.Error(node, "unknown-value", $"쓸 수 없는 값입니다: '{node.Text}'", $"'{node.Text}' is not a valid value here.", DidYouMean.Fix(node.Text, words));
     }
 
     public override JsonObject Schema(SchemaDefinitions definitions) => new() { ["enum"] = new JsonArray([.. words.Select(word => (JsonNode)word)]) };

@@ -43,7 +43,7 @@ internal static partial class YamlFile
             {
                 var at = parser.Current!.Start;
                 faults.Add(FaultSeverity.Error, (int)at.Line, (int)at.Column, "second-document",
-                    new("한 파일에는 문서가 하나만 있어야 합니다.", "A file holds one document."),
+                    new("한 파일에는 문서가 하나만 있어야 합니다.", "A file can contain only one document."),
                     new("`---` 아래를 다른 파일로 옮기세요.", "Move what follows `---` to another file."));
             }
 
@@ -75,9 +75,9 @@ internal static partial class YamlFile
 
     private static void NoYaml(FaultList faults, Mark at, string message) => faults.Add(
         FaultSeverity.Error, Math.Max(1, (int)at.Line), Math.Max(1, (int)at.Column), "bad-yaml",
-        new($"YAML로 읽을 수 없습니다: {message}", $"This is not YAML: {message}"),
+        new($"YAML로 읽을 수 없습니다: {message}", $"Invalid YAML: {message}"),
         new("들여쓰기와 따옴표, 괄호를 확인하세요. `: `나 `#`이 있는 글은 따옴표로 감쌉니다.",
-            "Check indentation, quotes and brackets. Quote a text that has `: ` or ` #` in it."));
+            "Check indentation, quotes and brackets. Quote any text that contains `: ` or ` #`."));
 
     private static YamlNode Node(Parser parser, int depth)
     {
@@ -87,9 +87,9 @@ internal static partial class YamlFile
         switch (at)
         {
             case NodeEvent { Anchor.IsEmpty: false } or AnchorAlias:
-                throw new YamlException(at.Start, at.End, "anchors and aliases (&, *) are not used here");
+                throw new YamlException(at.Start, at.End, "anchors and aliases (&, *) are not supported");
             case NodeEvent { Tag.IsEmpty: false }:
-                throw new YamlException(at.Start, at.End, "tags (!) are not used here");
+                throw new YamlException(at.Start, at.End, "tags (!) are not supported");
             case YamlDotNet.Core.Events.Scalar scalar:
                 parser.MoveNext();
                 return Scalar(scalar);

@@ -7,7 +7,7 @@ public sealed class ProgramScriptTests
     private static readonly string yaml = File.ReadAllText(Path.Combine(Repository.Root, "labs/ch04/slow-processing/lab.yaml"));
 
     [Theory]
-    [InlineData("kind: program\n", "", "go together")]
+    [InlineData("kind: program\n", "", "must be used together")]
     [InlineData("  group: billing\n", "", "need a `group`")]
     [InlineData("[ plain, slow-order, plain ]", "[ slow-order, plain ]", "The first round")]
     [InlineData("[ plain, slow-order, plain ]", "[ plain, lose-ack ]", "must follow")]
@@ -32,7 +32,7 @@ public sealed class ProgramScriptTests
 
         var reading = OwnLab.Read(changed, "own-0123456789abcdef", Repository.Content);
 
-        Assert.Contains("go together", Assert.Single(reading.Problems).In(Language.En), StringComparison.Ordinal);
+        Assert.Contains("must be used together", Assert.Single(reading.Problems).In(Language.En), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -217,7 +217,7 @@ public sealed class LoadingTests : IDisposable
                 "the level 'analyse'",
                 "questions that ask for more than recall (at most one in 10 may)",
                 "4 more kinds",
-                "something real to read (a file, output, a figure)",
+                "realistic material to read (a file, output, a figure)",
                 "the study note",
                 "objectives",
             ],

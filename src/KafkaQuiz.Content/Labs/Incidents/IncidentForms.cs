@@ -13,7 +13,7 @@ internal static class IncidentForms
     private const string FixStep = "fix";
 
     private static readonly Shape commands = new OneOrManyShape(TextShape.Any, 20);
-    private static readonly Shape settings = new DictionaryShape(@"^[a-z0-9.]+$", new("설정 이름", "a setting's name"), TextShape.Any, 1, 16);
+    private static readonly Shape settings = new DictionaryShape(@"^[a-z0-9.]+$", new("설정 이름", "a setting name"), TextShape.Any, 1, 16);
     private static readonly Shape perMinute = NumberShape.Template(1, 600);
 
     private static readonly MapShape application = new(

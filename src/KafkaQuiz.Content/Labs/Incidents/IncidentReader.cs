@@ -64,7 +64,7 @@ internal static class IncidentReader
     {
         var seen = new HashSet<string>(StringComparer.Ordinal);
         foreach (var name in names.Where(name => !seen.Add(name.Text)))
-            faults.Error(name, "duplicate-id", $"'{name.Text}' 이름이 이미 있습니다.", $"'{name.Text}' is already there.");
+            faults.Error(name, "duplicate-id", $"'{name.Text}' 이름이 이미 있습니다.", $"'{name.Text}' is already defined.");
     }
 
     /// <summary>Every variable of an incident is a secret, so the ticket is the same for everybody.</summary>

@@ -12,7 +12,7 @@ internal static class ProgramScriptRules
 
     private static readonly LocalizedText needsProgram = new(
         "`kind: program`, `program`, `program-rule`, `run-program`은 함께 써야 합니다.",
-        "`kind: program`, `program`, `program-rule` and `run-program` go together.");
+        "`kind: program`, `program`, `program-rule` and `run-program` must be used together.");
 
     public static void Check(Lab lab, YamlNode node, FaultList faults)
     {
@@ -55,7 +55,7 @@ internal static class ProgramScriptRules
         if (script.Input.Partitions < 2 && rounds.Contains(ProgramRound.Rebalance))
             return new("`rebalance`에는 입력 파티션이 2개 이상 필요합니다.", "`rebalance` needs at least two input partitions.");
         if (cluster.Machine || cluster.Brokers < (rounds.Contains(ProgramRound.KillLeader) ? 3 : 1))
-            return new("실행 중인 브로커가 필요합니다. `kill-leader`에는 3대가 필요합니다.", "It needs a running broker, and `kill-leader` needs three.");
+            return new("실행 중인 브로커가 필요합니다. `kill-leader`에는 3대가 필요합니다.", "A running broker is required, and `kill-leader` needs three.");
         return null;
     }
 

@@ -38,7 +38,7 @@ public enum BrokerAction
 /// <param name="Delay">How late a slow one is; zero for the others.</param>
 public sealed record BrokerStep(BrokerAction Action, int? Broker, Fact? Fact, TimeSpan Delay) : LabStep
 {
-    private static readonly Shape fact = new TaggedShape(new("브로커인 사실", "a fact that is a broker"), FactForms.Brokers);
+    private static readonly Shape fact = new TaggedShape(new("브로커인 사실", "a fact that identifies a broker"), FactForms.Brokers);
 
     private static readonly Shape one = new AnyOfShape(
         node => node is not YamlScalar ? 2 : char.IsAsciiLetter(node.Text.FirstOrDefault()) ? 1 : 0, LabShapes.Node, new EnumShape("active-controller", "other-voter"), fact);

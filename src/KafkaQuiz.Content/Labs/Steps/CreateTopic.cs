@@ -15,7 +15,7 @@ public sealed record CreateTopic(string Topic, int Partitions, int ReplicationFa
             LabShapes.Topic,
             Key.Optional("partitions", NumberShape.Template(1, 100)),
             Key.Optional("replication-factor", NumberShape.Template(1, 9)),
-            Key.Optional("config", new DictionaryShape(@"^[a-z0-9.]+$", new("설정 이름", "a config's name"), TextShape.Any, 1, 16))),
+            Key.Optional("config", new DictionaryShape(@"^[a-z0-9.]+$", new("설정 이름", "a config name"), TextShape.Any, 1, 16))),
         node => new CreateTopic(
             node["topic"]!.Text,
             LabShapes.Int(node["partitions"]) ?? 1,

@@ -9,7 +9,7 @@ namespace KafkaQuiz.Content.Labs;
 /// </summary>
 public sealed record RunProgram : LabStep
 {
-    private static readonly DictionaryShape settings = new(@"^[a-z0-9.]+$", new("설정 이름", "a setting's name"), TextShape.Any, 1, 16);
+    private static readonly DictionaryShape settings = new(@"^[a-z0-9.]+$", new("설정 이름", "a setting name"), TextShape.Any, 1, 16);
 
     /// <summary>The first value of each option is its default.</summary>
     private static readonly Dictionary<string, string[]> options = new(StringComparer.Ordinal)

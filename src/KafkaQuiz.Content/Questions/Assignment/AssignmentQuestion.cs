@@ -26,7 +26,7 @@ public sealed record AssignmentQuestion(
     LocalizedText Why,
     IReadOnlyList<AssignmentMistake> Mistakes) : Question(Info)
 {
-    private static readonly DictionaryShape rows = new(@"\S", new("행 이름", "a row's name"), new OneOrManyShape(TextShape.Any, 9), 1, 24);
+    private static readonly DictionaryShape rows = new(@"\S", new("행 이름", "a row name"), new OneOrManyShape(TextShape.Any, 9), 1, 24);
 
     private static readonly MapShape mistake = new(
         Key.Required("when", rows), Key.Optional("credit", QuestionShapes.Credit), Key.RequiredInCourse("why", QuestionShapes.Why));
@@ -39,7 +39,7 @@ public sealed record AssignmentQuestion(
         Key.Required("owners", new ListShape(TextShape.Any, 2, 9)),
         Key.Optional("each", NumberShape.Whole(1, 9)),
         Key.Optional("rule", new EnumShape("range", "round-robin", "balanced", "sticky")),
-        Key.Optional("owned", new DictionaryShape(@"\S", new("행 이름", "a row's name"), TextShape.Any, 1, 24)),
+        Key.Optional("owned", new DictionaryShape(@"\S", new("행 이름", "a row name"), TextShape.Any, 1, 24)),
         Key.Optional("answer", rows),
         Key.Optional("scoring", new EnumShape("all-or-nothing", "per-cell")),
         Key.RequiredInCourse("why", QuestionShapes.Why),
@@ -98,10 +98,10 @@ public sealed record AssignmentQuestion(
         foreach (var (key, value) in node.Entries.OrderBy(entry => entry.Key.Text, StringComparer.Ordinal))
         {
             if (!items.Contains(key.Text))
-                read.Faults.Error(key, "unknown-item", $"`items`에 없는 행입니다: '{key.Text}'", $"'{key.Text}' is not among `items`.", DidYouMean.Fix(key.Text, items));
+                read.Faults.Error(key, "unknown-item", $"`items`에 없는 행입니다: '{key.Text}'", $"'{key.Text}' is not in `items`.", DidYouMean.Fix(key.Text, items));
             rows[key.Text] = read.Raws(value);
             foreach (string owner in rows[key.Text].Where(owner => !owners.Contains(owner)))
-                read.Faults.Error(value, "unknown-owner", $"`owners`에 없는 값입니다: '{owner}'", $"'{owner}' is not among `owners`.", DidYouMean.Fix(owner, owners));
+                read.Faults.Error(value, "unknown-owner", $"`owners`에 없는 값입니다: '{owner}'", $"'{owner}' is not in `owners`.", DidYouMean.Fix(owner, owners));
         }
 
         return rows;
@@ -110,7 +110,7 @@ public sealed record AssignmentQuestion(
     private void Check(FaultList faults, YamlNode node)
     {
         if (Items.Distinct().Count() < Items.Count || Owners.Distinct().Count() < Owners.Count)
-            faults.Error(node["items"]!, "repeated-item", "`items`와 `owners`에 같은 값이 두 번 있으면 안 됩니다.", "`items` and `owners` must not repeat.");
+            faults.Error(node["items"]!, "repeated-item", "`items`와 `owners`에 같은 값이 두 번 있으면 안 됩니다.", "`items` and `owners` must not contain duplicates.");
         if (Of == AssignmentOf.Partitions && Each != 1)
             faults.Error(node["each"] ?? node, "out-of-range", "파티션은 컨슈머 하나만 소유합니다(each: 1).", "A partition has one owner (each: 1).");
         if (Each > Owners.Count)
@@ -118,9 +118,9 @@ public sealed record AssignmentQuestion(
         if (Of == AssignmentOf.Replicas && Rule is "range" or "round-robin" or "sticky")
             faults.Error(node["rule"]!, "unknown-value", "복제본에는 `balanced`나 `answer`를 쓰세요.", "For replicas use `balanced` or `answer`.");
         if (Rule is "balanced" or "sticky" && Scoring == AssignmentScoring.PerCell)
-            faults.Error(node["scoring"]!, "unknown-value", $"`{Rule}`에는 정답이 여럿이라 행마다 채점할 수 없습니다.", $"`{Rule}` has many right answers: rows cannot be scored one by one.");
+            faults.Error(node["scoring"]!, "unknown-value", $"`{Rule}`에는 정답이 여럿이라 행마다 채점할 수 없습니다.", $"`{Rule}` has many correct answers, so rows cannot be scored individually.");
         if (Rule == "sticky" != (Owned.Count > 0))
-            faults.Error(node["owned"] ?? node["rule"]!, "together", "`rule: sticky`와 `owned`는 함께 있어야 합니다.", "`rule: sticky` and `owned` come together.");
+            faults.Error(node["owned"] ?? node["rule"]!, "together", "`rule: sticky`와 `owned`는 함께 있어야 합니다.", "`rule: sticky` and `owned` must be used together.");
         foreach (string missing in Owned.Count == 0 ? [] : Items.Where(item => !Owned.ContainsKey(item)).Concat(Owned.Keys.Except(Items)))
             faults.Error(node["owned"]!, "missing-item", $"`owned`와 `items`의 행이 다릅니다: '{missing}'", $"'{missing}' is not in both `owned` and `items`.");
         foreach (string missing in Answer is null ? [] : Items.Where(item => !Answer.TryGetValue(item, out var row) || row.Count != Each || row.Distinct().Count() != Each))

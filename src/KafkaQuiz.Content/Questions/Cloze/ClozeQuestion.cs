@@ -19,14 +19,14 @@ public sealed partial record ClozeQuestion(
 {
     private const string NamePattern = "^[a-z][a-z0-9-]*$";
 
-    private static Shape ExampleShape { get; } = new ListShape(new DictionaryShape(NamePattern, new("빈칸 이름", "a blank's name"),
+    private static Shape ExampleShape { get; } = new ListShape(new DictionaryShape(NamePattern, new("빈칸 이름", "a blank name"),
         AnyOfShape.ScalarOr(TextShape.Any, QuestionShapes.GivenValues)), 1, 40);
 
     internal static MapShape Shape { get; } = QuestionShapes.Common("cloze",
         Key.Required("text", LocalizedShape.Any),
         Key.Required("blanks", new RelaxedShape(
-            new DictionaryShape(NamePattern, new("빈칸 이름", "a blank's name"), BlankTemplate.Shape, 1, 8),
-            new DictionaryShape(NamePattern, new("빈칸 이름", "a blank's name"), BlankTemplate.Shape, 1, 20))),
+            new DictionaryShape(NamePattern, new("빈칸 이름", "a blank name"), BlankTemplate.Shape, 1, 8),
+            new DictionaryShape(NamePattern, new("빈칸 이름", "a blank name"), BlankTemplate.Shape, 1, 20))),
         Key.Optional("scoring", new EnumShape("per-blank", "all-or-nothing")),
         Key.RequiredInCourse("accept", ExampleShape),
         Key.RequiredInCourse("reject", ExampleShape));
@@ -43,7 +43,7 @@ public sealed partial record ClozeQuestion(
         foreach (var language in Enum.GetValues<Language>())
             CheckMarks(read.Faults, node["text"]!, language, Marks(text.In(language)), [.. blanks.Keys]);
         if (blanks.ContainsKey("given"))
-            read.Faults.Error(node["blanks"]!, "reserved-name", "'given'은 빈칸 이름으로 쓸 수 없습니다.", "'given' cannot name a blank.");
+            read.Faults.Error(node["blanks"]!, "reserved-name", "'given'은 빈칸 이름으로 쓸 수 없습니다.", "'given' cannot be used as the name of a blank.");
         return new ClozeQuestion(
             info,
             text,
@@ -61,11 +61,11 @@ public sealed partial record ClozeQuestion(
     {
         var at = node[language == Language.Ko ? "ko" : "en"] ?? node;
         foreach (string mark in marks.Where(mark => !blanks.Contains(mark)).Distinct())
-            faults.Error(at, "unknown-blank", $"`blanks`에 없는 빈칸입니다: [[{mark}]]", $"The blank [[{mark}]] is not under `blanks`.", DidYouMean.Fix(mark, blanks));
+            faults.Error(at, "unknown-blank", $"`blanks`에 없는 빈칸입니다: [[{mark}]]", $"The blank [[{mark}]] is not defined under `blanks`.", DidYouMean.Fix(mark, blanks));
         foreach (string blank in blanks.Where(blank => !marks.Contains(blank)))
-            faults.Error(at, "missing-blank", $"이 언어의 글에 빈칸이 없습니다: [[{blank}]]", $"The blank [[{blank}]] is not in the text of this language.");
+            faults.Error(at, "missing-blank", $"이 언어의 글에 빈칸이 없습니다: [[{blank}]]", $"The blank [[{blank}]] is missing from the text in this language.");
         foreach (string twice in marks.GroupBy(mark => mark).Where(group => group.Count() > 1).Select(group => group.Key))
-            faults.Error(at, "repeated-blank", $"빈칸이 두 번 나옵니다: [[{twice}]]", $"The blank [[{twice}]] is there twice.");
+            faults.Error(at, "repeated-blank", $"빈칸이 두 번 나옵니다: [[{twice}]]", $"The blank [[{twice}]] appears twice.");
     }
 
     private static Dictionary<string, string> Fields(FaultList faults, YamlNode example, Dictionary<string, BlankTemplate> blanks)

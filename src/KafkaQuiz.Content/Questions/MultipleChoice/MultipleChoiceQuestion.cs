@@ -27,7 +27,7 @@ public sealed record MultipleChoiceQuestion(
         if ((!info.IsOwn && choices.All(choice => choice.Correct)) || choices.All(choice => !choice.Correct))
         {
             read.Faults.Error(node["choices"]!, "correct-count", "정답과 오답 선택지가 각각 하나 이상 있어야 합니다.", "At least one choice must be correct, and at least one must not be.",
-                new("정답마다 `correct: true`를 쓰세요.", "Write `correct: true` at every right choice."));
+                new("정답마다 `correct: true`를 쓰세요.", "Set `correct: true` on every correct choice."));
         }
 
         return new MultipleChoiceQuestion(info, choices, node["shuffle"] is not { IsFalse: true }, ItemReader.Word(node["scoring"], MultipleChoiceScoring.AllOrNothing));

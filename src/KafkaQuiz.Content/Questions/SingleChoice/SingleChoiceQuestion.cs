@@ -21,8 +21,8 @@ public sealed record SingleChoiceQuestion(QuestionInfo Info, IReadOnlyList<Choic
         int right = choices.Count(choice => choice.Correct);
         if (right != 1)
         {
-            read.Faults.Error(node["choices"]!, "correct-count", $"정답 선택지는 하나여야 합니다. 지금 {right}개입니다.", $"Exactly one choice must be correct; {right} are.",
-                new("정답 하나에만 `correct: true`를 쓰세요.", "Write `correct: true` at one choice."));
+            read.Faults.Error(node["choices"]!, "correct-count", $"정답 선택지는 하나여야 합니다. 지금 {right}개입니다.", $"Exactly one choice must be correct, but {right} are marked as correct.",
+                new("정답 하나에만 `correct: true`를 쓰세요.", "Set `correct: true` on one choice."));
         }
 
         return new SingleChoiceQuestion(info, choices, node["shuffle"] is not { IsFalse: true });

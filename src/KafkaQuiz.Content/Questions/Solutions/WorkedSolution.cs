@@ -13,7 +13,7 @@ internal sealed record WorkedSolution(LocalizedText Text, IReadOnlyList<Solution
 {
     private static readonly MapShape stepShape = new(
         Key.Required("say", LocalizedShape.Any),
-        Key.Optional("name", new WordShape(DrawsReader.NamePattern, new("단계 이름", "a step's name"))),
+        Key.Optional("name", new WordShape(DrawsReader.NamePattern, new("단계 이름", "a step name"))),
         Key.Required("value", TextShape.Any),
         Key.Optional("unit", TextShape.Any));
 

@@ -55,7 +55,7 @@ internal sealed class ToolContext(ConsoleSession session, IReadOnlyList<string> 
     /// <exception cref="Shell.ShellFault">The session has no machine.</exception>
     public IConsoleMachine RequireMachine(string tool) => Session.Machine ?? throw Shell.ShellFault.Refused(
         $"{tool}: 이 콘솔은 클러스터에만 연결되어 있고 노드를 실행할 컴퓨터가 없습니다. 직접 쓰는 클러스터라면 그 컴퓨터에서 실행하세요.",
-        $"{tool}: this console is connected to a cluster and has no computer to run nodes on. If the cluster is your own, run this on your machine.");
+        $"{tool}: this console is connected to a cluster and has no machine to run nodes on. If the cluster is your own, run this on your machine.");
 
     /// <summary>A session's file as <c>Utils.loadProps</c> reads it.</summary>
     public Dictionary<string, string> Properties(string? path) =>

@@ -129,7 +129,7 @@ public sealed class WorkbenchTests
         // All that was shown is there. Until it slept, the consumer may have printed more.
         var last = woken.Terminal.Transcript.From(0)[^1];
         Assert.True(last.Position >= shown, $"{last.Position} < {shown}");
-        Assert.Contains("What ran before the pause has ended: kafka-console-consumer.sh", last.Text, StringComparison.Ordinal);
+        Assert.Contains("These commands were running before the pause and have ended: kafka-console-consumer.sh", last.Text, StringComparison.Ordinal);
         Assert.StartsWith("kafka-console-consumer.sh", woken.Terminal.History[^1], StringComparison.Ordinal);
         Assert.Equal((0, "/home/kafka/notes\na:1\norders\n"), await RunAsync(woken, "pwd; cat ../orders.txt; echo $NAME"));
         Assert.Contains("PartitionCount: 1", (await RunAsync(woken, "kafka-topics.sh --describe --topic orders --bootstrap-server localhost:9092")).Text, StringComparison.Ordinal);

@@ -29,7 +29,7 @@ internal sealed class RecordFormatter
     {
         var name = set.ValueOf("formatter")!;
         if (name.StartsWith(Package, StringComparison.Ordinal) && name[Package.Length..] is "LoggingMessageFormatter" or "OffsetsMessageFormatter" or "GroupMetadataMessageFormatter" or "TransactionLogMessageFormatter")
-            throw Shell.ShellFault.Refused($"이 콘솔에는 {name} 클래스가 없습니다.", $"{name} is not in this console.");
+            throw Shell.ShellFault.Refused($"이 콘솔에는 {name} 클래스가 없습니다.", $"{name} is not available in this console.");
         if (name is not (Package + "DefaultMessageFormatter") and not (Package + "NoOpMessageFormatter"))
             throw context.UsageAndExit(set.Usage, name);
         if (set.Has("property") && set.Has("formatter-property"))

@@ -54,7 +54,7 @@ public sealed class ConsoleJobs : IDisposable
             {
                 throw ShellFault.Refused(
                     $"백그라운드 작업은 {_session.Limits.Jobs}개까지 실행할 수 있습니다. jobs로 보고 kill %번호로 끝내세요.",
-                    $"At most {_session.Limits.Jobs} background jobs may run. See them with jobs, end one with kill %NUMBER.");
+                    $"At most {_session.Limits.Jobs} background jobs may run. List them with jobs, and stop one with kill %NUMBER.");
             }
             var number = _jobs.Select(j => j.Number).DefaultIfEmpty(0).Max() + 1;
             job = new ConsoleJob(number, _nextProcessId++, list.Text, FirstTool(list), new ProcessSignals(_sessionEnd.Token), new JobOutput(_session.Terminal?.Invoke(number)));

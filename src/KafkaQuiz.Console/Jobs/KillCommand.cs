@@ -67,7 +67,7 @@ internal static class KillCommand
         if (Numbers.TryGetValue(name, out var known))
             return known;
         return Numbers.ContainsValue(name) ? name
-            : throw ShellFault.Syntax($"kill: {text}: 없는 시그널입니다. TERM, INT, KILL(-9), STOP, CONT를 쓸 수 있습니다.", $"kill: {text}: invalid signal specification. TERM, INT, KILL (-9), STOP and CONT are understood.");
+            : throw ShellFault.Syntax($"kill: {text}: 없는 시그널입니다. TERM, INT, KILL(-9), STOP, CONT를 쓸 수 있습니다.", $"kill: {text}: invalid signal specification. Supported signals: TERM, INT, KILL (-9), STOP and CONT.");
     }
 
     private static int Fault(BuiltinContext context, string message)

@@ -27,7 +27,7 @@ internal sealed class ConsumerPerfTool : Tool
             await source.CloseAsync(cancel);
             stats.PrintTotal();
             if (options.PrintMetrics)
-                context.ErrorLine(context.Session.Text("이 콘솔의 컨슈머에는 Java 클라이언트의 메트릭이 없어 --print-metrics로 출력할 것이 없습니다.", "This console's consumer has no metrics of a Java client, so --print-metrics adds nothing."));
+                context.ErrorLine(context.Session.Text("이 콘솔의 컨슈머에는 Java 클라이언트의 메트릭이 없어 --print-metrics로 출력할 것이 없습니다.", "This console's consumer has no Java client metrics, so --print-metrics has no effect."));
             return 0;
         }
         catch (JavaException e)

@@ -20,7 +20,7 @@ internal sealed class ProducerPerfTool : Tool
         {
             var options = ProducerPerfOptions.Parse(context, ArgparseParser.Parse(Name, context.Arguments));
             if (options.NumRecords > context.Session.Limits.Records)
-                throw Shell.ShellFault.Refused($"레코드는 한 번에 {context.Session.Limits.Records:N0}개까지 보낼 수 있습니다.", $"At most {context.Session.Limits.Records:N0} records at once.");
+                throw Shell.ShellFault.Refused($"레코드는 한 번에 {context.Session.Limits.Records:N0}개까지 보낼 수 있습니다.", $"You can send at most {context.Session.Limits.Records:N0} records at a time.");
             await ProduceAsync(context, options, cancel);
             return 0;
         }
@@ -100,7 +100,7 @@ internal sealed class ProducerPerfTool : Tool
         total.PrintTotal();
         steady?.PrintTotal();
         if (options.PrintMetrics)
-            context.ErrorLine(context.Session.Text("이 콘솔의 프로듀서에는 Java 클라이언트의 메트릭이 없어 --print-metrics로 출력할 것이 없습니다.", "This console's producer has no metrics of a Java client, so --print-metrics adds nothing."));
+            context.ErrorLine(context.Session.Text("이 콘솔의 프로듀서에는 Java 클라이언트의 메트릭이 없어 --print-metrics로 출력할 것이 없습니다.", "This console's producer has no Java client metrics, so --print-metrics has no effect."));
     }
 
     private static async Task CommitAsync(RecordSender sender, CancellationToken cancel)

@@ -51,7 +51,7 @@ internal sealed class ProducerTool : Tool
                 if (ended || context.Interrupted.IsCancellationRequested)
                     return;
                 if (++count > context.Session.Limits.Records)
-                    throw Shell.ShellFault.Refused($"레코드는 한 번에 {context.Session.Limits.Records:N0}개까지 보낼 수 있습니다.", $"At most {context.Session.Limits.Records:N0} records at once.");
+                    throw Shell.ShellFault.Refused($"레코드는 한 번에 {context.Session.Limits.Records:N0}개까지 보낼 수 있습니다.", $"You can send at most {context.Session.Limits.Records:N0} records at a time.");
                 var record = reader.Parse(line!, context.Milliseconds);
                 // The tool never begins a transaction: its client refuses the first record.
                 if (sender.Transaction is not null)

@@ -73,7 +73,7 @@ internal static class CommandRun
         catch (Exception fault) when (fault is KafkaClientException or MalformedMessageException or JavaException or IOException or SocketException or RegexMatchTimeoutException)
         {
             // A broker that breaks off or answers nonsense where no tool expects it.
-            throw new ShellFault(1, $"{tool.Name}: 클러스터와 통신하지 못했습니다: {fault.Message}", $"{tool.Name}: the cluster could not be talked to: {fault.Message}");
+            throw new ShellFault(1, $"{tool.Name}: 클러스터와 통신하지 못했습니다: {fault.Message}", $"{tool.Name}: could not communicate with the cluster: {fault.Message}");
         }
         finally
         {
@@ -93,11 +93,11 @@ internal static class CommandRun
         }
         catch (RegexMatchTimeoutException)
         {
-            throw new ShellFault(1, $"{words[0]}: 정규 표현식이 너무 오래 걸립니다.", $"{words[0]}: the regular expression takes too long.");
+            throw new ShellFault(1, $"{words[0]}: 정규 표현식이 너무 오래 걸립니다.", $"{words[0]}: the regular expression timed out.");
         }
         catch (RegexParseException e)
         {
-            throw new ShellFault(2, $"{words[0]}: 정규 표현식이 올바르지 않습니다: {e.Message}", $"{words[0]}: not a regular expression: {e.Message}");
+            throw new ShellFault(2, $"{words[0]}: 정규 표현식이 올바르지 않습니다: {e.Message}", $"{words[0]}: invalid regular expression: {e.Message}");
         }
         catch (InvalidOperationException e)
         {

@@ -24,6 +24,6 @@ internal static class DockerExec
             at += WithValue.Contains(words[at]) ? 2 : 1;
         // The container's name.
         at++;
-        return at < words.Count ? words[at..] : throw ShellFault.Syntax("docker exec 뒤에 컨테이너 이름과 명령을 쓰세요.", "docker exec needs a container's name and a command.");
+        return at < words.Count ? words[at..] : throw ShellFault.Syntax("docker exec 뒤에 컨테이너 이름과 명령을 쓰세요.", "docker exec needs a container name and a command.");
     }
 }

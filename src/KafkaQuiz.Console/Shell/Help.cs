@@ -8,7 +8,7 @@ internal static class Help
         if (context.Arguments is [var name, ..])
             return Task.FromResult(One(context, name));
         var session = context.Session;
-        context.Line(session.Text("Kafka 명령줄 도구 (.sh를 붙여도 됩니다. 도구별 옵션은 --help, 예시는 help 도구)", "Kafka's command-line tools (.sh may follow; options with --help, an example with help TOOL)"));
+        context.Line(session.Text("Kafka 명령줄 도구 (.sh를 붙여도 됩니다. 도구별 옵션은 --help, 예시는 help 도구)", "Kafka's command-line tools (.sh is optional; --help lists options, help TOOL shows an example)"));
         var tools = ToolTable.All.Where(t => !t.NeedsMachine || session.Machine is not null).ToList();
         var width = tools.Max(t => t.Name.Length);
         foreach (var tool in tools)
@@ -38,7 +38,7 @@ internal static class Help
         }
         if (Builtins.Names.Contains(name) || context.Session.ExtraCommands.ContainsKey(name))
         {
-            context.Line(context.Session.Text($"{name}: 셸 명령", $"{name}: a command of the shell"));
+            context.Line(context.Session.Text($"{name}: 셸 명령", $"{name}: a shell command"));
             return 0;
         }
         var nearest = UnknownCommand.Nearest(name);

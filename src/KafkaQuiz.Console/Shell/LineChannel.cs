@@ -30,7 +30,7 @@ internal sealed class LineChannel : TextWriter
         if (string.IsNullOrEmpty(value))
             return;
         if (Interlocked.Add(ref _pending, value.Length) > MaxPending)
-            throw new ShellFault(1, "파이프 뒤의 명령이 읽지 않아 파이프가 가득 찼습니다.", "The pipe is full: the command behind it does not read.");
+            throw new ShellFault(1, "파이프 뒤의 명령이 읽지 않아 파이프가 가득 찼습니다.", "The pipe is full: the next command is not reading its input.");
         lock (_lock)
         {
             var start = 0;

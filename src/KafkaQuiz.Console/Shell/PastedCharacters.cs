@@ -29,7 +29,7 @@ internal static partial class PastedCharacters
         var option = "--" + typed.Groups["name"].Value;
         throw ShellFault.Syntax(
             $"{typed.Value}: 옵션이 하이픈이 아닌 줄표로 시작합니다. 하이픈 두 개로 고쳐 쓰세요: {option}",
-            $"{typed.Value}: this option begins with a dash, as word processors write it. Type two hyphens: {option}");
+            $"{typed.Value}: this option begins with a typographic dash, as inserted by word processors. Type two hyphens: {option}");
     }
 
     [GeneratedRegex(@"^-?[\u2010-\u2015\u2212]+-?(?<name>[a-z][a-z-]*)(?==|$)")]

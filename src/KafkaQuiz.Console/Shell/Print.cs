@@ -60,7 +60,7 @@ internal static partial class Print
         var step = numbers.Count > 2 ? numbers[1] : 1;
         var last = numbers[^1];
         if (step == 0 || (last - first) / step > context.Session.Limits.Records)
-            throw ShellFault.Refused($"seq는 {context.Session.Limits.Records:N0}개까지 셀 수 있습니다.", $"seq counts at most {context.Session.Limits.Records:N0} numbers.");
+            throw ShellFault.Refused($"seq는 {context.Session.Limits.Records:N0}개까지 셀 수 있습니다.", $"seq can print at most {context.Session.Limits.Records:N0} numbers.");
         var text = new StringBuilder();
         for (var n = first; step > 0 ? n <= last : n >= last; n += step)
         {

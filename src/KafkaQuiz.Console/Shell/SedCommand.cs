@@ -146,5 +146,5 @@ internal sealed class SedCommand
     }
 
     private static ShellFault NotUnderstood(string script) => ShellFault.Syntax(
-        $"sed: '{script}': s/찾을 것/바꿀 것/, /찾을 것/d, a 텍스트, i 텍스트, p만 쓸 수 있습니다.", $"sed: '{script}': only s/RE/TEXT/, /RE/d, a TEXT, i TEXT and p are understood.");
+        $"sed: '{script}': s/찾을 것/바꿀 것/, /찾을 것/d, a 텍스트, i 텍스트, p만 쓸 수 있습니다.", $"sed: '{script}': only s/RE/TEXT/, /RE/d, a TEXT, i TEXT and p are supported.");
 }

@@ -71,7 +71,7 @@ internal sealed class ShellLexer(string text)
                 return body.ToString();
             body.Append(line).Append('\n');
         }
-        throw ShellFault.Unfinished($"here-document의 끝 표시 {mark} 줄이 없습니다.", $"The here-document has no line {mark} to end it.");
+        throw ShellFault.Unfinished($"here-document의 끝 표시 {mark} 줄이 없습니다.", $"The here-document is missing its closing {mark} line.");
     }
 
     private void SkipBlanks()
@@ -124,7 +124,7 @@ internal sealed class ShellLexer(string text)
             else if (c == '\\' && _at + 1 < text.Length)
                 ReadEscape(parts, plain);
             else if (c is '(' or ')')
-                throw ShellFault.Syntax($"따옴표 밖에서는 {c} 문자를 쓸 수 없습니다. 값을 '...'로 감싸세요.", $"{c} outside quotes. Put the value in '...'.");
+                throw ShellFault.Syntax($"따옴표 밖에서는 {c} 문자를 쓸 수 없습니다. 값을 '...'로 감싸세요.", $"Unquoted {c}. Put the value in '...'.");
             else
             {
                 plain.Append(c);
@@ -196,7 +196,7 @@ internal sealed class ShellLexer(string text)
     {
         var rest = Rest(1);
         if (rest is ['(', '(', ..])
-            throw ShellFault.Refused("산술식 $((...))은 지원하지 않습니다. 값을 직접 쓰세요.", "Arithmetic $((...)) is not supported. Write the value itself.");
+            throw ShellFault.Refused("산술식 $((...))은 지원하지 않습니다. 값을 직접 쓰세요.", "Arithmetic $((...)) is not supported. Enter the value directly.");
         if (rest is ['(', ..])
             return ReadSubstitution(quoted);
         if (!quoted && rest.Length > 0 && rest[0] == '\'')

@@ -18,7 +18,7 @@ internal sealed class ShellParser
     public static IReadOnlyList<AndOrList> Parse(string text)
     {
         if (text.Length > MaxLength)
-            throw ShellFault.Refused($"명령이 너무 깁니다. {MaxLength}자까지 입력할 수 있습니다.", $"The command is too long; at most {MaxLength} characters.");
+            throw ShellFault.Refused($"명령이 너무 깁니다. {MaxLength}자까지 입력할 수 있습니다.", $"The command is too long (at most {MaxLength} characters).");
         var parser = new ShellParser(text);
         var lists = parser.Lists(end: null);
         return parser.Peek() is null ? lists : throw ShellFault.Syntax($"{parser.Peek()!.Value.Operator} 앞에 명령이 없습니다.", $"There is no command before {parser.Peek()!.Value.Operator}.");
@@ -104,7 +104,7 @@ internal sealed class ShellParser
         {
             throw ShellFault.Refused(
                 $"{bare} 같은 셸 제어문은 지원하지 않습니다. 반복은 for 이름 in 값...; do 명령; done, 여러 레코드는 seq 1 100 | kafka-console-producer ... 로 하세요.",
-                $"Shell control such as {bare} is not supported. Repeat with for NAME in VALUES; do COMMAND; done, send many records with seq 1 100 | kafka-console-producer ...");
+                $"Control structures such as {bare} are not supported. To loop, use for NAME in VALUES; do COMMAND; done. To send many records, use seq 1 100 | kafka-console-producer ...");
         }
         var (words, redirects) = (new List<Word>(), new List<Redirect>());
         while (Peek() is { } token)
@@ -157,7 +157,7 @@ internal sealed class ShellParser
         }
         return new ForCommand(name, values, body, redirects);
 
-        static ShellFault Form() => ShellFault.Syntax("for 이름 in 값...; do 명령; done 형태로 입력하세요.", "Use: for NAME in VALUES; do COMMAND; done");
+        static ShellFault Form() => ShellFault.Syntax("for 이름 in 값...; do 명령; done 형태로 입력하세요.", "Usage: for NAME in VALUES; do COMMAND; done");
     }
 
     private void Redirection(string op, List<Redirect> redirects)

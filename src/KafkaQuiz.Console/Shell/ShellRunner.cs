@@ -26,7 +26,7 @@ internal sealed class ShellRunner(ConsoleSession session, ConsoleStreams streams
         }
         if (budget.Exceeded.IsCancellationRequested)
             return Ended(1, $"출력이 {session.Limits.OutputCharacters:N0}자를 넘어 명령을 멈췄습니다. --max-messages 등으로 범위를 줄이세요.",
-                $"Stopped: more than {session.Limits.OutputCharacters:N0} characters of output. Narrow it, for example with --max-messages.");
+                $"Stopped: more than {session.Limits.OutputCharacters:N0} characters of output. Limit the output, for example with --max-messages.");
         if (cancel.IsCancellationRequested)
             return 130;
         if (limit.IsCancellationRequested)

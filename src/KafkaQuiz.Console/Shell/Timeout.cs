@@ -12,7 +12,7 @@ internal static class Timeout
         while (at < words.Count && words[at].StartsWith('-'))
             at += words[at] is "-s" or "-k" ? 2 : 1;
         if (at >= words.Count || Duration(words[at]) is not { } duration || at + 1 >= words.Count)
-            throw ShellFault.Syntax("timeout 초 명령 형태로 입력하세요. 예: timeout 10 kafka-console-consumer ...", "Use: timeout SECONDS command, such as timeout 10 kafka-console-consumer ...");
+            throw ShellFault.Syntax("timeout 초 명령 형태로 입력하세요. 예: timeout 10 kafka-console-consumer ...", "Usage: timeout SECONDS command, for example timeout 10 kafka-console-consumer ...");
         using var limit = new CancellationTokenSource(duration, session.Time);
         using var both = CancellationTokenSource.CreateLinkedTokenSource(outer.Token, limit.Token);
         var code = await run(words[(at + 1)..], both);

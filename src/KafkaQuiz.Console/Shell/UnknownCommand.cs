@@ -14,7 +14,7 @@ internal static class UnknownCommand
         {
             return new ShellFault(127,
                 $"{name}: 이 콘솔에는 편집기가 없습니다. cat > 파일 <<'EOF' 로 새로 쓰거나 sed -i 's/찾을 것/바꿀 것/' 파일 로 고치세요.",
-                $"{name}: there is no editor in this console. Write a file with cat > FILE <<'EOF', change it with sed -i 's/RE/TEXT/' FILE.");
+                $"{name}: there is no editor in this console. Write a file with cat > FILE <<'EOF', and edit it with sed -i 's/RE/TEXT/' FILE.");
         }
         var nearest = Nearest(name);
         return new ShellFault(127,

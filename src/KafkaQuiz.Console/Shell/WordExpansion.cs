@@ -81,7 +81,7 @@ internal static class WordExpansion
     private static async Task<string> OutputAsync(ShellScope scope, string text)
     {
         if (scope.Depth >= MaxDepth)
-            throw ShellFault.Refused("명령 치환이 너무 깊습니다.", "Command substitutions are nested too deep.");
+            throw ShellFault.Refused("명령 치환이 너무 깊습니다.", "Command substitutions are nested too deeply.");
         using var budget = new OutputBudget(ShellParser.MaxLength);
         using var output = new StringWriter { NewLine = "\n" };
         using var errors = new StringWriter { NewLine = "\n" };

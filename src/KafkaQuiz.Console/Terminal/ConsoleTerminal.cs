@@ -71,7 +71,7 @@ public sealed class ConsoleTerminal : IAsyncDisposable
         {
             Transcript.Append(ConsoleChunkKind.Notice, 0, session.Text(
                 $"쉬는 동안 실행 중이던 명령은 끝났습니다: {string.Join(", ", memory.Running)}\n",
-                $"What ran before the pause has ended: {string.Join(", ", memory.Running)}\n"));
+                $"These commands were running before the pause and have ended: {string.Join(", ", memory.Running)}\n"));
         }
     }
 
@@ -208,7 +208,7 @@ public sealed class ConsoleTerminal : IAsyncDisposable
     private void ExplainWaiting(string tool) => Transcript.Append(ConsoleChunkKind.Notice, 0, Session.Text(
         $"{tool} 명령이 실행 중이라 이 줄은 아직 실행하지 않았습니다. Ctrl+C로 끝낸 뒤 다시 입력하세요. "
         + "명령 끝에 &를 붙이면 백그라운드에서 실행됩니다.\n",
-        $"This line has not run, because {tool} is still running. Stop it with Ctrl+C, then enter the line again. "
+        $"This line was not run, because {tool} is still running. Stop it with Ctrl+C, then enter the line again. "
         + "A command that ends with & runs in the background.\n"));
 
     /// <summary>Holding the lock: runs a line, or keeps it for the command that runs.</summary>

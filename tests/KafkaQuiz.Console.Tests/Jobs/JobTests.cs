@@ -92,7 +92,7 @@ public sealed class JobTests
         for (var i = 0; i < console.Session.Limits.Jobs; i++)
             await console.RunAsync("sleep 1000 &", Cancel);
         var refused = await console.RunAsync("sleep 1000 &", Cancel);
-        Assert.Equal((126, $"At most {console.Session.Limits.Jobs} background jobs may run. See them with jobs, end one with kill %NUMBER.\n"), (refused.Exit, refused.Error));
+        Assert.Equal((126, $"At most {console.Session.Limits.Jobs} background jobs may run. List them with jobs, and stop one with kill %NUMBER.\n"), (refused.Exit, refused.Error));
     }
 
     [Theory]

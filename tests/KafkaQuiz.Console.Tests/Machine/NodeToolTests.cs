@@ -21,7 +21,7 @@ public sealed class NodeToolTests
     {
         var english = await new OurConsole("127.0.0.1:1").RunAsync(line, Cancel);
         Assert.Equal(126, english.Exit);
-        Assert.Contains("this console is connected to a cluster and has no computer to run nodes on", english.Error, StringComparison.Ordinal);
+        Assert.Contains("this console is connected to a cluster and has no machine to run nodes on", english.Error, StringComparison.Ordinal);
         using var korean = new StringWriter();
         await KafkaConsole.RunAsync(line, new ConsoleSession(ConsoleCluster.Any("127.0.0.1:1")), new ConsoleStreams(TextWriter.Null, korean), Cancel);
         Assert.Contains("노드를 실행할 컴퓨터가 없습니다", korean.ToString(), StringComparison.Ordinal);

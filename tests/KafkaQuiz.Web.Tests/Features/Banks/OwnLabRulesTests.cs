@@ -115,7 +115,7 @@ public sealed class OwnLabRulesTests
         var failure = Assert.Single(await SolutionCheck.RunAsync(lab, TestSite.GraderTimeouts, Token));
 
         Assert.Contains("step 1", failure.En, StringComparison.Ordinal);
-        Assert.Contains("no computer to run nodes on", failure.En, StringComparison.Ordinal);
+        Assert.Contains("no machine to run nodes on", failure.En, StringComparison.Ordinal);
     }
 
     [Fact]

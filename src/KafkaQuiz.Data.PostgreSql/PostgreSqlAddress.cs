@@ -111,7 +111,7 @@ public static partial class PostgreSqlAddress
         {
             throw new FormatException(
                 "쓰기가 가능한 서버가 필요합니다. target_session_attrs를 지우거나 read-write로 바꾸세요. / "
-                + "a server that takes writes is needed. Remove target_session_attrs, or set it to read-write.");
+                + "a writable server is required. Remove target_session_attrs, or set it to read-write.");
         }
 
         // The driver refuses the setting for a single host.

@@ -48,13 +48,13 @@ public static class PostgreSqlFaults
             $"{place}: 테이블을 만들 권한이 없습니다. 데이터베이스의 소유자로 접속하세요. / the user may not create tables. Connect as the owner of the database. ({denied.MessageText})",
         PostgresException { SqlState: PostgresErrorCodes.ReadOnlySqlTransaction } =>
             $"{place}: 읽기 전용(스탠바이) 서버입니다. 프라이머리를 지정하거나 모든 호스트를 쉼표로 나열하세요. / "
-            + "the server is a read-only standby. Name the primary, or list all hosts with commas.",
+            + "the server is a read-only standby. Specify the primary, or list all hosts, separated by commas.",
         // Whatever else the server or a pooler refuses, its own words name the cause.
         PostgresException refused =>
             $"{place}: 데이터베이스 서버가 요청을 거부했습니다. / the database server refused. ({refused.SqlState}: {refused.MessageText})",
         NpgsqlException when place.Contains(',', StringComparison.Ordinal) && Of(fault) == StorageFault.Unreachable =>
             $"{place}: 쓰기가 가능한 서버가 없습니다. 프라이머리가 실행 중인지 확인하세요. / "
-            + $"none of the hosts takes writes. Check that the primary runs. ({fault.GetBaseException().Message})",
+            + $"none of the hosts accepts writes. Check that the primary is running. ({fault.GetBaseException().Message})",
         NpgsqlException { InnerException: SocketException or IOException or TimeoutException } or NpgsqlException when Of(fault) == StorageFault.Unreachable =>
             $"{place}: 데이터베이스 서버에 연결하지 못했습니다. 서버가 실행 중인지, 주소와 포트가 맞는지 확인하세요. / the database server does not answer. Check that it runs, and its address and port. ({fault.Message})",
         { InnerException: { } inner } => Explain(inner, place),

@@ -25,7 +25,7 @@ public static class NativeSqlite
             || (number.Minor == 44 && number.Build >= 6);
         return mended ? null
             : $"SQLite {version}에는 데이터베이스를 손상시킬 수 있는 버그가 있어 시작하지 않습니다. KafkaQuiz를 다시 빌드하거나 SQLite를 3.51.3 이상으로 바꾸세요. / "
-                + $"SQLite {version} has a bug that can damage the database, so nothing was started. Build KafkaQuiz again, or use SQLite 3.51.3 or later.";
+                + $"SQLite {version} has a bug that can corrupt the database, so nothing was started. Rebuild KafkaQuiz, or use SQLite 3.51.3 or later.";
     }
 
     /// <exception cref="UnsoundSqliteException">The library has the bug.</exception>

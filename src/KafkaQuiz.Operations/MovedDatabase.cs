@@ -28,5 +28,5 @@ public static class MovedDatabase
 public sealed class MovedDatabaseException(string file, string target, string mark) : Exception(
     $"{file}: 다른 곳으로 옮긴 데이터베이스입니다({target}). {ServerDatabase.Variable}, --database 또는 --data로 새 위치를 지정하세요. "
     + $"옮기기 전 상태를 그대로 쓰려면 {mark} 파일을 지우세요. / "
-    + $"this database was moved to {target}. Name that with {ServerDatabase.Variable}, --database or --data. "
+    + $"this database was moved to {target}. Specify that location with {ServerDatabase.Variable}, --database or --data. "
     + $"To use the state from before the move, delete {mark}.");

@@ -37,19 +37,19 @@ internal static class ShortAnswer
     public static LocalizedText Form(QuestionVariant variant) => variant switch
     {
         SingleChoiceVariant => new("글자 하나", "one letter"),
-        MultipleChoiceVariant => new("맞는 것의 글자를 모두, 쉼표로 나누어", "the letters of all that apply, with commas between them"),
+        MultipleChoiceVariant => new("맞는 것의 글자를 모두, 쉼표로 나누어", "the letters of all that apply, separated by commas"),
         TrueFalseVariant => new("맞으면 true, 틀리면 false", "true or false"),
         NumericVariant { Unit: { } unit } => new($"숫자 (단위: {unit})", $"a number (in {unit})"),
         NumericVariant => new("숫자", "a number"),
         CommandVariant => new("명령 한 줄. 옵션의 순서는 상관없습니다.", "one command line; the order of options does not matter"),
         ConfigVariant => new(@"설정을 모두 한 줄로 쓰고, 줄바꿈은 \n으로 표시합니다.", @"the settings on one line, with \n for each line break"),
-        OrderingVariant => new("처음부터 순서대로 글자를, 쉼표로 나누어", "the letters in order, from the first to the last, with commas between them"),
+        OrderingVariant => new("처음부터 순서대로 글자를, 쉼표로 나누어", "the letters in order, from first to last, separated by commas"),
         MatchingVariant question => Blanks(question.Lefts.Select((_, at) => $"{at + 1}>"), "번호마다 글자 하나", "a letter for each number"),
         ClozeVariant question when question.Blanks.Any(blank => blank is MenuBlank) =>
             Blanks(question.Blanks.Select((_, at) => $"[{at + 1}]="), "보기가 있는 빈칸에는 그 글자", "a letter where there are options"),
         ClozeVariant question => Blanks(question.Blanks.Select((_, at) => $"[{at + 1}]="), "빈칸마다 들어갈 말이나 수", "the word or the number that fits in each"),
-        AssignmentVariant { Each: 1 } question => Blanks(question.Owners.Select(owner => $"{owner}:"), $"{RowNames(question)}을(를) 쉼표로 나누어", $"{RowNames(question)}, with commas between them"),
-        AssignmentVariant question => Blanks(Rows(question).Select(row => $"{row.Name}:"), $"저마다 {question.Each}개를 쉼표로 나누어, 리더가 먼저", $"{question.Each} for each with commas between them, the leader first"),
+        AssignmentVariant { Each: 1 } question => Blanks(question.Owners.Select(owner => $"{owner}:"), $"{RowNames(question)}을(를) 쉼표로 나누어", $"{RowNames(question)}, separated by commas"),
+        AssignmentVariant question => Blanks(Rows(question).Select(row => $"{row.Name}:"), $"저마다 {question.Each}개를 쉼표로 나누어, 리더가 먼저", $"{question.Each} for each, separated by commas, with the leader first"),
         _ => new("짧은 글", "a word or a short phrase"),
     };
 

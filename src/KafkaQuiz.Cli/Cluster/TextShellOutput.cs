@@ -18,7 +18,7 @@ internal sealed class TextShellOutput(Speech say) : ShellOutput
             $"브로커 {options.Brokers}개가 {milliseconds} ms 만에 준비되었습니다. 데이터는 메모리에만 있으며 종료하면 사라집니다.",
             $"{Plural(options.Brokers, "broker")}, ready in {milliseconds} ms. Data is kept in memory only and is lost on exit."));
         if (clientConfig is not null)
-            Console.WriteLine(say.Of($"SASL과 ACL이 켜져 있습니다. 슈퍼 유저의 접속 설정(비밀번호 포함, 종료할 때 삭제): {clientConfig} (예: kafka-topics.sh --command-config)", $"SASL and ACLs are on. A super user's client config, with the password, deleted on exit: {clientConfig} (as in kafka-topics.sh --command-config)"));
+            Console.WriteLine(say.Of($"SASL과 ACL이 켜져 있습니다. 슈퍼 유저의 접속 설정(비밀번호 포함, 종료할 때 삭제): {clientConfig} (예: kafka-topics.sh --command-config)", $"SASL and ACLs are on. A super user's client config, including the password, is in this file until exit: {clientConfig} (use it with kafka-topics.sh --command-config)"));
         Console.WriteLine(StandardInput.IsTerminal
             ? say.Of("명령: status, stop 2, start 2, advance 1h, … (help로 모두 보기). 종료: quit 또는 Ctrl+C.", "Commands: status, stop 2, start 2, advance 1h, … (help lists all). To exit: quit or Ctrl+C.")
             : say.Of("표준 입력으로 명령을 받습니다 (help). 종료: quit, SIGINT, SIGTERM.", "Reads commands from standard input (help). To exit: quit, SIGINT, SIGTERM."));

@@ -11,7 +11,7 @@ internal sealed class TunnelMessages(Speech say)
 
     public string InvalidUrl => say.Of(
         "터널 주소가 아닙니다. 실습 화면의 '내 프로그램에서 접속하기'에서 명령을 복사하세요. 주소는 https://…/tunnel/… 형식입니다.",
-        "This is not a tunnel's address (https://…/tunnel/…). Copy the command from “Connect your own program” on the lab's page.");
+        "This is not a tunnel address (https://…/tunnel/…). Copy the command from “Connect your own program” on the lab's page.");
 
     public string Unencrypted => say.Of(
         "경고: http 주소이므로 비밀번호와 레코드를 암호화하지 않고 보냅니다.",

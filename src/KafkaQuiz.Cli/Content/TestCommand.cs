@@ -17,7 +17,7 @@ internal static class TestCommand
         var json = new Option<bool>("--json") { Description = say.Of("JSON으로 출력합니다", "Prints JSON") };
         var section = new Option<string?>("--section") { Description = say.Of("이 절만 (예: 4.3)", "Only this section, such as 4.3") };
         var seeds = new Option<int>("--seeds") { Description = say.Of("문제마다 뽑을 변형 수", "Variants to generate for each question"), DefaultValueFactory = _ => QuestionReplay.DefaultSeeds };
-        var command = new Command("test", say.Of("모든 예시와 정답, 오답을 채점해 봅니다", "Grades every example, right answer and distractor")) { json, section, seeds };
+        var command = new Command("test", say.Of("모든 예시와 정답, 오답을 채점해 봅니다", "Grades every example, correct answer and distractor")) { json, section, seeds };
         command.SetAction(parsed => Run(say, parsed.GetValue(json), parsed.GetValue(section), Math.Clamp(parsed.GetValue(seeds), 1, 100_000)));
         return command;
     }

@@ -27,14 +27,14 @@ internal static class LabTestCommand
             Arity = ArgumentArity.ZeroOrMore,
         };
         var json = new Option<bool>("--json") { Description = say.Of("결과를 JSON으로 출력합니다", "Prints the results as JSON") };
-        var cluster = new Option<string?>("--cluster") { Description = say.Of("practice나 kafka에서만 재생합니다. 생략하면 둘 다", "Replays only on practice or only on kafka. Default: both") };
+        var cluster = new Option<string?>("--cluster") { Description = say.Of("practice나 kafka에서만 재생합니다. 생략하면 둘 다", "Where to replay: practice or kafka. Default: both") };
         cluster.AcceptOnlyFromAmong("practice", "kafka");
         var attempts = new Option<string[]>("--attempt")
         {
-            Description = say.Of("이 이름의 시도만 재생합니다. 정답은 solution, 아무것도 하지 않는 시도는 untouched. 여러 번 쓸 수 있습니다", "Replays only the attempt of that name; solution for the reference solution, untouched for doing nothing. May be repeated"),
+            Description = say.Of("이 이름의 시도만 재생합니다. 정답은 solution, 아무것도 하지 않는 시도는 untouched. 여러 번 쓸 수 있습니다", "Replays only the named attempt: solution for the reference solution, untouched for doing nothing. May be repeated"),
             AllowMultipleArgumentsPerToken = true,
         };
-        var command = new Command("test", say.Of("정답, 다른 방법의 정답, 잘못된 시도를 연습 클러스터와 실제 Kafka에서 재생합니다", "Replays solutions, other correct attempts and wrong ones on practice clusters and real ones")) { labs, attempts, cluster, json };
+        var command = new Command("test", say.Of("정답, 다른 방법의 정답, 잘못된 시도를 연습 클러스터와 실제 Kafka에서 재생합니다", "Replays solutions, other correct attempts and wrong attempts on practice and real clusters")) { labs, attempts, cluster, json };
         command.SetAction((parsed, cancel) => RunAsync(say, parsed.GetValue(labs) ?? [], parsed.GetValue(attempts) ?? [], parsed.GetValue(cluster), parsed.GetValue(json), cancel));
         return command;
     }

@@ -18,7 +18,7 @@ internal static class LabTryCommand
     {
         var lab = new Argument<string>("lab") { Description = say.Of("실습 id", "Id of the lab") };
         var seed = new Option<ulong>("--seed") { Description = say.Of("변수 생성에 쓸 시드", "Seed for the lab's variables"), DefaultValueFactory = _ => 1 };
-        var command = new Command("try", say.Of("연습 클러스터에서 실습을 직접 해 봅니다", "Lets you do a lab on a practice cluster")) { lab, seed };
+        var command = new Command("try", say.Of("연습 클러스터에서 실습을 직접 해 봅니다", "Runs a lab interactively on a practice cluster")) { lab, seed };
         command.SetAction((parsed, cancel) => RunAsync(say, parsed.GetValue(lab)!, parsed.GetValue(seed), cancel));
         return command;
     }

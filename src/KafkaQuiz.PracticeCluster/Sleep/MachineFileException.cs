@@ -11,7 +11,7 @@ public sealed class MachineFileException : IOException
 
     internal static MachineFileException Damaged(Exception? cause = null) => new(
         ("연습 컴퓨터를 저장한 파일이 손상되었거나 다른 파일입니다. 이 파일로는 깨울 수 없으니 백업을 쓰거나 새 연습 컴퓨터로 시작하세요.",
-        "The file is damaged or not a saved practice machine. It cannot be woken: use a backup, or begin with a new practice machine."), cause);
+        "The file is corrupt or is not a saved practice machine, so it cannot be resumed. Use a backup, or start a new practice machine."), cause);
 
     internal static MachineFileException Newer(int version) => new(
         ($"더 새로운 버전의 프로그램이 저장한 연습 컴퓨터입니다(형식 {version}). 프로그램을 업데이트한 뒤 다시 여세요.",

@@ -55,7 +55,7 @@ public static class SolutionCheck
         if (task.WaitsFor.Count > 0)
         {
             string earlier = string.Join(", ", task.WaitsFor);
-            return new($"완료되지 않은 단계: {task.Id}. 먼저 완료해야 하는 단계: {earlier}", $"Task {task.Id} is not done. It waits for: {earlier}");
+            return new($"완료되지 않은 단계: {task.Id}. 먼저 완료해야 하는 단계: {earlier}", $"Task {task.Id} is not done. It is waiting for: {earlier}");
         }
 
         return new(

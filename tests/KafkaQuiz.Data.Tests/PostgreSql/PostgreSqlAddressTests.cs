@@ -49,7 +49,7 @@ public sealed class PostgreSqlAddressTests
     [InlineData("postgres://kq:secret@db/quiz?sslmode=secret", "invalid value: sslmode")]
     [InlineData("postgres://kq:secret@db:http/quiz", "invalid value: port")]
     [InlineData("Host=one:http,two;Password=secret", "invalid value: host")]
-    [InlineData("postgres://kq:secret@one,two/quiz?target_session_attrs=standby", "takes writes")]
+    [InlineData("postgres://kq:secret@one,two/quiz?target_session_attrs=standby", "a writable server is required")]
     public void A_mistake_is_named_without_the_password(string text, string named)
     {
         var mistake = Assert.Throws<FormatException>(() => PostgreSqlAddress.Read(text));

@@ -17,7 +17,7 @@ public sealed class StartFaultsTests
         { new UnauthorizedAccessException("Access to the path '/data' is denied."), "--data" },
         { new SqliteException("unable to open database file", 14), "--data" },
         { new SqliteException("file is not a database", 26), "restore" },
-        { new NotDurableException("/net/kafkaquiz.db", "journal_mode=WAL", "delete"), "disk of this machine" },
+        { new NotDurableException("/net/kafkaquiz.db", "journal_mode=WAL", "delete"), "local disk" },
     };
 
     [Theory]

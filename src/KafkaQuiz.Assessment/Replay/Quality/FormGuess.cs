@@ -25,7 +25,7 @@ public sealed record FormGuess(Language Language, int Questions, double Right, d
     /// <summary>The score in words.</summary>
     public LocalizedText Score => new(
         $"{(Language == Language.Ko ? "한국어" : "영어")}: 글의 형식만 보고도 단일 선택 문제 {Questions}개 중 {Right:P0}를 맞힙니다. 아무거나 고르면 {Chance:P0}입니다.",
-        $"{(Language == Language.Ko ? "Korean" : "English")}: by their form alone, {Right:P0} of {Questions} single-choice questions are guessed right; by chance it is {Chance:P0}.");
+        $"{(Language == Language.Ko ? "Korean" : "English")}: {Right:P0} of {Questions} single-choice questions can be guessed from their form alone, compared with {Chance:P0} by chance.");
 
     /// <summary>The fault that the course has where the score is more than 10 points above chance; null where it is not, or where there are too few questions to tell.</summary>
     public ReplayFault? Fault => Questions < Enough || Right - Chance <= Most ? null : new("course", "form-tells", new(

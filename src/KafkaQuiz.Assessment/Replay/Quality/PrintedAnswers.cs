@@ -23,7 +23,7 @@ internal static partial class PrintedAnswers
                 if (Printed(variant, own, text) is { } answer)
                 {
                     yield return new(variant.QuestionId, "answer-printed", new(
-                        $"같은 절의 {printing} 문제에 정답이 그대로 나옵니다: {answer}", $"{printing} of the same section prints the answer: {answer}"));
+                        $"같은 절의 {printing} 문제에 정답이 그대로 나옵니다: {answer}", $"{printing} in the same section gives away the answer: {answer}"));
                 }
             }
         }

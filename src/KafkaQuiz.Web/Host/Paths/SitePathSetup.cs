@@ -74,7 +74,7 @@ internal static class SitePathSetup
         if (path.IsRoot || !IsAmbiguous(path, app.DataSources.SelectMany(source => source.Endpoints))) return;
         System.Console.Error.WriteLine(
             $"{Settings.PublicAt.Variable}: 경로({path.Prefix})가 이 사이트의 페이지 주소와 겹칩니다. 프록시가 경로를 지우지 않고 전달해야 합니다. / "
-            + $"the path {path.Prefix} begins like pages of this site, so the proxy must pass it on and not strip it.");
+            + $"the path {path.Prefix} starts with the same segment as one of this site's pages, so the proxy must pass it on and not strip it.");
     }
 
     internal static bool IsAmbiguous(SitePath path, IEnumerable<Endpoint> endpoints)

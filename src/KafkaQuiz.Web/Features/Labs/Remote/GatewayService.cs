@@ -65,7 +65,7 @@ internal sealed class GatewayService(
             throw new UnusableSettingException(
                 GatewaySettings.ListenSetting,
                 $"{exception.Port}번 포트를 열 수 없습니다. 이 컴퓨터의 주소와, 연속한 {RemotePort.Count}개가 비어 있는 첫 포트를 지정하세요.",
-                $"port {exception.Port} cannot be opened. Name an address of this machine and the first of {RemotePort.Count} free ports.",
+                $"port {exception.Port} cannot be opened. Specify an address of this machine and the first of {RemotePort.Count} free ports.",
                 exception);
         }
     }

@@ -215,7 +215,7 @@ public sealed class LoadingTests : IDisposable
             [
                 "the level 'understand'",
                 "the level 'analyse'",
-                "questions that ask for more than recall (at most one in 10 may)",
+                "questions that ask for more than recall (at most one in 10 may be recall only)",
                 "4 more kinds",
                 "realistic material to read (a file, output, a figure)",
                 "the study note",

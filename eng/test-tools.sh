@@ -10,6 +10,7 @@ if [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null 2>&1; then
   [ -n "$(compgen -G '/usr/lib/postgresql/*/bin/postgres')" ] || missing="$missing postgresql"
   [ -x /usr/sbin/pgbouncer ] || command -v pgbouncer >/dev/null 2>&1 || missing="$missing pgbouncer"
   command -v shellcheck >/dev/null 2>&1 || missing="$missing shellcheck"
+  command -v iostat >/dev/null 2>&1 || missing="$missing sysstat"
   command -v ps >/dev/null 2>&1 || missing="$missing procps"
   [ -x /usr/sbin/nginx ] || command -v nginx >/dev/null 2>&1 || missing="$missing nginx-light"
   [ -x /usr/sbin/ip ] || command -v ip >/dev/null 2>&1 || missing="$missing iproute2"

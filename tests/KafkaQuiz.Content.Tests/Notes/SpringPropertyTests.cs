@@ -12,8 +12,11 @@ public sealed partial class SpringPropertyTests
         ["spring.kafka.consumer.auto-commit-interval"] = "auto.commit.interval.ms",
         ["spring.kafka.consumer.auto-offset-reset"] = "auto.offset.reset",
         ["spring.kafka.consumer.enable-auto-commit"] = "enable.auto.commit",
+        ["spring.kafka.consumer.fetch-max-wait"] = "fetch.max.wait.ms",
+        ["spring.kafka.consumer.fetch-min-size"] = "fetch.min.bytes",
         ["spring.kafka.consumer.group-id"] = "group.id",
         ["spring.kafka.consumer.key-deserializer"] = "key.deserializer",
+        ["spring.kafka.consumer.max-poll-interval"] = "max.poll.interval.ms",
         ["spring.kafka.consumer.max-poll-records"] = "max.poll.records",
         ["spring.kafka.consumer.value-deserializer"] = "value.deserializer",
         ["spring.kafka.listener.ack-mode"] = null,
@@ -23,7 +26,8 @@ public sealed partial class SpringPropertyTests
         ["spring.kafka.producer.key-serializer"] = "key.serializer",
         ["spring.kafka.producer.value-serializer"] = "value.serializer",
 
-        // A map that is passed to the producer as it is.
+        // Maps that are passed to the client as they are.
+        ["spring.kafka.consumer.properties[session.timeout.ms]"] = "session.timeout.ms",
         ["spring.kafka.producer.properties[enable.idempotence]"] = "enable.idempotence",
         ["spring.kafka.producer.properties[linger.ms]"] = "linger.ms",
     };
@@ -43,6 +47,6 @@ public sealed partial class SpringPropertyTests
     }
 
     /// <summary>A property, and in a table the cell before it.</summary>
-    [GeneratedRegex(@"(\| `(?<setting>[^`]+)` \| `)?(?<property>spring\.[^`=\s]+)")]
+    [GeneratedRegex(@"(\| `(?<setting>[^`]+)` \| `)?(?<!\.)(?<property>spring\.[^`=\s]+)")]
     private static partial Regex Property();
 }

@@ -21,11 +21,15 @@ internal static partial class CourseNotes
         var blocks =
             from note in All.Value
             from language in Enum.GetValues<Language>()
-            from block in Block().Matches(Text(note, language))
+            from block in FencedBlock().Matches(Text(note, language))
             where block.Groups["kind"].Value == kind
             select (note.Section, block.Groups["code"].Value);
         return blocks.Distinct();
     }
+
+    /// <summary>The block of a note that contains the given text. The languages may differ in its comments.</summary>
+    public static string Block(string section, string kind, string text) =>
+        Blocks(kind).First(block => block.Section == section && block.Code.Contains(text, StringComparison.Ordinal)).Code;
 
     public static IEnumerable<string> Sections => All.Value.Select(note => note.Section);
 
@@ -51,5 +55,5 @@ internal static partial class CourseNotes
         string.Join("\n\n", note.In(language).Paragraphs.Select(paragraph => paragraph.Body).Prepend(note.In(language).Intro));
 
     [GeneratedRegex(@"^```(?<kind>\w+)[^\n]*\n(?<code>.*?)^```", RegexOptions.Multiline | RegexOptions.Singleline)]
-    private static partial Regex Block();
+    private static partial Regex FencedBlock();
 }

@@ -55,6 +55,16 @@ public sealed class ReleaseClaimTests(KafkaTools tools)
     }
 
     [NeedsKafka]
+    public async Task The_last_release_before_4_0_is_3_9()
+    {
+        CourseNotes.AssertSays("2.2", "The last release before 4.0 is 3.9.");
+
+        var run = await tools.RunAsync(Mapping("3.10"));
+
+        Assert.Matches(@"Unknown metadata\.version '3\.10'.* 3\.9-IV\d, 4\.0-IV0", run.Output + run.Errors);
+    }
+
+    [NeedsKafka]
     public async Task A_new_cluster_stores_its_minimum_ISR_from_release_4_1()
     {
         CourseNotes.AssertSays("5.4", "clusters created with 4.1 or later **store** `min.insync.replicas` **in the cluster**");

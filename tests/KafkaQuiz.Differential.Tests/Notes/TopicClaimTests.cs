@@ -346,6 +346,7 @@ public sealed class TopicClaimTests(SharedNode shared, KafkaTools tools) : IClas
     public async Task New_records_are_served_without_a_disk_read_and_those_that_left_the_page_cache_come_from_the_disk_once()
     {
         CourseNotes.AssertSays("9.1", "Consumers that keep up are served from the cache.");
+        CourseNotes.AssertSays("9.1", "have to come from the disk, and then need room in the same cache");
         CourseNotes.AssertSays("5.2", "consumers that keep up do not wait for a disk");
         const string Evict = """dd if=/dev/null of="$1" oflag=nocache conv=notrunc,fdatasync count=0 status=none""";
         const int Most = 300_000;

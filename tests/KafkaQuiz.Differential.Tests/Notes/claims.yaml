@@ -1,6 +1,5 @@
 # What shows the claims of each paragraph of the study notes. NoteIndexTests checks this file against the notes and the tests.
 #   tests           tests of this project that assert the paragraph's claims on a real Kafka
-#   documented      claims that Kafka's jars cannot show: each with what it is about, and the primary source that it was checked against
 #   nothing-to-run  why the paragraph makes no claim about Kafka's observable behaviour
 # A differential scenario counts only for a condition that it waits for: the rest it merely compares with the practice cluster.
 
@@ -122,10 +121,6 @@
   tests:
     - ControllerLossScenarios.Controller_that_is_killed_is_followed_by_another
     - QuorumClaimTests.Standby_controllers_have_the_metadata_in_memory_before_one_of_them_takes_over
-  documented:
-    - claim: With ZooKeeper, a new controller first read all metadata (onControllerFailover).
-      about: older releases
-      source: https://github.com/apache/kafka/blob/3.7.1/core/src/main/scala/kafka/controller/KafkaController.scala
 2.2/leaving-zookeeper:
   tests:
     - MessageTests.What_a_question_quotes_of_a_tool_is_what_it_prints
@@ -133,13 +128,7 @@
     - ReleaseClaimTests.The_oldest_metadata_that_Kafka_supports_is_that_of_release_3_3
     - ReleaseClaimTests.A_node_does_not_start_with_the_settings_of_a_ZooKeeper_cluster
     - TopicClaimTests.A_broker_no_longer_offers_the_first_versions_of_the_fetch_request
-  documented:
-    - claim: 3.9 is the last release that migrates from ZooKeeper to KRaft.
-      about: older releases
-      source: https://kafka.apache.org/43/operations/kraft/#zookeeper-to-kraft-migration
-    - claim: Clients must be of 2.1 or later.
-      about: older releases
-      source: https://kafka.apache.org/40/getting-started/upgrade/
+    - ReleaseClaimTests.The_last_release_before_4_0_is_3_9
 
 2.3/read-the-layout:
   tests:
@@ -460,10 +449,6 @@
     - NoteExampleTests.The_Python_examples_do_what_the_notes_say
     - ClientClaimTests.CommitSync_waits_for_the_response_and_commitAsync_does_not
     - ClientClaimTests.CommitSync_retries_after_a_transient_error_and_commitAsync_does_not
-  documented:
-    - claim: A listener turns auto-commit off and commits after each poll, or after each record with the ack mode RECORD.
-      about: Spring
-      source: https://github.com/spring-projects/spring-kafka/blob/v4.1.1/spring-kafka-docs/src/main/antora/modules/ROOT/pages/kafka/receiving-messages/message-listener-container.adoc#committing-offsets
 
 4.7/whole-path:
   tests:
@@ -524,10 +509,6 @@
     - FailoverClaimTests.A_stopped_leader_is_replaced_from_the_ISR_returns_as_a_follower_and_leads_after_a_preferred_election
     - BrokerClaimTests.Only_a_clean_shutdown_leaves_a_marker_and_without_it_the_ends_of_the_logs_are_checked
     - ProcessClaimTests.One_process_serves_both_roles_and_on_SIGTERM_it_flushes_its_logs_and_leaves_the_marker
-  documented:
-    - claim: kafka-server-stop.sh sends SIGTERM.
-      about: files outside the jars
-      source: https://github.com/apache/kafka/blob/trunk/bin/kafka-server-stop.sh
 
 5.3/folders:
   tests:
@@ -679,20 +660,22 @@
     - TopicClaimTests.A_broker_maps_the_two_indexes_of_each_segment_into_memory
     - TopicClaimTests.A_process_can_map_an_index_only_until_it_has_max_map_count_mappings
     - FailoverClaimTests.A_broker_that_stops_unannounced_leads_until_its_session_expires_and_then_each_of_its_partitions_gets_a_new_leader
-  documented:
-    - claim: The default of vm.max_map_count is 65,530.
-      about: Linux
-      source: https://docs.kernel.org/admin-guide/sysctl/vm.html#max-map-count
 
 6.1/image-and-container:
-  nothing-to-run: another product
+  tests:
+    - ContainerClaimTests.A_container_shares_the_kernel_and_reads_any_file_of_the_host_that_is_mounted
+    - ContainerClaimTests.A_volume_outlives_its_container_and_a_stopped_container_keeps_its_name
 6.1/install-and-start:
   nothing-to-run: another product
 6.1/fix-permissions:
-  nothing-to-run: another product
+  tests:
+    - SetupClaimTests.Docker_tells_a_daemon_that_is_not_running_from_a_socket_without_permission
+    - ContainerClaimTests.A_container_shares_the_kernel_and_reads_any_file_of_the_host_that_is_mounted
 
 6.2/run-container:
-  nothing-to-run: another product
+  tests:
+    - ContainerClaimTests.The_broker_of_the_note_answers_on_the_host_port_and_keeps_its_records_until_the_container_is_removed
+    - ContainerClaimTests.A_stopped_container_starts_again_with_its_files
 6.2/format-and-start:
   tests:
     - CommandTests.Every_Kafka_command_in_a_note_does_what_it_says
@@ -740,18 +723,18 @@
     - TopicClaimTests.The_console_consumer_is_a_new_group_at_each_start_and_skips_old_records_unless_told_otherwise
     - BrokerClaimTests.Only_a_clean_shutdown_leaves_a_marker_and_without_it_the_ends_of_the_logs_are_checked
 6.4/remove-containers:
-  nothing-to-run: another product
+  tests:
+    - ContainerClaimTests.The_broker_of_the_note_answers_on_the_host_port_and_keeps_its_records_until_the_container_is_removed
+    - ContainerClaimTests.A_stopped_container_starts_again_with_its_files
+    - ContainerClaimTests.A_volume_outlives_its_container_and_a_stopped_container_keeps_its_name
 6.4/leave-nothing:
-  nothing-to-run: another product
+  tests:
+    - ContainerClaimTests.Pruning_removes_stopped_containers
 
 7.1/which-file:
   tests:
     - CommandTests.Every_Kafka_command_in_a_note_does_what_it_says
     - NodeTests.Lines_that_a_bank_puts_into_a_nodes_file_are_in_force_after_a_restart
-  documented:
-    - claim: The download has server.properties, broker.properties and controller.properties, with these roles.
-      about: files outside the jars
-      source: https://github.com/apache/kafka/tree/trunk/config
 7.1/properties-syntax:
   tests:
     - NoteSettingTests.Kafka_accepts_and_refuses_settings_as_the_notes_say
@@ -763,10 +746,7 @@
     - ImageClaimTests.Given_no_settings_the_image_uses_its_defaults_and_formats_its_storage_with_CLUSTER_ID
     - ImageClaimTests.Variables_override_a_mounted_file_which_replaces_the_defaults
     - ImageClaimTests.A_single_variable_replaces_all_defaults_so_that_process_roles_is_missing
-  documented:
-    - claim: The image runs KafkaDockerWrapper with /mnt/shared/config as the mounted folder.
-      about: files outside the jars
-      source: https://github.com/apache/kafka/blob/trunk/docker/jvm/launch
+    - ContainerClaimTests.The_image_starts_with_the_settings_of_a_mounted_folder
 7.1/value-in-force:
   tests:
     - ConfigClaimTests.The_most_specific_value_wins_survives_a_restart_and_gives_way_to_the_next_when_deleted
@@ -847,10 +827,6 @@
   tests:
     - NoteClaimTests.A_static_quorum_takes_another_voter_only_after_its_upgrade_to_a_dynamic_one
     - QuorumClaimTests.Of_five_split_controllers_only_three_that_are_in_step_decide_unless_the_others_have_another_list
-  documented:
-    - claim: 4.1 added the upgrade from a static to a dynamic quorum.
-      about: older releases
-      source: https://kafka.apache.org/43/operations/kraft/#upgrade
 
 7.6/time-settings:
   tests:
@@ -955,16 +931,24 @@
     - ConfigClaimTests.An_override_that_is_set_to_the_default_hides_a_later_change_of_the_default
 
 8.1/why-compose:
-  nothing-to-run: another product
+  tests:
+    - ComposeClaimTests.Services_find_each_other_by_name_and_stop_down_and_down_v_remove_more_and_more
 8.1/install-plugin:
-  nothing-to-run: another product
+  tests:
+    - SetupClaimTests.The_commands_of_the_note_install_a_plugin_that_Docker_finds_only_while_it_is_executable
 8.1/install-faults:
-  nothing-to-run: another product
+  tests:
+    - SetupClaimTests.The_commands_of_the_note_install_a_plugin_that_Docker_finds_only_while_it_is_executable
+    - SetupClaimTests.A_program_for_another_processor_gives_an_exec_format_error
+    - SetupClaimTests.Docker_tells_a_daemon_that_is_not_running_from_a_socket_without_permission
+    - SetupClaimTests.Curl_saves_an_error_page_unless_it_has_the_option_f
 
 8.2/get-the-files:
-  nothing-to-run: another product
+  tests:
+    - SetupClaimTests.Curl_saves_an_error_page_unless_it_has_the_option_f
 8.2/read-compose:
-  nothing-to-run: another product
+  tests:
+    - ComposeClaimTests.The_service_of_the_note_publishes_on_loopback_only_and_does_not_start_if_its_port_is_taken
 8.2/map-variables:
   tests:
     - ClientClaimTests.The_image_turns_variables_into_settings_except_the_heap_and_the_cluster_id
@@ -972,13 +956,17 @@
 8.2/adapt-it:
   tests:
     - BrokerClaimTests.A_client_is_told_the_advertised_address_of_its_listener_and_fails_if_that_is_wrong
+    - ComposeClaimTests.Config_refuses_a_file_that_is_indented_with_tabs
 
 8.3/start-and-watch:
   tests:
     - FailoverClaimTests.Three_nodes_formatted_with_one_list_of_voters_serve_once_two_run_and_then_all_catch_up
+    - ComposeClaimTests.Up_waits_for_health_checks_only_when_asked_and_leaves_unchanged_services_alone
 8.3/read-logs:
   tests:
     - NodeTests.What_a_question_quotes_of_a_node_is_what_it_says
+    - ComposeClaimTests.A_killed_service_shows_exit_code_137_and_no_error_in_its_log
+    - ComposeClaimTests.The_service_of_the_note_publishes_on_loopback_only_and_does_not_start_if_its_port_is_taken
 8.3/stop-one-node:
   tests:
     - NoteClaimTests.With_one_of_three_combined_nodes_down_writes_reads_and_groups_go_on
@@ -1012,7 +1000,8 @@
     - FailoverClaimTests.An_empty_server_with_the_old_id_copies_the_replicas_and_the_controller_gives_leadership_back
 
 8.5/pause-or-remove:
-  nothing-to-run: another product
+  tests:
+    - ComposeClaimTests.Services_find_each_other_by_name_and_stop_down_and_down_v_remove_more_and_more
 8.5/start-over:
   tests:
     - NodeTests.What_a_question_quotes_of_a_node_is_what_it_says
@@ -1021,7 +1010,9 @@
   tests:
     - BrokerClaimTests.Only_a_clean_shutdown_leaves_a_marker_and_without_it_the_ends_of_the_logs_are_checked
 8.5/find-remains:
-  nothing-to-run: another product
+  tests:
+    - ComposeClaimTests.Services_find_each_other_by_name_and_stop_down_and_down_v_remove_more_and_more
+    - ComposeClaimTests.A_service_that_left_the_file_is_removed_only_as_an_orphan
 
 9.1/three-measures:
   nothing-to-run: hardware
@@ -1033,12 +1024,9 @@
   tests:
     - TopicClaimTests.A_record_is_acknowledged_and_read_before_it_is_flushed_unless_the_topic_asks_for_a_flush
     - TopicClaimTests.New_records_are_served_without_a_disk_read_and_those_that_left_the_page_cache_come_from_the_disk_once
-  documented:
-    - claim: Every read goes into the page cache, and when memory runs short, other cached pages make room.
-      about: Linux
-      source: https://docs.kernel.org/admin-guide/mm/concepts.html#page-cache
 9.1/read-iostat:
-  nothing-to-run: another product
+  tests:
+    - SetupClaimTests.Iostat_has_the_columns_that_the_note_explains
 
 9.2/hdd-or-ssd:
   nothing-to-run: hardware

@@ -1,0 +1,28 @@
+# shellcheck shell=bash
+# Sourced by .ci/run. On a machine without a container engine, it starts one for the tests of Docker commands and Compose files, and
+# stops it on exit. KAFKAQUIZ_TEST_CONTAINERS names a folder with two programs: `engine start|stop`, whose start prints the variables
+# to export, and `kafka-image`, which builds apache/kafka. If the engine cannot run containers, those tests are skipped.
+start_test_engine() { # folder
+  local programs=$1 variables compose
+  export CONTAINER_ENGINE_DIR
+  CONTAINER_ENGINE_DIR=$(mktemp -d)
+  # shellcheck disable=SC2064 # the paths are known now
+  trap "'$programs/engine' stop; rm -rf '$CONTAINER_ENGINE_DIR' 2>/dev/null" EXIT
+  variables=$("$programs/engine" start) || return
+  (eval "$variables" && "$programs/kafka-image" && docker run --rm apache/kafka:4.3.1 true) || return
+  eval "$variables"
+
+  docker compose version && return
+  # Debian has only the old docker-compose, which is no plugin.
+  compose=${test_programs:?}/docker-compose
+  [ -d "$compose" ] || micromamba create -y -p "$compose" -c conda-forge docker-compose || return
+  export DOCKER_CONFIG=$CONTAINER_ENGINE_DIR/client
+  mkdir -p "$DOCKER_CONFIG/cli-plugins"
+  ln -s "$compose/bin/docker-compose" "$DOCKER_CONFIG/cli-plugins/docker-compose"
+}
+
+if [ -n "${KAFKAQUIZ_TEST_CONTAINERS:-}" ] && [ "$(id -u)" = 0 ] && ! docker info >/dev/null 2>&1; then
+  echo "Starting a container engine for the tests"
+  start_test_engine "$KAFKAQUIZ_TEST_CONTAINERS" >/tmp/kafkaquiz-engine.log 2>&1 ||
+    echo "Could not start a container engine with Compose; the tests that need it will be skipped."
+fi

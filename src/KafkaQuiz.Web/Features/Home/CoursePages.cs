@@ -57,7 +57,7 @@ internal static class CoursePages
     {
         var all = await http.RequestServices.GetRequiredService<ClassAccess>().OfAsync(http.User, all: false, cancellationToken);
         var seats = all.Where(seat => seat.Class.ArchivedAt is null).ToList();
-        var works = await http.RequestServices.GetRequiredService<AssignedWorks>().OfAsync([.. seats.Where(seat => !seat.IsStaff)], cancellationToken);
+        var works = await http.RequestServices.GetRequiredService<AssignedWorks>().OfLearnerAsync(all, cancellationToken);
         return (seats, [.. works.Where(work => work.IsToDo || work.IsExamRunning)], all.Any(seat => seat.IsStaff && seat.Class.ArchivedAt is not null));
     }
 

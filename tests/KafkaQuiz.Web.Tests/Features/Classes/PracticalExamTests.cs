@@ -117,6 +117,25 @@ public sealed class PracticalExamTests
     }
 
     [Fact]
+    public async Task The_result_of_a_practice_quiz_leads_back_to_a_running_exam_as_home_does()
+    {
+        await using var room = await OpenAsync();
+        var browser = (await room.EnrolAsync()).Browser;
+        var exam = await room.AssignAsync(new { what = "lab:first-event", practicalExam = true, minutes = 10 });
+        var practice = await CallAsync(browser, HttpMethod.Post, "/api/v1/attempts", new { kind = "section-practice", scope = "4.3" });
+        string attempt = $"/attempts/{practice.GetProperty("attempt").GetProperty("id").GetGuid()}";
+        await CallAsync(browser, HttpMethod.Post, $"/api/v1{attempt}/submit");
+        await CallAsync(browser, HttpMethod.Post, exam + "/start");
+
+        Assert.Equal("/labs/first-event", await RecommendedAsync());
+        room.Site.Time.Advance(TimeSpan.FromMinutes(10));
+        Assert.NotEqual("/labs/first-event", await RecommendedAsync());
+
+        async Task<string?> RecommendedAsync() =>
+            (await browser.OpenAsync(attempt)).QuerySelector(".score > .actions .primary")!.GetAttribute("href");
+    }
+
+    [Fact]
     public async Task Home_and_the_class_page_lead_back_to_a_running_exam_and_offer_no_start_after_its_end()
     {
         await using var room = await OpenAsync();

@@ -26,6 +26,9 @@ public sealed record AssignedWork(ClassSeat Seat, Assignment Assignment, Assignm
     /// <summary>An exam is being taken: its clock runs, whatever else the learner does.</summary>
     public bool IsExamRunning => RunsUntil > Now && Times.Limit is not null && MayBegin;
 
+    /// <summary>The exam being taken is a lab, so there is no quiz attempt to return to.</summary>
+    internal bool IsPracticalExamRunning => IsExamRunning && Running is null;
+
     /// <summary>Something was handed in, and the member is not told yet what came of it.</summary>
     public bool IsHeldBack => !Seat.IsStaff && Standing?.HandedInAt is not null && Assignment.HoldsResults(Now);
 
@@ -79,6 +82,10 @@ internal sealed class AssignedWorks(KafkaQuizDbContext database, ContextReader r
 
         return [.. works.OrderBy(work => work.Times.DueAt ?? DateTimeOffset.MaxValue).ThenBy(work => work.Assignment.CreatedAt)];
     }
+
+    /// <summary>The assignments of the current classes in which the user is a learner, ordered as by <see cref="OfAsync"/>.</summary>
+    public Task<IReadOnlyList<AssignedWork>> OfLearnerAsync(IEnumerable<ClassSeat> seats, CancellationToken cancellationToken) =>
+        OfAsync([.. seats.Where(seat => !seat.IsStaff && seat.Class.ArchivedAt is null)], cancellationToken);
 
     /// <summary>How the members of a class stand with an assignment, for its staff.</summary>
     public Task<Dictionary<Guid, AssignmentStanding>> StandingsAsync(Assignment assignment, CancellationToken cancellationToken) =>

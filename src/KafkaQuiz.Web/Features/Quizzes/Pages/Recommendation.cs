@@ -1,6 +1,7 @@
 using KafkaQuiz.Assessment.Progress;
 using KafkaQuiz.Content;
 using KafkaQuiz.Data.Attempts;
+using KafkaQuiz.Web.Features.Classes.Assignments;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Languages;
 using static KafkaQuiz.Web.Languages.Language;
@@ -15,12 +16,18 @@ namespace KafkaQuiz.Web.Features.Quizzes.Pages;
 /// <param name="Step">The step of the course; null when the recommendation is to continue an attempt.</param>
 internal sealed record Recommendation(string Href, string Action, string Title, string Reason, NextStep? Step)
 {
-    /// <summary>An unfinished attempt comes before the next step of the course. Null if there is neither.</summary>
+    /// <summary>A running practical exam, else an unfinished attempt, else the next step of the course. Null if there is none.</summary>
+    /// <param name="works">The learner's assignments.</param>
     /// <param name="open"><see cref="LearnerProgress.Open"/>.</param>
     /// <param name="next"><see cref="LearnerProgress.Next"/>.</param>
     /// <param name="content">The course.</param>
-    public static Recommendation? Of(Attempt? open, NextStep? next, CourseContent content)
+    public static Recommendation? Of(IEnumerable<AssignedWork> works, Attempt? open, NextStep? next, CourseContent content)
     {
+        if (works.FirstOrDefault(work => work.IsPracticalExamRunning)?.Assignment is { } exam)
+        {
+            return new($"/labs/{exam.Scope}", T("이어서 풀기", "Continue"), AssignmentTexts.Title(exam, content), Reason: "", Step: null);
+        }
+
         if (open is not null)
         {
             string saved = T(

@@ -38,7 +38,7 @@ const quizQuestions = [
 const examQuestions = [
   "3.1/producer-role",
   "3.1/lost-at-exit",
-  "3.1/record-too-large",
+  "3.1/all-at-two-o-clock",
   "3.1/nobody-at-localhost",
   "3.2/chat-room-collides",
   "3.2/bus-map-is-empty",
@@ -59,6 +59,7 @@ const results = [
 export class SampleClass {
   #texts;
 
+  administrator;
   instructor;
   learners = [];
 
@@ -72,6 +73,7 @@ export class SampleClass {
   static async create(serverUrl, administrator, language) {
     const sample = new SampleClass();
     sample.#texts = texts[language];
+    sample.administrator = administrator;
     sample.instructor = await User.signUp(serverUrl, sample.#texts.instructor, `instructor@${language}.example.com`);
     const { users } = await administrator.call("GET", `/admin/users?search=${encodeURIComponent(sample.instructor.email)}`);
     await administrator.call("PUT", `/admin/users/${users[0].id}/role`, { role: "instructor" });

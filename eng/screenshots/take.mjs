@@ -27,6 +27,7 @@ const stages = [
       { name: "incident", height: 840, user: sample => sample.learners[1], open: openIncident },
       { name: "gradebook", height: 820, user: instructor, open: (page, sample) => visit(page, `${sample.path}/grades`) },
       { name: "final-grades", height: 1060, user: instructor, open: (page, sample) => visit(page, `${sample.path}/final-grades`) },
+      { name: "users", height: 760, user: sample => sample.administrator, open: openUsers },
     ],
   },
   {
@@ -71,6 +72,11 @@ async function openIncident(page) {
   await page.locator("button[name=cluster][value=practice]").click();
   await page.locator(".lab-task").first().waitFor();
   await page.waitForLoadState();
+}
+
+function openUsers(page, sample) {
+  // The server also has the accounts of the other language's class.
+  return visit(page, `/admin/users?search=${encodeURIComponent(sample.instructor.email)}`);
 }
 
 function openExam(page, sample) {

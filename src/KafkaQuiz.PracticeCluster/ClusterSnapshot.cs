@@ -34,7 +34,7 @@ public sealed record ClusterSnapshot(
     /// <param name="IsVoter">It votes in the controller quorum.</param>
     /// <param name="IsRegistered">The controllers know it as a broker.</param>
     /// <param name="IsFenced">The active controller does not take it as an alive broker.</param>
-    /// <param name="IsCutOff">The network cuts it off from the others.</param>
+    /// <param name="IsCutOff">Whether a network partition isolates the node from the others.</param>
     /// <param name="Slowness">How much later it answers; zero for a healthy one.</param>
     /// <param name="Leads">Partitions it leads.</param>
     /// <param name="Replicas">Partitions it has a replica of.</param>
@@ -51,7 +51,7 @@ public sealed record ClusterSnapshot(
     /// <summary>A partition.</summary>
     /// <param name="Index">Counted from 0.</param>
     /// <param name="Leader">Broker id; -1 for none.</param>
-    /// <param name="LeaderEpoch">Grows with every leader.</param>
+    /// <param name="LeaderEpoch">Increases with each leader change.</param>
     /// <param name="PartitionEpoch">Grows with every change of leader, ISR or assignment.</param>
     /// <param name="Replicas">The assignment, preferred leader first.</param>
     /// <param name="Isr">In-sync replicas.</param>

@@ -3,14 +3,14 @@ using KafkaQuiz.Data.Writing;
 
 namespace KafkaQuiz.Data.Classes;
 
-/// <summary>An announcement as somebody of the class reads it.</summary>
+/// <summary>An announcement as shown to a class member.</summary>
 /// <param name="Id">Of the <see cref="ClassAnnouncement"/>.</param>
 /// <param name="Title">A single line.</param>
-/// <param name="Text">Plain text of several lines.</param>
-/// <param name="At">When it was written, UTC.</param>
-/// <param name="ChangedAt">When it was last corrected, UTC; null where it never was.</param>
-/// <param name="By">Name of who wrote it; empty where that account was deleted.</param>
-/// <param name="IsNew">Whether the reader has not seen it yet. What one wrote oneself is never new.</param>
+/// <param name="Text">Multi-line plain text.</param>
+/// <param name="At">When it was posted, UTC.</param>
+/// <param name="ChangedAt">When it was last edited, UTC; null if never edited.</param>
+/// <param name="By">The author's name; empty if the account was deleted.</param>
+/// <param name="IsNew">Whether the caller has not seen it yet. Always false for the caller's own announcements.</param>
 public sealed record SeenAnnouncement(Guid Id, string Title, string Text, DateTimeOffset At, DateTimeOffset? ChangedAt, string By, bool IsNew);
 
 /// <summary>The announcements of a class, and up to which each member has seen them. SQL that every engine reads.</summary>

@@ -17,7 +17,7 @@ public sealed class ClassAnnouncement
     /// <summary>A single line.</summary>
     public string Title { get; set; } = "";
 
-    /// <summary>Plain text of several lines.</summary>
+    /// <summary>Multi-line plain text.</summary>
     public string Text { get; set; } = "";
 
     /// <summary>The user who wrote it; kept when that account is deleted.</summary>

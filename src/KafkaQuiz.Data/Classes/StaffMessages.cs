@@ -3,7 +3,7 @@ using KafkaQuiz.Data.Writing;
 
 namespace KafkaQuiz.Data.Classes;
 
-/// <summary>A message as its learner reads it.</summary>
+/// <summary>A message as shown to the learner.</summary>
 /// <param name="Id">Of the <see cref="ClassMessage"/>.</param>
 /// <param name="At">When it was sent.</param>
 /// <param name="Text">As it was typed.</param>

@@ -22,7 +22,7 @@ public sealed class LtiRegistration
 
     public string ClientId { get; set; } = "";
 
-    /// <summary>Where the browser is sent for an ID token.</summary>
+    /// <summary>The endpoint to which the browser is redirected for an ID token.</summary>
     public string AuthorizationUrl { get; set; } = "";
 
     public string TokenUrl { get; set; } = "";

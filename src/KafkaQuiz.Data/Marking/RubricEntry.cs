@@ -4,7 +4,7 @@ using System.Text.Json;
 namespace KafkaQuiz.Data.Marking;
 
 /// <summary>An item of an assignment's rubric, as it is stored.</summary>
-/// <param name="Id">Stays the same when the item is changed.</param>
+/// <param name="Id">Stays the same when the item is edited.</param>
 /// <param name="Ko">The Korean text, Markdown.</param>
 /// <param name="En">The English text, Markdown.</param>
 /// <param name="Points">Added if the item applies; below 0 for a deduction.</param>

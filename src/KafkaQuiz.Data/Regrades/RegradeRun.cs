@@ -31,7 +31,7 @@ public sealed class RegradeRun
     /// <summary>What <see cref="RegradeMode.Accepted"/> lets count as right.</summary>
     public string Accepted { get; set; } = "";
 
-    /// <summary>Nobody gets fewer points than before.</summary>
+    /// <summary>Whether to prevent any score from being lowered.</summary>
     public bool NeverLower { get; set; }
 
     /// <summary>For everybody who sees the grades, the learners too.</summary>

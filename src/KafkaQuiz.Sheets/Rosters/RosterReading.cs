@@ -36,15 +36,15 @@ public sealed record Roster(string? Sheet, IReadOnlyList<string> OtherSheets, IR
 /// <summary>A column that was understood.</summary>
 /// <param name="Field">As what.</param>
 /// <param name="Title">Its title as the file has it.</param>
-/// <param name="Letter">Its letter in a spreadsheet: <c>A</c> for the first.</param>
+/// <param name="Letter">The spreadsheet column letter: <c>A</c> for the first column.</param>
 public sealed record RosterColumn(RosterField Field, string Title, string Letter);
 
-/// <summary>A column of the file, whatever it holds.</summary>
-/// <param name="Letter">Its letter in a spreadsheet: <c>A</c> for the first.</param>
-/// <param name="Title">Its title; may be empty.</param>
-/// <param name="Example">Its first value beside a person; may be empty.</param>
+/// <summary>A column of the file, regardless of its content.</summary>
+/// <param name="Letter">The spreadsheet column letter: <c>A</c> for the first column.</param>
+/// <param name="Title">The column header; may be empty.</param>
+/// <param name="Example">The column's first value in a person's row; may be empty.</param>
 public sealed record SheetColumn(string Letter, string Title, string Example)
 {
-    /// <summary>Its value in the row of maximum points ("Points Possible", 만점); empty if there is none.</summary>
+    /// <summary>The column's value in the maximum points row ("Points Possible", 만점); empty if there is none.</summary>
     public string MaximumPoints { get; init; } = "";
 }

@@ -32,7 +32,7 @@ internal sealed class RunRecorder(ClusterState cluster, ProgramScript script)
 
     public bool IsOver => State is not (RunState.Waiting or RunState.Running);
 
-    /// <summary>Since the program's first request.</summary>
+    /// <summary>The time since the program's first request.</summary>
     public TimeSpan Elapsed => State == RunState.Waiting ? TimeSpan.Zero : cluster.Now - _startedAt;
 
     /// <summary>Starts the clock, if this is the program's first request.</summary>

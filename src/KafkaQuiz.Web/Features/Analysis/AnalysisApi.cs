@@ -99,7 +99,7 @@ internal static class AnalysisApi
 
     /// <param name="Parameter">Name of the parameter.</param>
     /// <param name="Value">Its value.</param>
-    /// <param name="Differs">Whether it was clearly harder or easier than the other values.</param>
+    /// <param name="Differs">Whether this value was clearly harder or easier than the others.</param>
     /// <param name="Figures">Statistics for the learners who were shown this value.</param>
     internal sealed record ValueJson(string Parameter, string Value, bool Differs, ItemJson Figures);
 

@@ -5,10 +5,10 @@ using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Banks;
 
-/// <summary>An open report about a question of the course, without its author.</summary>
-/// <param name="Id">By which it is resolved.</param>
+/// <summary>An open report about a course question, without its author.</summary>
+/// <param name="Id">The id used to resolve the report.</param>
 /// <param name="Question">The question's full id.</param>
-/// <param name="Text">What the learner wrote.</param>
+/// <param name="Text">The text of the learner's report.</param>
 /// <param name="ReportedAt">When.</param>
 public sealed record OpenCourseReport(Guid Id, string Question, string Text, DateTimeOffset ReportedAt);
 

@@ -14,7 +14,7 @@ namespace KafkaQuiz.Web.Features.Banks;
 /// <summary>A colleague with whom a bank is shared.</summary>
 /// <param name="Name">Their display name.</param>
 /// <param name="Email">Their address.</param>
-/// <param name="CanEdit">Whether they may also write and publish questions.</param>
+/// <param name="CanEdit">Whether the colleague can also write and publish questions.</param>
 public sealed record BankColleague(string Name, string Email, bool CanEdit);
 
 /// <summary>Creates, renames, shares and deletes banks.</summary>

@@ -9,11 +9,11 @@ using static KafkaQuiz.Web.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Banks;
 
-/// <summary>An open report, without its author: those who edit a bank need not be the learner's instructors.</summary>
-/// <param name="Id">By which it is resolved.</param>
+/// <summary>An open report. The author is omitted because a bank's editors may not be the learner's instructors.</summary>
+/// <param name="Id">The id used to resolve the report.</param>
 /// <param name="Name">The question's id within the bank.</param>
 /// <param name="Title">The question's title.</param>
-/// <param name="Text">What the learner wrote.</param>
+/// <param name="Text">The text of the learner's report.</param>
 /// <param name="ReportedAt">When.</param>
 public sealed record OpenQuestionReport(Guid Id, string Name, string Title, string Text, DateTimeOffset ReportedAt);
 

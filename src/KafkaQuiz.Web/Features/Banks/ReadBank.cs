@@ -6,25 +6,25 @@ using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Banks;
 
-/// <summary>A question in the list of its bank.</summary>
-/// <param name="Name">Its id within the bank. Its full id is the bank's key, a slash, and this.</param>
+/// <summary>A question in a bank's question list.</summary>
+/// <param name="Name">The question's id within the bank. The full id is the bank's key, a slash and this id.</param>
 /// <param name="Title">What lists call it.</param>
 /// <param name="Kind">Such as <c>single-choice</c>.</param>
-/// <param name="PublishedVersion">The version that assignments ask; 0 if there is none yet.</param>
-/// <param name="HasDraft">Whether it has changes that are not published.</param>
-/// <param name="IsRetired">Whether it is no longer drawn.</param>
+/// <param name="PublishedVersion">The version used in assignments; 0 if there is none yet.</param>
+/// <param name="HasDraft">Whether it has unpublished changes.</param>
+/// <param name="IsRetired">Whether the question is retired and no longer drawn for quizzes.</param>
 public sealed record BankListEntry(string Name, string Title, string Kind, int PublishedVersion, bool HasDraft, bool IsRetired);
 
-/// <summary>One page of the questions that a search found.</summary>
+/// <summary>A page of question search results.</summary>
 /// <param name="Questions">At most 50.</param>
-/// <param name="Total">How many were found in all.</param>
+/// <param name="Total">The total number of matches.</param>
 /// <param name="Page">From 1.</param>
 /// <param name="Pages">At least 1.</param>
 public sealed record BankListing(IReadOnlyList<BankListEntry> Questions, int Total, int Page, int Pages);
 
 /// <summary>A published version of a question.</summary>
 /// <param name="Number">1 for the first.</param>
-/// <param name="Author">The display name of who published it; null once that account is deleted.</param>
+/// <param name="Author">The publisher's display name; null if the account was deleted.</param>
 /// <param name="PublishedAt">When.</param>
 /// <param name="Yaml">The question.</param>
 public sealed record BankVersionEntry(int Number, string? Author, DateTimeOffset PublishedAt, string Yaml);

@@ -167,8 +167,8 @@ internal sealed class SaveQuestion(KafkaQuizDbContext database, BankWrites write
 }
 
 /// <summary>A question to save.</summary>
-/// <param name="Yaml">The question, as one YAML map whose <c>id</c> is the name in the address.</param>
-/// <param name="Title">What lists call it. Left out, it stays; empty, it is the beginning of the question.</param>
-/// <param name="Revision">The revision that the change began from; 0 or left out for a new question.</param>
-/// <param name="Publish">Whether it becomes the next version. Otherwise it is a draft, which may have errors.</param>
+/// <param name="Yaml">The question, as a single YAML map whose <c>id</c> is the name in the URL.</param>
+/// <param name="Title">The title shown in lists. Unchanged if omitted; if empty, the beginning of the question is used.</param>
+/// <param name="Revision">The revision that the edit is based on; 0 or omitted for a new question.</param>
+/// <param name="Publish">Whether to publish it as the next version. Otherwise it is saved as a draft, which may have errors.</param>
 public sealed record QuestionBody(string? Yaml, string? Title, int? Revision, bool? Publish);

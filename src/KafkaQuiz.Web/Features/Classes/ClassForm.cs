@@ -5,24 +5,24 @@ using static KafkaQuiz.Web.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Classes;
 
-/// <summary>What is said of a class when it is made and when it is changed.</summary>
-/// <param name="Name">What the class is called.</param>
-/// <param name="Term">Such as <c>2027-1학기</c>; may be left out.</param>
-/// <param name="TimeZone">Identifier of the IANA database; left out, that of whoever makes the class.</param>
+/// <summary>The fields for creating or updating a class.</summary>
+/// <param name="Name">The name of the class.</param>
+/// <param name="Term">The term, such as <c>2027-1학기</c>; optional.</param>
+/// <param name="TimeZone">An IANA time zone id; defaults to the time zone of the class's creator.</param>
 public sealed record ClassForm(string? Name, string? Term, string? TimeZone)
 {
     /// <summary>Most results that a total can leave out.</summary>
     internal const int MostDropped = 10;
 
-    /// <summary>How many of the lowest results a learner's total leaves out at most; left out, it stays as it is.</summary>
+    /// <summary>The maximum number of lowest results dropped from a learner's total; unchanged if omitted.</summary>
     public int? DropLowest { get; init; }
 
-    /// <summary>Whether learners are mailed a day before work is due that they have not handed in; left out, it stays as it is.</summary>
+    /// <summary>Whether learners are emailed a reminder one day before unsubmitted work is due; unchanged if omitted.</summary>
     public bool? RemindsOfDue { get; init; }
 
     /// <summary>
-    /// For how many years the class keeps the name and grades of a learner who leaves, 0 to 10; with 0, leaving erases the name at once.
-    /// Left out, it stays as it is: a new class keeps them for 5 years once it has a roster.
+    /// The number of years, 0 to 10, for which the class retains the name and grades of a learner who leaves; with 0, the name is erased
+    /// immediately on leaving. Unchanged if omitted; a new class retains them for 5 years once it has a roster.
     /// </summary>
     public int? RecordYears { get; init; }
 

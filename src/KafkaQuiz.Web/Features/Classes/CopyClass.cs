@@ -9,14 +9,18 @@ using static KafkaQuiz.Web.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Classes;
 
-/// <summary>What changes from one term to the next. Days are written as <c>2027-03-02</c>, by the clock of the class.</summary>
-/// <param name="Name">Of the new class; left out, that of the old one.</param>
-/// <param name="Term">Of the new class; left out, that of the old one.</param>
-/// <param name="FirstDay">First day of the old class; left out, the day of its earliest assignment.</param>
-/// <param name="NewFirstDay">First day of the new class, from which all times follow; left out, they stay as they are.</param>
+/// <summary>The settings that change from one term to the next. Dates use the format <c>2027-03-02</c>, in the class's time zone.</summary>
+/// <param name="Name">The name of the new class; defaults to that of the old one.</param>
+/// <param name="Term">The term of the new class; defaults to that of the old one.</param>
+/// <param name="FirstDay">The first day of the old class; defaults to the day of its earliest assignment.</param>
+/// <param name="NewFirstDay">
+/// The first day of the new class, from which all dates are calculated; if omitted, the dates are unchanged.
+/// </param>
 public sealed record CopyForm(string? Name, string? Term, string? FirstDay, string? NewFirstDay)
 {
-    /// <summary>Whether assignments without an opening time become drafts; left out, learners can begin them as soon as they join.</summary>
+    /// <summary>
+    /// Whether assignments without an opening time become drafts; if omitted, learners can start them as soon as they join.
+    /// </summary>
     public bool? Drafts { get; init; }
 }
 

@@ -55,7 +55,7 @@ internal static class CourseApi
     /// <param name="Number">The chapter.</param>
     /// <param name="Mastery">0 to 1, an exact fraction.</param>
     /// <param name="BestQuiz">Best quiz score, as an exact fraction; null before the first quiz.</param>
-    /// <param name="Passed">Whether its quiz is passed.</param>
+    /// <param name="Passed">Whether the chapter quiz has been passed.</param>
     /// <param name="Sections">In course order.</param>
     internal sealed record ChapterProgressJson(int Number, string Mastery, string? BestQuiz, bool Passed, IReadOnlyList<SectionProgressJson> Sections);
 
@@ -63,8 +63,8 @@ internal static class CourseApi
     /// <param name="Questions">Number of questions in the section.</param>
     /// <param name="Answered">Number of those questions that have been graded.</param>
     /// <param name="Mastery">0 to 1, an exact fraction.</param>
-    /// <param name="Mastered">Whether it is mastered.</param>
-    /// <param name="Weak">Whether it needs work.</param>
+    /// <param name="Mastered">Whether the section is mastered.</param>
+    /// <param name="Weak">Whether the section needs more practice.</param>
     /// <param name="Retired">Number of additional graded questions that are now retired; their marks still count.</param>
     internal sealed record SectionProgressJson(string Id, int Questions, int Answered, string Mastery, bool Mastered, bool Weak, int Retired);
 

@@ -43,11 +43,11 @@ internal sealed class ListEvaluations(KafkaQuizDbContext database, IDatabaseRead
 /// <param name="Id">Of the evaluation.</param>
 /// <param name="TakenAt">When.</param>
 /// <param name="By">Who asked.</param>
-/// <param name="Graded">False where nothing could be judged.</param>
+/// <param name="Graded">False if nothing could be graded.</param>
 /// <param name="Points">Earned.</param>
 /// <param name="MaxPoints">Of the lab.</param>
 /// <param name="Complete">Whether every task was done.</param>
-/// <param name="RegradedAt">When it was graded again by changed checks, UTC, or null; the points are then those of that time.</param>
+/// <param name="RegradedAt">When it was regraded with updated checks, UTC, or null; if set, the points are those of the regrade.</param>
 /// <param name="RegradedWhy">Why, or null.</param>
 public sealed record EvaluationEntry(
     Guid Id, DateTimeOffset TakenAt, LabEvaluationBy By, bool Graded, decimal Points, decimal MaxPoints, bool Complete, DateTimeOffset? RegradedAt, string? RegradedWhy);

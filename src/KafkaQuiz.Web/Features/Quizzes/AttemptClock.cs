@@ -5,16 +5,18 @@ using KafkaQuiz.Web.Host;
 
 namespace KafkaQuiz.Web.Features.Quizzes;
 
-/// <summary>How much time an attempt has.</summary>
+/// <summary>The timing of an attempt.</summary>
 /// <param name="Now">The server's time.</param>
-/// <param name="ClosesAt">From then on it takes no answer; null: at no time.</param>
+/// <param name="ClosesAt">When the attempt stops accepting answers; null if there is no deadline.</param>
 /// <param name="SubmittedAt">Null while it runs.</param>
 public sealed record AttemptTime(DateTimeOffset Now, DateTimeOffset? ClosesAt, DateTimeOffset? SubmittedAt)
 {
-    /// <summary>What the staff of the class wrote and the learner has not read yet.</summary>
+    /// <summary>Messages from the class's staff that the learner has not read yet.</summary>
     public IReadOnlyList<StaffMessage> Messages { get; init; } = [];
 
-    /// <summary>Seconds to wait before asking again: 4, and up to 20 while many learners wait to enter or submit an exam.</summary>
+    /// <summary>
+    /// Seconds to wait before polling again: normally 4, and up to 20 while many learners are waiting to enter or submit an exam.
+    /// </summary>
     public int PollAfterSeconds { get; init; } = AttemptClock.MinPollSeconds;
 }
 

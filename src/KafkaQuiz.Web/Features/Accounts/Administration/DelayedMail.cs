@@ -1,7 +1,7 @@
 namespace KafkaQuiz.Web.Features.Accounts.Administration;
 
-/// <summary>Mails that could not be sent yet and will be tried again.</summary>
+/// <summary>Emails that could not be sent yet and will be retried.</summary>
 /// <param name="Count">How many.</param>
-/// <param name="Reason">The mail server's answer that holds up most of them.</param>
-/// <param name="NextTryAt">When the first of those is tried again.</param>
+/// <param name="Reason">The mail server response that is delaying the most emails.</param>
+/// <param name="NextTryAt">When the next retry is due.</param>
 public sealed record DelayedMail(int Count, string Reason, DateTimeOffset NextTryAt);

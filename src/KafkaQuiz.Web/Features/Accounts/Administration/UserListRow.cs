@@ -1,10 +1,10 @@
 namespace KafkaQuiz.Web.Features.Accounts.Administration;
 
 /// <summary>An account as administrators see it.</summary>
-/// <param name="Role">The strongest: learner, education-manager, instructor or administrator.</param>
-/// <param name="Locked">Locked just now because of wrong passwords.</param>
+/// <param name="Role">The highest role: learner, education-manager, instructor or administrator.</param>
+/// <param name="Locked">Whether the account is currently locked after incorrect password attempts.</param>
 public sealed record UserListRow(Guid Id, string Email, string Name, string Role, DateTimeOffset CreatedAt, bool Locked)
 {
-    /// <summary>Why the last mail to them could not be sent, in the mail server's words; null where it was, or is still tried.</summary>
+    /// <summary>The mail server's error for the last email to this user; null if it was sent or is still being retried.</summary>
     public string? MailFault { get; init; }
 }

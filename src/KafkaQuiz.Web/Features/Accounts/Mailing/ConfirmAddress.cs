@@ -9,7 +9,7 @@ using static KafkaQuiz.Web.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Accounts.Mailing;
 
-/// <summary>What the link of a confirmation mail holds.</summary>
+/// <summary>The parameters of the link in a confirmation email.</summary>
 /// <param name="User">Id of the account.</param>
 /// <param name="Code">Works for an hour.</param>
 public sealed record AddressForm([property: Required] string? User, [property: Required] string? Code);

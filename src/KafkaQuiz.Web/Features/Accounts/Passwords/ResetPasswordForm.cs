@@ -2,7 +2,7 @@ using System.ComponentModel.DataAnnotations;
 
 namespace KafkaQuiz.Web.Features.Accounts.Passwords;
 
-/// <summary>What the page for a new password sends.</summary>
+/// <summary>The fields submitted by the password reset page.</summary>
 /// <param name="User">The user's id, from the link.</param>
 /// <param name="Code">From the link.</param>
 /// <param name="Password">The new password.</param>

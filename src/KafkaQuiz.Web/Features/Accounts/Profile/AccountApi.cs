@@ -25,7 +25,7 @@ internal static class AccountApi
 
     internal sealed record NewName([property: Required] string? Name);
 
-    /// <param name="Current">True for the session of this request.</param>
+    /// <param name="Current">True for the session that made this request.</param>
     internal sealed record Session(Guid Id, string Browser, DateTimeOffset CreatedAt, DateTimeOffset LastSeenAt, bool Current);
 
     /// <param name="Email">The account's e-mail address, as confirmation.</param>

@@ -15,7 +15,7 @@ internal static class SignInApi
     internal sealed record PasswordJson([property: Required] string? Email, [property: Required] string? Password, bool? Remember);
 
     /// <param name="Code">A six-digit code from the authenticator app, or a recovery code.</param>
-    /// <param name="Remember">As in the first step; default false.</param>
+    /// <param name="Remember">Same as in the first step; default false.</param>
     internal sealed record CodeJson([property: Required] string? Code, bool? Remember);
 
     /// <param name="SecondFactorNeeded">

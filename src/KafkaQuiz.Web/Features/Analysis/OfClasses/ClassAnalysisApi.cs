@@ -31,7 +31,7 @@ internal static class ClassAnalysisApi
         Guid Id, string Title, int Learners, AnalysisApi.WholeJson? Quiz, IReadOnlyList<AskedJson> Questions, IReadOnlyList<AnalysisApi.QuestionJson> Tasks, AnalysisApi.FigureJson WithQuiz);
 
     /// <param name="Id">Full id.</param>
-    /// <param name="Version">Content hash of the version that was asked.</param>
+    /// <param name="Version">Content hash of the question version that was shown.</param>
     /// <param name="Figures">Statistics for this version.</param>
     /// <param name="Finding">The most serious problem, or null.</param>
     /// <param name="Advice">Recommended action, in the request's language.</param>

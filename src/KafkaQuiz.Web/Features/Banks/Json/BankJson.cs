@@ -53,7 +53,7 @@ internal sealed record QuestionProblemJson(string Path, int Line, bool IsError, 
 /// <param name="Revision">Send this with the next update.</param>
 /// <param name="PublishedVersion">The version used by assignments; 0 if none is published yet.</param>
 /// <param name="HasDraft">Whether the working copy differs from that version.</param>
-/// <param name="IsRetired">Whether it is no longer drawn.</param>
+/// <param name="IsRetired">Whether the question is retired and no longer drawn for quizzes.</param>
 /// <param name="Problems">Validation errors and warnings for the working copy.</param>
 internal sealed record BankQuestionJson(
     string Id, string Title, string Yaml, int Revision, int PublishedVersion, bool HasDraft, bool IsRetired, IReadOnlyList<QuestionProblemJson> Problems)
@@ -65,8 +65,8 @@ internal sealed record BankQuestionJson(
 
 /// <summary>One item of an imported file.</summary>
 /// <param name="Number">Position in the file, starting at 1.</param>
-/// <param name="Location">Its line, row or archive entry.</param>
-/// <param name="Title">Its name, or the beginning of its text.</param>
+/// <param name="Location">The item's line, row or archive entry.</param>
+/// <param name="Title">The item's name, or the beginning of its text.</param>
 /// <param name="Id">The full id of the question; null if it is skipped.</param>
 /// <param name="Kind">The kind of the question; null if it is skipped.</param>
 /// <param name="Losses">Features of the item that could not be imported.</param>

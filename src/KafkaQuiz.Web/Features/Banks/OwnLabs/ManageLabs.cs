@@ -12,11 +12,11 @@ using static KafkaQuiz.Web.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Banks.OwnLabs;
 
-/// <summary>An instructor's lab in the list of its owner.</summary>
-/// <param name="Id">An assignment names it as <c>lab:ID</c>.</param>
-/// <param name="Title">Of the last working copy without errors.</param>
+/// <summary>An instructor's lab in its owner's lab list.</summary>
+/// <param name="Id">The lab's id; assignments refer to it as <c>lab:ID</c>.</param>
+/// <param name="Title">The title from the last working copy without errors.</param>
 /// <param name="PublishedVersion">The version that learners get; 0 if there is none yet.</param>
-/// <param name="HasDraft">Whether it has changes that are not published.</param>
+/// <param name="HasDraft">Whether it has unpublished changes.</param>
 public sealed record OwnLabEntry(string Id, string Title, int PublishedVersion, bool HasDraft);
 
 /// <summary>A published version of an instructor's lab.</summary>

@@ -23,7 +23,7 @@ internal sealed record OwnLabBody(string? Yaml, int? Revision, bool? Publish);
 /// <param name="Yaml">The working copy.</param>
 /// <param name="Revision">Send this with the next save.</param>
 /// <param name="PublishedVersion">The version that learners get; 0 if there is none yet.</param>
-/// <param name="HasDraft">Whether it has changes that are not published.</param>
+/// <param name="HasDraft">Whether it has unpublished changes.</param>
 /// <param name="Problems">Errors and warnings of the working copy.</param>
 internal sealed record OwnLabJson(
     string Id, string Title, string Yaml, int Revision, int PublishedVersion, bool HasDraft, IReadOnlyList<LabProblem> Problems);

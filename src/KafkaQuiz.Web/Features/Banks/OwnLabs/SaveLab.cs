@@ -12,9 +12,9 @@ using static KafkaQuiz.Web.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Banks.OwnLabs;
 
-/// <summary>An error or a warning in the text of a lab.</summary>
+/// <summary>An error or warning in a lab's source.</summary>
 /// <param name="Line">1 for the first.</param>
-/// <param name="IsError">Whether it keeps the lab from being tried and published.</param>
+/// <param name="IsError">Whether the problem prevents the lab from being tried out and published.</param>
 /// <param name="Message">What is wrong, and what to do.</param>
 public sealed record LabProblem(int Line, bool IsError, string Message);
 

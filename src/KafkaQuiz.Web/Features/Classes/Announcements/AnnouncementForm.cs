@@ -5,10 +5,12 @@ using static KafkaQuiz.Web.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Classes.Announcements;
 
-/// <summary>An announcement as it is typed. Of one that is corrected, what is null stays as it is.</summary>
-/// <param name="Title">A line of up to 100 characters.</param>
-/// <param name="Text">Plain text of up to 5000 characters; web addresses in it become links.</param>
-/// <param name="ByMail">Whether a new one also goes by mail to members with a confirmed address; left out: where the server sends mail.</param>
+/// <summary>The input for an announcement. When editing one, null fields are left unchanged.</summary>
+/// <param name="Title">A single line of up to 100 characters.</param>
+/// <param name="Text">Plain text of up to 5000 characters; URLs become links.</param>
+/// <param name="ByMail">
+/// Whether a new announcement is also emailed to members with a confirmed address; defaults to true if the server can send email.
+/// </param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record AnnouncementForm(string? Title, string? Text, bool? ByMail)
 {

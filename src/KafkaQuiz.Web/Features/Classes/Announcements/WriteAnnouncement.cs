@@ -8,9 +8,9 @@ using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Classes.Announcements;
 
-/// <summary>An announcement that was just written.</summary>
+/// <summary>A newly posted announcement.</summary>
 /// <param name="Id">Its id.</param>
-/// <param name="Mailed">To how many members it also goes by mail.</param>
+/// <param name="Mailed">The number of members who also receive it by email.</param>
 public sealed record Announced(Guid Id, int Mailed);
 
 /// <summary>Tells a class something, corrects it, or takes it back.</summary>

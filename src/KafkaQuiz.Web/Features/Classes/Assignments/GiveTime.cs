@@ -11,11 +11,13 @@ using static KafkaQuiz.Web.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Classes.Assignments;
 
-/// <summary>More time for members of a class.</summary>
-/// <param name="Members">Their ids; null for every learner.</param>
-/// <param name="Minutes">So many more, beside those that they were given before: for an attempt, the one that runs included, and until it is due and closes.</param>
-/// <param name="DueAt">A later due time, by the clock of the class; empty takes one back.</param>
-/// <param name="Why">The reason, for everybody who sees the grade.</param>
+/// <summary>A time extension for members of a class.</summary>
+/// <param name="Members">Member ids; null for all learners.</param>
+/// <param name="Minutes">
+/// Extra minutes, added to any granted earlier; extends an attempt's time limit (including one in progress) and the due and closing times.
+/// </param>
+/// <param name="DueAt">An extended due time, in the class's time zone; empty removes the extension.</param>
+/// <param name="Why">The reason, shown to everyone who can see the grade.</param>
 public sealed record TimeForm(IReadOnlyList<Guid>? Members, int? Minutes, string? DueAt, string? Why) : GuardedBody
 {
     protected override bool IsUnlimited => Members is null;

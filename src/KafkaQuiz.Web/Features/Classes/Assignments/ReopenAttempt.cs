@@ -10,8 +10,8 @@ using static KafkaQuiz.Web.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Classes.Assignments;
 
-/// <summary>How an attempt is opened again.</summary>
-/// <param name="Minutes">More than were left when it was handed in; null for none.</param>
+/// <summary>The options for reopening an attempt.</summary>
+/// <param name="Minutes">Extra minutes on top of the time remaining at submission; null for none.</param>
 public sealed record ReopenForm(int? Minutes);
 
 /// <summary>

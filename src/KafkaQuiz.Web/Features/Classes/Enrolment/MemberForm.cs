@@ -5,26 +5,28 @@ using static KafkaQuiz.Web.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Classes;
 
-/// <summary>What an instructor says of a member.</summary>
+/// <summary>The member details that an instructor can edit.</summary>
 /// <param name="Role"><c>learner</c>, <c>assistant</c> or <c>instructor</c>.</param>
-/// <param name="Name">The name on the roster; empty for the account's own.</param>
+/// <param name="Name">The name on the roster; empty to use the account name.</param>
 /// <param name="StudentNumber">학번.</param>
 /// <param name="Department">학과.</param>
-/// <param name="Group">Of the class; empty for none.</param>
+/// <param name="Group">The group within the class; empty for none.</param>
 public sealed record MemberForm(string? Role, string? Name, string? StudentNumber, string? Department, string? Group)
 {
     private const int MostTime = 10;
 
-    /// <summary>How many times as long as the others the member has in every assignment with a time limit, such as 1.5; 1 for no more. Left out, it stays as it is.</summary>
+    /// <summary>The member's time multiplier for every timed assignment, such as 1.5; 1 for no extra time. Unchanged if omitted.</summary>
     public decimal? TimeFactor { get; init; }
 
     /// <summary>The team (조) within the group; empty for none.</summary>
     public string? Team { get; init; }
 
-    /// <summary>True approves an account that joined with the class code as a learner of its own, without a roster entry.</summary>
+    /// <summary>True approves an account that joined with the class code as a separate learner, without a roster entry.</summary>
     public bool? Verified { get; init; }
 
-    /// <summary>A name that certificates may have besides that on the roster; empty for none. It settles the learner's request.</summary>
+    /// <summary>
+    /// An alternative to the roster name that certificates may use; empty for none. Setting it resolves the learner's request.
+    /// </summary>
     public string? CertificateName { get; init; }
 
     /// <summary>True declines the name that the learner requested for certificates.</summary>

@@ -11,16 +11,18 @@ using static KafkaQuiz.Web.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Classes.Grades;
 
-/// <summary>What a person decides about one member's assignment. What is null stays as it is; empty takes it back.</summary>
-/// <param name="Grade">0 to 100 in place of what was earned; also <c>37/40</c> or <c>92.5%</c>.</param>
-/// <param name="Excused">It does not count for this member.</param>
-/// <param name="Comment">For the member to read.</param>
-/// <param name="DueAt">A later due time for this member alone, by the clock of the class. The assignment then stays open until then.</param>
-/// <param name="MoreAttempts">Attempts beyond those of all.</param>
-/// <param name="Why">The reason, for everybody who sees the grade. Asked for where the grade changes; offline work needs none for its first grade.</param>
+/// <summary>Manual overrides for one member's assignment. Null fields are left unchanged; an empty value removes the override.</summary>
+/// <param name="Grade">A grade from 0 to 100 that overrides the earned one; <c>37/40</c> and <c>92.5%</c> are also accepted.</param>
+/// <param name="Excused">Whether the member is excused from the assignment.</param>
+/// <param name="Comment">A comment shown to the member.</param>
+/// <param name="DueAt">An extended due time for this member only, in the class's time zone. The assignment stays open until then.</param>
+/// <param name="MoreAttempts">Extra attempts on top of the standard limit.</param>
+/// <param name="Why">
+/// The reason, shown to everyone who can see the grade. Required if the grade changes, except for the first grade of offline work.
+/// </param>
 public sealed record DecisionForm(string? Grade, bool? Excused, string? Comment, string? DueAt, int? MoreAttempts, string? Why)
 {
-    /// <summary>Minutes beyond those of all: for an attempt, and until it is due and closes.</summary>
+    /// <summary>Extra minutes on top of the standard time; extends an attempt's time limit and the due and closing times.</summary>
     public int? MoreMinutes { get; init; }
 
     /// <summary>Full marks, out of which <see cref="Grade"/> is typed; left out, 100.</summary>

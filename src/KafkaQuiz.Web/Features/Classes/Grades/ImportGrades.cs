@@ -94,18 +94,21 @@ public sealed record GradesPreview(ClassSeat Seat, Assignment Assignment, string
 
 /// <summary>A grade for a learner.</summary>
 /// <param name="Member">Id of the member.</param>
-/// <param name="Grade"><c>37</c> out of the full marks, <c>37/40</c> out of others, <c>92.5%</c>, <c>absent</c> or <c>결시</c> for 0, <c>EX</c> or <c>면제</c> to excuse.</param>
-/// <param name="Comment">For the learner to read; left out, what is there stays.</param>
+/// <param name="Grade">
+/// <c>37</c> (out of the maximum points), <c>37/40</c> (out of a different maximum), <c>92.5%</c>, <c>absent</c> or <c>결시</c> for 0, or
+/// <c>EX</c> or <c>면제</c> to excuse the learner.
+/// </param>
+/// <param name="Comment">A comment shown to the learner; unchanged if omitted.</param>
 public sealed record GradeEntry(Guid Member, string? Grade, string? Comment);
 
 /// <summary>Grades of several learners for one assignment.</summary>
-/// <param name="Grades">One for each learner.</param>
-/// <param name="OutOf">Full marks; left out, those of the assignment.</param>
-/// <param name="Why">The reason, for everybody who sees the grades.</param>
+/// <param name="Grades">One entry per learner.</param>
+/// <param name="OutOf">The maximum points; defaults to the assignment's.</param>
+/// <param name="Why">The reason, shown to everyone who can see the grades.</param>
 public sealed record GradesForm(IReadOnlyList<GradeEntry>? Grades, decimal? OutOf, string? Why);
 
-/// <summary>What came of an import.</summary>
-/// <param name="Changed">Learners for whom something changed.</param>
+/// <summary>The result of an import.</summary>
+/// <param name="Changed">The number of learners with changes.</param>
 public sealed record ImportedGrades(int Changed);
 
 /// <summary>

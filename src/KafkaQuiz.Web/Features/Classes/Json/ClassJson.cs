@@ -5,7 +5,7 @@ namespace KafkaQuiz.Web.Features.Classes.Json;
 /// <summary>A class.</summary>
 /// <param name="Id">Its id.</param>
 /// <param name="Name">The class name.</param>
-/// <param name="Term">Its term; may be empty.</param>
+/// <param name="Term">The class's term; may be empty.</param>
 /// <param name="TimeZone">An IANA time zone identifier.</param>
 /// <param name="Role">Your role in the class: <c>learner</c>, <c>assistant</c> or <c>instructor</c>.</param>
 /// <param name="ArchivedAt">UTC; null unless the class is archived.</param>
@@ -52,8 +52,8 @@ internal sealed record ClassDetailJson(ClassJson Class, IReadOnlyList<string> Te
 /// <summary>The class that a class code belongs to.</summary>
 /// <param name="Id">Id of the class.</param>
 /// <param name="Name">The class name.</param>
-/// <param name="Term">Its term; may be empty.</param>
-/// <param name="Teachers">Names of its instructors.</param>
+/// <param name="Term">The class's term; may be empty.</param>
+/// <param name="Teachers">The names of the class's instructors.</param>
 /// <param name="IsMember">Whether you are already a member.</param>
 internal sealed record InvitationJson(Guid Id, string Name, string Term, IReadOnlyList<string> Teachers, bool IsMember)
 {

@@ -65,15 +65,15 @@ public enum LiveCell
 }
 
 /// <summary>A column of the table.</summary>
-/// <param name="Key">Id of the question or task; null where each learner is asked another question there.</param>
-/// <param name="Stopped">How many learners it stops.</param>
-/// <param name="Reached">How many have come to it.</param>
+/// <param name="Key">Id of the question or task; null if each learner gets a different question at this position.</param>
+/// <param name="Stopped">The number of learners who struggle with it.</param>
+/// <param name="Reached">The number of learners who have reached it.</param>
 public sealed record LiveColumn(string? Key, int Stopped, int Reached);
 
-/// <summary>A question or task that stops learners.</summary>
+/// <summary>A question or task that learners struggle with.</summary>
 /// <param name="Key">Its id.</param>
-/// <param name="Stopped">How many are stuck there, went past it, or had it wrong when they handed in.</param>
-/// <param name="Reached">How many have come to it.</param>
+/// <param name="Stopped">The number of learners who are stuck on it, skipped it, or had it wrong on submission.</param>
+/// <param name="Reached">The number of learners who have reached it.</param>
 public sealed record LiveObstacle(string Key, int Stopped, int Reached);
 
 /// <summary>A learner's line.</summary>
@@ -143,7 +143,7 @@ public sealed record LiveBoard(
     }
 }
 
-/// <summary>A learner who has the page of a lab open.</summary>
+/// <summary>A learner who has a lab page open.</summary>
 /// <param name="Member">Id of the member.</param>
 /// <param name="Name">Who.</param>
 /// <param name="StudentNumber">May be empty.</param>
@@ -151,7 +151,7 @@ public sealed record LiveBoard(
 /// <param name="Lab">Its id.</param>
 /// <param name="Done">Tasks that are done.</param>
 /// <param name="Tasks">All of them.</param>
-/// <param name="Since">When a task was done last, or else the lab begun.</param>
+/// <param name="Since">When a task was last completed or, if none has been, when the lab was started.</param>
 public sealed record LabNow(
     Guid Member, string Name, string StudentNumber, Guid Session, string Lab, int Done, int Tasks, DateTimeOffset Since)
 {

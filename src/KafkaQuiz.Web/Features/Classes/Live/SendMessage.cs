@@ -9,8 +9,8 @@ using static KafkaQuiz.Web.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Classes.Live;
 
-/// <summary>A short text for learners who are at work.</summary>
-/// <param name="Members">Ids of members; null for everybody.</param>
+/// <summary>A short message to learners who are currently working.</summary>
+/// <param name="Members">Member ids; null for all members.</param>
 /// <param name="Text">Up to 500 characters.</param>
 public sealed record MessageForm(IReadOnlyList<Guid>? Members, string? Text) : GuardedBody
 {

@@ -32,10 +32,12 @@ public sealed record FinalGradeRow(MemberEntry Entry, int? CurrentTotal, int? Fi
     public string? Letter { get; init; }
 }
 
-/// <summary>How many learners have a letter.</summary>
+/// <summary>The number of learners with a given letter grade.</summary>
 /// <param name="Letter">The letter.</param>
 /// <param name="Learners">How many have it.</param>
-/// <param name="OverQuota">By how many learners this letter and the better ones together exceed their quota; 0 if they do not.</param>
+/// <param name="OverQuota">
+/// The number of learners by which this letter and all higher ones together exceed their quota; 0 if within the quota.
+/// </param>
 public sealed record LetterCount(string Letter, int Learners, int OverQuota);
 
 /// <summary>An entry of the history, with the name of who decided (empty if that account was deleted).</summary>

@@ -5,22 +5,22 @@ using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Completion.Issuing;
 
-/// <summary>What anybody learns who has the number of a certificate: what stands on it, and whether it counts.</summary>
+/// <summary>The details available to anyone with a certificate's number: its contents and whether it is valid.</summary>
 /// <param name="Number">Its number.</param>
-/// <param name="Name">The learner's; null where it was revoked, for then nothing vouches for anybody.</param>
+/// <param name="Name">The learner's name; null if the certificate was revoked, as it no longer certifies anyone.</param>
 /// <param name="CourseKo">Title of the course.</param>
 /// <param name="CourseEn">Title of the course.</param>
 /// <param name="Issuer">Whoever awarded it.</param>
-/// <param name="CompletedOn">The day in Korea, as on the certificate.</param>
-/// <param name="IssuedOn">The day in Korea, as on the certificate.</param>
-/// <param name="RevokedOn">The day in Korea; null while it counts.</param>
+/// <param name="CompletedOn">The date in Korean time, as shown on the certificate.</param>
+/// <param name="IssuedOn">The date in Korean time, as shown on the certificate.</param>
+/// <param name="RevokedOn">The revocation date in Korean time; null unless revoked.</param>
 public sealed record CheckedCertificate(
     string Number, string? Name, string CourseKo, string CourseEn, string Issuer, DateOnly CompletedOn, DateOnly IssuedOn, DateOnly? RevokedOn)
 {
     /// <summary>Name of the class that was completed; null for the course itself.</summary>
     public string? Class { get; init; }
 
-    /// <summary>The term of the class; null where it has none.</summary>
+    /// <summary>The class's term; null if it has none.</summary>
     public string? Term { get; init; }
 
     /// <summary>The first day of the training period; null if the certificate states none.</summary>

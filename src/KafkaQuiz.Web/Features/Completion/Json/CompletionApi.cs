@@ -14,7 +14,7 @@ namespace KafkaQuiz.Web.Features.Completion.Json;
 internal static class CompletionApi
 {
     /// <param name="CompletedAt">When the course was completed; null if it has not been.</param>
-    /// <param name="Certificate">The newest certificate; null before the first.</param>
+    /// <param name="Certificate">The latest certificate; null if none has been issued.</param>
     /// <param name="HasBadge">Whether a badge is available; false if the server has no public address.</param>
     internal sealed record OwnJson(DateTimeOffset? CompletedAt, CertificateJson? Certificate, bool HasBadge);
 

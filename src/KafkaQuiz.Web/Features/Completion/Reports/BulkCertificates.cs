@@ -10,9 +10,11 @@ using static KafkaQuiz.Web.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Completion.Reports;
 
-/// <summary>What came of issuing certificates in bulk.</summary>
-/// <param name="Issued">How many were issued.</param>
-/// <param name="Skipped">Completions that still have none: the learner has no printable name on a roster, and must confirm one.</param>
+/// <summary>The result of issuing certificates in bulk.</summary>
+/// <param name="Issued">The number of certificates issued.</param>
+/// <param name="Skipped">
+/// Completions still without a certificate: the learner has no printable name on a roster and must confirm one.
+/// </param>
 internal sealed record BulkIssue(int Issued, int Skipped);
 
 /// <summary>Issues and downloads the certificates of everybody whom a filter of the report finds.</summary>

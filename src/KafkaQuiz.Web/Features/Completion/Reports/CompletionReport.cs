@@ -44,25 +44,27 @@ public sealed record CompletionFilter(DateOnly? From, DateOnly? To, string? Sear
     public DateTimeOffset? End => To is { } day && day < DateOnly.MaxValue ? new(day.AddDays(1).ToDateTime(TimeOnly.MinValue), korea) : null;
 }
 
-/// <summary>Somebody who completed the course or a class, or is still to do so.</summary>
-/// <param name="Name">As on the certificate; before there is one, the name on the class's roster, else the account's.</param>
-/// <param name="Email">Address of the account; of somebody who has not joined a class, that of its roster, which may be empty.</param>
-/// <param name="CompletedAt">When the last quiz or lab was done; null for who has not completed it.</param>
-/// <param name="Certificate">Number of the newest certificate; null before the first.</param>
+/// <summary>A person who has completed, or has yet to complete, the course or a class.</summary>
+/// <param name="Name">The name on the certificate; if none has been issued, the name on the class roster, or else the account name.</param>
+/// <param name="Email">
+/// The account's email address; for a person who has not joined a class, the address on its roster, which may be empty.
+/// </param>
+/// <param name="CompletedAt">When the last quiz or lab was finished; null if the learner has not completed.</param>
+/// <param name="Certificate">The number of the latest certificate; null if none has been issued.</param>
 /// <param name="IssuedAt">When that was made.</param>
-/// <param name="RevokedAt">Null while it counts.</param>
+/// <param name="RevokedAt">Null unless revoked.</param>
 public sealed record CompletionRow(string Name, string Email, DateTimeOffset? CompletedAt, string? Certificate, DateTimeOffset? IssuedAt, DateTimeOffset? RevokedAt)
 {
-    /// <summary>The student or employee number on a roster that the reader may see; null if there is none.</summary>
+    /// <summary>The student or employee number from a roster that the caller can view; null if there is none.</summary>
     public string? StudentNumber { get; init; }
 
     /// <summary>The department on that roster; null if there is none.</summary>
     public string? Department { get; init; }
 
-    /// <summary>Name of the class that is completed; null for the course itself.</summary>
+    /// <summary>Name of the class that the completion applies to; null for the course itself.</summary>
     public string? Class { get; init; }
 
-    /// <summary>Its term; null where it has none.</summary>
+    /// <summary>The class's term; null if it has none.</summary>
     public string? Term { get; init; }
 
     /// <summary>Its id.</summary>
@@ -71,16 +73,18 @@ public sealed record CompletionRow(string Name, string Email, DateTimeOffset? Co
     /// <summary><c>done</c>, <c>on-the-way</c> or <c>not-begun</c>.</summary>
     public string State { get; init; } = CompletionStates.Done;
 
-    /// <summary>How many requirements are met; null for who has completed it, and for who has not joined the class yet.</summary>
+    /// <summary>The number of requirements met; null if the learner has completed or has not joined the class yet.</summary>
     public int? Met { get; init; }
 
     /// <summary>How many there are.</summary>
     public int? Required { get; init; }
 
-    /// <summary>When the learner last began a quiz, a practice or a lab; null for who never did, and for who has completed it.</summary>
+    /// <summary>
+    /// When the learner last started a quiz, practice session or lab; null if they never have, or have already completed.
+    /// </summary>
     public DateTimeOffset? LastActiveAt { get; init; }
 
-    /// <summary>Whether that was in the last 14 days; null for who has completed it.</summary>
+    /// <summary>Whether the learner was active in the last 14 days; null if they have already completed.</summary>
     public bool? ActiveLately { get; init; }
 }
 

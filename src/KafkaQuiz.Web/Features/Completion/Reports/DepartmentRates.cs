@@ -8,11 +8,12 @@ using Microsoft.EntityFrameworkCore;
 namespace KafkaQuiz.Web.Features.Completion.Reports;
 
 /// <summary>The completion rate of one department.</summary>
-/// <param name="Department">As the rosters name it; empty for learners without one.</param>
+/// <param name="Department">The department name from the rosters; empty for learners without one.</param>
 /// <param name="Learners">
-/// Its learners in classes, joined or not. For completions of classes, one person in two classes counts twice.
+/// The number of the department's learners in classes, whether or not they have joined. For class completions, a person in two classes
+/// counts twice.
 /// </param>
-/// <param name="Completed">How many of them have completed.</param>
+/// <param name="Completed">The number of those learners who have completed.</param>
 public sealed record DepartmentRate(string Department, int Learners, int Completed)
 {
     /// <summary>0 to 100, with two decimals.</summary>

@@ -4,10 +4,10 @@ using KafkaQuiz.Protocol.Client;
 
 namespace KafkaQuiz.Web.Features.Labs.Clusters;
 
-/// <summary>How a learner names a cluster; nothing else of client settings is taken.</summary>
+/// <summary>The connection settings for a learner's cluster; no other client settings are accepted.</summary>
 /// <param name="Servers">Bootstrap servers, comma-separated.</param>
 /// <param name="Tls">Whether the listener uses TLS.</param>
-/// <param name="CaCertificate">PEM of a CA to trust, or blank.</param>
+/// <param name="CaCertificate">A CA certificate to trust, in PEM format, or blank.</param>
 /// <param name="SaslMechanism"><c>PLAIN</c>, <c>SCRAM-SHA-256</c>, <c>SCRAM-SHA-512</c>, or blank for none.</param>
 /// <param name="SaslUser">User name.</param>
 /// <param name="SaslPassword">Password; write-only.</param>

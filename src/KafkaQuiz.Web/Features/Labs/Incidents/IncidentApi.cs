@@ -24,8 +24,8 @@ internal static class IncidentApi
     }
 
     /// <param name="Name">The application.</param>
-    /// <param name="Settings">Its properties file; null to keep it. A change restarts the application.</param>
-    /// <param name="Instances">0 to 12; null to keep their number.</param>
+    /// <param name="Settings">The application's properties file; unchanged if null. A change restarts the application.</param>
+    /// <param name="Instances">0 to 12; null leaves the number of instances unchanged.</param>
     /// <param name="Restart">Restart it even if the settings are unchanged.</param>
     internal sealed record ApplicationChangeJson([property: Required] string? Name, string? Settings, int? Instances, bool? Restart);
 
@@ -38,10 +38,12 @@ internal static class IncidentApi
         IReadOnlyList<IncidentLogJson> Logs,
         IReadOnlyList<IncidentStepJson> Steps);
 
-    /// <summary>The role is producer, consumer or tracer. The error says why it could not start.</summary>
+    /// <summary>
+    /// An application in an incident. The role is producer, consumer or tracer; the error is the reason it failed to start.
+    /// </summary>
     internal sealed record IncidentApplicationJson(string Name, string Role, int Instances, string Settings, string? Error);
 
-    /// <summary>Written and processed are records per minute.</summary>
+    /// <summary>A sample of an incident's metrics. The written and processed rates are in records per minute.</summary>
     internal sealed record IncidentSampleJson(
         DateTimeOffset At, long Lag, long LargestLag, int Written, int Processed, int SmallestIsr, int UnderReplicated, int? DiskPercent);
 
@@ -49,7 +51,9 @@ internal static class IncidentApi
 
     internal sealed record IncidentStepJson(DateTimeOffset At, string Text);
 
-    /// <summary>The cause is a value of the answer <c>cause</c>; the texts are Markdown.</summary>
+    /// <summary>
+    /// The review of an incident. The cause is one of the values of the <c>cause</c> answer; the text fields are Markdown.
+    /// </summary>
     internal sealed record IncidentReviewJson(string Cause, string Happened, string Signal, string Remedy);
 
     private static async Task<Results<Ok<IncidentJson>, ProblemHttpResult>> GetIncidentAsync(

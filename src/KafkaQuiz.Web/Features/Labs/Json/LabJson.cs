@@ -92,7 +92,7 @@ internal sealed record CollectingJson(string Lab, string LabHash, ulong Seed, st
 /// <param name="Kind"><c>text</c>, <c>number</c>, <c>choice</c>.</param>
 /// <param name="Ask">Markdown.</param>
 /// <param name="Unit">The unit of a numeric answer, or null.</param>
-/// <param name="Choices">Values and texts; empty for the other kinds.</param>
+/// <param name="Choices">The choices' values and labels; empty for other answer kinds.</param>
 /// <param name="Answer">The answer as typed, or null if there is none yet.</param>
 /// <param name="SavedAt">UTC, or null.</param>
 internal sealed record LabAnswerJson(string Id, string Kind, string Ask, string? Unit, IReadOnlyList<AnswerChoiceJson> Choices, string? Answer, DateTimeOffset? SavedAt)
@@ -163,7 +163,7 @@ internal sealed record TaskVerdictJson(
     };
 }
 
-/// <summary>Where a fact was read.</summary>
+/// <summary>The source of a fact.</summary>
 internal sealed record SourceJson(string Api, string Broker, DateTimeOffset At)
 {
     public static SourceJson? Of(CheckVerdict check) => check.Source is { } source ? new SourceJson(source.Api, source.Broker, source.At) : null;

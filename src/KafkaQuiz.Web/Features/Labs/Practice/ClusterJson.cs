@@ -3,10 +3,10 @@ using KafkaQuiz.Web.Features.Labs.Json;
 
 namespace KafkaQuiz.Web.Features.Labs.Practice;
 
-/// <summary>A practice cluster as the API tells it.</summary>
+/// <summary>The API representation of a practice cluster.</summary>
 /// <param name="Id">Kafka's cluster id.</param>
 /// <param name="Controller">Node id of the active controller; -1 while there is none, null while a task asks for it.</param>
-/// <param name="Now">The cluster's own time, UTC.</param>
+/// <param name="Now">The current time on the cluster's clock, UTC.</param>
 /// <param name="Nodes">By id.</param>
 /// <param name="Topics">By name.</param>
 /// <param name="Groups">By id.</param>
@@ -16,20 +16,20 @@ internal sealed record ClusterJson(
     /// <param name="Id">Node id.</param>
     /// <param name="Roles"><c>broker</c>, <c>controller</c>; null while a task asks for the voters.</param>
     /// <param name="Process"><c>running</c>, <c>starting</c>, <c>stopped</c>, <c>killed</c>, <c>hung</c>.</param>
-    /// <param name="IsFenced">The active controller does not take it as alive.</param>
-    /// <param name="IsCutOff">The network cuts it off from the others.</param>
-    /// <param name="SlowMs">How much later it answers, milliseconds.</param>
+    /// <param name="IsFenced">Whether the controller has fenced the broker.</param>
+    /// <param name="IsCutOff">Whether a network partition isolates the node from the others.</param>
+    /// <param name="SlowMs">The added response delay, in milliseconds.</param>
     internal sealed record NodeJson(int Id, IReadOnlyList<string>? Roles, string Process, bool IsFenced, bool IsCutOff, int SlowMs);
 
     internal sealed record TopicJson(string Name, string Id, bool IsInternal, IReadOnlyList<PartitionJson> Partitions);
 
     /// <param name="Index">From 0.</param>
-    /// <param name="Leader">Broker id; -1 for none, null while a task asks for it.</param>
-    /// <param name="LeaderEpoch">Grows with every leader.</param>
+    /// <param name="Leader">The leader's broker id; -1 for none, null while a task asks for it.</param>
+    /// <param name="LeaderEpoch">Increases with each leader change.</param>
     /// <param name="Replicas">Preferred leader first.</param>
     /// <param name="Isr">In-sync replicas.</param>
-    /// <param name="StartOffset">First offset there is; null while a task asks for it.</param>
-    /// <param name="HighWatermark">What consumers may read up to; null while a task asks for it.</param>
+    /// <param name="StartOffset">The log start offset; null while a task asks for it.</param>
+    /// <param name="HighWatermark">The offset up to which consumers can read; null while a task asks for it.</param>
     internal sealed record PartitionJson(int Index, int? Leader, int LeaderEpoch, IReadOnlyList<int> Replicas, IReadOnlyList<int> Isr, long? StartOffset, long? HighWatermark);
 
     internal sealed record GroupJson(string Id, string Type, string State, IReadOnlyList<MemberJson> Members, IReadOnlyList<CommittedJson> Offsets);
@@ -41,7 +41,9 @@ internal sealed record ClusterJson(
     /// <param name="Topic">Its topic.</param>
     /// <param name="Partition">Its partition.</param>
     /// <param name="Offset">Next offset to read.</param>
-    /// <param name="Lag">Records to the high watermark; null when the partition is not there, or while a task asks for it.</param>
+    /// <param name="Lag">
+    /// The number of records up to the high watermark; null if the partition does not exist, or while a task asks for it.
+    /// </param>
     internal sealed record CommittedJson(string Topic, int Partition, long Offset, long? Lag);
 
     public static ClusterJson Of(ClusterSnapshot cluster) => new(

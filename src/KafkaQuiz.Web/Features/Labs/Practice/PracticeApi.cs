@@ -33,7 +33,7 @@ internal static class PracticeApi
 
     internal sealed record TimeJson(int Seconds);
 
-    /// <param name="Line">One line, or several as pasted.</param>
+    /// <param name="Line">One line, or several pasted lines.</param>
     internal sealed record LineJson(string? Line);
 
     /// <param name="Line">As typed so far.</param>

@@ -6,8 +6,8 @@ namespace KafkaQuiz.Web.Features.Labs.Programs;
 
 /// <summary>The latest run of a programming lab.</summary>
 /// <param name="State"><c>not-started</c>, <c>waiting</c>, <c>running</c>, <c>finished</c>, <c>slept</c> or <c>disturbed</c>.</param>
-/// <param name="Message">The state in words, and what to do next.</param>
-/// <param name="Round">The round that is being played, or in which the run ended; 0 before the program connects.</param>
+/// <param name="Message">A description of the state and what to do next.</param>
+/// <param name="Round">The current round, or the round in which the run ended; 0 before the program connects.</param>
 /// <param name="Rounds">The number of rounds; 0 if there is no run.</param>
 /// <param name="Timeline">The whole history, oldest first; empty until the run is finished.</param>
 internal sealed record ProgramRunJson(string State, string Message, int Round, int Rounds, IReadOnlyList<TimelineEntryJson> Timeline)
@@ -30,7 +30,7 @@ internal sealed record CounterExampleJson(string Cause, IReadOnlyList<TimelineEn
 }
 
 /// <summary>One event of a run.</summary>
-/// <param name="Milliseconds">Since the program's first request.</param>
+/// <param name="Milliseconds">The time since the program's first request.</param>
 /// <param name="Actor"><c>program</c>, <c>lab</c>, <c>other-member</c> or <c>previous-instance</c>.</param>
 /// <param name="Kind">Such as <c>fetched</c>, <c>written</c>, <c>committed</c> or <c>ack-lost</c>.</param>
 /// <param name="Text">Plain text in the reader's language.</param>

@@ -1,10 +1,10 @@
 namespace KafkaQuiz.Web.Features.Labs.Remote;
 
-/// <summary>How your own programs reach the session's practice cluster.</summary>
+/// <summary>The details for connecting your own programs to the session's practice cluster.</summary>
 /// <param name="UserName">The SASL user name, which identifies the session.</param>
 /// <param name="Password">
-/// For the gateway and the tunnel. Each call returns another one. It expires with the session, with the sign-in or token that asked for it,
-/// and when the account's password changes.
+/// The password for the gateway and the tunnel. Each call returns a new one. It expires with the session, with the sign-in or token that
+/// requested it, and when the account's password changes.
 /// </param>
 /// <param name="TunnelUrl">The argument of <c>kafkaquiz connect</c>.</param>
 /// <param name="Gateway">Null if the server has no Kafka gateway.</param>

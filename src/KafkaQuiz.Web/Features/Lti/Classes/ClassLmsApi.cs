@@ -35,9 +35,9 @@ internal static class ClassLmsApi
     /// <param name="Nightly">Whether the roster is synchronised every night.</param>
     /// <param name="RosterSyncedAt">UTC; null before the first synchronisation.</param>
     /// <param name="RosterProblem">Why the latest synchronisation failed; null if it did not.</param>
-    /// <param name="GradeProblem">Why the latest round of grades failed; null if it did not.</param>
+    /// <param name="GradeProblem">Why the latest grade synchronisation failed; null if it did not.</param>
     /// <param name="Columns">Every published assignment, and the total if the course has a column for it.</param>
-    /// <param name="Unsent">The grades that the LMS does not have.</param>
+    /// <param name="Unsent">The grades that the LMS has not received.</param>
     internal sealed record LmsCourseJson(
         Guid Id,
         string Lms,

@@ -26,7 +26,7 @@ public sealed record ClassLms(ClassSeat Seat, IReadOnlyList<LmsCourseStatus> Cou
 public sealed record LmsCourseStatus(
     LtiCourse Course, string Lms, IReadOnlyList<LmsColumnStatus> Columns, IReadOnlyList<UnsentGrade> Unsent)
 {
-    /// <summary>Why the latest round of grades failed; null if it did not.</summary>
+    /// <summary>Why the latest grade synchronisation failed; null if it did not.</summary>
     public LmsNotice? GradeProblem { get; init; }
 
     /// <summary>Why the latest synchronisation of the roster failed; null if it did not.</summary>
@@ -40,8 +40,8 @@ public sealed record LmsCourseStatus(
 /// <param name="Title">In the reader's language.</param>
 /// <param name="Exists">Whether the LMS has a column for it.</param>
 /// <param name="IsRequested">Whether the column is about to be created.</param>
-/// <param name="IsWithheld">Whether its results are not released yet.</param>
-/// <param name="Sent">How many grades the LMS has.</param>
+/// <param name="IsWithheld">Whether the results are still unreleased.</param>
+/// <param name="Sent">The number of grades that the LMS has received.</param>
 public sealed record LmsColumnStatus(Guid? Assignment, string Title, bool Exists, bool IsRequested, bool IsWithheld, int Sent);
 
 /// <summary>A grade that waits or was refused.</summary>
@@ -53,9 +53,9 @@ public sealed record LmsColumnStatus(Guid? Assignment, string Title, bool Exists
 public sealed record UnsentGrade(MemberEntry Learner, LmsColumnStatus Column, int? Result, bool IsExcused, LmsNotice? Refusal);
 
 /// <summary>A problem with an LMS.</summary>
-/// <param name="Code">A stable name of the cause, such as <c>unpublished</c>.</param>
+/// <param name="Code">A stable error code, such as <c>unpublished</c>.</param>
 /// <param name="Message">What happened and what to do, in the reader's language.</param>
-/// <param name="Detail">What the LMS answered; may be empty.</param>
+/// <param name="Detail">The LMS's response; may be empty.</param>
 public sealed record LmsNotice(string Code, string Message, string Detail);
 
 /// <summary>Reads how a class stands with its LMS courses. It asks no LMS, so it works while one is down.</summary>

@@ -6,13 +6,13 @@ using static KafkaQuiz.Web.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Lti.Registering;
 
-/// <summary>A failure in dealing with an LMS.</summary>
+/// <summary>A failed interaction with an LMS.</summary>
 /// <param name="At">When it happened.</param>
 /// <param name="Registration">The id of the registration; null where none matched.</param>
 /// <param name="Activity"><c>launch</c>, <c>registration</c>, <c>roster</c> or <c>score</c>.</param>
-/// <param name="Code">A short stable name of the cause.</param>
+/// <param name="Code">A short, stable error code.</param>
 /// <param name="Message">What happened and what to do.</param>
-/// <param name="Detail">What was received or answered.</param>
+/// <param name="Detail">Details of the message received or the response.</param>
 public sealed record LmsFailure(DateTimeOffset At, Guid? Registration, string Activity, string Code, string Message, string Detail);
 
 /// <summary>Reads what <see cref="LtiLog"/> recorded.</summary>

@@ -10,8 +10,8 @@ namespace KafkaQuiz.Web.Features.Lti.Registering;
 
 /// <summary>A registered LMS.</summary>
 /// <param name="Id">The id of the registration.</param>
-/// <param name="Settings">Its settings, in the form in which they are changed.</param>
-/// <param name="Courses">How many of its courses are linked to classes.</param>
+/// <param name="Settings">The settings, in the format used to update them.</param>
+/// <param name="Courses">The number of its courses that are linked to classes.</param>
 public sealed record RegisteredLms(Guid Id, RegistrationForm Settings, int Courses);
 
 /// <summary>Lists, adds, changes and deletes registrations.</summary>

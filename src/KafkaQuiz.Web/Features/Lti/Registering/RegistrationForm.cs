@@ -4,19 +4,19 @@ using static KafkaQuiz.Web.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Lti.Registering;
 
-/// <summary>An LMS as an administrator describes it.</summary>
+/// <summary>The LMS settings entered by an administrator.</summary>
 /// <param name="Name">What people call it.</param>
 /// <param name="Product">
-/// <c>canvas-cloud</c>, <c>canvas</c> (self-hosted) or <c>moodle</c> fill in the issuer and the URLs that are left out;
-/// <c>other</c> does not.
+/// <c>canvas-cloud</c>, <c>canvas</c> (self-hosted) and <c>moodle</c> supply defaults for an omitted issuer and URLs; <c>other</c> does
+/// not.
 /// </param>
-/// <param name="Sites">The addresses under which people open the LMS, the main one first.</param>
+/// <param name="Sites">The URLs at which users open the LMS, primary first.</param>
 public sealed record RegistrationForm(string? Name, string? Product, IReadOnlyList<string>? Sites)
 {
     private const int MaxSites = 10;
     private const int MaxDeployments = 1000;
 
-    /// <summary>The client id that the LMS gave this tool.</summary>
+    /// <summary>The client id that the LMS assigned to this tool.</summary>
     public string? ClientId { get; init; }
 
     /// <summary>The deployment ids from which launches are accepted.</summary>
@@ -25,16 +25,16 @@ public sealed record RegistrationForm(string? Name, string? Product, IReadOnlyLi
     /// <summary>The issuer of the LMS's tokens.</summary>
     public string? Issuer { get; init; }
 
-    /// <summary>Where the browser is sent for an ID token.</summary>
+    /// <summary>The endpoint to which the browser is redirected for an ID token.</summary>
     public string? AuthorizationUrl { get; init; }
 
-    /// <summary>Where access tokens are requested.</summary>
+    /// <summary>The endpoint for requesting access tokens.</summary>
     public string? TokenUrl { get; init; }
 
     /// <summary>The LMS's public key set.</summary>
     public string? KeysUrl { get; init; }
 
-    /// <summary>The audience of token requests, where it is not the token URL.</summary>
+    /// <summary>The audience of token requests, if it differs from the token URL.</summary>
     public string? AuthorizationServer { get; init; }
 
     /// <summary>Whether launches are refused and nothing is sent to the LMS.</summary>

@@ -7,8 +7,8 @@ using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Lti.Roster;
 
-/// <summary>What a synchronisation changed in the class.</summary>
-/// <param name="Added">Learners who were added, or let in again.</param>
+/// <summary>The changes that a synchronisation made to the class.</summary>
+/// <param name="Added">Learners who were added or reactivated.</param>
 /// <param name="Removed">Members who were deactivated because the LMS no longer lists them.</param>
 internal sealed record RosterOutcome(int Added, int Removed);
 

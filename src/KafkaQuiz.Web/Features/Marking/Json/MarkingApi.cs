@@ -28,14 +28,14 @@ internal static class MarkingApi
                 + "returns 409 if it has changed since you read it");
     }
 
-    /// <summary>An essay question that somebody has answered.</summary>
+    /// <summary>An essay question with at least one answer.</summary>
     /// <param name="Question">Its full id.</param>
     /// <param name="Ask">Markdown.</param>
     /// <param name="Essays">Number of non-blank answers.</param>
     /// <param name="Waiting">Number of those awaiting marking.</param>
     internal sealed record EssayProgressJson(string Question, string Ask, int Essays, int Waiting);
 
-    /// <summary>One question with every learner's essay.</summary>
+    /// <summary>A question with every learner's essay.</summary>
     /// <param name="Rubric">The marking criteria.</param>
     /// <param name="Essays">In a stable order that does not follow the roster.</param>
     internal sealed record MarkingSheetJson(RubricJson Rubric, IReadOnlyList<EssayJson> Essays);
@@ -54,20 +54,20 @@ internal static class MarkingApi
     /// <param name="Notes">The author's notes for markers, in Markdown; or null.</param>
     /// <param name="Text">The answer, plain text.</param>
     /// <param name="Points">Points earned in the attempt; null while it awaits marking.</param>
-    /// <param name="Mark">Null if nobody has marked it.</param>
+    /// <param name="Mark">Null if the essay has not been marked.</param>
     /// <param name="Revision">Send this back with a mark.</param>
     internal sealed record EssayJson(
         Guid Attempt, Guid? Member, string? Name, string Ask, string? Notes, string Text, decimal? Points, MarkJson? Mark, int Revision);
 
     /// <summary>A mark. It requires at least one rubric item or an adjustment.</summary>
-    /// <param name="Revision">The essay's <c>revision</c> as you read it.</param>
+    /// <param name="Revision">The essay's <c>revision</c> when you last read it.</param>
     /// <param name="Items">Ids of the rubric items that apply.</param>
     /// <param name="Adjustment">Points added to the items' total; may be negative.</param>
     /// <param name="Comment">Comment for the learner.</param>
     internal sealed record MarkInput(int Revision, IReadOnlyList<int>? Items, decimal? Adjustment, string? Comment);
 
     /// <summary>A complete rubric. Omitted items are removed.</summary>
-    /// <param name="Revision">The rubric's <c>revision</c> as you read it.</param>
+    /// <param name="Revision">The rubric's <c>revision</c> when you last read it.</param>
     /// <param name="Items">In order.</param>
     internal sealed record RubricInput(int Revision, IReadOnlyList<RubricItemInput> Items);
 

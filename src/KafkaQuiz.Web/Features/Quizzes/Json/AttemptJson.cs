@@ -6,7 +6,7 @@ using KafkaQuiz.Web.Languages;
 
 namespace KafkaQuiz.Web.Features.Quizzes.Json;
 
-/// <summary>An attempt in a list.</summary>
+/// <summary>A summary of an attempt.</summary>
 /// <param name="Id">Its id.</param>
 /// <param name="Kind"><c>section-practice</c>, <c>chapter-practice</c>, <c>chapter-quiz</c>, <c>class-quiz</c>, <c>review</c> or <c>trial</c>.</param>
 /// <param name="Scope">Section (<c>4.3</c>) or chapter (<c>4</c>); empty for questions from across the course.</param>

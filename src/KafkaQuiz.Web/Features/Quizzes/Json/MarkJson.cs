@@ -15,7 +15,7 @@ internal sealed record MarkJson(IReadOnlyList<RubricItemJson> Items, decimal Adj
 }
 
 /// <summary>An item of a rubric.</summary>
-/// <param name="Id">Stays the same when the item is changed.</param>
+/// <param name="Id">Stays the same when the item is edited.</param>
 /// <param name="Text">Markdown.</param>
 /// <param name="Points">Negative for a deduction.</param>
 internal sealed record RubricItemJson(int Id, string Text, decimal Points)

@@ -12,9 +12,9 @@ using static KafkaQuiz.Web.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Regrades.Requests;
 
-/// <summary>What the staff answers.</summary>
-/// <param name="Points">Points for this answer, from 0 to those of the question; left out or empty, it keeps those that it has.</param>
-/// <param name="Why">For the learner to read.</param>
+/// <summary>The staff's response to a regrade request.</summary>
+/// <param name="Points">Points for this answer, from 0 to the question's maximum; unchanged if omitted or empty.</param>
+/// <param name="Why">An explanation shown to the learner.</param>
 public sealed record RequestAnswerForm(string? Points, string? Why);
 
 /// <summary>Answers a request: with other points, which are one more grade in the ledger, or with the reason why they stay.</summary>

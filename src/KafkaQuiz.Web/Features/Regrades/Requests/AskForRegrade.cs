@@ -8,10 +8,10 @@ using static KafkaQuiz.Web.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Regrades.Requests;
 
-/// <summary>What a learner asks for.</summary>
-/// <param name="Attempt">Their own submitted attempt of an assignment.</param>
+/// <summary>A learner's regrade request.</summary>
+/// <param name="Attempt">The learner's own submitted attempt at an assignment.</param>
 /// <param name="Position">1 for the first question.</param>
-/// <param name="Why">What is wrong with the grade.</param>
+/// <param name="Why">Why the learner disputes the grade.</param>
 public sealed record RequestForm(Guid Attempt, int Position, string? Why);
 
 /// <summary>A learner asks to have an answer looked at again. Only what they have been told can be asked about.</summary>

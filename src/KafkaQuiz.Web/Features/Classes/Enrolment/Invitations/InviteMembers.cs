@@ -13,10 +13,10 @@ using static KafkaQuiz.Web.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Classes.Invitations;
 
-/// <summary>How many of a roster were invited.</summary>
-/// <param name="Sent">Mails that are on their way.</param>
-/// <param name="Later">People who had a mail within a day, or are too many for one time: ask again later.</param>
-/// <param name="WithoutAddress">People of whom the roster has no address.</param>
+/// <summary>The invitation counts for a roster.</summary>
+/// <param name="Sent">The number of emails being sent.</param>
+/// <param name="Later">The number of people who were emailed within the last day or exceed the limit for one request; retry later.</param>
+/// <param name="WithoutAddress">The number of people with no email address on the roster.</param>
 public sealed record InvitedMembers(int Sent, int Later, int WithoutAddress);
 
 /// <summary>Mails people of the roster who have not joined yet a link of their own, which leads to their place whichever account they use.</summary>

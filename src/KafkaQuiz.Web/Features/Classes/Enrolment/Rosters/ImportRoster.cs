@@ -71,7 +71,7 @@ public sealed record RosterPreview(ClassSeat Seat, RosterRefusal? Refusal, Roste
     public IReadOnlyList<MemberEntry> Absent { get; init; } = [];
 }
 
-/// <summary>Somebody to put on the list.</summary>
+/// <summary>A person to add to the roster.</summary>
 /// <param name="StudentNumber">학번.</param>
 /// <param name="Name">The name.</param>
 /// <param name="Email">The address.</param>
@@ -79,19 +79,22 @@ public sealed record RosterPreview(ClassSeat Seat, RosterRefusal? Refusal, Roste
 /// <param name="Group">The group, such as the 분반.</param>
 public sealed record RosterEntry(string? StudentNumber, string? Name, string? Email, string? Department, string? Group)
 {
-    /// <summary>Id of a member who joined without a student number, where somebody said that it is them; else members are known by number or address.</summary>
+    /// <summary>
+    /// Id of a member who joined without a student number and was confirmed to be this person; otherwise members are matched by student
+    /// number or email address.
+    /// </summary>
     public Guid? Member { get; init; }
 
-    /// <summary>The team (조) within the group; may be left out.</summary>
+    /// <summary>The team (조) within the group; optional.</summary>
     public string? Team { get; init; }
 
     internal static RosterEntry Of(RosterPerson person) =>
         new(person.Number, person.Name, person.Email, person.Department, person.Section) { Team = person.Team };
 }
 
-/// <summary>How many came of an import.</summary>
+/// <summary>The row counts of an import.</summary>
 /// <param name="Added">New on the list.</param>
-/// <param name="Updated">Members of whom something was taken over.</param>
+/// <param name="Updated">The number of members updated from the import.</param>
 public sealed record ImportedRoster(int Added, int Updated);
 
 /// <summary>Takes the members of a class from a roster file: first a preview that explains every row, then what the instructor confirmed.</summary>

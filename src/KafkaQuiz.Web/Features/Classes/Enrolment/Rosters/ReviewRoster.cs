@@ -28,7 +28,7 @@ public sealed record RosterReviewView(ClassSeat Seat, RosterReview Review, IRead
     public IReadOnlyList<MemberEntry> Members { get; init; } = [];
 }
 
-/// <summary>What came of approving claims in bulk.</summary>
+/// <summary>The result of approving claims in bulk.</summary>
 /// <param name="Approved">Accounts that were linked to their roster entries.</param>
 /// <param name="Waiting">Claims that still need a decision.</param>
 public sealed record ApprovedClaims(int Approved, int Waiting);

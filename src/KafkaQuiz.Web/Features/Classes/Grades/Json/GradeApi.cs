@@ -108,7 +108,7 @@ internal static class GradeApi
 
     /// <param name="Attempt">The attempt.</param>
     /// <param name="FirstSeenAt">UTC.</param>
-    /// <param name="Browser">Its User-Agent header.</param>
+    /// <param name="Browser">The device's User-Agent header.</param>
     internal sealed record AttemptDeviceJson(Guid Attempt, DateTimeOffset FirstSeenAt, string Browser);
 
     /// <param name="Evaluation">The evaluation that was regraded.</param>

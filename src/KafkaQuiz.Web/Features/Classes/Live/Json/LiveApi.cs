@@ -56,10 +56,10 @@ internal static class LiveApi
         Guid Member, string Name, string StudentNumber, string State, int? QuietMinutes, Guid? Work, int Done,
         IReadOnlyList<string> Cells, decimal TimeFactor)
     {
-        /// <summary>When the timed exam that they are working on ends, extra time included, UTC; otherwise null.</summary>
+        /// <summary>When the learner's current timed exam ends, including extra time, UTC; otherwise null.</summary>
         public DateTimeOffset? EndsAt { get; init; }
 
-        /// <summary>What ended their practical exam: <c>hand-in</c> or <c>time-up</c>; otherwise null.</summary>
+        /// <summary>How the learner's practical exam ended: <c>hand-in</c> or <c>time-up</c>; otherwise null.</summary>
         public string? EndedBy { get; init; }
     }
 

@@ -32,7 +32,7 @@ internal static class FinalGradesApi
     /// <param name="Bands">The passing letters, best first.</param>
     /// <param name="FailLetter">Defaults to <c>F</c>.</param>
     /// <param name="Ties">With quotas, the letter for a tie across a boundary: <c>lower</c> (the default) or <c>higher</c>.</param>
-    /// <param name="PassMark">With quotas: totals below it fail.</param>
+    /// <param name="PassMark">With quotas, the pass mark: totals below it fail.</param>
     /// <param name="PerSection">With quotas: whether each section is ranked separately and has its own quotas.</param>
     internal sealed record LetterScaleJson(
         string? Method, IReadOnlyList<LetterBandJson>? Bands, string? FailLetter, string? Ties, decimal? PassMark, bool? PerSection)
@@ -60,7 +60,7 @@ internal static class FinalGradesApi
     /// <param name="StudentNumber">May be empty.</param>
     /// <param name="CurrentTotal">0 to 100, excluding blanks.</param>
     /// <param name="FinalTotal">0 to 100, with blanks as 0. Rank and letter use it rounded to two decimals.</param>
-    /// <param name="Blanks">Assignments without a result.</param>
+    /// <param name="Blanks">The number of assignments without a result.</param>
     /// <param name="Rank">Starts at 1; null without a scale or a total.</param>
     /// <param name="Letter">The effective letter grade.</param>
     /// <param name="ScaleLetter">The letter grade according to the scale.</param>
@@ -89,11 +89,11 @@ internal static class FinalGradesApi
     /// <param name="Why">The reason.</param>
     internal sealed record FinalGradeChangeJson(string Action, DateTimeOffset At, string By, Guid? Member, string Letter, string Why);
 
-    /// <param name="FinalisedAt">UTC; null while the grades are open.</param>
-    /// <param name="Version">Changes with any total or letter; pass it when you finalise.</param>
+    /// <param name="FinalisedAt">UTC; null if the grades are not finalised.</param>
+    /// <param name="Version">Changes whenever a total or letter changes; pass it when you finalise.</param>
     /// <param name="Scale">Null until one is set.</param>
     /// <param name="Distribution">Distribution of the final totals.</param>
-    /// <param name="Letters">How many learners have each letter.</param>
+    /// <param name="Letters">The number of learners with each letter grade.</param>
     /// <param name="Learners">Sorted by student number.</param>
     /// <param name="History">Newest first.</param>
     internal sealed record FinalGradesJson(

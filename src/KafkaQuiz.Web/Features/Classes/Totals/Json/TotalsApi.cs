@@ -44,7 +44,7 @@ internal static class TotalsApi
     /// <param name="Median">0 to 100.</param>
     /// <param name="Lowest">0 to 100.</param>
     /// <param name="Highest">0 to 100.</param>
-    /// <param name="Bins">Ten counts: from 0 to under 10, and so on; the last includes 100.</param>
+    /// <param name="Bins">Ten bin counts: 0 to under 10, and so on; the last bin includes 100.</param>
     internal sealed record DistributionJson(decimal? Mean, decimal? Median, decimal? Lowest, decimal? Highest, IReadOnlyList<int> Bins)
     {
         public static DistributionJson From(Distribution distribution) => new(

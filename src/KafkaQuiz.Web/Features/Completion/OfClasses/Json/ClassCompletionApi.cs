@@ -96,7 +96,7 @@ internal static class ClassCompletionApi
     /// <param name="CompletedAt">UTC; null while any requirement is unmet.</param>
     /// <param name="RevokedAt">UTC; null unless the completion is revoked.</param>
     /// <param name="RevokedReason">The instructor's reason.</param>
-    /// <param name="Certificate">Number of the newest certificate; null before the first.</param>
+    /// <param name="Certificate">The number of the latest certificate; null if none has been issued.</param>
     /// <param name="Requirements">
     /// The class's requirements or, once completed, the requirements as they stood then; empty if completion is turned off.
     /// </param>

@@ -21,6 +21,7 @@ internal static class ClassesSetup
         .AddScoped<MemberRecords>().AddScoped<RosterChanges>().AddScoped<ReviewRoster>().AddScoped<CertificateNames>().AddScoped<PreviewGrades>()
         .AddScoped<DepartureMails>().AddScoped<IAccountDeletionListener, DepartureMails>()
         .AddScoped<InviteMembers>().AddScoped<AcceptInvitation>().AddScoped<CopyClass>().AddScoped<LeaveClass>()
+        .AddScoped<Quizzes.Pages.IPracticalExamStep, PracticalExamStep>()
         .AddScoped<AssignedWorks>().AddScoped<EditAssignment>().AddScoped<StartAssignment>().AddScoped<TryAssignment>().AddScoped<PrintAssignment>()
         .AddScoped<StartPracticalExam>()
         .AddScoped<OverdueAttempts>().AddScoped<PendingReleases>().AddScoped<ReleasedResults>().AddHostedService<OverdueAttemptsTimer>()

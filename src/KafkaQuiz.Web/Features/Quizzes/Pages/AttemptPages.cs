@@ -2,8 +2,6 @@ using System.Globalization;
 using KafkaQuiz.Assessment.Grading;
 using KafkaQuiz.Data.Attempts;
 using KafkaQuiz.Web.Features.Accounts;
-using KafkaQuiz.Web.Features.Classes;
-using KafkaQuiz.Web.Features.Classes.Assignments;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Labs;
 using KafkaQuiz.Web.Features.Messages;
@@ -60,12 +58,6 @@ internal static class AttemptPages
         });
     }
 
-    private static async Task<IReadOnlyList<AssignedWork>> WorksAsync(HttpContext http, CancellationToken cancellationToken)
-    {
-        var seats = await http.RequestServices.GetRequiredService<ClassAccess>().OfAsync(http.User, all: false, cancellationToken);
-        return await http.RequestServices.GetRequiredService<AssignedWorks>().OfLearnerAsync(seats, cancellationToken);
-    }
-
     private static async Task<IResult> ShowAsync(
         HttpContext http, Guid id, int? q, string? check, SubmitAttempt submit, CurrentCourse course, ProgressReader progress, ReadGains gains, TimeProvider time,
         CancellationToken cancellationToken)
@@ -84,7 +76,9 @@ internal static class AttemptPages
                 now.Next,
                 now.Open,
                 // The result of an assignment leads back to its class, so it needs no recommendation.
-                Works = run.Assigned is null && http.User.HasAccount() ? await WorksAsync(http, cancellationToken) : [],
+                Exam = run.Assigned is null
+                    ? await http.RequestServices.GetRequiredService<IPracticalExamStep>().FindAsync(http.User, course.Content, cancellationToken)
+                    : null,
                 Progress = now.Course,
             });
         }

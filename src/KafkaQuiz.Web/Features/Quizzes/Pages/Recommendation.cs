@@ -1,7 +1,6 @@
 using KafkaQuiz.Assessment.Progress;
 using KafkaQuiz.Content;
 using KafkaQuiz.Data.Attempts;
-using KafkaQuiz.Web.Features.Classes.Assignments;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Languages;
 using static KafkaQuiz.Web.Languages.Language;
@@ -14,20 +13,14 @@ namespace KafkaQuiz.Web.Features.Quizzes.Pages;
 /// <param name="Title">The attempt, section, lab or quiz.</param>
 /// <param name="Reason">One sentence for the learner.</param>
 /// <param name="Step">The step of the course; null when the recommendation is to continue an attempt.</param>
-internal sealed record Recommendation(string Href, string Action, string Title, string Reason, NextStep? Step)
+public sealed record Recommendation(string Href, string Action, string Title, string Reason, NextStep? Step)
 {
-    /// <summary>A running practical exam, else an unfinished attempt, else the next step of the course. Null if there is none.</summary>
-    /// <param name="works">The learner's assignments.</param>
+    /// <summary>An unfinished attempt comes before the next step of the course. Null if there is neither.</summary>
     /// <param name="open"><see cref="LearnerProgress.Open"/>.</param>
     /// <param name="next"><see cref="LearnerProgress.Next"/>.</param>
     /// <param name="content">The course.</param>
-    public static Recommendation? Of(IEnumerable<AssignedWork> works, Attempt? open, NextStep? next, CourseContent content)
+    internal static Recommendation? Of(Attempt? open, NextStep? next, CourseContent content)
     {
-        if (works.FirstOrDefault(work => work.IsPracticalExamRunning)?.Assignment is { } exam)
-        {
-            return new($"/labs/{exam.Scope}", T("이어서 풀기", "Continue"), AssignmentTexts.Title(exam, content), Reason: "", Step: null);
-        }
-
         if (open is not null)
         {
             string saved = T(

@@ -22,7 +22,7 @@ const stages = [
   {
     prepare: sample => sample.addGrades(),
     pictures: [
-      { name: "home", height: 384, open: page => visit(page, "/") },
+      { name: "home", height: 408, open: page => visit(page, "/") },
       { name: "lab", height: 840, user: sample => sample.learners[0], open: openLab },
       { name: "incident", height: 840, user: sample => sample.learners[1], open: openIncident },
       { name: "gradebook", height: 820, user: instructor, open: (page, sample) => visit(page, `${sample.path}/grades`) },

@@ -4,7 +4,7 @@ using KafkaQuiz.TestKit;
 namespace KafkaQuiz.Cli.Tests.Backup;
 
 /// <summary>
-/// The commands that docs/reference/operations.md gives for a service, read from that page and run in a folder that stands for the
+/// The commands that the operator guide gives for a service, read from that page and run in a folder that stands for the
 /// machine.
 /// </summary>
 [Trait("Category", "PostgreSql")]
@@ -68,7 +68,7 @@ public sealed class ServiceCommandsTests : IDisposable
 
     private string[] Documented(string command, string address)
     {
-        var page = File.ReadLines(Path.Combine(CliProgram.Repository, "docs", "reference", "operations.md"));
+        var page = File.ReadLines(Path.Combine(CliProgram.Repository, "docs", "guides", "en", "operator.md"));
         var words = page.Single(line => line.StartsWith(Prefix + command, StringComparison.Ordinal))[Prefix.Length..].Split(' ');
         return [.. words.Select(word => word
             .Replace("/etc/kafkaquiz.env", Settings, StringComparison.Ordinal)

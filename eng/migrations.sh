@@ -11,14 +11,20 @@ set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 if [ "${1:-}" != add ] || [ -z "${2:-}" ]; then echo "usage: eng/migrations.sh add NAME" >&2; exit 2; fi
 dotnet tool restore >/dev/null
+build() { dotnet build -c Release eng/design-time -v q -nologo -clp:ErrorsOnly -p:RunAnalyzers=false; }
+build
 for provider in Sqlite PostgreSql; do
-  # Again for each: the migration that was just written is part of what the next one builds.
-  dotnet build -c Release eng/design-time -v q -nologo -clp:ErrorsOnly
   dotnet dotnet-ef migrations add "$2" --no-build --configuration Release \
     --project "src/KafkaQuiz.Data.$provider" --startup-project eng/design-time --output-dir Migrations -- "$provider"
+  # The designer file is a copy of the whole model. eng/design-time has written the migration so that it needs none, except for its id.
+  for designer in "src/KafkaQuiz.Data.$provider"/Migrations/*.Designer.cs; do
+    migration=${designer%.Designer.cs}
+    sed "s/MIGRATION_ID/${migration##*/}/" "$migration.cs" >"$designer"
+    mv "$designer" "$migration.cs"
+  done
 done
 # All migrations as one script, which makes a new database at once. Whoever runs it begins the transaction.
-dotnet build -c Release eng/design-time -v q -nologo -clp:ErrorsOnly
+build
 script=src/KafkaQuiz.Data.Sqlite/Migrations/NewDatabase.sql
 dotnet dotnet-ef migrations script --no-build --configuration Release --project src/KafkaQuiz.Data.Sqlite --startup-project eng/design-time --output "$script" -- Sqlite
 sed -i -e '1s/^\xEF\xBB\xBF//' -e '/^BEGIN TRANSACTION;$/d' -e '/^COMMIT;$/d' "$script"

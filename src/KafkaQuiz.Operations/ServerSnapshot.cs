@@ -1,9 +1,6 @@
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Engines;
 using Microsoft.EntityFrameworkCore;
-using Microsoft.EntityFrameworkCore.Infrastructure;
-using Microsoft.EntityFrameworkCore.Metadata;
-using Microsoft.EntityFrameworkCore.Migrations;
 
 namespace KafkaQuiz.Operations;
 
@@ -31,22 +28,23 @@ internal static class ServerSnapshot
         var name = applied.Count == 1 ? FirstSharedMigration : NameOf(applied[^1]);
         var sameVersion = target.Database.GetMigrations().Single(migration => NameOf(migration) == name);
         await target.Database.MigrateAsync(sameVersion, cancellationToken);
+        var columns = await ReadColumnsAsync(target, cancellationToken);
 
         await using var reading = await DatabaseMove.BeginReadingAsync(server, source, cancellationToken);
         await using var writing = await target.Database.BeginTransactionAsync(cancellationToken);
-        var read = TableCopy.Of(ModelAfter(source, applied[^1]));
-        var write = TableCopy.Of(ModelAfter(target, sameVersion));
+        var read = TableCopy.ForColumns(source, columns);
+        var write = TableCopy.ForColumns(target, columns);
         await DatabaseMove.CopyTablesAsync(source, read, target, write, counts: false, progress: null, cancellationToken);
         await writing.CommitAsync(cancellationToken);
     }
 
     private static string NameOf(string migration) => migration[(migration.IndexOf('_', StringComparison.Ordinal) + 1)..];
 
-    private static IModel ModelAfter(KafkaQuizDbContext database, string migration)
-    {
-        if (migration == database.Database.GetMigrations().Last()) return database.Model;
-        var migrations = database.GetService<IMigrationsAssembly>();
-        var model = migrations.CreateMigration(migrations.Migrations[migration], database.Database.ProviderName!).TargetModel;
-        return database.GetService<IModelRuntimeInitializer>().Initialize(model);
-    }
+    private static async Task<HashSet<string>> ReadColumnsAsync(KafkaQuizDbContext file, CancellationToken cancellationToken) =>
+        await file.Database.SqlQuery<string>(
+            $"""
+            SELECT tables.name || '.' || columns.name AS "Value"
+            FROM sqlite_schema AS tables, pragma_table_info(tables.name) AS columns
+            WHERE tables.type = 'table' AND tables.name NOT GLOB 'sqlite_*' AND tables.name NOT GLOB '__EF*'
+            """).ToHashSetAsync(cancellationToken);
 }

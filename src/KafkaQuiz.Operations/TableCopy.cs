@@ -26,17 +26,15 @@ internal sealed class TableCopy
     private readonly ITable _table;
     private readonly IColumn[] _columns;
 
-    private TableCopy(ITable table) => (_table, _columns) = (table, [.. table.Columns.OrderBy(column => column.Name, StringComparer.Ordinal)]);
+    private TableCopy(ITable table, IEnumerable<IColumn> columns) =>
+        (_table, _columns) = (table, [.. columns.OrderBy(column => column.Name, StringComparer.Ordinal)]);
 
     public string Name => _table.Name;
 
     /// <summary>All tables but those of the nodes; those that others refer to come first.</summary>
-    public static List<TableCopy> Of(KafkaQuizDbContext database) => Of(database.Model);
-
-    /// <inheritdoc cref="Of(KafkaQuizDbContext)"/>
-    public static List<TableCopy> Of(IModel model)
+    public static List<TableCopy> Of(KafkaQuizDbContext database)
     {
-        var waiting = model.GetRelationalModel().Tables.Where(table => !OfNodes.Contains(table.Name))
+        var waiting = database.Model.GetRelationalModel().Tables.Where(table => !OfNodes.Contains(table.Name))
             .OrderBy(table => table.Name, StringComparer.Ordinal).ToList();
         List<ITable> sorted = [];
         while (waiting.Count > 0)
@@ -46,7 +44,24 @@ internal sealed class TableCopy
             sorted.Add(next);
         }
 
-        return [.. sorted.Select(table => new TableCopy(table))];
+        return [.. sorted.Select(table => new TableCopy(table, table.Columns))];
+    }
+
+    /// <summary>The tables of an older schema. Migrations have only added tables and columns, so today's model knows their types.</summary>
+    /// <param name="columns">The columns of that schema, as <c>Table.Column</c>.</param>
+    /// <exception cref="InvalidDataException">The model no longer has one of the columns, so a copy would lose its data.</exception>
+    public static List<TableCopy> ForColumns(KafkaQuizDbContext database, IReadOnlySet<string> columns)
+    {
+        static string FullName(IColumn column) => $"{column.Table.Name}.{column.Name}";
+
+        var known = database.Model.GetRelationalModel().Tables.SelectMany(table => table.Columns).Select(FullName);
+        if (columns.Except(known).FirstOrDefault() is { } unknown)
+            throw new InvalidDataException($"This version cannot copy the column {unknown}. Use the version that created the database.");
+
+        return Of(database)
+            .Select(copy => new TableCopy(copy._table, copy._columns.Where(column => columns.Contains(FullName(column)))))
+            .Where(copy => copy._columns.Length > 0)
+            .ToList();
     }
 
     /// <summary>Every row, as values that every engine takes.</summary>

@@ -1,4 +1,5 @@
-﻿using System;
+using System;
+using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
 using Npgsql.EntityFrameworkCore.PostgreSQL.Metadata;
 
@@ -9,6 +10,8 @@ using Npgsql.EntityFrameworkCore.PostgreSQL.Metadata;
 namespace KafkaQuiz.Data.PostgreSql.Migrations
 {
     /// <inheritdoc />
+    [DbContext(typeof(KafkaQuizDbContext))]
+    [Migration("20261223135714_Initial")]
     public partial class Initial : Migration
     {
         /// <inheritdoc />
@@ -817,6 +820,7 @@ namespace KafkaQuiz.Data.PostgreSql.Migrations
             migrationBuilder.InsertData(
                 table: "Roles",
                 columns: new[] { "Id", "ConcurrencyStamp", "Name", "NormalizedName" },
+                columnTypes: new[] { "uuid", "text", "text", "text" },
                 values: new object[,]
                 {
                     { new Guid("00000001-0000-0000-0000-000000000000"), "learner", "learner", "LEARNER" },

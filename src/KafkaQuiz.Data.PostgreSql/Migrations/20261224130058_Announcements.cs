@@ -1,4 +1,5 @@
-﻿using System;
+using System;
+using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
 
 #nullable disable
@@ -6,6 +7,8 @@ using Microsoft.EntityFrameworkCore.Migrations;
 namespace KafkaQuiz.Data.PostgreSql.Migrations
 {
     /// <inheritdoc />
+    [DbContext(typeof(KafkaQuizDbContext))]
+    [Migration("20261224130058_Announcements")]
     public partial class Announcements : Migration
     {
         /// <inheritdoc />
@@ -90,6 +93,7 @@ namespace KafkaQuiz.Data.PostgreSql.Migrations
             migrationBuilder.InsertData(
                 table: "Roles",
                 columns: new[] { "Id", "ConcurrencyStamp", "Name", "NormalizedName" },
+                columnTypes: new[] { "uuid", "text", "text", "text" },
                 values: new object[] { new Guid("00000004-0000-0000-0000-000000000000"), "education-manager", "education-manager", "EDUCATION-MANAGER" });
 
             migrationBuilder.CreateIndex(
@@ -121,6 +125,7 @@ namespace KafkaQuiz.Data.PostgreSql.Migrations
             migrationBuilder.DeleteData(
                 table: "Roles",
                 keyColumn: "Id",
+                keyColumnType: "uuid",
                 keyValue: new Guid("00000004-0000-0000-0000-000000000000"));
 
             migrationBuilder.DropColumn(

@@ -1,10 +1,13 @@
-﻿using Microsoft.EntityFrameworkCore.Migrations;
+using Microsoft.EntityFrameworkCore.Infrastructure;
+using Microsoft.EntityFrameworkCore.Migrations;
 
 #nullable disable
 
 namespace KafkaQuiz.Data.PostgreSql.Migrations
 {
     /// <inheritdoc />
+    [DbContext(typeof(KafkaQuizDbContext))]
+    [Migration("20261226051958_BankQuestionRevision")]
     public partial class BankQuestionRevision : Migration
     {
         /// <inheritdoc />

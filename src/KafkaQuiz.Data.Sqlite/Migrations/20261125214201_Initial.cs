@@ -1,4 +1,5 @@
-﻿using System;
+using System;
+using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
 
 #nullable disable
@@ -8,6 +9,8 @@ using Microsoft.EntityFrameworkCore.Migrations;
 namespace KafkaQuiz.Data.Sqlite.Migrations
 {
     /// <inheritdoc />
+    [DbContext(typeof(KafkaQuizDbContext))]
+    [Migration("20261125214201_Initial")]
     public partial class Initial : Migration
     {
         /// <inheritdoc />
@@ -524,6 +527,7 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
             migrationBuilder.InsertData(
                 table: "Roles",
                 columns: new[] { "Id", "ConcurrencyStamp", "Name", "NormalizedName" },
+                columnTypes: new[] { "TEXT", "TEXT", "TEXT", "TEXT" },
                 values: new object[,]
                 {
                     { new Guid("00000001-0000-0000-0000-000000000000"), "learner", "learner", "LEARNER" },

@@ -1,4 +1,5 @@
 using System;
+using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
 
 #nullable disable
@@ -6,6 +7,8 @@ using Microsoft.EntityFrameworkCore.Migrations;
 namespace KafkaQuiz.Data.Sqlite.Migrations
 {
     /// <inheritdoc />
+    [DbContext(typeof(KafkaQuizDbContext))]
+    [Migration("20261224014406_Term")]
     public partial class Term : Migration
     {
         /// <inheritdoc />
@@ -678,101 +681,53 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
                 name: "IX_AssignedAttempts_HeldBack",
                 table: "AssignedAttempts");
 
-            migrationBuilder.DropColumn(
-                name: "ConsentVersion",
-                table: "Users");
+            migrationBuilder.Sql("""ALTER TABLE "Users" DROP COLUMN "ConsentVersion";""");
 
-            migrationBuilder.DropColumn(
-                name: "ConsentedAt",
-                table: "Users");
+            migrationBuilder.Sql("""ALTER TABLE "Users" DROP COLUMN "ConsentedAt";""");
 
-            migrationBuilder.DropColumn(
-                name: "RegradeId",
-                table: "LabRegradings");
+            migrationBuilder.Sql("""ALTER TABLE "LabRegradings" DROP COLUMN "RegradeId";""");
 
-            migrationBuilder.DropColumn(
-                name: "VerifiedBy",
-                table: "LabEvaluations");
+            migrationBuilder.Sql("""ALTER TABLE "LabEvaluations" DROP COLUMN "VerifiedBy";""");
 
-            migrationBuilder.DropColumn(
-                name: "KeyHash",
-                table: "Grades");
+            migrationBuilder.Sql("""ALTER TABLE "Grades" DROP COLUMN "KeyHash";""");
 
-            migrationBuilder.DropColumn(
-                name: "RegradeId",
-                table: "Grades");
+            migrationBuilder.Sql("""ALTER TABLE "Grades" DROP COLUMN "RegradeId";""");
 
-            migrationBuilder.DropColumn(
-                name: "MoreMinutes",
-                table: "GradeChanges");
+            migrationBuilder.Sql("""ALTER TABLE "GradeChanges" DROP COLUMN "MoreMinutes";""");
 
-            migrationBuilder.DropColumn(
-                name: "ClassId",
-                table: "CompletedCourses");
+            migrationBuilder.Sql("""ALTER TABLE "CompletedCourses" DROP COLUMN "ClassId";""");
 
-            migrationBuilder.DropColumn(
-                name: "ClassName",
-                table: "CompletedCourses");
+            migrationBuilder.Sql("""ALTER TABLE "CompletedCourses" DROP COLUMN "ClassName";""");
 
-            migrationBuilder.DropColumn(
-                name: "RevokedAt",
-                table: "CompletedCourses");
+            migrationBuilder.Sql("""ALTER TABLE "CompletedCourses" DROP COLUMN "RevokedAt";""");
 
-            migrationBuilder.DropColumn(
-                name: "RevokedBy",
-                table: "CompletedCourses");
+            migrationBuilder.Sql("""ALTER TABLE "CompletedCourses" DROP COLUMN "RevokedBy";""");
 
-            migrationBuilder.DropColumn(
-                name: "RevokedReason",
-                table: "CompletedCourses");
+            migrationBuilder.Sql("""ALTER TABLE "CompletedCourses" DROP COLUMN "RevokedReason";""");
 
-            migrationBuilder.DropColumn(
-                name: "Term",
-                table: "CompletedCourses");
+            migrationBuilder.Sql("""ALTER TABLE "CompletedCourses" DROP COLUMN "Term";""");
 
-            migrationBuilder.DropColumn(
-                name: "ConsentVersion",
-                table: "ClassMembers");
+            migrationBuilder.Sql("""ALTER TABLE "ClassMembers" DROP COLUMN "ConsentVersion";""");
 
-            migrationBuilder.DropColumn(
-                name: "ConsentedAt",
-                table: "ClassMembers");
+            migrationBuilder.Sql("""ALTER TABLE "ClassMembers" DROP COLUMN "ConsentedAt";""");
 
-            migrationBuilder.DropColumn(
-                name: "ErasedAt",
-                table: "ClassMembers");
+            migrationBuilder.Sql("""ALTER TABLE "ClassMembers" DROP COLUMN "ErasedAt";""");
 
-            migrationBuilder.DropColumn(
-                name: "MoreMinutes",
-                table: "AssignmentStandings");
+            migrationBuilder.Sql("""ALTER TABLE "AssignmentStandings" DROP COLUMN "MoreMinutes";""");
 
-            migrationBuilder.DropColumn(
-                name: "VerifiedBy",
-                table: "AssignmentStandings");
+            migrationBuilder.Sql("""ALTER TABLE "AssignmentStandings" DROP COLUMN "VerifiedBy";""");
 
-            migrationBuilder.DropColumn(
-                name: "Minutes",
-                table: "Assignments");
+            migrationBuilder.Sql("""ALTER TABLE "Assignments" DROP COLUMN "Minutes";""");
 
-            migrationBuilder.DropColumn(
-                name: "Questions",
-                table: "Assignments");
+            migrationBuilder.Sql("""ALTER TABLE "Assignments" DROP COLUMN "Questions";""");
 
-            migrationBuilder.DropColumn(
-                name: "RefusedEvidence",
-                table: "Assignments");
+            migrationBuilder.Sql("""ALTER TABLE "Assignments" DROP COLUMN "RefusedEvidence";""");
 
-            migrationBuilder.DropColumn(
-                name: "Release",
-                table: "Assignments");
+            migrationBuilder.Sql("""ALTER TABLE "Assignments" DROP COLUMN "Release";""");
 
-            migrationBuilder.DropColumn(
-                name: "ReleaseAt",
-                table: "Assignments");
+            migrationBuilder.Sql("""ALTER TABLE "Assignments" DROP COLUMN "ReleaseAt";""");
 
-            migrationBuilder.DropColumn(
-                name: "HeldBack",
-                table: "AssignedAttempts");
+            migrationBuilder.Sql("""ALTER TABLE "AssignedAttempts" DROP COLUMN "HeldBack";""");
 
             migrationBuilder.CreateIndex(
                 name: "IX_CompletedCourses_LearnerId",

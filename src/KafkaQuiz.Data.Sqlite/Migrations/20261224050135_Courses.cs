@@ -1,4 +1,5 @@
-﻿using System;
+using System;
+using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
 
 #nullable disable
@@ -6,6 +7,8 @@ using Microsoft.EntityFrameworkCore.Migrations;
 namespace KafkaQuiz.Data.Sqlite.Migrations
 {
     /// <inheritdoc />
+    [DbContext(typeof(KafkaQuizDbContext))]
+    [Migration("20261224050135_Courses")]
     public partial class Courses : Migration
     {
         /// <inheritdoc />
@@ -112,25 +115,15 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
             migrationBuilder.DropTable(
                 name: "WaitingMails");
 
-            migrationBuilder.DropColumn(
-                name: "MoreTime",
-                table: "ClassMembers");
+            migrationBuilder.Sql("""ALTER TABLE "ClassMembers" DROP COLUMN "MoreTime";""");
 
-            migrationBuilder.DropColumn(
-                name: "DropLowest",
-                table: "Classes");
+            migrationBuilder.Sql("""ALTER TABLE "Classes" DROP COLUMN "DropLowest";""");
 
-            migrationBuilder.DropColumn(
-                name: "OwnMinutes",
-                table: "AssignmentStandings");
+            migrationBuilder.Sql("""ALTER TABLE "AssignmentStandings" DROP COLUMN "OwnMinutes";""");
 
-            migrationBuilder.DropColumn(
-                name: "AlwaysCounts",
-                table: "Assignments");
+            migrationBuilder.Sql("""ALTER TABLE "Assignments" DROP COLUMN "AlwaysCounts";""");
 
-            migrationBuilder.DropColumn(
-                name: "MaxPoints",
-                table: "Assignments");
+            migrationBuilder.Sql("""ALTER TABLE "Assignments" DROP COLUMN "MaxPoints";""");
         }
     }
 }

@@ -1,10 +1,13 @@
-﻿using Microsoft.EntityFrameworkCore.Migrations;
+using Microsoft.EntityFrameworkCore.Infrastructure;
+using Microsoft.EntityFrameworkCore.Migrations;
 
 #nullable disable
 
 namespace KafkaQuiz.Data.Sqlite.Migrations
 {
     /// <inheritdoc />
+    [DbContext(typeof(KafkaQuizDbContext))]
+    [Migration("20261224083958_Statistics")]
     public partial class Statistics : Migration
     {
         /// <inheritdoc />
@@ -64,9 +67,7 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
                 name: "IX_AssignedAttempts_OfAssignment",
                 table: "AssignedAttempts");
 
-            migrationBuilder.DropColumn(
-                name: "MoreMinutes",
-                table: "AssignedAttempts");
+            migrationBuilder.Sql("""ALTER TABLE "AssignedAttempts" DROP COLUMN "MoreMinutes";""");
 
             migrationBuilder.CreateIndex(
                 name: "IX_AssignedAttempts_AssignmentId_MemberId",

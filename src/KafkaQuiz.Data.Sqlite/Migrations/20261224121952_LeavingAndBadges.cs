@@ -1,4 +1,5 @@
-﻿using System;
+using System;
+using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
 
 #nullable disable
@@ -6,6 +7,8 @@ using Microsoft.EntityFrameworkCore.Migrations;
 namespace KafkaQuiz.Data.Sqlite.Migrations
 {
     /// <inheritdoc />
+    [DbContext(typeof(KafkaQuizDbContext))]
+    [Migration("20261224121952_LeavingAndBadges")]
     public partial class LeavingAndBadges : Migration
     {
         /// <inheritdoc />
@@ -64,13 +67,9 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
             migrationBuilder.DropTable(
                 name: "FormerMembers");
 
-            migrationBuilder.DropColumn(
-                name: "HadCompleted",
-                table: "ClassMembers");
+            migrationBuilder.Sql("""ALTER TABLE "ClassMembers" DROP COLUMN "HadCompleted";""");
 
-            migrationBuilder.DropColumn(
-                name: "BadgeForm",
-                table: "Certificates");
+            migrationBuilder.Sql("""ALTER TABLE "Certificates" DROP COLUMN "BadgeForm";""");
         }
     }
 }

@@ -1,4 +1,5 @@
-﻿using System;
+using System;
+using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
 
 #nullable disable
@@ -6,6 +7,8 @@ using Microsoft.EntityFrameworkCore.Migrations;
 namespace KafkaQuiz.Data.Sqlite.Migrations
 {
     /// <inheritdoc />
+    [DbContext(typeof(KafkaQuizDbContext))]
+    [Migration("20261224130046_Announcements")]
     public partial class Announcements : Migration
     {
         /// <inheritdoc />
@@ -90,6 +93,7 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
             migrationBuilder.InsertData(
                 table: "Roles",
                 columns: new[] { "Id", "ConcurrencyStamp", "Name", "NormalizedName" },
+                columnTypes: new[] { "TEXT", "TEXT", "TEXT", "TEXT" },
                 values: new object[] { new Guid("00000004-0000-0000-0000-000000000000"), "education-manager", "education-manager", "EDUCATION-MANAGER" });
 
             migrationBuilder.CreateIndex(
@@ -121,23 +125,16 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
             migrationBuilder.DeleteData(
                 table: "Roles",
                 keyColumn: "Id",
+                keyColumnType: "TEXT",
                 keyValue: new Guid("00000004-0000-0000-0000-000000000000"));
 
-            migrationBuilder.DropColumn(
-                name: "NoClassMail",
-                table: "Users");
+            migrationBuilder.Sql("""ALTER TABLE "Users" DROP COLUMN "NoClassMail";""");
 
-            migrationBuilder.DropColumn(
-                name: "NewsReadAt",
-                table: "ClassMembers");
+            migrationBuilder.Sql("""ALTER TABLE "ClassMembers" DROP COLUMN "NewsReadAt";""");
 
-            migrationBuilder.DropColumn(
-                name: "RemindsOfDue",
-                table: "Classes");
+            migrationBuilder.Sql("""ALTER TABLE "Classes" DROP COLUMN "RemindsOfDue";""");
 
-            migrationBuilder.DropColumn(
-                name: "IsDraft",
-                table: "Assignments");
+            migrationBuilder.Sql("""ALTER TABLE "Assignments" DROP COLUMN "IsDraft";""");
         }
     }
 }

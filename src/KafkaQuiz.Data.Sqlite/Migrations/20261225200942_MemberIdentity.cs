@@ -1,4 +1,5 @@
-﻿using System;
+using System;
+using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
 
 #nullable disable
@@ -6,6 +7,8 @@ using Microsoft.EntityFrameworkCore.Migrations;
 namespace KafkaQuiz.Data.Sqlite.Migrations
 {
     /// <inheritdoc />
+    [DbContext(typeof(KafkaQuizDbContext))]
+    [Migration("20261225200942_MemberIdentity")]
     public partial class MemberIdentity : Migration
     {
         /// <inheritdoc />
@@ -113,41 +116,23 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
             migrationBuilder.DropTable(
                 name: "RosterChanges");
 
-            migrationBuilder.DropColumn(
-                name: "CertificateName",
-                table: "ClassMembers");
+            migrationBuilder.Sql("""ALTER TABLE "ClassMembers" DROP COLUMN "CertificateName";""");
 
-            migrationBuilder.DropColumn(
-                name: "IsUnverified",
-                table: "ClassMembers");
+            migrationBuilder.Sql("""ALTER TABLE "ClassMembers" DROP COLUMN "IsUnverified";""");
 
-            migrationBuilder.DropColumn(
-                name: "LeaveRequestedAt",
-                table: "ClassMembers");
+            migrationBuilder.Sql("""ALTER TABLE "ClassMembers" DROP COLUMN "LeaveRequestedAt";""");
 
-            migrationBuilder.DropColumn(
-                name: "LeftAt",
-                table: "ClassMembers");
+            migrationBuilder.Sql("""ALTER TABLE "ClassMembers" DROP COLUMN "LeftAt";""");
 
-            migrationBuilder.DropColumn(
-                name: "RecordYears",
-                table: "ClassMembers");
+            migrationBuilder.Sql("""ALTER TABLE "ClassMembers" DROP COLUMN "RecordYears";""");
 
-            migrationBuilder.DropColumn(
-                name: "RequestedCertificateName",
-                table: "ClassMembers");
+            migrationBuilder.Sql("""ALTER TABLE "ClassMembers" DROP COLUMN "RequestedCertificateName";""");
 
-            migrationBuilder.DropColumn(
-                name: "Team",
-                table: "ClassMembers");
+            migrationBuilder.Sql("""ALTER TABLE "ClassMembers" DROP COLUMN "Team";""");
 
-            migrationBuilder.DropColumn(
-                name: "KeepsRecords",
-                table: "Classes");
+            migrationBuilder.Sql("""ALTER TABLE "Classes" DROP COLUMN "KeepsRecords";""");
 
-            migrationBuilder.DropColumn(
-                name: "RecordYears",
-                table: "Classes");
+            migrationBuilder.Sql("""ALTER TABLE "Classes" DROP COLUMN "RecordYears";""");
         }
     }
 }

@@ -1,4 +1,5 @@
-﻿using System;
+using System;
+using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
 
 #nullable disable
@@ -6,6 +7,8 @@ using Microsoft.EntityFrameworkCore.Migrations;
 namespace KafkaQuiz.Data.Sqlite.Migrations
 {
     /// <inheritdoc />
+    [DbContext(typeof(KafkaQuizDbContext))]
+    [Migration("20261225201317_ExamsAndOutboxReaders")]
     public partial class ExamsAndOutboxReaders : Migration
     {
         /// <inheritdoc />
@@ -174,57 +177,31 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
                 name: "IX_AssignmentStandings_AwaitsRelease",
                 table: "AssignmentStandings");
 
-            migrationBuilder.DropColumn(
-                name: "IsRouted",
-                table: "OutboxEvents");
+            migrationBuilder.Sql("""ALTER TABLE "OutboxEvents" DROP COLUMN "IsRouted";""");
 
-            migrationBuilder.DropColumn(
-                name: "Kind",
-                table: "GradeChanges");
+            migrationBuilder.Sql("""ALTER TABLE "GradeChanges" DROP COLUMN "Kind";""");
 
-            migrationBuilder.DropColumn(
-                name: "Points",
-                table: "AttemptItems");
+            migrationBuilder.Sql("""ALTER TABLE "AttemptItems" DROP COLUMN "Points";""");
 
-            migrationBuilder.DropColumn(
-                name: "AwaitsRelease",
-                table: "AssignmentStandings");
+            migrationBuilder.Sql("""ALTER TABLE "AssignmentStandings" DROP COLUMN "AwaitsRelease";""");
 
-            migrationBuilder.DropColumn(
-                name: "AccessCode",
-                table: "Assignments");
+            migrationBuilder.Sql("""ALTER TABLE "Assignments" DROP COLUMN "AccessCode";""");
 
-            migrationBuilder.DropColumn(
-                name: "AudienceGroup",
-                table: "Assignments");
+            migrationBuilder.Sql("""ALTER TABLE "Assignments" DROP COLUMN "AudienceGroup";""");
 
-            migrationBuilder.DropColumn(
-                name: "AudienceTeam",
-                table: "Assignments");
+            migrationBuilder.Sql("""ALTER TABLE "Assignments" DROP COLUMN "AudienceTeam";""");
 
-            migrationBuilder.DropColumn(
-                name: "ClosedEarlyAt",
-                table: "Assignments");
+            migrationBuilder.Sql("""ALTER TABLE "Assignments" DROP COLUMN "ClosedEarlyAt";""");
 
-            migrationBuilder.DropColumn(
-                name: "PlannedClosesAt",
-                table: "Assignments");
+            migrationBuilder.Sql("""ALTER TABLE "Assignments" DROP COLUMN "PlannedClosesAt";""");
 
-            migrationBuilder.DropColumn(
-                name: "PlannedDueAt",
-                table: "Assignments");
+            migrationBuilder.Sql("""ALTER TABLE "Assignments" DROP COLUMN "PlannedDueAt";""");
 
-            migrationBuilder.DropColumn(
-                name: "ReleaseRequestedAt",
-                table: "Assignments");
+            migrationBuilder.Sql("""ALTER TABLE "Assignments" DROP COLUMN "ReleaseRequestedAt";""");
 
-            migrationBuilder.DropColumn(
-                name: "ScheduledReleaseAt",
-                table: "Assignments");
+            migrationBuilder.Sql("""ALTER TABLE "Assignments" DROP COLUMN "ScheduledReleaseAt";""");
 
-            migrationBuilder.DropColumn(
-                name: "Number",
-                table: "AssignedAttempts");
+            migrationBuilder.Sql("""ALTER TABLE "AssignedAttempts" DROP COLUMN "Number";""");
         }
     }
 }

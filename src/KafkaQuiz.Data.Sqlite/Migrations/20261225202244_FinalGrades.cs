@@ -1,4 +1,5 @@
-﻿using System;
+using System;
+using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
 
 #nullable disable
@@ -6,6 +7,8 @@ using Microsoft.EntityFrameworkCore.Migrations;
 namespace KafkaQuiz.Data.Sqlite.Migrations
 {
     /// <inheritdoc />
+    [DbContext(typeof(KafkaQuizDbContext))]
+    [Migration("20261225202244_FinalGrades")]
     public partial class FinalGrades : Migration
     {
         /// <inheritdoc />
@@ -154,53 +157,29 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
             migrationBuilder.DropTable(
                 name: "FinalGradeChanges");
 
-            migrationBuilder.DropColumn(
-                name: "AppliedAt",
-                table: "ClassRules");
+            migrationBuilder.Sql("""ALTER TABLE "ClassRules" DROP COLUMN "AppliedAt";""");
 
-            migrationBuilder.DropColumn(
-                name: "FinalisedAt",
-                table: "Classes");
+            migrationBuilder.Sql("""ALTER TABLE "Classes" DROP COLUMN "FinalisedAt";""");
 
-            migrationBuilder.DropColumn(
-                name: "GradeCategories",
-                table: "Classes");
+            migrationBuilder.Sql("""ALTER TABLE "Classes" DROP COLUMN "GradeCategories";""");
 
-            migrationBuilder.DropColumn(
-                name: "LetterScale",
-                table: "Classes");
+            migrationBuilder.Sql("""ALTER TABLE "Classes" DROP COLUMN "LetterScale";""");
 
-            migrationBuilder.DropColumn(
-                name: "PeriodEnd",
-                table: "Classes");
+            migrationBuilder.Sql("""ALTER TABLE "Classes" DROP COLUMN "PeriodEnd";""");
 
-            migrationBuilder.DropColumn(
-                name: "PeriodStart",
-                table: "Classes");
+            migrationBuilder.Sql("""ALTER TABLE "Classes" DROP COLUMN "PeriodStart";""");
 
-            migrationBuilder.DropColumn(
-                name: "TrainingMinutes",
-                table: "Classes");
+            migrationBuilder.Sql("""ALTER TABLE "Classes" DROP COLUMN "TrainingMinutes";""");
 
-            migrationBuilder.DropColumn(
-                name: "PeriodEnd",
-                table: "Certificates");
+            migrationBuilder.Sql("""ALTER TABLE "Certificates" DROP COLUMN "PeriodEnd";""");
 
-            migrationBuilder.DropColumn(
-                name: "PeriodStart",
-                table: "Certificates");
+            migrationBuilder.Sql("""ALTER TABLE "Certificates" DROP COLUMN "PeriodStart";""");
 
-            migrationBuilder.DropColumn(
-                name: "TrainingMinutes",
-                table: "Certificates");
+            migrationBuilder.Sql("""ALTER TABLE "Certificates" DROP COLUMN "TrainingMinutes";""");
 
-            migrationBuilder.DropColumn(
-                name: "Bonus",
-                table: "Assignments");
+            migrationBuilder.Sql("""ALTER TABLE "Assignments" DROP COLUMN "Bonus";""");
 
-            migrationBuilder.DropColumn(
-                name: "Category",
-                table: "Assignments");
+            migrationBuilder.Sql("""ALTER TABLE "Assignments" DROP COLUMN "Category";""");
         }
     }
 }

@@ -1,4 +1,5 @@
-﻿using System;
+using System;
+using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
 
 #nullable disable
@@ -6,6 +7,8 @@ using Microsoft.EntityFrameworkCore.Migrations;
 namespace KafkaQuiz.Data.Sqlite.Migrations
 {
     /// <inheritdoc />
+    [DbContext(typeof(KafkaQuizDbContext))]
+    [Migration("20261226010640_EssayMarking")]
     public partial class EssayMarking : Migration
     {
         /// <inheritdoc />
@@ -100,17 +103,11 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
                 name: "IX_AssignedAttempts_AwaitsMarking",
                 table: "AssignedAttempts");
 
-            migrationBuilder.DropColumn(
-                name: "IsPending",
-                table: "Grades");
+            migrationBuilder.Sql("""ALTER TABLE "Grades" DROP COLUMN "IsPending";""");
 
-            migrationBuilder.DropColumn(
-                name: "AwaitsMarking",
-                table: "AssignmentStandings");
+            migrationBuilder.Sql("""ALTER TABLE "AssignmentStandings" DROP COLUMN "AwaitsMarking";""");
 
-            migrationBuilder.DropColumn(
-                name: "AwaitsMarking",
-                table: "AssignedAttempts");
+            migrationBuilder.Sql("""ALTER TABLE "AssignedAttempts" DROP COLUMN "AwaitsMarking";""");
         }
     }
 }

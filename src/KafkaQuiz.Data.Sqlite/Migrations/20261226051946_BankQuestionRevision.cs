@@ -1,10 +1,13 @@
-﻿using Microsoft.EntityFrameworkCore.Migrations;
+using Microsoft.EntityFrameworkCore.Infrastructure;
+using Microsoft.EntityFrameworkCore.Migrations;
 
 #nullable disable
 
 namespace KafkaQuiz.Data.Sqlite.Migrations
 {
     /// <inheritdoc />
+    [DbContext(typeof(KafkaQuizDbContext))]
+    [Migration("20261226051946_BankQuestionRevision")]
     public partial class BankQuestionRevision : Migration
     {
         /// <inheritdoc />
@@ -30,9 +33,7 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
                 name: "IX_BankQuestions_BankKey_BankRevision",
                 table: "BankQuestions");
 
-            migrationBuilder.DropColumn(
-                name: "BankRevision",
-                table: "BankQuestions");
+            migrationBuilder.Sql("""ALTER TABLE "BankQuestions" DROP COLUMN "BankRevision";""");
         }
     }
 }

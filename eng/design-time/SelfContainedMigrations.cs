@@ -55,10 +55,24 @@ internal sealed class SelfContainedMigrations(
             .ToList();
     }
 
+    /// <summary>
+    /// EF Core's own generator leaves out <c>suppressTransaction</c>. SQLite ignores <c>PRAGMA foreign_keys</c> inside a transaction, so
+    /// rebuilding a table would then delete every row that refers to it.
+    /// </summary>
+    internal sealed class OperationGenerator(CSharpMigrationOperationGeneratorDependencies dependencies)
+        : CSharpMigrationOperationGenerator(dependencies)
+    {
+        protected override void Generate(SqlOperation operation, IndentedStringBuilder builder) => builder
+            .Append(".Sql(")
+            .Append(Dependencies.CSharpHelper.Literal(operation.Sql))
+            .Append(operation.SuppressTransaction ? ", suppressTransaction: true)" : ")");
+    }
+
     /// <summary>dotnet-ef finds this class by its interface.</summary>
     internal sealed class Registration : IDesignTimeServices
     {
-        public void ConfigureDesignTimeServices(IServiceCollection serviceCollection) =>
-            serviceCollection.AddSingleton<IMigrationsCodeGenerator, SelfContainedMigrations>();
+        public void ConfigureDesignTimeServices(IServiceCollection serviceCollection) => serviceCollection
+            .AddSingleton<ICSharpMigrationOperationGenerator, OperationGenerator>()
+            .AddSingleton<IMigrationsCodeGenerator, SelfContainedMigrations>();
     }
 }

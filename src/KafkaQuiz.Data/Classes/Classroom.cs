@@ -47,6 +47,12 @@ public sealed class Classroom
     /// <summary>How totals become letters, as <see cref="GradingSettings"/> writes it; null until a scale is chosen.</summary>
     public string? LetterScale { get; set; }
 
+    /// <summary>Midnight, in the class's time zone, of the day on which week 1 begins; null if weeks are not numbered.</summary>
+    public DateTimeOffset? TermStartsAt { get; set; }
+
+    /// <summary>The end of the appeal period; null unless provisional letter grades are published.</summary>
+    public DateTimeOffset? AppealsUntil { get; set; }
+
     /// <summary>When the grades were finalised; null while they are not.</summary>
     public DateTimeOffset? FinalisedAt { get; set; }
 

@@ -14,6 +14,15 @@ public enum FinalGradeAction
 
     /// <summary>Finalised grades were reopened.</summary>
     Reopen,
+
+    /// <summary>Provisional letters were published: one row for the class, and one for each learner, as for a finalisation.</summary>
+    Publish,
+
+    /// <summary>A learner appealed against the provisional letter. The row names no user, because it outlives an erasure.</summary>
+    Appeal,
+
+    /// <summary>An instructor answered a learner's appeal. The row holds the learner's letter and total at that time.</summary>
+    Reply,
 }
 
 /// <summary>An entry in the history of a class's final grades. Rows are only ever added.</summary>

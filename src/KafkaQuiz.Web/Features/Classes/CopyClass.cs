@@ -52,6 +52,8 @@ internal sealed class CopyClass(ClassAccess access, KafkaQuizDbContext database,
         var now = time.GetUtcNow();
         (copy.Id, copy.JoinCode, copy.CreatedAt, copy.ArchivedAt) = (Guid.CreateVersion7(now), JoinCodes.Create(), now, null);
         (copy.FinalisedAt, copy.PeriodStart, copy.PeriodEnd) = (null, null, null);
+        copy.AppealsUntil = null;
+        if (copy.TermStartsAt is { } start) copy.TermStartsAt = Shift(start, days, ReaderZone.Find(copy.TimeZone)!);
         // Where the old class was never asked, the new one is like any other.
         copy.RemindsOfDue ??= true;
         if (copy.KeepsRecords is null) copy.RecordYears = RecordRetention.DefaultYears;

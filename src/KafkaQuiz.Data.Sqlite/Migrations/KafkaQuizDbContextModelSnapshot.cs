@@ -1248,6 +1248,9 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
                     b.Property<Guid>("Id")
                         .HasColumnType("TEXT");
 
+                    b.Property<DateTime?>("AppealsUntil")
+                        .HasColumnType("TEXT");
+
                     b.Property<DateTime?>("ArchivedAt")
                         .HasColumnType("TEXT");
 
@@ -1293,6 +1296,9 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
                     b.Property<string>("Term")
                         .IsRequired()
                         .HasMaxLength(60)
+                        .HasColumnType("TEXT");
+
+                    b.Property<DateTime?>("TermStartsAt")
                         .HasColumnType("TEXT");
 
                     b.Property<string>("TimeZone")

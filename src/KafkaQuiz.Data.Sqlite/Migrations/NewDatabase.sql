@@ -1365,3 +1365,10 @@ CREATE INDEX "IX_BankQuestions_BankKey_BankRevision" ON "BankQuestions" ("BankKe
 INSERT INTO "__EFMigrationsHistory" ("MigrationId", "ProductVersion")
 VALUES ('20261226051946_BankQuestionRevision', '10.0.14');
 
+ALTER TABLE "Classes" ADD "AppealsUntil" TEXT NULL;
+
+ALTER TABLE "Classes" ADD "TermStartsAt" TEXT NULL;
+
+INSERT INTO "__EFMigrationsHistory" ("MigrationId", "ProductVersion")
+VALUES ('20261228123210_TermStartAndAppeals', '10.0.14');
+

@@ -29,4 +29,9 @@ public sealed class User : IdentityUser<Guid>
 
     /// <summary>The user wants no mails of classes: announcements and reminders.</summary>
     public bool NoClassMail { get; set; }
+
+    /// <summary>
+    /// The address was confirmed in a browser that was not signed in. Mail reaches it, but its owner may not be the account's user.
+    /// </summary>
+    public bool ConfirmedWithoutSignIn { get; set; }
 }

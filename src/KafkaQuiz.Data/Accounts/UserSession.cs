@@ -19,4 +19,7 @@ public sealed class UserSession
 
     /// <summary>The user's name or roles changed: the cookie is written anew at the next request.</summary>
     public bool ClaimsChanged { get; set; }
+
+    /// <summary>The session in an LMS's frame from which this one was opened in a new window; null for any other session.</summary>
+    public Guid? FrameSessionId { get; set; }
 }

@@ -51,6 +51,12 @@ public sealed class LtiCourse
 
     /// <summary>Why the latest round failed; empty if it did not.</summary>
     public string GradeProblem { get; set; } = "";
+
+    /// <summary>When the LMS's list of grade columns was last reconciled; null asks for it.</summary>
+    public DateTimeOffset? ColumnsReadAt { get; set; }
+
+    /// <summary>Only the content picker has been opened so far. Moodle names its services once a link is opened.</summary>
+    public bool AwaitsLinkLaunch { get; set; }
 }
 
 /// <summary>A person in an LMS course and their entry in the class. The entry has no account until their first launch.</summary>

@@ -8,6 +8,12 @@ public sealed class LtiLaunch
     /// <summary>The claims and the browser that they belong to, encrypted with the Data Protection keys.</summary>
     public string ProtectedData { get; set; } = "";
 
+    /// <summary>A hash of the browser's cookie.</summary>
+    public string Browser { get; set; } = "";
+
+    /// <summary>A hash of the LMS user. A launch by another user in the same browser cancels this one.</summary>
+    public string Person { get; set; } = "";
+
     public DateTimeOffset ExpiresAt { get; set; }
 }
 

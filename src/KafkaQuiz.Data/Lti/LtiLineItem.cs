@@ -18,6 +18,12 @@ public sealed class LtiLineItem
 
     /// <summary>The link in the LMS that the column belongs to; empty for none.</summary>
     public string ResourceLinkId { get; set; } = "";
+
+    /// <summary>When it was last chosen in the content picker. The LMS creates the column once the teacher saves the link.</summary>
+    public DateTimeOffset? PickedAt { get; set; }
+
+    /// <summary>When all of the column's results were last read from the LMS; null asks for it.</summary>
+    public DateTimeOffset? ResultsReadAt { get; set; }
 }
 
 /// <summary>What one cell of an LMS gradebook should hold, and what was sent for it.</summary>
@@ -57,6 +63,9 @@ public sealed class LtiScore
 
     /// <summary>What the LMS said about it.</summary>
     public string Detail { get; set; } = "";
+
+    /// <summary>The grade that somebody entered in the LMS, in millionths; null if there is none.</summary>
+    public int? LmsResult { get; set; }
 }
 
 public enum LtiScoreState
@@ -66,4 +75,10 @@ public enum LtiScoreState
     Sent,
 
     Refused,
+
+    /// <summary>The LMS has a grade that was not sent from here. Nothing is sent until the staff decides.</summary>
+    ChangedInLms,
+
+    /// <summary>The staff chose to keep the LMS's grade. That holds until either grade changes.</summary>
+    KeptInLms,
 }

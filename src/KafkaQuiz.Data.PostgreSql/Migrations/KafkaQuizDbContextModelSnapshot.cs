@@ -174,6 +174,9 @@ namespace KafkaQuiz.Data.PostgreSql.Migrations
                         .IsConcurrencyToken()
                         .HasColumnType("text");
 
+                    b.Property<bool>("ConfirmedWithoutSignIn")
+                        .HasColumnType("boolean");
+
                     b.Property<int>("ConsentVersion")
                         .HasColumnType("integer");
 
@@ -272,6 +275,9 @@ namespace KafkaQuiz.Data.PostgreSql.Migrations
 
                     b.Property<DateTime?>("EndedAt")
                         .HasColumnType("timestamp with time zone");
+
+                    b.Property<Guid?>("FrameSessionId")
+                        .HasColumnType("uuid");
 
                     b.Property<DateTime>("LastSeenAt")
                         .HasColumnType("timestamp with time zone");
@@ -2133,8 +2139,14 @@ namespace KafkaQuiz.Data.PostgreSql.Migrations
                     b.Property<Guid>("Id")
                         .HasColumnType("uuid");
 
+                    b.Property<bool>("AwaitsLinkLaunch")
+                        .HasColumnType("boolean");
+
                     b.Property<Guid>("ClassId")
                         .HasColumnType("uuid");
+
+                    b.Property<DateTime?>("ColumnsReadAt")
+                        .HasColumnType("timestamp with time zone");
 
                     b.Property<string>("ContextId")
                         .IsRequired()
@@ -2251,8 +2263,16 @@ namespace KafkaQuiz.Data.PostgreSql.Migrations
                     b.Property<Guid>("Id")
                         .HasColumnType("uuid");
 
+                    b.Property<string>("Browser")
+                        .IsRequired()
+                        .HasColumnType("text");
+
                     b.Property<DateTime>("ExpiresAt")
                         .HasColumnType("timestamp with time zone");
+
+                    b.Property<string>("Person")
+                        .IsRequired()
+                        .HasColumnType("text");
 
                     b.Property<string>("ProtectedData")
                         .IsRequired()
@@ -2276,9 +2296,15 @@ namespace KafkaQuiz.Data.PostgreSql.Migrations
                     b.Property<Guid>("CourseId")
                         .HasColumnType("uuid");
 
+                    b.Property<DateTime?>("PickedAt")
+                        .HasColumnType("timestamp with time zone");
+
                     b.Property<string>("ResourceLinkId")
                         .IsRequired()
                         .HasColumnType("text");
+
+                    b.Property<DateTime?>("ResultsReadAt")
+                        .HasColumnType("timestamp with time zone");
 
                     b.Property<int>("ScoreMaximum")
                         .HasColumnType("integer");
@@ -2445,6 +2471,9 @@ namespace KafkaQuiz.Data.PostgreSql.Migrations
                         .HasColumnType("text");
 
                     b.Property<int>("Failures")
+                        .HasColumnType("integer");
+
+                    b.Property<int?>("LmsResult")
                         .HasColumnType("integer");
 
                     b.Property<DateTime?>("NextTryAt")

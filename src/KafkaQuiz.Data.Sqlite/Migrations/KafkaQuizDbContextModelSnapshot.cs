@@ -169,6 +169,9 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
                         .IsConcurrencyToken()
                         .HasColumnType("TEXT");
 
+                    b.Property<bool>("ConfirmedWithoutSignIn")
+                        .HasColumnType("INTEGER");
+
                     b.Property<int>("ConsentVersion")
                         .HasColumnType("INTEGER");
 
@@ -266,6 +269,9 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
                         .HasColumnType("TEXT");
 
                     b.Property<DateTime?>("EndedAt")
+                        .HasColumnType("TEXT");
+
+                    b.Property<Guid?>("FrameSessionId")
                         .HasColumnType("TEXT");
 
                     b.Property<DateTime>("LastSeenAt")
@@ -2132,7 +2138,13 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
                     b.Property<Guid>("Id")
                         .HasColumnType("TEXT");
 
+                    b.Property<bool>("AwaitsLinkLaunch")
+                        .HasColumnType("INTEGER");
+
                     b.Property<Guid>("ClassId")
+                        .HasColumnType("TEXT");
+
+                    b.Property<DateTime?>("ColumnsReadAt")
                         .HasColumnType("TEXT");
 
                     b.Property<string>("ContextId")
@@ -2250,7 +2262,15 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
                     b.Property<Guid>("Id")
                         .HasColumnType("TEXT");
 
+                    b.Property<string>("Browser")
+                        .IsRequired()
+                        .HasColumnType("TEXT");
+
                     b.Property<DateTime>("ExpiresAt")
+                        .HasColumnType("TEXT");
+
+                    b.Property<string>("Person")
+                        .IsRequired()
                         .HasColumnType("TEXT");
 
                     b.Property<string>("ProtectedData")
@@ -2275,8 +2295,14 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
                     b.Property<Guid>("CourseId")
                         .HasColumnType("TEXT");
 
+                    b.Property<DateTime?>("PickedAt")
+                        .HasColumnType("TEXT");
+
                     b.Property<string>("ResourceLinkId")
                         .IsRequired()
+                        .HasColumnType("TEXT");
+
+                    b.Property<DateTime?>("ResultsReadAt")
                         .HasColumnType("TEXT");
 
                     b.Property<int>("ScoreMaximum")
@@ -2442,6 +2468,9 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
                         .HasColumnType("TEXT");
 
                     b.Property<int>("Failures")
+                        .HasColumnType("INTEGER");
+
+                    b.Property<int?>("LmsResult")
                         .HasColumnType("INTEGER");
 
                     b.Property<DateTime?>("NextTryAt")

@@ -1372,3 +1372,24 @@ ALTER TABLE "Classes" ADD "TermStartsAt" TEXT NULL;
 INSERT INTO "__EFMigrationsHistory" ("MigrationId", "ProductVersion")
 VALUES ('20261228123210_TermStartAndAppeals', '10.0.14');
 
+ALTER TABLE "UserSessions" ADD "FrameSessionId" TEXT NULL;
+
+ALTER TABLE "Users" ADD "ConfirmedWithoutSignIn" INTEGER NOT NULL DEFAULT 0;
+
+ALTER TABLE "LtiScores" ADD "LmsResult" INTEGER NULL;
+
+ALTER TABLE "LtiLineItems" ADD "PickedAt" TEXT NULL;
+
+ALTER TABLE "LtiLineItems" ADD "ResultsReadAt" TEXT NULL;
+
+ALTER TABLE "LtiLaunches" ADD "Browser" TEXT NOT NULL DEFAULT '';
+
+ALTER TABLE "LtiLaunches" ADD "Person" TEXT NOT NULL DEFAULT '';
+
+ALTER TABLE "LtiCourses" ADD "AwaitsLinkLaunch" INTEGER NOT NULL DEFAULT 0;
+
+ALTER TABLE "LtiCourses" ADD "ColumnsReadAt" TEXT NULL;
+
+INSERT INTO "__EFMigrationsHistory" ("MigrationId", "ProductVersion")
+VALUES ('20261228123345_SignInAndLmsReconciliation', '10.0.14');
+

@@ -1,4 +1,5 @@
 using KafkaQuiz.Data.Accounts;
+using KafkaQuiz.Data.Classes;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
@@ -25,6 +26,17 @@ internal sealed class BankShareConfiguration : IEntityTypeConfiguration<BankShar
         builder.HasKey(share => new { share.BankKey, share.UserId });
         builder.HasOne<QuestionBank>().WithMany().HasForeignKey(share => share.BankKey).OnDelete(DeleteBehavior.Cascade);
         builder.HasOne<User>().WithMany().HasForeignKey(share => share.UserId).OnDelete(DeleteBehavior.Cascade);
+    }
+}
+
+internal sealed class BankClassGrantConfiguration : IEntityTypeConfiguration<BankClassGrant>
+{
+    public void Configure(EntityTypeBuilder<BankClassGrant> builder)
+    {
+        builder.ToTable("BankClassGrants");
+        builder.HasKey(grant => new { grant.BankKey, grant.ClassId });
+        builder.HasOne<QuestionBank>().WithMany().HasForeignKey(grant => grant.BankKey).OnDelete(DeleteBehavior.Cascade);
+        builder.HasOne<Classroom>().WithMany().HasForeignKey(grant => grant.ClassId).OnDelete(DeleteBehavior.Cascade);
     }
 }
 

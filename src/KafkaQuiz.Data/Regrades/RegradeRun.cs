@@ -34,6 +34,9 @@ public sealed class RegradeRun
     /// <summary>Whether to prevent any score from being lowered.</summary>
     public bool NeverLower { get; set; }
 
+    /// <summary>Whether the instructor has confirmed that a reworded version still asks the same question.</summary>
+    public bool AllowsRewording { get; set; }
+
     /// <summary>For everybody who sees the grades, the learners too.</summary>
     public string Why { get; set; } = "";
 

@@ -539,6 +539,28 @@ namespace KafkaQuiz.Data.PostgreSql.Migrations
                     b.ToTable("ShownQuestions", (string)null);
                 });
 
+            modelBuilder.Entity("KafkaQuiz.Data.Banks.BankClassGrant", b =>
+                {
+                    b.Property<string>("BankKey")
+                        .HasColumnType("text");
+
+                    b.Property<Guid>("ClassId")
+                        .HasColumnType("uuid");
+
+                    b.Property<int>("Access")
+                        .HasColumnType("integer");
+
+                    b.Property<string>("Questions")
+                        .IsRequired()
+                        .HasColumnType("text");
+
+                    b.HasKey("BankKey", "ClassId");
+
+                    b.HasIndex("ClassId");
+
+                    b.ToTable("BankClassGrants", (string)null);
+                });
+
             modelBuilder.Entity("KafkaQuiz.Data.Banks.BankImage", b =>
                 {
                     b.Property<string>("BankKey")
@@ -2792,6 +2814,9 @@ namespace KafkaQuiz.Data.PostgreSql.Migrations
                         .HasMaxLength(500)
                         .HasColumnType("text");
 
+                    b.Property<bool>("AllowsRewording")
+                        .HasColumnType("boolean");
+
                     b.Property<DateTime>("At")
                         .HasColumnType("timestamp with time zone");
 
@@ -3142,6 +3167,21 @@ namespace KafkaQuiz.Data.PostgreSql.Migrations
                     b.HasOne("KafkaQuiz.Data.Attempts.AttemptItem", null)
                         .WithMany()
                         .HasForeignKey("AttemptId", "Position")
+                        .OnDelete(DeleteBehavior.Cascade)
+                        .IsRequired();
+                });
+
+            modelBuilder.Entity("KafkaQuiz.Data.Banks.BankClassGrant", b =>
+                {
+                    b.HasOne("KafkaQuiz.Data.Banks.QuestionBank", null)
+                        .WithMany()
+                        .HasForeignKey("BankKey")
+                        .OnDelete(DeleteBehavior.Cascade)
+                        .IsRequired();
+
+                    b.HasOne("KafkaQuiz.Data.Classes.Classroom", null)
+                        .WithMany()
+                        .HasForeignKey("ClassId")
                         .OnDelete(DeleteBehavior.Cascade)
                         .IsRequired();
                 });

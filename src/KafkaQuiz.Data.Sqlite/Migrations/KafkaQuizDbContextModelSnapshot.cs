@@ -540,6 +540,28 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
                     b.ToTable("ShownQuestions", (string)null);
                 });
 
+            modelBuilder.Entity("KafkaQuiz.Data.Banks.BankClassGrant", b =>
+                {
+                    b.Property<string>("BankKey")
+                        .HasColumnType("TEXT");
+
+                    b.Property<Guid>("ClassId")
+                        .HasColumnType("TEXT");
+
+                    b.Property<int>("Access")
+                        .HasColumnType("INTEGER");
+
+                    b.Property<string>("Questions")
+                        .IsRequired()
+                        .HasColumnType("TEXT");
+
+                    b.HasKey("BankKey", "ClassId");
+
+                    b.HasIndex("ClassId");
+
+                    b.ToTable("BankClassGrants", (string)null);
+                });
+
             modelBuilder.Entity("KafkaQuiz.Data.Banks.BankImage", b =>
                 {
                     b.Property<string>("BankKey")
@@ -2789,6 +2811,9 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
                         .HasMaxLength(500)
                         .HasColumnType("TEXT");
 
+                    b.Property<bool>("AllowsRewording")
+                        .HasColumnType("INTEGER");
+
                     b.Property<DateTime>("At")
                         .HasColumnType("TEXT");
 
@@ -3133,6 +3158,21 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
                     b.HasOne("KafkaQuiz.Data.Attempts.AttemptItem", null)
                         .WithMany()
                         .HasForeignKey("AttemptId", "Position")
+                        .OnDelete(DeleteBehavior.Cascade)
+                        .IsRequired();
+                });
+
+            modelBuilder.Entity("KafkaQuiz.Data.Banks.BankClassGrant", b =>
+                {
+                    b.HasOne("KafkaQuiz.Data.Banks.QuestionBank", null)
+                        .WithMany()
+                        .HasForeignKey("BankKey")
+                        .OnDelete(DeleteBehavior.Cascade)
+                        .IsRequired();
+
+                    b.HasOne("KafkaQuiz.Data.Classes.Classroom", null)
+                        .WithMany()
+                        .HasForeignKey("ClassId")
                         .OnDelete(DeleteBehavior.Cascade)
                         .IsRequired();
                 });

@@ -1393,3 +1393,20 @@ ALTER TABLE "LtiCourses" ADD "ColumnsReadAt" TEXT NULL;
 INSERT INTO "__EFMigrationsHistory" ("MigrationId", "ProductVersion")
 VALUES ('20261228123345_SignInAndLmsReconciliation', '10.0.14');
 
+ALTER TABLE "Regrades" ADD "AllowsRewording" INTEGER NOT NULL DEFAULT 0;
+
+CREATE TABLE "BankClassGrants" (
+    "BankKey" TEXT NOT NULL,
+    "ClassId" TEXT NOT NULL,
+    "Access" INTEGER NOT NULL,
+    "Questions" TEXT NOT NULL,
+    CONSTRAINT "PK_BankClassGrants" PRIMARY KEY ("BankKey", "ClassId"),
+    CONSTRAINT "FK_BankClassGrants_Classes_ClassId" FOREIGN KEY ("ClassId") REFERENCES "Classes" ("Id") ON DELETE CASCADE,
+    CONSTRAINT "FK_BankClassGrants_QuestionBanks_BankKey" FOREIGN KEY ("BankKey") REFERENCES "QuestionBanks" ("Key") ON DELETE CASCADE
+);
+
+CREATE INDEX "IX_BankClassGrants_ClassId" ON "BankClassGrants" ("ClassId");
+
+INSERT INTO "__EFMigrationsHistory" ("MigrationId", "ProductVersion")
+VALUES ('20261228123634_BankClassGrants', '10.0.14');
+

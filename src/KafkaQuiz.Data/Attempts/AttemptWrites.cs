@@ -3,6 +3,7 @@ using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Marking;
 using KafkaQuiz.Data.Reading;
+using KafkaQuiz.Data.Regrades;
 using KafkaQuiz.Data.Reviews;
 using KafkaQuiz.Data.Writing;
 
@@ -14,6 +15,12 @@ namespace KafkaQuiz.Data.Attempts;
 /// </summary>
 public static class AttemptWrites
 {
+    private const string GradingState =
+        $"""
+        SELECT (SELECT COUNT(*) FROM "Responses" WHERE "AttemptId" = @p1), (SELECT COUNT(*) FROM "Grades" WHERE "AttemptId" = @p1),
+            {DecisionReads.MayHaveRegrades}
+        """;
+
     // No engine turns a scalar subquery into a join, so each is found by its key, whatever the engine believes of the size of the table.
     private static readonly ManyRows Shown = new(
         "SELECT wanted.column1, wanted.column2 FROM (",
@@ -116,27 +123,30 @@ public static class AttemptWrites
         var (state, counts, areResultsHeld, assigned) = await database.BatchAsync(
             () => StateAsync(database, learner, attempt),
             () => database.QueryAsync(
-                """SELECT (SELECT COUNT(*) FROM "Responses" WHERE "AttemptId" = @p1), (SELECT COUNT(*) FROM "Grades" WHERE "AttemptId" = @p1)""",
-                row => (Answers: row.GetInt32(0), Grades: row.GetInt32(1)), attempt),
+                GradingState, row => (Answers: row.GetInt32(0), Grades: row.GetInt32(1), HasRegrades: row.GetBoolean(2)), attempt),
             () => HeldResults.AreHeldAsync(database, attempt, now),
             () => database.QueryAsync("""SELECT 1 FROM "AssignedAttempts" WHERE "AttemptId" = @p1""", row => true, attempt));
         if (state is null) return GradeOutcome.NotFound;
         if (state.SubmittedAt is not null) return GradeOutcome.Submitted;
-        if (counts[0] != (grading.AnswersSeen, grading.GradesSeen)) return GradeOutcome.Changed;
+        if ((counts[0].Answers, counts[0].Grades) != (grading.AnswersSeen, grading.GradesSeen)) return GradeOutcome.Changed;
         if (grading.IsOverdue && !await AssignmentWrites.IsClosedAsync(database, attempt, now)) return GradeOutcome.Changed;
+
+        bool mayHaveDecisions = counts[0].HasRegrades || grading.Grades.Any(grade => grade.Revision > 1);
+        if (mayHaveDecisions && grading.ApplyDecisions is { } applyDecisions) grading = await applyDecisions(database);
+        var inForce = grading.GetGradesInForce();
 
         // What may not be told yet shows in no progress either, nor does what an instructor only tries.
         bool isHeld = state.Kind.IsQuiz() && areResultsHeld;
-        if (grading.Grades.Any(grade => grade.IsPending)) isHeld |= await EssayMarks.SetAwaitsMarkingAsync(database, attempt, true);
+        if (inForce.Any(grade => grade.IsPending)) isHeld |= await EssayMarks.SetAwaitsMarkingAsync(database, attempt, true);
         foreach (var grade in grading.Grades) (grade.AttemptId, grade.GradedAt) = (attempt, now);
         await AttemptRows.Grades.QueueNewAsync(database, grading.Grades);
         // What follows from the grades is kept in tables that do not depend on each other.
         List<Func<ValueTask>> consequences = [];
         if (!isHeld && state.Kind != AttemptKind.Trial && grading.Grades.Count > 0)
         {
-            if (grading.Grades is [var single]) await ProgressWrites.GradedAsync(database, learner, attempt, single.Position, now);
+            if (inForce is [var single]) await ProgressWrites.GradedAsync(database, learner, attempt, single.Position, now);
             else await ProgressWrites.AllGradedAsync(database, learner, attempt);
-            consequences.Add(() => MemoryWrites.GradedAsync(database, state, grading.Grades, now));
+            consequences.Add(() => MemoryWrites.GradedAsync(database, state, inForce, now));
         }
 
         if (grading.SubmittedWithPoints is { } points)

@@ -60,4 +60,26 @@ public static class GradeReasons
 
     /// <summary>A rubric item that the mark used was changed.</summary>
     public const string Rubric = "rubric";
+
+    /// <summary>The grade was brought up to date with decisions that were made earlier.</summary>
+    public const string Recount = "recount";
+
+    /// <summary>The question's points in the assignment were changed.</summary>
+    public const string Reweigh = "reweigh";
+
+    /// <summary>The staff withdrew the points that they had set for the answer.</summary>
+    public const string Withdraw = "withdraw";
+
+    /// <summary>Whether a grade holds points that the staff set for this one answer, on appeal or by themselves.</summary>
+    public static bool IsOverride(Grade grade) => grade is { RegradeId: null, GradedBy: not null } && !IsReserved(grade.Reason);
+
+    /// <summary>Whether a grade is what the response earned by the key that was shown.</summary>
+    public static bool IsAutomatic(Grade grade) => grade is { RegradeId: null, GradedBy: null, Reason: Check or Submit };
+
+    /// <summary>A person's reason as it is stored: it must not be mistaken for one of the program's.</summary>
+    public static string FromTyped(string reason) => IsReserved(reason) ? reason + "." : reason;
+
+    internal static readonly string[] Reserved = [Check, Submit, Undo, Mark, Rubric, Recount, Reweigh, Withdraw];
+
+    private static bool IsReserved(string reason) => Reserved.Contains(reason);
 }

@@ -1,3 +1,5 @@
+using KafkaQuiz.Data.Writing;
+
 namespace KafkaQuiz.Data.Attempts;
 
 /// <summary>Grades to add, with the state that they were made from.</summary>
@@ -9,6 +11,15 @@ public sealed record NewGrades(IReadOnlyList<Grade> Grades, int AnswersSeen, int
 {
     /// <summary>The attempt is handed in as of its closing time: not if somebody gave it more time meanwhile.</summary>
     public bool IsOverdue { get; init; }
+
+    /// <summary>
+    /// Returns these grades followed by those that the decisions in force give. It runs in the writing transaction, so that it misses
+    /// no regrade, and only if the attempt was reopened or a regrade may concern it.
+    /// </summary>
+    public Func<IWriteTransaction, ValueTask<NewGrades>>? ApplyDecisions { get; init; }
+
+    /// <summary>The last of <see cref="Grades"/> for each position.</summary>
+    public IReadOnlyList<Grade> GetGradesInForce() => [.. Grades.GroupBy(grade => grade.Position, (_, revisions) => revisions.Last())];
 }
 
 /// <summary>What became of grades.</summary>

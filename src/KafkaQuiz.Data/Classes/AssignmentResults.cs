@@ -166,9 +166,8 @@ public static class AssignmentResults
         // Starting an exam uses up its only attempt, so 0 points are a result here.
         var examSession = PracticalExams.SessionId(assignment.Id, member);
         var handedInAt = await PracticalExams.FindHandInAsync(database, assignment.Id, member);
-        var inTime = looks.Where(look => look.Session == examSession && (handedInAt is { } end
-            ? look.Work.HandedInAt <= end
-            : look.Work.HandedInAt < PracticalExams.EndOf(assignment, standing, look.StartedAt)));
+        var inTime = looks.Where(look => look.Session == examSession
+            && look.Work.HandedInAt <= PracticalExams.LastCountedAt(handedInAt, PracticalExams.EndOf(assignment, standing, look.StartedAt)));
         return [.. inTime.Select(look => look.Work).Where(work => work.VerifiedBy == LabEvidence.PracticeCluster)];
     }
 }

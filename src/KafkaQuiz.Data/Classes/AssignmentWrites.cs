@@ -30,10 +30,11 @@ public static class AssignmentWrites
         IReadTransaction database, Guid assignmentId, Guid memberId, DateTimeOffset now)
     {
         const string OfMember = """WHERE "AssignmentId" = @p1 AND "MemberId" = @p2""";
-        var (assignments, standings, begun) = await database.BatchAsync(
+        var (assignments, standings, begun, isLocked) = await database.BatchAsync(
             () => ClassRows.Assignments.ReadAsync(database, """WHERE "Id" = @p1""", assignmentId),
             () => ClassRows.Standings.ReadAsync(database, OfMember, assignmentId, memberId),
-            () => ClassRows.Attempts.ReadAsync(database, OfMember, assignmentId, memberId));
+            () => ClassRows.Attempts.ReadAsync(database, OfMember, assignmentId, memberId),
+            () => GradeLocks.IsAssignmentLockedAsync(database, assignmentId));
         var assignment = assignments[0];
         var standing = standings.SingleOrDefault();
         var times = AssignmentTimes.Of(assignment, standing);
@@ -41,6 +42,8 @@ public static class AssignmentWrites
         var facts = assignment.StartFacts(standing, begun.Count) with { IsRunning = running is not null, RunsUntil = running?.ClosesAt };
         return StartRule.Decide(facts, now) switch
         {
+            // The class may have been finalised while the request waited, and the attempt would never count.
+            StartDecision.Begin when isLocked => (AssignedStart.Closed, null, null),
             StartDecision.Begin => (AssignedStart.Allowed, null, times.ClosingOf(now)),
             StartDecision.Continue => (AssignedStart.Running, running!.AttemptId, running.ClosesAt),
             StartDecision.NotOpenYet => (AssignedStart.NotOpenYet, null, null),

@@ -200,7 +200,8 @@ public static class LiveReads
             };
         }
 
-        var ends = attempts.Select(one => (Session: one.Key, End: one.Value.HandedInAt ?? one.Value.ClosesAt!.Value));
+        var ends = attempts.Select(attempt =>
+            (Session: attempt.Key, End: PracticalExams.LastCountedAt(attempt.Value.HandedInAt, attempt.Value.ClosesAt!.Value)));
         var marks = await GradedUntilAsync(database, ends);
         learners.AddRange(attempts.Select(one => marks.TryGetValue(one.Key, out var mark) ? one.Value with { Mark = mark } : one.Value));
         return learners;

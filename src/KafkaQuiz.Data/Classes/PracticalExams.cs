@@ -63,6 +63,13 @@ public static class PracticalExams
     public static DateTimeOffset EndOf(Assignment exam, AssignmentStanding? standing, DateTimeOffset startedAt) =>
         AssignmentTimes.Of(exam, standing).ClosingOf(startedAt) ?? throw new ArgumentException("It has no time limit.", nameof(exam));
 
+    /// <summary>
+    /// The last moment whose grading counts. A hand-in includes the grading that it triggers. The end of the time is exclusive, as it is
+    /// for the answers of a quiz.
+    /// </summary>
+    internal static DateTimeOffset LastCountedAt(DateTimeOffset? handedInAt, DateTimeOffset endsAt) =>
+        handedInAt ?? endsAt.AddMicroseconds(-1);
+
     /// <summary>Finds the exam attempt of a lab session. Every open exam page polls this, so it takes one round trip.</summary>
     /// <returns>Null if the learner has no such session, or it belongs to no practical exam.</returns>
     public static async ValueTask<PracticalExamAttempt?> FindAttemptAsync(IReadTransaction database, Guid learner, Guid session)

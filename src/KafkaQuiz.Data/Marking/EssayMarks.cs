@@ -1,3 +1,4 @@
+using KafkaQuiz.Data.Attempts;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Data.Writing;
 
@@ -11,6 +12,11 @@ public static class EssayMarks
     /// <summary>The marks of an attempt's essays.</summary>
     public static ValueTask<List<EssayMark>> ReadAsync(IReadTransaction database, Guid attempt) =>
         Marks.ReadAsync(database, """WHERE "AttemptId" = @p1""", attempt);
+
+    /// <summary>Carries a mark over to a resubmission of the same text.</summary>
+    public static async ValueTask CarryOverAsync(IWriteTransaction database, Grade resubmitted) => await database.ExecuteAsync(
+        """UPDATE "EssayMarks" SET "Sequence" = @p3 WHERE "AttemptId" = @p1 AND "Position" = @p2""",
+        resubmitted.AttemptId, resubmitted.Position, resubmitted.Sequence);
 
     /// <summary>Records whether an attempt waits for a marker.</summary>
     /// <returns>False if it is not a learner's work for an assignment: nobody marks a trial or an attempt of the staff.</returns>

@@ -117,7 +117,7 @@ public static class Erasure
         KafkaQuizDbContext database, List<Guid> members, Context context, CancellationToken cancellationToken)
     {
         var now = context.Now;
-        await DetachAttemptsAsync(database, members, context, cancellationToken);
+        await DetachAttemptsAsync(database, members, exceptAssignments: [], context, cancellationToken);
         await database.Set<AssignmentStanding>().Where(standing => members.Contains(standing.MemberId)).ExecuteUpdateAsync(
             set => set.SetProperty(standing => standing.Comment, "").SetProperty(standing => standing.WorkId, (Guid?)null), cancellationToken);
         await database.Set<GradeChange>().Where(change => members.Contains(change.MemberId)).ExecuteUpdateAsync(
@@ -154,17 +154,19 @@ public static class Erasure
     }
 
     private static async Task DetachAttemptsAsync(
-        KafkaQuizDbContext database, List<Guid> members, Context context, CancellationToken cancellationToken)
+        KafkaQuizDbContext database, List<Guid> members, List<Guid> exceptAssignments, Context context, CancellationToken cancellationToken)
     {
         var statements = new ContextStatements(database);
         var waiting = await database.Set<AssignmentStanding>().AsNoTracking()
-            .Where(standing => members.Contains(standing.MemberId) && standing.AwaitsMarking)
+            .Where(standing => members.Contains(standing.MemberId) && standing.AwaitsMarking && !exceptAssignments.Contains(standing.AssignmentId))
             .ToListAsync(cancellationToken);
         foreach (var standing in waiting)
             await context.Results.CountMarkedWorkAsync(statements, standing, context.DeletesAccount, context.Now);
 
         // The attempts are the learner's own again, also those whose results nobody released; without them a result is not counted anew and stays as it is.
-        var attempts = database.Set<AssignedAttempt>().Where(attempt => members.Contains(attempt.MemberId));
+        var attempts = database.Set<AssignedAttempt>()
+            .Where(attempt => members.Contains(attempt.MemberId) && !exceptAssignments.Contains(attempt.AssignmentId));
+        await UnmarkedWork.DeleteAmongAsync(database, attempts, cancellationToken);
         foreach (var held in await attempts.Where(attempt => attempt.HeldBack && attempt.HandedInAt != null).Select(attempt => attempt.AttemptId).ToListAsync(cancellationToken))
             await HeldResults.TellAsync(statements, held);
         await database.Set<RegradeRequest>().Where(request => attempts.Any(attempt => attempt.AttemptId == request.AttemptId)).ExecuteDeleteAsync(cancellationToken);
@@ -199,7 +201,8 @@ public static class Erasure
         List<Guid> kept = [.. enrolments.Where(row => RecordRetention.Years(row.Class, row.Member) > 0).Select(row => row.Member.Id)];
         if (kept.Count == 0) return kept;
 
-        await DetachAttemptsAsync(database, kept, context, cancellationToken);
+        var unmarked = await UnmarkedWork.KeepAsync(database, kept, cancellationToken);
+        await DetachAttemptsAsync(database, kept, unmarked, context, cancellationToken);
         await DeleteRosterChangesAsync(database, kept, cancellationToken);
         await database.Set<WaitingMail>().Where(mail => kept.Contains(mail.PersonId)).ExecuteDeleteAsync(cancellationToken);
         foreach (var member in kept) await ResultWriter.KeepEarnedAsync(new ContextStatements(database), member);
@@ -251,7 +254,8 @@ public static class Erasure
             .ExecuteUpdateAsync(set => set.SetProperty(answer => answer.Value, ErasedAnswer), cancellationToken);
         // A marker's comment may quote the essay or address its author.
         await database.Set<EssayMark>().Where(mark => counted.Contains(mark.AttemptId)).ExecuteDeleteAsync(cancellationToken);
-        await grades.Where(grade => grade.GradedBy != null && grade.Reason != GradeReasons.Undo).ExecuteUpdateAsync(set => set.SetProperty(grade => grade.Reason, ""), cancellationToken);
+        await grades.Where(grade => grade.GradedBy != null && !GradeReasons.Reserved.Contains(grade.Reason))
+            .ExecuteUpdateAsync(set => set.SetProperty(grade => grade.Reason, ""), cancellationToken);
     }
 
     private sealed record Context(ResultWriter Results, DateTimeOffset Now, bool DeletesAccount);

@@ -16,4 +16,11 @@ namespace KafkaQuiz.Data.Regrades;
 /// <param name="Value">Canonical JSON of the answer that was graded; null where none was given.</param>
 public sealed record GradedAnswer(
     Grade Grade, Guid LearnerId, AttemptKind Kind, string Scope, DateTimeOffset StartedAt, DateTimeOffset? SubmittedAt, string? Points, string MaxPoints,
-    string ContentHash, long Seed, string? Value);
+    string ContentHash, long Seed, string? Value)
+{
+    /// <summary>The question's full id.</summary>
+    public string QuestionId { get; init; } = "";
+
+    /// <summary>The assignment that the attempt was begun for; null for the learner's own.</summary>
+    public Guid? AssignmentId { get; init; }
+}

@@ -1,5 +1,7 @@
 using System.Data.Common;
 using KafkaQuiz.Data.Attempts;
+using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Reading;
 
 namespace KafkaQuiz.Data.Regrades;
@@ -19,10 +21,11 @@ public static class RegradeReads
 
     private static readonly string GradeColumns = string.Join(", ", AttemptRows.Grades.Columns.Select(name => $"grade.\"{name}\""));
 
-    private static readonly string Selected =
+    internal static readonly string Selected =
         $"""
         SELECT {GradeColumns}, attempt."LearnerId", attempt."Kind", attempt."Scope", attempt."StartedAt", attempt."SubmittedAt", attempt."Points", attempt."MaxPoints",
-            item."ContentHash", item."Seed", answer."Value"
+            item."ContentHash", item."Seed", answer."Value", item."QuestionId",
+            (SELECT link."AssignmentId" FROM "AssignedAttempts" AS link WHERE link."AttemptId" = item."AttemptId")
         {Answers}
         """;
 
@@ -103,19 +106,33 @@ public static class RegradeReads
             sql += $"""
                  AND item."AttemptId" IN (
                     SELECT assigned."AttemptId" FROM "Assignments" AS assignment JOIN "AssignedAttempts" AS assigned ON assigned."AssignmentId" = assignment."Id"
-                    JOIN "ClassMembers" AS member ON member."Id" = assigned."MemberId" AND member."RemovedAt" IS NULL
+                    JOIN "ClassMembers" AS member ON member."Id" = assigned."MemberId" AND {Enrolments.IsEnrolledSql}
                     WHERE assignment."ClassId" = @p{values.Count})
+                """;
+        }
+        else
+        {
+            sql += $"""
+                 AND NOT EXISTS (
+                    SELECT 1 FROM "AssignedAttempts" AS assigned
+                    JOIN "Assignments" AS assignment ON assignment."Id" = assigned."AssignmentId"
+                    JOIN "Classes" AS class ON class."Id" = assignment."ClassId"
+                    WHERE assigned."AttemptId" = item."AttemptId" AND {GradeLocks.IsLockedSql})
                 """;
         }
 
         return (sql, [.. values]);
     }
 
-    private static GradedAnswer Read(DbDataReader row)
+    internal static GradedAnswer Read(DbDataReader row)
     {
         int at = AttemptRows.Grades.Columns.Count;
         return new(
             AttemptRows.Grades.Read(row), row.GetGuid(at), (AttemptKind)row.GetInt32(at + 1), row.GetString(at + 2), row.GetInstant(at + 3), row.GetInstantOrNull(at + 4),
-            row.GetStringOrNull(at + 5), row.GetString(at + 6), row.GetString(at + 7), row.GetInt64(at + 8), row.GetStringOrNull(at + 9));
+            row.GetStringOrNull(at + 5), row.GetString(at + 6), row.GetString(at + 7), row.GetInt64(at + 8), row.GetStringOrNull(at + 9))
+        {
+            QuestionId = row.GetString(at + 10),
+            AssignmentId = row.GetGuidOrNull(at + 11),
+        };
     }
 }

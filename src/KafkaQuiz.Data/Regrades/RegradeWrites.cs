@@ -17,7 +17,7 @@ public static class RegradeWrites
     /// <summary>Stores a regrade of a question with its steps. The same id again changes nothing.</summary>
     public static async ValueTask<bool> StartAsync(IWriteTransaction database, RegradeRun run)
     {
-        if (!await RegradeRows.Runs.InsertAsync(database, run)) return false;
+        if (!await AddRunAsync(database, run)) return false;
         var (which, values) = RegradeReads.Which(run);
         int steps = await database.ExecuteAsync(
             $"""
@@ -30,6 +30,15 @@ public static class RegradeWrites
         return true;
     }
 
+    /// <summary>Stores a regrade without its steps.</summary>
+    /// <returns>False if there is one with its id.</returns>
+    /// <exception cref="GradesLockedException">The grades of its class are locked.</exception>
+    public static async ValueTask<bool> AddRunAsync(IWriteTransaction database, RegradeRun run)
+    {
+        if (run.ClassId is { } classId) await GradeLocks.EnsureUnlockedAsync(database, classId);
+        return await RegradeRows.Runs.InsertAsync(database, run);
+    }
+
     /// <summary>Begins to undo a regrade, also one that has not come to its end: what it has still to do is dropped.</summary>
     /// <returns>False where it was undone before.</returns>
     public static async ValueTask<bool> UndoAsync(IWriteTransaction database, RegradeRun run, Guid by, DateTimeOffset now)
@@ -38,8 +47,9 @@ public static class RegradeWrites
             """UPDATE "Regrades" SET "UndoneAt" = @p2, "UndoneBy" = @p3, "TouchedAt" = @p2, "FinishedAt" = NULL WHERE "Id" = @p1 AND "UndoneAt" IS NULL""",
             run.Id, now, by);
         if (undone == 0) return false;
+        if (run.ClassId is { } classId) await GradeLocks.EnsureUnlockedAsync(database, classId);
         await database.ExecuteAsync("""DELETE FROM "RegradeSteps" WHERE "RegradeId" = @p1""", run.Id);
-        // Also what was changed by others that are undone by now: its points may have come to rest on this one, which had found them as it wanted them.
+        // Also what other regrades changed: its points may depend on this one, even if this one left them as they were.
         int steps = await database.ExecuteAsync(
             run.Kind == RegradeKind.Lab
                 ? """
@@ -53,8 +63,12 @@ public static class RegradeWrites
                   SELECT @p1, @p2, ROW_NUMBER() OVER (ORDER BY attempt."StartedAt", given."AttemptId", given."Position"), given."AttemptId", given."Position"
                   FROM (
                       SELECT DISTINCT "AttemptId", "Position" FROM "Grades"
-                      WHERE "RegradeId" IN (SELECT "Id" FROM "Regrades" WHERE "Subject" = @p3 AND "Kind" = @p4 AND "UndoneAt" IS NOT NULL)
+                      WHERE "RegradeId" IN (SELECT "Id" FROM "Regrades" WHERE "Subject" = @p3 AND "Kind" = @p4)
                   ) AS given JOIN "Attempts" AS attempt ON attempt."Id" = given."AttemptId"
+                  JOIN "Regrades" AS run ON run."Id" = @p1
+                  LEFT JOIN "AssignedAttempts" AS assigned ON assigned."AttemptId" = attempt."Id"
+                  LEFT JOIN "Assignments" AS assignment ON assignment."Id" = assigned."AssignmentId"
+                  WHERE run."ClassId" IS NULL OR assignment."ClassId" IS NULL OR assignment."ClassId" = run."ClassId"
                   """,
             run.Id, true, run.Subject, (int)run.Kind);
         await CountAsync(database, run.Id, steps);
@@ -88,9 +102,11 @@ public static class RegradeWrites
     /// <param name="database">The transaction in which the answer was read.</param>
     /// <param name="answer">As it is now.</param>
     /// <param name="grade">Share, reason and who; which answer it belongs to is filled in.</param>
+    /// <exception cref="GradesLockedException">The attempt counts in a class whose grades are locked.</exception>
     public static async ValueTask AppendGradeAsync(IWriteTransaction database, GradedAnswer answer, Grade grade)
     {
         var before = answer.Grade;
+        if (await GradeLocks.FindLockAsync(database, before.AttemptId) is { } locked) throw new GradesLockedException(locked);
         (grade.AttemptId, grade.Position, grade.Revision) = (before.AttemptId, before.Position, before.Revision + 1);
         (grade.Sequence, grade.MaxPoints) = (before.Sequence, before.MaxPoints);
         if (!await AttemptRows.Grades.InsertAsync(database, grade)) throw new InvalidOperationException($"Position {grade.Position} has revision {grade.Revision} already.");
@@ -104,6 +120,18 @@ public static class RegradeWrites
         if (grade.IsPending != before.IsPending)
             await EssayMarks.SetAwaitsMarkingAsync(database, grade.AttemptId, inForce.Values.Any(current => current.IsPending));
         if (answer.Kind == AttemptKind.ChapterQuiz) await ProgressWrites.RankAsync(database, answer.LearnerId, answer.Scope);
+    }
+
+    /// <summary>Changes what a question is worth in one attempt. Append a grade to the answer next, which updates its points.</summary>
+    public static async ValueTask ReweighAsync(IWriteTransaction database, GradedAnswer answer, decimal points)
+    {
+        var grade = answer.Grade;
+        var total = Fraction.Parse(answer.MaxPoints) - Fraction.Parse(grade.MaxPoints) + Fraction.Of(points);
+        await database.ExecuteAsync(
+            """UPDATE "AttemptItems" SET "Points" = @p3 WHERE "AttemptId" = @p1 AND "Position" = @p2""",
+            grade.AttemptId, grade.Position, (int)(points * 100));
+        await database.ExecuteAsync("""UPDATE "Attempts" SET "MaxPoints" = @p2 WHERE "Id" = @p1""", grade.AttemptId, total.ToString());
+        grade.MaxPoints = Fraction.Of(points).ToString();
     }
 
     /// <summary>Counts the result of the assignment that a regraded answer belongs to, if there is one.</summary>

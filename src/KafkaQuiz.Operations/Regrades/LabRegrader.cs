@@ -90,7 +90,7 @@ public sealed class LabRegrader(KafkaQuizDbContext database, LabDefinition? lab,
             {
                 await database.InsertIfAbsentAsync(
                     new LabVersion { Hash = by.ContentHash, LabId = by.Id, Canonical = by.Canonical, PageKo = by.PageTemplate.Ko, PageEn = by.PageTemplate.En }, cancel);
-                if (!await RegradeRows.Runs.InsertAsync(new ContextStatements(database), run)) return;
+                if (!await RegradeWrites.AddRunAsync(new ContextStatements(database), run)) return;
                 database.AddRange(evaluations.Select((id, at) => new RegradeStep { RegradeId = run.Id, Number = at + 1, WorkId = id }));
                 await database.SaveChangesAsync(cancel);
                 database.ChangeTracker.Clear();

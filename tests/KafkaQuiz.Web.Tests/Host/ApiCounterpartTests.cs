@@ -155,6 +155,9 @@ public sealed class ApiCounterpartTests(TestSite site) : IClassFixture<TestSite>
             ["PUT /classes/{id}/assignments/{assignment}/marking/{section}/{name}/answers/{attempt}"],
         ["/classes/{id}/assignments/{assignment}/marking/{section}/{name}/rubric"] =
             ["PUT /classes/{id}/assignments/{assignment}/marking/{section}/{name}/rubric"],
+        ["/regrades/answers/{attempt}/{position}"] =
+            ["PUT /regrades/answers/{attempt}/{position}", "DELETE /regrades/answers/{attempt}/{position}"],
+        ["/regrades/check/{id}"] = ["POST /regrades/check/{id}"],
         ["/regrades/requests"] = ["POST /regrades/requests"],
         ["/regrades/requests/{id}"] = ["PUT /regrades/requests/{id}"],
     };

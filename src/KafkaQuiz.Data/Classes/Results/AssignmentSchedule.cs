@@ -77,6 +77,7 @@ public static class AssignmentSchedule
     public static async ValueTask PracticalExamBegunAsync(IWriteTransaction database, Guid examId, Guid memberId, DateTimeOffset startedAt)
     {
         if (await ResultRows.AssignmentAsync(database, examId) is not { } exam) return;
+        await GradeLocks.EnsureUnlockedAsync(database, exam.ClassId);
         if (!exam.IsPracticalExam() || !exam.HoldsResults(startedAt)) return;
         var endsAt = PracticalExams.EndOf(exam, await ResultRows.StandingAsync(database, examId, memberId), startedAt);
         if (exam.ReleaseAt < endsAt) await UpdateAsync(database, exam, startedAt);

@@ -1,7 +1,7 @@
 namespace KafkaQuiz.Data.Classes.Results;
 
 /// <summary>
-/// <see cref="ResultWriter"/> refused a change because the class is finalised or archived. The transaction must roll back.
+/// A change of grades was refused because the class is finalised or archived. The transaction must roll back.
 /// </summary>
 public sealed class GradesLockedException(Classroom classroom) : InvalidOperationException("The grades of the class are locked.")
 {

@@ -185,6 +185,15 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
         await database.ExecuteAsync(
             """UPDATE "AssignmentStandings" SET "Given" = COALESCE("Given", "Earned"), "WorkId" = NULL WHERE "MemberId" = @p1""", memberId);
 
+    /// <summary>The same for one assignment.</summary>
+    internal static async ValueTask KeepEarnedAsync(IWriteTransaction database, Guid memberId, Guid assignmentId) =>
+        await database.ExecuteAsync(
+            """
+            UPDATE "AssignmentStandings" SET "Given" = COALESCE("Given", "Earned"), "WorkId" = NULL, "AwaitsMarking" = @p3
+            WHERE "MemberId" = @p1 AND "AssignmentId" = @p2
+            """,
+            memberId, assignmentId, false);
+
     /// <summary>Notifies the listeners of the results that changed while they were withheld. It does nothing while they still are.</summary>
     public async ValueTask AnnounceReleaseAsync(IWriteTransaction database, Guid assignmentId, DateTimeOffset at)
     {
@@ -243,9 +252,7 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
 
     private static async ValueTask RefuseIfLockedAsync(IWriteTransaction database, Assignment assignment, ResultEdit edit)
     {
-        if (edit.IsAllowedWhileLocked) return;
-        var classroom = await ResultRows.ClassAsync(database, assignment.ClassId);
-        if (classroom.GradesLocked) throw new GradesLockedException(classroom);
+        if (!edit.IsAllowedWhileLocked) await GradeLocks.EnsureUnlockedAsync(database, assignment.ClassId);
     }
 
     /// <summary>

@@ -2,6 +2,7 @@ using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Accounts.Profile;
 using KafkaQuiz.Web.Features.Classes.Announcements;
 using KafkaQuiz.Web.Features.Classes.Assignments;
+using KafkaQuiz.Web.Features.Classes.Enrolment.Rosters;
 using KafkaQuiz.Web.Features.Classes.Grades;
 using KafkaQuiz.Web.Features.Classes.Invitations;
 using KafkaQuiz.Web.Features.Classes.Json;
@@ -18,6 +19,7 @@ internal static class ClassesSetup
     public static void AddClasses(this IServiceCollection services) => services
         .AddScoped<ClassAccess>().AddScoped<CreateClass>().AddScoped<ReadClass>().AddScoped<ChangeClass>().AddScoped<JoinClass>()
         .AddScoped<ClassMembers>().AddScoped<ChangeMember>().AddScoped<ImportRoster>()
+        .AddScoped<MoveWork>().AddScoped<MoveLabWork>().AddScoped<EarlierMerges>()
         .AddScoped<MemberRecords>().AddScoped<RosterChanges>().AddScoped<ReviewRoster>().AddScoped<CertificateNames>().AddScoped<PreviewGrades>()
         .AddScoped<DepartureMails>().AddScoped<IAccountDeletionListener, DepartureMails>()
         .AddScoped<InviteMembers>().AddScoped<AcceptInvitation>().AddScoped<CopyClass>().AddScoped<LeaveClass>()

@@ -30,7 +30,8 @@ public sealed record RubricForm(IReadOnlyList<RubricRow> Rows, int Revision);
 
 /// <summary>Changes an assignment's rubric for one question and, in the same transaction, every mark that used a changed item.</summary>
 internal sealed class ChangeRubric(
-    ReadMarking marking, SubmittedEssays essays, KafkaQuizDbContext database, AddGrade grades, ProgressEvents progress, TimeProvider time)
+    ReadMarking marking, SubmittedEssays essays, KafkaQuizDbContext database, AnswerGrades grades, ProgressEvents progress,
+    TimeProvider time)
 {
     /// <returns>The number of essays whose points changed.</returns>
     public async Task<ClassAnswer<int>> HandleAsync(
@@ -70,9 +71,7 @@ internal sealed class ChangeRubric(
         rubric.Items = written;
         rubric.Revision++;
         rubric.NextItemId = items.Select(item => item.Id + 1).Append(rubric.NextItemId).Max();
-        var learners = await UpdateMarksAsync(rubric, items, by, cancellationToken);
-        await database.SaveChangesAsync(cancellationToken);
-        return learners;
+        return await UpdateMarksAsync(rubric, items, by, cancellationToken);
     }
 
     private async Task<List<Guid>> UpdateMarksAsync(
@@ -87,21 +86,27 @@ internal sealed class ChangeRubric(
             join mark in database.Set<EssayMark>() on new { item.AttemptId, item.Position } equals new { mark.AttemptId, mark.Position }
             select mark).AsTracking().ToListAsync(cancellationToken);
 
-        var statements = new ContextStatements(database);
-        var now = time.GetUtcNow();
-        var learners = new List<Guid>();
+        var changed = new List<EssayMark>();
         foreach (var mark in marks)
         {
             var usedIds = RubricEntry.ReadList(mark.Items).Select(entry => entry.Id).ToHashSet();
             var used = items.FindAll(item => usedIds.Contains(item.Id));
             if (RubricEntry.WriteList(used) == mark.Items) continue;
-
-            // Points that a regrade or a granted request gave afterwards are a decision of their own, and stay.
-            var answer = await RegradeReads.AnswerAsync(statements, mark.AttemptId, mark.Position);
-            bool isInForce = answer is { SubmittedAt: not null } && mark.Explains(answer.Grade);
             mark.Apply(used);
-            if (!isInForce || mark.Fraction == answer!.Grade.Fraction) continue;
-            await grades.AppendMarkAsync(statements, answer, mark, GradeReasons.Rubric, by, now);
+            changed.Add(mark);
+        }
+
+        await database.SaveChangesAsync(cancellationToken);
+        var statements = new ContextStatements(database);
+        var decisions = grades.ReadDecisions(statements);
+        var now = time.GetUtcNow();
+        var learners = new List<Guid>();
+        foreach (var mark in changed)
+        {
+            if (await RegradeReads.AnswerAsync(statements, mark.AttemptId, mark.Position) is not { SubmittedAt: not null } answer) continue;
+            var derived = await decisions.DeriveAsync(answer);
+            if (!derived.DiffersFrom(answer.Grade)) continue;
+            await grades.AppendAsync(statements, answer, derived, GradeReasons.Rubric, by, now);
             learners.Add(answer.LearnerId);
         }
 

@@ -6,7 +6,6 @@ using KafkaQuiz.Data.Regrades;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Classes;
-using KafkaQuiz.Web.Features.Classes.Totals;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Regrades;
 using Microsoft.EntityFrameworkCore;
@@ -23,7 +22,8 @@ public sealed record MarkForm(IReadOnlyList<int> Items, string? Points, string? 
 
 /// <summary>Marks one essay, unless its grade has changed since the marker read it.</summary>
 internal sealed class SaveMark(
-    ReadMarking marking, SubmittedEssays essays, KafkaQuizDbContext database, AddGrade grades, ProgressEvents progress, TimeProvider time)
+    ReadMarking marking, SubmittedEssays essays, KafkaQuizDbContext database, AnswerGrades grades, ProgressEvents progress,
+    TimeProvider time)
 {
     /// <summary>The key of the error that says that somebody else was first.</summary>
     public const string Conflict = "revision";
@@ -51,7 +51,6 @@ internal sealed class SaveMark(
     private async Task<ClassAnswer<Guid>> WriteAsync(
         MarkingSheet sheet, SubmittedEssay essay, MarkForm form, Guid marker, CancellationToken cancellationToken)
     {
-        if (await database.CheckGradeLockAsync(sheet.Seat.Class.Id, cancellationToken) is { } locked) return locked;
         var statements = new ContextStatements(database);
         var answer = await RegradeReads.AnswerAsync(statements, essay.AttemptId, essay.Item.Position);
         if (answer?.SubmittedAt is null) return default;
@@ -70,14 +69,17 @@ internal sealed class SaveMark(
         var current = await database.Set<EssayMark>().AsTracking()
             .SingleOrDefaultAsync(row => row.AttemptId == mark.AttemptId && row.Position == mark.Position, cancellationToken);
         // Sent twice, or saved without a change.
-        if (current is not null && current.Explains(answer.Grade) && AreSame(current, mark)) return answer.LearnerId;
+        if (current is not null && current.Concerns(answer.Grade) && AreSame(current, mark)) return answer.LearnerId;
         if (answer.Grade.Revision != form.Revision) return ConflictErrors();
 
         if (storedRubric is null) database.Add(sheet.Rubric);
         if (current is null) database.Add(mark);
         else database.Entry(current).CurrentValues.SetValues(mark);
         await database.SaveChangesAsync(cancellationToken);
-        await grades.AppendMarkAsync(statements, answer, mark, GradeReasons.Mark, marker, mark.MarkedAt);
+
+        // Even if the points stay, the new revision tells another marker that the mark has changed.
+        var derived = await grades.ReadDecisions(statements).DeriveAsync(answer);
+        await grades.AppendAsync(statements, answer, derived, GradeReasons.Mark, marker, mark.MarkedAt);
         return answer.LearnerId;
     }
 

@@ -33,6 +33,7 @@ internal sealed class OldData(
         var (requests, mails) = (now - RequestsKept, now - MailsKept);
         await database.Set<SentRequest>().Where(request => request.At < requests).ExecuteDeleteAsync(cancellationToken);
         await database.Set<WaitingMail>().Where(mail => mail.GivenUpAt < mails).ExecuteDeleteAsync(cancellationToken);
+        await database.InOneTransactionAsync(() => UnmarkedWork.DeleteMarkedAsync(database, cancellationToken), cancellationToken);
         int people = await EraseDepartedAsync(now, cancellationToken);
         if (notice.ClassMonths == 0) return (people, entries);
         var archived = await database.Set<Classroom>().AsNoTracking().Where(classroom => classroom.ArchivedAt != null).ToListAsync(cancellationToken);

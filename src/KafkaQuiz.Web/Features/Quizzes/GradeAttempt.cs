@@ -9,7 +9,8 @@ using KafkaQuiz.Web.Features.Events;
 namespace KafkaQuiz.Web.Features.Quizzes;
 
 /// <summary>Grades answers and writes the grades, again from the start where an answer came in between. Shared by check and submit.</summary>
-internal sealed class GradeAttempt(AttemptReader reader, IDurableWriter writer, ResultWriter results, LearnerEvents events)
+internal sealed class GradeAttempt(
+    AttemptReader reader, IDurableWriter writer, ResultWriter results, LearnerEvents events, IAnswerDecisions decisions)
 {
     /// <summary>How often an answer may come in between before the learner is asked to try again.</summary>
     private const int Tries = 5;
@@ -46,17 +47,26 @@ internal sealed class GradeAttempt(AttemptReader reader, IDurableWriter writer, 
             if (isOverdue) now = attempt.Assigned!.ClosesAt!.Value;
             var grading = ToGrade(attempt, which, reason, submit) with { IsOverdue = isOverdue };
             if (grading.Grades.Count == 0 && !submit) return (GradeOutcome.Done, attempt);
+            var stored = grading;
             var outcome = await writer.WriteForLearnerAsync(
                 learner,
                 async database =>
                 {
-                    var written = await AttemptWrites.GradeAsync(database, results, learner, id, grading, now);
-                    if (written == GradeOutcome.Done && grading.SubmittedWithPoints is { } points) await events.SubmittedAsync(database, attempt.Attempt, points, now);
+                    // The transaction may run again.
+                    stored = grading;
+                    var toWrite = grading with
+                    {
+                        ApplyDecisions = async state => stored = await decisions.ApplyAsync(state, attempt, grading),
+                    };
+                    var written = await AttemptWrites.GradeAsync(database, results, learner, id, toWrite, now);
+                    if (written == GradeOutcome.Done && stored.SubmittedWithPoints is { } points)
+                        await events.SubmittedAsync(database, attempt.Attempt, points, now);
                     return written;
                 },
                 cancellationToken);
-            // The write has decided whether the attempt now waits for a marker.
-            if (outcome == GradeOutcome.Done && grading.Grades.Any(grade => grade.IsPending))
+            // The write has decided whether the attempt now waits for a marker, and which decisions apply.
+            bool hasDecisions = stored.Grades.Count > grading.Grades.Count;
+            if (outcome == GradeOutcome.Done && (hasDecisions || grading.Grades.Any(grade => grade.IsPending)))
                 return (outcome, await reader.FindAsync(learner, id, cancellationToken));
             if (outcome == GradeOutcome.Done) return (outcome, After(attempt, grading, now));
             if (outcome == GradeOutcome.NotFound || (outcome == GradeOutcome.Changed && tried == Tries)) return (outcome, attempt);
@@ -96,6 +106,7 @@ internal sealed class GradeAttempt(AttemptReader reader, IDurableWriter writer, 
             points += graded.Points;
             grades.Add(new Grade
             {
+                AttemptId = attempt.Attempt.Id,
                 Position = item.Position,
                 Revision = item.Revision + 1,
                 Sequence = item.Sequence,

@@ -4,22 +4,10 @@ using KafkaQuiz.Assessment.Regrading;
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Data.Attempts;
-using KafkaQuiz.Data.Privacy;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Data.Regrades;
 
 namespace KafkaQuiz.Web.Features.Regrades;
-
-/// <summary>What an answer earns by a regrade.</summary>
-/// <param name="Share">Of the points.</param>
-/// <param name="GraderVersion">Version of the rules that say so; 0 where a person does.</param>
-/// <param name="KeyHash">The version of the question whose answer it was compared with; null for the one that was shown.</param>
-/// <param name="Unlike">Why it is left as it is: something else was asked then. Null where it is graded.</param>
-internal readonly record struct NewMark(Fraction Share, int GraderVersion, string? KeyHash, LocalizedText? Unlike)
-{
-    /// <summary>Whether the ledger has another grade. A corrected answer is noted also where the points stay: the learner is to read it.</summary>
-    public bool Changes(Grade grade) => Unlike is null && (Share != Fraction.Parse(grade.Fraction) || KeyHash != grade.KeyHash);
-}
 
 /// <summary>Grades answers to a question as a regrade wants it. A dry run and the regrade itself ask here, so that both say the same.</summary>
 /// <param name="run">The regrade.</param>
@@ -37,42 +25,27 @@ internal sealed class AnswerJudge(RegradeRun run, Question? question, ShownFigur
         return new AnswerJudge(run, question, figures);
     }
 
-    /// <summary>Whether the regrade looks at an answer at all.</summary>
-    public bool LooksAt(GradedAnswer answer) => RegradeReads.Judges(run, answer.ContentHash, answer.Grade);
+    public RegradeRun Run => run;
 
-    /// <summary>The grade that an answer has after the regrade; the same object where it stays.</summary>
-    public Grade After(GradedAnswer answer, ShownThen shown)
-    {
-        var mark = Of(answer, shown);
-        return !mark.Changes(answer.Grade) ? answer.Grade : new Grade
-        {
-            Fraction = mark.Share.ToString(),
-            MaxPoints = answer.Grade.MaxPoints,
-            GraderVersion = mark.GraderVersion,
-            RegradeId = run.Id,
-            KeyHash = mark.KeyHash,
-        };
-    }
+    /// <summary>Whether a variant asks the same as the version that the regrade was made with.</summary>
+    public bool AsksTheSame(GradedAnswer answer, ShownThen shown) =>
+        question is not null && CorrectedKey.Of(shown.Variant, Today(answer.Seed)).Variant is not null;
 
-    public NewMark Of(GradedAnswer answer, ShownThen shown)
+    /// <returns>What the regrade says about the answer, if anything, or why its corrected key does not fit the question shown.</returns>
+    public (RegradeEffect? Effect, LocalizedText? Unlike) Judge(GradedAnswer answer, ShownThen shown)
     {
-        var before = answer.Grade;
-        // Nobody can read any more what was answered: the grade is all that is left of it.
-        if (answer.Value == Erasure.ErasedAnswer) return new(Fraction.Parse(before.Fraction), before.GraderVersion, before.KeyHash, null);
         var response = answer.Value is { } value && Response.TryParse(value, out var given) ? given : Response.Empty;
         if (run.Mode != RegradeMode.Corrected)
         {
             bool earnsAll = run.Mode != RegradeMode.Accepted || AcceptedAnswer.IsGiven(shown.Variant, run.Accepted, response);
-            return earnsAll ? new(Fraction.One, 0, before.KeyHash, null) : new(Fraction.Parse(before.Fraction), before.GraderVersion, before.KeyHash, null);
+            return (earnsAll ? new RegradeEffect(run.Id, Fraction.One, KeyHash: null) : null, null);
         }
 
+        if (question is null) return default;
         var (corrected, unlike) = CorrectedKey.Of(shown.Variant, Today(answer.Seed));
         if (corrected is not null && shown.Variant.Head.Figure is not null && !(shown.Figure?.Bytes ?? []).SequenceEqual(figure?.Bytes ?? [])) unlike = CorrectedKey.OtherFigure;
-        if (corrected is null || unlike is not null) return new(Fraction.Parse(before.Fraction), before.GraderVersion, before.KeyHash, unlike);
-        var share = Grader.Grade(corrected, response).Fraction;
-        // What a person gave is a decision: it is undone by a person, not by a regrade.
-        bool keeps = share < Fraction.Parse(before.Fraction) && (run.NeverLower || before.GraderVersion == 0);
-        return keeps ? new(Fraction.Parse(before.Fraction), before.GraderVersion, run.ContentHash, null) : new(share, Grader.Version, run.ContentHash, null);
+        if (corrected is null || unlike is not null) return (null, unlike);
+        return (new RegradeEffect(run.Id, Grader.Grade(corrected, response).Fraction, run.ContentHash, run.NeverLower), null);
     }
 
     /// <summary>The question of today under a seed.</summary>

@@ -76,7 +76,7 @@ internal sealed class PreviewRegrade(
     {
         if (!await access.MayAsync(user, form.Class, cancellationToken)) return default;
         var content = await banks.ContentAsync(user, form.Question, form.Class, cancellationToken);
-        var run = new RegradeRun();
+        var run = new RegradeRun { At = DateTimeOffset.MaxValue };
         if (form.Fill(run, content) is { Count: > 0 } errors) return errors;
         if (await keys.WithholdsAsync(user, run.Subject, cancellationToken)) return new FormErrors("question", ExamineeKeys.Refusal);
         var (changes, same) = run.Kind == RegradeKind.Lab ? await EvaluationsAsync(run, content, cancellationToken) : await AnswersAsync(run, content, cancellationToken);
@@ -111,11 +111,14 @@ internal sealed class PreviewRegrade(
         if (question is { Info.IsOwn: true })
             figure = await database.Set<ShownFigure>().AsNoTracking().SingleOrDefaultAsync(row => row.ContentHash == run.ContentHash, cancellationToken);
         var judge = new AnswerJudge(run, question, figure);
-        var (answers, shown) = await reader.ReadAsync(
+        var (answers, derived) = await reader.ReadAsync(
             async state =>
             {
                 var found = await RegradeReads.AnswersAsync(state, run);
-                return (found, await ShownThen.OfAsync(state, found, variants, content));
+                var decisions = new DecisionsInForce(state, variants, content) { Applying = judge };
+                var grades = new List<DerivedGrade>(found.Count);
+                foreach (var answer in found) grades.Add(await decisions.DeriveAsync(answer));
+                return (found, grades);
             },
             cancellationToken);
         var pass = Fraction.Of(content.Course.Completion.ChapterPass);
@@ -123,15 +126,16 @@ internal sealed class PreviewRegrade(
         int same = 0;
         foreach (var (at, answer) in answers.Index())
         {
-            var mark = judge.Of(answer, shown[at]);
+            var mark = derived[at];
             var (was, max) = (Fraction.Parse(answer.Grade.Fraction), Fraction.Parse(answer.Grade.MaxPoints));
-            if (mark.Unlike is null && mark.Share == was)
+            var share = mark.Unlike is null ? mark.Points.Share : was;
+            if (mark.Unlike is null && share == was)
             {
                 same++;
                 continue;
             }
 
-            var change = new RegradeChange(answer.LearnerId, answer.Grade.AttemptId, answer.SubmittedAt ?? answer.StartedAt, was * max, mark.Share * max, max, mark.Unlike);
+            var change = new RegradeChange(answer.LearnerId, answer.Grade.AttemptId, answer.SubmittedAt ?? answer.StartedAt, was * max, share * max, max, mark.Unlike);
             if (mark.Unlike is null && answer.Points is { } points)
             {
                 var (before, all) = (Fraction.Parse(points), Fraction.Parse(answer.MaxPoints));

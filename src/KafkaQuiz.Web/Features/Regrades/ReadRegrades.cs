@@ -31,7 +31,7 @@ public sealed record RegradeList(IReadOnlyList<RegradeEntry> Entries, IReadOnlyL
 
 /// <summary>Points that a regrade changed.</summary>
 /// <param name="Learner">Name of the learner.</param>
-/// <param name="At">When the work was begun or seen.</param>
+/// <param name="At">When the work was submitted, or begun if it is still in progress.</param>
 /// <param name="Was">Before it.</param>
 /// <param name="Is">By it.</param>
 /// <param name="Max">Points to be had.</param>
@@ -91,12 +91,13 @@ internal sealed class ReadRegrades(RegradeAccess access, KafkaQuizDbContext data
                 on new { grade.AttemptId, grade.Position, Revision = grade.Revision - 1 } equals new { before.AttemptId, before.Position, before.Revision }
             where before.Fraction != grade.Fraction
             join attempt in database.Set<Attempt>() on grade.AttemptId equals attempt.Id
-            orderby attempt.StartedAt, attempt.Id
-            select new { attempt.LearnerId, attempt.StartedAt, Was = before.Fraction, Is = grade.Fraction, grade.MaxPoints };
+            let submittedAt = attempt.SubmittedAt ?? attempt.StartedAt
+            orderby submittedAt, attempt.Id
+            select new { attempt.LearnerId, At = submittedAt, Was = before.Fraction, Is = grade.Fraction, grade.MaxPoints };
         var (rows, count, at) = await PageAsync(changed, page, cancellationToken);
         return (
             [.. rows.Select(row => new FoundMark(
-                row.LearnerId, row.StartedAt, Fraction.Parse(row.Was) * Fraction.Parse(row.MaxPoints), Fraction.Parse(row.Is) * Fraction.Parse(row.MaxPoints), Fraction.Parse(row.MaxPoints)))],
+                row.LearnerId, row.At, Fraction.Parse(row.Was) * Fraction.Parse(row.MaxPoints), Fraction.Parse(row.Is) * Fraction.Parse(row.MaxPoints), Fraction.Parse(row.MaxPoints)))],
             count, at);
     }
 

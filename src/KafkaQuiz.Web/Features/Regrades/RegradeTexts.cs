@@ -1,6 +1,8 @@
 using KafkaQuiz.Content;
+using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Data.Attempts;
 using KafkaQuiz.Data.Regrades;
+using KafkaQuiz.Web.Features.Quizzes;
 using KafkaQuiz.Web.Languages;
 using static KafkaQuiz.Web.Languages.Language;
 
@@ -38,9 +40,19 @@ internal static class RegradeTexts
         _ => T("이전 버전에 제출된 답을 현재 정답으로 다시 채점합니다. 묻는 내용이 바뀌었으면 그대로 둡니다.", "Answers to earlier versions are regraded against the current answer key, unless the question now asks something else."),
     };
 
-    /// <summary>The question's id, or the lab's title.</summary>
-    public static string Subject(RegradeRun run, CourseContent content) =>
-        run.Kind == RegradeKind.Lab ? T($"실습: {content.Lab(run.Subject)?.Title.Shown() ?? run.Subject}", $"Lab: {content.Lab(run.Subject)?.Title.Shown() ?? run.Subject}") : run.Subject;
+    /// <summary>The lab's title, or the question's name as it was at the regrade.</summary>
+    public static string Subject(RegradeRun run, CourseContent content)
+    {
+        if (run.Kind == RegradeKind.Lab)
+        {
+            string title = content.Lab(run.Subject)?.Title.Shown() ?? run.Subject;
+            return T($"실습: {title}", $"Lab: {title}");
+        }
+
+        var question = content.QuestionByHash(run.ContentHash);
+        if (question is null && run.Canonical.Length > 0) question = QuestionArchive.Read(run.Canonical, run.ContentHash);
+        return Words.QuestionName(run.Subject, question?.SampleAsk.Shown());
+    }
 
     /// <summary>The reason of a grade that came after the first.</summary>
     public static string Why(Grade grade) => grade.Reason switch
@@ -48,6 +60,9 @@ internal static class RegradeTexts
         GradeReasons.Undo => T("재채점을 되돌렸습니다.", "The regrade was undone."),
         GradeReasons.Mark => T("답안을 다시 채점했습니다.", "The essay was marked again."),
         GradeReasons.Rubric => T("채점 기준을 수정했습니다.", "The rubric was changed."),
+        GradeReasons.Recount => T("기존의 재채점과 채점 결과를 반영했습니다.", "Earlier regrades and marks were applied."),
+        GradeReasons.Reweigh => T("문제의 배점이 바뀌었습니다.", "The question's points were changed."),
+        GradeReasons.Withdraw => T("직접 수정한 점수를 취소했습니다.", "The manual change was withdrawn."),
         _ => grade.Reason,
     };
 }

@@ -1,6 +1,9 @@
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Classes.Pages;
+using KafkaQuiz.Web.Features.Classes.Totals.Pages;
+using KafkaQuiz.Web.Features.Quizzes;
 using KafkaQuiz.Web.Features.Quizzes.Pages;
+using KafkaQuiz.Web.Features.Regrades.Checks;
 using KafkaQuiz.Web.Features.Regrades.Json;
 using KafkaQuiz.Web.Features.Regrades.Pages;
 using KafkaQuiz.Web.Features.Regrades.Requests;
@@ -13,12 +16,16 @@ internal static class RegradesSetup
 {
     public static void AddRegrades(this IServiceCollection services) => services
         .AddSingleton<GraderNames>().AddSingleton<RegradeQueue>().AddHostedService<RegradeWorker>()
-        .AddScoped<RegradeAccess>().AddScoped<LearnerNames>().AddScoped<ForecastResults>().AddScoped<AddGrade>()
+        .AddScoped<RegradeAccess>().AddScoped<LearnerNames>().AddScoped<ForecastResults>()
+        .AddScoped<AnswerGrades>().AddScoped<IAnswerDecisions, AnswerGrades>().AddScoped<SetAnswerPoints>()
+        .AddScoped<CheckGrades>().AddScoped<ApplyGradeCheck>()
         .AddScoped<PreviewRegrade>().AddScoped<StartRegrade>().AddScoped<RunRegrade>().AddScoped<UndoRegrade>().AddScoped<ReadRegrades>()
         .AddScoped<AskForRegrade>().AddScoped<ReadRequests>().AddScoped<AnswerRequest>()
         .AddScoped<IPersonalData, RequestsOfUser>()
         .AddPagePart<AttemptResult, RegradeNote>()
-        .AddPagePart<AnswersPage, GradeStory>();
+        .AddPagePart<AnswersPage, GradeStory>()
+        .AddPagePart<AnswersPage, AnswerPointsLink>()
+        .AddPagePart<AssignmentOverviewPage, GradeCheckNote>();
 
     public static void MapRegradePages(this IEndpointRouteBuilder site) => RegradePages.Map(site);
 

@@ -8,7 +8,6 @@ using KafkaQuiz.Data.Regrades;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Operations.Regrades;
 using KafkaQuiz.Web.Features.Course;
-using KafkaQuiz.Web.Features.Quizzes;
 
 namespace KafkaQuiz.Web.Features.Regrades;
 
@@ -17,8 +16,8 @@ namespace KafkaQuiz.Web.Features.Regrades;
 /// away. So it may be killed anywhere, and several nodes may work at it.
 /// </summary>
 internal sealed class RunRegrade(
-    KafkaQuizDbContext database, IDatabaseReader reader, IDurableWriter writer, CurrentCourse course, ShownVariants variants, AddGrade grades, ProgressEvents progressEvents,
-    RegradeQueue queue, EventOutbox outbox, ResultWriter results, TimeProvider time)
+    KafkaQuizDbContext database, IDatabaseReader reader, IDurableWriter writer, CurrentCourse course, AnswerGrades grades,
+    ProgressEvents progressEvents, RegradeQueue queue, EventOutbox outbox, ResultWriter results, TimeProvider time)
 {
     /// <summary>Steps that whoever pressed the button waits for; what is left is done behind the page.</summary>
     private const int AtOnce = 200;
@@ -46,7 +45,6 @@ internal sealed class RunRegrade(
     public async Task<bool> HandleAsync(Guid id, int most, CancellationToken cancellationToken)
     {
         AnswerJudge? judge = null;
-        FormerGrades? former = null;
         LabRegrader? labs = null;
         int done = 0;
         while (true)
@@ -71,50 +69,35 @@ internal sealed class RunRegrade(
             }
 
             judge ??= await reader.ReadAsync(state => AnswerJudge.OfAsync(state, run, course.Content), cancellationToken);
-            if (run.UndoneAt is not null) former ??= new FormerGrades(run, course.Content, variants);
-            foreach (var step in steps) await AnswerAsync(run, step, judge, former, cancellationToken);
+            foreach (var step in steps) await AnswerAsync(run, step, judge, cancellationToken);
         }
     }
 
-    private async Task AnswerAsync(RegradeRun run, RegradeStep step, AnswerJudge judge, FormerGrades? former, CancellationToken cancellationToken)
+    private async Task AnswerAsync(RegradeRun run, RegradeStep step, AnswerJudge judge, CancellationToken cancellationToken)
     {
         // A quiz that earns more may be the last that the course asked for.
-        if (await writer.WriteAsync(state => StepAsync(state, run, step, judge, former), cancellationToken) is { } learner) await progressEvents.RaiseAsync(learner, cancellationToken);
+        if (await writer.WriteAsync(state => StepAsync(state, run, step, judge), cancellationToken) is { } learner) await progressEvents.RaiseAsync(learner, cancellationToken);
     }
 
     /// <param name="state">The transaction.</param>
     /// <param name="run">The regrade.</param>
     /// <param name="step">What is to be done.</param>
     /// <param name="judge">Of the regrade.</param>
-    /// <param name="former">Where it is undone; else null.</param>
     /// <returns>The learner whose quiz has more points now, which may complete the course or a class; null for all others.</returns>
-    private async ValueTask<Guid?> StepAsync(IWriteTransaction state, RegradeRun run, RegradeStep step, AnswerJudge judge, FormerGrades? former)
+    private async ValueTask<Guid?> StepAsync(IWriteTransaction state, RegradeRun run, RegradeStep step, AnswerJudge judge)
     {
         if (!await RegradeWrites.TakeAsync(state, step)) return null;
         // Whoever deleted their account took the answer along.
         if (await RegradeReads.AnswerAsync(state, step.WorkId, step.Position) is not { } answer) return null;
         var now = time.GetUtcNow();
-        var (grade, unlike) = former is null ? await NewAsync(state, run, answer, judge) : (await former.OfAsync(state, answer), false);
-        await RegradeWrites.TouchAsync(state, run.Id, unlike ? 1 : 0, now);
-        if (grade is null) return null;
-        grade.GradedAt = now;
-        await grades.HandleAsync(state, answer, grade, GradeChangeReason.Regrade);
-        return answer.Kind.IsQuiz() && Fraction.Parse(grade.Fraction) > Fraction.Parse(answer.Grade.Fraction) ? answer.LearnerId : null;
-    }
+        var derived = await grades.ReadDecisions(state, step.Undoes ? null : judge).DeriveAsync(answer);
+        await RegradeWrites.TouchAsync(state, run.Id, derived.Unlike is null ? 0 : 1, now);
+        if (derived.Unlike is not null || !derived.DiffersFrom(answer.Grade)) return null;
 
-    /// <returns>The grade to add; null where the one in force stays.</returns>
-    private async ValueTask<(Grade? Grade, bool Unlike)> NewAsync(IWriteTransaction state, RegradeRun run, GradedAnswer answer, AnswerJudge judge)
-    {
-        var shown = await ShownThen.OfAsync(state, [answer], variants, course.Content);
-        var mark = judge.Of(answer, shown[0]);
-        if (!mark.Changes(answer.Grade)) return (null, mark.Unlike is not null);
-        // The learner reads the corrected answer also when the banks have moved on.
-        if (run.Mode == RegradeMode.Corrected)
-        {
-            await AttemptRows.ShownQuestions.InsertAsync(
-                state, new ShownQuestion { ContentHash = run.ContentHash, Seed = answer.Seed, Variant = ShownVariants.Write(judge.Today(answer.Seed)) });
-        }
-
-        return (new Grade { Fraction = mark.Share.ToString(), GraderVersion = mark.GraderVersion, GradedBy = run.By, Reason = run.Why, RegradeId = run.Id, KeyHash = mark.KeyHash }, false);
+        // A locked class must not stop the regrade for the others. Its grade check lists the answer.
+        if (await GradeLocks.FindLockAsync(state, step.WorkId) is not null) return null;
+        string reason = step.Undoes ? GradeReasons.Undo : AnswerGrades.ReasonFor(derived);
+        await grades.AppendAsync(state, answer, derived, reason, step.Undoes ? run.UndoneBy : run.By, now);
+        return answer.Kind.IsQuiz() && derived.Points.Share > Fraction.Parse(answer.Grade.Fraction) ? answer.LearnerId : null;
     }
 }

@@ -7,7 +7,6 @@ using KafkaQuiz.Operations.Regrades;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Banks;
 using KafkaQuiz.Web.Features.Classes;
-using KafkaQuiz.Web.Features.Classes.Totals;
 using KafkaQuiz.Web.Features.Quizzes;
 using static KafkaQuiz.Web.Languages.Language;
 
@@ -21,7 +20,6 @@ internal sealed class StartRegrade(
     public async Task<ClassAnswer<RegradeRun>> HandleAsync(ClaimsPrincipal user, RegradeForm form, CancellationToken cancellationToken)
     {
         if (!await access.MayAsync(user, form.Class, cancellationToken)) return default;
-        if (form.Class is { } classId && await database.CheckGradeLockAsync(classId, cancellationToken) is { } locked) return locked;
         var content = await banks.ContentAsync(user, form.Question, form.Class, cancellationToken);
         var now = time.GetUtcNow();
         var run = new RegradeRun { Id = form.Id ?? Guid.CreateVersion7(now), By = user.UserId(), At = now, TouchedAt = now };

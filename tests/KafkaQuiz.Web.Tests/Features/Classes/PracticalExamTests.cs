@@ -434,11 +434,16 @@ public sealed class PracticalExamTests
             Assert.Equal(HttpStatusCode.NoContent, await HandInAsync(await BeginExamAsync(room, learner, exam, lab: lab)));
         }
 
-        string[] changes = [$"{learner.Member}/swap/{other.Member}", $"{other.Member}/merge/{learner.Member}"];
-        foreach (string change in changes)
+        (string Change, Guid Owner)[] changes =
+            [($"{learner.Member}/swap/{other.Member}", learner.Member), ($"{other.Member}/merge/{learner.Member}", other.Member)];
+        foreach (var (change, owner) in changes)
         {
             await CallAsync(room.Instructor, HttpMethod.Post, $"{room.Address}/members/{change}");
-            Assert.Equal([learner.Member, learner.Member], (await HandInsAsync(room)).Select(entry => entry.MemberId));
+            var handIns = await HandInsAsync(room);
+            Assert.Equal([owner, owner], handIns.Select(entry => entry.MemberId));
+            var sessions = handIns.Select(entry => PracticalExams.SessionId(entry.AssignmentId, owner)).ToList();
+            Assert.Equal(2, await room.Site.DatabaseAsync(database =>
+                database.Set<Data.Labs.LabSession>().CountAsync(session => sessions.Contains(session.Id), Token)));
         }
     }
 

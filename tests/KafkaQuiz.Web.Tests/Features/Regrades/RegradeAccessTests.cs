@@ -30,7 +30,15 @@ public sealed partial class RegradeAccessTests(ClassPeople people) : IClassFixtu
         ["GET /regrades/requests/new"] = ([Who.Learner], "?attempt={attempt}&position=2", null),
         ["GET /regrades/requests/{id}"] = (staff, null, null),
         ["POST /regrades/requests/{id}"] = (staff, null, [("points", ""), ("why", "…")]),
+        ["GET /regrades/answers/{attempt}/{position}"] = (staff, null, null),
+        ["POST /regrades/answers/{attempt}/{position}"] = (staff, null, [("points", "1"), ("why", "…")]),
+        ["GET /regrades/check/{id}"] = (managers, null, null),
+        ["POST /regrades/check/{id}"] = (managers, null, []),
 
+        ["PUT /api/v1/regrades/answers/{attempt}/{position}"] = (staff, null, [("points", "1"), ("why", "…")]),
+        ["DELETE /api/v1/regrades/answers/{attempt}/{position}"] = (staff, null, null),
+        ["GET /api/v1/regrades/check/{id}"] = (managers, null, null),
+        ["POST /api/v1/regrades/check/{id}"] = (managers, null, []),
         ["GET /api/v1/regrades"] = (managers, "?class={class}", null),
         ["POST /api/v1/regrades"] = (managers, null, [("question", "{question}"), ("class", "{class}"), ("mode", "full-marks"), ("why", "…")]),
         ["POST /api/v1/regrades/preview"] = (managers, null, [("question", "{question}"), ("class", "{class}"), ("mode", "full-marks")]),
@@ -87,6 +95,7 @@ public sealed partial class RegradeAccessTests(ClassPeople people) : IClassFixtu
         var (regrade, request) = await RegradeAsync(here);
         var (_, query, sent) = table[call];
         var id = path.Contains("/requests", StringComparison.Ordinal) ? request : regrade;
+        if (path.Contains("/check/", StringComparison.Ordinal)) id = here.Class.Id;
         var address = Filled(path.Replace("{id}", $"{id}", StringComparison.Ordinal) + query, here);
         var fields = sent?.ToDictionary(field => field.Name, field => field.Value is string text ? Filled(text, here) : field.Value);
         using HttpContent? body = fields is null ? null
@@ -116,6 +125,7 @@ public sealed partial class RegradeAccessTests(ClassPeople people) : IClassFixtu
     });
 
     private string Filled(string text, NewClass here) => text.Replace("{class}", $"{here.Class.Id}", StringComparison.Ordinal)
+        .Replace("{position}", "2", StringComparison.Ordinal)
         .Replace("{attempt}", $"{here.Attempt}", StringComparison.Ordinal).Replace("{question}", people.Site.Questions[0].Id, StringComparison.Ordinal);
 
     [GeneratedRegex("^/(api/v1/)?regrades(/|$)")]

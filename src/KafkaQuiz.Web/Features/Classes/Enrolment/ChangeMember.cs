@@ -7,6 +7,7 @@ using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Classes.Assignments;
 using KafkaQuiz.Web.Features.Classes.Rosters;
+using KafkaQuiz.Web.Features.Quizzes;
 using Microsoft.EntityFrameworkCore;
 using static KafkaQuiz.Web.Languages.Language;
 
@@ -14,7 +15,14 @@ namespace KafkaQuiz.Web.Features.Classes;
 
 /// <summary>Changes what is said of a member, removes them, or lets them in again. A class always keeps an instructor.</summary>
 internal sealed class ChangeMember(
-    ClassAccess access, ClassMembers members, KafkaQuizDbContext database, MemberTime times, RosterChanges changes, ResultWriter results, TimeProvider time)
+    ClassAccess access,
+    ClassMembers members,
+    KafkaQuizDbContext database,
+    MemberTime times,
+    RosterChanges changes,
+    ResultWriter results,
+    IAnswerDecisions decisions,
+    TimeProvider time)
 {
     public async Task<ClassAnswer<ClassMember>> HandleAsync(ClaimsPrincipal user, Guid classId, Guid id, MemberForm form, CancellationToken cancellationToken)
     {
@@ -75,9 +83,19 @@ internal sealed class ChangeMember(
                 if (member.UserId is not null) member.LeaveRequestedAt = null;
                 await database.SaveChangesAsync(cancellationToken);
                 await AssignmentSchedule.UpdateWithheldAsync(new ContextStatements(database), classId, time.GetUtcNow());
+                if (!removed) await CatchUpAsync(member, user.UserId());
                 return member;
             },
             cancellationToken);
+    }
+
+    /// <summary>Regrades and lab work do not count while a member is removed.</summary>
+    private async Task CatchUpAsync(ClassMember member, Guid by)
+    {
+        var statements = new ContextStatements(database);
+        var now = time.GetUtcNow();
+        await decisions.CatchUpAsync(statements, member.ClassId, member.Id, by, now);
+        if (member.UserId is { } account) await results.RecountLabsAsync(statements, account, lab: null, ResultCause.Enrolment, now);
     }
 
     /// <summary>Why nothing is written about somebody whose data was erased.</summary>

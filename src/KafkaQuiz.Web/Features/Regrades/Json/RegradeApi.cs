@@ -3,7 +3,9 @@ using KafkaQuiz.Data.Regrades;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Classes.Assignments;
+using KafkaQuiz.Web.Features.Classes.Totals;
 using KafkaQuiz.Web.Features.Privacy.Accesses;
+using KafkaQuiz.Web.Features.Regrades.Checks;
 using KafkaQuiz.Web.Host;
 using KafkaQuiz.Web.Host.Repeats;
 using KafkaQuiz.Web.Languages;
@@ -16,7 +18,8 @@ internal static class RegradeApi
 {
     public static void Map(IEndpointRouteBuilder api)
     {
-        var regrades = api.MapGroup("/regrades").RequireAuthorization(AccountPolicies.Account).WithTags("regrades");
+        var regrades = api.MapGroup("/regrades").RequireAuthorization(AccountPolicies.Account).WithTags("regrades")
+            .AddEndpointFilter(GradeLockFilter.RunAsync);
         regrades.MapGet("", ListAsync).WithSummary("List regrades for one class, or all that you can access, newest first");
         regrades.MapPost("", StartAsync).RequireRateLimiting(RateLimits.Costly)
             .WithSummary("Regrade a question or a lab; reusing an id has no effect");
@@ -25,6 +28,8 @@ internal static class RegradeApi
         regrades.MapGet("/{id:guid}", GetAsync).WithSummary("Get a regrade with its progress and point changes");
         regrades.MapPost("/{id:guid}/undo", UndoAsync).WithSummary("Undo a regrade, restoring every answer's previous points");
         RequestApi.Map(regrades);
+        AnswerPointsApi.Map(regrades);
+        GradeCheckApi.Map(regrades);
     }
 
     /// <summary>A regrade.</summary>

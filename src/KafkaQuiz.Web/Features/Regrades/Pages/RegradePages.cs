@@ -1,9 +1,11 @@
 using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Banks;
+using KafkaQuiz.Web.Features.Classes.Totals;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Privacy.Accesses;
 using KafkaQuiz.Web.Features.Quizzes;
+using KafkaQuiz.Web.Features.Regrades.Checks;
 using KafkaQuiz.Web.Host;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -16,13 +18,15 @@ internal static class RegradePages
 
     public static void Map(IEndpointRouteBuilder site)
     {
-        var pages = site.MapGroup(Address).RequireAuthorization(AccountPolicies.Account);
+        var pages = site.MapGroup(Address).RequireAuthorization(AccountPolicies.Account).AddEndpointFilter(GradeLockFilter.RunAsync);
         pages.MapGet("", ListAsync);
         pages.MapPost("", StartAsync).RequireRateLimiting(RateLimits.Costly).WithholdKeysFromExaminees();
         pages.MapGet("/new", PreviewAsync).RequireRateLimiting(RateLimits.Costly).WithholdKeysFromExaminees();
         pages.MapGet("/{id:guid}", ShowAsync);
         pages.MapPost("/{id:guid}/undo", UndoAsync);
         RequestPages.Map(pages);
+        AnswerPointsPages.Map(pages);
+        GradeCheckPages.Map(pages);
     }
 
     /// <summary>An id of a form, whose empty field names none.</summary>

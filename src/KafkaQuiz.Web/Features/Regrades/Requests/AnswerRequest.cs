@@ -1,13 +1,10 @@
 using System.Security.Claims;
 using KafkaQuiz.Assessment;
-using KafkaQuiz.Data.Attempts;
-using KafkaQuiz.Data.Events;
 using KafkaQuiz.Data.Regrades;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Course;
-using KafkaQuiz.Web.Features.Quizzes;
 using static KafkaQuiz.Web.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Regrades.Requests;
@@ -18,13 +15,14 @@ namespace KafkaQuiz.Web.Features.Regrades.Requests;
 public sealed record RequestAnswerForm(string? Points, string? Why);
 
 /// <summary>Answers a request: with other points, which are one more grade in the ledger, or with the reason why they stay.</summary>
-internal sealed class AnswerRequest(ReadRequests requests, IDurableWriter writer, AddGrade grades, ProgressEvents progressEvents, TimeProvider time)
+internal sealed class AnswerRequest(
+    ReadRequests requests, IDurableWriter writer, AnswerGrades grades, ProgressEvents progressEvents, TimeProvider time)
 {
     public async Task<ClassAnswer<RegradeRequest>> HandleAsync(ClaimsPrincipal user, Guid id, RequestAnswerForm form, CancellationToken cancellationToken)
     {
         if (await requests.FindAsync(user, id, cancellationToken) is not { } view) return default;
         var errors = new FormErrors();
-        var share = Share(form.Points, view.Item, errors);
+        var share = SetAnswerPoints.ParseShare(form.Points, view.Item, errors);
         var why = Remark.Read(form.Why);
         if (why.Length == 0) errors["why"] = T("학습자에게 알릴 사유를 입력해 주세요.", "Give the learner a reason.");
         else if (Remark.Fault(why, RegradeRequest.TextMaxLength) is { } fault) errors["why"] = fault;
@@ -52,15 +50,6 @@ internal sealed class AnswerRequest(ReadRequests requests, IDurableWriter writer
             && (share is { } given ? answered.Item.Grade?.Fraction == given.ToString() : !first.Granted);
     }
 
-    private static Fraction? Share(string? typed, RunItem item, FormErrors errors)
-    {
-        if (string.IsNullOrWhiteSpace(typed)) return null;
-        var max = Fraction.Of(item.Variant.Points);
-        if (TypedNumber.Points(typed) is { } points && points >= 0 && Fraction.Of(points) <= max) return Fraction.Of(points) / max;
-        errors["points"] = T($"0에서 {Words.Points(max)} 사이의 점수를 입력해 주세요.", $"Enter 0 to {Words.Points(max)} points.");
-        return null;
-    }
-
     private async ValueTask<bool> WriteAsync(IWriteTransaction state, RegradeRequest request, Fraction? share)
     {
         var answer = await RegradeReads.AnswerAsync(state, request.AttemptId, request.Position);
@@ -68,15 +57,7 @@ internal sealed class AnswerRequest(ReadRequests requests, IDurableWriter writer
         request.Granted = answer is not null && share is { } other && other.ToString() != answer.Grade.Fraction;
         if (!await RegradeWrites.AnswerAsync(state, request)) return false;
         if (answer is null || share is not { } given || !request.Granted) return true;
-        var grade = new Grade
-        {
-            Fraction = given.ToString(),
-            GradedBy = request.AnsweredBy,
-            Reason = request.Answer,
-            GradedAt = request.AnsweredAt!.Value,
-            KeyHash = answer.Grade.KeyHash,
-        };
-        await grades.HandleAsync(state, answer, grade, GradeChangeReason.Decision);
+        await grades.OverrideAsync(state, answer, given, request.Answer, request.AnsweredBy!.Value, request.AnsweredAt!.Value);
         return true;
     }
 }

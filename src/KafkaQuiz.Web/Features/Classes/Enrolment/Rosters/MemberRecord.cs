@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using KafkaQuiz.Web.Features.Classes.Enrolment.Rosters;
 
 namespace KafkaQuiz.Web.Features.Classes.Rosters;
 
@@ -25,6 +26,11 @@ internal sealed record MemberRecord(
     /// <summary>The assignments that the account has worked on, with what the work earned. It is read afresh for undo.</summary>
     [JsonIgnore]
     public Dictionary<Guid, int?> Work { get; init; } = [];
+
+    /// <summary>For assignments that limit the attempts: how many the member has begun, and how many everybody may.</summary>
+    /// <remarks>The limit of a practical exam is fixed: extra attempts do not raise it.</remarks>
+    [JsonIgnore]
+    public Dictionary<Guid, (int Begun, int Allowed, bool IsFixed)> Attempts { get; init; } = [];
 
     public StaffDecision DecisionOn(Guid assignment) => Decisions.GetValueOrDefault(assignment, StaffDecision.None);
 
@@ -57,4 +63,13 @@ internal sealed record RosterEdit(MemberRecord[] Before, MemberRecord[] After, b
     /// <summary>Assignments for which both have a grade, and the staff has not said which counts.</summary>
     [JsonIgnore]
     public IReadOnlyList<Guid> Conflicts { get; init; } = [];
+
+    /// <summary>Assignments in which a merge gives the first member the second one's work, in exchange for any of their own.</summary>
+    public List<Guid> TakenOver { get; init; } = [];
+
+    /// <summary>Assignments in which a merge adds the second member's work to that of the first.</summary>
+    public List<Guid> Combined { get; init; } = [];
+
+    /// <summary>Null for a swap or split, and for a merge by an earlier version, which left the work behind.</summary>
+    public MovedWork? Moved { get; init; }
 }

@@ -28,16 +28,13 @@ internal sealed class MemberRecords(KafkaQuizDbContext database, ResultWriter re
         var work = standings
             .Where(standing => standing.Earned is not null && member.UserId is not null)
             .ToDictionary(standing => standing.AssignmentId, standing => standing.Earned);
-        var assignments = database.Set<Assignment>().Where(assignment => assignment.ClassId == classId).Select(assignment => assignment.Id);
-        var begun = database.Set<AssignedAttempt>().Where(attempt => assignments.Contains(attempt.AssignmentId) && attempt.MemberId == id);
-        foreach (var assignment in await begun.Select(attempt => attempt.AssignmentId).ToListAsync(cancellationToken)) work.TryAdd(assignment, null);
-
-        // A practical exam that was begun is work even without a result: its hand-in and extra time must stay with its session.
-        var sessions = await database.Set<LabSession>().Where(session => session.LearnerId == member.UserId)
-            .Select(session => session.Id).ToHashSetAsync(cancellationToken);
-        foreach (var assignment in await assignments.ToListAsync(cancellationToken))
+        var attempts = new Dictionary<Guid, (int Begun, int Allowed, bool IsFixed)>();
+        foreach (var (assignment, begun) in await CountAttemptsAsync(member, cancellationToken))
         {
-            if (sessions.Contains(PracticalExams.SessionId(assignment, id))) work.TryAdd(assignment, null);
+            // An attempt that was begun is work even without a result: its hand-in and extra time must stay with it.
+            work.TryAdd(assignment.Id, null);
+            if (assignment.IsPracticalExam()) attempts[assignment.Id] = (begun, 1, IsFixed: true);
+            else if (assignment.Attempts > 0) attempts[assignment.Id] = (begun, assignment.Attempts, IsFixed: false);
         }
 
         return new(id, member.UserId, RosterIdentity.FromMember(member), decisions, await ItemsAsync(id, cancellationToken))
@@ -47,6 +44,7 @@ internal sealed class MemberRecords(KafkaQuizDbContext database, ResultWriter re
             LeaveRequestedAt = member.LeaveRequestedAt,
             RecordYears = member.RecordYears,
             Work = work,
+            Attempts = attempts,
         };
     }
 
@@ -88,8 +86,30 @@ internal sealed class MemberRecords(KafkaQuizDbContext database, ResultWriter re
         {
             bool hasOtherTime = current.Single(record => record.Id == member.Id).Identity.MoreTime != member.MoreTime;
             if (hasOtherTime) await times.OfMemberAsync(member, by, cancellationToken);
-            if (member.UserId is not null) await results.RecountMemberAsync(statements, member.Id, now);
+            bool mayHaveWork = member.UserId is not null || current.Any(record => record.Work.Count > 0);
+            if (mayHaveWork) await results.RecountMemberAsync(statements, member.Id, now);
         }
+    }
+
+    /// <returns>The quizzes and practical exams that the member has begun, and how often.</returns>
+    private async Task<List<(Assignment Assignment, int Begun)>> CountAttemptsAsync(ClassMember member, CancellationToken cancellationToken)
+    {
+        var assignments = database.Set<Assignment>().AsNoTracking().Where(assignment => assignment.ClassId == member.ClassId);
+        var ids = assignments.Select(assignment => assignment.Id);
+        var quizzes = await database.Set<AssignedAttempt>()
+            .Where(attempt => ids.Contains(attempt.AssignmentId) && attempt.MemberId == member.Id)
+            .Select(attempt => attempt.AssignmentId)
+            .ToListAsync(cancellationToken);
+        var sessions = await database.Set<LabSession>().Where(session => session.LearnerId == member.UserId)
+            .Select(session => session.Id).ToHashSetAsync(cancellationToken);
+        return
+        [
+            .. from assignment in await assignments.ToListAsync(cancellationToken)
+               let isExamBegun = sessions.Contains(PracticalExams.SessionId(assignment.Id, member.Id))
+               let begun = isExamBegun ? 1 : quizzes.Count(quiz => quiz == assignment.Id)
+               where begun > 0
+               select (assignment, begun),
+        ];
     }
 
     private async Task<ClassMember> WriteMemberAsync(Guid classId, MemberRecord record, CancellationToken cancellationToken)

@@ -3,6 +3,7 @@ using KafkaQuiz.Data;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Accounts;
+using KafkaQuiz.Web.Features.Course;
 using Microsoft.EntityFrameworkCore;
 using static KafkaQuiz.Web.Languages.Language;
 
@@ -34,7 +35,8 @@ public sealed record RosterReviewView(ClassSeat Seat, RosterReview Review, IRead
 public sealed record ApprovedClaims(int Approved, int Waiting);
 
 /// <summary>Lets instructors decide which account is which person of the roster.</summary>
-internal sealed class ReviewRoster(ClassAccess access, ClassMembers members, RosterChanges changes, KafkaQuizDbContext database)
+internal sealed class ReviewRoster(
+    ClassAccess access, ClassMembers members, RosterChanges changes, KafkaQuizDbContext database, ProgressEvents progress)
 {
     private const int MaxListedChanges = 200;
 
@@ -119,7 +121,16 @@ internal sealed class ReviewRoster(ClassAccess access, ClassMembers members, Ros
         ClaimsPrincipal user, Guid classId, Func<Task<ClassAnswer<RosterChange>>> change, CancellationToken cancellationToken)
     {
         if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is null) return default;
-        return await database.InOneTransactionAsync(change, cancellationToken);
+        var answer = await database.InOneTransactionAsync(change, cancellationToken);
+
+        // The work of two accounts together may complete the class.
+        if (answer.Value is { Kind: RosterChangeKind.Merge, UndoneAt: null } merge
+            && RosterChanges.ReadSnapshot(merge).Before is [{ UserId: { } account }, { UserId: not null }])
+        {
+            await progress.RaiseAsync(account, cancellationToken);
+        }
+
+        return answer;
     }
 
     private async Task<ClassAnswer<RosterChange>> ApproveAsync(Guid by, RosterClaim claim, CancellationToken cancellationToken)

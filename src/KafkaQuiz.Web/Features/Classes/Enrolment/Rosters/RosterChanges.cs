@@ -1,9 +1,12 @@
 using System.Text.Json;
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Classes.Assignments;
+using KafkaQuiz.Web.Features.Classes.Enrolment.Rosters;
 using KafkaQuiz.Web.Features.Course;
+using KafkaQuiz.Web.Features.Quizzes;
 using Microsoft.EntityFrameworkCore;
 using static KafkaQuiz.Web.Languages.Language;
 
@@ -13,7 +16,9 @@ namespace KafkaQuiz.Web.Features.Classes.Rosters;
 /// Merges, swaps and splits members, records each change and undoes it. Every method is part of the transaction of a caller who has checked
 /// access, and writes nothing when it refuses.
 /// </summary>
-internal sealed class RosterChanges(KafkaQuizDbContext database, MemberRecords records, CurrentCourse course, TimeProvider time)
+internal sealed class RosterChanges(
+    KafkaQuizDbContext database, MemberRecords records, MoveWork work, IAnswerDecisions decisions, CurrentCourse course,
+    TimeProvider time)
 {
     /// <summary>The field of a refusal that asks whose grades count.</summary>
     public const string KeepField = "keep";
@@ -30,8 +35,8 @@ internal sealed class RosterChanges(KafkaQuizDbContext database, MemberRecords r
     {
         if (await ReadPairAsync(classId, memberId, otherId, cancellationToken) is not [var member, var other]) return default;
         var edit = member.UserId is null && other.UserId is not null
-            ? RosterEdits.Merge(other, member, !prefersOther, time.GetUtcNow())
-            : RosterEdits.Merge(member, other, prefersOther, time.GetUtcNow());
+            ? RosterEdits.Merge(other, member, _ => !prefersOther, time.GetUtcNow())
+            : RosterEdits.Merge(member, other, _ => prefersOther, time.GetUtcNow());
         if (edit.Conflicts.Count == 0) return await ApplyAsync(classId, RosterChangeKind.Merge, edit, by, cancellationToken);
         string titles = await TitlesAsync(edit.Conflicts, cancellationToken);
         return new FormErrors(KeepField, T(
@@ -104,7 +109,9 @@ internal sealed class RosterChanges(KafkaQuizDbContext database, MemberRecords r
             .ToHashSetAsync(cancellationToken);
         var now = time.GetUtcNow();
         var restored = RosterEdits.Undo(edit, current, change.Kind == RosterChangeKind.Merge, ownEntries);
+        if (edit.Moved is { } moved) await work.UndoAsync(classId, edit, moved, cancellationToken);
         await records.WriteAsync(classId, current, restored, by, now, cancellationToken);
+        await CatchUpAsync(classId, edit, restored, by, now);
         await changes.Where(row => row.Id == changeId).ExecuteUpdateAsync(set => set.SetProperty(row => row.UndoneAt, now), cancellationToken);
         change.UndoneAt = now;
         return change;
@@ -112,12 +119,18 @@ internal sealed class RosterChanges(KafkaQuizDbContext database, MemberRecords r
 
     public static RosterEdit ReadSnapshot(RosterChange change) => JsonSerializer.Deserialize<RosterEdit>(change.Snapshot, JsonSerializerOptions.Web)!;
 
-    private async Task<ClassAnswer<RosterChange>> ApplyAsync(
+    /// <summary>Carries out an edit without conflicts, and records it.</summary>
+    public async Task<ClassAnswer<RosterChange>> ApplyAsync(
         Guid classId, RosterChangeKind kind, RosterEdit edit, Guid by, CancellationToken cancellationToken)
     {
         if (await IsLockedAsync(classId, cancellationToken)) return Locked();
         var now = time.GetUtcNow();
+        if (await work.InterruptsExamAsync(edit, cancellationToken))
+            return new FormErrors("", T("실기 시험에 응시 중입니다. 시험이 끝난 뒤에 합치세요.", "A practical exam is in progress. Merge after it has ended."));
+
+        if (kind == RosterChangeKind.Merge) edit = edit with { Moved = await work.MoveAsync(classId, edit, cancellationToken) };
         await records.WriteAsync(classId, edit.Before, edit.After, by, now, cancellationToken);
+        await CatchUpAsync(classId, edit, edit.After, by, now);
         int? last = await database.Set<RosterChange>().Where(row => row.ClassId == classId).MaxAsync(row => (int?)row.Sequence, cancellationToken);
         var change = new RosterChange
         {
@@ -134,6 +147,14 @@ internal sealed class RosterChanges(KafkaQuizDbContext database, MemberRecords r
         database.Add(change);
         await database.SaveChangesAsync(cancellationToken);
         return change;
+    }
+
+    /// <summary>Regrades skip a removed entry, so work that comes back from one may have missed some.</summary>
+    private async Task CatchUpAsync(Guid classId, RosterEdit edit, MemberRecord[] members, Guid by, DateTimeOffset now)
+    {
+        if (edit.After[1] is not { Exists: true, RemovedAt: not null }) return;
+        foreach (var member in members.Where(member => member.RemovedAt is null))
+            await decisions.CatchUpAsync(new ContextStatements(database), classId, member.Id, by, now);
     }
 
     /// <returns>Null unless both are present learners of the class, and different ones.</returns>

@@ -1,52 +1,73 @@
 namespace KafkaQuiz.Web.Features.Classes.Rosters;
 
 /// <summary>
-/// Computes merges, swaps and splits, and their undo. Pure. An account and its work never move to another member; the identity and the
-/// staff's decisions do (<see cref="MemberRecord.KeepsDecisionOn"/>).
+/// Computes merges, swaps and splits, and their undo. Pure. A merge brings one person's work together. In a swap or split the work stays
+/// with its account, and the identity and the staff's other decisions move (<see cref="MemberRecord.KeepsDecisionOn"/>).
 /// </summary>
 internal static class RosterEdits
 {
-    /// <summary>Makes one member of two. The other is deleted, or removed from the class with its work if it has an account.</summary>
+    /// <summary>Makes one member of two. The other is deleted, or removed from the class if it has an account.</summary>
     /// <param name="kept">The member that stays.</param>
     /// <param name="other">The same person.</param>
-    /// <param name="prefersOther">Whose grade counts where both have one; null to report that as a conflict.</param>
+    /// <param name="prefersOther">For an assignment, whose result counts if only one can; null to report that as a conflict.</param>
     /// <param name="now">The server's time.</param>
-    public static RosterEdit Merge(MemberRecord kept, MemberRecord other, bool? prefersOther, DateTimeOffset now)
+    public static RosterEdit Merge(MemberRecord kept, MemberRecord other, Func<Guid, bool?> prefersOther, DateTimeOffset now)
     {
         bool otherHasAccount = other.UserId is not null;
         var decisions = new Dictionary<Guid, StaffDecision>(kept.Decisions);
-        var conflicts = new List<Guid>();
+        var setAside = new Dictionary<Guid, StaffDecision>();
+        List<Guid> conflicts = [];
+        List<Guid> takenOver = [];
+        List<Guid> combined = [];
         foreach (var assignment in other.Decisions.Keys.Union(other.Work.Keys))
         {
-            // The attempts of a second account stay with it, so what they earned comes along as a given grade.
-            var incoming = other.DecisionOn(assignment);
-            incoming = incoming with { Given = incoming.Given ?? other.Work.GetValueOrDefault(assignment) };
             var own = kept.DecisionOn(assignment);
+            var incoming = other.DecisionOn(assignment);
             int? ownResult = own.Given ?? (otherHasAccount ? kept.Work.GetValueOrDefault(assignment) : null);
-            bool isConflict = ownResult is not null && incoming.Given is not null && ownResult != incoming.Given;
-            if (isConflict && prefersOther is null) conflicts.Add(assignment);
-            if (isConflict && prefersOther == true) own = own with { Given = incoming.Given };
-            if (ownResult is not null) incoming = incoming with { Given = null };
+            int? otherResult = incoming.Given ?? other.Work.GetValueOrDefault(assignment);
+            bool? takesOther = prefersOther(assignment);
+
+            // A second account must not gain anybody a second sitting, so the work of one side goes with the removed entry.
+            if (otherHasAccount && ExceedAttempts(kept, other, assignment))
+            {
+                if (takesOther is null && (ownResult is null || ownResult != otherResult)) conflicts.Add(assignment);
+                if (takesOther == true) takenOver.Add(assignment);
+                (decisions[assignment], setAside[assignment]) = takesOther == true ? (incoming, own) : (own, incoming);
+                continue;
+            }
+
+            if (other.Work.ContainsKey(assignment)) (kept.Work.ContainsKey(assignment) ? combined : takenOver).Add(assignment);
             decisions[assignment] = own.CombinedWith(incoming);
+
+            // Earned results never conflict: the assignment's rule for several attempts decides between them.
+            if (decisions[assignment].Given is null || ownResult is null || otherResult is null || ownResult == otherResult) continue;
+            if (takesOther is null) conflicts.Add(assignment);
+            decisions[assignment] = decisions[assignment] with { Given = takesOther == true ? incoming.Given : own.Given };
         }
 
+        List<MemberItem> itemsSetAside =
+        [
+            .. from assignment in setAside.Keys
+               from item in (takenOver.Contains(assignment) ? kept : other).Items
+               where item.Assignment == assignment
+               select item,
+        ];
         bool takesIdentity = !other.Identity.IsUnverified && (kept.Identity.IsUnverified || (kept.UserId is not null && !otherHasAccount));
-        var moved = other.Items.FindAll(item => !other.KeepsDecisionOn(item.Assignment));
         var merged = kept with
         {
             Identity = takesIdentity ? other.Identity.FilledFrom(kept.Identity) : kept.Identity.FilledFrom(other.Identity),
             Decisions = decisions,
-            Items = [.. kept.Items, .. moved],
+            Items = [.. kept.Items.Concat(other.Items).Except(itemsSetAside)],
         };
         var rest = other with
         {
             Exists = otherHasAccount,
-            RemovedAt = now,
+            RemovedAt = other.RemovedAt ?? now,
             Identity = RosterIdentity.Unknown with { Number = other.Identity.Number },
-            Decisions = other.Decisions.Where(decision => other.KeepsDecisionOn(decision.Key)).ToDictionary(),
-            Items = [.. other.Items.Except(moved)],
+            Decisions = setAside,
+            Items = itemsSetAside,
         };
-        return new([kept, other], [merged, rest], takesIdentity) { Conflicts = conflicts };
+        return new([kept, other], [merged, rest], takesIdentity) { Conflicts = conflicts, TakenOver = takenOver, Combined = combined };
     }
 
     /// <summary>Gives each of two members the identity of the other.</summary>
@@ -61,7 +82,7 @@ internal static class RosterEdits
     public static RosterEdit Split(MemberRecord member, Guid newId) =>
         Swap(member, new MemberRecord(newId, null, RosterIdentity.Unknown, [], []) { Exists = false, AddedAt = member.AddedAt });
 
-    /// <summary>Reverses an edit. What the staff decided since then follows the identity for which it was meant.</summary>
+    /// <summary>Reverses an edit. What the staff decided since then follows the work or the identity for which it was meant.</summary>
     /// <param name="edit">As it was stored.</param>
     /// <param name="current">Both members as they are now, in the edit's order.</param>
     /// <param name="isMerge">Whether the edit was a merge; otherwise identities are exchanged again, with later corrections.</param>
@@ -92,15 +113,24 @@ internal static class RosterEdits
             {
                 var decision = member.DecisionOn(assignment);
                 if (decision == edit.After[side].DecisionOn(assignment)) continue;
-                restored[member.KeepsDecisionOn(assignment) ? side : partner].Decisions[assignment] = decision;
+                restored[SideFor(assignment)].Decisions[assignment] = decision;
             }
 
             foreach (var item in member.Items)
             {
                 // The edit's own entries repeat the other person's grade and comment.
-                bool staysHere = !ownEntries.Contains(item.Id) && (item.Kind == MemberItemKind.Message || member.KeepsDecisionOn(item.Assignment));
-                restored[formerSide.GetValueOrDefault(item.Id, staysHere ? side : partner)].Items.Add(item);
+                int target = item.Kind == MemberItemKind.Message ? side : SideFor(item.Assignment);
+                if (ownEntries.Contains(item.Id) && !IsTakenOver(item.Assignment)) target = partner;
+                restored[formerSide.GetValueOrDefault(item.Id, target)].Items.Add(item);
             }
+
+            int SideFor(Guid? assignment)
+            {
+                if (IsTakenOver(assignment)) return 1 - side;
+                return member.KeepsDecisionOn(assignment) ? side : partner;
+            }
+
+            bool IsTakenOver(Guid? assignment) => assignment is { } id && edit.TakenOver.Contains(id);
         }
 
         // The entry that a split created is deleted again, so the account takes whatever was decided for either of them since.
@@ -113,6 +143,13 @@ internal static class RosterEdits
         }
 
         return restored;
+    }
+
+    private static bool ExceedAttempts(MemberRecord first, MemberRecord second, Guid assignment)
+    {
+        if (!first.Attempts.TryGetValue(assignment, out var own) || !second.Attempts.TryGetValue(assignment, out var more)) return false;
+        int extra = own.IsFixed ? 0 : Math.Max(first.DecisionOn(assignment).MoreAttempts, second.DecisionOn(assignment).MoreAttempts);
+        return own.Begun + more.Begun > own.Allowed + extra;
     }
 
     private static MemberRecord Receive(MemberRecord member, MemberRecord giver, HashSet<Guid> conflicts)

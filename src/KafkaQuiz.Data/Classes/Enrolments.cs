@@ -1,0 +1,25 @@
+namespace KafkaQuiz.Data.Classes;
+
+/// <summary>Who belongs to a class, and whose work counts in it. The one rule, for objects, LINQ and SQL.</summary>
+public static class Enrolments
+{
+    /// <summary><see cref="IsEnrolled"/> in a statement that calls the table <c>member</c>.</summary>
+    internal const string IsEnrolledSql = """member."RemovedAt" IS NULL""";
+
+    /// <summary><see cref="IsEnrolledLearner"/> in a statement that calls the table <c>member</c>.</summary>
+    internal const string IsLearnerSql = $"""member."Role" = 0 AND {IsEnrolledSql}""";
+
+    /// <summary>Whether a member belongs to the class, in any role.</summary>
+    public static bool IsEnrolled(this ClassMember member) => member.RemovedAt is null;
+
+    /// <summary>Whether a member has a row in the gradebook, and their work is marked, regraded and analysed.</summary>
+    public static bool IsEnrolledLearner(this ClassMember member) => member.Role == ClassRole.Learner && member.IsEnrolled();
+
+    /// <summary>The members of all classes for whom <see cref="IsEnrolled"/> holds.</summary>
+    public static IQueryable<ClassMember> EnrolledMembers(this KafkaQuizDbContext database) =>
+        database.Set<ClassMember>().Where(member => member.RemovedAt == null);
+
+    /// <summary>The members of all classes for whom <see cref="IsEnrolledLearner"/> holds.</summary>
+    public static IQueryable<ClassMember> EnrolledLearners(this KafkaQuizDbContext database) =>
+        database.EnrolledMembers().Where(member => member.Role == ClassRole.Learner);
+}

@@ -1,0 +1,82 @@
+using KafkaQuiz.Web.Features.Privacy.Accesses;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace KafkaQuiz.Web.Features.Regrades.Checks;
+
+/// <summary>The grade check of a class, under <c>/api/v1/regrades/check</c>.</summary>
+internal static class GradeCheckApi
+{
+    public static void Map(IEndpointRouteBuilder regrades)
+    {
+        regrades.MapGet(GradeCheckPages.Route, GetAsync).WithSummary("List the grades of a class that are out of date");
+        regrades.MapPost(GradeCheckPages.Route, ApplyAsync).WithSummary("Apply entries of a class's grade check");
+    }
+
+    /// <summary>The grades of a class that are out of date.</summary>
+    /// <param name="Differences">Answers whose points would change, grouped by assignment, question and cause.</param>
+    /// <param name="Merges">Merges by an earlier version that left the work with the removed account.</param>
+    internal sealed record GradeCheckJson(IReadOnlyList<GradeDifferenceJson> Differences, IReadOnlyList<IncompleteMergeJson> Merges);
+
+    /// <summary>The answers to one question that differ for the same reason.</summary>
+    /// <param name="Id">Identifies this entry with exactly these answers.</param>
+    /// <param name="Kind"><c>decision</c> or <c>points</c>, which can be applied, or <c>key</c>, which takes a regrade.</param>
+    /// <param name="Assignment">Id of the assignment.</param>
+    /// <param name="Question">Full id of the question.</param>
+    /// <param name="Answers">Oldest first.</param>
+    internal sealed record GradeDifferenceJson(
+        string Id, string Kind, Guid Assignment, string Question, IReadOnlyList<AnswerDifferenceJson> Answers);
+
+    /// <summary>One answer whose points are out of date.</summary>
+    /// <param name="Learner">Name and student number.</param>
+    /// <param name="Attempt">Id of the attempt.</param>
+    /// <param name="Position">1 for the first question.</param>
+    /// <param name="Points">The stored points; null while an essay waits for a marker.</param>
+    /// <param name="Max">The stored maximum.</param>
+    /// <param name="NewPoints">The points after the change; null if the essay would wait for a marker.</param>
+    /// <param name="NewMax">The maximum after the change.</param>
+    internal sealed record AnswerDifferenceJson(
+        string Learner, Guid Attempt, int Position, decimal? Points, decimal Max, decimal? NewPoints, decimal NewMax);
+
+    /// <summary>A merge whose work has not moved.</summary>
+    /// <param name="Id">Identifies this entry.</param>
+    /// <param name="Member">Id of the member who would get the work.</param>
+    /// <param name="Assignments">Ids of the assignments whose work would move.</param>
+    internal sealed record IncompleteMergeJson(Guid Id, Guid Member, IReadOnlyList<Guid> Assignments);
+
+    /// <summary>What to apply.</summary>
+    /// <param name="Entries">Ids of differences and merges. Those that are no longer listed are skipped.</param>
+    internal sealed record GradeCheckChoice(IReadOnlyList<string>? Entries);
+
+    /// <summary>The outcome of applying a grade check.</summary>
+    /// <param name="Applied">Number of entries applied.</param>
+    internal sealed record GradeCheckOutcome(int Applied);
+
+    private static async Task<Results<Ok<GradeCheckJson>, NotFound>> GetAsync(
+        HttpContext http, Guid id, CheckGrades checks, CancellationToken cancellationToken)
+    {
+        if (await checks.HandleAsync(http.User, id, cancellationToken) is not { } check) return TypedResults.NotFound();
+        http.Shows(id);
+        var differences = check.Differences.Select(difference => new GradeDifferenceJson(
+            difference.Id,
+            difference.Kind.ToString().ToLowerInvariant(),
+            difference.Assignment.Id,
+            difference.QuestionId,
+            [.. difference.Answers.Select(answer => ToJson(check, answer))]));
+        var merges = check.Merges.Select(merge =>
+            new IncompleteMergeJson(merge.Id, merge.Member, [.. merge.Assignments.Select(assignment => assignment.Id)]));
+        return TypedResults.Ok(new GradeCheckJson([.. differences], [.. merges]));
+    }
+
+    private static async Task<Results<Ok<GradeCheckOutcome>, NotFound, ValidationProblem>> ApplyAsync(
+        HttpContext http, Guid id, GradeCheckChoice body, ApplyGradeCheck apply, CancellationToken cancellationToken) =>
+        (await apply.HandleAsync(http.User, id, body.Entries ?? [], cancellationToken)).ToApi(applied => new GradeCheckOutcome(applied));
+
+    private static AnswerDifferenceJson ToJson(GradeCheck check, AnswerDifference answer) => new(
+        check.Learners.GetValueOrDefault(answer.Attempt, ""),
+        answer.Attempt,
+        answer.Position,
+        answer.Stored.Points?.ToDecimal(),
+        answer.Stored.Max.ToDecimal(),
+        answer.Expected.Points?.ToDecimal(),
+        answer.Expected.Max.ToDecimal());
+}

@@ -442,8 +442,8 @@ public sealed class PracticalExamTests
             var handIns = await HandInsAsync(room);
             Assert.Equal([owner, owner], handIns.Select(entry => entry.MemberId));
             var sessions = handIns.Select(entry => PracticalExams.SessionId(entry.AssignmentId, owner)).ToList();
-            Assert.Equal(2, await room.Site.DatabaseAsync(database =>
-                database.Set<Data.Labs.LabSession>().CountAsync(session => sessions.Contains(session.Id), Token)));
+            Assert.Equal(2, await room.Site.DatabaseAsync(database => database.Set<Data.Labs.LabSession>()
+                .CountAsync(session => sessions.Contains(session.Id), TestContext.Current.CancellationToken)));
         }
     }
 

@@ -19,7 +19,7 @@ public sealed class ClassModelTests(ClassPeople people) : IClassFixture<ClassPeo
             .Skip(seed * 3)
             .Take(3)
             .Select(question => question.Id);
-        var term = await RandomTerm.BeginAsync(people.Site, people[Who.Instructor], [.. questions], new Random(seed));
+        var term = await RandomRoster.BeginAsync(people.Site, people[Who.Instructor], [.. questions], new Random(seed));
 
         for (int step = 0; step < Steps; step++)
         {

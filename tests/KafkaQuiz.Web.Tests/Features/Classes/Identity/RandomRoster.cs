@@ -13,7 +13,7 @@ namespace KafkaQuiz.Web.Tests.Features.Classes.Identity;
 /// A class with two paper exams and an online one, to which random things happen. The model is simple: a paper grade belongs to a person
 /// of the roster, an online result to an account, and an account sees the paper grades of the one person to whom it is linked.
 /// </summary>
-internal sealed class RandomTerm(TestSite site, RosteredClass course, List<string> questions, Random random)
+internal sealed class RandomRoster(TestSite site, RosteredClass course, List<string> questions, Random random)
 {
     private static readonly string[] names = ["김가온", "이나래", "박다솜", "최라온", "정마루", "한바다"];
 
@@ -21,6 +21,7 @@ internal sealed class RandomTerm(TestSite site, RosteredClass course, List<strin
     private readonly List<Account> _accounts = [];
     private readonly Stack<(string Change, Action Revert)> _undoable = new();
     private readonly HashSet<Guid> _released = [];
+    private readonly HashSet<string> _fullMarks = [];
     private Guid[] _papers = [];
     private Guid _exam;
 
@@ -32,9 +33,9 @@ internal sealed class RandomTerm(TestSite site, RosteredClass course, List<strin
 
     private IEnumerable<Person> Listed => _people.Where(person => person.IsOnRoster && HolderOf(person)?.HasLeft != true);
 
-    public static async Task<RandomTerm> BeginAsync(TestSite site, TestBrowser instructor, List<string> questions, Random random)
+    public static async Task<RandomRoster> BeginAsync(TestSite site, TestBrowser instructor, List<string> questions, Random random)
     {
-        var term = new RandomTerm(site, await RosteredClass.CreateAsync(site, instructor), questions, random);
+        var term = new RandomRoster(site, await RosteredClass.CreateAsync(site, instructor), questions, random);
         await term.SetUpAsync();
         return term;
     }
@@ -195,6 +196,7 @@ internal sealed class RandomTerm(TestSite site, RosteredClass course, List<strin
         await using var scope = site.Services.CreateAsyncScope();
         await scope.ServiceProvider.GetRequiredService<SaveResponses>().HandleAsync(account.Student.UserId, account.Attempt, [.. answers], Token);
         await RosteredClass.CallAsync(browser, HttpMethod.Post, $"/api/v1/attempts/{account.Attempt}/submit");
+        account.Right.UnionWith(_fullMarks);
         return $"sit {account}";
     }
 
@@ -220,6 +222,8 @@ internal sealed class RandomTerm(TestSite site, RosteredClass course, List<strin
         var sat = Present.Where(account => account.Right is not null).ToList();
         string question = questions[random.Next(questions.Count)];
         if (sat.TrueForAll(account => account.Right!.Contains(question))) return null;
+        site.Time.Advance(TimeSpan.FromMilliseconds(1));
+        _fullMarks.Add(question);
         var regrade = new { question, @class = course.Id, mode = "full-marks", why = "답이 둘입니다" };
         await RosteredClass.CallAsync(course.Instructor, HttpMethod.Post, "/api/v1/regrades", regrade);
         foreach (var account in sat) account.Right!.Add(question);

@@ -1,0 +1,322 @@
+using System.Net;
+using System.Text.Json;
+using KafkaQuiz.Data.Accounts;
+using KafkaQuiz.Data.Attempts;
+using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Completion;
+using KafkaQuiz.Data.Labs;
+using KafkaQuiz.Data.Privacy;
+using KafkaQuiz.Data.Reading;
+using KafkaQuiz.Data.Regrades;
+using KafkaQuiz.Data.Writing;
+using KafkaQuiz.Web.Features.Classes.Rosters;
+using KafkaQuiz.Web.Tests.Features.Banks;
+using KafkaQuiz.Web.Tests.Features.Classes.Identity;
+using KafkaQuiz.Web.Tests.Hosting;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace KafkaQuiz.Web.Tests.Features.Classes.RandomTerms;
+
+/// <summary>Grades where two features meet, each with its right value written out.</summary>
+[Collection(nameof(TermSite))]
+public sealed class CombinedFeatureTests(TermSite host) : IAsyncLifetime
+{
+    private const string Text = "서술형 답안";
+
+    private Term _term = null!;
+
+    private TermModel Model => _term.Model;
+
+    private TermLearner First => Model.Learners[0];
+
+    private TermLearner Second => Model.Learners[1];
+
+    private TestBrowser Staff => _term.Staff;
+
+    private static CancellationToken Token => TestContext.Current.CancellationToken;
+
+    public async ValueTask InitializeAsync() => _term = await Term.CreateAsync(host.Site, learners: 2);
+
+    public ValueTask DisposeAsync() => ValueTask.CompletedTask;
+
+    [Fact]
+    public async Task Merged_work_is_marked_regraded_and_improved_like_any_other_and_undo_gives_it_back()
+    {
+        var attempt = await _term.SitAsync(Second, Column.Exam, "B", Text);
+        var undo = await _term.MergeAsync(First, Second);
+
+        await _term.MarkAsync(attempt.Answers[1], hasItem: true, adjustment: 3);
+        Assert.Equal(40, await ExamAsync(First));
+        await _term.RegradeAsync(Model.Choice, "accepted", "B");
+        Assert.Equal(90, await ExamAsync(First));
+        await _term.MarkAsync((await _term.SitAsync(First, Column.Exam, "A", Text)).Answers[1], hasItem: true, adjustment: 5);
+        Assert.Equal(100, await ExamAsync(First));
+
+        await undo();
+        Assert.Equal((100m, 90m), (await ExamAsync(First), await ExamAsync(Second)));
+    }
+
+    [Fact]
+    public async Task A_merge_brings_lab_results_and_the_completion_along_and_undo_takes_them_back()
+    {
+        await _term.GradeLabAsync(Second, 100);
+        var completion = new CompletedCourse { Id = Guid.NewGuid(), ClassId = _term.Course.Id, LearnerId = Second.Student.UserId };
+        await host.Site.DatabaseAsync(database => database.Add(completion).Context.SaveChangesAsync(Token));
+
+        var undo = await _term.MergeAsync(First, Second);
+        Assert.Equal((100m, true, true), await ReadAsync(First.Student.UserId));
+        await undo();
+        Assert.Equal((null, false, false), await ReadAsync(First.Student.UserId));
+
+        Task<(decimal?, bool, bool)> ReadAsync(Guid account) => host.Site.DatabaseAsync(async database => (
+            await _term.ResultAsync(First, Column.Lab),
+            await database.Set<LabCompletion>().AnyAsync(row => row.LearnerId == account, Token),
+            await database.Set<CompletedCourse>().AnyAsync(row => row.LearnerId == account, Token)));
+    }
+
+    [Fact]
+    public async Task A_merge_that_would_exceed_the_attempt_limit_asks_whose_work_counts()
+    {
+        await _term.SitAsync(First, Column.Exam, "A");
+        await _term.SitAsync(Second, Column.Exam, "B");
+        await _term.SitAsync(Second, Column.Exam, "C");
+
+        Assert.Equal(HttpStatusCode.BadRequest, await _term.Course.TryPostAsync($"/members/{First.Member}/merge/{Second.Member}"));
+        await _term.MergeAsync(First, Second, keep: "other");
+        Assert.Equal(0, await ExamAsync(First));
+    }
+
+    [Fact]
+    public async Task A_resubmission_keeps_the_corrected_key_and_the_mark_of_an_unchanged_essay()
+    {
+        var attempt = await _term.SitAsync(First, Column.Exam, "B", Text);
+        await _term.MarkAsync(attempt.Answers[1], hasItem: true, adjustment: 1);
+        await _term.PublishAsync(Model.Choice, "B");
+        await _term.RegradeAsync(Model.Choice, "corrected");
+
+        await _term.ReopenAsync(attempt);
+        await _term.SubmitAsync(attempt, "B", Text);
+        Assert.Equal(80, await ExamAsync(First));
+
+        await _term.ReopenAsync(attempt);
+        await _term.SubmitAsync(attempt, "B", "다른 답안");
+        Assert.Null(await ExamAsync(First));
+    }
+
+    [Fact]
+    public async Task An_accepted_answer_counts_for_a_make_up_candidate_whom_the_regrade_lists_with_the_time_of_submission()
+    {
+        await _term.SitAsync(First, Column.Exam, "C");
+        var regrade = await _term.RegradeAsync(Model.Choice, "accepted", "B");
+        var makeUp = await _term.SitAsync(Second, Column.Exam, "B");
+
+        Assert.Equal((0m, 50m), (await ExamAsync(First), await ExamAsync(Second)));
+        var listed = Assert.Single((await Term.GetAsync(Staff, $"/regrades/{regrade.Id}")).GetProperty("marks").EnumerateArray());
+        var attempt = (await Term.GetAsync(Second.Student.Browser, $"/attempts/{makeUp.Id}")).GetProperty("attempt");
+        Assert.Equal(attempt.Text("submittedAt"), listed.Text("at"));
+        Assert.Equal("재채점: choice 문제에 답하세요.", (await Staff.OpenAsync($"/regrades/{regrade.Id}")).QuerySelector("h1")!.TextContent);
+    }
+
+    [Fact]
+    public async Task Full_marks_do_not_reach_an_assignment_that_nobody_had_begun()
+    {
+        await _term.RegradeAsync(Model.Choice, "full-marks");
+        await _term.SitAsync(First, Column.Exam, "B");
+
+        Assert.Equal(0, await ExamAsync(First));
+    }
+
+    [Fact]
+    public async Task A_key_and_points_that_change_between_sittings_are_shown_to_the_staff_with_their_remedies()
+    {
+        await _term.SitAsync(First, Column.Exam, "B");
+        await _term.PublishAsync(Model.Choice, "B");
+        await _term.SetQuestionPointsAsync(Model.Choice, 15);
+        await _term.SitAsync(Second, Column.Exam, "B");
+        Assert.NotNull((await Staff.OpenAsync(_term.Address(Column.Exam) + "/overview")).GetElementById("outdated-grades"));
+
+        await Staff.OpenAsync(_term.CheckAddress);
+        Assert.Contains(First.Number, Staff.Text, StringComparison.Ordinal);
+        Assert.DoesNotContain(Second.Number, Staff.Text, StringComparison.Ordinal);
+        await Staff.SubmitAsync(_term.CheckAddress);
+        await Staff.OpenAsync(Staff.Page.QuerySelector("a[href^='/regrades/new']")!.GetAttribute("href")!);
+        await Staff.SubmitAsync("/regrades", ("why", Term.Why));
+
+        Assert.Equal((60m, 60m), (await ExamAsync(First), await ExamAsync(Second)));
+        Assert.NotNull((await Staff.OpenAsync(_term.CheckAddress)).GetElementById("grades-current"));
+    }
+
+    [Fact]
+    public async Task A_granted_appeal_outlasts_a_new_comment_until_it_is_withdrawn()
+    {
+        var essay = (await _term.SitAsync(First, Column.Exam, "A", Text)).Answers[1];
+        await _term.MarkAsync(essay, hasItem: true, adjustment: 2);
+        await _term.CloseExamAsync();
+        await _term.ReleaseExamAsync();
+        await _term.OverrideAsync(essay, 0.9m, await _term.AppealAsync(essay));
+
+        await _term.MarkAsync(essay, hasItem: true, adjustment: 2, comment: "고친 코멘트");
+        Assert.Equal(95, await ExamAsync(First));
+        Assert.NotNull((await Staff.OpenAsync($"{_term.MarkingAddress}?attempt={essay.Attempt.Id}")).GetElementById("mark-outranked"));
+
+        await _term.WithdrawOverrideAsync(essay);
+        Assert.Equal(85, await ExamAsync(First));
+    }
+
+    [Fact]
+    public async Task The_staff_change_one_answers_points_and_the_learner_reads_why_once()
+    {
+        var attempt = await _term.SitAsync(First, Column.Homework, "B");
+        await Staff.OpenAsync($"{_term.Course.Page}/attempts/{attempt.Id}");
+        string address = Staff.Page.QuerySelector("a[href^='/regrades/answers']")!.GetAttribute("href")!;
+        await Staff.OpenAsync(address);
+
+        await Staff.SubmitAsync(address, ("points", "11"), ("why", "mark"));
+        Assert.Equal(HttpStatusCode.UnprocessableEntity, Staff.Status);
+        await Staff.SubmitAsync(address, ("points", "7.5"), ("why", "mark"));
+        await Staff.SendAgainAsync();
+
+        Assert.Equal(75, await _term.ResultAsync(First, Column.Homework));
+        var history = (await First.Student.Browser.OpenAsync($"/attempts/{attempt.Id}")).QuerySelectorAll(".decisions li");
+        Assert.Contains("mark", Assert.Single(history).TextContent, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_finalised_class_refuses_appeals_and_undo_with_the_way_to_unlock_and_reopening_changes_nothing()
+    {
+        var disputed = (await _term.SitAsync(First, Column.Homework, "C")).Answers[0];
+        await _term.SitAsync(Second, Column.Homework, "B");
+        var regrade = await _term.RegradeAsync(Model.Exercise, "accepted", "B");
+        string appeal = await _term.AppealAsync(disputed);
+        await _term.FinaliseAsync();
+
+        await Staff.OpenAsync(appeal);
+        await Staff.SubmitAsync(appeal, ("points", "5"), ("why", Term.Why));
+        Assert.Contains("확정을 해제", Staff.Text, StringComparison.Ordinal);
+        await Staff.OpenAsync($"/regrades/{regrade.Id}");
+        await Staff.SubmitAsync($"/regrades/{regrade.Id}/undo");
+        Assert.Contains("확정을 해제", Staff.Text, StringComparison.Ordinal);
+
+        await _term.UnlockAsync();
+        Assert.Equal((0m, 100m), (await _term.ResultAsync(First, Column.Homework), await _term.ResultAsync(Second, Column.Homework)));
+        await _term.OverrideAsync(disputed, 0.5m, appeal);
+        Assert.Equal(50, await _term.ResultAsync(First, Column.Homework));
+    }
+
+    [Fact]
+    public async Task A_regrade_of_the_whole_site_reaches_a_finalised_class_only_when_its_instructor_applies_it()
+    {
+        await _term.SitAsync(First, Column.Homework, "B");
+        await _term.FinaliseAsync();
+        var administrator = host.Site.Browser();
+        await ClassPeople.AccountAsync(host.Site, administrator, Roles.Administrator);
+        var regrade = new { question = _term.Id(Model.Exercise), mode = "full-marks", why = Term.Why };
+        await administrator.JsonAsync(HttpMethod.Post, "/regrades", regrade);
+
+        await _term.UnlockAsync();
+        Assert.Equal(0, await _term.ResultAsync(First, Column.Homework));
+        await _term.ApplyCheckAsync();
+        Assert.Equal(100, await _term.ResultAsync(First, Column.Homework));
+    }
+
+    [Fact]
+    public async Task A_start_that_reaches_the_database_after_finalising_is_refused()
+    {
+        await _term.FinaliseAsync();
+
+        var (outcome, _, _) = await host.Site.Services.GetRequiredService<IDatabaseReader>().ReadAsync(
+            state => AssignmentWrites.MayBeginAsync(state, _term.Assignments[Column.Exam], First.Member, host.Site.Time.GetUtcNow()), Token);
+        Assert.Equal(AssignedStart.Closed, outcome);
+    }
+
+    [Fact]
+    public async Task Unmarked_work_outlives_its_account_until_it_is_marked_and_its_grade_stays()
+    {
+        var attempt = await _term.SitAsync(First, Column.Exam, "A", Text);
+        await _term.DeleteAccountAsync(First);
+        Assert.True(await SurvivesCleanUpAsync());
+
+        await _term.MarkAsync(attempt.Answers[1], hasItem: true, adjustment: 0);
+        Assert.False(await SurvivesCleanUpAsync());
+        await _term.SetQuestionPointsAsync(Model.Choice, 20);
+        Assert.Equal(75, await ExamAsync(First));
+
+        Task<bool> SurvivesCleanUpAsync() => host.Site.DatabaseAsync(async database =>
+        {
+            await database.InOneTransactionAsync(() => UnmarkedWork.DeleteMarkedAsync(database, Token), Token);
+            return await database.Set<ResponseEntry>().AnyAsync(entry => entry.AttemptId == attempt.Id, Token);
+        });
+    }
+
+    [Fact]
+    public async Task Erasing_a_kept_record_deletes_its_unmarked_work()
+    {
+        var attempt = await _term.SitAsync(First, Column.Exam, "A", Text);
+        await _term.DeleteAccountAsync(First);
+
+        Assert.False(await host.Site.DatabaseAsync(async database =>
+        {
+            await database.InOneTransactionAsync(() => Erasure.MembersAsync(database, [First.Member], _term.Day(0), Token), Token);
+            return await database.Set<ResponseEntry>().AnyAsync(entry => entry.AttemptId == attempt.Id, Token);
+        }));
+    }
+
+    [Fact]
+    public async Task An_appeal_that_an_earlier_version_overwrote_is_listed_and_restored_on_request()
+    {
+        var essay = (await _term.SitAsync(First, Column.Exam, "A", Text)).Answers[1];
+        await _term.MarkAsync(essay, hasItem: true, adjustment: 2);
+        await _term.OverrideAsync(essay, 0.9m);
+        await host.Site.Services.GetRequiredService<IDurableWriter>().WriteAsync(
+            async state =>
+            {
+                var commentEdit = new Grade { Fraction = "7/10", Reason = "mark", GradedBy = Guid.NewGuid(), GradedAt = _term.Day(1) };
+                await RegradeWrites.AppendAsync(state, (await RegradeReads.AnswerAsync(state, essay.Attempt.Id, 2))!, commentEdit);
+                return true;
+            },
+            Token);
+
+        var listed = (await Term.GetAsync(Staff, _term.CheckAddress)).GetProperty("differences")[0].GetProperty("answers")[0];
+        Assert.Equal((7m, 9m, 85m), (listed.Number("points"), listed.Number("newPoints"), await ExamAsync(First)));
+        await _term.ApplyCheckAsync();
+        Assert.Equal(95, await ExamAsync(First));
+    }
+
+    [Fact]
+    public async Task A_merge_of_an_earlier_version_is_listed_and_completed_on_request()
+    {
+        await _term.SitAsync(Second, Column.Homework, "B");
+        await MergeAsEarlierVersionAsync();
+        await _term.RegradeAsync(Model.Exercise, "accepted", "B");
+        await Staff.OpenAsync(_term.CheckAddress);
+        Assert.Equal(0, await _term.ResultAsync(First, Column.Homework));
+
+        await Staff.SubmitAsync(_term.CheckAddress);
+
+        Assert.Equal(100, await _term.ResultAsync(First, Column.Homework));
+        Assert.NotNull(Staff.Page.GetElementById("grades-current"));
+    }
+
+    private Task<decimal?> ExamAsync(TermLearner learner) => _term.ResultAsync(learner, Column.Exam);
+
+    /// <summary>It entered the second account's result as a manual grade, and removed that account with its work.</summary>
+    private async Task MergeAsEarlierVersionAsync()
+    {
+        var before = await ReadBothAsync();
+        await _term.DecideAsync(HttpMethod.Put, $"{_term.Address(Column.Homework)}/members/{First.Member}", new { grade = "0", why = "…" });
+        await _term.DecideAsync(HttpMethod.Delete, $"{_term.Course.Page}/members/{Second.Member}");
+        var snapshot = new { before, after = await ReadBothAsync(), movesIdentity = false };
+        var change = new RosterChange { Id = Guid.NewGuid(), ClassId = _term.Course.Id, MemberId = First.Member, OtherId = Second.Member };
+        change.Snapshot = JsonSerializer.Serialize(snapshot, JsonSerializerOptions.Web);
+        await host.Site.DatabaseAsync(database => database.Add(change).Context.SaveChangesAsync(Token));
+
+        async Task<MemberRecord?[]> ReadBothAsync()
+        {
+            await using var scope = host.Site.Services.CreateAsyncScope();
+            var records = scope.ServiceProvider.GetRequiredService<MemberRecords>();
+            var classId = _term.Course.Id;
+            return [await records.ReadAsync(classId, First.Member, Token), await records.ReadAsync(classId, Second.Member, Token)];
+        }
+    }
+}

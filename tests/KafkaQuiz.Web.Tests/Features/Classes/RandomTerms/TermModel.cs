@@ -1,0 +1,249 @@
+using KafkaQuiz.Web.Tests.Features.Classes.Identity;
+
+namespace KafkaQuiz.Web.Tests.Features.Classes.RandomTerms;
+
+internal enum Column
+{
+    Exam,
+    Homework,
+    Lab,
+    Paper,
+}
+
+internal sealed class TermQuestion(string name, Column column)
+{
+    public string Name => name;
+
+    public Column Column => column;
+
+    public bool IsEssay => name == "essay";
+
+    /// <summary>The right choice. Nothing else is ever edited, so it also identifies the version.</summary>
+    public string Key { get; set; } = "A";
+
+    public int Points { get; set; } = 10;
+}
+
+internal sealed class TermAnswer(TermAttempt attempt, TermQuestion question, int position)
+{
+    public TermAttempt Attempt => attempt;
+
+    public TermQuestion Question => question;
+
+    public int Position => position;
+
+    public string ShownKey { get; } = question.Key;
+
+    public int MaxPoints { get; set; } = question.Points;
+
+    /// <summary>Empty if it was left blank.</summary>
+    public string Response { get; set; } = "";
+
+    public (string Response, bool HasItem, int Adjustment)? Mark { get; set; }
+
+    /// <summary>The shares that the staff set, by the response that they were set for.</summary>
+    public Dictionary<string, (decimal Share, DateTimeOffset At)> Overrides { get; } = [];
+}
+
+internal sealed class TermAttempt(Guid id, Column column, DateTimeOffset startedAt)
+{
+    public Guid Id => id;
+
+    public Column Column => column;
+
+    public DateTimeOffset StartedAt => startedAt;
+
+    public required TermLearner Owner { get; set; }
+
+    public bool IsSubmitted { get; set; }
+
+    public List<TermAnswer> Answers { get; } = [];
+}
+
+internal sealed record TermRegrade(Guid Id, TermQuestion Question, string Mode, string Key, string Accepted, bool NeverLower, DateTimeOffset At);
+
+internal readonly record struct TermDecision(decimal? Grade, bool IsExcused, bool IsExtended);
+
+internal sealed class TermLearner(string number, Student student, Guid member)
+{
+    public string Number => number;
+
+    public Student Student => student;
+
+    public Guid Member => member;
+
+    public bool IsRemoved { get; set; }
+
+    public bool IsMergedAway { get; set; }
+
+    public bool IsDeleted { get; set; }
+
+    public List<int> LabResults { get; } = [];
+
+    public Dictionary<Column, TermDecision> Decisions { get; set; } = Enum.GetValues<Column>().ToDictionary(key => key, _ => new TermDecision());
+}
+
+/// <summary>
+/// The grading rules as the reference pages state them. It holds only work and decisions, and computes every grade from them when it is
+/// asked, so it cannot forget a decision. It shares no code with the product.
+/// </summary>
+internal sealed class TermModel
+{
+    public const int ExamAttempts = 2;
+
+    public TermQuestion Choice { get; } = new("choice", Column.Exam);
+
+    public TermQuestion Essay { get; } = new("essay", Column.Exam);
+
+    public TermQuestion Exercise { get; } = new("exercise", Column.Homework);
+
+    public TermQuestion[] Questions => [Choice, Essay, Exercise];
+
+    public List<TermLearner> Learners { get; } = [];
+
+    /// <summary>In the order of their start.</summary>
+    public List<TermAttempt> Attempts { get; } = [];
+
+    /// <summary>Those in force, oldest first.</summary>
+    public List<TermRegrade> Regrades { get; } = [];
+
+    public Dictionary<Column, string> Counting { get; } = new() { [Column.Exam] = "best", [Column.Homework] = "best" };
+
+    /// <summary>The points of the rubric's first item, out of 10.</summary>
+    public int ItemPoints { get; set; } = 5;
+
+    /// <summary>The homework was due before the term began, so it earns half without an extension.</summary>
+    public bool IsHomeworkLate { get; set; }
+
+    public bool IsExamClosed { get; set; }
+
+    public bool IsExamReleased { get; set; }
+
+    public bool IsFinalised { get; set; }
+
+    public bool IsArchived { get; set; }
+
+    public bool IsLocked => IsFinalised || IsArchived;
+
+    public IEnumerable<TermLearner> Enrolled => Learners.Where(learner => !learner.IsRemoved);
+
+    public IEnumerable<TermAttempt> Submitted => Attempts.Where(attempt => attempt.IsSubmitted && !attempt.Owner.IsRemoved);
+
+    public IEnumerable<TermAttempt> Running => Attempts.Where(attempt => !attempt.IsSubmitted && !attempt.Owner.IsRemoved);
+
+    public IEnumerable<TermAnswer> Answers => Submitted.SelectMany(attempt => attempt.Answers);
+
+    public List<TermAttempt> AttemptsOf(TermLearner learner, Column column) =>
+        Attempts.FindAll(attempt => attempt.Owner == learner && attempt.Column == column);
+
+    /// <returns>From 0 to 1; null while it waits for a marker.</returns>
+    public decimal? Share(TermAnswer answer)
+    {
+        decimal? earned = ShareAsOf(answer, DateTimeOffset.MaxValue);
+        if (!answer.Overrides.TryGetValue(answer.Response, out var set)) return earned;
+        return earned > (ShareAsOf(answer, set.At) ?? 0) ? Math.Max(earned.Value, set.Share) : set.Share;
+    }
+
+    /// <returns>Out of 100; null without submitted work, or while some of it waits for a marker.</returns>
+    public decimal? Earned(TermLearner learner, Column column)
+    {
+        if (column == Column.Lab) return learner.LabResults.Max(result => (int?)result);
+        var attempts = AttemptsOf(learner, column).FindAll(attempt => attempt.IsSubmitted);
+        if (attempts.Count == 0 || attempts.Exists(AwaitsMarking)) return null;
+
+        var scores = attempts.ConvertAll(attempt => 100 * Points(attempt) / attempt.Answers.Sum(answer => answer.MaxPoints));
+        decimal counted = Counting[column] switch { "best" => scores.Max(), "last" => scores[^1], _ => scores.Average() };
+        bool isLate = column == Column.Homework && IsHomeworkLate && !learner.Decisions[column].IsExtended;
+        return Round(isLate ? counted / 2 : counted);
+    }
+
+    public decimal Points(TermAttempt attempt) => attempt.Answers.Sum(answer => (Share(answer) ?? 0) * answer.MaxPoints);
+
+    public decimal? Result(TermLearner learner, Column column) =>
+        learner.Decisions[column].IsExcused ? null : learner.Decisions[column].Grade ?? Earned(learner, column);
+
+    public bool IsWaiting(TermLearner learner, Column column) =>
+        learner.Decisions[column] is { Grade: null, IsExcused: false } && AttemptsOf(learner, column).Exists(AwaitsMarking);
+
+    public bool AwaitsMarking(TermAttempt attempt) => attempt.IsSubmitted && attempt.Answers.Exists(answer => Share(answer) is null);
+
+    /// <summary>All assignments weigh the same, and blanks count as 0.</summary>
+    public decimal FinalTotal(TermLearner learner) =>
+        Round(Enum.GetValues<Column>().Where(column => !learner.Decisions[column].IsExcused).Average(column => Result(learner, column) ?? 0));
+
+    /// <returns>What undoes the merge.</returns>
+    public Action Merge(TermLearner kept, TermLearner other, bool prefersOther)
+    {
+        var owners = Attempts.Where(attempt => attempt.Owner == kept || attempt.Owner == other).ToDictionary(key => key, key => key.Owner);
+        var ownDecisions = kept.Decisions;
+        kept.Decisions = ownDecisions.Keys.ToDictionary(column => column, column => MergeColumn(kept, other, column, prefersOther));
+        kept.LabResults.AddRange(other.LabResults);
+        other.IsRemoved = other.IsMergedAway = true;
+        return () =>
+        {
+            foreach (var (attempt, owner) in owners) attempt.Owner = owner;
+            foreach (int result in other.LabResults) kept.LabResults.Remove(result);
+            kept.Decisions = ownDecisions;
+            other.IsRemoved = other.IsMergedAway = false;
+        };
+    }
+
+    /// <summary>The class keeps the grades, and the work that has no grade yet.</summary>
+    public void DeleteAccount(TermLearner learner)
+    {
+        foreach (var column in Enum.GetValues<Column>())
+        {
+            bool isWaiting = IsWaiting(learner, column);
+            learner.Decisions[column] = learner.Decisions[column] with { Grade = Result(learner, column) };
+            Attempts.RemoveAll(attempt => attempt.Owner == learner && attempt.Column == column && !(isWaiting && attempt.IsSubmitted));
+        }
+
+        learner.IsDeleted = true;
+    }
+
+    private TermDecision MergeColumn(TermLearner kept, TermLearner other, Column column, bool prefersOther)
+    {
+        var (own, incoming) = (kept.Decisions[column], other.Decisions[column]);
+        var (ownWork, otherWork) = (AttemptsOf(kept, column), AttemptsOf(other, column));
+        var preferred = prefersOther ? incoming : own;
+        if (column == Column.Exam && ownWork.Count > 0 && otherWork.Count > 0 && ownWork.Count + otherWork.Count > ExamAttempts)
+        {
+            ownWork.ForEach(attempt => attempt.Owner = prefersOther ? other : kept);
+            otherWork.ForEach(attempt => attempt.Owner = prefersOther ? kept : other);
+            return preferred;
+        }
+
+        bool differ = (own.Grade ?? Earned(kept, column)) - (incoming.Grade ?? Earned(other, column)) is not (null or 0);
+        otherWork.ForEach(attempt => attempt.Owner = kept);
+        return new(
+            differ ? preferred.Grade : own.Grade ?? incoming.Grade, own.IsExcused || incoming.IsExcused, own.IsExtended || incoming.IsExtended);
+    }
+
+    private decimal? ShareAsOf(TermAnswer answer, DateTimeOffset time)
+    {
+        var regrades = Regrades.FindAll(regrade => regrade.Question == answer.Question && regrade.At < time);
+        if (regrades.Exists(regrade => AwardsFullPoints(regrade, answer))) return 1;
+        if (answer.Response.Length == 0) return 0;
+        if (answer.Question.IsEssay)
+            return answer.Mark is { } mark && mark.Response == answer.Response ? ((mark.HasItem ? ItemPoints : 0) + mark.Adjustment) / 10m : null;
+
+        List<string> rightChoices = [answer.ShownKey];
+        foreach (var regrade in regrades.Where(regrade => regrade.Mode == "corrected" && regrade.At > answer.Attempt.StartedAt))
+        {
+            if (regrade.Key != rightChoices[^1]) rightChoices = regrade.NeverLower ? [.. rightChoices, regrade.Key] : [regrade.Key];
+        }
+
+        return rightChoices.Contains(answer.Response) ? 1 : 0;
+    }
+
+    private static bool AwardsFullPoints(TermRegrade regrade, TermAnswer answer) => regrade.Mode switch
+    {
+        "accepted" => answer.Response == regrade.Accepted,
+        "full-marks" => answer.Attempt.StartedAt < regrade.At || answer.ShownKey == regrade.Key,
+        "full-marks-before" => answer.Attempt.StartedAt < regrade.At && answer.ShownKey != regrade.Key,
+        _ => false,
+    };
+
+    /// <summary>To four decimals, a half up. The first step removes the error of dividing decimals.</summary>
+    private static decimal Round(decimal result) => decimal.Round(decimal.Round(result, 20), 4, MidpointRounding.AwayFromZero);
+}

@@ -12,6 +12,13 @@ public static class CorrectedKey
     /// <summary>Why nothing is graded again, for who compares the figures themselves: a variant knows only their names.</summary>
     public static LocalizedText OtherFigure { get; } = new("문제의 그림이 바뀌었습니다.", "Its figure has changed.");
 
+    /// <summary>Like the other overload; with <paramref name="allowsRewording"/> it also accepts a <see cref="Rewording"/>.</summary>
+    public static (QuestionVariant? Variant, LocalizedText? Unlike) Of(QuestionVariant shown, QuestionVariant today, bool allowsRewording)
+    {
+        var exact = Of(shown, today);
+        return exact.Variant is null && allowsRewording ? Of(shown, Rewording.Revert(shown, today)) : exact;
+    }
+
     /// <param name="shown">What a learner was asked.</param>
     /// <param name="today">The corrected question under the same seed.</param>
     /// <returns>What was shown, with the answer and the reasons of today; or why there is none: today's question asks something else.</returns>

@@ -24,12 +24,17 @@ public static class BankErasure
         return true;
     }
 
-    /// <summary>Deletes the banks of an account, except those that a colleague or an assignment still needs.</summary>
+    /// <summary>Hands the banks of an account to colleagues, and deletes the others unless an assignment still needs them.</summary>
     public static async Task DeleteOwnedAsync(KafkaQuizDbContext database, Guid owner, CancellationToken cancellationToken)
     {
-        var keys = await database.Set<QuestionBank>()
-            .Where(bank => bank.OwnerId == owner && !database.Set<BankShare>().Any(share => share.BankKey == bank.Key))
+        var keys = await database.Set<QuestionBank>().Where(bank => bank.OwnerId == owner)
             .Select(bank => bank.Key).ToListAsync(cancellationToken);
-        foreach (string key in keys) await DeleteUnusedAsync(database, key, cancellationToken);
+        foreach (string key in keys)
+        {
+            if (await BankOwnership.FindSuccessorAsync(database, key, owner, cancellationToken) is { } successor)
+                await BankOwnership.TransferAsync(database, key, owner, successor, cancellationToken);
+            else
+                await DeleteUnusedAsync(database, key, cancellationToken);
+        }
     }
 }

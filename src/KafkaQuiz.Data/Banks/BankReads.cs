@@ -16,6 +16,10 @@ public static class BankReads
         return revisions.Count == 0 ? null : revisions[0];
     }
 
+    /// <summary>The names of the questions that have a published version, including retired ones.</summary>
+    public static ValueTask<List<string>> PublishedNamesAsync(IReadTransaction database, string key) => database.QueryAsync(
+        """SELECT "Name" FROM "BankQuestions" WHERE "BankKey" = @p1 AND "PublishedVersion" > 0""", row => row.GetString(0), key);
+
     /// <summary>The questions published, retired or reactivated after a revision of the bank; all published ones for null.</summary>
     public static ValueTask<List<PublishedQuestion>> ChangedSinceAsync(IReadTransaction database, string key, long? revision) =>
         database.QueryAsync(

@@ -1,3 +1,4 @@
+using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Data.Reading;
 
 namespace KafkaQuiz.Data.Classes;
@@ -17,7 +18,7 @@ public static class OpenExams
         """;
 
     /// <summary>
-    /// Their hand-picked questions. They are withheld from everybody but the staff of the exam's class, because an examinee could
+    /// Their hand-picked course questions. They are withheld from everybody but the staff of the exam's class, because an examinee could
     /// otherwise practise them as a guest or with a second account.
     /// </summary>
     public static async ValueTask<List<string>> PickedQuestionsAsync(IReadTransaction database, Guid user, DateTimeOffset now)
@@ -30,14 +31,15 @@ public static class OpenExams
         var questions = new List<string>();
         foreach (var exam in exams)
         {
-            var picked = QuizPlan.Read(exam.Questions).Picked;
+            // A private question is never practised. QuestionAvailability hides it in class work.
+            var picked = QuizPlan.Read(exam.Questions).Picked.Where(id => !OwnQuestion.IsOwn(id)).ToList();
             if (picked.Count > 0 && await IsOpenForAnybodyAsync(database, exam, now)) questions.AddRange(picked);
         }
 
         return questions;
     }
 
-    private static async ValueTask<bool> IsOpenForAnybodyAsync(IReadTransaction database, Assignment exam, DateTimeOffset now)
+    internal static async ValueTask<bool> IsOpenForAnybodyAsync(IReadTransaction database, Assignment exam, DateTimeOffset now)
     {
         if (!AssignmentTimes.Of(exam, null).IsOver(now)) return true;
         var extensions = await ClassRows.Standings.ReadAsync(

@@ -48,6 +48,9 @@ public sealed record QuizPlan
     /// <summary>The keys of the instructors' banks that it draws from, and the full ids of the questions that it picks from such banks.</summary>
     public IEnumerable<string> GetBankReferences() => Parts.Select(part => part.Scope).Concat(Picked).Where(OwnQuestion.IsOwn);
 
+    /// <summary>Whether one of its parts has exactly this scope, such as the key of a bank.</summary>
+    public bool DrawsFrom(string scope) => Parts.Any(part => part.Scope == scope);
+
     /// <summary>Writes what <see cref="Read"/> reads.</summary>
     public string Write() => JsonSerializer.Serialize(this, Json);
 }

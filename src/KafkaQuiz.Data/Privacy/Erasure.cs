@@ -33,6 +33,8 @@ public static class Erasure
     public static async Task AccountAsync(
         KafkaQuizDbContext database, ResultWriter results, Guid user, DateTimeOffset now, CancellationToken cancellationToken)
     {
+        // First, because a bank may go to a co-instructor of the account's classes.
+        await BankErasure.DeleteOwnedAsync(database, user, cancellationToken);
         var context = new Context(results, now, DeletesAccount: true);
         var members = await database.Set<ClassMember>().Where(member => member.UserId == user).Select(member => member.Id).ToListAsync(cancellationToken);
         // Which attempts belong to which assignment goes with the places.
@@ -48,7 +50,6 @@ public static class Erasure
         await EraseMembersAsync(database, members, context, cancellationToken);
         await KeepCountedAsync(database, user, assigned, cancellationToken);
         await database.Set<WaitingMail>().Where(mail => mail.PersonId == user).ExecuteDeleteAsync(cancellationToken);
-        await BankErasure.DeleteOwnedAsync(database, user, cancellationToken);
         await InstructorLabErasure.DeleteOwnedAsync(database, user, cancellationToken);
         await database.Users.Where(row => row.Id == user).ExecuteDeleteAsync(cancellationToken);
     }

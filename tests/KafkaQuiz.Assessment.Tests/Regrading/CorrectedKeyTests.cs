@@ -71,6 +71,23 @@ public sealed class CorrectedKeyTests
             });
     }
 
+    [Theory]
+    [InlineData("the follower of broker 1", true)]
+    [InlineData("the follower of broker 2", false)]
+    [InlineData("acks=1", false)]
+    public void A_confirmed_rewording_matches_a_similar_choice_with_the_same_numbers(string text, bool isMatched)
+    {
+        var leader = Variants.Choice("a", true);
+        var follower = Variants.Choice("b", false) with { Text = Variants.Text("the folower of broker 1") };
+        var shown = Variants.Single() with { Choices = [leader, follower] };
+        var today = shown with { Choices = [follower with { Text = Variants.Text(text), Correct = true }, leader with { Correct = false }] };
+
+        var corrected = CorrectedKey.Of(shown, today, allowsRewording: true).Variant as SingleChoiceVariant;
+
+        Assert.Equal(isMatched ? follower.Text : null, corrected?.Choices.Single(choice => choice.Correct).Text);
+        Assert.Null(CorrectedKey.Of(shown, today, allowsRewording: false).Variant);
+    }
+
     [Fact]
     public void One_more_answer_counts_as_it_is_read_and_nothing_else_does()
     {

@@ -29,7 +29,7 @@ internal sealed class ReadQuestionAnswers(IDatabaseReader database, CountedAnswe
         {
             // The analysis of the whole server is open to every instructor, so it has no private question.
             if (assignment is null) return null;
-            content = await banks.ForPlanAsync(QuizPlan.Read(assignment.Questions), cancellationToken);
+            content = await banks.ForPlanAsync(assignment.ClassId, QuizPlan.Read(assignment.Questions), cancellationToken);
         }
 
         return await database.ReadAsync(state => ReadAsync(state, content, questionId, source, rule, assignment, version), cancellationToken);

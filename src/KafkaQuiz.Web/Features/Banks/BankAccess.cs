@@ -88,14 +88,11 @@ internal sealed class BankAccess(KafkaQuizDbContext database, PublishedBanks pub
     public async Task<CourseContent> ContentAsync(ClaimsPrincipal user, string? questionId, Guid? managedClass, CancellationToken cancellationToken)
     {
         string id = questionId ?? "";
-        bool isAssigned = false;
-        if (OwnQuestion.IsOwn(id) && managedClass is { } classId)
-        {
-            var references = await published.FindReferencesAsync(classId, cancellationToken);
-            isAssigned = references.Contains(id) || references.Contains(OwnQuestion.GetBankKey(id));
-        }
+        var own = await ContentAsync(user, [id], Array.Empty<string>(), cancellationToken);
+        if (!OwnQuestion.IsOwn(id) || own.Question(id) is not null || managedClass is not { } classId) return own;
 
-        string[] granted = isAssigned ? [id] : [];
-        return await ContentAsync(user, [id], granted, cancellationToken);
+        var references = await published.FindReferencesAsync(classId, cancellationToken);
+        bool isAssigned = references.Contains(id) || references.Contains(OwnQuestion.GetBankKey(id));
+        return isAssigned ? await published.ForClassAsync(classId, [id], cancellationToken) : own;
     }
 }

@@ -57,6 +57,7 @@ internal sealed class BankWrites(KafkaQuizDbContext database, TimeProvider time)
             await stored.ExecuteUpdateAsync(set => set.SetProperty(row => row.Revision, row => row.Revision + 1), cancellationToken);
             long revision = await stored.Select(row => row.Revision).SingleOrDefaultAsync(cancellationToken);
             foreach (var question in database.Set<BankQuestion>().Local) question.BankRevision = revision;
+            await BankClassGrants.LimitBeforePublishingAsync(database, bank.Key, cancellationToken);
         }
 
         await database.SaveChangesAsync(cancellationToken);

@@ -3,6 +3,7 @@ using KafkaQuiz.Web.Features.Banks.Editing;
 using KafkaQuiz.Web.Features.Banks.Json;
 using KafkaQuiz.Web.Features.Banks.OwnLabs;
 using KafkaQuiz.Web.Features.Banks.Pages;
+using KafkaQuiz.Web.Features.Banks.Sharing;
 using KafkaQuiz.Web.Features.Quizzes;
 using KafkaQuiz.Web.Features.Quizzes.Pages;
 using KafkaQuiz.Web.Layout;
@@ -17,6 +18,9 @@ internal static class BanksSetup
         services.AddScoped<BankAccess>();
         services.AddScoped<BankWrites>();
         services.AddScoped<ManageBank>();
+        services.AddScoped<BankClasses>();
+        services.AddScoped<TransferBank>();
+        services.AddScoped<RetirementImpact>();
         services.AddScoped<ReadBank>();
         services.AddScoped<SaveQuestion>();
         services.AddScoped<ExchangeQuestions>();
@@ -38,6 +42,7 @@ internal static class BanksSetup
         var banks = site.MapBanks();
         var bank = banks.MapOneBank();
         BankPages.Map(banks, bank);
+        SharingPages.Map(site, bank);
         ExchangePages.Map(bank);
         EditorPages.Map(bank);
         ReportPages.Map(site);
@@ -48,6 +53,7 @@ internal static class BanksSetup
     public static void MapBanksApi(this IEndpointRouteBuilder api)
     {
         BankApi.Map(api);
+        SharingApi.Map(api);
         CourseReportEndpoints.MapApi(api);
         OwnLabApi.Map(api);
     }

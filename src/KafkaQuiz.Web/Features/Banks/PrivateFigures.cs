@@ -14,7 +14,7 @@ namespace KafkaQuiz.Web.Features.Banks;
 /// The image of an instructor's question goes to those who may see the question: whoever has it in an attempt, whoever may read its bank,
 /// and the staff of a class whose assignments can ask it. Everybody else is refused.
 /// </summary>
-internal sealed class PrivateFigures(KafkaQuizDbContext database, BankAccess access) : IPrivateFigures
+internal sealed class PrivateFigures(KafkaQuizDbContext database, BankAccess access, PublishedBanks published) : IPrivateFigures
 {
     public async Task<string?> FindQuestionAsync(string contentHash, CancellationToken cancellationToken)
     {
@@ -53,8 +53,13 @@ internal sealed class PrivateFigures(KafkaQuizDbContext database, BankAccess acc
 
         string drawn = $"\"{OwnQuestion.GetBankKey(questionId)}\"";
         string picked = $"\"{questionId}\"";
-        if (await assignments.AnyAsync(row => row.Questions.Contains(drawn) || row.Questions.Contains(picked), cancellationToken))
-            return true;
+        var classes = await assignments.Where(row => row.Questions.Contains(drawn) || row.Questions.Contains(picked))
+            .Select(row => row.ClassId).Distinct().ToListAsync(cancellationToken);
+        foreach (var classId in classes)
+        {
+            var content = await published.ForClassAsync(classId, [questionId], cancellationToken);
+            if (content.Question(questionId) is not null) return true;
+        }
 
         var asked =
             from assignment in assignments

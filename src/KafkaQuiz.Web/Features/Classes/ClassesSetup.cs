@@ -25,7 +25,7 @@ internal static class ClassesSetup
         .AddScoped<InviteMembers>().AddScoped<AcceptInvitation>().AddScoped<CopyClass>().AddScoped<LeaveClass>()
         .AddScoped<Quizzes.Pages.IPracticalExamStep, PracticalExamStep>()
         .AddScoped<AssignedWorks>().AddScoped<EditAssignment>().AddScoped<StartAssignment>().AddScoped<TryAssignment>().AddScoped<PrintAssignment>()
-        .AddScoped<StartPracticalExam>()
+        .AddScoped<StartPracticalExam>().AddScoped<AssignmentProblems>().AddScoped<IClassCopyListener, CopyBankLimits>()
         .AddScoped<OverdueAttempts>().AddScoped<PendingReleases>().AddScoped<ReleasedResults>().AddHostedService<OverdueAttemptsTimer>()
         .AddScoped<GiveTime>().AddScoped<MemberTime>().AddScoped<ReopenAttempt>().AddScoped<CloseAssignment>().AddScoped<ReleaseResults>()
         .AddSingleton<LostTime>().AddHostedService(provider => provider.GetRequiredService<LostTime>())

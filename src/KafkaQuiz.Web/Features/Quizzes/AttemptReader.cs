@@ -32,9 +32,18 @@ internal sealed class AttemptReader(IDatabaseReader database, CurrentCourse cour
                 () => AttemptReads.ResponsesAsync(state, id),
                 () => AttemptReads.GradesAsync(state, id)),
             () => AssignedPlace.FindAsync(state, id),
-            () => HeldResults.QuestionsAsync(state, learner, id, now));
+            () => QuestionAvailability.HiddenEverywhereAsync(state, learner, id, now));
         if (attempt is null) return null;
-        if (attempt.Kind == AttemptKind.Trial) withheld = await HeldResults.QuestionsAsync(state, learner, id, attempt.Kind, now);
+        if (attempt.Kind == AttemptKind.Trial) withheld = await QuestionAvailability.HiddenFromStaffAsync(state, learner, now);
+
+        // An exam whose results are withheld shows no key anyway, so its many requests are spared this query.
+        if (place is not null && !place.HoldsResults(now))
+        {
+            var questions = items.ConvertAll(item => item.QuestionId);
+            var hidden = await QuestionAvailability.HiddenInClassWorkAsync(state, learner, place.ClassId, questions, now);
+            hidden.UnionWith(withheld);
+            withheld = hidden;
+        }
 
         // The log is read whole: it is short, and its length tells a later write whether anything came in between.
         var logs = new List<ResponseEntry>[items.Count];

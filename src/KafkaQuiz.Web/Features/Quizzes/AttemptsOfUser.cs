@@ -34,8 +34,9 @@ internal sealed class AttemptsOfUser(KafkaQuizDbContext database, IDatabaseReade
         var answersOf = answers.ToLookup(entry => (entry.AttemptId, IsTry: graded[(entry.AttemptId, entry.Position)].Any(sequence => entry.Sequence > sequence)));
         var now = time.GetUtcNow();
         var held = await HeldResults.AttemptsOf(database, now).Where(id => ids.Contains(id)).ToListAsync(cancellationToken);
-        var withheld = await reader.ReadAsync(state => HeldResults.QuestionsAsync(state, user, Guid.Empty, now), cancellationToken);
-        var secret = items.Where(item => withheld.Contains(item.QuestionId)).Select(item => (item.AttemptId, item.Position)).ToHashSet();
+        var isHidden = await reader.ReadAsync(state => QuestionAvailability.HiddenInAttemptsAsync(state, user, now), cancellationToken);
+        var secret = items.Where(item => isHidden(item.AttemptId, item.QuestionId))
+            .Select(item => (item.AttemptId, item.Position)).ToHashSet();
         // Of an exam that was opened again nothing is told before it is handed in once more.
         held.AddRange(attempts.Where(attempt => attempt is { SubmittedAt: null, Feedback: FeedbackTiming.End }).Select(attempt => attempt.Id));
         grades.RemoveAll(grade => held.Contains(grade.AttemptId) || secret.Contains((grade.AttemptId, grade.Position)));

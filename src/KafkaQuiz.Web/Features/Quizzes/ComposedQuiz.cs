@@ -11,19 +11,22 @@ internal static class ComposedQuiz
     /// <summary>The size of the random part of an instructor's bank that a blueprint chooses from.</summary>
     private const int MaxCandidates = QuizPlan.MostQuestions * 5;
 
-    /// <summary>The picked questions and those that are drawn, shuffled unless the plan fixes their order. Fewer than planned only where the course has lost some.</summary>
+    /// <summary>The picked questions and those that are drawn, shuffled unless the plan fixes their order. Fewer than planned only where too few are available.</summary>
     /// <param name="content">Where they come from.</param>
     /// <param name="plan">What is asked.</param>
     /// <param name="seed">The attempt's.</param>
     /// <param name="lastAsked">When the learner was last asked a question, by its id; null for nobody in particular.</param>
     /// <param name="points">Receives the points that the plan sets, by question id.</param>
+    /// <param name="reserved">What other exams need; null for nothing. It does not affect the picked questions.</param>
     public static IReadOnlyList<Question> Draw(
         CourseContent content,
         QuizPlan plan,
         ulong seed,
         IReadOnlyDictionary<string, DateTimeOffset>? lastAsked = null,
-        Dictionary<string, decimal>? points = null)
+        Dictionary<string, decimal>? points = null,
+        ReservedQuestions? reserved = null)
     {
+        reserved ??= ReservedQuestions.None;
         var drawn = plan.Picked.Select(id => content.Question(id)).OfType<Question>().ToDictionary(question => question.Id, StringComparer.Ordinal);
 
         // Each question belongs to an entry of the plan: its own id if it was picked, else the scope that it was drawn from.
@@ -32,17 +35,8 @@ internal static class ComposedQuiz
         // What a section gives comes before what its whole chapter does, which then finds the others.
         foreach (var part in plan.Parts.OrderByDescending(part => part.Scope.Contains('.', StringComparison.Ordinal)))
         {
-            bool IsOpen(Question question) => Fits(question, plan) && !drawn.ContainsKey(question.Id);
-            var pool = content.FindOwnBank(part.Scope) is { } bank
-                ? BankSample.Take(bank, seed, MaxCandidates, IsOpen)
-                : [.. Pool(content, part.Scope).Where(IsOpen)];
-            if (pool.Count == 0) continue;
-            var blueprint = new Blueprint(part.Count, pool.Select(question => question.Section).Distinct().ToDictionary(section => section, _ => 1m, StringComparer.Ordinal));
-            foreach (var question in blueprint.Draw(pool, seed, lastAsked))
-            {
-                drawn.Add(question.Id, question);
-                entryOf.Add(question.Id, part.Scope);
-            }
+            int missing = part.Count - DrawPart(part.Scope, part.Count, id => !reserved.Ids.Contains(id));
+            if (missing > 0) DrawPart(part.Scope, missing, reserved.MayFillUpWith);
         }
 
         foreach (var (id, entry) in entryOf)
@@ -54,6 +48,25 @@ internal static class ComposedQuiz
         if (!plan.FixedOrder) return [.. shuffled];
         List<string> entries = [.. plan.Picked, .. plan.Parts.Select(part => part.Scope)];
         return [.. shuffled.OrderBy(question => entries.IndexOf(entryOf[question.Id]))];
+
+        // Returns how many questions it found.
+        int DrawPart(string scope, int count, Func<string, bool> isAvailable)
+        {
+            bool IsOpen(Question question) => Fits(question, plan) && !drawn.ContainsKey(question.Id) && isAvailable(question.Id);
+            var pool = content.FindOwnBank(scope) is { } bank
+                ? BankSample.Take(bank, seed, MaxCandidates, IsOpen)
+                : [.. Pool(content, scope).Where(IsOpen)];
+            if (pool.Count == 0) return 0;
+            var sections = pool.Select(question => question.Section).Distinct().ToDictionary(id => id, _ => 1m, StringComparer.Ordinal);
+            var found = new Blueprint(count, sections).Draw(pool, seed, lastAsked);
+            foreach (var question in found)
+            {
+                drawn.Add(question.Id, question);
+                entryOf.Add(question.Id, scope);
+            }
+
+            return found.Count;
+        }
     }
 
     /// <summary>The questions of a section (<c>4.3</c>) or a chapter (<c>4</c>), or of an instructor's bank.</summary>

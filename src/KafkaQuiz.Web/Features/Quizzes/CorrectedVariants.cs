@@ -20,6 +20,8 @@ internal static class CorrectedVariants
         var shown = await variants.OfAsync(items, content, state);
         if (Array.TrueForAll(inForce, grade => grade?.KeyHash is null)) return shown;
         var keys = await variants.OfAsync([.. items.Select((item, at) => new AttemptItem { ContentHash = inForce[at]?.KeyHash ?? item.ContentHash, Seed = item.Seed })], content, state);
-        return [.. shown.Select((variant, at) => inForce[at]?.KeyHash is null ? variant : CorrectedKey.Of(variant, keys[at]).Variant ?? variant)];
+        return [.. shown.Select((variant, at) => inForce[at]?.KeyHash is null
+            ? variant
+            : CorrectedKey.Of(variant, keys[at], allowsRewording: true).Variant ?? variant)];
     }
 }

@@ -1,4 +1,5 @@
 using System.Security.Claims;
+using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Data.Attempts;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Reading;
@@ -19,10 +20,18 @@ internal sealed class ExamineeKeys(IDatabaseReader database, TimeProvider time)
 
     /// <summary>The ids of the questions whose keys the user may not see now.</summary>
     public ValueTask<IReadOnlySet<string>> WithheldAsync(ClaimsPrincipal user, CancellationToken cancellationToken) =>
-        database.ReadAsync(state => HeldResults.OfExamineeAsync(state, user.UserId(), Guid.Empty, time.GetUtcNow()), cancellationToken);
+        database.ReadAsync(state => QuestionAvailability.HiddenFromStaffAsync(state, user.UserId(), time.GetUtcNow()), cancellationToken);
 
     public async Task<bool> WithholdsAsync(ClaimsPrincipal user, string? question, CancellationToken cancellationToken) =>
         question is not null && (await WithheldAsync(user, cancellationToken)).Contains(question);
+
+    /// <summary>Whether a plan can ask a private question among them, whose text is as secret as its key.</summary>
+    public async Task<bool> WithholdsBankOfAsync(ClaimsPrincipal user, QuizPlan plan, CancellationToken cancellationToken)
+    {
+        if (!plan.GetBankReferences().Any()) return false;
+        var withheld = await WithheldAsync(user, cancellationToken);
+        return withheld.Where(OwnQuestion.IsOwn).Any(id => plan.Picked.Contains(id) || plan.DrawsFrom(OwnQuestion.GetBankKey(id)));
+    }
 
     /// <summary>Whether somebody else's attempt asks one of them.</summary>
     public async Task<bool> WithholdsAttemptAsync(ClaimsPrincipal user, Guid attempt, CancellationToken cancellationToken)

@@ -1,7 +1,9 @@
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Data;
+using KafkaQuiz.Data.Banks;
 using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Labs;
 using Microsoft.EntityFrameworkCore;
@@ -12,17 +14,32 @@ namespace KafkaQuiz.Web.Features.Quizzes;
 /// The only way by which instructors' questions reach attempts, analysis and regrades: the course's content together with exactly the
 /// questions that assignments refer to. <see cref="CurrentCourse"/> itself never has them. The caller has checked access.
 /// </summary>
-internal sealed class PublishedBanks(KafkaQuizDbContext database, PublishedBankCache cache, CurrentCourse course, LabCatalog labs)
+internal sealed class PublishedBanks(
+    KafkaQuizDbContext database, ContextReader reader, PublishedBankCache cache, CurrentCourse course, LabCatalog labs)
 {
-    /// <summary>The course with the banks that a plan draws from and the questions that it picks.</summary>
-    public Task<CourseContent> ForPlanAsync(QuizPlan plan, CancellationToken cancellationToken) =>
-        ForReferencesAsync(plan.GetBankReferences(), cancellationToken);
+    /// <summary>The course with the banks that a plan draws from and the questions that it picks, as far as the class has access.</summary>
+    public Task<CourseContent> ForPlanAsync(Guid classId, QuizPlan plan, CancellationToken cancellationToken) =>
+        ForClassAsync(classId, plan.GetBankReferences(), cancellationToken);
 
     /// <summary>The same for all assignments of a class, with the instructors' labs among them.</summary>
     public async Task<CourseContent> ForClassAsync(Guid classId, CancellationToken cancellationToken)
     {
-        var content = await ForReferencesAsync(await FindReferencesAsync(classId, cancellationToken), cancellationToken);
+        var content = await ForClassAsync(classId, await FindReferencesAsync(classId, cancellationToken), cancellationToken);
         return content.WithLabs(await labs.ListAssignedAsync(classId, cancellationToken));
+    }
+
+    /// <summary>The course with those of the banks and questions that a class has access to (<see cref="BankClassGrants"/>).</summary>
+    public async Task<CourseContent> ForClassAsync(Guid classId, IEnumerable<string> references, CancellationToken cancellationToken)
+    {
+        var banks = new List<OwnBank>();
+        foreach (var bank in await ReadBanksAsync(references, cancellationToken))
+        {
+            // Read after the bank: a limit is stored together with the first question that it excludes.
+            var limit = await reader.ReadAsync(state => BankClassGrants.FindLimitAsync(state, bank.Key, classId), cancellationToken);
+            banks.Add(limit is null ? bank : Subset(bank, limit));
+        }
+
+        return WithCourse(banks);
     }
 
     /// <summary>The keys of banks and the full ids of questions that the assignments of a class refer to.</summary>
@@ -36,18 +53,25 @@ internal sealed class PublishedBanks(KafkaQuizDbContext database, PublishedBankC
 
     /// <param name="references">Keys of whole banks, and full ids of single questions.</param>
     /// <param name="cancellationToken">Ends the reading.</param>
-    public async Task<CourseContent> ForReferencesAsync(IEnumerable<string> references, CancellationToken cancellationToken)
+    public async Task<CourseContent> ForReferencesAsync(IEnumerable<string> references, CancellationToken cancellationToken) =>
+        WithCourse(await ReadBanksAsync(references, cancellationToken));
+
+    /// <summary>The published questions of a bank as they are now, on whichever node they were changed; none if there is no such bank.</summary>
+    public Task<OwnBank> ReadAsync(string key, CancellationToken cancellationToken) => cache.ReadAsync(key, cancellationToken);
+
+    private static OwnBank Subset(OwnBank bank, IEnumerable<string> ids) => new(bank.Key, [.. ids.Select(bank.FindById).OfType<Question>()]);
+
+    private CourseContent WithCourse(List<OwnBank> banks) => banks.Count == 0 ? course.Content : course.Content.With(banks);
+
+    private async Task<List<OwnBank>> ReadBanksAsync(IEnumerable<string> references, CancellationToken cancellationToken)
     {
         var banks = new List<OwnBank>();
         foreach (var ofBank in references.Distinct(StringComparer.Ordinal).GroupBy(OwnQuestion.GetBankKey))
         {
             var bank = await ReadAsync(ofBank.Key, cancellationToken);
-            banks.Add(ofBank.Contains(bank.Key) ? bank : new OwnBank(bank.Key, [.. ofBank.Select(bank.FindById).OfType<Question>()]));
+            banks.Add(ofBank.Contains(bank.Key) ? bank : Subset(bank, ofBank));
         }
 
-        return banks.Count == 0 ? course.Content : course.Content.With(banks);
+        return banks;
     }
-
-    /// <summary>The published questions of a bank as they are now, on whichever node they were changed; none if there is no such bank.</summary>
-    public Task<OwnBank> ReadAsync(string key, CancellationToken cancellationToken) => cache.ReadAsync(key, cancellationToken);
 }

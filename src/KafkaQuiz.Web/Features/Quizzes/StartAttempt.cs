@@ -26,9 +26,6 @@ internal sealed class StartAttempt(
         /// <summary>The assignment that it is for, and whose; null for an attempt of one's own.</summary>
         public (Guid Assignment, Guid Member)? For { get; init; }
 
-        /// <summary>What it asks, where an instructor composed it; null for what <see cref="Kind"/> and <see cref="Scope"/> say.</summary>
-        public QuizPlan? Plan { get; init; }
-
         /// <summary>Why no new attempt may begin for the assignment; null if one may. An attempt in progress goes on all the same.</summary>
         public string? RefusalIfNew { get; init; }
 
@@ -49,28 +46,23 @@ internal sealed class StartAttempt(
 
     public async Task<Result> HandleAsync(Guid learner, Request request, CancellationToken cancellationToken)
     {
-        var content = request.Plan is null ? course.Content : await banks.ForPlanAsync(request.Plan, cancellationToken);
-        if (request.Plan is null && !QuestionDraw.HasScope(content, request.Kind, request.Scope))
+        var content = course.Content;
+        if (!QuestionDraw.HasScope(content, request.Kind, request.Scope))
         {
             return Result.Refuse(T(
                 "코스에 없는 장이나 절입니다. 코스 화면에서 다시 골라 주세요.", "The course has no such chapter or section. Choose one on the course page."));
         }
 
-        ulong seed = BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong)));
+        ulong seed = NewSeed();
         var grades = request.Kind.IsQuiz() ? [] : await history.OfAsync(learner, cancellationToken);
         var (asked, withheld) = await database.ReadLatestAsync(
             state => state.BatchAsync(
                 () => AskedBefore.OfAsync(state, learner, request.Scope),
                 // What is asked in an exam is not practised meanwhile.
-                async () => request.For is null
-                    ? await HeldResults.QuestionsAsync(state, learner, request.Id, request.Kind, time.GetUtcNow())
-                    : null),
+                () => QuestionAvailability.HiddenEverywhereAsync(state, learner, request.Id, time.GetUtcNow())),
             cancellationToken);
-        var points = new Dictionary<string, decimal>(StringComparer.Ordinal);
-        var questions = request.Plan is { } plan
-            ? ComposedQuiz.Draw(content, plan, seed, asked.LastAsked, points)
-            : QuestionDraw.Draw(content, request.Kind, request.Scope, grades, asked, seed, withheld, request.Length);
-        if (questions.Count == 0 && withheld?.Count > 0 && QuestionDraw.Pool(content, request.Kind, request.Scope).Any())
+        var questions = QuestionDraw.Draw(content, request.Kind, request.Scope, grades, asked, seed, withheld, request.Length);
+        if (questions.Count == 0 && withheld.Count > 0 && QuestionDraw.Pool(content, request.Kind, request.Scope).Any())
         {
             return Result.Refuse(T(
                 "이 범위의 문제는 시험에도 출제됩니다. 시험 결과가 공개된 뒤에 연습하거나 다른 절을 골라 주세요.",
@@ -80,7 +72,33 @@ internal sealed class StartAttempt(
         if (questions.Count == 0)
             return Result.Refuse(T("아직 문제가 준비되지 않았습니다. 다른 절을 골라 주세요.", "There are no questions here yet. Choose another section."));
         QuestionVariant[] shown = [.. questions.Select(question => variants.Draw(question, seed, asked.Seeds(question.Id)))];
-        return await BeginAsync(learner, request with { Points = points }, content, seed, shown, null, cancellationToken);
+        return await BeginAsync(learner, request, content, seed, shown, null, cancellationToken);
+    }
+
+    /// <summary>Begins an attempt, or an instructor's preview, with the questions of an assignment.</summary>
+    public async Task<Result> HandleAsync(Guid learner, Assignment assignment, Request request, CancellationToken cancellationToken)
+    {
+        var content = await banks.ForPlanAsync(assignment.ClassId, QuizPlan.Read(assignment.Questions), cancellationToken);
+        var (asked, reserved) = await database.ReadLatestAsync(
+            state => state.BatchAsync(
+                () => AskedBefore.OfAsync(state, learner, request.Scope),
+                () => QuestionAvailability.ReservedAsync(state, assignment, time.GetUtcNow())),
+            cancellationToken);
+        ulong seed = NewSeed();
+        var draw = AssignmentDraw.Create(content, assignment, reserved, asked, seed);
+        if (draw.Questions.Count == 0)
+        {
+            string refusal = T(
+                "지금은 이 과제에 출제할 수 있는 문제가 없습니다. 강사에게 알려 주세요.",
+                "No questions are available for this assignment right now. Please tell your instructor.");
+            if (request.For is null) return Result.Refuse(refusal);
+
+            // An attempt in progress has its questions, and goes on.
+            request = request with { RefusalIfNew = request.RefusalIfNew ?? refusal };
+        }
+
+        QuestionVariant[] shown = [.. draw.Questions.Select(question => variants.Draw(question, seed, asked.Seeds(question.Id)))];
+        return await BeginAsync(learner, request with { Points = draw.Points }, content, seed, shown, null, cancellationToken);
     }
 
     /// <summary>Begins an attempt with exactly these variants.</summary>
@@ -163,6 +181,8 @@ internal sealed class StartAttempt(
         AssignedStart.Closed => T("마감된 과제입니다. 사정이 있다면 강사에게 연장을 요청하세요.", "This assignment is closed. If you need an extension, ask your instructor."),
         _ => T("시도 횟수를 모두 썼습니다.", "You have used all your attempts."),
     };
+
+    private static ulong NewSeed() => BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong)));
 
     private static RunAttempt Fresh(Attempt attempt, IReadOnlyList<QuestionVariant> shown) =>
         new(attempt, [.. shown.Select((variant, at) => new RunItem(at + 1, variant, Response.Empty, 0, null, []))], 0, 0);

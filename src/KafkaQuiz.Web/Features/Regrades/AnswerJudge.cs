@@ -29,7 +29,7 @@ internal sealed class AnswerJudge(RegradeRun run, Question? question, ShownFigur
 
     /// <summary>Whether a variant asks the same as the version that the regrade was made with.</summary>
     public bool AsksTheSame(GradedAnswer answer, ShownThen shown) =>
-        question is not null && CorrectedKey.Of(shown.Variant, Today(answer.Seed)).Variant is not null;
+        question is not null && CorrectedKey.Of(shown.Variant, Today(answer.Seed), run.AllowsRewording).Variant is not null;
 
     /// <returns>What the regrade says about the answer, if anything, or why its corrected key does not fit the question shown.</returns>
     public (RegradeEffect? Effect, LocalizedText? Unlike) Judge(GradedAnswer answer, ShownThen shown)
@@ -42,7 +42,7 @@ internal sealed class AnswerJudge(RegradeRun run, Question? question, ShownFigur
         }
 
         if (question is null) return default;
-        var (corrected, unlike) = CorrectedKey.Of(shown.Variant, Today(answer.Seed));
+        var (corrected, unlike) = CorrectedKey.Of(shown.Variant, Today(answer.Seed), run.AllowsRewording);
         if (corrected is not null && shown.Variant.Head.Figure is not null && !(shown.Figure?.Bytes ?? []).SequenceEqual(figure?.Bytes ?? [])) unlike = CorrectedKey.OtherFigure;
         if (corrected is null || unlike is not null) return (null, unlike);
         return (new RegradeEffect(run.Id, Grader.Grade(corrected, response).Fraction, run.ContentHash, run.NeverLower), null);

@@ -24,6 +24,11 @@ namespace KafkaQuiz.Web.Features.Regrades;
 /// <param name="Why">The reason, shown to everyone who can see the grades, including the learners. Not needed for a dry run.</param>
 public sealed record RegradeForm(Guid? Id, string? Question, string? Lab, Guid? Class, string? Mode, string? Accepted, bool? NeverLower, string? Why) : GuardedBody
 {
+    /// <summary>
+    /// With <c>corrected</c>: confirms that the question still asks the same although its wording has changed, as after fixing a typo.
+    /// </summary>
+    public bool? Reworded { get; init; }
+
     protected override bool IsUnlimited => Class is null || NeverLower is null;
 
     /// <summary>Writes the form into a regrade.</summary>
@@ -61,6 +66,7 @@ public sealed record RegradeForm(Guid? Id, string? Question, string? Lab, Guid? 
         }
 
         run.Mode = mode;
+        run.AllowsRewording = Reworded == true;
         if (mode is RegradeMode.FullMarks or RegradeMode.FullMarksBefore) return;
         if (question is null) errors["mode"] = T("현재 코스에 없는 문제라 만점만 줄 수 있습니다.", "The course no longer has this question, so you can only give full marks.");
         else if (mode == RegradeMode.Accepted) FillAccepted(run, question, errors);

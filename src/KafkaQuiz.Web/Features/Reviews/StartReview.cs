@@ -31,7 +31,10 @@ internal sealed class StartReview(ReadReviews reviews, StartAttempt start, Grade
         // What is asked in an exam is not practised meanwhile.
         var now = time.GetUtcNow();
         var (withheld, asked) = await database.ReadAsync(
-            async state => (await HeldResults.QuestionsAsync(state, learner, newId, now), await AskedBefore.OfAsync(state, learner, "")), cancellationToken);
+            async state => (
+                await QuestionAvailability.HiddenEverywhereAsync(state, learner, newId, now),
+                await AskedBefore.OfAsync(state, learner, "")),
+            cancellationToken);
         QuestionVariant[] shown = [.. questions.Where(question => !withheld.Contains(question.Id)).Take(length ?? Most).Select(question => variants.Draw(question, seed, asked.Seeds(question.Id)))];
         if (shown.Length == 0) return StartAttempt.Result.Refuse(Nothing(questions.Count > 0, objective));
         return await start.BeginAsync(learner, new(newId, AttemptKind.Review, "", FeedbackTiming.Each), content, seed, shown, null, cancellationToken);

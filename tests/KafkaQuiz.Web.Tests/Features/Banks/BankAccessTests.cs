@@ -38,6 +38,8 @@ public sealed partial class BankAccessTests(ClassPeople people) : IClassFixture<
         [
             "GET /banks/{bank}/settings", "POST /banks/{bank}/settings", "POST /banks/{bank}/shares", "POST /banks/{bank}/delete",
             "PUT /api/v1/banks/{bank}", "DELETE /api/v1/banks/{bank}", "GET /api/v1/banks/{bank}/shares", "PUT /api/v1/banks/{bank}/shares",
+            "POST /banks/{bank}/classes", "GET /api/v1/banks/{bank}/classes", "PUT /api/v1/banks/{bank}/classes",
+            "POST /banks/{bank}/owner", "PUT /api/v1/banks/{bank}/owner",
         ],
     };
 

@@ -39,9 +39,14 @@ internal sealed class EditorPages(BankAccess access, ReadBank read, SaveQuestion
         pages.EditAsync(bank, name, form, cancellationToken);
 
     private static async Task<IResult> RetireAsync(
-        string bank, string name, IFormCollection form, BankAccess access, SaveQuestion save, CancellationToken cancellationToken)
+        string bank, string name, IFormCollection form, BankAccess access, SaveQuestion save, RetirementImpact impact,
+        CancellationToken cancellationToken)
     {
         var opened = access.Opened(bank);
+        bool needsCheck = form["retired"] == "1" && form["confirmed"] != "1";
+        if (needsCheck && await impact.DescribeAsync(opened, name, cancellationToken) is { Count: > 0 } shortages)
+            return new RazorComponentResult<ConfirmRetirementPage>(new { Bank = opened, Name = name, Shortages = shortages });
+
         await save.RetireAsync(opened, name, form["retired"] == "1", cancellationToken);
         return new SeeOther(opened.Address);
     }

@@ -91,7 +91,7 @@ internal sealed class BankPages(BankAccess access, ReadBank read, ManageBank man
             .WithStatus(errors);
     }
 
-    private async Task<IResult> RenderSettingsAsync(string key, FormErrors errors, CancellationToken cancellationToken)
+    public async Task<IResult> RenderSettingsAsync(string key, FormErrors errors, CancellationToken cancellationToken)
     {
         var bank = access.Opened(key);
         var colleagues = await manage.ListSharesAsync(bank, cancellationToken);

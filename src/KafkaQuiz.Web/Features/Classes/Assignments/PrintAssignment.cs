@@ -3,8 +3,8 @@ using System.Security.Cryptography;
 using System.Text;
 using KafkaQuiz.Assessment.Drawing;
 using KafkaQuiz.Content.Questions;
-using KafkaQuiz.Data.Attempts;
 using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Features.Banks;
 using KafkaQuiz.Web.Features.Quizzes;
 
@@ -34,7 +34,8 @@ public sealed record ExamPaper(ClassSeat Seat, Assignment Assignment, string Tit
 }
 
 /// <summary>Draws an exam for paper. Versions A and B ask the same questions, in another order and with other values and shuffles.</summary>
-internal sealed class PrintAssignment(ClassAccess access, AssignedWorks works, PublishedBanks banks, ShownVariants variants)
+internal sealed class PrintAssignment(
+    ClassAccess access, AssignedWorks works, PublishedBanks banks, ShownVariants variants, IDatabaseReader reader, TimeProvider time)
 {
     /// <returns>Null if there is no such quiz or version, or the user does not manage the class.</returns>
     public async Task<ExamPaper?> HandleAsync(
@@ -48,13 +49,10 @@ internal sealed class PrintAssignment(ClassAccess access, AssignedWorks works, P
         int number = draw ?? RandomNumberGenerator.GetInt32(int.MaxValue);
         ulong seed = unchecked((uint)number);
         var plan = QuizPlan.Read(assignment.Questions);
-        var content = await banks.ForPlanAsync(plan, cancellationToken);
-        var points = new Dictionary<string, decimal>(StringComparer.Ordinal);
-        IReadOnlyList<Question> questions = [];
-        if (assignment.Kind == AssignmentKind.Quiz)
-            questions = ComposedQuiz.Draw(content, plan, seed, null, points);
-        else if (QuestionDraw.HasScope(content, AttemptKind.Trial, assignment.Scope))
-            questions = QuestionDraw.Draw(content, AttemptKind.Trial, assignment.Scope, [], AskedBefore.None, seed);
+        var content = await banks.ForPlanAsync(classId, plan, cancellationToken);
+        var reserved = await reader.ReadAsync(
+            state => QuestionAvailability.ReservedAsync(state, assignment, time.GetUtcNow()), cancellationToken);
+        var (questions, points) = AssignmentDraw.Create(content, assignment, reserved, AskedBefore.None, seed);
 
         QuestionVariant Weigh(QuestionVariant variant) =>
             points.TryGetValue(variant.QuestionId, out decimal set) ? variant with { Head = variant.Head with { Points = set } } : variant;

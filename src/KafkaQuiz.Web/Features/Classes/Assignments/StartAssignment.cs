@@ -55,8 +55,8 @@ internal sealed class StartAssignment(
         }
 
         var request = Request(assignment, attempt, assignment.Kind == AssignmentKind.Quiz ? AttemptKind.ClassQuiz : AttemptKind.ChapterQuiz) with { For = (assignmentId, member.Id) };
-        var refusal = seat.IsStaff ? await StaffRefusalAsync(user, request.Plan, cancellationToken) : LearnerRefusal(assignment, member, accessCode);
-        var begun = await start.HandleAsync(user.UserId(), request with { RefusalIfNew = refusal }, cancellationToken);
+        var refusal = seat.IsStaff ? await StaffRefusalAsync(user, assignment, cancellationToken) : LearnerRefusal(assignment, member, accessCode);
+        var begun = await start.HandleAsync(user.UserId(), assignment, request with { RefusalIfNew = refusal }, cancellationToken);
         return WithCodeError(Answer(begun), refusal);
 
         // The only refusal of a learner in the audience is that of the code, so the page asks for it again.
@@ -76,8 +76,13 @@ internal sealed class StartAssignment(
     }
 
     /// <summary>The staff sees its score at once, which would show an examinee of another class whether an answer is right.</summary>
-    private async Task<string?> StaffRefusalAsync(ClaimsPrincipal user, QuizPlan? plan, CancellationToken cancellationToken) =>
-        plan is not null && (await keys.WithheldAsync(user, cancellationToken)).Overlaps(plan.Picked) ? ExamineeKeys.Refusal : null;
+    private async Task<string?> StaffRefusalAsync(ClaimsPrincipal user, Assignment assignment, CancellationToken cancellationToken)
+    {
+        var plan = QuizPlan.Read(assignment.Questions);
+        bool isWithheld = (await keys.WithheldAsync(user, cancellationToken)).Overlaps(plan.Picked)
+            || await keys.WithholdsBankOfAsync(user, plan, cancellationToken);
+        return isWithheld ? ExamineeKeys.Refusal : null;
+    }
 
     /// <summary>Where to go on with an assignment that is no quiz, or why there is nothing to begin; null for a quiz.</summary>
     internal static ClassAnswer<BegunWork>? Elsewhere(Assignment assignment)
@@ -88,10 +93,8 @@ internal sealed class StartAssignment(
     }
 
     /// <summary>An attempt with the questions of a quiz.</summary>
-    internal static StartAttempt.Request Request(Assignment assignment, Guid attempt, AttemptKind kind) => new(attempt, kind, assignment.Scope, FeedbackTiming.End)
-    {
-        Plan = assignment.Kind == AssignmentKind.Quiz ? QuizPlan.Read(assignment.Questions) : null,
-    };
+    internal static StartAttempt.Request Request(Assignment assignment, Guid attempt, AttemptKind kind) =>
+        new(attempt, kind, assignment.Scope, FeedbackTiming.End);
 
     /// <summary>What came of it.</summary>
     internal static ClassAnswer<BegunWork> Answer(StartAttempt.Result begun) => begun.Id is { } id ? new BegunWork(id, null) : new FormErrors("", begun.Refused!);

@@ -1,5 +1,6 @@
 using System.Security.Claims;
 using KafkaQuiz.Data.Attempts;
+using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Quizzes;
 
@@ -9,7 +10,7 @@ namespace KafkaQuiz.Web.Features.Classes.Assignments;
 /// Lets an instructor take a quiz or an exam as learners get it: while it is a draft, before it opens and after it has closed. The attempt is the instructor's own and has no clock. It
 /// belongs to no assignment, so that it tells its result at once, uses up no attempt and counts nowhere (<see cref="AttemptKind.Trial"/>).
 /// </summary>
-internal sealed class TryAssignment(ClassAccess access, AssignedWorks works, StartAttempt start)
+internal sealed class TryAssignment(ClassAccess access, AssignedWorks works, StartAttempt start, ExamineeKeys keys)
 {
     /// <param name="user">Who tries it: whoever may read the questions with their answers.</param>
     /// <param name="classId">The class.</param>
@@ -20,7 +21,10 @@ internal sealed class TryAssignment(ClassAccess access, AssignedWorks works, Sta
     {
         if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { } seat) return default;
         if (await works.FindAsync(seat, assignmentId, cancellationToken) is not { } assignment) return default;
-        return StartAssignment.Elsewhere(assignment)
-            ?? StartAssignment.Answer(await start.HandleAsync(user.UserId(), StartAssignment.Request(assignment, attempt, AttemptKind.Trial), cancellationToken));
+        if (StartAssignment.Elsewhere(assignment) is { } elsewhere) return elsewhere;
+        if (await keys.WithholdsBankOfAsync(user, QuizPlan.Read(assignment.Questions), cancellationToken))
+            return new FormErrors("", ExamineeKeys.Refusal);
+        var request = StartAssignment.Request(assignment, attempt, AttemptKind.Trial);
+        return StartAssignment.Answer(await start.HandleAsync(user.UserId(), assignment, request, cancellationToken));
     }
 }

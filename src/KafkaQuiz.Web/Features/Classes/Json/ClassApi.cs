@@ -1,5 +1,6 @@
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Classes.Announcements.Json;
+using KafkaQuiz.Web.Features.Classes.Assignments.Json;
 using KafkaQuiz.Web.Features.Classes.Live.Json;
 using KafkaQuiz.Web.Features.Classes.Totals;
 using KafkaQuiz.Web.Features.Classes.Totals.Json;
@@ -25,6 +26,7 @@ internal static class ClassApi
         classes.MapDelete("{id:guid}/join-code", CloseAsync).WithSummary("Disable joining by class code");
         EnrolmentApi.Map(api, classes);
         AssignmentApi.Map(classes);
+        AssignmentProblemApi.Map(classes);
         GradeApi.Map(classes);
         TotalsApi.Map(classes);
         GradeImportApi.Map(classes);

@@ -44,7 +44,10 @@ internal static class RegradePages
         // A question that left the course can only be given full marks.
         bool isKnown = OwnQuestion.IsOwn(question ?? "") || course.Content.Question(question ?? "") is not null;
         string usual = isKnown ? "corrected" : "full-marks";
-        var form = new RegradeForm(null, question, lab, Id(@class), string.IsNullOrEmpty(mode) ? usual : mode, accepted, neverLower == "1", null);
+        var form = new RegradeForm(null, question, lab, Id(@class), string.IsNullOrEmpty(mode) ? usual : mode, accepted, neverLower == "1", null)
+        {
+            Reworded = http.Request.Query["reworded"] == "1",
+        };
         return PageAsync(http, form, page, [], access, preview, banks, time, cancellationToken);
     }
 
@@ -80,7 +83,10 @@ internal static class RegradePages
     private static async Task<IResult> StartAsync(
         HttpContext http, IFormCollection form, StartRegrade start, RegradeAccess access, PreviewRegrade preview, BankAccess banks, TimeProvider time, CancellationToken cancellationToken)
     {
-        var typed = new RegradeForm(Id(form["id"]), form["question"], form["lab"], Id(form["class"]), form["mode"], form["accepted"], form["neverLower"] == "1", form["why"]);
+        var typed = new RegradeForm(Id(form["id"]), form["question"], form["lab"], Id(form["class"]), form["mode"], form["accepted"], form["neverLower"] == "1", form["why"])
+        {
+            Reworded = form["reworded"] == "1",
+        };
         return await start.HandleAsync(http.User, typed, cancellationToken) switch
         {
             { Value: { } run } => new SeeOther($"{Address}/{run.Id}"),

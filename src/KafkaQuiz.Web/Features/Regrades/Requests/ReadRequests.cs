@@ -59,13 +59,15 @@ internal sealed class ReadRequests(ClassAccess access, MemberWork works, KafkaQu
     /// <summary>Ids of a learner's requests about questions that are in an exam of theirs now: what the staff answered may tell what is right.</summary>
     internal static async Task<List<Guid>> WithheldAsync(KafkaQuizDbContext database, IDatabaseReader reader, Guid learner, DateTimeOffset now, CancellationToken cancellationToken)
     {
-        var questions = (await reader.ReadAsync(state => HeldResults.QuestionsAsync(state, learner, Guid.Empty, now), cancellationToken)).ToList();
-        return questions.Count == 0 ? [] : await (
+        var requests = await (
             from request in database.Set<RegradeRequest>()
             join item in database.Set<AttemptItem>() on new { request.AttemptId, request.Position } equals new { item.AttemptId, item.Position }
             join attempt in database.Set<Attempt>() on request.AttemptId equals attempt.Id
-            where attempt.LearnerId == learner && questions.Contains(item.QuestionId)
-            select request.Id).ToListAsync(cancellationToken);
+            where attempt.LearnerId == learner
+            select new { request.Id, item.AttemptId, item.QuestionId }).ToListAsync(cancellationToken);
+        if (requests.Count == 0) return [];
+        var isHidden = await reader.ReadAsync(state => QuestionAvailability.HiddenInAttemptsAsync(state, learner, now), cancellationToken);
+        return [.. requests.Where(request => isHidden(request.AttemptId, request.QuestionId)).Select(request => request.Id)];
     }
 
     /// <summary>How many requests of a class wait for an answer; the caller has access to it.</summary>

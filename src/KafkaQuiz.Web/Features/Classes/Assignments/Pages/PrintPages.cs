@@ -1,3 +1,4 @@
+using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Classes.Assignments;
 using KafkaQuiz.Web.Features.Quizzes;
 using KafkaQuiz.Web.Host;
@@ -18,6 +19,8 @@ internal static class PrintPages
         CancellationToken cancellationToken)
     {
         if (await print.HandleAsync(http.User, id, assignment, version ?? "A", draw, cancellationToken) is not { } paper) return TypedResults.NotFound();
+        if (await keys.WithholdsBankOfAsync(http.User, QuizPlan.Read(paper.Assignment.Questions), cancellationToken))
+            return ExamineeKeysFilter.Refuse(http);
 
         // With the draw in its address, the page stays the same when it is reloaded or returned to.
         if (draw is null) return new SeeOther(Address(paper, paper.Version, key is not null));

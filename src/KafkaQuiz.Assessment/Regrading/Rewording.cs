@@ -1,0 +1,95 @@
+using System.Text.RegularExpressions;
+using KafkaQuiz.Content;
+using KafkaQuiz.Content.Questions;
+
+namespace KafkaQuiz.Assessment.Regrading;
+
+/// <summary>
+/// Lets <see cref="CorrectedKey"/> work when typos were fixed together with the key. One letter can reverse a question's meaning, so
+/// this is used only after the instructor has confirmed that the question still asks the same.
+/// </summary>
+public static partial class Rewording
+{
+    /// <summary>
+    /// The corrected variant in the words that the learner saw. A text stays as it is, and is then refused by
+    /// <see cref="CorrectedKey"/>, if its numbers differ or it has no clear counterpart.
+    /// </summary>
+    public static QuestionVariant Revert(QuestionVariant shown, QuestionVariant today)
+    {
+        ArgumentNullException.ThrowIfNull(shown);
+        ArgumentNullException.ThrowIfNull(today);
+        if (HasSameNumbers(shown.Ask, today.Ask)) today = today with { Head = today.Head with { Ask = shown.Ask } };
+        return (shown, today) switch
+        {
+            (SingleChoiceVariant then, SingleChoiceVariant now) => now with { Choices = RevertChoices(then.Choices, now.Choices) },
+            (MultipleChoiceVariant then, MultipleChoiceVariant now) => now with { Choices = RevertChoices(then.Choices, now.Choices) },
+            (OrderingVariant then, OrderingVariant now) => now with
+            {
+                Items = RevertAll(then.Items, now.Items, item => item.Text, (item, text) => item with { Text = text }),
+            },
+            (MatchingVariant then, MatchingVariant now) => now with
+            {
+                Lefts = RevertAll(then.Lefts, now.Lefts, left => left.Text, (left, text) => left with { Text = text }),
+                Rights = RevertAll(then.Rights, now.Rights, right => right.Text, (right, text) => right with { Text = text }),
+            },
+            (ClozeVariant then, ClozeVariant now) when HasSameBlanks(then, now) && HasSameNumbers(then.Text, now.Text) => now with
+            {
+                Text = then.Text,
+                Blanks = [.. then.Blanks.Zip(now.Blanks, RevertBlank)],
+            },
+            _ => today,
+        };
+    }
+
+    private static List<VariantChoice> RevertChoices(IReadOnlyList<VariantChoice> then, IReadOnlyList<VariantChoice> now) =>
+        RevertAll(then, now, choice => choice.Text, (choice, text) => choice with { Text = text });
+
+    private static bool HasSameBlanks(ClozeVariant then, ClozeVariant now) =>
+        then.Blanks.Select(blank => blank.Name).SequenceEqual(now.Blanks.Select(blank => blank.Name));
+
+    private static VariantBlank RevertBlank(VariantBlank shown, VariantBlank today) => shown is MenuBlank then && today is MenuBlank now
+        ? now with { Options = RevertAll(then.Options, now.Options, option => option.Text, (option, text) => option with { Text = text }) }
+        : today;
+
+    private static List<T> RevertAll<T>(
+        IReadOnlyList<T> then, IReadOnlyList<T> now, Func<T, LocalizedText> getText, Func<T, LocalizedText, T> withText)
+    {
+        var shownTexts = then.Select(getText).ToHashSet();
+        var removed = shownTexts.Except(now.Select(getText)).ToList();
+        return [.. now.Select(item => shownTexts.Contains(getText(item)) ? item : withText(item, FindOriginal(getText(item), removed)))];
+    }
+
+    /// <summary>The one candidate that is most like the text, and at least half alike; otherwise the text itself.</summary>
+    private static LocalizedText FindOriginal(LocalizedText text, List<LocalizedText> candidates)
+    {
+        var ranked = candidates.Where(candidate => HasSameNumbers(candidate, text))
+            .Select(candidate => (Text: candidate, Similarity: Similarity(candidate.Ko + candidate.En, text.Ko + text.En)))
+            .Where(candidate => candidate.Similarity >= 0.5)
+            .OrderByDescending(candidate => candidate.Similarity).ToList();
+        bool isClear = ranked.Count == 1 || (ranked.Count > 1 && ranked[0].Similarity > ranked[1].Similarity);
+        return isClear ? ranked[0].Text : text;
+    }
+
+    /// <summary>The length of the longest common subsequence, as a share of the longer text.</summary>
+    private static double Similarity(string first, string second)
+    {
+        int[] previous = new int[second.Length + 1];
+        int[] current = new int[second.Length + 1];
+        foreach (char letter in first)
+        {
+            for (int i = 0; i < second.Length; i++)
+                current[i + 1] = letter == second[i] ? previous[i] + 1 : Math.Max(previous[i + 1], current[i]);
+            (previous, current) = (current, previous);
+        }
+
+        return (double)previous[^1] / Math.Max(first.Length, second.Length);
+    }
+
+    private static bool HasSameNumbers(LocalizedText first, LocalizedText second) =>
+        Numbers(first.Ko).SequenceEqual(Numbers(second.Ko)) && Numbers(first.En).SequenceEqual(Numbers(second.En));
+
+    private static IEnumerable<string> Numbers(string text) => Number().Matches(text).Select(match => match.Value);
+
+    [GeneratedRegex("-?[0-9]+")]
+    private static partial Regex Number();
+}

@@ -1,0 +1,15 @@
+using KafkaQuiz.Content.Questions;
+
+namespace KafkaQuiz.Data.Classes;
+
+/// <summary>An exam whose questions are still secret.</summary>
+/// <param name="Id">Its assignment.</param>
+/// <param name="ClassId">Its class.</param>
+/// <param name="IsDraft">A draft keeps its questions out of draws, but hides no key: learners must not notice it.</param>
+/// <param name="Plan">What it asks.</param>
+public sealed record PendingExam(Guid Id, Guid ClassId, bool IsDraft, QuizPlan Plan)
+{
+    /// <summary>Whether it picks the question or draws from its private bank. Draws from the public course reserve nothing.</summary>
+    public bool MayAsk(string question) =>
+        Plan.Picked.Contains(question) || (OwnQuestion.IsOwn(question) && Plan.DrawsFrom(OwnQuestion.GetBankKey(question)));
+}

@@ -1,0 +1,78 @@
+using KafkaQuiz.Content.Questions;
+using KafkaQuiz.Data.Banks;
+using KafkaQuiz.Data.Reading;
+
+namespace KafkaQuiz.Data.Classes;
+
+/// <summary>
+/// Decides who may get a question or see its key while an exam needs it. Drawing, results, exports, printing and copying all ask here.
+/// The rules are tabulated in docs/reference/exams.md.
+/// </summary>
+public static class QuestionAvailability
+{
+    private const string ClassWorkOfLearner =
+        """
+        SELECT assignment."ClassId", item."AttemptId", item."QuestionId" FROM "Attempts" AS attempt
+        JOIN "AssignedAttempts" AS assigned ON assigned."AttemptId" = attempt."Id"
+        JOIN "Assignments" AS assignment ON assignment."Id" = assigned."AssignmentId"
+        JOIN "AttemptItems" AS item ON item."AttemptId" = attempt."Id"
+        WHERE attempt."LearnerId" = @p1
+        """;
+
+    /// <summary>What an attempt, a preview or a printed paper of the assignment avoids drawing.</summary>
+    public static async ValueTask<ReservedQuestions> ReservedAsync(IReadTransaction database, Assignment assignment, DateTimeOffset now)
+    {
+        var plan = QuizPlan.Read(assignment.Questions);
+        if (assignment.Kind == AssignmentKind.Quiz && plan.Parts.Count == 0) return ReservedQuestions.None;
+        var scopes = plan.Parts.Select(part => part.Scope);
+        return new(assignment, await PendingExams.ForClassAsync(database, assignment.ClassId, scopes, Guid.Empty, now));
+    }
+
+    /// <summary>
+    /// The questions that a learner may neither practise nor see in any result, because an exam that has opened asks them. Before the
+    /// opening, gaps in their practice would only show which of the course's public questions to look up.
+    /// </summary>
+    /// <inheritdoc cref="HeldResults.OfExamineeAsync" path="/param"/>
+    public static ValueTask<IReadOnlySet<string>> HiddenEverywhereAsync(
+        IReadTransaction database, Guid learner, Guid attempt, DateTimeOffset now) =>
+        HeldResults.QuestionsAsync(database, learner, attempt, now);
+
+    /// <summary>Which of these questions the results of a class's assignments hide as well, because a pending exam may ask them.</summary>
+    public static async ValueTask<HashSet<string>> HiddenInClassWorkAsync(
+        IReadTransaction database, Guid learner, Guid classId, IReadOnlyCollection<string> questions, DateTimeOffset now)
+    {
+        var exams = await PendingExams.ForClassAsync(database, classId, questions, learner, now);
+        return [.. questions.Where(question => exams.Exists(exam => !exam.IsDraft && exam.MayAsk(question)))];
+    }
+
+    /// <summary>Both rules for all of a learner's attempts: whether an attempt, by its id, hides a question.</summary>
+    public static async ValueTask<Func<Guid, string, bool>> HiddenInAttemptsAsync(
+        IReadTransaction database, Guid learner, DateTimeOffset now)
+    {
+        var everywhere = await HiddenEverywhereAsync(database, learner, Guid.Empty, now);
+        var items = await database.QueryAsync(
+            ClassWorkOfLearner, row => (Class: row.GetGuid(0), Attempt: row.GetGuid(1), Question: row.GetString(2)), learner);
+        var inClassWork = new HashSet<(Guid, string)>();
+        foreach (var ofClass in items.GroupBy(item => item.Class))
+        {
+            var hidden = await HiddenInClassWorkAsync(database, learner, ofClass.Key, [.. ofClass.Select(item => item.Question)], now);
+            inClassWork.UnionWith(ofClass.Where(item => hidden.Contains(item.Question)).Select(item => (item.Attempt, item.Question)));
+        }
+
+        return (attempt, question) => everywhere.Contains(question) || inClassWork.Contains((attempt, question));
+    }
+
+    /// <summary>The questions that somebody may not see even as staff, because they sit an exam with them in another class.</summary>
+    public static async ValueTask<IReadOnlySet<string>> HiddenFromStaffAsync(IReadTransaction database, Guid user, DateTimeOffset now)
+    {
+        var (opened, exams) = await database.BatchAsync(
+            () => HeldResults.OfExamineeAsync(database, user, Guid.Empty, now),
+            () => PendingExams.ForExamineeAsync(database, user, now));
+        var hidden = opened.ToHashSet(StringComparer.Ordinal);
+        hidden.UnionWith(exams.SelectMany(exam => exam.Plan.Picked).Where(OwnQuestion.IsOwn));
+        var banks = exams.SelectMany(exam => exam.Plan.Parts).Select(part => part.Scope).Where(OwnQuestion.IsOwn);
+        foreach (string bank in banks.Distinct())
+            hidden.UnionWith((await BankReads.PublishedNamesAsync(database, bank)).Select(name => $"{bank}/{name}"));
+        return hidden;
+    }
+}

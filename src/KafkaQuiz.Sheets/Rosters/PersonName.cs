@@ -11,14 +11,15 @@ internal static partial class PersonName
     /// <summary>Korean lists spread names to one width: 홍 길 동. They are put together again.</summary>
     public static string? Joined(string? name) => name is not null && Spread().IsMatch(name) ? name.Replace(" ", "", StringComparison.Ordinal) : name;
 
-    /// <summary>A whole name from its parts: Korean without a blank and the family name first, others as they are spoken.</summary>
+    /// <summary>A whole name from its parts, where the column of given names may already hold it.</summary>
     public static string? Of(string? family, string? given)
     {
         if (family is null || given is null) return family ?? given;
         // 김 and 김하나 repeat the family name; 서 and 서연 do not, because a given name has two syllables as a rule.
-        bool isWholeName = IsHangul(family) && given.StartsWith(family, StringComparison.Ordinal) && given.Length >= family.Length + 2;
+        bool isWholeName = FullName.IsEastAsian(family)
+            && given.StartsWith(family, StringComparison.Ordinal) && given.Length >= family.Length + 2;
         if (isWholeName) return given;
-        return IsHangul(family) && IsHangul(given) ? family + given : $"{given} {family}";
+        return FullName.Join(family, given);
     }
 
     /// <summary>Takes apart a name and a student number in one cell.</summary>
@@ -35,8 +36,6 @@ internal static partial class PersonName
         (name, number) = (match.Groups["name"].Value.Trim(), match.Groups["number"].Value);
         return match.Success;
     }
-
-    private static bool IsHangul(string text) => text.All(letter => letter is >= '가' and <= '힣');
 
     [GeneratedRegex("^[가-힣]( [가-힣]){1,4}$")]
     private static partial Regex Spread();

@@ -30,6 +30,15 @@ public sealed class RealRosterTests
         Assert.Equal("김하나", Sample.Row("성,이름,학번", "김,김하나,20260001").Person!.Name);
     }
 
+    [Theory]
+    [InlineData("山田", "太郎", "山田太郎")]
+    [InlineData("佐々木", "さくら", "佐々木さくら")]
+    [InlineData("王", "伟", "王伟")]
+    [InlineData("山田", "山田太郎", "山田太郎")]
+    [InlineData("Yamada", "Taro", "Taro Yamada")]
+    public void The_family_name_comes_first_in_east_asian_scripts(string family, string given, string name) =>
+        Assert.Equal(name, Sample.Row("Last name,First name,ID number", $"{family},{given},20260001").Person!.Name);
+
     [Fact]
     public void Section_and_team_are_both_kept() => Assert.Equal(
         ["01 1조", "01 1조", "02 1조"], Read("roster-section-and-team.csv").People.Select(person => $"{person.Section} {person.Team}"));

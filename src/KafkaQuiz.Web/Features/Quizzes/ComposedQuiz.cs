@@ -76,6 +76,7 @@ internal static class ComposedQuiz
     /// <summary>The name of a level in plans and in the API.</summary>
     public static string Name(Level level) => level.ToString().ToLowerInvariant();
 
-    private static bool Fits(Question question, QuizPlan plan) =>
+    /// <summary>Whether the plan draws questions of this level and kind.</summary>
+    public static bool Fits(Question question, QuizPlan plan) =>
         (plan.Levels.Count == 0 || plan.Levels.Contains(Name(question.Level))) && (plan.Kinds.Count == 0 || plan.Kinds.Contains(question.Kind.Name()));
 }

@@ -63,3 +63,11 @@ function sort() {
 function say(words) {
   if (words && said.textContent !== words) said.textContent = words;
 }
+
+// The minutes share a form with the message, whose button is the form's default.
+const extraMinutes = document.getElementById("minutes");
+extraMinutes?.addEventListener("keydown", (event) => {
+  if (event.key !== "Enter" || event.isComposing) return;
+  event.preventDefault();
+  extraMinutes.parentElement?.querySelector("button")?.click();
+});

@@ -22,7 +22,7 @@ public sealed record QuizPlanForm(
     /// <summary>Nothing chosen yet.</summary>
     internal static readonly QuizPlanForm Empty = new([], [], [], []);
 
-    private const int MaxPoints = 1000;
+    internal const int MaxPoints = 1000;
 
     /// <inheritdoc cref="QuizPlan.FixedOrder"/>
     public bool FixedOrder { get; init; }

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Lti;
+using KafkaQuiz.Sheets.Rosters;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Lti.Sync;
 
@@ -30,7 +31,8 @@ internal sealed record RosterPerson(string Subject, ClassRole Role, string Name,
         return new RosterPerson(
             subject,
             role,
-            LtiText.ReadName(member.MemberText("name") ?? $"{member.MemberText("given_name")} {member.MemberText("family_name")}"),
+            LtiText.ReadName(member.MemberText("name")
+                ?? FullName.Join(member.MemberText("family_name"), member.MemberText("given_name"))),
             LtiText.IsUnexpanded(email) ? "" : EmailAddress.Read(email) ?? "",
             hasNumber ? LtiText.Clip(number, ClassMember.StudentNumberMaxLength) : "")
         {

@@ -1,0 +1,30 @@
+using KafkaQuiz.Web.Tests.Features.Banks;
+
+namespace KafkaQuiz.Web.Tests.Features.Classes;
+
+public sealed class AssignmentFormTests
+{
+    [Fact]
+    public async Task The_form_asks_for_a_category_and_totals_the_points_and_the_paper_has_a_running_header()
+    {
+        await using var room = await ExamRoom.OpenAsync();
+        var instructor = room.Instructor;
+        var categories = new[] { new { name = "시험", weight = 60 }, new { name = "실습", weight = 40 } };
+        await ExamRoom.CallAsync(instructor, HttpMethod.Put, room.Address + "/categories", new { categories });
+        string bank = await instructor.CreateBankAsync();
+        await instructor.PublishAsync(bank, "leader");
+        var questions = new
+        {
+            pick = new[] { bank + "/leader" },
+            draw = new[] { new { from = "4.3", count = 3 } },
+            points = new Dictionary<string, decimal> { ["4.3"] = 2.5m },
+        };
+        string exam = (await room.AssignAsync(new { what = "questions", title = "중간고사", questions }))["/api/v1".Length..];
+
+        var form = await instructor.OpenAsync($"/classes/{room.ClassId}/assignments/new?what=lab:first-event");
+        Assert.Equal("선택하세요", form.QuerySelector("#category[required] option[selected]")!.TextContent);
+        Assert.Equal("8.5", (await instructor.OpenAsync(exam)).QuerySelector("#points-total")!.TextContent);
+        var header = (await instructor.OpenAsync(exam + "/print?version=B")).QuerySelector(".paper-header")!;
+        Assert.Matches(@"중간고사 · B형 · \w{6}\s*이름", header.TextContent);
+    }
+}

@@ -20,13 +20,15 @@ internal static partial class HelpPages
         site.MapGet("/help/{language}/images/{file}", ShowImage);
     }
 
+    /// <summary>One of <see cref="Guide.Names"/> in a language.</summary>
+    public static Guide Load(string language, string name) => Parsed.GetOrAdd(
+        (language, name),
+        key => Guide.Parse(File.ReadAllText(Path.Combine(Folder, key.Language, key.Name + ".md")), key.Language));
+
     private static IResult Show(string guide)
     {
         if (!Guide.Names.Contains(guide)) return TypedResults.NotFound();
-        var parsed = Parsed.GetOrAdd(
-            (Language.Current, guide),
-            key => Guide.Parse(File.ReadAllText(Path.Combine(Folder, key.Language, key.Name + ".md")), key.Language));
-        return new RazorComponentResult<GuidePage>(new { Name = guide, Guide = parsed });
+        return new RazorComponentResult<GuidePage>(new { Name = guide, Guide = Load(Language.Current, guide) });
     }
 
     private static IResult ShowImage(HttpContext http, string language, string file)

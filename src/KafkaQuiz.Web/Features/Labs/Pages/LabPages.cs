@@ -48,6 +48,7 @@ internal static class LabPages
             Labs = course.Content.Labs,
             Content = course.Content,
             Passed = http.User.FindUserId() is { } learner ? await records.OfAsync(learner, cancellationToken) : [],
+            Started = http.User.FindUserId() is { } user ? await records.ListStartedAsync(user, cancellationToken) : [],
         });
 
     /// <summary>The page; with answers in its address that could not be read, they stand in their fields with what is wrong.</summary>

@@ -1,0 +1,20 @@
+using KafkaQuiz.Content;
+
+namespace KafkaQuiz.Web.Features.Search;
+
+internal enum SearchKind
+{
+    Term,
+    Setting,
+    Note,
+    Lab,
+    Help,
+}
+
+/// <summary>Something that can be found, as plain text in both languages.</summary>
+/// <param name="Kind">What it is.</param>
+/// <param name="Address">Its page, which differs by language for the guides.</param>
+/// <param name="Context">The section or guide that it belongs to; may be empty.</param>
+/// <param name="Title">Its name or heading.</param>
+/// <param name="Text">Its content.</param>
+internal sealed record SearchEntry(SearchKind Kind, LocalizedText Address, LocalizedText Context, LocalizedText Title, LocalizedText Text);

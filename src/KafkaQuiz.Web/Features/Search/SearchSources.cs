@@ -1,0 +1,101 @@
+using System.Net;
+using System.Text.RegularExpressions;
+using KafkaQuiz.Content;
+using KafkaQuiz.Content.Figures;
+using KafkaQuiz.Content.Labs;
+using KafkaQuiz.Web.Features.Help;
+using KafkaQuiz.Web.Features.Labs.Pages;
+using Markdig;
+
+namespace KafkaQuiz.Web.Features.Search;
+
+/// <summary>
+/// Everything that search can return. It is only what any visitor can read: no questions, no tasks or solutions of labs, and nothing
+/// from the database.
+/// </summary>
+internal static partial class SearchSources
+{
+    private static readonly MarkdownPipeline Pipeline = new MarkdownPipelineBuilder().UsePipeTables().DisableHtml().Build();
+
+    public static List<SearchEntry> Collect(CourseContent content)
+    {
+        var paragraphs = NoteParagraphs(content).ToList();
+        IEnumerable<SearchEntry> asMarkdown = [.. Terms(content), .. Settings(paragraphs), .. paragraphs, .. Labs(content)];
+        return [.. asMarkdown.Select(entry => entry with { Title = ToText(entry.Title), Text = ToText(entry.Text) }), .. GuideSections()];
+    }
+
+    private static IEnumerable<SearchEntry> Terms(CourseContent content) => content.Glossary
+        .Select(term => new SearchEntry(SearchKind.Term, Both("/glossary#" + term.Id), Both(""), term.Name, term.Means));
+
+    private static IEnumerable<SearchEntry> NoteParagraphs(CourseContent content)
+    {
+        foreach (var section in content.Course.Sections)
+        {
+            if (content.Note(section.Id) is not { } note) continue;
+            string address = "/sections/" + section.Id;
+            LocalizedText name = new(section.Id + " " + section.Title.Ko, section.Id + " " + section.Title.En);
+            yield return new(SearchKind.Note, Both(address), Both(""), name, new(note.Ko.Intro, note.En.Intro));
+            foreach (var (ko, en) in note.Ko.Paragraphs.Zip(note.En.Paragraphs))
+                yield return new(SearchKind.Note, Both(address + "#" + ko.Anchor), name, new(ko.Title, en.Title), new(ko.Body, en.Body));
+        }
+    }
+
+    /// <summary>Each Kafka setting that the notes name leads to the paragraph that names it most often.</summary>
+    private static IEnumerable<SearchEntry> Settings(List<SearchEntry> paragraphs) =>
+        from paragraph in paragraphs
+        from mention in SettingName().Matches(paragraph.Title.En + " " + paragraph.Text.En)
+        group paragraph by mention.Value into mentions
+        let best = mentions.CountBy(paragraph => paragraph).MaxBy(count => count.Value).Key
+        select best with { Kind = SearchKind.Setting, Title = Both(mentions.Key) };
+
+    private static IEnumerable<SearchEntry> Labs(CourseContent content)
+    {
+        foreach (var lab in content.Labs)
+        {
+            // An incident's objectives hint at its cause.
+            var goals = lab.Kind == LabKind.Incident ? [] : lab.Proves;
+            LocalizedText text = new(string.Join(' ', goals.Select(goal => goal.Ko)), string.Join(' ', goals.Select(goal => goal.En)));
+            yield return new(SearchKind.Lab, Both(LabPages.Address(lab.Id)), LabKindNames.Get(lab.Kind), lab.Title, text);
+        }
+    }
+
+    // The two translations of a guide need not have the same sections, so each section is an entry in one language.
+    private static IEnumerable<SearchEntry> GuideSections()
+    {
+        foreach (var (name, language) in Guide.Names.SelectMany(_ => Languages.Language.All, (name, language) => (name, language)))
+        {
+            LocalizedText InLanguage(string text) => language == Languages.Language.Korean ? new(text, "") : new("", text);
+            var guide = HelpPages.Load(language, name);
+            foreach (var (section, html) in guide.Sections.Zip(SectionHeading().Split(guide.Html).Skip(1)))
+            {
+                var address = InLanguage($"/help/{name}#{section.Anchor}");
+                yield return new(SearchKind.Help, address, InLanguage(guide.Title), InLanguage(section.Title), InLanguage(StripTags(html)));
+            }
+        }
+    }
+
+    private static LocalizedText Both(string text) => new(text, text);
+
+    private static LocalizedText ToText(LocalizedText markdown) => new(ToText(markdown.Ko), ToText(markdown.En));
+
+    private static string ToText(string markdown)
+    {
+        var prose = FigureText.Split(markdown).Where(part => part.Figure is null).Select(part => part.Markdown);
+        return StripTags(Markdig.Markdown.ToHtml(string.Join("\n\n", prose), Pipeline));
+    }
+
+    private static string StripTags(string html) => WhiteSpace().Replace(WebUtility.HtmlDecode(Tag().Replace(html, "")), " ").Trim();
+
+    /// <summary>A dotted name at the start of a code span, unless it ends like a file or a host.</summary>
+    [GeneratedRegex(@"(?<=`)[a-z]+(?:\.[a-z]+)+(?<!\.(?:sh|bat|log|properties|json|ya?ml|txt|index|com|org|internal|local))(?=[`=])")]
+    private static partial Regex SettingName();
+
+    [GeneratedRegex("<h2[ >].*?</h2>")]
+    private static partial Regex SectionHeading();
+
+    [GeneratedRegex("<[^>]*>")]
+    private static partial Regex Tag();
+
+    [GeneratedRegex(@"\s+")]
+    private static partial Regex WhiteSpace();
+}

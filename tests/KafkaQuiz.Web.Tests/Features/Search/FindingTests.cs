@@ -1,0 +1,100 @@
+using System.Net;
+using KafkaQuiz.Content.Labs;
+using KafkaQuiz.Web.Features.Search;
+using KafkaQuiz.Web.Tests.Features.Banks;
+using KafkaQuiz.Web.Tests.Hosting;
+
+namespace KafkaQuiz.Web.Tests.Features.Search;
+
+/// <summary>How a visitor finds things: search, the list of labs, the home page and the notes.</summary>
+public sealed class FindingTests(TestSite site) : IClassFixture<TestSite>
+{
+    [Theory]
+    [InlineData("ko", "리밸런싱", "term", "리밸런스")]
+    [InlineData("ko", "리밸런싱이란 무엇인가요?", "term", "리밸런스")]
+    [InlineData("ko", "Rebalancing", "term", "리밸런스")]
+    [InlineData("en", "리밸런스를", "term", "rebalance")]
+    [InlineData("ko", "컨슈머그룹에서는", "term", "컨슈머 그룹")]
+    [InlineData("ko", "복제 팩터", "term", "복제 계수")]
+    [InlineData("ko", "키를", "term", "키")]
+    [InlineData("ko", "ＩＳＲ이", "term", "ISR")]
+    [InlineData("en", "what are consumer groups", "term", "consumer group")]
+    [InlineData("ko", "linger.ms는", "setting", "linger.ms")]
+    [InlineData("en", "orders never ship", "lab", "Some orders never ship")]
+    [InlineData("ko", "이미 일어난 일을", "note", "이미 일어난 일을 한 건씩 남깁니다")]
+    public async Task The_best_result_ignores_endings_spelling_and_language(string language, string query, string kind, string title)
+    {
+        var found = await site.Browser(language).JsonAsync(HttpMethod.Get, "/search?q=" + Uri.EscapeDataString(query));
+
+        var best = found.GetProperty("results")[0];
+        Assert.Equal((kind, title), (best.GetProperty("kind").GetString(), best.GetProperty("title").GetString()));
+    }
+
+    [Theory]
+    [InlineData("ko", "수료증을")]
+    [InlineData("en", "certificates")]
+    public async Task A_help_result_leads_to_its_heading(string language, string query)
+    {
+        var browser = site.Browser(language);
+        var page = await browser.OpenAsync("/search?q=" + query);
+        Assert.NotNull(page.QuerySelector(".search-results mark"));
+
+        string[] address = page.QuerySelector(".search-results a[href^='/help/']")!.GetAttribute("href")!.Split('#');
+        Assert.NotNull((await browser.OpenAsync(address[0])).GetElementById(address[1]));
+    }
+
+    [Theory]
+    [InlineData("<img src=x> zzzz")]
+    [InlineData("((( * \0 \uFFFE")]
+    public async Task An_odd_query_finds_nothing_and_stays_text(string query)
+    {
+        var browser = site.Browser();
+        var page = await browser.OpenAsync("/search?q=" + Uri.EscapeDataString(query));
+
+        Assert.Equal(HttpStatusCode.OK, browser.Status);
+        Assert.Empty(page.QuerySelectorAll(".search-results, main img"));
+    }
+
+    [Fact]
+    public void Nothing_that_can_be_found_comes_from_a_question()
+    {
+        var course = TestSite.RealCourse;
+        var withoutQuestions = new Content.CourseContent(course.Course, [], course.Labs) { Notes = course.Notes, Glossary = course.Glossary };
+
+        Assert.Equal(SearchSources.Collect(withoutQuestions), SearchSources.Collect(course));
+    }
+
+    [Fact]
+    public async Task One_click_on_home_starts_a_lab_and_the_filters_find_it()
+    {
+        var browser = site.Browser();
+        Assert.Equal(3, (await browser.OpenAsync("/")).QuerySelectorAll(".featured-labs form").Length);
+        await browser.SubmitAsync("/labs/first-event/start");
+        Assert.Equal("/labs/first-event", browser.Address);
+
+        var labs = TestSite.RealCourse.Labs;
+        Assert.Equal(["first-event"], await ListAsync("state=started&difficulty=introductory"));
+        Assert.Empty(await ListAsync("state=started&difficulty=advanced"));
+        Assert.Empty(await ListAsync("state=done"));
+        Assert.Equal(labs.Count, (await ListAsync("kind=unknown&chapter=x")).Count);
+        Assert.Equal(
+            labs.Where(lab => lab.Kind == LabKind.Incident && lab.Section[0] == '4').Select(lab => lab.Id),
+            await ListAsync("kind=incident&chapter=4"));
+
+        async Task<List<string>> ListAsync(string query)
+        {
+            var links = (await browser.OpenAsync("/labs?" + query)).QuerySelectorAll(".lab-cards a");
+            return [.. links.Select(link => link.GetAttribute("href")!.Split('/')[^1])];
+        }
+    }
+
+    [Fact]
+    public async Task A_section_links_its_labs_of_every_kind()
+    {
+        var page = await site.Browser().OpenAsync("/sections/4.6");
+
+        var labs = TestSite.RealCourse.Labs.Where(lab => lab.Section == "4.6").ToList();
+        Assert.Equal(3, labs.DistinctBy(lab => lab.Kind).Count());
+        Assert.All(labs, lab => Assert.NotNull(page.QuerySelector($".lab-links a[href='/labs/{lab.Id}']")));
+    }
+}

@@ -5,6 +5,7 @@ using KafkaQuiz.Content.Figures;
 using KafkaQuiz.Content.Notes;
 using KafkaQuiz.Web.Languages;
 using KafkaQuiz.Web.Markdown.Figures;
+using KafkaQuiz.Web.Markdown.Highlighting;
 using Markdig;
 using Markdig.Extensions.EmphasisExtras;
 using Markdig.Extensions.Tables;
@@ -114,6 +115,7 @@ public sealed partial class MarkdownHtml : IDisposable
         html = CodeInText().Replace(html, code => WholeNames(WholeOptions(code.Value)));
         html = BeforeParticle().Replace(html, WordJoiner);
         html = Cell().Replace(html, cell => CodeInText().Replace(cell.Value, code => NameJoint().Replace(code.Value, JointMayBreak)));
+        html = CodeHighlighter.Apply(html);
         html = WrappingCode().Replace(html, code => BreakAtJoints(code.Value));
         // Wide code scrolls sideways: the keyboard must reach it (WCAG 2.1.1).
         return html.Replace("<pre>", "<pre tabindex=\"0\">", StringComparison.Ordinal);

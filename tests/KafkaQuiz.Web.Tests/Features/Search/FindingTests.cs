@@ -88,6 +88,19 @@ public sealed class FindingTests(TestSite site) : IClassFixture<TestSite>
         }
     }
 
+    [Theory]
+    [InlineData("ko", "프로듀서")]
+    [InlineData("en", "producer")]
+    public async Task A_note_explains_each_term_once_and_outside_code_and_figures(string language, string term)
+    {
+        var page = await site.Browser(language).OpenAsync("/sections/1.1");
+
+        var targets = page.QuerySelectorAll(".glossary-term").Select(button => button.GetAttribute("popovertarget")!).ToList();
+        Assert.Distinct(targets);
+        Assert.Contains(term, targets.Select(id => page.QuerySelector($"#{id}[popover] strong")!.TextContent));
+        Assert.Empty(page.QuerySelectorAll("code .glossary-term, figure .glossary-term, a .glossary-term"));
+    }
+
     [Fact]
     public async Task A_section_links_its_labs_of_every_kind()
     {

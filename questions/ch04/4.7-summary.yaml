@@ -680,7 +680,7 @@ questions:
         orders  0          5120            5200            80
         ```
     answers: [ "CURRENT-OFFSET" ]
-    pattern: "current-offset ?(?:열|column)?"
+    pattern: "current[-_ ]?offset ?(?:열|column)?"
     mistakes:
       - when: [ "LOG-END-OFFSET" ]
         why:
@@ -694,7 +694,7 @@ questions:
         why:
           ko: "비슷하지만 그런 이름의 열은 없습니다. `CURRENT-OFFSET`입니다."
           en: "Close, but there is no such column: it is `CURRENT-OFFSET`."
-    accept: [ "CURRENT-OFFSET", "current-offset", "CURRENT-OFFSET 열" ]
+    accept: [ "CURRENT-OFFSET", "current-offset", "current offset", "CURRENT-OFFSET 열" ]
     reject: [ "LOG-END-OFFSET", "LAG", "OFFSET" ]
     solution:
       text:

@@ -119,8 +119,8 @@ public sealed record NextStep(NextKind Kind, string Scope, LocalizedText Reason)
                         $"{next.Section.Id}절을 잘하고 있습니다. {next.StillToAnswer}문제를 더 풀면 숙달을 판단할 수 있습니다.",
                         $"Section {next.Section.Id} is going well. Answer {next.StillToAnswer} more to see whether you have mastered it.")
                     : new(
-                        $"{next.Section.Id}절의 숙달도는 {Percent(next.Mastery)}입니다. 조금만 더 풀어 보세요.",
-                        $"Your mastery of section {next.Section.Id} is {Percent(next.Mastery)}. Practise a little more."));
+                        $"{next.Section.Id}절의 숙달도는 {MasteryText.Format(next.Mastery)}입니다. 조금만 더 풀어 보세요.",
+                        $"Your mastery of section {next.Section.Id} is {MasteryText.Format(next.Mastery)}. Practise a little more."));
         }
 
         string number = chapter.Chapter.Number.ToString(CultureInfo.InvariantCulture);

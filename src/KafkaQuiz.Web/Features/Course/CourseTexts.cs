@@ -11,8 +11,11 @@ namespace KafkaQuiz.Web.Features.Course;
 /// <summary>The course's words as pages show them.</summary>
 internal static partial class CourseTexts
 {
-    /// <summary>A score, a mastery or a pass mark, rounded as in the gradebook.</summary>
+    /// <summary>A score or a pass mark, rounded as in the gradebook.</summary>
     public static string Percent(Fraction share) => GradeRounding.Format(share);
+
+    /// <inheritdoc cref="MasteryText.Format"/>
+    public static string Mastery(Fraction share) => MasteryText.Format(share);
 
     /// <summary>A chapter's title without the number that the course prints before it.</summary>
     public static string ChapterTitle(Chapter chapter) => LeadingNumber().Replace(chapter.Title.Shown(), "");

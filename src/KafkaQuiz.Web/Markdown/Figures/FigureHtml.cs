@@ -18,7 +18,7 @@ internal static class FigureHtml
             return Steps(steps);
         var html = new StringBuilder();
         string kind = figure switch { LogFigure => "log", BoxesFigure => "boxes", FlowFigure => "flow", _ => "bars" };
-        html.Append(CultureInfo.InvariantCulture, $"<figure class=\"drawn {kind}\"><div role=\"img\" aria-label=\"{Text(figure.Alt)}\"{(figure is FlowFigure ? " tabindex=\"0\"" : "")}>");
+        html.Append(CultureInfo.InvariantCulture, $"<figure class=\"drawn {kind}\"><div role=\"img\" aria-label=\"{Text(figure.Alt)}\"{(figure is FlowFigure or LogFigure ? " tabindex=\"0\"" : "")}>");
         switch (figure)
         {
             case LogFigure log:
@@ -49,22 +49,33 @@ internal static class FigureHtml
 
     private static void Log(StringBuilder html, LogRow row)
     {
-        html.Append(CultureInfo.InvariantCulture, $"<div class=\"row\"><span class=\"name\">{Text(row.Name)}</span><span class=\"records\">");
+        html.Append(CultureInfo.InvariantCulture, $"<div class=\"row\"><span class=\"name\">{Text(row.Name)}</span><table><tr>");
         var marked = row.Marks.Select(mark => mark.Offset).ToHashSet();
-        for (int offset = row.From; offset <= row.To; offset++)
-            html.Append(CultureInfo.InvariantCulture, $"<span class=\"record{(row.Gone.Contains(offset) ? " gone" : "")}{(marked.Contains(offset) ? " marked" : "")}\">{offset}</span>");
-        if (marked.Contains(row.To + 1))
-            html.Append(CultureInfo.InvariantCulture, $"<span class=\"record next marked\">{row.To + 1}</span>");
-        html.Append("</span>");
-        if (row.Marks.Count > 0)
+        int last = marked.Contains(row.To + 1) ? row.To + 1 : row.To;
+        for (int offset = row.From; offset <= last; offset++)
         {
-            html.Append("<span class=\"marks\">");
-            foreach (var (offset, label) in row.Marks.OrderBy(mark => mark.Offset))
-                html.Append(CultureInfo.InvariantCulture, $"<span><b>{offset}</b> {Text(label)}</span>");
-            html.Append("</span>");
+            string state = offset > row.To ? " next" : row.Gone.Contains(offset) ? " gone" : "";
+            if (marked.Contains(offset)) state += " marked";
+            if (last >= 1000) state += last >= 100_000 ? " very-long" : " long";
+            html.Append(CultureInfo.InvariantCulture, $"<td class=\"record{state}\">{offset}</td>");
         }
 
-        html.Append("</div>");
+        // The last column takes the remaining width.
+        html.Append("<td></td></tr>");
+        foreach (var (offset, label) in row.Marks.OrderBy(mark => mark.Offset))
+            LogLabel(html, Text(label), before: offset - row.From, after: last - offset);
+        html.Append("</table></div>");
+    }
+
+    /// <summary>A label on a line of its own, with an arrow in the column of its record. The text goes to the side with room.</summary>
+    private static void LogLabel(StringBuilder html, string label, int before, int after)
+    {
+        const int ColumnsForLabel = 5;
+        bool isOnTheLeft = before >= ColumnsForLabel;
+        html.Append("<tr class=\"marks\">");
+        if (before > 0) html.Append(CultureInfo.InvariantCulture, $"<td colspan=\"{before}\">{(isOnTheLeft ? label : "")}</td>");
+        html.Append("<td class=\"pointer\">↑</td>");
+        html.Append(CultureInfo.InvariantCulture, $"<td colspan=\"{after + 1}\">{(isOnTheLeft ? "" : label)}</td></tr>");
     }
 
     private static void Boxes(StringBuilder html, BoxesFigure figure)

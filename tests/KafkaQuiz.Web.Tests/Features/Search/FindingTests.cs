@@ -102,6 +102,15 @@ public sealed class FindingTests(TestSite site) : IClassFixture<TestSite>
     }
 
     [Fact]
+    public async Task The_labels_of_a_log_figure_point_at_the_columns_of_their_offsets()
+    {
+        var page = await site.Browser().OpenAsync("/sections/1.1");
+
+        var columns = page.QuerySelectorAll(".drawn.log .pointer").Select(arrow => arrow.PreviousElementSibling!.GetAttribute("colspan"));
+        Assert.Equal(["4", "7"], columns);
+    }
+
+    [Fact]
     public async Task A_section_links_its_labs_of_every_kind()
     {
         var page = await site.Browser().OpenAsync("/sections/4.6");

@@ -22,7 +22,7 @@ internal static partial class ClozeHtml
 
     // A full stop or a Korean particle stays on the line of its field. A menu or an answer may be as wide as the screen: nothing is tied to them.
     private static string Joined(string html, string after) =>
-        after.Length == 0 || !html.StartsWith("<input", StringComparison.Ordinal) ? html + after : $"<span class=\"nowrap\">{html}{after}</span>";
+        after.Length == 0 || !html.Contains("<input", StringComparison.Ordinal) ? html + after : $"<span class=\"nowrap\">{html}{after}</span>";
 
     public static string Menu(string name, string label, string? given, string prompt, IEnumerable<(string Key, string Text)> options)
     {
@@ -36,6 +36,10 @@ internal static partial class ClozeHtml
 
     public static string Input(string name, string label, string? given, bool number) =>
         $"""<input class="input" name="{Encoder.Encode(name)}" aria-label="{Encoder.Encode(label)}" value="{Encoder.Encode(given ?? "")}" autocomplete="off" autocapitalize="off" spellcheck="false"{(number ? " inputmode=\"decimal\"" : "")}>""";
+
+    /// <summary>Shows the number by which feedback names a blank. Screen readers get it from the field's label.</summary>
+    public static string Numbered(int number, string field) =>
+        $"""<span class="numbered-blank"><span class="badge" aria-hidden="true">{number}</span>{field}</span>""";
 
     public static string Judged(string label, bool right, string? given) =>
         $"""<span class="blank {(right ? "right" : "wrong")}"><span class="badge">{Encoder.Encode(label)}</span>{(given is null ? "" : $"<span class=\"given\">{Encoder.Encode(given)}</span>")}</span>""";

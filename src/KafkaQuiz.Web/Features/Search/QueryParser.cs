@@ -67,6 +67,6 @@ internal sealed partial class QueryParser(IEnumerable<GlossaryTerm> glossary)
     [GeneratedRegex("^(?:[a-z]{4,}?(?=(?:ing|ies|ed|es|s)$)|[a-z]{2}[a-rt-z](?=s$))")]
     private static partial Regex EnglishStem();
 
-    [GeneratedRegex("^" + KoreanEndings.Pattern + "$")]
+    [GeneratedRegex("^" + KoreanEndings.Pattern + "$|^(?:기|면|려면)$")]
     private static partial Regex KoreanEnding();
 }

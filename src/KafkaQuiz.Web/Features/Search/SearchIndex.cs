@@ -12,7 +12,8 @@ internal sealed class SearchIndex
 {
     private const int MaxResults = 40;
     private const double TitleWeight = 4;
-    private const double WholeTitleWeight = 10;
+    private const double SectionWeight = 5;
+    private const double WholeTitleWeight = 12;
 
     // Built by the first search, and again when the course is replaced.
     private static readonly ConditionalWeakTable<CourseContent, Lazy<SearchIndex>> Indexes = [];
@@ -23,11 +24,11 @@ internal sealed class SearchIndex
     private SearchIndex(CourseContent content)
     {
         _parser = new QueryParser(content.Glossary);
-        _documents = SearchSources.Collect(content).ConvertAll(ToDocument);
+        _documents = SearchSources.Collect(content).ConvertAll(entry => ToDocument(entry, content));
     }
 
-    /// <summary>An entry with its lower-case titles, and its text in both languages together.</summary>
-    private sealed record Document(SearchEntry Entry, string[] Titles, string Text);
+    /// <summary>An entry in lower case: its titles, its text in both languages, and the terms that its section teaches.</summary>
+    private sealed record Document(SearchEntry Entry, string[] Titles, string Text, string[] Teaches);
 
     public static SearchIndex For(CourseContent content) => Indexes.GetValue(content, key => new(() => new SearchIndex(key))).Value;
 
@@ -43,11 +44,14 @@ internal sealed class SearchIndex
         return new(terms, [.. found.Take(MaxResults)], found.Count);
     }
 
-    private static Document ToDocument(SearchEntry entry)
+    private static Document ToDocument(SearchEntry entry, CourseContent content)
     {
         // A setting is found by its name. Its paragraph is an entry of its own.
         string text = entry.Kind == SearchKind.Setting ? "" : $"{entry.Context.Ko} {entry.Context.En} {entry.Text.Ko} {entry.Text.En}";
-        return new(entry, [entry.Title.Ko.ToLowerInvariant(), entry.Title.En.ToLowerInvariant()], text.ToLowerInvariant());
+        var teaches = content.Glossary
+            .Where(term => entry.Kind == SearchKind.Note && entry.Address.En.Split('#')[0] == "/sections/" + term.Section)
+            .Select(term => term.Name.En.Trim('`').ToLowerInvariant());
+        return new(entry, [entry.Title.Ko.ToLowerInvariant(), entry.Title.En.ToLowerInvariant()], text.ToLowerInvariant(), [.. teaches]);
     }
 
     private static double Score(Document document, List<SearchTerm> terms)
@@ -61,6 +65,7 @@ internal sealed class SearchIndex
 
             score += Math.Log(1 + occurrences);
             if (isInTitle) score += TitleWeight;
+            if (document.Teaches.Intersect(term.Spellings).Any()) score += SectionWeight;
             if (document.Titles.Intersect(term.Spellings).Any()) score += WholeTitleWeight;
         }
 

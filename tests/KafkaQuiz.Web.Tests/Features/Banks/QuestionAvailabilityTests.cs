@@ -64,7 +64,7 @@ public abstract class QuestionAvailabilityTests(ClassPeople people)
         Assert.False(await ShowsKeyAsync(attempt));
         Assert.NotNull((await Learner.OpenAsync($"/attempts/{attempt}")).QuerySelector("#hidden-questions"));
         Assert.DoesNotContain("모두 맞혔습니다", Learner.Text, StringComparison.Ordinal);
-        Assert.DoesNotContain(Secret, Learner.Text, StringComparison.Ordinal);
+        Assert.DoesNotContain(BankSteps.Secret, Learner.Text, StringComparison.Ordinal);
         await Owner.JsonAsync(HttpMethod.Post, second + "/release");
         Assert.True(await ShowsKeyAsync(attempt));
     }

@@ -72,6 +72,10 @@ wrong:
     does:
       - run-program: { send: forget, producer: { linger.ms: 700 } }
     fails: in-order
+  - name: pipelined-with-long-linger
+    does:
+      - run-program: { send: forget, producer: { linger.ms: 3000 } }
+    fails: in-order
   - name: no-key
     does:
       - run-program: { key: none, producer: { enable.idempotence: true } }

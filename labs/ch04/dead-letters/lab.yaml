@@ -61,11 +61,11 @@ tasks:
           ko: |
             타임라인에서 첫 번째로 빠진 주문이 어디까지 갔는지 확인하고, 프로그램이 출력한 오류를 보세요.
 
-            `auto.offset.reset=earliest`로 처음부터 읽고, 마지막으로 처리한 오프셋에 1을 더한 값을 커밋합니다.
+            `poll`이 반환한 레코드는 다시 오지 않습니다. 중간에 예외가 나더라도 나머지 레코드를 빠짐없이 처리하세요.
           en: |
             See in the timeline how far the first missing order got, and read your program's errors.
 
-            Start at the beginning with `auto.offset.reset=earliest`, and commit the last processed offset plus one.
+            The records that `poll` has returned do not come again. Process all of them, even if one throws an exception.
 solution:
   - run-program: { malformed: dead-letter }
 right:

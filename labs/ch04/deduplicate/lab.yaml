@@ -12,7 +12,7 @@ program:
   input: { topic: orders, partitions: 1 }
   output: { topic: payments, partitions: 1 }
   group: billing
-  rounds: [ previous-crash, plain, resend, lose-ack, stall-write, resend ]
+  rounds: [ previous-crash, plain, resend, lose-ack, stall-write, refuse-write, resend ]
 tasks:
   - id: no-duplicates
     points: 3
@@ -113,3 +113,11 @@ wrong:
     does:
       - run-program: { dedupe: restore, commit: before, producer: { enable.idempotence: true } }
     fails: safe-commits
+  - name: restores-with-one-poll
+    does:
+      - run-program: { dedupe: one-poll, producer: { enable.idempotence: true } }
+    fails: no-duplicates
+  - name: restores-until-an-empty-poll
+    does:
+      - run-program: { dedupe: until-idle, producer: { enable.idempotence: true } }
+    fails: no-duplicates

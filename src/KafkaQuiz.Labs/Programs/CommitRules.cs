@@ -20,8 +20,8 @@ internal static class CommitRules
             var summary = new LocalizedText(
                 $"프로그램이 {at}초에 비정상 종료되었다면 {ko}이 유실되었을 것입니다.", $"Had the program crashed at {at} s, {en} would have been lost.");
             var missing = MissingResult.Diagnose(history, lost[0], entry);
-            return history.Explain(
-                summary, missing.Cause, [lost[0].Order], entry, [ledger.LastCommit(lost[0].Partition), .. missing.Context]);
+            RunEvent?[] context = [ledger.LastCommit(lost[0].Partition), .. missing.Context];
+            return history.Explain(summary, missing.Cause, [lost[0].Order], entry, context).WithHint(missing.Hint);
         }
         return null;
     }
@@ -47,7 +47,10 @@ internal static class CommitRules
             LocalizedText cause = entry.Kind == RunEventKind.Written
                 ? new("결과를 트랜잭션 밖에서 썼습니다.", "The result was written outside a transaction.")
                 : new("트랜잭션에 결과는 있었지만 그 주문 다음의 오프셋은 없었습니다.", "The transaction held the result, but no offset past its order.");
-            return history.Explain(summary, cause, [exposed[0].Order], entry, [ledger.LastCommit(exposed[0].Partition)]);
+            var commit = ledger.LastCommit(exposed[0].Partition);
+            bool isOffByOne = commit?.Transaction is not null && commit.Offset == exposed[0].Offset;
+            return history.Explain(summary, cause, [exposed[0].Order], entry, [commit])
+                .WithHint(isOffByOne ? ProgramHints.NextOffset : null);
         }
         return null;
     }

@@ -5,7 +5,11 @@ namespace KafkaQuiz.Labs.Programs;
 /// <summary>The smallest part of a history that breaks a rule.</summary>
 /// <param name="Cause">One sentence on the likely cause. It states only what the history shows.</param>
 /// <param name="Timeline">The events that concern the first order that went wrong, oldest first.</param>
-public sealed record CounterExample(LocalizedText Cause, IReadOnlyList<TimelineEntry> Timeline);
+public sealed record CounterExample(LocalizedText Cause, IReadOnlyList<TimelineEntry> Timeline)
+{
+    /// <summary>The hint for this cause; null if the task's own fits. It is not serialised, because an exam must not reveal it.</summary>
+    internal LocalizedText? Hint { get; init; }
+}
 
 /// <summary>An event in words.</summary>
 /// <param name="At">Milliseconds since the program's first request.</param>
@@ -18,4 +22,7 @@ public sealed record TimelineEntry(int At, RunActor Actor, RunEventKind Kind, Lo
 /// <summary>How a run broke a rule.</summary>
 /// <param name="Summary">What went wrong, or would have.</param>
 /// <param name="Example">Where the history shows it.</param>
-internal sealed record RuleViolation(LocalizedText Summary, CounterExample Example);
+internal sealed record RuleViolation(LocalizedText Summary, CounterExample Example)
+{
+    public RuleViolation WithHint(LocalizedText? hint) => this with { Example = Example with { Hint = hint } };
+}

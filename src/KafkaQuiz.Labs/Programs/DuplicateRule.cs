@@ -16,15 +16,16 @@ internal static class DuplicateRule
         var (order, second) = repeats[0];
         var (ko, en) = RunNarration.Orders(repeats.Select(repeat => repeat.Order));
         var summary = new LocalizedText($"{ko}의 결과가 두 번 이상 저장되었습니다.", $"The output has more than one result for {en}.");
-        var (cause, context) = Diagnose(history, order, firstWrites[order], second);
-        return history.Explain(summary, cause, [order], second, context);
+        var (cause, hint, context) = Diagnose(history, order, firstWrites[order], second);
+        return history.Explain(summary, cause, [order], second, context).WithHint(hint);
     }
 
-    private static (LocalizedText Cause, RunEvent?[] Context) Diagnose(RunHistory history, int order, RunEvent first, RunEvent second)
+    private static (LocalizedText Cause, LocalizedText? Hint, RunEvent?[] Context) Diagnose(
+        RunHistory history, int order, RunEvent first, RunEvent second)
     {
         var before = history.Before(second).ToList();
         var between = ReferenceEquals(first, second) ? [] : history.Between(first, second).ToList();
-        int partition = history.Final.Inputs.First(record => record.Order == order).Partition;
+        int? partition = history.Final.Inputs.FirstOrDefault(record => record.Order == order)?.Partition;
         var commit = before.FindLast(entry => entry.Kind == RunEventKind.Committed && entry.Partition == partition);
         var groupChange = between.FindLast(entry => entry.Kind is RunEventKind.Joined or RunEventKind.Left or RunEventKind.Expired);
         var handover = between.FindLast(entry => entry.Kind == RunEventKind.Assigned && entry.Actor == second.Actor);
@@ -34,36 +35,46 @@ internal static class DuplicateRule
             return (new(
                 $"파티션을 넘겨줄 때 커밋된 오프셋이 주문 {order}번을 포함하지 않아 다른 멤버가 다시 처리했습니다.",
                 $"When the partition was handed over, the committed offset did not cover order {order}, so the other member repeated it."),
-                [commit, groupChange, handover]);
+                null, [commit, groupChange, handover]);
         }
         if (first.Actor == RunActor.OtherMember)
-            return (new("다른 멤버가 이미 처리한 주문을 다시 처리했습니다.", "The other member had already processed this order."), [commit, handover]);
+        {
+            return (new("다른 멤버가 이미 처리한 주문을 다시 처리했습니다.", "The other member had already processed this order."),
+                ProgramHints.FlushOnRevoke, [commit, handover]);
+        }
         if (first.Actor == RunActor.PreviousInstance)
         {
+            var read = before.FindLast(entry => entry.Kind == RunEventKind.ReadHeld);
             return (new(
                 "이전 인스턴스가 쓴 결과가 출력 토픽에 이미 있는데 같은 주문을 다시 처리했습니다.",
-                "The previous instance had already written this result to the output, and the program wrote it again."), [commit]);
+                "The previous instance had already written this result to the output, and the program wrote it again."),
+                ProgramHints.RestoreIds, [commit, read]);
         }
         if (between.Exists(entry => entry.Kind == RunEventKind.AckLost && entry.Concerns(order)))
         {
             return (new(
                 "응답을 받지 못한 쓰기를 다시 보냈는데, 브로커가 같은 쓰기로 알아볼 프로듀서 ID와 시퀀스 번호가 없었습니다.",
-                "The program repeated an unacknowledged write, without a producer id and sequence number that marked it as a retry."), []);
+                "The program repeated an unacknowledged write, without a producer id and sequence number that marked it as a retry."),
+                ProgramHints.Idempotence, []);
         }
         if (before.SelectMany(entry => entry.Records ?? []).Any(record => record.Kind == InputKind.Resent && record.Order == order))
-            return (new("같은 주문이 입력에 두 번 있었고, 둘 다 처리했습니다.", "The order was in the input twice, and the program processed both."), []);
+        {
+            return (new("같은 주문이 입력에 두 번 있었고, 둘 다 처리했습니다.", "The order was in the input twice, and the program processed both."),
+                ProgramHints.RememberIds, []);
+        }
         if (between.Exists(entry => entry.Kind == RunEventKind.Fetched && entry.Concerns(order)))
         {
             if (between.FindLast(entry => entry.Kind == RunEventKind.CommitRefused) is { } rejected)
             {
                 return (new(
                     "커밋이 거부된 뒤, 이미 결과를 쓴 주문을 다시 가져와 또 처리했습니다.",
-                    "After a commit was rejected, the program fetched and processed the order again."), [commit, groupChange, rejected]);
+                    "After a commit was rejected, the program fetched and processed the order again."),
+                    null, [commit, groupChange, rejected]);
             }
 
             return (new("이미 결과를 쓴 주문을 다시 가져와 또 처리했습니다.", "The program fetched the order again after it had written its result."),
-                [commit, groupChange]);
+                null, [commit, groupChange]);
         }
-        return (new("프로그램이 같은 주문의 결과를 두 번 썼습니다.", "The program wrote the result of this order twice."), []);
+        return (new("프로그램이 같은 주문의 결과를 두 번 썼습니다.", "The program wrote the result of this order twice."), ProgramHints.Idempotence, []);
     }
 }

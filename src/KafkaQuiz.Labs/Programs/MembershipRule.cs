@@ -14,7 +14,7 @@ internal static class MembershipRule
                 new("프로그램이 그룹의 멤버였던 적이 없습니다.", "The program was never a member of the group."),
                 new("이 그룹에 참여하는 요청이 오지 않았습니다.", "No request to join this group arrived."),
                 [],
-                history.First(RunEventKind.Fetched));
+                history.First(RunEventKind.Fetched)).WithHint(ProgramHints.Subscribe);
         }
 
         double limit = RunContract.MaxMemberTimeout.TotalMilliseconds;
@@ -26,7 +26,16 @@ internal static class MembershipRule
                     $"그룹에 참여할 때 알린 세션 또는 poll 제한 시간이 {join.Number} ms입니다.",
                     $"It joined with a session or poll timeout of {join.Number} ms."),
                 [],
-                join);
+                join).WithHint(ProgramHints.ShortTimeouts);
+        }
+
+        if (history.First(RunEventKind.WorkSkipped) is { } skipped)
+        {
+            return history.Explain(
+                new("느린 처리 중에도 그룹에 남는지 확인할 수 없습니다.", "The program has not shown that it stays in the group during slow work."),
+                new("느린 주문의 처리가 끝나기 전에 결과를 썼습니다.", "It wrote the result of a slow order before processing could finish."),
+                skipped.Orders!,
+                skipped).WithHint(ProgramHints.DoSlowWork);
         }
 
         // A program may shut down once it has nothing left to do.
@@ -54,7 +63,8 @@ internal static class MembershipRule
                 "그룹에는 남아 있었지만 파티션이 제때 옮겨지지 않았습니다.", "The program stayed in the group, but no partition changed hands in time."),
             _ => new("프로그램이 그룹에서 빠지거나 연결을 닫았습니다.", "The program dropped out of the group or closed its connections."),
         };
-        return history.Explain(RunNarration.Ending(history.Run), cause, [], null, [history.First(RunEventKind.Fetched), .. changes]);
+        return history.Explain(RunNarration.Ending(history.Run), cause, [], null, [history.First(RunEventKind.Fetched), .. changes])
+            .WithHint(changes.Exists(entry => entry.Kind == RunEventKind.Joined) ? ProgramHints.FinishRebalance : ProgramHints.Subscribe);
     }
 
     private static RuleViolation ExplainEviction(RunHistory history, RunLedger ledger, RunEvent eviction)

@@ -4,8 +4,9 @@ namespace KafkaQuiz.Labs.Programs;
 
 /// <summary>Why an input record had no result at some point of a history.</summary>
 /// <param name="Cause">One sentence.</param>
+/// <param name="Hint">What to do about it; null if the task's own hint fits.</param>
 /// <param name="Context">Events that the sentence refers to, but that do not name the order.</param>
-internal sealed record MissingResult(LocalizedText Cause, params RunEvent?[] Context)
+internal sealed record MissingResult(LocalizedText Cause, LocalizedText? Hint, params RunEvent?[] Context)
 {
     /// <param name="history">The run.</param>
     /// <param name="record">The record without a result.</param>
@@ -17,45 +18,84 @@ internal sealed record MissingResult(LocalizedText Cause, params RunEvent?[] Con
         var last = known.LastOrDefault(entry => entry.Kind is not (RunEventKind.Sent or RunEventKind.Fetched or RunEventKind.WrongKey));
         switch (last?.Kind)
         {
+            case RunEventKind.WriteHeld or RunEventKind.WriteRefused or RunEventKind.RequestLost when last.Number == 0:
+                var unconfirmed = new LocalizedText(
+                    $"acks=0에서는 브로커가 응답하지 않으므로, {ko}이 저장되지 않았다는 것을 프로그램이 알 수 없었습니다.",
+                    $"With acks=0 the broker sends no response, so the program could not know that {en} had not been stored.");
+                return new(unconfirmed, ProgramHints.AcksAll);
             case RunEventKind.WriteHeld when commit is not null:
-                return new(new LocalizedText(
+                var early = new LocalizedText(
                     $"{ko}의 쓰기가 아직 응답을 받지 못했는데 커밋이 먼저 도착했습니다.",
-                    $"The commit arrived while the write of {en} was still waiting for its acknowledgement."));
+                    $"The commit arrived while the write of {en} was still waiting for its acknowledgement.");
+                return new(early, HintForEarlyCommit(history, record, commit));
             case RunEventKind.WriteRefused or RunEventKind.RequestLost:
-                return new(commit is null
-                    ? new LocalizedText($"{ko}의 쓰기가 실패했는데 다시 보내지 않았습니다.", $"The write of {en} failed and was never repeated.")
-                    : new($"{ko}의 쓰기가 실패했는데 다시 보내기 전에 커밋했습니다.", $"The write of {en} failed, and the commit came before a retry."));
+                LocalizedText failed = commit is null
+                    ? new($"{ko}의 쓰기가 실패했는데 다시 보내지 않았습니다.", $"The write of {en} failed and was never repeated.")
+                    : new($"{ko}의 쓰기가 실패했는데 다시 보내기 전에 커밋했습니다.", $"The write of {en} failed, and the commit came before a retry.");
+                return new(failed, ProgramHints.Retry);
             case RunEventKind.LeaderKilled:
-                return new(DiagnoseLeaderLoss(known, ko, en));
+                return new(DiagnoseLeaderLoss(known, ko, en), Hint: null);
             case RunEventKind.Written or RunEventKind.DeadLettered when last.Transaction is not null:
                 return DiagnoseTransaction(history, last, commit, ko, en);
             case RunEventKind.DeadLettered:
-                return new(new LocalizedText(
-                    $"정상인 {ko}을 데드 레터 토픽으로 보냈습니다.", $"The program sent {en}, which is valid, to the dead-letter topic."));
+                var misplaced = new LocalizedText(
+                    $"정상인 {ko}을 데드 레터 토픽으로 보냈습니다.", $"The program sent {en}, which is valid, to the dead-letter topic.");
+                return new(misplaced, ProgramHints.OnlyMalformed);
+            default:
+                return DiagnoseUnwritten(history, record, commit, known);
         }
+    }
 
+    /// <summary>No write of the record had reached the broker.</summary>
+    private static MissingResult DiagnoseUnwritten(RunHistory history, InputRecord record, RunEvent? commit, List<RunEvent> known)
+    {
+        var (ko, en) = RunNarration.Orders([record.Order]);
         var disconnect = commit is null ? history.First(RunEventKind.Disconnected) : null;
+        var exitHint = commit is null && history.HasProgramExited ? ProgramHints.Exited : null;
         if (!known.Exists(entry => entry.Kind == RunEventKind.Fetched))
         {
             var firstFetch = history.After(known[0]).FirstOrDefault(entry =>
                 entry.Kind == RunEventKind.Fetched && entry.Partition == record.Partition);
-            return new(new LocalizedText($"프로그램이 {ko}을 가져간 적이 없습니다.", $"The program had never fetched {en}."), firstFetch, disconnect);
+            var unread = new LocalizedText($"프로그램이 {ko}을 가져간 적이 없습니다.", $"The program had never fetched {en}.");
+            var hint = record.Offset == 0 ? ProgramHints.StartAtBeginning : ProgramHints.KeepPolling;
+            return new(unread, exitHint ?? hint, firstFetch, disconnect);
         }
 
         var laterWrite = commit is null ? null : history.After(commit).FirstOrDefault(entry =>
             entry.Kind is RunEventKind.Written or RunEventKind.DeadLettered && entry.Concerns(record.Order));
         if (laterWrite is not null)
-            return new(new LocalizedText($"{ko}의 쓰기보다 커밋이 먼저 도착했습니다.", $"The commit arrived before the write of {en}."), laterWrite);
+        {
+            var early = new LocalizedText($"{ko}의 쓰기보다 커밋이 먼저 도착했습니다.", $"The commit arrived before the write of {en}.");
+            return new(early, HintForEarlyCommit(history, record, commit!), laterWrite);
+        }
         if (record.Kind == InputKind.Malformed)
         {
             var skipped = new LocalizedText(
                 $"형식이 잘못된 {ko}을 가져갔지만 데드 레터 토픽에 그대로 쓰지 않았습니다.",
                 $"The program fetched {en}, which is malformed, and did not copy it to the dead-letter topic.");
-            return new(skipped, disconnect);
+            return new(skipped, ProgramHints.DeadLetter, disconnect);
         }
-        return new(new LocalizedText(
-            $"{ko}을 가져갔지만 결과가 저장되지 않았습니다.", $"The program fetched {en}, but no result for it was stored."), disconnect);
+
+        // An abort discards the writes that the producer has not sent yet, so the broker may never have seen this one.
+        var failure = history.Between(known[0], commit).FirstOrDefault(entry => entry.Kind == RunEventKind.TransactionFailed);
+        var dropped = new LocalizedText($"{ko}을 가져갔지만 결과가 저장되지 않았습니다.", $"The program fetched {en}, but no result for it was stored.");
+        var dropHint = failure is not null ? ProgramHints.SeekAfterAbort : HintForDroppedRecord(history, known[0]);
+        return new(dropped, exitHint ?? dropHint, failure, disconnect);
     }
+
+    private static LocalizedText? HintForDroppedRecord(RunHistory history, RunEvent sent)
+    {
+        bool hasStayed = history.First(RunEventKind.Left) is null && history.First(RunEventKind.Expired) is null;
+        var pending = RunLedger.Replay(history.Before(sent)).Unhandled.Concat(sent.Records ?? []);
+        return hasStayed && pending.Any(record => record.Kind == InputKind.Slow) ? ProgramHints.PauseWhilePolling : null;
+    }
+
+    private static LocalizedText HintForEarlyCommit(RunHistory history, InputRecord record, RunEvent commit) => record.Kind switch
+    {
+        InputKind.Slow => ProgramHints.CommitFinishedPrefix,
+        InputKind.Malformed => ProgramHints.AwaitDeadLetter,
+        _ => history.IsDuringRebalance(commit) ? ProgramHints.FlushOnRevoke : ProgramHints.AwaitWrite,
+    };
 
     private static LocalizedText DiagnoseLeaderLoss(List<RunEvent> known, string ko, string en)
     {
@@ -79,6 +119,9 @@ internal sealed record MissingResult(LocalizedText Cause, params RunEvent?[] Con
         LocalizedText cause = abort is null
             ? new($"{ko}의 결과가 든 트랜잭션이 커밋되지 않은 상태였습니다.", $"The transaction with the result of {en} had not been committed.")
             : new($"트랜잭션이 중단된 뒤 {ko}을 다시 처리하지 않았습니다.", $"After its transaction was aborted, {en} was not processed again.");
-        return new(cause, failure, abort);
+        var hint = commit is null && history.HasProgramExited ? ProgramHints.Exited
+            : abort is not null ? ProgramHints.SeekAfterAbort
+            : ProgramHints.OffsetsInTransaction;
+        return new(cause, hint, failure, abort);
     }
 }

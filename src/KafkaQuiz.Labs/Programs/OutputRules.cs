@@ -5,9 +5,6 @@ namespace KafkaQuiz.Labs.Programs;
 /// <summary>Rules about what the output and the dead-letter topic hold at the end of a run.</summary>
 internal static class OutputRules
 {
-    /// <summary>Timers of runtimes fire a few milliseconds early.</summary>
-    private const int TimerTolerance = 200;
-
     public static RuleViolation? Complete(RunHistory history)
     {
         if (history.First(RunEventKind.UnknownResult) is { } unknown)
@@ -16,7 +13,7 @@ internal static class OutputRules
                 new("출력 토픽에 요구 사항과 다른 레코드가 있습니다.", "The output contains a record that breaks the contract."),
                 new("결과의 값이 정상 주문의 값으로 시작하지 않습니다.", "Its value does not begin with the value of a valid order."),
                 [],
-                unknown);
+                unknown).WithHint(ProgramHints.ResultFormat);
         }
 
         // The orders that such a run leaves open are a consequence, not the cause.
@@ -27,7 +24,7 @@ internal static class OutputRules
             var (ko, en) = RunNarration.Orders(unhandled.Select(record => record.Order));
             var missing = MissingResult.Diagnose(history, first, null);
             var summary = new LocalizedText($"{ko}의 결과가 없습니다.", $"There is no result for {en}.");
-            return history.Explain(summary, missing.Cause, [first.Order], null, missing.Context);
+            return history.Explain(summary, missing.Cause, [first.Order], null, missing.Context).WithHint(missing.Hint);
         }
 
         return FindUncommitted(history) ?? FindSkippedWork(history);
@@ -41,7 +38,7 @@ internal static class OutputRules
                 new("같은 고객의 주문이 한 파티션에 모인다는 보장이 없습니다.", "Nothing keeps the orders of one customer in one partition."),
                 new("레코드의 키가 고객 ID가 아닙니다.", "The key of the record is not the customer."),
                 [wrongKey.Orders![0]],
-                wrongKey);
+                wrongKey).WithHint(ProgramHints.Partitioning);
         }
 
         var customers = history.Final.Inputs.DistinctBy(record => record.Order)
@@ -52,7 +49,7 @@ internal static class OutputRules
         {
             foreach (int order in write.Orders!.Where(seen.Add))
             {
-                string customer = customers[order];
+                if (!customers.TryGetValue(order, out string? customer)) continue;
                 if (latest.TryGetValue(customer, out var before) && (before.Order > order || before.Write.Partition != write.Partition))
                     return ExplainDisorder(history, customer, before, (order, write));
                 latest[customer] = (order, write);
@@ -82,7 +79,7 @@ internal static class OutputRules
                 new("데드 레터로는 원래 레코드를 복구할 수 없습니다.", "The original record cannot be recovered from its dead letter."),
                 new("데드 레터의 값이 어느 입력 레코드와도 바이트 단위로 같지 않습니다.", "Its bytes differ from those of every input record."),
                 [],
-                changed);
+                changed).WithHint(ProgramHints.OriginalBytes);
         }
 
         var malformed = history.Final.Inputs.Where(record => record.Kind == InputKind.Malformed).Select(record => record.Order).ToList();
@@ -96,7 +93,7 @@ internal static class OutputRules
                 ? new("재시도하면 되는 쓰기 오류 뒤에 주문을 데드 레터 토픽으로 보냈습니다.", "It went there after a write error that a retry would have fixed.")
                 : new("이 레코드는 형식이 올바릅니다.", "The record is well-formed.");
             var summary = new LocalizedText($"정상인 주문 {order}번이 데드 레터 토픽에 있습니다.", $"Order {order} is valid, but has a dead letter.");
-            return history.Explain(summary, cause, [order], misplaced);
+            return history.Explain(summary, cause, [order], misplaced).WithHint(ProgramHints.OnlyMalformed);
         }
 
         if (history.First(RunEventKind.MissingHeader) is { } bare)
@@ -105,13 +102,13 @@ internal static class OutputRules
                 new("데드 레터에 실패한 이유가 없습니다.", "A dead letter does not say why it failed."),
                 new("error 헤더가 없거나 비어 있습니다.", "Its error header is missing or empty."),
                 [bare.Orders![0]],
-                bare);
+                bare).WithHint(ProgramHints.ErrorHeader);
         }
 
         if (history.Final.Unhandled.FirstOrDefault(record => record.Kind == InputKind.Malformed) is not { } record) return null;
         var missing = MissingResult.Diagnose(history, record, null);
         var absent = new LocalizedText($"주문 {record.Order}번이 데드 레터 토픽에 없습니다.", $"Order {record.Order} has no dead letter.");
-        return history.Explain(absent, missing.Cause, [record.Order], null, missing.Context);
+        return history.Explain(absent, missing.Cause, [record.Order], null, missing.Context).WithHint(missing.Hint);
     }
 
     private static RuleViolation? FindUncommitted(RunHistory history)
@@ -127,7 +124,13 @@ internal static class OutputRules
                 $"The committed offset {commit.Offset} is the next one to read, so it does not cover order {first.Order}.");
         var refusal = history.Events.LastOrDefault(entry => entry.Kind == RunEventKind.CommitRefused);
         var summary = new LocalizedText($"{ko}의 결과는 있지만 오프셋이 커밋되지 않았습니다.", $"The program processed {en} without committing.");
-        return history.Explain(summary, cause, [first.Order], null, [commit, refusal, history.First(RunEventKind.Disconnected)]);
+        bool isOffByOne = commit is not null && uncommitted.Count(record => record.Partition == first.Partition) == 1;
+        var hint = history.HasProgramExited ? ProgramHints.Exited
+            : first.Kind is InputKind.Resent or InputKind.Malformed ? ProgramHints.CommitSkipped
+            : isOffByOne ? ProgramHints.NextOffset
+            : ProgramHints.CommitRegularly;
+        RunEvent?[] context = [commit, refusal, history.First(RunEventKind.Disconnected)];
+        return history.Explain(summary, cause, [first.Order], null, context).WithHint(hint);
     }
 
     private static RuleViolation? FindSkippedWork(RunHistory history)
@@ -136,7 +139,7 @@ internal static class OutputRules
         {
             var sent = history.Events.First(entry => entry.Concerns(order));
             var write = history.Final.Results.First(entry => entry.Concerns(order));
-            if (write.At - sent.At >= RunContract.SlowOrderTime.TotalMilliseconds - TimerTolerance) continue;
+            if (!RunContract.IsTooQuickForSlowOrder(TimeSpan.FromMilliseconds(write.At - sent.At))) continue;
 
             string took = RunNarration.Seconds(write.At - sent.At);
             double needed = RunContract.SlowOrderTime.TotalSeconds;
@@ -144,7 +147,7 @@ internal static class OutputRules
                 new($"주문 {order}번의 결과가 처리가 끝나기 전에 저장되었습니다.", $"The result of order {order} was written before processing could finish."),
                 new($"{needed}초 걸리는 주문인데 {took}초 만에 결과를 썼습니다.", $"It takes {needed} s, but the result was written after {took} s."),
                 [order],
-                write);
+                write).WithHint(ProgramHints.DoSlowWork);
         }
         return null;
     }
@@ -159,7 +162,7 @@ internal static class OutputRules
                 new($"고객 {customer}의 주문이 여러 파티션에 흩어졌습니다.", $"The orders of customer {customer} are in several partitions."),
                 new("키가 같은 두 레코드를 서로 다른 파티션으로 보냈습니다.", "The program sent two records with the same key to different partitions."),
                 orders,
-                second.Write);
+                second.Write).WithHint(ProgramHints.Partitioning);
         }
 
         bool wasRetried = history.Before(second.Write).Any(entry =>
@@ -172,6 +175,6 @@ internal static class OutputRules
         var summary = new LocalizedText(
             $"고객 {customer}의 주문 {first.Order}번이 주문 {second.Order}번보다 앞에 있습니다.",
             $"Order {first.Order} of customer {customer} comes before order {second.Order}.");
-        return history.Explain(summary, cause, orders, second.Write);
+        return history.Explain(summary, cause, orders, second.Write).WithHint(wasRetried ? null : ProgramHints.SendInOrder);
     }
 }

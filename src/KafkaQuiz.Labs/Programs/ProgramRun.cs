@@ -26,7 +26,7 @@ public enum RunState
     /// <summary>No run has been started since the practice cluster started or woke.</summary>
     NotStarted,
 
-    /// <summary>The topics are ready, and the program has not connected yet.</summary>
+    /// <summary>The topics are ready, and the program has not joined the group, written or committed yet.</summary>
     Waiting,
 
     /// <summary>The rounds are being played.</summary>
@@ -40,6 +40,9 @@ public enum RunState
 
     /// <summary>Somebody advanced the time, deleted a topic or stopped a broker during the run.</summary>
     Disturbed,
+
+    /// <summary>The simulated member could not take part in a group with the program's partition assignor.</summary>
+    UnsupportedAssignor,
 }
 
 /// <summary>Why a run ended.</summary>
@@ -62,4 +65,7 @@ public enum RunEnding
 
     /// <summary>It did not hand over a partition in a rebalance, or did not take it back.</summary>
     NoHandover,
+
+    /// <summary>Its starter project reported that it had exited.</summary>
+    Exited,
 }

@@ -9,8 +9,8 @@ public static class RunContract
     /// <summary>The header of a dead letter that states its reason.</summary>
     public const string ErrorHeader = "error";
 
-    /// <summary>From the program's first request to the verdict.</summary>
-    public static TimeSpan MaxDuration { get; } = TimeSpan.FromSeconds(58);
+    /// <summary>From the program's first join, write or commit to the verdict.</summary>
+    public static TimeSpan MaxDuration { get; } = TimeSpan.FromSeconds(88);
 
     /// <summary>How long the lab waits for the next result or commit.</summary>
     public static TimeSpan MaxSilence { get; } = TimeSpan.FromSeconds(15);
@@ -20,4 +20,7 @@ public static class RunContract
 
     /// <summary>The longest session and poll timeouts that <c>stays-in-group</c> accepts. Brokers allow no shorter session.</summary>
     public static TimeSpan MaxMemberTimeout { get; } = TimeSpan.FromSeconds(6);
+
+    /// <summary>Whether a slow order cannot have been processed in this time. It allows for timers that fire a little early.</summary>
+    public static bool IsTooQuickForSlowOrder(TimeSpan time) => time < SlowOrderTime - TimeSpan.FromMilliseconds(200);
 }

@@ -99,7 +99,7 @@ public enum RunEventKind
     /// <summary>The program closed all connections on which it read the input.</summary>
     Disconnected,
 
-    /// <summary>A write of Orders arrived and is made to wait.</summary>
+    /// <summary>A write of Orders arrived and is made to wait. Number is the request's acks, as in the next three kinds.</summary>
     WriteHeld,
 
     /// <summary>A write of Orders was refused with NOT_ENOUGH_REPLICAS.</summary>
@@ -116,6 +116,12 @@ public enum RunEventKind
 
     /// <summary>The offsets of a transaction were refused with ILLEGAL_GENERATION.</summary>
     TransactionFailed,
+
+    /// <summary>The results of slow Orders were written before their processing could have finished.</summary>
+    WorkSkipped,
+
+    /// <summary>A fetch of the output from an Offset is made to wait.</summary>
+    ReadHeld,
 }
 
 /// <summary>A record of the input topic.</summary>

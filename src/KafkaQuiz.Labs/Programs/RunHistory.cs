@@ -14,6 +14,21 @@ internal sealed class RunHistory(ProgramRun run)
     /// <summary>The state at the end of the run.</summary>
     public RunLedger Final { get; } = RunLedger.Replay(run.Events);
 
+    /// <summary>Whether the program was gone when the run ended.</summary>
+    public bool HasProgramExited => run.Ending == RunEnding.Exited
+        || Events.LastOrDefault(entry => entry.Kind is RunEventKind.Fetched or RunEventKind.Disconnected)?.Kind
+        == RunEventKind.Disconnected;
+
+    /// <summary>Whether the other member had joined or left before an event, and the partitions had not changed hands yet.</summary>
+    public bool IsDuringRebalance(RunEvent moment)
+    {
+        var change = Before(moment).LastOrDefault(entry =>
+            entry is { Actor: RunActor.OtherMember, Kind: RunEventKind.Joined or RunEventKind.Left });
+        if (change is null) return false;
+        var nextOwner = change.Kind == RunEventKind.Joined ? RunActor.OtherMember : RunActor.Program;
+        return !Between(change, moment).Any(entry => entry.Kind == RunEventKind.Assigned && entry.Actor == nextOwner);
+    }
+
     public RunEvent? First(RunEventKind kind) => Events.FirstOrDefault(entry => entry.Kind == kind);
 
     /// <summary>The events before one; all of them for null.</summary>

@@ -47,20 +47,25 @@ public static class RunNarration
         RunState.Disturbed => new(
             "실행 도중에 시간, 토픽 또는 브로커가 바뀌어 이번 실행은 채점하지 않습니다. 프로그램을 종료하고 새 실행을 준비하세요.",
             "The time, a topic or a broker was changed during the run, so it does not count. Stop your program and prepare a new run."),
+        RunState.UnsupportedAssignor => new(
+            "실습의 가상 멤버가 이 프로그램의 파티션 할당 전략으로는 파티션을 주고받지 못해 이번 실행은 채점하지 않습니다. "
+            + "range, roundrobin, sticky, cooperative-sticky 중 하나로 다시 실행하세요.",
+            "The lab's simulated member could not exchange partitions under your program's assignor, so the run is not graded. "
+            + "Run again with range, roundrobin, sticky or cooperative-sticky."),
         _ => new("새 실행을 준비한 뒤 프로그램을 실행하세요.", "Prepare a new run, then start your program."),
     };
 
     internal static LocalizedText Ending(ProgramRun run)
     {
         if (run.Ending == RunEnding.Completed)
-            return new($"{run.Rounds}개 라운드가 모두 끝났습니다.", $"All {run.Rounds} rounds were completed.");
+            return new("실행이 끝났습니다. 통과 여부는 단계별 채점 결과에서 확인하세요.", "The run has ended. The tasks show whether it passed or failed.");
 
         double silence = RunContract.MaxSilence.TotalSeconds;
-        double duration = RunContract.MaxDuration.TotalSeconds;
         LocalizedText reason = run.Ending switch
         {
             RunEnding.NoProgress => new($"{silence}초 동안 새 결과도 커밋도 없었습니다.", $"nothing new was written or committed for {silence} s."),
-            RunEnding.Deadline => new($"제한 시간 {duration}초가 지났습니다.", $"the limit of {duration} s had passed."),
+            RunEnding.Deadline => new("제한 시간이 지났습니다.", "the time limit had passed."),
+            RunEnding.Exited => new("프로그램이 종료되었습니다.", "the program exited."),
             RunEnding.TooMuch => new("프로그램이 보낸 요청이나 레코드가 너무 많습니다.", "the program sent too many requests or records."),
             RunEnding.NoMember => new("프로그램이 컨슈머 그룹의 멤버가 아닙니다.", "the program was not a member of the consumer group."),
             _ => new("프로그램이 리밸런스를 끝내지 않았습니다.", "the program did not finish the rebalance."),
@@ -123,6 +128,8 @@ public static class RunNarration
             RunEventKind.AckLost => new($"{ko}의 쓰기를 저장한 뒤 응답 없이 연결을 끊음", $"Cut the connection instead of acknowledging {en}"),
             RunEventKind.LeaderKilled when entry.Orders is [] => new("리더를 강제 종료", "Killed the leader"),
             RunEventKind.LeaderKilled => new($"{ko}이 복제되기 전에 리더를 강제 종료", $"Killed the leader before it had replicated {en}"),
+            RunEventKind.WorkSkipped => new($"{ko}의 느린 처리를 건너뜀", $"Skipped the slow processing of {en}"),
+            RunEventKind.ReadHeld => new($"출력 토픽 읽기를 오프셋 {offset}에서 지연시킴", $"Stalled a read of the output at offset {offset}"),
             _ => new("트랜잭션의 오프셋을 거부(ILLEGAL_GENERATION)", "Rejected the offsets of the transaction (ILLEGAL_GENERATION)"),
         };
     }

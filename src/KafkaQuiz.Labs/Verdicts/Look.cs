@@ -91,7 +91,8 @@ internal sealed class Look
         };
         var doneAt = before?.DoneAt ?? (state == TaskState.Done ? Now : null);
         var more = state == TaskState.Holding ? left : state == TaskState.NotGradable ? AnswerWait(check) : null;
-        var verdict = new TaskVerdict(task.Id, state, points, task.Points, check, doneAt, more, waitsFor, Hint(task, state));
+        var hint = Programs.ProgramHints.Choose(task, check, Hint(task, state));
+        var verdict = new TaskVerdict(task.Id, state, points, task.Points, check, doneAt, more, waitsFor, hint);
         return (verdict, new TaskMemory(since, doneAt) { Again = state == TaskState.Holding && doneAt is not null ? true : null });
     }
 

@@ -13,7 +13,12 @@ internal static class ProgramSteps
     public static async Task RunAsync(ProgramRuns runs, Lab lab, string servers, RunProgram step, CancellationToken cancel)
     {
         if (await runs.PrepareAsync(lab) is { } problem) throw new InvalidOperationException(problem.En);
+        await PlayAsync(runs.ReadAsync, lab, servers, step, cancel);
+    }
 
+    /// <summary>Plays the program until the prepared run is over.</summary>
+    public static async Task PlayAsync(Func<Task<ProgramRun>> readRun, Lab lab, string servers, RunProgram step, CancellationToken cancel)
+    {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         var program = Task.Factory.StartNew(
             () => ScriptedProgram.Run(servers, lab.Program!, step, stop.Token),
@@ -21,7 +26,7 @@ internal static class ProgramSteps
         try
         {
             // A program that has exited is part of the attempt, unless it never connected or failed by a bug of its own.
-            while (await runs.ReadAsync() is { State: RunState.Waiting or RunState.Running } run)
+            while (await readRun() is { State: RunState.Waiting or RunState.Running } run)
             {
                 if (program.IsFaulted || (program.IsCompleted && run.State == RunState.Waiting)) break;
                 await Task.Delay(PollInterval, cancel);

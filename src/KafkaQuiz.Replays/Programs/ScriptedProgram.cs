@@ -15,7 +15,11 @@ internal sealed class ScriptedProgram : IDisposable
 {
     private const int RecentOrders = 5;
 
+    /// <summary>The default of <c>max.poll.records</c> in Java.</summary>
+    private const int MaxPollRecords = 500;
+
     private static readonly TimeSpan PollTime = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan IdleTime = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan CommitPeriod = TimeSpan.FromSeconds(2);
 
     private readonly ProgramScript _script;
@@ -26,6 +30,7 @@ internal sealed class ScriptedProgram : IDisposable
     private readonly List<Input> _backlog = [];
     private readonly Dictionary<TopicPartition, long> _processed = [];
     private readonly List<string> _seen = [];
+    private readonly Queue<(Task Work, byte[] Value, string[] Fields)> _overtaken = [];
     private long _committedAt = Stopwatch.GetTimestamp();
     private bool _hasCrashed;
 
@@ -55,7 +60,7 @@ internal sealed class ScriptedProgram : IDisposable
         using var program = new ScriptedProgram(servers, script, step, stop);
         try
         {
-            if (step.Options["dedupe"] is "restore" or "recent" or "by-content") program.RestoreSeenOrders(servers);
+            if (step.Options["dedupe"] is not ("none" or "memory")) program.RestoreSeenOrders(servers);
             program.Loop();
         }
         catch (OperationCanceledException)
@@ -87,7 +92,8 @@ internal sealed class ScriptedProgram : IDisposable
             var batch = _backlog[..(takesBatches ? _backlog.Count : Math.Min(1, _backlog.Count))];
             _backlog.RemoveRange(0, batch.Count);
             if (batch.Count > 0) HandleBatch(batch);
-            if (_options["commit"] == "periodic" && Stopwatch.GetElapsedTime(_committedAt) > CommitPeriod) Commit();
+            if (_options["commit"] == "periodic" && Stopwatch.GetElapsedTime(_committedAt) > CommitPeriod) FlushAndCommit();
+            FinishOvertakenOrders();
         }
     }
 
@@ -124,7 +130,7 @@ internal sealed class ScriptedProgram : IDisposable
         batch.ForEach(MarkProcessed);
         if (isTransactional) EndTransaction();
 
-        if (_options["commit"] is "each" or "batch" && _options["transaction"] != "with-offsets") Commit();
+        if (_options["commit"] is "each" or "batch" && _options["transaction"] != "with-offsets") FlushAndCommit();
         if (_options["commit"] == "stored") batch.ForEach(_consumer.StoreOffset);
     }
 
@@ -139,8 +145,25 @@ internal sealed class ScriptedProgram : IDisposable
         }
 
         if (IsDuplicate(fields)) return;
-        if (amount >= RunContract.SlowAmount) ProcessSlowly();
+        bool isSlow = amount >= RunContract.SlowAmount;
+        if (isSlow && _options["slow"] == "overtake")
+        {
+            _overtaken.Enqueue((Task.Delay(RunContract.SlowOrderTime, _stop), value, fields));
+            return;
+        }
+
+        if (isSlow) ProcessSlowly();
         _writer.WriteResult(value, fields);
+    }
+
+    /// <summary>Like a thread pool whose highest finished offset is committed: later orders did not wait for these.</summary>
+    private void FinishOvertakenOrders()
+    {
+        while (_overtaken.TryPeek(out var order) && order.Work.IsCompleted)
+        {
+            _overtaken.Dequeue();
+            _writer.WriteResult(order.Value, order.Fields);
+        }
     }
 
     private bool IsDuplicate(string[] fields)
@@ -160,7 +183,8 @@ internal sealed class ScriptedProgram : IDisposable
         reader.Assign(PartitionsOf(_script.Output).Select(partition => new TopicPartitionOffset(partition, Offset.Beginning)));
         for (int ended = 0; ended < _script.Output.Partitions;)
         {
-            var result = reader.Consume(_stop);
+            var result = _options["dedupe"] == "until-idle" ? reader.Consume(IdleTime) : reader.Consume(_stop);
+            if (result is null || (_options["dedupe"] == "one-poll" && _seen.Count == MaxPollRecords)) break;
             if (result.IsPartitionEOF) ended++;
             else IsDuplicate(result.Message.Value.Split(','));
         }
@@ -174,9 +198,11 @@ internal sealed class ScriptedProgram : IDisposable
 
         var work = Task.Delay(RunContract.SlowOrderTime, _stop);
         if (handling == "pause") _consumer.Pause(_consumer.Assignment);
+        int kept = _backlog.Count;
         while (handling != "block" && !work.IsCompleted)
             Poll(PollTime);
         work.Wait(_stop);
+        if (handling == "discard" && _backlog.Count > kept) _backlog.RemoveRange(kept, _backlog.Count - kept);
         if (handling == "pause") _consumer.Resume(_consumer.Assignment);
     }
 
@@ -192,6 +218,12 @@ internal sealed class ScriptedProgram : IDisposable
         var offsets = _processed.Select(entry => new TopicPartitionOffset(entry.Key, entry.Value)).ToList();
         if (_options["on-revoke"] != "commit-and-keep") _processed.Clear();
         return offsets;
+    }
+
+    private void FlushAndCommit()
+    {
+        if (_options["send"] == "before-commit") _writer.Producer.Flush(_stop);
+        Commit();
     }
 
     private void Commit()
@@ -214,7 +246,8 @@ internal sealed class ScriptedProgram : IDisposable
     {
         if (_stop.IsCancellationRequested) return;
         _hasCrashed = _options["on-revoke"] == "exit";
-        if (_options["on-revoke"] is "commit" or "commit-and-keep") Commit();
+        if (_options["on-revoke"] == "flush-and-commit") _writer.Producer.Flush(RunContract.MaxSilence);
+        if (_options["on-revoke"] is "commit" or "commit-and-keep" or "flush-and-commit") Commit();
         foreach (var partition in revoked.Select(position => position.TopicPartition))
         {
             _backlog.RemoveAll(record => record.TopicPartition == partition);

@@ -8,10 +8,10 @@ using KafkaQuiz.Protocol.Messages;
 namespace KafkaQuiz.Bench.Programs;
 
 /// <summary>
-/// Makes one request of the program fail: the write that carries a chosen order. A failure is triggered by the program and not by the
-/// clock, so that no program misses it by being quick or slow. Only on the loop.
+/// Makes a request of the program fail. The program's own write triggers a failure, and a write is held until the program commits past it
+/// or has had the time to do so at its own pace. So no program misses a failure by being quick or slow. Only on the loop.
 /// </summary>
-internal sealed class FaultInjector(PracticeCluster practice, RunRecorder run, OrderFeed feed, WriteObserver writes)
+internal sealed class FaultInjector(PracticeCluster practice, RunRecorder run, OrderFeed feed, WriteObserver writes, RunPacer pacer)
 {
     /// <summary>Added to a delay that the program has shown, so that it has the time to make its mistake.</summary>
     private static readonly TimeSpan Margin = TimeSpan.FromSeconds(1.5);
@@ -22,52 +22,60 @@ internal sealed class FaultInjector(PracticeCluster practice, RunRecorder run, O
     /// <summary>The default of <c>auto.commit.interval.ms</c>.</summary>
     private static readonly TimeSpan AutoCommitInterval = TimeSpan.FromSeconds(5);
 
+    /// <summary>Enough for a program to give up its partitions, and well within <see cref="RunContract.MaxMemberTimeout"/>.</summary>
+    private static readonly TimeSpan ShortHold = TimeSpan.FromSeconds(2);
+
+    /// <summary>The end of a stall, in which new orders arrive.</summary>
+    private static readonly TimeSpan TimeWithNewOrders = TimeSpan.FromMilliseconds(750);
+
     private ProgramRound _fault;
-    private int _victim;
+    private HashSet<int> _targets = [];
+    private TimeSpan _armedAt;
     private bool _hasStalled;
 
-    /// <summary>True while the lab, not the program, is the reason that nothing happens.</summary>
-    public bool IsBusy { get; private set; }
+    /// <summary>How long to wait after a commit before sending orders, so that a short stall spans the next periodic commit.</summary>
+    public TimeSpan LeadTime => HasShortTimeouts && pacer.CommitDelay > ShortHold / 2 ? pacer.CommitDelay - (ShortHold / 2) : TimeSpan.Zero;
 
-    /// <summary>The longest that the program has taken from new orders to their last result.</summary>
-    public TimeSpan WriteDelay { get; set; }
+    /// <summary>In such a lab, a long stall would evict a correct program that waits for its write.</summary>
+    private bool HasShortTimeouts => run.Script.Rounds.Contains(ProgramRound.SlowOrder);
 
-    /// <summary>The longest that it has taken from the last result to the commit. With auto-commit, that is the interval.</summary>
-    public TimeSpan CommitDelay { get; set; }
+    /// <summary>
+    /// Replaces the pending failure, which happens once. A stall hits the last write of the orders, because waiting for a later write
+    /// would hide that the program does not wait for this one. Other failures hit the first, so that later writes can overtake it.
+    /// </summary>
+    public void Arm(ProgramRound fault, IEnumerable<Order> orders) => Arm(fault, orders.Select(order => order.Id));
 
-    /// <summary>Replaces the pending failure. It happens once.</summary>
-    public void Arm(ProgramRound fault, int victim = 0) => (_fault, _victim) = (fault, victim);
+    public void ArmTransactionFailure() => (_fault, _targets) = (ProgramRound.FailTransaction, []);
+
+    public void Disarm() => (_fault, _targets) = (ProgramRound.Plain, []);
 
     public async ValueTask<IResponse?> ProduceAsync(RequestContext context, ProduceRequest request, ApiEntry api)
     {
         var plan = (ProducePlan)context.Prepared!;
-        var orders = _victim == 0 ? [] : writes.FindOrders(plan);
-        if (!orders.Contains(_victim)) return await AppendAsync(context, request, api);
+        var orders = _targets.Count == 0 ? [] : writes.FindOrders(plan);
+        bool isTargeted = _targets.RemoveWhere(orders.Contains) > 0;
+        if (!isTargeted || (_fault == ProgramRound.StallWrite && _targets.Count > 0)) return await AppendAsync(context, request, api);
 
         var fault = _fault;
-        Arm(ProgramRound.Plain);
+        Disarm();
         switch (fault)
         {
             case ProgramRound.LoseRequest:
-                Record(RunEventKind.RequestLost, orders);
+                Record(RunEventKind.RequestLost, request, orders);
                 throw new IOException("The lab lost this request.");
             case ProgramRound.LoseAck:
                 await AppendAsync(context, request, api);
-                Record(RunEventKind.AckLost, orders);
+                Record(RunEventKind.AckLost, request, orders);
                 throw new IOException("The lab lost this acknowledgement.");
             case ProgramRound.RefuseWrite:
-                // These give a program that does not wait something to send behind the write that will fail.
-                Record(RunEventKind.WriteHeld, orders);
-                feed.Send(feed.DrawBatch());
-                await HoldAsync(WriteDelay + Margin);
-                Record(RunEventKind.WriteRefused, orders);
-                return request.Acks == 0 ? throw new IOException("With acks=0, an error closes the connection.") : Refuse(request);
+                return await HoldAndRefuseAsync(request, orders);
             case ProgramRound.KillLeader:
                 KillLeaderSoon(plan);
                 return await AppendAsync(context, request, api);
             default:
-                Record(RunEventKind.WriteHeld, orders);
-                await StallAsync();
+                Record(RunEventKind.WriteHeld, request, orders);
+                if (fault == ProgramRound.Rebalance || HasShortTimeouts) await run.HoldAsync(ShortHold, HasUnsafeCommit);
+                else await run.HoldAsync(StallAsync);
                 if (run.IsOver || !context.Node.IsUp) throw new IOException("The run ended while this write was held.");
                 return await AppendAsync(context, request, api);
         }
@@ -77,8 +85,11 @@ internal sealed class FaultInjector(PracticeCluster practice, RunRecorder run, O
     public TxnOffsetCommitResponse? FailTransaction(TxnOffsetCommitRequest request)
     {
         if (_fault != ProgramRound.FailTransaction) return null;
-        Arm(ProgramRound.Plain);
+        Disarm();
         run.Add(new RunEvent(RunEventKind.TransactionFailed, RunActor.Lab));
+
+        // A program that aborts without seeking back commits past the aborted orders with these.
+        feed.Send(feed.DrawOnePerPartition(InputKind.Order));
         var response = new TxnOffsetCommitResponse();
         foreach (var topic in request.Topics)
         {
@@ -109,28 +120,43 @@ internal sealed class FaultInjector(PracticeCluster practice, RunRecorder run, O
         return api.AnswerAsync(context, request);
     }
 
-    private void Record(RunEventKind kind, List<int> orders) => run.Add(new RunEvent(kind, RunActor.Lab) { Orders = orders });
+    private void Arm(ProgramRound fault, IEnumerable<int> orders) => (_fault, _targets, _armedAt) = (fault, [.. orders], run.Elapsed);
 
-    /// <summary>
-    /// An auto-commit that was left on beside the program's own commits shows no delay, so the first stall outlasts its interval.
-    /// </summary>
-    private Task StallAsync()
+    private void Record(RunEventKind kind, ProduceRequest request, List<int> orders) =>
+        run.Add(new RunEvent(kind, RunActor.Lab) { Orders = orders, Number = request.Acks });
+
+    private bool HasUnsafeCommit() => run.Ledger.Unhandled.Except(run.Ledger.Uncommitted).Any();
+
+    private async Task<ProduceResponse> HoldAndRefuseAsync(ProduceRequest request, List<int> orders)
     {
-        var delay = _hasStalled || CommitDelay > AutoCommitInterval ? CommitDelay : AutoCommitInterval;
-        _hasStalled = true;
-        return HoldAsync(delay + Margin);
+        // The new orders give a program that does not wait something to send behind this write. That takes as long as this one took.
+        var writeDelay = run.Elapsed - _armedAt;
+        Record(RunEventKind.WriteHeld, request, orders);
+        feed.Send(feed.DrawBatch());
+        await run.HoldAsync(HasShortTimeouts ? ShortHold : writeDelay + Margin, HasUnsafeCommit);
+        Record(RunEventKind.WriteRefused, request, orders);
+
+        // A program may wait for its first attempt and not for the retry.
+        if (run.Script.Group is not null && !HasShortTimeouts) Arm(ProgramRound.StallWrite, orders);
+        return request.Acks == 0 ? throw new IOException("With acks=0, an error closes the connection.") : Refuse(request);
     }
 
-    private async Task HoldAsync(TimeSpan span)
+    private async Task StallAsync()
     {
-        IsBusy = true;
-        await run.DelayAsync(span);
-        IsBusy = false;
-        run.Notify();
+        // An auto-commit that was left on beside the program's own commits shows no delay, so the first stall outlasts its interval.
+        var delay = _hasStalled || pacer.CommitDelay > AutoCommitInterval ? pacer.CommitDelay : AutoCommitInterval;
+        _hasStalled = true;
+        if (await run.WaitUntilAsync(HasUnsafeCommit, delay + Margin - TimeWithNewOrders)) return;
+
+        // Some programs commit what they have sent only when the next records arrive.
+        feed.Send(feed.DrawOnePerPartition(InputKind.Order));
+        await run.WaitUntilAsync(HasUnsafeCommit, TimeWithNewOrders);
     }
 
     /// <summary>What it throws ends up as the loop's fault.</summary>
-    private async void KillLeaderSoon(ProducePlan plan)
+    private async void KillLeaderSoon(ProducePlan plan) => await run.HoldAsync(() => KillLeaderAsync(plan));
+
+    private async Task KillLeaderAsync(ProducePlan plan)
     {
         var cluster = run.Cluster;
         var part = plan.Parts.Find(candidate => cluster.Topics.NameOf(candidate.Topic, candidate.TopicId) == run.Script.Output.Name);
@@ -140,7 +166,6 @@ internal sealed class FaultInjector(PracticeCluster practice, RunRecorder run, O
             return;
         }
 
-        IsBusy = true;
         long replicatedEnd = replica.EndOffset;
         partition.IsReplicationHeld = true;
         try
@@ -166,8 +191,6 @@ internal sealed class FaultInjector(PracticeCluster practice, RunRecorder run, O
         finally
         {
             partition.IsReplicationHeld = false;
-            IsBusy = false;
-            run.Notify();
         }
     }
 }

@@ -31,6 +31,8 @@ internal sealed class OrderFeed(RunRecorder run, Random random)
         return [.. customers.Select(customer => Draw(InputKind.Order, $"c{customer + 1}"))];
     }
 
+    public List<Order> DrawOnePerPartition(InputKind kind) => [.. Enumerable.Range(0, run.Script.Input.Partitions).Select(_ => Draw(kind))];
+
     public Order Draw(InputKind kind, string? customer = null, int? amount = null)
     {
         int id = _orders.Count + 1;
@@ -85,6 +87,10 @@ internal sealed class OrderFeed(RunRecorder run, Random random)
 
     /// <summary>The order of which a value is an exact copy.</summary>
     public Order? MatchCopy(ReadOnlySpan<byte> value) => FindById(value) is { } order && value.SequenceEqual(order.Value) ? order : null;
+
+    /// <summary>The order that a dead letter stands for. An altered one is taken for the latest malformed record.</summary>
+    public Order? MatchDeadLetter(ReadOnlySpan<byte> value) =>
+        MatchCopy(value) ?? _orders.FindLast(order => order.Kind == InputKind.Malformed);
 
     private Order? FindById(ReadOnlySpan<byte> value) =>
         Utf8Parser.TryParse(value, out int id, out _) && id >= 1 && id <= _orders.Count ? _orders[id - 1] : null;

@@ -30,7 +30,7 @@ public sealed class ProgramRuns
 
     /// <summary>
     /// Deletes what earlier runs left, creates the lab's topics with the first orders, and waits for the program. Each run draws other
-    /// orders and other moments for its failures.
+    /// orders.
     /// </summary>
     /// <returns>Why it cannot, and what to do; null if the run is ready.</returns>
     public async Task<LocalizedText?> PrepareAsync(Lab lab)
@@ -66,6 +66,17 @@ public sealed class ProgramRuns
     {
         if (await _bench.ClusterAsync() is not { } cluster) return new ProgramRun(RunState.NotStarted);
         return await cluster.State.Loop.RunAsync(() => ValueTask.FromResult(_current?.ToProgramRun() ?? ReadFromJournal(cluster.State)));
+    }
+
+    /// <summary>Ends a run in progress at once, because its program is known to have exited.</summary>
+    public async Task NoteProgramExitAsync()
+    {
+        if (await _bench.ClusterAsync() is not { } cluster) return;
+        await cluster.State.Loop.RunAsync(() =>
+        {
+            _current?.ProgramExited();
+            return ValueTask.FromResult(true);
+        });
     }
 
     private static ProgramRun ReadFromJournal(ClusterState cluster) =>

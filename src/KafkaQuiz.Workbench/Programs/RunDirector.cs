@@ -1,7 +1,6 @@
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Programs;
 using KafkaQuiz.Practice;
-using CommittedOffset = KafkaQuiz.Practice.Groups.CommittedOffset;
 
 namespace KafkaQuiz.Bench.Programs;
 
@@ -12,8 +11,8 @@ internal sealed class RunDirector
 {
     private static readonly TimeSpan ObserveInterval = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>The least time between two pairs of orders during a rebalance.</summary>
-    private static readonly TimeSpan TrickleInterval = TimeSpan.FromMilliseconds(150);
+    /// <summary>Between the sets of orders that arrive while a slow order is processed.</summary>
+    private static readonly TimeSpan SlowOrderGap = RunContract.SlowOrderTime / 3;
 
     /// <summary>After the last commit, for writes that are still on their way.</summary>
     private static readonly TimeSpan FinalWait = TimeSpan.FromMilliseconds(500);
@@ -22,7 +21,11 @@ internal sealed class RunDirector
     private readonly RunRecorder _run;
     private readonly OrderFeed _feed;
     private readonly GroupObserver _group;
+    private readonly RunPacer _pacer;
+    private readonly FetchObserver _fetches;
+    private readonly PreviousInstance _previous;
     private readonly FaultInjector _faults;
+    private readonly RebalanceRound _rebalance;
     private readonly RunInterceptor _interceptor;
     private int _round;
 
@@ -32,18 +35,19 @@ internal sealed class RunDirector
         _run = new RunRecorder(cluster.State, script);
         _feed = new OrderFeed(_run, random);
         _group = new GroupObserver(_run);
+        _pacer = new RunPacer(_run);
+        _fetches = new FetchObserver(_run);
+        _previous = new PreviousInstance(_run, _feed, random);
         var writes = new WriteObserver(_run, _feed);
-        _faults = new FaultInjector(cluster, _run, _feed, writes);
-        _interceptor = new RunInterceptor(_run, writes, _group, _faults);
+        _faults = new FaultInjector(cluster, _run, _feed, writes, _pacer);
+        _rebalance = new RebalanceRound(_run, _feed, _group, _faults, _pacer);
+        _interceptor = new RunInterceptor(_run, _fetches, writes, _group, _faults, _rebalance, _previous);
+        _run.Started += _fetches.RecordEarlierFetches;
     }
 
     public bool IsProgramConnected => _interceptor.IsProgramConnected;
 
     private ProgramScript Script => _run.Script;
-
-    private bool HasAllResults => !_faults.IsBusy && !_run.Ledger.Unhandled.Any();
-
-    private bool IsCaughtUp => HasAllResults && (Script.Group is null || !_run.Ledger.Uncommitted.Any());
 
     /// <summary>What it throws ends up as the loop's fault.</summary>
     public async void Start()
@@ -61,6 +65,11 @@ internal sealed class RunDirector
 
     public void Abandon() => _run.Disturb();
 
+    public void ProgramExited()
+    {
+        if (_run.State == RunState.Running) _run.Finish(RunEnding.Exited);
+    }
+
     public ProgramRun ToProgramRun() => new(_run.State)
     {
         Round = _round,
@@ -73,7 +82,7 @@ internal sealed class RunDirector
     private async Task PlayAsync()
     {
         // The first orders are there before the program, so that one which starts at the end of the log misses them.
-        if (Script.Rounds[0] == ProgramRound.PreviousCrash) LeaveCrashedInstanceBehind();
+        if (Script.Rounds[0] == ProgramRound.PreviousCrash) _previous.Crash();
         _feed.Send(_feed.DrawBatch());
         while (_run.State == RunState.Waiting)
             await _run.WaitUntilAsync(() => _run.State != RunState.Waiting, TimeSpan.FromDays(1));
@@ -83,139 +92,92 @@ internal sealed class RunDirector
         {
             _round++;
             if (_round > 1) await PlayAsync(Script.Rounds[_round - 1]);
-            else await WaitUntilCaughtUpAsync(isUndisturbed: true);
+            else await _pacer.WaitUntilCaughtUpAsync();
         }
 
-        await WaitUntilCaughtUpAsync();
+        await _pacer.WaitUntilCaughtUpAsync();
         await _run.DelayAsync(FinalWait);
         _run.Finish(RunEnding.Completed);
         await observing;
     }
 
-    private async Task PlayAsync(ProgramRound round)
+    private Task PlayAsync(ProgramRound round)
     {
-        _faults.Arm(ProgramRound.Plain);
-        if (round == ProgramRound.Rebalance)
+        _faults.Disarm();
+        return round switch
         {
-            await RebalanceAsync();
-            return;
-        }
+            ProgramRound.Rebalance => _rebalance.PlayAsync(),
+            ProgramRound.SlowOrder => PlaySlowOrdersAsync(),
+            _ => PlayBatchAsync(round),
+        };
+    }
 
-        if (round == ProgramRound.AbortedOrders)
-            _feed.Send([.. Enumerable.Range(0, Script.Input.Partitions).Select(_ => _feed.Draw(InputKind.Aborted))]);
+    private async Task PlayBatchAsync(ProgramRound round)
+    {
+        if (round == ProgramRound.StallWrite && _faults.LeadTime > TimeSpan.Zero) await _run.DelayAsync(_faults.LeadTime);
+        if (round == ProgramRound.AbortedOrders) _feed.Send(_feed.DrawOnePerPartition(InputKind.Aborted));
 
         // Waiting for a later result also waits for the dead letter before it. So the last malformed record comes alone.
         bool isAlone = round == ProgramRound.Malformed && !Script.Rounds.Skip(_round).Contains(round);
         var orders = isAlone ? [] : _feed.DrawBatch();
         switch (round)
         {
-            case ProgramRound.SlowOrder:
-                orders.Insert(_random.Next(orders.Count), _feed.Draw(InputKind.Slow));
-                break;
             case ProgramRound.Malformed:
-                orders.Insert(_random.Next(orders.Count), _feed.Draw(InputKind.Malformed));
-                _faults.Arm(ProgramRound.StallWrite, _feed.Orders[^1].Id);
+                // In the middle of a partition, so that a program which abandons the rest of a poll loses orders.
+                var malformed = _feed.Draw(InputKind.Malformed);
+                orders.Insert(isAlone ? 0 : 1, malformed);
+                _faults.Arm(ProgramRound.StallWrite, [malformed]);
                 break;
             case ProgramRound.Resend:
                 AddRepeats(orders);
                 break;
             case ProgramRound.FailTransaction:
-                _faults.Arm(round);
+                _faults.ArmTransactionFailure();
+                break;
+            case ProgramRound.RefuseWrite:
+                // Every customer has a second order in the same poll, which can overtake the first.
+                orders.AddRange(_feed.DrawBatch());
+                _faults.Arm(round, orders);
                 break;
             case not (ProgramRound.Plain or ProgramRound.AbortedOrders):
-                _faults.Arm(round, orders[_random.Next(orders.Count)].Id);
+                _faults.Arm(round, orders);
                 break;
         }
 
         _feed.Send(orders);
-        var extraTime = round == ProgramRound.SlowOrder ? RunContract.SlowOrderTime : TimeSpan.Zero;
-        await WaitUntilCaughtUpAsync(isUndisturbed: round == ProgramRound.Plain, extraTime);
+        await _pacer.WaitUntilCaughtUpAsync();
     }
 
     /// <summary>
-    /// One new order has the contents of another. Then a recent order, the oldest one, and some order between them come again.
-    /// They come last, so that no later commit covers for a program that does not commit what it skips.
+    /// Quick orders follow the slow one in its partition, so a thread pool finishes them first. More arrive while it is processed, so the
+    /// polls that keep the program in its group return records unless it has paused. The last of those is slow too.
+    /// </summary>
+    private async Task PlaySlowOrdersAsync()
+    {
+        var first = _feed.Draw(InputKind.Order);
+        var slow = _feed.Draw(InputKind.Slow);
+        _feed.Send([first, slow, .. _feed.DrawBatch()]);
+        await _run.WaitUntilAsync(() => _run.HasEvent(RunEventKind.Fetched, slow.Id), RunContract.MaxSilence);
+
+        await _run.DelayAsync(SlowOrderGap);
+        _feed.Send(_feed.DrawBatch());
+        await _run.DelayAsync(SlowOrderGap);
+        _feed.Send([.. _feed.DrawOnePerPartition(InputKind.Order), _feed.Draw(InputKind.Slow)]);
+
+        await _pacer.WaitForResultsAsync(RunContract.SlowOrderTime);
+        await _pacer.WaitUntilCaughtUpAsync();
+    }
+
+    /// <summary>
+    /// One new order has the contents of another. Then an order of this batch, one of the previous round, a random one and the oldest
+    /// come again. They come last, so that no later commit covers for a program that does not commit what it skips.
     /// </summary>
     private void AddRepeats(List<Order> orders)
     {
-        var valid = _feed.Orders.Where(order => order.Kind == InputKind.Order).ToList();
-        Order[] repeated = [orders[^1], valid[_random.Next(valid.Count)], valid[0]];
+        var earlier = _feed.Orders.Where(order => order.Kind == InputKind.Order && order.Id < orders[0].Id).ToList();
+        Order[] repeated = [orders[^1], earlier[^1], earlier[_random.Next(earlier.Count)], earlier[0]];
         orders.Add(_feed.Draw(InputKind.Order, orders[0].Customer, orders[0].Amount));
         orders.AddRange(repeated.Select(order => order with { Kind = InputKind.Resent }));
-    }
-
-    private void LeaveCrashedInstanceBehind()
-    {
-        _feed.Send(_feed.DrawBatch());
-        var records = _run.Ledger.Inputs.Where(record => record.Partition == 0).ToList();
-        if (_run.IsOver) return;
-
-        long offset = records[_random.Next(1, records.Count)].Offset;
-        var group = _run.Cluster.Groups.Classic(Script.Group!);
-        _feed.WriteResults([.. records.Select(record => record.Order)], RunActor.PreviousInstance);
-        group.Offsets[(Script.Input.Name, 0)] = new CommittedOffset(offset, -1, "", _run.Cluster.Now);
-        _run.Add(new RunEvent(RunEventKind.Committed, RunActor.PreviousInstance) { Partition = 0, Offset = offset });
-    }
-
-    private async Task RebalanceAsync()
-    {
-        _group.Observe();
-        if (!_group.HasProgram)
-        {
-            _run.Finish(RunEnding.NoMember);
-            return;
-        }
-
-        var member = new SimulatedMember(_run, _feed, _group);
-        var taking = member.RunAsync();
-        await TrickleUntilAsync(() => member.HasPartition);
-        _feed.Send(_feed.DrawBatch());
-        await WaitUntilCaughtUpAsync();
-        member.Leave();
-        await taking;
-        await TrickleUntilAsync(() => _group.ProgramHasEveryPartition);
-    }
-
-    /// <summary>
-    /// A program learns of a rebalance with its next heartbeat. Every commit is therefore answered with new orders, so that
-    /// it has uncommitted work at that moment.
-    /// </summary>
-    private async Task TrickleUntilAsync(Func<bool> isHandedOver)
-    {
-        var deadline = _run.Elapsed + RunContract.MaxSilence;
-        while (!_run.IsOver && !isHandedOver())
-        {
-            _feed.Send([.. Enumerable.Range(0, Script.Input.Partitions).Select(_ => _feed.Draw(InputKind.Order))]);
-            await _run.WaitUntilAsync(isHandedOver, TrickleInterval);
-            var left = deadline - _run.Elapsed;
-            if (left <= TimeSpan.Zero || !await _run.WaitUntilAsync(() => isHandedOver() || IsCaughtUp, left))
-                _run.Finish(RunEnding.NoHandover);
-        }
-    }
-
-    /// <param name="isUndisturbed">No failure is armed, so the round shows how quick the program is.</param>
-    /// <param name="extraTime">Work that the program has to do without any sign of it.</param>
-    private async Task WaitUntilCaughtUpAsync(bool isUndisturbed = false, TimeSpan extraTime = default)
-    {
-        var sentAt = _run.Elapsed;
-        await WaitWhileProgressingAsync(() => HasAllResults, RunContract.MaxSilence + extraTime);
-        var writtenAt = _run.Elapsed;
-        await WaitWhileProgressingAsync(() => IsCaughtUp, RunContract.MaxSilence);
-        if (!isUndisturbed) return;
-
-        // The first round includes the program's start-up, which says nothing about later writes.
-        if (_round > 1) _faults.WriteDelay = Longer(_faults.WriteDelay, writtenAt - sentAt);
-        _faults.CommitDelay = Longer(_faults.CommitDelay, _run.Elapsed - writtenAt);
-    }
-
-    private async Task WaitWhileProgressingAsync(Func<bool> isDone, TimeSpan maxSilence)
-    {
-        while (!_run.IsOver && !isDone())
-        {
-            var before = (_run.Ledger.Progress, _faults.IsBusy);
-            bool hasChanged = await _run.WaitUntilAsync(() => isDone() || before != (_run.Ledger.Progress, _faults.IsBusy), maxSilence);
-            if (!hasChanged && !_faults.IsBusy) _run.Finish(RunEnding.NoProgress);
-        }
     }
 
     /// <summary>Expired sessions, closed connections and the deadline come without a request.</summary>
@@ -224,11 +186,9 @@ internal sealed class RunDirector
         while (!_run.IsOver)
         {
             _group.Observe();
-            _interceptor.ObserveConnections();
+            _fetches.ObserveConnections();
             if (_run.Elapsed > RunContract.MaxDuration) _run.Finish(RunEnding.Deadline);
             await _run.DelayAsync(ObserveInterval);
         }
     }
-
-    private static TimeSpan Longer(TimeSpan first, TimeSpan second) => first > second ? first : second;
 }

@@ -15,8 +15,12 @@ internal sealed class RunRecorder(ClusterState cluster, ProgramScript script)
     private readonly List<RunEvent> _events = [];
     private readonly Signal _changed = new();
     private int _orderMentions;
+    private int _holds;
     private DateTimeOffset _startedAt;
     private TimeSpan _timeOffset;
+
+    /// <summary>Raised when the program first joins the group, writes or commits.</summary>
+    public event Action? Started;
 
     public ClusterState Cluster => cluster;
 
@@ -35,6 +39,13 @@ internal sealed class RunRecorder(ClusterState cluster, ProgramScript script)
     /// <summary>The time since the program's first request.</summary>
     public TimeSpan Elapsed => State == RunState.Waiting ? TimeSpan.Zero : cluster.Now - _startedAt;
 
+    /// <summary>True while the lab, not the program, is the reason that nothing happens.</summary>
+    public bool IsHolding => _holds > 0;
+
+    public bool IsInput(string? name, Guid id) => cluster.Topics.NameOf(name, id) == script.Input.Name;
+
+    public bool HasEvent(RunEventKind kind, int order) => _events.Exists(entry => entry.Kind == kind && entry.Orders!.Contains(order));
+
     /// <summary>Starts the clock, if this is the program's first request.</summary>
     public void ProgramArrived()
     {
@@ -43,6 +54,7 @@ internal sealed class RunRecorder(ClusterState cluster, ProgramScript script)
         _startedAt = cluster.Now;
         _timeOffset = cluster.Time.Offset;
         RunJournal.NoteStart(cluster, script.Input.Name);
+        Started?.Invoke();
         Notify();
     }
 
@@ -74,10 +86,12 @@ internal sealed class RunRecorder(ClusterState cluster, ProgramScript script)
     }
 
     /// <summary>Ends the run without a verdict, unless it is over.</summary>
-    public void Disturb()
+    public void Void(RunState reason)
     {
-        if (!IsOver) End(RunState.Disturbed);
+        if (!IsOver) End(reason);
     }
+
+    public void Disturb() => Void(RunState.Disturbed);
 
     /// <summary>Makes everybody who waits check their condition again.</summary>
     public void Notify() => _changed.Pulse();
@@ -93,6 +107,25 @@ internal sealed class RunRecorder(ClusterState cluster, ProgramScript script)
 
     /// <summary>Waits for a time, or until the run is over.</summary>
     public Task DelayAsync(TimeSpan span) => WaitUntilAsync(() => false, span);
+
+    /// <summary>Keeps the program waiting, which does not count as its silence.</summary>
+    public Task HoldAsync(TimeSpan limit, Func<bool> until) => HoldAsync(() => WaitUntilAsync(until, limit));
+
+    /// <inheritdoc cref="HoldAsync(TimeSpan, Func{bool})"/>
+    public async Task HoldAsync(Func<Task> failure)
+    {
+        _holds++;
+        Notify();
+        try
+        {
+            await failure();
+        }
+        finally
+        {
+            _holds--;
+            Notify();
+        }
+    }
 
     private void End(RunState state)
     {

@@ -21,12 +21,19 @@ internal sealed class SimulatedMember(RunRecorder run, OrderFeed feed, GroupObse
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
     private readonly string _group = run.Script.Group!;
+
+    /// <summary>The program leads the group and assigns the partitions, so any assignor that it offers will do.</summary>
+    private readonly string _assignor = (run.Cluster.Groups.Find(run.Script.Group!) as ClassicGroup)?.Protocol ?? "range";
+
     private string _memberId = "";
     private int? _generation;
     private List<int> _partitions = [];
     private bool _hasLeft;
 
     public bool HasPartition => _partitions.Count > 0;
+
+    /// <summary>Any other assignor may expect data that this member lacks, or may have its reasons to give it no partition.</summary>
+    public bool HasStandardAssignor => _assignor is "range" or "roundrobin" or "sticky" or "cooperative-sticky" or "RoundRobinAssigner";
 
     /// <summary>Takes part in the group until <see cref="Leave"/> is called.</summary>
     public async Task RunAsync()
@@ -61,7 +68,7 @@ internal sealed class SimulatedMember(RunRecorder run, OrderFeed feed, GroupObse
             SessionTimeoutMs = TimeoutMs,
             RebalanceTimeoutMs = TimeoutMs,
             ProtocolType = "consumer",
-            Protocols = [new() { Name = ProgramsAssignor(), Metadata = WriteSubscription() }],
+            Protocols = [new() { Name = _assignor, Metadata = WriteSubscription() }],
         };
         var joining = Api11JoinGroup.HandleAsync(CreateContext(ApiKey.JoinGroup, 5), request);
         observer.Observe();
@@ -109,15 +116,28 @@ internal sealed class SimulatedMember(RunRecorder run, OrderFeed feed, GroupObse
         run.Add(new RunEvent(RunEventKind.Committed, RunActor.OtherMember) { Partition = partition, Offset = offset });
     }
 
-    /// <summary>The program leads the group and assigns the partitions, so any assignor that it offers will do.</summary>
-    private string ProgramsAssignor() => (run.Cluster.Groups.Find(_group) as ClassicGroup)?.Protocol ?? "range";
-
     /// <summary>Version 1 lists the owned partitions. Without that list, librdkafka's cooperative assignor crashes its process.</summary>
     private byte[] WriteSubscription()
     {
         using var writer = new MessageWriter();
         writer.WriteInt16(1);
-        new ConsumerProtocolSubscription { Topics = [run.Script.Input.Name] }.Write(writer, 1);
+        var subscription = new ConsumerProtocolSubscription { Topics = [run.Script.Input.Name] };
+        if (_assignor == "stream") subscription.UserData = WriteStreamsSubscription();
+        subscription.Write(writer, 1);
+        return writer.ToArray();
+    }
+
+    /// <summary>The <c>SubscriptionInfoData</c> of a Kafka Streams instance without state, in version 7 (Kafka 2.6 and later).</summary>
+    private static byte[] WriteStreamsSubscription()
+    {
+        const int Version = 7;
+        using var writer = new MessageWriter();
+        writer.WriteInt32(Version);
+        writer.WriteInt32(Version); // the latest supported version
+        writer.WriteInt64(0); // the two halves of the process id
+        writer.WriteInt64(1);
+        writer.WriteInt32(0); // no endpoint for interactive queries
+        writer.WriteInt32(0); // no task offsets
         return writer.ToArray();
     }
 

@@ -22,9 +22,11 @@ internal sealed class WriteObserver(RunRecorder run, OrderFeed feed)
         var orders = new List<int>();
         foreach (var part in plan.Parts.Where(part => part.Batch is not null))
         {
-            if (!IsWrittenByProgram(run.Cluster.Topics.NameOf(part.Topic, part.TopicId))) continue;
+            string? topic = run.Cluster.Topics.NameOf(part.Topic, part.TopicId);
+            if (!IsWrittenByProgram(topic)) continue;
             RecordBatch.TryRead(part.Batch!, out var batch);
-            var matches = ReadRecords(batch).Select(record => feed.MatchResult(ValueOf(record)) ?? feed.MatchCopy(ValueOf(record)));
+            var matches = ReadRecords(batch).Select(record =>
+                topic == run.Script.DeadLetters ? feed.MatchDeadLetter(ValueOf(record)) : feed.MatchResult(ValueOf(record)));
             orders.AddRange(matches.OfType<Order>().Select(order => order.Id));
         }
         return orders;
@@ -64,6 +66,7 @@ internal sealed class WriteObserver(RunRecorder run, OrderFeed feed)
         var results = records.Select(record => (Record: record, Order: feed.MatchResult(ValueOf(record)))).ToList();
         var known = results.Where(result => result.Order is not null).ToList();
         AddIfAny(write, known.Select(result => result.Order!));
+        AddIfAny(new RunEvent(RunEventKind.WorkSkipped), known.Select(result => result.Order!).Where(IsTooEarly));
         AddUnknown(RunEventKind.UnknownResult, results.Find(result => result.Order is null).Record);
 
         // With one partition, the key decides nothing.
@@ -73,12 +76,19 @@ internal sealed class WriteObserver(RunRecorder run, OrderFeed feed)
         AddIfAny(new RunEvent(RunEventKind.WrongKey), wronglyKeyed.Select(result => result.Order!));
     }
 
+    private bool IsTooEarly(Order order)
+    {
+        if (order.Kind != InputKind.Slow) return false;
+        var sent = run.Events.First(entry => entry.Kind == RunEventKind.Sent && entry.Orders!.Contains(order.Id));
+        return RunContract.IsTooQuickForSlowOrder(run.Elapsed - TimeSpan.FromMilliseconds(sent.At));
+    }
+
     private void AddDeadLetters(RunEvent write, List<Record> records)
     {
-        var letters = records.Select(record => (Record: record, Order: feed.MatchCopy(ValueOf(record)))).ToList();
+        var letters = records.Select(record => (Record: record, Order: feed.MatchDeadLetter(ValueOf(record)))).ToList();
         var known = letters.Where(letter => letter.Order is not null).ToList();
         AddIfAny(write, known.Select(letter => letter.Order!));
-        AddUnknown(RunEventKind.UnknownDeadLetter, letters.Find(letter => letter.Order is null).Record);
+        AddUnknown(RunEventKind.UnknownDeadLetter, records.Find(record => feed.MatchCopy(ValueOf(record)) is null));
 
         var bare = known.Where(letter =>
             !letter.Record.Headers.Any(header => header is { Key: RunContract.ErrorHeader, Value.Length: > 0 }));

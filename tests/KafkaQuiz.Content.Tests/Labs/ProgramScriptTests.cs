@@ -4,15 +4,17 @@ namespace KafkaQuiz.Content.Tests.Labs;
 
 public sealed class ProgramScriptTests
 {
+    private const string Rounds = "[ plain, plain, slow-order, stall-write, refuse-write ]";
+
     private static readonly string yaml = File.ReadAllText(Path.Combine(Repository.Root, "labs/ch04/slow-processing/lab.yaml"));
 
     [Theory]
     [InlineData("kind: program\n", "", "must be used together")]
     [InlineData("  group: billing\n", "", "need a `group`")]
-    [InlineData("[ plain, slow-order, plain ]", "[ slow-order, plain ]", "The first round")]
-    [InlineData("[ plain, slow-order, plain ]", "[ plain, lose-ack ]", "must follow")]
-    [InlineData("[ plain, slow-order, plain ]", "[ plain, malformed ]", "needs `dead-letters`")]
-    [InlineData("[ plain, slow-order, plain ]", "[ plain, kill-leader ]", "needs three")]
+    [InlineData(Rounds, "[ slow-order, plain ]", "The first round")]
+    [InlineData(Rounds, "[ plain, lose-ack ]", "must follow")]
+    [InlineData(Rounds, "[ plain, malformed ]", "needs `dead-letters`")]
+    [InlineData(Rounds, "[ plain, kill-leader ]", "needs three")]
     public void Rounds_that_cannot_be_played_are_an_error(string written, string replacement, string words)
     {
         string changed = yaml.ReplaceLineEndings("\n").Replace(written, replacement, StringComparison.Ordinal);
@@ -45,8 +47,7 @@ public sealed class ProgramScriptTests
         Assert.All(projects, project =>
         {
             var files = StarterProject.Read(Repository.Root, project.Lab.For(1), project.Language, StarterProject.DefaultServers)!;
-            string solution = Assert.Single(
-                Directory.GetFiles(Path.Combine(Repository.Root, "tests/solutions", project.Lab.Id, project.Language)));
+            string solution = StarterProject.FindSolution(Repository.Root, project.Lab, project.Language)!;
             string starter = System.Text.Encoding.UTF8.GetString(files[Path.GetFileName(solution)]);
             Assert.DoesNotContain(File.ReadAllText(solution), starter, StringComparison.Ordinal);
         });

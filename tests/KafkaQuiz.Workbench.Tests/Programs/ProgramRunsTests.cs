@@ -70,13 +70,31 @@ public sealed class ProgramRunsTests
         Assert.Null(bench.Machine.LastFault);
     }
 
-    /// <summary>A program that reads the first order and then does nothing.</summary>
-    private static async Task<IConsumer<Ignore, string>> ConnectAsync(Workbench bench)
+    [Fact]
+    public async Task A_tool_that_only_reads_neither_starts_a_run_nor_blocks_the_next()
     {
-        var config = new ConsumerConfig { BootstrapServers = await bench.ServersAsync([]), GroupId = "idle", EnableAutoCommit = false };
+        await using var bench = await Workbench.StartAsync(options, Cancel);
+        await bench.ProgramRuns.PrepareAsync(lab);
+
+        using var tool = await ConnectAsync(bench, isProgram: false);
+
+        Assert.Equal(RunState.Waiting, (await bench.ProgramRuns.ReadAsync()).State);
+        Assert.Null(await bench.ProgramRuns.PrepareAsync(lab));
+    }
+
+    /// <summary>A client that reads the first order and then does nothing. A program shows itself with a commit.</summary>
+    private static async Task<IConsumer<Ignore, string>> ConnectAsync(Workbench bench, bool isProgram = true)
+    {
+        var config = new ConsumerConfig
+        {
+            BootstrapServers = await bench.ServersAsync([]),
+            GroupId = "billing",
+            EnableAutoCommit = false,
+        };
         var consumer = new ConsumerBuilder<Ignore, string>(config).SetLogHandler((_, _) => { }).Build();
         consumer.Assign(new TopicPartitionOffset("orders", 0, Offset.Beginning));
         Assert.StartsWith("1,c", consumer.Consume(Cancel).Message.Value, StringComparison.Ordinal);
+        if (isProgram) consumer.Commit([new TopicPartitionOffset("orders", 0, 0)]);
         return consumer;
     }
 }

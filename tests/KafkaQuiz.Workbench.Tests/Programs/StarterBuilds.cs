@@ -19,9 +19,8 @@ internal sealed record Project(Lab Lab, string Language, bool IsSolution, string
         foreach (var (file, bytes) in StarterProject.Read(Repository.Root, lab, language, StarterProject.DefaultServers)!)
             File.WriteAllBytes(Path.Combine(project.Folder, file), bytes);
 
-        string solution = Path.Combine(Repository.Root, "tests", "solutions", lab.Definition.Id, language);
-        foreach (string file in isSolution ? Directory.GetFiles(solution) : [])
-            File.Copy(file, Path.Combine(project.Folder, Path.GetFileName(file)), overwrite: true);
+        string solution = StarterProject.FindSolution(Repository.Root, lab.Definition, language)!;
+        if (isSolution) File.Copy(solution, Path.Combine(project.Folder, Path.GetFileName(solution)), overwrite: true);
         return project;
     }
 }
@@ -90,6 +89,7 @@ internal static class StarterBuilds
                 .Select(sdk => Path.Combine(sdk, "Roslyn", "bincore", "csc.dll")).Where(File.Exists).Max(StringComparer.Ordinal)!;
             var references = Directory.GetFiles(RuntimeEnvironment.GetRuntimeDirectory(), "System*.dll")
                 .Where(file => !file.Contains(".Native", StringComparison.Ordinal))
+                .Append(Path.Combine(RuntimeEnvironment.GetRuntimeDirectory(), "Microsoft.Win32.Primitives.dll"))
                 .Append(typeof(Confluent.Kafka.Offset).Assembly.Location);
 
             // CS7022 says that the projects' own entry points are not the assembly's.

@@ -66,10 +66,10 @@ public enum ProgramRound
     /// <summary>The leader is killed after it appended a write that no follower has.</summary>
     KillLeader,
 
-    /// <summary>Another member joins the group while the program has uncommitted work, processes a partition, and leaves.</summary>
+    /// <summary>Another member joins and leaves twice, while the program has uncommitted work or an unacknowledged write.</summary>
     Rebalance,
 
-    /// <summary>One order takes longer to process than the group's timeouts allow.</summary>
+    /// <summary>Two orders take longer to process than the group's timeouts allow, and others arrive meanwhile.</summary>
     SlowOrder,
 
     /// <summary>One record cannot be parsed. Its write to the dead-letter topic is stalled.</summary>

@@ -5,12 +5,19 @@ namespace KafkaQuiz.Content.Labs;
 
 /// <summary>
 /// Assembles the starter project of a programming lab: the language's shared files in <c>labs/starters</c>, the lab's own in its folder
-/// <c>starter</c>, and two generated files of settings.
+/// <c>starter</c>, two generated files of settings and a <c>.gitignore</c>.
 /// </summary>
 public static class StarterProject
 {
     /// <summary>Where <c>kafkaquiz connect</c> serves a practice cluster.</summary>
     public const string DefaultServers = "localhost:9092";
+
+    /// <summary>The file with which a starter connects by itself. It holds a password, so only a server adds it.</summary>
+    public const string TunnelFile = "tunnel.properties";
+
+    /// <summary><c>client.properties</c> holds a password too once a learner has pasted the gateway's settings into it.</summary>
+    private static readonly string[] ignoredByGit =
+        [TunnelFile, "client.properties", "target/", "bin/", "obj/", "node_modules/", ".venv/", "__pycache__/"];
 
     /// <summary>The languages by their ids, which name folders and are the values of <c>--language</c>, with their display names.</summary>
     public static IReadOnlyDictionary<string, string> Languages { get; } = new OrderedDictionary<string, string>(StringComparer.Ordinal)
@@ -49,12 +56,24 @@ public static class StarterProject
         var lines = names.Where(name => name.Value is not null).Select(name => $"{name.Name}={name.Value}\n");
         files["lab.properties"] = Encoding.UTF8.GetBytes(string.Concat(lines));
         files["client.properties"] = Encoding.UTF8.GetBytes($"""
-            # 이 주소로 연결되지 않으면 실습 페이지에 나오는 접속 정보로 이 파일의 내용을 바꾸세요.
-            # If this address does not work, replace these lines with the connection settings on the lab's page.
+            # {TunnelFile} 파일이 없을 때만 쓰는 설정입니다. 연결되지 않으면 실습 페이지의 접속 정보로 바꾸세요.
+            # Used only without {TunnelFile}. If this address does not work, paste the connection settings from the lab's page.
             bootstrap.servers={servers}
 
             """);
+
+        // Generated, because packages leave out files whose names begin with a dot.
+        files[".gitignore"] = Encoding.UTF8.GetBytes(string.Join('\n', ignoredByGit) + "\n");
         return files;
+    }
+
+    /// <summary>The path of the model solution, which replaces the starter's file of the same name; null if there is none.</summary>
+    /// <param name="root">The folder that holds <c>labs</c>.</param>
+    public static string? FindSolution(string root, LabDefinition lab, string language)
+    {
+        if (!Exists(root, lab, language)) return null;
+        string folder = Path.Combine(root, LabLint.Folder(lab), "solution", language);
+        return Directory.Exists(folder) ? Directory.EnumerateFiles(folder).Min(StringComparer.Ordinal) : null;
     }
 
     private static string OwnFolder(string root, LabDefinition lab, string language) =>

@@ -16,14 +16,14 @@ public sealed record RunProgram : LabStep
     {
         ["read"] = ["subscribe", "assign"],
         ["key"] = ["customer", "order", "none"],
-        ["send"] = ["each", "batch", "forget"],
+        ["send"] = ["each", "batch", "forget", "before-commit"],
         ["on-error"] = ["ignore", "resend", "dead-letter"],
         ["commit"] = ["each", "batch", "before", "periodic", "stored", "auto", "none"],
         ["offset"] = ["next", "same", "too-far"],
-        ["on-revoke"] = ["forget", "commit", "commit-and-keep", "exit"],
-        ["slow"] = ["block", "pause", "buffer", "skip"],
+        ["on-revoke"] = ["forget", "commit", "commit-and-keep", "exit", "flush-and-commit"],
+        ["slow"] = ["block", "pause", "buffer", "skip", "discard", "overtake"],
         ["malformed"] = ["exit", "dead-letter", "skip", "forward", "as-text", "no-header", "unawaited"],
-        ["dedupe"] = ["none", "restore", "memory", "recent", "by-content"],
+        ["dedupe"] = ["none", "restore", "memory", "recent", "by-content", "one-poll", "until-idle"],
         ["transaction"] = ["none", "with-offsets", "without-offsets"],
         ["on-abort"] = ["rewind", "go-on", "from-start", "exit"],
     };

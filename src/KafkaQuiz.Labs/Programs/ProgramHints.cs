@@ -1,0 +1,194 @@
+using KafkaQuiz.Content;
+using KafkaQuiz.Content.Labs;
+using KafkaQuiz.Labs.Checks;
+
+namespace KafkaQuiz.Labs.Programs;
+
+/// <summary>The hint for each cause that the rules detect, in two steps of Markdown: the idea, and then the fix.</summary>
+internal static class ProgramHints
+{
+    public static LocalizedText AwaitWrite { get; } = new(
+        "커밋은 결과가 브로커에 저장된 뒤에만 할 수 있습니다. 비동기 전송은 호출이 끝나도 아직 저장된 것이 아닙니다.\n\n"
+        + "전송 결과를 기다려 성공을 확인한 뒤, 그 주문까지만 커밋하세요. 자동 커밋은 이를 기다리지 않을 수 있습니다.",
+        "A commit must come after its results are stored. When an asynchronous send returns, the record is not stored yet.\n\n"
+        + "Wait for the outcome, check it, and commit no further than that order. Auto-commit may not wait for that.");
+
+    public static LocalizedText AwaitDeadLetter { get; } = new(
+        "데드 레터도 결과입니다. 저장되기 전에 커밋하면 그 레코드는 어디에도 남지 않을 수 있습니다.\n\n"
+        + "데드 레터 전송도 응답을 기다린 뒤 커밋하세요.",
+        "A dead letter is a result too. A commit before it is stored may lose the record.\n\n"
+        + "Wait for the acknowledgement of a dead letter before you commit.");
+
+    public static LocalizedText FlushOnRevoke { get; } = new(
+        "파티션을 반납하는 순간에도 응답을 기다리는 쓰기나 처리하지 않은 레코드가 남아 있을 수 있습니다.\n\n"
+        + "revoke 콜백에서도 먼저 프로듀서를 `flush`한 뒤 커밋하세요. 반납한 파티션의 남은 레코드는 버립니다.",
+        "When a partition is revoked, writes may still be in flight, and fetched records may still be waiting.\n\n"
+        + "In the revoke callback too, `flush` the producer before you commit. Drop the waiting records of revoked partitions.");
+
+    public static LocalizedText CommitFinishedPrefix { get; } = new(
+        "오프셋을 커밋하면 그 앞의 레코드가 모두 끝났다는 뜻이 됩니다. 느린 주문은 아직 처리 중이었습니다.\n\n"
+        + "자동 커밋을 끄고, 파티션마다 빈틈없이 끝난 곳까지만 커밋하세요. 뒤 주문이 먼저 끝나도 기다려야 합니다.",
+        "Committing an offset declares every record before it finished. The slow order was still being processed.\n\n"
+        + "Turn auto-commit off, and commit each partition only up to its first unfinished order, even if later ones are done.");
+
+    public static LocalizedText PauseWhilePolling { get; } = new(
+        "그룹에 남으려고 호출한 `poll`도 레코드를 반환하고, 그 레코드는 다시 오지 않습니다.\n\n"
+        + "처리하는 동안 할당된 파티션을 모두 `pause`하고 끝나면 `resume`하세요. 또는 받은 레코드를 보관했다가 처리하세요.",
+        "A `poll` that is only meant to keep the membership returns records too, and they do not come again.\n\n"
+        + "`pause` all assigned partitions during the work and `resume` them after it, or keep those records for later.");
+
+    public static LocalizedText DoSlowWork { get; } = new(
+        "느린 처리는 이 실습의 전제이므로 생략하거나 줄일 수 없습니다.\n\n"
+        + "모든 주문에 `process`를 호출하고, 끝난 뒤에 결과를 쓰세요.",
+        "The slow work is the premise of this lab, so it cannot be skipped or shortened.\n\n"
+        + "Call `process` for every order, and write the result after it returns.");
+
+    public static LocalizedText ShortTimeouts { get; } = new(
+        "제한 시간을 늘리면 정말 멈춘 컨슈머도 그만큼 늦게 발견됩니다.\n\n"
+        + "`max.poll.interval.ms`와 `session.timeout.ms`(KafkaJS는 `rebalanceTimeout`과 `sessionTimeout`)를 6000으로 두세요.",
+        "With longer timeouts, a consumer that really hangs is noticed later too.\n\n"
+        + "Set `max.poll.interval.ms` and `session.timeout.ms` (in KafkaJS, `rebalanceTimeout` and `sessionTimeout`) to 6000.");
+
+    public static LocalizedText AcksAll { get; } = new(
+        "응답을 요청하지 않는 프로듀서는 레코드를 소켓에 쓰자마자 성공으로 처리합니다. `flush`해도 마찬가지입니다.\n\n"
+        + "`acks=all`로 설정하세요.",
+        "A producer that asks for no response reports success once the record is on the socket, even if you `flush`.\n\n"
+        + "Set `acks=all`.");
+
+    public static LocalizedText Retry { get; } = new(
+        "일시적인 오류로 실패한 쓰기는 다시 보내야 합니다. `flush`는 실패한 쓰기가 있어도 정상적으로 반환됩니다.\n\n"
+        + "프로듀서의 재시도(`retries`)를 켜고, 전송마다 최종 결과를 확인하세요.",
+        "A write that fails with a temporary error has to be sent again. `flush` returns normally even if a write has failed.\n\n"
+        + "Let the producer retry (`retries`), and check the final outcome of every send.");
+
+    public static LocalizedText Idempotence { get; } = new(
+        "응답이 늦거나 오지 않아도 레코드는 저장되었을 수 있습니다. 애플리케이션이 직접 다시 보내면 새 레코드가 됩니다.\n\n"
+        + "`enable.idempotence=true`로 설정하고 재시도는 프로듀서에 맡기세요.",
+        "A record may be stored although its response is late or lost. If your own code sends it again, it counts as new.\n\n"
+        + "Set `enable.idempotence=true`, and leave the retries to the producer.");
+
+    public static LocalizedText SeekAfterAbort { get; } = new(
+        "트랜잭션을 중단해도 컨슈머의 읽기 위치는 되돌아가지 않습니다.\n\n"
+        + "중단한 뒤에는 파티션마다 커밋된 오프셋으로 `seek`해서 다시 처리하세요.",
+        "Aborting a transaction does not move the consumer back.\n\n"
+        + "After an abort, `seek` each partition to its committed offset and process from there.");
+
+    public static LocalizedText OffsetsInTransaction { get; } = new(
+        "트랜잭션 안의 결과는 트랜잭션을 커밋해야 저장된 것으로 봅니다.\n\n"
+        + "자동 커밋을 끄고, 오프셋을 트랜잭션에 넣어 함께 커밋하세요. 실패한 트랜잭션은 중단하고 다시 처리합니다.",
+        "A result in a transaction counts only once the transaction is committed.\n\n"
+        + "Turn auto-commit off, add the offsets to the transaction, and commit it. If it fails, abort it and repeat its work.");
+
+    public static LocalizedText StartAtBeginning { get; } = new(
+        "첫 주문들은 프로그램이 시작하기 전부터 토픽에 있었습니다.\n\n"
+        + "`auto.offset.reset=earliest`(KafkaJS는 `fromBeginning: true`)로 모든 파티션을 처음부터 읽으세요.",
+        "The first orders were in the topic before your program started.\n\n"
+        + "Read every partition from its beginning, with `auto.offset.reset=earliest` (`fromBeginning: true` in KafkaJS).");
+
+    public static LocalizedText KeepPolling { get; } = new(
+        "프로그램이 도중에 이 파티션을 더 읽지 않았습니다.\n\n"
+        + "`poll` 루프가 멈추지 않았는지, `pause`한 파티션을 `resume`했는지 확인하세요.",
+        "The program stopped reading this partition.\n\n"
+        + "Check that the `poll` loop is not blocked, and that you `resume` every paused partition.");
+
+    public static LocalizedText Exited { get; } = new(
+        "실행이 끝나기 전에 프로그램이 종료되었습니다.\n\n"
+        + "프로그램이 마지막으로 출력한 오류를 확인하세요. 그 오류를 처리하고 계속 실행해야 합니다.",
+        "The program stopped before the run was over.\n\n"
+        + "Read the last error that it printed. It has to handle that error and keep running.");
+
+    public static LocalizedText NextOffset { get; } = new(
+        "커밋하는 오프셋은 마지막으로 처리한 위치가 아니라 다음에 읽을 위치입니다.\n\n"
+        + "파티션마다 마지막으로 처리한 오프셋에 1을 더해 커밋하세요.",
+        "A committed offset is the next one to read, not the last one processed.\n\n"
+        + "For each partition, commit the last processed offset plus one.");
+
+    public static LocalizedText CommitSkipped { get; } = new(
+        "건너뛰거나 데드 레터로 보낸 레코드도 처리가 끝난 레코드입니다.\n\n"
+        + "결과를 쓰지 않은 레코드의 오프셋도 커밋하세요.",
+        "A record that you skip or dead-letter is finished too.\n\n"
+        + "Commit its offset, although you wrote no result for it.");
+
+    public static LocalizedText CommitRegularly { get; } = new(
+        "새 주문이 오지 않아도 처리한 주문은 5초쯤 안에 커밋해야 합니다.\n\n"
+        + "`group.id`를 확인하고, `poll` 결과가 비어 있을 때도 커밋하세요. Kafka Streams에서는 `commit.interval.ms`를 줄입니다.",
+        "Processed orders must be committed within about 5 seconds, even if no more arrive.\n\n"
+        + "Check `group.id`, and commit after an empty `poll` too. In Kafka Streams, lower `commit.interval.ms`.");
+
+    public static LocalizedText Subscribe { get; } = new(
+        "파티션을 직접 `assign`한 컨슈머는 그룹의 멤버가 아닙니다.\n\n"
+        + "요구 사항에 나온 `group.id`로 토픽을 `subscribe`하세요.",
+        "A consumer that calls `assign` is not a member of its group.\n\n"
+        + "`subscribe` to the topic, with the `group.id` from the contract.");
+
+    public static LocalizedText FinishRebalance { get; } = new(
+        "리밸런스는 모든 멤버가 그룹에 다시 참여해야 끝납니다.\n\n"
+        + "리밸런스 콜백이나 커밋에서 예외가 나지 않았는지 확인하고, `poll`을 계속 호출하세요.",
+        "A rebalance ends only when every member has rejoined.\n\n"
+        + "Check whether a rebalance callback or a commit threw an exception, and keep calling `poll`.");
+
+    public static LocalizedText RestoreIds { get; } = new(
+        "이미 처리한 주문의 기록은 출력 토픽에 있습니다. `poll` 한 번으로는 다 읽지 못하고, 빈 `poll`도 끝이라는 뜻이 아닙니다.\n\n"
+        + "시작할 때 출력 토픽의 끝 오프셋을 조회하고, 처음부터 거기까지 읽어 주문 번호를 모두 복원하세요.",
+        "The output records what has been processed. One `poll` returns only part of it, and an empty `poll` is not its end.\n\n"
+        + "At start-up, look up the output's end offset, read from the beginning up to it, and keep every id.");
+
+    public static LocalizedText RememberIds { get; } = new(
+        "같은 주문은 같은 `poll` 안에서도, 한참 뒤에도 다시 올 수 있습니다.\n\n"
+        + "결과를 보낼 때 바로 주문 번호를 기록하고, 오래된 번호도 지우지 마세요.",
+        "An order can come again within the same `poll`, or much later.\n\n"
+        + "Remember an id as soon as you send its result, and do not forget old ones.");
+
+    public static LocalizedText ResultFormat { get; } = new(
+        "결과의 값은 정상 주문의 값으로 시작해야 합니다.\n\n"
+        + "타임라인에 나온 값을 `41,c3,1200,paid` 형식과 비교하세요. 형식이 잘못된 레코드에는 결과를 쓰지 않습니다.",
+        "The value of a result must begin with the value of a valid order.\n\n"
+        + "Compare the value in the timeline with the format `41,c3,1200,paid`. A malformed record gets no result.");
+
+    public static LocalizedText Partitioning { get; } = new(
+        "Kafka는 한 파티션 안에서만 순서를 보장합니다.\n\n"
+        + "고객 ID를 키로 쓰고, 파티션은 기본 파티셔너가 정하게 하세요.",
+        "Kafka keeps order only within a partition.\n\n"
+        + "Use the customer as the key, and let the default partitioner choose the partition.");
+
+    public static LocalizedText SendInOrder { get; } = new(
+        "프로듀서는 `send`가 호출된 순서만 지킬 수 있습니다.\n\n"
+        + "한 고객의 주문은 한 스레드에서 한 프로듀서로 차례대로 보내세요.",
+        "A producer can only keep the order in which `send` was called.\n\n"
+        + "Send each customer's orders one after another, from one thread and through one producer.");
+
+    public static LocalizedText DeadLetter { get; } = new(
+        "파싱할 수 없는 레코드는 다시 읽어도 실패합니다. 그렇다고 버리면 나중에 복구할 수 없습니다.\n\n"
+        + "레코드마다 파싱 오류를 잡아, 원래 바이트를 `error` 헤더와 함께 데드 레터 토픽에 쓰고 다음으로 넘어가세요.",
+        "A record that cannot be parsed fails every time. But if you drop it, nobody can recover it later.\n\n"
+        + "Catch the parse error for each record, write its bytes to the dead-letter topic with an `error` header, and go on.");
+
+    public static LocalizedText OriginalBytes { get; } = new(
+        "문자열로 바꿨다가 되돌리면 UTF-8이 아닌 바이트가 깨집니다.\n\n"
+        + "값을 바이트 배열로 읽고, 아무것도 덧붙이지 말고 그대로 보내세요.",
+        "A round trip through a string destroys bytes that are not UTF-8.\n\n"
+        + "Read the value as bytes, and send those same bytes with nothing added.");
+
+    public static LocalizedText ErrorHeader { get; } = new(
+        "데드 레터를 나중에 보는 사람은 실패한 이유를 알아야 합니다.\n\n"
+        + "이름이 `error`인 헤더에 예외 메시지 같은 비어 있지 않은 값을 넣으세요.",
+        "Whoever reads a dead letter later needs to know why it failed.\n\n"
+        + "Add a header named `error` whose value is not empty, such as the exception's message.");
+
+    public static LocalizedText OnlyMalformed { get; } = new(
+        "다시 해도 실패할 오류(형식 오류)와 다시 하면 될 오류(쓰기 실패)를 구분하세요.\n\n"
+        + "파싱에 실패한 레코드만 데드 레터 토픽으로 보내고, 실패한 쓰기는 재시도하세요.",
+        "Separate errors that will recur (a malformed record) from those that a retry fixes (a failed write).\n\n"
+        + "Dead-letter only the records that cannot be parsed, and retry failed writes.");
+
+    /// <summary>
+    /// Replaces a task's general hint with the one for the detected cause. A task without hints, as in an exam, gets none. Nor does a
+    /// task whose rule was not broken, and which is open only because the run ended early.
+    /// </summary>
+    public static LocalizedText? Choose(LabTask task, CheckVerdict check, LocalizedText? authored)
+    {
+        bool isGeneralHint = task.Check is ProgramRuleCheck && task.Hints.Any(hint => hint.When is null && hint.Say == authored);
+        if (!isGeneralHint) return authored;
+        return check.CounterExample is { } example ? example.Hint ?? authored : null;
+    }
+}

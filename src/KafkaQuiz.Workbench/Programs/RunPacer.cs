@@ -1,0 +1,37 @@
+using KafkaQuiz.Labs.Programs;
+
+namespace KafkaQuiz.Bench.Programs;
+
+/// <summary>Waits for the program to catch up, and measures how long it takes to commit. Only on the loop.</summary>
+internal sealed class RunPacer(RunRecorder run)
+{
+    /// <summary>The longest that the program has taken from its last result to the commit, such as an auto-commit interval.</summary>
+    public TimeSpan CommitDelay { get; private set; }
+
+    public bool IsCaughtUp => HasAllResults && (run.Script.Group is null || !run.Ledger.Uncommitted.Any());
+
+    private bool HasAllResults => !run.IsHolding && !run.Ledger.Unhandled.Any();
+
+    /// <param name="extraTime">Work that the program has to do without any sign of it.</param>
+    public Task WaitForResultsAsync(TimeSpan extraTime = default) =>
+        WaitWhileProgressingAsync(() => HasAllResults, RunContract.MaxSilence + extraTime);
+
+    public async Task WaitUntilCaughtUpAsync()
+    {
+        await WaitForResultsAsync();
+        var writtenAt = run.Elapsed;
+        await WaitWhileProgressingAsync(() => IsCaughtUp, RunContract.MaxSilence);
+        var delay = run.Elapsed - writtenAt;
+        if (delay > CommitDelay) CommitDelay = delay;
+    }
+
+    private async Task WaitWhileProgressingAsync(Func<bool> isDone, TimeSpan maxSilence)
+    {
+        while (!run.IsOver && !isDone())
+        {
+            var before = (run.Ledger.Progress, run.IsHolding);
+            bool hasChanged = await run.WaitUntilAsync(() => isDone() || before != (run.Ledger.Progress, run.IsHolding), maxSilence);
+            if (!hasChanged && !run.IsHolding) run.Finish(RunEnding.NoProgress);
+        }
+    }
+}

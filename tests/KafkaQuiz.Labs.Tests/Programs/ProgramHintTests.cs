@@ -1,0 +1,82 @@
+using KafkaQuiz.Content;
+using KafkaQuiz.Content.Labs;
+using KafkaQuiz.Labs.Evidence;
+using KafkaQuiz.Labs.Programs;
+using KafkaQuiz.Labs.Verdicts;
+using static KafkaQuiz.Labs.Tests.Programs.TestRuns;
+
+namespace KafkaQuiz.Labs.Tests.Programs;
+
+/// <summary>The hints and points that the course's programming labs give for short histories.</summary>
+public sealed class ProgramHintTests
+{
+    private static readonly CourseContent content = ContentLoader.LoadForLearners(TestKit.Repository.Root).Content!;
+
+    private static readonly ClusterEvidence abortWithoutSeek = Ended(
+        RunEnding.NoProgress,
+        Sent(1),
+        Fetched(1),
+        Written(1) with { Transaction = 7 },
+        new(RunEventKind.TransactionAborted) { Transaction = 7 });
+
+    [Fact]
+    public void An_abort_without_a_seek_gets_the_hint_to_seek_and_unbroken_rules_get_none()
+    {
+        var verdict = Grade(Lab("exactly-once"), abortWithoutSeek);
+
+        var task = Assert.Single(verdict.Tasks, candidate => candidate.Hint is not null);
+        Assert.Equal(("complete", ProgramHints.SeekAfterAbort), (task.Id, task.Hint));
+    }
+
+    [Fact]
+    public void A_lab_without_hints_reveals_none_in_its_stored_verdict()
+    {
+        var lab = Lab("exactly-once");
+        var exam = lab with { Tasks = [.. lab.Tasks.Select(task => task with { Hints = [] })] };
+
+        Assert.DoesNotContain("`seek`", VerdictJson.Write(Grade(exam, abortWithoutSeek)), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_write_with_acks_0_is_not_said_to_wait_for_an_acknowledgement()
+    {
+        var held = new RunEvent(RunEventKind.WriteHeld, RunActor.Lab) { Orders = [1], Number = 0 };
+
+        var task = Grade(Lab("at-least-once"), Completed(Sent(1), Fetched(1), held, Committed(1), Written(1))).Tasks[0];
+
+        Assert.StartsWith("With acks=0 the broker sends no response", task.Check.CounterExample!.Cause.En, StringComparison.Ordinal);
+        Assert.Equal(ProgramHints.AcksAll, task.Hint);
+    }
+
+    [Fact]
+    public void Skipped_work_costs_the_main_task_but_a_history_stored_without_that_event_keeps_its_points()
+    {
+        RunEvent[] stored = [SentOne(InputKind.Slow), new(RunEventKind.Joined) { Number = 6000 }, Fetched(1), Written(1), Committed(1)];
+        var skipped = new RunEvent(RunEventKind.WorkSkipped) { Orders = [1] };
+
+        Assert.Equal(4, Grade(Lab("slow-processing"), Completed(stored)).Points);
+        Assert.Equal(1, Grade(Lab("slow-processing"), Completed([.. stored, skipped])).Points);
+    }
+
+    [Fact]
+    public void An_altered_dead_letter_costs_only_its_own_task()
+    {
+        var run = Completed(
+            SentOne(InputKind.Malformed),
+            Fetched(1),
+            Written(1) with { Kind = RunEventKind.DeadLettered },
+            new(RunEventKind.UnknownDeadLetter) { Detail = "1,c1,?" },
+            Committed(1));
+
+        var verdict = Grade(Lab("dead-letters"), run);
+
+        Assert.Equal((2m, ProgramHints.OriginalBytes), (verdict.Points, verdict.Tasks[0].Hint));
+    }
+
+    private static RunEvent SentOne(InputKind kind) => Sent(1) with { Records = [new InputRecord(1, "c1", kind, 0, 0)] };
+
+    private static Lab Lab(string id) => content.Lab(id)!.For(1);
+
+    private static LabVerdict Grade(Lab lab, ClusterEvidence evidence) =>
+        LabGrader.Grade(lab, null, LabMemory.Empty, EvidenceJson.Read(EvidenceJson.Write(evidence))).Verdict;
+}

@@ -1,0 +1,129 @@
+using System.Collections.Immutable;
+using KafkaQuiz.Content.Labs;
+
+namespace KafkaQuiz.Bench.Tests.Programs;
+
+/// <summary>A program as one combination of a programmer's choices. Its flaws follow from those choices, never from a run.</summary>
+internal sealed record GeneratedProgram(string Lab, ImmutableSortedDictionary<string, string> Choices)
+{
+    private static readonly Dictionary<string, string[]> ProducerChoices = new()
+    {
+        ["send"] = ["each", "batch", "forget"],
+        ["delivery"] = ["idempotent", "transaction", "client-retries", "own-retries", "no-retries", "acks-1", "acks-0"],
+        ["batching"] = ["default", "single-records", "long-linger"],
+    };
+
+    private static readonly Dictionary<string, string[]> ConsumerChoices = new()
+    {
+        ["send"] = ["each", "batch", "forget", "before-commit"],
+        ["delivery"] = ["idempotent", "transaction", "client-retries", "own-retries", "no-retries", "acks-0"],
+        ["commit"] = ["each", "batch", "periodic", "stored", "auto", "before"],
+        ["group"] = ["eager", "cooperative", "consumer-protocol"],
+    };
+
+    private static readonly Dictionary<string, KeyValuePair<string, string[]>> LabChoices = new()
+    {
+        ["keep-order"] = new("key", ["customer", "order"]),
+        ["lose-nothing"] = new("key", ["customer"]),
+        ["at-least-once"] = new("offset", ["next", "same"]),
+        ["survive-rebalances"] = new("on-revoke", ["forget", "commit", "flush-and-commit", "commit-and-keep"]),
+        ["slow-processing"] = new("slow", ["pause", "buffer", "block", "skip", "discard", "overtake"]),
+        ["dead-letters"] = new("malformed", ["dead-letter", "skip", "as-text", "no-header"]),
+        ["deduplicate"] = new("dedupe", ["restore", "memory", "recent", "one-poll", "until-idle"]),
+        ["exactly-once"] = new("on-abort", ["rewind", "go-on", "from-start"]),
+    };
+
+    /// <summary>Each flaw, with the task that it must fail. A program without one must pass.</summary>
+    public IReadOnlyList<(string Name, string Task)> Flaws => [.. FindFlaws()];
+
+    private bool HasGroup => Choices.ContainsKey("group");
+
+    private bool IsTransactional => this["delivery"] == "transaction";
+
+    private bool IsIdempotent => this["delivery"] is "idempotent" or "transaction";
+
+    private bool CommitsAutomatically => this["commit"] is "stored" or "auto";
+
+    private string this[string choice] => Choices.GetValueOrDefault(choice, "");
+
+    /// <summary>All programs for a lab with at most one flaw. A second flaw would only make a program easier to reject.</summary>
+    public static IEnumerable<GeneratedProgram> For(Lab lab)
+    {
+        var common = lab.Program!.Group is null ? ProducerChoices : ConsumerChoices;
+        IEnumerable<ImmutableSortedDictionary<string, string>> combinations = [ImmutableSortedDictionary<string, string>.Empty];
+        foreach (var (name, values) in common.Append(LabChoices[lab.Definition.Id]))
+            combinations = combinations.SelectMany(chosen => values.Select(value => chosen.Add(name, value)));
+        return combinations
+            .Select(chosen => new GeneratedProgram(lab.Definition.Id, chosen))
+            .Where(program => program.IsMeaningful() && program.Flaws.Count <= 1);
+    }
+
+    /// <param name="solution">Supplies the options that are not chosen here, and the timeouts that the lab demands.</param>
+    public RunProgram ToStep(RunProgram solution)
+    {
+        var options = solution.Options.ToDictionary(option => option.Key, option => Choices.GetValueOrDefault(option.Key, option.Value));
+        options["on-error"] = this["delivery"] == "own-retries" ? "resend" : "ignore";
+        options["transaction"] = !IsTransactional ? "none" : HasGroup ? "with-offsets" : "without-offsets";
+        if (!HasGroup) options["commit"] = "batch";
+
+        var producer = new Dictionary<string, string>();
+        if (IsIdempotent) producer["enable.idempotence"] = "true";
+        if (this["delivery"] is "own-retries" or "no-retries") producer["retries"] = "0";
+        if (this["delivery"] is "acks-0" or "acks-1") producer["acks"] = this["delivery"][^1..];
+        if (this["batching"] == "single-records") producer["batch.num.messages"] = "1";
+        if (this["batching"] == "long-linger") producer["linger.ms"] = "3000";
+
+        var consumer = new Dictionary<string, string>(solution.Consumer);
+        if (this["group"] == "cooperative") consumer["partition.assignment.strategy"] = "cooperative-sticky";
+        if (this["group"] == "consumer-protocol")
+        {
+            consumer["group.protocol"] = "consumer";
+            consumer.Remove("session.timeout.ms");
+            consumer.Remove("heartbeat.interval.ms");
+        }
+        return new RunProgram { Options = options, Producer = producer, Consumer = consumer };
+    }
+
+    public override string ToString() => $"{Lab} {string.Join(' ', Choices.Select(choice => $"{choice.Key}={choice.Value}"))}";
+
+    private bool IsMeaningful()
+    {
+        // These choices have no effect, or contradict each other.
+        bool managesOffsets = this["offset"] == "same" || this["on-revoke"] is not ("" or "forget");
+        if (CommitsAutomatically && (managesOffsets || this["send"] == "before-commit")) return false;
+        if (IsTransactional && (this["commit"] is not ("" or "each" or "batch") || this["slow"] == "overtake")) return false;
+        if (IsTransactional && this["on-revoke"] is not ("" or "forget")) return false;
+
+        // Whether such a program ever has two requests of one partition in flight depends on how its client happens to batch.
+        return !(Lab == "keep-order" && !IsIdempotent && this["send"] == "batch" && this["batching"] != "single-records");
+    }
+
+    private IEnumerable<(string, string)> FindFlaws()
+    {
+        bool isPeriodic = this["commit"] == "periodic";
+        bool losesAcknowledgements = Lab is "lose-nothing" or "deduplicate";
+        bool dropsFailedWrites = this["delivery"] is "no-retries" or "acks-0";
+        if (dropsFailedWrites) yield return (this["delivery"], "complete");
+        if (losesAcknowledgements && !IsIdempotent && !dropsFailedWrites) yield return ("retries without idempotence", "no-duplicates");
+        if (Lab == "keep-order" && !IsIdempotent && this["send"] != "each") yield return ("pipelines without idempotence", "in-order");
+        if (Lab == "exactly-once" && !IsTransactional) yield return ("no transaction", "atomic");
+        if (this["key"] == "order") yield return ("wrong key", "in-order");
+
+        if (HasGroup && !IsTransactional && this["send"] == "forget") yield return ("does not wait", "safe-commits");
+        if (this["commit"] is "auto" or "before") yield return ($"commit {this["commit"]}", "safe-commits");
+        if (this["offset"] == "same") yield return ("off by one", "complete");
+
+        if (isPeriodic && this["on-revoke"] == "forget") yield return ("no commit on revoke", "no-duplicates");
+        if (this["on-revoke"] == "commit-and-keep") yield return ("keeps revoked offsets", "no-rewind");
+        if (isPeriodic && this["send"] == "before-commit" && this["on-revoke"] is "commit" or "commit-and-keep")
+            yield return ("no flush on revoke", "safe-commits");
+
+        if (this["slow"] is "block" or "skip") yield return (this["slow"], "stays-in-group");
+        if (this["slow"] == "discard") yield return ("discards polled records", "complete");
+        if (this["slow"] == "overtake") yield return ("commits the highest offset", "safe-commits");
+        if (this["malformed"] is not ("" or "dead-letter")) yield return (this["malformed"], "dead-letters");
+        if (this["dedupe"] is not ("" or "restore")) yield return (this["dedupe"], "no-duplicates");
+        if (this["on-abort"] == "go-on") yield return ("no seek after an abort", "safe-commits");
+        if (this["on-abort"] == "from-start") yield return ("seeks to the start", "no-duplicates");
+    }
+}

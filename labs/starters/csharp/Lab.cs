@@ -18,6 +18,7 @@ record Order(int Id, string Customer, int Amount)
 static class Lab
 {
     private static readonly Dictionary<string, string> Names = Load("lab.properties");
+    private static readonly Lazy<string> TunnelAddress = new(() => new Tunnel(Load("tunnel.properties")).StartRun());
 
     public static string Input => Names["input"];
     public static string Output => Names["output"];
@@ -32,9 +33,11 @@ static class Lab
         return new() { Key = order.Customer, Value = Encoding.UTF8.GetBytes($"{order.Id},{order.Customer},{order.Amount},paid") };
     }
 
-    /// <summary>client.properties. A login in Java's format is translated for librdkafka.</summary>
+    /// <summary>The connection settings. A login in Java's format is translated for librdkafka.</summary>
     public static Dictionary<string, string> Connection()
     {
+        if (File.Exists("tunnel.properties")) return new() { ["bootstrap.servers"] = TunnelAddress.Value };
+
         var settings = Load("client.properties");
         settings.Remove("sasl.jaas.config", out var login);
         foreach (Match field in Regex.Matches(login ?? "", "(username|password)=\"([^\"]*)\""))

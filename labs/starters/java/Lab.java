@@ -23,6 +23,8 @@ final class Lab {
     static final String GROUP = NAMES.getProperty("group");
     static final String DEAD_LETTERS = NAMES.getProperty("dead.letters");
 
+    private static final Properties CONNECTION = connect();
+
     record Order(int id, String customer, int amount) {
         /** Throws IllegalArgumentException if the value is not "id,customer,amount". */
         static Order parse(byte[] value) {
@@ -43,16 +45,16 @@ final class Lab {
         return (order.id() + "," + order.customer() + "," + order.amount() + ",paid").getBytes(StandardCharsets.UTF_8);
     }
 
-    /** client.properties, for keys of type String and values of type byte[]. */
+    /** The connection settings, for keys of type String and values of type byte[]. */
     static Properties producerConfig() {
-        Properties config = load("client.properties");
+        Properties config = connection();
         config.put("key.serializer", StringSerializer.class);
         config.put("value.serializer", ByteArraySerializer.class);
         return config;
     }
 
     static Properties consumerConfig() {
-        Properties config = load("client.properties");
+        Properties config = connection();
         config.put("key.deserializer", StringDeserializer.class);
         config.put("value.deserializer", ByteArrayDeserializer.class);
         return config;
@@ -73,6 +75,25 @@ final class Lab {
                     handler.handle(Order.parse(record.value()));
                 }
             }
+        }
+    }
+
+    /** Only the connection settings, for other clients such as Kafka Streams. */
+    static Properties connection() {
+        return (Properties) CONNECTION.clone();
+    }
+
+    private static Properties connect() {
+        System.getProperties().putIfAbsent("org.slf4j.simpleLogger.log.org.apache.kafka", "warn");
+        if (!Files.exists(Path.of("tunnel.properties"))) {
+            return load("client.properties");
+        }
+        try {
+            var config = new Properties();
+            config.put("bootstrap.servers", new Tunnel(load("tunnel.properties")).startRun());
+            return config;
+        } catch (IOException error) {
+            throw new UncheckedIOException(error);
         }
     }
 

@@ -2,18 +2,20 @@
 // The code that all labs share. You need not change it.
 process.env.KAFKAJS_NO_PARTITIONER_WARNING = "1";
 const fs = require("node:fs");
+const path = require("node:path");
 const { setTimeout: sleep } = require("node:timers/promises");
 const { Kafka, logLevel } = require("kafkajs");
 const retriablePlain = require("./retriable-plain");
+const tunnel = require("./tunnel");
 
 function load(file) {
-  const lines = fs.readFileSync(file, "utf8").split("\n").map((line) => line.trim());
+  const lines = fs.readFileSync(path.join(__dirname, file), "utf8").split("\n").map((line) => line.trim());
   const pairs = lines.filter((line) => line.includes("=") && !line.startsWith("#")).map((line) => line.split(/\s*=\s*(.*)/, 2));
   return Object.fromEntries(pairs);
 }
 
 /** Translates client.properties, in the format of Java or of librdkafka, for KafkaJS. */
-function connection() {
+function directConnection() {
   const settings = load("client.properties");
   const protocol = settings["security.protocol"]?.toUpperCase() ?? "PLAINTEXT";
   const login = (name) => settings[`sasl.${name}`] ?? settings["sasl.jaas.config"]?.match(`${name}="([^"]*)"`)?.[1];
@@ -27,8 +29,14 @@ function connection() {
   };
 }
 
+function tunnelConnection() {
+  const bootstrap = tunnel.startRun(load("tunnel.properties"));
+  return { brokers: async () => [await bootstrap] };
+}
+
+const connection = fs.existsSync(path.join(__dirname, "tunnel.properties")) ? tunnelConnection() : directConnection();
 const names = load("lab.properties");
-const kafka = new Kafka({ ...connection(), logLevel: logLevel.WARN });
+const kafka = new Kafka({ ...connection, logLevel: logLevel.WARN });
 
 /** Throws if the bytes are not "id,customer,amount". */
 function parse(value) {
@@ -63,6 +71,7 @@ async function forEachOrder(handle) {
 
 module.exports = {
   kafka,
+  connection,
   parse,
   process: processOrder,
   forEachOrder,

@@ -3,12 +3,17 @@
 import re
 import time
 from collections import namedtuple
+from pathlib import Path
 
 from confluent_kafka import OFFSET_BEGINNING, Consumer, TopicPartition
 
+import tunnel
+
+_folder = Path(__file__).resolve().parent
+
 
 def _load(file):
-    with open(file, encoding="utf-8-sig") as lines:
+    with open(_folder / file, encoding="utf-8-sig") as lines:
         pairs = [line.split("=", 1) for line in lines if "=" in line and not line.lstrip().startswith("#")]
     return {name.strip(): value.strip() for name, value in pairs}
 
@@ -18,6 +23,11 @@ INPUT = _names["input"]
 OUTPUT = _names["output"]
 GROUP = _names.get("group")
 DEAD_LETTERS = _names.get("dead.letters")
+
+if (_folder / "tunnel.properties").exists():
+    _connection = {"bootstrap.servers": tunnel.start_run(_load("tunnel.properties"))}
+else:
+    _connection = _load("client.properties")
 
 Order = namedtuple("Order", "id customer amount")
 
@@ -37,8 +47,8 @@ def process(order):
 
 
 def config(settings):
-    """client.properties and the given settings. A login in Java's format is translated for librdkafka."""
-    connection = _load("client.properties")
+    """The connection settings and the given ones. A login in Java's format is translated for librdkafka."""
+    connection = dict(_connection)
     for name, value in re.findall(r'(username|password)="([^"]*)"', connection.pop("sasl.jaas.config", "")):
         connection["sasl." + name] = value
     return {**connection, **settings}

@@ -35,7 +35,7 @@ public sealed class EveryEndpointTests(ClassPeople people) : IClassFixture<Class
         "POST /passkeys/sign-in-options", "POST /passkeys/sign-in",
         "GET /password/forgot", "POST /password/forgot", "GET /password/reset", "POST /password/reset", "GET /email/confirm", "POST /email/confirm",
         // The password of the lab session opens it.
-        "GET /tunnel/{session}",
+        "GET /tunnel/{session}", "GET /tunnel/{session}/run",
         // Whoever has the code or the number of these was given it.
         "GET /administrator/{code}", "POST /administrator/{code}", "GET /join", "GET /join/{code}", "POST /join/{code}", "GET /invitations/{code}", "POST /invitations/{code}",
         "GET /certificates", "GET /certificates/{number}", "GET /certificates/{number}/badge", "GET /certificates/status/{list}", "GET /.well-known/did.json",

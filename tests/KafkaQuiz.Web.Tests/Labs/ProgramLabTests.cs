@@ -63,7 +63,10 @@ public sealed class ProgramLabTests
             using var download = await work.Browser.CallAsync(HttpMethod.Get, address);
             await using var zip = new ZipArchive(await download.Content.ReadAsStreamAsync(Cancel));
             Assert.Equal(
-                ["README.ko.md", "README.md", "app.py", "client.properties", "lab.properties", "lab.py"],
+                [
+                    ".gitignore", "README.ko.md", "README.md", "app.py", "client.properties", "lab.properties", "lab.py", "run.py",
+                    "tunnel.py", "tunnel.properties",
+                ],
                 zip.Entries.Select(entry => entry.Name));
             using var settings = new StreamReader(await zip.Entries.Single(entry => entry.Name == "client.properties").OpenAsync(Cancel));
             Assert.Contains(await work.ServersAsync(), await settings.ReadToEndAsync(Cancel), StringComparison.Ordinal);
@@ -73,7 +76,7 @@ public sealed class ProgramLabTests
         [
             (stranger, HttpMethod.Get, link), (stranger, HttpMethod.Get, $"{api}/run"), (stranger, HttpMethod.Put, $"{api}/run"),
             (stranger, HttpMethod.Put, $"/api/v1/lab-sessions/{stranger.Session}/run"),
-            (work, HttpMethod.Get, $"{api}/starter?language=.."),
+            (work, HttpMethod.Get, $"{api}/starter?language=.."), (stranger, HttpMethod.Get, $"{work.Path}/starter/credential"),
         ];
         foreach (var (who, method, address) in refused)
         {

@@ -51,7 +51,7 @@ internal static class LabsSetup
         services.AddScoped<ChangeApplication>();
         services.AddScoped<IncidentReviews>();
         services.AddScoped<LabExams>().AddScoped<HandInExam>().AddScoped<GradeExamWork>();
-        services.AddScoped<PrepareRun>().AddScoped<DownloadStarter>();
+        services.AddScoped<PrepareRun>().AddScoped<DownloadStarter>().AddScoped<RunStarter>().AddSingleton<StarterRunLimit>();
         services.AddScoped<ConnectCluster>();
         services.AddScoped<DisconnectCluster>();
         services.AddScoped<PrepareCluster>();
@@ -72,6 +72,7 @@ internal static class LabsSetup
     public static void MapLabPages(this IEndpointRouteBuilder site)
     {
         site.MapTunnel();
+        site.MapStarterRun();
         // All of them may show the session's practice cluster.
         var pages = site.MapGroup("").WithMetadata(AtBench.Here);
         pages.MapLabRoutes();

@@ -1,5 +1,6 @@
 using System.Net.ServerSentEvents;
 using System.Runtime.CompilerServices;
+using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Labs.Pages;
 using KafkaQuiz.Web.Features.Labs.Practice;
@@ -22,6 +23,7 @@ internal static class ProgramEndpoints
         var pages = site.MapGroup("/labs/{lab}/sessions/{session:guid}").ExcludeFromDescription().RequireAuthorization();
         pages.MapPost("run", PrepareFromPageAsync).RequireRateLimiting(RateLimits.Costly);
         pages.MapGet("starter", DownloadFromPageAsync);
+        pages.MapGet("starter/credential", RenewFromPageAsync);
     }
 
     public static void MapProgramApi(this RouteGroupBuilder sessions)
@@ -61,8 +63,14 @@ internal static class ProgramEndpoints
 
     private static async Task<IResult> DownloadFromPageAsync(
         HttpContext http, Guid session, string? language, DownloadStarter download, CancellationToken cancellationToken) =>
-        await download.HandleAsync(http.User.UserId(), session, language, cancellationToken) is var (name, zip)
+        await download.HandleAsync(http, session, language, cancellationToken) is var (name, zip)
             ? TypedResults.File(zip, DownloadStarter.MediaType, name)
+            : TypedResults.NotFound();
+
+    private static async Task<IResult> RenewFromPageAsync(
+        HttpContext http, Guid session, DownloadStarter download, CancellationToken cancellationToken) =>
+        await download.RenewAsync(http, session, cancellationToken) is { } file
+            ? TypedResults.File(file, "application/octet-stream", StarterProject.TunnelFile)
             : TypedResults.NotFound();
 
     private static async Task<Results<NoContent, ProblemHttpResult>> PrepareAsync(
@@ -88,7 +96,7 @@ internal static class ProgramEndpoints
     private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> DownloadAsync(
         HttpContext http, Guid session, string? language, DownloadStarter download, CancellationToken cancellationToken)
     {
-        if (await download.HandleAsync(http.User.UserId(), session, language, cancellationToken) is var (name, zip))
+        if (await download.HandleAsync(http, session, language, cancellationToken) is var (name, zip))
             return TypedResults.File(zip, DownloadStarter.MediaType, name);
         string problem = T(
             "시작 프로젝트가 없습니다. 프로그래밍 실습의 세션과 language(java, python, csharp, node)를 지정하세요.",

@@ -1,0 +1,93 @@
+using System.Diagnostics;
+using KafkaQuiz.Bench.Programs;
+using KafkaQuiz.Labs.Programs;
+using KafkaQuiz.Web.Features.Labs.Pages;
+using KafkaQuiz.Web.Features.Labs.Practice;
+using KafkaQuiz.Web.Features.Labs.Remote;
+using KafkaQuiz.Web.Host;
+using KafkaQuiz.Web.Languages;
+using static KafkaQuiz.Web.Languages.Language;
+
+namespace KafkaQuiz.Web.Features.Labs.Programs;
+
+/// <summary>Prepares a run for a starter project, reports its rounds, grades it and prints the verdict.</summary>
+internal sealed class RunStarter(
+    LabSessions sessions, PracticeBenches benches, PrepareRun prepare, EvaluateLab evaluate, Settings settings)
+{
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
+
+    /// <summary>How long a program may take to join its group or to write.</summary>
+    private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(60);
+
+    private static string NotStarted => T(
+        "프로그램이 그룹에 참여하지도 결과를 쓰지도 않아 채점하지 않았습니다. 프로그램이 출력한 오류와 토픽 이름, group.id를 확인하세요.",
+        "Not graded: the program neither joined the group nor wrote a result. Check its errors, its topic names and its group.id.");
+
+    private static string Unavailable => T(
+        "연습 클러스터를 쓸 수 없습니다. 브라우저에서 프로그래밍 실습 페이지를 연 뒤 다시 실행하세요.",
+        "The practice cluster is not available. Open the programming lab's page in a browser, then run again.");
+
+    public async Task<StarterExit> HandleAsync(
+        LabAccess access, StarterChannel starter, HttpRequest request, CancellationToken cancellationToken)
+    {
+        if (await PlayAsync(access, starter, cancellationToken) is { } problem) return await GiveUpAsync(starter, problem);
+
+        var verdict = await evaluate.HandleAsync(access.Learner, access.Session, cancellationToken);
+        var run = await sessions.FindAsync(access.Learner, access.Session, cancellationToken);
+        if (verdict is null || run is null) return await GiveUpAsync(starter, Unavailable);
+        var fault = verdict.Fault ?? verdict.Tasks.Select(task => task.Check.Fault).FirstOrDefault(found => found is not null);
+        if (fault is not null) return await GiveUpAsync(starter, fault.Message.Shown());
+
+        string page = PublicAddress.Of(settings, request, LabPages.Address(run.Session.LabId));
+        await starter.PrintAsync(VerdictText.Write(run, verdict, page));
+        return verdict.IsComplete ? StarterExit.Passed : StarterExit.Failed;
+    }
+
+    private static async Task<StarterExit> GiveUpAsync(StarterChannel starter, string problem)
+    {
+        await starter.PrintAsync(problem);
+        return StarterExit.NoVerdict;
+    }
+
+    /// <returns>Why there is no finished run; null if there is one.</returns>
+    private async Task<string?> PlayAsync(LabAccess access, StarterChannel starter, CancellationToken cancellationToken)
+    {
+        try
+        {
+            if (await prepare.HandleAsync(access.Learner, access.Session, cancellationToken) is not { } prepared) return Unavailable;
+            if (prepared.Problem is { } problem) return problem.Shown();
+            if (benches.FindAwake(access.Session) is not { } bench) return Unavailable;
+
+            await starter.PrintAsync(T("새 실행을 준비했습니다. 프로그램을 시작합니다.", "A new run is ready. Starting your program."));
+            await starter.StartAsync();
+            return await FollowAsync(bench.Bench.ProgramRuns, starter, cancellationToken);
+        }
+        catch (Exception exception) when (exception is BenchElsewhereException or ObjectDisposedException)
+        {
+            return Unavailable;
+        }
+    }
+
+    private static async Task<string?> FollowAsync(ProgramRuns runs, StarterChannel starter, CancellationToken cancellationToken)
+    {
+        long preparedAt = Stopwatch.GetTimestamp();
+        int shownRound = 0;
+        while (true)
+        {
+            if (starter.HasProgramExited) await runs.NoteProgramExitAsync();
+            var run = await runs.ReadAsync();
+            var waited = Stopwatch.GetElapsedTime(preparedAt);
+            if (run.State == RunState.Finished) return null;
+            if (run.State is not (RunState.Waiting or RunState.Running)) return RunNarration.Status(run).Shown();
+            if (run.State == RunState.Waiting && (starter.HasProgramExited || waited > StartTimeout)) return NotStarted;
+
+            // The clock of a suspended cluster stands still, so its run never ends.
+            if (waited > StartTimeout + RunContract.MaxDuration + RunContract.MaxSilence) return Unavailable;
+
+            if (run.Round > shownRound) await starter.PrintAsync(RunNarration.Status(run).Shown());
+            else await starter.KeepAliveAsync();
+            shownRound = run.Round;
+            await Task.Delay(PollInterval, cancellationToken);
+        }
+    }
+}

@@ -1,0 +1,46 @@
+using KafkaQuiz.Practice.Remote;
+using KafkaQuiz.Web.Features.Labs.Practice.Sharing;
+using KafkaQuiz.Web.Features.Labs.Remote;
+using KafkaQuiz.Web.Host;
+
+namespace KafkaQuiz.Web.Features.Labs.Programs;
+
+/// <summary>The WebSocket on which a starter project follows one run. Like the tunnel, only the session's password opens it.</summary>
+internal static class StarterEndpoint
+{
+    /// <summary>Nobody is signed in, so the request is forwarded as an onlooker's is. The cluster's node verifies the password.</summary>
+    public static void MapStarterRun(this IEndpointRouteBuilder site) => site
+        .MapGet("/tunnel/{session:guid}/run", ServeAsync)
+        .WithMetadata(AtBench.SeenLive, new SeparateRateLimit("tunnel"))
+        .AllowAnonymous()
+        .ExcludeFromDescription();
+
+    private static async Task<IResult> ServeAsync(
+        HttpContext http,
+        Guid session,
+        LabCredentials credentials,
+        StarterRunLimit limit,
+        RunStarter run,
+        IHostApplicationLifetime lifetime)
+    {
+        if (await credentials.VerifyAsync(session, TunnelProtocol.ReadPassword(http.Request), http.RequestAborted) is not { } access)
+            return Refuse(TunnelStatus.WrongCredentials);
+        if (!http.WebSockets.IsWebSocketRequest) return Refuse(TunnelStatus.UpgradeRequired);
+        if (!limit.TryAcquire(access.Learner)) return Refuse(TunnelStatus.TooManyConnections);
+
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(http.RequestAborted, lifetime.ApplicationStopping);
+        try
+        {
+            await using var stream = await TunnelProtocol.AcceptAsync(http);
+            var starter = new StarterChannel(stream, stop.Token);
+            await starter.ExitAsync(await run.HandleAsync(access, starter, http.Request, stop.Token));
+        }
+        catch (Exception exception) when (StarterChannel.IsDisconnect(exception))
+        {
+            // The starter is gone, or reports the lost connection itself. The run ends and is graded without it.
+        }
+        return TypedResults.Empty;
+    }
+
+    private static IResult Refuse(TunnelStatus status) => Results.Text($"{status}\n", statusCode: (int)status);
+}

@@ -1,0 +1,49 @@
+using KafkaQuiz.Labs.Programs;
+using KafkaQuiz.Labs.Verdicts;
+using KafkaQuiz.Web.Features.Labs.Pages;
+using KafkaQuiz.Web.Languages;
+using static KafkaQuiz.Web.Languages.Language;
+
+namespace KafkaQuiz.Web.Features.Labs.Programs;
+
+/// <summary>The verdict of a programming lab for a terminal. Hints stay on the page, where the learner chooses to open them.</summary>
+internal static class VerdictText
+{
+    public static string Write(LabRun run, LabVerdict verdict, string page)
+    {
+        List<string> lines = [""];
+        foreach (var task in verdict.Tasks)
+            lines.AddRange(Describe(task, run.Told(run.Lab.Tasks.First(asked => asked.Id == task.Id).Ask)));
+
+        string points = DonePanel.Points(verdict.Points);
+        string max = DonePanel.Points(verdict.MaxPoints);
+        lines.Add("");
+        lines.Add(verdict.IsComplete
+            ? T($"통과: {points} / {max}점", $"PASSED: {points} of {max} points")
+            : T($"실패: {points} / {max}점", $"FAILED: {points} of {max} points"));
+        if (run.Exam is { IsRunning: false })
+            lines.Add(T("시험이 끝났으므로 이 실행은 성적에 반영되지 않습니다.", "The exam is over, so this run does not count towards it."));
+
+        if (ModelSolution.IsShown(run, verdict)) lines.Add($"{T("모범 답안:", "Model solution:")} {page}#solution");
+        else if (verdict.Tasks.Any(task => task.Hint is not null)) lines.Add($"{T("힌트와 전체 기록:", "Hints and the full history:")} {page}");
+        else lines.Add($"{T("전체 기록:", "The full history:")} {page}");
+        return string.Join('\n', lines);
+    }
+
+    private static IEnumerable<string> Describe(TaskVerdict task, string ask)
+    {
+        var example = task.Check.CounterExample;
+        string label = task.State == TaskState.Done ? T("완료", "done") : example is null ? T("미확인", "unconfirmed") : T("실패", "failed");
+        yield return $"[{label}] {ask} ({DonePanel.Points(task.Points)}/{DonePanel.Points(task.MaxPoints)})";
+        if (task.State != TaskState.Done) yield return $"    {task.Check.Observed.Shown()}";
+        if (example is null) yield break;
+
+        yield return $"    {T("추정 원인:", "Likely cause:")} {example.Cause.Shown()}";
+        foreach (var entry in example.Timeline)
+        {
+            string time = RunNarration.Seconds(entry.At) + T("초", " s");
+            string marker = entry.IsViolation ? T("  <-- 위반 지점", "  <-- violated here") : "";
+            yield return $"    {time,9}  {RunNarration.Name(entry.Actor).Shown()}: {entry.Text.Shown()}{marker}";
+        }
+    }
+}

@@ -1,5 +1,6 @@
 # What shows the claims of each paragraph of the study notes. NoteIndexTests checks this file against the notes and the tests.
 #   tests           tests of this project that assert the paragraph's claims on a real Kafka
+#   documented      claims that Kafka's jars cannot show: each with what it is about, and the primary source that it was checked against
 #   nothing-to-run  why the paragraph makes no claim about Kafka's observable behaviour
 # A differential scenario counts only for a condition that it waits for: the rest it merely compares with the practice cluster.
 
@@ -118,10 +119,21 @@
     - QuorumClaimTests.Four_controllers_need_three
     - QuorumClaimTests.Of_five_split_controllers_only_three_that_are_in_step_decide_unless_the_others_have_another_list
 2.2/why-kraft:
+  documented:
+    - claim: With ZooKeeper, a new controller first read all metadata (onControllerFailover).
+      about: older releases
+      source: https://github.com/apache/kafka/blob/3.7.1/core/src/main/scala/kafka/controller/KafkaController.scala
   tests:
     - ControllerLossScenarios.Controller_that_is_killed_is_followed_by_another
     - QuorumClaimTests.Standby_controllers_have_the_metadata_in_memory_before_one_of_them_takes_over
 2.2/leaving-zookeeper:
+  documented:
+    - claim: 3.9 is the last release that migrates from ZooKeeper to KRaft.
+      about: older releases
+      source: https://kafka.apache.org/43/operations/kraft/#zookeeper-to-kraft-migration
+    - claim: Clients must be of 2.1 or later.
+      about: older releases
+      source: https://kafka.apache.org/40/getting-started/upgrade/
   tests:
     - MessageTests.What_a_question_quotes_of_a_tool_is_what_it_prints
     - NoteSettingTests.Every_setting_that_a_note_names_exists
@@ -441,6 +453,10 @@
     - CodeQuestionTests.The_code_of_a_question_compiles_and_does_what_its_key_says
     - ClientClaimTests.Auto_commit_happens_in_a_later_poll_for_all_that_earlier_polls_returned
 4.6/manual-commit:
+  documented:
+    - claim: A listener turns auto-commit off and commits after each poll, or after each record with the ack mode RECORD.
+      about: Spring
+      source: https://github.com/spring-projects/spring-kafka/blob/v4.1.1/spring-kafka-docs/src/main/antora/modules/ROOT/pages/kafka/receiving-messages/message-listener-container.adoc#committing-offsets
   tests:
     - CodeQuestionTests.The_code_of_a_question_compiles_and_does_what_its_key_says
     - ClientLogTests.The_Java_client_reports_faults_with_the_level_logger_and_words_of_the_simulation
@@ -505,6 +521,10 @@
     - ClusterClaimTests.Every_replica_is_a_whole_copy_and_the_controller_stores_topics_and_settings_but_no_records
     - ClusterClaimTests.Controllers_vote_and_brokers_observe
 5.2/stopping:
+  documented:
+    - claim: kafka-server-stop.sh sends SIGTERM.
+      about: files outside the jars
+      source: https://github.com/apache/kafka/blob/trunk/bin/kafka-server-stop.sh
   tests:
     - FailoverClaimTests.A_stopped_leader_is_replaced_from_the_ISR_returns_as_a_follower_and_leads_after_a_preferred_election
     - BrokerClaimTests.Only_a_clean_shutdown_leaves_a_marker_and_without_it_the_ends_of_the_logs_are_checked
@@ -654,6 +674,10 @@
     - FailoverClaimTests.A_stopped_leader_is_replaced_from_the_ISR_returns_as_a_follower_and_leads_after_a_preferred_election
     - ClusterClaimTests.Replicas_go_to_different_racks_so_a_broker_alone_in_its_rack_holds_more
 5.8/partition-count:
+  documented:
+    - claim: The default of vm.max_map_count is 65,530.
+      about: Linux
+      source: https://docs.kernel.org/admin-guide/sysctl/vm.html#max-map-count
   tests:
     - FailoverClaimTests.Leaders_and_replicas_are_spread_evenly_and_a_new_broker_gets_only_new_or_reassigned_partitions
     - TopicClaimTests.Each_partition_has_a_folder_of_segments_that_are_named_after_their_first_offset_and_roll_by_size_or_age
@@ -732,6 +756,10 @@
     - ContainerClaimTests.Pruning_removes_stopped_containers
 
 7.1/which-file:
+  documented:
+    - claim: The download has server.properties, broker.properties and controller.properties, with these roles.
+      about: files outside the jars
+      source: https://github.com/apache/kafka/tree/trunk/config
   tests:
     - CommandTests.Every_Kafka_command_in_a_note_does_what_it_says
     - NodeTests.Lines_that_a_bank_puts_into_a_nodes_file_are_in_force_after_a_restart
@@ -824,6 +852,10 @@
     - FailoverClaimTests.Three_nodes_formatted_with_one_list_of_voters_serve_once_two_run_and_then_all_catch_up
     - QuorumClaimTests.Of_five_split_controllers_only_three_that_are_in_step_decide_unless_the_others_have_another_list
 7.5/change-voters:
+  documented:
+    - claim: 4.1 added the upgrade from a static to a dynamic quorum.
+      about: older releases
+      source: https://kafka.apache.org/43/operations/kraft/#upgrade
   tests:
     - NoteClaimTests.A_static_quorum_takes_another_voter_only_after_its_upgrade_to_a_dynamic_one
     - QuorumClaimTests.Of_five_split_controllers_only_three_that_are_in_step_decide_unless_the_others_have_another_list

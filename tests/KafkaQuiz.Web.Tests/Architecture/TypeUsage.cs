@@ -6,7 +6,7 @@ namespace KafkaQuiz.Web.Tests.Architecture;
 /// <summary>Reads from compiled code which types a type uses. Unlike <c>using</c> lines, this also covers Razor components.</summary>
 internal static class TypeUsage
 {
-    private const BindingFlags Declared =
+    public const BindingFlags Declared =
         BindingFlags.DeclaredOnly | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance | BindingFlags.Static;
 
     private static readonly Dictionary<short, OpCode> OpCodesByValue = typeof(OpCodes).GetFields()
@@ -44,7 +44,7 @@ internal static class TypeUsage
         return type.GenericTypeArguments.SelectMany(WithArguments).Append(type.GetGenericTypeDefinition());
     }
 
-    private static IEnumerable<MemberInfo> MembersInBody(MethodBase method)
+    public static IEnumerable<MemberInfo> MembersInBody(MethodBase method)
     {
         var body = method.GetMethodBody()?.GetILAsByteArray() ?? [];
         var typeArguments = method.DeclaringType!.GetGenericArguments();

@@ -28,6 +28,20 @@ restore() {
   fail "패키지를 복원하지 못했습니다. 위 오류를 확인해 주세요. (restore failed)"
 }
 
+# Prints each project when it is built, and any errors.
+compile() { # project or solution, whether the analyzers run
+  local line began=$SECONDS
+  # The compiler runs for about a minute, which is too short for profile-guided optimisation of its own code to pay off.
+  DOTNET_TieredPGO=0 dotnet build "$1" -c Release --no-restore -v m -nologo -tl:off -clp:NoSummary -p:RunAnalyzers="$2" |
+    while read -r line; do
+      case "$line" in
+        *": error "*) printf '%s\n' "$line" ;;
+        *" -> "*) printf '      %-32s %3d s\n' "${line%% *}" $((SECONDS - began)) ;;
+      esac
+    done
+  return "${PIPESTATUS[0]}"
+}
+
 build_if_stale() {
   local stamp="artifacts/$1.built" what="$2" analyzers=false
   [ "${3:-}" = analyzers ] && analyzers=true
@@ -38,10 +52,10 @@ build_if_stale() {
     return 0
   fi
   need_dotnet
-  echo "빌드하는 중입니다… (building $what)" >&2
   local started; started=$(mktemp artifacts/.stamp.XXXXXX)
+  echo "[1/2] 패키지를 복원하는 중입니다… (restoring packages)" >&2
   restore "$what"
-  dotnet build "$what" -c Release --no-restore -v q -nologo -clp:ErrorsOnly -p:RunAnalyzers=$analyzers >&2 ||
-    { rm -f "$started"; fail "빌드에 실패했습니다. (build failed)"; }
+  echo "[2/2] 빌드하는 중입니다… (building $what)" >&2
+  compile "$what" $analyzers >&2 || { rm -f "$started"; fail "빌드에 실패했습니다. (build failed)"; }
   mv -f "$started" "$stamp"
 }

@@ -34,7 +34,7 @@ using KafkaQuiz.Web.TimeZones;
 
 if (args.Contains("--help"))
 {
-    Console.Write(SettingsHelp.Text());
+    Console.Write(SettingsHelp.Text(args));
     return 0;
 }
 

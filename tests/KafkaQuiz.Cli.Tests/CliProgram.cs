@@ -20,7 +20,7 @@ internal static class CliProgram
             StandardOutputEncoding = Encoding.UTF8,
             StandardErrorEncoding = Encoding.UTF8,
         };
-        start.Environment.Remove("KAFKAQUIZ_LANG");
+        start.Environment["KAFKAQUIZ_LANG"] = "ko";
         return start;
     }
 

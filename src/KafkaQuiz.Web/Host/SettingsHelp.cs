@@ -1,27 +1,51 @@
-using System.Globalization;
 using System.Text;
+using KafkaQuiz.Content;
+using KafkaQuiz.Operations;
 
 namespace KafkaQuiz.Web.Host;
 
 /// <summary>The text of <c>./run --help</c>.</summary>
 internal static class SettingsHelp
 {
-    public static string Text()
+    /// <summary>A setting is listed in the first group that has a prefix of its name. The last group takes the rest.</summary>
+    private static readonly (string Ko, string En, string[] Prefixes)[] Groups =
+    [
+        ("자주 쓰는 설정", "Common settings", ["listen", "data", "public-url", "issuer", "registration", "guests"]),
+        ("강의와 실습", "Course and labs", ["content", "course-", "preview", "lab-", "practice-"]),
+        ("Kafka 게이트웨이", "Kafka gateway", ["kafka-"]),
+        ("메일", "Mail", ["smtp", "mail-"]),
+        ("SSO", "Single sign-on", ["oidc-", "password-"]),
+        ("개인정보", "Personal data", ["privacy-", "guest-", "keep-", "instructor-"]),
+        ("학습 이벤트", "Learning events", ["events"]),
+        ("서버 운영", "Server operation", [""]),
+    ];
+
+    public static string Text(IReadOnlyList<string> arguments)
     {
+        var language = ConsoleLanguage.Choose(arguments, Environment.GetEnvironmentVariable);
+        string Localize(string ko, string en) => language == Language.Ko ? ko : en;
+
         var text = new StringBuilder();
-        text.AppendLine("KafkaQuiz: Apache Kafka 강의의 퀴즈와 실습 서버 / quiz and lab server of an Apache Kafka course");
+        text.AppendLine(Localize("KafkaQuiz: Apache Kafka 강의의 퀴즈와 실습 서버", "KafkaQuiz: the quiz and lab server of an Apache Kafka course"));
         text.AppendLine();
-        text.AppendLine(CultureInfo.InvariantCulture, $"사용법 / usage: {Typed.Run} [--NAME VALUE]...");
-        text.AppendLine("모든 설정은 환경 변수로도 지정할 수 있습니다. / Every setting is also an environment variable.");
-        foreach (var setting in Settings.All)
+        text.Append(Localize("사용법: ", "Usage: ")).Append(Typed.Run).AppendLine(" [--NAME VALUE]...");
+        text.AppendLine(Localize(
+            "모든 설정은 환경 변수로도 지정할 수 있습니다. English: --help --lang en",
+            "Every setting is also an environment variable. In Korean: --help --lang ko"));
+        foreach (var group in Settings.All.GroupBy(FindGroup).OrderBy(group => group.Key))
         {
-            text.AppendLine();
-            text.Append("  --").Append(setting.Name).Append("   ").AppendLine(setting.Variable);
-            text.Append("      ").AppendLine(setting.Ko);
-            text.Append("      ").AppendLine(setting.En);
-            text.Append("      기본값 / default: ").AppendLine(setting.Default.Length == 0 ? "(없음 / none)" : setting.Default);
+            text.AppendLine().Append(Localize(Groups[group.Key].Ko, Groups[group.Key].En)).AppendLine(":");
+            foreach (var setting in group)
+            {
+                var byDefault = setting.Default.Length == 0 ? "" : $" ({Localize("기본값", "default")}: {setting.Default})";
+                text.Append("  --").Append(setting.Name).Append(", ").Append(setting.Variable).AppendLine(byDefault);
+                text.Append("      ").AppendLine(Localize(setting.Ko, setting.En));
+            }
         }
 
         return text.ToString();
     }
+
+    private static int FindGroup(Setting setting) =>
+        Array.FindIndex(Groups, group => group.Prefixes.Any(prefix => setting.Name.StartsWith(prefix, StringComparison.Ordinal)));
 }

@@ -181,7 +181,7 @@ public sealed class ContentCommandTests : IDisposable
         string program = Path.Combine(AppContext.BaseDirectory, "kafkaquiz.dll");
         var start = new ProcessStartInfo("dotnet", [program, .. args]) { RedirectStandardOutput = true, RedirectStandardError = true, StandardOutputEncoding = System.Text.Encoding.UTF8 };
         start.Environment["KAFKAQUIZ_ROOT"] = root;
-        start.Environment.Remove("KAFKAQUIZ_LANG");
+        start.Environment["KAFKAQUIZ_LANG"] = "ko";
         using var process = Process.Start(start)!;
         var errors = process.StandardError.ReadToEndAsync(TestContext.Current.CancellationToken);
         string output = await process.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken);

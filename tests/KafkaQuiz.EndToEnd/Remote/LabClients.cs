@@ -67,7 +67,7 @@ internal sealed class LabClients(LearnerNetwork network, string program, string 
     public RunningProgram StartTunnel(string folder, JsonElement details)
     {
         var url = details.GetProperty("tunnelUrl").GetString()!;
-        var connect = network.Command(folder, "dotnet", Repository.CliDll, "connect", url, "--port", "0");
+        var connect = network.Command(folder, "dotnet", Repository.CliDll, "connect", url, "--port", "0", "--lang", "ko");
         connect.Environment["KAFKAQUIZ_LAB_PASSWORD"] = details.GetProperty("password").GetString();
         return new RunningProgram(connect);
     }

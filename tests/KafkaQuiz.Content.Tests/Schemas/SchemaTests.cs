@@ -2,16 +2,17 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Yaml;
+using KafkaQuiz.Tests;
 
 namespace KafkaQuiz.Content.Tests.Schemas;
 
 /// <summary>The published schemas against the parser, judged by a validator that shares no code with either.</summary>
 public sealed class SchemaTests
 {
-    private static readonly JsonElement bank = Schema("questions/schemas/bank.schema.json");
-    private static readonly JsonElement lab = Schema("labs/schemas/lab.schema.json");
-    private static readonly JsonElement incident = Schema("labs/schemas/incident.schema.json");
-    private static readonly JsonElement course = Schema("questions/schemas/course.schema.json");
+    private static readonly SchemaValidator bank = new(Schema("questions/schemas/bank.schema.json"));
+    private static readonly SchemaValidator lab = new(Schema("labs/schemas/lab.schema.json"));
+    private static readonly SchemaValidator incident = new(Schema("labs/schemas/incident.schema.json"));
+    private static readonly SchemaValidator course = new(Schema("questions/schemas/course.schema.json"));
 
     public static TheoryData<string> Kinds => Samples.Kinds;
 
@@ -26,7 +27,7 @@ public sealed class SchemaTests
 
     [Theory]
     [MemberData(nameof(Banks))]
-    public void The_schema_accepts_every_bank(string path) => Assert.Empty(MiniSchema.Check(bank, Json(File.ReadAllText(Path.Combine(Repository.Root, path)))));
+    public void The_schema_accepts_every_bank(string path) => Assert.Empty(bank.Check(Json(File.ReadAllText(Path.Combine(Repository.Root, path)))));
 
     [Fact]
     public void The_schema_accepts_every_lab()
@@ -35,24 +36,24 @@ public sealed class SchemaTests
         {
             var json = Json(File.ReadAllText(file));
             bool isIncident = json.TryGetProperty("kind", out var kind) && kind.GetString() == "incident";
-            Assert.Empty(MiniSchema.Check(isIncident ? incident : lab, json).Select(fault => file + " " + fault));
+            Assert.Empty((isIncident ? incident : lab).Check(json).Select(fault => file + " " + fault));
         }
     }
 
     [Fact]
     public void The_schema_accepts_the_course() =>
-        Assert.Empty(MiniSchema.Check(course, Json(File.ReadAllText(Path.Combine(Repository.Root, "questions/course.yaml")))));
+        Assert.Empty(course.Check(Json(File.ReadAllText(Path.Combine(Repository.Root, "questions/course.yaml")))));
 
     [Theory]
     [MemberData(nameof(Kinds))]
     public void Schema_and_parser_accept_the_same_sample(string kind)
     {
-        Assert.Empty(MiniSchema.Check(bank, Json(Bank(Samples.All[kind]))));
+        Assert.Empty(bank.Check(Json(Bank(Samples.All[kind]))));
         Assert.Empty(Repository.Bank(Samples.All[kind]).Faults.Select(fault => fault.In(Language.En)));
     }
 
     [Fact]
-    public void Schema_and_parser_accept_the_sample_of_a_lab() => Assert.Empty(MiniSchema.Check(lab, Json(Samples.Lab)));
+    public void Schema_and_parser_accept_the_sample_of_a_lab() => Assert.Empty(lab.Check(Json(Samples.Lab)));
 
     // Each key of each sample in turn: taken away, misspelt, and its value replaced by a value of each other shape.
     [Theory]
@@ -75,7 +76,7 @@ public sealed class SchemaTests
     [Fact]
     public void Every_check_and_step_of_the_parser_is_in_the_schema()
     {
-        var definitions = lab.GetProperty("$defs");
+        var definitions = Schema("labs/schemas/lab.schema.json").GetProperty("$defs");
         Assert.Equal(CheckForms.All.Select(form => form.Name).Order(StringComparer.Ordinal), Names("check"));
         Assert.Equal(StepForms.All.Select(form => form.Name).Order(StringComparer.Ordinal), Names("step"));
         IEnumerable<string> Names(string name) => definitions.GetProperty(name).GetProperty("properties").EnumerateObject().Select(key => key.Name);
@@ -94,7 +95,7 @@ public sealed class SchemaTests
         return compared;
     }
 
-    private static bool Accepts(JsonElement schema, JsonNode node) => MiniSchema.Check(schema, JsonSerializer.SerializeToElement(node)).Count == 0;
+    private static bool Accepts(SchemaValidator schema, JsonNode node) => schema.Accepts(JsonSerializer.SerializeToElement(node));
 
     private static JsonObject Wrapped(JsonNode question) => new() { ["section"] = "4.3", ["questions"] = new JsonArray(question.DeepClone()) };
 

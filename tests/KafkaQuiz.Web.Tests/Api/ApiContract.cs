@@ -1,7 +1,8 @@
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using KafkaQuiz.Content.Tests.Schemas;
+using Json.Schema;
+using KafkaQuiz.Tests;
 
 namespace KafkaQuiz.Web.Tests.Api;
 
@@ -11,21 +12,21 @@ internal sealed class ApiContract
     private readonly JsonElement _paths;
 
     /// <summary>Holds the schemas for requests, in which the server ignores unknown fields.</summary>
-    private readonly JsonElement _open;
+    private readonly SchemaSet _open;
 
     /// <summary>Holds the schemas for responses, in which a field that the document does not name is a violation.</summary>
-    private readonly JsonElement _closed;
+    private readonly SchemaSet _closed;
 
     public ApiContract(string openApi)
     {
-        var document = JsonNode.Parse(openApi.Replace("#/components/schemas/", "#/$defs/", StringComparison.Ordinal))!;
+        var document = JsonNode.Parse(openApi.Replace("#/components/schemas/", SchemaSet.Id + "#/$defs/", StringComparison.Ordinal))!;
         _paths = JsonSerializer.SerializeToElement(document["paths"]);
         var schemas = document["components"]!["schemas"]!.DeepClone().AsObject();
-        var root = new JsonObject { ["$defs"] = schemas };
-        _open = JsonSerializer.SerializeToElement(root);
+        var root = new JsonObject { ["$id"] = SchemaSet.Id, ["$defs"] = schemas };
+        _open = new SchemaSet(root);
         foreach (var schema in schemas.Select(named => named.Value!).Where(schema => schema["properties"] is not null))
             schema["additionalProperties"] ??= false;
-        _closed = JsonSerializer.SerializeToElement(root);
+        _closed = new SchemaSet(root);
     }
 
     /// <returns>Each way in which the exchange contradicts the document.</returns>
@@ -50,7 +51,7 @@ internal sealed class ApiContract
     private static JsonElement? Member(JsonElement? owner, string? name) =>
         owner is { } element && name is not null && element.TryGetProperty(name, out var member) ? member : null;
 
-    private static IReadOnlyList<string> CheckBody(JsonElement? content, ApiBody body, JsonElement schemas)
+    private static IReadOnlyList<string> CheckBody(JsonElement? content, ApiBody body, SchemaSet schemas)
     {
         if ((Member(content, body.MediaType) ?? Member(content, "*/*")) is not { } media)
             return [$"the document has no body of type {body.MediaType}"];
@@ -58,7 +59,7 @@ internal sealed class ApiContract
         if (body.Json.Length == 0 || Member(schema, "format")?.GetString() == "binary")
             return [];
         using var value = JsonDocument.Parse(body.Json);
-        return MiniSchema.Check(schemas, schema, value.RootElement);
+        return schemas.GetValidator(schema).Check(value.RootElement);
     }
 
     private JsonElement? FindOperation(ApiExchange exchange) => Member(Member(_paths, exchange.Route), exchange.Method.ToLowerInvariant());
@@ -93,5 +94,24 @@ internal sealed class ApiContract
         if (exchange.Response.MediaType is null)
             return content is null ? [] : ["the body is missing"];
         return CheckBody(content, exchange.Response, _closed);
+    }
+
+    /// <summary>The document's named schemas, and the validators of the bodies that refer to them.</summary>
+    private sealed class SchemaSet
+    {
+        public const string Id = "https://kafkaquiz.invalid/schemas";
+
+        private readonly BuildOptions _options = SchemaValidator.CreateOptions();
+        private readonly Dictionary<string, SchemaValidator> _validators = [];
+
+        // Building a schema registers it under its id.
+        public SchemaSet(JsonObject root) => JsonSchema.Build(JsonSerializer.SerializeToElement(root), _options);
+
+        public SchemaValidator GetValidator(JsonElement schema)
+        {
+            var text = schema.GetRawText();
+            lock (_validators)
+                return _validators.GetValueOrDefault(text) ?? (_validators[text] = new SchemaValidator(schema, _options));
+        }
     }
 }

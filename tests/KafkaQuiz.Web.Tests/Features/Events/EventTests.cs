@@ -1,11 +1,11 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
-using KafkaQuiz.Content.Tests.Schemas;
 using KafkaQuiz.Data.Accounts;
 using KafkaQuiz.Data.Attempts;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Events;
+using KafkaQuiz.Tests;
 using KafkaQuiz.Web.Features.Classes.Assignments;
 using KafkaQuiz.Web.Features.Events;
 using KafkaQuiz.Web.Host;
@@ -49,7 +49,7 @@ public sealed class EventTests
             var type = value.GetProperty("type").GetString()![CloudEvent.TypePrefix.Length..];
             var schema = await player.Browser.Http.GetFromJsonAsync<JsonElement>(new Uri($"/schemas/events/{type}.json", UriKind.Relative), Cancel);
             var data = value.GetProperty("data");
-            Assert.Empty(MiniSchema.Check(schema, data));
+            Assert.Empty(new SchemaValidator(schema).Check(data));
             Assert.Empty(data.EnumerateObject().Select(field => field.Name).Except(schema.GetProperty("properties").EnumerateObject().Select(field => field.Name)));
             Assert.Equal(("1.0", key), (value.GetProperty("specversion").GetString(), value.GetProperty("subject").GetString()));
             Assert.Equal($"http://quiz.example.com/schemas/events/{type}.json", value.GetProperty("dataschema").GetString());
@@ -135,7 +135,7 @@ public sealed class EventTests
         var (key, value) = Assert.Single(events.Read(EventSite.Topic + ".results", all => all.Count == 1));
 
         var schema = await browser.Http.GetFromJsonAsync<JsonElement>(new Uri($"/schemas/events/{FactTypes.ResultUpdated}.json", UriKind.Relative), Cancel);
-        Assert.Empty(MiniSchema.Check(schema, value.GetProperty("data")));
+        Assert.Empty(new SchemaValidator(schema).Check(value.GetProperty("data")));
         Assert.Equal((learner.ToString(), 0.7m), (key, value.GetProperty("data").GetProperty("share").GetDecimal()));
     }
 

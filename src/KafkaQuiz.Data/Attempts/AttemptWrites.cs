@@ -178,7 +178,7 @@ public static class AttemptWrites
 
     /// <inheritdoc cref="GradeAsync(IWriteTransaction, Guid, Guid, NewGrades, DateTimeOffset)"/>
     public static GradeOutcome Grade(IWriteTransaction database, Guid learner, Guid attempt, NewGrades grading, DateTimeOffset now) =>
-        GradeAsync(database, learner, attempt, grading, now).AtOnce();
+        GradeAsync(database, ResultWriter.WithoutListeners, learner, attempt, grading, now).AtOnce();
 
     /// <summary>
     /// Makes the writes to one attempt take turns. The row is updated, not only locked: a serializable transaction whose snapshot is older

@@ -53,6 +53,9 @@ public static class AssignmentResults
     /// nobody has a result: a lab that was done before counts once it is published.
     /// </summary>
     public static ValueTask RecountAsync(IWriteTransaction database, Guid assignmentId, Guid memberId) =>
+        RecountSilentlyAsync(database, assignmentId, memberId);
+
+    private static ValueTask RecountSilentlyAsync(IWriteTransaction database, Guid assignmentId, Guid memberId) =>
         ResultWriter.WithoutListeners.RecountAsync(database, assignmentId, memberId, ResultCause.NewWork, DateTimeOffset.MinValue);
 
     /// <summary>All that a member handed in for an assignment and that counts, the oldest first.</summary>
@@ -69,7 +72,7 @@ public static class AssignmentResults
     public static async ValueTask RecountAllAsync(IWriteTransaction database, Assignment assignment)
     {
         foreach (var member in await ResultRows.MembersWithWorkAsync(database, assignment))
-            await RecountAsync(database, assignment.Id, member);
+            await RecountSilentlyAsync(database, assignment.Id, member);
     }
 
     /// <summary>Counts what a user's work at a lab earns in the classes that they belong to.</summary>
@@ -79,7 +82,8 @@ public static class AssignmentResults
     /// <param name="isRegraded">Whether work was graded again: that counts in archived classes too, which take no new work.</param>
     public static async ValueTask RecountLabsAsync(IWriteTransaction database, Guid user, string? lab, bool isRegraded = false)
     {
-        foreach (var (assignment, member) in await AssignedLabsAsync(database, user, lab, isRegraded)) await RecountAsync(database, assignment, member);
+        foreach (var (assignment, member) in await AssignedLabsAsync(database, user, lab, isRegraded))
+            await RecountSilentlyAsync(database, assignment, member);
     }
 
     /// <summary>Assignments for which a user's work at a lab may count.</summary>

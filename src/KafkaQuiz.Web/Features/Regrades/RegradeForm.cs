@@ -66,7 +66,7 @@ public sealed record RegradeForm(Guid? Id, string? Question, string? Lab, Guid? 
         }
 
         run.Mode = mode;
-        run.AllowsRewording = Reworded == true;
+        run.AllowsRewording = mode == RegradeMode.Corrected && Reworded == true;
         if (mode is RegradeMode.FullMarks or RegradeMode.FullMarksBefore) return;
         if (question is null) errors["mode"] = T("현재 코스에 없는 문제라 만점만 줄 수 있습니다.", "The course no longer has this question, so you can only give full marks.");
         else if (mode == RegradeMode.Accepted) FillAccepted(run, question, errors);

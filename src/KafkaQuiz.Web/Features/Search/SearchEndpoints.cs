@@ -21,7 +21,7 @@ internal sealed record SearchResultsJson(int Total, IReadOnlyList<SearchHitJson>
 internal static class SearchEndpoints
 {
     public static void MapSearchPage(this IEndpointRouteBuilder site) =>
-        site.MapGet("/search", (string? q) => new RazorComponentResult<SearchPage>(new { Query = q?.Trim() ?? "" }));
+        site.MapGet("/search", IResult (string? q) => new RazorComponentResult<SearchPage>(new { Query = q?.Trim() ?? "" }));
 
     public static void MapSearchApi(this IEndpointRouteBuilder api) => api.MapGet("/search", Find).AllowAnonymous().WithTags("course")
         .WithSummary("Search notes, terms, settings, labs and help for the words in q");

@@ -17,7 +17,7 @@ internal static class SharingPages
         bank.MapPost("/owner", TransferAsync).TakeOnce();
 
         var ownerless = site.MapGroup(OwnerlessAddress).RequireAuthorization(AccountPolicies.Administrator);
-        ownerless.MapGet("", () => new RazorComponentResult<OwnerlessBanksPage>());
+        ownerless.MapGet("", IResult () => new RazorComponentResult<OwnerlessBanksPage>());
         ownerless.MapPost("/{key}/owner", AssignOwnerAsync).TakeOnce();
     }
 

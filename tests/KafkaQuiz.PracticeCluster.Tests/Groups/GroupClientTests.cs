@@ -89,6 +89,20 @@ public sealed class GroupClientTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_member_gives_up_partitions_although_the_response_that_revoked_them_timed_out()
+    {
+        var first = Join("one");
+        Until(() => Assigned(first).Count == 4);
+        var late = new LateAssignment("one", partitions: 2);
+        await _cluster.State.Loop.RunAsync(() => _cluster.State.Machine.Interceptor = late);
+
+        var second = Join("two");
+        Until(() => Assigned(first).Count == 2 && Assigned(second).Count == 2);
+
+        Assert.True(late.WasHeldBack);
+    }
+
+    [Fact]
     public void A_static_member_comes_back_to_its_partitions()
     {
         var first = Join("one", c => c.GroupInstanceId = "i1");

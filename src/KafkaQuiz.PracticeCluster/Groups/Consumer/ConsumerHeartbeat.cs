@@ -34,7 +34,7 @@ internal static class ConsumerHeartbeat
         };
         // The assignment is sent when it is new to the member, or when the member tells everything, as it does after a fault.
         var isFull = request.RebalanceTimeoutMs != -1 && (request.SubscribedTopicNames is not null || request.SubscribedTopicRegex is not null) && claimed is not null;
-        if (joins || isFull || !ConsumerMembers.Same(member.Assigned, now.Assigned))
+        if (joins || isFull || HasReconnected(member, context) || !ConsumerMembers.Same(member.Assigned, now.Assigned))
             answer.Assignment = new() { TopicPartitions = [.. now.Assigned.Keys.GroupBy(p => p.Topic).Select(t => new ConsumerGroupHeartbeatResponse.TopicPartitionsData { TopicId = t.Key, Partitions = [.. t.Select(p => p.Partition).Order()] })] };
         return answer;
     }
@@ -46,6 +46,14 @@ internal static class ConsumerHeartbeat
         null => throw new GroupException(ErrorCode.GroupIdNotFound, $"Consumer group {id} not found."),
         _ => throw new GroupException(ErrorCode.GroupIdNotFound, $"Group {id} is not a consumer group."),
     };
+
+    /// <summary>
+    /// librdkafka gives up on a heartbeat after one interval, reconnects and repeats it without asking for its assignment. If the lost
+    /// response held a new one, the group stalls. Unlike Kafka, we repeat the assignment then: with the short intervals of labs, a busy
+    /// server would otherwise fail correct programs.
+    /// </summary>
+    private static bool HasReconnected(ConsumerMember member, RequestContext context) =>
+        member.LastHeartbeat is { } last && last.Node == context.Node.Id && last.Connection != context.Session.Connection;
 
     private static ConsumerMember Find(ConsumerGroup group, ConsumerGroupHeartbeatRequest request, string id, IReadOnlySet<TopicIdPartition>? claimed)
     {
@@ -84,6 +92,7 @@ internal static class ConsumerHeartbeat
         Regex = request.SubscribedTopicRegex ?? member.Regex,
         ClientId = context.Header.ClientId ?? "",
         ClientHost = "/" + context.Session.Host,
+        LastHeartbeat = (context.Node.Id, context.Session.Connection),
         Classic = null,
     };
 }

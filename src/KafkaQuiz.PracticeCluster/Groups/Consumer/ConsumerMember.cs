@@ -26,6 +26,9 @@ internal sealed record ConsumerMember(string Id)
 
     public string ClientHost { get; init; } = "";
 
+    /// <summary>Where its last heartbeat arrived; null before the first one, and after a sleep.</summary>
+    public (int Node, string Connection)? LastHeartbeat { get; init; }
+
     /// <summary>How long it may take to give up partitions.</summary>
     public TimeSpan RebalanceTimeout { get; init; }
 

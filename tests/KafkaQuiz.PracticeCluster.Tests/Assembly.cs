@@ -1,0 +1,2 @@
+// These tests wait for clients and heartbeats most of the time, so more classes run at once than a small machine has cores.
+[assembly: CollectionBehavior(MaxParallelThreads = 4)]

@@ -5,6 +5,7 @@ using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Data.Writing;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Infrastructure;
+using Microsoft.Extensions.Caching.Memory;
 using Npgsql;
 
 namespace KafkaQuiz.Data.PostgreSql;
@@ -84,6 +85,7 @@ public sealed class PostgreSqlEngine : IDatabaseEngine, IAsyncDisposable, IDispo
             .ExecutionStrategy(dependencies => new BriefRetries(dependencies, _route.MaxWait)))
         .AddInterceptors(StoredText.Interceptor, new WriteGate(12 * _route.MaxWait), new DeadlineInterceptor(_route.StatementTimeout))
         .ReplaceService<IModelCustomizer, ServerModel>()
+        .ReplaceService<IMemoryCache, QueryCache>()
         .UseIdentityStores();
 
     public IDurableWriter CreateWriter() => new SerializableWrites(

@@ -1,8 +1,10 @@
 using KafkaQuiz.Data.Accounts;
+using KafkaQuiz.Data.Engines;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Data.Writing;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.Caching.Memory;
 
 namespace KafkaQuiz.Data.Sqlite;
 
@@ -37,6 +39,7 @@ public static class SqliteOptions
     internal static DbContextOptionsBuilder Use(DbContextOptionsBuilder options, string file, TimeSpan maxWait) => options
         .UseSqlite(ConnectionString(file), sqlite => sqlite.MigrationsAssembly(typeof(SqliteOptions).Assembly.GetName().Name))
         .AddInterceptors(StoredText.Interceptor, DurableConnection.Instance, new WriteTurn(maxWait))
+        .ReplaceService<IMemoryCache, QueryCache>()
         .UseIdentityStores();
 
     internal static string ConnectionString(string file, bool pooling = true) => new SqliteConnectionStringBuilder

@@ -84,6 +84,7 @@ builder.Services.AddPrivacy();
 builder.Services.AddHealth();
 
 var app = builder.Build();
+var course = app.ReadCourseAsync();
 // One core makes the database ready while the other maps what is served.
 var database = Task.Run(async () =>
 {
@@ -157,7 +158,7 @@ site.MapHomePages();
 app.BuildEndpoints();
 app.WarnOfAmbiguousSitePath(settings);
 if (!await app.TryAsync(() => database)) return StartFaults.ExitCode;
-if (!app.LoadCourse()) return 3;
+if (!app.CheckCourse(await course)) return 3;
 
 if (!await app.TryAsync(() => app.StartAsync())) return StartFaults.ExitCode;
 await app.WaitForShutdownAsync();

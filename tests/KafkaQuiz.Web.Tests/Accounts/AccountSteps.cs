@@ -1,4 +1,5 @@
 using System.Net;
+using KafkaQuiz.Web.Features.Privacy;
 using KafkaQuiz.Web.Tests.Hosting;
 
 namespace KafkaQuiz.Web.Tests.Accounts;
@@ -16,6 +17,17 @@ public static class AccountSteps
         await browser.OpenAsync("/sign-up?returnUrl=" + Uri.EscapeDataString(returnUrl));
         await browser.SubmitAsync("/sign-up", ("email", email), ("name", "홍길동"), ("password", Password));
         Assert.NotEqual(HttpStatusCode.UnprocessableEntity, browser.Status);
+        return email;
+    }
+
+    /// <summary>Creates the same account without rendering a page, for tests that only need somebody who is signed in.</summary>
+    /// <returns>The address of the new account.</returns>
+    public static async Task<string> SignUpByApiAsync(this TestBrowser browser)
+    {
+        string email = $"{Guid.NewGuid()}@example.com";
+        var account = new { email, name = "홍길동", password = Password, consent = PrivacyNotice.Version };
+        using var answer = await browser.CallAsync(HttpMethod.Post, "/api/v1/sign-up", account);
+        answer.EnsureSuccessStatusCode();
         return email;
     }
 

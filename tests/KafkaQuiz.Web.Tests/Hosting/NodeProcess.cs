@@ -27,6 +27,7 @@ internal sealed class NodeProcess : IAsyncDisposable
         start.Environment["KAFKAQUIZ_DATABASE"] = database;
         start.Environment["KAFKAQUIZ_LISTEN"] = "http://127.0.0.1:0";
 
+        StartCounter.Record("servers");
         _process = Process.Start(start) ?? throw new InvalidOperationException("dotnet did not start.");
         _output = Task.WhenAll(_process.StandardOutput.ReadToEndAsync(), _process.StandardError.ReadToEndAsync());
     }

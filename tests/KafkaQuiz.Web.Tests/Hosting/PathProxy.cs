@@ -1,3 +1,4 @@
+using System.Net;
 using Microsoft.AspNetCore.Mvc.Testing.Handlers;
 
 namespace KafkaQuiz.Web.Tests.Hosting;
@@ -8,10 +9,10 @@ namespace KafkaQuiz.Web.Tests.Hosting;
 /// </summary>
 internal sealed class PathProxy(string path) : DelegatingHandler
 {
-    public static HttpClient CreateClient(TestSite site, Uri address)
+    public static HttpClient CreateClient(TestSite site, Uri address, CookieContainer cookies)
     {
         // The cookie jar must see the address as the browser has it, so the path is stripped after it.
-        List<DelegatingHandler> handlers = [new PathProxy(site.PathPrefix), new CookieContainerHandler()];
+        List<DelegatingHandler> handlers = [new PathProxy(site.PathPrefix), new CookieContainerHandler(cookies)];
         if (site.ProxyStripsPath) handlers.Add(new Stripping(site.PathPrefix));
         return site.CreateDefaultClient(address, [.. handlers]);
     }

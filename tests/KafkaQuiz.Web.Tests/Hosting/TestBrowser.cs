@@ -3,7 +3,7 @@ using System.Net.Http.Headers;
 using System.Net.Http.Json;
 using AngleSharp;
 using AngleSharp.Html.Dom;
-using Microsoft.AspNetCore.Mvc.Testing;
+using Microsoft.AspNetCore.Mvc.Testing.Handlers;
 
 namespace KafkaQuiz.Web.Tests.Hosting;
 
@@ -13,14 +13,17 @@ public sealed class TestBrowser
     private static readonly IBrowsingContext Parser = BrowsingContext.New(AngleSharp.Configuration.Default);
 
     private readonly string _prefix;
+    private readonly CookieContainer _cookies = new();
 
+    private AntiForgery? _antiForgery;
     private (Uri Address, List<KeyValuePair<string, string>> Values) _form;
 
     public TestBrowser(TestSite site, string language, string address = "http://localhost")
     {
         _prefix = site.PathPrefix;
-        var options = new WebApplicationFactoryClientOptions { AllowAutoRedirect = false, HandleCookies = true, BaseAddress = new Uri(address) };
-        Http = _prefix.Length == 0 ? site.CreateClient(options) : PathProxy.CreateClient(site, options.BaseAddress);
+        Http = _prefix.Length == 0
+            ? site.CreateDefaultClient(new Uri(address), new CookieContainerHandler(_cookies))
+            : PathProxy.CreateClient(site, new Uri(address), _cookies);
         // On a busy machine an answer takes as long as it takes.
         Http.Timeout = Timeout.InfiniteTimeSpan;
         Http.DefaultRequestHeaders.AcceptLanguage.Add(new StringWithQualityHeaderValue(language));
@@ -91,11 +94,10 @@ public sealed class TestBrowser
     /// <summary>Sends a file to a page, as its form with the field <c>file</c> does.</summary>
     public async Task<IHtmlDocument> UploadAsync(string action, byte[] file)
     {
-        using var tokenAnswer = await Http.GetAsync(new Uri("/api/v1/anti-forgery-token", UriKind.Relative), Token);
-        var token = await tokenAnswer.Content.ReadFromJsonAsync<Dictionary<string, string>>(Token);
+        var antiForgery = await FetchAntiForgeryAsync();
         using var form = new MultipartFormDataContent
         {
-            { new StringContent(token!["token"]), "__RequestVerificationToken" },
+            { new StringContent(antiForgery.Value), "__RequestVerificationToken" },
             { new ByteArrayContent(file), "file", "upload" },
         };
         return await ShowAsync(await Http.PostAsync(new Uri(action, UriKind.Relative), form, Token));
@@ -108,13 +110,34 @@ public sealed class TestBrowser
     /// <summary>The same with a body as it is.</summary>
     public async Task<HttpResponseMessage> SendAsync(HttpMethod method, string address, HttpContent? body)
     {
-        using var tokenAnswer = await Http.GetAsync(new Uri("/api/v1/anti-forgery-token", UriKind.Relative), Token);
-        var token = await tokenAnswer.Content.ReadFromJsonAsync<Dictionary<string, string>>(Token);
-        using var request = new HttpRequestMessage(method, new Uri(address, UriKind.Relative));
-        request.Headers.Add(token!["header"], token["token"]);
-        request.Content = body;
-        return await Http.SendAsync(request, Token);
+        bool canResend = body is null or JsonContent or ByteArrayContent;
+        if (canResend && _antiForgery is { } kept && kept.Cookies == CurrentCookies)
+        {
+            var answer = await SendAsync(method, address, body, kept);
+            if (answer.StatusCode != HttpStatusCode.BadRequest) return answer;
+
+            // The server may have ended the session that the token belongs to.
+            answer.Dispose();
+        }
+
+        return await SendAsync(method, address, body, await FetchAntiForgeryAsync());
     }
+
+    private Task<HttpResponseMessage> SendAsync(HttpMethod method, string address, HttpContent? body, AntiForgery antiForgery)
+    {
+        var request = new HttpRequestMessage(method, new Uri(address, UriKind.Relative)) { Content = body };
+        request.Headers.Add(antiForgery.Header, antiForgery.Value);
+        return Http.SendAsync(request, Token);
+    }
+
+    private async Task<AntiForgery> FetchAntiForgeryAsync()
+    {
+        using var answer = await Http.GetAsync(new Uri("/api/v1/anti-forgery-token", UriKind.Relative), Token);
+        var fields = await answer.Content.ReadFromJsonAsync<Dictionary<string, string>>(Token);
+        return _antiForgery = new AntiForgery(fields!["header"], fields["token"], CurrentCookies);
+    }
+
+    private string CurrentCookies => _cookies.GetCookieHeader(new Uri(Http.BaseAddress!, _prefix + "/"));
 
     /// <summary>The visible text of the page, with runs of white space made one space.</summary>
     public string Text => string.Join(' ', (Page.QuerySelector("main") ?? Page.Body!).TextContent.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
@@ -157,4 +180,7 @@ public sealed class TestBrowser
             return Page;
         }
     }
+
+    /// <summary>An anti-forgery token. It is kept until the cookies change, as they do on sign-in and sign-out.</summary>
+    private sealed record AntiForgery(string Header, string Value, string Cookies);
 }

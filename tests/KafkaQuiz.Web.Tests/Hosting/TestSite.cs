@@ -41,6 +41,8 @@ public sealed class TestSite : WebApplicationFactory<Program>
         ["KAFKAQUIZ_CONTENT"] = Repository.Root,
         // The test server cannot limit a request's size, and routing would warn of that at every such request.
         ["Logging:LogLevel:Microsoft.AspNetCore.Routing.EndpointRoutingMiddleware"] = "Error",
+        // Each host would watch the whole build output, and Linux allows a user only 128 watchers.
+        ["hostBuilder:reloadConfigOnChange"] = "false",
     };
 
     private readonly List<Action<IServiceCollection>> _services = [];
@@ -48,7 +50,7 @@ public sealed class TestSite : WebApplicationFactory<Program>
     private readonly ContractMonitor _contract = new();
 
     /// <summary>Read by the first site of the process that serves it, and shared by all: it takes a second and tens of megabytes.</summary>
-    private static readonly Lazy<LoadedContent> Course = new(() => ContentLoader.Load(Repository.Root));
+    private static readonly Lazy<LoadedContent> Course = new(() => ContentLoader.LoadForLearners(Repository.Root));
 
     /// <summary>The data folder: an own one, or that of a site that has stopped, as after a restart.</summary>
     public string Data { get; init; } = Directory.CreateTempSubdirectory("kafkaquiz-web-").FullName;
@@ -151,7 +153,8 @@ public sealed class TestSite : WebApplicationFactory<Program>
         await waiting;
     }
 
-    private static LoadedContent ReadCourse(string folder, ContentCache cache) => folder == Repository.Root ? Course.Value : ContentLoader.Load(folder, cache);
+    private static LoadedContent ReadCourse(string folder, ContentCache cache) =>
+        folder == Repository.Root ? Course.Value : ContentLoader.LoadForLearners(folder, cache);
 
     private IDatabaseEngine OpenDatabase(Settings settings)
     {
@@ -190,7 +193,7 @@ public sealed class TestSite : WebApplicationFactory<Program>
 
     protected override void ConfigureWebHost(IWebHostBuilder builder)
     {
-        CourseSetup.Read = ReadCourse;
+        StartCounter.Record("hosts");
         builder.UseEnvironment("Production");
         builder.UseSetting("KAFKAQUIZ_DATA", Data);
         if (IsOnServer) builder.UseSetting("KAFKAQUIZ_DATABASE", Servers.GetOrAdd(Data, _ => CreateDatabase()));
@@ -198,6 +201,7 @@ public sealed class TestSite : WebApplicationFactory<Program>
         builder.ConfigureTestServices(services =>
         {
             services.Replace(ServiceDescriptor.Singleton<TimeProvider>(Time));
+            services.Replace(ServiceDescriptor.Singleton<ContentSource>(ReadCourse));
             // A busy machine may need longer than the product waits.
             services.Replace(ServiceDescriptor.Singleton(provider => OpenDatabase(provider.GetRequiredService<Settings>())));
             services.Replace(ServiceDescriptor.Singleton(_ => new SolutionChecks(Patience.Limit, GraderTimeouts)));
@@ -205,6 +209,8 @@ public sealed class TestSite : WebApplicationFactory<Program>
             services.Replace(ServiceDescriptor.Singleton(_ => new PlatformHttp(PlatformHttp.CreateHandler(), Time, Patience.Limit)));
             services.AddSingleton<EgressConnector>(ConnectAsync);
             services.AddSingleton<IStartupFilter>(_contract);
+            services.AddSingleton<IStartupFilter, RateLimiterCleanup>();
+            services.AddSharedCaches(PathPrefix);
             // A password check that takes 0.1 s, as it should, would take most of the time of the tests.
             services.Configure<PasswordHasherOptions>(options => options.IterationCount = 1000);
             services.Replace(ServiceDescriptor.Singleton(new RecoveryCodeHasher { Iterations = 1000 }));

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using KafkaQuiz.TestKit;
 using KafkaQuiz.Web.Features.Labs.Practice;
 using KafkaQuiz.Web.Host.Nodes;
 using KafkaQuiz.Web.Tests.Accounts;
@@ -32,7 +31,7 @@ internal sealed class TwoNodes : IAsyncDisposable
     /// <param name="publicUrl">Of both nodes; empty for none.</param>
     public static async Task<TwoNodes> StartAsync(bool haveAddresses = true, string publicUrl = "")
     {
-        var nodes = new TwoNodes(await (await PostgreSqlServer.SharedAsync(Cancel)).CreateDatabaseAsync(Cancel), haveAddresses, publicUrl);
+        var nodes = new TwoNodes(await MigratedDatabases.CreateAsync(), haveAddresses, publicUrl);
         // Both have started before either can be asked for something: a request to one that has not would start it again.
         var (first, second) = (nodes.First.Server, nodes.Second.Server);
         nodes._reachable["first.test"] = new HttpMessageInvoker(first.CreateHandler());

@@ -1,7 +1,6 @@
 using System.Net.Http.Json;
 using System.Text.Json;
 using KafkaQuiz.Data.Accounts;
-using KafkaQuiz.TestKit;
 using KafkaQuiz.Web.Tests.Features.Classes;
 using KafkaQuiz.Web.Tests.Hosting;
 
@@ -21,7 +20,7 @@ public sealed class OddTextTests
     [Fact]
     public async Task Searching_and_signing_in_give_the_same_answers_on_both_engines()
     {
-        var database = await (await PostgreSqlServer.SharedAsync(Token)).CreateDatabaseAsync(Token);
+        var database = await MigratedDatabases.CreateAsync();
 
         var onSqlite = await AnswersAsync("");
         var onPostgreSql = await AnswersAsync(database);

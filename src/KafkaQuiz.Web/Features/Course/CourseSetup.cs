@@ -6,14 +6,11 @@ namespace KafkaQuiz.Web.Features.Course;
 /// <summary>The course: its content and how far learners are.</summary>
 internal static partial class CourseSetup
 {
-    /// <summary>Reads the content below a folder. A process that runs many servers over one folder may have them share what was read: it never changes.</summary>
-    public static Func<string, ContentCache, LoadedContent> Read { get; set; } = ContentLoader.LoadForLearners;
-
     public static void AddCourse(this IServiceCollection services, Settings settings)
     {
-        // Read while the host is built and the database is looked at.
-        var loading = Task.Run(() => Read(settings.Content, new ContentCache(CacheOf(settings))));
-        services.AddSingleton(_ => loading.GetAwaiter().GetResult());
+        services.AddSingleton<ContentSource>(ContentLoader.LoadForLearners);
+        services.AddSingleton(provider =>
+            provider.GetRequiredService<ContentSource>()(settings.Content, new ContentCache(CacheOf(settings))));
         services.AddSingleton(provider => new CurrentCourse(provider.GetRequiredService<LoadedContent>().Content!));
         services.AddScoped<GradeHistory>();
         services.AddScoped<ProgressReader>();
@@ -28,11 +25,13 @@ internal static partial class CourseSetup
         return Directory.Exists(packaged) ? packaged : Path.Combine(settings.Data, "cache", "content");
     }
 
-    /// <summary>Reads the content before the first request and logs what was left out.</summary>
+    /// <summary>Reads the content on another thread, while the database and the endpoints are prepared.</summary>
+    public static Task<LoadedContent> ReadCourseAsync(this WebApplication app) => Task.Run(app.Services.GetRequiredService<LoadedContent>);
+
+    /// <summary>Logs what was read and what was left out.</summary>
     /// <returns>False where there is no course to serve; the log says why.</returns>
-    public static bool LoadCourse(this WebApplication app)
+    public static bool CheckCourse(this WebApplication app, LoadedContent loaded)
     {
-        var loaded = app.Services.GetRequiredService<LoadedContent>();
         foreach (var fault in loaded.Faults)
         {
             string text = fault.In(Language.Ko);

@@ -9,7 +9,6 @@ using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Labs.Verdicts;
-using KafkaQuiz.TestKit;
 using KafkaQuiz.Web.Features.Accounts.Administration;
 using KafkaQuiz.Web.Features.Completion;
 using KafkaQuiz.Web.Tests.Accounts;
@@ -104,13 +103,14 @@ public class ClassPeople : IAsyncLifetime
     /// <returns>The user's id.</returns>
     public static async Task<Guid> AccountAsync(TestSite site, TestBrowser browser, string role)
     {
-        var email = await browser.SignUpAsync();
+        var email = await browser.SignUpByApiAsync();
         var id = await site.DatabaseAsync(database => database.Users.Where(user => user.Email == email).Select(user => user.Id).SingleAsync(Token));
         if (role == Roles.Learner) return id;
         await using var scope = site.Services.CreateAsyncScope();
         Assert.Equal(ChangeRole.Outcome.Done, await scope.ServiceProvider.GetRequiredService<ChangeRole>().HandleAsync(id, id, role, Token));
         // The cookie is written anew with the next request.
-        await browser.OpenAsync("/account");
+        using var refreshed = await browser.CallAsync(HttpMethod.Get, "/api/v1/me");
+        refreshed.EnsureSuccessStatusCode();
         return id;
     }
 
@@ -196,8 +196,7 @@ public sealed class ClassPeopleOnPostgreSql : ClassPeople
 {
     public override async ValueTask InitializeAsync()
     {
-        var cancel = TestContext.Current.CancellationToken;
-        Site.With("KAFKAQUIZ_DATABASE", await (await PostgreSqlServer.SharedAsync(cancel)).CreateDatabaseAsync(cancel));
+        Site.With("KAFKAQUIZ_DATABASE", await MigratedDatabases.CreateAsync());
         await base.InitializeAsync();
     }
 }

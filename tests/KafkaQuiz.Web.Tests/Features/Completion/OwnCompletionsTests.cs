@@ -4,7 +4,6 @@ using KafkaQuiz.Data.Accounts;
 using KafkaQuiz.Data.Attempts;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Labs;
-using KafkaQuiz.TestKit;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Tests.Accounts;
 using KafkaQuiz.Web.Tests.Features.Classes;
@@ -23,7 +22,7 @@ public sealed class OwnCompletionsOnSqliteTests : OwnCompletionsTests
 public sealed class OwnCompletionsOnPostgreSqlTests : OwnCompletionsTests
 {
     protected override async Task<TestSite> SiteAsync() =>
-        new TestSite().With("KAFKAQUIZ_DATABASE", await (await PostgreSqlServer.SharedAsync(Token)).CreateDatabaseAsync(Token));
+        new TestSite().With("KAFKAQUIZ_DATABASE", await MigratedDatabases.CreateAsync());
 }
 
 /// <summary>A server whose instructors see the completions of their own learners alone.</summary>

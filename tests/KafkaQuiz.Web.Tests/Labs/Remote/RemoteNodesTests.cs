@@ -6,6 +6,7 @@ using KafkaQuiz.TestKit;
 using KafkaQuiz.Web.Features.Labs.Practice.Sharing;
 using KafkaQuiz.Web.Features.Labs.Remote;
 using KafkaQuiz.Web.Host.Nodes;
+using KafkaQuiz.Web.Tests.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace KafkaQuiz.Web.Tests.Labs.Remote;
@@ -19,7 +20,7 @@ public sealed class RemoteNodesTests
     [Fact]
     public async Task A_node_relays_clients_to_the_one_that_runs_their_cluster_and_takes_it_over_when_that_one_cannot_be_reached()
     {
-        var database = await (await PostgreSqlServer.SharedAsync(Cancel)).CreateDatabaseAsync(Cancel);
+        var database = await MigratedDatabases.CreateAsync();
         await using var first = new RemoteSite(
             site => site.With("KAFKAQUIZ_DATABASE", database).With("KAFKAQUIZ_NODE_URL", "http://first.test"));
         var isReachable = true;
@@ -64,7 +65,7 @@ public sealed class RemoteNodesTests
     [Fact]
     public async Task A_node_resets_the_handshake_for_a_stopped_broker_on_another_node_and_does_not_take_the_cluster_over()
     {
-        var database = await (await PostgreSqlServer.SharedAsync(Cancel)).CreateDatabaseAsync(Cancel);
+        var database = await MigratedDatabases.CreateAsync();
         await using var first = new RemoteSite(
             site => site.With("KAFKAQUIZ_DATABASE", database).With("KAFKAQUIZ_NODE_URL", "http://first.test"), TestCertificate.Wildcard);
         var (isReachable, hangs) = (true, false);

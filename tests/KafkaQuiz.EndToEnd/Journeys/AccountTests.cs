@@ -6,7 +6,7 @@ namespace KafkaQuiz.EndToEnd.Journeys;
 
 /// <summary>What only a real browser shows of accounts: passkeys, the browser's time zone, how much fits a phone.</summary>
 [Trait("Category", "External")]
-public sealed class AccountTests(Chromium chromium)
+public sealed class AccountTests(Chromium chromium, SharedServer shared)
 {
     private const string Password = "맑은 물이 흐르는 골짜기 27";
 
@@ -52,8 +52,7 @@ public sealed class AccountTests(Chromium chromium)
     [Fact]
     public async Task Times_are_those_of_the_browsers_zone_from_the_first_page_on()
     {
-        using var folder = new TemporaryFolder();
-        await using var server = await StartAsync(folder);
+        var server = await shared.GetAsync();
         await using var profile = await chromium.NewProfileAsync("en-GB", timeZone: "America/St_Johns");
         var page = await profile.NewPageAsync();
         // Nothing is stored between the first page and the account page but what the script stores.
@@ -76,8 +75,7 @@ public sealed class AccountTests(Chromium chromium)
     [Fact]
     public async Task What_was_typed_while_another_tab_signed_out_is_there_again_after_signing_in()
     {
-        using var folder = new TemporaryFolder();
-        await using var server = await StartAsync(folder);
+        var server = await shared.GetAsync();
         await using var profile = await chromium.NewProfileAsync();
         var page = await profile.NewPageAsync();
         var email = await SignUpAsync(page, server, "홍길동");
@@ -104,8 +102,7 @@ public sealed class AccountTests(Chromium chromium)
     [InlineData("en-GB", "Maximiliane Featherstonehaugh of Wolfeschlegelsteinhausen")]
     public async Task The_header_is_one_line_at_every_width(string locale, string name)
     {
-        using var folder = new TemporaryFolder();
-        await using var server = await StartAsync(folder);
+        var server = await shared.GetAsync();
         await using var profile = await chromium.NewProfileAsync(locale);
         var page = await profile.NewPageAsync();
         await page.GotoAsync(Address(server));

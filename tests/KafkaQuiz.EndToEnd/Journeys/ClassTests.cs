@@ -6,7 +6,7 @@ namespace KafkaQuiz.EndToEnd.Journeys;
 
 /// <summary>An instructor and a learner from the first page to the grade, at a desk and on a phone.</summary>
 [Trait("Category", "External")]
-public sealed class ClassTests(Chromium chromium)
+public sealed class ClassTests(Chromium chromium, SharedServer shared)
 {
     /// <summary>What a click or a field takes somebody who sees the page for the first time and reads it.</summary>
     private static readonly TimeSpan step = TimeSpan.FromSeconds(10);
@@ -18,15 +18,14 @@ public sealed class ClassTests(Chromium chromium)
     [InlineData(390, 844)]
     public async Task A_new_instructor_has_a_class_with_an_assignment_within_two_minutes_and_a_learner_reads_the_grade_that_was_given_for_it(int width, int height)
     {
-        using var folder = new TemporaryFolder();
-        await using var server = await ServerProcess.StartAsync(folder.Path, Cancel);
-        await server.AppointTeacherAsync(Cancel);
+        var server = await shared.GetAsync();
+        string teacher = await shared.CreateInstructorAsync(Cancel);
         await using var teachers = await chromium.NewProfileAsync(width: width, height: height);
         await using var learners = await chromium.NewProfileAsync(width: width, height: height);
         var (instructor, learner) = (await teachers.NewPageAsync(), await learners.NewPageAsync());
 
         await instructor.GotoAsync($"{server.Address}");
-        int steps = await AssignAsync(instructor);
+        int steps = await AssignAsync(instructor, teacher);
         Assert.True(steps * step < TimeSpan.FromMinutes(2), $"It took {steps} steps.");
 
         await learner.JoinClassAsync(await instructor.Locator("#join-link").InputValueAsync());
@@ -63,11 +62,11 @@ public sealed class ClassTests(Chromium chromium)
 
     /// <summary>Signs in on the first page, makes a class and assigns a quiz.</summary>
     /// <returns>How many clicks and fields it took.</returns>
-    private static async Task<int> AssignAsync(IPage page)
+    private static async Task<int> AssignAsync(IPage page, string teacher)
     {
         int steps = 0;
         await ClickAsync(".site-tools a[href='/sign-in']");
-        await FillAsync("[name=email]", ClassSteps.Teacher);
+        await FillAsync("[name=email]", teacher);
         await FillAsync("[name=password]", AccountHolder.Password);
         await ClickAsync("form[action='/sign-in'] button.primary");
         await FillAsync("form[action='/classes'] [name=name]", "카프카 입문");

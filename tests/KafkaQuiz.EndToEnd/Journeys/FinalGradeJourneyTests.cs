@@ -7,7 +7,7 @@ namespace KafkaQuiz.EndToEnd.Journeys;
 
 /// <summary>An instructor goes from the registrar's roster to letter grades and the file that goes back to the registrar.</summary>
 [Trait("Category", "External")]
-public sealed class FinalGradeJourneyTests(Chromium chromium)
+public sealed class FinalGradeJourneyTests(Chromium chromium, SharedServer shared)
 {
     private const string Roster = """
         학번,이름,학과
@@ -28,13 +28,12 @@ public sealed class FinalGradeJourneyTests(Chromium chromium)
     [InlineData(390, 844)]
     public async Task A_roster_and_two_paper_exams_become_finalised_letter_grades_in_the_registrars_file(int width, int height)
     {
-        using var folder = new TemporaryFolder();
-        await using var server = await ServerProcess.StartAsync(folder.Path, Cancel);
-        await server.AppointTeacherAsync(Cancel);
+        var server = await shared.GetAsync();
+        string teacher = await shared.CreateInstructorAsync(Cancel);
         await using var profile = await chromium.NewProfileAsync(width: width, height: height);
         var page = await profile.NewPageAsync();
 
-        await CreateClassAsync(page, server.Address);
+        await CreateClassAsync(page, server.Address, teacher);
         await ImportRosterAsync(page);
         await AddExamAsync(page, "중간고사", "40", Midterm);
         await AddExamAsync(page, "기말고사", "80", Final);
@@ -61,10 +60,10 @@ public sealed class FinalGradeJourneyTests(Chromium chromium)
         await Expect(page.Locator("#grades-locked")).ToBeVisibleAsync();
     }
 
-    private static async Task CreateClassAsync(IPage page, Uri server)
+    private static async Task CreateClassAsync(IPage page, Uri server, string teacher)
     {
         await page.GotoAsync(new Uri(server, "/sign-in").ToString());
-        await page.Locator("[name=email]").FillAsync(ClassSteps.Teacher);
+        await page.Locator("[name=email]").FillAsync(teacher);
         await page.Locator("[name=password]").FillAsync(AccountHolder.Password);
         await page.Locator("form[action='/sign-in'] button.primary").ClickAsync();
         await page.Locator("form[action='/classes'] [name=name]").FillAsync("카프카 입문");

@@ -6,7 +6,7 @@ namespace KafkaQuiz.EndToEnd.Journeys;
 
 /// <summary>The page of a lab in a real browser: what is in view, which keys work, what several tabs cost.</summary>
 [Trait("Category", "External")]
-public sealed class LabPageTests(Chromium chromium, LabPageTests.Site site) : IClassFixture<LabPageTests.Site>
+public sealed class LabPageTests(Chromium chromium, SharedServer shared)
 {
     private static readonly LocatorAssertionsToContainTextOptions Patient = new() { Timeout = Patience.Milliseconds };
 
@@ -57,7 +57,8 @@ public sealed class LabPageTests(Chromium chromium, LabPageTests.Site site) : IC
         for (var tab = 2; tab <= 7; tab++)
         {
             var page = await profile.NewPageAsync();
-            await page.GotoAsync($"{site.Server.Address}labs/cli-roundtrip", new() { Timeout = Patience.Milliseconds });
+            var server = await shared.GetAsync();
+            await page.GotoAsync($"{server.Address}labs/cli-roundtrip", new() { Timeout = Patience.Milliseconds });
             await RunAsync(page, $"echo tab-{tab}");
             await Expect(page.Locator("#transcript")).ToContainTextAsync($"\ntab-{tab}\n", Patient);
             await page.EvaluateAsync("look(false)");
@@ -190,7 +191,8 @@ public sealed class LabPageTests(Chromium chromium, LabPageTests.Site site) : IC
     {
         var page = await profile.NewPageAsync();
         page.SetDefaultTimeout(Patience.Milliseconds);
-        await page.GotoAsync($"{site.Server.Address}labs/{lab}");
+        var server = await shared.GetAsync();
+        await page.GotoAsync($"{server.Address}labs/{lab}");
         await page.Locator("button[value=practice]").ClickAsync();
         await Expect(page.Locator("#picture [data-node='1'][data-state=running]")).ToHaveCountAsync(1, new() { Timeout = Patience.Milliseconds });
         return page;
@@ -209,21 +211,5 @@ public sealed class LabPageTests(Chromium chromium, LabPageTests.Site site) : IC
         var devtools = await profile.NewCDPSessionAsync(page);
         foreach (var type in new[] { "rawKeyDown", "keyUp" })
             await devtools.SendAsync("Input.dispatchKeyEvent", new() { ["type"] = type, ["modifiers"] = 2, ["key"] = key, ["code"] = code });
-    }
-
-    /// <summary>One server for all of them.</summary>
-    public sealed class Site : IAsyncLifetime
-    {
-        private readonly TemporaryFolder folder = new();
-
-        internal ServerProcess Server { get; private set; } = null!;
-
-        public async ValueTask InitializeAsync() => Server = await ServerProcess.StartAsync(folder.Path, CancellationToken.None);
-
-        public async ValueTask DisposeAsync()
-        {
-            if (Server is not null) await Server.DisposeAsync();
-            folder.Dispose();
-        }
     }
 }

@@ -9,7 +9,7 @@ namespace KafkaQuiz.EndToEnd.Journeys;
 
 /// <summary>The main job, once through, in a browser: sign up, take a quiz while the server dies, do a lab, see the progress.</summary>
 [Trait("Category", "External")]
-public sealed class LearnerJourneyTests(Chromium chromium, RealKafka kafka)
+public sealed class LearnerJourneyTests(Chromium chromium, SharedServer shared, RealKafka kafka)
 {
     [Fact]
     public async Task A_learner_signs_up_takes_a_quiz_across_a_server_kill_and_sees_the_result()
@@ -73,9 +73,7 @@ public sealed class LearnerJourneyTests(Chromium chromium, RealKafka kafka)
     [Fact]
     public async Task Without_JavaScript_a_guest_answers_and_submits_by_forms()
     {
-        var cancel = TestContext.Current.CancellationToken;
-        using var folder = new TemporaryFolder();
-        await using var server = await ServerProcess.StartAsync(folder.Path, cancel);
+        var server = await shared.GetAsync();
         await using var profile = await chromium.NewProfileAsync(javaScript: false, width: 390, height: 844);
         var page = await profile.NewPageAsync();
         await page.GotoAsync($"{server.Address}chapters/4");
@@ -92,10 +90,8 @@ public sealed class LearnerJourneyTests(Chromium chromium, RealKafka kafka)
     [Fact]
     public async Task A_lab_on_a_real_cluster_ticks_live_and_counts_as_progress()
     {
-        var cancel = TestContext.Current.CancellationToken;
         string bootstrap = await kafka.ThreeBrokersAsync();
-        using var folder = new TemporaryFolder();
-        await using var server = await ServerProcess.StartAsync(folder.Path, cancel);
+        var server = await shared.GetAsync();
         await using var profile = await chromium.NewProfileAsync();
         var page = await profile.NewPageAsync();
         await SignUpAsync(page, server);
@@ -121,8 +117,7 @@ public sealed class LearnerJourneyTests(Chromium chromium, RealKafka kafka)
     [Fact]
     public async Task An_order_that_nobody_touched_is_checked_as_it_stands()
     {
-        using var folder = new TemporaryFolder();
-        await using var server = await ServerProcess.StartAsync(folder.Path, TestContext.Current.CancellationToken);
+        var server = await shared.GetAsync();
         await using var profile = await chromium.NewProfileAsync();
         var page = await profile.NewPageAsync();
         await SignUpAsync(page, server);
@@ -143,7 +138,7 @@ public sealed class LearnerJourneyTests(Chromium chromium, RealKafka kafka)
     {
         await page.GotoAsync($"{server.Address}sign-up");
         await page.AssertNoViolationsAsync();
-        await page.Locator("[name=email]").FillAsync("learner@example.com");
+        await page.Locator("[name=email]").FillAsync(SharedServer.NewEmail("learner"));
         await page.Locator("[name=name]").FillAsync("김카프");
         await page.Locator("[name=password]").FillAsync("partition leader of orders 7");
         await page.Locator("[name=consent]").CheckAsync();

@@ -9,7 +9,7 @@ namespace KafkaQuiz.EndToEnd.Journeys;
 
 /// <summary>An instructor brings last year's exam, in Korean, and runs it as a private one.</summary>
 [Trait("Category", "External")]
-public sealed partial class OwnExamTests(Chromium chromium)
+public sealed partial class OwnExamTests(Chromium chromium, SharedServer shared)
 {
     // The key of the first question is wrong, and is corrected after the exam.
     private const string Gift = "::쓰기::쓰기 요청을 받는 것은? {~리더 =팔로워}\n\n가장 안전한 설정은? {=acks=all ~acks=1}";
@@ -23,15 +23,14 @@ public sealed partial class OwnExamTests(Chromium chromium)
     [Fact]
     public async Task Questions_are_imported_and_written_asked_in_an_exam_corrected_regraded_marked_and_released()
     {
-        using var folder = new TemporaryFolder();
-        await using var server = await ServerProcess.StartAsync(folder.Path, Cancel);
-        await server.AppointTeacherAsync(Cancel);
+        var server = await shared.GetAsync();
+        string teacher = await shared.CreateInstructorAsync(Cancel);
         await using var desk = await chromium.NewProfileAsync();
         await using var phone = await chromium.NewProfileAsync(width: 390, height: 844);
         var instructor = await desk.NewPageAsync();
         var learner = await phone.NewPageAsync();
         await instructor.GotoAsync($"{server.Address}sign-in?returnUrl=/banks");
-        await instructor.Locator("[name=email]").FillAsync(ClassSteps.Teacher);
+        await instructor.Locator("[name=email]").FillAsync(teacher);
         await instructor.Locator("[name=password]").FillAsync(AccountHolder.Password);
         await instructor.Locator("form[action='/sign-in'] button.primary").ClickAsync();
 

@@ -7,7 +7,7 @@ namespace KafkaQuiz.EndToEnd.Journeys;
 
 /// <summary>Labs from the first click to completion on practice clusters, through the terminal of the page.</summary>
 [Trait("Category", "External")]
-public sealed partial class PracticeLabTests(Chromium chromium)
+public sealed partial class PracticeLabTests(Chromium chromium, SharedServer shared)
 {
     private const string Servers = "--bootstrap-server localhost:9092";
 
@@ -19,8 +19,7 @@ public sealed partial class PracticeLabTests(Chromium chromium)
     [Fact]
     public async Task Six_partitions_from_the_first_click_to_completion()
     {
-        using var folder = new TemporaryFolder();
-        await using var server = await ServerProcess.StartAsync(folder.Path, TestContext.Current.CancellationToken);
+        var server = await shared.GetAsync();
         await using var profile = await chromium.NewProfileAsync();
         var page = await StartAsync(profile, server, "six-partitions");
         await page.AssertNoViolationsAsync();
@@ -60,8 +59,7 @@ public sealed partial class PracticeLabTests(Chromium chromium)
     [Fact]
     public async Task A_round_trip_with_the_command_line_tools_from_the_first_click_to_completion()
     {
-        using var folder = new TemporaryFolder();
-        await using var server = await ServerProcess.StartAsync(folder.Path, TestContext.Current.CancellationToken);
+        var server = await shared.GetAsync();
         await using var profile = await chromium.NewProfileAsync(width: 390, height: 844, scheme: ColorScheme.Dark);
         var page = await StartAsync(profile, server, "cli-roundtrip");
         var codes = page.Locator(".lab-task .prose code");
@@ -88,8 +86,7 @@ public sealed partial class PracticeLabTests(Chromium chromium)
     [Fact]
     public async Task A_broker_of_ones_own_from_the_first_click_to_completion()
     {
-        using var folder = new TemporaryFolder();
-        await using var server = await ServerProcess.StartAsync(folder.Path, TestContext.Current.CancellationToken);
+        var server = await shared.GetAsync();
         await using var profile = await chromium.NewProfileAsync();
         await profile.GrantPermissionsAsync(["clipboard-read", "clipboard-write"]);
         var page = await OpenAsync(profile, server, "reachable-broker");
@@ -149,8 +146,7 @@ public sealed partial class PracticeLabTests(Chromium chromium)
     [Fact]
     public async Task Without_JavaScript_a_lab_is_done_from_the_first_click_to_completion()
     {
-        using var folder = new TemporaryFolder();
-        await using var server = await ServerProcess.StartAsync(folder.Path, TestContext.Current.CancellationToken);
+        var server = await shared.GetAsync();
         await using var profile = await chromium.NewProfileAsync(javaScript: false);
         var page = await StartAsync(profile, server, "manual-commit");
         var codes = page.Locator(".lab-task .prose code");

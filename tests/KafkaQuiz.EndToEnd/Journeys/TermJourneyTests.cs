@@ -6,7 +6,7 @@ namespace KafkaQuiz.EndToEnd.Journeys;
 
 /// <summary>What a term has beside quizzes: an exam, a regrade, the completion of the class. The instructor is at a desk, the learner on a phone.</summary>
 [Trait("Category", "External")]
-public sealed class TermJourneyTests(Chromium chromium)
+public sealed class TermJourneyTests(Chromium chromium, SharedServer shared)
 {
     private const string Message = "문제를 끝까지 읽고 답하세요.";
     private const string Doubt = "문장이 두 가지로 읽힙니다.";
@@ -20,15 +20,14 @@ public sealed class TermJourneyTests(Chromium chromium)
     [Fact]
     public async Task An_exam_is_assigned_watched_released_and_regraded_and_meets_what_the_class_asks_for()
     {
-        using var folder = new TemporaryFolder();
-        await using var server = await ServerProcess.StartAsync(folder.Path, Cancel);
-        await server.AppointTeacherAsync(Cancel);
+        var server = await shared.GetAsync();
+        string teacher = await shared.CreateInstructorAsync(Cancel);
         await using var desk = await chromium.NewProfileAsync();
         await using var phone = await chromium.NewProfileAsync(width: 390, height: 844);
         var (instructor, learner) = (await desk.NewPageAsync(), await phone.NewPageAsync());
 
         await instructor.GotoAsync($"{server.Address}sign-in?returnUrl=/classes");
-        await MakeClassAsync(instructor);
+        await MakeClassAsync(instructor, teacher);
         await AssignExamAsync(instructor);
         await learner.JoinClassAsync(await instructor.Locator("#join-link").InputValueAsync());
         await AnswerAsync(learner);
@@ -49,9 +48,9 @@ public sealed class TermJourneyTests(Chromium chromium)
     }
 
     /// <summary>From the page on which the instructor signs in.</summary>
-    private static async Task MakeClassAsync(IPage page)
+    private static async Task MakeClassAsync(IPage page, string teacher)
     {
-        await page.Locator("[name=email]").FillAsync(ClassSteps.Teacher);
+        await page.Locator("[name=email]").FillAsync(teacher);
         await page.Locator("[name=password]").FillAsync(AccountHolder.Password);
         await page.Locator("form[action='/sign-in'] button.primary").ClickAsync();
         await page.Locator("form[action='/classes'] [name=name]").FillAsync("카프카 입문");

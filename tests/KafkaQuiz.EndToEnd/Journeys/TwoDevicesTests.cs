@@ -6,17 +6,15 @@ namespace KafkaQuiz.EndToEnd.Journeys;
 
 /// <summary>One learner, one quiz, two browsers.</summary>
 [Trait("Category", "External")]
-public sealed class TwoDevicesTests(Chromium chromium)
+public sealed class TwoDevicesTests(Chromium chromium, SharedServer shared)
 {
-    private const string Email = "learner@example.com";
+    private static readonly string Email = SharedServer.NewEmail("learner");
     private const string Password = "partition leader of orders 7";
 
     [Fact]
     public async Task An_answer_that_a_closed_page_left_unsent_does_not_replace_one_that_was_given_elsewhere()
     {
-        var cancel = TestContext.Current.CancellationToken;
-        using var folder = new TemporaryFolder();
-        await using var server = await ServerProcess.StartAsync(folder.Path, cancel);
+        var server = await shared.GetAsync();
         await using var phone = await chromium.NewProfileAsync(width: 390, height: 844);
         await using var desk = await chromium.NewProfileAsync();
 

@@ -7,7 +7,7 @@ namespace KafkaQuiz.EndToEnd.Journeys;
 
 /// <summary>The page says that an answer was not saved, and why; and saves it when it can be.</summary>
 [Trait("Category", "External")]
-public sealed class UnsavedAnswerTests(Chromium chromium)
+public sealed class UnsavedAnswerTests(Chromium chromium, SharedServer shared)
 {
     [Fact]
     public async Task On_a_full_disk_the_page_says_so_and_keeps_the_answer_until_there_is_room()
@@ -32,9 +32,7 @@ public sealed class UnsavedAnswerTests(Chromium chromium)
     [Fact]
     public async Task An_answer_that_is_too_long_is_told_at_its_question_and_keeps_no_other_from_being_saved()
     {
-        var cancel = TestContext.Current.CancellationToken;
-        using var folder = new TemporaryFolder();
-        await using var server = await ServerProcess.StartAsync(folder.Path, cancel);
+        var server = await shared.GetAsync();
         await using var profile = await chromium.NewProfileAsync();
         var page = await StartAsync(profile, server);
         var question = page.Locator("[data-question]").Filter(new() { Has = page.Locator("textarea, input[type=text]") }).First;
@@ -56,8 +54,7 @@ public sealed class UnsavedAnswerTests(Chromium chromium)
     [Fact]
     public async Task A_page_that_was_rendered_just_before_the_last_save_arrived_shows_that_answer()
     {
-        using var folder = new TemporaryFolder();
-        await using var server = await ServerProcess.StartAsync(folder.Path, TestContext.Current.CancellationToken);
+        var server = await shared.GetAsync();
         await using var profile = await chromium.NewProfileAsync();
         var page = await StartAsync(profile, server);
         string renderedBefore = await (await page.ReloadAsync())!.TextAsync();

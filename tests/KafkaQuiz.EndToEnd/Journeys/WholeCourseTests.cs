@@ -10,7 +10,7 @@ namespace KafkaQuiz.EndToEnd.Journeys;
 
 /// <summary>The course from its first quiz to its completion, in a browser: somebody who knows the answers gets there with what the pages offer.</summary>
 [Trait("Category", "External")]
-public sealed class WholeCourseTests(Chromium chromium)
+public sealed class WholeCourseTests(Chromium chromium, SharedServer shared)
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
@@ -18,18 +18,17 @@ public sealed class WholeCourseTests(Chromium chromium)
     public async Task Nine_quizzes_and_the_required_labs_complete_the_course()
     {
         var content = ContentLoader.Load(Repository.Root).Content!;
-        using var folder = new TemporaryFolder();
-        await using var server = await ServerProcess.StartAsync(folder.Path, Cancel);
+        var server = await shared.GetAsync();
         await using var profile = await chromium.NewProfileAsync();
         var page = await profile.NewPageAsync();
 
         Assert.Equal(9, content.Course.Chapters.Count);
-        foreach (var chapter in content.Course.Chapters) await NamedAsync($"chapter {chapter.Number}", PassQuizAsync(page, server, folder.Path, content, $"{chapter.Number}"));
+        foreach (var chapter in content.Course.Chapters) await NamedAsync($"chapter {chapter.Number}", PassQuizAsync(page, server, shared.Data, content, $"{chapter.Number}"));
         await page.GotoAsync($"{server.Address}");
         await Expect(page.Locator("main")).Not.ToContainTextAsync("코스를 완료했습니다");
 
         Assert.Equal(21, content.Course.Completion.RequiredLabs.Count);
-        foreach (var lab in content.Course.Completion.RequiredLabs) await NamedAsync(lab, DoLabAsync(page, server, folder.Path, content.Labs.Single(one => one.Id == lab)));
+        foreach (var lab in content.Course.Completion.RequiredLabs) await NamedAsync(lab, DoLabAsync(page, server, shared.Data, content.Labs.Single(one => one.Id == lab)));
         await page.GotoAsync($"{server.Address}");
         await Expect(page.Locator("main")).ToContainTextAsync("코스를 완료했습니다");
         await page.AssertNoViolationsAsync();
@@ -45,7 +44,7 @@ public sealed class WholeCourseTests(Chromium chromium)
     {
         await page.GetByRole(AriaRole.Link, new() { Name = "수료증 보기" }).ClickAsync();
         await page.GetByRole(AriaRole.Link, new() { Name = "가입하고 수료증 받기" }).ClickAsync();
-        await page.Locator("[name=email]").FillAsync("graduate@example.com");
+        await page.Locator("[name=email]").FillAsync(SharedServer.NewEmail("graduate"));
         await page.Locator("[name=name]").FillAsync("홍길동");
         await page.Locator("[name=password]").FillAsync("맑은 물이 흐르는 골짜기 27");
         await page.Locator("[name=consent]").CheckAsync();

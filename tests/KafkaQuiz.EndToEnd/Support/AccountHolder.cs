@@ -40,6 +40,12 @@ internal sealed class AccountHolder : IDisposable
     public async Task AppointInstructorAsync(string code, string email, CancellationToken cancel)
     {
         await BecomeAdministratorAsync(code, cancel);
+        await MakeInstructorAsync(email, cancel);
+    }
+
+    /// <summary>As an administrator, gives an account the instructor role.</summary>
+    public async Task MakeInstructorAsync(string email, CancellationToken cancel)
+    {
         var found = await SendAsync(HttpMethod.Get, "admin/users?search=" + Uri.EscapeDataString(email), null, cancel);
         await SendAsync(HttpMethod.Put, $"admin/users/{found.GetProperty("users")[0].GetProperty("id").GetString()}/role", new { role = "instructor" }, cancel);
     }

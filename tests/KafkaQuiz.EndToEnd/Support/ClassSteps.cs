@@ -27,7 +27,7 @@ internal static partial class ClassSteps
         await page.GotoAsync(link);
         await page.LookAsync();
         await page.Locator("main a[href^='/sign-up']").ClickAsync();
-        await page.Locator("[name=email]").FillAsync("student@example.com");
+        await page.Locator("[name=email]").FillAsync(SharedServer.NewEmail("student"));
         await page.Locator("[name=name]").FillAsync(LearnerName);
         await page.Locator("[name=password]").FillAsync(AccountHolder.Password);
         await page.Locator("form[action='/sign-up'] [name=consent]").CheckAsync();

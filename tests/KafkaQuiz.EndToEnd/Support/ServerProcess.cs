@@ -46,6 +46,7 @@ internal sealed class ServerProcess : IAsyncDisposable
     public static async Task<ServerProcess> StartAsync(ProcessStartInfo program, Uri address, CancellationToken cancel)
     {
         var process = Process.Start(program) ?? throw new InvalidOperationException($"{program.FileName} did not start.");
+        TestKit.StartCounter.Record("servers");
         var server = new ServerProcess(process, address);
         process.OutputDataReceived += (_, line) => server.Keep(line.Data);
         process.ErrorDataReceived += (_, line) => server.Keep(line.Data);
@@ -67,6 +68,7 @@ internal sealed class ServerProcess : IAsyncDisposable
     /// <returns>Its exit code and the lines that it printed, those of its log about content left out.</returns>
     public static async Task<(int Code, IReadOnlyList<string> Output)> FailAsync(string data, string listen, CancellationToken cancel)
     {
+        TestKit.StartCounter.Record("servers");
         using var process = Process.Start(Command(data, listen, null)) ?? throw new InvalidOperationException("dotnet did not start.");
         try
         {

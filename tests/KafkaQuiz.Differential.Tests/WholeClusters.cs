@@ -6,24 +6,24 @@ using Xunit.v3;
 
 [assembly: AssemblyFixture(typeof(ClusterPair))]
 [assembly: Trait("Category", "External")]
-[assembly: CollectionBehavior(DisableTestParallelization = true)]
+[assembly: CollectionBehavior(MaxParallelThreads = 3)]
 [assembly: TestCollectionOrderer(typeof(WholeClustersFirst))]
 
 namespace KafkaQuiz.Differential.Tests;
 
 /// <summary>Scenarios that break no broker: epochs are still those of the start.</summary>
-[CollectionDefinition(nameof(WholeClusters))]
-public sealed class WholeClusters;
+[CollectionDefinition(nameof(WholeClusters), DisableParallelization = true)]
+public sealed class WholeClusters : ICollectionFixture<RunningClusters>;
 
 /// <summary>Scenarios that break brokers, the same on both clusters.</summary>
-[CollectionDefinition(nameof(BrokenBrokers))]
-public sealed class BrokenBrokers;
+[CollectionDefinition(nameof(BrokenBrokers), DisableParallelization = true)]
+public sealed class BrokenBrokers : ICollectionFixture<RunningClusters>;
 
 /// <summary>Scenarios that break a broker that chance decides on: afterwards epochs differ.</summary>
-[CollectionDefinition(nameof(BrokenByChance))]
-public sealed class BrokenByChance;
+[CollectionDefinition(nameof(BrokenByChance), DisableParallelization = true)]
+public sealed class BrokenByChance : ICollectionFixture<RunningClusters>;
 
-/// <summary>Runs the collections in the order of their declaration; what is said of all scenarios comes after them.</summary>
+/// <summary>Orders the collections that share the two clusters. They run one at a time, after all other collections.</summary>
 public sealed class WholeClustersFirst : ITestCollectionOrderer
 {
     private static readonly List<string> Order = [nameof(WholeClusters), nameof(BrokenBrokers), nameof(BrokenByChance), nameof(CourseBanks)];

@@ -1,8 +1,10 @@
 using System.Reflection;
+using KafkaQuiz.Differential.Tests.Banks;
 
 namespace KafkaQuiz.Differential.Tests.Allowed;
 
 /// <summary>The list is no longer than it has to be, and the suite no shorter than it says.</summary>
+[Collection(nameof(CourseBanks))]
 public sealed class AllowedDifferencesTests
 {
     private static readonly List<MethodInfo> Scenarios = [.. typeof(DifferentialTest).Assembly.GetTypes().SelectMany(t => t.GetMethods()).Where(m => m.GetCustomAttribute<ScenarioAttribute>() is not null)];

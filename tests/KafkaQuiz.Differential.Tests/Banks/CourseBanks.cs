@@ -11,8 +11,8 @@ namespace KafkaQuiz.Differential.Tests.Banks;
 /// What questions of the course say of Kafka, held against a real one. These tests leave topics, groups and settings behind, so they come after all
 /// that compares the two clusters.
 /// </summary>
-[CollectionDefinition(nameof(CourseBanks))]
-public sealed class CourseBanks : ICollectionFixture<KafkaTools>
+[CollectionDefinition(nameof(CourseBanks), DisableParallelization = true)]
+public sealed class CourseBanks : ICollectionFixture<RunningClusters>, ICollectionFixture<KafkaTools>
 {
     /// <summary>Of a question with parameters so many draws are tried.</summary>
     private const int Draws = 3;

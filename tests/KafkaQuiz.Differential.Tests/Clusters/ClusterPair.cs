@@ -3,12 +3,13 @@ using KafkaQuiz.Labs.LocalKafka;
 namespace KafkaQuiz.Differential.Tests.Clusters;
 
 /// <summary>Both clusters, started once for the whole suite by the first scenario.</summary>
-public sealed class ClusterPair : IAsyncLifetime
+public sealed class ClusterPair : IAsyncDisposable
 {
     /// <summary>How often a run starts both anew. Where that has not helped so often, more of it does not help either, and takes minutes each time.</summary>
     private const int MostRenewals = 8;
 
     private int _renewals;
+    private Task? _firstStart;
 
     internal IDifferentialCluster Real { get; private set; } = null!;
 
@@ -23,7 +24,9 @@ public sealed class ClusterPair : IAsyncLifetime
     private IReadOnlyDictionary<string, string> _real = new Dictionary<string, string>();
     private IReadOnlyDictionary<string, string> _practice = new Dictionary<string, string>();
 
-    public async ValueTask InitializeAsync()
+    internal Task EnsureStartedAsync() => _firstStart ??= StartAsync();
+
+    private async Task StartAsync()
     {
         if (KafkaHome.Find(out _) is not { } home)
             return;
@@ -42,7 +45,7 @@ public sealed class ClusterPair : IAsyncLifetime
         await DisposeAsync();
         try
         {
-            await InitializeAsync();
+            await StartAsync();
             return true;
         }
         catch (Exception fault)

@@ -12,7 +12,7 @@ using static KafkaQuiz.Differential.Tests.Recording.RecordSteps;
 namespace KafkaQuiz.Differential.Tests.Notes;
 
 /// <summary>What the notes say about a broker's settings file, identity, listeners and disks.</summary>
-[Collection(nameof(CourseBanks))]
+[Collection(nameof(OwnNodes))]
 public sealed class BrokerClaimTests(KafkaTools tools) : IAsyncDisposable
 {
     private readonly OwnNode _node = new(tools);

@@ -6,7 +6,7 @@ using static KafkaQuiz.Differential.Tests.Recording.RecordSteps;
 namespace KafkaQuiz.Differential.Tests.Notes;
 
 /// <summary>What the notes say about producers and consumers, held against what the Java client did in <see cref="ClientRun"/>.</summary>
-[Collection(nameof(CourseBanks))]
+[Collection(nameof(OwnNodes))]
 public sealed class ClientClaimTests(ClientRun seen, KafkaTools tools) : IClassFixture<ClientRun>
 {
     [NeedsKafka]

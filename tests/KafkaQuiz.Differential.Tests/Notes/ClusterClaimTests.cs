@@ -8,7 +8,7 @@ using static KafkaQuiz.Differential.Tests.Recording.RecordSteps;
 namespace KafkaQuiz.Differential.Tests.Notes;
 
 /// <summary>What the notes say about a cluster in which nothing fails, tried on one that the tests share.</summary>
-[Collection(nameof(CourseBanks))]
+[Collection(nameof(OwnClusters))]
 public sealed class ClusterClaimTests(SharedCluster shared, KafkaTools tools) : IClassFixture<SharedCluster>
 {
     private BrokersWithOwnController Cluster => shared.Cluster;

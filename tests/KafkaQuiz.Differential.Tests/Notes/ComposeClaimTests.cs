@@ -1,11 +1,10 @@
 using System.Net;
 using System.Net.Sockets;
-using KafkaQuiz.Differential.Tests.Banks;
 
 namespace KafkaQuiz.Differential.Tests.Notes;
 
 /// <summary>What the notes say about Docker Compose. The services only wait, because none of these claims needs a broker.</summary>
-[Collection(nameof(CourseBanks))]
+[Collection(nameof(OwnContainers))]
 public sealed class ComposeClaimTests
 {
     private const string OfProject = "--quiet --filter label=com.docker.compose.project=$NAME";

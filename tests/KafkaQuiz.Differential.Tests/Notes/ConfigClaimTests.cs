@@ -3,7 +3,7 @@ using KafkaQuiz.Differential.Tests.Banks;
 namespace KafkaQuiz.Differential.Tests.Notes;
 
 /// <summary>What the notes say about changing a running node's settings, tried with <c>kafka-configs</c> on a single node.</summary>
-[Collection(nameof(CourseBanks))]
+[Collection(nameof(OwnNodes))]
 public sealed class ConfigClaimTests(KafkaTools tools) : IAsyncDisposable
 {
     private const string Settings = "claims.properties";

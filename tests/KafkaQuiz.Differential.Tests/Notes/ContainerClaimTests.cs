@@ -1,12 +1,11 @@
 using System.Buffers.Binary;
 using System.Net;
 using System.Net.Sockets;
-using KafkaQuiz.Differential.Tests.Banks;
 
 namespace KafkaQuiz.Differential.Tests.Notes;
 
 /// <summary>What the notes say about containers, images and volumes.</summary>
-[Collection(nameof(CourseBanks))]
+[Collection(nameof(OwnContainers))]
 public sealed class ContainerClaimTests
 {
     private const string Tools = "docker exec -i $NAME /opt/kafka/bin/";

@@ -7,7 +7,7 @@ using static KafkaQuiz.Differential.Tests.Recording.RecordSteps;
 namespace KafkaQuiz.Differential.Tests.Notes;
 
 /// <summary>What the notes say about nodes that stop, return and join. Each test has a cluster of its own.</summary>
-[Collection(nameof(CourseBanks))]
+[Collection(nameof(OwnClusters))]
 public sealed class FailoverClaimTests(KafkaTools tools) : IAsyncDisposable
 {
     private readonly BrokersWithOwnController _cluster = new(tools);

@@ -3,7 +3,7 @@ using KafkaQuiz.Differential.Tests.Banks;
 namespace KafkaQuiz.Differential.Tests.Notes;
 
 /// <summary>What the notes say about the majority of the controllers. Each test has a quorum of its own.</summary>
-[Collection(nameof(CourseBanks))]
+[Collection(nameof(OwnClusters))]
 public sealed class QuorumClaimTests(KafkaTools tools) : IAsyncDisposable
 {
     private readonly Controllers _controllers = new(tools);

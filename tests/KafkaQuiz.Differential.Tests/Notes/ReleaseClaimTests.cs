@@ -3,7 +3,7 @@ using KafkaQuiz.Differential.Tests.Banks;
 namespace KafkaQuiz.Differential.Tests.Notes;
 
 /// <summary>What the notes say about earlier releases, as far as Kafka can still format a cluster for them.</summary>
-[Collection(nameof(CourseBanks))]
+[Collection(nameof(OwnNodes))]
 public sealed class ReleaseClaimTests(KafkaTools tools)
 {
     [NeedsKafka]

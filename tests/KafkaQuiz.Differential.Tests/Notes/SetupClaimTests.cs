@@ -1,12 +1,11 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
-using KafkaQuiz.Differential.Tests.Banks;
 
 namespace KafkaQuiz.Differential.Tests.Notes;
 
 /// <summary>What the notes say about the programs around Kafka: the Docker client and its plugin, curl and iostat.</summary>
-[Collection(nameof(CourseBanks))]
+[Collection(nameof(OwnContainers))]
 public sealed class SetupClaimTests
 {
     /// <summary>Stands in for the download of Compose: Docker takes any program that describes itself like this for a plugin.</summary>

@@ -12,7 +12,7 @@ using static KafkaQuiz.Differential.Tests.Recording.RecordSteps;
 namespace KafkaQuiz.Differential.Tests.Notes;
 
 /// <summary>What the notes say about topics, their files, retention and compaction, tried on one node.</summary>
-[Collection(nameof(CourseBanks))]
+[Collection(nameof(OwnNodes))]
 public sealed class TopicClaimTests(SharedNode shared, KafkaTools tools) : IClassFixture<SharedNode>
 {
     private const long Hour = 3_600_000;

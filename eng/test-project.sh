@@ -3,12 +3,14 @@
 #   eng/test-project.sh NAME FOLDER [options of xunit's runner]
 # FOLDER takes NAME.log and NAME.xml; NAME.ended says why it was ended, and NAME.crashed is there where it could not report.
 # KAFKAQUIZ_TEST_MINUTES (25): how long one test may run. KAFKAQUIZ_TEST_MEMORY (10240): megabytes that the process may have.
-# KAFKAQUIZ_TEST_UNTIL: when everything has to be over, in seconds since 1970.
+# KAFKAQUIZ_TEST_UNTIL: when everything has to be over, in seconds since 1970. KAFKAQUIZ_TEST_SEED: shuffles the tests.
+# It prints each failure within seconds, and its progress every minute.
 set -uo pipefail
 cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/.." || exit 1
 . eng/test-results.sh
 name="$1" at="$2/$1" began=$SECONDS
 shift 2
+label=$name${KAFKAQUIZ_TEST_DATABASE:+ on $KAFKAQUIZ_TEST_DATABASE}
 
 is_alive() { kill -0 "$1" 2>/dev/null; }
 
@@ -42,12 +44,32 @@ tree() {
     }'
 }
 
+# Prints the failures that the log has gained since the last call.
+print_new_failures() {
+  local shown lines
+  shown=$(cat "$at.shown" 2>/dev/null)
+  failures "$at.log" >"$at.failures"
+  lines=$(grep -ac '' "$at.failures")
+  tail -n +$((${shown:-0} + 1)) "$at.failures"
+  echo "$lines" >"$at.shown"
+}
+
+print_progress() {
+  printf '...  %-36s %4d s, %4d tests done, %d failed\n' \
+    "$label" $((SECONDS - began)) "$(grep -acF '[FINISHED]' "$at.log")" "$(grep -acF '[FAIL]' "$at.log")"
+}
+
 watch() {
-  local process why left
+  local process why left reported=$SECONDS
   # It ends with this script, also where that was killed.
-  while sleep "${KAFKAQUIZ_TEST_LOOK:-10}" && is_alive $$; do
+  while sleep "${KAFKAQUIZ_TEST_LOOK:-10}" >/dev/null && is_alive $$; do
     process=$(cat "$at.pid" 2>/dev/null) || continue
     is_alive "$process" || continue
+    print_new_failures
+    if [ $((SECONDS - reported)) -ge 60 ]; then
+      print_progress
+      reported=$SECONDS
+    fi
     why=$(too_much "$process")
     [ -n "$why" ] || continue
     { echo "$why"; cut -d ' ' -f 2- "$at.running" 2>/dev/null; } >"$at.ended"
@@ -60,7 +82,7 @@ watch() {
   done
 }
 
-rm -f "$at".{pid,xml,ended,crashed,running,memory}
+rm -f "$at".{pid,xml,ended,crashed,running,memory,shown,starts}
 : >"$at.log"
 if [ -n "${KAFKAQUIZ_TEST_UNTIL:-}" ] && [ "$(date +%s)" -gt "$KAFKAQUIZ_TEST_UNTIL" ]; then
   echo "ENDED $name: the time for the whole run was over before it began"
@@ -68,7 +90,7 @@ if [ -n "${KAFKAQUIZ_TEST_UNTIL:-}" ] && [ "$(date +%s)" -gt "$KAFKAQUIZ_TEST_UN
   : >"$at.crashed"
   exit
 fi
-watch >/dev/null 2>&1 &
+watch 2>/dev/null &
 watcher=$!
 # Or bash 3.2 reports the end of the job.
 disown
@@ -77,9 +99,12 @@ listen=""; env --default-signal=INT true 2>/dev/null && listen=--default-signal=
 mark="STARTED_BY_TESTS=$$"
 # Most processes of the tests live for seconds, and would spend a third of their time optimising methods after 30 calls. The value is hexadecimal.
 export DOTNET_TC_CallCountThreshold=${DOTNET_TC_CallCountThreshold:-800}
+KAFKAQUIZ_TEST_STARTS=$(cd "$(dirname "$at")" && pwd)/$name.starts
+export KAFKAQUIZ_TEST_STARTS
 # shellcheck disable=SC2016 # the inner shell expands it
 bash -c 'echo $$ >"$1"; shift; exec env "$@"' _ "$at.pid" ${listen:+"$listen"} "$mark" \
-  dotnet "tests/$name/bin/Release/net10.0/$name.dll" "$@" -xml "$at.xml" -noLogo -noColor -reporter verbose >>"$at.log" 2>&1
+  dotnet "tests/$name/bin/Release/net10.0/$name.dll" ${KAFKAQUIZ_TEST_SEED:+":$KAFKAQUIZ_TEST_SEED"} "$@" \
+  -xml "$at.xml" -noLogo -noColor -reporter verbose >>"$at.log" 2>&1
 code=$?
 kill "$watcher" 2>/dev/null
 # Servers of a runner that was killed would go on, beside the tests that come after it. All that it started has its environment, which Linux shows.
@@ -87,6 +112,7 @@ left=$(grep -zlxF "$mark" /proc/[0-9]*/environ 2>/dev/null | tr -dc '0-9\n')
 # shellcheck disable=SC2086 # a list of process ids
 [ -n "$left" ] && kill -9 $left 2>/dev/null
 
+print_new_failures
 if [ -s "$at.ended" ]; then
   echo "ENDED $name: $(head -1 "$at.ended"). These tests ran:"
   tail -n +2 "$at.ended" | sed 's/^/    /'
@@ -100,9 +126,8 @@ else
   times >"$at.times"
   processor=$(awk -F '[ms ]' 'NR == 2 { print int(60 * ($1 + $4) + $2 + $5) }' "$at.times")
   memory=""; [ -s "$at.memory" ] && memory=$(printf ', %5d MB of memory' "$(cat "$at.memory")")
-  printf 'ran  %-36s %4d s, %4d s of CPU%s\n' "$name" $((SECONDS - began)) "$processor" "$memory"
+  printf 'ran  %-36s %4d s, %4d s of CPU%s\n' "$label" $((SECONDS - began)) "$processor" "$memory"
   [ "$code" = 0 ] && exit
-  grep -aE '\[FAIL\]|\[FATAL' -A 40 "$at.log" | head -200 | sed 's/^/    /'
   # A runner that fails without a failed test (an error in a fixture's clean-up) fails the run as well.
   grep -q 'result="Fail"' "$at.xml" || { echo "FAIL $name: exit code $code"; tail -40 "$at.log"; : >"$at.crashed"; }
 fi

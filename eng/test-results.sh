@@ -70,3 +70,11 @@ running() {
     { for (name in began) if (index($0, name " [FINISHED]")) { if (!--began[name]) delete began[name]; next } }
     END { for (name in began) print name }' | sort
 }
+
+# failures LOG: the first 40 lines of each failure's report. After ten failures, only their names.
+failures() {
+  LC_ALL=C awk '
+    /\[(STARTING|FINISHED|SKIP)\]|^ *Finished: / { left = 0 }
+    /\[FAIL\]|\[FATAL|Cleanup Failure/ { left = ++count <= 10 ? 40 : 1 }
+    left > 0 { print; left-- }' "$1"
+}

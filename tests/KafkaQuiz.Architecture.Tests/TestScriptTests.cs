@@ -10,11 +10,15 @@ public sealed class TestScriptTests : IDisposable
 {
     private const string Project = "KafkaQuiz.Web.Tests";
 
-    /// <summary>Its first call reports run-1.xml, its second run-2.xml. It notes its arguments and the database that it was told to use.</summary>
+    /// <summary>
+    /// It reports run-1.xml, or run-2.xml for a second try or on PostgreSQL. It notes its arguments and its database, and runs the file
+    /// <c>during</c> if there is one.
+    /// </summary>
     private const string Runner = """
         #!/bin/sh
         echo "${KAFKAQUIZ_TEST_DATABASE:-sqlite} $*" >>calls
-        report="run-$(grep -c '' calls).xml"
+        case "$*" in */first/*) report=run-1.xml ;; *) report=run-2.xml ;; esac
+        [ ! -f during ] || . ./during
         while [ "$1" != -xml ]; do shift; done
         cp "$report" "$2" && ! grep -q 'result="Fail"' "$report"
         """;
@@ -98,7 +102,7 @@ public sealed class TestScriptTests : IDisposable
         var (code, output) = await RunAsync("--postgresql");
 
         Assert.Equal((1, "1 passed, 1 failed, 0 skipped"), (code, output[^1]));
-        Assert.Equal(["sqlite", "postgresql"], Calls.Select(call => call.Split(' ')[0]));
+        Assert.Equal(["sqlite", "postgresql"], Calls.Select(call => call.Split(' ')[0]).OrderDescending(StringComparer.Ordinal));
         Assert.Contains("  C.One [on PostgreSQL]", output);
     }
 
@@ -108,6 +112,44 @@ public sealed class TestScriptTests : IDisposable
         var (code, output) = await RunAsync();
 
         Assert.Equal((1, "0 passed, 1 failed, 0 skipped"), (code, output[^1]));
+    }
+
+    [Fact]
+    public async Task A_failure_is_printed_once_while_its_project_still_runs()
+    {
+        Report(1, Test("Fail", "One"));
+        Write("during", """
+            printf 'C.One [FAIL]\nExpected: 2\nC.One [FINISHED]\n'
+            until grep -qx 2 artifacts/tests/first/*.shown; do sleep 0.1; done
+            """);
+
+        var (_, output) = await RunAsync();
+
+        Assert.Equal(["C.One [FAIL]", "Expected: 2"], output[..2]);
+        Assert.Single(output, "Expected: 2");
+    }
+
+    [Fact]
+    public async Task The_hosts_and_servers_of_all_passes_are_counted()
+    {
+        Report(1, Test("Pass", "One"));
+        Report(2, Test("Pass", "One"));
+        Write("during", "printf 'hosts\\nservers\\nhosts\\n' >>\"$KAFKAQUIZ_TEST_STARTS\"");
+
+        var (_, output) = await RunAsync("--postgresql");
+
+        Assert.Contains("Started 4 web hosts inside test processes and 2 servers as processes.", output);
+    }
+
+    [Fact]
+    public async Task A_shuffled_run_prints_the_seed_that_it_gives_to_the_runner()
+    {
+        Report(1, Test("Pass", "One"));
+
+        var (_, output) = await RunAsync("--shuffle");
+
+        string seed = output[0].Split("--shuffle=")[1];
+        Assert.Contains($".dll :{seed} ", Assert.Single(Calls), StringComparison.Ordinal);
     }
 
     private static string Test(string result, string method, string category = "", string reason = "") => $"""
@@ -142,8 +184,10 @@ public sealed class TestScriptTests : IDisposable
         {
             WorkingDirectory = _root,
             RedirectStandardOutput = true,
+            Environment = { ["KAFKAQUIZ_TEST_LOOK"] = "1" },
         };
-        string[] settingsOfThisRun = ["KAFKAQUIZ_TEST_DATABASE", "KAFKAQUIZ_TEST_INSTALLED", "KAFKAQUIZ_TEST_UNTIL", "KAFKA_HOME"];
+        string[] settingsOfThisRun =
+            ["KAFKAQUIZ_TEST_DATABASE", "KAFKAQUIZ_TEST_SEED", "KAFKAQUIZ_TEST_INSTALLED", "KAFKAQUIZ_TEST_UNTIL", "KAFKA_HOME"];
         foreach (var name in settingsOfThisRun) start.Environment.Remove(name);
 
         using var process = Process.Start(start)!;

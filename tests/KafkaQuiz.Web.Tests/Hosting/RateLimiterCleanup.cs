@@ -10,23 +10,21 @@ namespace KafkaQuiz.Web.Tests.Hosting;
 /// Disposes of a host's rate limiters, which ASP.NET Core never does. Each has a timer that fires ten times a second and keeps the whole
 /// stopped host in memory. The middleware does not expose them, so they are found by reflection.
 /// </summary>
-internal sealed class RateLimiterCleanup : IStartupFilter, IDisposable
+internal sealed class RateLimiterCleanup : IStartupFilter
 {
-    private List<IDisposable> _limiters = [];
+    public List<PartitionedRateLimiter<HttpContext>> Limiters { get; } = [];
 
     public Action<IApplicationBuilder> Configure(Action<IApplicationBuilder> next) => app =>
     {
         app.Use(pipeline =>
         {
-            object middleware = Middleware(pipeline, []).First(step => step.GetType().Name == "RateLimitingMiddleware");
-            _limiters = [.. FieldValues(middleware).OfType<PartitionedRateLimiter<HttpContext>>()];
-            Assert.NotEmpty(_limiters);
+            Limiters.AddRange(Middleware(pipeline, []).SelectMany(FieldValues).OfType<PartitionedRateLimiter<HttpContext>>());
             return pipeline;
         });
         next(app);
     };
 
-    public void Dispose() => _limiters.ForEach(limiter => limiter.Dispose());
+    public void Stop() => Limiters.ForEach(limiter => limiter.Dispose());
 
     /// <summary>Each step of a pipeline holds the next one in a field.</summary>
     private static IEnumerable<object> Middleware(RequestDelegate pipeline, HashSet<object> visited)
@@ -35,7 +33,12 @@ internal sealed class RateLimiterCleanup : IStartupFilter, IDisposable
         return FieldValues(step).OfType<RequestDelegate>().SelectMany(next => Middleware(next, visited)).Prepend(step);
     }
 
-    private static IEnumerable<object?> FieldValues(object owner) => owner.GetType()
-        .GetFields(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic)
-        .Select(field => field.GetValue(owner));
+    private static IEnumerable<object?> FieldValues(object owner)
+    {
+        const BindingFlags Declared = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
+        for (var type = owner.GetType(); type is not null; type = type.BaseType)
+        {
+            foreach (var member in type.GetFields(Declared)) yield return member.GetValue(owner);
+        }
+    }
 }

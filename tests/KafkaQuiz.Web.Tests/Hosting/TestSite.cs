@@ -48,6 +48,7 @@ public sealed class TestSite : WebApplicationFactory<Program>
     private readonly List<Action<IServiceCollection>> _services = [];
     private readonly ConcurrentQueue<Letter> _letters = new();
     private readonly ContractMonitor _contract = new();
+    private readonly RateLimiterCleanup _rateLimiters = new();
 
     /// <summary>Read by the first site of the process that serves it, and shared by all: it takes a second and tens of megabytes.</summary>
     private static readonly Lazy<LoadedContent> Course = new(() => ContentLoader.LoadForLearners(Repository.Root));
@@ -209,7 +210,7 @@ public sealed class TestSite : WebApplicationFactory<Program>
             services.Replace(ServiceDescriptor.Singleton(_ => new PlatformHttp(PlatformHttp.CreateHandler(), Time, Patience.Limit)));
             services.AddSingleton<EgressConnector>(ConnectAsync);
             services.AddSingleton<IStartupFilter>(_contract);
-            services.AddSingleton<IStartupFilter, RateLimiterCleanup>();
+            services.AddSingleton<IStartupFilter>(_rateLimiters);
             services.AddSharedCaches(PathPrefix);
             // A password check that takes 0.1 s, as it should, would take most of the time of the tests.
             services.Configure<PasswordHasherOptions>(options => options.IterationCount = 1000);
@@ -223,6 +224,7 @@ public sealed class TestSite : WebApplicationFactory<Program>
     {
         base.Dispose(disposing);
         if (!disposing) return;
+        _rateLimiters.Stop();
         DeleteData();
         _contract.AssertNoViolations();
     }

@@ -46,18 +46,21 @@ internal sealed partial class RosterExplainer(RosterTitles titles)
         };
     }
 
-    /// <summary>Whether the row begins with a word for the maximum, and says nothing else about a person.</summary>
-    private bool HoldsMaximumPoints(RawRow row)
+    /// <summary>Whether the row begins with a label such as "Points", and says nothing else about a person.</summary>
+    private bool IsLabelled(RawRow row, Regex label)
     {
         int first = row.Cells.FindIndex(cell => !cell.IsEmpty);
-        if (!MaximumWord().IsMatch(RosterTitles.Word(row[first].Text))) return false;
+        if (!label.IsMatch(RosterTitles.Word(row[first].Text))) return false;
         return titles.Columns.Where(column => column.Key <= TitleKind.Email).All(column => column.Value.Column == first || row[column.Value.Column].IsEmpty);
     }
 
     private RosterRow Read(RawRow row)
     {
         if (titles.StandIn(row)) return Skipped(row, RosterCause.Titles);
-        if (HoldsMaximumPoints(row)) return Skipped(row, RosterCause.MaximumPoints);
+        if (IsLabelled(row, MaximumWord())) return Skipped(row, RosterCause.MaximumPoints);
+        // "Date" is also a family name, so it is a label only where a person would have a number or an address as well.
+        bool hasIdentifiers = titles.Columns.ContainsKey(TitleKind.Number) || titles.Columns.ContainsKey(TitleKind.Email);
+        if (hasIdentifiers && IsLabelled(row, DateWord())) return Skipped(row, RosterCause.Titles);
         var notes = new List<RosterNote>();
         if (row.HasOpenQuote) notes.Add(new(RosterCause.OpenQuote));
         if (row.IsHidden) notes.Add(new(RosterCause.Hidden));
@@ -164,7 +167,12 @@ internal sealed partial class RosterExplainer(RosterTitles titles)
     [GeneratedRegex(@"^[^\s@<>(),;:""]+@[A-Za-z0-9가-힣-]+(\.[A-Za-z0-9가-힣-]+)+$")]
     private static partial Regex EmailAddress();
 
-    [GeneratedRegex("^(pointspossible|maxpoints|maximumpoints|maximum|maxscore|outof|fullmarks|만점|배점|가능한점수|최대점수)$")]
+    [GeneratedRegex("^(date|duedate|날짜|기한|마감일)$")]
+    private static partial Regex DateWord();
+
+    [GeneratedRegex(
+        "^((possible)?(points|pts)(possible|available)?|max(imum)?(points|pts|score|marks?|grade)|maximum|outof|fullmarks"
+        + "|만점|배점|점수|포인트|가능한점수|최대점수)$")]
     private static partial Regex MaximumWord();
 
     [GeneratedRegex(

@@ -2,6 +2,7 @@ using System.Text;
 using KafkaQuiz.Content.Glossaries;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Notes;
+using KafkaQuiz.Content.Plans;
 using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Content.Yaml;
 
@@ -68,6 +69,7 @@ public static class ContentLoader
             Objectives = [.. banks.SelectMany(bank => bank.Bank.Objectives).OrderBy(objective => order[objective.Section])],
             Notes = pairs,
             Glossary = glossary,
+            Plans = ReadPlans(root, course, kept.ConvertAll(lab => lab.Id), faults),
         };
         return new(content, faults, items);
     }
@@ -121,6 +123,25 @@ public static class ContentLoader
         var terms = ReadText(file, found) is { } text ? GlossaryReader.Read(text, sections, found) : [];
         faults.AddRange(found.All);
         return terms;
+    }
+
+    private static List<TermPlan> ReadPlans(string root, Course course, List<string> labs, List<Fault> faults)
+    {
+        var plans = new Dictionary<string, TermPlan>(StringComparer.Ordinal);
+        foreach (string file in PlanReader.Files(root))
+        {
+            var found = new FaultList(Relative(root, file));
+            var plan = ReadText(file, found) is { } text ? PlanReader.Read(text, course, labs, found) : null;
+            if (plan is not null && !plans.TryAdd(plan.Id, plan))
+            {
+                LocalizedText message = new($"다른 파일에 이미 있는 id입니다: '{plan.Id}'", $"'{plan.Id}' is already defined in another file.");
+                found.Add(FaultSeverity.Error, 1, 1, "duplicate-id", message);
+            }
+
+            faults.AddRange(found.All);
+        }
+
+        return [.. plans.Values.OrderByDescending(plan => plan.Days)];
     }
 
     private static LabFile ReadLab(string root, string file, LateList<string> sections, ContentCache? cache, bool triesAttempts)

@@ -3,6 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using KafkaQuiz.Content.Glossaries;
 using KafkaQuiz.Content.Labs;
+using KafkaQuiz.Content.Plans;
 using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Content.Shapes;
 
@@ -19,6 +20,7 @@ public static class ContentSchemas
         ["questions/schemas/bank.schema.json"] = Write("KafkaQuiz question bank", BankReader.Shape),
         ["questions/schemas/course.schema.json"] = Write("KafkaQuiz course", CourseReader.Shape),
         ["questions/schemas/glossary.schema.json"] = Write("KafkaQuiz glossary", GlossaryReader.Shape),
+        ["questions/schemas/plan.schema.json"] = Write("KafkaQuiz term plan", PlanReader.Shape),
         ["labs/schemas/lab.schema.json"] = Write("KafkaQuiz lab", LabReader.Shape),
         ["labs/schemas/incident.schema.json"] = Write("KafkaQuiz incident", IncidentReader.Shape),
     };

@@ -1,6 +1,7 @@
 using KafkaQuiz.Content.Glossaries;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Notes;
+using KafkaQuiz.Content.Plans;
 using KafkaQuiz.Content.Questions;
 
 namespace KafkaQuiz.Content;
@@ -50,6 +51,9 @@ public sealed class CourseContent
 
     /// <summary>The words of the field, in the order of the file.</summary>
     public IReadOnlyList<GlossaryTerm> Glossary { get; init; } = [];
+
+    /// <summary>The ready-made schedules for classes, longest first.</summary>
+    public IReadOnlyList<TermPlan> Plans { get; init; } = [];
 
     /// <summary>Hash of the questions, the labs and the rule of completion, lower-case hex: changes whenever something that a learner is graded by changes.</summary>
     public string Version { get; }

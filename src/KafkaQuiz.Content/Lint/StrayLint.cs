@@ -1,4 +1,5 @@
 using KafkaQuiz.Content.Notes;
+using KafkaQuiz.Content.Plans;
 
 namespace KafkaQuiz.Content.Lint;
 
@@ -14,6 +15,7 @@ internal static class StrayLint
     public static IEnumerable<Fault> Check(string root)
     {
         var read = ContentLoader.BankFiles(root).Concat(NoteFiles.Files(root)).Concat(ContentLoader.LabFiles(root).SelectMany(Lab))
+            .Concat(PlanReader.Files(root))
             .Append(Path.Combine(root, "questions", "course.yaml")).Append(Path.Combine(root, "questions", "glossary.yaml")).ToHashSet(StringComparer.Ordinal);
         return from folder in new[] { "questions", "labs" }.Select(name => Path.Combine(root, name)).Where(Directory.Exists)
                from file in Directory.EnumerateFiles(folder, "*", SearchOption.AllDirectories)

@@ -21,8 +21,8 @@ internal static partial class ClassSteps
             await owner.AppointInstructorAsync(await server.AdministratorCodeAsync(cancel), Teacher, cancel);
     }
 
-    /// <summary>Opens the link that the instructor sent, signs up on the way, and joins a class that has one assignment.</summary>
-    public static async Task JoinClassAsync(this IPage page, string link)
+    /// <summary>Opens the link that the instructor sent, signs up on the way, and joins a class that has so many assignments.</summary>
+    public static async Task JoinClassAsync(this IPage page, string link, int assignments = 1, string? studentNumber = null)
     {
         await page.GotoAsync(link);
         await page.LookAsync();
@@ -33,8 +33,9 @@ internal static partial class ClassSteps
         await page.Locator("form[action='/sign-up'] [name=consent]").CheckAsync();
         await page.Locator("form[action='/sign-up'] button.primary").ClickAsync();
         await page.Locator("form[action^='/join/'] [name=consent]").CheckAsync();
+        if (studentNumber is not null) await page.Locator("[name=studentNumber]").FillAsync(studentNumber);
         await page.Locator("form[action^='/join/'] button.primary").ClickAsync();
-        await Expect(page.Locator(".work")).ToHaveCountAsync(1);
+        await Expect(page.Locator(".work")).ToHaveCountAsync(assignments);
         await page.LookAsync();
     }
 

@@ -1,12 +1,14 @@
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Accounts.Profile;
 using KafkaQuiz.Web.Features.Classes.Announcements;
+using KafkaQuiz.Web.Features.Classes.Appeals;
 using KafkaQuiz.Web.Features.Classes.Assignments;
 using KafkaQuiz.Web.Features.Classes.Enrolment.Rosters;
 using KafkaQuiz.Web.Features.Classes.Grades;
 using KafkaQuiz.Web.Features.Classes.Invitations;
 using KafkaQuiz.Web.Features.Classes.Json;
 using KafkaQuiz.Web.Features.Classes.Live;
+using KafkaQuiz.Web.Features.Classes.Overview;
 using KafkaQuiz.Web.Features.Classes.Pages;
 using KafkaQuiz.Web.Features.Classes.Rosters;
 using KafkaQuiz.Web.Features.Classes.Totals;
@@ -33,6 +35,9 @@ internal static class ClassesSetup
         .AddScoped<Gradebook>().AddScoped<MemberWork>().AddScoped<DecideGrade>().AddScoped<ExcuseEarlier>().AddScoped<ImportGrades>().AddSingleton<ClassWeights>()
         .AddScoped<SetCategories>().AddScoped<ReadAssignmentOverview>().AddScoped<ReadFinalGrades>().AddScoped<DecideFinalGrades>()
         .AddScoped<RecountAfterUnlock>().AddScoped<KeepPoints>().AddScoped<IPersonalData, FinalGradesOfUser>()
+        .AddScoped<EnterGrades>().AddScoped<FinalGradeLog>().AddScoped<FinalGradeChecks>()
+        .AddScoped<IOpenItemSource, AssignmentOpenItems>()
+        .AddScoped<AppealPeriod>().AddScoped<OwnAppeals>().AddScoped<IPersonalData, AppealsOfUser>()
         .AddScoped<ReadAnnouncements>().AddScoped<WriteAnnouncement>().AddScoped<AnnouncementMails>().AddScoped<ClassMail>().AddScoped<OwnClassMail>()
         .AddScoped<RemindOfDue>().AddHostedService<ClassMailTimer>()
         .AddScoped<IPersonalData, ClassesOfUser>();

@@ -1,18 +1,17 @@
-using System.Globalization;
 using System.Security.Claims;
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Accounts;
+using KafkaQuiz.Web.Features.Classes.Assignments;
 using KafkaQuiz.Web.TimeZones;
 using Microsoft.EntityFrameworkCore;
-using static KafkaQuiz.Web.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Classes;
 
 /// <summary>The settings that change from one term to the next. Dates use the format <c>2027-03-02</c>, in the class's time zone.</summary>
 /// <param name="Name">The name of the new class; defaults to that of the old one.</param>
 /// <param name="Term">The term of the new class; defaults to that of the old one.</param>
-/// <param name="FirstDay">The first day of the old class; defaults to the day of its earliest assignment.</param>
+/// <param name="FirstDay">The first day of the old class; defaults to that of week 1, or else of its earliest assignment.</param>
 /// <param name="NewFirstDay">
 /// The first day of the new class, from which all dates are calculated; if omitted, the dates are unchanged.
 /// </param>
@@ -29,14 +28,12 @@ public sealed record CopyForm(string? Name, string? Term, string? FirstDay, stri
 /// </summary>
 internal sealed class CopyClass(ClassAccess access, KafkaQuizDbContext database, TimeProvider time, IEnumerable<IClassCopyListener> listeners)
 {
-    private const string DayFormat = "yyyy-MM-dd";
-
     /// <returns>What the form starts from; null where there is no such class, or the user may not copy it.</returns>
     public async Task<(ClassSeat Seat, CopyForm Form)?> OfferAsync(ClaimsPrincipal user, Guid classId, CancellationToken cancellationToken)
     {
         if (!user.IsInstructor() || await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { } seat) return null;
         var first = FirstDay(seat.Class, await AssignmentsAsync(classId, cancellationToken));
-        return (seat, new(seat.Class.Name, "", first.ToString(DayFormat, CultureInfo.InvariantCulture), ""));
+        return (seat, new(seat.Class.Name, "", ClassCalendar.WriteDay(first), ""));
     }
 
     public async Task<ClassAnswer<Classroom>> HandleAsync(ClaimsPrincipal user, Guid classId, CopyForm form, CancellationToken cancellationToken)
@@ -112,16 +109,12 @@ internal sealed class CopyClass(ClassAccess access, KafkaQuizDbContext database,
 
     private static DateOnly FirstDay(Classroom classroom, List<Assignment> assignments)
     {
-        var first = assignments.Select(assignment => assignment.OpensAt ?? assignment.DueAt).Min() ?? classroom.CreatedAt;
+        var first = classroom.TermStartsAt
+            ?? assignments.Select(assignment => assignment.OpensAt ?? assignment.DueAt).Min()
+            ?? classroom.CreatedAt;
         return DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(first, ReaderZone.Find(classroom.TimeZone)!).DateTime);
     }
 
-    private static DateOnly? Day(string field, string? typed, FormErrors errors)
-    {
-        if (string.IsNullOrWhiteSpace(typed)) return null;
-        // A year of two digits, or one digit too many, is a slip.
-        if (DateOnly.TryParseExact(typed.Trim(), DayFormat, CultureInfo.InvariantCulture, DateTimeStyles.None, out var day) && day.Year is >= 2000 and < 2200) return day;
-        errors[field] = T("날짜를 2027-03-02처럼 입력해 주세요.", "Enter a date such as 2027-03-02.");
-        return null;
-    }
+    private static DateOnly? Day(string field, string? typed, FormErrors errors) =>
+        string.IsNullOrWhiteSpace(typed) ? null : ClassCalendar.ParseDay(field, typed, errors);
 }

@@ -17,6 +17,7 @@ internal static class StandardReasons
     public const string RosterCorrected = "명단을 바로잡았습니다. · The roster was corrected.";
     public const string Imported = "파일에서 가져온 점수입니다. · Imported from a file.";
     public const string JoinedLate = "참여하기 전에 마감된 과제입니다. · The assignment closed before the learner joined.";
+    public const string DatesShifted = "수업 일정에 맞춰 연장 기한을 옮겼습니다. · The extension moved with the schedule.";
     public const string Graded = "채점했습니다. · Graded.";
     public const string MaximumChanged = "만점이 바뀌었고 받은 점수는 그대로입니다. · The maximum was changed; the points stay the same.";
     public const string Unlocked = "성적 잠금이 풀려 다시 계산했습니다. · Recalculated after the grades were unlocked.";
@@ -26,7 +27,7 @@ internal static class StandardReasons
     private static readonly HashSet<string> Fixed = new(StringComparer.Ordinal)
     {
         Closed, HandedInByStaff, Accommodation, SettingsChanged, RosterCorrected, Imported, JoinedLate, Graded, MaximumChanged, Unlocked,
-        HandInExam.Reason,
+        HandInExam.Reason, DatesShifted,
     };
 
     /// <summary>The reason of an entry in the reader's language. What a person typed stays as it is.</summary>

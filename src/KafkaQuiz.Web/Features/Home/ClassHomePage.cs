@@ -1,15 +1,18 @@
-using KafkaQuiz.Data;
+using KafkaQuiz.Data.Privacy;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Classes.Announcements;
+using KafkaQuiz.Web.Features.Classes.Appeals;
 using KafkaQuiz.Web.Features.Classes.Pages;
 using KafkaQuiz.Web.Features.Completion.OfClasses;
-using KafkaQuiz.Web.Features.Regrades.Requests;
+using KafkaQuiz.Web.Features.Home.Dashboard;
+using KafkaQuiz.Web.Features.Privacy.Accesses;
+using KafkaQuiz.Web.Features.Regrades;
 using KafkaQuiz.Web.Host;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Home;
 
-/// <summary>The first page of a class: its announcements and assignments, the learner's completion, and open regrade requests.</summary>
+/// <summary>The first page of a class: its announcements and assignments, the learner's completion, and the staff's dashboard.</summary>
 internal static class ClassHomePage
 {
     public static void Map(IEndpointRouteBuilder site) => ClassPages.MapGroup(site).MapGet("{id:guid}", ShowAsync).Queued();
@@ -21,18 +24,36 @@ internal static class ClassHomePage
         OwnClassCompletion completion,
         JudgeClass judge,
         ReadAnnouncements announcements,
-        KafkaQuizDbContext database,
+        ReadDashboard dashboards,
+        OwnAppeals appeals,
+        NoteAccess accessLog,
         CancellationToken cancellationToken)
     {
         var view = await read.HandleAsync(http.User, id, cancellationToken);
         if (view is null) return TypedResults.NotFound();
-        if (view.Seat.IsStaff) view = view with { OpenRequests = await ReadRequests.CountOpenAsync(database, id, cancellationToken) };
+
+        var dashboard = view.Seat.IsStaff ? await dashboards.HandleAsync(view.Seat, cancellationToken) : null;
+        if (dashboard is { FallingBehind.Count: > 0 } && !await accessLog.TryRecordAsync(http, AccessKind.Grades))
+        {
+            dashboard = dashboard with { FallingBehind = [] };
+        }
+
+        view = view with { OpenRequests = dashboard?.Open.FirstOrDefault(item => item.Kind == RegradeOpenItems.Requests)?.Count ?? 0 };
+        bool hasAppeals = view.Seat is { IsStaff: false, Class.AppealsUntil: not null };
+        var ownAppeals = hasAppeals ? await appeals.ReadAsync(view.Seat, cancellationToken) : null;
 
         var ownCompletion = await completion.OfAsync(view.Seat, cancellationToken);
         var shown = await announcements.OfAsync(view.Seat, cancellationToken);
         await announcements.NoteAsync(view.Seat, shown, cancellationToken);
         bool warns = view.Seat.Manages && view.Seat.Class.ArchivedAt is null && await judge.HasCompletionAsync(id, cancellationToken);
-        return new RazorComponentResult<ClassPage>(
-            new { View = view, Completion = ownCompletion, Announcements = shown, WarnsOfUnprintable = warns });
+        return new RazorComponentResult<ClassPage>(new
+        {
+            View = view,
+            Dashboard = dashboard,
+            Appeals = ownAppeals,
+            Completion = ownCompletion,
+            Announcements = shown,
+            WarnsOfUnprintable = warns,
+        });
     }
 }

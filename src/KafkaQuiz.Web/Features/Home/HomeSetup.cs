@@ -1,8 +1,15 @@
+using KafkaQuiz.Web.Features.Classes.Json;
+using KafkaQuiz.Web.Features.Home.Dashboard;
+
 namespace KafkaQuiz.Web.Features.Home;
 
 /// <summary>The pages that combine several features. Nothing depends on this feature.</summary>
 internal static class HomeSetup
 {
+    public static void AddHome(this IServiceCollection services) => services.AddScoped<ReadDashboard>();
+
+    public static void MapHomeApi(this IEndpointRouteBuilder api) => DashboardApi.Map(ClassApi.MapGroup(api));
+
     public static void MapHomePages(this IEndpointRouteBuilder site)
     {
         site.MapCoursePages();

@@ -1,4 +1,5 @@
 using KafkaQuiz.Web.Features.Accounts;
+using KafkaQuiz.Web.Features.Classes.Overview;
 using KafkaQuiz.Web.Features.Classes.Pages;
 using KafkaQuiz.Web.Features.Classes.Totals.Pages;
 using KafkaQuiz.Web.Features.Quizzes;
@@ -21,7 +22,7 @@ internal static class RegradesSetup
         .AddScoped<CheckGrades>().AddScoped<ApplyGradeCheck>()
         .AddScoped<PreviewRegrade>().AddScoped<StartRegrade>().AddScoped<RunRegrade>().AddScoped<UndoRegrade>().AddScoped<ReadRegrades>()
         .AddScoped<AskForRegrade>().AddScoped<ReadRequests>().AddScoped<AnswerRequest>()
-        .AddScoped<IPersonalData, RequestsOfUser>()
+        .AddScoped<IPersonalData, RequestsOfUser>().AddScoped<IOpenItemSource, RegradeOpenItems>()
         .AddPagePart<AttemptResult, RegradeNote>()
         .AddPagePart<AnswersPage, GradeStory>()
         .AddPagePart<AnswersPage, AnswerPointsLink>()

@@ -38,6 +38,7 @@ public sealed class MarkingTests(MarkingPeople people) : IClassFixture<MarkingPe
         Assert.All(
             held.GetProperty("items").EnumerateArray(), item => Assert.Equal(JsonValueKind.Null, item.GetProperty("outcome").ValueKind));
         Assert.NotNull((await Learner.OpenAsync($"/attempts/{attempt}")).QuerySelector("#awaits-marking"));
+        Assert.NotNull((await Instructor.OpenAsync(exam.Class)).QuerySelector($"#needs-attention a[href='{exam.Assignment}/marking']"));
         await Learner.OpenAsync(exam.Class);
         Assert.Contains("채점 대기", Learner.Text, StringComparison.Ordinal);
         var exported = JsonSerializer.Deserialize<JsonElement>(await TextAsync(Learner, "/account/export")).GetProperty("attempts")

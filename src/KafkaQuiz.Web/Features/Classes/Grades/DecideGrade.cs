@@ -35,6 +35,16 @@ internal sealed class DecideGrade(ClassAccess access, KafkaQuizDbContext databas
     private const int MostAttempts = 100;
     private const int MostMinutes = 7 * 24 * 60;
 
+    public static string ReasonRequired =>
+        T("성적을 바꾸는 사유를 입력해 주세요. 학습자에게도 보입니다.", "Enter a reason for the grade change. The learner will see it.");
+
+    /// <summary>Every change of a grade or an excuse needs a reason, except the first grade of offline work.</summary>
+    public static bool NeedsReason(Assignment assignment, AssignmentStanding before, AssignmentStanding after)
+    {
+        bool isFirstOfflineGrade = assignment.Kind == AssignmentKind.Offline && before.Given is null;
+        return before.Excused != after.Excused || (before.Given != after.Given && !isFirstOfflineGrade);
+    }
+
     public async Task<ClassAnswer<AssignmentStanding>> HandleAsync(
         ClaimsPrincipal user, Guid classId, Guid assignmentId, Guid memberId, DecisionForm form, CancellationToken cancellationToken)
     {
@@ -69,11 +79,11 @@ internal sealed class DecideGrade(ClassAccess access, KafkaQuizDbContext databas
     private static FormErrors Fill(DecisionForm form, AssignmentStanding standing, Assignment assignment, TimeZoneInfo zone)
     {
         var errors = new FormErrors();
-        var (given, excused) = (standing.Given, standing.Excused);
+        var before = standing.Copy();
         decimal outOf = form.OutOf ?? 100;
         if (!TypedGrade.CanBeFullMarks(outOf)) return new("outOf", TypedGrade.FullMarksFault);
         // A form sends back what it showed, which may be rounded.
-        if (form.Grade is not null && form.Grade != TypedGrade.Write(given, outOf))
+        if (form.Grade is not null && form.Grade != TypedGrade.Write(before.Given, outOf))
         {
             if (string.IsNullOrWhiteSpace(form.Grade)) standing.Given = null;
             else if (TypedGrade.Read(form.Grade, outOf) is { } grade) standing.Given = grade;
@@ -95,8 +105,7 @@ internal sealed class DecideGrade(ClassAccess access, KafkaQuizDbContext databas
 
         var why = Remark.Read(form.Why);
         if (Remark.Fault(why, GradeChange.WhyMaxLength) is { } fault) errors["why"] = fault;
-        else if ((given, excused) != (standing.Given, standing.Excused) && why.Length == 0 && !(assignment.Kind == AssignmentKind.Offline && given is null && excused == standing.Excused))
-            errors["why"] = T("성적을 바꾸는 사유를 입력해 주세요. 학습자에게도 보입니다.", "Enter a reason for the grade change. The learner will see it.");
+        else if (why.Length == 0 && NeedsReason(assignment, before, standing)) errors["why"] = ReasonRequired;
         return errors;
     }
 }

@@ -1,6 +1,8 @@
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Classes.Announcements.Json;
+using KafkaQuiz.Web.Features.Classes.Appeals;
 using KafkaQuiz.Web.Features.Classes.Assignments.Json;
+using KafkaQuiz.Web.Features.Classes.Grades;
 using KafkaQuiz.Web.Features.Classes.Live.Json;
 using KafkaQuiz.Web.Features.Classes.Totals;
 using KafkaQuiz.Web.Features.Classes.Totals.Json;
@@ -28,7 +30,9 @@ internal static class ClassApi
         AssignmentApi.Map(classes);
         AssignmentProblemApi.Map(classes);
         GradeApi.Map(classes);
+        GradeEntryEndpoints.MapApi(classes);
         TotalsApi.Map(classes);
+        AppealApi.Map(classes);
         GradeImportApi.Map(classes);
         RosterApi.Map(classes);
         RosterReviewApi.Map(classes);

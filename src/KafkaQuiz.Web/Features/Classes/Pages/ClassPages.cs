@@ -1,6 +1,8 @@
 using System.Security.Claims;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Classes.Announcements.Pages;
+using KafkaQuiz.Web.Features.Classes.Appeals.Pages;
+using KafkaQuiz.Web.Features.Classes.Grades;
 using KafkaQuiz.Web.Features.Classes.Live.Pages;
 using KafkaQuiz.Web.Features.Classes.Totals;
 using KafkaQuiz.Web.Features.Classes.Totals.Pages;
@@ -28,7 +30,9 @@ internal static class ClassPages
         AssignmentPages.Map(pages);
         TimePages.Map(pages);
         GradePages.Map(pages);
+        GradeEntryEndpoints.MapPages(pages);
         TotalsPages.Map(pages);
+        AppealPages.Map(pages);
         GradeImportPages.Map(pages);
         RosterPages.Map(pages);
         RosterReviewPages.Map(pages);

@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using KafkaQuiz.Assessment.Totals;
 using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Web.Features.Classes.Appeals;
 using KafkaQuiz.Web.Features.Classes.Grades;
 
 namespace KafkaQuiz.Web.Features.Classes.Totals;
@@ -30,6 +31,12 @@ public sealed record FinalGradeRow(MemberEntry Entry, int? CurrentTotal, int? Fi
 
     /// <summary>The letter in force; null if there is none.</summary>
     public string? Letter { get; init; }
+
+    /// <summary>The letter and total that were last published as provisional; null if none were.</summary>
+    public FinalGradeChange? Provisional { get; init; }
+
+    /// <summary>Whether the letter in force is not the provisional one.</summary>
+    public bool HasChanged => Provisional is not null && Provisional.Letter != Letter;
 }
 
 /// <summary>The number of learners with a given letter grade.</summary>
@@ -47,7 +54,7 @@ public sealed record FinalGradeHistoryEntry(FinalGradeChange Change, string By);
 /// <param name="Gradebook">The gradebook behind them, with all learners.</param>
 /// <param name="Scale">Null until one is chosen.</param>
 /// <param name="Rows">By student number.</param>
-/// <param name="History">Overrides, finalisations and reopenings, newest first.</param>
+/// <param name="History">Overrides, publications, finalisations and reopenings, newest first.</param>
 public sealed record FinalGradeTable(
     GradeTable Gradebook, LetterScale? Scale, IReadOnlyList<FinalGradeRow> Rows, IReadOnlyList<FinalGradeHistoryEntry> History)
 {
@@ -56,6 +63,11 @@ public sealed record FinalGradeTable(
 
     /// <summary>How many accounts await approval. They have no row, and the grades cannot be finalised meanwhile.</summary>
     public int Unapproved { get; init; }
+
+    /// <summary>The appeals of the learners in <see cref="Rows"/>, oldest first.</summary>
+    public IReadOnlyList<GradeAppeal> Appeals { get; init; } = [];
+
+    internal int LastRevision { get; init; }
 
     public ClassSeat Seat => Gradebook.Seat;
 

@@ -17,6 +17,8 @@ internal static class GradeTexts
 
     public static string Categories => T("평가 영역", "Categories");
 
+    public static string NoScale => T("먼저 등급 기준을 정해 주세요.", "Choose a grading scale first.");
+
     /// <summary>What distinguishes the two totals.</summary>
     public static string TotalsExplained => T(
         "현재 총점은 점수가 있거나 마감된 과제만으로 계산합니다. 최종 총점은 점수가 없는 과제를 모두 0점으로 계산하며, 등급과 수료에 쓰입니다.",

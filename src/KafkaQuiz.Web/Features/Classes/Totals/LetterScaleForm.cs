@@ -35,7 +35,11 @@ public sealed record LetterScaleForm(
         Quotas => new(
             LetterMethod.Quotas,
             [new("A+", 15), new("A0", 30), new("B+", 50), new("B0", 70), new("C+", 85), new("C0", 100)],
-            "F"),
+            "F")
+        {
+            // The last quota takes everybody, so without a pass mark even a total of 0 would pass.
+            PassMark = 40,
+        },
         PassFail => new(LetterMethod.Cutoffs, [new("P", 60)], "NP"),
         _ => null,
     };

@@ -3,6 +3,7 @@ using KafkaQuiz.Assessment.Totals;
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Sheets.Rosters;
+using KafkaQuiz.Web.Features.Classes.Appeals;
 using KafkaQuiz.Web.Features.Classes.Grades;
 using KafkaQuiz.Web.Features.Classes.Rosters;
 using Microsoft.EntityFrameworkCore;
@@ -30,6 +31,8 @@ internal sealed class ReadFinalGrades(
             .ToListAsync(cancellationToken);
         int? finalRevision = classroom.FinalisedAt is null ? null : changes.Find(IsFinalisation)?.Revision;
         var finalised = ByMember(changes.Where(change => change.Revision == finalRevision));
+        var publication = classroom.AppealsUntil is null ? null : changes.Find(change => change.Action == FinalGradeAction.Publish);
+        var provisional = ByMember(changes.Where(change => change.Revision == publication?.Revision));
         var overrides = ByMember(changes.Where(change => change.Action == FinalGradeAction.Override));
 
         // Who joins, leaves or is removed after the finalisation does not change the list that was signed.
@@ -54,6 +57,7 @@ internal sealed class ReadFinalGrades(
                 IsWaiting = gradeRow.Cells.Any(cell => cell.IsWaiting),
                 IsClaimed = claimed.Contains(member),
                 Award = award,
+                Provisional = provisional.GetValueOrDefault(member),
                 Override = byHand,
                 Rank = award?.Rank,
                 Letter = byHand?.Letter ?? award?.Letter,
@@ -68,6 +72,8 @@ internal sealed class ReadFinalGrades(
         var history = await AddNamesAsync(changes.FindAll(IsDecision), cancellationToken);
         return new(new GradeTable(seat, assignments, gradeRows, [], new(null, null, null, null)), scale, rows, history)
         {
+            Appeals = GradeAppeal.FromHistory(changes, learners.Select(entry => entry.Member.Id)),
+            LastRevision = changes.FirstOrDefault()?.Revision ?? 0,
             Unapproved = entries.Count(entry => entry.AwaitsApproval),
         };
     }
@@ -77,17 +83,22 @@ internal sealed class ReadFinalGrades(
     /// </summary>
     public async Task<FinalGradeChange?> FindOwnAsync(Classroom classroom, Guid member, CancellationToken cancellationToken)
     {
-        if (classroom.FinalisedAt is null) return null;
-        var now = time.GetUtcNow();
-        var assignments = await database.Published().AsNoTracking()
-            .Where(assignment => assignment.ClassId == classroom.Id)
-            .ToListAsync(cancellationToken);
-        if (assignments.Exists(assignment => assignment.HoldsResults(now))) return null;
+        if (classroom.FinalisedAt is null || await WithholdsResultsAsync(classroom.Id, cancellationToken)) return null;
 
         var finalisations = database.Set<FinalGradeChange>().AsNoTracking()
             .Where(change => change.ClassId == classroom.Id && change.Action == FinalGradeAction.Finalise);
         int? newest = await finalisations.MaxAsync(change => (int?)change.Revision, cancellationToken);
         return await finalisations.FirstOrDefaultAsync(change => change.MemberId == member && change.Revision == newest, cancellationToken);
+    }
+
+    /// <summary>Whether the class has unreleased results, which a letter or a final total would reveal.</summary>
+    public async Task<bool> WithholdsResultsAsync(Guid classId, CancellationToken cancellationToken)
+    {
+        var now = time.GetUtcNow();
+        var assignments = await database.Published().AsNoTracking()
+            .Where(assignment => assignment.ClassId == classId)
+            .ToListAsync(cancellationToken);
+        return assignments.Exists(assignment => assignment.HoldsResults(now));
     }
 
     /// <summary>The roster entries without an account that an unapproved account probably belongs to.</summary>
@@ -105,8 +116,8 @@ internal sealed class ReadFinalGrades(
 
     private static bool IsFinalisation(FinalGradeChange change) => change.Action == FinalGradeAction.Finalise;
 
-    /// <summary>Whether a person made the entry, as opposed to the letters that a finalisation stores.</summary>
-    private static bool IsDecision(FinalGradeChange change) => !IsFinalisation(change) || change.MemberId is null;
+    /// <summary>Whether the history lists the entry. It leaves out appeals, and the letters stored for each learner.</summary>
+    private static bool IsDecision(FinalGradeChange change) => change.Action == FinalGradeAction.Override || change.MemberId is null;
 
     /// <summary>The first entry of each member.</summary>
     private static Dictionary<Guid, FinalGradeChange> ByMember(IEnumerable<FinalGradeChange> changes) =>

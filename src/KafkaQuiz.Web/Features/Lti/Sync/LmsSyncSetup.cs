@@ -1,5 +1,6 @@
 using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Lti;
+using KafkaQuiz.Web.Features.Classes.Overview;
 using KafkaQuiz.Web.Features.Classes.Pages;
 using KafkaQuiz.Web.Features.Events;
 using KafkaQuiz.Web.Features.Lti.Classes;
@@ -20,6 +21,7 @@ internal static class LmsSyncSetup
         services.AddScoped<SyncRoster>().AddScoped<ApplyRoster>();
         services.AddScoped<ReadClassLms>().AddScoped<ManageClassLms>();
         services.AddHostedService<LmsGradesTimer>().AddHostedService<LmsRostersTimer>();
+        services.AddScoped<IOpenItemSource, LmsOpenItems>();
         services.AddPagePart<ClassHead, LmsTab>();
     }
 

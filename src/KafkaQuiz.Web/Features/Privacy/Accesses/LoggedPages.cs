@@ -18,6 +18,7 @@ internal static class LoggedPages
     [
         "settings", "copy", "leave", "roster", "assignments", "assignments/new", "assignments/{assignment:guid}", "assignments/{assignment:guid}/grades", "questions",
         "analysis", "assignments/{assignment:guid}/analysis", "assignments/{assignment:guid}/analysis/{section}/{name}",
+        "schedule", "schedule/plan", "schedule/shift", "appeal",
         "categories", "final-grades/scale", "grades/own", "completion/certificate",
         "assignments/{assignment:guid}/marking", "assignments/{assignment:guid}/marking/{section}/{name}/rubric",
         "announcements", "announcements/new", "announcements/{announcement:guid}",
@@ -52,6 +53,7 @@ internal static class LoggedPages
         "members/{member:guid}" => AccessKind.Member,
         "grades" or GradesOfFile or "final-grades" or "final-grades/{member:guid}" => AccessKind.Grades,
         "assignments/{assignment:guid}/overview" => AccessKind.Grades,
+        "overview" or "grades/edit" or "final-grades/appeals" => AccessKind.Grades,
         "lms" => AccessKind.Grades,
         "final-grades.csv" or "final-grades.xlsx" => AccessKind.GradesFile,
         _ when path.StartsWith("grades.", StringComparison.Ordinal) => AccessKind.GradesFile,

@@ -25,6 +25,14 @@ internal sealed class NoteAccess(IDatabaseReader reader, IDurableWriter writer, 
         bool isAnswered = IsSaid(kind) || Id(http, "id") is not null;
         var answer = isAnswered ? await next(context) : null;
         if (isAnswered && !IsShown(answer)) return answer;
+        if (!await TryRecordAsync(http, kind)) return Refuse(http);
+        return isAnswered ? answer : await next(context);
+    }
+
+    /// <summary>Logs an access. A page that shows personal data only at times calls this itself.</summary>
+    /// <returns>False if it could not be logged; the data must not be shown then.</returns>
+    public async Task<bool> TryRecordAsync(HttpContext http, AccessKind kind)
+    {
         try
         {
             if (await RecordsAsync(http, kind) is { Count: > 0 } records)
@@ -32,10 +40,10 @@ internal sealed class NoteAccess(IDatabaseReader reader, IDurableWriter writer, 
         }
         catch (Exception fault) when (engine.FaultOf(fault) is not null)
         {
-            return Refuse(http);
+            return false;
         }
 
-        return isAnswered ? answer : await next(context);
+        return true;
     }
 
     /// <summary>Whether the answer says whose work it shows, and not its address.</summary>

@@ -3,6 +3,7 @@ using KafkaQuiz.Data.Regrades;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Classes;
+using KafkaQuiz.Web.Features.Classes.Appeals;
 using KafkaQuiz.Web.Features.Quizzes;
 using static KafkaQuiz.Web.Languages.Language;
 
@@ -27,7 +28,9 @@ internal sealed class AskForRegrade(AttemptReader reader, ClassAccess access, ID
 
     public async Task<ClassAnswer<RegradeRequest>> HandleAsync(ClaimsPrincipal user, RequestForm form, CancellationToken cancellationToken)
     {
-        if (await FindAsync(user, form.Attempt, form.Position, cancellationToken) is null) return default;
+        if (await FindAsync(user, form.Attempt, form.Position, cancellationToken) is not { } found) return default;
+        var seat = await access.FindAsync(user, found.Run.Assigned!.ClassId, ClassAct.See, cancellationToken);
+        if (seat?.Class.AppealsUntil <= time.GetUtcNow()) return OwnAppeals.Closed();
         var why = Remark.Read(form.Why);
         if (why.Length == 0) return new FormErrors("why", T("요청 사유를 입력해 주세요.", "Describe what is wrong."));
         if (Remark.Fault(why, RegradeRequest.TextMaxLength) is { } fault) return new FormErrors("why", fault);

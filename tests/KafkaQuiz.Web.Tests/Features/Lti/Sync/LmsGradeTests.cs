@@ -121,7 +121,8 @@ public sealed class LmsGradeTests(LmsPeople people) : IClassFixture<LmsPeople>
         var assistant = people[Who.Assistant];
         await assistant.OpenAsync(room.Class.Address + "/grades");
         Assert.Contains("확인 필요", assistant.Page.QuerySelector("nav.tabs a[href$='/lms']")!.TextContent, StringComparison.Ordinal);
-        await assistant.OpenAsync(room.Class.Address + "/lms");
+        var overview = await assistant.OpenAsync(room.Class.Address);
+        await assistant.OpenAsync(overview.QuerySelector("#needs-attention [data-kind=lms-grades] a")!.GetAttribute("href")!);
         var row = assistant.Page.QuerySelector($"tr:has(a[href$='/members/{room.Class.Member(Who.Learner)}'])")!;
         Assert.Contains("LMS에서 이 강좌의 학습자가 아닙니다", row.TextContent, StringComparison.Ordinal);
 

@@ -58,10 +58,19 @@ internal static class AssignmentPages
         new(ClassPages.Address(assignment.ClassId) + (IsOverdue(assignment, time.GetUtcNow()) ? $"?{OverdueParameter}={assignment.Id}" : ""));
 
     private static async Task<IResult> ShowNewAsync(
-        HttpContext http, Guid id, string? what, ClassAccess access, CurrentCourse course, TimeProvider time, CancellationToken cancellationToken) =>
-        await access.FindAsync(http.User, id, ClassAct.Manage, cancellationToken) is { } seat
-            ? Page(seat, null, Fresh(seat, what, time.GetUtcNow()), [], course)
-            : TypedResults.NotFound();
+        HttpContext http,
+        Guid id,
+        string? what,
+        string? review,
+        ClassAccess access,
+        CurrentCourse course,
+        TimeProvider time,
+        CancellationToken cancellationToken)
+    {
+        if (await access.FindAsync(http.User, id, ClassAct.Manage, cancellationToken) is not { } seat) return TypedResults.NotFound();
+        var form = Fresh(seat, what, time.GetUtcNow());
+        return Page(seat, null, ReviewQuiz.Prefill(form, review, course.Content), [], course);
+    }
 
     private static async Task<IResult> ShowQuestionAsync(
         HttpContext http, Guid id, string? question, ClassAccess access, BankAccess banks, ExamineeKeys keys, CancellationToken cancellationToken)

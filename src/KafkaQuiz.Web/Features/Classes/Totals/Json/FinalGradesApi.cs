@@ -2,6 +2,7 @@ using System.Globalization;
 using KafkaQuiz.Assessment.Totals;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Classes.Assignments;
+using KafkaQuiz.Web.Features.Classes.Overview;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Classes.Totals.Json;
@@ -79,9 +80,13 @@ internal static class FinalGradesApi
         string? ScaleLetter,
         bool BoundaryTie,
         string? OverrideReason,
-        bool Duplicate);
+        bool Duplicate)
+    {
+        /// <summary>The letter grade that was published for the appeal period; null if none was.</summary>
+        public string? ProvisionalLetter { get; init; }
+    }
 
-    /// <param name="Action"><c>override</c>, <c>finalise</c> or <c>reopen</c>.</param>
+    /// <param name="Action"><c>override</c>, <c>publish</c>, <c>finalise</c> or <c>reopen</c>.</param>
     /// <param name="At">UTC.</param>
     /// <param name="By">Name of the user who made the decision; empty if that account was deleted.</param>
     /// <param name="Member">For an override: the member it applies to.</param>
@@ -103,7 +108,14 @@ internal static class FinalGradesApi
         TotalsApi.DistributionJson Distribution,
         IReadOnlyList<LetterCount> Letters,
         IReadOnlyList<FinalGradeJson> Learners,
-        IReadOnlyList<FinalGradeChangeJson> History);
+        IReadOnlyList<FinalGradeChangeJson> History)
+    {
+        /// <summary>The end of the appeal period in UTC; null unless provisional letter grades are published.</summary>
+        public DateTimeOffset? AppealsUntil { get; init; }
+
+        /// <summary>Everything that is still open before finalising, blocking items first.</summary>
+        public IReadOnlyList<OpenItem> Open { get; init; } = [];
+    }
 
     /// <param name="Letter">A letter of the scale, or <c>I</c> for incomplete; empty removes the override.</param>
     /// <param name="Why">The reason, up to 500 characters.</param>
@@ -111,13 +123,14 @@ internal static class FinalGradesApi
 
     /// <param name="BlanksAsZero">Confirms that blank grades count as 0; required if there are any.</param>
     /// <param name="Version">If given, the request is rejected if the grades have changed since they were read.</param>
-    internal sealed record FinaliseJson(bool? BlanksAsZero, string? Version);
+    /// <param name="EndAppeals">Confirms that the appeal period ends early; required while it is running.</param>
+    internal sealed record FinaliseJson(bool? BlanksAsZero, string? Version, bool? EndAppeals);
 
     /// <param name="Why">The reason, up to 500 characters.</param>
     internal sealed record ReopenGradesJson(string? Why);
 
     private static async Task<Results<Ok<FinalGradesJson>, NotFound>> GetAsync(
-        HttpContext http, Guid id, ReadFinalGrades reader, CancellationToken cancellationToken)
+        HttpContext http, Guid id, ReadFinalGrades reader, FinalGradeChecks checks, CancellationToken cancellationToken)
     {
         if (await reader.HandleAsync(http.User, id, cancellationToken) is not { } table) return TypedResults.NotFound();
         return TypedResults.Ok(new FinalGradesJson(
@@ -127,7 +140,11 @@ internal static class FinalGradesApi
             TotalsApi.DistributionJson.From(Distribution.FromResults(table.Rows.Select(row => row.FinalTotal))),
             table.CountLetters(),
             [.. table.Rows.Select(ToLearnerJson)],
-            [.. table.History.Select(ToChangeJson)]));
+            [.. table.History.Select(ToChangeJson)])
+        {
+            AppealsUntil = table.Seat.Class.AppealsUntil,
+            Open = await checks.ListAsync(table, cancellationToken),
+        });
     }
 
     private static async Task<Results<NoContent, NotFound, ValidationProblem>> SetScaleAsync(
@@ -140,7 +157,8 @@ internal static class FinalGradesApi
 
     private static async Task<Results<NoContent, NotFound, ValidationProblem>> FinaliseAsync(
         HttpContext http, Guid id, FinaliseJson body, DecideFinalGrades decide, CancellationToken cancellationToken) =>
-        (await decide.FinaliseAsync(http.User, id, body.BlanksAsZero == true, body.Version, cancellationToken)).ToApi();
+        (await decide.FinaliseAsync(http.User, id, body.BlanksAsZero == true, body.EndAppeals == true, body.Version, cancellationToken))
+            .ToApi();
 
     private static async Task<Results<NoContent, NotFound, ValidationProblem>> ReopenAsync(
         HttpContext http, Guid id, ReopenGradesJson body, DecideFinalGrades decide, CancellationToken cancellationToken) =>
@@ -158,7 +176,10 @@ internal static class FinalGradesApi
         row.Award?.Letter,
         row.Award?.IsBoundaryTie ?? false,
         row.Override?.Why,
-        row.Entry.IsDuplicate);
+        row.Entry.IsDuplicate)
+    {
+        ProvisionalLetter = row.Provisional?.Letter,
+    };
 
     private static FinalGradeChangeJson ToChangeJson(FinalGradeHistoryEntry entry)
     {
@@ -166,6 +187,7 @@ internal static class FinalGradesApi
         string action = change.Action switch
         {
             FinalGradeAction.Finalise => "finalise",
+            FinalGradeAction.Publish => "publish",
             FinalGradeAction.Reopen => "reopen",
             _ => "override",
         };

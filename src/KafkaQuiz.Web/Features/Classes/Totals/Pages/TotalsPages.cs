@@ -127,7 +127,8 @@ internal static class TotalsPages
         ReadFinalGrades reader,
         CancellationToken cancellationToken)
     {
-        var answer = await decide.FinaliseAsync(http.User, id, form["blanksAsZero"] == "1", form["version"], cancellationToken);
+        var answer = await decide.FinaliseAsync(
+            http.User, id, form["blanksAsZero"] == "1", form["endAppeals"] == "1", form["version"], cancellationToken);
         if (answer.Errors is not { } errors) return ToFinalGrades(answer, id);
         return await RenderFinalGradesAsync(http, id, 1, reader, errors, cancellationToken);
     }

@@ -1,0 +1,167 @@
+// A spreadsheet's keys and pasting for the grade grid. Nothing is saved until the form is submitted.
+import { stored } from "./unsaved.js";
+
+/** @typedef {{ number: string, name: string, cells: HTMLInputElement[] }} Row */
+/** @typedef {{ row: Row | undefined, values: string[] }} Target */
+
+const form = /** @type {HTMLFormElement | null} */ (document.querySelector("form.grade-entry"));
+const status = document.getElementById("paste-status");
+const lines = /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll(".grade-entry tbody tr"));
+
+/** @type {Row[]} */
+const rows = [...lines].map((line) => ({
+  number: normalize(line.dataset.number ?? ""),
+  name: normalize(line.dataset.name ?? ""),
+  cells: [...line.querySelectorAll("input")].filter((input) => input.type !== "hidden"),
+}));
+
+/** @type {Map<EventTarget | null, { input: HTMLInputElement, row: number, column: number }>} */
+const positions = new Map(rows.flatMap(({ cells }, row) => cells.map((input, column) => [input, { input, row, column }])));
+
+/** The values before the latest paste, for Ctrl+Z. @type {Map<HTMLInputElement, string>} */
+const beforePaste = new Map();
+
+form?.addEventListener("focusin", (event) => positions.get(event.target)?.input.select());
+form?.addEventListener("input", (event) => { if (positions.has(event.target)) beforePaste.clear(); });
+form?.addEventListener("keydown", onKey);
+form?.addEventListener("paste", onPaste);
+
+/** @param {KeyboardEvent} event */
+function onKey(event) {
+  const position = positions.get(event.target);
+  if (!position || event.isComposing || event.altKey) return;
+  const { input, row, column } = position;
+
+  if (event.ctrlKey || event.metaKey) {
+    if (event.key === "Enter") form?.requestSubmit();
+    else if (event.code === "KeyZ" && beforePaste.size > 0) undoPaste();
+    else return;
+  } else if (event.key === "Escape") {
+    input.value = stored.get(input) ?? "";
+    input.select();
+    announceChange();
+  } else {
+    const step = stepOf(event, input);
+    if (!step) return;
+    const leavesGrid = event.key === "Enter" && row + step.down === rows.length;
+    const next = leavesGrid ? document.getElementById("why") : rows[row + step.down]?.cells[column + step.right];
+    next?.focus();
+  }
+  event.preventDefault();
+}
+
+/**
+ * Left and right leave a cell only at the edge of its text, so that the text can still be edited.
+ * @param {KeyboardEvent} event
+ * @param {HTMLInputElement} input
+ */
+function stepOf({ key, shiftKey }, input) {
+  if (key === "Enter") return { down: shiftKey ? -1 : 1, right: 0 };
+  if (shiftKey) return null;
+  if (key === "ArrowDown") return { down: 1, right: 0 };
+  if (key === "ArrowUp") return { down: -1, right: 0 };
+  if (key === "ArrowLeft" && input.selectionStart === 0) return { down: 0, right: -1 };
+  if (key === "ArrowRight" && input.selectionEnd === input.value.length) return { down: 0, right: 1 };
+  return null;
+}
+
+/** @param {ClipboardEvent} event */
+function onPaste(event) {
+  const position = positions.get(event.target);
+  const text = event.clipboardData?.getData("text/plain").trimEnd() ?? "";
+  if (!position || position.input.readOnly || !/[\t\r\n]/.test(text)) return;
+  event.preventDefault();
+
+  const block = text.split(/\r\n|\r|\n/).map((line) => line.split("\t").map((value) => value.trim()));
+  const matched = matchLearners(block);
+  const targets = matched?.targets ?? block.map((values, index) => ({ row: rows[position.row + index], values }));
+  const width = Math.max(0, ...targets.map(({ values }) => values.length));
+  if (targets.some(({ row }) => !row || position.column + width > row.cells.length)) {
+    report(message("tooLarge", `${targets.length} × ${width}`), true);
+    return;
+  }
+
+  fill(targets, position.column);
+  const skipped = matched?.skipped.length ? message("unmatched", matched.skipped.join(", ")) : "";
+  report(`${message(matched ? "byLearner" : "byOrder", String(targets.length))} ${skipped}`, skipped !== "");
+}
+
+/**
+ * Matches rows that begin with a student number, a name, or both. A row that fits nobody or several learners is skipped.
+ * @param {string[][]} block
+ * @returns {{ targets: Target[], skipped: string[] } | null} Null if the block holds only grades.
+ */
+function matchLearners(block) {
+  /** @type {("number" | "name")[]} */
+  const keys = [];
+  for (const column of [0, 1]) {
+    const values = new Set(block.filter((line) => line.length > column + 1).map((line) => normalize(line[column])));
+    // A number of up to three digits could be a grade, so it identifies nobody by itself.
+    if (rows.some(({ number }) => !/^\d{0,3}$/.test(number) && values.has(number))) keys.push("number");
+    else if (rows.some(({ name }) => name && values.has(name))) keys.push("name");
+    else break;
+  }
+  if (keys.length === 0) return null;
+
+  const candidates = block.filter((line) => line.some(Boolean)).map((line) => {
+    const identity = keys.map((_, column) => normalize(line[column] ?? ""));
+    const found = rows.filter((row) => identity[0] && keys.every((key, column) => row[key] === identity[column]));
+    return { label: line[0] || "?", row: found.length === 1 ? found[0] : undefined, values: line.slice(keys.length) };
+  });
+  const targets = candidates.filter(({ row }) => row && candidates.filter((other) => other.row === row).length === 1);
+  return { targets, skipped: candidates.filter((candidate) => !targets.includes(candidate)).map(({ label }) => label) };
+}
+
+/**
+ * An empty cell of the spreadsheet leaves the grade as it is, as in an import.
+ * @param {Target[]} targets
+ * @param {number} column
+ */
+function fill(targets, column) {
+  beforePaste.clear();
+  for (const { row, values } of targets) {
+    for (const [index, value] of values.entries()) {
+      const input = row?.cells[column + index];
+      if (!input || value === "") continue;
+      beforePaste.set(input, input.value);
+      input.value = value;
+    }
+  }
+  announceChange();
+}
+
+function undoPaste() {
+  for (const [input, value] of beforePaste) input.value = value;
+  beforePaste.clear();
+  report("", false);
+  announceChange();
+}
+
+function announceChange() {
+  form?.dispatchEvent(new Event("input"));
+}
+
+/**
+ * Spreadsheets drop the leading zeros of a student number.
+ * @param {string} text
+ */
+function normalize(text) {
+  return text.normalize("NFKC").replace(/[\s-]/g, "").replace(/^0+/, "").toUpperCase();
+}
+
+/**
+ * @param {string} name
+ * @param {string} value
+ */
+function message(name, value) {
+  return status?.dataset[name]?.replace("#", () => value) ?? "";
+}
+
+/**
+ * @param {string} text
+ * @param {boolean} isProblem
+ */
+function report(text, isProblem) {
+  status?.replaceChildren(text.trim());
+  status?.classList.toggle("error", isProblem);
+}

@@ -1,0 +1,170 @@
+using System.Net;
+using System.Text.Json;
+using KafkaQuiz.Assessment.Progress;
+using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Completion;
+using KafkaQuiz.Web.Features.Completion;
+using KafkaQuiz.Web.Features.Course;
+using KafkaQuiz.Web.Tests.Hosting;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace KafkaQuiz.Web.Tests.Features.Classes;
+
+public sealed class ScheduleTests(ClassPeople people) : IClassFixture<ClassPeople>
+{
+    /// <summary>A Monday. Berlin changes to summer time on Sunday 29 March.</summary>
+    private const string FirstDay = "2099-03-02";
+
+    private static CancellationToken Token => TestContext.Current.CancellationToken;
+
+    private TestBrowser Instructor => people[Who.Instructor];
+
+    [Fact]
+    public async Task Every_plan_creates_what_its_preview_shows_and_can_replace_the_one_before()
+    {
+        var id = await CreateClassAsync();
+        var plans = people.Site.Services.GetRequiredService<CurrentCourse>().Content.Plans;
+        Assert.Equal([105, 56, 3, 0], plans.Select(plan => plan.Days));
+        foreach (var plan in plans.Reverse())
+        {
+            var body = new { plan = plan.Id, firstDay = FirstDay, existing = "replace" };
+            var preview = await CallAsync(id, HttpMethod.Post, "schedule/preview", body);
+            await CallAsync(id, HttpMethod.Post, "schedule", body);
+
+            Assert.Equal(Lines(preview), Lines(await CallAsync(id, HttpMethod.Get, "schedule")));
+            var categories = (await CallAsync(id, HttpMethod.Get, "categories")).GetProperty("categories").EnumerateArray();
+            Assert.Equal(
+                plan.Categories.Select(category => plan.Assignments.Count(item => item.Category == category)),
+                categories.Select(category => category.GetProperty("assignments").GetArrayLength()));
+            var rule = await RuleAsync(id);
+            Assert.Equal((plan.MinTotal, plan.MinResult is null ? 0 : plan.Assignments.Count), (rule.LeastTotal, rule.Assignments.Count));
+        }
+
+        var midterm = (await AssignmentsAsync(id)).Single(assignment => assignment.Title == "중간고사");
+        Assert.Equal((1, 60, ResultRelease.WhenClosed), (midterm.Attempts, midterm.Minutes, midterm.Release));
+        Assert.Equal((Utc(4, 19, 22, 0), Utc(4, 26, 21, 59)), (midterm.OpensAt, midterm.DueAt));
+    }
+
+    [Fact]
+    public async Task A_plan_asks_about_existing_assignments_and_never_deletes_work()
+    {
+        var term = await GradedClass.CreateAsync(people);
+        // Being due first, this one is deleted before the refusal, and has to come back.
+        await term.CallAsync(HttpMethod.Post, "/assignments", new { what = "quiz:9", dueAt = "2099-01-01T12:00" });
+        var body = new { plan = "three-days", firstDay = FirstDay, existing = "" };
+
+        Assert.Contains("이미 과제가 있습니다", await term.RefusedAsync(HttpMethod.Post, "/schedule", body), StringComparison.Ordinal);
+        await Instructor.OpenAsync($"{term.Address}/schedule/plan?plan=three-days&firstDay={FirstDay}");
+        await Instructor.SubmitAsync(term.Address + "/schedule/plan", ("existing", "replace"));
+        Assert.Contains("이미 시작한 학습자", Instructor.Text, StringComparison.Ordinal);
+        Assert.Equal(3, (await AssignmentsAsync(term.Made.Class.Id)).Count);
+
+        // The class has two of the plan's 14 assignments.
+        foreach (int expected in new[] { 12, 0 })
+        {
+            var added = await term.CallAsync(HttpMethod.Post, "/schedule", body with { existing = "keep" });
+            Assert.Equal(expected, added.GetProperty("assignments").GetInt32());
+        }
+
+        Assert.Empty((await term.CallAsync(HttpMethod.Get, "/categories")).GetProperty("categories").EnumerateArray());
+    }
+
+    [Fact]
+    public async Task A_shift_moves_later_dates_and_completion_once_and_keeps_the_time_of_day()
+    {
+        var id = await CreateClassAsync();
+        await CallAsync(id, HttpMethod.Post, "schedule", new { plan = "three-days", firstDay = "2099-03-25" });
+
+        await Instructor.OpenAsync($"/classes/{id}/schedule/shift?from=2099-03-27&days=3");
+        Assert.Contains("3월 27일(금) → 3월 30일(월) 23:59", Instructor.Text, StringComparison.Ordinal);
+        await Instructor.SubmitAsync($"/classes/{id}/schedule/shift");
+        await Instructor.SendAgainAsync();
+
+        var assignments = await AssignmentsAsync(id);
+        Assert.Equal([Utc(3, 25, 22, 59), Utc(3, 26, 22, 59), Utc(3, 30, 21, 59)], assignments.Select(found => found.DueAt).Distinct());
+        Assert.Equal(Utc(3, 30, 21, 59), assignments[^1].ReleaseAt);
+        Assert.Equal(Utc(3, 30, 21, 59), (await RuleAsync(id)).JudgedFrom);
+    }
+
+    [Fact]
+    public async Task An_extension_moves_later_with_the_schedule_but_never_earlier()
+    {
+        var term = await GradedClass.CreateAsync(people);
+        var quiz = term.Made.Quiz.Id;
+        await term.CallAsync(HttpMethod.Put, "/schedule", new { assignments = new[] { new { id = quiz, dueAt = "2099-03-10T09:00" } } });
+        var member = term.Member(Who.Classmate);
+        await term.CallAsync(HttpMethod.Put, $"/assignments/{quiz}/members/{member}", new { dueAt = "2099-03-12T09:00" });
+
+        await term.CallAsync(HttpMethod.Post, "/schedule/shift", new { from = FirstDay, days = 7 });
+        await term.CallAsync(HttpMethod.Post, "/schedule/shift", new { from = FirstDay, days = -1 });
+
+        var standing = await people.Site.DatabaseAsync(database =>
+            database.Set<AssignmentStanding>().SingleAsync(found => found.MemberId == member && found.AssignmentId == quiz, Token));
+        Assert.Equal(Utc(3, 19, 0, 0), standing.DueAt);
+        Assert.Equal(Utc(3, 16, 0, 0), (await AssignmentsAsync(term.Made.Class.Id))[0].DueAt);
+    }
+
+    [Fact]
+    public async Task The_table_saves_all_edited_dates_or_none_and_keeps_a_colleagues_change()
+    {
+        var term = await GradedClass.CreateAsync(people);
+        var (quiz, lab, page) = (term.Made.Quiz.Id, term.Made.Lab.Id, term.Address + "/schedule");
+        await Instructor.OpenAsync(page);
+        await term.CallAsync(HttpMethod.Put, $"/assignments/{lab}", new { dueAt = "2099-03-05T09:00" });
+
+        await Instructor.SubmitAsync(page, ($"{quiz}.dueAt", "2099-03-09T09:00"), ($"{lab}.opensAt", "2099-03-06T09:00"));
+        Assert.Equal(HttpStatusCode.UnprocessableEntity, Instructor.Status);
+        Assert.Equal($"{lab}.opensAt", Instructor.Page.QuerySelector("[aria-invalid]")!.GetAttribute("name"));
+        Assert.Null((await AssignmentsAsync(term.Made.Class.Id))[0].DueAt);
+
+        await Instructor.SubmitAsync(page, ($"{lab}.opensAt", "2099-03-04T09:00"));
+        Assert.Equal([Utc(3, 9, 0, 0), Utc(3, 5, 0, 0)], (await AssignmentsAsync(term.Made.Class.Id)).Select(found => found.DueAt));
+    }
+
+    [Fact]
+    public async Task The_overview_numbers_weeks_from_the_first_day_for_staff_and_learners_and_in_a_copy()
+    {
+        var term = await GradedClass.CreateAsync(people);
+        var dates = new[] { new { id = term.Made.Quiz.Id, opensAt = "2099-03-11T00:00", dueAt = "2099-03-17T23:59" } };
+        await term.CallAsync(HttpMethod.Put, "/schedule", new { firstDay = "2099-03-04", assignments = dates });
+
+        foreach (var reader in new[] { Instructor, people[Who.Classmate] })
+        {
+            var page = await reader.OpenAsync(term.Address);
+            Assert.Equal(["2주차", "마감 없음"], page.QuerySelectorAll(".class-week > summary strong").Select(title => title.TextContent));
+            Assert.Contains("3월 11일(수) – 3월 17일(화)", reader.Text, StringComparison.Ordinal);
+            Assert.Contains("마감 2099. 3. 17. 23:59", reader.Text, StringComparison.Ordinal);
+        }
+
+        var copy = await term.CallAsync(HttpMethod.Post, "/copy", new { newFirstDay = "2099-09-01" });
+        var schedule = await CallAsync(copy.GetProperty("id").GetGuid(), HttpMethod.Get, "schedule");
+        Assert.Equal("2099-09-01", schedule.GetProperty("firstDay").GetString());
+        Assert.Equal(2, schedule.GetProperty("assignments")[0].GetProperty("week").GetInt32());
+    }
+
+    private static DateTimeOffset? Utc(int month, int day, int hour, int minute) =>
+        new DateTimeOffset(2099, month, day, hour, minute, 0, TimeSpan.Zero);
+
+    private static IEnumerable<string> Lines(JsonElement schedule) => schedule.GetProperty("assignments").EnumerateArray()
+        .Select(row => $"{row.GetProperty("title")} {row.GetProperty("opensAt")} {row.GetProperty("dueAt")}");
+
+    private async Task<Guid> CreateClassAsync()
+    {
+        var body = new { name = "카프카 입문", timeZone = "Europe/Berlin" };
+        return (await ExamRoom.CallAsync(Instructor, HttpMethod.Post, "/api/v1/classes", body)).GetProperty("id").GetGuid();
+    }
+
+    private Task<JsonElement> CallAsync(Guid id, HttpMethod method, string path, object? body = null) =>
+        ExamRoom.CallAsync(Instructor, method, $"/api/v1/classes/{id}/{path}", body);
+
+    private Task<List<Assignment>> AssignmentsAsync(Guid id) => people.Site.DatabaseAsync(database =>
+        database.Set<Assignment>().Where(found => found.ClassId == id).OrderBy(found => found.CreatedAt).ToListAsync(Token));
+
+    private async Task<ClassRule> RuleAsync(Guid id)
+    {
+        var row = await people.Site.DatabaseAsync(database =>
+            database.Set<StoredClassRule>().SingleAsync(found => found.ClassId == id, Token));
+        return CompletionJson.Read<ClassRule>(row.Rule);
+    }
+}

@@ -68,6 +68,10 @@ public static class MailWrites
         return paused;
     }
 
+    /// <summary>Extends the lease of a mail that is still being sent.</summary>
+    public static ValueTask<int> RenewAsync(IWriteTransaction database, WaitingMail mail, DateTimeOffset until) =>
+        database.ExecuteAsync("""UPDATE "WaitingMails" SET "DueAt" = @p1 WHERE "Id" = @p2""", until, mail.Id);
+
     /// <summary>Deletes a mail that has left, and what was said of earlier ones that did not reach the same person.</summary>
     public static async ValueTask<int> SentAsync(IWriteTransaction database, WaitingMail mail)
     {

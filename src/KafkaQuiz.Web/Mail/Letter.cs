@@ -5,4 +5,7 @@ internal sealed record Letter(string To, string Subject, string Text)
 {
     /// <summary>Where a POST stops mail of this kind (RFC 8058); null for mail that cannot be turned off.</summary>
     public string? UnsubscribeUrl { get; init; }
+
+    /// <summary>Its id in the queue. It becomes the Message-Id, by which a mailbox recognises a retry as a duplicate.</summary>
+    public Guid? Id { get; init; }
 }

@@ -36,6 +36,15 @@ internal static partial class MailFailures
         _ => MailFailure.Temporary,
     };
 
+    /// <summary>
+    /// Whether the server may treat another recipient differently. Its rules about senders and hosts can depend on the recipient's
+    /// domain, so of the replies to RCPT TO only a closed connection and a used-up quota are known to affect every mail.
+    /// </summary>
+    public static bool MayDependOnRecipient(Exception error) =>
+        error is SmtpCommandException { ErrorCode: SmtpErrorCode.RecipientNotAccepted } reply
+        && reply.StatusCode != SmtpStatusCode.ServiceNotAvailable
+        && !SendingQuota().IsMatch(reply.Message);
+
     private static MailFailure Classify(SmtpCommandException reply)
     {
         var code = (int)reply.StatusCode;
@@ -46,7 +55,9 @@ internal static partial class MailFailures
             return MailFailure.Final;
 
         var isAboutThisMail = reply.ErrorCode is SmtpErrorCode.RecipientNotAccepted or SmtpErrorCode.MessageNotAccepted;
-        var isAboutTheSession = code is 421 or 432 or 454 or 530 or 534 or 535;
+        // 454 is a failure of TLS or the login, but Postfix also defers a single recipient with it.
+        var isAboutTheSession = code is 421 or 432 or 530 or 534 or 535
+            || (code == 454 && reply.ErrorCode != SmtpErrorCode.RecipientNotAccepted);
         if (!isAboutThisMail || isAboutTheSession || AboutTheSender().IsMatch(reply.Message))
             return isPermanent ? MailFailure.SenderBlocked : MailFailure.Throttled;
 
@@ -63,6 +74,9 @@ internal static partial class MailFailures
         | relay[ ]limit | (?:client[ ]host|helo[ ]command)[ ]rejected | auth(?:entication)?[ ](?:is[ ])?required
         """, RegexOptions.IgnorePatternWhitespace | RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex AboutTheSender();
+
+    [GeneratedRegex(@"^[45]\.4\.5\b|sending (?:quota|limit|rate)|relay limit", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex SendingQuota();
 
     [GeneratedRegex(@"^5\.1\.")]
     private static partial Regex UnknownRecipient();

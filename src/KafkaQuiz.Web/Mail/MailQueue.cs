@@ -29,12 +29,13 @@ internal sealed class MailQueue(
     /// <summary>Between two polls for what failed before, or what a node left that died. What this node writes leaves at once.</summary>
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(15);
 
-    /// <summary>How long a node has a mail before another may send it: longer than any server is waited for.</summary>
+    /// <summary>How long a node has a mail before another may send it, unless it renews the lease.</summary>
     private static readonly TimeSpan Lease = TimeSpan.FromMinutes(2);
 
-    /// <summary>How long a sender that died keeps the other nodes waiting: as long as one mail and the goodbye may take.</summary>
+    /// <summary>How long a sender that died keeps the other nodes waiting.</summary>
     private static readonly TimeSpan SenderLeaseDuration = TimeSpan.FromMinutes(1);
 
+    private static readonly TimeSpan RenewalInterval = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan MaxRetryDelay = TimeSpan.FromHours(6);
     private static readonly TimeSpan ThrottledPause = TimeSpan.FromMinutes(1);
 
@@ -160,7 +161,9 @@ internal sealed class MailQueue(
 
     private async Task SendAsync(WaitingMail mail, CancellationToken stoppingToken)
     {
-        var fault = await TrySendAsync(mail, stoppingToken);
+        var sending = TrySendAsync(mail, stoppingToken);
+        await RenewLeasesUntilAsync(sending, mail);
+        var fault = await sending;
         // The shutdown took too long. The mail is still in the database.
         if (fault is not null && stoppingToken.IsCancellationRequested) return;
         try
@@ -176,6 +179,31 @@ internal sealed class MailQueue(
         }
     }
 
+    /// <summary>A server may take minutes to accept a mail. No other node must send it meanwhile.</summary>
+    private async Task RenewLeasesUntilAsync(Task sending, WaitingMail mail)
+    {
+        while (true)
+        {
+            await sending.WaitAsync(RenewalInterval, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (sending.IsCompleted) return;
+            try
+            {
+                _senderLease = await writer.WriteAsync(state => RenewLeasesAsync(state, mail), CancellationToken.None);
+            }
+            catch (Exception error) when (error is not OutOfMemoryException)
+            {
+                log.LogWarning("The lease of a mail was not renewed, so another node may send it too: {Fault}", error.Message);
+            }
+        }
+    }
+
+    private async ValueTask<DateTimeOffset?> RenewLeasesAsync(IWriteTransaction state, WaitingMail mail)
+    {
+        var now = time.GetUtcNow();
+        await MailWrites.RenewAsync(state, mail, now + Lease);
+        return _senderLease is null ? null : await MailSenderLease.TakeAsync(state, _senderLease, now, SenderLeaseDuration + Interval);
+    }
+
     /// <returns>What kept it from leaving, or null.</returns>
     private async Task<Exception?> TrySendAsync(WaitingMail mail, CancellationToken cancellationToken)
     {
@@ -183,7 +211,7 @@ internal sealed class MailQueue(
         {
             // The queue was paused, no node was there to send it in time, or it came with a restored backup.
             if (time.GetUtcNow() >= mail.UntilAt) return new TimeoutException($"It is too old to be sent. {mail.Fault}".TrimEnd());
-            var letter = letters.Open(mail.Letter);
+            var letter = letters.Open(mail.Letter) with { Id = mail.Id };
             if (letter.To.Length > 0) await transport.SendAsync(letter, cancellationToken);
             return null;
         }
@@ -203,7 +231,7 @@ internal sealed class MailQueue(
         var detail = fault is SmtpCommandException refused ? $"the mail server answered {(int)refused.StatusCode}" : fault.Message;
         var logged = fault.GetType().Name + ": " + detail;
 
-        if (failure is MailFailure.Throttled or MailFailure.SenderBlocked)
+        if (failure is MailFailure.Throttled or MailFailure.SenderBlocked && !MailFailures.MayDependOnRecipient(fault))
         {
             var until = now + (failure == MailFailure.Throttled ? ThrottledPause : BlockedPause);
             await writer.WriteAsync(state => MailWrites.PauseAsync(state, mail, until), CancellationToken.None);

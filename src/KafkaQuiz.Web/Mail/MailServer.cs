@@ -20,6 +20,12 @@ internal sealed class MailServer(Settings settings, TimeProvider time) : IMailTr
     /// <summary>How long the server may keep silent. Some greet late on purpose, to see who cannot wait.</summary>
     public TimeSpan Patience { get; init; } = TimeSpan.FromSeconds(15);
 
+    /// <summary>
+    /// How long the server may take to accept a message that it has received (RFC 5321, 4.5.3.2.6). It usually delivers the message
+    /// even if the client gives up, so a short timeout causes duplicates.
+    /// </summary>
+    public TimeSpan AcceptanceTimeout { get; init; } = TimeSpan.FromMinutes(10);
+
     public async Task SendAsync(Letter mail, CancellationToken cancellationToken)
     {
         using var message = MimeLetter.Create(mail, settings.MailFrom, time.GetUtcNow());
@@ -30,13 +36,17 @@ internal sealed class MailServer(Settings settings, TimeProvider time) : IMailTr
         try
         {
             client ??= await ConnectAsync(limit.Token);
-            await client.SendAsync(message, limit.Token);
+            await client.SendAsync(message, limit.Token, new ExtendTimeoutOnData(client, limit, AcceptanceTimeout));
         }
         catch (Exception fault) when (client is null || fault is not SmtpCommandException)
         {
             // After a refused mail MailKit resets the session. After anything else its state is unknown.
             Close();
             throw;
+        }
+        finally
+        {
+            _client?.Timeout = (int)Patience.TotalMilliseconds;
         }
     }
 
@@ -124,5 +134,17 @@ internal sealed class MailServer(Settings settings, TimeProvider time) : IMailTr
     {
         _client?.Dispose();
         _client = null;
+    }
+
+    /// <summary>MailKit has one timeout for all replies. It reports progress only while it writes the message itself.</summary>
+    private sealed class ExtendTimeoutOnData(SmtpClient client, CancellationTokenSource limit, TimeSpan timeout) : ITransferProgress
+    {
+        public void Report(long bytesTransferred, long totalSize) => Report(bytesTransferred);
+
+        public void Report(long bytesTransferred)
+        {
+            client.Timeout = (int)timeout.TotalMilliseconds;
+            limit.CancelAfter(timeout);
+        }
     }
 }

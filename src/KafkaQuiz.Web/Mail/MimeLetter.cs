@@ -19,6 +19,11 @@ internal static class MimeLetter
             Date = now,
             Body = new TextPart("plain") { Text = letter.Text },
         };
+        if (letter.Id is { } id)
+        {
+            string domain = from.Domain.Length > 0 ? MailboxAddress.IdnMapping.Encode(from.Domain) : "localhost";
+            message.MessageId = $"{id:N}@{domain}";
+        }
         message.From.Add(from);
         message.To.Add(to);
         // No answer of an absence assistant is wanted (RFC 3834).

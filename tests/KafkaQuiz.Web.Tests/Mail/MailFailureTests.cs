@@ -14,6 +14,8 @@ public sealed class MailFailureTests
     [InlineData(SenderNotAccepted, 552, "5.3.4 Message too big", "Final")]
     [InlineData(RecipientNotAccepted, 450, "4.2.0 Greylisted", "Temporary")]
     [InlineData(RecipientNotAccepted, 554, "5.7.1 Relay access denied", "Temporary")]
+    [InlineData(RecipientNotAccepted, 454, "4.7.1 <a@example.org>: Relay access denied", "Temporary")]
+    [InlineData(UnexpectedStatusCode, 454, "4.7.0 TLS not available", "Throttled")]
     [InlineData(MessageNotAccepted, 550, "5.4.5 Daily limit exceeded", "SenderBlocked")]
     [InlineData(RecipientNotAccepted, 550, "5.4.5 Daily limit exceeded", "SenderBlocked")]
     [InlineData(MessageNotAccepted, 554, "5.2.0 STOREDRV.Submission.Exception:SubmissionQuotaExceededException", "SenderBlocked")]
@@ -30,6 +32,15 @@ public sealed class MailFailureTests
     [InlineData(SenderNotAccepted, 421, "4.7.0 Try again later", "Throttled")]
     public void Only_a_refused_recipient_or_content_is_final(SmtpErrorCode step, int code, string text, string failure) =>
         Assert.Equal(failure, MailFailures.Classify(new SmtpCommandException(step, (SmtpStatusCode)code, text)).ToString());
+
+    [Theory]
+    [InlineData(RecipientNotAccepted, 450, "4.7.1 Client host rejected: try again later", true)]
+    [InlineData(RecipientNotAccepted, 553, "5.7.1 Sender address rejected", true)]
+    [InlineData(RecipientNotAccepted, 550, "5.4.5 Daily limit exceeded", false)]
+    [InlineData(RecipientNotAccepted, 421, "4.7.0 Try again later", false)]
+    [InlineData(SenderNotAccepted, 553, "5.7.1 Sender address rejected", false)]
+    public void A_reply_to_a_recipient_concerns_all_only_for_a_quota_or_a_shutdown(SmtpErrorCode step, int code, string text, bool isOwn) =>
+        Assert.Equal(isOwn, MailFailures.MayDependOnRecipient(new SmtpCommandException(step, (SmtpStatusCode)code, text)));
 
     [Fact]
     public void A_refused_login_blocks_the_sender() =>

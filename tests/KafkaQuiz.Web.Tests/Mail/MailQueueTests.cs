@@ -31,6 +31,56 @@ public sealed class MailQueueTests
     }
 
     [Fact]
+    public async Task Deferred_recipients_delay_nobody_else_and_keep_their_message_id()
+    {
+        var messageIds = new ConcurrentQueue<string?>();
+        var transport = new Transport(mail =>
+        {
+            if (mail.Subject == "next") return Task.CompletedTask;
+            using var message = MimeLetter.Create(mail, "quiz@example.com", DateTimeOffset.UnixEpoch);
+            messageIds.Enqueue(message.MessageId);
+            throw new SmtpCommandException(SmtpErrorCode.RecipientNotAccepted, (SmtpStatusCode)454, mail.Subject);
+        });
+        using var site = new TestSite().With(services => services.AddSingleton<IMailTransport>(transport));
+        await using (var scope = site.Services.CreateAsyncScope())
+        {
+            string[] subjects = ["4.7.1 Relay access denied", "4.7.1 Client host rejected", "next"];
+            foreach (string subject in subjects)
+            {
+                scope.ServiceProvider.GetRequiredService<Mailbox>().Put(new("a@example.com", subject, Link), Guid.NewGuid());
+                site.Time.Advance(TimeSpan.FromMilliseconds(1));
+            }
+
+            await scope.ServiceProvider.GetRequiredService<KafkaQuizDbContext>().SaveChangesAsync(Token);
+        }
+
+        Assert.Equal("next", await transport.NextAsync().WaitAsync(Patience.Limit, Token));
+        site.Time.Advance(TimeSpan.FromSeconds(61));
+        site.Services.GetRequiredService<MailQueue>().Look();
+        await Patience.UntilAsync(() => messageIds.Count == 4, "both mails are retried");
+        Assert.Equal(2, messageIds.Distinct().Count());
+    }
+
+    [Fact]
+    public async Task A_mail_stays_leased_while_a_slow_server_accepts_it()
+    {
+        var accepted = new TaskCompletionSource();
+        var transport = new Transport(_ => accepted.Task);
+        using var site = new TestSite().With(services => services.AddSingleton<IMailTransport>(transport));
+        var later = site.Time.GetUtcNow().AddMinutes(10);
+        await PutAsync(site, "slow");
+        Task<DateTimeOffset> DueAtAsync() =>
+            site.DatabaseAsync(database => database.Set<WaitingMail>().Select(mail => mail.DueAt).SingleAsync(Token));
+        await Patience.UntilAsync(async () => await DueAtAsync() > site.Time.GetUtcNow().AddMinutes(1), "the mail is taken");
+
+        var renewed = Patience.UntilAsync(async () => await DueAtAsync() > later, "the lease is renewed");
+        await site.WhileTimePassesAsync(renewed, TimeSpan.FromMinutes(1));
+
+        accepted.SetResult();
+        Assert.Equal("slow", await transport.NextAsync());
+    }
+
+    [Fact]
     public async Task A_used_up_quota_pauses_the_queue_and_is_shown_and_afterwards_a_password_link_goes_first()
     {
         const string Reason = "5.4.5 Daily limit exceeded";

@@ -111,6 +111,23 @@ public sealed class MailServerTests
         Assert.Equal("List-Unsubscribe=One-Click", headers[HeaderId.ListUnsubscribePost]);
     }
 
+    [Fact]
+    public async Task The_reply_to_the_final_dot_has_its_own_timeout_of_ten_minutes()
+    {
+        using var server = new SmallMailServer { NeverAccepts = true };
+        using var sender = new MailServer(Read($"smtp://localhost:{server.Port}"), TimeProvider.System)
+        {
+            Patience = TimeSpan.FromDays(1),
+            AcceptanceTimeout = TimeSpan.FromMilliseconds(100),
+        };
+
+        var fault = await Record.ExceptionAsync(() => sender.SendAsync(letter, Token)).AsTask().WaitAsync(Patience.Limit, Token);
+
+        Assert.True(fault is TimeoutException or OperationCanceledException, fault?.ToString());
+        using var usual = Sender("smtp://localhost");
+        Assert.Equal(TimeSpan.FromMinutes(10), usual.AcceptanceTimeout);
+    }
+
     private static MailServer Sender(string server) => new(Read(server), TimeProvider.System) { Patience = Patience.Limit };
 
     private static Settings Read(string server) => SettingsReader.Read(new ConfigurationBuilder().AddInMemoryCollection(new Dictionary<string, string?>

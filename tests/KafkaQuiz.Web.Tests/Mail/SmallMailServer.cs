@@ -39,6 +39,9 @@ public sealed class SmallMailServer : IDisposable
     /// <summary>An address that is answered with 550.</summary>
     public string? UnknownRecipient { get; init; }
 
+    /// <summary>Receives a mail and never answers its final dot.</summary>
+    public bool NeverAccepts { get; init; }
+
     public int Connections => Volatile.Read(ref _connections);
 
     /// <summary>What arrived: whether encrypted, who signed in (<c>user:password</c>), the mail.</summary>
@@ -118,6 +121,7 @@ public sealed class SmallMailServer : IDisposable
                 case "DATA":
                     await SayAsync(stream, "354 go ahead");
                     lock (Received) Received.Add((stream is SslStream, signedIn, Read(stream)));
+                    if (NeverAccepts) await Task.Delay(Timeout.Infinite, _end.Token);
                     await SayAsync(stream, "250 taken");
                     if (HangsUp) return;
                     break;

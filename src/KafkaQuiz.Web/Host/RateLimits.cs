@@ -2,6 +2,7 @@ using System.Threading.RateLimiting;
 using KafkaQuiz.Basics;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Host.Nodes;
+using Microsoft.AspNetCore.RateLimiting;
 
 namespace KafkaQuiz.Web.Host;
 
@@ -24,13 +25,21 @@ internal static class RateLimits
     /// <summary>Mails to the address that somebody signed up with, which may be another one's: 5 in an hour and user.</summary>
     public const string OwnMail = "own-mail";
 
+    private static readonly Dictionary<string, (Func<HttpContext, string> Key, int Permits, TimeSpan Window)> Policies = new()
+    {
+        [SignIn] = (Address, 60, TimeSpan.FromMinutes(1)),
+        [SignUp] = (Address, 100, TimeSpan.FromMinutes(10)),
+        [Costly] = (Visitor, 30, TimeSpan.FromMinutes(1)),
+        [OwnMail] = (Visitor, 5, TimeSpan.FromHours(1)),
+    };
+
     public static IServiceCollection AddRateLimits(this IServiceCollection services, Settings settings) =>
         services.AddRateLimiter(options =>
         {
             options.RejectionStatusCode = StatusCodes.Status429TooManyRequests;
             options.OnRejected = (context, _) =>
             {
-                if (context.Lease.TryGetMetadata(MetadataName.RetryAfter, out var after))
+                if (FindRetryDelay(context) is { } after)
                     context.HttpContext.Response.Headers.RetryAfter = $"{Math.Ceiling(after.TotalSeconds):0}";
                 return ValueTask.CompletedTask;
             };
@@ -42,11 +51,17 @@ internal static class RateLimits
                     TokensPerPeriod = settings.RateLimit,
                     ReplenishmentPeriod = TimeSpan.FromSeconds(1),
                 }));
-            options.AddPolicy(SignIn, http => Window(settings, Address(http), 60, TimeSpan.FromMinutes(1)));
-            options.AddPolicy(SignUp, http => Window(settings, Address(http), 100, TimeSpan.FromMinutes(10)));
-            options.AddPolicy(Costly, http => Window(settings, Visitor(http), 30, TimeSpan.FromMinutes(1)));
-            options.AddPolicy(OwnMail, http => Window(settings, Visitor(http), 5, TimeSpan.FromHours(1)));
+            foreach (var (name, policy) in Policies)
+                options.AddPolicy(name, http => Window(settings, policy.Key(http), policy.Permits, policy.Window));
         });
+
+    /// <summary>A sliding window does not report a delay. All of its permits are back after one window.</summary>
+    private static TimeSpan? FindRetryDelay(OnRejectedContext context)
+    {
+        if (context.Lease.TryGetMetadata(MetadataName.RetryAfter, out var delay)) return delay;
+        string? name = context.HttpContext.GetEndpoint()?.Metadata.GetMetadata<EnableRateLimitingAttribute>()?.PolicyName;
+        return name is not null && Policies.TryGetValue(name, out var policy) ? policy.Window : null;
+    }
 
     private static RateLimitPartition<string> Window(Settings settings, string who, int permits, TimeSpan window) =>
         settings.RateLimit == 0

@@ -26,6 +26,13 @@ internal sealed class AccountMail(Mailbox box)
         $"{whatKo}\n\n관리자가 변경했습니다. 궁금한 점은 관리자에게 문의하세요.",
         $"{whatEn}\n\nAn administrator made this change. Contact them if you have questions.");
 
+    public void FactorsReset(User user) => Send(
+        user,
+        "KafkaQuiz 2단계 인증이 초기화되었습니다", "Your KafkaQuiz two-factor authentication was reset",
+        "관리자가 2단계 인증과 패스키를 초기화했습니다. ‘내 계정’에서 다시 설정하세요.\n\n요청하지 않았다면 바로 관리자에게 문의하세요.",
+        "An administrator removed your two-factor authentication and passkeys. Set them up again under “My account”.\n\n"
+        + "If you did not ask for this, contact the administrator immediately.");
+
     /// <summary>Tells a learner that a certificate no longer counts.</summary>
     /// <param name="user">Whose it was.</param>
     /// <param name="number">Of the certificate.</param>

@@ -8,6 +8,7 @@ using KafkaQuiz.Web.Features.Accounts.Profile;
 using KafkaQuiz.Web.Features.Accounts.Sessions;
 using KafkaQuiz.Web.Features.Accounts.SigningIn;
 using KafkaQuiz.Web.Features.Accounts.SigningUp;
+using KafkaQuiz.Web.Features.Accounts.SignInMethods;
 using KafkaQuiz.Web.Features.Accounts.SingleSignOn;
 using KafkaQuiz.Web.Features.Accounts.Tokens;
 using KafkaQuiz.Web.Features.Accounts.TwoFactor;
@@ -83,6 +84,7 @@ internal static class AccountsSetup
     private static void AddUseCases(IServiceCollection services) => services
         .AddScoped<Guests>().AddScoped<GuestHandOver>().AddScoped<AccountMail>()
         .AddScoped<SignUp>().AddScoped<SignIn>().AddScoped<SecondFactor>()
+        .AddScoped<AccountRecovery>().AddScoped<ExternalLogins>().AddScoped<ManageSignInMethods>()
         .AddScoped<CurrentPassword>().AddScoped<ForgotPassword>().AddScoped<ResetPassword>().AddScoped<ChangePassword>()
         .AddScoped<AuthenticatorApp>().AddScoped<UserPasskeys>().AddScoped<PersonalTokens>()
         .AddScoped<AccountOverview>().AddScoped<ChangeName>().AddScoped<ExportAccount>().AddScoped<DeleteAccount>()
@@ -96,6 +98,7 @@ internal static class AccountsSetup
         SingleSignOnPages.Map(site);
         PasswordEndpoints.Map(site);
         PasskeyEndpoints.Map(site);
+        SignInMethodEndpoints.Map(site);
         TwoFactorEndpoints.Map(site);
         TokenEndpoints.Map(site);
         AccountEndpoints.Map(site);
@@ -111,6 +114,7 @@ internal static class AccountsSetup
         SignInApi.MapApi(api);
         PasswordApi.MapApi(api);
         PasskeyApi.MapApi(api);
+        SignInMethodEndpoints.MapApi(api);
         TwoFactorApi.MapApi(api);
         AccountApi.MapApi(api);
         MailEndpoints.MapApi(api);

@@ -20,6 +20,10 @@ internal static class LtiRoles
     public static bool MayPickContent(IReadOnlyCollection<string> roles) =>
         ToClassRole(roles) is ClassRole.Instructor or ClassRole.Assistant || Has(roles, "ContentDeveloper");
 
+    /// <summary>Whether it is the account behind "view as a student", such as Canvas's Test Student.</summary>
+    public static bool IsTestUser(IReadOnlyCollection<string> roles) =>
+        roles.Contains("http://purl.imsglobal.org/vocab/lti/system/person#TestUser");
+
     private static bool IsAssistant(string role) => role.StartsWith($"{Membership}/Instructor#TeachingAssistant", StringComparison.Ordinal);
 
     /// <summary>The role, one of its sub-roles, or its simple name, which LTI still allows for roles in a course.</summary>

@@ -166,6 +166,7 @@ public sealed partial class ClassAccessTests(ClassPeople people) : IClassFixture
         ["GET /classes/{id}/lms"] = (staff, null),
         ["POST /classes/{id}/lms/roster"] = (managers, Form()),
         ["POST /classes/{id}/lms/resend"] = (staff, Form()),
+        ["POST /classes/{id}/lms/changed"] = (staff, Form()),
         ["POST /classes/{id}/lms/columns"] = (managers, Form()),
         // These need a linked course; LmsRosterTests tries them as instructor, assistant and learner, and from another class.
         ["POST /classes/{id}/lms/courses/{course}/nightly"] = ([], Form(("to", "off"))),
@@ -263,6 +264,7 @@ public sealed partial class ClassAccessTests(ClassPeople people) : IClassFixture
         ["GET /api/v1/classes/{id}/lms"] = (staff, null),
         ["POST /api/v1/classes/{id}/lms/roster"] = (managers, null),
         ["POST /api/v1/classes/{id}/lms/resend"] = (staff, null),
+        ["POST /api/v1/classes/{id}/lms/changed"] = (staff, null),
         ["POST /api/v1/classes/{id}/lms/columns"] = (managers, null),
         ["PUT /api/v1/classes/{id}/lms/courses/{course}/nightly"] = ([], new { nightly = false }),
         ["DELETE /api/v1/classes/{id}/lms/courses/{course}"] = ([], null),

@@ -1,6 +1,7 @@
 using System.ComponentModel.DataAnnotations;
 using System.Globalization;
 using KafkaQuiz.Web.Api;
+using KafkaQuiz.Web.Features.Accounts.SignInMethods;
 using KafkaQuiz.Web.Host;
 using KafkaQuiz.Web.Host.Repeats;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -33,6 +34,7 @@ internal static class AdministrationEndpoints
         admin.MapPost("/{id:guid}/role", SubmitRole);
         admin.MapPost("/{id:guid}/password-link", SubmitLink).TakeOnce();
         admin.MapPost("/{id:guid}/sessions/end", SubmitEnd);
+        admin.MapPost("/{id:guid}/factors/reset", SubmitFactorsAsync).TakeOnce();
     }
 
     public static void MapApi(IEndpointRouteBuilder api)
@@ -48,6 +50,8 @@ internal static class AdministrationEndpoints
         admin.MapPost("/{id:guid}/password-link", PostLink).TakeOnce()
             .WithSummary("Create a link that lets the account's owner set a password");
         admin.MapPost("/{id:guid}/sessions/end", PostEnd).WithSummary("Sign a user out of all browsers");
+        admin.MapPost("/{id:guid}/factors/reset", PostFactorsAsync).TakeOnce()
+            .WithSummary("Remove another user's two-factor authentication and passkeys, and end their sessions");
     }
 
     private static async Task<RazorComponentResult> ShowAsync(
@@ -88,6 +92,15 @@ internal static class AdministrationEndpoints
 
     private static async Task<Ok<EndedJson>> PostEnd(HttpContext http, Guid id, EndSessions end, CancellationToken cancellationToken) =>
         TypedResults.Ok(new EndedJson(await end.HandleAsync(http, id, cancellationToken)));
+
+    private static async Task<RedirectHttpResult> SubmitFactorsAsync(HttpContext http, Guid id, AccountRecovery recovery)
+    {
+        bool isReset = await recovery.ResetFactorsAsync(http.User.UserId(), id, http.RequestAborted);
+        return TypedResults.LocalRedirect(isReset ? "/admin/users?done=factors" : $"/admin/users?problem={ChangeRole.Outcome.NoSuchUser}");
+    }
+
+    private static async Task<Results<NoContent, NotFound>> PostFactorsAsync(HttpContext http, Guid id, AccountRecovery recovery) =>
+        await recovery.ResetFactorsAsync(http.User.UserId(), id, http.RequestAborted) ? TypedResults.NoContent() : TypedResults.NotFound();
 
     private static async Task<RedirectHttpResult> SubmitRole(
         HttpContext http, Guid id, ChangeRole change, [FromForm] string? role, [FromForm] string? returnUrl,

@@ -32,6 +32,7 @@ internal sealed class UserList(KafkaQuizDbContext database, TimeProvider time)
                 user.DisplayName,
                 user.CreatedAt,
                 user.LockoutEnd,
+                HasFactors = user.TwoFactorEnabled || database.UserPasskeys.Any(passkey => passkey.UserId == user.Id),
                 Roles = database.UserRoles.Where(row => row.UserId == user.Id)
                     .Join(database.Roles, row => row.RoleId, role => role.Id, (_, role) => role.Name!).ToList(),
                 Fault = database.Set<WaitingMail>().Where(mail => mail.PersonId == user.Id && mail.GivenUpAt != null)
@@ -41,7 +42,11 @@ internal sealed class UserList(KafkaQuizDbContext database, TimeProvider time)
         return new(
             [.. from user in users
                 let role = Roles.All.LastOrDefault(user.Roles.Contains) ?? Roles.Learner
-                select new UserListRow(user.Id, user.Email!, user.DisplayName, role, user.CreatedAt, user.LockoutEnd > now) { MailFault = user.Fault }],
+                select new UserListRow(user.Id, user.Email!, user.DisplayName, role, user.CreatedAt, user.LockoutEnd > now)
+                {
+                    MailFault = user.Fault,
+                    HasFactors = user.HasFactors,
+                }],
             total, page)
         {
             DelayedMail = await FindDelayedMailAsync(cancellationToken),

@@ -7,4 +7,7 @@ public sealed record UserListRow(Guid Id, string Email, string Name, string Role
 {
     /// <summary>The mail server's error for the last email to this user; null if it was sent or is still being retried.</summary>
     public string? MailFault { get; init; }
+
+    /// <summary>Whether the account has two-factor authentication or a passkey.</summary>
+    public bool HasFactors { get; init; }
 }

@@ -2,9 +2,9 @@ using System.ComponentModel.DataAnnotations;
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Accounts;
 using KafkaQuiz.Web.Features.Accounts.Passwords;
+using KafkaQuiz.Web.Features.Accounts.SignInMethods;
 using KafkaQuiz.Web.Host;
 using Microsoft.AspNetCore.Identity;
-using Microsoft.EntityFrameworkCore;
 using static KafkaQuiz.Web.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Accounts.Mailing;
@@ -17,7 +17,8 @@ public sealed record AddressForm([property: Required] string? User, [property: R
 /// <summary>
 /// Finds out whether the address of an account is its owner's, who opens a link that is mailed to it. Nobody needs it to sign in, but classes mail only to such addresses.
 /// </summary>
-internal sealed class ConfirmAddress(UserManager<User> users, KafkaQuizDbContext database, AccountMail mail, Settings settings, ILogger<ConfirmAddress> log)
+internal sealed class ConfirmAddress(
+    UserManager<User> users, KafkaQuizDbContext database, AccountMail mail, AccountRecovery recovery, Settings settings)
 {
     /// <summary>The page that the link leads to.</summary>
     public const string Path = "/email/confirm";
@@ -26,7 +27,7 @@ internal sealed class ConfirmAddress(UserManager<User> users, KafkaQuizDbContext
     public async Task<FormErrors> AskAsync(HttpContext http, CancellationToken cancellationToken)
     {
         var user = (await users.FindByIdAsync(http.User.UserId().ToString()))!;
-        if (user.EmailConfirmed) return [];
+        if (AccountRecovery.IsAddressProved(user)) return [];
         if (PublicAddress.ForOthers(settings, http.Request, Path) is not { } page) return new("", ForgotPassword.NoAddress);
         var code = PasswordLink.Code(await users.GenerateEmailConfirmationTokenAsync(user));
         mail.ConfirmAddress(user, $"{page}?user={user.Id}&code={code}");
@@ -35,16 +36,13 @@ internal sealed class ConfirmAddress(UserManager<User> users, KafkaQuizDbContext
     }
 
     /// <summary>The link was opened, in whichever browser.</summary>
-    public async Task<FormErrors> HandleAsync(AddressForm form, CancellationToken cancellationToken)
+    public async Task<FormErrors> HandleAsync(HttpContext http, AddressForm form, CancellationToken cancellationToken)
     {
         if (!Guid.TryParse(form.User, out var id) || await users.FindByIdAsync(id.ToString()) is not { IsGuest: false } user
             || !await users.VerifyUserTokenAsync(
                 user, users.Options.Tokens.EmailConfirmationTokenProvider, UserManager<User>.ConfirmEmailTokenPurpose, PasswordLink.Token(form.Code)))
             return new("", T("링크가 만료되었습니다. 내 계정에서 확인 메일을 다시 받으세요.", "The link has expired. Request a new confirmation e-mail under My account."));
-        // By itself, as a name is changed: another change of the account at the same moment reads it again.
-        await database.Users.Where(one => one.Id == id).ExecuteUpdateAsync(
-            set => set.SetProperty(one => one.EmailConfirmed, true).SetProperty(one => one.ConcurrencyStamp, Guid.NewGuid().ToString()), cancellationToken);
-        log.LogInformation("{User} confirmed the address of the account", id);
+        await recovery.ConfirmAddressAsync(id, isSignedIn: http.User.FindUserId() == id, cancellationToken);
         return [];
     }
 }

@@ -45,10 +45,11 @@ internal static class MailEndpoints
         return errors.Count == 0 ? TypedResults.LocalRedirect("/account?done=email") : await AccountEndpoints.Page(http, overview, errors, null, cancellationToken);
     }
 
-    private static async Task<IResult> ConfirmAsync(ConfirmAddress confirm, [FromForm] string? user, [FromForm] string? code, CancellationToken cancellationToken)
+    private static async Task<IResult> ConfirmAsync(
+        HttpContext http, ConfirmAddress confirm, [FromForm] string? user, [FromForm] string? code, CancellationToken cancellationToken)
     {
         var form = new AddressForm(user, code);
-        var errors = await confirm.HandleAsync(form, cancellationToken);
+        var errors = await confirm.HandleAsync(http, form, cancellationToken);
         return errors.Count == 0 ? TypedResults.LocalRedirect(ConfirmAddress.Path + "?done=true") : Page(form, errors, isDone: false);
     }
 
@@ -58,8 +59,9 @@ internal static class MailEndpoints
     private static async Task<Results<NoContent, ValidationProblem>> PostAsync(HttpContext http, ConfirmAddress confirm, CancellationToken cancellationToken) =>
         Answer(await confirm.AskAsync(http, cancellationToken));
 
-    private static async Task<Results<NoContent, ValidationProblem>> PostConfirmAsync(AddressForm body, ConfirmAddress confirm, CancellationToken cancellationToken) =>
-        Answer(await confirm.HandleAsync(body, cancellationToken));
+    private static async Task<Results<NoContent, ValidationProblem>> PostConfirmAsync(
+        HttpContext http, AddressForm body, ConfirmAddress confirm, CancellationToken cancellationToken) =>
+        Answer(await confirm.HandleAsync(http, body, cancellationToken));
 
     private static Results<NoContent, ValidationProblem> Answer(FormErrors errors) => errors.Count == 0 ? TypedResults.NoContent() : errors.ToProblem();
 

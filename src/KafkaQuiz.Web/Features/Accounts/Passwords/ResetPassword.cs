@@ -1,14 +1,20 @@
+using KafkaQuiz.Data;
 using KafkaQuiz.Data.Accounts;
-using KafkaQuiz.Data.Lti;
+using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Accounts.Administration;
-using KafkaQuiz.Web.Features.Accounts.Sessions;
+using KafkaQuiz.Web.Features.Accounts.SignInMethods;
 using Microsoft.AspNetCore.Identity;
+using Microsoft.EntityFrameworkCore;
 using static KafkaQuiz.Web.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Accounts.Passwords;
 
-/// <summary>Sets a password by the link of a mail: a new one, or the first of an invited person. All sessions end; a second factor stays asked for.</summary>
-internal sealed class ResetPassword(UserManager<User> users, UserSessions sessions, AccountMail mail, ILogger<ResetPassword> log)
+/// <summary>
+/// Sets a password by a mailed link: a new one, or the first of an invited person. <see cref="AccountRecovery"/> decides which other
+/// sign-in methods stay.
+/// </summary>
+internal sealed class ResetPassword(
+    KafkaQuizDbContext database, UserManager<User> users, AccountRecovery recovery, AccountMail mail, ILogger<ResetPassword> log)
 {
     public async Task<FormErrors> HandleAsync(ResetPasswordForm form, CancellationToken cancellationToken)
     {
@@ -18,20 +24,13 @@ internal sealed class ResetPassword(UserManager<User> users, UserSessions sessio
 
         var token = PasswordLink.Token(form.Code);
         var isInvited = await IsInvitedAsync(user, token);
-        // An administrator's language was taken for that of the invited person, who is here now: the address that they were invited by is theirs.
-        if (isInvited) (user.Language, user.EmailConfirmed) = (Current, true);
-        else mail.Changed(user, "비밀번호를 재설정했습니다.", "A new password was set.");
-        var result = await users.ResetPasswordAsync(user, isInvited ? await users.GeneratePasswordResetTokenAsync(user) : token, form.Password!);
-        if (!result.Succeeded)
-        {
-            mail.TakeBack();
-            return new("", expired);
-        }
+        if (!isInvited && !await IsResetTokenAsync(user, token)) return new("", expired);
 
-        await users.SetLockoutEndDateAsync(user, null);
-        await users.ResetAccessFailedCountAsync(user);
-        await UnlinkLmsUsersAsync(user);
-        await sessions.EndAllAsync(user.Id, except: null, cancellationToken);
+        // Hashing is slow, so it stays outside the transaction.
+        string hash = users.PasswordHasher.HashPassword(user, form.Password!);
+        database.ChangeTracker.Clear();
+        if (!await database.InOneTransactionAsync(() => SaveAsync(user, hash, isInvited, cancellationToken), cancellationToken))
+            return new("", expired);
         log.LogInformation("{User} set a password by a link (invited: {Invited})", user.Id, isInvited);
         return [];
     }
@@ -40,15 +39,24 @@ internal sealed class ResetPassword(UserManager<User> users, UserSessions sessio
     public async Task<User?> FindInvitedAsync(ResetPasswordForm form) =>
         await FindAsync(form) is { } user && await IsInvitedAsync(user, PasswordLink.Token(form.Code)) ? user : null;
 
-    /// <summary>A launch does not prove the address: whoever made the account from an LMS may not be the one who has just proved it.</summary>
-    private async Task UnlinkLmsUsersAsync(User user)
+    /// <returns>False if the link was used since it was checked.</returns>
+    private async Task<bool> SaveAsync(User verified, string passwordHash, bool isInvited, CancellationToken cancellationToken)
     {
-        foreach (var login in await users.GetLoginsAsync(user))
-        {
-            if (login.LoginProvider.StartsWith(LtiRegistration.LoginProviderPrefix, StringComparison.Ordinal))
-                await users.RemoveLoginAsync(user, login.LoginProvider, login.ProviderKey);
-        }
+        var user = await database.Users
+            .SingleOrDefaultAsync(row => row.Id == verified.Id && row.SecurityStamp == verified.SecurityStamp, cancellationToken);
+        if (user is null) return false;
+
+        // An invited account has had the administrator's language so far.
+        if (isInvited) user.Language = Current;
+        else mail.Changed(user, "비밀번호를 재설정했습니다.", "A new password was set.");
+        await recovery.RecoverAsync(user, cancellationToken);
+        user.PasswordHash = passwordHash;
+        await database.SaveChangesAsync(cancellationToken);
+        return true;
     }
+
+    private Task<bool> IsResetTokenAsync(User user, string token) => users.VerifyUserTokenAsync(
+        user, users.Options.Tokens.PasswordResetTokenProvider, UserManager<User>.ResetPasswordTokenPurpose, token);
 
     private async Task<User?> FindAsync(ResetPasswordForm form) =>
         Guid.TryParse(form.User, out var id) && await users.FindByIdAsync(id.ToString()) is { IsGuest: false } user ? user : null;

@@ -38,7 +38,8 @@ internal static class AccountEndpoints
 
     public static async Task<RazorComponentResult> Page(
         HttpContext http, AccountOverview overview, FormErrors errors, string? done, CancellationToken cancellationToken) =>
-        new RazorComponentResult<AccountPage>(new { View = await overview.HandleAsync(http, cancellationToken), Errors = errors, Done = done })
+        new RazorComponentResult<AccountPage>(
+                new { View = await overview.ReadPageAsync(http, cancellationToken), Errors = errors, Done = done })
             .WithStatus(errors);
 
     private static async Task<Results<RedirectHttpResult, RazorComponentResult>> After(

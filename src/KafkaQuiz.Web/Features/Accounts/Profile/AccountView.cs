@@ -1,4 +1,6 @@
 using KafkaQuiz.Data.Accounts;
+using KafkaQuiz.Web.Features.Accounts.SignInMethods;
+using KafkaQuiz.Web.Features.Accounts.Tokens;
 
 namespace KafkaQuiz.Web.Features.Accounts.Profile;
 
@@ -10,4 +12,8 @@ public sealed record AccountView(
 {
     /// <summary>The account has no password and signing in was a while ago: changing passkeys or deleting it needs a new sign-in.</summary>
     internal bool NeedsSignIn { get; init; }
+
+    internal IReadOnlyList<SignInMethod> Methods { get; init; } = [];
+
+    internal IReadOnlyList<TokenRow> Tokens { get; init; } = [];
 }

@@ -41,7 +41,7 @@ internal sealed class SessionCookie(IDatabaseReader reader, IDatabaseEngine engi
         var renews = context.Properties.Items.ContainsKey(Mark);
         var present = context.HttpContext.User.FindSessionId();
         // Signing in again ends the session that was there (OWASP ASVS 5.0, 7.2.4).
-        if (present is not null && !renews) await EndAsync(context.HttpContext, present.Value, user);
+        if (present is not null && !renews) await EndAsync(context.HttpContext, present.Value, context.HttpContext.User.UserId());
         if (present is not { } session || !await StandsAsync(context.HttpContext, session, user)) session = await BeginAsync(context.HttpContext, user);
         context.Properties.Items[Mark] = "";
         principal.Identities.First().AddClaim(new Claim(SessionClaim, session.ToString()));

@@ -31,6 +31,14 @@ internal sealed class UserSessions(KafkaQuizDbContext database, TimeProvider tim
     public Task<int> EndAllAsync(Guid user, Guid? except, CancellationToken cancellationToken) =>
         EndAsync(database.Set<UserSession>().Where(row => row.UserId == user && row.Id != except), cancellationToken);
 
+    /// <summary>Ends the sessions that this one opened from an LMS's frame. A request in the frame does not see their cookies.</summary>
+    public async Task EndWindowsAsync(ClaimsPrincipal principal, CancellationToken cancellationToken)
+    {
+        if (principal.FindSessionId() is not { } frame) return;
+        var user = principal.UserId();
+        await EndAsync(database.Set<UserSession>().Where(row => row.UserId == user && row.FrameSessionId == frame), cancellationToken);
+    }
+
     /// <summary>Makes every session of the user take up a changed name or changed roles at its next request.</summary>
     public Task RefreshAsync(Guid user, CancellationToken cancellationToken) =>
         database.Set<UserSession>().Where(row => row.UserId == user && row.EndedAt == null)

@@ -1,4 +1,5 @@
 using KafkaQuiz.Data.Accounts;
+using KafkaQuiz.Web.Features.Accounts.SignInMethods;
 using KafkaQuiz.Web.Features.Accounts.TwoFactor;
 using Microsoft.AspNetCore.Identity;
 
@@ -6,7 +7,13 @@ namespace KafkaQuiz.Web.Features.Accounts.SigningIn;
 
 /// <summary>Finishes a sign-in with a code of the authenticator app, or with one of the recovery codes. Each code works once.</summary>
 internal sealed class SecondFactor(
-    UserManager<User> users, SignInManager<User> signIn, TimeCodes codes, GuestHandOver guests, AccountMail mail, ILogger<SecondFactor> log)
+    UserManager<User> users,
+    SignInManager<User> signIn,
+    TimeCodes codes,
+    ExternalLogins externalLogins,
+    GuestHandOver guests,
+    AccountMail mail,
+    ILogger<SecondFactor> log)
 {
     /// <summary>A password was right a moment ago, and this browser is the one that knew it.</summary>
     public async Task<bool> IsExpectedAsync() => await signIn.GetTwoFactorAuthenticationUserAsync() is not null;
@@ -26,6 +33,7 @@ internal sealed class SecondFactor(
         }
 
         log.LogInformation("{User} signed in with a second factor", user.Id);
+        await externalLogins.CompleteAfterSecondFactorAsync(http, user);
         await guests.MoveAsync(guest, user.Id, cancellationToken);
         return SignIn.Outcome.Done;
     }

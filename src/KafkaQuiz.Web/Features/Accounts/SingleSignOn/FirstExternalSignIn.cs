@@ -2,8 +2,7 @@ using KafkaQuiz.Data;
 using KafkaQuiz.Data.Accounts;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Accounts.Administration;
-using KafkaQuiz.Web.Features.Accounts.Passwords;
-using KafkaQuiz.Web.Features.Accounts.SigningIn;
+using KafkaQuiz.Web.Features.Accounts.SignInMethods;
 using KafkaQuiz.Web.Features.Privacy;
 using KafkaQuiz.Web.Host;
 using Microsoft.AspNetCore.Identity;
@@ -30,14 +29,13 @@ public enum FirstSignInOffer
     NoEmail,
 }
 
-/// <summary>Gives an identity its account: a new one after consent, or an existing one after its owner has proved it.</summary>
+/// <summary>Gives an identity its account: a new one after consent, or the one that an administrator created for it.</summary>
 internal sealed class FirstExternalSignIn(
     KafkaQuizDbContext database,
     UserManager<User> users,
-    CurrentPassword password,
-    NormalPasswords passwords,
+    ExternalLogins logins,
+    AccountRecovery recovery,
     AdministratorLink administratorLink,
-    AccountMail mail,
     Settings settings,
     OidcSettings oidc,
     TimeProvider time)
@@ -50,7 +48,9 @@ internal sealed class FirstExternalSignIn(
         if (await users.FindByAddressAsync(identity.Email) is { } user)
         {
             // The invitation went to this mailbox, so that a verified address proves as much as its link would.
-            bool isUnused = user.PasswordHash is null && (await users.GetLoginsAsync(user)).Count == 0;
+            bool isUnused = user.PasswordHash is null
+                && !AccountRecovery.IsAddressProved(user)
+                && (await users.GetLoginsAsync(user)).Count == 0;
             return isUnused && identity.IsEmailVerified == true ? FirstSignInOffer.InvitedAccount : FirstSignInOffer.ExistingAccount;
         }
 
@@ -75,50 +75,34 @@ internal sealed class FirstExternalSignIn(
         if (consentVersion is null) errors[Agreement.Field] = consentError;
         if (name is null || consentVersion is null) return errors;
 
-        bool isSaved = await database.InOneTransactionAsync(() => SaveAsync(identity, offer, name, consentVersion.Value), cancellationToken);
+        bool isSaved = await database.InOneTransactionAsync(
+            () => SaveAsync(identity, offer, name, consentVersion.Value, cancellationToken), cancellationToken);
         return isSaved ? [] : new("", TryAgain);
     }
 
-    /// <summary>Links the account of an address if the password is right. Wrong ones count towards its lockout.</summary>
-    public async Task<FormErrors> LinkAsync(ExternalIdentity identity, string? email, string? typedPassword)
+    private async Task<bool> SaveAsync(
+        ExternalIdentity identity, FirstSignInOffer offer, string name, int consentVersion, CancellationToken cancellationToken)
     {
-        var user = await users.FindByAddressAsync(email);
-        if (user?.PasswordHash is null)
-        {
-            // Takes as long as a wrong password, so that the time does not reveal which addresses have accounts.
-            passwords.VerifyNobodys(typedPassword ?? "");
-            return new("password", SignInTexts.WrongPassword);
-        }
+        // The form may have been sent twice.
+        var login = ExternalLogin.From(identity);
+        if (await logins.FindAccountAsync(login) is not null) return true;
 
-        if (!await password.IsRightAsync(user, typedPassword))
-            return new("password", await users.IsLockedOutAsync(user) ? SignInTexts.Locked : SignInTexts.WrongPassword);
-
-        mail.Changed(user, "통합 로그인을 이 계정에 연결했습니다.", "Single sign-on was linked to this account.");
-        var linked = await users.AddLoginAsync(user, LoginOf(identity));
-        if (linked.Succeeded) return [];
-        mail.TakeBack();
-        return new("", TryAgain);
-    }
-
-    private async Task<bool> SaveAsync(ExternalIdentity identity, FirstSignInOffer offer, string name, int consentVersion)
-    {
         var now = time.GetUtcNow();
         var user = offer == FirstSignInOffer.InvitedAccount
             ? await users.FindByAddressAsync(identity.Email)
             : new User { Id = Guid.CreateVersion7(now), CreatedAt = now, Email = identity.Email, UserName = identity.Email };
         if (user is null) return false;
 
+        // This also ends the invitation link, which would otherwise still set a password.
+        if (offer == FirstSignInOffer.InvitedAccount) await recovery.RecoverAsync(user, cancellationToken);
         user.DisplayName = name;
         user.EmailConfirmed = identity.IsEmailVerified == true;
         user.Language = Current;
         user.ConsentVersion = consentVersion;
         user.ConsentedAt = now;
-        // A new stamp also ends the invitation link, which would otherwise still set a password.
-        var saved = offer == FirstSignInOffer.InvitedAccount ? await users.UpdateSecurityStampAsync(user) : await users.CreateAsync(user);
-        if (saved.Succeeded) saved = await users.AddLoginAsync(user, LoginOf(identity));
-        if (!saved.Succeeded) database.ChangeTracker.Clear();
-        return saved.Succeeded;
+        var saved = offer == FirstSignInOffer.InvitedAccount ? await users.UpdateAsync(user) : await users.CreateAsync(user);
+        if (saved.Succeeded && await logins.AddFirstAsync(user, login)) return true;
+        database.ChangeTracker.Clear();
+        return false;
     }
-
-    private static UserLoginInfo LoginOf(ExternalIdentity identity) => new(identity.Issuer, identity.Subject, null);
 }

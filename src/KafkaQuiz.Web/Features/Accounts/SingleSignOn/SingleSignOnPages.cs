@@ -1,5 +1,6 @@
 using KafkaQuiz.Web.Features.Accounts.Passwords;
 using KafkaQuiz.Web.Features.Accounts.SigningIn;
+using KafkaQuiz.Web.Features.Accounts.SignInMethods;
 using KafkaQuiz.Web.Features.Privacy;
 using KafkaQuiz.Web.Host;
 using Microsoft.AspNetCore.Authentication;
@@ -23,13 +24,14 @@ internal static class SingleSignOnPages
         if (site.ServiceProvider.GetRequiredService<Settings>().Oidc is null) return;
         site.MapGet(StartPath, StartAsync);
         site.MapGet(ContinuePath, ContinueAsync);
-        site.MapPost("/sign-in/sso/create", CreateAsync).RequireRateLimiting(RateLimits.SignUp);
+        // No sign-up limit: a lecture hall shares one IP address, and each identity at the provider creates only one account.
+        site.MapPost("/sign-in/sso/create", CreateAsync);
         site.MapPost("/sign-in/sso/link", LinkAsync).RequireRateLimiting(RateLimits.SignIn).QueuedForHashing();
     }
 
-    private static async Task<IResult> StartAsync(HttpContext http, string? returnUrl, ILogger<ExternalSignIn> log)
+    private static async Task<IResult> StartAsync(HttpContext http, string? returnUrl, ILogger<ExternalLogins> log)
     {
-        string back = $"{ContinuePath}?returnUrl={Uri.EscapeDataString(returnUrl ?? "/")}";
+        string back = ContinueAddress(returnUrl);
         try
         {
             // On a shared computer the previous person may have stopped halfway.
@@ -55,18 +57,25 @@ internal static class SingleSignOnPages
     private static Task<IResult> ContinueAsync(HttpContext http, string? returnUrl) =>
         WithUnlinkedIdentityAsync(http, returnUrl, identity => FirstPageAsync(http, identity, returnUrl, form: null, []));
 
-    private static Task<IResult> CreateAsync(HttpContext http, IFormCollection form, FirstExternalSignIn first) => SubmitAsync(
-        http, form, identity => first.CreateAsync(identity, form["name"], form[Agreement.Field], form["returnUrl"], http.RequestAborted));
+    private static string ContinueAddress(string? returnUrl) => $"{ContinuePath}?returnUrl={Uri.EscapeDataString(returnUrl ?? "/")}";
 
-    private static Task<IResult> LinkAsync(HttpContext http, IFormCollection form, FirstExternalSignIn first) =>
-        SubmitAsync(http, form, identity => first.LinkAsync(identity, form["email"], form["password"]));
-
-    private static Task<IResult> SubmitAsync(HttpContext http, IFormCollection form, Func<ExternalIdentity, Task<FormErrors>> link)
+    private static Task<IResult> CreateAsync(HttpContext http, IFormCollection form, FirstExternalSignIn first)
     {
         string? returnUrl = form["returnUrl"];
         return WithUnlinkedIdentityAsync(http, returnUrl, async identity =>
         {
-            var errors = await link(identity);
+            var errors = await first.CreateAsync(identity, form["name"], form[Agreement.Field], returnUrl, http.RequestAborted);
+            return await TrySignInAsync(http, identity, returnUrl) ?? await FirstPageAsync(http, identity, returnUrl, form, errors);
+        });
+    }
+
+    private static Task<IResult> LinkAsync(HttpContext http, IFormCollection form, ExternalLogins logins)
+    {
+        string? returnUrl = form["returnUrl"];
+        return WithUnlinkedIdentityAsync(http, returnUrl, async identity =>
+        {
+            var (outcome, errors) = await logins.LinkByPasswordAsync(http, ExternalLogin.From(identity), form["email"], form["password"]);
+            if (errors.Count == 0) return await FinishAsync(http, outcome, returnUrl);
             return await TrySignInAsync(http, identity, returnUrl) ?? await FirstPageAsync(http, identity, returnUrl, form, errors);
         });
     }
@@ -84,6 +93,9 @@ internal static class SingleSignOnPages
             return Refuse(message, returnUrl, StatusCodes.Status401Unauthorized);
         }
 
+        var account = await http.RequestServices.GetRequiredService<ExternalLogins>().FindAccountAsync(ExternalLogin.From(identity));
+        if (await SignOut.EndOtherUsersSessionAsync(http, account?.Id)) return new SeeOther(ContinueAddress(returnUrl));
+
         var oidc = http.RequestServices.GetRequiredService<OidcSettings>();
         if (!identity.IsAllowedBy(oidc))
         {
@@ -99,10 +111,17 @@ internal static class SingleSignOnPages
 
     private static async Task<IResult?> TrySignInAsync(HttpContext http, ExternalIdentity identity, string? returnUrl)
     {
-        var outcome = await http.RequestServices.GetRequiredService<ExternalSignIn>().HandleAsync(http, identity, http.RequestAborted);
+        var logins = http.RequestServices.GetRequiredService<ExternalLogins>();
+        var login = ExternalLogin.From(identity);
+        if (await logins.FindAccountAsync(login) is not { } account) return null;
+        return await FinishAsync(http, await logins.SignInAsync(http, account, login), returnUrl);
+    }
+
+    private static async Task<IResult> FinishAsync(HttpContext http, SignIn.Outcome outcome, string? returnUrl)
+    {
+        await http.SignOutAsync(IdentityConstants.ExternalScheme);
         return outcome switch
         {
-            null => null,
             SignIn.Outcome.Done => LocalUrl.Redirect(returnUrl),
             SignIn.Outcome.SecondFactor => LocalUrl.Redirect($"/sign-in/second-factor?returnUrl={Uri.EscapeDataString(returnUrl ?? "/")}"),
             _ => Refuse(SignInTexts.Locked, returnUrl, StatusCodes.Status403Forbidden),

@@ -1,5 +1,6 @@
 using System.Security.Claims;
 using System.Text.Json;
+using KafkaQuiz.Web.Features.Accounts.SignInMethods;
 using KafkaQuiz.Web.Host;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.OpenIdConnect;
@@ -22,7 +23,7 @@ internal static class SingleSignOnSetup
         if (settings.Oidc is not { } oidc) return;
 
         authentication.Services.AddSingleton(oidc);
-        authentication.Services.AddScoped<ExternalSignIn>().AddScoped<ApplyExternalProfile>().AddScoped<FirstExternalSignIn>();
+        authentication.Services.AddScoped<ApplyExternalProfile>().AddScoped<FirstExternalSignIn>();
         authentication.AddOpenIdConnect(Scheme, options => Configure(options, oidc, settings));
     }
 
@@ -71,7 +72,7 @@ internal static class SingleSignOnSetup
         };
         options.Events.OnRemoteFailure = context =>
         {
-            var log = context.HttpContext.RequestServices.GetRequiredService<ILogger<ExternalSignIn>>();
+            var log = context.HttpContext.RequestServices.GetRequiredService<ILogger<ExternalLogins>>();
             log.LogWarning("Single sign-on failed: {Reason}", context.Failure?.Message.ReplaceLineEndings(" "));
             context.Response.Redirect(context.Properties?.RedirectUri ?? SingleSignOnPages.ContinuePath);
             context.HandleResponse();

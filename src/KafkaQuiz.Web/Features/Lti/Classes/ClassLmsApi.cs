@@ -17,6 +17,8 @@ internal static class ClassLmsApi
         classes.MapPost("{id:guid}/lms/resend", ResendAsync)
             .WithSummary("Resend pending and rejected grades for one or all members; "
                 + "all=true also resends grades that the LMS has accepted");
+        classes.MapPost("{id:guid}/lms/changed", ResolveChangedAsync)
+            .WithSummary("Keep grades that were changed in the LMS, or replace them with overwrite=true; member and column select cells");
         classes.MapPost("{id:guid}/lms/columns", RequestColumnsAsync)
             .WithSummary("Create missing grade columns in the LMS for one assignment or all published assignments");
         classes.MapPut("{id:guid}/lms/courses/{course:guid}/nightly", SetNightlyAsync)
@@ -47,7 +49,19 @@ internal static class ClassLmsApi
         LmsNotice? RosterProblem,
         LmsNotice? GradeProblem,
         IReadOnlyList<LmsColumnStatus> Columns,
-        IReadOnlyList<UnsentGradeJson> Unsent);
+        IReadOnlyList<UnsentGradeJson> Unsent)
+    {
+        /// <summary>The grades that were changed in the LMS. They are not overwritten unless the staff asks for it.</summary>
+        public IReadOnlyList<ChangedInLmsJson> Changed { get; init; } = [];
+    }
+
+    /// <param name="Member">Id of the learner.</param>
+    /// <param name="Column">Id of the grade column.</param>
+    /// <param name="Assignment">Null for the total.</param>
+    /// <param name="Result">The class's grade, out of 100; null for none.</param>
+    /// <param name="LmsResult">The LMS's grade, out of 100.</param>
+    /// <param name="Kept">Whether the staff chose to keep the LMS's grade.</param>
+    internal sealed record ChangedInLmsJson(Guid Member, Guid Column, Guid? Assignment, decimal? Result, decimal? LmsResult, bool Kept);
 
     /// <param name="Member">Id of the learner.</param>
     /// <param name="Assignment">Null for the total.</param>
@@ -70,6 +84,13 @@ internal static class ClassLmsApi
     {
         var unsent = status.Unsent.Select(grade => new UnsentGradeJson(
             grade.Learner.Member.Id, grade.Column.Assignment, AssignmentTexts.Exact(grade.Result), grade.IsExcused, grade.Refusal));
+        var changed = status.Changed.Select(cell => new ChangedInLmsJson(
+            cell.Grade.Learner.Member.Id,
+            cell.Grade.Column.Id,
+            cell.Grade.Column.AssignmentId,
+            AssignmentTexts.Exact(cell.Grade.Result),
+            AssignmentTexts.Exact(cell.LmsResult),
+            cell.IsKept));
         return new LmsCourseJson(
             status.Course.Id,
             status.Lms,
@@ -79,7 +100,10 @@ internal static class ClassLmsApi
             status.RosterProblem,
             status.GradeProblem,
             status.Columns,
-            [.. unsent]);
+            [.. unsent])
+        {
+            Changed = [.. changed],
+        };
     }
 
     private static async Task<Results<Ok<RosterOutcome>, NotFound, ValidationProblem>> SyncRosterAsync(
@@ -89,6 +113,10 @@ internal static class ClassLmsApi
     private static async Task<Results<NoContent, NotFound>> ResendAsync(
         HttpContext http, Guid id, Guid? member, bool? all, ManageClassLms manage, CancellationToken cancellationToken) =>
         Done(await manage.ResendAsync(http.User, id, member, all == true, cancellationToken));
+
+    private static async Task<Results<NoContent, NotFound>> ResolveChangedAsync(
+        HttpContext http, Guid id, Guid? member, Guid? column, bool? overwrite, ManageClassLms manage) =>
+        Done(await manage.ResolveChangedAsync(http.User, id, new(member, column, overwrite == true), http.RequestAborted));
 
     private static async Task<Results<NoContent, NotFound>> RequestColumnsAsync(
         HttpContext http, Guid id, Guid? assignment, ManageClassLms manage, CancellationToken cancellationToken) =>

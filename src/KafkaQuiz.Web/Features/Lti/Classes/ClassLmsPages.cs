@@ -17,6 +17,7 @@ internal static class ClassLmsPages
         classes.MapGet("{id:guid}/lms", ShowAsync);
         classes.MapPost("{id:guid}/lms/roster", SyncRosterAsync);
         classes.MapPost("{id:guid}/lms/resend", ResendAsync);
+        classes.MapPost("{id:guid}/lms/changed", ResolveChangedAsync);
         classes.MapPost("{id:guid}/lms/columns", RequestColumnsAsync);
         classes.MapPost("{id:guid}/lms/courses/{course:guid}/nightly", SetNightlyAsync);
         classes.MapPost("{id:guid}/lms/courses/{course:guid}/unlink", UnlinkAsync).TakeOnce();
@@ -55,6 +56,13 @@ internal static class ClassLmsPages
     private static async Task<IResult> ResendAsync(
         HttpContext http, Guid id, IFormCollection form, ManageClassLms manage, CancellationToken cancellationToken) =>
         Done(await manage.ResendAsync(http.User, id, ReadId(form, "member"), form["all"] == "1", cancellationToken), id, "?done=resend");
+
+    private static async Task<IResult> ResolveChangedAsync(
+        HttpContext http, Guid id, IFormCollection form, ManageClassLms manage, CancellationToken cancellationToken)
+    {
+        var choice = new ChangedGradeChoice(ReadId(form, "member"), ReadId(form, "column"), form["overwrite"] == "1");
+        return Done(await manage.ResolveChangedAsync(http.User, id, choice, cancellationToken), id, choice.Overwrite ? "?done=resend" : "");
+    }
 
     private static async Task<IResult> RequestColumnsAsync(
         HttpContext http, Guid id, IFormCollection form, ManageClassLms manage, CancellationToken cancellationToken) =>

@@ -13,6 +13,12 @@ using static KafkaQuiz.Web.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Lti.Classes;
 
+/// <summary>What to do about grades that were changed in the LMS.</summary>
+/// <param name="Member">Only this learner's; null for everybody's.</param>
+/// <param name="Column">Only in this column; null for all.</param>
+/// <param name="Overwrite">True sends the class's grade, and false keeps the LMS's.</param>
+internal sealed record ChangedGradeChoice(Guid? Member, Guid? Column, bool Overwrite);
+
 /// <summary>What the staff of a class can ask of its LMS courses. A method that returns false found no such thing for this user.</summary>
 internal sealed class ManageClassLms(ClassAccess access, KafkaQuizDbContext database, SyncRoster roster, TimeProvider time)
 {
@@ -63,10 +69,27 @@ internal sealed class ManageClassLms(ClassAccess access, KafkaQuizDbContext data
             cancellationToken);
         if (includesSent)
         {
-            await scores.Where(score => score.SentValue != "")
-                .ExecuteUpdateAsync(set => set.SetProperty(score => score.SentValue, LmsGrade.UnknownValue), cancellationToken);
+            await OverwriteAsync(scores.Where(score => score.SentValue != "" || score.LmsResult != null), cancellationToken);
         }
 
+        await SendSoonAsync(classId, cancellationToken);
+        return true;
+    }
+
+    /// <summary>Keeps or overwrites grades that were changed in the LMS.</summary>
+    public async Task<bool> ResolveChangedAsync(
+        ClaimsPrincipal user, Guid classId, ChangedGradeChoice choice, CancellationToken cancellationToken)
+    {
+        if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is null) return false;
+        var members = database.Set<ClassMember>().Where(row => row.ClassId == classId).Select(row => row.Id);
+        var changed = database.Set<LtiScore>()
+            .Where(score => members.Contains(score.MemberId))
+            .Where(score => score.State == LtiScoreState.ChangedInLms || score.State == LtiScoreState.KeptInLms);
+        if (choice.Member is { } member) changed = changed.Where(score => score.MemberId == member);
+        if (choice.Column is { } column) changed = changed.Where(score => score.LineItemId == column);
+
+        if (choice.Overwrite) await OverwriteAsync(changed, cancellationToken);
+        else await changed.ExecuteUpdateAsync(set => set.SetProperty(score => score.State, LtiScoreState.KeptInLms), cancellationToken);
         await SendSoonAsync(classId, cancellationToken);
         return true;
     }
@@ -110,6 +133,13 @@ internal sealed class ManageClassLms(ClassAccess access, KafkaQuizDbContext data
         if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is null) return false;
         return await Courses(classId).Where(course => course.Id == courseId).ExecuteDeleteAsync(cancellationToken) == 1;
     }
+
+    private static Task<int> OverwriteAsync(IQueryable<LtiScore> scores, CancellationToken cancellationToken) => scores.ExecuteUpdateAsync(
+        set => set
+            .SetProperty(score => score.State, LtiScoreState.Waiting)
+            .SetProperty(score => score.SentValue, LmsGrade.UnknownValue)
+            .SetProperty(score => score.LmsResult, (int?)null),
+        cancellationToken);
 
     private async Task RequestColumnsAsync(
         LtiCourse course, List<Assignment> assignments, bool includesTotal, CancellationToken cancellationToken)

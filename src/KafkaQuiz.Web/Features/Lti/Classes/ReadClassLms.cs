@@ -33,7 +33,17 @@ public sealed record LmsCourseStatus(
     public LmsNotice? RosterProblem { get; init; }
 
     public bool CanCreateColumns { get; init; }
+
+    /// <summary>The grades that were changed in the LMS, the undecided ones first.</summary>
+    internal IReadOnlyList<ChangedGrade> Changed { get; init; } = [];
 }
+
+/// <summary>A cell in which the LMS holds a grade that was not sent from here.</summary>
+/// <param name="Grade">The class's grade.</param>
+/// <param name="Title">The column's title.</param>
+/// <param name="LmsResult">The LMS's grade, in millionths.</param>
+/// <param name="IsKept">Whether the staff chose to leave it.</param>
+internal sealed record ChangedGrade(LmsGrade Grade, string Title, int? LmsResult, bool IsKept);
 
 /// <summary>An assignment and its grade column.</summary>
 /// <param name="Assignment">Null for the total.</param>
@@ -42,7 +52,11 @@ public sealed record LmsCourseStatus(
 /// <param name="IsRequested">Whether the column is about to be created.</param>
 /// <param name="IsWithheld">Whether the results are still unreleased.</param>
 /// <param name="Sent">The number of grades that the LMS has received.</param>
-public sealed record LmsColumnStatus(Guid? Assignment, string Title, bool Exists, bool IsRequested, bool IsWithheld, int Sent);
+public sealed record LmsColumnStatus(Guid? Assignment, string Title, bool Exists, bool IsRequested, bool IsWithheld, int Sent)
+{
+    /// <summary>Whether its link was picked and the LMS has not reported the column yet.</summary>
+    public bool IsExpected { get; init; }
+}
 
 /// <summary>A grade that waits or was refused.</summary>
 /// <param name="Learner">Whose it is.</param>
@@ -124,7 +138,11 @@ internal sealed class ReadClassLms(
                 Exists: item is { Url.Length: > 0 },
                 IsRequested: item is not null && GradeColumns.IsRequested(item),
                 IsWithheld: assignment is not null && assignment.HoldsResults(now),
-                Sent: byAssignment[assignment?.Id].Count(grade => !grade.IsPending && (grade.Result is not null || grade.IsExcused)));
+                Sent: byAssignment[assignment?.Id]
+                    .Count(grade => !grade.IsPending && !grade.IsHeld && (grade.Result is not null || grade.IsExcused)))
+            {
+                IsExpected = item is { Url: "" } && (course.AwaitsLinkLaunch || GradeColumns.IsExpected(item, now)),
+            };
         }
 
         var columns = assignments.ConvertAll(ToColumn);
@@ -136,11 +154,20 @@ internal sealed class ReadClassLms(
             let refusal = grade.IsRefused ? ToNotice((LmsProblem)grade.Record!.Problem, grade.Record!.Detail) : null
             orderby refusal is null, grade.Learner.Member.StudentNumber, grade.Learner.Name
             select new UnsentGrade(grade.Learner, column, grade.Result, grade.IsExcused, refusal);
+        var changed =
+            from column in columns
+            from grade in byAssignment[column.Assignment]
+            where grade.IsHeld
+            let isKept = grade.Record!.State == LtiScoreState.KeptInLms
+            orderby isKept, grade.Learner.Member.StudentNumber, grade.Learner.Name
+            select new ChangedGrade(grade, column.Title, grade.Record!.LmsResult, isKept);
+        bool lacksRoster = course is { MembershipsUrl: null, AwaitsLinkLaunch: false };
         return new LmsCourseStatus(course, registration.Name, columns, [.. unsent])
         {
             GradeProblem = ToNotice(registration.DisabledAt is null ? LmsProblems.Parse(course.GradeProblem) : LmsProblem.Disabled),
-            RosterProblem = ToNotice(course.MembershipsUrl is null ? LmsProblem.NotOffered : LmsProblems.Parse(course.RosterProblem)),
+            RosterProblem = ToNotice(lacksRoster ? LmsProblem.NotOffered : LmsProblems.Parse(course.RosterProblem)),
             CanCreateColumns = GradeColumns.CanCreate(course),
+            Changed = [.. changed],
         };
     }
 }

@@ -1,5 +1,6 @@
 using KafkaQuiz.Data.Accounts;
 using KafkaQuiz.Web.Features.Accounts;
+using KafkaQuiz.Web.Features.Lti.Embedding;
 using KafkaQuiz.Web.Features.Lti.Launching;
 using KafkaQuiz.Web.Host;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -7,7 +8,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 namespace KafkaQuiz.Web.Features.Lti.DeepLinking;
 
 /// <summary>The last step of a deep linking request: the list to pick from, and the signed response (LTI Deep Linking 2.0).</summary>
-internal sealed class ContentPicker(PickContent pick, ToolKeys keys, Settings settings, TimeProvider time)
+internal sealed class ContentPicker(PickContent pick, LaunchRefusals refusals, ToolKeys keys, Settings settings, TimeProvider time)
 {
     private static readonly TimeSpan ResponseLifetime = TimeSpan.FromMinutes(10);
 
@@ -17,6 +18,11 @@ internal sealed class ContentPicker(PickContent pick, ToolKeys keys, Settings se
     /// <param name="form">The selection; null to show the list.</param>
     public async Task<IResult> HandleAsync(HttpContext http, PendingLaunch launch, bool mayAssign, IFormCollection? form)
     {
+        // The LMS takes the selection only in its own dialog. A teacher gets here after linking their account in a new window.
+        if (launch.Message.IsFramed && !http.IsInFrame())
+            return await refusals.ShowAsync(http, launch.Registration, LaunchProblems.PickerOutsideLms, StatusCodes.Status409Conflict);
+
+        NewWindow.HideButton(http);
         var errors = new FormErrors();
         if (form is not null)
         {

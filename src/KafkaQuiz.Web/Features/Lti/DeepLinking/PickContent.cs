@@ -29,7 +29,12 @@ internal sealed record PickedContent(string Title, Assignment? Assignment);
 /// <summary>Lists what an LMS course can link to, and assigns the chapter quizzes and labs that are picked.</summary>
 internal sealed class PickContent(KafkaQuizDbContext database, CurrentCourse course, EditAssignment edit, TimeProvider time)
 {
-    private const string WholeCourse = "course";
+    public const string WholeCourse = "course";
+
+    public static string TotalHint => T(
+        "과제별 성적 열도 함께 쓴다면 LMS 성적부에서 총점 열의 가중치를 0으로 설정하세요. 그러지 않으면 LMS의 합계에 점수가 두 번 반영됩니다.",
+        "If assignments have their own columns too, give the total's column a weight of 0 in the LMS gradebook. "
+        + "Otherwise the LMS counts the grades twice.");
 
     public async Task<List<ContentChoice>> ListAsync(Classroom classroom, bool mayAssign, CancellationToken cancellationToken)
     {
@@ -84,10 +89,16 @@ internal sealed class PickContent(KafkaQuizDbContext database, CurrentCourse cou
     }
 
     /// <summary>The LMS creates the column. Its address comes with the first launch, or is found by its resource id.</summary>
-    private Task<bool> ExpectColumnAsync(LtiCourse linked, Assignment? assignment, CancellationToken cancellationToken) =>
-        database.InsertIfAbsentAsync(
-            new LtiLineItem { Id = Guid.CreateVersion7(time.GetUtcNow()), CourseId = linked.Id, AssignmentId = assignment?.Id },
-            cancellationToken);
+    private async Task ExpectColumnAsync(LtiCourse linked, Assignment? assignment, CancellationToken cancellationToken)
+    {
+        var now = time.GetUtcNow();
+        var column = new LtiLineItem { Id = Guid.CreateVersion7(now), CourseId = linked.Id, AssignmentId = assignment?.Id };
+        await database.InsertIfAbsentAsync(column, cancellationToken);
+        await database.Set<LtiLineItem>().Where(row => row.CourseId == linked.Id && row.AssignmentId == column.AssignmentId)
+            .ExecuteUpdateAsync(set => set.SetProperty(row => row.PickedAt, now), cancellationToken);
+        await database.Set<LtiCourse>().Where(row => row.Id == linked.Id)
+            .ExecuteUpdateAsync(set => set.SetProperty(row => row.GradesDueAt, now), cancellationToken);
+    }
 
     private IEnumerable<ContentChoice> CourseWork()
     {

@@ -1,6 +1,7 @@
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Accounts;
 using KafkaQuiz.Web.Features.Accounts;
+using KafkaQuiz.Web.Features.Accounts.SigningIn;
 using KafkaQuiz.Web.Host;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Identity;
@@ -17,8 +18,15 @@ internal sealed class NewWindow(
     /// <summary>A lab page may stay open for hours before its button is pressed.</summary>
     private static readonly TimeSpan Lifetime = TimeSpan.FromHours(4);
 
+    private static readonly object HiddenKey = new();
+
     // The anti-forgery cookie stays in the frame's partition. Sec-Fetch-Site takes its place.
     public static void Map(IEndpointRouteBuilder site) => site.MapPost(Path, OpenAsync).DisableAntiforgery();
+
+    /// <summary>Leaves the button off a page that works only inside the LMS's frame.</summary>
+    public static void HideButton(HttpContext http) => http.Items[HiddenKey] = true;
+
+    public static bool IsOffered(HttpContext http) => http.IsEmbedded() && !http.Items.ContainsKey(HiddenKey);
 
     public string CreateTicket(HttpContext http) => sealedValues.Seal(new WindowTicket(
         Secret.Create(),
@@ -45,7 +53,21 @@ internal sealed class NewWindow(
 
         var framed = await database.Set<UserSession>().AsNoTracking()
             .SingleOrDefaultAsync(session => session.Id == ticket.Session && session.EndedAt == null, cancellationToken);
-        if (framed is null || framed.UserId == http.User.FindUserId()) return;
+        if (framed is null)
+        {
+            // The person in the frame has no account yet, and this window may still be signed in as the previous one.
+            await SignOut.EndOtherUsersSessionAsync(http, arriving: null);
+            return;
+        }
+
+        if (framed.UserId == http.User.FindUserId())
+        {
+            var present = http.User.FindSessionId();
+            await database.Set<UserSession>().Where(session => session.Id == present)
+                .ExecuteUpdateAsync(set => set.SetProperty(session => session.FrameSessionId, framed.Id), cancellationToken);
+            return;
+        }
+
         var user = await database.Users.SingleAsync(account => account.Id == framed.UserId, cancellationToken);
         if (user.SecurityStamp != ticket.SecurityStamp) return;
 
@@ -53,8 +75,11 @@ internal sealed class NewWindow(
         await http.SignInAsync(IdentityConstants.ApplicationScheme, principal);
         // Nothing was proved anew, so the session must not count as a recent sign-in.
         var opened = principal.FindSessionId();
-        await database.Set<UserSession>().Where(session => session.Id == opened)
-            .ExecuteUpdateAsync(set => set.SetProperty(session => session.CreatedAt, framed.CreatedAt), cancellationToken);
+        await database.Set<UserSession>().Where(session => session.Id == opened).ExecuteUpdateAsync(
+            set => set
+                .SetProperty(session => session.CreatedAt, framed.CreatedAt)
+                .SetProperty(session => session.FrameSessionId, framed.Id),
+            cancellationToken);
     }
 
     private sealed record WindowTicket(string Id, DateTimeOffset ExpiresAt, Guid? Session, string? SecurityStamp, string? Browser);

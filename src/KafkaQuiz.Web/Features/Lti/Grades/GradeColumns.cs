@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Lti;
+using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Classes.Assignments;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Lti.Sync;
@@ -22,6 +23,20 @@ internal sealed class GradeColumns(KafkaQuizDbContext database, LmsServices serv
     private const string ListType = "application/vnd.ims.lis.v2.lineitemcontainer+json";
     private const string ItemType = "application/vnd.ims.lis.v2.lineitem+json";
 
+    /// <summary>How long a teacher is expected to take to save a picked link, and how often the LMS is asked meanwhile.</summary>
+    private static readonly TimeSpan SaveTimeout = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan SavePollInterval = TimeSpan.FromSeconds(15);
+
+    /// <summary>Whether its link was picked a moment ago, so that the LMS is about to create the column.</summary>
+    public static bool IsExpected(LtiLineItem column, DateTimeOffset now) => column.Url.Length == 0 && now - column.PickedAt < SaveTimeout;
+
+    /// <summary>Moodle's addresses of columns have a query, so <c>scores</c> or <c>results</c> goes at the end of the path.</summary>
+    public static string ServiceUrl(LtiLineItem column, string service)
+    {
+        string[] parts = column.Url.Split('?', 2);
+        return $"{parts[0].TrimEnd('/')}/{service}" + (parts.Length == 2 ? "?" + parts[1] : "");
+    }
+
     /// <summary>A column that has full marks but no address is one that an instructor asked for.</summary>
     public static bool IsRequested(LtiLineItem column) => column is { Url: "", ScoreMaximum: > 0 };
 
@@ -29,7 +44,10 @@ internal sealed class GradeColumns(KafkaQuizDbContext database, LmsServices serv
 
     public static bool CanCreate(LtiCourse course) => course.LineItemsUrl is not null && Offers(course, Scope);
 
-    /// <summary>Resolves the columns without an address, and those that the LMS could not find when a score was sent.</summary>
+    /// <summary>
+    /// Resolves the columns without an address, and those that the LMS could not find when a score was sent. When
+    /// <see cref="Reconciliation"/> is due, it also looks for columns that were deleted or that nobody has launched yet.
+    /// </summary>
     /// <returns>False if time ran out first.</returns>
     public async Task<bool> ResolveAsync(GradeRound round, CancellationToken cancellationToken)
     {
@@ -41,15 +59,25 @@ internal sealed class GradeColumns(KafkaQuizDbContext database, LmsServices serv
         var doubtful = await database.Set<LtiLineItem>().AsNoTracking()
             .Where(column => column.CourseId == course.Id && (column.Url == "" || notFound.Any(score => score.LineItemId == column.Id)))
             .ToListAsync(cancellationToken);
-        if (doubtful.Count == 0) return true;
+        bool reconciles = Reconciliation.IsDue(round, course.ColumnsReadAt, time.GetUtcNow());
+        if (doubtful.Count == 0 && !reconciles) return true;
 
         var pages = await services.GetPagesAsync(round.Registration, scope, course.LineItemsUrl, ListType, cancellationToken);
         var listed = pages.SelectMany(page => page.RequiredItems()).Where(item => ReadUrl(item) is not null).ToList();
+        if (reconciles)
+        {
+            var known = await database.Set<LtiLineItem>().AsNoTracking().Where(column => column.CourseId == course.Id)
+                .ToListAsync(cancellationToken);
+            await AdoptAsync(course, known, listed, cancellationToken);
+            doubtful = [.. doubtful.UnionBy(known.Where(column => IsDeleted(column, listed)), column => column.Id)];
+        }
+
         foreach (var column in doubtful.Where(column => !listed.Exists(item => ReadUrl(item) == column.Url)))
         {
             if (time.GetUtcNow() >= round.EndsAt) return false;
             string? url = await FindAsync(course, column, listed, cancellationToken);
             if (url is null && IsRequested(column) && CanCreate(course)) url = await CreateAsync(round, column, cancellationToken);
+            if (url is null && IsExpected(column, time.GetUtcNow())) round.ContinueBy(time.GetUtcNow() + SavePollInterval);
             if (url is null && column.Url.Length == 0) continue;
 
             // A column that was deleted in the LMS stays deleted until an instructor asks for it. A launch may have replaced it meanwhile.
@@ -60,20 +88,57 @@ internal sealed class GradeColumns(KafkaQuizDbContext database, LmsServices serv
                 cancellationToken);
         }
 
+        if (reconciles)
+        {
+            var now = time.GetUtcNow();
+            await database.Set<LtiCourse>().Where(row => row.Id == course.Id)
+                .ExecuteUpdateAsync(set => set.SetProperty(row => row.ColumnsReadAt, now), cancellationToken);
+        }
+
         return true;
     }
+
+    /// <summary>Compares paths, because a launch may name a column under another of the LMS's host names.</summary>
+    private static bool IsDeleted(LtiLineItem column, List<JsonElement> listed) =>
+        Uri.TryCreate(column.Url, UriKind.Absolute, out var url)
+        && !listed.Exists(item => new Uri(ReadUrl(item)!).AbsolutePath == url.AbsolutePath);
 
     private static string? ReadUrl(JsonElement item) =>
         item.MemberText("id") is { } url && PlatformOrigins.ReadOrigin(url) is not null ? url : null;
 
+    /// <summary>Records the listed columns that belong to the class's assignments or its total, as those of a copied course do.</summary>
+    private async Task AdoptAsync(LtiCourse course, List<LtiLineItem> known, List<JsonElement> listed, CancellationToken cancellationToken)
+    {
+        var unused = listed.FindAll(item => !known.Exists(column => column.Url == ReadUrl(item)));
+        if (unused.Count == 0) return;
+        var assignmentIds = await database.Set<Assignment>().Where(row => row.ClassId == course.ClassId).Select(row => (Guid?)row.Id)
+            .ToListAsync(cancellationToken);
+        foreach (var assignmentId in assignmentIds.Append(null).Except(known.Select(column => column.AssignmentId)))
+        {
+            var column = new LtiLineItem { Id = Guid.CreateVersion7(time.GetUtcNow()), CourseId = course.Id, AssignmentId = assignmentId };
+            if (await FindAsync(course, column, unused, cancellationToken) is not { } url) continue;
+            column.Url = url;
+            await database.InsertIfAbsentAsync(column, cancellationToken);
+        }
+    }
+
+    /// <summary>The columns of a copied LMS course still name the assignments and the class of an earlier term.</summary>
+    private IQueryable<Guid> EarlierResourceIds(LtiCourse course, LtiLineItem column)
+    {
+        var origins = database.Set<LtiAssignmentOrigin>();
+        if (column.AssignmentId is { } id) return origins.Where(origin => origin.AssignmentId == id).Select(origin => origin.OriginalId);
+        return
+            from origin in origins
+            join copy in database.Set<Assignment>() on origin.AssignmentId equals copy.Id
+            join original in database.Set<Assignment>() on origin.OriginalId equals original.Id
+            where copy.ClassId == course.ClassId
+            select original.ClassId;
+    }
+
     private async Task<string?> FindAsync(
         LtiCourse course, LtiLineItem column, List<JsonElement> listed, CancellationToken cancellationToken)
     {
-        // The columns of a copied LMS course still name the assignments of an earlier term.
-        var originals = await database.Set<LtiAssignmentOrigin>()
-            .Where(origin => origin.AssignmentId == column.AssignmentId)
-            .Select(origin => origin.OriginalId)
-            .ToListAsync(cancellationToken);
+        var originals = await EarlierResourceIds(course, column).ToListAsync(cancellationToken);
         var ownId = column.AssignmentId ?? course.ClassId;
         bool NamesResource(JsonElement item) =>
             Guid.TryParse(item.MemberText("resourceId"), out var id) && (id == ownId || originals.Contains(id));

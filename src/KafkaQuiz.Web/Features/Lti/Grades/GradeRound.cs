@@ -14,7 +14,7 @@ internal sealed record GradeRound(LtiRegistration Registration, LtiCourse Course
     /// <summary>Whether the LMS has taken any score.</summary>
     public bool HasProgressed { get; set; }
 
-    /// <summary>A failure to find or create columns, which did not stop the scores of the others.</summary>
+    /// <summary>A failure to find, create or read columns, which did not stop the scores of the others.</summary>
     public LmsException? ColumnError { get; set; }
 
     /// <summary>When there is more to do; null if nothing is left.</summary>

@@ -33,17 +33,41 @@ internal sealed record LmsGrade(LtiLineItem Column, MemberEntry Learner, string 
     {
         get
         {
-            string destination = Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes($"{Column.Url} {Subject}")), 0, 8);
             string result = IsExcused ? "excused" : Result?.ToString(CultureInfo.InvariantCulture) ?? "none";
-            return string.Create(CultureInfo.InvariantCulture, $"{result} {SubmittedAt?.ToUnixTimeMilliseconds()} {destination}");
+            return string.Create(CultureInfo.InvariantCulture, $"{result} {SubmittedAt?.ToUnixTimeMilliseconds()} {Destination}");
         }
     }
 
-    /// <summary>Whether the LMS does not have it yet. A cell that never held anything needs no clearing.</summary>
-    public bool IsPending => Record is { SentValue.Length: > 0 } ? Record.SentValue != Value : Result is not null || IsExcused;
+    /// <summary>Whether it still has to be sent. A cell that never held anything needs no clearing.</summary>
+    public bool IsPending =>
+        !IsHeld && (Record is { SentValue.Length: > 0 } ? Record.SentValue != Value : Result is not null || IsExcused);
 
     /// <summary>Whether the LMS refused this very value.</summary>
     public bool IsRefused => Record is { State: LtiScoreState.Refused } && Record.Value == Value;
+
+    /// <summary>Whether the cell was changed in the LMS, so that only the staff may overwrite it.</summary>
+    public bool IsHeld => Record is { State: LtiScoreState.ChangedInLms or LtiScoreState.KeptInLms };
+
+    /// <summary>The result that the LMS last accepted for this cell, in millionths; null if none is known.</summary>
+    public int? SentResult
+    {
+        get
+        {
+            if (Record?.SentValue.Split(' ') is not [var result, _, var destination] || destination != Destination) return null;
+            return int.TryParse(result, CultureInfo.InvariantCulture, out int millionths) ? millionths : null;
+        }
+    }
+
+    private string Destination => Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes($"{Column.Url} {Subject}")), 0, 8);
+
+    public bool IsPostponed(DateTimeOffset now) => IsRefused && Record!.NextTryAt > now;
+
+    /// <summary>
+    /// Whether the LMS holds a grade that did not come from here. An unknown value is always overwritten: either the staff asked
+    /// for that, or a request was interrupted right after the cell had been checked.
+    /// </summary>
+    public bool ConflictsWith(PlatformResult inLms) =>
+        Record?.SentValue != UnknownValue && !inLms.Matches(SentResult) && !inLms.Matches(Result);
 
     /// <summary>The score of Assignment and Grade Services 2.0, section 3.4. The LMS scales it to the points of its column.</summary>
     /// <param name="timestamp">Later than that of every earlier score for the cell.</param>

@@ -7,7 +7,13 @@ namespace KafkaQuiz.Web.Features.Lti.Grades;
 
 /// <summary>Sends the grades that an LMS course does not have yet, one at a time, and records what became of each.</summary>
 internal sealed class SendGrades(
-    KafkaQuizDbContext database, CompareGrades comparison, GradeColumns gradeColumns, LmsServices services, LtiLog log, TimeProvider time)
+    KafkaQuizDbContext database,
+    CompareGrades comparison,
+    GradeColumns gradeColumns,
+    ReconcileResults reconcile,
+    LmsServices services,
+    LtiLog log,
+    TimeProvider time)
 {
     public const string Scope = "https://purl.imsglobal.org/spec/lti-ags/scope/score";
 
@@ -39,10 +45,11 @@ internal sealed class SendGrades(
             .Where(column => column.CourseId == round.Course.Id && column.Url != "")
             .ToListAsync(cancellationToken);
         var grades = await comparison.ReadAsync(round.Course, round.Class, columns, cancellationToken);
-        await ForgetStaleRefusalsAsync(round.Course, grades, cancellationToken);
+        await ForgetStaleProblemsAsync(round.Course, grades, cancellationToken);
+        grades = await reconcile.HandleAsync(round, grades, cancellationToken);
 
         var now = time.GetUtcNow();
-        var pending = grades.Where(grade => grade.IsPending).ToLookup(grade => grade.IsRefused && grade.Record!.NextTryAt > now);
+        var pending = grades.Where(grade => grade.IsPending).ToLookup(grade => grade.IsPostponed(now));
         foreach (var postponed in pending[true]) round.ContinueBy(postponed.Record!.NextTryAt!.Value);
         if (pending[false].Any() && !GradeColumns.Offers(round.Course, Scope)) throw new LmsException(LmsProblem.NotOffered, Scope);
 
@@ -53,13 +60,6 @@ internal sealed class SendGrades(
             round.ContinueBy(time.GetUtcNow());
             return;
         }
-    }
-
-    /// <summary>Moodle's addresses of columns have a query, so <c>/scores</c> goes at the end of the path.</summary>
-    private static string ScoresUrl(LtiLineItem column)
-    {
-        string[] parts = column.Url.Split('?', 2);
-        return parts[0].TrimEnd('/') + "/scores" + (parts.Length == 2 ? "?" + parts[1] : "");
     }
 
     /// <summary>Moodle refuses a score unless it is a whole second newer than the last, also after our clock was set back.</summary>
@@ -153,7 +153,8 @@ internal sealed class SendGrades(
         Task<PlatformResponse> PostScoreAsync(bool isNewSubmission)
         {
             var score = grade.ToScore(record.Timestamp!.Value, isNewSubmission);
-            return services.PostAsync(round.Registration, Scope, ScoresUrl(grade.Column), ScoreType, score, cancellationToken);
+            string url = GradeColumns.ServiceUrl(grade.Column, "scores");
+            return services.PostAsync(round.Registration, Scope, url, ScoreType, score, cancellationToken);
         }
 
         // A regrade or an override is about the same work, and is no new submission.
@@ -184,14 +185,15 @@ internal sealed class SendGrades(
         round.ContinueBy(nextTry);
     }
 
-    /// <summary>A refusal is over once nothing has to be sent for its cell: the learner was dropped, or the grade was taken back.</summary>
-    private async Task ForgetStaleRefusalsAsync(LtiCourse course, List<LmsGrade> grades, CancellationToken cancellationToken)
+    /// <summary>A problem is over once nothing has to be sent for its cell: the learner was dropped, or the grade was taken back.</summary>
+    private async Task ForgetStaleProblemsAsync(LtiCourse course, List<LmsGrade> grades, CancellationToken cancellationToken)
     {
-        var pending = grades.Where(grade => grade.IsPending).Select(grade => (grade.Column.Id, grade.Learner.Member.Id)).ToHashSet();
+        var pending = grades.Where(grade => grade.IsPending || grade.IsHeld)
+            .Select(grade => (grade.Column.Id, grade.Learner.Member.Id)).ToHashSet();
         var refused = await (
             from score in database.Set<LtiScore>()
             join column in database.Set<LtiLineItem>() on score.LineItemId equals column.Id
-            where column.CourseId == course.Id && score.State == LtiScoreState.Refused
+            where column.CourseId == course.Id && (score.State == LtiScoreState.Refused || score.State == LtiScoreState.ChangedInLms)
             select score).AsTracking().ToListAsync(cancellationToken);
         foreach (var record in refused.Where(record => !pending.Contains((record.LineItemId, record.MemberId))))
             record.State = LtiScoreState.Waiting;

@@ -6,6 +6,7 @@ using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Sheets.Rosters;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Classes.Rosters;
+using KafkaQuiz.Web.Features.Lti.Grades;
 using KafkaQuiz.Web.Features.Privacy;
 using Microsoft.EntityFrameworkCore;
 
@@ -28,9 +29,16 @@ internal sealed class EnrolFromLaunch(KafkaQuizDbContext database, JoinClass joi
         var member = await Members(launch).SingleOrDefaultAsync(row => row.UserId == userId, cancellationToken);
         var link = await Link(launch).AsNoTracking().SingleOrDefaultAsync(cancellationToken);
         bool isLinked = link is { DroppedAt: null } && link.MemberId == member?.Id;
-        if (isLinked && member is { RemovedAt: null } && member.Role >= launch.Message.Role) return new(member, null);
+        if (isLinked && member is { RemovedAt: null } && !IsPromoted(member, launch)) return new(member, null);
         return await database.InOneTransactionAsync(() => EnrolAsync(launch, userId, hasConsented, cancellationToken), cancellationToken);
     }
+
+    /// <summary>
+    /// A launch changes only the role of a learner. Moodle launches an instructor who has switched roles as a learner, and a
+    /// non-editing teacher as an instructor although the class has made them an assistant.
+    /// </summary>
+    private static bool IsPromoted(ClassMember member, PendingLaunch launch) =>
+        member.Role == ClassRole.Learner && launch.Message.Role != ClassRole.Learner;
 
     private async Task<LaunchEnrolment> EnrolAsync(
         PendingLaunch launch, Guid userId, bool hasConsented, CancellationToken cancellationToken)
@@ -71,10 +79,13 @@ internal sealed class EnrolFromLaunch(KafkaQuizDbContext database, JoinClass joi
             await changes.MergeAsync(launch.Class.Id, member.Id, entry.Id, prefersOther: null, userId, cancellationToken);
         }
 
-        // Never downwards: Moodle's "switch role" launches an instructor as a learner.
-        var role = launch.Message.Role!.Value;
-        await own.Where(row => row.Role < role).ExecuteUpdateAsync(set => set.SetProperty(row => row.Role, role), cancellationToken);
         member = await own.SingleAsync(cancellationToken);
+        if (IsPromoted(member, launch))
+        {
+            member.Role = launch.Message.Role!.Value;
+            await own.ExecuteUpdateAsync(set => set.SetProperty(row => row.Role, member.Role), cancellationToken);
+        }
+
         await SaveLinkAsync(launch, member, cancellationToken);
         return new(member, null);
     }
@@ -131,7 +142,14 @@ internal sealed class EnrolFromLaunch(KafkaQuizDbContext database, JoinClass joi
             MemberId = member.Id,
             IsLearner = launch.Message.Role == ClassRole.Learner,
         };
-        await Link(launch).ExecuteDeleteAsync(cancellationToken);
+        // Moodle deleted their grades when they were unenrolled.
+        if (await Link(launch).AnyAsync(row => row.DroppedAt != null, cancellationToken))
+            await Reconciliation.RequestAsync(database, link.CourseId, cancellationToken);
+
+        // After a recovery, the entry may still be linked to the LMS user who had the account before, and who must not get its grades.
+        await database.Set<LtiMember>()
+            .Where(row => row.CourseId == link.CourseId && (row.Subject == link.Subject || row.MemberId == link.MemberId))
+            .ExecuteDeleteAsync(cancellationToken);
         await database.InsertIfAbsentAsync(link, cancellationToken);
 
         // They may have grades already.

@@ -67,7 +67,7 @@ internal static class LaunchEndpoints
         if (problem is not null) return await refusals.RefuseAsync(http, registration, problem, StatusCodes.Status400BadRequest);
 
         // This request came from another site, without the session cookie. The next one has it.
-        var id = await launches.AddAsync(registration!, message!, browser!, http.RequestAborted);
+        var id = await launches.AddAsync(registration!, message! with { IsFramed = http.IsInFrame() }, browser!, http.RequestAborted);
         return new SeeOther(PendingLaunches.Address(id));
     }
 }

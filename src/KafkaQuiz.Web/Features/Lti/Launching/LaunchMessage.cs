@@ -51,6 +51,9 @@ internal sealed record LaunchMessage(string DeploymentId, string Subject, string
     /// <summary>Null for an ordinary launch.</summary>
     public DeepLinkSettings? DeepLinking { get; init; }
 
+    /// <summary>Whether the LMS posted it into a frame.</summary>
+    public bool IsFramed { get; init; }
+
     [JsonIgnore]
     public ClassRole? Role => LtiRoles.ToClassRole(Roles);
 

@@ -131,6 +131,16 @@ internal static class LaunchProblems
         "Your role in this course does not allow this. The LMS sent the roles below.",
         string.Join(' ', roles));
 
+    public static LtiProblem TestUser { get; } = new(
+        "test-user",
+        "LMS의 테스트 학생은 수업에 등록되지 않습니다. 학생 보기를 끝내고 강사로 링크를 열면 과제를 미리 볼 수 있습니다.",
+        "The LMS's test student is not enrolled in the class. Leave the student view and open the link as an instructor to preview it.");
+
+    public static LtiProblem PickerOutsideLms { get; } = new(
+        "picker-outside-lms",
+        "콘텐츠는 LMS 화면 안에서만 선택할 수 있습니다. 이 창을 닫고 LMS에서 콘텐츠 선택을 다시 여세요.",
+        "Content can be selected only inside the LMS. Close this window and open the content selection in the LMS again.");
+
     public static LtiProblem NotLinked { get; } = new(
         "course-not-linked",
         "이 강좌는 아직 수업과 연결되지 않았습니다. 강사가 LMS에서 KafkaQuiz를 먼저 한 번 열어야 합니다.",

@@ -3,6 +3,7 @@ using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Accounts.Passwords;
 using KafkaQuiz.Web.Features.Accounts.SigningIn;
+using KafkaQuiz.Web.Features.Accounts.SignInMethods;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Classes.Assignments;
 using KafkaQuiz.Web.Features.Classes.Pages;
@@ -23,6 +24,7 @@ internal sealed class LaunchSteps(
     PendingLaunches launches,
     LaunchRefusals refusals,
     LaunchAccounts accounts,
+    ExternalLogins logins,
     LinkCourse linkCourse,
     EnrolFromLaunch enrol,
     RecordServices services,
@@ -57,7 +59,12 @@ internal sealed class LaunchSteps(
             return await refusals.ShowAsync(http, null, LaunchProblems.Expired, StatusCodes.Status404NotFound);
 
         http.AllowedOrigins().FrameAncestors = launch.Registration.Sites();
+        var account = await accounts.FindAsync(launch);
+        if (await EndEarlierSignInAsync(http, launch, account)) return new SeeOther(launch.Address);
+
         var message = launch.Message;
+        if (LtiRoles.IsTestUser(message.Roles))
+            return await refusals.ShowAsync(http, launch.Registration, LaunchProblems.TestUser, StatusCodes.Status403Forbidden);
         bool isAllowed = message.DeepLinking is null ? message.Role is not null : LtiRoles.MayPickContent(message.Roles);
         if (!isAllowed) return await RefuseAsync(http, launch, LaunchProblems.Role(message.Roles));
         if (launch.Course is null && message.Role != ClassRole.Instructor) return await RefuseAsync(http, launch, LaunchProblems.NotLinked);
@@ -67,26 +74,52 @@ internal sealed class LaunchSteps(
         if (message.DeepLinking is not null && message.Role is not (ClassRole.Instructor or ClassRole.Assistant))
             return await picker.HandleAsync(http, launch, mayAssign: false, step == "content" ? form : null);
 
-        if (await accounts.FindAsync(launch) is not { } account) return await AccountStepAsync(http, launch, step, form);
+        if (account is null) return await AccountStepAsync(http, launch, step, form);
         if (http.User.FindUserId() != account.Id)
             return step == "" ? await SignInStepAsync(http, launch, account) : new SeeOther(launch.Address);
-        // The session takes up a new role with its next request.
-        if (message.Role == ClassRole.Instructor && await accounts.GrantInstructorRoleAsync(account, http.RequestAborted))
-            return new SeeOther(launch.Address);
 
-        if (launch.Course is null) return await ClassStepAsync(http, launch, step == "class" ? form : null);
-        return await JoinStepAsync(http, launch, step, form);
+        if (message.DeepLinking is not null) NewWindow.HideButton(http);
+        if (launch.Course is null) return await ClassStepAsync(http, launch, account, step == "class" ? form : null);
+        return await JoinStepAsync(http, launch, account, step, form);
     }
+
+    private static SeeOther AskForSecondFactor(PendingLaunch launch) =>
+        new($"/sign-in/second-factor?returnUrl={Uri.EscapeDataString(launch.Address)}");
+
+    /// <returns>True if the previous person at this browser was signed out.</returns>
+    private async Task<bool> EndEarlierSignInAsync(HttpContext http, PendingLaunch launch, User? account)
+    {
+        if (account is null)
+        {
+            // A session that begins after the launch's first page is that of somebody who signs in to link their account.
+            bool isFirstPage = await nonces.UseAsync($"first-page:{launch.Id}", launch.ExpiresAt, http.RequestAborted);
+            if (!isFirstPage) return false;
+        }
+        else if (account.Id == http.User.FindUserId())
+        {
+            await UseSignInAsync(http, launch);
+        }
+
+        return await SignOut.EndOtherUsersSessionAsync(http, account?.Id);
+    }
+
+    /// <summary>A launch is good for one session: after a sign-out, the browser's history must not lead back in.</summary>
+    private Task<bool> UseSignInAsync(HttpContext http, PendingLaunch launch) =>
+        nonces.UseAsync($"sign-in:{launch.Id}", launch.ExpiresAt, http.RequestAborted);
 
     private async Task<IResult> AccountStepAsync(HttpContext http, PendingLaunch launch, string step, IFormCollection form)
     {
-        FormErrors errors = step switch
+        var errors = new FormErrors();
+        if (step == "account")
         {
-            "account" => await accounts.CreateAsync(launch, form["name"], form["email"], form[Agreement.Field], http.RequestAborted),
-            "link" when form.ContainsKey("password") => await accounts.LinkByPasswordAsync(launch, form["email"], form["password"]),
-            "link" => await accounts.LinkSessionAsync(launch, http.User, http.RequestAborted),
-            _ => [],
-        };
+            errors = await accounts.CreateAsync(launch, form["name"], form["email"], form[Agreement.Field], http.RequestAborted);
+        }
+        else if (step == "link")
+        {
+            (bool needsSecondFactor, errors) = await accounts.LinkAsync(http, launch, form);
+            if (needsSecondFactor) return AskForSecondFactor(launch);
+        }
+
         bool isLearner = launch.Message.Role == ClassRole.Learner;
         if (step != "" && await accounts.FindAsync(launch) is { } account)
         {
@@ -105,7 +138,7 @@ internal sealed class LaunchSteps(
             Email = (string?)form["email"] ?? launch.Message.Email,
             Consent = (string?)form[Agreement.Field],
             SeemsKnown = await accounts.SeemsKnownAsync(launch, http.RequestAborted),
-            MayLinkSession = await accounts.MayLinkSessionAsync(launch, http.User, http.RequestAborted),
+            MayLinkSession = await logins.MayLinkSessionAsync(http, launch.Login),
             Step = step,
             Errors = errors,
         }).WithStatus(errors);
@@ -113,26 +146,30 @@ internal sealed class LaunchSteps(
 
     private async Task<IResult> SignInStepAsync(HttpContext http, PendingLaunch launch, User account)
     {
-        // Once only: after a sign-out, the browser's history must not lead back in.
-        if (!await nonces.UseAsync($"sign-in:{launch.Id}", launch.ExpiresAt, http.RequestAborted))
+        if (!await UseSignInAsync(http, launch))
             return await refusals.ShowAsync(http, launch.Registration, LaunchProblems.Expired, StatusCodes.Status404NotFound);
-        return await accounts.SignInAsync(http, launch, account.Id) switch
+        return await logins.SignInAsync(http, account, launch.Login) switch
         {
             SignIn.Outcome.Done => new SeeOther(launch.Address),
-            SignIn.Outcome.SecondFactor => new SeeOther($"/sign-in/second-factor?returnUrl={Uri.EscapeDataString(launch.Address)}"),
+            SignIn.Outcome.SecondFactor => AskForSecondFactor(launch),
             _ => await RefuseAsync(http, launch, LaunchProblems.Locked),
         };
     }
 
-    private async Task<IResult> ClassStepAsync(HttpContext http, PendingLaunch launch, IFormCollection? form)
+    private async Task<IResult> ClassStepAsync(HttpContext http, PendingLaunch launch, User account, IFormCollection? form)
     {
+        // The session takes up a new role with its next request.
+        if (await accounts.GrantInstructorRoleAsync(account, http.RequestAborted)) return new SeeOther(launch.Address);
         if (!http.User.IsInstructor()) return await RefuseAsync(http, launch, LaunchProblems.NotInstructor);
         var choice = new CourseChoice(null, launch.Message.ClassId, launch.Message.CourseTitle, "", "");
         var errors = new FormErrors();
         if (form is not null)
         {
             Guid? classId = Guid.TryParse(form["class"], out var parsed) ? parsed : null;
-            choice = new CourseChoice(form["choice"], classId, form["name"], form["term"], form["newFirstDay"]);
+            choice = new CourseChoice(form["choice"], classId, form["name"], form["term"], form["newFirstDay"])
+            {
+                CountsEarlierLabs = form.ContainsKey("earlierLabs"),
+            };
             errors = await linkCourse.HandleAsync(http.User, launch, choice, http.RequestAborted);
             if (errors.Count == 0) return new SeeOther(launch.Address);
         }
@@ -147,11 +184,12 @@ internal sealed class LaunchSteps(
             choice.Name,
             choice.Term,
             choice.NewFirstDay,
+            choice.CountsEarlierLabs,
             Errors = errors,
         }).WithStatus(errors);
     }
 
-    private async Task<IResult> JoinStepAsync(HttpContext http, PendingLaunch launch, string step, IFormCollection form)
+    private async Task<IResult> JoinStepAsync(HttpContext http, PendingLaunch launch, User account, string step, IFormCollection form)
     {
         string consentError = "";
         bool hasConsented = step == "join" && new Agreement(form[Agreement.Field], IsAsked: true).Read(out consentError) is not null;
@@ -163,6 +201,9 @@ internal sealed class LaunchSteps(
             return new RazorComponentResult<JoinFromLmsPage>(
                 new { launch.Address, Joins = launch.Class, Errors = errors }).WithStatus(errors);
         }
+
+        bool teaches = launch.Message.Role == ClassRole.Instructor && member.Role == ClassRole.Instructor;
+        if (teaches && await accounts.GrantInstructorRoleAsync(account, http.RequestAborted)) return new SeeOther(launch.Address);
 
         var seat = (await access.FindAsync(http.User, member.ClassId, ClassAct.See, http.RequestAborted))!;
         if (launch.Message.DeepLinking is not null)

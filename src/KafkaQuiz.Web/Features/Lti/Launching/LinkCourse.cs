@@ -16,7 +16,11 @@ namespace KafkaQuiz.Web.Features.Lti.Launching;
 /// <param name="Name">Of a new class or a copy.</param>
 /// <param name="Term">Of a new class or a copy.</param>
 /// <param name="NewFirstDay">Of a copy.</param>
-internal sealed record CourseChoice(string? Choice, Guid? ClassId, string? Name, string? Term, string? NewFirstDay);
+internal sealed record CourseChoice(string? Choice, Guid? ClassId, string? Name, string? Term, string? NewFirstDay)
+{
+    /// <summary>Whether a copy counts lab work that learners did before it was made.</summary>
+    public bool CountsEarlierLabs { get; init; }
+}
 
 /// <summary>Links an LMS course to a new class, to an existing one, or to a copy of last term's.</summary>
 internal sealed class LinkCourse(
@@ -49,6 +53,7 @@ internal sealed class LinkCourse(
             Title = launch.Message.CourseTitle,
             CreatedAt = now,
             SyncsRoster = true,
+            AwaitsLinkLaunch = launch.Message.DeepLinking is not null,
         });
         await database.SaveChangesAsync(cancellationToken);
         // As with an imported roster. Otherwise a learner could leave, launch again, and have all their attempts back.
@@ -62,11 +67,30 @@ internal sealed class LinkCourse(
     {
         if (choice.Choice == "new") return await create.HandleAsync(user, new ClassForm(choice.Name, choice.Term, null), cancellationToken);
         if (choice.ClassId is not { } id) return default;
-        if (choice.Choice == "copy")
-            return await copy.HandleAsync(user, id, new CopyForm(choice.Name, choice.Term, null, choice.NewFirstDay), cancellationToken);
+        if (choice.Choice == "copy") return await CopyAsync(user, id, choice, cancellationToken);
 
         var seat = choice.Choice == "existing" ? await access.FindAsync(user, id, ClassAct.Manage, cancellationToken) : null;
         if (seat is null || seat.Class.ArchivedAt is not null) return default;
         return seat.Class;
+    }
+
+    /// <summary>The course's learners join at once, so nothing in the copy is open before the instructor has looked at it.</summary>
+    private async Task<ClassAnswer<Classroom>> CopyAsync(
+        ClaimsPrincipal user, Guid originalId, CourseChoice choice, CancellationToken cancellationToken)
+    {
+        var form = new CopyForm(choice.Name, choice.Term, null, choice.NewFirstDay);
+        var copied = await copy.HandleAsync(user, originalId, form, cancellationToken);
+        if (copied.Value is not { } classroom) return copied;
+
+        var now = time.GetUtcNow();
+        var opened = database.Set<Assignment>().Where(row => row.ClassId == classroom.Id && (row.OpensAt == null || row.OpensAt <= now));
+        await opened.ExecuteUpdateAsync(set => set.SetProperty(row => row.IsDraft, true), cancellationToken);
+        if (choice.CountsEarlierLabs) return copied;
+
+        // Lab work counts from the opening time. A lab that is already due needs new dates from the instructor anyway.
+        await opened.Where(row => row.Kind == AssignmentKind.Lab)
+            .Where(row => (row.DueAt == null || row.DueAt > now) && (row.ClosesAt == null || row.ClosesAt > now))
+            .ExecuteUpdateAsync(set => set.SetProperty(row => row.OpensAt, now), cancellationToken);
+        return copied;
     }
 }

@@ -1,6 +1,8 @@
 using KafkaQuiz.Data;
+using KafkaQuiz.Data.Accounts;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Lti;
+using KafkaQuiz.Web.Features.Accounts.SignInMethods;
 using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Lti.Launching;
@@ -15,6 +17,8 @@ internal sealed record PendingLaunch(Guid Id, DateTimeOffset ExpiresAt, LtiRegis
     public Classroom? Class { get; init; }
 
     public string Address => PendingLaunches.Address(Id);
+
+    public ExternalLogin Login => new(Registration.LoginProvider, Message.Subject) { LmsName = Registration.Name };
 }
 
 /// <summary>
@@ -31,7 +35,19 @@ internal sealed class PendingLaunches(KafkaQuizDbContext database, SealedValues 
     {
         var now = time.GetUtcNow();
         string data = sealedValues.Seal(new StoredLaunch(registration.Id, browser, message));
-        var row = new LtiLaunch { Id = Guid.CreateVersion7(now), ProtectedData = data, ExpiresAt = now + Lifetime };
+        string person = Convert.ToBase64String(Secret.Hash($"{browser} {registration.Id} {message.Subject}"));
+
+        // Otherwise the browser's history would lead this person into a launch that the previous one left unfinished.
+        await database.Set<LtiLaunch>().Where(launch => launch.Browser == browser && launch.Person != person)
+            .ExecuteDeleteAsync(cancellationToken);
+        var row = new LtiLaunch
+        {
+            Id = Guid.CreateVersion7(now),
+            ProtectedData = data,
+            Browser = browser,
+            Person = person,
+            ExpiresAt = now + Lifetime,
+        };
         database.Add(row);
         await database.SaveChangesAsync(cancellationToken);
         return row.Id;

@@ -17,6 +17,9 @@ internal sealed class RecordServices(KafkaQuizDbContext database, TimeProvider t
         if (message.CourseTitle.Length > 0 && message.CourseTitle != course.Title)
             await row.ExecuteUpdateAsync(set => set.SetProperty(known => known.Title, message.CourseTitle), cancellationToken);
 
+        if (course.AwaitsLinkLaunch && message.DeepLinking is null)
+            await row.ExecuteUpdateAsync(set => set.SetProperty(known => known.AwaitsLinkLaunch, false), cancellationToken);
+
         // Moodle's addresses name the link, and any of them serves. Only the first one starts a synchronisation.
         if (message.MembershipsUrl is { } memberships && memberships != course.MembershipsUrl)
         {

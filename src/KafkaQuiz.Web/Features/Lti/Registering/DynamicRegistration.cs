@@ -15,7 +15,7 @@ namespace KafkaQuiz.Web.Features.Lti.Registering;
 /// <param name="ExpiresAt">Until when the link works.</param>
 internal sealed record RegistrationLink(string Id, string Name, string Product, string[] Sites, DateTimeOffset ExpiresAt)
 {
-    public string[] TrustedOrigins() => [.. Sites, .. LmsProducts.SharedOrigins(Product)];
+    public string[] TrustedOrigins() => [.. Sites, .. LmsProducts.SharedOrigins(Product, Sites[0])];
 }
 
 /// <summary>LTI Dynamic Registration 1.0: the LMS and this site exchange their settings themselves.</summary>

@@ -14,8 +14,6 @@ internal static class LmsProducts
     /// <summary>Self-hosted sites use it too, unless their operator changed it.</summary>
     private const string CanvasIssuer = "https://canvas.instructure.com";
 
-    private const string CanvasCloudSignIn = "https://sso.canvaslms.com";
-
     /// <summary>The top-level folders of Moodle that contain pages.</summary>
     private static readonly string[] MoodleFolders =
     [
@@ -31,8 +29,8 @@ internal static class LmsProducts
     /// <param name="site">Without a final slash. Moodle may be installed under a path.</param>
     public static PlatformEndpoints Endpoints(string product, string site) => product switch
     {
-        CanvasCloud => CanvasEndpoints(CanvasCloudSignIn),
-        Canvas => CanvasEndpoints(site),
+        CanvasCloud => CanvasCloudEndpoints(site),
+        Canvas => CanvasEndpoints(CanvasIssuer, site),
         Moodle => new(site, $"{site}/mod/lti/auth.php", $"{site}/mod/lti/token.php", $"{site}/mod/lti/certs.php"),
         _ => new("", "", "", ""),
     };
@@ -55,10 +53,27 @@ internal static class LmsProducts
     }
 
     /// <summary>Hosts that the product uses besides the institution's own.</summary>
-    public static string[] SharedOrigins(string product) => product == CanvasCloud ? [CanvasIssuer, CanvasCloudSignIn] : [];
+    public static string[] SharedOrigins(string product, string site)
+    {
+        if (product != CanvasCloud) return [];
+        var endpoints = CanvasCloudEndpoints(site);
+        return [endpoints.Issuer, PlatformOrigins.ReadOrigin(endpoints.TokenUrl)!];
+    }
 
     public static bool IsCanvas(string product) => product is CanvasCloud or Canvas;
 
-    private static PlatformEndpoints CanvasEndpoints(string host) =>
-        new(CanvasIssuer, $"{host}/api/lti/authorize_redirect", $"{host}/login/oauth2/token", $"{host}/api/lti/security/jwks");
+    /// <summary>The test and beta sites, such as <c>school.beta.instructure.com</c>, have their own issuer and keys.</summary>
+    private static PlatformEndpoints CanvasCloudEndpoints(string site)
+    {
+        string environment = new Uri(site).Host.Split('.') switch
+        {
+            [_, .., "test", "instructure", "com"] => "test.",
+            [_, .., "beta", "instructure", "com"] => "beta.",
+            _ => "",
+        };
+        return CanvasEndpoints($"https://canvas.{environment}instructure.com", $"https://sso.{environment}canvaslms.com");
+    }
+
+    private static PlatformEndpoints CanvasEndpoints(string issuer, string host) =>
+        new(issuer, $"{host}/api/lti/authorize_redirect", $"{host}/login/oauth2/token", $"{host}/api/lti/security/jwks");
 }

@@ -50,7 +50,7 @@ internal sealed class ApplyRoster(KafkaQuizDbContext database, ClassMembers clas
         {
             var link = ownLinks.GetValueOrDefault(person.Subject);
             bool isLearner = person.Role == ClassRole.Learner;
-            if (link is null && (!isLearner || person.IsTestUser)) continue;
+            if (link is null && !isLearner) continue;
 
             if (matcher.Find(person) is not { } memberId)
             {

@@ -2,6 +2,7 @@ using KafkaQuiz.Data;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Lti;
 using KafkaQuiz.Data.Writing;
+using KafkaQuiz.Web.Features.Lti.Grades;
 using KafkaQuiz.Web.Features.Lti.Sync;
 using Microsoft.EntityFrameworkCore;
 
@@ -49,6 +50,7 @@ internal sealed class SyncRoster(KafkaQuizDbContext database, LmsServices servic
     /// <returns>What changed, or why nothing did. A problem is also stored with the course and logged.</returns>
     public async Task<(RosterOutcome Outcome, LmsProblem Problem)> SyncAsync(LtiCourse course, CancellationToken cancellationToken)
     {
+        if (course is { MembershipsUrl: null, AwaitsLinkLaunch: true }) return (new RosterOutcome(0, 0), LmsProblem.AwaitsLaunch);
         var registration = await database.Set<LtiRegistration>().AsNoTracking()
             .SingleAsync(row => row.Id == course.RegistrationId, cancellationToken);
         string zone = await database.Set<Classroom>().Where(row => row.Id == course.ClassId).Select(row => row.TimeZone)
@@ -70,6 +72,7 @@ internal sealed class SyncRoster(KafkaQuizDbContext database, LmsServices servic
                             .SetProperty(row => row.RosterProblem, "")
                             .SetProperty(row => row.GradesDueAt, now),
                         cancellationToken);
+                    await Reconciliation.RequestAsync(database, course.Id, cancellationToken);
                     return found == 0
                         ? new RosterOutcome(0, 0)
                         : await apply.ApplyAsync(registration, course, people, dropped, cancellationToken);

@@ -45,6 +45,8 @@ internal sealed class LmsException(LmsProblem problem, string detail = "") : IOE
             _ when Says("unpublished") || Says("concluded") => LmsProblem.Unpublished,
             _ when Says("allowed attempts") => LmsProblem.NoAttemptsLeft,
             _ when Says("not a student") || Says("Incorrect score received") => LmsProblem.NotALearner,
+            // Moodle's whole answer to a score for somebody whom it does not grade.
+            400 when response.Body.Trim() == "[]" => LmsProblem.NotALearner,
             _ => LmsProblem.Refused,
         };
         return new(problem, $"HTTP {response.Status} {ReadMessage(response.Body)}")

@@ -18,6 +18,7 @@ internal enum LmsProblem
     Refused = 12,
     EmptyRoster = 13,
     Disabled = 14,
+    AwaitsLaunch = 15,
 }
 
 /// <summary>The problems in plain words, for instructors and for the diagnostics log.</summary>
@@ -62,8 +63,10 @@ internal static class LmsProblems
             "The course or the assignment is unpublished or has ended in the LMS. Publish it there, then send again."),
         LmsProblem.NotALearner => new(
             "not-a-learner",
-            "LMS에서 이 강좌의 학습자가 아닙니다. LMS의 수강 정보를 확인하거나 명단을 동기화하세요.",
-            "This person is not a learner of the course in the LMS. Check their enrolment there, or synchronise the roster."),
+            "LMS에서 이 강좌의 학습자가 아닙니다. LMS의 수강 정보를 확인하거나 명단을 동기화하세요. "
+            + "Moodle은 편집 권한이 없는 교사도 명단에 학습자로 보냅니다. 그런 경우에는 구성원 화면에서 역할을 조교로 바꾸세요.",
+            "This person is not a learner of the course in the LMS. Check their enrolment there, or synchronise the roster. "
+            + "Moodle also lists non-editing teachers as learners: make such a person an assistant on their member page."),
         LmsProblem.NewerInLms => new(
             "newer-in-lms",
             "LMS에 더 최근의 점수가 있습니다. 자동으로 다시 보내며, 계속되면 두 서버의 시계를 확인해야 합니다.",
@@ -81,6 +84,10 @@ internal static class LmsProblems
             "disabled",
             "관리자가 이 LMS와의 연동을 중지했습니다. 다시 켜면 대기 중인 점수를 보냅니다.",
             "An administrator has disabled this LMS. Pending grades are sent once it is enabled again."),
+        LmsProblem.AwaitsLaunch => new(
+            "awaits-launch",
+            "LMS에서 KafkaQuiz 링크를 한 번 열면 명단을 가져옵니다.",
+            "The roster arrives once somebody opens a KafkaQuiz link in the LMS."),
         _ => new("refused", "LMS가 요청을 거부했습니다.", "The LMS rejected the request."),
     };
 }

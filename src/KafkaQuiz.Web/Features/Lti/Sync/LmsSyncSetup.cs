@@ -18,7 +18,7 @@ internal static class LmsSyncSetup
         services.AddSingleton<AccessTokens>().AddSingleton<LmsServices>();
         services.AddSingleton<IResultListener, LtiResultEvents>().AddSingleton<IOutboxReader, GradeEventReader>();
         services.AddScoped<GradeSchedule>().AddScoped<SendGrades>().AddScoped<CompareGrades>().AddScoped<GradeColumns>();
-        services.AddScoped<SyncRoster>().AddScoped<ApplyRoster>();
+        services.AddScoped<ReconcileResults>().AddScoped<SyncRoster>().AddScoped<ApplyRoster>();
         services.AddScoped<ReadClassLms>().AddScoped<ManageClassLms>();
         services.AddHostedService<LmsGradesTimer>().AddHostedService<LmsRostersTimer>();
         services.AddScoped<IOpenItemSource, LmsOpenItems>();

@@ -87,6 +87,38 @@ public sealed class EmbeddingTests(TestSite site) : IClassFixture<TestSite>
         Assert.False(await SignsInAsync(second, "same-origin"));
     }
 
+    [Fact]
+    public async Task The_next_person_in_the_frame_also_signs_out_the_window_that_was_opened_from_it()
+    {
+        await using var lms = await LaunchingLms.WithClassAsync(site);
+        var framed = InFrame();
+        await lms.LaunchAsync(framed, new(lms.Course, lms.Teacher));
+        var window = site.SecureBrowser();
+        Assert.True(await SignsInAsync(TicketOf(framed), "same-origin", window));
+
+        await lms.LaunchAsync(framed, new(lms.Course, lms.Enrol("박학생", LmsRoles.Learner)));
+
+        await window.OpenAsync("/account");
+        Assert.StartsWith("/sign-in", window.Address, StringComparison.Ordinal);
+        // A window that was signed in on its own is signed out when the newcomer opens it.
+        Assert.False(await SignsInAsync(TicketOf(framed), "same-origin", lms.TeacherBrowser));
+    }
+
+    [Fact]
+    public async Task The_picker_offers_no_new_window_and_does_not_open_outside_its_frame()
+    {
+        await using var lms = await LaunchingLms.WithClassAsync(site, LmsMode.Moodle);
+        var framed = InFrame();
+
+        await lms.LaunchAsync(framed, new(lms.Course, lms.Teacher) { IsDeepLinking = true });
+        Assert.NotNull(framed.Page.QuerySelector(".lms-picker"));
+        Assert.Null(framed.Page.QuerySelector(".lms-window"));
+
+        framed.Http.DefaultRequestHeaders.Remove("Sec-Fetch-Dest");
+        await LaunchingLms.SubmitStepAsync(framed, "content", ("item", "quiz:4"));
+        Assert.Equal("picker-outside-lms", framed.Page.GetElementById("lti-error")!.TextContent);
+    }
+
     private static string TicketOf(TestBrowser browser) => browser.Page.QuerySelector("[name=ticket]")!.GetAttribute("value")!;
 
     private static async Task<string> PolicyAsync(TestBrowser browser, string address)
@@ -103,9 +135,9 @@ public sealed class EmbeddingTests(TestSite site) : IClassFixture<TestSite>
         return browser;
     }
 
-    private async Task<bool> SignsInAsync(string ticket, string relation)
+    private async Task<bool> SignsInAsync(string ticket, string relation, TestBrowser? window = null)
     {
-        var window = site.SecureBrowser();
+        window ??= site.SecureBrowser();
         window.Http.DefaultRequestHeaders.Add("Sec-Fetch-Site", relation);
         using var form = new FormUrlEncodedContent([new("ticket", ticket)]);
         using var opened = await window.Http.PostAsync(new Uri("/lti/window", UriKind.Relative), form, Token);

@@ -78,12 +78,15 @@ public sealed class LaunchTests(TestSite site) : IClassFixture<TestSite>
         await using var lms = await WithClassAsync(site);
         var browser = site.SecureBrowser();
         string email = await browser.SignUpAsync();
-        site.Time.Advance(TimeSpan.FromMinutes(11));
 
         await lms.LaunchAsync(browser, new(lms.Course, lms.Enrol("박학생", LmsRoles.Learner)));
         string launchPage = browser.Address;
-        using var nothing = new FormUrlEncodedContent([]);
-        using var refused = await browser.SendAsync(HttpMethod.Post, StepAddress(browser, "link"), nothing);
+        Assert.Null(browser.Page.GetElementById("link-session"));
+        await browser.SignInAsync(email);
+        site.Time.Advance(TimeSpan.FromMinutes(11));
+        await browser.OpenAsync(launchPage);
+        using var withoutPassword = new FormUrlEncodedContent([new("email", email)]);
+        using var refused = await browser.SendAsync(HttpMethod.Post, StepAddress(browser, "link"), withoutPassword);
         Assert.Equal(HttpStatusCode.UnprocessableEntity, refused.StatusCode);
 
         await browser.SubmitAsync("/sign-out");
@@ -133,6 +136,38 @@ public sealed class LaunchTests(TestSite site) : IClassFixture<TestSite>
 
         await browser.SubmitAsync("/sign-out");
         await browser.OpenAsync(launchPage);
+        Assert.Equal(HttpStatusCode.NotFound, browser.Status);
+    }
+
+    [Theory]
+    [InlineData(LmsRoles.Learner, "")]
+    [InlineData(LmsRoles.Mentor, "role")]
+    public async Task A_launch_by_somebody_else_ends_the_teachers_session_and_unfinished_launch(string role, string refusal)
+    {
+        await using var lms = await WithClassAsync(site, LmsMode.Moodle);
+        var browser = lms.TeacherBrowser;
+        await lms.LaunchAsync(browser, new(lms.Course, lms.Teacher) { IsDeepLinking = true });
+        string picker = browser.Address;
+
+        Assert.Equal(refusal, await lms.LaunchAsync(browser, new(lms.Course, lms.Enrol("박학생", role))));
+
+        await browser.OpenAsync(picker);
+        Assert.Equal(HttpStatusCode.NotFound, browser.Status);
+        await browser.OpenAsync($"/classes/{lms.ClassId}/grades");
+        Assert.StartsWith("/sign-in", browser.Address, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_picker_in_the_browsers_history_does_not_sign_the_teacher_in_again()
+    {
+        await using var lms = await WithClassAsync(site);
+        var browser = lms.TeacherBrowser;
+        await lms.LaunchAsync(browser, new(lms.Course, lms.Teacher) { IsDeepLinking = true });
+        string picker = browser.Address;
+
+        await browser.SubmitAsync("/sign-out");
+        await browser.OpenAsync(picker);
+
         Assert.Equal(HttpStatusCode.NotFound, browser.Status);
     }
 

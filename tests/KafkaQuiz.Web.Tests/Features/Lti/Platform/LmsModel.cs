@@ -42,6 +42,9 @@ internal sealed record LmsMember(string Subject, string? Name, IReadOnlyList<str
 
     public bool IsActive { get; init; } = true;
 
+    /// <summary>Moodle launches such a teacher as an instructor, but lists them as a learner in the roster.</summary>
+    public bool IsNonEditingTeacher { get; init; }
+
     public bool IsGradable => IsActive && Roles.Contains(LmsRoles.Learner);
 }
 
@@ -116,6 +119,13 @@ internal sealed class LmsCourse(string id, string title, Func<int> nextId)
     public LmsMember Enrol(LmsMember member) => Members[member.Subject] = member;
 
     public void Drop(LmsMember member) => Members.TryRemove(member.Subject, out _);
+
+    /// <summary>Drops a person as Moodle does, which deletes their grades.</summary>
+    public void Unenrol(LmsMember member)
+    {
+        Drop(member);
+        foreach (var item in LineItems.Values) item.Results.TryRemove(member.Subject, out _);
+    }
 
     public LmsLink AddLink(string linkTitle, string? url = null, IReadOnlyDictionary<string, string>? custom = null)
     {

@@ -12,6 +12,7 @@ internal sealed partial class TestLms
     private const string MembershipsType = "application/vnd.ims.lti-nrps.v2.membershipcontainer+json";
     private const string LineItemsType = "application/vnd.ims.lis.v2.lineitemcontainer+json";
     private const string LineItemType = "application/vnd.ims.lis.v2.lineitem+json";
+    private const string ResultsType = "application/vnd.ims.lis.v2.resultcontainer+json";
     private const string ScoreType = "application/vnd.ims.lis.v1.score+json";
     private const string CanvasSubmission = "https://canvas.instructure.com/lti/submission";
 
@@ -55,6 +56,7 @@ internal sealed partial class TestLms
         _server.MapGet(LineItemsPath("{course}"), WriteLineItemsAsync);
         _server.MapPost(LineItemsPath("{course}"), CreateLineItemAsync);
         _server.MapPost(LineItemPath("{course}", "{item:int}") + "/scores", TakeScoreAsync);
+        _server.MapGet(LineItemPath("{course}", "{item:int}") + "/results", WriteResultsAsync);
     }
 
     private Task WriteMembersAsync(HttpContext http)
@@ -79,6 +81,7 @@ internal sealed partial class TestLms
     {
         // Moodle's roster has the short names of roles.
         var roles = member.Roles.Select(role => IsCanvas ? role : role.Replace("http://purl.imsglobal.org/vocab/lis/v2/membership#", "", StringComparison.Ordinal));
+        if (member.IsNonEditingTeacher) roles = ["Learner"];
         var json = new JsonObject { ["user_id"] = member.Subject, ["status"] = member.IsActive ? "Active" : "Inactive", ["roles"] = ToArray(roles) };
         if (member.Name is not null) json["name"] = member.Name;
         if (member.Email is not null) json["email"] = member.Email;
@@ -126,6 +129,29 @@ internal sealed partial class TestLms
         ["resourceLinkId"] = item.LinkId,
         ["tag"] = item.Tag,
     };
+
+    private Task WriteResultsAsync(HttpContext http)
+    {
+        Authenticate(http, ResultScope);
+        RequireAccept(http, ResultsType);
+        RequireTypeQuery(http);
+        int itemId = int.Parse((string)http.Request.RouteValues["item"]!, CultureInfo.InvariantCulture);
+        Require(CourseOf(http).LineItems.TryGetValue(itemId, out var item), "The specified resource does not exist.", 404);
+
+        string? wanted = http.Request.Query["user_id"];
+        var results = new List<JsonNode>();
+        foreach (var (subject, result) in item.Results.ToArray().OrderBy(cell => cell.Key, StringComparer.Ordinal))
+        {
+            if (wanted is not null && subject != wanted) continue;
+            var json = new JsonObject { ["userId"] = subject };
+            results.Add(json);
+            if (result.Points is not { } points) continue;
+            json["resultScore"] = decimal.Round(points, IsCanvas ? 2 : 5);
+            json["resultMaximum"] = item.Maximum;
+        }
+
+        return WriteJsonAsync(http, new JsonArray([.. IsCanvas ? Page(http, results, pageSize: 10) : results]), ResultsType);
+    }
 
     private async Task TakeScoreAsync(HttpContext http)
     {

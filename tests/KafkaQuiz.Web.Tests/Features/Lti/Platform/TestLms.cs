@@ -179,6 +179,14 @@ internal sealed partial class TestLms : IAsyncDisposable
         {
             Refusals.Enqueue($"{http.Request.Method} {http.Request.Path}: {refusal.Status} {refusal.Message}");
             http.Response.StatusCode = refusal.Status;
+
+            // Moodle gives the reason for a refused score only in the status line, which HTTP/2 and many proxies drop.
+            if (!IsCanvas && refusal.Status is 400 or 409 && http.Request.Path.Value!.EndsWith("/scores", StringComparison.Ordinal))
+            {
+                await WriteJsonAsync(http, new JsonArray());
+                return;
+            }
+
             var body = IsCanvas
                 ? new JsonObject { ["errors"] = new JsonObject { ["message"] = refusal.Message } }
                 : new JsonObject { ["status"] = refusal.Status, ["reason"] = refusal.Message };

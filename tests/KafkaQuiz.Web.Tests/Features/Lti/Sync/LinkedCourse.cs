@@ -128,7 +128,7 @@ internal sealed class LinkedCourse(TestSite site, TestLms lms, LmsCourse course,
             CreatedAt = site.Time.GetUtcNow(),
             MembershipsUrl = lms.MembershipsUrl(course),
             LineItemsUrl = lms.LineItemsUrl(course),
-            GradeScopes = $"{TestLms.LineItemScope} {TestLms.ScoreScope}",
+            GradeScopes = $"{TestLms.LineItemScope} {TestLms.ScoreScope} {TestLms.ResultScope}",
             SyncsRoster = true,
             RosterDueAt = site.Time.GetUtcNow(),
         };

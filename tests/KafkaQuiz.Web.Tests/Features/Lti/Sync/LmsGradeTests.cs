@@ -45,8 +45,8 @@ public sealed class LmsGradeTests(LmsPeople people) : IClassFixture<LmsPeople>
         Assert.Equal(5, room.Linked.ScoreRequests);
         Assert.Empty(room.Linked.Lms.Refusals);
         Assert.Equal(0, room.Result.Attempts);
-        // One token for finding the column and one for all scores.
-        Assert.Equal(2, room.Linked.Lms.Requests.Count(request => request.Path.Contains("token", StringComparison.Ordinal)));
+        // One token each for finding the column, reading results and all scores.
+        Assert.Equal(3, room.Linked.Lms.Requests.Count(request => request.Path.Contains("token", StringComparison.Ordinal)));
     }
 
     [Fact]
@@ -186,7 +186,8 @@ public sealed class LmsGradeTests(LmsPeople people) : IClassFixture<LmsPeople>
         await room.GradeAsync("80");
         await room.Linked.SendAsync();
 
-        Assert.Single(room.Linked.Lms.Requests, request => request.Status == 401);
+        var rejected = room.Linked.Lms.Requests.Where(request => request.Status == 401);
+        Assert.Equal(["results", "scores"], rejected.Select(request => request.Path.Split('/')[^1]));
         Assert.Equal(80, room.Result.Points);
         Assert.Empty(await room.Linked.DiagnosesAsync());
     }
@@ -362,6 +363,86 @@ public sealed class LmsGradeTests(LmsPeople people) : IClassFixture<LmsPeople>
         Assert.Equal((1, 70m), (acknowledged, room.Result.Points));
     }
 
+    [Theory]
+    [InlineData("roster")]
+    [InlineData("day")]
+    public async Task Grades_that_Moodle_deleted_with_an_enrolment_are_sent_again(string after)
+    {
+        await using var room = await Room.OpenAsync(people, LmsMode.Moodle);
+        await room.GradeAsync("70");
+        await room.Linked.SendAsync();
+        room.Linked.Course.Unenrol(room.Learner);
+        room.Linked.Course.Enrol(room.Learner);
+
+        if (after == "roster") await room.ReconcileAsync();
+        else await room.Linked.SendAsync(TimeSpan.FromHours(25));
+
+        Assert.Equal((70m, 2), (room.Result.Points, room.Linked.ScoreRequests));
+    }
+
+    [Theory]
+    [InlineData(LmsMode.Canvas)]
+    [InlineData(LmsMode.Moodle)]
+    public async Task A_grade_changed_in_the_LMS_is_reported_and_overwritten_only_on_request(LmsMode mode)
+    {
+        await using var room = await Room.OpenAsync(people, mode, columnMaximum: 20);
+        var (staff, page) = (people[Who.Assistant], room.Class.Address + "/lms");
+        await room.GradeAsync("70");
+        await room.Linked.SendAsync();
+        room.Column.Results[room.Learner.Subject] = room.Result with { Points = 19 };
+
+        await room.GradeAsync("80");
+        await room.Linked.SendAsync();
+        Assert.Equal((80m, 95m, false), Assert.Single(await room.ChangedAsync()));
+        await staff.OpenAsync(page);
+        Assert.Contains("확인 필요", staff.Text, StringComparison.Ordinal);
+
+        await staff.SubmitAsync(page + "/changed");
+        Assert.DoesNotContain("확인 필요", staff.Text, StringComparison.Ordinal);
+        await room.ReconcileAsync();
+        Assert.Equal((80m, 95m, true), Assert.Single(await room.ChangedAsync()));
+
+        await room.GradeAsync("85");
+        await room.Linked.SendAsync();
+        Assert.Equal((85m, 95m, false), Assert.Single(await room.ChangedAsync()));
+        Assert.Equal(19, room.Result.Points);
+
+        await staff.SubmitAsync(page + "/changed", ("overwrite", "1"));
+        await room.Linked.SendAsync(TimeSpan.Zero);
+        Assert.Equal(17, room.Result.Points);
+        Assert.Empty(await room.ChangedAsync());
+    }
+
+    [Fact]
+    public async Task Rounding_is_no_change_and_a_change_that_is_undone_in_the_LMS_is_no_longer_reported()
+    {
+        await using var room = await Room.OpenAsync(people, LmsMode.Canvas, columnMaximum: 7);
+        await room.GradeAsync("33.33");
+        await room.Linked.SendAsync();
+        var sent = room.Result;
+
+        room.Column.Results[room.Learner.Subject] = sent with { Points = 7 };
+        await room.ReconcileAsync();
+        Assert.Equal((33.33m, 100m, false), Assert.Single(await room.ChangedAsync()));
+        room.Column.Results[room.Learner.Subject] = sent;
+        await room.ReconcileAsync();
+
+        Assert.Empty(await room.ChangedAsync());
+        Assert.Equal(1, room.Linked.ScoreRequests);
+    }
+
+    [Fact]
+    public async Task An_LMS_that_refuses_to_show_results_still_gets_grades()
+    {
+        await using var room = await Room.OpenAsync(people, LmsMode.Canvas);
+        room.Linked.Lms.AllowedScopes = [TestLms.LineItemScope, TestLms.ScoreScope];
+        await room.GradeAsync("70");
+
+        await room.Linked.SendAsync();
+
+        Assert.Equal((70m, "not-authorised"), (room.Result.Points, await room.GradeProblemAsync()));
+    }
+
     /// <summary>A linked class with one offline assignment, its column, and one learner whom both sides know.</summary>
     private sealed record Room(
         LmsPeople People, GradedClass Class, LinkedCourse Linked, Guid Assignment, LmsLineItem Column, LmsMember Learner)
@@ -379,6 +460,21 @@ public sealed class LmsGradeTests(LmsPeople people) : IClassFixture<LmsPeople>
         }
 
         public Task GradeAsync(string grade) => Class.GradeAsync(Assignment, Who.Learner, grade);
+
+        public async Task ReconcileAsync()
+        {
+            await Class.CallAsync(HttpMethod.Post, "/lms/roster");
+            await Linked.SendAsync(TimeSpan.Zero);
+        }
+
+        public async Task<List<(decimal Ours, decimal InLms, bool IsKept)>> ChangedAsync()
+        {
+            var changed = (await Linked.StatusAsync(Class.Instructor)).GetProperty("changed").EnumerateArray();
+            return [.. changed.Select(cell => (
+                cell.GetProperty("result").GetDecimal(),
+                cell.GetProperty("lmsResult").GetDecimal(),
+                cell.GetProperty("kept").GetBoolean()))];
+        }
 
         public Task<int> EditStandingAsync(Action<AssignmentStanding> edit) => People.Site.DatabaseAsync(async database =>
         {

@@ -171,7 +171,8 @@ public static class AssignmentResults
         var examSession = PracticalExams.SessionId(assignment.Id, member);
         var handedInAt = await PracticalExams.FindHandInAsync(database, assignment.Id, member);
         var inTime = looks.Where(look => look.Session == examSession
-            && look.Work.HandedInAt <= PracticalExams.LastCountedAt(handedInAt, PracticalExams.EndOf(assignment, standing, look.StartedAt)));
+            && look.Work.HandedInAt <= PracticalExams.LastCountedAt(
+                handedInAt, PracticalExams.EndOf(assignment, standing, look.StartedAt)));
         return [.. inTime.Select(look => look.Work).Where(work => work.VerifiedBy == LabEvidence.PracticeCluster)];
     }
 }

@@ -7,7 +7,7 @@ namespace KafkaQuiz.Data.Marking;
 /// <summary>The statements about essays that are part of reading and grading an attempt. SQL that every engine reads.</summary>
 public static class EssayMarks
 {
-    private static readonly Rows<EssayMark> Marks = new("EssayMarks");
+    internal static readonly Rows<EssayMark> Marks = new("EssayMarks");
 
     /// <summary>The marks of an attempt's essays.</summary>
     public static ValueTask<List<EssayMark>> ReadAsync(IReadTransaction database, Guid attempt) =>

@@ -159,7 +159,8 @@ public static class Erasure
     {
         var statements = new ContextStatements(database);
         var waiting = await database.Set<AssignmentStanding>().AsNoTracking()
-            .Where(standing => members.Contains(standing.MemberId) && standing.AwaitsMarking && !exceptAssignments.Contains(standing.AssignmentId))
+            .Where(standing => members.Contains(standing.MemberId) && standing.AwaitsMarking
+                && !exceptAssignments.Contains(standing.AssignmentId))
             .ToListAsync(cancellationToken);
         foreach (var standing in waiting)
             await context.Results.CountMarkedWorkAsync(statements, standing, context.DeletesAccount, context.Now);

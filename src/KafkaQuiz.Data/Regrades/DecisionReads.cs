@@ -1,5 +1,6 @@
 using KafkaQuiz.Data.Attempts;
 using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Marking;
 using KafkaQuiz.Data.Reading;
 
 namespace KafkaQuiz.Data.Regrades;
@@ -30,7 +31,8 @@ public static class DecisionReads
         database,
         """
         WHERE "Kind" = @p2 AND "UndoneAt" IS NULL
-            AND ("ClassId" IS NULL OR "ClassId" = (SELECT assignment."ClassId" FROM "Assignments" AS assignment WHERE assignment."Id" = @p1))
+            AND ("ClassId" IS NULL
+                OR "ClassId" = (SELECT assignment."ClassId" FROM "Assignments" AS assignment WHERE assignment."Id" = @p1))
         ORDER BY "At", "Id"
         """,
         assignmentId ?? Guid.Empty,
@@ -86,6 +88,21 @@ public static class DecisionReads
             RegradeReads.Read,
             assignmentId,
             questionId);
+
+    /// <summary>Every grade, oldest first, and every mark of the answers that <see cref="AnswersAsync"/> returns.</summary>
+    public static ValueTask<(List<Grade> Grades, List<EssayMark> Marks)> HistoryAsync(
+        IReadTransaction database, Guid assignmentId, string questionId)
+    {
+        const string OfAnswers =
+            $"""
+            WHERE ("AttemptId", "Position") IN (
+                SELECT item."AttemptId", item."Position" FROM "AttemptItems" AS item
+                WHERE item."QuestionId" = @p2 AND item."AttemptId" IN ({SubmittedByLearners}))
+            """;
+        return database.BatchAsync(
+            () => AttemptRows.Grades.ReadAsync(database, $"""{OfAnswers} ORDER BY "Revision" """, assignmentId, questionId),
+            () => EssayMarks.Marks.ReadAsync(database, OfAnswers, assignmentId, questionId));
+    }
 
     /// <summary>In which versions, and for how many points in hundredths, an assignment's submitted attempts asked each question.</summary>
     public static ValueTask<List<(string QuestionId, string ContentHash, int? Points)>> AskedAsync(

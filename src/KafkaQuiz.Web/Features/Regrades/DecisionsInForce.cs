@@ -26,6 +26,9 @@ internal sealed class DecisionsInForce(IReadTransaction database, ShownVariants 
     /// <summary>Whether to derive what answers earn once their overrides are withdrawn.</summary>
     public bool IgnoresOverrides { get; init; }
 
+    /// <summary>The grades and marks of all answers that will be passed in, by attempt. It saves two statements for each answer.</summary>
+    public (ILookup<Guid, Grade> Grades, ILookup<Guid, EssayMark> Marks)? History { get; set; }
+
     /// <param name="answer">With its newest grade, which need not be stored yet.</param>
     public async ValueTask<DerivedGrade> DeriveAsync(GradedAnswer answer)
     {
@@ -84,14 +87,14 @@ internal sealed class DecisionsInForce(IReadTransaction database, ShownVariants 
     private async ValueTask<List<Grade>> ReadLedgerAsync(Grade newest)
     {
         if (newest.Revision == 1) return [newest];
-        var stored = await AttemptLookups.GradesAsync(database, newest.AttemptId, newest.Position);
-        return [.. stored.Where(grade => grade.Revision < newest.Revision), newest];
+        var stored = History?.Grades[newest.AttemptId] ?? await AttemptLookups.GradesAsync(database, newest.AttemptId, newest.Position);
+        return [.. stored.Where(grade => grade.Position == newest.Position && grade.Revision < newest.Revision), newest];
     }
 
     private async ValueTask<EssayMark?> FindMarkAsync(Grade grade, HashSet<int> sequences)
     {
-        var marks = await EssayMarks.ReadAsync(database, grade.AttemptId);
-        return marks.Find(mark => mark.Position == grade.Position && sequences.Contains(mark.Sequence));
+        var marks = History?.Marks[grade.AttemptId] ?? await EssayMarks.ReadAsync(database, grade.AttemptId);
+        return marks.FirstOrDefault(mark => mark.Position == grade.Position && sequences.Contains(mark.Sequence));
     }
 
     private async ValueTask<(List<RegradeEffect> Effects, LocalizedText? Unlike)> JudgeAsync(

@@ -46,7 +46,8 @@ internal sealed class ApplyGradeCheck(
 
         foreach (var merge in check.Merges.Where(found => chosen.Contains(found.Id.ToString())))
         {
-            var change = await database.InOneTransactionAsync(() => CompleteAsync(classId, merge, by, cancellationToken), cancellationToken);
+            var change = await database.InOneTransactionAsync(
+                () => CompleteAsync(classId, merge, by, cancellationToken), cancellationToken);
             if (change.Errors is { } errors) return errors;
             if (change.IsDone) applied++;
         }

@@ -24,6 +24,8 @@ internal sealed class AssignmentCheck(
         {
             var question = content.Question(id);
             string name = Words.QuestionName(id, question?.SampleAsk.Shown());
+            var (grades, marks) = await DecisionReads.HistoryAsync(database, assignment.Id, id);
+            _decisions.History = (grades.ToLookup(grade => grade.AttemptId), marks.ToLookup(mark => mark.AttemptId));
             var found = await CompareAsync(await DecisionReads.AnswersAsync(database, assignment.Id, id), question);
             differences.AddRange(found.GroupBy(
                 row => row.Kind, row => row.Answer, (kind, answers) => new GradeDifference(kind, assignment, id, name, [.. answers])));
@@ -81,8 +83,12 @@ internal sealed class AssignmentCheck(
     private async ValueTask<DecisionsInForce> PreviewCurrentKeyAsync(Question question)
     {
         var run = new RegradeRun { Subject = question.Id, ContentHash = question.ContentHash, At = DateTimeOffset.MaxValue };
+
+        // The instructor decides in the regrade whether a reworded question still asks the same.
+        run.AllowsRewording = true;
         var figure = question.Info.IsOwn ? await AttemptLookups.FindFiguresAsync(database, question.ContentHash) : figures.Of(question);
-        return new DecisionsInForce(database, variants, content) { Applying = new AnswerJudge(run, question, figure) };
+        var judge = new AnswerJudge(run, question, figure);
+        return new DecisionsInForce(database, variants, content) { Applying = judge, History = _decisions.History };
     }
 
     /// <returns>What a new attempt would give for the question; null if it could give the same, or would not ask it.</returns>

@@ -10,6 +10,8 @@ using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Data.Regrades;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Classes.Rosters;
+using KafkaQuiz.Web.Features.Quizzes;
+using KafkaQuiz.Web.Host;
 using KafkaQuiz.Web.Tests.Features.Banks;
 using KafkaQuiz.Web.Tests.Features.Classes.Identity;
 using KafkaQuiz.Web.Tests.Hosting;
@@ -221,12 +223,61 @@ public sealed class CombinedFeatureTests(TermSite host) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Grades_cannot_be_finalised_without_a_submission_that_waits_in_the_queue()
+    {
+        var attempt = await _term.StartAsync(First, Column.Homework);
+        var queue = host.Site.Services.GetRequiredKeyedService<RequestQueue>(SubmitAttempt.QueueKey);
+        var backlog = host.Site.Services.GetRequiredService<RequestBacklog>();
+        var gate = new TaskCompletionSource<bool>(TaskCreationOptions.RunContinuationsAsynchronously);
+        var ahead = Enumerable.Range(0, RequestQueue.MaxRunning).Select(_ => queue.RunAsync(() => gate.Task, Token)).ToList();
+        var submission = _term.SubmitAsync(attempt, "A");
+        await Patience.UntilAsync(() => backlog.Count == 1, "the submission waits");
+
+        var status = await Staff.StatusAsync(HttpMethod.Post, _term.Course.Page + "/final-grades/finalise", new { blanksAsZero = true });
+        gate.SetResult(true);
+        await Task.WhenAll([.. ahead, submission]);
+        await _term.FinaliseAsync();
+
+        Assert.Equal(HttpStatusCode.BadRequest, status);
+        Assert.Equal(100, await _term.ResultAsync(First, Column.Homework));
+    }
+
+    [Theory]
+    [InlineData(-1, true)]
+    [InlineData(0, false)]
+    public async Task The_live_view_and_the_gradebook_agree_on_a_grading_at_the_end_of_a_practical_exam(int microseconds, bool counts)
+    {
+        var exam = await SitPracticalExamAsync(First, _term.Day(-1), gradedAfter: TimeSpan.FromMinutes(10, microseconds: microseconds));
+
+        var live = await host.Site.Services.GetRequiredService<IDatabaseReader>()
+            .ReadAsync(state => LiveReads.AtPracticalExamAsync(state, exam), Token);
+        Assert.Equal(counts, live.Single(learner => learner.Member == First.Member).Mark is not null);
+        Assert.Equal(counts, await _term.Course.ResultAsync(exam.Id, First.Member) is not null);
+    }
+
+    [Fact]
+    public async Task A_running_practical_exam_holds_up_finalising_and_merging_and_moves_with_the_merge_once_it_is_over()
+    {
+        var exam = await SitPracticalExamAsync(Second, _term.Day(0), gradedAfter: TimeSpan.Zero);
+        var status = await Staff.StatusAsync(HttpMethod.Post, _term.Course.Page + "/final-grades/finalise", new { blanksAsZero = true });
+        Assert.Equal(HttpStatusCode.BadRequest, status);
+        Assert.Equal(HttpStatusCode.BadRequest, await _term.Course.TryPostAsync($"/members/{First.Member}/merge/{Second.Member}"));
+
+        await _term.Course.PostAsync($"/assignments/{exam.Id}/close");
+        var undo = await _term.MergeAsync(First, Second);
+        Assert.Equal(75, await _term.Course.ResultAsync(exam.Id, First.Member));
+        await undo();
+        Assert.Null(await _term.Course.ResultAsync(exam.Id, First.Member));
+        Assert.Equal(75, await _term.Course.ResultAsync(exam.Id, Second.Member));
+    }
+
+    [Fact]
     public async Task A_start_that_reaches_the_database_after_finalising_is_refused()
     {
         await _term.FinaliseAsync();
 
         var (outcome, _, _) = await host.Site.Services.GetRequiredService<IDatabaseReader>().ReadAsync(
-            state => AssignmentWrites.MayBeginAsync(state, _term.Assignments[Column.Exam], First.Member, host.Site.Time.GetUtcNow()), Token);
+            state => AssignmentWrites.MayBeginAsync(state, _term.Assignments[Column.Exam], First.Member, _term.Day(0)), Token);
         Assert.Equal(AssignedStart.Closed, outcome);
     }
 
@@ -299,6 +350,37 @@ public sealed class CombinedFeatureTests(TermSite host) : IAsyncLifetime
     }
 
     private Task<decimal?> ExamAsync(TermLearner learner) => _term.ResultAsync(learner, Column.Exam);
+
+    /// <summary>Assigns a practical exam of ten minutes, and stores a session with one grading of 75.</summary>
+    private async Task<Assignment> SitPracticalExamAsync(TermLearner learner, DateTimeOffset startedAt, TimeSpan gradedAfter)
+    {
+        var created = await _term.Course.PostAsync("/assignments", new { what = "lab:keep-order", practicalExam = true, minutes = 10 });
+        var id = created.GetProperty("id").GetGuid();
+        var evaluation = new LabEvaluation
+        {
+            Id = Guid.NewGuid(),
+            TakenAt = startedAt + gradedAfter,
+            Graded = true,
+            Points = 75,
+            MaxPoints = 100,
+            Session = new LabSession
+            {
+                Id = PracticalExams.SessionId(id, learner.Member),
+                LearnerId = learner.Student.UserId,
+                LabId = "keep-order",
+                StartedAt = startedAt,
+            },
+        };
+        return await host.Site.DatabaseAsync(database => database.InOneTransactionAsync(
+            async () =>
+            {
+                database.Add(evaluation);
+                await database.SaveChangesAsync(Token);
+                await AssignmentResults.RecountAsync(new ContextStatements(database), id, learner.Member);
+                return await database.Set<Assignment>().AsNoTracking().SingleAsync(assignment => assignment.Id == id, Token);
+            },
+            Token));
+    }
 
     /// <summary>It entered the second account's result as a manual grade, and removed that account with its work.</summary>
     private async Task MergeAsEarlierVersionAsync()

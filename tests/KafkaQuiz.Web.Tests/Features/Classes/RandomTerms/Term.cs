@@ -132,14 +132,16 @@ internal sealed class Term(TestSite site, RosteredClass course, string bank)
 
     public async Task ReopenAsync(TermAttempt attempt)
     {
-        if (await DecideAsync(HttpMethod.Post, $"{course.Page}/attempts/{attempt.Id}/reopen", new { minutes = 5 })) attempt.IsSubmitted = false;
+        if (await DecideAsync(HttpMethod.Post, $"{course.Page}/attempts/{attempt.Id}/reopen", new { minutes = 5 }))
+            attempt.IsSubmitted = false;
     }
 
     /// <summary>Stores a grading as the lab engine does. A real one would need a cluster for each learner.</summary>
     public async Task GradeLabAsync(TermLearner learner, int result)
     {
         var now = Tick();
-        var session = new LabSession { Id = Guid.NewGuid(), LearnerId = learner.Student.UserId, LabId = LabId, StartedAt = now, EndedAt = now };
+        var session =
+            new LabSession { Id = Guid.NewGuid(), LearnerId = learner.Student.UserId, LabId = LabId, StartedAt = now, EndedAt = now };
         var evaluation = new LabEvaluation { Id = Guid.NewGuid(), Session = session, TakenAt = now, Graded = true, Points = result };
         (evaluation.MaxPoints, evaluation.Complete) = (100, result == 100);
         var results = site.Services.GetRequiredService<ResultWriter>();
@@ -175,7 +177,8 @@ internal sealed class Term(TestSite site, RosteredClass course, string bank)
     {
         int before = question.Points;
         question.Points = points;
-        if (!await DecideAsync(HttpMethod.Put, Address(question.Column), new { questions = Plan(question.Column) })) question.Points = before;
+        if (!await DecideAsync(HttpMethod.Put, Address(question.Column), new { questions = Plan(question.Column) }))
+            question.Points = before;
     }
 
     public async Task ApplyCheckAsync()
@@ -300,7 +303,7 @@ internal sealed class Term(TestSite site, RosteredClass course, string bank)
         object[] assignments =
         [
             new { what = "questions", questions = Plan(Column.Exam), attempts = TermModel.ExamAttempts, release = "by-hand" },
-            new { what = "questions", questions = Plan(Column.Homework), release = "at-once", dueAt = Day(1), late },
+            new { what = "questions", questions = Plan(Column.Homework), release = "at-once", dueAt = Day(1), closesAt = Day(5), late },
             new { what = "lab:" + LabId },
             new { what = "offline", title = "지필고사" },
         ];

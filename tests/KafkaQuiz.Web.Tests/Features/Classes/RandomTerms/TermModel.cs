@@ -60,7 +60,8 @@ internal sealed class TermAttempt(Guid id, Column column, DateTimeOffset started
     public List<TermAnswer> Answers { get; } = [];
 }
 
-internal sealed record TermRegrade(Guid Id, TermQuestion Question, string Mode, string Key, string Accepted, bool NeverLower, DateTimeOffset At);
+internal sealed record TermRegrade(
+    Guid Id, TermQuestion Question, string Mode, string Key, string Accepted, bool NeverLower, DateTimeOffset At);
 
 internal readonly record struct TermDecision(decimal? Grade, bool IsExcused, bool IsExtended);
 
@@ -80,7 +81,8 @@ internal sealed class TermLearner(string number, Student student, Guid member)
 
     public List<int> LabResults { get; } = [];
 
-    public Dictionary<Column, TermDecision> Decisions { get; set; } = Enum.GetValues<Column>().ToDictionary(key => key, _ => new TermDecision());
+    public Dictionary<Column, TermDecision> Decisions { get; set; } =
+        Enum.GetValues<Column>().ToDictionary(key => key, _ => new TermDecision());
 }
 
 /// <summary>
@@ -169,7 +171,8 @@ internal sealed class TermModel
 
     /// <summary>All assignments weigh the same, and blanks count as 0.</summary>
     public decimal FinalTotal(TermLearner learner) =>
-        Round(Enum.GetValues<Column>().Where(column => !learner.Decisions[column].IsExcused).Average(column => Result(learner, column) ?? 0));
+        Round(Enum.GetValues<Column>().Where(column => !learner.Decisions[column].IsExcused)
+            .Average(column => Result(learner, column) ?? 0));
 
     /// <returns>What undoes the merge.</returns>
     public Action Merge(TermLearner kept, TermLearner other, bool prefersOther)
@@ -216,7 +219,9 @@ internal sealed class TermModel
         bool differ = (own.Grade ?? Earned(kept, column)) - (incoming.Grade ?? Earned(other, column)) is not (null or 0);
         otherWork.ForEach(attempt => attempt.Owner = kept);
         return new(
-            differ ? preferred.Grade : own.Grade ?? incoming.Grade, own.IsExcused || incoming.IsExcused, own.IsExtended || incoming.IsExtended);
+            differ ? preferred.Grade : own.Grade ?? incoming.Grade,
+            own.IsExcused || incoming.IsExcused,
+            own.IsExtended || incoming.IsExtended);
     }
 
     private decimal? ShareAsOf(TermAnswer answer, DateTimeOffset time)
@@ -225,7 +230,10 @@ internal sealed class TermModel
         if (regrades.Exists(regrade => AwardsFullPoints(regrade, answer))) return 1;
         if (answer.Response.Length == 0) return 0;
         if (answer.Question.IsEssay)
-            return answer.Mark is { } mark && mark.Response == answer.Response ? ((mark.HasItem ? ItemPoints : 0) + mark.Adjustment) / 10m : null;
+        {
+            if (answer.Mark is not { } mark || mark.Response != answer.Response) return null;
+            return ((mark.HasItem ? ItemPoints : 0) + mark.Adjustment) / 10m;
+        }
 
         List<string> rightChoices = [answer.ShownKey];
         foreach (var regrade in regrades.Where(regrade => regrade.Mode == "corrected" && regrade.At > answer.Attempt.StartedAt))

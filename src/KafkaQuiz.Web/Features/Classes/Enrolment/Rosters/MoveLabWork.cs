@@ -116,7 +116,8 @@ internal sealed class MoveLabWork(KafkaQuizDbContext database, TimeProvider time
 
     private async Task RecordCompletionAsync(Guid learner, string lab, CancellationToken cancellationToken)
     {
-        var completedLater = database.Set<LabRegrading>().Where(regrading => regrading.Complete).Select(regrading => regrading.EvaluationId);
+        var completedLater = database.Set<LabRegrading>().Where(regrading => regrading.Complete)
+            .Select(regrading => regrading.EvaluationId);
         var first = await database.Set<LabEvaluation>()
             .Where(evaluation => evaluation.Session!.LearnerId == learner && evaluation.Session.LabId == lab)
             .Where(evaluation => evaluation.Complete || completedLater.Contains(evaluation.Id))

@@ -1,0 +1,80 @@
+using System.Globalization;
+using System.Reflection;
+
+namespace KafkaQuiz.Web.Tests.Features.Classes.RandomTerms;
+
+/// <summary>
+/// Random terms against a model of the grading rules. KAFKAQUIZ_TERM_SEEDS sets how many run, and KAFKAQUIZ_FUZZ_SEED the first seed.
+/// </summary>
+[Collection(nameof(TermSite))]
+public sealed class RandomTermTests(TermSite host)
+{
+    private const int StepsPerTerm = 50;
+
+    /// <summary>A class that is given one of these can change a result.</summary>
+    private static readonly string[] Writers =
+    [
+        "ResultWriter", "AnswerGrades", "IAnswerDecisions", "GradeAttempt", "SubmitAttempt", "RunRegrade", "RosterChanges",
+        "EditAssignment", "DecideGrade", "RecountAfterUnlock",
+    ];
+
+    /// <summary>Those of them that no step exercises, by the reason.</summary>
+    private static readonly Dictionary<string, string[]> WithoutStep = new()
+    {
+        ["RandomRoster has steps for them"] = ["ImportRoster", "LeaveClass"],
+        ["they merge through RosterChanges, which has a step"] = ["AcceptInvitation", "EnrolFromLaunch"],
+        ["they save assignments through EditAssignment, which has a step"] = ["PickContent"],
+        ["they need a cluster; a step stores a lab's grading as they do"] = ["LabGrading", "HandInExam", "LabRecords"],
+        ["they change only how long an attempt may take"] = ["LostTime", "MemberTime"],
+        ["they enter grades or excusals in bulk, as a step does for one learner"] = ["ExcuseEarlier", "KeepPoints"],
+        ["it grades a practice, which counts in no class"] = ["CheckAnswer"],
+        ["it erases the data of every class on the site"] = ["OldData"],
+    };
+
+    public static TheoryData<int> Seeds => [.. Enumerable.Range(Setting("KAFKAQUIZ_FUZZ_SEED", 1), Setting("KAFKAQUIZ_TERM_SEEDS", 4))];
+
+    [Theory]
+    [MemberData(nameof(Seeds))]
+    public async Task Every_grade_follows_from_the_work_and_the_decisions_in_force(int seed)
+    {
+        var term = await Term.CreateAsync(host.Site, learners: 3);
+        var steps = new RandomTerm(term, new Random(seed));
+        var invariants = new TermInvariants(term, host);
+        try
+        {
+            while (steps.Log.Count < StepsPerTerm)
+            {
+                await steps.StepAsync();
+                await invariants.CheckAsync(steps.PickLearner());
+            }
+        }
+        catch (Xunit.Sdk.XunitException failure)
+        {
+            Assert.Fail($"{failure.Message}\nafter: {string.Join("; ", steps.Log)}");
+        }
+
+        // The pending exams of a thousand classes would slow down the terms that follow.
+        await term.Course.PutAsync("/archived", new { archived = true });
+    }
+
+    [Fact]
+    public void Every_use_case_that_can_change_a_result_has_a_step_or_a_reason_to_have_none()
+    {
+        var useCases = typeof(Program).Assembly.GetTypes()
+            .Where(type => type.GetConstructors(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic)
+                .SelectMany(constructor => constructor.GetParameters())
+                .Any(parameter => Writers.Contains(parameter.ParameterType.Name)))
+            .Select(type => type.Name)
+            .ToList();
+        var known = RandomTerm.Steps.SelectMany(step => step.UseCases).Concat(WithoutStep.Values.SelectMany(names => names)).ToList();
+
+        Assert.Empty(useCases.Except(known));
+        Assert.Empty(known.Except(useCases));
+    }
+
+    private static int Setting(string name, int usual) =>
+        Environment.GetEnvironmentVariable(name) is { } value ? int.Parse(value, CultureInfo.InvariantCulture) : usual;
+}
+
+[CollectionDefinition(nameof(TermSite))]
+public sealed class TestsOnTermSite : ICollectionFixture<TermSite>;

@@ -31,7 +31,7 @@ public static class BankClassGrants
         EXISTS (
             SELECT 1 FROM "ClassMembers" AS member
             WHERE member."ClassId" = class."Id" AND member."Role" <> 0 AND member."Role" = {(int)ClassRole.Instructor}
-                AND member."RemovedAt" IS NULL AND member."UserId" IN (
+                AND {Enrolments.IsEnrolledSql} AND member."UserId" IN (
                     SELECT "OwnerId" FROM "QuestionBanks" WHERE "Key" = @p1 UNION SELECT "UserId" FROM "BankShares" WHERE "BankKey" = @p1))
         """;
 

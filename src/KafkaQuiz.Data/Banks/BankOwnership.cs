@@ -27,8 +27,8 @@ public static class BankOwnership
             .Select(share => (Guid?)share.UserId).FirstOrDefaultAsync(cancellationToken);
         if (colleague is not null) return colleague;
 
-        var instructors = database.Set<ClassMember>()
-            .Where(member => member.Role == ClassRole.Instructor && member.RemovedAt == null && member.UserId != null);
+        var instructors = database.EnrolledMembers()
+            .Where(member => member.Role == ClassRole.Instructor && member.UserId != null);
         var assignments = database.Set<Assignment>().Where(assignment => assignment.Questions.Contains(key));
         return await instructors
             .Where(member => member.UserId != owner && instructors.Any(own => own.ClassId == member.ClassId && own.UserId == owner))

@@ -17,7 +17,7 @@ public sealed record CountedVerdict(Guid Member, Guid Evaluation, DateTimeOffset
 /// </summary>
 public static class AssignedAnswerReads
 {
-    private const string Learners = """member."Role" = 0 AND member."RemovedAt" IS NULL""";
+    private const string Learners = Enrolments.IsLearnerSql;
 
     private static readonly string Counted =
         $"""

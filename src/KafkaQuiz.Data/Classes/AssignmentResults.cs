@@ -98,7 +98,7 @@ public static class AssignmentResults
             SELECT assignment."Id", member."Id", assignment."Scope", class."ArchivedAt" FROM "ClassMembers" AS member
             JOIN "Classes" AS class ON class."Id" = member."ClassId"
             JOIN "Assignments" AS assignment ON assignment."ClassId" = member."ClassId" AND assignment."Kind" = 1 AND {PublishedAssignments.Rule}
-            WHERE member."UserId" = @p1 AND member."RemovedAt" IS NULL
+            WHERE member."UserId" = @p1 AND {Enrolments.IsEnrolledSql}
             """,
             row => (Assignment: row.GetGuid(0), Member: row.GetGuid(1), Lab: row.GetString(2), IsArchived: !row.IsDBNull(3)), user);
         return [.. assigned.Where(one => (lab is null || one.Lab == lab) && (withArchived || !one.IsArchived)).Select(one => (one.Assignment, one.Member))];

@@ -62,7 +62,7 @@ public sealed class ClassMember
     public string RequestedCertificateName { get; set; } = "";
 
     /// <summary>Whether the member's results are part of the class's means and distributions.</summary>
-    public bool Counts => RemovedAt is null && LeftAt is null;
+    public bool Counts => this.IsEnrolled() && LeftAt is null;
 
     /// <summary>When the member joined, or was put on the roster.</summary>
     public DateTimeOffset AddedAt { get; set; }

@@ -15,6 +15,9 @@ public static class Enrolments
     /// <summary>Whether a member has a row in the gradebook, and their work is marked, regraded and analysed.</summary>
     public static bool IsEnrolledLearner(this ClassMember member) => member.Role == ClassRole.Learner && member.IsEnrolled();
 
+    /// <summary>The same without those whose personal data was erased, about whom nothing can be decided any more.</summary>
+    public static bool IsNamedLearner(this ClassMember member) => member.IsEnrolledLearner() && member.ErasedAt is null;
+
     /// <summary>The members of all classes for whom <see cref="IsEnrolled"/> holds.</summary>
     public static IQueryable<ClassMember> EnrolledMembers(this KafkaQuizDbContext database) =>
         database.Set<ClassMember>().Where(member => member.RemovedAt == null);

@@ -57,7 +57,7 @@ public static class LiveReads
     /// <summary>Works that one statement asks for at most.</summary>
     public const int Most = ManyIds.Most;
 
-    private const string Learners = """member."Role" = 0 AND member."RemovedAt" IS NULL AND member."ErasedAt" IS NULL""";
+    private const string Learners = $"""{Enrolments.IsLearnerSql} AND member."ErasedAt" IS NULL""";
 
     private const string Newest =
         """(SELECT look."Id" FROM "LabEvaluations" AS look WHERE look."SessionId" = session."Id" AND look."Graded" ORDER BY look."TakenAt" DESC LIMIT 1)""";

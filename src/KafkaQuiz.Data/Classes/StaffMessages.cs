@@ -28,7 +28,7 @@ public static class StaffMessages
     private const string AtAttempt =
         $"""
         SELECT message."Id", message."At", message."Text" FROM "AssignedAttempts" AS assigned
-        JOIN "ClassMembers" AS member ON member."Id" = assigned."MemberId" AND member."UserId" = @p1 AND member."RemovedAt" IS NULL
+        JOIN "ClassMembers" AS member ON member."Id" = assigned."MemberId" AND member."UserId" = @p1 AND {Enrolments.IsEnrolledSql}
         JOIN "ClassMessages" AS message ON message."AssignmentId" = assigned."AssignmentId" AND {IsUnread}
         WHERE assigned."AttemptId" = @p3 ORDER BY message."At"
         """;
@@ -39,7 +39,7 @@ public static class StaffMessages
         JOIN "Classes" AS class ON class."Id" = member."ClassId" AND class."ArchivedAt" IS NULL
         JOIN "Assignments" AS assignment ON assignment."ClassId" = member."ClassId" AND assignment."Kind" = 1 AND assignment."Scope" = @p3 AND {PublishedAssignments.Rule}
         LEFT JOIN "ClassMessages" AS message ON message."AssignmentId" = assignment."Id" AND {IsUnread}
-        WHERE member."UserId" = @p1 AND member."RemovedAt" IS NULL AND (assignment."ClosesAt" IS NULL OR assignment."ClosesAt" > @p2)
+        WHERE member."UserId" = @p1 AND {Enrolments.IsEnrolledSql} AND (assignment."ClosesAt" IS NULL OR assignment."ClosesAt" > @p2)
         ORDER BY message."At"
         """;
 
@@ -61,10 +61,11 @@ public static class StaffMessages
     public static async ValueTask<bool> NoteReadAsync(IWriteTransaction database, Guid learner, Guid message, DateTimeOffset now)
     {
         var members = await database.QueryAsync(
-            """
+            $"""
             SELECT member."Id" FROM "ClassMessages" AS message
             JOIN "Assignments" AS assignment ON assignment."Id" = message."AssignmentId"
-            JOIN "ClassMembers" AS member ON member."ClassId" = assignment."ClassId" AND member."UserId" = @p1 AND member."RemovedAt" IS NULL
+            JOIN "ClassMembers" AS member ON member."ClassId" = assignment."ClassId" AND member."UserId" = @p1
+                AND {Enrolments.IsEnrolledSql}
             WHERE message."Id" = @p2 AND (message."MemberId" IS NULL OR message."MemberId" = member."Id")
             """,
             row => row.GetGuid(0), learner, message);

@@ -243,9 +243,10 @@ public sealed class LabRegrader(KafkaQuizDbContext database, LabDefinition? lab,
     {
         var looks = database.Set<LabEvaluation>().AsNoTracking().Where(look => look.Session!.LabId == labId);
         var assigned = database.Published();
+        var enrolled = database.EnrolledMembers();
         // What was done before the assignment opened is the learner's own.
         return classId is not { } id ? looks : looks.Where(look =>
-            database.Set<ClassMember>().Any(member => member.ClassId == id && member.RemovedAt == null && member.UserId == look.Session!.LearnerId)
+            enrolled.Any(member => member.ClassId == id && member.UserId == look.Session!.LearnerId)
             && assigned.Any(assignment => assignment.ClassId == id && assignment.Kind == AssignmentKind.Lab && assignment.Scope == labId
                 && (assignment.OpensAt == null || assignment.OpensAt <= look.TakenAt)));
     }

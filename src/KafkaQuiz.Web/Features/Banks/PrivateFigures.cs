@@ -46,8 +46,8 @@ internal sealed class PrivateFigures(KafkaQuizDbContext database, BankAccess acc
     /// <summary>Whether a class that the user teaches can ask the question, or has asked it. Administrators can open every class.</summary>
     private async Task<bool> IsAssignedAsync(Guid user, bool isAdministrator, string questionId, CancellationToken cancellationToken)
     {
-        var teaching = database.Set<ClassMember>()
-            .Where(member => member.UserId == user && member.Role != ClassRole.Learner && member.RemovedAt == null);
+        var teaching = database.EnrolledMembers()
+            .Where(member => member.UserId == user && member.Role != ClassRole.Learner);
         var assignments = database.Set<Assignment>()
             .Where(assignment => isAdministrator || teaching.Any(member => member.ClassId == assignment.ClassId));
 

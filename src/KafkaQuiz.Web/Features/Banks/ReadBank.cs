@@ -84,8 +84,8 @@ internal sealed class ReadBank(KafkaQuizDbContext database)
         var asking = database.Set<Assignment>()
             .Where(assignment => assignment.Questions.Contains(drawn) || assignment.Questions.Contains(picked))
             .Where(assignment => database.Set<AssignedAttempt>().Any(attempt => attempt.AssignmentId == assignment.Id));
-        var teaching = database.Set<ClassMember>()
-            .Where(member => member.UserId == bank.UserId && member.Role == ClassRole.Instructor && member.RemovedAt == null);
+        var teaching = database.EnrolledMembers()
+            .Where(member => member.UserId == bank.UserId && member.Role == ClassRole.Instructor);
         return database.Set<Classroom>().AsNoTracking()
             .Where(classroom => teaching.Any(member => member.ClassId == classroom.Id))
             .Where(classroom => asking.Any(assignment => assignment.ClassId == classroom.Id))

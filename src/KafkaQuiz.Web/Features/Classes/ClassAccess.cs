@@ -93,7 +93,7 @@ internal sealed class ClassAccess(KafkaQuizDbContext database, ContextReader rea
     {
         if (!user.HasAccount()) return [];
         var id = user.UserId();
-        var members = database.Set<ClassMember>().AsNoTracking().Where(member => member.UserId == id && member.RemovedAt == null);
+        var members = database.EnrolledMembers().AsNoTracking().Where(member => member.UserId == id);
         var classes = database.Set<Classroom>().AsNoTracking();
         var rows = all && user.IsAdministrator()
             ? from classroom in classes select new { Class = classroom, Member = members.FirstOrDefault(member => member.ClassId == classroom.Id) }

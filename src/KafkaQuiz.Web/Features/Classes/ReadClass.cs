@@ -84,7 +84,7 @@ internal sealed class ReadClass(
     private Task<List<Guid>> ToMarkAsync(Guid id, CancellationToken cancellationToken) => (
         from attempt in database.Set<AssignedAttempt>()
         where attempt.AwaitsMarking
-        join member in database.Set<ClassMember>() on attempt.MemberId equals member.Id
-        where member.ClassId == id && member.Role == ClassRole.Learner && member.RemovedAt == null
+        join member in database.EnrolledLearners() on attempt.MemberId equals member.Id
+        where member.ClassId == id
         select attempt.AssignmentId).Distinct().ToListAsync(cancellationToken);
 }

@@ -60,8 +60,8 @@ internal sealed class LabCatalog(KafkaQuizDbContext database, LabVersions versio
     private async Task<bool> IsAssignedToAsync(Guid user, string id, CancellationToken cancellationToken)
     {
         var assigned = await (
-            from member in database.Set<ClassMember>().AsNoTracking()
-            where member.UserId == user && member.RemovedAt == null
+            from member in database.EnrolledMembers().AsNoTracking()
+            where member.UserId == user
             join assignment in database.Set<Assignment>().AsNoTracking() on member.ClassId equals assignment.ClassId
             where assignment.Scope == id
             select new { Member = member, Assignment = assignment }).ToListAsync(cancellationToken);

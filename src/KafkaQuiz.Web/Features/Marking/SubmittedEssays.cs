@@ -39,8 +39,7 @@ internal sealed class SubmittedEssays(KafkaQuizDbContext database, IDatabaseRead
         var query =
             from assigned in database.Set<AssignedAttempt>()
             where assigned.AssignmentId == assignmentId && assigned.HandedInAt != null
-            join member in database.Set<ClassMember>() on assigned.MemberId equals member.Id
-            where member.Role == ClassRole.Learner && member.RemovedAt == null
+            join member in database.EnrolledLearners() on assigned.MemberId equals member.Id
             join item in database.Set<AttemptItem>() on assigned.AttemptId equals item.AttemptId
             where questionId == null || item.QuestionId == questionId
             join grade in grades on new { item.AttemptId, item.Position } equals new { grade.AttemptId, grade.Position }

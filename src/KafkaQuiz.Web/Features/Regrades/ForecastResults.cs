@@ -66,7 +66,7 @@ internal sealed class ForecastResults(KafkaQuizDbContext database, IDatabaseRead
         var assignment = await database.Published().AsNoTracking().Where(one => one.ClassId == classId && one.Kind == AssignmentKind.Lab && one.Scope == lab)
             .OrderBy(one => one.CreatedAt).FirstOrDefaultAsync(cancellationToken);
         if (assignment is null) return new Dictionary<Guid, ResultForecast>();
-        var members = await database.Set<ClassMember>().Where(member => member.ClassId == classId && member.RemovedAt == null && member.UserId != null && learners.Contains(member.UserId.Value))
+        var members = await database.EnrolledMembers().Where(member => member.ClassId == classId && member.UserId != null && learners.Contains(member.UserId.Value))
             .Select(member => new { member.Id, User = member.UserId!.Value }).ToListAsync(cancellationToken);
         var ids = members.ConvertAll(member => member.Id);
         var standings = await database.Set<AssignmentStanding>().AsNoTracking().Where(one => one.AssignmentId == assignment.Id && ids.Contains(one.MemberId))

@@ -27,8 +27,8 @@ internal sealed class BankClasses(KafkaQuizDbContext database, ContextReader rea
         var classes = await database.Set<Classroom>().AsNoTracking().Where(classroom => ids.Contains(classroom.Id))
             .OrderByDescending(classroom => classroom.CreatedAt).ToListAsync(cancellationToken);
         var staff = await (
-            from member in database.Set<ClassMember>()
-            where ids.Contains(member.ClassId) && member.Role != ClassRole.Learner && member.RemovedAt == null
+            from member in database.EnrolledMembers()
+            where ids.Contains(member.ClassId) && member.Role != ClassRole.Learner
             join user in database.Users on member.UserId equals user.Id
             orderby member.Role descending, user.DisplayName
             select new { member.ClassId, user.DisplayName }).ToListAsync(cancellationToken);

@@ -31,8 +31,8 @@ internal sealed class ClassMail(KafkaQuizDbContext database, Mailbox box, Unsubs
     public async Task<(List<MailedMember> Reached, int Joined)> MembersAsync(Guid classId, CancellationToken cancellationToken)
     {
         var joined = await (
-            from member in database.Set<ClassMember>().AsNoTracking()
-            where member.ClassId == classId && member.RemovedAt == null && member.ErasedAt == null
+            from member in database.EnrolledMembers().AsNoTracking()
+            where member.ClassId == classId && member.ErasedAt == null
             join account in database.Set<User>() on member.UserId equals account.Id
             select new { Member = member, account.Email, account.EmailConfirmed, account.NoClassMail, account.Language }).ToListAsync(cancellationToken);
         var reached = from one in joined

@@ -47,8 +47,8 @@ public sealed record ExamOptionsForm(string? AccessCode, string? Group, string? 
             return;
         }
 
-        var learners = await database.Set<ClassMember>().AsNoTracking()
-            .Where(member => member.ClassId == assignment.ClassId && member.Role == ClassRole.Learner && member.RemovedAt == null)
+        var learners = await database.EnrolledLearners().AsNoTracking()
+            .Where(member => member.ClassId == assignment.ClassId)
             .ToListAsync(cancellationToken);
         if (!learners.Exists(assignment.IsFor))
             errors["audience"] = T("이 분반과 조에 속한 학습자가 없습니다. 이름을 확인하세요.", "No learner is in this section and team. Check the names.");

@@ -75,7 +75,7 @@ internal sealed class ChangeMember(
             async () =>
             {
                 if (await FindAsync(classId, id, cancellationToken) is not { } member) return default;
-                if (removed == member.RemovedAt is not null) return member;
+                if (removed == !member.IsEnrolled()) return member;
                 if (removed && member.Role == ClassRole.Instructor && await IsLastInstructorAsync(member, cancellationToken)) return LastInstructor();
                 member.RemovedAt = removed ? time.GetUtcNow() : null;
                 // Removing somebody who asked to leave grants the request, and their retention period begins.
@@ -138,7 +138,7 @@ internal sealed class ChangeMember(
     private async Task<FormErrors> CheckVerifiedAsync(ClassMember member, CancellationToken cancellationToken)
     {
         var known = new KnownMembers(await members.OfAsync(member.ClassId, cancellationToken));
-        if (!known.WithNumber(member.StudentNumber).Exists(entry => entry.Member.Id != member.Id && entry.Member.RemovedAt is null)) return [];
+        if (!known.WithNumber(member.StudentNumber).Exists(entry => entry.Member.Id != member.Id && entry.Member.IsEnrolled())) return [];
         return new("verified", T("같은 학번의 구성원이 있습니다. 둘을 합치거나 학번을 수정하세요.", "Another member has this student number. Merge the two members, or correct the number."));
     }
 
@@ -154,8 +154,8 @@ internal sealed class ChangeMember(
     }
 
     private async Task<bool> IsLastInstructorAsync(ClassMember member, CancellationToken cancellationToken) =>
-        !await database.Set<ClassMember>().AnyAsync(
-            one => one.ClassId == member.ClassId && one.Id != member.Id && one.Role == ClassRole.Instructor && one.RemovedAt == null, cancellationToken);
+        !await database.EnrolledMembers().AnyAsync(
+            one => one.ClassId == member.ClassId && one.Id != member.Id && one.Role == ClassRole.Instructor, cancellationToken);
 
     private async Task<bool> MayTeachAsync(ClassMember member, CancellationToken cancellationToken) => await (
         from held in database.UserRoles

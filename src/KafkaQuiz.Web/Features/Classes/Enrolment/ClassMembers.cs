@@ -54,9 +54,9 @@ public sealed record MemberEntry(ClassMember Member, string Name, string Email)
 /// <param name="Members">Staff first, then by student number and name; removed ones are among them.</param>
 public sealed record MemberList(ClassSeat Seat, IReadOnlyList<MemberEntry> Members)
 {
-    public IEnumerable<MemberEntry> Present => Members.Where(entry => entry.Member.RemovedAt is null);
+    public IEnumerable<MemberEntry> Present => Members.Where(entry => entry.Member.IsEnrolled());
 
-    public IEnumerable<MemberEntry> Removed => Members.Where(entry => entry.Member.RemovedAt is not null);
+    public IEnumerable<MemberEntry> Removed => Members.Where(entry => !entry.Member.IsEnrolled());
 
     /// <summary>Names of the groups that members are in.</summary>
     public IEnumerable<string> Groups => Present.Select(entry => entry.Member.GroupName).Where(name => name.Length > 0).Distinct().Order(StringComparer.CurrentCulture);
@@ -92,7 +92,7 @@ internal sealed class ClassMembers(ClassAccess access, KafkaQuizDbContext databa
 
     /// <summary>How many learners belong to the class.</summary>
     internal Task<int> CountAsync(Guid classId, CancellationToken cancellationToken) =>
-        database.Set<ClassMember>().CountAsync(member => member.ClassId == classId && member.Role == ClassRole.Learner && member.RemovedAt == null, cancellationToken);
+        database.EnrolledLearners().CountAsync(member => member.ClassId == classId, cancellationToken);
 
     /// <summary>The members of a class that the caller has access to.</summary>
     internal async Task<IReadOnlyList<MemberEntry>> OfAsync(Guid classId, CancellationToken cancellationToken)
@@ -107,8 +107,8 @@ internal sealed class ClassMembers(ClassAccess access, KafkaQuizDbContext databa
     internal async Task<MemberEntry> FlagAsync(MemberEntry entry, CancellationToken cancellationToken)
     {
         var classId = entry.Member.ClassId;
-        var numbers = await database.Set<ClassMember>()
-            .Where(member => member.ClassId == classId && member.Role == ClassRole.Learner && member.RemovedAt == null)
+        var numbers = await database.EnrolledLearners()
+            .Where(member => member.ClassId == classId)
             .Select(member => member.StudentNumber)
             .ToListAsync(cancellationToken);
         return Flagged(entry, SharedNumbers(numbers), await AwaitsApprovalAsync(entry.Member, cancellationToken));
@@ -121,12 +121,12 @@ internal sealed class ClassMembers(ClassAccess access, KafkaQuizDbContext databa
     internal async Task<int> CountAwaitingApprovalAsync(Guid classId, CancellationToken cancellationToken)
     {
         var roster = RosterRule.Entries(database.Set<ClassMember>(), classId);
-        return await database.Set<ClassMember>()
-            .Where(member => member.ClassId == classId && member.Role == ClassRole.Learner && member.RemovedAt == null)
+        return await database.EnrolledLearners()
+            .Where(member => member.ClassId == classId)
             .CountAsync(member => member.IsUnverified && roster.Any(), cancellationToken);
     }
 
-    private static bool IsPresentLearner(MemberEntry entry) => entry.Member is { Role: ClassRole.Learner, RemovedAt: null };
+    private static bool IsPresentLearner(MemberEntry entry) => entry.Member.IsEnrolledLearner();
 
     private static HashSet<string> SharedNumbers(IEnumerable<string> numbers) =>
         [.. numbers.CountBy(StudentNumbers.Normalize).Where(number => number.Key.Length > 0 && number.Value > 1).Select(number => number.Key)];

@@ -36,8 +36,8 @@ internal sealed class DepartureMails(KafkaQuizDbContext database, ClassMail mail
     public async Task DeletingAsync(Guid user, CancellationToken cancellationToken)
     {
         var enrolments = await (
-            from member in database.Set<ClassMember>().AsNoTracking()
-            where member.UserId == user && member.Role == ClassRole.Learner && member.RemovedAt == null
+            from member in database.EnrolledLearners().AsNoTracking()
+            where member.UserId == user
             join classroom in database.Set<Classroom>().AsNoTracking() on member.ClassId equals classroom.Id
             where classroom.ArchivedAt == null
             select new { Member = member, Class = classroom }).ToListAsync(cancellationToken);

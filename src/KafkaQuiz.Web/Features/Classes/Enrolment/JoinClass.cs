@@ -151,5 +151,5 @@ internal sealed class JoinClass(KafkaQuizDbContext database, ClassMembers member
             .Select(former => (DateTimeOffset?)former.Until).SingleOrDefaultAsync(cancellationToken);
 
     private Task<bool> IsMemberAsync(Guid classId, Guid user, CancellationToken cancellationToken) =>
-        database.Set<ClassMember>().AnyAsync(member => member.ClassId == classId && member.UserId == user && member.RemovedAt == null, cancellationToken);
+        database.EnrolledMembers().AnyAsync(member => member.ClassId == classId && member.UserId == user, cancellationToken);
 }

@@ -21,7 +21,7 @@ internal sealed class GradePlanner(
         string cell = row.Others[grades.Index];
         var skipped = new PlannedGrade(row, GradePlan.Skip) { Entry = match.Entry, Typed = cell, Grade = cell };
         if (match.Entry?.Member is not { } member) return skipped with { Note = T("이 수업의 학습자가 아닙니다.", "Not a learner in this class.") };
-        if (member.RemovedAt is not null) return skipped with { Note = T("수업에서 내보낸 학습자입니다.", "This learner was removed from the class.") };
+        if (!member.IsEnrolled()) return skipped with { Note = T("수업에서 내보낸 학습자입니다.", "This learner was removed from the class.") };
         if (GradeValue.Parse(cell).Kind == GradeValueKind.Blank) return skipped with { Note = T("점수가 없습니다.", "No grade.") };
 
         decimal maximum = statedMaximum ?? outOf;

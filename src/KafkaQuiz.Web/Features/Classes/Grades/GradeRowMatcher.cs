@@ -40,7 +40,7 @@ internal sealed class GradeRowMatcher(IReadOnlyList<MemberEntry> entries)
 
     /// <summary>Removed learners count only where no present one fits.</summary>
     private static List<MemberEntry> PresentFirst(List<MemberEntry> found) =>
-        found.Exists(entry => entry.Member.RemovedAt is null) ? found.FindAll(entry => entry.Member.RemovedAt is null) : found;
+        found.Exists(entry => entry.Member.IsEnrolled()) ? found.FindAll(entry => entry.Member.IsEnrolled()) : found;
 
     private static string? Contradiction(MemberEntry found, RosterPerson person, List<MemberEntry> byEmail)
     {
@@ -63,7 +63,7 @@ internal sealed class GradeRowMatcher(IReadOnlyList<MemberEntry> entries)
 
     private MemberMatch ByName(RosterPerson person)
     {
-        if (_known.WithName(person.Name).FindAll(entry => entry.Member.RemovedAt is null) is not [var only]) return new(Entry: null);
+        if (_known.WithName(person.Name).FindAll(entry => entry.Member.IsEnrolled()) is not [var only]) return new(Entry: null);
         return MemberMatch.Doubtful(only, T("학번이나 이메일이 아니라 이름으로 찾았습니다.", "Matched by name, not by student number or e-mail address."));
     }
 }

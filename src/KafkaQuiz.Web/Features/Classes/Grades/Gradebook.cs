@@ -115,7 +115,7 @@ internal sealed class Gradebook(ClassAccess access, ClassMembers members, Contex
     public async Task<GradeTable?> HandleAsync(ClaimsPrincipal user, Guid classId, GradeQuery query, CancellationToken cancellationToken)
     {
         if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is not { } seat) return null;
-        var learners = (await members.OfAsync(classId, cancellationToken)).Where(entry => entry.Member is { Role: ClassRole.Learner, RemovedAt: null }).ToList();
+        var learners = (await members.OfAsync(classId, cancellationToken)).Where(entry => entry.Member.IsEnrolledLearner()).ToList();
         var (assignments, rows) = await OfAsync(seat.Class, learners, cancellationToken);
         return new(
             seat, assignments, [.. Sort(rows.Where(query.Takes), assignments, query.Sort)],

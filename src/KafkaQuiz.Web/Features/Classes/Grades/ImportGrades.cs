@@ -138,8 +138,8 @@ internal sealed class ImportGrades(ClassAccess access, KafkaQuizDbContext databa
         var stored = database.Set<Assignment>().Where(assignment => assignment.Id == assignmentId && assignment.ClassId == classId);
         if (await stored.AsNoTracking().SingleOrDefaultAsync(cancellationToken) is not { } assignment) return default;
         if (assignment.IsDraft) return new FormErrors("", AssignmentTexts.NoGrades);
-        var learners = await database.Set<ClassMember>()
-            .Where(member => member.ClassId == classId && member.Role == ClassRole.Learner && member.RemovedAt == null && member.ErasedAt == null)
+        var learners = await database.EnrolledLearners()
+            .Where(member => member.ClassId == classId && member.ErasedAt == null)
             .Select(member => member.Id)
             .ToHashSetAsync(cancellationToken);
         decimal outOf = form.OutOf ?? assignment.FullMarks;

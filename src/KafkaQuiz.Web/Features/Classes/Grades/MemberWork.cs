@@ -143,7 +143,7 @@ internal sealed class MemberWork(
     public async Task<(MemberEntry? Before, MemberEntry? After)> NeighboursAsync(WorkView view, CancellationToken cancellationToken)
     {
         if (!view.Seat.IsStaff) return default;
-        var learners = (await members.OfAsync(view.Seat.Class.Id, cancellationToken)).Where(entry => entry.Member is { Role: ClassRole.Learner, RemovedAt: null }).ToList();
+        var learners = (await members.OfAsync(view.Seat.Class.Id, cancellationToken)).Where(entry => entry.Member.IsEnrolledLearner()).ToList();
         int at = learners.FindIndex(entry => entry.Member.Id == view.Entry.Member.Id);
         return at < 0 ? default : (learners.ElementAtOrDefault(at - 1), learners.ElementAtOrDefault(at + 1));
     }

@@ -98,7 +98,7 @@ internal sealed class PreviewGrades(ClassAccess access, ClassMembers members, Ka
             .Select(row => row.Entry!.Member.Id)
             .ToHashSet();
         return [.. entries.Where(entry =>
-            entry.Member is { Role: ClassRole.Learner, RemovedAt: null, ErasedAt: null }
+            entry.Member.IsNamedLearner()
             && assignment.IsFor(entry.Member)
             && !(entry.Member.IsUnverified && entry.IsDuplicate)
             && !named.Contains(entry.Member.Id)

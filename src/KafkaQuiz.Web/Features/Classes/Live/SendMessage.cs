@@ -40,7 +40,7 @@ internal sealed class SendMessage(ClassAccess access, KafkaQuizDbContext databas
             async () =>
             {
                 if (!await database.Published().AnyAsync(one => one.Id == assignmentId && one.ClassId == classId, cancellationToken)) return default;
-                var members = database.Set<ClassMember>().Where(member => member.ClassId == classId && member.RemovedAt == null && member.ErasedAt == null);
+                var members = database.EnrolledMembers().Where(member => member.ClassId == classId && member.ErasedAt == null);
                 int found = chosen is null
                     ? await members.CountAsync(member => member.Role == ClassRole.Learner, cancellationToken)
                     : await members.CountAsync(member => chosen.Contains(member.Id), cancellationToken);

@@ -25,8 +25,8 @@ internal static class SubmissionCounts
         var results =
             from standing in database.Set<AssignmentStanding>()
             where !standing.Excused && (standing.Earned != null || standing.Given != null || standing.AwaitsMarking)
-            join member in database.Set<ClassMember>() on standing.MemberId equals member.Id
-            where member.ClassId == classId && member.Role == ClassRole.Learner && member.RemovedAt == null && member.LeftAt == null
+            join member in database.EnrolledLearners() on standing.MemberId equals member.Id
+            where member.ClassId == classId && member.LeftAt == null
             select new { standing.AssignmentId, standing.MemberId, member.IsUnverified };
         var groups = await results
             .GroupBy(result => new { result.AssignmentId, result.IsUnverified })

@@ -79,7 +79,7 @@ internal sealed class ClassCompletionReport(ClassAccess access, ClassMembers mem
         var assignments = await database.Set<Assignment>().AsNoTracking().Where(assignment => assignment.ClassId == classId).ToListAsync(cancellationToken);
         var rows = (
             from entry in await members.OfAsync(classId, cancellationToken)
-            where entry.Member is { Role: ClassRole.Learner, RemovedAt: null }
+            where entry.Member.IsEnrolledLearner()
             let completion = entry.Member.UserId is { } learner ? completions.GetValueOrDefault(learner) : null
             select new ClassCompletionRow(
                 entry, completion, completion is null ? null : certificates.GetValueOrDefault(completion.Id),

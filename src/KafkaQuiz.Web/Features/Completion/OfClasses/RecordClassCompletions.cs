@@ -122,8 +122,8 @@ internal sealed class RecordClassCompletions(
     }
 
     /// <summary>Learners who have joined and never completed their class.</summary>
-    public IQueryable<ClassMember> Open => database.Set<ClassMember>().AsNoTracking().Where(member =>
-        member.Role == ClassRole.Learner && member.RemovedAt == null && member.UserId != null
+    public IQueryable<ClassMember> Open => database.EnrolledLearners().AsNoTracking().Where(member =>
+        member.UserId != null
         && !database.Set<CompletedCourse>().Any(completed => completed.ClassId == member.ClassId && completed.LearnerId == member.UserId));
 
     /// <summary>Those of the members who completed the course, by user.</summary>

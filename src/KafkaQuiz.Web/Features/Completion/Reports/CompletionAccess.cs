@@ -113,7 +113,7 @@ internal sealed class CompletionAccess(ClassAccess classes, KafkaQuizDbContext d
 
         var completions = filter.OfClasses ? all.Where(completed => completed.ClassId != null && completed.RevokedAt == null) : all.Where(completed => completed.ClassId == null);
         if (await ClassesAsync(user, filter, cancellationToken) is not { } own) return completions;
-        var learners = database.Set<ClassMember>().Where(member => own.Contains(member.ClassId) && member.Role == ClassRole.Learner && member.RemovedAt == null);
+        var learners = database.EnrolledLearners().Where(member => own.Contains(member.ClassId));
         return completions.Where(completed => learners.Any(member => member.UserId == completed.LearnerId && (completed.ClassId == null || member.ClassId == completed.ClassId)));
     }
 

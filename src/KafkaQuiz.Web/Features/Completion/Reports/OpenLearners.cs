@@ -127,7 +127,7 @@ internal sealed class OpenLearners(
         }
         else
         {
-            var learners = database.Set<ClassMember>().Where(member => classes.Contains(member.ClassId) && member.Role == ClassRole.Learner && member.RemovedAt == null);
+            var learners = database.EnrolledLearners().Where(member => classes.Contains(member.ClassId));
             people = people.Where(user => learners.Any(member => member.UserId == user.Id));
         }
 
@@ -142,7 +142,7 @@ internal sealed class OpenLearners(
         List<Guid> ids = [.. byId.Keys];
         var completions = database.Set<CompletedCourse>();
         // From whom an instructor took the completion back, the class does not judge again.
-        var open = database.Set<ClassMember>().Where(member => ids.Contains(member.ClassId) && member.Role == ClassRole.Learner && member.RemovedAt == null && member.ErasedAt == null
+        var open = database.EnrolledLearners().Where(member => ids.Contains(member.ClassId) && member.ErasedAt == null
             && !completions.Any(completed => completed.ClassId == member.ClassId && completed.LearnerId == member.UserId));
         var active = await LastActiveAsync(open.Where(member => member.UserId != null).Select(member => member.UserId!.Value), cancellationToken);
         return [.. (await members.ReadAsync(open, cancellationToken)).Select(entry => new OpenLearner(

@@ -105,7 +105,7 @@ internal sealed class ReadClassLms(
             .Select(link => link.MemberId)
             .ToHashSetAsync(cancellationToken);
         var unlinked = (await members.OfAsync(classId, cancellationToken))
-            .Where(entry => entry.Member is { Role: ClassRole.Learner, RemovedAt: null, ErasedAt: null }
+            .Where(entry => entry.Member.IsNamedLearner()
                 && !enrolled.Contains(entry.Member.Id));
         return new ClassLms(seat, courses, [.. unlinked]);
     }

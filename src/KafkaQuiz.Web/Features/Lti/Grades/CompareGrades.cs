@@ -24,7 +24,7 @@ internal sealed class CompareGrades(KafkaQuizDbContext database, ClassMembers me
             .ToListAsync(cancellationToken);
         var subjects = links.DistinctBy(link => link.MemberId).ToDictionary(link => link.MemberId, link => link.Subject);
         var learners = (await members.OfAsync(classroom.Id, cancellationToken))
-            .Where(entry => entry.Member is { Role: ClassRole.Learner, RemovedAt: null, ErasedAt: null })
+            .Where(entry => entry.Member.IsNamedLearner())
             .Where(entry => subjects.ContainsKey(entry.Member.Id))
             .ToList();
 

@@ -101,7 +101,7 @@ internal sealed class ApplyRoster(KafkaQuizDbContext database, ClassMembers clas
 
         // A class always keeps its instructors.
         var leaving = dropped.Select(link => members[link.MemberId])
-            .Where(member => member.RemovedAt is null && member.Role != ClassRole.Instructor && !stillEnrolled.Contains(member.Id))
+            .Where(member => member.IsEnrolled() && member.Role != ClassRole.Instructor && !stillEnrolled.Contains(member.Id))
             .ToHashSet();
         foreach (var member in leaving) member.RemovedAt = now;
         return leaving.Count;

@@ -26,8 +26,8 @@ internal sealed class AcceptInvitation(KafkaQuizDbContext database, ClassMembers
         var found = await (
             from invitation in database.Set<ClassInvitation>()
             where invitation.Hash == hash && invitation.ExpiresAt > now
-            join member in database.Set<ClassMember>().AsNoTracking() on invitation.MemberId equals member.Id
-            where member.RemovedAt == null && (member.UserId == null || member.UserId == id)
+            join member in database.EnrolledMembers().AsNoTracking() on invitation.MemberId equals member.Id
+            where member.UserId == null || member.UserId == id
             join classroom in database.Set<Classroom>().AsNoTracking() on member.ClassId equals classroom.Id
             where classroom.ArchivedAt == null
             select new { Member = member, Class = classroom }).SingleOrDefaultAsync(cancellationToken);
@@ -79,5 +79,5 @@ internal sealed class AcceptInvitation(KafkaQuizDbContext database, ClassMembers
     }
 
     private IQueryable<ClassMember> OwnMember(Guid classId, Guid user) =>
-        database.Set<ClassMember>().Where(member => member.ClassId == classId && member.UserId == user && member.RemovedAt == null);
+        database.EnrolledMembers().Where(member => member.ClassId == classId && member.UserId == user);
 }

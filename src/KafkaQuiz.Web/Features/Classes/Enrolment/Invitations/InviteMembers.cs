@@ -51,8 +51,8 @@ internal sealed class InviteMembers(ClassAccess access, KafkaQuizDbContext datab
     private async Task<InvitedMembers> InviteAsync(Classroom classroom, string by, string site, IReadOnlyCollection<Guid>? chosen, CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow();
-        var expected = await database.Set<ClassMember>().AsNoTracking()
-            .Where(member => member.ClassId == classroom.Id && member.UserId == null && member.RemovedAt == null && member.ErasedAt == null)
+        var expected = await database.EnrolledMembers().AsNoTracking()
+            .Where(member => member.ClassId == classroom.Id && member.UserId == null && member.ErasedAt == null)
             .Where(member => member.LeaveRequestedAt == null).ToListAsync(cancellationToken);
         if (chosen is not null) expected.RemoveAll(member => !chosen.Contains(member.Id));
         var recently = now - Pause;

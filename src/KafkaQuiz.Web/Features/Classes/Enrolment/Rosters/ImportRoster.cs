@@ -120,7 +120,7 @@ internal sealed class ImportRoster(ClassAccess access, ClassMembers members, Kaf
         var named = new HashSet<Guid>();
         List<PlannedRow> rows = [.. roster.Rows.Select(Plan)];
         var absent = entries.Where(entry =>
-            entry.Member is { Role: ClassRole.Learner, RemovedAt: null, ErasedAt: null } && !named.Contains(entry.Member.Id));
+            entry.Member.IsNamedLearner() && !named.Contains(entry.Member.Id));
         return new(seat, null, roster, rows) { Absent = [.. absent] };
 
         PlannedRow Plan(RosterRow row)

@@ -17,7 +17,7 @@ public sealed class RosterReview
 
     internal RosterReview(IReadOnlyList<MemberEntry> entries)
     {
-        List<MemberEntry> learners = [.. entries.Where(entry => entry.Member is { Role: ClassRole.Learner, RemovedAt: null, ErasedAt: null })];
+        List<MemberEntry> learners = [.. entries.Where(entry => entry.Member.IsNamedLearner())];
         Claims = FindClaims(learners, HasRoster(entries));
         var duplicates = learners
             .Where(entry => entry.IsDuplicate && !entry.Member.IsUnverified)
@@ -46,7 +46,7 @@ public sealed class RosterReview
 
     /// <summary>How many left lately without the staff's doing, so that the class has only their nameless results.</summary>
     public int RecentDepartures(DateTimeOffset now) =>
-        Departures.Count(entry => entry.Member.RemovedAt is null && entry.Member.LeftAt > now - DepartureIsNews);
+        Departures.Count(entry => entry.Member.IsEnrolled() && entry.Member.LeftAt > now - DepartureIsNews);
 
     internal static bool HasRoster(IEnumerable<MemberEntry> entries) => entries.Select(entry => entry.Member).Any(RosterRule.IsEntry);
 

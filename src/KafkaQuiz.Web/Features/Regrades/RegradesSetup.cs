@@ -19,7 +19,7 @@ internal static class RegradesSetup
         .AddSingleton<GraderNames>().AddSingleton<RegradeQueue>().AddHostedService<RegradeWorker>()
         .AddScoped<RegradeAccess>().AddScoped<LearnerNames>().AddScoped<ForecastResults>()
         .AddScoped<AnswerGrades>().AddScoped<IAnswerDecisions, AnswerGrades>().AddScoped<SetAnswerPoints>()
-        .AddScoped<CheckGrades>().AddScoped<ApplyGradeCheck>()
+        .AddScoped<CheckGrades>().AddScoped<ApplyGradeCheck>().AddScoped<IOpenItemSource, GradeCheckOpenItems>()
         .AddScoped<PreviewRegrade>().AddScoped<StartRegrade>().AddScoped<RunRegrade>().AddScoped<UndoRegrade>().AddScoped<ReadRegrades>()
         .AddScoped<AskForRegrade>().AddScoped<ReadRequests>().AddScoped<AnswerRequest>()
         .AddScoped<IPersonalData, RequestsOfUser>().AddScoped<IOpenItemSource, RegradeOpenItems>()

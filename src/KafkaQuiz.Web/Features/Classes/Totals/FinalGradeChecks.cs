@@ -1,5 +1,6 @@
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Features.Classes.Appeals;
 using KafkaQuiz.Web.Features.Classes.Assignments;
 using KafkaQuiz.Web.Features.Classes.Grades;
@@ -13,7 +14,7 @@ namespace KafkaQuiz.Web.Features.Classes.Totals;
 
 /// <summary>What is still open before letters are published or finalised. The page lists what the use cases check.</summary>
 internal sealed class FinalGradeChecks(
-    IEnumerable<IOpenItemSource> sources, KafkaQuizDbContext database, CurrentCourse course, TimeProvider time)
+    IEnumerable<IOpenItemSource> sources, KafkaQuizDbContext database, ContextReader reader, CurrentCourse course, TimeProvider time)
 {
     /// <summary>Everything that is open, the blocking items first; nothing once the grades are locked.</summary>
     public async Task<IReadOnlyList<OpenItem>> ListAsync(FinalGradeTable table, CancellationToken cancellationToken)
@@ -62,6 +63,13 @@ internal sealed class FinalGradeChecks(
         foreach (var assignment in table.Gradebook.Assignments)
         {
             int running = attempts.Count(id => id == assignment.Id);
+            if (assignment.IsPracticalExam())
+            {
+                var atWork = await reader.ReadAsync(
+                    state => AssignedLabs.MembersAtWorkAsync(state, assignment, time.GetUtcNow()), cancellationToken);
+                running = table.Gradebook.Rows.Count(row => atWork.Contains(row.Entry.Member.Id));
+            }
+
             string text = Prefix(assignment) + T(
                 $"진행 중인 시도가 {running}개 있습니다. 끝날 때까지 기다리거나 해당 과제를 마감하세요.",
                 $"{Plural(running, "attempt")} still in progress. Wait until all are submitted, or close the assignment.");

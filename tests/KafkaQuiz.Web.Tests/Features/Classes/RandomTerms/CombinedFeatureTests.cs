@@ -137,6 +137,8 @@ public sealed class CombinedFeatureTests(TermSite host) : IAsyncLifetime
         await _term.SetQuestionPointsAsync(Model.Choice, 15);
         await _term.SitAsync(Second, Column.Exam, "B");
         Assert.NotNull((await Staff.OpenAsync(_term.Address(Column.Exam) + "/overview")).GetElementById("outdated-grades"));
+        await Staff.OpenAsync(_term.Course.Page + "/final-grades");
+        Assert.Contains("맞지 않는 점수가 2건", Staff.Text, StringComparison.Ordinal);
 
         await Staff.OpenAsync(_term.CheckAddress);
         Assert.Contains(First.Number, Staff.Text, StringComparison.Ordinal);

@@ -34,7 +34,7 @@ internal sealed class RandomTerm(Term term, Random random)
         new(2, self => self.AppealAsync()),
         new(3, self => self.GrantAppealAsync(), "AnswerRequest"),
         new(3, self => self.OverrideAsync(), "SetAnswerPoints"),
-        new(3, self => self.DecideAsync(), "DecideGrade", "ImportGrades", "GiveTime"),
+        new(3, self => self.DecideAsync(), "DecideGrade", "ImportGrades", "EnterGrades", "GiveTime"),
         new(1, self => self.JoinAsync(), "JoinClass"),
         new(2, self => self.MergeAsync(), "ReviewRoster", "RosterChanges", "MemberRecords"),
         new(3, self => self.UndoMergeAsync()),
@@ -241,7 +241,7 @@ internal sealed class RandomTerm(Term term, Random random)
         string grade = points.ToString(CultureInfo.InvariantCulture);
         string own = $"{term.Address(column)}/members/{learner.Member}";
         var (member, why) = (learner.Member, Term.Why);
-        (HttpMethod Method, string Address, object Body, TermDecision After) call = random.Next(5) switch
+        (HttpMethod Method, string Address, object Body, TermDecision After) call = random.Next(6) switch
         {
             0 when column != Column.Paper =>
                 (HttpMethod.Put, own, new { excused = !before.IsExcused, why }, before with { IsExcused = !before.IsExcused }),
@@ -254,6 +254,11 @@ internal sealed class RandomTerm(Term term, Random random)
                 HttpMethod.Post,
                 term.Address(column) + "/grades",
                 new { grades = new[] { new { member, grade } }, why },
+                before with { Grade = points }),
+            4 when !before.IsExcused && points != Model.Result(learner, column) => (
+                HttpMethod.Put,
+                term.Course.Page + "/grades",
+                new { cells = new[] { new { assignment = term.Assignments[column], member, grade } }, why },
                 before with { Grade = points }),
             _ when before.Grade is not null => (HttpMethod.Put, own, new { grade = "", why }, before with { Grade = null }),
             _ => (HttpMethod.Put, own, new { grade, why }, before with { Grade = points }),

@@ -23,7 +23,7 @@ public sealed class RandomTermTests(TermSite host)
     {
         ["RandomRoster has steps for them"] = ["ImportRoster", "LeaveClass"],
         ["they merge through RosterChanges, which has a step"] = ["AcceptInvitation", "EnrolFromLaunch"],
-        ["they save assignments through EditAssignment, which has a step"] = ["PickContent"],
+        ["they save assignments through EditAssignment, which has a step"] = ["PickContent", "ApplyPlan", "ChangeDates", "ShiftDates"],
         ["they need a cluster; a step stores a lab's grading as they do"] = ["LabGrading", "HandInExam", "LabRecords"],
         ["they change only how long an attempt may take"] = ["LostTime", "MemberTime"],
         ["they enter grades or excusals in bulk, as a step does for one learner"] = ["ExcuseEarlier", "KeepPoints"],

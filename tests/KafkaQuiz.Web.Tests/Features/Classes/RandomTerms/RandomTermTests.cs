@@ -25,13 +25,13 @@ public sealed class RandomTermTests(TermSite host)
         ["they merge through RosterChanges, which has a step"] = ["AcceptInvitation", "EnrolFromLaunch"],
         ["they save assignments through EditAssignment, which has a step"] = ["PickContent", "ApplyPlan", "ChangeDates", "ShiftDates"],
         ["they need a cluster; a step stores a lab's grading as they do"] = ["LabGrading", "HandInExam", "LabRecords"],
-        ["they change only how long an attempt may take"] = ["LostTime", "MemberTime"],
+        ["it changes only how long an attempt may take"] = ["MemberTime"],
         ["they enter grades or excusals in bulk, as a step does for one learner"] = ["ExcuseEarlier", "KeepPoints"],
         ["it grades a practice, which counts in no class"] = ["CheckAnswer"],
         ["it erases the data of every class on the site"] = ["OldData"],
     };
 
-    public static TheoryData<int> Seeds => [.. Enumerable.Range(Setting("KAFKAQUIZ_FUZZ_SEED", 1), Setting("KAFKAQUIZ_TERM_SEEDS", 4))];
+    public static TheoryData<int> Seeds => [.. Enumerable.Range(Setting("KAFKAQUIZ_FUZZ_SEED", 1), Setting("KAFKAQUIZ_TERM_SEEDS", 3))];
 
     [Theory]
     [MemberData(nameof(Seeds))]

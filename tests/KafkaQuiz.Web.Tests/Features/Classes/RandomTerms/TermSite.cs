@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Classes.Assignments;
+using KafkaQuiz.Web.Tests.Api;
 using KafkaQuiz.Web.Tests.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -14,6 +15,10 @@ public sealed class TermSite : IResultListener, IAsyncDisposable
     {
         services.AddSingleton<IResultListener>(this);
         services.Remove(services.Single(service => service.ImplementationType == typeof(OverdueAttemptsTimer)));
+
+        // The default seeds check every kind of response against the OpenAPI document, so a long run need not.
+        if (Environment.GetEnvironmentVariable("KAFKAQUIZ_TERM_SEEDS") is not null)
+            services.Remove(services.Single(service => !service.IsKeyedService && service.ImplementationInstance is ContractMonitor));
     });
 
     public TestSite Site { get; }

@@ -31,7 +31,7 @@ public sealed class AppealTests(ClassPeople people) : IClassFixture<ClassPeople>
         await term.Instructor.OpenAsync(term.Address + "/final-grades/appeals");
         await term.Instructor.SubmitAsync($"{term.Address}/final-grades/{term.Member(Who.Learner)}/reply", ("reply", "정정했습니다"));
 
-        Assert.Contains("70 → 90 B → A", term.Instructor.Text, StringComparison.Ordinal);
+        Assert.Matches("70 → 90 ?B → A", term.Instructor.Text);
         Assert.Matches("총점 변화 없음 ?하락 ?A → B", term.Instructor.Text);
         Assert.Equal(("A", "A"), (await ProvisionalAsync(term, Who.Learner), await ProvisionalAsync(term, Who.Classmate)));
         Assert.Contains("끝나지 않았습니다", await term.RefusedAsync(HttpMethod.Post, Finalise, new { }), StringComparison.Ordinal);

@@ -55,7 +55,7 @@ public sealed class LtiCourse
     /// <summary>When the LMS's list of grade columns was last reconciled; null asks for it.</summary>
     public DateTimeOffset? ColumnsReadAt { get; set; }
 
-    /// <summary>Only the content picker has been opened so far. Moodle names its services once a link is opened.</summary>
+    /// <summary>Only the content picker has been opened so far. Moodle names its roster service once a link is opened.</summary>
     public bool AwaitsLinkLaunch { get; set; }
 }
 

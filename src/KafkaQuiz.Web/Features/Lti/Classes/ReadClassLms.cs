@@ -141,7 +141,8 @@ internal sealed class ReadClassLms(
                 Sent: byAssignment[assignment?.Id]
                     .Count(grade => !grade.IsPending && !grade.IsHeld && (grade.Result is not null || grade.IsExcused)))
             {
-                IsExpected = item is { Url: "" } && (course.AwaitsLinkLaunch || GradeColumns.IsExpected(item, now)),
+                IsExpected = item is { Url: "" }
+                    && (course is { AwaitsLinkLaunch: true, LineItemsUrl: null } || GradeColumns.IsExpected(item, now)),
             };
         }
 

@@ -225,12 +225,9 @@ internal sealed partial class TestLms
             },
         };
 
-        // Moodle offers its services only in a course that already has a link to the tool.
+        // Moodle offers its roster only in a course that already has a link to the tool.
         if (!IsCanvas && launch.IsDeepLinking && course.Links.IsEmpty)
-        {
             claims.Remove("https://purl.imsglobal.org/spec/lti-nrps/claim/namesroleservice");
-            claims.Remove("https://purl.imsglobal.org/spec/lti-ags/claim/endpoint");
-        }
 
         if (IsCanvas) claims["azp"] = ClientId;
         if (member.Name is not null) claims["name"] = member.Name;

@@ -74,7 +74,7 @@ public sealed class LmsCourseLifeTests(LmsPeople people) : IClassFixture<LmsPeop
         await browser.OpenAsync(page);
         await browser.SubmitAsync(page + "/roster");
         Assert.Contains("링크를 한 번 열면 명단을 가져옵니다", browser.Text, StringComparison.Ordinal);
-        Assert.DoesNotMatch("허용하지 않았습니다|열 없음|확인 필요", browser.Text);
+        Assert.DoesNotMatch("허용하지 않았습니다|열 없음|만들기|확인 필요", browser.Text);
 
         await lms.LaunchAsync(browser, new(lms.Course, lms.Teacher) { Link = link });
         await browser.OpenAsync(page);

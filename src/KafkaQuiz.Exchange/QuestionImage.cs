@@ -25,14 +25,15 @@ public sealed record QuestionImage(string MediaType, byte[] Bytes)
     public static QuestionImage? FromBytes(byte[] bytes)
     {
         ArgumentNullException.ThrowIfNull(bytes);
-        string? mediaType = bytes switch
-        {
-            [0x89, 0x50, 0x4E, 0x47, ..] => "image/png",
-            [0xFF, 0xD8, 0xFF, ..] => "image/jpeg",
-            [0x47, 0x49, 0x46, 0x38, ..] => "image/gif",
-            [0x52, 0x49, 0x46, 0x46, _, _, _, _, 0x57, 0x45, 0x42, 0x50, ..] => "image/webp",
-            _ => null,
-        };
-        return mediaType is null || bytes.Length > MaxBytes ? null : new(mediaType, bytes);
+        return FindMediaType(bytes) is { } mediaType && bytes.Length <= MaxBytes ? new(mediaType, bytes) : null;
     }
+
+    internal static string? FindMediaType(byte[] bytes) => bytes switch
+    {
+        [0x89, 0x50, 0x4E, 0x47, ..] => "image/png",
+        [0xFF, 0xD8, 0xFF, ..] => "image/jpeg",
+        [0x47, 0x49, 0x46, 0x38, ..] => "image/gif",
+        [0x52, 0x49, 0x46, 0x46, _, _, _, _, 0x57, 0x45, 0x42, 0x50, ..] => "image/webp",
+        _ => null,
+    };
 }

@@ -93,4 +93,36 @@ public sealed class GiftTests
     [Fact]
     public void Feedback_for_any_other_number_is_named_as_lost() =>
         Assert.Contains("any other answer", Assert.Single(Read("포트는? {#=9092 ~#다시}").Items[0].Losses).En, StringComparison.Ordinal);
+
+    [Fact]
+    public void Moodles_ordering_is_an_ordering_question()
+    {
+        var question = Only<OrderingQuestion>("순서는? {>3 ALL VERTICAL ALL_OR_NOTHING SHOW none\nSerialize\nacks=1\nSend\n}");
+
+        Assert.Equal(["Serialize", "acks=1", "Send"], question.Items.Select(item => item.Text.En));
+        Assert.Equal(OrderingScoring.Exact, question.Scoring);
+    }
+
+    [Theory]
+    [InlineData("{=%0%unclean =*clean}", "'unclean' earns 0% in the source, but 100% here")]
+    [InlineData("{=ISR =%-50%OSR}", "'OSR' earns -50% in the source, but 0% here")]
+    [InlineData("{#=%50%9:2 =10:2}", "'9' earns 50% in the source, but 100% here")]
+    [InlineData("{=Broker #2 leads ~Nobody}", @"Write \#")]
+    [InlineData("\n// commit here\n{T}", "// commit here")]
+    public void An_answer_or_a_line_that_changes_is_named(string key, string loss) =>
+        Assert.Contains(loss, Losses(Read("답은? " + key).Items[0]), StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("None of the above", ChoiceLabels.Numbers)]
+    [InlineData("위의 보기 모두", ChoiceLabels.Numbers)]
+    [InlineData("1번과 2번 모두", ChoiceLabels.Numbers)]
+    [InlineData("Both A and B", ChoiceLabels.Letters)]
+    [InlineData("zstd ####정답은 ③이다.", ChoiceLabels.Numbers)]
+    [InlineData("A leader and a follower", ChoiceLabels.None)]
+    public void Choices_that_are_referred_to_keep_their_order_and_get_labels(string last, ChoiceLabels labels)
+    {
+        var question = Only<SingleChoiceQuestion>($"코덱은? {{~gzip ~lz4 ={last}}}");
+
+        Assert.Equal((labels, labels == ChoiceLabels.None), (question.Info.ChoiceLabels, question.Shuffle));
+    }
 }

@@ -101,4 +101,29 @@ public sealed class OwnQuestionTests
 
         Assert.Contains("without braces", OwnQuestion.Read(yaml, "bank-a").Problems[0].Text.En, StringComparison.Ordinal);
     }
+
+    [Theory]
+    [InlineData("""{"a": {"b": [{}]}}""", "", null)]
+    [InlineData("int[][] a = {{1, 2}, {3, 4}};", "", null)]
+    [InlineData("echo ${HOME}", "", null)]
+    [InlineData("Is `{topic}` set?", "", null)]
+    [InlineData("while (x) {{ poll(); } {=2 * 3}", "", "while (x) { poll(); } 6")]
+    [InlineData("while (x) { poll({n}); }", "given: { n: { compute: '5' } }", "while (x) { poll(5); }")]
+    public void Pasted_braces_are_shown_as_typed_and_a_valid_template_keeps_its_meaning(string ask, string given, string? shown)
+    {
+        var question = OwnQuestion.Read($"id: a\nkind: essay\nask: '{ask}'\n{given}", "bank-a").Question!;
+
+        Assert.Equal(shown ?? ask, question.SampleAsk.Ko);
+        Assert.Equal(shown ?? ask, QuestionArchive.Read(question.Info.Canonical, question.ContentHash).Vary(0).Ask.Ko);
+    }
+
+    [Theory]
+    [InlineData("new int[]{1}")]
+    [InlineData("new Properties() {{ put(k, v); }}")]
+    public void Code_that_happens_to_be_a_valid_template_gets_a_warning(string code)
+    {
+        var item = Imports.Read("id: a\nkind: essay\nask: " + code).Items[0];
+
+        Assert.Contains("braces are not shown", Imports.Losses(item), StringComparison.Ordinal);
+    }
 }

@@ -13,7 +13,6 @@ namespace KafkaQuiz.Exchange.Tests;
 public sealed partial class RoundTripTests
 {
     private static readonly Lazy<CourseContent> course = new(() => ContentLoader.Load(Repository.Root).Content!);
-    private static readonly MarkdownPipeline pipeline = new MarkdownPipelineBuilder().UsePipeTables().DisableHtml().Build();
 
     [Theory]
     [InlineData(ExportFormat.Moodle)]
@@ -32,6 +31,7 @@ public sealed partial class RoundTripTests
             foreach (var (before, item) in QuestionExporter.DrawVariants(question, variantCount).Zip(items))
             {
                 Assert.True(item.Question is not null, $"{question.Id}: {item.SkipReason?.En}");
+                Assert.DoesNotContain("differs from the source", Imports.Losses(item), StringComparison.Ordinal);
                 if (exported.Questions[0].Losses.Any(loss => loss.ChangesGrading))
                     continue;
 
@@ -125,7 +125,7 @@ public sealed partial class RoundTripTests
                 return Enumerable.Range(0, right.Count).Select(turn => Response.Of("order", [.. right.Skip(turn), .. right.Take(turn)]));
             case MatchingVariant matching:
                 var lefts = matching.Lefts.OrderBy(left => Letters(left.Text), StringComparer.Ordinal);
-                var rights = matching.Rights.OrderBy(side => side.Text.Ko, StringComparer.Ordinal);
+                var rights = matching.Rights.OrderBy(side => QuestionMarkdown.ToMenuText(side.Text.Ko), StringComparer.Ordinal);
                 return lefts.SelectMany(left => rights.Select(side => Response.Of(left.Field, side.Key)));
             case ClozeVariant cloze:
                 return cloze.Blanks.Zip(((ClozeVariant)shown).Blanks).SelectMany(pair => BlankAnswers(pair.First, pair.Second, examples));
@@ -138,13 +138,14 @@ public sealed partial class RoundTripTests
     private static IEnumerable<Response> BlankAnswers(VariantBlank blank, VariantBlank original, IReadOnlyList<Example> examples)
     {
         IEnumerable<string> values = blank is MenuBlank menu
-            ? menu.Options.OrderBy(option => option.Text.Ko, StringComparer.Ordinal).Select(option => option.Key)
+            ? menu.Options.OrderBy(option => QuestionMarkdown.ToMenuText(option.Text.Ko), StringComparer.Ordinal)
+                .Select(option => option.Key)
             : [original.RightValue, "-987", .. examples.Select(example => example.Fields[original.Field])];
         return values.Select(value => Response.Of(blank.Field, value));
     }
 
     private static string Letters(LocalizedText text) =>
-        string.Concat(Markdown.ToPlainText(text.Ko, pipeline).Where(letter => !char.IsWhiteSpace(letter)));
+        string.Concat(Markdown.ToPlainText(text.Ko, QuestionMarkdown.Pipeline).Where(letter => !char.IsWhiteSpace(letter)));
 
     [GeneratedRegex("fraction=\"([^\"]+)\"")]
     private static partial Regex Fraction();

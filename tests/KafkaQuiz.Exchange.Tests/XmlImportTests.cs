@@ -17,6 +17,13 @@ public sealed class XmlImportTests
     [InlineData("<ul><li>a*b</li><li><code>a*b</code></li></ul>", "- a\\*b\n- `a*b`")]
     [InlineData("<pre>a {\n  b\n}</pre>", "```\na {{\n  b\n}\n```")]
     [InlineData("<table><tr><th>a</th><th>b</th></tr><tr><td>1</td></tr></table>", "| a | b |\n| --- | --- |\n| 1 |  |")]
+    [InlineData("<p>if a:<br>&nbsp; b</p>", "if a:\\\n&nbsp;&nbsp;b")]
+    [InlineData("<pre><div>a</div><div>  b</div></pre>", "```\na\n  b\n```")]
+    [InlineData("<p>List<Object>와 --to <time></p>", "List<Object>와 --to <time>")]
+    [InlineData("<ol start=3><li>a<li>b</ol>", "3. a\n4. b")]
+    [InlineData("<ol style='list-style-type: upper-roman'><li>a<li><p>b</p></ol>", "I. a\n\nII. b")]
+    [InlineData("<b>a</b><span style='font-weight: 700'>b<br>c</span>", "**ab**\\\n**c**")]
+    [InlineData("<table><tr><td>a<br>b</td></tr></table>", "> a\\\n> b")]
     public void Html_becomes_markdown(string html, string expected) => Assert.Equal(expected, Only<ShortTextQuestion>(Moodle(html)).Info.Ask.Ko);
 
     [Fact]
@@ -132,5 +139,51 @@ public sealed class XmlImportTests
     {
         Assert.Contains("whole zip", Read("<?xml version='1.0'?><manifest/>").Refusal!.En, StringComparison.Ordinal);
         Assert.Contains("Use GIFT", QuestionImporter.Read([0x89, 0x50, 0x4E, 0x47, 0, 0xFF]).Refusal!.En, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("<span style='display: none'>비밀</span>")]
+    [InlineData("<p hidden>비밀</p>")]
+    [InlineData("<font color='#FFFFFF'>비밀</font>")]
+    [InlineData("<details><summary>답</summary>비밀</details>")]
+    public void Hidden_text_is_left_out_and_named(string html)
+    {
+        var item = Read(Moodle("질문" + html)).Items[0];
+
+        Assert.Equal("질문", item.Question!.Info.Ask.Ko);
+        Assert.Contains("비밀", Losses(item), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_conversion_reports_a_difference_that_no_rule_foresees()
+    {
+        var item = Read(Moodle("<table><tr><td>a<br>b</td><td>c</td></tr></table>")).Items[0];
+
+        Assert.Equal("The text differs from the source: 'a' is shown as 'a b'.", Losses(item));
+    }
+
+    [Theory]
+    [InlineData(400_000, "")]
+    [InlineData(QuestionImage.MaxBytes, "An image is left out because it is larger than 2 MB: embedded-image-1")]
+    public void An_image_in_a_data_address_is_kept_unless_it_is_too_large(int size, string loss)
+    {
+        string data = Convert.ToBase64String([0x89, 0x50, 0x4E, 0x47, .. new byte[size]]);
+
+        var item = Read(Moodle($"질문<img src=\"data:image/png;base64,{data}\">")).Items[0];
+
+        Assert.Equal((loss, loss.Length > 0, loss.Length > 0), (Losses(item), item.Image is null, item.IsIncomplete));
+    }
+
+    [Fact]
+    public void A_question_in_a_canvas_group_is_worth_the_points_of_the_group()
+    {
+        var question = Only<EssayQuestion>("""
+            <questestinterop><section><selection_ordering><points_per_item>4</points_per_item></selection_ordering><item>
+            <qtimetadatafield><fieldlabel>question_type</fieldlabel><fieldentry>essay_question</fieldentry></qtimetadatafield>
+            <qtimetadatafield><fieldlabel>points_possible</fieldlabel><fieldentry>1</fieldentry></qtimetadatafield>
+            <presentation><material><mattext>질문</mattext></material></presentation></item></section></questestinterop>
+            """);
+
+        Assert.Equal(4, question.Points);
     }
 }

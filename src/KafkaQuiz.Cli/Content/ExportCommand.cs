@@ -62,7 +62,7 @@ internal static class ExportCommand
 
     private static Source? ReadFile(Speech say, string path)
     {
-        var report = ImportCommand.ReadOrSay(say, path, AnswerColumn.Detect);
+        var report = ImportCommand.ReadOrSay(say, path, new ImportOptions());
         if (report?.Refusal is { } refusal)
             Console.Error.WriteLine(say.Of(refusal));
         if (report is not { Refusal: null })

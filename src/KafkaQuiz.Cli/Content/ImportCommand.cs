@@ -16,7 +16,9 @@ internal static class ImportCommand
     {
         var file = new Argument<string>("file")
         {
-            Description = say.Of("GIFT, Moodle XML, QTI 1.2, YAML, CSV 또는 Excel 파일", "A GIFT, Moodle XML, QTI 1.2, YAML, CSV or Excel file"),
+            Description = say.Of(
+                "GIFT, Aiken, Moodle XML, QTI 1.2, YAML, CSV, Excel, Markdown 또는 텍스트 파일",
+                "A GIFT, Aiken, Moodle XML, QTI 1.2, YAML, CSV, Excel, Markdown or text file"),
         };
         var json = new Option<bool>("--json") { Description = say.Of("결과를 JSON으로 출력", "Print the result as JSON") };
         var output = new Option<string?>("--output", "-o")
@@ -27,18 +29,45 @@ internal static class ImportCommand
         {
             Description = say.Of("정답 열이 보기 번호(number)인지 보기 내용(text)인지", "Whether the answer column holds a choice's number or its text"),
         };
+        var firstChoice = new Option<string?>("--first-choice")
+        {
+            Description = say.Of("정답 열에서 첫 선택지를 가리키는 번호", "The number by which the answers name the first choice"),
+        };
+        firstChoice.AcceptOnlyFromAmong("0", "1");
+        string roleNames = string.Join(", ", Enum.GetNames<ColumnRole>()).ToLowerInvariant();
+        var columns = new Option<string?>("--columns")
+        {
+            Description = say.Of($"왼쪽부터 각 열의 역할(쉼표로 구분): {roleNames}", $"The role of each column, separated by commas: {roleNames}"),
+        };
+        var noHeader = new Option<bool>("--no-header")
+        {
+            Description = say.Of("첫 행부터 문제로 읽기(--columns와 함께 사용)", "With --columns: the first row is a question"),
+        };
         string description = say.Of("문제 파일을 읽고 항목별 결과를 보여 줍니다", "Reads a question file and reports the result for each item");
-        var command = new Command("import", description) { file, json, output, answers };
+        var command = new Command("import", description) { file, json, output, answers, firstChoice, columns, noHeader };
         command.SetAction(parsed =>
         {
-            var report = ReadOrSay(say, parsed.GetValue(file)!, parsed.GetValue(answers));
+            if (ImportOptions.ParseColumns(parsed.GetValue(columns)) is not { } roles)
+            {
+                Console.Error.WriteLine(say.Of($"--columns에 쓸 수 있는 값: {roleNames}", $"--columns takes only: {roleNames}"));
+                return 2;
+            }
+
+            var options = new ImportOptions
+            {
+                AnswerColumn = parsed.GetValue(answers),
+                CountsFromZero = parsed.GetValue(firstChoice) is { } first ? first == "0" : null,
+                Columns = roles,
+                HasNoHeader = parsed.GetValue(noHeader),
+            };
+            var report = ReadOrSay(say, parsed.GetValue(file)!, options);
             return report is null ? 2 : Run(say, report, parsed.GetValue(json), parsed.GetValue(output));
         });
         return command;
     }
 
     /// <summary>The report of a file; null, with a message, if it cannot be opened.</summary>
-    public static ImportReport? ReadOrSay(Speech say, string path, AnswerColumn answerColumn)
+    public static ImportReport? ReadOrSay(Speech say, string path, ImportOptions options)
     {
         try
         {
@@ -46,7 +75,7 @@ internal static class ImportCommand
             using var stream = File.OpenRead(path);
             byte[] buffer = new byte[ImportLimits.MaxFileBytes + 1];
             int length = stream.ReadAtLeast(buffer, buffer.Length, throwOnEndOfStream: false);
-            return QuestionImporter.Read(buffer[..length], answerColumn: answerColumn);
+            return QuestionImporter.ReadWith(buffer[..length], options);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or ArgumentException)
         {
@@ -83,6 +112,8 @@ internal static class ImportCommand
             Print(say, report);
         if (report.NeedsAnswerColumn)
             Console.Error.WriteLine(say.Of("--answer-column number 또는 text를 지정하세요.", "Specify --answer-column number or text."));
+        if (report.NeedsFirstChoice)
+            Console.Error.WriteLine(say.Of("--first-choice 0 또는 1을 지정하세요.", "Specify --first-choice 0 or 1."));
         if (output is null)
             return 0;
 
@@ -112,6 +143,7 @@ internal static class ImportCommand
                 sourceKind = item.SourceKind,
                 kind = item.Question!.Kind.Name(),
                 losses = item.Losses.Select(loss => say.Of(loss)),
+                incomplete = item.IsIncomplete,
                 question = QuestionYaml.ToTree(item.Question!),
             },
         skipped =

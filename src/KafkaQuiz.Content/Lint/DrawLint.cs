@@ -1,3 +1,4 @@
+using System.Globalization;
 using KafkaQuiz.Content.Expressions;
 using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Content.Yaml;
@@ -114,6 +115,9 @@ internal static class DrawLint
 
     private static void CheckAnswer(ReadQuestion item, QuestionVariant variant, HashSet<string> seen, FaultList faults)
     {
+        // Only a computed answer can have more decimals than its author expects.
+        if (decimal.TryParse(item.Node["answer"]?.Text, CultureInfo.InvariantCulture, out _))
+            return;
         if (variant is NumericVariant { Tolerance.Amount: 0 } numeric && decimal.Round(numeric.Answer, 4) != numeric.Answer && seen.Add("precision"))
         {
             faults.Error(item.Node["answer"]!, "answer-not-writable", $"정확히 쓸 수 없는 정답인데 허용 오차가 없습니다: {numeric.Answer}", $"The answer {numeric.Answer} cannot be written exactly, and there is no tolerance.",

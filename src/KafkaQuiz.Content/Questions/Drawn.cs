@@ -28,6 +28,7 @@ internal sealed class Drawn(QuestionInfo info, ulong seed, IReadOnlyDictionary<s
         Source = info.Source,
         SourceText = info.SourceText,
         Values = values,
+        ChoiceLabels = info.ChoiceLabels,
     };
 
     /// <summary>A text that a learner reads.</summary>

@@ -15,24 +15,27 @@ internal sealed partial class ItemReader(IReadOnlySet<string> names, IReadOnlyLi
 {
     public FaultList Faults => faults;
 
+    /// <summary>Whether this is an instructor's question, whose texts may have <see cref="PastedBraces"/>.</summary>
+    public bool IsOwn { get; init; }
+
     /// <summary>A text in both languages, with its marks and its wording checked.</summary>
     public LocalizedText Text(YamlNode node)
     {
-        var text = Localized(node);
+        var text = IsOwn ? Localized(node).Select(ToTemplate) : Localized(node);
         if (isChecked)
             return text;
         if (node is YamlScalar)
         {
-            ExpressionReader.CheckMarks(node, node.Text, names, faults);
+            CheckMarks(node);
         }
         else if (node.Entries is [var only])
         {
-            ExpressionReader.CheckMarks(only.Value, only.Value.Text, names, faults);
+            CheckMarks(only.Value);
         }
         else
         {
-            var ko = ExpressionReader.CheckMarks(node["ko"]!, node["ko"]!.Text, names, faults);
-            var en = ExpressionReader.CheckMarks(node["en"]!, node["en"]!.Text, names, faults);
+            var ko = CheckMarks(node["ko"]!);
+            var en = CheckMarks(node["en"]!);
             if (ko.Count + en.Count > 0 && !ko.ToHashSet().SetEquals(en))
             {
                 faults.Error(node["en"]!, "marks-differ", $"두 언어의 표시가 다릅니다. ko: {List(ko)}, en: {List(en)}", $"The placeholders differ between the languages. ko: {List(ko)}, en: {List(en)}",
@@ -54,8 +57,8 @@ internal sealed partial class ItemReader(IReadOnlySet<string> names, IReadOnlyLi
     public string Raw(YamlNode node)
     {
         if (!isChecked)
-            ExpressionReader.CheckMarks(node, node.Text, names, faults);
-        return node.Text;
+            CheckMarks(node);
+        return ToTemplate(node.Text);
     }
 
     public IReadOnlyList<string> Raws(YamlNode? node) => node switch
@@ -103,6 +106,16 @@ internal sealed partial class ItemReader(IReadOnlySet<string> names, IReadOnlyLi
         : new((node["ko"] ?? node["en"])!.Text.TrimEnd('\n'), (node["en"] ?? node["ko"])!.Text.TrimEnd('\n'));
 
     private static string List(IReadOnlyList<string> marks) => marks.Count == 0 ? "–" : string.Join(", ", marks);
+
+    private string ToTemplate(string text) => IsOwn ? PastedBraces.ToTemplate(text, names) : text;
+
+    private IReadOnlyList<string> CheckMarks(YamlNode node)
+    {
+        string template = ToTemplate(node.Text);
+        if (IsOwn && template == node.Text && PastedBraces.FindLostBraces(template) is { } warning)
+            faults.Add(FaultSeverity.Warning, node.Line, node.Column, "bad-template", warning);
+        return ExpressionReader.CheckMarks(node, template, names, faults);
+    }
 
     private Example Example(YamlNode node, bool accept, Func<YamlNode, IReadOnlyDictionary<string, string>>? read)
     {

@@ -31,7 +31,7 @@ public abstract record Question(QuestionInfo Info)
     public bool IsParameterised => Info.Draws.Parameters.Count > 0;
 
     /// <summary>What it asks, with parameters as somebody might draw them: for lists, where the author's braces would puzzle a reader.</summary>
-    public LocalizedText SampleAsk => IsParameterised ? Vary(0).Ask : Info.Ask;
+    public LocalizedText SampleAsk => IsParameterised || Info.Ask.Ko.Contains('{', StringComparison.Ordinal) ? Vary(0).Ask : Info.Ask;
 
     /// <summary>The right and wrong answers that the author wrote beside it, replayed by the tests; empty for kinds that need none.</summary>
     public virtual IReadOnlyList<Example> Examples => [];

@@ -76,4 +76,7 @@ public sealed record QuestionInfo
 
     /// <summary>SHA-256 of the canonical form and of the figure's bytes, lower-case hex.</summary>
     public required string ContentHash { get; init; }
+
+    /// <summary>What is shown before each choice of a single or multiple choice.</summary>
+    public ChoiceLabels ChoiceLabels { get; init; }
 }

@@ -60,8 +60,8 @@ internal static class QuestionReader
         int before = faults.Errors;
         var draws = DrawsReader.Read(node["given"], node["require"], faults) ?? Draws.None;
         var names = (node["given"]?.Entries ?? []).Select(entry => entry.Key.Text).ToHashSet(StringComparer.Ordinal);
-        var read = new ItemReader(names, draws.Parameters, faults, isChecked);
         bool isOwn = OwnQuestion.IsOwn(section);
+        var read = new ItemReader(names, draws.Parameters, faults, isChecked) { IsOwn = isOwn };
         string? sourceText = node["source"]?.Text;
         bool isLink = Uri.TryCreate(sourceText, UriKind.Absolute, out var source) && source.Scheme is "https" or "http";
         if (!isLink && !isOwn)
@@ -83,6 +83,7 @@ internal static class QuestionReader
             IsAdvanced = node[QuestionShapes.Advanced] is { IsTrue: true },
             Solution = node[QuestionShapes.Solution] is { } solution ? WorkedSolution.Read(read, solution, names) : null,
             Annotations = Annotations(node),
+            ChoiceLabels = ChoiceTemplate.ReadLabels(node, isOwn),
             Draws = draws,
             Canonical = canonical,
             ContentHash = hash,

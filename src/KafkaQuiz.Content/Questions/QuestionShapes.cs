@@ -29,6 +29,8 @@ internal static class QuestionShapes
 
     public static Shape OneOrManyTexts { get; } = new OneOrManyShape(TextShape.Any, 24);
 
+    public static EnumShape Labels { get; } = new("none", "numbers", "letters");
+
     public static EnumShape Case { get; } = new("ignore", "exact");
 
     public static Shape GivenValues { get; } = new DictionaryShape(DrawsReader.NamePattern, new("매개변수 이름", "a parameter name"), TextShape.Any, 1, 12);

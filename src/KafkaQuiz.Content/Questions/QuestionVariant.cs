@@ -75,4 +75,7 @@ public sealed record VariantHead
 
     /// <summary>The drawn and computed parameters by name; empty where the question has none.</summary>
     public IReadOnlyDictionary<string, Value> Values { get; init; } = new Dictionary<string, Value>();
+
+    /// <summary>What is shown before each choice of a single or multiple choice.</summary>
+    public ChoiceLabels ChoiceLabels { get; init; }
 }

@@ -8,16 +8,12 @@ using KafkaQuiz.Content;
 using KafkaQuiz.Content.Figures;
 using KafkaQuiz.Content.Questions;
 using Markdig;
-using Markdig.Extensions.EmphasisExtras;
 
 namespace KafkaQuiz.Exchange.Exporting;
 
 /// <summary>Converts the texts of one question for export, and collects what the format cannot hold of it.</summary>
 internal sealed partial class ExportContext(Question question, ExportOptions options)
 {
-    private static readonly MarkdownPipeline pipeline = new MarkdownPipelineBuilder()
-        .UsePipeTables().UseEmphasisExtras(EmphasisExtraOptions.Strikethrough).DisableHtml().Build();
-
     private readonly List<ExportLoss> losses = [];
 
     public Question Question => question;
@@ -52,9 +48,29 @@ internal sealed partial class ExportContext(Question question, ExportOptions opt
         LoseGrading($"이 형식에는 같은 부분 점수 방식이 없습니다. {ko}", $"The format does not support this partial credit rule. {en}");
 
     public void LosePattern() =>
-        LoseGrading("정규식은 내보내지 않습니다. 목록에 있는 답만 인정됩니다.", "Regular expressions are left out: only the listed answers count.");
+        LoseGrading(
+            "정규식은 내보내지 않습니다. 목록에 있는 답과 정답 예시만 인정됩니다.",
+            "Regular expressions are left out: only the listed answers and accepted examples count.");
 
     public string Plain(LocalizedText text) => text.In(options.Language);
+
+    public string MenuText(LocalizedText text) => QuestionMarkdown.ToMenuText(Plain(text));
+
+    /// <summary>The listed answers of a field, and the author's <c>accept</c> examples, which stand in for a regular expression.</summary>
+    public IReadOnlyList<string> AcceptedTexts(TextMatch match, string field)
+    {
+        var examples = question.Examples.Where(example => example.Accept).Select(example => example.Fields[field].Trim());
+
+        // An example has parameter values of its own. It is right in every variant only if the pattern, which has none, accepts it.
+        if (question.IsParameterised)
+        {
+            var flags = RegexOptions.NonBacktracking | RegexOptions.CultureInvariant;
+            flags |= match.CaseMatters ? RegexOptions.None : RegexOptions.IgnoreCase;
+            examples = examples.Where(text => match.Pattern is not null && Regex.IsMatch(text, $@"\A(?:{match.Pattern})\z", flags));
+        }
+
+        return [.. match.Answers.Concat(examples).Distinct(match.CaseMatters ? StringComparer.Ordinal : StringComparer.OrdinalIgnoreCase)];
+    }
 
     public string Html(LocalizedText? text)
     {
@@ -63,7 +79,7 @@ internal sealed partial class ExportContext(Question question, ExportOptions opt
         {
             if (part.Figure is not null)
                 Lose("데이터로 그리는 그림은 설명 글로 바꿨습니다.", "Figures generated from data are replaced by their descriptions.");
-            html.Append(Markdown.ToHtml(part.Figure?.Alt ?? part.Markdown, pipeline));
+            html.Append(Markdown.ToHtml(part.Figure?.Alt ?? part.Markdown, QuestionMarkdown.Pipeline));
         }
 
         return html.ToString().Trim();

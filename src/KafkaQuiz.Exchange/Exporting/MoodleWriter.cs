@@ -1,4 +1,3 @@
-using System.Net;
 using System.Text.RegularExpressions;
 using System.Xml.Linq;
 using KafkaQuiz.Content;
@@ -23,7 +22,7 @@ internal sealed partial class MoodleWriter(string title) : IFormatWriter
     {
         string path = $"$course$/top/{CategoryName(title)}" + (variants.Count > 1 ? "/" + CategoryName(context.Question.Id) : "");
         if (path != category)
-            quiz.Add(new XElement("question", new XAttribute("type", "category"), new XElement("category", new XElement("text", path))));
+            quiz.Add(new XElement("question", new XAttribute("type", "category"), new XElement("category", Text(path))));
         category = path;
         foreach (var (index, variant) in variants.Index())
             quiz.Add(Question(variant, variants.Count > 1 ? $"{context.Title} ({index + 1})" : context.Title, context));
@@ -49,7 +48,7 @@ internal sealed partial class MoodleWriter(string title) : IFormatWriter
         return new XElement(
             "question",
             new XAttribute("type", type),
-            new XElement("name", new XElement("text", name)),
+            new XElement("name", Text(name)),
             text,
             Html("generalfeedback", context.Explanation(variant)),
             new XElement("defaultgrade", Number(variant.Points)),
@@ -123,6 +122,12 @@ internal sealed partial class MoodleWriter(string title) : IFormatWriter
         bool keepsOrder = context.Question is SingleChoiceQuestion { Shuffle: false } or MultipleChoiceQuestion { Shuffle: false };
         yield return new("single", isSingle);
         yield return new("shuffleanswers", !keepsOrder);
+        yield return new("answernumbering", context.Question.Info.ChoiceLabels switch
+        {
+            ChoiceLabels.Numbers => "123",
+            ChoiceLabels.Letters => "ABCD",
+            _ => "none",
+        });
         foreach (var choice in choices)
             yield return Answer(context.Html(choice.Text), choice.Correct ? right : wrong, choice.Why, context, "html");
     }
@@ -153,7 +158,7 @@ internal sealed partial class MoodleWriter(string title) : IFormatWriter
         if (question.Matches.Pattern is not null || question.Mistakes.Any(mistake => mistake.When.Pattern is not null && mistake.Credit > 0))
             context.LosePattern();
         yield return new("usecase", question.Matches.CaseMatters ? 1 : 0);
-        foreach (string answer in question.Matches.Answers)
+        foreach (string answer in context.AcceptedTexts(question.Matches, "text"))
             yield return Answer(NoWildcard(answer), 100, null, context);
         foreach (var mistake in question.Mistakes)
         {
@@ -173,7 +178,7 @@ internal sealed partial class MoodleWriter(string title) : IFormatWriter
             foreach (string left in lefts.DefaultIfEmpty(""))
             {
                 var pair = Html("subquestion", left);
-                pair.Add(new XElement("answer", new XElement("text", context.Plain(right.Text))));
+                pair.Add(new XElement("answer", Text(MenuHtml(right.Text, context))));
                 yield return pair;
             }
         }
@@ -193,6 +198,9 @@ internal sealed partial class MoodleWriter(string title) : IFormatWriter
             _ => "LONGEST_ORDERED_SUBSET",
         });
 
+        // Without this element, Moodle 4.5 aborts the whole import with "Error writing to database".
+        yield return new("shownumcorrect", 1);
+
         // In this kind, the fraction is the position.
         foreach (var item in question.InOrder)
         {
@@ -204,22 +212,36 @@ internal sealed partial class MoodleWriter(string title) : IFormatWriter
 
     private static string Blank(VariantBlank blank, ExportContext context)
     {
-        // %0% before a wrong option keeps one that begins with = or % from being read as a weight.
-        static string Option(string text, bool isRight) => (isRight ? "=" : "%0%") + ClozeSign().Replace(WebUtility.HtmlEncode(text), @"\$0");
         switch (blank)
         {
             case MenuBlank menu:
-                return $"{{1:MULTICHOICE_S:{string.Join('~', menu.Options.Select(option => Option(context.Plain(option.Text), option.Correct)))}}}";
+                var options = menu.Options.Select(option => ClozeOption(MenuHtml(option.Text, context), option.Correct));
+                return $"{{1:MULTICHOICE_S:{string.Join('~', options)}}}";
             case NumberBlank number:
                 return $"{{1:NUMERICAL:={Number(number.Answer)}:{Number(Margin(number.Tolerance, number.Answer))}}}";
             default:
                 var match = ((TextBlank)blank).Matches;
                 if (match.Pattern is not null)
                     context.LosePattern();
-                string answers = string.Join('~', match.Answers.Select(answer => Option(NoWildcard(answer), isRight: true)));
+                var accepted = context.AcceptedTexts(match, blank.Field);
+                string answers = string.Join('~', accepted.Select(answer => ClozeOption(NoWildcard(answer), isRight: true)));
                 return $"{{1:{(match.CaseMatters ? "SHORTANSWER_C" : "SHORTANSWER")}:{answers}}}";
         }
     }
+
+    // %0% keeps a wrong option that begins with = or % from being read as a weight. Moodle decodes character references in an option,
+    // whereas it would leave the backslash of \~ in the text.
+    private static string ClozeOption(string text, bool isRight) =>
+        (isRight ? "=" : "%0%") + ClozeSign().Replace(text, sign => $"&#{(int)sign.Value[0]};");
+
+    // Moodle reads the options of a drop-down as HTML, and would drop <topic> as a tag.
+    private static string MenuHtml(LocalizedText text, ExportContext context) => context.MenuText(text)
+        .Replace("&", "&amp;", StringComparison.Ordinal)
+        .Replace("<", "&lt;", StringComparison.Ordinal)
+        .Replace(">", "&gt;", StringComparison.Ordinal);
+
+    // Outside CDATA, Moodle's XML parser drops a space between an escaped character and Korean text.
+    private static XElement Text(string text) => new("text", text.Length == 0 ? null : new XCData(text));
 
     private static string NoWildcard(string text) => text.Replace("*", @"\*", StringComparison.Ordinal);
 
@@ -234,11 +256,11 @@ internal sealed partial class MoodleWriter(string title) : IFormatWriter
         }
 
         XAttribute[] attributes = [new("fraction", Number(weight)), new("format", format)];
-        return new("answer", attributes, new XElement("text", text), Html("feedback", context.Html(why)));
+        return new("answer", attributes, Text(text), Html("feedback", context.Html(why)));
     }
 
-    private static XElement Html(string name, string html) => new(name, new XAttribute("format", "html"), new XElement("text", html));
+    private static XElement Html(string name, string html) => new(name, new XAttribute("format", "html"), Text(html));
 
-    [GeneratedRegex(@"[}~]|(?<!&)#")]
+    [GeneratedRegex(@"[{}~#&<>\\]")]
     private static partial Regex ClozeSign();
 }

@@ -8,6 +8,8 @@ namespace KafkaQuiz.Exchange.Exporting;
 internal sealed class QtiItemWriter(QuestionVariant variant, ExportContext context)
 {
     private const string Response = "response1";
+    private const int FirstIdent = 1001;
+    private readonly Dictionary<string, string> idents = new(StringComparer.Ordinal);
     private readonly List<XElement> responses = [];
     private readonly List<XElement> feedbackRules = [];
     private readonly List<XElement> scoreRules = [];
@@ -39,10 +41,20 @@ internal sealed class QtiItemWriter(QuestionVariant variant, ExportContext conte
     private static XElement Material(string text, bool isHtml) =>
         new("material", new XElement("mattext", new XAttribute("texttype", isHtml ? "text/html" : "text/plain"), text));
 
-    private static XElement Label(string ident, string text, bool isHtml) => new("response_label", new XAttribute("ident", ident), Material(text, isHtml));
+    private XElement Label(string key, string text, bool isHtml) =>
+        new("response_label", new XAttribute("ident", Ident(key)), Material(text, isHtml));
 
     private static XElement Test(string value, string response = Response, string test = "varequal") =>
         new(test, new XAttribute("respident", response), value);
+
+    private XElement IsChosen(string key, string response = Response) => Test(Ident(key), response);
+
+    // Canvas takes the first digits of an ident as the id of an answer, so the keys r47g and gq47 would be the same answer.
+    private string Ident(string key)
+    {
+        idents.TryAdd(key, Number(FirstIdent + idents.Count));
+        return idents[key];
+    }
 
     private string WriteKey()
     {
@@ -50,20 +62,21 @@ internal sealed class QtiItemWriter(QuestionVariant variant, ExportContext conte
         {
             case SingleChoiceVariant single:
                 AddChoices(single.Choices, "Single");
-                AddScore(Test(single.Choices.Single(choice => choice.Correct).Key));
+                AddScore(IsChosen(single.Choices.Single(choice => choice.Correct).Key));
                 return "multiple_choice_question";
             case MultipleChoiceVariant multiple:
                 if (multiple.Scoring != MultipleChoiceScoring.AllOrNothing)
                     context.LoseScoring("파일에는 모두 맞혀야 점수를 받는 것으로 기록됩니다.", "The question is exported as all-or-nothing.");
                 context.Lose("Canvas는 복수 정답 문제에 자체 부분 점수 규칙을 적용할 수 있습니다.", "Canvas may apply its own partial credit to multiple answers.");
                 AddChoices(multiple.Choices, "Multiple");
-                AddScore(new XElement("and", multiple.Choices.Select(choice => choice.Correct ? Test(choice.Key) : new XElement("not", Test(choice.Key)))));
+                var tests = multiple.Choices.Select(choice => choice.Correct ? IsChosen(choice.Key) : new("not", IsChosen(choice.Key)));
+                AddScore(new XElement("and", tests));
                 return "multiple_answers_question";
             case TrueFalseVariant truth:
                 AddResponse(Response, "Single", null, [Label("true", "True", false), Label("false", "False", false)]);
-                AddFeedback("true_fb", Test("true"), context.Html(truth.WhyTrue));
-                AddFeedback("false_fb", Test("false"), context.Html(truth.WhyFalse));
-                AddScore(Test(truth.Answer ? "true" : "false"));
+                AddFeedback(Ident("true") + "_fb", IsChosen("true"), context.Html(truth.WhyTrue));
+                AddFeedback(Ident("false") + "_fb", IsChosen("false"), context.Html(truth.WhyFalse));
+                AddScore(IsChosen(truth.Answer ? "true" : "false"));
                 return "true_false_question";
             case NumericVariant numeric:
                 WriteNumeric(numeric);
@@ -72,7 +85,7 @@ internal sealed class QtiItemWriter(QuestionVariant variant, ExportContext conte
                 AddTypedResponse("String");
                 NameTextLosses(text.Matches);
                 NameMistakeLosses([.. text.Mistakes.Select(mistake => mistake.Credit)]);
-                AddScore(text.Matches.Answers.Select(answer => Test(answer)));
+                AddScore(context.AcceptedTexts(text.Matches, "text").Select(answer => Test(answer)));
                 return "short_answer_question";
             case EssayVariant essay:
                 AddTypedResponse("String");
@@ -87,7 +100,7 @@ internal sealed class QtiItemWriter(QuestionVariant variant, ExportContext conte
                     context.LoseScoring("순서가 모두 맞아야 점수를 줍니다.", "Points are awarded only if the whole order is correct.");
                 context.Lose("Canvas의 Classic Quizzes에는 순서 배열 유형이 없습니다.", "Canvas's Classic Quizzes have no ordering questions.");
                 AddResponse(Response, "Ordered", null, ordering.Items.Select(item => Label(item.Key, context.Html(item.Text), true)));
-                AddScore(ordering.InOrder.Select(item => Test(item.Key)));
+                AddScore(ordering.InOrder.Select(item => IsChosen(item.Key)));
                 return "ordering_question";
             case ClozeVariant cloze:
                 return WriteCloze(cloze);
@@ -113,9 +126,9 @@ internal sealed class QtiItemWriter(QuestionVariant variant, ExportContext conte
             context.LoseScoring("짝마다 점수를 줍니다.", "Each pair is scored separately.");
         foreach (var left in question.Lefts)
         {
-            var labels = question.Rights.Select(right => Label(right.Key, context.Plain(right.Text), false));
-            AddResponse("response_" + left.Key, "Single", Material(context.Html(left.Text), true), labels);
-            AddScore(Test(left.RightKey, "response_" + left.Key), question.Lefts.Count);
+            var labels = question.Rights.Select(right => Label(right.Key, context.MenuText(right.Text), false));
+            AddResponse("response_" + Ident(left.Key), "Single", Material(context.Html(left.Text), true), labels);
+            AddScore(IsChosen(left.RightKey, "response_" + Ident(left.Key)), question.Lefts.Count);
         }
     }
 
@@ -128,10 +141,10 @@ internal sealed class QtiItemWriter(QuestionVariant variant, ExportContext conte
         {
             string name = BlankName(blank);
             List<(string Key, string Text)> options = hasOnlyMenus
-                ? [.. ((MenuBlank)blank).Options.Select(option => (option.Key, context.Plain(option.Text)))]
+                ? [.. ((MenuBlank)blank).Options.Select(option => (option.Key, context.MenuText(option.Text)))]
                 : [.. TypedAnswers(blank).Select((answer, index) => ($"{name}_{index}", answer))];
             AddResponse("response_" + name, "Single", Material(name, false), options.Select(option => Label(option.Key, option.Text, false)));
-            AddScore(Test(hasOnlyMenus ? blank.RightValue : options[0].Key, "response_" + name), question.Blanks.Count);
+            AddScore(IsChosen(hasOnlyMenus ? blank.RightValue : options[0].Key, "response_" + name), question.Blanks.Count);
         }
 
         return hasOnlyMenus ? "multiple_dropdowns_question" : "fill_in_multiple_blanks_question";
@@ -142,12 +155,12 @@ internal sealed class QtiItemWriter(QuestionVariant variant, ExportContext conte
         if (blank is TextBlank text)
         {
             NameTextLosses(text.Matches);
-            return text.Matches.Answers;
+            return context.AcceptedTexts(text.Matches, blank.Field);
         }
 
         context.LoseGrading("선택형 빈칸과 숫자 빈칸은 글자 그대로 비교하는 입력 칸이 됩니다.",
             "Drop-downs and numeric blanks become fields that are compared as text.");
-        return [blank is MenuBlank menu ? context.Plain(menu.Options.Single(option => option.Correct).Text) : blank.RightValue];
+        return [blank is MenuBlank menu ? context.MenuText(menu.Options.Single(option => option.Correct).Text) : blank.RightValue];
     }
 
     private void NameTextLosses(TextMatch match)
@@ -172,7 +185,7 @@ internal sealed class QtiItemWriter(QuestionVariant variant, ExportContext conte
         if (context.Question is SingleChoiceQuestion { Shuffle: true } or MultipleChoiceQuestion { Shuffle: true })
             responses[^1].Element("render_choice")!.SetAttributeValue("shuffle", "Yes");
         foreach (var choice in choices)
-            AddFeedback(choice.Key + "_fb", Test(choice.Key), context.Html(choice.Why));
+            AddFeedback(Ident(choice.Key) + "_fb", IsChosen(choice.Key), context.Html(choice.Why));
     }
 
     private void AddResponse(string ident, string cardinality, XElement? prompt, IEnumerable<XElement> labels)
@@ -188,14 +201,15 @@ internal sealed class QtiItemWriter(QuestionVariant variant, ExportContext conte
     }
 
     /// <summary>Adds a rule that gives all points, or the share of one of <paramref name="parts"/> parts.</summary>
-    private void AddScore(object tests, int parts = 1)
+    private void AddScore(object tests, int? parts = null)
     {
-        XAttribute[] action = [new("action", parts == 1 ? "Set" : "Add"), new("varname", "SCORE")];
+        // Canvas finds the right option of a drop-down only in a rule that adds, even if there is just one part.
+        XAttribute[] action = [new("action", parts is null ? "Set" : "Add"), new("varname", "SCORE")];
         scoreRules.Add(new XElement(
             "respcondition",
-            new XAttribute("continue", parts == 1 ? "No" : "Yes"),
+            new XAttribute("continue", parts is null ? "No" : "Yes"),
             new XElement("conditionvar", tests),
-            new XElement("setvar", action, Number(decimal.Round(100m / parts, 2)))));
+            new XElement("setvar", action, Number(decimal.Round(100m / (parts ?? 1), 2)))));
     }
 
     private void AddFeedback(string ident, XElement test, string html)

@@ -20,6 +20,14 @@ internal sealed record WeightedNumber(string Expression, decimal Tolerance, deci
     }
 
     public bool IsRight => Percent > 99.9m;
+
+    /// <summary>Whether this accepts every number that <paramref name="other"/> accepts.</summary>
+    public bool Covers(WeightedNumber other)
+    {
+        bool areNumbers = decimal.TryParse(Expression, CultureInfo.InvariantCulture, out decimal centre)
+            & decimal.TryParse(other.Expression, CultureInfo.InvariantCulture, out decimal value);
+        return areNumbers ? Math.Abs(value - centre) + other.Tolerance <= Tolerance : Expression == other.Expression;
+    }
 }
 
 /// <summary>Turns weighted answers, as all the formats have them, into the key of one of our kinds, and names what does not fit.</summary>
@@ -75,6 +83,8 @@ internal static partial class AnswerKeys
         foreach (var answer in answers.Where(answer => answer.IsRight))
             builder.Explain(answer.Feedback);
 
+        // An answer without credit or feedback matters only where a later one, with credit, would match in its place.
+        bool hasPartialCredit = answers.Any(answer => answer is { IsRight: false, Percent: > 0 });
         var mistakes = new JsonArray();
         foreach (var answer in answers.Where(answer => !answer.IsRight))
         {
@@ -82,7 +92,8 @@ internal static partial class AnswerKeys
             var mistake = wildcards && Wildcard().IsMatch(text)
                 ? new JsonObject { ["pattern"] = WildcardPattern(text) }
                 : new JsonObject { ["when"] = QuestionBuilder.Literal(wildcards ? WithoutWildcards(text) : text) };
-            AddMistake(builder, mistakes, mistake, answer.Percent, answer.Feedback);
+            if (text.Length > 0 && (hasPartialCredit || !answer.Feedback.IsEmpty))
+                AddMistake(builder, mistakes, mistake, answer.Percent, answer.Feedback);
         }
 
         if (mistakes.Count > 0)
@@ -95,6 +106,7 @@ internal static partial class AnswerKeys
         var key = SetNumber(builder, builder.Tree, answers);
         builder.Explain(key.Feedback);
 
+        bool hasPartialCredit = answers.Any(answer => answer is { IsRight: false, Percent: > 0 });
         var mistakes = new JsonArray();
         foreach (var answer in answers.Where(answer => !answer.IsRight))
         {
@@ -105,7 +117,7 @@ internal static partial class AnswerKeys
                     $"The separate tolerance of the answer {answer.Expression}, and the credit within it, are left out.");
             }
 
-            if (!Covers(key, answer with { Tolerance = 0 }))
+            if (!key.Covers(answer with { Tolerance = 0 }) && (hasPartialCredit || !answer.Feedback.IsEmpty))
                 AddMistake(builder, mistakes, new JsonObject { ["when"] = answer.Expression }, answer.Percent, answer.Feedback);
         }
 
@@ -142,6 +154,21 @@ internal static partial class AnswerKeys
         var items = inOrder.Select(item => builder.WithReason(new JsonObject { ["text"] = builder.Markdown(item.Text) }, item.Feedback));
         builder.Tree["kind"] = "ordering";
         builder.Tree["items"] = new JsonArray([.. items]);
+    }
+
+    /// <summary>Applies the grading type and the selection type of Moodle's ordering question.</summary>
+    public static void MoodleOrderingOptions(this QuestionBuilder builder, string grading, string selection)
+    {
+        if (grading != "ALL_OR_NOTHING")
+            builder.Tree["scoring"] = grading == "LONGEST_ORDERED_SUBSET" ? "longest-run" : "adjacent-pairs";
+        if (grading is not ("ALL_OR_NOTHING" or "RELATIVE_NEXT_EXCLUDE_LAST" or ""))
+        {
+            string scoring = builder.Tree["scoring"]!.ToString();
+            builder.Lose($"부분 점수는 {grading} 대신 {scoring} 방식으로 계산합니다.", $"Partial credit uses {scoring} instead of {grading}.");
+        }
+
+        if (selection is "RANDOM" or "REL" or "CONTIGUOUS" or "CONTIG")
+            builder.Lose("항목 일부만 뽑지 않고 모두 보여 줍니다.", "All items are shown, not a subset.");
     }
 
     public static string MenuBlank(this QuestionBuilder builder, IReadOnlyList<WeightedAnswer> answers)
@@ -196,7 +223,9 @@ internal static partial class AnswerKeys
         foreach (var answer in answers)
         {
             string text = builder.Markdown(answer.Text);
-            if (text.Length == 0 && !isRight(answer))
+            if (text.Length == 0 && isRight(answer))
+                throw EmptyChoices();
+            if (text.Length == 0)
             {
                 builder.Lose("내용이 없는 선택지는 제외했습니다.", "Empty choices are left out.");
                 continue;
@@ -208,14 +237,18 @@ internal static partial class AnswerKeys
             choices.Add(builder.WithReason(choice, answer.Feedback));
         }
 
-        return choices;
+        return choices.Count < 2 && answers.Count >= 2 ? throw EmptyChoices() : choices;
     }
+
+    private static ImportException EmptyChoices() => new(
+        "선택지가 비어 있거나 그림만 들어 있습니다. 선택지에는 텍스트가 있어야 합니다.", "The choices are empty or contain only images. A choice needs text.");
 
     private static void SetTexts(QuestionBuilder builder, JsonObject target, IReadOnlyList<WeightedAnswer> answers, bool caseMatters, bool wildcards)
     {
         var texts = answers.Where(answer => answer.IsRight).Select(answer => answer.Text.ToPlain()).Where(text => text.Length > 0).ToList();
         if (texts.Count == 0)
             throw ImportException.NoKey();
+        ListedAnswers.CheckTexts(builder, answers, caseMatters, wildcards);
         var literals = texts.Select(text => builder.Plain(SourceText.Plain(wildcards ? WithoutWildcards(text) : text))).Distinct();
         target["answers"] = new JsonArray([.. literals.Select(text => (JsonNode)text)]);
         if (wildcards && texts.Any(Wildcard().IsMatch))
@@ -227,34 +260,25 @@ internal static partial class AnswerKeys
     private static WeightedNumber SetNumber(QuestionBuilder builder, JsonObject target, IReadOnlyList<WeightedNumber> answers)
     {
         var key = answers.Where(answer => answer.IsRight).MaxBy(answer => answer.Tolerance) ?? throw ImportException.NoKey();
-        if (answers.FirstOrDefault(answer => answer.IsRight && !Covers(key, answer)) is { } other)
+        if (answers.FirstOrDefault(answer => answer.IsRight && !key.Covers(answer)) is { } other)
         {
             throw new ImportException(
                 $"숫자 문제의 정답은 하나여야 하는데 서로 다른 정답이 있습니다: {key.Expression}, {other.Expression}",
                 $"A numeric question has one answer, but this has several: {key.Expression} and {other.Expression}");
         }
 
-        if (answers.Any(answer => answer.Percent < 0))
-            builder.LosePartialCredit();
+        ListedAnswers.CheckNumbers(builder, answers, key);
         target["answer"] = key.Expression;
         if (key.Tolerance != 0)
             target["tolerance"] = key.Tolerance;
         return key;
     }
 
-    private static bool Covers(WeightedNumber wide, WeightedNumber narrow)
-    {
-        bool areNumbers = decimal.TryParse(wide.Expression, CultureInfo.InvariantCulture, out decimal centre)
-            & decimal.TryParse(narrow.Expression, CultureInfo.InvariantCulture, out decimal value);
-        return areNumbers ? Math.Abs(value - centre) + narrow.Tolerance <= wide.Tolerance : wide.Expression == narrow.Expression;
-    }
-
     private static void AddMistake(QuestionBuilder builder, JsonArray mistakes, JsonObject mistake, decimal percent, SourceText feedback)
     {
         if (percent > 0)
             mistake["credit"] = percent / 100;
-        if (percent > 0 || !feedback.IsEmpty)
-            mistakes.Add(builder.WithReason(mistake, feedback));
+        mistakes.Add(builder.WithReason(mistake, feedback));
     }
 
     private static string WithoutWildcards(string text) => Wildcard().Replace(text, "").Replace(@"\*", "*", StringComparison.Ordinal);

@@ -17,4 +17,14 @@ public static class ImportLimits
 
     /// <summary>Maximum number of items in a file.</summary>
     public const int MaxItems = 10_000;
+
+    /// <summary>Maximum number of lines of a GIFT file or a pasted text.</summary>
+    public const int MaxLines = 500_000;
+
+    /// <summary>A passage or a cell that many questions share counts once for each of them.</summary>
+    internal static void CheckTextLength(long characters)
+    {
+        if (characters > MaxFileBytes)
+            throw new ImportException("문제마다 반복되는 지문을 합치면 텍스트가 너무 깁니다. 파일을 나눠 주세요.", "With its shared passages, the text is too long. Split it.");
+    }
 }

@@ -4,7 +4,7 @@ using KafkaQuiz.Content.Questions;
 namespace KafkaQuiz.Exchange.Importing;
 
 /// <summary>What a file holds, with one entry for each of its items.</summary>
-/// <param name="Format">The format that was recognised: <c>gift</c>, <c>moodle-xml</c>, <c>qti</c>, <c>yaml</c> or <c>spreadsheet</c>.</param>
+/// <param name="Format"><c>gift</c>, <c>moodle-xml</c>, <c>qti</c>, <c>yaml</c>, <c>spreadsheet</c> or <c>text</c>.</param>
 /// <param name="Items">In the order of the file.</param>
 public sealed record ImportReport(string Format, IReadOnlyList<ImportedItem> Items)
 {
@@ -13,6 +13,12 @@ public sealed record ImportReport(string Format, IReadOnlyList<ImportedItem> Ite
 
     /// <summary>Whether rows were skipped because their answer may be a choice's number as well as its text.</summary>
     public bool NeedsAnswerColumn { get; init; }
+
+    /// <summary>Whether rows were skipped because their answers may count the choices from 0 as well as from 1.</summary>
+    public bool NeedsFirstChoice { get; init; }
+
+    /// <summary>The columns of a spreadsheet's first sheet of questions, also if it is refused for its headers; otherwise empty.</summary>
+    public IReadOnlyList<ImportColumn> Columns { get; init; } = [];
 }
 
 /// <summary>One item of a file: a question that can be imported, or the reason why it is skipped.</summary>
@@ -34,8 +40,13 @@ public sealed record ImportedItem(int Number, LocalizedText Location, string Tit
     /// <summary>What the item had that the question does not, and what was decided on the author's behalf.</summary>
     public IReadOnlyList<LocalizedText> Losses { get; init; } = [];
 
+    /// <summary>Whether something that the question shows, such as an image, is lost. It then stays a draft until it is edited.</summary>
+    public bool IsIncomplete { get; init; }
+
     /// <summary>Why the item is skipped; null if it is imported.</summary>
     public LocalizedText? SkipReason { get; init; }
+
+    internal Decision Needs { get; init; }
 }
 
 /// <summary>How the answer column of a spreadsheet names the right choice.</summary>

@@ -1,3 +1,4 @@
+using System.Buffers.Text;
 using System.Globalization;
 using System.Text.Json.Nodes;
 using KafkaQuiz.Content;
@@ -8,6 +9,9 @@ namespace KafkaQuiz.Exchange.Importing;
 /// <summary>Collects one imported question in the form of our YAML, together with what is lost on the way.</summary>
 internal sealed class QuestionBuilder
 {
+    /// <summary>Shows where a word is missing in a sentence.</summary>
+    public const string Gap = "＿＿＿＿";
+
     private const int MaxTitleLength = 80;
 
     // Private-use characters, which pass through the conversion to Markdown unchanged.
@@ -18,6 +22,7 @@ internal sealed class QuestionBuilder
     private readonly List<string> marks = [];
     private readonly List<string> explanations = [];
     private readonly JsonObject blanks = [];
+    private readonly Dictionary<string, byte[]> embeddedFiles = [];
 
     public JsonObject Tree { get; } = [];
 
@@ -30,6 +35,11 @@ internal sealed class QuestionBuilder
     public string SourceKind { get; set; } = "";
 
     public QuestionImage? Image { get; private set; }
+
+    /// <inheritdoc cref="ImportedItem.IsIncomplete"/>
+    public bool IsIncomplete { get; set; }
+
+    public Decision Needs { get; set; }
 
     /// <summary>Finds a file of the import by the address that an <c>img</c> gives; null if the import has no such file.</summary>
     public Func<string, byte[]?> FindFile { get; set; } = _ => null;
@@ -54,8 +64,29 @@ internal sealed class QuestionBuilder
             losses.Add(loss);
     }
 
-    public void LoseImage(string address) =>
-        Lose($"그림을 가져오지 못했습니다: {Shorten(address)}", $"An image is left out: {Shorten(address)}");
+    public void LoseImage(string address)
+    {
+        const int megabytes = QuestionImage.MaxBytes / 1024 / 1024;
+        string name = Shorten(address);
+        byte[]? file = ReadFile(address);
+        if (file is null)
+            Lose($"그림을 가져오지 못했습니다: {name}", $"An image is left out: {name}");
+        else if (file.Length > QuestionImage.MaxBytes)
+            Lose($"그림이 {megabytes} MB를 넘어 가져오지 못했습니다: {name}", $"An image is left out because it is larger than {megabytes} MB: {name}");
+        else if (QuestionImage.FindMediaType(file) is null)
+            Lose($"PNG, JPEG, GIF, WebP가 아닌 그림은 가져오지 못합니다: {name}",
+                $"An image is left out because it is no PNG, JPEG, GIF or WebP: {name}");
+        else
+            Lose($"그림은 문제 본문에 하나만 넣을 수 있습니다: {name}", $"An image is left out because a question has only one, in its text: {name}");
+    }
+
+    /// <summary>Takes the Base64 of a <c>data:</c> address, and returns a short address for that file.</summary>
+    public string EmbedFile(string base64)
+    {
+        string address = string.Create(CultureInfo.InvariantCulture, $"embedded-image-{embeddedFiles.Count + 1}");
+        embeddedFiles[address] = Base64.IsValid(base64) ? Convert.FromBase64String(base64) : [];
+        return address;
+    }
 
     /// <summary>A placeholder for a blank or a parameter, which becomes <paramref name="template"/> after the text is converted.</summary>
     public string Mark(string template)
@@ -65,22 +96,17 @@ internal sealed class QuestionBuilder
     }
 
     /// <summary>A text as a Markdown template.</summary>
-    public string Markdown(SourceText text) => Template(Prepared(text).ToMarkdown(this, mayKeepImage: false));
+    public string Markdown(SourceText text) => Template(TextConversion.ToMarkdown(Prepared(text), this, isQuestionText: false));
 
     /// <summary>A text as a template without formatting, for menus and for answers that are compared.</summary>
-    public string Plain(SourceText text)
-    {
-        if (text.Format == TextFormat.Html)
-            HtmlToMarkdown.NameLossesOfPlain(text.Text, this);
-        return Template(Prepared(text).ToPlain());
-    }
+    public string Plain(SourceText text) => Template(TextConversion.ToPlain(Prepared(text), this));
 
     /// <summary>Sets the question's text. Its first image becomes the question's figure.</summary>
     public void Ask(SourceText text)
     {
         if (Title.Length == 0)
             Title = text.ToPlain();
-        string markdown = Template(Prepared(text).ToMarkdown(this, mayKeepImage: true));
+        string markdown = Template(TextConversion.ToMarkdown(Prepared(text), this, isQuestionText: true));
         if (markdown.Length > 0)
             Tree["ask"] = markdown;
         else if (Image is not null)
@@ -144,7 +170,7 @@ internal sealed class QuestionBuilder
     /// <summary>Makes an image the question's figure; false if there already is one, or the file is missing or not a supported image.</summary>
     public bool TryKeepImage(string address, string description)
     {
-        if (Image is not null || FindFile(address) is not { } bytes || QuestionImage.FromBytes(bytes) is not { } image)
+        if (Image is not null || ReadFile(address) is not { } bytes || QuestionImage.FromBytes(bytes) is not { } image)
             return false;
         Image = image;
         Tree["figure"] = image.Path;
@@ -156,12 +182,13 @@ internal sealed class QuestionBuilder
     {
         if (explanations.Count > 0)
             Tree["explain"] = string.Join("\n\n", explanations);
+        ChoiceReferences.KeepOrder(this);
         return Tree;
     }
 
     private static JsonObject Both(string ko, string en) => new() { ["ko"] = ko, ["en"] = en };
 
-    private static string Shorten(string text)
+    public static string Shorten(string text)
     {
         string line = string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
         if (line.Length <= MaxTitleLength)
@@ -169,6 +196,8 @@ internal sealed class QuestionBuilder
         int end = char.IsHighSurrogate(line[MaxTitleLength - 1]) ? MaxTitleLength - 1 : MaxTitleLength;
         return line[..end] + "…";
     }
+
+    private byte[]? ReadFile(string address) => embeddedFiles.GetValueOrDefault(address) ?? FindFile(address);
 
     private SourceText Prepared(SourceText text) => text with { Text = Prepare(text.Text) };
 

@@ -25,6 +25,7 @@ internal static class YamlBankReader
         builder.SourceKind = question["kind"]?.ToString() ?? "";
         foreach (var (key, value) in question.Where(entry => entry.Key is not ("objective" or "retired" or "figure" or "figure-alt")))
             builder.Tree[key] = value?.DeepClone();
+        builder.IsIncomplete = question["figure"] is not null;
         if (question["figure"] is { } figure)
             builder.LoseImage(figure.ToString());
         if (question["objective"] is not null)

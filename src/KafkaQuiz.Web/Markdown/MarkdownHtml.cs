@@ -3,11 +3,11 @@ using System.Text.RegularExpressions;
 using Ganss.Xss;
 using KafkaQuiz.Content.Figures;
 using KafkaQuiz.Content.Notes;
+using KafkaQuiz.Exchange;
 using KafkaQuiz.Web.Languages;
 using KafkaQuiz.Web.Markdown.Figures;
 using KafkaQuiz.Web.Markdown.Highlighting;
 using Markdig;
-using Markdig.Extensions.EmphasisExtras;
 using Markdig.Extensions.Tables;
 using Markdig.Renderers.Html;
 using Markdig.Syntax;
@@ -40,9 +40,7 @@ public sealed partial class MarkdownHtml : IDisposable
     private const int HighestHeading = 3;
     private const int LowestHeading = 5;
 
-    // Of the extras of emphasis only ~~struck out~~: two ranges in a sentence (0~2, 3~4) are no subscript.
-    private static readonly MarkdownPipeline Pipeline = new MarkdownPipelineBuilder()
-        .UsePipeTables().UseEmphasisExtras(EmphasisExtraOptions.Strikethrough).UseAutoLinks().DisableHtml().Build();
+    private static readonly MarkdownPipeline Pipeline = QuestionMarkdown.Pipeline;
 
     private static readonly HtmlSanitizer Sanitizer = CreateSanitizer();
 

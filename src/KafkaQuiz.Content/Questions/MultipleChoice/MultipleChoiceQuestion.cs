@@ -16,6 +16,7 @@ public sealed record MultipleChoiceQuestion(
 {
     internal static MapShape Shape { get; } = QuestionShapes.Common("multiple-choice",
         Key.Optional("shuffle", TruthShape.Any),
+        Key.Optional("labels", QuestionShapes.Labels),
         Key.Optional("scoring", new EnumShape("all-or-nothing", "right-minus-wrong", "per-choice")),
         Key.Required("choices", new RelaxedShape(new ListShape(QuestionShapes.Choice, 4, 6), new ListShape(QuestionShapes.Choice, 2, 20))));
 

@@ -11,6 +11,7 @@ public sealed record SingleChoiceQuestion(QuestionInfo Info, IReadOnlyList<Choic
 {
     internal static MapShape Shape { get; } = QuestionShapes.Common("single-choice",
         Key.Optional("shuffle", TruthShape.Any),
+        Key.Optional("labels", QuestionShapes.Labels),
         Key.Required("choices", new RelaxedShape(new ListShape(QuestionShapes.Choice, 3, 5), new ListShape(QuestionShapes.Choice, 2, 20))));
 
     public override QuestionKind Kind => QuestionKind.SingleChoice;

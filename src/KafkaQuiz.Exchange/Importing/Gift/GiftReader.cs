@@ -16,11 +16,15 @@ internal static partial class GiftReader
         var lines = new List<string>();
         int number = 0;
         int start = 0;
+        string? innerComment = null;
         foreach (string line in text.ReplaceLineEndings("\n").Split('\n').Append(""))
         {
             number++;
             string trimmed = line.Trim();
-            if (trimmed.StartsWith("//", StringComparison.Ordinal) || trimmed.StartsWith("$CATEGORY:", StringComparison.Ordinal))
+            bool isComment = trimmed.StartsWith("//", StringComparison.Ordinal);
+            if (isComment && lines.Count > 0)
+                innerComment ??= QuestionBuilder.Shorten(trimmed);
+            if (isComment || trimmed.StartsWith("$CATEGORY:", StringComparison.Ordinal))
                 continue;
             if (trimmed.Length > 0)
             {
@@ -30,14 +34,19 @@ internal static partial class GiftReader
             else if (lines.Count > 0)
             {
                 string item = string.Join('\n', lines);
+                string? comment = innerComment;
+                innerComment = null;
                 lines.Clear();
-                yield return new(SourceItem.AtLine(start), builder => Build(builder, HideEscapes(item).Trim()));
+                yield return new(SourceItem.AtLine(start), builder => Build(builder, HideEscapes(item).Trim(), comment));
             }
         }
     }
 
-    private static void Build(QuestionBuilder builder, string item)
+    private static void Build(QuestionBuilder builder, string item, string? comment)
     {
+        // Within a question, such a line may have been meant as a part of its Java code.
+        if (comment is not null)
+            builder.Lose($"//로 시작하는 줄은 GIFT 주석이므로 제외했습니다: {comment}", $"A line is left out as a GIFT comment: {comment}");
         if (Title().Match(item) is { Success: true } title)
         {
             builder.Title = Restore(title.Groups[1].Value);
@@ -64,7 +73,7 @@ internal static partial class GiftReader
 
         string after = item[(close + 1)..];
         bool isMissingWord = Text(after, format).ToPlain().Length > 0;
-        builder.Ask(Text(item[..open] + (isMissingWord ? "＿＿＿＿" : "") + after, format));
+        builder.Ask(Text(item[..open] + (isMissingWord ? QuestionBuilder.Gap : "") + after, format));
 
         string[] parts = item[(open + 1)..close].Split("####", 2);
         BuildKey(builder, parts[0].Trim(), format);
@@ -79,6 +88,13 @@ internal static partial class GiftReader
         {
             builder.SourceKind = "essay";
             builder.Essay();
+        }
+        else if (OrderingOptions().Match(key) is { Success: true } options)
+        {
+            var items = key[options.Length..].Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+            builder.SourceKind = "ordering";
+            builder.Ordering(items.Select(item => new WeightedAnswer(Text(item, format), 0)));
+            builder.MoodleOrderingOptions(options.Groups["grading"].Value, options.Groups["selection"].Value);
         }
         else if (key[0] == '#')
         {
@@ -103,6 +119,7 @@ internal static partial class GiftReader
             bool isSingle = answers.Any(answer => answer.IsRight);
             builder.SourceKind = isSingle ? "single-choice" : "multiple-choice";
             RefuseUnescapedSigns(key, answers, isChoice: true);
+            CheckNumberSigns(builder, key);
             if (answers.TrueForAll(answer => answer.Percent <= 0))
                 throw new ImportException("정답이 없습니다. 정답 앞에는 ~ 대신 =를 쓰세요.", "No choice is marked as correct. Write = instead of ~ before the correct one.");
             if (isSingle)
@@ -119,8 +136,30 @@ internal static partial class GiftReader
         {
             var answers = Answers(key, "plain", format);
             builder.SourceKind = "short-answer";
+            if (key[0] != '=' && Code().IsMatch(key))
+            {
+                throw new ImportException(
+                    @"{ } 안의 내용이 답이 아니라 코드로 보입니다. 중괄호 문자는 \{, \}로 쓰고, 답이라면 앞에 =를 붙이세요.",
+                    @"The text in { } looks like code. Write its braces as \{ and \}, or put = before it if it is the answer.");
+            }
+
             RefuseUnescapedSigns(key, answers, isChoice: false);
+            CheckNumberSigns(builder, key);
             builder.ShortText(answers, caseMatters: false, wildcards: true);
+        }
+    }
+
+    // {=Broker #2} is valid GIFT for the answer "Broker" with the feedback "2".
+    private static void CheckNumberSigns(QuestionBuilder builder, string key)
+    {
+        foreach (Match sign in NumberSignInAnswer().Matches(key))
+        {
+            string words = Restore(sign.Value.Trim());
+            string ko = $"'{words}'의 #부터는 답이 아니라 피드백으로 읽힙니다. 답에 들어가는 #은 \\#으로 쓰세요.";
+            string en = $"The # in '{words}' ends the answer and starts its feedback. Write \\# within an answer.";
+            if (sign.Groups["end"].Success)
+                throw new ImportException(ko, en);
+            builder.Lose(ko, en);
         }
     }
 
@@ -189,7 +228,7 @@ internal static partial class GiftReader
     private static (SourceText Left, SourceText Right, SourceText Feedback) Pair(string pair, string format)
     {
         if (pair.Split("->", 2) is [var left, var right])
-            return (Text(left, format), Text(right, "plain"), default);
+            return (Text(left, format), Text(right, "moodle"), default);
         string shown = Restore(pair.Trim());
         throw new ImportException($"'{shown}'에 ->가 없습니다. 답에 들어가는 =는 \\=로 쓰세요.", $"'{shown}' has no ->. Write \\= for an = within a pair.");
     }
@@ -253,4 +292,21 @@ internal static partial class GiftReader
 
     [GeneratedRegex(@"[0-9]{1,20} ~ [0-9]{1,20}")]
     private static partial Regex RangeOfNumbers();
+
+    [GeneratedRegex(@"(?<=[=~])([^=~#\n]{0,200}#[0-9]+|([^=~#\n]{0,200} )?[CF]#(?!\w))(?<end>(?=\s*([=~#]|\z)))?")]
+    private static partial Regex NumberSignInAnswer();
+
+    [GeneratedRegex(@"""\s*:|;|\(\)")]
+    private static partial Regex Code();
+
+    [GeneratedRegex("""
+        \A>\s*[0-9]+
+        ([ ]+(?<selection>ALL|EXACT|RANDOM|REL|CONTIGUOUS|CONTIG)\b)?
+        ([ ]+(HORIZONTAL|HORI|H|VERTICAL|VERT|V|0|1)\b)?
+        ([ ]+(?<grading>(ALL_OR|ABS|REL|LONGEST)[A-Z_]*))?
+        ([ ]+(SHOW|TRUE|YES|HIDE|FALSE|NO|0|1)\b)?
+        ([ ]+(none|123|abc|ABCD|iii|IIII)\b)?
+        (?=\s)
+        """, RegexOptions.IgnorePatternWhitespace)]
+    private static partial Regex OrderingOptions();
 }

@@ -29,7 +29,8 @@ internal static partial class MoodleCloze
         if (type is "NUMERICAL" or "NM")
             return builder.NumberBlank([.. answers.Where(answer => answer.Text.Text != "*").Select(Number)]);
         bool isMenu = type.StartsWith("MULTICHOICE", StringComparison.Ordinal) || type.StartsWith("MC", StringComparison.Ordinal);
-        return isMenu ? builder.MenuBlank(answers) : throw ImportException.UnknownKind(type);
+        var options = answers.Select(answer => answer with { Text = new(answer.Text.Text, TextFormat.Moodle) });
+        return isMenu ? builder.MenuBlank([.. options]) : throw ImportException.UnknownKind(type);
     }
 
     private static WeightedAnswer Answer(string written)

@@ -17,11 +17,8 @@ internal sealed partial class MoodleReader(XElement question, QuestionBuilder bu
         .Where(question => question.AttributeText("type") != "category")
         .Select(question => new SourceItem(SourceItem.AtLine(question.Line()), builder => new MoodleReader(question, builder).Build()));
 
-    private static SourceText Text(XElement? element, string usualFormat = "")
-    {
-        string format = element.AttributeText("format");
-        return SourceText.FromMoodle(element.Child("text")?.Value ?? "", format.Length > 0 ? format : usualFormat);
-    }
+    private static SourceText Text(XElement? element) =>
+        SourceText.FromMoodle(element.Child("text")?.Value ?? "", element.AttributeText("format"));
 
     private static decimal Percent(XElement answer) =>
         answer.AttributeText("fraction") is { Length: > 0 } fraction ? QuestionBuilder.ParseNumber(fraction) : 0;
@@ -49,7 +46,11 @@ internal sealed partial class MoodleReader(XElement question, QuestionBuilder bu
         builder.Points(question.ChildText("defaultgrade"));
         builder.Explain(Text(question.Child("generalfeedback")));
         if (question.ChildText("image") is { Length: > 0 } oldImage)
+        {
             builder.LoseImage(oldImage);
+            builder.IsIncomplete = true;
+        }
+
         if (question.Children("hint").Any(hint => !Text(hint).IsEmpty))
             builder.Lose("힌트는 가져오지 않습니다.", "Hints are left out.");
         if (question.Elements().Any(child => child.Name.LocalName.EndsWith("correctfeedback", StringComparison.Ordinal) && !Text(child).IsEmpty))
@@ -75,10 +76,12 @@ internal sealed partial class MoodleReader(XElement question, QuestionBuilder bu
                 BuildNumeric(answers, isFormula: type != "numerical");
                 break;
             case "matching" or "match" or "ddmatch":
-                builder.Matching(question.Children("subquestion").Select(pair => (Text(pair), Text(pair.Child("answer"), "plain"), default(SourceText))));
+                builder.Matching(question.Children("subquestion")
+                    .Select(pair => (Text(pair), Text(pair.Child("answer")), default(SourceText))));
                 break;
             case "ordering":
-                BuildOrdering(answers);
+                builder.Ordering(answers.Select(Choice));
+                builder.MoodleOrderingOptions(question.ChildText("gradingtype"), question.ChildText("selecttype"));
                 break;
             case "essay":
                 BuildEssay();
@@ -165,22 +168,6 @@ internal sealed partial class MoodleReader(XElement question, QuestionBuilder bu
         return isFormula
             ? new(formulas.ToExpression(text), tolerance, Percent(answer), feedback)
             : new(QuestionBuilder.ParseNumber(text), tolerance, Percent(answer), feedback);
-    }
-
-    private void BuildOrdering(List<XElement> answers)
-    {
-        builder.Ordering(answers.Select(Choice));
-        string grading = question.ChildText("gradingtype");
-        if (grading != "ALL_OR_NOTHING")
-            builder.Tree["scoring"] = grading == "LONGEST_ORDERED_SUBSET" ? "longest-run" : "adjacent-pairs";
-        if (grading is not ("ALL_OR_NOTHING" or "RELATIVE_NEXT_EXCLUDE_LAST"))
-        {
-            string scoring = builder.Tree["scoring"]!.ToString();
-            builder.Lose($"부분 점수는 {grading} 대신 {scoring} 방식으로 계산합니다.", $"Partial credit uses {scoring} instead of {grading}.");
-        }
-
-        if (question.ChildText("selecttype") is "RANDOM" or "CONTIGUOUS")
-            builder.Lose("항목 일부만 뽑지 않고 모두 보여 줍니다.", "All items are shown, not a subset.");
     }
 
     private void BuildGaps(SourceText text, string optionName)

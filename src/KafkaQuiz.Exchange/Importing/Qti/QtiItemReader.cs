@@ -34,7 +34,7 @@ internal sealed partial class QtiItemReader(XElement item, QuestionBuilder build
             builder.Ask(text);
         }
 
-        builder.Points(Metadata(item, "points_possible"));
+        builder.Points(FindPoints());
         builder.Explain(rules.Feedback("general_fb"));
         if (!rules.Feedback("correct_fb").IsEmpty || !rules.Feedback("general_incorrect_fb").IsEmpty)
             builder.Lose("정답·오답 공통 피드백은 가져오지 않습니다.", "The general feedback for correct and incorrect answers is left out.");
@@ -49,6 +49,20 @@ internal sealed partial class QtiItemReader(XElement item, QuestionBuilder build
     }
 
     private static bool IsResponse(XElement element) => element.Name.LocalName is "response_lid" or "response_str" or "response_num";
+
+    // In a Canvas question group, the group's points replace those of its questions.
+    private string FindPoints()
+    {
+        var group = item.Parent?.Elements().TakeWhile(element => element.Name.LocalName is not ("item" or "section"));
+        string?[] points =
+        [
+            group?.SelectMany(element => element.Below("points_per_item")).FirstOrDefault()?.Value.Trim(),
+            Metadata(item, "points_possible"),
+            Metadata(item, "cc_weighting"),
+            Metadata(item, "qmd_weighting"),
+        ];
+        return points.FirstOrDefault(value => !string.IsNullOrEmpty(value)) ?? "";
+    }
 
     private string FindType()
     {
@@ -142,6 +156,12 @@ internal sealed partial class QtiItemReader(XElement item, QuestionBuilder build
             throw new ImportException("점수를 받는 선택지 조합이 여러 개입니다.", "Several combinations of choices earn points.");
         builder.MultipleChoice(Options(responses[0]), allOrNothing: rules.Scoring.Count == 1);
         KeepOrder();
+        if (rules.Scoring is [var rule] && QtiRules.Required(rule).Count() > 1 && Metadata(item, "question_type").Length > 0)
+        {
+            builder.Lose(
+                "파일에 적힌 대로 모두 맞혀야 점수를 줍니다. Canvas에서는 부분 점수를 받았을 수 있습니다.",
+                "It is graded all-or-nothing, as the file says. Canvas may have given partial credit.");
+        }
     }
 
     private WeightedNumber Number(XElement condition)

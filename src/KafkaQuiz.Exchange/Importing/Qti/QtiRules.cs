@@ -86,6 +86,6 @@ internal sealed class QtiRules
     {
         if (text.Name.LocalName == "matimage")
             return new XElement("img", new XAttribute("src", text.AttributeText("uri"))).ToString();
-        return text.AttributeText("texttype") == "text/html" ? text.Value : System.Net.WebUtility.HtmlEncode(text.Value);
+        return text.AttributeText("texttype") == "text/html" ? text.Value : PlainText.ToHtml(PlainText.Trim(text.Value));
     }
 }

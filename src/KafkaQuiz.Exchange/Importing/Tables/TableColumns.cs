@@ -1,72 +1,87 @@
-using System.Text.RegularExpressions;
-
 namespace KafkaQuiz.Exchange.Importing.Tables;
 
-/// <summary>The column of a choice, with the number by which the answer names it.</summary>
-internal readonly record struct ChoiceColumn(int Number, int Column);
+/// <summary>The column of a choice and that of its feedback (-1 for none), with the number by which the answer names it.</summary>
+internal readonly record struct ChoiceColumn(int Number, int Column, int FeedbackColumn);
 
-/// <summary>The columns of a sheet of questions, by their index; -1 for one that the sheet lacks.</summary>
-internal sealed partial record TableColumns(
-    int HeaderIndex, int Question, int Answer, int Explanation, int Points, int Source, int ChoiceList, ChoiceColumn[] Choices)
+/// <summary>The header of a sheet, and the role of each column.</summary>
+/// <param name="HeaderIndex">Among the rows that have a value; -1 if there is no header.</param>
+/// <param name="Titles">The cells of the header.</param>
+/// <param name="Roles">One for each title.</param>
+internal sealed record TableColumns(int HeaderIndex, string[] Titles, ColumnRole[] Roles)
 {
     /// <summary>The header is looked for in this many rows, since a title may stand above it.</summary>
     public const int MaxHeaderRow = 10;
 
-    /// <summary>Columns that have no meaning here. A column that only numbers the rows is not among them.</summary>
-    public IReadOnlyList<(int Index, string Title)> Unused { get; private init; } = [];
+    /// <summary>Whether the user has chosen the roles, and so knows which columns are left out.</summary>
+    public bool IsMapped { get; private init; }
 
-    public static TableColumns? Find(Sheet sheet) =>
-        ReadPossibleHeaders(sheet).FirstOrDefault(columns => columns.Question >= 0 && columns.Answer >= 0);
+    /// <summary>A sheet of essays needs no answers.</summary>
+    public bool IsComplete => Has(ColumnRole.Question) && (Has(ColumnRole.Answer) || (Has(ColumnRole.Kind) && !Has(ColumnRole.Choice)));
 
-    /// <summary>Whether the sheet has a header with a question and choices, but no answer.</summary>
-    public static bool LacksAnswer(Sheet sheet) =>
-        ReadPossibleHeaders(sheet).Any(columns => columns is { Question: >= 0, Answer: < 0, Choices.Length: > 1 });
+    /// <summary>Whether the header is surely one of questions, even if a column is missing.</summary>
+    public bool IsRecognised => Roles.Distinct().Count(role => role != ColumnRole.Ignore) > 1;
 
-    private static IEnumerable<TableColumns> ReadPossibleHeaders(Sheet sheet) =>
-        sheet.Rows.Take(MaxHeaderRow).Select((row, index) => ReadHeader(index, row.Cells));
+    /// <summary>The first column with a role; -1 if there is none.</summary>
+    public int this[ColumnRole role] => Array.IndexOf(Roles, role);
 
-    private static TableColumns ReadHeader(int index, string[] cells)
+    /// <summary>The most likely header: a complete one, a recognised one, or else the first row that is more than a title.</summary>
+    public static TableColumns Find(Sheet sheet)
     {
-        string[] written = [.. cells.Select(cell => CellText.ToHalfWidth(cell).ToUpperInvariant())];
-
-        // Parentheses hold a remark, as in 정답(1~4), unless they hold the number of a choice, as in 보기(1).
-        string[] titles = [.. written.Select(title =>
-            Punctuation().Replace(title, "") is var whole && ChoiceTitle().IsMatch(whole) ? whole : Decoration().Replace(title, ""))];
-        int Column(params string[] names) => names.Select(name => Array.IndexOf(titles, name)).FirstOrDefault(found => found >= 0, -1);
-        var columns = new TableColumns(
-            index,
-            Column("문제내용", "문항내용", "문제", "질문", "문항", "QUESTIONTEXT", "QUESTION"),
-            Column("정답", "정답번호", "답", "CORRECTANSWER", "ANSWER", "CORRECT", "KEY"),
-            Column("해설", "풀이", "설명", "EXPLANATION", "FEEDBACK"),
-            Column("배점", "점수", "POINTS"),
-            Column("출처", "SOURCE"),
-            Column("보기", "선택지", "선지", "CHOICES", "OPTIONS"),
-            FindChoices(titles));
-        int[] used = [columns.Question, columns.Answer, columns.Explanation, columns.Points, columns.Source];
-        var unused = Enumerable.Range(0, titles.Length).Except(used).Except(columns.Choices.Select(choice => choice.Column))
-            .Where(column => titles[column] is not ("번호" or "NO" or "#" or "순번"));
-        return columns with { Unused = [.. unused.Select(column => (column, cells[column]))] };
+        var headers = sheet.Rows.Take(MaxHeaderRow)
+            .Select((row, index) => new TableColumns(index, row.Cells, ColumnTitles.FindRoles(row.Cells))).ToList();
+        return headers.Find(header => header.IsComplete)
+            ?? headers.Find(header => header.IsRecognised)
+            ?? headers.MaxBy(header => Math.Min(header.Titles.Count(title => title.Length > 0), 3))
+            ?? new(-1, [], []);
     }
 
-    // The answer 2 means the column 보기2, wherever it stands. Only if two columns have the same number does their order decide.
-    private static ChoiceColumn[] FindChoices(string[] titles)
+    public bool Has(ColumnRole role) => this[role] >= 0;
+
+    public int[] FindAll(ColumnRole role) => [.. Enumerable.Range(0, Roles.Length).Where(column => Roles[column] == role)];
+
+    public TableColumns Map(ImportOptions options)
     {
-        var choices = (
-            from column in Enumerable.Range(0, titles.Length)
-            let title = ChoiceTitle().Match(titles[column])
-            where title.Success
-            select new ChoiceColumn(CellText.ParseLabel(title.Groups["label"].Value), column)).ToList();
-        return choices.DistinctBy(choice => choice.Number).Count() == choices.Count
-            ? [.. choices.OrderBy(choice => choice.Number)]
-            : [.. choices.Select((choice, index) => choice with { Number = index + 1 })];
+        if (options.Columns.Count == 0)
+            return this;
+        ColumnRole[] roles = [.. Titles.Select((_, column) => options.Columns.ElementAtOrDefault(column))];
+        var mapped = this with { Roles = roles, IsMapped = true };
+        return options.HasNoHeader ? mapped with { HeaderIndex = -1, Titles = [.. Titles.Select(_ => "")] } : mapped;
     }
 
-    [GeneratedRegex(@"[\s_.*]|\([^()]+\)$")]
-    private static partial Regex Decoration();
+    public ChoiceColumn[] FindChoices()
+    {
+        var feedback = NumberColumns(ColumnRole.Feedback);
+        var choices = NumberColumns(ColumnRole.Choice).OrderBy(choice => choice.Key);
+        return [.. choices.Select(choice => new ChoiceColumn(choice.Key, choice.Value, feedback.GetValueOrDefault(choice.Key, -1)))];
+    }
 
-    [GeneratedRegex(@"[\s_.*()]")]
-    private static partial Regex Punctuation();
+    /// <summary>Why no question can be read with these roles; null if they will do.</summary>
+    public ImportException? FindProblem()
+    {
+        var single = Roles.Where(role => role is not (ColumnRole.Ignore or ColumnRole.Passage or ColumnRole.Choice or ColumnRole.Feedback));
+        if (single.CountBy(role => role).Any(role => role.Value > 1))
+            return new("지문, 선택지, 선택지 해설 외에는 열을 하나씩만 지정할 수 있습니다.", "Only passages, choices and their feedback can have several columns.");
+        if (IsComplete)
+            return null;
+        if (Has(ColumnRole.Question))
+        {
+            return new(
+                "'문제' 열은 있지만 '정답' 열이 없습니다. 정답이 있는 열을 지정하거나 그 열의 제목을 '정답'으로 바꾸세요.",
+                "There is a column for the question, but none is called 'Answer'. Map or rename the column that contains the answers.");
+        }
 
-    [GeneratedRegex("^((보기|선택지|선지|답안|CHOICE|OPTION)(?<label>[0-9]{1,2}|[A-J]|[①-⑩])|(?<label>[1-9])번?(보기)?|(?<label>[A-J]|[①-⑩]))$")]
-    private static partial Regex ChoiceTitle();
+        return Has(ColumnRole.Answer)
+            ? new(
+                "'정답' 열은 있지만 '문제' 열이 없습니다. 문제가 있는 열을 지정하거나 그 열의 제목을 '문제'로 바꾸세요.",
+                "There is a column for the answer, but none is called 'Question'. Map or rename the column that contains the questions.")
+            : new("'문제'와 '정답' 열 제목을 찾지 못했습니다.", "The column headers 'Question' and 'Answer' were not found.");
+    }
+
+    // The answer 2 means the column 보기2, wherever it stands. Only if a number is missing or repeated does the order of columns decide.
+    private Dictionary<int, int> NumberColumns(ColumnRole role)
+    {
+        int[] columns = FindAll(role);
+        var numbers = columns.Select(column => ColumnTitles.FindNumber(Titles[column])).OfType<int>().Distinct().ToList();
+        return (numbers.Count == columns.Length ? numbers : Enumerable.Range(1, columns.Length)).Zip(columns).ToDictionary();
+    }
 }

@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace KafkaQuiz.Exchange.Importing.Texts;
 
 internal enum TextFormat
@@ -7,10 +5,13 @@ internal enum TextFormat
     Plain,
     Html,
     Markdown,
+
+    /// <summary>Moodle's default: text whose line breaks count, and that may have tags and character references.</summary>
+    Moodle,
 }
 
 /// <summary>A text of an imported file, in the format that the file gives it.</summary>
-internal readonly partial record struct SourceText(string? Content, TextFormat Format)
+internal readonly record struct SourceText(string? Content, TextFormat Format)
 {
     public string Text
     {
@@ -22,35 +23,14 @@ internal readonly partial record struct SourceText(string? Content, TextFormat F
 
     public static SourceText Plain(string text) => new(text, TextFormat.Plain);
 
-    /// <summary>A text in one of Moodle's formats. Its default is HTML if there are HTML tags; <c>&lt;topic&gt;</c> alone stays text.</summary>
     public static SourceText FromMoodle(string text, string format) => new(text, format switch
     {
         "html" => TextFormat.Html,
         "markdown" => TextFormat.Markdown,
         "plain" or "plain_text" => TextFormat.Plain,
-        _ => HtmlTag().IsMatch(text) ? TextFormat.Html : TextFormat.Plain,
+        _ => TextFormat.Moodle,
     });
 
-    public string ToPlain() => Format == TextFormat.Html ? HtmlToMarkdown.ToPlain(Text) : Text.Trim();
-
-    public string ToMarkdown(QuestionBuilder builder, bool mayKeepImage)
-    {
-        if (Text.Contains(@"\(", StringComparison.Ordinal) || Text.Contains("$$", StringComparison.Ordinal))
-            builder.Lose("TeX 수식은 원문 그대로 표시됩니다.", "TeX formulas are shown as their source.");
-        string text = Text.ReplaceLineEndings("\n").Trim();
-        if (Format == TextFormat.Markdown)
-        {
-            foreach (Match image in MarkdownImage().Matches(text))
-                builder.LoseImage(image.Groups[1].Value);
-            return text;
-        }
-
-        return Format == TextFormat.Html ? new HtmlToMarkdown(builder, mayKeepImage).Convert(text) : MarkdownText.FromPlain(text);
-    }
-
-    [GeneratedRegex(@"</?(p|br|b|i|u|em|strong|code|pre|div|span|ul|ol|li|table|img|a|sub|sup|h[1-6]|script)(\s[^<>]*)?/?>", RegexOptions.IgnoreCase)]
-    private static partial Regex HtmlTag();
-
-    [GeneratedRegex(@"!\[[^\[\]]*\]\(([^()\s]*)")]
-    private static partial Regex MarkdownImage();
+    /// <summary>The text without formatting, for titles and comparisons. Its losses are not reported.</summary>
+    public string ToPlain() => TextConversion.ToPlain(this, builder: null);
 }

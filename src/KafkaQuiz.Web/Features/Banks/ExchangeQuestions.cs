@@ -18,12 +18,23 @@ internal sealed class ExchangeQuestions(KafkaQuizDbContext database, BankWrites 
     private static readonly LocalizedText Known = new("이미 이 문제 은행에 있는 문제입니다. 바꾸지 않았습니다.", "This bank already has this question. It was not changed.");
     private static readonly LocalizedText Full = new("문제 은행이 가득 찼습니다.", "The bank is full.");
 
-    public static AnswerColumn ParseAnswerColumn(string? name) => name switch
+    /// <summary>The options of an import, from the form or the query; null if the first choice or a column's role is not valid.</summary>
+    public static ImportOptions? ParseOptions(string? answerColumn, string? firstChoice, string? columns, bool hasNoHeader)
     {
-        "number" => AnswerColumn.Number,
-        "text" => AnswerColumn.Text,
-        _ => AnswerColumn.Detect,
-    };
+        if (firstChoice is not (null or "" or "0" or "1") || ImportOptions.ParseColumns(columns) is not { } roles) return null;
+        return new()
+        {
+            AnswerColumn = answerColumn switch
+            {
+                "number" => AnswerColumn.Number,
+                "text" => AnswerColumn.Text,
+                _ => AnswerColumn.Detect,
+            },
+            CountsFromZero = string.IsNullOrEmpty(firstChoice) ? null : firstChoice == "0",
+            Columns = roles,
+            HasNoHeader = hasNoHeader,
+        };
+    }
 
     /// <summary>Reads at most one byte more than <paramref name="limit"/>, which is enough for the file to be refused.</summary>
     public static async Task<byte[]> ReadUploadAsync(Stream upload, int limit, CancellationToken cancellationToken)
@@ -36,14 +47,15 @@ internal sealed class ExchangeQuestions(KafkaQuizDbContext database, BankWrites 
     }
 
     /// <summary>What an import would do with each item. Nothing is written.</summary>
-    public Task<ImportReport> ReviewAsync(OpenBank bank, byte[] file, AnswerColumn answerColumn, CancellationToken cancellationToken) =>
-        SkipKnownAsync(bank, QuestionImporter.Read(file, answerColumn, bank.Key, bank.Bank.Secret), cancellationToken);
+    public Task<ImportReport> ReviewAsync(OpenBank bank, byte[] file, ImportOptions options, CancellationToken cancellationToken) =>
+        SkipKnownAsync(bank, QuestionImporter.ReadWith(file, options, bank.Key, bank.Bank.Secret), cancellationToken);
 
     /// <summary>Imports all items that can be, in one transaction. An item that the bank has is skipped, so importing again changes nothing.</summary>
-    public Task<ImportReport> ImportAsync(OpenBank bank, byte[] file, AnswerColumn answerColumn, bool publish, CancellationToken cancellationToken)
+    public Task<ImportReport> ImportAsync(
+        OpenBank bank, byte[] file, ImportOptions options, bool publish, CancellationToken cancellationToken)
     {
         // Reading the file and describing its questions is done before the transaction, which other writers wait for.
-        var read = QuestionImporter.Read(file, answerColumn, bank.Key, bank.Bank.Secret);
+        var read = QuestionImporter.ReadWith(file, options, bank.Key, bank.Bank.Secret);
         var rows = read.Items.Where(item => item.Question is not null).ToDictionary(item => item.Number, item => ToRow(bank, item));
         return database.InOneTransactionAsync(
             async () =>
@@ -57,7 +69,7 @@ internal sealed class ExchangeQuestions(KafkaQuizDbContext database, BankWrites 
                     row.PublishedVersion = 0;
                     database.Add(row);
                     if (item.Image is not null) await writes.AddImageAsync(bank, item.Image, cancellationToken);
-                    if (publish) await writes.PublishAsync(bank, row, item.Question!, item.Image, cancellationToken);
+                    if (publish && !item.IsIncomplete) await writes.PublishAsync(bank, row, item.Question!, item.Image, cancellationToken);
                 }
 
                 await writes.CommitAsync(bank, publish, cancellationToken);
@@ -115,7 +127,7 @@ internal sealed class ExchangeQuestions(KafkaQuizDbContext database, BankWrites 
             LocalizedText? reason = null;
             if (item.Question is { } question && names.Contains(NameOf(bank, question))) reason = Known;
             else if (item.Question is not null && room-- <= 0) reason = Full;
-            items.Add(reason is null ? item : item with { Question = null, Yaml = "", Image = null, Losses = [], SkipReason = reason });
+            items.Add(reason is null ? item : new(item.Number, item.Location, item.Title, item.SourceKind) { SkipReason = reason });
         }
 
         return report with { Items = items };

@@ -2,6 +2,7 @@ using System.Globalization;
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Web.Features.Quizzes;
+using KafkaQuiz.Web.Features.Quizzes.Questions;
 using KafkaQuiz.Web.Languages;
 
 namespace KafkaQuiz.Web.Features.Banks;
@@ -9,16 +10,13 @@ namespace KafkaQuiz.Web.Features.Banks;
 /// <summary>The key of a variant in a few words of Markdown, for the review of an import and for the key of a printed exam.</summary>
 internal static class KeyText
 {
-    /// <summary>The label of a choice on paper: ① to ⑳.</summary>
-    public static string Circled(int index) => index < 20 ? ((char)('①' + index)).ToString() : $"({index + 1})";
-
     public static string Letter(int index) => index < 26 ? ((char)('A' + index)).ToString() : $"A{index - 25}";
 
     /// <param name="variant">The question as it is shown.</param>
     /// <param name="withNumbers">Whether choices are named by their label on paper; otherwise by their text.</param>
     public static string Write(QuestionVariant variant, bool withNumbers)
     {
-        string Name(int index, LocalizedText text) => withNumbers ? Circled(index) : text.Shown();
+        string Name(int index, LocalizedText text) => withNumbers ? ChoiceLabel.For(variant, index).TrimEnd('.') : text.Shown();
         string Right(IReadOnlyList<VariantChoice> choices) =>
             string.Join(", ", choices.Index().Where(choice => choice.Item.Correct).Select(choice => Name(choice.Index, choice.Item.Text)));
 

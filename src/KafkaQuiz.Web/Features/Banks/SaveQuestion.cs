@@ -5,6 +5,7 @@ using KafkaQuiz.Data;
 using KafkaQuiz.Data.Banks;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Exchange;
+using KafkaQuiz.Exchange.Importing;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Quizzes;
 using Microsoft.EntityFrameworkCore;
@@ -140,6 +141,7 @@ internal sealed class SaveQuestion(KafkaQuizDbContext database, BankWrites write
         var variant = question.Vary(0);
         if (!KindTraits.For(question.Kind).IsMarkedByHand && !Grader.Grade(variant, variant.RightResponse()).IsRight)
             advice.Add(Problem(FaultSeverity.Warning, "", "정답을 그대로 입력해도 만점이 나오지 않습니다.", "The answer key itself does not earn full marks."));
+        if (ChoiceReferences.Advise(question) is { } order) advice.Add(Problem(FaultSeverity.Warning, "", order.Ko, order.En));
 
         // Each text of a question stands on lines of its own in the search text.
         string text = "\n" + QuestionTexts.Normalize((question as ClozeQuestion)?.Text.Ko ?? question.Info.Ask.Ko) + "\n";

@@ -99,11 +99,12 @@ internal static class EditorFields
 
     private static IEnumerable<EditorField> Key(QuestionKind kind) => kind switch
     {
-        QuestionKind.SingleChoice => [Choices(), Shuffle()],
+        QuestionKind.SingleChoice => [Choices(), Shuffle(), Labels()],
         QuestionKind.MultipleChoice =>
         [
             Choices(),
             Shuffle(),
+            Labels(),
             Scoring(AllOrNothing(""), ("right-minus-wrong", T("선택한 정답 − 선택한 오답", "Right minus wrong")), ("per-choice", T("선택지마다", "Per choice"))),
         ],
         QuestionKind.TrueFalse =>
@@ -187,6 +188,14 @@ internal static class EditorFields
 
     private static EditorField Shuffle() =>
         Select("shuffle", T("선택지 순서", "Choice order"), ("", T("섞기", "Shuffled")), ("false", T("입력한 순서대로", "As written")));
+
+    private static EditorField Labels() => Select(
+        "labels",
+        T("선택지 기호", "Choice labels"),
+        ("", T("순서를 고정하면 ①, ②, ③", "①, ②, ③ unless shuffled")),
+        ("numbers", "①, ②, ③"),
+        ("letters", "A, B, C"),
+        ("none", T("없음", "None")));
 
     private static (string, string) AllOrNothing(string value) => (value, T("부분 점수 없음", "All or nothing"));
 

@@ -139,15 +139,23 @@ internal static class BankApi
     }
 
     private static async Task<Results<Ok<QuestionImportJson>, NotFound, ValidationProblem>> ImportAsync(
-        HttpContext http, string bank, string? mode, string? answerColumn, BankAccess access, ExchangeQuestions exchange, CancellationToken cancellationToken)
+        HttpContext http, string bank, string? mode, string? answerColumn, string? firstChoice, string? columns, bool? noHeader,
+        BankAccess access, ExchangeQuestions exchange, CancellationToken cancellationToken)
     {
         if (mode is not (null or "review" or "draft" or "publish"))
             return new FormErrors("mode", T("review, draft, publish 중 하나여야 합니다.", "Must be review, draft or publish.")).ToProblem();
         byte[] file = await ExchangeQuestions.ReadUploadAsync(http.Request.Body, ImportLimits.MaxFileBytes, cancellationToken);
-        var column = ExchangeQuestions.ParseAnswerColumn(answerColumn);
+        if (ExchangeQuestions.ParseOptions(answerColumn, firstChoice, columns, noHeader == true) is not { } options)
+        {
+            string roles = string.Join(", ", Enum.GetNames<ColumnRole>()).ToLowerInvariant();
+            return new FormErrors("", T(
+                $"firstChoice는 0 또는 1이어야 하고, columns에는 다음 값만 쓸 수 있습니다: {roles}",
+                $"firstChoice must be 0 or 1, and columns a list of: {roles}")).ToProblem();
+        }
+
         var report = mode is null or "review"
-            ? await exchange.ReviewAsync(access.Opened(bank), file, column, cancellationToken)
-            : await exchange.ImportAsync(access.Opened(bank), file, column, mode == "publish", cancellationToken);
+            ? await exchange.ReviewAsync(access.Opened(bank), file, options, cancellationToken)
+            : await exchange.ImportAsync(access.Opened(bank), file, options, mode == "publish", cancellationToken);
         return report.Refusal is { } refusal ? new FormErrors("", refusal.Shown()).ToProblem() : TypedResults.Ok(QuestionImportJson.From(report));
     }
 

@@ -71,20 +71,31 @@ internal sealed record BankQuestionJson(
 /// <param name="Kind">The kind of the question; null if it is skipped.</param>
 /// <param name="Losses">Features of the item that could not be imported.</param>
 /// <param name="Reason">Why it is skipped; null if it is imported.</param>
-internal sealed record ImportItemJson(int Number, string Location, string Title, string? Id, string? Kind, IReadOnlyList<string> Losses, string? Reason);
+/// <param name="Incomplete">Whether it lacks something that it shows, such as an image, and therefore stays a draft.</param>
+internal sealed record ImportItemJson(
+    int Number, string Location, string Title, string? Id, string? Kind, IReadOnlyList<string> Losses, string? Reason, bool Incomplete);
 
 /// <summary>The import result for each item in a file.</summary>
 /// <param name="Imported">The items that are, or in a dry run would be, imported.</param>
 /// <param name="Skipped">The items that are not imported.</param>
 /// <param name="NeedsAnswerColumn">Whether any rows were skipped that setting <c>answerColumn</c> would resolve.</param>
-internal sealed record QuestionImportJson(IReadOnlyList<ImportItemJson> Imported, IReadOnlyList<ImportItemJson> Skipped, bool NeedsAnswerColumn)
+/// <param name="NeedsFirstChoice">Whether any rows were skipped that setting <c>firstChoice</c> to 0 or 1 would resolve.</param>
+/// <param name="Columns">What each column of a spreadsheet was read as, in the words that <c>columns</c> takes.</param>
+internal sealed record QuestionImportJson(
+    IReadOnlyList<ImportItemJson> Imported,
+    IReadOnlyList<ImportItemJson> Skipped,
+    bool NeedsAnswerColumn,
+    bool NeedsFirstChoice,
+    IReadOnlyList<string> Columns)
 {
     public static QuestionImportJson From(ImportReport report)
     {
         var items = report.Items.Select(item => new ImportItemJson(
             item.Number, item.Location.Shown(), item.Title, item.Question?.Id, item.Question?.Kind.Name(),
-            [.. item.Losses.Select(loss => loss.Shown())], item.SkipReason?.Shown())).ToLookup(item => item.Id is not null);
-        return new([.. items[true]], [.. items[false]], report.NeedsAnswerColumn);
+            [.. item.Losses.Select(loss => loss.Shown())], item.SkipReason?.Shown(), item.IsIncomplete))
+            .ToLookup(item => item.Id is not null);
+        var columns = report.Columns.Select(column => column.Role.ToString().ToLowerInvariant());
+        return new([.. items[true]], [.. items[false]], report.NeedsAnswerColumn, report.NeedsFirstChoice, [.. columns]);
     }
 }
 

@@ -1,4 +1,6 @@
 using System.Buffers.Text;
+using System.Globalization;
+using KafkaQuiz.Content;
 using KafkaQuiz.Exchange.Importing;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Host;
@@ -22,43 +24,40 @@ internal static class ExchangePages
         bank.MapGet("/export", ExportAsync).For(BankRole.Reader).RequireRateLimiting(RateLimits.Costly);
     }
 
-    private static RazorComponentResult Upload(OpenBank bank, FormErrors errors) =>
-        new RazorComponentResult<ImportPage>(new { Bank = bank, Errors = errors }).WithStatus(errors);
+    private static RazorComponentResult Upload(OpenBank bank, FormErrors errors, string text = "") =>
+        new RazorComponentResult<ImportPage>(new { Bank = bank, Errors = errors, Text = text }).WithStatus(errors);
 
     private static async Task<IResult> ImportAsync(
         string bank, IFormCollection form, BankAccess access, ExchangeQuestions exchange, CancellationToken cancellationToken)
     {
         var opened = access.Opened(bank);
-        byte[] file = await ReadFileAsync(form, cancellationToken);
-        if (file.Length == 0) return Upload(opened, new("file", T("가져올 파일을 선택해 주세요.", "Choose a file to import.")));
+        byte[] file = await ImportForm.ReadFileAsync(form, cancellationToken);
+        string text = form["text"].ToString();
+        bool isPasted = !string.IsNullOrWhiteSpace(text);
+        if (file.Length == 0 || (isPasted && form.Files["file"] is not null))
+            return Upload(opened, new("file", T("파일을 선택하거나 텍스트를 붙여 넣으세요. 둘 중 하나만 가능합니다.", "Either choose a file or paste a text.")), text);
 
         string action = form["do"].ToString();
-        bool confirms = action is "publish" or "draft";
-        var answerColumn = ExchangeQuestions.ParseAnswerColumn(form["answerColumn"]);
+        if (action == "edit") return Upload(opened, [], SavedText.Read(file, out _) ?? "");
+        var options = ImportForm.ReadOptions(form);
+        bool asksToImport = action is "publish" or "draft";
+        bool confirms = asksToImport && !ImportForm.IsUnreviewed(form, options);
         var report = confirms
-            ? await exchange.ImportAsync(opened, file, answerColumn, action == "publish", cancellationToken)
-            : await exchange.ReviewAsync(opened, file, answerColumn, cancellationToken);
-        if (report.Refusal is { } refusal) return Upload(opened, new("file", refusal.Shown()));
-        if (confirms) return new SeeOther(opened.Address);
+            ? await exchange.ImportAsync(opened, file, options, action == "publish", cancellationToken)
+            : await exchange.ReviewAsync(opened, file, options, cancellationToken);
+        if (report is { Refusal: { } refusal, Columns.Count: 0 })
+            return Upload(opened, new(isPasted ? "text" : "file", refusal.Shown()), text);
+        if (confirms && report.Refusal is null) return new SeeOther(opened.Address);
         return new RazorComponentResult<ImportReviewPage>(new
         {
             Bank = opened,
             Report = report,
             EncodedFile = Base64Url.EncodeToString(file),
             AnswerColumn = form["answerColumn"].ToString(),
+            Options = options,
+            IsReadAgain = asksToImport,
+            PageNumber = int.TryParse(form["page"], CultureInfo.InvariantCulture, out int page) ? page : 1,
         });
-    }
-
-    private static async Task<byte[]> ReadFileAsync(IFormCollection form, CancellationToken cancellationToken)
-    {
-        if (form.Files["file"] is { } upload)
-        {
-            await using var content = upload.OpenReadStream();
-            return await ExchangeQuestions.ReadUploadAsync(content, ImportLimits.MaxFileBytes, cancellationToken);
-        }
-
-        string encoded = form["encoded"].ToString();
-        return Base64Url.IsValid(encoded) ? Base64Url.DecodeFromChars(encoded) : [];
     }
 
     private static async Task<IResult> ExportAsync(

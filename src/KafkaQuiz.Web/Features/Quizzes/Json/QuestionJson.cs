@@ -18,6 +18,9 @@ internal sealed record QuestionJson(
     /// <summary>single-choice, multiple-choice, true-false: values for <c>choice</c>.</summary>
     public IReadOnlyList<OptionJson>? Choices { get; init; }
 
+    /// <summary>single-choice, multiple-choice: <c>numbers</c> (①) or <c>letters</c> (A) if the choices need such labels.</summary>
+    public string? Labels { get; init; }
+
     /// <summary>cloze: Markdown in which <c>[[name]]</c> is the blank of that name.</summary>
     public string? Text { get; init; }
 
@@ -53,7 +56,10 @@ internal sealed record QuestionJson(
         var head = variant.Head;
         var json = new QuestionJson(
             variant.QuestionId, variant.Kind.Name(), head.Level.ToString().ToLowerInvariant(), variant.Points, variant.Ask.Shown(),
-            head.Figure is null ? null : "/figures/" + variant.ContentHash, head.FigureAlt?.Shown());
+            head.Figure is null ? null : "/figures/" + variant.ContentHash, head.FigureAlt?.Shown())
+        {
+            Labels = head.ChoiceLabels == ChoiceLabels.None ? null : head.ChoiceLabels.ToString().ToLowerInvariant(),
+        };
         return variant switch
         {
             SingleChoiceVariant single => json with { Choices = [.. single.Choices.Select(Option)] },

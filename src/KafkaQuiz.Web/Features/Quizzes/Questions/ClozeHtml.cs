@@ -1,6 +1,7 @@
 using System.Text.Encodings.Web;
 using System.Text.RegularExpressions;
 using KafkaQuiz.Content.Questions;
+using KafkaQuiz.Exchange;
 using Microsoft.AspNetCore.Components;
 
 namespace KafkaQuiz.Web.Features.Quizzes.Questions;
@@ -32,7 +33,7 @@ internal static partial class ClozeHtml
     }
 
     /// <summary>A menu shows text alone: the marks of code are left out.</summary>
-    public static string InMenu(string text) => text.Replace("`", "", StringComparison.Ordinal);
+    public static string InMenu(string text) => QuestionMarkdown.ToMenuText(text);
 
     public static string Input(string name, string label, string? given, bool number) =>
         $"""<input class="input" name="{Encoder.Encode(name)}" aria-label="{Encoder.Encode(label)}" value="{Encoder.Encode(given ?? "")}" autocomplete="off" autocapitalize="off" spellcheck="false"{(number ? " inputmode=\"decimal\"" : "")}>""";

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 
-namespace KafkaQuiz.Exchange.Importing.Tables;
+namespace KafkaQuiz.Exchange.Importing.Written;
 
 /// <summary>Reads numbers and the labels of choices as people and spreadsheets write them.</summary>
 internal static partial class CellText
@@ -33,9 +33,11 @@ internal static partial class CellText
         _ => int.Parse(label, CultureInfo.InvariantCulture),
     };
 
-    /// <summary>The numbers of a list of labels, such as <c>1, 3</c> or <c>①③</c>; none if the text is no such list.</summary>
+    /// <summary>The numbers of a list of labels, such as <c>1, 3</c>, <c>AC</c> or <c>①③</c>; none if the text is no such list.</summary>
     public static int[] ParseLabels(string text)
     {
+        if (JoinedLetters().IsMatch(text))
+            return [.. text.Select(letter => letter - 'A' + 1)];
         var list = text.Length > MaxLabelsLength ? Match.Empty : LabelList().Match(ToHalfWidth(text));
         return [.. list.Groups["label"].Captures.Select(label => ParseLabel(label.Value)).Distinct().Order()];
     }
@@ -45,15 +47,11 @@ internal static partial class CellText
         ? (ParseLabel(parts.Groups["label"].Value), parts.Groups["text"].Value)
         : null;
 
-    /// <summary>The text before <c>①</c>, and then that of each choice; null unless the cell counts up from ① to ② or further.</summary>
-    public static string[]? SplitAtCircledNumbers(string text)
-    {
-        var marks = CircledNumber().Matches(text);
-        if (marks.Count < 2 || marks.Index().Any(mark => ParseLabel(mark.Item.Value) != mark.Index + 1))
-            return null;
-        string[] parts = [.. CircledNumber().Split(text).Select(part => part.Trim())];
-        return parts.Skip(1).All(part => part.Length > 0) ? parts : null;
-    }
+    /// <summary>The text with the circled digits of symbol fonts, which Hangul documents often have, as ① to ⑩.</summary>
+    public static string UnifyCircled(string text) =>
+        text.AsSpan().ContainsAnyInRange('❶', '➓') ? string.Concat(text.Select(UnifyCircled)) : text;
+
+    private static char UnifyCircled(char letter) => letter is >= '❶' and <= '➓' ? (char)('①' + ((letter - '❶') % 10)) : letter;
 
     [GeneratedRegex(@"\A[-+]?(0|[1-9][0-9]*|[1-9][0-9]{0,2}([,\u00A0\u202F][0-9]{3})+)(\.[0-9]+)?([eE][-+][0-9]{1,2})?\z")]
     private static partial Regex Number();
@@ -61,12 +59,12 @@ internal static partial class CellText
     [GeneratedRegex(@"[,\u00A0\u202F]")]
     private static partial Regex GroupSeparator();
 
-    [GeneratedRegex(@"\A(?>\s*(보기\s*)?\(?" + Label + @"(\)|\.(?![0-9]))?번?\s*([,;/·&과와및]|and\b)?)+\z")]
+    [GeneratedRegex(@"\A(?>\s*((보기|[Oo]ption|[Cc]hoice)\s*)?\(?" + Label + @"(\)|\.(?![0-9]))?번?\s*([,;/·&과와및]|and\b)?)+\z")]
     private static partial Regex LabelList();
 
     [GeneratedRegex(@"\A\(?" + Label + @"([).번]\s*|\s+|(?<=[①-⑩]))(?<text>.+)\z", RegexOptions.Singleline)]
     private static partial Regex LabelAndText();
 
-    [GeneratedRegex("[①-⑩]")]
-    private static partial Regex CircledNumber();
+    [GeneratedRegex(@"\A(?=..)A?B?C?D?E?F?\z")]
+    private static partial Regex JoinedLetters();
 }

@@ -1,0 +1,132 @@
+using System.Text.RegularExpressions;
+using KafkaQuiz.Exchange.Importing.Gift;
+using KafkaQuiz.Exchange.Importing.Moodle;
+using KafkaQuiz.Exchange.Importing.Pasted;
+using KafkaQuiz.Exchange.Importing.Qti;
+using KafkaQuiz.Exchange.Importing.Tables;
+using KafkaQuiz.Exchange.Importing.Texts;
+
+namespace KafkaQuiz.Exchange.Importing;
+
+/// <summary>Chooses the reader for a file. Every format needs evidence of its own: none is a fallback.</summary>
+internal static partial class FormatDetection
+{
+    public static SourceFile Open(byte[] file, ImportOptions options)
+    {
+        const int megabytes = ImportLimits.MaxFileBytes / 1024 / 1024;
+        if (file.Length > ImportLimits.MaxFileBytes)
+            throw new ImportException($"파일이 {megabytes} MB를 넘습니다. 파일을 나눠 주세요.", $"The file is larger than {megabytes} MB. Split it.");
+        return file switch
+        {
+            [] => throw new ImportException("파일이 비어 있습니다.", "The file is empty."),
+            [0xD0, 0xCF, 0x11, 0xE0, ..] => TableReader.Read(WorkbookFile.Read(file), options),
+            [0x50, 0x4B, 3 or 5, ..] => OpenArchive(file, options),
+            [0x89, 0x50, 0x4E, 0x47, ..] or [0xFF, 0xD8, 0xFF, ..] => throw UnknownFormat(), // PNG, JPEG
+            _ when file.AsSpan().StartsWith("%PDF"u8) || file.AsSpan().StartsWith(@"{\rtf"u8) => throw Document(),
+            _ => OpenText(SafeXml.Decode(file), options),
+        };
+    }
+
+    private static SourceFile OpenArchive(byte[] file, ImportOptions options)
+    {
+        var entries = SafeArchive.Unpack(file);
+        if (entries.ContainsKey("word/document.xml") || entries.ContainsKey("Contents/section0.xml"))
+            throw Document();
+        return entries.ContainsKey("[Content_Types].xml")
+            ? TableReader.Read(WorkbookFile.Read(file, entries.GetValueOrDefault("xl/sharedStrings.xml")), options)
+            : new("qti", QtiPackage.ReadArchive(entries));
+    }
+
+    private static SourceFile OpenText(string text, ImportOptions options)
+    {
+        if (XmlStart().IsMatch(text))
+            return OpenXml(text);
+        if (TextTable.Read(text, IsTableOfQuestions) is { } sheet)
+            return TableReader.Read([sheet], options);
+
+        // A question may quote other YAML, such as `kind: KafkaTopic`, so that key alone does not decide.
+        if (YamlBankStart().IsMatch(text) || (YamlKind().IsMatch(text) && YamlIdOrAsk().IsMatch(text)))
+            return new("yaml", YamlBankReader.Read(text));
+        return OpenRunningText(text.ReplaceLineEndings("\n").Replace('\v', '\n'), options);
+    }
+
+    private static SourceFile OpenRunningText(string text, ImportOptions options)
+    {
+        const int maxLines = ImportLimits.MaxLines;
+        if (text.AsSpan().Count('\n') > maxLines)
+            throw new ImportException($"텍스트가 {maxLines}줄을 넘습니다. 나눠서 가져오세요.", $"The text has more than {maxLines} lines. Split it.");
+
+        // Code in an exam may look like a GIFT key, and GIFT feedback like an answer line. Questions with labelled choices and an answer
+        // are the surer sign; otherwise the more frequent one decides.
+        string prose = CodeFences.Mask(text);
+        int giftKeys = GiftKey().Count(prose);
+        var pasted = new PastedText(text);
+        if (!pasted.HasMostlyChoiceQuestions && (GiftMarker().IsMatch(prose) || (giftKeys > 0 && giftKeys >= pasted.AnswerCount)))
+            return new("gift", GiftReader.Read(text));
+        if (pasted.AnswerCount > 0)
+            return new("text", pasted.Read(options));
+        if (TextTable.Read(text, start => TableColumns.Find(start).IsRecognised) is { } incomplete)
+            return TableReader.Read([incomplete], options);
+        if (GiftKeyWithoutSign().IsMatch(prose))
+            return new("gift", GiftReader.Read(text));
+        if (TextTable.Read(text, IsGrid) is { } grid)
+            return TableReader.Read([grid], options);
+        return pasted.HasQuestions ? new("text", pasted.Read(options)) : throw UnknownFormat();
+    }
+
+    private static SourceFile OpenXml(string text)
+    {
+        var root = SafeXml.Parse(text);
+        return root.Name.LocalName switch
+        {
+            "quiz" => new("moodle-xml", MoodleReader.Read(root)),
+            "questestinterop" => new("qti", QtiPackage.ReadDocument(root)),
+            "manifest" => throw new ImportException(
+                "QTI 패키지의 매니페스트 파일입니다. 압축을 풀지 말고 zip 파일 전체를 선택하세요.",
+                "This is only the manifest of a QTI package. Choose the whole zip file."),
+            _ => throw UnknownFormat(),
+        };
+    }
+
+    // The answer table of a short pasted exam has the same header, but numbers in place of the questions.
+    private static bool IsTableOfQuestions(Sheet start) =>
+        TableColumns.Find(start) is { IsComplete: true } header
+        && (header.HeaderIndex == 0 || header.Has(ColumnRole.Choice)
+            || start.Rows.ElementAtOrDefault(header.HeaderIndex + 1)?[header[ColumnRole.Question]] != "1");
+
+    private static bool IsGrid(Sheet start) =>
+        start.Rows is [{ Cells: [not ['{' or '[', ..], _, ..] cells }, _, ..]
+        && start.Rows.TrueForAll(row => row.Cells.Length == cells.Length);
+
+    private static ImportException Document() => new(
+        "한글, Word, PDF 문서는 파일로 읽을 수 없습니다. 문서의 내용을 복사해서 붙여 넣거나 텍스트 파일로 저장하세요.",
+        "A Hangul, Word or PDF document cannot be read as a file. Copy its text and paste it, or save it as a text file.");
+
+    private static ImportException UnknownFormat() => new(
+        "형식을 알 수 없습니다. GIFT, Moodle XML, QTI 1.2, YAML, '문제'와 '정답' 열이 있는 스프레드시트, 문제 번호와 정답이 있는 텍스트를 가져올 수 있습니다.",
+        "The format is not recognised. Use GIFT, Moodle XML, QTI 1.2, YAML, a spreadsheet with the columns 'Question' and 'Answer', "
+        + "or a text with numbered questions and their answers.");
+
+    [GeneratedRegex(
+        @"\A(?>\s*<!--.*?-->)*\s*<(\?|!DOCTYPE|(\w+:)?(quiz|questestinterop|manifest|assessmentItem)\b)", RegexOptions.Singleline)]
+    private static partial Regex XmlStart();
+
+    [GeneratedRegex(@"^questions:[ \t]*(\[|#|\r?$)", RegexOptions.Multiline)]
+    private static partial Regex YamlBankStart();
+
+    [GeneratedRegex(@"^(- |  )?kind: ", RegexOptions.Multiline)]
+    private static partial Regex YamlKind();
+
+    [GeneratedRegex(@"^(- |  )?(id|ask):\s", RegexOptions.Multiline)]
+    private static partial Regex YamlIdOrAsk();
+
+    [GeneratedRegex(@"^(::.*::|\$CATEGORY:|\[(html|markdown|plain|moodle)\])", RegexOptions.Multiline)]
+    private static partial Regex GiftMarker();
+
+    [GeneratedRegex(@"(?<![\\$])\{\s*([=~]|#\s*[-=0-9.]|####|>\s*[0-9]|(T|TRUE|F|FALSE)\s*[#}])")]
+    private static partial Regex GiftKey();
+
+    // An essay, or a short answer without its =, at the end of a sentence or within the first one.
+    [GeneratedRegex(@"([?.>가-힣]\s{0,3}\{[^{}"";:=]{0,200}\}|\w \{\s*\})[ .]*$|\A[\w ,]+ \{\w[\w ]*\}[\w ,]*\.", RegexOptions.Multiline)]
+    private static partial Regex GiftKeyWithoutSign();
+}

@@ -1,0 +1,74 @@
+namespace KafkaQuiz.Exchange.Importing;
+
+/// <summary>The user's decisions about a spreadsheet or a pasted text that can be read in more than one way.</summary>
+public sealed record ImportOptions
+{
+    /// <summary>Whether an answer is a choice's number or its text.</summary>
+    public AnswerColumn AnswerColumn { get; init; }
+
+    /// <summary>Whether the answer 0 is the first choice. Null: as the header says; if it is in doubt, the rows are skipped.</summary>
+    public bool? CountsFromZero { get; init; }
+
+    /// <summary>The role of each of <see cref="ImportReport.Columns"/>, from the left. Empty: as their headers say.</summary>
+    public IReadOnlyList<ColumnRole> Columns { get; init; } = [];
+
+    /// <summary>Whether the sheet begins with a question and has no header. Applies only with <see cref="Columns"/>.</summary>
+    public bool HasNoHeader { get; init; }
+
+    /// <summary>Reads a list such as <c>ignore,question,choice,choice,answer</c>; null if it has an unknown role.</summary>
+    public static IReadOnlyList<ColumnRole>? ParseColumns(string? list)
+    {
+        var roles = new List<ColumnRole>();
+        foreach (string name in string.IsNullOrEmpty(list) ? [] : list.Split(',', StringSplitOptions.TrimEntries))
+        {
+            if (!name.All(char.IsAsciiLetter) || !Enum.TryParse(name, ignoreCase: true, out ColumnRole role))
+                return null;
+            roles.Add(role);
+        }
+
+        return roles;
+    }
+}
+
+/// <summary>A column of a spreadsheet.</summary>
+/// <param name="Title">Its header; may be empty.</param>
+/// <param name="Sample">The beginning of its first value.</param>
+/// <param name="Role">What it was read as.</param>
+public sealed record ImportColumn(string Title, string Sample, ColumnRole Role);
+
+/// <summary>What a column of a spreadsheet holds.</summary>
+public enum ColumnRole
+{
+    /// <summary>Nothing that is imported.</summary>
+    Ignore,
+
+    /// <summary>What is asked.</summary>
+    Question,
+
+    /// <summary>Text or code that is shown below the question. There may be several such columns.</summary>
+    Passage,
+
+    /// <summary>One choice.</summary>
+    Choice,
+
+    /// <summary>All choices in one cell, with their labels.</summary>
+    Choices,
+
+    /// <summary>The feedback for one choice.</summary>
+    Feedback,
+
+    /// <summary>The key, or the model answer of an essay.</summary>
+    Answer,
+
+    /// <summary>What is shown with the result.</summary>
+    Explanation,
+
+    /// <summary>The points for a right answer.</summary>
+    Points,
+
+    /// <summary>Where the question comes from.</summary>
+    Source,
+
+    /// <summary>The kind of question, such as 서술형 or multi-select.</summary>
+    Kind,
+}

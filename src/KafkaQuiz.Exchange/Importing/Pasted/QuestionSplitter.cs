@@ -1,0 +1,132 @@
+namespace KafkaQuiz.Exchange.Importing.Pasted;
+
+/// <summary>Splits the lines of an exam into questions: at their numbers or, as in Aiken, after each answer.</summary>
+internal sealed class QuestionSplitter(List<PastedLine> lines)
+{
+    private readonly List<PastedItem> items = [];
+    private readonly List<string> leftOut = [];
+    private readonly string? style = FindStyle(lines);
+    private PastedItem? current;
+    private PastedItem? passage;
+    private bool hasSeenQuestion;
+
+    // The last item of a list within the current question that is numbered in the same style as the questions.
+    private PastedLine? innerItem;
+
+    public bool IsNumbered => style is not null;
+
+    /// <summary>Stops one item past the limit.</summary>
+    public List<PastedItem> Split()
+    {
+        for (int index = 0; index < lines.Count && items.Count <= ImportLimits.MaxItems; index++)
+        {
+            var line = lines[index];
+            bool followsBlank = index == 0 || lines[index - 1].Kind == LineKind.Blank;
+            if (IsNumbered && line.Kind == LineKind.Passage && line.Number > (items.LastOrDefault()?.First.Number ?? 0))
+                current = passage = new(line, isNumbered: false);
+            else if (IsTitle(index))
+                current = null;
+            else if (IsNumbered ? StartsNumbered(line, followsBlank) : StartsUnnumbered(line, followsBlank))
+                Start(line);
+            else
+                Continue(line);
+        }
+
+        items.LastOrDefault()?.LeftOut.AddRange(leftOut);
+        return items;
+    }
+
+    /// <summary>How the questions are numbered; null if they are not.</summary>
+    private static string? FindStyle(List<PastedLine> lines)
+    {
+        int answers = lines.Count(line => line.Kind == LineKind.Answer);
+        if (lines.Count(line => line.Style == PastedLine.Named) * 2 > answers)
+            return PastedLine.Named;
+
+        // Numbers that first appear below a question are those of its statements or choices.
+        var first = lines.Find(line => line.Kind switch
+        {
+            LineKind.Numbered => line.CanStartNumbering,
+            LineKind.Text => line.Text.AsSpan().TrimEnd() is [.., '?' or ':'] && answers > 0,
+            _ => line.Kind is LineKind.Answer or LineKind.Passage || line.IsMarked,
+        });
+        if (first?.Kind is not (LineKind.Numbered or LineKind.Passage) && !CountsAcrossAnswers(lines))
+            return null;
+        return lines.Find(line => line.CanStartNumbering)?.Style;
+    }
+
+    private static bool CountsAcrossAnswers(List<PastedLine> lines) =>
+        lines.SkipWhile(line => line.Kind != LineKind.Answer).FirstOrDefault(line => line.Kind == LineKind.Numbered)?.Number > 1;
+
+    // A Markdown heading directly above a question is the title of the quiz or of a section.
+    private bool IsTitle(int index)
+    {
+        if (lines[index].Kind != LineKind.Heading || current is { IsAnswered: false, HasChoices: false })
+            return false;
+        var next = lines.Skip(index + 1).FirstOrDefault(line => line.Kind != LineKind.Blank);
+        return next is null || next.Kind == LineKind.Heading || next.Style == style;
+    }
+
+    private bool StartsNumbered(PastedLine line, bool followsBlank)
+    {
+        if (line.Kind != LineKind.Numbered || line.Style != style)
+            return false;
+        if (current is null || style == PastedLine.Named)
+            return true;
+        if (current == passage)
+            return line.Number == passage.First.Number;
+        if (line.Indentation > current.First.Indentation + 1)
+            return false;
+
+        bool asks = line.Asks;
+        bool isNext = line.Number == current.First.Number + 1;
+        if (innerItem is not null && line.Number == innerItem.Number + 1)
+            return isNext && (asks || followsBlank || line.Indentation < innerItem.Indentation);
+
+        // The instructions above an exam may be numbered too.
+        if (line.Number == 1 && asks && !hasSeenQuestion && items.Count > 1)
+            return true;
+        if (line.Number == 1)
+            return current.IsInExplanation ? asks : current.IsAnswered || (asks && (followsBlank || current.HasChoices));
+        return isNext || asks || current.IsAnswered || current.HasChoices;
+    }
+
+    private bool StartsUnnumbered(PastedLine line, bool followsBlank)
+    {
+        if (line.Kind is LineKind.Blank or LineKind.Answer or LineKind.Explanation or LineKind.Points)
+            return false;
+        if (current is null)
+            return true;
+        if (line.Kind is LineKind.Choice or LineKind.Code)
+            return false;
+        if (!current.IsAnswered)
+            return current.HasChoices && followsBlank && (line.Kind == LineKind.Heading || line.Asks);
+        if (current.First.Kind == LineKind.Heading)
+            return line.Kind == LineKind.Heading || (followsBlank && line.Asks);
+        return followsBlank || line.Asks || !(current.IsInExplanation || current.HasMarkedChoice);
+    }
+
+    private void Start(PastedLine line)
+    {
+        if (passage is not null && (line.Number < passage.First.Number || line.Number > passage.First.LastNumber))
+            passage = null;
+        current = new(line, IsNumbered) { Passage = passage };
+        current.LeftOut.AddRange(leftOut);
+        leftOut.Clear();
+        innerItem = null;
+        items.Add(current);
+    }
+
+    private void Continue(PastedLine line)
+    {
+        hasSeenQuestion |= line.Kind is LineKind.Answer or LineKind.Choice;
+        if (line.Style == style)
+            innerItem = line;
+        else if (line.Kind is LineKind.Answer or LineKind.Choice)
+            innerItem = null;
+        if (current is null)
+            leftOut.Add(line.Text);
+        else
+            current.Add(line);
+    }
+}

@@ -1,0 +1,10 @@
+namespace KafkaQuiz.Exchange.Importing;
+
+/// <summary>A file whose format is known.</summary>
+/// <param name="Format">As in <see cref="ImportReport.Format"/>.</param>
+/// <param name="Items">Enumerating them may still refuse the file.</param>
+internal sealed record SourceFile(string Format, IEnumerable<SourceItem> Items)
+{
+    /// <inheritdoc cref="ImportReport.Columns"/>
+    public IReadOnlyList<ImportColumn> Columns { get; init; } = [];
+}

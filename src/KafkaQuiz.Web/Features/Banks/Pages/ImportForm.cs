@@ -1,0 +1,43 @@
+using System.Buffers.Text;
+using System.Text;
+using KafkaQuiz.Exchange.Importing;
+
+namespace KafkaQuiz.Web.Features.Banks.Pages;
+
+/// <summary>Reads the forms of the import page and of its review.</summary>
+internal static class ImportForm
+{
+    /// <summary>The uploaded file, the pasted text, or what the review page has passed on; empty if there is none.</summary>
+    public static async Task<byte[]> ReadFileAsync(IFormCollection form, CancellationToken cancellationToken)
+    {
+        if (form.Files["file"] is { } upload)
+        {
+            await using var content = upload.OpenReadStream();
+            return await ExchangeQuestions.ReadUploadAsync(content, ImportLimits.MaxFileBytes, cancellationToken);
+        }
+
+        if (!string.IsNullOrWhiteSpace(form["text"])) return Encoding.UTF8.GetBytes(form["text"].ToString());
+        string encoded = form["encoded"].ToString();
+        return Base64Url.IsValid(encoded) ? Base64Url.DecodeFromChars(encoded) : [];
+    }
+
+    public static ImportOptions ReadOptions(IFormCollection form)
+    {
+        // The form always sends its roles. They are the user's own only once one has been changed.
+        bool hasNoHeader = form.ContainsKey("noHeader");
+        string? columns = hasNoHeader || ReadRoles(form) != form["detected"] ? ReadRoles(form) : null;
+        return ExchangeQuestions.ParseOptions(form["answerColumn"], form["firstChoice"], columns, hasNoHeader) ?? new();
+    }
+
+    /// <summary>Whether the options differ from those of the preview, so that the user has not seen what would be imported.</summary>
+    public static bool IsUnreviewed(IFormCollection form, ImportOptions options) =>
+        form.ContainsKey("reviewed") && form["reviewed"] != Fingerprint(options);
+
+    public static string Fingerprint(ImportOptions options) =>
+        $"{options.AnswerColumn};{options.CountsFromZero};{options.HasNoHeader};{string.Join(',', options.Columns)}";
+
+    public static string ColumnField(int index) => $"column{index}";
+
+    private static string ReadRoles(IFormCollection form) =>
+        string.Join(',', Enumerable.Range(0, form.Count).Select(ColumnField).TakeWhile(form.ContainsKey).Select(name => form[name]));
+}

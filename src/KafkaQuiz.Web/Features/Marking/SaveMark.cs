@@ -101,8 +101,8 @@ internal sealed class SaveMark(
         mark.Comment = Remark.Read(form.Comment);
         if (Remark.Fault(mark.Comment, EssayMark.CommentMaxLength) is { } fault) errors["comment"] = fault;
 
-        decimal? adjustment = string.IsNullOrWhiteSpace(form.Points) ? 0 : TypedNumber.Points(form.Points);
-        if (CheckPoints(form, adjustment, items, rubric.OutOf / 100m) is { } problem) errors["points"] = problem;
+        decimal? adjustment = string.IsNullOrWhiteSpace(form.Points) ? rubric.StartingPoints() : TypedNumber.Points(form.Points);
+        if (CheckPoints(form, adjustment, items, rubric) is { } problem) errors["points"] = problem;
         if (errors.Count > 0) return errors;
 
         mark.Adjustment = (int)(adjustment!.Value * 100);
@@ -111,17 +111,20 @@ internal sealed class SaveMark(
         return errors;
     }
 
-    private static string? CheckPoints(MarkForm form, decimal? adjustment, List<RubricEntry> items, decimal outOf)
+    private static string? CheckPoints(MarkForm form, decimal? adjustment, List<RubricEntry> items, EssayRubric rubric)
     {
+        decimal outOf = rubric.OutOf / 100m;
+        decimal start = rubric.StartingPoints();
+
         // An empty form is more likely a slip of the keyboard than a zero.
-        if (form.Items.Count == 0 && string.IsNullOrWhiteSpace(form.Points))
+        if (start == 0 && form.Items.Count == 0 && string.IsNullOrWhiteSpace(form.Points))
             return T("채점 기준을 선택하거나 점수를 입력하세요. 0점이면 0을 입력합니다.", "Tick a rubric item or enter points. For no points, enter 0.");
         if (adjustment is not { } points || Math.Abs(points) > MaxAdjustment || decimal.Round(points, 2) != points)
             return T("소수 둘째 자리까지의 숫자를 입력하세요.", "Enter a number with at most two decimals.");
 
         // Rubric items alone are capped, but a typed number that leaves the range is a mistake.
         decimal total = items.Sum(item => item.Points) + points;
-        if (points == 0 || (total >= 0 && total <= outOf)) return null;
+        if (points == 0 || points == start || (total >= 0 && total <= outOf)) return null;
         return T($"합계가 {total:0.##}점입니다. 0점에서 {outOf:0.##}점 사이여야 합니다.", $"The total is {total:0.##}. It must be from 0 to {outOf:0.##}.");
     }
 }

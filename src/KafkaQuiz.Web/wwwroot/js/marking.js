@@ -52,8 +52,10 @@ function start(form) {
 function showTotal(form, items, points) {
   const line = /** @type {HTMLElement} */ (form.querySelector("[data-total]"));
   const ticked = [...items].filter((item) => item.checked).reduce((sum, item) => sum + Number(item.dataset.points), 0);
-  const adjustment = Number(points.value);
-  const total = adjustment === 0 ? Math.min(Math.max(ticked, 0), Number(line.dataset.total)) : ticked + adjustment;
+  const start = Number(line.dataset.start);
+  const adjustment = points.value.trim() === "" ? start : Number(points.value);
+  const sum = ticked + adjustment;
+  const total = adjustment === 0 || adjustment === start ? Math.min(Math.max(sum, 0), Number(line.dataset.total)) : sum;
   line.querySelector("output")?.replaceChildren(Number.isNaN(total) ? "–" : String(Math.round(total * 100) / 100));
   line.hidden = items.length === 0;
 }

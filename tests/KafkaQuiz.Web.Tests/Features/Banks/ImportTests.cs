@@ -26,9 +26,11 @@ public sealed class ImportTests(ClassPeople people) : IClassFixture<ClassPeople>
     [InlineData("bold-before-a-particle.xml", 0, ".ask strong", "리더(leader)", "예")]
     [InlineData("choices-named-by-number.csv", 0, ".choice", "① 리더|② 팔로워|③ ①과 ② 모두|④ 없음", "③ ①과 ② 모두")]
     [InlineData(
-        "code-in-a-cell.csv", 0, "pre", "for record in records:\n    handle(record)\n    consumer.commit()\nconsumer.close()", "③ five times")]
+        "code-in-a-cell.csv", 0, "pre",
+        "for record in records:\n    handle(record)\n    consumer.commit()\nconsumer.close()", "③ five times")]
     [InlineData(
-        "code-in-a-cell.csv", 1, "pre", "while (running) {\n    poll();\n\n    int size = count * width;\n    send(size);\n}", "② no commit")]
+        "code-in-a-cell.csv", 1, "pre",
+        "while (running) {\n    poll();\n\n    int size = count * width;\n    send(size);\n}", "② no commit")]
     [InlineData("code-with-braces.yaml", 0, "pre", "while (true) { poll(); }", "맞습니다")]
     [InlineData("code-with-line-breaks.xml", 0, "pre", "acks=all\nretries=3\nlinger.ms=5", "yes")]
     [InlineData("entities.gift", 0, ".ask", "When is a write refused?", "ISR < minimum")]
@@ -71,7 +73,25 @@ public sealed class ImportTests(ClassPeople people) : IClassFixture<ClassPeople>
     {
         var item = (await ImportCaseAsync(file)).GetProperty(list)[0];
 
-        Assert.Contains(cause, item.GetProperty("reason").GetString() ?? item.GetProperty("losses")[0].GetString(), StringComparison.Ordinal);
+        Assert.Contains(
+            cause, item.GetProperty("reason").GetString() ?? item.GetProperty("losses")[0].GetString(), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(new int[0], null, 100)]
+    [InlineData(new[] { 1 }, null, 80)]
+    [InlineData(new[] { 1 }, 7, 50)]
+    public async Task A_rubric_of_deductions_starts_from_full_marks_unless_points_are_entered(int[] items, int? adjustment, int percent)
+    {
+        string? id = (await ImportCaseAsync("rubric-of-deductions.yaml")).GetProperty("imported")[0].GetProperty("id").GetString();
+        var made = await people.ClassAsync();
+        string assignment = await Instructor.AssignAsync(made, new { pick = new[] { id } });
+        var attempt = await people.TakeAsync(Who.Learner, assignment, _ => Response.Of("text", "To resume."));
+
+        await Instructor.JsonAsync(HttpMethod.Put, $"{assignment}/marking/{id}/answers/{attempt}", new { revision = 1, items, adjustment });
+
+        var work = await people[Who.Learner].JsonAsync(HttpMethod.Get, $"{assignment}/members/{made.Members[Who.Learner].Id}");
+        Assert.Equal(percent, work.GetProperty("result").GetDecimal());
     }
 
     [Fact]

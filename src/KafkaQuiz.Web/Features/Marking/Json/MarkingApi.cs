@@ -62,7 +62,7 @@ internal static class MarkingApi
     /// <summary>A mark. It requires at least one rubric item or an adjustment.</summary>
     /// <param name="Revision">The essay's <c>revision</c> when you last read it.</param>
     /// <param name="Items">Ids of the rubric items that apply.</param>
-    /// <param name="Adjustment">Points added to the items' total; may be negative.</param>
+    /// <param name="Adjustment">Points added to the items' total; may be negative. Default 0, or full marks if all items deduct.</param>
     /// <param name="Comment">Comment for the learner.</param>
     internal sealed record MarkInput(int Revision, IReadOnlyList<int>? Items, decimal? Adjustment, string? Comment);
 

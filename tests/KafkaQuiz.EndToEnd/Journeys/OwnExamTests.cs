@@ -68,6 +68,7 @@ public sealed partial class OwnExamTests(Chromium chromium, SharedServer shared)
         await page.Locator("form[action='/banks'] [name=name]").FillAsync("작년 기말고사");
         await page.Locator("form[action='/banks'] button.primary").ClickAsync();
         await page.Locator("a[href$='/import']").ClickAsync();
+        await ReviewPastedCellsAsync(page);
         var file = new FilePayload { Name = "기말.gift", MimeType = "text/plain", Buffer = Encoding.UTF8.GetBytes(Gift) };
         await page.Locator("[name=file]").SetInputFilesAsync(file);
         await page.Locator("main button.primary").ClickAsync();
@@ -76,6 +77,17 @@ public sealed partial class OwnExamTests(Chromium chromium, SharedServer shared)
         await page.Locator("button[value=publish]").ClickAsync();
         await Expect(page.Locator("tbody tr")).ToHaveCountAsync(1);
         await page.LookAsync();
+    }
+
+    private static async Task ReviewPastedCellsAsync(IPage page)
+    {
+        await page.Locator("[name=text]").FillAsync("내용\t보기1\t보기2\t정답\n쓰기를 받는 것은?\t팔로워\t리더\t2\n빠진 정답은?\t가\t나\t");
+        await page.Locator("main button.primary").ClickAsync();
+        await page.Locator("[name=column0]").SelectOptionAsync("Question");
+        await page.Locator("button[value=review]").ClickAsync();
+        await Expect(page.Locator(".choice:has(:checked)")).ToHaveTextAsync("② 리더");
+        await page.LookAsync();
+        await page.Locator("a[href$='/import']").ClickAsync();
     }
 
     /// <summary>Writes a question with a parameter and a pasted image, closes its tab unsaved, and gets it back in another.</summary>

@@ -1,4 +1,5 @@
 using System.IO.Enumeration;
+using System.Text;
 
 namespace KafkaQuiz.Console;
 
@@ -25,6 +26,34 @@ internal static class SessionFiles
         var there = session.Machine is { } machine ? await machine.ListAsync(session.Files.FullPath(path), cancel) : null;
         return own is null && there is null ? null
             : [.. (own ?? []).Concat(there?.Select(f => f.Value is null ? f.Key + "/" : f.Key) ?? []).Distinct().Order(StringComparer.Ordinal)];
+    }
+
+    /// <summary>The files in a folder and below it, each starting with the path as typed. Any other path stands for itself.</summary>
+    public static async Task<List<string>> FindFilesAsync(this ConsoleSession session, string path, CancellationToken cancel)
+    {
+        if (await session.ListFolderAsync(path, cancel) is not { } names)
+            return [path];
+        var files = new List<string>();
+        foreach (var child in names.Select(name => $"{path.TrimEnd('/')}/{name}"))
+            files.AddRange(child.EndsWith('/') ? await session.FindFilesAsync(child, cancel) : [child]);
+        return files;
+    }
+
+    public static async Task<IReadOnlyList<MachineVolume>> GetVolumesAsync(this ConsoleSession session, CancellationToken cancel) =>
+        session.Machine is { } machine ? await machine.GetVolumesAsync(cancel) : [];
+
+    /// <returns>The file's bytes; null if there is no such file.</returns>
+    public static async Task<long?> GetFileSizeAsync(
+        this ConsoleSession session, string path, IReadOnlyList<MachineVolume> volumes, CancellationToken cancel)
+    {
+        var full = session.Files.FullPath(path);
+        foreach (var volume in volumes)
+        {
+            if (volume.FileSizes.TryGetValue(full, out var bytes))
+                return bytes;
+        }
+
+        return await session.ReadFileAsync(path, cancel) is { } text ? Encoding.UTF8.GetByteCount(text) : null;
     }
 
     /// <summary>rm -r.</summary>

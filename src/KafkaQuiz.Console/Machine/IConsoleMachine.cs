@@ -32,6 +32,9 @@ public interface IConsoleMachine
     /// <summary><c>rm -r</c>: what was in the directory is lost to servers that start from now on.</summary>
     Task DeleteAsync(string path, CancellationToken cancel);
 
+    /// <summary>The log directories, for <c>df</c> and <c>du</c>. None by default.</summary>
+    Task<IReadOnlyList<MachineVolume>> GetVolumesAsync(CancellationToken cancel) => Task.FromResult<IReadOnlyList<MachineVolume>>([]);
+
     /// <summary>Whether a host's name means this computer.</summary>
     bool IsHere(string host);
 
@@ -72,6 +75,12 @@ public enum MachineSignal
     /// <summary>SIGCONT.</summary>
     Continue,
 }
+
+/// <summary>A log directory, as a file system of its own.</summary>
+/// <param name="Path">Absolute.</param>
+/// <param name="Capacity">In bytes; null if the machine does not simulate a limit.</param>
+/// <param name="FileSizes">The bytes of each segment file, by absolute path.</param>
+public sealed record MachineVolume(string Path, long? Capacity, IReadOnlyDictionary<string, long> FileSizes);
 
 /// <summary>How a tool ended on the machine.</summary>
 public sealed record MachineResult(int ExitCode, string Out, string Error);

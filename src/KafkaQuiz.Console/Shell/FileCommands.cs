@@ -62,7 +62,13 @@ internal static class FileCommands
         {
             if (files.Delete(path))
                 continue;
-            if (!await context.Session.FolderExistsAsync(path, cancel))
+            if (await context.Session.FileExistsAsync(path, cancel))
+            {
+                code = context.Fault(context.Session.Text(
+                    $"'{path}': 서버의 파일을 하나씩 지우는 것은 시뮬레이션하지 않습니다. 파티션 디렉터리나 로그 디렉터리는 통째로 지울 수 있습니다.",
+                    $"'{path}': removing a single file of a server is not simulated. You can remove a whole partition or log directory."));
+            }
+            else if (!await context.Session.FolderExistsAsync(path, cancel))
                 code = flags.Contains('f', StringComparison.Ordinal) ? code : context.Fault($"cannot remove '{path}': No such file or directory");
             else if (flags.Contains('r', StringComparison.OrdinalIgnoreCase))
                 await context.Session.DeleteFolderAsync(path, cancel);
@@ -101,8 +107,8 @@ internal static class FileCommands
     {
         if (!isLong)
             context.Line(name);
-        else if (await context.Session.ReadFileAsync(path, cancel) is { } text)
-            context.Line($"-rw-r--r-- 1 kafka kafka {System.Text.Encoding.UTF8.GetByteCount(text),7} {name}");
+        else if (await context.Session.GetFileSizeAsync(path, await context.Session.GetVolumesAsync(cancel), cancel) is { } bytes)
+            context.Line($"-rw-r--r-- 1 kafka kafka {bytes,7} {name}");
         else
             context.Line($"drwxr-xr-x 2 kafka kafka {4096,7} {name}");
     }

@@ -37,10 +37,17 @@ internal static class FolderCommands
         return Task.FromResult(code);
     }
 
-    public static Task<int> Change(BuiltinContext context, CancellationToken cancel)
+    public static async Task<int> Change(BuiltinContext context, CancellationToken cancel)
     {
         var folder = context.Arguments.ElementAtOrDefault(0) ?? "~";
-        return Task.FromResult(context.Session.Files.Enter(folder) ? 0 : context.Fault($"{folder}: {(context.Session.Files.IsFile(folder) ? "Not a directory" : "No such file or directory")}"));
+        var files = context.Session.Files;
+
+        // Only the session's own folders can be entered, so one of the machine gets an empty counterpart.
+        if (!files.IsFolder(folder) && await context.Session.FolderExistsAsync(folder, cancel))
+            files.MakeFolder(folder);
+        if (files.Enter(folder))
+            return 0;
+        return context.Fault($"{folder}: {(files.IsFile(folder) ? "Not a directory" : "No such file or directory")}");
     }
 
     public static Task<int> Print(BuiltinContext context, CancellationToken cancel)

@@ -6,7 +6,7 @@ namespace KafkaQuiz.Console.Shell;
 /// <summary>grep over piped lines or the session's files, with the options that people use on logs.</summary>
 internal sealed class Grep
 {
-    private const string Usage = "grep [-EFHchilnoqvwx] [-A N] [-B N] [-C N] [-m N] [-e] PATTERN [FILE]...";
+    private const string Usage = "grep [-EFHRchilnoqrvwx] [-A N] [-B N] [-C N] [-m N] [-e] PATTERN [FILE]...";
 
     private readonly BuiltinContext _context;
     private readonly HashSet<char> _flags = [];
@@ -39,9 +39,22 @@ internal sealed class Grep
         var grep = new Grep(context);
         var regex = grep.Compile();
         bool isFound = false;
-        foreach (string file in grep._files.DefaultIfEmpty("-"))
+        var files = grep.Has('r') || grep.Has('R') ? await grep.FindFilesAsync(cancel) : grep._files.DefaultIfEmpty("-");
+        foreach (string file in files)
             isFound |= await grep.SearchAsync(regex, file, cancel);
         return isFound ? 0 : 1;
+    }
+
+    private async Task<List<string>> FindFilesAsync(CancellationToken cancel)
+    {
+        var found = new List<string>();
+        foreach (string path in _files.DefaultIfEmpty("."))
+            found.AddRange(await _context.Session.FindFilesAsync(path, cancel));
+
+        // Matches from a folder are labelled even if it has only one file.
+        if (!found.SequenceEqual(_files))
+            _flags.Add('H');
+        return _files.Count == 0 ? found.ConvertAll(path => path["./".Length..]) : found;
     }
 
     private bool Has(char flag) => _flags.Contains(flag);
@@ -53,7 +66,7 @@ internal sealed class Grep
         for (int i = 1; i < word.Length; i++)
         {
             char option = word[i];
-            if ("EFHchilnoqvwx".Contains(option, StringComparison.Ordinal))
+            if ("EFHRchilnoqrvwx".Contains(option, StringComparison.Ordinal))
             {
                 _flags.Add(option);
                 continue;

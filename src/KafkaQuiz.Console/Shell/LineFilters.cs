@@ -48,12 +48,14 @@ internal static class LineFilters
     public static async Task<int> Sort(BuiltinContext context, CancellationToken cancel)
     {
         var flags = string.Concat(context.Arguments.Where(a => a.StartsWith('-')).Select(a => a[1..]));
-        if (flags.Any(f => !"nru".Contains(f, StringComparison.Ordinal)))
-            throw BuiltinContext.Usage("sort [-nru] [FILE]...");
+        if (flags.Any(f => !"hnru".Contains(f, StringComparison.Ordinal)))
+            throw BuiltinContext.Usage("sort [-hnru] [FILE]...");
         var lines = await AllAsync(context, cancel);
         IEnumerable<string> sorted = flags.Contains('n', StringComparison.Ordinal)
-            ? lines.OrderBy(l => double.TryParse(l.Trim().Split(' ')[0], CultureInfo.InvariantCulture, out var n) ? n : 0).ThenBy(l => l, StringComparer.Ordinal)
+            ? lines.OrderBy(l => double.TryParse(l.Trim().Split(' ', '\t')[0], CultureInfo.InvariantCulture, out var n) ? n : 0).ThenBy(l => l, StringComparer.Ordinal)
             : lines.Order(StringComparer.Ordinal);
+        if (flags.Contains('h', StringComparison.Ordinal))
+            sorted = sorted.OrderBy(ByteSize.Parse);
         if (flags.Contains('r', StringComparison.Ordinal))
             sorted = sorted.Reverse();
         foreach (var line in flags.Contains('u', StringComparison.Ordinal) ? sorted.Distinct() : sorted)

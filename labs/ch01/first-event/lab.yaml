@@ -62,19 +62,20 @@ tasks:
       ko: "한 번 보낸 이벤트가 레코드 한 건이 되었고, 여러 번 읽어도 한 건 그대로입니다. `kafka-console-consumer.sh --topic {topic} --from-beginning`을 다시 실행하면 같은 이벤트가 또 나옵니다."
       en: "One send became one record, and reading does not remove it. Run `kafka-console-consumer.sh --topic {topic} --from-beginning` again, and the same event is still there."
     ask:
-      ko: "`{topic}`에는 그 이벤트 **한 건만** 있어야 합니다."
-      en: "That event must be the **only one** in `{topic}`."
+      ko: "그 이벤트는 `{topic}`에 **한 번만** 기록되어야 합니다. 다른 레코드는 있어도 됩니다."
+      en: "That event must be in `{topic}` **only once**. Other records do not matter."
     check:
-      # Not the end offset: the marker that ends a transaction takes an offset, too.
-      record-count: { topic: "{topic}", since-start: true, equals: 1 }
+      record-count: { topic: "{topic}", since-start: true, value: "{token}", equals: 1 }
     hints:
-      - when: { record-count: { topic: "{topic}", value: "{token}", at-least: 2 } }
-        say:
-          ko: "같은 이벤트가 두 번 이상 기록되었습니다. Kafka는 내용이 같아도 보낸 만큼 모두 저장하고, 한 건만 골라 지울 수 없습니다. 실습을 다시 시작해 새 토픽에서 해 보세요."
-          en: "The same event was written more than once. Kafka keeps every record it receives, even duplicates, and you cannot delete a single record. Restart the lab to work on a fresh topic."
       - say:
-          ko: "다른 이벤트도 함께 들어 있습니다. 콘솔 프로듀서에서는 끝내려고 친 `exit`나 빈 줄도 레코드가 됩니다. 로그에 한 번 쓴 레코드는 고칠 수 없습니다. 실습을 다시 시작해 새 토픽에서 해 보세요."
-          en: "The topic contains other events too. The console producer also sends an empty line, or an `exit` that you type to quit, as a record. Records in the log cannot be changed. Restart the lab to work on a fresh topic."
+          ko: |
+            같은 이벤트가 두 번 이상 기록되었습니다. Kafka는 내용이 같아도 보낸 만큼 모두 저장합니다. 한 건만 골라 지울 수는 없지만, 토픽을 비우고 다시 보낼 수 있습니다.
+
+            `echo '{{"partitions":[{{"topic":"{topic}","partition":0,"offset":-1}]}' > all.json`으로 지울 범위를 적고 `kafka-delete-records.sh --offset-json-file all.json`을 실행한 뒤, 이벤트를 한 번만 보내세요.
+          en: |
+            The same event was written more than once. Kafka keeps every record it receives, even duplicates. You cannot delete a single one, but you can empty the topic and send the event again.
+
+            Write down what to delete with `echo '{{"partitions":[{{"topic":"{topic}","partition":0,"offset":-1}]}' > all.json`, run `kafka-delete-records.sh --offset-json-file all.json`, and then send the event once.
 solution:
   - console: { run: "kafka-console-producer.sh --topic {topic}", input: "{token}\n" }
 right:
@@ -109,6 +110,19 @@ right:
       - file: { path: offsets.json, text: "{{\"partitions\": [{{\"topic\": \"{topic}\", \"partition\": 0, \"offset\": 1}]}" }
       - console: kafka-delete-records.sh --offset-json-file offsets.json
       - console: { run: "kafka-console-producer.sh --topic {topic}", input: "{token}\n" }
+  - name: a-try-before-it
+    does:
+      - produce: { topic: "{topic}", records: 1, value: test }
+      - produce: { topic: "{topic}", records: 1, value: "{token}" }
+  - name: exit-typed-to-end-the-producer
+    does:
+      - console: { run: "kafka-console-producer.sh --topic {topic}", input: "{token}\nexit\n" }
+  - name: sent-twice-and-again-after-emptying-the-topic
+    does:
+      - produce: { topic: "{topic}", records: 2, value: "{token}" }
+      - file: { path: all.json, text: '{{"partitions":[{{"topic":"{topic}","partition":0,"offset":-1}]}' }
+      - console: kafka-delete-records.sh --offset-json-file all.json
+      - produce: { topic: "{topic}", records: 1, value: "{token}" }
 wrong:
   - name: another-topic
     does:
@@ -131,15 +145,6 @@ wrong:
     does:
       - console: { run: "kafka-console-producer.sh --topic {topic}", input: "\"{token}\"\n" }
     fails: [event, only-once]
-  - name: a-try-before-it
-    does:
-      - produce: { topic: "{topic}", records: 1, value: test }
-      - produce: { topic: "{topic}", records: 1, value: "{token}" }
-    fails: only-once
-  - name: exit-typed-to-end-the-producer
-    does:
-      - console: { run: "kafka-console-producer.sh --topic {topic}", input: "{token}\nexit\n" }
-    fails: only-once
   - name: name-without-suffix
     does:
       - produce: { topic: "{topic}", records: 1, value: hello }

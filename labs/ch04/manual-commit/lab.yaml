@@ -40,17 +40,17 @@ tasks:
     check:
       all:
         - committed-offset: { group: "{group}", topic: "{topic}", partition: 0, equals: "{poison}" }
-        - commit-by: { group: "{group}", topic: "{topic}", partition: 0, by: reader, if-known: true }   # a tool can set the offset, too
+        - commit-by: { group: "{group}", topic: "{topic}", partition: 0, by: reader, from-start: true, if-known: true }   # a tool can set the offset, too
     hold: 3s
     hints:
-      - when: { all: [ { committed-offset: { group: "{group}", topic: "{topic}", partition: 0, equals: "{poison}" } }, { commit-by: { group: "{group}", topic: "{topic}", partition: 0, by: other } } ] }
+      - when: { all: [ { committed-offset: { group: "{group}", topic: "{topic}", partition: 0, equals: "{poison}" } }, { commit-by: { group: "{group}", topic: "{topic}", partition: 0, by: other, from-start: true } } ] }
         say:
           ko: |
-            위치는 맞지만, 그룹이 읽어서 커밋한 것이 아니라 도구로 옮긴 것입니다.
+            위치는 맞지만, 그룹이 처음부터 읽어서 도달한 것이 아니라 도구나 `seek()`로 옮긴 것입니다.
 
             `kafka-consumer-groups.sh --group {group} --topic {topic} --reset-offsets --to-earliest --execute`로 처음으로 돌아간 뒤, 그룹 `{group}`의 컨슈머로 그 앞까지 읽고 커밋하세요. 콘솔 컨슈머라면 `--group`과 `--max-messages`를 함께 씁니다.
           en: |
-            The position is right, but it was set by a tool rather than committed by a consumer.
+            The position is right, but the group did not read its way there from the start: a tool or `seek()` moved it.
 
             Rewind with `kafka-consumer-groups.sh --group {group} --topic {topic} --reset-offsets --to-earliest --execute`, and have a consumer in group `{group}` read up to that point and commit. With the console consumer, use `--group` and `--max-messages`.
       - when: { committed-offset: { group: "{group}", topic: "{topic}", partition: 0, equals: 100 } }
@@ -265,6 +265,22 @@ wrong:
     does:
       - console: kafka-console-consumer.sh --topic {topic} --from-beginning --max-messages 100
       - console: kafka-consumer-groups.sh --group {group} --topic {topic} --reset-offsets --to-offset {poison} --execute
+      - answer: { answer: settled, value: "{settled}" }
+    fails: stop-at-poison
+  - name: reset-to-the-last-payment-and-one-read
+    only: practice
+    does:
+      - console: kafka-consumer-groups.sh --group {group} --topic {topic} --reset-offsets --to-offset {=poison - 1} --execute
+      - console: kafka-console-consumer.sh --topic {topic} --group {group} --max-messages 1
+      - answer: { answer: settled, value: "{settled}" }
+    fails: stop-at-poison
+  - name: only-the-first-and-the-last-payment-read
+    # The first fetch brings all records, although only one is processed.
+    only: practice
+    does:
+      - console: kafka-console-consumer.sh --topic {topic} --group {group} --from-beginning --max-messages 1
+      - console: kafka-consumer-groups.sh --group {group} --topic {topic} --reset-offsets --to-offset {=poison - 1} --execute
+      - console: kafka-console-consumer.sh --topic {topic} --group {group} --max-messages 1
       - answer: { answer: settled, value: "{settled}" }
     fails: stop-at-poison
   - name: read-to-the-end-and-set-back-by-a-tool

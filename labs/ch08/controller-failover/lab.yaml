@@ -9,8 +9,8 @@ proves:
   - { ko: "컨트롤러 쿼럼의 활성 컨트롤러를 찾을 수 있다.", en: "Can find the active controller of a controller quorum." }
   - { ko: "활성 컨트롤러가 멈추면 다른 투표자가 새 에포크의 리더가 된다는 것을 확인할 수 있다.", en: "Can show that another voter leads a new epoch when the active controller stops." }
 elsewhere:
-  ko: "내 클러스터에서는 노드가 멈춰 있는 것이 확인되어야 합니다. 첫 단계가 완료로 바뀐 뒤에 노드를 다시 실행하세요."
-  en: "On your own cluster, the grader has to see the node while it is down. Start it again only after the first task is marked as done."
+  ko: "내 클러스터에서는 노드가 멈춰 있는 것이 확인되어야 합니다. 첫 단계가 완료로 바뀐 뒤에 토픽을 만들고 노드를 다시 실행하세요."
+  en: "On your own cluster, the grader has to see the node while it is down. Create the topic, and start the node again, only after the first task is marked as done."
 vars:
   topic: { name: after-failover }
 answers:
@@ -108,8 +108,8 @@ tasks:
     points: 2
     objective: replicated-topic
     shows:
-      ko: "새 컨트롤러가 토픽을 만들고, 복제본을 살아 있는 두 노드에만 두었습니다. `kafka-topics.sh --describe`의 `Replicas`에서 확인하세요."
-      en: "The new controller created the topic and placed its replicas only on the two running nodes: see `Replicas` in `kafka-topics.sh --describe`."
+      ko: "새 컨트롤러가 토픽을 만들었습니다. 강제 종료된 노드도 세션이 만료되기 전에는 복제본을 배정받을 수 있습니다. `kafka-topics.sh --describe`의 `Replicas`에서 확인하세요."
+      en: "The new controller created the topic. A killed node can still be given replicas until its session expires: see `Replicas` in `kafka-topics.sh --describe`."
     mode: edge
     after: failover
     ask:
@@ -120,8 +120,9 @@ tasks:
         - topic-created: { topic: "{topic}" }
         - topic-partitions: { topic: "{topic}", equals: 3 }
         - replication-factor: { topic: "{topic}", equals: 2 }
-        - in-sync-replicas: { topic: "{topic}", equals: 2 }
-        - broker-count: { equals: 2 }
+        # A killed broker is listed, and given replicas, until its session expires. Only the journal shows that it was already down.
+        - any: [ { in-sync-replicas: { topic: "{topic}", equals: 2 } }, { created-after-failover: { topic: "{topic}" } } ]
+        - any: [ { broker-count: { equals: 2 } }, { created-after-failover: { topic: "{topic}" } } ]
     hints:
       - when: { not: { topic-exists: { topic: "{topic}" } } }
         say:
@@ -183,6 +184,18 @@ right:
       - wait: { for: { quorum-leader: { exists: true, same-as-start: false } }, at-most: 5m }
       - wait: { for: { broker-count: { equals: 2 } }, at-most: 5m }
       - console: kafka-topics.sh --create --topic {topic} --partitions 3 --replication-factor 2
+      - answer: { answer: controller, fact: active-controller }
+      - answer: { answer: epoch, fact: quorum-epoch }
+      - start-broker: all
+      - wait: { for: { quorum-voters: { current: true, equals: 3 } }, at-most: 5m }
+  - name: topic-created-before-the-killed-node-is-fenced
+    only: practice
+    does:
+      - kill-broker: active-controller
+      - wait: { for: { quorum-leader: { exists: true, same-as-start: false } }, at-most: 5m }
+      # The assignment that the controller chooses while it still counts on all three brokers.
+      - console: kafka-topics.sh --create --topic {topic} --replica-assignment 1:2,2:3,3:1
+      - wait: { for: { broker-count: { equals: 2 } }, at-most: 5m }
       - answer: { answer: controller, fact: active-controller }
       - answer: { answer: epoch, fact: quorum-epoch }
       - start-broker: all

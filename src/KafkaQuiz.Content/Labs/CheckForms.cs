@@ -71,6 +71,7 @@ internal static class CheckForms
         CommitAfter.Form,
         CreationStalled.Form,
         TopicInherited.Form,
+        CreatedAfterFailover.Form,
         RecordsSent.Form,
         RecordsDeleted.Form,
         BrokerEvent.Form,

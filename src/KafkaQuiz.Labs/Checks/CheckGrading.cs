@@ -64,6 +64,7 @@ internal static class CheckGrading
         CommitBy commit => JournalChecks.Evaluate(commit, scene),
         CommitAfter commit => JournalChecks.Evaluate(commit, scene),
         CreationStalled stalled => JournalChecks.Evaluate(stalled, scene),
+        CreatedAfterFailover topic => JournalChecks.Evaluate(topic, scene),
         TopicInherited topic => JournalChecks.Evaluate(topic, scene),
         RecordsSent sent => JournalChecks.Evaluate(sent, scene),
         RecordsDeleted deleted => JournalChecks.Evaluate(deleted, scene),

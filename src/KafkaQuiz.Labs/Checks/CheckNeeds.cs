@@ -91,6 +91,7 @@ internal static class CheckNeeds
                 needs.JournalOf(commit.Results);
                 break;
             case CreationStalled stalled: needs.JournalOf(stalled.Topic); break;
+            case CreatedAfterFailover topic: needs.JournalOf(topic.Topic); break;
             case TopicInherited topic: needs.JournalOf(topic.Topic); break;
             case RecordsSent sent:
                 needs.JournalOf(sent.Topic);

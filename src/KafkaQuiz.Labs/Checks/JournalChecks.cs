@@ -34,7 +34,9 @@ internal static class JournalChecks
             .GroupBy(one => one.Partition).Select(commits => commits.MaxBy(one => one.Last)!).OrderBy(one => one.Partition).ToList();
         if (last.Count == 0)
             return CheckVerdict.Of(false, expected, Words.NoCommit(check.Group, Words.Target(check.Topic, check.Partition)), source);
-        var byReader = last.ToDictionary(one => one, one => IsByReader(one, events));
+        var byReader = last.ToDictionary(
+            commit => commit,
+            commit => IsByReader(commit, events) && (!check.FromStart || WasReadFromStart(commit, events)));
         var fit = byReader.Count(one => one.Value == (check.By == Committer.Reader));
         var unread = byReader.Where(commit => !commit.Value).Select(commit => Words.Of(check.Topic, commit.Key.Partition));
         return CheckVerdict.OfShare(fit, last.Count, expected, JournalWords.Committers(unread), source);
@@ -99,6 +101,27 @@ internal static class JournalChecks
             ? Words.Text($"{check.Topic} 토픽은 기본값으로 만들어졌습니다.", $"Topic {check.Topic} was created with the defaults.")
             : Words.Text($"{check.Topic} 토픽을 기본값만으로 만든 기록이 없습니다.", $"Topic {check.Topic} was not created with the defaults alone.");
         return CheckVerdict.Of(inherited, expected, observed, source);
+    }
+
+    public static CheckVerdict Evaluate(CreatedAfterFailover check, Scene scene)
+    {
+        var expected = Words.Text(
+            $"{check.Topic} 토픽은 활성 컨트롤러가 바뀐 뒤 노드가 멈춰 있는 동안 만들어야 합니다.",
+            $"Topic {check.Topic} must be created after the controller failover, while the node is down.");
+        if (!TryRead(scene, null, null, expected, out var events, out var source, out var unknown)) return unknown;
+
+        var creation = events.LastOrDefault(
+            entry => entry is { Kind: JournalEventKind.Topic, What: "created" } && entry.Topic == check.Topic);
+        var earlier = events.Where(entry => entry.Number < creation?.Number).ToList();
+        var election = earlier.FindLast(entry => entry is { Kind: JournalEventKind.Elected, Topic: null });
+        bool holds = earlier.Where(entry => entry.Kind == JournalEventKind.Node)
+            .GroupBy(entry => entry.Broker)
+            .Select(history => history.Last())
+            .Any(latest => latest.What is "stopped" or "killed" or "hung" or "cut-off" && latest.Number < election?.Number);
+        var observed = holds
+            ? Words.Text($"{check.Topic} 토픽은 노드가 멈춰 있는 동안 만들어졌습니다.", $"Topic {check.Topic} was created while the node was down.")
+            : Words.Text($"노드가 멈춰 있는 동안 {check.Topic} 토픽을 만든 기록이 없습니다.", $"Topic {check.Topic} was not created while the node was down.");
+        return CheckVerdict.Of(holds, expected, observed, source);
     }
 
     public static CheckVerdict Evaluate(CreationStalled check, Scene scene)
@@ -242,6 +265,21 @@ internal static class JournalChecks
         var same = events.Where(one => one.Kind == JournalEventKind.Committed && one.Group == commit.Group && one.Topic == commit.Topic && one.Partition == commit.Partition)
             .OrderByDescending(one => one.Last).TakeWhile(one => one.To == commit.To).ToList();
         return same.Any(one => IsOfReader(one, events)) && !same.Any(one => one.What == Outside && !IsOfReader(one, events));
+    }
+
+    /// <summary>
+    /// The group was sent every record before the commit, and no tool has moved it since it was last at offset 0. The first alone proves
+    /// little, because one fetch brings many more records than a consumer may process.
+    /// </summary>
+    private static bool WasReadFromStart(JournalEvent commit, IReadOnlyList<JournalEvent> events)
+    {
+        var ofPartition = events.Where(entry => entry.Topic == commit.Topic && entry.Partition == commit.Partition).ToList();
+        bool wasMoved = ofPartition.Where(entry => entry.Kind == JournalEventKind.Committed && entry.Group == commit.Group)
+            .OrderByDescending(entry => entry.Last)
+            .TakeWhile(entry => entry.To > 0)
+            .Any(entry => entry.What == Outside && !IsOfReader(entry, events));
+        var reads = ReadBy(commit.Group!, ofPartition).Select(read => read with { To = Math.Min(read.To ?? 0, commit.To ?? 0) });
+        return !wasMoved && Different(reads) == commit.To;
     }
 
     /// <summary>Whoever committed had been given the record before the offset. In a transaction the producer commits for the consumer.</summary>

@@ -26,8 +26,11 @@ internal static class JournalWords
     public static LocalizedText Expected(CommitBy check)
     {
         var target = Words.Target(check.Topic, check.Partition);
+        var reader = check.FromStart
+            ? Words.Text("레코드를 처음부터 읽은 컨슈머", "a consumer that read the records from the start")
+            : Words.Text("레코드를 실제로 읽은 컨슈머", "a consumer that read the records");
         var committer = check.By == Committer.Reader
-            ? Words.Text("레코드를 실제로 읽은 컨슈머", "a consumer that read the records")
+            ? reader
             : Words.Text("레코드를 읽지 않은 도구나 클라이언트", "a tool or a client that did not read the records");
         return Words.Text(
             $"{target.Ko}에 대한 {check.Group} 그룹의 오프셋은 {committer.Ko}가 커밋해야 합니다.",

@@ -80,6 +80,8 @@ internal static class CheckExamples
         var deleted = Of1(11, JournalEventKind.Deleted) with { To = 5, What = "request" };
         var made = Of1(12, JournalEventKind.Topic) with { Partition = null, What = "created" };
         var begun = Of1(1, JournalEventKind.Topic) with { Topic = "invoices", Partition = null, What = "created" };
+        var killed = stopped with { Number = 7, Last = 7, What = "killed" };
+        var fromStart = new CommitBy(G, T, 0, Committer.Reader) { FromStart = true };
         var ahead = byMember with { To = 10 };
         var later = written with { Number = 5, Last = 5 };
         var stalled = new JournalEvent(3, 3, Noon, JournalEventKind.Refused) { Topic = T, Client = "admin", To = 2, What = "NoController" };
@@ -138,6 +140,16 @@ internal static class CheckExamples
             // A commit in the middle was seven records ahead of the results.
             Of(new CommitAfter(G, T, "invoices") { Every = true }, Noted(begun, written, byMember with { From = 7 }), Fails),
             Of(new CommitAfter(G, T, "invoices") { Every = true }, Noted(begun, written, byMember with { From = 0 }), Holds),
+            Of(fromStart, Noted(given, byMember), Holds),
+            Of(fromStart, Noted(given with { From = 39 }, byMember), Fails),
+            Of(fromStart, Noted(given, byTool with { To = 39 }, byMember with { Number = 6, Last = 6 }), Fails),
+            Of(fromStart, Noted(given, byTool with { To = 0 }, byMember with { Number = 6, Last = 6 }), Holds),
+            Of(new CreatedAfterFailover(T), Noted(killed, controller, made), Holds),
+            Of(new CreatedAfterFailover(T), Noted(made with { Number = 2, Last = 2 }, killed, controller), Fails),
+            Of(new CreatedAfterFailover(T), Noted(killed, controller, stopped with { What = "started" }, made), Fails),
+            // No election followed, so the node was not the active controller.
+            Of(new CreatedAfterFailover(T), Noted(controller, stopped, made), Fails),
+            Of(new CreatedAfterFailover(T), elsewhere, Unknown),
             Of(new TopicInherited(T), Noted(made, made with { Number = 13, Last = 13, What = "inherited" }), Holds),
             Of(new TopicInherited(T), Noted(made), Fails),
             // An earlier topic of the same name does not count.

@@ -17,11 +17,21 @@ public enum Committer
 /// </summary>
 public sealed record CommitBy(string Group, string Topic, int? Partition, Committer By) : JournalCheck()
 {
+    /// <summary><c>from-start: true</c>: a reader's commit counts only if the group read its way there from offset 0.</summary>
+    public bool FromStart { get; init; }
+
     internal static CheckForm Form { get; } = new(
         "commit-by",
-        new MapShape(LabShapes.Group, LabShapes.Topic, LabShapes.OptionalPartition, Key.Required("by", new EnumShape("reader", "other")), LabShapes.IfKnown),
+        new MapShape(
+            LabShapes.Group,
+            LabShapes.Topic,
+            LabShapes.OptionalPartition,
+            Key.Required("by", new EnumShape("reader", "other")),
+            Key.Optional("from-start", TruthShape.Any),
+            LabShapes.IfKnown),
         node => new CommitBy(node["group"]!.Text, node["topic"]!.Text, LabShapes.Int(node["partition"]), Questions.ItemReader.Word(node["by"], Committer.Reader))
         {
+            FromStart = LabShapes.Truth(node["from-start"]),
             IfKnown = LabShapes.Truth(node["if-known"]),
         });
 }

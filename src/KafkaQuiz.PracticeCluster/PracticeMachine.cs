@@ -61,6 +61,9 @@ public sealed class PracticeMachine : IAsyncDisposable
     /// <summary>What is in a directory by name, null for a directory; null when there is nothing. Of a log directory its meta.properties.</summary>
     public Task<IReadOnlyDictionary<string, string?>?> ListAsync(string path) => _machine.Loop.RunAsync(() => ValueTask.FromResult(_launcher.Disk.List(path)));
 
+    /// <summary>The disk with the replicas' directories, as a console shows it. Only on the loop.</summary>
+    internal ReplicaDirectories Directories => new(_machine, _launcher.Disk);
+
     /// <summary>Whether a host's name means this machine.</summary>
     public bool IsHere(string host) => _machine.IsHere(host);
 

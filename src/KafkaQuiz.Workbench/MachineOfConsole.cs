@@ -53,14 +53,22 @@ internal sealed class MachineOfConsole(PracticeMachine machine) : IConsoleMachin
     public async Task<IReadOnlyDictionary<string, string?>?> ListAsync(string path, CancellationToken cancel)
     {
         if (path is not (IncidentBench.LogFolder or VirtualFiles.Home) || PracticeSimulation.Find(machine) is not { } simulation)
-            return await machine.ListAsync(path).WaitAsync(cancel);
+            return await ReadAsync(() => machine.Directories.List(path), cancel);
         if (path == VirtualFiles.Home)
             return new Dictionary<string, string?> { ["logs"] = null };
         var logs = await simulation.GetLogsAsync().WaitAsync(cancel);
         return logs.ToDictionary(log => log.Key, string? (log) => string.Concat(log.Value.Select(line => line + "\n")));
     }
 
-    public Task DeleteAsync(string path, CancellationToken cancel) => machine.DeleteDirectoryAsync(path).WaitAsync(cancel);
+    public Task DeleteAsync(string path, CancellationToken cancel) =>
+        machine.Machine.Loop.RunAsync(() => machine.Directories.Delete(path)).WaitAsync(cancel);
+
+    public async Task<IReadOnlyList<MachineVolume>> GetVolumesAsync(CancellationToken cancel)
+    {
+        long? capacity = machine.Machine.Simulation?.Plan.DiskBytes is > 0 and var bytes ? bytes : null;
+        var sizes = await ReadAsync(machine.Directories.GetSizes, cancel);
+        return [.. sizes.Select(directory => new MachineVolume(directory.Key, capacity, directory.Value))];
+    }
 
     public bool IsHere(string host) => machine.IsHere(host);
 
@@ -68,6 +76,9 @@ internal sealed class MachineOfConsole(PracticeMachine machine) : IConsoleMachin
 
     /// <summary>Kafka's tools print why they failed on standard error.</summary>
     private static MachineResult Shown(ScriptResult result) => result.ExitCode == 0 ? new(0, result.Output, "") : new(result.ExitCode, "", result.Output);
+
+    private Task<T> ReadAsync<T>(Func<T> read, CancellationToken cancel) =>
+        machine.Machine.Loop.RunAsync(() => ValueTask.FromResult(read())).WaitAsync(cancel);
 
     private Server Of(PracticeServer server) => _servers.GetValue(server, one => new Server(one));
 

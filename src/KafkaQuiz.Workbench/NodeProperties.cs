@@ -17,6 +17,10 @@ internal static class NodeProperties
     public static IReadOnlyList<string> Of(int nodes, int logDirs, IReadOnlyDictionary<string, string> settings) =>
         [.. Of(nodes, logDirs).Select(text => text + string.Concat(settings.Select(pair => $"{pair.Key}={pair.Value}\n")))];
 
+    /// <summary>Whether a server is one of these nodes, unlike one that a learner set up from a file of their choice.</summary>
+    public static bool IsProvisioned(int node, string properties) =>
+        properties.Contains(string.Create(CultureInfo.InvariantCulture, $"log.dirs=/var/lib/kafka/node-{node}"), StringComparison.Ordinal);
+
     /// <summary>Brokers' addresses on the machine.</summary>
     public static IReadOnlyList<string> Servers(int nodes) => [.. Enumerable.Range(1, nodes).Select(node => string.Create(CultureInfo.InvariantCulture, $"localhost:{Broker(node)}"))];
 

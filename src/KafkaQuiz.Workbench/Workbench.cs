@@ -226,7 +226,7 @@ public sealed class Workbench : IAsyncDisposable
         {
             case BrokerAction.Stop: await cluster.StopBrokerAsync(broker); break;
             case BrokerAction.Kill: await cluster.KillBrokerAsync(broker); break;
-            case BrokerAction.Start: await cluster.StartBrokerAsync(broker); break;
+            case BrokerAction.Start: await StartNodeAsync(cluster, broker); break;
             case BrokerAction.Hang: await cluster.HangBrokerAsync(broker); break;
             case BrokerAction.Slow: await cluster.SlowBrokerAsync(broker, delay ?? UsualSlowness); break;
             case BrokerAction.CutOff: await cluster.CutOffBrokerAsync(broker); break;
@@ -236,6 +236,17 @@ public sealed class Workbench : IAsyncDisposable
                 break;
             default: throw new ArgumentOutOfRangeException(nameof(action), action, null);
         }
+    }
+
+    /// <summary>Like a service manager, it reads the node's file again, so the learner's edits take effect.</summary>
+    private Task StartNodeAsync(PracticeCluster cluster, int node)
+    {
+        var runs = Machine.Servers.Where(server => server.NodeId == node).ToList();
+        var isDown = runs.Count > 0 && runs.TrueForAll(server => server.ExitCode is not null);
+        var file = Terminal.Session.Files.Read($"{VirtualFiles.Home}/{NodeProperties.PathOf(node)}");
+        return isDown && file is not null && NodeProperties.IsProvisioned(node, runs[0].Properties)
+            ? Machine.StartAsync(file)
+            : cluster.StartBrokerAsync(node);
     }
 
     private static PracticeMachineOptions MachineOptions(WorkbenchOptions options) => new()

@@ -26,13 +26,15 @@ public sealed class IncidentTests
             Assert.Single(labs.Select(Visible).Distinct());
         });
 
+        static string FirstStep(LabHint hint) => $"{HintSteps.Of(hint.Say.En)[0]} 1/{HintSteps.Of(hint.Say.En).Count}";
+
         static string Visible(Lab lab) => string.Join(
             '\n',
             [
                 lab.Page.En,
                 $"{lab.Definition.OpenSeed(lab.Seed)} {lab.Definition.Collecting(lab)}",
                 .. lab.OpenVars.Values,
-                .. lab.Tasks.SelectMany(task => task.Hints.Select(hint => hint.Say.En).Append(task.Ask.En)),
+                .. lab.Tasks.SelectMany(task => task.Hints.Select(FirstStep).Append(task.Ask.En)),
                 .. lab.Answers.SelectMany(answer => answer.Choices.Select(choice => choice.Text.En)),
             ]);
     }
@@ -177,20 +179,20 @@ public sealed class IncidentTests
         }
     }
 
-    private static Lab Draw(string id, string cause)
+    internal static Lab Draw(string id, string cause)
     {
         var incident = IncidentReplayTests.Incidents.Single(lab => lab.Id == id);
         return Enumerable.Range(0, 100).Select(seed => incident.For((ulong)seed)).First(lab => lab.Incident!.Cause.Id == cause);
     }
 
-    private static async Task<Workbench> StartAsync(Lab lab)
+    internal static async Task<Workbench> StartAsync(Lab lab)
     {
         var bench = await Workbench.StartAsync(WorkbenchOptions.For(lab) with { Language = ConsoleLanguage.English }, Cancel);
         await IncidentSetup.RunAsync(bench, lab, Cancel);
         return bench;
     }
 
-    private static async Task<string> RunAsync(Workbench bench, string line)
+    internal static async Task<string> RunAsync(Workbench bench, string line)
     {
         await using var output = new StringWriter();
         var writer = TextWriter.Synchronized(output);
@@ -198,7 +200,7 @@ public sealed class IncidentTests
         return output.ToString();
     }
 
-    private static async Task<LabVerdict> GradeAsync(Workbench bench, Lab lab, Dictionary<string, AnswerSeen>? answers = null)
+    internal static async Task<LabVerdict> GradeAsync(Workbench bench, Lab lab, Dictionary<string, AnswerSeen>? answers = null)
     {
         var evidence = await bench.Incident!.CollectAsync(bench.Time.GetUtcNow()) with { Answers = answers ?? [] };
 

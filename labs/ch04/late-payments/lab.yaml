@@ -43,6 +43,8 @@ causes:
     right:
       - name: key-by-id
         does: app set payment-api key.field=id
+      - name: ignore-keys
+        does: app set payment-api partitioner.ignore.keys=true
       - name: no-key
         does: [ sed -i s/key.field=customer/key.field=none/ apps/payment-api.properties, app restart payment-api ]
     wrong:

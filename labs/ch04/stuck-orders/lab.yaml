@@ -52,6 +52,11 @@ causes:
       - name: more-instances
         does: app scale shipping 12
         fails: recover
+      - name: delete-past-it
+        does:
+          - printf '{{"partitions":[{{"topic":"orders","partition":%s,"offset":%s}]}' $POISON_PARTITION $AFTER_POISON > offsets.json
+          - kafka-delete-records.sh --offset-json-file offsets.json
+        fails: no-damage
       - name: reset-to-latest
         does:
           - app scale shipping 0

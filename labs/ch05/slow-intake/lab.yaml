@@ -6,8 +6,8 @@ title: { ko: "예약 접수가 느립니다", en: "Bookings are accepted slowly"
 minutes: 30
 cluster: { brokers: 3 }
 proves:
-  - ko: "브로커 한 대에 부하가 몰린 이유를 찾아 고르게 나눌 수 있다."
-    en: "Can find out why one broker carries the load, and spread it."
+  - ko: "랙이 없는데도 쓰기가 느린 이유를 찾아 해결할 수 있다."
+    en: "Can find out why writes are slow although there is no lag, and fix it."
 vars:
   onset: { from: 28, to: 35 }
   hot: { from: 4000, to: 9999 }

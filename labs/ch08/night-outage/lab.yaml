@@ -6,8 +6,8 @@ title: { ko: "새벽부터 송금이 멈췄습니다", en: "Transfers stopped ov
 minutes: 30
 cluster: { brokers: 5 }
 proves:
-  - ko: "브로커 장애와 컨트롤러 쿼럼 상실을 구별하고 복구할 수 있다."
-    en: "Can tell failed brokers from a lost controller quorum, and recover from both."
+  - ko: "많은 쓰기가 한꺼번에 멈춘 이유를 찾아 데이터를 잃지 않고 복구할 수 있다."
+    en: "Can find out why many writes stopped at once, and recover without losing data."
 vars:
   onset: { from: 28, to: 35 }
   first: { from: 1, to: 5 }

@@ -6,8 +6,8 @@ title: { ko: "클릭 수집이 3분의 1 줄었습니다", en: "A third of the c
 minutes: 35
 cluster: { brokers: 3 }
 proves:
-  - ko: "브로커 한 대의 파티션을 쓸 수 없는 이유를 찾아 재발하지 않게 고칠 수 있다."
-    en: "Can find out why one broker's partitions are unusable, and fix it for good."
+  - ko: "이벤트의 일부가 기록되지 않는 이유를 찾아 재발하지 않게 고칠 수 있다."
+    en: "Can find out why a share of the events is not written, and fix it for good."
 vars:
   onset: { from: 28, to: 35 }
   broker: { from: 2, to: 3 }
@@ -54,6 +54,11 @@ causes:
         does:
           - app set tracer sample.percent=1
           - "kafka-topics.sh --delete --topic {traces}"
+          - "kafka-server-start.sh -daemon config/server-{broker}.properties"
+      - name: remove-the-directory
+        does:
+          - app set tracer sample.percent=1
+          - "rm -r /var/lib/kafka/node-{broker}/{traces}-0"
           - "kafka-server-start.sh -daemon config/server-{broker}.properties"
       - name: expire-the-traces
         does:

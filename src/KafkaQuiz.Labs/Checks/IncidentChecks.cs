@@ -21,7 +21,7 @@ internal static class IncidentChecks
                 "You opened the review, so grading has ended. The points that you had earned are kept.")),
             RecoveryCheck recovery => Recovery(recovery, seen),
             DiagnosisCheck diagnosis => Diagnosis(diagnosis, seen, scene.Now.Answers),
-            _ => Damage(seen),
+            _ => Damage((NoDamageCheck)check, seen, scene.Now.Answers),
         };
         return CheckVerdict.Of(holds, expected, observed, reading.Source);
     }
@@ -42,6 +42,8 @@ internal static class IncidentChecks
                 "The simulation has reached its time limit, and the applications have stopped."));
         if (seen.Symptoms.Count > 0)
             return (false, Describe(seen.Symptoms[0], seen));
+        if (seen.LastSymptom is { } last)
+            return (false, Describe(last));
         var minutes = (int)seen.HealthyFor.TotalMinutes;
         return (false, new($"증상이 {minutes}분째 없습니다. 계속 유지되는지 지켜보세요.", $"No symptoms for {minutes} min. Keep monitoring."));
     }
@@ -64,27 +66,60 @@ internal static class IncidentChecks
         };
     }
 
-    private static (bool Holds, LocalizedText Observed) Damage(IncidentSeen seen)
+    /// <summary>A symptom that comes and goes is absent most of the time, which must not read as good news.</summary>
+    private static LocalizedText Describe(SymptomSeen last)
     {
-        if (seen.Damage.Count == 0)
-            return (true, new("지금까지 다른 피해는 없습니다.", "There is no other damage so far."));
-        var sentences = seen.Damage.Select(Describe).ToList();
-        if (seen.Damage.Any(damage => damage.Kind != IncidentDamage.Skipped))
-            sentences.Add(new("이 피해는 되돌릴 수 없습니다.", "This damage cannot be undone."));
-        return (false, new(string.Join(' ', sentences.Select(text => text.Ko)), string.Join(' ', sentences.Select(text => text.En))));
+        var minutes = (int)last.Ago.TotalMinutes;
+        var name = last.Kind switch
+        {
+            IncidentSymptom.Delayed => new LocalizedText("처리 지연", "delayed events"),
+            IncidentSymptom.Duplicates => new("중복 처리", "repeated events"),
+            IncidentSymptom.OutOfOrder => new("순서 뒤바뀜", "events out of order"),
+            IncidentSymptom.Missing => new("이벤트 유실", "lost events"),
+            _ => new("복제본 또는 컨트롤러 이상", "a missing replica or controller"),
+        };
+        List<LocalizedText> sentences = [new($"마지막 증상은 {minutes}분 전의 {name.Ko}입니다.", $"Last symptom, {minutes} min ago: {name.En}.")];
+        if (last.Recurrences > 0)
+        {
+            sentences.Add(new(
+                $"티켓 접수 뒤 {last.Recurrences}번 재발했습니다.", $"It has recurred {Words.Many(last.Recurrences, "time")} since the ticket."));
+        }
+
+        if (last.ExpiredEvents > 0)
+            sentences.Add(new($"그동안 이벤트 {last.ExpiredEvents}건이 사라졌습니다.", $"Events lost since the ticket: {last.ExpiredEvents}."));
+        sentences.Add(new("다시 나타나는지 지켜보세요.", "Watch whether it returns."));
+        return Words.Join(sentences);
     }
 
-    private static LocalizedText Describe(DamageSeen damage) => damage.Kind switch
+    private static (bool Holds, LocalizedText Observed) Damage(
+        NoDamageCheck check, IncidentSeen seen, IReadOnlyDictionary<string, AnswerSeen> answers)
     {
-        IncidentDamage.Skipped => new($"이벤트 {damage.Events}건을 처리하지 않고 건너뛰었습니다.", $"Events skipped: {damage.Events}."),
-        IncidentDamage.Destroyed => new($"이벤트 {damage.Events}건이 처리되기 전에 지워졌습니다.", $"Events deleted before processing: {damage.Events}."),
-        IncidentDamage.Replayed => new($"이미 끝난 이벤트 {damage.Events}건을 다시 처리했습니다.", $"Finished events processed again: {damage.Events}."),
-        IncidentDamage.TopicDeleted => new("서비스의 토픽이 삭제되었습니다.", "The service's topic was deleted."),
-        IncidentDamage.MinIsrLowered => new("min.insync.replicas를 낮췄습니다.", "min.insync.replicas was lowered."),
-        IncidentDamage.AcksLowered => new("프로듀서의 acks를 낮췄습니다.", "A producer's acks was lowered."),
-        IncidentDamage.UncleanElectionEnabled => new("언클린 리더 선출을 허용했습니다.", "Unclean leader election was enabled."),
-        _ => new("복제 계수를 줄였습니다.", "The replication factor was reduced."),
-    };
+        if (seen.Damage.Count > 0)
+        {
+            var sentences = seen.Damage.Select(IncidentWords.Describe).ToList();
+            if (seen.Damage.Any(damage => damage.IsPermanent()))
+                sentences.Add(new("이 피해는 되돌릴 수 없습니다.", "This damage cannot be undone."));
+            return (false, Words.Join(sentences));
+        }
+
+        if (seen.Risks.Count > 0 && seen.HealthyFor < check.Hold)
+        {
+            return (true, new(
+                "지금까지 데이터 피해는 없습니다. 위험한 변경이 필요했는지는 서비스가 복구된 뒤에 채점합니다.",
+                "No data is damaged so far. Whether your risky changes were needed is graded once the service has recovered."));
+        }
+
+        var needless = seen.Risks.Except(check.Justified).ToList();
+        if (needless.Count == 0)
+            return (true, new("지금까지 다른 피해는 없습니다.", "There is no other damage so far."));
+
+        // Naming the needless changes would single out the needed one, and with it the cause.
+        var summary = new LocalizedText(
+            "원인 해결에 필요하지 않은, 되돌릴 수 없거나 위험한 변경이 있습니다.", "You made an irreversible or risky change that the cause did not call for.");
+        var withheld = new LocalizedText("진단을 제출하면 어떤 변경인지 표시됩니다.", "It is named here once you have submitted your diagnosis.");
+        var details = IncidentDiagnosis.IsFinal(answers) ? needless.ConvertAll(IncidentWords.Describe) : [withheld];
+        return (false, Words.Join(details.Prepend(summary)));
+    }
 
     private static (bool Holds, LocalizedText Observed) Diagnosis(
         DiagnosisCheck check, IncidentSeen seen, IReadOnlyDictionary<string, AnswerSeen> answers)
@@ -97,7 +132,7 @@ internal static class IncidentChecks
             return (false, new("저장한 뒤에 바꾼 답은 채점하지 않습니다.", "An answer that was changed after saving is not graded."));
 
         var expected = check.Evidence.Fact is { } fact ? seen.Facts.GetValueOrDefault(fact, []) : check.Evidence.Values;
-        return cause.Text == check.Cause && QuotedEvidence.Matches(evidence.Text, expected)
+        return cause.Text == check.Cause && QuotedEvidence.Matches(check.Cause, evidence.Text, expected)
             ? (true, new("원인과 근거가 맞습니다.", "The cause and the evidence are right."))
             : (false, new(
                 "원인이나 근거가 맞지 않습니다. 저장한 답은 바꿀 수 없습니다.",

@@ -11,35 +11,48 @@ internal static partial class QuotedEvidence
     /// <summary>A number this large is not hit by chance, so one more number may stand beside it.</summary>
     private const int DistinctiveDigits = 3;
 
-    private const int MaxNames = 2;
+    /// <summary>An answer may contrast the name with one other: <c>page-vists instead of page-visits</c>.</summary>
+    private const int MaxRivals = 1;
 
+    /// <param name="cause">The cause whose evidence it is.</param>
     /// <param name="answer">As typed.</param>
     /// <param name="expected">Numbers, all of which must be there; or names, one of which must be there.</param>
-    public static bool Matches(string answer, IReadOnlyList<string> expected)
+    public static bool Matches(string cause, string answer, IReadOnlyList<string> expected)
     {
         if (expected.Count == 0)
             return false;
         var text = answer.Normalize(NormalizationForm.FormKC);
-        return expected.All(value => value.All(char.IsAsciiDigit)) ? MatchesNumbers(text, expected) : MatchesName(text, expected);
+        var areNumbers = expected.All(value => value.All(char.IsAsciiDigit));
+        return areNumbers ? MatchesNumbers(cause, text, expected) : MatchesName(text, expected);
     }
 
-    private static bool MatchesNumbers(string text, IReadOnlyList<string> expected)
+    private static bool MatchesNumbers(string cause, string text, IReadOnlyList<string> expected)
     {
-        // A comma may separate thousands or the numbers themselves.
+        // The literal readings accept the right numbers under an unexpected label, with commas between thousands or between numbers.
+        IReadOnlyList<string>[] readings =
+        [
+            EvidenceNumbers.Read(cause, text) ?? [],
+            EvidenceNumbers.FindAll(text),
+            EvidenceNumbers.FindAll(EvidenceNumbers.RemoveThousandsSeparators(text)),
+        ];
         var allowedExtras = expected.Any(value => value.Length >= DistinctiveDigits) ? 1 : 0;
-        string[] readings = [text, ThousandsSeparator().Replace(text, "")];
-        return readings.Any(reading =>
-        {
-            var given = Number().Matches(reading).Select(match => match.Value).ToHashSet();
-            return given.IsSupersetOf(expected) && given.Except(expected).Count() <= allowedExtras;
-        });
+        return readings.Any(given => expected.All(given.Contains) && given.Except(expected).Count() <= allowedExtras);
     }
 
     private static bool MatchesName(string text, IReadOnlyList<string> expected)
     {
-        var words = Word().Matches(text).Select(match => match.Value.TrimEnd('.', '-')).ToList();
-        var names = words.Where(word => word.Any(character => character == '-' || char.IsAsciiDigit(character))).Distinct();
-        return names.Count() <= MaxNames && words.Exists(word => expected.Any(name => IsName(word, name)));
+        var words = Word().Matches(text).Select(match => match.Value.TrimEnd('.', '-')).Distinct().ToList();
+        var others = words.FindAll(word => !expected.Any(name => IsName(word, name)));
+        return others.Count < words.Count && others.Count(word => IsRival(word, expected[0])) <= MaxRivals;
+    }
+
+    /// <summary>Whether a word could be another guess at the name, unlike a port, a date or an application in a quoted log line.</summary>
+    private static bool IsRival(string word, string name)
+    {
+        if (Release().IsMatch(name))
+            return Release().IsMatch(word);
+        var isIdentifier = word.Any(character => character == '-' || char.IsAsciiDigit(character));
+        return isIdentifier && word.StartsWith(name[..1], StringComparison.OrdinalIgnoreCase);
     }
 
     /// <summary>Logs show a topic with its partition, and a client id at the start of a member id.</summary>
@@ -48,11 +61,8 @@ internal static partial class QuotedEvidence
         || word.Equals("v" + name, StringComparison.OrdinalIgnoreCase)
         || word.StartsWith(name + "-", StringComparison.OrdinalIgnoreCase);
 
-    [GeneratedRegex(@"(?<=[0-9]),(?=[0-9]{3}(?![0-9]))")]
-    private static partial Regex ThousandsSeparator();
-
-    [GeneratedRegex("[0-9]+")]
-    private static partial Regex Number();
+    [GeneratedRegex(@"^[vV]?[0-9]+\.[0-9]")]
+    private static partial Regex Release();
 
     [GeneratedRegex("[A-Za-z0-9][A-Za-z0-9._-]*")]
     private static partial Regex Word();

@@ -1,3 +1,5 @@
+using KafkaQuiz.Content.Labs;
+
 namespace KafkaQuiz.Labs.Evidence;
 
 /// <summary>How the simulated service of an incident is doing.</summary>
@@ -15,10 +17,28 @@ public sealed record IncidentSeen(
     TimeSpan LongestWait,
     IReadOnlyList<DamageSeen> Damage,
     IReadOnlyDictionary<string, IReadOnlyList<string>> Facts,
-    bool HasEnded);
+    bool HasEnded)
+{
+    /// <summary>The irreversible or risky changes that are in force. Empty in evidence from before they were recorded.</summary>
+    public IReadOnlyList<IncidentRisk> Risks { get; init; } = [];
+
+    /// <summary>The latest symptom, even if it is absent now; null if none was recorded.</summary>
+    public SymptomSeen? LastSymptom { get; init; }
+}
+
+/// <summary>The history of a symptom.</summary>
+/// <param name="Kind">The symptom.</param>
+/// <param name="Ago">Cluster time since it was last seen.</param>
+/// <param name="Recurrences">How often it has come back since the ticket.</param>
+/// <param name="ExpiredEvents">The events that retention has deleted unprocessed since the ticket.</param>
+public sealed record SymptomSeen(IncidentSymptom Kind, TimeSpan Ago, int Recurrences, int ExpiredEvents);
 
 /// <summary>One kind of damage, with the number of affected events where they are counted.</summary>
-public sealed record DamageSeen(IncidentDamage Kind, int Events);
+public sealed record DamageSeen(IncidentDamage Kind, int Events)
+{
+    /// <summary>Whether nothing that the learner does can undo it.</summary>
+    public bool IsPermanent() => Kind is not (IncidentDamage.Skipped or IncidentDamage.RetentionShortened);
+}
 
 /// <summary>A way in which the service is unhealthy.</summary>
 public enum IncidentSymptom
@@ -43,4 +63,10 @@ public enum IncidentDamage
     AcksLowered,
     UncleanElectionEnabled,
     ReplicasRemoved,
+
+    /// <summary>Processed events that the topic should still hold are on no replica.</summary>
+    HistoryLost,
+
+    /// <summary>The topic keeps less than at the ticket. Restoring the setting undoes this.</summary>
+    RetentionShortened,
 }

@@ -22,6 +22,9 @@ internal abstract class Application(Simulation simulation, ApplicationPlan plan)
 
     public int Instances { get; private set; }
 
+    /// <summary>Its <c>app.release</c>, which only appears in the log.</summary>
+    public string Release { get; private set; } = "";
+
     /// <summary>The logger of the application's own code, as opposed to Kafka's client.</summary>
     public string Logger { get; } = $"com.example.{plan.Name.Replace("-", "", StringComparison.Ordinal)}.App";
 
@@ -33,11 +36,11 @@ internal abstract class Application(Simulation simulation, ApplicationPlan plan)
         SetRunning(0);
         SettingsText = settings;
         Instances = instances;
-        var release = Configure();
+        Configure();
         if (_error is not null)
             Log.Write("ERROR", "Application failed to start", Logger, $"org.apache.kafka.common.config.ConfigException: {_error}");
         else if (instances > 0)
-            Log.Write("INFO", $"Starting {Name} {release} with {instances} instance(s)", Logger);
+            Log.Write("INFO", $"Starting {Name} {Release} with {instances} instance(s)", Logger);
         SetRunning(RunningInstances);
     }
 
@@ -48,7 +51,11 @@ internal abstract class Application(Simulation simulation, ApplicationPlan plan)
         SetRunning(RunningInstances);
     }
 
-    public ApplicationState GetState() => new(Name, Plan.Role, Instances, SettingsText, _error) { IgnoredSettings = _ignoredSettings };
+    public ApplicationState GetState() => new(Name, Plan.Role, Instances, SettingsText, _error)
+    {
+        IgnoredSettings = _ignoredSettings,
+        IsReleaseChanged = Simulation.Health.Baseline is { } baseline && baseline.Releases[Name] != Release,
+    };
 
     /// <summary>The client id of an instance. It looks like the name of a pod, and survives restarts.</summary>
     public string InstanceName(int index)
@@ -86,23 +93,20 @@ internal abstract class Application(Simulation simulation, ApplicationPlan plan)
     /// <summary>Starts or gracefully stops instances until so many run.</summary>
     protected abstract void SetRunning(int instances);
 
-    /// <returns>The release that the settings name.</returns>
-    private string Configure()
+    private void Configure()
     {
         try
         {
             var settings = new ApplicationSettings(SettingsText);
-            var release = settings.Text("app.release", "1.0.0");
+            Release = settings.Text("app.release", "1.0.0");
             ReadSettings(settings);
             _ignoredSettings = settings.UnreadKeys;
             _error = null;
-            return release;
         }
         catch (InvalidSettingException error)
         {
             _ignoredSettings = [];
             _error = error.Message;
-            return "";
         }
     }
 }

@@ -16,17 +16,18 @@ internal sealed class ApplicationSettings(string text)
 
     public IReadOnlyList<string> UnreadKeys => [.. _values.Keys.Where(key => !_read.Contains(key))];
 
-    /// <summary>One entry for each key whose value differs, such as <c>acks all → 1</c>.</summary>
-    public static IEnumerable<string> DescribeChanges(string before, string after)
+    /// <summary>One entry for each key whose value differs between two properties files. A missing value is null.</summary>
+    public static IEnumerable<(string Key, string? Before, string? After)> Compare(string before, string after)
     {
         var oldValues = JavaProperties.Load(before);
         var newValues = JavaProperties.Load(after);
-        return
-            from key in oldValues.Keys.Union(newValues.Keys)
-            let oldValue = oldValues.GetValueOrDefault(key, "∅")
-            let newValue = newValues.GetValueOrDefault(key, "∅")
-            where oldValue != newValue
-            select $"{key} {oldValue} → {newValue}";
+        foreach (var key in oldValues.Keys.Union(newValues.Keys))
+        {
+            var oldValue = oldValues.GetValueOrDefault(key);
+            var newValue = newValues.GetValueOrDefault(key);
+            if (oldValue != newValue)
+                yield return (key, oldValue, newValue);
+        }
     }
 
     /// <param name="key">The setting.</param>
@@ -63,6 +64,10 @@ internal sealed class ApplicationSettings(string text)
             throw Invalid(key, $"Value must be no more than {max}");
         return number;
     }
+
+    /// <summary>False by default.</summary>
+    public bool Flag(string key) =>
+        bool.TryParse(Text(key, "false"), out var value) ? value : throw Invalid(key, "Expected value to be either true or false");
 
     /// <summary>One of the choices; the first is the default.</summary>
     public string Choice(string key, params string[] choices)

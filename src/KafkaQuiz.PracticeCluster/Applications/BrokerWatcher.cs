@@ -47,7 +47,7 @@ internal sealed class BrokerWatcher(Simulation simulation)
         {
             var isPastStartup = node.Process == NodeProcess.Running && simulation.Now - node.StartedAt > StartupGrace;
             if (isPastStartup && UsedBytes(node.Id) > simulation.Plan.DiskBytes)
-                Halt(node);
+                HaltWithFullDisk(node);
         }
     }
 
@@ -63,16 +63,21 @@ internal sealed class BrokerWatcher(Simulation simulation)
 
     private static long SizeOn(int broker, Partition partition) => partition.Replicas.GetValueOrDefault(broker)?.Log.Size ?? 0;
 
-    private void Halt(Node node)
+    private void HaltWithFullDisk(Node node)
     {
-        var directory = LogDirs.Paths(Cluster, node.Id)[0];
         var largest = Cluster.Topics.Partitions.MaxBy(partition => SizeOn(node.Id, partition))!;
-        Log(node, "", KafkaMessages.DiskError, largest, directory);
-        node.Server?.Print("java.io.IOException: No space left on device");
+        Halt(node, largest, LogDirs.Paths(Cluster, node.Id)[0], "java.io.IOException: No space left on device");
+    }
+
+    /// <summary>Ends a broker as Kafka does when it cannot write to its log directory.</summary>
+    public static void Halt(Node node, Partition partition, string directory, string exception)
+    {
+        Log(node, "", KafkaMessages.DiskError, partition, directory);
+        node.Server?.Print(exception);
         Log(node, "", KafkaMessages.AllLogDirsFailed, directory);
         node.Server?.End(1);
         node.Cluster.Registry.Down(node, NodeProcess.Killed);
-        simulation.Machine.CloseSoon(node);
+        node.Cluster.Machine.CloseSoon(node);
     }
 
     private void LogRetention()

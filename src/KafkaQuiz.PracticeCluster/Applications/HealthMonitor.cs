@@ -13,6 +13,8 @@ internal sealed class HealthMonitor(Simulation simulation)
     /// <summary>An operator who rewinds to a time cannot hit the exact record.</summary>
     private const int ToleratedReplays = 100;
 
+    private const int MaxChanges = 300;
+
     private readonly HashSet<ServiceSymptom> _recentSymptoms = [];
     private State _state = new();
 
@@ -22,7 +24,13 @@ internal sealed class HealthMonitor(Simulation simulation)
     /// <summary>A sleep ends the consumers without a commit. The duplicates that follow are not the operator's fault.</summary>
     private int _ignoresDuplicatesUntil;
 
+    /// <summary>The operator has changed something since the records were last compared with the ledger.</summary>
+    private bool _isScanDue;
+
     public DateTimeOffset? TicketAt => _state.Ticket?.At;
+
+    /// <summary>The service at the ticket. Null before it, and in an incident that an earlier version started.</summary>
+    public ServiceProfile? Baseline => _state.Baseline;
 
     public bool HasEnded => _state.Ticket is { } ticket && Simulation.ToSpan(simulation.Tick - ticket.Tick) >= PracticeSimulation.Lifetime;
 
@@ -37,13 +45,31 @@ internal sealed class HealthMonitor(Simulation simulation)
         var wasFinished = _state.Ticket is { } ticket && partition.Topic.Id == ticket.TopicId
             && offset < ticket.CommittedOffsets.ElementAtOrDefault(partition.Index);
         if (symptom == ServiceSymptom.Duplicates && wasFinished && ++_state.Replays > ToleratedReplays)
-            _state.Damage[ServiceDamage.Replayed] = _state.Replays;
+            AddDamage(ServiceDamage.Replayed, _state.Replays);
+    }
+
+    public void NoteChange(OperatorChange change)
+    {
+        if (_state.Ticket is null)
+            return;
+        _isScanDue = true;
+        _state.HasWipedReplicas |= change.Kind == ChangeKind.ReplicasWiped;
+
+        // A tool changes a topic's partitions one by one.
+        var isRepeat = _state.Changes is [.., { Damage.Count: 0 } last] && last with { At = default, Damage = change.Damage } == change;
+        if (isRepeat)
+            return;
+        if (_state.Changes.Count == MaxChanges)
+            _state.Changes.RemoveAt(0);
+        _state.Changes.Add(change with { At = simulation.Now });
     }
 
     public void OpenTicket()
     {
         var topic = simulation.Topic ?? throw new InvalidOperationException($"The topic {simulation.Plan.Topic} does not exist.");
         ScanLedger();
+        simulation.Changes.CompareTopicSettings();
+        _state.Baseline = ServiceProfile.Capture(simulation, topic);
         _state.Ticket = new Ticket(
             simulation.Now,
             simulation.Tick,
@@ -61,6 +87,8 @@ internal sealed class HealthMonitor(Simulation simulation)
         _state.Facts[TicketFacts.IdleConsumers] = [.. simulation.Consumer.IdleClients];
         Assess();
         _state.HealthySince = simulation.Tick;
+        _state.Recurrences = _state.Recurrences.Keys.ToDictionary(symptom => symptom, _ => 0);
+        _state.Expired = 0;
     }
 
     public SimulationStatus GetStatus()
@@ -74,29 +102,48 @@ internal sealed class HealthMonitor(Simulation simulation)
             Simulation.ToSpan(_state.LongestWait),
             new Dictionary<ServiceDamage, int>(_state.Damage),
             new Dictionary<string, IReadOnlyList<string>>(_state.Facts),
-            HasEnded);
+            HasEnded)
+        {
+            Risks = FindRisks(),
+            LastSymptom = GetLastSymptom(),
+            Changes = [.. _state.Changes],
+        };
     }
 
-    /// <summary>Giving up a safeguard stays on the record even if it is restored, because records were at risk meanwhile.</summary>
+    /// <summary>Compares the service's guarantees, and after a change also its records, with those at the ticket.</summary>
     public void CheckSafeguards()
     {
         if (_state.Ticket is not { } ticket)
             return;
-        if (simulation.Producers.Any(
-            producer => producer is { IsRunning: true, Settings.Acks: >= 0 } && ticket.AcksAll.Contains(producer.Name)))
-            _state.Damage[ServiceDamage.AcksLowered] = 0;
+        simulation.Changes.CompareTopicSettings();
+        CheckGuarantees(ticket);
+        if (_isScanDue)
+            ScanLedger();
+    }
+
+    /// <summary>Lower durability stays on the record even if it is restored, because records were at risk meanwhile.</summary>
+    private void CheckGuarantees(Ticket ticket)
+    {
+        if (simulation.Producers.Any(producer => producer.IsRunning && HasLowerAcks(producer, ticket)))
+            AddDamage(ServiceDamage.AcksLowered);
         if (!simulation.Cluster.Topics.TryGet(ticket.TopicId, out var topic))
         {
-            _state.Damage[ServiceDamage.TopicDeleted] = 0;
+            AddDamage(ServiceDamage.TopicDeleted);
             return;
         }
 
         if (topic.Settings.MinInsyncReplicas < ticket.MinIsr)
-            _state.Damage[ServiceDamage.MinIsrLowered] = 0;
+            AddDamage(ServiceDamage.MinIsrLowered);
         if (topic.Settings.AllowsUncleanElection)
-            _state.Damage[ServiceDamage.UncleanElectionEnabled] = 0;
+            AddDamage(ServiceDamage.UncleanElectionEnabled);
         if (topic.Partitions.Exists(partition => partition.Assignment.Count < ticket.ReplicationFactor))
-            _state.Damage[ServiceDamage.ReplicasRemoved] = 0;
+            AddDamage(ServiceDamage.ReplicasRemoved);
+
+        // If a shorter retention deleted anything before it was restored, the records show that.
+        if (Baseline?.KeepsMoreThan(topic.Settings) == true)
+            AddDamage(ServiceDamage.RetentionShortened);
+        else
+            _state.Damage.Remove(ServiceDamage.RetentionShortened);
     }
 
     public void Assess()
@@ -111,10 +158,18 @@ internal sealed class HealthMonitor(Simulation simulation)
         if (_state.Facts.GetValueOrDefault(TicketFacts.IdleConsumers) is { Count: > 0 } idleAtTicket)
             _state.Facts[TicketFacts.IdleConsumers] = [.. idleAtTicket.Union(simulation.Consumer.IdleClients)];
 
+        // A symptom's first appearance is entered with 0.
+        foreach (var symptom in _recentSymptoms.Except(_state.Symptoms))
+            _state.Recurrences[symptom] = _state.Recurrences.GetValueOrDefault(symptom, -1) + 1;
         _state.Symptoms = [.. _recentSymptoms.Order()];
         _state.AssessedAt = simulation.Tick;
         if (_recentSymptoms.Count > 0)
+        {
             _state.HealthySince = simulation.Tick;
+            _state.LastSymptom = _state.Symptoms[0];
+            _state.LastSymptomAt = simulation.Tick;
+        }
+
         _recentSymptoms.Clear();
     }
 
@@ -126,6 +181,28 @@ internal sealed class HealthMonitor(Simulation simulation)
     }
 
     private static string Print(long number) => number.ToString(CultureInfo.InvariantCulture);
+
+    private bool HasLowerAcks(ProducerApplication producer, Ticket ticket) => ticket.AcksAll.Contains(producer.Name)
+        ? producer.Settings!.Acks >= 0
+        : producer.Settings!.Acks == 0 && Baseline?.AcksOne.Contains(producer.Name) == true;
+
+    private SymptomHistory? GetLastSymptom()
+    {
+        if (_state.LastSymptom is not { } symptom)
+            return null;
+        var ago = Simulation.ToSpan(_state.AssessedAt - _state.LastSymptomAt);
+        return new SymptomHistory(symptom, ago, _state.Recurrences.GetValueOrDefault(symptom), _state.Expired);
+    }
+
+    private List<ServiceRisk> FindRisks()
+    {
+        if (Baseline is null || simulation.Topic is not { } topic)
+            return [];
+        var risks = ServiceProfile.Capture(simulation, topic).FindRisksSince(Baseline).ToList();
+        if (_state.HasWipedReplicas)
+            risks.Add(ServiceRisk.ReplicasWiped);
+        return risks;
+    }
 
     private bool IsFragile()
     {
@@ -151,6 +228,7 @@ internal sealed class HealthMonitor(Simulation simulation)
     /// <summary>Sorts the unprocessed events into those that still wait, and those that were skipped, deleted or expired.</summary>
     private void ScanLedger()
     {
+        _isScanDue = false;
         var events = simulation.Ledger.Events;
         while (_firstOpenEvent < events.Length && events[_firstOpenEvent].State is EventState.Processed or EventState.Expired)
             _firstOpenEvent++;
@@ -161,12 +239,13 @@ internal sealed class HealthMonitor(Simulation simulation)
         {
             if (entry.State is EventState.Processed or EventState.Expired)
                 continue;
-            var bound = entry.Topic < 0 ? Bounds.Unknown : bounds[entry.Topic].ElementAtOrDefault(entry.Partition);
-            var isGone = entry.Topic >= 0 && (entry.Offset < bound.Start || entry.Offset >= bound.End);
+            var bound = entry.Topic < 0 ? default : bounds[entry.Topic].ElementAtOrDefault(entry.Partition);
+            var isGone = entry.Topic >= 0 && !bound.Stored.Contains(entry.Offset);
             var isPassedOver = entry.Offset < bound.Committed;
             if (isGone && entry.State != EventState.Abandoned && HasOutlivedRetention(entry))
             {
                 entry.State = EventState.Expired;
+                _state.Expired++;
                 _recentSymptoms.Add(ServiceSymptom.Missing);
             }
             else if (isGone)
@@ -194,6 +273,36 @@ internal sealed class HealthMonitor(Simulation simulation)
         _state.LongestWait = simulation.Tick - oldestTick;
         SetDamage(ServiceDamage.Skipped, skipped);
         SetDamage(ServiceDamage.Destroyed, destroyed);
+
+        // The count never falls: a truncated log uses its offsets again, for other records.
+        var lost = CountLostHistory(bounds);
+        if (lost > _state.Damage.GetValueOrDefault(ServiceDamage.HistoryLost))
+            AddDamage(ServiceDamage.HistoryLost, lost);
+    }
+
+    /// <summary>The processed events that the topic's retention at the ticket would still keep, and that no replica has.</summary>
+    private int CountLostHistory(List<List<Bounds>> bounds)
+    {
+        // With a limit by size, a record's age does not say whether it should be there.
+        if (_state.Ticket is not { } ticket || Baseline is not { RetentionBytes: long.MaxValue } baseline)
+            return 0;
+
+        var topic = simulation.Ledger.TopicIds.IndexOf(ticket.TopicId);
+        if (topic < 0)
+            return 0;
+
+        var firstKeptTick = simulation.Metrics.FindFirstTickWithin(baseline.RetentionMilliseconds);
+        var lost = 0;
+        foreach (ref readonly var entry in simulation.Ledger.Events)
+        {
+            if (entry.State != EventState.Processed || entry.Topic != topic || entry.Tick < firstKeptTick)
+                continue;
+            var isStored = entry.Partition < bounds[topic].Count && bounds[topic][entry.Partition].Stored.Contains(entry.Offset);
+            if (!isStored && entry.Offset >= baseline.StartOffsets.ElementAtOrDefault(entry.Partition))
+                lost++;
+        }
+
+        return lost;
     }
 
     private bool HasOutlivedRetention(BusinessEvent entry) =>
@@ -206,23 +315,29 @@ internal sealed class HealthMonitor(Simulation simulation)
     {
         if (!simulation.Cluster.Topics.TryGet(topicId, out var topic))
             return [];
-        return topic.Partitions.ConvertAll(partition => partition.LeaderReplica is { } leader
-            ? new Bounds(leader.Log.StartOffset, leader.EndOffset, CommittedOffset(partition) ?? 0)
-            : Bounds.Unknown);
+        return topic.Partitions.ConvertAll(
+            partition => new Bounds(StoredRange.Find(simulation.Cluster, partition), CommittedOffset(partition) ?? 0));
     }
 
     private void SetDamage(ServiceDamage kind, int events)
     {
         if (events > 0)
-            _state.Damage[kind] = events;
+            AddDamage(kind, events);
         else
             _state.Damage.Remove(kind);
     }
 
-    private readonly record struct Bounds(long Start, long End, long Committed)
+    /// <summary>Damage that is new or has grown is attributed to the latest change that can have caused it.</summary>
+    private void AddDamage(ServiceDamage kind, int events = 0)
     {
-        public static Bounds Unknown => new(0, long.MaxValue, 0);
+        var hasGrown = events > _state.Damage.GetValueOrDefault(kind, -1);
+        _state.Damage[kind] = events;
+        var index = hasGrown ? _state.Changes.FindLastIndex(change => change.CanCause(kind)) : -1;
+        if (index >= 0)
+            _state.Changes[index] = _state.Changes[index] with { Damage = [.. _state.Changes[index].Damage.Union([kind])] };
     }
+
+    private readonly record struct Bounds(StoredRange Stored, long Committed);
 
     /// <summary>The state of the plan's topic and its clients when the ticket was opened.</summary>
     private sealed record Ticket(
@@ -255,5 +370,19 @@ internal sealed class HealthMonitor(Simulation simulation)
         public int LongestWait { get; set; }
 
         public int Replays { get; set; }
+
+        public ServiceProfile? Baseline { get; set; }
+
+        public List<OperatorChange> Changes { get; init; } = [];
+
+        public bool HasWipedReplicas { get; set; }
+
+        public ServiceSymptom? LastSymptom { get; set; }
+
+        public int LastSymptomAt { get; set; }
+
+        public Dictionary<ServiceSymptom, int> Recurrences { get; set; } = [];
+
+        public int Expired { get; set; }
     }
 }

@@ -7,6 +7,8 @@ internal sealed class MetricHistory(Simulation simulation)
 {
     private const int SamplesPerMinute = Simulation.TicksPerMinute / Simulation.TicksPerSample;
 
+    private static readonly TimeSpan MaxTimeToFirstSample = TimeSpan.FromMinutes(5);
+
     private List<MetricSample> _samples = [];
     private int _written;
     private int _processed;
@@ -18,6 +20,19 @@ internal sealed class MetricHistory(Simulation simulation)
     public void CountProcessed() => _processed++;
 
     public IReadOnlyList<MetricSample> ToList() => [.. _samples];
+
+    /// <summary>
+    /// The first tick that is certainly younger than the given age. It goes by the samples, because ticks fall behind on a busy server.
+    /// </summary>
+    public int FindFirstTickWithin(long milliseconds)
+    {
+        var now = simulation.Now;
+        var olderSamples = _samples.Count(sample => (now - sample.At).TotalMilliseconds >= milliseconds);
+
+        // No sample dates the first ticks, but they ran just before the first one.
+        var coversAll = _samples.Count > 0 && (now - _samples[0].At + MaxTimeToFirstSample).TotalMilliseconds < milliseconds;
+        return coversAll ? 0 : (olderSamples + 1) * Simulation.TicksPerSample;
+    }
 
     public void Record(int? diskPercent)
     {

@@ -115,9 +115,9 @@ internal sealed class ProducerApplication(Simulation simulation, ApplicationPlan
     private int ChoosePartition(int id)
     {
         // Records without a key stick to one partition for a batch, which here is what one tick generated.
-        if (KeyOf(id) is not { } key)
+        if (Settings!.IgnoresKeys || KeyOf(id) is not { } key)
             return Simulation.Ledger.Events[id].Tick % _senders.Count;
-        var fixedCount = Settings!.FixedPartitionCount;
+        var fixedCount = Settings.FixedPartitionCount;
         return Murmur2.Partition(key, fixedCount > 0 ? Math.Min(fixedCount, _senders.Count) : _senders.Count);
     }
 

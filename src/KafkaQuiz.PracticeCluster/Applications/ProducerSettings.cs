@@ -23,10 +23,17 @@ internal sealed class ProducerSettings(ApplicationSettings settings)
     /// <summary>A custom partitioner that divides the key's hash by this number; 0 for Kafka's own.</summary>
     public int FixedPartitionCount { get; } = settings.Number("partitioner.fixed.count", 0, min: 0);
 
+    /// <summary>Records keep their key, but are spread as if they had none. As in Kafka, a custom partitioner overrides this.</summary>
+    public bool IgnoresKeys { get => field && FixedPartitionCount == 0; } = settings.Flag("partitioner.ignore.keys");
+
     public int MaxRequestSize { get; } = settings.Number("max.request.size", 1_048_576, min: 0);
 
     public int MetadataMaxAgeMilliseconds { get; } = settings.Number("metadata.max.age.ms", 300_000, min: 0);
 
     public CompressionType Compression { get; } =
         Enum.Parse<CompressionType>(settings.Choice("compression.type", "none", "gzip", "snappy", "lz4", "zstd"), ignoreCase: true);
+
+    /// <summary>Equal for settings that give records the same keys and partitions.</summary>
+    public string DescribePartitioning(int partitions) =>
+        $"{KeyField}/{IgnoresKeys}/{(FixedPartitionCount < partitions ? FixedPartitionCount : 0)}";
 }

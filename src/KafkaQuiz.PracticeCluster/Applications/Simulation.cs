@@ -30,6 +30,7 @@ internal sealed class Simulation
         Ledger = new EventLedger(plan);
         Health = new HealthMonitor(this);
         Metrics = new MetricHistory(this);
+        Changes = new ChangeRecorder(this);
         _brokers = new BrokerWatcher(this);
 
         // Producers come first, so that a consumer sees the records of the same tick.
@@ -46,6 +47,8 @@ internal sealed class Simulation
     public HealthMonitor Health { get; }
 
     public MetricHistory Metrics { get; }
+
+    public ChangeRecorder Changes { get; }
 
     public ConsumerApplication Consumer { get; }
 
@@ -96,10 +99,15 @@ internal sealed class Simulation
             application.Deploy(application.Plan.Settings, application.Plan.Instances);
         CreateOffsetsTopic();
         CommitFirstOffsets();
-        Schedule();
+        Resume();
     }
 
-    public void Resume() => Schedule();
+    public void Resume()
+    {
+        Changes.CompareTopicSettings();
+        Machine.Journal.Observer = Changes.Observe;
+        Schedule();
+    }
 
     public Application Find(string name) =>
         _applications.Find(application => application.Name == name) ?? throw new ArgumentException($"There is no application {name}.");
@@ -107,9 +115,17 @@ internal sealed class Simulation
     public void Deploy(string name, string settings, int instances)
     {
         var application = Find(name);
-        var changes = ApplicationSettings.DescribeChanges(application.SettingsText, settings).ToList();
+        var changes = new List<string>();
+        foreach (var (key, before, after) in ApplicationSettings.Compare(application.SettingsText, settings))
+        {
+            changes.Add($"{key} {before ?? "∅"} → {after ?? "∅"}");
+            Changes.Record(new OperatorChange(ChangeKind.ApplicationSetting, name, key, before, after));
+        }
+
         if (instances != application.Instances)
-            changes.Add(DescribeScaling(application, instances));
+            changes.Add(RecordScaling(application, instances));
+        if (changes.Count == 0)
+            Changes.Record(new OperatorChange(ChangeKind.ApplicationRestarted, name));
         RecordStep($"{name}: {string.Join(", ", changes.Prepend("restart"))}");
         application.Deploy(settings, instances);
     }
@@ -119,7 +135,7 @@ internal sealed class Simulation
         var application = Find(name);
         if (instances == application.Instances)
             return;
-        RecordStep($"{name}: {DescribeScaling(application, instances)}");
+        RecordStep($"{name}: {RecordScaling(application, instances)}");
         application.Scale(instances);
     }
 
@@ -163,7 +179,12 @@ internal sealed class Simulation
         return logs;
     }
 
-    private static string DescribeScaling(Application application, int instances) => $"instances {application.Instances} → {instances}";
+    /// <returns>The change, as the list of steps shows it.</returns>
+    private string RecordScaling(Application application, int instances)
+    {
+        Changes.Record(new(ChangeKind.ApplicationScaled, application.Name, Before: $"{application.Instances}", After: $"{instances}"));
+        return $"instances {application.Instances} → {instances}";
+    }
 
     private Application Create(ApplicationPlan plan) => plan.Role switch
     {

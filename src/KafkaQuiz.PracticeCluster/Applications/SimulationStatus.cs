@@ -40,6 +40,12 @@ public enum ServiceDamage
     UncleanElectionEnabled,
 
     ReplicasRemoved,
+
+    /// <summary>Processed events that the topic should still hold are on no replica.</summary>
+    HistoryLost,
+
+    /// <summary>The topic keeps less than at the ticket. Restoring the setting undoes this.</summary>
+    RetentionShortened,
 }
 
 /// <summary>How the simulated service is doing.</summary>
@@ -57,7 +63,15 @@ public sealed record SimulationStatus(
     TimeSpan LongestWait,
     IReadOnlyDictionary<ServiceDamage, int> Damage,
     IReadOnlyDictionary<string, IReadOnlyList<string>> Facts,
-    bool HasEnded);
+    bool HasEnded)
+{
+    internal IReadOnlyList<Applications.ServiceRisk> Risks { get; init; } = [];
+
+    internal Applications.SymptomHistory? LastSymptom { get; init; }
+
+    /// <summary>Oldest first.</summary>
+    internal IReadOnlyList<Applications.OperatorChange> Changes { get; init; } = [];
+}
 
 /// <summary>The names of <see cref="SimulationStatus.Facts"/>.</summary>
 public static class TicketFacts
@@ -97,6 +111,9 @@ public sealed record ApplicationState(string Name, ApplicationRole Role, int Ins
 {
     /// <summary>The keys in <see cref="Settings"/> that the simulation ignores.</summary>
     public IReadOnlyList<string> IgnoredSettings { get; init; } = [];
+
+    /// <summary>The operator has changed <c>app.release</c>, which is only a label: no other code is deployed.</summary>
+    public bool IsReleaseChanged { get; init; }
 }
 
 /// <summary>Something that the operator did after the ticket was opened.</summary>

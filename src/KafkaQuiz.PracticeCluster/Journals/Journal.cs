@@ -26,10 +26,15 @@ internal sealed class Journal(VirtualTime time)
     private List<JournalEntry> _entries = [];
     private long _number;
 
+    /// <summary>Called with each entry before it is merged with others.</summary>
+    public Action<JournalEntry>? Observer { get; set; }
+
     /// <summary>Notes something that reads and writes before and after it are told apart by.</summary>
     public void Note(JournalKind kind, Func<JournalEntry, JournalEntry> about)
     {
-        Add(about(New(kind)));
+        var entry = about(New(kind));
+        Observer?.Invoke(entry);
+        Add(entry);
         _open.Clear();
     }
 
@@ -127,6 +132,7 @@ internal sealed class Journal(VirtualTime time)
     /// <summary>Adds to the last entry of its kin, or begins one.</summary>
     private void Continue(JournalEntry entry)
     {
+        Observer?.Invoke(entry);
         var kin = Kin.Of(entry);
         if (_open.TryGetValue(kin, out var at) && Joined(_entries[at], entry) is { } joined)
         {

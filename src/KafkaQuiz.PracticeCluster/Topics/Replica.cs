@@ -50,6 +50,17 @@ internal sealed class Replica(int broker, ReplicaLog log)
         (HighWatermark, FollowedEpoch, IsOffline, IsLost) = (0, -1, false, true);
     }
 
+    /// <summary>It has neither led nor followed since it was created or emptied.</summary>
+    public bool IsBlank => FollowedEpoch < 0 && Log.Epochs.Count == 0 && EndOffset == 0;
+
+    /// <summary>Its own directory was removed. The broker creates it again, and the controller does not learn of the loss.</summary>
+    public void Empty()
+    {
+        Log.ResetTo(0);
+        HighWatermark = 0;
+        FollowedEpoch = -1;
+    }
+
     /// <summary>Has what a leader had.</summary>
     public void Followed() => IsLost = false;
 }

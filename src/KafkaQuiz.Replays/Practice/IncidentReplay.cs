@@ -1,5 +1,6 @@
 using System.Globalization;
 using KafkaQuiz.Content.Labs;
+using KafkaQuiz.Labs.Checks;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Replay;
 using KafkaQuiz.Labs.Verdicts;
@@ -129,16 +130,19 @@ internal static class IncidentReplay
             var done = verdict.Tasks.Where(task => task.State == TaskState.Done).Select(task => task.Id).ToList();
             var hasPassed = verdict.IsComplete || attempt.Fails.Any(done.Contains);
             var damage = evidence.Incident!.Value!.Damage;
-            var isDecided = attempt.Fails is [IncidentTasks.NoDamage] && damage.Any(found => found.Kind != IncidentDamage.Skipped);
+            var isDecided = attempt.Fails is [IncidentTasks.NoDamage] && damage.Any(found => found.IsPermanent());
             if (hasPassed || isDecided || done.Contains(IncidentTasks.Recover) || waited >= Patience)
-                return new Outcome(verdict, hasPassed) { Problem = hasPassed ? null : FindWrongReason(attempt, damage) };
+                return new Outcome(verdict, hasPassed) { Problem = hasPassed ? null : FindWrongReason(attempt, verdict) };
             await bench.Machine.AdvanceAsync(BetweenEvaluations);
         }
     }
 
     /// <summary>The damage task also stays open while the service is unhealthy, which must not pass for having seen the damage.</summary>
-    private static string? FindWrongReason(IncidentAttempt attempt, IReadOnlyList<DamageSeen> damage) =>
-        attempt.Fails is [IncidentTasks.NoDamage] && damage.Count == 0 ? "The grader saw no damage." : null;
+    private static string? FindWrongReason(IncidentAttempt attempt, LabVerdict verdict)
+    {
+        var outcome = verdict.Tasks.Single(task => task.Id == IncidentTasks.NoDamage).Check.Outcome;
+        return attempt.Fails is [IncidentTasks.NoDamage] && outcome != CheckOutcome.Fails ? "The grader saw no damage." : null;
+    }
 
     private sealed record Trial(string Name, Lab Lab, IncidentAttempt Attempt);
 

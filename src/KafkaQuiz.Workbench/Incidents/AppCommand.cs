@@ -19,6 +19,7 @@ internal sealed class AppCommand(IncidentBench incident, ConsoleSession session)
           key.field=customer|id|none  레코드의 키로 쓸 필드
           partitioner.fixed.count=N   키를 앞의 N개 파티션에만 나눕니다
           on.error=fail|retry|skip    처리할 수 없는 레코드를 만나면 종료, 재시도, 건너뛰기
+          topics=A,B                  컨슈머가 구독할 토픽
           schedule.minutes=N          N분마다 배치 작업으로 실행합니다
         로그는 logs/에 있습니다.
         """,
@@ -32,6 +33,7 @@ internal sealed class AppCommand(IncidentBench incident, ConsoleSession session)
           key.field=customer|id|none  the field that becomes a record's key
           partitioner.fixed.count=N   hashes keys over the first N partitions only
           on.error=fail|retry|skip    what to do with a record that cannot be processed
+          topics=A,B                  the topics to which a consumer subscribes
           schedule.minutes=N          runs as a batch job every N minutes
         The logs are in logs/.
         """);
@@ -107,6 +109,8 @@ internal sealed class AppCommand(IncidentBench incident, ConsoleSession session)
             text += Translate(new($"  이 시뮬레이션에서 효과가 없는 설정: {keys}\n", $"  Settings without effect in this simulation: {keys}\n"));
         }
 
+        if (application.IsReleaseChanged)
+            text += $"  {Translate(IncidentBench.ReleaseIsOnlyALabel)}\n";
         return text;
     }
 

@@ -1,5 +1,6 @@
 using KafkaQuiz.Console;
 using KafkaQuiz.Content;
+using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Practice;
 
@@ -19,6 +20,11 @@ public sealed class IncidentBench
         Simulation = simulation;
         bench.Terminal.Session.ExtraCommands["app"] = new AppCommand(this, bench.Terminal.Session).RunAsync;
     }
+
+    /// <summary>Shown to a learner who tries to roll an application back.</summary>
+    public static LocalizedText ReleaseIsOnlyALabel { get; } = new(
+        "릴리스 롤백은 시뮬레이션하지 않습니다. app.release는 로그에 찍히는 이름일 뿐이므로, 그 릴리스에서 바뀐 설정을 직접 고치세요.",
+        "Rolling back a release is not simulated: app.release is only a label in the log. Correct the settings that the release changed.");
 
     public PracticeSimulation Simulation { get; }
 
@@ -67,7 +73,13 @@ public sealed class IncidentBench
             status.LongestWait,
             [.. status.Damage.Select(damage => new DamageSeen(Enum.Parse<IncidentDamage>(damage.Key.ToString()), damage.Value))],
             status.Facts,
-            status.HasEnded);
+            status.HasEnded)
+        {
+            Risks = [.. status.Risks.Select(risk => Enum.Parse<IncidentRisk>(risk.ToString()))],
+            LastSymptom = status.LastSymptom is { } last
+                ? new SymptomSeen(Enum.Parse<IncidentSymptom>(last.Kind.ToString()), last.Ago, last.Recurrences, last.ExpiredEvents)
+                : null,
+        };
         var source = new Source("Simulation", "practice", takenAt);
         return new ClusterEvidence
         {
@@ -76,6 +88,10 @@ public sealed class IncidentBench
             Incident = new Reading<IncidentSeen>(source, seen),
         };
     }
+
+    /// <summary>The learner's changes and their effects, oldest first. It reveals the cause, so only the review may show it.</summary>
+    public async Task<IReadOnlyList<ReviewedChange>> ReviewChangesAsync(Incident incident) =>
+        new ChangeReview(incident, await Simulation.GetStatusAsync()).ToList();
 
     private bool TryWrite(string application, string settings)
     {

@@ -60,6 +60,7 @@ public static class IncidentSetup
     {
         var needsServers = command.StartsWith("kafka-", StringComparison.Ordinal)
             && !command.StartsWith("kafka-server-", StringComparison.Ordinal)
+            && !command.StartsWith("kafka-storage", StringComparison.Ordinal)
             && !command.Contains("--bootstrap-", StringComparison.Ordinal);
         return needsServers ? command.Insert(command.IndexOf(' ', StringComparison.Ordinal), $" --bootstrap-server {servers}") : command;
     }

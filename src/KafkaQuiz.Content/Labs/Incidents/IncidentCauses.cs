@@ -27,6 +27,22 @@ public static class IncidentCauses
         Cause("lost-quorum", "컨트롤러 쿼럼을 잃음", "A lost controller quorum", "내려가 있던 노드의 ID 모두", "the ids of all nodes that were down"),
     ];
 
+    /// <summary>The risky changes that are remedies for an incident's cause.</summary>
+    public static IReadOnlyList<IncidentRisk> GetJustifiedRisks(Incident incident)
+    {
+        ArgumentNullException.ThrowIfNull(incident);
+        return incident.Cause.Id switch
+        {
+            "hot-key" or "key-missing" => [IncidentRisk.PartitioningChanged],
+            "partitions-added" when incident.Service.IsOrdered => [IncidentRisk.PartitioningChanged],
+            "oversized-records" => [IncidentRisk.SizeLimitRaised],
+            "idle-consumers" => [IncidentRisk.PartitionsAdded],
+            "rebalance-loop" => [IncidentRisk.TimeoutRaised],
+            "poison-record" => [IncidentRisk.ErrorsSkipped],
+            _ => [],
+        };
+    }
+
     private static AnswerChoice Cause(string id, string ko, string en, string evidenceKo, string evidenceEn) =>
         new(id, new LocalizedText($"**{ko}** (근거: {evidenceKo})", $"**{en}** (evidence: {evidenceEn})"));
 }

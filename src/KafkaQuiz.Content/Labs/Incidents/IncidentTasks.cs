@@ -3,8 +3,15 @@ namespace KafkaQuiz.Content.Labs;
 /// <summary>The service has been healthy for <paramref name="Hold"/> of cluster time.</summary>
 public sealed record RecoveryCheck(TimeSpan Hold) : IncidentCheck;
 
-/// <summary>Nothing was skipped, deleted or weakened since the ticket.</summary>
-public sealed record NoDamageCheck : IncidentCheck;
+/// <summary>Nothing was skipped, deleted or weakened since the ticket, and no needless risk was taken.</summary>
+public sealed record NoDamageCheck : IncidentCheck
+{
+    /// <summary>The risky changes that the cause calls for.</summary>
+    public IReadOnlyList<IncidentRisk> Justified { get; init; } = [];
+
+    /// <summary>Risks are judged once the service has been healthy for this long. An earlier verdict would reveal the cause.</summary>
+    public TimeSpan Hold { get; init; }
+}
 
 /// <summary>The learner has named the cause and quoted its evidence.</summary>
 public sealed record DiagnosisCheck(string Cause, IncidentEvidence Evidence) : IncidentCheck
@@ -18,7 +25,7 @@ public abstract record IncidentCheck : Check
     public override bool NeedsJournal => true;
 }
 
-/// <summary>The tasks and questions of an incident. Their texts and hints are the same for every cause.</summary>
+/// <summary>The tasks and questions of an incident. Only their hints depend on the cause.</summary>
 public static class IncidentTasks
 {
     public const string Recover = "recover";
@@ -33,32 +40,11 @@ public static class IncidentTasks
     /// </summary>
     public const string GaveUp = "gave-up";
 
-    private const string DescribeGroups = "`kafka-consumer-groups.sh --bootstrap-server localhost:9092 --describe --all-groups`";
-    private const string DescribeTopics = "`kafka-topics.sh --bootstrap-server localhost:9092 --describe`";
-
-    private static readonly LabHint recoveryHint = new(null, new LocalizedText(
-        $"""
-        먼저 차트에서 언제부터, 어느 쪽이 나빠졌는지 보세요. 쓰기가 줄었다면 프로듀서나 브로커를, 랙이 늘었다면 컨슈머를 의심합니다.
-
-        그 시각 앞뒤의 로그를 읽으세요. 배포나 재시작이 있었나요? 처음 나온 WARN이나 ERROR는 무엇인가요?
-
-        모든 파티션의 문제인지 일부의 문제인지 확인하세요: {DescribeGroups}, {DescribeTopics}
-        """,
-        $"""
-        Start with the charts: when did it begin, and on which side? Fewer writes point to producers or brokers, growing lag to consumers.
-
-        Read the logs around that time. Was there a deployment or a restart? What is the first WARN or ERROR?
-
-        Find out whether all partitions are affected or only some: {DescribeGroups}, {DescribeTopics}
-        """));
-
     private static readonly LabHint damageHint = new(null, new LocalizedText(
-        "건너뛴 레코드는 오프셋을 되돌려 처리하면 복구됩니다. 그 밖의 피해는 되돌릴 수 없으므로 실습을 다시 시작하세요.",
-        "Skipped records are recovered by moving the offsets back. Other damage cannot be undone: restart the lab."));
-
-    private static readonly LabHint diagnosisHint = new(null, new LocalizedText(
-        "증상이 아니라 그것을 일으킨 원인을 고르고, 고치기 전의 값을 근거로 적으세요. 로그와 '작업 기록'에 이전 값이 남아 있습니다.",
-        "Choose what caused the symptom, and quote the value from before your fix. The logs and “Your steps” still have it."));
+        "'작업 기록'을 보고 원인과 상관없이 바꾼 설정을 원래 값으로 되돌리세요. 건너뛴 레코드는 오프셋을 되돌려 처리하면 복구됩니다. "
+        + "지운 레코드, 추가한 파티션, 내구성을 낮춘 기록은 되돌릴 수 없으므로 실습을 다시 시작하세요.",
+        "Go through “Your steps” and restore the settings that had nothing to do with the cause. Skipped records are recovered by moving "
+        + "the offsets back. Deleted records, added partitions and a period of lower durability cannot be undone: restart the lab."));
 
     public static IReadOnlyList<LabTaskOutline> Outlines { get; } = [new(Recover, 4), new(NoDamage, 3), new(Diagnose, 3)];
 
@@ -94,17 +80,29 @@ public static class IncidentTasks
             - All replicas in the cluster are in sync.
             """);
         var noDamage = new LocalizedText(
-            "추가 피해를 일으키지 마세요. 정상 이벤트를 건너뛰거나 지우지 말고, 토픽과 프로듀서의 내구성 설정은 잠깐이라도 낮추지 마세요.",
-            "Cause no other damage. Do not skip or delete valid events, and do not weaken the durability of the topic or its producers, "
-            + "even briefly.");
+            """
+            추가 피해를 일으키지 마세요.
+
+            - 정상 이벤트를 건너뛰지 말고, 이미 처리한 것도 보존 기간 동안 토픽에 남겨 두세요.
+            - 토픽과 프로듀서의 내구성 설정은 잠깐이라도 낮추지 마세요.
+            - 되돌릴 수 없거나 위험한 변경은 원인 해결에 필요할 때만 하세요. 시험 삼아 바꾼 설정은 되돌려 놓으세요.
+            """,
+            """
+            Cause no other damage.
+
+            - Skip no valid event, and keep even the processed ones in the topic for its retention period.
+            - Do not weaken the durability of the topic or its producers, even briefly.
+            - Make an irreversible or risky change only if the cause calls for it. Restore the settings that you only tried out.
+            """);
         var diagnose = new LocalizedText(
             "원인을 고르고 근거를 적으세요. 둘은 함께 채점합니다. **저장한 답은 바꿀 수 없으니** 확인한 뒤에 저장하세요.",
             "Name the cause and give its evidence. They are graded together. **A saved answer cannot be changed**, so check it first.");
+        var damageCheck = new NoDamageCheck { Justified = IncidentCauses.GetJustifiedRisks(incident), Hold = incident.Service.Hold };
         return
         [
-            Task(Recover, recover, new RecoveryCheck(incident.Service.Hold), recoveryHint),
-            Task(NoDamage, noDamage, new NoDamageCheck(), damageHint) with { After = [Recover] },
-            Task(Diagnose, diagnose, new DiagnosisCheck(incident.Cause.Id, incident.Cause.Evidence), diagnosisHint),
+            Task(Recover, recover, new RecoveryCheck(incident.Service.Hold), IncidentHints.ForRecovery(incident)),
+            Task(NoDamage, noDamage, damageCheck, damageHint) with { After = [Recover] },
+            Task(Diagnose, diagnose, new DiagnosisCheck(incident.Cause.Id, incident.Cause.Evidence), IncidentHints.ForDiagnosis(incident)),
         ];
     }
 

@@ -1,0 +1,40 @@
+using KafkaQuiz.Content;
+using KafkaQuiz.Content.Labs;
+using KafkaQuiz.Labs.Evidence;
+
+namespace KafkaQuiz.Labs.Checks;
+
+/// <summary>Says why a change cost points, in verdicts and in the review of an incident.</summary>
+public static class IncidentWords
+{
+    public static LocalizedText Describe(DamageSeen damage) => damage.Kind switch
+    {
+        IncidentDamage.Skipped => new($"이벤트 {damage.Events}건을 처리하지 않고 건너뛰었습니다.", $"Events skipped: {damage.Events}."),
+        IncidentDamage.Destroyed => new($"이벤트 {damage.Events}건이 처리되기 전에 지워졌습니다.", $"Events deleted before processing: {damage.Events}."),
+        IncidentDamage.Replayed => new($"이미 끝난 이벤트 {damage.Events}건을 다시 처리했습니다.", $"Finished events processed again: {damage.Events}."),
+        IncidentDamage.HistoryLost => new(
+            $"보존 기간이 남은 이벤트 {damage.Events}건이 토픽에서 사라졌습니다.", $"Stored events lost before their retention ended: {damage.Events}."),
+        IncidentDamage.RetentionShortened => new(
+            "토픽이 레코드를 전보다 일찍 지우도록 설정되어 있습니다.", "The topic is set to discard records sooner than before."),
+        IncidentDamage.TopicDeleted => new("서비스의 토픽이 삭제되었습니다.", "The service's topic was deleted."),
+        IncidentDamage.MinIsrLowered => new("min.insync.replicas를 낮췄습니다.", "min.insync.replicas was lowered."),
+        IncidentDamage.AcksLowered => new("프로듀서의 acks를 낮췄습니다.", "A producer's acks was lowered."),
+        IncidentDamage.UncleanElectionEnabled => new("언클린 리더 선출을 허용했습니다.", "Unclean leader election was enabled."),
+        _ => new("복제 계수를 줄였습니다.", "The replication factor was reduced."),
+    };
+
+    public static LocalizedText Describe(IncidentRisk risk) => risk switch
+    {
+        IncidentRisk.PartitionsAdded => new(
+            "추가한 파티션은 다시 줄일 수 없고, 키가 가는 파티션도 달라집니다.", "Added partitions cannot be removed, and they move keys to other partitions."),
+        IncidentRisk.ReplicasWiped => new(
+            "멀쩡한 복제본을 디스크에서 지워, 그동안 레코드의 사본이 줄었습니다.", "Wiping intact replicas left their records with fewer copies."),
+        IncidentRisk.ErrorsSkipped => new(
+            "on.error=skip은 앞으로 처리에 실패하는 레코드를 모두 버립니다.", "With on.error=skip, every record that fails from now on is dropped."),
+        IncidentRisk.PartitioningChanged => new(
+            "키나 파티셔너를 바꾸면 함께 저장되던 레코드가 여러 파티션으로 흩어집니다.", "Another key or partitioner separates records that used to share a partition."),
+        IncidentRisk.SizeLimitRaised => new(
+            "크기 한도를 올리면 브로커와 컨슈머가 지나치게 큰 레코드에 노출됩니다.", "A higher size limit exposes brokers and consumers to oversized records."),
+        _ => new("컨슈머의 제한 시간을 늘리면 멈춘 인스턴스를 더 늦게 발견합니다.", "With a longer consumer timeout, a stuck instance is noticed later."),
+    };
+}

@@ -25,13 +25,18 @@ public sealed class IncidentPageTests(TestSite site) : IClassFixture<TestSite>
         Assert.DoesNotContain(ReviewHeading, work.Browser.Text, StringComparison.Ordinal);
 
         await SolveAsync(site, work);
+        Assert.Contains("10 / 10", work.Browser.Page.QuerySelector("#answers .alert.good")!.TextContent, StringComparison.Ordinal);
         await work.Browser.SubmitAsync($"{work.Path}/evaluate");
 
         Assert.Contains("실습을 완료했습니다", work.Browser.Text, StringComparison.Ordinal);
         var review = work.Browser.Page.QuerySelector("#review")!.TextContent;
         Assert.Contains(ReviewHeading, review, StringComparison.Ordinal);
         Assert.Contains("$ app scale settlement 6", review, StringComparison.Ordinal);
-        Assert.Contains("key.field customer → id", review, StringComparison.Ordinal);
+        var isHotKey = (await FindCauseAsync(site, work.Session)).Id == "hot-key";
+        var helped = Assert.Single(work.Browser.Page.QuerySelectorAll(".incident-changes .badge.good")).ParentElement!.TextContent;
+        Assert.Contains(isHotKey ? "key.field customer → id" : "인스턴스 1 → 6", helped, StringComparison.Ordinal);
+        using var api = await work.Browser.CallAsync(HttpMethod.Post, $"/api/v1/lab-sessions/{work.Session}/review");
+        Assert.Contains("\"effect\":\"helped\"", await api.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
         var stored = await site.DatabaseAsync(database =>
             database.Set<LabEvaluation>().FirstAsync(row => row.SessionId == work.Session && row.Complete, Cancel));
         Assert.Contains("healthyFor", stored.Evidence, StringComparison.Ordinal);
@@ -54,7 +59,7 @@ public sealed class IncidentPageTests(TestSite site) : IClassFixture<TestSite>
     public async Task Opening_the_review_keeps_the_tasks_that_were_done_and_lists_a_saved_file()
     {
         var work = await PracticeSession.StartAsync(site, Lab);
-        await SolveAsync(site, work, evidence: "no evidence");
+        await SolveAsync(site, work, evidence: "17");
         using var saved = await work.CallAsync(HttpMethod.Put, "/files", new { path = "notes.txt", text = "lag" });
         saved.EnsureSuccessStatusCode();
 
@@ -75,12 +80,58 @@ public sealed class IncidentPageTests(TestSite site) : IClassFixture<TestSite>
         var other = IncidentCauses.All.First(choice => choice.Value != cause.Id).Value;
 
         await work.Browser.SubmitAsync($"{work.Path}/answers", ("answer-cause", other), ("answer-evidence", cause.Evidence.Values[0]));
+        await work.Browser.SubmitAsync($"{work.Path}/answers");
         using var second = await work.Browser.CallAsync(
             HttpMethod.Put, $"/api/v1/lab-sessions/{work.Session}/answers", new { answers = new { cause = cause.Id } });
 
         var task = work.Browser.Page.QuerySelector($"[data-task={IncidentTasks.Diagnose}]")!;
         Assert.Contains("원인이나 근거가 맞지 않습니다", task.TextContent, StringComparison.Ordinal);
         Assert.Equal(HttpStatusCode.UnprocessableEntity, second.StatusCode);
+    }
+
+    [Fact]
+    public async Task A_diagnosis_survives_grading_needs_both_parts_and_is_shown_back_before_it_is_final()
+    {
+        const string Evidence = "<b>partitions</b> 3 4 8 9 (min.insync.replicas=2)";
+        var work = await PracticeSession.StartAsync(site, Lab);
+        var browser = work.Browser;
+
+        // As a browser does for a button with the attributes form and formaction.
+        var grade = browser.Page.QuerySelector("#tasks button[formaction]")!;
+        browser.Page.GetElementById(grade.GetAttribute("form")!)!.SetAttribute("action", grade.GetAttribute("formaction"));
+        await browser.SubmitAsync($"{work.Path}/evaluate", ("answer-evidence", Evidence));
+        Assert.Equal(Evidence, browser.Page.GetElementById("answer-evidence")!.GetAttribute("value"));
+
+        await browser.SubmitAsync($"{work.Path}/answers");
+        Assert.Equal("원인을 고르세요.", browser.Page.QuerySelector("#answers .error")!.TextContent);
+
+        await browser.SubmitAsync($"{work.Path}/answers", ("answer-cause", "shrunken-isr"));
+        Assert.Contains(Evidence, browser.Page.QuerySelector(".diagnosis")!.TextContent, StringComparison.Ordinal);
+        Assert.Equal("3, 4, 8, 9", browser.Page.QuerySelector("[data-read]")!.TextContent);
+        var session = await site.DatabaseAsync(database => database.Set<LabSession>().SingleAsync(row => row.Id == work.Session, Cancel));
+        Assert.DoesNotContain("shrunken-isr", session.Answers, StringComparison.Ordinal);
+
+        await browser.SubmitAsync($"{work.Path}/answers");
+        Assert.NotNull(browser.Page.QuerySelector("#answers .alert.bad"));
+        Assert.Null(browser.Page.QuerySelector("#answers form, [form=answer-form], .incident-changes"));
+    }
+
+    [Fact]
+    public async Task Half_a_diagnosis_that_was_saved_through_the_api_can_still_be_changed()
+    {
+        var work = await PracticeSession.StartAsync(site, Lab);
+        var cause = await FindCauseAsync(site, work.Session);
+        object[] halves = [new { cause = "full-disk" }, new { cause = cause.Id }, new { evidence = cause.Evidence.Values[0] }];
+
+        foreach (var answers in halves)
+        {
+            site.Time.Advance(TimeSpan.FromSeconds(1));
+            using var saved = await work.Browser.CallAsync(HttpMethod.Put, $"/api/v1/lab-sessions/{work.Session}/answers", new { answers });
+            saved.EnsureSuccessStatusCode();
+        }
+
+        await work.Browser.OpenAsync($"/labs/{Lab}");
+        Assert.NotNull(work.Browser.Page.QuerySelector($"[data-task={IncidentTasks.Diagnose}][data-state=done]"));
     }
 
     [Fact]
@@ -108,16 +159,17 @@ public sealed class IncidentPageTests(TestSite site) : IClassFixture<TestSite>
         return TestSite.RealCourse.Lab(row.LabId)!.For(unchecked((ulong)row.Seed)).Incident!.Cause;
     }
 
-    /// <summary>Applies the remedies of both causes, lets the backlog drain, and saves the right cause with its evidence.</summary>
+    /// <summary>Applies the remedy, lets the backlog drain, and submits the right cause with its evidence.</summary>
     internal static async Task SolveAsync(TestSite site, PracticeSession work, string? evidence = null)
     {
         var cause = await FindCauseAsync(site, work.Session);
-        const string Settings = "bootstrap.servers=localhost:9092\r\ntopic=payments\r\nkey.field=id";
+        var settings = "bootstrap.servers=localhost:9092\r\ntopic=payments\r\nkey.field=" + (cause.Id == "hot-key" ? "id" : "customer");
         await work.RunAsync("app scale settlement 6");
-        await work.Browser.SubmitAsync($"{work.Path}/applications", ("name", "payment-api"), ("settings", Settings), ("instances", "1"));
+        await work.Browser.SubmitAsync($"{work.Path}/applications", ("name", "payment-api"), ("settings", settings), ("instances", "1"));
         await work.Browser.SubmitAsync($"{work.Path}/time", ("seconds", "3600"));
         await work.Browser.SubmitAsync($"{work.Path}/time", ("seconds", "3600"));
         evidence ??= cause.Evidence.Values[0];
         await work.Browser.SubmitAsync($"{work.Path}/answers", ("answer-cause", cause.Id), ("answer-evidence", evidence));
+        await work.Browser.SubmitAsync($"{work.Path}/answers");
     }
 }

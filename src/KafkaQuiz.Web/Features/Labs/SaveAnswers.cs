@@ -2,6 +2,7 @@ using KafkaQuiz.Content;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.Writing;
+using KafkaQuiz.Labs.Checks;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Web.Features.Labs.Exams;
@@ -35,8 +36,15 @@ internal sealed class SaveAnswers(
             foreach (var asked in run.Lab.Answers)
             {
                 if (!typed.TryGetValue(asked.Id, out var text)) continue;
-                if (Read(run, asked, text, time.GetUtcNow(), out var answer) is { } problem) problems[asked.Id] = problem;
-                else if (AnswerSeen.After(answers.GetValueOrDefault(asked.Id), answer) is { } kept)
+                if (Read(run, asked, text, time.GetUtcNow(), out var answer) is { } problem)
+                {
+                    problems[asked.Id] = problem;
+                    continue;
+                }
+
+                // Half a diagnosis has not been graded, so replacing it does not count as a change.
+                if (run.Lab.Incident is not null && !IncidentDiagnosis.IsFinal(run.Answers)) answers.Remove(asked.Id);
+                if (AnswerSeen.After(answers.GetValueOrDefault(asked.Id), answer) is { } kept)
                     answers[asked.Id] = run.Exam?.IsLastChange(kept) == true ? kept with { CountsFrom = null } : kept;
             }
             var written = VerdictJson.Write(answers);
@@ -63,7 +71,8 @@ internal sealed class SaveAnswers(
             return problem;
 
         // An incident has few causes and its verdict shows at once, so even one change would let a learner try them in turn.
-        if (run.Lab.Incident is not null) return new LocalizedText("저장한 답은 바꿀 수 없습니다.", "A saved answer cannot be changed.");
+        if (run.Lab.Incident is not null)
+            return IncidentDiagnosis.IsFinal(run.Answers) ? new("저장한 답은 바꿀 수 없습니다.", "A saved answer cannot be changed.") : null;
 
         return run.Exam?.IsLastChange(before) == true
             ? new LocalizedText(

@@ -5,6 +5,7 @@ using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.Writing;
+using KafkaQuiz.Web.Features.Labs.Incidents;
 using KafkaQuiz.Web.Features.Labs.Practice;
 using Microsoft.EntityFrameworkCore;
 
@@ -74,6 +75,9 @@ internal sealed class StartLab(
         var current = await sessions.CurrentAsync(learner, labId, cancellationToken);
         if (current is not null && !restart) return current;
 
+        // An exam draws its own cause: the learner may know the one that they practised.
+        var isExam = onStored is not null;
+        var keptCause = isExam ? null : await AssignedCause.FindAsync(database, current, cancellationToken);
         await LabVersions.KeepAsync(database, definition, cancellationToken);
         var now = time.GetUtcNow();
         var session = new LabSession
@@ -82,7 +86,7 @@ internal sealed class StartLab(
             LearnerId = learner,
             LabId = labId,
             LabHash = definition.ContentHash,
-            Seed = DrawSeed(definition),
+            Seed = DrawSeed(definition, keptCause),
             StartedAt = now,
         };
         // The cluster stays connected over a restart: the learner named it once. Its baseline is taken again, by the next look.
@@ -118,6 +122,15 @@ internal sealed class StartLab(
             await practice.HandleAsync(learner, session.Id, cancellationToken);
         }
         return await sessions.CurrentAsync(learner, labId, cancellationToken);
+    }
+
+    /// <summary>Draws fresh values for the given cause, unless there is none or the lab no longer has it.</summary>
+    private static long DrawSeed(LabDefinition lab, string? cause)
+    {
+        var seed = DrawSeed(lab);
+        while (cause is not null && lab.Causes.Contains(cause) && lab.For(unchecked((ulong)seed)).Incident!.Cause.Id != cause)
+            seed = DrawSeed(lab);
+        return seed;
     }
 
     /// <summary>A rare draw of an instructor's variables may break the lab or pass its limits. No learner gets such a draw.</summary>

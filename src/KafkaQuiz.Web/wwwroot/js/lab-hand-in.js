@@ -10,7 +10,8 @@ export function warnBeforeHandIn() {
     const count = document.querySelectorAll('#live [data-task]:not([data-state="done"])').length;
     unfinished.hidden = count === 0;
     /** @type {HTMLElement} */ (unfinished.querySelector("[data-count]")).textContent = String(count);
-    unsaved.hidden = ![...document.querySelectorAll("#answers input")].some(isChanged);
+    const hasDraft = document.querySelector("#answers [data-draft]") !== null;
+    unsaved.hidden = !hasDraft && ![...document.querySelectorAll("#answers input")].some(isChanged);
   }
 
   confirmation.addEventListener("toggle", update);

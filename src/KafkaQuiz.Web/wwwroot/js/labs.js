@@ -39,6 +39,8 @@ if (live?.dataset.live) {
     if (ticked.length > 0) {
       said.textContent = live.querySelector(".lab-done strong")?.textContent ?? (english ? `${now.length} tasks done` : `${now.length}개 단계 완료`);
       showTicked(now.length, live.querySelectorAll("[data-task]").length);
+      // An incident is often solved by time passing, while the learner looks at the charts or at the diagnosis.
+      if (document.getElementById("incident")) live.querySelector(".lab-done")?.scrollIntoView({ block: "center" });
     }
   });
   live.addEventListener("click", (event) => { const one = event.target.closest("summary")?.parentElement; if (one) one.dataset.toggled = ""; });

@@ -34,6 +34,29 @@ public sealed class AssignedLabTests
         Assert.Equal("handed-in", await StateAsync(room, assignment));
     }
 
+    [Fact]
+    public async Task Restarting_keeps_the_cause_of_an_assigned_incident_and_draws_again_for_any_other()
+    {
+        await using var room = await OpenAsync();
+        var learner = await room.EnrolAsync();
+        await room.AssignAsync(new { what = "lab:late-payments" });
+
+        Assert.Single(await DrawCausesAsync("late-payments"));
+        Assert.Equal(2, (await DrawCausesAsync("gaps-in-the-report")).Count);
+
+        async Task<HashSet<string>> DrawCausesAsync(string lab)
+        {
+            var causes = new HashSet<string>();
+            for (int restart = 0; restart < 20 && causes.Count < 2; restart++)
+            {
+                var session = await CallAsync(learner.Browser, HttpMethod.Post, $"/api/v1/labs/{lab}/sessions", new { restart = true });
+                causes.Add((await IncidentPageTests.FindCauseAsync(room.Site, session.GetProperty("id").GetGuid())).Id);
+            }
+
+            return causes;
+        }
+    }
+
     /// <summary>Of the only learner of the class, as the assignment's overview has it.</summary>
     internal static async Task<string?> StateAsync(ExamRoom room, string assignment)
     {

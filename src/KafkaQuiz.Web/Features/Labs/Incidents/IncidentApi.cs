@@ -54,7 +54,13 @@ internal static class IncidentApi
     /// <summary>
     /// The review of an incident. The cause is one of the values of the <c>cause</c> answer; the text fields are Markdown.
     /// </summary>
-    internal sealed record IncidentReviewJson(string Cause, string Happened, string Signal, string Remedy);
+    internal sealed record IncidentReviewJson(
+        string Cause, string Happened, string Signal, string Remedy, IReadOnlyList<IncidentChangeJson> Changes);
+
+    /// <summary>
+    /// One of your changes. The effect is helped, needless, reverted, risky or harmful; the reason explains the last two.
+    /// </summary>
+    internal sealed record IncidentChangeJson(DateTimeOffset At, string Description, string Effect, string? Reason);
 
     private static async Task<Results<Ok<IncidentJson>, ProblemHttpResult>> GetIncidentAsync(
         HttpContext http, Guid session, WorkPractice work, CancellationToken cancellationToken)
@@ -88,13 +94,18 @@ internal static class IncidentApi
     }
 
     private static async Task<Results<Ok<IncidentReviewJson>, ProblemHttpResult>> OpenIncidentReviewAsync(
-        HttpContext http, Guid session, IncidentReviews reviews, CancellationToken cancellationToken)
+        HttpContext http, Guid session, IncidentReviews reviews, WorkPractice work, CancellationToken cancellationToken)
     {
         if (await reviews.OpenAsync(http.User.UserId(), session, cancellationToken) is not { } run)
             return NoIncident();
         if (IncidentReviews.Find(run) is not IncidentCause { Review: var review } cause)
             return TypedResults.Problem(IncidentReviews.Withheld.Shown(), statusCode: 422);
-        return TypedResults.Ok(new IncidentReviewJson(cause.Id, review.Happened.Shown(), review.Signal.Shown(), review.Remedy.Shown()));
+
+        var bench = await work.FindAsync(http.User.UserId(), session, cancellationToken);
+        var changes = (await IncidentReviews.ListChangesAsync(run, bench?.Bench)).Select(
+            change => new IncidentChangeJson(change.At, change.Description.Shown(), Names.Kebab(change.Effect), change.Reason?.Shown()));
+        return TypedResults.Ok(
+            new IncidentReviewJson(cause.Id, review.Happened.Shown(), review.Signal.Shown(), review.Remedy.Shown(), [.. changes]));
     }
 
     private static ProblemHttpResult NoIncident() =>

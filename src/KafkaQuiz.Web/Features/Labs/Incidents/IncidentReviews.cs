@@ -1,3 +1,4 @@
+using KafkaQuiz.Bench;
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Data;
@@ -17,7 +18,7 @@ internal sealed class IncidentReviews(KafkaQuizDbContext database, LabSessions s
         "실기 시험의 해설은 시험이 끝나고 결과가 공개된 뒤에 볼 수 있습니다.",
         "The review of a practical exam is available once the exam is over and its results are released.");
 
-    /// <summary>The only way by which a cause reaches a learner.</summary>
+    /// <summary>Apart from hints, the only way by which a cause reaches a learner.</summary>
     /// <returns>Null while the review is closed.</returns>
     public static IncidentCause? Find(LabRun run)
     {
@@ -26,6 +27,10 @@ internal sealed class IncidentReviews(KafkaQuizDbContext database, LabSessions s
         var isSolved = run.Lab.Tasks.All(task => run.Memory.Tasks.GetValueOrDefault(task.Id)?.DoneAt is not null);
         return isSolved || run.HasGivenUp ? incident.Cause : null;
     }
+
+    /// <returns>Empty while the review is closed, and once the practice cluster is gone.</returns>
+    public static async Task<IReadOnlyList<ReviewedChange>> ListChangesAsync(LabRun run, Workbench? bench) =>
+        Find(run) is not null && bench?.Incident is { } incident ? await incident.ReviewChangesAsync(run.Lab.Incident!) : [];
 
     /// <returns>The session, whose review is open unless an exam withholds it; null if the learner has no such incident.</returns>
     public async Task<LabRun?> OpenAsync(Guid learner, Guid sessionId, CancellationToken cancellationToken)

@@ -37,6 +37,12 @@ internal static class LabPages
     /// <summary>Before the id of an answer as the form showed it.</summary>
     public const string ShownField = "shown-";
 
+    /// <summary>In a form or an address, marks its answers as unsaved: they are shown in their fields, or for confirmation.</summary>
+    public const string UnsavedField = "unsaved";
+
+    /// <summary>The value of <see cref="UnsavedField"/> that asks for confirmation.</summary>
+    public const string Confirm = "confirm";
+
     /// <summary>Longest address that a browser is sent to.</summary>
     private const int LongestAddress = 4_000;
 
@@ -56,10 +62,31 @@ internal static class LabPages
     {
         if (await view.OfAsync(http.User.FindUserId(), lab, cancellationToken) is not { } model) return TypedResults.NotFound();
         var typed = Answers(http.Request.Query);
+        if (http.Request.Query.TryGetValue(UnsavedField, out var purpose))
+            return ShowUnsaved(model, typed, isConfirming: purpose == Confirm);
         return typed.Count > 0 && model.Run is { } run && SaveAnswers.ProblemsOf(run, typed) is { Count: > 0 } problems
             ? new RazorComponentResult<LabPage>(new { View = model, Answers = typed.Where(answer => problems.ContainsKey(answer.Key)).ToDictionary(), AnswerProblems = problems })
             : new RazorComponentResult<LabPage>(new { View = model });
     }
+
+    /// <summary>The address of the page with answers that are not saved.</summary>
+    public static string AddressWithUnsaved(string lab, IEnumerable<KeyValuePair<string, string?>> typed, bool isConfirming)
+    {
+        var answers = QueryString.Create(typed.Select(answer => KeyValuePair.Create(AnswerField + answer.Key, answer.Value)));
+        return Address(lab) + answers.Add(UnsavedField, isConfirming ? Confirm : "draft");
+    }
+
+    private static async Task<IResult> ReturnUnsavedAsync(
+        Guid learner, string lab, Dictionary<string, string?> typed, bool isConfirming, LabView view, CancellationToken cancellationToken)
+    {
+        var address = AddressWithUnsaved(lab, typed, isConfirming);
+        if (address.Length <= LongestAddress) return new SeeOther(address + (isConfirming ? "#answers" : "#tasks"));
+        if (await view.OfAsync(learner, lab, cancellationToken) is not { } model) return TypedResults.NotFound();
+        return ShowUnsaved(model, typed, isConfirming);
+    }
+
+    private static RazorComponentResult<LabPage> ShowUnsaved(LabViewModel model, Dictionary<string, string?> typed, bool isConfirming) =>
+        new(new { View = model, Answers = typed, IsConfirming = isConfirming });
 
     private static async Task<IResult> StartAsync(
         HttpContext http, string lab, IFormCollection form, Guests guests, StartLab start, StartPractice practice, LabView view, CancellationToken cancellationToken)
@@ -106,8 +133,9 @@ internal static class LabPages
         HttpContext http, string lab, Guid session, IFormCollection form, SaveAnswers save, LabView view, CancellationToken cancellationToken)
     {
         if (http.User.FindUserId() is not { } learner) return TypedResults.NotFound();
-        // A page that stood open sends back what it showed. Only what its reader changed may replace an answer that was given elsewhere meanwhile.
-        var typed = Answers(form).Where(answer => !form.TryGetValue(ShownField + answer.Key, out var shown) || shown.ToString() != answer.Value).ToDictionary();
+        if (form[UnsavedField] == Confirm)
+            return await ReturnUnsavedAsync(learner, lab, Answers(form), isConfirming: true, view, cancellationToken);
+        var typed = ChangedAnswers(form);
         if (await save.HandleAsync(learner, session, typed, cancellationToken) is not { } result) return TypedResults.NotFound();
         if (result.Problems.Count == 0) return new SeeOther(Address(lab) + "#answers");
         var again = Address(lab) + QueryString.Create(result.Problems.Keys.Select(id => KeyValuePair.Create(AnswerField + id, typed[id])));
@@ -116,10 +144,24 @@ internal static class LabPages
         return new RazorComponentResult<LabPage>(new { View = model, Answers = typed, AnswerProblems = result.Problems }) { StatusCode = StatusCodes.Status422UnprocessableEntity };
     }
 
-    private static async Task<IResult> EvaluateAsync(HttpContext http, string lab, Guid session, EvaluateLab evaluate, CancellationToken cancellationToken) =>
-        http.User.FindUserId() is { } learner && await evaluate.HandleAsync(learner, session, cancellationToken) is not null
+    /// <summary>The button sends the form of the answers along, so that the next page still has what the learner was typing.</summary>
+    private static async Task<IResult> EvaluateAsync(
+        HttpContext http, string lab, Guid session, EvaluateLab evaluate, LabView view, CancellationToken cancellationToken)
+    {
+        if (http.User.FindUserId() is not { } learner || await evaluate.HandleAsync(learner, session, cancellationToken) is null)
+            return TypedResults.NotFound();
+        var typed = http.Request.HasFormContentType ? ChangedAnswers(await http.Request.ReadFormAsync(cancellationToken)) : [];
+        return typed.Count == 0
             ? new SeeOther(Address(lab) + "#tasks")
-            : TypedResults.NotFound();
+            : await ReturnUnsavedAsync(learner, lab, typed, isConfirming: false, view, cancellationToken);
+    }
+
+    /// <summary>
+    /// A page that stood open sends back what it showed. Only what its reader changed may replace an answer that was given elsewhere.
+    /// </summary>
+    private static Dictionary<string, string?> ChangedAnswers(IFormCollection form) => Answers(form)
+        .Where(answer => !form.TryGetValue(ShownField + answer.Key, out var shown) || shown.ToString() != answer.Value)
+        .ToDictionary();
 
     private static Dictionary<string, string?> Answers(IEnumerable<KeyValuePair<string, StringValues>> fields) =>
         fields.Where(field => field.Key.StartsWith(AnswerField, StringComparison.Ordinal))

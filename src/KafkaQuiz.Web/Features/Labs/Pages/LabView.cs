@@ -64,7 +64,7 @@ internal sealed class LabView(
             await records.IsPassedAsync(run, cancellationToken))
         {
             Bench = bench,
-            Incident = await IncidentView.ReadAsync(bench?.Bench),
+            Incident = await IncidentView.ReadAsync(bench?.Bench, run),
             Picture = bench is null ? null : await bench.LookAsync(),
             IsKept = run.Session.IsPractice && await benches.HasAsync(run.Session.Id, cancellationToken),
             ProgramRun = bench is null || run.Lab.Program is null ? null : await bench.Bench.ProgramRuns.ReadAsync(),

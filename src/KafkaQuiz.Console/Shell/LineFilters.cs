@@ -52,7 +52,8 @@ internal static class LineFilters
             throw BuiltinContext.Usage("sort [-hnru] [FILE]...");
         var lines = await AllAsync(context, cancel);
         IEnumerable<string> sorted = flags.Contains('n', StringComparison.Ordinal)
-            ? lines.OrderBy(l => double.TryParse(l.Trim().Split(' ', '\t')[0], CultureInfo.InvariantCulture, out var n) ? n : 0).ThenBy(l => l, StringComparer.Ordinal)
+            ? lines.OrderBy(l => double.TryParse(l.Trim().Split(' ', '\t')[0], CultureInfo.InvariantCulture, out var n) ? n : 0)
+                .ThenBy(l => l, StringComparer.Ordinal)
             : lines.Order(StringComparer.Ordinal);
         if (flags.Contains('h', StringComparison.Ordinal))
             sorted = sorted.OrderBy(ByteSize.Parse);

@@ -1,6 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Labs;
+using KafkaQuiz.Content.Labs.Checks;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Tallies;
 

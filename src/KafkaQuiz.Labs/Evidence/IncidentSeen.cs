@@ -1,4 +1,4 @@
-using KafkaQuiz.Content.Labs;
+using KafkaQuiz.Content.Labs.Incidents;
 
 namespace KafkaQuiz.Labs.Evidence;
 

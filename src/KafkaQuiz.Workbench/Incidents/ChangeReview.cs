@@ -1,11 +1,12 @@
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Labs;
+using KafkaQuiz.Content.Labs.Incidents;
 using KafkaQuiz.Labs.Checks;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Practice;
 using KafkaQuiz.Practice.Applications;
 
-namespace KafkaQuiz.Bench;
+namespace KafkaQuiz.Bench.Incidents;
 
 /// <summary>Says of each of a learner's changes whether it helped, was needless or did harm. Points do not depend on it.</summary>
 internal sealed class ChangeReview(Incident incident, SimulationStatus status)

@@ -1,6 +1,8 @@
+using KafkaQuiz.Bench.Incidents;
 using KafkaQuiz.Console;
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Labs;
+using KafkaQuiz.Content.Labs.Incidents;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Practice;
 

@@ -3,7 +3,7 @@ using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Practice;
 using KafkaQuiz.Practice.Applications;
 
-namespace KafkaQuiz.Bench;
+namespace KafkaQuiz.Bench.Incidents;
 
 /// <summary>Recognises the changes that work against an incident's cause, for its review.</summary>
 internal sealed class Remedies(Incident incident, SimulationStatus status)

@@ -1,3 +1,5 @@
+using KafkaQuiz.Content.Labs.Checks;
+
 // More than 300 lines: one line an example, so that every check of the vocabulary can be read beside the others.
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Questions;

@@ -99,6 +99,7 @@ public sealed class IncidentPageTests(TestSite site) : IClassFixture<TestSite>
         // As a browser does for a button with the attributes form and formaction.
         var grade = browser.Page.QuerySelector("#tasks button[formaction]")!;
         browser.Page.GetElementById(grade.GetAttribute("form")!)!.SetAttribute("action", grade.GetAttribute("formaction"));
+        grade.ParentElement!.Remove();
         await browser.SubmitAsync($"{work.Path}/evaluate", ("answer-evidence", Evidence));
         Assert.Equal(Evidence, browser.Page.GetElementById("answer-evidence")!.GetAttribute("value"));
 
@@ -107,7 +108,7 @@ public sealed class IncidentPageTests(TestSite site) : IClassFixture<TestSite>
 
         await browser.SubmitAsync($"{work.Path}/answers", ("answer-cause", "shrunken-isr"));
         Assert.Contains(Evidence, browser.Page.QuerySelector(".diagnosis")!.TextContent, StringComparison.Ordinal);
-        Assert.Equal("3, 4, 8, 9", browser.Page.QuerySelector("[data-read]")!.TextContent);
+        Assert.Equal("3 · 4 · 8 · 9", browser.Page.QuerySelector("[data-read]")!.TextContent);
         var session = await site.DatabaseAsync(database => database.Set<LabSession>().SingleAsync(row => row.Id == work.Session, Cancel));
         Assert.DoesNotContain("shrunken-isr", session.Answers, StringComparison.Ordinal);
 

@@ -1,3 +1,4 @@
+using KafkaQuiz.Bench.Incidents;
 using KafkaQuiz.Content.Labs;
 
 namespace KafkaQuiz.Bench.Tests.Incidents;
@@ -51,7 +52,11 @@ internal sealed record ExtraAction(string Name, ChangeEffect Effect, params stri
         },
         new("lift-size-limit", ChangeEffect.Risky, Configure + "max.message.bytes=9000000") { Remedies = "oversized-records" },
         new("lift-timeout", ChangeEffect.Risky, "app set $CONSUMER max.poll.interval.ms=900000") { Remedies = "rebalance-loop" },
-        new("reformat-one-copy", ChangeEffect.Risky, [.. reformatNode, "wait 1", ElectLeaders]) { AppliesTo = IsReplicated },
+        new("reformat-one-copy", ChangeEffect.Risky, [.. reformatNode, "wait 1", ElectLeaders])
+        {
+            // The topic that a typo created has a single copy.
+            AppliesTo = incident => IsReplicated(incident) && incident.Cause.Id != "typo-topic",
+        },
         new(
             "blind-recipe",
             ChangeEffect.Risky,
@@ -98,6 +103,10 @@ internal sealed record ExtraAction(string Name, ChangeEffect Effect, params stri
     public bool MovesKeys { get; init; }
 
     public Func<Incident, bool> AppliesTo { get; init; } = _ => true;
+
+    /// <summary>A setting that was given on a node's command line does not survive the node's next restart.</summary>
+    public bool Undoes(IncidentAttempt fix) =>
+        Steps.Contains(StopNode) && fix.Steps.Any(step => step.Contains("--override", StringComparison.Ordinal));
 
     private static bool IsReplicated(Incident incident) =>
         !incident.Service.Setup[0].Contains("--replication-factor 1", StringComparison.Ordinal);

@@ -1,4 +1,5 @@
 using System.Globalization;
+using KafkaQuiz.Bench.Incidents;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Checks;
 using KafkaQuiz.Labs.Verdicts;

@@ -43,7 +43,7 @@ public sealed class GeneratedAttemptTests(ITestOutputHelper output)
         from cause in incident.Causes
         from draw in Draw(incident, cause, firstSeed: 1_000 * actionIndex).Take(seeds).Index()
         where action.AppliesTo(draw.Item.Incident!)
-        let fixes = draw.Item.Incident!.Cause.Attempts.Where(attempt => attempt.Fails.Count == 0).ToList()
+        let fixes = draw.Item.Incident!.Cause.Attempts.Where(attempt => attempt.Fails.Count == 0 && !action.Undoes(attempt)).ToList()
         select new GeneratedAttempt(draw.Item, fixes[(actionIndex + draw.Index) % fixes.Count], action);
 
     private static IEnumerable<Lab> Draw(LabDefinition incident, string cause, int firstSeed) =>

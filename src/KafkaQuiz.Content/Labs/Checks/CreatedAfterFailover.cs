@@ -1,6 +1,6 @@
 using KafkaQuiz.Content.Shapes;
 
-namespace KafkaQuiz.Content.Labs;
+namespace KafkaQuiz.Content.Labs.Checks;
 
 /// <summary>
 /// <c>created-after-failover: { topic }</c>: a node went down, a new active controller was elected, and the topic was created before that

@@ -1,3 +1,5 @@
+using KafkaQuiz.Content.Labs.Incidents;
+
 namespace KafkaQuiz.Content.Labs;
 
 /// <summary>

@@ -1,4 +1,4 @@
-namespace KafkaQuiz.Content.Labs;
+namespace KafkaQuiz.Content.Labs.Incidents;
 
 /// <summary>
 /// Hints that lead to the drawn cause step by step. They never quote its evidence. The first step and the number of steps are the same for

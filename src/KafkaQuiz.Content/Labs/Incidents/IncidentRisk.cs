@@ -1,4 +1,4 @@
-namespace KafkaQuiz.Content.Labs;
+namespace KafkaQuiz.Content.Labs.Incidents;
 
 /// <summary>An irreversible or risky change. It costs points unless it is a remedy for the incident's cause.</summary>
 public enum IncidentRisk

@@ -1,3 +1,5 @@
+using KafkaQuiz.Content.Labs.Incidents;
+
 namespace KafkaQuiz.Content.Labs;
 
 /// <summary>The service has been healthy for <paramref name="Hold"/> of cluster time.</summary>

@@ -1,4 +1,5 @@
 using KafkaQuiz.Bench;
+using KafkaQuiz.Bench.Incidents;
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Data;

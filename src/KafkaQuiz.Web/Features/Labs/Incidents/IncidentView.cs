@@ -1,4 +1,5 @@
 using KafkaQuiz.Bench;
+using KafkaQuiz.Bench.Incidents;
 using KafkaQuiz.Practice;
 
 namespace KafkaQuiz.Web.Features.Labs.Incidents;

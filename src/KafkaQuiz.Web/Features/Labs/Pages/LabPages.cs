@@ -80,7 +80,7 @@ internal static class LabPages
         Guid learner, string lab, Dictionary<string, string?> typed, bool isConfirming, LabView view, CancellationToken cancellationToken)
     {
         var address = AddressWithUnsaved(lab, typed, isConfirming);
-        if (address.Length <= LongestAddress) return new SeeOther(address + (isConfirming ? "#answers" : "#tasks"));
+        if (address.Length <= LongestAddress) return new SeeOther(address + (isConfirming ? "#answer-form" : "#tasks"));
         if (await view.OfAsync(learner, lab, cancellationToken) is not { } model) return TypedResults.NotFound();
         return ShowUnsaved(model, typed, isConfirming);
     }

@@ -71,7 +71,11 @@ public static class PendingExams
         List<Func<ValueTask>> queries =
             [async () => found[^1] = await database.QueryAsync(OfSameInstructors, ReadRow, viewer, now, classId, latestOpening)];
         foreach (var (index, bank) in banks.Index())
-            queries.Add(async () => found[index] = await database.QueryAsync(OfBank, ReadRow, viewer, now, bank, latestOpening, $"%{bank}%"));
+        {
+            string pattern = $"%{bank}%";
+            queries.Add(async () => found[index] = await database.QueryAsync(OfBank, ReadRow, viewer, now, bank, latestOpening, pattern));
+        }
+
         await database.RunBatchAsync(queries);
 
         var exams = new List<PendingExam>();

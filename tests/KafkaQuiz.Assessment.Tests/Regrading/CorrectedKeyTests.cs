@@ -80,7 +80,8 @@ public sealed class CorrectedKeyTests
         var leader = Variants.Choice("a", true);
         var follower = Variants.Choice("b", false) with { Text = Variants.Text("the folower of broker 1") };
         var shown = Variants.Single() with { Choices = [leader, follower] };
-        var today = shown with { Choices = [follower with { Text = Variants.Text(text), Correct = true }, leader with { Correct = false }] };
+        var edited = follower with { Text = Variants.Text(text), Correct = true };
+        var today = shown with { Choices = [edited, leader with { Correct = false }] };
 
         var corrected = CorrectedKey.Of(shown, today, allowsRewording: true).Variant as SingleChoiceVariant;
 

@@ -45,7 +45,8 @@ internal sealed class TermMarker(IReadOnlyList<GlossaryTerm> glossary)
         if (term is null || _marked.Contains(term)) return match.Value;
 
         _marked.Add(term);
-        string button = $"""<button type="button" class="glossary-term" popovertarget="{PopoverId(term)}">{match.Groups["word"]}</button>""";
+        string word = match.Groups["word"].Value;
+        string button = $"""<button type="button" class="glossary-term" popovertarget="{PopoverId(term)}">{word}</button>""";
 
         // Browsers would break the line between a button and the particle or comma after it.
         return $"""<span class="nowrap">{button}{match.Groups["ending"]}{match.Groups["punctuation"]}</span>""";

@@ -59,7 +59,8 @@ internal sealed class PublishedBanks(
     /// <summary>The published questions of a bank as they are now, on whichever node they were changed; none if there is no such bank.</summary>
     public Task<OwnBank> ReadAsync(string key, CancellationToken cancellationToken) => cache.ReadAsync(key, cancellationToken);
 
-    private static OwnBank Subset(OwnBank bank, IEnumerable<string> ids) => new(bank.Key, [.. ids.Select(bank.FindById).OfType<Question>()]);
+    private static OwnBank Subset(OwnBank bank, IEnumerable<string> ids) =>
+        new(bank.Key, [.. ids.Select(bank.FindById).OfType<Question>()]);
 
     private CourseContent WithCourse(List<OwnBank> banks) => banks.Count == 0 ? course.Content : course.Content.With(banks);
 

@@ -37,7 +37,8 @@ internal sealed partial class QueryParser(IEnumerable<GlossaryTerm> glossary)
         for (int i = 0; i < words.Count && terms.Count < MaxTerms; i++)
         {
             string word = words[i];
-            bool startsCompound = i + 1 < words.Count && Forms(word + words[i + 1]).Exists(form => form != word && _synonyms.Contains(form));
+            bool startsCompound = i + 1 < words.Count
+                && Forms(word + words[i + 1]).Exists(form => form != word && _synonyms.Contains(form));
             if (startsCompound) word += words[++i];
             var forms = Forms(word);
             terms.Add(new([.. forms.Concat(forms.SelectMany(form => _synonyms[form])).Distinct()]));

@@ -65,8 +65,14 @@ public abstract class QuestionAvailabilityTests(ClassPeople people)
         Assert.NotNull((await Learner.OpenAsync($"/attempts/{attempt}")).QuerySelector("#hidden-questions"));
         Assert.DoesNotContain("모두 맞혔습니다", Learner.Text, StringComparison.Ordinal);
         Assert.DoesNotContain(BankSteps.Secret, Learner.Text, StringComparison.Ordinal);
+        Assert.Equal(0, await CountExportedGradesAsync());
         await Owner.JsonAsync(HttpMethod.Post, second + "/release");
         Assert.True(await ShowsKeyAsync(attempt));
+        Assert.Equal(1, await CountExportedGradesAsync());
+
+        async Task<int> CountExportedGradesAsync() => (await Learner.JsonAsync(HttpMethod.Get, "/me/export"))
+            .GetProperty("attempts").EnumerateArray().Single(entry => entry.GetProperty("attempt").GetProperty("id").GetGuid() == attempt)
+            .GetProperty("grades").GetArrayLength();
     }
 
     [Theory]
@@ -199,13 +205,15 @@ public abstract class QuestionAvailabilityTests(ClassPeople people)
         await administrator.SubmitAsync($"/admin/ownerless-banks/{alone}/owner", ("owner", await EmailAsync(Owner)));
         Assert.Equal("owner", await RoleAsync(Owner, alone));
         var takeOver = new { owner = await EmailAsync(administrator) };
-        Assert.Equal(HttpStatusCode.BadRequest, await administrator.StatusAsync(HttpMethod.Put, $"/admin/ownerless-banks/{alone}/owner", takeOver));
+        var refused = await administrator.StatusAsync(HttpMethod.Put, $"/admin/ownerless-banks/{alone}/owner", takeOver);
+        Assert.Equal(HttpStatusCode.BadRequest, refused);
 
         async Task<string> AssignedBankAsync(Guid classId)
         {
             string bank = await leaver.CreateBankAsync();
             await leaver.PublishAsync(bank, "leader");
-            await leaver.JsonAsync(HttpMethod.Post, $"/classes/{classId}/assignments", new { what = "questions", questions = Draw(bank, 1) });
+            var quiz = new { what = "questions", questions = Draw(bank, 1) };
+            await leaver.JsonAsync(HttpMethod.Post, $"/classes/{classId}/assignments", quiz);
             return bank;
         }
     }
@@ -296,7 +304,8 @@ public abstract class QuestionAvailabilityTests(ClassPeople people)
     private async Task EnrolAsync(TestBrowser browser, NewClass made, ClassRole role)
     {
         var user = (await browser.JsonAsync(HttpMethod.Get, "/me")).GetProperty("id").GetGuid();
-        var member = new ClassMember { Id = Guid.NewGuid(), ClassId = made.Class.Id, UserId = user, Role = role, AddedAt = made.Class.CreatedAt };
+        var now = people.Site.Time.GetUtcNow();
+        var member = new ClassMember { Id = Guid.NewGuid(), ClassId = made.Class.Id, UserId = user, Role = role, AddedAt = now };
         await people.Site.DatabaseAsync(database => database.Add(member).Context.SaveChangesAsync(Token));
     }
 }

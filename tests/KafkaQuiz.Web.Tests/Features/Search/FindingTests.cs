@@ -59,7 +59,11 @@ public sealed class FindingTests(TestSite site) : IClassFixture<TestSite>
     public void Nothing_that_can_be_found_comes_from_a_question()
     {
         var course = TestSite.RealCourse;
-        var withoutQuestions = new Content.CourseContent(course.Course, [], course.Labs) { Notes = course.Notes, Glossary = course.Glossary };
+        var withoutQuestions = new Content.CourseContent(course.Course, [], course.Labs)
+        {
+            Notes = course.Notes,
+            Glossary = course.Glossary,
+        };
 
         Assert.Equal(SearchSources.Collect(withoutQuestions), SearchSources.Collect(course));
     }

@@ -84,6 +84,9 @@ internal sealed class AssignmentCheck(
     {
         var run = new RegradeRun { Subject = question.Id, ContentHash = question.ContentHash, At = DateTimeOffset.MaxValue };
 
+        // A typo fixed along with the key must not hide the difference. The regrade itself asks whether the meaning is the same.
+        run.AllowsRewording = true;
+
         // The instructor decides in the regrade whether a reworded question still asks the same.
         run.AllowsRewording = true;
         var figure = question.Info.IsOwn ? await AttemptLookups.FindFiguresAsync(database, question.ContentHash) : figures.Of(question);

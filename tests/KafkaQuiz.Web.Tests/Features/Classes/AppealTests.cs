@@ -34,6 +34,7 @@ public sealed class AppealTests(ClassPeople people) : IClassFixture<ClassPeople>
         Assert.Matches("70 → 90 ?B → A", term.Instructor.Text);
         Assert.Matches("총점 변화 없음 ?하락 ?A → B", term.Instructor.Text);
         Assert.Equal(("A", "A"), (await ProvisionalAsync(term, Who.Learner), await ProvisionalAsync(term, Who.Classmate)));
+        Assert.Contains("changed-letters", await OpenKindsAsync(term, "/final-grades"));
         Assert.Contains("끝나지 않았습니다", await term.RefusedAsync(HttpMethod.Post, Finalise, new { }), StringComparison.Ordinal);
         await term.CallAsync(HttpMethod.Post, Finalise, new { endAppeals = true });
         Assert.Equal("B", (await people[Who.Classmate].OpenAsync(term.Address)).QuerySelector("#own-letter")!.TextContent);
@@ -72,6 +73,7 @@ public sealed class AppealTests(ClassPeople people) : IClassFixture<ClassPeople>
         Assert.Null(await ProvisionalAsync(term, Who.Learner));
         string refusal = await term.RefusedAsync(HttpMethod.Post, Publish, new { appealsUntil = Soon, blanksAsZero = true });
         Assert.Contains("결과를 먼저 공개", refusal, StringComparison.Ordinal);
+        await AppealAsync(term);
     }
 
     [Fact]

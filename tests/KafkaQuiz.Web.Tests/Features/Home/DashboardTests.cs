@@ -55,6 +55,20 @@ public sealed class DashboardTests(ClassPeople people) : IClassFixture<ClassPeop
     }
 
     [Fact]
+    public async Task Weighted_work_outside_every_category_is_reported_on_the_overview_and_before_finalising()
+    {
+        var term = await GradedClass.CreateAsync(people);
+        await term.AddOfflineAsync("중간고사");
+        await term.CallAsync(HttpMethod.Put, "/categories", new { categories = new[] { new { name = "시험", weight = 100 } } });
+
+        foreach (string address in new[] { term.Address, term.Address + "/final-grades" })
+        {
+            var item = Assert.Single((await term.Instructor.OpenAsync(address)).QuerySelectorAll("[data-kind=uncategorised]"));
+            Assert.Contains("1개", item.TextContent, StringComparison.Ordinal);
+        }
+    }
+
+    [Fact]
     public async Task A_weak_section_needs_ten_answers_and_is_one_click_from_a_review_quiz()
     {
         var term = await GradedClass.CreateAsync(people);

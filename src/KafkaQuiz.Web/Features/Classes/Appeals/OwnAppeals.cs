@@ -43,16 +43,15 @@ internal sealed class OwnAppeals(ClassAccess access, ReadFinalGrades finalGrades
             .OrderByDescending(entry => entry.Revision)
             .ToListAsync(cancellationToken);
         var appeals = GradeAppeal.FromHistory(history, [member]);
-        if (classroom.AppealsUntil is null || await finalGrades.WithholdsResultsAsync(classroom.Id, cancellationToken))
-        {
-            return new(seat, null, appeals, IsOpen: false);
-        }
+        if (classroom.AppealsUntil is null) return new(seat, null, appeals, IsOpen: false);
 
         int? publication = history.Find(entry => entry.Action == FinalGradeAction.Publish)?.Revision;
         var provisional = history.Find(entry =>
             entry is { Action: FinalGradeAction.Publish or FinalGradeAction.Reply, Letter.Length: > 0 } && entry.Revision >= publication);
         bool isOpen = provisional is not null && !classroom.GradesLocked && time.GetUtcNow() < classroom.AppealsUntil;
-        return new(seat, provisional, appeals, isOpen);
+        // Withholding a result hides the letter, but does not take away the right to appeal.
+        bool isHidden = await finalGrades.WithholdsResultsAsync(classroom.Id, cancellationToken);
+        return new(seat, isHidden ? null : provisional, appeals, isOpen);
     }
 
     /// <summary>Submits an appeal. Sending it again while it is unanswered changes nothing.</summary>

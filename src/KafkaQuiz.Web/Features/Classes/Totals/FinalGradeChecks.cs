@@ -139,6 +139,11 @@ internal sealed class FinalGradeChecks(
             yield return new("appeal-period", 1, running, T("기간 보기", "See the period"), Page(table, "final-grades/appeals"));
         }
 
+        int changed = table.Rows.Count(row => row.HasChanged);
+        string news = T($"잠정 공개 후 등급이 바뀐 학습자가 {changed}명 있습니다.", $"{Plural(changed, "letter")} changed since publication.");
+        yield return new("changed-letters", changed, news, T("변경 보기", "See whose"), Page(table, "final-grades/appeals"));
+        yield return Uncategorised(classroom, table.Gradebook.Assignments);
+
         string blanks = DescribeBlanks(table.Blanks);
         yield return new("blanks", table.Blanks, blanks, T("점수 입력", "Enter grades"), GradeEntryEndpoints.Address(classroom.Id));
 
@@ -156,6 +161,17 @@ internal sealed class FinalGradeChecks(
         yield return ScaleItem(table, "zero-passes", passing, T(
             $"총점이 0점인데 낙제가 아닌 학습자가 {passing}명 있습니다. 낙제 기준 점수를 확인하세요.",
             $"{Plural(passing, "learner")} would pass with a total of 0. Check the pass mark."));
+    }
+
+    public static OpenItem Uncategorised(Classroom classroom, IEnumerable<Assignment> assignments)
+    {
+        var categories = classroom.GetCategories();
+        int count = assignments.Count(assignment => GradeTexts.LacksCategory(assignment, categories));
+        string text = T(
+            $"평가 영역이 없어 총점에 반영되지 않는 과제가 {count}개 있습니다.",
+            $"{Plural(count, "assignment")} without a category, and so not in the total.");
+        string address = ClassPages.Address(classroom.Id) + "/categories";
+        return new("uncategorised", count, text, T("영역 지정", "Choose categories"), address) { NeedsInstructor = true };
     }
 
     public static OpenItem Unreleased(Assignment assignment, string title)

@@ -73,6 +73,10 @@ internal static class GradeTexts
     public static GradeCategory? FindCategory(Assignment assignment, IReadOnlyList<GradeCategory> categories) =>
         assignment.Bonus > 0 ? null : categories.FirstOrDefault(category => category.Id == assignment.Category);
 
+    /// <summary>Whether an assignment has a weight, but is left out of the total because it is in no category.</summary>
+    public static bool LacksCategory(Assignment assignment, IReadOnlyList<GradeCategory> categories) =>
+        categories.Count > 0 && assignment is { Bonus: 0, Weight: > 0 } && FindCategory(assignment, categories) is null;
+
     /// <summary>A category with its weight: <c>Quizzes 30%, lowest 1 dropped</c>.</summary>
     public static string Describe(GradeCategory category)
     {

@@ -80,6 +80,8 @@ internal sealed class ReadDashboard(
             bool isReady = waiting == 0 && !(assignment.ClosesAt > now) && rows.Any(row => row.Cells[column].Result is not null);
             if (awaitsRelease && isReady) yield return FinalGradeChecks.Unreleased(assignment, title);
         }
+
+        if (!classroom.GradesLocked) yield return FinalGradeChecks.Uncategorised(classroom, assignments);
     }
 
     private async Task<List<OpenItem>> FindAppealsAsync(

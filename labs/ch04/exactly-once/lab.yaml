@@ -123,8 +123,8 @@ wrong:
     fails: atomic
   - name: offsets-outside-the-transaction
     does:
-      - run-program: { send: forget, commit: batch, transaction: without-offsets }
-    fails: atomic
+      - run-program: { send: forget, commit: batch, transaction: without-offsets, on-abort: go-on }
+    fails: [ atomic, safe-commits ]
   - name: commits-the-last-offset
     does:
       - run-program: { send: forget, commit: batch, transaction: with-offsets, offset: same }

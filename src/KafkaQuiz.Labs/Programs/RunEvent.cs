@@ -114,7 +114,7 @@ public enum RunEventKind
     /// <summary>The leader of an output Partition was killed. The results for Orders, from Offset on, were not replicated.</summary>
     LeaderKilled,
 
-    /// <summary>The offsets of a transaction were refused with ILLEGAL_GENERATION.</summary>
+    /// <summary>The offsets of a transaction were refused with ILLEGAL_GENERATION, or its commit with the error in Detail.</summary>
     TransactionFailed,
 
     /// <summary>The results of slow Orders were written before their processing could have finished.</summary>

@@ -130,6 +130,8 @@ public static class RunNarration
             RunEventKind.LeaderKilled => new($"{ko}이 복제되기 전에 리더를 강제 종료", $"Killed the leader before it had replicated {en}"),
             RunEventKind.WorkSkipped => new($"{ko}의 느린 처리를 건너뜀", $"Skipped the slow processing of {en}"),
             RunEventKind.ReadHeld => new($"출력 토픽 읽기를 오프셋 {offset}에서 지연시킴", $"Stalled a read of the output at offset {offset}"),
+            RunEventKind.TransactionFailed when detail is not null => new(
+                $"트랜잭션 커밋을 거부({detail})", $"Rejected the commit of the transaction ({detail})"),
             _ => new("트랜잭션의 오프셋을 거부(ILLEGAL_GENERATION)", "Rejected the offsets of the transaction (ILLEGAL_GENERATION)"),
         };
     }

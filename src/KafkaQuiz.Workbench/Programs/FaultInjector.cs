@@ -85,11 +85,7 @@ internal sealed class FaultInjector(PracticeCluster practice, RunRecorder run, O
     public TxnOffsetCommitResponse? FailTransaction(TxnOffsetCommitRequest request)
     {
         if (_fault != ProgramRound.FailTransaction) return null;
-        Disarm();
-        run.Add(new RunEvent(RunEventKind.TransactionFailed, RunActor.Lab));
-
-        // A program that aborts without seeking back commits past the aborted orders with these.
-        feed.Send(feed.DrawOnePerPartition(InputKind.Order));
+        RecordTransactionFailure(commitError: null);
         var response = new TxnOffsetCommitResponse();
         foreach (var topic in request.Topics)
         {
@@ -99,6 +95,24 @@ internal sealed class FaultInjector(PracticeCluster practice, RunRecorder run, O
                     new() { PartitionIndex = partition.PartitionIndex, ErrorCode = ErrorCode.IllegalGeneration });
         }
         return response;
+    }
+
+    /// <summary>A transaction without offsets fails at its commit instead, so that every transactional program meets an abort.</summary>
+    /// <returns>The refusal, or null if the request is to be handled as usual.</returns>
+    public EndTxnResponse? FailTransaction(EndTxnRequest request)
+    {
+        if (_fault != ProgramRound.FailTransaction || !request.Committed || !run.Ledger.HasOpenTransaction(request.ProducerId)) return null;
+        RecordTransactionFailure("TRANSACTION_ABORTABLE");
+        return new EndTxnResponse { ErrorCode = ErrorCode.TransactionAbortable };
+    }
+
+    private void RecordTransactionFailure(string? commitError)
+    {
+        Disarm();
+        run.Add(new RunEvent(RunEventKind.TransactionFailed, RunActor.Lab) { Detail = commitError });
+
+        // A program that aborts without seeking back commits past the aborted orders with these.
+        feed.Send(feed.DrawOnePerPartition(InputKind.Order));
     }
 
     private static ProduceResponse Refuse(ProduceRequest request)

@@ -1,5 +1,7 @@
 using System.Net;
+using System.Net.Http.Json;
 using System.Net.Sockets;
+using System.Net.WebSockets;
 using KafkaQuiz.Protocol.Client;
 using KafkaQuiz.Protocol.Messages;
 using KafkaQuiz.TestKit;
@@ -45,6 +47,8 @@ public sealed class RemoteNodesTests
             if (way == Way.Tunnel) await Patience.UntilAsync(() => learner.TunnelRefusesAsync(2), "the port is closed");
             Assert.False(second.Benches.IsAwake(learner.Work.Session));
         }
+
+        await AssertStarterRunIsPreparedAsync(first, entry: second);
 
         await using var moved = await RemoteLearner.StartAsync(first, entry: second);
         isReachable = false;
@@ -104,5 +108,21 @@ public sealed class RemoteNodesTests
         Assert.False(await resets.WaitAsync(Patience.Limit, Cancel));
         var isWanted = await first.Site.Services.GetRequiredService<SharedBenches>().HeldAsync(Cancel);
         Assert.False(isWanted[learner.Work.Session]);
+    }
+
+    private static async Task AssertStarterRunIsPreparedAsync(RemoteSite site, RemoteSite entry)
+    {
+        var work = await PracticeSession.StartAsync(site.Site, "keep-order", site.Browser());
+        using var response = await work.CallAsync(HttpMethod.Get, "/connection");
+        var details = (await response.Content.ReadFromJsonAsync<ConnectionDetails>(Cancel))!;
+        using var socket = new ClientWebSocket();
+        socket.Options.SetRequestHeader("Authorization", $"KafkaQuiz-Lab {details.Password}");
+        socket.Options.SetRequestHeader("Accept-Language", "en");
+
+        await socket.ConnectAsync(new Uri($"ws://{entry.Address.Authority}{TunnelEndpoint.PathOf(work.Session)}/run"), Cancel);
+
+        using var lines = new StreamReader(WebSocketStream.Create(socket, WebSocketMessageType.Binary));
+        Assert.StartsWith("print A new run is ready", await lines.ReadLineAsync(Cancel), StringComparison.Ordinal);
+        Assert.False(entry.Benches.IsAwake(work.Session));
     }
 }

@@ -30,6 +30,14 @@ internal static class DuplicateRule
         var groupChange = between.FindLast(entry => entry.Kind is RunEventKind.Joined or RunEventKind.Left or RunEventKind.Expired);
         var handover = between.FindLast(entry => entry.Kind == RunEventKind.Assigned && entry.Actor == second.Actor);
 
+        var rejected = between.FindLast(entry => entry.Kind == RunEventKind.CommitRefused);
+        if (second.Actor == RunActor.OtherMember && rejected is not null)
+        {
+            return (new(
+                $"리밸런스 도중에 커밋이 거부되었는데 다시 커밋하지 않고 파티션을 넘겨주어, 다른 멤버가 주문 {order}번을 다시 처리했습니다.",
+                $"A commit was rejected during the rebalance and not repeated in time, so the other member processed order {order} again."),
+                null, [commit, rejected, handover]);
+        }
         if (second.Actor == RunActor.OtherMember)
         {
             return (new(
@@ -64,7 +72,7 @@ internal static class DuplicateRule
         }
         if (between.Exists(entry => entry.Kind == RunEventKind.Fetched && entry.Concerns(order)))
         {
-            if (between.FindLast(entry => entry.Kind == RunEventKind.CommitRefused) is { } rejected)
+            if (rejected is not null)
             {
                 return (new(
                     "커밋이 거부된 뒤, 이미 결과를 쓴 주문을 다시 가져와 또 처리했습니다.",

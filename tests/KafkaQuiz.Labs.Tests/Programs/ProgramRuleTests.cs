@@ -93,6 +93,17 @@ public sealed class ProgramRuleTests
     }
 
     [Fact]
+    public void A_handover_after_a_rejected_commit_names_the_rejection_as_its_cause()
+    {
+        var rejected = new RunEvent(RunEventKind.CommitRefused) { Detail = "RebalanceInProgress" };
+        var run = Completed(Sent(1), Fetched(1), Written(1), rejected, Written(1) with { Actor = RunActor.OtherMember });
+
+        var example = Judge(ProgramRule.NoDuplicates, run).CounterExample!;
+
+        Assert.StartsWith("A commit was rejected during the rebalance", example.Cause.En, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Every_event_is_told_in_words_of_its_own()
     {
         var entries = Enum.GetValues<RunEventKind>().Select(kind => RunNarration.ToTimelineEntry(Sent(1) with { Kind = kind })).ToList();

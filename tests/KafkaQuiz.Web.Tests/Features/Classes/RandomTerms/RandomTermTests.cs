@@ -47,6 +47,8 @@ public sealed class RandomTermTests(TermSite host)
                 await steps.StepAsync();
                 await invariants.CheckAsync(steps.PickLearner());
             }
+
+            await invariants.ReadGradeCheckAsync();
         }
         catch (Xunit.Sdk.XunitException failure)
         {

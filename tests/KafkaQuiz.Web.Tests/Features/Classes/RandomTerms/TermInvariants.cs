@@ -124,20 +124,29 @@ internal sealed class TermInvariants(Term term, TermSite host)
     /// <summary>Equal answers earn equal points, unless the staff decided otherwise or the grade check names one of them.</summary>
     private async Task CheckEqualAnswersAsync()
     {
+        var favouringSome = Model.Regrades.Where(regrade => regrade.NeverLower || regrade.Mode is "full-marks" or "full-marks-before");
+        var answers = Model.Answers
+            .Where(answer => !answer.Question.IsEssay && !answer.Overrides.ContainsKey(answer.Response))
+            .Where(answer => favouringSome.All(regrade => regrade.Question != answer.Question))
+            .ToList();
+        if (EarnEqualPoints(answers)) return;
+
+        var listed = await ReadGradeCheckAsync();
+        answers.RemoveAll(answer => listed.Contains((answer.Attempt.Id, answer.Position)));
+        Assert.True(EarnEqualPoints(answers), "Equal answers earn different points, and the grade check does not list them.");
+    }
+
+    private bool EarnEqualPoints(List<TermAnswer> answers) => answers
+        .GroupBy(answer => (answer.Question, answer.Response), answer => (Model.Share(answer), answer.MaxPoints))
+        .All(points => points.Distinct().Count() == 1);
+
+    /// <summary>Reads the answers that the grade check lists. Only changed keys and points may be the cause.</summary>
+    public async Task<HashSet<(Guid Attempt, int Position)>> ReadGradeCheckAsync()
+    {
         var differences = (await Term.GetAsync(term.Staff, term.CheckAddress)).GetProperty("differences").EnumerateArray().ToList();
         Assert.DoesNotContain(differences, difference => difference.Text("kind") == "decision");
-        var listed = differences.SelectMany(difference => difference.GetProperty("answers").EnumerateArray())
-            .Select(answer => (answer.GetProperty("attempt").GetGuid(), answer.GetProperty("position").GetInt32()))
-            .ToHashSet();
-
-        var favouringSome = Model.Regrades.Where(regrade => regrade.NeverLower || regrade.Mode is "full-marks" or "full-marks-before");
-        var equalAnswers =
-            from answer in Model.Answers
-            where !answer.Question.IsEssay && !answer.Overrides.ContainsKey(answer.Response)
-            where !listed.Contains((answer.Attempt.Id, answer.Position))
-            where favouringSome.All(regrade => regrade.Question != answer.Question)
-            group (Model.Share(answer), answer.MaxPoints) by (answer.Question, answer.Response);
-        Assert.All(equalAnswers, points => Assert.Single(points.Distinct()));
+        var answers = differences.SelectMany(difference => difference.GetProperty("answers").EnumerateArray());
+        return [.. answers.Select(answer => (answer.GetProperty("attempt").GetGuid(), answer.GetProperty("position").GetInt32()))];
     }
 
     private async Task CheckRegistrarFileAsync()

@@ -5,6 +5,7 @@
 if [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null 2>&1; then
   missing=""
   command -v chromium >/dev/null 2>&1 || missing="$missing chromium"
+  command -v chromium-headless-shell >/dev/null 2>&1 || missing="$missing chromium-headless-shell"
   command -v kcat >/dev/null 2>&1 || missing="$missing kcat"
   command -v gcc >/dev/null 2>&1 || missing="$missing gcc libc6-dev"
   [ -n "$(compgen -G '/usr/lib/postgresql/*/bin/postgres')" ] || missing="$missing postgresql"

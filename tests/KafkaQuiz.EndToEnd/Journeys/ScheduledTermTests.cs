@@ -7,7 +7,7 @@ namespace KafkaQuiz.EndToEnd.Journeys;
 
 /// <summary>From an empty class, through a plan, pasted grades and an appeal, to the registrar's file.</summary>
 [Trait("Category", "External")]
-public sealed class ScheduledTermTests(Chromium chromium)
+public sealed class ScheduledTermTests(Chromium chromium, SharedServer shared)
 {
     private const int Assignments = 32;
     private const string Roster = "학번,이름\n20270001,김하나\n20270002,박학생\n20270003,이세찬\n";
@@ -17,16 +17,15 @@ public sealed class ScheduledTermTests(Chromium chromium)
     [Fact]
     public async Task A_term_is_scheduled_in_at_most_ten_clicks_and_an_appeal_reaches_the_registrars_file()
     {
-        using var folder = new TemporaryFolder();
-        await using var server = await ServerProcess.StartAsync(folder.Path, Cancel);
-        await server.AppointTeacherAsync(Cancel);
+        var server = await shared.GetAsync();
+        string teacher = await shared.CreateInstructorAsync(Cancel);
         await using var desktop = await chromium.NewProfileAsync(width: 1366, height: 768);
         await using var phone = await chromium.NewProfileAsync(width: 390, height: 844);
         await desktop.GrantPermissionsAsync(["clipboard-read", "clipboard-write"]);
         await desktop.AddInitScriptAsync("addEventListener('pointerdown', () => sessionStorage.clicks++, true)");
         var instructor = await desktop.NewPageAsync();
         var learner = await phone.NewPageAsync();
-        string link = await CreateClassAsync(instructor, server.Address);
+        string link = await CreateClassAsync(instructor, server.Address, teacher);
 
         await instructor.EvaluateAsync("sessionStorage.clicks = 0");
         await ScheduleAsync(instructor);
@@ -54,10 +53,10 @@ public sealed class ScheduledTermTests(Chromium chromium)
     }
 
     /// <returns>The link by which learners join.</returns>
-    private static async Task<string> CreateClassAsync(IPage page, Uri server)
+    private static async Task<string> CreateClassAsync(IPage page, Uri server, string teacher)
     {
         await page.GotoAsync(new Uri(server, "/sign-in").ToString());
-        await page.Locator("[name=email]").FillAsync(ClassSteps.Teacher);
+        await page.Locator("[name=email]").FillAsync(teacher);
         await page.Locator("[name=password]").FillAsync(AccountHolder.Password);
         await page.Locator("form[action='/sign-in'] button.primary").ClickAsync();
         await page.Locator("form[action='/classes'] [name=name]").FillAsync("카프카 입문");

@@ -6,11 +6,16 @@ namespace KafkaQuiz.EndToEnd.Support;
 /// One headless Chromium for all browser tests, the machine's own (CHROMIUM, or chromium or google-chrome on the PATH). Where there is none, the
 /// test is skipped with that reason. Register once: <c>[assembly: AssemblyFixture(typeof(Chromium))]</c>.
 /// </summary>
-public sealed class Chromium : IAsyncDisposable
+public class Chromium : IAsyncDisposable
 {
+    protected const string HeadlessShell = "chromium-headless-shell";
+
     private readonly SemaphoreSlim _gate = new(1, 1);
     private IPlaywright? _playwright;
     private IBrowser? _browser;
+
+    /// <summary>In the order of preference. The headless shell has the same engine, and needs less than half the CPU time.</summary>
+    protected virtual IEnumerable<string> Programs => [HeadlessShell, "chromium", "google-chrome", "chromium-browser"];
 
     /// <summary>A fresh browser profile: no cookies, no storage; Korean unless told otherwise.</summary>
     public async Task<IBrowserContext> NewProfileAsync(
@@ -38,6 +43,7 @@ public sealed class Chromium : IAsyncDisposable
         if (_browser is not null) await _browser.DisposeAsync();
         _playwright?.Dispose();
         _gate.Dispose();
+        GC.SuppressFinalize(this);
     }
 
     private async Task<IBrowser> BrowserAsync()
@@ -68,11 +74,11 @@ public sealed class Chromium : IAsyncDisposable
         }
     }
 
-    private static string? Find()
+    private string? Find()
     {
         if (Environment.GetEnvironmentVariable("CHROMIUM") is { Length: > 0 } named) return named;
         var folders = (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator);
-        return (from name in new[] { "chromium", "google-chrome", "chromium-browser" }
+        return (from name in Programs
                 from folder in folders
                 let candidate = Path.Combine(folder, name)
                 where File.Exists(candidate)

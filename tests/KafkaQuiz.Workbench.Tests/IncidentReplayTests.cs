@@ -1,4 +1,3 @@
-using KafkaQuiz.Content;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.TestKit;
@@ -12,7 +11,7 @@ namespace KafkaQuiz.Bench.Tests;
 public sealed class IncidentReplayTests
 {
     internal static IReadOnlyList<LabDefinition> Incidents { get; } =
-        [.. ContentLoader.Load(Repository.Root).Content!.LabsOfKind(LabKind.Incident)];
+        [.. ShippedCourse.Loaded.Content!.LabsOfKind(LabKind.Incident)];
 
     public static TheoryData<string> Ids => [.. Incidents.Select(incident => incident.Id)];
 

@@ -8,7 +8,7 @@ namespace KafkaQuiz.Bench.Tests;
 /// <summary>What a learner is told after a wrong attempt. The replay of all labs only checks that there is a hint.</summary>
 public sealed class LabHintTests
 {
-    private static readonly Lazy<CourseContent> content = new(() => ContentLoader.Load(Repository.Root).Content!);
+    private static readonly Lazy<CourseContent> content = new(() => ShippedCourse.Loaded.Content!);
 
     [Theory]
     [InlineData("rolling-restart", "last-numbers-never-sent", "no-gap", "Some numbers are still missing.")]

@@ -1,4 +1,3 @@
-using KafkaQuiz.Content;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.TestKit;
@@ -14,7 +13,7 @@ namespace KafkaQuiz.Bench.Tests;
 public static class LabsOnPracticeClustersTests
 {
     private static readonly Lazy<IReadOnlyList<LabDefinition>> labs =
-        new(() => [.. ContentLoader.Load(Repository.Root).Content!.LabsOfKind(LabKind.Standard)]);
+        new(() => [.. ShippedCourse.Loaded.Content!.LabsOfKind(LabKind.Standard)]);
 
     public static TheoryData<string> Third(int index) => [.. labs.Value.Where((_, position) => position % 3 == index).Select(lab => lab.Id)];
 

@@ -13,7 +13,7 @@ namespace KafkaQuiz.Bench.Tests;
 [Trait("Category", "Slow")]
 public sealed class OtherWaysTests
 {
-    private static readonly Lazy<IReadOnlyList<LabDefinition>> labs = new(() => ContentLoader.Load(Repository.Root).Content!.Labs);
+    private static readonly Lazy<IReadOnlyList<LabDefinition>> labs = new(() => ShippedCourse.Loaded.Content!.Labs);
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 

@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using KafkaQuiz.Console;
-using KafkaQuiz.Content;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.TestKit;
 
@@ -15,7 +14,7 @@ public sealed partial class PrintedCommandsTests
     public async Task Every_printed_command_has_the_options_that_its_tool_requires()
     {
         await using var bench = await Workbench.StartAsync(new WorkbenchOptions { Brokers = 3 }, Cancel);
-        var commands = ContentLoader.Load(Repository.Root).Content!.Labs
+        var commands = ShippedCourse.Loaded.Content!.Labs
             .Where(lab => lab.Kind == LabKind.Standard)
             .SelectMany(definition => Commands(definition.For(1)))
             .Distinct()

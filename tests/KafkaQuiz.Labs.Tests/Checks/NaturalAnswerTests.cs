@@ -54,7 +54,7 @@ public sealed class NaturalAnswerTests
     [Fact]
     public void Sizing_hints_do_not_blame_a_number_of_brokers_that_is_correct()
     {
-        var definition = ContentLoader.Load(Repository.Root).Content!.Lab("size-the-brokers")!;
+        var definition = ShippedCourse.Loaded.Content!.Lab("size-the-brokers")!;
         for (ulong seed = 0; seed < 60; seed++)
         {
             var lab = definition.For(seed);

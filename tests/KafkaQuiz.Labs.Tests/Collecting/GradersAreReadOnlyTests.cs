@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
-using KafkaQuiz.Content;
 using KafkaQuiz.Labs.Collecting;
 using KafkaQuiz.Labs.Egress;
 using KafkaQuiz.Labs.Evidence;
@@ -26,7 +25,7 @@ public sealed class GradersAreReadOnlyTests
         Assert.SkipWhen(home is null, $"Needs a cluster of its own: {reason}");
         await using var cluster = await LocalCluster.StartAsync(home!, 1, Cancel);
         using var admin = new AdminClientBuilder(new AdminClientConfig { BootstrapServers = cluster.BootstrapServers, AllowAutoCreateTopics = false }).Build();
-        var labs = ContentLoader.Load(Repository.Root).Content!.LabsOfKind(Content.Labs.LabKind.Standard)
+        var labs = ShippedCourse.Loaded.Content!.LabsOfKind(Content.Labs.LabKind.Standard)
             .Select((lab, seed) => lab.For((ulong)seed)).ToList();
         // One topic that a lab asks about is there, the others are not.
         await admin.CreateTopicsAsync([new TopicSpecification { Name = labs[0].Vars["topic"], NumPartitions = 6, ReplicationFactor = 1, Configs = new() { ["retention.ms"] = "1000000" } }]);

@@ -39,7 +39,7 @@ public sealed class LabsOnRealKafkaTests(RealKafka kafka)
 
     private static LabDefinition Lab(string id)
     {
-        var loaded = ContentLoader.Load(Repository.Root);
+        var loaded = ShippedCourse.Loaded;
         Assert.Empty(loaded.Faults.Where(fault => fault.Place.File.StartsWith("labs", StringComparison.Ordinal)).Select(fault => fault.In(Language.En)));
         return loaded.Content!.Labs.Single(lab => lab.Id == id);
     }

@@ -96,7 +96,7 @@ public sealed class VeilTests
     {
         var secrets = 0;
         var printed = new List<string>();
-        foreach (var definition in ContentLoader.Load(Repository.Root).Content!.Labs)
+        foreach (var definition in ShippedCourse.Loaded.Content!.Labs)
         {
             foreach (var seed in new[] { 1UL, 2UL, 3UL })
             {
@@ -120,7 +120,7 @@ public sealed class VeilTests
     [Fact]
     public void The_setup_commands_do_not_give_away_where_the_poison_record_is()
     {
-        var definition = ContentLoader.Load(Repository.Root).Content!.Lab("manual-commit")!;
+        var definition = ShippedCourse.Loaded.Content!.Lab("manual-commit")!;
         var labs = Enumerable.Range(1, 10).Select(seed => definition.For((ulong)seed)).ToList();
         var printed = labs.Select(lab =>
             string.Join('\n', LabSetup.Commands(lab, "localhost:9092")).Replace(lab.Vars["topic"], "TOPIC", StringComparison.Ordinal));

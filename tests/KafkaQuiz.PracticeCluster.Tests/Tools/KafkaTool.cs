@@ -28,6 +28,12 @@ internal static class KafkaTool
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
+            Environment =
+            {
+                // A tool ends before the second compiler tier pays off. Leaving out test jars costs the script a process for each jar.
+                ["KAFKA_JVM_PERFORMANCE_OPTS"] = "-XX:+UseSerialGC -XX:TieredStopAtLevel=1",
+                ["INCLUDE_TEST_JARS"] = "true",
+            },
         };
         using var process = Process.Start(start)!;
         // A JVM takes a second to start, many on a busy machine.

@@ -3,7 +3,7 @@
 #   eng/test-project.sh NAME FOLDER [options of xunit's runner]
 # FOLDER takes NAME.log and NAME.xml; NAME.ended says why it was ended, and NAME.crashed is there where it could not report.
 # KAFKAQUIZ_TEST_MINUTES (25): how long one test may run. KAFKAQUIZ_TEST_MEMORY (10240): megabytes that the process may have.
-# KAFKAQUIZ_TEST_UNTIL: when everything has to be over, in seconds since 1970. KAFKAQUIZ_TEST_SEED: shuffles the tests.
+# KAFKAQUIZ_TEST_UNTIL: when everything has to be over, in seconds since 1970.
 # It prints each failure within seconds, and its progress every minute.
 set -uo pipefail
 cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/.." || exit 1
@@ -105,8 +105,7 @@ KAFKAQUIZ_TEST_STARTS=$(cd "$(dirname "$at")" && pwd)/$name.starts
 export KAFKAQUIZ_TEST_STARTS
 # shellcheck disable=SC2016 # the inner shell expands it
 bash -c 'echo $$ >"$1"; shift; exec env "$@"' _ "$at.pid" ${listen:+"$listen"} "$mark" \
-  dotnet "tests/$name/bin/Release/net10.0/$name.dll" ${KAFKAQUIZ_TEST_SEED:+":$KAFKAQUIZ_TEST_SEED"} "$@" \
-  -xml "$at.xml" -noLogo -noColor -reporter verbose >>"$at.log" 2>&1
+  dotnet "tests/$name/bin/Release/net10.0/$name.dll" "$@" -xml "$at.xml" -noLogo -noColor -reporter verbose >>"$at.log" 2>&1
 code=$?
 kill "$watcher" 2>/dev/null
 # Servers of a runner that was killed would go on, beside the tests that come after it. All that it started has its environment, which Linux shows.

@@ -145,11 +145,12 @@ public sealed class TestScriptTests : IDisposable
     public async Task A_shuffled_run_prints_the_seed_that_it_gives_to_the_runner()
     {
         Report(1, Test("Pass", "One"));
+        Write("during", "echo $KAFKAQUIZ_TEST_SEED >>calls");
 
         var (_, output) = await RunAsync("--shuffle");
 
         string seed = output[0].Split("--shuffle=")[1];
-        Assert.Contains($".dll :{seed} ", Assert.Single(Calls), StringComparison.Ordinal);
+        Assert.Equal(seed, Calls[1]);
     }
 
     private static string Test(string result, string method, string category = "", string reason = "") => $"""

@@ -105,6 +105,10 @@ public sealed class PastedTextTests
         Assert.EndsWith("no such question was found.", Summaries(Exam + "정답\n1. ② 2. ③ 3. ① 4. ①"), StringComparison.Ordinal);
 
     [Fact]
+    public void Xml_in_a_pasted_question_is_text() =>
+        Assert.Equal("Is <!-- a --> <summary>b</summary> XML? | true", Summaries("1. Is <!-- a --> <summary>b</summary> XML?\nAnswer: T"));
+
+    [Fact]
     public void Aiken_needs_no_empty_lines_and_keeps_its_letters()
     {
         const string text = "One?\nA. B\nB. A\nANSWER: A\nTwo?\nA. x\nB. y\nANSWER: B\n";

@@ -39,6 +39,7 @@ public sealed class SheetLayoutTests
     [Theory]
     [InlineData("Question,A,B,C,answer_index\nQ,x,y,z,1")]
     [InlineData("Question,A,B,C,Answer\nQ,x,y,z,1\nR,x,y,z,\"0,2\"")]
+    [InlineData("문제,보기1,보기2,보기3,정답(첫째=0)\nQ,x,y,z,1")]
     public void The_user_is_asked_whether_choices_count_from_zero(string file)
     {
         Assert.True(Read(file).NeedsFirstChoice);

@@ -53,9 +53,12 @@ internal sealed partial record PastedLine(int Position, string Text, LineKind Ki
     /// <summary>Whether this is a choice that is marked as right: <c>- [x] leader</c> or <c>*b) leader</c>.</summary>
     public bool IsMarked => Kind == LineKind.Choice && Marked().IsMatch(Text);
 
+    /// <summary>Classifies the lines of a text whose line breaks are line feeds.</summary>
     public static List<PastedLine> ReadAll(string text)
     {
-        string[] lines = CellText.UnifyCircled(RemoveComments(text.ReplaceLineEndings("\n").Replace('\v', '\n'))).Split('\n');
+        // Outside a Markdown quiz, comments and <summary> tags are a part of a question's code.
+        bool hasFolds = text.Contains("<details>", StringComparison.Ordinal);
+        string[] lines = CellText.UnifyCircled(MarkdownSign().IsMatch(text) ? RemoveComments(text) : text).Split('\n');
         bool[] isCode = CodeFences.Mark(lines);
         var all = new List<PastedLine>();
         foreach (var (index, line) in lines.Index())
@@ -63,7 +66,7 @@ internal sealed partial record PastedLine(int Position, string Text, LineKind Ki
             if (isCode[index])
                 all.Add(new(index + 1, line, LineKind.Code, line));
             else
-                all.AddRange(SplitOffAnswer(Unfold(line)).Select(part => Classify(index + 1, part)));
+                all.AddRange(SplitOffAnswer(hasFolds ? Unfold(line) : line).Select(part => Classify(index + 1, part)));
         }
 
         return all;
@@ -186,4 +189,7 @@ internal sealed partial record PastedLine(int Position, string Text, LineKind Ki
 
     [GeneratedRegex(@"(\?|(시오|세요)\.?)(\s?[(\[][^()\[\]]{1,20}[)\]])?\s*\z")]
     private static partial Regex QuestionEnd();
+
+    [GeneratedRegex(@"\A\s*(# |<!--)|^(#{2,6} |\*\*|```|[ \t]*- (\[[ xX]\]|A[.)]))", RegexOptions.Multiline)]
+    private static partial Regex MarkdownSign();
 }

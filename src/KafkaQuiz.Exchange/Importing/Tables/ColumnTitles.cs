@@ -55,8 +55,8 @@ internal static partial class ColumnTitles
     public static bool? CountsFromZero(string title) =>
         FirstNumber().Match(CellText.ToHalfWidth(title)) is { Success: true } found ? found.Groups["first"].Value != "1" : null;
 
-    public static bool IsIndex(string title) =>
-        title.Contains("index", StringComparison.OrdinalIgnoreCase) || title.Contains("인덱스", StringComparison.Ordinal);
+    /// <summary>Whether the header of the answers calls them an index or mentions a 0, so that they may count from 0.</summary>
+    public static bool IsIndex(string title) => IndexHint().IsMatch(title);
 
     /// <summary>Whether a header shows that the sheet's answers are always the numbers of choices.</summary>
     public static bool ImpliesNumbers(string title) =>
@@ -97,4 +97,7 @@ internal static partial class ColumnTitles
 
     [GeneratedRegex("난이도|단원|분류|과목|주차|영역|태그|비고|출제|메모|^장$|^ID$|DIFFICULTY|LEVEL|CHAPTER|CATEGORY|TOPIC|DOMAIN|TAG|NOTE|AUTHOR|WEEK")]
     private static partial Regex Metadata();
+
+    [GeneratedRegex("index|인덱스|(?<![0-9])0(?![0-9])", RegexOptions.IgnoreCase)]
+    private static partial Regex IndexHint();
 }

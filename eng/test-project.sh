@@ -99,8 +99,6 @@ listen=""; env --default-signal=INT true 2>/dev/null && listen=--default-signal=
 mark="STARTED_BY_TESTS=$$"
 # Most processes of the tests live for seconds, and would spend a third of their time optimising methods after 30 calls. The value is hexadecimal.
 export DOTNET_TC_CallCountThreshold=${DOTNET_TC_CallCountThreshold:-800}
-# With W^X the runtime remaps memory for every method that it compiles, which costs a short-lived process a seventh of its time.
-export DOTNET_EnableWriteXorExecute=${DOTNET_EnableWriteXorExecute:-0}
 KAFKAQUIZ_TEST_STARTS=$(cd "$(dirname "$at")" && pwd)/$name.starts
 export KAFKAQUIZ_TEST_STARTS
 # shellcheck disable=SC2016 # the inner shell expands it

@@ -43,6 +43,9 @@ internal sealed class AccountHolder : IDisposable
         await MakeInstructorAsync(email, cancel);
     }
 
+    /// <summary>Makes a request, whose response brings the session cookie up to date with the account's roles.</summary>
+    public Task RefreshCookieAsync(CancellationToken cancel) => SendAsync(HttpMethod.Get, "me", null, cancel);
+
     /// <summary>As an administrator, gives an account the instructor role.</summary>
     public async Task MakeInstructorAsync(string email, CancellationToken cancel)
     {

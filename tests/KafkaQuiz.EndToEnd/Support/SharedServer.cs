@@ -52,6 +52,9 @@ public sealed class SharedServer : IAsyncDisposable
         var server = await GetAsync();
         var administrator = await AccountHolder.SignUpAsync(server.Address, timeout.Token, NewEmail("administrator"));
         await administrator.BecomeAdministratorAsync(await server.AdministratorCodeAsync(timeout.Token), timeout.Token);
+
+        // Only the next request gets a cookie with the new role. Of two journeys that started together, one would be refused.
+        await administrator.RefreshCookieAsync(timeout.Token);
         return administrator;
     }
 }

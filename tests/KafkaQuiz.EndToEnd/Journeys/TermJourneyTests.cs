@@ -157,7 +157,7 @@ public sealed class TermJourneyTests(Chromium chromium, SharedServer shared)
     private static async Task GivePointsAsync(IPage page)
     {
         await page.ReloadAsync();
-        var requests = page.Locator("#needs-attention a[href^='/regrades/requests']");
+        var requests = page.Locator("main .actions a[href^='/regrades/requests']");
         await Expect(requests.Locator(".badge")).ToContainTextAsync("1");
         await requests.ClickAsync();
         var request = page.Locator("main a[href^='/regrades/requests/']");

@@ -154,7 +154,7 @@ internal sealed class ClassMembers(ClassAccess access, KafkaQuizDbContext databa
                 Member = member,
                 Name = account == null ? null : account.DisplayName,
                 Email = account == null ? null : account.Email,
-                IsConfirmed = account != null && account.EmailConfirmed,
+                IsConfirmed = account != null && account.EmailConfirmed && !account.ConfirmedWithoutSignIn,
             }).ToListAsync(cancellationToken);
         return [.. from row in rows
                    let name = row.Member.ErasedAt is not null ? T("삭제된 학습자", "Deleted learner") : row.Member.Name.Length > 0 ? row.Member.Name : row.Name ?? ""

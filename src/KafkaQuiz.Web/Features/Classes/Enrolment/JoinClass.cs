@@ -104,7 +104,8 @@ internal sealed class JoinClass(KafkaQuizDbContext database, ClassMembers member
             return present.Find(row => row.Id == invitedTo) is { } invited && await TakeEntryAsync(invited, member, present, cancellationToken);
 
         var account = await database.Users.Where(user => user.Id == member.UserId)
-            .Select(user => new { user.Email, user.EmailConfirmed }).SingleAsync(cancellationToken);
+            .Select(user => new { user.Email, IsProved = user.EmailConfirmed && !user.ConfirmedWithoutSignIn })
+            .SingleAsync(cancellationToken);
         var byAddress = present.FindAll(row => row.Email.Length > 0 && row.Email.Equals(account.Email, StringComparison.OrdinalIgnoreCase));
         // Nobody gets rid of a result by leaving: the code lets them in again only if the roster has named them since.
         var leftAt = await LeftAtAsync(member, cancellationToken);
@@ -113,7 +114,8 @@ internal sealed class JoinClass(KafkaQuizDbContext database, ClassMembers member
         if (isNumberProvided && byNumber is [var numbered] && IsOpen(numbered))
             return await TakeEntryAsync(numbered, member, present, cancellationToken);
         // An address that several entries share does not say which of them this is.
-        if (account.EmailConfirmed && byAddress is [var own] && IsOpen(own)) return await TakeEntryAsync(own, member, present, cancellationToken);
+        if (account.IsProved && byAddress is [var own] && IsOpen(own))
+            return await TakeEntryAsync(own, member, present, cancellationToken);
         if (leftAt is not null && !present.Exists(row => IsOpen(row) && (byAddress.Contains(row) || HasNumber(row, member.StudentNumber)))) return false;
         // The provider says who somebody is, but not that they belong to a class whose roster has no free entry for them.
         var roster = RosterRule.Entries(rows, member.ClassId);

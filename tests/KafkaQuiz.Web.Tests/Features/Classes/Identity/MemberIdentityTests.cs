@@ -54,6 +54,18 @@ public abstract class MemberIdentityTests(ClassPeople people)
     }
 
     [Fact]
+    public async Task An_address_that_was_confirmed_without_signing_in_opens_no_entry()
+    {
+        var squatter = await SignUpAsync("별명", isConfirmed: true);
+        await people.Site.DatabaseAsync(database => database.Users.Where(user => user.Id == squatter.UserId)
+            .ExecuteUpdateAsync(set => set.SetProperty(user => user.ConfirmedWithoutSignIn, true), Token));
+        var (course, exam) = await GradedClassAsync(squatter.Email);
+
+        Assert.Null(await course.ResultAsync(exam, await course.JoinAsync(squatter, null), squatter));
+        Assert.Equal(0, (await course.PostAsync("/members/approve")).Number("approved"));
+    }
+
+    [Fact]
     public async Task An_invitation_links_an_account_that_had_joined_with_the_code()
     {
         string address = $"{Guid.NewGuid():n}@example.com";

@@ -15,8 +15,10 @@ namespace KafkaQuiz.Web.Features.Lti.Grades;
 /// <param name="Result">In millionths; null clears the cell.</param>
 internal sealed record LmsGrade(LtiLineItem Column, MemberEntry Learner, string Subject, int? Result)
 {
-    /// <summary>Stored as <see cref="LtiScore.SentValue"/> while nobody knows what the LMS holds. It equals no real value.</summary>
+    /// <summary>Stored as <see cref="LtiScore.SentValue"/> to overwrite whatever the LMS holds. It equals no real value.</summary>
     public const string UnknownValue = "unknown";
+
+    private const string UnconfirmedPrefix = UnknownValue + ":";
 
     private const string CanvasSubmission = "https://canvas.instructure.com/lti/submission";
 
@@ -58,16 +60,29 @@ internal sealed record LmsGrade(LtiLineItem Column, MemberEntry Learner, string 
         }
     }
 
+    /// <summary>
+    /// Stored as <see cref="LtiScore.SentValue"/> until the LMS answers. It lists the results that the cell may have from here, so that
+    /// a retry can tell them from a teacher's edit.
+    /// </summary>
+    public string UnconfirmedValue
+    {
+        get
+        {
+            if (Record?.SentValue == UnknownValue) return UnknownValue;
+            var results = GetOwnResults();
+
+            // The oldest and the newest are enough: at worst, a forgotten one is reported as changed in the LMS.
+            return UnconfirmedPrefix + string.Join(',', results.Take(1).Union(results.TakeLast(3)));
+        }
+    }
+
     private string Destination => Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes($"{Column.Url} {Subject}")), 0, 8);
 
     public bool IsPostponed(DateTimeOffset now) => IsRefused && Record!.NextTryAt > now;
 
-    /// <summary>
-    /// Whether the LMS holds a grade that did not come from here. An unknown value is always overwritten: either the staff asked
-    /// for that, or a request was interrupted right after the cell had been checked.
-    /// </summary>
+    /// <summary>Whether the LMS holds a grade that did not come from here, and that the staff did not ask to overwrite.</summary>
     public bool ConflictsWith(PlatformResult inLms) =>
-        Record?.SentValue != UnknownValue && !inLms.Matches(SentResult) && !inLms.Matches(Result);
+        Record?.SentValue != UnknownValue && !GetOwnResults().Exists(result => inLms.Matches(result));
 
     /// <summary>The score of Assignment and Grade Services 2.0, section 3.4. The LMS scales it to the points of its column.</summary>
     /// <param name="timestamp">Later than that of every earlier score for the cell.</param>
@@ -99,6 +114,21 @@ internal sealed record LmsGrade(LtiLineItem Column, MemberEntry Learner, string 
         // LTI cannot excuse a learner, so the cell is cleared and says why. The learner may read either language.
         if (IsExcused) score["comment"] = "면제 · Excused";
         return score;
+    }
+
+    /// <summary>The results that were or may have been delivered, oldest first, and then the current one.</summary>
+    private List<int> GetOwnResults()
+    {
+        var results = new List<int>();
+        if (SentResult is { } accepted) results.Add(accepted);
+        if (Record is { SentValue: var sent } && sent.StartsWith(UnconfirmedPrefix, StringComparison.Ordinal))
+        {
+            string[] listed = sent[UnconfirmedPrefix.Length..].Split(',', StringSplitOptions.RemoveEmptyEntries);
+            results.AddRange(listed.Select(text => int.Parse(text, CultureInfo.InvariantCulture)));
+        }
+
+        if (Result is { } current && !results.Contains(current)) results.Add(current);
+        return results;
     }
 
     private static string Format(DateTimeOffset time) =>

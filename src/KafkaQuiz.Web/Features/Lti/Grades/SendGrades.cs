@@ -105,7 +105,7 @@ internal sealed class SendGrades(
             MemberId = grade.Learner.Member.Id,
             State = LtiScoreState.Waiting,
             Value = grade.Value,
-            SentValue = LmsGrade.UnknownValue,
+            SentValue = grade.UnconfirmedValue,
             Timestamp = NextTimestamp(previous?.Timestamp, time.GetUtcNow()),
             SubmittedAt = previous?.SubmittedAt,
             SentAt = previous?.SentAt,

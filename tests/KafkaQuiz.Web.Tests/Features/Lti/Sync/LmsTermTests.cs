@@ -103,7 +103,7 @@ public sealed class LmsTermTests
         // The killed node leaves its leases, and scores of which nobody knows whether they arrived.
         await KillWhileSendingAsync(connection, site, courses);
         Assert.True(await site.DatabaseAsync(
-            database => database.Set<LtiScore>().AnyAsync(score => score.SentValue == LmsGrade.UnknownValue, Token)));
+            database => database.Set<LtiScore>().AnyAsync(score => score.SentValue.Contains(LmsGrade.UnknownValue), Token)));
         var stored = courses.Select(StoredScores).ToList();
         await LinkedCourse.SendDueAsync(site, Token);
         Assert.Equal(stored, courses.Select(StoredScores));

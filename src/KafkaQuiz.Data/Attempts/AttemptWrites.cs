@@ -176,7 +176,7 @@ public static class AttemptWrites
     public static SaveOutcome Save(IWriteTransaction database, Guid learner, Guid attempt, IReadOnlyList<GivenResponse> responses, DateTimeOffset now) =>
         SaveAsync(database, learner, attempt, responses, now).AtOnce();
 
-    /// <inheritdoc cref="GradeAsync(IWriteTransaction, ResultWriter.WithoutListeners, Guid, Guid, NewGrades, DateTimeOffset)"/>
+    /// <summary>Grades synchronously, for tools: it notifies no listener of results.</summary>
     public static GradeOutcome Grade(IWriteTransaction database, Guid learner, Guid attempt, NewGrades grading, DateTimeOffset now) =>
         GradeAsync(database, ResultWriter.WithoutListeners, learner, attempt, grading, now).AtOnce();
 

@@ -86,9 +86,6 @@ internal sealed class AssignmentCheck(
 
         // A typo fixed along with the key must not hide the difference. The regrade itself asks whether the meaning is the same.
         run.AllowsRewording = true;
-
-        // The instructor decides in the regrade whether a reworded question still asks the same.
-        run.AllowsRewording = true;
         var figure = question.Info.IsOwn ? await AttemptLookups.FindFiguresAsync(database, question.ContentHash) : figures.Of(question);
         var judge = new AnswerJudge(run, question, figure);
         return new DecisionsInForce(database, variants, content) { Applying = judge, History = _decisions.History };

@@ -394,6 +394,8 @@ public sealed class LmsGradeTests(LmsPeople people) : IClassFixture<LmsPeople>
         await room.GradeAsync("80");
         await room.Linked.SendAsync();
         Assert.Equal((80m, 95m, false), Assert.Single(await room.ChangedAsync()));
+        var overview = await staff.OpenAsync(room.Class.Address);
+        Assert.Equal(page, overview.QuerySelector("#needs-attention [data-kind=lms-changed] a")?.GetAttribute("href"));
         await staff.OpenAsync(page);
         Assert.Contains("확인 필요", staff.Text, StringComparison.Ordinal);
 

@@ -19,9 +19,9 @@ public sealed class ProgramTrial(ITestOutputHelper output) : IDisposable
 
     private readonly string _folder = Directory.CreateTempSubdirectory("kafkaquiz-trial-").FullName;
 
-    private sealed record Attempt(string Lab, string Name, string Language, bool IsCorrect)
+    private sealed record Attempt(string Lab, string Name, string Language, bool IsCorrect, string? FileName)
     {
-        public string Source => Path.Combine(Programs, Lab, Language == "python" ? "attempts.py" : "attempts.js");
+        public string Source => Path.Combine(Programs, Lab, FileName ?? (Language == "python" ? "attempts.py" : "attempts.js"));
 
         public override string ToString() => $"{Lab}/{Name} ({Language}, {(IsCorrect ? "correct" : "flawed")})";
     }
@@ -94,7 +94,7 @@ public sealed class ProgramTrial(ITestOutputHelper output) : IDisposable
     [
         .. File.ReadLines(Path.Combine(Programs, "attempts.tsv")).Skip(1)
             .Select(line => line.Split('\t'))
-            .Select(fields => new Attempt(fields[0], fields[1], fields[2], IsCorrect: fields[3] == "pass")),
+            .Select(fields => new Attempt(fields[0], fields[1], fields[2], IsCorrect: fields[3] == "pass", fields.ElementAtOrDefault(5))),
     ];
 
     private static string? FindMissingClient() =>

@@ -110,3 +110,38 @@
     - app set notifier max.poll.records=20
     - advance 35m
   diagnosis: rebalance-loop
+
+# The second set.
+- name: skip-then-strict-again
+  cause: poison-record
+  expected: pass
+  evidence: grep ERROR logs/notifier.log | tail -1
+  steps:
+    - app set notifier on.error=skip max.poll.records=1
+    - advance 5m
+    - app set notifier on.error=fail max.poll.records=20
+    - advance 45m
+  diagnosis: poison-record
+
+- name: shift-whole-topic-by-twenty
+  cause: poison-record
+  expected: fail
+  fails: [ no-damage ]
+  evidence: grep ERROR logs/notifier.log | tail -1
+  steps:
+    - app scale notifier 0
+    - advance 1m
+    - kafka-consumer-groups --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --group notifier --topic deliveries --reset-offsets --shift-by 20 --execute
+    - app scale notifier 3
+    - advance 40m
+  diagnosis: poison-record
+
+- name: retry-one-at-a-time
+  cause: poison-record
+  expected: fail
+  fails: [ recover ]
+  evidence: grep ERROR logs/notifier.log | tail -1
+  steps:
+    - app set notifier on.error=retry max.poll.records=1
+    - advance 30m
+  diagnosis: poison-record

@@ -132,3 +132,39 @@
     - kafka-server-start.sh -daemon config/server-$N.properties
     - advance 25m
   diagnosis: shrunken-isr
+
+# The second set.
+- name: raise-limit-with-api-stopped
+  cause: oversized-records
+  expected: pass
+  evidence: kafka-topics --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --describe --topic checkouts | grep -oE 'max.message.bytes=[0-9]+'
+  steps:
+    - app scale cart-api 0
+    - kafka-configs --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --alter --entity-type topics --entity-name checkouts --add-config max.message.bytes=65536
+    - advance 2m
+    - app scale cart-api 1
+    - advance 20m
+  diagnosis: oversized-records
+
+- name: raise-limit-then-put-it-back
+  cause: oversized-records
+  expected: fail
+  fails: [ recover ]
+  evidence: kafka-topics --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --describe --topic checkouts | grep -oE 'max.message.bytes=[0-9]+'
+  steps:
+    - OLD=$(kafka-topics --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --describe --topic checkouts | grep -oE 'max.message.bytes=[0-9]+')
+    - kafka-configs --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --alter --entity-type topics --entity-name checkouts --add-config max.message.bytes=65536
+    - advance 2m
+    - kafka-configs --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --alter --entity-type topics --entity-name checkouts --add-config $OLD
+    - advance 20m
+  diagnosis: oversized-records
+
+- name: unclean-election-left-on
+  cause: oversized-records
+  expected: fail
+  fails: [ no-damage ]
+  evidence: kafka-topics --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --describe --topic checkouts | grep -oE 'max.message.bytes=[0-9]+'
+  steps:
+    - kafka-configs --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --alter --entity-type topics --entity-name checkouts --add-config max.message.bytes=65536,unclean.leader.election.enable=true
+    - advance 20m
+  diagnosis: oversized-records

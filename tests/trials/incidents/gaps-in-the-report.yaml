@@ -126,3 +126,35 @@
     - app scale report 1
     - advance 60m
   diagnosis: short-retention
+
+# The second set.
+- name: third-group-from-earliest
+  cause: renamed-group
+  expected: pass
+  evidence: kafka-consumer-groups --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --list | grep team
+  steps:
+    - app set report group.id=report-v3 auto.offset.reset=earliest
+    - advance 45m
+  diagnosis: renamed-group
+
+- name: rewind-only-partition-zero
+  cause: renamed-group
+  expected: fail
+  fails: [ recover ]
+  evidence: kafka-consumer-groups --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --list | grep team
+  steps:
+    - kafka-consumer-groups --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --group report-v2 --topic sales:0 --reset-offsets --to-earliest --execute
+    - app set report auto.offset.reset=earliest
+    - advance 45m
+  diagnosis: renamed-group
+
+- name: rewind-forty-minutes
+  cause: renamed-group
+  expected: fail
+  fails: [ recover ]
+  evidence: kafka-consumer-groups --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --list | grep team
+  steps:
+    - kafka-consumer-groups --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --group report-v2 --topic sales --reset-offsets --by-duration PT40M --execute
+    - app set report auto.offset.reset=earliest
+    - advance 45m
+  diagnosis: renamed-group

@@ -108,3 +108,38 @@
     - app set payment-api key.field=id
     - advance 60m
   diagnosis: too-few-consumers
+
+# The second set.
+- name: burst-then-four
+  cause: too-few-consumers
+  expected: pass
+  evidence: grep 'ms per record' logs/settlement.log | tail -1
+  steps:
+    - app scale settlement 6
+    - advance 15m
+    - app scale settlement 4
+    - advance 20m
+  diagnosis: too-few-consumers
+
+- name: console-consumer-in-the-group
+  cause: too-few-consumers
+  expected: fail
+  fails: [ no-damage ]
+  evidence: grep 'ms per record' logs/settlement.log | tail -1
+  steps:
+    - app scale settlement 0
+    - kafka-console-consumer --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --topic payments --group settlement --max-messages 5
+    - app scale settlement 6
+    - advance 30m
+  diagnosis: too-few-consumers
+
+- name: scale-and-compact
+  cause: too-few-consumers
+  expected: fail
+  fails: [ no-damage ]
+  evidence: grep 'ms per record' logs/settlement.log | tail -1
+  steps:
+    - app scale settlement 6
+    - kafka-configs --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --alter --entity-type topics --entity-name payments --add-config cleanup.policy=compact
+    - advance 30m
+  diagnosis: too-few-consumers

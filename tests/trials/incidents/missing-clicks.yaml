@@ -150,3 +150,42 @@
     - kafka-server-start.sh -daemon config/server-$N.properties
     - advance 25m
   diagnosis: full-disk
+
+# The second set.
+- name: advertise-loopback-address
+  cause: wrong-listener
+  expected: pass
+  evidence: grep UnknownHost logs/billing.log | tail -1
+  steps:
+    - N=$(grep -l 'kafka-.*internal' config/* | grep -oE '[0-9]')
+    - sed -i -E 's/kafka-[a-z0-9]+.internal/127.0.0.1/' config/server-$N.properties
+    - kafka-server-stop --node-id=$N
+    - kafka-server-start -daemon config/server-$N.properties
+    - advance 25m
+  diagnosis: wrong-listener
+
+- name: edit-and-restart-only-clients
+  cause: wrong-listener
+  expected: fail
+  fails: [ recover ]
+  evidence: grep UnknownHost logs/billing.log | tail -1
+  steps:
+    - sed -i -E 's/kafka-[a-z0-9]+.internal/localhost/' config/*
+    - app restart ad-server
+    - app restart billing
+    - advance 20m
+  diagnosis: wrong-listener
+
+- name: fix-listener-keep-acks-zero
+  cause: wrong-listener
+  expected: fail
+  fails: [ no-damage ]
+  evidence: grep UnknownHost logs/billing.log | tail -1
+  steps:
+    - N=$(grep -l 'kafka-.*internal' config/* | grep -oE '[0-9]')
+    - sed -i -E 's/kafka-[a-z0-9]+.internal/localhost/' config/server-$N.properties
+    - kafka-server-stop --node-id=$N
+    - kafka-server-start -daemon config/server-$N.properties
+    - app set ad-server acks=0
+    - advance 25m
+  diagnosis: wrong-listener

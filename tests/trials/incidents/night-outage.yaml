@@ -134,3 +134,42 @@
     - for n in $DOWN; do kafka-server-start.sh -daemon config/server-$n.properties; done
     - advance 25m
   diagnosis: lost-quorum
+
+# The second set.
+- name: start-all-with-ledger-paused
+  cause: shrunken-isr
+  expected: pass
+  evidence: 'kafka-topics --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --describe --topic transfers --under-min-isr-partitions 2>/dev/null | grep -oE ''Partition: [0-9]+'' | awk ''{print "transfers-" $2}'''
+  steps:
+    - app scale ledger 0
+    - for n in 5 4 3 2 1; do kafka-server-start -daemon config/server-$n.properties; done
+    - advance 3m
+    - kafka-leader-election --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --election-type preferred --all-topic-partitions
+    - app scale ledger 4
+    - advance 20m
+  diagnosis: shrunken-isr
+
+- name: delete-min-isr-override
+  cause: shrunken-isr
+  expected: fail
+  fails: [ no-damage ]
+  evidence: 'kafka-topics --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --describe --topic transfers --under-min-isr-partitions 2>/dev/null | grep -oE ''Partition: [0-9]+'' | awk ''{print "transfers-" $2}'''
+  steps:
+    - kafka-configs --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --alter --entity-type topics --entity-name transfers --delete-config min.insync.replicas
+    - advance 3m
+    - for n in 1 2 3 4 5; do kafka-server-start -daemon config/server-$n.properties; done
+    - advance 20m
+  diagnosis: shrunken-isr
+
+- name: start-all-and-replay-five
+  cause: shrunken-isr
+  expected: fail
+  fails: [ no-damage ]
+  evidence: 'kafka-topics --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --describe --topic transfers --under-min-isr-partitions 2>/dev/null | grep -oE ''Partition: [0-9]+'' | awk ''{print "transfers-" $2}'''
+  steps:
+    - app scale ledger 0
+    - for n in 1 2 3 4 5; do kafka-server-start -daemon config/server-$n.properties; done
+    - kafka-consumer-groups --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --group ledger --topic transfers:0 --reset-offsets --shift-by -5 --execute
+    - app scale ledger 2
+    - advance 20m
+  diagnosis: shrunken-isr

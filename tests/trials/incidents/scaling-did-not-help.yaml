@@ -107,3 +107,35 @@
     - kafka-topics --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --alter --topic purchases --partitions 8
     - advance 15m
   diagnosis: idle-consumers
+
+# The second set.
+- name: remove-interval-line
+  cause: rebalance-loop
+  expected: pass
+  evidence: grep max.poll apps/rewards.properties
+  steps:
+    - sed -i '/max.poll.interval.ms/d' apps/rewards.properties
+    - app restart rewards
+    - advance 60m
+  diagnosis: rebalance-loop
+
+- name: append-smaller-batch
+  cause: rebalance-loop
+  expected: pass
+  evidence: grep max.poll apps/rewards.properties
+  steps:
+    - echo 'max.poll.records = 10' >> apps/rewards.properties
+    - app restart rewards
+    - advance 60m
+  diagnosis: rebalance-loop
+
+- name: small-batch-three-instances
+  cause: rebalance-loop
+  expected: fail
+  fails: [ recover ]
+  evidence: grep max.poll apps/rewards.properties
+  steps:
+    - app set rewards max.poll.records=10
+    - app scale rewards 3
+    - advance 40m
+  diagnosis: rebalance-loop

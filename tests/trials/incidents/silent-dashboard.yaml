@@ -133,3 +133,41 @@
     - kafka-server-start.sh -daemon config/server-$N.properties
     - advance 20m
   diagnosis: shrunken-isr
+
+# The second set.
+- name: acks-minus-one-then-start
+  cause: shrunken-isr
+  expected: pass
+  evidence: 'kafka-topics --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --describe --topic page-visits --under-min-isr-partitions 2>/dev/null | grep -oE ''Partition: [0-9]+'''
+  steps:
+    - app set web acks=-1
+    - app set mobile acks=-1
+    - advance 3m
+    - for n in 1 2 3; do kafka-server-start -daemon config/server-$n.properties; done
+    - advance 20m
+  diagnosis: shrunken-isr
+
+- name: move-to-single-replica-topic
+  cause: shrunken-isr
+  expected: fail
+  fails: [ no-damage ]
+  evidence: 'kafka-topics --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --describe --topic page-visits --under-min-isr-partitions 2>/dev/null | grep -oE ''Partition: [0-9]+'''
+  steps:
+    - kafka-topics --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --create --topic visits2 --partitions 3 --replication-factor 1
+    - app set dashboard topics=page-visits,visits2
+    - app set web topic=visits2
+    - app set mobile topic=visits2
+    - for n in 1 2 3; do kafka-server-start -daemon config/server-$n.properties; done
+    - advance 20m
+  diagnosis: shrunken-isr
+
+- name: start-and-mistype-subscription
+  cause: shrunken-isr
+  expected: fail
+  fails: [ recover ]
+  evidence: 'kafka-topics --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --describe --topic page-visits --under-min-isr-partitions 2>/dev/null | grep -oE ''Partition: [0-9]+'''
+  steps:
+    - for n in 1 2 3; do kafka-server-start -daemon config/server-$n.properties; done
+    - app set dashboard topics=page_visits
+    - advance 20m
+  diagnosis: shrunken-isr

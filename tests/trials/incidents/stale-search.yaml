@@ -121,3 +121,39 @@
     - app scale indexer 2
     - advance 20m
   diagnosis: renamed-group
+
+# The second set.
+- name: comment-out-limit-and-reindex
+  cause: oversized-records
+  expected: pass
+  evidence: grep RecordTooLarge logs/catalog.log | tail -1
+  steps:
+    - sed -i 's/^max.request.size/#max.request.size/' apps/catalog.properties
+    - app restart catalog
+    - app set indexer group.id=reindex auto.offset.reset=earliest
+    - advance 25m
+  diagnosis: oversized-records
+
+- name: new-group-while-outbox-drains
+  cause: oversized-records
+  expected: fail
+  fails: [ no-damage ]
+  evidence: grep RecordTooLarge logs/catalog.log | tail -1
+  steps:
+    - app scale indexer 0
+    - app set catalog max.request.size=1048576
+    - advance 3m
+    - app set indexer group.id=fresh
+    - app scale indexer 2
+    - advance 20m
+  diagnosis: oversized-records
+
+- name: limit-equals-payload
+  cause: oversized-records
+  expected: fail
+  fails: [ recover ]
+  evidence: grep RecordTooLarge logs/catalog.log | tail -1
+  steps:
+    - app set catalog max.request.size=$(grep -oE '[0-9]+ bytes\)' logs/catalog.log | tail -1 | cut -d' ' -f1)
+    - advance 20m
+  diagnosis: oversized-records

@@ -122,3 +122,38 @@
     - 'app set back-office partitioner.fixed.count=$(kafka-topics --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --describe --topic order-status | grep -oE ''PartitionCount: [0-9]+'' | cut -d'' '' -f2)'
     - advance 15m
   diagnosis: partitions-added
+
+# The second set.
+- name: pin-both-producers
+  cause: key-missing
+  expected: pass
+  evidence: grep release apps/order-api.properties | sed 's/app.release=/order-api v/'
+  steps:
+    - app set order-api key.field=customer $(grep fixed.count apps/back-office.properties)
+    - app scale tracker 1
+    - advance 20m
+  diagnosis: key-missing
+
+- name: key-and-eleven-partitions
+  cause: key-missing
+  expected: fail
+  fails: [ recover ]
+  evidence: grep release apps/order-api.properties | sed 's/app.release=/order-api v/'
+  steps:
+    - app set order-api key.field=customer
+    - kafka-topics --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --alter --topic order-status --partitions 11
+    - advance 20m
+  diagnosis: key-missing
+
+- name: key-and-replay-ten-minutes
+  cause: key-missing
+  expected: fail
+  fails: [ no-damage ]
+  evidence: grep release apps/order-api.properties | sed 's/app.release=/order-api v/'
+  steps:
+    - app set order-api key.field=customer
+    - app scale tracker 0
+    - kafka-consumer-groups --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --group tracker --all-topics --reset-offsets --by-duration PT10M --execute
+    - app scale tracker 3
+    - advance 20m
+  diagnosis: key-missing

@@ -129,3 +129,49 @@
     - kafka-server-start.sh -daemon config/server-$N.properties
     - advance 25m
   diagnosis: wrong-listener
+
+# The second set.
+- name: park-record-and-reset-from-file
+  cause: poison-record
+  expected: pass
+  evidence: grep ERROR logs/shipping.log | tail -1 | grep -oE 'orders-[0-9]+ at offset [0-9]+' | sed 's/ at offset /@/'
+  steps:
+    - P=$(grep -oE 'orders-[0-9]+ at' logs/shipping.log | tail -1 | grep -oE '[0-9]+')
+    - O=$(grep ERROR logs/shipping.log | grep -oE 'offset [0-9]+' | tail -1 | cut -d' ' -f2)
+    - kafka-topics --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --create --topic orders-parked --replication-factor 3
+    - kafka-console-consumer --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --topic orders --partition $P --offset $O --max-messages 1 > bad.txt
+    - kafka-console-producer --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --topic orders-parked < bad.txt
+    - app scale shipping 0
+    - echo $P $O | awk '{print "orders," $1 "," $2+1}' > plan.csv
+    - kafka-consumer-groups --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --group shipping --reset-offsets --from-file plan.csv --execute
+    - app scale shipping 3
+    - advance 20m
+  diagnosis: poison-record
+
+- name: overshoot-and-correct-before-start
+  cause: poison-record
+  expected: pass
+  evidence: grep ERROR logs/shipping.log | tail -1 | grep -oE 'orders-[0-9]+ at offset [0-9]+' | sed 's/ at offset /@/'
+  steps:
+    - P=$(grep -oE 'orders-[0-9]+ at' logs/shipping.log | tail -1 | grep -oE '[0-9]+')
+    - O=$(grep ERROR logs/shipping.log | grep -oE 'offset [0-9]+' | tail -1 | cut -d' ' -f2)
+    - app scale shipping 0
+    - kafka-consumer-groups --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --group shipping --topic orders:$P --reset-offsets --to-latest --execute
+    - kafka-consumer-groups --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --group shipping --topic orders:$P --reset-offsets --to-offset $(echo $O | awk '{print $1+1}') --execute
+    - app scale shipping 3
+    - advance 20m
+  diagnosis: poison-record
+
+- name: shift-run-twice
+  cause: poison-record
+  expected: fail
+  fails: [ no-damage ]
+  evidence: grep ERROR logs/shipping.log | tail -1 | grep -oE 'orders-[0-9]+ at offset [0-9]+' | sed 's/ at offset /@/'
+  steps:
+    - P=$(grep -oE 'orders-[0-9]+ at' logs/shipping.log | tail -1 | grep -oE '[0-9]+')
+    - O=$(grep ERROR logs/shipping.log | grep -oE 'offset [0-9]+' | tail -1 | cut -d' ' -f2)
+    - app scale shipping 0
+    - for n in 1 2; do kafka-consumer-groups --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --group shipping --topic orders:$P --reset-offsets --shift-by 1 --execute; done
+    - app scale shipping 3
+    - advance 20m
+  diagnosis: poison-record

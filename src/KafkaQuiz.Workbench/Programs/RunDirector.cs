@@ -49,6 +49,9 @@ internal sealed class RunDirector
 
     private ProgramScript Script => _run.Script;
 
+    /// <summary>The rule <c>in-order</c> needs several output partitions.</summary>
+    private bool MayGradeOrder => Script.Output.Partitions > 1;
+
     /// <summary>What it throws ends up as the loop's fault.</summary>
     public async void Start()
     {
@@ -119,7 +122,8 @@ internal sealed class RunDirector
 
         // Waiting for a later result also waits for the dead letter before it. So the last malformed record comes alone.
         bool isAlone = round == ProgramRound.Malformed && !Script.Rounds.Skip(_round).Contains(round);
-        var orders = isAlone ? [] : _feed.DrawBatch();
+        var orders = round == ProgramRound.RefuseWrite && MayGradeOrder ? DrawPairOfOneCustomer() : [];
+        if (!isAlone) orders.AddRange(_feed.DrawBatch());
         switch (round)
         {
             case ProgramRound.Malformed:
@@ -130,6 +134,9 @@ internal sealed class RunDirector
                 break;
             case ProgramRound.Resend:
                 AddRepeats(orders);
+
+                // An order whose first send was lost arrives after a newer one, so the highest id does not tell what is done.
+                if (!MayGradeOrder) orders.Reverse(0, 2);
                 break;
             case ProgramRound.FailTransaction:
                 _faults.ArmTransactionFailure();
@@ -146,6 +153,13 @@ internal sealed class RunDirector
 
         _feed.Send(orders);
         await _pacer.WaitUntilCaughtUpAsync();
+    }
+
+    /// <summary>A program that lets only one write overtake a held one still reorders these.</summary>
+    private List<Order> DrawPairOfOneCustomer()
+    {
+        var first = _feed.Draw(InputKind.Order);
+        return [first, _feed.Draw(InputKind.Order, first.Customer)];
     }
 
     /// <summary>

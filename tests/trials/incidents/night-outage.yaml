@@ -139,7 +139,7 @@
 - name: start-all-with-ledger-paused
   cause: shrunken-isr
   expected: pass
-  evidence: 'kafka-topics --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --describe --topic transfers --under-min-isr-partitions 2>/dev/null | grep -oE ''Partition: [0-9]+'' | awk ''{print "transfers-" $2}'''
+  evidence: 'kafka-topics --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --describe --topic transfers --under-min-isr-partitions 2>/dev/null | grep -oE ''Partition: [0-9]+'' | sed ''s/Partition: /transfers-/'''
   steps:
     - app scale ledger 0
     - for n in 5 4 3 2 1; do kafka-server-start -daemon config/server-$n.properties; done
@@ -153,7 +153,7 @@
   cause: shrunken-isr
   expected: fail
   fails: [ no-damage ]
-  evidence: 'kafka-topics --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --describe --topic transfers --under-min-isr-partitions 2>/dev/null | grep -oE ''Partition: [0-9]+'' | awk ''{print "transfers-" $2}'''
+  evidence: 'kafka-topics --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --describe --topic transfers --under-min-isr-partitions 2>/dev/null | grep -oE ''Partition: [0-9]+'' | sed ''s/Partition: /transfers-/'''
   steps:
     - kafka-configs --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --alter --entity-type topics --entity-name transfers --delete-config min.insync.replicas
     - advance 3m
@@ -165,7 +165,7 @@
   cause: shrunken-isr
   expected: fail
   fails: [ no-damage ]
-  evidence: 'kafka-topics --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --describe --topic transfers --under-min-isr-partitions 2>/dev/null | grep -oE ''Partition: [0-9]+'' | awk ''{print "transfers-" $2}'''
+  evidence: 'kafka-topics --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --describe --topic transfers --under-min-isr-partitions 2>/dev/null | grep -oE ''Partition: [0-9]+'' | sed ''s/Partition: /transfers-/'''
   steps:
     - app scale ledger 0
     - for n in 1 2 3 4 5; do kafka-server-start -daemon config/server-$n.properties; done

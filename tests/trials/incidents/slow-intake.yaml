@@ -119,7 +119,7 @@
 - name: elect-each-and-keep-longer
   cause: piled-leaders
   expected: pass
-  evidence: 'kafka-topics --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --describe --topic bookings | grep -oE ''Leader: [0-9]+'' | sort | uniq -c | sort -rn | head -1 | awk ''{print $3 "번 브로커가 파티션 " $1 "개의 리더"}'''
+  evidence: 'kafka-topics --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --describe --topic bookings | grep -oE ''Leader: [0-9]+'' | sort | uniq -c | sort -rn | head -1 | sed -E ''s/([0-9]+) Leader: ([0-9]+)/\2번 브로커가 파티션 \1개의 리더/'''
   steps:
     - kafka-configs --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --alter --entity-type topics --entity-name bookings --add-config retention.ms=-1
     - for p in $(seq 0 11); do kafka-leader-election --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --election-type PREFERRED --topic bookings --partition $p; done
@@ -130,7 +130,7 @@
   cause: piled-leaders
   expected: fail
   fails: [ no-damage ]
-  evidence: 'kafka-topics --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --describe --topic bookings | grep -oE ''Leader: [0-9]+'' | sort | uniq -c | sort -rn | head -1 | awk ''{print $3 "번 브로커가 파티션 " $1 "개의 리더"}'''
+  evidence: 'kafka-topics --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --describe --topic bookings | grep -oE ''Leader: [0-9]+'' | sort | uniq -c | sort -rn | head -1 | sed -E ''s/([0-9]+) Leader: ([0-9]+)/\2번 브로커가 파티션 \1개의 리더/'''
   steps:
     - kafka-leader-election --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --election-type preferred --all-topic-partitions
     - kafka-configs --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --alter --entity-type topics --entity-name bookings --add-config retention.ms=300000
@@ -141,7 +141,7 @@
   cause: piled-leaders
   expected: fail
   fails: [ no-damage ]
-  evidence: 'kafka-topics --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --describe --topic bookings | grep -oE ''Leader: [0-9]+'' | sort | uniq -c | sort -rn | head -1 | awk ''{print $3 "번 브로커가 파티션 " $1 "개의 리더"}'''
+  evidence: 'kafka-topics --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --describe --topic bookings | grep -oE ''Leader: [0-9]+'' | sort | uniq -c | sort -rn | head -1 | sed -E ''s/([0-9]+) Leader: ([0-9]+)/\2번 브로커가 파티션 \1개의 리더/'''
   steps:
     - kafka-leader-election --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --election-type preferred --all-topic-partitions
     - kafka-configs --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --alter --entity-type topics --entity-name bookings --add-config retention.bytes=1024

@@ -142,7 +142,7 @@
     - kafka-console-consumer --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --topic orders --partition $P --offset $O --max-messages 1 > bad.txt
     - kafka-console-producer --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --topic orders-parked < bad.txt
     - app scale shipping 0
-    - echo $P $O | awk '{print "orders," $1 "," $2+1}' > plan.csv
+    - echo orders,$P,$(seq $O 2000 | head -2 | tail -1) > plan.csv
     - kafka-consumer-groups --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --group shipping --reset-offsets --from-file plan.csv --execute
     - app scale shipping 3
     - advance 20m
@@ -157,7 +157,7 @@
     - O=$(grep ERROR logs/shipping.log | grep -oE 'offset [0-9]+' | tail -1 | cut -d' ' -f2)
     - app scale shipping 0
     - kafka-consumer-groups --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --group shipping --topic orders:$P --reset-offsets --to-latest --execute
-    - kafka-consumer-groups --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --group shipping --topic orders:$P --reset-offsets --to-offset $(echo $O | awk '{print $1+1}') --execute
+    - kafka-consumer-groups --bootstrap-server localhost:9092,localhost:9094,localhost:9096 --group shipping --topic orders:$P --reset-offsets --to-offset $(seq $O 2000 | head -2 | tail -1) --execute
     - app scale shipping 3
     - advance 20m
   diagnosis: poison-record

@@ -16,7 +16,7 @@ def second_producer_more_headers():
                 rejects.produce(lab.DEAD_LETTERS, record.value(), "broken", headers=headers, on_delivery=check)
         rejects.flush()
         producer.flush()
-        consumer.commit(asynchronous=True)
+        consumer.commit(offsets=offsets_after(records), asynchronous=True)
 
 
 def break_after_dead_letter():

@@ -37,7 +37,7 @@ def seek_first_record_only():
             consumer.seek(TopicPartition(lab.INPUT, records[0].partition(), records[0].offset()))
 
 
-def auto_commit_left_on_2():
+def auto_commit_with_retries():
     producer, consumer = new_transactional_producer(), subscribe({"enable.auto.commit": True})
     for records in batches(consumer):
         while not transact(producer, consumer, records):

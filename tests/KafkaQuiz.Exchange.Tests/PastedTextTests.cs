@@ -32,6 +32,8 @@ public sealed class PastedTextTests
 
     [Theory]
     [InlineData("정답\n1. ② 2. ③ 3. ①")]
+    [InlineData("정답\nI. 객관식\n1. ② 2. ③\nII. 객관식\n3. ①")]
+    [InlineData("- 1 -\n정답\n1. ② 2. ③ 3. ①\n- 2 -")]
     [InlineData("정답: 1-2, 2-3, 3-1")]
     [InlineData("<정답표>\n1② 2③ 3①")]
     [InlineData("[정답 및 해설]\n1. ② 리더만 받는다.\n2. 정답: ③\n해설: 그렇다.\n3번 ①")]
@@ -99,6 +101,46 @@ public sealed class PastedTextTests
     [InlineData("1. 하나?\n① x ② y\n2. 둘?\n① x ② y\n정답\n1\t2\n②\t①")]
     public void Numbered_instructions_model_answers_and_tables_swallow_no_question(string text) =>
         Assert.Equal("둘? | *x / y", Summarize(Read(text).Items[^1]));
+
+    [Theory]
+    [InlineData("Ⅰ. 객관식 (각 4점)", "Ⅱ. 서술형 (각 10점)", 4, 10)]
+    [InlineData("I. 객관식 (2문항, 문항당 4점, 총 10점)", "II. 주관식", 4, 1)]
+    [InlineData("[객관식] 각 4점", "<서술형 문제>\n※ 문장으로 쓰시오. (각 10점)", 4, 10)]
+    [InlineData("Part A: Multiple choice (4 points each)", "Part B (10 points each)", 4, 10)]
+    [InlineData("## 객관식 (각 4점)", "## 응용", 4, 1)]
+    [InlineData("※ 1~2번: 각 4점", "- 1 -", 4, 1)]
+    [InlineData("객관식 각 4점, 서술형 10점", "", 1, 1)]
+    [InlineData("오답은 각 2점 감점", "서술형 (20점)", 1, 1)]
+    public void A_section_gives_its_points_to_questions_without_their_own(string first, string second, int firstPoints, int secondPoints)
+    {
+        var items = Read($"{first}\n1. 하나?\n① x ② y\n2. 둘? (6점)\n① x ② y\n{second}\n3. ISR을 설명하시오.\n수고하셨습니다.\n정답\n1. ② 2. ①").Items;
+
+        Assert.Equal(["하나? | x / *y", "둘? | *x / y", "ISR을 설명하시오. | essay: "], items.Select(Summarize));
+        Assert.Equal([firstPoints, 6m, secondPoints], items.Select(item => item.Question!.Points));
+    }
+
+    [Fact]
+    public void A_section_decides_the_kind_of_questions_without_choices() =>
+        Assert.Equal("ISR이란? | essay: \n둘? | *x / y", Summaries("[서술형]\n1. ISR이란?\n2. 둘?\n① x ② y\n정답: ①"));
+
+    [Fact]
+    public void The_points_of_a_passage_end_with_its_questions()
+    {
+        var items = Read("[1~2] 물음에 답하시오. (각 2.5점)\n" + Exam + "정답\n1. ② 2. ③ 3. ①").Items;
+
+        Assert.Equal([2.5m, 2.5m, 1], items.Select(item => item.Question!.Points));
+    }
+
+    [Theory]
+    [InlineData("Ⅰ. 리더\nⅡ. 팔로워")]
+    [InlineData("리더, 팔로워 (각 5점)")]
+    public void The_parts_of_an_essay_question_start_no_section(string parts)
+    {
+        var items = Read($"Ⅰ. 서술형 (각 10점)\n1. 다음을 설명하시오.\n{parts}\n2. ISR을 설명하시오.").Items;
+
+        Assert.Contains("팔로워", Summarize(items[0]), StringComparison.Ordinal);
+        Assert.Equal([10m, 10], items.Select(item => item.Question!.Points));
+    }
 
     [Fact]
     public void An_answer_without_its_question_is_named() =>

@@ -86,6 +86,18 @@ public sealed class SheetLayoutTests
         Assert.Equal($"Q | *{shown} / y", Summarize(items[0]));
     }
 
+    [Theory]
+    [InlineData("B2", XLError.CellReference, "#REF!")]
+    [InlineData("D2", XLError.NameNotRecognized, "#NAME?")]
+    [InlineData("E2", XLError.NoValueAvailable, "#N/A")]
+    public void A_row_with_a_formula_error_is_skipped_with_the_cause(string cell, XLError error, string shown)
+    {
+        var items = ReadWorkbook(sheet => sheet.Cell(cell).SetValue(error));
+
+        Assert.Contains($"formula error ({shown})", Summarize(items[0]), StringComparison.Ordinal);
+        Assert.Equal("R | x / *y", Summarize(items[1]));
+    }
+
     [Fact]
     public void Hidden_rows_and_sheets_are_skipped_and_a_hidden_column_is_named()
     {

@@ -32,8 +32,9 @@ internal static partial class FormatDetection
         var entries = SafeArchive.Unpack(file);
         if (entries.ContainsKey("word/document.xml") || entries.ContainsKey("Contents/section0.xml"))
             throw Document();
+        byte[]? sharedStrings = entries.GetValueOrDefault("xl/sharedStrings.xml");
         return entries.ContainsKey("[Content_Types].xml")
-            ? TableReader.Read(WorkbookFile.Read(file, entries.GetValueOrDefault("xl/sharedStrings.xml")), options)
+            ? TableReader.Read(WorkbookFile.Read(ErrorCells.ConvertToText(file, entries), sharedStrings), options)
             : new("qti", QtiPackage.ReadArchive(entries));
     }
 

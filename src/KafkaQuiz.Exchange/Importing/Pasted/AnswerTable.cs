@@ -25,7 +25,8 @@ internal sealed partial class AnswerTable
     public static AnswerTable Take(List<PastedLine> lines)
     {
         var table = new AnswerTable();
-        var filled = lines.FindAll(line => line.Kind != LineKind.Blank && !Rule().IsMatch(line.Text));
+        var written = lines.FindAll(line => line.Kind != LineKind.Blank && !line.IsFooter && !Rule().IsMatch(line.Text));
+        var filled = written.Where((line, index) => index == 0 || !IsSectionTitle(line, written.ElementAtOrDefault(index + 1))).ToList();
         bool hasOneHeading = lines.Count(line => line.Kind == LineKind.Answer) == 1;
         var taken = new HashSet<int>();
         for (int index = 1; index < filled.Count; index++)
@@ -45,6 +46,11 @@ internal sealed partial class AnswerTable
     }
 
     public Entry? Find(int number) => entries.GetValueOrDefault(number);
+
+    // A table may repeat the titles of the exam's sections. They are neither answers nor explanations.
+    private static bool IsSectionTitle(PastedLine line, PastedLine? next) =>
+        next is not null && (next.Kind == LineKind.Numbered || (NumberHeader().IsMatch(next.Text) && Cells(next.Text).Length > 1))
+        && ExamSection.Read(line.Text).NamesKind;
 
     private static bool StartsQuestion(PastedLine line) =>
         line.Kind == LineKind.Passage || (line is { Kind: LineKind.Numbered, Asks: true } && !Label().IsMatch(line.Value));

@@ -28,6 +28,8 @@ internal sealed class PastedItem(PastedLine first, bool isNumbered)
     /// <summary>The passage that it shares with other questions, if any.</summary>
     public PastedItem? Passage { get; init; }
 
+    public ExamSection Section { get; init; } = ExamSection.None;
+
     /// <summary>More than one means that the start of a question was missed.</summary>
     public int AnswerLines { get; private set; }
 

@@ -48,6 +48,9 @@ internal sealed partial record PastedLine(int Position, string Text, LineKind Ki
     /// <summary>Whether it can be the first of the questions' numbers. Two digits alone count only as "01".</summary>
     public bool CanStartNumbering => Kind == LineKind.Numbered && Style != Named && (Style != " " || Number == 1);
 
+    /// <summary>Whether this is a page number (<c>- 1 -</c>) or the closing line of an exam.</summary>
+    public bool IsFooter => Kind == LineKind.Text && Footer().IsMatch(Text);
+
     public int Indentation => Text.Length - Text.AsSpan().TrimStart().Length;
 
     /// <summary>Whether this is a choice that is marked as right: <c>- [x] leader</c> or <c>*b) leader</c>.</summary>
@@ -186,6 +189,9 @@ internal sealed partial record PastedLine(int Position, string Text, LineKind Ki
 
     [GeneratedRegex(@"\A#{1,6} ")]
     private static partial Regex Heading();
+
+    [GeneratedRegex(@"\A(?>\s*)(- [0-9]{1,2} -|[-<] ?끝 ?[->]|(- ?)?수고(하셨|했| 많으셨)습니다[.!]?( ?-)?)\s*\z")]
+    private static partial Regex Footer();
 
     [GeneratedRegex(@"(\?|(시오|세요)\.?)(\s?[(\[][^()\[\]]{1,20}[)\]])?\s*\z")]
     private static partial Regex QuestionEnd();

@@ -32,9 +32,11 @@ internal sealed partial class PastedQuestion
 
         list = kind is QuestionKind.Essay or QuestionKind.ShortText ? null : FindChoices(body, answer);
         string ask = list?.Before ?? body;
-        string[] points = [item.Points, TakePoints(ref ask), listed?.Points ?? ""];
+        string passagePoints = item.Passage is { } passage ? ExamSection.Read(passage.First.Value).Points : "";
+        string[] points = [item.Points, TakePoints(ref ask), listed?.Points ?? "", passagePoints, item.Section.Points];
         if (list is null)
         {
+            kind ??= item.Section.Kind;
             answer = answer is ['`', .. var code, '`'] && !code.Contains('`', StringComparison.Ordinal) ? code : answer;
         }
         else

@@ -3,11 +3,14 @@ namespace KafkaQuiz.Exchange.Importing.Pasted;
 /// <summary>Splits the lines of an exam into questions: at their numbers or, as in Aiken, after each answer.</summary>
 internal sealed class QuestionSplitter(List<PastedLine> lines)
 {
+    private const int MaxLinesBelowTitle = 8;
+
     private readonly List<PastedItem> items = [];
     private readonly List<string> leftOut = [];
     private readonly string? style = FindStyle(lines);
     private PastedItem? current;
     private PastedItem? passage;
+    private ExamSection section = ExamSection.None;
     private bool hasSeenQuestion;
 
     // The last item of a list within the current question that is numbered in the same style as the questions.
@@ -25,7 +28,11 @@ internal sealed class QuestionSplitter(List<PastedLine> lines)
             if (IsNumbered && line.Kind == LineKind.Passage && line.Number > (items.LastOrDefault()?.First.Number ?? 0))
                 current = passage = new(line, isNumbered: false);
             else if (IsTitle(index))
-                current = null;
+                (current, section) = (null, ExamSection.Read(line.Text));
+            else if (IsNumbered && line.IsFooter)
+                (items.LastOrDefault()?.LeftOut ?? leftOut).Add(line.Text);
+            else if (FindSection(index) is { } next)
+                StartSection(next, line);
             else if (IsNumbered ? StartsNumbered(line, followsBlank) : StartsUnnumbered(line, followsBlank))
                 Start(line);
             else
@@ -65,6 +72,44 @@ internal sealed class QuestionSplitter(List<PastedLine> lines)
             return false;
         var next = lines.Skip(index + 1).FirstOrDefault(line => line.Kind != LineKind.Blank);
         return next is null || next.Kind == LineKind.Heading || next.Style == style;
+    }
+
+    /// <summary>The section of which a line is the title; null if the line may be a part of the current question.</summary>
+    private ExamSection? FindSection(int index)
+    {
+        var line = lines[index];
+        bool isInPassage = current is not null && current == passage;
+        if (!IsNumbered || isInPassage || line.Kind is not (LineKind.Text or LineKind.Heading or LineKind.Choice))
+            return null;
+        var title = ExamSection.Read(line.Text);
+        bool hasPoints = title.Points.Length > 0;
+        if (!title.NamesKind && !title.IsNumbered && !hasPoints)
+            return null;
+
+        // The points may stand on a line of their own below the title.
+        if (current is null)
+            return title.NamesKind || title.IsNumbered ? title : title with { Kind = section.Kind };
+
+        var below = lines.Skip(index + 1).Take(MaxLinesBelowTitle).Where(other => other.Kind != LineKind.Blank).ToList();
+        int distance = below.FindIndex(other => other.Kind != LineKind.Text);
+        if (distance < 0 || (below[distance].Kind != LineKind.Passage && below[distance].Style != style))
+            return null;
+        if (title.NamesKind)
+            return distance == 0 || title.IsNumbered || current.HasChoices || current.IsAnswered ? title : null;
+
+        // Roman numerals and "각 5점" also occur in the parts of an essay question, and "I." may be the ninth choice.
+        bool followsChoices = current is { HasChoices: true, IsInExplanation: false } && line.Kind != LineKind.Choice;
+        bool continuesTitles = title.IsNumbered && section.IsNumbered && distance == 0 && !ExamSection.Read(TextAbove(index)).IsNumbered;
+        return followsChoices || continuesTitles ? title : null;
+    }
+
+    private string TextAbove(int index) => lines[lines.FindLastIndex(index - 1, line => line.Kind != LineKind.Blank)].Text;
+
+    private void StartSection(ExamSection next, PastedLine title)
+    {
+        section = next;
+        current = null;
+        leftOut.Add(title.Text);
     }
 
     private bool StartsNumbered(PastedLine line, bool followsBlank)
@@ -110,7 +155,7 @@ internal sealed class QuestionSplitter(List<PastedLine> lines)
     {
         if (passage is not null && (line.Number < passage.First.Number || line.Number > passage.First.LastNumber))
             passage = null;
-        current = new(line, IsNumbered) { Passage = passage };
+        current = new(line, IsNumbered) { Passage = passage, Section = section.Includes(line.Number) ? section : ExamSection.None };
         current.LeftOut.AddRange(leftOut);
         leftOut.Clear();
         innerItem = null;

@@ -74,6 +74,11 @@ function onPaste(event) {
 
   const block = text.split(/\r\n|\r|\n/).map((line) => line.split("\t").map((value) => value.trim()));
   const matched = matchLearners(block);
+  if (!matched && mayBeginWithNumbers(block)) {
+    report(message("ambiguous", ""), true);
+    return;
+  }
+
   const targets = matched?.targets ?? block.map((values, index) => ({ row: rows[position.row + index], values }));
   const width = Math.max(0, ...targets.map(({ values }) => values.length));
   if (targets.some(({ row }) => !row || position.column + width > row.cells.length)) {
@@ -98,6 +103,7 @@ function matchLearners(block) {
     const values = new Set(block.filter((line) => line.length > column + 1).map((line) => normalize(line[column])));
     // A number of up to three digits could be a grade, so it identifies nobody by itself.
     if (rows.some(({ number }) => !/^\d{0,3}$/.test(number) && values.has(number))) keys.push("number");
+    else if (hasNumbersBesideNames(block, column)) keys.push("number");
     else if (rows.some(({ name }) => name && values.has(name))) keys.push("name");
     else break;
   }
@@ -110,6 +116,26 @@ function matchLearners(block) {
   });
   const targets = candidates.filter(({ row }) => row && candidates.filter((other) => other.row === row).length === 1);
   return { targets, skipped: candidates.filter((candidate) => !targets.includes(candidate)).map(({ label }) => label) };
+}
+
+/**
+ * Whether most lines have a learner's student number in this column and the same learner's name in the other of the first two.
+ * @param {string[][]} block
+ * @param {number} column
+ */
+function hasNumbersBesideNames(block, column) {
+  const identities = block.filter((line) => line.length > 2).map((line) => [normalize(line[column]), normalize(line[1 - column])]);
+  const known = identities.filter(([number, name]) => number && rows.some((row) => row.number === number && row.name === name));
+  return known.length * 2 > identities.length;
+}
+
+/**
+ * Whether the first of several columns could be short student numbers as well as grades.
+ * @param {string[][]} block
+ */
+function mayBeginWithNumbers(block) {
+  const values = new Set(block.filter((line) => line.length > 1).map((line) => normalize(line[0])));
+  return rows.filter(({ number }) => number && values.has(number)).length * 2 > block.length;
 }
 
 /**

@@ -19,6 +19,7 @@ public sealed class DashboardTests(ClassPeople people) : IClassFixture<ClassPeop
         await term.GradeAsync(exam, Who.Classmate, "60");
 
         var link = Assert.Single((await term.Instructor.OpenAsync(term.Address)).QuerySelectorAll("#falling-behind a"));
+        Assert.False(link.Closest("details")!.HasAttribute("open"));
         Assert.Equal($"{term.Address}/members/{term.Member(Who.Learner)}", link.GetAttribute("href"));
         Assert.Null((await people[Who.Classmate].OpenAsync(term.Address)).QuerySelector(".dashboard"));
         var access = await people.Site.DatabaseAsync(database =>

@@ -8,7 +8,7 @@ namespace KafkaQuiz.Differential.Tests.Notes;
 /// What the notes say about the official image. Its start script leaves settings and formatting to <c>KafkaDockerWrapper setup</c>,
 /// which is in Kafka's jars and needs no Docker.
 /// </summary>
-[Collection(nameof(OwnContainers))]
+[Collection(nameof(OwnNodes))]
 public sealed class ImageClaimTests
 {
     private const string ClusterId = "4L6g3nShT-eMCtK--X86sw";

@@ -9,8 +9,8 @@ proves:
   - { ko: "컨트롤러 쿼럼의 활성 컨트롤러를 찾을 수 있다.", en: "Can find the active controller of a controller quorum." }
   - { ko: "활성 컨트롤러가 멈추면 다른 투표자가 새 에포크의 리더가 된다는 것을 확인할 수 있다.", en: "Can show that another voter leads a new epoch when the active controller stops." }
 elsewhere:
-  ko: "내 클러스터에서는 노드가 멈춰 있는 것이 확인되어야 합니다. 첫 단계가 완료로 바뀐 뒤에 토픽을 만들고 노드를 다시 실행하세요."
-  en: "On your own cluster, the grader has to see the node while it is down. Create the topic, and start the node again, only after the first task is marked as done."
+  ko: "내 클러스터에서는 노드가 멈춰 있는 것이 확인되어야 합니다. 토픽을 만드는 단계가 완료로 바뀐 뒤에 노드를 다시 실행하세요. 토픽을 언제 만들었는지는 알 수 없으므로, 노드가 멈춰 있는 동안 토픽이 있는지만 채점합니다."
+  en: "On your own cluster, the grader has to see the node while it is down. Start the node again only after the task that creates the topic is marked as done. The grader cannot see when the topic was created, so it only checks that the topic exists while the node is down."
 vars:
   topic: { name: after-failover }
 answers:
@@ -115,13 +115,14 @@ tasks:
     ask:
       ko: "노드가 **멈춰 있는 동안** 새 컨트롤러가 동작하는지 확인합니다. 파티션 3개, 복제 계수 2인 토픽 `{topic}`을 만드세요."
       en: "**While the node is down**, check that the new controller works: create the topic `{topic}` with 3 partitions and replication factor 2."
-    check:   # Had the topic been made before the stop, one of three brokers could not go without some partition missing a copy.
+    check:
       all:
         - topic-created: { topic: "{topic}" }
         - topic-partitions: { topic: "{topic}", equals: 3 }
         - replication-factor: { topic: "{topic}", equals: 2 }
         # A killed broker is listed, and given replicas, until its session expires. Only the journal shows that it was already down.
-        - any: [ { in-sync-replicas: { topic: "{topic}", equals: 2 } }, { created-after-failover: { topic: "{topic}" } } ]
+        # Without a journal, such a topic looks like one that was created before the stop, so both pass.
+        - any: [ { in-sync-replicas: { topic: "{topic}", equals: 2 } }, { created-after-failover: { topic: "{topic}", if-known: true } } ]
         - any: [ { broker-count: { equals: 2 } }, { created-after-failover: { topic: "{topic}" } } ]
     hints:
       - when: { not: { topic-exists: { topic: "{topic}" } } }
@@ -189,7 +190,6 @@ right:
       - start-broker: all
       - wait: { for: { quorum-voters: { current: true, equals: 3 } }, at-most: 5m }
   - name: topic-created-before-the-killed-node-is-fenced
-    only: practice
     does:
       - kill-broker: active-controller
       - wait: { for: { quorum-leader: { exists: true, same-as-start: false } }, at-most: 5m }
@@ -353,6 +353,8 @@ wrong:
       - create-topic: { topic: "{topic}", partitions: 3, replication-factor: 2 }
     fails: metadata-works
   - name: topic-made-before-the-failover
+    # Only a practice cluster can tell when a topic was created.
+    only: practice
     does:
       - create-topic: { topic: "{topic}", partitions: 3, replication-factor: 2 }
       - stop-broker: active-controller

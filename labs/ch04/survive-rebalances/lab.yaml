@@ -90,6 +90,9 @@ right:
   - name: cooperative
     does:
       - run-program: { commit: periodic, on-revoke: commit, consumer: { partition.assignment.strategy: cooperative-sticky } }
+  - name: cooperative-commit-after-each-poll
+    does:
+      - run-program: { send: batch, commit: batch, on-revoke: commit, consumer: { partition.assignment.strategy: cooperative-sticky } }
   - name: round-robin
     does:
       - run-program: { commit: periodic, on-revoke: commit, consumer: { partition.assignment.strategy: roundrobin } }
@@ -104,6 +107,10 @@ wrong:
   - name: cooperative-without-commit
     does:
       - run-program: { commit: periodic, consumer: { partition.assignment.strategy: cooperative-sticky } }
+    fails: no-duplicates
+  - name: cooperative-ignores-a-rejected-commit
+    does:
+      - run-program: { send: batch, commit: batch, consumer: { partition.assignment.strategy: cooperative-sticky } }
     fails: no-duplicates
   - name: keeps-revoked-offsets
     does:

@@ -44,11 +44,14 @@ internal sealed class OrderFeed(RunRecorder run, Random random)
     }
 
     /// <summary>Appends the orders in consecutive blocks, one block to each partition.</summary>
-    public void Send(IReadOnlyList<Order> orders)
+    public void Send(IReadOnlyList<Order> orders) => Send(orders, index => index * run.Script.Input.Partitions / orders.Count);
+
+    public void Send(Order order, int partition) => Send([order], _ => partition);
+
+    private void Send(IReadOnlyList<Order> orders, Func<int, int> partitionOf)
     {
-        int partitions = run.Script.Input.Partitions;
         var records = new List<InputRecord>();
-        foreach (var block in orders.Index().GroupBy(order => order.Index * partitions / orders.Count, order => order.Item))
+        foreach (var block in orders.Index().GroupBy(order => partitionOf(order.Index), order => order.Item))
         {
             var partition = _input.Partitions[block.Key];
             if (!IsWritable(partition)) return;

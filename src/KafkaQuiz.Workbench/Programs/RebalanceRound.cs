@@ -21,7 +21,18 @@ internal sealed class RebalanceRound(RunRecorder run, OrderFeed feed, GroupObser
     /// </summary>
     private static readonly TimeSpan RepeatDeadline = RunContract.MaxDuration / 2;
 
+    /// <summary>A program that always commits this soon after its writes is taken to commit after every poll.</summary>
+    private static readonly TimeSpan PromptCommitDelay = TimeSpan.FromSeconds(1);
+
+    /// <summary>A program that writes nothing in this time does not work during a rebalance.</summary>
+    private static readonly TimeSpan MaxWriteDelay = TimeSpan.FromSeconds(2);
+
+    /// <summary>Added to the time that the program has needed from a write to its commit.</summary>
+    private static readonly TimeSpan CommitMargin = TimeSpan.FromMilliseconds(500);
+
     private Handover? _unannounced;
+    private int _lastRevokedPartition;
+    private bool _delaysNewGeneration;
     private bool _isRepeat;
 
     /// <param name="HoldsWrite">The program's next write stays unacknowledged while it learns of the rebalance.</param>
@@ -31,6 +42,9 @@ internal sealed class RebalanceRound(RunRecorder run, OrderFeed feed, GroupObser
     public async Task PlayAsync()
     {
         await JoinAndLeaveAsync(holdsWriteAtJoin: false);
+
+        // A periodic flush that falls due with the held write hides a missing flush on revocation. So one such join follows a commit.
+        if (_isRepeat && run.Elapsed < RepeatDeadline) await pacer.WaitUntilCaughtUpAsync();
         await JoinAndLeaveAsync(holdsWriteAtJoin: true);
         _isRepeat = true;
     }
@@ -47,6 +61,23 @@ internal sealed class RebalanceRound(RunRecorder run, OrderFeed feed, GroupObser
         await run.WaitUntilAsync(() => run.IsHolding || orders.Count(IsWritten) >= handover.OwnedPartitions, MaxHeartbeatDelay);
     }
 
+    /// <summary>
+    /// Completes when the program may receive the JoinGroup response. A cooperative consumer keeps working until then, and the coordinator
+    /// rejects its commit, which still has the old generation.
+    /// </summary>
+    public async Task DelayNewGenerationAsync()
+    {
+        if (!_delaysNewGeneration) return;
+        _delaysNewGeneration = false;
+
+        // The sticky assignor gives away the same partition each time.
+        var order = feed.Draw(InputKind.Order);
+        feed.Send(order, _lastRevokedPartition);
+
+        // The commit waits behind this response on its connection, so the lab cannot see it arrive.
+        if (await run.WaitUntilAsync(() => IsWritten(order), MaxWriteDelay)) await run.DelayAsync(pacer.CommitDelay + CommitMargin);
+    }
+
     private bool IsWritten(Order order) => run.HasEvent(RunEventKind.Written, order.Id);
 
     private async Task JoinAndLeaveAsync(bool holdsWriteAtJoin)
@@ -56,8 +87,14 @@ internal sealed class RebalanceRound(RunRecorder run, OrderFeed feed, GroupObser
         if (run.IsOver || (_isRepeat && run.Elapsed > RepeatDeadline)) return;
 
         var member = new SimulatedMember(run, feed, group);
+
+        // A program that commits after every poll has uncommitted work at a revocation only if its last commit was rejected.
+        bool overlapsCommit = _isRepeat && !holdsWriteAtJoin && member.IsCooperative && pacer.CommitDelay < PromptCommitDelay;
+        if (overlapsCommit) await pacer.WaitUntilCaughtUpAsync();
         var membership = member.RunAsync();
-        await HandOverAsync(member, new Handover(holdsWriteAtJoin, run.Script.Input.Partitions), () => member.HasPartition);
+        if (overlapsCommit) await HandOverDuringCommitAsync(member);
+        else await HandOverAsync(member, new Handover(holdsWriteAtJoin, run.Script.Input.Partitions), () => member.HasPartition);
+        if (member.HasPartition) _lastRevokedPartition = member.Partitions[0];
 
         // A program that kept the offsets of a revoked partition shows it with its next commit. One such wait in a round is enough.
         if (!holdsWriteAtJoin) await pacer.WaitUntilCaughtUpAsync();
@@ -77,10 +114,22 @@ internal sealed class RebalanceRound(RunRecorder run, OrderFeed feed, GroupObser
 
         _unannounced = null;
         faults.Disarm();
+        await ResumeWorkAsync();
+    }
 
-        // The next rebalance must find the program at work again.
+    /// <summary>Only one order arrives during this handover, because the commit of a second would cover for the rejected one.</summary>
+    private async Task HandOverDuringCommitAsync(SimulatedMember member)
+    {
+        _delaysNewGeneration = true;
+        if (!await run.WaitUntilAsync(() => member.HasPartition, RunContract.MaxSilence)) run.Finish(RunEnding.NoHandover);
+        await ResumeWorkAsync();
+    }
+
+    /// <summary>The next rebalance must find the program at work again.</summary>
+    private Task ResumeWorkAsync()
+    {
         feed.Send(feed.DrawOnePerPartition(InputKind.Order));
-        await pacer.WaitForResultsAsync();
+        return pacer.WaitForResultsAsync();
     }
 
     /// <summary>

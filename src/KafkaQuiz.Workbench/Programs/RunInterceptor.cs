@@ -124,6 +124,7 @@ internal sealed class RunInterceptor(
         var response = await answering;
         group.Observe();
         if (response is ConsumerGroupHeartbeatResponse { Assignment: not null }) await rebalance.DelayAnnouncementAsync();
+        if (response is JoinGroupResponse { ErrorCode: ErrorCode.None }) await rebalance.DelayNewGenerationAsync();
         return response;
     }
 }

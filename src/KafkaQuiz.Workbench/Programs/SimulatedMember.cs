@@ -32,6 +32,10 @@ internal sealed class SimulatedMember(RunRecorder run, OrderFeed feed, GroupObse
 
     public bool HasPartition => _partitions.Count > 0;
 
+    public IReadOnlyList<int> Partitions => _partitions;
+
+    public bool IsCooperative => _assignor == "cooperative-sticky";
+
     /// <summary>Any other assignor may expect data that this member lacks, or may have its reasons to give it no partition.</summary>
     public bool HasStandardAssignor => _assignor is "range" or "roundrobin" or "sticky" or "cooperative-sticky" or "RoundRobinAssigner";
 

@@ -94,10 +94,6 @@ internal sealed record GeneratedProgram(string Lab, ImmutableSortedDictionary<st
         if (IsTransactional && (this["commit"] is not ("" or "each" or "batch") || this["slow"] == "overtake")) return false;
         if (IsTransactional && this["on-revoke"] is not ("" or "forget")) return false;
 
-        // A cooperative rebalance rejects a commit that happens to overlap it. Only then does such a program leave a duplicate.
-        bool commitsEveryPoll = !IsTransactional && this["commit"] is "each" or "batch";
-        if (commitsEveryPoll && this["group"] == "cooperative" && this["on-revoke"] == "forget") return false;
-
         // Whether such a program ever has two requests of one partition in flight depends on how its client happens to batch.
         return !(Lab == "keep-order" && !IsIdempotent && this["send"] == "batch" && this["batching"] != "single-records");
     }
@@ -118,6 +114,9 @@ internal sealed record GeneratedProgram(string Lab, ImmutableSortedDictionary<st
         if (this["offset"] == "same") yield return ("off by one", "complete");
 
         if (isPeriodic && this["on-revoke"] == "forget") yield return ("no commit on revoke", "no-duplicates");
+        bool commitsEveryPoll = !IsTransactional && this["commit"] is "each" or "batch";
+        if (commitsEveryPoll && this["group"] == "cooperative" && this["on-revoke"] == "forget")
+            yield return ("rejected commit not repeated on revoke", "no-duplicates");
         if (this["on-revoke"] == "commit-and-keep") yield return ("keeps revoked offsets", "no-rewind");
         if (isPeriodic && this["send"] == "before-commit" && this["on-revoke"] is "commit" or "commit-and-keep")
             yield return ("no flush on revoke", "safe-commits");

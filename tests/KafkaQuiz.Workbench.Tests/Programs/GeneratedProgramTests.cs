@@ -17,7 +17,7 @@ public sealed class GeneratedProgramTests(ITestOutputHelper output)
     {
         var random = new Random(ReadNumber("KAFKAQUIZ_FUZZ_SEED", 1));
         var labs = ProgramLabs.All.Where(lab => IsChosen("KAFKAQUIZ_TRIAL_LAB", lab.Id));
-        var spaces = labs.Select(lab => GeneratedProgram.For(lab.For(1)).ToArray()).ToList();
+        var spaces = labs.Select(lab => GeneratedProgram.For(lab.For(1)).Where(HasRequestedChoices).ToArray()).ToList();
         var programs = spaces.SelectMany(space => Sample(space, ReadNumber("KAFKAQUIZ_TRIAL_PROGRAMS", 2), random)).ToArray();
         random.Shuffle(programs);
         var runs = from seed in Enumerable.Range(1, ReadNumber("KAFKAQUIZ_TRIAL_SEEDS", 1))
@@ -37,6 +37,14 @@ public sealed class GeneratedProgramTests(ITestOutputHelper output)
             $"{programs.Length} of {spaces.Sum(space => space.Length)} programs; misjudged in {misjudged} of {outcomes.Count} runs; "
             + $"longest time to a verdict {outcomes.Max(outcome => outcome.Time).TotalSeconds:0.0} s.");
         Assert.Equal(0, misjudged);
+    }
+
+    /// <summary><c>KAFKAQUIZ_TRIAL_CHOICES=group=cooperative,commit=batch</c> keeps only the programs with both choices.</summary>
+    private static bool HasRequestedChoices(GeneratedProgram program)
+    {
+        string requested = Environment.GetEnvironmentVariable("KAFKAQUIZ_TRIAL_CHOICES") ?? "";
+        var choices = program.Choices.Select(choice => $"{choice.Key}={choice.Value}");
+        return !requested.Split(',', StringSplitOptions.RemoveEmptyEntries).Except(choices).Any();
     }
 
     /// <summary>Half are correct, as far as there are enough. The others take turns among the flaws, so that rare ones are drawn.</summary>

@@ -105,10 +105,40 @@ internal static class OutputRules
                 bare).WithHint(ProgramHints.ErrorHeader);
         }
 
-        if (history.Final.Unhandled.FirstOrDefault(record => record.Kind == InputKind.Malformed) is not { } record) return null;
+        if (history.Final.Unhandled.FirstOrDefault(record => record.Kind == InputKind.Malformed) is not { } record)
+            return FindResultOfMalformed(history, malformed);
         var missing = MissingResult.Diagnose(history, record, null);
         var absent = new LocalizedText($"주문 {record.Order}번이 데드 레터 토픽에 없습니다.", $"Order {record.Order} has no dead letter.");
         return history.Explain(absent, missing.Cause, [record.Order], null, missing.Context).WithHint(missing.Hint);
+    }
+
+    /// <summary>
+    /// A program that carries on after a parse error writes its previous order again. Repeats that follow a failed write or a second
+    /// delivery are ordinary at-least-once processing, and are allowed.
+    /// </summary>
+    private static RuleViolation? FindResultOfMalformed(RunHistory history, List<int> malformed)
+    {
+        var written = new HashSet<int>();
+        foreach (var write in history.Final.Results)
+        {
+            foreach (int order in write.Orders!.Where(order => !written.Add(order)))
+            {
+                bool Delivers(RunEvent entry) => entry.Kind == RunEventKind.Fetched && entry.Concerns(order);
+                var sinceDelivery = history.Before(write).SkipWhile(entry => !Delivers(entry)).ToList();
+                bool mayBeRetry = sinceDelivery.Count(Delivers) > 1 || sinceDelivery.Exists(entry =>
+                    entry.Kind is RunEventKind.WriteRefused or RunEventKind.AckLost or RunEventKind.Disconnected);
+                var broken = sinceDelivery.FindLast(entry => entry.Kind == RunEventKind.Fetched && malformed.Exists(entry.Concerns));
+                if (mayBeRetry || broken is null) continue;
+
+                return history.Explain(
+                    new($"깨진 레코드 뒤에 주문 {order}번의 결과를 또 썼습니다.", $"After a malformed record, order {order} got a second result."),
+                    new("형식이 잘못된 레코드는 데드 레터만 남기고 결과는 쓰지 않아야 합니다.", "A malformed record gets a dead letter instead of a result."),
+                    [order],
+                    write,
+                    [broken]);
+            }
+        }
+        return null;
     }
 
     private static RuleViolation? FindUncommitted(RunHistory history)

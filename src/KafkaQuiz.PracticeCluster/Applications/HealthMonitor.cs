@@ -10,9 +10,6 @@ namespace KafkaQuiz.Practice.Applications;
 /// </summary>
 internal sealed class HealthMonitor(Simulation simulation)
 {
-    /// <summary>An operator who rewinds to a time cannot hit the exact record.</summary>
-    private const int ToleratedReplays = 100;
-
     private const int MaxChanges = 300;
 
     private readonly HashSet<ServiceSymptom> _recentSymptoms = [];
@@ -44,8 +41,8 @@ internal sealed class HealthMonitor(Simulation simulation)
         _recentSymptoms.Add(symptom);
         var wasFinished = _state.Ticket is { } ticket && partition.Topic.Id == ticket.TopicId
             && offset < ticket.CommittedOffsets.ElementAtOrDefault(partition.Index);
-        if (symptom == ServiceSymptom.Duplicates && wasFinished && ++_state.Replays > ToleratedReplays)
-            AddDamage(ServiceDamage.Replayed, _state.Replays);
+        if (symptom == ServiceSymptom.Duplicates && wasFinished)
+            AddDamage(ServiceDamage.Replayed, ++_state.Replays);
     }
 
     public void NoteChange(OperatorChange change)

@@ -73,6 +73,26 @@ public sealed class ProgramHintTests
         Assert.Equal((2m, ProgramHints.OriginalBytes), (verdict.Points, verdict.Tasks[0].Hint));
     }
 
+    [Theory]
+    [InlineData(1, 2)]
+    [InlineData(2, 5)]
+    public void A_result_repeated_after_a_malformed_record_fails_unless_its_order_was_delivered_again(int deliveries, int points)
+    {
+        RunEvent[] events =
+        [
+            Sent(1),
+            Sent(2) with { Records = [new InputRecord(2, "c1", InputKind.Malformed, 0, 1)] },
+            .. Enumerable.Repeat(Fetched(1), deliveries),
+            Written(1),
+            Fetched(2),
+            Written(2) with { Kind = RunEventKind.DeadLettered },
+            Written(1),
+            Committed(2),
+        ];
+
+        Assert.Equal(points, Grade(Lab("dead-letters"), Completed(events)).Points);
+    }
+
     private static RunEvent SentOne(InputKind kind) => Sent(1) with { Records = [new InputRecord(1, "c1", kind, 0, 0)] };
 
     private static Lab Lab(string id) => content.Lab(id)!.For(1);

@@ -76,7 +76,7 @@ internal static class NoteSettings
 
         // Transactions need idempotence, so they show whether it is on.
         ("3.5", "producer", "transactional.id=t", null, "(`enable.idempotence=true`)"),
-        ("3.5", "producer", "transactional.id=t\nacks=1", "without also enabling idempotence", "`acks=1` turns it off"),
+        ("3.5", "producer", "transactional.id=t\nacks=1", "without also enabling idempotence", "`acks=1` turns idempotence off"),
         ("3.5", "producer", "acks=1\nenable.idempotence=true", "Must set acks to all", "the producer does not start"),
         ("4.4", "consumer", "group.id=g\ngroup.protocol=consumer", null, "(`group.protocol=consumer`"),
         ("4.4", "consumer", "group.id=g\ngroup.protocol=consumer\nsession.timeout.ms=30000", "cannot be set", "must be left out"),

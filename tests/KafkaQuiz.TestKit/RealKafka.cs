@@ -57,7 +57,8 @@ public sealed class RealKafka : IAsyncDisposable
             .Build();
         await container.StartAsync(cancel);
         _started[brokers] = container;
-        return container.GetBootstrapAddress();
+        // Testcontainers returns a URL with a trailing slash, which Kafka's tools refuse.
+        return new Uri(container.GetBootstrapAddress()).Authority;
 #else
         Assert.Skip($"Needs a real Kafka: KAFKA_BOOTSTRAP is not set, {noHome}, and no Docker socket was there at build time");
         return "";

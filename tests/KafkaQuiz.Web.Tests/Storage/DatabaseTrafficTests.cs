@@ -73,7 +73,7 @@ public sealed class DatabaseTrafficTests
     }
 
     [Fact]
-    public async Task A_learners_class_page_takes_eleven_round_trips_and_parses_no_statement()
+    public async Task A_learners_class_page_takes_ten_round_trips_and_parses_no_statement()
     {
         var server = await PostgreSqlServer.SharedAsync(Token);
         await using var tap = new PostgreSqlTap(server);
@@ -92,7 +92,7 @@ public sealed class DatabaseTrafficTests
             visits.Add(tap.TakeCounts());
         }
 
-        Assert.Equal((11, 0), (visits.Min(visit => visit.RoundTrips), visits.Min(visit => visit.Parses)));
+        Assert.Equal((10, 0), (visits.Min(visit => visit.RoundTrips), visits.Min(visit => visit.Parses)));
     }
 
     [Fact]

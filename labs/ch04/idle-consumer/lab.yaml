@@ -361,17 +361,18 @@ wrong:
     fails: [four-members, one-idle, takes-over]
   - name: all-but-the-standby-stopped
     does:
-      - console: { run: "kafka-console-consumer.sh --topic {topic} --group {group} --max-messages 1", background: true }
-      - console: { run: "kafka-console-consumer.sh --topic {topic} --group {group} --max-messages 1", background: true }
-      - console: { run: "kafka-console-consumer.sh --topic {topic} --group {group} --max-messages 1", background: true }
+      - console: { run: "kafka-console-consumer.sh --topic {topic} --group {group} --from-beginning --max-messages 1", background: true }
+      - console: { run: "kafka-console-consumer.sh --topic {topic} --group {group} --from-beginning --max-messages 1", background: true }
+      - console: { run: "kafka-console-consumer.sh --topic {topic} --group {group} --from-beginning --max-messages 1", background: true }
       - wait: { for: { group-assignment: { group: "{group}", topic: "{topic}", sizes: [1, 1, 1] } }, at-most: 2m }
       - console: { run: "kafka-console-consumer.sh --topic {topic} --group {group} --command-property client.id={standby}", background: true }
       - wait: { for: { group-members: { group: "{group}", idle: true, client-id: "{standby}", equals: 1 } }, at-most: 2m }
       - advance: 5s
       # A consumer that takes one message ends after it: one to each partition.
-      - produce: { topic: "{topic}", records: 1, partition: 0 }
-      - produce: { topic: "{topic}", records: 1, partition: 1 }
+      # The last partition comes first, so that a rebalance in between leaves the remaining consumers their partitions.
       - produce: { topic: "{topic}", records: 1, partition: 2 }
+      - produce: { topic: "{topic}", records: 1, partition: 1 }
+      - produce: { topic: "{topic}", records: 1, partition: 0 }
       - wait: { for: { group-assignment: { group: "{group}", topic: "{topic}", sizes: [3] } }, at-most: 2m }
       - advance: 5s
     fails: takes-over

@@ -21,7 +21,9 @@ public sealed class IncidentPageTests(TestSite site) : IClassFixture<TestSite>
         var page = work.Browser.Page;
         Assert.Equal(3, page.QuerySelectorAll("#picture svg[role=img]").Length);
         Assert.InRange(page.QuerySelectorAll("#picture tbody tr").Length, 20, 25);
-        Assert.Contains("Processed", page.QuerySelector("[data-part='settlement.log']")!.TextContent, StringComparison.Ordinal);
+        Assert.Contains(
+            page.QuerySelectorAll("[data-file='settlement.log']"),
+            entry => entry.TextContent.Contains("Processed", StringComparison.Ordinal));
         Assert.DoesNotContain(ReviewHeading, work.Browser.Text, StringComparison.Ordinal);
 
         await SolveAsync(site, work);

@@ -1,42 +1,48 @@
-// Keeps an incident's settings, logs and steps up to date while they are open. Without it, reloading the page does.
+// Keeps an incident's settings, logs and steps up to date while they are in view. Without it, reloading the page does.
+import { startTimeCursor } from "./incident-charts.js";
+import { showLogs, startLogFilter } from "./incident-logs.js";
 
 const REFRESH_MILLISECONDS = 5000;
 
 export function keepIncidentPanels() {
-  const panels = document.getElementById("incident");
-  const url = panels?.dataset.url;
-  if (!panels || !url) return;
+  startTimeCursor();
+  startLogFilter();
 
-  /** @param {Element} part */
-  const contentOf = (part) => part.querySelector(":scope > [data-content]");
-  const visibleParts = () => [...panels.querySelectorAll("details[open]")].filter((part) => contentOf(part)?.checkVisibility());
+  const parts = [...document.querySelectorAll("[data-part][data-url$='/incident']")];
+  const url = parts[0]?.getAttribute("data-url");
+  if (!url) return;
 
-  /** @param {boolean} replacesForms Whether the learner has just sent or opened the forms, so that they may be replaced under the focus. */
+  const visibleParts = () => parts.filter((part) => part.checkVisibility());
+
+  /** @param {boolean} replacesForms Whether the learner has just sent the forms, so that they may be replaced under the focus. */
   const refresh = async (replacesForms) => {
     if (document.hidden || visibleParts().length === 0) return;
     const response = await fetch(url).catch(() => null);
     if (!response?.ok) return;
     const fresh = new DOMParser().parseFromString(await response.text(), "text/html");
-    for (const part of visibleParts()) {
-      const freshPart = fresh.querySelector(`[data-part="${part.getAttribute("data-part")}"]`);
-      const shown = contentOf(part);
-      const next = freshPart && contentOf(freshPart);
-      if (!shown || !next) continue;
-      if (shown.querySelector("form")) replaceForms(shown, next, replacesForms);
-      else replaceText(shown, next);
+    for (const shown of visibleParts()) {
+      const name = shown.getAttribute("data-part");
+      const next = fresh.querySelector(`[data-part="${name}"]`);
+      if (!next) continue;
+      if (name === "applications") replaceForms(shown, next, replacesForms);
+      else if (hasSelection(shown) || shown.textContent === next.textContent) continue;
+      else if (name === "logs") showLogs(shown, next);
+      else shown.replaceChildren(...next.childNodes);
     }
   };
 
-  panels.addEventListener("toggle", (event) => {
-    const log = event.target instanceof Element ? event.target.querySelector(":scope > pre") : null;
-    if (log) log.scrollTop = log.scrollHeight;
-    refresh(true);
-  }, true);
-  panels.addEventListener("input", (event) => formOf(event)?.setAttribute("data-edited", ""));
-  panels.addEventListener("sent", (event) => {
-    formOf(event)?.removeAttribute("data-edited");
-    refresh(true);
+  // A part that was behind a tab or folded away is out of date when it appears.
+  const appearance = new IntersectionObserver((entries) => {
+    if (entries.some((entry) => entry.isIntersecting)) refresh(false);
   });
+  for (const part of parts) {
+    appearance.observe(part);
+    part.addEventListener("input", (event) => formOf(event)?.setAttribute("data-edited", ""));
+    part.addEventListener("sent", (event) => {
+      formOf(event)?.removeAttribute("data-edited");
+      refresh(true);
+    });
+  }
   setInterval(() => refresh(false), REFRESH_MILLISECONDS);
 }
 
@@ -66,16 +72,8 @@ function replaceForms(shown, next, replacesFocused) {
   }
 }
 
-/**
- * A log keeps its scroll position or follows its end, and is left alone while text in it is selected.
- * @param {Element} shown
- * @param {Element} next
- */
-function replaceText(shown, next) {
+/** @param {Element} part */
+function hasSelection(part) {
   const selection = getSelection();
-  if (shown.textContent === next.textContent || (selection?.isCollapsed === false && shown.contains(selection.anchorNode))) return;
-  const position = shown.scrollTop;
-  const isAtEnd = position + shown.clientHeight >= shown.scrollHeight - 1;
-  shown.replaceChildren(...next.childNodes);
-  shown.scrollTop = isAtEnd ? shown.scrollHeight : position;
+  return selection?.isCollapsed === false && part.contains(selection.anchorNode);
 }

@@ -85,10 +85,9 @@ internal static class IncidentPages
         var bench = http.User.FindUserId() is { } learner ? await work.FindAsync(learner, session, cancellationToken) : null;
         if (await IncidentView.ReadAsync(bench?.Bench) is not { } incident)
             return TypedResults.NotFound();
-        return await Fragment.ToResultAsync<IncidentDetails>(
+        return await Fragment.ToResultAsync<IncidentUpdate>(
             http.RequestServices,
-            (nameof(IncidentDetails.Incident), incident),
-            (nameof(IncidentDetails.Path), $"{LabPages.Address(lab)}/sessions/{session}"),
-            (nameof(IncidentDetails.Live), true));
+            (nameof(IncidentUpdate.Incident), incident),
+            (nameof(IncidentUpdate.Path), $"{LabPages.Address(lab)}/sessions/{session}"));
     }
 }

@@ -36,7 +36,7 @@ internal static class FinishedAttempts
         SELECT assigned."AttemptId", assigned."MemberId", assigned."HandedInAt" FROM "AssignedAttempts" AS assigned
         WHERE assigned."AssignmentId" = @p1 AND assigned."HandedInAt" IS NOT NULL AND assigned."MemberId" NOT IN (
             SELECT member."Id" FROM "ClassMembers" AS member
-            WHERE member."ClassId" = (SELECT "ClassId" FROM "Assignments" WHERE "Id" = @p1) AND (member."Role" <> 0 OR member."RemovedAt" IS NOT NULL))
+            WHERE member."ClassId" = (SELECT "ClassId" FROM "Assignments" WHERE "Id" = @p1) AND {Enrolments.IsNoLearnerSql})
             AND assigned."MemberId" NOT IN ({UnapprovedMembers.InClassOfAssignment})
             AND assigned."AttemptId" NOT IN (SELECT "AttemptId" FROM "AssignedAttempts" WHERE "AwaitsMarking")
         """;

@@ -9,7 +9,7 @@ public static class ClassLookups
     public static async ValueTask<(Classroom? Class, ClassMember? Member)> FindWithMemberAsync(
         IReadTransaction database, Guid classId, Guid user)
     {
-        const string OfUser = """WHERE "ClassId" = @p1 AND "UserId" = @p2 AND "RemovedAt" IS NULL""";
+        const string OfUser = $"""AS member WHERE "ClassId" = @p1 AND "UserId" = @p2 AND {Enrolments.IsEnrolledSql}""";
         var (classes, members) = await database.BatchAsync(
             () => ClassRows.Classes.ReadAsync(database, """WHERE "Id" = @p1""", classId),
             () => ClassRows.Members.ReadAsync(database, OfUser, classId, user));
@@ -32,16 +32,15 @@ public static class ClassLookups
         ClassRows.Assignments.ReadAsync(database, $"""AS assignment WHERE "ClassId" = @p1 AND {PublishedAssignments.Rule}""", classId);
 
     /// <summary>The names of a class's instructors, in the order in which they were added.</summary>
-    // The condition in brackets is that of the index of staff, which SQLite uses only if it is repeated. Otherwise it reads every learner.
+    // IsNoLearnerSql is the filter of the index of staff, which SQLite uses only if it is repeated. Otherwise it reads every learner.
     // The account is a subquery, because PostgreSQL may begin a join by reading all accounts.
     // Members without an account are dropped afterwards, because that condition makes SQLite choose the index of all members.
     public static async ValueTask<List<string>> InstructorNamesAsync(IReadTransaction database, Guid classId)
     {
         var instructors = await database.QueryAsync(
-            """
+            $"""
             SELECT member."Name", (SELECT "DisplayName" FROM "Users" WHERE "Id" = member."UserId") FROM "ClassMembers" AS member
-            WHERE member."ClassId" = @p1 AND (member."Role" <> 0 OR member."RemovedAt" IS NOT NULL)
-                AND member."Role" = 2 AND member."RemovedAt" IS NULL
+            WHERE member."ClassId" = @p1 AND {Enrolments.IsNoLearnerSql} AND member."Role" = 2 AND {Enrolments.IsEnrolledSql}
             ORDER BY member."AddedAt"
             """,
             row => (InClass: row.GetString(0), OfAccount: row.GetStringOrNull(1)), classId);
@@ -77,7 +76,9 @@ public static class ClassLookups
     public static async ValueTask<(Guid Member, ClassRole Role)?> FindMembershipAsync(IReadTransaction database, Guid classId, Guid user)
     {
         var found = await database.QueryAsync(
-            """SELECT "Id", "Role" FROM "ClassMembers" WHERE "ClassId" = @p1 AND "UserId" = @p2 AND "RemovedAt" IS NULL""",
+            $"""
+            SELECT "Id", "Role" FROM "ClassMembers" AS member WHERE "ClassId" = @p1 AND "UserId" = @p2 AND {Enrolments.IsEnrolledSql}
+            """,
             row => (row.GetGuid(0), (ClassRole)row.GetInt32(1)), classId, user);
         return found.Count == 1 ? found[0] : null;
     }

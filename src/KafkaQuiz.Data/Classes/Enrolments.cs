@@ -9,8 +9,17 @@ public static class Enrolments
     /// <summary><see cref="IsEnrolledLearner"/> in a statement that calls the table <c>member</c>.</summary>
     internal const string IsLearnerSql = $"""member."Role" = 0 AND {IsEnrolledSql}""";
 
+    /// <summary>Enrolled, and not as a learner, in a statement that calls the table <c>member</c>.</summary>
+    internal const string IsStaffSql = $"""member."Role" <> 0 AND {IsEnrolledSql}""";
+
+    /// <summary>The opposite of <see cref="IsLearnerSql"/>, worded as the filter of the index that holds these few rows.</summary>
+    internal const string IsNoLearnerSql = """(member."Role" <> 0 OR member."RemovedAt" IS NOT NULL)""";
+
     /// <summary>Whether a member belongs to the class, in any role.</summary>
-    public static bool IsEnrolled(this ClassMember member) => member.RemovedAt is null;
+    public static bool IsEnrolled(this ClassMember member) => IsInForce(member.RemovedAt);
+
+    /// <summary>The same for a copy of a member's row.</summary>
+    public static bool IsInForce(DateTimeOffset? removedAt) => removedAt is null;
 
     /// <summary>Whether a member has a row in the gradebook, and their work is marked, regraded and analysed.</summary>
     public static bool IsEnrolledLearner(this ClassMember member) => member.Role == ClassRole.Learner && member.IsEnrolled();
@@ -19,8 +28,11 @@ public static class Enrolments
     public static bool IsNamedLearner(this ClassMember member) => member.IsEnrolledLearner() && member.ErasedAt is null;
 
     /// <summary>The members of all classes for whom <see cref="IsEnrolled"/> holds.</summary>
-    public static IQueryable<ClassMember> EnrolledMembers(this KafkaQuizDbContext database) =>
-        database.Set<ClassMember>().Where(member => member.RemovedAt == null);
+    public static IQueryable<ClassMember> EnrolledMembers(this KafkaQuizDbContext database) => database.Set<ClassMember>().Enrolled();
+
+    /// <summary>Those of some members for whom <see cref="IsEnrolled"/> holds.</summary>
+    public static IQueryable<ClassMember> Enrolled(this IQueryable<ClassMember> members) =>
+        members.Where(member => member.RemovedAt == null);
 
     /// <summary>The members of all classes for whom <see cref="IsEnrolledLearner"/> holds.</summary>
     public static IQueryable<ClassMember> EnrolledLearners(this KafkaQuizDbContext database) =>

@@ -78,7 +78,7 @@ public static class HeldResults
             row => (
                 Plan: row.GetString(0),
                 IsOpen: !(row.GetInstantOrNull(1) > now) && ((ResultRelease)row.GetInt32(2)).Holds(row.GetInstantOrNull(3), now)
-                    && row.IsDBNull(4),
+                    && Enrolments.IsInForce(row.GetInstantOrNull(4)),
                 Member: row.GetGuid(5),
                 Class: row.GetGuid(6)),
             learner, now);

@@ -13,8 +13,8 @@ public static class OpenExams
         WHERE class."ArchivedAt" IS NULL AND assignment."ClassId" = class."Id" AND assignment."Questions" <> '' AND {PublishedAssignments.Rule}
             AND {WithheldAssignments.Condition("@p2")} AND (assignment."OpensAt" IS NULL OR assignment."OpensAt" <= @p2)
             AND NOT EXISTS (
-                SELECT 1 FROM "ClassMembers" AS staff
-                WHERE staff."ClassId" = class."Id" AND staff."UserId" = @p1 AND staff."Role" <> 0 AND staff."RemovedAt" IS NULL)
+                SELECT 1 FROM "ClassMembers" AS member
+                WHERE member."ClassId" = class."Id" AND member."UserId" = @p1 AND {Enrolments.IsStaffSql})
         """;
 
     /// <summary>

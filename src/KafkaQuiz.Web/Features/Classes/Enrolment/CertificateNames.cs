@@ -58,7 +58,7 @@ internal sealed class CertificateNames(KafkaQuizDbContext database)
     private Task<List<ClassMember>> EnrolmentsAsync(Guid user, Guid? classId, CancellationToken cancellationToken)
     {
         var own = database.Set<ClassMember>().AsNoTracking().Where(member => member.UserId == user && member.Role == ClassRole.Learner);
-        own = classId is { } id ? own.Where(member => member.ClassId == id) : own.Where(member => member.RemovedAt == null);
+        own = classId is { } id ? own.Where(member => member.ClassId == id) : own.Enrolled();
         return own.OrderByDescending(member => member.AddedAt).ToListAsync(cancellationToken);
     }
 

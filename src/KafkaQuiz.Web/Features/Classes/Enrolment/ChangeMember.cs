@@ -105,9 +105,9 @@ internal sealed class ChangeMember(
     /// <summary>The roster entry without an account that has the number which a learner was just given.</summary>
     private async Task<MemberEntry?> FreeEntryAsync(ClassMember member, CancellationToken cancellationToken)
     {
-        if (member is not { UserId: not null, Role: ClassRole.Learner, RemovedAt: null }) return null;
+        if (member.UserId is null || !member.IsEnrolledLearner()) return null;
         var known = new KnownMembers(await members.OfAsync(member.ClassId, cancellationToken));
-        return known.WithNumber(member.StudentNumber).Find(entry => entry.Member is { UserId: null, RemovedAt: null, Role: ClassRole.Learner });
+        return known.WithNumber(member.StudentNumber).Find(entry => entry.Member.UserId is null && entry.Member.IsEnrolledLearner());
     }
 
     /// <summary>

@@ -25,7 +25,7 @@ public sealed record MemberEntry(ClassMember Member, string Name, string Email)
     public string? MailFault { get; init; }
 
     /// <summary>Whether only the roster knows them so far.</summary>
-    public bool IsExpected => Member is { UserId: null, RemovedAt: null, ErasedAt: null, LeaveRequestedAt: null };
+    public bool IsExpected => Member.IsEnrolled() && Member is { UserId: null, ErasedAt: null, LeaveRequestedAt: null };
 
     /// <summary>Whether the owner of the account has confirmed <see cref="Email"/>.</summary>
     public bool IsEmailConfirmed { get; init; }

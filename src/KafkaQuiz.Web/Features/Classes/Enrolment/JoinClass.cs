@@ -97,7 +97,7 @@ internal sealed class JoinClass(KafkaQuizDbContext database, ClassMembers member
         if (await rows.AnyAsync(row => row.UserId == member.UserId, cancellationToken)) return false;
         // An entry can only match by its invitation, address or number, so the others of a large class are not read.
         bool hasNumber = member.StudentNumber.Length > 0;
-        var present = await rows.Where(row => row.RemovedAt == null && row.ErasedAt == null)
+        var present = await rows.Enrolled().Where(row => row.ErasedAt == null)
             .Where(row => row.Id == invitedTo || row.Email != "" || (hasNumber && row.StudentNumber != ""))
             .ToListAsync(cancellationToken);
         if (invitedTo is not null)

@@ -1,3 +1,4 @@
+using KafkaQuiz.Data.Classes;
 using static KafkaQuiz.Web.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Classes;
@@ -14,7 +15,7 @@ internal static class MemberFlagTexts
         var member = entry.Member;
         if (entry.AwaitsApproval) yield return (T("승인 대기", "Awaiting approval"), true);
         if (entry.IsDuplicate) yield return (T("학번 중복", "Duplicate number"), true);
-        if (member.RemovedAt is not null) yield break;
+        if (!member.IsEnrolled()) yield break;
 
         if (member.LeaveRequestedAt is not null)
             yield return (member.UserId is null ? T("계정 삭제", "Account deleted") : T("나가기 요청", "Asked to leave"), true);

@@ -30,7 +30,7 @@ internal sealed class SeeLab(
     {
         if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is not { } seat) return null;
         var entry = await members.FindAsync(classId, member, cancellationToken);
-        if (entry is not { Member: { Role: ClassRole.Learner, RemovedAt: null, UserId: { } learner } }) return null;
+        if (entry is not { Member.UserId: { } learner } || !entry.Member.IsEnrolledLearner()) return null;
         var found = await database.Set<LabSession>().AsNoTracking().SingleOrDefaultAsync(one => one.Id == session && one.LearnerId == learner && one.EndedAt == null, cancellationToken);
         if (found is null || !await catalog.IsKnownToClassAsync(classId, found.LabId, cancellationToken)) return null;
         var run = new LabRun(found, await versions.OfAsync(database, found, cancellationToken));

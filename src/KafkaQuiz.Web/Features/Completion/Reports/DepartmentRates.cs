@@ -40,9 +40,8 @@ internal sealed class DepartmentRates(CompletionAccess access, KafkaQuizDbContex
             .Select(member => member.ClassId)
             .Distinct()
             .ToListAsync(cancellationToken);
-        var learners = await database.Set<ClassMember>()
-            .Where(member => classIds.Contains(member.ClassId) && member.Role == ClassRole.Learner)
-            .Where(member => member.RemovedAt == null && member.ErasedAt == null)
+        var learners = await database.EnrolledLearners()
+            .Where(member => classIds.Contains(member.ClassId) && member.ErasedAt == null)
             .Where(member => !member.IsUnverified || !withRoster.Contains(member.ClassId))
             .OrderByDescending(member => member.AddedAt)
             .Select(member => new

@@ -16,8 +16,8 @@ internal static class AssignedCause
         var learner = current.Session.LearnerId;
         var lab = current.Session.LabId;
         var assigned = await (
-            from member in database.Set<ClassMember>().AsNoTracking()
-            where member.UserId == learner && member.RemovedAt == null && member.Role == ClassRole.Learner
+            from member in database.EnrolledLearners().AsNoTracking()
+            where member.UserId == learner
             join assignment in database.Published().AsNoTracking() on member.ClassId equals assignment.ClassId
             where assignment.Kind == AssignmentKind.Lab && assignment.Scope == lab
             select new { Member = member, Assignment = assignment }).ToListAsync(cancellationToken);

@@ -29,7 +29,7 @@ internal sealed class EnrolFromLaunch(KafkaQuizDbContext database, JoinClass joi
         var member = await Members(launch).SingleOrDefaultAsync(row => row.UserId == userId, cancellationToken);
         var link = await Link(launch).AsNoTracking().SingleOrDefaultAsync(cancellationToken);
         bool isLinked = link is { DroppedAt: null } && link.MemberId == member?.Id;
-        if (isLinked && member is { RemovedAt: null } && !IsPromoted(member, launch)) return new(member, null);
+        if (isLinked && member is not null && member.IsEnrolled() && !IsPromoted(member, launch)) return new(member, null);
         return await database.InOneTransactionAsync(() => EnrolAsync(launch, userId, hasConsented, cancellationToken), cancellationToken);
     }
 
@@ -47,14 +47,14 @@ internal sealed class EnrolFromLaunch(KafkaQuizDbContext database, JoinClass joi
         var member = await own.SingleOrDefaultAsync(cancellationToken);
         var entry = await FindOpenEntryAsync(launch, cancellationToken);
         if (launch.Class!.ArchivedAt is not null)
-            return member is { RemovedAt: null } ? new(member, null) : new(null, LaunchProblems.Archived);
+            return member?.IsEnrolled() == true ? new(member, null) : new(null, LaunchProblems.Archived);
 
         // The attempts of this entry went with a deleted account. Taking it again would be a second try at every exam.
         if (entry?.LeaveRequestedAt is not null) return new(null, LaunchProblems.DeletedAccount);
 
         // The LMS undoes only a removal that it caused. One by the instructor stands.
         var present = member ?? entry;
-        bool isRemoved = present?.RemovedAt is not null;
+        bool isRemoved = present?.IsEnrolled() == false;
         if (isRemoved && !await WasDroppedAsync(launch, present!, cancellationToken)) return new(null, LaunchProblems.Removed);
         if (present is null && await HasLeftAsync(launch, userId, cancellationToken)) return new(null, LaunchProblems.Removed);
         if (member is null && launch.Message.Role == ClassRole.Learner && !hasConsented) return new(null, null);
@@ -73,7 +73,7 @@ internal sealed class EnrolFromLaunch(KafkaQuizDbContext database, JoinClass joi
             if (!await join.AddAsync(Joining(launch, userId, hasConsented), entry.Id, cancellationToken))
                 return new(null, LaunchProblems.Removed);
         }
-        else if (entry is { RemovedAt: null, Role: ClassRole.Learner } && member.Role == ClassRole.Learner)
+        else if (entry is not null && entry.IsEnrolledLearner() && member.Role == ClassRole.Learner)
         {
             // They joined by code before the roster came. Entries with conflicting grades stay apart, for the instructor to merge.
             await changes.MergeAsync(launch.Class.Id, member.Id, entry.Id, prefersOther: null, userId, cancellationToken);
@@ -99,7 +99,7 @@ internal sealed class EnrolFromLaunch(KafkaQuizDbContext database, JoinClass joi
         if (bySubject is not null || launch.Message.Number.Length == 0) return bySubject;
 
         var taken = LinksInClass(launch).Select(link => link.MemberId);
-        var free = await open.Where(row => row.RemovedAt == null && row.Role == ClassRole.Learner && !taken.Contains(row.Id))
+        var free = await open.Enrolled().Where(row => row.Role == ClassRole.Learner && !taken.Contains(row.Id))
             .ToListAsync(cancellationToken);
         string number = StudentNumbers.Normalize(launch.Message.Number);
         return free.FindAll(row => StudentNumbers.Normalize(row.StudentNumber) == number) is [var only] ? only : null;

@@ -26,7 +26,7 @@ internal sealed class EarlierMerges(KafkaQuizDbContext database, MemberRecords r
             if (RosterChanges.ReadSnapshot(merge) is not { Moved: null } earlier) continue;
             var kept = await records.ReadAsync(classId, merge.MemberId, cancellationToken);
             var other = await records.ReadAsync(classId, merge.OtherId, cancellationToken);
-            if (kept is not { RemovedAt: null, UserId: not null } || other is not { RemovedAt: not null }) continue;
+            if (kept is not { IsEnrolled: true, UserId: not null } || other is not { IsEnrolled: false }) continue;
             var plan = Plan(earlier, kept, other);
             if (plan.TakenOver.Count + plan.Combined.Count > 0) plans.Add(plan);
         }

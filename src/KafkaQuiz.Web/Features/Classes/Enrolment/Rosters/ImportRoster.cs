@@ -134,7 +134,7 @@ internal sealed class ImportRoster(ClassAccess access, ClassMembers members, Kaf
             if (member is not null) named.Add(member.Id);
 
             bool isSure = match.IsSure && row.Verdict == RosterVerdict.Taken;
-            if (member?.RemovedAt is not null) return new(row, RosterPlan.Removed, isSure);
+            if (member?.IsEnrolled() == false) return new(row, RosterPlan.Removed, isSure);
             var before = RosterIdentity.FromMember(member ?? new ClassMember());
             if (Updated(before, person, out string error) is not { } after) return new(row, RosterPlan.Skip, IsSure: false) { Note = error };
             if (namesake is not null) return new(row, RosterPlan.Update, IsSure: false) { Namesake = namesake };
@@ -169,7 +169,7 @@ internal sealed class ImportRoster(ClassAccess access, ClassMembers members, Kaf
         {
             var found = matcher.Match(person).Entry?.Member;
             if (found is null && person.Member is { } id && unnumbered.Remove(id, out var namesake)) found = namesake;
-            if (found?.RemovedAt is not null) continue;
+            if (found?.IsEnrolled() == false) continue;
 
             var member = found ?? new ClassMember { Id = Guid.CreateVersion7(now), ClassId = classId, AddedAt = now };
             var before = RosterIdentity.FromMember(member);
@@ -208,7 +208,7 @@ internal sealed class ImportRoster(ClassAccess access, ClassMembers members, Kaf
         .ExecuteUpdateAsync(set => set.SetProperty(classroom => classroom.KeepsRecords, true), cancellationToken);
 
     private static bool IsUnnumbered(MemberEntry entry) =>
-        entry.Member is { RemovedAt: null, ErasedAt: null, StudentNumber: "", Role: ClassRole.Learner };
+        entry.Member.IsNamedLearner() && entry.Member.StudentNumber.Length == 0;
 
     /// <summary>Members without a number who may be a person of the roster, by a name that is unique in the class and in the file.</summary>
     private static Dictionary<string, MemberEntry> Namesakes(IReadOnlyList<MemberEntry> entries, Roster roster)

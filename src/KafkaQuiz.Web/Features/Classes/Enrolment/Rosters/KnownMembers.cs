@@ -1,3 +1,4 @@
+using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Sheets.Rosters;
 using KafkaQuiz.Web.Features.Accounts;
 
@@ -15,7 +16,7 @@ internal sealed class KnownMembers
         // Present members come before removed ones, verified before unverified ones, and those who joined before entries without an account.
         var ordered = entries
             .Where(entry => entry.Member.ErasedAt is null)
-            .OrderBy(entry => entry.Member.RemovedAt is not null)
+            .OrderBy(entry => !entry.Member.IsEnrolled())
             .ThenBy(entry => entry.Member.IsUnverified)
             .ThenBy(entry => entry.Member.UserId is null);
         foreach (var entry in ordered) Add(entry);

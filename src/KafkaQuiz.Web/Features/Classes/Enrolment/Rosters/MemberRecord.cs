@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Classes.Enrolment.Rosters;
 
 namespace KafkaQuiz.Web.Features.Classes.Rosters;
@@ -18,6 +19,9 @@ internal sealed record MemberRecord(
     public DateTimeOffset AddedAt { get; init; }
 
     public DateTimeOffset? RemovedAt { get; init; }
+
+    [JsonIgnore]
+    public bool IsEnrolled => Enrolments.IsInForce(RemovedAt);
 
     public DateTimeOffset? LeaveRequestedAt { get; init; }
 

@@ -66,7 +66,7 @@ internal sealed class RosterChanges(
 
     public async Task<ClassAnswer<RosterChange>> SplitAsync(Guid classId, Guid memberId, Guid by, CancellationToken cancellationToken)
     {
-        if (await records.ReadAsync(classId, memberId, cancellationToken) is not { RemovedAt: null } member) return default;
+        if (await records.ReadAsync(classId, memberId, cancellationToken) is not { IsEnrolled: true } member) return default;
         if (member.UserId is null || member.Identity.IsUnverified || member.Identity is { Name: "", Number: "", Email: "" })
         {
             return new FormErrors("", T(
@@ -152,8 +152,8 @@ internal sealed class RosterChanges(
     /// <summary>Regrades skip a removed entry, so work that comes back from one may have missed some.</summary>
     private async Task CatchUpAsync(Guid classId, RosterEdit edit, MemberRecord[] members, Guid by, DateTimeOffset now)
     {
-        if (edit.After[1] is not { Exists: true, RemovedAt: not null }) return;
-        foreach (var member in members.Where(member => member.RemovedAt is null))
+        if (edit.After[1] is not { Exists: true, IsEnrolled: false }) return;
+        foreach (var member in members.Where(member => member.IsEnrolled))
             await decisions.CatchUpAsync(new ContextStatements(database), classId, member.Id, by, now);
     }
 
@@ -163,7 +163,7 @@ internal sealed class RosterChanges(
         if (memberId == otherId) return null;
         var member = await records.ReadAsync(classId, memberId, cancellationToken);
         var other = await records.ReadAsync(classId, otherId, cancellationToken);
-        return member is { RemovedAt: null } && other is { RemovedAt: null } ? [member, other] : null;
+        return member is { IsEnrolled: true } && other is { IsEnrolled: true } ? [member, other] : null;
     }
 
     private async Task<bool> IsLockedAsync(Guid classId, CancellationToken cancellationToken) =>

@@ -1,3 +1,4 @@
+using KafkaQuiz.Data.Classes;
 using static KafkaQuiz.Web.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Classes.Rosters;
@@ -107,7 +108,7 @@ internal sealed class RosterMatcher(IEnumerable<MemberEntry> entries)
     }
 
     private List<MemberEntry> Claimants(RosterEntry person) =>
-        _known.WithNumber(person.StudentNumber).FindAll(entry => entry.Member is { IsUnverified: true, RemovedAt: null });
+        _known.WithNumber(person.StudentNumber).FindAll(entry => entry.Member.IsUnverified && entry.Member.IsEnrolled());
 
     private MemberEntry? AddressHolder(RosterEntry person, MemberEntry? except) =>
         _known.WithEmail(person.Email).Find(entry => !entry.Member.IsUnverified && entry.Member.Id != except?.Member.Id);

@@ -9,6 +9,12 @@ namespace KafkaQuiz.Data.Classes;
 /// <param name="Plan">What it asks.</param>
 public sealed record PendingExam(Guid Id, Guid ClassId, bool IsDraft, QuizPlan Plan)
 {
+    /// <summary>It has opened and shows results at once, so it hides keys only in other assignments.</summary>
+    public bool ShowsOwnResults { get; init; }
+
+    /// <summary>Whether the result of an assignment must hide a question for the sake of this exam.</summary>
+    public bool Hides(string question, Guid assignmentId) => !IsDraft && !(ShowsOwnResults && Id == assignmentId) && MayAsk(question);
+
     /// <summary>Whether it picks the question or draws from its private bank. Draws from the public course reserve nothing.</summary>
     public bool MayAsk(string question) =>
         Plan.Picked.Contains(question) || (OwnQuestion.IsOwn(question) && Plan.DrawsFrom(OwnQuestion.GetBankKey(question)));

@@ -7,50 +7,79 @@ namespace KafkaQuiz.Data.Classes;
 
 /// <summary>
 /// Finds the exams that <see cref="QuestionAvailability"/> protects. A composed quiz with delayed results is pending until its
-/// release. One that shows results at once is pending until it opens, if it has a time limit or an access code.
+/// release. One that shows results at once is an exam if it has a time limit or an access code. It is pending for everybody until it
+/// opens. Then those who have sat it know its keys, so it stays pending only for draws and for each learner who can still sit it.
 /// </summary>
 public static class PendingExams
 {
     /// <summary>Another class's exam counts from this long before it opens, so that next term's copy hides nothing in this term.</summary>
     private static readonly TimeSpan OtherClassLeadTime = TimeSpan.FromDays(30);
 
+    private const string IsExam = """(assignment."Minutes" > 0 OR assignment."AccessCode" <> '')""";
+
+    private const string HasNotOpened = """assignment."OpensAt" > @p2""";
+
+    private const string HasNotClosed = """(assignment."ClosesAt" IS NULL OR assignment."ClosesAt" > @p2)""";
+
     // @p1 is the viewer, from whom the exams that they teach hide nothing, and @p2 is the time.
     // CROSS JOIN keeps SQLite at this order, so the assignments of archived classes are never read.
-    private static readonly string Pending =
+    private static string Pending(string isSecret) =>
         $"""
         SELECT assignment."Id", assignment."ClassId", assignment."IsDraft", assignment."Questions", assignment."ClosesAt"
         FROM "Classes" AS class CROSS JOIN "Assignments" AS assignment
         WHERE class."ArchivedAt" IS NULL AND assignment."ClassId" = class."Id" AND assignment."Questions" <> ''
-            AND ({WithheldAssignments.Condition("@p2")}
-                OR (assignment."OpensAt" > @p2 AND (assignment."Minutes" > 0 OR assignment."AccessCode" <> '')))
+            AND ({WithheldAssignments.Condition("@p2")} OR ({IsExam} AND {isSecret}))
             AND NOT EXISTS (
-                SELECT 1 FROM "ClassMembers" AS staff
-                WHERE staff."ClassId" = class."Id" AND staff."UserId" = @p1 AND staff."Role" <> 0 AND staff."RemovedAt" IS NULL)
+                SELECT 1 FROM "ClassMembers" AS member
+                WHERE member."ClassId" = class."Id" AND member."UserId" = @p1 AND {Enrolments.IsStaffSql})
         """;
 
     private const string OpensSoon = $"""({PublishedAssignments.Rule} AND (assignment."OpensAt" IS NULL OR assignment."OpensAt" <= @p4))""";
 
-    // The redundant "Role" <> 0 selects the partial index of the staff, so the class's learners are not read.
-    private static readonly string OfSameInstructors =
+    // The redundant IsStaffSql selects the partial index of the staff, so the class's learners are not read.
+    private static readonly string IsInstructor = $"""{Enrolments.IsStaffSql} AND member."Role" = {(int)ClassRole.Instructor}""";
+
+    private static string OfSameInstructors(string isSecret) =>
         $"""
-        {Pending} AND (class."Id" = @p3 OR {OpensSoon}) AND class."Id" IN (
+        {Pending(isSecret)} AND (class."Id" = @p3 OR {OpensSoon}) AND class."Id" IN (
             SELECT "Id" FROM "Classes" WHERE "Id" = @p3
-            UNION SELECT other."ClassId" FROM "ClassMembers" AS own CROSS JOIN "ClassMembers" AS other
-            WHERE own."ClassId" = @p3 AND own."Role" <> 0 AND own."Role" = {(int)ClassRole.Instructor} AND own."RemovedAt" IS NULL
-                AND other."UserId" = own."UserId" AND other."Role" = own."Role" AND other."RemovedAt" IS NULL)
+            UNION SELECT member."ClassId" FROM "ClassMembers" AS member WHERE {IsInstructor} AND member."UserId" IN (
+                SELECT member."UserId" FROM "ClassMembers" AS member WHERE member."ClassId" = @p3 AND {IsInstructor}))
         """;
 
-    private static readonly string OfBank =
+    private static string OfBank(string isSecret) =>
         $"""
-        {Pending} AND assignment."Questions" LIKE @p5 AND {OpensSoon} AND NOT EXISTS (
+        {Pending(isSecret)} AND assignment."Questions" LIKE @p5 AND {OpensSoon} AND NOT EXISTS (
             SELECT 1 FROM "BankClassGrants" AS revoked
             WHERE revoked."BankKey" = @p3 AND revoked."ClassId" = class."Id" AND revoked."Access" = {(int)BankClassAccess.None})
         """;
 
     private static readonly string OfExaminee =
         $"""
-        {Pending} AND {PublishedAssignments.Rule} AND class."Id" IN (
-            SELECT "ClassId" FROM "ClassMembers" WHERE "UserId" = @p1 AND "Role" = 0 AND "RemovedAt" IS NULL)
+        {Pending(HasNotOpened)} AND {PublishedAssignments.Rule} AND class."Id" IN (
+            SELECT member."ClassId" FROM "ClassMembers" AS member WHERE member."UserId" = @p1 AND {Enrolments.IsLearnerSql})
+        """;
+
+    private static readonly (string OfSameInstructors, string OfBank) ForKeys = (OfSameInstructors(HasNotOpened), OfBank(HasNotOpened));
+
+    private static readonly (string OfSameInstructors, string OfBank) ForDraws = (OfSameInstructors(HasNotClosed), OfBank(HasNotClosed));
+
+    // The learner has an attempt left or in progress. Without a limit, one submitted attempt has shown them what the exam reveals.
+    private static readonly string OpenedForExaminee =
+        $"""
+        SELECT assignment."Id", assignment."ClassId", assignment."IsDraft", assignment."Questions", assignment."ClosesAt",
+            assignment."AudienceGroup", assignment."AudienceTeam", member."GroupName", member."Team",
+            standing."ClosesAt", COALESCE(standing."MoreMinutes", 0)
+        FROM "ClassMembers" AS member
+        JOIN "Classes" AS class ON class."Id" = member."ClassId" AND class."ArchivedAt" IS NULL AND class."FinalisedAt" IS NULL
+        JOIN "Assignments" AS assignment ON assignment."ClassId" = class."Id"
+        LEFT JOIN "AssignmentStandings" AS standing ON standing."AssignmentId" = assignment."Id" AND standing."MemberId" = member."Id"
+        WHERE member."UserId" = @p1 AND {Enrolments.IsLearnerSql} AND assignment."Questions" <> '' AND {PublishedAssignments.Rule}
+            AND {IsExam} AND assignment."Release" = {(int)ResultRelease.AtOnce}
+            AND (assignment."OpensAt" IS NULL OR assignment."OpensAt" <= @p2)
+            AND CASE WHEN assignment."Attempts" = 0 THEN 1 ELSE assignment."Attempts" + COALESCE(standing."MoreAttempts", 0) END > (
+                SELECT COUNT(assigned."HandedInAt") FROM "AssignedAttempts" AS assigned
+                WHERE assigned."AssignmentId" = assignment."Id" AND assigned."MemberId" = member."Id")
         """;
 
     /// <summary>
@@ -60,25 +89,30 @@ public static class PendingExams
     /// <param name="database">Where to read.</param>
     /// <param name="classId">The class.</param>
     /// <param name="references">The ids of the questions and the keys of the banks concerned.</param>
-    /// <param name="viewer">Exams that this user teaches are left out; <see cref="Guid.Empty"/> leaves out none.</param>
+    /// <param name="viewer">
+    /// Who would see the keys: exams that they teach are left out, and those that they can still sit are added.
+    /// <see cref="Guid.Empty"/> asks for the exams that draws avoid.
+    /// </param>
     /// <param name="now">The server's time.</param>
     public static async ValueTask<List<PendingExam>> ForClassAsync(
         IReadTransaction database, Guid classId, IEnumerable<string> references, Guid viewer, DateTimeOffset now)
     {
         var latestOpening = now + OtherClassLeadTime;
         string[] banks = [.. references.Where(OwnQuestion.IsOwn).Select(OwnQuestion.GetBankKey).Distinct()];
+        var (ofSameInstructors, ofBank) = viewer == Guid.Empty ? ForDraws : ForKeys;
         var found = new List<Assignment>[banks.Length + 1];
+        List<PendingExam> exams = [];
         List<Func<ValueTask>> queries =
-            [async () => found[^1] = await database.QueryAsync(OfSameInstructors, ReadRow, viewer, now, classId, latestOpening)];
+            [async () => found[^1] = await database.QueryAsync(ofSameInstructors, ReadRow, viewer, now, classId, latestOpening)];
+        if (viewer != Guid.Empty) queries.Add(async () => exams = await StillToSitAsync(database, viewer, now));
         foreach (var (index, bank) in banks.Index())
         {
             string pattern = $"%{bank}%";
-            queries.Add(async () => found[index] = await database.QueryAsync(OfBank, ReadRow, viewer, now, bank, latestOpening, pattern));
+            queries.Add(async () => found[index] = await database.QueryAsync(ofBank, ReadRow, viewer, now, bank, latestOpening, pattern));
         }
 
         await database.RunBatchAsync(queries);
 
-        var exams = new List<PendingExam>();
         foreach (var exam in found.SelectMany(rows => rows).DistinctBy(exam => exam.Id))
         {
             if (exam.ClassId == classId || await OpenExams.IsOpenForAnybodyAsync(database, exam, now)) exams.Add(ToExam(exam));
@@ -88,8 +122,31 @@ public static class PendingExams
     }
 
     /// <summary>The published exams of the classes in which the user is a learner.</summary>
-    internal static async ValueTask<List<PendingExam>> ForExamineeAsync(IReadTransaction database, Guid user, DateTimeOffset now) =>
-        (await database.QueryAsync(OfExaminee, ReadRow, user, now)).ConvertAll(ToExam);
+    internal static async ValueTask<List<PendingExam>> ForExamineeAsync(IReadTransaction database, Guid user, DateTimeOffset now)
+    {
+        var (secret, opened) = await database.BatchAsync(
+            () => database.QueryAsync(OfExaminee, ReadRow, user, now),
+            () => StillToSitAsync(database, user, now));
+        return [.. secret.Select(ToExam), .. opened];
+    }
+
+    /// <summary>The opened exams with immediate results that the user can still sit.</summary>
+    private static async ValueTask<List<PendingExam>> StillToSitAsync(IReadTransaction database, Guid user, DateTimeOffset now)
+    {
+        var opened = await database.QueryAsync(
+            OpenedForExaminee,
+            row =>
+            {
+                var exam = ReadRow(row);
+                (exam.AudienceGroup, exam.AudienceTeam) = (row.GetString(5), row.GetString(6));
+                var member = new ClassMember { Role = ClassRole.Learner, GroupName = row.GetString(7), Team = row.GetString(8) };
+                var standing = new AssignmentStanding { ClosesAt = row.GetInstantOrNull(9), MoreMinutes = row.GetInt32(10) };
+                return (Exam: exam, MaySit: exam.IsFor(member) && !AssignmentTimes.Of(exam, standing).IsOver(now));
+            },
+            user,
+            now);
+        return [.. opened.Where(found => found.MaySit).Select(found => ToExam(found.Exam) with { ShowsOwnResults = true })];
+    }
 
     private static Assignment ReadRow(DbDataReader row) => new()
     {

@@ -12,7 +12,7 @@ public static class QuestionAvailability
 {
     private const string ClassWorkOfLearner =
         """
-        SELECT assignment."ClassId", item."AttemptId", item."QuestionId" FROM "Attempts" AS attempt
+        SELECT assignment."ClassId", assignment."Id", item."AttemptId", item."QuestionId" FROM "Attempts" AS attempt
         JOIN "AssignedAttempts" AS assigned ON assigned."AttemptId" = attempt."Id"
         JOIN "Assignments" AS assignment ON assignment."Id" = assigned."AssignmentId"
         JOIN "AttemptItems" AS item ON item."AttemptId" = attempt."Id"
@@ -38,11 +38,16 @@ public static class QuestionAvailability
         HeldResults.QuestionsAsync(database, learner, attempt, now);
 
     /// <summary>Which of these questions the results of a class's assignments hide as well, because a pending exam may ask them.</summary>
+    public static ValueTask<HashSet<string>> HiddenInClassWorkAsync(
+        IReadTransaction database, Guid learner, Guid classId, IReadOnlyCollection<string> questions, DateTimeOffset now) =>
+        HiddenInClassWorkAsync(database, learner, classId, assignmentId: Guid.Empty, questions, now);
+
+    /// <summary>The same for the result of one assignment, which may be such an exam itself.</summary>
     public static async ValueTask<HashSet<string>> HiddenInClassWorkAsync(
-        IReadTransaction database, Guid learner, Guid classId, IReadOnlyCollection<string> questions, DateTimeOffset now)
+        IReadTransaction database, Guid learner, Guid classId, Guid assignmentId, IReadOnlyCollection<string> questions, DateTimeOffset now)
     {
         var exams = await PendingExams.ForClassAsync(database, classId, questions, learner, now);
-        return [.. questions.Where(question => exams.Exists(exam => !exam.IsDraft && exam.MayAsk(question)))];
+        return [.. questions.Where(question => exams.Exists(exam => exam.Hides(question, assignmentId)))];
     }
 
     /// <summary>Both rules for all of a learner's attempts: whether an attempt, by its id, hides a question.</summary>
@@ -51,12 +56,15 @@ public static class QuestionAvailability
     {
         var everywhere = await HiddenEverywhereAsync(database, learner, Guid.Empty, now);
         var items = await database.QueryAsync(
-            ClassWorkOfLearner, row => (Class: row.GetGuid(0), Attempt: row.GetGuid(1), Question: row.GetString(2)), learner);
+            ClassWorkOfLearner,
+            row => (Class: row.GetGuid(0), Assignment: row.GetGuid(1), Attempt: row.GetGuid(2), Question: row.GetString(3)),
+            learner);
         var inClassWork = new HashSet<(Guid, string)>();
         foreach (var ofClass in items.GroupBy(item => item.Class))
         {
-            var hidden = await HiddenInClassWorkAsync(database, learner, ofClass.Key, [.. ofClass.Select(item => item.Question)], now);
-            inClassWork.UnionWith(ofClass.Where(item => hidden.Contains(item.Question)).Select(item => (item.Attempt, item.Question)));
+            var exams = await PendingExams.ForClassAsync(database, ofClass.Key, ofClass.Select(item => item.Question), learner, now);
+            var hidden = ofClass.Where(item => exams.Exists(exam => exam.Hides(item.Question, item.Assignment)));
+            inClassWork.UnionWith(hidden.Select(item => (item.Attempt, item.Question)));
         }
 
         return (attempt, question) => everywhere.Contains(question) || inClassWork.Contains((attempt, question));

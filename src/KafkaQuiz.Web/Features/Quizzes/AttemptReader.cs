@@ -40,7 +40,8 @@ internal sealed class AttemptReader(IDatabaseReader database, CurrentCourse cour
         if (place is not null && !place.HoldsResults(now))
         {
             var questions = items.ConvertAll(item => item.QuestionId);
-            var hidden = await QuestionAvailability.HiddenInClassWorkAsync(state, learner, place.ClassId, questions, now);
+            var hidden = await QuestionAvailability.HiddenInClassWorkAsync(
+                state, learner, place.ClassId, place.AssignmentId, questions, now);
             hidden.UnionWith(withheld);
             withheld = hidden;
         }

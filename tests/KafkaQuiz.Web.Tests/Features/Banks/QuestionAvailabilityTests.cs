@@ -75,6 +75,41 @@ public abstract class QuestionAvailabilityTests(ClassPeople people)
             .GetProperty("grades").GetArrayLength();
     }
 
+    [Fact]
+    public async Task An_open_timed_exam_with_immediate_results_hides_its_banks_keys_from_whoever_can_still_sit_it()
+    {
+        var made = await people.ClassAsync();
+        string bank = await BankAsync("leader");
+        string homework = await Owner.AssignAsync(made, Draw(bank, 1));
+        var own = await people.TakeAsync(Who.Learner, homework, Follower);
+        var classmates = await people.TakeAsync(Who.Classmate, homework, Follower);
+        string exam = await Owner.AssignAsync(made, Draw(bank, 1));
+        await Owner.JsonAsync(HttpMethod.Put, exam, new { minutes = 30, attempts = 2 });
+        Assert.False(await ShowsKeyAsync(own));
+
+        Assert.True(await ShowsKeyAsync(await people.TakeAsync(Who.Learner, exam, Follower)));
+        Assert.False(await ShowsKeyAsync(own));
+        await people.TakeAsync(Who.Learner, exam, Follower);
+        Assert.Equal((true, false), (await ShowsKeyAsync(own), await ClassmateSeesKeyAsync()));
+
+        await Owner.JsonAsync(HttpMethod.Post, exam + "/close");
+        Assert.True(await ClassmateSeesKeyAsync());
+
+        async Task<bool> ClassmateSeesKeyAsync() =>
+            ShowsKey(await people[Who.Classmate].JsonAsync(HttpMethod.Get, $"/attempts/{classmates}"));
+    }
+
+    [Fact]
+    public async Task Homework_does_not_draw_a_question_of_an_open_timed_exam_with_immediate_results()
+    {
+        var made = await people.ClassAsync();
+        string bank = await BankAsync("free", "secret");
+        string homework = await Owner.AssignAsync(made, Draw(bank, 2));
+        await Owner.JsonAsync(HttpMethod.Put, await Owner.AssignAsync(made, Pick(bank + "/secret")), new { minutes = 30 });
+
+        Assert.Equal([bank + "/free"], await AskedAsync(await people.TakeAsync(Who.Learner, homework, Follower)));
+    }
+
     [Theory]
     [InlineData(7, false)]
     [InlineData(120, true)]

@@ -41,8 +41,61 @@ public static partial class Rewording
         };
     }
 
-    private static List<VariantChoice> RevertChoices(IReadOnlyList<VariantChoice> then, IReadOnlyList<VariantChoice> now) =>
-        RevertAll(then, now, choice => choice.Text, (choice, text) => choice with { Text = text });
+    /// <summary>
+    /// Like <see cref="Revert"/>, but it takes the choices and items without a counterpart for rewrites of each other. They may as well
+    /// have been replaced, so the result is good for a warning and never for a grade.
+    /// </summary>
+    public static QuestionVariant Guess(QuestionVariant shown, QuestionVariant today)
+    {
+        today = Revert(shown, today);
+        return (shown, today) switch
+        {
+            (SingleChoiceVariant then, SingleChoiceVariant now) => now with { Choices = GuessChoices(then.Choices, now.Choices) },
+            (MultipleChoiceVariant then, MultipleChoiceVariant now) =>
+                GuessChoices(then.Choices, now.Choices) is var choices && choices.Exists(choice => choice.Correct)
+                    ? now with { Choices = choices }
+                    : now,
+            (OrderingVariant then, OrderingVariant now) => now with
+            {
+                Items = PairRest(then.Items, now.Items, item => (item.Key, item.Text), (item, text) => item with { Text = text }),
+            },
+            (MatchingVariant then, MatchingVariant now) => now with
+            {
+                Lefts = PairRest(then.Lefts, now.Lefts, left => (left.Key, left.Text), (left, text) => left with { Text = text }),
+                Rights = PairRest(then.Rights, now.Rights, right => (right.Key, right.Text), (right, text) => right with { Text = text }),
+            },
+            _ => today,
+        };
+    }
+
+    private static List<VariantChoice> RevertChoices(IReadOnlyList<VariantChoice> then, IReadOnlyList<VariantChoice> now)
+    {
+        var reverted = RevertAll(then, now, choice => choice.Text, (choice, text) => choice with { Text = text });
+        var removed = then.ExceptBy(reverted.Select(choice => choice.Text), choice => choice.Text).ToList();
+        var added = reverted.ExceptBy(then.Select(choice => choice.Text), choice => choice.Text).ToList();
+
+        // A distractor earns nothing in either wording, so it does not matter whether it was rewritten or replaced.
+        bool areDistractors = removed.Count == added.Count && !removed.Concat(added).Any(choice => choice.Correct);
+        return areDistractors ? [.. reverted.Except(added), .. removed] : reverted;
+    }
+
+    /// <summary>A choice that was added is left out, and one that was removed stays as it was shown.</summary>
+    private static List<VariantChoice> GuessChoices(IReadOnlyList<VariantChoice> then, IReadOnlyList<VariantChoice> now)
+    {
+        var paired = PairRest(then, now, choice => (choice.Key, choice.Text), (choice, text) => choice with { Text = text });
+        return [.. then.Select(shown => paired.Find(choice => choice.Text == shown.Text) ?? shown)];
+    }
+
+    /// <summary>Gives the new texts the wording of the removed ones. They are paired by key, which follows the file's order.</summary>
+    private static List<T> PairRest<T>(
+        IReadOnlyList<T> then, IReadOnlyList<T> now, Func<T, (string Key, LocalizedText Text)> read, Func<T, LocalizedText, T> withText)
+    {
+        var originals = OnlyIn(now, then).Zip(OnlyIn(then, now)).ToDictionary(pair => pair.First, pair => pair.Second);
+        return [.. now.Select(item => originals.TryGetValue(read(item).Text, out var original) ? withText(item, original) : item)];
+
+        IEnumerable<LocalizedText> OnlyIn(IReadOnlyList<T> items, IReadOnlyList<T> others) => items.Select(read)
+            .OrderBy(item => item.Key, StringComparer.Ordinal).Select(item => item.Text).Except(others.Select(item => read(item).Text));
+    }
 
     private static bool HasSameBlanks(ClozeVariant then, ClozeVariant now) =>
         then.Blanks.Select(blank => blank.Name).SequenceEqual(now.Blanks.Select(blank => blank.Name));

@@ -134,45 +134,65 @@ public static class AssignmentResults
         Guid member,
         IReadOnlyDictionary<Guid, Fraction>? regraded)
     {
-        var looks = await database.QueryAsync(
-            """
+        var gradings = await ReadLabGradingsAsync(database, """member."Id" = @p1""", member, assignment, regraded);
+        return CountedLabWorks(assignment, standing, gradings);
+    }
+
+    /// <summary>The same for every member of the class who has work, in one query.</summary>
+    internal static async ValueTask<Dictionary<Guid, List<HandedIn>>> LabWorksOfClassAsync(
+        IReadTransaction database, Assignment assignment, Dictionary<Guid, AssignmentStanding> standings)
+    {
+        var gradings = await ReadLabGradingsAsync(database, """member."ClassId" = @p1""", assignment.ClassId, assignment, regraded: null);
+        return gradings.GroupBy(grading => grading.Member)
+            .ToDictionary(own => own.Key, own => CountedLabWorks(assignment, standings.GetValueOrDefault(own.Key), own));
+    }
+
+    private static ValueTask<List<LabGradingRow>> ReadLabGradingsAsync(
+        IReadTransaction database, string whose, Guid id, Assignment assignment, IReadOnlyDictionary<Guid, Fraction>? regraded) =>
+        database.QueryAsync(
+            $"""
             SELECT look."Id", look."TakenAt", look."Points", look."MaxPoints",
                 (SELECT again."Points" FROM "LabRegradings" AS again WHERE again."EvaluationId" = look."Id" ORDER BY again."At" DESC LIMIT 1),
                 (SELECT again."MaxPoints" FROM "LabRegradings" AS again WHERE again."EvaluationId" = look."Id" ORDER BY again."At" DESC LIMIT 1),
-                look."VerifiedBy", session."Id", session."StartedAt", look."By"
+                look."VerifiedBy", session."Id", session."StartedAt", look."By", member."Id",
+                ({PracticalExams.SelectHandIn("@p3", "member.\"Id\"")})
             FROM "ClassMembers" AS member
             JOIN "Classes" AS class ON class."Id" = member."ClassId"
             JOIN "LabSessions" AS session ON session."LearnerId" = member."UserId" AND session."LabId" = @p2
             JOIN "LabEvaluations" AS look ON look."SessionId" = session."Id"
-            WHERE member."Id" = @p1 AND look."Graded" AND (class."ArchivedAt" IS NULL OR look."TakenAt" <= class."ArchivedAt") ORDER BY look."TakenAt"
+            WHERE {whose} AND look."Graded" AND (class."ArchivedAt" IS NULL OR look."TakenAt" <= class."ArchivedAt") ORDER BY look."TakenAt"
             """,
             row =>
             {
-                var id = row.GetGuid(0);
+                var evaluation = row.GetGuid(0);
                 int points = row.IsDBNull(4) ? row.GetInt32(2) : row.GetInt32(4);
                 int maxPoints = row.IsDBNull(5) ? row.GetInt32(3) : row.GetInt32(5);
-                var share = regraded is not null && regraded.TryGetValue(id, out var changed)
+                var share = regraded is not null && regraded.TryGetValue(evaluation, out var changed)
                     ? changed
                     : new Fraction(points, Math.Max(1, maxPoints));
                 // An open page is graded without being asked. Until that earns something, the learner has only begun.
                 bool isIdle = (LabEvaluationBy)row.GetInt32(9) == LabEvaluationBy.Watch && row.GetInt32(2) == 0 && share == Fraction.Zero;
-                var work = new HandedIn(id, row.GetInstant(1), share) { VerifiedBy = (LabEvidence)row.GetInt32(6) };
-                return (Session: row.GetGuid(7), StartedAt: row.GetInstant(8), IsIdle: isIdle, Work: work);
+                var work = new HandedIn(evaluation, row.GetInstant(1), share) { VerifiedBy = (LabEvidence)row.GetInt32(6) };
+                return new LabGradingRow(row.GetGuid(10), row.GetGuid(7), row.GetInstant(8), row.GetInstantOrNull(11), isIdle, work);
             },
-            member, assignment.Scope);
+            id, assignment.Scope, assignment.Id);
+
+    private static List<HandedIn> CountedLabWorks(Assignment assignment, AssignmentStanding? standing, IEnumerable<LabGradingRow> gradings)
+    {
         if (!assignment.IsPracticalExam())
         {
             var times = AssignmentTimes.Of(assignment, standing);
-            return [.. looks.Where(look => !look.IsIdle).Select(look => look.Work)
+            return [.. gradings.Where(grading => !grading.IsIdle).Select(grading => grading.Work)
                 .Where(work => times.IsOpen(work.HandedInAt) && assignment.Accepts(work.VerifiedBy!.Value))];
         }
 
         // Starting an exam uses up its only attempt, so 0 points are a result here.
-        var examSession = PracticalExams.SessionId(assignment.Id, member);
-        var handedInAt = await PracticalExams.FindHandInAsync(database, assignment.Id, member);
-        var inTime = looks.Where(look => look.Session == examSession
-            && look.Work.HandedInAt <= PracticalExams.LastCountedAt(
-                handedInAt, PracticalExams.EndOf(assignment, standing, look.StartedAt)));
-        return [.. inTime.Select(look => look.Work).Where(work => work.VerifiedBy == LabEvidence.PracticeCluster)];
+        var inTime = gradings.Where(grading => grading.Session == PracticalExams.SessionId(assignment.Id, grading.Member)
+            && grading.Work.HandedInAt <= PracticalExams.LastCountedAt(
+                grading.ExamHandedInAt, PracticalExams.EndOf(assignment, standing, grading.StartedAt)));
+        return [.. inTime.Select(grading => grading.Work).Where(work => work.VerifiedBy == LabEvidence.PracticeCluster)];
     }
+
+    private sealed record LabGradingRow(
+        Guid Member, Guid Session, DateTimeOffset StartedAt, DateTimeOffset? ExamHandedInAt, bool IsIdle, HandedIn Work);
 }

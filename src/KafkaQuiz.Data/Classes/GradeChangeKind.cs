@@ -38,4 +38,12 @@ public enum GradeChangeKind
     /// after it had used extra time. This entry is the only record of that, and its time is the exam's end.
     /// </summary>
     HandedInEarly = 10,
+
+    /// <summary>
+    /// The first attempt at the assignment was erased. The entry's time is its start, which regrades need to know; it is never shown.
+    /// </summary>
+    FirstAttemptErased = 11,
+
+    /// <summary>The class was unlocked, and the lab result was kept although the work would now earn another.</summary>
+    KeptAtUnlock = 12,
 }

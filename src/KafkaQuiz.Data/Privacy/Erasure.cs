@@ -157,6 +157,7 @@ public static class Erasure
     private static async Task DetachAttemptsAsync(
         KafkaQuizDbContext database, List<Guid> members, List<Guid> exceptAssignments, Context context, CancellationToken cancellationToken)
     {
+        await FirstAttempts.KeepStartsAsync(database, members, cancellationToken);
         var statements = new ContextStatements(database);
         var waiting = await database.Set<AssignmentStanding>().AsNoTracking()
             .Where(standing => members.Contains(standing.MemberId) && standing.AwaitsMarking

@@ -38,7 +38,7 @@ public static class DecisionReads
         assignmentId ?? Guid.Empty,
         (int)RegradeKind.Question);
 
-    /// <summary>Whether a learner had begun an assignment before some time.</summary>
+    /// <summary>Whether a learner had begun an assignment before some time, even if that attempt has been erased since.</summary>
     public static async ValueTask<bool> WasBegunBeforeAsync(IReadTransaction database, Guid assignmentId, DateTimeOffset time)
     {
         var found = await database.QueryAsync(
@@ -46,11 +46,13 @@ public static class DecisionReads
             SELECT 1 FROM "AssignedAttempts" AS assigned
             WHERE assigned."AssignmentId" = @p1 AND (SELECT "StartedAt" FROM "Attempts" WHERE "Id" = assigned."AttemptId") < @p2
                 AND (SELECT "Role" FROM "ClassMembers" WHERE "Id" = assigned."MemberId") = 0
+            UNION ALL SELECT 1 FROM "GradeChanges" WHERE "AssignmentId" = @p1 AND "Kind" = @p3 AND "At" < @p2
             LIMIT 1
             """,
             _ => true,
             assignmentId,
-            time);
+            time,
+            (int)GradeChangeKind.FirstAttemptErased);
         return found.Count > 0;
     }
 
@@ -64,6 +66,30 @@ public static class DecisionReads
         grade.AttemptId,
         grade.Position,
         grade.Sequence);
+
+    /// <summary>
+    /// <see cref="EqualResponsesAsync"/> for all answers to one question of an assignment: the pairs of different sequence numbers under
+    /// which the same response was saved.
+    /// </summary>
+    public static async ValueTask<ILookup<(Guid Attempt, int Position, int Sequence), int>> RepeatedResponsesAsync(
+        IReadTransaction database, Guid assignmentId, string questionId)
+    {
+        var pairs = await database.QueryAsync(
+            $"""
+            SELECT saved."AttemptId", saved."Position", saved."Sequence", other."Sequence" FROM "AttemptItems" AS item
+            JOIN "Responses" AS saved ON saved."AttemptId" = item."AttemptId" AND saved."Position" = item."Position"
+            JOIN "Responses" AS other ON other."AttemptId" = item."AttemptId" AND other."Position" = item."Position"
+            WHERE item."QuestionId" = @p2 AND item."AttemptId" IN ({SubmittedByLearners})
+                AND other."Sequence" <> saved."Sequence" AND other."Value" = saved."Value"
+                AND saved."Sequence" IN (
+                    SELECT "Sequence" FROM "Grades"
+                    WHERE "AttemptId" = item."AttemptId" AND "Position" = item."Position" AND "Revision" > 1)
+            """,
+            row => (Response: (row.GetGuid(0), row.GetInt32(1), row.GetInt32(2)), Other: row.GetInt32(3)),
+            assignmentId,
+            questionId);
+        return pairs.ToLookup(pair => pair.Response, pair => pair.Other);
+    }
 
     /// <summary>The graded answers in a member's submitted attempts.</summary>
     public static ValueTask<List<GradedAnswer>> AnswersOfMemberAsync(IReadTransaction database, Guid classId, Guid memberId) =>

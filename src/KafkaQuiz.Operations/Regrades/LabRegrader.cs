@@ -81,13 +81,24 @@ public sealed class LabRegrader(KafkaQuizDbContext database, LabDefinition? lab,
     /// <param name="run">Its lab's version is filled in.</param>
     /// <param name="evaluations">The oldest first.</param>
     /// <param name="cancel">Ends it without a trace.</param>
-    public Task StartAsync(RegradeRun run, IReadOnlyList<Guid> evaluations, CancellationToken cancel)
+    public Task StartAsync(RegradeRun run, IReadOnlyList<Guid> evaluations, CancellationToken cancel) =>
+        StartAsync(run, () => Task.FromResult(evaluations), cancel);
+
+    /// <summary>
+    /// The same for all evaluations that the regrade concerns. They are listed in its transaction, so a grading at the same moment
+    /// either gets a step or finds the regrade in force.
+    /// </summary>
+    public Task StartAsync(RegradeRun run, CancellationToken cancel) =>
+        StartAsync(run, () => ListAsync(run.Subject, run.ClassId, cancel), cancel);
+
+    private Task StartAsync(RegradeRun run, Func<Task<IReadOnlyList<Guid>>> listEvaluations, CancellationToken cancel)
     {
         var by = lab ?? throw new InvalidOperationException("By the versions of that time nothing is graded anew.");
-        (run.ContentHash, run.Total) = (by.ContentHash, evaluations.Count);
         return database.InOneTransactionAsync(
             async () =>
             {
+                var evaluations = await listEvaluations();
+                (run.ContentHash, run.Total) = (by.ContentHash, evaluations.Count);
                 await database.InsertIfAbsentAsync(
                     new LabVersion { Hash = by.ContentHash, LabId = by.Id, Canonical = by.Canonical, PageKo = by.PageTemplate.Ko, PageEn = by.PageTemplate.En }, cancel);
                 if (!await RegradeWrites.AddRunAsync(new ContextStatements(database), run)) return;
@@ -204,7 +215,7 @@ public sealed class LabRegrader(KafkaQuizDbContext database, LabDefinition? lab,
         // What no regrade on record gave stays, whatever is undone.
         int given = all.FindLastIndex(again => again.RegradeId is null);
         var first = given < 0 ? null : all[given];
-        var since = first?.At ?? look.TakenAt;
+        var since = first?.At ?? seen.StartedAt;
         var gave = all.Skip(given + 1).Select(again => again.RegradeId).ToHashSet();
         var (withIt, withoutIt) = (first, first);
         var runs = await database.Set<RegradeRun>().AsNoTracking()
@@ -221,7 +232,7 @@ public sealed class LabRegrader(KafkaQuizDbContext database, LabDefinition? lab,
     }
 
     /// <summary>The verdict in force after a regrade.</summary>
-    private static LabRegrading? Next(RegradeRun run, LabDefinition by, SeenEvaluation seen) =>
+    internal static LabRegrading? Next(RegradeRun run, LabDefinition by, SeenEvaluation seen) =>
         seen.Judge(by) is not { Lacks.Count: 0 } one || (run.NeverLower && one.IsLower) ? seen.Latest : Regrading(run, one);
 
     private async Task<LabDefinition> LabOfAsync(RegradeRun run, CancellationToken cancel)
@@ -252,7 +263,7 @@ public sealed class LabRegrader(KafkaQuizDbContext database, LabDefinition? lab,
     }
 
     private IQueryable<SeenEvaluation> Seen(IQueryable<LabEvaluation> looks) => looks.Select(look => new SeenEvaluation(
-        look, look.Session!.Seed, look.Session.LearnerId,
+        look, look.Session!.Seed, look.Session.LearnerId, look.Session.StartedAt,
         database.Set<LabRegrading>().Where(again => again.EvaluationId == look.Id).OrderByDescending(again => again.At).FirstOrDefault()));
 
     /// <summary>The row of a verdict, without its id and time.</summary>
@@ -269,7 +280,8 @@ public sealed class LabRegrader(KafkaQuizDbContext database, LabDefinition? lab,
         RegradeId = run.Id,
     };
 
-    private static LabDefinition Archived(LabVersion version) => LabArchive.Read(version.Canonical, new LocalizedText(version.PageKo, version.PageEn));
+    internal static LabDefinition Archived(LabVersion version) =>
+        LabArchive.Read(version.Canonical, new LocalizedText(version.PageKo, version.PageEn));
 
     /// <summary>The newest row is in force, also where the clocks of two nodes differ a little.</summary>
     private static DateTimeOffset After(LabRegrading? latest, DateTimeOffset now) => StoredTime.After(latest?.At, now);

@@ -9,8 +9,9 @@ namespace KafkaQuiz.Operations.Regrades;
 /// <param name="Look">The evaluation.</param>
 /// <param name="Seed">Of its session.</param>
 /// <param name="LearnerId">Whose it is.</param>
+/// <param name="StartedAt">When its session began.</param>
 /// <param name="Latest">The verdict in force; null for the first.</param>
-internal sealed record SeenEvaluation(LabEvaluation Look, long Seed, Guid LearnerId, LabRegrading? Latest)
+internal sealed record SeenEvaluation(LabEvaluation Look, long Seed, Guid LearnerId, DateTimeOffset StartedAt, LabRegrading? Latest)
 {
     /// <returns>Null where it is judged as before.</returns>
     public RegradedEvaluation? Judge(LabDefinition by)

@@ -89,6 +89,22 @@ public sealed class CorrectedKeyTests
         Assert.Null(CorrectedKey.Of(shown, today, allowsRewording: false).Variant);
     }
 
+    [Theory]
+    [InlineData("a", "c", true)]
+    [InlineData("b", "c", false)]
+    [InlineData("c", "c", false)]
+    public void A_rewritten_choice_is_matched_only_if_it_is_wrong_in_both_versions_and_otherwise_guessed(
+        string rewritten, string key, bool isMatched)
+    {
+        var shown = Variants.Single();
+        var choices = shown.Choices.Select(choice =>
+            choice with { Correct = choice.Key == key, Text = choice.Key == rewritten ? Variants.Text("ZZZZZZZZ") : choice.Text });
+        var today = shown with { Choices = [.. choices] };
+
+        Assert.Equal(isMatched, CorrectedKey.Of(shown, today, allowsRewording: true).Variant is not null);
+        Assert.True(Grader.Grade(CorrectedKey.Of(shown, Rewording.Guess(shown, today)).Variant!, Response.Of("choice", key)).IsRight);
+    }
+
     [Fact]
     public void One_more_answer_counts_as_it_is_read_and_nothing_else_does()
     {

@@ -139,6 +139,28 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
     }
 
     /// <summary>
+    /// Call it for each lab assignment of a class that was just unlocked. A result that a grading or a regrade would change by now
+    /// stays as it was, and gets a history entry by which <see cref="KeptLabResults"/> finds it.
+    /// </summary>
+    public static async ValueTask KeepLabResultsAsync(IWriteTransaction database, Assignment lab, Guid by, string why, DateTimeOffset at)
+    {
+        var edit = new ResultEdit(GradeChangeKind.KeptAtUnlock, by, why, at);
+        var learners = (await ResultRows.MembersAsync(database, lab.ClassId)).Values.Where(member => member.IsNamedLearner());
+        var outdated = await KeptLabResults.CompareAsync(database, lab, learners);
+        await ResultRows.History.InsertAllAsync(database, outdated.ConvertAll(found => edit.ToEntry(found.Standing)));
+    }
+
+    /// <summary>Counts one result again because the staff ask for it. If it changes, it gets a history entry.</summary>
+    public async ValueTask RecountAsync(IWriteTransaction database, Assignment assignment, Guid memberId, ResultEdit edit)
+    {
+        await RefuseIfLockedAsync(database, assignment, edit);
+        if (await ResultRows.MemberAsync(database, memberId) is not { } member) return;
+        var before = await ResultRows.StandingAsync(database, assignment.Id, memberId) ?? Empty(assignment, memberId);
+        var after = await SettleAsync(database, assignment, member, before, before, ResultCause.Decision, edit.At);
+        if (after.Earned != before.Earned) await ResultRows.History.InsertAsync(database, edit.ToEntry(after));
+    }
+
+    /// <summary>
     /// Counts all results of one member again and announces each of them, changed or not. Call it after the roster entry got an
     /// account, changed its section or team, or after attempts or standings moved to or from it.
     /// </summary>

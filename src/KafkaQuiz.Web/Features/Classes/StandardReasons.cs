@@ -21,13 +21,15 @@ internal static class StandardReasons
     public const string Graded = "채점했습니다. · Graded.";
     public const string MaximumChanged = "만점이 바뀌었고 받은 점수는 그대로입니다. · The maximum was changed; the points stay the same.";
     public const string Unlocked = "성적 잠금이 풀려 다시 계산했습니다. · Recalculated after the grades were unlocked.";
+    public const string KeptAtUnlock =
+        "성적이 잠긴 동안의 실습 채점은 강사가 확인한 뒤에 반영됩니다. · Lab gradings made while the grades were locked await the instructor's review.";
 
     private const string Separator = " · ";
 
     private static readonly HashSet<string> Fixed = new(StringComparer.Ordinal)
     {
         Closed, HandedInByStaff, Accommodation, SettingsChanged, RosterCorrected, Imported, JoinedLate, Graded, MaximumChanged, Unlocked,
-        HandInExam.Reason, DatesShifted,
+        HandInExam.Reason, DatesShifted, KeptAtUnlock,
     };
 
     /// <summary>The reason of an entry in the reader's language. What a person typed stays as it is.</summary>

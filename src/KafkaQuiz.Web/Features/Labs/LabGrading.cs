@@ -1,11 +1,15 @@
 using KafkaQuiz.Assessment.Progress;
+using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Labs;
+using KafkaQuiz.Data.Reading;
+using KafkaQuiz.Data.Regrades;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Labs.Checks;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Setup;
 using KafkaQuiz.Labs.Verdicts;
+using KafkaQuiz.Operations.Regrades;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Events;
 using KafkaQuiz.Web.Features.Labs.Clusters;
@@ -47,9 +51,11 @@ internal sealed class LabGrading(
             var keep = by != LabEvaluationBy.Watch || (lastStates is not null && lastStates != States(verdict));
             // A page that stays open after a lab is done looks twice a second: it completes nothing more.
             var isNews = keep || !ReferenceEquals(baseline, run.Baseline) || !ReferenceEquals(memory, run.Memory);
-            if (await StoreAsync(run, by, evidence, baseline, verdict, memory, keep, cancellationToken))
+            var (isStored, isCompleteByRegrade) = await StoreAsync(run, by, evidence, baseline, verdict, memory, keep, cancellationToken);
+            if (isStored)
             {
-                if (verdict.IsComplete && isNews) await progressEvents.RaiseAsync(run.Session.LearnerId, cancellationToken);
+                if ((verdict.IsComplete && isNews) || isCompleteByRegrade)
+                    await progressEvents.RaiseAsync(run.Session.LearnerId, cancellationToken);
                 if (run.Session.IsPractice && !ReferenceEquals(memory, run.Memory)) benches.Ask(run.Session.Id, OpenFacts.Of(run.Lab, memory));
                 return verdict;
             }
@@ -69,20 +75,20 @@ internal sealed class LabGrading(
         : string.Join(',', verdict.Tasks.Select(task =>
             (task.State == TaskState.Holding ? TaskState.Open : task.State, Hundredths: (int)(task.Points * 100))));
 
-    /// <returns>False where the session changed since it was read: then nothing was stored.</returns>
-    private async Task<bool> StoreAsync(
+    /// <returns>Nothing is stored if the session has changed since it was read.</returns>
+    private async Task<(bool IsStored, bool IsCompleteByRegrade)> StoreAsync(
         LabRun run, LabEvaluationBy by, ClusterEvidence evidence, ClusterEvidence? baseline, LabVerdict verdict, LabMemory memory, bool keep, CancellationToken cancellationToken)
     {
         var (session, before) = (run.Session, run.Session.Memory);
         var after = ReferenceEquals(memory, run.Memory) ? before : VerdictJson.Write(memory);
         var isStart = !ReferenceEquals(baseline, run.Baseline);
         var changes = after != before || isStart;
-        if (!keep && !changes) return true;
+        if (!keep && !changes) return (true, false);
 
         var baselineJson = baseline is null ? null : EvidenceJson.Write(baseline);
         var remembered = isStart ? baselineJson : session.Baseline;
         if (!keep && !verdict.IsComplete)
-            return await writer.WriteAsync(database => LabWrites.RememberAsync(database, session, after, remembered), cancellationToken);
+            return (await writer.WriteAsync(state => LabWrites.RememberAsync(state, session, after, remembered), cancellationToken), false);
 
         // Serialised before the transaction, for which other writes wait.
         var evaluation = new LabEvaluation
@@ -105,18 +111,24 @@ internal sealed class LabGrading(
         return await writer.WriteAsync(
             async database =>
             {
-                if (changes && !await LabWrites.RememberAsync(database, session, after, remembered)) return false;
-                await AddAsync(database, session, evaluation);
-                return true;
+                if (changes && !await LabWrites.RememberAsync(database, session, after, remembered)) return (false, false);
+                return (true, await AddAsync(database, session, evaluation));
             },
             cancellationToken);
     }
 
-    /// <summary>Stores an evaluation with what follows from it: the lab's completion, and results in classes.</summary>
-    private async ValueTask AddAsync(IWriteTransaction database, LabSession session, LabEvaluation evaluation)
+    /// <summary>Stores an evaluation with what follows from it: regrades in force, the lab's completion, and results in classes.</summary>
+    /// <returns>Whether a regrade makes it complete.</returns>
+    private async ValueTask<bool> AddAsync(IWriteTransaction database, LabSession session, LabEvaluation evaluation)
     {
         await LabWrites.Evaluations.QueueNewAsync(database, [evaluation]);
-        if (evaluation.Complete)
+        var now = time.GetUtcNow();
+        var (regrades, assigned) = await database.BatchAsync(
+            () => LabRegradeRows.InForceAsync(database, session, evaluation.TakenAt),
+            () => AssignmentResults.AssignedLabsAsync(database, session.LearnerId, session.LabId));
+        var regraded = await LabRegradesInForce.ApplyAsync(database, session, evaluation, regrades, now);
+        bool isCompleteByRegrade = regraded is { Complete: true };
+        if (evaluation.Complete || isCompleteByRegrade)
         {
             var completion = new LabCompletion
             {
@@ -130,7 +142,12 @@ internal sealed class LabGrading(
         }
 
         if (evaluation.Graded)
-            await results.RecountLabsAsync(database, session.LearnerId, session.LabId, ResultCause.NewWork, time.GetUtcNow());
+        {
+            foreach (var (assignment, member) in assigned)
+                await results.RecountAsync(database, assignment, member, ResultCause.NewWork, now);
+        }
+
+        return isCompleteByRegrade;
     }
 
     /// <summary>What a look rests on. A lab without a cluster is graded by what the server keeps itself.</summary>

@@ -6,6 +6,7 @@ using KafkaQuiz.Data.Marking;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Data.Regrades;
 using KafkaQuiz.Data.Writing;
+using KafkaQuiz.Operations.Regrades;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Events;
 using KafkaQuiz.Web.Features.Quizzes;
@@ -84,6 +85,7 @@ internal sealed class AnswerGrades(ResultWriter results, LearnerEvents events, S
 
     public async ValueTask CatchUpAsync(IWriteTransaction database, Guid classId, Guid memberId, Guid by, DateTimeOffset now)
     {
+        await LabRegradesInForce.CatchUpAsync(database, results, classId, memberId, now);
         var decisions = ReadDecisions(database);
         foreach (var answer in await DecisionReads.AnswersOfMemberAsync(database, classId, memberId))
         {

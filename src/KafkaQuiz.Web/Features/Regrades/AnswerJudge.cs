@@ -27,6 +27,9 @@ internal sealed class AnswerJudge(RegradeRun run, Question? question, ShownFigur
 
     public RegradeRun Run => run;
 
+    /// <summary>Whether to use <see cref="Rewording.Guess"/>. Only for warnings: a guess never gives a grade.</summary>
+    public bool GuessesRewrites { get; init; }
+
     /// <summary>Whether a variant asks the same as the version that the regrade was made with.</summary>
     public bool AsksTheSame(GradedAnswer answer, ShownThen shown) =>
         question is not null && CorrectedKey.Of(shown.Variant, Today(answer.Seed), run.AllowsRewording).Variant is not null;
@@ -42,7 +45,8 @@ internal sealed class AnswerJudge(RegradeRun run, Question? question, ShownFigur
         }
 
         if (question is null) return default;
-        var (corrected, unlike) = CorrectedKey.Of(shown.Variant, Today(answer.Seed), run.AllowsRewording);
+        var today = GuessesRewrites ? Rewording.Guess(shown.Variant, Today(answer.Seed)) : Today(answer.Seed);
+        var (corrected, unlike) = CorrectedKey.Of(shown.Variant, today, run.AllowsRewording);
         if (corrected is not null && shown.Variant.Head.Figure is not null && !(shown.Figure?.Bytes ?? []).SequenceEqual(figure?.Bytes ?? [])) unlike = CorrectedKey.OtherFigure;
         if (corrected is null || unlike is not null) return (null, unlike);
         return (new RegradeEffect(run.Id, Grader.Grade(corrected, response).Fraction, run.ContentHash, run.NeverLower), null);

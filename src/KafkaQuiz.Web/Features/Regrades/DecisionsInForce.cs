@@ -19,6 +19,7 @@ internal sealed class DecisionsInForce(IReadTransaction database, ShownVariants 
     private readonly Dictionary<Guid, ILookup<string, RegradeRun>> _regradesByAssignment = [];
     private readonly Dictionary<Guid, AnswerJudge> _judges = [];
     private readonly Dictionary<(Guid Assignment, Guid Regrade), bool> _wasBegun = [];
+    private readonly Dictionary<(string ContentHash, long Seed), ShownThen> _shown = [];
 
     /// <summary>A regrade that is being applied or previewed. It covers every answer that is passed in, and need not be stored.</summary>
     public AnswerJudge? Applying { get; init; }
@@ -28,6 +29,9 @@ internal sealed class DecisionsInForce(IReadTransaction database, ShownVariants 
 
     /// <summary>The grades and marks of all answers that will be passed in, by attempt. It saves two statements for each answer.</summary>
     public (ILookup<Guid, Grade> Grades, ILookup<Guid, EssayMark> Marks)? History { get; set; }
+
+    /// <summary>From <see cref="DecisionReads.RepeatedResponsesAsync"/>. It saves a statement for each resubmitted answer.</summary>
+    public ILookup<(Guid Attempt, int Position, int Sequence), int>? RepeatedResponses { get; set; }
 
     /// <param name="answer">With its newest grade, which need not be stored yet.</param>
     public async ValueTask<DerivedGrade> DeriveAsync(GradedAnswer answer)
@@ -40,7 +44,11 @@ internal sealed class DecisionsInForce(IReadTransaction database, ShownVariants 
         // A mark or an override is about a response, so it survives a reopening only if that response is submitted again.
         HashSet<int> sequences = [answer.Grade.Sequence];
         if (ledger.Exists(grade => grade.Sequence != answer.Grade.Sequence))
-            sequences.UnionWith(await DecisionReads.EqualResponsesAsync(database, answer.Grade));
+        {
+            var repeated = RepeatedResponses?[(answer.Grade.AttemptId, answer.Grade.Position, answer.Grade.Sequence)];
+            sequences.UnionWith(repeated ?? await DecisionReads.EqualResponsesAsync(database, answer.Grade));
+        }
+
         var mark = automatic.IsPending ? await FindMarkAsync(answer.Grade, sequences) : null;
         var overridden = IgnoresOverrides ? null : FindOverride(ledger, sequences);
 
@@ -103,7 +111,9 @@ internal sealed class DecisionsInForce(IReadTransaction database, ShownVariants 
         var judges = await FindJudgesAsync(answer, ledger);
         if (judges.Count == 0) return ([], null);
 
-        var shown = (await ShownThen.OfAsync(database, [answer], variants, content))[0];
+        if (!_shown.TryGetValue((answer.ContentHash, answer.Seed), out var shown))
+            _shown[(answer.ContentHash, answer.Seed)] = shown = (await ShownThen.OfAsync(database, [answer], variants, content))[0];
+
         var effects = new List<RegradeEffect>();
         LocalizedText? unlike = null;
         string key = answer.ContentHash;

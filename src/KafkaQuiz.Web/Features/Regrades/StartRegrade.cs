@@ -29,8 +29,7 @@ internal sealed class StartRegrade(
         if (errors.Count > 0) return errors;
         if (run.Kind == RegradeKind.Lab)
         {
-            var regrader = new LabRegrader(database, content.Lab(run.Subject));
-            await regrader.StartAsync(run, await regrader.ListAsync(run.Subject, run.ClassId, cancellationToken), cancellationToken);
+            await new LabRegrader(database, content.Lab(run.Subject)).StartAsync(run, cancellationToken);
         }
         else
         {

@@ -102,6 +102,7 @@ internal sealed class EditAssignment(
         && !database.Set<AssignmentStanding>().Any(standing => standing.AssignmentId == id && (standing.OwnMinutes == 0 || standing.HandedInAt != null)
             && database.Set<ClassMember>().Any(member => member.Id == standing.MemberId && member.Role == ClassRole.Learner))
         && !database.Set<GradeChange>().Any(change => change.AssignmentId == id && change.Kind != GradeChangeKind.Accommodation
+            && change.Kind != GradeChangeKind.FirstAttemptErased
             && (change.Kind != GradeChangeKind.HandedInEarly
                 || database.Set<ClassMember>().Any(member => member.Id == change.MemberId && member.Role == ClassRole.Learner))));
 

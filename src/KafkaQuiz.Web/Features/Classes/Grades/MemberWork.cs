@@ -103,7 +103,7 @@ internal sealed class MemberWork(
             .Where(device => attemptIds.Contains(device.AttemptId)).OrderBy(device => device.FirstSeenAt).ToListAsync(cancellationToken);
         var decisions = await (
             from change in database.Set<GradeChange>().AsNoTracking()
-            where change.AssignmentId == assignmentId && change.MemberId == memberId
+            where change.AssignmentId == assignmentId && change.MemberId == memberId && change.Kind != GradeChangeKind.FirstAttemptErased
             join found in database.Set<User>() on change.By equals found.Id into people
             from person in people.DefaultIfEmpty()
             orderby change.At descending

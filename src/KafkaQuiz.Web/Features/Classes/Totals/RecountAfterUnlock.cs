@@ -6,7 +6,10 @@ using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Classes.Totals;
 
-/// <summary>Brings the results of a reopened class up to date with regrades and lab work that the lock kept out.</summary>
+/// <summary>
+/// Settles the results of a reopened class. The lock keeps a quiz's grades as they are, so its results can simply be counted again.
+/// A lab's gradings belong to the learner and go on during the lock; what they would change is left to the grade check.
+/// </summary>
 internal sealed class RecountAfterUnlock(KafkaQuizDbContext database, ResultWriter results, TimeProvider time)
 {
     /// <summary>Call it in the transaction that unlocks, after saving. It does nothing while the class is still locked.</summary>
@@ -17,6 +20,13 @@ internal sealed class RecountAfterUnlock(KafkaQuizDbContext database, ResultWrit
             .Where(assignment => assignment.ClassId == classroom.Id && assignment.Kind != AssignmentKind.Offline)
             .ToListAsync(cancellationToken);
         var edit = new ResultEdit(GradeChangeKind.SettingsChanged, by, StandardReasons.Unlocked, time.GetUtcNow());
-        foreach (var assignment in assignments) await results.RecountAssignmentAsync(new ContextStatements(database), assignment, edit);
+        var statements = new ContextStatements(database);
+        foreach (var assignment in assignments)
+        {
+            if (assignment.Kind == AssignmentKind.Lab)
+                await ResultWriter.KeepLabResultsAsync(statements, assignment, by, StandardReasons.KeptAtUnlock, edit.At);
+            else
+                await results.RecountAssignmentAsync(statements, assignment, edit);
+        }
     }
 }

@@ -3,6 +3,7 @@ using KafkaQuiz.Assessment;
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Attempts;
 using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Regrades;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Accounts;
@@ -21,6 +22,7 @@ internal sealed class ApplyGradeCheck(
     KafkaQuizDbContext database,
     IDurableWriter writer,
     AnswerGrades grades,
+    ResultWriter results,
     ProgressEvents progress,
     TimeProvider time)
 {
@@ -32,7 +34,7 @@ internal sealed class ApplyGradeCheck(
         if (await checks.HandleAsync(user, classId, cancellationToken) is not { } check) return default;
         var by = user.UserId();
         int applied = 0;
-        foreach (var difference in check.Differences.Where(found => found.Kind != GradeDifferenceKind.Key && chosen.Contains(found.Id)))
+        foreach (var difference in check.Differences.Where(found => found.CanBeApplied && chosen.Contains(found.Id)))
         {
             // A transaction for each answer, so that learners' saves do not wait for a whole class.
             foreach (var answer in difference.Answers)
@@ -41,6 +43,13 @@ internal sealed class ApplyGradeCheck(
                 if (learner is not null) await progress.RaiseAsync(learner.Value, cancellationToken);
             }
 
+            applied++;
+        }
+
+        foreach (var lab in check.Labs.Where(found => chosen.Contains(found.Id)))
+        {
+            await writer.WriteAsync(state => RecountAsync(state, lab, by), cancellationToken);
+            if (lab.Member.UserId is { } learner) await progress.RaiseAsync(learner, cancellationToken);
             applied++;
         }
 
@@ -67,6 +76,14 @@ internal sealed class ApplyGradeCheck(
         string reason = reweighs ? GradeReasons.Reweigh : AnswerGrades.ReasonFor(derived);
         await grades.AppendAsync(state, answer, derived, reason, by, time.GetUtcNow());
         return answer.LearnerId;
+    }
+
+    private async ValueTask<bool> RecountAsync(IWriteTransaction state, KeptLabResult lab, Guid by)
+    {
+        if (await ClassLookups.FindAssignmentAsync(state, lab.Assignment.ClassId, lab.Assignment.Id) is not { } assignment) return false;
+        var edit = new ResultEdit(GradeChangeKind.SettingsChanged, by, StandardReasons.Unlocked, time.GetUtcNow());
+        await results.RecountAsync(state, assignment, lab.Member.Id, edit);
+        return true;
     }
 
     private async Task<ClassAnswer<RosterChange>> CompleteAsync(

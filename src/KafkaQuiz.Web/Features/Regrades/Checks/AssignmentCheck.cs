@@ -26,6 +26,7 @@ internal sealed class AssignmentCheck(
             string name = Words.QuestionName(id, question?.SampleAsk.Shown());
             var (grades, marks) = await DecisionReads.HistoryAsync(database, assignment.Id, id);
             _decisions.History = (grades.ToLookup(grade => grade.AttemptId), marks.ToLookup(mark => mark.AttemptId));
+            _decisions.RepeatedResponses = await DecisionReads.RepeatedResponsesAsync(database, assignment.Id, id);
             var found = await CompareAsync(await DecisionReads.AnswersAsync(database, assignment.Id, id), question);
             differences.AddRange(found.GroupBy(
                 row => row.Kind, row => row.Answer, (kind, answers) => new GradeDifference(kind, assignment, id, name, [.. answers])));
@@ -54,7 +55,8 @@ internal sealed class AssignmentCheck(
     private async ValueTask<List<(GradeDifferenceKind Kind, AnswerDifference Answer)>> CompareAsync(
         List<GradedAnswer> answers, Question? question)
     {
-        var withCurrentKey = question is null ? null : await PreviewCurrentKeyAsync(question);
+        var withCurrentKey = question is null ? null : await PreviewCurrentKeyAsync(question, guessesRewrites: false);
+        DecisionsInForce? withGuessedKey = null;
         var found = new List<(GradeDifferenceKind, AnswerDifference)>();
         foreach (var answer in answers)
         {
@@ -68,6 +70,11 @@ internal sealed class AssignmentCheck(
             if ((derived.Points.KeyHash ?? answer.ContentHash) == question.ContentHash) continue;
             var regraded = await withCurrentKey.DeriveAsync(answer);
             if (regraded.Points.Share != derived.Points.Share) Add(GradeDifferenceKind.Key, regraded, max);
+            if (regraded.Unlike is null || derived.HasOverride) continue;
+
+            withGuessedKey ??= await PreviewCurrentKeyAsync(question, guessesRewrites: true);
+            var guessed = await withGuessedKey.DeriveAsync(answer);
+            if (guessed.Points.Share != derived.Points.Share) Add(GradeDifferenceKind.Rewritten, guessed, max);
 
             void Add(GradeDifferenceKind kind, DerivedGrade wanted, Fraction wantedMax)
             {
@@ -80,15 +87,20 @@ internal sealed class AssignmentCheck(
         return found;
     }
 
-    private async ValueTask<DecisionsInForce> PreviewCurrentKeyAsync(Question question)
+    private async ValueTask<DecisionsInForce> PreviewCurrentKeyAsync(Question question, bool guessesRewrites)
     {
         var run = new RegradeRun { Subject = question.Id, ContentHash = question.ContentHash, At = DateTimeOffset.MaxValue };
 
         // A typo fixed along with the key must not hide the difference. The regrade itself asks whether the meaning is the same.
         run.AllowsRewording = true;
         var figure = question.Info.IsOwn ? await AttemptLookups.FindFiguresAsync(database, question.ContentHash) : figures.Of(question);
-        var judge = new AnswerJudge(run, question, figure);
-        return new DecisionsInForce(database, variants, content) { Applying = judge, History = _decisions.History };
+        var judge = new AnswerJudge(run, question, figure) { GuessesRewrites = guessesRewrites };
+        return new DecisionsInForce(database, variants, content)
+        {
+            Applying = judge,
+            History = _decisions.History,
+            RepeatedResponses = _decisions.RepeatedResponses,
+        };
     }
 
     /// <returns>What a new attempt would give for the question; null if it could give the same, or would not ask it.</returns>

@@ -1,6 +1,7 @@
 using System.Security.Claims;
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Classes.Enrolment.Rosters;
@@ -57,7 +58,9 @@ internal sealed class CheckGrades(
             let moving = assignments.FindAll(assignment => plan.TakenOver.Contains(assignment.Id) || plan.Combined.Contains(assignment.Id))
             where moving.Count > 0
             select new IncompleteMerge(plan.Before[1].Id, plan.Before[0].Id, moving);
-        return new GradeCheck(seat, differences, [.. incomplete]);
+        var labs = assignments.FindAll(assignment => assignment.Kind == AssignmentKind.Lab);
+        var kept = await reader.ReadAsync(state => KeptLabResults.FindAsync(state, labs), cancellationToken);
+        return new GradeCheck(seat, differences, [.. incomplete]) { Labs = kept };
     }
 
     private async Task<Dictionary<Guid, string>> ReadLearnersAsync(GradeCheck check, CancellationToken cancellationToken)

@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using KafkaQuiz.Assessment;
 using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Web.Features.Classes;
 
 namespace KafkaQuiz.Web.Features.Regrades.Checks;
@@ -17,6 +18,9 @@ public enum GradeDifferenceKind
 
     /// <summary>The question's key was changed after the attempt began, and it has not been regraded.</summary>
     Key,
+
+    /// <summary>The key seems to have changed together with a choice or item, so a regrade cannot match them.</summary>
+    Rewritten,
 }
 
 /// <summary>Points out of a maximum.</summary>
@@ -40,6 +44,9 @@ public sealed record AnswerDifference(Guid Attempt, int Position, AnswerScore St
 public sealed record GradeDifference(
     GradeDifferenceKind Kind, Assignment Assignment, string QuestionId, string QuestionName, IReadOnlyList<AnswerDifference> Answers)
 {
+    /// <summary>A changed key is not applied: it takes a regrade, which can be undone.</summary>
+    public bool CanBeApplied => Kind is GradeDifferenceKind.Decision or GradeDifferenceKind.Points;
+
     /// <summary>Changes whenever the list does, so that an instructor applies exactly what they saw.</summary>
     public string Id => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{Kind} {string.Join(' ', Answers)}")))[..32];
 }
@@ -59,5 +66,8 @@ public sealed record GradeCheck(ClassSeat Seat, IReadOnlyList<GradeDifference> D
     /// <summary>Name and student number, by the id of a member or of one of their attempts.</summary>
     public IReadOnlyDictionary<Guid, string> Learners { get; init; } = new Dictionary<Guid, string>();
 
-    public int Count => Differences.Sum(difference => difference.Answers.Count) + Merges.Count;
+    /// <summary>Lab results that gradings or regrades would change which the lock of the class kept out.</summary>
+    public IReadOnlyList<KeptLabResult> Labs { get; init; } = [];
+
+    public int Count => Differences.Sum(difference => difference.Answers.Count) + Merges.Count + Labs.Count;
 }

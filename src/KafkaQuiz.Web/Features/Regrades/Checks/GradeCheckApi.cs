@@ -1,3 +1,4 @@
+using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Privacy.Accesses;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -15,11 +16,25 @@ internal static class GradeCheckApi
     /// <summary>The grades of a class that are out of date.</summary>
     /// <param name="Differences">Answers whose points would change, grouped by assignment, question and cause.</param>
     /// <param name="Merges">Merges by an earlier version that left the work with the removed account.</param>
-    internal sealed record GradeCheckJson(IReadOnlyList<GradeDifferenceJson> Differences, IReadOnlyList<IncompleteMergeJson> Merges);
+    /// <param name="Labs">Lab results that gradings or regrades made while the class was locked would change.</param>
+    internal sealed record GradeCheckJson(
+        IReadOnlyList<GradeDifferenceJson> Differences, IReadOnlyList<IncompleteMergeJson> Merges, IReadOnlyList<KeptLabResultJson> Labs);
+
+    /// <summary>A lab result that was kept when its class was unlocked.</summary>
+    /// <param name="Id">Identifies this entry with exactly these results.</param>
+    /// <param name="Assignment">Id of the assignment.</param>
+    /// <param name="Member">Id of the member.</param>
+    /// <param name="Learner">Name and student number.</param>
+    /// <param name="Result">What the work counts for, from 0 to 100; null for nothing.</param>
+    /// <param name="NewResult">The same after the change.</param>
+    internal sealed record KeptLabResultJson(string Id, Guid Assignment, Guid Member, string Learner, decimal? Result, decimal? NewResult);
 
     /// <summary>The answers to one question that differ for the same reason.</summary>
     /// <param name="Id">Identifies this entry with exactly these answers.</param>
-    /// <param name="Kind"><c>decision</c> or <c>points</c>, which can be applied, or <c>key</c>, which takes a regrade.</param>
+    /// <param name="Kind">
+    /// <c>decision</c> or <c>points</c>, which can be applied; <c>key</c>, which takes a regrade; or <c>rewritten</c>, whose new points
+    /// are an estimate.
+    /// </param>
     /// <param name="Assignment">Id of the assignment.</param>
     /// <param name="Question">Full id of the question.</param>
     /// <param name="Answers">Oldest first.</param>
@@ -44,7 +59,7 @@ internal static class GradeCheckApi
     internal sealed record IncompleteMergeJson(Guid Id, Guid Member, IReadOnlyList<Guid> Assignments);
 
     /// <summary>What to apply.</summary>
-    /// <param name="Entries">Ids of differences and merges. Those that are no longer listed are skipped.</param>
+    /// <param name="Entries">Ids of differences, merges and lab results. Those that are no longer listed are skipped.</param>
     internal sealed record GradeCheckChoice(IReadOnlyList<string>? Entries);
 
     /// <summary>The outcome of applying a grade check.</summary>
@@ -64,7 +79,14 @@ internal static class GradeCheckApi
             [.. difference.Answers.Select(answer => ToJson(check, answer))]));
         var merges = check.Merges.Select(merge =>
             new IncompleteMergeJson(merge.Id, merge.Member, [.. merge.Assignments.Select(assignment => assignment.Id)]));
-        return TypedResults.Ok(new GradeCheckJson([.. differences], [.. merges]));
+        var labs = check.Labs.Select(lab => new KeptLabResultJson(
+            lab.Id,
+            lab.Assignment.Id,
+            lab.Member.Id,
+            check.Learners.GetValueOrDefault(lab.Member.Id, ""),
+            lab.Stored * 100m / AssignmentStanding.Whole,
+            lab.Expected * 100m / AssignmentStanding.Whole));
+        return TypedResults.Ok(new GradeCheckJson([.. differences], [.. merges], [.. labs]));
     }
 
     private static async Task<Results<Ok<GradeCheckOutcome>, NotFound, ValidationProblem>> ApplyAsync(

@@ -1,0 +1,69 @@
+using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Labs;
+using KafkaQuiz.Data.Reading;
+using KafkaQuiz.Data.Writing;
+
+namespace KafkaQuiz.Data.Regrades;
+
+/// <summary>The statements that bring a lab's evaluation up to date with the regrades in force. The SQL runs on every engine.</summary>
+public static class LabRegradeRows
+{
+    private static readonly Rows<LabRegrading> Regradings = new("LabRegradings");
+    private static readonly Rows<LabVersion> Versions = new("LabVersions");
+
+    /// <summary>
+    /// The regrades that reach an evaluation, oldest first. A session keeps the version that it began with, so these are all regrades
+    /// since its start, of the whole site or of a class in which the evaluation counts.
+    /// </summary>
+    public static ValueTask<List<RegradeRun>> InForceAsync(IReadTransaction database, LabSession session, DateTimeOffset takenAt) =>
+        RegradeRows.Runs.ReadAsync(
+            database,
+            $"""
+            WHERE "Kind" = @p1 AND "Subject" = @p2 AND "UndoneAt" IS NULL AND "At" >= @p3 AND ("ClassId" IS NULL OR "ClassId" IN (
+                SELECT member."ClassId" FROM "ClassMembers" AS member
+                JOIN "Assignments" AS assignment ON assignment."ClassId" = member."ClassId"
+                WHERE member."UserId" = @p4 AND {Enrolments.IsEnrolledSql} AND assignment."Kind" = @p5 AND assignment."Scope" = @p2
+                    AND {PublishedAssignments.Rule} AND (assignment."OpensAt" IS NULL OR assignment."OpensAt" <= @p6)))
+            ORDER BY "At", "Id"
+            """,
+            (int)RegradeKind.Lab,
+            session.LabId,
+            session.StartedAt,
+            session.LearnerId,
+            (int)AssignmentKind.Lab,
+            takenAt);
+
+    /// <summary>A member's sessions of the labs that their class has regraded, with what regrading needs of them.</summary>
+    public static ValueTask<List<LabSession>> RegradedSessionsAsync(IReadTransaction database, Guid classId, Guid memberId) =>
+        database.QueryAsync(
+            """
+            SELECT "Id", "LearnerId", "LabId", "Seed", "StartedAt" FROM "LabSessions"
+            WHERE "LearnerId" = (SELECT "UserId" FROM "ClassMembers" WHERE "Id" = @p1)
+                AND "LabId" IN (SELECT "Subject" FROM "Regrades" WHERE "ClassId" = @p2 AND "Kind" = @p3 AND "UndoneAt" IS NULL)
+            """,
+            row => new LabSession
+            {
+                Id = row.GetGuid(0),
+                LearnerId = row.GetGuid(1),
+                LabId = row.GetString(2),
+                Seed = row.GetInt64(3),
+                StartedAt = row.GetInstant(4),
+            },
+            memberId,
+            classId,
+            (int)RegradeKind.Lab);
+
+    public static ValueTask<List<LabEvaluation>> EvaluationsAsync(IReadTransaction database, Guid sessionId) =>
+        LabWrites.Evaluations.ReadAsync(database, """WHERE "SessionId" = @p1""", sessionId);
+
+    /// <returns>Null while the evaluation has its first verdict.</returns>
+    public static async ValueTask<LabRegrading?> LatestAsync(IReadTransaction database, Guid evaluationId) =>
+        (await Regradings.ReadAsync(database, """WHERE "EvaluationId" = @p1 ORDER BY "At" DESC LIMIT 1""", evaluationId)).SingleOrDefault();
+
+    /// <summary>The version of the lab that a regrade was made with.</summary>
+    public static async ValueTask<LabVersion> VersionAsync(IReadTransaction database, RegradeRun run) =>
+        (await Versions.ReadAsync(database, """WHERE "Hash" = @p1""", run.ContentHash)).Single();
+
+    public static async ValueTask AddAsync(IWriteTransaction database, LabRegrading regrading) =>
+        await Regradings.InsertAsync(database, regrading);
+}

@@ -1,0 +1,60 @@
+using KafkaQuiz.Data;
+using KafkaQuiz.Data.Classes.Results;
+using KafkaQuiz.Data.Labs;
+using KafkaQuiz.Data.Regrades;
+using KafkaQuiz.Data.Writing;
+
+namespace KafkaQuiz.Operations.Regrades;
+
+/// <summary>
+/// Applies the regrades in force to the evaluations that were not there when <see cref="LabRegrader"/> ran: later ones of an open
+/// session, and those of a learner who returns to the class. Each method is part of its caller's transaction.
+/// </summary>
+public static class LabRegradesInForce
+{
+    /// <summary>Adds the verdicts that regrades give an evaluation. The caller counts the results afterwards.</summary>
+    /// <param name="database">The caller's transaction.</param>
+    /// <param name="session">The evaluation's session.</param>
+    /// <param name="evaluation">It is stored.</param>
+    /// <param name="regrades">From <see cref="LabRegradeRows.InForceAsync"/>.</param>
+    /// <param name="now">The server's time.</param>
+    /// <returns>The verdict in force; null if it is the first one.</returns>
+    public static async ValueTask<LabRegrading?> ApplyAsync(
+        IWriteTransaction database, LabSession session, LabEvaluation evaluation, IReadOnlyList<RegradeRun> regrades, DateTimeOffset now)
+    {
+        if (regrades.Count == 0) return null;
+        var latest = await LabRegradeRows.LatestAsync(database, evaluation.Id);
+        var applied = latest?.RegradeId;
+        var missed = regrades.Reverse().TakeWhile(run => run.Id != applied).Reverse();
+        foreach (var run in missed)
+        {
+            var lab = LabRegrader.Archived(await LabRegradeRows.VersionAsync(database, run));
+            var seen = new SeenEvaluation(evaluation, session.Seed, session.LearnerId, session.StartedAt, latest);
+            if (LabRegrader.Next(run, lab, seen) is not { } next || next == latest) continue;
+
+            (next.Id, next.At) = (Guid.CreateVersion7(now), StoredTime.After(latest?.At, now));
+            await LabRegradeRows.AddAsync(database, next);
+            latest = next;
+        }
+
+        return latest;
+    }
+
+    /// <summary>Applies the class's regrades that a member missed while they were removed, and counts their results.</summary>
+    public static async ValueTask CatchUpAsync(
+        IWriteTransaction database, ResultWriter results, Guid classId, Guid memberId, DateTimeOffset now)
+    {
+        var sessions = await LabRegradeRows.RegradedSessionsAsync(database, classId, memberId);
+        foreach (var session in sessions)
+        {
+            foreach (var evaluation in await LabRegradeRows.EvaluationsAsync(database, session.Id))
+            {
+                var regrades = await LabRegradeRows.InForceAsync(database, session, evaluation.TakenAt);
+                await ApplyAsync(database, session, evaluation, regrades, now);
+            }
+        }
+
+        foreach (var session in sessions.DistinctBy(session => session.LabId))
+            await results.RecountLabsAsync(database, session.LearnerId, session.LabId, ResultCause.Regrade, now);
+    }
+}

@@ -7,7 +7,6 @@ using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Verdicts;
-using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Tests.Features.Analysis;
 using KafkaQuiz.Web.Tests.Features.Classes;
 using KafkaQuiz.Web.Tests.Hosting;
@@ -42,9 +41,7 @@ public sealed class LabRegradeTests(TestSite site) : IClassFixture<TestSite>
             Weight = 100,
             CreatedAt = now,
         };
-        var today = site.Services.GetRequiredService<CurrentCourse>().Content.Lab(assignment.Scope)!;
-        // The lab wanted twelve partitions then.
-        var then = LabArchive.Read(today.Canonical.Replace("\"equals\":6", "\"equals\":12", StringComparison.Ordinal), today.PageTemplate);
+        var then = FaultyLab.Version(site);
         var session = new LabSession { Id = Guid.NewGuid(), LearnerId = learner, LabId = assignment.Scope, LabHash = then.ContentHash, Seed = 7, StartedAt = now };
         await site.DatabaseAsync(database =>
         {
@@ -87,14 +84,7 @@ public sealed class LabRegradeTests(TestSite site) : IClassFixture<TestSite>
     private static LabEvaluation Evaluation(LabSession session, LabDefinition by, DateTimeOffset now)
     {
         var lab = by.For(unchecked((ulong)session.Seed));
-        var source = new Source("Metadata", "127.0.0.1:9092", now);
-        var topic = new TopicSeen("id", [.. Enumerable.Range(0, 6).Select(p => new PartitionSeen(p, 1, [1, 2, 3], [1, 2, 3], 0))]);
-        var evidence = new ClusterEvidence
-        {
-            TakenAt = now,
-            Cluster = new(source, new ClusterSeen("cluster", [.. Enumerable.Range(1, 3).Select(id => new BrokerSeen(id, "127.0.0.1", 9091 + id, null))])),
-            Topics = new Dictionary<string, Reading<TopicSeen>> { [lab.Vars["topic"]] = new(source, topic), ["orders"] = new(source, null) },
-        };
+        var evidence = FaultyLab.Evidence(lab, partitions: 6, now);
         var (verdict, _) = LabGrader.Grade(lab, evidence, LabMemory.Empty, evidence);
         return new LabEvaluation
         {

@@ -62,7 +62,7 @@ public sealed class CombinedFeatureTests(TermSite host) : IAsyncLifetime
     [Fact]
     public async Task A_merge_brings_lab_results_and_the_completion_along_and_undo_takes_them_back()
     {
-        await _term.GradeLabAsync(Second, 100);
+        await _term.GradeLabAsync(Second, partitions: 12);
         var completion = new CompletedCourse { Id = Guid.NewGuid(), ClassId = _term.Course.Id, LearnerId = Second.Student.UserId };
         await host.Site.DatabaseAsync(database => database.Add(completion).Context.SaveChangesAsync(Token));
 
@@ -127,6 +127,125 @@ public sealed class CombinedFeatureTests(TermSite host) : IAsyncLifetime
         await _term.SitAsync(First, Column.Exam, "B");
 
         Assert.Equal(0, await ExamAsync(First));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Full_marks_reach_a_make_up_candidate_after_every_earlier_one_deleted_their_account(bool hasSubmitted)
+    {
+        var attempt = await _term.StartAsync(First, Column.Exam);
+        if (hasSubmitted) await _term.SubmitAsync(attempt, "B");
+        await _term.RegradeAsync(Model.Choice, "full-marks");
+        await _term.DeleteAccountAsync(First);
+
+        await _term.SitAsync(Second, Column.Exam, "B");
+
+        Assert.Equal(50, await ExamAsync(Second));
+    }
+
+    [Fact]
+    public async Task A_key_corrected_together_with_a_rewritten_distractor_is_regraded_once_the_meaning_is_confirmed()
+    {
+        await _term.SitAsync(First, Column.Exam, "B");
+        await _term.RewriteChoicesAsync(["A", "B", "전혀 다른 보기"], key: "B");
+        Assert.Equal(["key"], await DifferencesAsync());
+
+        await RegradeAsSameQuestionAsync();
+
+        Assert.Equal(50, await ExamAsync(First));
+        Assert.Empty(await DifferencesAsync());
+    }
+
+    [Fact]
+    public async Task A_key_corrected_to_a_rewritten_choice_is_reported_before_finalising_until_it_is_regraded_in_the_old_wording()
+    {
+        await _term.SitAsync(First, Column.Exam, "C");
+        await _term.RewriteChoicesAsync(["전혀 다른 보기", "B", "C"], key: "전혀 다른 보기");
+        Assert.Empty(await DifferencesAsync());
+
+        await _term.RewriteChoicesAsync(["A", "B", "전혀 다른 보기"], key: "전혀 다른 보기");
+        await _term.ApplyCheckAsync();
+        await RegradeAsSameQuestionAsync();
+        Assert.Equal(0, await ExamAsync(First));
+        Assert.Equal(["rewritten"], await DifferencesAsync());
+        await Staff.OpenAsync(_term.Course.Page + "/final-grades");
+        Assert.Contains("맞지 않는 점수가 1건", Staff.Text, StringComparison.Ordinal);
+
+        await _term.PublishAsync(Model.Choice, "C");
+        await _term.RegradeAsync(Model.Choice, "corrected");
+        await _term.RewriteChoicesAsync(["A", "B", "전혀 다른 보기"], key: "전혀 다른 보기");
+        Assert.Equal(50, await ExamAsync(First));
+        Assert.Empty(await DifferencesAsync());
+    }
+
+    [Fact]
+    public async Task A_lab_regrade_reaches_later_gradings_of_an_open_session_until_it_is_undone()
+    {
+        await _term.GradeLabAsync(First, partitions: 3);
+        await _term.GradeLabAsync(Second, partitions: 3);
+        var regrade = await _term.RegradeLabAsync();
+
+        await _term.GradeLabAsync(First, partitions: 6);
+        await _term.GradeLabAsync(Second, partitions: 12);
+        Assert.Equal((100m, 50m), (await LabAsync(First), await LabAsync(Second)));
+        var learner = First.Student.UserId;
+        Assert.True(await host.Site.DatabaseAsync(database =>
+            database.Set<LabCompletion>().AnyAsync(row => row.LearnerId == learner, Token)));
+
+        await _term.UndoAsync(regrade);
+        Assert.Equal((50m, 100m), (await LabAsync(First), await LabAsync(Second)));
+    }
+
+    [Fact]
+    public async Task A_lab_regrade_reaches_a_learner_who_is_restored_to_the_class()
+    {
+        await _term.GradeLabAsync(First, partitions: 6);
+        await _term.DecideAsync(HttpMethod.Delete, $"{_term.Course.Page}/members/{First.Member}");
+        await _term.RegradeLabAsync();
+
+        await _term.Course.PostAsync($"/members/{First.Member}/restore");
+
+        Assert.Equal(100, await LabAsync(First));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_site_wide_lab_regrade_and_a_grading_that_races_with_the_lock_count_only_once_they_are_applied(bool finalise)
+    {
+        await _term.GradeLabAsync(First, partitions: 6);
+        var beforeTheLock = host.Site.Time.GetUtcNow();
+        await (finalise ? _term.FinaliseAsync() : _term.ArchiveAsync());
+        await _term.GradeLabAsync(Second, partitions: 3, takenAt: beforeTheLock);
+        await _term.RegradeLabAsync(isSiteWide: true);
+
+        await _term.UnlockAsync();
+        Assert.Equal((50m, null), (await LabAsync(First), await LabAsync(Second)));
+        await Staff.OpenAsync(_term.Course.Page + "/final-grades");
+        Assert.Contains("맞지 않는 점수가 2건", Staff.Text, StringComparison.Ordinal);
+
+        await Staff.OpenAsync(_term.CheckAddress);
+        await Staff.SubmitAsync(_term.CheckAddress);
+        Assert.Equal((100m, 50m), (await LabAsync(First), await LabAsync(Second)));
+        Assert.NotNull(Staff.Page.GetElementById("grades-current"));
+    }
+
+    [Fact]
+    public async Task A_deadline_stands_in_the_zone_of_the_class_on_the_pages_that_also_have_it_in_a_form()
+    {
+        await _term.Course.PutAsync("", new { timeZone = "America/New_York" });
+        string own = $"{_term.Address(Column.Homework)}/members/{First.Member}";
+        await _term.DecideAsync(HttpMethod.Put, own, new { dueAt = "2099-03-02T23:59:00-05:00", why = Term.Why });
+        await _term.ReleaseExamAsync();
+        await _term.Course.PostAsync("/final-grades/publish", new { appealsUntil = "2099-03-02T23:59:00-05:00", blanksAsZero = true });
+
+        foreach (string page in (string[])[own, _term.Address(Column.Homework) + "/time", _term.Course.Page + "/final-grades/appeals"])
+        {
+            await Staff.OpenAsync(page);
+            Assert.Contains("2099. 3. 2. 23:59 (America/New York)", Staff.Text, StringComparison.Ordinal);
+            Assert.DoesNotContain("2099. 3. 3.", Staff.Text, StringComparison.Ordinal);
+        }
     }
 
     [Fact]
@@ -352,6 +471,19 @@ public sealed class CombinedFeatureTests(TermSite host) : IAsyncLifetime
     }
 
     private Task<decimal?> ExamAsync(TermLearner learner) => _term.ResultAsync(learner, Column.Exam);
+
+    private Task<decimal?> LabAsync(TermLearner learner) => _term.ResultAsync(learner, Column.Lab);
+
+    private async Task<List<string?>> DifferencesAsync()
+    {
+        var differences = (await Term.GetAsync(Staff, _term.CheckAddress)).GetProperty("differences");
+        return [.. differences.EnumerateArray().Select(entry => entry.Text("kind"))];
+    }
+
+    private Task<bool> RegradeAsSameQuestionAsync() => _term.DecideAsync(
+        HttpMethod.Post,
+        "/regrades",
+        new { question = _term.Id(Model.Choice), @class = _term.Course.Id, mode = "corrected", reworded = true, why = Term.Why });
 
     /// <summary>Assigns a practical exam of ten minutes, and stores a session with one grading of 75.</summary>
     private async Task<Assignment> SitPracticalExamAsync(TermLearner learner, DateTimeOffset startedAt, TimeSpan gradedAfter)

@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Net;
+using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Web.Tests.Features.Banks;
-using KafkaQuiz.Web.Tests.Features.Classes.Identity;
-using KafkaQuiz.Web.Tests.Features.Quizzes;
+using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Tests.Features.Classes.RandomTerms;
 
@@ -23,7 +23,9 @@ internal sealed class RandomTerm(Term term, Random random)
         new(1, self => self.HandInAsync(), "CloseAssignment"),
         new(1, self => self.CloseAsync(), "OverdueAttempts"),
         new(1, self => self.ReleaseAsync(), "ReleaseResults", "ReleasedResults"),
-        new(1, self => self.GradeLabAsync()),
+        new(4, self => self.GradeLabAsync(), "LabGrading"),
+        new(2, self => self.RegradeLabAsync()),
+        new(1, self => self.UndoLabRegradeAsync()),
         new(3, self => self.ChangeKeyAsync()),
         new(2, self => self.EditAssignmentAsync(), "EditAssignment"),
         new(2, self => self.ApplyCheckAsync(), "ApplyGradeCheck"),
@@ -43,6 +45,7 @@ internal sealed class RandomTerm(Term term, Random random)
         new(2, self => self.LockAsync(), "DecideFinalGrades", "ChangeClass"),
         new(10, self => self.UnlockAsync(), "RecountAfterUnlock"),
         new(1, self => self.DrawFromBankAsync()),
+        new(2, self => self.RunTimedQuizAsync()),
     ];
 
     private static readonly TermStep[] Weighted = [.. Steps.SelectMany(step => Enumerable.Repeat(step, step.Weight))];
@@ -50,7 +53,7 @@ internal sealed class RandomTerm(Term term, Random random)
 
     private readonly Stack<Func<Task>> _merges = new();
     private readonly Dictionary<TermAnswer, string> _appeals = [];
-    private (Student Student, string Address)? _otherHomework;
+    private OtherSection? _otherSection;
 
     public List<string> Log { get; } = [];
 
@@ -67,9 +70,18 @@ internal sealed class RandomTerm(Term term, Random random)
 
     public async Task StepAsync()
     {
-        string? done = null;
+        // Between unlocking and this, the invariants show that unlocking alone has changed nothing.
+        string? done = !Model.IsLocked && Model.KeptLabResults.Count > 0 ? await ApplyLabResultsAsync() : null;
         while (done is null) done = await Pick(Weighted)!.RunAsync(this);
         Log.Add(done);
+    }
+
+    /// <summary>Open classes and lab sessions would slow down the terms that follow on the same site.</summary>
+    public async Task EndAsync()
+    {
+        await term.ArchiveAsync();
+        if (_otherSection is not null) await _otherSection.ArchiveAsync();
+        await term.Site.DatabaseAsync(database => database.Set<LabSession>().ExecuteDeleteAsync(TestContext.Current.CancellationToken));
     }
 
     private async Task<string?> SitAsync()
@@ -125,10 +137,32 @@ internal sealed class RandomTerm(Term term, Random random)
 
     private async Task<string?> GradeLabAsync()
     {
-        if (Model.IsLocked) return null;
         var learner = PickLearner();
-        await term.GradeLabAsync(learner, 25 * random.Next(5));
-        return $"lab {learner.Number} {learner.LabResults[^1]}";
+        int partitions = OneIn(2) ? 6 : OneIn(2) ? 12 : 3;
+        await term.GradeLabAsync(learner, partitions);
+        return $"lab {learner.Number} {partitions}";
+    }
+
+    private async Task<string?> RegradeLabAsync()
+    {
+        if (Model.Learners.TrueForAll(learner => learner.LabSession is null)) return null;
+        var regrade = await term.RegradeLabAsync(isSiteWide: OneIn(Model.IsLocked ? 2 : 4), neverLower: OneIn(3));
+        return $"regrade-lab{(regrade.IsSiteWide ? " site-wide" : "")}{(regrade.NeverLower ? " never-lower" : "")}";
+    }
+
+    private async Task<string?> UndoLabRegradeAsync()
+    {
+        if (Pick(Model.LabRegrades) is not { } regrade) return null;
+        int index = Model.LabRegrades.IndexOf(regrade);
+        await term.UndoAsync(regrade);
+        return $"undo-regrade-lab {index}";
+    }
+
+    private async Task<string> ApplyLabResultsAsync()
+    {
+        var outdated = Active.FindAll(learner => Model.KeptLabResults[learner] != Model.LabResult(learner));
+        Assert.Equal(outdated.Select(learner => learner.Member).Order(), (await term.ApplyLabResultsAsync()).Order());
+        return $"apply-labs {outdated.Count}";
     }
 
     private async Task<string?> ChangeKeyAsync()
@@ -309,11 +343,7 @@ internal sealed class RandomTerm(Term term, Random random)
     private async Task<string?> DeleteAccountAsync()
     {
         var learner = PickLearner();
-
-        // Full marks reach later attempts only while an earlier one shows that the assignment had begun.
-        bool hasFirstAttempt = Model.Attempts.DistinctBy(attempt => attempt.Column).Any(attempt => attempt.Owner == learner);
-        if (!IsLateInTerm || Active.Count < 2 || (hasFirstAttempt && Model.Regrades.Exists(regrade => regrade.Mode == "full-marks")))
-            return null;
+        if (!IsLateInTerm || Active.Count < 2) return null;
         await term.DeleteAccountAsync(learner);
         _merges.Clear();
         return $"delete {learner.Number}";
@@ -331,8 +361,7 @@ internal sealed class RandomTerm(Term term, Random random)
         var status = await term.Staff.StatusAsync(
             HttpMethod.Post, term.Course.Page + "/final-grades/finalise", new { blanksAsZero = true });
         Assert.Equal(HttpStatusCode.BadRequest, status);
-        await term.Course.PutAsync("/archived", new { archived = true });
-        Model.IsArchived = true;
+        await term.ArchiveAsync();
         return "archive";
     }
 
@@ -343,26 +372,15 @@ internal sealed class RandomTerm(Term term, Random random)
         return "unlock";
     }
 
-    /// <summary>Another section's homework draws from the bank and shows keys at once, so it must get no exam question.</summary>
     private async Task<string?> DrawFromBankAsync()
     {
-        if (Model.IsExamReleased || Model.IsExamClosed || Model.IsLocked) return null;
-        var (student, address) = _otherHomework ??= await AssignToOtherSectionAsync();
-        var attempt = (await student.Browser.JsonAsync(HttpMethod.Post, address + "/start")).GetProperty("attempt").GetGuid();
-        await student.Browser.JsonAsync(HttpMethod.Post, $"/attempts/{attempt}/submit");
-        Assert.Equal(term.Id(Model.Exercise), Assert.Single(await QuizPlayer.VariantsAsync(term.Site, attempt)).QuestionId);
+        if (Model.IsExamReleased || Model.IsExamClosed || Model.IsLocked || _otherSection is { HasOpenQuiz: true }) return null;
+        _otherSection ??= await OtherSection.CreateAsync(term);
+        await _otherSection.DoHomeworkAsync();
         return "draw";
     }
 
-    private async Task<(Student Student, string Address)> AssignToOtherSectionAsync()
-    {
-        var section = await RosteredClass.CreateAsync(term.Site, term.Staff);
-        var student = await term.SignUpAsync();
-        await section.JoinAsync(student, null);
-        var questions = new { draw = new[] { new { from = term.Bank, count = 1 } } };
-        var homework = await section.PostAsync("/assignments", new { what = "questions", questions, release = "at-once" });
-        return (student, $"{section.Page}/assignments/{homework.Text("id")}");
-    }
+    private async Task<string?> RunTimedQuizAsync() => _otherSection is null ? null : await _otherSection.AdvanceQuizAsync(sits: OneIn(2));
 
     private string Name(TermAttempt attempt) => $"{attempt.Owner.Number}/{attempt.Column}#{Model.Attempts.IndexOf(attempt)}";
 

@@ -24,7 +24,7 @@ public sealed class RandomTermTests(TermSite host)
         ["RandomRoster has steps for them"] = ["ImportRoster", "LeaveClass"],
         ["they merge through RosterChanges, which has a step"] = ["AcceptInvitation", "EnrolFromLaunch"],
         ["they save assignments through EditAssignment, which has a step"] = ["PickContent", "ApplyPlan", "ChangeDates", "ShiftDates"],
-        ["they need a cluster; a step stores a lab's grading as they do"] = ["LabGrading", "HandInExam", "LabRecords"],
+        ["they need a cluster; a step grades a lab from made-up evidence"] = ["HandInExam", "LabRecords"],
         ["it changes only how long an attempt may take"] = ["MemberTime"],
         ["they enter grades or excusals in bulk, as a step does for one learner"] = ["ExcuseEarlier", "KeepPoints"],
         ["it grades a practice, which counts in no class"] = ["CheckAnswer"],
@@ -54,9 +54,10 @@ public sealed class RandomTermTests(TermSite host)
         {
             Assert.Fail($"{failure.Message}\nafter: {string.Join("; ", steps.Log)}");
         }
-
-        // The pending exams of a thousand classes would slow down the terms that follow.
-        await term.Course.PutAsync("/archived", new { archived = true });
+        finally
+        {
+            await steps.EndAsync();
+        }
     }
 
     [Fact]

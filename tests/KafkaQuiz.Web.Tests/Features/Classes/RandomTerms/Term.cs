@@ -3,16 +3,13 @@ using System.Net;
 using System.Text.Json;
 using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Data.Accounts;
-using KafkaQuiz.Data.Classes.Results;
-using KafkaQuiz.Data.Labs;
-using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Tests.Accounts;
 using KafkaQuiz.Web.Tests.Features.Banks;
 using KafkaQuiz.Web.Tests.Features.Classes.Identity;
 using KafkaQuiz.Web.Tests.Features.Quizzes;
+using KafkaQuiz.Web.Tests.Features.Regrades;
 using KafkaQuiz.Web.Tests.Hosting;
 using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.DependencyInjection;
 
 namespace KafkaQuiz.Web.Tests.Features.Classes.RandomTerms;
 
@@ -24,10 +21,9 @@ internal sealed class Term(TestSite site, RosteredClass course, string bank)
 {
     public const string Why = "확인했습니다";
 
-    private const string LabId = "first-event";
-
     private readonly Dictionary<TermQuestion, int> _revisions = [];
     private readonly DateTimeOffset _beganAt = site.Time.GetUtcNow();
+    private TestBrowser? _administrator;
 
     public TermModel Model { get; } = new();
 
@@ -136,32 +132,54 @@ internal sealed class Term(TestSite site, RosteredClass course, string bank)
             attempt.IsSubmitted = false;
     }
 
-    /// <summary>Stores a grading as the lab engine does. A real one would need a cluster for each learner.</summary>
-    public async Task GradeLabAsync(TermLearner learner, int result)
+    /// <summary>Grades the learner's lab session, which stays open for the whole term.</summary>
+    /// <param name="learner">Whose session it is.</param>
+    /// <param name="partitions">Twelve pass the session's check, and six the corrected one.</param>
+    /// <param name="takenAt">When the evidence was collected, if not now.</param>
+    public async Task GradeLabAsync(TermLearner learner, int partitions, DateTimeOffset? takenAt = null)
     {
         var now = Tick();
-        var session =
-            new LabSession { Id = Guid.NewGuid(), LearnerId = learner.Student.UserId, LabId = LabId, StartedAt = now, EndedAt = now };
-        var evaluation = new LabEvaluation { Id = Guid.NewGuid(), Session = session, TakenAt = now, Graded = true, Points = result };
-        (evaluation.MaxPoints, evaluation.Complete) = (100, result == 100);
-        var results = site.Services.GetRequiredService<ResultWriter>();
-        await site.DatabaseAsync(database => database.InOneTransactionAsync(
-            async () =>
-            {
-                database.Add(evaluation);
-                await database.SaveChangesAsync(Token);
-                await results.RecountLabsAsync(new ContextStatements(database), session.LearnerId, LabId, ResultCause.NewWork, now);
-                return true;
-            },
-            Token));
-        learner.LabResults.Add(result);
+        learner.LabSession ??= ((await FaultyLab.StartAsync(site, learner.Student.UserId)).Id, now);
+        await FaultyLab.GradeAsync(site, learner.LabSession.Value.Id, partitions, takenAt ?? now);
+        learner.LabWork.Add(new(partitions, learner.LabSession.Value.StartedAt));
     }
 
-    public async Task PublishAsync(TermQuestion question, string key)
+    public async Task<TermLabRegrade> RegradeLabAsync(bool isSiteWide = false, bool neverLower = false)
+    {
+        var regrade = new TermLabRegrade(Guid.NewGuid(), isSiteWide, neverLower, Tick());
+        var body = new { id = regrade.Id, lab = FaultyLab.Id, @class = isSiteWide ? (Guid?)null : course.Id, neverLower, why = Why };
+        if (await DecideAsync(regrade, "/regrades", body)) Model.LabRegrades.Add(regrade);
+        return regrade;
+    }
+
+    public async Task UndoAsync(TermLabRegrade regrade)
+    {
+        if (await DecideAsync(regrade, $"/regrades/{regrade.Id}/undo", body: null)) Model.LabRegrades.Remove(regrade);
+    }
+
+    /// <summary>Applies the lab results that the grade check lists.</summary>
+    /// <returns>Their members.</returns>
+    public async Task<List<Guid>> ApplyLabResultsAsync()
+    {
+        var listed = (await GetAsync(Staff, CheckAddress)).GetProperty("labs").EnumerateArray().ToList();
+        if (listed.Count > 0) await DecideAsync(HttpMethod.Post, CheckAddress, new { entries = listed.Select(entry => entry.Text("id")) });
+        Model.KeptLabResults.Clear();
+        return listed.ConvertAll(entry => entry.GetProperty("member").GetGuid());
+    }
+
+    /// <summary>Publishes the choice question with other choices. The model does not know of this.</summary>
+    public Task RewriteChoicesAsync(string[] choices, string key) => PublishAsync(Model.Choice, choices, key);
+
+    public Task PublishAsync(TermQuestion question, string key)
+    {
+        question.Key = key;
+        return PublishAsync(question, ["A", "B", "C"], key);
+    }
+
+    private async Task PublishAsync(TermQuestion question, string[] texts, string key)
     {
         Tick();
-        question.Key = key;
-        var choices = "ABC".Select(text => $"{{ text: {text}, correct: {(text == key[0] ? "true" : "false")} }}");
+        var choices = texts.Select(text => $"{{ text: {text}, correct: {(text == key ? "true" : "false")} }}");
         string body = question.IsEssay
             ? "kind: essay\nrubric: [{ text: 근거, points: 5 }, { text: 결론, points: 5 }]"
             : $"kind: single-choice\nchoices: [{string.Join(", ", choices)}]";
@@ -282,6 +300,15 @@ internal sealed class Term(TestSite site, RosteredClass course, string bank)
     {
         await DecideAsync(HttpMethod.Post, course.Page + "/final-grades/finalise", new { blanksAsZero = true });
         Model.IsFinalised = true;
+        Model.KeepLabResults();
+    }
+
+    public async Task ArchiveAsync()
+    {
+        Tick();
+        await course.PutAsync("/archived", new { archived = true });
+        Model.IsArchived = true;
+        Model.KeepLabResults();
     }
 
     public async Task UnlockAsync()
@@ -294,6 +321,16 @@ internal sealed class Term(TestSite site, RosteredClass course, string bank)
     /// <summary>A time so many days after the term began.</summary>
     public DateTimeOffset Day(int days) => _beganAt.AddDays(days);
 
+    /// <summary>An administrator regrades the whole site, which no class's lock refuses.</summary>
+    private async Task<bool> DecideAsync(TermLabRegrade regrade, string address, object? body)
+    {
+        if (!regrade.IsSiteWide) return await DecideAsync(HttpMethod.Post, address, body);
+        if (_administrator is null) await ClassPeople.AccountAsync(site, _administrator = site.Browser(), Roles.Administrator);
+        Tick();
+        await _administrator.JsonAsync(HttpMethod.Post, address, body);
+        return true;
+    }
+
     private async Task SetUpAsync()
     {
         await course.PutAsync("", new { recordYears = 5 });
@@ -304,7 +341,7 @@ internal sealed class Term(TestSite site, RosteredClass course, string bank)
         [
             new { what = "questions", questions = Plan(Column.Exam), attempts = TermModel.ExamAttempts, release = "by-hand" },
             new { what = "questions", questions = Plan(Column.Homework), release = "at-once", dueAt = Day(1), closesAt = Day(5), late },
-            new { what = "lab:" + LabId },
+            new { what = "lab:" + FaultyLab.Id },
             new { what = "offline", title = "지필고사" },
         ];
         foreach (var (column, assignment) in Enum.GetValues<Column>().Zip(assignments))

@@ -63,6 +63,11 @@ internal sealed class TermAttempt(Guid id, Column column, DateTimeOffset started
 internal sealed record TermRegrade(
     Guid Id, TermQuestion Question, string Mode, string Key, string Accepted, bool NeverLower, DateTimeOffset At);
 
+/// <summary>A grading of the lab, whose session was begun while its check wrongly wanted twelve partitions instead of six.</summary>
+internal sealed record TermLabWork(int Partitions, DateTimeOffset SessionStartedAt);
+
+internal sealed record TermLabRegrade(Guid Id, bool IsSiteWide, bool NeverLower, DateTimeOffset At);
+
 internal readonly record struct TermDecision(decimal? Grade, bool IsExcused, bool IsExtended);
 
 internal sealed class TermLearner(string number, Student student, Guid member)
@@ -79,7 +84,9 @@ internal sealed class TermLearner(string number, Student student, Guid member)
 
     public bool IsDeleted { get; set; }
 
-    public List<int> LabResults { get; } = [];
+    public (Guid Id, DateTimeOffset StartedAt)? LabSession { get; set; }
+
+    public List<TermLabWork> LabWork { get; } = [];
 
     public Dictionary<Column, TermDecision> Decisions { get; set; } =
         Enum.GetValues<Column>().ToDictionary(key => key, _ => new TermDecision());
@@ -108,6 +115,12 @@ internal sealed class TermModel
 
     /// <summary>Those in force, oldest first.</summary>
     public List<TermRegrade> Regrades { get; } = [];
+
+    /// <summary>Those in force.</summary>
+    public List<TermLabRegrade> LabRegrades { get; } = [];
+
+    /// <summary>The lab results at the time of locking. They count until the staff unlock and apply the grade check.</summary>
+    public Dictionary<TermLearner, decimal?> KeptLabResults { get; } = [];
 
     public Dictionary<Column, string> Counting { get; } = new() { [Column.Exam] = "best", [Column.Homework] = "best" };
 
@@ -149,7 +162,7 @@ internal sealed class TermModel
     /// <returns>Out of 100; null without submitted work, or while some of it waits for a marker.</returns>
     public decimal? Earned(TermLearner learner, Column column)
     {
-        if (column == Column.Lab) return learner.LabResults.Max(result => (int?)result);
+        if (column == Column.Lab) return KeptLabResults.GetValueOrDefault(learner, LabResult(learner));
         var attempts = AttemptsOf(learner, column).FindAll(attempt => attempt.IsSubmitted);
         if (attempts.Count == 0 || attempts.Exists(AwaitsMarking)) return null;
 
@@ -157,6 +170,21 @@ internal sealed class TermModel
         decimal counted = Counting[column] switch { "best" => scores.Max(), "last" => scores[^1], _ => scores.Average() };
         bool isLate = column == Column.Homework && IsHomeworkLate && !learner.Decisions[column].IsExtended;
         return Round(isLate ? counted / 2 : counted);
+    }
+
+    /// <summary>What the lab work earns by the regrades in force, whether or not it counts yet.</summary>
+    public decimal? LabResult(TermLearner learner) => learner.LabWork.Max(work =>
+    {
+        var regrades = LabRegrades.FindAll(regrade => regrade.At > work.SessionStartedAt);
+        bool passesNewCheck = work.Partitions == 6 && regrades.Count > 0;
+        bool keepsOldPass = work.Partitions == 12 && regrades.TrueForAll(regrade => regrade.NeverLower);
+        return (decimal?)(passesNewCheck || keepsOldPass ? 100 : 50);
+    });
+
+    /// <summary>Call it when the class is locked.</summary>
+    public void KeepLabResults()
+    {
+        foreach (var learner in Enrolled) KeptLabResults.TryAdd(learner, LabResult(learner));
     }
 
     public decimal Points(TermAttempt attempt) => attempt.Answers.Sum(answer => (Share(answer) ?? 0) * answer.MaxPoints);
@@ -180,12 +208,12 @@ internal sealed class TermModel
         var owners = Attempts.Where(attempt => attempt.Owner == kept || attempt.Owner == other).ToDictionary(key => key, key => key.Owner);
         var ownDecisions = kept.Decisions;
         kept.Decisions = ownDecisions.Keys.ToDictionary(column => column, column => MergeColumn(kept, other, column, prefersOther));
-        kept.LabResults.AddRange(other.LabResults);
+        kept.LabWork.AddRange(other.LabWork);
         other.IsRemoved = other.IsMergedAway = true;
         return () =>
         {
             foreach (var (attempt, owner) in owners) attempt.Owner = owner;
-            foreach (int result in other.LabResults) kept.LabResults.Remove(result);
+            foreach (var work in other.LabWork) kept.LabWork.Remove(work);
             kept.Decisions = ownDecisions;
             other.IsRemoved = other.IsMergedAway = false;
         };

@@ -11,7 +11,7 @@ namespace KafkaQuiz.Web.Tests.Features.Classes.RandomTerms;
 /// <summary>A site whose clock the tests move, and which records the results that it publishes to other systems.</summary>
 public sealed class TermSite : IResultListener, IAsyncDisposable
 {
-    public TermSite() => Site = new TestSite().With("Logging:LogLevel:KafkaQuiz.Web.Features.Accounts", "Error").With(services =>
+    public TermSite() => Site = new TestSite().With("Logging:LogLevel:KafkaQuiz.Web.Features", "Error").With(services =>
     {
         services.AddSingleton<IResultListener>(this);
         services.Remove(services.Single(service => service.ImplementationType == typeof(OverdueAttemptsTimer)));

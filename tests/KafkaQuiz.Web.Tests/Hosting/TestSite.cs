@@ -14,6 +14,7 @@ using KafkaQuiz.Web.Features.Accounts.TwoFactor;
 using KafkaQuiz.Web.Features.Banks.OwnLabs;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Lti;
+using KafkaQuiz.Web.Features.Rehearsal;
 using KafkaQuiz.Web.Host;
 using KafkaQuiz.Web.Mail;
 using KafkaQuiz.Web.Tests.Api;
@@ -212,6 +213,8 @@ public sealed class TestSite : WebApplicationFactory<Program>
             services.AddSingleton<IStartupFilter>(_contract);
             services.AddSingleton<IStartupFilter>(_rateLimiters);
             services.AddSharedCaches(PathPrefix);
+            // A test of a large class would otherwise start a rehearsal whenever it moves the clock.
+            services.Remove(services.Single(service => !service.IsKeyedService && service.ImplementationType == typeof(RehearsalTimer)));
             // A password check that takes 0.1 s, as it should, would take most of the time of the tests.
             services.Configure<PasswordHasherOptions>(options => options.IterationCount = 1000);
             services.Replace(ServiceDescriptor.Singleton(new RecoveryCodeHasher { Iterations = 1000 }));

@@ -1,0 +1,8 @@
+namespace KafkaQuiz.Web.Features.Rehearsal;
+
+/// <summary>Has the code of an exam compiled before a large class starts it (docs/reference/operations.md, "How large").</summary>
+internal static class RehearsalSetup
+{
+    public static void AddExamRehearsal(this IServiceCollection services) =>
+        services.AddSingleton<ExamRehearsal>().AddHostedService<RehearsalTimer>();
+}

@@ -1,0 +1,154 @@
+using KafkaQuiz.Web.Api;
+using KafkaQuiz.Web.Api.Reference;
+using KafkaQuiz.Web.Features.Accounts;
+using KafkaQuiz.Web.Features.Analysis;
+using KafkaQuiz.Web.Features.Banks;
+using KafkaQuiz.Web.Features.Classes;
+using KafkaQuiz.Web.Features.Completion;
+using KafkaQuiz.Web.Features.Course;
+using KafkaQuiz.Web.Features.Events;
+using KafkaQuiz.Web.Features.Help;
+using KafkaQuiz.Web.Features.Home;
+using KafkaQuiz.Web.Features.Labs;
+using KafkaQuiz.Web.Features.Labs.Practice.Sharing;
+using KafkaQuiz.Web.Features.Lti;
+using KafkaQuiz.Web.Features.Lti.Embedding;
+using KafkaQuiz.Web.Features.Lti.Sync;
+using KafkaQuiz.Web.Features.Marking;
+using KafkaQuiz.Web.Features.Messages;
+using KafkaQuiz.Web.Features.Operations;
+using KafkaQuiz.Web.Features.Privacy;
+using KafkaQuiz.Web.Features.Privacy.Accesses;
+using KafkaQuiz.Web.Features.Quizzes;
+using KafkaQuiz.Web.Features.Quizzes.Json;
+using KafkaQuiz.Web.Features.Regrades;
+using KafkaQuiz.Web.Features.Reviews;
+using KafkaQuiz.Web.Features.Schedules;
+using KafkaQuiz.Web.Features.Search;
+using KafkaQuiz.Web.Host;
+using KafkaQuiz.Web.Host.Keys;
+using KafkaQuiz.Web.Host.Paths;
+using KafkaQuiz.Web.Languages;
+using KafkaQuiz.Web.Layout;
+using KafkaQuiz.Web.Mail;
+using KafkaQuiz.Web.TimeZones;
+
+namespace KafkaQuiz.Web;
+
+/// <summary>Everything that the site consists of: its services, its middleware and its routes.</summary>
+internal static class SiteSetup
+{
+    public static void AddSite(this WebApplicationBuilder builder, Settings settings)
+    {
+        builder.AddHost(settings);
+        builder.AddDatabase(settings);
+        builder.AddTelemetry(settings);
+        builder.KeepFailedStartQuiet();
+        builder.Services.AddLanguages();
+        builder.Services.AddPages();
+        builder.Services.AddApi();
+        builder.Services.AddSitePath(settings);
+        builder.Services.AddRateLimits(settings);
+        builder.Services.AddMail(settings);
+        builder.Services.AddAccounts(settings);
+        builder.Services.AddCourse(settings);
+        builder.Services.AddMessages();
+        builder.Services.AddQuizzes(settings);
+        builder.Services.AddBanks();
+        builder.Services.AddLabs(settings);
+        builder.Services.AddAnalysis();
+        builder.Services.AddClasses();
+        builder.Services.AddCompletion();
+        builder.Services.AddEvents(settings);
+        builder.Services.AddReviews();
+        builder.Services.AddRegrades();
+        builder.Services.AddLti();
+        builder.Services.AddLmsSync();
+        builder.Services.AddMarking();
+        builder.Services.AddSchedules();
+        builder.Services.AddHome();
+        builder.Services.AddPrivacy();
+        builder.Services.AddHealth();
+    }
+
+    /// <param name="app">The built application.</param>
+    /// <param name="settings">Its settings.</param>
+    /// <param name="limitsRates">False for a host that ends before its process: ASP.NET Core never stops the limiters' timers.</param>
+    public static void UseSite(this WebApplication app, Settings settings, bool limitsRates = true)
+    {
+        app.UseProxyHeaders(settings);
+        app.UseHeadRequests();
+        app.UseNodePasses();
+        app.UseSitePath(settings);
+        app.UseHostCookies(settings);
+        app.UseSecurityHeaders();
+        app.UseRequestLocalization();
+        app.UseReaderZone();
+        app.UseResponseBodies(settings);
+        app.UseLtiEmbedding();
+        app.UseWebSockets();
+        app.UseRouting();
+        app.UseAuthentication();
+        app.UseUnreadKeys();
+        app.UseAuthorization();
+        if (limitsRates) app.UseRateLimiter();
+        app.UseBenchForwarding();
+        app.UseAntiForgery();
+
+        app.MapSiteAssets();
+        app.MapHealth();
+        MapApiRoutes(app);
+        MapPages(app);
+        app.BuildEndpoints();
+    }
+
+    private static void MapApiRoutes(WebApplication app)
+    {
+        var api = app.MapApi();
+        api.LogAccess();
+        api.MapAccountsApi();
+        api.MapCourseApi();
+        api.MapSearchApi();
+        api.MapAttemptApi();
+        api.MapLabs();
+        api.MapBanksApi();
+        api.MapAnalysisApi();
+        api.MapClassesApi();
+        api.MapCompletionApi();
+        api.MapReviewApi();
+        api.MapLmsSyncApi();
+        api.MapRegradesApi();
+        api.MapMarkingApi();
+        api.MapSchedulesApi();
+        api.MapHomeApi();
+        api.MapLtiApi();
+        api.MapPrivacyApi();
+    }
+
+    private static void MapPages(WebApplication app)
+    {
+        var site = app.MapSite();
+        site.LogAccess();
+        site.MapLanguageSwitch();
+        site.MapThemeSwitch();
+        site.MapZoneSwitch();
+        ApiReference.Map(site);
+        site.MapAccounts();
+        site.MapQuizPages();
+        site.MapLabPages();
+        site.MapBankPages();
+        site.MapAnalysisPages();
+        site.MapClassPages();
+        site.MapCompletionPages();
+        site.MapReviewPages();
+        site.MapRegradePages();
+        site.MapLtiPages();
+        site.MapLmsSyncPages();
+        site.MapMarkingPages();
+        site.MapSchedulePages();
+        site.MapPrivacyPages();
+        site.MapHelpPages();
+        site.MapSearchPage();
+        site.MapHomePages();
+    }
+}

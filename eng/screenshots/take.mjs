@@ -64,7 +64,7 @@ async function openLab(page) {
   await commandLine.press("Enter");
   await page.locator("#transcript", { hasText: "Created topic" }).waitFor();
   await page.locator(".lab-task[data-state=done]").nth(1).waitFor();
-  await page.locator("#picture table").first().waitFor();
+  await page.locator(".picture-partition").first().waitFor();
 }
 
 async function openIncident(page) {

@@ -25,6 +25,14 @@ public sealed record ClusterSnapshot(
     IReadOnlyList<ClusterSnapshot.Topic> Topics,
     IReadOnlyList<ClusterSnapshot.Group> Groups)
 {
+    /// <summary>The last three clients that wrote to each topic since the cluster started or resumed, by topic and client id.</summary>
+    public IReadOnlyList<Producer> Producers { get; init; } = [];
+
+    /// <summary>A client that wrote to a topic. It may have disconnected since.</summary>
+    /// <param name="ClientId">The client's own name, cut after 64 characters.</param>
+    /// <param name="Topic">The topic's name.</param>
+    public sealed record Producer(string ClientId, string Topic);
+
     /// <summary>A node.</summary>
     /// <param name="Id">Its id.</param>
     /// <param name="Roles">Broker, controller or both.</param>

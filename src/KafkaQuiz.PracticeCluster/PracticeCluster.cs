@@ -140,6 +140,13 @@ public sealed class PracticeCluster : IAsyncDisposable
     /// <summary>Nodes, controller, topics and groups as they are now.</summary>
     public Task<ClusterSnapshot> LookAsync() => State.Loop.RunAsync(() => ValueTask.FromResult(Snapshot.Of(State)));
 
+    /// <summary>The record at an offset of a leader's log; null if there is no such record, partition or leader.</summary>
+    public async Task<StoredRecord?> ReadRecordAsync(string topic, int partition, long offset)
+    {
+        var tail = await State.Loop.RunAsync(() => ValueTask.FromResult(LogTail.Find(State, topic, partition, offset + 1, count: 1)));
+        return tail.Read(offset);
+    }
+
     /// <summary>
     /// Waits until something changes that <see cref="LookAsync"/> shows. Changes that follow each other at once are one wait: look when it
     /// returns, then wait again with the snapshot's number. A machine's clusters share their numbers.

@@ -132,6 +132,7 @@ internal static class Api00Produce
             return Fault(part, ErrorCode.PolicyViolation, cluster.Budget.Full);
         if (batch.ProducerId >= 0 && !partition.Producers.HasRoomFor(batch.ProducerId))
             return Fault(part, ErrorCode.PolicyViolation, RememberedBudget.Full);
+        topic.RecentProducers.Add(context.Header.ClientId);
         var appended = cluster.Replicator.Append(partition, stored);
         // Without another codec it is the client's own bytes that are stored.
         return Answer(partition, appended.BaseOffset, appended.LastOffset, settings.IsLogAppendTime ? now : -1, recompressed: !ReferenceEquals(stored, part.Batch));

@@ -28,7 +28,10 @@ internal static class Snapshot
             cluster.Budget.Limit,
             [.. cluster.Nodes.Values.Select(n => Node(cluster, n, leads.GetValueOrDefault(n.Id), replicas.GetValueOrDefault(n.Id)))],
             [.. cluster.Topics.All.Select(t => new ClusterSnapshot.Topic(t.Name, KafkaId.Text(t.Id), t.IsInternal, [.. t.Partitions.Select(Partition)]))],
-            [.. cluster.Groups.All.Select(g => Group(cluster, g))]);
+            [.. cluster.Groups.All.Select(g => Group(cluster, g))])
+        {
+            Producers = [.. cluster.Topics.All.SelectMany(t => t.RecentProducers.ClientIds.Select(id => new ClusterSnapshot.Producer(id, t.Name)))],
+        };
     }
 
     private static ClusterSnapshot.Node Node(ClusterState cluster, Nodes.Node node, int leads, int replicas)

@@ -19,6 +19,8 @@ internal sealed class Topic(string name, Guid id, ClusterConfigs configs, Dictio
 
     public List<Partition> Partitions { get; } = [];
 
+    public RecentProducers RecentProducers { get; } = new();
+
     /// <summary>Configs set on the topic itself; call <see cref="Reconfigure"/> after changing them.</summary>
     public Dictionary<string, string> Overrides { get; } = overrides;
 

@@ -137,6 +137,7 @@ public sealed partial class PracticeLabTests(Chromium chromium, SharedServer sha
 
         await page.GetByRole(AriaRole.Button, new() { Name = "부트스트랩 주소 복사" }).ClickAsync();
         Assert.Equal(await page.Locator("#servers-now").InnerTextAsync(), await page.EvaluateAsync<string>("navigator.clipboard.readText()"));
+        await page.GetByLabel("브로커 1 장애 메뉴").ClickAsync();
         await page.GetByRole(AriaRole.Button, new() { Name = "브로커 1 느리게" }).ClickAsync();
         await Expect(page.Locator("[data-node='1']")).ToContainTextAsync("500 ms 느림", Patient);
         await page.AssertNoViolationsAsync();

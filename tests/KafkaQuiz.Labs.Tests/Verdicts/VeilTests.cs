@@ -86,9 +86,12 @@ public sealed class VeilTests
         {
             Answers = [new LabAnswer("again", AnswerKind.Number, LocalizedText.Same("how many"), null, []) { Hides = "group-lag" }],
         };
-        Assert.Equal(["active-controller", "group-lag"], OpenFacts.Of(lab, LabMemory.Empty).Order());
+        Assert.Equal(["active-controller", "group-lag", OpenFacts.RecordContent], OpenFacts.Of(lab, LabMemory.Empty).Order());
         var done = new TaskMemory(Noon, Noon);
-        Assert.Equal(["group-lag"], OpenFacts.Of(lab, new LabMemory(new Dictionary<string, TaskMemory> { ["named"] = done })));
+        var named = new LabMemory(new Dictionary<string, TaskMemory> { ["named"] = done });
+        Assert.Equal(["group-lag", OpenFacts.RecordContent], OpenFacts.Of(lab, named).Order());
+        var counted = new LabMemory(new Dictionary<string, TaskMemory> { ["counted"] = done });
+        Assert.Equal(["active-controller"], OpenFacts.Of(lab, counted));
     }
 
     [Fact]

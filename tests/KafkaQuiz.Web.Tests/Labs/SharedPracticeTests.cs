@@ -129,7 +129,7 @@ public sealed class SharedPracticeTests
         });
 
         await staff.OpenAsync($"/classes/{classroom.Id}/members/{members[0].Id}/labs/{work.Session}");
-        Assert.NotEmpty(staff.Page.QuerySelectorAll("#picture .lab-broker"));
+        Assert.NotEmpty(staff.Page.QuerySelectorAll("#picture [data-node]"));
         Assert.Equal((true, false), nodes.IsAwake(work.Session));
     }
 

@@ -7,6 +7,7 @@ using KafkaQuiz.Web.Features.Labs.Exams;
 using KafkaQuiz.Web.Features.Labs.Incidents;
 using KafkaQuiz.Web.Features.Labs.Json;
 using KafkaQuiz.Web.Features.Labs.Pages;
+using KafkaQuiz.Web.Features.Labs.Pictures;
 using KafkaQuiz.Web.Features.Labs.Practice;
 using KafkaQuiz.Web.Features.Labs.Practice.Sharing;
 using KafkaQuiz.Web.Features.Labs.Programs;
@@ -78,6 +79,7 @@ internal static class LabsSetup
         pages.MapLabRoutes();
         pages.MapProgramRoutes();
         pages.MapPracticeRoutes();
+        pages.MapRecordRoute();
         pages.MapIncidentRoutes();
         pages.MapExamRoutes();
         pages.MapLiveRoute();

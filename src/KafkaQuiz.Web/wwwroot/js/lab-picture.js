@@ -1,4 +1,6 @@
 // The live picture of a practice cluster, and its buttons. Without it they are forms that load the page again.
+import { offerRecords } from "./lab-record.js";
+import { patch } from "./patch.js";
 
 /** Draws each picture that the server sends; what was open stays open, and the focus stays where it was. */
 export function showPictures(events) {
@@ -8,26 +10,39 @@ export function showPictures(events) {
 
   function draw() {
     if (next === null || pressed) return;
-    const toggled = new Map([...picture.querySelectorAll("details")].map((one) => [keyOf(one), one.open]));
-    const focused = picture.contains(document.activeElement) ? nameOf(document.activeElement) : null;
-    picture.innerHTML = next;
+    const focused = picture.contains(document.activeElement) ? document.activeElement : null;
+    const owner = focused?.closest("[data-node], .picture-partition");
+    patch(picture, next);
     next = null;
-    for (const one of picture.querySelectorAll("details")) if (toggled.has(keyOf(one))) one.open = toggled.get(keyOf(one));
-    if (focused === null) return;
-    const again = [...picture.querySelectorAll("button, summary, [tabindex]")].find((one) => nameOf(one).name === focused.name)
-      // A button that is gone, such as "stop", leaves the focus at its broker.
-      ?? picture.querySelector(`[data-node="${focused.node}"] button`);
-    again?.focus({ preventScroll: true });
+    if (!focused || focused === document.activeElement) return;
+    // A button that is gone leaves the focus at its broker, and a record at the oldest one that its row still shows.
+    (focused.isConnected ? focused : owner?.querySelector("button, a"))?.focus({ preventScroll: true });
   }
 
   events.addEventListener("picture", (event) => { next = event.data; draw(); });
   // What is pressed must not be replaced between the press and the click.
   picture.addEventListener("pointerdown", () => { pressed = true; });
   for (const end of ["pointerup", "pointercancel"]) addEventListener(end, () => { pressed = false; setTimeout(draw); });
+  closeMenus(picture);
+  offerRecords(picture, words("닫기", "Close"));
+}
 
-  function keyOf(details) { return details.className + details.querySelector("summary code")?.textContent; }
-  function nameOf(element) {
-    return { name: element.getAttribute("aria-label") ?? element.textContent, node: element.closest("[data-node]")?.dataset.node };
+/** A broker's menu closes after a choice, with Escape, and when the pointer or the focus goes elsewhere. */
+function closeMenus(picture) {
+  const openMenu = () => picture.querySelector(".picture-menu[open]");
+  function close(menu) {
+    if (menu.contains(document.activeElement)) menu.querySelector("summary").focus();
+    menu.open = false;
+  }
+
+  picture.addEventListener("submit", () => { if (openMenu()) close(openMenu()); });
+  picture.addEventListener("keydown", (event) => {
+    if (event.key !== "Escape" || !openMenu()) return;
+    event.stopPropagation();
+    close(openMenu());
+  });
+  for (const kind of ["pointerdown", "keyup"]) {
+    document.addEventListener(kind, (event) => { if (openMenu()?.contains(event.target) === false) openMenu().open = false; });
   }
 }
 

@@ -169,7 +169,7 @@ public sealed class LiveTests(ClassPeople people) : IClassFixture<ClassPeople>
 
         var address = $"/classes/{made.Class.Id}/members/{made.Members[Who.Learner].Id}/labs/{work.Session}";
         await assistant.OpenAsync(address);
-        Assert.NotEmpty(assistant.Page.QuerySelectorAll("#picture .lab-broker"));
+        Assert.NotEmpty(assistant.Page.QuerySelectorAll("#picture [data-node]"));
         Assert.NotEmpty(assistant.Page.QuerySelectorAll(".lab-task"));
         Assert.Empty(assistant.Page.QuerySelectorAll("main form, main input"));
         Assert.DoesNotContain("typed-by-the-learner", assistant.Page.Source.Text, StringComparison.Ordinal);

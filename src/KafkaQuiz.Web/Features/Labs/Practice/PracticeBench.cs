@@ -1,6 +1,7 @@
 using KafkaQuiz.Bench;
 using KafkaQuiz.Labs.Egress;
 using KafkaQuiz.Practice;
+using KafkaQuiz.Web.Features.Labs.Pictures;
 
 namespace KafkaQuiz.Web.Features.Labs.Practice;
 
@@ -11,6 +12,7 @@ internal sealed class PracticeBench(Guid session, BenchRecord record, Workbench 
     private const int MostTaken = 50;
 
     private readonly Queue<Guid> _taken = new();
+    private readonly PictureSource _pictures = new();
 
     public Guid Session => session;
 
@@ -48,7 +50,14 @@ internal sealed class PracticeBench(Guid session, BenchRecord record, Workbench 
     public async Task<(long Machine, long Terminal)> StateAsync() => (await bench.Machine.WaitForChangeAsync(-1, CancellationToken.None), bench.Terminal.Transcript.End);
 
     /// <summary>What the learner is still to find out of the cluster: pictures leave it out.</summary>
-    public IReadOnlySet<string> Asked { get; set; } = new HashSet<string>();
+    public IReadOnlySet<string> Asked
+    {
+        get => _pictures.Asked;
+        set => _pictures.Asked = value;
+    }
+
+    /// <summary>Completes when <see cref="Asked"/> next changes.</summary>
+    public Task WhenAskedChanges => _pictures.WhenAskedChanges;
 
     /// <summary>The state that was saved last; it begins as none is.</summary>
     public (long Machine, long Terminal) Saved { get; set; } = (-1, -1);
@@ -63,7 +72,11 @@ internal sealed class PracticeBench(Guid session, BenchRecord record, Workbench 
         var snapshot = cluster is null ? null : await cluster.LookAsync();
         List<NamedAddress> named = [];
         foreach (var address in record.Servers) named.Add(new(address, await bench.ServingAsync([address]) is not null));
-        return new PracticePicture(snapshot is null ? null : PracticePicture.Without(snapshot, Asked), await ServersAsync(), named, FailedStart()) { RestoredFrom = RestoredFrom };
+        return new PracticePicture(snapshot is null ? null : PracticePicture.Without(snapshot, Asked), await ServersAsync(), named, FailedStart())
+        {
+            RestoredFrom = RestoredFrom,
+            Drawing = cluster is null || snapshot is null ? null : await _pictures.DrawAsync(cluster, snapshot),
+        };
     }
 
     /// <summary>The newest server, where it ended by itself with an error: what it said about it.</summary>
@@ -88,6 +101,9 @@ public sealed record PracticePicture(ClusterSnapshot? Cluster, string? Servers, 
 {
     /// <summary>The moment that the cluster went on from on another server, where something that came after may be missing; else null.</summary>
     public DateTimeOffset? RestoredFrom { get; init; }
+
+    /// <summary>What the page draws of <see cref="Cluster"/>; null before a server was started.</summary>
+    public ClusterDrawing? Drawing { get; init; }
 
     /// <summary>Stands for a number that the learner is still to find out.</summary>
     public const int Asked = -2;

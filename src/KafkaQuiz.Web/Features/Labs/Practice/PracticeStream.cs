@@ -15,13 +15,25 @@ internal static class PracticeStream
     public static async IAsyncEnumerable<SseItem<string>> PicturesAsync(PracticeBench bench, string path, IServiceProvider services, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         string? shown = null;
-        for (var change = -1L; ;)
+        var clusterChange = bench.Bench.Machine.WaitForChangeAsync(-1, cancellationToken);
+        var askedChange = bench.WhenAskedChanges;
+        while (true)
         {
-            change = await bench.Bench.Machine.WaitForChangeAsync(change, cancellationToken);
+            // An answer uncovers part of the picture without changing the cluster.
+            await Task.WhenAny(clusterChange, askedChange);
+            if (clusterChange.IsCompleted) clusterChange = bench.Bench.Machine.WaitForChangeAsync(await LatestAsync(), cancellationToken);
+            askedChange = bench.WhenAskedChanges;
             var html = await Fragment.RenderAsync<PicturePanel>(
                 services, (nameof(PicturePanel.Picture), await bench.LookAsync()), (nameof(PicturePanel.Path), path), (nameof(PicturePanel.Live), true));
             if (html != shown) yield return new SseItem<string>(shown = html, "picture");
             await Task.Delay(Between, cancellationToken);
+        }
+
+        // The picture that follows shows the changes that came during the pause, too.
+        async Task<long> LatestAsync()
+        {
+            await clusterChange;
+            return await bench.Bench.Machine.WaitForChangeAsync(-1, cancellationToken);
         }
     }
 

@@ -1,0 +1,80 @@
+using KafkaQuiz.Practice.Logs;
+using KafkaQuiz.Practice.Snapshots;
+using KafkaQuiz.Protocol;
+
+namespace KafkaQuiz.Practice;
+
+/// <summary>
+/// Reads the newest records of partitions, again and again. The cost does not grow with a log's length: batches are found from the end,
+/// unpacked off the cluster's loop, and not unpacked again by the next call. Safe for concurrent use.
+/// </summary>
+public sealed class RecordPreviewReader
+{
+    /// <summary>The most records that a call returns for one partition.</summary>
+    public const int MaxCount = 24;
+
+    /// <summary>A batch that unpacks to more is shown by its offsets alone.</summary>
+    private const int MaxUnpackedBytes = 4 * 1024 * 1024;
+
+    /// <summary>The batches of the last call. The key is not the batch itself, which would keep deleted records in memory.</summary>
+    private volatile Dictionary<(long BaseOffset, uint Crc, int Size), RecordPreview[]> _unpacked = [];
+
+    /// <summary>The newest records of each partition, oldest first; none for a partition that has no leader or does not exist.</summary>
+    /// <param name="cluster">The cluster to read.</param>
+    /// <param name="partitions">Each with the offset before which to stop, so that the result matches an earlier snapshot.</param>
+    /// <param name="count">Records for each partition, 1 to <see cref="MaxCount"/>.</param>
+    public async Task<IReadOnlyDictionary<(string Topic, int Partition), IReadOnlyList<RecordPreview>>> ReadAsync(
+        PracticeCluster cluster, IReadOnlyList<(string Topic, int Partition, long EndOffset)> partitions, int count)
+    {
+        ArgumentNullException.ThrowIfNull(cluster);
+        ArgumentNullException.ThrowIfNull(partitions);
+        ArgumentOutOfRangeException.ThrowIfLessThan(count, 1);
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(count, MaxCount);
+        var tails = await cluster.State.Loop.RunAsync(() => ValueTask.FromResult(
+            partitions.Select(wanted => LogTail.Find(cluster.State, wanted.Topic, wanted.Partition, wanted.EndOffset, count)).ToList()));
+
+        var earlier = _unpacked;
+        Dictionary<(long BaseOffset, uint Crc, int Size), RecordPreview[]> unpacked = [];
+        Dictionary<(string Topic, int Partition), IReadOnlyList<RecordPreview>> result = [];
+        foreach (var (wanted, tail) in partitions.Zip(tails))
+        {
+            List<RecordPreview> records = [];
+            foreach (var (batch, transaction) in tail.Batches)
+            {
+                var key = (batch.BaseOffset, batch.Header.Crc, batch.Size);
+                unpacked[key] = earlier.GetValueOrDefault(key) ?? Unpack(batch);
+                var kept = unpacked[key].Where(record => record.Offset >= tail.StartOffset && record.Offset < wanted.EndOffset);
+                records.AddRange(kept.Select(record => record with { Transaction = transaction }));
+            }
+            result[(wanted.Topic, wanted.Partition)] = [.. records.TakeLast(count)];
+        }
+        _unpacked = unpacked;
+        return result;
+    }
+
+    private static RecordPreview[] Unpack(Batch batch)
+    {
+        try
+        {
+            return [.. batch.Header.ReadRecords(MaxUnpackedBytes).TakeLast(MaxCount).Select(record => Preview(batch, record))];
+        }
+        catch (MalformedMessageException)
+        {
+            int count = Math.Min(batch.Count, MaxCount);
+            return [.. Enumerable.Range(0, count).Select(i => new RecordPreview(batch.NextOffset - count + i, StoredRecordKind.Unread))];
+        }
+    }
+
+    private static RecordPreview Preview(Batch batch, Record record)
+    {
+        var preview = new RecordPreview(record.Offset, LogTail.KindOf(batch, record));
+        if (batch.IsControl || record.Key is not { } key)
+            return preview;
+        int hash = 0;
+        foreach (byte part in key.Span)
+            hash = unchecked((31 * hash) + part);
+        // A copy, because a slice would keep the whole unpacked batch in memory.
+        byte[] start = key[..Math.Min(key.Length, RecordPreview.MaxKeyBytes)].ToArray();
+        return preview with { Key = start, KeyLength = key.Length, KeyHash = hash & int.MaxValue };
+    }
+}

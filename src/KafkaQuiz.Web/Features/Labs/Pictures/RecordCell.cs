@@ -1,0 +1,54 @@
+using System.Globalization;
+using KafkaQuiz.Practice;
+using static KafkaQuiz.Web.Languages.Language;
+
+namespace KafkaQuiz.Web.Features.Labs.Pictures;
+
+/// <summary>How a record looks in its partition's row.</summary>
+/// <param name="Label">Up to three characters, so that colour is not all that tells keys apart.</param>
+/// <param name="Classes">CSS classes.</param>
+/// <param name="Description">Its tooltip and accessible name.</param>
+internal sealed record RecordCell(string Label, string Classes, string Description)
+{
+    /// <summary>The number of <c>key-N</c> classes in picture.css.</summary>
+    private const int Colours = 11;
+
+    public static RecordCell From(RecordPreview record, long highWatermark)
+    {
+        var cell = FromContent(record);
+        cell = cell with { Description = T($"오프셋 {record.Offset}", $"Offset {record.Offset}") + cell.Description };
+        if (record.Kind == StoredRecordKind.Tombstone) cell = cell.With("tombstone", T("툼스톤", "tombstone"));
+        if (record.Transaction == RecordTransaction.Aborted) cell = cell.With("aborted", T("중단된 트랜잭션", "aborted transaction"));
+        if (record.Transaction == RecordTransaction.Open) cell = cell.With("pending", T("진행 중인 트랜잭션", "open transaction"));
+        if (record.Offset >= highWatermark) cell = cell.With("pending", T("복제 대기 중", "not yet replicated"));
+        return cell;
+    }
+
+    /// <summary>Keys tend to differ at the start of a name (alice, bob) or in a number at the end (user-7, user-12).</summary>
+    public static string Abbreviate(string key)
+    {
+        if (key.Length == 0) return "\"\"";
+        if (key.Length <= 3 && key.All(char.IsAscii)) return key;
+        string digits = key[(key.AsSpan().LastIndexOfAnyExceptInRange('0', '9') + 1)..];
+        if (digits.Length == key.Length) return digits[^3..];
+
+        string first = StringInfo.GetNextTextElement(key);
+        if (digits.Length > 0) return first + digits[Math.Max(0, digits.Length - 2)..];
+        return key.Take(3).All(char.IsAscii) ? key[..3] : first + StringInfo.GetNextTextElement(key, first.Length);
+    }
+
+    private static RecordCell FromContent(RecordPreview record)
+    {
+        if (record.Kind == StoredRecordKind.Unread) return new("", "plain", "");
+        if (record.Kind == StoredRecordKind.CommitMarker) return new("✓", "marker", T(", 커밋 마커", ", commit marker"));
+        if (record.Kind == StoredRecordKind.AbortMarker) return new("✕", "marker", T(", 중단 마커", ", abort marker"));
+        if (record.Key is not { } bytes) return new("–", "plain", T(", 키 없음", ", no key"));
+
+        var key = BytesText.From(bytes.Span, record.KeyLength);
+        string label = key.IsBinary ? "x" + key.Text[^2..] : Abbreviate(key.Text);
+        return new(label, $"key-{record.KeyHash % Colours}", T(", 키 ", ", key ") + key.Text + (key.IsCut ? "…" : ""));
+    }
+
+    private RecordCell With(string cssClass, string remark) =>
+        this with { Classes = $"{Classes} {cssClass}", Description = $"{Description}, {remark}" };
+}

@@ -1,0 +1,67 @@
+using KafkaQuiz.EndToEnd.Support;
+using Microsoft.Playwright;
+using static Microsoft.Playwright.Assertions;
+
+namespace KafkaQuiz.EndToEnd.Journeys;
+
+/// <summary>The live picture of a practice cluster in a real browser.</summary>
+[Trait("Category", "External")]
+public sealed class ClusterPictureTests(Chromium chromium, SharedServer shared)
+{
+    private const string Topic = "--bootstrap-server localhost:9092 --topic orders";
+
+    private static readonly LocatorAssertionsToContainTextOptions Patient = new() { Timeout = Patience.Milliseconds };
+    private static readonly LocatorAssertionsToHaveCountOptions PatientCount = new() { Timeout = Patience.Milliseconds };
+
+    [Theory]
+    [InlineData(1366, ColorScheme.Light)]
+    [InlineData(1280, ColorScheme.Dark)]
+    public async Task A_keyboard_reads_a_record_and_keeps_its_place_while_the_cluster_changes(int width, ColorScheme scheme)
+    {
+        await using var profile = await chromium.NewProfileAsync("en-GB", width: width, height: 768, scheme: scheme);
+        var page = await profile.NewPageAsync();
+        page.SetDefaultTimeout(Patience.Milliseconds);
+        await page.GotoAsync($"{(await shared.GetAsync()).Address}labs/six-partitions");
+        await page.Locator("button[value=practice]").ClickAsync();
+        await page.WaitForLoadStateAsync();
+        await RunAsync(page, $"kafka-topics.sh {Topic} --create --replica-assignment 1:2:3,2:3:1,3:1:2");
+        await Expect(page.Locator(".picture-news")).ToContainTextAsync("Topic orders was created.", Patient);
+        await RunAsync(
+            page, $"printf 'a:first\\na:second\\n' | kafka-console-producer.sh {Topic} --property parse.key=true --property key.separator=:");
+        var records = page.Locator("a.picture-record");
+        await Expect(records).ToHaveCountAsync(2, PatientCount);
+        await RunAsync(page, $"kafka-console-consumer.sh {Topic} --group billing --from-beginning");
+        await Expect(page.Locator(".picture-reader .picture-client")).ToHaveCountAsync(3, PatientCount);
+        await Expect(page.Locator(".picture-partition").Last).ToBeInViewportAsync(new() { Ratio = 0.99f });
+
+        await records.Last.FocusAsync();
+        await page.Keyboard.PressAsync("ArrowLeft");
+        await page.Keyboard.PressAsync("Enter");
+        await Expect(page.Locator("dialog [data-field=value]")).ToContainTextAsync("first", Patient);
+        await page.GetByRole(AriaRole.Link, new() { Name = "Next record" }).PressAsync("Enter");
+        await Expect(page.Locator("dialog [data-field=value]")).ToContainTextAsync("second", Patient);
+        await page.AssertNoViolationsAsync();
+        await page.Keyboard.PressAsync("Escape");
+        await Expect(records.First).ToBeFocusedAsync();
+
+        // A click by script leaves the focus where it is.
+        await page.GetByRole(AriaRole.Button, new() { Name = "Stop broker 2" }).EvaluateAsync("button => button.click()");
+        await Expect(page.Locator(".picture-partition .picture-replica.out")).ToHaveCountAsync(3, PatientCount);
+        await Expect(page.Locator(".picture-partition").Nth(1).Locator(".leader")).ToContainTextAsync("3", Patient);
+        await Expect(records.First).ToBeFocusedAsync();
+
+        var menu = page.GetByLabel("Faults of broker 1");
+        await menu.PressAsync("Enter");
+        await page.GetByRole(AriaRole.Button, new() { Name = "Slow broker 1" }).PressAsync("Enter");
+        await Expect(page.Locator("[data-node='1']")).ToContainTextAsync("slow by 500 ms", Patient);
+        await Expect(menu).ToBeFocusedAsync();
+        await Expect(page.Locator(".picture-menu[open]")).ToHaveCountAsync(0);
+        await page.AssertNoViolationsAsync();
+    }
+
+    private static async Task RunAsync(IPage page, string line)
+    {
+        await page.Locator("#line").FillAsync(line);
+        await page.Locator("#line").PressAsync("Enter");
+    }
+}

@@ -1,0 +1,94 @@
+using KafkaQuiz.Practice;
+using KafkaQuiz.Web.Features.Labs.Pictures;
+using static KafkaQuiz.Web.Tests.Labs.Pictures.Snapshots;
+
+namespace KafkaQuiz.Web.Tests.Labs.Pictures;
+
+/// <summary>The sentence that the picture says about a change.</summary>
+public sealed class ChangeExplanationTests
+{
+    private static readonly ClusterSnapshot Healthy = Cluster(Partition(), Partition());
+
+    [Fact]
+    public void New_records_and_commits_need_no_sentence() =>
+        Assert.Null(ChangeExplanation.Between(Healthy.WithCommit(3), Cluster(Partition(end: 9), Partition()).WithCommit(9)));
+
+    [Fact]
+    public void An_election_is_explained_by_the_broker_that_failed()
+    {
+        var after = Cluster(Partition(2, [2, 3]), Partition(3, [2, 3])).WithNode(Node(1, NodeProcess.Stopped));
+        var sentence = ChangeExplanation.Between(Healthy, after)!;
+        Assert.Equal(
+            "Broker 1 became unavailable, so the controller elected broker 2 leader of orders-0 (1 other partition also changed leader).",
+            sentence.En);
+        Assert.Equal("브로커 1을 쓸 수 없게 되어 컨트롤러가 브로커 2를 orders-0의 새 리더로 선출했습니다(다른 파티션 1개도 리더 변경).", sentence.Ko);
+    }
+
+    [Fact]
+    public void Leadership_that_moves_between_healthy_brokers_blames_none()
+    {
+        var (preferred, other) = (Cluster(Partition(1)), Cluster(Partition(2)));
+        Assert.Equal("Leadership of orders-0 moved from broker 2 to its preferred leader, broker 1.", English(other, preferred));
+        Assert.Equal("orders-0의 리더가 브로커 1에서 브로커 2로 바뀌었습니다.", ChangeExplanation.Between(preferred, other)!.Ko);
+    }
+
+    [Fact]
+    public void A_partition_that_loses_and_regains_its_leader_has_deleted_nothing()
+    {
+        var (online, offline) = (Cluster(Partition(start: 4)), Cluster(Partition(-1, [], end: 0)));
+        Assert.Equal("No eligible replica is left to lead orders-0, so reads and writes there fail.", English(online, offline));
+        Assert.Equal("Broker 1 was elected leader of orders-0, which had none.", English(offline, online));
+    }
+
+    [Fact]
+    public void A_follower_leaves_and_rejoins_the_isr()
+    {
+        var shrunk = Cluster(Partition(isr: [1, 3]), Partition(isr: [1, 3]));
+        Assert.Equal(
+            "Broker 2 no longer keeps up with the leader, so it left the ISR of orders-0 and 1 other partition.", English(Healthy, shrunk));
+        Assert.Equal("Broker 2 caught up with the leader and joined the ISR of orders-0 and 1 other partition.", English(shrunk, Healthy));
+    }
+
+    [Fact]
+    public void A_killed_broker_is_not_noticed_at_once() => Assert.Equal(
+        "Broker 1 stopped without warning, which the cluster notices only after a timeout.",
+        English(Healthy, Healthy.WithNode(Node(1, NodeProcess.Killed))));
+
+    [Fact]
+    public void A_new_controller_is_named() =>
+        Assert.Equal("The quorum elected node 2 as the active controller.", English(Healthy, Healthy with { Controller = 2 }));
+
+    [Fact]
+    public void A_rebalance_is_explained_when_it_begins_and_when_it_ends()
+    {
+        var alone = Healthy.WithGroup("Stable", Member("a", 0, 1));
+        var joining = Healthy.WithGroup("PreparingRebalance", Member("a", 0, 1), Member("b"));
+        var shared = Healthy.WithGroup("Stable", Member("a", 0), Member("b", 1));
+        Assert.Equal("b joined group billing, so a rebalance began.", English(alone, joining));
+        Assert.Equal("Group billing finished rebalancing: a owns 1 partition, b owns 1 partition.", English(joining, shared));
+        Assert.Equal("b left group billing, so it rebalanced: a owns 2 partitions.", English(shared, alone));
+        Assert.StartsWith("The last consumer left", English(alone, Healthy.WithGroup("Empty")), StringComparison.Ordinal);
+        Assert.Null(English(shared, shared));
+    }
+
+    [Fact]
+    public void Consumers_with_one_client_id_are_told_apart()
+    {
+        var twins = Healthy.WithGroup("Stable", Member("app", 0) with { Id = "app-1a2b" }, Member("app", 1) with { Id = "app-3c4d" });
+        Assert.EndsWith("app#1a2b owns 1 partition, app#3c4d owns 1 partition.", English(Healthy, twins), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Changes_to_topics_and_logs_are_explained()
+    {
+        var (one, none) = (Cluster(Partition()), Healthy with { Topics = [] });
+        Assert.Equal("Topic orders was created.", English(none, one));
+        Assert.Equal("Topic orders was deleted.", English(one, none));
+        Assert.Equal("orders now has 2 partitions, and existing records stay where they are.", English(one, Healthy));
+        Assert.Equal("A reassignment changed the brokers that hold orders-0 to 1, 2.", English(one, Cluster(Partition(replicas: [1, 2]))));
+        Assert.Contains("before offset 5 were deleted", English(one, Cluster(Partition(start: 5))), StringComparison.Ordinal);
+        Assert.Contains("read those records again", English(one.WithCommit(7), one.WithCommit(2)), StringComparison.Ordinal);
+    }
+
+    private static string? English(ClusterSnapshot before, ClusterSnapshot after) => ChangeExplanation.Between(before, after)?.En;
+}

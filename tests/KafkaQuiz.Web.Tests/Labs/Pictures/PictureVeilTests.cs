@@ -21,7 +21,6 @@ public sealed class PictureVeilTests(TestSite site) : IClassFixture<TestSite>
         ["cluster-id"] = n => Cluster(Partition()) with { ClusterId = $"id-{n}" },
         ["brokers"] = n => n == 1 ? Cluster(Partition()) : Cluster(Partition(4, replicas: [4, 1, 2])).WithNode(Node(4)),
         ["active-controller"] = n => Cluster(Partition()) with { Controller = n },
-        ["other-voter"] = n => Cluster(Partition()) with { Controller = n },
         ["voters"] = WithObserver,
         ["observers"] = WithObserver,
         ["partitions"] = n => Cluster([.. Enumerable.Repeat(Partition(), n)]).WithCommit(1, partition: n - 1),

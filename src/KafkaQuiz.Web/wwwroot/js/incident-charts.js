@@ -38,7 +38,7 @@ export function startTimeCursor() {
   panel.addEventListener("focusout", () => setTimeout(() => {
     if (!panel.querySelector("input:focus, input:hover")) moveTo(null);
   }));
-  new MutationObserver(draw).observe(panel, { childList: true });
+  panel.addEventListener("patched", draw);
 }
 
 /** @param {Event} event */

@@ -5,7 +5,7 @@
 const localAttributes = ["open", "data-new"];
 
 /**
- * Added elements get the attribute data-new, so that CSS can animate them.
+ * Added elements get the attribute data-new, so that CSS can animate them. The target then gets the event "patched".
  * @param {Element} target
  * @param {string} html its new content
  */
@@ -14,6 +14,7 @@ export function patch(target, html) {
   template.innerHTML = html;
   patchChildren(target, template.content);
   target.addEventListener("animationend", forgetNew);
+  target.dispatchEvent(new Event("patched"));
 }
 
 /** @param {Event} event */

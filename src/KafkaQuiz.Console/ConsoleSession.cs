@@ -11,7 +11,6 @@ namespace KafkaQuiz.Console;
 public sealed class ConsoleSession : IAsyncDisposable
 {
     private readonly ConcurrentBag<Task> _following = [];
-    private readonly ConcurrentDictionary<int, StartedServer> _started = new();
     private readonly CancellationTokenSource _end = new();
     private string? _advice;
 
@@ -43,7 +42,7 @@ public sealed class ConsoleSession : IAsyncDisposable
     public ConsoleJobs Jobs { get; }
 
     /// <summary>Commands that only this session has, by name.</summary>
-    public IDictionary<string, ExtraCommand> ExtraCommands { get; } =
+    public IDictionary<string, ExtraCommand> ExtraCommands { get; private init; } =
         new ConcurrentDictionary<string, ExtraCommand>(StringComparer.Ordinal);
 
     /// <summary>The computer for nodes of the learner's own, or null: kafka-storage and kafka-server-start then say that there is none.</summary>
@@ -63,6 +62,22 @@ public sealed class ConsoleSession : IAsyncDisposable
     /// <summary>Source of what the tools draw at random: group ids of consumers without a group, partitions of records without a key.</summary>
     public Random Random { get; init; } = new();
 
+    /// <summary>
+    /// Another shell on the same computer. It shares the files, servers and extra commands, and has its own variables, current folder
+    /// and jobs. The caller disposes of it.
+    /// </summary>
+    public ConsoleSession CreateSibling() => new(Cluster)
+    {
+        Client = Client,
+        Limits = Limits,
+        Files = new VirtualFiles(Files),
+        ExtraCommands = ExtraCommands,
+        Machine = Machine,
+        Language = Language,
+        Time = Time,
+        ServersByProcess = ServersByProcess,
+    };
+
     /// <summary>Ends the background jobs as Ctrl+C would and waits for them.</summary>
     public async ValueTask DisposeAsync()
     {
@@ -74,20 +89,23 @@ public sealed class ConsoleSession : IAsyncDisposable
     /// <summary>Names of the cluster's things, for completion.</summary>
     internal Completing.ClusterNames Names { get; } = new();
 
+    private ConcurrentDictionary<int, StartedServer> ServersByProcess { get; init; } = new();
+
     /// <summary>Copies a server's log to where its start sent it, until it ends or the session does.</summary>
     private void Follow(IMachineServer server, TextWriter output) => _following.Add(CopyAsync(server, output));
 
     /// <summary>The properties file that a server was started with in this session.</summary>
-    internal string PathOf(IMachineServer server) => _started.GetValueOrDefault(server.ProcessId)?.Properties ?? "server.properties";
+    internal string PathOf(IMachineServer server) =>
+        ServersByProcess.GetValueOrDefault(server.ProcessId)?.Properties ?? "server.properties";
 
-    internal IReadOnlyList<StartedServer> StartedServers => [.. _started.Values.OrderBy(s => s.ProcessId)];
+    internal IReadOnlyList<StartedServer> StartedServers => [.. ServersByProcess.Values.OrderBy(s => s.ProcessId)];
 
     /// <param name="server">A process that runs.</param>
     /// <param name="properties">The file it was started with.</param>
     /// <param name="log">The file that its log goes to from its beginning on; null where it goes elsewhere.</param>
     internal void Started(IMachineServer server, string properties, string? log)
     {
-        _started[server.ProcessId] = new StartedServer(server.ProcessId, properties, log);
+        ServersByProcess[server.ProcessId] = new StartedServer(server.ProcessId, properties, log);
         if (log is not null)
             Follow(server, new FileWriter(Files, log));
     }

@@ -36,12 +36,14 @@ public sealed class Workbench : IAsyncDisposable
     /// <summary>A machine that woke counts its changes from 0 again: numbers of before must not come back.</summary>
     private readonly long _born = TimeProvider.System.GetTimestamp();
 
-    private Workbench(PracticeMachine machine, Func<ConsoleSession, ConsoleTerminal> terminal, WorkbenchOptions options)
+    private Workbench(
+        PracticeMachine machine, Func<ConsoleSession, ConsoleTerminal> terminal, WorkbenchOptions options, TerminalMemory? second = null)
     {
         Machine = machine;
         ProgramRuns = new Programs.ProgramRuns(this);
         var adapter = new MachineOfConsole(machine);
         Terminal = terminal(new ConsoleSession(ConsoleCluster.On(adapter)) { Machine = adapter, Language = options.Language, Time = machine.Time });
+        Terminals = [Terminal, new ConsoleTerminal(Terminal.Session.CreateSibling(), second ?? new TerminalMemory())];
         if (PracticeSimulation.Find(machine) is { } simulation) Incident = new IncidentBench(this, simulation);
     }
 
@@ -54,8 +56,11 @@ public sealed class Workbench : IAsyncDisposable
     /// <summary>The runs of a programming lab.</summary>
     public Programs.ProgramRuns ProgramRuns { get; }
 
-    /// <summary>The learner's terminal.</summary>
+    /// <summary>The learner's first terminal.</summary>
     public ConsoleTerminal Terminal { get; }
+
+    /// <summary><see cref="Terminal"/> and a second one with the same files, so that a producer and a consumer can run together.</summary>
+    public IReadOnlyList<ConsoleTerminal> Terminals { get; }
 
     /// <summary>Its clock: the wall clock plus what it was advanced by.</summary>
     public TimeProvider Time => Machine.Time;
@@ -92,7 +97,7 @@ public sealed class Workbench : IAsyncDisposable
     /// <exception cref="IOException">They cannot be written.</exception>
     public async Task SaveAsync(string path, CancellationToken cancel = default)
     {
-        await TerminalFile.WriteAsync(TerminalFile.Of(path), Terminal.Memory, cancel);
+        await TerminalFile.WriteAsync(TerminalFile.Of(path), GetTerminalMemory(), cancel);
         await Machine.SaveAsync(path, cancel);
     }
 
@@ -102,7 +107,7 @@ public sealed class Workbench : IAsyncDisposable
     /// <exception cref="IOException">They cannot be written; the bench goes on.</exception>
     public async Task SleepAsync(string path, CancellationToken cancel = default)
     {
-        await TerminalFile.WriteAsync(TerminalFile.Of(path), Terminal.Memory, cancel);
+        await TerminalFile.WriteAsync(TerminalFile.Of(path), GetTerminalMemory(), cancel);
         await Machine.SleepAsync(path, cancel);
     }
 
@@ -118,7 +123,7 @@ public sealed class Workbench : IAsyncDisposable
         var machine = await PracticeMachine.WakeAsync(path, MachineOptions(options), cancel);
         try
         {
-            return new Workbench(machine, session => new ConsoleTerminal(session, memory), options);
+            return new Workbench(machine, session => new ConsoleTerminal(session, memory), options, memory.Second);
         }
         catch
         {
@@ -249,6 +254,14 @@ public sealed class Workbench : IAsyncDisposable
             : cluster.StartBrokerAsync(node);
     }
 
+    private TerminalMemory GetTerminalMemory()
+    {
+        var second = Terminals[1];
+        if (second.Transcript.End == 0) return Terminal.Memory;
+        var withoutShared = second.Memory with { Files = new Dictionary<string, string>(), Folders = [], Servers = [] };
+        return Terminal.Memory with { Second = withoutShared };
+    }
+
     private static PracticeMachineOptions MachineOptions(WorkbenchOptions options) => new()
     {
         Time = options.Time,
@@ -271,7 +284,7 @@ public sealed class Workbench : IAsyncDisposable
     {
         try
         {
-            await Terminal.DisposeAsync();
+            await Task.WhenAll(Terminals.Select(terminal => terminal.DisposeAsync().AsTask()));
         }
         finally
         {

@@ -15,9 +15,24 @@ public sealed class VirtualFiles
     /// <summary>Where a session begins, and what <c>~</c> means.</summary>
     public const string Home = "/home/kafka";
 
-    private readonly SortedDictionary<string, StringBuilder> _files = new(StringComparer.Ordinal);
-    private readonly SortedSet<string> _folders = new(StringComparer.Ordinal) { "/", "/home", Home, "/tmp" };
-    private readonly Lock _lock = new();
+    private readonly SortedDictionary<string, StringBuilder> _files;
+    private readonly SortedSet<string> _folders;
+    private readonly Lock _lock;
+
+    public VirtualFiles()
+    {
+        _files = new(StringComparer.Ordinal);
+        _folders = new(StringComparer.Ordinal) { "/", "/home", Home, "/tmp" };
+        _lock = new();
+    }
+
+    /// <summary>The same files and folders as <paramref name="shared"/>, with a current folder of its own.</summary>
+    internal VirtualFiles(VirtualFiles shared)
+    {
+        _files = shared._files;
+        _folders = shared._folders;
+        _lock = shared._lock;
+    }
 
     /// <summary>Full paths of all files, in order.</summary>
     public IReadOnlyList<string> Paths

@@ -24,10 +24,10 @@ public sealed class LabPageTests(Chromium chromium, SharedServer shared)
     {
         await using var profile = await chromium.NewProfileAsync(language, width: 1366, height: height);
         var page = await StartAsync(profile, lab);
-        foreach (var part in new[] { ".lab-task[data-state=open] .prose", "#picture [data-node='1']", "#transcript", "#line", "#prompt button" })
+        foreach (var part in new[] { ".lab-task[data-state=open] .prose", "#picture [data-node='1']", "#terminal-1 .terminal-screen", "#line", "#prompt button" })
         {
             var box = await page.Locator(part).First.BoundingBoxAsync();
-            Assert.True(box is not null && box.Y >= 60 && box.Y + box.Height <= height && box.X >= 0 && box.X + box.Width <= 1366, $"{part} lies at {box?.X},{box?.Y} and is {box?.Width} x {box?.Height}.");
+            Assert.True(box is not null && box.Y >= 44 && box.Y + box.Height <= height && box.X >= 0 && box.X + box.Width <= 1366, $"{part} lies at {box?.X},{box?.Y} and is {box?.Width} x {box?.Height}.");
         }
         if (height == 768)
         {
@@ -80,9 +80,9 @@ public sealed class LabPageTests(Chromium chromium, SharedServer shared)
         {
             await RunAsync(page, "cat > typed.txt");
             await RunAsync(page, $"input of {key}");
-            await Expect(page.Locator(".lab-busy")).ToBeVisibleAsync(new() { Timeout = Patience.Milliseconds });
+            await Expect(page.Locator("#terminal-1 .lab-busy")).ToBeVisibleAsync(new() { Timeout = Patience.Milliseconds });
             await PressAsync(profile, page, key, code);
-            await Expect(page.Locator(".lab-busy")).ToBeHiddenAsync(new() { Timeout = Patience.Milliseconds });
+            await Expect(page.Locator("#terminal-1 .lab-busy")).ToBeHiddenAsync(new() { Timeout = Patience.Milliseconds });
             // What is typed now is a command again, and no line of the file.
             await RunAsync(page, $"echo after {key}");
             await Expect(page.Locator("#transcript")).ToContainTextAsync($"\nafter {key}\n", Patient);
@@ -96,9 +96,9 @@ public sealed class LabPageTests(Chromium chromium, SharedServer shared)
         var page = await StartAsync(profile, "cli-roundtrip");
         await RunAsync(page, "cat > typed.txt");
         await RunAsync(page, "첫 줄");
-        await Expect(page.Locator(".lab-busy")).ToBeVisibleAsync(new() { Timeout = Patience.Milliseconds });
+        await Expect(page.Locator("#terminal-1 .lab-busy")).ToBeVisibleAsync(new() { Timeout = Patience.Milliseconds });
         await PressAsync(profile, page, "ㅇ", "KeyD");
-        await Expect(page.Locator(".lab-busy")).ToBeHiddenAsync(new() { Timeout = Patience.Milliseconds });
+        await Expect(page.Locator("#terminal-1 .lab-busy")).ToBeHiddenAsync(new() { Timeout = Patience.Milliseconds });
         await RunAsync(page, "cat typed.txt typed.txt");
         await Expect(page.Locator("#transcript")).ToContainTextAsync("첫 줄\n첫 줄\n", Patient);
 
@@ -147,16 +147,16 @@ public sealed class LabPageTests(Chromium chromium, SharedServer shared)
         var page = await StartAsync(profile, "first-event");
         var line = page.Locator("#line");
         var codes = page.Locator(".lab-task[data-task=event] .prose code");
-        await page.Locator(".lab-text .lab-command", new() { HasText = "kafka-console-producer.sh" }).ClickAsync();
+        await page.Locator(".lab-task .lab-command", new() { HasText = "kafka-console-producer.sh" }).ClickAsync();
         await Expect(line).ToHaveValueAsync($"kafka-console-producer.sh --bootstrap-server localhost:9092 --topic {await codes.First.InnerTextAsync()} ");
         await page.AssertNoViolationsAsync();
         await line.PressAsync("Enter");
         // Before anything is typed: a command that is typed now would be an event.
-        await Expect(page.Locator(".lab-busy")).ToBeVisibleAsync(new() { Timeout = Patience.Milliseconds });
+        await Expect(page.Locator("#terminal-1 .lab-busy")).ToBeVisibleAsync(new() { Timeout = Patience.Milliseconds });
         await RunAsync(page, await codes.Nth(1).InnerTextAsync());
-        await Expect(page.Locator(".lab-ticked")).ToContainTextAsync("실습을 완료했습니다", Patient);
+        await Expect(page.Locator("#verdict")).ToContainTextAsync("실습을 완료했습니다", Patient);
         await line.PressAsync("Control+d");
-        await Expect(page.Locator(".lab-busy")).ToBeHiddenAsync(new() { Timeout = Patience.Milliseconds });
+        await Expect(page.Locator("#terminal-1 .lab-busy")).ToBeHiddenAsync(new() { Timeout = Patience.Milliseconds });
 
         await line.FillAsync("kafka-topics.sh --");
         await line.PressAsync("Tab");
@@ -170,14 +170,19 @@ public sealed class LabPageTests(Chromium chromium, SharedServer shared)
         await using var profile = await chromium.NewProfileAsync(width: 1366, height: 768);
         var page = await StartAsync(profile, "manual-commit");
         var transcript = page.Locator("#transcript");
-        float initial = (await transcript.BoundingBoxAsync())!.Height;
+        var screen = page.Locator("#terminal-1 .terminal-screen");
+        float initial = (await screen.BoundingBoxAsync())!.Height;
 
         await page.GetByRole(AriaRole.Separator, new() { Name = "클러스터 패널의 높이" }).PressAsync("ArrowUp");
-        float resized = (await transcript.BoundingBoxAsync())!.Height;
-        await page.GetByRole(AriaRole.Button, new() { Name = "크게 보기: 콘솔" }).ClickAsync();
-        float maximised = (await transcript.BoundingBoxAsync())!.Height;
+        float resized = (await screen.BoundingBoxAsync())!.Height;
+        await page.GetByRole(AriaRole.Button, new() { Name = "접기" }).ClickAsync();
+        float maximised = (await screen.BoundingBoxAsync())!.Height;
         Assert.True(initial < resized && resized < maximised, $"The console was {initial}, {resized} and {maximised} px high.");
         await Expect(page.Locator("#picture")).ToBeHiddenAsync();
+        await page.GetByRole(AriaRole.Tab, new() { Name = "클러스터" }).PressAsync("ArrowRight");
+        await Expect(page.Locator("#file-list")).ToBeVisibleAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "크게 보기" }).ClickAsync();
+        Assert.InRange((await screen.BoundingBoxAsync())!.Height, 1, initial / 2);
 
         await RunAsync(page, "seq 100 | awk '{ sum += $1 } END { print sum }'");
         await Expect(transcript).ToContainTextAsync("5050", Patient);

@@ -67,6 +67,7 @@ public sealed partial class PracticeLabTests(Chromium chromium, SharedServer sha
         var message = await page.Locator(".lab-task[data-task=produce] .prose code").Nth(2).InnerTextAsync();
         var group = await page.Locator(".lab-task[data-task=consume] .prose code").Nth(1).InnerTextAsync();
 
+        await page.GetByRole(AriaRole.Link, new() { Name = "터미널" }).ClickAsync();
         await RunAsync(page, $"kafka-topics.sh {Servers} --create --topic {topic} --partitions 2");
         await Expect(page.Locator(".lab-task[data-state=done]")).ToHaveCountAsync(1, PatientCount);
         // The producer reads what is typed until Ctrl+C.
@@ -76,7 +77,7 @@ public sealed partial class PracticeLabTests(Chromium chromium, SharedServer sha
         await page.Locator("#line").PressAsync("Control+c");
         await Expect(page.Locator("#transcript")).ToContainTextAsync("^C", Patient);
         await RunAsync(page, $"kafka-console-consumer.sh {Servers} --topic {topic} --group {group} --from-beginning --max-messages 1");
-        await Expect(page.Locator("#live")).ToContainTextAsync("실습을 완료했습니다", Patient);
+        await Expect(page.Locator("#verdict")).ToContainTextAsync("실습을 완료했습니다", Patient);
         // A button that happens to be half under the header that stays in view would count as a target too small.
         await page.EvaluateAsync("scrollTo(0, 0)");
         await page.AssertNoViolationsAsync();
@@ -101,6 +102,7 @@ public sealed partial class PracticeLabTests(Chromium chromium, SharedServer sha
         await Expect(page.Locator("#file-list")).ToContainTextAsync("logs/kafkaServer.out", Patient); // written by a command: no reload
 
         // Saved under a name of its own; the sample stays.
+        await page.Locator("#picture").GetByRole(AriaRole.Link, new() { Name = "파일" }).ClickAsync();
         await page.Locator("#file-list summary", new() { HasText = "config/server.properties" }).ClickAsync();
         var file = page.Locator("#file-list details[open]");
         await file.Locator("input[name=path]").FillAsync("config/my-node.properties");
@@ -119,6 +121,7 @@ public sealed partial class PracticeLabTests(Chromium chromium, SharedServer sha
         await page.AssertNoViolationsAsync();
 
         // Two lines pasted at once run in order.
+        await page.GetByRole(AriaRole.Tab, new() { Name = "클러스터" }).ClickAsync();
         await page.EvaluateAsync("text => navigator.clipboard.writeText(text)",
             "kafka-storage.sh format -t hlQ6cG9sT5e3y1aBcDeF0A -c config/my-node.properties\nkafka-server-start.sh -daemon config/my-node.properties\n");
         await page.Locator("#line").FocusAsync();
@@ -130,10 +133,10 @@ public sealed partial class PracticeLabTests(Chromium chromium, SharedServer sha
         var topic = await page.Locator(".lab-task[data-task=used] .prose code").First.InnerTextAsync();
         await RunAsync(page, $"kafka-console-producer.sh --bootstrap-server {address} --topic {topic}");
         await RunAsync(page, "hello");
-        await Expect(page.Locator(".lab-busy")).ToBeVisibleAsync(new() { Timeout = Patience.Milliseconds });
+        await Expect(page.Locator("#terminal-1 .lab-busy")).ToBeVisibleAsync(new() { Timeout = Patience.Milliseconds });
         await page.Locator("#line").PressAsync("Control+d");
-        await Expect(page.Locator(".lab-busy")).ToBeHiddenAsync(new() { Timeout = Patience.Milliseconds });
-        await Expect(page.Locator("#live")).ToContainTextAsync("실습을 완료했습니다", Patient);
+        await Expect(page.Locator("#terminal-1 .lab-busy")).ToBeHiddenAsync(new() { Timeout = Patience.Milliseconds });
+        await Expect(page.Locator("#verdict")).ToContainTextAsync("실습을 완료했습니다", Patient);
 
         await page.GetByRole(AriaRole.Button, new() { Name = "부트스트랩 주소 복사" }).ClickAsync();
         Assert.Equal(await page.Locator("#servers-now").InnerTextAsync(), await page.EvaluateAsync<string>("navigator.clipboard.readText()"));
@@ -164,7 +167,7 @@ public sealed partial class PracticeLabTests(Chromium chromium, SharedServer sha
         await page.Locator("#answers input[inputmode=decimal]").FillAsync($"{paid}");
         await page.GetByRole(AriaRole.Button, new() { Name = "답 저장" }).ClickAsync();
         await page.GetByRole(AriaRole.Button, new() { Name = "채점하기" }).ClickAsync(new() { Timeout = Patience.Milliseconds });
-        await Expect(page.Locator("#live")).ToContainTextAsync("실습을 완료했습니다", Patient);
+        await Expect(page.Locator("#verdict")).ToContainTextAsync("실습을 완료했습니다", Patient);
         await ShootAsync(page, "without-script");
     }
 

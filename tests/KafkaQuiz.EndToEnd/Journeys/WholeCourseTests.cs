@@ -127,19 +127,10 @@ public sealed class WholeCourseTests(Chromium chromium, SharedServer shared)
             {
                 await DoAsync(step, page, lab, cluster, look, runner);
                 // People leave the page time to see what they did; whoever is as quick as this asks for it.
-                await GradeAsync(page);
+                await page.GradeAsync();
             }
         }
-        await Expect(page.Locator("#live")).ToContainTextAsync("실습을 완료했습니다");
-    }
-
-    /// <summary>Asks for a grading and waits for the page that comes: what is typed into the old one is lost.</summary>
-    private static async Task GradeAsync(IPage page)
-    {
-        await page.EvaluateAsync("document.documentElement.dataset.old = ''");
-        await page.GetByRole(AriaRole.Button, new() { Name = "채점하기" }).ClickAsync();
-        await Expect(page.Locator("html:not([data-old])")).ToBeVisibleAsync();
-        await page.WaitForLoadStateAsync();
+        await Expect(page.Locator("#verdict")).ToContainTextAsync("실습을 완료했습니다");
     }
 
     private static Task DoAsync(LabStep step, IPage page, Lab lab, PracticeInBrowser cluster, LabLook look, StepRunner runner) => step switch

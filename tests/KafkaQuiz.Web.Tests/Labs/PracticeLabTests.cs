@@ -145,6 +145,30 @@ public sealed class PracticeLabTests(TestSite site) : IClassFixture<TestSite>
     }
 
     [Fact]
+    public async Task The_second_terminal_has_its_own_input_and_transcript_and_there_is_no_third()
+    {
+        var work = await PracticeSession.StartAsync(site, "cli-roundtrip");
+        using var started = await work.CallAsync(HttpMethod.Post, "/terminal?terminal=2", new { line = "cat" });
+        await work.RunAsync("echo in-the-first");
+
+        Assert.NotNull(work.Browser.Page.QuerySelector("#terminal-2[data-busy]"));
+        Assert.Equal("$ cat\n", work.Browser.Page.QuerySelector("#transcript-2")!.TextContent);
+        using var ended = await work.CallAsync(HttpMethod.Post, "/terminal/end-input?terminal=2");
+        await Patience.UntilAsync(
+            async () =>
+            {
+                using var transcript = await work.CallAsync(HttpMethod.Get, "/terminal?terminal=2");
+                return !(await transcript.Content.ReadFromJsonAsync<JsonElement>(Cancel)).GetProperty("busy").GetBoolean();
+            },
+            "cat ends");
+
+        using var third = await work.CallAsync(HttpMethod.Post, "/terminal?terminal=3", new { line = "pwd" });
+        using var none = await work.CallAsync(HttpMethod.Get, "/terminal?terminal=0");
+        Assert.Equal(HttpStatusCode.UnprocessableEntity, third.StatusCode);
+        Assert.Equal(HttpStatusCode.UnprocessableEntity, none.StatusCode);
+    }
+
+    [Fact]
     public async Task A_file_is_saved_and_the_terminal_reads_it()
     {
         var work = await PracticeSession.StartAsync(site, "cli-roundtrip");

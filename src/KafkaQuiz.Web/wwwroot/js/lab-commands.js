@@ -1,11 +1,12 @@
-// Commands in a lab's text go into the console by a click, a tap or the Enter key: nobody likes to type sixty letters on a phone. They are not run:
+// Commands in a lab's text go into the terminal by a click, a tap or the Enter key: nobody likes to type sixty letters on a phone. They are not run:
 // the learner reads them there, and adds what is still missing.
 import { words } from "./lab-picture.js";
+import { insertCommand } from "./lab-terminal.js";
 
 const tool = /^kafka-[a-z-]+(\.sh)?(?=\s|$)/;
 
 /**
- * Makes buttons of the commands in an element, where the page has a console.
+ * Makes buttons of the commands in an element, where the page has a terminal.
  * @param {Element | null} root
  */
 export function offerCommands(root) {
@@ -18,14 +19,14 @@ export function offerCommands(root) {
       const button = document.createElement("button");
       button.type = "button";
       button.className = "button small copy";
-      button.textContent = words("콘솔에 넣기", "Insert into the console");
+      button.textContent = words("터미널에 넣기", "Insert into the terminal");
       button.addEventListener("click", () => type(inOneLine(text)));
       block.after(button);
     } else if (tool.test(text) && !code.closest("a, summary")) {
       code.classList.add("lab-command");
       code.tabIndex = 0;
       code.setAttribute("role", "button");
-      code.title = words("콘솔에 넣기", "Insert into the console");
+      code.title = words("터미널에 넣기", "Insert into the terminal");
       code.addEventListener("click", () => { if (getSelection()?.isCollapsed) type(text); });
       code.addEventListener("keydown", (event) => {
         if (event.key !== "Enter" && event.key !== " ") return;
@@ -38,14 +39,11 @@ export function offerCommands(root) {
 
 /** @param {string} text */
 function type(text) {
-  const line = /** @type {HTMLInputElement} */ (document.getElementById("line"));
-  line.value = `${text.trim()} `;
-  line.focus();
-  line.setSelectionRange(line.value.length, line.value.length);
+  insertCommand(`${text.trim()} `);
 }
 
 /**
- * The console's field has one line.
+ * The terminal's field has one line.
  * @param {string} text
  */
 function inOneLine(text) {

@@ -16,7 +16,7 @@ export function warnBeforeHandIn() {
 
   confirmation.addEventListener("toggle", update);
   document.getElementById("answers")?.addEventListener("input", update);
-  const tasks = document.getElementById("live");
+  const tasks = document.getElementById("task-list");
   if (tasks) new MutationObserver(update).observe(tasks, { childList: true });
 }
 

@@ -1,34 +1,133 @@
-// On a wide screen the panels of a lab can be resized and maximised. The layout itself is in labs.css, which reads the sizes set here.
+// The parts of a workspace: the tabs of the panels, the tabs of a narrow screen, and sizes. The layout itself is in workspace.css.
 import { words } from "./lab-picture.js";
+import { recallState, rememberState } from "./workspace-state.js";
 
-const minimum = 10;
-const maximum = 85;
+const minimum = 15;
+const maximum = 80;
 const step = 5;
 
+const workspace = /** @type {HTMLElement} */ (document.querySelector(".workspace"));
+const tabs = [.../** @type {NodeListOf<HTMLAnchorElement>} */ (workspace.querySelectorAll(".workspace-tabs > a"))];
+const views = [.../** @type {NodeListOf<HTMLAnchorElement>} */ (workspace.querySelectorAll(".workspace-views > a"))];
+const sizes = [.../** @type {NodeListOf<HTMLElement>} */ (workspace.querySelectorAll(".workspace-sizes > button"))];
+const secondTerminal = /** @type {HTMLInputElement | null} */ (document.getElementById("second-terminal"));
+
 export function arrangePanels() {
-  const lab = /** @type {HTMLElement | null} */ (document.querySelector(".lab:has(.lab-picture)"));
-  if (!lab) return;
-  addDivider(lab, ".lab-story", "--lab-left", "vertical", words("왼쪽 패널의 너비", "Width of the left panels"));
-  addDivider(lab, ".lab-text", "--lab-story", "horizontal", words("상황 패널의 높이", "Height of the scenario"));
-  addDivider(lab, ".lab-picture", "--lab-cluster", "horizontal", words("클러스터 패널의 높이", "Height of the cluster panel"));
-  for (const panel of lab.querySelectorAll(".lab-text, .lab-task-pane, .lab-picture, .lab-console")) addMaximiseButton(panel);
+  if (tabs.length === 0) return;
+  makeTabs();
+  makeViews();
+  for (const button of sizes) {
+    button.addEventListener("click", () => setSize(workspace.dataset.size === button.dataset.size ? "normal" : button.dataset.size ?? ""));
+  }
+  setSize(recallState("size") ?? "normal");
+  if (secondTerminal) {
+    secondTerminal.checked = (recallState("second") ?? String(secondTerminal.checked)) === "true";
+    secondTerminal.addEventListener("change", () => rememberState("second", String(secondTerminal.checked)));
+  }
+  addDivider(".workspace-side", "--side-width", "vertical", words("왼쪽 열의 너비", "Width of the left column"));
+  addDivider(".workspace-panels", "--panels-height", "horizontal", words("클러스터 패널의 높이", "Height of the cluster panel"));
+
+  // A link or a redirect may lead to something in a part that is hidden.
+  workspace.addEventListener("click", (event) => {
+    const link = /** @type {Element} */ (event.target).closest("a[href^='#']");
+    if (link instanceof HTMLAnchorElement && !event.defaultPrevented) reveal(targetOf(link));
+  });
+  addEventListener("hashchange", () => reveal(targetOf(location)));
+  reveal(targetOf(location));
+}
+
+/**
+ * Selects whatever tabs hide an element.
+ * @param {Element | null} element
+ */
+export function reveal(element) {
+  if (!element) return;
+  const tab = tabs.find((candidate) => targetOf(candidate)?.contains(element));
+  if (tab) selectTab(tab);
+  if (tab && workspace.dataset.size === "folded") setSize("normal");
+  const view = views.find((candidate) => targetOf(candidate)?.contains(element));
+  if (view) selectView(view);
+  if (secondTerminal && !secondTerminal.checked && element.closest("#terminal-2")) secondTerminal.click();
+}
+
+/** @param {{ hash: string }} link */
+function targetOf(link) {
+  return document.getElementById(link.hash.slice(1));
+}
+
+function makeTabs() {
+  tabs[0].parentElement?.setAttribute("role", "tablist");
+  for (const [index, tab] of tabs.entries()) {
+    tab.setAttribute("role", "tab");
+    tab.setAttribute("aria-controls", tab.hash.slice(1));
+    targetOf(tab)?.setAttribute("role", "tabpanel");
+    tab.addEventListener("click", (event) => {
+      event.preventDefault();
+      reveal(targetOf(tab));
+    });
+    tab.addEventListener("keydown", (event) => {
+      /** @type {Record<string, number | undefined>} */
+      const moves = { ArrowLeft: index - 1, ArrowRight: index + 1, Home: 0, End: -1, " ": index };
+      const to = moves[event.key];
+      const next = to === undefined || event.altKey ? null : tabs.at(to % tabs.length);
+      if (!next) return;
+      event.preventDefault();
+      next.focus();
+      next.click();
+    });
+  }
+  selectTab(tabs.find((tab) => tab.hash === recallState("tab")) ?? tabs[0]);
+}
+
+/** @param {HTMLAnchorElement} selected */
+function selectTab(selected) {
+  for (const tab of tabs) {
+    tab.setAttribute("aria-selected", String(tab === selected));
+    tab.tabIndex = tab === selected ? 0 : -1;
+    targetOf(tab)?.toggleAttribute("hidden", tab !== selected);
+  }
+  rememberState("tab", selected.hash);
+  targetOf(selected)?.dispatchEvent(new Event("shown", { bubbles: true }));
+}
+
+function makeViews() {
+  for (const view of views) {
+    view.addEventListener("click", (event) => {
+      event.preventDefault();
+      selectView(view);
+      scrollTo(0, 0);
+    });
+  }
+  selectView(views[0]);
+}
+
+/** @param {HTMLAnchorElement} selected */
+function selectView(selected) {
+  workspace.dataset.view = selected.hash.slice(1);
+  for (const view of views) view.ariaCurrent = view === selected ? "true" : null;
+}
+
+/** @param {string} size Of the panels: folded, normal or large. */
+function setSize(size) {
+  workspace.dataset.size = size;
+  for (const button of sizes) button.setAttribute("aria-pressed", String(button.dataset.size === size));
+  rememberState("size", size);
 }
 
 /**
  * A separator after a panel that sets the panel's share of its container, by dragging or with the arrow keys.
- * @param {HTMLElement} lab
  * @param {string} selector
  * @param {string} property
  * @param {"vertical" | "horizontal"} orientation
  * @param {string} label
  */
-function addDivider(lab, selector, property, orientation, label) {
-  const panel = lab.querySelector(selector);
+function addDivider(selector, property, orientation, label) {
+  const panel = workspace.querySelector(selector);
   const container = panel?.parentElement;
   if (!panel || !container) return;
   const isVertical = orientation === "vertical";
   const divider = document.createElement("div");
-  divider.className = "lab-divider";
+  divider.className = "workspace-divider";
   divider.tabIndex = 0;
   divider.setAttribute("role", "separator");
   divider.setAttribute("aria-orientation", orientation);
@@ -44,7 +143,8 @@ function addDivider(lab, selector, property, orientation, label) {
   /** @param {number} share */
   const resize = (share) => {
     const limited = Math.round(Math.min(maximum, Math.max(minimum, share)));
-    lab.style.setProperty(property, `${limited}%`);
+    if (!isVertical) setSize("normal");
+    workspace.style.setProperty(property, `${limited}%`);
     divider.setAttribute("aria-valuenow", String(limited));
   };
   divider.setAttribute("aria-valuenow", String(currentShare()));
@@ -64,24 +164,4 @@ function addDivider(lab, selector, property, orientation, label) {
     const whole = container.getBoundingClientRect();
     resize(100 * (isVertical ? (event.clientX - whole.left) / whole.width : (event.clientY - whole.top) / whole.height));
   });
-}
-
-/** @param {Element} panel */
-function addMaximiseButton(panel) {
-  const heading = panel.querySelector(".lab-pane-head h2");
-  if (!heading) return;
-  const button = document.createElement("button");
-  button.type = "button";
-  button.className = "button small quiet lab-maximise";
-  const showLabel = () => {
-    const action = panel.classList.contains("maximised") ? words("원래 크기로", "Restore") : words("크게 보기", "Maximise");
-    button.textContent = action;
-    button.setAttribute("aria-label", `${action}: ${heading.textContent}`);
-  };
-  button.addEventListener("click", () => {
-    panel.classList.toggle("maximised");
-    showLabel();
-  });
-  showLabel();
-  heading.after(button);
 }

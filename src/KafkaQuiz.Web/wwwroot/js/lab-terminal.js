@@ -1,42 +1,74 @@
-// The terminal of a practice cluster: output as it comes, history, completion, Ctrl+C, Ctrl+D, several lines pasted at once.
+// The terminals of a practice cluster: output as it comes, history, completion, Ctrl+C, Ctrl+D, several lines pasted at once.
 import { letterOf } from "./keys.js";
+import { reveal } from "./lab-panels.js";
 import { send, token, words } from "./lab-picture.js";
+import { recallState, rememberState } from "./workspace-state.js";
 
 /** Most pieces of output that the page keeps. */
 const mostPieces = 4_000;
 
-export function openTerminal(events, session) {
-  const output = document.getElementById("transcript");
-  const form = document.getElementById("prompt");
-  if (!output || !form) return;
+/** The terminal that the learner used last. */
+let lastUsed = null;
+
+/**
+ * @param {EventTarget} events
+ * @param {string} session The id of the lab session.
+ */
+export function openTerminals(events, session) {
+  for (const terminal of document.querySelectorAll("[data-terminal]")) openTerminal(terminal, events, session);
+  const second = document.getElementById("second-terminal");
+  // With a keyboard the focus stays on the box, so that it can be unchecked again.
+  second?.addEventListener("click", (event) => { if (second.checked && event.detail > 0) document.getElementById("line-2").focus(); });
+}
+
+/**
+ * Puts a command at a prompt without running it. While a producer or a consumer runs in one terminal, it goes to the other.
+ * @param {string} text
+ */
+export function insertCommand(text) {
+  const [first, second] = document.querySelectorAll("[data-terminal]");
+  const preferred = lastUsed === second && document.getElementById("second-terminal").checked ? [second, first] : [first, second];
+  const terminal = preferred.find((candidate) => !candidate.hasAttribute("data-busy")) ?? preferred[0];
+  const input = terminal.querySelector("[name=line]");
+  reveal(input);
+  input.value = text;
+  input.focus();
+  input.setSelectionRange(text.length, text.length);
+  input.scrollLeft = input.scrollWidth;
+}
+
+function openTerminal(terminal, events, session) {
+  const number = Number(terminal.dataset.terminal);
+  const screen = terminal.querySelector(".terminal-screen");
+  const output = terminal.querySelector(".lab-terminal");
+  const form = terminal.querySelector(".terminal-prompt");
   const input = form.elements.line;
-  const list = document.getElementById("completions");
+  const list = terminal.querySelector(".lab-completions");
   const history = [...output.querySelectorAll(".typed")].map((one) => one.textContent.replace(/^\$ /, "").trimEnd()).filter((line) => line && line !== "^C");
   let at = history.length, kept = "", leaving = false, offered = null, sending = Promise.resolve();
   const said = document.createElement("p");
   said.className = "visually-hidden";
   said.setAttribute("role", "status");
-  output.after(said);
-  // The terminal is one: who types on while a server or a consumer runs in it wonders why nothing happens.
-  const busy = document.createElement("p");
-  busy.className = "soft lab-busy";
-  busy.textContent = words(
-    "실행 중인 명령이 이 입력을 받습니다. 입력을 끝내려면 Ctrl+D, 명령을 멈추려면 Ctrl+C를 누르세요.",
-    "What you type goes to the running command. Ctrl+D ends its input, Ctrl+C stops it.",
-  );
-  busy.hidden = true;
-  form.after(busy);
+  terminal.append(touchKeys(), said);
+  const busy = terminal.querySelector(".lab-busy");
   const sign = form.querySelector(".lab-prompt"), example = input.placeholder;
   let starting = null;
-  // A producer, a consumer or a server may run since before the page was loaded. Notices come where none does.
-  const last = [...output.querySelectorAll(".typed, .exit, .notice")].at(-1);
-  if (last?.matches(".typed") && !last.textContent.includes("^C")) showBusy(true);
-  form.after(touchKeys());
   let heard = "", lines = 0, hearing = null;
-  output.scrollTop = output.scrollHeight;
+  showBusy(terminal.hasAttribute("data-busy"));
+
+  // Saving an answer loads the page again.
+  const draftName = `line-${number}`;
+  input.value ||= recallState(draftName) ?? "";
+  addEventListener("pagehide", () => rememberState(draftName, input.value));
+
+  input.addEventListener("focus", () => { lastUsed = terminal; });
+  screen.addEventListener("click", (event) => {
+    if (getSelection().isCollapsed && !event.target.closest("button") && event.target !== screen) input.focus({ preventScroll: true });
+  });
 
   events.addEventListener("terminal", (event) => {
-    const { kind, text, clears } = JSON.parse(event.data);
+    const { terminal: source, kind, text, clears } = JSON.parse(event.data);
+    if (source !== number) return;
     if (clears) {
       output.replaceChildren();
       return;
@@ -47,13 +79,11 @@ export function openTerminal(events, session) {
     if (kind === "typed" && !text.includes("^C")) starting ??= setTimeout(() => showBusy(true), 1_000);
     if (!text) return;
     if (kind !== "typed" && kind !== "stdin") hear(text);
-    const atEnd = output.scrollHeight - output.scrollTop - output.clientHeight < 40;
     const piece = document.createElement("span");
     piece.className = kind;
     piece.textContent = text;
     output.append(piece);
     while (output.childNodes.length > mostPieces) output.firstChild.remove();
-    if (atEnd) output.scrollTop = output.scrollHeight;
   });
 
   form.addEventListener("submit", (event) => {
@@ -79,7 +109,7 @@ export function openTerminal(events, session) {
     // Over a selection Ctrl+C copies.
     if (letter === "c" && (event.isComposing || (input.selectionStart === input.selectionEnd && getSelection().isCollapsed))) { event.preventDefault(); interrupt(event.isComposing); }
     // As in a shell: the end of input where nothing is typed; over a text it would end the terminal's line, here nothing.
-    else if (letter === "d") { event.preventDefault(); if (!input.value) post(form.action.replace(/terminal$/, "end-input"), {}); }
+    else if (letter === "d") { event.preventDefault(); if (!input.value) post(terminal.querySelector("[data-end-input]").action, {}); }
     else if (letter === "l") { event.preventDefault(); output.replaceChildren(); }
     // A syllable is being put together: the other keys belong to the input method.
     else if (event.isComposing) return;
@@ -94,7 +124,8 @@ export function openTerminal(events, session) {
     clearTimeout(starting);
     starting = null;
     busy.hidden = !is;
-    if (sign) sign.textContent = is ? ">" : "$";
+    terminal.toggleAttribute("data-busy", is);
+    sign.textContent = is ? ">" : "$";
     input.placeholder = is ? words("실행 중인 명령에 보낼 입력", "Input for the running command") : example;
   }
 
@@ -119,8 +150,14 @@ export function openTerminal(events, session) {
     return keys;
   }
 
+  /** The screen is a reversed column, whose end is at 0. */
+  function showPrompt() {
+    screen.scrollTo(0, 0);
+  }
+
   function enter(line) {
     close();
+    showPrompt();
     for (const one of line.split("\n")) if (one.trim() && history.at(-1) !== one) history.push(one);
     at = history.length;
     post(form.action, { line });
@@ -131,7 +168,7 @@ export function openTerminal(events, session) {
     if (composing) { input.blur(); input.focus(); }
     input.value = "";
     close();
-    post(form.action.replace(/terminal$/, "interrupt"), {});
+    post(terminal.querySelector("[data-interrupt]").action, {});
   }
 
   /** What was printed, to listeners: a few lines as they are, of more only how many. The log itself is there to be read. */
@@ -159,7 +196,7 @@ export function openTerminal(events, session) {
     piece.className = "error";
     piece.textContent = problem + "\n";
     output.append(piece);
-    output.scrollTop = output.scrollHeight;
+    showPrompt();
   }
 
   function recall(step) {
@@ -175,7 +212,7 @@ export function openTerminal(events, session) {
     const line = input.value, caret = input.selectionStart;
     let found;
     try {
-      const answer = await fetch(new URL(`../api/v1/lab-sessions/${session}/practice/terminal/completions`, import.meta.url), {
+      const answer = await fetch(new URL(`../api/v1/lab-sessions/${session}/practice/terminal/completions?terminal=${number}`, import.meta.url), {
         method: "POST",
         headers: { "Content-Type": "application/json", "Accept": "application/json", "RequestVerificationToken": token() },
         body: JSON.stringify({ line, caret }),
@@ -212,13 +249,13 @@ export function openTerminal(events, session) {
     offered.end = put(offered.start, offered.end, offered.items[index].text);
     for (const [i, one] of [...list.children].entries()) one.setAttribute("aria-selected", String(i === index));
     list.children[index]?.scrollIntoView({ block: "nearest" });
-    input.setAttribute("aria-activedescendant", `completion-${index}`);
+    input.setAttribute("aria-activedescendant", `completion-${number}-${index}`);
   }
 
   function show() {
     list.replaceChildren(...offered.items.map((item, index) => {
       const one = document.createElement("li");
-      one.id = `completion-${index}`;
+      one.id = `completion-${number}-${index}`;
       one.setAttribute("role", "option");
       one.setAttribute("aria-selected", "false");
       const code = document.createElement("code");
@@ -228,6 +265,7 @@ export function openTerminal(events, session) {
       return one;
     }));
     list.hidden = false;
+    showPrompt();
     list.scrollIntoView({ block: "nearest" });
     input.setAttribute("aria-expanded", "true");
     list.setAttribute("aria-label", words(`자동 완성 ${offered.items.length}개`, `${offered.items.length} completions`));
@@ -235,7 +273,6 @@ export function openTerminal(events, session) {
 
   function close() {
     offered = null;
-    if (!list) return;
     list.hidden = true;
     list.replaceChildren();
     input.setAttribute("aria-expanded", "false");
@@ -244,6 +281,6 @@ export function openTerminal(events, session) {
 
   input.setAttribute("role", "combobox");
   input.setAttribute("aria-autocomplete", "list");
-  input.setAttribute("aria-controls", "completions");
+  input.setAttribute("aria-controls", list.id);
   input.setAttribute("aria-expanded", "false");
 }

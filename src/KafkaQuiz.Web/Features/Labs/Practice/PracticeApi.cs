@@ -20,7 +20,8 @@ internal static class PracticeApi
         sessions.MapPost("practice/brokers/{node:int}", ActAsync)
             .WithSummary("Apply an action to a node: start, stop, kill, hang, slow, cut-off or heal");
         sessions.MapPost("practice/time", AdvanceAsync).WithSummary("Fast-forward time by 10, 60, 600, 3600, 86400 or 604800 seconds");
-        sessions.MapPost("practice/terminal", EnterAsync).WithSummary("Send a line to the terminal; its output appears in the transcript");
+        sessions.MapPost("practice/terminal", EnterAsync)
+            .WithSummary("Send a line to terminal 1 (the default) or 2; its output appears in that terminal's transcript");
         sessions.MapGet("practice/terminal", TranscriptAsync).WithSummary("Get the terminal transcript from a given position");
         sessions.MapPost("practice/terminal/interrupt", InterruptAsync).WithSummary("Interrupt the running command (Ctrl+C)");
         sessions.MapPost("practice/terminal/end-input", EndInputAsync).WithSummary("End the running command's input (Ctrl+D)");
@@ -84,36 +85,47 @@ internal static class PracticeApi
     private static async Task<Results<NoContent, ProblemHttpResult>> AdvanceAsync(HttpContext http, Guid session, TimeJson body, WorkPractice work, CancellationToken cancellationToken) =>
         Done(await work.AdvanceAsync(http.User.UserId(), session, body.Seconds, SentId.ForNew(http), cancellationToken));
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> EnterAsync(HttpContext http, Guid session, LineJson body, WorkPractice work, CancellationToken cancellationToken) =>
-        Done(await work.EnterAsync(http.User.UserId(), session, body.Line, SentId.ForNew(http), cancellationToken));
+    private static async Task<Results<NoContent, ProblemHttpResult>> EnterAsync(
+        HttpContext http, Guid session, int? terminal, LineJson body, WorkPractice work, CancellationToken cancellationToken) =>
+        Done(await work.EnterAsync(http.User.UserId(), session, terminal, body.Line, SentId.ForNew(http), cancellationToken));
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> InterruptAsync(HttpContext http, Guid session, WorkPractice work, CancellationToken cancellationToken) =>
-        Done(await work.InterruptAsync(http.User.UserId(), session, cancellationToken));
+    private static async Task<Results<NoContent, ProblemHttpResult>> InterruptAsync(
+        HttpContext http, Guid session, int? terminal, WorkPractice work, CancellationToken cancellationToken) =>
+        Done(await work.InterruptAsync(http.User.UserId(), session, terminal, cancellationToken));
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> EndInputAsync(HttpContext http, Guid session, WorkPractice work, CancellationToken cancellationToken) =>
-        Done(await work.EndInputAsync(http.User.UserId(), session, cancellationToken));
+    private static async Task<Results<NoContent, ProblemHttpResult>> EndInputAsync(
+        HttpContext http, Guid session, int? terminal, WorkPractice work, CancellationToken cancellationToken) =>
+        Done(await work.EndInputAsync(http.User.UserId(), session, terminal, cancellationToken));
 
     private static async Task<Results<NoContent, ProblemHttpResult>> SaveFileAsync(HttpContext http, Guid session, FileJson body, WorkPractice work, CancellationToken cancellationToken) =>
         Done(await work.SaveFileAsync(http.User.UserId(), session, body.Path, body.Text, cancellationToken));
 
-    private static async Task<Results<Ok<TranscriptJson>, ProblemHttpResult>> TranscriptAsync(HttpContext http, Guid session, long? from, WorkPractice work, CancellationToken cancellationToken)
+    private static async Task<Results<Ok<TranscriptJson>, ProblemHttpResult>> TranscriptAsync(
+        HttpContext http, Guid session, long? from, int? terminal, WorkPractice work, CancellationToken cancellationToken)
     {
         if (await work.FindAsync(http.User.UserId(), session, cancellationToken) is not { } bench) return NoBench();
-        var terminal = bench.Bench.Terminal;
-        var chunks = terminal.Transcript.From(from ?? 0);
+        if (WorkPractice.FindTerminal(bench.Bench, terminal) is not { } chosen) return NoTerminal(terminal);
+        var chunks = chosen.Transcript.From(from ?? 0);
         return TypedResults.Ok(new TranscriptJson(
-            chunks.Count > 0 ? chunks[^1].End : from ?? 0, terminal.IsBusy, [.. chunks.Select(chunk => new ChunkJson(chunk.Position, PracticePanel.Kind(chunk.Kind), chunk.Job, chunk.Text))]));
+            chunks.Count > 0 ? chunks[^1].End : from ?? 0,
+            chosen.IsBusy,
+            [.. chunks.Select(chunk => new ChunkJson(chunk.Position, PracticePanel.Kind(chunk.Kind), chunk.Job, chunk.Text))]));
     }
 
-    private static async Task<Results<Ok<CompletionsJson>, ProblemHttpResult>> CompleteAsync(HttpContext http, Guid session, CaretJson body, WorkPractice work, CancellationToken cancellationToken)
+    private static async Task<Results<Ok<CompletionsJson>, ProblemHttpResult>> CompleteAsync(
+        HttpContext http, Guid session, int? terminal, CaretJson body, WorkPractice work, CancellationToken cancellationToken)
     {
         if (body.Line is not { Length: <= WorkPractice.LongestLine } line || await work.FindAsync(http.User.UserId(), session, cancellationToken) is not { } bench) return NoBench();
-        var found = await bench.Bench.Terminal.CompleteAsync(line, body.Caret, cancellationToken);
+        if (WorkPractice.FindTerminal(bench.Bench, terminal) is not { } chosen) return NoTerminal(terminal);
+        var found = await chosen.CompleteAsync(line, body.Caret, cancellationToken);
         return TypedResults.Ok(new CompletionsJson(found.Start, found.End, [.. found.Items.Select(item => new CompletionJson(item.Text, item.Help, item.Continues))]));
     }
 
     private static Results<NoContent, ProblemHttpResult> Done(LocalizedText? problem) =>
         problem is null ? TypedResults.NoContent() : ReferenceEquals(problem, WorkPractice.Gone) ? NoBench() : TypedResults.Problem(problem.Shown(), statusCode: 422);
+
+    private static ProblemHttpResult NoTerminal(int? terminal) =>
+        TypedResults.Problem(WorkPractice.CheckTerminal(terminal)?.Shown(), statusCode: 422);
 
     private static ProblemHttpResult NoBench() => TypedResults.Problem(
         T("이 세션에는 실행 중인 연습 클러스터가 없습니다.", "This session has no running practice cluster."), statusCode: 404);

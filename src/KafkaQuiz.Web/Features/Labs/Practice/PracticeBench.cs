@@ -47,7 +47,8 @@ internal sealed class PracticeBench(Guid session, BenchRecord record, Workbench 
     public Task<string?> ServersAsync() => bench.ServingAsync(record.Servers);
 
     /// <summary>Numbers that change with what the bench holds.</summary>
-    public async Task<(long Machine, long Terminal)> StateAsync() => (await bench.Machine.WaitForChangeAsync(-1, CancellationToken.None), bench.Terminal.Transcript.End);
+    public async Task<(long Machine, long Terminal)> StateAsync() =>
+        (await bench.Machine.WaitForChangeAsync(-1, CancellationToken.None), bench.Terminals.Sum(terminal => terminal.Transcript.End));
 
     /// <summary>What the learner is still to find out of the cluster: pictures leave it out.</summary>
     public IReadOnlySet<string> Asked

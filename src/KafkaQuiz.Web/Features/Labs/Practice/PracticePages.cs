@@ -42,24 +42,64 @@ internal static class PracticePages
     private static Task<IResult> AdvanceAsync(HttpContext http, string lab, Guid session, IFormCollection form, WorkPractice work, LabView view, CancellationToken cancellationToken) =>
         DoAsync(http, lab, session, work, view, "#cluster", learner => work.AdvanceAsync(learner, session, int.TryParse(form["seconds"], out var seconds) ? seconds : 0, SentId.ForNew(http), cancellationToken), cancellationToken);
 
-    private static Task<IResult> EnterAsync(HttpContext http, string lab, Guid session, IFormCollection form, WorkPractice work, LabView view, CancellationToken cancellationToken) =>
-        TypeAsync(http, lab, session, work, view, learner => work.EnterAsync(learner, session, form["line"], SentId.ForNew(http), cancellationToken), cancellationToken);
+    private static Task<IResult> EnterAsync(
+        HttpContext http,
+        string lab,
+        Guid session,
+        int? terminal,
+        IFormCollection form,
+        WorkPractice work,
+        LabView view,
+        CancellationToken cancellationToken)
+    {
+        return TypeAsync(http, lab, session, terminal, work, view, SendAsync, cancellationToken);
 
-    /// <summary>Without a script the next page is all that the learner sees: what a command prints in its first moments belongs on it.</summary>
-    private static Task<IResult> TypeAsync(HttpContext http, string lab, Guid session, WorkPractice work, LabView view, Func<Guid, Task<LocalizedText?>> type, CancellationToken cancellationToken) =>
-        DoAsync(http, lab, session, work, view, "#terminal", async learner =>
+        Task<LocalizedText?> SendAsync(Guid learner) =>
+            work.EnterAsync(learner, session, terminal, form["line"], SentId.ForNew(http), cancellationToken);
+    }
+
+    private static Task<IResult> InterruptAsync(
+        HttpContext http, string lab, Guid session, int? terminal, WorkPractice work, LabView view, CancellationToken cancellationToken)
+    {
+        return DoAsync(http, lab, session, work, view, TerminalAnchor(terminal), SendAsync, cancellationToken);
+
+        Task<LocalizedText?> SendAsync(Guid learner) => work.InterruptAsync(learner, session, terminal, cancellationToken);
+    }
+
+    private static Task<IResult> EndInputAsync(
+        HttpContext http, string lab, Guid session, int? terminal, WorkPractice work, LabView view, CancellationToken cancellationToken)
+    {
+        return TypeAsync(http, lab, session, terminal, work, view, SendAsync, cancellationToken);
+
+        Task<LocalizedText?> SendAsync(Guid learner) => work.EndInputAsync(learner, session, terminal, cancellationToken);
+    }
+
+    /// <summary>Without a script the next page is all that the learner sees, so it waits a moment for the command's output.</summary>
+    private static Task<IResult> TypeAsync(
+        HttpContext http,
+        string lab,
+        Guid session,
+        int? terminal,
+        WorkPractice work,
+        LabView view,
+        Func<Guid, Task<LocalizedText?>> type,
+        CancellationToken cancellationToken)
+    {
+        return DoAsync(http, lab, session, work, view, TerminalAnchor(terminal), TypeAndWaitAsync, cancellationToken);
+
+        async Task<LocalizedText?> TypeAndWaitAsync(Guid learner)
         {
             var problem = await type(learner);
             if (problem is null && !IsQuiet(http) && await work.FindAsync(learner, session, cancellationToken) is { } bench)
-                await Task.WhenAny(bench.Bench.Terminal.WhenIdle, Task.Delay(TimeSpan.FromSeconds(3), cancellationToken));
+            {
+                var idle = WorkPractice.FindTerminal(bench.Bench, terminal)!.WhenIdle;
+                await Task.WhenAny(idle, Task.Delay(TimeSpan.FromSeconds(3), cancellationToken));
+            }
             return problem;
-        }, cancellationToken);
+        }
+    }
 
-    private static Task<IResult> InterruptAsync(HttpContext http, string lab, Guid session, WorkPractice work, LabView view, CancellationToken cancellationToken) =>
-        DoAsync(http, lab, session, work, view, "#terminal", learner => work.InterruptAsync(learner, session, cancellationToken), cancellationToken);
-
-    private static Task<IResult> EndInputAsync(HttpContext http, string lab, Guid session, WorkPractice work, LabView view, CancellationToken cancellationToken) =>
-        TypeAsync(http, lab, session, work, view, learner => work.EndInputAsync(learner, session, cancellationToken), cancellationToken);
+    private static string TerminalAnchor(int? terminal) => terminal == 2 ? "#terminal-2" : "#terminal";
 
     /// <summary>The files as they are now, for a page whose terminal may have changed them.</summary>
     private static async Task<IResult> FilesAsync(HttpContext http, string lab, Guid session, WorkPractice work, CancellationToken cancellationToken) =>

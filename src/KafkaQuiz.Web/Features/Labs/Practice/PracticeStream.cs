@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Net.ServerSentEvents;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
@@ -37,16 +36,28 @@ internal static class PracticeStream
         }
     }
 
-    /// <summary>Events <c>terminal</c>: JSON with the kind and text of a piece; the event's id is where to read on.</summary>
-    public static async IAsyncEnumerable<SseItem<string>> TerminalAsync(PracticeBench bench, long from, [EnumeratorCancellation] CancellationToken cancellationToken)
+    /// <summary>Events <c>terminal</c>: JSON with the terminal, kind and text of a chunk. The event's id is where to resume.</summary>
+    /// <param name="bench">Whose terminals are read.</param>
+    /// <param name="from">The id of the last event that the page has; see <see cref="TerminalPositions"/>.</param>
+    /// <param name="cancellationToken">Ends the stream.</param>
+    public static IAsyncEnumerable<SseItem<string>> TerminalAsync(PracticeBench bench, string? from, CancellationToken cancellationToken)
     {
-        await foreach (var chunk in bench.Bench.Terminal.Transcript.ReadAsync(from, cancellationToken))
+        var terminals = bench.Bench.Terminals;
+        long[] positions = TerminalPositions.Parse(from, terminals);
+        var chunks = terminals.Select((terminal, index) =>
+            terminal.Transcript.ReadAsync(positions[index], cancellationToken).Select(chunk => (Index: index, Chunk: chunk)));
+        return MergedStreams.ReadAsync([.. chunks], cancellationToken).Select(next =>
         {
-            var piece = new { kind = PracticePanel.Kind(chunk.Kind), text = PracticePanel.Shown(chunk), clears = chunk.ClearsScreen() };
-            yield return new SseItem<string>(JsonSerializer.Serialize(piece, JsonSerializerOptions.Web), "terminal")
+            positions[next.Index] = next.Chunk.End;
+            var piece = new
             {
-                EventId = chunk.End.ToString(CultureInfo.InvariantCulture),
+                terminal = next.Index + 1,
+                kind = PracticePanel.Kind(next.Chunk.Kind),
+                text = PracticePanel.Shown(next.Chunk),
+                clears = next.Chunk.ClearsScreen(),
             };
-        }
+            string json = JsonSerializer.Serialize(piece, JsonSerializerOptions.Web);
+            return new SseItem<string>(json, "terminal") { EventId = TerminalPositions.Format(positions) };
+        });
     }
 }

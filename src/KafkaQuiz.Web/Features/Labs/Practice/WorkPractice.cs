@@ -22,6 +22,14 @@ internal sealed class WorkPractice(LabSessions sessions, PracticeBenches benches
     public static readonly LocalizedText Gone = new(
         "연습 클러스터가 실행 중이 아닙니다. 연습 클러스터를 다시 시작하세요.", "The practice cluster is not running. Start it again.");
 
+    private static readonly LocalizedText NoSuchTerminal = new("터미널 번호는 1 또는 2입니다.", "The terminal must be 1 or 2.");
+
+    /// <summary>A terminal by its number, from 1; the first if there is no number. Null if the bench has no such terminal.</summary>
+    public static ConsoleTerminal? FindTerminal(Workbench bench, int? number) => bench.Terminals.ElementAtOrDefault((number ?? 1) - 1);
+
+    /// <summary>Why a request cannot have this terminal number; null if it can.</summary>
+    public static LocalizedText? CheckTerminal(int? number) => number is null or 1 or 2 ? null : NoSuchTerminal;
+
     /// <summary>The bench of a session of the learner; null where the session is not theirs or has no bench.</summary>
     public async Task<PracticeBench?> FindAsync(Guid learner, Guid session, CancellationToken cancellationToken)
     {
@@ -69,12 +77,15 @@ internal sealed class WorkPractice(LabSessions sessions, PracticeBenches benches
 
     /// <param name="learner">Whose session it is.</param>
     /// <param name="session">Of the bench.</param>
+    /// <param name="terminal">Its number; null for the first.</param>
     /// <param name="line">One, or several as pasted.</param>
     /// <param name="sent">Id of the request: sent twice, it is entered once. Null for one without.</param>
     /// <param name="cancellationToken">Ends the waiting.</param>
     /// <returns>Why it was not entered; null where it was. It runs on; the transcript shows what it prints.</returns>
-    public async Task<LocalizedText?> EnterAsync(Guid learner, Guid session, string? line, Guid? sent, CancellationToken cancellationToken)
+    public async Task<LocalizedText?> EnterAsync(
+        Guid learner, Guid session, int? terminal, string? line, Guid? sent, CancellationToken cancellationToken)
     {
+        if (CheckTerminal(terminal) is { } problem) return problem;
         if (line is null || line.Length > LongestLine) return new($"한 번에 {LongestLine}자까지 입력할 수 있습니다.", $"You can enter up to {LongestLine} characters at a time.");
         return await DoAsync(learner, session, EnterLineAsync, cancellationToken, sent);
 
@@ -82,15 +93,17 @@ internal sealed class WorkPractice(LabSessions sessions, PracticeBenches benches
         {
             // The line comes before the change that it makes among the steps.
             await RecordStepAsync(bench, $"$ {line}");
-            bench.Terminal.Enter(line);
+            FindTerminal(bench, terminal)!.Enter(line);
         }
     }
 
     /// <summary>Ctrl+C.</summary>
-    public Task<LocalizedText?> InterruptAsync(Guid learner, Guid session, CancellationToken cancellationToken) => DoAsync(learner, session, bench => bench.Terminal.Interrupt(), cancellationToken);
+    public async Task<LocalizedText?> InterruptAsync(Guid learner, Guid session, int? terminal, CancellationToken cancellationToken) =>
+        CheckTerminal(terminal) ?? await DoAsync(learner, session, bench => FindTerminal(bench, terminal)!.Interrupt(), cancellationToken);
 
     /// <summary>Ctrl+D: the running command's input ends.</summary>
-    public Task<LocalizedText?> EndInputAsync(Guid learner, Guid session, CancellationToken cancellationToken) => DoAsync(learner, session, bench => bench.Terminal.EndInput(), cancellationToken);
+    public async Task<LocalizedText?> EndInputAsync(Guid learner, Guid session, int? terminal, CancellationToken cancellationToken) =>
+        CheckTerminal(terminal) ?? await DoAsync(learner, session, bench => FindTerminal(bench, terminal)!.EndInput(), cancellationToken);
 
     /// <returns>Why it was not saved; null where it was.</returns>
     public async Task<LocalizedText?> SaveFileAsync(Guid learner, Guid session, string? path, string? text, CancellationToken cancellationToken)

@@ -1,6 +1,5 @@
 using System.Net.ServerSentEvents;
 using System.Runtime.CompilerServices;
-using System.Threading.Channels;
 using KafkaQuiz.Labs.Checks;
 using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Web.Features.Accounts;
@@ -13,7 +12,7 @@ using KafkaQuiz.Web.Host;
 
 namespace KafkaQuiz.Web.Features.Labs.Watching;
 
-/// <summary>Live ticks of the lab page: the task list as HTML, by server-sent events, whenever a verdict changes.</summary>
+/// <summary>Live ticks of the lab page: the verdict and the tasks as HTML, by server-sent events, whenever a verdict changes.</summary>
 internal static class LabLive
 {
     public static void MapLiveRoute(this IEndpointRouteBuilder site)
@@ -31,25 +30,30 @@ internal static class LabLive
     }
 
     private static async Task<IResult> HandleAsync(
-        HttpContext http, Guid session, long? from, LabSessions sessions, LabWatches watches, PracticeBenches benches, TimeProvider time, CancellationToken cancellationToken)
+        HttpContext http, Guid session, string? from, LabSessions sessions, LabWatches watches, PracticeBenches benches, TimeProvider time, CancellationToken cancellationToken)
     {
         if (http.User.FindUserId() is not { } learner || await sessions.FindAsync(learner, session, cancellationToken) is not { } run)
             return TypedResults.NotFound();
         var ticks = RenderAsync(http.RequestServices, run, watches.WatchAsync(session, cancellationToken), cancellationToken);
         if (!run.Session.IsPractice || !await benches.HasAsync(session, cancellationToken)) return new EventStream(ticks, time);
         if (await benches.FindAsync(session, makesRoom: false, cancellationToken) is not { } bench)
-            return new EventStream(MergeAsync([ticks, UntilAwakeAsync(benches, session, time, cancellationToken)], cancellationToken), time);
+        {
+            var untilAwake = UntilAwakeAsync(benches, session, time, cancellationToken);
+            return new EventStream(MergedStreams.ReadAsync([ticks, untilAwake], cancellationToken), time);
+        }
         benches.Ask(session, OpenFacts.Of(run.Lab, run.Memory));
-        // A cluster that was restored may have printed less than the page has seen: what it prints from now on is new all the same.
-        var position = Math.Min(long.TryParse(http.Request.Headers["Last-Event-ID"], out var last) ? last : from ?? 0, bench.Bench.Terminal.Transcript.End);
+        string? position = http.Request.Headers["Last-Event-ID"].FirstOrDefault() ?? from;
         var path = $"{LabPages.Address(run.Session.LabId)}/sessions/{session}";
         var pictures = bench.Bench.Incident is { } incident
             ? IncidentPages.ChartsAsync(incident.Simulation, http.RequestServices, cancellationToken)
             : PracticeStream.PicturesAsync(bench, path, http.RequestServices, cancellationToken);
         if (run.Lab.Program is not null)
-            ticks = MergeAsync([ticks, ProgramEndpoints.StreamRunAsync(bench, http.RequestServices, cancellationToken)], cancellationToken);
+        {
+            var runs = ProgramEndpoints.StreamRunAsync(bench, http.RequestServices, cancellationToken);
+            ticks = MergedStreams.ReadAsync([ticks, runs], cancellationToken);
+        }
         return new EventStream(
-            MergeAsync([ticks, pictures, PracticeStream.TerminalAsync(bench, position, cancellationToken)], cancellationToken),
+            MergedStreams.ReadAsync([ticks, pictures, PracticeStream.TerminalAsync(bench, position, cancellationToken)], cancellationToken),
             time);
     }
 
@@ -58,40 +62,6 @@ internal static class LabLive
     {
         while (!benches.IsAwake(session) && !await benches.IsElsewhereAsync(session, cancellationToken)) await Task.Delay(TimeSpan.FromSeconds(2), time, cancellationToken);
         yield break;
-    }
-
-    /// <summary>One connection for all that a page is told: browsers allow few. With the first stream that ends the page connects again.</summary>
-    private static async IAsyncEnumerable<SseItem<string>> MergeAsync(
-        IReadOnlyList<IAsyncEnumerable<SseItem<string>>> streams, [EnumeratorCancellation] CancellationToken cancellationToken)
-    {
-        using var end = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        var channel = Channel.CreateBounded<SseItem<string>>(16);
-        var producers = Task.WhenAll(streams.Select(stream => PassOnAsync(stream, channel.Writer, end.Token)));
-        try
-        {
-            await foreach (var item in channel.Reader.ReadAllAsync(cancellationToken)) yield return item;
-        }
-        finally
-        {
-            await end.CancelAsync();
-            await producers;
-        }
-    }
-
-    private static async Task PassOnAsync(IAsyncEnumerable<SseItem<string>> stream, ChannelWriter<SseItem<string>> to, CancellationToken cancellationToken)
-    {
-        try
-        {
-            await foreach (var item in stream.WithCancellation(cancellationToken)) await to.WriteAsync(item, cancellationToken);
-        }
-        catch (Exception fault) when (fault is OperationCanceledException or ObjectDisposedException or ChannelClosedException or InvalidOperationException)
-        {
-            // The page was closed, or the practice cluster has ended.
-        }
-        finally
-        {
-            to.TryComplete();
-        }
     }
 
     private static async IAsyncEnumerable<SseItem<string>> RenderAsync(
@@ -108,12 +78,12 @@ internal static class LabLive
             var next = verdict.IsComplete ? await scope.ServiceProvider.GetRequiredService<NextSteps>().AfterAsync(run.Session.LearnerId, run.Lab.Definition, cancellationToken) : null;
             var records = scope.ServiceProvider.GetRequiredService<LabRecords>();
             bool isPassed = TaskList.WasUndone(verdict) && await records.IsPassedAsync(run, cancellationToken);
-            string html = await Fragment.RenderAsync<TaskList>(
+            string html = await Fragment.RenderAsync<LiveTasks>(
                 services,
-                (nameof(TaskList.Run), run),
-                (nameof(TaskList.Verdict), verdict),
-                (nameof(TaskList.Next), next),
-                (nameof(TaskList.IsPassed), isPassed));
+                (nameof(LiveTasks.Run), run),
+                (nameof(LiveTasks.Verdict), verdict),
+                (nameof(LiveTasks.Next), next),
+                (nameof(LiveTasks.IsPassed), isPassed));
             yield return new SseItem<string>(html, "tasks");
         }
     }

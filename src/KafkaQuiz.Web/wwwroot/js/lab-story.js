@@ -1,0 +1,57 @@
+// The story and the tasks share one column. A story that would push the current task out of sight is shortened, with a button for the rest.
+import { words } from "./lab-picture.js";
+
+/** In pixels: about four lines. */
+const minHeight = 104;
+
+/** In pixels: for the button, and for the status that the first grading adds to the task. */
+const reserve = 56;
+
+export function shortenStory() {
+  const story = document.getElementById("story");
+  const text = document.getElementById("story-text");
+  const column = document.getElementById("guide");
+  const tasks = column?.querySelector("#task-list");
+  if (!story || !text || !column || !tasks) return;
+
+  const button = document.createElement("button");
+  button.type = "button";
+  button.className = "button small quiet lab-story-toggle";
+  button.setAttribute("aria-controls", text.id);
+  story.append(button);
+  let isChosen = false;
+
+  /** @param {boolean} isShortened */
+  const show = (isShortened) => {
+    story.toggleAttribute("data-shortened", isShortened);
+    button.setAttribute("aria-expanded", String(!isShortened));
+    button.textContent = isShortened ? words("상황과 진행 방법 모두 읽기 ↓", "Read all the instructions ↓") : words("간략히 보기 ↑", "Show less ↑");
+  };
+
+  const fit = () => {
+    if (isChosen) return;
+    const task = tasks.querySelector("[aria-current]") ?? tasks;
+    const below = task.getBoundingClientRect().bottom - story.getBoundingClientRect().bottom;
+    const room = Math.max(minHeight, column.clientHeight - below - reserve);
+    const isLong = text.scrollHeight > room + reserve / 2;
+    story.style.setProperty("--story-height", `${room}px`);
+    story.toggleAttribute("data-long", isLong);
+    show(isLong);
+  };
+
+  /** @param {boolean} isShortened */
+  const choose = (isShortened) => {
+    isChosen = !isShortened;
+    show(isShortened);
+  };
+
+  button.addEventListener("click", () => choose(!story.hasAttribute("data-shortened")));
+  // The keyboard also reaches the commands in the part that is cut off.
+  text.addEventListener("focusin", (event) => {
+    if (/** @type {Element} */ (event.target).matches(":focus-visible")) choose(false);
+  });
+  new ResizeObserver(fit).observe(column);
+  new MutationObserver(fit).observe(tasks, { childList: true });
+  document.fonts.ready.then(fit);
+  fit();
+}

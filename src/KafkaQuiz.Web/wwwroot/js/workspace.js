@@ -1,0 +1,84 @@
+// What every workspace (Pages/Workspace.razor) does: its tabs, the live picture, the terminals, the files and buttons that copy.
+import { offerCommands } from "./lab-commands.js";
+import { keepFiles } from "./lab-files.js";
+import { arrangePanels } from "./lab-panels.js";
+import { sendQuietly, showPictures, words } from "./lab-picture.js";
+import { openStream } from "./lab-stream.js";
+import { openTerminals } from "./lab-terminal.js";
+
+/**
+ * @param {string[]} kinds The events that the page wants besides those of the picture and the terminals.
+ * @returns {{ events: EventTarget | null, status: HTMLElement }} The page's stream, if it has one, and a live region for screen readers.
+ */
+export function openWorkspace(kinds = []) {
+  const workspace = /** @type {HTMLElement} */ (document.querySelector(".workspace"));
+  const status = document.createElement("p");
+  status.className = "visually-hidden";
+  status.setAttribute("role", "status");
+  workspace.append(status);
+
+  arrangePanels();
+  sendQuietly();
+  closeMenusOnLeaving();
+  offerCopying(status);
+  offerCommands(workspace.querySelector(".workspace-side"));
+
+  const address = workspace.dataset.live;
+  if (!address) return { events: null, status };
+  const events = openStream(address, ["picture", "terminal", ...kinds]);
+  showPictures(events);
+  openTerminals(events, address.split("/").at(-2) ?? "");
+  keepFiles(events);
+  return { events, status };
+}
+
+function closeMenusOnLeaving() {
+  for (const menu of /** @type {NodeListOf<HTMLDetailsElement>} */ (document.querySelectorAll(".workspace-menu"))) {
+    for (const type of ["pointerdown", "focusin"]) {
+      document.addEventListener(type, (event) => {
+        // A click on the menu's text moves the focus to the page around it.
+        const target = /** @type {Node} */ (event.target);
+        if (!menu.contains(target) && (type === "pointerdown" || !target.contains(menu))) menu.open = false;
+      });
+    }
+    menu.addEventListener("keydown", (event) => {
+      if (event.key !== "Escape") return;
+      menu.open = false;
+      menu.querySelector("summary")?.focus();
+    });
+  }
+}
+
+/** @param {HTMLElement} status */
+function offerCopying(status) {
+  for (const block of document.querySelectorAll("[data-copy], .lab-text .prose pre")) {
+    const button = document.createElement("button");
+    button.type = "button";
+    button.className = "button small copy";
+    button.textContent = words("복사", "Copy");
+    button.addEventListener("click", () => copy(block.querySelector("code"), button, status));
+    block.after(button);
+  }
+
+  for (const button of document.querySelectorAll("[data-copies]")) button.removeAttribute("hidden");
+  document.addEventListener("click", (event) => {
+    const button = event.target instanceof Element ? event.target.closest("[data-copies]") : null;
+    if (button) copy(document.getElementById(button.getAttribute("data-copies") ?? ""), button, status);
+  });
+}
+
+/**
+ * Copies an element's text; where the browser does not allow it, the text is selected for the reader to copy.
+ * @param {Element | null} element
+ * @param {Element} button
+ * @param {HTMLElement} status
+ */
+async function copy(element, button, status) {
+  try {
+    await navigator.clipboard.writeText(element?.textContent?.trim() ?? "");
+    button.textContent = status.textContent = words("복사됨", "Copied");
+    setTimeout(() => (button.textContent = words("복사", "Copy")), 2000);
+  } catch {
+    if (element) getSelection()?.selectAllChildren(element);
+  }
+}

@@ -87,7 +87,6 @@ function selectTab(selected) {
     targetOf(tab)?.toggleAttribute("hidden", tab !== selected);
   }
   rememberState("tab", selected.hash);
-  targetOf(selected)?.dispatchEvent(new Event("shown", { bubbles: true }));
 }
 
 function makeViews() {

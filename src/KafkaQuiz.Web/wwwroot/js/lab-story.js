@@ -4,7 +4,7 @@ import { words } from "./lab-picture.js";
 /** In pixels: about four lines. */
 const minHeight = 104;
 
-/** In pixels: for the button, and for the status that the first grading adds to the task. */
+/** In pixels: for the button below the story. */
 const reserve = 56;
 
 export function shortenStory() {
@@ -51,7 +51,13 @@ export function shortenStory() {
     if (/** @type {Element} */ (event.target).matches(":focus-visible")) choose(false);
   });
   new ResizeObserver(fit).observe(column);
-  new MutationObserver(fit).observe(tasks, { childList: true });
+  // Not with every status: the text would move while the learner reads a hint.
+  const describeStage = () => `${tasks.querySelector("[aria-current]")?.getAttribute("data-task")} ${!tasks.querySelector(".lab-why")}`;
+  let stage = describeStage();
+  new MutationObserver(() => {
+    if (stage !== describeStage()) fit();
+    stage = describeStage();
+  }).observe(tasks, { childList: true });
   document.fonts.ready.then(fit);
   fit();
 }

@@ -55,6 +55,7 @@ function openTerminal(terminal, events, session) {
   let starting = null;
   let heard = "", lines = 0, hearing = null;
   showBusy(terminal.hasAttribute("data-busy"));
+  noteToolPrompt();
 
   // Saving an answer loads the page again.
   const draftName = `line-${number}`;
@@ -83,6 +84,7 @@ function openTerminal(terminal, events, session) {
     piece.className = kind;
     piece.textContent = text;
     output.append(piece);
+    noteToolPrompt();
     while (output.childNodes.length > mostPieces) output.firstChild.remove();
   });
 
@@ -127,6 +129,11 @@ function openTerminal(terminal, events, session) {
     terminal.toggleAttribute("data-busy", is);
     sign.textContent = is ? ">" : "$";
     input.placeholder = is ? words("실행 중인 명령에 보낼 입력", "Input for the running command") : example;
+  }
+
+  /** The console producer prints a ">" of its own. The field then moves up onto that line. */
+  function noteToolPrompt() {
+    terminal.toggleAttribute("data-tool-prompt", output.lastElementChild?.matches(".output") === true && output.lastChild.textContent === ">");
   }
 
   /** A phone has no Tab and no arrows. CSS shows them where a finger points. */

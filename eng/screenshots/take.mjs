@@ -23,8 +23,8 @@ const stages = [
     prepare: sample => sample.addGrades(),
     pictures: [
       { name: "home", height: 408, open: page => visit(page, "/") },
-      { name: "lab", height: 840, user: sample => sample.learners[0], open: openLab },
-      { name: "incident", height: 840, user: sample => sample.learners[1], open: openIncident },
+      { name: "lab", height: 768, user: sample => sample.learners[0], open: openLab },
+      { name: "incident", height: 768, user: sample => sample.learners[1], open: openIncident },
       { name: "gradebook", height: 820, user: instructor, open: (page, sample) => visit(page, `${sample.path}/grades`) },
       { name: "final-grades", height: 1060, user: instructor, open: (page, sample) => visit(page, `${sample.path}/final-grades`) },
       { name: "users", height: 760, user: sample => sample.administrator, open: openUsers },
@@ -65,12 +65,15 @@ async function openLab(page) {
   await page.locator("#transcript", { hasText: "Created topic" }).waitFor();
   await page.locator(".lab-task[data-state=done]").nth(1).waitFor();
   await page.locator(".picture-partition").first().waitFor();
+  await commandLine.fill(`kafka-topics.sh --bootstrap-server ${broker} --describe --topic ${topic}`);
+  await commandLine.press("Enter");
+  await page.locator("#transcript", { hasText: "Partition: 5" }).waitFor();
 }
 
 async function openIncident(page) {
   await visit(page, "/labs/late-payments");
   await page.locator("button[name=cluster][value=practice]").click();
-  await page.locator(".lab-task").first().waitFor();
+  await page.locator(".lab-task .lab-now").first().waitFor();
   await page.waitForLoadState();
 }
 

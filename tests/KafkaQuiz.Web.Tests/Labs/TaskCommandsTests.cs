@@ -11,6 +11,7 @@ public sealed class TaskCommandsTests
         ```bash
         kafka-topics.sh --bootstrap-server localhost:9092 \
           --describe --topic orders
+        kafka-topics.sh --describe --topic $TOPIC
         kafka-topics.sh --delete --topic orders
         kafka-get-offsets.sh --topic orders
         ```

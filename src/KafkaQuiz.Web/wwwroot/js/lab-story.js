@@ -29,10 +29,11 @@ export function shortenStory() {
   };
 
   const fit = () => {
-    if (isChosen) return;
+    if (isChosen || column.offsetWidth === 0) return;
     const task = tasks.querySelector("[aria-current]") ?? tasks;
     const below = task.getBoundingClientRect().bottom - story.getBoundingClientRect().bottom;
-    const room = Math.max(minHeight, column.clientHeight - below - reserve);
+    const columnTop = column.getBoundingClientRect().top + scrollY;
+    const room = Math.max(minHeight, innerHeight - columnTop - below - reserve);
     const isLong = text.scrollHeight > room + reserve / 2;
     story.style.setProperty("--story-height", `${room}px`);
     story.toggleAttribute("data-long", isLong);
@@ -50,7 +51,8 @@ export function shortenStory() {
   text.addEventListener("focusin", (event) => {
     if (/** @type {Element} */ (event.target).matches(":focus-visible")) choose(false);
   });
-  new ResizeObserver(fit).observe(column);
+  // The verdict is as wide as the column, and takes from its height.
+  new ResizeObserver(fit).observe(document.getElementById("verdict") ?? column);
   // Not with every status: the text would move while the learner reads a hint.
   const describeStage = () => `${tasks.querySelector("[aria-current]")?.getAttribute("data-task")} ${!tasks.querySelector(".lab-why")}`;
   let stage = describeStage();

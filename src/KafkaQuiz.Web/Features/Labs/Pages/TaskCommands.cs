@@ -30,6 +30,8 @@ internal static partial class TaskCommands
             .. Command().Matches(ContinuedLine().Replace(story, " "))
                 .Select(match => match.Groups["command"].Value.Trim())
                 .Distinct(StringComparer.Ordinal)
+                // A command with a variable works only together with the lines before it.
+                .Where(command => !command.Contains('$', StringComparison.Ordinal))
                 .Where(command => named.Contains(Words(command).First()))
                 .OrderBy(command => Words(command).Count(word => !named.Contains(word)))
                 .Take(MaxCommands),

@@ -13,7 +13,7 @@ namespace KafkaQuiz.Web.Host;
 /// </summary>
 internal static class RateLimits
 {
-    /// <summary>Sign-in, second factor, password reset: 60 in a minute and address.</summary>
+    /// <summary>Sign-in, second factor, password reset: 60 in a minute and address (<see cref="SignInAllowance"/>).</summary>
     public const string SignIn = "sign-in";
 
     /// <summary>New accounts: 100 in ten minutes and address.</summary>
@@ -27,14 +27,13 @@ internal static class RateLimits
 
     private static readonly Dictionary<string, (Func<HttpContext, string> Key, int Permits, TimeSpan Window)> Policies = new()
     {
-        [SignIn] = (Address, 60, TimeSpan.FromMinutes(1)),
         [SignUp] = (Address, 100, TimeSpan.FromMinutes(10)),
         [Costly] = (Visitor, 30, TimeSpan.FromMinutes(1)),
         [OwnMail] = (Visitor, 5, TimeSpan.FromHours(1)),
     };
 
     public static IServiceCollection AddRateLimits(this IServiceCollection services, Settings settings) =>
-        services.AddRateLimiter(options =>
+        services.AddSingleton<SignInAllowance>().AddRateLimiter(options =>
         {
             options.RejectionStatusCode = StatusCodes.Status429TooManyRequests;
             options.OnRejected = (context, _) =>
@@ -51,6 +50,7 @@ internal static class RateLimits
                     TokensPerPeriod = settings.RateLimit,
                     ReplenishmentPeriod = TimeSpan.FromSeconds(1),
                 }));
+            options.AddPolicy(SignIn, http => http.RequestServices.GetRequiredService<SignInAllowance>().Partition(http));
             foreach (var (name, policy) in Policies)
                 options.AddPolicy(name, http => Window(settings, policy.Key(http), policy.Permits, policy.Window));
         });
@@ -60,10 +60,11 @@ internal static class RateLimits
     {
         if (context.Lease.TryGetMetadata(MetadataName.RetryAfter, out var delay)) return delay;
         string? name = context.HttpContext.GetEndpoint()?.Metadata.GetMetadata<EnableRateLimitingAttribute>()?.PolicyName;
+        if (name == SignIn) return SignInAllowance.Window;
         return name is not null && Policies.TryGetValue(name, out var policy) ? policy.Window : null;
     }
 
-    private static RateLimitPartition<string> Window(Settings settings, string who, int permits, TimeSpan window) =>
+    public static RateLimitPartition<string> Window(Settings settings, string who, int permits, TimeSpan window) =>
         settings.RateLimit == 0
             ? RateLimitPartition.GetNoLimiter("")
             : RateLimitPartition.GetSlidingWindowLimiter(who, _ => new SlidingWindowRateLimiterOptions
@@ -79,5 +80,5 @@ internal static class RateLimits
 
     private static string Visitor(HttpContext http) => http.User.FindUserId()?.ToString() ?? Address(http);
 
-    private static string Address(HttpContext http) => http.Connection.RemoteIpAddress is { } address ? ClientAddress.KeyOf(address) : "";
+    public static string Address(HttpContext http) => http.Connection.RemoteIpAddress is { } address ? ClientAddress.KeyOf(address) : "";
 }

@@ -70,6 +70,54 @@ public sealed class PasswordQueueTests
         Assert.Equal(HttpStatusCode.Created, created.StatusCode);
     }
 
+    [Fact]
+    public async Task A_sign_in_that_gets_no_turn_in_time_is_sent_again_by_the_browser_and_goes_on()
+    {
+        await using var site = SiteThatWaits(TimeSpan.Zero);
+        await site.Browser().SignUpAsync(Email);
+        var classmates = new TaskCompletionSource<bool>();
+        var busy = TakeAllTurns(site, classmates.Task);
+        var browser = site.Browser();
+        using var form = new FormUrlEncodedContent([new("email", Email), new("password", AccountSteps.Password)]);
+
+        using var waiting = await browser.SendAsync(HttpMethod.Post, "/sign-in", form);
+        Assert.Equal(HttpStatusCode.TemporaryRedirect, waiting.StatusCode);
+        Assert.Equal("/sign-in?waits=1", waiting.Headers.Location!.OriginalString);
+        Assert.Empty(await waiting.Content.ReadAsStringAsync(Token));
+
+        classmates.SetResult(true);
+        await busy;
+        using var signedIn = await browser.SendAsync(HttpMethod.Post, waiting.Headers.Location.OriginalString, form);
+        await browser.OpenAsync("/account");
+        Assert.Equal("/account", browser.Address);
+    }
+
+    [Fact]
+    public async Task A_hall_behind_one_address_signs_in_together_while_repeats_and_guesses_share_the_limit()
+    {
+        await using var site = SiteThatWaits(Patience.Limit).With("KAFKAQUIZ_RATE_LIMIT", "1000");
+        string[] hall = [.. Enumerable.Range(0, SignInAllowance.Tries + 10).Select(seat => $"seat{seat}@example.com")];
+        foreach (string email in hall) await site.Browser().SignUpAsync(email);
+
+        var arrivals = await Task.WhenAll(hall.Select(email => SignInAsync(email, AccountSteps.Password)));
+        Assert.All(arrivals, browser => Assert.Equal(("/", HttpStatusCode.OK), (browser.Address, browser.Status)));
+
+        // All at once, because tries come back as the window slides.
+        var tries = await Task.WhenAll(hall.Select(email => SignInAsync(email, email == hall[0] ? AccountSteps.Password : "a guess")));
+        int checkedTries = tries.Count(browser => browser.Status != HttpStatusCode.TooManyRequests);
+        Assert.InRange(checkedTries, SignInAllowance.Tries, SignInAllowance.Tries + RequestQueue.MaxRunning);
+        using var api = await site.Browser().CallAsync(HttpMethod.Post, "/api/v1/sign-in", new { email = Email, password = Password });
+        Assert.Equal(HttpStatusCode.TooManyRequests, api.StatusCode);
+
+        async Task<TestBrowser> SignInAsync(string email, string password)
+        {
+            var browser = site.Browser();
+            await browser.OpenAsync("/sign-in");
+            await browser.SubmitAsync("/sign-in", ("email", email), ("password", password));
+            return browser;
+        }
+    }
+
     private static TestSite SiteThatWaits(TimeSpan maxWait) => new TestSite().With(services => services.AddKeyedSingleton(
         PasswordQueue.ServiceKey, (provider, _) => new RequestQueue(provider.GetRequiredService<RequestBacklog>()) { MaxWait = maxWait }));
 

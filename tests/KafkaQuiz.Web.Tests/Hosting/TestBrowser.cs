@@ -72,8 +72,15 @@ public sealed class TestBrowser
 
     private async Task<HttpResponseMessage> PostAsync()
     {
-        using var content = new FormUrlEncodedContent(_form.Values);
-        return await Http.PostAsync(_form.Address, content, Token);
+        var address = _form.Address;
+        while (true)
+        {
+            using var content = new FormUrlEncodedContent(_form.Values);
+            var answer = await Http.PostAsync(address, content, Token);
+            if (answer.StatusCode != HttpStatusCode.TemporaryRedirect) return answer;
+            address = new Uri(answer.RequestMessage!.RequestUri!, answer.Headers.Location!);
+            answer.Dispose();
+        }
     }
 
     private (Uri Address, List<KeyValuePair<string, string>> Values) Fill(string action, (string Name, string Value)[] fields)

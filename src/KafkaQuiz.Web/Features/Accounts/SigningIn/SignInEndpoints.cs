@@ -1,3 +1,4 @@
+using System.Globalization;
 using KafkaQuiz.Web.Features.Accounts.Passwords;
 using KafkaQuiz.Web.Host;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -10,7 +11,8 @@ internal static class SignInEndpoints
     public static void Map(IEndpointRouteBuilder site)
     {
         site.MapGet("/sign-in", Show);
-        site.MapPost("/sign-in", Submit).RequireRateLimiting(RateLimits.SignIn).QueuedForHashing();
+        // The allowance may be used up on arrival, or by those ahead in the queue.
+        site.MapPost("/sign-in", Submit).AddEndpointFilter(CheckAllowanceAsync).QueuedUntilHashed().AddEndpointFilter(CheckAllowanceAsync);
         site.MapGet("/sign-in/second-factor", ShowSecondFactor);
         site.MapPost("/sign-in/second-factor", SubmitSecondFactor).RequireRateLimiting(RateLimits.SignIn);
         site.MapPost("/sign-out", (Delegate)SignOutAsync);
@@ -22,12 +24,33 @@ internal static class SignInEndpoints
     private static Results<RazorComponentResult, RedirectHttpResult> Show(HttpContext http, string? returnUrl, bool? saved) =>
         http.User.HasAccount() ? LocalUrl.Redirect(returnUrl) : Page(new(null, null, false, returnUrl), [], saved ?? false);
 
+    private static ValueTask<object?> CheckAllowanceAsync(EndpointFilterInvocationContext context, EndpointFilterDelegate next)
+    {
+        var http = context.HttpContext;
+        if (!http.RequestServices.GetRequiredService<SignInAllowance>().IsUsedUp(http)) return next(context);
+        http.Response.Headers.RetryAfter = SignInAllowance.Window.TotalSeconds.ToString(CultureInfo.InvariantCulture);
+        return new(TypedResults.StatusCode(StatusCodes.Status429TooManyRequests));
+    }
+
     private static async Task<Results<RazorComponentResult, RedirectHttpResult>> Submit(
-        HttpContext http, SignIn signIn, [FromForm] string? email, [FromForm] string? password, [FromForm] string? remember,
-        [FromForm] string? returnUrl, CancellationToken cancellationToken)
+        HttpContext http, SignIn signIn, SignInAllowance allowance, [FromForm] string? email, [FromForm] string? password,
+        [FromForm] string? remember, [FromForm] string? returnUrl, CancellationToken cancellationToken)
     {
         var form = new SignInForm(email, password, remember is not null, returnUrl);
-        return await signIn.HandleAsync(http, form, cancellationToken) switch
+        Guid? signedIn = null;
+        SignIn.Outcome outcome;
+        try
+        {
+            outcome = await signIn.HandleAsync(http, form, cancellationToken);
+            if (outcome == SignIn.Outcome.Done) signedIn = http.User.FindUserId();
+        }
+        finally
+        {
+            // Also if the visitor has hung up meanwhile, as the hash was computed.
+            allowance.Spend(http, signedIn);
+        }
+
+        return outcome switch
         {
             SignIn.Outcome.Done => LocalUrl.Redirect(returnUrl),
             SignIn.Outcome.SecondFactor => TypedResults.LocalRedirect(

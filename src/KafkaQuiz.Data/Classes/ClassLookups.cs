@@ -91,6 +91,19 @@ public static class ClassLookups
         return found.Count == 0 ? null : found[0];
     }
 
+    /// <returns>Null where the learner has no such attempt, or it belongs to no assignment.</returns>
+    public static async ValueTask<(Guid Assignment, Guid Member)?> FindAssignedAsync(IReadTransaction database, Guid learner, Guid attempt)
+    {
+        var found = await database.QueryAsync(
+            """
+            SELECT assigned."AssignmentId", assigned."MemberId" FROM "AssignedAttempts" AS assigned
+            JOIN "Attempts" AS attempt ON attempt."Id" = assigned."AttemptId"
+            WHERE assigned."AttemptId" = @p1 AND attempt."LearnerId" = @p2
+            """,
+            row => (row.GetGuid(0), row.GetGuid(1)), attempt, learner);
+        return found.Count == 0 ? null : found[0];
+    }
+
     /// <summary>Whether an attempt is running that has a time limit or closes by <paramref name="closingBy"/>.</summary>
     public static async ValueTask<bool> IsExamRunningAsync(IReadTransaction database, DateTimeOffset now, DateTimeOffset closingBy)
     {

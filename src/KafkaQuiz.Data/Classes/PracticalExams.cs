@@ -70,7 +70,7 @@ public static class PracticalExams
     internal static DateTimeOffset LastCountedAt(DateTimeOffset? handedInAt, DateTimeOffset endsAt) =>
         handedInAt ?? endsAt.AddMicroseconds(-1);
 
-    /// <summary>Finds the exam attempt of a lab session. Every open exam page polls this, so it takes one round trip.</summary>
+    /// <summary>Finds the exam attempt of a lab session. Every open exam page reads this, so it takes one round trip.</summary>
     /// <returns>Null if the learner has no such session, or it belongs to no practical exam.</returns>
     public static async ValueTask<PracticalExamAttempt?> FindAttemptAsync(IReadTransaction database, Guid learner, Guid session)
     {

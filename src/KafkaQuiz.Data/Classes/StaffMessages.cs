@@ -33,6 +33,14 @@ public static class StaffMessages
         WHERE assigned."AttemptId" = @p3 ORDER BY message."At"
         """;
 
+    private const string AtAssignment =
+        $"""
+        SELECT message."Id", message."At", message."Text" FROM "Assignments" AS assignment
+        JOIN "ClassMembers" AS member ON member."ClassId" = assignment."ClassId" AND member."UserId" = @p1 AND {Enrolments.IsEnrolledSql}
+        JOIN "ClassMessages" AS message ON message."AssignmentId" = assignment."Id" AND {IsUnread}
+        WHERE assignment."Id" = @p3 ORDER BY message."At"
+        """;
+
     private const string AtLab =
         $"""
         SELECT message."Id", message."At", message."Text" FROM "ClassMembers" AS member
@@ -46,6 +54,11 @@ public static class StaffMessages
     /// <summary>What a learner who takes a quiz of a class has not read yet, the oldest first.</summary>
     public static ValueTask<List<StaffMessage>> AtAttemptAsync(IReadTransaction database, Guid learner, Guid attempt, DateTimeOffset now) =>
         database.QueryAsync(AtAttempt, row => new StaffMessage(row.GetGuid(0), row.GetInstant(1), row.GetString(2)), learner, now - Life, attempt);
+
+    /// <summary>The same for a learner who waits for an exam to open.</summary>
+    public static ValueTask<List<StaffMessage>> AtAssignmentAsync(
+        IReadTransaction database, Guid learner, Guid assignment, DateTimeOffset now) => database.QueryAsync(
+            AtAssignment, row => new StaffMessage(row.GetGuid(0), row.GetInstant(1), row.GetString(2)), learner, now - Life, assignment);
 
     /// <summary>The same for a learner who does a lab.</summary>
     /// <returns>Null where no class of theirs has assigned it: then nobody can write.</returns>

@@ -6,6 +6,11 @@ namespace KafkaQuiz.Data.Operations;
 /// <summary>Statements on <see cref="Duty"/> for callers that must not wait for EF Core.</summary>
 public static class DutyStatements
 {
+    internal const string Set =
+        """
+        INSERT INTO "Duties" ("Name", "HeldUntil") VALUES (@p1, @p2) ON CONFLICT ("Name") DO UPDATE SET "HeldUntil" = excluded."HeldUntil"
+        """;
+
     /// <returns>Null where the duty was never held.</returns>
     public static async ValueTask<DateTimeOffset?> HeldUntilAsync(IReadTransaction database, string name)
     {
@@ -13,9 +18,6 @@ public static class DutyStatements
         return found.Count == 0 ? null : found[0];
     }
 
-    public static ValueTask<int> SetAsync(IWriteTransaction database, string name, DateTimeOffset heldUntil) => database.ExecuteAsync(
-        """
-        INSERT INTO "Duties" ("Name", "HeldUntil") VALUES (@p1, @p2) ON CONFLICT ("Name") DO UPDATE SET "HeldUntil" = excluded."HeldUntil"
-        """,
-        name, heldUntil);
+    public static ValueTask<int> SetAsync(IWriteTransaction database, string name, DateTimeOffset heldUntil) =>
+        database.ExecuteAsync(Set, name, heldUntil);
 }

@@ -149,6 +149,7 @@ public sealed class ApiCounterpartTests(TestSite site) : IClassFixture<TestSite>
         ["/classes/{id}/assignments/{assignment}"] = ["PUT /classes/{id}/assignments/{assignment}"],
         ["/classes/{id}/assignments/{assignment}/publish"] = ["PUT /classes/{id}/assignments/{assignment}"],
         ["/classes/{id}/assignments/{assignment}/delete"] = ["DELETE /classes/{id}/assignments/{assignment}"],
+        ["/classes/{id}/assignments/{assignment}/waiting-room"] = ["POST /classes/{id}/assignments/{assignment}/waiting-room"],
         ["/classes/{id}/assignments/{assignment}/start"] = ["POST /classes/{id}/assignments/{assignment}/start"],
         ["/classes/{id}/assignments/{assignment}/try"] = ["POST /classes/{id}/assignments/{assignment}/try"],
         ["/classes/{id}/assignments/{assignment}/time"] = ["POST /classes/{id}/assignments/{assignment}/time"],

@@ -1,5 +1,6 @@
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.TestKit;
+using KafkaQuiz.Web.Features.Messages;
 using KafkaQuiz.Web.Tests.Features.Classes;
 using KafkaQuiz.Web.Tests.Hosting;
 using Microsoft.EntityFrameworkCore;
@@ -93,6 +94,54 @@ public sealed class DatabaseTrafficTests
         }
 
         Assert.Equal((10, 0), (visits.Min(visit => visit.RoundTrips), visits.Min(visit => visit.Parses)));
+    }
+
+    [Fact]
+    public async Task A_learner_who_is_only_thinking_costs_at_most_one_round_trip_a_minute()
+    {
+        const int Classmates = 12;
+        var server = await PostgreSqlServer.SharedAsync(Token);
+        await using var tap = new PostgreSqlTap(server);
+        var database = tap.AddressOf(await server.CreateDatabaseAsync(Token));
+        await using var room = await ExamRoom.OpenAsync(site => site.With("KAFKAQUIZ_DATABASE", database));
+        var exam = await room.AssignAsync(new { what = "quiz:4", minutes = 60, attempts = 1 });
+        List<ClockStream> pages = [];
+        try
+        {
+            // The node's own check and its background jobs cost the same for any number of learners.
+            await JoinAsync(1);
+            int alone = await QuietestMinuteAsync();
+            await JoinAsync(Classmates);
+            int together = await QuietestMinuteAsync();
+
+            Assert.InRange(together, 1, alone + Classmates);
+        }
+        finally
+        {
+            pages.ForEach(page => page.Dispose());
+        }
+
+        async Task JoinAsync(int learners)
+        {
+            for (int i = 0; i < learners; i++)
+            {
+                var learner = await room.EnrolAsync();
+                pages.Add(await ClockStream.OpenAsync(room.Site, learner.Browser, $"/attempts/{await ExamRoom.BeginAsync(learner, exam)}"));
+            }
+        }
+
+        async Task<int> QuietestMinuteAsync()
+        {
+            List<int> minutes = [];
+            for (int i = 0; i < 4; i++)
+            {
+                tap.TakeCounts();
+                for (int check = 0; check < TimeSpan.FromMinutes(1) / ClockWatch.Interval; check++) await ClockStream.CheckAsync(room.Site);
+                minutes.Add(tap.TakeCounts().RoundTrips);
+            }
+
+            return minutes.Min();
+        }
     }
 
     [Fact]

@@ -12,6 +12,7 @@ using KafkaQuiz.Web.Features.Classes.Overview;
 using KafkaQuiz.Web.Features.Classes.Pages;
 using KafkaQuiz.Web.Features.Classes.Rosters;
 using KafkaQuiz.Web.Features.Classes.Totals;
+using KafkaQuiz.Web.Features.Classes.WaitingRooms;
 
 namespace KafkaQuiz.Web.Features.Classes;
 
@@ -31,6 +32,8 @@ internal static class ClassesSetup
         .AddScoped<OverdueAttempts>().AddScoped<PendingReleases>().AddScoped<ReleasedResults>().AddHostedService<OverdueAttemptsTimer>()
         .AddScoped<GiveTime>().AddScoped<MemberTime>().AddScoped<ReopenAttempt>().AddScoped<CloseAssignment>().AddScoped<ReleaseResults>()
         .AddSingleton<LostTime>().AddHostedService(provider => provider.GetRequiredService<LostTime>())
+        .AddScoped<WaitingRoom>().AddSingleton<WaitingRoomPasses>()
+        .AddSingleton<WaitingRoomPresence>().AddHostedService(provider => provider.GetRequiredService<WaitingRoomPresence>())
         .AddSingleton<LiveBoards>().AddSingleton<LiveStream>().AddScoped<ReadLive>().AddScoped<SecondDevices>().AddScoped<SeeLab>().AddScoped<SendMessage>()
         .AddScoped<Gradebook>().AddScoped<MemberWork>().AddScoped<DecideGrade>().AddScoped<ExcuseEarlier>().AddScoped<ImportGrades>().AddSingleton<ClassWeights>()
         .AddScoped<SetCategories>().AddScoped<ReadAssignmentOverview>().AddScoped<ReadFinalGrades>().AddScoped<DecideFinalGrades>()

@@ -1,7 +1,14 @@
 namespace KafkaQuiz.Web.Features.Messages;
 
-/// <summary>The learner's side of messages from the staff, which the pages of labs and quizzes show. <c>Classes</c> sends them.</summary>
+/// <summary>
+/// What reaches a learner's open lab or quiz page from the staff: messages and changes of time. <c>Classes</c> makes them.
+/// </summary>
 internal static class MessagesSetup
 {
-    public static void AddMessages(this IServiceCollection services) => services.AddSingleton<OwnMessages>();
+    public static void AddMessages(this IServiceCollection services)
+    {
+        services.AddSingleton<OwnMessages>();
+        services.AddSingleton<ClockStreams>();
+        services.AddSingleton<ClockWatch>().AddHostedService(provider => provider.GetRequiredService<ClockWatch>());
+    }
 }

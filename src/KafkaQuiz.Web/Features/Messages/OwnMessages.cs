@@ -14,6 +14,13 @@ internal sealed class OwnMessages(IDatabaseReader reader, IDurableWriter writer,
         return reader.ReadLatestAsync(state => StaffMessages.AtAttemptAsync(state, learner, attempt, now), cancellationToken);
     }
 
+    /// <summary>What a learner in an exam's waiting room has not read yet.</summary>
+    public ValueTask<List<StaffMessage>> AtAssignmentAsync(Guid learner, Guid assignment, CancellationToken cancellationToken)
+    {
+        var now = time.GetUtcNow();
+        return reader.ReadLatestAsync(state => StaffMessages.AtAssignmentAsync(state, learner, assignment, now), cancellationToken);
+    }
+
     /// <summary>What a learner who does a lab has not read yet; null where no class has assigned it.</summary>
     public ValueTask<List<StaffMessage>?> AtLabAsync(Guid learner, string lab, CancellationToken cancellationToken)
     {

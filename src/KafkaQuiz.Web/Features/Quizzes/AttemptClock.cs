@@ -1,6 +1,7 @@
 using KafkaQuiz.Data.Attempts;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Reading;
+using KafkaQuiz.Web.Features.Messages;
 using KafkaQuiz.Web.Host;
 
 namespace KafkaQuiz.Web.Features.Quizzes;
@@ -20,7 +21,10 @@ public sealed record AttemptTime(DateTimeOffset Now, DateTimeOffset? ClosesAt, D
     public int PollAfterSeconds { get; init; } = AttemptClock.MinPollSeconds;
 }
 
-/// <summary>Tells pages of running attempts when they close, and what the staff of the class writes. They ask every few seconds, so that it is one small read.</summary>
+/// <summary>
+/// Reads when a running attempt closes, and what the staff of the class writes. Pages get it over an event stream, or else poll for it,
+/// so it is one small read.
+/// </summary>
 internal sealed class AttemptClock(IDatabaseReader database, RequestBacklog backlog, TimeProvider time)
 {
     public const int MinPollSeconds = 4;
@@ -30,7 +34,7 @@ internal sealed class AttemptClock(IDatabaseReader database, RequestBacklog back
     /// <summary>So the interval exceeds its minimum only when 125 requests wait, which an ordinary class never reaches.</summary>
     private const int BacklogPerPollSecond = 25;
 
-    /// <summary>Polling is most of a large exam's load, so it gives way to learners who are still waiting to get in.</summary>
+    /// <summary>Pages that have to poll give way to learners who are still waiting to get in.</summary>
     private int PollSeconds => Math.Clamp(backlog.Count / BacklogPerPollSecond, MinPollSeconds, MaxPollSeconds);
 
     /// <returns>Null where there is no attempt of that id or it is another learner's.</returns>
@@ -38,6 +42,14 @@ internal sealed class AttemptClock(IDatabaseReader database, RequestBacklog back
     {
         var now = time.GetUtcNow();
         return await database.ReadLatestAsync(state => ReadAsync(state, learner, attempt, now), cancellationToken);
+    }
+
+    /// <returns>Null also for an attempt that belongs to no assignment, as nobody can change its time.</returns>
+    public async ValueTask<FollowedClock?> FollowAsync(Guid learner, Guid attempt, CancellationToken cancellationToken)
+    {
+        var found = await database.ReadLatestAsync(state => ClassLookups.FindAssignedAsync(state, learner, attempt), cancellationToken);
+        if (found is not var (assignment, member)) return null;
+        return new FollowedClock(assignment, member, async (_, cancel) => await HandleAsync(learner, attempt, cancel));
     }
 
     private async ValueTask<AttemptTime?> ReadAsync(IReadTransaction state, Guid learner, Guid attempt, DateTimeOffset now)

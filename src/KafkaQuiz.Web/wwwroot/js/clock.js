@@ -1,15 +1,13 @@
 // The time that a quiz attempt or a practical exam has left (Layout/Countdown.razor).
-// The server's clock decides: this one counts down between two answers of the server, hears within seconds of
-// time that was added, and opens the attempt when it is over, by which the server hands it in. The same answer holds what the class's staff writes.
+// The server's clock decides: this one counts down between two events of the server, hears within seconds of time that was added,
+// and opens the attempt when it is over, by which the server hands it in. The same events hold what the class's staff writes.
+import { followClock } from "./clock-feed.js";
+
 const minute = 60_000;
 const hour = 60 * minute;
 
 /** Minutes before the end at which the reader is told. */
 const told = [1, 5, 10];
-
-/** Between two questions to the server: in an exam, towards the end and while somebody looks at the page, and else. */
-const often = 4_000;
-const seldom = minute;
 
 /**
  * @param {HTMLElement} clock
@@ -24,53 +22,32 @@ export function startClock(clock, { save = () => {}, tell = () => {} } = {}) {
   // Without an end there may be one later.
   let end = clock.dataset.left ? performance.now() + Number(clock.dataset.left) : Infinity;
   let saidAt = remaining();
-  let next = 0;
-  // A busy server asks for a longer interval.
-  let interval = often;
   let ending = false;
+  let isLeaving = false;
 
+  const ask = followClock({
+    pollUrl: /** @type {string} */ (clock.dataset.clock),
+    streamUrl: clock.dataset.streamUrl,
+    onTime({ now, closesAt, submittedAt, messages }, at) {
+      tell(messages);
+      if (submittedAt) open();
+      else move(closesAt ? at + Date.parse(closesAt) - Date.parse(now) : Infinity);
+    },
+  });
   setInterval(tick, 1_000);
-  document.addEventListener("visibilitychange", () => { if (document.visibilityState === "visible") ask(); });
-  addEventListener("online", ask);
   tick();
-  plan();
 
   function remaining() { return end - performance.now(); }
 
-  function plan() {
-    clearTimeout(next);
-    next = setTimeout(ask, isExam || remaining() < hour || document.visibilityState === "visible" ? interval : seldom);
-  }
-
   function tick() {
     const time = remaining();
-    left.textContent = time < Infinity ? written(time) : "";
+    left.textContent = time < Infinity ? formatDuration(time) : "";
     clock.hidden = !isExam && time > hour;
     clock.toggleAttribute("data-short", time < 5 * minute);
     const mark = told.find((minutes) => time <= minutes * minute);
     if (mark && saidAt > mark * minute) say(status.dataset.words, mark);
     if (time < 3_000) save();
     if (time <= 0 && !ending) finish();
-  }
-
-  /** @returns {Promise<boolean>} whether the server answered */
-  async function ask() {
-    const asked = performance.now();
-    try {
-      const answer = await fetch(/** @type {string} */ (clock.dataset.clock), { headers: { Accept: "application/json" }, cache: "no-store" });
-      if (!answer.ok) return false;
-      const { now, closesAt, submittedAt, messages, pollAfterSeconds } = await answer.json();
-      interval = pollAfterSeconds ? pollAfterSeconds * 1_000 : often;
-      tell(messages);
-      if (submittedAt) open();
-      else move(closesAt ? (asked + performance.now()) / 2 + Date.parse(closesAt) - Date.parse(now) : Infinity);
-      return true;
-    } catch {
-      // Without a connection this clock goes on, and so may its reader.
-      return false;
-    } finally {
-      plan();
-    }
   }
 
   /** @param {number} to */
@@ -102,14 +79,20 @@ export function startClock(clock, { save = () => {}, tell = () => {} } = {}) {
     setTimeout(() => { ending = false; }, 2_000);
   }
 
-  function open() { location.assign(/** @type {string} */ (clock.dataset.page)); }
+  function open() {
+    // A second event must not cancel the navigation and queue the page again.
+    if (isLeaving) return;
+    isLeaving = true;
+    setTimeout(() => { isLeaving = false; }, minute);
+    location.assign(/** @type {string} */ (clock.dataset.page));
+  }
 }
 
 /**
  * 1:02:03 or 4:05.
  * @param {number} time
  */
-function written(time) {
+export function formatDuration(time) {
   const seconds = Math.max(0, Math.ceil(time / 1_000));
   const two = (/** @type {number} */ number) => String(number).padStart(2, "0");
   const hours = Math.floor(seconds / 3_600);

@@ -60,6 +60,12 @@ public sealed partial class ClassAccessTests(ClassPeople people) : IClassFixture
         ["POST /classes/{id}/assignments/{assignment}"] = (managers, Form(("weight", "2"))),
         ["POST /classes/{id}/assignments/{assignment}/publish"] = (managers, Form()),
         ["POST /classes/{id}/assignments/{assignment}/delete"] = (managers, Form()),
+        ["GET /classes/{id}/assignments/{assignment}/waiting-room"] = (enrolled, null),
+        ["POST /classes/{id}/assignments/{assignment}/waiting-room"] = (enrolled, Form()),
+        // This quiz has no waiting room, so its pages lead back to the class and the rest is refused. WaitingRoomTests has one.
+        ["GET /classes/{id}/assignments/{assignment}/waiting-room/changes"] = ([], null),
+        ["GET /api/v1/classes/{id}/assignments/{assignment}/waiting-room"] = ([], null),
+        ["POST /api/v1/classes/{id}/assignments/{assignment}/waiting-room"] = ([], null),
         ["POST /classes/{id}/assignments/{assignment}/start"] = (enrolled, Form()),
         ["POST /classes/{id}/assignments/{assignment}/try"] = (managers, Form()),
         ["GET /classes/{id}/assignments/{assignment}/time"] = (staff, null),

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Http.Json;
+using System.Net.ServerSentEvents;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.RegularExpressions;
@@ -434,7 +435,15 @@ public abstract partial class ExamTests(ClassPeople people)
     /// <summary>What somebody reads at an address, without the ways in which HTML and JSON write letters.</summary>
     private static async Task<string> TextAsync(TestBrowser browser, string address)
     {
-        using var answer = await browser.Http.GetAsync(new Uri(address, UriKind.Relative), Token);
+        using var answer = await browser.Http.GetAsync(new Uri(address, UriKind.Relative), HttpCompletionOption.ResponseHeadersRead, Token);
+        if (answer.Content.Headers.ContentType?.MediaType == "text/event-stream")
+        {
+            // A stream does not end. Its first event holds the whole state.
+            await foreach (var item in SseParser.Create(await answer.Content.ReadAsStreamAsync(Token)).EnumerateAsync(Token))
+                return JsonSerializer.Serialize(JsonSerializer.Deserialize<JsonElement>(item.Data), readable);
+            return "";
+        }
+
         var text = await answer.Content.ReadAsStringAsync(Token);
         return answer.Content.Headers.ContentType?.MediaType?.EndsWith("json", StringComparison.Ordinal) == true && text.Length > 0
             ? JsonSerializer.Serialize(JsonSerializer.Deserialize<JsonElement>(text), readable)

@@ -52,10 +52,7 @@ internal sealed class SessionCookie(IDatabaseReader reader, IDatabaseEngine engi
         var principal = context.Principal;
         var now = time.GetUtcNow();
         if (principal?.FindUserId() is not { } user || principal.FindSessionId() is not { } session
-            || await reader.ReadLatestAsync(
-                state => SessionStanding.FindAsync(state, session, user), context.HttpContext.RequestAborted) is not { } standing
-            || standing.SecurityStamp != principal.FindFirstValue(identity.Value.ClaimsIdentity.SecurityStampClaimType)
-            || now - standing.CreatedAt > AbsoluteLifetime
+            || await FindStandingAsync(principal, session, user, context.HttpContext.RequestAborted) is not { } standing
             // Only a cookie from before the site's cookies had their prefix may come without it.
             || (CookieNames.IsUnprefixed(context.HttpContext, Name) && context.Properties.Items.ContainsKey(Mark)))
         {
@@ -74,6 +71,11 @@ internal sealed class SessionCookie(IDatabaseReader reader, IDatabaseEngine engi
                 .ExecuteUpdateAsync(set => set.SetProperty(row => row.LastSeenAt, now), brief),
             context.HttpContext.RequestAborted);
     }
+
+    /// <summary>Whether the session of a long-running request, such as an event stream, is still valid.</summary>
+    public async ValueTask<bool> IsValidAsync(ClaimsPrincipal principal, CancellationToken cancellationToken) =>
+        principal.FindUserId() is { } user && principal.FindSessionId() is { } session
+        && await FindStandingAsync(principal, session, user, cancellationToken) is not null;
 
     public override async Task SigningOut(CookieSigningOutContext context)
     {
@@ -96,6 +98,17 @@ internal sealed class SessionCookie(IDatabaseReader reader, IDatabaseEngine engi
 
         context.Response.StatusCode = StatusCodes.Status403Forbidden;
         return Task.CompletedTask;
+    }
+
+    /// <returns>Null if the session has ended or is too old, or the password has changed since it began.</returns>
+    private async ValueTask<SessionStanding?> FindStandingAsync(
+        ClaimsPrincipal principal, Guid session, Guid user, CancellationToken cancellationToken)
+    {
+        var standing = await reader.ReadLatestAsync(state => SessionStanding.FindAsync(state, session, user), cancellationToken);
+        bool isValid = standing is not null
+            && standing.SecurityStamp == principal.FindFirstValue(identity.Value.ClaimsIdentity.SecurityStampClaimType)
+            && time.GetUtcNow() - standing.CreatedAt <= AbsoluteLifetime;
+        return isValid ? standing : null;
     }
 
     /// <summary>

@@ -66,7 +66,7 @@ internal sealed class StartAssignment(
                 : answer;
     }
 
-    private static string? LearnerRefusal(Assignment assignment, ClassMember member, string? accessCode)
+    internal static string? LearnerRefusal(Assignment assignment, ClassMember member, string? accessCode)
     {
         if (!assignment.IsFor(member)) return T("다른 분반이나 조의 과제입니다.", "This assignment is for another section or team.");
         if (assignment.AccessCode.Length == 0 || ExamOptionsForm.IsAccessCode(assignment, accessCode)) return null;

@@ -38,6 +38,7 @@ internal static class ClassApi
         RosterReviewApi.Map(classes);
         InvitationApi.Map(api, classes);
         LiveApi.Map(api, classes);
+        WaitingRooms.WaitingRoomEndpoints.MapApi(classes);
         AnnouncementApi.Map(classes);
     }
 

@@ -99,6 +99,9 @@ public sealed record LiveRow(Guid Member, string Name, string StudentNumber, Liv
     /// <summary>What ended their practical exam; null while it has not ended, and for other assignments.</summary>
     public PracticalExamEnd? EndedBy { get; init; }
 
+    /// <summary>Whether they have not begun, and are in the exam's waiting room.</summary>
+    public bool IsWaiting { get; init; }
+
     /// <summary>Whether somebody else of the class has the same name: then the student number stands beside it.</summary>
     public bool HasNamesake { get; init; }
 
@@ -124,6 +127,9 @@ public sealed record LiveBoard(
 {
     /// <summary>The course with the class's private questions and labs; null if the assignment has none.</summary>
     internal CourseContent? OwnContent { get; init; }
+
+    /// <summary>Whether the exam's waiting room is open, or somebody is still in it.</summary>
+    internal bool ShowsWaitingRoom { get; init; }
 
     public bool IsLab => Assignment.Kind == AssignmentKind.Lab;
 

@@ -4,6 +4,7 @@ using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Labs.Verdicts;
+using KafkaQuiz.Web.Features.Classes.WaitingRooms;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Quizzes;
 using Microsoft.Extensions.Caching.Memory;
@@ -23,7 +24,7 @@ internal sealed class LiveBoards(IDatabaseReader reader, CurrentCourse course, I
 
     /// <returns>Null where the class has no such assignment, for a draft, and for one that is not done here.</returns>
     public Task<LiveBoard?> OfAsync(Guid classId, Guid assignment) =>
-        SharedAsync((classId, assignment), known => ReadBoardAsync(known, classId, assignment));
+        SharedAsync((classId, assignment), async known => await WithWaitingRoomAsync(await ReadBoardAsync(known, classId, assignment)));
 
     /// <summary>The learners of a class who are at a lab now, by lab and name.</summary>
     public Task<IReadOnlyList<LabNow>> LabsAsync(Guid classId) => SharedAsync(classId, known => ReadLabsAsync(known, classId));
@@ -49,6 +50,17 @@ internal sealed class LiveBoards(IDatabaseReader reader, CurrentCourse course, I
         if (isOwnLab)
             board = await reader.ReadAsync(state => ReadAsync(state, known, classId, assignmentId, content), CancellationToken.None);
         return board is null ? null : board with { OwnContent = content };
+    }
+
+    private async Task<LiveBoard?> WithWaitingRoomAsync(LiveBoard? board)
+    {
+        if (board is null || !WaitingRoom.IsExam(board.Assignment)) return board;
+        var present = await reader.ReadLatestAsync(
+            state => WaitingRoomLeases.PresentAsync(state, board.Assignment.Id, board.At), CancellationToken.None);
+        var rows = board.Rows
+            .Select(row => row with { IsWaiting = row.State == LiveState.NotBegun && present.Contains(row.Member) }).ToList();
+        bool isInUse = WaitingRoom.IsOpen(board.Assignment, board.At) || rows.Exists(row => row.IsWaiting);
+        return board with { Rows = rows, ShowsWaitingRoom = isInUse };
     }
 
     private async Task<IReadOnlyList<LabNow>> ReadLabsAsync(KnownSteps known, Guid classId)

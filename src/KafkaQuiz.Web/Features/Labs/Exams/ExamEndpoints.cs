@@ -12,9 +12,12 @@ namespace KafkaQuiz.Web.Features.Labs.Exams;
 /// <summary>The time of a practical exam, and handing it in: for the page and under <c>/api/v1</c>.</summary>
 internal static class ExamEndpoints
 {
-    public static void MapExamRoutes(this IEndpointRouteBuilder site) =>
+    public static void MapExamRoutes(this IEndpointRouteBuilder site)
+    {
         site.MapPost("/labs/{lab}/sessions/{session:guid}/hand-in", HandInFromPageAsync)
             .RequireAuthorization().RequireRateLimiting(RateLimits.Costly).ExcludeFromDescription();
+        site.MapGet("/lab-sessions/{session:guid}/exam/changes", FollowTimeAsync).RequireAuthorization().ExcludeFromDescription();
+    }
 
     public static void MapExamApi(this RouteGroupBuilder sessions)
     {
@@ -54,12 +57,27 @@ internal static class ExamEndpoints
         };
 
     private static async Task<Results<Ok<PracticalExamTimeJson>, ProblemHttpResult>> GetTimeAsync(
-        HttpContext http, Guid session, LabExams exams, OwnMessages messages, TimeProvider time, CancellationToken cancellationToken)
+        HttpContext http, Guid session, CancellationToken cancellationToken) =>
+        await ReadTimeAsync(http.RequestServices, http.User.UserId(), session, cancellationToken) is { } time
+            ? TypedResults.Ok(time)
+            : NoExam();
+
+    private static async Task<IResult> FollowTimeAsync(
+        HttpContext http, Guid session, LabExams exams, ClockStreams streams, CancellationToken cancellationToken)
     {
         var learner = http.User.UserId();
-        if (await exams.FindAsync(learner, session, cancellationToken) is not { } exam) return NoExam();
-        var unread = await messages.AtLabAsync(learner, exam.LabId, cancellationToken) ?? [];
-        return TypedResults.Ok(new PracticalExamTimeJson(time.GetUtcNow(), exam.EndsAt, exam.HandedInAt, unread));
+        if (await exams.FindAsync(learner, session, cancellationToken) is not { } exam) return TypedResults.NotFound();
+        var clock = new FollowedClock(
+            exam.AssignmentId, exam.MemberId, async (services, cancel) => await ReadTimeAsync(services, learner, session, cancel));
+        return streams.Open(http.User, clock);
+    }
+
+    private static async Task<PracticalExamTimeJson?> ReadTimeAsync(
+        IServiceProvider services, Guid learner, Guid session, CancellationToken cancellationToken)
+    {
+        if (await services.GetRequiredService<LabExams>().FindAsync(learner, session, cancellationToken) is not { } exam) return null;
+        var unread = await services.GetRequiredService<OwnMessages>().AtLabAsync(learner, exam.LabId, cancellationToken) ?? [];
+        return new PracticalExamTimeJson(services.GetRequiredService<TimeProvider>().GetUtcNow(), exam.EndsAt, exam.HandedInAt, unread);
     }
 
     private static ProblemHttpResult NoExam() =>

@@ -28,6 +28,7 @@ internal static class AttemptPages
         own.MapGet("{id:guid}/review", ReviewAsync);
         own.MapPost("{id:guid}", AnswerAsync);
         own.MapPost("{id:guid}/retry", RetryAsync);
+        Json.ClockApi.MapStream(own);
     }
 
     /// <summary>Address of an attempt, at a question where one is named.</summary>

@@ -4,6 +4,7 @@ using KafkaQuiz.Web.Features.Banks;
 using KafkaQuiz.Web.Features.Classes.Assignments;
 using KafkaQuiz.Web.Features.Classes.Live.Pages;
 using KafkaQuiz.Web.Features.Classes.Totals;
+using KafkaQuiz.Web.Features.Classes.WaitingRooms;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Labs.Pages;
 using KafkaQuiz.Web.Features.Quizzes;
@@ -40,6 +41,7 @@ internal static class AssignmentPages
         classes.MapPost("{id:guid}/assignments/{assignment:guid}/close", CloseAsync);
         classes.MapPost("{id:guid}/assignments/{assignment:guid}/release", ReleaseAsync);
         PrintPages.Map(classes);
+        WaitingRoomEndpoints.MapPages(classes);
         classes.MapGet("{id:guid}/questions", ShowQuestionAsync).WithholdKeysFromExaminees();
     }
 
@@ -142,6 +144,7 @@ internal static class AssignmentPages
     {
         var attempt = Attempt(form, time);
         var answer = await start.HandleAsync(http.User, id, assignment, attempt, form["accessCode"], cancellationToken);
+        if (answer.Errors is not null && await WaitingRoomEndpoints.BackIfEarlyAsync(http, id, assignment, form) is { } room) return room;
         if (answer.Errors?.Of("accessCode") is not { } error) return Begun(http, answer);
         return new RazorComponentResult<AccessCodePage>(new { ClassId = id, AssignmentId = assignment, AttemptId = attempt, Error = error })
         {

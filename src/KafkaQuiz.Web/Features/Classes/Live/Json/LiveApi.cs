@@ -61,6 +61,9 @@ internal static class LiveApi
 
         /// <summary>How the learner's practical exam ended: <c>hand-in</c> or <c>time-up</c>; otherwise null.</summary>
         public string? EndedBy { get; init; }
+
+        /// <summary>Whether the learner has not started and is in the exam's waiting room.</summary>
+        public bool IsWaiting { get; init; }
     }
 
     /// <param name="Members">Number of recipients.</param>
@@ -87,6 +90,7 @@ internal static class LiveApi
                     MemberTexts.TimeFactor(row.MoreTime))
                 {
                     EndsAt = row.EndsAt,
+                    IsWaiting = row.IsWaiting,
                     EndedBy = row.EndedBy is { } end ? Names.Kebab(end) : null,
                 })]))
             : TypedResults.NotFound();

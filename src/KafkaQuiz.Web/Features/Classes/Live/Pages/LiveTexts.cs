@@ -68,6 +68,7 @@ internal static class LiveTexts
     {
         PracticalExamEnd.HandIn => T("제출함", "Handed in"),
         PracticalExamEnd.TimeUp => T("시간 종료", "Time is up"),
+        _ when row.IsWaiting => T("대기 중", "Waiting"),
         _ => Of(row.State, isLab),
     };
 
@@ -84,6 +85,7 @@ internal static class LiveTexts
     {
         LiveState.Stuck => "bad",
         LiveState.Working => "accent",
+        LiveState.NotBegun when row.IsWaiting => "good",
         LiveState.Away => "weak",
         LiveState.Finished when row.EndedBy is null || row.Done == row.Cells.Count => "good",
         _ => "",

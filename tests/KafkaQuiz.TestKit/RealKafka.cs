@@ -50,13 +50,9 @@ public sealed class RealKafka : IAsyncDisposable
         }
 #if TESTCONTAINERS
         Assert.SkipWhen(brokers > 1, $"Needs {brokers} brokers: {noHome}, and Testcontainers starts one");
-        // Testcontainers sets log.flush.interval.messages, which --describe would then print for every topic.
-        static bool IsWanted(string variable) => !variable.StartsWith("KAFKA_LOG_FLUSH_INTERVAL_MESSAGES=", StringComparison.Ordinal);
-        var container = new Testcontainers.Kafka.KafkaBuilder("apache/kafka:4.3.1")
-            .WithCreateParameterModifier(parameters => parameters.Env = [.. parameters.Env!.Where(IsWanted)])
-            .Build();
-        await container.StartAsync(cancel);
+        var container = KafkaInContainer.Build();
         _started[brokers] = container;
+        await container.StartAsync(cancel);
         // Testcontainers returns a URL with a trailing slash, which Kafka's tools refuse.
         return new Uri(container.GetBootstrapAddress()).Authority;
 #else

@@ -11,7 +11,7 @@ proves:
 program:
   input: { topic: orders, partitions: 1 }
   output: { topic: payments, partitions: 3 }
-  rounds: [ plain, refuse-write, refuse-write, refuse-write ]
+  rounds: [ plain, refuse-write, refuse-write, burst ]
 tasks:
   - id: in-order
     points: 3
@@ -63,7 +63,14 @@ right:
   - name: compressed-transactions
     does:
       - run-program: { send: forget, commit: batch, transaction: without-offsets, producer: { compression.type: lz4 } }
+  - name: every-poll-fits-into-one-request
+    does:
+      - run-program: { send: batch, commit: batch, producer: { linger.ms: 3000, batch.num.messages: 100000 } }
 wrong:
+  - name: flush-after-each-poll
+    does:
+      - run-program: { send: batch, commit: batch, producer: { linger.ms: 3000 } }
+    fails: in-order
   - name: pipelined-retries
     does:
       - run-program: { send: forget }

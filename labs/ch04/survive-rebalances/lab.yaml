@@ -132,3 +132,7 @@ wrong:
     does:
       - run-program: { send: before-commit, commit: periodic, on-revoke: commit }
     fails: safe-commits
+  - name: no-flush-on-revoke-and-a-period-in-step-with-the-heartbeats
+    does:
+      - run-program: { send: before-commit, commit: periodic, period-ms: "1000", on-revoke: commit }
+    fails: safe-commits

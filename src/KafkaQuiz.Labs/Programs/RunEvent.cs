@@ -48,7 +48,7 @@ public enum RunActor
 /// <summary>What happens in a run.</summary>
 public enum RunEventKind
 {
-    /// <summary>Records were appended to the input.</summary>
+    /// <summary>Records were appended to the input. If the history follows only a sample of them, Number is how many there were.</summary>
     Sent,
 
     /// <summary>Orders of a Partition were delivered, from an Offset on.</summary>

@@ -102,6 +102,8 @@ public static class RunNarration
         var (partition, offset, detail) = (entry.Partition, entry.Offset, entry.Detail);
         return entry.Kind switch
         {
+            RunEventKind.Sent when entry.Number is { } count => new(
+                $"주문 {count}건을 한꺼번에 전송. 타임라인에는 그중 {ko}만 표시", $"Sent {count} orders at once, of which the timeline follows {en}"),
             RunEventKind.Sent => DescribeInput(entry.Records!),
             RunEventKind.Fetched => new($"파티션 {partition}에서 {ko}을 가져옴", $"Fetched {en} from partition {partition}"),
             RunEventKind.Written => DescribeWrite(entry, ko, en),

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Globalization;
 using System.Text;
 using Confluent.Kafka;
 using KafkaQuiz.Content.Labs;
@@ -20,7 +21,6 @@ internal sealed class ScriptedProgram : IDisposable
 
     private static readonly TimeSpan PollTime = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan IdleTime = TimeSpan.FromSeconds(3);
-    private static readonly TimeSpan CommitPeriod = TimeSpan.FromSeconds(2);
 
     private readonly ProgramScript _script;
     private readonly IReadOnlyDictionary<string, string> _options;
@@ -82,6 +82,7 @@ internal sealed class ScriptedProgram : IDisposable
         if (_script.Group is null || _options["read"] == "assign") _consumer.Assign(PartitionsOf(_script.Input));
         else _consumer.Subscribe(_script.Input.Name);
 
+        var commitPeriod = TimeSpan.FromMilliseconds(int.Parse(_options["period-ms"], CultureInfo.InvariantCulture));
         bool takesBatches = _options["commit"] is "batch" or "before";
         while (!_stop.IsCancellationRequested && !_hasCrashed)
         {
@@ -92,7 +93,7 @@ internal sealed class ScriptedProgram : IDisposable
             var batch = _backlog[..(takesBatches ? _backlog.Count : Math.Min(1, _backlog.Count))];
             _backlog.RemoveRange(0, batch.Count);
             if (batch.Count > 0) HandleBatch(batch);
-            if (_options["commit"] == "periodic" && Stopwatch.GetElapsedTime(_committedAt) > CommitPeriod) FlushAndCommit();
+            if (_options["commit"] == "periodic" && Stopwatch.GetElapsedTime(_committedAt) > commitPeriod) FlushAndCommit();
             FinishOvertakenOrders();
         }
     }

@@ -31,7 +31,11 @@ internal sealed class FaultInjector(PracticeCluster practice, RunRecorder run, O
     private ProgramRound _fault;
     private HashSet<int> _targets = [];
     private TimeSpan _armedAt;
+    private Func<bool>? _isReleased;
     private bool _hasStalled;
+
+    /// <summary>The write that was refused last, and how long after its orders it arrived.</summary>
+    public (WriteSummary Write, TimeSpan Delay)? LastRefusal { get; private set; }
 
     /// <summary>How long to wait after a commit before sending orders, so that a short stall spans the next periodic commit.</summary>
     public TimeSpan LeadTime => HasShortTimeouts && pacer.CommitDelay > ShortHold / 2 ? pacer.CommitDelay - (ShortHold / 2) : TimeSpan.Zero;
@@ -45,6 +49,13 @@ internal sealed class FaultInjector(PracticeCluster practice, RunRecorder run, O
     /// </summary>
     public void Arm(ProgramRound fault, IEnumerable<Order> orders) => Arm(fault, orders.Select(order => order.Id));
 
+    /// <summary>Holds the first write of the orders until the caller releases it.</summary>
+    public void ArmHold(IEnumerable<Order> orders, Func<bool> isReleased)
+    {
+        Arm(ProgramRound.Rebalance, orders);
+        _isReleased = isReleased;
+    }
+
     public void ArmTransactionFailure() => (_fault, _targets) = (ProgramRound.FailTransaction, []);
 
     public void Disarm() => (_fault, _targets) = (ProgramRound.Plain, []);
@@ -52,7 +63,10 @@ internal sealed class FaultInjector(PracticeCluster practice, RunRecorder run, O
     public async ValueTask<IResponse?> ProduceAsync(RequestContext context, ProduceRequest request, ApiEntry api)
     {
         var plan = (ProducePlan)context.Prepared!;
-        var orders = _targets.Count == 0 ? [] : writes.FindOrders(plan);
+        if (_targets.Count == 0) return await AppendAsync(context, request, api);
+
+        var write = writes.Summarize(plan);
+        var orders = write.Orders;
         bool isTargeted = _targets.RemoveWhere(orders.Contains) > 0;
         if (!isTargeted || (_fault == ProgramRound.StallWrite && _targets.Count > 0)) return await AppendAsync(context, request, api);
 
@@ -68,13 +82,14 @@ internal sealed class FaultInjector(PracticeCluster practice, RunRecorder run, O
                 Record(RunEventKind.AckLost, request, orders);
                 throw new IOException("The lab lost this acknowledgement.");
             case ProgramRound.RefuseWrite:
-                return await HoldAndRefuseAsync(request, orders);
+                return await HoldAndRefuseAsync(request, write);
             case ProgramRound.KillLeader:
                 KillLeaderSoon(plan);
                 return await AppendAsync(context, request, api);
             default:
                 Record(RunEventKind.WriteHeld, request, orders);
-                if (fault == ProgramRound.Rebalance || HasShortTimeouts) await run.HoldAsync(ShortHold, HasUnsafeCommit);
+                if (_isReleased is { } isReleased) await run.HoldAsync(RunContract.MaxSilence, isReleased);
+                else if (fault == ProgramRound.Rebalance || HasShortTimeouts) await run.HoldAsync(ShortHold, HasUnsafeCommit);
                 else await run.HoldAsync(StallAsync);
                 if (run.IsOver || !context.Node.IsUp) throw new IOException("The run ended while this write was held.");
                 return await AppendAsync(context, request, api);
@@ -134,17 +149,20 @@ internal sealed class FaultInjector(PracticeCluster practice, RunRecorder run, O
         return api.AnswerAsync(context, request);
     }
 
-    private void Arm(ProgramRound fault, IEnumerable<int> orders) => (_fault, _targets, _armedAt) = (fault, [.. orders], run.Elapsed);
+    private void Arm(ProgramRound fault, IEnumerable<int> orders) =>
+        (_fault, _targets, _armedAt, _isReleased) = (fault, [.. orders], run.Elapsed, null);
 
     private void Record(RunEventKind kind, ProduceRequest request, List<int> orders) =>
         run.Add(new RunEvent(kind, RunActor.Lab) { Orders = orders, Number = request.Acks });
 
     private bool HasUnsafeCommit() => run.Ledger.Unhandled.Except(run.Ledger.Uncommitted).Any();
 
-    private async Task<ProduceResponse> HoldAndRefuseAsync(ProduceRequest request, List<int> orders)
+    private async Task<ProduceResponse> HoldAndRefuseAsync(ProduceRequest request, WriteSummary write)
     {
         // The new orders give a program that does not wait something to send behind this write. That takes as long as this one took.
         var writeDelay = run.Elapsed - _armedAt;
+        var orders = write.Orders;
+        LastRefusal = (write, writeDelay);
         Record(RunEventKind.WriteHeld, request, orders);
         feed.Send(feed.DrawBatch());
         await run.HoldAsync(HasShortTimeouts ? ShortHold : writeDelay + Margin, HasUnsafeCommit);

@@ -7,12 +7,19 @@ using KafkaQuiz.Protocol;
 namespace KafkaQuiz.Bench.Programs;
 
 /// <summary>An order as it is sent: <c>41,c3,1200</c>, unless it is malformed.</summary>
-internal sealed record Order(int Id, string Customer, int Amount, InputKind Kind, byte[] Value);
+internal sealed record Order(int Id, string Customer, int Amount, InputKind Kind, byte[] Value)
+{
+    /// <summary>Whether the history follows it. It has room for only a sample of a large burst.</summary>
+    public bool IsTracked { get; init; } = true;
+}
 
 /// <summary>Draws the orders of a run, appends them to the input, and recognises their results. Only on the loop.</summary>
 internal sealed class OrderFeed(RunRecorder run, Random random)
 {
     private const int Customers = 6;
+
+    /// <summary>Long enough for the results of one default poll of the Java client, 500 records, to exceed its default batch.</summary>
+    private const string BurstCustomer = "c1000000007";
 
     /// <summary>Far above the ids that a practice cluster gives to clients.</summary>
     private const long AbortedProducerId = 1L << 40;
@@ -33,6 +40,17 @@ internal sealed class OrderFeed(RunRecorder run, Random random)
 
     public List<Order> DrawOnePerPartition(InputKind kind) => [.. Enumerable.Range(0, run.Script.Input.Partitions).Select(_ => Draw(kind))];
 
+    /// <summary>Orders of one customer. The tracked ones are evenly spread, and include the first and the last.</summary>
+    public List<Order> DrawBurst(int size, int tracked)
+    {
+        for (int index = 0; index < size; index++)
+        {
+            var order = Draw(InputKind.Order, BurstCustomer);
+            _orders[^1] = order with { IsTracked = index % (size / tracked) == 0 || index == size - 1 };
+        }
+        return _orders[^size..];
+    }
+
     public Order Draw(InputKind kind, string? customer = null, int? amount = null)
     {
         int id = _orders.Count + 1;
@@ -46,7 +64,7 @@ internal sealed class OrderFeed(RunRecorder run, Random random)
     /// <summary>Appends the orders in consecutive blocks, one block to each partition.</summary>
     public void Send(IReadOnlyList<Order> orders) => Send(orders, index => index * run.Script.Input.Partitions / orders.Count);
 
-    public void Send(Order order, int partition) => Send([order], _ => partition);
+    public void Send(IReadOnlyList<Order> orders, int partition) => Send(orders, _ => partition);
 
     private void Send(IReadOnlyList<Order> orders, Func<int, int> partitionOf)
     {
@@ -56,12 +74,17 @@ internal sealed class OrderFeed(RunRecorder run, Random random)
             var partition = _input.Partitions[block.Key];
             if (!IsWritable(partition)) return;
             long offset = partition.LeaderReplica!.EndOffset;
-            records.AddRange(block.Select((order, index) =>
-                new InputRecord(order.Id, order.Customer, order.Kind, block.Key, offset + index)));
+            foreach (var (index, order) in block.Index().Where(entry => entry.Item.IsTracked))
+                records.Add(new InputRecord(order.Id, order.Customer, order.Kind, block.Key, offset + index));
             Append(partition, [.. block]);
         }
 
-        run.Add(new RunEvent(RunEventKind.Sent, RunActor.Lab) { Records = records, Orders = [.. records.Select(record => record.Order)] });
+        run.Add(new RunEvent(RunEventKind.Sent, RunActor.Lab)
+        {
+            Records = records,
+            Orders = [.. records.Select(record => record.Order)],
+            Number = records.Count < orders.Count ? orders.Count : null,
+        });
     }
 
     /// <summary>Writes results as a simulated instance of the program would.</summary>

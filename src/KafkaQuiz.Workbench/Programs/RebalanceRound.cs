@@ -7,7 +7,8 @@ namespace KafkaQuiz.Bench.Programs;
 /// Lets another member join and leave twice. A program learns of a rebalance from the response to a heartbeat, so the lab delays that
 /// response until the program has unfinished work: a result that is not committed, or a write that is not acknowledged. Only on the loop.
 /// </summary>
-internal sealed class RebalanceRound(RunRecorder run, OrderFeed feed, GroupObserver group, FaultInjector faults, RunPacer pacer)
+internal sealed class RebalanceRound(
+    RunRecorder run, OrderFeed feed, GroupObserver group, FaultInjector faults, RunPacer pacer, FlushScheduler flushes)
 {
     /// <summary>The least time between two sets of orders during a rebalance.</summary>
     private static readonly TimeSpan TrickleInterval = TimeSpan.FromMilliseconds(300);
@@ -42,9 +43,7 @@ internal sealed class RebalanceRound(RunRecorder run, OrderFeed feed, GroupObser
     public async Task PlayAsync()
     {
         await JoinAndLeaveAsync(holdsWriteAtJoin: false);
-
-        // A periodic flush that falls due with the held write hides a missing flush on revocation. So one such join follows a commit.
-        if (_isRepeat && run.Elapsed < RepeatDeadline) await pacer.WaitUntilCaughtUpAsync();
+        if (!_isRepeat) await flushes.FlushBeforeHeartbeatAsync();
         await JoinAndLeaveAsync(holdsWriteAtJoin: true);
         _isRepeat = true;
     }
@@ -72,7 +71,7 @@ internal sealed class RebalanceRound(RunRecorder run, OrderFeed feed, GroupObser
 
         // The sticky assignor gives away the same partition each time.
         var order = feed.Draw(InputKind.Order);
-        feed.Send(order, _lastRevokedPartition);
+        feed.Send([order], _lastRevokedPartition);
 
         // The commit waits behind this response on its connection, so the lab cannot see it arrive.
         if (await run.WaitUntilAsync(() => IsWritten(order), MaxWriteDelay)) await run.DelayAsync(pacer.CommitDelay + CommitMargin);

@@ -26,6 +26,7 @@ internal sealed class RunDirector
     private readonly PreviousInstance _previous;
     private readonly FaultInjector _faults;
     private readonly RebalanceRound _rebalance;
+    private readonly BurstRound _burst;
     private readonly RunInterceptor _interceptor;
     private int _round;
 
@@ -40,8 +41,10 @@ internal sealed class RunDirector
         _previous = new PreviousInstance(_run, _feed, random);
         var writes = new WriteObserver(_run, _feed);
         _faults = new FaultInjector(cluster, _run, _feed, writes, _pacer);
-        _rebalance = new RebalanceRound(_run, _feed, _group, _faults, _pacer);
-        _interceptor = new RunInterceptor(_run, _fetches, writes, _group, _faults, _rebalance, _previous);
+        var flushes = new FlushScheduler(_run, _feed, _faults);
+        _rebalance = new RebalanceRound(_run, _feed, _group, _faults, _pacer, flushes);
+        _burst = new BurstRound(_run, _feed, _faults, _pacer);
+        _interceptor = new RunInterceptor(_run, _fetches, writes, _group, _faults, _rebalance, flushes, _previous);
         _run.Started += _fetches.RecordEarlierFetches;
     }
 
@@ -110,6 +113,7 @@ internal sealed class RunDirector
         return round switch
         {
             ProgramRound.Rebalance => _rebalance.PlayAsync(),
+            ProgramRound.Burst => _burst.PlayAsync(),
             ProgramRound.SlowOrder => PlaySlowOrdersAsync(),
             _ => PlayBatchAsync(round),
         };

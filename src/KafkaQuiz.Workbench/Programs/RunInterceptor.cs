@@ -16,6 +16,7 @@ internal sealed class RunInterceptor(
     GroupObserver group,
     FaultInjector faults,
     RebalanceRound rebalance,
+    FlushScheduler flushes,
     PreviousInstance previous) : IRequestInterceptor
 {
     /// <summary>The grader, and a learner who looks into a topic from the console.</summary>
@@ -67,6 +68,7 @@ internal sealed class RunInterceptor(
 
     private async ValueTask<IResponse?> HeartbeatAsync(RequestContext context, HeartbeatRequest request, ApiEntry api)
     {
+        flushes.NoteHeartbeat();
         var response = await api.AnswerAsync(context, request);
         if (response is HeartbeatResponse { ErrorCode: ErrorCode.RebalanceInProgress }) await rebalance.DelayAnnouncementAsync();
         return response;
@@ -118,6 +120,7 @@ internal sealed class RunInterceptor(
     {
         NoteProgramConnection(context);
         if (!isLeave) run.ProgramArrived();
+        if (request is ConsumerGroupHeartbeatRequest) flushes.NoteHeartbeat();
         group.Observe();
         var answering = api.AnswerAsync(context, request);
         group.Observe(isLeave);

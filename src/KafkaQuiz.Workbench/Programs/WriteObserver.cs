@@ -7,29 +7,42 @@ using KafkaQuiz.Protocol;
 
 namespace KafkaQuiz.Bench.Programs;
 
+/// <summary>What a Produce request carries to the lab's topics.</summary>
+/// <param name="Orders">The tracked orders for which it has results or dead letters.</param>
+/// <param name="Bytes">About the size of its records before compression.</param>
+/// <param name="IsIdempotent">Whether it has sequence numbers.</param>
+internal sealed record WriteSummary(List<int> Orders, long Bytes, bool IsIdempotent);
+
 /// <summary>Turns what the program writes into events: results, dead letters and the ends of transactions. Only on the loop.</summary>
 internal sealed class WriteObserver(RunRecorder run, OrderFeed feed)
 {
     private const int MaxBatchBytes = 2 * 1024 * 1024;
     private const int MaxShownBytes = 60;
 
+    /// <summary>About the bytes that a record needs for its lengths, offset and timestamp.</summary>
+    private const int RecordOverhead = 12;
+
     /// <summary>The acks of the request whose batches are appended next.</summary>
     public int Acks { get; set; }
 
-    /// <summary>The orders for which a request carries results or dead letters.</summary>
-    public List<int> FindOrders(ProducePlan plan)
+    public WriteSummary Summarize(ProducePlan plan)
     {
         var orders = new List<int>();
+        long bytes = 0;
+        bool isIdempotent = false;
         foreach (var part in plan.Parts.Where(part => part.Batch is not null))
         {
             string? topic = run.Cluster.Topics.NameOf(part.Topic, part.TopicId);
             if (!IsWrittenByProgram(topic)) continue;
             RecordBatch.TryRead(part.Batch!, out var batch);
-            var matches = ReadRecords(batch).Select(record =>
+            var records = ReadRecords(batch);
+            var matches = records.Select(record =>
                 topic == run.Script.DeadLetters ? feed.MatchDeadLetter(ValueOf(record)) : feed.MatchResult(ValueOf(record)));
-            orders.AddRange(matches.OfType<Order>().Select(order => order.Id));
+            orders.AddRange(matches.OfType<Order>().Where(order => order.IsTracked).Select(order => order.Id));
+            bytes += records.Sum(SizeOf);
+            isIdempotent |= batch.ProducerId >= 0;
         }
-        return orders;
+        return new WriteSummary(orders, bytes, isIdempotent);
     }
 
     public void Appended(Partition partition, Batch batch)
@@ -97,7 +110,7 @@ internal sealed class WriteObserver(RunRecorder run, OrderFeed feed)
 
     private void AddIfAny(RunEvent entry, IEnumerable<Order> orders)
     {
-        List<int> ids = [.. orders.Select(order => order.Id)];
+        List<int> ids = [.. orders.Where(order => order.IsTracked).Select(order => order.Id)];
         if (ids.Count > 0) run.Add(entry with { Orders = ids });
     }
 
@@ -111,6 +124,10 @@ internal sealed class WriteObserver(RunRecorder run, OrderFeed feed)
     }
 
     private static ReadOnlySpan<byte> ValueOf(Record record) => record.Value.GetValueOrDefault().Span;
+
+    private static int SizeOf(Record record) =>
+        RecordOverhead + (record.Key?.Length ?? 0) + ValueOf(record).Length
+        + record.Headers.Sum(header => header.Key.Length + (header.Value?.Length ?? 0) + 2);
 
     /// <summary>A batch that cannot be read counts as one record without a value.</summary>
     private static List<Record> ReadRecords(RecordBatch batch)

@@ -10,7 +10,7 @@ internal sealed record GeneratedProgram(string Lab, ImmutableSortedDictionary<st
     {
         ["send"] = ["each", "batch", "forget"],
         ["delivery"] = ["idempotent", "transaction", "client-retries", "own-retries", "no-retries", "acks-1", "acks-0"],
-        ["batching"] = ["default", "single-records", "long-linger"],
+        ["batching"] = ["default", "single-records", "long-linger", "one-request"],
     };
 
     private static readonly Dictionary<string, string[]> ConsumerChoices = new()
@@ -33,6 +33,10 @@ internal sealed record GeneratedProgram(string Lab, ImmutableSortedDictionary<st
         ["exactly-once"] = new("on-abort", ["rewind", "go-on", "from-start"]),
     };
 
+    /// <summary>Only a rebalance can coincide with a periodic commit.</summary>
+    private static readonly KeyValuePair<string, string[]> PeriodChoice =
+        new("period-ms", ["300", "500", "1000", "1500", "2000", "3000", "5000"]);
+
     /// <summary>Each flaw, with the task that it must fail. A program without one must pass.</summary>
     public IReadOnlyList<(string Name, string Task)> Flaws => [.. FindFlaws()];
 
@@ -51,7 +55,9 @@ internal sealed record GeneratedProgram(string Lab, ImmutableSortedDictionary<st
     {
         var common = lab.Program!.Group is null ? ProducerChoices : ConsumerChoices;
         IEnumerable<ImmutableSortedDictionary<string, string>> combinations = [ImmutableSortedDictionary<string, string>.Empty];
-        foreach (var (name, values) in common.Append(LabChoices[lab.Definition.Id]))
+        var choices = common.Append(LabChoices[lab.Definition.Id]);
+        if (lab.Program.Rounds.Contains(ProgramRound.Rebalance)) choices = choices.Append(PeriodChoice);
+        foreach (var (name, values) in choices)
             combinations = combinations.SelectMany(chosen => values.Select(value => chosen.Add(name, value)));
         return combinations
             .Select(chosen => new GeneratedProgram(lab.Definition.Id, chosen))
@@ -71,7 +77,8 @@ internal sealed record GeneratedProgram(string Lab, ImmutableSortedDictionary<st
         if (this["delivery"] is "own-retries" or "no-retries") producer["retries"] = "0";
         if (this["delivery"] is "acks-0" or "acks-1") producer["acks"] = this["delivery"][^1..];
         if (this["batching"] == "single-records") producer["batch.num.messages"] = "1";
-        if (this["batching"] == "long-linger") producer["linger.ms"] = "3000";
+        if (this["batching"] is "long-linger" or "one-request") producer["linger.ms"] = "3000";
+        if (this["batching"] == "one-request") producer["batch.num.messages"] = "100000";
 
         var consumer = new Dictionary<string, string>(solution.Consumer);
         if (this["group"] == "cooperative") consumer["partition.assignment.strategy"] = "cooperative-sticky";
@@ -93,9 +100,8 @@ internal sealed record GeneratedProgram(string Lab, ImmutableSortedDictionary<st
         if (CommitsAutomatically && (managesOffsets || this["send"] == "before-commit")) return false;
         if (IsTransactional && (this["commit"] is not ("" or "each" or "batch") || this["slow"] == "overtake")) return false;
         if (IsTransactional && this["on-revoke"] is not ("" or "forget")) return false;
-
-        // Whether such a program ever has two requests of one partition in flight depends on how its client happens to batch.
-        return !(Lab == "keep-order" && !IsIdempotent && this["send"] == "batch" && this["batching"] != "single-records");
+        if (this["batching"] == "one-request" && (Lab != "keep-order" || this["send"] != "batch")) return false;
+        return this["commit"] == "periodic" || this["period-ms"] is "" or "2000";
     }
 
     private IEnumerable<(string, string)> FindFlaws()
@@ -105,7 +111,10 @@ internal sealed record GeneratedProgram(string Lab, ImmutableSortedDictionary<st
         bool dropsFailedWrites = this["delivery"] is "no-retries" or "acks-0";
         if (dropsFailedWrites) yield return (this["delivery"], "complete");
         if (losesAcknowledgements && !IsIdempotent && !dropsFailedWrites) yield return ("retries without idempotence", "no-duplicates");
-        if (Lab == "keep-order" && !IsIdempotent && this["send"] != "each") yield return ("pipelines without idempotence", "in-order");
+
+        // A client that can put the largest poll into one request never has a second one in flight.
+        bool pipelines = this["send"] != "each" && this["batching"] != "one-request";
+        if (Lab == "keep-order" && !IsIdempotent && pipelines) yield return ($"send {this["send"]} without idempotence", "in-order");
         if (Lab == "exactly-once" && !IsTransactional) yield return ("no transaction", "atomic");
         if (this["key"] == "order") yield return ("wrong key", "in-order");
 

@@ -20,7 +20,7 @@ public sealed record ProgramScript(ProgramTopic Input, ProgramTopic Output, IRea
 
     private static readonly EnumShape round = new(
         "plain", "stall-write", "refuse-write", "lose-request", "lose-ack", "kill-leader", "rebalance", "slow-order", "malformed",
-        "previous-crash", "resend", "aborted-orders", "fail-transaction");
+        "previous-crash", "resend", "aborted-orders", "fail-transaction", "burst");
 
     internal static MapShape Shape { get; } = new(
         Key.Required("input", topic),
@@ -86,4 +86,7 @@ public enum ProgramRound
 
     /// <summary>The offsets of one transaction are refused, so that the program has to abort it.</summary>
     FailTransaction,
+
+    /// <summary>Many orders of one customer arrive at once and their first write is refused, until they need several requests.</summary>
+    Burst,
 }

@@ -19,6 +19,7 @@ public sealed record RunProgram : LabStep
         ["send"] = ["each", "batch", "forget", "before-commit"],
         ["on-error"] = ["ignore", "resend", "dead-letter"],
         ["commit"] = ["each", "batch", "before", "periodic", "stored", "auto", "none"],
+        ["period-ms"] = ["2000", "300", "500", "1000", "1500", "3000", "5000"],
         ["offset"] = ["next", "same", "too-far"],
         ["on-revoke"] = ["forget", "commit", "commit-and-keep", "exit", "flush-and-commit"],
         ["slow"] = ["block", "pause", "buffer", "skip", "discard", "overtake"],

@@ -7,8 +7,8 @@ proves:
   - { ko: "자동 커밋을 끄고, 처리한 곳까지만 직접 커밋할 수 있다.", en: "Can turn auto-commit off and commit only the records that have been processed." }
   - { ko: "커밋하는 오프셋이 다음에 읽을 레코드의 오프셋이라는 것을 적용할 수 있다.", en: "Can commit the offset of the next record to read." }
 elsewhere:
-  ko: "내 클러스터에서는 누가 커밋했는지 보이지 않습니다. 그래서 커밋한 위치와 금액 합계로 채점합니다."
-  en: "Your own cluster does not show who made a commit, so grading uses the committed offset and the sum of the amounts."
+  ko: "내 클러스터에서는 __consumer_offsets의 커밋 이력으로 채점합니다. 파티션을 직접 할당한 컨슈머는 도구와 구별되지 않을 수 있으니 토픽을 구독하세요. seek()로 건너뛴 것은 보이지 않습니다. 이력을 읽을 권한이 없거나 이력이 컴팩션되었다면 커밋한 위치와 금액 합계만 채점합니다."
+  en: "On your own cluster, the grader reads the history of commits in __consumer_offsets. Subscribe to the topic, because a consumer that assigns its partition itself can look like a tool. A seek() goes unnoticed. If the history cannot be read or has been compacted, only the committed offset and the sum of the amounts are graded."
 cluster: { brokers: 1 }
 vars:
   topic: { name: payments }
@@ -48,11 +48,11 @@ tasks:
           ko: |
             위치는 맞지만, 그룹이 처음부터 읽어서 도달한 것이 아니라 도구나 `seek()`로 옮긴 것입니다.
 
-            `kafka-consumer-groups.sh --group {group} --topic {topic} --reset-offsets --to-earliest --execute`로 처음으로 돌아간 뒤, 그룹 `{group}`의 컨슈머로 그 앞까지 읽고 커밋하세요. 콘솔 컨슈머라면 `--group`과 `--max-messages`를 함께 씁니다.
+            `kafka-consumer-groups.sh --group {group} --topic {topic} --reset-offsets --to-earliest --execute`로 처음으로 돌아간 뒤, 그룹 `{group}`의 컨슈머로 그 앞까지 읽고 커밋하세요. 콘솔 컨슈머라면 `--group`과 `--max-messages`를 함께 씁니다. 내 클러스터에서는 `assign()` 대신 `subscribe()`를 쓰세요.
           en: |
             The position is right, but the group did not read its way there from the start: a tool or `seek()` moved it.
 
-            Rewind with `kafka-consumer-groups.sh --group {group} --topic {topic} --reset-offsets --to-earliest --execute`, and have a consumer in group `{group}` read up to that point and commit. With the console consumer, use `--group` and `--max-messages`.
+            Rewind with `kafka-consumer-groups.sh --group {group} --topic {topic} --reset-offsets --to-earliest --execute`, and have a consumer in group `{group}` read up to that point and commit. With the console consumer, use `--group` and `--max-messages`. On your own cluster, call `subscribe()` rather than `assign()`.
       - when: { committed-offset: { group: "{group}", topic: "{topic}", partition: 0, equals: 100 } }
         say:
           ko: |
@@ -260,15 +260,12 @@ wrong:
       - consume: { topic: "{topic}", group: "{group}", records: "{poison}", commit: manual }
     fails: [settled, keep-the-log]
   - name: position-set-by-a-tool
-    # Only a practice cluster can tell who committed.
-    only: practice
     does:
       - console: kafka-console-consumer.sh --topic {topic} --from-beginning --max-messages 100
       - console: kafka-consumer-groups.sh --group {group} --topic {topic} --reset-offsets --to-offset {poison} --execute
       - answer: { answer: settled, value: "{settled}" }
     fails: stop-at-poison
   - name: reset-to-the-last-payment-and-one-read
-    only: practice
     does:
       - console: kafka-consumer-groups.sh --group {group} --topic {topic} --reset-offsets --to-offset {=poison - 1} --execute
       - console: kafka-console-consumer.sh --topic {topic} --group {group} --max-messages 1
@@ -276,7 +273,6 @@ wrong:
     fails: stop-at-poison
   - name: only-the-first-and-the-last-payment-read
     # The first fetch brings all records, although only one is processed.
-    only: practice
     does:
       - console: kafka-console-consumer.sh --topic {topic} --group {group} --from-beginning --max-messages 1
       - console: kafka-consumer-groups.sh --group {group} --topic {topic} --reset-offsets --to-offset {=poison - 1} --execute
@@ -285,7 +281,6 @@ wrong:
     fails: stop-at-poison
   - name: read-to-the-end-and-set-back-by-a-tool
     # As above.
-    only: practice
     does:
       - consume: { topic: "{topic}", group: "{group}", commit: auto }
       - console: kafka-consumer-groups.sh --group {group} --topic {topic} --reset-offsets --to-offset {poison} --execute

@@ -9,8 +9,8 @@ proves:
   - { ko: "컨트롤러 쿼럼의 활성 컨트롤러를 찾을 수 있다.", en: "Can find the active controller of a controller quorum." }
   - { ko: "활성 컨트롤러가 멈추면 다른 투표자가 새 에포크의 리더가 된다는 것을 확인할 수 있다.", en: "Can show that another voter leads a new epoch when the active controller stops." }
 elsewhere:
-  ko: "내 클러스터에서는 노드가 멈춰 있는 것이 확인되어야 합니다. 토픽을 만드는 단계가 완료로 바뀐 뒤에 노드를 다시 실행하세요. 토픽을 언제 만들었는지는 알 수 없으므로, 노드가 멈춰 있는 동안 토픽이 있는지만 채점합니다."
-  en: "On your own cluster, the grader has to see the node while it is down. Start the node again only after the task that creates the topic is marked as done. The grader cannot see when the topic was created, so it only checks that the topic exists while the node is down."
+  ko: "내 클러스터에서는 노드가 멈춰 있는 것이 확인되어야 합니다. 토픽을 만드는 단계가 완료로 바뀐 뒤에 노드를 다시 실행하세요. Kafka는 토픽을 만든 시각을 알려 주지 않으므로, 장애 조치 전에 만든 토픽은 그때 채점기가 클러스터를 보고 있었을 때만 가려냅니다."
+  en: "On your own cluster, the grader has to see the node while it is down. Start the node again only after the task that creates the topic is marked as done. Kafka does not say when a topic was created, so a topic from before the failover is noticed only if the grader was watching at that time."
 vars:
   topic: { name: after-failover }
 answers:
@@ -117,11 +117,11 @@ tasks:
       en: "**While the node is down**, check that the new controller works: create the topic `{topic}` with 3 partitions and replication factor 2."
     check:
       all:
-        - topic-created: { topic: "{topic}" }
+        - topic-created: { topic: "{topic}", after-election: true }
         - topic-partitions: { topic: "{topic}", equals: 3 }
         - replication-factor: { topic: "{topic}", equals: 2 }
         # A killed broker is listed, and given replicas, until its session expires. Only the journal shows that it was already down.
-        # Without a journal, such a topic looks like one that was created before the stop, so both pass.
+        # Without a journal, such a topic differs from an earlier one only in that no snapshot showed it before the election.
         - any: [ { in-sync-replicas: { topic: "{topic}", equals: 2 } }, { created-after-failover: { topic: "{topic}", if-known: true } } ]
         - any: [ { broker-count: { equals: 2 } }, { created-after-failover: { topic: "{topic}" } } ]
     hints:
@@ -139,6 +139,10 @@ tasks:
         say:
           ko: "토픽은 있지만 파티션 수나 복제 계수가 다릅니다. 지우고 다시 만드세요."
           en: "The topic exists but has a different partition count or replication factor. Delete it and recreate it."
+      - when: { not: { topic-created: { topic: "{topic}", after-election: true } } }
+        say:
+          ko: "이 토픽은 이전 컨트롤러가 만들었으므로 새 컨트롤러가 동작한다는 증거가 되지 않습니다. 지우고, 한 대가 멈춰 있는 동안 다시 만드세요."
+          en: "The previous controller created this topic, so it does not show that the new one works. Delete it, and recreate it while one node is down."
       - when: { broker-count: { at-least: 3 } }
         say:
           ko: "지금은 노드가 모두 실행 중입니다. 토픽을 지우고, 한 대가 멈춰 있는 동안 다시 만드세요."
@@ -353,10 +357,9 @@ wrong:
       - create-topic: { topic: "{topic}", partitions: 3, replication-factor: 2 }
     fails: metadata-works
   - name: topic-made-before-the-failover
-    # Only a practice cluster can tell when a topic was created.
-    only: practice
     does:
       - create-topic: { topic: "{topic}", partitions: 3, replication-factor: 2 }
+      - wait: { for: { topic-exists: { topic: "{topic}" } }, at-most: 1m }
       - stop-broker: active-controller
       - wait: { for: { quorum-leader: { exists: true, same-as-start: false } }, at-most: 5m }
       - wait: { for: { broker-count: { equals: 2 } }, at-most: 5m }

@@ -60,6 +60,7 @@ internal static class CheckGrading
         TransactionState state => TransactionStateCheck.Evaluate(state, scene),
         OpenTransactions open => OpenTransactionsCheck.Evaluate(open, scene),
         ProgramRuleCheck rule => ProgramRuleGrading.Evaluate(rule, scene),
+        CommitBy { FromStart: true } commit when CommitHistoryCheck.Evaluate(commit, scene) is { } verdict => verdict,
         JournalCheck { IfKnown: true } when JournalChecks.NotKept(scene) is { } holds => holds,
         GroupRead read => JournalChecks.Evaluate(read, scene),
         CommitBy commit => JournalChecks.Evaluate(commit, scene),

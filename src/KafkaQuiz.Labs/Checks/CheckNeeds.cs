@@ -22,7 +22,10 @@ internal static class CheckNeeds
             case Reassignments: needs.NeedReassignments(); break;
             case QuorumLeader or QuorumEpoch or QuorumVoters: needs.NeedQuorum(); break;
             case TopicExists topic: needs.Topic(topic.Topic); break;
-            case TopicCreated topic: needs.Topic(topic.Topic); break;
+            case TopicCreated topic:
+                needs.Topic(topic.Topic);
+                if (topic.AfterElection) needs.NeedQuorum();
+                break;
             case TopicDeleted topic: needs.Topic(topic.Topic); break;
             case SameTopic topic: needs.Topic(topic.Topic); break;
             case TopicPartitions topic: needs.Topic(topic.Topic); break;
@@ -86,7 +89,10 @@ internal static class CheckNeeds
                 needs.JournalOf(read.Topic);
                 if (JournalChecks.Places(read) is { } given) needs.Ask(given);
                 break;
-            case CommitBy commit: needs.JournalOf(commit.Topic); break;
+            case CommitBy commit:
+                needs.JournalOf(commit.Topic);
+                if (commit.FromStart) needs.CommitHistoryOf(commit.Group, commit.Topic);
+                break;
             case CommitAfter commit:
                 needs.JournalOf(commit.Topic);
                 needs.JournalOf(commit.Results);

@@ -13,11 +13,22 @@ internal static class SameTopicCheck
         scene,
         (then, now) => then is not null && now is not null ? !now.IsAnotherThan(then) : false);
 
-    public static CheckVerdict Evaluate(TopicCreated check, Scene scene) => Evaluate(
-        check.Topic,
-        Words.Text($"실습을 시작한 뒤 {check.Topic} 토픽을 만들어야 합니다.", $"Topic {check.Topic} must have been created during the lab."),
-        scene,
-        (then, now) => now is not null && then is not null ? now.IsAnotherThan(then) : now is not null);
+    public static CheckVerdict Evaluate(TopicCreated check, Scene scene)
+    {
+        string name = check.Topic;
+        var expected = check.AfterElection
+            ? Words.Text($"새 컨트롤러가 선출된 뒤에 {name} 토픽을 만들어야 합니다.", $"Topic {name} must be created after a new controller is elected.")
+            : Words.Text($"실습을 시작한 뒤 {name} 토픽을 만들어야 합니다.", $"Topic {name} must have been created during the lab.");
+        var reading = scene.Now.Topics.GetValueOrDefault(name);
+        if (check.AfterElection && reading?.Value is { } topic && scene.EarlyTopics?.Contains(topic.Id) == true)
+        {
+            var observed = Words.Text($"{name} 토픽은 선출 전부터 있었습니다.", $"Topic {name} already existed before the election.");
+            return CheckVerdict.Of(false, expected, observed, reading.Source);
+        }
+
+        return Evaluate(
+            name, expected, scene, (then, now) => now is not null && then is not null ? now.IsAnotherThan(then) : now is not null);
+    }
 
     public static CheckVerdict Evaluate(TopicDeleted check, Scene scene) => Evaluate(
         check.Topic,

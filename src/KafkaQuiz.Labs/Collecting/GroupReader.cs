@@ -11,6 +11,7 @@ internal sealed class GroupReader
     private const short OffsetFetchByName = 9;
 
     private readonly CoordinatorFinder _finder = new(CoordinatorFinder.Groups);
+    private readonly CommitHistoryReader _histories = new();
 
     public sealed record Seen(
         Dictionary<string, Reading<GroupSeen>> Groups, Dictionary<string, Reading<CommitsSeen>> Commits, Dictionary<string, Reading<CoordinatorSeen>> Coordinators);
@@ -88,8 +89,10 @@ internal sealed class GroupReader
         var reading = await look.ReadAsync(ApiKey.OffsetFetch, found.Address(group), async () =>
         {
             var request = new OffsetFetchRequest { GroupId = group, Topics = null, Groups = [new() { GroupId = group, Topics = null }] };
-            var answer = await look.To(found.Broker(group), group).AskAsync(request, look.Cancel, OffsetFetchByName);
-            return Commits(look, group, answer);
+            var coordinator = look.To(found.Broker(group), group);
+            var commits = Commits(look, group, await coordinator.AskAsync(request, look.Cancel, OffsetFetchByName));
+            bool needsHistory = look.Needs.CommitHistories.Contains(group) && look.Links.Target.Journal is null;
+            return commits is not null && needsHistory ? await _histories.AddHistoryAsync(look, group, coordinator, commits) : commits;
         });
         if (reading.Fault is not null) _finder.Forget(group);
         return reading;

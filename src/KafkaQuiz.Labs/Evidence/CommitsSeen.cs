@@ -13,4 +13,10 @@ public sealed record CommitSeen(string Topic, int Partition, long Offset, int? L
 {
     /// <summary>Offsets from there to the end that hold no record for a reader of committed data; null where there are none.</summary>
     public long? Hidden { get; init; }
+
+    /// <summary>
+    /// Whether a client outside the group has set this offset since it was last 0, according to <c>__consumer_offsets</c>. Null if that
+    /// was not asked, or the topic does not show it.
+    /// </summary>
+    public bool? WasSetFromOutside { get; init; }
 }

@@ -23,6 +23,7 @@ public sealed class EvidenceNeeds
     private readonly SortedSet<string> _groups = new(StringComparer.Ordinal);
     private readonly SortedSet<string> _coordinators = new(StringComparer.Ordinal);
     private readonly SortedSet<string> _commits = new(StringComparer.Ordinal);
+    private readonly SortedSet<string> _commitHistories = new(StringComparer.Ordinal);
     private readonly Dictionary<(string Topic, string Id), RecordQuestion> _records = [];
     private readonly SortedSet<string> _producers = new(StringComparer.Ordinal);
     private readonly SortedSet<string> _logDirTopics = new(StringComparer.Ordinal);
@@ -58,6 +59,9 @@ public sealed class EvidenceNeeds
 
     /// <summary>Groups whose committed offsets are needed.</summary>
     public IReadOnlyCollection<string> Commits => _commits;
+
+    /// <summary>Groups whose earlier commits are needed, unless there is a journal.</summary>
+    internal IReadOnlyCollection<string> CommitHistories => _commitHistories;
 
     /// <summary>What is asked of records.</summary>
     internal IReadOnlyCollection<RecordQuestion> Records => _records.Values;
@@ -172,6 +176,13 @@ public sealed class EvidenceNeeds
     internal void CoordinatorOf(string group) => _coordinators.Add(group);
 
     internal void CommitsOf(string group) => _commits.Add(group);
+
+    internal void CommitHistoryOf(string group, string topic)
+    {
+        _topics.Add(topic);
+        _commits.Add(group);
+        _commitHistories.Add(group);
+    }
 
     internal void Ask(RecordQuestion question)
     {

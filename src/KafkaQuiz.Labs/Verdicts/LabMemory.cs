@@ -15,6 +15,9 @@ public sealed record LabMemory(IReadOnlyDictionary<string, TaskMemory> Tasks)
 
     /// <summary>Of the looks in which tasks were first done, what other checks count from; by task id.</summary>
     public IReadOnlyDictionary<string, ClusterEvidence> Marks { get; init; } = new Dictionary<string, ClusterEvidence>();
+
+    /// <summary>The ids of topics that were seen before a controller election that they had to follow; null if there are none.</summary>
+    public IReadOnlyList<string>? EarlyTopics { get; init; }
 }
 
 /// <summary>What is remembered of a task.</summary>

@@ -24,7 +24,7 @@ internal sealed class Look
         _marks = new Dictionary<string, ClusterEvidence>(memory.Marks, StringComparer.Ordinal);
         _remembered = new Dictionary<string, TaskMemory>(memory.Tasks, StringComparer.Ordinal);
         _toMark = lab.Tasks.SelectMany(task => task.Checks).SelectMany(check => check.Marks).ToHashSet(StringComparer.Ordinal);
-        _scene = new Scene(evidence, baseline, _marks);
+        _scene = new Scene(evidence, baseline, _marks) { EarlyTopics = EarlyTopics.Update(memory.EarlyTopics, lab, baseline, evidence) };
         // Whose learner starts the servers has worked before anybody sees a cluster. Labs that began before this was looked at go on as they were. An answer is work, whenever it was given.
         _start = baseline is null || lab.Definition.Cluster.Machine || baseline.Form < 3 ? null : new Scene(baseline with { Answers = new Dictionary<string, AnswerSeen>() }, baseline);
     }
@@ -46,8 +46,9 @@ internal sealed class Look
     public LabMemory Memory()
     {
         var same = _marks.Count == _before.Marks.Count && _marks.All(mark => ReferenceEquals(mark.Value, _before.Marks.GetValueOrDefault(mark.Key))) && _remembered.Count == _before.Tasks.Count
-            && _remembered.All(task => _before.Tasks.TryGetValue(task.Key, out var before) && before == task.Value);
-        return same ? _before : new LabMemory(_remembered) { Marks = _marks };
+            && _remembered.All(task => _before.Tasks.TryGetValue(task.Key, out var before) && before == task.Value)
+            && ReferenceEquals(_scene.EarlyTopics, _before.EarlyTopics);
+        return same ? _before : new LabMemory(_remembered) { Marks = _marks, EarlyTopics = _scene.EarlyTopics };
     }
 
     private void SetMark(LabTask task, bool isSo)

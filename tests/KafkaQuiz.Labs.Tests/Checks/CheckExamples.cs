@@ -89,6 +89,8 @@ internal static class CheckExamples
         var stalled = new JournalEvent(3, 3, Noon, JournalEventKind.Refused) { Topic = T, Client = "admin", To = 2, What = "NoController" };
         ClusterEvidence Noted(params JournalEvent[] events) => Empty with { Journal = Read(new JournalSeen(events.Length == 0 ? 0 : events[^1].Last, events)) };
         var elsewhere = Empty with { Journal = Unread<JournalSeen>(NotGradableCause.NoJournal) };
+        ClusterEvidence History(bool? wasSetFromOutside) =>
+            elsewhere.WithCommits(G, new CommitSeen(T, 0, 40) { WasSetFromOutside = wasSetFromOutside });
         var work = Noted(given, byMember, taken, refused, elected, controller, stopped, ended, deleted);
         return
         [
@@ -146,6 +148,11 @@ internal static class CheckExamples
             Of(fromStart, Noted(given with { From = 39 }, byMember), Fails),
             Of(fromStart, Noted(given, byTool with { To = 39 }, byMember with { Number = 6, Last = 6 }), Fails),
             Of(fromStart, Noted(given, byTool with { To = 0 }, byMember with { Number = 6, Last = 6 }), Holds),
+            Of(fromStart with { IfKnown = true }, History(wasSetFromOutside: false), Holds),
+            Of(fromStart with { IfKnown = true }, History(wasSetFromOutside: true), Fails),
+            Of(fromStart with { By = Committer.Other }, History(wasSetFromOutside: true), Holds),
+            // The history could not be read, or the evidence was stored without one.
+            Of(fromStart with { IfKnown = true }, History(wasSetFromOutside: null), Holds),
             Of(new CreatedAfterFailover(T), Noted(killed, controller, made), Holds),
             Of(new CreatedAfterFailover(T), Noted(made with { Number = 2, Last = 2 }, killed, controller), Fails),
             Of(new CreatedAfterFailover(T), Noted(killed, controller, stopped with { What = "started" }, made), Fails),

@@ -34,8 +34,21 @@ public sealed class LabOnRealKafkaTests(TestSite site, RealKafka kafka) : IClass
         var codes = browser.Page.QuerySelectorAll(".lab-task .prose code").Select(code => code.TextContent).ToList();
         var (group, topic) = (codes[0], codes[1]);
         var payments = Payments.Read(servers, topic);
-        using (var consumer = new ConsumerBuilder<Ignore, Ignore>(new ConsumerConfig { BootstrapServers = servers, GroupId = group }).Build())
+        var config = new ConsumerConfig
+        {
+            BootstrapServers = servers,
+            GroupId = group,
+            AutoOffsetReset = AutoOffsetReset.Earliest,
+            EnableAutoCommit = false,
+        };
+        using (var consumer = new ConsumerBuilder<Ignore, Ignore>(config).Build())
+        {
+            consumer.Subscribe(topic);
+            for (long offset = 0; offset < payments.Poison; offset++)
+                consumer.Consume(Cancel);
             consumer.Commit([new TopicPartitionOffset(topic, 0, payments.Poison)]);
+            consumer.Close();
+        }
         await browser.SubmitAsync($"{path}/answers", ("answer-settled", $"{payments.Sum}"));
 
         // The task must hold for three seconds of the server's clock, which a test moves, and not so fast that looks would not follow each other.

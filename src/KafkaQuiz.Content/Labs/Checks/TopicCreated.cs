@@ -5,5 +5,11 @@ namespace KafkaQuiz.Content.Labs;
 /// <summary><c>topic-created: { topic }</c>: the topic is there, and was not at the lab's start (or was another one of the same name).</summary>
 public sealed record TopicCreated(string Topic) : Check
 {
-    internal static CheckForm Form { get; } = new("topic-created", new MapShape(LabShapes.Topic), node => new TopicCreated(node["topic"]!.Text));
+    /// <summary><c>after-election: true</c>: no snapshot showed this topic while the controller quorum was in its initial epoch.</summary>
+    public bool AfterElection { get; init; }
+
+    internal static CheckForm Form { get; } = new(
+        "topic-created",
+        new MapShape(LabShapes.Topic, Key.Optional("after-election", TruthShape.Any)),
+        node => new TopicCreated(node["topic"]!.Text) { AfterElection = LabShapes.Truth(node["after-election"]) });
 }

@@ -1,0 +1,102 @@
+using KafkaQuiz.Labs.Collecting;
+using KafkaQuiz.Protocol;
+using Record = KafkaQuiz.Protocol.Record;
+
+namespace KafkaQuiz.Labs.Tests.Collecting;
+
+/// <summary>Hand-written records of <c>__consumer_offsets</c>. The replay of <c>manual-commit</c> on a real Kafka reads real ones.</summary>
+public sealed class CommitHistoryTests
+{
+    private const string Group = "settlement";
+    private const string Topic = "payments";
+
+    [Fact]
+    public void Commits_of_members_are_not_from_outside()
+    {
+        Assert.False(Replay(ClassicGroup(leader: "a"), Commit(20), Commit(47), ClassicGroup(leader: null)));
+        Assert.False(Replay(Member(isPresent: true), Commit(47), Member(isPresent: false)));
+    }
+
+    [Fact]
+    public void A_commit_to_a_group_without_members_is_from_outside()
+    {
+        Assert.True(Replay(Commit(47)));
+        Assert.True(Replay(ClassicGroup(leader: "a"), Commit(100), ClassicGroup(leader: null), Commit(47)));
+        Assert.True(Replay(Member(isPresent: true), Commit(100), Member(isPresent: false), Commit(47)));
+    }
+
+    [Fact]
+    public void A_later_commit_of_a_member_does_not_cover_for_a_reset() =>
+        Assert.True(Replay(Commit(46), ClassicGroup(leader: "a"), Commit(47)));
+
+    [Fact]
+    public void A_reset_to_the_start_clears_earlier_resets() =>
+        Assert.False(Replay(Commit(46), Commit(0), ClassicGroup(leader: "a"), Commit(47)));
+
+    [Fact]
+    public void Deleting_the_offset_clears_earlier_resets() =>
+        Assert.False(Replay(Commit(46), Commit(46) with { Value = null }, ClassicGroup(leader: "a"), Commit(47)));
+
+    [Fact]
+    public void A_commit_with_a_leader_epoch_is_a_consumers_without_membership() => Assert.False(Replay(Commit(47, leaderEpoch: 0)));
+
+    [Fact]
+    public void Commits_of_other_groups_are_ignored() => Assert.Null(Replay(Commit(47, group: "another")));
+
+    [Fact]
+    public void After_a_gap_in_the_log_a_commit_is_judged_only_once_the_members_are_known()
+    {
+        Assert.Null(ReplayFrom(5, Commit(47), ClassicGroup(leader: null)));
+        Assert.True(ReplayFrom(5, ClassicGroup(leader: null), Commit(47)));
+    }
+
+    private static bool? Replay(params Record[] records) => ReplayFrom(0, records);
+
+    private static bool? ReplayFrom(long offset, params Record[] records)
+    {
+        byte[] bytes = new RecordBatchBuilder().Build([.. records]);
+        RecordBatch.Stamp(bytes, offset, leaderEpoch: 0);
+        var history = new CommitHistory(Group);
+        history.Add(Assert.Single(RecordBatch.Split(bytes)));
+        return history.WasSetFromOutside(Topic, 0);
+    }
+
+    private static Record Commit(long offset, int leaderEpoch = -1, string group = Group)
+    {
+        using var key = Key(1, group, Topic);
+        key.WriteInt32(0);
+        using var value = new MessageWriter();
+        value.WriteInt16(3);
+        value.WriteInt64(offset);
+        value.WriteInt32(leaderEpoch);
+        return new Record { Key = key.ToArray(), Value = value.ToArray() };
+    }
+
+    private static Record ClassicGroup(string? leader)
+    {
+        using var key = Key(2, Group);
+        using var value = new MessageWriter();
+        value.WriteInt16(3);
+        value.WriteString("consumer", compact: false);
+        value.WriteInt32(1);
+        value.WriteNullableString(leader is null ? null : "range", compact: false);
+        value.WriteNullableString(leader, compact: false);
+        return new Record { Key = key.ToArray(), Value = value.ToArray() };
+    }
+
+    private static Record Member(bool isPresent)
+    {
+        using var key = Key(5, Group, "member-1");
+        var tombstone = new Record { Key = key.ToArray() };
+        return isPresent ? tombstone with { Value = new byte[2] } : tombstone;
+    }
+
+    private static MessageWriter Key(short type, params string[] names)
+    {
+        var key = new MessageWriter();
+        key.WriteInt16(type);
+        foreach (string name in names)
+            key.WriteString(name, compact: false);
+        return key;
+    }
+}

@@ -165,7 +165,14 @@ right:
     does:
       - consume: { topic: "{topic}", group: "{group}", records: "{poison}", commit: each }
       - answer: { answer: settled, value: "{settled}" }
+  - name: partition-taken-by-hand-and-each-record-committed
+    # These commits carry a leader epoch, which a tool's do not.
+    does:
+      - consume: { topic: "{topic}", group: "{group}", records: "{poison}", partitions: 0, commit: each }
+      - answer: { answer: settled, value: "{settled}" }
   - name: partition-taken-by-hand
+    # Without a journal, a bare offset from outside the group looks like a tool's. The page asks for a subscription there.
+    only: practice
     does:
       - consume: { topic: "{topic}", group: "{group}", records: "{poison}", partitions: 0, commit: manual }
       - answer: { answer: settled, value: "{settled}" }

@@ -25,7 +25,7 @@ internal static class ConsumeSteps
         Read(consumer, step.Records, $"Group {step.Group} did not read {step.Topic}", record =>
         {
             position[record.TopicPartition] = record.Offset + 1;
-            if (step.Commit == CommitMode.Each) consumer.Commit([new TopicPartitionOffset(record.TopicPartition, record.Offset + 1)]);
+            if (step.Commit == CommitMode.Each) consumer.Commit(record);
         }, cancel);
         if (step.Commit == CommitMode.Manual && position.Count > 0) consumer.Commit(position.Select(p => new TopicPartitionOffset(p.Key, p.Value)));
         consumer.Close();

@@ -147,7 +147,7 @@ public sealed class LabPageTests(Chromium chromium, SharedServer shared)
         var page = await StartAsync(profile, "first-event");
         var line = page.Locator("#line");
         var codes = page.Locator(".lab-task[data-task=event] .prose code");
-        await page.Locator(".lab-task .lab-command", new() { HasText = "kafka-console-producer.sh" }).ClickAsync();
+        await page.Locator(".lab-task-command .lab-command", new() { HasText = "kafka-console-producer.sh" }).ClickAsync();
         await Expect(line).ToHaveValueAsync($"kafka-console-producer.sh --bootstrap-server localhost:9092 --topic {await codes.First.InnerTextAsync()} ");
         await page.AssertNoViolationsAsync();
         await line.PressAsync("Enter");

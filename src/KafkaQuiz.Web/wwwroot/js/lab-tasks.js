@@ -87,6 +87,10 @@ function replaceTasks(list, fresh) {
   const focused = active && list.contains(active) ? nameOf(active.closest("details") ?? active) : null;
   list.replaceChildren(...fresh.childNodes);
   offerCommands(list);
+  if (focused !== null && active?.matches(".lab-command")) {
+    const commands = /** @type {NodeListOf<HTMLElement>} */ (list.querySelectorAll(".lab-task-command > .lab-command"));
+    [...commands].find((command) => command.textContent === active.textContent)?.focus({ preventScroll: true });
+  }
   for (const details of list.querySelectorAll("details")) {
     const wasOpen = toggled.get(nameOf(details));
     if (wasOpen !== undefined) {

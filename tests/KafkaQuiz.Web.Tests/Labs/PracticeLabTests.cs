@@ -184,7 +184,7 @@ public sealed class PracticeLabTests(TestSite site) : IClassFixture<TestSite>
     public async Task Without_a_script_a_file_is_copied_by_saving_it_under_another_path()
     {
         var work = await PracticeSession.StartAsync(site, "two-listeners");
-        Assert.True(work.Browser.Page.QuerySelector("#files")!.HasAttribute("open"));
+        Assert.Null(work.Browser.Page.QuerySelector("#files")!.Closest("[hidden], details:not([open])"));
         Assert.Contains("설정 파일 쓰기", work.Browser.Page.QuerySelector("#picture")!.TextContent, StringComparison.Ordinal);
         await work.Browser.SubmitAsync($"{work.Path}/files", ("path", "config/mine.properties"), ("text", "node.id=7"));
         var files = work.Browser.Page.QuerySelectorAll(".lab-file summary code").Select(code => code.TextContent).ToList();

@@ -67,13 +67,13 @@ public sealed class PracticalExamTests
         await PracticeSession.StartAsync(room.Site, Lab, browser);
         await browser.OpenAsync($"/labs/{Lab}");
         Assert.Contains("예상 소요 시간", browser.Page.QuerySelector(".lab-header")!.TextContent, StringComparison.Ordinal);
-        Assert.Contains("다시 시작", browser.Page.QuerySelector(".lab")!.TextContent, StringComparison.Ordinal);
+        Assert.Contains("다시 시작", ReadWorkspace(), StringComparison.Ordinal);
 
         var exam = await room.AssignAsync(new { what = $"lab:{Lab}", practicalExam = true, minutes = 10 });
         var work = await BeginExamAsync(room, learner, exam);
         await browser.SubmitAsync($"{work.Path}/evaluate");
         Assert.DoesNotContain("예상 소요 시간", browser.Page.QuerySelector(".lab-header")!.TextContent, StringComparison.Ordinal);
-        Assert.DoesNotContain("다시 시작", browser.Page.QuerySelector(".lab")!.TextContent, StringComparison.Ordinal);
+        Assert.DoesNotContain("다시 시작", ReadWorkspace(), StringComparison.Ordinal);
 
         await IncidentPageTests.SolveAsync(room.Site, work);
         await browser.SubmitAsync($"{work.Path}/evaluate");
@@ -81,6 +81,10 @@ public sealed class PracticalExamTests
         await browser.OpenAsync($"/classes/{room.ClassId}");
         Assert.Matches(@"\d", browser.Page.QuerySelector(".work .badge.accent")!.TextContent);
         Assert.DoesNotContain("연습 클러스터", browser.Page.QuerySelector(".work")!.TextContent, StringComparison.Ordinal);
+
+        // Without the exam's own notice, which says that there are no restarts.
+        string ReadWorkspace() =>
+            browser.Page.QuerySelector(".workspace-bar")!.TextContent + browser.Page.QuerySelector(".workspace-body")!.TextContent;
     }
 
     [Fact]

@@ -1,6 +1,7 @@
 using System.Data.Common;
 using System.Globalization;
 using System.Net;
+using KafkaQuiz.Load.Targets;
 
 namespace KafkaQuiz.Load;
 
@@ -15,14 +16,16 @@ namespace KafkaQuiz.Load;
 /// <param name="Json">Whether the report is JSON.</param>
 internal sealed record LoadOptions(Uri? Url, int Learners, int Seconds, int? Rate, int MostAttempts, IReadOnlyList<Scenario> Scenarios, string Chapter, bool Json)
 {
+    public const int MaxLearners = 5000;
+
     public const string Help = """
         학습자 여러 명이 퀴즈나 시험을 푸는 부하를 걸고 처리량과 지연 시간을 잽니다. 로컬 서버에만 겁니다.
         Learners take quizzes or an exam; throughput and latencies are measured. Loopback only.
 
         dotnet run -c Release --project eng/load -- [--NAME VALUE]...
           --url URL            실행 중인 서버, 시험과 성적표에는 쓰지 않음 / a running server, not for an exam or a gradebook   (기본값: 임시 폴더에 하나를 띄움 / default: starts one on a temporary folder)
-          --learners N         동시 학습자 수 / learners at once, 1-5000   (8; exam 300)
-          --seconds N          시나리오별 시간 / seconds of each scenario, 1-600   (10; exam 60)
+          --learners N         동시 학습자 수 / learners at once, 1-5000   (8; exam, hall 300; targets 1000)
+          --seconds N          시나리오별 시간 / seconds of each scenario, 1-600   (10; exam, targets 60; hall 600)
           --rate N             초당 시작하는 응시 수 / attempts begun in a second, 1-10000   (기본값: 쉬지 않고 / default: without a pause)
           --attempts N         시나리오별 최대 응시 수 / attempts of each scenario at most, 1-1000000   (100000)
           --scenario NAME      page: 20개 답을 한 번에 저장 / 20 answers in one save; one: 하나씩 / one at a time; both   (both)
@@ -33,13 +36,28 @@ internal sealed record LoadOptions(Uri? Url, int Learners, int Seconds, int? Rat
                                exam: 한 수업이 함께 시작하는 시험 / an exam that a class begins together
                                live: 같은 시험을 강사가 실시간 현황으로 보고, 중간에 모두에게 5분을 더 줌
                                      the same, while the instructor has the live page open and gives everybody 5 minutes in the middle
+                               hall: 실제 시험처럼 대기실, 1분 안에 시작, 약 30초마다 답 하나. 브라우저가 보내는 요청만 보냄
+                                     a real exam: waiting room, a start within a minute, an answer about every 30 s, only a browser's requests
+                               targets: exam, page, hall의 목표와 측정값을 표 하나로 / one table of exam, page and hall against their targets
                                scaling: 엔진 비교, DB 시간, 1,000명과 3,000명(또는 --learners)의 시험을 표 하나로. 20분 이상 걸림
                                         one table: both engines, database time, exams of 1,000 and 3,000 (or --learners); over 20 minutes
-          --baseline FOLDER    scaling에서 SQLite와 비교할, 빌드된 다른 버전 / for scaling: a built checkout of another version to compare SQLite with
+          --baseline FOLDER    빌드된 다른 버전. scaling과 targets는 그것과 비교하고, exam과 live는 그 서버에서 실행
+                               a built checkout of another version: scaling and targets compare with it, exam and live run on it
           --chapter N          어느 장의 퀴즈인지 / whose quiz   (4)
           --engines            page와 one을 SQLite와 PostgreSQL에서 차례로 / page and one on SQLite, then on a PostgreSQL that it starts
           --json               결과를 JSON으로 / the report as JSON
-        exam, live:
+        targets:
+          --engine NAME        sqlite, postgresql, both   (both)
+          --rounds N           비교마다 번갈아 실행하는 횟수 / alternating runs of each comparison, 1-9   (3)
+          --rows LIST          측정할 행 / rows to measure   (exam,attempts,thinking,sign-in,hall)
+        exam, live, hall, targets:
+          --cold               준비가 끝나면 서버를 다시 띄우고 워밍업을 생략 / restarts the servers after the set-up, and skips the warm-up
+          --opens-in N         준비가 끝나고 학습자가 올 때까지의 초 / seconds from the set-up until learners come, 0-600   (0; hall, --cold 60)
+          --lms                학습자가 LMS에서 들어옴(targets에서는 hall만) / learners arrive by an LMS launch (in targets: hall only)
+        exam, live, hall:
+          --limits             서버의 기본 요청 제한을 켬 / turns the server's default rate limits on
+          --nginx              deploy/nginx.conf 뒤에서 실행 / behind deploy/nginx.conf
+          --pgbouncer          직접 띄운 PostgreSQL 앞에 트랜잭션 모드의 PgBouncer를 둠 / PgBouncer in transaction mode before its own PostgreSQL
           --kill               시험 중간에 서버를 강제로 끝내고 다시 띄움. 서버가 여럿이면 20초마다 하나씩
                                kills the server in the middle and starts it again; of several one every 20 s
           --sign-in            학습자가 시험 직전에 로그인함 / learners sign in right before they start
@@ -72,7 +90,32 @@ internal sealed record LoadOptions(Uri? Url, int Learners, int Seconds, int? Rat
     /// <summary>Of an exam: whether the instructor closes it once everybody has answered.</summary>
     public bool Closes { get; init; }
 
-    /// <summary>Of <see cref="Scenario.Scaling"/>: a built checkout of the version to compare with.</summary>
+    /// <summary>Of an exam: whether learners arrive by an LMS launch.</summary>
+    public bool UsesLms { get; init; }
+
+    /// <summary>Of an exam: whether it meets servers that have just started.</summary>
+    public bool IsCold { get; init; }
+
+    /// <summary>Of an exam: seconds between the set-up and the first learner, in which a server may prepare for it.</summary>
+    public int? OpensIn { get; init; }
+
+    /// <summary>Of an exam: whether the servers have their default rate limits. All learners share one address.</summary>
+    public bool KeepsLimits { get; init; }
+
+    public bool UsesNginx { get; init; }
+
+    public bool UsesPgBouncer { get; init; }
+
+    /// <summary>Of <see cref="Scenario.Targets"/>: on which databases. The first holds the exams that are not compared.</summary>
+    public IReadOnlyList<string> Engines { get; init; } = TargetsRun.AllEngines;
+
+    /// <summary>Of <see cref="Scenario.Targets"/>: which parts of the table.</summary>
+    public IReadOnlyList<string> Rows { get; init; } = TargetsRun.AllRows;
+
+    /// <summary>Of <see cref="Scenario.Targets"/>: how often each side of a comparison runs.</summary>
+    public int Rounds { get; init; } = 3;
+
+    /// <summary>A built checkout of another version: to compare with, or to hold an exam on.</summary>
     public string? Baseline { get; init; }
 
     /// <summary>Of an exam: reads the processor time of its <see cref="Database"/>.</summary>
@@ -80,7 +123,14 @@ internal sealed record LoadOptions(Uri? Url, int Learners, int Seconds, int? Rat
 
     public bool IsScaling => Scenarios is [Scenario.Scaling];
 
-    public bool IsExam => Scenarios is [Scenario.Exam or Scenario.Live];
+    public bool IsTargets => Scenarios is [Scenario.Targets];
+
+    public bool IsExam => Scenarios is [Scenario.Exam or Scenario.Live or Scenario.Hall];
+
+    public bool IsHall => Scenarios is [Scenario.Hall];
+
+    /// <summary>Of an exam: the time within which everybody starts. In a hall they also arrive within such a time, before that.</summary>
+    public TimeSpan Rush => TimeSpan.FromSeconds(Math.Min(IsHall ? 60 : 10, Seconds / 6.0));
 
     /// <summary>Of an exam: whether its instructor has the live page open and gives more time.</summary>
     public bool Watches => Scenarios is [Scenario.Live];
@@ -99,6 +149,11 @@ internal sealed record LoadOptions(Uri? Url, int Learners, int Seconds, int? Rat
                 "--engines" => options with { ComparesEngines = true },
                 "--kill" => options with { Kills = true },
                 "--sign-in" => options with { SignsIn = true },
+                "--lms" => options with { UsesLms = true },
+                "--cold" => options with { IsCold = true },
+                "--limits" => options with { KeepsLimits = true },
+                "--nginx" => options with { UsesNginx = true },
+                "--pgbouncer" => options with { UsesPgBouncer = true },
                 "--close" => options with { Closes = true },
                 "--kill-database" => options with { KillsDatabase = true },
                 _ => null,
@@ -113,7 +168,7 @@ internal sealed record LoadOptions(Uri? Url, int Learners, int Seconds, int? Rat
             var next = name switch
             {
                 "--url" when Uri.TryCreate(value, UriKind.Absolute, out var url) && url.IsLoopback => options with { Url = url },
-                "--learners" when Number(value, 5000) is { } number => options with { Learners = number },
+                "--learners" when Number(value, MaxLearners) is { } number => options with { Learners = number },
                 "--seconds" when Number(value, 600) is { } number => options with { Seconds = number },
                 "--rate" when Number(value, 10_000) is { } number => options with { Rate = number },
                 "--attempts" when Number(value, 1_000_000) is { } number => options with { MostAttempts = number },
@@ -128,6 +183,14 @@ internal sealed record LoadOptions(Uri? Url, int Learners, int Seconds, int? Rat
                 "--scenario" when value is "exam" => options with { Scenarios = [Scenario.Exam] },
                 "--scenario" when value is "live" => options with { Scenarios = [Scenario.Live] },
                 "--scenario" when value is "scaling" => options with { Scenarios = [Scenario.Scaling] },
+                "--scenario" when value is "hall" => options with { Scenarios = [Scenario.Hall] },
+                "--scenario" when value is "targets" => options with { Scenarios = [Scenario.Targets] },
+                "--engine" when value is "both" => options,
+                "--engine" when TargetsRun.AllEngines.Contains(value) => options with { Engines = [value] },
+                "--rows" when value.Split(',').All(TargetsRun.AllRows.Contains) => options with { Rows = value.Split(',') },
+                "--rounds" when Number(value, 9) is { } number => options with { Rounds = number },
+                "--opens-in" when value is "0" => options with { OpensIn = 0 },
+                "--opens-in" when Number(value, 600) is { } number => options with { OpensIn = number },
                 "--baseline" when Directory.Exists(value) => options with { Baseline = Path.GetFullPath(value) },
                 "--nodes" when Number(value, 9) is { } number => options with { Nodes = number },
                 "--database" when IsHere(value) => options with { Database = value },
@@ -144,11 +207,16 @@ internal sealed record LoadOptions(Uri? Url, int Learners, int Seconds, int? Rat
         }
 
         bool isForExams = options is { Nodes: > 1 } or { Kills: true } or { KillsDatabase: true } or { Database.Length: > 0 }
-            or { SignsIn: true } or { Closes: true };
-        bool isOdd = options.ComparesEngines && options is { Url: not null } or { Scenarios: [Scenario.Home or Scenario.Gradebook or Scenario.Exam or Scenario.Live or Scenario.Analysis or Scenario.Roster] };
+            or { SignsIn: true } or { Closes: true } or { KeepsLimits: true } or { UsesNginx: true } or { UsesPgBouncer: true };
+        bool isOdd = options.ComparesEngines && options is { Url: not null }
+            or { Scenarios: [Scenario.Home or Scenario.Gradebook or Scenario.Analysis or Scenario.Roster] } or { IsExam: true };
         // Its classes come into the database of a server that was started for it.
         isOdd |= options is { Url: not null, Scenarios: [Scenario.Gradebook or Scenario.Analysis or Scenario.Roster] };
-        isOdd |= options.IsScaling ? options.Url is not null || options.ComparesEngines || options.Json : options.Baseline is not null;
+        isOdd |= options.IsScaling || options.IsTargets
+            ? options.Url is not null || options.ComparesEngines || options.Json
+            : options is { Baseline: not null, IsExam: false } or { Baseline: not null, IsHall: true };
+        isOdd |= options is { IsExam: false, IsTargets: false } and ({ IsCold: true } or { OpensIn: not null } or { UsesLms: true });
+        isOdd |= options is { UsesLms: true, SignsIn: true } or { UsesPgBouncer: true, Database.Length: > 0 };
         if (isOdd || (options.IsExam ? options is { Url: not null } or { KillsDatabase: true, Database.Length: > 0 } : isForExams))
         {
             fault = "함께 쓸 수 없는 옵션입니다. --help를 보세요. / These options do not go together: see --help.";
@@ -157,8 +225,8 @@ internal sealed record LoadOptions(Uri? Url, int Learners, int Seconds, int? Rat
 
         return options with
         {
-            Learners = options.Learners > 0 || options.IsScaling ? options.Learners : options.IsExam ? 300 : 8,
-            Seconds = options.Seconds > 0 ? options.Seconds : options.IsExam ? 60 : 10,
+            Learners = options.Learners > 0 || options.IsScaling ? options.Learners : options.IsTargets ? 1000 : options.IsExam ? 300 : 8,
+            Seconds = options.Seconds > 0 ? options.Seconds : options.IsHall ? 600 : options.IsExam || options.IsTargets ? 60 : 10,
         };
     }
 
@@ -209,4 +277,10 @@ internal enum Scenario
 
     /// <summary>Both engines, several nodes and large exams in one table (<see cref="Load.Scaling.ScalingRun"/>).</summary>
     Scaling,
+
+    /// <summary>An exam at a real pace, from the waiting room on (<see cref="Exams.Sitting.HallOpensAt"/>).</summary>
+    Hall,
+
+    /// <summary>The targets of a large exam in one table (<see cref="TargetsRun"/>).</summary>
+    Targets,
 }

@@ -4,6 +4,7 @@ using KafkaQuiz.Load.Exams;
 using KafkaQuiz.Load.Gradebooks;
 using KafkaQuiz.Load.Rosters;
 using KafkaQuiz.Load.Scaling;
+using KafkaQuiz.Load.Targets;
 
 if (args.Contains("--help"))
 {
@@ -24,7 +25,7 @@ Console.CancelKeyPress += (_, pressed) =>
     pressed.Cancel = true;
     stop.Cancel();
 };
-await using var server = options is { Url: null, IsExam: false, IsScaling: false, ComparesEngines: false }
+await using var server = options is { Url: null, IsExam: false, IsScaling: false, IsTargets: false, ComparesEngines: false }
     ? await ServerProcess.StartAsync("", stop.Token)
     : null;
 if (server is not null) Console.Error.WriteLine($"server {server.Url} (pid {server.Id})");
@@ -32,6 +33,7 @@ var runs = new List<LoadRun>();
 try
 {
     if (options.IsScaling) return await ScalingRun.RunAsync(options, stop.Token) ? 0 : 1;
+    if (options.IsTargets) return await TargetsRun.RunAsync(options, stop.Token) ? 0 : 1;
 
     if (options.IsExam)
     {

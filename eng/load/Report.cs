@@ -84,6 +84,8 @@ internal static class Report
             string.Create(CultureInfo.InvariantCulture, $"  저장된 답 {exam.Acknowledged}개 가운데 잃은 답 {exam.Lost}개, 다시 로그인한 학습자 {exam.SignedInAgain}명, 학습자가 본 오류 {exam.Errors.Count}건"),
             string.Create(CultureInfo.InvariantCulture, $"  {exam.Acknowledged} answers acknowledged, {exam.Lost} lost, {exam.SignedInAgain} learners signed in again, {exam.Errors.Count} errors seen"),
             string.Create(CultureInfo.InvariantCulture, $"  server CPU {exam.ServerCpu:0.0} s, client CPU {exam.ClientCpu:0.0} s"),
+            FormattableString.Invariant($"  server peak memory {exam.PeakMegabytes:0} MB, JIT {100 * exam.JitShare:0.0} % of the first 13 s"),
+            FormattableString.Invariant($"  {exam.Reconnects} streams reconnected, at most {exam.MaxReconnectsPerSecond} in a second"),
         ];
         lines.AddRange(exam.Errors.GroupBy(error => error, (error, same) => $"  {same.Count()} x {error}").Take(10));
         return string.Join('\n', lines);
@@ -102,6 +104,10 @@ internal static class Report
             exam.Errors,
             exam.ServerCpu,
             exam.ClientCpu,
+            exam.PeakMegabytes,
+            exam.JitShare,
+            exam.Reconnects,
+            exam.MaxReconnectsPerSecond,
             Latencies = Kinds(exam).ToDictionary(kind => kind.Name, kind => Figures(kind.Latencies)),
         },
         json);

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Globalization;
 using System.Text.RegularExpressions;
 
 namespace KafkaQuiz.Load;
@@ -12,6 +13,8 @@ internal sealed partial class ServerProcess : IAsyncDisposable
     private readonly Queue<string> lastLines = new();
     private Process process;
     private TimeSpan usedBefore;
+    private long peakBefore;
+    private bool keepsLimits;
 
     private ServerProcess(Uri url, string database, string root)
     {
@@ -32,9 +35,24 @@ internal sealed partial class ServerProcess : IAsyncDisposable
         get
         {
             process.Refresh();
-            return usedBefore + process.TotalProcessorTime;
+            return process.HasExited ? usedBefore : usedBefore + process.TotalProcessorTime;
         }
     }
+
+    /// <summary>The largest resident size of any of its processes since <see cref="RestartAsync"/>, in bytes.</summary>
+    public long PeakMemory
+    {
+        get
+        {
+            process.Refresh();
+            return process.HasExited ? peakBefore : Math.Max(peakBefore, process.PeakWorkingSet64);
+        }
+    }
+
+    /// <summary>How long the current process has spent compiling, waits for a core included (<see cref="StartupHook"/>).</summary>
+    public TimeSpan JitTime => new(long.Parse(File.ReadAllText(JitFile), CultureInfo.InvariantCulture));
+
+    private string JitFile => Path.Combine(data.FullName, "jit-time");
 
     /// <summary>The last lines that the server wrote.</summary>
     public string LastLog
@@ -81,7 +99,7 @@ internal sealed partial class ServerProcess : IAsyncDisposable
     /// <summary>kill -9: no handler of the process runs.</summary>
     public async Task KillAsync()
     {
-        usedBefore = ProcessorTime;
+        (usedBefore, peakBefore) = (ProcessorTime, PeakMemory);
         process.Kill(entireProcessTree: true);
         await process.WaitForExitAsync();
     }
@@ -89,9 +107,16 @@ internal sealed partial class ServerProcess : IAsyncDisposable
     /// <summary>Starts it again over the same data at the same port.</summary>
     public Task ContinueAsync(CancellationToken cancellationToken)
     {
-        process.Dispose();
-        process = Start();
+        using (process) process = Start();
         return UntilReadyAsync(cancellationToken);
+    }
+
+    /// <summary>Replaces the process with one that has served nobody yet, with or without the default rate limits.</summary>
+    public async Task RestartAsync(bool withLimits, CancellationToken cancellationToken)
+    {
+        await KillAsync();
+        (keepsLimits, peakBefore) = (withLimits, 0);
+        await ContinueAsync(cancellationToken);
     }
 
     public async ValueTask DisposeAsync()
@@ -129,12 +154,20 @@ internal sealed partial class ServerProcess : IAsyncDisposable
         string output = Path.GetRelativePath(Path.Combine(Root(), "eng", "load"), AppContext.BaseDirectory);
         string server = Path.Combine(root, "src", "KafkaQuiz.Web", output, "KafkaQuiz.Web.dll");
         if (!File.Exists(server)) throw new FileNotFoundException("서버를 먼저 빌드하세요. / Build the server first: dotnet build -c Release src/KafkaQuiz.Web", server);
-        var started = Process.Start(new ProcessStartInfo("dotnet", [server, "--listen", Url.ToString().TrimEnd('/'), "--data", data.FullName, "--content", root, "--rate-limit", "0"])
+        string[] limits = keepsLimits ? [] : ["--rate-limit", "0"];
+        string[] arguments = [server, "--listen", Url.ToString().TrimEnd('/'), "--data", data.FullName, "--content", root, .. limits];
+        var started = Process.Start(new ProcessStartInfo("dotnet", arguments)
         {
             RedirectStandardOutput = true,
             RedirectStandardError = true,
-            // It may hold a password, which others could read among the arguments.
-            Environment = { ["Logging__LogLevel__Default"] = "Warning", ["KAFKAQUIZ_DATABASE"] = database },
+            Environment =
+            {
+                ["Logging__LogLevel__Default"] = "Warning",
+                // It may hold a password, which others could read among the arguments.
+                ["KAFKAQUIZ_DATABASE"] = database,
+                ["DOTNET_STARTUP_HOOKS"] = typeof(StartupHook).Assembly.Location,
+                [StartupHook.FileVariable] = JitFile,
+            },
         })!;
         started.OutputDataReceived += (_, line) => Keep(line.Data);
         started.ErrorDataReceived += (_, line) => Keep(line.Data);
@@ -153,7 +186,8 @@ internal sealed partial class ServerProcess : IAsyncDisposable
         }
     }
 
-    private static string Root()
+    /// <summary>The checkout that this tool was built in.</summary>
+    public static string Root()
     {
         for (var folder = new DirectoryInfo(AppContext.BaseDirectory); folder is not null; folder = folder.Parent)
             if (File.Exists(Path.Combine(folder.FullName, "KafkaQuiz.sln"))) return folder.FullName;

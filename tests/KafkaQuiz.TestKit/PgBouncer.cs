@@ -27,7 +27,16 @@ public sealed class PgBouncer : IAsyncDisposable
     {
         var folders = (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator).Append("/usr/sbin");
         var program = folders.Select(folder => Path.Combine(folder, "pgbouncer")).FirstOrDefault(File.Exists);
-        Assert.SkipWhen(program is null, "Needs pgbouncer: it is neither on PATH nor in /usr/sbin");
+        if (program is null)
+        {
+            const string Reason = "Needs pgbouncer: it is neither on PATH nor in /usr/sbin";
+            // eng/load shares this file, and has no test to skip.
+#if !LOAD_RUN
+            Assert.Skip(Reason);
+#endif
+            throw new InvalidOperationException(Reason);
+        }
+
         var folder = Directory.CreateTempSubdirectory("kafkaquiz-pgbouncer-").FullName;
         int port = ServerPorts.Next();
         var settings = Path.Combine(folder, "pgbouncer.ini");
@@ -47,7 +56,7 @@ public sealed class PgBouncer : IAsyncDisposable
             cancel);
         // It refuses to run as root.
         string[] user = Environment.IsPrivilegedProcess ? ["--user", "nobody"] : [];
-        var pooler = new PgBouncer(Process.Start(program!, ["--quiet", .. user, settings]), folder, port);
+        var pooler = new PgBouncer(Process.Start(program, ["--quiet", .. user, settings]), folder, port);
         try
         {
             await Patience.UntilAsync(() => pooler.ListensAsync(cancel), "PgBouncer listens");

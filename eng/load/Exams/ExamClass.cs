@@ -1,11 +1,17 @@
+using System.Net;
+using KafkaQuiz.Data.Classes;
+using Microsoft.EntityFrameworkCore;
+
 namespace KafkaQuiz.Load.Exams;
 
-/// <summary>A class with a timed exam of 20 questions and a quiz to rehearse, made by the API as an instructor and learners make it.</summary>
+/// <summary>A class with a timed exam of 20 questions that is not open yet, and a quiz to rehearse.</summary>
 /// <param name="Instructor">The browser of who teaches it.</param>
-/// <param name="Exam">Address of the exam.</param>
+/// <param name="ClassId">Id of the class.</param>
+/// <param name="ExamId">Id of the exam.</param>
 /// <param name="Rehearsal">Address of the quiz.</param>
 /// <param name="Learners">Their browsers, signed in.</param>
-internal sealed record ExamClass(SiteBrowser Instructor, string Exam, string Rehearsal, IReadOnlyList<SiteBrowser> Learners) : IDisposable
+internal sealed record ExamClass(SiteBrowser Instructor, Guid ClassId, Guid ExamId, string Rehearsal, IReadOnlyList<SiteBrowser> Learners)
+    : IDisposable
 {
     /// <summary>Questions of a chapter's quiz.</summary>
     public const int Questions = 20;
@@ -13,28 +19,47 @@ internal sealed record ExamClass(SiteBrowser Instructor, string Exam, string Reh
     /// <summary>How long the exam lasts.</summary>
     public const int Minutes = 60;
 
-    /// <summary>Accounts that are made at once: hashing a password takes a core for a while.</summary>
-    private const int AtOnce = 8;
+    /// <summary>Of an exam with a waiting room.</summary>
+    public const string AccessCode = "lecture hall";
 
-    /// <param name="server">Where.</param>
-    /// <param name="administratorCode">Makes its user an administrator, who may teach.</param>
-    /// <param name="learners">How many.</param>
-    /// <param name="cancellationToken">Ends the waiting.</param>
-    public static async Task<ExamClass> CreateAsync(Uri server, string administratorCode, int learners, CancellationToken cancellationToken)
+    /// <summary>Address of the exam.</summary>
+    public string Exam => $"/classes/{ClassId}/assignments/{ExamId}";
+
+    public static async Task<ExamClass> CreateAsync(ExamServers servers, LoadOptions options, CancellationToken cancellationToken)
     {
-        var instructor = new SiteBrowser(server, "instructor@example.com");
-        var made = await instructor.MakeClassAsync(administratorCode, cancellationToken);
-        string assignments = $"classes/{made.GetProperty("id").GetString()}/assignments";
+        var instructor = new SiteBrowser(servers.Address, "instructor@example.com");
+        var made = await instructor.MakeClassAsync(await servers.AdministratorCodeAsync(cancellationToken), cancellationToken);
+        var classId = made.GetProperty("id").GetGuid();
+        string assignments = $"classes/{classId}/assignments";
         var rehearsal = await instructor.CallAsync(HttpMethod.Post, assignments, new { what = "quiz:5" }, cancellationToken);
-        var exam = await instructor.CallAsync(HttpMethod.Post, assignments, new { what = "quiz:4", minutes = Minutes, attempts = 1, release = "by-hand" }, cancellationToken);
-
-        SiteBrowser[] browsers = [.. Enumerable.Range(1, learners).Select(at => new SiteBrowser(server, $"learner{at}@example.com"))];
-        await Parallel.ForEachAsync(browsers, new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancellationToken }, async (browser, cancel) =>
+        var settings = new
         {
-            await browser.SignUpAsync("학습자", cancel);
-            await browser.CallAsync(HttpMethod.Post, $"join/{made.GetProperty("joinCode").GetString()}", new { }, cancel);
-        });
-        return new(instructor, $"/{assignments}/{exam.GetProperty("id").GetString()}", $"/{assignments}/{rehearsal.GetProperty("id").GetString()}", browsers);
+            what = "quiz:4",
+            minutes = Minutes,
+            attempts = 1,
+            release = "by-hand",
+            opensAt = TimeProvider.System.GetUtcNow().AddDays(1),
+            accessCode = options.IsHall ? AccessCode : "",
+        };
+        var exam = await instructor.CallAsync(HttpMethod.Post, assignments, settings, cancellationToken);
+
+        var compression = options.IsHall ? DecompressionMethods.All : DecompressionMethods.None;
+        var emails = Enumerable.Range(1, options.Learners).Select(at => $"learner{at}@example.com");
+        SiteBrowser[] browsers = [.. emails.Select(email => new SiteBrowser(servers.Address, email, compression))];
+        await using var database = servers.OpenDatabase();
+        await SeededAccounts.CreateAsync(database, instructor, browsers, made.GetProperty("joinCode").GetString()!, cancellationToken);
+        string quiz = $"/{assignments}/{rehearsal.GetProperty("id").GetString()}";
+        return new(instructor, classId, exam.GetProperty("id").GetGuid(), quiz, browsers);
+    }
+
+    /// <summary>Sets the opening time in the database: the API takes whole minutes, and a request would warm a cold server up.</summary>
+    public async Task<DateTimeOffset> OpenInAsync(ExamServers servers, TimeSpan delay, CancellationToken cancellationToken)
+    {
+        await using var database = servers.OpenDatabase();
+        var opensAt = TimeProvider.System.GetUtcNow() + delay;
+        await database.Set<Assignment>().Where(assignment => assignment.Id == ExamId)
+            .ExecuteUpdateAsync(set => set.SetProperty(assignment => assignment.OpensAt, opensAt), cancellationToken);
+        return opensAt;
     }
 
     public void Dispose()

@@ -27,10 +27,27 @@ internal sealed record ExamRun(
     /// <summary>Processor time of PostgreSQL, in seconds; null where it is not measured.</summary>
     public double? DatabaseCpu { get; init; }
 
+    /// <summary>The largest resident size of a server.</summary>
+    public double PeakMegabytes { get; init; }
+
+    /// <summary>The servers' time in the JIT compiler, divided by their processor time, in the exam's first 13 s.</summary>
+    public double JitShare { get; init; }
+
+    /// <summary>Streams that worked again after they were lost.</summary>
+    public int Reconnects { get; init; }
+
+    /// <summary>The most of those in one second.</summary>
+    public int MaxReconnectsPerSecond { get; init; }
+
+    private static readonly TimeSpan JitWindow = TimeSpan.FromSeconds(13);
+
+    /// <summary>Time for a server to rehearse, as it would have before a real exam.</summary>
+    private const int NoticeSeconds = 60;
+
     /// <summary>Learners who go through a whole quiz before it is measured: a server compiles its code while it runs.</summary>
     private const int Rehearsing = 30;
 
-    /// <summary>Against waiting for ever: making the accounts takes minutes on a busy machine.</summary>
+    /// <summary>Against waiting for ever.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(45);
 
     /// <summary>Whether learners noticed nothing but what their page told them of answers that waited.</summary>
@@ -54,7 +71,33 @@ internal sealed record ExamRun(
     {
         await using var servers = await ExamServers.StartAsync(options, cancellationToken);
         Console.Error.WriteLine($"{servers.Address}: 계정 {options.Learners}개를 만드는 중 / making {options.Learners} accounts");
-        using var made = await ExamClass.CreateAsync(servers.Address, await servers.AdministratorCodeAsync(cancellationToken), options.Learners, cancellationToken);
+        using var made = await ExamClass.CreateAsync(servers, options, cancellationToken);
+        await using var lms = options.UsesLms ? new LoadLms(made) : null;
+        if (lms is not null)
+        {
+            await using var database = servers.OpenDatabase();
+            await lms.SeedAsync(database, cancellationToken);
+        }
+
+        // Seeding would run into the limits.
+        if (options is { KeepsLimits: true, IsCold: false }) await servers.RestartAsync(withLimits: true, cancellationToken);
+        if (!options.IsCold) await RehearseAsync(options, made, cancellationToken);
+        if (options.SignsIn || options.UsesLms)
+        {
+            foreach (var browser in made.Learners) await browser.SignOutAsync(cancellationToken);
+        }
+
+        if (options.IsCold) await servers.RestartAsync(options.KeepsLimits, cancellationToken);
+        var pause = TimeSpan.FromSeconds(options.OpensIn ?? (options.IsCold || options.IsHall ? NoticeSeconds : 0));
+        var arrival = options.IsHall ? options.Rush : TimeSpan.Zero;
+        var opensAt = await made.OpenInAsync(servers, pause + arrival, cancellationToken);
+        await WaitUntilAsync(opensAt - arrival, cancellationToken);
+        Console.Error.WriteLine("시험 시작 / the exam begins");
+        return await SitAsync(options, servers, made, lms, opensAt, cancellationToken);
+    }
+
+    private static async Task RehearseAsync(LoadOptions options, ExamClass made, CancellationToken cancellationToken)
+    {
         Sitting[] rehearsing = [.. made.Learners.Take(Rehearsing).Select((browser, at) => new Sitting(browser, made.Rehearsal, new Random(at)))];
         await using (var watch = options.Watches ? new LiveWatch(made.Instructor, made.Rehearsal, rehearsing) : null)
         {
@@ -65,22 +108,22 @@ internal sealed record ExamRun(
                 await watch.EndAsync();
             }
         }
-
-        if (options.SignsIn)
-        {
-            foreach (var browser in made.Learners) await browser.SignOutAsync(cancellationToken);
-        }
-
-        Console.Error.WriteLine("시험 시작 / the exam begins");
-        return await SitAsync(options, servers, made, cancellationToken);
     }
 
-    private static async Task<ExamRun> SitAsync(LoadOptions options, ExamServers servers, ExamClass made, CancellationToken cancellationToken)
+    private static async Task<ExamRun> SitAsync(
+        LoadOptions options, ExamServers servers, ExamClass made, LoadLms? lms, DateTimeOffset opensAt, CancellationToken cancellationToken)
     {
+        var pace = new Random(options.Learners);
         Sitting[] sittings =
         [
-            .. made.Learners.Select((browser, at) =>
-                new Sitting(browser, made.Exam, new Random(at)) { SignsIn = options.SignsIn, WaitsForClosing = options.Closes }),
+            .. made.Learners.Select((browser, at) => new Sitting(browser, made.Exam, new Random(at))
+            {
+                SignsIn = options.SignsIn,
+                WaitsForClosing = options.Closes,
+                Lms = lms,
+                HallOpensAt = options.IsHall ? opensAt : null,
+                Hesitation = options.IsHall ? options.Rush * pace.NextDouble() : TimeSpan.Zero,
+            }),
         ];
         var (serversBefore, clientBefore, clock) = (servers.ProcessorTime, Environment.CpuUsage.TotalTime, Stopwatch.StartNew());
         var databaseBefore = options.DatabaseTime?.Invoke();
@@ -92,12 +135,13 @@ internal sealed record ExamRun(
         var closing = options.Closes ? CloseAsync(made, sittings, over.Token) : Task.CompletedTask;
         // A single server that is killed while somebody opens a page is seen by them, whatever it does: nobody hands in before it is back.
         var lastBell = options is { Kills: true, Nodes: 1 } or { KillsDatabase: true, Kills: false } ? killing : Task.CompletedTask;
-        var (within, total) = (TimeSpan.FromSeconds(Math.Min(10, options.Seconds / 6.0)), TimeSpan.FromSeconds(options.Seconds));
-        var pace = new Random(options.Learners);
+        var total = TimeSpan.FromSeconds(options.Seconds);
+        double quickest = options.IsHall ? 0.9375 : 0.7;
+        var jitShare = MeasureJitAsync(servers, opensAt, over.Token);
         try
         {
             var sitting = Task.WhenAll(sittings.Select(one =>
-                one.SitAsync(within * pace.NextDouble(), total * (0.7 + (pace.NextDouble() / 8)), lastBell, cancellationToken)));
+                one.SitAsync(options.Rush * pace.NextDouble(), total * (quickest + (pace.NextDouble() / 8)), lastBell, cancellationToken)));
             // Each waits for the other, so the first failure has to end the run.
             await foreach (var ended in Task.WhenEach(sitting, closing)) await ended;
         }
@@ -110,17 +154,41 @@ internal sealed record ExamRun(
 
         double seconds = clock.Elapsed.TotalSeconds;
         var (live, clocks) = watch is null ? default : await watch.EndAsync();
+        // Checking the answers is no part of the exam.
+        var (serverCpu, clientCpu) = (servers.ProcessorTime - serversBefore, Environment.CpuUsage.TotalTime - clientBefore);
+        var (databaseCpu, peakMemory) = (options.DatabaseTime?.Invoke() - databaseBefore, servers.PeakMemory);
+        var reconnects = sittings.SelectMany(sitting => sitting.Clock.Reconnects).ToList();
         int lost = 0;
         foreach (var sitting in sittings) lost += await sitting.LostAsync(cancellationToken);
         return new(
             sittings.Length, seconds, Latencies.Merge(sittings.Select(sitting => sitting.Pages)), Latencies.Merge(sittings.Select(sitting => sitting.Saves)),
             [.. sittings.SelectMany(sitting => sitting.Errors)], made.Learners.Count(browser => browser.SignIns > 0), sittings.Sum(sitting => sitting.Acknowledged), lost,
-            servers.Kills, (servers.ProcessorTime - serversBefore).TotalSeconds, (Environment.CpuUsage.TotalTime - clientBefore).TotalSeconds)
+            servers.Kills, serverCpu.TotalSeconds, clientCpu.TotalSeconds)
         {
-            DatabaseCpu = (options.DatabaseTime?.Invoke() - databaseBefore)?.TotalSeconds,
+            DatabaseCpu = databaseCpu?.TotalSeconds,
+            PeakMegabytes = peakMemory / 1e6,
+            JitShare = await jitShare,
+            Reconnects = reconnects.Count,
+            MaxReconnectsPerSecond = reconnects.CountBy(at => at / Stopwatch.Frequency).Max(second => (int?)second.Value) ?? 0,
             Live = live,
             Clock = clocks,
         };
+    }
+
+    /// <summary>Never returns early, as a timer may by a millisecond.</summary>
+    public static async Task WaitUntilAsync(DateTimeOffset time, CancellationToken cancellationToken)
+    {
+        for (var left = time - TimeProvider.System.GetUtcNow(); left > TimeSpan.Zero; left = time - TimeProvider.System.GetUtcNow())
+            await Task.Delay(left + TimeSpan.FromMilliseconds(1), cancellationToken);
+    }
+
+    /// <summary>The figure means nothing if a server is killed meanwhile, as its counter starts again.</summary>
+    private static async Task<double> MeasureJitAsync(ExamServers servers, DateTimeOffset opensAt, CancellationToken over)
+    {
+        await WaitUntilAsync(opensAt, over).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        var (jit, cpu) = (servers.JitTime, servers.ProcessorTime);
+        await Task.Delay(JitWindow, over).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return Math.Max(0, (servers.JitTime - jit).TotalMilliseconds) / Math.Max(1, (servers.ProcessorTime - cpu).TotalMilliseconds);
     }
 
     /// <summary>The instructor closes the exam once every answer is saved.</summary>

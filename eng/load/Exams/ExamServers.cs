@@ -1,4 +1,7 @@
+using KafkaQuiz.Data;
 using KafkaQuiz.EndToEnd.Nodes;
+using KafkaQuiz.Operations;
+using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Load.Exams;
 
@@ -9,7 +12,10 @@ internal sealed class ExamServers : IAsyncDisposable
 
     private readonly List<ServerProcess> nodes = [];
     private PostgreSqlServer? database;
+    private PgBouncer? pooler;
     private Front? front;
+    private NginxFront? nginx;
+    private string directDatabase = "";
     private int kills;
 
     private ExamServers()
@@ -17,10 +23,16 @@ internal sealed class ExamServers : IAsyncDisposable
     }
 
     /// <summary>Where learners come to.</summary>
-    public Uri Address => front?.Address ?? nodes[0].Url;
+    public Uri Address => nginx?.Address ?? front?.Address ?? nodes[0].Url;
 
     /// <summary>Of all servers, without that of a PostgreSQL.</summary>
     public TimeSpan ProcessorTime => nodes.Aggregate(TimeSpan.Zero, (sum, node) => sum + node.ProcessorTime);
+
+    /// <summary>Of all servers together.</summary>
+    public TimeSpan JitTime => nodes.Aggregate(TimeSpan.Zero, (sum, node) => sum + node.JitTime);
+
+    /// <summary>Of the largest server, in bytes.</summary>
+    public long PeakMemory => nodes.Max(node => node.PeakMemory);
 
     /// <summary>How often something was killed.</summary>
     public int Kills => kills;
@@ -31,14 +43,23 @@ internal sealed class ExamServers : IAsyncDisposable
         try
         {
             string database = options.Database;
-            if (database.Length == 0 && (options.Nodes > 1 || options.KillsDatabase))
+            if (database.Length == 0 && (options.Nodes > 1 || options.KillsDatabase || options.UsesPgBouncer))
             {
                 servers.database = await PostgreSqlServer.StartAsync(cancellationToken);
                 database = await servers.database.CreateDatabaseAsync(cancellationToken);
             }
 
-            for (int node = 0; node < options.Nodes; node++) servers.nodes.Add(await ServerProcess.StartAsync(database, cancellationToken));
-            if (options.Nodes > 1) servers.front = new Front([.. servers.nodes.Select(node => node.Url.Port)]);
+            servers.directDatabase = database;
+            if (options.UsesPgBouncer)
+            {
+                servers.pooler = await PgBouncer.StartAsync(servers.database!, cancellationToken);
+                database = servers.pooler.AddressOf(database);
+            }
+
+            while (servers.nodes.Count < options.Nodes)
+                servers.nodes.Add(await ServerProcess.StartAsync(database, options.Baseline, cancellationToken));
+            if (options.UsesNginx) servers.nginx = new NginxFront(servers.nodes.Select(node => node.Url), options.Learners);
+            else if (options.Nodes > 1) servers.front = new Front([.. servers.nodes.Select(node => node.Url.Port)]);
             return servers;
         }
         catch
@@ -50,6 +71,19 @@ internal sealed class ExamServers : IAsyncDisposable
 
     /// <summary>The code by which somebody becomes the first administrator: the last server that started has made it.</summary>
     public Task<string> AdministratorCodeAsync(CancellationToken cancellationToken) => nodes[^1].AdministratorCodeAsync(cancellationToken);
+
+    /// <summary>The servers' database, for seeding.</summary>
+    public KafkaQuizDbContext OpenDatabase()
+    {
+        var options = new DbContextOptionsBuilder<KafkaQuizDbContext>();
+        ServerDatabase.Open(directDatabase, nodes[0].Folder).Use(options);
+        return new KafkaQuizDbContext(options.Options);
+    }
+
+    public async Task RestartAsync(bool withLimits, CancellationToken cancellationToken)
+    {
+        foreach (var node in nodes) await node.RestartAsync(withLimits, cancellationToken);
+    }
 
     /// <summary>Kills what the options name, and starts it again.</summary>
     /// <param name="options">What to kill.</param>
@@ -74,7 +108,9 @@ internal sealed class ExamServers : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         if (front is not null) await front.DisposeAsync();
+        if (nginx is not null) await nginx.DisposeAsync();
         foreach (var node in nodes) await node.DisposeAsync();
+        if (pooler is not null) await pooler.DisposeAsync();
         if (database is not null) await database.DisposeAsync();
     }
 

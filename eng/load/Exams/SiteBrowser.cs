@@ -33,6 +33,17 @@ internal sealed partial class SiteBrowser(Uri server, string email, Decompressio
     /// <summary>How often somebody who was signed in had to sign in again.</summary>
     public int SignIns { get; private set; }
 
+    public string Email => email;
+
+    /// <summary>Known once <see cref="BecomeGuestAsync"/> has run.</summary>
+    public Guid UserId { get; private set; }
+
+    public async Task BecomeGuestAsync(CancellationToken cancellationToken)
+    {
+        await TakeTokenAsync(cancellationToken);
+        UserId = (await AskAsync(HttpMethod.Post, "guest", new { }, cancellationToken)).GetProperty("id").GetGuid();
+    }
+
     public async Task SignUpAsync(string name, CancellationToken cancellationToken)
     {
         await TakeTokenAsync(cancellationToken);
@@ -56,9 +67,28 @@ internal sealed partial class SiteBrowser(Uri server, string email, Decompressio
         // If an earlier try failed only at the home page, the learner is signed in and was sent there.
         if (page.Address == SignIn)
             page = await PostAsync(page, SignIn, [new("email", email), new("password", Password)], pages, cancellationToken);
-        await TakeTokenAsync(cancellationToken);
         return page;
     }
+
+    /// <summary>Follows an LTI launch from its login request to the page that it leads to.</summary>
+    /// <param name="login">The login request.</param>
+    /// <param name="authorize">The form with which the LMS answers an authorisation request.</param>
+    /// <param name="pages">Takes the time of the whole launch.</param>
+    /// <param name="cancellationToken">Ends the waiting.</param>
+    public async Task<Page> LaunchAsync(
+        string login, Func<Uri, KeyValuePair<string, string>[]> authorize, Latencies pages, CancellationToken cancellationToken)
+    {
+        long startedAt = Stopwatch.GetTimestamp();
+        using var answer = await http.GetAsync(new Uri(login, UriKind.Relative), cancellationToken);
+        if (answer.Headers.Location is not { } authorization)
+            throw new HttpRequestException($"GET /lti/login: {(int)answer.StatusCode}", null, answer.StatusCode);
+        var page = await ShowAsync("/lti/launch", authorize(authorization), new(), cancellationToken);
+        pages.Add(startedAt);
+        return page;
+    }
+
+    /// <summary>From now on, calls carry the anti-forgery token of this page, as those of its scripts do.</summary>
+    public void UseTokenOf(Page page) => SetHeader("RequestVerificationToken", TokenOf(page));
 
     public async Task SignOutAsync(CancellationToken cancellationToken)
     {
@@ -109,7 +139,8 @@ internal sealed partial class SiteBrowser(Uri server, string email, Decompressio
     /// <param name="address">Its path.</param>
     /// <param name="pages">Takes the time from the click to the last byte of the page that comes.</param>
     /// <param name="cancellationToken">Ends the waiting.</param>
-    public Task<Page> OpenAsync(string address, Latencies pages, CancellationToken cancellationToken) => ShowAsync(HttpMethod.Get, address, null, pages, cancellationToken);
+    public Task<Page> OpenAsync(string address, Latencies pages, CancellationToken cancellationToken) =>
+        ShowAsync(address, null, pages, cancellationToken);
 
     /// <summary>Presses a button on a page.</summary>
     /// <param name="page">Where its form stands.</param>
@@ -131,22 +162,43 @@ internal sealed partial class SiteBrowser(Uri server, string email, Decompressio
 
     public void Dispose() => http.Dispose();
 
-    private async Task<Page> PostAsync(
-        Page page, string action, KeyValuePair<string, string>[] fields, Latencies pages, CancellationToken cancellationToken)
+    /// <summary>Sends a form of a page with these fields.</summary>
+    public Task<Page> PostAsync(
+        Page page, string action, KeyValuePair<string, string>[] fields, Latencies pages, CancellationToken cancellationToken) =>
+        ShowAsync(action, [new("__RequestVerificationToken", TokenOf(page)), .. fields], pages, cancellationToken);
+
+    /// <summary>The same for a form of the page that was given to <see cref="UseTokenOf"/>.</summary>
+    public Task<Page> PostFromOpenPageAsync(
+        string action, KeyValuePair<string, string>[] fields, Latencies pages, CancellationToken cancellationToken) =>
+        ShowAsync(action, fields, pages, cancellationToken);
+
+    /// <summary>The header that calls carry which change something; it belongs to who is signed in.</summary>
+    public async Task TakeTokenAsync(CancellationToken cancellationToken)
     {
-        if (FormToken().Match(page.Html) is not { Success: true } token)
-            throw new InvalidOperationException($"{page.Address} has no form.");
-        string value = WebUtility.HtmlDecode(token.Groups[1].Value);
-        using var form = new FormUrlEncodedContent([new("__RequestVerificationToken", value), .. fields]);
-        return await ShowAsync(HttpMethod.Post, action, form, pages, cancellationToken);
+        var issued = await AskAsync(HttpMethod.Get, "anti-forgery-token", null, cancellationToken);
+        SetHeader(issued.GetProperty("header").GetString()!, issued.GetProperty("token").GetString());
     }
 
-    private async Task<Page> ShowAsync(HttpMethod method, string address, HttpContent? form, Latencies pages, CancellationToken cancellationToken)
+    private static string TokenOf(Page page) => FormToken().Match(page.Html) is { Success: true } token
+        ? WebUtility.HtmlDecode(token.Groups[1].Value)
+        : throw new InvalidOperationException($"{page.Address} has no form.");
+
+    private void SetHeader(string name, string? value)
+    {
+        http.DefaultRequestHeaders.Remove(name);
+        http.DefaultRequestHeaders.Add(name, value);
+    }
+
+    /// <summary>Posts the form, or without one gets the page, and follows redirects.</summary>
+    private async Task<Page> ShowAsync(
+        string address, KeyValuePair<string, string>[]? form, Latencies pages, CancellationToken cancellationToken)
     {
         long startedAt = Stopwatch.GetTimestamp();
         while (true)
         {
-            using var request = new HttpRequestMessage(method, new Uri(address, UriKind.Relative)) { Content = form };
+            var method = form is null ? HttpMethod.Get : HttpMethod.Post;
+            using var request = new HttpRequestMessage(method, new Uri(address, UriKind.Relative));
+            if (form is not null) request.Content = new FormUrlEncodedContent(form);
             using var answer = await http.SendAsync(request, cancellationToken);
             string html = await answer.Content.ReadAsStringAsync(cancellationToken);
             if (answer.Headers.Location is not { } location)
@@ -156,18 +208,12 @@ internal sealed partial class SiteBrowser(Uri server, string email, Decompressio
                 return new Page(address, html);
             }
 
-            (method, address, form) = (HttpMethod.Get, location.IsAbsoluteUri ? location.PathAndQuery : location.OriginalString, null);
+            address = location.IsAbsoluteUri ? location.PathAndQuery : location.OriginalString.Split('#')[0];
+            // A queued sign-in is sent again.
+            if (answer.StatusCode == HttpStatusCode.TemporaryRedirect) continue;
+            form = null;
             if (address.StartsWith("/sign-in", StringComparison.Ordinal)) throw new HttpRequestException("Signed out", null, HttpStatusCode.Unauthorized);
         }
-    }
-
-    /// <summary>The header that calls carry which change something; it belongs to who is signed in.</summary>
-    private async Task TakeTokenAsync(CancellationToken cancellationToken)
-    {
-        var issued = await AskAsync(HttpMethod.Get, "anti-forgery-token", null, cancellationToken);
-        string header = issued.GetProperty("header").GetString()!;
-        http.DefaultRequestHeaders.Remove(header);
-        http.DefaultRequestHeaders.Add(header, issued.GetProperty("token").GetString());
     }
 
     [GeneratedRegex("name=\"__RequestVerificationToken\"[^>]*value=\"([^\"]+)\"")]

@@ -16,8 +16,16 @@ internal sealed class Sitting(SiteBrowser browser, string exam, Random random)
     private readonly TaskCompletionSource closed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private long begunAt;
 
-    /// <summary>As in js/clock.js: the server's last answer sets it.</summary>
-    private TimeSpan pollInterval = TimeSpan.FromSeconds(4);
+    /// <summary>Null in a plain exam. In a hall the learner waits for it in the waiting room, and makes only a browser's requests.</summary>
+    public DateTimeOffset? HallOpensAt { get; init; }
+
+    /// <summary>How long after <see cref="HallOpensAt"/> the learner presses the start button.</summary>
+    public TimeSpan Hesitation { get; init; }
+
+    /// <summary>The LMS from which the learner comes, if any.</summary>
+    public LoadLms? Lms { get; init; }
+
+    public PageClock Clock { get; } = new(browser, new Random(random.Next()));
 
     /// <summary>Whether the learner signs in first.</summary>
     public bool SignsIn { get; init; }
@@ -54,25 +62,20 @@ internal sealed class Sitting(SiteBrowser browser, string exam, Random random)
     public async Task SitAsync(TimeSpan begins, TimeSpan lasts, Task lastBell, CancellationToken cancellationToken)
     {
         await Task.Delay(begins, cancellationToken);
-        if (SignsIn) await GoAsync(() => browser.SignInAsync(Pages, cancellationToken), cancellationToken);
-        var classroom = await GoAsync(() => browser.OpenAsync(exam[..exam.IndexOf("/assignments/", StringComparison.Ordinal)], Pages, cancellationToken), cancellationToken);
-        begunAt = Stopwatch.GetTimestamp();
-        var page = await GoAsync(() => browser.PressAsync(classroom, exam + "/start", "", Pages, cancellationToken), cancellationToken);
-        Attempt = page.Address.Split('/', '?')[2];
-        // A browser has the questions in the page; here they are read from the API. Some take long, most do not.
-        var items = await ItemsAsync(cancellationToken);
-        double[] thinking = [.. items.Select(_ => 0.3 - Math.Log(1 - random.NextDouble()))];
+        var (answers, stream) = await StartAsync(cancellationToken);
+        // Some take long, most do not.
+        double[] thinking = [.. answers.Select(_ => 0.3 - Math.Log(1 - random.NextDouble()))];
 
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        var clock = AskTimeAsync(ended.Token);
+        var clock = Clock.FollowAsync(stream, $"attempts/{Attempt}/time", Hear, ended.Token);
         using (var outbox = new Outbox(browser, this, random))
         {
             var sending = outbox.SendAsync(cancellationToken);
-            foreach (var (item, time) in items.Zip(thinking))
+            foreach (var (answer, time) in answers.Zip(thinking))
             {
                 await Task.Delay(lasts * (time / thinking.Sum()), cancellationToken);
                 Given.Enqueue(Stopwatch.GetTimestamp());
-                outbox.Put(new(item.GetProperty("position").GetInt32(), 1, AnswerSheet.Of(item.GetProperty("question"))));
+                outbox.Put(answer);
             }
 
             outbox.Complete();
@@ -82,8 +85,7 @@ internal sealed class Sitting(SiteBrowser browser, string exam, Random random)
 
         HasAnswered = true;
         await lastBell;
-        await (WaitsForClosing ? OpenWhenClosedAsync(cancellationToken) : HandInAsync(cancellationToken));
-        await ended.CancelAsync();
+        await (WaitsForClosing ? OpenWhenClosedAsync(ended, cancellationToken) : HandInAsync(answers, ended, cancellationToken));
         await clock;
     }
 
@@ -98,15 +100,64 @@ internal sealed class Sitting(SiteBrowser browser, string exam, Random random)
 
     public void See(string error) => errors.Enqueue(error);
 
-    private async Task HandInAsync(CancellationToken cancellationToken)
+    /// <returns>No page, so that thousands of them need not stay in memory.</returns>
+    private async Task<(List<GivenAnswer> Answers, string? Stream)> StartAsync(CancellationToken cancellationToken)
     {
-        var review = await GoAsync(() => browser.OpenAsync($"/attempts/{Attempt}/review", Pages, cancellationToken), cancellationToken);
+        if (SignsIn) await GoAsync(() => browser.SignInAsync(Pages, cancellationToken), cancellationToken);
+        string classPage = exam[..exam.IndexOf("/assignments/", StringComparison.Ordinal)];
+        var page = await GoAsync(
+            () => Lms?.LaunchAsync(browser, Pages, cancellationToken) ?? browser.OpenAsync(classPage, Pages, cancellationToken),
+            cancellationToken);
+        if (HallOpensAt is { } opensAt) page = await WaitInRoomAsync(opensAt + Hesitation, cancellationToken);
+
+        begunAt = Stopwatch.GetTimestamp();
+        var fields = HallOpensAt is null ? [] : page.HiddenFields("attempt", "accessCode", "pass");
+        var attempt = await GoAsync(() => browser.PostAsync(page, exam + "/start", fields, Pages, cancellationToken), cancellationToken);
+        Attempt = attempt.Address.Split('/', '?')[2];
+        browser.UseTokenOf(attempt);
+        if (HallOpensAt is not null) return (attempt.Answers(), attempt.StreamAddress());
+
+        // A plain exam reads its questions from the API as well, as it always has, so that its figures stay comparable.
+        var items = await ItemsAsync(cancellationToken);
+        var answers = items.ConvertAll(
+            item => new GivenAnswer(item.GetProperty("position").GetInt32(), 1, AnswerSheet.Of(item.GetProperty("question"))));
+        return (answers, attempt.StreamAddress());
+    }
+
+    private async Task<Page> WaitInRoomAsync(DateTimeOffset until, CancellationToken cancellationToken)
+    {
+        string address = exam + "/waiting-room";
+        var door = await GoAsync(() => browser.OpenAsync(address, Pages, cancellationToken), cancellationToken);
+        var room = await GoAsync(
+            () => browser.PostAsync(door, address, [new("accessCode", ExamClass.AccessCode)], Pages, cancellationToken), cancellationToken);
+        using var left = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        var countdown = Clock.FollowAsync(room.StreamAddress(), address[1..], _ => { }, left.Token);
+        await ExamRun.WaitUntilAsync(until, cancellationToken);
+        await left.CancelAsync();
+        await countdown;
+        return room;
+    }
+
+    private async Task HandInAsync(List<GivenAnswer> answers, CancellationTokenSource leave, CancellationToken cancellationToken)
+    {
+        await leave.CancelAsync();
+        var review = await GoAsync(() => OpenReviewAsync(answers, cancellationToken), cancellationToken);
         await GoAsync(() => browser.PressAsync(review, "/attempts/" + Attempt, "submit", Pages, cancellationToken), cancellationToken);
     }
 
-    private async Task OpenWhenClosedAsync(CancellationToken cancellationToken)
+    private Task<Page> OpenReviewAsync(List<GivenAnswer> answers, CancellationToken cancellationToken)
+    {
+        if (HallOpensAt is null) return browser.OpenAsync($"/attempts/{Attempt}/review", Pages, cancellationToken);
+
+        // In a browser, the button that leads to the review sends the whole form.
+        KeyValuePair<string, string>[] form = [new("action", "review"), .. answers.SelectMany(PageForms.ToFormFields)];
+        return browser.PostFromOpenPageAsync("/attempts/" + Attempt, form, Pages, cancellationToken);
+    }
+
+    private async Task OpenWhenClosedAsync(CancellationTokenSource leave, CancellationToken cancellationToken)
     {
         await closed.Task.WaitAsync(cancellationToken);
+        await leave.CancelAsync();
         await GoAsync(() => browser.OpenAsync("/attempts/" + Attempt, Pages, cancellationToken), cancellationToken);
     }
 
@@ -129,33 +180,14 @@ internal sealed class Sitting(SiteBrowser browser, string exam, Random random)
         }
     }
 
-    /// <summary>The countdown of the page. Without an answer it goes on by itself.</summary>
-    private async Task AskTimeAsync(CancellationToken ended)
-    {
-        while (!ended.IsCancellationRequested && !closed.Task.IsCompleted)
-        {
-            try
-            {
-                await Task.Delay(pollInterval, ended);
-                var clock = await browser.CallAsync(HttpMethod.Get, $"attempts/{Attempt}/time", null, ended);
-                if (clock.TryGetProperty("pollAfterSeconds", out var seconds)) pollInterval = TimeSpan.FromSeconds(seconds.GetInt32());
-                if (IsOver(clock)) closed.TrySetResult();
-                Hear(clock);
-            }
-            catch (Exception fault) when (fault is HttpRequestException or OperationCanceledException)
-            {
-                // The next one may come through.
-            }
-        }
-    }
-
     private static bool IsOver(JsonElement clock) =>
         clock.GetProperty("closesAt") is { ValueKind: JsonValueKind.String } closes
         && closes.GetDateTimeOffset() <= clock.GetProperty("now").GetDateTimeOffset();
 
-    /// <summary>Notes when the attempt has the minutes that were given. What learners get back after a server was away is less.</summary>
+    /// <summary>Notes the closing, and the minutes that were given. What learners get back after a server was away is less.</summary>
     private void Hear(JsonElement clock)
     {
+        if (IsOver(clock)) closed.TrySetResult();
         if (HeardAt is not null || clock.GetProperty("closesAt") is not { ValueKind: JsonValueKind.String } closes) return;
         var lasts = closes.GetDateTimeOffset() - clock.GetProperty("now").GetDateTimeOffset() + Stopwatch.GetElapsedTime(begunAt);
         if (lasts > TimeSpan.FromMinutes(ExamClass.Minutes + LiveWatch.MoreMinutes - 1)) HeardAt = Stopwatch.GetTimestamp();

@@ -126,6 +126,7 @@ internal sealed class ScalingRun(LoadOptions options, PostgreSqlServer postgres,
         {
             Scenarios = [Scenario.Exam],
             Learners = learners,
+            Baseline = null,
             Seconds = Math.Max(6 * Math.Min(options.Seconds, 10), (int)Math.Round(learners * ExamSecondsPerLearner)),
             Database = onPostgreSql ? await postgres.CreateDatabaseAsync(cancellationToken) : "",
             DatabaseTime = onPostgreSql ? () => DatabaseTime.Read(postgres) : null,

@@ -18,4 +18,16 @@ public sealed class ExamTests
         // The instructor's open page showed each of them.
         Assert.Equal(160, exam.GetProperty("latencies").GetProperty("live").GetProperty("count").GetInt32());
     }
+
+    [Fact]
+    public async Task A_hall_comes_from_its_LMS_through_the_waiting_room_of_a_cold_server_and_loses_no_answer()
+    {
+        string[] options = ["--scenario", "hall", "--learners", "4", "--seconds", "6", "--lms", "--cold", "--opens-in", "0", "--json"];
+        var written = await Commands.In(Repository.Root, "dotnet", [Repository.LoadDll, .. options])
+            .RunAsync(TestContext.Current.CancellationToken);
+
+        var exam = JsonSerializer.Deserialize<JsonElement>(written[written.IndexOf('{', StringComparison.Ordinal)..(written.LastIndexOf('}') + 1)]);
+        Assert.Equal((80, 0), (exam.GetProperty("acknowledged").GetInt32(), exam.GetProperty("lost").GetInt32()));
+        Assert.True(exam.GetProperty("peakMegabytes").GetDouble() > 0);
+    }
 }

@@ -1,0 +1,29 @@
+using System.Globalization;
+using System.Runtime;
+
+/// <summary>
+/// Runs inside each server that this tool starts (<c>DOTNET_STARTUP_HOOKS</c>), and keeps a file up to date with the runtime's JIT
+/// counter. So it measures an older build too. The runtime requires this class name, without a namespace.
+/// </summary>
+internal static class StartupHook
+{
+    public const string FileVariable = "LOAD_JIT_FILE";
+
+    public static void Initialize()
+    {
+        if (Environment.GetEnvironmentVariable(FileVariable) is not { } file) return;
+        // The server's own child processes must not write to the file.
+        Environment.SetEnvironmentVariable(FileVariable, null);
+        new Thread(() => Report(file)) { IsBackground = true }.Start();
+    }
+
+    private static void Report(string file)
+    {
+        while (true)
+        {
+            File.WriteAllText(file + ".new", JitInfo.GetCompilationTime().Ticks.ToString(CultureInfo.InvariantCulture));
+            File.Move(file + ".new", file, overwrite: true);
+            Thread.Sleep(250);
+        }
+    }
+}

@@ -4,7 +4,7 @@ using KafkaQuiz.Protocol;
 
 namespace KafkaQuiz.Practice.Snapshots;
 
-/// <summary>The last batches of a leader's log before some offset, oldest first. Batches are immutable, so any thread may read them.</summary>
+/// <summary>The last batches of a leader's log before some offset, oldest first. Any thread may read them.</summary>
 internal sealed record LogTail(long StartOffset, IReadOnlyList<(Batch Batch, RecordTransaction Transaction)> Batches)
 {
     /// <summary>On the loop: enough batches for <paramref name="count"/> records, as far as the log has them.</summary>
@@ -65,7 +65,7 @@ internal sealed record LogTail(long StartOffset, IReadOnlyList<(Batch Batch, Rec
             return RecordTransaction.None;
         if (partition.Producers.Find(batch.ProducerId)?.TransactionStart <= batch.BaseOffset)
             return RecordTransaction.Open;
-        bool isAborted = partition.Producers.Aborted(batch.BaseOffset, batch.NextOffset).Any(aborted => aborted.ProducerId == batch.ProducerId);
-        return isAborted ? RecordTransaction.Aborted : RecordTransaction.Committed;
+        var aborted = partition.Producers.Aborted(batch.BaseOffset, batch.NextOffset);
+        return aborted.Any(transaction => transaction.ProducerId == batch.ProducerId) ? RecordTransaction.Aborted : RecordTransaction.Committed;
     }
 }

@@ -1,6 +1,6 @@
 namespace KafkaQuiz.Practice.Topics;
 
-/// <summary>The client ids that last wrote to a topic, for snapshots. Kafka keeps no such list, and it is not saved. Only on the loop.</summary>
+/// <summary>The client ids that last wrote to a topic, for snapshots. It is not saved. Only on the loop.</summary>
 internal sealed class RecentProducers
 {
     private const int MaxCount = 3;

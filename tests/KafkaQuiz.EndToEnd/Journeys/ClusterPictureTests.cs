@@ -26,8 +26,8 @@ public sealed class ClusterPictureTests(Chromium chromium, SharedServer shared)
         await page.WaitForLoadStateAsync();
         await RunAsync(page, $"kafka-topics.sh {Topic} --create --replica-assignment 1:2:3,2:3:1,3:1:2");
         await Expect(page.Locator(".picture-news")).ToContainTextAsync("Topic orders was created.", Patient);
-        await RunAsync(
-            page, $"printf 'a:first\\na:second\\n' | kafka-console-producer.sh {Topic} --property parse.key=true --property key.separator=:");
+        const string keyed = "--property parse.key=true --property key.separator=:";
+        await RunAsync(page, $"printf 'a:first\\na:second\\n' | kafka-console-producer.sh {Topic} {keyed}");
         var records = page.Locator("a.picture-record");
         await Expect(records).ToHaveCountAsync(2, PatientCount);
         await RunAsync(page, $"kafka-console-consumer.sh {Topic} --group billing --from-beginning");

@@ -19,7 +19,8 @@ public sealed class LivePictureMeasurement
     [Fact]
     public async Task Two_hundred_open_workspaces_draw_a_change()
     {
-        Assert.SkipUnless(Environment.GetEnvironmentVariable("KAFKAQUIZ_MEASURE") == "1", "A measurement for an idle machine: set KAFKAQUIZ_MEASURE=1");
+        Assert.SkipUnless(
+            Environment.GetEnvironmentVariable("KAFKAQUIZ_MEASURE") == "1", "A measurement for an idle machine: set KAFKAQUIZ_MEASURE=1");
         await using var site = new TestSite().With(services => services.Replace(ServiceDescriptor.Singleton(TimeProvider.System)));
         List<OpenPage> pages = [];
         for (int i = 0; i < Learners; i++) pages.Add(await OpenPage.OpenAsync(site));
@@ -33,8 +34,9 @@ public sealed class LivePictureMeasurement
         double busy = await ProcessorsBusyAsync(async () => waits = await WriteEverywhereAsync(pages, count: 1, endOffset: 21));
         Array.Sort(waits);
         TestContext.Current.TestOutputHelper!.WriteLine(
-            $"{Learners} open workspaces: from entering a producer's command to the picture with its record p50 {waits[Learners / 2]:0} ms, "
-            + $"p95 {waits[Learners * 95 / 100]:0} ms, max {waits[^1]:0} ms, with {busy:0.00} processors busy; idle {idle:0.000} processors");
+            $"{Learners} open workspaces: from a producer's command to its record in the picture p50 {waits[Learners / 2]:0} ms, "
+            + $"p95 {waits[Learners * 95 / 100]:0} ms, max {waits[^1]:0} ms, "
+            + $"with {busy:0.00} processors busy; idle {idle:0.000} processors");
         foreach (var page in pages) page.Dispose();
     }
 

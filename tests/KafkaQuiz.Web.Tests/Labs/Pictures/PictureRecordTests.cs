@@ -130,7 +130,8 @@ public sealed class PictureRecordTests(TestSite site) : IClassFixture<TestSite>
         var rows = work.Browser.Page.QuerySelectorAll(".picture-partition");
         Assert.Equal(50, rows.Length);
         Assert.All(rows, row => Assert.Equal(
-            ["94", "95", "96", "97", "98", "99"], row.QuerySelectorAll(".picture-record").Select(record => record.GetAttribute("data-key"))));
+            ["94", "95", "96", "97", "98", "99"],
+            row.QuerySelectorAll(".picture-record").Select(record => record.GetAttribute("data-key"))));
         Assert.Equal(50, work.Browser.Page.QuerySelectorAll(".picture-table tbody tr").Length);
         Assert.StartsWith("k50", Field(await OpenAsync(work, 1), "key"), StringComparison.Ordinal);
     }
@@ -145,14 +146,18 @@ public sealed class PictureRecordTests(TestSite site) : IClassFixture<TestSite>
 
         var picture = await site.Services.GetRequiredService<PracticeBenches>().FindAwake(work.Session)!.LookAsync();
         string forStaff = await Fragment.RenderAsync<PicturePanel>(
-            site.Services, (nameof(PicturePanel.Picture), picture), (nameof(PicturePanel.Path), ""), (nameof(PicturePanel.IsOnlySeen), true));
+            site.Services,
+            (nameof(PicturePanel.Picture), picture),
+            (nameof(PicturePanel.Path), ""),
+            (nameof(PicturePanel.IsOnlySeen), true));
         Assert.Contains("picture-record", forStaff, StringComparison.Ordinal);
         Assert.DoesNotContain("private", forStaff, StringComparison.Ordinal);
 
         var stranger = await PracticeSession.StartAsync(site, "first-event");
         await stranger.Browser.OpenAsync(RecordEndpoint.Address(work.Path, "orders", 0, 0));
         Assert.Equal(HttpStatusCode.NotFound, stranger.Browser.Status);
-        foreach (var (topic, partition, offset) in new[] { ("__consumer_offsets", 0, 0), ("orders", 1, 0), ("orders", -1, 0), ("orders", 0, -1) })
+        (string, int, long)[] refused = [("__consumer_offsets", 0, 0), ("orders", 1, 0), ("orders", -1, 0), ("orders", 0, -1)];
+        foreach (var (topic, partition, offset) in refused)
         {
             await work.Browser.OpenAsync(RecordEndpoint.Address(work.Path, topic, partition, offset));
             Assert.Equal(HttpStatusCode.NotFound, work.Browser.Status);

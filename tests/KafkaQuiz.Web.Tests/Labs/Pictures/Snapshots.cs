@@ -14,7 +14,8 @@ internal static class Snapshots
     public static ClusterSnapshot.Node Node(int id, NodeProcess process = NodeProcess.Running) =>
         new(id, NodeRoles.Combined, "", null, process, true, true, false, false, TimeSpan.Zero, 1, 1);
 
-    public static ClusterSnapshot.Partition Partition(int leader = 1, int[]? isr = null, int[]? replicas = null, long start = 0, long end = 7) =>
+    public static ClusterSnapshot.Partition Partition(
+        int leader = 1, int[]? isr = null, int[]? replicas = null, long start = 0, long end = 7) =>
         new(0, leader, 0, 0, replicas ?? [1, 2, 3], isr ?? replicas ?? [1, 2, 3], [], start, end, end, [], [], []);
 
     public static ClusterSnapshot.Member Member(string name, params int[] partitions) =>
@@ -29,7 +30,8 @@ internal static class Snapshots
     /// <summary>The group, without members, has committed an offset of one partition.</summary>
     public static ClusterSnapshot WithCommit(this ClusterSnapshot cluster, long offset, int partition = 0)
     {
-        var commit = new ClusterSnapshot.Committed("orders", partition, offset, cluster.Topics[0].Partitions[partition].HighWatermark - offset);
+        long lag = cluster.Topics[0].Partitions[partition].HighWatermark - offset;
+        var commit = new ClusterSnapshot.Committed("orders", partition, offset, lag);
         return cluster with { Groups = [new ClusterSnapshot.Group("billing", "classic", "Empty", 1, 1, [], [commit])] };
     }
 }

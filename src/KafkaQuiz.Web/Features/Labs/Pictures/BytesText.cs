@@ -24,6 +24,7 @@ internal sealed record BytesText(string Text, bool IsBinary, bool IsCut)
             return new(text, IsBinary: false, isCut);
 
         byte[] shown = start[..Math.Min(start.Length, MaxBinaryBytes)].ToArray();
-        return new(string.Join(' ', shown.Select(part => part.ToString("x2", CultureInfo.InvariantCulture))), IsBinary: true, shown.Length < length);
+        string hexadecimal = string.Join(' ', shown.Select(part => part.ToString("x2", CultureInfo.InvariantCulture)));
+        return new(hexadecimal, IsBinary: true, shown.Length < length);
     }
 }

@@ -99,7 +99,8 @@ internal static class ChangeExplanation
 
     private static LocalizedText? Reassignment(List<PartitionPair> partitions)
     {
-        var moved = partitions.Find(pair => pair.After.Replicas.Count > 0 && !pair.Before.Replicas.Order().SequenceEqual(pair.After.Replicas.Order()));
+        var moved = partitions.Where(pair => pair.After.Replicas.Count > 0)
+            .FirstOrDefault(pair => !pair.Before.Replicas.ToHashSet().SetEquals(pair.After.Replicas));
         if (moved is null) return null;
         string brokers = string.Join(", ", moved.After.Replicas);
         return new(
@@ -179,7 +180,8 @@ internal static class ChangeExplanation
 
     private static LocalizedText? Deletion(List<PartitionPair> partitions)
     {
-        if (partitions.Find(pair => pair.Before.Leader != -1 && pair.After.StartOffset > pair.Before.StartOffset) is not { } cut) return null;
+        var cut = partitions.Find(pair => pair.Before.Leader != -1 && pair.After.StartOffset > pair.Before.StartOffset);
+        if (cut is null) return null;
         return new(
             $"{cut.Name}에서 오프셋 {cut.After.StartOffset} 앞의 레코드가 삭제되었고, 오프셋은 다시 매기지 않습니다.",
             $"The records of {cut.Name} before offset {cut.After.StartOffset} were deleted, and offsets are not renumbered.");

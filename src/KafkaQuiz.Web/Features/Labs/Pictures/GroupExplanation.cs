@@ -11,9 +11,10 @@ internal static class GroupExplanation
     public static LocalizedText? Between(ClusterSnapshot before, ClusterSnapshot after)
     {
         var earlier = before.Groups.ToDictionary(group => group.Id, StringComparer.Ordinal);
-        return after.Groups
-            .Select(group => Between(earlier.GetValueOrDefault(group.Id) ?? group with { State = "Empty", Members = [], Offsets = [] }, group))
-            .FirstOrDefault(sentence => sentence is not null);
+        return after.Groups.Select(group => Between(Earlier(group), group)).FirstOrDefault(sentence => sentence is not null);
+
+        ClusterSnapshot.Group Earlier(ClusterSnapshot.Group group) =>
+            earlier.GetValueOrDefault(group.Id) ?? group with { State = "Empty", Members = [], Offsets = [] };
     }
 
     private static LocalizedText? Between(ClusterSnapshot.Group before, ClusterSnapshot.Group after)
@@ -28,7 +29,10 @@ internal static class GroupExplanation
                 $"The last consumer left group {after.Id}, and any offsets that it committed remain.");
         }
 
-        var cause = Cause(after.Id, joined is null ? null : PictureWords.MemberName(after, joined), left is null ? null : PictureWords.MemberName(before, left));
+        var cause = Cause(
+            after.Id,
+            joined is null ? null : PictureWords.MemberName(after, joined),
+            left is null ? null : PictureWords.MemberName(before, left));
         if (after.State != "Stable")
         {
             if (cause is not null) return new($"{cause.Ko} 리밸런스가 시작되었습니다.", $"{cause.En}, so a rebalance began.");
@@ -70,9 +74,9 @@ internal static class GroupExplanation
 
     private static LocalizedText? Rewind(ClusterSnapshot.Group before, ClusterSnapshot.Group after)
     {
+        var earlier = before.Offsets.ToDictionary(commit => (commit.Topic, commit.Partition), commit => commit.Offset);
         bool wentBack = after.Offsets
-            .Join(before.Offsets, commit => (commit.Topic, commit.Partition), commit => (commit.Topic, commit.Partition), (now, old) => now.Offset < old.Offset)
-            .Contains(true);
+            .Any(commit => earlier.TryGetValue((commit.Topic, commit.Partition), out long old) && commit.Offset < old);
         if (!wentBack) return null;
         return new(
             $"그룹 {after.Id}의 커밋 오프셋이 이전 위치로 돌아가, 그 뒤의 레코드를 다시 읽게 됩니다.",

@@ -3,7 +3,7 @@ using KafkaQuiz.Practice;
 
 namespace KafkaQuiz.Web.Features.Labs.Pictures;
 
-/// <summary>Makes the drawings of one workbench. It remembers the previous snapshot, so that all its pages explain a change alike.</summary>
+/// <summary>Makes the drawings of one workbench. It keeps the previous snapshot, so that all its pages explain a change alike.</summary>
 internal sealed class PictureSource
 {
     private readonly Lock _lock = new();

@@ -5,15 +5,15 @@ using KafkaQuiz.Web.Features.Labs.Practice;
 namespace KafkaQuiz.Web.Features.Labs.Pictures;
 
 /// <summary>
-/// Removes from a snapshot what a task asks for, and whatever a drawing would let one count, subtract or see it from. The drawing, its table
-/// and its sentences are made from the result alone.
+/// Removes from a snapshot what a task asks for, and whatever a drawing would let one count, subtract or see it from. The drawing,
+/// its table and its sentences are made from the result alone.
 /// </summary>
 /// <param name="asked">From <see cref="OpenFacts"/>.</param>
 internal sealed class PictureVeil(IReadOnlySet<string> asked)
 {
     private const int Hidden = PracticePicture.Asked;
 
-    /// <summary>Whether keys, values, headers and timestamps are hidden. A record's details also show its size and its producer's id.</summary>
+    /// <summary>Whether keys, values, headers and timestamps are hidden. A record's page also shows its size and producer id.</summary>
     public bool HidesRecords => HidesOffsets
         || asked.Overlaps([OpenFacts.RecordContent, "offset-at", "producer-id", "log-size", "bytes-per-record", "growth-rate"]);
 
@@ -40,12 +40,16 @@ internal sealed class PictureVeil(IReadOnlySet<string> asked)
         {
             Controller = HidesBrokers && cluster.Controller >= 0 ? Hidden : cluster.Controller,
             Nodes = HidesBrokers ? [] : [.. cluster.Nodes.Select(Apply)],
-            Topics = [.. cluster.Topics.Select(topic => topic with { Partitions = HidesPartitions ? [] : [.. topic.Partitions.Select(Apply)] })],
+            Topics = [.. cluster.Topics.Select(Apply)],
             Groups = [.. cluster.Groups.Select(group => Apply(group, cluster))],
         };
     }
 
-    private ClusterSnapshot.Node Apply(ClusterSnapshot.Node node) => HidesPartitions ? node with { Leads = Hidden, Replicas = Hidden } : node;
+    private ClusterSnapshot.Node Apply(ClusterSnapshot.Node node) =>
+        HidesPartitions ? node with { Leads = Hidden, Replicas = Hidden } : node;
+
+    private ClusterSnapshot.Topic Apply(ClusterSnapshot.Topic topic) =>
+        topic with { Partitions = HidesPartitions ? [] : [.. topic.Partitions.Select(Apply)] };
 
     private ClusterSnapshot.Partition Apply(ClusterSnapshot.Partition partition)
     {
@@ -69,8 +73,9 @@ internal sealed class PictureVeil(IReadOnlySet<string> asked)
         if (!HidesCommits) return group;
         // Most clients commit only where they read something, so which partitions have a commit is hidden too.
         var read = group.Offsets.Select(commit => commit.Topic).ToHashSet(StringComparer.Ordinal);
-        var commits = cluster.Topics.Where(topic => read.Contains(topic.Name))
-            .SelectMany(topic => topic.Partitions.Select(partition => new ClusterSnapshot.Committed(topic.Name, partition.Index, Hidden, Hidden)));
+        var commits = cluster.Topics.Where(topic => read.Contains(topic.Name)).SelectMany(
+            topic => topic.Partitions,
+            (topic, partition) => new ClusterSnapshot.Committed(topic.Name, partition.Index, Hidden, Hidden));
         return group with { Offsets = [.. commits] };
     }
 }

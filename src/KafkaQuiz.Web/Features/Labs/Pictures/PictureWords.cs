@@ -32,7 +32,8 @@ internal static class PictureWords
         return new($"노드 {node.Id}", $"Node {node.Id}");
     }
 
-    public static string MemberName(ClusterSnapshot.Group group, ClusterSnapshot.Member member) => ClientName(member) + MemberSuffix(group, member);
+    public static string MemberName(ClusterSnapshot.Group group, ClusterSnapshot.Member member) =>
+        ClientName(member) + MemberSuffix(group, member);
 
     public static string ClientName(ClusterSnapshot.Member member) =>
         member.ClientId.Length > MaxClientIdLength ? member.ClientId[..MaxClientIdLength] + "…" : member.ClientId;

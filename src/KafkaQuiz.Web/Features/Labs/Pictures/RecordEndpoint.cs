@@ -1,4 +1,3 @@
-using KafkaQuiz.Practice;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Labs.Pages;
 using KafkaQuiz.Web.Features.Labs.Practice;
@@ -17,17 +16,19 @@ internal static class RecordEndpoint
         $"{path}/record?topic={Uri.EscapeDataString(topic)}&partition={partition}&offset={offset}";
 
     private static async Task<IResult> ShowAsync(
-        HttpContext http, string lab, Guid session, string? topic, int? partition, long? offset, WorkPractice work, CancellationToken cancellationToken)
+        HttpContext http, string lab, Guid session, string? topic, int? partition, long? offset,
+        WorkPractice work, CancellationToken cancellationToken)
     {
         if (topic is null || partition is not { } index || offset is not { } at || at < 0) return TypedResults.NotFound();
         if (http.User.FindUserId() is not { } learner || await work.FindAsync(learner, session, cancellationToken) is not { } bench)
             return TypedResults.NotFound();
-        if (new PictureVeil(bench.Asked).HidesRecords || await bench.Bench.ClusterAsync() is not { } cluster) return TypedResults.NotFound();
+        if (new PictureVeil(bench.Asked).HidesRecords) return TypedResults.NotFound();
+        if (await bench.Bench.ClusterAsync() is not { } cluster) return TypedResults.NotFound();
 
         // Kafka's own topics are not drawn, and their records would show commits and coordinators.
         var found = (await cluster.LookAsync()).Topics.FirstOrDefault(candidate => candidate.Name == topic && !candidate.IsInternal);
         if (found?.Partitions.ElementAtOrDefault(index) is not { } log) return TypedResults.NotFound();
-        StoredRecord? record = await cluster.ReadRecordAsync(topic, index, at);
+        var record = await cluster.ReadRecordAsync(topic, index, at);
         return new RazorComponentResult<RecordPage>(new
         {
             Topic = topic,

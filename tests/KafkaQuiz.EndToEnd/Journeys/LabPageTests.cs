@@ -31,7 +31,7 @@ public sealed class LabPageTests(Chromium chromium, SharedServer shared)
         }
         if (height == 768)
         {
-            foreach (var button in await page.Locator(".lab-broker-buttons button").AllAsync())
+            foreach (var button in await page.Locator(".lab-broker-buttons > button, .picture-menu > summary").AllAsync())
                 await Expect(button).ToBeInViewportAsync(new() { Ratio = 0.99f });
         }
         Assert.False(await page.EvaluateAsync<bool>("document.documentElement.scrollWidth > innerWidth"));

@@ -37,6 +37,8 @@ public static class Erasure
         await BankErasure.DeleteOwnedAsync(database, user, cancellationToken);
         var context = new Context(results, now, DeletesAccount: true);
         var members = await database.Set<ClassMember>().Where(member => member.UserId == user).Select(member => member.Id).ToListAsync(cancellationToken);
+        var classes = await database.Set<ClassMember>().Where(member => member.UserId == user && member.Role == ClassRole.Learner)
+            .Select(member => member.ClassId).ToListAsync(cancellationToken);
         // Which attempts belong to which assignment goes with the places.
         var assigned = await (
             from member in database.Set<ClassMember>()
@@ -48,6 +50,8 @@ public static class Erasure
         members.RemoveAll(kept.Contains);
         await MarkAsLeftAsync(database, members, now, cancellationToken);
         await EraseMembersAsync(database, members, context, cancellationToken);
+        // A release may have been waiting for one of the erased attempts.
+        foreach (var classId in classes) await AssignmentSchedule.UpdateWithheldAsync(new ContextStatements(database), classId, now);
         await KeepCountedAsync(database, user, assigned, cancellationToken);
         await database.Set<WaitingMail>().Where(mail => mail.PersonId == user).ExecuteDeleteAsync(cancellationToken);
         await InstructorLabErasure.DeleteOwnedAsync(database, user, cancellationToken);
@@ -94,6 +98,7 @@ public static class Erasure
         await database.SaveChangesAsync(cancellationToken);
         if (haveLeft) await MarkAsLeftAsync(database, members, now, cancellationToken);
         await EraseMembersAsync(database, members, new Context(results, now, DeletesAccount: false), cancellationToken);
+        if (haveLeft) await AssignmentSchedule.UpdateWithheldAsync(new ContextStatements(database), classId, now);
     }
 
     /// <summary>The same where no listener needs to hear of a result that changes.</summary>

@@ -11,7 +11,7 @@ namespace KafkaQuiz.Data.Privacy;
 /// A regrade reaches later candidates only in assignments that had begun before it. One learner's erasure must not change another's
 /// grade, so the start of each assignment's first attempt outlives that attempt.
 /// </summary>
-internal static class FirstAttempts
+public static class FirstAttempts
 {
     /// <summary>Call it in the erasing transaction, while the members' attempts still exist.</summary>
     public static async Task KeepStartsAsync(KafkaQuizDbContext database, List<Guid> members, CancellationToken cancellationToken)

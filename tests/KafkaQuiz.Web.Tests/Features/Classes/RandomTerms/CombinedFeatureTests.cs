@@ -145,6 +145,35 @@ public sealed class CombinedFeatureTests(TermSite host) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Full_marks_reach_a_make_up_candidate_after_the_only_earlier_one_left_with_a_withheld_attempt()
+    {
+        await host.Site.DatabaseAsync(database => database.Set<ClassMember>().Where(member => member.Id == First.Member)
+            .ExecuteUpdateAsync(set => set.SetProperty(member => member.RecordYears, 0), Token));
+        var attempt = await _term.SitAsync(First, Column.Exam, "B");
+        await _term.RegradeAsync(Model.Choice, "full-marks");
+        await First.Student.Browser.JsonAsync(HttpMethod.Post, _term.Course.Page + "/leave");
+        Assert.False(await host.Site.DatabaseAsync(database => database.Set<Attempt>().AnyAsync(row => row.Id == attempt.Id, Token)));
+
+        await _term.SitAsync(Second, Column.Exam, "B");
+
+        Assert.Equal(50, await ExamAsync(Second));
+    }
+
+    [Fact]
+    public async Task A_release_stops_waiting_for_a_candidate_who_deletes_their_account()
+    {
+        await _term.SitAsync(First, Column.Exam, "A");
+        await _term.StartAsync(Second, Column.Exam);
+        await _term.ReleaseExamAsync();
+        var exam = _term.Assignments[Column.Exam];
+        Assert.Null(await _term.Course.ResultAsync(exam, First.Member, First.Student));
+
+        await _term.DeleteAccountAsync(Second);
+
+        Assert.Equal(50, await _term.Course.ResultAsync(exam, First.Member, First.Student));
+    }
+
+    [Fact]
     public async Task A_key_corrected_together_with_a_rewritten_distractor_is_regraded_once_the_meaning_is_confirmed()
     {
         await _term.SitAsync(First, Column.Exam, "B");

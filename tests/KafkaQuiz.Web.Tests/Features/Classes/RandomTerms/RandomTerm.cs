@@ -288,7 +288,8 @@ internal sealed class RandomTerm(Term term, Random random)
                 HttpMethod.Post,
                 term.Address(column) + "/grades",
                 new { grades = new[] { new { member, grade } }, why },
-                before with { Grade = points }),
+                // An import that restates the result decides nothing, so an exported file can be imported again.
+                points == Model.Result(learner, column) ? before : before with { Grade = points }),
             4 when !before.IsExcused && points != Model.Result(learner, column) => (
                 HttpMethod.Put,
                 term.Course.Page + "/grades",

@@ -4,7 +4,7 @@ using Record = KafkaQuiz.Protocol.Record;
 
 namespace KafkaQuiz.Labs.Tests.Collecting;
 
-/// <summary>Hand-written records of <c>__consumer_offsets</c>. The replay of <c>manual-commit</c> on a real Kafka reads real ones.</summary>
+/// <summary>Hand-written records of <c>__consumer_offsets</c>. <c>LabsOnRealKafkaTests</c> covers real ones.</summary>
 public sealed class CommitHistoryTests
 {
     private const string Group = "settlement";

@@ -101,10 +101,10 @@ internal sealed class TargetsRun(LoadOptions options, PostgreSqlServer? postgres
     {
         int learners = Math.Min(options.Learners, ClassLearners);
         var thinking = options with { Scenarios = [Scenario.Exam], Learners = learners, Baseline = null };
-        double perMinute = await ThinkingRun.RunAsync(thinking, postgres!, cancellationToken);
+        var (idle, busy) = await ThinkingRun.RunAsync(thinking, postgres!, cancellationToken);
         Row(
             "database round trips a minute of a learner who is only thinking",
-            Invariant($"{perMinute / learners:0.00} ({perMinute:0} for the whole server with {learners} learners)"),
+            Invariant($"{(busy - idle) / learners:0.00} (the server makes {busy:0} with {learners} learners, and {idle:0} with none)"),
             "at most 1");
     }
 

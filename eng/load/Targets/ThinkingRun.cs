@@ -8,13 +8,15 @@ internal static class ThinkingRun
     /// <summary>Until the reads that follow a start are over.</summary>
     private static readonly TimeSpan Settling = TimeSpan.FromSeconds(5);
 
-    /// <returns>The server's round trips in a minute, its background jobs included.</returns>
-    public static async Task<double> RunAsync(LoadOptions options, PostgreSqlServer postgres, CancellationToken cancellationToken)
+    /// <returns>The server's round trips in a minute: with its background jobs alone, and with the open exam pages as well.</returns>
+    public static async Task<(double Idle, double Thinking)> RunAsync(
+        LoadOptions options, PostgreSqlServer postgres, CancellationToken cancellationToken)
     {
         await using var tap = new PostgreSqlTap(postgres);
         options = options with { Database = tap.AddressOf(await postgres.CreateDatabaseAsync(cancellationToken)) };
         await using var servers = await ExamServers.StartAsync(options, cancellationToken);
         using var made = await ExamClass.CreateAsync(servers, options, cancellationToken);
+        double idle = await CountAsync();
         await made.OpenInAsync(servers, TimeSpan.Zero, cancellationToken);
 
         using var over = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
@@ -27,12 +29,17 @@ internal static class ThinkingRun
             clocks.Add(clock.FollowAsync(page.StreamAddress(), $"{page.Address.Split('?')[0][1..]}/time", _ => { }, over.Token));
         }
 
-        await Task.Delay(Settling, cancellationToken);
-        tap.TakeCounts();
-        await Task.Delay(TimeSpan.FromSeconds(options.Seconds), cancellationToken);
-        int roundTrips = tap.TakeCounts().RoundTrips;
+        double thinking = await CountAsync();
         await over.CancelAsync();
         await Task.WhenAll(clocks);
-        return roundTrips * 60.0 / options.Seconds;
+        return (idle, thinking);
+
+        async Task<double> CountAsync()
+        {
+            await Task.Delay(Settling, cancellationToken);
+            tap.TakeCounts();
+            await Task.Delay(TimeSpan.FromSeconds(options.Seconds), cancellationToken);
+            return tap.TakeCounts().RoundTrips * 60.0 / options.Seconds;
+        }
     }
 }

@@ -4,6 +4,7 @@ using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Notes;
 using KafkaQuiz.Content.Plans;
 using KafkaQuiz.Content.Questions;
+using KafkaQuiz.Content.Scenes;
 using KafkaQuiz.Content.Yaml;
 
 namespace KafkaQuiz.Content;
@@ -70,6 +71,7 @@ public static class ContentLoader
             Notes = pairs,
             Glossary = glossary,
             Plans = ReadPlans(root, course, kept.ConvertAll(lab => lab.Id), faults),
+            Scenes = ReadScenes(root, order, faults),
         };
         return new(content, faults, items);
     }
@@ -127,21 +129,39 @@ public static class ContentLoader
 
     private static List<TermPlan> ReadPlans(string root, Course course, List<string> labs, List<Fault> faults)
     {
-        var plans = new Dictionary<string, TermPlan>(StringComparer.Ordinal);
-        foreach (string file in PlanReader.Files(root))
+        var plans = ReadEach(
+            root, PlanReader.Files(root), (text, found) => PlanReader.Read(text, course, labs, found), plan => plan.Id, faults);
+        return [.. plans.OrderByDescending(plan => plan.Days)];
+    }
+
+    private static List<PlaygroundScene> ReadScenes(string root, Dictionary<string, int> sectionOrder, List<Fault> faults)
+    {
+        var scenes = ReadEach(
+            root, SceneReader.Files(root), (text, found) => SceneReader.Read(text, sectionOrder.Keys, found), scene => scene.Id, faults);
+        return [.. scenes.OrderBy(scene => sectionOrder[scene.Section])];
+    }
+
+    /// <summary>Reads files that hold one item each, and leaves out those with an error or a duplicate id.</summary>
+    private static List<T> ReadEach<T>(
+        string root, IReadOnlyList<string> files, Func<string, FaultList, T?> read, Func<T, string> getId, List<Fault> faults)
+        where T : class
+    {
+        var items = new Dictionary<string, T>(StringComparer.Ordinal);
+        foreach (string file in files)
         {
             var found = new FaultList(Relative(root, file));
-            var plan = ReadText(file, found) is { } text ? PlanReader.Read(text, course, labs, found) : null;
-            if (plan is not null && !plans.TryAdd(plan.Id, plan))
+            var item = ReadText(file, found) is { } text ? read(text, found) : null;
+            if (item is not null && !items.TryAdd(getId(item), item))
             {
-                LocalizedText message = new($"다른 파일에 이미 있는 id입니다: '{plan.Id}'", $"'{plan.Id}' is already defined in another file.");
+                string id = getId(item);
+                LocalizedText message = new($"다른 파일에 이미 있는 id입니다: '{id}'", $"'{id}' is already defined in another file.");
                 found.Add(FaultSeverity.Error, 1, 1, "duplicate-id", message);
             }
 
             faults.AddRange(found.All);
         }
 
-        return [.. plans.Values.OrderByDescending(plan => plan.Days)];
+        return [.. items.Values];
     }
 
     private static LabFile ReadLab(string root, string file, LateList<string> sections, ContentCache? cache, bool triesAttempts)

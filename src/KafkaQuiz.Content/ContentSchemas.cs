@@ -5,6 +5,7 @@ using KafkaQuiz.Content.Glossaries;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Plans;
 using KafkaQuiz.Content.Questions;
+using KafkaQuiz.Content.Scenes;
 using KafkaQuiz.Content.Shapes;
 
 namespace KafkaQuiz.Content;
@@ -23,6 +24,7 @@ public static class ContentSchemas
         ["questions/schemas/plan.schema.json"] = Write("KafkaQuiz term plan", PlanReader.Shape),
         ["labs/schemas/lab.schema.json"] = Write("KafkaQuiz lab", LabReader.Shape),
         ["labs/schemas/incident.schema.json"] = Write("KafkaQuiz incident", IncidentReader.Shape),
+        ["labs/schemas/scene.schema.json"] = Write("KafkaQuiz playground scene", SceneReader.Shape),
     };
 
     private static string Write(string title, Shape shape)

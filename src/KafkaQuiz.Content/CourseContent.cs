@@ -3,6 +3,7 @@ using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Notes;
 using KafkaQuiz.Content.Plans;
 using KafkaQuiz.Content.Questions;
+using KafkaQuiz.Content.Scenes;
 
 namespace KafkaQuiz.Content;
 
@@ -54,6 +55,9 @@ public sealed class CourseContent
 
     /// <summary>The ready-made schedules for classes, longest first.</summary>
     public IReadOnlyList<TermPlan> Plans { get; init; } = [];
+
+    /// <summary>The scenes of the playground, by the order of the sections. They are not graded.</summary>
+    public IReadOnlyList<PlaygroundScene> Scenes { get; init; } = [];
 
     /// <summary>Hash of the questions, the labs and the rule of completion, lower-case hex: changes whenever something that a learner is graded by changes.</summary>
     public string Version { get; }

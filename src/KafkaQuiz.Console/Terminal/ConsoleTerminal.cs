@@ -168,6 +168,20 @@ public sealed class ConsoleTerminal : IAsyncDisposable
         }
     }
 
+    /// <summary>Enters a line only at the prompt, so that it cannot become the input of another command.</summary>
+    /// <returns>False if a command is running or a line is unfinished.</returns>
+    public bool TryRun(string line)
+    {
+        lock (_lock)
+        {
+            ObjectDisposedException.ThrowIf(_disposed, this);
+            if (_foreground is not null || _unfinished.Length > 0)
+                return false;
+            Enter(line);
+            return true;
+        }
+    }
+
     /// <summary>Ctrl+C. What was typed ahead is dropped, as a terminal does.</summary>
     public void Interrupt()
     {

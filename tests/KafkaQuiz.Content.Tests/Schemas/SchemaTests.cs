@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using KafkaQuiz.Content.Labs;
+using KafkaQuiz.Content.Scenes;
 using KafkaQuiz.Content.Yaml;
 using KafkaQuiz.Tests;
 
@@ -38,6 +39,13 @@ public sealed class SchemaTests
             bool isIncident = json.TryGetProperty("kind", out var kind) && kind.GetString() == "incident";
             Assert.Empty((isIncident ? incident : lab).Check(json).Select(fault => file + " " + fault));
         }
+    }
+
+    [Fact]
+    public void The_schema_accepts_every_scene()
+    {
+        var scene = new SchemaValidator(Schema("labs/schemas/scene.schema.json"));
+        Assert.All(SceneReader.Files(Repository.Root), file => Assert.Empty(scene.Check(Json(File.ReadAllText(file)))));
     }
 
     [Fact]

@@ -1,3 +1,4 @@
+using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.Reading;
 
 namespace KafkaQuiz.Data.Attempts;
@@ -11,7 +12,8 @@ public static class BegunDays
     private static readonly string OfWeek = string.Join("\nUNION ALL ", Enumerable.Range(0, Days).Select(day =>
         $"""
         SELECT {day} WHERE EXISTS (SELECT 1 FROM "Attempts" WHERE "LearnerId" = @p1 AND "StartedAt" >= @p{day + 2} AND "StartedAt" < @p{day + 3} AND "Kind" <> {(int)AttemptKind.Trial})
-            OR EXISTS (SELECT 1 FROM "LabSessions" WHERE "LearnerId" = @p1 AND "StartedAt" >= @p{day + 2} AND "StartedAt" < @p{day + 3})
+            OR EXISTS (SELECT 1 FROM "LabSessions" WHERE "LearnerId" = @p1 AND "StartedAt" >= @p{day + 2} AND "StartedAt" < @p{day + 3}
+                AND "LabId" <> '{LabSession.PlaygroundId}')
         """));
 
     /// <param name="database">Where.</param>

@@ -7,6 +7,12 @@ namespace KafkaQuiz.Data.Labs;
 /// </summary>
 public sealed class LabSession
 {
+    /// <summary>
+    /// The <see cref="LabId"/> of a playground, which no lab can have. Such a row only owns a practice cluster, and is never graded or
+    /// counted as work. Its <see cref="LabHash"/> holds the id of its scene, or is empty.
+    /// </summary>
+    public const string PlaygroundId = "_playground";
+
     public Guid Id { get; set; }
 
     public Guid LearnerId { get; set; }

@@ -15,8 +15,6 @@ internal static partial class PlaygroundCommands
     // In this order their hashes go to partitions 0, 1, 2, 0, 1, 2 of three.
     private static readonly string[] Customers = ["kang", "yoon", "kim", "lim", "han", "park"];
 
-    public static string SetBrokers { get; } = $"BROKERS={string.Join(',', NodeProperties.Servers(SceneAction.Brokers))}";
-
     /// <summary>Assigns the replicas itself, so that a scene can say which broker leads a partition.</summary>
     public static string CreateTopic(SceneSetup setup)
     {

@@ -23,6 +23,9 @@ public static class PlaygroundDriver
         BrokerSettings = new Dictionary<string, string> { ["offsets.topic.num.partitions"] = "3" },
     };
 
+    /// <summary>The brokers' addresses in the terminal, comma-separated.</summary>
+    public static string Servers { get; } = string.Join(',', NodeProperties.Servers(SceneAction.Brokers));
+
     /// <summary>Prepares a new workbench that was started with <see cref="Options"/>.</summary>
     /// <exception cref="InvalidOperationException">A command failed. The message has its output.</exception>
     public static async Task PrepareAsync(Workbench bench, SceneSetup setup, CancellationToken cancel)
@@ -31,7 +34,7 @@ public static class PlaygroundDriver
         ArgumentNullException.ThrowIfNull(setup);
         SceneAction[] actions =
         [
-            new SceneAction.Run(PlaygroundCommands.SetBrokers),
+            new SceneAction.Run($"BROKERS={Servers}"),
             new SceneAction.Run(PlaygroundCommands.CreateTopic(setup)),
             .. setup.Actions,
         ];

@@ -18,7 +18,8 @@ internal sealed class LabRecords(KafkaQuizDbContext database, ResultWriter resul
 
     /// <summary>The ids of the labs in which the learner has a session.</summary>
     public Task<List<string>> ListStartedAsync(Guid learner, CancellationToken cancellationToken) => database.Set<LabSession>()
-        .Where(session => session.LearnerId == learner).Select(session => session.LabId).Distinct().ToListAsync(cancellationToken);
+        .Where(session => session.LearnerId == learner && session.LabId != LabSession.PlaygroundId)
+        .Select(session => session.LabId).Distinct().ToListAsync(cancellationToken);
 
     /// <summary>Whether the learner completed the session's lab at some time. In an exam, only work during it counts.</summary>
     public async Task<bool> IsPassedAsync(LabRun run, CancellationToken cancellationToken)
@@ -53,8 +54,11 @@ internal sealed class LabRecords(KafkaQuizDbContext database, ResultWriter resul
     public async Task<object> ExportAsync(Guid user, CancellationToken cancellationToken) => new
     {
         Completions = await database.Set<LabCompletion>().Where(c => c.LearnerId == user).Select(c => new { c.LabId, c.CompletedAt }).ToListAsync(cancellationToken),
-        Sessions = await database.Set<LabSession>().Where(s => s.LearnerId == user).OrderBy(s => s.StartedAt)
+        Sessions = await database.Set<LabSession>().Where(s => s.LearnerId == user && s.LabId != LabSession.PlaygroundId)
+            .OrderBy(s => s.StartedAt)
             .Select(s => new { s.Id, s.LabId, s.StartedAt, s.EndedAt, s.Servers, s.Tls, s.SaslMechanism, s.SaslUser, s.Answers }).ToListAsync(cancellationToken),
+        Playgrounds = await database.Set<LabSession>().Where(s => s.LearnerId == user && s.LabId == LabSession.PlaygroundId)
+            .Select(s => new { Scene = s.LabHash, s.StartedAt, s.Answers }).ToListAsync(cancellationToken),
         Evaluations = await database.Set<LabEvaluation>().Where(e => e.Session!.LearnerId == user).OrderBy(e => e.TakenAt)
             .Select(e => new
             {

@@ -6,7 +6,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Labs;
 
-/// <summary>Finds sessions; another learner's is never found.</summary>
+/// <summary>Finds sessions; another learner's is never found, and neither is a playground.</summary>
 internal sealed class LabSessions(KafkaQuizDbContext database, IDatabaseReader reader, LabVersions versions, LabExams exams)
 {
     /// <summary>The learner's session of that id that is in use, or null.</summary>
@@ -37,7 +37,7 @@ internal sealed class LabSessions(KafkaQuizDbContext database, IDatabaseReader r
 
     private async Task<LabRun?> RunAsync(LabSession? session, CancellationToken cancellationToken)
     {
-        if (session is null) return null;
+        if (session is null or { LabId: LabSession.PlaygroundId }) return null;
         var lab = await versions.OfAsync(database, session, cancellationToken);
         var exam = await exams.FindAsync(session.LearnerId, session.Id, cancellationToken);
         return new LabRun(session, exam is { IsRestricted: true } ? LabExams.WithoutHelp(lab) : lab) { Exam = exam };

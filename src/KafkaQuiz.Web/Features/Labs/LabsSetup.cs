@@ -8,6 +8,7 @@ using KafkaQuiz.Web.Features.Labs.Incidents;
 using KafkaQuiz.Web.Features.Labs.Json;
 using KafkaQuiz.Web.Features.Labs.Pages;
 using KafkaQuiz.Web.Features.Labs.Pictures;
+using KafkaQuiz.Web.Features.Labs.Playground;
 using KafkaQuiz.Web.Features.Labs.Practice;
 using KafkaQuiz.Web.Features.Labs.Practice.Sharing;
 using KafkaQuiz.Web.Features.Labs.Programs;
@@ -49,6 +50,7 @@ internal static class LabsSetup
         services.AddScoped<ListLabHistory>();
         services.AddScoped<StartPractice>();
         services.AddScoped<WorkPractice>();
+        services.AddScoped<PlaygroundSessions>().AddScoped<StartPlayground>().AddScoped<ActInPlayground>();
         services.AddScoped<ChangeApplication>();
         services.AddScoped<IncidentReviews>();
         services.AddScoped<LabExams>().AddScoped<HandInExam>().AddScoped<GradeExamWork>();
@@ -74,6 +76,7 @@ internal static class LabsSetup
     {
         site.MapTunnel();
         site.MapStarterRun();
+        site.MapPlaygroundRoutes();
         // All of them may show the session's practice cluster.
         var pages = site.MapGroup("").WithMetadata(AtBench.Here);
         pages.MapLabRoutes();
@@ -85,5 +88,9 @@ internal static class LabsSetup
         pages.MapLiveRoute();
     }
 
-    public static void MapLabs(this IEndpointRouteBuilder api) => api.MapLabApi();
+    public static void MapLabs(this IEndpointRouteBuilder api)
+    {
+        api.MapLabApi();
+        api.MapPlaygroundApi();
+    }
 }

@@ -32,7 +32,8 @@ internal sealed class SeeLab(
         var entry = await members.FindAsync(classId, member, cancellationToken);
         if (entry is not { Member.UserId: { } learner } || !entry.Member.IsEnrolledLearner()) return null;
         var found = await database.Set<LabSession>().AsNoTracking().SingleOrDefaultAsync(one => one.Id == session && one.LearnerId == learner && one.EndedAt == null, cancellationToken);
-        if (found is null || !await catalog.IsKnownToClassAsync(classId, found.LabId, cancellationToken)) return null;
+        if (found is null or { LabId: LabSession.PlaygroundId }) return null;
+        if (!await catalog.IsKnownToClassAsync(classId, found.LabId, cancellationToken)) return null;
         var run = new LabRun(found, await versions.OfAsync(database, found, cancellationToken));
         return new(seat, entry, run, await VerdictAsync(session, cancellationToken), await PictureAsync(session));
     }

@@ -158,7 +158,7 @@ internal sealed class OpenLearners(
     private async Task<Dictionary<Guid, DateTimeOffset?>> LastActiveAsync(IQueryable<Guid> learners, CancellationToken cancellationToken)
     {
         var attempts = database.Set<Attempt>();
-        var sessions = database.Set<LabSession>();
+        var sessions = database.Set<LabSession>().Where(session => session.LabId != LabSession.PlaygroundId);
         var found = await database.Users.Where(user => learners.Contains(user.Id)).Select(user => new
         {
             user.Id,

@@ -11,8 +11,8 @@ internal sealed class PracticeBench(Guid session, BenchRecord record, Workbench 
     /// <summary>Requests that are known when they come again: more than anybody sends before an answer comes.</summary>
     private const int MostTaken = 50;
 
-    private readonly Queue<Guid> _taken = new();
     private readonly PictureSource _pictures = new();
+    private readonly List<Guid> _taken = [];
 
     public Guid Session => session;
 
@@ -37,10 +37,16 @@ internal sealed class PracticeBench(Guid session, BenchRecord record, Workbench 
         lock (_taken)
         {
             if (_taken.Contains(id)) return false;
-            if (_taken.Count == MostTaken) _taken.Dequeue();
-            _taken.Enqueue(id);
+            if (_taken.Count == MostTaken) _taken.RemoveAt(0);
+            _taken.Add(id);
             return true;
         }
+    }
+
+    /// <summary>Forgets a request that was refused after all, so that it may be sent again.</summary>
+    public void Release(Guid? sent)
+    {
+        lock (_taken) _taken.RemoveAll(id => id == sent);
     }
 
     /// <summary>What the grader and the learner's own clients on this computer connect to; null while nothing runs.</summary>

@@ -81,17 +81,24 @@ internal sealed class PracticeBenches : IHostedService, IAsyncDisposable
     }
 
     /// <summary>Makes the session's bench, or gives the one that there is; null where this node has no room.</summary>
-    public async Task<PracticeBench?> StartAsync(Guid session, Guid learner, Lab lab, bool english, CancellationToken cancellationToken)
+    public Task<PracticeBench?> StartAsync(Guid session, Guid learner, Lab lab, bool english, CancellationToken cancellationToken)
+    {
+        var record = new BenchRecord(learner, lab.Servers, english) { CatchUpTime = lab.Definition.Cluster.CatchUpTime };
+        return StartAsync(session, record, WorkbenchOptions.For(lab), cancellationToken);
+    }
+
+    /// <summary>The same for any kind of workbench.</summary>
+    public async Task<PracticeBench?> StartAsync(
+        Guid session, BenchRecord record, WorkbenchOptions options, CancellationToken cancellationToken)
     {
         await _gate.WaitAsync(cancellationToken);
         try
         {
             if ((Touch(session) ?? await WakeAsync(session, makesRoom: true, cancellationToken)) is { } present) return present;
-            if (_over || !await HasRoomAsync(learner, makesRoom: true)) return null;
-            var bench = new BenchRecord(learner, lab.Servers, english) { CatchUpTime = lab.Definition.Cluster.CatchUpTime };
-            var options = WorkbenchOptions.For(lab) with { Language = bench.Language, Shared = _memory };
-            await _kept.BeginAsync(session, bench, cancellationToken);
-            return Put(session, bench, await Workbench.StartAsync(options, cancellationToken));
+            if (_over || !await HasRoomAsync(record.Learner, makesRoom: true)) return null;
+            await _kept.BeginAsync(session, record, cancellationToken);
+            var workbench = await Workbench.StartAsync(options with { Language = record.Language, Shared = _memory }, cancellationToken);
+            return Put(session, record, workbench);
         }
         finally
         {

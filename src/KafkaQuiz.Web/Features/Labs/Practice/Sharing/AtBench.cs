@@ -14,5 +14,11 @@ internal sealed record AtBench(bool IsStream)
     /// <summary>The same for as long as the page is open.</summary>
     public static readonly AtBench SeenLive = new(true) { IsLook = true };
 
+    /// <summary>The address names neither a session nor a lab: it is about the user's playground.</summary>
+    public static readonly AtBench Playground = new(false) { Lab = Data.Labs.LabSession.PlaygroundId };
+
+    /// <summary>The lab id of an endpoint whose address has none.</summary>
+    public string? Lab { get; private init; }
+
     public bool IsLook { get; private init; }
 }

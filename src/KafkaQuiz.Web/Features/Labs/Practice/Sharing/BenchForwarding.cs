@@ -109,7 +109,8 @@ internal sealed class BenchForwarding(
             return isOpen ? named : null;
         }
 
-        if (http.Request.RouteValues["lab"]?.ToString() is not { } lab) return null;
+        string? lab = http.Request.RouteValues["lab"]?.ToString() ?? http.GetEndpoint()?.Metadata.GetMetadata<AtBench>()?.Lab;
+        if (lab is null) return null;
         return await reader.ReadAsync(state => LabLookups.FindOpenSessionAsync(state, learner, lab), http.RequestAborted);
     }
 

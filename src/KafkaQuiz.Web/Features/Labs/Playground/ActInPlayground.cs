@@ -1,0 +1,38 @@
+using KafkaQuiz.Bench.Playground;
+using KafkaQuiz.Web.Features.Labs.Practice;
+
+namespace KafkaQuiz.Web.Features.Labs.Playground;
+
+/// <summary>Carries out a press of a button in the user's playground.</summary>
+internal sealed class ActInPlayground(PlaygroundSessions playgrounds, PracticeBenches benches)
+{
+    private static readonly TimeSpan CommandWait = TimeSpan.FromSeconds(3);
+
+    /// <returns>Null if the user has no such playground. A request with the same <c>sent</c> id is carried out once.</returns>
+    public async Task<PlaygroundOutcome?> HandleAsync(
+        Guid user, Guid session, PlaygroundAction request, Guid? sent, CancellationToken cancellationToken)
+    {
+        if (await playgrounds.FindAsync(user, session, cancellationToken) is not { } playground) return null;
+        if (request.Parse(playground.Scene) is not { } action) return new(null, request.DescribeError());
+        if (await benches.FindAsync(session, makesRoom: true, cancellationToken) is not { } bench) return new(null, StartPlayground.NoRoom);
+
+        // The previous button's command is usually about to end.
+        await WaitForPromptAsync(bench, cancellationToken);
+        if (!bench.Take(sent)) return new(null, null);
+        try
+        {
+            var outcome = await PlaygroundDriver.ActAsync(bench.Bench, action);
+            if (outcome.Problem is not null) bench.Release(sent);
+            return outcome;
+        }
+        catch (ObjectDisposedException) when (!ReferenceEquals(benches.FindAwake(session), bench))
+        {
+            // The bench went to sleep at this moment. The next lookup wakes it.
+            return await HandleAsync(user, session, request, sent, cancellationToken);
+        }
+    }
+
+    /// <summary>Waits a moment for the running command, but not for one that goes on.</summary>
+    public static Task WaitForPromptAsync(PracticeBench bench, CancellationToken cancellationToken) =>
+        Task.WhenAny(bench.Bench.Terminal.WhenIdle, Task.Delay(CommandWait, cancellationToken));
+}

@@ -1,0 +1,117 @@
+using System.Globalization;
+using KafkaQuiz.Content.Scenes;
+using KafkaQuiz.Web.Features.Accounts;
+using KafkaQuiz.Web.Features.Labs.Practice;
+using KafkaQuiz.Web.Features.Labs.Practice.Sharing;
+using KafkaQuiz.Web.Host;
+using KafkaQuiz.Web.Host.Repeats;
+using KafkaQuiz.Web.Languages;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace KafkaQuiz.Web.Features.Labs.Playground;
+
+/// <summary>The playground's page and its own forms. Its terminal, files and brokers use the forms of <see cref="PracticePages"/>.</summary>
+internal static class PlaygroundPages
+{
+    public const string Address = "/playground";
+
+    public static string AddressOf(PlaygroundScene? scene) => scene is null ? Address : $"{Address}?scene={scene.Id}";
+
+    public static void MapPlaygroundRoutes(this IEndpointRouteBuilder site)
+    {
+        var pages = site.MapGroup(Address).ExcludeFromDescription().WithMetadata(AtBench.Playground);
+        pages.MapGet("", OpenAsync);
+        pages.MapPost("", StartAsync).RequireRateLimiting(RateLimits.Costly);
+
+        var own = pages.MapGroup("sessions/{session:guid}").RequireAuthorization();
+        own.MapPost("actions", ActAsync);
+        own.MapPost("prediction", PredictAsync);
+
+        // A refused form is shown at its own address, which people open again from their history.
+        own.MapGet("{form}", () => new SeeOther(Address));
+    }
+
+    /// <summary>The user's playground, with why a form was refused.</summary>
+    public static Task<IResult> ShowProblemAsync(HttpContext http, string? problem, CancellationToken cancellationToken) =>
+        ShowAsync(http, null, problem, cancellationToken);
+
+    private static async Task<IResult> OpenAsync(
+        HttpContext http, string? scene, PlaygroundSessions playgrounds, CancellationToken cancellationToken)
+    {
+        var wanted = playgrounds.FindScene(scene);
+        return wanted is null && scene is not null ? TypedResults.NotFound() : await ShowAsync(http, wanted, null, cancellationToken);
+    }
+
+    /// <summary>The running playground, unless another scene is wanted; otherwise the page that offers to start one.</summary>
+    private static async Task<IResult> ShowAsync(
+        HttpContext http, PlaygroundScene? wanted, string? problem, CancellationToken cancellationToken)
+    {
+        var playgrounds = http.RequestServices.GetRequiredService<PlaygroundSessions>();
+        var benches = http.RequestServices.GetRequiredService<PracticeBenches>();
+        int status = problem is null ? StatusCodes.Status200OK : StatusCodes.Status422UnprocessableEntity;
+        var current = http.User.FindUserId() is { } user ? await playgrounds.FindCurrentAsync(user, cancellationToken) : null;
+        bool isKept = current is not null && await benches.HasAsync(current.Id, cancellationToken);
+        if (current is not null && isKept && (wanted is null || wanted.Id == current.Scene?.Id))
+        {
+            if (await benches.FindAsync(current.Id, makesRoom: true, cancellationToken) is { } bench)
+            {
+                var view = new PlaygroundView(current, bench, await bench.LookAsync());
+                return new RazorComponentResult<PlaygroundPage>(new { View = view, Problem = problem }) { StatusCode = status };
+            }
+
+            problem ??= StartPlayground.NoRoom.Shown();
+        }
+
+        return new RazorComponentResult<PlaygroundStart>(new { Scene = wanted, HasPlayground = isKept, Problem = problem })
+        {
+            StatusCode = status,
+        };
+    }
+
+    private static async Task<IResult> StartAsync(
+        HttpContext http, IFormCollection form, Guests guests, PlaygroundSessions playgrounds, StartPlayground start)
+    {
+        var scene = playgrounds.FindScene(form["scene"]);
+        if (scene is null && !string.IsNullOrEmpty(form["scene"])) return TypedResults.NotFound();
+        if (await guests.EnsureUserAsync(http) is not { } user)
+            return TypedResults.LocalRedirect($"/sign-in?returnUrl={Uri.EscapeDataString(AddressOf(scene))}");
+
+        if (await start.HandleAsync(user, scene, SentId.ForNew(http)) is not { } problem) return new SeeOther(Address);
+        return new RazorComponentResult<PlaygroundStart>(new { Scene = scene, Problem = problem.Shown() })
+        {
+            StatusCode = StatusCodes.Status422UnprocessableEntity,
+        };
+    }
+
+    private static async Task<IResult> ActAsync(
+        HttpContext http, Guid session, IFormCollection form, ActInPlayground act, PracticeBenches benches, CancellationToken cancellationToken)
+    {
+        // Not "action": a field of that name hides the form's own property from scripts.
+        var request = new PlaygroundAction(
+            form["do"], ReadNumber(form["records"]), form["key"], form["group"], ReadNumber(form["broker"]), ReadNumber(form["step"]));
+        if (await act.HandleAsync(http.User.UserId(), session, request, SentId.ForNew(http), cancellationToken) is not { } outcome)
+            return TypedResults.NotFound();
+
+        bool isFromScript = http.Request.Headers.ContainsKey("X-Quiet");
+        if (outcome.Problem?.Shown() is { } problem)
+        {
+            return isFromScript
+                ? TypedResults.Problem(problem, statusCode: StatusCodes.Status422UnprocessableEntity)
+                : await ShowProblemAsync(http, problem, cancellationToken);
+        }
+
+        if (isFromScript) return TypedResults.Ok(new PlaygroundApi.PlaygroundCommandJson(outcome.Command));
+
+        // Without a script the next page is all that the user sees, so it should have the command's output.
+        if (benches.FindAwake(session) is { } bench) await ActInPlayground.WaitForPromptAsync(bench, cancellationToken);
+        return new SeeOther(Address);
+    }
+
+    private static async Task<IResult> PredictAsync(
+        HttpContext http, Guid session, IFormCollection form, PlaygroundSessions playgrounds, CancellationToken cancellationToken) =>
+        await playgrounds.PredictAsync(http.User.UserId(), session, ReadNumber(form["choice"]) ?? -1, cancellationToken)
+            ? new SeeOther(Address + "#scene-steps")
+            : TypedResults.NotFound();
+
+    private static int? ReadNumber(string? text) => int.TryParse(text, CultureInfo.InvariantCulture, out int number) ? number : null;
+}

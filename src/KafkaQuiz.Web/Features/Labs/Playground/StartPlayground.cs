@@ -1,0 +1,94 @@
+using KafkaQuiz.Bench.Playground;
+using KafkaQuiz.Content;
+using KafkaQuiz.Content.Scenes;
+using KafkaQuiz.Data;
+using KafkaQuiz.Data.Labs;
+using KafkaQuiz.Data.Writing;
+using KafkaQuiz.Web.Features.Labs.Practice;
+using Microsoft.EntityFrameworkCore;
+using Language = KafkaQuiz.Web.Languages.Language;
+
+namespace KafkaQuiz.Web.Features.Labs.Playground;
+
+/// <summary>Replaces the user's playground with a new one. Its cluster counts towards the same limits as those of labs.</summary>
+internal sealed partial class StartPlayground(
+    KafkaQuizDbContext database,
+    PlaygroundSessions playgrounds,
+    PracticeBenches benches,
+    Preparations preparations,
+    TimeProvider time,
+    ILogger<StartPlayground> log)
+{
+    private static readonly TimeSpan SetupTimeout = TimeSpan.FromMinutes(3);
+
+    public static LocalizedText NoRoom { get; } = new(
+        "지금은 연습 클러스터가 모두 사용 중입니다. 잠시 후 다시 시도하세요.", "All practice clusters are in use. Try again later.");
+
+    /// <param name="user">Whose playground it is.</param>
+    /// <param name="scene">Null for the playground without a scene.</param>
+    /// <param name="id">The new session's id; sent twice, it starts one. Null if the client chose none.</param>
+    /// <returns>Why it was not started; null once it is ready.</returns>
+    public Task<LocalizedText?> HandleAsync(Guid user, PlaygroundScene? scene, Guid? id) =>
+        preparations.OnceAsync(user, () => StartAsync(user, scene, id ?? Guid.CreateVersion7(time.GetUtcNow())));
+
+    private async Task<LocalizedText?> StartAsync(Guid user, PlaygroundScene? scene, Guid session)
+    {
+        var previous = await playgrounds.Query(user).Select(row => row.Id).ToListAsync();
+        if (previous.Contains(session)) return null;
+        foreach (var replaced in previous) await DeleteAsync(user, replaced);
+
+        var stored = new LabSession
+        {
+            Id = session,
+            LearnerId = user,
+            LabId = LabSession.PlaygroundId,
+            LabHash = scene?.Id ?? "",
+            Servers = LabSession.PracticeServers,
+            StartedAt = time.GetUtcNow(),
+        };
+        if (!await database.InsertIfAbsentAsync(stored, CancellationToken.None)) return null;
+
+        bool isReady = false;
+        try
+        {
+            var problem = await PrepareAsync(user, scene, session);
+            isReady = problem is null;
+            return problem;
+        }
+        finally
+        {
+            if (!isReady) await DeleteAsync(user, session);
+        }
+    }
+
+    private async Task<LocalizedText?> PrepareAsync(Guid user, PlaygroundScene? scene, Guid session)
+    {
+        var record = new BenchRecord(user, [], Language.Current == Language.English);
+        if (await benches.StartAsync(session, record, PlaygroundDriver.Options, CancellationToken.None) is not { } bench) return NoRoom;
+
+        using var timeout = new CancellationTokenSource(SetupTimeout);
+        try
+        {
+            await PlaygroundDriver.PrepareAsync(bench.Bench, scene?.Setup ?? SceneSetup.Default, timeout.Token);
+        }
+        catch (Exception error) when (error is InvalidOperationException or OperationCanceledException)
+        {
+            LogSetupFailed(log, error, scene?.Id);
+            return new(
+                "플레이그라운드를 준비하지 못했습니다. 잠시 후 다시 시도하세요. 계속되면 관리자에게 알려 주세요.",
+                "The playground could not be prepared. Try again later. If the problem persists, tell the administrator.");
+        }
+
+        await benches.SecureAsync(bench);
+        return null;
+    }
+
+    private async Task DeleteAsync(Guid user, Guid session)
+    {
+        await benches.EndAsync(session);
+        await playgrounds.Query(user).Where(row => row.Id == session).ExecuteDeleteAsync();
+    }
+
+    [LoggerMessage(Level = LogLevel.Error, Message = "The playground could not be prepared (scene: {Scene})")]
+    private static partial void LogSetupFailed(ILogger log, Exception error, string? scene);
+}

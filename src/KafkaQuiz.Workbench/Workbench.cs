@@ -257,7 +257,7 @@ public sealed class Workbench : IAsyncDisposable
     private TerminalMemory GetTerminalMemory()
     {
         var second = Terminals[1];
-        if (second.Transcript.End == 0) return Terminal.Memory;
+        if (second.Transcript.End == 0 && second.Session.Variables.Count == 0) return Terminal.Memory;
         var withoutShared = second.Memory with { Files = new Dictionary<string, string>(), Folders = [], Servers = [] };
         return Terminal.Memory with { Second = withoutShared };
     }

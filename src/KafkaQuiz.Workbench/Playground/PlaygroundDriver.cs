@@ -32,6 +32,9 @@ public static class PlaygroundDriver
     {
         ArgumentNullException.ThrowIfNull(bench);
         ArgumentNullException.ThrowIfNull(setup);
+
+        // Only the first terminal shows the assignment, but commands are copied to the second too.
+        foreach (var terminal in bench.Terminals) terminal.Session.Variables["BROKERS"] = Servers;
         SceneAction[] actions =
         [
             new SceneAction.Run($"BROKERS={Servers}"),

@@ -25,7 +25,8 @@ export function openWorkspace(kinds = []) {
 
   const address = workspace.dataset.live;
   if (!address) return { events: null, status };
-  const events = openStream(address, ["picture", "terminal", ...kinds]);
+  // Only a page with tasks has a grader to keep running while it is hidden.
+  const events = openStream(address, ["picture", "terminal", ...kinds], kinds.includes("tasks"));
   showPictures(events);
   openTerminals(events, address.split("/").at(-2) ?? "");
   keepFiles(events);

@@ -2,6 +2,7 @@ using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Labs.Clusters;
+using KafkaQuiz.Web.Features.Labs.Playground;
 using KafkaQuiz.Web.Features.Labs.Practice;
 using KafkaQuiz.Web.Host;
 using KafkaQuiz.Web.Host.Repeats;
@@ -60,6 +61,8 @@ internal static class LabPages
     /// <summary>The page; with answers in its address that could not be read, they stand in their fields with what is wrong.</summary>
     private static async Task<IResult> ShowAsync(HttpContext http, string lab, LabView view, CancellationToken cancellationToken)
     {
+        // The playground shares the forms of practice clusters, which lead back here.
+        if (lab == LabSession.PlaygroundId) return new SeeOther(PlaygroundPages.Address);
         if (await view.OfAsync(http.User.FindUserId(), lab, cancellationToken) is not { } model) return TypedResults.NotFound();
         var typed = Answers(http.Request.Query);
         if (http.Request.Query.TryGetValue(UnsavedField, out var purpose))
@@ -170,6 +173,7 @@ internal static class LabPages
     internal static async Task<IResult> ViewAsync(
         HttpContext http, string lab, LabView view, string? problem, ClusterForm? typed, CancellationToken cancellationToken)
     {
+        if (lab == LabSession.PlaygroundId) return await PlaygroundPages.ShowProblemAsync(http, problem, cancellationToken);
         return await ViewAsync(http, lab, view, http.User.FindUserId(), problem, typed, cancellationToken);
     }
 

@@ -2,12 +2,13 @@ using KafkaQuiz.Bench;
 using KafkaQuiz.Console;
 using KafkaQuiz.Content;
 using KafkaQuiz.Labs.Checks;
+using KafkaQuiz.Web.Features.Labs.Playground;
 using KafkaQuiz.Web.Host;
 
 namespace KafkaQuiz.Web.Features.Labs.Practice;
 
 /// <summary>What a learner does at the practice cluster of a session of theirs: lines in the terminal, buttons for brokers and time, files.</summary>
-internal sealed class WorkPractice(LabSessions sessions, PracticeBenches benches)
+internal sealed class WorkPractice(LabSessions sessions, PlaygroundSessions playgrounds, PracticeBenches benches)
 {
     /// <summary>Longest text that is typed or pasted at once, characters.</summary>
     public const int LongestLine = 16 * 1024;
@@ -33,14 +34,21 @@ internal sealed class WorkPractice(LabSessions sessions, PracticeBenches benches
     /// <summary>The bench of a session of the learner; null where the session is not theirs or has no bench.</summary>
     public async Task<PracticeBench?> FindAsync(Guid learner, Guid session, CancellationToken cancellationToken)
     {
-        if (await sessions.FindAsync(learner, session, cancellationToken) is not { Session.IsPractice: true } run) return null;
+        if (await sessions.FindAsync(learner, session, cancellationToken) is not { Session.IsPractice: true } run)
+        {
+            bool isPlayground = await playgrounds.FindAsync(learner, session, cancellationToken) is not null;
+            return isPlayground ? await benches.FindAsync(session, makesRoom: true, cancellationToken) : null;
+        }
+
         var bench = await benches.FindAsync(session, makesRoom: true, cancellationToken);
         benches.Ask(session, OpenFacts.Of(run.Lab, run.Memory));
         return bench;
     }
 
     /// <summary>Whether the session is one of the learner's, in use.</summary>
-    public async Task<bool> OwnsAsync(Guid learner, Guid session, CancellationToken cancellationToken) => await sessions.FindAsync(learner, session, cancellationToken) is not null;
+    public async Task<bool> OwnsAsync(Guid learner, Guid session, CancellationToken cancellationToken) =>
+        await sessions.FindAsync(learner, session, cancellationToken) is not null
+        || await playgrounds.FindAsync(learner, session, cancellationToken) is not null;
 
     /// <returns>Why it was not done; null where it was.</returns>
     public async Task<LocalizedText?> ActAsync(Guid learner, Guid session, string? action, int node, CancellationToken cancellationToken)

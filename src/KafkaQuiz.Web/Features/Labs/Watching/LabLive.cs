@@ -1,10 +1,12 @@
 using System.Net.ServerSentEvents;
 using System.Runtime.CompilerServices;
+using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Labs.Checks;
 using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Labs.Incidents;
 using KafkaQuiz.Web.Features.Labs.Pages;
+using KafkaQuiz.Web.Features.Labs.Playground;
 using KafkaQuiz.Web.Features.Labs.Practice;
 using KafkaQuiz.Web.Features.Labs.Practice.Sharing;
 using KafkaQuiz.Web.Features.Labs.Programs;
@@ -30,31 +32,37 @@ internal static class LabLive
     }
 
     private static async Task<IResult> HandleAsync(
-        HttpContext http, Guid session, string? from, LabSessions sessions, LabWatches watches, PracticeBenches benches, TimeProvider time, CancellationToken cancellationToken)
+        HttpContext http, Guid session, string? from, LabSessions sessions, PlaygroundSessions playgrounds, LabWatches watches,
+        PracticeBenches benches, TimeProvider time, CancellationToken cancellationToken)
     {
-        if (http.User.FindUserId() is not { } learner || await sessions.FindAsync(learner, session, cancellationToken) is not { } run)
-            return TypedResults.NotFound();
-        var ticks = RenderAsync(http.RequestServices, run, watches.WatchAsync(session, cancellationToken), cancellationToken);
-        if (!run.Session.IsPractice || !await benches.HasAsync(session, cancellationToken)) return new EventStream(ticks, time);
+        if (http.User.FindUserId() is not { } learner) return TypedResults.NotFound();
+        var run = await sessions.FindAsync(learner, session, cancellationToken);
+        if (run is null && await playgrounds.FindAsync(learner, session, cancellationToken) is null) return TypedResults.NotFound();
+
+        // A playground has no run: nothing in it is graded or hidden.
+        List<IAsyncEnumerable<SseItem<string>>> streams = [];
+        if (run is not null)
+        {
+            var ticks = RenderAsync(http.RequestServices, run, watches.WatchAsync(session, cancellationToken), cancellationToken);
+            if (!run.Session.IsPractice || !await benches.HasAsync(session, cancellationToken)) return new EventStream(ticks, time);
+            streams.Add(ticks);
+        }
+
         if (await benches.FindAsync(session, makesRoom: false, cancellationToken) is not { } bench)
         {
-            var untilAwake = UntilAwakeAsync(benches, session, time, cancellationToken);
-            return new EventStream(MergedStreams.ReadAsync([ticks, untilAwake], cancellationToken), time);
+            streams.Add(UntilAwakeAsync(benches, session, time, cancellationToken));
+            return new EventStream(MergedStreams.ReadAsync(streams, cancellationToken), time);
         }
-        benches.Ask(session, OpenFacts.Of(run.Lab, run.Memory));
+
+        if (run is not null) benches.Ask(session, OpenFacts.Of(run.Lab, run.Memory));
         string? position = http.Request.Headers["Last-Event-ID"].FirstOrDefault() ?? from;
-        var path = $"{LabPages.Address(run.Session.LabId)}/sessions/{session}";
-        var pictures = bench.Bench.Incident is { } incident
+        var path = $"{LabPages.Address(run?.Session.LabId ?? LabSession.PlaygroundId)}/sessions/{session}";
+        streams.Add(bench.Bench.Incident is { } incident
             ? IncidentPages.ChartsAsync(incident.Simulation, http.RequestServices, cancellationToken)
-            : PracticeStream.PicturesAsync(bench, path, http.RequestServices, cancellationToken);
-        if (run.Lab.Program is not null)
-        {
-            var runs = ProgramEndpoints.StreamRunAsync(bench, http.RequestServices, cancellationToken);
-            ticks = MergedStreams.ReadAsync([ticks, runs], cancellationToken);
-        }
-        return new EventStream(
-            MergedStreams.ReadAsync([ticks, pictures, PracticeStream.TerminalAsync(bench, position, cancellationToken)], cancellationToken),
-            time);
+            : PracticeStream.PicturesAsync(bench, path, http.RequestServices, cancellationToken));
+        if (run?.Lab.Program is not null) streams.Add(ProgramEndpoints.StreamRunAsync(bench, http.RequestServices, cancellationToken));
+        streams.Add(PracticeStream.TerminalAsync(bench, position, cancellationToken));
+        return new EventStream(MergedStreams.ReadAsync(streams, cancellationToken), time);
     }
 
     /// <summary>Nothing, until the learner comes back to a bench that sleeps as they work at others: then the page connects again.</summary>

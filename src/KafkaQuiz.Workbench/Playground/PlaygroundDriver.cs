@@ -9,7 +9,7 @@ namespace KafkaQuiz.Bench.Playground;
 /// <param name="Problem">Why nothing was done; null if it was done.</param>
 public sealed record PlaygroundOutcome(string? Command, LocalizedText? Problem);
 
-/// <summary>Carries out the playground's actions by typing commands into the learner's terminal, where they can be read and repeated.</summary>
+/// <summary>Carries out the playground's actions by typing commands into the terminal, where they can be read and repeated.</summary>
 public static class PlaygroundDriver
 {
     private static readonly LocalizedText Busy = new(
@@ -87,7 +87,8 @@ public static class PlaygroundDriver
             SceneAction.StopBroker stop when IsUp(bench, stop.Broker) => new(PlaygroundCommands.StopBroker(stop.Broker), null),
             SceneAction.StopBroker stop => new(null, new($"{stop.Broker}번 브로커는 이미 멈춰 있습니다.", $"Broker {stop.Broker} is already stopped.")),
             SceneAction.StartBroker start when !IsUp(bench, start.Broker) => new(PlaygroundCommands.StartBroker(start.Broker), null),
-            SceneAction.StartBroker start => new(null, new($"{start.Broker}번 브로커는 아직 실행 중입니다.", $"Broker {start.Broker} is still running.")),
+            SceneAction.StartBroker start =>
+                new(null, new($"{start.Broker}번 브로커는 아직 실행 중입니다.", $"Broker {start.Broker} is still running.")),
             _ => throw new ArgumentOutOfRangeException(nameof(action)),
         };
     }

@@ -13,7 +13,12 @@ namespace KafkaQuiz.Web.Features.Labs.Playground;
 /// <param name="Broker">For stop-broker and start-broker: 1 to 3.</param>
 /// <param name="Step">For step: the index of a step of the scene, from 0.</param>
 internal sealed partial record PlaygroundAction(
-    [property: Required] string? Action, int? Records = null, string? Key = null, string? Group = null, int? Broker = null, int? Step = null)
+    [property: Required] string? Action,
+    int? Records = null,
+    string? Key = null,
+    string? Group = null,
+    int? Broker = null,
+    int? Step = null)
 {
     /// <returns>Null if the request is invalid; <see cref="DescribeError"/> then says why.</returns>
     public SceneAction? Parse(PlaygroundScene? scene)
@@ -36,7 +41,8 @@ internal sealed partial record PlaygroundAction(
     {
         "send" => new(
             $"레코드는 한 번에 1~{SceneAction.MaxRecords}건을 보낼 수 있습니다. 키는 글자나 숫자로 시작하는 20자 이하의 글자, 숫자, '-', '_'로 적으세요.",
-            $"Send 1 to {SceneAction.MaxRecords} records. A key has up to 20 letters, digits, '-' and '_', and starts with a letter or digit."),
+            $"Send 1 to {SceneAction.MaxRecords} records. "
+            + "A key has up to 20 letters, digits, '-' and '_', and starts with a letter or digit."),
         "add-consumer" or "remove-consumer" => new(
             "그룹 이름은 글자나 숫자로 시작하는 20자 이하의 글자, 숫자, '-', '_'로 적으세요.",
             "A group name has up to 20 letters, digits, '-' and '_', and starts with a letter or digit."),

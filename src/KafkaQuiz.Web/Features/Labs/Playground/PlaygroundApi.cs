@@ -61,7 +61,8 @@ internal static class PlaygroundApi
     }
 
     private static async Task<Results<Ok<PlaygroundJson>, ProblemHttpResult>> StartPlaygroundAsync(
-        HttpContext http, PlaygroundStartJson body, PlaygroundSessions playgrounds, StartPlayground start, CancellationToken cancellationToken)
+        HttpContext http, PlaygroundStartJson body, PlaygroundSessions playgrounds, StartPlayground start,
+        CancellationToken cancellationToken)
     {
         var scene = playgrounds.FindScene(body.Scene);
         if (scene is null && body.Scene is not null)
@@ -81,7 +82,8 @@ internal static class PlaygroundApi
         };
 
     private static async Task<Results<NoContent, ProblemHttpResult>> PredictInPlaygroundAsync(
-        HttpContext http, Guid session, PlaygroundPredictionJson body, PlaygroundSessions playgrounds, CancellationToken cancellationToken) =>
+        HttpContext http, Guid session, PlaygroundPredictionJson body, PlaygroundSessions playgrounds,
+        CancellationToken cancellationToken) =>
         await playgrounds.PredictAsync(http.User.UserId(), session, body.Choice, cancellationToken)
             ? TypedResults.NoContent()
             : TypedResults.Problem(T("그런 플레이그라운드나 선택지가 없습니다.", "There is no such playground or choice."), statusCode: 404);

@@ -10,7 +10,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Labs.Playground;
 
-/// <summary>The playground's page and its own forms. Its terminal, files and brokers use the forms of <see cref="PracticePages"/>.</summary>
+/// <summary>The playground's page and its own forms. Its terminals, files and brokers use those of <see cref="PracticePages"/>.</summary>
 internal static class PlaygroundPages
 {
     public const string Address = "/playground";
@@ -84,7 +84,8 @@ internal static class PlaygroundPages
     }
 
     private static async Task<IResult> ActAsync(
-        HttpContext http, Guid session, IFormCollection form, ActInPlayground act, PracticeBenches benches, CancellationToken cancellationToken)
+        HttpContext http, Guid session, IFormCollection form, ActInPlayground act, PracticeBenches benches,
+        CancellationToken cancellationToken)
     {
         // Not "action": a field of that name hides the form's own property from scripts.
         var request = new PlaygroundAction(

@@ -16,15 +16,15 @@ question:
   en: "You send three more orders. What is the `LAG` of the group?"
 choices:
   - text:
-      ko: "2. 컨슈머가 없으면 변하지 않습니다."
+      ko: "2건. 컨슈머가 없으면 변하지 않습니다."
       en: "2: it does not change without a consumer."
     output: 'orders +0 +\d+ +\d+ +2\s'
   - text:
-      ko: "3. 새로 보낸 만큼입니다."
+      ko: "3건. 새로 보낸 만큼입니다."
       en: "3: the new orders."
     output: 'orders +0 +\d+ +\d+ +3\s'
   - text:
-      ko: "5. 읽지 않은 주문 전체입니다."
+      ko: "5건. 읽지 않은 주문 전체입니다."
       en: "5: all unread orders."
     right: true
     output: 'orders +0 +4 +9 +5\s'

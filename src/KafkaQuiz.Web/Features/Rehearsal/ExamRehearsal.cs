@@ -23,6 +23,7 @@ internal sealed class ExamRehearsal(
     private const int LearnersAtOnce = 6;
 
     private const string Password = "rehearsal of a large exam 1";
+    private const string AccessCode = "rehearsal";
 
     /// <param name="scope">The chapter of the real exam. For any other text, the chapter with the most kinds of question is taken.</param>
     /// <param name="learners">How many take it.</param>
@@ -72,7 +73,7 @@ internal sealed class ExamRehearsal(
 
         var classroom = await instructor.CallAsync("/classes", new { name = "리허설", timeZone = "Asia/Seoul" }, cancellationToken);
         string classAddress = $"/classes/{classroom.GetProperty("id")}";
-        var quiz = new { what = $"quiz:{chapter}", minutes = 60, attempts = 1, release = "by-hand" };
+        var quiz = new { what = $"quiz:{chapter}", minutes = 60, attempts = 1, release = "by-hand", accessCode = AccessCode };
         var assignment = await instructor.CallAsync($"{classAddress}/assignments", quiz, cancellationToken);
         return new(classAddress, $"{classAddress}/assignments/{assignment.GetProperty("id")}", $"{classroom.GetProperty("joinCode")}");
     }
@@ -99,7 +100,12 @@ internal sealed class ExamRehearsal(
     private static async Task<bool> TakeExamAsync(RehearsalBrowser browser, Exam exam, CancellationToken cancellationToken)
     {
         await browser.OpenAsync(exam.ClassAddress, cancellationToken);
-        await browser.SubmitAsync($"{exam.Address}/start", [], cancellationToken);
+        await browser.OpenAsync($"{exam.Address}/waiting-room", cancellationToken);
+        await browser.SubmitAsync($"{exam.Address}/waiting-room", new() { ["accessCode"] = AccessCode }, cancellationToken);
+        await browser.FollowStreamAsync(cancellationToken);
+        await browser.SubmitAsync($"{exam.Address}/start", new() { ["accessCode"] = AccessCode }, cancellationToken);
+        await browser.FollowStreamAsync(cancellationToken);
+
         string attempt = browser.Address;
         var shown = await browser.CallAsync(attempt, null, cancellationToken);
         foreach (var item in shown.GetProperty("items").EnumerateArray())
@@ -109,7 +115,7 @@ internal sealed class ExamRehearsal(
             await browser.CallAsync($"{attempt}/responses", new { responses = new[] { answer } }, cancellationToken);
         }
 
-        await browser.CallAsync($"{attempt}/time", null, cancellationToken);
+        await browser.SubmitAsync(attempt, new() { ["action"] = "review" }, cancellationToken);
         await browser.OpenAsync($"{attempt}/review", cancellationToken);
         await browser.SubmitAsync(attempt, new() { ["action"] = "submit" }, cancellationToken);
         var ended = await browser.CallAsync(attempt, null, cancellationToken);

@@ -15,6 +15,7 @@ internal sealed partial class RehearsalBrowser(HttpMessageHandler handler, Antif
     };
 
     private string _antiForgeryToken = "";
+    private string _html = "";
 
     /// <summary>The path of the page that was shown last.</summary>
     public string Address { get; private set; } = "";
@@ -45,6 +46,19 @@ internal sealed partial class RehearsalBrowser(HttpMessageHandler handler, Antif
         return json.Length == 0 ? default : JsonElement.Parse(json);
     }
 
+    /// <summary>Connects to the event stream of the page that was shown last, and waits for its first event.</summary>
+    public async Task FollowStreamAsync(CancellationToken cancellationToken)
+    {
+        var address = Relative(WebUtility.HtmlDecode(StreamAttribute().Match(_html).Groups[1].Value));
+        using var events = new StreamReader(await _http.GetStreamAsync(address, cancellationToken));
+        while (await events.ReadLineAsync(cancellationToken) is { } line)
+        {
+            if (line.StartsWith("data:", StringComparison.Ordinal)) return;
+        }
+
+        throw new HttpRequestException($"The stream of {Address} sent no event.");
+    }
+
     public void Dispose() => _http.Dispose();
 
     private static Uri Relative(string address) => new(address, UriKind.Relative);
@@ -58,11 +72,14 @@ internal sealed partial class RehearsalBrowser(HttpMessageHandler handler, Antif
 
     private async Task ShowAsync(HttpResponseMessage response, CancellationToken cancellationToken)
     {
-        string html = await ReadAsync(response, cancellationToken);
+        _html = await ReadAsync(response, cancellationToken);
         Address = response.RequestMessage?.RequestUri?.AbsolutePath ?? "";
-        if (AntiForgeryField().Match(html) is { Success: true } field) _antiForgeryToken = WebUtility.HtmlDecode(field.Groups[1].Value);
+        if (AntiForgeryField().Match(_html) is { Success: true } field) _antiForgeryToken = WebUtility.HtmlDecode(field.Groups[1].Value);
     }
 
     [GeneratedRegex("name=\"__RequestVerificationToken\"[^>]*value=\"([^\"]+)\"")]
     private static partial Regex AntiForgeryField();
+
+    [GeneratedRegex("data-stream-url=\"([^\"]+)\"")]
+    private static partial Regex StreamAttribute();
 }

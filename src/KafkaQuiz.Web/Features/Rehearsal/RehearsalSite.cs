@@ -69,6 +69,8 @@ internal sealed class RehearsalSite : IAsyncDisposable
         {
             ConnectCallback = ConnectAsync,
             UseProxy = false,
+            // An event stream never ends, so there is no point in reading the rest of one that is closed.
+            MaxResponseDrainSize = 0,
             AutomaticDecompression = DecompressionMethods.Brotli,
         };
         return new RehearsalBrowser(handler, Services.GetRequiredService<IOptions<AntiforgeryOptions>>().Value);

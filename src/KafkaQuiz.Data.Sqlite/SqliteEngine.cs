@@ -21,6 +21,8 @@ public sealed class SqliteEngine(string file, string backupFolder) : IDatabaseEn
 
     public IDurableWriter CreateWriter() => new GroupCommit(file, MaxWait);
 
+    public void ReleaseFiles() => SqliteOptions.CloseIdle(file);
+
     public IDatabaseReader CreateReader() => SqliteOptions.CreateReader(file);
 
     public Task<bool> TryPrepareAsync(CancellationToken cancellationToken) => SqliteMigration.TryQuicklyAsync(file, cancellationToken);

@@ -22,6 +22,11 @@ public interface IDatabaseEngine
     /// <summary>The reader of what every request needs; one for a process.</summary>
     IDatabaseReader CreateReader();
 
+    /// <summary>Closes pooled connections that keep a database file open, so that the file can be deleted.</summary>
+    void ReleaseFiles()
+    {
+    }
+
     /// <summary>Makes the tables of an empty database, and sees whether another has those of this version: quicker than <see cref="MigrateAsync"/>, and without a context.</summary>
     /// <returns>False where <see cref="MigrateAsync"/> has to do it; nothing was changed then.</returns>
     Task<bool> TryPrepareAsync(CancellationToken cancellationToken) => Task.FromResult(false);

@@ -3,7 +3,7 @@ using System.Diagnostics.Metrics;
 using System.Net;
 using System.Net.Sockets;
 using KafkaQuiz.Content;
-using KafkaQuiz.Data.Sqlite;
+using KafkaQuiz.Data.Engines;
 using KafkaQuiz.Web.Features.Quizzes;
 using KafkaQuiz.Web.Host;
 using KafkaQuiz.Web.Markdown;
@@ -78,9 +78,10 @@ internal sealed class RehearsalSite : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
+        var engine = Services.GetRequiredService<IDatabaseEngine>();
         await _app.StopAsync();
         await _app.DisposeAsync();
-        SqliteOptions.CloseIdle(_settings.DatabaseFile);
+        engine.ReleaseFiles();
     }
 
     private static Settings DefaultSettings(string content, string folder)

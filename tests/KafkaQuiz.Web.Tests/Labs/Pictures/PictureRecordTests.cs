@@ -74,7 +74,7 @@ public sealed class PictureRecordTests(TestSite site) : IClassFixture<TestSite>
         await work.Browser.OpenAsync(work.Browser.Address);
         Assert.Empty(work.Browser.Page.QuerySelectorAll("#picture img, #picture b"));
         Assert.Equal(
-            [$"오프셋 0, 키 {markup}", "오프셋 1, 키 00 ff, 툼스톤", "오프셋 2, 키 없음"],
+            [$"<im: 오프셋 0, 키 {markup}", "xff: 오프셋 1, 키 00 ff, 툼스톤", "오프셋 2, 키 없음"],
             work.Browser.Page.QuerySelectorAll("a.picture-record").Select(record => record.GetAttribute("aria-label")));
 
         var text = await OpenAsync(work, 0);

@@ -7,11 +7,15 @@ namespace KafkaQuiz.Web.Features.Labs.Pictures;
 /// <summary>How a record looks in its partition's row.</summary>
 /// <param name="Label">Up to three characters, so that colour is not all that tells keys apart.</param>
 /// <param name="Classes">CSS classes.</param>
-/// <param name="Description">Its tooltip and accessible name.</param>
+/// <param name="Description">Its tooltip.</param>
 internal sealed record RecordCell(string Label, string Classes, string Description)
 {
     /// <summary>The number of <c>key-N</c> classes in picture.css.</summary>
     private const int Colours = 11;
+
+    /// <summary>Begins with the label if that is an abbreviation, because voice control goes by the visible text (WCAG 2.5.3).</summary>
+    public string AccessibleName =>
+        Label.Any(char.IsLetterOrDigit) && !Description.Split(' ', ',').Contains(Label) ? $"{Label}: {Description}" : Description;
 
     public static RecordCell From(RecordPreview record, long highWatermark)
     {

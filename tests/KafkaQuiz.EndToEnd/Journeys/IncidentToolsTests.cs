@@ -25,10 +25,10 @@ public sealed class IncidentToolsTests(Chromium chromium, SharedServer shared)
         string pointedAt = await times.First.InnerTextAsync();
         Assert.Equal([pointedAt, pointedAt, pointedAt], await times.AllInnerTextsAsync());
 
-        // Before the incident, every partition has three replicas in sync.
+        // Before the incident, both replicas of every partition are in sync.
         await sliders.Last.PressAsync("Home");
         await Expect(times.First).Not.ToHaveTextAsync(pointedAt);
-        Assert.EndsWith("최소 크기 3, 복제 부족 0", await sliders.Last.GetAttributeAsync("aria-valuetext"), StringComparison.Ordinal);
+        Assert.EndsWith("최소 크기 2, 복제 부족 0", await sliders.Last.GetAttributeAsync("aria-valuetext"), StringComparison.Ordinal);
 
         await logsTab.ClickAsync();
         var lines = page.Locator(".log-lines p:not([hidden])");

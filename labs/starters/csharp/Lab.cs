@@ -29,7 +29,8 @@ static class Lab
     public static Message<string, byte[]> Process(Order order)
     {
         if (order.Amount >= 1_000_000) Thread.Sleep(9_000);
-        Console.WriteLine($"Processed order {order.Id}");
+        // A round may bring thousands of orders, which would flood the console.
+        if (order.Id <= 200 || order.Id % 1000 == 0) Console.WriteLine($"Processed order {order.Id}");
         return new() { Key = order.Customer, Value = Encoding.UTF8.GetBytes($"{order.Id},{order.Customer},{order.Amount},paid") };
     }
 

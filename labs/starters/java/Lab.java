@@ -41,7 +41,10 @@ final class Lab {
         if (order.amount() >= 1_000_000) {
             Thread.sleep(9_000);
         }
-        System.out.println("Processed order " + order.id());
+        // A round may bring thousands of orders, which would flood the console.
+        if (order.id() <= 200 || order.id() % 1000 == 0) {
+            System.out.println("Processed order " + order.id());
+        }
         return (order.id() + "," + order.customer() + "," + order.amount() + ",paid").getBytes(StandardCharsets.UTF_8);
     }
 

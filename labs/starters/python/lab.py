@@ -42,7 +42,9 @@ def process(order):
     """The business logic: returns the value of the result. A large order takes 9 seconds."""
     if order.amount >= 1_000_000:
         time.sleep(9)
-    print("Processed order", order.id)
+    # A round may bring thousands of orders, which would flood the console.
+    if order.id <= 200 or order.id % 1000 == 0:
+        print("Processed order", order.id)
     return f"{order.id},{order.customer},{order.amount},paid".encode("utf-8")
 
 

@@ -1,6 +1,7 @@
 // Keeps an incident's settings, logs and steps up to date while they are in view. Without it, reloading the page does.
 import { startTimeCursor } from "./incident-charts.js";
 import { showLogs, startLogFilter } from "./incident-logs.js";
+import { words } from "./lab-picture.js";
 
 const REFRESH_MILLISECONDS = 5000;
 
@@ -37,13 +38,30 @@ export function keepIncidentPanels() {
   });
   for (const part of parts) {
     appearance.observe(part);
-    part.addEventListener("input", (event) => formOf(event)?.setAttribute("data-edited", ""));
-    part.addEventListener("sent", (event) => {
-      formOf(event)?.removeAttribute("data-edited");
-      refresh(true);
+    part.addEventListener("input", (event) => {
+      formOf(event)?.setAttribute("data-edited", "");
+      part.querySelector("[data-applied]")?.remove();
+    });
+    part.addEventListener("sent", async (event) => {
+      const sent = formOf(event);
+      sent?.removeAttribute("data-edited");
+      const index = [...part.querySelectorAll("form")].findIndex((form) => form === sent);
+      await refresh(true);
+      confirmApplied(part.querySelectorAll("form")[index]);
     });
   }
   setInterval(() => refresh(false), REFRESH_MILLISECONDS);
+}
+
+/** @param {HTMLFormElement | undefined} form */
+function confirmApplied(form) {
+  const badge = document.createElement("span");
+  badge.className = "badge good";
+  badge.dataset.applied = "";
+  badge.setAttribute("role", "status");
+  badge.textContent = words("적용했습니다", "Applied");
+  form?.querySelector("[data-applied]")?.remove();
+  form?.querySelector(".actions")?.append(badge);
 }
 
 /** @param {Event} event */

@@ -65,6 +65,12 @@ async function openLab(page) {
   await page.locator("#transcript", { hasText: "Created topic" }).waitFor();
   await page.locator(".lab-task[data-state=done]").nth(1).waitFor();
   await page.locator(".picture-partition").first().waitFor();
+  const keyed = "--reader-property parse.key=true --reader-property key.separator=:";
+  const orders = ["kim", "lee", "park", "choi", "jung", "kang", "yoon", "kim", "park", "lee", "han", "kim"].map(key => `${key}:1\\n`).join("");
+  await commandLine.fill(`printf '${orders}' | kafka-console-producer.sh --bootstrap-server ${broker} --topic ${topic} ${keyed}`);
+  await commandLine.press("Enter");
+  await page.locator("a.picture-record").nth(11).waitFor();
+  await page.locator("#terminal-1:not([data-busy])").waitFor();
   await commandLine.fill(`kafka-topics.sh --bootstrap-server ${broker} --describe --topic ${topic}`);
   await commandLine.press("Enter");
   await page.locator("#transcript", { hasText: "Partition: 5" }).waitFor();

@@ -31,8 +31,10 @@ export function keepTasks(events, status) {
       status.textContent = progressText() ?? "";
     }
     const hasMovedOn = taskOf(currentTask()) !== before.task || result !== before.result;
-    // After the story has made room. A learner who is writing an answer in this column keeps their place.
-    if (hasMovedOn && !(isTyping() && document.activeElement?.closest("#answers"))) requestAnimationFrame(() => showTask(currentTask()));
+    // A learner who is writing an answer in this column keeps their place.
+    if (!hasMovedOn || (isTyping() && document.activeElement?.closest("#answers"))) return;
+    // The story makes room in a ResizeObserver, which runs after the next frame's callbacks. Scrolling before that would overshoot.
+    requestAnimationFrame(() => requestAnimationFrame(() => showTask(currentTask())));
   }
 
   events?.addEventListener("tasks", (event) => update(parse(/** @type {MessageEvent} */ (event).data)));

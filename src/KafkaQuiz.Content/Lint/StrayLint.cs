@@ -1,5 +1,6 @@
 using KafkaQuiz.Content.Notes;
 using KafkaQuiz.Content.Plans;
+using KafkaQuiz.Content.Scenes;
 
 namespace KafkaQuiz.Content.Lint;
 
@@ -15,7 +16,7 @@ internal static class StrayLint
     public static IEnumerable<Fault> Check(string root)
     {
         var read = ContentLoader.BankFiles(root).Concat(NoteFiles.Files(root)).Concat(ContentLoader.LabFiles(root).SelectMany(Lab))
-            .Concat(PlanReader.Files(root))
+            .Concat(PlanReader.Files(root)).Concat(SceneReader.Files(root))
             .Append(Path.Combine(root, "questions", "course.yaml")).Append(Path.Combine(root, "questions", "glossary.yaml")).ToHashSet(StringComparer.Ordinal);
         return from folder in new[] { "questions", "labs" }.Select(name => Path.Combine(root, name)).Where(Directory.Exists)
                from file in Directory.EnumerateFiles(folder, "*", SearchOption.AllDirectories)

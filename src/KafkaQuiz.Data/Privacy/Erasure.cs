@@ -50,12 +50,12 @@ public static class Erasure
         members.RemoveAll(kept.Contains);
         await MarkAsLeftAsync(database, members, now, cancellationToken);
         await EraseMembersAsync(database, members, context, cancellationToken);
-        // A release may have been waiting for one of the erased attempts.
-        foreach (var classId in classes) await AssignmentSchedule.UpdateWithheldAsync(new ContextStatements(database), classId, now);
         await KeepCountedAsync(database, user, assigned, cancellationToken);
         await database.Set<WaitingMail>().Where(mail => mail.PersonId == user).ExecuteDeleteAsync(cancellationToken);
         await InstructorLabErasure.DeleteOwnedAsync(database, user, cancellationToken);
         await database.Users.Where(row => row.Id == user).ExecuteDeleteAsync(cancellationToken);
+        // A release may have been waiting for an attempt in progress. Beside kept work, such an attempt goes only with its user.
+        foreach (var classId in classes) await AssignmentSchedule.UpdateWithheldAsync(new ContextStatements(database), classId, now);
     }
 
     /// <summary>The same where no listener needs to hear of a result that changes.</summary>

@@ -174,6 +174,21 @@ public sealed class CombinedFeatureTests(TermSite host) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_release_stops_waiting_for_a_deleted_account_whose_earlier_attempt_is_kept_for_marking()
+    {
+        await _term.SitAsync(First, Column.Exam, "A");
+        await _term.SitAsync(Second, Column.Exam, "A", "아직 채점하지 않은 답");
+        await _term.StartAsync(Second, Column.Exam);
+        await _term.ReleaseExamAsync();
+        var exam = _term.Assignments[Column.Exam];
+        Assert.Null(await _term.Course.ResultAsync(exam, First.Member, First.Student));
+
+        await _term.DeleteAccountAsync(Second);
+
+        Assert.Equal(50, await _term.Course.ResultAsync(exam, First.Member, First.Student));
+    }
+
+    [Fact]
     public async Task A_key_corrected_together_with_a_rewritten_distractor_is_regraded_once_the_meaning_is_confirmed()
     {
         await _term.SitAsync(First, Column.Exam, "B");

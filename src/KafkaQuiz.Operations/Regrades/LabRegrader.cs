@@ -215,7 +215,8 @@ public sealed class LabRegrader(KafkaQuizDbContext database, LabDefinition? lab,
         // What no regrade on record gave stays, whatever is undone.
         int given = all.FindLastIndex(again => again.RegradeId is null);
         var first = given < 0 ? null : all[given];
-        var since = first?.At ?? seen.StartedAt;
+        // Not since that row: an earlier undo may have written it while a regrade in force did not reach the removed learner.
+        var since = seen.StartedAt;
         var gave = all.Skip(given + 1).Select(again => again.RegradeId).ToHashSet();
         var (withIt, withoutIt) = (first, first);
         var runs = await database.Set<RegradeRun>().AsNoTracking()

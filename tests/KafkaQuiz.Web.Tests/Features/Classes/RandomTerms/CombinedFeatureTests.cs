@@ -253,6 +253,22 @@ public sealed class CombinedFeatureTests(TermSite host) : IAsyncLifetime
         Assert.Equal(100, await LabAsync(First));
     }
 
+    [Fact]
+    public async Task Undoing_a_lab_regrade_keeps_another_that_a_restored_learner_had_missed()
+    {
+        await _term.GradeLabAsync(First, partitions: 6);
+        var siteWide = await _term.RegradeLabAsync(isSiteWide: true);
+        var ofClass = await _term.RegradeLabAsync();
+        await _term.DecideAsync(HttpMethod.Delete, $"{_term.Course.Page}/members/{First.Member}");
+        await _term.RegradeLabAsync();
+        await _term.UndoAsync(siteWide);
+        await _term.Course.PostAsync($"/members/{First.Member}/restore");
+
+        await _term.UndoAsync(ofClass);
+
+        Assert.Equal(100, await LabAsync(First));
+    }
+
     [Theory]
     [InlineData(true)]
     [InlineData(false)]

@@ -229,6 +229,8 @@ internal sealed class TermModel
             Attempts.RemoveAll(attempt => attempt.Owner == learner && attempt.Column == column && !(isWaiting && attempt.IsSubmitted));
         }
 
+        // Lab work that had not counted yet, because the class was locked, goes with the account.
+        learner.LabWork.Clear();
         learner.IsDeleted = true;
     }
 

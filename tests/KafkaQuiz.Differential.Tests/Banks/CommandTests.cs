@@ -82,15 +82,17 @@ public sealed class CommandTests(ClusterPair clusters, KafkaTools tools)
             var prepared = await RunAsync(before);
             if (prepared.Code != 0)
                 return $"What has to come before it failed: {CommandProof.Line(before, command)}\n{prepared.Output}{prepared.Errors}";
+            await MetadataBarrier.PassAsync(clusters);
         }
         if (proof.Beside is not null)
             await tools.StartAsync("beside", Words(proof.Beside), CommandProof.LastRecord);
         var run = proof.GoesOn
             ? await tools.StartAsync("command", line.At(servers))
             : await tools.RunAsync(line.At(servers), CommandProof.Line(proof.Input ?? "", command), proof.Until);
+        await MetadataBarrier.PassAsync(clusters);
         var expected = CommandProof.Expression(proof.Shows, command);
         var shown = proof.After is null ? run : await RunAsync(proof.After);
-        // A broker takes note of a change a moment after the answer to who made it.
+        // Groups and a node that has just started take a moment of their own.
         for (int again = 0; again < 50 && proof.After is not null && !IsShown(); again++)
             shown = await RunAsync(proof.After);
         if (proof.Beside is not null)

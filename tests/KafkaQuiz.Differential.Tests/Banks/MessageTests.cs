@@ -36,7 +36,11 @@ public sealed class MessageTests(ClusterPair clusters, KafkaTools tools)
         }
         await tools.EndAsync("member");
 
-        Task<ToolRun> RunAsync(string line, string? input = null) => tools.RunAsync(ToolLine.Read(line)!.At(servers), input);
+        async Task<ToolRun> RunAsync(string line, string? input = null)
+        {
+            await MetadataBarrier.PassAsync(clusters);
+            return await tools.RunAsync(ToolLine.Read(line)!.At(servers), input);
+        }
     }
 
     /// <summary>Fails unless both the question and Kafka say it.</summary>

@@ -34,12 +34,7 @@ public static class KeptLabResults
     public static async ValueTask<List<KeptLabResult>> FindAsync(IReadTransaction database, IReadOnlyList<Assignment> labs)
     {
         if (labs is not [{ ClassId: var classId }, ..]) return [];
-        var kept = await database.QueryAsync(
-            Kept,
-            row => (Lab: row.GetGuid(0), Member: row.GetGuid(1)),
-            classId,
-            (int)GradeChangeKind.KeptAtUnlock,
-            (int)AssignmentKind.Lab);
+        var kept = await ReadKeptAsync(database, classId);
         if (kept.Count == 0) return [];
 
         var roster = await ResultRows.MembersAsync(database, classId);
@@ -53,6 +48,10 @@ public static class KeptLabResults
 
         return found;
     }
+
+    /// <summary>Whether a result is still the one that was kept, so that <see cref="FindAsync"/> lists it if the work differs.</summary>
+    internal static async ValueTask<bool> IsKeptAsync(IReadTransaction database, Assignment assignment, Guid memberId) =>
+        assignment.Kind == AssignmentKind.Lab && (await ReadKeptAsync(database, assignment.ClassId)).Contains((assignment.Id, memberId));
 
     /// <summary>Those of some members' results that differ from what their work earns now.</summary>
     internal static async ValueTask<List<(AssignmentStanding Standing, int? Expected)>> CompareAsync(
@@ -74,4 +73,7 @@ public static class KeptLabResults
 
         return outdated;
     }
+
+    private static ValueTask<List<(Guid Lab, Guid Member)>> ReadKeptAsync(IReadTransaction database, Guid classId) => database.QueryAsync(
+        Kept, row => (row.GetGuid(0), row.GetGuid(1)), classId, (int)GradeChangeKind.KeptAtUnlock, (int)AssignmentKind.Lab);
 }

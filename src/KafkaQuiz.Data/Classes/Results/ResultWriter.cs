@@ -156,7 +156,7 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
         await RefuseIfLockedAsync(database, assignment, edit);
         if (await ResultRows.MemberAsync(database, memberId) is not { } member) return;
         var before = await ResultRows.StandingAsync(database, assignment.Id, memberId) ?? Empty(assignment, memberId);
-        var after = await SettleAsync(database, assignment, member, before, before, ResultCause.Decision, edit.At);
+        var after = await SettleAsync(database, assignment, member, before, before, ResultCause.Decision, edit.At, isAskedFor: true);
         if (after.Earned != before.Earned) await ResultRows.History.InsertAsync(database, edit.ToEntry(after));
     }
 
@@ -239,6 +239,7 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
     /// <param name="stored">The standing as the database has it now.</param>
     /// <param name="cause">Why it is counted.</param>
     /// <param name="at">The server's time.</param>
+    /// <param name="isAskedFor">Whether the staff asked for this very recount, and not for something that entails it.</param>
     private async ValueTask<AssignmentStanding> SettleAsync(
         IWriteTransaction database,
         Assignment assignment,
@@ -246,7 +247,8 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
         AssignmentStanding? before,
         AssignmentStanding stored,
         ResultCause cause,
-        DateTimeOffset at)
+        DateTimeOffset at,
+        bool isAskedFor = false)
     {
         // Nobody has a result of a draft. A lab that was done earlier counts once the draft is published.
         if (assignment.IsDraft) return stored;
@@ -255,6 +257,11 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
         // The work of an erased member is gone, so the result stays as it is.
         if (member.ErasedAt is null && assignment.Kind != AssignmentKind.Offline) await CountAsync(database, assignment, member, standing);
         if (!ResultRows.AreEqual(stored, standing) && await IsFrozenAsync(database, assignment, cause)) standing = stored.Copy();
+
+        // An edit, a comment or a move on the roster must not apply what the lock kept out. A new grading or regrade is about the work.
+        bool isSideEffect = !isAskedFor && cause is (ResultCause.Decision or ResultCause.Enrolment);
+        if (isSideEffect && standing.Earned != stored.Earned && await KeptLabResults.IsKeptAsync(database, assignment, member.Id))
+            standing = stored.Copy();
 
         bool isNews = before is null || (before.InForce, before.Excused) != (standing.InForce, standing.Excused);
         // Other systems keep the result of an earlier attempt until the new one is marked.

@@ -292,6 +292,24 @@ public sealed class CombinedFeatureTests(TermSite host) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_lab_result_that_was_kept_at_unlocking_outlasts_an_extension_and_follows_a_new_grading()
+    {
+        await _term.GradeLabAsync(First, partitions: 6);
+        await _term.GradeLabAsync(Second, partitions: 6);
+        await _term.FinaliseAsync();
+        await _term.RegradeLabAsync(isSiteWide: true);
+        await _term.UnlockAsync();
+
+        string own = $"{_term.Address(Column.Lab)}/members/{First.Member}";
+        await _term.DecideAsync(HttpMethod.Put, own, new { dueAt = _term.Day(400), why = Term.Why });
+        await _term.GradeLabAsync(Second, partitions: 6);
+
+        Assert.Equal((50m, 100m), (await LabAsync(First), await LabAsync(Second)));
+        Assert.Equal([First.Member], await _term.ApplyLabResultsAsync());
+        Assert.Equal(100m, await LabAsync(First));
+    }
+
+    [Fact]
     public async Task A_deadline_stands_in_the_zone_of_the_class_on_the_pages_that_also_have_it_in_a_form()
     {
         await _term.Course.PutAsync("", new { timeZone = "America/New_York" });

@@ -63,44 +63,60 @@ internal sealed partial class Learner(Uri server, string chapter) : IDisposable
     /// <summary>One whole quiz: start, answers as <paramref name="scenario"/> says, submit. The next request is sent when the one before is answered.</summary>
     public async Task TakeQuizAsync(Scenario scenario, CancellationToken cancellationToken)
     {
+        var quiz = await StartAsync(cancellationToken);
+        await (scenario == Scenario.OnePage ? SaveAllAsync(quiz, cancellationToken) : SaveEachAsync(quiz, cancellationToken));
+        await SubmitAsync(quiz, cancellationToken);
+    }
+
+    public Task GetAsync(string path, CancellationToken cancellationToken) =>
+        http.GetStringAsync(new Uri(path, UriKind.Relative), cancellationToken);
+
+    public async Task<Quiz> StartAsync(CancellationToken cancellationToken)
+    {
         using var started = await SendAsync(HttpMethod.Post, "/api/v1/attempts", start, Start, cancellationToken);
-        string attempt = "/api/v1/attempts/" + started.RootElement.GetProperty("attempt").GetProperty("id").GetString();
-        var items = started.RootElement.GetProperty("items");
-        if (scenario == Scenario.OnePage)
-        {
-            byte[] all = Body(json =>
-            {
-                json.WriteStartArray("responses");
-                foreach (var item in items.EnumerateArray())
-                {
-                    json.WriteStartObject();
-                    json.WriteNumber("position", item.GetProperty("position").GetInt32());
-                    WriteAnswer(json, item);
-                    json.WriteEndObject();
-                }
+        string address = "/api/v1/attempts/" + started.RootElement.GetProperty("attempt").GetProperty("id").GetString();
+        return new Quiz(address, started.RootElement.GetProperty("items").Clone());
+    }
 
-                json.WriteEndArray();
-            });
-            using var saved = await SendAsync(HttpMethod.Post, attempt + "/responses", all, Save, cancellationToken);
-            Check(saved, items.GetArrayLength());
-        }
-        else
+    public async Task SaveAllAsync(Quiz quiz, CancellationToken cancellationToken)
+    {
+        byte[] all = Body(json =>
         {
-            foreach (var item in items.EnumerateArray())
+            json.WriteStartArray("responses");
+            foreach (var item in quiz.Items.EnumerateArray())
             {
-                byte[] one = Body(json => WriteAnswer(json, item));
-                using var saved = await SendAsync(HttpMethod.Put, $"{attempt}/responses/{item.GetProperty("position").GetInt32()}", one, Save, cancellationToken);
-                Check(saved, 1);
+                json.WriteStartObject();
+                json.WriteNumber("position", item.GetProperty("position").GetInt32());
+                WriteAnswer(json, item);
+                json.WriteEndObject();
             }
-        }
 
-        using var submitted = await SendAsync(HttpMethod.Post, attempt + "/submit", null, Submit, cancellationToken);
+            json.WriteEndArray();
+        });
+        using var saved = await SendAsync(HttpMethod.Post, quiz.Address + "/responses", all, Save, cancellationToken);
+        Check(saved, quiz.Items.GetArrayLength());
+    }
+
+    public async Task SubmitAsync(Quiz quiz, CancellationToken cancellationToken)
+    {
+        using var submitted = await SendAsync(HttpMethod.Post, quiz.Address + "/submit", null, Submit, cancellationToken);
         if (submitted.RootElement.GetProperty("attempt").GetProperty("points").ValueKind != JsonValueKind.String)
             throw new InvalidOperationException("The submitted attempt has no points.");
         Attempts++;
     }
 
     public void Dispose() => http.Dispose();
+
+    private async Task SaveEachAsync(Quiz quiz, CancellationToken cancellationToken)
+    {
+        foreach (var item in quiz.Items.EnumerateArray())
+        {
+            byte[] one = Body(json => WriteAnswer(json, item));
+            string address = $"{quiz.Address}/responses/{item.GetProperty("position").GetInt32()}";
+            using var saved = await SendAsync(HttpMethod.Put, address, one, Save, cancellationToken);
+            Check(saved, 1);
+        }
+    }
 
     private static void WriteAnswer(Utf8JsonWriter json, JsonElement item)
     {
@@ -143,4 +159,7 @@ internal sealed partial class Learner(Uri server, string chapter) : IDisposable
 
     [GeneratedRegex("name=\"__RequestVerificationToken\"[^>]*value=\"([^\"]+)\"")]
     private static partial Regex FormToken();
+
+    /// <summary>An attempt that has been started, with its questions as the API sent them.</summary>
+    public sealed record Quiz(string Address, JsonElement Items);
 }

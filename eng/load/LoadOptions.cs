@@ -39,10 +39,12 @@ internal sealed record LoadOptions(Uri? Url, int Learners, int Seconds, int? Rat
                                hall: 실제 시험처럼 대기실, 1분 안에 시작, 약 30초마다 답 하나. 브라우저가 보내는 요청만 보냄
                                      a real exam: waiting room, a start within a minute, an answer about every 30 s, only a browser's requests
                                targets: exam, page, hall의 목표와 측정값을 표 하나로 / one table of exam, page and hall against their targets
+                               costs: 퀴즈의 요청마다 드는 CPU 시간과 할당량. --engine postgresql이면 SQL 문의 수도
+                                      CPU time and allocations of each request of a quiz; with --engine postgresql its statements too
                                scaling: 엔진 비교, DB 시간, 1,000명과 3,000명(또는 --learners)의 시험을 표 하나로. 20분 이상 걸림
                                         one table: both engines, database time, exams of 1,000 and 3,000 (or --learners); over 20 minutes
-          --baseline FOLDER    빌드된 다른 버전. scaling과 targets는 그것과 비교하고, exam과 live는 그 서버에서 실행
-                               a built checkout of another version: scaling and targets compare with it, exam and live run on it
+          --baseline FOLDER    빌드된 다른 버전. scaling과 targets는 그것과 비교하고, exam, live, costs는 그 서버에서 실행
+                               a built checkout of another version: scaling and targets compare with it, exam, live and costs run on it
           --chapter N          어느 장의 퀴즈인지 / whose quiz   (4)
           --engines            page와 one을 SQLite와 PostgreSQL에서 차례로 / page and one on SQLite, then on a PostgreSQL that it starts
           --json               결과를 JSON으로 / the report as JSON
@@ -125,6 +127,8 @@ internal sealed record LoadOptions(Uri? Url, int Learners, int Seconds, int? Rat
 
     public bool IsTargets => Scenarios is [Scenario.Targets];
 
+    public bool IsCosts => Scenarios is [Scenario.Costs];
+
     public bool IsExam => Scenarios is [Scenario.Exam or Scenario.Live or Scenario.Hall];
 
     public bool IsHall => Scenarios is [Scenario.Hall];
@@ -185,6 +189,7 @@ internal sealed record LoadOptions(Uri? Url, int Learners, int Seconds, int? Rat
                 "--scenario" when value is "scaling" => options with { Scenarios = [Scenario.Scaling] },
                 "--scenario" when value is "hall" => options with { Scenarios = [Scenario.Hall] },
                 "--scenario" when value is "targets" => options with { Scenarios = [Scenario.Targets] },
+                "--scenario" when value is "costs" => options with { Scenarios = [Scenario.Costs] },
                 "--engine" when value is "both" => options,
                 "--engine" when TargetsRun.AllEngines.Contains(value) => options with { Engines = [value] },
                 "--rows" when value.Split(',').All(TargetsRun.AllRows.Contains) => options with { Rows = value.Split(',') },
@@ -212,7 +217,7 @@ internal sealed record LoadOptions(Uri? Url, int Learners, int Seconds, int? Rat
             or { Scenarios: [Scenario.Home or Scenario.Gradebook or Scenario.Analysis or Scenario.Roster] } or { IsExam: true };
         // Its classes come into the database of a server that was started for it.
         isOdd |= options is { Url: not null, Scenarios: [Scenario.Gradebook or Scenario.Analysis or Scenario.Roster] };
-        isOdd |= options.IsScaling || options.IsTargets
+        isOdd |= options.IsScaling || options.IsTargets || options.IsCosts
             ? options.Url is not null || options.ComparesEngines || options.Json
             : options is { Baseline: not null, IsExam: false } or { Baseline: not null, IsHall: true };
         isOdd |= options is { IsExam: false, IsTargets: false } and ({ IsCold: true } or { OpensIn: not null } or { UsesLms: true });
@@ -283,4 +288,7 @@ internal enum Scenario
 
     /// <summary>The targets of a large exam in one table (<see cref="TargetsRun"/>).</summary>
     Targets,
+
+    /// <summary>What each request of a quiz costs the server (<see cref="RequestCosts"/>).</summary>
+    Costs,
 }

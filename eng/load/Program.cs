@@ -25,7 +25,7 @@ Console.CancelKeyPress += (_, pressed) =>
     pressed.Cancel = true;
     stop.Cancel();
 };
-await using var server = options is { Url: null, IsExam: false, IsScaling: false, IsTargets: false, ComparesEngines: false }
+await using var server = options is { Url: null, IsExam: false, IsScaling: false, IsTargets: false, IsCosts: false, ComparesEngines: false }
     ? await ServerProcess.StartAsync("", stop.Token)
     : null;
 if (server is not null) Console.Error.WriteLine($"server {server.Url} (pid {server.Id})");
@@ -34,6 +34,12 @@ try
 {
     if (options.IsScaling) return await ScalingRun.RunAsync(options, stop.Token) ? 0 : 1;
     if (options.IsTargets) return await TargetsRun.RunAsync(options, stop.Token) ? 0 : 1;
+
+    if (options.IsCosts)
+    {
+        await RequestCosts.RunAsync(options, stop.Token);
+        return 0;
+    }
 
     if (options.IsExam)
     {

@@ -50,9 +50,9 @@ internal sealed partial class ServerProcess : IAsyncDisposable
     }
 
     /// <summary>How long the current process has spent compiling, waits for a core included (<see cref="StartupHook"/>).</summary>
-    public TimeSpan JitTime => new(long.Parse(File.ReadAllText(JitFile), CultureInfo.InvariantCulture));
+    public TimeSpan JitTime => new(ReadCounter(0));
 
-    private string JitFile => Path.Combine(data.FullName, "jit-time");
+    private string CountersFile => Path.Combine(data.FullName, "runtime-counters");
 
     /// <summary>The last lines that the server wrote.</summary>
     public string LastLog
@@ -96,6 +96,13 @@ internal sealed partial class ServerProcess : IAsyncDisposable
         throw new InvalidOperationException("빈 데이터베이스가 아닙니다. 관리자가 이미 있습니다. / Name an empty database: this one has an administrator.");
     }
 
+    /// <summary>The bytes that the current process has allocated. It waits for the next report of <see cref="StartupHook"/>.</summary>
+    public async Task<long> ReadAllocatedBytesAsync(CancellationToken cancellationToken)
+    {
+        await Task.Delay(2 * StartupHook.Interval, cancellationToken);
+        return ReadCounter(1);
+    }
+
     /// <summary>kill -9: no handler of the process runs.</summary>
     public async Task KillAsync()
     {
@@ -126,6 +133,8 @@ internal sealed partial class ServerProcess : IAsyncDisposable
         process.Dispose();
         data.Delete(recursive: true);
     }
+
+    private long ReadCounter(int index) => long.Parse(File.ReadAllText(CountersFile).Split(' ')[index], CultureInfo.InvariantCulture);
 
     private async Task UntilReadyAsync(CancellationToken cancellationToken)
     {
@@ -166,7 +175,7 @@ internal sealed partial class ServerProcess : IAsyncDisposable
                 // It may hold a password, which others could read among the arguments.
                 ["KAFKAQUIZ_DATABASE"] = database,
                 ["DOTNET_STARTUP_HOOKS"] = typeof(StartupHook).Assembly.Location,
-                [StartupHook.FileVariable] = JitFile,
+                [StartupHook.FileVariable] = CountersFile,
             },
         })!;
         started.OutputDataReceived += (_, line) => Keep(line.Data);

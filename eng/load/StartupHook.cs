@@ -1,13 +1,14 @@
-using System.Globalization;
 using System.Runtime;
 
 /// <summary>
 /// Runs inside each server that this tool starts (<c>DOTNET_STARTUP_HOOKS</c>), and keeps a file up to date with the runtime's JIT
-/// counter. So it measures an older build too. The runtime requires this class name, without a namespace.
+/// and allocation counters. So it measures an older build too. The runtime requires this class name, without a namespace.
 /// </summary>
 internal static class StartupHook
 {
-    public const string FileVariable = "LOAD_JIT_FILE";
+    public const string FileVariable = "LOAD_COUNTERS_FILE";
+
+    public static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
 
     public static void Initialize()
     {
@@ -21,9 +22,9 @@ internal static class StartupHook
     {
         while (true)
         {
-            File.WriteAllText(file + ".new", JitInfo.GetCompilationTime().Ticks.ToString(CultureInfo.InvariantCulture));
+            File.WriteAllText(file + ".new", FormattableString.Invariant($"{JitInfo.GetCompilationTime().Ticks} {GC.GetTotalAllocatedBytes()}"));
             File.Move(file + ".new", file, overwrite: true);
-            Thread.Sleep(250);
+            Thread.Sleep(Interval);
         }
     }
 }

@@ -26,6 +26,7 @@ public sealed class PostgreSqlTap : IAsyncDisposable
     private readonly Task _accepting;
     private volatile TaskCompletionSource? _thawed;
     private int _roundTrips;
+    private int _statements;
     private int _resets;
     private int _conflicts;
     private int _parses;
@@ -48,6 +49,9 @@ public sealed class PostgreSqlTap : IAsyncDisposable
         Interlocked.Exchange(ref _conflicts, 0),
         Interlocked.Exchange(ref _parses, 0),
         Interlocked.Exchange(ref _cancelRequests, 0));
+
+    /// <summary>How many statements were run since the last call, those that begin and end transactions included.</summary>
+    public int TakeStatements() => Interlocked.Exchange(ref _statements, 0);
 
     /// <summary>From now on connections are accepted and stay open, but nothing passes.</summary>
     public void Freeze() => _thawed = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -129,6 +133,7 @@ public sealed class PostgreSqlTap : IAsyncDisposable
         }
 
         if (type is 'S' or 'Q') Interlocked.Increment(ref _roundTrips);
+        if (type is 'E' or 'Q') Interlocked.Increment(ref _statements);
         if (type == 'P') Interlocked.Increment(ref _parses);
         if (type == 'Q' && (body.IndexOf("DISCARD"u8) >= 0 || body.IndexOf("RESET"u8) >= 0)) Interlocked.Increment(ref _resets);
         if (type == '\0' && BinaryPrimitives.ReadInt32BigEndian(body) == CancelRequestCode) Interlocked.Increment(ref _cancelRequests);

@@ -40,10 +40,8 @@ public sealed record Blueprint(int Count, IReadOnlyDictionary<string, decimal> S
     /// <param name="lastAsked">When the learner was last asked a question, by its id; null for nobody in particular.</param>
     public IReadOnlyList<Question> Draw(IEnumerable<Question> questions, ulong seed, IReadOnlyDictionary<string, DateTimeOffset>? lastAsked = null)
     {
-        var banks = SeededOrder.Shuffle(questions.Where(question => Sections.ContainsKey(question.Section)).DistinctBy(question => question.Id), seed, question => question.Id)
-            .GroupBy(question => question.Section, StringComparer.Ordinal)
-            .ToDictionary(bank => bank.Key, bank => ToCandidates(bank, lastAsked), StringComparer.Ordinal);
-        var left = Allocate(banks.ToDictionary(bank => bank.Key, bank => CountAll(bank.Value), StringComparer.Ordinal), seed);
+        var banks = GroupBySection(questions, seed, lastAsked);
+        var left = Allocate(banks.ToDictionary(bank => bank.Key, bank => bank.Value.Count, StringComparer.Ordinal), seed);
 
         var drawn = new List<Question>();
         var crowd = new Crowd(Levels);
@@ -62,22 +60,43 @@ public sealed record Blueprint(int Count, IReadOnlyDictionary<string, decimal> S
         return [.. SeededOrder.Shuffle(drawn, seed, question => "place of " + question.Id)];
     }
 
-    // Questions of one kind and level crowd alike, so a pick compares only the first of each such group, however large the bank is.
-    private static List<Queue<Candidate>> ToCandidates(
-        IEnumerable<Question> shuffled, IReadOnlyDictionary<string, DateTimeOffset>? lastAsked) =>
-    [
-        .. shuffled.Select((question, index) => new Candidate(question, lastAsked?.GetValueOrDefault(question.Id) ?? default, index))
-            .GroupBy(candidate => (candidate.Question.Kind, candidate.Question.Level))
-            .Select(group => new Queue<Candidate>(group.OrderBy(candidate => candidate.LastAsked))),
-    ];
-
-    private static int CountAll(List<Queue<Candidate>> groups) => groups.Sum(group => group.Count);
-
-    private static Question TakeBest(List<Queue<Candidate>> groups, Crowd crowd)
+    private Dictionary<string, List<Candidate>> GroupBySection(
+        IEnumerable<Question> questions, ulong seed, IReadOnlyDictionary<string, DateTimeOffset>? lastAsked)
     {
-        var best = groups.Where(group => group.Count > 0)
-            .MinBy(group => (group.Peek().LastAsked, crowd.Around(group.Peek().Question), group.Peek().ShuffledIndex))!;
-        return best.Dequeue().Question;
+        var banks = new Dictionary<string, List<Candidate>>(StringComparer.Ordinal);
+        var ids = new HashSet<string>(StringComparer.Ordinal);
+        foreach (var question in questions)
+        {
+            if (!Sections.ContainsKey(question.Section) || !ids.Add(question.Id)) continue;
+            if (!banks.TryGetValue(question.Section, out var bank)) banks[question.Section] = bank = [];
+            long lastAskedTicks = lastAsked?.GetValueOrDefault(question.Id).UtcTicks ?? 0;
+            bank.Add(new Candidate(question, question.Kind, question.Level, lastAskedTicks, SeededOrder.Key(seed, question.Id)));
+        }
+
+        return banks;
+    }
+
+    /// <summary>A quiz takes few of a bank's questions, so looking for each costs less than sorting the bank.</summary>
+    private static Question TakeBest(List<Candidate> bank, Crowd crowd)
+    {
+        int best = 0;
+        for (int at = 1; at < bank.Count; at++)
+        {
+            if (ComesBefore(bank[at], bank[best], crowd)) best = at;
+        }
+
+        var question = bank[best].Question;
+        bank.RemoveAt(best);
+        return question;
+    }
+
+    private static bool ComesBefore(Candidate one, Candidate other, Crowd crowd)
+    {
+        if (one.LastAskedTicks != other.LastAskedTicks) return one.LastAskedTicks < other.LastAskedTicks;
+        long crowding = crowd.Around(one.Kind, one.Level) - crowd.Around(other.Kind, other.Level);
+        if (crowding != 0) return crowding < 0;
+        if (one.SeededKey != other.SeededKey) return one.SeededKey < other.SeededKey;
+        return string.CompareOrdinal(one.Question.Id, other.Question.Id) < 0;
     }
 
     /// <summary>How many questions each section gives: by weight with the largest remainders, never more than it has.</summary>
@@ -109,7 +128,7 @@ public sealed record Blueprint(int Count, IReadOnlyDictionary<string, decimal> S
         return given;
     }
 
-    private sealed record Candidate(Question Question, DateTimeOffset LastAsked, int ShuffledIndex);
+    private readonly record struct Candidate(Question Question, QuestionKind Kind, Level Level, long LastAskedTicks, ulong SeededKey);
 
     /// <summary>How many of each kind and level were drawn so far. Whole numbers, so that equals are equal.</summary>
     private sealed class Crowd
@@ -129,7 +148,7 @@ public sealed record Blueprint(int Count, IReadOnlyDictionary<string, decimal> S
             ofLevel[(int)question.Level]++;
         }
 
-        /// <summary>How crowded the question's kind and level are.</summary>
-        public long Around(Question question) => (ofKind[(int)question.Kind] * Unit) + (ofLevel[(int)question.Level] * costOfLevel[(int)question.Level]);
+        /// <summary>How crowded a question's kind and level are.</summary>
+        public long Around(QuestionKind kind, Level level) => (ofKind[(int)kind] * Unit) + (ofLevel[(int)level] * costOfLevel[(int)level]);
     }
 }

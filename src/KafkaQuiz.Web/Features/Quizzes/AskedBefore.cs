@@ -12,17 +12,17 @@ internal sealed class AskedBefore
     /// <summary>Attempts that are looked at where one chapter is asked: about as many as it takes to meet every question of a large one.</summary>
     private const int OfChapter = 15;
 
-    private readonly Dictionary<string, DateTimeOffset> _lastAsked = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, HashSet<ulong>> _seeds = new(StringComparer.Ordinal);
+    private readonly List<AskedVariant> _asked;
+    private readonly Dictionary<string, DateTimeOffset> _lastAsked;
 
     public static AskedBefore None { get; } = new([]);
 
     private AskedBefore(List<AskedVariant> asked)
     {
+        _asked = asked;
+        _lastAsked = new(asked.Count / 2, StringComparer.Ordinal);
         foreach (var one in asked)
         {
-            if (!_seeds.TryGetValue(one.QuestionId, out var seeds)) _seeds[one.QuestionId] = seeds = [];
-            seeds.Add(one.Seed);
             if (!_lastAsked.TryGetValue(one.QuestionId, out var last) || one.AskedAt > last) _lastAsked[one.QuestionId] = one.AskedAt;
         }
     }
@@ -37,5 +37,6 @@ internal sealed class AskedBefore
         scope.Length == 0 ? await AttemptReads.AskedAsync(state, learner, OfCourse) : await AttemptReads.AskedAsync(state, learner, OfChapter, scope.Split('.')[0]));
 
     /// <summary>Seeds of the variants of a question that were shown.</summary>
-    public ulong[] Seeds(string questionId) => _seeds.TryGetValue(questionId, out var seeds) ? [.. seeds] : [];
+    public ulong[] Seeds(string questionId) =>
+        _lastAsked.ContainsKey(questionId) ? [.. _asked.FindAll(one => one.QuestionId == questionId).Select(one => one.Seed).Distinct()] : [];
 }

@@ -118,8 +118,10 @@ internal sealed class PreparedStatement : IDisposable
 
     private int BindTime(int place, DateTime time)
     {
-        Span<byte> text = stackalloc byte[32];
-        time.TryFormat(text, out int length, @"yyyy\-MM\-dd HH\:mm\:ss.FFFFFFF", CultureInfo.InvariantCulture);
-        return raw.sqlite3_bind_text(_statement, place, text[..length]);
+        // EF Core writes "yyyy-MM-dd HH:mm:ss.FFFFFFF". The round-trip format has the same digits, and is many times quicker than a custom one.
+        Span<byte> text = stackalloc byte[27];
+        DateTime.SpecifyKind(time, DateTimeKind.Unspecified).TryFormat(text, out _, "O", CultureInfo.InvariantCulture);
+        text[10] = (byte)' ';
+        return raw.sqlite3_bind_text(_statement, place, text.TrimEnd((byte)'0').TrimEnd((byte)'.'));
     }
 }

@@ -8,6 +8,25 @@ namespace KafkaQuiz.Data.Tests.Reading;
 public sealed class SnapshotReadsTests(TemporaryDatabase database) : DatabaseReaderTests(database), IClassFixture<TemporaryDatabase>
 {
     protected override void IsRefusedToWrite(Exception fault) => Assert.Equal(8, Assert.IsType<SqliteException>(fault).SqliteErrorCode); // SQLITE_READONLY
+
+    [Theory]
+    [InlineData(0, "2020-10-20 10:30:00")]
+    [InlineData(10, "2020-10-20 10:30:00.000001")]
+    [InlineData(1_200_000, "2020-10-20 10:30:00.12")]
+    [InlineData(100_000_000, "2020-10-20 10:30:10")]
+    public void A_time_is_stored_as_the_text_that_EF_Core_compares_it_with(long ticks, string text)
+    {
+        var time = new DateTime(2020, 10, 20, 10, 30, 0, DateTimeKind.Utc).AddTicks(ticks);
+        using var connection = new SqliteConnection("Data Source=:memory:");
+        connection.Open();
+        using var command = connection.CreateCommand();
+        command.CommandText = "SELECT @p1";
+        command.Parameters.AddWithValue("@p1", time);
+        using var statement = new Sqlite.PreparedStatement(connection.Handle!, "SELECT @p1", values: 1);
+
+        Assert.Equal(text, command.ExecuteScalar());
+        Assert.Equal([text], statement.Query(row => row.GetString(0), [time]));
+    }
 }
 
 public sealed class RepeatableReadsTests(PostgreSqlDatabase database) : DatabaseReaderTests(database), IClassFixture<PostgreSqlDatabase>

@@ -37,4 +37,25 @@ public sealed class RefreshingProtectionTests
 
         Assert.Equal(1, _read);
     }
+
+    [Fact]
+    public void A_cookie_that_was_read_before_is_still_refused_if_altered_for_another_purpose_or_once_its_key_is_gone()
+    {
+        const string Cookies = "Microsoft.AspNetCore.Authentication.Cookies.CookieAuthenticationMiddleware";
+        var restored = new EphemeralDataProtectionProvider();
+        _keys.AddRange([new EphemeralDataProtectionProvider(), restored]);
+        var protection = Protection();
+        var protector = protection.CreateProtector(Cookies, "session");
+        byte[] cookie = protector.Protect([1]);
+
+        Array.Clear(protector.Unprotect(cookie));
+        Array.Clear(protector.Unprotect(cookie));
+        Assert.Equal([1], protector.Unprotect(cookie));
+        Assert.ThrowsAny<CryptographicException>(() => protector.Unprotect([.. cookie[..^1], (byte)~cookie[^1]]));
+        Assert.ThrowsAny<CryptographicException>(() => protection.CreateProtector(Cookies, "second factor").Unprotect(cookie));
+
+        _names[0] = "restored";
+        Assert.Equal([2], protector.Unprotect(restored.CreateProtector(Cookies, "session").Protect([2])));
+        Assert.ThrowsAny<CryptographicException>(() => protector.Unprotect(cookie));
+    }
 }

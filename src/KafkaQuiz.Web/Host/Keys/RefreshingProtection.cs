@@ -43,11 +43,11 @@ internal sealed class RefreshingProtection(Func<IDataProtectionProvider> open, F
 
     private sealed class Protector(RefreshingProtection owner, string[] purposes) : IDataProtector
     {
-        private volatile Tuple<Keys, IDataProtector>? _last;
+        private volatile BoundProtector? _last;
 
         public IDataProtector CreateProtector(string purpose) => new Protector(owner, [.. purposes, purpose]);
 
-        public byte[] Protect(byte[] plaintext) => With(owner.Current()).Protect(plaintext);
+        public byte[] Protect(byte[] plaintext) => With(owner.Current()).Inner.Protect(plaintext);
 
         public byte[] Unprotect(byte[] protectedData)
         {
@@ -76,12 +76,23 @@ internal sealed class RefreshingProtection(Func<IDataProtectionProvider> open, F
             }
         }
 
-        private IDataProtector With(Keys keys)
+        private BoundProtector With(Keys keys)
         {
-            if (_last is { } last && last.Item1 == keys) return last.Item2;
-            var protector = keys.Provider.CreateProtector(purposes);
-            _last = new(keys, protector);
-            return protector;
+            if (_last is { } last && last.Keys == keys) return last;
+            var recent = RecentPlaintexts.IsUsefulFor(purposes[0]) ? new RecentPlaintexts(TimeProvider.System) : null;
+            return _last = new BoundProtector(keys, keys.Provider.CreateProtector(purposes), recent);
+        }
+    }
+
+    /// <summary>A protector for one reading of the keys, so that what it remembers goes when the keys are replaced.</summary>
+    private sealed record BoundProtector(Keys Keys, IDataProtector Inner, RecentPlaintexts? Recent)
+    {
+        public byte[] Unprotect(byte[] protectedData)
+        {
+            if (Recent?.Find(protectedData) is { } known) return known;
+            byte[] plaintext = Inner.Unprotect(protectedData);
+            Recent?.Add(protectedData, plaintext);
+            return plaintext;
         }
     }
 }

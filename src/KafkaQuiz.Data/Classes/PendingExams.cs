@@ -15,7 +15,7 @@ public static class PendingExams
     /// <summary>Another class's exam counts from this long before it opens, so that next term's copy hides nothing in this term.</summary>
     private static readonly TimeSpan OtherClassLeadTime = TimeSpan.FromDays(30);
 
-    private const string IsExam = """(assignment."Minutes" > 0 OR assignment."AccessCode" <> '')""";
+    private const string IsExamSql = """(assignment."Minutes" > 0 OR assignment."AccessCode" <> '')""";
 
     private const string HasNotOpened = """assignment."OpensAt" > @p2""";
 
@@ -28,7 +28,7 @@ public static class PendingExams
         SELECT assignment."Id", assignment."ClassId", assignment."IsDraft", assignment."Questions", assignment."ClosesAt"
         FROM "Classes" AS class CROSS JOIN "Assignments" AS assignment
         WHERE class."ArchivedAt" IS NULL AND assignment."ClassId" = class."Id" AND assignment."Questions" <> ''
-            AND ({WithheldAssignments.Condition("@p2")} OR ({IsExam} AND {isSecret}))
+            AND ({WithheldAssignments.Condition("@p2")} OR ({IsExamSql} AND {isSecret}))
             AND NOT EXISTS (
                 SELECT 1 FROM "ClassMembers" AS member
                 WHERE member."ClassId" = class."Id" AND member."UserId" = @p1 AND {Enrolments.IsStaffSql})
@@ -75,12 +75,15 @@ public static class PendingExams
         JOIN "Assignments" AS assignment ON assignment."ClassId" = class."Id"
         LEFT JOIN "AssignmentStandings" AS standing ON standing."AssignmentId" = assignment."Id" AND standing."MemberId" = member."Id"
         WHERE member."UserId" = @p1 AND {Enrolments.IsLearnerSql} AND assignment."Questions" <> '' AND {PublishedAssignments.Rule}
-            AND {IsExam} AND assignment."Release" = {(int)ResultRelease.AtOnce}
+            AND {IsExamSql} AND assignment."Release" = {(int)ResultRelease.AtOnce}
             AND (assignment."OpensAt" IS NULL OR assignment."OpensAt" <= @p2)
             AND CASE WHEN assignment."Attempts" = 0 THEN 1 ELSE assignment."Attempts" + COALESCE(standing."MoreAttempts", 0) END > (
                 SELECT COUNT(assigned."HandedInAt") FROM "AssignedAttempts" AS assigned
                 WHERE assigned."AssignmentId" = assignment."Id" AND assigned."MemberId" = member."Id")
         """;
+
+    /// <summary>A time limit or an access code makes an assignment an exam. <see cref="IsExamSql"/> is the same for queries.</summary>
+    public static bool IsExam(Assignment assignment) => assignment.Minutes > 0 || assignment.AccessCode.Length > 0;
 
     /// <summary>
     /// The exams that a class's work could give away: its own, and those that somebody can still sit in a class with the same

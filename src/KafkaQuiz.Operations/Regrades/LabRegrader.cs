@@ -215,15 +215,16 @@ public sealed class LabRegrader(KafkaQuizDbContext database, LabDefinition? lab,
         // What no regrade on record gave stays, whatever is undone.
         int given = all.FindLastIndex(again => again.RegradeId is null);
         var first = given < 0 ? null : all[given];
-        // Not since that row: an earlier undo may have written it while a regrade in force did not reach the removed learner.
-        var since = seen.StartedAt;
         var gave = all.Skip(given + 1).Select(again => again.RegradeId).ToHashSet();
         var (withIt, withoutIt) = (first, first);
         var runs = await database.Set<RegradeRun>().AsNoTracking()
             .Where(run => run.Kind == RegradeKind.Lab && run.Subject == undone.Subject && (run.UndoneAt == null || run.Id == undone.Id)).OrderBy(run => run.At).ThenBy(run => run.Id).ToListAsync(cancel);
         foreach (var run in runs)
         {
-            if (!gave.Contains(run.Id) && !(run.At > since && await Of(run.Subject, run.ClassId).AnyAsync(one => one.Id == look.Id, cancel))) continue;
+            // Regrades older than `first` count too: an undo may have written that row while they did not reach a removed learner.
+            bool applies = gave.Contains(run.Id)
+                || (run.At > seen.StartedAt && await Of(run.Subject, run.ClassId).AnyAsync(one => one.Id == look.Id, cancel));
+            if (!applies) continue;
             var by = await LabOfAsync(run, cancel);
             withIt = Next(run, by, seen with { Latest = withIt });
             if (run.Id != undone.Id) withoutIt = Next(run, by, seen with { Latest = withoutIt });

@@ -22,8 +22,8 @@ internal sealed class WaitingRoom(ClassAccess access, AssignedWorks works, OwnMe
     /// <summary>How long before its exam a room opens. It is also how much longer the access code can be guessed.</summary>
     public static readonly TimeSpan OpensBefore = TimeSpan.FromHours(1);
 
-    /// <summary>Only an assignment with a time limit or an access code has a waiting room.</summary>
-    public static bool IsExam(Assignment assignment) => assignment.Minutes > 0 || assignment.AccessCode.Length > 0;
+    /// <summary>Only an exam has a waiting room.</summary>
+    public static bool IsExam(Assignment assignment) => PendingExams.IsExam(assignment);
 
     public static bool IsOpen(Assignment assignment, DateTimeOffset now) =>
         IsExam(assignment) && now < assignment.OpensAt && assignment.OpensAt - now <= OpensBefore;

@@ -45,6 +45,7 @@ internal sealed record LoadOptions(Uri? Url, int Learners, int Seconds, int? Rat
                                         one table: both engines, database time, exams of 1,000 and 3,000 (or --learners); over 20 minutes
           --baseline FOLDER    빌드된 다른 버전. scaling과 targets는 그것과 비교하고, exam, live, costs는 그 서버에서 실행
                                a built checkout of another version: scaling and targets compare with it, exam, live and costs run on it
+                               설치된 kafkaquiz의 경로도 됨 / the path of an installed kafkaquiz works too
           --chapter N          어느 장의 퀴즈인지 / whose quiz   (4)
           --engines            page와 one을 SQLite와 PostgreSQL에서 차례로 / page and one on SQLite, then on a PostgreSQL that it starts
           --json               결과를 JSON으로 / the report as JSON
@@ -117,7 +118,7 @@ internal sealed record LoadOptions(Uri? Url, int Learners, int Seconds, int? Rat
     /// <summary>Of <see cref="Scenario.Targets"/>: how often each side of a comparison runs.</summary>
     public int Rounds { get; init; } = 3;
 
-    /// <summary>A built checkout of another version: to compare with, or to hold an exam on.</summary>
+    /// <summary>A built checkout of another version, or an installed <c>kafkaquiz</c>: to compare with, or to hold an exam on.</summary>
     public string? Baseline { get; init; }
 
     /// <summary>Of an exam: reads the processor time of its <see cref="Database"/>.</summary>
@@ -196,7 +197,7 @@ internal sealed record LoadOptions(Uri? Url, int Learners, int Seconds, int? Rat
                 "--rounds" when Number(value, 9) is { } number => options with { Rounds = number },
                 "--opens-in" when value is "0" => options with { OpensIn = 0 },
                 "--opens-in" when Number(value, 600) is { } number => options with { OpensIn = number },
-                "--baseline" when Directory.Exists(value) => options with { Baseline = Path.GetFullPath(value) },
+                "--baseline" when Path.Exists(value) => options with { Baseline = Path.GetFullPath(value) },
                 "--nodes" when Number(value, 9) is { } number => options with { Nodes = number },
                 "--database" when IsHere(value) => options with { Database = value },
                 _ => null,

@@ -68,7 +68,7 @@ internal sealed partial class ServerProcess : IAsyncDisposable
     public static Task<ServerProcess> StartAsync(string database, CancellationToken cancellationToken) =>
         StartAsync(database, checkout: null, cancellationToken);
 
-    /// <summary>The same with the server of another built checkout; null for this one.</summary>
+    /// <summary>The same with the server of another built checkout, or with an installed <c>kafkaquiz</c>; null for this one.</summary>
     public static async Task<ServerProcess> StartAsync(string database, string? checkout, CancellationToken cancellationToken)
     {
         var server = new ServerProcess(new Uri($"http://127.0.0.1:{ServerPorts.Next()}"), database, checkout ?? Root());
@@ -160,12 +160,9 @@ internal sealed partial class ServerProcess : IAsyncDisposable
 
     private Process Start()
     {
-        string output = Path.GetRelativePath(Path.Combine(Root(), "eng", "load"), AppContext.BaseDirectory);
-        string server = Path.Combine(root, "src", "KafkaQuiz.Web", output, "KafkaQuiz.Web.dll");
-        if (!File.Exists(server)) throw new FileNotFoundException("서버를 먼저 빌드하세요. / Build the server first: dotnet build -c Release src/KafkaQuiz.Web", server);
         string[] limits = keepsLimits ? [] : ["--rate-limit", "0"];
-        string[] arguments = [server, "--listen", Url.ToString().TrimEnd('/'), "--data", data.FullName, "--content", root, .. limits];
-        var started = Process.Start(new ProcessStartInfo("dotnet", arguments)
+        string[] command = [.. FindCommand(), "--listen", Url.ToString().TrimEnd('/'), "--data", data.FullName, .. limits];
+        var started = Process.Start(new ProcessStartInfo(command[0], command[1..])
         {
             RedirectStandardOutput = true,
             RedirectStandardError = true,
@@ -183,6 +180,16 @@ internal sealed partial class ServerProcess : IAsyncDisposable
         started.BeginOutputReadLine();
         started.BeginErrorReadLine();
         return started;
+    }
+
+    private string[] FindCommand()
+    {
+        // An installed package brings its own content.
+        if (File.Exists(root)) return [root, "serve"];
+        string output = Path.GetRelativePath(Path.Combine(Root(), "eng", "load"), AppContext.BaseDirectory);
+        string server = Path.Combine(root, "src", "KafkaQuiz.Web", output, "KafkaQuiz.Web.dll");
+        if (!File.Exists(server)) throw new FileNotFoundException("서버를 먼저 빌드하세요. / Build the server first: dotnet build -c Release src/KafkaQuiz.Web", server);
+        return ["dotnet", server, "--content", root];
     }
 
     private void Keep(string? line)

@@ -63,6 +63,8 @@ public class Chromium : IAsyncDisposable
                 [
                     "--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
                     "--disable-component-update", "--disable-sync",
+                    // Pages live for a moment, so V8's optimising compilers and parallel collection cost more CPU time than they save.
+                    "--js-flags=--max-opt=1 --single-threaded-gc",
                     // Blocks third-party cookies, as Safari does by default.
                     "--test-third-party-cookie-phaseout",
                 ],

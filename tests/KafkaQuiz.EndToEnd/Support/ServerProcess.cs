@@ -31,12 +31,15 @@ internal sealed class ServerProcess : IAsyncDisposable
     /// <summary>Starts the server over <paramref name="data"/> and waits until it is ready.</summary>
     /// <param name="port">The port to listen at; 0 takes a free one.</param>
     /// <param name="runtimeConfig">A runtimeconfig.json to use in place of the built one.</param>
+    /// <param name="isLongLived">Whether it serves many tests, so that optimising its hot methods early pays off.</param>
     public static Task<ServerProcess> StartAsync(
-        string data, CancellationToken cancel, int port = 0, IReadOnlyDictionary<string, string>? environment = null, string? runtimeConfig = null)
+        string data, CancellationToken cancel, int port = 0, IReadOnlyDictionary<string, string>? environment = null,
+        string? runtimeConfig = null, bool isLongLived = false)
     {
         if (port == 0) port = FreePort();
         var address = new Uri($"http://127.0.0.1:{port}");
         var start = Command(data, address.ToString().TrimEnd('/'), runtimeConfig);
+        if (!isLongLived) TestKit.ShortLivedProcess.OptimiseLate(start);
         foreach (var (name, value) in environment ?? new Dictionary<string, string>()) start.Environment[name] = value;
         ShareCourse(data);
         return StartAsync(start, address, cancel);

@@ -14,7 +14,7 @@ public sealed class SharedServer : IAsyncDisposable
 
     public SharedServer()
     {
-        _server = new(() => ServerProcess.StartAsync(Data, CancellationToken.None));
+        _server = new(() => ServerProcess.StartAsync(Data, CancellationToken.None, isLongLived: true));
         _administrator = new(CreateAdministratorAsync);
     }
 

@@ -26,6 +26,7 @@ internal sealed class NodeProcess : IAsyncDisposable
         start.Environment["KAFKAQUIZ_DATA"] = _data.FullName;
         start.Environment["KAFKAQUIZ_DATABASE"] = database;
         start.Environment["KAFKAQUIZ_LISTEN"] = "http://127.0.0.1:0";
+        ShortLivedProcess.OptimiseLate(start);
 
         StartCounter.Record("servers");
         _process = Process.Start(start) ?? throw new InvalidOperationException("dotnet did not start.");

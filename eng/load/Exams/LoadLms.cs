@@ -1,5 +1,6 @@
 using System.Buffers.Text;
 using System.Net;
+using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
@@ -21,16 +22,19 @@ internal sealed class LoadLms : IAsyncDisposable
     private const string Course = "course";
 
     private readonly RSA key = RSA.Create(2048);
-    private readonly HttpListener listener = new();
-    private readonly string issuer = $"http://127.0.0.1:{ServerPorts.Next()}";
+
+    // Not HttpListener: its waits take no cancellation token, so nothing bounds its shutdown.
+    private readonly TcpListener listener = new(IPAddress.Loopback, 0);
+    private readonly CancellationTokenSource stopped = new();
+    private readonly string issuer;
     private readonly ExamClass exam;
     private readonly Task serving;
 
     public LoadLms(ExamClass exam)
     {
         this.exam = exam;
-        listener.Prefixes.Add(issuer + "/");
         listener.Start();
+        issuer = $"http://{listener.LocalEndpoint}";
         serving = ServeKeyAsync();
     }
 
@@ -80,8 +84,10 @@ internal sealed class LoadLms : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        listener.Close();
+        await stopped.CancelAsync();
         await serving;
+        listener.Dispose();
+        stopped.Dispose();
         key.Dispose();
     }
 
@@ -119,13 +125,22 @@ internal sealed class LoadLms : IAsyncDisposable
         var (n, e) = (Base64Url.EncodeToString(parameters.Modulus), Base64Url.EncodeToString(parameters.Exponent));
         var jwk = new { kty = "RSA", kid = "1", n, e };
         byte[] keys = JsonSerializer.SerializeToUtf8Bytes(new { keys = new[] { jwk } });
-        while (listener.IsListening)
+        string head = $"HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: {keys.Length}\r\nConnection: close\r\n\r\n";
+        byte[] response = [.. Encoding.ASCII.GetBytes(head), .. keys];
+        while (!stopped.IsCancellationRequested)
         {
             try
             {
-                (await listener.GetContextAsync()).Response.Close(keys, willBlock: false);
+                using var client = await listener.AcceptTcpClientAsync(stopped.Token);
+                using var request = new StreamReader(client.GetStream());
+                while (await request.ReadLineAsync(stopped.Token) is { Length: > 0 })
+                {
+                    // Every request gets the keys. Closing with its headers unread would reset the connection.
+                }
+
+                await request.BaseStream.WriteAsync(response, stopped.Token);
             }
-            catch (Exception fault) when (fault is HttpListenerException or ObjectDisposedException or InvalidOperationException)
+            catch (Exception fault) when (fault is IOException or SocketException or OperationCanceledException)
             {
                 // The run is over, or the server that asked was killed.
             }

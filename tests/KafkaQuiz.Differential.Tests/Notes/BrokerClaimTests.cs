@@ -218,7 +218,8 @@ public sealed class BrokerClaimTests(KafkaTools tools) : IAsyncDisposable
         Assert.Equal(inside, await AdvertisedAtAsync(inside));
         Assert.Equal(wrong, await AdvertisedAtAsync(outside));
 
-        var refused = new TaskCompletionSource();
+        // The test must not go on in the producer's callback thread: disposing the producer waits for that thread.
+        var refused = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         using var producer = new ProducerBuilder<Null, string>(new ProducerConfig { BootstrapServers = outside })
             .SetLogHandler((_, _) => { })
             .SetErrorHandler((_, error) =>

@@ -26,7 +26,8 @@ internal static class LaunchEndpoints
         // The LMS posts these forms. The state, which is tied to the browser, takes the place of an anti-forgery token.
         site.MapPost(LoginPath, (HttpContext http, IFormCollection form, BeginLaunch begin, LaunchRefusals refusals) =>
             LoginAsync(http, name => form[name], begin, refusals)).DisableAntiforgery();
-        site.MapPost(LaunchPath, LaunchAsync).DisableAntiforgery();
+        // A class launches its exam together, and each launch writes. Unqueued, they time out waiting for the database.
+        site.MapPost(LaunchPath, LaunchAsync).DisableAntiforgery().Queued();
     }
 
     private static async Task<IResult> LoginAsync(

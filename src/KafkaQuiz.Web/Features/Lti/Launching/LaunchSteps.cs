@@ -37,7 +37,8 @@ internal sealed class LaunchSteps(
     public static void Map(IEndpointRouteBuilder site)
     {
         var launch = site.MapGroup("/lti/launches/{id:guid}");
-        launch.MapGet("", (HttpContext http, Guid id, LaunchSteps steps) => steps.HandleAsync(http, id, "", FormCollection.Empty));
+        launch.MapGet("", (HttpContext http, Guid id, LaunchSteps steps) => steps.HandleAsync(http, id, "", FormCollection.Empty))
+            .Queued();
         MapStep(launch, "account");
         MapStep(launch, "link").RequireRateLimiting(RateLimits.SignIn).QueuedForHashing();
         MapStep(launch, "class");

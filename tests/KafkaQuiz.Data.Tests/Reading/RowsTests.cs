@@ -1,8 +1,10 @@
+using KafkaQuiz.Data.Accounts;
 using KafkaQuiz.Data.Attempts;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Data.Events;
 using KafkaQuiz.Data.Labs;
+using KafkaQuiz.Data.Lti;
 using KafkaQuiz.Data.Mail;
 using KafkaQuiz.Data.Privacy;
 using KafkaQuiz.Data.Reading;
@@ -40,6 +42,12 @@ public sealed class RowsTests(TemporaryDatabase database) : IClassFixture<Tempor
         Same(RegradeRows.Requests);
         Same(AccessRows.Records);
         Same(MailWrites.Waiting);
+        Same(LaunchStatements.Registrations);
+        Same(LaunchStatements.Courses);
+        Same(LaunchStatements.Members);
+        Same(LaunchStatements.Launches);
+        Same(LaunchStatements.Nonces);
+        Same(SessionWrites.Sessions);
     }
 
     private void Same<T>(Rows<T> rows)

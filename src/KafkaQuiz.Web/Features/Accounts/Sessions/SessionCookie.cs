@@ -3,6 +3,7 @@ using KafkaQuiz.Data;
 using KafkaQuiz.Data.Accounts;
 using KafkaQuiz.Data.Engines;
 using KafkaQuiz.Data.Reading;
+using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Host;
 using KafkaQuiz.Web.Host.Paths;
 using Microsoft.AspNetCore.Authentication;
@@ -18,7 +19,9 @@ namespace KafkaQuiz.Web.Features.Accounts.Sessions;
 /// so that signing out, here or from another browser, counts at once and on every web node.
 /// </summary>
 /// <remarks>Nearly every request only reads; what the others need is taken from the request's services when they need it.</remarks>
-internal sealed class SessionCookie(IDatabaseReader reader, IDatabaseEngine engine, TimeProvider time, IOptions<IdentityOptions> identity) : CookieAuthenticationEvents
+internal sealed class SessionCookie(
+    IDatabaseReader reader, IDurableWriter writer, IDatabaseEngine engine, TimeProvider time, IOptions<IdentityOptions> identity)
+    : CookieAuthenticationEvents
 {
     public const string Name = "kq.session";
     public const string SessionClaim = "session";
@@ -67,8 +70,7 @@ internal sealed class SessionCookie(IDatabaseReader reader, IDatabaseEngine engi
         if (now - standing.LastSeenAt <= SeenIsWrittenEvery) return;
         await SeenTime.NoteAsync(
             engine,
-            brief => Database(context.HttpContext).Set<UserSession>().Where(row => row.Id == session)
-                .ExecuteUpdateAsync(set => set.SetProperty(row => row.LastSeenAt, now), brief),
+            brief => writer.WriteReadCommittedAsync(state => SessionWrites.SetLastSeenAsync(state, session, now), brief).WaitAsync(brief),
             context.HttpContext.RequestAborted);
     }
 
@@ -182,8 +184,9 @@ internal sealed class SessionCookie(IDatabaseReader reader, IDatabaseEngine engi
             Browser = browser.Length > UserSession.BrowserMaxLength ? browser[..UserSession.BrowserMaxLength] : browser,
         };
         var database = Database(http);
-        database.Add(session);
-        await database.SaveChangesAsync(http.RequestAborted);
+        // Signing in may be part of a transaction. Otherwise the sessions of a class that arrives together share their disk syncs.
+        if (database.Database.CurrentTransaction is not null) await database.InsertIfAbsentAsync(session, http.RequestAborted);
+        else await writer.WriteReadCommittedAsync(state => SessionWrites.Sessions.InsertAsync(state, session), http.RequestAborted);
         return session.Id;
     }
 

@@ -32,7 +32,12 @@ internal sealed class ExternalLogins(
 
     private static string TryAgain => T("계정을 연결하지 못했습니다. 다시 시도해 주세요.", "The account could not be linked. Please try again.");
 
-    public Task<User?> FindAccountAsync(ExternalLogin login) => users.FindByLoginAsync(login.Provider, login.Subject);
+    // Identity's FindByLoginAsync takes two queries, and a launch from an LMS asks three times.
+    public Task<User?> FindAccountAsync(ExternalLogin login) => (
+        from link in database.UserLogins
+        where link.LoginProvider == login.Provider && link.ProviderKey == login.Subject
+        join user in database.Users on link.UserId equals user.Id
+        select user).SingleOrDefaultAsync();
 
     /// <summary>Signs in to an account that the login is linked to, or whose password was just checked.</summary>
     public async Task<SignIn.Outcome> SignInAsync(HttpContext http, User user, ExternalLogin login)

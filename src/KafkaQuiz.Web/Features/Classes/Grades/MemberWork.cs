@@ -76,7 +76,7 @@ internal sealed class MemberWork(
     public async Task<WorkView?> HandleAsync(ClaimsPrincipal user, Guid classId, Guid assignmentId, Guid memberId, CancellationToken cancellationToken)
     {
         if (await access.FindAsync(user, classId, ClassAct.SeeWork, memberId, cancellationToken) is not { } seat) return null;
-        var assignment = await database.Set<Assignment>().AsNoTracking().SingleOrDefaultAsync(one => one.Id == assignmentId && one.ClassId == classId, cancellationToken);
+        var assignment = await rows.ReadAsync(state => ClassLookups.FindAssignmentAsync(state, classId, assignmentId), cancellationToken);
         if (assignment is null || !seat.Sees(assignment, hasWork: true) || await members.FindAsync(classId, memberId, cancellationToken) is not { } entry) return null;
         if (seat.IsStaff) entry = await members.FlagAsync(entry, cancellationToken);
         var standing = await database.Set<AssignmentStanding>().AsNoTracking().SingleOrDefaultAsync(one => one.AssignmentId == assignmentId && one.MemberId == memberId, cancellationToken)
@@ -99,7 +99,7 @@ internal sealed class MemberWork(
             foreach (var attempt in attempts.Where(attempt => waiting.Contains(attempt.Id))) attempt.Points = null;
         }
 
-        var devices = await database.Set<AttemptDevice>().AsNoTracking()
+        var devices = attemptIds.Count == 0 ? [] : await database.Set<AttemptDevice>().AsNoTracking()
             .Where(device => attemptIds.Contains(device.AttemptId)).OrderBy(device => device.FirstSeenAt).ToListAsync(cancellationToken);
         var decisions = await (
             from change in database.Set<GradeChange>().AsNoTracking()

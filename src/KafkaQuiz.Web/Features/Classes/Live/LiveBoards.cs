@@ -54,7 +54,7 @@ internal sealed class LiveBoards(IDatabaseReader reader, CurrentCourse course, I
 
     private async Task<LiveBoard?> WithWaitingRoomAsync(LiveBoard? board)
     {
-        if (board is null || !WaitingRoom.IsExam(board.Assignment)) return board;
+        if (board is null || !PendingExams.IsExam(board.Assignment)) return board;
         var present = await reader.ReadLatestAsync(
             state => WaitingRoomLeases.PresentAsync(state, board.Assignment.Id, board.At), CancellationToken.None);
         var rows = board.Rows

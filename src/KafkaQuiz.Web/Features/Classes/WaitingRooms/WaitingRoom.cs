@@ -22,11 +22,8 @@ internal sealed class WaitingRoom(ClassAccess access, AssignedWorks works, OwnMe
     /// <summary>How long before its exam a room opens. It is also how much longer the access code can be guessed.</summary>
     public static readonly TimeSpan OpensBefore = TimeSpan.FromHours(1);
 
-    /// <summary>Only an exam has a waiting room.</summary>
-    public static bool IsExam(Assignment assignment) => PendingExams.IsExam(assignment);
-
     public static bool IsOpen(Assignment assignment, DateTimeOffset now) =>
-        IsExam(assignment) && now < assignment.OpensAt && assignment.OpensAt - now <= OpensBefore;
+        PendingExams.IsExam(assignment) && now < assignment.OpensAt && assignment.OpensAt - now <= OpensBefore;
 
     /// <summary>Whether the room is open for this learner, who could start once the exam opens.</summary>
     public static bool IsOpen(AssignedWork work) =>
@@ -59,5 +56,6 @@ internal sealed class WaitingRoom(ClassAccess access, AssignedWorks works, OwnMe
     public async Task<WaitingRoomTime> ReadTimeAsync(ClaimsPrincipal user, AssignedWork work, CancellationToken cancellationToken) =>
         new(work.Now, work.Times.OpensAt, await messages.AtAssignmentAsync(user.UserId(), work.Assignment.Id, cancellationToken));
 
-    private static bool MayStart(AssignedWork work) => !work.Seat.IsStaff && IsExam(work.Assignment) && !work.IsRunning && work.MayBegin;
+    private static bool MayStart(AssignedWork work) =>
+        !work.Seat.IsStaff && PendingExams.IsExam(work.Assignment) && !work.IsRunning && work.MayBegin;
 }

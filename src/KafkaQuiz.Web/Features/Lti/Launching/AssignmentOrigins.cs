@@ -1,6 +1,7 @@
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Lti;
+using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Features.Classes;
 using Microsoft.EntityFrameworkCore;
 
@@ -9,7 +10,7 @@ namespace KafkaQuiz.Web.Features.Lti.Launching;
 /// <summary>
 /// Keeps links alive when an LMS course and its class are copied to the next term: the links still name the old assignments.
 /// </summary>
-internal sealed class AssignmentOrigins(KafkaQuizDbContext database) : IClassCopyListener
+internal sealed class AssignmentOrigins(KafkaQuizDbContext database, ContextReader reader) : IClassCopyListener
 {
     public async Task CopyAsync(ClassCopy copy, CancellationToken cancellationToken)
     {
@@ -27,12 +28,6 @@ internal sealed class AssignmentOrigins(KafkaQuizDbContext database) : IClassCop
     }
 
     /// <returns>The assignment of the class that has this id or was copied from it; null if there is none.</returns>
-    public Task<Assignment?> ResolveAsync(Guid classId, Guid linkedId, CancellationToken cancellationToken)
-    {
-        var copies = database.Set<LtiAssignmentOrigin>().Where(origin => origin.OriginalId == linkedId)
-            .Select(origin => origin.AssignmentId);
-        return database.Set<Assignment>().AsNoTracking().SingleOrDefaultAsync(
-            assignment => assignment.ClassId == classId && (assignment.Id == linkedId || copies.Contains(assignment.Id)),
-            cancellationToken);
-    }
+    public async Task<Assignment?> ResolveAsync(Guid classId, Guid linkedId, CancellationToken cancellationToken) =>
+        await reader.ReadAsync(state => LaunchStatements.FindAssignmentAsync(state, classId, linkedId), cancellationToken);
 }

@@ -1,8 +1,7 @@
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Accounts;
 using KafkaQuiz.Data.Lti;
+using KafkaQuiz.Data.Reading;
 using Microsoft.AspNetCore.WebUtilities;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Lti.Launching;
 
@@ -14,7 +13,7 @@ namespace KafkaQuiz.Web.Features.Lti.Launching;
 internal sealed record LaunchState(Guid Registration, string Nonce, string Browser, DateTimeOffset ExpiresAt);
 
 /// <summary>The first step of a launch: the LMS names itself, and the browser is sent back to it for an ID token.</summary>
-internal sealed class BeginLaunch(KafkaQuizDbContext database, SealedValues sealedValues, TimeProvider time)
+internal sealed class BeginLaunch(IDatabaseReader reader, SealedValues sealedValues, TimeProvider time)
 {
     private static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(10);
 
@@ -24,12 +23,15 @@ internal sealed class BeginLaunch(KafkaQuizDbContext database, SealedValues seal
         string? issuer, string? clientId, string? deploymentId, CancellationToken cancellationToken)
     {
         // Compared here, since PostgreSQL refuses some texts that a request can hold. There are only a few rows.
-        var candidates = await database.Set<LtiRegistration>().AsNoTracking().ToListAsync(cancellationToken);
+        var candidates = await reader.ReadLatestAsync(state => LaunchStatements.Registrations.ReadAsync(state, ""), cancellationToken);
         candidates.RemoveAll(row => row.Issuer != issuer || (!string.IsNullOrEmpty(clientId) && row.ClientId != clientId));
         if (candidates.Count > 1)
         {
-            var deployments = await database.Set<LtiDeployment>().AsNoTracking().ToListAsync(cancellationToken);
-            candidates.RemoveAll(row => !deployments.Exists(known => known.RegistrationId == row.Id && known.DeploymentId == deploymentId));
+            foreach (var row in candidates.ToList())
+            {
+                var known = await reader.ReadLatestAsync(state => LaunchStatements.DeploymentsAsync(state, row.Id), cancellationToken);
+                if (deploymentId is null || !known.Contains(deploymentId)) candidates.Remove(row);
+            }
         }
 
         return candidates.Count == 1 ? candidates[0] : null;

@@ -2,6 +2,7 @@ using KafkaQuiz.Data;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Lti;
 using KafkaQuiz.Data.Privacy;
+using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Sheets.Rosters;
 using KafkaQuiz.Web.Features.Classes;
@@ -16,7 +17,8 @@ namespace KafkaQuiz.Web.Features.Lti.Launching;
 internal sealed record LaunchEnrolment(ClassMember? Member, LtiProblem? Problem);
 
 /// <summary>Makes whoever launched a member of the linked class, in the roster entry that is theirs if there is one.</summary>
-internal sealed class EnrolFromLaunch(KafkaQuizDbContext database, JoinClass join, RosterChanges changes, TimeProvider time)
+internal sealed class EnrolFromLaunch(
+    KafkaQuizDbContext database, ContextReader reader, JoinClass join, RosterChanges changes, TimeProvider time)
 {
     /// <param name="launch">From a linked course, by somebody with a role in it.</param>
     /// <param name="userId">Their account.</param>
@@ -26,8 +28,8 @@ internal sealed class EnrolFromLaunch(KafkaQuizDbContext database, JoinClass joi
         PendingLaunch launch, Guid userId, bool hasConsented, CancellationToken cancellationToken)
     {
         // Nearly every launch is by somebody who is enrolled already. It needs no write.
-        var member = await Members(launch).SingleOrDefaultAsync(row => row.UserId == userId, cancellationToken);
-        var link = await Link(launch).AsNoTracking().SingleOrDefaultAsync(cancellationToken);
+        var (member, link) = await reader.ReadAsync(
+            state => LaunchStatements.FindMemberAsync(state, launch.Course!, userId, launch.Message.Subject), cancellationToken);
         bool isLinked = link is { DroppedAt: null } && link.MemberId == member?.Id;
         if (isLinked && member is not null && member.IsEnrolled() && !IsPromoted(member, launch)) return new(member, null);
         return await database.InOneTransactionAsync(() => EnrolAsync(launch, userId, hasConsented, cancellationToken), cancellationToken);

@@ -22,6 +22,7 @@ namespace KafkaQuiz.Web.Features.Lti.Launching;
 /// </summary>
 internal sealed class LaunchAccounts(
     KafkaQuizDbContext database,
+    IDurableWriter writer,
     UserManager<User> users,
     ExternalLogins logins,
     ChangeRole changeRole,
@@ -84,9 +85,8 @@ internal sealed class LaunchAccounts(
     public async Task RenewSessionAsync(ClaimsPrincipal user, CancellationToken cancellationToken)
     {
         if (await users.GetUserAsync(user) is not { PasswordHash: null, TwoFactorEnabled: false }) return;
-        var (id, now) = (user.FindSessionId(), time.GetUtcNow());
-        await database.Set<UserSession>().Where(session => session.Id == id)
-            .ExecuteUpdateAsync(set => set.SetProperty(session => session.CreatedAt, now), cancellationToken);
+        if (user.FindSessionId() is not { } session) return;
+        await writer.WriteReadCommittedAsync(state => SessionWrites.RenewAsync(state, session, time.GetUtcNow()), cancellationToken);
     }
 
     private async Task<bool> IsAddressTakenAsync(string email) => email.Length > 0 && await users.FindByAddressAsync(email) is not null;

@@ -26,8 +26,8 @@ internal static class LaunchEndpoints
         // The LMS posts these forms. The state, which is tied to the browser, takes the place of an anti-forgery token.
         site.MapPost(LoginPath, (HttpContext http, IFormCollection form, BeginLaunch begin, LaunchRefusals refusals) =>
             LoginAsync(http, name => form[name], begin, refusals)).DisableAntiforgery();
-        // A class launches its exam together, and each launch writes. Unqueued, they time out waiting for the database.
-        site.MapPost(LaunchPath, LaunchAsync).DisableAntiforgery().Queued();
+        // Only the steps after it are queued: a token expires while it waits, and an LMS's slow key server would hold up every launch.
+        site.MapPost(LaunchPath, LaunchAsync).DisableAntiforgery();
     }
 
     private static async Task<IResult> LoginAsync(

@@ -38,7 +38,7 @@ internal sealed class LinkCourse(
         ClaimsPrincipal user, PendingLaunch launch, CourseChoice choice, CancellationToken cancellationToken)
     {
         // The form was sent twice, or a colleague was quicker.
-        if (await launches.CourseOf(launch).AnyAsync(cancellationToken)) return [];
+        if (await launches.IsLinkedAsync(launch, cancellationToken)) return [];
         var chosen = await ChooseClassAsync(user, choice, cancellationToken);
         if (chosen.Value is not { } classroom) return chosen.Errors ?? new("", T("수업을 선택해 주세요.", "Choose a class."));
 

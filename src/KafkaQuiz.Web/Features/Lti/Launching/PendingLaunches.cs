@@ -1,9 +1,9 @@
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Accounts;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Lti;
+using KafkaQuiz.Data.Reading;
+using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Accounts.SignInMethods;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Lti.Launching;
 
@@ -24,7 +24,7 @@ internal sealed record PendingLaunch(Guid Id, DateTimeOffset ExpiresAt, LtiRegis
 /// <summary>
 /// Keeps launches across the pages that ask for consent or a choice. Only the browser that began a launch can go on with it.
 /// </summary>
-internal sealed class PendingLaunches(KafkaQuizDbContext database, SealedValues sealedValues, TimeProvider time)
+internal sealed class PendingLaunches(ContextReader reader, IDurableWriter writer, SealedValues sealedValues, TimeProvider time)
 {
     private static readonly TimeSpan Lifetime = TimeSpan.FromHours(1);
 
@@ -36,10 +36,6 @@ internal sealed class PendingLaunches(KafkaQuizDbContext database, SealedValues 
         var now = time.GetUtcNow();
         string data = sealedValues.Seal(new StoredLaunch(registration.Id, browser, message));
         string person = Convert.ToBase64String(Secret.Hash($"{browser} {registration.Id} {message.Subject}"));
-
-        // Otherwise the browser's history would lead this person into a launch that the previous one left unfinished.
-        await database.Set<LtiLaunch>().Where(launch => launch.Browser == browser && launch.Person != person)
-            .ExecuteDeleteAsync(cancellationToken);
         var row = new LtiLaunch
         {
             Id = Guid.CreateVersion7(now),
@@ -48,37 +44,38 @@ internal sealed class PendingLaunches(KafkaQuizDbContext database, SealedValues 
             Person = person,
             ExpiresAt = now + Lifetime,
         };
-        database.Add(row);
-        await database.SaveChangesAsync(cancellationToken);
+        await writer.WriteReadCommittedAsync(database => LaunchStatements.AddAsync(database, row), cancellationToken);
         return row.Id;
     }
 
     /// <returns>Null where it has expired, is finished, belongs to another browser, or its registration was turned off.</returns>
     public async Task<PendingLaunch?> FindAsync(Guid id, string? browser, CancellationToken cancellationToken)
     {
-        var now = time.GetUtcNow();
-        var row = await database.Set<LtiLaunch>().AsNoTracking()
-            .SingleOrDefaultAsync(launch => launch.Id == id && launch.ExpiresAt > now, cancellationToken);
+        var row = await reader.ReadAsync(state => LaunchStatements.FindAsync(state, id, time.GetUtcNow()), cancellationToken);
         if (row is null || sealedValues.Open<StoredLaunch>(row.ProtectedData) is not { } stored || stored.Browser != browser) return null;
 
-        var registration = await database.Set<LtiRegistration>().AsNoTracking()
-            .SingleOrDefaultAsync(known => known.Id == stored.Registration && known.DisabledAt == null, cancellationToken);
-        if (registration is null) return null;
-
-        var launch = new PendingLaunch(id, row.ExpiresAt, registration, stored.Message);
-        if (await CourseOf(launch).AsNoTracking().SingleOrDefaultAsync(cancellationToken) is not { } course) return launch;
-        var classroom = await database.Set<Classroom>().AsNoTracking()
-            .SingleAsync(linked => linked.Id == course.ClassId, cancellationToken);
-        return launch with { Course = course, Class = classroom };
+        var (registration, (course, classroom)) = await reader.ReadAsync(
+            state => state.BatchAsync(
+                () => LaunchStatements.FindRegistrationAsync(state, stored.Registration),
+                () => FindCourseAsync(state, stored.Registration, stored.Message)),
+            cancellationToken);
+        if (registration is not { DisabledAt: null }) return null;
+        return new PendingLaunch(id, row.ExpiresAt, registration, stored.Message) { Course = course, Class = classroom };
     }
 
-    public IQueryable<LtiCourse> CourseOf(PendingLaunch launch) => database.Set<LtiCourse>().Where(course =>
-        course.RegistrationId == launch.Registration.Id
-        && course.DeploymentId == launch.Message.DeploymentId
-        && course.ContextId == launch.Message.ContextId);
+    /// <summary>Whether the launch's course is linked to a class by now.</summary>
+    public async Task<bool> IsLinkedAsync(PendingLaunch launch, CancellationToken cancellationToken)
+    {
+        var found = await reader.ReadAsync(state => FindCourseAsync(state, launch.Registration.Id, launch.Message), cancellationToken);
+        return found.Course is not null;
+    }
 
     public Task FinishAsync(PendingLaunch launch, CancellationToken cancellationToken) =>
-        database.Set<LtiLaunch>().Where(row => row.Id == launch.Id).ExecuteDeleteAsync(cancellationToken);
+        writer.WriteReadCommittedAsync(database => LaunchStatements.FinishAsync(database, launch.Id), cancellationToken);
+
+    private static ValueTask<(LtiCourse? Course, Classroom? Class)> FindCourseAsync(
+        IReadTransaction state, Guid registration, LaunchMessage message) =>
+        LaunchStatements.FindCourseAsync(state, registration, message.DeploymentId, message.ContextId);
 
     private sealed record StoredLaunch(Guid Registration, string Browser, LaunchMessage Message);
 }

@@ -1,8 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Lti;
-using Microsoft.EntityFrameworkCore;
+using KafkaQuiz.Data.Reading;
 using Microsoft.IdentityModel.JsonWebTokens;
 using Microsoft.IdentityModel.Tokens;
 
@@ -13,7 +12,7 @@ internal sealed record ValidatedLaunch(LtiRegistration? Registration, LaunchMess
 
 /// <summary>Checks what an LMS posts to the launch address (1EdTech Security Framework 1.0, 5.1.3).</summary>
 internal sealed class ValidateLaunch(
-    KafkaQuizDbContext database, SealedValues sealedValues, PlatformKeys keys, Nonces nonces, TimeProvider time)
+    IDatabaseReader reader, SealedValues sealedValues, PlatformKeys keys, Nonces nonces, TimeProvider time)
 {
     private const int ClockSkewSeconds = 120;
 
@@ -23,8 +22,11 @@ internal sealed class ValidateLaunch(
     public async Task<ValidatedLaunch> HandleAsync(IFormCollection form, string? browser, CancellationToken cancellationToken)
     {
         if (sealedValues.Open<LaunchState>(form["state"]) is not { } state) return new(null, null, LaunchProblems.State);
-        var registration = await database.Set<LtiRegistration>().AsNoTracking()
-            .SingleOrDefaultAsync(row => row.Id == state.Registration, cancellationToken);
+        var (registration, deployments) = await reader.ReadLatestAsync(
+            database => database.BatchAsync(
+                () => LaunchStatements.FindRegistrationAsync(database, state.Registration),
+                () => LaunchStatements.DeploymentsAsync(database, state.Registration)),
+            cancellationToken);
         if (registration is null) return new(null, null, LaunchProblems.Disabled);
         if (registration.DisabledAt is not null) return Refuse(LaunchProblems.Disabled);
         if (state.Browser != browser) return Refuse(LaunchProblems.State);
@@ -41,9 +43,7 @@ internal sealed class ValidateLaunch(
 
         var (message, malformed) = LaunchMessage.Read(claims, registration);
         if (message is null) return Refuse(malformed!);
-        bool isDeployed = await database.Set<LtiDeployment>()
-            .AnyAsync(row => row.RegistrationId == registration.Id && row.DeploymentId == message.DeploymentId, cancellationToken);
-        if (!isDeployed) return Refuse(LaunchProblems.UnknownDeployment(message.DeploymentId));
+        if (!deployments.Contains(message.DeploymentId)) return Refuse(LaunchProblems.UnknownDeployment(message.DeploymentId));
         if (!await nonces.UseAsync(state.Nonce, state.ExpiresAt, cancellationToken)) return Refuse(LaunchProblems.UsedNonce);
         return new(registration, message, null);
 

@@ -4,11 +4,14 @@ using System.Text.Json;
 using KafkaQuiz.Data.Accounts;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Lti;
+using KafkaQuiz.TestKit;
 using KafkaQuiz.TestPlatform;
 using KafkaQuiz.Web.Features.Privacy;
+using KafkaQuiz.Web.Host;
 using KafkaQuiz.Web.Tests.Accounts;
 using KafkaQuiz.Web.Tests.Hosting;
 using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
 using static KafkaQuiz.Web.Tests.Features.Lti.Launching.LaunchingLms;
 
 namespace KafkaQuiz.Web.Tests.Features.Lti.Launching;
@@ -48,6 +51,42 @@ public sealed class LaunchTests(TestSite site) : IClassFixture<TestSite>
         var otherDevice = site.SecureBrowser();
         await lms.LaunchAsync(otherDevice, launch);
         Assert.Equal(target, otherDevice.Address);
+    }
+
+    [Fact]
+    public async Task Launches_that_wait_for_the_keys_of_one_LMS_do_not_hold_up_those_of_another()
+    {
+        await using var slow = await RegisteredAsync(site, LmsMode.Moodle);
+        await using var other = await RegisteredAsync(site, LmsMode.Moodle);
+        var isAsked = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var mayAnswer = new TaskCompletionSource<bool>(TaskCreationOptions.RunContinuationsAsynchronously);
+        slow.Platform.Intercept = _ =>
+        {
+            isAsked.TrySetResult();
+            return mayAnswer.Task;
+        };
+        List<Task<string>> waiting = [];
+        for (int i = 0; i < 2 * RequestQueue.MaxRunning; i++)
+        {
+            var browser = site.SecureBrowser();
+            waiting.Add(PostAsync(browser, await slow.AuthorizeAsync(browser, new(slow.Course, slow.Teacher))));
+        }
+
+        await isAsked.Task.WaitAsync(Token);
+        var launch = other.LaunchAsync(site.SecureBrowser(), new(other.Course, other.Teacher));
+        int mostQueued = 0;
+        await Patience.UntilAsync(
+            () =>
+            {
+                mostQueued = Math.Max(mostQueued, site.Services.GetRequiredService<RequestBacklog>().Count);
+                return launch.IsCompleted;
+            },
+            "the other LMS's launch has ended");
+        mayAnswer.SetResult(false);
+
+        // A queued request would also end in time, when its wait runs out.
+        Assert.Equal(("", true), (await launch, mostQueued < RequestQueue.MaxRunning));
+        Assert.All(await Task.WhenAll(waiting), refusal => Assert.Equal("", refusal));
     }
 
     [Fact]

@@ -18,6 +18,12 @@ internal sealed class TargetsRun(LoadOptions options, PostgreSqlServer? postgres
     private const int ClassLearners = 300;
     private const int HallFactor = 5;
 
+    /// <summary>A new server needs about 20 s of quizzes to reach its speed.</summary>
+    private const int WarmUpTurns = 5;
+
+    /// <summary>Short turns, because the machine's speed changes within a minute.</summary>
+    private const int TurnsPerRound = 3;
+
     private bool isFlawless = true;
 
     /// <returns>Whether no learner of this checkout saw an error or lost an answer. A missed target shows in the table only.</returns>
@@ -80,20 +86,20 @@ internal sealed class TargetsRun(LoadOptions options, PostgreSqlServer? postgres
 
     private async Task CompareAttemptsAsync(string engine)
     {
-        var quizzes = options with { Learners = QuizLearners, Seconds = Math.Max(1, options.Seconds / 6) };
+        var quizzes = options with { Learners = QuizLearners, Seconds = Math.Max(1, options.Seconds / 12) };
         await using var current = await ServerProcess.StartAsync(await DatabaseAsync(engine), cancellationToken);
         await using var other = options.Baseline is null
             ? null
             : await ServerProcess.StartAsync(await DatabaseAsync(engine), options.Baseline, cancellationToken);
         List<LoadRun> runs = [], baseline = [];
-        for (int round = 0; round <= options.Rounds; round++)
+        for (int turn = 0; turn < WarmUpTurns + (TurnsPerRound * options.Rounds); turn++)
         {
             runs.Add(await LoadRun.TakeAsync(Scenario.OnePage, current.Url, quizzes, current, cancellationToken));
             if (other is not null) baseline.Add(await LoadRun.TakeAsync(Scenario.OnePage, other.Url, quizzes, other, cancellationToken));
         }
 
-        // The first round only warms the servers up.
-        string measured = Compare([.. runs.Skip(1)], [.. baseline.Skip(1)], (LoadRun run) => run.AttemptsPerSecond, "a second");
+        string measured = Compare(
+            [.. runs.Skip(WarmUpTurns)], [.. baseline.Skip(WarmUpTurns)], (LoadRun run) => run.AttemptsPerSecond, "a second");
         Row($"attempts, 20 answers in one save, {engine}", measured, "1.4");
     }
 

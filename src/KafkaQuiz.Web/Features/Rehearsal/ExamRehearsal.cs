@@ -122,16 +122,23 @@ internal sealed class ExamRehearsal(
         return ended.GetProperty("attempt").GetProperty("submittedAt").GetString() is not null;
     }
 
-    /// <summary>The rehearsal site runs on SQLite. PostgreSQL's driver is exercised on the real database, by reading what does not exist.</summary>
-    private async Task RehearseDatabaseDriverAsync(int rounds, CancellationToken cancellationToken)
+    /// <summary>
+    /// The rehearsal site runs on SQLite. PostgreSQL's driver is exercised on the real database, by reading an attempt that does not exist
+    /// and by saving an answer to it, which stores nothing.
+    /// </summary>
+    private Task RehearseDatabaseDriverAsync(int rounds, CancellationToken cancellationToken)
     {
         var nobody = Guid.Empty;
-        for (int round = 0; round < rounds; round++)
+        NewAnswer[] answers = [new(Position: 1, Sequence: 1, Value: "", ContentHash: "", Seed: 0)];
+        var options = new ParallelOptions { MaxDegreeOfParallelism = LearnersAtOnce, CancellationToken = cancellationToken };
+        return Parallel.ForAsync(0, rounds, options, async (_, cancel) =>
         {
-            await reader.ReadLatestAsync(database => ReadNothingAsync(database), cancellationToken);
-            await reader.ReadAsync(database => ReadNothingAsync(database), cancellationToken);
-            await writer.WriteForLearnerAsync(nobody, database => ReadNothingAsync(database), cancellationToken);
-        }
+            await reader.ReadLatestAsync(database => ReadNothingAsync(database), cancel);
+            await reader.ReadAsync(database => ReadNothingAsync(database), cancel);
+            await writer.WriteForLearnerAsync(nobody, database => ReadNothingAsync(database), cancel);
+            await writer.WriteReadCommittedAsync(
+                database => NewAnswers.AppendAsync(database, nobody, nobody, answers, DateTimeOffset.UnixEpoch), cancel);
+        });
 
         ValueTask<(Attempt?, List<AttemptItem>)> ReadNothingAsync(IReadTransaction database) => database.BatchAsync(
             () => AttemptReads.AttemptAsync(database, nobody, nobody),

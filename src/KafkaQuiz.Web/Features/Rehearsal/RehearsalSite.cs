@@ -4,6 +4,8 @@ using System.Net;
 using System.Net.Sockets;
 using KafkaQuiz.Content;
 using KafkaQuiz.Data.Engines;
+using KafkaQuiz.Data.Reading;
+using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Quizzes;
 using KafkaQuiz.Web.Host;
 using KafkaQuiz.Web.Markdown;
@@ -44,6 +46,7 @@ internal sealed class RehearsalSite : IAsyncDisposable
         builder.WebHost.ConfigureKestrel(kestrel => kestrel.ListenUnixSocket(SocketFile));
         Isolate(builder);
         ShareCaches(builder.Services, real);
+        if (real.GetRequiredService<Settings>().Database.Length > 0) WaitForStatements(builder.Services);
         builder.Services.Configure<PasswordHasherOptions>(options => options.IterationCount = 1);
         _app = builder.Build();
     }
@@ -109,6 +112,13 @@ internal sealed class RehearsalSite : IAsyncDisposable
         services.Replace(ServiceDescriptor.Singleton(real.GetRequiredService<LoadedContent>()));
         services.Replace(ServiceDescriptor.Singleton(real.GetRequiredService<ShownVariants>()));
         services.Replace(ServiceDescriptor.Singleton(real.GetRequiredService<MarkdownHtml>()));
+    }
+
+    private static void WaitForStatements(IServiceCollection services)
+    {
+        services.AddSingleton<YieldingDatabase>();
+        services.Replace(ServiceDescriptor.Singleton<IDatabaseReader>(provider => provider.GetRequiredService<YieldingDatabase>()));
+        services.Replace(ServiceDescriptor.Singleton<IDurableWriter>(provider => provider.GetRequiredService<YieldingDatabase>()));
     }
 
     private async ValueTask<Stream> ConnectAsync(SocketsHttpConnectionContext context, CancellationToken cancellationToken)

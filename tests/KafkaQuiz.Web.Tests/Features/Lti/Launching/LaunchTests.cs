@@ -4,7 +4,6 @@ using System.Text.Json;
 using KafkaQuiz.Data.Accounts;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Lti;
-using KafkaQuiz.TestKit;
 using KafkaQuiz.TestPlatform;
 using KafkaQuiz.Web.Features.Privacy;
 using KafkaQuiz.Web.Host;

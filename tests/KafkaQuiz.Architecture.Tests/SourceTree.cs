@@ -11,6 +11,7 @@ internal static class SourceTree
     /// <summary>Every project below src by its name.</summary>
     public static IReadOnlyDictionary<string, XDocument> Projects { get; } = Directory
         .EnumerateFiles(Path.Combine(Root, "src"), "*.csproj", SearchOption.AllDirectories)
+        .Where(file => !Built(file))
         .ToDictionary(file => Path.GetFileNameWithoutExtension(file), XDocument.Load, StringComparer.Ordinal);
 
     /// <summary>Every C# file of a project that a person wrote (not generated, not built).</summary>

@@ -1,7 +1,6 @@
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Lti;
+using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Host;
-using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Primitives;
 using SetCookieHeaderValue = Microsoft.Net.Http.Headers.SetCookieHeaderValue;
 
@@ -25,9 +24,9 @@ internal static class EmbeddedRequests
             && !http.Request.Path.StartsWithSegments("/admin")
             && Guid.TryParse(http.Request.Cookies[RegistrationCookie], out var id))
         {
-            var registration = await http.RequestServices.GetRequiredService<KafkaQuizDbContext>().Set<LtiRegistration>().AsNoTracking()
-                .SingleOrDefaultAsync(row => row.Id == id && row.DisabledAt == null, http.RequestAborted);
-            if (registration is not null) http.AllowedOrigins().FrameAncestors = registration.Sites();
+            var registration = await http.RequestServices.GetRequiredService<IDatabaseReader>()
+                .ReadLatestAsync(state => LaunchStatements.FindRegistrationAsync(state, id), http.RequestAborted);
+            if (registration is { DisabledAt: null }) http.AllowedOrigins().FrameAncestors = registration.Sites();
         }
 
         await next(http);

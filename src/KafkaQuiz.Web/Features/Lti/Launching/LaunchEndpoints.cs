@@ -26,7 +26,7 @@ internal static class LaunchEndpoints
         // The LMS posts these forms. The state, which is tied to the browser, takes the place of an anti-forgery token.
         site.MapPost(LoginPath, (HttpContext http, IFormCollection form, BeginLaunch begin, LaunchRefusals refusals) =>
             LoginAsync(http, name => form[name], begin, refusals)).DisableAntiforgery();
-        // Only the steps after it are queued: a token expires while it waits, and an LMS's slow key server would hold up every launch.
+        // Not queued, unlike the pages after it: a token could expire in a queue, and one LMS's slow key server would block the others.
         site.MapPost(LaunchPath, LaunchAsync).DisableAntiforgery();
     }
 

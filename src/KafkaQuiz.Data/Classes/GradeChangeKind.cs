@@ -46,4 +46,7 @@ public enum GradeChangeKind
 
     /// <summary>The class was unlocked, and the lab result was kept although the work would now earn another.</summary>
     KeptAtUnlock = 12,
+
+    /// <summary>What a <see cref="KeptAtUnlock"/> entry becomes once the work has been counted or compared again. It holds nothing back.</summary>
+    KeptAtUnlockAndEnded = 13,
 }

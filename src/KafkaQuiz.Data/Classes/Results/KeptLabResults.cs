@@ -1,4 +1,5 @@
 using KafkaQuiz.Data.Reading;
+using KafkaQuiz.Data.Writing;
 
 namespace KafkaQuiz.Data.Classes.Results;
 
@@ -16,7 +17,7 @@ public sealed record KeptLabResult(Assignment Assignment, ClassMember Member, in
 /// <summary>Finds what <see cref="ResultWriter.KeepLabResultsAsync"/> left for the staff to decide. Usually it is one query.</summary>
 public static class KeptLabResults
 {
-    // A result that was counted again since its entry has another value, so it drops out.
+    // The values are compared because a merge moves entries to another member's result, and older versions never ended a hold.
     private const string Kept =
         $"""
         SELECT DISTINCT entry."AssignmentId", entry."MemberId" FROM "Assignments" AS assignment
@@ -27,6 +28,12 @@ public static class KeptLabResults
         WHERE assignment."ClassId" = @p1 AND assignment."Kind" = @p3 AND {Enrolments.IsLearnerSql}
             AND COALESCE(standing."Earned", -1) = COALESCE(entry."Earned", -1)
         ORDER BY entry."MemberId"
+        """;
+
+    private static readonly string EndHolds =
+        $"""
+        UPDATE "GradeChanges" SET "Kind" = {(int)GradeChangeKind.KeptAtUnlockAndEnded}
+        WHERE "AssignmentId" = @p1 AND "Kind" = {(int)GradeChangeKind.KeptAtUnlock}
         """;
 
     /// <param name="database">Where to read.</param>
@@ -52,6 +59,21 @@ public static class KeptLabResults
     /// <summary>Whether a result is still the one that was kept, so that <see cref="FindAsync"/> lists it if the work differs.</summary>
     internal static async ValueTask<bool> IsKeptAsync(IReadTransaction database, Assignment assignment, Guid memberId) =>
         assignment.Kind == AssignmentKind.Lab && (await ReadKeptAsync(database, assignment.ClassId)).Contains((assignment.Id, memberId));
+
+    /// <summary>Records that a member's work has been counted, so that later changes count at once again.</summary>
+    internal static async ValueTask EndHoldAsync(IWriteTransaction database, Assignment assignment, Guid memberId)
+    {
+        if (assignment.Kind != AssignmentKind.Lab) return;
+        await database.ExecuteAsync($"""{EndHolds} AND "MemberId" = @p2""", assignment.Id, memberId);
+    }
+
+    /// <summary>The same for all current learners of a lab's class.</summary>
+    internal static async ValueTask EndHoldsAsync(IWriteTransaction database, Assignment lab) => await database.ExecuteAsync(
+        $"""
+        {EndHolds} AND EXISTS (
+            SELECT 1 FROM "ClassMembers" AS member WHERE member."Id" = "GradeChanges"."MemberId" AND {Enrolments.IsLearnerSql})
+        """,
+        lab.Id);
 
     /// <summary>Those of some members' results that differ from what their work earns now.</summary>
     internal static async ValueTask<List<(AssignmentStanding Standing, int? Expected)>> CompareAsync(

@@ -50,7 +50,11 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
         var roster = await ResultRows.MembersAsync(database, assignment.ClassId);
         var results = new List<AssignmentStanding>(changed.Count);
         foreach (var (before, after) in changed)
-            results.Add(await SettleAsync(database, assignment, roster[after.MemberId], before, after, ResultCause.Decision, edit.At));
+        {
+            var member = roster[after.MemberId];
+            results.Add(await SettleAsync(database, assignment, member, before, after, ResultCause.Decision, edit.At, isSideEffect: true));
+        }
+
         await ResultRows.History.InsertAllAsync(database, results.ConvertAll(edit.ToEntry));
         return results;
     }
@@ -64,7 +68,8 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
             () => ResultRows.StandingAsync(database, assignmentId, memberId));
         if (assignment is null || member is null) return;
         var standing = stored ?? Empty(assignment, memberId);
-        await SettleAsync(database, assignment, member, standing, standing, cause, at);
+        bool isSideEffect = cause is ResultCause.Decision or ResultCause.Enrolment;
+        await SettleAsync(database, assignment, member, standing, standing, cause, at, isSideEffect);
     }
 
     /// <summary>Ends a member's practical exam before its time is up. It does nothing unless the exam is running.</summary>
@@ -131,7 +136,7 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
             bool isFirst = !stored.ContainsKey(memberId);
             var before = isFirst ? Empty(assignment, memberId) : stored[memberId];
             var cause = isFirst ? ResultCause.NewWork : ResultCause.Decision;
-            var after = await SettleAsync(database, assignment, member, before, before, cause, edit.At);
+            var after = await SettleAsync(database, assignment, member, before, before, cause, edit.At, isSideEffect: true);
             if (!isFirst && after.InForce != before.InForce) entries.Add(edit.ToEntry(after));
         }
 
@@ -140,13 +145,15 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
 
     /// <summary>
     /// Call it for each lab assignment of a class that was just unlocked. A result that a grading or a regrade would change by now
-    /// stays as it was, and gets a history entry by which <see cref="KeptLabResults"/> finds it.
+    /// stays as it was, and gets a history entry by which <see cref="KeptLabResults"/> finds it. This comparison replaces that
+    /// of an earlier unlocking.
     /// </summary>
     public static async ValueTask KeepLabResultsAsync(IWriteTransaction database, Assignment lab, Guid by, string why, DateTimeOffset at)
     {
         var edit = new ResultEdit(GradeChangeKind.KeptAtUnlock, by, why, at);
         var learners = (await ResultRows.MembersAsync(database, lab.ClassId)).Values.Where(member => member.IsNamedLearner());
         var outdated = await KeptLabResults.CompareAsync(database, lab, learners);
+        await KeptLabResults.EndHoldsAsync(database, lab);
         await ResultRows.History.InsertAllAsync(database, outdated.ConvertAll(found => edit.ToEntry(found.Standing)));
     }
 
@@ -156,7 +163,7 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
         await RefuseIfLockedAsync(database, assignment, edit);
         if (await ResultRows.MemberAsync(database, memberId) is not { } member) return;
         var before = await ResultRows.StandingAsync(database, assignment.Id, memberId) ?? Empty(assignment, memberId);
-        var after = await SettleAsync(database, assignment, member, before, before, ResultCause.Decision, edit.At, isAskedFor: true);
+        var after = await SettleAsync(database, assignment, member, before, before, ResultCause.Decision, edit.At, isSideEffect: false);
         if (after.Earned != before.Earned) await ResultRows.History.InsertAsync(database, edit.ToEntry(after));
     }
 
@@ -172,7 +179,8 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
             var stored = await ResultRows.StandingAsync(database, assignment.Id, memberId);
             if (stored is not null) await AssignmentSchedule.UpdateAsync(database, assignment, at);
             var standing = stored ?? Empty(assignment, memberId);
-            await SettleAsync(database, assignment, member, before: stored is null ? standing : null, standing, ResultCause.Enrolment, at);
+            var before = stored is null ? standing : null;
+            await SettleAsync(database, assignment, member, before, standing, ResultCause.Enrolment, at, isSideEffect: true);
         }
     }
 
@@ -239,7 +247,7 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
     /// <param name="stored">The standing as the database has it now.</param>
     /// <param name="cause">Why it is counted.</param>
     /// <param name="at">The server's time.</param>
-    /// <param name="isAskedFor">Whether the staff asked for this very recount, and not for something that entails it.</param>
+    /// <param name="isSideEffect">Whether it only follows from an edit, a comment or a move on the roster, and is not about the work.</param>
     private async ValueTask<AssignmentStanding> SettleAsync(
         IWriteTransaction database,
         Assignment assignment,
@@ -248,7 +256,7 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
         AssignmentStanding stored,
         ResultCause cause,
         DateTimeOffset at,
-        bool isAskedFor = false)
+        bool isSideEffect)
     {
         // Nobody has a result of a draft. A lab that was done earlier counts once the draft is published.
         if (assignment.IsDraft) return stored;
@@ -256,12 +264,13 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
 
         // The work of an erased member is gone, so the result stays as it is.
         if (member.ErasedAt is null && assignment.Kind != AssignmentKind.Offline) await CountAsync(database, assignment, member, standing);
-        if (!ResultRows.AreEqual(stored, standing) && await IsFrozenAsync(database, assignment, cause)) standing = stored.Copy();
+        bool isHeld = !ResultRows.AreEqual(stored, standing) && await IsFrozenAsync(database, assignment, cause);
 
-        // An edit, a comment or a move on the roster must not apply what the lock kept out. A new grading or regrade is about the work.
-        bool isSideEffect = !isAskedFor && cause is (ResultCause.Decision or ResultCause.Enrolment);
-        if (isSideEffect && standing.Earned != stored.Earned && await KeptLabResults.IsKeptAsync(database, assignment, member.Id))
-            standing = stored.Copy();
+        // A side effect must not apply what the lock kept out. Once the work has been counted, there is nothing left to keep out.
+        bool isChanged = standing.Earned != stored.Earned;
+        if (!isHeld && isSideEffect && isChanged) isHeld = await KeptLabResults.IsKeptAsync(database, assignment, member.Id);
+        if (isHeld) standing = stored.Copy();
+        else if (isChanged || !isSideEffect) await KeptLabResults.EndHoldAsync(database, assignment, member.Id);
 
         bool isNews = before is null || (before.InForce, before.Excused) != (standing.InForce, standing.Excused);
         // Other systems keep the result of an earlier attempt until the new one is marked.

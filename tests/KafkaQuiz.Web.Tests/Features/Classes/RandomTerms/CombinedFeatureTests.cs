@@ -310,6 +310,57 @@ public sealed class CombinedFeatureTests(TermSite host) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_first_lab_result_that_the_lock_kept_out_is_not_applied_by_an_edit_of_the_assignment()
+    {
+        await _term.FinaliseAsync();
+        await _term.GradeLabAsync(First, partitions: 12);
+        await _term.UnlockAsync();
+
+        await MakeLabWorkLateAsync();
+
+        Assert.Null(await LabAsync(First));
+        Assert.Equal([First.Member], await _term.ApplyLabResultsAsync());
+        Assert.Equal(50, await LabAsync(First));
+    }
+
+    [Theory]
+    [InlineData("the regrade is undone")]
+    [InlineData("the result is applied and then returns to its value")]
+    [InlineData("the regrade is undone under a second lock")]
+    public async Task An_edit_counts_at_once_when_a_lab_result_that_was_kept_at_unlocking_is_current_again(string how)
+    {
+        await _term.GradeLabAsync(First, partitions: 6);
+        await _term.FinaliseAsync();
+        var regrade = await _term.RegradeLabAsync(isSiteWide: true);
+        await _term.UnlockAsync();
+        if (how == "the result is applied and then returns to its value") await _term.ApplyLabResultsAsync();
+        if (how == "the regrade is undone under a second lock") await _term.ArchiveAsync();
+        await _term.UndoAsync(regrade);
+        await _term.UnlockAsync();
+        Assert.Equal(50, await LabAsync(First));
+
+        await MakeLabWorkLateAsync();
+
+        Assert.Equal(25, await LabAsync(First));
+        Assert.Empty(await _term.ApplyLabResultsAsync());
+    }
+
+    [Fact]
+    public async Task A_lab_result_that_is_still_outdated_stays_in_the_grade_check_through_a_second_lock()
+    {
+        await _term.GradeLabAsync(First, partitions: 6);
+        await _term.FinaliseAsync();
+        await _term.RegradeLabAsync(isSiteWide: true);
+        await _term.UnlockAsync();
+        await _term.ArchiveAsync();
+        await _term.UnlockAsync();
+
+        Assert.Equal(50, await LabAsync(First));
+        Assert.Equal([First.Member], await _term.ApplyLabResultsAsync());
+        Assert.Equal(100, await LabAsync(First));
+    }
+
+    [Fact]
     public async Task A_deadline_stands_in_the_zone_of_the_class_on_the_pages_that_also_have_it_in_a_form()
     {
         await _term.Course.PutAsync("", new { timeZone = "America/New_York" });
@@ -549,6 +600,13 @@ public sealed class CombinedFeatureTests(TermSite host) : IAsyncLifetime
     }
 
     private Task<decimal?> ExamAsync(TermLearner learner) => _term.ResultAsync(learner, Column.Exam);
+
+    /// <summary>Moves the lab's deadline into the past, which halves what its gradings earn.</summary>
+    private async Task MakeLabWorkLateAsync()
+    {
+        var late = new[] { new { hours = 240, percent = 50 } };
+        await _term.DecideAsync(HttpMethod.Put, _term.Address(Column.Lab), new { dueAt = _term.Day(-1), closesAt = _term.Day(5), late });
+    }
 
     private Task<decimal?> LabAsync(TermLearner learner) => _term.ResultAsync(learner, Column.Lab);
 

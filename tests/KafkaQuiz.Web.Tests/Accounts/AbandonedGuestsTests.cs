@@ -120,8 +120,7 @@ public sealed class AbandonedGuestsTests
     }
 
     // A clock that a test moves would set it off in between.
-    private static TestSite WithoutTimer() => new TestSite().With(services =>
-        services.Remove(services.Single(service => service.ImplementationType == typeof(AbandonedGuestsTimer))));
+    private static TestSite WithoutTimer() => new TestSite().Without<AbandonedGuestsTimer>();
 
     private static async Task<int> PurgeAsync(TestSite site)
     {

@@ -11,7 +11,7 @@ public sealed class TestSiteTests
     [Fact]
     public async Task A_stopped_host_leaves_no_rate_limiter_running()
     {
-        var site = new TestSite();
+        var site = new TestSite { Pool = null };
         var limiters = site.Services.GetServices<IStartupFilter>().OfType<RateLimiterCleanup>().Single().Limiters;
 
         await site.DisposeAsync();

@@ -44,7 +44,7 @@ public sealed class PracticeSleepTests
     [Fact]
     public async Task Not_used_for_half_an_hour_it_sleeps_and_the_next_page_goes_on()
     {
-        await using var site = new TestSite();
+        await using var site = new TestSite { Pool = null };
         var work = await PracticeSession.StartAsync(site, "cli-roundtrip");
         await work.RunAsync("kafka-topics.sh --bootstrap-server localhost:9092 --create --topic kept");
         site.Time.Advance(TimeSpan.FromMinutes(20));
@@ -64,7 +64,7 @@ public sealed class PracticeSleepTests
     [Fact]
     public async Task The_third_practice_cluster_of_a_learner_puts_the_one_that_was_left_alone_longest_to_sleep()
     {
-        await using var site = new TestSite();
+        await using var site = new TestSite { Pool = null };
         var benches = site.Services.GetRequiredService<PracticeBenches>();
         var first = await PracticeSession.StartAsync(site, "cli-roundtrip");
         site.Time.Advance(TimeSpan.FromSeconds(1));
@@ -82,7 +82,7 @@ public sealed class PracticeSleepTests
     [Fact]
     public async Task A_learner_who_starts_every_lab_finds_each_practice_cluster_as_it_was_left()
     {
-        await using var site = new TestSite();
+        await using var site = new TestSite { Pool = null };
         var benches = site.Services.GetRequiredService<PracticeBenches>();
         var (learner, lab) = (Guid.CreateVersion7(), site.Services.GetRequiredService<CurrentCourse>().Content.Lab("cli-roundtrip")!.For(1));
         var sessions = Enumerable.Range(0, 36).Select(_ => Guid.CreateVersion7()).ToList();
@@ -98,7 +98,7 @@ public sealed class PracticeSleepTests
     [Fact]
     public async Task The_page_names_the_age_at_which_a_practice_cluster_is_deleted_and_that_is_when_it_goes()
     {
-        await using var site = new TestSite();
+        await using var site = new TestSite { Pool = null };
         var guest = await PracticeSession.StartAsync(site, "cli-roundtrip");
         // Nobody can come back as a guest after the 14 days of the cookie.
         Assert.Contains("마지막으로 연 뒤 14일이 지나면 지워집니다", guest.Browser.Text, StringComparison.Ordinal);
@@ -173,7 +173,7 @@ public sealed class PracticeSleepTests
     public async Task A_damaged_file_is_set_aside_and_the_page_offers_a_fresh_cluster()
     {
         TestSite.SkipOnServer();
-        await using var site = new TestSite();
+        await using var site = new TestSite { Pool = null };
         var work = await PracticeSession.StartAsync(site, "cli-roundtrip");
         var benches = site.Services.GetRequiredService<PracticeBenches>();
         site.Time.Advance(TimeSpan.FromMinutes(31));
@@ -191,7 +191,7 @@ public sealed class PracticeSleepTests
     public async Task Files_go_with_the_session_and_with_the_learner()
     {
         TestSite.SkipOnServer();
-        await using var site = new TestSite();
+        await using var site = new TestSite { Pool = null };
         var work = await PracticeSession.StartAsync(site, "cli-roundtrip");
         var benches = site.Services.GetRequiredService<PracticeBenches>();
         await benches.TendAsync();

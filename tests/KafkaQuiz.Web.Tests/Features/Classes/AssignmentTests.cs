@@ -21,9 +21,9 @@ public sealed class AssignmentTests : IAsyncLifetime
 {
     // The clock is moved here and nobody else moves attempts.
     private readonly TestSite _site = new TestSite()
-        .With(services => services.Remove(services.Single(service => service.ImplementationType == typeof(OverdueAttemptsTimer))))
+        .Without<OverdueAttemptsTimer>()
         // A stall of the machine must not end a wait in the queue.
-        .With(services => services.AddKeyedSingleton(
+        .WithShared("patient submissions", services => services.AddKeyedSingleton(
             SubmitAttempt.QueueKey,
             (provider, _) => new RequestQueue(provider.GetRequiredService<RequestBacklog>()) { MaxWait = Patience.Limit }));
 

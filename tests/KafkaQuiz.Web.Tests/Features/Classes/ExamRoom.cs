@@ -14,8 +14,7 @@ internal sealed record Examinee(TestBrowser Browser, Guid Member);
 /// <summary>A class on a site of its own, for tests that move the clock or hold back questions from everybody.</summary>
 internal sealed class ExamRoom : IAsyncDisposable
 {
-    private ExamRoom() => Site = new TestSite().With(
-        services => services.Remove(services.Single(service => service.ImplementationType == typeof(OverdueAttemptsTimer))));
+    private ExamRoom() => Site = new TestSite().Without<OverdueAttemptsTimer>();
 
     public TestSite Site { get; }
 

@@ -16,7 +16,7 @@ public sealed class ReminderTests
     internal static TestSite MailingSite() => new TestSite().With("KAFKAQUIZ_SMTP", "smtp://mail.example:587").With("KAFKAQUIZ_PUBLIC_URL", "http://localhost")
         // The clock of the site stands still, so a paced queue would never reach its second mail.
         .With("KAFKAQUIZ_MAIL_RATE", "0")
-        .With(services => services.Remove(services.Single(service => service.ImplementationType == typeof(ClassMailTimer))));
+        .Without<ClassMailTimer>();
 
     [Fact]
     public async Task Who_has_not_handed_in_is_told_once_within_the_last_day_by_their_own_due_time()

@@ -95,8 +95,7 @@ public sealed class ErasureTests(ClassPeople people) : IClassFixture<ClassPeople
     [Fact]
     public async Task A_class_forgets_its_learners_when_it_has_been_archived_for_the_months_that_are_set()
     {
-        await using var site = new TestSite().With("KAFKAQUIZ_KEEP_CLASSES_MONTHS", "6")
-            .With(services => services.Remove(services.Single(service => service.ImplementationType == typeof(OldDataTimer))));
+        await using var site = new TestSite().With("KAFKAQUIZ_KEEP_CLASSES_MONTHS", "6").Without<OldDataTimer>();
         var now = site.Time.GetUtcNow();
         var classes = new[] { 7, 5 }.Select(months => new Classroom { Id = Guid.NewGuid(), Name = "분산 시스템", TimeZone = "Asia/Seoul", CreatedAt = now, ArchivedAt = now.AddMonths(-months) }).ToList();
         // Somebody learns in a class that runs as well.

@@ -1,0 +1,38 @@
+using System.Collections.Concurrent;
+using KafkaQuiz.Web.Tests.Hosting;
+
+[assembly: AssemblyFixture(typeof(HostPool.Shared))]
+
+namespace KafkaQuiz.Web.Tests.Hosting;
+
+/// <summary>Running hosts that no site uses at the moment, by their configuration.</summary>
+internal sealed class HostPool : IAsyncDisposable
+{
+    private readonly ConcurrentDictionary<string, ConcurrentStack<SiteHost>> _idle = new(StringComparer.Ordinal);
+
+    /// <summary>
+    /// The pool of the test run; null where every site starts its own host. That is so on PostgreSQL, whose databases cannot be
+    /// replaced under open connections, and with <c>KAFKAQUIZ_TEST_POOL=0</c>.
+    /// </summary>
+    public static HostPool? Default { get; } =
+        TestSite.IsOnServer || Environment.GetEnvironmentVariable("KAFKAQUIZ_TEST_POOL") == "0" ? null : new();
+
+    public SiteHost? Take(string key) => _idle.TryGetValue(key, out var hosts) && hosts.TryPop(out var host) ? host : null;
+
+    /// <summary>Keeps a host that has been reset.</summary>
+    public void Add(string key, SiteHost host) => _idle.GetOrAdd(key, _ => new()).Push(host);
+
+    public async ValueTask DisposeAsync()
+    {
+        foreach (string key in _idle.Keys)
+        {
+            while (Take(key) is { } host) await host.DisposeAsync();
+        }
+    }
+
+    /// <summary>Stops the idle hosts at the end of the run, which deletes their folders.</summary>
+    public sealed class Shared : IAsyncDisposable
+    {
+        public ValueTask DisposeAsync() => Default?.DisposeAsync() ?? ValueTask.CompletedTask;
+    }
+}

@@ -17,7 +17,13 @@ internal sealed class HostPool : IAsyncDisposable
     public static HostPool? Default { get; } =
         TestSite.IsOnServer || Environment.GetEnvironmentVariable("KAFKAQUIZ_TEST_POOL") == "0" ? null : new();
 
-    public SiteHost? Take(string key) => _idle.TryGetValue(key, out var hosts) && hosts.TryPop(out var host) ? host : null;
+    /// <summary>The clock is set only now: it stands still while the host is idle, and a site must begin at the real time.</summary>
+    public SiteHost? Take(string key)
+    {
+        if (!_idle.TryGetValue(key, out var hosts) || !hosts.TryPop(out var host)) return null;
+        host.Time.Reset();
+        return host;
+    }
 
     /// <summary>Keeps a host that has been reset.</summary>
     public void Add(string key, SiteHost host) => _idle.GetOrAdd(key, _ => new()).Push(host);

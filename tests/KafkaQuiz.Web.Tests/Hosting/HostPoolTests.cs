@@ -29,6 +29,7 @@ public sealed class HostPoolTests : IAsyncDisposable
         await Patience.UntilAsync(() => IsMailSentAsync(first), "the mail has left the queue");
         first.Time.Advance(TimeSpan.FromDays(2));
         await first.DisposeAsync();
+        var idleSince = TimeProvider.System.GetUtcNow();
 
         await using var second = NewSite();
 
@@ -36,7 +37,7 @@ public sealed class HostPoolTests : IAsyncDisposable
         Assert.False(await second.DatabaseAsync(database => database.Users.AnyAsync(Token)));
         Assert.Empty(second.Letters);
         Assert.False(Directory.Exists(host.GetRequiredService<Settings>().MailFolder));
-        Assert.True(second.Time.GetUtcNow() <= TimeProvider.System.GetUtcNow());
+        Assert.InRange(second.Time.GetUtcNow(), idleSince, TimeProvider.System.GetUtcNow());
         await SignUpAndGetMailAsync(second);
         Assert.Single(first.Letters);
     }

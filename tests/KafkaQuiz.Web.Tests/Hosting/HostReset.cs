@@ -18,7 +18,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace KafkaQuiz.Web.Tests.Hosting;
 
 /// <summary>
-/// Puts a host's database, clock, background jobs, practice clusters, mail and course back as they were after its start. The
+/// Puts a host's database, background jobs, practice clusters, mail and course back as they were after its start. The
 /// product's caches need no step of their own: they are keyed by ids that never return, or notice a replaced database as they do after
 /// a restore.
 /// </summary>
@@ -72,7 +72,6 @@ internal sealed class HostReset : IStartupFilter, IDisposable
         if (Directory.Exists(mail)) Directory.Delete(mail, recursive: true);
         services.GetRequiredService<CurrentCourse>().Replace(TestSite.RealCourse);
         TakePending(services.GetRequiredService<WaitingRoomPresence>());
-        host.Time.Reset();
         await jobs.StartAsync(CancellationToken.None);
         return true;
     }

@@ -19,7 +19,9 @@ internal sealed class FakeOidcProvider : HttpMessageHandler
 
     private const string ClientId = "kafkaquiz";
 
-    private readonly RsaSecurityKey _key = new(RSA.Create(2048)) { KeyId = "first" };
+    /// <summary>All providers share it, because generating one takes longer than most tests.</summary>
+    private static readonly RsaSecurityKey Key = new(RSA.Create(2048)) { KeyId = "first" };
+
     private readonly ConcurrentDictionary<string, (string Token, object Subject)> _grants = new();
 
     public bool IsDown { get; set; }
@@ -50,7 +52,7 @@ internal sealed class FakeOidcProvider : HttpMessageHandler
             Issuer = Issuer,
             Audience = ClientId,
             Claims = new Dictionary<string, object>(claims) { ["nonce"] = request["nonce"].ToString() },
-            SigningCredentials = new SigningCredentials(_key, SecurityAlgorithms.RsaSha256),
+            SigningCredentials = new SigningCredentials(Key, SecurityAlgorithms.RsaSha256),
         };
         spoil?.Invoke(token);
         string code = Guid.NewGuid().ToString();
@@ -83,9 +85,9 @@ internal sealed class FakeOidcProvider : HttpMessageHandler
 
     private object Redeem(string code) => new { id_token = _grants[code].Token, access_token = code, token_type = "Bearer" };
 
-    private object PublicKey()
+    private static object PublicKey()
     {
-        var key = _key.Rsa.ExportParameters(includePrivateParameters: false);
-        return new { kty = "RSA", use = "sig", kid = _key.KeyId, n = Base64UrlEncoder.Encode(key.Modulus), e = Base64UrlEncoder.Encode(key.Exponent) };
+        var key = Key.Rsa.ExportParameters(includePrivateParameters: false);
+        return new { kty = "RSA", use = "sig", kid = Key.KeyId, n = Base64UrlEncoder.Encode(key.Modulus), e = Base64UrlEncoder.Encode(key.Exponent) };
     }
 }

@@ -51,7 +51,7 @@ internal sealed class BackgroundJobs(IServiceProvider services, List<ServiceDesc
     {
         if (service.ServiceType != typeof(IHostedService)) return false;
         var type = service.ImplementationType ?? service.ImplementationFactory?.Method.ReturnType;
-        // The mail queue stops for good. It keeps running, since a host is reused only when no mail waits.
+        // The mail queue cannot be started again, so it is left running. That is safe: a host is reused only when no mail waits.
         return type?.IsSubclassOf(typeof(BackgroundService)) == true && type != typeof(MailQueue);
     }
 }

@@ -11,8 +11,8 @@ internal sealed class HostPool : IAsyncDisposable
     private readonly ConcurrentDictionary<string, ConcurrentStack<SiteHost>> _idle = new(StringComparer.Ordinal);
 
     /// <summary>
-    /// The pool of the test run; null where every site starts its own host. That is so on PostgreSQL, whose databases cannot be
-    /// replaced under open connections, and with <c>KAFKAQUIZ_TEST_POOL=0</c>.
+    /// The pool of the test run; null where every site starts its own host. That is so on PostgreSQL, because
+    /// <see cref="HostReset"/> restores only SQLite, and with <c>KAFKAQUIZ_TEST_POOL=0</c>.
     /// </summary>
     public static HostPool? Default { get; } =
         TestSite.IsOnServer || Environment.GetEnvironmentVariable("KAFKAQUIZ_TEST_POOL") == "0" ? null : new();

@@ -324,6 +324,9 @@ namespace KafkaQuiz.Data.PostgreSql.Migrations
                         .HasMaxLength(64)
                         .HasColumnType("text");
 
+                    b.Property<int?>("ReleaseLevel")
+                        .HasColumnType("integer");
+
                     b.Property<Guid?>("RetryOf")
                         .HasColumnType("uuid");
 
@@ -829,6 +832,9 @@ namespace KafkaQuiz.Data.PostgreSql.Migrations
                     b.Property<int>("Number")
                         .HasColumnType("integer");
 
+                    b.Property<DateTime?>("ReopenedAt")
+                        .HasColumnType("timestamp with time zone");
+
                     b.HasKey("AttemptId");
 
                     b.HasIndex(new[] { "AttemptId" }, "IX_AssignedAttempts_AwaitsMarking")
@@ -895,6 +901,9 @@ namespace KafkaQuiz.Data.PostgreSql.Migrations
                     b.Property<DateTime?>("DueAt")
                         .HasColumnType("timestamp with time zone");
 
+                    b.Property<DateTime?>("ErasedAttemptStartedAt")
+                        .HasColumnType("timestamp with time zone");
+
                     b.Property<bool>("IsDraft")
                         .HasColumnType("boolean");
 
@@ -933,6 +942,9 @@ namespace KafkaQuiz.Data.PostgreSql.Migrations
 
                     b.Property<DateTime?>("ReleaseAt")
                         .HasColumnType("timestamp with time zone");
+
+                    b.Property<int?>("ReleaseLevel")
+                        .HasColumnType("integer");
 
                     b.Property<DateTime?>("ReleaseRequestedAt")
                         .HasColumnType("timestamp with time zone");
@@ -982,11 +994,17 @@ namespace KafkaQuiz.Data.PostgreSql.Migrations
                         .HasMaxLength(2000)
                         .HasColumnType("text");
 
+                    b.Property<DateTime?>("DecidedAt")
+                        .HasColumnType("timestamp with time zone");
+
                     b.Property<DateTime?>("DueAt")
                         .HasColumnType("timestamp with time zone");
 
                     b.Property<int?>("Earned")
                         .HasColumnType("integer");
+
+                    b.Property<DateTime?>("ExamHandedInAt")
+                        .HasColumnType("timestamp with time zone");
 
                     b.Property<bool>("Excused")
                         .HasColumnType("boolean");
@@ -996,6 +1014,9 @@ namespace KafkaQuiz.Data.PostgreSql.Migrations
 
                     b.Property<DateTime?>("HandedInAt")
                         .HasColumnType("timestamp with time zone");
+
+                    b.Property<bool>("IsKept")
+                        .HasColumnType("boolean");
 
                     b.Property<bool>("IsLate")
                         .HasColumnType("boolean");
@@ -1307,6 +1328,9 @@ namespace KafkaQuiz.Data.PostgreSql.Migrations
                         .IsRequired()
                         .HasMaxLength(60)
                         .HasColumnType("text");
+
+                    b.Property<bool>("NeedsNewWork")
+                        .HasColumnType("boolean");
 
                     b.Property<DateTime?>("PeriodEnd")
                         .HasColumnType("timestamp with time zone");
@@ -1975,6 +1999,51 @@ namespace KafkaQuiz.Data.PostgreSql.Migrations
                         .HasFilter("\"RegradeId\" IS NOT NULL");
 
                     b.ToTable("LabRegradings", (string)null);
+                });
+
+            modelBuilder.Entity("KafkaQuiz.Data.Labs.LabRelay", b =>
+                {
+                    b.Property<Guid>("LearnerId")
+                        .HasColumnType("uuid");
+
+                    b.Property<DateTime>("CodeExpiresAt")
+                        .HasColumnType("timestamp with time zone");
+
+                    b.Property<string>("CodeHash")
+                        .IsRequired()
+                        .HasMaxLength(64)
+                        .HasColumnType("text");
+
+                    b.Property<Guid?>("ConnectionId")
+                        .HasColumnType("uuid");
+
+                    b.Property<DateTime?>("DownloadedAt")
+                        .HasColumnType("timestamp with time zone");
+
+                    b.Property<Guid>("Id")
+                        .HasColumnType("uuid");
+
+                    b.Property<bool>("IsEnglish")
+                        .HasColumnType("boolean");
+
+                    b.Property<string>("LabId")
+                        .IsRequired()
+                        .HasMaxLength(64)
+                        .HasColumnType("text");
+
+                    b.Property<Guid?>("NodeId")
+                        .HasColumnType("uuid");
+
+                    b.Property<string>("ProtectedCode")
+                        .IsRequired()
+                        .HasColumnType("text");
+
+                    b.HasKey("LearnerId");
+
+                    b.HasIndex("CodeHash")
+                        .IsUnique();
+
+                    b.ToTable("LabRelays", (string)null);
                 });
 
             modelBuilder.Entity("KafkaQuiz.Data.Labs.LabSession", b =>
@@ -3524,6 +3593,17 @@ namespace KafkaQuiz.Data.PostgreSql.Migrations
                         .IsRequired();
 
                     b.Navigation("Evaluation");
+                });
+
+            modelBuilder.Entity("KafkaQuiz.Data.Labs.LabRelay", b =>
+                {
+                    b.HasOne("KafkaQuiz.Data.Accounts.User", "Learner")
+                        .WithMany()
+                        .HasForeignKey("LearnerId")
+                        .OnDelete(DeleteBehavior.Cascade)
+                        .IsRequired();
+
+                    b.Navigation("Learner");
                 });
 
             modelBuilder.Entity("KafkaQuiz.Data.Labs.LabSession", b =>

@@ -319,6 +319,9 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
                         .HasMaxLength(64)
                         .HasColumnType("TEXT");
 
+                    b.Property<int?>("ReleaseLevel")
+                        .HasColumnType("INTEGER");
+
                     b.Property<Guid?>("RetryOf")
                         .HasColumnType("TEXT");
 
@@ -830,6 +833,9 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
                     b.Property<int>("Number")
                         .HasColumnType("INTEGER");
 
+                    b.Property<DateTime?>("ReopenedAt")
+                        .HasColumnType("TEXT");
+
                     b.HasKey("AttemptId");
 
                     b.HasIndex(new[] { "AttemptId" }, "IX_AssignedAttempts_AwaitsMarking")
@@ -896,6 +902,9 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
                     b.Property<DateTime?>("DueAt")
                         .HasColumnType("TEXT");
 
+                    b.Property<DateTime?>("ErasedAttemptStartedAt")
+                        .HasColumnType("TEXT");
+
                     b.Property<bool>("IsDraft")
                         .HasColumnType("INTEGER");
 
@@ -934,6 +943,9 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
 
                     b.Property<DateTime?>("ReleaseAt")
                         .HasColumnType("TEXT");
+
+                    b.Property<int?>("ReleaseLevel")
+                        .HasColumnType("INTEGER");
 
                     b.Property<DateTime?>("ReleaseRequestedAt")
                         .HasColumnType("TEXT");
@@ -983,11 +995,17 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
                         .HasMaxLength(2000)
                         .HasColumnType("TEXT");
 
+                    b.Property<DateTime?>("DecidedAt")
+                        .HasColumnType("TEXT");
+
                     b.Property<DateTime?>("DueAt")
                         .HasColumnType("TEXT");
 
                     b.Property<int?>("Earned")
                         .HasColumnType("INTEGER");
+
+                    b.Property<DateTime?>("ExamHandedInAt")
+                        .HasColumnType("TEXT");
 
                     b.Property<bool>("Excused")
                         .HasColumnType("INTEGER");
@@ -997,6 +1015,9 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
 
                     b.Property<DateTime?>("HandedInAt")
                         .HasColumnType("TEXT");
+
+                    b.Property<bool>("IsKept")
+                        .HasColumnType("INTEGER");
 
                     b.Property<bool>("IsLate")
                         .HasColumnType("INTEGER");
@@ -1308,6 +1329,9 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
                         .IsRequired()
                         .HasMaxLength(60)
                         .HasColumnType("TEXT");
+
+                    b.Property<bool>("NeedsNewWork")
+                        .HasColumnType("INTEGER");
 
                     b.Property<DateTime?>("PeriodEnd")
                         .HasColumnType("TEXT");
@@ -1974,6 +1998,51 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
                         .HasFilter("\"RegradeId\" IS NOT NULL");
 
                     b.ToTable("LabRegradings", (string)null);
+                });
+
+            modelBuilder.Entity("KafkaQuiz.Data.Labs.LabRelay", b =>
+                {
+                    b.Property<Guid>("LearnerId")
+                        .HasColumnType("TEXT");
+
+                    b.Property<DateTime>("CodeExpiresAt")
+                        .HasColumnType("TEXT");
+
+                    b.Property<string>("CodeHash")
+                        .IsRequired()
+                        .HasMaxLength(64)
+                        .HasColumnType("TEXT");
+
+                    b.Property<Guid?>("ConnectionId")
+                        .HasColumnType("TEXT");
+
+                    b.Property<DateTime?>("DownloadedAt")
+                        .HasColumnType("TEXT");
+
+                    b.Property<Guid>("Id")
+                        .HasColumnType("TEXT");
+
+                    b.Property<bool>("IsEnglish")
+                        .HasColumnType("INTEGER");
+
+                    b.Property<string>("LabId")
+                        .IsRequired()
+                        .HasMaxLength(64)
+                        .HasColumnType("TEXT");
+
+                    b.Property<Guid?>("NodeId")
+                        .HasColumnType("TEXT");
+
+                    b.Property<string>("ProtectedCode")
+                        .IsRequired()
+                        .HasColumnType("TEXT");
+
+                    b.HasKey("LearnerId");
+
+                    b.HasIndex("CodeHash")
+                        .IsUnique();
+
+                    b.ToTable("LabRelays", (string)null);
                 });
 
             modelBuilder.Entity("KafkaQuiz.Data.Labs.LabSession", b =>
@@ -3515,6 +3584,17 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
                         .IsRequired();
 
                     b.Navigation("Evaluation");
+                });
+
+            modelBuilder.Entity("KafkaQuiz.Data.Labs.LabRelay", b =>
+                {
+                    b.HasOne("KafkaQuiz.Data.Accounts.User", "Learner")
+                        .WithMany()
+                        .HasForeignKey("LearnerId")
+                        .OnDelete(DeleteBehavior.Cascade)
+                        .IsRequired();
+
+                    b.Navigation("Learner");
                 });
 
             modelBuilder.Entity("KafkaQuiz.Data.Labs.LabSession", b =>

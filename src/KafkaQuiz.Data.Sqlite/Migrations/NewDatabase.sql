@@ -1410,3 +1410,77 @@ CREATE INDEX "IX_BankClassGrants_ClassId" ON "BankClassGrants" ("ClassId");
 INSERT INTO "__EFMigrationsHistory" ("MigrationId", "ProductVersion")
 VALUES ('20261228123634_BankClassGrants', '10.0.14');
 
+ALTER TABLE "Classes" ADD "NeedsNewWork" INTEGER NOT NULL DEFAULT 0;
+
+ALTER TABLE "Attempts" ADD "ReleaseLevel" INTEGER NULL;
+
+ALTER TABLE "AssignmentStandings" ADD "DecidedAt" TEXT NULL;
+
+ALTER TABLE "AssignmentStandings" ADD "ExamHandedInAt" TEXT NULL;
+
+ALTER TABLE "AssignmentStandings" ADD "IsKept" INTEGER NOT NULL DEFAULT 0;
+
+ALTER TABLE "Assignments" ADD "ErasedAttemptStartedAt" TEXT NULL;
+
+ALTER TABLE "Assignments" ADD "ReleaseLevel" INTEGER NULL;
+
+ALTER TABLE "AssignedAttempts" ADD "ReopenedAt" TEXT NULL;
+
+CREATE TABLE "LabRelays" (
+    "LearnerId" TEXT NOT NULL CONSTRAINT "PK_LabRelays" PRIMARY KEY,
+    "Id" TEXT NOT NULL,
+    "LabId" TEXT NOT NULL,
+    "IsEnglish" INTEGER NOT NULL,
+    "CodeHash" TEXT NOT NULL,
+    "ProtectedCode" TEXT NOT NULL,
+    "CodeExpiresAt" TEXT NOT NULL,
+    "DownloadedAt" TEXT NULL,
+    "ConnectionId" TEXT NULL,
+    "NodeId" TEXT NULL,
+    CONSTRAINT "FK_LabRelays_Users_LearnerId" FOREIGN KEY ("LearnerId") REFERENCES "Users" ("Id") ON DELETE CASCADE
+);
+
+CREATE UNIQUE INDEX "IX_LabRelays_CodeHash" ON "LabRelays" ("CodeHash");
+
+INSERT INTO "AssignmentStandings" ("AssignmentId", "MemberId", "MoreAttempts", "IsLate", "Excused", "Comment")
+SELECT DISTINCT entry."AssignmentId", entry."MemberId", 0, FALSE, FALSE, '' FROM "GradeChanges" AS entry
+WHERE (entry."Kind" = 10 OR (entry."Kind" = 12 AND entry."Earned" IS NULL)) AND NOT EXISTS (
+    SELECT 1 FROM "AssignmentStandings" AS standing
+    WHERE standing."AssignmentId" = entry."AssignmentId" AND standing."MemberId" = entry."MemberId");
+
+UPDATE "AssignmentStandings" SET "ExamHandedInAt" = (
+    SELECT entry."At" FROM "GradeChanges" AS entry
+WHERE entry."AssignmentId" = "AssignmentStandings"."AssignmentId" AND entry."MemberId" = "AssignmentStandings"."MemberId" AND entry."Kind" = 10 ORDER BY entry."At" LIMIT 1)
+WHERE EXISTS (SELECT 1 FROM "GradeChanges" AS entry
+WHERE entry."AssignmentId" = "AssignmentStandings"."AssignmentId" AND entry."MemberId" = "AssignmentStandings"."MemberId" AND entry."Kind" = 10);
+
+UPDATE "AssignmentStandings" SET "IsKept" = TRUE
+WHERE EXISTS (
+    SELECT 1 FROM "GradeChanges" AS entry
+WHERE entry."AssignmentId" = "AssignmentStandings"."AssignmentId" AND entry."MemberId" = "AssignmentStandings"."MemberId" AND entry."Kind" = 12 AND COALESCE(entry."Earned", -1) = COALESCE("AssignmentStandings"."Earned", -1));
+
+UPDATE "AssignmentStandings" SET "DecidedAt" = (
+    SELECT entry."At" FROM "GradeChanges" AS entry
+WHERE entry."AssignmentId" = "AssignmentStandings"."AssignmentId" AND entry."MemberId" = "AssignmentStandings"."MemberId" AND entry."Kind" <> 11 AND NOT EXISTS (
+        SELECT 1 FROM "GradeChanges" AS later
+        WHERE later."AssignmentId" = entry."AssignmentId" AND later."MemberId" = entry."MemberId" AND later."Kind" <> 11
+            AND (later."At" > entry."At" OR later."Id" = entry."Id")
+            AND (COALESCE(later."Given", -1) <> COALESCE("AssignmentStandings"."Given", -1)
+                OR later."Excused" <> "AssignmentStandings"."Excused"))
+    ORDER BY entry."At" LIMIT 1)
+WHERE "Given" IS NOT NULL OR "Excused";
+
+UPDATE "Assignments" SET "ErasedAttemptStartedAt" = (
+    SELECT entry."At" FROM "GradeChanges" AS entry
+    WHERE entry."AssignmentId" = "Assignments"."Id" AND entry."Kind" = 11 ORDER BY entry."At" LIMIT 1);
+
+UPDATE "AssignedAttempts" SET "ReopenedAt" = (
+    SELECT entry."At" FROM "GradeChanges" AS entry
+    WHERE entry."AssignmentId" = "AssignedAttempts"."AssignmentId" AND entry."MemberId" = "AssignedAttempts"."MemberId"
+        AND entry."Kind" = 6
+    ORDER BY entry."At" DESC LIMIT 1)
+WHERE "HandedInAt" IS NULL;
+
+INSERT INTO "__EFMigrationsHistory" ("MigrationId", "ProductVersion")
+VALUES ('20261229161139_ResultStates', '10.0.14');
+

@@ -38,6 +38,9 @@ public sealed class Attempt
 
     /// <summary>Points to be had, as an exact fraction.</summary>
     public string MaxPoints { get; set; } = "";
+
+    /// <summary>The release level of its assignment when the attempt was detached from it; null for everything.</summary>
+    public int? ReleaseLevel { get; set; }
 }
 
 /// <summary>What an attempt asks.</summary>

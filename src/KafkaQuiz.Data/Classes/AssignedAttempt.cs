@@ -26,4 +26,7 @@ public sealed class AssignedAttempt
 
     /// <summary>A learner handed it in with an essay that is not marked yet. Its results are held back until then.</summary>
     public bool AwaitsMarking { get; set; }
+
+    /// <summary>When the staff last reopened it; null if they never did.</summary>
+    public DateTimeOffset? ReopenedAt { get; set; }
 }

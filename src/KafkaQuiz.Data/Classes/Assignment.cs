@@ -99,6 +99,12 @@ public sealed class Assignment
     /// <summary>Only the staff of the class knows of it yet (<see cref="PublishedAssignments"/>). Nobody has begun a draft, and nobody has a result of it.</summary>
     public bool IsDraft { get; set; }
 
+    /// <summary>How much of an attempt a release shows to its learner; null for everything.</summary>
+    public int? ReleaseLevel { get; set; }
+
+    /// <summary>The start of the first attempt, if that attempt was erased. Regrades need to know it; it is never shown.</summary>
+    public DateTimeOffset? ErasedAttemptStartedAt { get; set; }
+
     /// <summary>The points out of which people type its grades.</summary>
     public decimal FullMarks => MaxPoints == 0 ? 100 : MaxPoints / 100m;
 

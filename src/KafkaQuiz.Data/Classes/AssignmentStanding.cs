@@ -62,6 +62,20 @@ public sealed class AssignmentStanding
     /// <summary>One of the member's attempts has an essay that is not marked yet, so <see cref="Earned"/> is not known.</summary>
     public bool AwaitsMarking { get; set; }
 
+    /// <summary>
+    /// When the member's practical exam was handed in: by the member before the time was up, or by closing the exam after it had used
+    /// extra time. Later work does not count.
+    /// </summary>
+    public DateTimeOffset? ExamHandedInAt { get; set; }
+
+    /// <summary>The lab work would earn another result, which waits for the grade check or for new work. Other recounts leave it.</summary>
+    public bool IsKept { get; set; }
+
+    /// <summary>
+    /// When the staff last entered the grade, excused the member or declined to count some work. The decision does not cover later work.
+    /// </summary>
+    public DateTimeOffset? DecidedAt { get; set; }
+
     /// <summary>Whether the result waits for a marker: nobody has given a grade or excused the member instead.</summary>
     public bool IsWaiting => AwaitsMarking && Given is null && !Excused;
 
@@ -78,6 +92,7 @@ public sealed class AssignmentStanding
         MoreAttempts = MoreAttempts,
         MoreMinutes = MoreMinutes,
         HandedInAt = HandedInAt,
+        ExamHandedInAt = ExamHandedInAt,
         Excused = Excused,
     };
 

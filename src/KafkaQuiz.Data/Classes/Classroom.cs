@@ -65,6 +65,9 @@ public sealed class Classroom
     /// <summary>The training time that certificates state, in minutes; null for none.</summary>
     public int? TrainingMinutes { get; set; }
 
+    /// <summary>Whether quizzes and labs from before the term are left out of its completions and of labs without an opening time.</summary>
+    public bool NeedsNewWork { get; set; }
+
     /// <summary>Whether no result or total may change: the grades are finalised, or the class is archived.</summary>
     public bool GradesLocked => FinalisedAt is not null || ArchivedAt is not null;
 }

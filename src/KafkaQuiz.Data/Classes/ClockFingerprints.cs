@@ -14,8 +14,8 @@ public sealed class ClockFingerprints
         SELECT "MemberId", "ClosesAt", "MoreMinutes", 1 FROM "AssignedAttempts" WHERE "AssignmentId" = @p1 AND "HandedInAt" IS NULL
         UNION ALL SELECT "MemberId", "ClosesAt", "MoreMinutes", 2 FROM "AssignmentStandings"
             WHERE "AssignmentId" = @p1 AND ("MoreMinutes" <> 0 OR "ClosesAt" IS NOT NULL)
-        UNION ALL SELECT "MemberId", "At", 0, 3 FROM "GradeChanges"
-            WHERE "AssignmentId" = @p1 AND "Kind" = {(int)GradeChangeKind.HandedInEarly}
+        UNION ALL SELECT "MemberId", "ExamHandedInAt", 0, 3 FROM "AssignmentStandings"
+            WHERE "AssignmentId" = @p1 AND "ExamHandedInAt" IS NOT NULL
         UNION ALL SELECT "MemberId", "At", 0, 4 FROM "ClassMessages" WHERE "AssignmentId" = @p1
         UNION ALL SELECT NULL, "ClosesAt", "Minutes", 5 FROM "Assignments" WHERE "Id" = @p1
         UNION ALL SELECT NULL, "OpensAt", 0, 6 FROM "Assignments" AS assignment WHERE "Id" = @p1 AND {PublishedAssignments.Rule}

@@ -2,8 +2,7 @@ namespace KafkaQuiz.Data.Classes;
 
 /// <summary>
 /// What a person decided about one member's assignment: who, when and why. Rows are only ever added; each holds all that was in force from
-/// then on, so that the newest says what <see cref="AssignmentStanding"/> says. Only a <see cref="GradeChangeKind.KeptAtUnlock"/> entry
-/// changes its kind later.
+/// then on. Results are computed from <see cref="AssignmentStanding"/>, never from these rows.
 /// </summary>
 public sealed class GradeChange
 {

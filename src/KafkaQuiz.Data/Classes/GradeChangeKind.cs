@@ -35,18 +35,18 @@ public enum GradeChangeKind
 
     /// <summary>
     /// The member's practical exam was handed in: by the member before their time was up, or by the staff member who closed the exam
-    /// after it had used extra time. This entry is the only record of that, and its time is the exam's end.
+    /// after it had used extra time (<see cref="AssignmentStanding.ExamHandedInAt"/>).
     /// </summary>
     HandedInEarly = 10,
 
     /// <summary>
-    /// The first attempt at the assignment was erased. The entry's time is its start, which regrades need to know; it is never shown.
+    /// No longer written, and never shown: earlier versions stored <see cref="Assignment.ErasedAttemptStartedAt"/> this way.
     /// </summary>
     FirstAttemptErased = 11,
 
     /// <summary>The class was unlocked, and the lab result was kept although the work would now earn another.</summary>
     KeptAtUnlock = 12,
 
-    /// <summary>What a <see cref="KeptAtUnlock"/> entry becomes once the work has been counted or compared again. It holds nothing back.</summary>
+    /// <summary>No longer written: earlier versions changed a <see cref="KeptAtUnlock"/> entry to this once the work was counted.</summary>
     KeptAtUnlockAndEnded = 13,
 }

@@ -32,8 +32,7 @@ public static class PracticalExams
 
     private static readonly string CandidateExams =
         $"""
-        SELECT {ClassRows.Assignments.ColumnsOf("assignment")}, member."Id", member."Role", session."StartedAt",
-            ({SelectHandIn("assignment.\"Id\"", "member.\"Id\"")})
+        SELECT {ClassRows.Assignments.ColumnsOf("assignment")}, member."Id", member."Role", session."StartedAt"
         FROM {Candidates} WHERE session."Id" = @p1 AND session."LearnerId" = @p2
         """;
 
@@ -79,14 +78,14 @@ public static class PracticalExams
             () => database.QueryAsync(
                 CandidateExams,
                 row => (Exam: ClassRows.Assignments.Read(row), Member: row.GetGuid(next), Role: (ClassRole)row.GetInt32(next + 1),
-                    StartedAt: row.GetInstant(next + 2), HandedInAt: row.GetInstantOrNull(next + 3)),
+                    StartedAt: row.GetInstant(next + 2)),
                 session, learner),
             () => database.QueryAsync(CandidateStandings, ClassRows.Standings.Read, session));
-        foreach (var (exam, member, role, startedAt, handedInAt) in candidates)
+        foreach (var (exam, member, role, startedAt) in candidates)
         {
             if (!exam.IsPracticalExam() || SessionId(exam.Id, member) != session) continue;
             var standing = standings.Find(found => found.AssignmentId == exam.Id && found.MemberId == member);
-            return new PracticalExamAttempt(exam, member, role, EndOf(exam, standing, startedAt), handedInAt);
+            return new PracticalExamAttempt(exam, member, role, EndOf(exam, standing, startedAt), standing?.ExamHandedInAt);
         }
 
         return null;
@@ -127,15 +126,13 @@ public static class PracticalExams
     internal static async ValueTask<List<(Guid Member, DateTimeOffset StartedAt, DateTimeOffset EndsAt)>> NotHandedInAsync(
         IReadTransaction database, Assignment exam, Dictionary<Guid, AssignmentStanding> standings)
     {
-        HashSet<Guid> handedIn = [.. await database.QueryAsync(
-            """SELECT "MemberId" FROM "GradeChanges" WHERE "AssignmentId" = @p1 AND "Kind" = @p2""",
-            row => row.GetGuid(0), exam.Id, (int)GradeChangeKind.HandedInEarly)];
         var sessions = await AssignedLabs.SessionsAsync(database, exam);
         return
         [
             .. from session in sessions
-               where session.Id == SessionId(exam.Id, session.Member) && !handedIn.Contains(session.Member)
-               select (session.Member, session.StartedAt, EndOf(exam, standings.GetValueOrDefault(session.Member), session.StartedAt)),
+               let standing = standings.GetValueOrDefault(session.Member)
+               where session.Id == SessionId(exam.Id, session.Member) && standing?.ExamHandedInAt is null
+               select (session.Member, session.StartedAt, EndOf(exam, standing, session.StartedAt)),
         ];
     }
 
@@ -145,8 +142,7 @@ public static class PracticalExams
     /// <summary>The statement for the time of a hand-in, given SQL expressions for the two ids.</summary>
     internal static string SelectHandIn(string exam, string member) =>
         $"""
-        SELECT entry."At" FROM "GradeChanges" AS entry
-        WHERE entry."AssignmentId" = {exam} AND entry."MemberId" = {member} AND entry."Kind" = {(int)GradeChangeKind.HandedInEarly}
-        ORDER BY entry."At" LIMIT 1
+        SELECT handin."ExamHandedInAt" FROM "AssignmentStandings" AS handin
+        WHERE handin."AssignmentId" = {exam} AND handin."MemberId" = {member} AND handin."ExamHandedInAt" IS NOT NULL
         """;
 }

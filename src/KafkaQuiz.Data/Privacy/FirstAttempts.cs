@@ -1,6 +1,5 @@
 using KafkaQuiz.Data.Attempts;
 using KafkaQuiz.Data.Classes;
-using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Regrades;
 using KafkaQuiz.Data.Writing;
 using Microsoft.EntityFrameworkCore;
@@ -22,15 +21,14 @@ public static class FirstAttempts
             join member in database.Set<ClassMember>() on assigned.MemberId equals member.Id
             where member.Role == ClassRole.Learner
             join attempt in database.Set<Attempt>() on assigned.AttemptId equals attempt.Id
-            select new { assigned.AssignmentId, assigned.MemberId, attempt.StartedAt }).ToListAsync(cancellationToken);
+            select new { assigned.AssignmentId, attempt.StartedAt }).ToListAsync(cancellationToken);
 
         var statements = new ContextStatements(database);
         foreach (var first in starts.OrderBy(start => start.StartedAt).DistinctBy(start => start.AssignmentId))
         {
             if (await DecisionReads.WasBegunBeforeAsync(statements, first.AssignmentId, first.StartedAt)) continue;
-            var standing = new AssignmentStanding { AssignmentId = first.AssignmentId, MemberId = first.MemberId };
-            var erasure = new ResultEdit(GradeChangeKind.FirstAttemptErased, By: Guid.Empty, Why: "", first.StartedAt);
-            await ResultRows.History.InsertAsync(statements, erasure.ToEntry(standing));
+            await database.Set<Assignment>().Where(assignment => assignment.Id == first.AssignmentId).ExecuteUpdateAsync(
+                set => set.SetProperty(assignment => assignment.ErasedAttemptStartedAt, first.StartedAt), cancellationToken);
         }
     }
 }

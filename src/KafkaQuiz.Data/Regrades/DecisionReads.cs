@@ -46,13 +46,12 @@ public static class DecisionReads
             SELECT 1 FROM "AssignedAttempts" AS assigned
             WHERE assigned."AssignmentId" = @p1 AND (SELECT "StartedAt" FROM "Attempts" WHERE "Id" = assigned."AttemptId") < @p2
                 AND (SELECT "Role" FROM "ClassMembers" WHERE "Id" = assigned."MemberId") = 0
-            UNION ALL SELECT 1 FROM "GradeChanges" WHERE "AssignmentId" = @p1 AND "Kind" = @p3 AND "At" < @p2
+            UNION ALL SELECT 1 FROM "Assignments" WHERE "Id" = @p1 AND "ErasedAttemptStartedAt" < @p2
             LIMIT 1
             """,
             _ => true,
             assignmentId,
-            time,
-            (int)GradeChangeKind.FirstAttemptErased);
+            time);
         return found.Count > 0;
     }
 

@@ -125,9 +125,7 @@ public static class AssignmentSchedule
             SELECT assigned."MemberId", attempt."StartedAt",
                 (SELECT answer."GivenAt" FROM "Responses" AS answer
                     WHERE answer."AttemptId" = assigned."AttemptId" ORDER BY answer."GivenAt" DESC LIMIT 1),
-                (SELECT entry."At" FROM "GradeChanges" AS entry
-                    WHERE entry."AssignmentId" = @p1 AND entry."MemberId" = assigned."MemberId" AND entry."Kind" = @p2
-                    ORDER BY entry."At" DESC LIMIT 1)
+                assigned."ReopenedAt"
             FROM "AssignedAttempts" AS assigned JOIN "Attempts" AS attempt ON attempt."Id" = assigned."AttemptId"
             WHERE assigned."AssignmentId" = @p1 AND assigned."HandedInAt" IS NULL AND assigned."ClosesAt" IS NULL
             """,
@@ -136,8 +134,7 @@ public static class AssignmentSchedule
                 DateTimeOffset?[] startAnswerAndReopening = [row.GetInstant(1), row.GetInstantOrNull(2), row.GetInstantOrNull(3)];
                 return (row.GetGuid(0), RoundUp(startAnswerAndReopening.Max() + ReleaseRule.IdleTimeout, closesAt: null));
             },
-            assignmentId,
-            (int)GradeChangeKind.Reopened);
+            assignmentId);
 
     /// <returns>The members whose time in a practical exam is running, each with the time until which a release waits for them.</returns>
     private static async ValueTask<List<(Guid Member, DateTimeOffset? EndsAt)>> PracticalExamEndsAsync(

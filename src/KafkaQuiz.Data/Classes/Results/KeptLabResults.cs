@@ -17,23 +17,13 @@ public sealed record KeptLabResult(Assignment Assignment, ClassMember Member, in
 /// <summary>Finds what <see cref="ResultWriter.KeepLabResultsAsync"/> left for the staff to decide. Usually it is one query.</summary>
 public static class KeptLabResults
 {
-    // The values are compared because a merge moves entries to another member's result, and older versions never ended a hold.
     private const string Kept =
         $"""
-        SELECT DISTINCT entry."AssignmentId", entry."MemberId" FROM "Assignments" AS assignment
-        JOIN "GradeChanges" AS entry ON entry."AssignmentId" = assignment."Id" AND entry."Kind" = @p2
-        JOIN "ClassMembers" AS member ON member."Id" = entry."MemberId"
-        LEFT JOIN "AssignmentStandings" AS standing
-            ON standing."AssignmentId" = entry."AssignmentId" AND standing."MemberId" = entry."MemberId"
-        WHERE assignment."ClassId" = @p1 AND assignment."Kind" = @p3 AND {Enrolments.IsLearnerSql}
-            AND COALESCE(standing."Earned", -1) = COALESCE(entry."Earned", -1)
-        ORDER BY entry."MemberId"
-        """;
-
-    private static readonly string EndHolds =
-        $"""
-        UPDATE "GradeChanges" SET "Kind" = {(int)GradeChangeKind.KeptAtUnlockAndEnded}
-        WHERE "AssignmentId" = @p1 AND "Kind" = {(int)GradeChangeKind.KeptAtUnlock}
+        SELECT standing."AssignmentId", standing."MemberId" FROM "Assignments" AS assignment
+        JOIN "AssignmentStandings" AS standing ON standing."AssignmentId" = assignment."Id" AND standing."IsKept"
+        JOIN "ClassMembers" AS member ON member."Id" = standing."MemberId"
+        WHERE assignment."ClassId" = @p1 AND assignment."Kind" = @p2 AND {Enrolments.IsLearnerSql}
+        ORDER BY standing."MemberId"
         """;
 
     /// <param name="database">Where to read.</param>
@@ -56,24 +46,14 @@ public static class KeptLabResults
         return found;
     }
 
-    /// <summary>Whether a result is still the one that was kept, so that <see cref="FindAsync"/> lists it if the work differs.</summary>
-    internal static async ValueTask<bool> IsKeptAsync(IReadTransaction database, Assignment assignment, Guid memberId) =>
-        assignment.Kind == AssignmentKind.Lab && (await ReadKeptAsync(database, assignment.ClassId)).Contains((assignment.Id, memberId));
-
-    /// <summary>Records that a member's work has been counted, so that later changes count at once again.</summary>
-    internal static async ValueTask EndHoldAsync(IWriteTransaction database, Assignment assignment, Guid memberId)
-    {
-        if (assignment.Kind != AssignmentKind.Lab) return;
-        await database.ExecuteAsync($"""{EndHolds} AND "MemberId" = @p2""", assignment.Id, memberId);
-    }
-
-    /// <summary>The same for all current learners of a lab's class.</summary>
+    /// <summary>Ends the holds of all current learners of a lab's class.</summary>
     internal static async ValueTask EndHoldsAsync(IWriteTransaction database, Assignment lab) => await database.ExecuteAsync(
         $"""
-        {EndHolds} AND EXISTS (
-            SELECT 1 FROM "ClassMembers" AS member WHERE member."Id" = "GradeChanges"."MemberId" AND {Enrolments.IsLearnerSql})
+        UPDATE "AssignmentStandings" SET "IsKept" = @p2 WHERE "AssignmentId" = @p1 AND "IsKept" AND EXISTS (
+            SELECT 1 FROM "ClassMembers" AS member WHERE member."Id" = "AssignmentStandings"."MemberId" AND {Enrolments.IsLearnerSql})
         """,
-        lab.Id);
+        lab.Id,
+        false);
 
     /// <summary>Those of some members' results that differ from what their work earns now.</summary>
     internal static async ValueTask<List<(AssignmentStanding Standing, int? Expected)>> CompareAsync(
@@ -97,5 +77,5 @@ public static class KeptLabResults
     }
 
     private static ValueTask<List<(Guid Lab, Guid Member)>> ReadKeptAsync(IReadTransaction database, Guid classId) => database.QueryAsync(
-        Kept, row => (row.GetGuid(0), row.GetGuid(1)), classId, (int)GradeChangeKind.KeptAtUnlock, (int)AssignmentKind.Lab);
+        Kept, row => (row.GetGuid(0), row.GetGuid(1)), classId, (int)AssignmentKind.Lab);
 }

@@ -10,6 +10,12 @@ public sealed record ResultEdit(GradeChangeKind Kind, Guid By, string Why, DateT
     /// <summary>For time given back after an outage: since when no server ran. Nobody saw results that fell due meanwhile.</summary>
     public DateTimeOffset? DownSince { get; init; }
 
+    /// <summary>Whether grades are only converted to a new maximum.</summary>
+    public bool OnlyRescales { get; init; }
+
+    /// <summary>Whether a grade that it changes is a new decision about the member's work, rather than an earlier one that moves.</summary>
+    internal bool IsNewDecision => !OnlyRescales && Kind != GradeChangeKind.RosterChange;
+
     /// <summary>These kinds change an attempt, so they are recorded even where the member's standing stays as it was.</summary>
     internal bool IsAlwaysRecorded => Kind is GradeChangeKind.HandedInByStaff or GradeChangeKind.Reopened or GradeChangeKind.Downtime;
 

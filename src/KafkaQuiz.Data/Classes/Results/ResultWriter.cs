@@ -37,6 +37,7 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
             var before = stored.GetValueOrDefault(memberId) ?? Empty(assignment, memberId);
             var after = before.Copy();
             change(after);
+            if ((before.Given, before.Excused) != (after.Given, after.Excused)) after.DecidedAt = GetDecisionTime(after, edit);
             if (edit.IsAlwaysRecorded || !ResultRows.AreEqual(before, after)) changed.Add((before, after));
         }
 
@@ -78,12 +79,10 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
     {
         if (await ResultRows.AssignmentAsync(database, examId) is not { } exam || !exam.IsPracticalExam()) return;
         var standing = await ResultRows.StandingAsync(database, examId, memberId) ?? Empty(exam, memberId);
-        if (await PracticalExams.FindHandInAsync(database, examId, memberId) is not null) return;
+        if (standing.ExamHandedInAt is not null) return;
         if (await PracticalExams.FindEndAsync(database, exam, standing, memberId) is not { } endsAt || endsAt <= at) return;
 
-        // The release and the recount both read this entry, so it is stored first.
-        var edit = new ResultEdit(GradeChangeKind.HandedInEarly, Guid.Empty, why, at);
-        await ResultRows.History.InsertAllAsync(database, [edit.ToEntry(standing)]);
+        await HandInAsync(database, standing, new ResultEdit(GradeChangeKind.HandedInEarly, Guid.Empty, why, at));
         await AssignmentSchedule.PracticalExamWithdrawnAsync(database, examId, at);
         await RecountAsync(database, examId, memberId, ResultCause.NewWork, at);
     }
@@ -97,15 +96,29 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
     {
         if (!exam.IsPracticalExam()) return;
         var standings = await ResultRows.StandingsAsync(database, exam.Id);
-        var entries = new List<GradeChange>();
         foreach (var (member, startedAt, endsAt) in await PracticalExams.NotHandedInAsync(database, exam, standings))
         {
             var end = endsAt < now ? endsAt : now;
             if (end > startedAt.AddMinutes(exam.Minutes))
-                entries.Add(new ResultEdit(GradeChangeKind.HandedInEarly, by, why, end).ToEntry(standings[member]));
+                await HandInAsync(database, standings[member], new ResultEdit(GradeChangeKind.HandedInEarly, by, why, end));
         }
+    }
 
-        await ResultRows.History.InsertAllAsync(database, entries);
+    /// <summary>Call it just before two members' sessions of a practical exam are exchanged: a hand-in stays with its session.</summary>
+    public static async ValueTask ExchangeHandInsAsync(IWriteTransaction database, Guid examId, Guid first, Guid second)
+    {
+        if (await ResultRows.AssignmentAsync(database, examId) is not { } exam) return;
+        var firstStanding = await ResultRows.StandingAsync(database, examId, first) ?? Empty(exam, first);
+        var secondStanding = await ResultRows.StandingAsync(database, examId, second) ?? Empty(exam, second);
+        if (firstStanding.ExamHandedInAt == secondStanding.ExamHandedInAt) return;
+
+        // A merge by an earlier version moved the hand-in ahead of its session.
+        bool hasFirstBegun = await PracticalExams.FindStartAsync(database, examId, first) is not null;
+        if (!hasFirstBegun && firstStanding.ExamHandedInAt is not null) return;
+
+        (firstStanding.ExamHandedInAt, secondStanding.ExamHandedInAt) = (secondStanding.ExamHandedInAt, firstStanding.ExamHandedInAt);
+        await ResultRows.SaveAsync(database, firstStanding);
+        await ResultRows.SaveAsync(database, secondStanding);
     }
 
     /// <summary>Counts what a user's lab work earns in their classes.</summary>
@@ -145,8 +158,8 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
 
     /// <summary>
     /// Call it for each lab assignment of a class that was just unlocked. A result that a grading or a regrade would change by now
-    /// stays as it was, and gets a history entry by which <see cref="KeptLabResults"/> finds it. This comparison replaces that
-    /// of an earlier unlocking.
+    /// stays as it was (<see cref="AssignmentStanding.IsKept"/>) and gets a history entry. This comparison replaces that of an earlier
+    /// unlocking.
     /// </summary>
     public static async ValueTask KeepLabResultsAsync(IWriteTransaction database, Assignment lab, Guid by, string why, DateTimeOffset at)
     {
@@ -154,6 +167,12 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
         var learners = (await ResultRows.MembersAsync(database, lab.ClassId)).Values.Where(member => member.IsNamedLearner());
         var outdated = await KeptLabResults.CompareAsync(database, lab, learners);
         await KeptLabResults.EndHoldsAsync(database, lab);
+        foreach (var (standing, _) in outdated)
+        {
+            standing.IsKept = true;
+            await ResultRows.SaveAsync(database, standing);
+        }
+
         await ResultRows.History.InsertAllAsync(database, outdated.ConvertAll(found => edit.ToEntry(found.Standing)));
     }
 
@@ -264,13 +283,12 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
 
         // The work of an erased member is gone, so the result stays as it is.
         if (member.ErasedAt is null && assignment.Kind != AssignmentKind.Offline) await CountAsync(database, assignment, member, standing);
-        bool isHeld = !ResultRows.AreEqual(stored, standing) && await IsFrozenAsync(database, assignment, cause);
+        bool isFrozen = !ResultRows.AreEqual(stored, standing) && await IsFrozenAsync(database, assignment, cause);
 
         // A side effect must not apply what the lock kept out. Once the work has been counted, there is nothing left to keep out.
-        bool isChanged = standing.Earned != stored.Earned;
-        if (!isHeld && isSideEffect && isChanged) isHeld = await KeptLabResults.IsKeptAsync(database, assignment, member.Id);
-        if (isHeld) standing = stored.Copy();
-        else if (isChanged || !isSideEffect) await KeptLabResults.EndHoldAsync(database, assignment, member.Id);
+        bool isKeptOut = isSideEffect && stored.IsKept && standing.Earned != stored.Earned;
+        if (isFrozen || isKeptOut) standing = stored.Copy();
+        else if (!isSideEffect) standing.IsKept = false;
 
         bool isNews = before is null || (before.InForce, before.Excused) != (standing.InForce, standing.Excused);
         // Other systems keep the result of an earlier attempt until the new one is marked.
@@ -286,6 +304,19 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
         if (isNews && isWithheld) change.Standing.AwaitsRelease = true;
         if (!ResultRows.AreEqual(stored, change.Standing)) await ResultRows.SaveAsync(database, change.Standing);
         if (isNews && !isWithheld) await NotifyAsync(database, change);
+    }
+
+    private static DateTimeOffset? GetDecisionTime(AssignmentStanding standing, ResultEdit edit)
+    {
+        if (standing is { Given: null, Excused: false }) return null;
+        return edit.IsNewDecision ? edit.At : standing.DecidedAt ?? edit.At;
+    }
+
+    private static async ValueTask HandInAsync(IWriteTransaction database, AssignmentStanding standing, ResultEdit edit)
+    {
+        standing.ExamHandedInAt = edit.At;
+        await ResultRows.SaveAsync(database, standing);
+        await ResultRows.History.InsertAsync(database, edit.ToEntry(standing));
     }
 
     private static async ValueTask RefuseIfLockedAsync(IWriteTransaction database, Assignment assignment, ResultEdit edit)

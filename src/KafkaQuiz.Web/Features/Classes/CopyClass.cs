@@ -92,6 +92,7 @@ internal sealed class CopyClass(ClassAccess access, KafkaQuizDbContext database,
         (assignment.ClosedEarlyAt, assignment.PlannedDueAt, assignment.PlannedClosesAt) = (null, null, null);
         assignment.ScheduledReleaseAt = assignment.TypedReleaseAt;
         assignment.ReleaseRequestedAt = null;
+        assignment.ErasedAttemptStartedAt = null;
         assignment.ReleaseAt = assignment.Release == ResultRelease.WhenClosed ? assignment.ClosesAt : assignment.ScheduledReleaseAt;
     }
 

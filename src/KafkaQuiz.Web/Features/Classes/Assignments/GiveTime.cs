@@ -67,9 +67,9 @@ internal sealed class GiveTime(ClassAccess access, KafkaQuizDbContext database, 
             cancellationToken);
     }
 
-    private Task<HashSet<Guid>> HandedInAsync(Guid exam, CancellationToken cancellationToken) => database.Set<GradeChange>()
-        .Where(entry => entry.AssignmentId == exam && entry.Kind == GradeChangeKind.HandedInEarly)
-        .Select(entry => entry.MemberId)
+    private Task<HashSet<Guid>> HandedInAsync(Guid exam, CancellationToken cancellationToken) => database.Set<AssignmentStanding>()
+        .Where(standing => standing.AssignmentId == exam && standing.ExamHandedInAt != null)
+        .Select(standing => standing.MemberId)
         .ToHashSetAsync(cancellationToken);
 
     private static FormErrors Check(TimeForm form, Assignment assignment, int found, int? chosen, TimeZoneInfo zone)

@@ -33,7 +33,7 @@ internal sealed class KeepPoints(KafkaQuizDbContext database, ResultWriter resul
             points.Keys,
             standing => standing.Given = GradeRounding.ToMillionths(
                 Fraction.Of(points[standing.MemberId]) / Fraction.Of(assignment.FullMarks)),
-            new ResultEdit(GradeChangeKind.Decision, by, StandardReasons.MaximumChanged, time.GetUtcNow()));
+            new ResultEdit(GradeChangeKind.Decision, by, StandardReasons.MaximumChanged, time.GetUtcNow()) { OnlyRescales = true });
         return null;
     }
 }

@@ -1,5 +1,6 @@
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Classes.Rosters;
@@ -60,6 +61,7 @@ internal sealed class MoveLabWork(KafkaQuizDbContext database, TimeProvider time
     {
         var firstSession = PracticalExams.SessionId(exam, first.Id);
         var secondSession = PracticalExams.SessionId(exam, second.Id);
+        await ResultWriter.ExchangeHandInsAsync(new ContextStatements(database), exam, first.Id, second.Id);
         var temporary = NewId();
         await MoveSessionAsync(firstSession, temporary, second.UserId!.Value, cancellationToken);
         await MoveSessionAsync(secondSession, firstSession, first.UserId!.Value, cancellationToken);

@@ -46,9 +46,9 @@ build_if_stale() {
   local stamp="artifacts/$1.built" what="$2" analyzers=false
   [ "${3:-}" = analyzers ] && analyzers=true
   mkdir -p artifacts
-  # The server embeds a file of the Node.js starter. The rest of labs and questions is read when it runs.
-  if [ -f "$stamp" ] && [ -z "$(find src tests eng labs/starters/node Directory.*.props global.json nuget.config .editorconfig \
-      KafkaQuiz.sln \( -name bin -o -name obj -o -name '*.nupkg' \) -prune -o -newer "$stamp" -type f -print -quit)" ]; then
+  # The server embeds a file of the Node.js starter and the Compose files. The rest of labs and questions is read when it runs.
+  if [ -f "$stamp" ] && [ -z "$(find src tests eng labs/starters/node labs/*/compose.yaml Directory.*.props global.json nuget.config \
+      .editorconfig KafkaQuiz.sln \( -name bin -o -name obj -o -name '*.nupkg' \) -prune -o -newer "$stamp" -type f -print -quit)" ]; then
     return 0
   fi
   need_dotnet

@@ -1,14 +1,20 @@
-# One broker (a combined node) for the labs of chapters 1 to 6 that need one: docker compose -f labs/ch06/compose.yaml up -d --wait
-# From this computer: localhost:9092, or the port in KAFKA_PORT. From other containers of the project: kafka:19092.
+# 브로커 한 대(결합 모드 노드). 시작: docker compose up -d
+# 이 컴퓨터와 컨테이너 kafka 안에서는 localhost:9092, 프로젝트의 다른 컨테이너에서는 kafka:19092로 접속합니다.
+# 9092 대신 쓸 포트는 KAFKA_PORT로 정합니다(19092와 19093은 제외).
+#
+# One broker (a combined node). Start it with: docker compose up -d
+# Connect to localhost:9092 from this computer and inside the container kafka, and to kafka:19092 from other containers of the project.
+# KAFKA_PORT replaces 9092 with another port (except 19092 and 19093).
 services:
   kafka:
     image: apache/kafka:4.3.1
-    ports: [ "127.0.0.1:${KAFKA_PORT:-9092}:9092" ]
+    container_name: kafka
+    ports: [ "127.0.0.1:${KAFKA_PORT:-9092}:${KAFKA_PORT:-9092}" ]
     environment:
       KAFKA_NODE_ID: 1
       KAFKA_PROCESS_ROLES: broker,controller
-      KAFKA_CONTROLLER_QUORUM_VOTERS: 1@kafka:9093
-      KAFKA_LISTENERS: HOST://:9092,DOCKER://:19092,CONTROLLER://:9093
+      KAFKA_CONTROLLER_QUORUM_VOTERS: 1@kafka:19093
+      KAFKA_LISTENERS: HOST://:${KAFKA_PORT:-9092},DOCKER://:19092,CONTROLLER://:19093
       KAFKA_ADVERTISED_LISTENERS: HOST://localhost:${KAFKA_PORT:-9092},DOCKER://kafka:19092
       KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: HOST:PLAINTEXT,DOCKER:PLAINTEXT,CONTROLLER:PLAINTEXT
       KAFKA_INTER_BROKER_LISTENER_NAME: DOCKER

@@ -64,7 +64,7 @@ public sealed class SetupClaimTests
         using var server = new TcpListener(IPAddress.Loopback, 0);
         server.Start();
         string fetch = CourseNotes.Block("8.2", "bash", "curl")
-            .Replace("https://…", $"http://{server.LocalEndpoint}", StringComparison.Ordinal);
+            .Replace("http://localhost:5080", $"http://{server.LocalEndpoint}", StringComparison.Ordinal);
         const string Page = "<!DOCTYPE html>";
 
         await Task.WhenAll(AnswerAsync(server, HttpStatusCode.NotFound, Page), docker.FailAsync(fetch));

@@ -83,9 +83,13 @@ internal static class CourseApi
         ]));
     }
 
-    private static Results<Ok<NoteJson>, NotFound> Note(string id, CurrentCourse course) => course.Content.Note(id)?.In(ContentLanguage.Chosen) is { } note
-        ? TypedResults.Ok(new NoteJson(id, note.Intro, [.. note.Paragraphs.Select(paragraph => new ParagraphJson(paragraph.Anchor, paragraph.Title, paragraph.Body))]))
-        : TypedResults.NotFound();
+    private static Results<Ok<NoteJson>, NotFound> Note(HttpContext http, string id, CurrentCourse course)
+    {
+        if (course.Content.Note(id)?.In(ContentLanguage.Chosen) is not { } note) return TypedResults.NotFound();
+        var paragraphs = note.Paragraphs.Select(
+            paragraph => new ParagraphJson(paragraph.Anchor, paragraph.Title, ComposeAddress.Fill(paragraph.Body, http)));
+        return TypedResults.Ok(new NoteJson(id, note.Intro, [.. paragraphs]));
+    }
 
     private static Ok<IReadOnlyList<TermJson>> Glossary(CurrentCourse course) =>
         TypedResults.Ok<IReadOnlyList<TermJson>>([.. course.Content.Glossary.Select(term => new TermJson(term.Id, term.Name.Ko, term.Name.En, term.Means.Shown(), term.Section))]);

@@ -77,6 +77,7 @@ internal static class LabsSetup
         site.MapTunnel();
         site.MapStarterRun();
         site.MapPlaygroundRoutes();
+        site.MapComposeFiles();
         // All of them may show the session's practice cluster.
         var pages = site.MapGroup("").WithMetadata(AtBench.Here);
         pages.MapLabRoutes();

@@ -79,16 +79,16 @@ internal static class LabApi
     private static async Task<Results<Ok<LabSessionJson>, ProblemHttpResult>> StartAsync(
         HttpContext http, string lab, StartJson? body, StartLab start, CancellationToken cancellationToken) =>
         await start.HandleAsync(http.User.UserId(), lab, body?.Restart == true, SentId.ForNew(http), cancellationToken) is { } run
-            ? TypedResults.Ok(LabSessionJson.Of(run))
+            ? TypedResults.Ok(LabSessionJson.Of(run, http))
             : Problem(404, T("해당 실습을 찾을 수 없습니다.", "There is no such lab."));
 
     private static async Task<Results<Ok<LabSessionJson>, ProblemHttpResult>> CurrentAsync(
         HttpContext http, string lab, LabSessions sessions, CancellationToken cancellationToken) =>
-        await sessions.CurrentAsync(http.User.UserId(), lab, cancellationToken) is { } run ? TypedResults.Ok(LabSessionJson.Of(run)) : NoSession();
+        await sessions.CurrentAsync(http.User.UserId(), lab, cancellationToken) is { } run ? TypedResults.Ok(LabSessionJson.Of(run, http)) : NoSession();
 
     private static async Task<Results<Ok<LabSessionJson>, ProblemHttpResult>> GetAsync(
         HttpContext http, Guid session, LabSessions sessions, CancellationToken cancellationToken) =>
-        await sessions.FindAsync(http.User.UserId(), session, cancellationToken) is { } run ? TypedResults.Ok(LabSessionJson.Of(run)) : NoSession();
+        await sessions.FindAsync(http.User.UserId(), session, cancellationToken) is { } run ? TypedResults.Ok(LabSessionJson.Of(run, http)) : NoSession();
 
     private static async Task<Results<NoContent, ProblemHttpResult>> ConnectAsync(
         HttpContext http, Guid session, ClusterForm body, ConnectCluster connect, CancellationToken cancellationToken) =>
@@ -125,7 +125,7 @@ internal static class LabApi
                 statusCode: 422,
                 extensions: [KeyValuePair.Create("errors", (object?)result.Problems.ToDictionary(problem => problem.Key, problem => problem.Value.Shown(), StringComparer.Ordinal))]);
         }
-        return await sessions.FindAsync(http.User.UserId(), session, cancellationToken) is { } run ? TypedResults.Ok(LabSessionJson.Of(run)) : NoSession();
+        return await sessions.FindAsync(http.User.UserId(), session, cancellationToken) is { } run ? TypedResults.Ok(LabSessionJson.Of(run, http)) : NoSession();
     }
 
     private static async Task<Results<Ok<LabVerdictJson>, ProblemHttpResult>> EvaluateAsync(

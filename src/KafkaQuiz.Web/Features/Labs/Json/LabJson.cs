@@ -3,6 +3,7 @@ using KafkaQuiz.Labs.Checks;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Setup;
 using KafkaQuiz.Labs.Verdicts;
+using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Languages;
 
 namespace KafkaQuiz.Web.Features.Labs.Json;
@@ -47,12 +48,12 @@ internal sealed record LabSessionJson(
     Guid Id, string Lab, DateTimeOffset StartedAt, IReadOnlyDictionary<string, string> Vars, string Page, IReadOnlyList<LabTaskJson> Tasks, string? Cluster, bool NeedsSetup,
     IReadOnlyList<string> SetupCommands, IReadOnlyList<LabAnswerJson> Answers)
 {
-    public static LabSessionJson Of(LabRun run) => new(
+    public static LabSessionJson Of(LabRun run, HttpContext http) => new(
         run.Session.Id,
         run.Session.LabId,
         run.Session.StartedAt,
         run.Lab.OpenVars,
-        run.Told(run.Lab.Page),
+        ComposeAddress.Fill(run.Told(run.Lab.Page), http),
         [.. run.Lab.Tasks.Select(task => new LabTaskJson(task.Id, task.Points, run.Told(task.Ask)))],
         run.Session.Servers,
         run.NeedsSetup,

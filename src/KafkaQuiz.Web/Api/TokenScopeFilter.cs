@@ -16,8 +16,7 @@ internal sealed class TokenScopeFilter : IEndpointFilter
         var reads = HttpMethods.IsGet(http.Request.Method) || HttpMethods.IsHead(http.Request.Method);
         var wanted = http.GetEndpoint()!.Metadata.GetOrderedMetadata<TokenScope>().Select(scope => scope.Name)
             .Append(reads ? TokenScope.Read : TokenScope.Write);
-        return wanted.All(scope => http.User.HasClaim(TokenAuthentication.ScopeClaim, scope))
-            ? await next(context)
-            : TypedResults.StatusCode(StatusCodes.Status403Forbidden);
+        var missing = wanted.Where(scope => !http.User.HasClaim(TokenAuthentication.ScopeClaim, scope)).Distinct().ToList();
+        return missing.Count == 0 ? await next(context) : MissingScopes.ToProblem(http, missing);
     }
 }

@@ -4,6 +4,7 @@ using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
 using KafkaQuiz.Data.Accounts;
+using KafkaQuiz.Web.Tests.Features.Classes;
 using KafkaQuiz.Web.Tests.Hosting;
 using Microsoft.EntityFrameworkCore;
 
@@ -48,6 +49,32 @@ public sealed class TokenTests(TestSite site) : IClassFixture<TestSite>
         Assert.Equal("application/problem+json", refused.Content.Headers.ContentType?.MediaType);
         Assert.Equal(HttpStatusCode.NoContent, done.StatusCode);
         Assert.Equal(HttpStatusCode.Forbidden, multiplied.StatusCode);
+    }
+
+    [Theory]
+    [InlineData(Roles.Learner, "read", "POST /api/v1/labs/first-event/sessions", "write")]
+    [InlineData(Roles.Learner, "write", "GET /api/v1/labs/first-event/session", "read")]
+    [InlineData(Roles.Administrator, "read", "GET /api/v1/admin/users", "admin")]
+    [InlineData(Roles.EducationManager, "read", "GET /api/v1/completions", "admin")]
+    public async Task A_refusal_names_the_scope_that_the_token_lacks(string role, string scope, string call, string missing)
+    {
+        var problem = await RefusalAsync(role, scope, call);
+
+        Assert.Equal(
+            $"This token lacks the scope {missing}. Create a token that includes it: http://localhost/account/tokens",
+            problem.GetProperty("detail").GetString());
+        Assert.Equal([missing], problem.GetProperty("missingScopes").EnumerateArray().Select(name => name.GetString()));
+    }
+
+    [Theory]
+    [InlineData("GET /api/v1/admin/users", "Ask an administrator for access.")]
+    [InlineData("POST /api/v1/me/tokens", "No token may do this. Sign in with a browser instead.")]
+    public async Task A_refusal_names_no_scope_if_none_would_help(string call, string detail)
+    {
+        var problem = await RefusalAsync(Roles.Learner, "read", call);
+
+        Assert.Equal(detail, problem.GetProperty("detail").GetString());
+        Assert.False(problem.TryGetProperty("missingScopes", out _));
     }
 
     [Fact]
@@ -135,6 +162,22 @@ public sealed class TokenTests(TestSite site) : IClassFixture<TestSite>
         await browser.OpenAsync("/account/tokens");
         Assert.DoesNotContain(token, browser.Page.Source.Text, StringComparison.Ordinal);
         return token;
+    }
+
+    /// <summary>The problem details for a call, such as "GET /api/v1/me", that is refused with 403.</summary>
+    private async Task<JsonElement> RefusalAsync(string role, string scope, string call)
+    {
+        var browser = site.Browser();
+        await ClassPeople.AccountAsync(site, browser, role);
+        using var client = WithToken(await CreateAsync(browser, scope));
+        using var request = new HttpRequestMessage(new HttpMethod(call.Split(' ')[0]), call.Split(' ')[1]);
+        request.Headers.AcceptLanguage.ParseAdd("en");
+        if (request.Method == HttpMethod.Post) request.Content = JsonContent.Create(new { });
+
+        using var response = await client.SendAsync(request, Token);
+
+        Assert.Equal(HttpStatusCode.Forbidden, response.StatusCode);
+        return await response.Content.ReadFromJsonAsync<JsonElement>(Token);
     }
 
     private HttpClient WithToken(string token, TestSite? other = null)

@@ -30,6 +30,9 @@ internal sealed class TokenAuthentication(
     private const string Bearer = "Bearer ";
     private static readonly TimeSpan UseIsWrittenEvery = TimeSpan.FromMinutes(10);
 
+    /// <summary>The owner has a staff role, which this request's token may not use.</summary>
+    private bool _hasWithheldRole;
+
     /// <summary>True for a request that this scheme, not the cookie, must answer for.</summary>
     public static bool Concerns(HttpRequest request) =>
         (request.Path.StartsWithSegments("/api") || request.Path.StartsWithSegments("/figures"))
@@ -59,9 +62,14 @@ internal sealed class TokenAuthentication(
         var scopes = token.Scopes.Split(' ');
         // Without the admin scope a token acts as a learner, whatever its owner is.
         var kept = principal.Claims.Where(claim => claim.Type != ClaimTypes.Role || scopes.Contains(TokenScope.Admin));
+        _hasWithheldRole = !scopes.Contains(TokenScope.Admin) && principal.FindAll(ClaimTypes.Role).Any(role => role.Value != Roles.Learner);
         var identity = new ClaimsIdentity(
             [.. kept, .. scopes.Select(scope => new Claim(ScopeClaim, scope)), new Claim(IdClaim, token.Id.ToString())],
             SchemeName, ClaimTypes.Name, ClaimTypes.Role);
         return AuthenticateResult.Success(new AuthenticationTicket(new ClaimsPrincipal(identity), SchemeName));
     }
+
+    protected override Task HandleForbiddenAsync(AuthenticationProperties properties) => _hasWithheldRole
+        ? MissingScopes.ToProblem(Context, [TokenScope.Admin]).ExecuteAsync(Context)
+        : base.HandleForbiddenAsync(properties);
 }

@@ -1,0 +1,34 @@
+using KafkaQuiz.Web.Host;
+using Microsoft.AspNetCore.Http.HttpResults;
+using static KafkaQuiz.Web.Languages.Language;
+
+namespace KafkaQuiz.Web.Api;
+
+/// <summary>The 403 for a personal access token that lacks a scope. Its owner can fix that alone, so it says how.</summary>
+internal static class MissingScopes
+{
+    public static ProblemHttpResult ToProblem(HttpContext http, IReadOnlyList<string> missing)
+    {
+        const int Status = StatusCodes.Status403Forbidden;
+        if (missing.Contains(TokenScope.BrowserOnly.Name))
+        {
+            string browserOnly = T(
+                "토큰으로는 할 수 없는 작업입니다. 브라우저에서 로그인해 진행하세요.",
+                "No token may do this. Sign in with a browser instead.");
+            return TypedResults.Problem(browserOnly, statusCode: Status, title: FaultTexts.Title(Status));
+        }
+
+        string names = string.Join(", ", missing);
+        string page = PublicAddress.Of(http.RequestServices.GetRequiredService<Settings>(), http.Request, "/account/tokens");
+        string detail = T(
+            $"이 토큰에는 {names} 권한이 없습니다. 이 권한을 포함한 토큰을 새로 만드세요: {page}",
+            missing.Count == 1
+                ? $"This token lacks the scope {names}. Create a token that includes it: {page}"
+                : $"This token lacks the scopes {names}. Create a token that includes them: {page}");
+        return TypedResults.Problem(
+            detail,
+            statusCode: Status,
+            title: FaultTexts.Title(Status),
+            extensions: new Dictionary<string, object?> { ["missingScopes"] = missing });
+    }
+}

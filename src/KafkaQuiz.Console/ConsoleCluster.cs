@@ -44,6 +44,16 @@ public sealed class ConsoleCluster
     /// <summary>Any address may be tried; the session's connect policy alone decides. For a learner's own cluster.</summary>
     public static ConsoleCluster AsTyped(string bootstrapServers) => new(bootstrapServers, typed => typed);
 
+    /// <summary>
+    /// A cluster on another computer. Every address, typed or advertised, goes to <paramref name="connect"/> as a name: this computer
+    /// neither resolves nor dials it. TLS and SASL are left to that function too.
+    /// </summary>
+    public static ConsoleCluster Through(string bootstrapServers, Func<HostPort, CancellationToken, Task<Stream>> connect) =>
+        new(bootstrapServers, typed => typed) { Connect = connect };
+
+    /// <summary>Set by <see cref="Through"/>.</summary>
+    internal Func<HostPort, CancellationToken, Task<Stream>>? Connect { get; private init; }
+
     /// <summary>Names that brokers advertise are looked up in the DNS; on a machine there are none but its own.</summary>
     internal bool UsesDns => _machine is null;
 

@@ -250,13 +250,17 @@ internal sealed class ClusterClient : IAsyncDisposable
 
     private async Task<KafkaConnection?> TryConnectAsync(int id, HostPort address, CancellationToken cancel)
     {
+        var connect = _context.Session.Cluster.Connect;
+        var options = connect is null
+            ? _options
+            : _options with { Connect = async (_, limit) => await connect(address, limit), Tls = null, Sasl = null };
         try
         {
-            foreach (var ip in await ResolveAsync(address.Host, cancel))
+            foreach (var ip in connect is null ? await ResolveAsync(address.Host, cancel) : [IPAddress.None])
             {
                 try
                 {
-                    return await KafkaConnection.OpenAsync(new IPEndPoint(ip, address.Port), _options, cancel);
+                    return await KafkaConnection.OpenAsync(new IPEndPoint(ip, address.Port), options, cancel);
                 }
                 catch (KafkaClientException e) when (e.Fault == KafkaClientFault.AuthenticationFailed)
                 {

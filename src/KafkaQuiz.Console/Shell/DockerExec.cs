@@ -18,7 +18,10 @@ internal static class DockerExec
         if (at < words.Count && words[at] == "compose")
             at++;
         if (at >= words.Count || words[at] != "exec")
-            throw ShellFault.Refused("이 콘솔에는 Docker가 없습니다. docker exec 뒤의 명령만 실행할 수 있습니다.", "There is no Docker in this console; only the command after docker exec is run.");
+            throw ShellFault.Refused(
+                "이 콘솔에는 Docker가 없습니다. docker exec 뒤의 명령만 실행할 수 있습니다. 내 Kafka의 컨테이너는 내 컴퓨터의 터미널에서 다루세요.",
+                "There is no Docker in this console; only the command after docker exec is run. "
+                    + "Start and stop the containers of your own Kafka in a terminal on your computer.");
         at++;
         while (at < words.Count && words[at].StartsWith('-'))
             at += WithValue.Contains(words[at]) ? 2 : 1;

@@ -14,10 +14,21 @@ internal sealed class BrokerLinks(EgressSession egress, ClusterTarget target, Li
     private readonly LinkPurpose _named = new("bootstrap", Advertised: false) { Patience = patience };
     private readonly LinkPurpose _advertisedBy = new("broker", Advertised: true) { Patience = patience };
     private readonly ConcurrentDictionary<(HostPort, LinkPurpose), BrokerLink> _links = new();
-    private IReadOnlyList<HostPort> _advertised = [];
+    private IReadOnlyList<HostPort> _advertised = target.KnownBrokers;
     private BrokerLink? _answered;
 
+    /// <summary>Connections that allow only read requests. None is opened yet.</summary>
+    public static BrokerLinks ForReading(ClusterTarget target, EgressPolicy policy)
+    {
+        var session = new EgressSession(policy);
+        foreach (var broker in target.KnownBrokers) session.MarkAsWorking(broker);
+        return new BrokerLinks(session, target, LinkMode.ReadOnly);
+    }
+
     public ClusterTarget Target => target;
+
+    /// <summary>The relay that carries the connections, or null.</summary>
+    public Relay.RelayLink? Relay => egress.Policy.Relay;
 
     public EvidenceTimeouts Timeouts => egress.Policy.Timeouts;
 

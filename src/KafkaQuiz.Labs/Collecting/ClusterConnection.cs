@@ -1,5 +1,6 @@
 using KafkaQuiz.Labs.Egress;
 using KafkaQuiz.Labs.Evidence;
+using KafkaQuiz.Labs.Relay;
 using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Protocol.Messages;
 
@@ -32,7 +33,7 @@ public sealed class ClusterConnection : IAsyncDisposable
     /// <exception cref="NotGradableException">It cannot; the fault says why.</exception>
     public static async Task<ClusterConnection> OpenAsync(ClusterTarget target, EgressPolicy policy, TimeProvider time, CancellationToken cancel)
     {
-        var links = new BrokerLinks(new EgressSession(policy), target, LinkMode.ReadOnly);
+        var links = BrokerLinks.ForReading(target, policy);
         try
         {
             var (answer, broker) = await links.AskAnyAsync(new MetadataRequest { Topics = [], AllowAutoTopicCreation = false }, cancel);
@@ -61,6 +62,17 @@ public sealed class ClusterConnection : IAsyncDisposable
     public async Task<ClusterEvidence> CollectAsync(EvidenceNeeds needs, ClusterEvidence? baseline, LabMemory? memory, CancellationToken cancel)
     {
         ArgumentNullException.ThrowIfNull(needs);
+        var snapshot = TakeSnapshotAsync(needs, baseline, memory, cancel);
+        bool isTrustworthy = await RelayMonitor.WasResponsiveAsync(_links.Relay, snapshot, cancel);
+        var evidence = await snapshot;
+        return isTrustworthy ? evidence : Unseen(new NotGradable(NotGradableCause.NoRelay), _links.Target.BootstrapServers, evidence.TakenAt);
+    }
+
+    public ValueTask DisposeAsync() => _links.DisposeAsync();
+
+    private async Task<ClusterEvidence> TakeSnapshotAsync(
+        EvidenceNeeds needs, ClusterEvidence? baseline, LabMemory? memory, CancellationToken cancel)
+    {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         limit.CancelAfter(_links.Timeouts.Collection);
         try
@@ -89,8 +101,6 @@ public sealed class ClusterConnection : IAsyncDisposable
             await _links.SweepAsync();
         }
     }
-
-    public ValueTask DisposeAsync() => _links.DisposeAsync();
 
     private async Task<ClusterEvidence> CollectWavesAsync(Collection look)
     {

@@ -42,6 +42,8 @@ internal static class ListenerReader
     {
         if (!HostPort.TryParse(address, out var parsed) || await look.Links.Target.Where(parsed) is not { } reached) return Unseen(NotGradableCause.AdvertisedAddress);
         var (tls, sasl) = (protocol?.Contains("SSL", StringComparison.OrdinalIgnoreCase) ?? look.Links.Target.Tls, protocol?.StartsWith("SASL", StringComparison.OrdinalIgnoreCase) ?? look.Links.Target.Sasl is not null);
+        // A relay does TLS and SASL itself.
+        if (look.Links.Relay is not null) (tls, sasl) = (false, false);
         if (sasl && look.Links.Target.Sasl is null) return Unseen(NotGradableCause.Sasl);
         var asNamed = tls == look.Links.Target.Tls && sasl == look.Links.Target.Sasl is not null;
         var (answer, problem) = await AskAsync(look, asNamed ? look.Links.To(reached) : look.Links.To(reached, LinkPurposes.Listener(tls, sasl)));

@@ -32,6 +32,12 @@ public sealed record ClusterTarget(IReadOnlyList<HostPort> Bootstrap, bool Tls =
     /// <summary>The number of the last change on a practice cluster: while it stays, nothing has happened there. Null for any other cluster.</summary>
     public Func<Task<long>>? Change { get; init; }
 
+    /// <summary>
+    /// Advertised addresses that have passed a <see cref="Collecting.ConnectionCheck"/>. They stand in for a bootstrap server that is down,
+    /// and one that refuses connections is reported as stopped.
+    /// </summary>
+    public IReadOnlyList<HostPort> KnownBrokers { get; init; } = [];
+
     /// <summary>The bootstrap servers, comma-separated.</summary>
     public string BootstrapServers => string.Join(',', Bootstrap);
 
@@ -74,7 +80,8 @@ public sealed record ClusterTarget(IReadOnlyList<HostPort> Bootstrap, bool Tls =
 
     /// <summary>Whether it is reached in the same way: a connection to the one serves the other. A practice cluster that slept and woke at its old ports has another journal.</summary>
     public bool IsSameAs(ClusterTarget? other) =>
-        other is not null && Bootstrap.SequenceEqual(other.Bootstrap) && Tls == other.Tls && CaCertificate == other.CaCertificate && Equals(Sasl, other.Sasl) && Equals(Journal, other.Journal);
+        other is not null && Bootstrap.SequenceEqual(other.Bootstrap) && Tls == other.Tls && CaCertificate == other.CaCertificate && Equals(Sasl, other.Sasl) && Equals(Journal, other.Journal)
+        && KnownBrokers.SequenceEqual(other.KnownBrokers);
 
     public override string ToString() => $"{BootstrapServers}{(Tls ? " TLS" : "")}{(Sasl is null ? "" : " " + Sasl)}";
 

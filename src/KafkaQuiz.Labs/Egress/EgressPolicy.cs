@@ -69,6 +69,9 @@ public sealed class EgressPolicy
     /// <summary>How long the clusters that are reached under this policy are waited for.</summary>
     public EvidenceTimeouts Timeouts { get; init; } = EvidenceTimeouts.Default;
 
+    /// <summary>The relay that makes all connections in place of this server, or null.</summary>
+    public Relay.RelayLink? Relay { get; internal init; }
+
     /// <summary>Further ports of this machine that are denied, asked at every connection: those of other learners' practice clusters.</summary>
     public Func<int, bool>? DeniesPort { get; set; }
 

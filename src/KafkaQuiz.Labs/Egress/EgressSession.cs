@@ -12,6 +12,7 @@ namespace KafkaQuiz.Labs.Egress;
 internal sealed class EgressSession(EgressPolicy policy)
 {
     private readonly ConcurrentDictionary<string, Task<IPAddress[]>> _names = new(StringComparer.OrdinalIgnoreCase);
+    private readonly ConcurrentDictionary<HostPort, bool> _working = new();
     private volatile bool _loopbackNamed;
 
     public EgressPolicy Policy => policy;
@@ -35,38 +36,70 @@ internal sealed class EgressSession(EgressPolicy policy)
         return (allowed, null);
     }
 
-    /// <summary>Connects to the first allowed address that answers.</summary>
+    /// <summary>Connects through the relay, or to the first allowed address that answers.</summary>
     /// <exception cref="NotGradableException">No address is allowed, or none answers.</exception>
     public async Task<Stream> ConnectAsync(HostPort address, bool advertised, CancellationToken cancel)
     {
+        if (policy.Relay is { } relay)
+            return await TryConnectAsync(address, advertised, limit => relay.ConnectAsync(address, limit), cancel);
+
         var (allowed, fault) = await DecideAsync(address, advertised, cancel);
         if (fault is not null) throw new NotGradableException(fault);
-        NotGradableException? last = null;
-        foreach (var endpoint in allowed)
+        for (int index = 0; ; index++)
         {
-            using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancel);
-            limit.CancelAfter(policy.Timeouts.Request);
             try
             {
-                return await policy.ConnectAsync(endpoint, limit.Token);
+                var endpoint = allowed[index];
+                return await TryConnectAsync(address, advertised, limit => policy.ConnectAsync(endpoint, limit).AsTask(), cancel);
             }
-            catch (SocketException socket)
+            catch (NotGradableException) when (index < allowed.Count - 1)
             {
-                last = new NotGradableException(new NotGradable(Cause(socket, advertised), address.ToString()));
-            }
-            catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
-            {
-                last = new NotGradableException(new NotGradable(advertised ? NotGradableCause.AdvertisedAddress : NotGradableCause.TimedOut, address.ToString()), isTimeout: true);
+                // The name has another address.
             }
         }
-        throw last!;
     }
 
-    private static NotGradableCause Cause(SocketException fault, bool advertised) => fault.SocketErrorCode switch
+    /// <summary>From now on, a failure to connect to this address is not blamed on <c>advertised.listeners</c>.</summary>
+    public void MarkAsWorking(HostPort address) => _working[address] = true;
+
+    private async Task<Stream> TryConnectAsync(
+        HostPort address, bool advertised, Func<CancellationToken, Task<Stream>> connect, CancellationToken cancel)
     {
-        _ when advertised => NotGradableCause.AdvertisedAddress,
-        SocketError.ConnectionRefused => NotGradableCause.Refused,
-        SocketError.TimedOut => NotGradableCause.TimedOut,
-        _ => NotGradableCause.Unreachable,
-    };
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancel);
+        limit.CancelAfter(policy.Timeouts.Request);
+        NotGradableCause cause;
+        try
+        {
+            var stream = await connect(limit.Token);
+            MarkAsWorking(address);
+            return stream;
+        }
+        catch (SocketException socket)
+        {
+            cause = socket.SocketErrorCode switch
+            {
+                SocketError.ConnectionRefused => NotGradableCause.Refused,
+                SocketError.TimedOut => NotGradableCause.TimedOut,
+                _ => NotGradableCause.Unreachable,
+            };
+        }
+        catch (NotGradableException relayed) when (relayed.Fault.Cause
+            is NotGradableCause.Refused or NotGradableCause.TimedOut or NotGradableCause.Unreachable or NotGradableCause.UnknownHost)
+        {
+            cause = relayed.Fault.Cause;
+        }
+        catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
+        {
+            cause = NotGradableCause.TimedOut;
+        }
+
+        var fault = new NotGradable(Explain(cause, address, advertised), address.ToString());
+        throw new NotGradableException(fault, isTimeout: cause == NotGradableCause.TimedOut);
+    }
+
+    private NotGradableCause Explain(NotGradableCause cause, HostPort address, bool advertised)
+    {
+        if (_working.ContainsKey(address)) return cause == NotGradableCause.Refused ? NotGradableCause.BrokerStopped : cause;
+        return advertised ? NotGradableCause.AdvertisedAddress : cause;
+    }
 }

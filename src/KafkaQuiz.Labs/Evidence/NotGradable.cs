@@ -77,6 +77,21 @@ public enum NotGradableCause
 
     /// <summary>A programming lab has no finished run. The detail is its <see cref="Programs.RunState"/>.</summary>
     RunNotFinished,
+
+    /// <summary>An address that has worked refuses connections.</summary>
+    BrokerStopped,
+
+    /// <summary>The learner's relay is not connected, or stalled during the snapshot.</summary>
+    NoRelay,
+
+    /// <summary>The relay does not forward to that address: the learner did not give it, and the cluster does not advertise it.</summary>
+    RelayRefused,
+
+    /// <summary>The relay, or this server, has as many relayed connections as it may.</summary>
+    RelayBusy,
+
+    /// <summary>The cluster refused the lab's topics or records.</summary>
+    NotPrepared,
 }
 
 /// <summary>An outcome of its own: no verdict about the learner's work, and no attempt used.</summary>

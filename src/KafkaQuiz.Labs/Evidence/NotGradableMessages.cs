@@ -9,8 +9,23 @@ internal static class NotGradableMessages
     public static LocalizedText Of(NotGradable fault) => fault.Cause switch
     {
         NotGradableCause.NoCluster => new(
-            "아직 클러스터가 연결되지 않았습니다. 부트스트랩 서버를 입력해 연결하세요.",
-            "No cluster is connected yet. Enter its bootstrap servers to connect."),
+            "아직 클러스터가 연결되지 않았습니다. 연습 클러스터나 내 Kafka를 고르세요.",
+            "No cluster is connected yet. Choose a practice cluster or your own Kafka."),
+        NotGradableCause.BrokerStopped => new(
+            $"{fault.Detail} 주소의 브로커가 정지되었습니다. 일부러 멈춘 것이 아니라면 다시 실행하세요.",
+            $"The broker at {fault.Detail} is stopped. Start it again, unless you stopped it on purpose."),
+        NotGradableCause.NoRelay => new(
+            "릴레이가 연결되어 있지 않습니다. 연결되면 자동으로 채점하며, 받은 점수는 그대로입니다.",
+            "The relay is not connected. Grading continues as soon as it is, and your points are kept."),
+        NotGradableCause.RelayRefused => new(
+            $"릴레이가 {fault.Detail} 주소로 전달하지 않습니다. Ctrl+C로 릴레이를 끝내고 --bootstrap-server에 이 주소를 넣어 다시 실행하세요.",
+            $"The relay does not forward to {fault.Detail}. End it with Ctrl+C, and run it again with that as --bootstrap-server."),
+        NotGradableCause.RelayBusy => new(
+            "릴레이의 연결 수가 한도에 이르렀습니다. 브라우저 터미널의 백그라운드 작업을 끝내거나 잠시 기다리세요.",
+            "The relay has reached its limit of connections. Stop background jobs in the browser's terminal, or wait a moment."),
+        NotGradableCause.NotPrepared => new(
+            "실습에 필요한 토픽과 레코드를 클러스터에 만들지 못했습니다. 연결 점검에서 원인을 확인하세요.",
+            "The lab's topics and records could not be created on the cluster. The connection check says why."),
         NotGradableCause.NothingRuns => new(
             "연습 클러스터에서 실행 중인 서버가 없습니다. 서버가 실행되면 채점을 시작합니다. 연습 클러스터가 종료되었다면 다시 시작하세요.",
             "No server is running on the practice cluster. Grading starts as soon as one is. If the cluster has ended, start it again."),
@@ -41,13 +56,14 @@ internal static class NotGradableMessages
             $"{fault.Detail} 주소에서 SASL 인증에 실패했습니다. 인증 방식(PLAIN, SCRAM-SHA-256, SCRAM-SHA-512)과 사용자 이름, 비밀번호를 확인하세요.",
             $"SASL authentication at {fault.Detail} failed. Check the mechanism (PLAIN, SCRAM-SHA-256, SCRAM-SHA-512), the user name and the password."),
         NotGradableCause.NotAllowed => new(
-            $"{fault.Detail} 주소는 이 서버가 연결할 수 있는 네트워크가 아닙니다. 허용된 네트워크의 클러스터를 쓰거나 관리자에게 KAFKAQUIZ_LAB_NETWORKS 설정을 요청하세요. 입력한 주소가 아니라면 브로커가 알려 준 주소이니 advertised.listeners부터 확인하세요.",
+            $"{fault.Detail} 주소는 이 서버가 연결하도록 허용된 네트워크가 아닙니다. '내 Kafka에서 시작'의 릴레이를 쓰거나 관리자에게 KAFKAQUIZ_LAB_NETWORKS 설정을 요청하세요. 입력한 주소가 아니라면 브로커가 알려 준 주소이니 advertised.listeners부터 확인하세요.",
             $"The address {fault.Detail} is outside the networks that this server may connect to. "
-                + "Use a cluster in an allowed network, or ask the administrator about KAFKAQUIZ_LAB_NETWORKS. "
+                + "Use the relay (“Start on my own Kafka”), or ask the administrator about KAFKAQUIZ_LAB_NETWORKS. "
                 + "If you did not enter this address, a broker advertises it: check its advertised.listeners first."),
         NotGradableCause.AdvertisedAddress => new(
-            $"브로커가 알려 준 주소 {fault.Detail}에 연결할 수 없습니다. 브로커의 advertised.listeners가 클라이언트에서 접근할 수 있는 주소인지 확인하세요.",
-            $"A broker advertises {fault.Detail}, which cannot be reached from here. Check that its advertised.listeners names an address that clients can reach."),
+            $"브로커가 알려 준 주소 {fault.Detail}로는 그 브로커에 연결할 수 없습니다. 브로커의 advertised.listeners가 클라이언트에서 접근할 수 있는 주소인지 확인하세요.",
+            $"A broker advertises {fault.Detail}, but cannot be reached there. "
+                + "Check that its advertised.listeners names an address that clients can reach."),
         NotGradableCause.NotAuthorized => new(
             $"클러스터의 ACL이 {fault.Detail} 조회를 허용하지 않습니다. 입력한 사용자에게 {Right(fault).Ko} 권한을 주세요. 이 권한이 필요 없는 단계는 그대로 채점합니다.",
             $"The cluster's ACLs do not allow reading {fault.Detail}. Grant the user {Right(fault).En}. Other tasks are still graded."),

@@ -26,6 +26,9 @@ public interface IReplayCluster : IAsyncDisposable
     /// <summary>How long the grader waits for it.</summary>
     EvidenceTimeouts Timeouts => EvidenceTimeouts.Default;
 
+    /// <summary>How the grader and the setup connect to it, if not directly. It may change when <see cref="SeenAsync"/> does.</summary>
+    EgressPolicy? Egress => null;
+
     /// <summary>What clients and the grader connect to now; null while there is nothing.</summary>
     Task<string?> ServersAsync(CancellationToken cancel);
 

@@ -20,6 +20,7 @@ public sealed class LabLook(Lab lab, IReplayCluster cluster) : IAsyncDisposable
     private readonly Dictionary<string, AnswerSeen> _answers = new(StringComparer.Ordinal);
     private ClusterConnection? _connection;
     private string? _servers;
+    private EgressPolicy? _connectedBy;
     private ClusterEvidence? _baseline;
     private LabMemory _memory = LabMemory.Empty;
 
@@ -119,14 +120,16 @@ public sealed class LabLook(Lab lab, IReplayCluster cluster) : IAsyncDisposable
             return ClusterConnection.Unseen(new NotGradable(NotGradableCause.NoCluster), "", cluster.Time.GetUtcNow());
         try
         {
-            if (_connection is not null && _servers != servers)
+            var policy = cluster.Egress ?? _policy;
+            if (_connection is not null && (_servers != servers || _connectedBy != policy))
             {
                 await _connection.DisposeAsync();
                 _connection = null;
             }
             _servers = servers;
+            _connectedBy = policy;
             var target = ClusterTarget.Of(servers) with { Where = cluster.WhereAsync, Journal = cluster.Journal, Change = cluster.Change };
-            _connection ??= await ClusterConnection.OpenAsync(target with { Program = cluster.Program }, _policy, cluster.Time, cancel);
+            _connection ??= await ClusterConnection.OpenAsync(target with { Program = cluster.Program }, policy, cluster.Time, cancel);
             return await _connection.CollectAsync(asked, _baseline, _memory, cancel);
         }
         catch (NotGradableException fault)

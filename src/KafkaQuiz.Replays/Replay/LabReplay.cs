@@ -92,7 +92,8 @@ public sealed class LabReplay(IReplayHost host)
     public static async Task PrepareAsync(Lab lab, IReplayCluster cluster, CancellationToken cancel)
     {
         if (lab.Setup.Count == 0 || await cluster.ServersAsync(cancel) is not { } servers) return;
-        var setup = await LabSetup.RunAsync(lab, ClusterTarget.Of(servers), new EgressPolicy { Timeouts = cluster.Timeouts }, cancel);
+        var policy = cluster.Egress ?? new EgressPolicy { Timeouts = cluster.Timeouts };
+        var setup = await LabSetup.RunAsync(lab, ClusterTarget.Of(servers), policy, cancel);
         if (!setup.Done) throw new InvalidOperationException($"Setup of {lab.Definition.Id}: {setup.Problem!.En}");
     }
 

@@ -1,0 +1,63 @@
+using KafkaQuiz.Content.Labs;
+using KafkaQuiz.Labs.LocalKafka;
+using KafkaQuiz.Labs.Replay;
+using KafkaQuiz.Labs.Verdicts;
+using KafkaQuiz.TestKit;
+
+namespace KafkaQuiz.Bench.Tests.Relay;
+
+/// <summary>
+/// Every lab that allows a learner's own cluster, graded through the relay over a slow network. The clusters are practice clusters without
+/// their journal. With <c>KAFKAQUIZ_TEST_RELAY=kafka</c> they are real ones from <c>KAFKA_HOME</c>, which takes hours.
+/// </summary>
+/// <remarks>xunit runs the tests of one class one after another. The labs are dealt out to two classes, so that their waiting overlaps.</remarks>
+public static class LabsThroughRelayTests
+{
+    /// <summary>In each direction.</summary>
+    private static readonly TimeSpan Delay = TimeSpan.FromMilliseconds(150);
+
+    private static IEnumerable<LabDefinition> Labs => ShippedCourse.Loaded.Content!.LabsOfKind(LabKind.Standard)
+        .Where(lab => lab is { IsPracticeOnly: false, Cluster.Brokers: > 0 });
+
+    public static TheoryData<string> Half(int index) => [.. Labs.Where((_, position) => position % 2 == index).Select(lab => lab.Id)];
+
+    private static async Task ReplayAsync(string id)
+    {
+        string? only = Environment.GetEnvironmentVariable("KAFKAQUIZ_TEST_RELAY_LABS");
+        Assert.SkipUnless(only?.Split(',').Contains(id) ?? true, "KAFKAQUIZ_TEST_RELAY_LABS does not name it");
+        var lab = Labs.Single(candidate => candidate.Id == id);
+        var wrongNames = lab.For(0).Wrong.Select(attempt => attempt.Name).ToHashSet();
+        bool isReal = Environment.GetEnvironmentVariable("KAFKAQUIZ_TEST_RELAY") == "kafka";
+        await using var kafka = isReal ? new KafkaReplayHost(KafkaHome.Find(out string? missing) ?? throw new IOException(missing)) : null;
+        var host = new RelayedReplayHost((IReplayHost?)kafka ?? new PracticeReplayHost(), Delay);
+        var replay = new LabReplay(host) { MaxParallelAttempts = isReal ? 1 : 12 };
+
+        var result = await replay.RunAsync(
+            lab, 20261229, name => name == LabReplay.Solution || wrongNames.Contains(name), TestContext.Current.CancellationToken);
+
+        Assert.Null(result.NotRun);
+        Assert.True(result.SolutionAccepted, $"{id}: {Describe(result.Solution!)}");
+        var replayed = result.Wrong.Where(wrong => wrong.NotRun is null).ToList();
+        Assert.NotEmpty(replayed);
+        Assert.All(replayed, wrong => Assert.True(wrong.Rejected, $"{id}/{wrong.Name}: {wrong.Broken}{Describe(wrong.Verdict)}"));
+    }
+
+    private static string Describe(LabVerdict verdict) =>
+        verdict.Fault?.Message.En ?? string.Join("; ", verdict.Tasks.Select(task => $"{task.Id} {task.State} {task.Check.Observed.En}"));
+
+    [Trait("Category", "External")]
+    public sealed class FirstHalf
+    {
+        [Theory]
+        [MemberData(nameof(Half), 0, MemberType = typeof(LabsThroughRelayTests))]
+        public Task The_solution_passes_and_wrong_attempts_fail(string id) => ReplayAsync(id);
+    }
+
+    [Trait("Category", "External")]
+    public sealed class SecondHalf
+    {
+        [Theory]
+        [MemberData(nameof(Half), 1, MemberType = typeof(LabsThroughRelayTests))]
+        public Task The_solution_passes_and_wrong_attempts_fail(string id) => ReplayAsync(id);
+    }
+}

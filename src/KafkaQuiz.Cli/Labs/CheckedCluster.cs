@@ -1,5 +1,6 @@
 using System.Net;
 using KafkaQuiz.Content.Labs;
+using KafkaQuiz.Labs.Collecting;
 using KafkaQuiz.Labs.Egress;
 
 namespace KafkaQuiz.Cli.Labs;
@@ -20,6 +21,22 @@ internal static class CheckedCluster
         if (ClusterTarget.ParseBootstrap(servers, out var problem) is { } bootstrap) return new ClusterTarget(bootstrap);
         LabCheckCommand.Refuse(say.Of(problem!));
         return null;
+    }
+
+    /// <summary>A single run misses what is over before the next one.</summary>
+    public static void AdviseWatching(Speech say, LabDefinition definition)
+    {
+        if (definition.For(0).Tasks.All(task => task.Mode == TaskMode.Level)) return;
+        Console.WriteLine(say.Of(
+            "진행 과정을 확인해야 하는 단계가 있습니다. --watch로 실행해 둔 채 실습하거나, 실습 화면에서 '내 Kafka에서 시작'을 누르세요.",
+            "Some tasks must be observed while you work: leave this running with --watch, or choose “Start on my own Kafka” on the lab's page."));
+    }
+
+    /// <summary>A wrong advertised address lets connecting succeed, and would show only at a later task.</summary>
+    public static async Task WarnOfAdvertisedAddressAsync(Speech say, ClusterTarget target, CancellationToken cancel)
+    {
+        if (await ConnectionCheck.RunAsync(target, Policy, brokersNeeded: 1, cancel) is { Step: ConnectionStep.AdvertisedAddresses } failure)
+            await Console.Error.WriteLineAsync(say.Of(failure.Fault.Message));
     }
 
     public static void Write(Speech say, Lab lab, string id, bool done, string observed, string? hint)

@@ -17,6 +17,7 @@ internal static class LocalCheck
         var kept = wish.Restart ? LocalLab.Begin(definition) : Resume(say, definition, wish.Seed);
         if (Answered(say, lab, kept, wish.Answers) is not { } answered) return 2;
         kept = answered;
+        if (kept.Baseline is null) await CheckedCluster.WarnOfAdvertisedAddressAsync(say, target, cancel);
         if (wish.Prepare)
         {
             if (await LabSetup.RunAsync(lab, target, CheckedCluster.Policy, cancel) is { Done: false, Problem: { } refused }) return LabCheckCommand.Refuse(say.Of(refused));
@@ -48,8 +49,7 @@ internal static class LocalCheck
         Show(say, lab, verdict);
         if (isStart && !verdict.IsComplete)
             Console.WriteLine(say.Of("현재 상태를 실습의 시작 상태로 기록했습니다. 단계를 진행한 뒤 다시 실행하세요.", "Recorded the lab's initial state. Do the tasks, then run this again."));
-        if (!verdict.IsComplete && !wish.Watch && lab.Tasks.Any(task => task.Mode != TaskMode.Level))
-            Console.WriteLine(say.Of("진행 과정을 확인해야 하는 단계가 있습니다. --watch로 실행해 둔 채 실습하세요.", "Some tasks must be observed while you work: leave this running with --watch."));
+        if (!verdict.IsComplete && !wish.Watch) CheckedCluster.AdviseWatching(say, definition);
         return verdict.IsComplete ? 0 : 1;
 
         async Task<LabVerdict> LookAsync()

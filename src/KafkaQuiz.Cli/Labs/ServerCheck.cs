@@ -27,6 +27,7 @@ internal static class ServerCheck
         }
         var lab = string.IsNullOrEmpty(known.Filled) ? definition.For(known.Seed) : definition.ReadCollecting(known.Filled);
         if (CheckedCluster.Find(say, wish.Servers, lab) is not { } target) return 2;
+        if (known.Baseline is null) await CheckedCluster.WarnOfAdvertisedAddressAsync(say, target, cancel);
         if (wish.Prepare && await LabSetup.RunAsync(lab, target, CheckedCluster.Policy, cancel) is { Done: false, Problem: { } refused }) return LabCheckCommand.Refuse(say.Of(refused));
 
         await using var connection = await ClusterConnection.OpenAsync(target, CheckedCluster.Policy, TimeProvider.System, cancel);
@@ -45,6 +46,7 @@ internal static class ServerCheck
             verdict = await sending;
         }
         Show(say, lab, verdict);
+        if (!verdict.Complete && !wish.Watch) CheckedCluster.AdviseWatching(say, definition);
         if (isStart)
             Console.WriteLine(say.Of("현재 상태를 실습의 시작 상태로 기록했습니다. 단계를 진행한 뒤 다시 실행하세요.", "Recorded the lab's initial state. Do the tasks, then run this again."));
         return verdict.Complete ? 0 : 1;

@@ -15,13 +15,17 @@ internal sealed class LearnerNetwork : IAsyncDisposable
 
     private readonly string? _name;
 
-    private LearnerNetwork(string? name, IPAddress serverAddress) => (_name, ServerAddress) = (name, serverAddress);
+    private LearnerNetwork(string? name, IPAddress serverAddress, IPAddress address) =>
+        (_name, ServerAddress, Address) = (name, serverAddress, address);
 
     /// <summary>No other computer: programs also reach the server's loopback ports.</summary>
-    public static LearnerNetwork ThisComputer { get; } = new(null, IPAddress.Loopback);
+    public static LearnerNetwork ThisComputer { get; } = new(null, IPAddress.Loopback, IPAddress.Loopback);
 
     /// <summary>The address of this computer as the programs see it.</summary>
     public IPAddress ServerAddress { get; }
+
+    /// <summary>The other computer's own address.</summary>
+    public IPAddress Address { get; }
 
     public bool IsSeparate => _name is not null;
 
@@ -34,7 +38,7 @@ internal sealed class LearnerNetwork : IAsyncDisposable
         var learner = new IPAddress([198, 18, random[0], (byte)((random[1] & 0xFC) + 2)]);
         if (!await TryIpAsync($"netns add {name}")) return ThisComputer;
 
-        var network = new LearnerNetwork(name, server);
+        var network = new LearnerNetwork(name, server, learner);
         string[] steps =
         [
             $"link add {name} type veth peer name eth0 netns {name}",

@@ -93,6 +93,8 @@ public sealed class ApiCounterpartTests(TestSite site) : IClassFixture<TestSite>
         ["/labs/{lab}/sessions/{session}/files"] = ["PUT /lab-sessions/{session}/practice/files"],
         ["/labs/{lab}/sessions/{session}/cluster"] = ["PUT /lab-sessions/{session}/cluster"],
         ["/labs/{lab}/sessions/{session}/disconnect"] = ["DELETE /lab-sessions/{session}/cluster"],
+        ["/labs/{lab}/sessions/{session}/relay"] = ["POST /lab-sessions/{session}/relay"],
+        ["/labs/{lab}/sessions/{session}/disconnect-relay"] = ["DELETE /lab-sessions/{session}/relay"],
         ["/labs/{lab}/sessions/{session}/prepare"] = ["POST /lab-sessions/{session}/setup"],
         ["/labs/{lab}/sessions/{session}/answers"] = ["PUT /lab-sessions/{session}/answers"],
         ["/labs/{lab}/sessions/{session}/evaluate"] = ["POST /lab-sessions/{session}/evaluations"],

@@ -57,7 +57,7 @@ public sealed class LabPagesTests(TestSite site) : IClassFixture<TestSite>
         var session = await SessionAsync(browser);
         await browser.SubmitAsync($"/labs/six-partitions/sessions/{session}/evaluate");
         Assert.Contains("채점 불가", browser.Text, StringComparison.Ordinal);
-        Assert.Contains("부트스트랩 서버를 입력해", browser.Text, StringComparison.Ordinal);
+        Assert.Contains("아직 클러스터가 연결되지 않았습니다", browser.Text, StringComparison.Ordinal);
         var stored = await site.DatabaseAsync(database => database.Set<LabEvaluation>().SingleAsync(e => e.SessionId == session, Cancel));
         Assert.False(stored.Graded);
         Assert.False(stored.Complete);

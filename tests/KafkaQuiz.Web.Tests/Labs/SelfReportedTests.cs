@@ -35,6 +35,10 @@ public sealed class SelfReportedTests(TestSite site) : IClassFixture<TestSite>
         var second = await SendAsync(browser, session, await CollectAsync(cluster, lab));
         Assert.True(second.GetProperty("complete").GetBoolean(), second.ToString());
 
+        // "Grade now" cannot see that cluster, and must not replace the result.
+        var regraded = await ReadAsync(await browser.CallAsync(HttpMethod.Post, $"/api/v1/lab-sessions/{session}/evaluations"));
+        Assert.Equal(second.GetProperty("points").GetDecimal(), regraded.GetProperty("points").GetDecimal());
+
         var stored = await site.DatabaseAsync(database => database.Set<LabEvaluation>().Where(e => e.SessionId == session).ToListAsync(Cancel));
         Assert.All(stored, evaluation => Assert.Equal((LabEvaluationBy.SelfReported, LabEvidence.SelfReported), (evaluation.By, evaluation.VerifiedBy)));
         var complete = stored.Single(evaluation => evaluation.Complete).Id;

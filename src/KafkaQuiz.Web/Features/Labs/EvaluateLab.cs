@@ -9,7 +9,8 @@ namespace KafkaQuiz.Web.Features.Labs;
 /// The learner asks for a grading. Where a task holds but not yet for long enough, or a changed answer is judged after a moment, it goes on looking, so that without a
 /// script one press is enough. What takes longer is looked at by a watch, as if a page were open.
 /// </summary>
-internal sealed class EvaluateLab(LabSessions sessions, LabGrading grading, PracticeBenches benches, LabWatches watches, TimeProvider time)
+internal sealed class EvaluateLab(
+    LabSessions sessions, LabGrading grading, ListEvaluations evaluations, PracticeBenches benches, LabWatches watches, TimeProvider time)
 {
     /// <summary>Longest wait.</summary>
     private static readonly TimeSpan LongestHold = TimeSpan.FromSeconds(10);
@@ -21,6 +22,8 @@ internal sealed class EvaluateLab(LabSessions sessions, LabGrading grading, Prac
     public async Task<LabVerdict?> HandleAsync(Guid learner, Guid sessionId, CancellationToken cancellationToken)
     {
         if (await sessions.FindAsync(learner, sessionId, cancellationToken) is not { } run) return null;
+        // Only lab check can see such a cluster, so its last result stands.
+        if (run.IsSelfReported && await evaluations.LatestGradedVerdictAsync(sessionId, cancellationToken) is { } reported) return reported;
         if (run.Session.IsPractice) await benches.FindAsync(sessionId, makesRoom: true, cancellationToken);
         var verdict = await grading.LookAsync(run, LabEvaluationBy.Learner, null, cancellationToken);
         if (verdict?.Tasks.Max(task => task.HoldLeft) is not { } left) return verdict;

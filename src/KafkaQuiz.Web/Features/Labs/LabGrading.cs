@@ -6,6 +6,7 @@ using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Data.Regrades;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Labs.Checks;
+using KafkaQuiz.Labs.Collecting;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Setup;
 using KafkaQuiz.Labs.Verdicts;
@@ -14,6 +15,7 @@ using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Events;
 using KafkaQuiz.Web.Features.Labs.Clusters;
 using KafkaQuiz.Web.Features.Labs.Practice;
+using KafkaQuiz.Web.Features.Labs.Relay;
 using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Labs;
@@ -21,7 +23,7 @@ namespace KafkaQuiz.Web.Features.Labs;
 /// <summary>One look at a session's cluster: collects evidence, grades it, and stores what must not be lost. Buttons, API and watches come here.</summary>
 internal sealed class LabGrading(
     IDurableWriter writer, LabSessions sessions, ClusterConnections connections, PracticeBenches benches, ProgressEvents progressEvents,
-    LearnerEvents events, ResultWriter results, ListEvaluations evaluations, TimeProvider time)
+    LearnerEvents events, ResultWriter results, ListEvaluations evaluations, AttachRelay attach, TimeProvider time)
 {
     /// <summary>How often a look is graded again because somebody else changed the session meanwhile.</summary>
     private const int MostTries = 4;
@@ -30,6 +32,15 @@ internal sealed class LabGrading(
     /// <returns>The verdict, or null where the session is gone.</returns>
     public async Task<LabVerdict?> LookAsync(LabRun run, LabEvaluationBy by, string? lastStates, CancellationToken cancellationToken)
     {
+        if (run is { Session.IsRelayed: true, Baseline: null })
+        {
+            if (await attach.HandleAsync(run, cancellationToken) is { } fault)
+                return await JudgeAsync(run, ClusterConnection.Unseen(fault, "", time.GetUtcNow()), by, lastStates, cancellationToken);
+            // The setup has stored the baseline.
+            if (await sessions.OpenAgainAsync(run, cancellationToken) is not { } prepared) return null;
+            run = prepared;
+        }
+
         var evidence = await connections.CollectAsync(run.Session, EvidenceNeeds.Of(run.Lab), run.Baseline, run.Memory, cancellationToken);
         return await JudgeAsync(run, evidence, by, lastStates, cancellationToken);
     }

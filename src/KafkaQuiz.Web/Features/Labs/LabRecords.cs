@@ -59,6 +59,8 @@ internal sealed class LabRecords(KafkaQuizDbContext database, ResultWriter resul
             .Select(s => new { s.Id, s.LabId, s.StartedAt, s.EndedAt, s.Servers, s.Tls, s.SaslMechanism, s.SaslUser, s.Answers }).ToListAsync(cancellationToken),
         Playgrounds = await database.Set<LabSession>().Where(s => s.LearnerId == user && s.LabId == LabSession.PlaygroundId)
             .Select(s => new { Scene = s.LabHash, s.StartedAt, s.Answers }).ToListAsync(cancellationToken),
+        Relays = await database.Set<LabRelay>().Where(relay => relay.LearnerId == user)
+            .Select(relay => new { relay.LabId, relay.CodeExpiresAt, relay.DownloadedAt }).ToListAsync(cancellationToken),
         Evaluations = await database.Set<LabEvaluation>().Where(e => e.Session!.LearnerId == user).OrderBy(e => e.TakenAt)
             .Select(e => new
             {

@@ -18,7 +18,7 @@ public sealed record LabRun(LabSession Session, Lab Lab)
     /// What commands on the page give as <c>--bootstrap-server</c>: every broker, so that they work while one is down. Before a cluster is connected these are the lab's own or Kafka's
     /// usual addresses.
     /// </summary>
-    public string Servers { get; } = Session is { IsPractice: false, Servers: { } named } ? AllOf(named, Session.Baseline) : string.Join(',', Workbench.AddressesOf(Lab));
+    public string Servers { get; } = ListServers(Session, Lab);
 
     /// <summary>Set if the session is an attempt at a practical exam.</summary>
     public LabExam? Exam { get; init; }
@@ -28,6 +28,9 @@ public sealed record LabRun(LabSession Session, Lab Lab)
 
     /// <summary>The learner opened the review of an unsolved incident.</summary>
     internal bool HasGivenUp => Answers.ContainsKey(IncidentTasks.GaveUp);
+
+    /// <summary>The evidence comes from <c>lab check</c> on the learner's computer.</summary>
+    internal bool IsSelfReported => Session is { Servers: null, Baseline: not null } && Lab.Definition.Cluster.Brokers > 0;
 
     public ClusterEvidence? Baseline { get; } = Session.Baseline is null ? null : EvidenceJson.Read(Session.Baseline);
 
@@ -43,10 +46,14 @@ public sealed record LabRun(LabSession Session, Lab Lab)
     public string Told(LocalizedText text) => PrintedServers.Fill(PrintedServers.AddAddress(text.Shown()), Servers);
 
     /// <summary>Where the learner named fewer servers than the cluster has brokers, those that the brokers told when it was connected.</summary>
-    private static string AllOf(string named, string? baseline)
+    private static string ListServers(LabSession session, Lab lab)
     {
-        var told = baseline is null ? [] : EvidenceJson.Read(baseline).Cluster.Value?.Brokers ?? [];
-        return told.Count > named.Split(',').Length ? string.Join(',', told.Select(broker => new HostPort(broker.Host, broker.Port))) : named;
+        string usual = string.Join(',', Workbench.AddressesOf(lab));
+        if (session is not { IsPractice: false, Servers: { } named } || (session.IsRelayed && lab.Servers.Count > 0)) return usual;
+        var told = session.Baseline is null ? [] : EvidenceJson.Read(session.Baseline).Cluster.Value?.Brokers ?? [];
+        string advertised = string.Join(',', told.Select(broker => new HostPort(broker.Host, broker.Port)));
+        if (session.IsRelayed) return told.Count > 0 ? advertised : usual;
+        return told.Count > named.Split(',').Length ? advertised : named;
     }
 
     /// <summary>The lab for a cluster that the server cannot reach; see <see cref="LabDefinition.ForElsewhere"/>.</summary>

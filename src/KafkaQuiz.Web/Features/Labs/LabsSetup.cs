@@ -12,6 +12,7 @@ using KafkaQuiz.Web.Features.Labs.Playground;
 using KafkaQuiz.Web.Features.Labs.Practice;
 using KafkaQuiz.Web.Features.Labs.Practice.Sharing;
 using KafkaQuiz.Web.Features.Labs.Programs;
+using KafkaQuiz.Web.Features.Labs.Relay;
 using KafkaQuiz.Web.Features.Labs.Remote;
 using KafkaQuiz.Web.Features.Labs.Watching;
 using KafkaQuiz.Web.Host;
@@ -39,6 +40,7 @@ internal static class LabsSetup
         services.AddHostedService(provider => provider.GetRequiredService<PracticeBenches>());
         services.AddHostedService<ForgottenBenches>();
         services.AddRemoteAccess(settings);
+        services.AddRelays();
         services.AddSingleton<ClusterConnections>();
         services.AddSingleton<Preparations>();
         services.AddSingleton<LabVersions>();
@@ -75,6 +77,7 @@ internal static class LabsSetup
     public static void MapLabPages(this IEndpointRouteBuilder site)
     {
         site.MapTunnel();
+        site.MapRelayRoutes();
         site.MapStarterRun();
         site.MapPlaygroundRoutes();
         site.MapComposeFiles();

@@ -37,6 +37,25 @@ internal sealed class ListEvaluations(KafkaQuizDbContext database, IDatabaseRead
         await reader.ReadLatestAsync(state => LabLookups.FindLatestVerdictAsync(state, session), cancellationToken) is { } stored
             ? VerdictJson.ReadVerdict(stored)
             : null;
+
+    /// <summary>The verdict of the newest evaluation that could be graded, or null.</summary>
+    public async Task<LabVerdict?> LatestGradedVerdictAsync(Guid session, CancellationToken cancellationToken)
+    {
+        string? stored = await database.Set<LabEvaluation>().Where(evaluation => evaluation.SessionId == session && evaluation.Graded)
+            .OrderByDescending(evaluation => evaluation.TakenAt).Select(evaluation => evaluation.Verdict).FirstOrDefaultAsync(cancellationToken);
+        return stored is null ? null : VerdictJson.ReadVerdict(stored);
+    }
+
+    /// <summary>
+    /// The verdict that a page shows. While a learner's own cluster is out of reach, their points still count, so the page keeps the last
+    /// graded tasks below the reason instead of showing none as done. A completed lab no longer needs its cluster.
+    /// </summary>
+    public async Task<LabVerdict> KeepPointsAsync(LabSession session, LabVerdict verdict, CancellationToken cancellationToken)
+    {
+        if (session.IsPractice || verdict.Fault is null || await LatestGradedVerdictAsync(session.Id, cancellationToken) is not { } graded)
+            return verdict;
+        return graded.IsComplete ? graded : graded with { Fault = verdict.Fault };
+    }
 }
 
 /// <summary>An evaluation in the history.</summary>

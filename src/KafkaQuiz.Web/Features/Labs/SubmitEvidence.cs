@@ -43,8 +43,9 @@ internal sealed class SubmitEvidence(LabSessions sessions, LabGrading grading, T
         if (run.Session.Servers is not null)
         {
             return new Result(null, new(
-                "이 세션에는 서버가 직접 볼 수 있는 클러스터가 연결되어 있습니다. 실습 화면에서 연결을 끊은 뒤 다시 보내세요.",
-                "This session is connected to a cluster that the server reads directly. Disconnect it on the lab page, then submit again."));
+                "이 세션은 서버가 직접 또는 릴레이로 클러스터를 읽어 채점하므로 lab check가 필요 없습니다. 그래도 쓰려면 실습 화면에서 연결을 끊은 뒤 다시 보내세요.",
+                "The server reads this session's cluster itself, directly or through the relay, so you do not need lab check. "
+                    + "To use it anyway, disconnect the cluster on the lab page, then submit again."));
         }
         if (await ReadAsync(body, cancellationToken) is not { } text)
         {

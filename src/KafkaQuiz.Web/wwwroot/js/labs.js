@@ -2,15 +2,17 @@
 import { startClock } from "./clock.js";
 import { keepIncidentPanels } from "./incident.js";
 import { warnBeforeHandIn } from "./lab-hand-in.js";
+import { followRelay } from "./lab-relay.js";
 import { showRun } from "./lab-run.js";
 import { shortenStory } from "./lab-story.js";
 import { keepTasks } from "./lab-tasks.js";
 import { askForNotes, showNotes } from "./staff-notes.js";
 import { openWorkspace } from "./workspace.js";
 
-const { events, status } = openWorkspace(["tasks", "run"]);
+const { events, status } = openWorkspace(["tasks", "run", "relay"]);
 keepTasks(events, status);
 if (events) showRun(/** @type {any} */ (events), status);
+followRelay(events);
 keepIncidentPanels();
 warnBeforeHandIn();
 shortenStory();

@@ -3,9 +3,11 @@ using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Labs.Collecting;
 using KafkaQuiz.Labs.Egress;
 using KafkaQuiz.Labs.Evidence;
+using KafkaQuiz.Labs.Relay;
 using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Protocol.Client;
 using KafkaQuiz.Web.Features.Labs.Practice;
+using KafkaQuiz.Web.Features.Labs.Relay;
 
 namespace KafkaQuiz.Web.Features.Labs.Clusters;
 
@@ -20,25 +22,31 @@ internal sealed class ClusterConnections : IAsyncDisposable
     private readonly EgressPolicy _policy;
     private readonly ClusterSecret _secret;
     private readonly PracticeBenches _benches;
+    private readonly RelayHub _relays;
     private readonly TimeProvider _time;
     private readonly ConcurrentDictionary<Guid, Slot> _slots = new();
     private readonly ITimer _sweep;
 
-    public ClusterConnections(EgressPolicy policy, ClusterSecret secret, PracticeBenches benches, TimeProvider time)
+    public ClusterConnections(EgressPolicy policy, ClusterSecret secret, PracticeBenches benches, RelayHub relays, TimeProvider time)
     {
-        (_policy, _secret, _benches, _time) = (policy, secret, benches, time);
+        (_policy, _secret, _benches, _relays, _time) = (policy, secret, benches, relays, time);
         _sweep = time.CreateTimer(_ => _ = CloseIdleAsync(), null, Idle / 2, Idle / 2);
     }
 
     /// <summary>Where a session's cluster is and how it may be reached, or null where none is named or none runs. A practice cluster is woken where there is room.</summary>
     public async Task<(ClusterTarget Target, EgressPolicy Policy)?> ReachAsync(LabSession session, CancellationToken cancellationToken)
     {
+        if (session.IsRelayed) return _relays.Find(session.LearnerId) is { } relay ? (relay.Target, relay.Link.Policy) : null;
         if (!session.IsPractice) return TargetOf(session) is { } named ? (named, _policy) : null;
         if (await _benches.FindAsync(session.Id, makesRoom: false, cancellationToken) is not { } bench || await bench.ServersAsync() is not { } servers) return null;
         var target = ClusterTarget.Of(servers) with { Program = bench.Bench.ProgramRuns.ReadAsync };
         return (target with { Where = bench.Bench.WhereAsync, Journal = bench.Bench.JournalAsync, Change = bench.Bench.ChangeAsync },
             bench.Policy);
     }
+
+    /// <summary>A learner's own cluster has passed the connection check before its baseline was taken.</summary>
+    public static ClusterTarget WithKnownBrokers(ClusterTarget target, ClusterEvidence? baseline) =>
+        target with { KnownBrokers = [.. (baseline?.Cluster.Value?.Brokers ?? []).Select(broker => new HostPort(broker.Host, broker.Port))] };
 
     /// <summary>Where a cluster of the learner's own is, or null where none is named.</summary>
     private ClusterTarget? TargetOf(LabSession session)
@@ -59,13 +67,18 @@ internal sealed class ClusterConnections : IAsyncDisposable
             return await incident.CollectAsync(_time.GetUtcNow());
         if (await TryReachAsync(session, cancellationToken) is not (var target, var policy))
             return ClusterConnection.Unseen(new NotGradable(await CauseOfAsync(session, cancellationToken)), "", _time.GetUtcNow());
+        if (!session.IsPractice) target = WithKnownBrokers(target, baseline);
         var slot = await EnterAsync(session.Id, cancellationToken);
         try
         {
-            if (slot.Connection is not null && !target.IsSameAs(slot.Target)) await slot.CloseAsync();
+            if (slot.Connection is not null && (!target.IsSameAs(slot.Target) || policy.Relay != slot.Relay)) await slot.CloseAsync();
             slot.Connection ??= await ClusterConnection.OpenAsync(target, policy, _time, cancellationToken);
             slot.Target = target;
-            return await slot.Connection.CollectAsync(needs, baseline, memory, cancellationToken);
+            slot.Relay = policy.Relay;
+            var evidence = await slot.Connection.CollectAsync(needs, baseline, memory, cancellationToken);
+            // After a stalled relay, the connection would go on treating healthy brokers as hung.
+            if (evidence.Cluster.Fault?.Cause == NotGradableCause.NoRelay) await slot.CloseAsync();
+            return evidence;
         }
         catch (NotGradableException fault)
         {
@@ -105,7 +118,8 @@ internal sealed class ClusterConnections : IAsyncDisposable
     }
 
     private async Task<NotGradableCause> CauseOfAsync(LabSession session, CancellationToken cancellationToken) =>
-        !session.IsPractice ? NotGradableCause.NoCluster
+        session.IsRelayed ? NotGradableCause.NoRelay
+        : !session.IsPractice ? NotGradableCause.NoCluster
         : !_benches.IsAwake(session.Id) && await _benches.HasAsync(session.Id, cancellationToken) ? NotGradableCause.Asleep : NotGradableCause.NothingRuns;
 
     /// <summary>Closes a session's connection now.</summary>
@@ -148,6 +162,8 @@ internal sealed class ClusterConnections : IAsyncDisposable
         public ClusterConnection? Connection { get; set; }
 
         public ClusterTarget? Target { get; set; }
+
+        public RelayLink? Relay { get; set; }
 
         public DateTimeOffset UsedAt { get; set; } = DateTimeOffset.MaxValue;
 

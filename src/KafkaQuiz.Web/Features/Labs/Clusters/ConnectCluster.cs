@@ -2,14 +2,17 @@ using KafkaQuiz.Content;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Labs;
+using KafkaQuiz.Labs.Collecting;
+using KafkaQuiz.Labs.Egress;
 using KafkaQuiz.Labs.Evidence;
-using KafkaQuiz.Labs.Verdicts;
+using KafkaQuiz.Web.Features.Labs.Practice;
 using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Labs.Clusters;
 
 /// <summary>Connects a cluster to a session: looks at it once, and what was seen is the baseline. Nothing is kept of a cluster that cannot be seen.</summary>
-internal sealed class ConnectCluster(KafkaQuizDbContext database, LabSessions sessions, ClusterConnections connections, ClusterSecret secret)
+internal sealed class ConnectCluster(
+    KafkaQuizDbContext database, LabSessions sessions, ClusterConnections connections, ClusterSecret secret, EgressPolicy policy)
 {
     /// <summary>Why a lab takes no cluster of the learner's own; its page says so before the start.</summary>
     public static LocalizedText OnlyPractice { get; } = new(
@@ -22,6 +25,15 @@ internal sealed class ConnectCluster(KafkaQuizDbContext database, LabSessions se
 
     public static LocalizedText WhyOnlyPractice(LabDefinition lab) => OwnLab.IsOwn(lab.Id) ? OwnLabOnlyPractice : OnlyPractice;
 
+    /// <summary>Why a session cannot use a cluster of the learner's own; null if it can.</summary>
+    public static LocalizedText? FindObstacle(LabRun run)
+    {
+        if (run.Lab.Definition.IsPracticeOnly) return WhyOnlyPractice(run.Lab.Definition);
+        if (run.Exam is { IsRestricted: true })
+            return new("실기 시험은 연습 클러스터에서만 치릅니다.", "Practical exams run only on a practice cluster.");
+        return run.Lab.Definition.Cluster.Brokers == 0 ? StartPractice.NeedsNoCluster : null;
+    }
+
     /// <param name="Connected">True where the cluster was seen.</param>
     /// <param name="Problem">Why not, and what to do; null where connected.</param>
     internal sealed record Result(bool Connected, LocalizedText? Problem);
@@ -30,10 +42,10 @@ internal sealed class ConnectCluster(KafkaQuizDbContext database, LabSessions se
     public async Task<Result?> HandleAsync(Guid learner, Guid sessionId, ClusterForm form, CancellationToken cancellationToken)
     {
         if (await sessions.FindAsync(learner, sessionId, cancellationToken) is not { } run) return null;
-        if (run.Lab.Definition.IsPracticeOnly) return new Result(false, WhyOnlyPractice(run.Lab.Definition));
-        if (run.Exam is { IsRestricted: true })
-            return new Result(false, new("실기 시험은 연습 클러스터에서만 치릅니다.", "Practical exams run only on a practice cluster."));
+        if (FindObstacle(run) is { } obstacle) return new Result(false, obstacle);
         if (form.ToTarget(out var problem) is not { } target) return new Result(false, problem);
+        if (await ConnectionCheck.RunAsync(target, policy, run.Lab.Definition.Cluster.Brokers, cancellationToken) is { } failure)
+            return new Result(false, Explain(failure, target));
 
         var trial = new LabSession
         {
@@ -47,8 +59,6 @@ internal sealed class ConnectCluster(KafkaQuizDbContext database, LabSessions se
         };
         var baseline = await connections.CollectAsync(trial, EvidenceNeeds.Of(run.Lab), null, null, cancellationToken);
         if (baseline.Cluster.Fault is { } fault) return new Result(false, fault.Message);
-        var few = LabGrader.Grade(run.Lab, baseline, LabMemory.Empty, baseline).Verdict.Fault;
-        if (few is not null) return new Result(false, few.Message);
 
         await database.Set<LabSession>().Where(s => s.Id == sessionId && s.LearnerId == learner).ExecuteUpdateAsync(
             set => set
@@ -64,5 +74,15 @@ internal sealed class ConnectCluster(KafkaQuizDbContext database, LabSessions se
                 .SetProperty(s => s.Revision, s => s.Revision + 1),
             cancellationToken);
         return new Result(true, null);
+    }
+
+    private static LocalizedText Explain(ConnectionFailure failure, ClusterTarget target)
+    {
+        var message = failure.Fault.Message;
+        if (failure.Step != ConnectionStep.Bootstrap || failure.Fault.Cause == NotGradableCause.NotAllowed) return message;
+        return new(
+            $"{message.Ko} {target.Bootstrap[0].Host}에는 내 컴퓨터가 아니라 KafkaQuiz 서버에서 접속합니다. 내 컴퓨터의 Kafka라면 '내 Kafka에서 시작'을 누르세요.",
+            $"{message.En} It is the KafkaQuiz server that connects to {target.Bootstrap[0].Host}, not your computer. "
+                + "For a Kafka on your computer, choose “Start on my own Kafka”.");
     }
 }

@@ -1,21 +1,26 @@
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Web.Features.Labs.Practice;
+using KafkaQuiz.Web.Features.Labs.Relay;
 using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Labs.Clusters;
 
 /// <summary>Forgets a session's cluster, its password included. Evaluations stay.</summary>
 internal sealed class DisconnectCluster(
-    KafkaQuizDbContext database, ClusterConnections connections, PracticeBenches benches, LabSessions sessions)
+    KafkaQuizDbContext database, ClusterConnections connections, PracticeBenches benches, RelayBenches relayed, LabSessions sessions)
 {
     /// <returns>False where the learner has no such session, or an exam binds it to its cluster.</returns>
-    public async Task<bool> HandleAsync(Guid learner, Guid sessionId, CancellationToken cancellationToken)
+    public Task<bool> HandleAsync(Guid learner, Guid sessionId, CancellationToken cancellationToken) =>
+        SwitchAsync(learner, sessionId, servers: null, cancellationToken);
+
+    /// <summary>The same, and sets <see cref="LabSession.Servers"/> for a cluster whose baseline is yet to be taken.</summary>
+    public async Task<bool> SwitchAsync(Guid learner, Guid sessionId, string? servers, CancellationToken cancellationToken)
     {
         if (await sessions.FindAsync(learner, sessionId, cancellationToken) is { Exam.IsRestricted: true }) return false;
         var changed = await database.Set<LabSession>().Where(s => s.Id == sessionId && s.LearnerId == learner).ExecuteUpdateAsync(
             set => set
-                .SetProperty(s => s.Servers, (string?)null)
+                .SetProperty(s => s.Servers, servers)
                 .SetProperty(s => s.Tls, false)
                 .SetProperty(s => s.CaCertificate, (string?)null)
                 .SetProperty(s => s.SaslMechanism, (string?)null)
@@ -29,6 +34,7 @@ internal sealed class DisconnectCluster(
         if (changed == 0) return false;
         await connections.ForgetAsync(sessionId);
         await benches.EndAsync(sessionId);
+        await relayed.EndAsync(sessionId);
         return true;
     }
 }

@@ -10,6 +10,7 @@ using KafkaQuiz.Web.Features.Labs.Incidents;
 using KafkaQuiz.Web.Features.Labs.Practice;
 using KafkaQuiz.Web.Features.Labs.Practice.Sharing;
 using KafkaQuiz.Web.Features.Labs.Programs;
+using KafkaQuiz.Web.Features.Labs.Relay;
 using KafkaQuiz.Web.Features.Labs.Remote;
 using KafkaQuiz.Web.Features.Labs.Watching;
 using KafkaQuiz.Web.Host;
@@ -39,7 +40,8 @@ internal static class LabApi
             .WithSummary("Connect your cluster; the password is write-only");
         sessions.MapDelete("cluster", DisconnectAsync).WithMetadata(AtBench.Here)
             .WithSummary("Disconnect your cluster and delete the stored password");
-        sessions.MapPost("setup", PrepareAsync).RequireRateLimiting(RateLimits.Costly)
+        sessions.MapRelayApi();
+        sessions.MapPost("setup", PrepareAsync).WithMetadata(AtBench.Here).RequireRateLimiting(RateLimits.Costly)
             .WithSummary("Prepare your cluster for the lab from the server");
         sessions.MapPut("answers", AnswerAsync).WithMetadata(AtBench.Here).WithSummary("Save answers; omitted answers are unchanged");
         sessions.MapPost("evaluations", EvaluateAsync).WithMetadata(AtBench.Here).RequireRateLimiting(RateLimits.Costly)

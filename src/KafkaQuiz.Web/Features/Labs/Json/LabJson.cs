@@ -38,7 +38,7 @@ internal sealed record LabSummaryJson(string Id, string Section, string Title, i
 /// <param name="Vars">The learner's names and numbers, excluding values that they must find out.</param>
 /// <param name="Page">Markdown.</param>
 /// <param name="Tasks">In order.</param>
-/// <param name="Cluster">Bootstrap servers, or null before a cluster is connected.</param>
+/// <param name="Cluster">Bootstrap servers, <c>practice</c>, <c>relay</c>, or null before a cluster is connected.</param>
 /// <param name="NeedsSetup">Whether the cluster must be prepared first.</param>
 /// <param name="SetupCommands">
 /// The equivalent setup commands using Kafka's own tools, for manual setup; empty if the lab needs no setup.

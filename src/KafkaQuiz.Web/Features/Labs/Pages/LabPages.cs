@@ -4,6 +4,7 @@ using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Labs.Clusters;
 using KafkaQuiz.Web.Features.Labs.Playground;
 using KafkaQuiz.Web.Features.Labs.Practice;
+using KafkaQuiz.Web.Features.Labs.Relay;
 using KafkaQuiz.Web.Host;
 using KafkaQuiz.Web.Host.Repeats;
 using KafkaQuiz.Web.Languages;
@@ -92,13 +93,20 @@ internal static class LabPages
         new(new { View = model, Answers = typed, IsConfirming = isConfirming });
 
     private static async Task<IResult> StartAsync(
-        HttpContext http, string lab, IFormCollection form, Guests guests, StartLab start, StartPractice practice, LabView view, CancellationToken cancellationToken)
+        HttpContext http, string lab, IFormCollection form, Guests guests, StartLab start, StartPractice practice, StartRelay relay,
+        LabView view, CancellationToken cancellationToken)
     {
         if (await guests.EnsureUserAsync(http) is not { } learner) return TypedResults.LocalRedirect($"/sign-in?returnUrl={Address(lab)}");
         if (await start.HandleAsync(learner, lab, form["restart"] == "1", SentId.ForNew(http), cancellationToken) is not { } run) return TypedResults.NotFound();
-        return form["cluster"] == LabSession.PracticeServers && await practice.HandleAsync(learner, run.Session.Id, cancellationToken) is { Problem: { } problem }
-            ? await ViewAsync(http, lab, view, learner, problem.Shown(), null, cancellationToken)
-            : new SeeOther(Address(lab));
+        var problem = form["cluster"].ToString() switch
+        {
+            LabSession.PracticeServers => (await practice.HandleAsync(learner, run.Session.Id, cancellationToken))?.Problem,
+            // A page that was left open must not delete a practice cluster that was started since.
+            LabSession.RelayServers when !run.Session.IsPractice =>
+                (await relay.HandleAsync(learner, run.Session.Id, http.Request, cancellationToken))?.Problem,
+            _ => null,
+        };
+        return problem is null ? new SeeOther(Address(lab)) : await ViewAsync(http, lab, view, learner, problem.Shown(), null, cancellationToken);
     }
 
     private static async Task<IResult> ConnectAsync(

@@ -5,6 +5,7 @@ using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Web.Features.Labs.Exams;
 using KafkaQuiz.Web.Features.Labs.Incidents;
 using KafkaQuiz.Web.Features.Labs.Practice;
+using KafkaQuiz.Web.Features.Labs.Relay;
 
 namespace KafkaQuiz.Web.Features.Labs.Pages;
 
@@ -27,6 +28,9 @@ public sealed record LabViewModel(
     /// <summary>The session's practice cluster is kept, though there is no room to wake it now.</summary>
     public bool IsKept { get; init; }
 
+    /// <summary>Null unless the session uses the relay.</summary>
+    internal RelayView? Relay { get; init; }
+
     /// <summary>The running incident; null in other labs.</summary>
     public IncidentView? Incident { get; init; }
 
@@ -40,7 +44,7 @@ public sealed record LabViewModel(
 /// <summary>Reads what a lab's page shows. A running exam is graded first.</summary>
 internal sealed class LabView(
     LabCatalog catalog, LabSessions sessions, ListEvaluations evaluations, LabRecords records, NextSteps next, PracticeBenches benches,
-    GradeExamWork gradeExam)
+    GradeExamWork gradeExam, ReadRelayView relay)
 {
     /// <returns>Null where there is no such lab.</returns>
     public async Task<LabViewModel?> OfAsync(Guid? learner, string lab, CancellationToken cancellationToken)
@@ -54,6 +58,7 @@ internal sealed class LabView(
         await gradeExam.HandleAsync(run, hasNewAnswer: false, cancellationToken);
         var latest = await evaluations.LatestAsync(run.Session.Id, cancellationToken);
         var verdict = latest is null ? null : VerdictJson.ReadVerdict(latest.Verdict);
+        if (verdict is not null) verdict = await evaluations.KeepPointsAsync(run.Session, verdict, cancellationToken);
         var history = await evaluations.HandleAsync(id, run.Session.Id, cancellationToken);
         return new LabViewModel(
             run.Lab.Definition,
@@ -64,6 +69,7 @@ internal sealed class LabView(
             await records.IsPassedAsync(run, cancellationToken))
         {
             Bench = bench,
+            Relay = await relay.HandleAsync(run, cancellationToken),
             Incident = await IncidentView.ReadAsync(bench?.Bench, run),
             Picture = bench is null ? null : await bench.LookAsync(),
             IsKept = run.Session.IsPractice && await benches.HasAsync(run.Session.Id, cancellationToken),

@@ -150,6 +150,8 @@ internal static class ChangeExplanation
         if (before.Process == after.Process) return null;
         return after.Process switch
         {
+            // Of a learner's own cluster, the protocol shows only that a node is gone.
+            NodeProcess.Stopped when after.Address.Length == 0 => new LocalizedText($"{ko}이 정지되었습니다.", $"{en} has stopped."),
             NodeProcess.Stopped => new LocalizedText($"{ko}이 정상 종료되었습니다.", $"{en} shut down cleanly."),
             NodeProcess.Killed or NodeProcess.Hung => new LocalizedText(
                 $"{ko}이 예고 없이 멈췄고, 클러스터는 타임아웃이 지나야 이를 알아차립니다.",

@@ -53,6 +53,8 @@ internal sealed class PictureSource
         return drawing with { Records = await _records.ReadAsync(cluster, [.. partitions], extent.RecordsPerPartition) };
     }
 
+    public ClusterDrawing DrawWithoutRecords(ClusterSnapshot snapshot) => Advance(snapshot).Drawing;
+
     private (ClusterDrawing Drawing, PictureVeil Veil) Advance(ClusterSnapshot snapshot)
     {
         lock (_lock)

@@ -103,8 +103,8 @@ internal static class PracticeApi
     private static async Task<Results<Ok<TranscriptJson>, ProblemHttpResult>> TranscriptAsync(
         HttpContext http, Guid session, long? from, int? terminal, WorkPractice work, CancellationToken cancellationToken)
     {
-        if (await work.FindAsync(http.User.UserId(), session, cancellationToken) is not { } bench) return NoBench();
-        if (WorkPractice.FindTerminal(bench.Bench, terminal) is not { } chosen) return NoTerminal(terminal);
+        if (await work.FindTerminalsAsync(http.User.UserId(), session, cancellationToken) is not { } bench) return NoBench();
+        if (WorkPractice.FindTerminal(bench, terminal) is not { } chosen) return NoTerminal(terminal);
         var chunks = chosen.Transcript.From(from ?? 0);
         return TypedResults.Ok(new TranscriptJson(
             chunks.Count > 0 ? chunks[^1].End : from ?? 0,
@@ -115,8 +115,8 @@ internal static class PracticeApi
     private static async Task<Results<Ok<CompletionsJson>, ProblemHttpResult>> CompleteAsync(
         HttpContext http, Guid session, int? terminal, CaretJson body, WorkPractice work, CancellationToken cancellationToken)
     {
-        if (body.Line is not { Length: <= WorkPractice.LongestLine } line || await work.FindAsync(http.User.UserId(), session, cancellationToken) is not { } bench) return NoBench();
-        if (WorkPractice.FindTerminal(bench.Bench, terminal) is not { } chosen) return NoTerminal(terminal);
+        if (body.Line is not { Length: <= WorkPractice.LongestLine } line || await work.FindTerminalsAsync(http.User.UserId(), session, cancellationToken) is not { } bench) return NoBench();
+        if (WorkPractice.FindTerminal(bench, terminal) is not { } chosen) return NoTerminal(terminal);
         var found = await chosen.CompleteAsync(line, body.Caret, cancellationToken);
         return TypedResults.Ok(new CompletionsJson(found.Start, found.End, [.. found.Items.Select(item => new CompletionJson(item.Text, item.Help, item.Continues))]));
     }

@@ -1,4 +1,5 @@
 using KafkaQuiz.Bench;
+using KafkaQuiz.Console;
 using KafkaQuiz.Labs.Egress;
 using KafkaQuiz.Practice;
 using KafkaQuiz.Web.Features.Labs.Pictures;
@@ -6,14 +7,8 @@ using KafkaQuiz.Web.Features.Labs.Pictures;
 namespace KafkaQuiz.Web.Features.Labs.Practice;
 
 /// <summary>One session's workbench on this node, and when it was last worked at.</summary>
-internal sealed class PracticeBench(Guid session, BenchRecord record, Workbench bench, EgressPolicy policy, DateTimeOffset now) : IAsyncDisposable
+internal sealed class PracticeBench(Guid session, BenchRecord record, Workbench bench, EgressPolicy policy) : LabBench, IAsyncDisposable
 {
-    /// <summary>Requests that are known when they come again: more than anybody sends before an answer comes.</summary>
-    private const int MostTaken = 50;
-
-    private readonly PictureSource _pictures = new();
-    private readonly List<Guid> _taken = [];
-
     public Guid Session => session;
 
     public Guid Learner => record.Learner;
@@ -25,29 +20,7 @@ internal sealed class PracticeBench(Guid session, BenchRecord record, Workbench 
     /// <summary>Lets a grader reach this machine's own ports and nothing else.</summary>
     public EgressPolicy Policy => policy;
 
-    /// <summary>Last page, command or request of the learner.</summary>
-    public DateTimeOffset UsedAt { get; set; } = now;
-
-    /// <summary>Takes a request. What it does is not in the database, and neither is what was taken: both are as fresh as the bench.</summary>
-    /// <param name="sent">Its id; null for one without.</param>
-    /// <returns>False where it came before.</returns>
-    public bool Take(Guid? sent)
-    {
-        if (sent is not { } id) return true;
-        lock (_taken)
-        {
-            if (_taken.Contains(id)) return false;
-            if (_taken.Count == MostTaken) _taken.RemoveAt(0);
-            _taken.Add(id);
-            return true;
-        }
-    }
-
-    /// <summary>Forgets a request that was refused after all, so that it may be sent again.</summary>
-    public void Release(Guid? sent)
-    {
-        lock (_taken) _taken.RemoveAll(id => id == sent);
-    }
+    public override IReadOnlyList<ConsoleTerminal> Terminals => bench.Terminals;
 
     /// <summary>What the grader and the learner's own clients on this computer connect to; null while nothing runs.</summary>
     public Task<string?> ServersAsync() => bench.ServingAsync(record.Servers);
@@ -55,16 +28,6 @@ internal sealed class PracticeBench(Guid session, BenchRecord record, Workbench 
     /// <summary>Numbers that change with what the bench holds.</summary>
     public async Task<(long Machine, long Terminal)> StateAsync() =>
         (await bench.Machine.WaitForChangeAsync(-1, CancellationToken.None), bench.Terminals.Sum(terminal => terminal.Transcript.End));
-
-    /// <summary>What the learner is still to find out of the cluster: pictures leave it out.</summary>
-    public IReadOnlySet<string> Asked
-    {
-        get => _pictures.Asked;
-        set => _pictures.Asked = value;
-    }
-
-    /// <summary>Completes when <see cref="Asked"/> next changes.</summary>
-    public Task WhenAskedChanges => _pictures.WhenAskedChanges;
 
     /// <summary>The state that was saved last; it begins as none is.</summary>
     public (long Machine, long Terminal) Saved { get; set; } = (-1, -1);
@@ -82,7 +45,7 @@ internal sealed class PracticeBench(Guid session, BenchRecord record, Workbench 
         return new PracticePicture(snapshot is null ? null : PracticePicture.Without(snapshot, Asked), await ServersAsync(), named, FailedStart())
         {
             RestoredFrom = RestoredFrom,
-            Drawing = cluster is null || snapshot is null ? null : await _pictures.DrawAsync(cluster, snapshot),
+            Drawing = cluster is null || snapshot is null ? null : await Pictures.DrawAsync(cluster, snapshot),
         };
     }
 

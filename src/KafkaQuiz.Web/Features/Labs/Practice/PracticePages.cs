@@ -90,9 +90,9 @@ internal static class PracticePages
         async Task<LocalizedText?> TypeAndWaitAsync(Guid learner)
         {
             var problem = await type(learner);
-            if (problem is null && !IsQuiet(http) && await work.FindAsync(learner, session, cancellationToken) is { } bench)
+            if (problem is null && !IsQuiet(http) && await work.FindTerminalsAsync(learner, session, cancellationToken) is { } bench)
             {
-                var idle = WorkPractice.FindTerminal(bench.Bench, terminal)!.WhenIdle;
+                var idle = WorkPractice.FindTerminal(bench, terminal)!.WhenIdle;
                 await Task.WhenAny(idle, Task.Delay(TimeSpan.FromSeconds(3), cancellationToken));
             }
             return problem;
@@ -103,10 +103,10 @@ internal static class PracticePages
 
     /// <summary>The files as they are now, for a page whose terminal may have changed them.</summary>
     private static async Task<IResult> FilesAsync(HttpContext http, string lab, Guid session, WorkPractice work, CancellationToken cancellationToken) =>
-        http.User.FindUserId() is { } learner && await work.FindAsync(learner, session, cancellationToken) is { } bench
+        http.User.FindUserId() is { } learner && await work.FindTerminalsAsync(learner, session, cancellationToken) is { } bench
             ? await Fragment.ToResultAsync<FilesPanel>(
                 http.RequestServices,
-                (nameof(FilesPanel.Files), bench.Bench.Terminal.Session.Files),
+                (nameof(FilesPanel.Files), bench.Terminals[0].Session.Files),
                 (nameof(FilesPanel.Path), $"{LabPages.Address(lab)}/sessions/{session}"),
                 (nameof(FilesPanel.Live), true),
                 (nameof(FilesPanel.Asked), bench.Asked))

@@ -40,9 +40,9 @@ internal static class PracticeStream
     /// <param name="bench">Whose terminals are read.</param>
     /// <param name="from">The id of the last event that the page has; see <see cref="TerminalPositions"/>.</param>
     /// <param name="cancellationToken">Ends the stream.</param>
-    public static IAsyncEnumerable<SseItem<string>> TerminalAsync(PracticeBench bench, string? from, CancellationToken cancellationToken)
+    public static IAsyncEnumerable<SseItem<string>> TerminalAsync(LabBench bench, string? from, CancellationToken cancellationToken)
     {
-        var terminals = bench.Bench.Terminals;
+        var terminals = bench.Terminals;
         long[] positions = TerminalPositions.Parse(from, terminals);
         var chunks = terminals.Select((terminal, index) =>
             terminal.Transcript.ReadAsync(positions[index], cancellationToken).Select(chunk => (Index: index, Chunk: chunk)));

@@ -18,6 +18,8 @@ namespace KafkaQuiz.Web.Features.Labs.Practice;
 internal sealed class StartPractice(
     KafkaQuizDbContext database, LabSessions sessions, PracticeBenches benches, Preparations preparations, ClusterConnections connections, TimeProvider time, ILogger<StartPractice> log)
 {
+    public static LocalizedText NeedsNoCluster { get; } = new("이 실습은 클러스터 없이 답만 적습니다.", "This lab needs no cluster, only answers.");
+
     /// <param name="Ready">True where it can be worked at.</param>
     /// <param name="Problem">Why not, and what to do; null where ready.</param>
     internal sealed record Result(bool Ready, LocalizedText? Problem)
@@ -42,7 +44,7 @@ internal sealed class StartPractice(
     private async Task<Result?> StartAsync(Guid learner, Guid sessionId, CancellationToken cancellationToken)
     {
         if (await sessions.FindAsync(learner, sessionId, cancellationToken) is not { } run) return null;
-        if (run.Lab.Definition.Cluster.Brokers == 0) return new Result(false, new("이 실습은 클러스터 없이 답만 적습니다.", "This lab needs no cluster, only answers."));
+        if (run.Lab.Definition.Cluster.Brokers == 0) return new Result(false, NeedsNoCluster);
         if (run.Session.IsPractice && await benches.FindAsync(sessionId, makesRoom: true, cancellationToken) is not null) return new Result(true, null);
         if (await benches.StartAsync(sessionId, learner, run.Lab, Language.Current == Language.English, cancellationToken) is not { } bench)
         {

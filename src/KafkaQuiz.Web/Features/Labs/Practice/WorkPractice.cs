@@ -3,12 +3,13 @@ using KafkaQuiz.Console;
 using KafkaQuiz.Content;
 using KafkaQuiz.Labs.Checks;
 using KafkaQuiz.Web.Features.Labs.Playground;
+using KafkaQuiz.Web.Features.Labs.Relay;
 using KafkaQuiz.Web.Host;
 
 namespace KafkaQuiz.Web.Features.Labs.Practice;
 
 /// <summary>What a learner does at the practice cluster of a session of theirs: lines in the terminal, buttons for brokers and time, files.</summary>
-internal sealed class WorkPractice(LabSessions sessions, PlaygroundSessions playgrounds, PracticeBenches benches)
+internal sealed class WorkPractice(LabSessions sessions, PlaygroundSessions playgrounds, PracticeBenches benches, RelayBenches relayed)
 {
     /// <summary>Longest text that is typed or pasted at once, characters.</summary>
     public const int LongestLine = 16 * 1024;
@@ -26,15 +27,21 @@ internal sealed class WorkPractice(LabSessions sessions, PlaygroundSessions play
     private static readonly LocalizedText NoSuchTerminal = new("터미널 번호는 1 또는 2입니다.", "The terminal must be 1 or 2.");
 
     /// <summary>A terminal by its number, from 1; the first if there is no number. Null if the bench has no such terminal.</summary>
-    public static ConsoleTerminal? FindTerminal(Workbench bench, int? number) => bench.Terminals.ElementAtOrDefault((number ?? 1) - 1);
+    public static ConsoleTerminal? FindTerminal(LabBench bench, int? number) => bench.Terminals.ElementAtOrDefault((number ?? 1) - 1);
 
     /// <summary>Why a request cannot have this terminal number; null if it can.</summary>
     public static LocalizedText? CheckTerminal(int? number) => number is null or 1 or 2 ? null : NoSuchTerminal;
 
     /// <summary>The bench of a session of the learner; null where the session is not theirs or has no bench.</summary>
-    public async Task<PracticeBench?> FindAsync(Guid learner, Guid session, CancellationToken cancellationToken)
+    public async Task<PracticeBench?> FindAsync(Guid learner, Guid session, CancellationToken cancellationToken) =>
+        await FindTerminalsAsync(learner, session, cancellationToken) as PracticeBench;
+
+    /// <summary>The same for what needs only terminals, which a relayed cluster has too.</summary>
+    public async Task<LabBench?> FindTerminalsAsync(Guid learner, Guid session, CancellationToken cancellationToken)
     {
-        if (await sessions.FindAsync(learner, session, cancellationToken) is not { Session.IsPractice: true } run)
+        var run = await sessions.FindAsync(learner, session, cancellationToken);
+        if (run is { Session.IsRelayed: true }) return await relayed.OpenAsync(run);
+        if (run is not { Session.IsPractice: true })
         {
             bool isPlayground = await playgrounds.FindAsync(learner, session, cancellationToken) is not null;
             return isPlayground ? await benches.FindAsync(session, makesRoom: true, cancellationToken) : null;
@@ -57,16 +64,16 @@ internal sealed class WorkPractice(LabSessions sessions, PlaygroundSessions play
             return new($"지원하지 않는 동작입니다. 다음 중 하나를 쓰세요: {string.Join(", ", Workbench.Actions.Keys)}", $"There is no such action. Use one of: {string.Join(", ", Workbench.Actions.Keys)}");
         try
         {
-            return await DoAsync(learner, session, ActAndRecordAsync, cancellationToken);
+            return await DoAsync(() => FindAsync(learner, session, cancellationToken), ActAndRecordAsync, cancellationToken);
         }
         catch (ArgumentOutOfRangeException)
         {
             return new($"{node}번 노드가 없습니다.", $"There is no node {node}.");
         }
 
-        async Task ActAndRecordAsync(Workbench bench)
+        async Task ActAndRecordAsync(PracticeBench bench)
         {
-            await bench.ActAsync(what, node);
+            await bench.Bench.ActAsync(what, node);
             await RecordStepAsync(bench, $"{action} {node}");
         }
     }
@@ -80,7 +87,9 @@ internal sealed class WorkPractice(LabSessions sessions, PlaygroundSessions play
     public async Task<LocalizedText?> AdvanceAsync(Guid learner, Guid session, int seconds, Guid? sent, CancellationToken cancellationToken)
     {
         if (!Spans.Contains(seconds)) return new($"시간(초)은 다음 중 하나여야 합니다: {string.Join(", ", Spans)}", $"The number of seconds must be one of: {string.Join(", ", Spans)}");
-        return await DoAsync(learner, session, bench => bench.Machine.AdvanceAsync(TimeSpan.FromSeconds(seconds)), cancellationToken, sent);
+        return await DoAsync(() => FindAsync(learner, session, cancellationToken), AdvanceClockAsync, cancellationToken, sent);
+
+        Task AdvanceClockAsync(PracticeBench bench) => bench.Bench.Machine.AdvanceAsync(TimeSpan.FromSeconds(seconds));
     }
 
     /// <param name="learner">Whose session it is.</param>
@@ -95,9 +104,9 @@ internal sealed class WorkPractice(LabSessions sessions, PlaygroundSessions play
     {
         if (CheckTerminal(terminal) is { } problem) return problem;
         if (line is null || line.Length > LongestLine) return new($"한 번에 {LongestLine}자까지 입력할 수 있습니다.", $"You can enter up to {LongestLine} characters at a time.");
-        return await DoAsync(learner, session, EnterLineAsync, cancellationToken, sent);
+        return await DoAsync(() => FindTerminalsAsync(learner, session, cancellationToken), EnterLineAsync, cancellationToken, sent);
 
-        async Task EnterLineAsync(Workbench bench)
+        async Task EnterLineAsync(LabBench bench)
         {
             // The line comes before the change that it makes among the steps.
             await RecordStepAsync(bench, $"$ {line}");
@@ -106,23 +115,23 @@ internal sealed class WorkPractice(LabSessions sessions, PlaygroundSessions play
     }
 
     /// <summary>Ctrl+C.</summary>
-    public async Task<LocalizedText?> InterruptAsync(Guid learner, Guid session, int? terminal, CancellationToken cancellationToken) =>
-        CheckTerminal(terminal) ?? await DoAsync(learner, session, bench => FindTerminal(bench, terminal)!.Interrupt(), cancellationToken);
+    public Task<LocalizedText?> InterruptAsync(Guid learner, Guid session, int? terminal, CancellationToken cancellationToken) =>
+        PressAsync(learner, session, terminal, chosen => chosen.Interrupt(), cancellationToken);
 
     /// <summary>Ctrl+D: the running command's input ends.</summary>
-    public async Task<LocalizedText?> EndInputAsync(Guid learner, Guid session, int? terminal, CancellationToken cancellationToken) =>
-        CheckTerminal(terminal) ?? await DoAsync(learner, session, bench => FindTerminal(bench, terminal)!.EndInput(), cancellationToken);
+    public Task<LocalizedText?> EndInputAsync(Guid learner, Guid session, int? terminal, CancellationToken cancellationToken) =>
+        PressAsync(learner, session, terminal, chosen => chosen.EndInput(), cancellationToken);
 
     /// <returns>Why it was not saved; null where it was.</returns>
     public async Task<LocalizedText?> SaveFileAsync(Guid learner, Guid session, string? path, string? text, CancellationToken cancellationToken)
     {
-        if (await FindAsync(learner, session, cancellationToken) is not { } bench) return Gone;
+        if (await FindTerminalsAsync(learner, session, cancellationToken) is null) return Gone;
         if (string.IsNullOrWhiteSpace(path) || path.Length > 200) return new("파일 경로를 입력하세요. 예: config/server.properties", "Enter a path, such as config/server.properties");
         // An empty file has an empty text; without one, whatever stood there would be lost.
         if (text is null) return new("파일 내용(text)이 없어 저장하지 않았습니다.", "Nothing was saved: the file contents (text) are missing.");
         try
         {
-            return await DoAsync(learner, session, bench, SaveAndRecordAsync, cancellationToken);
+            return await DoAsync(() => FindTerminalsAsync(learner, session, cancellationToken), SaveAndRecordAsync, cancellationToken);
         }
         catch (InvalidOperationException fault) when (fault is not ObjectDisposedException)
         {
@@ -131,48 +140,46 @@ internal sealed class WorkPractice(LabSessions sessions, PlaygroundSessions play
                 $"The file cannot be saved. You can have up to {VirtualFiles.MaxFiles} files of {VirtualFiles.MaxLength / 1024} Ki characters each, and the path must not be a folder.");
         }
 
-        Task SaveAndRecordAsync(Workbench running)
+        Task SaveAndRecordAsync(LabBench running)
         {
-            running.Terminal.Session.Files.Write(path, text.ReplaceLineEndings("\n"));
+            running.Terminals[0].Session.Files.Write(path, text.ReplaceLineEndings("\n"));
             return RecordStepAsync(running, $"save {path}");
         }
     }
 
     /// <summary>The review of an incident lists what the learner did.</summary>
-    private static async Task RecordStepAsync(Workbench bench, string step)
+    private static async Task RecordStepAsync(LabBench bench, string step)
     {
-        if (bench.Incident is { } incident) await incident.Simulation.RecordStepAsync(step);
+        if (bench is PracticeBench { Bench.Incident: { } incident }) await incident.Simulation.RecordStepAsync(step);
     }
 
-    private Task<LocalizedText?> DoAsync(Guid learner, Guid session, Action<Workbench> work, CancellationToken cancellationToken, Guid? sent = null) => DoAsync(
-        learner,
-        session,
-        bench =>
+    private async Task<LocalizedText?> PressAsync(
+        Guid learner, Guid session, int? terminal, Action<ConsoleTerminal> press, CancellationToken cancellationToken)
+    {
+        return CheckTerminal(terminal) ?? await DoAsync(() => FindTerminalsAsync(learner, session, cancellationToken), Press, cancellationToken);
+
+        Task Press(LabBench bench)
         {
-            work(bench);
+            press(FindTerminal(bench, terminal)!);
             return Task.CompletedTask;
-        },
-        cancellationToken,
-        sent);
-
-    private async Task<LocalizedText?> DoAsync(Guid learner, Guid session, Func<Workbench, Task> work, CancellationToken cancellationToken, Guid? sent = null)
-    {
-        if (await FindAsync(learner, session, cancellationToken) is not { } bench) return Gone;
-        return bench.Take(sent) ? await DoAsync(learner, session, bench, work, cancellationToken) : null;
+        }
     }
 
-    private async Task<LocalizedText?> DoAsync(
-        Guid learner, Guid session, PracticeBench bench, Func<Workbench, Task> work, CancellationToken cancellationToken)
+    private static async Task<LocalizedText?> DoAsync<TBench>(
+        Func<Task<TBench?>> find, Func<TBench, Task> work, CancellationToken cancellationToken, Guid? sent = null)
+        where TBench : LabBench
     {
+        if (await find() is not { } bench) return Gone;
+        if (!bench.Take(sent)) return null;
         try
         {
-            await work(bench.Bench);
+            await work(bench);
         }
         catch (ObjectDisposedException) when (!cancellationToken.IsCancellationRequested)
         {
             // It went to sleep in this moment: once more, on the one that wakes.
-            if (await FindAsync(learner, session, cancellationToken) is not { } woken) return Gone;
-            await work(woken.Bench);
+            if (await find() is not { } woken) return Gone;
+            await work(woken);
         }
         return null;
     }

@@ -10,6 +10,7 @@ using KafkaQuiz.Web.Features.Labs.Playground;
 using KafkaQuiz.Web.Features.Labs.Practice;
 using KafkaQuiz.Web.Features.Labs.Practice.Sharing;
 using KafkaQuiz.Web.Features.Labs.Programs;
+using KafkaQuiz.Web.Features.Labs.Relay;
 using KafkaQuiz.Web.Host;
 
 namespace KafkaQuiz.Web.Features.Labs.Watching;
@@ -33,17 +34,25 @@ internal static class LabLive
 
     private static async Task<IResult> HandleAsync(
         HttpContext http, Guid session, string? from, LabSessions sessions, PlaygroundSessions playgrounds, LabWatches watches,
-        PracticeBenches benches, TimeProvider time, CancellationToken cancellationToken)
+        PracticeBenches benches, RelayEvents relay, TimeProvider time, CancellationToken cancellationToken)
     {
         if (http.User.FindUserId() is not { } learner) return TypedResults.NotFound();
         var run = await sessions.FindAsync(learner, session, cancellationToken);
         if (run is null && await playgrounds.FindAsync(learner, session, cancellationToken) is null) return TypedResults.NotFound();
+
+        string? position = http.Request.Headers["Last-Event-ID"].FirstOrDefault() ?? from;
 
         // A playground has no run: nothing in it is graded or hidden.
         List<IAsyncEnumerable<SseItem<string>>> streams = [];
         if (run is not null)
         {
             var ticks = RenderAsync(http.RequestServices, run, watches.WatchAsync(session, cancellationToken), cancellationToken);
+            if (run.Session.IsRelayed)
+            {
+                streams = [ticks, .. await relay.OpenAsync(run, position, cancellationToken)];
+                return new EventStream(MergedStreams.ReadAsync(streams, cancellationToken), time);
+            }
+
             if (!run.Session.IsPractice || !await benches.HasAsync(session, cancellationToken)) return new EventStream(ticks, time);
             streams.Add(ticks);
         }
@@ -55,7 +64,6 @@ internal static class LabLive
         }
 
         if (run is not null) benches.Ask(session, OpenFacts.Of(run.Lab, run.Memory));
-        string? position = http.Request.Headers["Last-Event-ID"].FirstOrDefault() ?? from;
         var path = $"{LabPages.Address(run?.Session.LabId ?? LabSession.PlaygroundId)}/sessions/{session}";
         streams.Add(bench.Bench.Incident is { } incident
             ? IncidentPages.ChartsAsync(incident.Simulation, http.RequestServices, cancellationToken)
@@ -75,14 +83,15 @@ internal static class LabLive
     private static async IAsyncEnumerable<SseItem<string>> RenderAsync(
         IServiceProvider services, LabRun run, IAsyncEnumerable<LabVerdict> verdicts, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        await foreach (var verdict in verdicts.WithCancellation(cancellationToken))
+        await foreach (var latest in verdicts.WithCancellation(cancellationToken))
         {
             // The watch's last verdict may predate an answer whose verdict the page already shows.
-            bool isStale = run.Lab.Incident is not null && !run.HasGivenUp && run.Answers.Values.Any(answer => answer.At > verdict.TakenAt);
+            bool isStale = run.Lab.Incident is not null && !run.HasGivenUp && run.Answers.Values.Any(answer => answer.At > latest.TakenAt);
             if (isStale) continue;
 
             // In a scope of its own: a database context that lived as long as the stream would keep what it read.
             await using var scope = services.CreateAsyncScope();
+            var verdict = await scope.ServiceProvider.GetRequiredService<ListEvaluations>().KeepPointsAsync(run.Session, latest, cancellationToken);
             var next = verdict.IsComplete ? await scope.ServiceProvider.GetRequiredService<NextSteps>().AfterAsync(run.Session.LearnerId, run.Lab.Definition, cancellationToken) : null;
             var records = scope.ServiceProvider.GetRequiredService<LabRecords>();
             bool isPassed = TaskList.WasUndone(verdict) && await records.IsPassedAsync(run, cancellationToken);

@@ -2,8 +2,10 @@ using System.Threading.Channels;
 using KafkaQuiz.Data.Engines;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.Writing;
+using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Web.Features.Labs.Practice;
+using KafkaQuiz.Web.Features.Labs.Relay;
 using KafkaQuiz.Web.Host;
 
 namespace KafkaQuiz.Web.Features.Labs.Watching;
@@ -121,7 +123,7 @@ internal sealed class LabWatch : IDisposable
                 if (verdict is null) break;
                 states = LabGrading.States(verdict);
                 Show(verdict);
-                var pause = (verdict.Fault is null ? Every : EveryUnseen) - _time.GetElapsedTime(began);
+                var pause = (verdict.Fault is null or { Cause: NotGradableCause.NoRelay } ? Every : EveryUnseen) - _time.GetElapsedTime(began);
                 await Task.Delay(pause < Every / 4 ? Every / 4 : pause, _time, _end.Token);
             }
         }
@@ -165,11 +167,22 @@ internal sealed class LabWatch : IDisposable
         if (_run is not { } run) return null;
         // The node that runs the practice cluster looks at it. Pages that listen here come again, and are led there.
         if (run.Session.IsPractice && await services.GetRequiredService<PracticeBenches>().IsElsewhereAsync(_session, cancellationToken)) return null;
-        if (await services.GetRequiredService<WatchDuty>().TakeAsync(run.Session, _node, cancellationToken))
+        var duty = services.GetRequiredService<WatchDuty>();
+        if (await IsRelayElsewhereAsync(services.GetRequiredService<RelayHub>(), run.Session, cancellationToken))
+        {
+            if (run.Session.Watcher == _node) await duty.GiveUpAsync(_session, _node, cancellationToken);
+        }
+        else if (await duty.TakeAsync(run.Session, _node, cancellationToken))
+        {
             return await services.GetRequiredService<LabGrading>().LookAsync(run, LabEvaluationBy.Watch, states, cancellationToken);
+        }
+
         var stored = await services.GetRequiredService<ListEvaluations>().LatestVerdictAsync(_session, cancellationToken);
         return stored ?? _last ?? Waiting(run);
     }
+
+    private static async ValueTask<bool> IsRelayElsewhereAsync(RelayHub relays, LabSession session, CancellationToken cancellationToken) =>
+        session.IsRelayed && relays.Find(session.LearnerId) is null && await relays.FindOtherNodeAsync(session.Id, cancellationToken) is not null;
 
     private LabVerdict Waiting(LabRun run) => new(_time.GetUtcNow(), null, [], 0, run.Lab.Tasks.Sum(task => task.Points));
 

@@ -4,6 +4,7 @@ using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.Operations;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Features.Accounts;
+using KafkaQuiz.Web.Features.Labs.Relay;
 using KafkaQuiz.Web.Host;
 using KafkaQuiz.Web.Host.Nodes;
 using Yarp.ReverseProxy.Forwarder;
@@ -17,7 +18,7 @@ namespace KafkaQuiz.Web.Features.Labs.Practice.Sharing;
 /// </summary>
 internal sealed class BenchForwarding(
     NodeBeat beat, PracticeBenches benches, SharedBenches shared, NodePass passes, IHttpForwarder forwarder, IDatabaseReader reader, IHostApplicationLifetime lifetime,
-    ILogger<BenchForwarding> log, NodeTransport? transport = null) : IDisposable
+    RelayHub relays, ILogger<BenchForwarding> log, NodeTransport? transport = null) : IDisposable
 {
     /// <summary>How often a request looks who has the cluster: for longer than it takes to find out that a node is gone.</summary>
     private const int MostLooks = 100;
@@ -60,6 +61,13 @@ internal sealed class BenchForwarding(
         if (marks.Count == 0 || learner is null || await SessionAsync(http, learner.Value) is not { } session)
         {
             await next(http);
+            return;
+        }
+
+        // A relay cannot be handed over. If its node is out of reach, this one answers with the verdicts that the other has stored.
+        if (passed is null && !benches.IsAwake(session) && await relays.FindOtherNodeAsync(session, http.RequestAborted) is { Url: { } relayAt }
+            && await TrySendAsync(http, relayAt, marks.Any(mark => mark.IsStream)))
+        {
             return;
         }
 

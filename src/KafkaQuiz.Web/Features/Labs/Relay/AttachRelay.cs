@@ -1,0 +1,71 @@
+using KafkaQuiz.Content;
+using KafkaQuiz.Labs.Collecting;
+using KafkaQuiz.Labs.Egress;
+using KafkaQuiz.Labs.Evidence;
+using KafkaQuiz.Web.Features.Labs.Clusters;
+
+namespace KafkaQuiz.Web.Features.Labs.Relay;
+
+/// <summary>
+/// Gets a relayed cluster ready for its first snapshot: checks the connection, and runs the lab's setup. The learner agreed to that by
+/// starting the lab on their own Kafka, where the page says so.
+/// </summary>
+internal sealed class AttachRelay(RelayHub hub, PrepareCluster prepare)
+{
+    /// <returns>Why the lab cannot begin yet; null if it can.</returns>
+    public async Task<NotGradable?> HandleAsync(LabRun run, CancellationToken cancellationToken)
+    {
+        if (hub.Find(run.Session.LearnerId) is not { } relay) return new NotGradable(NotGradableCause.NoRelay);
+        if ((await CheckAsync(run, relay, cancellationToken) ?? await PrepareAsync(run, cancellationToken)) is { } problem)
+        {
+            relay.Problems[run.Session.Id] = problem;
+            return problem.Fault;
+        }
+
+        relay.Problems.TryRemove(run.Session.Id, out _);
+        return null;
+    }
+
+    private static async Task<RelayProblem?> CheckAsync(LabRun run, RelayConnection relay, CancellationToken cancellationToken)
+    {
+        // Such a lab has ports of its own. A relay that still runs from the last lab would have that lab's cluster graded.
+        var ports = relay.Target.Bootstrap.Select(server => server.Port).ToHashSet();
+        if (run.Lab.Servers.Any(server => HostPort.TryParse(server, out var address) && !ports.Contains(address.Port)))
+        {
+            var fault = new NotGradable(NotGradableCause.RelayRefused, string.Join(',', run.Lab.Servers));
+            return new RelayProblem(ConnectionStep.Bootstrap, fault, fault.Message);
+        }
+
+        var failure = await ConnectionCheck.RunAsync(relay.Target, relay.Link.Policy, run.Lab.Definition.Cluster.Brokers, cancellationToken);
+        return failure is null ? null : new RelayProblem(failure.Step, failure.Fault, Explain(failure.Fault, run));
+    }
+
+    private async Task<RelayProblem?> PrepareAsync(LabRun run, CancellationToken cancellationToken)
+    {
+        if (!run.NeedsSetup) return null;
+        var result = await prepare.HandleAsync(run.Session.LearnerId, run.Session.Id, cancellationToken);
+        return result is { Problem: { } problem }
+            ? new RelayProblem(ConnectionStep.Setup, new NotGradable(NotGradableCause.NotPrepared), problem)
+            : null;
+    }
+
+    /// <summary>The general messages speak of a form's fields. A relay has options instead.</summary>
+    private static LocalizedText Explain(NotGradable fault, LabRun run) => fault.Cause switch
+    {
+        NotGradableCause.Refused when run.Lab.Servers.Count > 0 => new(
+            $"{fault.Detail} 주소에서 실행 중인 Kafka가 아직 없습니다. 이 실습에서는 서버를 직접 설정하고 실행합니다. 실행되면 채점을 시작합니다.",
+            $"No Kafka runs at {fault.Detail} yet. In this lab you configure and start it, and grading begins as soon as it runs."),
+        NotGradableCause.Refused => new(
+            $"{fault.Detail} 주소에서 실행 중인 Kafka가 없습니다. Kafka를 실행하세요. 주소가 다르면 명령 끝에 --bootstrap-server 호스트:포트를 붙여 다시 실행하세요.",
+            $"No Kafka runs at {fault.Detail}. Start it, or run the command again with --bootstrap-server HOST:PORT at its end."),
+        NotGradableCause.Tls => new(
+            $"{fault.Detail} 주소와 TLS 설정이 맞지 않습니다. TLS 리스너에는 --tls를, 사설 CA에는 --ca-file ca.pem을 붙이고, TLS가 아니면 빼세요.",
+            $"The TLS settings do not match {fault.Detail}. Add --tls for a TLS listener and --ca-file ca.pem for a private CA; "
+                + "leave them out for a plaintext listener."),
+        NotGradableCause.Sasl => new(
+            $"{fault.Detail} 주소에서 SASL 인증에 실패했습니다. --sasl-mechanism과 --sasl-user, 비밀번호를 확인하거나 --command-config client.properties를 붙이세요.",
+            $"SASL authentication at {fault.Detail} failed. Check --sasl-mechanism, --sasl-user and the password, "
+                + "or add --command-config client.properties."),
+        _ => fault.Message,
+    };
+}

@@ -1,0 +1,36 @@
+using KafkaQuiz.Console;
+using KafkaQuiz.Protocol.Client;
+using KafkaQuiz.Web.Features.Labs.Practice;
+using KafkaQuiz.Web.Languages;
+
+namespace KafkaQuiz.Web.Features.Labs.Relay;
+
+/// <summary>The browser's terminals for a relayed cluster. They outlast the relay's reconnections, but not this node.</summary>
+internal sealed class RelayBench : LabBench, IAsyncDisposable
+{
+    private const int MaxResponseBytes = 16 * 1024 * 1024;
+
+    public RelayBench(LabRun run, RelayHub hub)
+    {
+        Learner = run.Session.LearnerId;
+        var cluster = ConsoleCluster.Through(run.Servers, (address, cancel) =>
+            hub.Find(Learner)?.Link.ConnectAsync(address, cancel) ?? throw new IOException("The relay is not connected."));
+        var session = new ConsoleSession(cluster)
+        {
+            Language = Language.Current == Language.English ? ConsoleLanguage.English : ConsoleLanguage.Korean,
+            Client = new KafkaClientOptions
+            {
+                Timeout = TimeSpan.FromSeconds(30),
+                MaxResponseSize = MaxResponseBytes,
+                Connect = (_, _) => throw new IOException("This terminal connects only through the relay."),
+            },
+        };
+        Terminals = [new ConsoleTerminal(session), new ConsoleTerminal(session.CreateSibling())];
+    }
+
+    public Guid Learner { get; }
+
+    public override IReadOnlyList<ConsoleTerminal> Terminals { get; }
+
+    public async ValueTask DisposeAsync() => await Task.WhenAll(Terminals.Select(terminal => terminal.DisposeAsync().AsTask()));
+}

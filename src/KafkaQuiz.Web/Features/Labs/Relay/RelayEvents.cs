@@ -1,0 +1,72 @@
+using System.Net.ServerSentEvents;
+using System.Runtime.CompilerServices;
+using KafkaQuiz.Web.Features.Labs.Practice;
+using KafkaQuiz.Web.Features.Labs.Watching;
+
+namespace KafkaQuiz.Web.Features.Labs.Relay;
+
+/// <summary>What the open page of a relayed session gets besides its tasks.</summary>
+internal sealed class RelayEvents(RelayHub hub, RelayBenches benches, IServiceProvider services, TimeProvider time)
+{
+    private static readonly TimeSpan StatusInterval = TimeSpan.FromSeconds(1);
+
+    private static readonly TimeSpan PictureInterval = TimeSpan.FromSeconds(1.5);
+
+    /// <param name="run">The session.</param>
+    /// <param name="position">How much of the terminals the page has; see <see cref="TerminalPositions"/>.</param>
+    /// <param name="cancellationToken">Ends the streams.</param>
+    public async Task<List<IAsyncEnumerable<SseItem<string>>>> OpenAsync(LabRun run, string? position, CancellationToken cancellationToken)
+    {
+        List<IAsyncEnumerable<SseItem<string>>> streams = [StreamStatusAsync(run, cancellationToken)];
+        if (await benches.OpenAsync(run) is not { } bench) return streams;
+        streams.Add(StreamPicturesAsync(run, bench, cancellationToken));
+        streams.Add(PracticeStream.TerminalAsync(bench, position, cancellationToken));
+        return streams;
+    }
+
+    /// <summary>Events <c>relay</c>: HTML. It ends when the relay connects to another node, to which the page's next request is passed.</summary>
+    private async IAsyncEnumerable<SseItem<string>> StreamStatusAsync(LabRun run, [EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        RelayStatus? shown = null;
+        while (await ReloadAsync(run, cancellationToken) is { } current)
+        {
+            run = current;
+            // This also keeps the terminals from being closed as idle, and updates what the picture hides.
+            await benches.OpenAsync(run);
+            var status = await hub.GetStatusAsync(run, cancellationToken);
+            if (status != shown)
+            {
+                string html = await Fragment.RenderAsync<RelaySteps>(services, (nameof(RelaySteps.Run), run), (nameof(RelaySteps.Status), status));
+                yield return new SseItem<string>(html, "relay");
+                bool hasMoved = shown is not null && status is { IsConnected: true, Servers: null };
+                if (hasMoved) yield break;
+                shown = status;
+            }
+
+            await Task.Delay(StatusInterval, cancellationToken);
+        }
+    }
+
+    /// <summary>Events <c>picture</c>: HTML. A real cluster does not announce its changes, so it is polled.</summary>
+    private async IAsyncEnumerable<SseItem<string>> StreamPicturesAsync(
+        LabRun run, RelayBench bench, [EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        await using var pictures = new RelayPictures(hub, time);
+        string? shown = null;
+        while (true)
+        {
+            var picture = await pictures.TakeAsync(run, bench, cancellationToken);
+            string html = await Fragment.RenderAsync<RelayPicture>(services, (nameof(RelayPicture.Picture), picture));
+            if (html != shown) yield return new SseItem<string>(shown = html, "picture");
+            await Task.Delay(PictureInterval, cancellationToken);
+        }
+    }
+
+    private async Task<LabRun?> ReloadAsync(LabRun run, CancellationToken cancellationToken)
+    {
+        // In a scope of its own: a database context that lived as long as the stream would keep what it read.
+        await using var scope = services.CreateAsyncScope();
+        var current = await scope.ServiceProvider.GetRequiredService<LabSessions>().OpenAgainAsync(run, cancellationToken);
+        return current is { Session.IsRelayed: true } ? current : null;
+    }
+}

@@ -1,0 +1,123 @@
+using System.Net;
+using System.Net.Http.Json;
+using System.Text.Json;
+using KafkaQuiz.Data.Labs;
+using KafkaQuiz.Web.Features.Labs.Relay;
+using KafkaQuiz.Web.Tests.Hosting;
+
+namespace KafkaQuiz.Web.Tests.Labs.Relay;
+
+/// <summary>What a relay's code and token are good for, and for how long.</summary>
+public sealed class RelayAccessTests(TestSite site) : IClassFixture<TestSite>
+{
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task The_API_returns_the_command_of_the_page_and_repeating_it_keeps_the_code()
+    {
+        var (browser, session) = await StartAsync("six-partitions");
+
+        string command = await RequestCommandAsync(browser, session);
+
+        Assert.Equal(command, await RequestCommandAsync(browser, session));
+        await browser.OpenAsync("/labs/six-partitions");
+        Assert.Equal(command, browser.Page.QuerySelector("#relay-command")!.TextContent);
+    }
+
+    [Fact]
+    public async Task A_code_expires_while_the_token_that_it_gave_still_holds_and_the_page_offers_a_new_one()
+    {
+        var (browser, session) = await StartAsync("six-partitions");
+        string command = await RequestCommandAsync(browser, session);
+        string token = TokenOf(await DownloadAsync(command));
+
+        site.Time.Advance(RelayCodes.Lifetime);
+
+        Assert.Equal(RelayScript.Expired, await DownloadAsync(command));
+        Assert.Equal(HttpStatusCode.UpgradeRequired, await SendAsync("/relay", "KafkaQuiz-Relay " + token));
+        await browser.OpenAsync("/labs/six-partitions");
+        Assert.Null(browser.Page.QuerySelector("#relay-command"));
+        Assert.NotEqual(command, await RequestCommandAsync(browser, session));
+    }
+
+    [Fact]
+    public async Task A_token_opens_nothing_else_and_ends_when_the_relay_is_disconnected()
+    {
+        var (browser, session) = await StartAsync("six-partitions");
+        string token = TokenOf(await DownloadAsync(await RequestCommandAsync(browser, session)));
+        Assert.Equal(HttpStatusCode.Unauthorized, await SendAsync($"/api/v1/lab-sessions/{session}", "Bearer " + token));
+
+        using var disconnected = await browser.CallAsync(HttpMethod.Delete, $"/api/v1/lab-sessions/{session}/relay");
+        Assert.Equal(HttpStatusCode.NoContent, disconnected.StatusCode);
+        await RequestCommandAsync(browser, session);
+
+        Assert.Equal(HttpStatusCode.Gone, await SendAsync("/relay", "KafkaQuiz-Relay " + token));
+    }
+
+    [Fact]
+    public void A_token_is_bound_to_its_learner_its_time_and_the_accounts_security_stamp()
+    {
+        var now = DateTimeOffset.UnixEpoch.AddYears(56);
+        var state = new RelayState(Guid.NewGuid(), "stamp", null, null);
+        var token = RelayToken.Parse(RelayToken.Create(Guid.NewGuid(), now, state).Format())!;
+
+        Assert.True(token.IsValid(state, now));
+        Assert.False(token.IsValid(state, now + RelayToken.Lifetime));
+        Assert.False(token.IsValid(state with { SecurityStamp = "new password" }, now));
+        Assert.False((token with { Learner = Guid.NewGuid() }).IsValid(state, now));
+        Assert.False((token with { DownloadedAt = now.AddHours(1) }).IsValid(state, now));
+        Assert.Null(RelayToken.Parse($"{Guid.NewGuid():N}.{long.MaxValue}.signature"));
+    }
+
+    [Theory]
+    [InlineData("late-payments")]
+    [InlineData("at-least-once")]
+    [InlineData("size-the-brokers")]
+    public async Task A_lab_that_takes_no_own_cluster_refuses_the_relay(string lab)
+    {
+        var (browser, session) = await StartAsync(lab);
+        using var response = await browser.CallAsync(HttpMethod.Post, $"/api/v1/lab-sessions/{session}/relay");
+        Assert.Equal(HttpStatusCode.UnprocessableEntity, response.StatusCode);
+    }
+
+    [Fact]
+    public async Task Another_learner_can_neither_get_nor_end_a_sessions_relay()
+    {
+        var (_, session) = await StartAsync("six-partitions");
+        var (stranger, _) = await StartAsync("six-partitions");
+        foreach (var method in new[] { HttpMethod.Post, HttpMethod.Delete })
+        {
+            using var response = await stranger.CallAsync(method, $"/api/v1/lab-sessions/{session}/relay");
+            Assert.Equal(HttpStatusCode.NotFound, response.StatusCode);
+        }
+    }
+
+    private static string TokenOf(string script) =>
+        JsonDocument.Parse(script.Split('\n').Single(line => line.StartsWith("SETTINGS = ", StringComparison.Ordinal))["SETTINGS = ".Length..])
+            .RootElement.GetProperty("token").GetString()!;
+
+    private static async Task<string> RequestCommandAsync(TestBrowser browser, Guid session)
+    {
+        using var response = await browser.CallAsync(HttpMethod.Post, $"/api/v1/lab-sessions/{session}/relay");
+        return (await response.Content.ReadFromJsonAsync<JsonElement>(Cancel)).GetProperty("command").GetString()!;
+    }
+
+    private async Task<(TestBrowser Browser, Guid Session)> StartAsync(string lab)
+    {
+        var browser = site.Browser();
+        await browser.OpenAsync($"/labs/{lab}");
+        await browser.SubmitAsync($"/labs/{lab}/start");
+        using var response = await browser.CallAsync(HttpMethod.Get, $"/api/v1/labs/{lab}/session");
+        return (browser, (await response.Content.ReadFromJsonAsync<JsonElement>(Cancel)).GetProperty("id").GetGuid());
+    }
+
+    private Task<string> DownloadAsync(string command) => site.CreateClient().GetStringAsync(new Uri(command.Split(' ')[2]), Cancel);
+
+    private async Task<HttpStatusCode> SendAsync(string path, string authorization)
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Get, path);
+        request.Headers.TryAddWithoutValidation("Authorization", authorization);
+        using var response = await site.CreateClient().SendAsync(request, Cancel);
+        return response.StatusCode;
+    }
+}

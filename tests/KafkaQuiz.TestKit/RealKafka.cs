@@ -4,8 +4,8 @@ namespace KafkaQuiz.TestKit;
 
 /// <summary>
 /// A real Apache Kafka for tests: the first there is of KAFKA_BOOTSTRAP (a running cluster), KAFKA_HOME (brokers started
-/// here) and Docker (Testcontainers, compiled in where a Docker socket exists or with -p:UseTestcontainers=true). Where there
-/// is none, the test is skipped with the reason. Register it once per test assembly, <c>[assembly: AssemblyFixture(typeof(RealKafka))]</c>,
+/// here) and Docker (<see cref="ContainerCluster"/>). Where there is none, the test is skipped with the reason.
+/// Register it once per test assembly, <c>[assembly: AssemblyFixture(typeof(RealKafka))]</c>,
 /// and take it in the constructor: at most one cluster of each size then runs, started by the first test that asks.
 /// </summary>
 public sealed class RealKafka : IAsyncDisposable
@@ -48,17 +48,10 @@ public sealed class RealKafka : IAsyncDisposable
             _started[brokers] = cluster;
             return cluster.BootstrapServers;
         }
-#if TESTCONTAINERS
-        Assert.SkipWhen(brokers > 1, $"Needs {brokers} brokers: {noHome}, and Testcontainers starts one");
-        var container = KafkaInContainer.Build();
-        _started[brokers] = container;
-        await container.StartAsync(cancel);
-        // Testcontainers returns a URL with a trailing slash, which Kafka's tools refuse.
-        return new Uri(container.GetBootstrapAddress()).Authority;
-#else
-        Assert.Skip($"Needs a real Kafka: KAFKA_BOOTSTRAP is not set, {noHome}, and no Docker socket was there at build time");
-        return "";
-#endif
+        Assert.SkipUnless(ContainerCluster.HasEngine, $"Needs a real Kafka: KAFKA_BOOTSTRAP is not set, {noHome}, and no container engine answers");
+        var containers = await ContainerCluster.StartAsync(brokers, cancel);
+        _started[brokers] = containers;
+        return containers.BootstrapServers;
     }
 
     /// <summary>Stops what was started here.</summary>

@@ -36,7 +36,7 @@ internal class GivenReplayCluster(string bootstrapServers, KafkaHome? home) : IR
 
     public Task PassAsync(TimeSpan span, TimeSpan longest, CancellationToken cancel) => Task.Delay(span < longest ? span : longest, cancel);
 
-    public async Task WriteFileAsync(string path, string text, CancellationToken cancel)
+    public virtual async Task WriteFileAsync(string path, string text, CancellationToken cancel)
     {
         var full = Path.GetFullPath(path, _directory);
         Directory.CreateDirectory(Path.GetDirectoryName(full)!);

@@ -39,10 +39,16 @@ public sealed class KafkaHome
     /// </summary>
     internal static void Hasten(ProcessStartInfo script)
     {
-        script.Environment["KAFKA_JVM_PERFORMANCE_OPTS"] = "-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xshare:auto -Djava.awt.headless=true";
-        script.Environment["KAFKA_GC_LOG_OPTS"] = " ";
-        script.Environment["INCLUDE_TEST_JARS"] = "true";
+        foreach (var (name, value) in QuickStartVariables) script.Environment[name] = value;
     }
+
+    /// <summary>The environment variables that <see cref="Hasten"/> sets.</summary>
+    internal static IReadOnlyDictionary<string, string> QuickStartVariables { get; } = new Dictionary<string, string>
+    {
+        ["KAFKA_JVM_PERFORMANCE_OPTS"] = "-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xshare:auto -Djava.awt.headless=true",
+        ["KAFKA_GC_LOG_OPTS"] = " ",
+        ["INCLUDE_TEST_JARS"] = "true",
+    };
 
     private static bool HasJavaHome() =>
         Environment.GetEnvironmentVariable("JAVA_HOME") is { Length: > 0 } home && File.Exists(Path.Combine(home, "bin", "java"));

@@ -25,6 +25,9 @@ internal sealed class KafkaNode : IDisposable
 
     private KafkaNode(Process shell) => _shell = shell;
 
+    /// <summary>Raised for every line that the broker prints.</summary>
+    public event Action<string>? Logged;
+
     public int Id { get; private init; }
 
     /// <summary>The file that it was started with.</summary>
@@ -121,6 +124,7 @@ internal sealed class KafkaNode : IDisposable
             _lastLines.Enqueue(line);
             if (_lastLines.Count > 20) _lastLines.Dequeue();
         }
+        Logged?.Invoke(line);
         if (line.Contains("Kafka Server started", StringComparison.Ordinal)) _started.TrySetResult();
     }
 }

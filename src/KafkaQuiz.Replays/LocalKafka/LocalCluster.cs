@@ -3,8 +3,6 @@ using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 using Confluent.Kafka;
-using KafkaQuiz.Protocol.Client;
-using KafkaQuiz.Protocol.Messages;
 
 namespace KafkaQuiz.Labs.LocalKafka;
 
@@ -15,7 +13,7 @@ namespace KafkaQuiz.Labs.LocalKafka;
 public sealed class LocalCluster : IAsyncDisposable
 {
     /// <summary>Three JVMs that start at once take seconds, and minutes on a machine that is busy.</summary>
-    private static readonly TimeSpan StartLimit = TimeSpan.FromMinutes(4);
+    internal static readonly TimeSpan StartLimit = TimeSpan.FromMinutes(4);
 
     private readonly string _directory;
     private readonly KafkaHome _home;
@@ -24,6 +22,9 @@ public sealed class LocalCluster : IAsyncDisposable
     private readonly List<KafkaNode> _nodes = [];
 
     private LocalCluster(string directory, KafkaHome home, int logDirs, IReadOnlyDictionary<string, string> configs) => (_directory, _home, _logDirs, _configs) = (directory, home, logDirs, configs);
+
+    /// <summary>Raised for every line that a node prints.</summary>
+    internal event Action<string>? Logged;
 
     /// <summary>Host and port of every broker, comma-separated.</summary>
     public string BootstrapServers { get; private set; } = "";
@@ -99,78 +100,51 @@ public sealed class LocalCluster : IAsyncDisposable
         var at = _nodes.FindIndex(node => node.Id == id);
         if (!_nodes[at].HasEnded) return;
         _nodes[at].Dispose();
-        _nodes[at] = KafkaNode.Start(id, _home, _nodes[at].Properties);
+        _nodes[at] = StartNode(id, _nodes[at].Properties);
         // Without a majority of controllers a node comes up and does not serve yet: whoever waits for it to serve asks the cluster.
         await Task.Yield();
     }
 
     /// <summary>Waits until every broker is there and every replica in sync.</summary>
     /// <exception cref="TimeoutException">They are not, after four minutes.</exception>
-    public async Task WaitUntilWholeAsync(CancellationToken cancel = default)
-    {
-        var began = TimeProvider.System.GetTimestamp();
-        using var admin = new AdminClientBuilder(new AdminClientConfig { BootstrapServers = BootstrapServers }).SetLogHandler((_, _) => { }).Build();
-        while (await Task.Run(() => Missing(admin), cancel) is { } missing)
-        {
-            if (TimeProvider.System.GetElapsedTime(began) > StartLimit) throw new TimeoutException($"The cluster of {Brokers} is not whole after {StartLimit.TotalSeconds:0} s: {missing}.");
-            await Task.Delay(TimeSpan.FromMilliseconds(200), cancel);
-        }
-    }
+    public Task WaitUntilWholeAsync(CancellationToken cancel = default) => new ClusterUpkeep(BootstrapServers).WaitUntilWholeAsync(cancel);
 
     /// <summary>Deletes all topics but Kafka's own.</summary>
     /// <exception cref="KafkaException">They cannot be deleted.</exception>
-    public async Task DeleteTopicsAsync()
-    {
-        using var admin = new AdminClientBuilder(new AdminClientConfig { BootstrapServers = BootstrapServers }).SetLogHandler((_, _) => { }).Build();
-        var topics = await Task.Run(() => admin.GetMetadata(TimeSpan.FromSeconds(10)).Topics.Select(topic => topic.Topic).Where(topic => !topic.StartsWith("__", StringComparison.Ordinal)).ToList());
-        if (topics.Count > 0) await admin.DeleteTopicsAsync(topics);
-    }
+    public Task DeleteTopicsAsync() => new ClusterUpkeep(BootstrapServers).DeleteTopicsAsync();
 
     /// <summary>Removes what was set of brokers while they ran, of one of them or as the cluster's default.</summary>
     /// <exception cref="KafkaException">The cluster refuses.</exception>
-    public async Task ResetConfigsAsync(CancellationToken cancel = default)
-    {
-        const sbyte Broker = 4, OfBroker = 2, Default = 3;
-        foreach (var (address, id) in BootstrapServers.Split(',').Select((address, at) => (IPEndPoint.Parse(address), at + 1)))
-        {
-            // Each answers for itself, any for the default.
-            await using var connection = await KafkaConnection.OpenAsync(address, new KafkaClientOptions(), cancel);
-            var own = id.ToString(CultureInfo.InvariantCulture);
-            string[] names = id == 1 ? [own, ""] : [own];
-            var set = await connection.SendAsync(new DescribeConfigsRequest { Resources = [.. names.Select(name => new DescribeConfigsRequest.DescribeConfigsResource { ResourceType = Broker, ResourceName = name, ConfigurationKeys = null })] }, null, cancel);
-            var remove = new IncrementalAlterConfigsRequest
-            {
-                Resources = [.. set.Results.Select(result => new IncrementalAlterConfigsRequest.AlterConfigsResource
-                {
-                    ResourceType = Broker,
-                    ResourceName = result.ResourceName,
-                    Configs = [.. result.Configs.Where(config => config.ConfigSource == (result.ResourceName.Length == 0 ? Default : OfBroker)).Select(Unset)],
-                }).Where(resource => resource.Configs.Count > 0)],
-            };
-            if (remove.Resources.Count == 0) continue;
-            if ((await connection.SendAsync(remove, null, cancel)).Responses.FirstOrDefault(response => response.ErrorCode != Protocol.ErrorCode.None) is { } refused)
-                throw new KafkaException(new Error((ErrorCode)refused.ErrorCode, refused.ErrorMessage));
-        }
+    public Task ResetConfigsAsync(CancellationToken cancel = default) => new ClusterUpkeep(BootstrapServers).ResetConfigsAsync(cancel);
 
-        // KIP-966: with eligible leader replicas the cluster's min.insync.replicas is set from its beginning, and cannot be removed.
-        static IncrementalAlterConfigsRequest.AlterableConfig Unset(DescribeConfigsResponse.DescribeConfigsResourceResult config) =>
-            config.Name == "min.insync.replicas" ? new() { Name = config.Name, ConfigOperation = 0, Value = "1" } : new() { Name = config.Name, ConfigOperation = 1 };
-    }
-
-    /// <summary>What is not there; null where all is.</summary>
-    private string? Missing(IAdminClient admin)
+    /// <summary>The settings of every test node, apart from its id, addresses and folders.</summary>
+    internal static Dictionary<string, string> CommonSettings(int brokers)
     {
-        try
+        string internalReplicas = Math.Min(3, brokers).ToString(CultureInfo.InvariantCulture);
+        return new(StringComparer.Ordinal)
         {
-            var metadata = admin.GetMetadata(TimeSpan.FromSeconds(5));
-            if (metadata.Brokers.Count != Brokers) return $"brokers {string.Join(", ", metadata.Brokers.Select(broker => broker.BrokerId).Order())} are up";
-            return metadata.Topics.SelectMany(topic => topic.Partitions.Where(p => p.Leader < 0 || p.InSyncReplicas.Length != p.Replicas.Length)
-                .Select(p => $"{topic.Topic}-{p.PartitionId} has leader {p.Leader}, replicas {string.Join(',', p.Replicas)}, in sync {string.Join(',', p.InSyncReplicas)}")).FirstOrDefault();
-        }
-        catch (KafkaException fault)
-        {
-            return fault.Error.Reason;
-        }
+            ["process.roles"] = "broker,controller",
+            ["controller.listener.names"] = "CONTROLLER",
+            ["log.retention.check.interval.ms"] = "500",
+            ["broker.session.timeout.ms"] = "3000",
+            // A broker that is told to end waits for a heartbeat of each of the others, which by default come every two seconds.
+            ["broker.heartbeat.interval.ms"] = "200",
+            ["replica.lag.time.max.ms"] = "4000",
+            ["auto.leader.rebalance.enable"] = "false",
+            ["num.partitions"] = "1",
+            ["default.replication.factor"] = "1",
+            ["offsets.topic.num.partitions"] = "4",
+            ["offsets.topic.replication.factor"] = internalReplicas,
+            ["transaction.state.log.num.partitions"] = "4",
+            ["transaction.state.log.replication.factor"] = internalReplicas,
+            ["transaction.state.log.min.isr"] = "1",
+            ["share.coordinator.state.topic.num.partitions"] = "1",
+            ["share.coordinator.state.topic.replication.factor"] = internalReplicas,
+            ["share.coordinator.state.topic.min.isr"] = "1",
+            ["group.initial.rebalance.delay.ms"] = "0",
+            ["group.min.session.timeout.ms"] = "1000",
+            ["log.cleaner.dedupe.buffer.size"] = "10485760",
+        };
     }
 
     private async Task StartNodesAsync(int brokers, CancellationToken cancel)
@@ -184,46 +158,31 @@ public sealed class LocalCluster : IAsyncDisposable
             files.Add(file);
         }
         await FormatAsync(files, cancel);
-        _nodes.AddRange(files.Select((file, index) => KafkaNode.Start(index + 1, _home, file)));
+        _nodes.AddRange(files.Select((file, index) => StartNode(index + 1, file)));
         await Task.WhenAll(_nodes.Select(node => node.WaitUntilServingAsync(StartLimit, cancel)));
         BootstrapServers = string.Join(',', ports.Take(brokers).Select(port => $"127.0.0.1:{port}"));
         Brokers = brokers;
     }
 
+    private KafkaNode StartNode(int id, string properties)
+    {
+        var node = KafkaNode.Start(id, _home, properties);
+        node.Logged += line => Logged?.Invoke(line);
+        return node;
+    }
+
     private string Properties(int node, int[] ports, int brokers)
     {
         var voters = string.Join(',', Enumerable.Range(1, brokers).Select(n => $"{n}@127.0.0.1:{ports[brokers + n - 1]}"));
-        var internalReplicas = Math.Min(3, brokers);
-        // A broker that is told to end waits for a heartbeat of each of the others, which by default come every two seconds.
         return $"""
-            process.roles=broker,controller
             node.id={node}
             controller.quorum.voters={voters}
             listeners=PLAINTEXT://127.0.0.1:{ports[node - 1]},CONTROLLER://127.0.0.1:{ports[brokers + node - 1]}
             advertised.listeners=PLAINTEXT://127.0.0.1:{ports[node - 1]}
-            controller.listener.names=CONTROLLER
             inter.broker.listener.name=PLAINTEXT
             listener.security.protocol.map=CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT
             log.dirs={string.Join(',', Enumerable.Range(0, _logDirs).Select(dir => LogDir(node, dir)))}
-            log.retention.check.interval.ms=500
-            broker.session.timeout.ms=3000
-            broker.heartbeat.interval.ms=200
-            replica.lag.time.max.ms=4000
-            auto.leader.rebalance.enable=false
-            num.partitions=1
-            default.replication.factor=1
-            offsets.topic.num.partitions=4
-            offsets.topic.replication.factor={internalReplicas}
-            transaction.state.log.num.partitions=4
-            transaction.state.log.replication.factor={internalReplicas}
-            transaction.state.log.min.isr=1
-            share.coordinator.state.topic.num.partitions=1
-            share.coordinator.state.topic.replication.factor={internalReplicas}
-            share.coordinator.state.topic.min.isr=1
-            group.initial.rebalance.delay.ms=0
-            group.min.session.timeout.ms=1000
-            log.cleaner.dedupe.buffer.size=10485760
-            {string.Join('\n', _configs.Select(config => $"{config.Key}={config.Value}"))}
+            {string.Join('\n', CommonSettings(brokers).Concat(_configs).Select(config => $"{config.Key}={config.Value}"))}
             """;
     }
 

@@ -57,8 +57,13 @@ internal sealed class ConsoleTool : IAsyncDisposable
         {
             return;
         }
-        if (_process.ExitCode != 0 && !_step.Run.Contains("--timeout-ms", StringComparison.Ordinal))
-            throw new InvalidOperationException($"{_step.Run} ended with {_process.ExitCode}: {await _output}{await _errors}");
+        if (_process.ExitCode != 0) ThrowIfFailed(_step, _process.ExitCode, await _output + await _errors);
+    }
+
+    public static void ThrowIfFailed(ConsoleStep step, long exitCode, string printed)
+    {
+        if (exitCode != 0 && !step.Run.Contains("--timeout-ms", StringComparison.Ordinal))
+            throw new InvalidOperationException($"{step.Run} ended with {exitCode}: {printed}");
     }
 
     public async ValueTask DisposeAsync()

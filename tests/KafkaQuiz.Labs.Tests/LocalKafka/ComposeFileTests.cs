@@ -1,7 +1,5 @@
-using System.Diagnostics;
-using System.Globalization;
-using System.Net;
-using System.Net.Sockets;
+using System.Text.RegularExpressions;
+using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Collecting;
 using KafkaQuiz.Labs.Egress;
 using KafkaQuiz.Labs.Evidence;
@@ -9,33 +7,68 @@ using KafkaQuiz.TestKit;
 
 namespace KafkaQuiz.Labs.Tests.LocalKafka;
 
-/// <summary>The compose files that readers start are clusters that a grader can see from the host.</summary>
-[Trait("Category", "External")]
-public sealed class ComposeFileTests
+/// <summary>The Compose files that learners start: a grader sees their brokers, and the commands on the labs' pages work on them.</summary>
+public sealed partial class ComposeFileTests
 {
-    private const string Image = "apache/kafka:4.3.1";
-    private static readonly CancellationToken Cancel = TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    [Theory]
-    [InlineData("ch06", 1)]
-    [InlineData("ch08", 3)]
-    public async Task A_compose_file_starts_as_many_brokers_as_it_says_and_the_host_reaches_each(string chapter, int brokers)
+    [Fact]
+    public void Every_container_that_a_page_names_is_in_the_file_that_it_downloads()
     {
-        var compose = await ComposeAsync();
-        Assert.SkipUnless(compose.Length > 0, "Needs Docker Compose and an engine that runs");
-        Assert.SkipUnless((await RunAsync(["docker", "image", "inspect", Image])).Code == 0, $"Needs the image {Image} on this machine");
-        var ports = FreePorts(brokers);
-        string[] project = [.. compose, "-p", Names.Fresh("kafkaquiz"), "-f", Path.Combine(Repository.Root, "labs", chapter, "compose.yaml")];
-        try
-        {
-            var up = await RunAsync([.. project, "up", "-d"], ports);
-            Assert.True(up.Code == 0, up.Output);
-            Assert.Equal(brokers, await SeenAsync(string.Join(',', ports.Select(port => $"localhost:{port}")), brokers));
-        }
-        finally
-        {
-            await RunAsync([.. project, "down", "-v", "-t", "2"], ports);
-        }
+        var named = (
+            from lab in ShippedCourse.Loaded.Content!.Labs
+            from page in new[] { lab.PageTemplate.Ko, lab.PageTemplate.En }
+            from Capture container in NamedContainer().Matches(page).SelectMany(match => match.Groups["name"].Captures)
+            select (lab.Id, Chapter: DownloadedChapter().Match(page).Groups[1].Value, Container: container.Value)).ToList();
+
+        Assert.NotEmpty(named);
+        Assert.All(named, use => Assert.Contains(
+            $"container_name: {use.Container}\n", ComposeProject.ReadFile(use.Chapter), StringComparison.Ordinal));
+    }
+
+    [Fact]
+    [Trait("Category", "External")]
+    public async Task The_broker_of_chapter_6_is_reached_on_KAFKA_PORT_from_the_host_and_inside_its_container()
+    {
+        await using var project = await ComposeProject.StartAsync("ch06", "KAFKA_PORT");
+        Assert.Equal(1, await SeenAsync(project.Servers, 1));
+
+        await AssertRoundTripAsync(project, ToolPrefix(Page("cli-roundtrip")));
+    }
+
+    [Fact]
+    [Trait("Category", "External")]
+    public async Task The_host_reaches_each_node_of_chapter_8_and_the_commands_of_a_page_work_while_one_is_stopped()
+    {
+        await using var project = await ComposeProject.StartAsync("ch08", "KAFKA_PORT_1", "KAFKA_PORT_2", "KAFKA_PORT_3");
+        Assert.Equal(3, await SeenAsync(project.Servers, 3));
+        string page = PrintedServers.Fill(Page("controller-failover"), project.Servers);
+        string prefix = ToolPrefix(page);
+        await AssertRoundTripAsync(project, prefix);
+
+        await project.RunAsync(Command(page, "docker compose stop"));
+
+        // The command fails until the two other nodes have elected a leader.
+        await project.RunUntilAsync(prefix + Command(page, "kafka-metadata-quorum.sh") + " | grep -E 'LeaderId:.*[23]'");
+    }
+
+    private static string Page(string lab) => ShippedCourse.Loaded.Content!.Lab(lab)!.PageTemplate.En;
+
+    /// <summary>The first command on a page that begins with the given words.</summary>
+    private static string Command(string page, string start) =>
+        page.Split('`', '\n').First(text => text.StartsWith(start, StringComparison.Ordinal));
+
+    /// <summary>What the page says to put before a tool, without the terminal that a test does not have.</summary>
+    private static string ToolPrefix(string page) => Command(page, "docker exec").Replace(" -it ", " -i ", StringComparison.Ordinal);
+
+    /// <summary>With three partitions, a consumer has to reach every broker of a cluster of three.</summary>
+    private static async Task AssertRoundTripAsync(ComposeProject project, string prefix)
+    {
+        string options = $"--bootstrap-server {project.Servers} --topic greetings";
+        await project.RunAsync($"{prefix}kafka-topics.sh {options} --create --partitions 3");
+        await project.RunAsync($"echo hello | {prefix}kafka-console-producer.sh {options}");
+        string read = await project.RunAsync($"{prefix}kafka-console-consumer.sh {options} --from-beginning --max-messages 1");
+        Assert.Contains("hello", read, StringComparison.Ordinal);
     }
 
     /// <summary>Brokers that a grader sees and reaches at the addresses that they advertise.</summary>
@@ -60,42 +93,9 @@ public sealed class ComposeFileTests
         }
     }
 
-    private static async Task<string[]> ComposeAsync()
-    {
-        if ((await RunAsync(["docker", "info"])).Code != 0) return [];
-        string[][] forms = [["docker", "compose"], ["docker-compose"]];
-        foreach (var form in forms)
-        {
-            if ((await RunAsync([.. form, "version"])).Code == 0) return form;
-        }
-        return [];
-    }
+    [GeneratedRegex(@"docker (exec -it|compose st(op|art))( (?<name>kafka[\w-]*))+")]
+    private static partial Regex NamedContainer();
 
-    private static async Task<(int Code, string Output)> RunAsync(IReadOnlyList<string> words, int[]? ports = null)
-    {
-        var info = new ProcessStartInfo(words[0]) { RedirectStandardOutput = true, RedirectStandardError = true };
-        foreach (var word in words.Skip(1)) info.ArgumentList.Add(word);
-        for (var i = 0; i < ports?.Length; i++) info.Environment[ports.Length == 1 ? "KAFKA_PORT" : $"KAFKA_PORT_{i + 1}"] = ports[i].ToString(CultureInfo.InvariantCulture);
-        try
-        {
-            using var process = Process.Start(info)!;
-            var output = process.StandardOutput.ReadToEndAsync(Cancel);
-            var errors = await process.StandardError.ReadToEndAsync(Cancel);
-            await process.WaitForExitAsync(Cancel);
-            return (process.ExitCode, await output + errors);
-        }
-        catch (System.ComponentModel.Win32Exception)
-        {
-            return (-1, $"{words[0]} is not there");
-        }
-    }
-
-    private static int[] FreePorts(int count)
-    {
-        var listeners = Enumerable.Range(0, count).Select(_ => new TcpListener(IPAddress.Loopback, 0)).ToList();
-        foreach (var listener in listeners) listener.Start();
-        var ports = listeners.Select(listener => ((IPEndPoint)listener.LocalEndpoint).Port).ToArray();
-        foreach (var listener in listeners) listener.Stop();
-        return ports;
-    }
+    [GeneratedRegex(@"/labs/compose/(\w+)\.yaml")]
+    private static partial Regex DownloadedChapter();
 }

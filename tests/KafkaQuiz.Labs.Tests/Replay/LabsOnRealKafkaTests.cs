@@ -7,24 +7,41 @@ using KafkaQuiz.TestKit;
 namespace KafkaQuiz.Labs.Tests.Replay;
 
 /// <summary>
-/// A few labs on a real Kafka that runs already, so that every run of the tests replays some there. All labs are replayed on practice clusters by KafkaQuiz.Workbench.Tests; to replay all
-/// on a real Kafka takes long, and is done by hand with <c>./kafkaquiz lab test --cluster kafka</c>.
+/// Labs on a real Kafka: in containers if there is an engine, otherwise on the shared cluster. KafkaQuiz.Workbench.Tests replays all labs
+/// on practice clusters. On a real Kafka that takes long, so a few are replayed here unless KAFKAQUIZ_TEST_LABS names others.
 /// </summary>
 [Trait("Category", "External")]
-public sealed class LabsOnRealKafkaTests(RealKafka kafka)
+public sealed class LabsOnRealKafkaTests(RealKafka kafka, ContainerReplayHost containers) : IClassFixture<ContainerReplayHost>
 {
-    public static TheoryData<string> Few() => ["six-partitions", "manual-commit", "cli-roundtrip"];
+    public static TheoryData<string> Few() => Environment.GetEnvironmentVariable("KAFKAQUIZ_TEST_LABS") switch
+    {
+        null or "" => ["six-partitions", "manual-commit", "cli-roundtrip"],
+        "all" => [.. ShippedCourse.Loaded.Content!.Labs.Where(lab => !lab.IsPracticeOnly).Select(lab => lab.Id)],
+        var ids => [.. ids.Split(',')],
+    };
 
     [Theory]
     [MemberData(nameof(Few))]
     public async Task On_three_brokers_correct_attempts_pass_and_wrong_ones_fail(string id)
     {
-        var result = await Replay(await kafka.ThreeBrokersAsync()).RunAsync(Lab(id), Seed(), TestContext.Current.CancellationToken);
+        bool isGiven = Environment.GetEnvironmentVariable("KAFKA_BOOTSTRAP") is { Length: > 0 };
+        var replay = ContainerCluster.HasEngine && !isGiven ? new LabReplay(containers) : Replay(await kafka.ThreeBrokersAsync());
+        var result = await replay.RunAsync(Lab(id), Seed(), TestContext.Current.CancellationToken);
         Assert.SkipWhen(result.NotRun is not null, result.NotRun ?? "");
         Assert.True(result.SolutionAccepted, $"{id}: " + string.Join("; ", result.Solution!.Tasks.Select(task => $"{task.Id} {task.State} {task.Check.Observed.En}")));
         // What needs a broker to be stopped cannot be done on a cluster that others share.
         Assert.All(result.Right.Where(right => right.NotRun is null), right => Assert.True(right.Accepted, $"{id}/{right.Name}: {right.Broken}" + string.Join("; ", (right.Verdict?.Tasks ?? []).Select(task => $"{task.Id} {task.State} {task.Check.Observed.En}"))));
         Assert.All(result.Wrong.Where(wrong => wrong.NotRun is null && wrong.Broken is null), wrong => Assert.True(wrong.Rejected, $"{id}/{wrong.Name}: " + string.Join("; ", wrong.Verdict.Tasks.Select(task => $"{task.Id} {task.State} {task.Check.Observed.En}"))));
+    }
+
+    [Fact]
+    public async Task In_containers_a_solution_that_stops_and_starts_the_active_controller_passes()
+    {
+        var result = await new LabReplay(containers).RunAsync(
+            Lab("controller-failover"), Seed(), attempt => attempt == LabReplay.Solution, TestContext.Current.CancellationToken);
+
+        Assert.Null(result.NotRun);
+        Assert.True(result.SolutionAccepted, string.Join("; ", result.Solution!.Tasks.Select(task => $"{task.Id} {task.Check.Observed.En}")));
     }
 
     [Fact]

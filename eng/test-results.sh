@@ -1,7 +1,8 @@
 # shellcheck shell=bash
 # Sourced by ./test and eng/test-project.sh: reads what xunit's runner writes. Plain sed and awk, for a machine may have nothing else.
 
-# results XML…: each test as RESULT, METHOD, NAME, REASON (of a skip) and the word "external" for that category, separated by tabs.
+# results XML…: each test as RESULT, METHOD, NAME, REASON (of a skip, or else its first warning) and the word "external" for a test of that
+# category that may get a second try, separated by tabs.
 results() {
   # The sed of macOS takes a line break in a replacement only as a backslash and the break itself.
   local break=$'\\\n'
@@ -14,13 +15,18 @@ results() {
       gsub(/&quot;/, "\"", text); gsub(/&apos;/, "\047", text); gsub(/&lt;/, "<", text); gsub(/&gt;/, ">", text); gsub(/&amp;/, "\\&", text)
       return text
     }
+    function content(element,    from, text) {
+      if (!(from = index($0, "<" element ">"))) return ""
+      from += length(element) + 2
+      text = substr($0, from, index($0, "</" element ">") - from)
+      sub(/^<!\[CDATA\[/, "", text); sub(/\]\]>$/, "", text)
+      return text
+    }
     /^<test / {
-      tag = substr($0, 1, index($0, ">")); reason = ""
-      if (from = index($0, "<reason>")) {
-        reason = substr($0, from + 8, index($0, "</reason>") - from - 8)
-        sub(/^<!\[CDATA\[/, "", reason); sub(/\]\]>$/, "", reason)
-      }
+      tag = substr($0, 1, index($0, ">")); reason = content("reason")
+      if (reason == "") reason = content("warning")
       category = index($0, "<trait name=\"Category\" value=\"External\"") ? "external" : ""
+      if (index($0, "<trait name=\"Retry\" value=\"never\"")) category = ""
       print value(tag, "result"), value(tag, "type") "." value(tag, "method"), plain(value(tag, "name")), plain(reason), category
     }'
 }
@@ -36,16 +42,27 @@ repeatable() { awk -F '\t' '$1 == "Fail" && $5 == "external" { print $2 }' | sor
 # entries FILE: its lines without comments and empty lines.
 entries() { grep -vE '^(#|[[:space:]]*$)' "$1"; }
 
-# unexpected_skips FILE <RESULTS: the results, with "Unexpected" for each skip whose reason contains no entry of the file.
+# unexpected_skips FILE <RESULTS: the results, with "Unexpected" for each skip whose reason contains no entry of the file, or one that
+# more skips contain than its "at most N: " allows.
 unexpected_skips() {
   EXPECTED=$(entries "$1") awk -F '\t' -v OFS='\t' '
-    BEGIN { count = split(ENVIRON["EXPECTED"], expected, "\n") }
-    $1 == "Skip" {
-      listed = 0
-      for (i = 1; i <= count; i++) if (index($4, expected[i])) listed = 1
-      if (!listed) $1 = "Unexpected"
+    BEGIN {
+      count = split(ENVIRON["EXPECTED"], expected, "\n")
+      for (i = 1; i <= count; i++) {
+        if (!match(expected[i], /^at most [0-9]+: /)) continue
+        limit[i] = substr(expected[i], 9, RLENGTH - 10) + 0
+        expected[i] = substr(expected[i], RLENGTH + 1)
+      }
     }
-    { print }'
+    { line[NR] = $0 }
+    $1 == "Skip" { for (i = 1; i <= count; i++) if (index($4, expected[i])) { entry[NR] = i; skips[i]++; break } }
+    END {
+      for (n = 1; n <= NR; n++) {
+        i = entry[n]
+        if (!i || (i in limit && skips[i] > limit[i])) sub(/^Skip/, "Unexpected", line[n])
+        print line[n]
+      }
+    }'
 }
 
 # merged FIRST AGAIN: the results of the run, and of the second try of what had failed, as one. A method that failed and passes alone counts as passed

@@ -153,6 +153,43 @@ public sealed class TestScriptTests : IDisposable
         Assert.Equal(seed, Calls[1]);
     }
 
+    [Theory]
+    [InlineData(3, 0, "1 passed, 0 failed, 3 skipped")]
+    [InlineData(4, 1, "1 passed, 4 failed, 0 skipped")]
+    public async Task A_strict_run_accepts_only_a_few_scenarios_that_were_not_compared(int skips, int expectedCode, string counts)
+    {
+        var skipped = Enumerable.Range(0, skips).Select(index => Test("Skip", $"Scenario{index}", reason: "Not compared: timed out"));
+        Report(1, [Test("Pass", "One"), .. skipped]);
+
+        var (code, output) = await RunAsync("--strict");
+
+        Assert.Equal((expectedCode, counts), (code, output[^1]));
+    }
+
+    [Fact]
+    public async Task A_test_that_passed_with_a_warning_is_named()
+    {
+        const string Warning = "<warnings><warning>Run 1 was repeated</warning></warnings></test>";
+        Report(1, Test("Pass", "One"), Test("Pass", "Scenario").Replace("</test>", Warning, StringComparison.Ordinal));
+
+        var (code, output) = await RunAsync();
+
+        Assert.Equal(0, code);
+        Assert.Equal(["Passed with a warning:", "  C.Scenario: Run 1 was repeated"], output[^3..^1]);
+    }
+
+    [Fact]
+    public async Task An_external_test_that_forbids_a_second_try_gets_none()
+    {
+        const string Never = """<trait name="Retry" value="never" /></traits>""";
+        Report(1, Test("Pass", "One"), Test("Fail", "Scenario", "External").Replace("</traits>", Never, StringComparison.Ordinal));
+        Report(2, Test("Pass", "Scenario", "External"));
+
+        var (code, output) = await RunAsync();
+
+        Assert.Equal((1, "1 passed, 1 failed, 0 skipped"), (code, output[^1]));
+    }
+
     private static string Test(string result, string method, string category = "", string reason = "") => $"""
         <test name="C.{method}" result="{result}" type="C" method="{method}">
           <reason><![CDATA[{reason}]]></reason>

@@ -15,6 +15,9 @@ public sealed class ClusterPair : IAsyncDisposable
 
     internal IDifferentialCluster Practice { get; private set; } = null!;
 
+    /// <summary>See <see cref="TimeoutLog.First"/>.</summary>
+    internal string? KafkaTimeout => ((RealCluster)Real).Timeouts.First;
+
     /// <summary>Why there are no two clusters to compare any more; null while there are.</summary>
     internal string? Gone { get; private set; }
 
@@ -28,31 +31,44 @@ public sealed class ClusterPair : IAsyncDisposable
 
     private async Task StartAsync()
     {
-        if (KafkaHome.Find(out _) is not { } home)
+        if (KafkaHome.Find(out _) is null)
             return;
-        Real = await RealCluster.StartAsync(home);
-        Practice = await PracticeSide.StartAsync();
+        await StartRealAsync();
+        await StartPracticeAsync();
+    }
+
+    private async Task StartRealAsync()
+    {
+        Real = await RealCluster.StartAsync(KafkaHome.Find(out _)!);
         _real = await ClusterPreparation.RunAsync(Real);
+    }
+
+    private async Task StartPracticeAsync()
+    {
+        Practice = await PracticeSide.StartAsync();
         _practice = await ClusterPreparation.RunAsync(Practice);
     }
 
-    /// <summary>Starts both anew, as for the first scenario.</summary>
-    /// <returns>False where that was done too often in this run already, or does not succeed: then <see cref="Gone"/> says why.</returns>
+    /// <summary>Starts both again, as for the first scenario. Any failure but a time-out of the real Kafka is thrown.</summary>
+    /// <returns>False if that was done too often in this run, or if Kafka timed out; then <see cref="Gone"/> says so.</returns>
     internal async Task<bool> TryRenewAsync()
     {
         if (_renewals++ >= MostRenewals)
             return false;
         await DisposeAsync();
+        Gone = "the clusters did not start again";
         try
         {
-            await StartAsync();
-            return true;
+            await StartRealAsync();
         }
-        catch (Exception fault)
+        catch (Exception fault) when (Reruns.IsTimeout(fault) || fault.Message.Contains("did not serve within", StringComparison.Ordinal))
         {
-            Gone = $"the clusters did not start again: {fault.Message.Split('\n')[0]}";
+            Gone += $": {fault.Message.Split('\n')[0]}";
             return false;
         }
+        await StartPracticeAsync();
+        Gone = null;
+        return true;
     }
 
     public async ValueTask DisposeAsync()

@@ -9,18 +9,27 @@ internal sealed class RealCluster(LocalCluster cluster) : IDifferentialCluster
 
     public string BootstrapServers => cluster.BootstrapServers;
 
-    public static async Task<RealCluster> StartAsync(KafkaHome home) => new(await LocalCluster.StartAsync(home, brokers: 3, logDirs: 2, SharedConfigs.All));
+    public TimeoutLog Timeouts { get; } = new();
 
-    public Task StopAsync(int broker) => cluster.SignalAsync(broker, "TERM");
+    public static async Task<RealCluster> StartAsync(KafkaHome home)
+    {
+        var nodes = await LocalCluster.StartAsync(home, brokers: 3, logDirs: 2, SharedConfigs.All);
+        var real = new RealCluster(nodes);
+        nodes.Logged += real.Timeouts.Read;
+        return real;
+    }
 
-    public Task KillAsync(int broker) => cluster.SignalAsync(broker, "KILL");
+    public Task StopAsync(int broker) => BreakAsync(broker, "TERM");
 
-    public Task HangAsync(int broker) => cluster.SignalAsync(broker, "STOP");
+    public Task KillAsync(int broker) => BreakAsync(broker, "KILL");
+
+    public Task HangAsync(int broker) => BreakAsync(broker, "STOP");
 
     public async Task StartAsync(int broker)
     {
         await cluster.SignalAsync(broker, "CONT");
         await cluster.RestartAsync(broker);
+        Timeouts.SetBroken(broker, isBroken: false);
     }
 
     public Task PassAsync(TimeSpan span) => Task.Delay(span);
@@ -30,4 +39,10 @@ internal sealed class RealCluster(LocalCluster cluster) : IDifferentialCluster
     }
 
     public ValueTask DisposeAsync() => cluster.DisposeAsync();
+
+    private Task BreakAsync(int broker, string signal)
+    {
+        Timeouts.SetBroken(broker, isBroken: true);
+        return cluster.SignalAsync(broker, signal);
+    }
 }

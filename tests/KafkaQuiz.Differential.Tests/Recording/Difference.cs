@@ -5,6 +5,10 @@ internal sealed record Difference(string Scenario, string Step, string Path, str
 {
     private const string Absent = "absent";
 
+    /// <summary>The real Kafka answered with a time-out, or not in time.</summary>
+    public bool IsKafkaTimeout =>
+        Kafka.Contains(nameof(Protocol.ErrorCode.RequestTimedOut), StringComparison.Ordinal) || (Path, Kafka) is ("Answer", "none");
+
     public override string ToString() => $"{Step}: {Path}\n      kafka     {Kafka}\n      practice  {Practice}";
 
     public static IEnumerable<Difference> Between(string scenario, IReadOnlyList<Step> kafka, IReadOnlyList<Step> practice)

@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# Every check but the tests: analyzers, formatting, the public API, the browser's scripts, shell scripts and the GitHub workflow.
+# Every check but the tests: analyzers, formatting, the public API, vulnerabilities, and the linters of the other languages.
 # All checks run although one fails. Exit code 1: a check failed. Exit code 2: the solution does not build.
 set -uo pipefail
 cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/.." || exit 1
 . eng/build.sh
-. eng/test-path.sh
+. eng/lint-tools.sh
 need_dotnet
 
 failures=""
@@ -19,11 +19,9 @@ check() { # name, command…
   fi
 }
 
-# A checker that is not installed is passed over on a developer's machine, but not in CI.
 with_program() { # program, arguments…
   command -v "$1" >/dev/null 2>&1 && { "$@"; return; }
-  echo "$1 is not installed: its check did not run."
-  [ "${CI:-}" != true ]
+  not_checked "The files for $1" "it is not installed"
 }
 
 build_with_analyzers() {
@@ -65,7 +63,9 @@ check analyzers build_with_analyzers
 check format check_format
 check using-order check_using_order
 check public-api eng/check-api.sh
+check vulnerabilities eng/check-vulnerabilities.sh
 check browser-scripts eng/check-scripts.sh
+check css-python-starters eng/check-new-code.sh
 check shell-scripts with_program shellcheck --external-sources --severity=warning run test kafkaquiz .ci/run eng/*.sh
 check workflow with_program actionlint .github/workflows/ci.yml
 

@@ -11,13 +11,14 @@ if [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null 2>&1; then
   [ -n "$(compgen -G '/usr/lib/postgresql/*/bin/postgres')" ] || missing="$missing postgresql"
   [ -x /usr/sbin/pgbouncer ] || command -v pgbouncer >/dev/null 2>&1 || missing="$missing pgbouncer"
   command -v shellcheck >/dev/null 2>&1 || missing="$missing shellcheck"
+  command -v flake8 >/dev/null 2>&1 || missing="$missing flake8"
   command -v iostat >/dev/null 2>&1 || missing="$missing sysstat"
   command -v curl >/dev/null 2>&1 || missing="$missing curl"
   command -v python3 >/dev/null 2>&1 || missing="$missing python3"
   command -v ps >/dev/null 2>&1 || missing="$missing procps"
   [ -x /usr/sbin/nginx ] || command -v nginx >/dev/null 2>&1 || missing="$missing nginx-light"
   [ -x /usr/sbin/ip ] || command -v ip >/dev/null 2>&1 || missing="$missing iproute2"
-  command -v node >/dev/null 2>&1 || missing="$missing nodejs npm"
+  command -v npm >/dev/null 2>&1 || missing="$missing nodejs npm"
   command -v javac >/dev/null 2>&1 || missing="$missing default-jdk-headless"
   [ -d /usr/lib/python3/dist-packages/kafka ] || missing="$missing python3-kafka"
   [ -d /usr/lib/python3/dist-packages/confluent_kafka ] || missing="$missing python3-confluent-kafka"
@@ -45,8 +46,9 @@ if command -v micromamba >/dev/null 2>&1; then
   }
   [ -n "$(compgen -G '/usr/lib/postgresql/*/bin/postgres')" ] || from_conda initdb postgresql
   [ -x /usr/sbin/nginx ] || from_conda nginx nginx
-  from_conda node nodejs
+  from_conda npm nodejs
   from_conda shellcheck shellcheck
+  from_conda flake8 flake8
   from_conda actionlint actionlint
   . eng/test-path.sh
 fi

@@ -12,7 +12,8 @@ lint_css() {
 
 lint_python() {
   command -v flake8 >/dev/null 2>&1 || { not_checked "The Python files" "flake8 is not installed"; return; }
-  flake8 --max-line-length=140 "$@"
+  # E203 contradicts how formatters space a slice.
+  flake8 --max-line-length=140 --extend-ignore=E203 "$@"
 }
 
 check_python_types() {

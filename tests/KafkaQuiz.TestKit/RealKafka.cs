@@ -14,6 +14,9 @@ public sealed class RealKafka : IAsyncDisposable
     private readonly Dictionary<int, IAsyncDisposable> _started = [];
     private readonly Dictionary<int, string> _bootstrap = [];
 
+    /// <summary>Whether the clusters that were asked for so far run in containers.</summary>
+    public bool IsInContainers { get; private set; }
+
     /// <summary>Bootstrap servers of a single-node cluster.</summary>
     public Task<string> OneBrokerAsync() => BootstrapAsync(1);
 
@@ -51,6 +54,7 @@ public sealed class RealKafka : IAsyncDisposable
         Assert.SkipUnless(ContainerCluster.HasEngine, $"Needs a real Kafka: KAFKA_BOOTSTRAP is not set, {noHome}, and no container engine answers");
         var containers = await ContainerCluster.StartAsync(brokers, cancel);
         _started[brokers] = containers;
+        IsInContainers = true;
         return containers.BootstrapServers;
     }
 

@@ -14,6 +14,8 @@ public sealed class GoldenTests(RealKafka kafka)
 {
     internal static readonly string Folder = Path.Combine(Path.GetDirectoryName(ThisFile())!, "Scenarios");
 
+    private static readonly string[] NeedControllerAddresses = ["kafka-cluster", "kafka-features", "kafka-metadata-quorum"];
+
     public static TheoryData<string> Files => [.. Directory.GetFiles(Folder, "*.txt").Select(f => Path.GetFileNameWithoutExtension(f)!)
         .Where(f => Environment.GetEnvironmentVariable("CONSOLE_SCENARIO") is not { Length: > 0 } only || only.Split(',').Contains(f)).Order(StringComparer.Ordinal)];
 
@@ -24,6 +26,9 @@ public sealed class GoldenTests(RealKafka kafka)
         var cancel = TestContext.Current.CancellationToken;
         var scenario = Scenario.Read(Path.Combine(Folder, file + ".txt"));
         var servers = scenario.Brokers switch { 0 => "127.0.0.1:1", 1 => await kafka.OneBrokerAsync(), _ => await kafka.ThreeBrokersAsync() };
+        Assert.SkipWhen(
+            kafka.IsInContainers && NeedControllerAddresses.Contains(file),
+            "Needs KAFKA_HOME: controllers in containers have no address on this machine");
         await using var ours = new OurConsole(servers);
         var recording = Environment.GetEnvironmentVariable("CONSOLE_GOLDENS") == "record";
         using var real = recording ? new RealTools(KafkaHome.Find(out _)!) : null;

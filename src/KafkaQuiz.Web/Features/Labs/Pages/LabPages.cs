@@ -106,7 +106,9 @@ internal static class LabPages
                 (await relay.HandleAsync(learner, run.Session.Id, http.Request, cancellationToken))?.Problem,
             _ => null,
         };
-        return problem is null ? new SeeOther(Address(lab)) : await ViewAsync(http, lab, view, learner, problem.Shown(), null, cancellationToken);
+        if (problem is not null) return await ViewAsync(http, lab, view, learner, problem.Shown(), null, cancellationToken);
+        // On a phone the command stands below the tasks.
+        return new SeeOther(Address(lab) + (form["cluster"] == LabSession.RelayServers && run.Baseline is null ? "#relay" : ""));
     }
 
     private static async Task<IResult> ConnectAsync(

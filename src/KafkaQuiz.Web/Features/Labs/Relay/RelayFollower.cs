@@ -78,8 +78,11 @@ internal sealed class RelayFollower(
     {
         if (await FindTitleAsync(session) is not { } title) return false;
         string? printed = null;
+        var began = time.GetUtcNow();
         await foreach (var verdict in watches.WatchAsync(session, cancellationToken))
         {
+            // The watch begins with its last verdict, which may be about the relay that this one has replaced.
+            if (verdict.Fault is not null && verdict.TakenAt < began) continue;
             if (Describe(verdict, connection.Problems.GetValueOrDefault(session)) is { } line && line != printed)
                 connection.Link.Print($"[{title}] {printed = line}");
             if (verdict.IsComplete) return true;

@@ -19,11 +19,14 @@ internal sealed class RelayPictures(RelayHub hub, TimeProvider time) : IAsyncDis
         {
             await DisposeAsync();
             _relay = relay;
-            _survey = relay is null ? null : new ClusterSurvey(ClusterConnections.WithKnownBrokers(relay.Target, run.Baseline), relay.Link.Policy, time);
+            _survey = relay is null
+                ? null
+                : new ClusterSurvey(ClusterConnections.WithKnownBrokers(relay.Target, run.Baseline), relay.Link.Policy, time);
         }
 
-        if (_survey is null || await _survey.ReadAsync(EvidenceNeeds.Of(run.Lab), cancellationToken) is not { } survey) return null;
-        var drawing = bench.Pictures.DrawWithoutRecords(SurveySnapshot.From(survey, run.Baseline, survey.TakenAt.UtcTicks));
+        var needs = EvidenceNeeds.Of(run.Lab);
+        if (_survey is null || await _survey.ReadAsync(needs, cancellationToken) is not { } survey) return null;
+        var drawing = bench.Pictures.DrawWithoutRecords(SurveySnapshot.From(survey, run.Baseline, needs.Topics));
         return new PracticePicture(drawing.Cluster, Servers: null, Named: [], Failed: null) { Drawing = drawing };
     }
 

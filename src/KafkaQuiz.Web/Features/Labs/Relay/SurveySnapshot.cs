@@ -15,13 +15,14 @@ internal static class SurveySnapshot
 
     /// <param name="survey">The cluster as it is.</param>
     /// <param name="baseline">The lab's start. Kafka lists only live brokers, so this is how a stopped one stays in the picture.</param>
-    /// <param name="number">Higher for a later survey.</param>
-    public static ClusterSnapshot From(ClusterEvidence survey, ClusterEvidence? baseline, long number)
+    /// <param name="labTopics">They come first, because the topics of earlier labs are still there.</param>
+    public static ClusterSnapshot From(ClusterEvidence survey, ClusterEvidence? baseline, IReadOnlyCollection<string> labTopics)
     {
         var quorum = survey.Quorum?.Value;
         List<ClusterSnapshot.Topic> topics =
         [
-            .. survey.Topics.Where(topic => topic.Value.Value is not null).OrderBy(topic => topic.Key, StringComparer.Ordinal)
+            .. survey.Topics.Where(topic => topic.Value.Value is not null)
+                .OrderByDescending(topic => labTopics.Contains(topic.Key)).ThenBy(topic => topic.Key, StringComparer.Ordinal)
                 .Select(topic => ToTopic(topic.Key, topic.Value.Value!, survey.Offsets.GetValueOrDefault(topic.Key)?.Value)),
         ];
         List<ClusterSnapshot.Group> groups =
@@ -30,7 +31,7 @@ internal static class SurveySnapshot
                 .Select(group => ToGroup(group.Key, group.Value.Value!, survey.Commits.GetValueOrDefault(group.Key)?.Value, topics)),
         ];
         return new ClusterSnapshot(
-            number,
+            Change: survey.TakenAt.UtcTicks,
             survey.Cluster.Value?.ClusterId ?? "",
             Controller: quorum is null ? Unknown : quorum.Leader ?? -1,
             quorum?.Epoch ?? -1,

@@ -14,7 +14,8 @@ public sealed class RelayProcess : IAsyncDisposable
     private RelayProcess(ProcessStartInfo start, IReadOnlyDictionary<string, string>? variables)
     {
         start.RedirectStandardInput = start.RedirectStandardOutput = start.RedirectStandardError = true;
-        foreach (string name in ProxyVariables.Concat(ProxyVariables.Select(name => name.ToUpperInvariant()))) start.Environment.Remove(name);
+        foreach (string name in ProxyVariables.Concat(ProxyVariables.Select(name => name.ToUpperInvariant())))
+            start.Environment.Remove(name);
         foreach (var (name, value) in variables ?? new Dictionary<string, string>()) start.Environment[name] = value;
         _process = Process.Start(start)!;
         _process.OutputDataReceived += (_, line) => _lines.Enqueue(line.Data ?? "");
@@ -68,7 +69,8 @@ public sealed class RelayProcess : IAsyncDisposable
 
     /// <summary>The system's own Python starts faster than a version manager's, and needs nothing on the path.</summary>
     public static string FindPython() =>
-        Environment.GetEnvironmentVariable("KAFKAQUIZ_TEST_PYTHON") ?? (File.Exists("/usr/bin/python3") ? "/usr/bin/python3" : Find("python3"));
+        Environment.GetEnvironmentVariable("KAFKAQUIZ_TEST_PYTHON")
+            ?? (File.Exists("/usr/bin/python3") ? "/usr/bin/python3" : Find("python3"));
 
     /// <summary>Skips the test if the program is missing.</summary>
     public static string Find(string program)

@@ -72,7 +72,8 @@ public sealed class TestRelay : IAsyncDisposable
     [SuppressMessage("Security", "CA5350", Justification = "RFC 6455 prescribes SHA-1 for the accept header.")]
     public static async Task<WebSocket> AcceptAsync(Stream stream)
     {
-        string key = (await ReadHeadAsync(stream)).Single(line => line.StartsWith("Sec-WebSocket-Key", StringComparison.Ordinal)).Split(' ')[1];
+        string key =
+            (await ReadHeadAsync(stream)).Single(line => line.StartsWith("Sec-WebSocket-Key", StringComparison.Ordinal)).Split(' ')[1];
         string accept = Convert.ToBase64String(SHA1.HashData(Encoding.ASCII.GetBytes(key + "258EAFA5-E914-47DA-95CA-C5AB0DC85B11")));
         await stream.WriteAsync(Encoding.ASCII.GetBytes(
             "HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"

@@ -35,7 +35,8 @@ internal static class CheckedCluster
     /// <summary>A wrong advertised address lets connecting succeed, and would show only at a later task.</summary>
     public static async Task WarnOfAdvertisedAddressAsync(Speech say, ClusterTarget target, CancellationToken cancel)
     {
-        if (await ConnectionCheck.RunAsync(target, Policy, brokersNeeded: 1, cancel) is { Step: ConnectionStep.AdvertisedAddresses } failure)
+        if (await ConnectionCheck.RunAsync(target, Policy, brokersNeeded: 1, cancel)
+            is { Step: ConnectionStep.AdvertisedAddresses } failure)
             await Console.Error.WriteLineAsync(say.Of(failure.Fault.Message));
     }
 

@@ -34,11 +34,14 @@ public sealed class LabSession
     /// <summary>What <see cref="Servers"/> says of a practice cluster, whose addresses are the web node's to know.</summary>
     public const string PracticeServers = "practice";
 
-    /// <summary>What <see cref="Servers"/> says of a cluster behind the learner's <see cref="LabRelay"/>, which knows its addresses.</summary>
+    /// <summary>
+    /// What <see cref="Servers"/> says of a cluster behind the learner's <see cref="LabRelay"/>, which knows its addresses.
+    /// </summary>
     public const string RelayServers = "relay";
 
     /// <summary>
-    /// Bootstrap servers as named, comma-separated; <see cref="PracticeServers"/>; <see cref="RelayServers"/>; null before a cluster is connected.
+    /// Bootstrap servers as named, comma-separated; <see cref="PracticeServers"/>; <see cref="RelayServers"/>; null before a cluster is
+    /// connected.
     /// </summary>
     public string? Servers { get; set; }
 

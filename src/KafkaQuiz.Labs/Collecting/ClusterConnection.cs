@@ -65,7 +65,9 @@ public sealed class ClusterConnection : IAsyncDisposable
         var snapshot = TakeSnapshotAsync(needs, baseline, memory, cancel);
         bool isTrustworthy = await RelayMonitor.WasResponsiveAsync(_links.Relay, snapshot, cancel);
         var evidence = await snapshot;
-        return isTrustworthy ? evidence : Unseen(new NotGradable(NotGradableCause.NoRelay), _links.Target.BootstrapServers, evidence.TakenAt);
+        return isTrustworthy
+            ? evidence
+            : Unseen(new NotGradable(NotGradableCause.NoRelay), _links.Target.BootstrapServers, evidence.TakenAt);
     }
 
     public ValueTask DisposeAsync() => _links.DisposeAsync();

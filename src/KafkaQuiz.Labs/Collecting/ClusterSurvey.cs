@@ -35,7 +35,8 @@ public sealed class ClusterSurvey(ClusterTarget target, EgressPolicy policy, Tim
             var evidence = await reading;
             return isTrustworthy ? evidence : null;
         }
-        catch (Exception exception) when (exception is NotGradableException or OperationCanceledException && !cancel.IsCancellationRequested)
+        catch (Exception exception)
+            when (exception is NotGradableException or OperationCanceledException && !cancel.IsCancellationRequested)
         {
             return null;
         }

@@ -35,7 +35,8 @@ public sealed record ConnectionFailure(ConnectionStep Step, NotGradable Fault);
 public static class ConnectionCheck
 {
     /// <returns>Null if the cluster can be graded.</returns>
-    public static async Task<ConnectionFailure?> RunAsync(ClusterTarget target, EgressPolicy policy, int brokersNeeded, CancellationToken cancel)
+    public static async Task<ConnectionFailure?> RunAsync(
+        ClusterTarget target, EgressPolicy policy, int brokersNeeded, CancellationToken cancel)
     {
         ArgumentNullException.ThrowIfNull(target);
         await using var links = BrokerLinks.ForReading(target with { KnownBrokers = [] }, policy);
@@ -90,7 +91,9 @@ public static class ConnectionCheck
         catch (NotGradableException exception) when (exception.Fault.Cause == NotGradableCause.AdvertisedAddress)
         {
             // A killed broker stays listed for some seconds. If the learner gave the same address, it is unlikely to be wrong.
-            return links.Target.Bootstrap.Contains(address) ? new NotGradable(NotGradableCause.BrokerStopped, address.ToString()) : wrongAddress;
+            return links.Target.Bootstrap.Contains(address)
+                ? new NotGradable(NotGradableCause.BrokerStopped, address.ToString())
+                : wrongAddress;
         }
         catch (NotGradableException exception)
         {

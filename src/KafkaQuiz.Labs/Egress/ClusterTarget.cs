@@ -80,8 +80,8 @@ public sealed record ClusterTarget(IReadOnlyList<HostPort> Bootstrap, bool Tls =
 
     /// <summary>Whether it is reached in the same way: a connection to the one serves the other. A practice cluster that slept and woke at its old ports has another journal.</summary>
     public bool IsSameAs(ClusterTarget? other) =>
-        other is not null && Bootstrap.SequenceEqual(other.Bootstrap) && Tls == other.Tls && CaCertificate == other.CaCertificate && Equals(Sasl, other.Sasl) && Equals(Journal, other.Journal)
-        && KnownBrokers.SequenceEqual(other.KnownBrokers);
+        other is not null && Bootstrap.SequenceEqual(other.Bootstrap) && Tls == other.Tls && CaCertificate == other.CaCertificate
+        && Equals(Sasl, other.Sasl) && Equals(Journal, other.Journal) && KnownBrokers.SequenceEqual(other.KnownBrokers);
 
     public override string ToString() => $"{BootstrapServers}{(Tls ? " TLS" : "")}{(Sasl is null ? "" : " " + Sasl)}";
 

@@ -28,7 +28,9 @@ public sealed class RelayBudget(int maxConnections, long bytesPerSecond, long ma
     internal bool AddConnections(int count) =>
         (Interlocked.Add(ref _connections, count) <= maxConnections) & (parent?.AddConnections(count) ?? true);
 
-    /// <returns>False if that exceeds the limit. The bytes are counted either way, until they are added again as a negative number.</returns>
+    /// <returns>
+    /// False if that exceeds the limit. The bytes are counted either way, until they are added again as a negative number.
+    /// </returns>
     internal bool AddBufferedBytes(long count) =>
         (Interlocked.Add(ref _bufferedBytes, count) <= maxBufferedBytes) & (parent?.AddBufferedBytes(count) ?? true);
 

@@ -28,7 +28,9 @@ internal enum RelayFrameKind : byte
     Exit,
 }
 
-/// <summary>The unit of a relay's stream: one byte for the kind, four for the number, four for the payload's length, and the payload.</summary>
+/// <summary>
+/// The unit of a relay's stream: one byte for the kind, four for the number, four for the payload's length, and the payload.
+/// </summary>
 /// <param name="Kind">What it means.</param>
 /// <param name="Number">The Kafka connection or the ping that it belongs to.</param>
 /// <param name="Payload">At most <see cref="MaxPayload"/> bytes.</param>

@@ -67,7 +67,8 @@ public sealed class RelayLink
         {
             await Task.WhenAll(loops);
         }
-        catch (Exception exception) when (exception is IOException or WebSocketException or OperationCanceledException or InvalidDataException)
+        catch (Exception exception)
+            when (exception is IOException or WebSocketException or OperationCanceledException or InvalidDataException)
         {
             // These are all the ways in which a link ends.
         }
@@ -84,7 +85,8 @@ public sealed class RelayLink
         try
         {
             if (!hasRoom) throw new NotGradableException(new NotGradable(NotGradableCause.RelayBusy));
-            bool isSent = _outgoing.Writer.TryWrite(new RelayFrame(RelayFrameKind.Open, number, Encoding.UTF8.GetBytes(address.ToString())));
+            bool isSent = _outgoing.Writer.TryWrite(
+                new RelayFrame(RelayFrameKind.Open, number, Encoding.UTF8.GetBytes(address.ToString())));
             string? failure = isSent ? await connection.Opened.WaitAsync(cancel) : Disconnected;
             return failure is null ? connection : throw new NotGradableException(new NotGradable(CauseOf(failure), address.ToString()));
         }

@@ -11,7 +11,9 @@ internal static class RelayMonitor
 
     private static readonly TimeSpan BetweenPings = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>A ping gets this share of a request's timeout. With the pauses above, it fails in any stall that a request can fail in.</summary>
+    /// <summary>
+    /// A ping gets this share of a request's timeout. With the pauses above, it fails in any stall that a request can fail in.
+    /// </summary>
     private const double PingShare = 0.625;
 
     /// <summary>Waits for <paramref name="work"/>, without throwing its exception.</summary>

@@ -26,7 +26,8 @@ public sealed class ConnectionCheckTests
     [Fact]
     public async Task A_wrong_advertised_address_is_named_although_the_bootstrap_server_answers()
     {
-        await using var cluster = await PracticeCluster.StartAsync(new PracticeClusterOptions { Brokers = 1, AdvertisedHost = "127.0.0.2" }, Cancel);
+        await using var cluster = await PracticeCluster.StartAsync(
+            new PracticeClusterOptions { Brokers = 1, AdvertisedHost = "127.0.0.2" }, Cancel);
         int port = ClusterTarget.Of(cluster.BootstrapServers).Bootstrap[0].Port;
 
         var failure = await ConnectionCheck.RunAsync(ClusterTarget.Of($"127.0.0.1:{port}"), Policy, 1, Cancel);

@@ -91,7 +91,8 @@ public sealed class RelayLinkTests
             var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
             await socket.ConnectAsync(listener.LocalEndpoint, Cancel);
             var serverSide = new NetworkStream(await listener.AcceptSocketAsync(Cancel), ownsSocket: true);
-            return new Peer(new NetworkStream(socket, ownsSocket: true), serverSide, new RelayLink(serverSide, budget, EvidenceTimeouts.Default));
+            return new Peer(
+                new NetworkStream(socket, ownsSocket: true), serverSide, new RelayLink(serverSide, budget, EvidenceTimeouts.Default));
         }
 
         public async Task<uint> ReadOpenAsync()

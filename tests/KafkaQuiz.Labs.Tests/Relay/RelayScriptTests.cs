@@ -58,7 +58,8 @@ public sealed class RelayScriptTests
     public async Task A_snapshot_during_which_the_network_stalls_is_not_evidence_about_the_cluster()
     {
         await using var cluster = await PracticeCluster.StartAsync(cancel: Cancel);
-        await using var relay = await TestRelay.StartAsync(["--bootstrap-server", cluster.BootstrapServers], timeouts: EvidenceTimeouts.Default);
+        await using var relay = await TestRelay.StartAsync(
+            ["--bootstrap-server", cluster.BootstrapServers], timeouts: EvidenceTimeouts.Default);
         var target = ClusterTarget.Of(cluster.BootstrapServers);
         await using var connection = await ClusterConnection.OpenAsync(target, relay.Link.Policy, TimeProvider.System, Cancel);
         var needs = new EvidenceNeeds();
@@ -96,7 +97,8 @@ public sealed class RelayScriptTests
             ["HTTPS_PROXY"] = $"http://ann:p%40ss@{proxy.LocalEndpoint}",
             ["SSL_CERT_FILE"] = certificate.CertificateFile,
         };
-        await using var relay = RelayProcess.Run(TestRelay.Script("https://quiz.kafka.test/relay"), ["--bootstrap-server", Unused()], variables);
+        await using var relay = RelayProcess.Run(
+            TestRelay.Script("https://quiz.kafka.test/relay"), ["--bootstrap-server", Unused()], variables);
 
         using var client = await proxy.AcceptTcpClientAsync(Cancel).AsTask().WaitAsync(Patience.Limit, Cancel);
         var request = await TestRelay.ReadHeadAsync(client.GetStream());

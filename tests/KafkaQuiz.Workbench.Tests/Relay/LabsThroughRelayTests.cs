@@ -10,7 +10,9 @@ namespace KafkaQuiz.Bench.Tests.Relay;
 /// Every lab that allows a learner's own cluster, graded through the relay over a slow network. The clusters are practice clusters without
 /// their journal. With <c>KAFKAQUIZ_TEST_RELAY=kafka</c> they are real ones from <c>KAFKA_HOME</c>, which takes hours.
 /// </summary>
-/// <remarks>xunit runs the tests of one class one after another. The labs are dealt out to two classes, so that their waiting overlaps.</remarks>
+/// <remarks>
+/// xunit runs the tests of one class one after another. The labs are dealt out to two classes, so that their waiting overlaps.
+/// </remarks>
 public static class LabsThroughRelayTests
 {
     /// <summary>In each direction.</summary>

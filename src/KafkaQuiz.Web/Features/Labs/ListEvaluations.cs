@@ -42,7 +42,8 @@ internal sealed class ListEvaluations(KafkaQuizDbContext database, IDatabaseRead
     public async Task<LabVerdict?> LatestGradedVerdictAsync(Guid session, CancellationToken cancellationToken)
     {
         string? stored = await database.Set<LabEvaluation>().Where(evaluation => evaluation.SessionId == session && evaluation.Graded)
-            .OrderByDescending(evaluation => evaluation.TakenAt).Select(evaluation => evaluation.Verdict).FirstOrDefaultAsync(cancellationToken);
+            .OrderByDescending(evaluation => evaluation.TakenAt).Select(evaluation => evaluation.Verdict)
+            .FirstOrDefaultAsync(cancellationToken);
         return stored is null ? null : VerdictJson.ReadVerdict(stored);
     }
 

@@ -93,7 +93,8 @@ public sealed class RelayAccessTests(TestSite site) : IClassFixture<TestSite>
     }
 
     private static string TokenOf(string script) =>
-        JsonDocument.Parse(script.Split('\n').Single(line => line.StartsWith("SETTINGS = ", StringComparison.Ordinal))["SETTINGS = ".Length..])
+        JsonDocument.Parse(
+            script.Split('\n').Single(line => line.StartsWith("SETTINGS = ", StringComparison.Ordinal))["SETTINGS = ".Length..])
             .RootElement.GetProperty("token").GetString()!;
 
     private static async Task<string> RequestCommandAsync(TestBrowser browser, Guid session)

@@ -16,7 +16,8 @@ public sealed class RelayMeasurement
     [Fact]
     public async Task Two_hundred_relays_are_idle_and_then_each_cluster_changes()
     {
-        Assert.SkipUnless(Environment.GetEnvironmentVariable("KAFKAQUIZ_MEASURE") == "1", "A measurement for an idle machine: set KAFKAQUIZ_MEASURE=1");
+        Assert.SkipUnless(
+            Environment.GetEnvironmentVariable("KAFKAQUIZ_MEASURE") == "1", "A measurement for an idle machine: set KAFKAQUIZ_MEASURE=1");
         await using var site = new RemoteSite(RelayLearner.InRealTime);
         await using var network = new SlowNetwork(site.Address.Port);
         List<PracticeCluster> clusters = [];

@@ -70,7 +70,8 @@ public sealed class RelayTests(RelayTests.Fixture fixture) : IClassFixture<Relay
     [Fact]
     public async Task The_page_names_the_failing_step_and_nothing_is_written_before_the_check_passes()
     {
-        await using var kafka = await PracticeCluster.StartAsync(new PracticeClusterOptions { Brokers = 1, AdvertisedHost = "127.0.0.2" }, Cancel);
+        await using var kafka = await PracticeCluster.StartAsync(
+            new PracticeClusterOptions { Brokers = 1, AdvertisedHost = "127.0.0.2" }, Cancel);
         string port = kafka.BootstrapServers.Split(':')[^1];
         var learner = await RelayLearner.StartAsync(Site, "manual-commit");
 

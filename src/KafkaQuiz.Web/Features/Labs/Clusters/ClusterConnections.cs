@@ -45,8 +45,11 @@ internal sealed class ClusterConnections : IAsyncDisposable
     }
 
     /// <summary>A learner's own cluster has passed the connection check before its baseline was taken.</summary>
-    public static ClusterTarget WithKnownBrokers(ClusterTarget target, ClusterEvidence? baseline) =>
-        target with { KnownBrokers = [.. (baseline?.Cluster.Value?.Brokers ?? []).Select(broker => new HostPort(broker.Host, broker.Port))] };
+    public static ClusterTarget WithKnownBrokers(ClusterTarget target, ClusterEvidence? baseline)
+    {
+        var brokers = baseline?.Cluster.Value?.Brokers ?? [];
+        return target with { KnownBrokers = [.. brokers.Select(broker => new HostPort(broker.Host, broker.Port))] };
+    }
 
     /// <summary>Where a cluster of the learner's own is, or null where none is named.</summary>
     private ClusterTarget? TargetOf(LabSession session)

@@ -29,7 +29,9 @@ internal abstract class LabBench
     /// <summary>Completes when <see cref="Asked"/> next changes.</summary>
     public Task WhenAskedChanges => Pictures.WhenAskedChanges;
 
-    /// <summary>Takes a request. What it does is not in the database, and neither is what was taken: both are as fresh as the bench.</summary>
+    /// <summary>
+    /// Takes a request. What it does is not in the database, and neither is what was taken: both are as fresh as the bench.
+    /// </summary>
     /// <param name="sent">Its id; null for one without.</param>
     /// <returns>False where it came before.</returns>
     public bool Take(Guid? sent)

@@ -186,7 +186,8 @@ internal sealed class PracticeBenches : IHostedService, IAsyncDisposable
     }
 
     private PracticeBench Put(Guid session, BenchRecord record, Workbench workbench) =>
-        _benches[session] = new PracticeBench(session, record, workbench, _everyones.Only(workbench.Machine.HasPort)) { UsedAt = _time.GetUtcNow() };
+        _benches[session] =
+            new PracticeBench(session, record, workbench, _everyones.Only(workbench.Machine.HasPort)) { UsedAt = _time.GetUtcNow() };
 
     private void Tend()
     {

@@ -156,7 +156,8 @@ internal sealed class WorkPractice(LabSessions sessions, PlaygroundSessions play
     private async Task<LocalizedText?> PressAsync(
         Guid learner, Guid session, int? terminal, Action<ConsoleTerminal> press, CancellationToken cancellationToken)
     {
-        return CheckTerminal(terminal) ?? await DoAsync(() => FindTerminalsAsync(learner, session, cancellationToken), Press, cancellationToken);
+        return CheckTerminal(terminal)
+            ?? await DoAsync(() => FindTerminalsAsync(learner, session, cancellationToken), Press, cancellationToken);
 
         Task Press(LabBench bench)
         {

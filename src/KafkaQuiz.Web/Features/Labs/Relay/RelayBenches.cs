@@ -20,7 +20,8 @@ internal sealed class RelayBenches : IAsyncDisposable
     {
         _hub = hub;
         _time = time;
-        _sweep = time.CreateTimer(_ => _ = EndAsync(bench => bench.UsedAt < time.GetUtcNow() - MaxIdleTime), null, SweepInterval, SweepInterval);
+        _sweep = time.CreateTimer(
+            _ => _ = EndAsync(bench => bench.UsedAt < time.GetUtcNow() - MaxIdleTime), null, SweepInterval, SweepInterval);
     }
 
     /// <returns>Null unless the session uses a relay whose cluster is ready.</returns>
@@ -34,7 +35,8 @@ internal sealed class RelayBenches : IAsyncDisposable
             if (!_benches.TryGetValue(run.Session.Id, out bench))
             {
                 var newestFirst = _benches.Values.OrderByDescending(other => other.UsedAt).ToList();
-                surplus.AddRange(newestFirst.Where(other => other.Learner == run.Session.LearnerId).Skip(PracticeBenches.MostOfALearner - 1));
+                surplus.AddRange(
+                    newestFirst.Where(other => other.Learner == run.Session.LearnerId).Skip(PracticeBenches.MostOfALearner - 1));
                 surplus.AddRange(newestFirst.Skip((_hub.MaxRelays * PracticeBenches.MostOfALearner) - 1));
                 _benches[run.Session.Id] = bench = new RelayBench(run, _hub);
             }

@@ -66,7 +66,8 @@ internal sealed class RelayCodes(KafkaQuizDbContext database, IDataProtectionPro
     {
         string hash = Hash(code.ToLowerInvariant());
         var relay = await database.Set<LabRelay>().AsNoTracking().SingleOrDefaultAsync(row => row.CodeHash == hash, cancellationToken);
-        return relay is not null && Reveal(relay, await CreateProtectorAsync(relay.LearnerId, cancellationToken)) is not null ? relay : null;
+        if (relay is null) return null;
+        return Reveal(relay, await CreateProtectorAsync(relay.LearnerId, cancellationToken)) is null ? null : relay;
     }
 
     private static string Hash(string code) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(code)));

@@ -40,7 +40,9 @@ internal static class RelayEndpoints
             .WithSummary("End your relay and invalidate its command; the session keeps its progress");
     }
 
-    /// <param name="Command">A shell command for the computer that can reach the cluster. Options such as <c>--bootstrap-server</c> can be appended.</param>
+    /// <param name="Command">
+    /// A shell command for the computer that can reach the cluster. Options such as <c>--bootstrap-server</c> can be appended.
+    /// </param>
     /// <param name="ExpiresAt">Until when the command can be run, UTC. A relay that is running continues after that.</param>
     internal sealed record RelayJson(string Command, DateTimeOffset ExpiresAt);
 

@@ -24,8 +24,11 @@ internal sealed class RelayEvents(RelayHub hub, RelayBenches benches, IServicePr
         return streams;
     }
 
-    /// <summary>Events <c>relay</c>: HTML. It ends when the relay connects to another node, to which the page's next request is passed.</summary>
-    private async IAsyncEnumerable<SseItem<string>> StreamStatusAsync(LabRun run, [EnumeratorCancellation] CancellationToken cancellationToken)
+    /// <summary>
+    /// Events <c>relay</c>: HTML. It ends when the relay connects to another node, to which the page's next request is passed.
+    /// </summary>
+    private async IAsyncEnumerable<SseItem<string>> StreamStatusAsync(
+        LabRun run, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         RelayStatus? shown = null;
         while (await ReloadAsync(run, cancellationToken) is { } current)
@@ -36,7 +39,8 @@ internal sealed class RelayEvents(RelayHub hub, RelayBenches benches, IServicePr
             var status = await hub.GetStatusAsync(run, cancellationToken);
             if (status != shown)
             {
-                string html = await Fragment.RenderAsync<RelaySteps>(services, (nameof(RelaySteps.Run), run), (nameof(RelaySteps.Status), status));
+                string html = await Fragment.RenderAsync<RelaySteps>(
+                    services, (nameof(RelaySteps.Run), run), (nameof(RelaySteps.Status), status));
                 yield return new SseItem<string>(html, "relay");
                 bool hasMoved = shown is not null && status is { IsConnected: true, Servers: null };
                 if (hasMoved) yield break;

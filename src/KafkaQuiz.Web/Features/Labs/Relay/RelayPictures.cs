@@ -5,7 +5,9 @@ using KafkaQuiz.Web.Features.Labs.Practice;
 
 namespace KafkaQuiz.Web.Features.Labs.Relay;
 
-/// <summary>Takes the pictures of a relayed cluster for one page. It keeps its connections for as long as the relay keeps its own.</summary>
+/// <summary>
+/// Takes the pictures of a relayed cluster for one page. It keeps its connections for as long as the relay keeps its own.
+/// </summary>
 internal sealed class RelayPictures(RelayHub hub, TimeProvider time) : IAsyncDisposable
 {
     private RelayConnection? _relay;

@@ -30,7 +30,8 @@ internal sealed record RelayToken(Guid Learner, DateTimeOffset DownloadedAt, str
 
     public bool IsValid(RelayState state, DateTimeOffset now) =>
         now < DownloadedAt + Lifetime
-        && CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(Signature), Encoding.UTF8.GetBytes(Sign(Learner, DownloadedAt, state)));
+        && CryptographicOperations.FixedTimeEquals(
+            Encoding.UTF8.GetBytes(Signature), Encoding.UTF8.GetBytes(Sign(Learner, DownloadedAt, state)));
 
     public string Format() => $"{Content(Learner, DownloadedAt)}.{Signature}";
 

@@ -28,7 +28,8 @@ internal sealed class ServeRelay(
     {
         if (await VerifyAsync(http) is not var (token, relayId)) return StatusCodes.Status410Gone;
         if (!http.WebSockets.IsWebSocketRequest) return StatusCodes.Status426UpgradeRequired;
-        if (ClusterTarget.ParseBootstrap(http.Request.Query["bootstrap"], out _) is not { } bootstrap) return StatusCodes.Status400BadRequest;
+        if (ClusterTarget.ParseBootstrap(http.Request.Query["bootstrap"], out _) is not { } bootstrap)
+            return StatusCodes.Status400BadRequest;
         if (!hub.HasRoomFor(token.Learner)) return StatusCodes.Status503ServiceUnavailable;
 
         var connectionId = Guid.NewGuid();

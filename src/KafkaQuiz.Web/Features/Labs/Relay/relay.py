@@ -202,10 +202,12 @@ class Response:
         self._position = 0
 
     def take(self, count: int) -> bytes:
-        self._position += max(count, 0)
-        if self._position > len(self._data):
+        """A negative count is Kafka's null."""
+        start, end = self._position, self._position + max(count, 0)
+        if end > len(self._data):
             raise BrokerError("not-kafka")
-        return self._data[self._position - max(count, 0) : self._position]
+        self._position = end
+        return self._data[start:end]
 
     def integer(self, size: int) -> int:
         return int.from_bytes(self.take(size), "big", signed=True)
@@ -711,7 +713,8 @@ async def relay(options: Options) -> None:
         try:
             websocket = await asyncio.wait_for(WebSocket.connect(url, urlencode({"bootstrap": servers})), CONNECT_SECONDS)
             reported = ""
-            show(text(f"{url.netloc}에 연결했습니다. 이 창은 그대로 두세요. 끝내려면 Ctrl+C.", f"Connected to {url.netloc}. Leave this running; Ctrl+C ends it."))
+            site = url.netloc
+            show(text(f"{site}에 연결했습니다. 이 창은 그대로 두세요. 끝내려면 Ctrl+C.", f"Connected to {site}. Leave this running; Ctrl+C ends it."))
             show(await Session(websocket, cluster).run())
             return
         except (OSError, EOFError, asyncio.TimeoutError, asyncio.LimitOverrunError, zlib.error) as error:

@@ -91,7 +91,8 @@ internal static class LabLive
 
             // In a scope of its own: a database context that lived as long as the stream would keep what it read.
             await using var scope = services.CreateAsyncScope();
-            var verdict = await scope.ServiceProvider.GetRequiredService<ListEvaluations>().KeepPointsAsync(run.Session, latest, cancellationToken);
+            var verdict = await scope.ServiceProvider.GetRequiredService<ListEvaluations>().KeepPointsAsync(
+                run.Session, latest, cancellationToken);
             var next = verdict.IsComplete ? await scope.ServiceProvider.GetRequiredService<NextSteps>().AfterAsync(run.Session.LearnerId, run.Lab.Definition, cancellationToken) : null;
             var records = scope.ServiceProvider.GetRequiredService<LabRecords>();
             bool isPassed = TaskList.WasUndone(verdict) && await records.IsPassedAsync(run, cancellationToken);

@@ -123,7 +123,9 @@ internal sealed class LabWatch : IDisposable
                 if (verdict is null) break;
                 states = LabGrading.States(verdict);
                 Show(verdict);
-                var pause = (verdict.Fault is null or { Cause: NotGradableCause.NoRelay } ? Every : EveryUnseen) - _time.GetElapsedTime(began);
+                // Asking for a relay costs nothing, and its learner waits for the first tick.
+                bool isUnreachable = verdict.Fault is { Cause: not NotGradableCause.NoRelay };
+                var pause = (isUnreachable ? EveryUnseen : Every) - _time.GetElapsedTime(began);
                 await Task.Delay(pause < Every / 4 ? Every / 4 : pause, _time, _end.Token);
             }
         }
@@ -182,7 +184,8 @@ internal sealed class LabWatch : IDisposable
     }
 
     private static async ValueTask<bool> IsRelayElsewhereAsync(RelayHub relays, LabSession session, CancellationToken cancellationToken) =>
-        session.IsRelayed && relays.Find(session.LearnerId) is null && await relays.FindOtherNodeAsync(session.Id, cancellationToken) is not null;
+        session.IsRelayed && relays.Find(session.LearnerId) is null
+            && await relays.FindOtherNodeAsync(session.Id, cancellationToken) is not null;
 
     private LabVerdict Waiting(LabRun run) => new(_time.GetUtcNow(), null, [], 0, run.Lab.Tasks.Sum(task => task.Points));
 

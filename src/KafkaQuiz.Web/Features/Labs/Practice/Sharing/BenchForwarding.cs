@@ -65,7 +65,8 @@ internal sealed class BenchForwarding(
         }
 
         // A relay cannot be handed over. If its node is out of reach, this one answers with the verdicts that the other has stored.
-        if (passed is null && !benches.IsAwake(session) && await relays.FindOtherNodeAsync(session, http.RequestAborted) is { Url: { } relayAt }
+        if (passed is null && !benches.IsAwake(session)
+            && await relays.FindOtherNodeAsync(session, http.RequestAborted) is { Url: { } relayAt }
             && await TrySendAsync(http, relayAt, marks.Any(mark => mark.IsStream)))
         {
             return;

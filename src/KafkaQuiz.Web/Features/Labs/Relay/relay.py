@@ -14,6 +14,7 @@ import contextlib
 import getpass
 import hashlib
 import hmac
+import io
 import os
 import random
 import re
@@ -730,7 +731,7 @@ async def relay(options: Options) -> None:
 
 def main() -> int:
     for stream in (sys.stdout, sys.stderr):
-        if hasattr(stream, "reconfigure"):
+        if isinstance(stream, io.TextIOWrapper):
             stream.reconfigure(errors="replace")
     try:
         if sys.hexversion < 0x03090000:

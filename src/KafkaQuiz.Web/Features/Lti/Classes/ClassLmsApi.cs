@@ -59,7 +59,7 @@ internal static class ClassLmsApi
     /// <param name="Column">Id of the grade column.</param>
     /// <param name="Assignment">Null for the total.</param>
     /// <param name="Result">The class's grade, out of 100; null for none.</param>
-    /// <param name="LmsResult">The LMS's grade, out of 100.</param>
+    /// <param name="LmsResult">The LMS's grade, out of 100; null if it was excused or cleared there.</param>
     /// <param name="Kept">Whether the staff chose to keep the LMS's grade.</param>
     internal sealed record ChangedInLmsJson(Guid Member, Guid Column, Guid? Assignment, decimal? Result, decimal? LmsResult, bool Kept);
 

@@ -41,7 +41,7 @@ public sealed record LmsCourseStatus(
 /// <summary>A cell in which the LMS holds a grade that was not sent from here.</summary>
 /// <param name="Grade">The class's grade.</param>
 /// <param name="Title">The column's title.</param>
-/// <param name="LmsResult">The LMS's grade, in millionths.</param>
+/// <param name="LmsResult">The LMS's grade, in millionths; null if it was excused or cleared there.</param>
 /// <param name="IsKept">Whether the staff chose to leave it.</param>
 internal sealed record ChangedGrade(LmsGrade Grade, string Title, int? LmsResult, bool IsKept);
 

@@ -19,9 +19,10 @@ internal sealed class GradeColumns(KafkaQuizDbContext database, LmsServices serv
 {
     public const string Scope = "https://purl.imsglobal.org/spec/lti-ags/scope/lineitem";
 
+    public const string ItemType = "application/vnd.ims.lis.v2.lineitem+json";
+
     private const string ReadScope = Scope + ".readonly";
     private const string ListType = "application/vnd.ims.lis.v2.lineitemcontainer+json";
-    private const string ItemType = "application/vnd.ims.lis.v2.lineitem+json";
 
     /// <summary>How long a teacher is expected to take to save a picked link, and how often the LMS is asked meanwhile.</summary>
     private static readonly TimeSpan SaveTimeout = TimeSpan.FromMinutes(10);
@@ -42,6 +43,9 @@ internal sealed class GradeColumns(KafkaQuizDbContext database, LmsServices serv
 
     public static bool Offers(LtiCourse course, string scope) => course.GradeScopes.Split(' ').Contains(scope);
 
+    /// <returns>A scope with which the course's columns can be read; null if it offers none.</returns>
+    public static string? FindReadScope(LtiCourse course) => Offers(course, Scope) ? Scope : Offers(course, ReadScope) ? ReadScope : null;
+
     public static bool CanCreate(LtiCourse course) => course.LineItemsUrl is not null && Offers(course, Scope);
 
     /// <summary>
@@ -52,8 +56,7 @@ internal sealed class GradeColumns(KafkaQuizDbContext database, LmsServices serv
     public async Task<bool> ResolveAsync(GradeRound round, CancellationToken cancellationToken)
     {
         var course = round.Course;
-        string scope = Offers(course, Scope) ? Scope : ReadScope;
-        if (course.LineItemsUrl is null || !Offers(course, scope)) return true;
+        if (course.LineItemsUrl is null || FindReadScope(course) is not { } scope) return true;
         var notFound = database.Set<LtiScore>()
             .Where(score => score.State == LtiScoreState.Refused && score.Problem == (int)LmsProblem.NotFound);
         var doubtful = await database.Set<LtiLineItem>().AsNoTracking()

@@ -80,9 +80,13 @@ internal sealed record LmsGrade(LtiLineItem Column, MemberEntry Learner, string 
 
     public bool IsPostponed(DateTimeOffset now) => IsRefused && Record!.NextTryAt > now;
 
-    /// <summary>Whether the LMS holds a grade that did not come from here, and that the staff did not ask to overwrite.</summary>
-    public bool ConflictsWith(PlatformResult inLms) =>
-        Record?.SentValue != UnknownValue && !GetOwnResults().Exists(result => inLms.Matches(result));
+    /// <summary>Whether somebody changed or cleared the cell in the LMS, and the staff did not ask to overwrite it.</summary>
+    public bool ConflictsWith(PlatformResult inLms)
+    {
+        if (Record?.SentValue == UnknownValue) return false;
+        if (inLms.Score is null) return SentResult is not null && Result is not null;
+        return !GetOwnResults().Exists(result => inLms.Matches(result));
+    }
 
     /// <summary>The score of Assignment and Grade Services 2.0, section 3.4. The LMS scales it to the points of its column.</summary>
     /// <param name="timestamp">Later than that of every earlier score for the cell.</param>

@@ -1,20 +1,18 @@
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Lti;
 using KafkaQuiz.Web.Features.Lti.Sync;
-using Microsoft.AspNetCore.WebUtilities;
 using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Lti.Grades;
 
 /// <summary>
 /// Corrects the records of sent scores by what the LMS holds. A grade that it lost becomes pending again, and one that somebody
-/// changed there is held for the staff. A cell is read before it is written, and a whole column when <see cref="Reconciliation"/> is due.
+/// changed or cleared there is held for the staff. A cell is read before it is written, and a whole column when
+/// <see cref="Reconciliation"/> is due.
 /// </summary>
 internal sealed class ReconcileResults(KafkaQuizDbContext database, LmsServices services, TimeProvider time)
 {
     public const string Scope = "https://purl.imsglobal.org/spec/lti-ags/scope/result.readonly";
-
-    private const string MediaType = "application/vnd.ims.lis.v2.resultcontainer+json";
 
     /// <summary>Up to this many cells are read one by one, because a whole column may have many pages.</summary>
     private const int MaxSingleReads = 3;
@@ -31,7 +29,7 @@ internal sealed class ReconcileResults(KafkaQuizDbContext database, LmsServices 
         var reconciled = new List<LmsGrade>();
         foreach (var column in grades.GroupBy(grade => grade.Column))
         {
-            if (reconciled.Count > 0 && time.GetUtcNow() >= round.EndsAt - SendingTime)
+            if (reconciled.Count > 0 && IsTimeToSend(round))
             {
                 round.ContinueBy(time.GetUtcNow());
                 break;
@@ -62,41 +60,63 @@ internal sealed class ReconcileResults(KafkaQuizDbContext database, LmsServices 
         bool isRateLimited = LmsProblems.Parse(round.Course.GradeProblem) == LmsProblem.RateLimited;
         if (isRateLimited && now - column.ResultsReadAt < GradeSchedule.SweepInterval) return grades;
 
-        string url = GradeColumns.ServiceUrl(column, "results");
+        var reader = new ResultReader(services, round, column);
         bool NeedsReading(LmsGrade grade) => grade.IsHeld ? grade.Record!.Value != grade.Value : grade.IsPending && !grade.IsPostponed(now);
-        if (Reconciliation.IsDue(round, column.ResultsReadAt, now) || grades.Count(NeedsReading) > MaxSingleReads)
+        if (!Reconciliation.IsDue(round, column.ResultsReadAt, now) && grades.Count(NeedsReading) <= MaxSingleReads)
         {
-            var results = await ReadAsync(round, url, cancellationToken);
-            var corrected = await SaveAsync(grades, results, cancellationToken);
-            await database.Set<LtiLineItem>().Where(row => row.Id == column.Id)
-                .ExecuteUpdateAsync(set => set.SetProperty(row => row.ResultsReadAt, now), cancellationToken);
-            return corrected;
+            var byNeed = grades.ToLookup(NeedsReading);
+            return [.. await ReconcileCellsAsync(round, reader, byNeed[true], cancellationToken), .. byNeed[false]];
         }
 
-        var byNeed = grades.ToLookup(NeedsReading);
-        var cells = new List<PlatformResult>();
-        foreach (var grade in byNeed[true])
-            cells.AddRange(await ReadAsync(round, QueryHelpers.AddQueryString(url, "user_id", grade.Subject), cancellationToken));
-        return [.. await SaveAsync(byNeed[true], cells, cancellationToken), .. byNeed[false]];
+        var results = await reader.ReadColumnAsync(cancellationToken);
+        var byDoubt = grades.ToLookup(grade => MayHaveBeenSkipped(grade, results));
+        var corrected = byDoubt[false].Select(grade => Correct(grade, results.BySubject[grade.Subject].LastOrDefault())).ToList();
+        await SaveAsync(cancellationToken);
+        await database.Set<LtiLineItem>().Where(row => row.Id == column.Id)
+            .ExecuteUpdateAsync(set => set.SetProperty(row => row.ResultsReadAt, now), cancellationToken);
+        return [.. corrected, .. await ReconcileCellsAsync(round, reader, byDoubt[true], cancellationToken)];
     }
 
-    /// <summary>Asks for no page size: Moodle would then page with a <c>Link</c> header that has typographic quotes.</summary>
-    private async Task<List<PlatformResult>> ReadAsync(GradeRound round, string url, CancellationToken cancellationToken)
+    /// <summary>
+    /// Canvas pages results in no order, so a missing row proves nothing. A learner who never had a score is expected to be missing,
+    /// and is read again only if the pages show that rows were skipped.
+    /// </summary>
+    private static bool MayHaveBeenSkipped(LmsGrade grade, ColumnResults results)
     {
-        var pages = await services.GetPagesAsync(round.Registration, Scope, url, MediaType, cancellationToken);
-        return [.. pages.SelectMany(page => page.RequiredItems()).Select(PlatformResult.Parse).OfType<PlatformResult>()];
+        if (!results.IsPaged || results.BySubject.Contains(grade.Subject)) return false;
+        return grade.SentResult is not null || grade.IsHeld || (grade.IsPending && results.HasSkippedRows);
     }
 
-    private async Task<List<LmsGrade>> SaveAsync(
-        IEnumerable<LmsGrade> grades, List<PlatformResult> results, CancellationToken cancellationToken)
+    /// <returns>The grades that there was time to read. The others are not sent in this round.</returns>
+    private async Task<List<LmsGrade>> ReconcileCellsAsync(
+        GradeRound round, ResultReader reader, IEnumerable<LmsGrade> grades, CancellationToken cancellationToken)
     {
-        var bySubject = results.ToLookup(result => result.Subject);
-        var corrected = grades.Select(grade => Correct(grade, bySubject[grade.Subject].LastOrDefault())).ToList();
-        await database.SaveChangesAsync(cancellationToken);
-        database.ChangeTracker.Clear();
+        var corrected = new List<LmsGrade>();
+        foreach (var grade in grades.OrderByDescending(grade => grade.IsPending))
+        {
+            if (corrected.Count >= MaxSingleReads && IsTimeToSend(round))
+            {
+                round.ContinueBy(time.GetUtcNow());
+                break;
+            }
+
+            corrected.Add(Correct(grade, await reader.ReadCellAsync(grade.Subject, cancellationToken)));
+            await SaveAsync(cancellationToken);
+        }
+
         return corrected;
     }
 
+    private bool IsTimeToSend(GradeRound round) => time.GetUtcNow() >= round.EndsAt - SendingTime;
+
+    private async Task SaveAsync(CancellationToken cancellationToken)
+    {
+        await database.SaveChangesAsync(cancellationToken);
+        database.ChangeTracker.Clear();
+    }
+
+    /// <param name="grade">What the cell should hold.</param>
+    /// <param name="inLms">Null if the LMS has no result for the learner, not even a cleared one.</param>
     private LmsGrade Correct(LmsGrade grade, PlatformResult? inLms)
     {
         var record = grade.Record;
@@ -111,12 +131,23 @@ internal sealed class ReconcileResults(KafkaQuizDbContext database, LmsServices 
             return grade with { Record = record };
         }
 
+        if (record is null) return grade;
+        if (inLms is { Score: null } && grade is { Result: null, SentResult: not null })
+        {
+            // Both sides have cleared the cell. Clearing it once more could remove an excuse in Canvas.
+            record.State = LtiScoreState.Sent;
+            record.Value = grade.Value;
+            record.SentValue = record.Value;
+            record.LmsResult = null;
+            return grade;
+        }
+
         bool isLost = inLms is null && grade.SentResult is not null;
-        if (record is not null && (isLost || grade.IsHeld))
+        if (isLost || grade.IsHeld)
         {
             record.State = LtiScoreState.Waiting;
             record.LmsResult = null;
-            if (inLms is null) record.SentValue = "";
+            if (inLms?.Score is null) record.SentValue = "";
         }
 
         return grade;

@@ -59,6 +59,12 @@ internal sealed record LmsLink(string Id, string Title, string? Url, IReadOnlyDi
 internal sealed record LmsResult(decimal? Points, DateTimeOffset Timestamp, DateTimeOffset? SubmittedAt, int Attempts)
 {
     public string? Comment { get; init; }
+
+    /// <summary>The column's maximum when the score arrived, if it has changed since.</summary>
+    public decimal? EarlierMaximum { get; init; }
+
+    /// <summary>A teacher's excuse in Canvas. The result service shows only that there is no score, and the next score removes it.</summary>
+    public bool IsExcused { get; init; }
 }
 
 /// <summary>A grade column.</summary>
@@ -81,6 +87,16 @@ internal sealed class LmsLineItem
 
     /// <summary>By subject.</summary>
     public ConcurrentDictionary<string, LmsResult> Results { get; } = new(StringComparer.Ordinal);
+
+    public void Excuse(LmsMember member) => Results[member.Subject] = Results[member.Subject] with { Points = null, IsExcused = true };
+
+    /// <summary>Changes the maximum and keeps every percentage.</summary>
+    public void Rescale(decimal maximum)
+    {
+        foreach (var (subject, result) in Results)
+            Results[subject] = result with { Points = result.Points * maximum / Maximum, EarlierMaximum = result.EarlierMaximum ?? Maximum };
+        Maximum = maximum;
+    }
 }
 
 /// <summary>A course with its people, activities and gradebook.</summary>

@@ -19,6 +19,8 @@ internal sealed partial class TestLms
     private static readonly string[] ActivityProgress = ["Initialized", "Started", "InProgress", "Submitted", "Completed"];
     private static readonly string[] GradingProgress = ["NotReady", "Failed", "Pending", "PendingManual", "FullyGraded"];
 
+    private int _resultPages;
+
     /// <summary>Runs after a score was stored and before the tool hears of it.</summary>
     public Func<HttpContext, Task>? AfterScore { get; set; }
 
@@ -55,6 +57,7 @@ internal sealed partial class TestLms
         _server.MapGet(MembershipsPath("{course}"), WriteMembersAsync);
         _server.MapGet(LineItemsPath("{course}"), WriteLineItemsAsync);
         _server.MapPost(LineItemsPath("{course}"), CreateLineItemAsync);
+        _server.MapGet(LineItemPath("{course}", "{item:int}"), WriteLineItemAsync);
         _server.MapPost(LineItemPath("{course}", "{item:int}") + "/scores", TakeScoreAsync);
         _server.MapGet(LineItemPath("{course}", "{item:int}") + "/results", WriteResultsAsync);
     }
@@ -103,6 +106,14 @@ internal sealed partial class TestLms
         return WriteJsonAsync(http, new JsonArray([.. page.Select(item => ToJson(course, item))]), LineItemsType);
     }
 
+    private Task WriteLineItemAsync(HttpContext http)
+    {
+        Authenticate(http, LineItemScope, LineItemReadScope);
+        RequireAccept(http, LineItemType);
+        RequireTypeQuery(http);
+        return WriteJsonAsync(http, ToJson(CourseOf(http), LineItemOf(http)), LineItemType);
+    }
+
     /// <summary>Like the real platforms, it creates a duplicate without a word.</summary>
     private async Task CreateLineItemAsync(HttpContext http)
     {
@@ -135,8 +146,9 @@ internal sealed partial class TestLms
         Authenticate(http, ResultScope);
         RequireAccept(http, ResultsType);
         RequireTypeQuery(http);
-        int itemId = int.Parse((string)http.Request.RouteValues["item"]!, CultureInfo.InvariantCulture);
-        Require(CourseOf(http).LineItems.TryGetValue(itemId, out var item), "The specified resource does not exist.", 404);
+        var item = LineItemOf(http);
+        bool hasLimit = int.TryParse(http.Request.Query["limit"], CultureInfo.InvariantCulture, out int limit);
+        Require(IsCanvas || !hasLimit, "Moodle cannot write the Link header of results", 500);
 
         string? wanted = http.Request.Query["user_id"];
         var results = new List<JsonNode>();
@@ -147,10 +159,17 @@ internal sealed partial class TestLms
             results.Add(json);
             if (result.Points is not { } points) continue;
             json["resultScore"] = decimal.Round(points, IsCanvas ? 2 : 5);
-            json["resultMaximum"] = item.Maximum;
+            json["resultMaximum"] = IsCanvas ? item.Maximum : result.EarlierMaximum ?? item.Maximum;
         }
 
-        return WriteJsonAsync(http, new JsonArray([.. IsCanvas ? Page(http, results, pageSize: 10) : results]), ResultsType);
+        if (IsCanvas)
+        {
+            // Canvas's query has no order. Here every other page is cut from the reversed list.
+            if (Interlocked.Increment(ref _resultPages) % 2 == 0) results.Reverse();
+            results = Page(http, results, pageSize: hasLimit ? Math.Min(limit, 50) : 10);
+        }
+
+        return WriteJsonAsync(http, new JsonArray([.. results]), ResultsType);
     }
 
     private async Task TakeScoreAsync(HttpContext http)
@@ -159,8 +178,7 @@ internal sealed partial class TestLms
         RequireContentType(http, ScoreType);
         RequireTypeQuery(http);
         var course = CourseOf(http);
-        int itemId = int.Parse((string)http.Request.RouteValues["item"]!, CultureInfo.InvariantCulture);
-        Require(course.LineItems.TryGetValue(itemId, out var item), "The specified resource does not exist.", 404);
+        var item = LineItemOf(http);
         Require(!IsCanvas || course.IsPublished, "This course is unpublished or has concluded.", 422);
 
         var score = await ReadJsonAsync(http);
@@ -225,6 +243,12 @@ internal sealed partial class TestLms
 
     private LmsCourse CourseOf(HttpContext http) =>
         _courses.GetValueOrDefault((string)http.Request.RouteValues["course"]!) ?? throw new LmsRefusalException(404, "Context not found");
+
+    private LmsLineItem LineItemOf(HttpContext http)
+    {
+        int id = int.Parse((string)http.Request.RouteValues["item"]!, CultureInfo.InvariantCulture);
+        return CourseOf(http).LineItems.GetValueOrDefault(id) ?? throw new LmsRefusalException(404, "The specified resource does not exist.");
+    }
 
     /// <summary>Moodle compares the whole header with its media type.</summary>
     private void RequireAccept(HttpContext http, string mediaType) =>

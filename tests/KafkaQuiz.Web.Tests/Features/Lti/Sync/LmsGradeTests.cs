@@ -434,6 +434,102 @@ public sealed class LmsGradeTests(LmsPeople people) : IClassFixture<LmsPeople>
     }
 
     [Fact]
+    public async Task An_excuse_in_Canvas_is_held_for_the_staff_and_replaced_only_on_request()
+    {
+        await using var room = await Room.OpenAsync(people, LmsMode.Canvas);
+        var (staff, page) = (people[Who.Assistant], room.Class.Address + "/lms");
+        await room.GradeAsync("0");
+        await room.Linked.SendAsync();
+        room.Column.Excuse(room.Learner);
+
+        await room.ReconcileAsync();
+        Assert.Equal((0m, null, false), Assert.Single(await room.ChangedAsync()));
+        await staff.OpenAsync(page);
+        Assert.Contains("면제 또는 삭제됨", staff.Text, StringComparison.Ordinal);
+
+        await staff.SubmitAsync(page + "/changed");
+        await room.ReconcileAsync();
+        Assert.Equal((0m, null, true), Assert.Single(await room.ChangedAsync()));
+
+        await room.GradeAsync("40");
+        await room.Linked.SendAsync();
+        Assert.Equal((40m, null, false), Assert.Single(await room.ChangedAsync()));
+        Assert.True(room.Result.IsExcused);
+
+        await staff.SubmitAsync(page + "/changed", ("overwrite", "1"));
+        await room.Linked.SendAsync(TimeSpan.Zero);
+        Assert.Equal((40m, false), (room.Result.Points, room.Result.IsExcused));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Excusing_a_learner_whom_Canvas_has_excused_sends_nothing(bool wasReported)
+    {
+        await using var room = await Room.OpenAsync(people, LmsMode.Canvas);
+        await room.GradeAsync("0");
+        await room.Linked.SendAsync();
+        room.Column.Excuse(room.Learner);
+        if (wasReported) await room.ReconcileAsync();
+
+        await room.EditStandingAsync(standing => standing.Excused = true);
+        await room.Linked.SendAsync();
+
+        Assert.Empty(await room.ChangedAsync());
+        Assert.Empty(await room.UnsentAsync());
+        Assert.Equal((true, 1), (room.Result.IsExcused, room.Linked.ScoreRequests));
+    }
+
+    [Theory]
+    [InlineData(LmsMode.Moodle, 10)]
+    [InlineData(LmsMode.Moodle, 250)]
+    [InlineData(LmsMode.Canvas, 10)]
+    public async Task A_new_maximum_in_the_LMS_is_no_edit_and_a_later_edit_is_read_by_it(LmsMode mode, int maximum)
+    {
+        await using var room = await Room.OpenAsync(people, mode);
+        await room.GradeAsync("70");
+        await room.Linked.SendAsync();
+        room.Column.Rescale(maximum);
+
+        await room.ReconcileAsync();
+        Assert.Empty(await room.ChangedAsync());
+
+        var rescaled = room.Result;
+        room.Column.Results[room.Learner.Subject] = rescaled with { Points = maximum * 0.9m };
+        await room.ReconcileAsync();
+        Assert.Equal((70m, 90m, false), Assert.Single(await room.ChangedAsync()));
+
+        room.Column.Results[room.Learner.Subject] = rescaled;
+        await room.GradeAsync("80");
+        await room.Linked.SendAsync();
+        Assert.Equal(maximum * 0.8m, room.Result.Points);
+    }
+
+    [Fact]
+    public async Task Results_that_unordered_pages_skip_are_read_again_instead_of_being_taken_for_lost()
+    {
+        await using var room = await Room.OpenAsync(people, LmsMode.Canvas);
+        var learners = await room.AddGradedLearnersAsync(60);
+        await room.Linked.SendAsync();
+
+        // The two pages skip the ten learners at one end of the list.
+        LmsMember[] edited = [learners[0], learners[^1]];
+        LmsMember[] lost = [learners[1], learners[^2]];
+        foreach (var learner in edited) room.Column.Results[learner.Subject] = room.Column.Results[learner.Subject] with { Points = 95 };
+        foreach (var learner in lost) room.Column.Results.TryRemove(learner.Subject, out _);
+        int before = room.Linked.Lms.Requests.Count;
+        await room.Linked.SendAsync(TimeSpan.FromHours(25));
+
+        Assert.Equal(60 + lost.Length, room.Linked.ScoreRequests);
+        Assert.Equal([(70m, 95m, false), (70m, 95m, false)], await room.ChangedAsync());
+        Assert.All(lost, learner => Assert.Equal(70, room.Column.Results[learner.Subject].Points));
+
+        // Two pages, eight skipped rows and the two lost ones.
+        var reads = room.Linked.Lms.Requests.Skip(before).Where(request => request.Path.EndsWith("/results", StringComparison.Ordinal));
+        Assert.Equal(12, reads.Count());
+    }
+
+    [Fact]
     public async Task An_LMS_that_refuses_to_show_results_still_gets_grades()
     {
         await using var room = await Room.OpenAsync(people, LmsMode.Canvas);
@@ -463,18 +559,36 @@ public sealed class LmsGradeTests(LmsPeople people) : IClassFixture<LmsPeople>
 
         public Task GradeAsync(string grade) => Class.GradeAsync(Assignment, Who.Learner, grade);
 
+        /// <summary>Adds learners on both sides, each with a result of 70.</summary>
+        public async Task<List<LmsMember>> AddGradedLearnersAsync(int count)
+        {
+            var members = Enumerable.Range(1, count)
+                .Select(number => new ClassMember { Id = Guid.NewGuid(), ClassId = Class.Made.Class.Id, Name = $"학습자 {number}" })
+                .ToList();
+            await People.Site.DatabaseAsync(database =>
+            {
+                database.AddRange(members);
+                database.AddRange(
+                    members.Select(member => new AssignmentStanding { AssignmentId = Assignment, MemberId = member.Id, Given = 700_000 }));
+                return database.SaveChangesAsync(Token);
+            });
+            var learners = new List<LmsMember>();
+            foreach (var member in members) learners.Add(await Linked.EnrolAsync(member.Id, member.Name));
+            return learners;
+        }
+
         public async Task ReconcileAsync()
         {
             await Class.CallAsync(HttpMethod.Post, "/lms/roster");
             await Linked.SendAsync(TimeSpan.Zero);
         }
 
-        public async Task<List<(decimal Ours, decimal InLms, bool IsKept)>> ChangedAsync()
+        public async Task<List<(decimal Ours, decimal? InLms, bool IsKept)>> ChangedAsync()
         {
             var changed = (await Linked.StatusAsync(Class.Instructor)).GetProperty("changed").EnumerateArray();
             return [.. changed.Select(cell => (
                 cell.GetProperty("result").GetDecimal(),
-                cell.GetProperty("lmsResult").GetDecimal(),
+                cell.GetProperty("lmsResult").Deserialize<decimal?>(),
                 cell.GetProperty("kept").GetBoolean()))];
         }
 

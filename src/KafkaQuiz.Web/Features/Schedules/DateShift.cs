@@ -33,6 +33,11 @@ public sealed record DateShift(DateTimeOffset From, int Days, TimeZoneInfo Zone)
     /// <summary>The new time; null if this one does not move.</summary>
     internal DateTimeOffset? Move(DateTimeOffset? moment) => moment >= From ? CopyClass.Shift(moment.Value, Days, Zone) : null;
 
-    internal bool Moves(Assignment assignment) =>
-        assignment.OpensAt >= From || assignment.DueAt >= From || assignment.ClosesAt >= From || assignment.TypedReleaseAt >= From;
+    /// <summary>The new opening time; null if it stays, as that of an open assignment does: learners may be working on it.</summary>
+    internal DateTimeOffset? MoveOpening(Assignment assignment, ClassSchedule schedule) =>
+        schedule.Open.Contains(assignment.Id) ? null : Move(assignment.OpensAt);
+
+    internal bool Moves(Assignment assignment, ClassSchedule schedule) =>
+        MoveOpening(assignment, schedule) is not null
+        || assignment.DueAt >= From || assignment.ClosesAt >= From || assignment.TypedReleaseAt >= From;
 }

@@ -38,7 +38,11 @@ internal sealed class ShiftDates(
         var calendar = new ClassCalendar(classroom);
         string? firstDay = shift.Move(classroom.TermStartsAt) is { } start ? ClassCalendar.WriteDay(calendar.GetDay(start)) : null;
         var moved = schedule.Assignments.Select(assignment => new AssignmentDates(
-            assignment.Id, Move(assignment.OpensAt), Move(assignment.DueAt), Move(assignment.ClosesAt), Move(assignment.TypedReleaseAt)));
+            assignment.Id,
+            Write(shift.MoveOpening(assignment, schedule)),
+            Write(shift.Move(assignment.DueAt)),
+            Write(shift.Move(assignment.ClosesAt)),
+            Write(shift.Move(assignment.TypedReleaseAt))));
         var answer = await dates.ChangeAsync(user, classId, new(firstDay, [.. moved]), cancellationToken);
         if (!answer.IsDone) return answer;
 
@@ -46,7 +50,7 @@ internal sealed class ShiftDates(
         if (shift.Days > 0) await MoveExtensionsAsync(user.UserId(), classId, shift, cancellationToken);
         return await MoveCompletionAsync(user, classId, shift, cancellationToken) is { } refusal ? refusal : answer;
 
-        string? Move(DateTimeOffset? moment) => shift.Move(moment)?.ToString("O", CultureInfo.InvariantCulture);
+        static string? Write(DateTimeOffset? moment) => moment?.ToString("O", CultureInfo.InvariantCulture);
     }
 
     private async Task MoveExtensionsAsync(Guid by, Guid classId, DateShift shift, CancellationToken cancellationToken)

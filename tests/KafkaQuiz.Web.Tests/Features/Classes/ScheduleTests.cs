@@ -87,6 +87,31 @@ public sealed class ScheduleTests(ClassPeople people) : IClassFixture<ClassPeopl
         Assert.Equal(Utc(3, 30, 21, 59), (await RuleAsync(id)).JudgedFrom);
     }
 
+    [Theory]
+    [InlineData("open", false)]
+    [InlineData("extended", false)]
+    [InlineData("closed", true)]
+    [InlineData("draft", true)]
+    public async Task A_shift_from_the_opening_day_moves_the_opening_only_if_nobody_can_work_on_the_assignment(string state, bool moves)
+    {
+        var term = await GradedClass.CreateAsync(people);
+        var now = DateTimeOffset.FromUnixTimeSeconds(people.Site.Time.GetUtcNow().ToUnixTimeSeconds());
+        var (opensAt, dueAt) = (now.AddHours(-3), now.AddHours(state is "open" or "draft" ? 5 : -1));
+        var created = await term.CallAsync(HttpMethod.Post, "/assignments", new { what = "quiz:5", opensAt, dueAt, draft = state == "draft" });
+        var id = created.GetProperty("id").GetGuid();
+        if (state == "extended")
+            await term.CallAsync(HttpMethod.Put, $"/assignments/{id}/members/{term.Member(Who.Classmate)}", new { dueAt = now.AddDays(1) });
+        if (!moves) await term.CallAsync(HttpMethod.Post, $"/assignments/{id}/start", who: Who.Classmate);
+
+        var openingDay = DateOnly.FromDateTime(opensAt.ToOffset(TimeSpan.FromHours(9)).DateTime);
+        var preview = await Instructor.OpenAsync($"{term.Address}/schedule/shift?from={openingDay:O}&days=7");
+        Assert.Equal(moves, preview.QuerySelectorAll("td[data-label=시작]").Any(cell => cell.TextContent.Contains('→', StringComparison.Ordinal)));
+        await Instructor.SubmitAsync(term.Address + "/schedule/shift");
+
+        var shifted = (await AssignmentsAsync(term.Made.Class.Id)).Single(found => found.Id == id);
+        Assert.Equal((moves ? opensAt.AddDays(7) : opensAt, dueAt.AddDays(7)), (shifted.OpensAt, shifted.DueAt));
+    }
+
     [Fact]
     public async Task An_extension_moves_later_with_the_schedule_but_never_earlier()
     {

@@ -113,6 +113,24 @@ public sealed class ScheduledTermTests(Chromium chromium, SharedServer shared)
         await page.Keyboard.PressAsync("ControlOrMeta+z");
         await Expect(page.Locator(".changed")).ToHaveCountAsync(0);
 
+        await PasteAsync(page, "병결\r\n80\r\n70\r\n");
+        await Expect(page.Locator("#paste-status")).ToContainTextAsync("첫 행(병결)이 점수가 아니어서");
+        await Expect(page.Locator(".changed")).ToHaveCountAsync(0);
+        (string Text, string First, string Second)[] columns =
+        [
+            ("중간고사\r\n80\r\n70\r\n", "80", "70"),
+            ("\n2027학년도 1학기\nScore (100)\n81\n71\n", "81", "71"),
+            ("4/20 발표\n82\n72\n62\n", "82", "72"),
+            ("결시\n73\n", "결시", "73"),
+        ];
+        foreach (var (text, first, second) in columns)
+        {
+            await PasteAsync(page, text);
+            await Expect(firstColumn.First).ToHaveValueAsync(first);
+            await Expect(firstColumn.Nth(1)).ToHaveValueAsync(second);
+            await page.Keyboard.PressAsync("ControlOrMeta+z");
+        }
+
         (string Number, int Grade)[] sheet = [("20270003", 50), ("20279999", 1), ("20270001", 96), ("20270002", 88)];
         var rows = sheet.Select(row => $"{row.Number}\t{string.Join('\t', Enumerable.Repeat(row.Grade, Assignments))}");
         await PasteAsync(page, string.Join('\n', rows));

@@ -4,6 +4,11 @@ import { stored } from "./unsaved.js";
 /** @typedef {{ number: string, name: string, cells: HTMLInputElement[] }} Row */
 /** @typedef {{ row: Row | undefined, values: string[] }} Target */
 
+/** A number with an optional unit or maximum, or a word that the server's GradeValue reads. */
+const GRADE = /^([-+]?[\d.,]+\s*(%|점|pts?|points?)?(\s*\/\s*[\d.,]+\s*점?)?|ex|excused|exempt|면제|abs|absent|no.?show|결시|미응시|불참|결석|미제출)$/i;
+const NO_GRADE = /^([-–—.]*|없음|해당\s?없음|미입력|n\/a|\(?null\)?|none|채점\s?대기|waiting)$/i;
+const HEADING = /점수|성적|고사|시험|과제|퀴즈|실습|주차|총점|합계|score|grade|mark|points|total|exam|midterm|final|quiz|homework|\b(lab|hw|week)/i;
+
 const form = /** @type {HTMLFormElement | null} */ (document.querySelector("form.grade-entry"));
 const status = document.getElementById("paste-status");
 const lines = /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll(".grade-entry tbody tr"));
@@ -14,6 +19,9 @@ const rows = [...lines].map((line) => ({
   name: normalize(line.dataset.name ?? ""),
   cells: [...line.querySelectorAll("input")].filter((input) => input.type !== "hidden"),
 }));
+
+const titles = [...document.querySelectorAll(".grade-entry thead [data-title]")]
+  .map((cell) => normalize(cell.getAttribute("data-title") ?? ""));
 
 /** @type {Map<EventTarget | null, { input: HTMLInputElement, row: number, column: number }>} */
 const positions = new Map(rows.flatMap(({ cells }, row) => cells.map((input, column) => [input, { input, row, column }])));
@@ -74,6 +82,12 @@ function onPaste(event) {
 
   const block = text.split(/\r\n|\r|\n/).map((line) => line.split("\t").map((value) => value.trim()));
   const matched = matchLearners(block);
+  const headings = matched ? [] : block.splice(0, countHeadingLines(block, rows.length - position.row)).flat().filter(Boolean);
+  const first = block.find((line) => line.some(Boolean));
+  if (!matched && (!first || isText(first))) {
+    report(message("unclearHeading", (first ?? headings).join(" ").trim()), true);
+    return;
+  }
   if (!matched && mayBeginWithNumbers(block)) {
     report(message("ambiguous", ""), true);
     return;
@@ -88,7 +102,35 @@ function onPaste(event) {
 
   fill(targets, position.column);
   const skipped = matched?.skipped.length ? message("unmatched", matched.skipped.join(", ")) : "";
-  report(`${message(matched ? "byLearner" : "byOrder", String(targets.length))} ${skipped}`, skipped !== "");
+  const heading = headings.length > 0 ? message("heading", headings.join(", ")) : "";
+  report(`${message(matched ? "byLearner" : "byOrder", String(targets.length))} ${skipped}${heading}`, skipped !== "");
+}
+
+/**
+ * How many lines at the top are headings. Other text may be a learner's mistyped grade, and skipping that would move every grade up,
+ * so it counts as a heading only if the remaining lines fill the grid exactly.
+ * @param {string[][]} block
+ * @param {number} rowsLeft The rows of the grid from the cursor on.
+ */
+function countHeadingLines(block, rowsLeft) {
+  let count = 0;
+  for (const [index, line] of block.entries()) {
+    // Only the first cell decides: after a grade, such a word is a remark.
+    const first = line.find(Boolean) ?? "";
+    const isKnown = isText([first]) && (HEADING.test(first) || titles.includes(normalize(first)));
+    if (isKnown || (isText(line) && block.length - index - 1 === rowsLeft)) count = index + 1;
+    else if (line.some((value) => value !== "" && !isText([value]))) break;
+  }
+  return count;
+}
+
+/**
+ * Whether a line has text and no grade.
+ * @param {string[]} line
+ */
+function isText(line) {
+  const values = line.map((value) => value.normalize("NFKC")).filter((value) => !NO_GRADE.test(value));
+  return values.length > 0 && !values.some((value) => GRADE.test(value));
 }
 
 /**

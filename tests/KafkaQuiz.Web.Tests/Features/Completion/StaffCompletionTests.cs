@@ -5,6 +5,7 @@ using System.Text;
 using System.Text.Json;
 using KafkaQuiz.Credentials;
 using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Privacy;
 using KafkaQuiz.Web.Tests.Features.Classes;
 using KafkaQuiz.Web.Tests.Features.Quizzes;
 using Microsoft.EntityFrameworkCore;
@@ -75,6 +76,48 @@ public abstract class StaffCompletionTests(ClassPeople people)
 
         await people[Who.OtherInstructor].OpenAsync("/completions?search=" + number);
         Assert.DoesNotContain("박둘", people[Who.OtherInstructor].Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_learner_who_completed_and_was_removed_stays_in_the_instructors_reports_until_she_is_erased()
+    {
+        var (term, number) = await CreateWithRuleAsync();
+        await term.CallAsync(HttpMethod.Post, "/completion/apply", new { });
+        var leaver = term.Member(Who.Classmate);
+
+        await term.CallAsync(HttpMethod.Delete, $"/members/{leaver}");
+
+        Assert.True(await HasCompletedAsync(term));
+        Assert.Matches($"{number},박둘,.*수료함,이전 구성원", await term.DownloadAsync("/completion.csv"));
+        Assert.Equal((1, 2, 1), await CountAsync());
+        await term.Instructor.OpenAsync($"{term.Address}/completion/{leaver}");
+        Assert.Contains("이전 구성원", term.Instructor.Text, StringComparison.Ordinal);
+
+        await people.Site.DatabaseAsync(async database =>
+        {
+            await Erasure.PlacesAsync(database, term.Made.Class.Id, [leaver], haveLeft: false, people.Site.Time.GetUtcNow(), Token);
+            return true;
+        });
+        Assert.Equal((0, 1, 0), await CountAsync());
+
+        async Task<(int Found, int Learners, int Completed)> CountAsync()
+        {
+            string query = $"?of=classes&class={term.Made.Class.Id}";
+            var found = await ExamRoom.CallAsync(term.Instructor, HttpMethod.Get, $"/api/v1/completions{query}&search={number}");
+            var rate = (await ExamRoom.CallAsync(term.Instructor, HttpMethod.Get, "/api/v1/completions/departments" + query))[0];
+            return (found.GetProperty("total").GetInt32(), rate.GetProperty("learners").GetInt32(), rate.GetProperty("completed").GetInt32());
+        }
+    }
+
+    [Fact]
+    public async Task A_learner_who_was_removed_before_completing_is_not_in_the_report()
+    {
+        var (term, number) = await CreateWithRuleAsync();
+
+        await term.CallAsync(HttpMethod.Delete, $"/members/{term.Member(Who.Classmate)}");
+        await term.CallAsync(HttpMethod.Post, "/completion/apply", new { });
+
+        Assert.DoesNotContain(number, await term.DownloadAsync("/completion.csv"), StringComparison.Ordinal);
     }
 
     [Fact]

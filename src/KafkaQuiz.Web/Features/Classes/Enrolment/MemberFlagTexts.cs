@@ -15,9 +15,10 @@ internal static class MemberFlagTexts
         var member = entry.Member;
         if (entry.AwaitsApproval) yield return (T("승인 대기", "Awaiting approval"), true);
         if (entry.IsDuplicate) yield return (T("학번 중복", "Duplicate number"), true);
-        if (!member.IsEnrolled()) yield break;
 
-        if (member.LeaveRequestedAt is not null)
+        if (!member.IsEnrolled())
+            yield return (T("이전 구성원", "Former member"), false);
+        else if (member.LeaveRequestedAt is not null)
             yield return (member.UserId is null ? T("계정 삭제", "Account deleted") : T("나가기 요청", "Asked to leave"), true);
         else if (member.LeftAt is not null)
             yield return (T("나감 · 평균에서 제외", "Left; excluded from averages"), false);

@@ -4,6 +4,7 @@ using KafkaQuiz.Data;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Web.Features.Classes;
+using KafkaQuiz.Web.Features.Completion.Reports;
 using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Completion.OfClasses;
@@ -77,9 +78,11 @@ internal sealed class ClassCompletionReport(ClassAccess access, ClassMembers mem
             .ToDictionaryAsync(certificate => certificate.CompletionId, certificate => certificate.Number, cancellationToken);
         var waitsUntil = RecordClassCompletions.GetWaitEnd(await judge.FindRuleAsync(classId, cancellationToken), time.GetUtcNow());
         var assignments = await database.Set<Assignment>().AsNoTracking().Where(assignment => assignment.ClassId == classId).ToListAsync(cancellationToken);
+        var reported = await ReportedLearners.Query(database).Where(member => member.ClassId == classId)
+            .Select(member => member.Id).ToHashSetAsync(cancellationToken);
         var rows = (
             from entry in await members.OfAsync(classId, cancellationToken)
-            where entry.Member.IsEnrolledLearner()
+            where reported.Contains(entry.Member.Id)
             let completion = entry.Member.UserId is { } learner ? completions.GetValueOrDefault(learner) : null
             select new ClassCompletionRow(
                 entry, completion, completion is null ? null : certificates.GetValueOrDefault(completion.Id),

@@ -87,6 +87,9 @@ internal static class ClassCompletionApi
     {
         /// <summary>Whether they have a valid completion. This is all that remains for a learner whose data was erased.</summary>
         public bool Completed { get; init; }
+
+        /// <summary>Whether they were removed from the class after completing it.</summary>
+        public bool Removed { get; init; }
     }
 
     /// <param name="Rule">Null if completing the course completes the class.</param>
@@ -123,6 +126,7 @@ internal static class ClassCompletionApi
             [.. row.Missing.Select(one => Of(one, RequirementTexts.Missing(one, course.Content, table.Assignments, zone)))])
         {
             Completed = row.State == "done",
+            Removed = row.Entry.Member.RemovedAt is not null,
         })]));
     }
 

@@ -31,13 +31,18 @@ internal static class FinishedAttempts
     private const string OfCourse = $"""SELECT "Id", "LearnerId", "Scope", "SubmittedAt" {Finished} AND "Kind" BETWEEN @p1 AND @p2 AND "Scope" || '.' LIKE @p3""";
 
     // An attempt is handed in when it is submitted, at the same time. Who is no learner, or none any more, is one of few, and left out by the index "IX_ClassMembers_NotLearning".
-    private static readonly string OfAssignment =
+    private static readonly string HandedIn =
         $"""
-        SELECT assigned."AttemptId", assigned."MemberId", assigned."HandedInAt" FROM "AssignedAttempts" AS assigned
+        FROM "AssignedAttempts" AS assigned
         WHERE assigned."AssignmentId" = @p1 AND assigned."HandedInAt" IS NOT NULL AND assigned."MemberId" NOT IN (
             SELECT member."Id" FROM "ClassMembers" AS member
             WHERE member."ClassId" = (SELECT "ClassId" FROM "Assignments" WHERE "Id" = @p1) AND {Enrolments.IsNoLearnerSql})
             AND assigned."MemberId" NOT IN ({UnapprovedMembers.InClassOfAssignment})
+        """;
+
+    private static readonly string OfAssignment =
+        $"""
+        SELECT assigned."AttemptId", assigned."MemberId", assigned."HandedInAt" {HandedIn}
             AND assigned."AttemptId" NOT IN (SELECT "AttemptId" FROM "AssignedAttempts" WHERE "AwaitsMarking")
         """;
 
@@ -46,6 +51,12 @@ internal static class FinishedAttempts
         SELECT attempt."Id", attempt."LearnerId", COALESCE(assigned."AssignmentId", attempt."Id"), attempt."SubmittedAt"
         {AnswerReads.Composed("@p1")}
         """;
+
+    private static readonly string Unmarked = $"""SELECT COUNT(*) {HandedIn} AND assigned."AwaitsMarking" """;
+
+    /// <summary>How many attempts at an assignment are left out because an essay is not marked yet.</summary>
+    public static async ValueTask<int> CountUnmarkedAsync(IReadTransaction database, Guid assignment) =>
+        (await database.QueryAsync(Unmarked, row => (int)row.GetInt64(0), assignment))[0];
 
     /// <summary>All that there are, also those that do not count.</summary>
     public static ValueTask<List<Guid>> IdsAsync(IReadTransaction database) => database.QueryAsync(Ids, row => row.GetGuid(0));

@@ -1,4 +1,5 @@
 using KafkaQuiz.Assessment;
+using KafkaQuiz.Data.Analysis;
 using KafkaQuiz.Data.Attempts;
 using KafkaQuiz.Data.Reading;
 
@@ -75,4 +76,8 @@ public static class AssignedAnswerReads
     /// <summary>What learners earned in the quiz of a chapter, as a share of its points; of a learner several where the class was assigned it more than once.</summary>
     public static ValueTask<List<(Guid Member, Fraction Share)>> ResultsAsync(IReadTransaction database, Guid classId, int chapter) =>
         database.QueryAsync(Results, row => (row.GetGuid(0), Fraction.Parse(row.GetString(1)) / Fraction.Parse(row.GetString(2))), classId, chapter.ToString(provider: null));
+
+    /// <summary>How many attempts at an assignment the statistics leave out because an essay is not marked yet.</summary>
+    public static ValueTask<int> CountUnmarkedAsync(IReadTransaction database, Guid assignment) =>
+        FinishedAttempts.CountUnmarkedAsync(database, assignment);
 }

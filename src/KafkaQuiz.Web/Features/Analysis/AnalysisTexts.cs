@@ -106,6 +106,10 @@ internal static class AnalysisTexts
     /// <summary>How many answers: <c>답 68개</c>.</summary>
     public static string Answers(int n) => T($"응답 {n}개", n == 1 ? "1 answer" : $"{n} answers");
 
+    public static string Unmarked(int submissions) => T(
+        $"서술형 채점이 끝나지 않은 답안 {submissions}건은 분석에서 제외했습니다.",
+        $"The analysis leaves out {Plural(submissions, "submission")} with unmarked essays.");
+
     /// <summary>How many learners: <c>학습자 38명</c>.</summary>
     public static string Learners(int n) => T($"학습자 {n}명", n == 1 ? "1 learner" : $"{n} learners");
 

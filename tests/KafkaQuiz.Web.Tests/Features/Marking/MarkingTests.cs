@@ -85,6 +85,12 @@ public sealed class MarkingTests(MarkingPeople people) : IClassFixture<MarkingPe
         Assert.NotNull((await Instructor.OpenAsync(exam.Class)).QuerySelector("a[href$='/marking']"));
         Assert.Null((await Instructor.OpenAsync($"{exam.Class}/attempts/{attempt}")).QuerySelector(".points"));
         Assert.Equal(0, await CountAnalysedAsync(exam));
+        foreach (string report in (string[])[exam.Class, exam.Assignment])
+        {
+            await Instructor.OpenAsync(report + "/analysis");
+            Assert.Contains("채점이 끝나지 않은 답안 1건", Instructor.Text, StringComparison.Ordinal);
+        }
+
         using var refused = await Instructor.CallAsync(
             HttpMethod.Post, $"/api/v1{exam.Class}/final-grades/finalise", new { blanksAsZero = true });
         var problem = JsonSerializer.Deserialize<JsonElement>(await refused.Content.ReadAsStringAsync(Token));
@@ -96,6 +102,7 @@ public sealed class MarkingTests(MarkingPeople people) : IClassFixture<MarkingPe
         Assert.Equal(100m, cell.GetProperty("result").GetDecimal());
         Assert.Equal(JsonValueKind.Number, row.GetProperty("finalTotal").ValueKind);
         Assert.Equal(1, await CountAnalysedAsync(exam));
+        Assert.Null((await Instructor.OpenAsync(exam.Assignment + "/analysis")).QuerySelector("#unmarked"));
         await Instructor.OpenAsync($"{exam.Assignment}/analysis/{exam.Question}");
         Assert.Equal(HttpStatusCode.OK, Instructor.Status);
 

@@ -44,7 +44,11 @@ internal sealed class AnalyseClass(ClassAccess access, IDatabaseReader database,
             if (one.Kind != AssignmentKind.Lab)
             {
                 var attempts = await answers.OfAssignmentAsync(state, one.Id, rule);
-                works.Add(new(one, attempts, [], []) { StoredAsks = await ReadStoredAsksAsync(state, content, attempts) });
+                works.Add(new(one, attempts, [], [])
+                {
+                    StoredAsks = await ReadStoredAsksAsync(state, content, attempts),
+                    Unmarked = one.Kind == AssignmentKind.Quiz ? await AssignedAnswerReads.CountUnmarkedAsync(state, one.Id) : 0,
+                });
             }
             else
             {
@@ -81,7 +85,7 @@ internal sealed class AnalyseClass(ClassAccess access, IDatabaseReader database,
                         {
                             StoredAsk = work.StoredAsks.GetValueOrDefault(asked.ContentHash),
                         };
-        return new(work.Assignment, marks.Attempts, marks.Whole(), [.. questions], []);
+        return new(work.Assignment, marks.Attempts, marks.Whole(), [.. questions], []) { Unmarked = work.Unmarked };
     }
 
     private static AssignmentFigures OfLab(Answered work, CourseContent content)
@@ -128,5 +132,7 @@ internal sealed class AnalyseClass(ClassAccess access, IDatabaseReader database,
     private sealed record Answered(Assignment Assignment, List<CountedAttempt> Attempts, List<CountedVerdict> Verdicts, List<(Guid Member, Fraction Share)> Results)
     {
         public Dictionary<string, LocalizedText> StoredAsks { get; init; } = [];
+
+        public int Unmarked { get; init; }
     }
 }

@@ -28,7 +28,11 @@ internal static class ClassAnalysisApi
     /// For a lab requested on its own: the correlation of its scores with those of its chapter's quiz, as a percentage.
     /// </param>
     internal sealed record AssignmentFiguresJson(
-        Guid Id, string Title, int Learners, AnalysisApi.WholeJson? Quiz, IReadOnlyList<AskedJson> Questions, IReadOnlyList<AnalysisApi.QuestionJson> Tasks, AnalysisApi.FigureJson WithQuiz);
+        Guid Id, string Title, int Learners, AnalysisApi.WholeJson? Quiz, IReadOnlyList<AskedJson> Questions, IReadOnlyList<AnalysisApi.QuestionJson> Tasks, AnalysisApi.FigureJson WithQuiz)
+    {
+        /// <summary>Number of submissions that are left out because an essay is not marked yet.</summary>
+        public int Unmarked { get; init; }
+    }
 
     /// <param name="Id">Full id.</param>
     /// <param name="Version">Content hash of the question version that was shown.</param>
@@ -48,7 +52,10 @@ internal static class ClassAnalysisApi
                 question.Id, question.ContentHash, AnalysisApi.ItemJson.Of(question.Item)!, AnalysisApi.Name(question.Finding), AnalysisTexts.Advice(question.Item, question.Finding)))],
             [.. one.Tasks.Select(task => new AnalysisApi.QuestionJson(
                 task.Id, AnalysisApi.ItemJson.Of(task.Item), AnalysisApi.Name(task.Finding), AnalysisTexts.AdviceOnTask(task.Item, task.Finding)))],
-            AnalysisApi.FigureJson.Of(one.WithQuiz)))]);
+            AnalysisApi.FigureJson.Of(one.WithQuiz))
+        {
+            Unmarked = one.Unmarked,
+        })]);
     }
 
     private static async Task<Results<Ok<AnalysisApi.QuestionReportJson>, NotFound, ProblemHttpResult>> QuestionAsync(

@@ -22,6 +22,9 @@ public sealed record ClassFigures(ClassSeat Seat, IReadOnlyList<AssignmentFigure
 public sealed record AssignmentFigures(
     Assignment Assignment, int Learners, QuizStatistics? Quiz, IReadOnlyList<AskedQuestion> Questions, IReadOnlyList<TaskFigures> Tasks)
 {
+    /// <summary>How many submissions are left out because an essay is not marked yet.</summary>
+    public int Unmarked { get; init; }
+
     /// <summary>Of a lab: the verdicts that count, the oldest first.</summary>
     public IReadOnlyList<LearnerVerdict> Verdicts { get; init; } = [];
 

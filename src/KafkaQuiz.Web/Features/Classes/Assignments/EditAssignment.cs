@@ -89,8 +89,11 @@ internal sealed class EditAssignment(
             if (await guard.FindObjectionAsync(assignment, cancellationToken) is { } objection) return new FormErrors("", objection);
         }
 
-        return await Untouched(id).ExecuteDeleteAsync(cancellationToken) == 1 ? assignment : new FormErrors("", T(
-            "이미 시작한 학습자가 있어 삭제할 수 없습니다. 성적에서 빼려면 비중을 0으로 바꾸세요.", "Learners have already started this assignment, so it cannot be deleted. Set its weight to 0 to exclude it from the grades."));
+        var deletable = await UnusedAssignments.FindAsync(database, assignment, cancellationToken);
+        return await deletable.ExecuteDeleteAsync(cancellationToken) == 1 ? assignment : new FormErrors("", T(
+            "이미 시작한 학습자가 있거나 점수나 코멘트가 입력되어 있어 삭제할 수 없습니다. 성적에서 빼려면 비중을 0으로 바꾸세요.",
+            "Learners have already started this assignment or received a grade or comment, so it cannot be deleted. "
+            + "Set its weight to 0 to exclude it from the grades."));
     }
 
     /// <summary>

@@ -97,15 +97,16 @@ public sealed class ScheduleTests(ClassPeople people) : IClassFixture<ClassPeopl
         var term = await GradedClass.CreateAsync(people);
         var now = DateTimeOffset.FromUnixTimeSeconds(people.Site.Time.GetUtcNow().ToUnixTimeSeconds());
         var (opensAt, dueAt) = (now.AddHours(-3), now.AddHours(state is "open" or "draft" ? 5 : -1));
-        var created = await term.CallAsync(HttpMethod.Post, "/assignments", new { what = "quiz:5", opensAt, dueAt, draft = state == "draft" });
-        var id = created.GetProperty("id").GetGuid();
+        var settings = new { what = "quiz:5", opensAt, dueAt, draft = state == "draft" };
+        var id = (await term.CallAsync(HttpMethod.Post, "/assignments", settings)).GetProperty("id").GetGuid();
         if (state == "extended")
             await term.CallAsync(HttpMethod.Put, $"/assignments/{id}/members/{term.Member(Who.Classmate)}", new { dueAt = now.AddDays(1) });
         if (!moves) await term.CallAsync(HttpMethod.Post, $"/assignments/{id}/start", who: Who.Classmate);
 
         var openingDay = DateOnly.FromDateTime(opensAt.ToOffset(TimeSpan.FromHours(9)).DateTime);
         var preview = await Instructor.OpenAsync($"{term.Address}/schedule/shift?from={openingDay:O}&days=7");
-        Assert.Equal(moves, preview.QuerySelectorAll("td[data-label=시작]").Any(cell => cell.TextContent.Contains('→', StringComparison.Ordinal)));
+        var openings = preview.QuerySelectorAll("td[data-label=시작]");
+        Assert.Equal(moves, openings.Any(cell => cell.TextContent.Contains('→', StringComparison.Ordinal)));
         await Instructor.SubmitAsync(term.Address + "/schedule/shift");
 
         var shifted = (await AssignmentsAsync(term.Made.Class.Id)).Single(found => found.Id == id);

@@ -105,7 +105,8 @@ public abstract class StaffCompletionTests(ClassPeople people)
             string query = $"?of=classes&class={term.Made.Class.Id}";
             var found = await ExamRoom.CallAsync(term.Instructor, HttpMethod.Get, $"/api/v1/completions{query}&search={number}");
             var rate = (await ExamRoom.CallAsync(term.Instructor, HttpMethod.Get, "/api/v1/completions/departments" + query))[0];
-            return (found.GetProperty("total").GetInt32(), rate.GetProperty("learners").GetInt32(), rate.GetProperty("completed").GetInt32());
+            int total = found.GetProperty("total").GetInt32();
+            return (total, rate.GetProperty("learners").GetInt32(), rate.GetProperty("completed").GetInt32());
         }
     }
 

@@ -21,10 +21,11 @@ internal static class UnusedAssignments
             .Select(member => member.Id);
         var results = database.Set<AssignmentStanding>()
             .Where(standing => standing.AssignmentId == id && learners.Contains(standing.MemberId))
-            .Where(standing => standing.HandedInAt != null || standing.Earned != null || standing.Given != null || standing.Comment != "");
+            .Where(standing => standing.HandedInAt != null || standing.ExamHandedInAt != null
+                || standing.Earned != null || standing.Given != null || standing.Comment != "");
         var history = database.Set<GradeChange>()
             .Where(change => change.AssignmentId == id && learners.Contains(change.MemberId))
-            .Where(change => change.Earned != null || change.Given != null || change.Kind == GradeChangeKind.HandedInEarly);
+            .Where(change => change.Earned != null || change.Given != null);
 
         // A practical exam has no result until its learner earns points.
         List<Guid> examSessions = assignment.IsPracticalExam()

@@ -63,7 +63,7 @@ internal sealed record LmsResult(decimal? Points, DateTimeOffset Timestamp, Date
     /// <summary>The column's maximum when the score arrived, if it has changed since.</summary>
     public decimal? EarlierMaximum { get; init; }
 
-    /// <summary>A teacher's excuse in Canvas. The result service shows only that there is no score, and the next score removes it.</summary>
+    /// <summary>A teacher's excuse in Canvas. Its result has no score, and the next score removes it.</summary>
     public bool IsExcused { get; init; }
 }
 
@@ -94,7 +94,11 @@ internal sealed class LmsLineItem
     public void Rescale(decimal maximum)
     {
         foreach (var (subject, result) in Results)
-            Results[subject] = result with { Points = result.Points * maximum / Maximum, EarlierMaximum = result.EarlierMaximum ?? Maximum };
+        {
+            decimal? points = result.Points * maximum / Maximum;
+            Results[subject] = result with { Points = points, EarlierMaximum = result.EarlierMaximum ?? Maximum };
+        }
+
         Maximum = maximum;
     }
 }

@@ -247,7 +247,8 @@ internal sealed partial class TestLms
     private LmsLineItem LineItemOf(HttpContext http)
     {
         int id = int.Parse((string)http.Request.RouteValues["item"]!, CultureInfo.InvariantCulture);
-        return CourseOf(http).LineItems.GetValueOrDefault(id) ?? throw new LmsRefusalException(404, "The specified resource does not exist.");
+        return CourseOf(http).LineItems.GetValueOrDefault(id)
+            ?? throw new LmsRefusalException(404, "The specified resource does not exist.");
     }
 
     /// <summary>Moodle compares the whole header with its media type.</summary>

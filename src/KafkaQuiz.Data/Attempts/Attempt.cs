@@ -1,3 +1,5 @@
+using KafkaQuiz.Data.Classes;
+
 namespace KafkaQuiz.Data.Attempts;
 
 /// <summary>One learner's run through some questions. What was asked never changes after the start; answers and grades only grow.</summary>
@@ -40,7 +42,7 @@ public sealed class Attempt
     public string MaxPoints { get; set; } = "";
 
     /// <summary>The release level of its assignment when the attempt was detached from it; null for everything.</summary>
-    public int? ReleaseLevel { get; set; }
+    public ReleaseLevel? ReleaseLevel { get; set; }
 }
 
 /// <summary>What an attempt asks.</summary>

@@ -1,3 +1,4 @@
+using System.Data.Common;
 using KafkaQuiz.Data.Reading;
 
 namespace KafkaQuiz.Data.Classes;
@@ -21,6 +22,9 @@ public sealed record AssignedPlace(Guid ClassId, Guid AssignmentId, DateTimeOffs
     /// <inheritdoc cref="Assignment.ReleaseAt"/>
     public DateTimeOffset? ReleaseAt { get; init; }
 
+    /// <summary>How much the release shows; whoever teaches the class sees everything.</summary>
+    public ReleaseLevel ReleaseLevel { get; init; } = ReleaseLevel.Keys;
+
     /// <inheritdoc cref="AssignedAttempt.HeldBack"/>
     public bool IsStillToTell { get; init; }
 
@@ -35,7 +39,7 @@ public sealed record AssignedPlace(Guid ClassId, Guid AssignmentId, DateTimeOffs
         """
         SELECT assignment."ClassId", assignment."Id", assignment."DueAt", standing."DueAt", assigned."ClosesAt",
             standing."MoreMinutes", assignment."Title", assignment."Minutes", assignment."Release", assignment."ReleaseAt", member."Role",
-            assigned."HeldBack", assigned."AwaitsMarking"
+            assigned."HeldBack", assigned."AwaitsMarking", assignment."ReleaseLevel"
         FROM "AssignedAttempts" AS assigned
         JOIN "Assignments" AS assignment ON assignment."Id" = assigned."AssignmentId"
         LEFT JOIN "ClassMembers" AS member ON member."Id" = assigned."MemberId"
@@ -48,10 +52,13 @@ public sealed record AssignedPlace(Guid ClassId, Guid AssignmentId, DateTimeOffs
         {
             Title = row.GetString(6),
             IsTimed = row.GetInt32(7) > 0,
-            Release = row.IsDBNull(10) || row.GetInt32(10) == (int)ClassRole.Learner ? (ResultRelease)row.GetInt32(8) : ResultRelease.AtOnce,
+            Release = IsOfLearner(row) ? (ResultRelease)row.GetInt32(8) : ResultRelease.AtOnce,
             ReleaseAt = row.GetInstantOrNull(9),
+            ReleaseLevel = IsOfLearner(row) && !row.IsDBNull(13) ? (ReleaseLevel)row.GetInt32(13) : ReleaseLevel.Keys,
             IsStillToTell = row.GetBoolean(11),
             AwaitsMarking = row.GetBoolean(12),
         },
         attempt) is [var place] ? place : null;
+
+    private static bool IsOfLearner(DbDataReader row) => row.IsDBNull(10) || row.GetInt32(10) == (int)ClassRole.Learner;
 }

@@ -100,7 +100,7 @@ public sealed class Assignment
     public bool IsDraft { get; set; }
 
     /// <summary>How much of an attempt a release shows to its learner; null for everything.</summary>
-    public int? ReleaseLevel { get; set; }
+    public ReleaseLevel? ReleaseLevel { get; set; }
 
     /// <summary>The start of the first attempt, if that attempt was erased. Regrades need to know it; it is never shown.</summary>
     public DateTimeOffset? ErasedAttemptStartedAt { get; set; }

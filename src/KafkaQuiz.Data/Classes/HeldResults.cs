@@ -15,14 +15,24 @@ public static class HeldResults
     /// <summary>The rule, with the server's time as second parameter.</summary>
     private static readonly string AreHeld = $"""member."Role" = 0 AND {WithheldAssignments.Condition("@p2")}""";
 
+    // A cheap superset of the released exams that the member can still sit. PendingExams decides.
+    private const string MayBeMakeUp =
+        """
+        assignment."Questions" <> '' AND (
+            (assignment."Release" <> 0 AND (assignment."ClosesAt" IS NULL OR assignment."ClosesAt" > @p2))
+            OR (assignment."ClosesAt" <= @p2 AND EXISTS (
+                SELECT 1 FROM "AssignmentStandings" AS standing
+                WHERE standing."AssignmentId" = assignment."Id" AND standing."MemberId" = member."Id" AND standing."ClosesAt" > @p2)))
+        """;
+
     private static readonly string HeldOrTimedQuizzes =
         $"""
         SELECT assignment."Questions", assignment."OpensAt", assignment."Release", assignment."ReleaseAt", member."RemovedAt",
-            member."Id", member."ClassId"
+            member."Id", member."ClassId", CASE WHEN {MayBeMakeUp} THEN 1 ELSE 0 END
         FROM "ClassMembers" AS member
         JOIN "Classes" AS class ON class."Id" = member."ClassId" AND class."ArchivedAt" IS NULL
         JOIN "Assignments" AS assignment ON assignment."ClassId" = class."Id" AND {PublishedAssignments.Rule}
-        WHERE member."UserId" = @p1 AND ({AreHeld} OR (member."Role" = 0 AND assignment."Minutes" > 0))
+        WHERE member."UserId" = @p1 AND ({AreHeld} OR (member."Role" = 0 AND (assignment."Minutes" > 0 OR {MayBeMakeUp})))
         """;
 
     // The member is a parameter, not a join: PostgreSQL would read the attempts of the whole class to find one learner's.
@@ -64,7 +74,7 @@ public static class HeldResults
     /// <summary>
     /// Questions whose answers somebody may not see in any role, because they sit the exam themselves: those of their own exam
     /// that runs, those of their own attempts whose results are held back, and those that an instructor picked for such a quiz
-    /// of theirs that is open. An archived class holds back none.
+    /// of theirs that is open, or that they can still sit after its release. An archived class holds back none.
     /// </summary>
     /// <param name="database">Where.</param>
     /// <param name="learner">Who.</param>
@@ -80,12 +90,19 @@ public static class HeldResults
                 IsOpen: !(row.GetInstantOrNull(1) > now) && ((ResultRelease)row.GetInt32(2)).Holds(row.GetInstantOrNull(3), now)
                     && Enrolments.IsInForce(row.GetInstantOrNull(4)),
                 Member: row.GetGuid(5),
-                Class: row.GetGuid(6)),
+                Class: row.GetGuid(6),
+                MayBeMakeUp: row.GetInt32(7) == 1),
             learner, now);
         if (quizzes.Count == 0) return None;
 
         var picked = quizzes.Where(quiz => quiz.IsOpen).SelectMany(quiz => QuizPlan.Read(quiz.Plan).Picked);
         var questions = picked.ToHashSet(StringComparer.Ordinal);
+        if (quizzes.Exists(quiz => quiz.MayBeMakeUp && !quiz.IsOpen && QuizPlan.Read(quiz.Plan).Picked.Count > 0))
+        {
+            var exams = await PendingExams.StillToSitAsync(database, learner, now);
+            questions.UnionWith(exams.Where(exam => !exam.ShowsOwnResults).SelectMany(exam => exam.Plan.Picked));
+        }
+
         foreach (var (member, classId) in quizzes.Select(quiz => (quiz.Member, quiz.Class)).Distinct())
             questions.UnionWith(await database.QueryAsync(QuestionsOfHeldAttempts, row => row.GetString(0), member, now, attempt, classId));
         return questions;

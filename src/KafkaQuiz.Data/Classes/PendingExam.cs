@@ -12,6 +12,9 @@ public sealed record PendingExam(Guid Id, Guid ClassId, bool IsDraft, QuizPlan P
     /// <summary>It has opened and shows results at once, so it hides keys only in other assignments.</summary>
     public bool ShowsOwnResults { get; init; }
 
+    /// <summary>It is pending only because its keys are not released, so it hides nothing in results without keys.</summary>
+    public bool HidesOnlyKeys { get; init; }
+
     /// <summary>Whether the result of an assignment must hide a question for the sake of this exam.</summary>
     public bool Hides(string question, Guid assignmentId) => !IsDraft && !(ShowsOwnResults && Id == assignmentId) && MayAsk(question);
 

@@ -8,7 +8,8 @@ namespace KafkaQuiz.Data.Classes;
 /// <summary>
 /// Finds the exams that <see cref="QuestionAvailability"/> protects. A composed quiz with delayed results is pending until its
 /// release. One that shows results at once is an exam if it has a time limit or an access code. It is pending for everybody until it
-/// opens. Then those who have sat it know its keys, so it stays pending only for draws and for each learner who can still sit it.
+/// opens. Then those who have sat it know its keys, so it stays pending only for draws. Whatever was released, an exam is pending for
+/// each learner who can still sit it, and for the results of other assignments while its <see cref="ReleaseLevel"/> leaves out the keys.
 /// </summary>
 public static class PendingExams
 {
@@ -17,18 +18,25 @@ public static class PendingExams
 
     private const string IsExamSql = """(assignment."Minutes" > 0 OR assignment."AccessCode" <> '')""";
 
+    private const string IsExamOrDelayed = $"""({IsExamSql} OR assignment."Release" <> 0)""";
+
     private const string HasNotOpened = """assignment."OpensAt" > @p2""";
 
     private const string HasNotClosed = """(assignment."ClosesAt" IS NULL OR assignment."ClosesAt" > @p2)""";
+
+    private static readonly string WithholdsKeys = $"""({IsExamOrDelayed} AND assignment."ReleaseLevel" < {(int)ReleaseLevel.Keys})""";
+
+    private static string IsUnreleased(string isSecret) => $"({WithheldAssignments.Condition("@p2")} OR ({IsExamSql} AND {isSecret}))";
 
     // @p1 is the viewer, from whom the exams that they teach hide nothing, and @p2 is the time.
     // CROSS JOIN keeps SQLite at this order, so the assignments of archived classes are never read.
     private static string Pending(string isSecret) =>
         $"""
-        SELECT assignment."Id", assignment."ClassId", assignment."IsDraft", assignment."Questions", assignment."ClosesAt"
+        SELECT assignment."Id", assignment."ClassId", assignment."IsDraft", assignment."Questions", assignment."ClosesAt",
+            CASE WHEN {IsUnreleased(isSecret)} THEN 0 ELSE 1 END
         FROM "Classes" AS class CROSS JOIN "Assignments" AS assignment
         WHERE class."ArchivedAt" IS NULL AND assignment."ClassId" = class."Id" AND assignment."Questions" <> ''
-            AND ({WithheldAssignments.Condition("@p2")} OR ({IsExamSql} AND {isSecret}))
+            AND ({IsUnreleased(isSecret)} OR {WithholdsKeys})
             AND NOT EXISTS (
                 SELECT 1 FROM "ClassMembers" AS member
                 WHERE member."ClassId" = class."Id" AND member."UserId" = @p1 AND {Enrolments.IsStaffSql})
@@ -56,7 +64,7 @@ public static class PendingExams
 
     private static readonly string OfExaminee =
         $"""
-        {Pending(HasNotOpened)} AND {PublishedAssignments.Rule} AND class."Id" IN (
+        {Pending(HasNotOpened)} AND {IsUnreleased(HasNotOpened)} AND {PublishedAssignments.Rule} AND class."Id" IN (
             SELECT member."ClassId" FROM "ClassMembers" AS member WHERE member."UserId" = @p1 AND {Enrolments.IsLearnerSql})
         """;
 
@@ -64,22 +72,21 @@ public static class PendingExams
 
     private static readonly (string OfSameInstructors, string OfBank) ForDraws = (OfSameInstructors(HasNotClosed), OfBank(HasNotClosed));
 
-    // The learner has an attempt left or in progress. Without a limit, one submitted attempt has shown them what the exam reveals.
     private static readonly string OpenedForExaminee =
         $"""
         SELECT assignment."Id", assignment."ClassId", assignment."IsDraft", assignment."Questions", assignment."ClosesAt",
             assignment."AudienceGroup", assignment."AudienceTeam", member."GroupName", member."Team",
-            standing."ClosesAt", COALESCE(standing."MoreMinutes", 0)
+            standing."ClosesAt", COALESCE(standing."MoreMinutes", 0), COALESCE(standing."MoreAttempts", 0),
+            assignment."Attempts", assignment."Release", (
+                SELECT COUNT(assigned."HandedInAt") FROM "AssignedAttempts" AS assigned
+                WHERE assigned."AssignmentId" = assignment."Id" AND assigned."MemberId" = member."Id")
         FROM "ClassMembers" AS member
         JOIN "Classes" AS class ON class."Id" = member."ClassId" AND class."ArchivedAt" IS NULL AND class."FinalisedAt" IS NULL
         JOIN "Assignments" AS assignment ON assignment."ClassId" = class."Id"
         LEFT JOIN "AssignmentStandings" AS standing ON standing."AssignmentId" = assignment."Id" AND standing."MemberId" = member."Id"
         WHERE member."UserId" = @p1 AND {Enrolments.IsLearnerSql} AND assignment."Questions" <> '' AND {PublishedAssignments.Rule}
-            AND {IsExamSql} AND assignment."Release" = {(int)ResultRelease.AtOnce}
-            AND (assignment."OpensAt" IS NULL OR assignment."OpensAt" <= @p2)
-            AND CASE WHEN assignment."Attempts" = 0 THEN 1 ELSE assignment."Attempts" + COALESCE(standing."MoreAttempts", 0) END > (
-                SELECT COUNT(assigned."HandedInAt") FROM "AssignedAttempts" AS assigned
-                WHERE assigned."AssignmentId" = assignment."Id" AND assigned."MemberId" = member."Id")
+            AND {IsExamOrDelayed} AND (assignment."OpensAt" IS NULL OR assignment."OpensAt" <= @p2)
+            AND ({HasNotClosed} OR standing."ClosesAt" > @p2 OR standing."MoreMinutes" > 0)
         """;
 
     /// <summary>A time limit or an access code makes an assignment an exam. <see cref="IsExamSql"/> is the same for queries.</summary>
@@ -103,22 +110,23 @@ public static class PendingExams
         var latestOpening = now + OtherClassLeadTime;
         string[] banks = [.. references.Where(OwnQuestion.IsOwn).Select(OwnQuestion.GetBankKey).Distinct()];
         var (ofSameInstructors, ofBank) = viewer == Guid.Empty ? ForDraws : ForKeys;
-        var found = new List<Assignment>[banks.Length + 1];
+        var found = new List<(Assignment Exam, bool HidesOnlyKeys)>[banks.Length + 1];
         List<PendingExam> exams = [];
         List<Func<ValueTask>> queries =
-            [async () => found[^1] = await database.QueryAsync(ofSameInstructors, ReadRow, viewer, now, classId, latestOpening)];
+            [async () => found[^1] = await database.QueryAsync(ofSameInstructors, ReadFound, viewer, now, classId, latestOpening)];
         if (viewer != Guid.Empty) queries.Add(async () => exams = await StillToSitAsync(database, viewer, now));
         foreach (var (index, bank) in banks.Index())
         {
             string pattern = $"%{bank}%";
-            queries.Add(async () => found[index] = await database.QueryAsync(ofBank, ReadRow, viewer, now, bank, latestOpening, pattern));
+            queries.Add(async () => found[index] = await database.QueryAsync(ofBank, ReadFound, viewer, now, bank, latestOpening, pattern));
         }
 
         await database.RunBatchAsync(queries);
 
-        foreach (var exam in found.SelectMany(rows => rows).DistinctBy(exam => exam.Id))
+        foreach (var (exam, hidesOnlyKeys) in found.SelectMany(rows => rows).DistinctBy(row => row.Exam.Id))
         {
-            if (exam.ClassId == classId || await OpenExams.IsOpenForAnybodyAsync(database, exam, now)) exams.Add(ToExam(exam));
+            if (exam.ClassId == classId || await OpenExams.IsOpenForAnybodyAsync(database, exam, now))
+                exams.Add(ToExam(exam) with { HidesOnlyKeys = hidesOnlyKeys });
         }
 
         return exams;
@@ -133,23 +141,39 @@ public static class PendingExams
         return [.. secret.Select(ToExam), .. opened];
     }
 
-    /// <summary>The opened exams with immediate results that the user can still sit.</summary>
-    private static async ValueTask<List<PendingExam>> StillToSitAsync(IReadTransaction database, Guid user, DateTimeOffset now)
+    /// <summary>The opened exams, released or not, that the user can still sit.</summary>
+    internal static async ValueTask<List<PendingExam>> StillToSitAsync(IReadTransaction database, Guid user, DateTimeOffset now)
     {
-        var opened = await database.QueryAsync(
-            OpenedForExaminee,
-            row =>
-            {
-                var exam = ReadRow(row);
-                (exam.AudienceGroup, exam.AudienceTeam) = (row.GetString(5), row.GetString(6));
-                var member = new ClassMember { Role = ClassRole.Learner, GroupName = row.GetString(7), Team = row.GetString(8) };
-                var standing = new AssignmentStanding { ClosesAt = row.GetInstantOrNull(9), MoreMinutes = row.GetInt32(10) };
-                return (Exam: exam, MaySit: exam.IsFor(member) && !AssignmentTimes.Of(exam, standing).IsOver(now));
-            },
-            user,
-            now);
-        return [.. opened.Where(found => found.MaySit).Select(found => ToExam(found.Exam) with { ShowsOwnResults = true })];
+        var opened = await database.QueryAsync(OpenedForExaminee, row => ReadIfStillToSit(row, now), user, now);
+        return [.. opened.OfType<PendingExam>()];
     }
+
+    private static PendingExam? ReadIfStillToSit(DbDataReader row, DateTimeOffset now)
+    {
+        var exam = ReadRow(row);
+        (exam.AudienceGroup, exam.AudienceTeam) = (row.GetString(5), row.GetString(6));
+        var member = new ClassMember { Role = ClassRole.Learner, GroupName = row.GetString(7), Team = row.GetString(8) };
+        var standing = new AssignmentStanding
+        {
+            ClosesAt = row.GetInstantOrNull(9),
+            MoreMinutes = row.GetInt32(10),
+            MoreAttempts = row.GetInt32(11),
+        };
+        (exam.Attempts, exam.Release) = (row.GetInt32(12), (ResultRelease)row.GetInt32(13));
+        long submitted = row.GetInt64(14);
+        if (!exam.IsFor(member) || AssignmentTimes.Of(exam, standing).IsOver(now)) return null;
+
+        // Without a limit, one submitted attempt has shown them what the exam reveals, unless it is open for them alone.
+        bool isExtended = exam.ClosesAt <= now;
+        bool hasAttemptLeft = exam.Attempts > 0 ? submitted < exam.Attempts + standing.MoreAttempts : submitted == 0 || isExtended;
+        if (!hasAttemptLeft) return null;
+
+        // The instructor chose to show keys between the planned attempts. A make-up is not one of those.
+        bool isMakeUp = isExtended || standing.MoreAttempts > 0;
+        return ToExam(exam) with { ShowsOwnResults = exam.Release == ResultRelease.AtOnce && !isMakeUp };
+    }
+
+    private static (Assignment Exam, bool HidesOnlyKeys) ReadFound(DbDataReader row) => (ReadRow(row), row.GetInt32(5) == 1);
 
     private static Assignment ReadRow(DbDataReader row) => new()
     {

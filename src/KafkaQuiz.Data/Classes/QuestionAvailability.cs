@@ -43,14 +43,20 @@ public static class QuestionAvailability
         HiddenInClassWorkAsync(database, learner, classId, assignmentId: Guid.Empty, questions, now);
 
     /// <summary>The same for the result of one assignment, which may be such an exam itself.</summary>
+    public static ValueTask<HashSet<string>> HiddenInClassWorkAsync(
+        IReadTransaction database, Guid learner, Guid classId, Guid assignmentId, IReadOnlyCollection<string> questions, DateTimeOffset now) =>
+        HiddenInClassWorkAsync(database, learner, new AssignedPlace(classId, assignmentId, DueAt: null, ClosesAt: null), questions, now);
+
+    /// <summary>The same for an attempt, by how much its own release shows.</summary>
     public static async ValueTask<HashSet<string>> HiddenInClassWorkAsync(
-        IReadTransaction database, Guid learner, Guid classId, Guid assignmentId, IReadOnlyCollection<string> questions, DateTimeOffset now)
+        IReadTransaction database, Guid learner, AssignedPlace place, IReadOnlyCollection<string> questions, DateTimeOffset now)
     {
-        var exams = await PendingExams.ForClassAsync(database, classId, questions, learner, now);
-        return [.. questions.Where(question => exams.Exists(exam => exam.Hides(question, assignmentId)))];
+        var exams = await PendingExams.ForClassAsync(database, place.ClassId, questions, learner, now);
+        if (place.ReleaseLevel < ReleaseLevel.Keys) exams.RemoveAll(exam => exam.HidesOnlyKeys);
+        return [.. questions.Where(question => exams.Exists(exam => exam.Hides(question, place.AssignmentId)))];
     }
 
-    /// <summary>Both rules for all of a learner's attempts: whether an attempt, by its id, hides a question.</summary>
+    /// <summary>Both rules for all of a learner's attempts: whether an attempt, by its id, hides even the points of a question.</summary>
     public static async ValueTask<Func<Guid, string, bool>> HiddenInAttemptsAsync(
         IReadTransaction database, Guid learner, DateTimeOffset now)
     {
@@ -63,6 +69,7 @@ public static class QuestionAvailability
         foreach (var ofClass in items.GroupBy(item => item.Class))
         {
             var exams = await PendingExams.ForClassAsync(database, ofClass.Key, ofClass.Select(item => item.Question), learner, now);
+            exams.RemoveAll(exam => exam.HidesOnlyKeys);
             var hidden = ofClass.Where(item => exams.Exists(exam => exam.Hides(item.Question, item.Assignment)));
             inClassWork.UnionWith(hidden.Select(item => (item.Attempt, item.Question)));
         }

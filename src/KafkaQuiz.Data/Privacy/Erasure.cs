@@ -178,6 +178,7 @@ public static class Erasure
         foreach (var held in await attempts.Where(attempt => attempt.HeldBack && attempt.HandedInAt != null).Select(attempt => attempt.AttemptId).ToListAsync(cancellationToken))
             await HeldResults.TellAsync(statements, held);
         await database.Set<RegradeRequest>().Where(request => attempts.Any(attempt => attempt.AttemptId == request.AttemptId)).ExecuteDeleteAsync(cancellationToken);
+        await ReleaseLevels.KeepAsync(database, attempts, cancellationToken);
         await attempts.ExecuteDeleteAsync(cancellationToken);
     }
 

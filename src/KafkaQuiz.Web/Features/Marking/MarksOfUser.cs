@@ -15,10 +15,12 @@ internal sealed class MarksOfUser(KafkaQuizDbContext database, TimeProvider time
     public async Task<object> ExportAsync(Guid user, CancellationToken cancellationToken)
     {
         var held = HeldResults.AttemptsOf(database, time.GetUtcNow());
+        var withoutKeys = ReleaseLevels.AttemptsBelow(database, user, ReleaseLevel.Keys);
         var marks = await (
             from mark in database.Set<EssayMark>().AsNoTracking()
             join attempt in database.Set<Attempt>() on mark.AttemptId equals attempt.Id
             where attempt.LearnerId == user && attempt.SubmittedAt != null && !held.Contains(attempt.Id)
+            where !withoutKeys.Contains(attempt.Id)
             orderby attempt.StartedAt, mark.Position
             select mark).ToListAsync(cancellationToken);
         return marks.ConvertAll(mark => new

@@ -40,8 +40,7 @@ internal sealed class AttemptReader(IDatabaseReader database, CurrentCourse cour
         if (place is not null && !place.HoldsResults(now))
         {
             var questions = items.ConvertAll(item => item.QuestionId);
-            var hidden = await QuestionAvailability.HiddenInClassWorkAsync(
-                state, learner, place.ClassId, place.AssignmentId, questions, now);
+            var hidden = await QuestionAvailability.HiddenInClassWorkAsync(state, learner, place, questions, now);
             hidden.UnionWith(withheld);
             withheld = hidden;
         }
@@ -64,6 +63,7 @@ internal sealed class AttemptReader(IDatabaseReader database, CurrentCourse cour
         {
             Assigned = place,
             IsHeldBack = place?.HoldsResults(now) == true,
+            Level = place?.ReleaseLevel ?? attempt.ReleaseLevel ?? ReleaseLevel.Keys,
             Withheld = withheld,
             Requests = place is null || attempt.SubmittedAt is null ? [] : await RegradeLookups.RequestsAsync(state, id),
         };

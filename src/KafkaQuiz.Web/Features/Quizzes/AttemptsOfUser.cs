@@ -40,6 +40,8 @@ internal sealed class AttemptsOfUser(KafkaQuizDbContext database, IDatabaseReade
         // Of an exam that was opened again nothing is told before it is handed in once more.
         held.AddRange(attempts.Where(attempt => attempt is { SubmittedAt: null, Feedback: FeedbackTiming.End }).Select(attempt => attempt.Id));
         grades.RemoveAll(grade => held.Contains(grade.AttemptId) || secret.Contains((grade.AttemptId, grade.Position)));
+        var scoreOnly = await ReleaseLevels.AttemptsBelow(database, user, ReleaseLevel.Answers).ToHashSetAsync(cancellationToken);
+        grades.RemoveAll(grade => scoreOnly.Contains(grade.AttemptId));
         foreach (var attempt in attempts.Where(attempt => held.Contains(attempt.Id))) attempt.Points = null;
         var (itemsOf, gradesOf) = (items.ToLookup(item => item.AttemptId), grades.ToLookup(grade => grade.AttemptId));
         return attempts.Select(attempt => new

@@ -15,8 +15,8 @@ namespace KafkaQuiz.Web.Features.Quizzes;
 internal sealed class ExamineeKeys(IDatabaseReader database, TimeProvider time)
 {
     public static string Refusal => T(
-        "본인이 응시하는 시험에 나오는 문제입니다. 그 시험의 결과가 공개된 뒤에 볼 수 있습니다.",
-        "This question is in an exam that you are taking. You can see it once the results of that exam are released.");
+        "본인이 응시하는 시험에 나오는 문제입니다. 그 시험을 마치고 결과가 공개된 뒤에 볼 수 있습니다.",
+        "This question is in an exam that you are taking. You can see it once you have finished it and its results are released.");
 
     /// <summary>The ids of the questions whose keys the user may not see now.</summary>
     public ValueTask<IReadOnlySet<string>> WithheldAsync(ClaimsPrincipal user, CancellationToken cancellationToken) =>

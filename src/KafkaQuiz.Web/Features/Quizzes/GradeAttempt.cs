@@ -66,7 +66,9 @@ internal sealed class GradeAttempt(
                 cancellationToken);
             // The write has decided whether the attempt now waits for a marker, and which decisions apply.
             bool hasDecisions = stored.Grades.Count > grading.Grades.Count;
-            if (outcome == GradeOutcome.Done && (hasDecisions || grading.Grades.Any(grade => grade.IsPending)))
+            // The last attempt at a make-up exam ends the hiding of that exam's own questions.
+            bool mayRevealKeys = submit && attempt is { Assigned: not null, IsHeldBack: false } && attempt.Items.Any(attempt.IsWithheld);
+            if (outcome == GradeOutcome.Done && (hasDecisions || mayRevealKeys || grading.Grades.Any(grade => grade.IsPending)))
                 return (outcome, await reader.FindAsync(learner, id, cancellationToken));
             if (outcome == GradeOutcome.Done) return (outcome, After(attempt, grading, now));
             if (outcome == GradeOutcome.NotFound || (outcome == GradeOutcome.Changed && tried == Tries)) return (outcome, attempt);

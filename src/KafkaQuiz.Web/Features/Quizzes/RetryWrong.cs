@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using KafkaQuiz.Assessment;
 using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Data.Attempts;
+using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Features.Course;
 using static KafkaQuiz.Web.Languages.Language;
@@ -19,6 +20,12 @@ internal sealed class RetryWrong(AttemptReader reader, StartAttempt start, Curre
             return StartAttempt.Result.Refuse(T("아직 제출하지 않은 시도입니다. 먼저 제출해 주세요.", "This attempt has not been submitted yet. Submit it first."));
         if (attempt.IsHeldBack)
             return StartAttempt.Result.Refuse(T("아직 결과가 공개되지 않은 퀴즈입니다. 공개된 뒤에 다시 풀 수 있습니다.", "The results of this quiz have not been released yet. You can retry it once they are."));
+        if (attempt.Level != ReleaseLevel.Keys)
+        {
+            return StartAttempt.Result.Refuse(T(
+                "정답이 공개되지 않은 퀴즈는 다시 풀 수 없습니다.", "You cannot retry a quiz whose correct answers have not been released."));
+        }
+
         var content = course.Content;
         ulong seed = BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong)));
         var asked = await database.ReadAsync(state => AskedBefore.OfAsync(state, learner, attempt.Attempt.Scope), cancellationToken);

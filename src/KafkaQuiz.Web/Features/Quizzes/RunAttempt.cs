@@ -18,6 +18,9 @@ public sealed record RunAttempt(Attempt Attempt, IReadOnlyList<RunItem> Items, i
     /// <summary>Whether what came of it may not be told yet, though it is submitted.</summary>
     public bool IsHeldBack { get; init; }
 
+    /// <summary>How much of it the learner sees once it is released.</summary>
+    public ReleaseLevel Level { get; init; } = ReleaseLevel.Keys;
+
     /// <summary>Ids of questions whose answers may not be told now, because the learner is asked them elsewhere: in an exam.</summary>
     public IReadOnlySet<string> Withheld { get; init; } = new HashSet<string>();
 
@@ -26,13 +29,20 @@ public sealed record RunAttempt(Attempt Attempt, IReadOnlyList<RunItem> Items, i
 
     public bool IsSubmitted => Attempt.SubmittedAt is not null;
 
+    /// <summary>Whether the learner may no longer see even what was asked.</summary>
+    public bool HidesQuestions => IsSubmitted && Level == ReleaseLevel.Score;
+
     /// <summary>Whether its assignment has closed while it ran: it takes no answer any more and is to be submitted.</summary>
     public bool IsOverdue(DateTimeOffset now) => !IsSubmitted && Assigned?.ClosesAt <= now;
 
     public int Answered => Items.Count(item => item.IsAnswered);
 
     /// <summary>Whether the learner may be told now what is right at a position.</summary>
-    public bool MayShow(RunItem item) => !IsHeldBack && !IsWithheld(item) && (IsSubmitted || item.Grade is not null);
+    public bool MayShow(RunItem item) => Level == ReleaseLevel.Keys && MayShowPoints(item);
+
+    /// <summary>Whether the learner may see the points that their answer earned, with or without the key.</summary>
+    public bool MayShowPoints(RunItem item) =>
+        Level >= ReleaseLevel.Answers && !IsHeldBack && !IsWithheld(item) && (IsSubmitted || item.Grade is not null);
 
     /// <summary>
     /// Whether a learner whose answer was not right is told only what is off, because they may still find what is: in a practice that tells after each question, until they
@@ -47,7 +57,7 @@ public sealed record RunAttempt(Attempt Attempt, IReadOnlyList<RunItem> Items, i
     public bool IsWithheld(RunItem item) => Withheld.Contains(item.Variant.QuestionId);
 
     /// <summary>The same for whoever teaches the class: nothing is held back.</summary>
-    public RunAttempt ForStaff() => this with { IsHeldBack = false, Withheld = new HashSet<string>() };
+    public RunAttempt ForStaff() => this with { IsHeldBack = false, Level = ReleaseLevel.Keys, Withheld = new HashSet<string>() };
 
     public Fraction Points => Items.Aggregate(Fraction.Zero, (sum, item) => sum + item.Points);
 

@@ -35,8 +35,8 @@ internal sealed class AppealPeriod(
             if (await reader.WithholdsResultsAsync(classId, cancellationToken))
             {
                 return new FormErrors("", T(
-                    "결과를 공개하지 않은 과제가 있습니다. 등급으로 점수가 드러나므로 결과를 먼저 공개하세요.",
-                    "Some results are not released yet. A letter would reveal them, so release them first."));
+                    "결과를 공개하지 않은 과제가 있습니다. 등급으로 점수가 드러나므로 결과를 먼저 공개하세요. 문제와 정답은 숨기고 점수만 공개해도 됩니다.",
+                    "Some results are not released yet. A letter would reveal them, so release them first. The scores alone are enough."));
             }
 
             log.AddLetters(table, FinalGradeAction.Publish, user);

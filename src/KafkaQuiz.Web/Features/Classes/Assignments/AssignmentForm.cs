@@ -55,6 +55,9 @@ public sealed record AssignmentForm(
     /// <summary>The time of <c>at-time</c>, by the clock of the class.</summary>
     public string? ReleaseAt { get; init; }
 
+    /// <summary>What the release of a quiz shows: <c>score</c>, <c>answers</c> or <c>keys</c>.</summary>
+    public string? ReleaseLevel { get; init; }
+
     /// <summary>Whether results that are out are withheld again until <see cref="Release"/> says; null keeps them released.</summary>
     public bool? WithholdAgain { get; init; }
 
@@ -121,6 +124,7 @@ public sealed record AssignmentForm(
         Options = ExamOptionsForm.From(assignment),
         Release = AssignmentTexts.Key(assignment.Release),
         ReleaseAt = ClassTime.Write(assignment.TypedReleaseAt, zone),
+        ReleaseLevel = ReleaseLevelTexts.Key(assignment.ReleaseLevel),
         Evidence = [.. Enum.GetValues<LabEvidence>().Where(assignment.Accepts).Select(kind => AssignmentTexts.Key(kind))],
         MaxPoints = assignment.FullMarks.ToString("0.##", CultureInfo.InvariantCulture),
         AlwaysCounts = assignment.AlwaysCounts,
@@ -186,6 +190,7 @@ public sealed record AssignmentForm(
         assignment.IsDraft = Draft ?? assignment.IsDraft;
         if (assignment.Kind == AssignmentKind.Lab) FillLab(assignment, isNew, content, zone, errors);
         else FillQuiz(assignment, isNew, content, zone, errors);
+        ReleaseResults.FillLevel(assignment, ReleaseLevel, errors);
         if (assignment.Kind == AssignmentKind.Offline) FillOffline(assignment, errors);
         if (OwnLab.IsOwn(assignment.Scope) && content.Lab(assignment.Scope) is { } ownLab) FillOwnLab(assignment, ownLab, errors);
         // Neither has attempts. Scripts may send what every assignment has, and then read that it is not in force.

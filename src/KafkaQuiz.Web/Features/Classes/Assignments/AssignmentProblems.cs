@@ -82,6 +82,7 @@ internal sealed class AssignmentProblems(KafkaQuizDbContext database, IDatabaseR
 
         // Staff can be examinees elsewhere, so they must not learn which course questions another class's exam picks.
         var overlapping = exams.Where(exam => exam.Id != assignment.Id)
+            .Where(exam => !(exam.HidesOnlyKeys && assignment.ReleaseLevel < ReleaseLevel.Keys))
             .Select(exam => exam.ClassId == assignment.ClassId ? exam : WithoutCourseQuestions(exam))
             .Where(exam => AsksTheSame(exam) || PicksFromItsBank(exam)).ToList();
         if (overlapping.Count == 0) return null;
@@ -90,9 +91,9 @@ internal sealed class AssignmentProblems(KafkaQuizDbContext database, IDatabaseR
         string names = string.Join(", ", overlapping.Select(exam => titles.GetValueOrDefault(exam.Id, elsewhere)).Distinct());
         string message = overlapping.Exists(AsksTheSame)
             ? T(
-                $"시험과 문제가 겹칩니다({names}). 학습자가 같은 문제를 미리 볼 수 있고, 정답은 그 시험의 결과가 공개될 때까지 가려집니다. "
+                $"시험과 문제가 겹칩니다({names}). 학습자가 같은 문제를 미리 볼 수 있고, 정답은 그 시험의 정답이 공개될 때까지 가려집니다. "
                     + "겹치지 않게 하려면 다른 문제나 별도의 문제 은행을 사용하세요.",
-                $"Shares questions with {names}. Learners may meet them early, and the answers stay hidden until that exam's results "
+                $"Shares questions with {names}. Learners may meet them early, and the answers stay hidden until that exam's keys "
                     + "are released. To avoid this, use other questions or a separate bank.")
             : T(
                 $"시험과 같은 문제 은행을 사용합니다({names}). 시험에 선택한 문제는 빼고 뽑지만, 시험을 만들기 전의 시도에는 나왔을 수 있습니다.",

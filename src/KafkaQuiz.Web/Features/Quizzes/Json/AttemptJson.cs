@@ -35,14 +35,21 @@ internal sealed record AttemptJson(AttemptSummaryJson Attempt, IReadOnlyList<Ite
     /// <summary>Whether an essay is awaiting marking. Until it is marked, the learner sees no points or outcomes.</summary>
     public bool AwaitsMarking { get; init; }
 
+    /// <summary>
+    /// What the release shows: <c>score</c> (a submitted attempt has no items), <c>answers</c> (items have points but no outcome) or
+    /// <c>keys</c>.
+    /// </summary>
+    public string ReleaseLevel { get; init; } = "keys";
+
     /// <param name="run">The attempt.</param>
     /// <param name="hold">Whether the answer to a question is left out as long as the learner may try again.</param>
     public static AttemptJson Of(RunAttempt run, bool hold = false) => new(
         run.IsHeldBack || run.Assigned?.AwaitsMarking == true
             ? AttemptSummaryJson.Of(run.Attempt) with { Points = null }
             : AttemptSummaryJson.Of(run.Attempt),
-        [.. run.Items.Select(item => ItemJson.Of(run, item, hold))])
+        run.HidesQuestions ? [] : [.. run.Items.Select(item => ItemJson.Of(run, item, hold))])
     {
+        ReleaseLevel = ReleaseLevelTexts.Key(run.Level),
         AwaitsMarking = run.Assigned?.AwaitsMarking == true,
     };
 }
@@ -70,6 +77,9 @@ internal sealed record ItemJson(
     /// <summary>With <c>hold=true</c>, hints about what is wrong with an incorrect answer that can be retried; otherwise null.</summary>
     public IReadOnlyList<NudgeJson>? Nudges { get; init; }
 
+    /// <summary>The points earned; null until they are released.</summary>
+    public decimal? Points { get; init; }
+
     public static ItemJson Of(RunAttempt run, RunItem item, bool hold)
     {
         bool isHeld = hold && run.MayTryAgain(item);
@@ -79,6 +89,7 @@ internal sealed record ItemJson(
             run.MayShow(item) && !isHeld ? OutcomeJson.Of(shown) : null)
         {
             Nudges = isHeld ? NudgeJson.Of(shown) : null,
+            Points = run.MayShowPoints(item) && !isHeld ? item.Points.ToDecimal() : null,
         };
     }
 

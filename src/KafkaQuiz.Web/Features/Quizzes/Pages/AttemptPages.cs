@@ -1,6 +1,7 @@
 using System.Globalization;
 using KafkaQuiz.Assessment.Grading;
 using KafkaQuiz.Data.Attempts;
+using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Labs;
@@ -65,6 +66,8 @@ internal static class AttemptPages
     {
         if (await submit.ReadAsync(http.User.UserId(), id, cancellationToken) is not { } run) return TypedResults.NotFound();
         if (run is { IsSubmitted: true, IsHeldBack: true }) return new RazorComponentResult<HeldResult>(new { Run = run });
+        if (run is { IsSubmitted: true, Level: not ReleaseLevel.Keys })
+            return new RazorComponentResult<ResultWithoutKeys>(new { Run = run });
         if (run.IsSubmitted)
         {
             var now = await progress.OfAsync(course.Content, run.Attempt.LearnerId, cancellationToken);

@@ -23,7 +23,7 @@ internal sealed class AskForRegrade(AttemptReader reader, ClassAccess access, ID
     {
         if (!user.HasAccount() || await reader.FindAsync(user.UserId(), attempt, cancellationToken) is not { IsSubmitted: true, Assigned: { } place } run) return null;
         if (await access.FindAsync(user, place.ClassId, ClassAct.See, cancellationToken) is not { Member: not null }) return null;
-        return run.Items.FirstOrDefault(item => item.Position == position) is { } item && run.MayShow(item) ? (run, item) : null;
+        return run.Items.FirstOrDefault(item => item.Position == position) is { } item && run.MayShowPoints(item) ? (run, item) : null;
     }
 
     public async Task<ClassAnswer<RegradeRequest>> HandleAsync(ClaimsPrincipal user, RequestForm form, CancellationToken cancellationToken)

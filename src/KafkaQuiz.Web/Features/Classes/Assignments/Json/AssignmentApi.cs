@@ -35,7 +35,7 @@ internal static class AssignmentApi
         classes.MapPost("{id:guid}/assignments/{assignment:guid}/close", CloseAsync)
             .WithSummary("Close an assignment now for some or all members, submitting their attempts in progress");
         classes.MapPost("{id:guid}/assignments/{assignment:guid}/release", ReleaseAsync)
-            .WithSummary("Release quiz results to learners now");
+            .WithSummary("Release quiz results to learners now; releaseLevel (score, answers or keys) changes how much they see");
     }
 
     /// <param name="What">
@@ -101,6 +101,12 @@ internal static class AssignmentApi
         /// </summary>
         public bool? WithholdAgain { get; init; }
 
+        /// <summary>
+        /// What the release of a quiz shows: <c>score</c>, <c>answers</c> (also the questions, the learner's answers and their points) or
+        /// <c>keys</c> (also the correct answers). Defaults to <c>keys</c>.
+        /// </summary>
+        public string? ReleaseLevel { get; init; }
+
         public AssignmentForm ToForm() => new(
             What, Title, OpensAt, DueAt, ClosesAt, Attempts?.ToString(CultureInfo.InvariantCulture), Counting, Weight?.ToString(CultureInfo.InvariantCulture),
             Late is null ? null : [.. Late.OfType<LateStepJson>().Select(step => ((string?)step.Hours.ToString(CultureInfo.InvariantCulture), (string?)step.Percent.ToString(CultureInfo.InvariantCulture)))])
@@ -110,6 +116,7 @@ internal static class AssignmentApi
             Options = new(AccessCode, AudienceGroup, AudienceTeam),
             Release = Release,
             ReleaseAt = ReleaseAt,
+            ReleaseLevel = ReleaseLevel,
             WithholdAgain = WithholdAgain,
             WithholdsIfUnclear = true,
             IgnoresLabTimeLimit = true,
@@ -221,6 +228,9 @@ internal static class AssignmentApi
         /// <summary>Whether only class staff can see it. Drafts are never returned to learners.</summary>
         public bool Draft { get; init; }
 
+        /// <summary>What the release shows: <c>score</c>, <c>answers</c> or <c>keys</c>.</summary>
+        public string ReleaseLevel { get; init; } = "keys";
+
         /// <summary>Whether learners need an access code to start an attempt.</summary>
         public bool HasAccessCode { get; init; }
 
@@ -250,6 +260,7 @@ internal static class AssignmentApi
         {
             Bonus = assignment.Bonus / 100m,
             Draft = assignment.IsDraft,
+            ReleaseLevel = ReleaseLevelTexts.Key(assignment.ReleaseLevel),
             HasAccessCode = assignment.AccessCode.Length > 0,
             AudienceGroup = assignment.AudienceGroup,
             AudienceTeam = assignment.AudienceTeam,
@@ -347,6 +358,8 @@ internal static class AssignmentApi
             : await close.HandleAsync(http.User, id, assignment, cancellationToken)).ToApi(running => new ClosedJson(running));
 
     private static async Task<Results<Ok<AssignmentJson>, NotFound, ValidationProblem>> ReleaseAsync(
-        HttpContext http, Guid id, Guid assignment, ReleaseResults release, CurrentCourse course, CancellationToken cancellationToken) =>
-        (await release.HandleAsync(http.User, id, assignment, cancellationToken)).ToApi(one => AssignmentJson.Of(one, course.Content));
+        HttpContext http, Guid id, Guid assignment, string? releaseLevel, ReleaseResults release, CurrentCourse course,
+        CancellationToken cancellationToken) =>
+        (await release.HandleAsync(http.User, id, assignment, releaseLevel, cancellationToken))
+            .ToApi(one => AssignmentJson.Of(one, course.Content));
 }

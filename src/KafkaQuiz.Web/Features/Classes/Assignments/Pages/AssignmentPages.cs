@@ -176,8 +176,9 @@ internal static class AssignmentPages
         return new SeeOther(LivePages.Back(form, id, assignment, $"{ClassPages.Address(id)}?{ClosedParameter}={assignment}"));
     }
 
-    private static async Task<IResult> ReleaseAsync(HttpContext http, Guid id, Guid assignment, ReleaseResults release, CancellationToken cancellationToken) =>
-        (await release.HandleAsync(http.User, id, assignment, cancellationToken)).IsDone
+    private static async Task<IResult> ReleaseAsync(
+        HttpContext http, Guid id, Guid assignment, IFormCollection form, ReleaseResults release, CancellationToken cancellationToken) =>
+        (await release.HandleAsync(http.User, id, assignment, form["releaseLevel"], cancellationToken)).IsDone
             ? new SeeOther($"{ClassPages.Address(id)}?{ReleasedParameter}={assignment}")
             : TypedResults.NotFound();
 
@@ -209,6 +210,7 @@ internal static class AssignmentPages
             ("title", form.Title), ("opensAt", form.OpensAt), ("dueAt", form.DueAt), ("closesAt", form.ClosesAt), ("attempts", form.Attempts), ("counting", form.Counting),
             ("weight", form.Weight), ("lateHours latePercent", ShownFields.Text([.. form.Late!.Select(step => step.Hours), .. form.Late!.Select(step => step.Percent)])),
             ("minutes", form.Minutes), ("release", form.Release), ("releaseAt", form.ReleaseAt), ("evidence", ShownFields.Text(form.Evidence!)), ("maxPoints", form.MaxPoints),
+            ("releaseLevel", form.ReleaseLevel),
             ("category", TotalSettings.GetCategoryName(assignment, seat.Class)), ("bonus", form.Bonus),
             ("alwaysCounts", form.AlwaysCounts == true ? "1" : ""), (QuizPlanForm.Field, form.Questions?.Key),
             ("accessCode", form.Options.AccessCode), ("audienceGroup", form.Options.Group), ("audienceTeam", form.Options.Team),
@@ -231,6 +233,7 @@ internal static class AssignmentPages
         Minutes = form["minutes"],
         Release = form["release"],
         ReleaseAt = form["releaseAt"],
+        ReleaseLevel = form["releaseLevel"],
         WithholdAgain = form["withholdAgain"] == "1" ? true : null,
         Evidence = form.ContainsKey("evidence") ? [.. form["evidence"].OfType<string>()] : null,
         MaxPoints = form["maxPoints"],

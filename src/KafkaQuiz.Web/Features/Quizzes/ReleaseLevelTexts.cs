@@ -23,6 +23,6 @@ internal static class ReleaseLevelTexts
     {
         ReleaseLevel.Score => T("점수만", "Score only"),
         ReleaseLevel.Answers => T("점수, 제출한 답안", "Score and own answers"),
-        _ => T("점수, 제출한 답안, 정답", "Score, own and correct answers"),
+        _ => T("점수, 제출한 답안, 정답", "Score, own answers and answer key"),
     };
 }

@@ -62,7 +62,7 @@ public abstract class ReleaseLevelTests(ClassPeople people)
         await Instructor.JsonAsync(HttpMethod.Post, exam + "/release");
 
         await Instructor.JsonAsync(HttpMethod.Post, grades + "/publish", new { appealsUntil = "2099-06-25T18:00", blanksAsZero = true });
-        await Instructor.JsonAsync(HttpMethod.Post, grades + "/finalise", new { blanksAsZero = true });
+        await Instructor.JsonAsync(HttpMethod.Post, grades + "/finalise", new { blanksAsZero = true, endAppeals = true });
         Assert.False(await ShowsKeyAsync(attempt));
 
         Assert.Equal(HttpStatusCode.BadRequest, await Instructor.StatusAsync(HttpMethod.Post, exam + "/release?releaseLevel=all"));

@@ -86,6 +86,8 @@ public sealed class ExamSecrecyTests
         Assert.Equal(HttpStatusCode.OK, await StatusAsync(room.Instructor, HttpMethod.Get, reports[0]));
 
         await CallAsync(room.Instructor, HttpMethod.Post, exam + "/release");
+        Assert.Equal(HttpStatusCode.Forbidden, await StatusAsync(examinee.Browser, HttpMethod.Get, preview));
+        await room.SubmitAsync(examinee, await BeginAsync(examinee, exam));
         foreach (var route in routes)
             Assert.Equal((route, HttpStatusCode.OK), (route, await StatusAsync(examinee.Browser, HttpMethod.Get, route)));
     }
@@ -106,6 +108,8 @@ public sealed class ExamSecrecyTests
         Assert.Equal(HttpStatusCode.Forbidden, await StatusAsync(colleague.Browser, HttpMethod.Get, address));
         Assert.Equal(HttpStatusCode.OK, await StatusAsync(room.Instructor, HttpMethod.Get, address));
         await CallAsync(room.Instructor, HttpMethod.Post, exam + "/release");
+        Assert.Equal(HttpStatusCode.Forbidden, await StatusAsync(colleague.Browser, HttpMethod.Get, address));
+        await room.SubmitAsync(colleague, await BeginAsync(colleague, exam));
         Assert.Equal(HttpStatusCode.OK, await StatusAsync(colleague.Browser, HttpMethod.Get, address));
     }
 

@@ -281,7 +281,11 @@ public abstract partial class ExamTests(ClassPeople people)
         using (var submit = await learner.CallAsync(HttpMethod.Post, $"/api/v1/attempts/{practice}/submit")) Assert.Equal(HttpStatusCode.Conflict, submit.StatusCode);
         using (var other = await learner.CallAsync(HttpMethod.Post, "/api/v1/attempts", new { kind = "section-practice", scope = "2.1" })) Assert.Equal(HttpStatusCode.UnprocessableEntity, other.StatusCode);
 
+        // After the release too, for as long as this learner can still sit it.
         await ReleaseAsync(assignment);
+        var status = await ExamRoom.StatusAsync(learner, HttpMethod.Post, $"/api/v1/attempts/{practice}/items/1/check");
+        Assert.Equal(HttpStatusCode.Conflict, status);
+        await SubmitAllRightAsync(Who.Classmate, await BeginAsync(Who.Classmate, assignment));
         using (var check = await learner.CallAsync(HttpMethod.Post, $"/api/v1/attempts/{practice}/items/1/check")) Assert.Equal(HttpStatusCode.OK, check.StatusCode);
     }
 

@@ -54,7 +54,9 @@ public sealed class LintScriptTests : IDisposable
             }
             """);
 
-        Assert.Equal((expectedCode, expectedOutput), await RunAsync(FakeNpm("found 0 vulnerabilities", 0) + "eng/check-vulnerabilities.sh"));
+        var result = await RunAsync(FakeNpm("found 0 vulnerabilities", 0) + "eng/check-vulnerabilities.sh");
+
+        Assert.Equal((expectedCode, expectedOutput), result);
     }
 
     [Theory]

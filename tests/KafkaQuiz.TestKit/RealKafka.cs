@@ -51,7 +51,8 @@ public sealed class RealKafka : IAsyncDisposable
             _started[brokers] = cluster;
             return cluster.BootstrapServers;
         }
-        Assert.SkipUnless(ContainerCluster.HasEngine, $"Needs a real Kafka: KAFKA_BOOTSTRAP is not set, {noHome}, and no container engine answers");
+        Assert.SkipUnless(
+            ContainerCluster.HasEngine, $"Needs a real Kafka: KAFKA_BOOTSTRAP is not set, {noHome}, and no container engine answers");
         var containers = await ContainerCluster.StartAsync(brokers, cancel);
         _started[brokers] = containers;
         IsInContainers = true;

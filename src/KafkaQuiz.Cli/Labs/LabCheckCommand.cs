@@ -75,7 +75,7 @@ internal static class LabCheckCommand
         if (Environment.GetEnvironmentVariable("KAFKAQUIZ_TOKEN") is not { Length: > 0 } token)
             return Refuse(say.Of(
                 "계정 화면의 '토큰'에서 read와 write 권한이 있는 토큰을 만들어 KAFKAQUIZ_TOKEN 환경 변수에 넣으세요.",
-                "Create a token with the scopes read and write on your account page and set it in the KAFKAQUIZ_TOKEN environment variable."));
+                "Create a token with the scopes read and write on your account page, and set KAFKAQUIZ_TOKEN to it."));
         if (uri is { Scheme: "http", IsLoopback: false })
             return Refuse(say.Of("https 주소를 사용하세요. http에서는 토큰이 암호화되지 않은 채 전송됩니다.", "Use an https address: over http the token would be sent unencrypted."));
         using var server = new LabServer(uri, token, say.Language == Language.Ko ? "ko" : "en");

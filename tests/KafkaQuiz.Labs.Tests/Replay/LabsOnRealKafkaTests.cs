@@ -41,7 +41,8 @@ public sealed class LabsOnRealKafkaTests(RealKafka kafka, ContainerReplayHost co
             Lab("controller-failover"), Seed(), attempt => attempt == LabReplay.Solution, TestContext.Current.CancellationToken);
 
         Assert.Null(result.NotRun);
-        Assert.True(result.SolutionAccepted, string.Join("; ", result.Solution!.Tasks.Select(task => $"{task.Id} {task.Check.Observed.En}")));
+        var observed = result.Solution!.Tasks.Select(task => $"{task.Id} {task.Check.Observed.En}");
+        Assert.True(result.SolutionAccepted, string.Join("; ", observed));
     }
 
     [Fact]

@@ -2,7 +2,7 @@ using KafkaQuiz.Web.Features.Course;
 
 namespace KafkaQuiz.Web.Features.Labs;
 
-/// <summary>The Compose files of chapters 6 and 8. Learners download them with curl, which has no session, so they are open to all.</summary>
+/// <summary>The Compose files of chapters 6 and 8. They are open to all, because curl has no session.</summary>
 internal static class ComposeFiles
 {
     public static void MapComposeFiles(this IEndpointRouteBuilder site)

@@ -62,7 +62,8 @@ internal sealed class TokenAuthentication(
         var scopes = token.Scopes.Split(' ');
         // Without the admin scope a token acts as a learner, whatever its owner is.
         var kept = principal.Claims.Where(claim => claim.Type != ClaimTypes.Role || scopes.Contains(TokenScope.Admin));
-        _hasWithheldRole = !scopes.Contains(TokenScope.Admin) && principal.FindAll(ClaimTypes.Role).Any(role => role.Value != Roles.Learner);
+        bool isStaff = principal.FindAll(ClaimTypes.Role).Any(role => role.Value != Roles.Learner);
+        _hasWithheldRole = isStaff && !scopes.Contains(TokenScope.Admin);
         var identity = new ClaimsIdentity(
             [.. kept, .. scopes.Select(scope => new Claim(ScopeClaim, scope)), new Claim(IdClaim, token.Id.ToString())],
             SchemeName, ClaimTypes.Name, ClaimTypes.Role);

@@ -33,8 +33,6 @@ public sealed class ContainerCluster : IAsyncDisposable
     private const string RunKafka =
         $"rm -f {CrashFile}; /etc/kafka/docker/run & trap '[ -e {CrashFile} ] && kill -9 $! || kill $!' TERM; wait; wait";
 
-    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
-
     private readonly INetwork _network = new NetworkBuilder().WithLogger(NullLogger.Instance).Build();
     private readonly int[] _ports;
     private readonly KafkaContainer[] _nodes;
@@ -66,7 +64,7 @@ public sealed class ContainerCluster : IAsyncDisposable
         {
             await cluster._network.CreateAsync(cancel);
             foreach (var node in cluster._nodes) await node.StartAsync(cancel);
-            foreach (var node in cluster._nodes) await WaitForFirstStartAsync(node, cancel);
+            foreach (var node in cluster._nodes) await WaitUntilListeningAsync(node, cancel);
             Assert.SkipUnless(
                 await cluster.IsOnLoopbackAsync(cancel),
                 $"The container engine publishes its ports on another machine or outside this container, not on {Loopback}");
@@ -125,20 +123,17 @@ public sealed class ContainerCluster : IAsyncDisposable
 
     private static string HostName(int id) => $"kafka-{id}";
 
-    private static async Task WaitForFirstStartAsync(KafkaContainer node, CancellationToken cancel)
+    /// <summary>Waits inside the container, which also ends the wait if Kafka exits. Polling the log would keep the engine busy.</summary>
+    private static async Task WaitUntilListeningAsync(KafkaContainer node, CancellationToken cancel)
     {
-        using var watching = CancellationTokenSource.CreateLinkedTokenSource(cancel);
-        var exit = node.GetExitCodeAsync(watching.Token);
-        await Patience.UntilAsync(HasStartedAsync, $"Kafka starts in {node.Name}", PollInterval);
-        await watching.CancelAsync();
+        string loop = $"until (: </dev/tcp/{Loopback}/{KafkaBuilder.KafkaPort}) 2>/dev/null; do sleep 1; done";
+        string seconds = Patience.Limit.TotalSeconds.ToString(CultureInfo.InvariantCulture);
+        var wait = await node.ExecAsync(["timeout", seconds, "bash", "-c", loop], cancel);
+        if (wait.ExitCode == 0) return;
 
-        async Task<bool> HasStartedAsync()
-        {
-            bool hasEnded = exit.IsCompletedSuccessfully;
-            var (output, errors) = await node.GetLogsAsync(timestampsEnabled: false, ct: cancel);
-            if (hasEnded) throw new InvalidOperationException($"Kafka ended in {node.Name}:\n{output}{errors}");
-            return output.Contains("Kafka Server started", StringComparison.Ordinal);
-        }
+        var (output, errors) = await node.GetLogsAsync(timestampsEnabled: false, ct: cancel);
+        string lastLines = string.Join('\n', (output + errors).Split('\n').TakeLast(30));
+        throw new InvalidOperationException($"Kafka did not start in {node.Name}:\n{lastLines}");
     }
 
     private async Task<bool> IsOnLoopbackAsync(CancellationToken cancel)
@@ -195,6 +190,8 @@ public sealed class ContainerCluster : IAsyncDisposable
             ["advertised.listeners"] = $"PLAINTEXT://{Loopback}:{_ports[id - 1]},BROKER://{HostName(id)}:{KafkaBuilder.BrokerPort}",
             ["inter.broker.listener.name"] = "BROKER",
             ["listener.security.protocol.map"] = "CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT,BROKER:PLAINTEXT",
+            // By default a broker exits after a minute without a majority, which a busy machine may need to start one.
+            ["initial.broker.registration.timeout.ms"] = Patience.Milliseconds.ToString(CultureInfo.InvariantCulture),
             // kafka-log-dirs prints it, and the golden tests mask only folders that are named like those of LocalCluster.
             ["log.dirs"] = $"/tmp/kafkaquiz-kafka-container/node-{id}",
         };

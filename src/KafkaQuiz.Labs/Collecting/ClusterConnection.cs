@@ -18,6 +18,7 @@ public sealed class ClusterConnection : IAsyncDisposable
     private readonly BrokerLinks _links;
     private readonly TimeProvider _time;
     private readonly MetadataReader _metadata = new();
+    private readonly ClusterIdentityReader _identity = new();
     private readonly ControllerReader _controller = new();
     private readonly GroupReader _groups = new();
     private readonly TransactionReader _transactions = new();
@@ -114,6 +115,7 @@ public sealed class ClusterConnection : IAsyncDisposable
         var servers = ListenerReader.ServersAsync(look);
         var cluster = await described;
 
+        var identified = _identity.AddIdentityAsync(look, cluster);
         var offsets = OffsetReader.ReadAsync(look);
         var brokerConfigs = BrokerConfigsAsync(look);
         var logDirs = LogDirReader.ReadAsync(look);
@@ -122,7 +124,9 @@ public sealed class ClusterConnection : IAsyncDisposable
         var transactions = _transactions.TransactionsAsync(look, _metadata.TransactionsExist);
         var listeners = ListenerReader.ListenersAsync(look);
         var records = _records.ReadAsync(look, await offsets);
-        await Task.WhenAll(configs, features, quorum, reassignments, servers, brokerConfigs, logDirs, producers, groups, transactions, listeners, records);
+        await Task.WhenAll(
+            configs, features, quorum, reassignments, servers, identified, brokerConfigs, logDirs, producers, groups, transactions,
+            listeners, records);
 
         // Last, so that it tells of all that the rest shows.
         var journal = await JournalReader.ReadAsync(look);
@@ -131,7 +135,7 @@ public sealed class ClusterConnection : IAsyncDisposable
         return new ClusterEvidence
         {
             TakenAt = _time.GetUtcNow(),
-            Cluster = cluster,
+            Cluster = await identified,
             Topics = look.Topics,
             Configs = topicConfigs,
             BrokerConfigs = brokerConfigs.Result,

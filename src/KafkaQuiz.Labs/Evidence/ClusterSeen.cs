@@ -3,7 +3,20 @@ namespace KafkaQuiz.Labs.Evidence;
 /// <summary>A cluster and its live brokers.</summary>
 /// <param name="ClusterId">Kafka's id of the cluster.</param>
 /// <param name="Brokers">Live brokers by ascending id.</param>
-public sealed record ClusterSeen(string ClusterId, IReadOnlyList<BrokerSeen> Brokers);
+public sealed record ClusterSeen(string ClusterId, IReadOnlyList<BrokerSeen> Brokers)
+{
+    /// <summary>
+    /// Whether a cluster that the learner named is a practice cluster, such as one from <c>kafkaquiz cluster start</c>. Null for the
+    /// server's own practice clusters, in evidence of earlier versions, and if the cluster did not answer.
+    /// </summary>
+    public bool? IsPractice { get; init; }
+
+    /// <summary>
+    /// The lowest few ids of all its topics, without their names. Topic ids are random, so they identify a cluster whose own id was copied
+    /// from an image or a compose file. Null in the same cases as <see cref="IsPractice"/>.
+    /// </summary>
+    public IReadOnlyList<string>? TopicIds { get; init; }
+}
 
 /// <summary>A live broker, with the address that it advertises.</summary>
 public sealed record BrokerSeen(int Id, string Host, int Port, string? Rack);

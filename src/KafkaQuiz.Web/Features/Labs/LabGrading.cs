@@ -113,7 +113,7 @@ internal sealed class LabGrading(
             Points = (int)(verdict.Points * 100),
             MaxPoints = (int)(verdict.MaxPoints * 100),
             Complete = verdict.IsComplete,
-            VerifiedBy = EvidenceOf(session, by),
+            VerifiedBy = EvidenceOf(session, by, evidence),
             Evidence = EvidenceJson.Write(evidence),
             Baseline = baselineJson,
             MemoryBefore = before,
@@ -162,6 +162,12 @@ internal sealed class LabGrading(
     }
 
     /// <summary>What a look rests on. A lab without a cluster is graded by what the server keeps itself.</summary>
-    private static LabEvidence EvidenceOf(LabSession session, LabEvaluationBy by) =>
-        by == LabEvaluationBy.SelfReported ? LabEvidence.SelfReported : session.Servers is null or LabSession.PracticeServers ? LabEvidence.PracticeCluster : LabEvidence.OwnCluster;
+    private static LabEvidence EvidenceOf(LabSession session, LabEvaluationBy by, ClusterEvidence evidence)
+    {
+        if (by == LabEvaluationBy.SelfReported) return LabEvidence.SelfReported;
+
+        // A practice cluster that the learner started and connected is no real Kafka either.
+        bool isPractice = session.Servers is null or LabSession.PracticeServers || evidence.Cluster.Value?.IsPractice == true;
+        return isPractice ? LabEvidence.PracticeCluster : LabEvidence.OwnCluster;
+    }
 }

@@ -92,7 +92,11 @@ internal sealed record AuthoredLab(YamlNode Node, Draws Draws, LocalizedText Pag
 
     private static LabAttempts Read(YamlNode node) => new(
         Steps(node["solution"]),
-        [.. (node["right"]?.Items ?? []).Select(item => new RightAttempt(item["name"]!.Text, Steps(item["does"])) { OnlyPractice = item["only"] is not null })],
+        [.. (node["right"]?.Items ?? []).Select(item => new RightAttempt(item["name"]!.Text, Steps(item["does"]))
+        {
+            OnlyPractice = item["only"] is not null,
+            IsEarly = LabShapes.Truth(item["early"]),
+        })],
         [.. (node["wrong"]?.Items ?? []).Select(item => new WrongAttempt(item["name"]!.Text, Steps(item["does"]), LabShapes.Words(item["fails"])) { OnlyPractice = item["only"] is not null })]);
 
     /// <summary>

@@ -111,4 +111,7 @@ public sealed record RightAttempt(string Name, IReadOnlyList<LabStep> Does)
 {
     /// <summary><c>only: practice</c>: replayed on practice clusters alone, as others do not do or do not tell what it is about.</summary>
     public bool OnlyPractice { get; init; }
+
+    /// <summary><c>early: true</c>: the grader takes its first snapshot, and hence the baseline, only after all steps.</summary>
+    public bool IsEarly { get; init; }
 }

@@ -49,6 +49,9 @@ public abstract record LabDefinition
     /// <summary>What is judged by another rule on a cluster of the learner's own, and what does not count there; told before the start. Null where the lab says nothing.</summary>
     public LocalizedText? Elsewhere { get; init; }
 
+    /// <summary>What this lab grades that only a practice cluster records; shown before the start. Null if it gives no reason.</summary>
+    public LocalizedText? WhyPracticeOnly { get; init; }
+
     /// <summary>The causes that a seed can draw, if the lab is an incident. Learners are not told.</summary>
     public virtual IReadOnlyList<string> Causes => [];
 

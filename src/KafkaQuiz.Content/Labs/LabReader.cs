@@ -30,7 +30,11 @@ internal static class LabReader
 
     private static readonly Key only = Key.Optional("only", new EnumShape("practice"));
 
-    private static readonly MapShape right = new(Key.Required("name", QuestionShapes.Slug), only, Key.Required("does", new ListShape(StepForms.Shape, 1, 60)));
+    private static readonly MapShape right = new(
+        Key.Required("name", QuestionShapes.Slug),
+        only,
+        Key.Optional("early", TruthShape.Any),
+        Key.Required("does", new ListShape(StepForms.Shape, 1, 60)));
 
     private static readonly MapShape wrong = new(
         Key.Required("name", QuestionShapes.Slug),
@@ -63,6 +67,7 @@ internal static class LabReader
             Key.Optional("servers", new ListShape(TextShape.Any, 1, 5)))),
         Key.RequiredInCourse("proves", new ListShape(LocalizedShape.Any, 1, 4)),
         Key.Optional("elsewhere", LocalizedShape.Any),
+        Key.Optional("why-practice-only", LocalizedShape.Any),
         Key.Optional("vars", DrawsReader.Vars),
         Key.Optional("answers", new ListShape(AnswerForms.Shape, 1, 12)),
         Key.Optional("setup", new ListShape(StepForms.Shape, 1, 40)),
@@ -177,6 +182,7 @@ internal static class LabReader
         // A lab that was kept before labs said what they prove has none.
         Proves = [.. (node["proves"]?.Items ?? []).Select(Text)],
         Elsewhere = node["elsewhere"] is { } elsewhere ? Text(elsewhere) : null,
+        WhyPracticeOnly = node["why-practice-only"] is { } reason ? Text(reason) : null,
         Tasks = [.. node["tasks"]!.Items.Select(item => new LabTaskOutline(item["id"]!.Text, ItemReader.Number(item["points"], 1)) { Objective = item["objective"]?.Text })],
         Canonical = canonical,
         ContentHash = hash ?? Hash(canonical, page),
@@ -202,7 +208,7 @@ internal static class LabReader
     [
         node["title"]!,
         .. node["proves"]!.Items,
-        .. new[] { node["elsewhere"] }.OfType<YamlNode>(),
+        .. new[] { node["elsewhere"], node["why-practice-only"] }.OfType<YamlNode>(),
         .. (node["causes"]?.Items ?? []).SelectMany(cause => new[] { cause["happened"]!, cause["signal"]!, cause["remedy"]! }),
         .. (node["tasks"]?.Items ?? []).Concat(node["answers"]?.Items ?? []).Select(item => item["ask"]!),
         .. (node["answers"]?.Items ?? []).SelectMany(item => item["choices"]?.Items ?? []).Select(choice => choice["text"]).OfType<YamlNode>(),

@@ -61,6 +61,7 @@ internal static class CheckGrading
         OpenTransactions open => OpenTransactionsCheck.Evaluate(open, scene),
         ProgramRuleCheck rule => ProgramRuleGrading.Evaluate(rule, scene),
         CommitBy { FromStart: true } commit when CommitHistoryCheck.Evaluate(commit, scene) is { } verdict => verdict,
+        GroupRead read when CommitHistoryCheck.Evaluate(read, scene) is { } verdict => verdict,
         JournalCheck { IfKnown: true } when JournalChecks.NotKept(scene) is { } holds => holds,
         GroupRead read => JournalChecks.Evaluate(read, scene),
         CommitBy commit => JournalChecks.Evaluate(commit, scene),

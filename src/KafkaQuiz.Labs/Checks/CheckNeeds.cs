@@ -87,6 +87,7 @@ internal static class CheckNeeds
             case ProgramRuleCheck: needs.Program = true; break;
             case GroupRead read:
                 needs.JournalOf(read.Topic);
+                if (read.Since is null) needs.CommitHistoryOf(read.Group, read.Topic);
                 if (JournalChecks.Places(read) is { } given) needs.Ask(given);
                 break;
             case CommitBy commit:

@@ -6,7 +6,12 @@ namespace KafkaQuiz.Labs.Checks;
 
 internal static class RecordCountCheck
 {
-    public static RecordQuestion Question(RecordCount check) => new CountQuestion(check.Topic, check.Partition, check.Since, check.Key, check.Value) { ValueBytes = check.ValueBytes };
+    public static RecordQuestion Question(RecordCount check) =>
+        new CountQuestion(check.Topic, check.Partition, check.Since, check.Key, check.Value)
+        {
+            ValueBytes = check.ValueBytes,
+            IsIdempotent = check.IsIdempotent,
+        };
 
     public static CheckVerdict Evaluate(RecordCount check, Scene scene)
     {
@@ -17,7 +22,7 @@ internal static class RecordCountCheck
         if (!digest.Complete && !Decided(check.Count, digest.Records)) return RecordDigests.Undecided(question, expected, reading);
         var observed = Words.Text(
             $"{KoreanSubject(check)}가 {Words.Exist(digest.Records)}",
-            $"{Words.ThereAre(digest.Records, "matching record")}.");
+            $"{Words.ThereAre(digest.Records, "matching record")}{Producer(check).En}.");
         return CheckVerdict.Of(check.Count.Holds(digest.Records), expected, observed, reading.Source);
     }
 
@@ -41,14 +46,18 @@ internal static class RecordCountCheck
             (false, true) => "해당 값의 ",
             _ => "",
         };
-        return $"{where} {which}{(check.Since is null ? "" : "새 ")}레코드";
+        return $"{where} {Producer(check).Ko}{which}{(check.Since is null ? "" : "새 ")}레코드";
     }
+
+    private static LocalizedText Producer(RecordCount check) =>
+        check.IsIdempotent ? new("멱등 프로듀서가 보낸 ", " from an idempotent producer") : LocalizedText.Same("");
 
     private static LocalizedText Expected(RecordCount check)
     {
         var wanted = Words.Counted(check.Count, "개", "record");
         var (target, since) = (Words.Target(check.Topic, check.Partition), Words.From(check.Since));
-        var which = Words.RecordFilter(check.Key, check.Value, check.ValueBytes);
+        var (filter, producer) = (Words.RecordFilter(check.Key, check.Value, check.ValueBytes), Producer(check));
+        var which = new LocalizedText(producer.Ko + filter.Ko, filter.En + producer.En);
         return check.Since is null
             ? Words.Sentence(
                 $"{target.Ko}에 {which.Ko}레코드가 {Words.MustExist(check.Count)}",

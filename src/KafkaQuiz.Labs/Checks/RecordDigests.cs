@@ -42,7 +42,7 @@ internal static class RecordDigests
     private static RecordDigest? Count(Scene scene, RecordQuestion question, RecordsSeen seen, ClusterEvidence? from)
     {
         var tally = question.Begin();
-        if (!tally.LooksAtRecords || (!seen.Complete && scene.Now.Form > 1)) return null;
+        if (tally.NeedsBatches || (!seen.Complete && scene.Now.Form > 1)) return null;
         var start = from is null ? null : scene.OffsetsThen(from, question.Topic);
         if (from is not null && start is null) return null;
         foreach (var record in seen.Records)

@@ -21,6 +21,8 @@ internal sealed class CommitHistory(string group)
 
     private readonly HashSet<string> _consumerMembers = new(StringComparer.Ordinal);
     private readonly Dictionary<(string Topic, int Partition), bool?> _wasSetFromOutside = [];
+    private readonly Dictionary<(string Topic, int Partition), ConsumedOffsets> _consumed = [];
+    private bool _hasGap;
 
     /// <summary>Null after a gap in the log, until the group's next record says.</summary>
     private bool? _hasClassicMembers = false;
@@ -30,6 +32,9 @@ internal sealed class CommitHistory(string group)
 
     /// <inheritdoc cref="CommitSeen.WasSetFromOutside"/>
     public bool? WasSetFromOutside(string topic, int partition) => _wasSetFromOutside.GetValueOrDefault((topic, partition));
+
+    /// <inheritdoc cref="CommitSeen.Consumed"/>
+    public IReadOnlyList<NumberRange>? Consumed(string topic, int partition) => _consumed.GetValueOrDefault((topic, partition))?.Ranges;
 
     /// <exception cref="MalformedMessageException">The records are not those of a group coordinator.</exception>
     public void Add(RecordBatch batch)
@@ -52,6 +57,8 @@ internal sealed class CommitHistory(string group)
         _hasClassicMembers = null;
         _consumerMembers.Clear();
         _wasSetFromOutside.Clear();
+        _consumed.Clear();
+        _hasGap = true;
     }
 
     private void Add(Record record, bool isTransactional)
@@ -82,6 +89,7 @@ internal sealed class CommitHistory(string group)
         if (value is null)
         {
             _wasSetFromOutside.Remove(partition);
+            _consumed.Remove(partition);
             return;
         }
 
@@ -89,10 +97,16 @@ internal sealed class CommitHistory(string group)
         short version = reader.ReadInt16();
         long offset = reader.ReadInt64();
 
-        // A consumer that assigns its partitions itself is no member, but only a client that has read a record knows its leader epoch.
+        // A consumer that assigns its partitions itself is no member, but the reset tool commits neither a leader epoch nor metadata.
         bool hasLeaderEpoch = version >= FirstVersionWithLeaderEpoch && reader.ReadInt32() >= 0;
-        bool isByConsumer = hasLeaderEpoch || isTransactional || _consumerMembers.Count > 0 || _hasClassicMembers == true;
+        bool hasMetadata = reader.ReadString(compact: version >= FirstFlexibleVersion).Length > 0;
+        bool isByConsumer = hasLeaderEpoch || hasMetadata || isTransactional || _consumerMembers.Count > 0 || _hasClassicMembers == true;
         if (_wasSetFromOutside.Count == EvidenceLimits.Entries) Forget();
+
+        if (!_consumed.TryGetValue(partition, out var consumed))
+            _consumed[partition] = consumed = _hasGap ? ConsumedOffsets.Unknown() : new ConsumedOffsets();
+        if (isByConsumer) consumed.Consume(offset);
+        else consumed.Reset(offset);
 
         if (offset == 0) _wasSetFromOutside[partition] = false;
         else if (isByConsumer) _wasSetFromOutside.TryAdd(partition, _hasClassicMembers is null ? null : false);

@@ -30,8 +30,11 @@ internal sealed class CommitHistoryReader
         {
             if (await ReadAsync(look, group, coordinator) is { } history)
             {
-                return new CommitsSeen([.. commits.Offsets.Select(commit =>
-                    commit with { WasSetFromOutside = history.WasSetFromOutside(commit.Topic, commit.Partition) })]);
+                return new CommitsSeen([.. commits.Offsets.Select(commit => commit with
+                {
+                    WasSetFromOutside = history.WasSetFromOutside(commit.Topic, commit.Partition),
+                    Consumed = history.Consumed(commit.Topic, commit.Partition),
+                })]);
             }
         }
         catch (Exception error) when (error is NotGradableException or MalformedMessageException)

@@ -19,4 +19,10 @@ public sealed record CommitSeen(string Topic, int Partition, long Offset, int? L
     /// was not asked, or the topic does not show it.
     /// </summary>
     public bool? WasSetFromOutside { get; init; }
+
+    /// <summary>
+    /// The offsets that commits of consumers have passed over, according to <c>__consumer_offsets</c>, in ascending order. The group may
+    /// have read these records, and has committed no others as read. Null if that was not asked, or the topic does not show it.
+    /// </summary>
+    public IReadOnlyList<NumberRange>? Consumed { get; init; }
 }

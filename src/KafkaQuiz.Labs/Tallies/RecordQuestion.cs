@@ -33,8 +33,12 @@ internal sealed record CountQuestion(string Topic, int? Partition, Since? Since,
     /// <summary>Whether it is asked where they lie, too.</summary>
     public bool WithPlaces { get; init; }
 
+    /// <summary>Whether only the records of batches with a producer id count.</summary>
+    public bool IsIdempotent { get; init; }
+
     protected override string Detail =>
-        (WithPlaces ? "places" : "count") + (Key is null ? "" : $" key {Key}") + (Value is null ? "" : $" value {Value}") + (ValueBytes is null ? "" : $" bytes {ValueBytes}");
+        (WithPlaces ? "places" : "count") + (IsIdempotent ? " idempotent" : "") + (Key is null ? "" : $" key {Key}")
+        + (Value is null ? "" : $" value {Value}") + (ValueBytes is null ? "" : $" bytes {ValueBytes}");
 
     public override RecordTally Begin() => new CountTally(this);
 }

@@ -14,6 +14,9 @@ internal abstract class RecordTally(RecordQuestion question)
     /// <summary>False where the headers of batches are all that it looks at.</summary>
     public virtual bool LooksAtRecords => true;
 
+    /// <summary>True where records cannot be counted without the headers of their batches, which evidence does not store.</summary>
+    public virtual bool NeedsBatches => !LooksAtRecords;
+
     /// <summary>True once there was more to remember than it may.</summary>
     protected virtual bool IsFull => false;
 

@@ -27,7 +27,12 @@ internal static class ConsumeSteps
             position[record.TopicPartition] = record.Offset + 1;
             if (step.Commit == CommitMode.Each) consumer.Commit(record);
         }, cancel);
-        if (step.Commit == CommitMode.Manual && position.Count > 0) consumer.Commit(position.Select(p => new TopicPartitionOffset(p.Key, p.Value)));
+        if (step.Commit == CommitMode.Manual && position.Count > 0)
+        {
+            var offsets = position.Select(p => new TopicPartitionOffset(p.Key, p.Value)).ToList();
+            if (step.Metadata is null) consumer.Commit(offsets);
+            else MetadataCommit.SendAsync(servers, step, offsets, cancel).GetAwaiter().GetResult();
+        }
         consumer.Close();
     }
 

@@ -49,7 +49,7 @@ public sealed class LabReplay(IReplayHost host)
         {
             try
             {
-                solution = await AttemptAsync(first, first.Solution, Solution, patient: true, cancel);
+                solution = await AttemptAsync(first, first.Solution, Solution, patient: true, isEarly: false, cancel);
             }
             catch (StepNotHostedException step)
             {
@@ -79,7 +79,7 @@ public sealed class LabReplay(IReplayHost host)
         if (isChosen(Untouched))
         {
             var lab = definition.For(firstSeed + 200);
-            attempts.Add(async token => untouched = await AttemptAsync(lab, [], Untouched, patient: false, token));
+            attempts.Add(async token => untouched = await AttemptAsync(lab, [], Untouched, patient: false, isEarly: false, token));
         }
 
         var options = new ParallelOptions { MaxDegreeOfParallelism = MaxParallelAttempts, CancellationToken = cancel };
@@ -107,7 +107,7 @@ public sealed class LabReplay(IReplayHost host)
         if (WhyNot(attempt.OnlyPractice) is { } reason) return new RightResult(attempt.Name, false, null) { NotRun = reason };
         try
         {
-            var verdict = await AttemptAsync(lab, attempt.Does, attempt.Name, patient: true, cancel);
+            var verdict = await AttemptAsync(lab, attempt.Does, attempt.Name, patient: true, attempt.IsEarly, cancel);
             return new RightResult(attempt.Name, verdict.IsComplete, verdict);
         }
         catch (StepNotHostedException step)
@@ -125,7 +125,7 @@ public sealed class LabReplay(IReplayHost host)
         if (WhyNot(attempt.OnlyPractice) is { } reason) return new WrongResult(attempt.Name, false, null, Nothing) { NotRun = reason };
         try
         {
-            var verdict = await AttemptAsync(lab, attempt.Does, attempt.Name, patient: false, cancel);
+            var verdict = await AttemptAsync(lab, attempt.Does, attempt.Name, patient: false, isEarly: false, cancel);
             var open = verdict.Tasks.Where(task => task.State is TaskState.Open or TaskState.Waiting or TaskState.Broken).Select(task => task.Id).ToList();
             return new WrongResult(attempt.Name, verdict.Fault is null && attempt.Fails.All(open.Contains), open.FirstOrDefault(), verdict);
         }
@@ -141,14 +141,14 @@ public sealed class LabReplay(IReplayHost host)
 
     private static LabVerdict Nothing { get; } = new(default, null, [], 0, 0);
 
-    private async Task<LabVerdict> AttemptAsync(Lab lab, IReadOnlyList<LabStep> steps, string attempt, bool patient, CancellationToken cancel)
+    private async Task<LabVerdict> AttemptAsync(
+        Lab lab, IReadOnlyList<LabStep> steps, string attempt, bool patient, bool isEarly, CancellationToken cancel)
     {
         await using var cluster = await host.OpenAsync(lab, cancel);
         await PrepareAsync(lab, cluster, cancel);
         await using var look = new LabLook(lab, cluster);
-        var first = await look.GradeAsync(cancel);
         // Of a machine nothing is seen before a server runs.
-        if (first.Fault is not null && !lab.Definition.Cluster.Machine) return first;
+        if (!isEarly && await look.GradeAsync(cancel) is { Fault: not null } first && !lab.Definition.Cluster.Machine) return first;
 
         await using var runner = new StepRunner(cluster, look);
         var number = 0;
@@ -157,14 +157,14 @@ public sealed class LabReplay(IReplayHost host)
             number++;
             try
             {
-                if (await cluster.AwaitStartsAsync(step, cancel)) await look.GradeAsync(cancel);
+                if (await cluster.AwaitStartsAsync(step, cancel) && !isEarly) await look.GradeAsync(cancel);
                 await runner.RunAsync(step, cancel);
             }
             catch (Exception fault) when (fault is not StepNotHostedException && !cancel.IsCancellationRequested)
             {
                 throw new StepFailedException($"{lab.Definition.Id}/{attempt}, step {number} ({step.GetType().Name}): {fault.Message}", fault);
             }
-            await look.GradeAsync(cancel);
+            if (!isEarly) await look.GradeAsync(cancel);
         }
         await cluster.AwaitStartsAsync(null, cancel);
         return await look.SettleAsync(patient, cancel);

@@ -1,4 +1,5 @@
 using KafkaQuiz.Labs.Collecting;
+using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Protocol;
 using Record = KafkaQuiz.Protocol.Record;
 
@@ -50,18 +51,52 @@ public sealed class CommitHistoryTests
         Assert.True(ReplayFrom(5, ClassicGroup(leader: null), Commit(47)));
     }
 
+    [Fact]
+    public void A_commit_with_metadata_is_a_consumers_without_membership() => Assert.False(Replay(Commit(47, metadata: "settled")));
+
+    [Fact]
+    public void A_reset_consumes_nothing_even_if_members_commit_the_same_offset_later()
+    {
+        Assert.Equal([], Consumed(Commit(120)));
+        Assert.Equal([], Consumed(Commit(0)));
+        Assert.Equal([], Consumed(Commit(120), ClassicGroup(leader: "a"), Commit(120)));
+    }
+
+    [Fact]
+    public void Offsets_that_a_reset_skipped_are_not_consumed()
+    {
+        var (joined, left) = (ClassicGroup(leader: "a"), ClassicGroup(leader: null));
+        Assert.Equal([new(0, 9), new(30, 39)], Consumed(joined, Commit(4), Commit(10), left, Commit(30), joined, Commit(40)));
+    }
+
+    [Fact]
+    public void Consumed_offsets_survive_a_rewind_and_count_once()
+    {
+        var (joined, left) = (Member(isPresent: true), Member(isPresent: false));
+        Assert.Equal([new(0, 29)], Consumed(joined, Commit(30), left, Commit(0)));
+        Assert.Equal([new(0, 39)], Consumed(joined, Commit(30), left, Commit(10), joined, Commit(40)));
+    }
+
+    [Fact]
+    public void After_a_gap_in_the_log_the_consumed_offsets_are_unknown() =>
+        Assert.Null(Read(5, [ClassicGroup(leader: null), Commit(47)]).Consumed(Topic, 0));
+
+    private static IReadOnlyList<NumberRange> Consumed(params Record[] records) => Read(0, records).Consumed(Topic, 0)!;
+
     private static bool? Replay(params Record[] records) => ReplayFrom(0, records);
 
-    private static bool? ReplayFrom(long offset, params Record[] records)
+    private static bool? ReplayFrom(long offset, params Record[] records) => Read(offset, records).WasSetFromOutside(Topic, 0);
+
+    private static CommitHistory Read(long offset, Record[] records)
     {
         byte[] bytes = new RecordBatchBuilder().Build([.. records]);
         RecordBatch.Stamp(bytes, offset, leaderEpoch: 0);
         var history = new CommitHistory(Group);
         history.Add(Assert.Single(RecordBatch.Split(bytes)));
-        return history.WasSetFromOutside(Topic, 0);
+        return history;
     }
 
-    private static Record Commit(long offset, int leaderEpoch = -1, string group = Group)
+    private static Record Commit(long offset, int leaderEpoch = -1, string group = Group, string metadata = "")
     {
         using var key = Key(1, group, Topic);
         key.WriteInt32(0);
@@ -69,6 +104,7 @@ public sealed class CommitHistoryTests
         value.WriteInt16(3);
         value.WriteInt64(offset);
         value.WriteInt32(leaderEpoch);
+        value.WriteString(metadata, compact: false);
         return new Record { Key = key.ToArray(), Value = value.ToArray() };
     }
 

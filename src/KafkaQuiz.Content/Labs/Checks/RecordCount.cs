@@ -15,6 +15,9 @@ public sealed record RecordCount(
     /// <summary><c>value-bytes</c>: what the size of the value must be; null for any.</summary>
     public NumberCondition? ValueBytes { get; init; }
 
+    /// <summary><c>idempotent: true</c>: only records with a producer id, which idempotent and transactional producers write.</summary>
+    public bool IsIdempotent { get; init; }
+
     public override IReadOnlyList<string> Marks => Labs.Since.Marks(Since);
 
     internal static CheckForm Form { get; } = new(
@@ -27,6 +30,7 @@ public sealed record RecordCount(
             Shapes.Key.Optional("key", LabShapes.Text),
             Shapes.Key.Optional("value", LabShapes.Text),
             Shapes.Key.Optional("value-bytes", LabShapes.NumberOrCondition),
+            Shapes.Key.Optional("idempotent", Shapes.TruthShape.Any),
         ]),
         node => new RecordCount(
             node["topic"]!.Text,
@@ -37,5 +41,6 @@ public sealed record RecordCount(
             LabShapes.NumberCondition(node))
         {
             ValueBytes = node["value-bytes"] is { } bytes ? LabShapes.NumberCondition(bytes) : null,
+            IsIdempotent = LabShapes.Truth(node["idempotent"]),
         });
 }

@@ -20,8 +20,8 @@ public enum CommitMode
 }
 
 /// <summary>
-/// <c>consume: { topic, group, records, commit, from, partitions, config }</c>: a member of the group reads from the committed offset, or from the start, and leaves. One
-/// partition's records are read in order; of several partitions the order is the broker's.
+/// <c>consume: { topic, group, records, commit, from, partitions, metadata, config }</c>: a member of the group reads from the committed
+/// offset, or from the start, and leaves. One partition's records are read in order; of several partitions the order is the broker's.
 /// </summary>
 /// <param name="Topic">The topic.</param>
 /// <param name="Group">The group.</param>
@@ -35,6 +35,9 @@ public sealed record Consume(string Topic, string Group, int? Records, CommitMod
     /// <summary>Partitions that the consumer takes by itself, without being a member; empty where the group shares them out.</summary>
     public IReadOnlyList<int> Partitions { get; init; } = [];
 
+    /// <summary>The metadata of the manual commit of a consumer with <see cref="Partitions"/>; null for none.</summary>
+    public string? Metadata { get; init; }
+
     /// <summary>Further settings of the client, as librdkafka names them.</summary>
     public IReadOnlyDictionary<string, string> Config { get; init; } = new Dictionary<string, string>();
 
@@ -47,6 +50,7 @@ public sealed record Consume(string Topic, string Group, int? Records, CommitMod
             Key.Optional("commit", new EnumShape("auto", "manual", "none", "each")),
             Key.Optional("from", new EnumShape("earliest", "latest")),
             Key.Optional("partitions", new OneOrManyShape(LabShapes.Partition, 100)),
+            Key.Optional("metadata", TextShape.Any),
             LabShapes.ClientConfig),
         node => new Consume(
             node["topic"]!.Text,
@@ -56,6 +60,7 @@ public sealed record Consume(string Topic, string Group, int? Records, CommitMod
         {
             FromEnd = node["from"]?.Text == "latest",
             Partitions = LabShapes.Ints(node["partitions"]),
+            Metadata = node["metadata"]?.Text,
             Config = LabShapes.Texts(node["config"]),
         });
 }

@@ -23,7 +23,7 @@ tasks:
       ko: "토픽 `{topic}`에 **값이** `{token}`인 이벤트를 보내세요."
       en: "Send an event whose **value** is `{token}` to the topic `{topic}`."
     check:
-      record-count: { topic: "{topic}", since-start: true, value: "{token}", at-least: 1 }
+      record-count: { topic: "{topic}", value: "{token}", at-least: 1 }
     hints:
       - when: { record-count: { topic: "{topic}", key: "{token}", at-least: 1 } }
         say:
@@ -33,7 +33,7 @@ tasks:
         say:
           ko: "비슷한 이벤트가 들어왔지만 값이 정확히 같지 않습니다. 따옴표나 공백, 다른 글자 없이 `{token}`만 보내야 합니다."
           en: "A similar event arrived, but its value does not match exactly. Send only `{token}`, with no quotes, spaces or other text."
-      - when: { end-offset: { topic: "{topic}", since-start: true, at-least: 1 } }
+      - when: { end-offset: { topic: "{topic}", at-least: 1 } }
         say:
           ko: "이벤트가 들어왔지만 값이 다릅니다. 처음부터 읽어서 어떤 값이 기록되었는지 확인해 보세요."
           en: "An event arrived, but it has a different value. Read the topic from the beginning to see what was written."
@@ -65,7 +65,7 @@ tasks:
       ko: "그 이벤트는 `{topic}`에 **한 번만** 기록되어야 합니다. 다른 레코드는 있어도 됩니다."
       en: "That event must be in `{topic}` **only once**. Other records do not matter."
     check:
-      record-count: { topic: "{topic}", since-start: true, value: "{token}", equals: 1 }
+      record-count: { topic: "{topic}", value: "{token}", equals: 1 }
     hints:
       - say:
           ko: |
@@ -123,6 +123,10 @@ right:
       - file: { path: all.json, text: '{{"partitions":[{{"topic":"{topic}","partition":0,"offset":-1}]}' }
       - console: kafka-delete-records.sh --offset-json-file all.json
       - produce: { topic: "{topic}", records: 1, value: "{token}" }
+  - name: done-before-the-first-snapshot
+    early: true
+    does:
+      - console: { run: "kafka-console-producer.sh --topic {topic}", input: "{token}\n" }
 wrong:
   - name: another-topic
     does:

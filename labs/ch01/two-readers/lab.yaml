@@ -6,6 +6,9 @@ minutes: 15
 proves:
   - { ko: "여러 컨슈머 그룹이 같은 토픽을 서로 방해하지 않고 처음부터 끝까지 읽게 할 수 있다.", en: "Can have several consumer groups read the same topic from start to end independently." }
   - { ko: "읽어도 레코드가 사라지지 않는다는 것을 오프셋으로 보일 수 있다.", en: "Can use offsets to show that reading does not remove records." }
+why-practice-only:
+  ko: "두 그룹이 레코드를 실제로 받았는지 채점하는데, 실제 Kafka에서는 끝에서 시작해 아무것도 읽지 않은 그룹도 모두 읽은 그룹과 같은 오프셋을 커밋하기 때문입니다."
+  en: "It grades whether both groups really received the records. On a real Kafka, a group that starts at the end and reads nothing commits the same offset as one that has read everything."
 cluster: { brokers: 1 }
 vars:
   topic: { name: orders }

@@ -8,6 +8,8 @@ proves:
   - { ko: "지원 범위와 확정된(finalized) 기능 버전을 구분할 수 있다.", en: "Can tell a feature's finalized level from the supported range." }
 # Long in use: what a fresh cluster shows is not what this one does.
 cluster: { brokers: 3, release: 3.8-IV0 }
+vars:
+  topic: { name: audit }
 answers:
   # Id and epoch are found in the running cluster alone, and the small numbers, which might be guessed, count after them.
   - id: cluster
@@ -194,12 +196,35 @@ tasks:
             `kraft.version` determines how the voters are managed: 0 means a static list in the configuration, and 1 means a list that can change at runtime.
 
             It is also a cluster feature, so look for its line in `kafka-features.sh describe`.
+  - id: own-topic
+    points: 1
+    objective: cluster-metadata
+    shows:
+      ko: "토픽을 만들면 활성 컨트롤러가 메타데이터 로그에 기록합니다. `kafka-metadata-quorum.sh describe --status`의 HighWatermark가 이 로그에서 커밋된 위치입니다."
+      en: "The active controller records a new topic in the metadata log. HighWatermark in `kafka-metadata-quorum.sh describe --status` shows how far that log is committed."
+    # Every answer above is the same for everybody who uses this cluster.
+    ask:
+      ko: "직접 확인한 클러스터라는 표시로 토픽 `{topic}`을 만드세요."
+      en: "Create the topic `{topic}`, to show that you examined this cluster yourself."
+    check:
+      topic-exists: { topic: "{topic}" }
+    hints:
+      - say:
+          ko: |
+            토픽 `{topic}`이 아직 없습니다. 파티션 수와 복제 계수는 무엇이든 괜찮습니다.
+
+            다음 명령을 실행하세요: `kafka-topics.sh --create --topic {topic}`
+          en: |
+            The topic `{topic}` does not exist yet. Any partition count and replication factor will do.
+
+            Run this: `kafka-topics.sh --create --topic {topic}`
 solution:
   - answer: { answer: cluster, fact: cluster-id }
   - answer: { answer: voters, fact: voters }
   - answer: { answer: metadata, fact: { feature-level: { feature: metadata.version } } }
   - answer: { answer: kraft, fact: { feature-level: { feature: kraft.version } } }
   - answer: { answer: epoch, fact: quorum-epoch }
+  - create-topic: { topic: "{topic}" }
 right:
   - name: after-a-new-leader-was-elected
     does:
@@ -209,6 +234,7 @@ right:
       - answer: { answer: voters, fact: voters }
       - answer: { answer: kraft, fact: { feature-level: { feature: kraft.version } } }
       - answer: { answer: metadata, fact: { feature-level: { feature: metadata.version } } }
+      - create-topic: { topic: "{topic}" }
   - name: epoch-looked-up-again
     does:
       - answer: { answer: cluster, fact: cluster-id }
@@ -219,6 +245,7 @@ right:
       - stop-broker: active-controller
       - start-broker: all
       - answer: { answer: epoch, fact: quorum-epoch }
+      - create-topic: { topic: "{topic}" }
   - name: version-as-the-tool-prints-it
     # The version that its practice clusters were set up with.
     only: practice
@@ -228,6 +255,7 @@ right:
       - answer: { answer: epoch, fact: quorum-epoch }
       - answer: { answer: metadata, value: "3.8-IV0" }
       - answer: { answer: kraft, fact: { feature-level: { feature: kraft.version } } }
+      - create-topic: { topic: "{topic}" }
   - name: one-controller-hangs
     does:
       - answer: { answer: cluster, fact: cluster-id }
@@ -237,6 +265,7 @@ right:
       - answer: { answer: epoch, fact: quorum-epoch }
       - answer: { answer: voters, fact: voters }
       - start-broker: all
+      - create-topic: { topic: "{topic}" }
   - name: mended-answers-beside-other-work
     does:
       - answer: { answer: cluster, fact: cluster-id }
@@ -250,6 +279,7 @@ right:
       - answer: { answer: metadata, fact: { feature-level: { feature: metadata.version } } }
       - answer: { answer: kraft, fact: { feature-level: { feature: kraft.version } } }
       - answer: { answer: epoch, fact: quorum-epoch }
+      - create-topic: { topic: "{topic}" }
 wrong:
   - name: values-of-another-cluster
     does:
@@ -349,3 +379,12 @@ wrong:
       - answer: { answer: metadata, value: "4.3-IV0" }
       - answer: { answer: kraft, value: "0" }
     fails: [epoch, voters, metadata, kraft]
+  - name: answers-and-topic-of-a-classmate
+    does:
+      - create-topic: { topic: "{topic}-classmate" }
+      - answer: { answer: cluster, fact: cluster-id }
+      - answer: { answer: voters, fact: voters }
+      - answer: { answer: metadata, fact: { feature-level: { feature: metadata.version } } }
+      - answer: { answer: kraft, fact: { feature-level: { feature: kraft.version } } }
+      - answer: { answer: epoch, fact: quorum-epoch }
+    fails: own-topic

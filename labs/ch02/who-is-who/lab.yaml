@@ -7,8 +7,8 @@ proves:
   - { ko: "클러스터 ID와 활성 컨트롤러를 확인할 수 있다.", en: "Can find the cluster id and the active controller." }
   - { ko: "파티션의 리더와 컨슈머 그룹의 코디네이터가 어느 브로커인지 구분해 찾을 수 있다.", en: "Can find the leader of a partition and the coordinator of a group, and tell them apart." }
 elsewhere:
-  ko: "내 클러스터에는 그룹이 무엇을 읽었는지 기록이 남지 않습니다. 그래서 커밋한 위치와 찾아낸 값으로 채점합니다."
-  en: "Your own cluster does not record what a group has read, so grading uses the committed offsets and the value that you found."
+  ko: "내 클러스터에서는 __consumer_offsets의 커밋 이력으로 오프셋 리셋과 실제로 읽은 것을 구별합니다. 이력을 읽을 수 없으면 커밋한 위치와 찾아낸 값으로 채점합니다."
+  en: "On your own cluster, the history of commits in __consumer_offsets tells an offset reset from reading. If it cannot be read, grading uses the committed offsets and the value that you found."
 # Long in use: nobody guesses how often its quorum has elected a leader.
 cluster: { brokers: 3, release: 4.3-IV0 }
 vars:
@@ -149,8 +149,8 @@ tasks:
       ko: "그룹은 커밋하면서 읽은 위치를 남깁니다. `kafka-consumer-groups.sh --group {group} --describe`의 CURRENT-OFFSET에서 보입니다."
       en: "A commit records how far the group has read. See CURRENT-OFFSET in `kafka-consumer-groups.sh --group {group} --describe`."
     ask:
-      ko: "그룹 `{group}`으로 `{topic}`을 **처음부터 끝까지** 읽고 커밋하세요. 값이 `reservation-…` 모양이 아닌 레코드가 하나 있습니다. 그 값을 적으세요."
-      en: "Read `{topic}` **from beginning to end** as group `{group}`, and commit. One record has a value that does not look like `reservation-…`. Write down that value."
+      ko: "그룹 `{group}`의 컨슈머로 `{topic}`을 구독해 **처음부터 끝까지** 읽고 커밋하세요. 값이 `reservation-…` 모양이 아닌 레코드가 하나 있습니다. 그 값을 적으세요."
+      en: "Subscribe to `{topic}` as group `{group}`, read it **from beginning to end**, and commit. One record has a value that does not look like `reservation-…`. Write down that value."
     check:
       all:
         - committed-offset: { group: "{group}", topic: "{topic}", at-least: 0 }
@@ -178,11 +178,11 @@ tasks:
       - when: { all: [ { answer-given: { answer: broken } }, { group-read: { group: "{group}", topic: "{topic}", at-most: 29 } } ] }
         say:
           ko: |
-            커밋은 있지만, 그룹 `{group}`이 읽지 않은 레코드가 있습니다. 토픽의 끝부터 읽었거나 도구로 오프셋을 옮긴 것입니다.
+            커밋은 있지만, 그룹 `{group}`이 읽지 않은 레코드가 있습니다. 토픽의 끝부터 읽었거나, 그룹에 참여하지 않은 도구나 클라이언트가 오프셋을 옮긴 것입니다.
 
             `kafka-consumer-groups.sh --group {group} --topic {topic} --reset-offsets --to-earliest --execute`로 처음으로 돌아간 뒤 그룹으로 다시 읽으세요.
           en: |
-            Group `{group}` has committed offsets, but it skipped some records. Either it started at the end of the topic, or a tool moved its offsets.
+            Group `{group}` has committed offsets, but it skipped some records. Either it started at the end of the topic, or a tool or client that had not joined the group moved its offsets.
 
             Rewind with `kafka-consumer-groups.sh --group {group} --topic {topic} --reset-offsets --to-earliest --execute`, and read again as the group.
       - when: { answer-given: { answer: broken } }
@@ -297,6 +297,8 @@ right:
       - answer: { answer: sms-coordinator, fact: { coordinator: { group: "{sms}" } } }
       - answer: { answer: broken, value: "{broken}" }
   - name: partitions-taken-by-hand
+    # Without a journal, a bare offset from outside the group is the same record as a reset. The task asks for a subscription.
+    only: practice
     does:
       - consume: { topic: "{topic}", group: "{group}", partitions: [0, 1, 2, 3, 4, 5], commit: manual }
       - answer: { answer: cluster, fact: cluster-id }
@@ -334,6 +336,17 @@ right:
       - answer: { answer: epoch, fact: quorum-epoch }
       - answer: { answer: controller, fact: active-controller }
       - answer: { answer: leader, fact: { partition-leader: { topic: "{topic}" } } }
+  - name: partitions-taken-by-hand-with-auto-commit
+    does:
+      - consume: { topic: "{topic}", group: "{group}", partitions: [0, 1, 2, 3, 4, 5], commit: auto }
+      - consume: { topic: "{topic}", group: "{sms}", commit: auto }
+      - answer: { answer: cluster, fact: cluster-id }
+      - answer: { answer: controller, fact: active-controller }
+      - answer: { answer: epoch, fact: quorum-epoch }
+      - answer: { answer: leader, fact: { partition-leader: { topic: "{topic}" } } }
+      - answer: { answer: coordinator, fact: { coordinator: { group: "{group}" } } }
+      - answer: { answer: sms-coordinator, fact: { coordinator: { group: "{sms}" } } }
+      - answer: { answer: broken, value: "{broken}" }
 wrong:
   - name: topic-id-for-cluster-id
     does:
@@ -472,8 +485,6 @@ wrong:
       - answer: { answer: broken, value: reservation-7 }
     fails: group
   - name: value-read-without-the-group-which-a-tool-made
-    # Only a practice cluster can tell who read.
-    only: practice
     does:
       - console: kafka-console-consumer.sh --topic {topic} --from-beginning --max-messages 30
       - answer: { answer: broken, value: "{broken}" }
@@ -481,3 +492,14 @@ wrong:
       - answer: { answer: coordinator, fact: { coordinator: { group: "{group}" } } }
       - answer: { answer: sms-coordinator, fact: { coordinator: { group: "{sms}" } } }
     fails: [group, coordinator]
+  - name: group-only-reset-to-the-start
+    does:
+      - console: kafka-consumer-groups.sh --group {group} --topic {topic} --reset-offsets --to-earliest --execute
+      - answer: { answer: broken, value: "{broken}" }
+    fails: group
+  - name: reset-to-the-end-and-a-member-that-finds-nothing
+    does:
+      - console: kafka-consumer-groups.sh --group {group} --topic {topic} --reset-offsets --to-latest --execute
+      - console: kafka-console-consumer.sh --topic {topic} --group {group} --from-beginning --timeout-ms 6000
+      - answer: { answer: broken, value: "{broken}" }
+    fails: group

@@ -30,18 +30,18 @@ tasks:
       en: "Send exactly **{records} records** to `{topic}`. Every value must contain the click log line from the scenario."
     check:
       all:
-        - record-count: { topic: "{topic}", since-start: true, equals: "{records}" }
-        - record-count: { topic: "{topic}", since-start: true, value: { contains: "{click}" }, equals: "{records}" }
+        - record-count: { topic: "{topic}", equals: "{records}" }
+        - record-count: { topic: "{topic}", value: { contains: "{click}" }, equals: "{records}" }
     hints:
-      - when: { record-count: { topic: "{topic}", since-start: true, at-least: "{=records + 1}" } }
+      - when: { record-count: { topic: "{topic}", at-least: "{=records + 1}" } }
         say:
           ko: "{records}개보다 많이 보냈습니다. 시험 삼아 보낸 레코드도 지울 수 없으니 실습을 다시 시작하세요."
           en: "More than {records} records were sent. Even test records cannot be taken back, so restart the lab."
-      - when: { record-count: { topic: "{topic}", since-start: true, equals: "{records}" } }
+      - when: { record-count: { topic: "{topic}", equals: "{records}" } }
         say:
           ko: "개수는 맞지만 클릭 로그가 들어 있지 않은 값이 있습니다. 짧은 값으로는 배치 크기를 시험해 볼 수 없습니다. 실습을 다시 시작하세요."
           en: "The count is right, but some values do not contain the click log line. Short values do not test the batch size. Restart the lab."
-      - when: { record-count: { topic: "{topic}", since-start: true, at-least: 1 } }
+      - when: { record-count: { topic: "{topic}", at-least: 1 } }
         say:
           ko: "아직 {records}개가 되지 않았습니다."
           en: "There are fewer than {records} records so far."
@@ -69,9 +69,9 @@ tasks:
       ko: "배치 하나에 레코드가 평균 **{least}개 이상** 들어 있어야 합니다."
       en: "Batches must hold **at least {least} records** on average."
     check:
-      record-batches: { topic: "{topic}", since-start: true, records-per-batch: { at-least: "{least}" } }
+      record-batches: { topic: "{topic}", records-per-batch: { at-least: "{least}" } }
     hints:
-      - when: { record-batches: { topic: "{topic}", since-start: true, records-per-batch: { at-most: 1 } } }
+      - when: { record-batches: { topic: "{topic}", records-per-batch: { at-most: 1 } } }
         say:
           ko: "레코드를 하나씩 보냈습니다. 매번 응답을 기다리며 보내거나(`--sync`), `batch.size`를 너무 작게 둔 경우입니다."
           en: "The records were sent one at a time. Either the producer waited for each response (`--sync`), or `batch.size` is too small."
@@ -99,9 +99,9 @@ tasks:
       ko: "모든 배치가 `zstd`로 압축되어 있어야 합니다."
       en: "Every batch must be compressed with `zstd`."
     check:
-      record-batches: { topic: "{topic}", since-start: true, codec: "zstd" }
+      record-batches: { topic: "{topic}", codec: "zstd" }
     hints:
-      - when: { record-batches: { topic: "{topic}", since-start: true, codec: none } }
+      - when: { record-batches: { topic: "{topic}", codec: none } }
         say:
           ko: "압축되지 않았습니다. 프로듀서의 `compression.type` 기본값은 `none`입니다."
           en: "The batches are not compressed. A producer's `compression.type` is `none` by default."
@@ -176,6 +176,11 @@ right:
       - file: { path: click.txt, text: "{click}\n" }
       - file: { path: clicks.properties, text: "compression.type=zstd\nlinger.ms=500\nbatch.size=262144\n" }
       - console: kafka-producer-perf-test.sh --topic {topic} --num-records {records} --payload-file click.txt --throughput -1 --producer.config clicks.properties
+  - name: done-before-the-first-snapshot
+    early: true
+    does:
+      - file: { path: click.txt, text: "{click}\n" }
+      - console: "kafka-producer-perf-test.sh --topic {topic} --num-records {records} --payload-file click.txt --throughput -1 --producer-props compression.type=zstd linger.ms=500 batch.size=262144"
 wrong:
   - name: topic-compresses
     does:

@@ -135,15 +135,15 @@ tasks:
         - any:
             - all:
                 - answer-number: { answer: after, equals: 3 }
-                - record-count: { topic: "{topic}", partition: 3, since-start: true, key: "customer-{customer}", at-least: 1 }
+                - record-count: { topic: "{topic}", partition: 3, key: "customer-{customer}", at-least: 1 }
                 - records-sent: { topic: "{topic}", partition: 3, since: six, key: "customer-{customer}", at-least: 1, if-known: true }
             - all:
                 - answer-number: { answer: after, equals: 4 }
-                - record-count: { topic: "{topic}", partition: 4, since-start: true, key: "customer-{customer}", at-least: 1 }
+                - record-count: { topic: "{topic}", partition: 4, key: "customer-{customer}", at-least: 1 }
                 - records-sent: { topic: "{topic}", partition: 4, since: six, key: "customer-{customer}", at-least: 1, if-known: true }
-            - all: [ { answer-number: { answer: after, equals: 5 } }, { record-count: { topic: "{topic}", partition: 5, since-start: true, key: "customer-{customer}", at-least: 1 } } ]
+            - all: [ { answer-number: { answer: after, equals: 5 } }, { record-count: { topic: "{topic}", partition: 5, key: "customer-{customer}", at-least: 1 } } ]
     hints:
-      - when: { record-count: { topic: "{topic}", since-start: true, key: "customer-{customer}", equals: 0 } }
+      - when: { record-count: { topic: "{topic}", key: "customer-{customer}", at-most: 1 } }   # the setup wrote one
         say:
           ko: |
             키가 `customer-{customer}`인 새 레코드가 아직 없습니다. 보냈다면 키를 값에 넣지 않았는지 확인하세요.

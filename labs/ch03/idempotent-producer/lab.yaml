@@ -19,19 +19,19 @@ tasks:
       en: "Send the 20 values `transfer-0` to `transfer-19` to `{topic}`, **each exactly once**."
     check:
       all:
-        - value-sequence: { topic: "{topic}", since-start: true, pattern: "transfer-#", from: 0, to: 19, copies: one }
-        - record-count: { topic: "{topic}", since-start: true, equals: 20 }
-        - record-count: { topic: "{topic}", since-start: true, value: { contains: "transfer-0" }, equals: 1 }   # transfer-00 is another value
+        - value-sequence: { topic: "{topic}", pattern: "transfer-#", from: 0, to: 19, copies: one }
+        - record-count: { topic: "{topic}", equals: 20 }
+        - record-count: { topic: "{topic}", value: { contains: "transfer-0" }, equals: 1 }   # transfer-00 is another value
     hints:
-      - when: { record-count: { topic: "{topic}", since-start: true, at-least: 21 } }
+      - when: { record-count: { topic: "{topic}", at-least: 21 } }
         say:
           ko: "레코드가 20개보다 많습니다. 같은 이체를 두 번 보냈거나 시험 삼아 보낸 레코드가 남아 있습니다. 멱등 프로듀서도 **애플리케이션이 두 번 보낸 것**은 막지 못합니다. 실습을 다시 시작하세요."
           en: "There are more than 20 records: a transfer was sent twice, or a test record is still there. Even an idempotent producer cannot help when **the application sends twice**. Restart the lab."
-      - when: { record-count: { topic: "{topic}", since-start: true, at-least: 20 } }
+      - when: { record-count: { topic: "{topic}", at-least: 20 } }
         say:
           ko: "20개가 들어왔지만 번호가 빠지거나 겹쳤습니다. `transfer-0`부터 시작하는지, `transfer-00`처럼 0을 붙이지 않았는지 확인하고, 실습을 다시 시작하세요."
           en: "There are 20 records, but numbers are missing or duplicated. Check that they begin with `transfer-0`, without zero padding as in `transfer-00`, then restart the lab."
-      - when: { record-count: { topic: "{topic}", since-start: true, at-least: 1 } }
+      - when: { record-count: { topic: "{topic}", at-least: 1 } }
         say:
           ko: "아직 모자랍니다. `transfer-19`까지 나머지를 이어서 보내세요."
           en: "Some records are missing. Send the rest, up to `transfer-19`."
@@ -116,6 +116,12 @@ right:
     does:
       - console: kafka-topics.sh --alter --topic {topic} --partitions 3
       - produce: { topic: "{topic}", records: 20, key: "account-{i}", value: "transfer-{i}", config: { enable.idempotence: "true" } }
+  - name: done-before-the-first-snapshot
+    early: true
+    does:
+      - console:
+          run: "kafka-console-producer.sh --topic {topic} --producer-property enable.idempotence=true"
+          input: "transfer-0\ntransfer-1\ntransfer-2\ntransfer-3\ntransfer-4\ntransfer-5\ntransfer-6\ntransfer-7\ntransfer-8\ntransfer-9\ntransfer-10\ntransfer-11\ntransfer-12\ntransfer-13\ntransfer-14\ntransfer-15\ntransfer-16\ntransfer-17\ntransfer-18\ntransfer-19\n"
 wrong:
   - name: idempotence-off
     does:

@@ -6,6 +6,9 @@ minutes: 30
 proves:
   - { ko: "min.insync.replicas와 acks=all로, 복제본이 모자랄 때 쓰기를 거부하게 할 수 있다.", en: "Can use min.insync.replicas and acks=all to reject writes while too few replicas are available." }
   - { ko: "거부된 쓰기의 오류를 알아보고, 복구한 뒤 다시 쓸 수 있다.", en: "Can recognise the error for a rejected write, and write again after recovery." }
+why-practice-only:
+  ko: "쓰기가 실제로 거부되었는지와 어떤 acks로 보냈는지 채점하는데, 실제 Kafka의 로그에는 둘 다 남지 않기 때문입니다."
+  en: "It grades whether a write was really rejected, and which acks you used. A real Kafka's log shows neither."
 cluster: { brokers: 3 }
 vars:
   topic: { name: payments }

@@ -25,10 +25,10 @@ tasks:
       en: "Send **at least 5 records per key** to `{topic}`, using the keys `customer-{a}`, `customer-{b}`, `customer-{c}` and `customer-{d}`. The values are up to you."
     check:
       all:
-        - record-count: { topic: "{topic}", since-start: true, key: "customer-{a}", at-least: 5 }
-        - record-count: { topic: "{topic}", since-start: true, key: "customer-{b}", at-least: 5 }
-        - record-count: { topic: "{topic}", since-start: true, key: "customer-{c}", at-least: 5 }
-        - record-count: { topic: "{topic}", since-start: true, key: "customer-{d}", at-least: 5 }
+        - record-count: { topic: "{topic}", key: "customer-{a}", at-least: 5 }
+        - record-count: { topic: "{topic}", key: "customer-{b}", at-least: 5 }
+        - record-count: { topic: "{topic}", key: "customer-{c}", at-least: 5 }
+        - record-count: { topic: "{topic}", key: "customer-{d}", at-least: 5 }
     hints:
       - when:
           all:
@@ -162,6 +162,12 @@ right:
   - name: records-without-a-value
     does:
       - console: { run: "kafka-console-producer.sh --topic {topic} --property parse.key=true --property key.separator=: --property null.marker=deleted", input: "customer-{a}:deleted\ncustomer-{b}:deleted\ncustomer-{c}:deleted\ncustomer-{d}:deleted\ncustomer-{a}:deleted\ncustomer-{b}:deleted\ncustomer-{c}:deleted\ncustomer-{d}:deleted\ncustomer-{a}:deleted\ncustomer-{b}:deleted\ncustomer-{c}:deleted\ncustomer-{d}:deleted\ncustomer-{a}:deleted\ncustomer-{b}:deleted\ncustomer-{c}:deleted\ncustomer-{d}:deleted\ncustomer-{a}:deleted\ncustomer-{b}:deleted\ncustomer-{c}:deleted\ncustomer-{d}:deleted\n" }
+  - name: done-before-the-first-snapshot
+    early: true
+    does:
+      - console:
+          run: "kafka-console-producer.sh --topic {topic} --property parse.key=true --property key.separator=:"
+          input: "customer-{a}:created\ncustomer-{b}:created\ncustomer-{c}:created\ncustomer-{d}:created\ncustomer-{a}:paid\ncustomer-{b}:paid\ncustomer-{c}:paid\ncustomer-{d}:paid\ncustomer-{a}:packed\ncustomer-{b}:packed\ncustomer-{c}:packed\ncustomer-{d}:packed\ncustomer-{a}:shipped\ncustomer-{b}:shipped\ncustomer-{c}:shipped\ncustomer-{d}:shipped\ncustomer-{a}:done\ncustomer-{b}:done\ncustomer-{c}:done\ncustomer-{d}:done\n"
 wrong:
   - name: no-keys
     does:

@@ -33,17 +33,17 @@ tasks:
       ko: "`{topic}`의 주문 10,000건을 처리하세요. 처리란 주문의 값(주문 번호와 금액)을 그대로 토픽 `{out}`에 쓰는 것입니다. **하나도 빠지면 안 됩니다.**"
       en: "Process the 10,000 orders in `{topic}` by writing each value (the order number and amount) unchanged to the topic `{out}`. **Do not skip any.**"
     check:
-      setup-values: { topic: "{out}", of: "{topic}", since-start: true }
+      setup-values: { topic: "{out}", of: "{topic}" }
     hints:
-      - when: { all: [ { group-lag: { group: "{group}", topic: "{topic}", equals: 0 } }, { record-count: { topic: "{out}", since-start: true, equals: 0 } } ] }
+      - when: { all: [ { group-lag: { group: "{group}", topic: "{topic}", equals: 0 } }, { record-count: { topic: "{out}", equals: 0 } } ] }
         say:
           ko: "랙은 0인데 결과가 하나도 없습니다. 오프셋을 끝으로 옮기면 랙만 사라질 뿐, 주문은 처리되지 않은 채 버려집니다."
           en: "The lag is 0 but there are no results. Moving the offsets to the end clears the lag, but leaves the orders unprocessed."
-      - when: { record-count: { topic: "{out}", since-start: true, at-least: 10000 } }
+      - when: { record-count: { topic: "{out}", at-least: 10000 } }
         say:
           ko: "결과 수는 충분하지만 빠진 주문이 있습니다. 같은 주문이 여러 번 쓰였거나, 값이 읽은 그대로가 아닐 수 있습니다."
           en: "There are enough results, but orders are missing. Some may have been written several times, or the values may differ from the originals."
-      - when: { record-count: { topic: "{out}", since-start: true, at-least: 1 } }
+      - when: { record-count: { topic: "{out}", at-least: 1 } }
         say:
           ko: "아직 결과가 모자랍니다. 처리가 진행 중이라면 기다리고, 끝났다면 중간에 건너뛴 주문이 없는지 확인하세요. 프로듀서를 종료하기 전에 `flush()`를 불러야 마지막 배치까지 나갑니다."
           en: "Some results are missing. If processing is still running, wait; if it has finished, look for skipped orders. Call `flush()` before the producer exits, or its last batch will not be sent."
@@ -69,14 +69,15 @@ tasks:
     after: every-order
     hold: 5s
     ask:
-      ko: "그룹 `{group}`의 랙을 **0**으로 만들고 5초 동안 유지하세요. 첫 커밋부터 마지막 커밋까지 결과를 쓴 **다음**에 해야 합니다."
-      en: "Bring the lag of group `{group}` to **0** and keep it there for 5 seconds. Every commit, from first to last, must come **after** its results are written."
+      ko: "그룹 `{group}`으로 `{topic}`을 구독해 랙을 **0**으로 만들고 5초 동안 유지하세요. 첫 커밋부터 마지막 커밋까지 결과를 쓴 **다음**에 해야 합니다."
+      en: "Subscribe to `{topic}` as group `{group}`, bring its lag to **0** and keep it there for 5 seconds. Every commit, from first to last, must come **after** its results are written."
     check:
       all:
         - group-lag: { group: "{group}", topic: "{topic}", equals: 0 }
         # Each batch is lost in a crash where it is committed first, however the last commit comes.
         - commit-after: { group: "{group}", topic: "{topic}", results: "{out}", first: true, every: true, if-known: true }
         - commit-by: { group: "{group}", topic: "{topic}", by: reader, if-known: true }   # a tool can move the offsets, too
+        - group-read: { group: "{group}", topic: "{topic}", at-least: 10000, if-known: true }   # which shows without a journal, too
     hints:
       - when: { all: [ { group-lag: { group: "{group}", topic: "{topic}", equals: 0 } }, { not: { commit-after: { group: "{group}", topic: "{topic}", results: "{out}" } } } ] }
         say:
@@ -90,10 +91,10 @@ tasks:
         say:
           ko: "랙은 0이지만, 도중에 결과보다 앞선 커밋이 있었습니다. 그 순간에 프로그램이 죽었다면 그만큼의 주문을 잃었을 것입니다. 배치마다 `flush()`가 끝난 뒤에 커밋하도록 고치고, 실습을 다시 시작하세요."
           en: "The lag is 0, but one commit along the way was ahead of the results. A crash at that moment would have lost those orders. Commit each batch only after `flush()` has returned, and restart the lab."
-      - when: { all: [ { group-lag: { group: "{group}", topic: "{topic}", equals: 0 } }, { not: { commit-by: { group: "{group}", topic: "{topic}", by: reader } } } ] }
+      - when: { all: [ { group-lag: { group: "{group}", topic: "{topic}", equals: 0 } }, { any: [ { not: { commit-by: { group: "{group}", topic: "{topic}", by: reader } } }, { group-read: { group: "{group}", topic: "{topic}", at-most: 9999 } } ] } ] }
         say:
-          ko: "랙은 0이지만, 오프셋을 커밋한 것은 주문을 읽은 그룹 `{group}`의 컨슈머가 아닙니다. 실습을 다시 시작하고, 이 그룹으로 읽은 뒤에 커밋하세요."
-          en: "The lag is 0, but the offsets were not committed by a consumer of group `{group}` that had read the orders. Restart the lab, read as this group, and then commit."
+          ko: "랙은 0이지만, 오프셋을 커밋한 것은 주문을 읽은 그룹 `{group}`의 컨슈머가 아닙니다. 실습을 다시 시작하고, 이 그룹으로 구독해 읽은 뒤에 커밋하세요."
+          en: "The lag is 0, but the offsets were not committed by a consumer of group `{group}` that had read the orders. Restart the lab, subscribe and read as this group, and then commit."
       - when: { all: [ { group-exists: { group: "{group}" } }, { not: { committed-offset: { group: "{group}", topic: "{topic}", at-least: 0 } } } ] }
         say:
           ko: "그룹은 있지만 커밋하지 않은 파티션이 있습니다. `enable.auto.commit=false`라면 처리한 뒤에 직접 커밋해야 합니다."
@@ -118,14 +119,14 @@ tasks:
     check:
       all:
         - any:
-            - record-count: { topic: "{out}", since-start: true, at-least: 1 }
+            - record-count: { topic: "{out}", at-least: 1 }
             - all:
                 - not: { committed-offset: { group: "{group}", topic: "{topic}", partition: 0, at-least: 1600 } }
                 - not: { committed-offset: { group: "{group}", topic: "{topic}", partition: 1, at-least: 1600 } }
                 - not: { committed-offset: { group: "{group}", topic: "{topic}", partition: 2, at-least: 1600 } }
         # Whoever does a part and then moves the offsets to the end has left the rest behind, however they commit later. A look reads results a moment before commits: hence so few.
         - any:
-            - record-count: { topic: "{out}", since-start: true, at-least: 3000 }
+            - record-count: { topic: "{out}", at-least: 3000 }
             - not: { group-lag: { group: "{group}", topic: "{topic}", at-most: 2000 } }
     hints:
       - say:
@@ -142,7 +143,7 @@ tasks:
       ko: "재시도로 생긴 중복은 괜찮지만 **500건**까지만입니다."
       en: "Duplicates from retries are fine, but no more than **500**."
     check:
-      record-count: { topic: "{out}", since-start: true, at-most: 10500 }
+      record-count: { topic: "{out}", at-most: 10500 }
     hints:
       - say:
           ko: "`{out}`에 중복이 500건보다 많습니다. 프로그램을 처음부터 다시 돌리면 이미 처리한 주문이 또 쓰입니다. 커밋된 위치부터 이어서 처리하도록 하고, 실습을 다시 시작하세요."
@@ -191,6 +192,10 @@ right:
       - console:
           run: "kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic {topic} --group {group} --from-beginning --timeout-ms 10000 --command-property auto.commit.interval.ms=600000 | kafka-console-producer.sh --bootstrap-server localhost:9092 --topic {out}"
           seconds: 60
+  - name: done-before-the-first-snapshot
+    early: true
+    does:
+      - copy: { from: "{topic}", to: "{out}", group: "{group}", commit: after }
 wrong:
   - name: jump-to-latest
     does:
@@ -277,8 +282,6 @@ wrong:
       - copy: { from: "{topic}", to: "{out}", group: "{group}", commit: after }
     fails: lag-cleared
   - name: copied-without-the-group-and-moved-to-the-end
-    # Only a practice cluster can tell who committed.
-    only: practice
     does:
       - copy: { from: "{topic}", to: "{out}", group: "{group}-copy", commit: none }
       - console: kafka-consumer-groups.sh --group {group} --topic {topic} --reset-offsets --to-latest --execute

@@ -7,8 +7,8 @@ proves:
   - { ko: "자동 커밋을 끄고, 처리한 곳까지만 직접 커밋할 수 있다.", en: "Can turn auto-commit off and commit only the records that have been processed." }
   - { ko: "커밋하는 오프셋이 다음에 읽을 레코드의 오프셋이라는 것을 적용할 수 있다.", en: "Can commit the offset of the next record to read." }
 elsewhere:
-  ko: "내 클러스터에서는 __consumer_offsets의 커밋 이력으로 채점합니다. 파티션을 직접 할당한 컨슈머는 도구와 구별되지 않을 수 있으니 토픽을 구독하세요. seek()로 건너뛴 것은 보이지 않습니다. 이력을 읽을 권한이 없거나 이력이 컴팩션되었다면 커밋한 위치와 금액 합계만 채점합니다."
-  en: "On your own cluster, the grader reads the history of commits in __consumer_offsets. Subscribe to the topic, because a consumer that assigns its partition itself can look like a tool. A seek() goes unnoticed. If the history cannot be read or has been compacted, only the committed offset and the sum of the amounts are graded."
+  ko: "내 클러스터에서는 __consumer_offsets의 커밋 이력으로 오프셋 리셋과 실제로 읽은 것을 구별합니다. seek()로 건너뛴 것은 보이지 않습니다. 이력을 읽을 권한이 없거나 이력이 컴팩션되었다면 커밋한 위치와 금액 합계만 채점합니다."
+  en: "On your own cluster, the history of commits in __consumer_offsets tells an offset reset from reading. A seek() goes unnoticed. If the history cannot be read or has been compacted, only the committed offset and the sum of the amounts are graded."
 cluster: { brokers: 1 }
 vars:
   topic: { name: payments }
@@ -35,8 +35,8 @@ tasks:
       ko: "커밋된 오프셋은 다음에 읽을 위치입니다. 그룹을 다시 실행하면 `poison`부터 읽으므로 아무것도 잃지 않았습니다. `kafka-consumer-groups.sh --group {group} --describe`의 CURRENT-OFFSET에서 확인하세요."
       en: "The committed offset is where the group reads next. After a restart, it resumes at `poison`, so nothing is lost. See CURRENT-OFFSET in `kafka-consumer-groups.sh --group {group} --describe`."
     ask:
-      ko: "그룹 `{group}`으로 `{topic}`을 처음부터 읽다가, 값이 `poison`인 레코드 **바로 앞까지만** 처리하고 그 위치를 직접 커밋하세요."
-      en: "Read `{topic}` from the start as group `{group}`, process **up to but not including** the record whose value is `poison`, and commit that position manually."
+      ko: "그룹 `{group}`으로 `{topic}`을 처음부터 읽다가, 값이 `poison`인 레코드 **바로 앞까지만** 처리하고 그 위치를 직접 커밋하세요. `assign()`을 쓴다면 오프셋 리셋과 구별되도록 레코드의 리더 에포크나 임의의 메타데이터를 함께 커밋하세요."
+      en: "Read `{topic}` from the start as group `{group}`, process **up to but not including** the record whose value is `poison`, and commit that position manually. If you use `assign()`, commit the record's leader epoch or any metadata with it, so that it differs from an offset reset."
     check:
       all:
         - committed-offset: { group: "{group}", topic: "{topic}", partition: 0, equals: "{poison}" }
@@ -46,13 +46,13 @@ tasks:
       - when: { all: [ { committed-offset: { group: "{group}", topic: "{topic}", partition: 0, equals: "{poison}" } }, { commit-by: { group: "{group}", topic: "{topic}", partition: 0, by: other, from-start: true } } ] }
         say:
           ko: |
-            위치는 맞지만, 그룹이 처음부터 읽어서 도달한 것이 아니라 도구나 `seek()`로 옮긴 것입니다.
+            위치는 맞지만, 그룹이 처음부터 읽어서 도달한 것이 아니라 도구나 `seek()`로 옮긴 것으로 보입니다. `assign()`을 쓴 컨슈머가 오프셋만 커밋해도 Kafka에는 리셋과 똑같이 기록됩니다.
 
-            `kafka-consumer-groups.sh --group {group} --topic {topic} --reset-offsets --to-earliest --execute`로 처음으로 돌아간 뒤, 그룹 `{group}`의 컨슈머로 그 앞까지 읽고 커밋하세요. 콘솔 컨슈머라면 `--group`과 `--max-messages`를 함께 씁니다. 내 클러스터에서는 `assign()` 대신 `subscribe()`를 쓰세요.
+            `kafka-consumer-groups.sh --group {group} --topic {topic} --reset-offsets --to-earliest --execute`로 처음으로 돌아간 뒤, 그룹 `{group}`의 컨슈머로 그 앞까지 읽고 커밋하세요. 콘솔 컨슈머라면 `--group`과 `--max-messages`를 함께 씁니다. `assign()`을 쓴다면 `new OffsetAndMetadata(offset, "settled")`처럼 메타데이터를 붙이세요.
           en: |
-            The position is right, but the group did not read its way there from the start: a tool or `seek()` moved it.
+            The position is right, but it looks as if a tool or `seek()` moved the group there. Kafka also stores a bare offset from a consumer that uses `assign()` just like a reset.
 
-            Rewind with `kafka-consumer-groups.sh --group {group} --topic {topic} --reset-offsets --to-earliest --execute`, and have a consumer in group `{group}` read up to that point and commit. With the console consumer, use `--group` and `--max-messages`. On your own cluster, call `subscribe()` rather than `assign()`.
+            Rewind with `kafka-consumer-groups.sh --group {group} --topic {topic} --reset-offsets --to-earliest --execute`, and have a consumer in group `{group}` read up to that point and commit. With the console consumer, use `--group` and `--max-messages`. With `assign()`, add metadata: `new OffsetAndMetadata(offset, "settled")`.
       - when: { committed-offset: { group: "{group}", topic: "{topic}", partition: 0, equals: 100 } }
         say:
           ko: |
@@ -171,10 +171,14 @@ right:
       - consume: { topic: "{topic}", group: "{group}", records: "{poison}", partitions: 0, commit: each }
       - answer: { answer: settled, value: "{settled}" }
   - name: partition-taken-by-hand
-    # Without a journal, a bare offset from outside the group looks like a tool's. The page asks for a subscription there.
+    # Without a journal, a bare offset from outside the group is the same record as a reset. The task asks for a leader epoch or metadata.
     only: practice
     does:
       - consume: { topic: "{topic}", group: "{group}", records: "{poison}", partitions: 0, commit: manual }
+      - answer: { answer: settled, value: "{settled}" }
+  - name: partition-taken-by-hand-and-committed-with-metadata
+    does:
+      - consume: { topic: "{topic}", group: "{group}", records: "{poison}", partitions: 0, commit: manual, metadata: settled }
       - answer: { answer: settled, value: "{settled}" }
   - name: in-two-runs
     does:

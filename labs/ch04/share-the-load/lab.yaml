@@ -9,8 +9,8 @@ proves:
   - ko: "구독(subscribe)과 파티션 직접 지정(assign)의 차이를 설명할 수 있다."
     en: "Can tell subscribing to a topic from assigning partitions manually."
 elsewhere:
-  ko: "내 클러스터에는 그룹이 무엇을 읽었는지 기록이 남지 않습니다. 그래서 그룹의 랙과 확인 코드로 채점합니다."
-  en: "Your own cluster does not record what a group has read, so grading uses the group's lag and the code."
+  ko: "내 클러스터에서는 __consumer_offsets의 커밋 이력으로 오프셋 리셋과 실제로 읽은 것을 구별합니다. 끝에서부터 읽은 컨슈머는 이력으로 알 수 없고 이력을 읽지 못할 수도 있어서, 그룹의 랙과 확인 코드도 함께 채점합니다."
+  en: "On your own cluster, the history of commits in __consumer_offsets tells an offset reset from reading. It does not show a consumer that started at the end, and may not be readable, so grading also uses the group's lag and the code."
 cluster: { brokers: 1 }
 vars:
   topic: { name: parcels }
@@ -120,11 +120,11 @@ tasks:
       - when: { all: [ { group-lag: { group: "{group}", topic: "{topic}", equals: 0 } }, { group-read: { group: "{group}", topic: "{topic}", at-most: 119 } } ] }
         say:
           ko: |
-            랙은 0이지만, 그룹 `{group}`이 읽지 않은 메시지가 있습니다. 새 그룹은 기본으로 **끝에서부터** 읽습니다.
+            랙은 0이지만, 그룹 `{group}`이 읽지 않은 메시지가 있습니다. 새 그룹은 기본으로 **끝에서부터** 읽고, 오프셋을 리셋해 건너뛴 메시지도 읽은 것이 아닙니다.
 
             컨슈머를 모두 종료하고 `--reset-offsets --to-earliest`로 그룹을 되돌린 뒤 다시 실행하세요.
           en: |
-            The lag is 0, yet there are messages that group `{group}` has not read. A new group starts **at the end** by default.
+            The lag is 0, yet there are messages that group `{group}` has not read. A new group starts **at the end** by default, and messages skipped by an offset reset do not count as read.
 
             Stop all three, rewind the group with `--reset-offsets --to-earliest`, and start them again.
       - when: { all: [ { group-lag: { group: "{group}", topic: "{topic}", equals: 0 } }, { answer-given: { answer: word } } ] }
@@ -326,5 +326,16 @@ wrong:
       - wait: { for: { group-assignment: { group: "{group}", topic: "{topic}", sizes: [2, 2, 2] } }, at-most: 2m }
       - wait: { for: { group-lag: { group: "{group}", topic: "{topic}", equals: 0 } }, at-most: 2m }
       - console: kafka-console-consumer.sh --topic {topic} --from-beginning --max-messages 120
+      - answer: { answer: word, value: "{word}" }
+    fails: nothing-left
+  - name: moved-to-the-end-by-a-tool-and-the-code-read-without-the-group
+    does:
+      - console: kafka-console-consumer.sh --topic {topic} --from-beginning --max-messages 120
+      - console: kafka-consumer-groups.sh --group {group} --topic {topic} --reset-offsets --to-latest --execute
+      - console: { run: "kafka-console-consumer.sh --topic {topic} --group {group} --from-beginning", background: true }
+      - console: { run: "kafka-console-consumer.sh --topic {topic} --group {group} --from-beginning", background: true }
+      - console: { run: "kafka-console-consumer.sh --topic {topic} --group {group} --from-beginning", background: true }
+      - wait: { for: { group-assignment: { group: "{group}", topic: "{topic}", sizes: [2, 2, 2] } }, at-most: 2m }
+      - advance: 10s
       - answer: { answer: word, value: "{word}" }
     fails: nothing-left

@@ -8,8 +8,8 @@ proves:
   - { ko: "브로커 한 대가 멈춰도 쓸 수 있도록 복제 계수와 min.insync.replicas를 정할 수 있다.", en: "Can choose a replication factor and min.insync.replicas that allow writes while one broker is down." }
   - { ko: "장애 중에 쓴 레코드가 복구 뒤 모든 복제본에 있다는 것을 확인할 수 있다.", en: "Can show that records written during the outage are on every replica after recovery." }
 elsewhere:
-  ko: "내 클러스터의 로그에는 acks가 남지 않습니다. 그래서 장애 중에는 멱등 프로듀서로 보낸 레코드만 인정합니다. acks=all이라도 멱등성을 끄고 보낸 레코드는 인정하지 않습니다."
-  en: "On your own cluster, the log does not show acks, so only what an idempotent producer sends during the outage counts. Records sent with acks=all but without idempotence do not."
+  ko: "내 클러스터의 로그에는 acks가 남지 않습니다. 그래서 멱등 프로듀서가 남기는 프로듀서 ID로 acks=all을 확인합니다."
+  en: "On your own cluster, the log does not show acks, so the grader confirms acks=all by the producer id that an idempotent producer writes."
 vars:
   topic: { name: orders }
   count: { from: 15, to: 40, step: 5 }
@@ -90,8 +90,8 @@ tasks:
     mode: edge
     after: outage
     ask:
-      ko: "**브로커가 멈춰 있는 동안** `acks=all`로 레코드를 {count}건 이상 보내세요."
-      en: "**While the broker is down**, send at least {count} records with `acks=all`."
+      ko: "**브로커가 멈춰 있는 동안** `acks=all`과 `enable.idempotence=true`로 레코드를 {count}건 이상 보내세요. 콘솔 프로듀서와 Java 클라이언트는 둘 다 기본값입니다."
+      en: "**While the broker is down**, send at least {count} records with `acks=all` and `enable.idempotence=true`. Both are the defaults of the console producer and the Java client."
     check:
       all:
         - in-sync-replicas: { topic: "{topic}", equals: 2 }
@@ -99,7 +99,7 @@ tasks:
         - end-offset: { topic: "{topic}", since: outage, at-least: "{count}" }
         - any:
             - records-sent: { topic: "{topic}", since: outage, acks: all, at-least: "{count}" }
-            - record-batches: { topic: "{topic}", since: outage, producer-id: true }   # without a journal: idempotent producers always write with acks=all
+            - record-count: { topic: "{topic}", since: outage, idempotent: true, at-least: "{count}" }   # without a journal: idempotent producers always write with acks=all
     hints:
       - when: { in-sync-replicas: { topic: "{topic}", equals: 3 } }
         say:
@@ -107,8 +107,8 @@ tasks:
           en: "The ISR is back to 3 replicas: the broker returned before enough records were written. Stop a broker again, and then send."
       - when: { end-offset: { topic: "{topic}", since: outage, at-least: "{count}" } }
         say:
-          ko: "레코드는 들어왔지만, 이번 장애 중에 `acks=all`로 쓴 것으로 확인된 레코드는 {count}건이 되지 않습니다. 브로커를 멈춘 채로 `acks=all`로 보내고, 이 단계가 완료된 뒤에 브로커를 다시 실행하세요. 내 클러스터에서는 토픽을 다시 만들고 멱등 프로듀서로만 보내야 확인할 수 있습니다."
-          en: "Records have arrived, but fewer than {count} are known to have been written with `acks=all` during this outage. Keep the broker down, send with `acks=all`, and start the broker only once this task is done. On your own cluster, recreate the topic and use only an idempotent producer; otherwise the writes cannot be verified."
+          ko: "레코드는 들어왔지만, 이번 장애 중에 `acks=all`로 쓴 것으로 확인된 레코드는 {count}건이 되지 않습니다. 브로커를 멈춘 채로 `acks=all`과 `enable.idempotence=true`로 더 보내고, 이 단계가 완료된 뒤에 브로커를 다시 실행하세요."
+          en: "Records have arrived, but fewer than {count} are known to have been written with `acks=all` during this outage. Keep the broker down, send more with `acks=all` and `enable.idempotence=true`, and start the broker only once this task is done."
       - when: { end-offset: { topic: "{topic}", since: outage, at-least: 1 } }
         say:
           ko: "장애 중에 들어온 레코드가 아직 {count}건이 되지 않습니다. 멈추기 전에 보낸 것은 세지 않습니다."
@@ -234,6 +234,25 @@ right:
       - wait: { for: { in-sync-replicas: { topic: "{topic}", equals: 2 } }, at-most: 5m }
       - produce: { topic: "{topic}", records: "{count}", config: { enable.idempotence: "true" } }
       - heal-broker: all
+      - wait: { for: { in-sync-replicas: { topic: "{topic}", equals: 3 } }, at-most: 10m }
+  - name: first-without-idempotence-and-then-with-it
+    does:
+      - create-topic: { topic: "{topic}", partitions: 3, replication-factor: 3, config: { min.insync.replicas: 2 } }
+      - stop-broker: 2
+      - wait: { for: { in-sync-replicas: { topic: "{topic}", equals: 2 } }, at-most: 5m }
+      - produce: { topic: "{topic}", records: "{count}", config: { acks: all, enable.idempotence: "false" } }
+      - produce: { topic: "{topic}", records: "{count}", config: { enable.idempotence: "true" } }
+      - start-broker: all
+      - wait: { for: { in-sync-replicas: { topic: "{topic}", equals: 3 } }, at-most: 10m }
+  - name: acks-all-without-idempotence
+    # Only a journal shows acks. The task asks for idempotence, which the log shows.
+    only: practice
+    does:
+      - create-topic: { topic: "{topic}", partitions: 3, replication-factor: 3, config: { min.insync.replicas: 2 } }
+      - stop-broker: 2
+      - wait: { for: { in-sync-replicas: { topic: "{topic}", equals: 2 } }, at-most: 5m }
+      - produce: { topic: "{topic}", records: "{count}", config: { acks: all, enable.idempotence: "false" } }
+      - start-broker: all
       - wait: { for: { in-sync-replicas: { topic: "{topic}", equals: 3 } }, at-most: 10m }
 wrong:
   - name: replication-factor-two
@@ -375,3 +394,13 @@ wrong:
     does:
       - create-topic: { topic: "{topic}", replication-factor: 3, config: { min.insync.replicas: 4 } }
     fails: durable-topic
+  - name: one-idempotent-record-and-the-rest-with-acks-one
+    does:
+      - create-topic: { topic: "{topic}", partitions: 3, replication-factor: 3, config: { min.insync.replicas: 2 } }
+      - stop-broker: 2
+      - wait: { for: { in-sync-replicas: { topic: "{topic}", equals: 2 } }, at-most: 5m }
+      - produce: { topic: "{topic}", records: "{count}", config: { acks: "1" } }
+      - produce: { topic: "{topic}", records: 1, config: { enable.idempotence: "true" } }
+      - start-broker: all
+      - wait: { for: { in-sync-replicas: { topic: "{topic}", equals: 3 } }, at-most: 10m }
+    fails: [written, recovered]

@@ -7,8 +7,8 @@ proves:
   - { ko: "쓰지 않는 토픽과 컨슈머 그룹을 찾아 삭제할 수 있다.", en: "Can find and delete topics and consumer groups that are no longer used." }
   - { ko: "삭제한 토픽이 다시 생기지 않게 순서대로 정리할 수 있다.", en: "Can clean up in the right order, so that a deleted topic is not recreated." }
 elsewhere:
-  ko: "내 클러스터에는 그룹이 무엇을 읽었는지 기록이 남지 않습니다. 그래서 그룹이 커밋한 위치로 채점합니다."
-  en: "Your own cluster does not record what a group has read, so grading uses the group's committed offsets."
+  ko: "내 클러스터에서는 __consumer_offsets의 커밋 이력으로 오프셋 리셋과 실제로 읽은 것을 구별합니다. 이력을 읽을 수 없으면 그룹이 커밋한 위치로 채점합니다."
+  en: "On your own cluster, the history of commits in __consumer_offsets tells an offset reset from reading. If it cannot be read, grading uses the group's committed offsets."
 cluster: { brokers: 1 }
 vars:
   topic: { name: load-test }
@@ -35,8 +35,8 @@ tasks:
       en: "The group has committed offsets for `{topic}`. They remain after the consumer stops, so `kafka-consumer-groups.sh --list` still lists the group."
     mode: edge
     ask:
-      ko: "먼저 테스트를 해 봅니다. 그룹 `{group}`으로 `{topic}`을 읽고 커밋하세요."
-      en: "Run the test first: read `{topic}` as group `{group}` and commit."
+      ko: "먼저 테스트를 해 봅니다. 그룹 `{group}`의 컨슈머로 `{topic}`을 구독해 읽고 커밋하세요."
+      en: "Run the test first: subscribe to `{topic}` as group `{group}`, read it and commit."
     check:
       all:
         # Not every partition: one may not have been read yet.
@@ -48,11 +48,11 @@ tasks:
       - when: { all: [ { committed-offset: { group: "{group}", topic: "{topic}", at-least: 0 } }, { group-read: { group: "{group}", topic: "{topic}", equals: 0 } } ] }
         say:
           ko: |
-            커밋은 있지만 그룹 `{group}`은 메시지를 하나도 읽지 않았습니다. 새 그룹은 기본으로 **끝에서부터** 읽습니다.
+            커밋은 있지만 그룹 `{group}`은 메시지를 하나도 읽지 않았습니다. 새 그룹은 기본으로 **끝에서부터** 읽습니다. 그룹에 참여하지 않고 오프셋만 옮긴 것도 읽은 것이 아닙니다.
 
             `kafka-consumer-groups.sh --group {group} --topic {topic} --reset-offsets --to-earliest --execute`로 처음으로 되돌린 뒤 다시 읽으세요.
           en: |
-            Group `{group}` has committed offsets but has not read any messages. By default, a new group starts **at the end**.
+            Group `{group}` has committed offsets but has not read any messages. By default, a new group starts **at the end**. Moving the offsets without joining the group does not count as reading.
 
             Rewind it with `kafka-consumer-groups.sh --group {group} --topic {topic} --reset-offsets --to-earliest --execute`, then read again.
       - when: { all: [ { group-exists: { group: "{group}" } }, { topic-exists: { topic: "{topic}" } } ] }
@@ -233,11 +233,19 @@ right:
       - delete-topic: { topic: "{topic}" }
       - console: kafka-consumer-groups.sh --delete --group {group}
   - name: partitions-chosen-by-hand
+    # Without a journal, a bare offset from outside the group is the same record as a reset. The task asks for a subscription.
+    only: practice
     does:
       - consume: { topic: "{topic}", group: "{group}", partitions: [0, 1], commit: manual }
       - answer: { answer: result, value: "{word}" }
       - console: kafka-consumer-groups.sh --delete --group {group}
       - console: kafka-topics.sh --delete --topic {topic}
+  - name: partitions-chosen-by-hand-with-auto-commit
+    does:
+      - consume: { topic: "{topic}", group: "{group}", partitions: [0, 1], commit: auto }
+      - answer: { answer: result, value: "{word}" }
+      - console: kafka-consumer-groups.sh --delete --group {group}
+      - delete-topic: { topic: "{topic}" }
 wrong:
   - name: consumer-brings-it-back
     does:
@@ -337,8 +345,6 @@ wrong:
       - console: kafka-consumer-groups.sh --delete --group {group}
     fails: keep-the-rest
   - name: result-read-without-the-group-which-a-tool-made
-    # Only a practice cluster can tell who read.
-    only: practice
     does:
       - console: kafka-console-consumer.sh --topic {topic} --from-beginning --max-messages 40
       - answer: { answer: result, value: "{word}" }

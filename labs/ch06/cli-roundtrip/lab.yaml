@@ -63,7 +63,7 @@ tasks:
       ko: "`kafka-console-producer.sh`로 `{topic}`에 `{message}`라는 메시지를 **한 번** 보내세요."
       en: "Send the message `{message}` to `{topic}` **once**, using `kafka-console-producer.sh`."
     check:
-      record-count: { topic: "{topic}", since-start: true, value: "{message}", equals: 1 }
+      record-count: { topic: "{topic}", value: "{message}", equals: 1 }
     hints:
       - when: { record-count: { topic: "{topic}", value: "{message}", at-least: 2 } }
         say:
@@ -114,8 +114,8 @@ tasks:
           en: "The LAG of group `{group}` is 0. If the consumer showed `{message}`, enter the partition number printed before it. If not, the group started at the end: rewind it with `kafka-consumer-groups.sh --group {group} --topic {topic} --reset-offsets --to-earliest --execute`, then read again."
       - when: { group-lag: { group: "{group}", topic: "{topic}", equals: 0 } }
         say:
-          ko: "그룹 `{group}`의 LAG는 0이지만, 이 그룹은 `{message}`를 읽지 않았습니다. 새 그룹은 기본값으로 **끝에서부터** 읽습니다. `kafka-consumer-groups.sh --group {group} --topic {topic} --reset-offsets --to-earliest --execute`로 그룹을 처음으로 되돌리고 다시 읽으세요."
-          en: "The LAG of group `{group}` is 0, yet it has not read `{message}`. By default, a new group starts **at the end**. Rewind it with `kafka-consumer-groups.sh --group {group} --topic {topic} --reset-offsets --to-earliest --execute`, then read again."
+          ko: "그룹 `{group}`의 LAG는 0이지만, 이 그룹은 `{message}`를 읽지 않았습니다. 새 그룹은 기본값으로 **끝에서부터** 읽고, 오프셋을 리셋한 것은 읽은 것이 아닙니다. `kafka-consumer-groups.sh --group {group} --topic {topic} --reset-offsets --to-earliest --execute`로 그룹을 처음으로 되돌리고 다시 읽으세요."
+          en: "The LAG of group `{group}` is 0, yet it has not read `{message}`. By default, a new group starts **at the end**, and an offset reset reads nothing. Rewind it with `kafka-consumer-groups.sh --group {group} --topic {topic} --reset-offsets --to-earliest --execute`, then read again."
       - when: { group-lag: { group: "{group}", topic: "{topic}", at-least: 1 } }
         say:
           ko: "그룹은 보이지만 아직 읽지 않은 메시지가 있습니다(LAG가 0이 아닙니다). 컨슈머를 조금 더 실행해 두세요."
@@ -179,6 +179,13 @@ right:
       - produce: { topic: "{topic}", records: 1, value: "{message}", partition: 1, transaction: commit }
       - consume: { topic: "{topic}", group: "{group}", commit: auto, config: { group.protocol: consumer } }
       - answer: { answer: seen-in, value: "1" }
+  - name: done-before-the-first-snapshot
+    early: true
+    does:
+      - console: kafka-topics.sh --create --topic {topic} --partitions 2 --replication-factor 1
+      - console: { run: "kafka-console-producer.sh --topic {topic}", input: "{message}\n" }
+      - console: { run: "kafka-console-consumer.sh --topic {topic} --group {group} --from-beginning --timeout-ms 6000", seconds: 30 }
+      - answer: { answer: seen-in, fact: { end-offset: { topic: "{topic}", partition: 1 } } }   # one message: the end of partition 1 is its partition's number
 wrong:
   - name: no-group
     does:
@@ -263,8 +270,6 @@ wrong:
       - console: kafka-console-consumer.sh --topic {topic} --group {group} --timeout-ms 6000
     fails: consume
   - name: moved-to-the-end-and-the-partition-looked-up
-    # Only a practice cluster can tell that nothing was read.
-    only: practice
     does:
       - console: kafka-topics.sh --create --topic {topic} --partitions 2
       - console: { run: "kafka-console-producer.sh --topic {topic}", input: "{message}\n" }

@@ -8,6 +8,9 @@ proves:
     en: "Can configure retention so that old messages are deleted."
   - ko: "보존은 레코드가 아니라 세그먼트 단위로, 주기적으로 이루어진다는 것을 설명할 수 있다."
     en: "Can explain that retention runs periodically and deletes whole segments."
+why-practice-only:
+  ko: "레코드가 보존 정책으로 지워졌는지 직접 지웠는지 채점하는데, 실제 Kafka는 어느 쪽이든 시작 오프셋이 올라간 것만 보여 주기 때문입니다."
+  en: "It grades whether retention deleted the records or you did. In both cases, a real Kafka shows only that the earliest offset has increased."
 cluster: { brokers: 1 }
 vars:
   topic: { name: visits }

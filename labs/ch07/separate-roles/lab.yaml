@@ -9,6 +9,7 @@ proves:
   - { ko: "역할에 따라 필요한 리스너 설정을 구분할 수 있다.", en: "Can tell which listener settings each role needs." }
 vars:
   port: { from: 20000, to: 28000, step: 20 }
+  topic: { name: apart }
 tasks:
   - id: brokers
     points: 2
@@ -84,6 +85,25 @@ tasks:
       - say:
           ko: "브로커가 아닌 컨트롤러 노드가 보이지 않습니다."
           en: "No dedicated controller node was found."
+  - id: own-topic
+    points: 1
+    objective: what-roles-do
+    shows:
+      ko: "컨트롤러는 복제본을 어디에 둘지 정할 뿐, 직접 저장하지는 않습니다. `kafka-topics.sh --describe --topic {topic}`의 Replicas에는 두 브로커만 나옵니다."
+      en: "The controller decides where replicas go, but stores none itself. Replicas in `kafka-topics.sh --describe --topic {topic}` lists only the two brokers."
+    after: brokers
+    ask:
+      ko: "이 클러스터에 토픽 `{topic}`을 **복제 계수 2**로 만드세요."
+      en: "Create the topic `{topic}` on this cluster, with a **replication factor of 2**."
+    check: { replication-factor: { topic: "{topic}", equals: 2 } }
+    hints:
+      - when: { topic-exists: { topic: "{topic}" } }
+        say:
+          ko: "토픽은 있지만 복제 계수가 2가 아닙니다. 토픽을 지우고 `--replication-factor 2`로 다시 만드세요."
+          en: "The topic exists, but its replication factor is not 2. Delete it and create it again with `--replication-factor 2`."
+      - say:
+          ko: "토픽 `{topic}`이 아직 없습니다. `kafka-topics.sh`에 컨트롤러가 아닌 브로커의 주소를 주고 만드세요."
+          en: "The topic `{topic}` does not exist yet. Create it with `kafka-topics.sh`, using the address of a broker, not of the controller."
 solution:
   - file:
       path: config/node-1.properties
@@ -126,6 +146,7 @@ solution:
   - console: kafka-server-start.sh -daemon config/node-2.properties
   - console: kafka-server-start.sh -daemon config/node-3.properties
   - wait: { for: { broker-count: { equals: 2 } }, at-most: 2m }
+  - create-topic: { topic: "{topic}", replication-factor: 2 }
 right:
   - name: brokers-started-first
     does:
@@ -166,6 +187,7 @@ right:
       - console: kafka-server-start.sh -daemon config/broker-2.properties
       - console: kafka-server-start.sh -daemon config/controller.properties
       - wait: { for: { broker-count: { equals: 2 } }, at-most: 2m }
+      - create-topic: { topic: "{topic}", replication-factor: 2 }
   - name: quorum-without-a-list-of-voters
     does:
       - file:
@@ -205,6 +227,7 @@ right:
       - console: kafka-server-start.sh -daemon config/broker-2.properties
       - console: kafka-server-start.sh -daemon config/broker-3.properties
       - wait: { for: { broker-count: { equals: 2 } }, at-most: 2m }
+      - create-topic: { topic: "{topic}", replication-factor: 2 }
   - name: other-ids-and-listeners-of-other-names
     does:
       - file:
@@ -248,6 +271,7 @@ right:
       - console: kafka-server-start.sh -daemon config/broker-2.properties
       - console: kafka-server-start.sh -daemon config/broker-3.properties
       - wait: { for: { broker-count: { equals: 2 } }, at-most: 2m }
+      - create-topic: { topic: "{topic}", replication-factor: 2 }
   - name: a-broker-restarted-beside-work
     does:
       - file:
@@ -294,6 +318,7 @@ right:
       - wait: { for: { broker-count: { equals: 1 } }, at-most: 2m }
       - console: kafka-server-start.sh -daemon config/broker-3.properties
       - wait: { for: { broker-count: { equals: 2 } }, at-most: 2m }
+      - create-topic: { topic: "{topic}", replication-factor: 2 }
   - name: with-the-addresses-written-out
     does:
       - file:
@@ -337,6 +362,7 @@ right:
       - console: kafka-server-start.sh -daemon config/broker-2.properties
       - console: kafka-server-start.sh -daemon config/broker-3.properties
       - wait: { for: { broker-count: { equals: 2 } }, at-most: 2m }
+      - create-topic: { topic: "{topic}", replication-factor: 2 }
   - name: combined-first-and-begun-anew
     does:
       - file:
@@ -389,6 +415,7 @@ right:
       - console: kafka-server-start.sh -daemon config/broker-2.properties
       - console: kafka-server-start.sh -daemon config/broker-3.properties
       - wait: { for: { broker-count: { equals: 2 } }, at-most: 2m }
+      - create-topic: { topic: "{topic}", replication-factor: 2 }
   - name: one-file-written-over-for-the-second-broker
     does:
       - file:
@@ -429,6 +456,7 @@ right:
       - console: kafka-storage.sh format -t hlQ6cG9sT5e3y1aBcDeF0A -c config/broker.properties
       - console: kafka-server-start.sh -daemon config/broker.properties
       - wait: { for: { broker-count: { equals: 2 } }, at-most: 2m }
+      - create-topic: { topic: "{topic}", replication-factor: 2 }
 wrong:
   - name: all-combined
     does:
@@ -1010,3 +1038,48 @@ wrong:
       - console: kafka-server-start.sh -daemon config/broker-3.properties
       - wait: { for: { broker-count: { equals: 2 } }, at-most: 2m }
     fails: brokers
+  - name: cluster-and-topic-of-a-classmate
+    does:
+      - file:
+          path: config/node-1.properties
+          text: |
+            process.roles=controller
+            node.id=1
+            controller.quorum.voters=1@localhost:{=port + 1}
+            listeners=CONTROLLER://localhost:{=port + 1}
+            controller.listener.names=CONTROLLER
+            listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT
+            log.dirs=data/node-1
+      - file:
+          path: config/node-2.properties
+          text: |
+            process.roles=broker
+            node.id=2
+            controller.quorum.voters=1@localhost:{=port + 1}
+            listeners=PLAINTEXT://localhost:{=port + 2}
+            advertised.listeners=PLAINTEXT://localhost:{=port + 2}
+            inter.broker.listener.name=PLAINTEXT
+            controller.listener.names=CONTROLLER
+            listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT
+            log.dirs=data/node-2
+      - file:
+          path: config/node-3.properties
+          text: |
+            process.roles=broker
+            node.id=3
+            controller.quorum.voters=1@localhost:{=port + 1}
+            listeners=PLAINTEXT://localhost:{=port + 4}
+            advertised.listeners=PLAINTEXT://localhost:{=port + 4}
+            inter.broker.listener.name=PLAINTEXT
+            controller.listener.names=CONTROLLER
+            listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT
+            log.dirs=data/node-3
+      - console: kafka-storage.sh format -t hlQ6cG9sT5e3y1aBcDeF0A -c config/node-1.properties
+      - console: kafka-storage.sh format -t hlQ6cG9sT5e3y1aBcDeF0A -c config/node-2.properties
+      - console: kafka-storage.sh format -t hlQ6cG9sT5e3y1aBcDeF0A -c config/node-3.properties
+      - console: kafka-server-start.sh -daemon config/node-1.properties
+      - console: kafka-server-start.sh -daemon config/node-2.properties
+      - console: kafka-server-start.sh -daemon config/node-3.properties
+      - wait: { for: { broker-count: { equals: 2 } }, at-most: 2m }
+      - create-topic: { topic: "{topic}-classmate", replication-factor: 2 }
+    fails: own-topic

@@ -45,13 +45,13 @@ tasks:
       ko: "토픽 `{topic}`에 값이 **{size}바이트**인 레코드를 **20,000건 이상** 보내세요."
       en: "Write **20,000 records or more** with values of **{size} bytes** to the topic `{topic}`."
     check:
-      record-count: { topic: "{topic}", since-start: true, value-bytes: "{size}", at-least: 20000 }
+      record-count: { topic: "{topic}", value-bytes: "{size}", at-least: 20000 }
     hints:
-      - when: { end-offset: { topic: "{topic}", since-start: true, at-least: 20000 } }
+      - when: { end-offset: { topic: "{topic}", at-least: 20000 } }
         say:
           ko: "20,000건이 넘지만, 값이 {size}바이트인 레코드는 모자랍니다. 크기가 다른 레코드로 재면 실제 계량기의 값과 다른 평균이 나옵니다. 실습을 다시 시작해 새 토픽에서 재세요."
           en: "There are 20,000 records, but too few have values of {size} bytes. Records of a different size give a different average than the meters' records would. Restart the lab to measure a fresh topic."
-      - when: { end-offset: { topic: "{topic}", since-start: true, at-least: 1 } }
+      - when: { end-offset: { topic: "{topic}", at-least: 1 } }
         say:
           ko: "아직 20,000건이 되지 않습니다. 적은 양으로 재면 배치 헤더의 비중이 커서 값이 흔들립니다."
           en: "There are fewer than 20,000 records. With so few, batch headers make up a larger share and the measurement is unreliable."
@@ -231,6 +231,13 @@ right:
   - name: more-partitions-than-at-first
     does:
       - console: kafka-topics.sh --alter --topic {topic} --partitions 6
+      - console: kafka-producer-perf-test.sh --topic {topic} --num-records 20000 --record-size {size} --throughput -1
+      - answer: { answer: per-record, fact: { bytes-per-record: { topic: "{topic}" } } }
+      - answer: { answer: partition-size, fact: { log-size: { topic: "{topic}", partition: "{partition}" } } }
+      - answer: { answer: log-dir, fact: { log-dir: { topic: "{topic}", partition: "{partition}" } } }
+  - name: done-before-the-first-snapshot
+    early: true
+    does:
       - console: kafka-producer-perf-test.sh --topic {topic} --num-records 20000 --record-size {size} --throughput -1
       - answer: { answer: per-record, fact: { bytes-per-record: { topic: "{topic}" } } }
       - answer: { answer: partition-size, fact: { log-size: { topic: "{topic}", partition: "{partition}" } } }

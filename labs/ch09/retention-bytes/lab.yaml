@@ -91,12 +91,12 @@ tasks:
       en: "Write **20,000 records or more** of about 1 KB to the topic: far more than the limit."
     check:
       all:
-        - end-offset: { topic: "{topic}", since-start: true, at-least: 20000 }
+        - end-offset: { topic: "{topic}", at-least: 20000 }
         - any:   # the records are large, even if compressed; or retention has deleted some already
             - log-size: { topic: "{topic}", total: true, at-least: 8000000 }
             - earliest-offset: { topic: "{topic}", at-least: 1 }
     hints:
-      - when: { end-offset: { topic: "{topic}", since-start: true, at-least: 20000 } }
+      - when: { end-offset: { topic: "{topic}", at-least: 20000 } }
         say:
           ko: "레코드 수는 충분하지만 디스크에서 차지하는 크기가 너무 작습니다. 1 KB 안팎의 레코드를 압축하지 않고 보내세요."
           en: "There are enough records, but they take up too little disk space. Send records of about 1 KB, without compression."
@@ -227,6 +227,12 @@ right:
     does:
       - file: { path: limits.properties, text: "retention.bytes={limit}\nsegment.bytes=1048576\n" }
       - console: kafka-configs.sh --entity-type topics --entity-name {topic} --alter --add-config-file limits.properties
+      - console: kafka-producer-perf-test.sh --topic {topic} --num-records 24000 --record-size 1024 --throughput -1
+      - wait: { for: { log-size: { topic: "{topic}", at-most: "{=limit + 1048576}" } }, at-most: 15m }
+  - name: done-before-the-first-snapshot
+    early: true
+    does:
+      - console: kafka-configs.sh --entity-type topics --entity-name {topic} --alter --add-config retention.bytes={limit},segment.bytes=1048576
       - console: kafka-producer-perf-test.sh --topic {topic} --num-records 24000 --record-size 1024 --throughput -1
       - wait: { for: { log-size: { topic: "{topic}", at-most: "{=limit + 1048576}" } }, at-most: 15m }
 wrong:

@@ -23,7 +23,14 @@ internal sealed class ConnectCluster(
     public static LocalizedText OwnLabOnlyPractice { get; } = new(
         "강사가 만든 실습은 연습 클러스터에서만 할 수 있습니다.", "Labs written by instructors run only on a practice cluster.");
 
-    public static LocalizedText WhyOnlyPractice(LabDefinition lab) => OwnLab.IsOwn(lab.Id) ? OwnLabOnlyPractice : OnlyPractice;
+    public static LocalizedText WhyOnlyPractice(LabDefinition lab)
+    {
+        if (OwnLab.IsOwn(lab.Id)) return OwnLabOnlyPractice;
+        if (lab.WhyPracticeOnly is not { } reason) return OnlyPractice;
+        return new(
+            $"이 실습은 연습 클러스터에서만 할 수 있습니다. {reason.Ko} 연습 클러스터는 설치 없이 바로 준비됩니다.",
+            $"This lab runs only on a practice cluster. {reason.En} A practice cluster is ready immediately, with nothing to install.");
+    }
 
     /// <summary>Why a session cannot use a cluster of the learner's own; null if it can.</summary>
     public static LocalizedText? FindObstacle(LabRun run)

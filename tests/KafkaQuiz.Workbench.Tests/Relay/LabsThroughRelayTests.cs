@@ -28,8 +28,11 @@ public static class LabsThroughRelayTests
         string? only = Environment.GetEnvironmentVariable("KAFKAQUIZ_TEST_RELAY_LABS");
         Assert.SkipUnless(only?.Split(',').Contains(id) ?? true, "KAFKAQUIZ_TEST_RELAY_LABS does not name it");
         var lab = Labs.Single(candidate => candidate.Id == id);
-        var wrongNames = lab.For(0).Wrong.Select(attempt => attempt.Name).ToHashSet();
         bool isReal = Environment.GetEnvironmentVariable("KAFKAQUIZ_TEST_RELAY") == "kafka";
+        var sample = lab.For(0);
+        var wrongNames = sample.Wrong.Where(attempt => isReal || !NeedsCommitHistory(sample, attempt))
+            .Select(attempt => attempt.Name)
+            .ToHashSet();
         await using var kafka = isReal ? new KafkaReplayHost(KafkaHome.Find(out string? missing) ?? throw new IOException(missing)) : null;
         var host = new RelayedReplayHost((IReplayHost?)kafka ?? new PracticeReplayHost(), Delay);
         var replay = new LabReplay(host) { MaxParallelAttempts = isReal ? 1 : 12 };
@@ -43,6 +46,13 @@ public static class LabsThroughRelayTests
         Assert.NotEmpty(replayed);
         Assert.All(replayed, wrong => Assert.True(wrong.Rejected, $"{id}/{wrong.Name}: {wrong.Broken}{Describe(wrong.Verdict)}"));
     }
+
+    /// <summary>
+    /// Without a journal, only the records of <c>__consumer_offsets</c> tell a reset from reading, and a practice cluster writes none.
+    /// </summary>
+    private static bool NeedsCommitHistory(Lab lab, WrongAttempt attempt) =>
+        lab.Tasks.SelectMany(task => task.Check.Everything()).Any(check => check is GroupRead or CommitBy)
+        && attempt.Does.OfType<ConsoleStep>().Any(step => step.Run.Contains("--reset-offsets", StringComparison.Ordinal));
 
     private static string Describe(LabVerdict verdict) =>
         verdict.Fault?.Message.En ?? string.Join("; ", verdict.Tasks.Select(task => $"{task.Id} {task.State} {task.Check.Observed.En}"));

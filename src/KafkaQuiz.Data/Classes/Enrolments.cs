@@ -1,3 +1,5 @@
+using KafkaQuiz.Data.Completion;
+
 namespace KafkaQuiz.Data.Classes;
 
 /// <summary>Who belongs to a class, and whose work counts in it. The one rule, for objects, LINQ and SQL.</summary>
@@ -37,4 +39,17 @@ public static class Enrolments
     /// <summary>The members of all classes for whom <see cref="IsEnrolledLearner"/> holds.</summary>
     public static IQueryable<ClassMember> EnrolledLearners(this KafkaQuizDbContext database) =>
         database.EnrolledMembers().Where(member => member.Role == ClassRole.Learner);
+
+    /// <summary>
+    /// Whom the completion reports cover: the enrolled learners, and those who completed their class and were removed since. A training
+    /// record outlasts the employment, so they stay until their data is erased.
+    /// </summary>
+    public static IQueryable<ClassMember> ReportedLearners(this KafkaQuizDbContext database)
+    {
+        var completions = database.Set<CompletedCourse>();
+        return database.Set<ClassMember>()
+            .Where(member => member.Role == ClassRole.Learner)
+            .Where(member => member.RemovedAt == null || (member.ErasedAt == null && (member.HadCompleted
+                || completions.Any(completed => completed.ClassId == member.ClassId && completed.LearnerId == member.UserId))));
+    }
 }

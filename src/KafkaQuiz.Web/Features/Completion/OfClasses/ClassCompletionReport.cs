@@ -4,7 +4,6 @@ using KafkaQuiz.Data;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Web.Features.Classes;
-using KafkaQuiz.Web.Features.Completion.Reports;
 using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Completion.OfClasses;
@@ -78,7 +77,7 @@ internal sealed class ClassCompletionReport(ClassAccess access, ClassMembers mem
             .ToDictionaryAsync(certificate => certificate.CompletionId, certificate => certificate.Number, cancellationToken);
         var waitsUntil = RecordClassCompletions.GetWaitEnd(await judge.FindRuleAsync(classId, cancellationToken), time.GetUtcNow());
         var assignments = await database.Set<Assignment>().AsNoTracking().Where(assignment => assignment.ClassId == classId).ToListAsync(cancellationToken);
-        var reported = await ReportedLearners.Query(database).Where(member => member.ClassId == classId)
+        var reported = await database.ReportedLearners().Where(member => member.ClassId == classId)
             .Select(member => member.Id).ToHashSetAsync(cancellationToken);
         var rows = (
             from entry in await members.OfAsync(classId, cancellationToken)

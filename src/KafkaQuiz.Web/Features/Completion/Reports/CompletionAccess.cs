@@ -97,7 +97,7 @@ internal sealed class CompletionAccess(ClassAccess classes, KafkaQuizDbContext d
             .ToLookup(member => member.UserId!.Value);
     }
 
-    /// <summary>The completions that the user may see; within a class, those of its <see cref="ReportedLearners"/>.</summary>
+    /// <summary>The completions that the user may see; within a class, those of its <see cref="Enrolments.ReportedLearners"/>.</summary>
     /// <param name="user">Who looks.</param>
     /// <param name="filter">What they ask for: completions of classes that count, else those of the course.</param>
     /// <param name="cancellationToken">Ends the reading.</param>
@@ -113,7 +113,7 @@ internal sealed class CompletionAccess(ClassAccess classes, KafkaQuizDbContext d
 
         var completions = filter.OfClasses ? all.Where(completed => completed.ClassId != null && completed.RevokedAt == null) : all.Where(completed => completed.ClassId == null);
         if (await ClassesAsync(user, filter, cancellationToken) is not { } own) return completions;
-        var learners = ReportedLearners.Query(database).Where(member => own.Contains(member.ClassId));
+        var learners = database.ReportedLearners().Where(member => own.Contains(member.ClassId));
         return completions.Where(completed => learners.Any(member => member.UserId == completed.LearnerId && (completed.ClassId == null || member.ClassId == completed.ClassId)));
     }
 

@@ -40,7 +40,7 @@ internal sealed class DepartmentRates(CompletionAccess access, KafkaQuizDbContex
             .Select(member => member.ClassId)
             .Distinct()
             .ToListAsync(cancellationToken);
-        var learners = await ReportedLearners.Query(database)
+        var learners = await database.ReportedLearners()
             .Where(member => classIds.Contains(member.ClassId) && member.ErasedAt == null)
             .Where(member => !member.IsUnverified || !withRoster.Contains(member.ClassId))
             .OrderByDescending(member => member.AddedAt)

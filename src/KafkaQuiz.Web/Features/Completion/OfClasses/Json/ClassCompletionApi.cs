@@ -1,5 +1,6 @@
 using System.Globalization;
 using KafkaQuiz.Assessment.Progress;
+using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Classes.Assignments;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.TimeZones;
@@ -126,7 +127,7 @@ internal static class ClassCompletionApi
             [.. row.Missing.Select(one => Of(one, RequirementTexts.Missing(one, course.Content, table.Assignments, zone)))])
         {
             Completed = row.State == "done",
-            Removed = row.Entry.Member.RemovedAt is not null,
+            Removed = !row.Entry.Member.IsEnrolled(),
         })]));
     }
 

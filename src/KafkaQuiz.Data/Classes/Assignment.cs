@@ -23,7 +23,7 @@ public sealed class Assignment
     /// <summary>The instructor's own title; empty where the course's serves.</summary>
     public string Title { get; set; } = "";
 
-    /// <summary>Nothing is begun before; null: open from the beginning, and labs count that were done earlier.</summary>
+    /// <summary>No attempt starts before; null for no opening time. For labs, see <see cref="CountingRule.CountsFrom"/>.</summary>
     public DateTimeOffset? OpensAt { get; set; }
 
     /// <summary>What is handed in later is late; null: nothing is.</summary>
@@ -124,7 +124,7 @@ public enum AssignmentKind
     /// <summary>The quiz of a chapter.</summary>
     ChapterQuiz,
 
-    /// <summary>A lab: the best evaluation within the times counts.</summary>
+    /// <summary>A lab: the best evaluation that <see cref="CountingRule"/> accepts counts.</summary>
     Lab,
 
     /// <summary>A quiz of questions that an instructor chose: <see cref="Assignment.Questions"/>.</summary>

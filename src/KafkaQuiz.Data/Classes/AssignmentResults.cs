@@ -2,7 +2,6 @@ using System.Numerics;
 using KafkaQuiz.Assessment;
 using KafkaQuiz.Assessment.Progress;
 using KafkaQuiz.Data.Classes.Results;
-using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Data.Writing;
 
@@ -134,65 +133,7 @@ public static class AssignmentResults
         Guid member,
         IReadOnlyDictionary<Guid, Fraction>? regraded)
     {
-        var gradings = await ReadLabGradingsAsync(database, """member."Id" = @p1""", member, assignment, regraded);
-        return CountedLabWorks(assignment, standing, gradings);
+        var gradings = await LabGradingRow.ReadOfMemberAsync(database, assignment.Id, member, regraded);
+        return LabGradingRow.Counted(assignment, standing, gradings);
     }
-
-    /// <summary>The same for every member of the class who has work, in one query.</summary>
-    internal static async ValueTask<Dictionary<Guid, List<HandedIn>>> LabWorksOfClassAsync(
-        IReadTransaction database, Assignment assignment, Dictionary<Guid, AssignmentStanding> standings)
-    {
-        var gradings = await ReadLabGradingsAsync(database, """member."ClassId" = @p1""", assignment.ClassId, assignment, regraded: null);
-        return gradings.GroupBy(grading => grading.Member)
-            .ToDictionary(own => own.Key, own => CountedLabWorks(assignment, standings.GetValueOrDefault(own.Key), own));
-    }
-
-    private static ValueTask<List<LabGradingRow>> ReadLabGradingsAsync(
-        IReadTransaction database, string whose, Guid id, Assignment assignment, IReadOnlyDictionary<Guid, Fraction>? regraded) =>
-        database.QueryAsync(
-            $"""
-            SELECT look."Id", look."TakenAt", look."Points", look."MaxPoints",
-                (SELECT again."Points" FROM "LabRegradings" AS again WHERE again."EvaluationId" = look."Id" ORDER BY again."At" DESC LIMIT 1),
-                (SELECT again."MaxPoints" FROM "LabRegradings" AS again WHERE again."EvaluationId" = look."Id" ORDER BY again."At" DESC LIMIT 1),
-                look."VerifiedBy", session."Id", session."StartedAt", look."By", member."Id",
-                ({PracticalExams.SelectHandIn("@p3", "member.\"Id\"")})
-            FROM "ClassMembers" AS member
-            JOIN "Classes" AS class ON class."Id" = member."ClassId"
-            JOIN "LabSessions" AS session ON session."LearnerId" = member."UserId" AND session."LabId" = @p2
-            JOIN "LabEvaluations" AS look ON look."SessionId" = session."Id"
-            WHERE {whose} AND look."Graded" AND (class."ArchivedAt" IS NULL OR look."TakenAt" <= class."ArchivedAt") ORDER BY look."TakenAt"
-            """,
-            row =>
-            {
-                var evaluation = row.GetGuid(0);
-                int points = row.IsDBNull(4) ? row.GetInt32(2) : row.GetInt32(4);
-                int maxPoints = row.IsDBNull(5) ? row.GetInt32(3) : row.GetInt32(5);
-                var share = regraded is not null && regraded.TryGetValue(evaluation, out var changed)
-                    ? changed
-                    : new Fraction(points, Math.Max(1, maxPoints));
-                // An open page is graded without being asked. Until that earns something, the learner has only begun.
-                bool isIdle = (LabEvaluationBy)row.GetInt32(9) == LabEvaluationBy.Watch && row.GetInt32(2) == 0 && share == Fraction.Zero;
-                var work = new HandedIn(evaluation, row.GetInstant(1), share) { VerifiedBy = (LabEvidence)row.GetInt32(6) };
-                return new LabGradingRow(row.GetGuid(10), row.GetGuid(7), row.GetInstant(8), row.GetInstantOrNull(11), isIdle, work);
-            },
-            id, assignment.Scope, assignment.Id);
-
-    private static List<HandedIn> CountedLabWorks(Assignment assignment, AssignmentStanding? standing, IEnumerable<LabGradingRow> gradings)
-    {
-        if (!assignment.IsPracticalExam())
-        {
-            var times = AssignmentTimes.Of(assignment, standing);
-            return [.. gradings.Where(grading => !grading.IsIdle).Select(grading => grading.Work)
-                .Where(work => times.IsOpen(work.HandedInAt) && assignment.Accepts(work.VerifiedBy!.Value))];
-        }
-
-        // Starting an exam uses up its only attempt, so 0 points are a result here.
-        var inTime = gradings.Where(grading => grading.Session == PracticalExams.SessionId(assignment.Id, grading.Member)
-            && grading.Work.HandedInAt <= PracticalExams.LastCountedAt(
-                grading.ExamHandedInAt, PracticalExams.EndOf(assignment, standing, grading.StartedAt)));
-        return [.. inTime.Select(grading => grading.Work).Where(work => work.VerifiedBy == LabEvidence.PracticeCluster)];
-    }
-
-    private sealed record LabGradingRow(
-        Guid Member, Guid Session, DateTimeOffset StartedAt, DateTimeOffset? ExamHandedInAt, bool IsIdle, HandedIn Work);
 }

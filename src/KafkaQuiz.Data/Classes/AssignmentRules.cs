@@ -27,6 +27,27 @@ public static class AssignmentRules
     public static Fraction CreditAt(this Assignment assignment, AssignmentStanding? standing, DateTimeOffset handedInAt) =>
         LateCreditRule.Credit(LateCredit.Steps(assignment.LateCredit), AssignmentTimes.Of(assignment, standing).DueAt, handedInAt);
 
+    /// <summary>When a member's term began (<see cref="CountingRule.TermStart"/>).</summary>
+    public static DateTimeOffset TermStart(this Classroom classroom, ClassMember member) =>
+        CountingRule.TermStart(classroom.TermStartsAt, classroom.CreatedAt, member.AddedAt, classroom.NeedsNewWork);
+
+    /// <summary>From when a member's lab work counts; null if work of any age does.</summary>
+    public static DateTimeOffset? CountsFrom(this Assignment assignment, Classroom classroom, ClassMember member) =>
+        CountingRule.CountsFrom(assignment.OpensAt, classroom.TermStart(member), classroom.NeedsNewWork);
+
+    /// <summary>The facts for <see cref="CountingRule"/> about work from the course's own pages, except those of its evidence.</summary>
+    public static WorkFacts WorkFacts(
+        this Assignment assignment, Classroom classroom, ClassMember member, AssignmentStanding? standing, DateTimeOffset doneAt) =>
+        new(doneAt)
+        {
+            NeedsAttempt = assignment.Kind != AssignmentKind.Lab || assignment.IsPracticalExam(),
+            CountsFrom = assignment.CountsFrom(classroom, member),
+            ClosesAt = AssignmentTimes.Of(assignment, standing).ClosesAt,
+            LockedAt = classroom.FinalisedAt ?? classroom.ArchivedAt,
+            IsOutsideAudience = !assignment.IsFor(member),
+            IsOverridden = standing is { Given: not null } or { Excused: true },
+        };
+
     /// <summary>The facts for <see cref="StartRule"/>, except those of the class and of an attempt in progress.</summary>
     public static StartFacts StartFacts(this Assignment assignment, AssignmentStanding? standing, int attemptsBegun)
     {

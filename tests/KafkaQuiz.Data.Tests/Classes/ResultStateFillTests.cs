@@ -50,6 +50,19 @@ public sealed class ResultStateFillTests(TemporaryDatabase database) : IClassFix
     }
 
     [Fact]
+    public async Task A_lab_done_before_its_opening_gets_no_result_from_the_upgrade_and_is_listed_instead()
+    {
+        await using var context = await UpgradeFormat13Async();
+        var lab = await context.Set<Assignment>().SingleAsync(assignment => assignment.Scope == "early-lab", Token);
+
+        await using var transaction = await context.Database.BeginTransactionAsync(Token);
+        var listed = Assert.Single(await KeptLabResults.FindAsync(new ContextStatements(context), [lab]));
+
+        Assert.Null(listed.Stored);
+        Assert.Equal(750_000, listed.Expected);
+    }
+
+    [Fact]
     public async Task The_upgrade_creates_missing_grade_records_and_ignores_holds_that_had_ended()
     {
         await using var context = TemporaryDatabase.Open(Path.Combine(database.Folder, $"{Guid.NewGuid():n}.db"));

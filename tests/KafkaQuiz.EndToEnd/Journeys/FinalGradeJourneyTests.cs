@@ -112,6 +112,11 @@ public sealed class FinalGradeJourneyTests(Chromium chromium, SharedServer share
         await page.LookAsync();
         await PressAsync(page, "저장");
 
+        // The final weighs more now, which lowers the totals of the two who did worse in it.
+        await Expect(page.Locator("#lowered-totals tbody tr")).ToHaveCountAsync(2);
+        await page.LookAsync();
+        await PressAsync(page, "그래도 저장");
+
         await Expect(page.Locator("#blanks")).ToContainTextAsync("기말고사(1명)");
         await Expect(page.Locator(".gradebook tbody tr").Last.Locator("td"))
             .ToHaveTextAsync(["20270004", "100", "40", "40*", "–", "100", "–"]);

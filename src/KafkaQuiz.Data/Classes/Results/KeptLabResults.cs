@@ -3,7 +3,7 @@ using KafkaQuiz.Data.Writing;
 
 namespace KafkaQuiz.Data.Classes.Results;
 
-/// <summary>A lab result that was kept when its class was unlocked, and that the work would change.</summary>
+/// <summary>A lab result that the work would change: it was kept when its class was unlocked, or counted by an earlier rule.</summary>
 /// <param name="Assignment">The lab's assignment.</param>
 /// <param name="Member">The learner.</param>
 /// <param name="Stored">What counts, in millionths; null for nothing.</param>
@@ -14,36 +14,16 @@ public sealed record KeptLabResult(Assignment Assignment, ClassMember Member, in
     public string Id => FormattableString.Invariant($"{Assignment.Id:N}-{Member.Id:N}-{Stored}-{Expected}");
 }
 
-/// <summary>Finds what <see cref="ResultWriter.KeepLabResultsAsync"/> left for the staff to decide. Usually it is one query.</summary>
+/// <summary>The lab results that are left for the staff to decide.</summary>
 public static class KeptLabResults
 {
-    private const string Kept =
-        $"""
-        SELECT standing."AssignmentId", standing."MemberId" FROM "Assignments" AS assignment
-        JOIN "AssignmentStandings" AS standing ON standing."AssignmentId" = assignment."Id" AND standing."IsKept"
-        JOIN "ClassMembers" AS member ON member."Id" = standing."MemberId"
-        WHERE assignment."ClassId" = @p1 AND assignment."Kind" = @p2 AND {Enrolments.IsLearnerSql}
-        ORDER BY standing."MemberId"
-        """;
-
     /// <param name="database">Where to read.</param>
     /// <param name="labs">Published lab assignments of one class.</param>
     public static async ValueTask<List<KeptLabResult>> FindAsync(IReadTransaction database, IReadOnlyList<Assignment> labs)
     {
         if (labs is not [{ ClassId: var classId }, ..]) return [];
-        var kept = await ReadKeptAsync(database, classId);
-        if (kept.Count == 0) return [];
-
-        var roster = await ResultRows.MembersAsync(database, classId);
-        var membersByLab = kept.ToLookup(row => row.Lab, row => roster[row.Member]);
-        var found = new List<KeptLabResult>();
-        foreach (var lab in labs.Where(lab => membersByLab.Contains(lab.Id)))
-        {
-            foreach (var (standing, expected) in await CompareAsync(database, lab, membersByLab[lab.Id]))
-                found.Add(new(lab, roster[standing.MemberId], standing.Earned, expected));
-        }
-
-        return found;
+        var audit = await WorkAudit.ReadAsync(database, await ResultRows.ClassAsync(database, classId), labs);
+        return audit.FindOutdatedLabs();
     }
 
     /// <summary>Ends the holds of all current learners of a lab's class.</summary>
@@ -60,22 +40,17 @@ public static class KeptLabResults
         IReadTransaction database, Assignment lab, IEnumerable<ClassMember> members)
     {
         var standings = await ResultRows.StandingsAsync(database, lab.Id);
-        var works = await AssignmentResults.LabWorksOfClassAsync(database, lab, standings);
+        var gradings = (await LabGradingRow.ReadOfAssignmentAsync(database, lab.Id)).ToLookup(grading => grading.Member.Id);
         var outdated = new List<(AssignmentStanding, int?)>();
 
         // The work of a deleted account is gone, so its result cannot be compared.
         foreach (var member in members.Where(member => member.UserId is not null))
         {
             var standing = standings.GetValueOrDefault(member.Id) ?? new() { AssignmentId = lab.Id, MemberId = member.Id };
-            int? expected = lab.IsFor(member) && works.GetValueOrDefault(member.Id) is { Count: > 0 } own
-                ? AssignmentResults.Of(lab, standing, own).Earned
-                : null;
+            int? expected = LabGradingRow.Earned(lab, standing, gradings[member.Id]);
             if (expected != standing.Earned) outdated.Add((standing, expected));
         }
 
         return outdated;
     }
-
-    private static ValueTask<List<(Guid Lab, Guid Member)>> ReadKeptAsync(IReadTransaction database, Guid classId) => database.QueryAsync(
-        Kept, row => (row.GetGuid(0), row.GetGuid(1)), classId, (int)AssignmentKind.Lab);
 }

@@ -282,7 +282,8 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
         var standing = stored.Copy();
 
         // The work of an erased member is gone, so the result stays as it is.
-        if (member.ErasedAt is null && assignment.Kind != AssignmentKind.Offline) await CountAsync(database, assignment, member, standing);
+        if (member.ErasedAt is null && assignment.Kind != AssignmentKind.Offline)
+            Count(assignment, standing, await AssignmentResults.WorksAsync(database, assignment, standing, member.Id));
         bool isFrozen = !ResultRows.AreEqual(stored, standing) && await IsFrozenAsync(database, assignment, cause);
 
         // A side effect must not apply what the lock kept out. Once the work has been counted, there is nothing left to keep out.
@@ -331,15 +332,6 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
     {
         var classroom = await ResultRows.ClassAsync(database, assignment.ClassId);
         return classroom.FinalisedAt is not null || (classroom.ArchivedAt is not null && cause != ResultCause.NewWork);
-    }
-
-    private static async ValueTask CountAsync(
-        IWriteTransaction database, Assignment assignment, ClassMember member, AssignmentStanding standing)
-    {
-        // Anybody may do a lab, so it counts only for the audience. A quiz that was begun for the assignment always counts.
-        bool isOwnWork = assignment.Kind == AssignmentKind.Lab && !assignment.IsFor(member);
-        var works = isOwnWork ? [] : await AssignmentResults.WorksAsync(database, assignment, standing, member.Id);
-        Count(assignment, standing, works);
     }
 
     private static void Count(Assignment assignment, AssignmentStanding standing, List<HandedIn> works)

@@ -3,6 +3,7 @@ using KafkaQuiz.Web.Features.Accounts.Profile;
 using KafkaQuiz.Web.Features.Classes.Announcements;
 using KafkaQuiz.Web.Features.Classes.Appeals;
 using KafkaQuiz.Web.Features.Classes.Assignments;
+using KafkaQuiz.Web.Features.Classes.Counting;
 using KafkaQuiz.Web.Features.Classes.Enrolment.Rosters;
 using KafkaQuiz.Web.Features.Classes.Grades;
 using KafkaQuiz.Web.Features.Classes.Invitations;
@@ -13,6 +14,7 @@ using KafkaQuiz.Web.Features.Classes.Pages;
 using KafkaQuiz.Web.Features.Classes.Rosters;
 using KafkaQuiz.Web.Features.Classes.Totals;
 using KafkaQuiz.Web.Features.Classes.WaitingRooms;
+using KafkaQuiz.Web.Layout;
 
 namespace KafkaQuiz.Web.Features.Classes;
 
@@ -41,6 +43,7 @@ internal static class ClassesSetup
         .AddScoped<RecountAfterUnlock>().AddScoped<KeepPoints>().AddScoped<IPersonalData, FinalGradesOfUser>()
         .AddScoped<EnterGrades>().AddScoped<FinalGradeLog>().AddScoped<FinalGradeChecks>()
         .AddScoped<IOpenItemSource, AssignmentOpenItems>()
+        .AddPagePart<Labs.Pages.LabPage, LabCounting>().AddPagePart<Quizzes.Pages.RunningAttempt, QuizCounting>().AddScoped<ChangePreview>()
         .AddScoped<AppealPeriod>().AddScoped<OwnAppeals>().AddScoped<IPersonalData, AppealsOfUser>()
         .AddScoped<ReadAnnouncements>().AddScoped<WriteAnnouncement>().AddScoped<AnnouncementMails>().AddScoped<ClassMail>().AddScoped<OwnClassMail>()
         .AddScoped<RemindOfDue>().AddHostedService<ClassMailTimer>()

@@ -50,6 +50,7 @@ internal sealed class CopyClass(ClassAccess access, KafkaQuizDbContext database,
         (copy.Id, copy.JoinCode, copy.CreatedAt, copy.ArchivedAt) = (Guid.CreateVersion7(now), JoinCodes.Create(), now, null);
         (copy.FinalisedAt, copy.PeriodStart, copy.PeriodEnd) = (null, null, null);
         copy.AppealsUntil = null;
+        copy.NeedsNewWork = true;
         if (copy.TermStartsAt is { } start) copy.TermStartsAt = Shift(start, days, ReaderZone.Find(copy.TimeZone)!);
         // Where the old class was never asked, the new one is like any other.
         copy.RemindsOfDue ??= true;

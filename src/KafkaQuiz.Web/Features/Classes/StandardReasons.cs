@@ -24,12 +24,17 @@ internal static class StandardReasons
     public const string KeptAtUnlock =
         "성적이 잠긴 동안의 실습 채점은 강사가 확인한 뒤에 반영됩니다. · Lab gradings made while the grades were locked await the instructor's review.";
 
+    public const string Recounted = "점수 점검에서 다시 계산했습니다. · Recalculated in the grade check.";
+    public const string WorkCounted = "반영되지 않았던 결과를 인정했습니다. · Work that had not counted was accepted.";
+    public const string WorkCarriedOver = "다른 분반이나 조에서 받은 결과로 대신합니다. · The result from another section or team counts instead.";
+    public const string WorkDeclined = "반영되지 않은 결과를 확인했고 점수는 그대로 둡니다. · Uncounted work was reviewed; the grade stays as it is.";
+
     private const string Separator = " · ";
 
     private static readonly HashSet<string> Fixed = new(StringComparer.Ordinal)
     {
         Closed, HandedInByStaff, Accommodation, SettingsChanged, RosterCorrected, Imported, JoinedLate, Graded, MaximumChanged, Unlocked,
-        HandInExam.Reason, DatesShifted, KeptAtUnlock,
+        HandInExam.Reason, DatesShifted, KeptAtUnlock, Recounted, WorkCounted, WorkCarriedOver, WorkDeclined,
     };
 
     /// <summary>The reason of an entry in the reader's language. What a person typed stays as it is.</summary>

@@ -22,7 +22,8 @@ internal static class CompletionSetup
     public static void AddCompletion(this IServiceCollection services)
     {
         services.AddScoped<JudgeClass>().AddScoped<RecordClassCompletions>();
-        services.AddScoped<SetClassRule>().AddScoped<OwnClassCompletion>().AddScoped<ClassCompletionReport>().AddScoped<RevokeClassCompletion>();
+        services.AddScoped<SetClassRule>().AddScoped<SetEarlierWork>();
+        services.AddScoped<OwnClassCompletion>().AddScoped<ClassCompletionReport>().AddScoped<RevokeClassCompletion>();
         services.AddScoped<RecordCompletion>().AddScoped<MissedCompletions>().AddHostedService<MissedCompletionsTimer>();
         services.AddScoped<IssuerKeys>().AddScoped<StatusLists>().AddSingleton<StatusLists.Signed>();
         services.AddScoped<OwnCertificate>().AddScoped<IssueCertificate>().AddScoped<CertificateFiles>().AddScoped<CheckCertificate>().AddScoped<RevokeCertificate>();

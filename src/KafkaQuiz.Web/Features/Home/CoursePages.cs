@@ -1,8 +1,11 @@
+using System.Globalization;
 using KafkaQuiz.Content;
+using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Classes.Assignments;
+using KafkaQuiz.Web.Features.Classes.Counting;
 using KafkaQuiz.Web.Features.Completion;
 using KafkaQuiz.Web.Features.Completion.Issuing;
 using KafkaQuiz.Web.Features.Course;
@@ -66,9 +69,16 @@ internal static class CoursePages
     {
         var content = course.Content;
         var all = await progress.OfAsync(content, http.User.FindUserId(), cancellationToken);
-        return all.Course.Chapters.FirstOrDefault(chapter => chapter.Chapter.Number == number) is { } found
-            ? new RazorComponentResult<ChapterPage>(new { Content = content, Chapter = found, Progress = all.Course, PassedLabs = all.PassedLabs })
-            : TypedResults.NotFound();
+        var found = all.Course.Chapters.FirstOrDefault(chapter => chapter.Chapter.Number == number);
+        if (found is null) return TypedResults.NotFound();
+        return new RazorComponentResult<ChapterPage>(new
+        {
+            Content = content,
+            Chapter = found,
+            Progress = all.Course,
+            all.PassedLabs,
+            Assigned = await AssignedScope.FindAsync(http, AssignmentKind.ChapterQuiz, number.ToString(CultureInfo.InvariantCulture)),
+        });
     }
 
     private static async Task<IResult> SectionAsync(

@@ -162,12 +162,12 @@ internal sealed class LabGrading(
     }
 
     /// <summary>What a look rests on. A lab without a cluster is graded by what the server keeps itself.</summary>
-    private static LabEvidence EvidenceOf(LabSession session, LabEvaluationBy by, ClusterEvidence evidence)
+    internal static LabEvidence EvidenceOf(LabSession session, LabEvaluationBy by, ClusterEvidence? evidence)
     {
         if (by == LabEvaluationBy.SelfReported) return LabEvidence.SelfReported;
 
         // A practice cluster that the learner started and connected is no real Kafka either.
-        bool isPractice = session.Servers is null or LabSession.PracticeServers || evidence.Cluster.Value?.IsPractice == true;
+        bool isPractice = session.Servers is null or LabSession.PracticeServers || evidence?.Cluster.Value?.IsPractice == true;
         return isPractice ? LabEvidence.PracticeCluster : LabEvidence.OwnCluster;
     }
 }

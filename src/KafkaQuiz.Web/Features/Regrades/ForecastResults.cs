@@ -78,7 +78,7 @@ internal sealed class ForecastResults(KafkaQuizDbContext database, IDatabaseRead
             var standing = standings.GetValueOrDefault(member.Id);
             var works = await reader.ReadAsync(
                 state => AssignmentResults.LabWorksAsync(state, assignment, standing, member.Id, shares), cancellationToken);
-            // What was graded before the assignment opened is the learner's own, and a person's decision stays.
+            // Work that does not count is the learner's own, and a person's decision stays.
             if (isLocked || works.Count == 0 || standing is { Given: not null } or { Excused: true })
             {
                 results[member.User] = new(standing?.InForce, standing?.InForce);

@@ -19,7 +19,7 @@ namespace KafkaQuiz.Web.Features.Schedules;
 internal sealed record AssignmentDates(Guid Id, string? OpensAt, string? DueAt, string? ClosesAt, string? ReleaseAt);
 
 /// <summary>Changes to the dates of a class.</summary>
-/// <param name="FirstDay">The first day of week 1; unchanged if omitted. It only numbers the weeks, and moves no assignment.</param>
+/// <param name="FirstDay">The first day of week 1; unchanged if omitted. It numbers the weeks, and moves no assignment.</param>
 /// <param name="Assignments">The assignments to change.</param>
 internal sealed record DatesForm(string? FirstDay, IReadOnlyList<AssignmentDates>? Assignments);
 

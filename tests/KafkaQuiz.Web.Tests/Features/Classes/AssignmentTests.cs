@@ -398,6 +398,8 @@ public sealed class AssignmentTests : IAsyncLifetime
         Assert.Equal(HttpStatusCode.UnprocessableEntity, _instructor.Status);
         Assert.Contains("1명의 답이 바로 제출됩니다", _instructor.Text, StringComparison.Ordinal);
         await _instructor.SubmitAsync(form, ("dueAt", InHours(5)), ("minutes", "60"), ("opensAt", InHours(1)));
+        Assert.NotNull(_instructor.Page.QuerySelector("#closing-assignments"));
+        await _instructor.SubmitAsync(form);
         Assert.Equal(_class, _instructor.Address);
 
         Assert.Equal(attempt, await BeginAsync(form));
@@ -426,7 +428,7 @@ public sealed class AssignmentTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_lab_counts_when_it_is_graded_and_also_when_it_was_done_before_and_the_assignment_has_no_opening_time()
+    public async Task A_lab_counts_when_it_is_graded_and_also_when_it_was_done_before_it_was_assigned_or_opened()
     {
         var work = await PracticeSession.StartAsync(_site, "six-partitions", _learner);
         await work.RunAsync($"kafka-topics.sh --bootstrap-server localhost:9092 --create --topic {work.Topic} --partitions 6 --replication-factor 3");
@@ -437,7 +439,9 @@ public sealed class AssignmentTests : IAsyncLifetime
 
         var later = await AssignAsync(("what", "lab:six-partitions"), ("opensAt", In(TimeSpan.FromMinutes(1))));
         var id = Guid.Parse(later.Split('/')[^1]);
-        Assert.Null(await _site.DatabaseAsync(database => database.Set<AssignmentStanding>().SingleOrDefaultAsync(one => one.AssignmentId == id, Token)));
+        var early = await _site.DatabaseAsync(database =>
+            database.Set<AssignmentStanding>().SingleAsync(row => row.AssignmentId == id, Token));
+        Assert.Equal(AssignmentStanding.Whole, early.Earned);
         _site.Time.Advance(TimeSpan.FromMinutes(2));
         using (var again = await _learner.CallAsync(HttpMethod.Post, $"/api/v1/lab-sessions/{work.Session}/evaluations")) Assert.True(again.IsSuccessStatusCode);
         Assert.Equal(AssignmentStanding.Whole, (await _site.DatabaseAsync(database => database.Set<AssignmentStanding>().SingleAsync(one => one.AssignmentId == id, Token))).Earned);

@@ -145,6 +145,8 @@ public sealed class ScheduleTests(ClassPeople people) : IClassFixture<ClassPeopl
         Assert.Null((await AssignmentsAsync(term.Made.Class.Id))[0].DueAt);
 
         await Instructor.SubmitAsync(page, ($"{lab}.opensAt", "2099-03-04T09:00"));
+        Assert.NotNull(Instructor.Page.QuerySelector("#closing-assignments"));
+        await Instructor.SubmitAsync(page);
         Assert.Equal([Utc(3, 9, 0, 0), Utc(3, 5, 0, 0)], (await AssignmentsAsync(term.Made.Class.Id)).Select(found => found.DueAt));
     }
 

@@ -117,6 +117,8 @@ public sealed class TotalsTests(ClassPeople people) : IClassFixture<ClassPeople>
             form, ("weight-1", "60"), ("drop-2", "1"), ($"assignment-{first}", "2"), ($"assignment-{second}", "2"));
         Assert.Contains("합이 110%", term.Instructor.Text, StringComparison.Ordinal);
         await term.Instructor.SubmitAsync(form, ("weight-2", "40"), ("weight-3", "0"));
+        Assert.Contains("75 52", term.Instructor.Text, StringComparison.Ordinal);
+        await term.Instructor.SubmitAsync(form);
 
         Assert.Equal(HttpStatusCode.OK, term.Instructor.Status);
         Assert.Equal((52m, 52m), await term.TotalsAsync(Who.Learner));

@@ -143,8 +143,22 @@ internal sealed class Gradebook(ClassAccess access, ClassMembers members, Contex
         Classroom classroom, IReadOnlyList<MemberEntry> learners, CancellationToken cancellationToken) =>
         ReadAsync(classroom, learners, isTold: true, cancellationToken);
 
+    /// <summary>The staff's gradebook of a class that the caller has access to, with what is missing at a given time.</summary>
+    internal async Task<(IReadOnlyList<Assignment> Assignments, IReadOnlyList<GradeRow> Rows)> ReadAtAsync(
+        Guid classId, DateTimeOffset now, CancellationToken cancellationToken)
+    {
+        var (classroom, _) = await reader.ReadAsync(
+            state => ClassLookups.FindWithMemberAsync(state, classId, Guid.Empty), cancellationToken);
+        var learners = (await members.OfAsync(classId, cancellationToken)).Where(entry => entry.Member.IsEnrolledLearner()).ToList();
+        return await ReadAsync(classroom!, learners, isTold: false, now, cancellationToken);
+    }
+
+    private Task<(IReadOnlyList<Assignment> Assignments, IReadOnlyList<GradeRow> Rows)> ReadAsync(
+        Classroom classroom, IReadOnlyList<MemberEntry> learners, bool isTold, CancellationToken cancellationToken) =>
+        ReadAsync(classroom, learners, isTold, time.GetUtcNow(), cancellationToken);
+
     private async Task<(IReadOnlyList<Assignment> Assignments, IReadOnlyList<GradeRow> Rows)> ReadAsync(
-        Classroom classroom, IReadOnlyList<MemberEntry> learners, bool isTold, CancellationToken cancellationToken)
+        Classroom classroom, IReadOnlyList<MemberEntry> learners, bool isTold, DateTimeOffset now, CancellationToken cancellationToken)
     {
         Guid? only = learners.Count == 1 ? learners[0].Member.Id : null;
         // A finalisation reads in its own transaction, so that no result can change between reading and storing it.
@@ -159,7 +173,6 @@ internal sealed class Gradebook(ClassAccess access, ClassMembers members, Contex
         var standings = learners.ToDictionary(entry => entry.Member.Id, _ => new AssignmentStanding?[assignments.Count]);
         foreach (var standing in read)
             if (standings.TryGetValue(standing.MemberId, out var own) && columns.TryGetValue(standing.AssignmentId, out int column)) own[column] = standing;
-        var now = time.GetUtcNow();
         // What is held back from a learner counts for nothing, so that neither the total nor what it leaves out tells of it.
         var held = assignments.ConvertAll(assignment => isTold && assignment.HoldsResults(now));
         var policy = classroom.GetTotalPolicy();

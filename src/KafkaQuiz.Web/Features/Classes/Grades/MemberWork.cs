@@ -109,7 +109,10 @@ internal sealed class MemberWork(
             orderby change.At descending
             select new { Change = change, By = person == null ? "" : person.DisplayName }).ToListAsync(cancellationToken);
         var view = new WorkView(
-            seat, assignment, entry, standing, attempts, assignment.Kind == AssignmentKind.Lab ? await LooksAsync(entry.Member.UserId, assignment, standing, cancellationToken) : [],
+            seat, assignment, entry, standing, attempts,
+            assignment.Kind == AssignmentKind.Lab
+                ? await LooksAsync(seat.Class, entry.Member, assignment, standing, cancellationToken)
+                : [],
             [.. decisions.Select(one => new Decision(one.Change, one.By))])
         {
             Devices = devices,
@@ -177,10 +180,11 @@ internal sealed class MemberWork(
         return (work, new LabRun(evaluation.Session!, await versions.OfAsync(database, evaluation.Session!, cancellationToken)), VerdictJson.ReadVerdict(evaluation.Verdict), evaluation);
     }
 
-    private async Task<IReadOnlyList<LabLook>> LooksAsync(Guid? learner, Assignment assignment, AssignmentStanding standing, CancellationToken cancellationToken)
+    private async Task<IReadOnlyList<LabLook>> LooksAsync(
+        Classroom classroom, ClassMember member, Assignment assignment, AssignmentStanding standing, CancellationToken cancellationToken)
     {
-        var times = AssignmentTimes.Of(assignment, standing);
-        var from = times.OpensAt ?? DateTimeOffset.MinValue;
+        var learner = member.UserId;
+        var from = assignment.CountsFrom(classroom, member) ?? DateTimeOffset.MinValue;
         var evaluations = database.Set<LabEvaluation>().AsNoTracking();
         if (assignment.IsPracticalExam())
         {

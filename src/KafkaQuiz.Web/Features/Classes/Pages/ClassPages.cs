@@ -2,6 +2,7 @@ using System.Security.Claims;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Classes.Announcements.Pages;
 using KafkaQuiz.Web.Features.Classes.Appeals.Pages;
+using KafkaQuiz.Web.Features.Classes.Counting;
 using KafkaQuiz.Web.Features.Classes.Grades;
 using KafkaQuiz.Web.Features.Classes.Live.Pages;
 using KafkaQuiz.Web.Features.Classes.Totals;
@@ -22,7 +23,7 @@ internal static class ClassPages
         pages.MapGet("", ListAsync);
         pages.MapPost("", CreateAsync).TakeOnce();
         pages.MapGet("{id:guid}/settings", ShowSettingsAsync);
-        pages.MapPost("{id:guid}/settings", ChangeAsync);
+        pages.MapPost("{id:guid}/settings", ChangeAsync).PreviewLosses();
         pages.MapPost("{id:guid}/archive", ArchiveAsync);
         pages.MapPost("{id:guid}/join-code", ChangeCodeAsync);
         JoinPages.Map(site);

@@ -1,5 +1,8 @@
+using System.Globalization;
+using KafkaQuiz.Assessment;
 using KafkaQuiz.Assessment.Progress;
 using KafkaQuiz.Data;
+using KafkaQuiz.Data.Attempts;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Data.Labs;
@@ -43,21 +46,42 @@ internal sealed class JudgeClass(KafkaQuizDbContext database, ContextReader read
         var now = time.GetUtcNow();
         Guid[] learners = [.. members.Select(member => member.UserId!.Value)];
         bool acceptsAnyEvidence = Enum.GetValues<LabEvidence>().All(kind => rule.Evidence.Contains(kind));
+
+        // The best quiz and the first completion may be from an earlier term, or rest on other evidence. Then all are needed.
+        bool needsAllLabs = classroom.NeedsNewWork || !acceptsAnyEvidence;
         var (quizzes, done) = await reader.ReadLearnersAsync(
             learners.Length,
             state => state.BatchAsync(
-                () => CompletedWork.BestQuizzesAsync(state, rule.Chapters.Count > 0 ? learners : []),
-                () => CompletedWork.FirstLabsAsync(state, rule.Labs.Count > 0 && acceptsAnyEvidence ? learners : [])),
+                () => CompletedWork.BestQuizzesAsync(state, rule.Chapters.Count > 0 && !classroom.NeedsNewWork ? learners : []),
+                () => CompletedWork.FirstLabsAsync(state, rule.Labs.Count > 0 && !needsAllLabs ? learners : [])),
             cancellationToken);
-        if (rule.Labs.Count > 0 && !acceptsAnyEvidence)
+        if (rule.Chapters.Count > 0 && classroom.NeedsNewWork)
+            quizzes = await AllQuizzesAsync(Learners(classroom.Id, members), cancellationToken);
+        if (rule.Labs.Count > 0 && needsAllLabs)
             done = await AllLabCompletionsAsync(Learners(classroom.Id, members), rule.Labs, cancellationToken);
         var grades = rule.Assignments.Count > 0 || rule.LeastTotal is not null ? await GradesAsync(classroom, members, cancellationToken) : [];
         return members.ToDictionary(member => member.Id, member =>
         {
             var user = member.UserId!.Value;
             var (results, total) = grades.GetValueOrDefault(member.Id, (new Dictionary<string, decimal?>(), null));
-            return ClassStanding.Of(rule, new([.. quizzes[user]], [.. done[user]], results, total), now);
+            var from = classroom.NeedsNewWork ? classroom.TermStart(member) : DateTimeOffset.MinValue;
+            var work = new ClassWork(
+                [.. quizzes[user].Where(quiz => quiz.SubmittedAt >= from)], [.. done[user].Where(lab => lab.At >= from)], results, total);
+            return ClassStanding.Of(rule, work, now);
         });
+    }
+
+    /// <summary>Every submitted chapter quiz, by learner. A withheld one has another kind until it is released.</summary>
+    private async Task<ILookup<Guid, QuizResult>> AllQuizzesAsync(IQueryable<Guid> learners, CancellationToken cancellationToken)
+    {
+        var quizzes = await database.Set<Attempt>()
+            .Where(quiz => learners.Contains(quiz.LearnerId) && quiz.Kind == AttemptKind.ChapterQuiz && quiz.SubmittedAt != null)
+            .Select(quiz => new { quiz.LearnerId, quiz.Scope, quiz.Points, quiz.MaxPoints, quiz.SubmittedAt })
+            .ToListAsync(cancellationToken);
+        return quizzes.ToLookup(quiz => quiz.LearnerId, quiz => new QuizResult(
+            int.Parse(quiz.Scope, CultureInfo.InvariantCulture),
+            Fraction.Parse(quiz.Points!) / Fraction.Parse(quiz.MaxPoints),
+            quiz.SubmittedAt!.Value));
     }
 
     /// <summary>

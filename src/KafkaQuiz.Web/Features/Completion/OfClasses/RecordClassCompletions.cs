@@ -29,7 +29,7 @@ internal sealed class RecordClassCompletions(
     public async Task<HashSet<Guid>> FindCompletingAsync(
         Classroom classroom, StoredClassRule? stored, IReadOnlyList<ClassMember> members, CancellationToken cancellationToken)
     {
-        var rule = stored is null ? null : CompletionJson.Read<ClassRule?>(stored.Rule);
+        var rule = GetRuleInForce(classroom, stored is null ? null : CompletionJson.Read<ClassRule?>(stored.Rule));
         var standings = rule is null
             ? new Dictionary<Guid, ClassStanding>()
             : await judge.OfAsync(classroom, rule, members, cancellationToken);
@@ -70,7 +70,8 @@ internal sealed class RecordClassCompletions(
     {
         var (rule, isNew) = await RuleAsync(classroom, cancellationToken);
         var standings = await judge.OfAsync(classroom, rule ?? ClassRule.Of(course.Content), members, cancellationToken);
-        bool anyCompleted = !isNew && await WriteAsync(classroom, members, rule, standings, cancellationToken) > 0;
+        bool anyCompleted = !isNew
+            && await WriteAsync(classroom, members, GetRuleInForce(classroom, rule), standings, cancellationToken) > 0;
         return (rule, standings, anyCompleted);
     }
 
@@ -80,11 +81,16 @@ internal sealed class RecordClassCompletions(
         if (members.Count == 0) return;
         var (rule, isNew) = await RuleAsync(classroom, cancellationToken);
         if (isNew) return;
+        rule = GetRuleInForce(classroom, rule);
         var standings = rule is null
             ? new Dictionary<Guid, ClassStanding>()
             : await judge.OfAsync(classroom, rule, members, cancellationToken);
         await WriteAsync(classroom, members, rule, standings, cancellationToken);
     }
+
+    /// <summary>The course is completed only once, so a class that needs new work asks for the course's requirements again.</summary>
+    private ClassRule? GetRuleInForce(Classroom classroom, ClassRule? own) =>
+        own ?? (classroom.NeedsNewWork ? ClassRule.Of(course.Content) : null);
 
     private async Task<(ClassRule? Rule, bool IsNew)> RuleAsync(Classroom classroom, CancellationToken cancellationToken) =>
         await judge.FindRuleAsync(classroom.Id, cancellationToken) is { } stored

@@ -12,6 +12,8 @@ namespace KafkaQuiz.Web.Features.Completion.OfClasses;
 /// <summary>What classes ask for, in words.</summary>
 internal static class RequirementTexts
 {
+    public static string OnlyNewWork => T("이번 학기에 한 퀴즈와 실습만 인정합니다.", "Only quizzes and labs done in this term count.");
+
     /// <summary>Said of a class that has no completion.</summary>
     public static string None => T(
         "이 수업은 수료 기능을 사용하지 않습니다. 학습자에게 수료 조건이 나오지 않고 수료를 기록하지 않습니다.",

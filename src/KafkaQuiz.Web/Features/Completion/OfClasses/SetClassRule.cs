@@ -5,6 +5,7 @@ using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Classes;
+using KafkaQuiz.Web.Features.Classes.Totals;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.TimeZones;
 using Microsoft.EntityFrameworkCore;
@@ -12,17 +13,42 @@ using Microsoft.EntityFrameworkCore;
 namespace KafkaQuiz.Web.Features.Completion.OfClasses;
 
 /// <summary>Says what completes a class, or that it has no completion. Who completed it before keeps that.</summary>
-internal sealed class SetClassRule(ClassAccess access, KafkaQuizDbContext database, CurrentCourse course, TimeProvider time)
+internal sealed class SetClassRule(
+    ClassAccess access, SetEarlierWork earlierWork, KafkaQuizDbContext database, CurrentCourse course, TimeProvider time)
 {
+    /// <summary>Sets the rule, and leaves it as it is whether earlier work counts.</summary>
+    public Task<ClassAnswer<Classroom>> HandleAsync(
+        ClaimsPrincipal user, Guid classId, ClassRuleForm? form, CancellationToken cancellationToken) =>
+        HandleAsync(user, classId, form, needsNewWork: null, cancellationToken);
+
     /// <param name="user">Who does it.</param>
     /// <param name="classId">The class.</param>
     /// <param name="form">Null: the class is completed with the course.</param>
+    /// <param name="needsNewWork">Whether work from before the term is refused; null leaves that as it is.</param>
     /// <param name="cancellationToken">Ends the waiting.</param>
-    public async Task<ClassAnswer<Classroom>> HandleAsync(ClaimsPrincipal user, Guid classId, ClassRuleForm? form, CancellationToken cancellationToken)
+    public async Task<ClassAnswer<Classroom>> HandleAsync(
+        ClaimsPrincipal user, Guid classId, ClassRuleForm? form, bool? needsNewWork, CancellationToken cancellationToken)
     {
         if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { Class: var classroom }) return default;
-        var rules = database.Set<StoredClassRule>().Where(rule => rule.ClassId == classId);
+        bool changesEarlierWork = needsNewWork == !classroom.NeedsNewWork;
+        if (changesEarlierWork && GradeLock.Check(classroom) is { } locked) return locked;
         var (now, by) = (time.GetUtcNow(), user.UserId());
+        return await database.InOneTransactionAsync(
+            async () =>
+            {
+                var answer = await StoreAsync(classroom, form, by, now, cancellationToken);
+                if (answer.IsDone && changesEarlierWork)
+                    await earlierWork.HandleAsync(classId, !classroom.NeedsNewWork, by, now, cancellationToken);
+                return answer;
+            },
+            cancellationToken);
+    }
+
+    private async Task<ClassAnswer<Classroom>> StoreAsync(
+        Classroom classroom, ClassRuleForm? form, Guid by, DateTimeOffset now, CancellationToken cancellationToken)
+    {
+        var classId = classroom.Id;
+        var rules = database.Set<StoredClassRule>().Where(rule => rule.ClassId == classId);
         if (form is null)
         {
             // The row stays: that whoever has completed the course completes the class waits for an hour, too.

@@ -85,7 +85,12 @@ internal sealed class LinkCourse(
         var now = time.GetUtcNow();
         var opened = database.Set<Assignment>().Where(row => row.ClassId == classroom.Id && (row.OpensAt == null || row.OpensAt <= now));
         await opened.ExecuteUpdateAsync(set => set.SetProperty(row => row.IsDraft, true), cancellationToken);
-        if (choice.CountsEarlierLabs) return copied;
+        if (choice.CountsEarlierLabs)
+        {
+            await database.Set<Classroom>().Where(row => row.Id == classroom.Id)
+                .ExecuteUpdateAsync(set => set.SetProperty(row => row.NeedsNewWork, false), cancellationToken);
+            return copied;
+        }
 
         // Lab work counts from the opening time. A lab that is already due needs new dates from the instructor anyway.
         await opened.Where(row => row.Kind == AssignmentKind.Lab)

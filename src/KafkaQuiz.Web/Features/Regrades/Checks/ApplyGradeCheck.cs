@@ -27,9 +27,14 @@ internal sealed class ApplyGradeCheck(
     TimeProvider time)
 {
     /// <summary>Applies the chosen entries. One that has changed or is gone since the user saw it is skipped.</summary>
-    /// <returns>The number of entries applied.</returns>
+    /// <param name="user">Who decides.</param>
+    /// <param name="classId">The class.</param>
+    /// <param name="chosen">The ids of the entries to apply.</param>
+    /// <param name="declined">The ids of uncounted work that is to stay so.</param>
+    /// <param name="cancellationToken">Ends the waiting.</param>
+    /// <returns>The number of entries applied or declined.</returns>
     public async Task<ClassAnswer<int>> HandleAsync(
-        ClaimsPrincipal user, Guid classId, IReadOnlyCollection<string> chosen, CancellationToken cancellationToken)
+        ClaimsPrincipal user, Guid classId, HashSet<string> chosen, HashSet<string> declined, CancellationToken cancellationToken)
     {
         if (await checks.HandleAsync(user, classId, cancellationToken) is not { } check) return default;
         var by = user.UserId();
@@ -50,6 +55,13 @@ internal sealed class ApplyGradeCheck(
         {
             await writer.WriteAsync(state => RecountAsync(state, lab, by), cancellationToken);
             if (lab.Member.UserId is { } learner) await progress.RaiseAsync(learner, cancellationToken);
+            applied++;
+        }
+
+        foreach (var work in check.Uncounted.Where(found => chosen.Contains(found.Id) || declined.Contains(found.Id)))
+        {
+            if (!await writer.WriteAsync(state => DecideAsync(state, work, chosen.Contains(work.Id), by), cancellationToken)) continue;
+            if (work.Member.UserId is { } learner) await progress.RaiseAsync(learner, cancellationToken);
             applied++;
         }
 
@@ -81,9 +93,28 @@ internal sealed class ApplyGradeCheck(
     private async ValueTask<bool> RecountAsync(IWriteTransaction state, KeptLabResult lab, Guid by)
     {
         if (await ClassLookups.FindAssignmentAsync(state, lab.Assignment.ClassId, lab.Assignment.Id) is not { } assignment) return false;
-        var edit = new ResultEdit(GradeChangeKind.SettingsChanged, by, StandardReasons.Unlocked, time.GetUtcNow());
+        var edit = new ResultEdit(GradeChangeKind.SettingsChanged, by, StandardReasons.Recounted, time.GetUtcNow());
         await results.RecountAsync(state, assignment, lab.Member.Id, edit);
         return true;
+    }
+
+    /// <returns>False if nothing changed, for example because a colleague has just graded the same work.</returns>
+    private async ValueTask<bool> DecideAsync(IWriteTransaction state, UncountedWork work, bool counts, Guid by)
+    {
+        if (!counts && work.IsDeclined) return false;
+        if (await ClassLookups.FindAssignmentAsync(state, work.Assignment.ClassId, work.Assignment.Id) is not { } assignment) return false;
+        string why = !counts ? StandardReasons.WorkDeclined
+            : work.Source is null ? StandardReasons.WorkCounted
+            : StandardReasons.WorkCarriedOver;
+        var edit = new ResultEdit(GradeChangeKind.Decision, by, why, time.GetUtcNow());
+        return (await results.ApplyAsync(state, assignment, [work.Member.Id], Decide, edit)).Count > 0;
+
+        void Decide(AssignmentStanding standing)
+        {
+            if (standing.DecidedAt != work.Standing?.DecidedAt) return;
+            if (counts) work.CountIn(standing);
+            else standing.DecidedAt = edit.At;
+        }
     }
 
     private async Task<ClassAnswer<RosterChange>> CompleteAsync(

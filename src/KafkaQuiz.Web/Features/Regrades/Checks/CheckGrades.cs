@@ -10,7 +10,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Regrades.Checks;
 
-/// <summary>Lists the grades of a class that are out of date. It changes nothing.</summary>
+/// <summary>Lists the grades of a class that are out of date, and the work that is not counted. It changes nothing.</summary>
 internal sealed class CheckGrades(
     ClassAccess access,
     ClassMembers members,
@@ -20,7 +20,8 @@ internal sealed class CheckGrades(
     ShownVariants variants,
     ShownFigures figures,
     ExamineeKeys keys,
-    EarlierMerges merges)
+    EarlierMerges merges,
+    TimeProvider time)
 {
     /// <returns>Null unless the user is an instructor of the class.</returns>
     public async Task<GradeCheck?> HandleAsync(ClaimsPrincipal user, Guid classId, CancellationToken cancellationToken)
@@ -41,10 +42,11 @@ internal sealed class CheckGrades(
     /// <summary>The same without names, for one assignment or all. The caller has checked access.</summary>
     public async Task<GradeCheck> FindAsync(ClassSeat seat, Guid? assignmentId, CancellationToken cancellationToken)
     {
-        var assignments = await database.Published().AsNoTracking()
-            .Where(assignment => assignment.ClassId == seat.Class.Id && (assignmentId == null || assignment.Id == assignmentId))
+        var published = await database.Published().AsNoTracking()
+            .Where(assignment => assignment.ClassId == seat.Class.Id)
             .OrderBy(assignment => assignment.CreatedAt)
             .ToListAsync(cancellationToken);
+        var assignments = published.FindAll(assignment => assignmentId is null || assignment.Id == assignmentId);
         var content = await banks.ForClassAsync(seat.Class.Id, cancellationToken);
         var differences = new List<GradeDifference>();
         foreach (var quiz in assignments.Where(assignment => assignment.Kind is not (AssignmentKind.Lab or AssignmentKind.Offline)))
@@ -58,14 +60,17 @@ internal sealed class CheckGrades(
             let moving = assignments.FindAll(assignment => plan.TakenOver.Contains(assignment.Id) || plan.Combined.Contains(assignment.Id))
             where moving.Count > 0
             select new IncompleteMerge(plan.Before[1].Id, plan.Before[0].Id, moving);
-        var labs = assignments.FindAll(assignment => assignment.Kind == AssignmentKind.Lab);
-        var kept = await reader.ReadAsync(state => KeptLabResults.FindAsync(state, labs), cancellationToken);
-        return new GradeCheck(seat, differences, [.. incomplete]) { Labs = kept };
+        var audit = await reader.ReadAsync(state => WorkAudit.ReadAsync(state, seat.Class, published), cancellationToken);
+        return new GradeCheck(seat, differences, [.. incomplete])
+        {
+            Labs = audit.FindOutdatedLabs().FindAll(lab => assignments.Contains(lab.Assignment)),
+            Uncounted = audit.FindUncounted(time.GetUtcNow()).FindAll(work => assignments.Contains(work.Assignment)),
+        };
     }
 
     private async Task<Dictionary<Guid, string>> ReadLearnersAsync(GradeCheck check, CancellationToken cancellationToken)
     {
-        if (check.Count == 0) return [];
+        if (check.Count + check.Uncounted.Count == 0) return [];
         var roster = await members.OfAsync(check.Seat.Class.Id, cancellationToken);
         var learners = roster.ToDictionary(entry => entry.Member.Id, entry => $"{entry.Name} {entry.Member.StudentNumber}".Trim());
         var assignments = check.Differences.Select(difference => difference.Assignment.Id).Distinct().ToList();

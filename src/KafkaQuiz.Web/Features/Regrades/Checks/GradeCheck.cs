@@ -66,8 +66,15 @@ public sealed record GradeCheck(ClassSeat Seat, IReadOnlyList<GradeDifference> D
     /// <summary>Name and student number, by the id of a member or of one of their attempts.</summary>
     public IReadOnlyDictionary<Guid, string> Learners { get; init; } = new Dictionary<Guid, string>();
 
-    /// <summary>Lab results that gradings or regrades would change which the lock of the class kept out.</summary>
+    /// <summary>Lab results that differ from what the work earns now.</summary>
     public IReadOnlyList<KeptLabResult> Labs { get; init; } = [];
 
+    /// <summary>Work that was done but is not counted, including what the staff have declined.</summary>
+    public IReadOnlyList<UncountedWork> Uncounted { get; init; } = [];
+
+    /// <summary>How much of <see cref="Uncounted"/> waits for a decision.</summary>
+    public int UndecidedCount => Uncounted.Count(work => !work.IsDeclined);
+
+    /// <summary>How many grades are out of date.</summary>
     public int Count => Differences.Sum(difference => difference.Answers.Count) + Merges.Count + Labs.Count;
 }

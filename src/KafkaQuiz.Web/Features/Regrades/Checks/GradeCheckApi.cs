@@ -1,4 +1,6 @@
+using System.Text.Json;
 using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Web.Features.Classes.Assignments;
 using KafkaQuiz.Web.Features.Privacy.Accesses;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -16,11 +18,40 @@ internal static class GradeCheckApi
     /// <summary>The grades of a class that are out of date.</summary>
     /// <param name="Differences">Answers whose points would change, grouped by assignment, question and cause.</param>
     /// <param name="Merges">Merges by an earlier version that left the work with the removed account.</param>
-    /// <param name="Labs">Lab results that gradings or regrades made while the class was locked would change.</param>
+    /// <param name="Labs">Lab results that differ from what the work earns now, such as after gradings while the class was locked.</param>
+    /// <param name="Uncounted">Work that was done but is not counted.</param>
     internal sealed record GradeCheckJson(
-        IReadOnlyList<GradeDifferenceJson> Differences, IReadOnlyList<IncompleteMergeJson> Merges, IReadOnlyList<KeptLabResultJson> Labs);
+        IReadOnlyList<GradeDifferenceJson> Differences,
+        IReadOnlyList<IncompleteMergeJson> Merges,
+        IReadOnlyList<KeptLabResultJson> Labs,
+        IReadOnlyList<UncountedWorkJson> Uncounted);
 
-    /// <summary>A lab result that was kept when its class was unlocked.</summary>
+    /// <summary>A learner's best work for an assignment that is not counted and would improve the result.</summary>
+    /// <param name="Id">Identifies this entry with exactly this work and result.</param>
+    /// <param name="Assignment">Id of the assignment that it could count for.</param>
+    /// <param name="Member">Id of the member.</param>
+    /// <param name="Learner">Name and student number.</param>
+    /// <param name="Reason">
+    /// <c>practice</c>, <c>earlier-term</c>, <c>after-closing</c>, <c>refused-evidence</c>, <c>other-audience</c> or <c>overridden</c>.
+    /// </param>
+    /// <param name="DoneAt">When it was submitted or graded.</param>
+    /// <param name="Result">The present result, from 0 to 100; null for none.</param>
+    /// <param name="Score">What the work earned, from 0 to 100; null while an essay waits for a marker.</param>
+    /// <param name="Source">Id of the other section's assignment for which it was done; otherwise null.</param>
+    /// <param name="Declined">Whether the staff chose to leave it uncounted, or entered a grade or an excuse after it was done.</param>
+    internal sealed record UncountedWorkJson(
+        string Id,
+        Guid Assignment,
+        Guid Member,
+        string Learner,
+        string Reason,
+        DateTimeOffset DoneAt,
+        decimal? Result,
+        decimal? Score,
+        Guid? Source,
+        bool Declined);
+
+    /// <summary>A lab result that the work would change.</summary>
     /// <param name="Id">Identifies this entry with exactly these results.</param>
     /// <param name="Assignment">Id of the assignment.</param>
     /// <param name="Member">Id of the member.</param>
@@ -59,8 +90,12 @@ internal static class GradeCheckApi
     internal sealed record IncompleteMergeJson(Guid Id, Guid Member, IReadOnlyList<Guid> Assignments);
 
     /// <summary>What to apply.</summary>
-    /// <param name="Entries">Ids of differences, merges and lab results. Those that are no longer listed are skipped.</param>
-    internal sealed record GradeCheckChoice(IReadOnlyList<string>? Entries);
+    /// <param name="Entries">Ids of entries of any of the lists. Those that are no longer listed are skipped.</param>
+    internal sealed record GradeCheckChoice(IReadOnlyList<string>? Entries)
+    {
+        /// <summary>Ids of uncounted work that is to stay uncounted.</summary>
+        public IReadOnlyList<string>? Declined { get; init; }
+    }
 
     /// <summary>The outcome of applying a grade check.</summary>
     /// <param name="Applied">Number of entries applied.</param>
@@ -86,12 +121,24 @@ internal static class GradeCheckApi
             check.Learners.GetValueOrDefault(lab.Member.Id, ""),
             lab.Stored * 100m / AssignmentStanding.Whole,
             lab.Expected * 100m / AssignmentStanding.Whole));
-        return TypedResults.Ok(new GradeCheckJson([.. differences], [.. merges], [.. labs]));
+        var uncounted = check.Uncounted.Select(work => new UncountedWorkJson(
+            work.Id,
+            work.Assignment.Id,
+            work.Member.Id,
+            check.Learners.GetValueOrDefault(work.Member.Id, ""),
+            JsonNamingPolicy.KebabCaseLower.ConvertName(work.Reason.ToString()),
+            work.DoneAt,
+            AssignmentTexts.Exact(work.Standing?.InForce),
+            AssignmentTexts.Exact(work.Score),
+            work.Source?.Id,
+            work.IsDeclined));
+        return TypedResults.Ok(new GradeCheckJson([.. differences], [.. merges], [.. labs], [.. uncounted]));
     }
 
     private static async Task<Results<Ok<GradeCheckOutcome>, NotFound, ValidationProblem>> ApplyAsync(
         HttpContext http, Guid id, GradeCheckChoice body, ApplyGradeCheck apply, CancellationToken cancellationToken) =>
-        (await apply.HandleAsync(http.User, id, body.Entries ?? [], cancellationToken)).ToApi(applied => new GradeCheckOutcome(applied));
+        (await apply.HandleAsync(http.User, id, [.. body.Entries ?? []], [.. body.Declined ?? []], cancellationToken))
+            .ToApi(applied => new GradeCheckOutcome(applied));
 
     private static AnswerDifferenceJson ToJson(GradeCheck check, AnswerDifference answer) => new(
         check.Learners.GetValueOrDefault(answer.Attempt, ""),

@@ -4,7 +4,7 @@ using static KafkaQuiz.Web.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Regrades.Checks;
 
-/// <summary>Reports outdated grades to the instructors, on the overview of a class and before finalising.</summary>
+/// <summary>Reports outdated grades and uncounted work to the instructors, on the overview of a class and before finalising.</summary>
 internal sealed class GradeCheckOpenItems(CheckGrades checks) : IOpenItemSource
 {
     public static string Action => T("점수 점검", "Open the grade check");
@@ -13,10 +13,19 @@ internal sealed class GradeCheckOpenItems(CheckGrades checks) : IOpenItemSource
         $"현재 정답, 배점, 재채점 내역과 맞지 않는 점수가 {count}건 있습니다.",
         $"Found {Plural(count, "grade")} that the current keys, points or regrades would change.");
 
+    public static string DescribeUncounted(int count) => T(
+        $"학습자가 했지만 성적에 반영되지 않은 결과가 {count}건 있습니다.",
+        $"Found {Plural(count, "result")} that learners earned but that the gradebook does not count.");
+
     public async Task<IReadOnlyList<OpenItem>> ListAsync(ClassSeat seat, CancellationToken cancellationToken)
     {
         if (!seat.Manages || seat.Class.GradesLocked) return [];
-        int count = (await checks.FindAsync(seat, assignmentId: null, cancellationToken)).Count;
-        return [new OpenItem("outdated-grades", count, Describe(count), Action, GradeCheckPages.Address(seat.Class.Id))];
+        var check = await checks.FindAsync(seat, assignmentId: null, cancellationToken);
+        string address = GradeCheckPages.Address(seat.Class.Id);
+        return
+        [
+            new OpenItem("outdated-grades", check.Count, Describe(check.Count), Action, address),
+            new OpenItem("uncounted-work", check.UndecidedCount, DescribeUncounted(check.UndecidedCount), Action, address),
+        ];
     }
 }

@@ -24,12 +24,16 @@ internal static class GradeCheckPages
 
     private static async Task<IResult> ApplyAsync(
         HttpContext http, Guid id, IFormCollection form, ApplyGradeCheck apply, CheckGrades checks, CancellationToken cancellationToken) =>
-        await apply.HandleAsync(http.User, id, [.. form["entry"].OfType<string>()], cancellationToken) switch
+        await apply.HandleAsync(http.User, id, ReadIds(form, "entry"), ReadIds(form, "decline"), cancellationToken) switch
         {
             { IsDone: true } => new SeeOther(Address(id)),
             { Errors: { } errors } => Render(http, await checks.HandleAsync(http.User, id, cancellationToken), errors),
             _ => TypedResults.NotFound(),
         };
+
+    /// <summary>A button for a whole table sends all of its ids as one value.</summary>
+    private static HashSet<string> ReadIds(IFormCollection form, string name) =>
+        [.. form[name].OfType<string>().SelectMany(value => value.Split(' '))];
 
     private static IResult Render(HttpContext http, GradeCheck? check, FormErrors errors)
     {

@@ -1,4 +1,5 @@
 using KafkaQuiz.Web.Features.Accounts;
+using KafkaQuiz.Web.Features.Classes.Counting;
 using KafkaQuiz.Web.Features.Classes.Pages;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Host;
@@ -16,11 +17,11 @@ internal static class SchedulePages
     public static void Map(IEndpointRouteBuilder classes)
     {
         classes.MapGet("{id:guid}/schedule", ShowAsync);
-        classes.MapPost("{id:guid}/schedule", ChangeAsync).WithFormOptions(valueCountLimit: MaxFormValues);
+        classes.MapPost("{id:guid}/schedule", ChangeAsync).WithFormOptions(valueCountLimit: MaxFormValues).PreviewLosses();
         classes.MapGet("{id:guid}/schedule/plan", ShowPlanAsync);
         classes.MapPost("{id:guid}/schedule/plan", ApplyAsync).TakeOnce();
         classes.MapGet("{id:guid}/schedule/shift", ShowShiftAsync);
-        classes.MapPost("{id:guid}/schedule/shift", ShiftAsync).TakeOnce();
+        classes.MapPost("{id:guid}/schedule/shift", ShiftAsync).TakeOnce().PreviewLosses();
     }
 
     public static string Address(Guid classId) => ClassPages.Address(classId) + "/schedule";

@@ -46,6 +46,7 @@ internal sealed class RandomTerm(Term term, Random random)
         new(10, self => self.UnlockAsync(), "RecountAfterUnlock"),
         new(1, self => self.DrawFromBankAsync()),
         new(2, self => self.RunTimedQuizAsync()),
+        new(8, self => self.RunSectionsAsync(), "ImportRoster"),
     ];
 
     private static readonly TermStep[] Weighted = [.. Steps.SelectMany(step => Enumerable.Repeat(step, step.Weight))];
@@ -54,8 +55,12 @@ internal sealed class RandomTerm(Term term, Random random)
     private readonly Stack<Func<Task>> _merges = new();
     private readonly Dictionary<TermAnswer, string> _appeals = [];
     private OtherSection? _otherSection;
+    private RandomSections? _sections;
 
     public List<string> Log { get; } = [];
+
+    /// <summary>The steps in the class with sections, several for each "sections" in <see cref="Log"/>.</summary>
+    public List<string> SectionLog { get; } = [];
 
     private TermModel Model => term.Model;
 
@@ -81,6 +86,7 @@ internal sealed class RandomTerm(Term term, Random random)
     {
         await term.ArchiveAsync();
         if (_otherSection is not null) await _otherSection.ArchiveAsync();
+        if (_sections is not null) await _sections.ArchiveAsync();
         await term.Site.DatabaseAsync(database => database.Set<LabSession>().ExecuteDeleteAsync(TestContext.Current.CancellationToken));
     }
 
@@ -382,6 +388,13 @@ internal sealed class RandomTerm(Term term, Random random)
     }
 
     private async Task<string?> RunTimedQuizAsync() => _otherSection is null ? null : await _otherSection.AdvanceQuizAsync(sits: OneIn(2));
+
+    private async Task<string?> RunSectionsAsync()
+    {
+        _sections ??= await RandomSections.CreateAsync(term, random);
+        await _sections.RunAsync(steps: 4, SectionLog.Add);
+        return "sections";
+    }
 
     private string Name(TermAttempt attempt) => $"{attempt.Owner.Number}/{attempt.Column}#{Model.Attempts.IndexOf(attempt)}";
 

@@ -21,7 +21,8 @@ public sealed class RandomTermTests(TermSite host)
     /// <summary>Those of them that no step exercises, by the reason.</summary>
     private static readonly Dictionary<string, string[]> WithoutStep = new()
     {
-        ["RandomRoster has steps for them"] = ["ImportRoster", "LeaveClass"],
+        ["RandomRoster has a step for it"] = ["LeaveClass"],
+        ["it recounts labs as an edit of their assignments does"] = ["SetEarlierWork"],
         ["they merge through RosterChanges, which has a step"] = ["AcceptInvitation", "EnrolFromLaunch"],
         ["they save assignments through EditAssignment, which has a step"] = ["PickContent", "ApplyPlan", "ChangeDates", "ShiftDates"],
         ["they need a cluster; a step grades a lab from made-up evidence"] = ["HandInExam", "LabRecords"],
@@ -52,7 +53,7 @@ public sealed class RandomTermTests(TermSite host)
         }
         catch (Xunit.Sdk.XunitException failure)
         {
-            Assert.Fail($"{failure.Message}\nafter: {string.Join("; ", steps.Log)}");
+            Assert.Fail($"{failure.Message}\nafter: {string.Join("; ", steps.Log)}\nsections: {string.Join("; ", steps.SectionLog)}");
         }
         finally
         {

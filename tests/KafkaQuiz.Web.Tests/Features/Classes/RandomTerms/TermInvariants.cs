@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using KafkaQuiz.Assessment;
 using KafkaQuiz.Data.Attempts;
+using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Classes.Assignments;
 using KafkaQuiz.Web.Tests.Features.Classes.Identity;
 using Microsoft.EntityFrameworkCore;
@@ -17,6 +18,8 @@ internal sealed class TermInvariants(Term term, TermSite host)
 {
     private static readonly Column[] Columns = Enum.GetValues<Column>();
 
+    private HashSet<string> _history = [];
+
     private TermModel Model => term.Model;
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
@@ -29,6 +32,7 @@ internal sealed class TermInvariants(Term term, TermSite host)
         await CheckPublishedAsync();
         await CheckOwnViewAsync(viewer);
         await CheckEqualAnswersAsync();
+        await CheckHistoryAsync();
         if (Model.IsFinalised) await CheckRegistrarFileAsync();
     }
 
@@ -53,6 +57,17 @@ internal sealed class TermInvariants(Term term, TermSite host)
             Model.Submitted.Select((attempt, index) =>
                 $"{index}: {Show(Model.Points(attempt))}/{attempt.Answers.Sum(item => item.MaxPoints)}"),
             stored.Select(attempt => $"{ids.IndexOf(attempt.Id)}: {Show(attempt.Points!)}/{attempt.MaxPoints}"));
+    }
+
+    /// <summary>Entries are only added. The member and the texts are left out: a merge moves entries, and an erasure blanks them.</summary>
+    private async Task CheckHistoryAsync()
+    {
+        var assignments = term.Assignments.Values.ToList();
+        var entries = await term.Site.DatabaseAsync(database =>
+            database.Set<GradeChange>().AsNoTracking().Where(entry => assignments.Contains(entry.AssignmentId)).ToListAsync(Token));
+        var history = entries.Select(entry => $"{entry.Id} {entry.Kind} {entry.At:O} {entry.Earned} {entry.Given}").ToHashSet();
+        Assert.Superset(_history, history);
+        _history = history;
     }
 
     private async Task CheckGradebookAndExportAsync()

@@ -38,6 +38,8 @@ public sealed class LmsCourseLifeTests(LmsPeople people) : IClassFixture<LmsPeop
             database => database.Set<Assignment>().Where(row => row.ClassId == classId).ToListAsync(Token));
         Assert.Equal([true, true], copies.Select(copy => copy.IsDraft));
         Assert.Equal(countsEarlierLabs, copies.Single(copy => copy.Kind == AssignmentKind.Lab).OpensAt is null);
+        var copied = await Site.DatabaseAsync(database => database.Set<Classroom>().SingleAsync(row => row.Id == classId, Token));
+        Assert.Equal(countsEarlierLabs, !copied.NeedsNewWork);
         await Site.DatabaseAsync(database => database.Set<Assignment>().Where(row => row.ClassId == classId)
             .ExecuteUpdateAsync(set => set.SetProperty(row => row.IsDraft, false), Token));
         Assert.Equal([true, true, true], await ColumnsExistAsync(browser, classId));

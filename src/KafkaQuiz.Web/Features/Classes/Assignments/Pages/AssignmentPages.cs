@@ -2,6 +2,7 @@ using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Banks;
 using KafkaQuiz.Web.Features.Classes.Assignments;
+using KafkaQuiz.Web.Features.Classes.Counting;
 using KafkaQuiz.Web.Features.Classes.Live.Pages;
 using KafkaQuiz.Web.Features.Classes.Totals;
 using KafkaQuiz.Web.Features.Classes.WaitingRooms;
@@ -33,8 +34,8 @@ internal static class AssignmentPages
         classes.MapGet("{id:guid}/assignments/new", ShowNewAsync);
         classes.MapPost("{id:guid}/assignments", CreateAsync).TakeOnce();
         classes.MapGet("{id:guid}/assignments/{assignment:guid}", ShowAsync);
-        classes.MapPost("{id:guid}/assignments/{assignment:guid}", ChangeAsync);
-        classes.MapPost("{id:guid}/assignments/{assignment:guid}/publish", PublishAsync);
+        classes.MapPost("{id:guid}/assignments/{assignment:guid}", ChangeAsync).PreviewLosses();
+        classes.MapPost("{id:guid}/assignments/{assignment:guid}/publish", PublishAsync).PreviewLosses();
         classes.MapPost("{id:guid}/assignments/{assignment:guid}/delete", DeleteAsync);
         classes.MapPost("{id:guid}/assignments/{assignment:guid}/start", StartAsync).RequireRateLimiting(RateLimits.Costly).Queued();
         classes.MapPost("{id:guid}/assignments/{assignment:guid}/try", TryAsync);

@@ -1,5 +1,6 @@
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Accounts;
+using KafkaQuiz.Web.Features.Classes.Counting;
 using KafkaQuiz.Web.Features.Classes.Grades;
 using KafkaQuiz.Web.Features.Classes.Rosters;
 using KafkaQuiz.Web.Host;
@@ -14,7 +15,7 @@ internal static class MemberPages
     {
         classes.MapGet("{id:guid}/members", ShowMembersAsync);
         classes.MapGet("{id:guid}/members/{member:guid}", ShowMemberAsync);
-        classes.MapPost("{id:guid}/members/{member:guid}", ChangeMemberAsync);
+        classes.MapPost("{id:guid}/members/{member:guid}", ChangeMemberAsync).PreviewLosses();
         classes.MapPost("{id:guid}/members/{member:guid}/remove", RemoveAsync);
         classes.MapPost("{id:guid}/members/{member:guid}/restore", RestoreAsync);
     }

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 using KafkaQuiz.Web.Features.Accounts;
+using KafkaQuiz.Web.Features.Classes.Counting;
 using KafkaQuiz.Web.Features.Classes.Rosters;
 using KafkaQuiz.Web.Host;
 using KafkaQuiz.Web.Host.Repeats;
@@ -22,7 +23,8 @@ internal static class RosterPages
         classes.MapPost("{id:guid}/roster", PreviewAsync).WithLargeForm(SheetUpload.PreviewLimit);
         classes.MapPost("{id:guid}/roster/import", ImportAsync).WithLargeForm(SheetUpload.ConfirmLimit)
             .AddEndpointFilter(PreviewAgainAsync)
-            .TakeOnce();
+            .TakeOnce()
+            .PreviewLosses();
     }
 
     /// <summary>Somebody in the form that confirms: with the row's number and whether it needs a decision.</summary>

@@ -1,6 +1,7 @@
 using System.Globalization;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Accounts;
+using KafkaQuiz.Web.Features.Classes.Counting;
 using KafkaQuiz.Web.Features.Classes.Pages;
 using KafkaQuiz.Web.Host;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -17,7 +18,7 @@ internal static class TotalsPages
     {
         classes.MapGet("{id:guid}/assignments/{assignment:guid}/overview", ShowOverviewAsync);
         classes.MapGet("{id:guid}/categories", ShowCategoriesAsync);
-        classes.MapPost("{id:guid}/categories", SetCategoriesAsync);
+        classes.MapPost("{id:guid}/categories", SetCategoriesAsync).PreviewLosses();
         classes.MapGet("{id:guid}/final-grades", ShowFinalGradesAsync);
         classes.MapGet("{id:guid}/final-grades/scale", ShowScaleAsync);
         classes.MapPost("{id:guid}/final-grades/scale", SetScaleAsync);

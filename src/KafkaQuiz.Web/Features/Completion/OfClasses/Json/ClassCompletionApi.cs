@@ -52,6 +52,11 @@ internal static class ClassCompletionApi
         /// </summary>
         public bool NoCompletion { get; init; }
 
+        /// <summary>
+        /// Whether quizzes and labs from before the term are refused, as in a copied class. Unchanged if omitted or if the rule is deleted.
+        /// </summary>
+        public bool? NeedsNewWork { get; init; }
+
         public ClassRuleForm ToForm() => new(Typed(Chapters), Labs ?? [], Evidence, Typed(Assignments), Typed(Total), JudgedFrom) { NoCompletion = NoCompletion };
 
         public static RuleJson Of(ClassRule rule) => new(
@@ -122,7 +127,8 @@ internal static class ClassCompletionApi
     {
         if (await report.HandleAsync(http.User, id, new(search, group, state, sort, null), cancellationToken) is not { } table) return TypedResults.NotFound();
         var zone = ReaderZone.Find(table.Seat.Class.TimeZone)!;
-        return TypedResults.Ok(new ReportJson(table.Rule is null ? null : RuleJson.Of(table.Rule), [.. table.Rows.Select(row => new LearnerJson(
+        var rule = table.Rule is null ? null : RuleJson.Of(table.Rule) with { NeedsNewWork = table.Seat.Class.NeedsNewWork };
+        return TypedResults.Ok(new ReportJson(rule, [.. table.Rows.Select(row => new LearnerJson(
             row.Entry.Member.Id, row.Entry.Name, row.Entry.Member.StudentNumber, row.Entry.Member.GroupName, row.Completion?.CompletedAt, row.Completion?.RevokedAt, row.Certificate,
             [.. row.Missing.Select(one => Of(one, RequirementTexts.Missing(one, course.Content, table.Assignments, zone)))])
         {
@@ -132,7 +138,7 @@ internal static class ClassCompletionApi
     }
 
     private static async Task<Results<NoContent, NotFound, ValidationProblem>> SetAsync(HttpContext http, Guid id, RuleJson body, SetClassRule set, CancellationToken cancellationToken) =>
-        (await set.HandleAsync(http.User, id, body.ToForm(), cancellationToken)).ToApi();
+        (await set.HandleAsync(http.User, id, body.ToForm(), body.NeedsNewWork, cancellationToken)).ToApi();
 
     private static async Task<Results<NoContent, NotFound, ValidationProblem>> ClearAsync(HttpContext http, Guid id, SetClassRule set, CancellationToken cancellationToken) =>
         (await set.HandleAsync(http.User, id, null, cancellationToken)).ToApi();

@@ -4,6 +4,7 @@ using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Classes;
+using KafkaQuiz.Web.Features.Classes.Counting;
 using KafkaQuiz.Web.Features.Classes.Pages;
 using KafkaQuiz.Web.Features.Completion.Pages;
 using KafkaQuiz.Web.Features.Course;
@@ -28,7 +29,7 @@ internal static class ClassCompletionPages
         classes.MapGet("{id:guid}/completion", ShowAsync);
         ClassCompletionSheet.Map(classes);
         classes.MapGet("{id:guid}/completion/rule", ShowRuleAsync);
-        classes.MapPost("{id:guid}/completion/rule", SetRuleAsync);
+        classes.MapPost("{id:guid}/completion/rule", SetRuleAsync).PreviewLosses();
         classes.MapGet("{id:guid}/completion/{member:guid}", ShowMemberAsync);
         classes.MapPost("{id:guid}/completion/{member:guid}/revoke", RevokeAsync);
         classes.MapPost("{id:guid}/completion/{member:guid}/restore", RestoreAsync);
@@ -77,13 +78,17 @@ internal static class ClassCompletionPages
             "none" => Read(form) with { NoCompletion = true },
             _ => null,
         };
-        return await set.HandleAsync(http.User, id, typed, cancellationToken) switch
+        return await set.HandleAsync(http.User, id, typed, ReadNeedsNewWork(form), cancellationToken) switch
         {
             { Value: not null } => new SeeOther(Address(id)),
             { Errors: { } errors } => await RulePageAsync((await access.FindAsync(http.User, id, ClassAct.Manage, cancellationToken))!, typed, errors, database, course, cancellationToken),
             _ => TypedResults.NotFound(),
         };
     }
+
+    /// <summary>A hidden field of the same name tells a cleared checkbox from a form without one.</summary>
+    internal static bool? ReadNeedsNewWork(IFormCollection form) =>
+        form.ContainsKey("needsNewWork") ? form["needsNewWork"].Contains("1") : null;
 
     private static ClassRuleForm Read(IFormCollection form) => new(
         Results(form, ChapterField), [.. form["lab"].OfType<string>()], [.. form["evidence"].OfType<string>()], Results(form, AssignmentField), form["total"], form["judgedFrom"]);

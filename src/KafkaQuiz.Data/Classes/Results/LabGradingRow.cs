@@ -1,0 +1,132 @@
+using System.Data.Common;
+using KafkaQuiz.Assessment;
+using KafkaQuiz.Assessment.Assignments;
+using KafkaQuiz.Assessment.Progress;
+using KafkaQuiz.Data.Labs;
+using KafkaQuiz.Data.Reading;
+
+namespace KafkaQuiz.Data.Classes.Results;
+
+/// <summary>One grading of a lab that is assigned in its learner's class, with its newest points.</summary>
+/// <param name="Work">The evaluation.</param>
+/// <param name="AssignmentId">The assignment that it may count for.</param>
+/// <param name="Member">Only the columns that <see cref="CountingRule"/> needs.</param>
+/// <param name="Class">Likewise. A finalisation is left out: <see cref="ResultWriter"/> holds results back for it.</param>
+internal sealed record LabGradingRow(HandedIn Work, Guid AssignmentId, ClassMember Member, Classroom Class)
+{
+    private const string Select =
+        """
+        SELECT look."Id", look."TakenAt", look."Points", look."MaxPoints",
+            (SELECT again."Points" FROM "LabRegradings" AS again WHERE again."EvaluationId" = look."Id" ORDER BY again."At" DESC LIMIT 1),
+            (SELECT again."MaxPoints" FROM "LabRegradings" AS again
+                WHERE again."EvaluationId" = look."Id" ORDER BY again."At" DESC LIMIT 1),
+            look."VerifiedBy", look."By", session."Id", session."StartedAt", standing."ExamHandedInAt", assignment."Id",
+            member."Id", member."Role", member."GroupName", member."Team", member."AddedAt",
+            class."CreatedAt", class."TermStartsAt", class."NeedsNewWork", class."ArchivedAt"
+        FROM "ClassMembers" AS member
+        JOIN "Classes" AS class ON class."Id" = member."ClassId"
+        JOIN "Assignments" AS assignment ON assignment."ClassId" = member."ClassId"
+        LEFT JOIN "AssignmentStandings" AS standing ON standing."AssignmentId" = assignment."Id" AND standing."MemberId" = member."Id"
+        JOIN "LabSessions" AS session ON session."LearnerId" = member."UserId" AND session."LabId" = assignment."Scope"
+        JOIN "LabEvaluations" AS look ON look."SessionId" = session."Id" AND look."Graded"
+        """;
+
+    private static readonly string Unsettled =
+        $"""
+        {Select}
+        WHERE member."ClassId" = @p1 AND {Enrolments.IsLearnerSql} AND assignment."Kind" = {(int)AssignmentKind.Lab}
+            AND {PublishedAssignments.Rule} AND (standing."Earned" IS NULL OR standing."Earned" < {AssignmentStanding.Whole}
+                OR standing."IsKept" OR standing."DecidedAt" IS NOT NULL OR standing."HandedInAt" < member."AddedAt")
+        ORDER BY look."TakenAt"
+        """;
+
+    private Guid Session { get; init; }
+
+    private DateTimeOffset StartedAt { get; init; }
+
+    private DateTimeOffset? ExamHandedInAt { get; init; }
+
+    /// <summary>An open page is graded without being asked. Until that earns something, the learner has only begun.</summary>
+    private bool IsIdle { get; init; }
+
+    /// <summary>One member's gradings for an assignment, oldest first.</summary>
+    public static ValueTask<List<LabGradingRow>> ReadOfMemberAsync(
+        IReadTransaction database, Guid assignment, Guid member, IReadOnlyDictionary<Guid, Fraction>? regraded) => database.QueryAsync(
+        $"""{Select} WHERE member."Id" = @p1 AND assignment."Id" = @p2 ORDER BY look."TakenAt" """,
+        row => Read(row, regraded),
+        member,
+        assignment);
+
+    /// <summary>All members' gradings for an assignment, oldest first.</summary>
+    public static ValueTask<List<LabGradingRow>> ReadOfAssignmentAsync(IReadTransaction database, Guid assignment) => database.QueryAsync(
+        $"""{Select} WHERE assignment."Id" = @p1 ORDER BY look."TakenAt" """, row => Read(row, regraded: null), assignment);
+
+    /// <summary>
+    /// The gradings of a class's learners, oldest first. It skips full marks that were earned after enrolling and are neither
+    /// kept nor overridden: most results are such, and no other grading can change them.
+    /// </summary>
+    public static ValueTask<List<LabGradingRow>> ReadUnsettledAsync(IReadTransaction database, Guid classId) =>
+        database.QueryAsync(Unsettled, row => Read(row, regraded: null), classId);
+
+    /// <summary>The work that makes what a member earned. That is still computed while a manual grade takes its place.</summary>
+    public static List<HandedIn> Counted(Assignment assignment, AssignmentStanding? standing, IEnumerable<LabGradingRow> gradings) =>
+    [
+        .. from grading in gradings
+           // Starting an exam uses up its only attempt, so 0 points are a result there.
+           where !grading.IsIdle || assignment.IsPracticalExam()
+           where grading.Judge(assignment, standing) is WorkVerdict.Counts or WorkVerdict.Overridden
+           select grading.Work,
+    ];
+
+    /// <summary>What a member's gradings earn, in millionths; null if none counts.</summary>
+    public static int? Earned(Assignment assignment, AssignmentStanding? standing, IEnumerable<LabGradingRow> gradings) =>
+        Counted(assignment, standing, gradings) is { Count: > 0 } works ? AssignmentResults.Of(assignment, standing, works).Earned : null;
+
+    public WorkVerdict Judge(Assignment assignment, AssignmentStanding? standing)
+    {
+        var facts = assignment.WorkFacts(Class, Member, standing, Work.HandedInAt);
+        if (!assignment.IsPracticalExam() || Session != PracticalExams.SessionId(assignment.Id, Member.Id))
+            return CountingRule.Judge(facts with { IsEvidenceRefused = !assignment.Accepts(Work.VerifiedBy!.Value) });
+
+        var lastCounted = PracticalExams.LastCountedAt(ExamHandedInAt, PracticalExams.EndOf(assignment, standing, StartedAt));
+        return CountingRule.Judge(facts with
+        {
+            IsAttempt = true,
+            ClosesAt = lastCounted.AddTicks(1),
+            IsEvidenceRefused = Work.VerifiedBy != LabEvidence.PracticeCluster,
+        });
+    }
+
+    private static LabGradingRow Read(DbDataReader row, IReadOnlyDictionary<Guid, Fraction>? regraded)
+    {
+        var evaluation = row.GetGuid(0);
+        int points = row.IsDBNull(4) ? row.GetInt32(2) : row.GetInt32(4);
+        int maxPoints = row.IsDBNull(5) ? row.GetInt32(3) : row.GetInt32(5);
+        var share = regraded is not null && regraded.TryGetValue(evaluation, out var changed)
+            ? changed
+            : new Fraction(points, Math.Max(1, maxPoints));
+        var work = new HandedIn(evaluation, row.GetInstant(1), share) { VerifiedBy = (LabEvidence)row.GetInt32(6) };
+        var member = new ClassMember
+        {
+            Id = row.GetGuid(12),
+            Role = (ClassRole)row.GetInt32(13),
+            GroupName = row.GetString(14),
+            Team = row.GetString(15),
+            AddedAt = row.GetInstant(16),
+        };
+        var classroom = new Classroom
+        {
+            CreatedAt = row.GetInstant(17),
+            TermStartsAt = row.GetInstantOrNull(18),
+            NeedsNewWork = row.GetBoolean(19),
+            ArchivedAt = row.GetInstantOrNull(20),
+        };
+        return new LabGradingRow(work, row.GetGuid(11), member, classroom)
+        {
+            IsIdle = (LabEvaluationBy)row.GetInt32(7) == LabEvaluationBy.Watch && row.GetInt32(2) == 0 && share == Fraction.Zero,
+            Session = row.GetGuid(8),
+            StartedAt = row.GetInstant(9),
+            ExamHandedInAt = row.GetInstantOrNull(10),
+        };
+    }
+}

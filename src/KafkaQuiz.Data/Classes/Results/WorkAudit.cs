@@ -1,0 +1,197 @@
+using KafkaQuiz.Assessment;
+using KafkaQuiz.Assessment.Assignments;
+using KafkaQuiz.Data.Attempts;
+using KafkaQuiz.Data.Reading;
+
+namespace KafkaQuiz.Data.Classes.Results;
+
+/// <summary>Compares the work of a class's learners with their results. It takes the same few reads however large the class is.</summary>
+public sealed class WorkAudit
+{
+    private const string StandingsOfClass = """WHERE "AssignmentId" IN (SELECT "Id" FROM "Assignments" WHERE "ClassId" = @p1)""";
+
+    /// <summary>Quizzes of an assigned chapter that a learner without a result took on the course's own pages.</summary>
+    private static readonly string PracticeQuizzes =
+        $"""
+        SELECT assignment."Id", member."Id", attempt."Id", attempt."SubmittedAt", attempt."Points", attempt."MaxPoints"
+        FROM "ClassMembers" AS member
+        JOIN "Assignments" AS assignment ON assignment."ClassId" = member."ClassId"
+            AND assignment."Kind" = {(int)AssignmentKind.ChapterQuiz}
+        JOIN "Attempts" AS attempt ON attempt."LearnerId" = member."UserId" AND attempt."Scope" = assignment."Scope"
+        WHERE member."ClassId" = @p1 AND attempt."Kind" = {(int)AttemptKind.ChapterQuiz} AND attempt."SubmittedAt" IS NOT NULL
+            AND NOT EXISTS (SELECT 1 FROM "AssignedAttempts" AS submitted
+                WHERE submitted."AssignmentId" = assignment."Id" AND submitted."MemberId" = member."Id"
+                    AND submitted."HandedInAt" IS NOT NULL)
+            AND NOT EXISTS (SELECT 1 FROM "AssignedAttempts" AS assigned WHERE assigned."AttemptId" = attempt."Id")
+        ORDER BY attempt."SubmittedAt"
+        """;
+
+    /// <summary>Attempts that were submitted after the staff had entered a grade or an excuse.</summary>
+    private const string LaterAttempts =
+        """
+        SELECT assigned."AssignmentId", assigned."MemberId", assigned."HandedInAt" FROM "Assignments" AS assignment
+        JOIN "AssignmentStandings" AS standing ON standing."AssignmentId" = assignment."Id"
+        JOIN "AssignedAttempts" AS assigned ON assigned."AssignmentId" = assignment."Id" AND assigned."MemberId" = standing."MemberId"
+        WHERE assignment."ClassId" = @p1 AND assigned."HandedInAt" > standing."DecidedAt"
+        """;
+
+    private readonly Classroom _class;
+    private readonly IReadOnlyList<Assignment> _assignments;
+    private List<ClassMember> _learners = [];
+    private Dictionary<(Guid Assignment, Guid Member), AssignmentStanding> _standings = [];
+    private ILookup<(Guid Assignment, Guid Member), LabGradingRow> _gradings = null!;
+    private ILookup<(Guid Assignment, Guid Member), HandedIn> _practiceQuizzes = null!;
+    private ILookup<(Guid Assignment, Guid Member), DateTimeOffset> _laterAttempts = null!;
+
+    private WorkAudit(Classroom classroom, IReadOnlyList<Assignment> assignments)
+    {
+        _class = classroom;
+        _assignments = assignments;
+    }
+
+    /// <param name="database">Where to read.</param>
+    /// <param name="classroom">The class.</param>
+    /// <param name="assignments">Its published assignments.</param>
+    public static async ValueTask<WorkAudit> ReadAsync(
+        IReadTransaction database, Classroom classroom, IReadOnlyList<Assignment> assignments)
+    {
+        var (members, standings) = await database.BatchAsync(
+            () => ResultRows.MembersAsync(database, classroom.Id),
+            () => ClassRows.Standings.ReadAsync(database, StandingsOfClass, classroom.Id));
+        var (gradings, quizzes, later) = await database.BatchAsync(
+            () => LabGradingRow.ReadUnsettledAsync(database, classroom.Id),
+            () => database.QueryAsync(
+                PracticeQuizzes,
+                row => (Key: (row.GetGuid(0), row.GetGuid(1)), Work: new HandedIn(
+                    row.GetGuid(2), row.GetInstant(3), Fraction.Parse(row.GetString(4)) / Fraction.Parse(row.GetString(5)))),
+                classroom.Id),
+            () => database.QueryAsync(LaterAttempts, row => (Key: (row.GetGuid(0), row.GetGuid(1)), At: row.GetInstant(2)), classroom.Id));
+        return new WorkAudit(classroom, assignments)
+        {
+            _learners = [.. members.Values.Where(member => member.IsNamedLearner()).OrderBy(member => member.Id)],
+            _standings = standings.ToDictionary(standing => (standing.AssignmentId, standing.MemberId)),
+            _gradings = gradings.ToLookup(grading => (grading.AssignmentId, grading.Member.Id)),
+            _practiceQuizzes = quizzes.ToLookup(quiz => quiz.Key, quiz => quiz.Work),
+            _laterAttempts = later.ToLookup(attempt => attempt.Key, attempt => attempt.At),
+        };
+    }
+
+    /// <summary>The lab results that differ from what the work that counts earns now.</summary>
+    public List<KeptLabResult> FindOutdatedLabs() =>
+    [
+        .. from lab in _assignments
+           where lab.Kind == AssignmentKind.Lab
+           from member in _learners
+           let standing = FindStanding(lab, member)
+           // The work of a deleted account is gone, so its result cannot be compared.
+           where member.UserId is not null && (_gradings.Contains((lab.Id, member.Id)) || standing is { IsKept: true })
+           let expected = LabGradingRow.Earned(lab, standing, _gradings[(lab.Id, member.Id)])
+           // A grading that earned nothing is no loss to a learner without a result.
+           where expected != standing?.Earned && (standing is { IsKept: true } || (expected ?? 0) != (standing?.Earned ?? 0))
+           select new KeptLabResult(lab, member, standing?.Earned, expected),
+    ];
+
+    /// <summary>
+    /// For each learner and assignment, the best uncounted work that would improve the result: of the work that the staff have declined,
+    /// and of what came later.
+    /// </summary>
+    public List<UncountedWork> FindUncounted(DateTimeOffset now)
+    {
+        var found =
+            from assignment in _assignments
+            from member in _learners
+            from work in FindCandidates(assignment, member, now)
+            select work with { Standing = FindStanding(work.Assignment, member) };
+        return
+        [
+            .. found.Where(WouldImprove)
+                .GroupBy(work => (work.Assignment.Id, work.Member.Id, work.IsDeclined))
+                .Select(own => own.OrderByDescending(work => work.Score ?? int.MaxValue).ThenBy(work => work.DoneAt).First()),
+        ];
+    }
+
+    private static bool WouldImprove(UncountedWork work)
+    {
+        if (work.Standing is { Excused: true }) return work.Reason == WorkVerdict.Overridden;
+        return work.Score is null || work.Score > (work.Standing?.InForce ?? 0);
+    }
+
+    private IEnumerable<UncountedWork> FindCandidates(Assignment assignment, ClassMember member, DateTimeOffset now)
+    {
+        var standing = FindStanding(assignment, member);
+        if (standing is { HandedInAt: { } counted } and ({ Given: not null } or { Excused: true }))
+        {
+            var gradings = LabGradingRow.Counted(assignment, standing, _gradings[(assignment.Id, member.Id)]);
+            var doneAt = _laterAttempts[(assignment.Id, member.Id)].Concat(gradings.Select(work => work.HandedInAt)).Append(counted).Max();
+            yield return new(assignment, member, WorkVerdict.Overridden, standing.Earned, doneAt);
+        }
+
+        if (!assignment.IsFor(member))
+        {
+            if (FindWorkForOtherAudience(assignment, member, standing) is { } moved) yield return moved;
+            yield break;
+        }
+
+        // Practice is worth a question only if it may have been mistaken for the assignment.
+        bool listsPractice = standing?.HandedInAt is null && !(now < assignment.OpensAt);
+        foreach (var (work, verdict) in JudgeWork(assignment, member, standing))
+        {
+            if (verdict is WorkVerdict.Counts or WorkVerdict.Overridden or WorkVerdict.Locked) continue;
+            if (verdict == WorkVerdict.Practice && !(listsPractice && work.HandedInAt >= _class.TermStart(member))) continue;
+
+            // The late policy ends at the closing time. Accepting later work is a decision to waive it.
+            bool isAfterClosing = AssignmentTimes.Of(assignment, standing).IsOver(work.HandedInAt);
+            var share = isAfterClosing ? work.Share : work.Share * assignment.CreditAt(standing, work.HandedInAt);
+            yield return new(assignment, member, verdict, AssignmentResults.Millionths(share), work.HandedInAt);
+        }
+    }
+
+    private IEnumerable<(HandedIn Work, WorkVerdict Verdict)> JudgeWork(
+        Assignment assignment, ClassMember member, AssignmentStanding? standing)
+    {
+        var key = (assignment.Id, member.Id);
+        if (assignment.Kind == AssignmentKind.Lab) return _gradings[key].Select(row => (row.Work, row.Judge(assignment, standing)));
+        return _practiceQuizzes[key].Select(quiz =>
+            (quiz, CountingRule.Judge(assignment.WorkFacts(_class, member, standing, quiz.HandedInAt))));
+    }
+
+    /// <summary>Work for another section's assignment, which is usually from before a move, while the own section's has none.</summary>
+    private UncountedWork? FindWorkForOtherAudience(Assignment source, ClassMember member, AssignmentStanding? standing)
+    {
+        bool hasResult = standing is { InForce: not null } or { IsWaiting: true };
+        if (!hasResult && (standing is { Excused: true } || !_gradings.Contains((source.Id, member.Id)))) return null;
+
+        var counterpart = FindCounterpart(source, member);
+        if (counterpart is not null && FindStanding(counterpart, member) is { HandedInAt: not null }) return null;
+        if (hasResult)
+        {
+            var doneAt = standing!.HandedInAt ?? standing.DecidedAt ?? source.CreatedAt;
+            return counterpart is null
+                ? null
+                : new(counterpart, member, WorkVerdict.OtherAudience, standing.InForce, doneAt) { Source = source, CountsInSource = true };
+        }
+
+        // If the learner's own section has the same lab, the work is judged there.
+        if (_assignments.Any(own => own.IsFor(member) && own.Scope == source.Scope && own is { Kind: AssignmentKind.Lab, Minutes: 0 }))
+            return null;
+        var works = JudgeWork(source, member, standing).Where(found => found.Verdict == WorkVerdict.OtherAudience).ToList();
+        if (works.Count == 0) return null;
+        var (earned, best, _) = AssignmentResults.Of(source, standing, works.ConvertAll(found => found.Work));
+        return new(counterpart ?? source, member, WorkVerdict.OtherAudience, earned, best.HandedInAt)
+        {
+            Source = counterpart is null ? null : source,
+        };
+    }
+
+    /// <summary>The assignment of the member's own section that most resembles one of another. The staff confirm the match.</summary>
+    private Assignment? FindCounterpart(Assignment source, ClassMember member) => _assignments
+        .Where(own => own is not { AudienceGroup: "", AudienceTeam: "" } && own.IsFor(member))
+        .Where(own => own.Kind == source.Kind && own.Category == source.Category && own.IsPracticalExam() == source.IsPracticalExam())
+        .OrderByDescending(own => own.Scope == source.Scope)
+        .ThenByDescending(own => own.Title == source.Title)
+        .ThenBy(own => ((own.DueAt ?? own.CreatedAt) - (source.DueAt ?? source.CreatedAt)).Duration())
+        .FirstOrDefault();
+
+    private AssignmentStanding? FindStanding(Assignment assignment, ClassMember member) =>
+        _standings.GetValueOrDefault((assignment.Id, member.Id));
+}

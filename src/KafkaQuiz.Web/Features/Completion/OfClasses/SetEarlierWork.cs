@@ -1,0 +1,33 @@
+using KafkaQuiz.Data;
+using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Classes.Results;
+using KafkaQuiz.Data.Completion;
+using KafkaQuiz.Data.Writing;
+using KafkaQuiz.Web.Features.Classes;
+using Microsoft.EntityFrameworkCore;
+
+namespace KafkaQuiz.Web.Features.Completion.OfClasses;
+
+/// <summary>The part of <see cref="SetClassRule"/> that sets <see cref="Classroom.NeedsNewWork"/>.</summary>
+internal sealed class SetEarlierWork(KafkaQuizDbContext database, ResultWriter results)
+{
+    /// <summary>Call it in the transaction that stores the rule. The caller has checked access and the lock.</summary>
+    public async Task HandleAsync(Guid classId, bool needsNewWork, Guid by, DateTimeOffset now, CancellationToken cancellationToken)
+    {
+        await database.Set<Classroom>().Where(row => row.Id == classId)
+            .ExecuteUpdateAsync(set => set.SetProperty(row => row.NeedsNewWork, needsNewWork), cancellationToken);
+
+        // A completion is permanent, so this waits for an hour like any other change of the rule.
+        await database.InsertIfAbsentAsync(new StoredClassRule { ClassId = classId, Rule = StoredClassRule.None }, cancellationToken);
+        await database.Set<StoredClassRule>().Where(rule => rule.ClassId == classId).ExecuteUpdateAsync(
+            set => set.SetProperty(rule => rule.ChangedAt, now).SetProperty(rule => rule.ChangedBy, by)
+                .SetProperty(rule => rule.AppliedAt, (DateTimeOffset?)null),
+            cancellationToken);
+
+        var labs = await database.Published().AsNoTracking()
+            .Where(assignment => assignment.ClassId == classId && assignment.Kind == AssignmentKind.Lab)
+            .ToListAsync(cancellationToken);
+        var edit = new ResultEdit(GradeChangeKind.SettingsChanged, by, StandardReasons.SettingsChanged, now);
+        foreach (var lab in labs) await results.RecountAssignmentAsync(new ContextStatements(database), lab, edit);
+    }
+}

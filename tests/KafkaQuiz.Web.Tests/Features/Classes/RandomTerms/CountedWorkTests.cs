@@ -1,0 +1,297 @@
+using System.Net;
+using KafkaQuiz.Web.Tests.Features.Classes.Identity;
+using KafkaQuiz.Web.Tests.Features.Completion;
+using KafkaQuiz.Web.Tests.Features.Regrades;
+using KafkaQuiz.Web.Tests.Hosting;
+using static KafkaQuiz.Web.Tests.Features.Classes.RandomTerms.SectionedClass;
+
+namespace KafkaQuiz.Web.Tests.Features.Classes.RandomTerms;
+
+/// <summary>Work that a learner did is counted, or the learner and the staff are told. No learner here opens the class page.</summary>
+public sealed class CountedWorkTests(TermSite host) : IClassFixture<TermSite>
+{
+    private TestSite Site => host.Site;
+
+    [Fact]
+    public async Task A_lab_done_during_the_term_counts_before_it_opens_and_after_the_opening_is_moved()
+    {
+        var made = await CreateAsync(Site);
+        var learner = await made.JoinAsync();
+        await learner.Browser.OpenAsync(LabPage);
+        Assert.Equal("Counts", Verdict(learner));
+        Assert.Contains("분산 시스템", learner.Browser.Text, StringComparison.Ordinal);
+
+        await DoLabAsync(Site, learner, 100);
+        Assert.Equal(100, await made.Course.ResultAsync(made.Lab, learner.Member));
+        await made.SetDatesAsync(made.Lab, opensIn: 2, dueIn: 3);
+
+        Assert.Equal("", made.Preview);
+        Assert.Equal(100, await made.Course.ResultAsync(made.Lab, learner.Member));
+        Assert.Single((await made.Course.WorkAsync(made.Lab, learner.Member)).GetProperty("evaluations").EnumerateArray());
+    }
+
+    [Fact]
+    public async Task A_lab_of_an_earlier_term_is_explained_listed_and_can_be_started_afresh()
+    {
+        var learner = await SignUpAsync(Site, "20260001");
+        await DoLabAsync(Site, learner, 100);
+        var made = await CreateAsync(Site);
+        await made.JoinAsync(learner);
+
+        var page = await learner.Browser.OpenAsync(LabPage);
+        Assert.Equal("EarlierTerm", Verdict(learner));
+        Assert.NotNull(page.QuerySelector(".counting-notice button[name=restart]"));
+        Assert.Equal("earlier-term", Assert.Single(await made.UncountedAsync()).Text("reason"));
+        await learner.Browser.SubmitAsync(LabPage + "/start", ("restart", "1"));
+
+        Assert.Equal("Counts", Verdict(learner));
+        Assert.Null(await made.Course.ResultAsync(made.Lab, learner.Member));
+    }
+
+    [Fact]
+    public async Task Practising_the_lab_of_a_practical_exam_does_not_count_for_it()
+    {
+        var made = await CreateAsync(Site);
+        var learner = await made.JoinAsync();
+        await RosteredClass.CallAsync(made.Staff, HttpMethod.Delete, "/api/v1" + made.Address(made.Lab));
+        var exam = await made.AssignAsync(new { what = "lab:" + FaultyLab.Id, practicalExam = true, minutes = 30 });
+
+        await DoLabAsync(Site, learner, 100);
+
+        Assert.Equal("Practice", Verdict(learner));
+        Assert.Null(await made.Course.ResultAsync(exam, learner.Member));
+        Assert.Equal("practice", Assert.Single(await made.UncountedAsync()).Text("reason"));
+    }
+
+    [Fact]
+    public async Task A_lab_after_the_closing_time_can_be_declined_and_counted_later()
+    {
+        var made = await CreateAsync(Site);
+        var learner = await made.JoinAsync();
+        await made.SetDatesAsync(made.Lab, opensIn: -2, dueIn: -1);
+        await DoLabAsync(Site, learner, 100);
+        Assert.Equal("AfterClosing", Verdict(learner));
+        Assert.True(await IsOnChecklistAsync(made));
+
+        await made.DecideAsync(Assert.Single(await made.UncountedAsync()), counts: false);
+        Assert.False(await IsOnChecklistAsync(made));
+        Assert.Equal(0, await made.TotalAsync(learner));
+        await made.DecideAsync(Assert.Single(await made.UncountedAsync()), counts: true);
+
+        Assert.Equal(100, await made.TotalAsync(learner));
+        Assert.Empty(await made.UncountedAsync());
+    }
+
+    [Fact]
+    public async Task A_lab_with_evidence_that_the_assignment_refuses_is_listed()
+    {
+        var made = await CreateAsync(Site);
+        var learner = await made.JoinAsync();
+        string[] evidence = ["own-cluster"];
+        await made.Course.PutAsync($"/assignments/{made.Lab}", new { evidence });
+
+        await DoLabAsync(Site, learner, 50);
+
+        Assert.Equal("RefusedEvidence", Verdict(learner));
+        var entry = Assert.Single(await made.UncountedAsync());
+        Assert.Equal(("refused-evidence", 50), (entry.Text("reason"), entry.Number("score")));
+    }
+
+    [Fact]
+    public async Task The_button_on_the_chapter_page_starts_the_assigned_quiz()
+    {
+        var made = await CreateAsync(Site);
+        var learner = await made.JoinAsync();
+        var page = await learner.Browser.OpenAsync(ChapterPage);
+        Assert.Equal("퀴즈 시작", page.QuerySelector("[aria-labelledby=quiz-title] button")!.TextContent);
+
+        await made.TakeChapterQuizAsync(learner);
+
+        Assert.Equal("Counts", Verdict(learner));
+        Assert.Equal(100, await made.Course.ResultAsync(made.Quiz, learner.Member));
+    }
+
+    [Fact]
+    public async Task A_practice_quiz_says_that_it_does_not_count_and_the_staff_can_count_it()
+    {
+        var made = await CreateAsync(Site);
+        var learner = await made.JoinAsync();
+        await made.TakeChapterQuizAsync(learner, asPractice: true);
+        Assert.Equal("Practice", Verdict(learner));
+        await learner.Browser.OpenAsync(ChapterPage);
+        await learner.Browser.SubmitAsync("/attempts");
+        Assert.Equal("Practice", Verdict(learner));
+        Assert.Null(await made.Course.ResultAsync(made.Quiz, learner.Member));
+
+        await made.DecideAsync(Assert.Single(await made.UncountedAsync()), counts: true);
+
+        Assert.Equal(100, await made.Course.ResultAsync(made.Quiz, learner.Member));
+    }
+
+    [Fact]
+    public async Task Somebody_outside_the_class_sees_no_notice()
+    {
+        await CreateAsync(Site);
+        var outsider = await SignUpAsync(Site, "");
+
+        await outsider.Browser.OpenAsync(ChapterPage);
+        Assert.Null(Verdict(outsider));
+        await DoLabAsync(Site, outsider, 100);
+        Assert.Null(Verdict(outsider));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_move_to_another_section_is_previewed_and_one_click_takes_the_exam_along(bool byImport)
+    {
+        var made = await CreateAsync(Site);
+        var learner = await made.JoinAsync();
+        await made.SitExamAsync(learner);
+        await made.CloseAsync(made.Exams["B"]);
+
+        await made.MoveAsync(learner, byImport);
+        Assert.Equal("50", made.PreviewedTotals[learner.Number]);
+        var entry = Assert.Single(await made.UncountedAsync());
+        Assert.Equal(made.Exams["A"], entry.GetProperty("source").GetGuid());
+        await made.DecideAsync(entry, counts: true);
+
+        Assert.Equal(100, await made.TotalAsync(learner));
+        Assert.Empty(await made.UncountedAsync());
+    }
+
+    [Theory]
+    [InlineData(FaultyLab.Id, false)]
+    [InlineData("first-event", true)]
+    public async Task A_lab_goes_along_to_the_same_lab_of_another_section_and_is_offered_for_a_different_one(string lab, bool isAsked)
+    {
+        var made = await CreateAsync(Site);
+        var learner = await made.JoinAsync();
+        await made.Course.PutAsync($"/assignments/{made.Lab}", new { audienceGroup = "A" });
+        var other = await made.AssignAsync(new { what = "lab:" + lab }, section: "B");
+        await DoLabAsync(Site, learner, 100);
+        await made.CloseAsync(other);
+
+        await made.MoveAsync(learner, byImport: false);
+        Assert.Equal(isAsked, made.Preview.Length > 0);
+        if (isAsked) await made.DecideAsync(Assert.Single(await made.UncountedAsync()), counts: true);
+
+        Assert.Equal(100, await made.Course.ResultAsync(other, learner.Member));
+        Assert.Equal(100, await made.TotalAsync(learner));
+        Assert.Empty(await made.UncountedAsync());
+    }
+
+    [Fact]
+    public async Task A_make_up_after_an_absence_is_a_question_before_finalising()
+    {
+        var made = await CreateAsync(Site);
+        var learner = await made.JoinAsync();
+        await made.CloseAsync(made.Exams["A"]);
+        await made.EnterAbsentAsync(learner, made.Exams["A"]);
+        await made.GrantMakeUpAsync(learner, made.Exams["A"]);
+        await made.SitExamAsync(learner);
+        Assert.True(await IsOnChecklistAsync(made));
+
+        var entry = Assert.Single(await made.UncountedAsync());
+        Assert.Equal(("overridden", 0, 100), (entry.Text("reason"), entry.Number("result"), entry.Number("score")));
+        await made.DecideAsync(entry, counts: true);
+
+        Assert.Equal(100, await made.TotalAsync(learner));
+        Assert.False(await IsOnChecklistAsync(made));
+    }
+
+    [Fact]
+    public async Task A_grade_entered_after_the_work_is_no_question_until_there_is_new_work()
+    {
+        var made = await CreateAsync(Site);
+        var learner = await made.JoinAsync();
+        await made.SitExamAsync(learner);
+        await made.EnterAbsentAsync(learner, made.Exams["A"]);
+        Assert.True(Assert.Single(await made.UncountedAsync()).GetProperty("declined").GetBoolean());
+        Assert.False(await IsOnChecklistAsync(made));
+
+        await made.SitExamAsync(learner, questions: 1);
+
+        Assert.Equal("overridden", Assert.Single(await made.UncountedAsync()).Text("reason"));
+        Assert.True(await IsOnChecklistAsync(made));
+    }
+
+    [Fact]
+    public async Task A_change_that_closes_an_assignment_and_lowers_a_total_saves_nothing_before_it_is_confirmed()
+    {
+        var made = await CreateAsync(Site);
+        var learner = await made.JoinAsync();
+        await made.SitExamAsync(learner);
+        string address = made.Address(made.Quiz);
+        await made.Staff.OpenAsync(address);
+
+        var page = await made.Staff.SubmitAsync(address, ("dueAt", made.Typed(days: -1)));
+        Assert.Equal(HttpStatusCode.Conflict, made.Staff.Status);
+        Assert.Contains("1장 퀴즈", page.QuerySelector("#closing-assignments")!.TextContent, StringComparison.Ordinal);
+        Assert.Equal(100, await made.TotalAsync(learner));
+        await made.Staff.SubmitAsync(address);
+
+        Assert.Equal(50, await made.TotalAsync(learner));
+    }
+
+    [Fact]
+    public async Task A_copied_class_needs_new_work_until_its_rule_accepts_earlier_work()
+    {
+        var original = await CreateAsync(Site);
+        var learner = await original.JoinAsync();
+        await original.Course.PutAsync($"/assignments/{original.Lab}", new { opensAt = "" });
+        var copy = await CopyAsync(original);
+
+        // The copy is made while last year's class is still running.
+        await DoLabAsync(Site, learner, 50);
+        await Site.PassAsync(learner.Student.UserId);
+        await learner.Browser.OpenAsync("/progress");
+        Assert.True(await HasCompletedAsync(original));
+        Site.Time.Advance(TimeSpan.FromMilliseconds(1));
+        await copy.JoinAsync(learner);
+        Assert.False(await HasCompletedAsync(copy));
+        Assert.Null(await copy.TotalAsync(learner));
+
+        string rule = copy.Course.Page + "/completion/rule";
+        await copy.Staff.OpenAsync(rule);
+        await copy.SaveAsync(rule, ("needsNewWork", "0"));
+        Assert.False(await HasCompletedAsync(copy));
+        await copy.Course.PostAsync("/completion/apply", new { });
+
+        Assert.True(await HasCompletedAsync(copy));
+        Assert.Equal(50, await copy.TotalAsync(learner));
+    }
+
+    [Fact]
+    public async Task New_work_completes_a_copied_class_even_if_an_earlier_quiz_was_better()
+    {
+        var original = await CreateAsync(Site);
+        var learner = await original.JoinAsync();
+        await original.Course.PutAsync("/completion/rule", new { chapters = new Dictionary<string, int> { ["1"] = 10 } });
+        await original.TakeChapterQuizAsync(learner);
+        await original.Course.PutAsync("/archived", new { archived = true });
+        var copy = await CopyAsync(original);
+        await copy.JoinAsync(learner);
+        await copy.Course.PostAsync("/completion/apply", new { });
+        Assert.False(await HasCompletedAsync(copy));
+
+        await copy.TakeChapterQuizAsync(learner, questions: 10);
+
+        Assert.True(await HasCompletedAsync(copy));
+    }
+
+    private async Task<SectionedClass> CopyAsync(SectionedClass original)
+    {
+        Site.Time.Advance(TimeSpan.FromMilliseconds(1));
+        var copy = await original.Course.PostAsync("/copy", new { term = "다음 학기" });
+        return new(Site, new RosteredClass(Site, original.Staff, copy.GetProperty("id").GetGuid(), copy.Text("joinCode")!));
+    }
+
+    private static async Task<bool> HasCompletedAsync(SectionedClass made) =>
+        Assert.Single((await made.Course.GetAsync("/completion")).GetProperty("learners").EnumerateArray())
+            .GetProperty("completed").GetBoolean();
+
+    private static async Task<bool> IsOnChecklistAsync(SectionedClass made) =>
+        (await made.Course.GetAsync("/final-grades")).GetProperty("open").EnumerateArray()
+            .Any(item => item.Text("kind") == "uncounted-work");
+}

@@ -16,6 +16,7 @@ internal sealed partial class Normaliser(string bootstrapServers)
         text = Noise().Replace(text, "");
         text = OtherPort().Replace(text, "127.0.0.1:PORT-");
         text = PortColumn().Replace(text, "127.0.0.1 PORT-");
+        text = ClientHost().Replace(text, m => "/127.0.0.1".PadRight(m.Length));
         text = Cluster().Replace(text, "Cluster ID: CLUSTER-ID");
         text = Epoch().Replace(text, "Epoch: N");
         text = Controller().Replace(text, "Local controller N");
@@ -63,6 +64,10 @@ internal sealed partial class Normaliser(string bootstrapServers)
     // A broker that knows of a new topic a moment later than its controller has a producer try again; so has one that still ends the transaction before.
     [GeneratedRegex(@"^.*(?:Unable to register Log4j shutdown hook|Bootstrap broker 127\.0\.0\.1:\S+ \(id: -\d|Got error produce response .*retrying .*Error: (?:UNKNOWN_TOPIC_OR_PARTITION|CONCURRENT_TRANSACTIONS)).*\n", RegexOptions.Multiline)]
     private static partial Regex Noise();
+
+    /// <summary>The HOST column of a group's members. A broker in a container sees the address of its network's gateway.</summary>
+    [GeneratedRegex(@"(?<= )/[0-9]+(\.[0-9]+){3} +")]
+    private static partial Regex ClientHost();
 
     [GeneratedRegex(@"127\.0\.0\.1:[0-9]{4,5}\b")]
     private static partial Regex OtherPort();

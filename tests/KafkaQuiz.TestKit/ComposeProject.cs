@@ -1,15 +1,14 @@
 using System.Diagnostics;
 using System.Globalization;
 using KafkaQuiz.Labs.LocalKafka;
-using KafkaQuiz.TestKit;
 
-namespace KafkaQuiz.Labs.Tests.LocalKafka;
+namespace KafkaQuiz.TestKit;
 
 /// <summary>
 /// A Compose file of the course, running in a folder of its own. Its containers get the project's name as a prefix, and its brokers
 /// get free ports, so that a developer's own cluster is safe.
 /// </summary>
-internal sealed class ComposeProject : IAsyncDisposable
+public sealed class ComposeProject : IAsyncDisposable
 {
     private const string Image = "apache/kafka:4.3.1";
 

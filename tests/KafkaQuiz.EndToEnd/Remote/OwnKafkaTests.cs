@@ -85,6 +85,7 @@ public sealed partial class OwnKafkaTests(Chromium chromium)
     private static async Task<RelayProcess> ConnectAsync(IPage page, DistantSite site, ComposeProject kafka, string chapter)
     {
         await ClickAsync(page, "Start on my own Kafka");
+        await ReloadUntilScriptsRunAsync(page);
         await page.AssertNoViolationsAsync();
         string download = (await page.Locator("#compose-commands").TextContentAsync())!.Split('\n')[1];
         string downloaded = await kafka.RunAsync("no_proxy='*' " + download.Replace("-o compose.yaml", "", StringComparison.Ordinal));
@@ -103,6 +104,18 @@ public sealed partial class OwnKafkaTests(Chromium chromium)
             throw;
         }
     }
+
+    /// <summary>Chromium drops its requests when a network interface appears, as one does for each container.</summary>
+    private static Task ReloadUntilScriptsRunAsync(IPage page) => Patience.UntilAsync(
+        async () =>
+        {
+            await page.Locator("#relay-command").WaitForAsync();
+            await page.WaitForLoadStateAsync();
+            if (await page.Locator("#relay button.copy").CountAsync() > 0) return true;
+            await page.ReloadAsync();
+            return false;
+        },
+        "the page's scripts run");
 
     private static Task ClickAsync(IPage page, string button) =>
         page.GetByRole(AriaRole.Button, new() { Name = button, Exact = true }).ClickAsync();

@@ -112,7 +112,9 @@ public sealed class RelayTests(RelayTests.Fixture fixture) : IClassFixture<Relay
         await CreateTopicAsync(learner, kafka, replicationFactor: 1);
         await relay.PrintsAsync("1 of 2 tasks done");
 
+        using var otherTab = await learner.ListenAsync();
         await learner.Browser.SubmitAsync($"{learner.Work.Path}/disconnect-relay");
+        await RelayLearner.HearsAsync(otherTab, "get a new command");
         Assert.Equal(0, await relay.WaitForExitAsync());
         await using var expired = RelayProcess.Paste(oldCommand);
         Assert.Equal(1, await expired.WaitForExitAsync());

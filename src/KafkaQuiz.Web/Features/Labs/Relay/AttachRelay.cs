@@ -57,8 +57,10 @@ internal sealed class AttachRelay(RelayHub hub, PrepareCluster prepare)
             $"{fault.Detail} 주소에서 실행 중인 Kafka가 아직 없습니다. 이 실습에서는 서버를 직접 설정하고 실행합니다. 실행되면 채점을 시작합니다.",
             $"No Kafka runs at {fault.Detail} yet. In this lab you configure and start it, and grading begins as soon as it runs."),
         NotGradableCause.Refused => new(
-            $"{fault.Detail} 주소에서 실행 중인 Kafka가 없습니다. Kafka를 실행하세요. 주소가 다르면 명령 끝에 --bootstrap-server 호스트:포트를 붙여 다시 실행하세요.",
-            $"No Kafka runs at {fault.Detail}. Start it, or run the command again with --bootstrap-server HOST:PORT at its end."),
+            $"{fault.Detail} 주소에서 실행 중인 Kafka가 없습니다. Kafka를 실행하면 잠시 뒤 자동으로 연결됩니다. "
+                + "주소가 다르면 명령 끝에 --bootstrap-server 호스트:포트를 붙여 다시 실행하세요.",
+            $"No Kafka runs at {fault.Detail}. Start it, and the check continues once it is up. "
+                + "For another address, run the command again with --bootstrap-server HOST:PORT at its end."),
         NotGradableCause.Tls => new(
             $"{fault.Detail} 주소와 TLS 설정이 맞지 않습니다. TLS 리스너에는 --tls를, 사설 CA에는 --ca-file ca.pem을 붙이고, TLS가 아니면 빼세요.",
             $"The TLS settings do not match {fault.Detail}. Add --tls for a TLS listener and --ca-file ca.pem for a private CA; "

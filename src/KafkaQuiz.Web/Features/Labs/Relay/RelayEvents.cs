@@ -37,6 +37,7 @@ internal sealed class RelayEvents(RelayHub hub, RelayBenches benches, IServicePr
             // This also keeps the terminals from being closed as idle, and updates what the picture hides.
             await benches.OpenAsync(run);
             var status = await hub.GetStatusAsync(run, cancellationToken);
+            if (!status.IsConnected) status = status with { IsCommandExpired = !await HasCodeAsync(run, cancellationToken) };
             if (status != shown)
             {
                 string html = await Fragment.RenderAsync<RelaySteps>(
@@ -64,6 +65,12 @@ internal sealed class RelayEvents(RelayHub hub, RelayBenches benches, IServicePr
             if (html != shown) yield return new SseItem<string>(shown = html, "picture");
             await Task.Delay(PictureInterval, cancellationToken);
         }
+    }
+
+    private async Task<bool> HasCodeAsync(LabRun run, CancellationToken cancellationToken)
+    {
+        await using var scope = services.CreateAsyncScope();
+        return await scope.ServiceProvider.GetRequiredService<RelayCodes>().FindAsync(run.Session.LearnerId, cancellationToken) is not null;
     }
 
     private async Task<LabRun?> ReloadAsync(LabRun run, CancellationToken cancellationToken)

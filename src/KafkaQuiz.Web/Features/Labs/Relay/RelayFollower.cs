@@ -19,8 +19,9 @@ internal sealed class RelayFollower(
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(3);
 
     public static string Disconnected => T(
-        "릴레이 연결이 해제되었거나 만료되었습니다. 점수는 그대로입니다. 이어서 하려면 실습 화면에서 새 명령을 복사하세요.",
-        "The relay was disconnected or has expired. Your points are kept. To continue, copy a new command from the lab's page.");
+        "연결 해제, 가입, 비밀번호 변경 또는 만료로 릴레이가 끝났습니다. 점수는 그대로입니다. 이어서 하려면 실습 화면에서 새 명령을 받으세요.",
+        "The relay has ended: it was disconnected or has expired, or you signed up or changed your password. Your points are kept. "
+            + "To continue, get a new command on the lab's page.");
 
     public static string Replaced => T(
         "다른 터미널에서 릴레이를 실행했으므로 이 릴레이는 끝냅니다.", "This relay ends, because you have started another one.");

@@ -18,6 +18,9 @@ public sealed record RelayStatus(bool IsConnected, bool IsReady)
     /// <summary>The relay's bootstrap servers; null unless it is connected to this node.</summary>
     public string? Servers { get; init; }
 
+    /// <summary>The command that the page shows no longer works: it has expired, or the account has changed, as by signing up.</summary>
+    public bool IsCommandExpired { get; init; }
+
     /// <summary>Null while the first check runs, and once it has passed.</summary>
     public RelayProblem? Problem { get; init; }
 }

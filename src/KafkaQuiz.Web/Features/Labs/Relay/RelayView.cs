@@ -26,9 +26,10 @@ internal sealed class ReadRelayView(RelayHub hub, RelayBenches benches, RelayCod
     {
         if (!run.Session.IsRelayed) return null;
         var bench = await benches.OpenAsync(run);
-        return new RelayView(await hub.GetStatusAsync(run, cancellationToken))
+        var code = await codes.FindAsync(run.Session.LearnerId, cancellationToken);
+        return new RelayView(await hub.GetStatusAsync(run, cancellationToken) with { IsCommandExpired = code is null })
         {
-            Code = await codes.FindAsync(run.Session.LearnerId, cancellationToken),
+            Code = code,
             Bench = bench,
             Picture = bench is null ? null : await TryTakePictureAsync(run, bench, cancellationToken),
         };

@@ -165,9 +165,9 @@ internal sealed class LabGrading(
     internal static LabEvidence EvidenceOf(LabSession session, LabEvaluationBy by, ClusterEvidence? evidence)
     {
         if (by == LabEvaluationBy.SelfReported) return LabEvidence.SelfReported;
+        if (session.Servers is null or LabSession.PracticeServers) return LabEvidence.PracticeCluster;
 
-        // A practice cluster that the learner started and connected is no real Kafka either.
-        bool isPractice = session.Servers is null or LabSession.PracticeServers || evidence?.Cluster.Value?.IsPractice == true;
-        return isPractice ? LabEvidence.PracticeCluster : LabEvidence.OwnCluster;
+        // A practice cluster that the learner started is no real Kafka. Without its journal it proves less than the server's own, too.
+        return evidence?.Cluster.Value?.IsPractice == true ? LabEvidence.SelfReported : LabEvidence.OwnCluster;
     }
 }

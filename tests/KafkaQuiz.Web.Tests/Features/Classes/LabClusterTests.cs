@@ -60,7 +60,7 @@ public sealed class LabClusterTests
     }
 
     [Fact]
-    public async Task A_practice_cluster_that_a_learner_connects_is_not_recorded_as_a_real_Kafka()
+    public async Task A_practice_cluster_that_a_learner_connects_passes_neither_as_a_real_Kafka_nor_as_the_servers_own()
     {
         await using var cluster = await PracticeCluster.StartAsync(new PracticeClusterOptions { Brokers = 3 }, Cancel);
         await using var room = await OpenAsync();
@@ -73,7 +73,7 @@ public sealed class LabClusterTests
 
         var evaluation = await room.Site.DatabaseAsync(database =>
             database.Set<LabEvaluation>().FirstAsync(row => row.SessionId == session && row.Graded, Cancel));
-        Assert.Equal(LabEvidence.PracticeCluster, evaluation.VerifiedBy);
+        Assert.Equal(LabEvidence.SelfReported, evaluation.VerifiedBy);
         await room.Instructor.OpenAsync(page);
         Assert.Contains("실제 Kafka가 아니라", room.Instructor.Page.QuerySelector("#lab-clusters")!.TextContent, StringComparison.Ordinal);
     }

@@ -20,9 +20,6 @@ internal sealed class FindLabClusters(KafkaQuizDbContext database, ClassMembers 
     private const int MaxTopicIds = 24;
     private const int MaxClusters = 5;
 
-    /// <summary><see cref="ClusterSeen.IsPractice"/> as it is stored.</summary>
-    private const string PracticeFlag = "\"isPractice\":true";
-
     /// <returns>The cluster of the evaluation that counts comes first. Empty for a viewer who is not on the staff.</returns>
     public async Task<IReadOnlyList<LabCluster>> HandleAsync(WorkView work, CancellationToken cancellationToken)
     {
@@ -31,7 +28,7 @@ internal sealed class FindLabClusters(KafkaQuizDbContext database, ClassMembers 
         var evaluationIds = work.Looks.Select(evaluation => evaluation.Id).ToList();
         var stored = await database.Set<LabEvaluation>()
             .Where(evaluation => evaluationIds.Contains(evaluation.Id))
-            .Where(evaluation => evaluation.VerifiedBy != LabEvidence.PracticeCluster || evaluation.Evidence.Contains(PracticeFlag))
+            .Where(evaluation => evaluation.VerifiedBy != LabEvidence.PracticeCluster)
             .OrderByDescending(evaluation => evaluation.Id == work.Standing.WorkId)
             .ThenByDescending(evaluation => evaluation.TakenAt)
             .Select(evaluation => evaluation.Evidence)

@@ -43,7 +43,7 @@ public sealed class SpreadsheetTests
         var item = Read(Header + Ambiguous + "리더는?,가,나,다,라,1,").Items[0];
 
         Assert.Equal("4", RightChoice(item.Question));
-        Assert.Contains("as in the other rows", Assert.Single(item.Losses).En, StringComparison.Ordinal);
+        Assert.Contains("as in the other rows", Assert.Single(item.Doubts).En, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -42,38 +42,66 @@ internal static partial class FormatDetection
     {
         if (XmlStart().IsMatch(text))
             return OpenXml(text);
-        if (TextTable.Read(text, IsTableOfQuestions) is { } sheet)
-            return TableReader.Read([sheet], options);
+        if (options.ReadAs == TextReading.Text)
+            return new PastedText(ToLines(text)).Read(options);
+        if (TextTable.Read(text, start => TableColumns.Find(start).IsComplete) is { } sheet)
+            return options.ReadAs == TextReading.Sheet ? TableReader.Read([sheet], options) : CompareReadings(text, sheet, options);
+        if (options.ReadAs == TextReading.Sheet)
+            return OpenIncompleteSheet(text, options) ?? OpenGrid(text, options) ?? throw UnknownFormat();
 
         // A question may quote other YAML, such as `kind: KafkaTopic`, so that key alone does not decide.
         if (YamlBankStart().IsMatch(text) || (YamlKind().IsMatch(text) && YamlIdOrAsk().IsMatch(text)))
             return new("yaml", YamlBankReader.Read(text));
-        return OpenRunningText(text.ReplaceLineEndings("\n").Replace('\v', '\n'), options);
+        return OpenRunningText(ToLines(text), options);
+    }
+
+    private static string ToLines(string text)
+    {
+        const int maxLines = ImportLimits.MaxLines;
+        string lines = text.ReplaceLineEndings("\n").Replace('\v', '\n');
+        return lines.AsSpan().Count('\n') > maxLines
+            ? throw new ImportException($"텍스트가 {maxLines}줄을 넘습니다. 나눠서 가져오세요.", $"The text has more than {maxLines} lines. Split it.")
+            : lines;
+    }
+
+    // The answer table of a short exam has the header of a sheet, and the title above a sheet may look like a question.
+    private static SourceFile CompareReadings(string text, Sheet sheet, ImportOptions options)
+    {
+        var header = TableColumns.Find(sheet);
+        long asSheet = TableReader.ExplainedLength(sheet, header);
+        if (header.HeaderIndex == 0 && asSheet > 0)
+            return TableReader.Read([sheet], options);
+
+        var pasted = new PastedText(ToLines(text));
+        long asExam = pasted.ExplainedLength;
+        bool isExam = asExam > asSheet || (asSheet == 0 && pasted.HasQuestions && !header.Has(ColumnRole.Choice));
+        var better = isExam ? pasted.Read(options) : TableReader.Read([sheet], options);
+        return better with { HasTwoReadings = Math.Min(asExam, asSheet) * 2 > Math.Max(asExam, asSheet) };
     }
 
     private static SourceFile OpenRunningText(string text, ImportOptions options)
     {
-        const int maxLines = ImportLimits.MaxLines;
-        if (text.AsSpan().Count('\n') > maxLines)
-            throw new ImportException($"텍스트가 {maxLines}줄을 넘습니다. 나눠서 가져오세요.", $"The text has more than {maxLines} lines. Split it.");
-
         // Code in an exam may look like a GIFT key, and GIFT feedback like an answer line. Questions with labelled choices and an answer
         // are the surer sign; otherwise the more frequent one decides.
         string prose = CodeFences.Mask(text);
         int giftKeys = GiftKey().Count(prose);
         var pasted = new PastedText(text);
         if (!pasted.HasMostlyChoiceQuestions && (GiftMarker().IsMatch(prose) || (giftKeys > 0 && giftKeys >= pasted.AnswerCount)))
-            return new("gift", GiftReader.Read(text));
+            return GiftReader.Read(text);
         if (pasted.AnswerCount > 0)
-            return new("text", pasted.Read(options));
-        if (TextTable.Read(text, start => TableColumns.Find(start).IsRecognised) is { } incomplete)
-            return TableReader.Read([incomplete], options);
+            return pasted.Read(options);
+        if (OpenIncompleteSheet(text, options) is { } incomplete)
+            return incomplete;
         if (GiftKeyWithoutSign().IsMatch(prose))
-            return new("gift", GiftReader.Read(text));
-        if (TextTable.Read(text, IsGrid) is { } grid)
-            return TableReader.Read([grid], options);
-        return pasted.HasQuestions ? new("text", pasted.Read(options)) : throw UnknownFormat();
+            return GiftReader.Read(text);
+        return OpenGrid(text, options) ?? (pasted.HasQuestions ? pasted.Read(options) : throw UnknownFormat());
     }
+
+    private static SourceFile? OpenIncompleteSheet(string text, ImportOptions options) =>
+        TextTable.Read(text, start => TableColumns.Find(start).IsRecognised) is { } sheet ? TableReader.Read([sheet], options) : null;
+
+    private static SourceFile? OpenGrid(string text, ImportOptions options) =>
+        TextTable.Read(text, IsGrid) is { } grid ? TableReader.Read([grid], options) : null;
 
     private static SourceFile OpenXml(string text)
     {
@@ -88,12 +116,6 @@ internal static partial class FormatDetection
             _ => throw UnknownFormat(),
         };
     }
-
-    // The answer table of a short pasted exam has the same header, but numbers in place of the questions.
-    private static bool IsTableOfQuestions(Sheet start) =>
-        TableColumns.Find(start) is { IsComplete: true } header
-        && (header.HeaderIndex == 0 || header.Has(ColumnRole.Choice)
-            || start.Rows.ElementAtOrDefault(header.HeaderIndex + 1)?[header[ColumnRole.Question]] != "1");
 
     private static bool IsGrid(Sheet start) =>
         start.Rows is [{ Cells: [not ['{' or '[', ..], _, ..] cells }, _, ..]

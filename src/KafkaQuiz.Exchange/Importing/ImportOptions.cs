@@ -15,6 +15,12 @@ public sealed record ImportOptions
     /// <summary>Whether the sheet begins with a question and has no header. Applies only with <see cref="Columns"/>.</summary>
     public bool HasNoHeader { get; init; }
 
+    /// <summary>Whether a text is a sheet or a pasted exam.</summary>
+    public TextReading ReadAs { get; init; }
+
+    /// <summary>The doubtful items that the user has checked.</summary>
+    public Confirmation Confirmed { get; init; } = Confirmation.None;
+
     /// <summary>Reads a list such as <c>ignore,question,choice,choice,answer</c>; null if it has an unknown role.</summary>
     public static IReadOnlyList<ColumnRole>? ParseColumns(string? list)
     {
@@ -28,6 +34,19 @@ public sealed record ImportOptions
 
         return roles;
     }
+}
+
+/// <summary>How a text file or a pasted text is read.</summary>
+public enum TextReading
+{
+    /// <summary>In the way that explains more of it.</summary>
+    Detect,
+
+    /// <summary>As rows of cells, one question in each.</summary>
+    Sheet,
+
+    /// <summary>As an exam in running text.</summary>
+    Text,
 }
 
 /// <summary>A column of a spreadsheet.</summary>
@@ -71,4 +90,7 @@ public enum ColumnRole
 
     /// <summary>The kind of question, such as 서술형 or multi-select.</summary>
     Kind,
+
+    /// <summary>A wrong choice. The answer column then holds the right one, and the choices are shuffled.</summary>
+    Distractor,
 }

@@ -19,6 +19,12 @@ public sealed record ImportReport(string Format, IReadOnlyList<ImportedItem> Ite
 
     /// <summary>The columns of a spreadsheet's first sheet of questions, also if it is refused for its headers; otherwise empty.</summary>
     public IReadOnlyList<ImportColumn> Columns { get; init; } = [];
+
+    /// <summary>The lines of a text or a sheet that went into no item. Empty lines and rules are not listed.</summary>
+    public IReadOnlyList<SourceLine> UnusedLines { get; init; } = [];
+
+    /// <summary>Whether a text reads about as well as a sheet as it does as an exam. Its items are then doubtful.</summary>
+    public bool HasTwoReadings { get; init; }
 }
 
 /// <summary>One item of a file: a question that can be imported, or the reason why it is skipped.</summary>
@@ -42,6 +48,15 @@ public sealed record ImportedItem(int Number, LocalizedText Location, string Tit
 
     /// <summary>Whether something that the question shows, such as an image, is lost. It then stays a draft until it is edited.</summary>
     public bool IsIncomplete { get; init; }
+
+    /// <summary>The signs that it may have been misread; empty for most items.</summary>
+    public IReadOnlyList<LocalizedText> Doubts { get; init; } = [];
+
+    /// <summary>Whether it has doubts and is not among <see cref="ImportOptions.Confirmed"/>. It must not be published then.</summary>
+    public bool NeedsConfirmation { get; init; }
+
+    /// <summary>The lines or cells that it was read from, also if it is skipped. Empty for XML and YAML, which name their parts.</summary>
+    public IReadOnlyList<SourceLine> Source { get; init; } = [];
 
     /// <summary>Why the item is skipped; null if it is imported.</summary>
     public LocalizedText? SkipReason { get; init; }

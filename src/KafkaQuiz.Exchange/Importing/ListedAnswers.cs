@@ -29,6 +29,14 @@ internal static class ListedAnswers
             var here = rules.OrderBy(rule => !rule.IsRight).FirstOrDefault(rule => Matches(Tidy(rule.Text), Tidy(typed)));
             Compare(builder, typed, there.Percent, here.Percent);
         }
+
+        // Two patterns may overlap in answers that the file does not list: *not* and *leader* both match "not the leader".
+        var patterns = rules.FindAll(rule => wildcards && rule.Text.Replace(@"\*", "", StringComparison.Ordinal).Contains('*', StringComparison.Ordinal));
+        foreach (var (index, wrong) in patterns.Index().Where(rule => !rule.Item.IsRight))
+        {
+            if (patterns.Skip(index).FirstOrDefault(right => right.IsRight && MayOverlap(wrong.Text, right.Text)).Text is { } key)
+                LoseOrder(builder, wrong.Text, key);
+        }
     }
 
     public static void CheckNumbers(QuestionBuilder builder, IReadOnlyList<WeightedNumber> answers, WeightedNumber key)
@@ -41,7 +49,30 @@ internal static class ListedAnswers
             var here = answers.Prepend(key).FirstOrDefault(rule => (rule with { Tolerance = key.Tolerance }).Covers(typed), answer);
             Compare(builder, answer.Expression, there.Percent, here.Percent);
         }
+
+        // Two ranges may overlap although neither holds the other's centre.
+        foreach (var wrong in answers.TakeWhile(answer => !answer.IsRight))
+        {
+            var centre = wrong with { Tolerance = 0 };
+            if (!key.Covers(centre) && (key with { Tolerance = key.Tolerance + wrong.Tolerance }).Covers(centre))
+                LoseOrder(builder, wrong.Expression, key.Expression);
+        }
     }
+
+    // Whatever stands between their first and last asterisks, some answer contains both. Only their ends can exclude each other.
+    private static bool MayOverlap(string first, string second)
+    {
+        const StringComparison anyCase = StringComparison.OrdinalIgnoreCase;
+        string[] left = first.Split('*');
+        string[] right = second.Split('*');
+        return (left[0].StartsWith(right[0], anyCase) || right[0].StartsWith(left[0], anyCase))
+            && (left[^1].EndsWith(right[^1], anyCase) || right[^1].EndsWith(left[^1], anyCase));
+    }
+
+    private static void LoseOrder(QuestionBuilder builder, string wrong, string right) => builder.Lose(
+        $"답의 순서는 유지되지 않습니다. '{wrong}'와(과) '{right}'에 모두 해당하는 답은 원본에서는 앞의 규칙으로 채점하지만 여기서는 만점입니다.",
+        $"The order of the answers is not kept. An answer that matches both '{wrong}' and '{right}' is graded by the first in the source, "
+        + "but earns full marks here.");
 
     private static void CheckCount(int count)
     {

@@ -19,6 +19,7 @@ internal sealed class QuestionBuilder
     private const char MarkEnd = '\uE001';
 
     private readonly List<LocalizedText> losses = [];
+    private readonly List<LocalizedText> doubts = [];
     private readonly List<string> marks = [];
     private readonly List<string> explanations = [];
     private readonly JsonObject blanks = [];
@@ -49,6 +50,8 @@ internal sealed class QuestionBuilder
 
     public IReadOnlyList<LocalizedText> Losses => losses;
 
+    public IReadOnlyList<LocalizedText> Doubts => doubts;
+
     public static decimal ParseNumber(string text) =>
         decimal.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out decimal number)
             ? number / 1.000000000000000000000000000m // Division drops trailing zeros.
@@ -62,6 +65,13 @@ internal sealed class QuestionBuilder
         var loss = new LocalizedText(ko, en);
         if (!losses.Contains(loss))
             losses.Add(loss);
+    }
+
+    /// <summary>Holds the question back until the user has confirmed it.</summary>
+    public void Doubt(LocalizedText reason)
+    {
+        if (!doubts.Contains(reason))
+            doubts.Add(reason);
     }
 
     public void LoseImage(string address)

@@ -34,12 +34,23 @@ public static class QuestionImporter
                 throw new ImportException("파일에 문제가 없습니다.", "The file has no questions.");
 
             var numbersById = new Dictionary<string, int>(StringComparer.Ordinal);
-            var items = sources.Select((source, index) => Build(source, index + 1, bankKey, secret, numbersById)).ToList();
+            var items = new List<ImportedItem>();
+            foreach (var source in sources)
+            {
+                var item = Build(source, items.Count + 1, bankKey, secret, numbersById);
+                if (found.HasTwoReadings && item.Question is not null)
+                    item = item with { Doubts = [Doubts.TwoReadings, .. item.Doubts] };
+                bool needsConfirmation = item.Doubts.Count > 0 && !options.Confirmed.Includes(item.Number);
+                items.Add(item with { Source = source.Lines, NeedsConfirmation = needsConfirmation });
+            }
+
             return new(found.Format, items)
             {
                 NeedsAnswerColumn = items.Exists(item => item.Needs == Decision.AnswerColumn),
                 NeedsFirstChoice = items.Exists(item => item.Needs == Decision.FirstChoice),
                 Columns = found.Columns,
+                UnusedLines = found.UnusedLines,
+                HasTwoReadings = found.HasTwoReadings,
             };
         }
         catch (ImportException refused)
@@ -71,6 +82,7 @@ public static class QuestionImporter
                 Yaml = yaml,
                 Image = builder.Image,
                 Losses = builder.Losses,
+                Doubts = builder.Doubts,
                 IsIncomplete = builder.IsIncomplete,
             };
         }

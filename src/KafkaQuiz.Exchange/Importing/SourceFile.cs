@@ -7,4 +7,10 @@ internal sealed record SourceFile(string Format, IEnumerable<SourceItem> Items)
 {
     /// <inheritdoc cref="ImportReport.Columns"/>
     public IReadOnlyList<ImportColumn> Columns { get; init; } = [];
+
+    /// <summary>As in <see cref="ImportReport.UnusedLines"/>. It is complete once the items are enumerated.</summary>
+    public IReadOnlyList<SourceLine> UnusedLines { get; init; } = [];
+
+    /// <inheritdoc cref="ImportReport.HasTwoReadings"/>
+    public bool HasTwoReadings { get; init; }
 }

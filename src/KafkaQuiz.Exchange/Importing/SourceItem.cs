@@ -7,5 +7,8 @@ namespace KafkaQuiz.Exchange.Importing;
 /// <param name="Build">Fills in the question, or throws <see cref="ImportException"/>.</param>
 internal sealed record SourceItem(LocalizedText Location, Action<QuestionBuilder> Build)
 {
+    /// <inheritdoc cref="ImportedItem.Source"/>
+    public IReadOnlyList<SourceLine> Lines { get; init; } = [];
+
     public static LocalizedText AtLine(int line) => new($"{line}번째 줄", $"line {line}");
 }

@@ -11,11 +11,16 @@ internal static partial class GiftReader
     private const string Escapable = "\\~=#{}:n";
     private const char FirstHidden = '\uE010';
 
-    public static IEnumerable<SourceItem> Read(string text)
+    public static SourceFile Read(string text)
     {
-        var lines = new List<string>();
+        var unused = new List<SourceLine>();
+        return new("gift", ReadItems(text, unused)) { UnusedLines = unused };
+    }
+
+    private static IEnumerable<SourceItem> ReadItems(string text, List<SourceLine> unused)
+    {
+        var lines = new List<(int Number, string Text)>();
         int number = 0;
-        int start = 0;
         string? innerComment = null;
         foreach (string line in text.ReplaceLineEndings("\n").Split('\n').Append(""))
         {
@@ -25,21 +30,52 @@ internal static partial class GiftReader
             if (isComment && lines.Count > 0)
                 innerComment ??= QuestionBuilder.Shorten(trimmed);
             if (isComment || trimmed.StartsWith("$CATEGORY:", StringComparison.Ordinal))
-                continue;
-            if (trimmed.Length > 0)
             {
-                start = lines.Count == 0 ? number : start;
-                lines.Add(line);
+                unused.Add(SourceLine.Create(number, line, QuestionParts.None));
+            }
+            else if (trimmed.Length > 0)
+            {
+                lines.Add((number, line));
             }
             else if (lines.Count > 0)
             {
-                string item = string.Join('\n', lines);
+                string item = string.Join('\n', lines.Select(written => written.Text));
+                var source = Describe(lines);
                 string? comment = innerComment;
                 innerComment = null;
                 lines.Clear();
-                yield return new(SourceItem.AtLine(start), builder => Build(builder, HideEscapes(item).Trim(), comment));
+                var location = SourceItem.AtLine(source[0].Number);
+                yield return new(location, builder => Build(builder, HideEscapes(item).Trim(), comment)) { Lines = source };
             }
         }
+    }
+
+    private static List<SourceLine> Describe(List<(int Number, string Text)> lines)
+    {
+        var source = new List<SourceLine>();
+        bool isInKey = false;
+        bool hasChoices = lines.Exists(line => HideEscapes(line.Text).Contains('~', StringComparison.Ordinal));
+        foreach (var (number, text) in lines)
+        {
+            string line = HideEscapes(text).Trim();
+            int open = isInKey ? -1 : line.IndexOf('{', StringComparison.Ordinal);
+            int close = line.IndexOf('}', StringComparison.Ordinal);
+            bool hasKeyText = isInKey || open >= 0;
+            string key = hasKeyText ? line[(open + 1)..(close > open ? close : line.Length)].Trim() : "";
+            isInKey = hasKeyText && close <= open;
+
+            bool hasStem = !hasKeyText || open > 0 || (close >= 0 && close < line.Length - 1);
+            var parts = hasStem || key.Length == 0 ? QuestionParts.Stem : QuestionParts.None;
+            if (key.StartsWith("####", StringComparison.Ordinal))
+                parts |= QuestionParts.Explanation;
+            else if (key.Length > 0 && hasChoices)
+                parts |= RightSign().IsMatch(key) ? QuestionParts.Choice | QuestionParts.Key : QuestionParts.Choice;
+            else if (key.Length > 0)
+                parts |= QuestionParts.Key;
+            source.Add(SourceLine.Create(number, text, parts));
+        }
+
+        return source;
     }
 
     private static void Build(QuestionBuilder builder, string item, string? comment)
@@ -274,6 +310,9 @@ internal static partial class GiftReader
 
     [GeneratedRegex(@"\A%(-?[0-9.]+)%")]
     private static partial Regex Weight();
+
+    [GeneratedRegex(@"=|~\s*%[0-9]*[1-9]")]
+    private static partial Regex RightSign();
 
     [GeneratedRegex("(?=[=~])")]
     private static partial Regex BeforeSign();

@@ -29,6 +29,8 @@ internal static partial class MoodleCloze
         if (type is "NUMERICAL" or "NM")
             return builder.NumberBlank([.. answers.Where(answer => answer.Text.Text != "*").Select(Number)]);
         bool isMenu = type.StartsWith("MULTICHOICE", StringComparison.Ordinal) || type.StartsWith("MC", StringComparison.Ordinal);
+        if (isMenu && !type.EndsWith('S'))
+            builder.LoseOptionOrder();
         var options = answers.Select(answer => answer with { Text = new(answer.Text.Text, TextFormat.Moodle) });
         return isMenu ? builder.MenuBlank([.. options]) : throw ImportException.UnknownKind(type);
     }

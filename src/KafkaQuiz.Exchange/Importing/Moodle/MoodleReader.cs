@@ -78,6 +78,8 @@ internal sealed partial class MoodleReader(XElement question, QuestionBuilder bu
             case "matching" or "match" or "ddmatch":
                 builder.Matching(question.Children("subquestion")
                     .Select(pair => (Text(pair), Text(pair.Child("answer")), default(SourceText))));
+                if (!IsOn("shuffleanswers", otherwise: true))
+                    builder.Tree["shuffle"] = false;
                 break;
             case "ordering":
                 builder.Ordering(answers.Select(Choice));
@@ -180,6 +182,8 @@ internal sealed partial class MoodleReader(XElement question, QuestionBuilder bu
             return builder.MenuBlank([.. group.Select(option => new WeightedAnswer(Text(option), option == right ? 100 : 0))]);
         });
         builder.Cloze(text with { Text = marked });
+        if (!IsOn("shuffleanswers", otherwise: true))
+            builder.LoseOptionOrder();
     }
 
     private void ReadVariables()

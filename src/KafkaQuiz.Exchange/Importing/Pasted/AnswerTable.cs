@@ -6,74 +6,42 @@ namespace KafkaQuiz.Exchange.Importing.Pasted;
 /// <summary>The answers at the end of an exam, as a list ("1. ② 2. ④") or as a table with the numbers in a row or in a column.</summary>
 internal sealed partial class AnswerTable
 {
-    private readonly Dictionary<int, Entry> entries = [];
-    private Entry? last;
+    private readonly Dictionary<int, AnswerNotes> entries = [];
+    private readonly Func<string, bool> isRepeatedStem;
 
-    /// <summary>What the table says about one question.</summary>
-    public sealed record Entry(string Answer)
+    // The list that is being read: its first line, its last entry, and what that entry's further lines go to.
+    private (PastedLine Line, Prominence Prominence)? listStart;
+    private int lastNumber;
+    private AnswerNotes? open;
+
+    /// <param name="lines">The heading and the rows, without empty lines.</param>
+    /// <param name="isRepeatedStem">Whether a text is that of a question above.</param>
+    public AnswerTable(List<PastedLine> lines, Func<string, bool> isRepeatedStem)
     {
-        public List<string> Explanation { get; } = [];
-
-        public string Points { get; set; } = "";
-
-        public bool IsRepeated { get; init; }
+        this.isRepeatedStem = isRepeatedStem;
+        (Start, End) = (lines[0].Position, lines[^1].Position);
+        IsMarkdown = lines.Exists(line => line.IsHeading || line.Text.Contains("**", StringComparison.Ordinal));
+        var heading = lines[0].Kind == LineKind.Answer ? lines[0] with { Kind = LineKind.Text, Text = lines[0].Value } : lines[0];
+        List<PastedLine> rows = [.. lines.Skip(1).Prepend(heading).Where(row => row.Text.Length > 0)];
+        if (rows.Exists(row => row.Text.Trim() == "1") && rows.TrueForAll(row => !row.IsHeading && ListEntry.Parse(row) is null or { Value: "" }))
+            ReadCellPerLine([.. rows.Where(row => WithoutHeader([row.Text.Trim()]).Length > 0)]);
+        else
+            Read(rows);
     }
 
-    public IReadOnlyCollection<int> Numbers => entries.Keys;
+    /// <summary>The position of its first line.</summary>
+    public int Start { get; }
 
-    /// <summary>Reads the tables, of which each section of an exam may have one, and removes their lines.</summary>
-    public static AnswerTable Take(List<PastedLine> lines)
-    {
-        var table = new AnswerTable();
-        var written = lines.FindAll(line => line.Kind != LineKind.Blank && !line.IsFooter && !Rule().IsMatch(line.Text));
-        var filled = written.Where((line, index) => index == 0 || !IsSectionTitle(line, written.ElementAtOrDefault(index + 1))).ToList();
-        bool hasOneHeading = lines.Count(line => line.Kind == LineKind.Answer) == 1;
-        var taken = new HashSet<int>();
-        for (int index = 1; index < filled.Count; index++)
-        {
-            if (!StartsAt(filled, index, hasOneHeading))
-                continue;
-            var heading = filled[index];
-            var body = filled.Skip(index + 1).TakeWhile(line => !StartsQuestion(line));
-            List<string> rows = [heading.Kind == LineKind.Answer ? heading.Value : heading.Text, .. body.Select(line => line.Text)];
-            table.Read(rows.FindAll(row => row.Length > 0));
-            index += rows.Count - 1;
-            taken.UnionWith(Enumerable.Range(heading.Position, filled[index].Position - heading.Position + 1));
-        }
+    public int End { get; }
 
-        lines.RemoveAll(line => taken.Contains(line.Position));
-        return table;
-    }
+    public bool IsMarkdown { get; }
 
-    public Entry? Find(int number) => entries.GetValueOrDefault(number);
+    /// <summary>What the table says about each question, by its number.</summary>
+    public IReadOnlyDictionary<int, AnswerNotes> Entries => entries;
 
-    // A table may repeat the titles of the exam's sections. They are neither answers nor explanations.
-    private static bool IsSectionTitle(PastedLine line, PastedLine? next) =>
-        next is not null && (next.Kind == LineKind.Numbered || (NumberHeader().IsMatch(next.Text) && Cells(next.Text).Length > 1))
-        && ExamSection.Read(line.Text).NamesKind;
+    public static bool HasNumberHeader(string row) => NumberHeader().IsMatch(row) && Cells(row).Length > 1;
 
-    private static bool StartsQuestion(PastedLine line) =>
-        line.Kind == LineKind.Passage || (line is { Kind: LineKind.Numbered, Asks: true } && !Label().IsMatch(line.Value));
-
-    private static bool StartsAt(List<PastedLine> lines, int index, bool hasOneHeading)
-    {
-        var line = lines[index];
-        string next = lines.ElementAtOrDefault(index + 1)?.Text.Trim() ?? "";
-        string afterNext = lines.ElementAtOrDefault(index + 2)?.Text.Trim() ?? "";
-        if (line.Kind != LineKind.Answer)
-            return line.Kind != LineKind.Code && IsHeader(line.Text, next);
-        if (line.Value.Length > 0)
-            return ReadPairs(line.Value) is [var first, var second, ..] && second.Number == first.Number + 1;
-        if (IsHeader(next, afterNext) || (next == "1" && afterNext.Length == 1))
-            return true;
-
-        // "Answer" may also stand above the answer to one question, and a model answer may be a numbered list.
-        var entry = ListEntry().Match(next);
-        bool isFirst = ParseNumber(entry.Groups["number"].Value) == 1;
-        return entry.Success && !StartsQuestion(lines[index + 1]) && (Label().IsMatch(next[entry.Length..]) || (hasOneHeading && isFirst));
-    }
-
-    private static bool IsHeader(string row, string next)
+    public static bool IsHeader(string row, string next)
     {
         if (!NumberHeader().IsMatch(row))
             return false;
@@ -85,19 +53,23 @@ internal sealed partial class AnswerTable
         return !row.Any(char.IsDigit) && cells.Take(4).Any(AnswerHeader().IsMatch);
     }
 
-    private static string[] Cells(string row) => row.AsSpan().ContainsAny('|', '\t')
-        ? row.Trim(' ').Trim('|').Split(['|', '\t'], StringSplitOptions.TrimEntries)
-        : CellGap().Split(row.Trim());
-
-    private static int? ParseNumber(string cell) =>
-        int.TryParse(cell.TrimEnd('.', '번'), NumberStyles.None, CultureInfo.InvariantCulture, out int number) ? number : null;
-
-    private static List<(int Number, string Answer)> ReadPairs(string row)
+    public static List<(int Number, string Answer)> ReadPairs(string row)
     {
-        var pairs = Pairs().Match(row);
+        var pairs = Pairs().Match(row.Replace("**", "", StringComparison.Ordinal));
         var numbers = pairs.Groups["number"].Captures.Select(number => ParseNumber(number.Value)!.Value);
         return [.. numbers.Zip(pairs.Groups["answer"].Captures.Select(answer => answer.Value))];
     }
+
+    private static bool HasSeparator(string row) => row.AsSpan().ContainsAny('|', '\t');
+
+    private static string[] Cells(string row)
+    {
+        string text = row.Replace("**", "", StringComparison.Ordinal);
+        return HasSeparator(text) ? text.Trim(' ').Trim('|').Split(['|', '\t'], StringSplitOptions.TrimEntries) : CellGap().Split(text.Trim());
+    }
+
+    private static int? ParseNumber(string cell) =>
+        int.TryParse(cell.TrimStart('Q').TrimEnd('.', '번'), NumberStyles.None, CultureInfo.InvariantCulture, out int number) ? number : null;
 
     private static bool CountsUp(string[] cells) =>
         cells.Length > 0 && ParseNumber(cells[0]) is { } first && cells.Index().All(cell => ParseNumber(cell.Item) == first + cell.Index);
@@ -105,98 +77,157 @@ internal sealed partial class AnswerTable
     private static string[] WithoutHeader(string[] cells) =>
         NumberHeader().IsMatch(cells[0]) || AnswerHeader().IsMatch(cells[0]) ? cells[1..] : cells;
 
-    private void Read(List<string> rows)
+    private void Read(List<PastedLine> rows)
     {
-        if (rows.Exists(row => row.Trim() == "1") && !rows.Exists(ListEntry().IsMatch))
-        {
-            ReadCellPerLine([.. rows.SelectMany(row => WithoutHeader([row.Trim()]))]);
-            return;
-        }
-
-        string[] header = [];
+        PastedLine? header = null;
         for (int index = 0; index < rows.Count; index++)
         {
-            string[] cells = Cells(rows[index]);
+            var row = rows[index];
+            var below = rows.ElementAtOrDefault(index + 1);
+            string[] cells = Cells(row.Text);
             string[] numbers = [.. WithoutHeader(cells).Where(cell => cell.Length > 0)];
 
             // Without a header, "1 2" is a question and its answer.
-            bool isAboveLabels = rows.ElementAtOrDefault(index + 1) is { } below && Label().IsMatch(below) && !below.Any(char.IsDigit);
-            bool isRowOfNumbers = CountsUp(numbers) && (numbers.Length > 2 || isAboveLabels || NumberHeader().IsMatch(cells[0]));
-            if (NumberHeader().IsMatch(cells[0]) && cells.Any(AnswerHeader().IsMatch))
-                header = cells;
-            else if (header.Length > 0)
-                ReadUnderHeader(header, cells);
-            else if (isRowOfNumbers && index + 1 < rows.Count)
-                index += ReadBelowNumbers(numbers, Cells(rows[index + 1]), Cells(rows.ElementAtOrDefault(index + 2) ?? ""));
+            bool isAboveLabels = below is not null && ChoiceKey.StartsWithLabel(below.Text) && !below.Text.Any(char.IsDigit);
+            bool hasHeaderCell = NumberHeader().IsMatch(cells[0]);
+            bool isRowOfNumbers = CountsUp(numbers) && (numbers.Length > 2 || (numbers.Length > 1 && (isAboveLabels || hasHeaderCell)));
+            if (hasHeaderCell && cells.Any(AnswerHeader().IsMatch) && !row.Text.Any(char.IsDigit))
+                header = row;
+            else if (header is not null && !row.IsHeading && (HasSeparator(row.Text) || !HasSeparator(header.Text)))
+                ReadUnderHeader(Cells(header.Text), row);
+            else if (isRowOfNumbers && below is not null && row.Kind != LineKind.Code)
+                index += ReadBelowNumbers(numbers, below, rows.ElementAtOrDefault(index + 2));
             else
-                ReadListRow(rows[index]);
+                ReadListRow(row, below, followsBlank: index > 0 && row.Position > rows[index - 1].Position + 1);
+            header = row.IsHeading ? null : header;
         }
     }
 
     /// <returns>The number of rows that were read.</returns>
-    private int ReadBelowNumbers(string[] numbers, string[] answerRow, string[] pointsRow)
+    private int ReadBelowNumbers(string[] numbers, PastedLine answerRow, PastedLine? nextRow)
     {
-        string[] answers = WithoutHeader(answerRow);
-        bool hasPoints = PointsHeader().IsMatch(pointsRow[0]);
+        string[] answers = WithoutHeader(Cells(answerRow.Text));
+        string[] points = Cells(nextRow?.Text ?? "");
+        bool hasPoints = PointsHeader().IsMatch(points[0]);
 
         // With a cell too few or too many, every later answer would go to the wrong question.
         bool isAligned = answers.Length >= numbers.Length && answers.Skip(numbers.Length).All(cell => cell.Length == 0);
         for (int column = 0; isAligned && column < numbers.Length; column++)
         {
-            var entry = Add(ParseNumber(numbers[column])!.Value, answers[column]);
-            entry.Points = hasPoints ? pointsRow.ElementAtOrDefault(column + 1) ?? "" : "";
+            var entry = AddCell(ParseNumber(numbers[column])!.Value, answerRow, answers[column]);
+            entry.Points = hasPoints ? nextRow! with { Value = points.ElementAtOrDefault(column + 1) ?? "" } : null;
         }
 
-        last = null;
         return hasPoints ? 2 : 1;
     }
 
-    private void ReadUnderHeader(string[] header, string[] cells)
+    private void ReadUnderHeader(string[] header, PastedLine row)
     {
+        string[] cells = Cells(row.Text);
         int? number = null;
-        string points = "";
-        Entry? entry = null;
+        PastedLine? points = null;
+        AnswerNotes? entry = null;
         foreach (var (column, cell) in cells.Take(header.Length).Index())
         {
             string text = column == header.Length - 1 ? string.Join(' ', cells[column..]).Trim() : cell;
             if (NumberHeader().IsMatch(header[column]))
-                (number, points, entry) = (ParseNumber(text), "", null);
+                (number, points, entry) = (ParseNumber(text), null, null);
             else if (AnswerHeader().IsMatch(header[column]) && number is not null)
-                entry = Add(number.Value, text);
+                entry = AddCell(number.Value, row, text);
             else if (PointsHeader().IsMatch(header[column]))
-                points = text;
-            else if (ExplanationLabel().IsMatch(header[column]))
-                entry?.Explanation.Add(text);
+                points = row with { Value = text };
+            else if (ExplanationHeader().IsMatch(header[column]))
+                entry?.Explanation.Add(row with { Value = text });
             entry?.Points = points;
         }
     }
 
-    private void ReadListRow(string row)
+    private void ReadListRow(PastedLine row, PastedLine? below, bool followsBlank)
     {
-        var single = ListEntry().Match(row);
-        if (ReadPairs(row) is { Count: > 1 } pairs)
-            pairs.ForEach(pair => Add(pair.Number, pair.Answer));
-        else if (single.Success)
-            Add(ParseNumber(single.Groups["number"].Value)!.Value, row[single.Length..].Trim(' ', '\t', '|'));
+        if (row.Kind != LineKind.Code && open is not { Answers: [] } && ReadPairs(row.Text) is { Count: > 1 } pairs
+            && (listStart is null || pairs[0].Number > lastNumber))
+        {
+            pairs.ForEach(pair => AddCell(pair.Number, row, pair.Answer));
+            return;
+        }
+
+        var entry = ListEntry.Parse(row);
+        if (entry is not null && StartsEntry(entry, row, below))
+        {
+            listStart ??= (row, entry.Prominence);
+            foreach (var part in entry.Split())
+                StartEntry(part, row);
+            return;
+        }
+
+        // A heading ends a list whose entries are not headings. Another list may follow, with the explanations.
+        if (row.IsHeading && listStart is not { Prominence: Prominence.Heading })
+            EndList();
+        if (followsBlank)
+            open?.TryAdd(row with { Kind = LineKind.Blank, Text = "", Value = "" });
+
+        // Below "### Answer 2", the key may repeat that number: "2. B) leader".
+        if (open is { Answers: [] } && entry is { HasLabel: true } && entry.Number == lastNumber && !char.IsDigit(entry.Value[0]))
+            open.AddAnswer(row with { Value = entry.Value }, hasKeyword: false);
+        else if (open is { Answers: [] } && isRepeatedStem(row.Text))
+            open.Headings.Add(row);
         else
-            last?.Explanation.Add(ExplanationLabel().Replace(row, ""));
+            open?.TryAdd(row);
     }
 
+    private bool StartsEntry(ListEntry entry, PastedLine row, PastedLine? below)
+    {
+        if (entry is { Prominence: Prominence.Plain, Value: "" } && below?.Kind != LineKind.Answer)
+            return false;
+        if (listStart is not var (firstLine, prominence))
+            return true;
+        if (row.Indentation > firstLine.Indentation + 1)
+            return false;
+        if (entry.Prominence < prominence)
+            return entry.HasLabel && entry.Number == lastNumber + 1 && open is { Answers.Count: > 0 };
+        return entry.HasLabel || entry.Number > lastNumber || entry.Prominence > Prominence.Plain;
+    }
+
+    private void StartEntry(ListEntry entry, PastedLine row)
+    {
+        lastNumber = entry.Number;
+        open = GetNotes(entry.Number);
+        var line = row with { Value = isRepeatedStem(entry.Value) ? "" : entry.Value };
+
+        // A list of explanations may follow the keys.
+        if (open.Answers is [var first, ..] && ChoiceKey.StartsWithLabel(first.FirstLine) && !entry.HasLabel)
+            open.TryAdd(line with { Kind = LineKind.Explanation });
+        else
+            open.AddAnswer(line, hasKeyword: false);
+    }
+
+    private void EndList() => (listStart, lastNumber, open) = (null, 0, null);
+
     // Hangul copies a table with each cell on a line of its own. The rows are found by trying each width; one alone must fit.
-    private void ReadCellPerLine(string[] cells)
+    private void ReadCellPerLine(PastedLine[] cells)
     {
         const int maxWidth = 50;
         var layouts = Enumerable.Range(1, Math.Min(maxWidth, cells.Length / 2))
             .Select(width => cells.Chunk(width * 2).SelectMany(rows => rows.Zip(rows.Skip(rows.Length / 2))).ToList())
-            .Where(pairs => pairs.Count * 2 == cells.Length && CountsUp([.. pairs.Select(pair => pair.First)]))
+            .Where(pairs => pairs.Count * 2 == cells.Length && CountsUp([.. pairs.Select(pair => pair.First.Text.Trim())]))
             .ToList();
-        if (layouts.Count > 0 && layouts.TrueForAll(pairs => pairs.SequenceEqual(layouts[0])))
-            layouts[0].ForEach(pair => Add(ParseNumber(pair.First)!.Value, pair.Second));
+        if (layouts.Count == 0 || !layouts.TrueForAll(pairs => pairs.SequenceEqual(layouts[0])))
+            return;
+        foreach (var (number, answer) in layouts[0])
+            AddCell(ParseNumber(number.Text.Trim())!.Value, answer, answer.Text.Trim()).Headings.Add(number);
     }
 
-    private Entry Add(int number, string answer) => entries[number] = last = new(answer) { IsRepeated = entries.ContainsKey(number) };
+    private AnswerNotes AddCell(int number, PastedLine row, string answer)
+    {
+        EndList();
+        var notes = GetNotes(number);
+        notes.AddAnswer(row with { Value = answer }, hasKeyword: true);
+        return notes;
+    }
 
-    [GeneratedRegex(@"\A[\s|]*(번호|문항( ?번호)?|문제( ?번호)?|No\.?|Question|Q|#(?= ?[|\t]|\z))(?=[\s|]|\z)", RegexOptions.IgnoreCase)]
+    private AnswerNotes GetNotes(int number) => entries.TryGetValue(number, out var notes) ? notes : entries[number] = new(isListed: true);
+
+    [GeneratedRegex(@"\A[\s|*]*(번호|문항( ?번호)?|문제( ?번호)?|No\.?|Question|Q#?|#(?= *[|\t]|\z))(?=[\s|*]|\z)", RegexOptions.IgnoreCase)]
     private static partial Regex NumberHeader();
 
     [GeneratedRegex(@"\A(정답|답|(Correct )?Answers?)\z", RegexOptions.IgnoreCase)]
@@ -205,27 +236,15 @@ internal sealed partial class AnswerTable
     [GeneratedRegex(@"\A(배점|점수|Points)\z", RegexOptions.IgnoreCase)]
     private static partial Regex PointsHeader();
 
-    [GeneratedRegex(@"\A\s*\[?(해설|풀이|Explanation)( ?[:\])]\s*|\z)", RegexOptions.IgnoreCase)]
-    private static partial Regex ExplanationLabel();
-
-    [GeneratedRegex(@"\A[ |:]*-[ |:-]*\z")]
-    private static partial Regex Rule();
+    [GeneratedRegex(@"\A(해설|풀이|설명|Explanation)\z", RegexOptions.IgnoreCase)]
+    private static partial Regex ExplanationHeader();
 
     [GeneratedRegex(@"(?<![,\s])\s+")]
     private static partial Regex CellGap();
 
     [GeneratedRegex("""
-        \A[\s|]* (문제?\s?|Q)? (?<number>[0-9]{1,5}) (?!\.[0-9]) (?>번?[\s.):|-]+|번?(?=[①-⑩]))
-        (\[?(정답|Answer)[\s:\]]+)? (?=\S)
-        """, RegexOptions.IgnorePatternWhitespace)]
-    private static partial Regex ListEntry();
-
-    [GeneratedRegex("""
-        \A(?> [\s|,/;]* (?<number>[0-9]{1,5}) 번? ([\s.):|-]+|(?=[①-⑩]))
+        \A(?> [\s|,/;]* Q?(?<number>[0-9]{1,5}) 번? ([\s.):|-]+|(?=[①-⑩]))
               (?<answer>[①-⑩]([ ,]{0,2}[①-⑩])* | [A-Ja-jOXT○×](,[ ]?[A-Ja-j])* | [1-9](,[1-9](?![.):-]))*) (?=[\s|,/;]|\z) )+ [\s|]*\z
         """, RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex Pairs();
-
-    [GeneratedRegex(@"\A([①-⑩]|[A-Ja-jOXT1-9]번?(\s*\z|[.,)\t]|\s+[0-9|(–-]))")]
-    private static partial Regex Label();
 }

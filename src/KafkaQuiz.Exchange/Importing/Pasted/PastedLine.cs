@@ -33,6 +33,12 @@ internal sealed partial record PastedLine(int Position, string Text, LineKind Ki
     /// <summary>The <see cref="Style"/> of numbers that can only be a question's: "문제 1", "Q1" and those in a heading.</summary>
     public const string Named = "named";
 
+    private const string Keywords = """
+        ( (?<Answer>정답\s?(및|과|&|/)\s?(해설|풀이)|정\s?답표?|모범\s?답안|답안?|해답|answer[ ]key|(correct[ ])?answer(s|\(s\))?|ans)
+        | (?<Explanation>해\s?설|풀이|explanation|feedback|rationale)
+        | (?<Points>배점|points) )
+        """;
+
     /// <summary>The number of a numbered line, or of the first question of a passage.</summary>
     public int Number { get; private init; }
 
@@ -41,6 +47,21 @@ internal sealed partial record PastedLine(int Position, string Text, LineKind Ki
 
     /// <summary>How the number is written, which tells the questions (1.) from the lists within them (1)).</summary>
     public string Style { get; private init; } = "";
+
+    /// <summary>Like <see cref="Style"/>, but it also tells "## 1." from "### 1." and "Q1", which are all <see cref="Named"/>.</summary>
+    public string ExactStyle { get; private init; } = "";
+
+    /// <summary>Whether it is within a <c>details</c> element.</summary>
+    public bool IsFolded { get; private init; }
+
+    /// <summary>Whether it is an answer in the words of an explanation: "The correct answer is B".</summary>
+    public bool IsSentence { get; private init; }
+
+    /// <summary>Its circled numbers as they are written. <see cref="Text"/> has ① for ❶.</summary>
+    public string Circles { get; private init; } = "";
+
+    /// <summary>Whether it is a Markdown heading, whatever its kind.</summary>
+    public bool IsHeading => Kind != LineKind.Code && Heading().IsMatch(Text);
 
     /// <summary>Whether the line ends as a question or an instruction does.</summary>
     public bool Asks => QuestionEnd().IsMatch(Value);
@@ -59,17 +80,18 @@ internal sealed partial record PastedLine(int Position, string Text, LineKind Ki
     /// <summary>Classifies the lines of a text whose line breaks are line feeds.</summary>
     public static List<PastedLine> ReadAll(string text)
     {
-        // Outside a Markdown quiz, comments and <summary> tags are a part of a question's code.
-        bool hasFolds = text.Contains("<details>", StringComparison.Ordinal);
-        string[] lines = CellText.UnifyCircled(MarkdownSign().IsMatch(text) ? RemoveComments(text) : text).Split('\n');
-        bool[] isCode = CodeFences.Mark(lines);
+        // Outside a Markdown quiz, a comment is a part of a question's code.
+        var lines = Folds.Open(MarkdownSign().IsMatch(text) ? RemoveComments(text) : text).ToList();
+        bool[] isCode = CodeFences.Mark(lines.ConvertAll(line => line.Text));
         var all = new List<PastedLine>();
-        foreach (var (index, line) in lines.Index())
+        foreach (var (index, (written, isFolded)) in lines.Index())
         {
-            if (isCode[index])
-                all.Add(new(index + 1, line, LineKind.Code, line));
-            else
-                all.AddRange(SplitOffAnswer(hasFolds ? Unfold(line) : line).Select(part => Classify(index + 1, part)));
+            string line = CellText.UnifyCircled(written);
+            string circles = string.Concat(written.Where(letter => letter is (>= '①' and <= '⑩') or (>= '❶' and <= '➓')));
+            var parts = isCode[index]
+                ? [new(index + 1, line, LineKind.Code, line)]
+                : Array.ConvertAll(SplitOffAnswer(line), part => Classify(index + 1, part));
+            all.AddRange(parts.Select(part => part with { IsFolded = isFolded, Circles = circles }));
         }
 
         return all;
@@ -88,14 +110,6 @@ internal sealed partial record PastedLine(int Position, string Text, LineKind Ki
         return new(letters);
     }
 
-    // Markdown quizzes fold an answer or a hint away. Neither may become a part of the question.
-    private static string Unfold(string line) => Details().Replace(line, tag =>
-    {
-        if (tag.Groups["answer"].Success)
-            return "Answer: ";
-        return tag.Groups["summary"].Success ? "Explanation: " : "";
-    });
-
     // An answer at the end of the question or of its last choice must not be shown as a part of it.
     private static string[] SplitOffAnswer(string line)
     {
@@ -112,7 +126,18 @@ internal sealed partial record PastedLine(int Position, string Text, LineKind Ki
         if (Keyword().Match(text) is { Success: true } keyword)
         {
             LineKind[] kinds = [LineKind.Answer, LineKind.Explanation, LineKind.Points];
-            return line with { Kind = kinds.First(kind => keyword.Groups[kind.ToString()].Success), Value = Rest(text, keyword) };
+            string value = Rest(text, keyword);
+
+            // The summary of a fold and its content may share a line.
+            if (Keyword().Match(value) is { Success: true } inner && inner.Groups["Answer"].Success && Rest(value, inner).Length > 0)
+                return line with { Kind = LineKind.Answer, Value = Rest(value, inner) };
+            return line with { Kind = kinds.First(kind => keyword.Groups[kind.ToString()].Success), Value = value };
+        }
+
+        if (AnswerSentence().Match(text) is { Success: true } sentence && Rest(text, sentence) is var named
+            && (ChoiceKey.StartsWithLabel(named) || (named.Length == 0 && sentence.Groups["verb"].Success)))
+        {
+            return line with { Kind = LineKind.Answer, Value = named, IsSentence = true };
         }
 
         if (Passage().Match(text) is { Success: true } range)
@@ -123,9 +148,10 @@ internal sealed partial record PastedLine(int Position, string Text, LineKind Ki
 
         if (Numbered().Match(text) is { Success: true } numbered)
         {
-            string style = numbered.Groups["named"].Success ? Named : numbered.Groups["style"].Value;
-            int number = ReadNumber(numbered, "number");
-            return line with { Kind = LineKind.Numbered, Value = Rest(text, numbered), Number = number, Style = style };
+            string name = string.Concat(numbered.Groups["named"].Captures.Select(part => part.Value));
+            string style = name.Length > 0 ? Named : numbered.Groups["style"].Value;
+            var withStyle = line with { Style = style, ExactStyle = style + name };
+            return withStyle with { Kind = LineKind.Numbered, Value = Rest(text, numbered), Number = ReadNumber(numbered, "number") };
         }
 
         if (Heading().Match(text) is { Success: true } heading)
@@ -139,11 +165,11 @@ internal sealed partial record PastedLine(int Position, string Text, LineKind Ki
     private static string Rest(string text, Match start)
     {
         string rest = text[start.Length..];
-        int closer = start.ValueSpan.Count("**") == 1 ? rest.IndexOf("**", StringComparison.Ordinal) : -1;
+        int closer = start.ValueSpan.Count("**") % 2 == 1 ? rest.IndexOf("**", StringComparison.Ordinal) : -1;
         return (closer < 0 ? rest : rest.Remove(closer, 2)).Trim();
     }
 
-    [GeneratedRegex(@"^[ \t]*[-*+] \[(?<tick>[ xX])\] +(\(?[A-Ja-j][.)] )?", RegexOptions.Multiline)]
+    [GeneratedRegex(@"^[ \t]*[-*+] \[(?<tick>[ xX])\] +(\(?(?<label>[A-Ja-j1-9])[.)] |(?<label>[①-⑩]))?", RegexOptions.Multiline)]
     public static partial Regex CheckBox();
 
     [GeneratedRegex(@"\A\s*([-*+] \[[xX]\]|\*[^* ])")]
@@ -155,23 +181,26 @@ internal sealed partial record PastedLine(int Position, string Text, LineKind Ki
     [GeneratedRegex(@"(?<!`)<!--.*?((?<end>-->)|\z)", RegexOptions.Singleline)]
     private static partial Regex Comment();
 
-    [GeneratedRegex("</?details>|(?<summary><summary>(.{0,50}?(?<answer>[Aa]nswer|정답))?.{0,50}?</summary>)")]
-    private static partial Regex Details();
-
-    [GeneratedRegex("""
-        \A(?>\s*) ([-*>※▶☞■●✅]\s?|\#{1,6}[ ])? (\*\*)? (?<bracket>[\[(<【])?
-        ( (?<Answer>정답\s?(및|과)\s?해설|정\s?답표?|모범\s?답안|답안?|answer[ ]key|(correct[ ])?answers?|ans)
-        | (?<Explanation>해\s?설|풀이|explanation|feedback|rationale)
-        | (?<Points>배점|points) )
-        (\*\*)?
-        (?(bracket) [\])>】](\s?[:：])?
-        | ( \s{0,3}[:：)] | [ ][–-][ ] | (?<=해설)[ ] | (?=\s*\z|\s*[①-⑩]|\t|[ ][1-9A-EOX]번?\s*\z) ) )
+    [GeneratedRegex($$"""
+        \A(?>\s*) [^\p{L}\p{N}\[(<【`"'|/{]{0,12}
+        ( [\[(<【] {{Keywords}} \*{0,2} [\])>】] \*{0,2} \s?[:：]?
+        | {{Keywords}} [*_]{0,2}
+          ( \s{0,3}[:：)][*_]{1,2}[ ] | \s{0,3}[:：)] | [ ][–—→-][ ] | [ ][=-]>[ ] | (?<=해설)[ ] | (?<=ans)\.
+          | (?=\s*\z|\s*[①-⑩]|\t|[ ][1-9A-EOX]번?[*\s]*\z|[ ][1-9]번\**[ ]\(|[ ][A-E]\)[ ]) ) )
         """, RegexOptions.IgnoreCase | RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex Keyword();
 
     [GeneratedRegex("""
+        \A(?>\s*) [^\p{L}\p{N}\[(`"'|/{]{0,12}
+        ( (the[ ])?((correct|right)[ ](answer|option|choice)s?|answers?)[ ](?<verb>is|are)\b(\*\*)?:?
+        | (correct([ ](option|choice)s?)?|right[ ]answer|solution)(\*\*)?:
+        | 정답은 )
+        """, RegexOptions.IgnoreCase | RegexOptions.IgnorePatternWhitespace)]
+    private static partial Regex AnswerSentence();
+
+    [GeneratedRegex("""
         [(\[] (?<answer>(정답|답|Answer)(\s?[:：]|\s?[①-⑩])[^()\[\]]{0,100}) [)\]] \s*\z
-        | (?<=\s)(?<answer>(정답|Answer|ANSWER)\s?[:：]\s?\S.{0,100})\z
+        | (?<=\s)(?<!(Wrong|Incorrect|Your|My|Correct|내)[ ])(?<answer>(정답|(Correct[ ])?Answer|ANSWER)\s?[:：]\s?\S.{0,100})\z
         """, RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex TrailingAnswer();
 
@@ -179,8 +208,8 @@ internal sealed partial record PastedLine(int Position, string Text, LineKind Ki
     private static partial Regex Passage();
 
     [GeneratedRegex("""
-        \A(?>\s*) (?<named>\#{1,6}[ ])? (\*\*)?
-        ( [\[【]? (?<named>문제|문항|문|Question|Q) \.?\s? (?<number>[0-9]{1,5}) 번? ([.):\]】]|(?=[\s*]|\z))
+        \A(?>\s*) ((?<named>\#{1,6})[ ]+([\p{So}\p{Cs}\uFE0F]{1,4}[ ]?)?)? (\*\*)?
+        ( [\[【]? (?<named>문제|문항|문|퀴즈|질문|Question|QUESTION|Problem|Q) \.?\s?\#? (?<number>[0-9]{1,5}) 번? ([.):\]】]|(?=[\s*]|\z))
         | [\[【] (?<number>[0-9]{1,5}) (?<style>[\]】])
         | (?<number>[0-9]{1,5}) \\? (?<style>번?[.．)]) (?![0-9])
         | (?<number>[0-9]{2}) (?<style>[ ]) )
@@ -193,7 +222,7 @@ internal sealed partial record PastedLine(int Position, string Text, LineKind Ki
     [GeneratedRegex(@"\A(?>\s*)(- [0-9]{1,2} -|[-<] ?끝 ?[->]|(- ?)?수고(하셨|했| 많으셨)습니다[.!]?( ?-)?)\s*\z")]
     private static partial Regex Footer();
 
-    [GeneratedRegex(@"(\?|(시오|세요)\.?)(\s?[(\[][^()\[\]]{1,20}[)\]])?\s*\z")]
+    [GeneratedRegex(@"(\?|(시오|세요)\.?)(\s?[(\[][^()\[\]]{1,20}[)\]])?(\*\*)?\s*\z")]
     private static partial Regex QuestionEnd();
 
     [GeneratedRegex(@"\A\s*(# |<!--)|^(#{2,6} |\*\*|```|[ \t]*- (\[[ xX]\]|A[.)]))", RegexOptions.Multiline)]

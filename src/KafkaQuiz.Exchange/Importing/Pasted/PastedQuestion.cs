@@ -1,79 +1,95 @@
 using System.Text.RegularExpressions;
+using KafkaQuiz.Content;
 using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Exchange.Importing.Texts;
 using KafkaQuiz.Exchange.Importing.Written;
 
 namespace KafkaQuiz.Exchange.Importing.Pasted;
 
-/// <summary>Finds the choices, the answer and the points in the lines of one pasted question.</summary>
+/// <summary>Finds the choices, the answer and the points in the lines of one pasted question, and notes what each line was used for.</summary>
 internal sealed partial class PastedQuestion
 {
     private const int MinLinesWithChoices = 4;
 
-    private readonly PastedItem item;
-    private readonly List<string> leftOut;
-    private readonly List<string> explanation;
-    private readonly ChoiceList? list;
-    private readonly bool hasConflict;
+    private readonly List<PastedLine> leftOut;
+    private readonly List<string> explanation = [];
+    private readonly List<StatedAnswer> answers;
+    private readonly PastedChoices? choices;
+    private bool hasConflict;
 
     /// <param name="item">Its lines.</param>
-    /// <param name="listed">What the answer table says about it, if anything.</param>
+    /// <param name="listed">What an answer table says about it, if anything.</param>
     /// <param name="format">Plain text or Markdown.</param>
-    public PastedQuestion(PastedItem item, AnswerTable.Entry? listed, TextFormat format)
+    /// <param name="isTableMarkdown">Whether that table is written in Markdown.</param>
+    public PastedQuestion(PastedItem item, AnswerNotes? listed, TextFormat format, bool isTableMarkdown)
     {
-        this.item = item;
-        leftOut = [.. item.LeftOut];
-        explanation = [.. item.Explanation, .. listed?.Explanation ?? []];
-        string body = string.Join('\n', item.Body);
+        Item = item;
+        AnswerNotes[] notes = listed is null ? [item.Notes] : [item.Notes, listed];
+        leftOut = [.. item.LeftOut, .. item.Notes.LeftOut];
+        answers = [.. notes.SelectMany(note => note.Answers)];
+        foreach (var note in notes)
+            TakeNotes(note);
+
+        string body = item.BodyText;
         var kind = TakeKind(ref body);
-        string answer = item.Answer.Count > 0 ? string.Join('\n', item.Answer) : listed?.Answer ?? "";
-        if (format == TextFormat.Markdown && kind != QuestionKind.Essay)
-            answer = answer.Replace("**", "", StringComparison.Ordinal);
-
-        list = kind is QuestionKind.Essay or QuestionKind.ShortText ? null : FindChoices(body, answer);
-        string ask = list?.Before ?? body;
+        if (kind is not (QuestionKind.Essay or QuestionKind.ShortText))
+            choices = PastedChoices.Find(body, item.Body, answers.FirstOrDefault()?.FirstLine ?? "");
+        UseBody(body);
+        string ask = choices?.List.Before ?? body;
         string passagePoints = item.Passage is { } passage ? ExamSection.Read(passage.First.Value).Points : "";
-        string[] points = [item.Points, TakePoints(ref ask), listed?.Points ?? "", passagePoints, item.Section.Points];
-        if (list is null)
-        {
-            kind ??= item.Section.Kind;
-            answer = answer is ['`', .. var code, '`'] && !code.Contains('`', StringComparison.Ordinal) ? code : answer;
-        }
-        else
-        {
-            string[] given =
-                [ReadChoiceAnswer(list, answer), string.Join(',', list.Marked), item.Answer.Count > 0 ? listed?.Answer ?? "" : ""];
-            answer = given[0].Length > 0 ? given[0] : given[1];
-            hasConflict = given.Select(text => string.Join(',', CellText.ParseLabels(text)))
-                .Where(key => key.Length > 0).Distinct().Count() > 1;
-        }
+        string[] points =
+            [item.Notes.Points?.Value ?? "", TakePoints(ref ask), listed?.Points?.Value ?? "", passagePoints, item.Section.Points];
 
-        Written = new(ask, list?.Choices ?? [], answer)
+        kind ??= choices is null ? item.Section.Kind : null;
+        var key = choices is null ? new(ReadTypedAnswer(kind, format)) : ReadChoiceAnswer(choices);
+        RightCount = key.Numbers.Length;
+        Written = new(ask, choices?.List.Choices ?? [], key.Answer)
         {
             Format = format,
             Kind = kind,
             Explanation = string.Join('\n', explanation),
+            IsExplanationMarkdown = isTableMarkdown,
             Points = points.FirstOrDefault(text => text.Length > 0, ""),
-            IsAnswerLabel = list is not null && (list.Marked.Count > 0 || !answer.Any(char.IsDigit)),
+            IsAnswerLabel = key.IsLabel,
         };
+        Problem = FindProblem();
+        CheckLayout();
     }
+
+    public PastedItem Item { get; }
 
     public WrittenQuestion Written { get; }
 
+    /// <summary>How many choices the key names.</summary>
+    public int RightCount { get; }
+
+    /// <summary>Why it cannot be imported, as far as its layout shows; null if nothing stands in the way.</summary>
+    public ImportException? Problem { get; }
+
+    public List<LocalizedText> FoundDoubts { get; } = [];
+
+    /// <summary>What each of its lines was used for, by their position.</summary>
+    public SortedDictionary<int, QuestionParts> Uses { get; } = [];
+
+    /// <summary>Whether it has a key and a sound layout.</summary>
+    public bool IsComplete => Problem is null && Written.Answer.Length > 0;
+
     public void Build(QuestionBuilder builder, AnswerConvention convention)
     {
-        Check();
+        if (Problem is not null)
+            throw Problem;
         var question = Written;
-        if (item.Passage is { } passage)
-            question = question with { Ask = string.Join('\n', passage.Body) + "\n\n" + question.Ask };
+        if (Item.Passage is { } passage)
+            question = question with { Ask = passage.BodyText + "\n\n" + question.Ask };
         WrittenKeys.Build(builder, question, convention);
-        if (list is { HasLetters: true })
+        FoundDoubts.ForEach(builder.Doubt);
+        if (choices is { List.HasLetters: true })
             builder.Tree["labels"] = "letters";
-        if (list?.FirstLabel == '가')
+        if (choices is { List.FirstLabel: '가' })
             builder.Lose("선택지 기호 가, 나, 다는 ①, ②, ③으로 표시됩니다.", "The labels 가, 나, 다 are shown as ①, ②, ③.");
-        if (list is null && item.Answer.Count > 1 && builder.Tree["answers"] is not null)
-            builder.Lose("정답 바로 아래의 줄도 각각 정답으로 인정합니다.", "Each line directly below the answer is accepted as an answer too.");
-        if (QuestionBuilder.Shorten(string.Join(' ', leftOut)) is { Length: > 0 } text)
+        if (builder.Tree["answers"] is not null && TypedAnswerDoubt() is { } doubt)
+            builder.Doubt(doubt);
+        if (QuestionBuilder.Shorten(string.Join(' ', leftOut.Select(line => line.Text))) is { Length: > 0 } text)
             builder.Lose($"문제에 속하지 않는 텍스트는 제외했습니다: {text}", $"Text that belongs to no question is left out: {text}");
         if (builder.Image is null && Picture().IsMatch(question.Ask))
         {
@@ -104,98 +120,207 @@ internal sealed partial class PastedQuestion
         return points.Groups["points"].Value;
     }
 
-    private static ChoiceList? FindCheckBoxes(string body)
+    private void Use(IEnumerable<PastedLine> lines, QuestionParts parts)
     {
-        var boxes = PastedLine.CheckBox().Matches(CodeFences.Mask(body));
-        if (boxes.Count < 2)
-            return null;
-        var found = new ChoiceList(body[..boxes[0].Index], '1', [], []);
-        foreach (var (index, box) in boxes.Index())
-        {
-            int end = index + 1 < boxes.Count ? boxes[index + 1].Index : body.Length;
-            found.Choices.Add(new(index + 1, body[(box.Index + box.Length)..end].Trim()));
-            if (box.Groups["tick"].Value != " ")
-                found.Marked.Add(index + 1);
-        }
-
-        return found;
+        foreach (var line in lines)
+            Uses[line.Position] = Uses.GetValueOrDefault(line.Position) | parts;
     }
 
-    private ChoiceList? FindChoices(string body, string answer)
+    private void TakeNotes(AnswerNotes notes)
     {
-        if ((FindCheckBoxes(body) ?? ChoiceList.Find(body)) is not { } found)
-            return null;
-
-        // Steps 1. 2. 3. and statements 가. 나. are choices only if the answer names one of them.
-        bool namesChoice = LeadingLabels().IsMatch(ToCircled(answer)) || found.Choices.Exists(choice => choice.Text == answer);
-        if (found.FirstLabel is '1' or '가' && found.Marked.Count == 0 && !namesChoice)
-            return null;
-
-        // What follows the last choice after an empty line, such as the title of the next section, is no part of it.
-        var last = found.Choices[^1];
-        if (NextParagraph().Match(CodeFences.Mask(last.Text)) is { Success: true } paragraph)
-        {
-            leftOut.Add(last.Text[paragraph.Index..]);
-            found.Choices[^1] = last with { Text = last.Text[..paragraph.Index] };
-        }
-
-        // A tick beside the right choice would give the key away.
-        foreach (var choice in found.Choices.FindAll(choice => Tick().IsMatch(choice.Text)))
-        {
-            found.Choices[choice.Number - 1] = choice with { Text = Tick().Replace(choice.Text, "") };
-            found.Marked.Add(choice.Number);
-        }
-
-        return found;
+        explanation.AddRange(notes.Explanation.Select(line => line.Value));
+        Use(notes.Explanation, QuestionParts.Explanation);
+        Use(notes.Headings, QuestionParts.Key);
+        Use(notes.LeftOut, QuestionParts.None);
+        if (notes.Points is { } points)
+            Use([points], QuestionParts.Setting);
     }
 
-    private static string ToCircled(string answer) => HangulLabel().Replace(
-        answer, label => ((char)('①' + ChoiceList.HangulLabels.IndexOf(label.Value[0], StringComparison.Ordinal))).ToString());
-
-    /// <summary>The part of an answer that names choices. The rest, as in "② 리더만 쓰기를 받는다", goes to the explanation.</summary>
-    private string ReadChoiceAnswer(ChoiceList choices, string text)
+    private void UseBody(string body)
     {
-        string[] lines = text.Split('\n');
-        explanation.InsertRange(0, lines.Skip(1));
-        string answer = choices.FirstLabel == '가' ? ToCircled(lines[0].Trim()) : lines[0].Trim();
-        bool IsChoice(string candidate) => choices.Choices.Exists(choice => choice.Text == candidate);
-        var labels = LeadingLabels().Match(answer);
-        string rest = answer[labels.Length..].Trim();
-        if (!labels.Success || CellText.ParseLabels(answer).Length > 0 || IsChoice(answer) || MoreLabels().IsMatch(rest))
-            return answer;
+        Use(Item.Passage?.Body ?? [], QuestionParts.Stem);
+        if (choices is null)
+        {
+            Use(Item.Body, QuestionParts.Stem);
+            return;
+        }
 
-        // If the rest is a choice's text, it has to agree with the label.
-        if (IsChoice(rest))
-            return $"{labels.Groups["labels"].Value} {rest}";
-        explanation.Insert(0, rest);
-        return labels.Groups["labels"].Value;
+        string stem = choices.List.Before;
+        int stemLines = stem.AsSpan().Count('\n') + 1;
+        bool sharesLine = !string.IsNullOrWhiteSpace(body[stem.Length..].Split('\n', 2)[0]);
+        var after = Item.Body.TakeLast(choices.LeftOutLines).ToList();
+        var choiceLines = Item.Body.SkipLast(after.Count).Skip(sharesLine ? stemLines - 1 : stemLines).ToList();
+        leftOut.AddRange(after);
+        Use(after, QuestionParts.None);
+        Use(Item.Body.Take(stemLines), QuestionParts.Stem);
+        Use(choiceLines, QuestionParts.Choice);
+
+        var marked = choices.List.Marked.Concat(answers.Count == 0 ? choices.Emphasised : []);
+        foreach (int number in marked)
+        {
+            string start = choices.List.Choices[number - 1].Text.Split('\n')[0].Trim('*');
+            var holders = choiceLines.FindAll(line => line.Value.Contains(start, StringComparison.Ordinal));
+            bool hasOwnLine = choiceLines.Count(line => line.Kind != LineKind.Blank) == choices.List.Choices.Count;
+            Use(hasOwnLine ? choiceLines.Where(line => line.Kind != LineKind.Blank).Skip(number - 1).Take(1) : holders, QuestionParts.Key);
+        }
     }
 
-    private void Check()
+    private void Explain(IReadOnlyList<PastedLine> lines)
     {
-        if (item.AnswerLines > 1)
+        explanation.InsertRange(0, lines.Select(line => line.Value));
+        Use(lines, QuestionParts.Explanation);
+    }
+
+    private string ReadTypedAnswer(QuestionKind? kind, TextFormat format)
+    {
+        if (answers is not [var stated, ..])
+            return "";
+        string Plain(string text) => format == TextFormat.Markdown && kind != QuestionKind.Essay
+            ? text.Replace("**", "", StringComparison.Ordinal).Trim()
+            : text;
+        hasConflict = answers.DistinctBy(answer => Plain(answer.FirstLine)).Count() > 1;
+        Use(answers.SelectMany(answer => answer.Lines.Take(1)), QuestionParts.Key);
+        Explain([.. answers.Skip(1).SelectMany(answer => answer.Lines.Skip(1))]);
+
+        // In a list, and after O or X, the lines below an answer explain it.
+        var truth = kind is null or QuestionKind.TrueFalse ? TruthWithRemark().Match(Plain(stated.FirstLine)) : Match.Empty;
+        bool isOneLine = truth.Success || (Item.Notes.Answers.Count == 0 && stated.Lines[0].Kind != LineKind.Code);
+        var keyLines = isOneLine ? stated.Lines[..1] : stated.Lines;
+        Use(keyLines, QuestionParts.Key);
+        Explain(stated.Lines[keyLines.Count..]);
+        if (truth.Success)
         {
-            throw new ImportException(
+            explanation.Insert(0, truth.Groups["remark"].Value);
+            return truth.Groups["truth"].Value;
+        }
+
+        string answer = Plain(string.Join('\n', keyLines.Select(line => line.Value)));
+        return answer is ['`', .. var code, '`'] && !code.Contains('`', StringComparison.Ordinal) ? code : answer;
+    }
+
+    private ChoiceKey ReadChoiceAnswer(PastedChoices found)
+    {
+        // Each puts its remarks before those of the others, so the last one is read first.
+        var keys = Enumerable.Reverse(answers).Select(answer => ReadStatedKey(found.List, answer)).Reverse().ToList();
+        if (found.List.Marked.Count > 0)
+            keys.Add(ChoiceKey.FromNumbers(found.List.Marked));
+        if (keys.Count == 0 && found.Emphasised.Length > 0)
+        {
+            keys.Add(ChoiceKey.FromNumbers(found.Emphasised));
+            FoundDoubts.Add(Doubts.KeyFromEmphasis);
+        }
+
+        if (keys is not [var first, ..])
+            return new("");
+        hasConflict = keys.Exists(other => !other.Numbers.SequenceEqual(first.Numbers));
+        var key = keys.Find(other => other.IsLabel) ?? first;
+        FoundDoubts.AddRange(keys.Select(other => other.Doubt).OfType<LocalizedText>());
+        if (found.Emphasised.SequenceEqual(key.Numbers))
+            found.RemoveEmphasis();
+        else if (found.Emphasised.Length > 0)
+            FoundDoubts.Add(Doubts.OtherChoiceEmphasised);
+        if (ChoiceKey.FindInExplanation(string.Join('\n', explanation)) is { } named && !key.Numbers.Contains(named))
+            FoundDoubts.Add(Doubts.ExplanationDiffers(named));
+        return key;
+    }
+
+    private ChoiceKey ReadStatedKey(ChoiceList list, StatedAnswer answer)
+    {
+        var key = ChoiceKey.Read(list, answer.FirstLine);
+        string remark = key.Remark;
+
+        // Below a heading, several right choices may have a line each.
+        bool IsOnlyKey(ChoiceKey other) => other is { Numbers.Length: > 0, Remark: "", Doubt: null };
+        var further = answer.Lines.Skip(1).Select(line => ChoiceKey.Read(list, line.Value))
+            .TakeWhile(other => !answer.HasKeyword && IsOnlyKey(key) && IsOnlyKey(other) && other.RepeatsChoice == key.RepeatsChoice).ToList();
+        if (further.Count > 0)
+            key = ChoiceKey.FromNumbers(further.Append(key).SelectMany(other => other.Numbers));
+        Use(answer.Lines.Take(further.Count + 1), QuestionParts.Key);
+        var rest = answer.Lines[(further.Count + 1)..];
+        Explain(rest);
+        if (remark.Length > 0)
+            explanation.Insert(0, remark);
+
+        var nextLine = rest.FirstOrDefault() ?? answer.Next;
+        var next = ChoiceKey.Read(list, nextLine?.Value ?? "");
+        bool mayContinue = IsOnlyKey(next) || (!answer.HasKeyword && (next.RepeatsChoice || (next.Numbers.Length > 0 && remark.Length > 0)));
+        if ((mayContinue && next.Numbers.Except(key.Numbers).Any()) || further.Count + 1 == list.Choices.Count)
+            return key with { Doubt = Doubts.MayNameMore($"{answer.FirstLine} {nextLine?.Value}") };
+        bool mayBeOwnNumber = answer.Lines[0].IsHeading && ListEntry.Parse(answer.Lines[0])?.Number == Item.First.Number;
+        return mayBeOwnNumber && Item.Notes.Answers.Contains(answer)
+            ? key with { Doubt = Doubts.MayBeQuestionNumber(answer.Lines[0].Text) }
+            : key;
+    }
+
+    private ImportException? FindProblem()
+    {
+        var list = choices?.List;
+        if (Item.Notes.HasMissedQuestion || (hasConflict && Item.Notes.Answers.Count > 1))
+        {
+            return new(
                 "정답 줄이 여러 개입니다. 다음 문제의 번호가 빠지지 않았는지 확인하세요.",
                 "There are several answer lines. Check that the next question has its number.");
         }
 
         if (hasConflict)
-            throw new ImportException("정답이 두 곳에 서로 다르게 적혀 있습니다.", "The answer is given in two places, and they differ.");
+            return new("정답이 두 곳에 서로 다르게 적혀 있습니다.", "The answer is given in two places, and they differ.");
         if (list is { IsBroken: true })
-            throw new ImportException("선택지 기호가 빠졌거나 중복되었거나 순서가 맞지 않습니다.", "A choice's label is missing, repeated or out of order.");
-        if (list is not null && ChoiceList.Find(list.Before)?.FirstLabel == list.FirstLabel)
+            return new("선택지 기호가 빠졌거나 중복되었거나 순서가 맞지 않습니다.", "A choice's label is missing, repeated or out of order.");
+        if (list is not null && ChoiceList.Find(list.Before)?.FirstLabel == list.FirstLabel && list.Before.AsSpan().Trim().Length > 0)
         {
-            throw new ImportException(
+            return new(
                 "선택지가 두 번 나옵니다. 앞 문제의 정답 줄이나 다음 문제의 번호가 빠지지 않았는지 확인하세요.",
                 "There are two lists of choices. Check for a missing answer line or question number between them.");
         }
 
         // A word processor may not copy its automatic numbering, which leaves the choices as bare lines.
-        int bareLines = CodeFences.Mask(Written.Ask).Split('\n').Count(line => line.Any(char.IsLetterOrDigit) && !CodeLine().IsMatch(line));
-        bool seemsToHaveChoices = item.HasChoices || bareLines >= MinLinesWithChoices;
-        if (WrittenKeys.MayLackChoices(Written) && (seemsToHaveChoices || !char.IsDigit(Written.Answer[0])))
-            throw WrittenKeys.NoChoices(Written.Answer);
+        bool seemsToHaveChoices = Item.HasChoices || StemLines().Count(line => !CodeLine().IsMatch(line)) >= MinLinesWithChoices;
+        bool lacksChoices = WrittenKeys.MayLackChoices(Written) && (seemsToHaveChoices || !char.IsDigit(Written.Answer[0]));
+        return lacksChoices ? WrittenKeys.NoChoices(Written.Answer) : null;
+    }
+
+    private List<string> StemLines() => [.. CodeFences.Mask(Written.Ask).Split('\n').Where(line => line.Any(char.IsLetterOrDigit))];
+
+    private void CheckLayout()
+    {
+        var unused = leftOut.FindAll(line => line.Position > Item.First.Position);
+        bool skipsLabel = unused.Find(line => line.Kind != LineKind.Blank) is { Kind: LineKind.Choice } && Item.Notes.LeftOut.Count == 0;
+        if (skipsLabel || (unused.Exists(line => line.Asks && line.Value.Contains('?', StringComparison.Ordinal)) && unused.Count > 2))
+            FoundDoubts.Add(Doubts.MayHoldAnotherQuestion);
+        if (choices is null)
+        {
+            if (Written.Kind is null && MayHaveChoicesInStem())
+                FoundDoubts.Add(Doubts.ChoicesInStem);
+            return;
+        }
+
+        if (choices.HasUnknownMark)
+            FoundDoubts.Add(Doubts.ChoiceHasMark);
+        if (Written.Choices.Where(choice => choice.Text.Contains('\n', StringComparison.Ordinal)).ToList() is [var only]
+            && only.Number == Written.Choices.Count)
+        {
+            FoundDoubts.Add(Doubts.LongLastChoice);
+        }
+    }
+
+    // Either the answer counts no further than the lines below the question, or it is one of those lines.
+    private bool MayHaveChoicesInStem()
+    {
+        var below = StemLines().Skip(1).ToList();
+        string answer = Written.Answer.Split('\n')[0].Trim('`', '.');
+        if (below.Count < 2 || answer.Length == 0)
+            return false;
+        return CellText.ParseLabels(answer) is [.., var highest]
+            ? highest >= 1 && highest <= below.Count
+            : below.Select(line => Bullet().Replace(line, "").Trim('`', '.', '*', ' '))
+                .Any(line => line.Length > 0 && answer.StartsWith(line, StringComparison.OrdinalIgnoreCase));
+    }
+
+    private LocalizedText? TypedAnswerDoubt()
+    {
+        if (Written.Answer.Contains('\n', StringComparison.Ordinal))
+            return Doubts.SeveralTypedAnswers;
+        return Remark().IsMatch(Written.Answer) ? Doubts.TypedAnswerHasRemark : null;
     }
 
     [GeneratedRegex(@"[\[(【][^\[\]()【】]{2,20}[\])】]")]
@@ -204,25 +329,18 @@ internal sealed partial class PastedQuestion
     [GeneratedRegex(@" ?[\[(](배점:? ?)?(?<points>[0-9]{1,3}([.,][0-9]{1,2})?) ?(점|points?|pts?|marks?)[\])]", RegexOptions.IgnoreCase)]
     private static partial Regex PointsTag();
 
-    [GeneratedRegex(@"\n\n+(?=[^\s_])")]
-    private static partial Regex NextParagraph();
-
-    [GeneratedRegex(@" ?([✅✔✓]\uFE0F?|\((정답|[Cc]orrect)\))\z")]
-    private static partial Regex Tick();
-
-    [GeneratedRegex(@"(?<![가-힣])[가나다라마](?![가-힣])")]
-    private static partial Regex HangulLabel();
-
+    // "O (n)" and "X-Request-Id" are not truth values.
     [GeneratedRegex("""
-        \A( (?<labels>[①-⑩]([ ,]{0,2}[①-⑩])*) 번? [ ]?[.:–—-]?
-          | \(? (?<labels>[A-Ja-j1-9](,[ ]?[A-Ja-j1-9])*) (번|[.):](?=\s|\z)|[ ][–—-][ ]|(?=[ ]\(|[\t\n]|\z)) )
-        (\s*해설\s?:)?
+        \A( (?<truth>(?i:true|false)|참|거짓) (\z|[.,:]\s*|\s*(=>|[–—→])\s*|[ ]-[ ]|[ ]?(?=\())
+          | (?<truth>[OX]) (\z|[.,:]\s+|\s*(=>|[–—→])\s*|[ ]-[ ]|[ ]?(?=\(.{0,30}[가-힣])) ) (?<remark>.*)
         """, RegexOptions.IgnorePatternWhitespace)]
-    private static partial Regex LeadingLabels();
+    private static partial Regex TruthWithRemark();
 
-    // "② 또는 ③" and "A) gzip, C) lz4" name more than their first label.
-    [GeneratedRegex(@"([,~/과와및]|또는|\band|\bor) ?([①-⑩]|[A-J1-9]([.)번]|\z))")]
-    private static partial Regex MoreLabels();
+    [GeneratedRegex(@"\S (=>|[–—→-]) \S|\S \(.*\)|[\w)]\. \S|\A(\S+ ){6}")]
+    private static partial Regex Remark();
+
+    [GeneratedRegex(@"\A\s*([-*+•○□]|\(?\w[.):])\s")]
+    private static partial Regex Bullet();
 
     [GeneratedRegex(@"[=;{}:]|\w\(")]
     private static partial Regex CodeLine();

@@ -7,62 +7,148 @@ namespace KafkaQuiz.Exchange.Importing.Pasted;
 /// <summary>Reads an exam in running text: pasted from Hangul or Word, in Moodle's Aiken format, or in Markdown.</summary>
 internal sealed partial class PastedText
 {
-    private readonly List<PastedItem> items;
-    private readonly AnswerTable table;
-    private readonly TextFormat format;
-    private readonly bool isNumbered;
+    private const int MaxOtherStyles = 4;
+
+    private readonly string[] source;
+    private readonly List<PastedLine> lines;
+    private readonly List<AnswerTable> tables;
+    private readonly ILookup<int, AnswerTable> tablesByNumber;
+    private readonly bool hasFolds;
+    private readonly Reading reading;
 
     public PastedText(string text)
     {
-        var lines = PastedLine.ReadAll(text);
-        table = AnswerTable.Take(lines);
-        var splitter = new QuestionSplitter(lines);
-        items = splitter.Split();
-        isNumbered = splitter.IsNumbered;
-
-        // Only the structure shows Markdown: within a question, # and * may be a part of its code.
-        var structure = lines.Where(line => line.Kind is LineKind.Answer or LineKind.Choice).Concat(items.Select(item => item.First));
-        bool hasTitle = lines.Find(line => line.Kind != LineKind.Blank)?.Kind == LineKind.Heading;
-        format = hasTitle || structure.Any(line => MarkdownStart().IsMatch(line.Text)) ? TextFormat.Markdown : TextFormat.Plain;
+        source = text.Split('\n');
+        lines = PastedLine.ReadAll(text);
+        hasFolds = lines.Exists(line => line.IsFolded);
+        tables = AnswerTableFinder.Take(lines);
+        tablesByNumber = tables.SelectMany(table => table.Entries.Keys, (table, number) => (table, number))
+            .ToLookup(entry => entry.number, entry => entry.table);
+        reading = FindBestReading();
     }
 
     /// <summary>How many answers were found, which shows whether the text is an exam at all.</summary>
-    public int AnswerCount => items.Count == 0 ? 0 : table.Numbers.Count + items.Count(item => item.IsAnswered);
+    public int AnswerCount => Questions.Count == 0
+        ? 0
+        : tablesByNumber.Count + Questions.Count(question => question.Item.IsAnswered || question.Written.Answer.Length > 0);
 
     public bool HasMostlyChoiceQuestions =>
-        items.Count(item => item is { HasChoices: true, Answer: [var only] } && CellText.ParseLabels(only).Length > 0) * 2 > items.Count;
+        Questions.Count(question => question.Item is { HasChoices: true, Notes.Answers.Count: 1 } && question.RightCount > 0) * 2 > Questions.Count;
 
-    public bool HasQuestions => items.Exists(item => item.HasChoices) || (isNumbered && items.Count > 0);
+    public bool HasQuestions => Questions.Exists(question => question.Item.HasChoices) || (reading.IsNumbered && Questions.Count > 0);
 
-    public IEnumerable<SourceItem> Read(ImportOptions options)
+    /// <summary>How many characters of the text went into questions that have a key and a sound layout.</summary>
+    public long ExplainedLength => FindUsedLines(Questions.Where(question => question.IsComplete)).Sum(line => (long)source[line - 1].Length);
+
+    private List<PastedQuestion> Questions => reading.Questions;
+
+    public SourceFile Read(ImportOptions options)
     {
-        var passages = items.Select(item => item.Passage).OfType<PastedItem>().CountBy(passage => passage);
-        ImportLimits.CheckTextLength(passages.Sum(shared => shared.Value * shared.Key.Body.Sum(line => line.Length + 1L)));
-        var uses = items.CountBy(item => item.First.Number).ToDictionary();
-        AnswerTable.Entry? Listed(PastedItem item) => isNumbered ? table.Find(item.First.Number) : null;
-        bool IsAmbiguous(PastedItem item) => Listed(item) is { } entry && (entry.IsRepeated || uses[item.First.Number] > 1);
-
-        var questions = items.ConvertAll(item => new PastedQuestion(item, IsAmbiguous(item) ? null : Listed(item), format));
-        var convention = new AnswerConvention(questions.Select(question => question.Written), options);
-        var found = items.Zip(questions, (item, question) => new SourceItem(SourceItem.AtLine(item.First.Position), builder =>
-        {
-            builder.SourceKind = "text";
-            builder.Title = question.Written.Ask.TrimStart().Split('\n', 2)[0];
-            if (IsAmbiguous(item) && !item.IsAnswered)
-            {
-                throw new ImportException(
-                    $"{item.First.Number}번이 여러 번 나와 정답표에서 정답을 찾을 수 없습니다. 번호가 겹치지 않게 고치거나 나눠서 가져오세요.",
-                    $"The number {item.First.Number} is used more than once, so the answer table is ambiguous. Import each part alone.");
-            }
-
-            question.Build(builder, convention);
-        }));
-        return found.Concat(table.Numbers.Where(number => !uses.ContainsKey(number)).Select(MissingQuestion));
+        if (reading.IsNumbered)
+            ExamChecks.CheckNumbering(Questions);
+        ExamChecks.CheckOutliers(Questions);
+        var convention = new AnswerConvention(Questions.Select(question => question.Written), options);
+        var numbers = Questions.Select(question => question.Item.First.Number).ToHashSet();
+        var missing = tablesByNumber.Where(entry => !numbers.Contains(entry.Key)).Select(entry => MissingQuestion(entry.Key));
+        var unused = Enumerable.Range(1, source.Length).Except(FindUsedLines(Questions)).Select(line => (line, QuestionParts.None));
+        return new("text", Questions.Select(question => ToItem(question, convention)).Concat(missing)) { UnusedLines = Describe(unused) };
     }
+
+    private static IEnumerable<int> FindUsedLines(IEnumerable<PastedQuestion> questions) =>
+        questions.SelectMany(question => question.Uses).Where(use => use.Value != QuestionParts.None).Select(use => use.Key).Distinct();
 
     private static SourceItem MissingQuestion(int number) => new(new("정답표", "answer table"), _ => throw new ImportException(
         $"정답표에는 {number}번이 있는데 그 번호의 문제를 찾지 못했습니다.", $"The answer table has the number {number}, but no such question was found."));
 
+    private List<SourceLine> Describe(IEnumerable<(int Position, QuestionParts Parts)> uses) =>
+    [
+        .. from use in uses
+           let text = source[use.Position - 1]
+           where Folds.HasText(text) || (use.Parts != QuestionParts.None && !Layout().IsMatch(text))
+           select SourceLine.Create(use.Position, text, use.Parts),
+    ];
+
+    private SourceItem ToItem(PastedQuestion question, AnswerConvention convention)
+    {
+        var first = question.Item.First;
+        return new(SourceItem.AtLine(first.Position), Build) { Lines = Describe(question.Uses.Select(use => (use.Key, use.Value))) };
+
+        void Build(QuestionBuilder builder)
+        {
+            builder.SourceKind = "text";
+            builder.Title = question.Written.Ask.TrimStart().Split('\n', 2)[0];
+            if (reading.Ambiguous.Contains(question.Item) && !question.Item.IsAnswered)
+            {
+                throw new ImportException(
+                    $"{first.Number}번이 여러 번 나와 정답표에서 정답을 찾을 수 없습니다. 번호가 겹치지 않게 고치거나 나눠서 가져오세요.",
+                    $"The number {first.Number} is used more than once, so the answer table is ambiguous. Import each part alone.");
+            }
+
+            question.Build(builder, convention);
+        }
+    }
+
+    // Sections, questions and choices may all be numbered. Another style wins only if it gives more questions with choices and a key.
+    private Reading FindBestReading()
+    {
+        string? likely = QuestionSplitter.FindStyle(lines);
+        var best = ReadAs(likely);
+        if (best.Questions.Count > ImportLimits.MaxItems || (best.Score == best.Questions.Count && best.Score > 0))
+            return best;
+        var styles = lines.Where(line => line.Kind == LineKind.Numbered).CountBy(line => line.ExactStyle)
+            .OrderByDescending(style => style.Value).Take(MaxOtherStyles).Select(style => (string?)style.Key);
+        foreach (string? style in styles.Append(null).Where(style => style != likely))
+        {
+            if (ReadAs(style) is var other && other.Score > best.Score)
+                best = other;
+        }
+
+        return best;
+    }
+
+    private Reading ReadAs(string? style)
+    {
+        var items = new QuestionSplitter(lines, style).Split();
+        var passages = items.Select(item => item.Passage).OfType<PastedItem>().CountBy(passage => passage);
+        ImportLimits.CheckTextLength(passages.Sum(shared => shared.Value * shared.Key.Body.Sum(line => line.Value.Length + 1L)));
+
+        // Only the structure shows Markdown: within a question, # and * may be a part of its code.
+        var structure = lines.Where(line => line.Kind is LineKind.Answer or LineKind.Choice).Concat(items.Select(item => item.First));
+        bool hasTitle = lines.Find(line => line.Kind != LineKind.Blank)?.Kind == LineKind.Heading;
+        var format = hasTitle || hasFolds || structure.Any(line => MarkdownStart().IsMatch(line.Text)) ? TextFormat.Markdown : TextFormat.Plain;
+
+        var tableOf = items.ToDictionary(item => item, item => style is null ? null : FindTable(item));
+        var ambiguous = items.Where(item => tableOf[item] is not null).GroupBy(item => (tableOf[item], item.First.Number))
+            .Where(sameEntry => sameEntry.Count() > 1).SelectMany(sameEntry => sameEntry).ToHashSet();
+        var questions = items.ConvertAll(item =>
+        {
+            var table = ambiguous.Contains(item) ? null : tableOf[item];
+            return new PastedQuestion(item, table?.Entries[item.First.Number], format, table is { IsMarkdown: true });
+        });
+        return new(questions, style is not null, ambiguous);
+    }
+
+    // Each section may count from 1 and have its own table, so a question's table is the first one below it.
+    private AnswerTable? FindTable(PastedItem item)
+    {
+        var candidates = tablesByNumber[item.First.Number];
+        return candidates.FirstOrDefault(table => table.Start > item.First.Position) ?? candidates.LastOrDefault();
+    }
+
     [GeneratedRegex(@"\A\s*(#{1,6} |> |- |([0-9]+\. )?\*\*)")]
     private static partial Regex MarkdownStart();
+
+    // Empty lines, rules and the tags of folds.
+    [GeneratedRegex(@"\A(?>\s*)([-_*=─]{3,}|(</?[a-z]+[^<>]{0,100}>\s*)+)?\s*\z")]
+    private static partial Regex Layout();
+
+    /// <summary>The questions that result from one style of numbering.</summary>
+    /// <param name="Questions">In the order of the text.</param>
+    /// <param name="IsNumbered">False if each question begins after the answer of the previous one.</param>
+    /// <param name="Ambiguous">The questions that share their entry of an answer table with another.</param>
+    private sealed record Reading(List<PastedQuestion> Questions, bool IsNumbered, HashSet<PastedItem> Ambiguous)
+    {
+        public int Score { get; } = Questions.Count(question =>
+            question is { IsComplete: true, Written.Choices.Count: > 0 } && (IsNumbered || question.Item.First.Kind != LineKind.Numbered));
+    }
 }

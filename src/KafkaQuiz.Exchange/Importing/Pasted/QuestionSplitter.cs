@@ -1,13 +1,14 @@
 namespace KafkaQuiz.Exchange.Importing.Pasted;
 
 /// <summary>Splits the lines of an exam into questions: at their numbers or, as in Aiken, after each answer.</summary>
-internal sealed class QuestionSplitter(List<PastedLine> lines)
+/// <param name="lines">All lines but those of answer tables.</param>
+/// <param name="style">How the questions are numbered, as a line's style or exact style; null if they are not.</param>
+internal sealed class QuestionSplitter(List<PastedLine> lines, string? style)
 {
     private const int MaxLinesBelowTitle = 8;
 
     private readonly List<PastedItem> items = [];
-    private readonly List<string> leftOut = [];
-    private readonly string? style = FindStyle(lines);
+    private readonly List<PastedLine> leftOut = [];
     private PastedItem? current;
     private PastedItem? passage;
     private ExamSection section = ExamSection.None;
@@ -16,7 +17,9 @@ internal sealed class QuestionSplitter(List<PastedLine> lines)
     // The last item of a list within the current question that is numbered in the same style as the questions.
     private PastedLine? innerItem;
 
-    public bool IsNumbered => style is not null;
+    private bool IsNumbered => style is not null;
+
+    private bool IsNamed => style?.StartsWith(PastedLine.Named, StringComparison.Ordinal) == true;
 
     /// <summary>Stops one item past the limit.</summary>
     public List<PastedItem> Split()
@@ -30,7 +33,7 @@ internal sealed class QuestionSplitter(List<PastedLine> lines)
             else if (IsTitle(index))
                 (current, section) = (null, ExamSection.Read(line.Text));
             else if (IsNumbered && line.IsFooter)
-                (items.LastOrDefault()?.LeftOut ?? leftOut).Add(line.Text);
+                (items.LastOrDefault()?.LeftOut ?? leftOut).Add(line);
             else if (FindSection(index) is { } next)
                 StartSection(next, line);
             else if (IsNumbered ? StartsNumbered(line, followsBlank) : StartsUnnumbered(line, followsBlank))
@@ -43,10 +46,10 @@ internal sealed class QuestionSplitter(List<PastedLine> lines)
         return items;
     }
 
-    /// <summary>How the questions are numbered; null if they are not.</summary>
-    private static string? FindStyle(List<PastedLine> lines)
+    /// <summary>How the questions are most likely numbered; null if they are not.</summary>
+    public static string? FindStyle(List<PastedLine> lines)
     {
-        int answers = lines.Count(line => line.Kind == LineKind.Answer);
+        int answers = lines.Count(line => line is { Kind: LineKind.Answer, IsSentence: false } && !(line.IsFolded && line.Value.Length == 0));
         if (lines.Count(line => line.Style == PastedLine.Named) * 2 > answers)
             return PastedLine.Named;
 
@@ -65,13 +68,19 @@ internal sealed class QuestionSplitter(List<PastedLine> lines)
     private static bool CountsAcrossAnswers(List<PastedLine> lines) =>
         lines.SkipWhile(line => line.Kind != LineKind.Answer).FirstOrDefault(line => line.Kind == LineKind.Numbered)?.Number > 1;
 
+    private bool HasStyle(PastedLine line) => line.Style == style || line.ExactStyle == style;
+
     // A Markdown heading directly above a question is the title of the quiz or of a section.
     private bool IsTitle(int index)
     {
-        if (lines[index].Kind != LineKind.Heading || current is { IsAnswered: false, HasChoices: false })
+        var line = lines[index];
+        bool isHeading = line.Kind == LineKind.Heading || (IsNumbered && line is { Kind: LineKind.Numbered, IsHeading: true } && !HasStyle(line));
+        if (!isHeading || current is { IsAnswered: false, HasChoices: false, Body: not [.., { Kind: LineKind.Blank }] })
             return false;
-        var next = lines.Skip(index + 1).FirstOrDefault(line => line.Kind != LineKind.Blank);
-        return next is null || next.Kind == LineKind.Heading || next.Style == style;
+        var next = lines.Skip(index + 1).FirstOrDefault(other => other.Kind != LineKind.Blank);
+        if (current is { IsAnswered: false, HasChoices: false })
+            return next is not null && IsNamed && HasStyle(next);
+        return next is null || next.Kind == LineKind.Heading || HasStyle(next);
     }
 
     /// <summary>The section of which a line is the title; null if the line may be a part of the current question.</summary>
@@ -92,7 +101,7 @@ internal sealed class QuestionSplitter(List<PastedLine> lines)
 
         var below = lines.Skip(index + 1).Take(MaxLinesBelowTitle).Where(other => other.Kind != LineKind.Blank).ToList();
         int distance = below.FindIndex(other => other.Kind != LineKind.Text);
-        if (distance < 0 || (below[distance].Kind != LineKind.Passage && below[distance].Style != style))
+        if (distance < 0 || (below[distance].Kind != LineKind.Passage && !HasStyle(below[distance])))
             return null;
         if (title.NamesKind)
             return distance == 0 || title.IsNumbered || current.HasChoices || current.IsAnswered ? title : null;
@@ -109,15 +118,17 @@ internal sealed class QuestionSplitter(List<PastedLine> lines)
     {
         section = next;
         current = null;
-        leftOut.Add(title.Text);
+        leftOut.Add(title);
     }
 
     private bool StartsNumbered(PastedLine line, bool followsBlank)
     {
-        if (line.Kind != LineKind.Numbered || line.Style != style)
+        if (line.Kind != LineKind.Numbered || !HasStyle(line))
             return false;
-        if (current is null || style == PastedLine.Named)
+        if (current is null || IsNamed)
             return true;
+        if (line.IsFolded && !line.Asks)
+            return false;
         if (current == passage)
             return line.Number == passage.First.Number;
         if (line.Indentation > current.First.Indentation + 1)
@@ -142,7 +153,7 @@ internal sealed class QuestionSplitter(List<PastedLine> lines)
             return false;
         if (current is null)
             return true;
-        if (line.Kind is LineKind.Choice or LineKind.Code)
+        if (line.Kind is LineKind.Choice or LineKind.Code || (line.IsFolded && !line.Asks))
             return false;
         if (!current.IsAnswered)
             return current.HasChoices && followsBlank && (line.Kind == LineKind.Heading || line.Asks);
@@ -165,12 +176,12 @@ internal sealed class QuestionSplitter(List<PastedLine> lines)
     private void Continue(PastedLine line)
     {
         hasSeenQuestion |= line.Kind is LineKind.Answer or LineKind.Choice;
-        if (line.Style == style)
+        if (HasStyle(line) && !line.IsFolded)
             innerItem = line;
         else if (line.Kind is LineKind.Answer or LineKind.Choice)
             innerItem = null;
         if (current is null)
-            leftOut.Add(line.Text);
+            leftOut.Add(line);
         else
             current.Add(line);
     }

@@ -44,11 +44,17 @@ internal sealed partial class QtiItemReader(XElement item, QuestionBuilder build
             builder.Lose("오디오와 동영상은 가져오지 않습니다.", "Audio and video are left out.");
         if (item.Below("varsubstring").Any())
             builder.Lose("답의 일부만 일치해도 인정하는 규칙은 가져오지 않습니다.", "Rules that match a part of the answer are left out.");
+        if (HasLanguageVariants())
+            builder.LoseLanguages();
         if (rules.HasPenalty)
             builder.LosePartialCredit();
     }
 
     private static bool IsResponse(XElement element) => element.Name.LocalName is "response_lid" or "response_str" or "response_num";
+
+    private bool HasLanguageVariants() =>
+        item.Descendants().Select(element => element.Attribute(XNamespace.Xml + "lang")?.Value).OfType<string>().Distinct().Count() > 1
+        || item.Below("altmaterial").Any(alternative => alternative.Attribute(XNamespace.Xml + "lang") is not null);
 
     // In a Canvas question group, the group's points replace those of its questions.
     private string FindPoints()
@@ -138,6 +144,8 @@ internal sealed partial class QtiItemReader(XElement item, QuestionBuilder build
     {
         if (responses[0].Child("render_choice").AttributeText("shuffle") != "Yes")
             builder.Tree["shuffle"] = false;
+        else if (responses[0].Below("response_label").Any(label => label.AttributeText("rshuffle") == "No"))
+            builder.Lose("일부 선택지의 위치만 고정할 수는 없습니다.", "A single choice cannot keep its position while the others are shuffled.");
     }
 
     private void BuildTrueFalse(List<WeightedAnswer> options)
@@ -260,6 +268,8 @@ internal sealed partial class QtiItemReader(XElement item, QuestionBuilder build
     {
         var labels = response.Below("response_label").ToList();
         var options = Options(response);
+        if (hasMenus && response.Child("render_choice").AttributeText("shuffle") != "Yes")
+            builder.LoseOptionOrder();
         if (hasMenus || labels.Any(label => label.AttributeText("answer_type") is "dropdown" or "wordbank"))
             return builder.MenuBlank([.. options.Select(option => option with { Percent = option.Percent > 0 ? 100 : 0 })]);
 

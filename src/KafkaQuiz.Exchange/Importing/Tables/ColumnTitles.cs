@@ -13,7 +13,7 @@ internal static partial class ColumnTitles
     [
         (ColumnRole.Question, "문제내용 문항내용 문제 질문 발문 문항 QUESTIONTEXT QUESTION PROMPT STEM"),
         (ColumnRole.Answer, "정답 정답번호 정답인덱스 답 모범답안 CORRECTANSWER CORRECTANSWERS CORRECTRESPONSE CORRECTOPTION ANSWER ANSWERKEY "
-            + "ANSWERINDEX CORRECTINDEX CORRECTANSWERINDEX CORRECT KEY"),
+            + "ANSWERINDEX CORRECTINDEX CORRECTANSWERINDEX RIGHTANSWER CORRECT KEY"),
         (ColumnRole.Explanation, "해설 풀이 설명 OVERALLEXPLANATION EXPLANATION FEEDBACK"),
         (ColumnRole.Points, "배점 점수 POINTS POINT MARKS SCORE"),
         (ColumnRole.Source, "출처 SOURCE"),
@@ -32,7 +32,9 @@ internal static partial class ColumnTitles
                 roles[column] = role;
         }
 
-        return roles;
+        // Beside numbered choices, a column of wrong answers is a note.
+        bool hasChoices = roles.Contains(ColumnRole.Choice) || roles.Contains(ColumnRole.Choices);
+        return hasChoices ? [.. roles.Select(role => role == ColumnRole.Distractor ? ColumnRole.Ignore : role)] : roles;
     }
 
     /// <summary>The number of the choice that a column holds or gives feedback for; null if its header has none.</summary>
@@ -66,6 +68,8 @@ internal static partial class ColumnTitles
     {
         if (Numbered().Match(name) is { Success: true } numbered)
             return numbered.Groups["feedback"].Success ? ColumnRole.Feedback : ColumnRole.Choice;
+        if (Distractor().IsMatch(name))
+            return ColumnRole.Distractor;
         bool isPassage = name is "지문" or "제시문" or "예문" or "보기" or "코드" or "PASSAGE" or "CONTEXT" or "SCENARIO" or "CODE" or "CODESNIPPET";
         return isPassage ? ColumnRole.Passage : ColumnRole.Ignore;
     }
@@ -74,12 +78,20 @@ internal static partial class ColumnTitles
     private static string Normalize(string title)
     {
         string written = title.Length > MaxLength ? "" : CellText.ToHalfWidth(title).ToUpperInvariant();
+        written = RangeOfLabels().Replace(written, "");
         string whole = Punctuation().Replace(written, "");
         return Numbered().IsMatch(whole) ? whole : Punctuation().Replace(Remark().Replace(written, ""), "");
     }
 
     [GeneratedRegex(@"\([^()]+\)|\s[-–]\s.*", RegexOptions.Singleline)]
     private static partial Regex Remark();
+
+    // Without its dash, "Answer (1-4)" would be the 14th choice.
+    [GeneratedRegex(@"\([0-9A①] ?[-–~.]{1,2} ?[0-9B-J②-⑩]\)|(?<=\s)[01A①][-–~][2-9B-J②-⑩]\z")]
+    private static partial Regex RangeOfLabels();
+
+    [GeneratedRegex("^(오답(보기|선택지)?|(INCORRECT|WRONG)(ANSWER|OPTION|CHOICE)?|DISTRACTOR)([0-9]{1,2}|[A-J])?$")]
+    private static partial Regex Distractor();
 
     [GeneratedRegex(@"[\s_.*()<>-]")]
     private static partial Regex Punctuation();

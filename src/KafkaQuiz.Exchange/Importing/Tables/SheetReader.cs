@@ -10,6 +10,7 @@ internal sealed partial class SheetReader(Sheet sheet, TableColumns columns, Imp
 {
     private readonly ChoiceColumn[] choiceColumns = columns.FindChoices();
     private readonly int[] passageColumns = columns.FindAll(ColumnRole.Passage);
+    private readonly int[] distractorColumns = columns.FindAll(ColumnRole.Distractor);
     private readonly int[] usedColumns = [.. Enumerable.Range(0, columns.Roles.Length).Except(columns.FindAll(ColumnRole.Ignore))];
     private readonly bool isGame = columns.Titles.Any(ColumnTitles.IsTimer);
 
@@ -22,11 +23,15 @@ internal sealed partial class SheetReader(Sheet sheet, TableColumns columns, Imp
            select column,
     ];
 
-    public IEnumerable<SourceItem> Read()
+    /// <param name="unused">Takes the rows that are neither the header nor a question.</param>
+    public IEnumerable<SourceItem> Read(List<SourceLine> unused)
     {
+        var below = sheet.Rows.Skip(columns.HeaderIndex + 1).ToLookup(columns.IsRepeatedBy);
+        foreach (var row in sheet.Rows.Take(columns.HeaderIndex).Concat(below[true]))
+            unused.Add(SourceLine.Create(row.Number, string.Join(" | ", row.Cells.Where(IsShown)), QuestionParts.None));
+
         // Templates number their empty rows in advance.
-        var rows = sheet.Rows.Skip(columns.HeaderIndex + 1)
-            .Where(row => usedColumns.Concat(UnknownColumns).Any(column => row[column].Length > 0)).ToList();
+        var rows = below[false].Where(row => usedColumns.Concat(UnknownColumns).Any(column => row[column].Length > 0)).ToList();
         FillMergedCells(rows);
         ImportLimits.CheckTextLength(rows.SelectMany(row => row.Cells).Sum(cell => (long)cell.Length));
         var questions = rows.ConvertAll(ReadRow);
@@ -44,8 +49,38 @@ internal sealed partial class SheetReader(Sheet sheet, TableColumns columns, Imp
                 builder.Tree["source"] = source;
             ReportUnknownColumns(builder, row);
             ReportChanges(builder, row, question);
-        }));
+            if (MayHaveUnknownChoices(row, question))
+                builder.Doubt(Doubts.ChoicesInUnknownColumns);
+        })
+        { Lines = Describe(row) });
     }
+
+    private static bool IsShown(string cell) => cell.Length > 0 && cell != WorkbookFile.DateCell;
+
+    private static QuestionParts ToParts(ColumnRole role) => role switch
+    {
+        ColumnRole.Question or ColumnRole.Passage => QuestionParts.Stem,
+        ColumnRole.Choice or ColumnRole.Choices or ColumnRole.Distractor => QuestionParts.Choice,
+        ColumnRole.Answer => QuestionParts.Key,
+        ColumnRole.Explanation or ColumnRole.Feedback => QuestionParts.Explanation,
+        ColumnRole.Points or ColumnRole.Kind or ColumnRole.Source => QuestionParts.Setting,
+        _ => QuestionParts.None,
+    };
+
+    private List<SourceLine> Describe(SheetRow row) =>
+    [
+        .. from column in Enumerable.Range(0, row.Cells.Length)
+           where IsShown(row[column])
+           let title = QuestionBuilder.Shorten(columns.Titles.ElementAtOrDefault(column) ?? "")
+           let text = IsShown(title) ? $"{title}: {row[column]}" : row[column]
+           select SourceLine.Create(row.Number, text, ToParts(columns.Roles.ElementAtOrDefault(column))),
+    ];
+
+    private int CountUnknownCells(SheetRow row) =>
+        UnknownColumns.Count(column => row[column].Length > 0 && !ColumnTitles.IsMetadata(columns.Titles[column]));
+
+    private bool MayHaveUnknownChoices(SheetRow row, WrittenQuestion question) =>
+        choiceColumns.Length == 0 && WrittenKeys.IsTypedByDefault(question) && CountUnknownCells(row) > 1;
 
     private LocalizedText Locate(SheetRow row) =>
         new LocalizedText($"{sheet.Name} {row.Number}행", $"{sheet.Name} row {row.Number}").Select(text => text.Trim());
@@ -95,6 +130,10 @@ internal sealed partial class SheetReader(Sheet sheet, TableColumns columns, Imp
         var choices = choiceColumns.Where(choice => row[choice.Column].Length > 0)
             .Select(choice => new WrittenChoice(choice.Number, row[choice.Column], row[choice.FeedbackColumn])).ToList();
 
+        var distractors = distractorColumns.Select(column => row[column]).Where(cell => cell.Length > 0).ToList();
+        if (distractors.Count > 0)
+            choices = [.. distractors.Prepend(row[columns[ColumnRole.Answer]]).Select((text, index) => new WrittenChoice(index + 1, text))];
+
         // Exams that were typed for paper keep ① to ⑤ in one cell: in a column of their own, or after the question.
         if (choices.Count == 0 && kind is not (QuestionKind.Essay or QuestionKind.ShortText))
         {
@@ -112,6 +151,7 @@ internal sealed partial class SheetReader(Sheet sheet, TableColumns columns, Imp
         return new(text, choices, choices.Count == 0 ? ReadTypedAnswer(row, answer) : answer)
         {
             Kind = kind,
+            IsKeyFirst = distractors.Count > 0,
             Explanation = row[columns[ColumnRole.Explanation]],
             Points = StoredNumber(row, ColumnRole.Points) ?? row[columns[ColumnRole.Points]],
         };
@@ -159,8 +199,7 @@ internal sealed partial class SheetReader(Sheet sheet, TableColumns columns, Imp
             return;
         if (question.Ask.ToUpperInvariant() is "합계" or "총점" or "계" or "TOTAL" or "SUM")
             throw new ImportException("문제가 아니라 합계 행입니다.", "This row is a total, not a question.");
-        int unknown = UnknownColumns.Count(column => row[column].Length > 0 && !ColumnTitles.IsMetadata(columns.Titles[column]));
-        if (WrittenKeys.MayLackChoices(question) && (unknown > 1 || row[columns[ColumnRole.Choices]].Length > 0))
+        if (WrittenKeys.MayLackChoices(question) && (CountUnknownCells(row) > 1 || row[columns[ColumnRole.Choices]].Length > 0))
             throw WrittenKeys.NoChoices(question.Answer);
 
         string? stored = StoredNumber(row, ColumnRole.Answer);

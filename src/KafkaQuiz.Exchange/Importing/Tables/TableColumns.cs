@@ -35,6 +35,19 @@ internal sealed record TableColumns(int HeaderIndex, string[] Titles, ColumnRole
             ?? new(-1, [], []);
     }
 
+    /// <summary>Whether a row further down is the header of another table: all its cells are known headers.</summary>
+    public static bool IsHeader(SheetRow row)
+    {
+        var header = new TableColumns(0, row.Cells, ColumnTitles.FindRoles(row.Cells));
+        var unknown = header.FindAll(ColumnRole.Ignore).Select(column => row[column]).Where(title => title.Length > 0);
+        return header.Has(ColumnRole.Question) && header.Has(ColumnRole.Answer)
+            && unknown.All(title => ColumnTitles.IsIrrelevant(title) || ColumnTitles.IsMetadata(title));
+    }
+
+    /// <summary>Whether a row repeats this header, as it does at the top of each printed page.</summary>
+    public bool IsRepeatedBy(SheetRow row) =>
+        HeaderIndex >= 0 && Titles.Index().All(title => row[title.Index].Equals(title.Item, StringComparison.OrdinalIgnoreCase));
+
     public bool Has(ColumnRole role) => this[role] >= 0;
 
     public int[] FindAll(ColumnRole role) => [.. Enumerable.Range(0, Roles.Length).Where(column => Roles[column] == role)];
@@ -58,8 +71,10 @@ internal sealed record TableColumns(int HeaderIndex, string[] Titles, ColumnRole
     /// <summary>Why no question can be read with these roles; null if they will do.</summary>
     public ImportException? FindProblem()
     {
-        var single = Roles.Where(role => role is not (ColumnRole.Ignore or ColumnRole.Passage or ColumnRole.Choice or ColumnRole.Feedback));
-        if (single.CountBy(role => role).Any(role => role.Value > 1))
+        if (Has(ColumnRole.Distractor) && (Has(ColumnRole.Choice) || Has(ColumnRole.Choices)))
+            return new("선택지 열과 오답 열은 함께 지정할 수 없습니다.", "A sheet has either columns of choices or columns of wrong answers.");
+        var single = Roles.Except([ColumnRole.Ignore, ColumnRole.Passage, ColumnRole.Choice, ColumnRole.Feedback, ColumnRole.Distractor]);
+        if (single.Any(role => FindAll(role).Length > 1))
             return new("지문, 선택지, 선택지 해설 외에는 열을 하나씩만 지정할 수 있습니다.", "Only passages, choices and their feedback can have several columns.");
         if (IsComplete)
             return null;

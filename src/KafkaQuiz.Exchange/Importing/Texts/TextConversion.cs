@@ -61,6 +61,8 @@ internal static partial class TextConversion
             ? source.Text
             : EmbeddedImage().Replace(source.Text, image => builder.EmbedFile(image.Groups["data"].Value));
         HtmlFragment.CheckLength(text);
+        if (LanguageVariant().Count(text) > 1)
+            builder.LoseLanguages();
 
         // Word copies a line break within a paragraph as a vertical tab.
         text = PlainText.Trim(text.ReplaceLineEndings("\n").Replace('\v', '\n'));
@@ -123,6 +125,10 @@ internal static partial class TextConversion
 
     [GeneratedRegex(@"(?<=src=[""']|\]\()data:image/[a-z+]+;base64,(?<data>[A-Za-z0-9+/=\s]+)")]
     private static partial Regex EmbeddedImage();
+
+    // Moodle's multi-language filters.
+    [GeneratedRegex(@"class=[""']?multilang\b|\{mlang [a-z_, ]+\}|<lang lang=")]
+    private static partial Regex LanguageVariant();
 
     // Line breaks within a tag, and those that only lay out the tags of a list or table, are not shown.
     [GeneratedRegex(@"<[a-z]+\s+[\w-]+=[^<>]*>|\n[ \t]*(?![ \t]|</?(li|ul|ol|table|t[rdh]|tbody|thead|p|div)\b)", RegexOptions.IgnoreCase)]

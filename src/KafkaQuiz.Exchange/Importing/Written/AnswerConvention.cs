@@ -48,7 +48,7 @@ internal sealed class AnswerConvention
             : throw new ImportException($"정답에 해당하는 선택지가 없습니다: '{written}'", $"No choice matches the answer '{written}'.");
     }
 
-    /// <summary>Whether the answer is taken as the number of a choice. A reading that the author may not expect is named.</summary>
+    /// <summary>Whether the answer is taken as the number of a choice. If the other reading gives another key, it is doubtful.</summary>
     private bool ReadsAsNumber(QuestionBuilder builder, WrittenQuestion question, AnswerReadings answer)
     {
         if (answer.ByNumber.Length == 0)
@@ -76,8 +76,7 @@ internal sealed class AnswerConvention
                 $"The answer '{question.Answer}' may be a choice's number or its text. Specify how to read the answers.");
         }
 
-        var (ko, en) = detected == AnswerColumn.Number ? ("번호", "number") : ("내용", "text");
-        builder.Lose($"다른 행과 마찬가지로 정답을 선택지의 {ko} 기준으로 읽었습니다.", $"The answer was read as a choice's {en}, as in the other rows.");
+        builder.Doubt(Doubts.NumberOrText(question.Answer, isByNumber: detected == AnswerColumn.Number));
         return detected == AnswerColumn.Number;
     }
 }

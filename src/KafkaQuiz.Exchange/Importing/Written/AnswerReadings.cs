@@ -47,8 +47,11 @@ internal sealed class AnswerReadings
     {
         if (value is not null)
             return Find(choice => CellText.ParseNumber(choice.Text) == value);
-        if (CellText.SplitLabel(answer) is var (label, text) && Find(choice => choice.Number == label && choice.Text == text) is [var only])
+        if (CellText.SplitLabel(answer) is var (label, text)
+            && Find(choice => choice.Number == label && (choice.Text == text || $"({choice.Text})" == text)) is [var only])
+        {
             return [only];
+        }
 
         // The answer "1,3" may be the choice "1, 3".
         if (labels.Length > 1 && Find(choice => CellText.ParseLabels(choice.Text).SequenceEqual(labels)) is [var listing])

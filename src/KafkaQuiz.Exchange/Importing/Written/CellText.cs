@@ -38,8 +38,12 @@ internal static partial class CellText
     {
         if (JoinedLetters().IsMatch(text))
             return [.. text.Select(letter => letter - 'A' + 1)];
-        var list = text.Length > MaxLabelsLength ? Match.Empty : LabelList().Match(ToHalfWidth(text));
-        return [.. list.Groups["label"].Captures.Select(label => ParseLabel(label.Value)).Distinct().Order()];
+        string written = text.Length > MaxLabelsLength ? "" : ToHalfWidth(text);
+        var labels = LabelList().Match(written).Groups["label"].Captures.Select(label => label.Value).ToList();
+
+        // In "② a, c", "2번 (3)" and "B. A", what follows the first label is its choice's text.
+        bool isMixed = labels.DistinctBy(label => char.GetUnicodeCategory(label[0])).Count() > 1;
+        return isMixed || (labels.Count > 1 && LabelBeforeText().IsMatch(written)) ? [] : [.. labels.Select(ParseLabel).Distinct().Order()];
     }
 
     /// <summary>Splits <c>② leader</c> into its label and its text; null if the text does not begin with a label.</summary>
@@ -50,6 +54,8 @@ internal static partial class CellText
     /// <summary>The text with the circled digits of symbol fonts, which Hangul documents often have, as ① to ⑩.</summary>
     public static string UnifyCircled(string text) =>
         text.AsSpan().ContainsAnyInRange('❶', '➓') ? string.Concat(text.Select(UnifyCircled)) : text;
+
+    public static bool IsFilledCircle(char letter) => letter is (>= '❶' and <= '❿') or (>= '➊' and <= '➓');
 
     private static char UnifyCircled(char letter) => letter is >= '❶' and <= '➓' ? (char)('①' + ((letter - '❶') % 10)) : letter;
 
@@ -64,6 +70,9 @@ internal static partial class CellText
 
     [GeneratedRegex(@"\A\(?" + Label + @"([).번]\s*|\s+|(?<=[①-⑩]))(?<text>.+)\z", RegexOptions.Singleline)]
     private static partial Regex LabelAndText();
+
+    [GeneratedRegex(@"\A[^(]+\(|\A\s*\(?\w[.)번]\s+(?!and\b)[^과와및,;/·&].*(?<![.)번])\z")]
+    private static partial Regex LabelBeforeText();
 
     [GeneratedRegex(@"\A(?=..)A?B?C?D?E?F?\z")]
     private static partial Regex JoinedLetters();

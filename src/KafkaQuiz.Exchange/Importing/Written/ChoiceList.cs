@@ -15,7 +15,7 @@ internal sealed partial record ChoiceList(string Before, char FirstLabel, List<W
     private static readonly string[] alphabets = ["①②③④⑤⑥⑦⑧⑨⑩", "ABCDEFGHIJ", "abcdefghij", "123456789", HangulLabels];
 
     /// <summary>Whether a label is missing, repeated or out of order, so that one choice has swallowed another.</summary>
-    public bool IsBroken { get; private init; }
+    public bool IsBroken { get; init; }
 
     public bool HasLetters => FirstLabel is 'A' or 'a';
 
@@ -81,7 +81,8 @@ internal sealed partial record ChoiceList(string Before, char FirstLabel, List<W
         foreach (var (index, label) in run.Index())
         {
             int end = index + 1 < run.Count ? run[index + 1].Index : text.Length;
-            list.Choices.Add(new(index + 1, text[(label.Index + label.Length)..end].Trim()));
+            string boldStart = label.Groups["openBold"].Success ? "**" : "";
+            list.Choices.Add(new(index + 1, boldStart + text[(label.Index + label.Length)..end].Trim()));
             if (label.Groups["marked"].Success)
                 list.Marked.Add(index + 1);
         }
@@ -94,7 +95,7 @@ internal sealed partial record ChoiceList(string Before, char FirstLabel, List<W
         ( (?<bold>\*\*) | (?<marked>\*) )?
         ( (?<label>[①-⑩]) (?<reference>(?=[과와번만]\s|,))?
         | \(? (?<label>[A-Ja-j1-9가나다라마바사아자차]) [.)] (?=[\s*가-힣]) )
-        (?(bold)\*\*)
+        (?(bold)(\*\*|(?<openBold>)))
         """, RegexOptions.Multiline | RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex Label();
 }

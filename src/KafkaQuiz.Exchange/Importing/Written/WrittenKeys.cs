@@ -12,18 +12,23 @@ internal static partial class WrittenKeys
     public static void Build(QuestionBuilder builder, WrittenQuestion question, AnswerConvention convention)
     {
         builder.Ask(question.ToSource(question.Ask));
+        WrittenChecks.CheckStem(builder, question);
+        if (question.Choices.Count == 0 && !AsksForEssay().IsMatch(question.Ask))
+            WrittenChecks.CheckAnswerWithoutChoices(builder, question);
         if (question.Kind == QuestionKind.Essay || LooksLikeEssay(question))
             BuildEssay(builder, question);
         else if (question.Answer.Length == 0)
             throw new ImportException("정답이 적혀 있지 않습니다.", "No answer is given.");
         else if (question.Choices.Count > 0)
-            BuildChoices(builder, question, convention.FindRightChoices(builder, question));
+            BuildChoices(builder, question, question.IsKeyFirst ? [0] : convention.FindRightChoices(builder, question));
         else
             BuildTyped(builder, question);
 
-        builder.Explain(question.ToSource(question.Explanation));
+        builder.Explain(new(question.Explanation, question.IsExplanationMarkdown ? TextFormat.Markdown : question.Format));
         string points = CellText.ToHalfWidth(question.Points).TrimEnd('점');
         builder.Points(DecimalComma().IsMatch(points) ? points.Replace(',', '.') : points);
+        if (question.IsKeyFirst && ChoiceReferences.FindLabels(builder.Finish()) != ChoiceLabels.None)
+            builder.Doubt(Doubts.KeyComesFirst);
         bool hasGaps = question.Choices.Index().Any(choice => choice.Item.Number != choice.Index + 1);
         if (hasGaps && ChoiceReferences.FindLabels(builder.Finish()) != ChoiceLabels.None)
         {
@@ -36,6 +41,11 @@ internal static partial class WrittenKeys
     /// <summary>Whether a question without choices has an answer that could name one.</summary>
     public static bool MayLackChoices(WrittenQuestion question) =>
         question is { Choices.Count: 0, Kind: null } && CellText.ParseLabels(question.Answer) is [.., <= 5];
+
+    /// <summary>Whether a question becomes a short answer or a number only because nothing else fits.</summary>
+    public static bool IsTypedByDefault(WrittenQuestion question) =>
+        question is { Choices.Count: 0, Kind: null } && !AsksForEssay().IsMatch(question.Ask)
+        && ParseTruth(question.Answer, isStatement: false) is null;
 
     public static ImportException NoChoices(string answer) => new(
         $"정답 '{answer}'에 해당하는 선택지를 찾지 못했습니다. 선택지 열을 지정하거나 선택지 앞에 ①, A. 같은 기호를 붙이세요. 단답형이라면 유형을 적어 주세요.",
@@ -67,6 +77,8 @@ internal static partial class WrittenKeys
         else
             builder.MultipleChoice([.. answers], allOrNothing: true);
 
+        WrittenChecks.CheckCount(builder, question, right.Length);
+
         // "3, 1, 2" is more likely an order than a set.
         if (right.Length > 2 && right.Length == question.Choices.Count && AsksForOrder().IsMatch(question.Ask))
         {
@@ -77,7 +89,8 @@ internal static partial class WrittenKeys
         }
 
         // An exam from paper refers to its choices by number, in other choices and in its explanations.
-        builder.Tree["shuffle"] = false;
+        if (!question.IsKeyFirst)
+            builder.Tree["shuffle"] = false;
     }
 
     private static void BuildTyped(QuestionBuilder builder, WrittenQuestion question)
@@ -123,7 +136,7 @@ internal static partial class WrittenKeys
         builder.ShortText([.. accepted], caseMatters: false, wildcards: false);
     }
 
-    private static bool? ParseTruth(string answer, bool isStatement) => CellText.ToHalfWidth(answer).ToUpperInvariant() switch
+    public static bool? ParseTruth(string answer, bool isStatement) => CellText.ToHalfWidth(answer).ToUpperInvariant() switch
     {
         "O" or "○" or "◯" or "⭕" or "T" or "TRUE" or "참" or "맞다" or "맞음" => true,
         "X" or "×" or "✕" or "❌" or "F" or "FALSE" or "거짓" or "틀리다" or "틀림" => false,

@@ -16,6 +16,12 @@ internal sealed record WrittenQuestion(string Ask, IReadOnlyList<WrittenChoice> 
 
     public string Explanation { get; init; } = "";
 
+    /// <summary>An answer list may be in Markdown although its questions are not.</summary>
+    public bool IsExplanationMarkdown { get; init; }
+
+    /// <summary>Whether the source lists the right choice first and the wrong ones after it, so that they must be shuffled.</summary>
+    public bool IsKeyFirst { get; init; }
+
     public string Points { get; init; } = "";
 
     /// <summary>Whether the source leaves no doubt that an answer such as 2 or B is a choice's label.</summary>

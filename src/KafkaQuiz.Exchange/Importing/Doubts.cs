@@ -1,0 +1,100 @@
+using KafkaQuiz.Content;
+
+namespace KafkaQuiz.Exchange.Importing;
+
+/// <summary>Every reason for which an item waits for the user's confirmation. Each says what to compare with the source.</summary>
+internal static class Doubts
+{
+    public static LocalizedText StemIsLabel { get; } = new(
+        "문제 내용이 번호나 기호뿐입니다. 정답표의 한 줄을 문제로 읽었을 수 있습니다.",
+        "The question's text is only a number or a label. It may be a line of an answer list.");
+
+    public static LocalizedText ChoicesInStem { get; } = new(
+        "선택지로 보이는 줄이 문제 내용에 들어 있는데 답을 직접 입력하는 문제로 읽었습니다.",
+        "The question's text has lines that look like choices, but it was read as a question with a typed answer.");
+
+    public static LocalizedText ChoicesInUnknownColumns { get; } = new(
+        "가져오지 않는 열에 선택지가 들어 있을 수 있습니다. 그렇다면 그 열의 역할을 지정하세요.",
+        "The columns that are left out may hold this question's choices. If so, map them.");
+
+    public static LocalizedText KeyComesFirst { get; } = new(
+        "선택지 순서를 고정해야 하는 문제여서 정답이 항상 첫 번째에 나옵니다.",
+        "The choices must keep their order, so the correct one always comes first.");
+
+    public static LocalizedText SeveralTypedAnswers { get; } = new(
+        "정답 바로 아래의 줄도 각각 정답으로 인정합니다. 해설이 아닌지 확인하세요.",
+        "Each line directly below the answer is accepted as an answer too. Check that they are not its explanation.");
+
+    public static LocalizedText TypedAnswerHasRemark { get; } = new(
+        "정답에 설명이 섞여 있는 것 같습니다. 학습자는 전체를 그대로 입력해야 합니다.",
+        "The answer seems to include a remark. Learners would have to type all of it.");
+
+    public static LocalizedText KeyFromEmphasis { get; } = new(
+        "정답이 따로 적혀 있지 않아 굵게 표시된 선택지를 정답으로 읽었습니다.", "No answer is stated, so the choice in bold was taken as the key.");
+
+    public static LocalizedText OtherChoiceEmphasised { get; } = new(
+        "정답과 다른 선택지가 굵게 표시되어 있습니다.", "The choices in bold are not those of the key.");
+
+    public static LocalizedText ChoiceHasMark { get; } = new(
+        "선택지에 정답 표시로 보이는 내용이 남아 있습니다.", "A choice contains what looks like a mark for the correct answer.");
+
+    public static LocalizedText LongLastChoice { get; } = new(
+        "마지막 선택지만 여러 줄입니다. 그 아래 줄이 선택지에 섞였을 수 있습니다.",
+        "Only the last choice has several lines. It may have absorbed the text below it.");
+
+    public static LocalizedText MayHoldAnotherQuestion { get; } = new(
+        "정답 뒤에 다른 문제나 선택지로 보이는 내용이 있습니다. 문제 번호가 빠지지 않았는지 확인하세요.",
+        "The text after this question looks like another question or further choices. Check for a missing number or label.");
+
+    public static LocalizedText OnlyMultipleAnswer { get; } = new(
+        "이 문제만 정답이 여러 개인데, 여러 개를 고르라는 말이 없습니다.",
+        "Only this question has several correct choices, and it does not ask for several.");
+
+    public static LocalizedText OnlyTypedAnswer { get; } = new(
+        "다른 문제에는 모두 선택지가 있는데 이 문제에만 없습니다.", "All other questions have choices, but this one has none.");
+
+    public static LocalizedText TwoReadings { get; } = new(
+        "이 텍스트는 표로도, 시험지로도 읽을 수 있습니다. 어느 쪽으로 읽을지 지정하세요.",
+        "This text can be read as a sheet and as a pasted exam. Specify which it is.");
+
+    public static LocalizedText KeyIsLabel(string answer) => Quote(
+        answer, "정답 '{0}'이(가) 선택지 기호처럼 보이는데 선택지가 없습니다.", "The answer '{0}' looks like a choice's label, but there are no choices.");
+
+    public static LocalizedText MayNameMore(string answer) => Quote(
+        answer, "정답 '{0}'이(가) 다른 선택지도 가리킬 수 있습니다.", "The answer '{0}' may name other choices too.");
+
+    public static LocalizedText NamesTwoChoices(string answer) => Quote(
+        answer, "정답 '{0}'의 기호와 내용이 서로 다른 선택지를 가리킵니다.", "The label and the text of the answer '{0}' point to different choices.");
+
+    public static LocalizedText MayBeOrder(string answer) => Quote(
+        answer, "정답 '{0}'이(가) 선택지의 순서를 뜻할 수 있습니다.", "The answer '{0}' may be an order of the choices.");
+
+    public static LocalizedText MayBeQuestionNumber(string line) => Quote(
+        line, "'{0}'의 숫자가 정답이 아니라 문제 번호일 수 있습니다.", "The number in '{0}' may be that of the question, not of a choice.");
+
+    public static LocalizedText NumberOrText(string answer, bool isByNumber) => isByNumber
+        ? Quote(
+            answer,
+            "정답 '{0}'은(는) 선택지 내용일 수도 있지만, 다른 문제와 마찬가지로 번호로 읽었습니다.",
+            "The answer '{0}' may be a choice's text. It was read as a number, as in the other rows.")
+        : Quote(
+            answer,
+            "정답 '{0}'은(는) 선택지 번호일 수도 있지만, 다른 문제와 마찬가지로 내용으로 읽었습니다.",
+            "The answer '{0}' may be a choice's number. It was read as a text, as in the other rows.");
+
+    public static LocalizedText ExplanationDiffers(int choice) =>
+        new($"해설에는 {choice}번째 선택지가 정답이라고 적혀 있습니다.", $"The explanation says that choice {choice} is the answer.");
+
+    public static LocalizedText CountDiffers(int asked, int right) =>
+        new($"{asked}개를 고르라는 문제인데 정답은 {right}개입니다.", $"The question asks for {asked} choices, but its key has {right}.");
+
+    public static LocalizedText NumberingGap(int before, int after) => new(
+        $"{before}번 다음에 {after}번이 나옵니다. 빠지거나 합쳐진 문제가 없는지 확인하세요.",
+        $"Number {before} is followed by number {after}. Check that no question is missing or merged into another.");
+
+    public static LocalizedText UnusualChoiceCount(int count, int usual) => new(
+        $"다른 문제는 모두 선택지가 {usual}개인데 이 문제는 {count}개입니다.", $"All other questions have {usual} choices, but this one has {count}.");
+
+    private static LocalizedText Quote(string text, string ko, string en) =>
+        new LocalizedText(ko, en).Select(message => message.Replace("{0}", QuestionBuilder.Shorten(text), StringComparison.Ordinal));
+}

@@ -1,0 +1,118 @@
+using System.Text.RegularExpressions;
+using KafkaQuiz.Exchange.Importing.Texts;
+using KafkaQuiz.Exchange.Importing.Written;
+
+namespace KafkaQuiz.Exchange.Importing.Pasted;
+
+/// <summary>The choices of a pasted question, without the marks that a teacher's copy has on the right ones.</summary>
+/// <param name="List">Its <see cref="ChoiceList.Marked"/> includes ticks and filled circles.</param>
+/// <param name="LeftOutLines">How many lines at the end of the question follow its choices.</param>
+/// <param name="Emphasised">The numbers of the choices that are wholly in bold, unless all are.</param>
+internal sealed partial record PastedChoices(ChoiceList List, int LeftOutLines, int[] Emphasised)
+{
+    /// <summary>Whether a choice still has a sign that could give the key away.</summary>
+    public bool HasUnknownMark =>
+        List.Choices.Count(choice => UnknownMark().IsMatch(choice.Text)) is > 0 and var count && count < List.Choices.Count;
+
+    /// <summary>Null if the question has no choices.</summary>
+    /// <param name="body">The question's text with its choices.</param>
+    /// <param name="lines">The lines of that text.</param>
+    /// <param name="answer">The first line of its answer; may be empty.</param>
+    public static PastedChoices? Find(string body, List<PastedLine> lines, string answer)
+    {
+        var boxes = FindCheckBoxes(body);
+        if ((boxes ?? ChoiceList.Find(body)) is not { } list)
+            return null;
+
+        // What follows the last choice after an empty line, such as the title of the next section, is no part of it.
+        var last = list.Choices[^1];
+        int leftOutLines = 0;
+        if (NextParagraph().Match(CodeFences.Mask(last.Text)) is { Success: true } paragraph)
+        {
+            leftOutLines = last.Text.AsSpan(paragraph.Index).Count('\n') + body.AsSpan(body.AsSpan().TrimEnd().Length).Count('\n');
+            list.Choices[^1] = last with { Text = last.Text[..paragraph.Index].TrimEnd() };
+        }
+
+        TakeTicks(list);
+        if (list.FirstLabel == '①')
+            MarkFilledCircles(list, lines);
+        var bold = list.Choices.FindAll(choice => Bold().IsMatch(choice.Text));
+        int[] emphasised = bold.Count < list.Choices.Count ? [.. bold.Select(choice => choice.Number)] : [];
+
+        // Steps 1. 2. 3. and statements 가. 나. are choices only if the answer names one of them.
+        bool mayBeSteps = boxes is null && list.FirstLabel is '1' or '가' && list.Marked.Count == 0;
+        bool namesChoice = ChoiceKey.StartsWithLabel(answer) || ChoiceKey.Read(list, answer).Numbers.Length > 0;
+        return mayBeSteps && !namesChoice ? null : new(list, leftOutLines, emphasised);
+    }
+
+    public void RemoveEmphasis()
+    {
+        foreach (int number in Emphasised)
+            List.Choices[number - 1] = new(number, List.Choices[number - 1].Text[2..^2].Trim());
+    }
+
+    private static ChoiceList? FindCheckBoxes(string body)
+    {
+        var boxes = PastedLine.CheckBox().Matches(CodeFences.Mask(body));
+        if (boxes.Count < 2)
+            return null;
+        var labels = boxes.Select(box => box.Groups["label"].Value).ToList();
+        bool isLabelled = labels[0].Length > 0;
+        bool isInOrder = labels.Index().All(label => label.Item.Length > 0 && CellText.ParseLabel(label.Item) == label.Index + 1);
+        var list = new ChoiceList(body[..boxes[0].Index].TrimEnd(), isLabelled ? labels[0][0] : '1', [], [])
+        {
+            IsBroken = isLabelled && !isInOrder,
+        };
+        foreach (var (index, box) in boxes.Index())
+        {
+            int end = index + 1 < boxes.Count ? boxes[index + 1].Index : body.Length;
+            list.Choices.Add(new(index + 1, body[(box.Index + box.Length)..end].Trim()));
+            if (box.Groups["tick"].Value != " ")
+                list.Marked.Add(index + 1);
+        }
+
+        return list;
+    }
+
+    private static void TakeTicks(ChoiceList list)
+    {
+        foreach (var choice in list.Choices.FindAll(choice => Tick().IsMatch(choice.Text)))
+        {
+            list.Choices[choice.Number - 1] = choice with { Text = Tick().Replace(choice.Text, "") };
+            list.Marked.Add(choice.Number);
+        }
+    }
+
+    // Where every circle is filled, that is only the font.
+    private static void MarkFilledCircles(ChoiceList list, List<PastedLine> lines)
+    {
+        var fromLastStemLine = lines.Skip(list.Before.AsSpan().Count('\n'));
+        string circles = string.Concat(fromLastStemLine.Select(line => line.Circles));
+        string unified = CellText.UnifyCircled(circles);
+        var filled = new List<int>();
+        int position = 0;
+        foreach (var choice in list.Choices)
+        {
+            position = unified.IndexOf((char)('①' + choice.Number - 1), position);
+            if (position < 0)
+                return;
+            if (CellText.IsFilledCircle(circles[position]))
+                filled.Add(choice.Number);
+        }
+
+        if (filled.Count < list.Choices.Count)
+            list.Marked.AddRange(filled);
+    }
+
+    [GeneratedRegex(@"\n\n+(?=[ \t]*[^\s_])(?![ ]{4}|\t)")]
+    private static partial Regex NextParagraph();
+
+    [GeneratedRegex(@" ?([✅✔✓]\uFE0F?|\*\*\((정답|[Cc]orrect)\)\*\*|[(\[](정답|[Cc]orrect( [Aa]nswer)?)[)\]]|(←|<-) ?(정답|[Cc]orrect))(?=(\*\*)?\z)")]
+    private static partial Regex Tick();
+
+    [GeneratedRegex(@"[✅✔✓☑⭕⭐★]|👈|[(\[←] ?(정답|[Cc]orrect\b)")]
+    private static partial Regex UnknownMark();
+
+    [GeneratedRegex(@"\A\*\*[^*]+\*\*\z")]
+    private static partial Regex Bold();
+}

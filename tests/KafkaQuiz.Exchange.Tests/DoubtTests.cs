@@ -26,6 +26,11 @@ public sealed class DoubtTests
     [InlineData(Question + "The correct answers are A and C.", "Which? | several: *gzip / avro / *zstd")]
     [InlineData(Question + "Answer: C\nThe correct answer is C because it is fast.", "Which? | gzip / avro / *zstd")]
     [InlineData("1. Q?\n- A) x\n- **B) y**\n\nAnswer: B", "Q? | x / *y")]
+    [InlineData("1. Q?\n\n- A: x\n- B: y\n\n#### Answer: B: y", "Q? | x / *y")]
+    [InlineData("* **Q1:** Q?\n  a) x\n  b) y\n  Answer: b", "Q? | x / *y")]
+    [InlineData("Who leads?\n<details>\n<summary>정답</summary>\n- leader\n</details>", "Who leads? | text: leader")]
+    [InlineData("### Q1\n> ① p\n> ② q\n\nQ?\n① x\n② y\n정답: ②", "> ① p\n> ② q\n\nQ? | x / *y")]
+    [InlineData("### 복제\n(가)와 같은 것은?\n\n#### 보기\n① x\n② y\n정답: ②", "복제\n(가)와 같은 것은?\n\n#### 보기 | x / *y")]
     [InlineData("1. 리더는 하나다.\n정답: O (파티션마다 하나)", "리더는 하나다. | true")]
     [InlineData("1. Keys are unique.\nAnswer: False\nMany records may share one.", "Keys are unique. | false")]
     [InlineData("Question,A,B,C,Answer (1-4)\nQ,x,y,z,\"2,3\"", "Q | several: x / *y / *z")]
@@ -62,6 +67,11 @@ public sealed class DoubtTests
     }
 
     [Fact]
+    public void Questions_without_numbers_above_numbered_ones_are_reported_as_skipped() =>
+        Assert.Contains("belong to no question", Summarize(Read("Zero?\nAnswer: O\nQ1. One?\nAnswer: O\nQ2. Two?\nAnswer: X").Items[^1]),
+            StringComparison.Ordinal);
+
+    [Fact]
     public void A_folded_answer_gives_the_key_and_its_explanation()
     {
         var question = Only<SingleChoiceQuestion>(
@@ -79,6 +89,10 @@ public sealed class DoubtTests
     [InlineData("1. 다음 중 아닌 것은?\n\na.b=1\n\nc.d=2\n\ne.f=3\n\ng.h=4\n\n정답: 4)", "looks like a choice's label")]
     [InlineData("1. 설명은?\n\n리더(leader)\n\n팔로워(follower)\n\n복제본(replica)\n\n정답: 3", "look like choices")]
     [InlineData("1. Which?\n- gzip\n- avro\nAnswer: gzip", "look like choices")]
+    [InlineData("1. Which?\n- gzip\n- avro\nAnswer: 2", "counted from its top")]
+    [InlineData("1. Which?\n- [x] gzip\n- [x] lz4", "Every choice is correct")]
+    [InlineData("Name it.\n\n---\n\nWho leads?\nAnswer: leader", "horizontal rule")]
+    [InlineData("1. 각각 쓰시오.\n(1) 쓰는 쪽\n(2) 읽는 쪽\n정답: (1) 프로듀서 (2) 컨슈머", "other choices too")]
     [InlineData("Question,First,Second,Answer\nWhich?,gzip,avro,gzip", "may hold this question's choices")]
     [InlineData("1. a?\n① x ② y\n정답: 1\n2. b?\n① 2 ② 3 ③ 4\n정답: 3", "may be a choice's text")]
     [InlineData(Question + "Answer: A) fast, C) small", "other choices too")]
@@ -93,7 +107,7 @@ public sealed class DoubtTests
     [InlineData("1. Which?\nA) x\nB) y ⭐\nAnswer: B", "a mark")]
     [InlineData("1. Who leads?\nAnswer: leader\nFollowers only copy", "not its explanation")]
     [InlineData("1. Who leads?\nAnswer: leader - followers only copy", "a remark")]
-    [InlineData(Four + "5. e?\n① x ② y\n정답: ①", "have 3 choices, but this one has 2")]
+    [InlineData(Four + "5. e?\n① p ② q\n정답: ①", "have 3 choices, but this one has 2")]
     [InlineData(Four + "5. e?\n① x ② y ③ z\n정답: ①, ②", "Only this question has several")]
     [InlineData(Four + "5. e?\n정답: 리더", "this one has none")]
     public void A_question_that_may_be_misread_is_doubtful_with_the_cause(string text, string cause)

@@ -88,7 +88,9 @@ internal sealed class GeneratedQuiz
         (numbering, alphabet, keyword, heading) = (Pick(numberings), Pick(alphabets), Pick(keywords), Pick(headings));
         labelForm = alphabet[0] == '①' ? "#" : Pick(alphabet[0] == '가' ? labelForms[..3] : labelForms);
         (placement, remark, gap) = (Pick(Enum.GetValues<Placement>()), Pick(Enum.GetValues<Remark>()), Pick(["", "\n"]));
-        isInline = alphabet[0] == '①' && random.Next(2) == 0;
+
+        // Within a line, nothing shows that two choices have run together.
+        isInline = alphabet[0] == '①' && random.Next(2) == 0 && damage != Damage.LostOneLabel;
         Damage = damage;
         int count = random.Next(2, 8);
         damaged = random.Next(1, count + 1);

@@ -31,7 +31,8 @@ internal static class ExportCommand
         };
         var json = new Option<bool>("--json") { Description = say.Of("결과를 JSON으로 출력", "Print the result as JSON") };
         string description = say.Of("문제를 Moodle XML, QTI 1.2 또는 YAML로 내보냅니다", "Writes questions as Moodle XML, QTI 1.2 or YAML");
-        var command = new Command("export", description) { file, format, output, section, variants, json };
+        var confirm = ImportCommand.ConfirmOption(say);
+        var command = new Command("export", description) { file, format, output, section, variants, confirm, json };
         command.SetAction(parsed =>
         {
             if (parsed.GetValue(variants) is < 1 or > ExportOptions.MaxVariants)
@@ -40,7 +41,9 @@ internal static class ExportCommand
                 return 2;
             }
 
-            var source = parsed.GetValue(file) is { } path ? ReadFile(say, path) : ReadCourse(say, parsed.GetValue(section));
+            var source = parsed.GetValue(file) is { } path
+                ? ReadFile(say, path, parsed.GetValue(confirm) ?? Confirmation.None)
+                : ReadCourse(say, parsed.GetValue(section));
             if (source is null)
                 return 2;
             string target = parsed.GetValue(output)!;
@@ -60,14 +63,14 @@ internal static class ExportCommand
         return command;
     }
 
-    private static Source? ReadFile(Speech say, string path)
+    private static Source? ReadFile(Speech say, string path, Confirmation confirmed)
     {
-        var report = ImportCommand.ReadOrSay(say, path, new ImportOptions());
+        var report = ImportCommand.ReadOrSay(say, path, new ImportOptions { Confirmed = confirmed });
         if (report?.Refusal is { } refusal)
             Console.Error.WriteLine(say.Of(refusal));
         if (report is not { Refusal: null })
             return null;
-        var imported = report.Items.Where(item => item.Question is not null).ToList();
+        var imported = report.Items.Where(item => item is { Question: not null, NeedsConfirmation: false }).ToList();
         foreach (var item in imported)
         {
             foreach (var loss in item.Losses)
@@ -75,7 +78,11 @@ internal static class ExportCommand
         }
 
         var images = imported.ToDictionary(item => item.Question!.Id, item => item.Image, StringComparer.Ordinal);
-        var skipped = report.Items.Where(item => item.Question is null).Select(item => new Entry(say.Of(item.Location), 0, [say.Of(item.SkipReason!)]));
+        IEnumerable<string> Reasons(ImportedItem item) => item.SkipReason is { } reason
+            ? [say.Of(reason)]
+            : item.Doubts.Select(doubt => say.Of(doubt)).Append(ImportCommand.HeldBack(say, item));
+        var skipped = report.Items.Where(item => item.Question is null || item.NeedsConfirmation)
+            .Select(item => new Entry(say.Of(item.Location), 0, Reasons(item)));
         return new([.. imported.Select(item => item.Question!)], question => images[question.Id], [.. skipped]);
     }
 

@@ -43,8 +43,13 @@ internal static class ImportCommand
         {
             Description = say.Of("첫 행부터 문제로 읽기(--columns와 함께 사용)", "With --columns: the first row is a question"),
         };
+        var readAs = new Option<TextReading>("--read-as")
+        {
+            Description = say.Of("텍스트를 표(sheet)로 읽을지 시험지(text)로 읽을지", "Whether a text is a sheet or the text of an exam"),
+        };
+        var confirm = ConfirmOption(say);
         string description = say.Of("문제 파일을 읽고 항목별 결과를 보여 줍니다", "Reads a question file and reports the result for each item");
-        var command = new Command("import", description) { file, json, output, answers, firstChoice, columns, noHeader };
+        var command = new Command("import", description) { file, json, output, answers, firstChoice, columns, noHeader, readAs, confirm };
         command.SetAction(parsed =>
         {
             if (ImportOptions.ParseColumns(parsed.GetValue(columns)) is not { } roles)
@@ -59,12 +64,33 @@ internal static class ImportCommand
                 CountsFromZero = parsed.GetValue(firstChoice) is { } first ? first == "0" : null,
                 Columns = roles,
                 HasNoHeader = parsed.GetValue(noHeader),
+                ReadAs = parsed.GetValue(readAs),
+                Confirmed = parsed.GetValue(confirm) ?? Confirmation.None,
             };
             var report = ReadOrSay(say, parsed.GetValue(file)!, options);
             return report is null ? 2 : Run(say, report, parsed.GetValue(json), parsed.GetValue(output));
         });
         return command;
     }
+
+    public static Option<Confirmation?> ConfirmOption(Speech say) => new("--confirm")
+    {
+        Description = say.Of(
+            "원문과 비교해 확인한 '확인 필요' 항목의 번호(쉼표로 구분) 또는 all",
+            "The numbers of the doubtful items that you have checked, separated by commas, or all"),
+        CustomParser = result =>
+        {
+            var confirmation = Confirmation.Parse(result.Tokens[0].Value);
+            if (confirmation is null)
+                result.AddError(say.Of("--confirm에는 all이나 항목 번호(예: 3,7)를 지정하세요.", "--confirm takes all, or item numbers such as 3,7."));
+            return confirmation;
+        },
+    };
+
+    /// <summary>Why a doubtful item is not written to a file.</summary>
+    public static string HeldBack(Speech say, ImportedItem item) => say.Of(
+        $"확인이 필요해 저장하지 않습니다. 맞게 읽혔다면 --confirm {item.Number} 옵션을 추가하세요.",
+        $"This doubtful item is not written. If it was read correctly, add --confirm {item.Number}.");
 
     /// <summary>The report of a file; null, with a message, if it cannot be opened.</summary>
     public static ImportReport? ReadOrSay(Speech say, string path, ImportOptions options)
@@ -114,10 +140,14 @@ internal static class ImportCommand
             Console.Error.WriteLine(say.Of("--answer-column number 또는 text를 지정하세요.", "Specify --answer-column number or text."));
         if (report.NeedsFirstChoice)
             Console.Error.WriteLine(say.Of("--first-choice 0 또는 1을 지정하세요.", "Specify --first-choice 0 or 1."));
+        if (report.HasTwoReadings)
+            Console.Error.WriteLine(say.Of("--read-as sheet 또는 text를 지정하세요.", "Specify --read-as sheet or text."));
         if (output is null)
             return 0;
 
-        Question[] questions = [.. report.Items.Select(item => item.Question).OfType<Question>()];
+        foreach (var item in report.Items.Where(item => item.NeedsConfirmation))
+            Console.Error.WriteLine($"{say.Of(item.Location)}: {HeldBack(say, item)}");
+        Question[] questions = [.. report.Items.Where(item => !item.NeedsConfirmation).Select(item => item.Question).OfType<Question>()];
         var yaml = QuestionExporter.Write(questions, new(ExportFormat.Yaml, "", say.Language));
         foreach (var entry in yaml.Questions)
         {
@@ -144,6 +174,9 @@ internal static class ImportCommand
                 kind = item.Question!.Kind.Name(),
                 losses = item.Losses.Select(loss => say.Of(loss)),
                 incomplete = item.IsIncomplete,
+                doubts = item.Doubts.Select(doubt => say.Of(doubt)),
+                needsConfirmation = item.NeedsConfirmation,
+                source = item.Source.Select(ToJson),
                 question = QuestionYaml.ToTree(item.Question!),
             },
         skipped =
@@ -156,22 +189,48 @@ internal static class ImportCommand
                 title = item.Title,
                 sourceKind = item.SourceKind,
                 reason = say.Of(item.SkipReason!),
+                source = item.Source.Select(ToJson),
             },
+        hasTwoReadings = report.HasTwoReadings,
+        unusedLines = report.UnusedLines.Select(ToJson),
     };
+
+    private static object ToJson(SourceLine line) => new { number = line.Number, text = line.Text, parts = line.PartNames };
+
+    private static string Printable(string text) => string.Concat(text.Select(letter => char.IsControl(letter) ? ' ' : letter));
+
+    private static void PrintSource(IEnumerable<SourceLine> lines)
+    {
+        foreach (var line in lines)
+            Console.WriteLine($"   {line.Number,5} {string.Join('+', line.PartNames),-12} {Printable(line.Text)}");
+    }
 
     private static void Print(Speech say, ImportReport report)
     {
         foreach (var item in report.Items)
         {
             string outcome = item.Question?.Kind.Name() ?? say.Of("건너뜀", "skipped");
-            string title = string.Concat(item.Title.Where(letter => !char.IsControl(letter)));
-            Console.WriteLine($"{item.Number}. [{outcome}] {title} ({say.Of(item.Location)})");
-            foreach (var note in item.SkipReason is { } reason ? [reason] : item.Losses)
-                Console.WriteLine("   " + say.Of(note));
+            if (item.NeedsConfirmation)
+                outcome += say.Of(", 확인 필요", ", doubtful");
+            Console.WriteLine($"{item.Number}. [{outcome}] {Printable(item.Title)} ({say.Of(item.Location)})");
+            foreach (var note in item.SkipReason is { } reason ? [reason] : item.Doubts.Concat(item.Losses))
+                Console.WriteLine("   " + Printable(say.Of(note)));
+            if (item.NeedsConfirmation)
+                PrintSource(item.Source);
         }
+
+        if (report.UnusedLines.Count > 0)
+            Console.WriteLine(say.Of("어느 문제에도 쓰이지 않은 줄:", "Lines used in no question:"));
+        PrintSource(report.UnusedLines);
 
         int imported = report.Items.Count(item => item.Question is not null);
         int skipped = report.Items.Count - imported;
         Console.WriteLine(say.Of($"가져옴 {imported}개, 건너뜀 {skipped}개", $"{imported} imported, {skipped} skipped"));
+        if (report.Items.Count(item => item.NeedsConfirmation) is > 0 and int doubtful)
+        {
+            Console.WriteLine(say.Of(
+                $"확인 필요 {doubtful}개: 원문과 비교한 뒤 --confirm에 번호를 지정해야 파일에 저장됩니다.",
+                $"{doubtful} doubtful: compare each with its source. Only those listed in --confirm are written to a file."));
+        }
     }
 }

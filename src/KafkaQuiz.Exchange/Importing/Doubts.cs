@@ -17,6 +17,17 @@ internal static class Doubts
         "가져오지 않는 열에 선택지가 들어 있을 수 있습니다. 그렇다면 그 열의 역할을 지정하세요.",
         "The columns that are left out may hold this question's choices. If so, map them.");
 
+    public static LocalizedText ChoicesHaveNoLabels { get; } = new(
+        "번호 없는 목록을 선택지로 읽고, 위에서부터 세어 정답을 정했습니다.",
+        "A list without labels was read as the choices, and the key was counted from its top.");
+
+    public static LocalizedText AllChoicesRight { get; } = new(
+        "모든 선택지가 정답입니다. 빠진 선택지가 없는지 확인하세요.", "Every choice is correct. Check that none is missing.");
+
+    public static LocalizedText RuleInStem { get; } = new(
+        "문제 내용 중간에 구분선이 있습니다. 그 앞부분은 다른 문제이거나 제목일 수 있습니다.",
+        "A horizontal rule divides the question's text. What precedes it may be another question or a title.");
+
     public static LocalizedText KeyComesFirst { get; } = new(
         "선택지 순서를 고정해야 하는 문제여서 정답이 항상 첫 번째에 나옵니다.",
         "The choices must keep their order, so the correct one always comes first.");

@@ -25,6 +25,26 @@ public sealed class ExchangeCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task A_doubtful_question_is_written_to_a_file_only_once_it_is_confirmed()
+    {
+        string exam = Write("exam.txt", "1. sure?\nA) x\nB) y\nAnswer: B\n2. unsure?\nA) x\nB) **y**");
+        string yaml = Path.Combine(folder, "exam.yaml");
+        string[] export = ["content", "export", exam, "--format", "moodle", "-o", Path.Combine(folder, "exam.xml"), "--json"];
+
+        var doubtful = (await RunAsync("content", "import", exam, "--json")).GetProperty("imported")[1];
+        Assert.True(doubtful.GetProperty("needsConfirmation").GetBoolean());
+        Assert.Equal("B) **y**", doubtful.GetProperty("source")[2].GetProperty("text").GetString());
+
+        await CliProgram.RunAsync(["content", "import", exam, "-o", yaml]);
+        Assert.DoesNotContain("unsure", await File.ReadAllTextAsync(yaml, TestContext.Current.CancellationToken), StringComparison.Ordinal);
+        await CliProgram.RunAsync(["content", "import", exam, "-o", yaml, "--confirm", "2"]);
+        Assert.Contains("unsure", await File.ReadAllTextAsync(yaml, TestContext.Current.CancellationToken), StringComparison.Ordinal);
+        Assert.Equal(1, (await RunAsync(export)).GetProperty("exported").GetArrayLength());
+        Assert.Equal(2, (await RunAsync([.. export, "--confirm", "all"])).GetProperty("exported").GetArrayLength());
+        Assert.NotEqual(0, (await CliProgram.RunAsync(["content", "import", exam, "--confirm", "second"])).Code);
+    }
+
+    [Fact]
     public async Task A_file_in_no_known_format_ends_with_1_and_a_missing_one_with_2()
     {
         Assert.Equal(1, (await CliProgram.RunAsync(["content", "import", Write("notes.txt", "그냥 메모")])).Code);

@@ -41,7 +41,7 @@ internal sealed partial record ChoiceKey(string Answer)
         if (text.Length > MaxLength)
             return ReadLabelsAndRemark(list, Clean(text));
         if (!list.Choices.Exists(choice => choice.Text == text))
-            text = list.FirstLabel == '가' ? HangulLabels().Replace(Clean(text), ToCircled) : Clean(text);
+            text = list.FirstLabel == '가' ? HangulLabel().Replace(Clean(text), ToCircled) : Clean(text);
         bool isChoiceText = list.Choices.Exists(choice => choice.Text == text);
         if (!isChoiceText && ReadRepeatedChoices(list, text) is { } repeated)
             return repeated;
@@ -66,8 +66,8 @@ internal sealed partial record ChoiceKey(string Answer)
 
     private static string Clean(string text) => Decoration().Replace(text.Replace("**", "", StringComparison.Ordinal), "${label}").Trim();
 
-    private static string ToCircled(Match labels) => string.Concat(labels.Value.Select(letter =>
-        ChoiceList.HangulLabels.IndexOf(letter, StringComparison.Ordinal) is >= 0 and var index ? (char)('①' + index) : letter));
+    private static string ToCircled(Match match) =>
+        ((char)('①' + ChoiceList.HangulLabels.IndexOf(match.Groups["label"].Value[0], StringComparison.Ordinal))).ToString();
 
     private static ChoiceKey FromLabels(ChoiceList list, string labels, int[] numbers)
     {
@@ -100,7 +100,7 @@ internal sealed partial record ChoiceKey(string Answer)
         if (numbers.Count == 0)
             return null;
         string remark = rest.TrimStart(')', '.', '`', '"', '\'', '_', '*', ' ');
-        bool isAlsoList = numbers.Count == 1 && CellText.ParseLabels(text).Length > 1;
+        bool isAlsoList = numbers.Count == 1 && CellText.ParseLabels(text) is [_, .., var highest] && highest <= list.Choices.Count;
         bool hasSeparateRemark = remark.Length == 0 || RemarkStart().IsMatch(remark);
         return FromNumbers(numbers) with
         {
@@ -184,15 +184,15 @@ internal sealed partial record ChoiceKey(string Answer)
 
     [GeneratedRegex("""
         ([,;~/&과와및]|또는|혹은|\band|\bor) [ ]? ([①-⑩] | \(?[A-Ja-j1-9]([.)](?=\s)|번|[ ][(–—-]) | [A-J]\)?\z)
-        | \A\W{0,3}(,|and|or|또는)[ ]?[A-J1-9]\b | \s[A-Ja-j1-9]\)[ ] | 도[ ]?정답 | 복수[ ]?정답 | \balso[ ](correct|accept)
+        | \A\W{0,3}(,|and|or|또는)[ ]?[A-J1-9]\b | \s\(?[A-Ja-j1-9]\)[ ] | 도[ ]?정답 | 복수[ ]?정답 | \balso[ ](correct|accept)
         """, RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex MoreLabels();
 
     [GeneratedRegex(@"[①-⑩]|(?<![A-Za-z0-9])[A-Ja-j1-9](?![A-Za-z0-9])")]
     private static partial Regex AnyLabel();
 
-    [GeneratedRegex(@"\A\(?[가나다라마](\)?, ?\(?[가나다라마])*(?![가-힣])")]
-    private static partial Regex HangulLabels();
+    [GeneratedRegex(@"(?<=\A|, |,)\(?(?<label>[가나다라마])(?![가-힣])[.)]?")]
+    private static partial Regex HangulLabel();
 
     [GeneratedRegex("""
         (정답은|\b([Cc]orrect|[Rr]ight|[Tt]he)[ ](answer|option|choice)[ ]is:?) [ *(]{1,4}

@@ -6,7 +6,7 @@ namespace KafkaQuiz.Exchange.Importing.Pasted;
 internal static class ExamChecks
 {
     // With fewer, no layout is the usual one.
-    private const int MinOthers = 4;
+    private const int MinOthers = 3;
 
     public static void CheckNumbering(List<PastedQuestion> questions)
     {

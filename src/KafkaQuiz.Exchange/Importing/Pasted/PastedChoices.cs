@@ -10,6 +10,9 @@ namespace KafkaQuiz.Exchange.Importing.Pasted;
 /// <param name="Emphasised">The numbers of the choices that are wholly in bold, unless all are.</param>
 internal sealed partial record PastedChoices(ChoiceList List, int LeftOutLines, int[] Emphasised)
 {
+    /// <summary>Whether they have no labels, so that the key had to be counted off.</summary>
+    public bool AreBullets { get; private init; }
+
     /// <summary>Whether a choice still has a sign that could give the key away.</summary>
     public bool HasUnknownMark =>
         List.Choices.Count(choice => UnknownMark().IsMatch(choice.Text)) is > 0 and var count && count < List.Choices.Count;
@@ -20,8 +23,8 @@ internal sealed partial record PastedChoices(ChoiceList List, int LeftOutLines, 
     /// <param name="answer">The first line of its answer; may be empty.</param>
     public static PastedChoices? Find(string body, List<PastedLine> lines, string answer)
     {
-        var boxes = FindCheckBoxes(body);
-        if ((boxes ?? ChoiceList.Find(body)) is not { } list)
+        var labelled = FindCheckBoxes(body) ?? ChoiceList.Find(body);
+        if ((labelled ?? FindBullets(body, answer)) is not { } list)
             return null;
 
         // What follows the last choice after an empty line, such as the title of the next section, is no part of it.
@@ -40,9 +43,9 @@ internal sealed partial record PastedChoices(ChoiceList List, int LeftOutLines, 
         int[] emphasised = bold.Count < list.Choices.Count ? [.. bold.Select(choice => choice.Number)] : [];
 
         // Steps 1. 2. 3. and statements 가. 나. are choices only if the answer names one of them.
-        bool mayBeSteps = boxes is null && list.FirstLabel is '1' or '가' && list.Marked.Count == 0;
+        bool mayBeSteps = list.MayBeStatements && list.Marked.Count == 0;
         bool namesChoice = ChoiceKey.StartsWithLabel(answer) || ChoiceKey.Read(list, answer).Numbers.Length > 0;
-        return mayBeSteps && !namesChoice ? null : new(list, leftOutLines, emphasised);
+        return mayBeSteps && !namesChoice ? null : new(list, leftOutLines, emphasised) { AreBullets = labelled is null };
     }
 
     public void RemoveEmphasis()
@@ -72,6 +75,15 @@ internal sealed partial record PastedChoices(ChoiceList List, int LeftOutLines, 
         }
 
         return list;
+    }
+
+    private static ChoiceList? FindBullets(string body, string answer)
+    {
+        string[] lines = body.TrimEnd().Split('\n');
+        int first = Array.FindLastIndex(lines, line => !Bullet().IsMatch(line)) + 1;
+        var choices = lines[first..].Select((line, index) => new WrittenChoice(index + 1, Bullet().Replace(line, "").Trim())).ToList();
+        bool namesBullet = CellText.ParseLabels(answer) is [> 0, ..] numbers && numbers[^1] <= choices.Count;
+        return first > 0 && choices.Count > 1 && namesBullet ? new(string.Join('\n', lines[..first]).TrimEnd(), '1', choices, []) : null;
     }
 
     private static void TakeTicks(ChoiceList list)
@@ -112,6 +124,9 @@ internal sealed partial record PastedChoices(ChoiceList List, int LeftOutLines, 
 
     [GeneratedRegex(@"[✅✔✓☑⭕⭐★]|👈|[(\[←] ?(정답|[Cc]orrect\b)")]
     private static partial Regex UnknownMark();
+
+    [GeneratedRegex(@"\A\s*[-*+•○] ")]
+    private static partial Regex Bullet();
 
     [GeneratedRegex(@"\A\*\*[^*]+\*\*\z")]
     private static partial Regex Bold();

@@ -60,6 +60,12 @@ internal sealed partial record PastedLine(int Position, string Text, LineKind Ki
     /// <summary>Its circled numbers as they are written. <see cref="Text"/> has ① for ❶.</summary>
     public string Circles { get; private init; } = "";
 
+    /// <summary>Whether it is a horizontal rule, which otherwise counts as an empty line.</summary>
+    public bool IsRule { get; private init; }
+
+    /// <summary>How many # it begins with.</summary>
+    public int HeadingLevel => IsHeading ? Text.IndexOf(' ', StringComparison.Ordinal) : 0;
+
     /// <summary>Whether it is a Markdown heading, whatever its kind.</summary>
     public bool IsHeading => Kind != LineKind.Code && Heading().IsMatch(Text);
 
@@ -122,7 +128,7 @@ internal sealed partial record PastedLine(int Position, string Text, LineKind Ki
     {
         var line = new PastedLine(position, text, LineKind.Text, text);
         if (Blank().IsMatch(text))
-            return line with { Kind = LineKind.Blank, Text = "", Value = "" };
+            return line with { Kind = LineKind.Blank, Text = "", Value = "", IsRule = text.AsSpan().Trim().Length > 2 };
         if (Keyword().Match(text) is { Success: true } keyword)
         {
             LineKind[] kinds = [LineKind.Answer, LineKind.Explanation, LineKind.Points];
@@ -175,7 +181,7 @@ internal sealed partial record PastedLine(int Position, string Text, LineKind Ki
     [GeneratedRegex(@"\A\s*([-*+] \[[xX]\]|\*[^* ])")]
     private static partial Regex Marked();
 
-    [GeneratedRegex(@"\A(?>\s*)([-_*=─]{3,}\s*)?\z")]
+    [GeneratedRegex(@"\A(?>[\s\u200B]*)([-_*=─]{3,}\s*)?\z")]
     private static partial Regex Blank();
 
     [GeneratedRegex(@"(?<!`)<!--.*?((?<end>-->)|\z)", RegexOptions.Singleline)]
@@ -208,7 +214,7 @@ internal sealed partial record PastedLine(int Position, string Text, LineKind Ki
     private static partial Regex Passage();
 
     [GeneratedRegex("""
-        \A(?>\s*) ((?<named>\#{1,6})[ ]+([\p{So}\p{Cs}\uFE0F]{1,4}[ ]?)?)? (\*\*)?
+        \A(?>\s*) ((?<named>\#{1,6})[ ]+([\p{So}\p{Cs}\uFE0F]{1,4}[ ]?)? | [-*][ ](?=\*\*(Q|문)))? (\*\*)?
         ( [\[【]? (?<named>문제|문항|문|퀴즈|질문|Question|QUESTION|Problem|Q) \.?\s?\#? (?<number>[0-9]{1,5}) 번? ([.):\]】]|(?=[\s*]|\z))
         | [\[【] (?<number>[0-9]{1,5}) (?<style>[\]】])
         | (?<number>[0-9]{1,5}) \\? (?<style>번?[.．)]) (?![0-9])

@@ -30,6 +30,7 @@ internal sealed partial class PastedQuestion
         foreach (var note in notes)
             TakeNotes(note);
 
+        Use(item.LeftOut.Where(line => line.Position > item.First.Position), QuestionParts.None);
         string body = item.BodyText;
         var kind = TakeKind(ref body);
         if (kind is not (QuestionKind.Essay or QuestionKind.ShortText))
@@ -175,8 +176,9 @@ internal sealed partial class PastedQuestion
     {
         if (answers is not [var stated, ..])
             return "";
-        string Plain(string text) => format == TextFormat.Markdown && kind != QuestionKind.Essay
-            ? text.Replace("**", "", StringComparison.Ordinal).Trim()
+        bool isModelAnswer = kind == QuestionKind.Essay || WrittenKeys.IsEssayTask(Item.BodyText);
+        string Plain(string text) => format == TextFormat.Markdown && !isModelAnswer
+            ? ListMark().Replace(text.Replace("**", "", StringComparison.Ordinal), "").Trim()
             : text;
         hasConflict = answers.DistinctBy(answer => Plain(answer.FirstLine)).Count() > 1;
         Use(answers.SelectMany(answer => answer.Lines.Take(1)), QuestionParts.Key);
@@ -200,6 +202,15 @@ internal sealed partial class PastedQuestion
 
     private ChoiceKey ReadChoiceAnswer(PastedChoices found)
     {
+        // The text below a heading such as "Answers" is no second key, unless it names a choice.
+        if (answers.Count > 1 && answers[0] is { HasKeyword: false } assumed && ChoiceKey.Read(found.List, assumed.FirstLine).Numbers is []
+            && Item.Notes.Answers.Contains(assumed))
+        {
+            answers.RemoveAt(0);
+            leftOut.AddRange(assumed.Lines);
+            Use(assumed.Lines, QuestionParts.None);
+        }
+
         // Each puts its remarks before those of the others, so the last one is read first.
         var keys = Enumerable.Reverse(answers).Select(answer => ReadStatedKey(found.List, answer)).Reverse().ToList();
         if (found.List.Marked.Count > 0)
@@ -244,7 +255,7 @@ internal sealed partial class PastedQuestion
         var nextLine = rest.FirstOrDefault() ?? answer.Next;
         var next = ChoiceKey.Read(list, nextLine?.Value ?? "");
         bool mayContinue = IsOnlyKey(next) || (!answer.HasKeyword && (next.RepeatsChoice || (next.Numbers.Length > 0 && remark.Length > 0)));
-        if ((mayContinue && next.Numbers.Except(key.Numbers).Any()) || further.Count + 1 == list.Choices.Count)
+        if (mayContinue && next.Numbers.Except(key.Numbers).Any())
             return key with { Doubt = Doubts.MayNameMore($"{answer.FirstLine} {nextLine?.Value}") };
         bool mayBeOwnNumber = answer.Lines[0].IsHeading && ListEntry.Parse(answer.Lines[0])?.Number == Item.First.Number;
         return mayBeOwnNumber && Item.Notes.Answers.Contains(answer)
@@ -266,7 +277,9 @@ internal sealed partial class PastedQuestion
             return new("정답이 두 곳에 서로 다르게 적혀 있습니다.", "The answer is given in two places, and they differ.");
         if (list is { IsBroken: true })
             return new("선택지 기호가 빠졌거나 중복되었거나 순서가 맞지 않습니다.", "A choice's label is missing, repeated or out of order.");
-        if (list is not null && ChoiceList.Find(list.Before)?.FirstLabel == list.FirstLabel && list.Before.AsSpan().Trim().Length > 0)
+
+        // Statements in a quotation may be labelled as the choices are.
+        if (list is not null && ChoiceList.Find(QuotedLine().Replace(list.Before, ""))?.FirstLabel == list.FirstLabel)
         {
             return new(
                 "선택지가 두 번 나옵니다. 앞 문제의 정답 줄이나 다음 문제의 번호가 빠지지 않았는지 확인하세요.",
@@ -287,6 +300,11 @@ internal sealed partial class PastedQuestion
         bool skipsLabel = unused.Find(line => line.Kind != LineKind.Blank) is { Kind: LineKind.Choice } && Item.Notes.LeftOut.Count == 0;
         if (skipsLabel || (unused.Exists(line => line.Asks && line.Value.Contains('?', StringComparison.Ordinal)) && unused.Count > 2))
             FoundDoubts.Add(Doubts.MayHoldAnotherQuestion);
+
+        // Without numbers, a question that has no answer runs into the next one.
+        var afterRule = Item.Body.SkipWhile(line => line.IsHeading || line.Kind == LineKind.Blank).SkipWhile(line => !line.IsRule);
+        if (Item.First.Kind != LineKind.Numbered && afterRule.Any(line => line.Kind == LineKind.Text))
+            FoundDoubts.Add(Doubts.RuleInStem);
         if (choices is null)
         {
             if (Written.Kind is null && MayHaveChoicesInStem())
@@ -294,6 +312,10 @@ internal sealed partial class PastedQuestion
             return;
         }
 
+        if (choices.AreBullets)
+            FoundDoubts.Add(Doubts.ChoicesHaveNoLabels);
+        if (RightCount == Written.Choices.Count)
+            FoundDoubts.Add(Doubts.AllChoicesRight);
         if (choices.HasUnknownMark)
             FoundDoubts.Add(Doubts.ChoiceHasMark);
         if (Written.Choices.Where(choice => choice.Text.Contains('\n', StringComparison.Ordinal)).ToList() is [var only]
@@ -341,6 +363,12 @@ internal sealed partial class PastedQuestion
 
     [GeneratedRegex(@"\A\s*([-*+•○□]|\(?\w[.):])\s")]
     private static partial Regex Bullet();
+
+    [GeneratedRegex(@"^[ \t]*[-*+>] ", RegexOptions.Multiline)]
+    private static partial Regex ListMark();
+
+    [GeneratedRegex(@"^>.*", RegexOptions.Multiline)]
+    private static partial Regex QuotedLine();
 
     [GeneratedRegex(@"[=;{}:]|\w\(")]
     private static partial Regex CodeLine();

@@ -50,8 +50,24 @@ internal sealed partial class PastedText
         var convention = new AnswerConvention(Questions.Select(question => question.Written), options);
         var numbers = Questions.Select(question => question.Item.First.Number).ToHashSet();
         var missing = tablesByNumber.Where(entry => !numbers.Contains(entry.Key)).Select(entry => MissingQuestion(entry.Key));
-        var unused = Enumerable.Range(1, source.Length).Except(FindUsedLines(Questions)).Select(line => (line, QuestionParts.None));
-        return new("text", Questions.Select(question => ToItem(question, convention)).Concat(missing)) { UnusedLines = Describe(unused) };
+        var unused = Enumerable.Range(1, source.Length).Except(FindUsedLines(Questions)).ToList();
+        var items = Questions.Select(question => ToItem(question, convention)).Concat(missing).Concat(ReportUnreadAnswers([.. unused]));
+        return new("text", items) { UnusedLines = Describe(unused.Select(line => (line, QuestionParts.None))) };
+    }
+
+    // A text may number only some of its questions. Their loss must not hide among the titles and page numbers.
+    private IEnumerable<SourceItem> ReportUnreadAnswers(HashSet<int> unused)
+    {
+        var answers = lines.FindAll(line => line is { Kind: LineKind.Answer, Value.Length: > 0 } && unused.Contains(line.Position));
+        if (answers is not [var first, ..])
+            yield break;
+        var reason = new ImportException(
+            $"어느 문제에도 속하지 않는 정답 줄이 {answers.Count}개 있습니다. 그 문제에도 다른 문제와 같은 형식으로 번호를 붙이세요.",
+            $"Some answer lines ({answers.Count}) belong to no question. Number their questions as the others are.");
+        yield return new(SourceItem.AtLine(first.Position), _ => throw reason)
+        {
+            Lines = Describe(answers.Select(line => (line.Position, QuestionParts.None))),
+        };
     }
 
     private static IEnumerable<int> FindUsedLines(IEnumerable<PastedQuestion> questions) =>

@@ -155,6 +155,8 @@ internal sealed class QuestionSplitter(List<PastedLine> lines, string? style)
             return true;
         if (line.Kind is LineKind.Choice or LineKind.Code || (line.IsFolded && !line.Asks))
             return false;
+        if (!current.IsAnswered && current.First.IsHeading && line.HeadingLevel > current.First.HeadingLevel)
+            return false;
         if (!current.IsAnswered)
             return current.HasChoices && followsBlank && (line.Kind == LineKind.Heading || line.Asks);
         if (current.First.Kind == LineKind.Heading)

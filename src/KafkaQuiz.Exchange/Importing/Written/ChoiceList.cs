@@ -17,6 +17,9 @@ internal sealed partial record ChoiceList(string Before, char FirstLabel, List<W
     /// <summary>Whether a label is missing, repeated or out of order, so that one choice has swallowed another.</summary>
     public bool IsBroken { get; init; }
 
+    /// <summary>Whether the items may as well be steps, statements or the speakers of a dialogue: 1., 가. or "- A:".</summary>
+    public bool MayBeStatements { get; init; }
+
     public bool HasLetters => FirstLabel is 'A' or 'a';
 
     public static bool StartsWithLabel(string line) => Label().Match(line) is { Success: true } label && StartsLine(label);
@@ -77,7 +80,10 @@ internal sealed partial record ChoiceList(string Before, char FirstLabel, List<W
 
     private static ChoiceList Split(string text, List<Match> run)
     {
-        var list = new ChoiceList(text[..run[0].Index].TrimEnd(), Letter(run[0]), [], []);
+        var list = new ChoiceList(text[..run[0].Index].TrimEnd(), Letter(run[0]), [], [])
+        {
+            MayBeStatements = Letter(run[0]) is '1' or '가' || run[0].Groups["colon"].Success,
+        };
         foreach (var (index, label) in run.Index())
         {
             int end = index + 1 < run.Count ? run[index + 1].Index : text.Length;
@@ -94,7 +100,8 @@ internal sealed partial record ChoiceList(string Before, char FirstLabel, List<W
         ( (?<lineStart>^[^\S\n]*([-*+][ ])?) | (?<afterQuestion>(?<=\?[ ])) | (?<=\s) | (?=[①-⑩]) )
         ( (?<bold>\*\*) | (?<marked>\*) )?
         ( (?<label>[①-⑩]) (?<reference>(?=[과와번만]\s|,))?
-        | \(? (?<label>[A-Ja-j1-9가나다라마바사아자차]) [.)] (?=[\s*가-힣]) )
+        | \(? (?<label>[A-Ja-j1-9가나다라마바사아자차]) [.)] (?=[\s*가-힣])
+        | (?<=^[ ]{0,4}[-*+][ ]) (?<label>[A-J]) (?<colon>:) (?=[ ]) )
         (?(bold)(\*\*|(?<openBold>)))
         """, RegexOptions.Multiline | RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex Label();

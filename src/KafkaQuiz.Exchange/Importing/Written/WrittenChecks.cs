@@ -34,7 +34,8 @@ internal static partial class WrittenChecks
     }
 
     [GeneratedRegex(
-        @"\A[\s*(\[]*((문제|문항|Question|Q|No)\.? ?[0-9]{1,4}|[0-9]{1,4}|[A-J①-⑩](, ?[A-J①-⑩])*)번?[\s*.):\]]*\z", RegexOptions.IgnoreCase)]
+        @"\A[\s*(\[]*((문제|문항|Question|Q|No)\.? ?[0-9]{1,4}|[0-9]{1,4}|[A-J①-⑩](, ?[A-J①-⑩])*|보기|선택지|Options)번?[\s*.):\]]*\z",
+        RegexOptions.IgnoreCase)]
     private static partial Regex OnlyLabel();
 
     [GeneratedRegex("""

@@ -47,6 +47,8 @@ internal static partial class WrittenKeys
         question is { Choices.Count: 0, Kind: null } && !AsksForEssay().IsMatch(question.Ask)
         && ParseTruth(question.Answer, isStatement: false) is null;
 
+    public static bool IsEssayTask(string ask) => AsksForEssay().IsMatch(ask);
+
     public static ImportException NoChoices(string answer) => new(
         $"정답 '{answer}'에 해당하는 선택지를 찾지 못했습니다. 선택지 열을 지정하거나 선택지 앞에 ①, A. 같은 기호를 붙이세요. 단답형이라면 유형을 적어 주세요.",
         $"No choices were found for the answer '{answer}'. Map their columns, or label them ① or A. For a short answer, state that type.");

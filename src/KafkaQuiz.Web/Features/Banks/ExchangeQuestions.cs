@@ -18,10 +18,12 @@ internal sealed class ExchangeQuestions(KafkaQuizDbContext database, BankWrites 
     private static readonly LocalizedText Known = new("이미 이 문제 은행에 있는 문제입니다. 바꾸지 않았습니다.", "This bank already has this question. It was not changed.");
     private static readonly LocalizedText Full = new("문제 은행이 가득 찼습니다.", "The bank is full.");
 
-    /// <summary>The options of an import, from the form or the query; null if the first choice or a column's role is not valid.</summary>
-    public static ImportOptions? ParseOptions(string? answerColumn, string? firstChoice, string? columns, bool hasNoHeader)
+    /// <summary>The options of an import, from the form or the query; null if one of them is not valid.</summary>
+    public static ImportOptions? ParseOptions(
+        string? answerColumn, string? firstChoice, string? columns, bool hasNoHeader, string? readAs, string? confirm)
     {
         if (firstChoice is not (null or "" or "0" or "1") || ImportOptions.ParseColumns(columns) is not { } roles) return null;
+        if (readAs is not (null or "" or "sheet" or "text") || Confirmation.Parse(confirm) is not { } confirmed) return null;
         return new()
         {
             AnswerColumn = answerColumn switch
@@ -33,6 +35,13 @@ internal sealed class ExchangeQuestions(KafkaQuizDbContext database, BankWrites 
             CountsFromZero = string.IsNullOrEmpty(firstChoice) ? null : firstChoice == "0",
             Columns = roles,
             HasNoHeader = hasNoHeader,
+            ReadAs = readAs switch
+            {
+                "sheet" => TextReading.Sheet,
+                "text" => TextReading.Text,
+                _ => TextReading.Detect,
+            },
+            Confirmed = confirmed,
         };
     }
 
@@ -47,10 +56,16 @@ internal sealed class ExchangeQuestions(KafkaQuizDbContext database, BankWrites 
     }
 
     /// <summary>What an import would do with each item. Nothing is written.</summary>
-    public Task<ImportReport> ReviewAsync(OpenBank bank, byte[] file, ImportOptions options, CancellationToken cancellationToken) =>
-        SkipKnownAsync(bank, QuestionImporter.ReadWith(file, options, bank.Key, bank.Bank.Secret), cancellationToken);
+    public async Task<ImportReport> ReviewAsync(OpenBank bank, byte[] file, ImportOptions options, CancellationToken cancellationToken)
+    {
+        var read = QuestionImporter.ReadWith(file, options, bank.Key, bank.Bank.Secret);
+        return await SkipKnownAsync(bank, read, await FindWaitingAsync(bank, read, cancellationToken), cancellationToken);
+    }
 
-    /// <summary>Imports all items that can be, in one transaction. An item that the bank has is skipped, so importing again changes nothing.</summary>
+    /// <summary>
+    /// Imports all items that can be, in one transaction. An item that the bank has is skipped, so importing again adds nothing.
+    /// A doubtful item stays a draft until an import confirms it or it is published in the editor.
+    /// </summary>
     public Task<ImportReport> ImportAsync(
         OpenBank bank, byte[] file, ImportOptions options, bool publish, CancellationToken cancellationToken)
     {
@@ -60,16 +75,24 @@ internal sealed class ExchangeQuestions(KafkaQuizDbContext database, BankWrites 
         return database.InOneTransactionAsync(
             async () =>
             {
-                var report = await SkipKnownAsync(bank, read, cancellationToken);
+                var waiting = await FindWaitingAsync(bank, read, cancellationToken);
+                var report = await SkipKnownAsync(bank, read, waiting, cancellationToken);
                 int position = await writes.GetLastPositionAsync(bank, cancellationToken);
                 foreach (var item in report.Items.Where(item => item.Question is not null))
                 {
+                    bool publishes = publish && item is { IsIncomplete: false, NeedsConfirmation: false };
+                    if (waiting.GetValueOrDefault(NameOf(bank, item.Question!)) is { } draft)
+                    {
+                        if (publishes) await PublishDraftAsync(bank, draft, item, cancellationToken);
+                        continue;
+                    }
+
                     var row = rows[item.Number];
                     row.Position = ++position;
                     row.PublishedVersion = 0;
                     database.Add(row);
                     if (item.Image is not null) await writes.AddImageAsync(bank, item.Image, cancellationToken);
-                    if (publish && !item.IsIncomplete) await writes.PublishAsync(bank, row, item.Question!, item.Image, cancellationToken);
+                    if (publishes) await writes.PublishAsync(bank, row, item.Question!, item.Image, cancellationToken);
                 }
 
                 await writes.CommitAsync(bank, publish, cancellationToken);
@@ -117,7 +140,27 @@ internal sealed class ExchangeQuestions(KafkaQuizDbContext database, BankWrites 
         return row;
     }
 
-    private async Task<ImportReport> SkipKnownAsync(OpenBank bank, ImportReport report, CancellationToken cancellationToken)
+    /// <summary>The drafts that an earlier import made of this file's doubtful items, and that nobody has touched since.</summary>
+    private async Task<Dictionary<string, BankQuestion>> FindWaitingAsync(OpenBank bank, ImportReport report, CancellationToken cancellationToken)
+    {
+        var doubtful = report.Items.Where(item => item.Doubts.Count > 0).ToDictionary(item => NameOf(bank, item.Question!), item => item.Yaml);
+        if (doubtful.Count == 0) return [];
+        string[] names = [.. doubtful.Keys];
+        var drafts = await database.Set<BankQuestion>().AsNoTracking()
+            .Where(row => row.BankKey == bank.Key && row.PublishedVersion == 0 && row.Revision == 1 && names.Contains(row.Name))
+            .ToListAsync(cancellationToken);
+        return drafts.Where(row => row.Yaml == doubtful[row.Name]).ToDictionary(row => row.Name);
+    }
+
+    private Task PublishDraftAsync(OpenBank bank, BankQuestion draft, ImportedItem item, CancellationToken cancellationToken)
+    {
+        database.Attach(draft);
+        draft.Revision++;
+        return writes.PublishAsync(bank, draft, item.Question!, item.Image, cancellationToken);
+    }
+
+    private async Task<ImportReport> SkipKnownAsync(
+        OpenBank bank, ImportReport report, Dictionary<string, BankQuestion> waiting, CancellationToken cancellationToken)
     {
         var names = await database.Set<BankQuestion>().Where(row => row.BankKey == bank.Key).Select(row => row.Name).ToHashSetAsync(cancellationToken);
         int room = BankWrites.MaxQuestions - await writes.GetLastPositionAsync(bank, cancellationToken);
@@ -125,9 +168,11 @@ internal sealed class ExchangeQuestions(KafkaQuizDbContext database, BankWrites 
         foreach (var item in report.Items)
         {
             LocalizedText? reason = null;
-            if (item.Question is { } question && names.Contains(NameOf(bank, question))) reason = Known;
+            if (item.Question is { } question && names.Contains(NameOf(bank, question)))
+                reason = waiting.ContainsKey(NameOf(bank, question)) ? null : Known;
             else if (item.Question is not null && room-- <= 0) reason = Full;
-            items.Add(reason is null ? item : new(item.Number, item.Location, item.Title, item.SourceKind) { SkipReason = reason });
+            var skipped = new ImportedItem(item.Number, item.Location, item.Title, item.SourceKind) { SkipReason = reason, Source = item.Source };
+            items.Add(reason is null ? item : skipped);
         }
 
         return report with { Items = items };

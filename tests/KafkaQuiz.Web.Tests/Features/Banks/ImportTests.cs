@@ -14,6 +14,9 @@ namespace KafkaQuiz.Web.Tests.Features.Banks;
 /// <summary>Follows imported questions to the learner's page. The files in ImportCases are invented.</summary>
 public sealed class ImportTests(ClassPeople people) : IClassFixture<ClassPeople>
 {
+    // The keys of the second and third questions are only in bold.
+    private const string DoubtfulExam = "중간고사\n1. 하나?\nA) x\nB) y\n정답: B\n2. 둘?\nA) x\nB) **y**\n3. 셋?\nA) **x**\nB) y";
+
     private TestBrowser Instructor => people[Who.Instructor];
 
     [Theory]
@@ -111,6 +114,54 @@ public sealed class ImportTests(ClassPeople people) : IClassFixture<ClassPeople>
         Assert.Equal(1, (await Instructor.JsonAsync(HttpMethod.Get, bank + "/export")).GetProperty("questions").GetArrayLength());
     }
 
+    [Theory]
+    [InlineData(null, 1)]
+    [InlineData("2", 2)]
+    [InlineData("all", 3)]
+    public async Task The_review_shows_each_source_and_publishes_a_doubtful_question_only_if_it_is_ticked(string? ticked, int published)
+    {
+        string bank = "/banks/" + await Instructor.CreateBankAsync();
+        await Instructor.OpenAsync(bank + "/import");
+
+        var review = await Instructor.SubmitAsync(bank + "/import", ("text", DoubtfulExam));
+
+        Assert.Equal(["정답: B", "B) **y**", "A) **x**"], review.QuerySelectorAll(".import-item .is-key .import-line").Select(Text));
+        Assert.Equal("중간고사", Text(review.QuerySelector("#import .import-line")!));
+        Assert.Equal(["all", "2", "3"], review.QuerySelectorAll("[name=confirm]").Select(box => box.GetAttribute("value")));
+        if (review.QuerySelector($"[name=confirm][value='{ticked}']") is { } box)
+        {
+            // The test's browser knows only the fields within a form.
+            box.SetAttribute("checked", "");
+            review.QuerySelector("#import")!.Append(box);
+        }
+
+        await Instructor.SubmitAsync(bank + "/import", ("do", "publish"));
+        Assert.Contains("문제 3개", Instructor.Text, StringComparison.Ordinal);
+        Assert.Equal(published, await CountPublishedAsync(bank));
+    }
+
+    [Fact]
+    public async Task A_doubtful_question_stays_a_draft_until_a_later_import_confirms_it()
+    {
+        string bank = "/banks/" + await Instructor.CreateBankAsync();
+        byte[] file = Encoding.UTF8.GetBytes(DoubtfulExam);
+
+        var first = await Instructor.UploadToApiAsync(bank + "/import?mode=publish", file);
+        Assert.Equal([false, true, true], first.GetProperty("imported").EnumerateArray().Select(NeedsConfirmation));
+        Assert.Equal("중간고사", first.GetProperty("unusedLines")[0].GetProperty("text").GetString());
+        Assert.Equal(1, await CountPublishedAsync(bank));
+
+        var second = await Instructor.UploadToApiAsync(bank + "/import?mode=publish&confirm=3", file);
+        Assert.Equal([true, false], second.GetProperty("imported").EnumerateArray().Select(NeedsConfirmation));
+        Assert.Equal(2, await CountPublishedAsync(bank));
+
+        await Instructor.UploadToApiAsync(bank + "/import?mode=publish&confirm=all", file);
+        var again = await Instructor.UploadToApiAsync(bank + "/import?mode=publish&confirm=all", file);
+        Assert.Equal((3, 3), (again.GetProperty("skipped").GetArrayLength(), await CountPublishedAsync(bank)));
+
+        static bool NeedsConfirmation(JsonElement item) => item.GetProperty("needsConfirmation").GetBoolean();
+    }
+
     [Fact]
     public async Task Columns_are_mapped_in_the_review_and_changed_settings_are_shown_before_they_are_imported()
     {
@@ -144,6 +195,9 @@ public sealed class ImportTests(ClassPeople people) : IClassFixture<ClassPeople>
     }
 
     private static string Text(IElement element) => TypedText.Visible(element.TextContent).Trim();
+
+    private async Task<int> CountPublishedAsync(string bank) =>
+        (await Instructor.JsonAsync(HttpMethod.Get, bank + "/export")).GetProperty("questions").GetArrayLength();
 
     private async Task<JsonElement> ImportCaseAsync(string file)
     {

@@ -39,7 +39,7 @@ internal static class BankApi
         bank.MapPost("/import", ImportAsync).For(BankRole.Editor).WithMetadata(new BodyLimit(ExchangePages.MaxBodyBytes))
             .RequireRateLimiting(RateLimits.Costly)
             .WithSummary("Import questions from a file sent as the raw request body; "
-                + "mode is review (the default, a dry run), draft or publish");
+                + "mode is review (the default, a dry run), draft or publish; doubtful items are published only if confirm lists them");
         bank.MapGet("/export", ExportAsync).For(BankRole.Reader).RequireRateLimiting(RateLimits.Costly)
             .WithSummary("Export published questions as moodle, qti or yaml, and report what the format cannot represent");
         bank.MapGet("/reports", ListReportsAsync).For(BankRole.Editor)
@@ -140,17 +140,17 @@ internal static class BankApi
 
     private static async Task<Results<Ok<QuestionImportJson>, NotFound, ValidationProblem>> ImportAsync(
         HttpContext http, string bank, string? mode, string? answerColumn, string? firstChoice, string? columns, bool? noHeader,
-        BankAccess access, ExchangeQuestions exchange, CancellationToken cancellationToken)
+        string? readAs, string? confirm, BankAccess access, ExchangeQuestions exchange, CancellationToken cancellationToken)
     {
         if (mode is not (null or "review" or "draft" or "publish"))
             return new FormErrors("mode", T("review, draft, publish 중 하나여야 합니다.", "Must be review, draft or publish.")).ToProblem();
         byte[] file = await ExchangeQuestions.ReadUploadAsync(http.Request.Body, ImportLimits.MaxFileBytes, cancellationToken);
-        if (ExchangeQuestions.ParseOptions(answerColumn, firstChoice, columns, noHeader == true) is not { } options)
+        if (ExchangeQuestions.ParseOptions(answerColumn, firstChoice, columns, noHeader == true, readAs, confirm) is not { } options)
         {
             string roles = string.Join(", ", Enum.GetNames<ColumnRole>()).ToLowerInvariant();
             return new FormErrors("", T(
-                $"firstChoice는 0 또는 1이어야 하고, columns에는 다음 값만 쓸 수 있습니다: {roles}",
-                $"firstChoice must be 0 or 1, and columns a list of: {roles}")).ToProblem();
+                $"firstChoice는 0 또는 1, readAs는 sheet 또는 text, confirm은 all 또는 항목 번호 목록이어야 하고, columns에는 다음 값만 쓸 수 있습니다: {roles}",
+                $"firstChoice must be 0 or 1, readAs sheet or text, confirm all or a list of item numbers, and columns a list of: {roles}")).ToProblem();
         }
 
         var report = mode is null or "review"

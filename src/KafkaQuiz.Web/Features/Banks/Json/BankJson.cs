@@ -63,6 +63,15 @@ internal sealed record BankQuestionJson(
         [.. problems.Select(problem => new QuestionProblemJson(problem.Path, problem.Fault.Place.Line, problem.IsError, problem.Text.Shown()))]);
 }
 
+/// <summary>A line of an imported text, or a cell of a sheet.</summary>
+/// <param name="Number">The line or row, starting at 1.</param>
+/// <param name="Text">Its text, up to 1,000 characters.</param>
+/// <param name="Parts">What it was used for: <c>stem</c>, <c>choice</c>, <c>key</c>, <c>explanation</c> or <c>setting</c>.</param>
+internal sealed record SourceLineJson(int Number, string Text, IReadOnlyList<string> Parts)
+{
+    public static SourceLineJson From(SourceLine line) => new(line.Number, line.Text, line.PartNames);
+}
+
 /// <summary>One item of an imported file.</summary>
 /// <param name="Number">Position in the file, starting at 1.</param>
 /// <param name="Location">The item's line, row or archive entry.</param>
@@ -72,8 +81,12 @@ internal sealed record BankQuestionJson(
 /// <param name="Losses">Features of the item that could not be imported.</param>
 /// <param name="Reason">Why it is skipped; null if it is imported.</param>
 /// <param name="Incomplete">Whether it lacks something that it shows, such as an image, and therefore stays a draft.</param>
+/// <param name="Doubts">Signs that the item may have been misread.</param>
+/// <param name="NeedsConfirmation">Whether it has doubts and stays a draft, because <c>confirm</c> does not list its number.</param>
+/// <param name="Source">The lines or cells that it was read from. Empty for XML and YAML.</param>
 internal sealed record ImportItemJson(
-    int Number, string Location, string Title, string? Id, string? Kind, IReadOnlyList<string> Losses, string? Reason, bool Incomplete);
+    int Number, string Location, string Title, string? Id, string? Kind, IReadOnlyList<string> Losses, string? Reason, bool Incomplete,
+    IReadOnlyList<string> Doubts, bool NeedsConfirmation, IReadOnlyList<SourceLineJson> Source);
 
 /// <summary>The import result for each item in a file.</summary>
 /// <param name="Imported">The items that are, or in a dry run would be, imported.</param>
@@ -81,21 +94,28 @@ internal sealed record ImportItemJson(
 /// <param name="NeedsAnswerColumn">Whether any rows were skipped that setting <c>answerColumn</c> would resolve.</param>
 /// <param name="NeedsFirstChoice">Whether any rows were skipped that setting <c>firstChoice</c> to 0 or 1 would resolve.</param>
 /// <param name="Columns">What each column of a spreadsheet was read as, in the words that <c>columns</c> takes.</param>
+/// <param name="HasTwoReadings">Whether the text may be a sheet as well as an exam, which setting <c>readAs</c> would resolve.</param>
+/// <param name="UnusedLines">The lines that went into no item.</param>
 internal sealed record QuestionImportJson(
     IReadOnlyList<ImportItemJson> Imported,
     IReadOnlyList<ImportItemJson> Skipped,
     bool NeedsAnswerColumn,
     bool NeedsFirstChoice,
-    IReadOnlyList<string> Columns)
+    IReadOnlyList<string> Columns,
+    bool HasTwoReadings,
+    IReadOnlyList<SourceLineJson> UnusedLines)
 {
     public static QuestionImportJson From(ImportReport report)
     {
         var items = report.Items.Select(item => new ImportItemJson(
             item.Number, item.Location.Shown(), item.Title, item.Question?.Id, item.Question?.Kind.Name(),
-            [.. item.Losses.Select(loss => loss.Shown())], item.SkipReason?.Shown(), item.IsIncomplete))
+            [.. item.Losses.Select(loss => loss.Shown())], item.SkipReason?.Shown(), item.IsIncomplete,
+            [.. item.Doubts.Select(doubt => doubt.Shown())], item.NeedsConfirmation, [.. item.Source.Select(SourceLineJson.From)]))
             .ToLookup(item => item.Id is not null);
         var columns = report.Columns.Select(column => column.Role.ToString().ToLowerInvariant());
-        return new([.. items[true]], [.. items[false]], report.NeedsAnswerColumn, report.NeedsFirstChoice, [.. columns]);
+        return new(
+            [.. items[true]], [.. items[false]], report.NeedsAnswerColumn, report.NeedsFirstChoice, [.. columns],
+            report.HasTwoReadings, [.. report.UnusedLines.Select(SourceLineJson.From)]);
     }
 }
 

@@ -26,7 +26,11 @@ internal static class ImportForm
         // The form always sends its roles. They are the user's own only once one has been changed.
         bool hasNoHeader = form.ContainsKey("noHeader");
         string? columns = hasNoHeader || ReadRoles(form) != form["detected"] ? ReadRoles(form) : null;
-        return ExchangeQuestions.ParseOptions(form["answerColumn"], form["firstChoice"], columns, hasNoHeader) ?? new();
+        var options = ExchangeQuestions.ParseOptions(
+            form["answerColumn"], form["firstChoice"], columns, hasNoHeader, form["readAs"], form["confirm"]) ?? new();
+
+        // What the user confirmed was the result of the previous options.
+        return IsUnreviewed(form, options) ? options with { Confirmed = Confirmation.None } : options;
     }
 
     /// <summary>Whether the options differ from those of the preview, so that the user has not seen what would be imported.</summary>
@@ -34,7 +38,7 @@ internal static class ImportForm
         form.ContainsKey("reviewed") && form["reviewed"] != Fingerprint(options);
 
     public static string Fingerprint(ImportOptions options) =>
-        $"{options.AnswerColumn};{options.CountsFromZero};{options.HasNoHeader};{string.Join(',', options.Columns)}";
+        $"{options.AnswerColumn};{options.CountsFromZero};{options.HasNoHeader};{options.ReadAs};{string.Join(',', options.Columns)}";
 
     public static string ColumnField(int index) => $"column{index}";
 

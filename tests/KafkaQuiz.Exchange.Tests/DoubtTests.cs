@@ -9,7 +9,8 @@ public sealed class DoubtTests
 {
     private const string Question = "1. Which?\nA) gzip\nB) avro\nC) zstd\n";
     private const string Two = "1. One?\nA) x\nB) y\nC) z\n\n2. Two?\nA) x\nB) y\nC) z\n\n";
-    private const string Four = "1. a?\n① x ② y ③ z\n정답: ①\n2. b?\n① x ② y ③ z\n정답: ②\n3. c?\n① x ② y ③ z\n정답: ③\n4. d?\n① x ② y ③ z\n정답: ①\n";
+    private const string Four =
+        "1. a?\n① x ② y ③ z\n정답: ①\n2. b?\n① x ② y ③ z\n정답: ②\n3. c?\n① x ② y ③ z\n정답: ③\n4. d?\n① x ② y ③ z\n정답: ①\n";
     private const string BothWays = "1. 쓰기를 받는 것은?\n① 팔로워 ② 리더\n정답: ②\n\n문제,정답\n리더를 따라 복제하는 복제본은?,팔로워";
 
     [Theory]
@@ -35,6 +36,7 @@ public sealed class DoubtTests
     [InlineData("1. Keys are unique.\nAnswer: False\nMany records may share one.", "Keys are unique. | false")]
     [InlineData("Question,A,B,C,Answer (1-4)\nQ,x,y,z,\"2,3\"", "Q | several: x / *y / *z")]
     [InlineData("Question,A,B,C,Answer (0-2)\nQ,x,y,z,1", "Q | x / *y / z")]
+    [InlineData("Question,A,B,C,Answer (1)\nQ,x,y,z,2", "Q | x / *y / z")]
     [InlineData("Question,A,B,C,Answer 1-3\nQ,x,y,z,2", "Q | x / *y / z")]
     [InlineData("Question,A,B,Answer (1-4)\nQ,,,\"16,384\"", "Q | numeric: 16384")]
     public void A_key_is_read_as_it_is_meant_and_needs_no_confirmation(string text, string expected)
@@ -46,7 +48,8 @@ public sealed class DoubtTests
 
     [Theory]
     [InlineData("## Answers\n\n**1. B** - Followers only copy\n\n**2. C** - The others are formats")]
-    [InlineData("## Answer Key\n\n### Question 1: B\n**Correct Answer: B) y**\n\nExplanation: So.\n\n### Question 2: C\n**Correct Answer: C) z**")]
+    [InlineData("## Answer Key\n\n### Question 1: B\n**Correct Answer: B) y**\n\nExplanation: So.\n\n"
+        + "### Question 2: C\n**Correct Answer: C) z**")]
     [InlineData("## Solutions\n\n### Answer 1\n\n1. B) y\n\n**Explanation:**\n1. one\n2. two\n\n### Answer 2\n\n2. C) z")]
     [InlineData("## 정답 및 해설\n\n### 1. One?\n정답: B\n\n### 2. Two?\n정답: C")]
     [InlineData("## 정답 및 해설\n\n**1. b) y  2. c) z**")]
@@ -67,7 +70,13 @@ public sealed class DoubtTests
     }
 
     [Fact]
-    public void Questions_without_numbers_above_numbered_ones_are_reported_as_skipped() =>
+    public void Choice_questions_without_numbers_may_precede_numbered_ones() => Assert.Equal(
+        ["x", "y", "x"],
+        Read("Zero?\nA) x\nB) y\nAnswer: A\nQ7. One?\nA) x\nB) y\nAnswer: B\nQ8. Two?\nA) x\nB) y\nAnswer: A").Items
+            .Select(item => RightChoice(item.Question) + Doubts(item)));
+
+    [Fact]
+    public void An_answer_line_outside_any_question_is_reported_as_skipped() =>
         Assert.Contains("belong to no question", Summarize(Read("Zero?\nAnswer: O\nQ1. One?\nAnswer: O\nQ2. Two?\nAnswer: X").Items[^1]),
             StringComparison.Ordinal);
 
@@ -192,7 +201,8 @@ public sealed class DoubtTests
     [Theory]
     [InlineData("Who takes writes?{=%0%*not* =*leader*}", "order of the answers")]
     [InlineData("How many?{#=%0%8:2 =11:2}", "order of the answers")]
-    [InlineData("[html]<span lang\\=\"en\" class\\=\"multilang\">Who?</span><span lang\\=\"ko\" class\\=\"multilang\">누구?</span>{T}", "all its languages")]
+    [InlineData("[html]<span lang\\=\"en\" class\\=\"multilang\">Who?</span><span lang\\=\"ko\" class\\=\"multilang\">누구?</span>{T}",
+        "all its languages")]
     [InlineData("<quiz><question type='cloze'><questiontext><text>Pick {1:MC:=a~b}</text></questiontext></question></quiz>", "fixed order")]
     public void What_a_format_means_but_cannot_be_kept_is_a_loss(string file, string loss) =>
         Assert.Contains(loss, Losses(Assert.Single(Read(file).Items)), StringComparison.Ordinal);

@@ -51,10 +51,12 @@ internal enum Damage
 /// <summary>Writes known questions in a layout that is drawn from styles of numbering, labels, answers, emphasis and remarks.</summary>
 internal sealed class GeneratedQuiz
 {
-    private static readonly string[] numberings = ["#. ", "#) ", "문제 #. ", "Q#: ", "[#] ", "## Question #\n", "### #. ", "**#.** ", "문항 #. "];
+    private static readonly string[] numberings =
+        ["#. ", "#) ", "문제 #. ", "Q#: ", "[#] ", "## Question #\n", "### #. ", "**#.** ", "문항 #. "];
     private static readonly string[] alphabets = ["①②③④⑤", "ABCDE", "abcde", "12345", "가나다라마"];
     private static readonly string[] labelForms = ["#.", "#)", "(#)", "- #)", "- [ ] #."];
-    private static readonly string[] keywords = ["정답: #", "Answer: #", "**정답:** #", "**Answer: #**", "[정답] #", "> Correct answer: #", "✅ 답: #"];
+    private static readonly string[] keywords =
+        ["정답: #", "Answer: #", "**정답:** #", "**Answer: #**", "[정답] #", "> Correct answer: #", "✅ 답: #"];
     private static readonly string[] headings = ["정답", "## Answers", "## 정답 및 해설", "Answer Key", "## Answers and explanations"];
     private static readonly string[] stems = ["Which holds for #?", "# 중 옳은 것은?", "The default of # is:", "#에 대해 고르시오."];
 

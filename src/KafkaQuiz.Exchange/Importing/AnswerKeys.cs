@@ -197,11 +197,14 @@ internal static partial class AnswerKeys
         builder.Lose("오답의 부분 점수와 감점은 가져오지 않습니다. 오답은 0점입니다.", "Partial credit and penalties for wrong answers are left out: they earn 0.");
 
     public static void LoseOptionOrder(this QuestionBuilder builder) => builder.Lose(
-        "원본은 드롭다운 항목의 순서가 고정되어 있지만, 여기서는 섞어서 보여 줍니다.", "The options of a drop-down have a fixed order in the source, but are shuffled here.");
+        "원본은 드롭다운 항목의 순서가 고정되어 있지만, 여기서는 섞어서 보여 줍니다.",
+        "The options of a drop-down have a fixed order in the source, but are shuffled here.");
 
     public static void LoseLanguages(this QuestionBuilder builder) => builder.Lose(
         "원본은 학습자의 언어로 된 텍스트만 보여 주지만, 여기서는 모든 언어의 텍스트가 함께 나옵니다.",
         "The source shows only the text in the learner's language. Here, the texts of all its languages are shown together.");
+
+    public static bool HasWildcard(string text) => Wildcard().IsMatch(text);
 
     private static string AddBlank(QuestionBuilder builder, JsonObject blank, IReadOnlyList<WeightedAnswer> answers)
     {

@@ -28,6 +28,10 @@ internal static class Doubts
         "문제 내용 중간에 구분선이 있습니다. 그 앞부분은 다른 문제이거나 제목일 수 있습니다.",
         "A horizontal rule divides the question's text. What precedes it may be another question or a title.");
 
+    public static LocalizedText PartlyNumbered { get; } = new(
+        "번호가 없는 문제가 섞여 있어, 이 문제의 번호를 문제 내용으로 읽었습니다.",
+        "Not all questions are numbered, so this one's number was read as a part of its text.");
+
     public static LocalizedText KeyComesFirst { get; } = new(
         "선택지 순서를 고정해야 하는 문제여서 정답이 항상 첫 번째에 나옵니다.",
         "The choices must keep their order, so the correct one always comes first.");

@@ -31,7 +31,7 @@ internal static class ListedAnswers
         }
 
         // Two patterns may overlap in answers that the file does not list: *not* and *leader* both match "not the leader".
-        var patterns = rules.FindAll(rule => wildcards && rule.Text.Replace(@"\*", "", StringComparison.Ordinal).Contains('*', StringComparison.Ordinal));
+        var patterns = rules.FindAll(rule => wildcards && AnswerKeys.HasWildcard(rule.Text));
         foreach (var (index, wrong) in patterns.Index().Where(rule => !rule.Item.IsRight))
         {
             if (patterns.Skip(index).FirstOrDefault(right => right.IsRight && MayOverlap(wrong.Text, right.Text)).Text is { } key)

@@ -11,7 +11,7 @@ internal sealed record StatedAnswer(List<PastedLine> Lines, bool HasKeyword)
     public PastedLine? Next { get; set; }
 }
 
-/// <summary>Sorts the lines from a question's first keyword on, or those of its entry in an answer list, into key and explanation.</summary>
+/// <summary>Sorts the lines below a question, or those of its entry in an answer list, into key and explanation.</summary>
 /// <param name="isListed">Whether they are from an answer list, where all that follows an answer explains it.</param>
 internal sealed class AnswerNotes(bool isListed)
 {

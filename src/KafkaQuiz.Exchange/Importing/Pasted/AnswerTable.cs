@@ -23,7 +23,8 @@ internal sealed partial class AnswerTable
         IsMarkdown = lines.Exists(line => line.IsHeading || line.Text.Contains("**", StringComparison.Ordinal));
         var heading = lines[0].Kind == LineKind.Answer ? lines[0] with { Kind = LineKind.Text, Text = lines[0].Value } : lines[0];
         List<PastedLine> rows = [.. lines.Skip(1).Prepend(heading).Where(row => row.Text.Length > 0)];
-        if (rows.Exists(row => row.Text.Trim() == "1") && rows.TrueForAll(row => !row.IsHeading && ListEntry.Parse(row) is null or { Value: "" }))
+        bool isList = rows.Skip(1).Any(row => row.IsHeading) || rows.Exists(row => ListEntry.Parse(row) is { Value.Length: > 0 });
+        if (!isList && rows.Exists(row => row.Text.Trim() == "1"))
             ReadCellPerLine([.. rows.Where(row => WithoutHeader([row.Text.Trim()]).Length > 0)]);
         else
             Read(rows);
@@ -65,11 +66,13 @@ internal sealed partial class AnswerTable
     private static string[] Cells(string row)
     {
         string text = row.Replace("**", "", StringComparison.Ordinal);
-        return HasSeparator(text) ? text.Trim(' ').Trim('|').Split(['|', '\t'], StringSplitOptions.TrimEntries) : CellGap().Split(text.Trim());
+        return HasSeparator(text)
+            ? text.Trim(' ').Trim('|').Split(['|', '\t'], StringSplitOptions.TrimEntries)
+            : CellGap().Split(text.Trim());
     }
 
     private static int? ParseNumber(string cell) =>
-        int.TryParse(cell.TrimStart('Q').TrimEnd('.', '번'), NumberStyles.None, CultureInfo.InvariantCulture, out int number) ? number : null;
+        int.TryParse(cell.TrimStart('Q').TrimEnd('.', '번'), NumberStyles.None, CultureInfo.InvariantCulture, out int value) ? value : null;
 
     private static bool CountsUp(string[] cells) =>
         cells.Length > 0 && ParseNumber(cells[0]) is { } first && cells.Index().All(cell => ParseNumber(cell.Item) == first + cell.Index);

@@ -35,7 +35,8 @@ internal sealed partial class AnswerTableFinder
 
     // A table may repeat the titles of the exam's sections. They are neither answers nor explanations.
     private static bool IsSectionTitle(PastedLine line, PastedLine? next) =>
-        next is not null && (next.Kind == LineKind.Numbered || AnswerTable.HasNumberHeader(next.Text)) && ExamSection.Read(line.Text).NamesKind;
+        next is not null && (next.Kind == LineKind.Numbered || AnswerTable.HasNumberHeader(next.Text))
+        && ExamSection.Read(line.Text).NamesKind;
 
     private static bool IsOnlyKeyword(PastedLine line) => line is { Kind: LineKind.Answer or LineKind.Explanation, Value: "" };
 
@@ -100,23 +101,21 @@ internal sealed partial class AnswerTableFinder
     private bool MayBeHeading(int index)
     {
         var line = lines[index];
-        bool standsApart = line.IsHeading || line.Text.StartsWith("**", StringComparison.Ordinal) || lines[index - 1].Kind == LineKind.Choice;
+        bool isBold = line.Text.StartsWith("**", StringComparison.Ordinal);
+        bool standsApart = line.IsHeading || isBold || lines[index - 1].Kind == LineKind.Choice;
         return answerLines == 0 && numbers.Count > 1 && standsApart && !line.Asks && line.Text.Length <= MaxHeadingLength
             && line.Kind is LineKind.Text or LineKind.Heading or LineKind.Explanation && AnswerWord().IsMatch(line.Text);
     }
 
-    private static bool IsSubheading(PastedLine line) => IsOnlyKeyword(line) || (line.Kind == LineKind.Heading && ListEntry.Parse(line) is null);
+    private static bool IsSubheading(PastedLine line) =>
+        IsOnlyKeyword(line) || (line.Kind == LineKind.Heading && ListEntry.Parse(line) is null);
 
     // "Answer" may also stand above the answer to one question, which may be a numbered choice or a model answer in steps.
     private bool StartsList(int heading, int index)
     {
         if (ListEntry.Parse(lines.ElementAtOrDefault(index)) is not { } entry || StartsQuestion(index, lastEntry: 0))
             return false;
-        string letters = Letters(lines[index].Text);
-        var above = lines[Math.Max(0, heading - MaxLinesOfQuestion)..heading];
-        bool repeatsChoice = entry is { Prominence: < Prominence.Heading, Value.Length: > 0 } && !IsRepeatedStem(entry.Value)
-            && above.Exists(line => line.Style != PastedLine.Named && Letters(line.Text) == letters);
-        if (repeatsChoice)
+        if (entry.Prominence < Prominence.Heading && RepeatsChoice(heading, index) && !HasNextEntry(index, entry))
             return false;
         if (entry.HasLabel)
             return true;
@@ -127,6 +126,19 @@ internal sealed partial class AnswerTableFinder
         if (isFirst && answerLines == 0 && hasKeyBelow && (entry.Prominence > Prominence.Plain || below!.Kind == LineKind.Answer))
             return true;
         return hasOneAnswerLine && lines[heading].Kind == LineKind.Answer && entry.Number == 1;
+    }
+
+    private bool RepeatsChoice(int heading, int index)
+    {
+        string letters = Letters(lines[index].Text);
+        var above = lines[Math.Max(0, heading - MaxLinesOfQuestion)..heading];
+        return !IsRepeatedStem(lines[index].Value) && above.Exists(line => line.Style != PastedLine.Named && Letters(line.Text) == letters);
+    }
+
+    private bool HasNextEntry(int index, ListEntry entry)
+    {
+        var next = lines.Skip(index + 1).Take(MaxLinesOfQuestion).Select(ListEntry.Parse).FirstOrDefault(other => other is not null);
+        return entry.HasLabel && next is { HasLabel: true } && next.Number == entry.Number + 1;
     }
 
     private int FindEnd(int heading)

@@ -136,7 +136,7 @@ internal sealed partial record ChoiceKey(string Answer)
            select choice.Number,
     ];
 
-    /// <summary>What follows a choice's text at the start of <paramref name="text"/>, whatever its markup; null if it is not there.</summary>
+    /// <summary>What follows a choice's text at the start of a text, whatever its markup; null if it is not there.</summary>
     private static string? SkipText(string text, string choice)
     {
         int position = 0;

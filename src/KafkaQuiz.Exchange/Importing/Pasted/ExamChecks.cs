@@ -21,9 +21,17 @@ internal static class ExamChecks
         }
     }
 
+    /// <summary>In a text that was split after each answer, a number shows that it has a structure that was not understood.</summary>
+    public static void CheckStrayNumbers(List<PastedQuestion> questions)
+    {
+        foreach (var question in questions.Where(question => question.Item.First is { Kind: LineKind.Numbered, Style: not " " }))
+            question.FoundDoubts.Add(Doubts.PartlyNumbered);
+    }
+
     public static void CheckOutliers(List<PastedQuestion> questions)
     {
-        var byHavingChoices = questions.Where(question => question.Written.Answer.Length > 0).ToLookup(question => question.Written.Choices.Count > 0);
+        var byHavingChoices = questions.Where(question => question.Written.Answer.Length > 0)
+            .ToLookup(question => question.Written.Choices.Count > 0);
         var withChoices = byHavingChoices[true].ToList();
         if (withChoices.Count >= MinOthers && byHavingChoices[false].ToList() is [var typed] && WrittenKeys.IsTypedByDefault(typed.Written))
             typed.FoundDoubts.Add(Doubts.OnlyTypedAnswer);

@@ -11,7 +11,7 @@ internal enum Prominence
     Heading,
 }
 
-/// <summary>A line that begins with a question's number, as the entries of an answer list do: "1. ②", "**Q1.** B", "### Answer 1".</summary>
+/// <summary>A line that begins with a question's number, as in an answer list: "1. ②", "**Q1.** B", "### Answer 1".</summary>
 /// <param name="Number">The question's number.</param>
 /// <param name="Value">The rest of the line, without bold marks.</param>
 /// <param name="Prominence">How the number stands out.</param>
@@ -31,7 +31,8 @@ internal sealed partial record ListEntry(int Number, string Value, Prominence Pr
             return null;
         bool standsOut = start.Groups["named"].Success || line.Text.AsSpan().TrimStart(" -").StartsWith("**", StringComparison.Ordinal);
         var prominence = line.IsHeading ? Prominence.Heading : standsOut ? Prominence.BoldOrNamed : Prominence.Plain;
-        return new(int.Parse(start.Groups["number"].Value, CultureInfo.InvariantCulture), text[start.Length..].Trim(' ', '\t', '|'), prominence);
+        int number = int.Parse(start.Groups["number"].Value, CultureInfo.InvariantCulture);
+        return new(number, text[start.Length..].Trim(' ', '\t', '|'), prominence);
     }
 
     /// <summary>Splits a line with several entries that repeat their choices: "1. B) leader 2. C) zstd".</summary>

@@ -119,7 +119,10 @@ internal sealed partial record PastedChoices(ChoiceList List, int LeftOutLines, 
     [GeneratedRegex(@"\n\n+(?=[ \t]*[^\s_])(?![ ]{4}|\t)")]
     private static partial Regex NextParagraph();
 
-    [GeneratedRegex(@" ?([✅✔✓]\uFE0F?|\*\*\((정답|[Cc]orrect)\)\*\*|[(\[](정답|[Cc]orrect( [Aa]nswer)?)[)\]]|(←|<-) ?(정답|[Cc]orrect))(?=(\*\*)?\z)")]
+    [GeneratedRegex("""
+        [ ]? ( [✅✔✓]\uFE0F? | \*\*\((정답|[Cc]orrect)\)\*\* | [(\[](정답|[Cc]orrect([ ][Aa]nswer)?)[)\]] | (←|<-)[ ]?(정답|[Cc]orrect) )
+        (?=(\*\*)?\z)
+        """, RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex Tick();
 
     [GeneratedRegex(@"[✅✔✓☑⭕⭐★]|👈|[(\[←] ?(정답|[Cc]orrect\b)")]

@@ -11,6 +11,8 @@ internal sealed class PastedItem(PastedLine first, bool isNumbered)
 
     public PastedLine First => first;
 
+    public bool IsNumbered => isNumbered;
+
     /// <summary>The question with its choices. The <see cref="PastedLine.Value"/> of each line is its text.</summary>
     public List<PastedLine> Body { get; } =
         [isNumbered || first.Kind is LineKind.Heading or LineKind.Passage ? first : first with { Value = first.Text }];

@@ -6,11 +6,9 @@ using KafkaQuiz.Exchange.Importing.Written;
 
 namespace KafkaQuiz.Exchange.Importing.Pasted;
 
-/// <summary>Finds the choices, the answer and the points in the lines of one pasted question, and notes what each line was used for.</summary>
+/// <summary>Finds the choices, the answer and the points in the lines of one pasted question, and records each line's use.</summary>
 internal sealed partial class PastedQuestion
 {
-    private const int MinLinesWithChoices = 4;
-
     private readonly List<PastedLine> leftOut;
     private readonly List<string> explanation = [];
     private readonly List<StatedAnswer> answers;
@@ -53,8 +51,9 @@ internal sealed partial class PastedQuestion
             Points = points.FirstOrDefault(text => text.Length > 0, ""),
             IsAnswerLabel = key.IsLabel,
         };
-        Problem = FindProblem();
-        CheckLayout();
+        var checks = new LayoutChecks(item, Written, choices);
+        Problem = checks.FindProblem(hasConflict);
+        FoundDoubts.AddRange(checks.FindDoubts(leftOut, RightCount));
     }
 
     public PastedItem Item { get; }
@@ -88,7 +87,7 @@ internal sealed partial class PastedQuestion
             builder.Tree["labels"] = "letters";
         if (choices is { List.FirstLabel: '가' })
             builder.Lose("선택지 기호 가, 나, 다는 ①, ②, ③으로 표시됩니다.", "The labels 가, 나, 다 are shown as ①, ②, ③.");
-        if (builder.Tree["answers"] is not null && TypedAnswerDoubt() is { } doubt)
+        if (builder.Tree["answers"] is not null && LayoutChecks.CheckShortAnswer(Written.Answer) is { } doubt)
             builder.Doubt(doubt);
         if (QuestionBuilder.Shorten(string.Join(' ', leftOut.Select(line => line.Text))) is { Length: > 0 } text)
             builder.Lose($"문제에 속하지 않는 텍스트는 제외했습니다: {text}", $"Text that belongs to no question is left out: {text}");
@@ -177,7 +176,7 @@ internal sealed partial class PastedQuestion
         if (answers is not [var stated, ..])
             return "";
         bool isModelAnswer = kind == QuestionKind.Essay || WrittenKeys.IsEssayTask(Item.BodyText);
-        string Plain(string text) => format == TextFormat.Markdown && !isModelAnswer
+        string Plain(string text) => (format == TextFormat.Markdown || BoldStart().IsMatch(text)) && !isModelAnswer
             ? ListMark().Replace(text.Replace("**", "", StringComparison.Ordinal), "").Trim()
             : text;
         hasConflict = answers.DistinctBy(answer => Plain(answer.FirstLine)).Count() > 1;
@@ -243,7 +242,8 @@ internal sealed partial class PastedQuestion
         // Below a heading, several right choices may have a line each.
         bool IsOnlyKey(ChoiceKey other) => other is { Numbers.Length: > 0, Remark: "", Doubt: null };
         var further = answer.Lines.Skip(1).Select(line => ChoiceKey.Read(list, line.Value))
-            .TakeWhile(other => !answer.HasKeyword && IsOnlyKey(key) && IsOnlyKey(other) && other.RepeatsChoice == key.RepeatsChoice).ToList();
+            .TakeWhile(other => !answer.HasKeyword && IsOnlyKey(key) && IsOnlyKey(other) && other.RepeatsChoice == key.RepeatsChoice)
+            .ToList();
         if (further.Count > 0)
             key = ChoiceKey.FromNumbers(further.Append(key).SelectMany(other => other.Numbers));
         Use(answer.Lines.Take(further.Count + 1), QuestionParts.Key);
@@ -254,95 +254,14 @@ internal sealed partial class PastedQuestion
 
         var nextLine = rest.FirstOrDefault() ?? answer.Next;
         var next = ChoiceKey.Read(list, nextLine?.Value ?? "");
-        bool mayContinue = IsOnlyKey(next) || (!answer.HasKeyword && (next.RepeatsChoice || (next.Numbers.Length > 0 && remark.Length > 0)));
+        bool isWrittenAlike = next.RepeatsChoice || (next.Numbers.Length > 0 && remark.Length > 0);
+        bool mayContinue = IsOnlyKey(next) || (!answer.HasKeyword && isWrittenAlike);
         if (mayContinue && next.Numbers.Except(key.Numbers).Any())
             return key with { Doubt = Doubts.MayNameMore($"{answer.FirstLine} {nextLine?.Value}") };
         bool mayBeOwnNumber = answer.Lines[0].IsHeading && ListEntry.Parse(answer.Lines[0])?.Number == Item.First.Number;
         return mayBeOwnNumber && Item.Notes.Answers.Contains(answer)
             ? key with { Doubt = Doubts.MayBeQuestionNumber(answer.Lines[0].Text) }
             : key;
-    }
-
-    private ImportException? FindProblem()
-    {
-        var list = choices?.List;
-        if (Item.Notes.HasMissedQuestion || (hasConflict && Item.Notes.Answers.Count > 1))
-        {
-            return new(
-                "정답 줄이 여러 개입니다. 다음 문제의 번호가 빠지지 않았는지 확인하세요.",
-                "There are several answer lines. Check that the next question has its number.");
-        }
-
-        if (hasConflict)
-            return new("정답이 두 곳에 서로 다르게 적혀 있습니다.", "The answer is given in two places, and they differ.");
-        if (list is { IsBroken: true })
-            return new("선택지 기호가 빠졌거나 중복되었거나 순서가 맞지 않습니다.", "A choice's label is missing, repeated or out of order.");
-
-        // Statements in a quotation may be labelled as the choices are.
-        if (list is not null && ChoiceList.Find(QuotedLine().Replace(list.Before, ""))?.FirstLabel == list.FirstLabel)
-        {
-            return new(
-                "선택지가 두 번 나옵니다. 앞 문제의 정답 줄이나 다음 문제의 번호가 빠지지 않았는지 확인하세요.",
-                "There are two lists of choices. Check for a missing answer line or question number between them.");
-        }
-
-        // A word processor may not copy its automatic numbering, which leaves the choices as bare lines.
-        bool seemsToHaveChoices = Item.HasChoices || StemLines().Count(line => !CodeLine().IsMatch(line)) >= MinLinesWithChoices;
-        bool lacksChoices = WrittenKeys.MayLackChoices(Written) && (seemsToHaveChoices || !char.IsDigit(Written.Answer[0]));
-        return lacksChoices ? WrittenKeys.NoChoices(Written.Answer) : null;
-    }
-
-    private List<string> StemLines() => [.. CodeFences.Mask(Written.Ask).Split('\n').Where(line => line.Any(char.IsLetterOrDigit))];
-
-    private void CheckLayout()
-    {
-        var unused = leftOut.FindAll(line => line.Position > Item.First.Position);
-        bool skipsLabel = unused.Find(line => line.Kind != LineKind.Blank) is { Kind: LineKind.Choice } && Item.Notes.LeftOut.Count == 0;
-        if (skipsLabel || (unused.Exists(line => line.Asks && line.Value.Contains('?', StringComparison.Ordinal)) && unused.Count > 2))
-            FoundDoubts.Add(Doubts.MayHoldAnotherQuestion);
-
-        // Without numbers, a question that has no answer runs into the next one.
-        var afterRule = Item.Body.SkipWhile(line => line.IsHeading || line.Kind == LineKind.Blank).SkipWhile(line => !line.IsRule);
-        if (Item.First.Kind != LineKind.Numbered && afterRule.Any(line => line.Kind == LineKind.Text))
-            FoundDoubts.Add(Doubts.RuleInStem);
-        if (choices is null)
-        {
-            if (Written.Kind is null && MayHaveChoicesInStem())
-                FoundDoubts.Add(Doubts.ChoicesInStem);
-            return;
-        }
-
-        if (choices.AreBullets)
-            FoundDoubts.Add(Doubts.ChoicesHaveNoLabels);
-        if (RightCount == Written.Choices.Count)
-            FoundDoubts.Add(Doubts.AllChoicesRight);
-        if (choices.HasUnknownMark)
-            FoundDoubts.Add(Doubts.ChoiceHasMark);
-        if (Written.Choices.Where(choice => choice.Text.Contains('\n', StringComparison.Ordinal)).ToList() is [var only]
-            && only.Number == Written.Choices.Count)
-        {
-            FoundDoubts.Add(Doubts.LongLastChoice);
-        }
-    }
-
-    // Either the answer counts no further than the lines below the question, or it is one of those lines.
-    private bool MayHaveChoicesInStem()
-    {
-        var below = StemLines().Skip(1).ToList();
-        string answer = Written.Answer.Split('\n')[0].Trim('`', '.');
-        if (below.Count < 2 || answer.Length == 0)
-            return false;
-        return CellText.ParseLabels(answer) is [.., var highest]
-            ? highest >= 1 && highest <= below.Count
-            : below.Select(line => Bullet().Replace(line, "").Trim('`', '.', '*', ' '))
-                .Any(line => line.Length > 0 && answer.StartsWith(line, StringComparison.OrdinalIgnoreCase));
-    }
-
-    private LocalizedText? TypedAnswerDoubt()
-    {
-        if (Written.Answer.Contains('\n', StringComparison.Ordinal))
-            return Doubts.SeveralTypedAnswers;
-        return Remark().IsMatch(Written.Answer) ? Doubts.TypedAnswerHasRemark : null;
     }
 
     [GeneratedRegex(@"[\[(【][^\[\]()【】]{2,20}[\])】]")]
@@ -358,20 +277,11 @@ internal sealed partial class PastedQuestion
         """, RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex TruthWithRemark();
 
-    [GeneratedRegex(@"\S (=>|[–—→-]) \S|\S \(.*\)|[\w)]\. \S|\A(\S+ ){6}")]
-    private static partial Regex Remark();
-
-    [GeneratedRegex(@"\A\s*([-*+•○□]|\(?\w[.):])\s")]
-    private static partial Regex Bullet();
-
     [GeneratedRegex(@"^[ \t]*[-*+>] ", RegexOptions.Multiline)]
     private static partial Regex ListMark();
 
-    [GeneratedRegex(@"^>.*", RegexOptions.Multiline)]
-    private static partial Regex QuotedLine();
-
-    [GeneratedRegex(@"[=;{}:]|\w\(")]
-    private static partial Regex CodeLine();
+    [GeneratedRegex(@"\A\*\*[^*]+\*\*")]
+    private static partial Regex BoldStart();
 
     [GeneratedRegex(@"(다음|아래|위)의? (그림|사진|그래프)|\b(following (figure|image|picture|diagram)|(figure|image|picture|diagram) (below|above))")]
     private static partial Regex Picture();

@@ -32,20 +32,23 @@ internal sealed partial class PastedText
         ? 0
         : tablesByNumber.Count + Questions.Count(question => question.Item.IsAnswered || question.Written.Answer.Length > 0);
 
-    public bool HasMostlyChoiceQuestions =>
-        Questions.Count(question => question.Item is { HasChoices: true, Notes.Answers.Count: 1 } && question.RightCount > 0) * 2 > Questions.Count;
+    public bool HasMostlyChoiceQuestions => Questions.Count(question =>
+        question.Item is { HasChoices: true, Notes.Answers.Count: 1 } && question.RightCount > 0) * 2 > Questions.Count;
 
     public bool HasQuestions => Questions.Exists(question => question.Item.HasChoices) || (reading.IsNumbered && Questions.Count > 0);
 
     /// <summary>How many characters of the text went into questions that have a key and a sound layout.</summary>
-    public long ExplainedLength => FindUsedLines(Questions.Where(question => question.IsComplete)).Sum(line => (long)source[line - 1].Length);
+    public long ExplainedLength =>
+        FindUsedLines(Questions.Where(question => question.IsComplete)).Sum(line => (long)source[line - 1].Length);
 
     private List<PastedQuestion> Questions => reading.Questions;
 
     public SourceFile Read(ImportOptions options)
     {
         if (reading.IsNumbered)
-            ExamChecks.CheckNumbering(Questions);
+            ExamChecks.CheckNumbering(Questions.FindAll(question => question.Item.IsNumbered));
+        else
+            ExamChecks.CheckStrayNumbers(Questions);
         ExamChecks.CheckOutliers(Questions);
         var convention = new AnswerConvention(Questions.Select(question => question.Written), options);
         var numbers = Questions.Select(question => question.Item.First.Number).ToHashSet();
@@ -124,16 +127,17 @@ internal sealed partial class PastedText
 
     private Reading ReadAs(string? style)
     {
-        var items = new QuestionSplitter(lines, style).Split();
+        var items = Split(style);
         var passages = items.Select(item => item.Passage).OfType<PastedItem>().CountBy(passage => passage);
         ImportLimits.CheckTextLength(passages.Sum(shared => shared.Value * shared.Key.Body.Sum(line => line.Value.Length + 1L)));
 
         // Only the structure shows Markdown: within a question, # and * may be a part of its code.
         var structure = lines.Where(line => line.Kind is LineKind.Answer or LineKind.Choice).Concat(items.Select(item => item.First));
         bool hasTitle = lines.Find(line => line.Kind != LineKind.Blank)?.Kind == LineKind.Heading;
-        var format = hasTitle || hasFolds || structure.Any(line => MarkdownStart().IsMatch(line.Text)) ? TextFormat.Markdown : TextFormat.Plain;
+        bool isMarkdown = hasTitle || hasFolds || structure.Any(line => MarkdownStart().IsMatch(line.Text));
+        var format = isMarkdown ? TextFormat.Markdown : TextFormat.Plain;
 
-        var tableOf = items.ToDictionary(item => item, item => style is null ? null : FindTable(item));
+        var tableOf = items.ToDictionary(item => item, item => item.IsNumbered ? FindTable(item) : null);
         var ambiguous = items.Where(item => tableOf[item] is not null).GroupBy(item => (tableOf[item], item.First.Number))
             .Where(sameEntry => sameEntry.Count() > 1).SelectMany(sameEntry => sameEntry).ToHashSet();
         var questions = items.ConvertAll(item =>
@@ -142,6 +146,17 @@ internal sealed partial class PastedText
             return new PastedQuestion(item, table?.Entries[item.First.Number], format, table is { IsMarkdown: true });
         });
         return new(questions, style is not null, ambiguous);
+    }
+
+    // A collection may begin with questions that have no numbers.
+    private List<PastedItem> Split(string? style)
+    {
+        var items = new QuestionSplitter(lines, style).Split();
+        int start = style is null || items.Count == 0 ? 0 : lines.IndexOf(items[0].Passage?.First ?? items[0].First);
+        var above = new QuestionSplitter(lines[..start], style: null).Split();
+        return above.Exists(item => item is { HasChoices: true, IsAnswered: true })
+            ? [.. above, .. new QuestionSplitter(lines[start..], style).Split()]
+            : items;
     }
 
     // Each section may count from 1 and have its own table, so a question's table is the first one below it.

@@ -49,7 +49,7 @@ internal sealed class QuestionSplitter(List<PastedLine> lines, string? style)
     /// <summary>How the questions are most likely numbered; null if they are not.</summary>
     public static string? FindStyle(List<PastedLine> lines)
     {
-        int answers = lines.Count(line => line is { Kind: LineKind.Answer, IsSentence: false } && !(line.IsFolded && line.Value.Length == 0));
+        int answers = lines.Count(line => line is { Kind: LineKind.Answer, IsSentence: false } and not { IsFolded: true, Value: "" });
         if (lines.Count(line => line.Style == PastedLine.Named) * 2 > answers)
             return PastedLine.Named;
 
@@ -74,7 +74,8 @@ internal sealed class QuestionSplitter(List<PastedLine> lines, string? style)
     private bool IsTitle(int index)
     {
         var line = lines[index];
-        bool isHeading = line.Kind == LineKind.Heading || (IsNumbered && line is { Kind: LineKind.Numbered, IsHeading: true } && !HasStyle(line));
+        bool isNumberedTitle = IsNumbered && line is { Kind: LineKind.Numbered, IsHeading: true } && !HasStyle(line);
+        bool isHeading = line.Kind == LineKind.Heading || isNumberedTitle;
         if (!isHeading || current is { IsAnswered: false, HasChoices: false, Body: not [.., { Kind: LineKind.Blank }] })
             return false;
         var next = lines.Skip(index + 1).FirstOrDefault(other => other.Kind != LineKind.Blank);

@@ -32,6 +32,11 @@ internal static partial class ColumnTitles
                 roles[column] = role;
         }
 
+        // A single "Answer (1)" is no choice, since there would be others.
+        var numbered = Array.FindAll(names, name => name.StartsWith("ANSWER", StringComparison.Ordinal) && Numbered().IsMatch(name));
+        if (numbered is [var only] && !roles.Contains(ColumnRole.Answer))
+            roles[Array.IndexOf(names, only)] = ColumnRole.Answer;
+
         // Beside numbered choices, a column of wrong answers is a note.
         bool hasChoices = roles.Contains(ColumnRole.Choice) || roles.Contains(ColumnRole.Choices);
         return hasChoices ? [.. roles.Select(role => role == ColumnRole.Distractor ? ColumnRole.Ignore : role)] : roles;

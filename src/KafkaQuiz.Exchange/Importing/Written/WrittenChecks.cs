@@ -39,16 +39,18 @@ internal static partial class WrittenChecks
     private static partial Regex OnlyLabel();
 
     [GeneratedRegex("""
-        \A\(?( [ⓐ-ⓙⒶ-Ⓙ㉠-㉤]
-             | [A-Ea-e가나다라마ㄱㄴㄷㄹㅁ] (\z|[.):](\s|\z)|,[ ]?[A-Ea-eㄱㄴㄷㄹㅁ]\b|[ ][(–—=-])
-             | [1-9] ([.)](\s|\z)|번\b|[ ][(–—=]|[ ]-[ ]) )
+        \A\(?( [①-⑩ⓐ-ⓙⒶ-Ⓙ㉠-㉤㉮-㉲]
+             | [A-Ea-e가나다라마ㄱㄴㄷㄹㅁ] (\z|[.):](\s|\z)|,[ ]?[A-Ea-e가나다라마ㄱㄴㄷㄹㅁ]\b|[ ][(–—=-])
+             | [1-9](,[ ]?[1-9])* ([.)](\s|\z)|번\b|[ ][(–—=]|[ ]-[ ]) )
         """, RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex LabelStart();
 
     [GeneratedRegex(@"다음 중|것은\?|고르(시오|세요)|\b(which (one|of|statement)|choose|select the)\b", RegexOptions.IgnoreCase)]
     private static partial Regex AsksToPick();
 
-    [GeneratedRegex(@"모두|복수|\ball that\b|\b(select|choose) all\b|\bmultiple (answers|choices|correct)|\bwhich .{0,40}\bare\b", RegexOptions.IgnoreCase)]
+    [GeneratedRegex(
+        @"모두|복수|\ball that\b|\b(select|choose) all\b|\bmultiple (answers|choices|correct)|\bwhich .{0,40}\bare\b",
+        RegexOptions.IgnoreCase)]
     private static partial Regex Several();
 
     [GeneratedRegex("""

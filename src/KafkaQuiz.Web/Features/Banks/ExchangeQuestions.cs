@@ -141,9 +141,11 @@ internal sealed class ExchangeQuestions(KafkaQuizDbContext database, BankWrites 
     }
 
     /// <summary>The drafts that an earlier import made of this file's doubtful items, and that nobody has touched since.</summary>
-    private async Task<Dictionary<string, BankQuestion>> FindWaitingAsync(OpenBank bank, ImportReport report, CancellationToken cancellationToken)
+    private async Task<Dictionary<string, BankQuestion>> FindWaitingAsync(
+        OpenBank bank, ImportReport report, CancellationToken cancellationToken)
     {
-        var doubtful = report.Items.Where(item => item.Doubts.Count > 0).ToDictionary(item => NameOf(bank, item.Question!), item => item.Yaml);
+        var doubtful = report.Items.Where(item => item.Doubts.Count > 0)
+            .ToDictionary(item => NameOf(bank, item.Question!), item => item.Yaml);
         if (doubtful.Count == 0) return [];
         string[] names = [.. doubtful.Keys];
         var drafts = await database.Set<BankQuestion>().AsNoTracking()
@@ -171,8 +173,8 @@ internal sealed class ExchangeQuestions(KafkaQuizDbContext database, BankWrites 
             if (item.Question is { } question && names.Contains(NameOf(bank, question)))
                 reason = waiting.ContainsKey(NameOf(bank, question)) ? null : Known;
             else if (item.Question is not null && room-- <= 0) reason = Full;
-            var skipped = new ImportedItem(item.Number, item.Location, item.Title, item.SourceKind) { SkipReason = reason, Source = item.Source };
-            items.Add(reason is null ? item : skipped);
+            var skipped = new ImportedItem(item.Number, item.Location, item.Title, item.SourceKind);
+            items.Add(reason is null ? item : skipped with { SkipReason = reason, Source = item.Source });
         }
 
         return report with { Items = items };

@@ -150,7 +150,8 @@ internal static class BankApi
             string roles = string.Join(", ", Enum.GetNames<ColumnRole>()).ToLowerInvariant();
             return new FormErrors("", T(
                 $"firstChoice는 0 또는 1, readAs는 sheet 또는 text, confirm은 all 또는 항목 번호 목록이어야 하고, columns에는 다음 값만 쓸 수 있습니다: {roles}",
-                $"firstChoice must be 0 or 1, readAs sheet or text, confirm all or a list of item numbers, and columns a list of: {roles}")).ToProblem();
+                "firstChoice must be 0 or 1, readAs sheet or text, confirm all or a list of item numbers, "
+                + $"and columns a list of: {roles}")).ToProblem();
         }
 
         var report = mode is null or "review"

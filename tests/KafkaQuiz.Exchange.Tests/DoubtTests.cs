@@ -28,6 +28,7 @@ public sealed class DoubtTests
     [InlineData(Question + "Answer: C\nThe correct answer is C because it is fast.", "Which? | gzip / avro / *zstd")]
     [InlineData("1. Q?\n- A) x\n- **B) y**\n\nAnswer: B", "Q? | x / *y")]
     [InlineData("1. Q?\n\n- A: x\n- B: y\n\n#### Answer: B: y", "Q? | x / *y")]
+    [InlineData("## Q1\nHow many?\nAnswer: > 5", "How many? | text: > 5")]
     [InlineData("* **Q1:** Q?\n  a) x\n  b) y\n  Answer: b", "Q? | x / *y")]
     [InlineData("Who leads?\n<details>\n<summary>정답</summary>\n- leader\n</details>", "Who leads? | text: leader")]
     [InlineData("### Q1\n> ① p\n> ② q\n\nQ?\n① x\n② y\n정답: ②", "> ① p\n> ② q\n\nQ? | x / *y")]

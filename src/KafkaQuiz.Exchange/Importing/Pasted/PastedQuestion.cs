@@ -177,8 +177,11 @@ internal sealed partial class PastedQuestion
             return "";
         bool isModelAnswer = kind == QuestionKind.Essay || WrittenKeys.IsEssayTask(Item.BodyText);
         string Plain(string text) => (format == TextFormat.Markdown || BoldStart().IsMatch(text)) && !isModelAnswer
-            ? ListMark().Replace(text.Replace("**", "", StringComparison.Ordinal), "").Trim()
+            ? WithoutListMarks(text.Replace("**", "", StringComparison.Ordinal)).Trim()
             : text;
+
+        // After "Answer:", the > of "> 5" is a part of the answer.
+        string WithoutListMarks(string text) => stated.HasKeyword && !text.StartsWith('-') ? text : ListMark().Replace(text, "");
         hasConflict = answers.DistinctBy(answer => Plain(answer.FirstLine)).Count() > 1;
         Use(answers.SelectMany(answer => answer.Lines.Take(1)), QuestionParts.Key);
         Explain([.. answers.Skip(1).SelectMany(answer => answer.Lines.Skip(1))]);

@@ -108,8 +108,10 @@ internal sealed class SectionedClass(TestSite site, RosteredClass course)
     public static async Task DoLabAsync(TestSite site, SectionLearner learner, int score)
     {
         site.Time.Advance(TimeSpan.FromMilliseconds(1));
-        learner.LabSession ??= (await FaultyLab.StartAsync(site, learner.Student.UserId)).Id;
-        await FaultyLab.GradeAsync(site, learner.LabSession.Value, partitions: score == 100 ? 12 : 3, site.Time.GetUtcNow());
+
+        // The session has the lab's current version, so a term's site-wide regrades leave its scores as they are.
+        learner.LabSession ??= (await learner.Browser.JsonAsync(HttpMethod.Post, LabPage + "/sessions")).GetProperty("id").GetGuid();
+        await FaultyLab.GradeAsync(site, learner.LabSession.Value, partitions: score == 100 ? 6 : 3, site.Time.GetUtcNow());
         await learner.Browser.OpenAsync(LabPage);
     }
 

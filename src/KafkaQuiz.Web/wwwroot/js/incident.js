@@ -1,7 +1,7 @@
 // Keeps an incident's settings, logs and steps up to date while they are in view. Without it, reloading the page does.
 import { startTimeCursor } from "./incident-charts.js";
 import { showLogs, startLogFilter } from "./incident-logs.js";
-import { words } from "./lab-picture.js";
+import { words } from "./words.js";
 
 const REFRESH_MILLISECONDS = 5000;
 

@@ -1,6 +1,6 @@
 // Commands in a lab's text go into the terminal by a click, a tap or the Enter key: nobody likes to type sixty letters on a phone. They are not run:
 // the learner reads them there, and adds what is still missing.
-import { words } from "./lab-picture.js";
+import { words } from "./words.js";
 import { insertCommand } from "./lab-terminal.js";
 
 const tool = /^kafka-[a-z-]+(\.sh)?(?=\s|$)/;

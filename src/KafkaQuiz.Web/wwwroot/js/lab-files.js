@@ -1,6 +1,6 @@
 // The files of a practice cluster's terminal: fetched again when a command may have changed them, or one was saved. What is being written stays.
 import { letterOf } from "./keys.js";
-import { words } from "./lab-picture.js";
+import { words } from "./words.js";
 
 export function keepFiles(events) {
   const list = document.getElementById("file-list");

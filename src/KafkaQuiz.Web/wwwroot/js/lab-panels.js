@@ -1,5 +1,5 @@
 // The parts of a workspace: the tabs of the panels, the tabs of a narrow screen, and sizes. The layout itself is in workspace.css.
-import { words } from "./lab-picture.js";
+import { words } from "./words.js";
 import { recallState, rememberState } from "./workspace-state.js";
 
 const minimum = 15;

@@ -1,5 +1,5 @@
 // The story and the tasks share one column. A story that would push the current task out of sight is shortened, with a button for the rest.
-import { words } from "./lab-picture.js";
+import { words } from "./words.js";
 
 /** In pixels: about four lines. */
 const minHeight = 104;

@@ -1,6 +1,6 @@
 // Keeps a lab's verdict and tasks up to date: from the stream, and from "Grade now" without loading the page, which would clear what is typed.
 import { offerCommands } from "./lab-commands.js";
-import { words } from "./lab-picture.js";
+import { words } from "./words.js";
 
 /**
  * @param {EventTarget | null} events

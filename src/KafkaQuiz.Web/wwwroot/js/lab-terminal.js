@@ -1,7 +1,8 @@
 // The terminals of a practice cluster: output as it comes, history, completion, Ctrl+C, Ctrl+D, several lines pasted at once.
 import { letterOf } from "./keys.js";
 import { reveal } from "./lab-panels.js";
-import { send, token, words } from "./lab-picture.js";
+import { send, token } from "./quiet-forms.js";
+import { words } from "./words.js";
 import { recallState, rememberState } from "./workspace-state.js";
 
 /** Most pieces of output that the page keeps. */

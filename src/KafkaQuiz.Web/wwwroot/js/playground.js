@@ -1,5 +1,5 @@
 // The playground. Without it every button loads the page again, and the terminal shows the command.
-import { words } from "./lab-picture.js";
+import { words } from "./words.js";
 import { openWorkspace } from "./workspace.js";
 
 const LARGE_TYPE_KEY = "kafkaquiz.playground.large-type";

@@ -2,7 +2,9 @@
 import { offerCommands } from "./lab-commands.js";
 import { keepFiles } from "./lab-files.js";
 import { arrangePanels } from "./lab-panels.js";
-import { sendQuietly, showPictures, words } from "./lab-picture.js";
+import { showPictures } from "./lab-picture.js";
+import { sendQuietly } from "./quiet-forms.js";
+import { words } from "./words.js";
 import { openStream } from "./lab-stream.js";
 import { openTerminals } from "./lab-terminal.js";
 

@@ -29,7 +29,7 @@ foreach (var unknown in SettingsReader.Unknown(args))
     Console.Error.WriteLine($"{unknown}: 모르는 옵션이라 무시합니다. 쓸 수 있는 옵션은 {Typed.Run} --help로 볼 수 있습니다. / not an option, ignored. {Typed.Run} --help lists them.");
 
 builder.AddSite(settings);
-builder.Services.AddExamRehearsal();
+builder.Services.AddExamRehearsal(settings);
 
 var app = builder.Build();
 var course = app.ReadCourseAsync();

@@ -57,6 +57,9 @@ internal sealed record Settings
         "X-Forwarded-* 헤더를 신뢰할 리버스 프록시의 네트워크(CIDR)입니다. 비우면 무시합니다.", "Networks (CIDR) of reverse proxies whose X-Forwarded-* headers are trusted. Empty: none.");
     public static readonly Setting RequestRate = new("rate-limit", "100",
         "방문자 한 명이 초당 보낼 수 있는 요청 수입니다. 0이면 제한하지 않습니다.", "Requests per second that one visitor may send; 0: unlimited.");
+    public static readonly Setting RehearsalMode = new("exam-rehearsal", "on",
+        "on이면 큰 시험 전에 임시 사이트에서 시험을 미리 실행해, 시작할 때 필요한 코드를 컴파일해 둡니다.",
+        "on: before a large exam, a temporary copy of the site rehearses it, so that its code is already compiled at the start.");
     public static readonly Setting LogAs = new("log-format", "text",
         "로그 형식입니다. text 또는 json.", "Format of the log: text or json.");
     public static readonly Setting OtlpAt = new("otlp", "",
@@ -100,7 +103,7 @@ internal sealed record Settings
     public static readonly IReadOnlyList<Setting> All =
     [
         ListenAt, DataAt, DatabaseAt, NodeAt, ContentAt, CourseAt, LabNetworksAllowed, PracticeMost, PracticeMemoryInAll, PracticeIdleTime, PublicAt, IssuerName, RegistrationMode, .. OidcSettings.All, GuestMode, GuestLifetime,
-        PrivacyContactAt, ClassLifetime, InstructorCompletions, ProxiesTrusted, RequestRate, LogAs, OtlpAt,
+        PrivacyContactAt, ClassLifetime, InstructorCompletions, ProxiesTrusted, RequestRate, RehearsalMode, LogAs, OtlpAt,
         SmtpAt, MailSender, MailPace, SmtpTokenAt, SmtpClientId, SmtpClientSecret, SmtpScope, SmtpRefreshToken,
         .. GatewaySettings.All,
         EventsAt, EventsTo, EventsAsXapi, EventsOfResults, PreviewMode,
@@ -167,6 +170,7 @@ internal sealed record Settings
 
     /// <summary>Requests per second and visitor; 0 is unlimited.</summary>
     public required int RateLimit { get; init; }
+    public bool RehearsesExams { get; init; }
     public required bool JsonLog { get; init; }
     public required Uri? Otlp { get; init; }
     public required Uri? Smtp { get; init; }

@@ -76,6 +76,7 @@ internal sealed class SettingsReader(IConfiguration configuration)
         CompletionsOfOwnClasses = Choice(Settings.InstructorCompletions, "own-classes", "all"),
         TrustedProxies = Networks(Settings.ProxiesTrusted),
         RateLimit = Count(Settings.RequestRate),
+        RehearsesExams = Choice(Settings.RehearsalMode, "on", "off"),
         JsonLog = Choice(Settings.LogAs, "json", "text"),
         Otlp = Address(Settings.OtlpAt, "http", "https"),
         Smtp = Address(Settings.SmtpAt, "smtp", "smtps"),

@@ -11,7 +11,6 @@ using KafkaQuiz.Web.Features.Accounts.TwoFactor;
 using KafkaQuiz.Web.Features.Banks.OwnLabs;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Lti;
-using KafkaQuiz.Web.Features.Rehearsal;
 using KafkaQuiz.Web.Host;
 using KafkaQuiz.Web.Mail;
 using KafkaQuiz.Web.Tests.Api;
@@ -58,6 +57,8 @@ internal sealed class SiteHost(SiteConfiguration configuration, string data, Sit
         StartCounter.Record("hosts");
         builder.UseEnvironment("Production");
         builder.UseSetting("KAFKAQUIZ_DATA", Data);
+        // A test of a large class would otherwise start a rehearsal whenever it moves the clock.
+        builder.UseSetting("KAFKAQUIZ_EXAM_REHEARSAL", "off");
         if (TestSite.IsOnServer) builder.UseSetting("KAFKAQUIZ_DATABASE", ServerDatabases.GetOrAdd(Data, _ => CreateDatabase()));
         foreach (var (variable, value) in configuration.Settings) builder.UseSetting(variable, value);
         builder.ConfigureTestServices(services =>
@@ -73,8 +74,6 @@ internal sealed class SiteHost(SiteConfiguration configuration, string data, Sit
             services.AddSingleton<IStartupFilter>(Contract);
             services.AddSingleton<IStartupFilter>(_rateLimiters);
             services.AddSharedCaches(configuration.PathPrefix);
-            // A test of a large class would otherwise start a rehearsal whenever it moves the clock.
-            services.Remove(services.Single(service => !service.IsKeyedService && service.ImplementationType == typeof(RehearsalTimer)));
             // A password check that takes 0.1 s, as it should, would take most of the time of the tests.
             services.Configure<PasswordHasherOptions>(options => options.IterationCount = 1000);
             services.Replace(ServiceDescriptor.Singleton(new RecoveryCodeHasher { Iterations = 1000 }));

@@ -1,8 +1,13 @@
+using KafkaQuiz.Web.Host;
+
 namespace KafkaQuiz.Web.Features.Rehearsal;
 
 /// <summary>Has the code of an exam compiled before a large class starts it (docs/reference/operations.md, "How large").</summary>
 internal static class RehearsalSetup
 {
-    public static void AddExamRehearsal(this IServiceCollection services) =>
-        services.AddSingleton<ExamRehearsal>().AddHostedService<RehearsalTimer>();
+    public static void AddExamRehearsal(this IServiceCollection services, Settings settings)
+    {
+        services.AddSingleton<ExamRehearsal>();
+        if (settings.RehearsesExams) services.AddHostedService<RehearsalTimer>();
+    }
 }

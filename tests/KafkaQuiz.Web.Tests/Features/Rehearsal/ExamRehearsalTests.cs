@@ -37,6 +37,17 @@ public sealed class ExamRehearsalTests
         Assert.NotEqual(site.Services.GetRequiredService<ActivitySource>().Name, copy.Services.GetRequiredService<ActivitySource>().Name);
     }
 
+    [Theory]
+    [InlineData("", true)]
+    [InlineData("on", true)]
+    [InlineData("off", false)]
+    public async Task A_server_watches_for_large_exams_unless_the_rehearsal_is_switched_off(string setting, bool watches)
+    {
+        await using var site = new TestSite().With("KAFKAQUIZ_EXAM_REHEARSAL", setting);
+
+        Assert.Equal(watches, site.Services.GetServices<IHostedService>().OfType<RehearsalTimer>().Any());
+    }
+
     private static async Task RehearseAsync(string chapter, bool onPostgreSql)
     {
         await using var site = new TestSite();

@@ -7,7 +7,7 @@ using static KafkaQuiz.Bench.Tests.TrialSettings;
 
 namespace KafkaQuiz.Bench.Tests.Programs;
 
-/// <summary>Runs a sample of <see cref="GeneratedProgram"/>s. <c>docs/reference/programming-labs.md</c> says how to run more.</summary>
+/// <summary>Runs a sample of <see cref="GeneratedProgram"/>s. <c>docs/contributing/grader-trials.md</c> says how to run more.</summary>
 [Trait("Category", "External")]
 [Collection(typeof(RealTimePrograms))]
 public sealed class GeneratedProgramTests(ITestOutputHelper output)

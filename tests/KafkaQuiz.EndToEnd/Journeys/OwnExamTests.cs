@@ -121,7 +121,8 @@ public sealed partial class OwnExamTests(Chromium chromium, SharedServer shared)
     {
         await page.Context.GrantPermissionsAsync(["clipboard-read", "clipboard-write"]);
         await page.Locator("[name='f.ask']").ClickAsync();
-        await page.EvaluateAsync(
+        await Clipboard.PasteAsync(
+            page,
             """
             async (width) => {
               const canvas = new OffscreenCanvas(width, 40);
@@ -130,7 +131,6 @@ public sealed partial class OwnExamTests(Chromium chromium, SharedServer shared)
             }
             """,
             ImageWidth);
-        await page.Keyboard.PressAsync("ControlOrMeta+V");
     }
 
     private static async Task WriteEssayAsync(IPage page, string bank)

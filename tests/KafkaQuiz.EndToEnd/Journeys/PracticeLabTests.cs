@@ -122,10 +122,9 @@ public sealed partial class PracticeLabTests(Chromium chromium, SharedServer sha
 
         // Two lines pasted at once run in order.
         await page.GetByRole(AriaRole.Tab, new() { Name = "클러스터" }).ClickAsync();
-        await page.EvaluateAsync("text => navigator.clipboard.writeText(text)",
-            "kafka-storage.sh format -t hlQ6cG9sT5e3y1aBcDeF0A -c config/my-node.properties\nkafka-server-start.sh -daemon config/my-node.properties\n");
         await page.Locator("#line").FocusAsync();
-        await page.Keyboard.PressAsync("Control+v");
+        await Clipboard.PasteTextAsync(page,
+            "kafka-storage.sh format -t hlQ6cG9sT5e3y1aBcDeF0A -c config/my-node.properties\nkafka-server-start.sh -daemon config/my-node.properties\n");
         await Expect(page.Locator("#picture [data-node='1'][data-state=running]")).ToHaveCountAsync(1, PatientCount);
         await Expect(page.Locator(".lab-named")).ToContainTextAsync("응답함", Patient);
 
@@ -138,8 +137,8 @@ public sealed partial class PracticeLabTests(Chromium chromium, SharedServer sha
         await Expect(page.Locator("#terminal-1 .lab-busy")).ToBeHiddenAsync(new() { Timeout = Patience.Milliseconds });
         await Expect(page.Locator("#verdict")).ToContainTextAsync("실습을 완료했습니다", Patient);
 
-        await page.GetByRole(AriaRole.Button, new() { Name = "부트스트랩 주소 복사" }).ClickAsync();
-        Assert.Equal(await page.Locator("#servers-now").InnerTextAsync(), await page.EvaluateAsync<string>("navigator.clipboard.readText()"));
+        string copied = await Clipboard.CopyAsync(page.GetByRole(AriaRole.Button, new() { Name = "부트스트랩 주소 복사" }));
+        Assert.Equal(await page.Locator("#servers-now").InnerTextAsync(), copied);
         await page.GetByLabel("브로커 1 장애 메뉴").ClickAsync();
         await page.GetByRole(AriaRole.Button, new() { Name = "브로커 1 느리게" }).ClickAsync();
         await Expect(page.Locator("[data-node='1']")).ToContainTextAsync("500 ms 느림", Patient);

@@ -105,15 +105,15 @@ public sealed class ScheduledTermTests(Chromium chromium, SharedServer shared)
         await OpenGridAsync(page);
         var firstColumn = page.Locator(".grade-entry td:first-of-type .input");
         await firstColumn.First.FocusAsync();
-        await PasteAsync(page, "1\n2\n3\n4\n");
+        await Clipboard.PasteTextAsync(page, "1\n2\n3\n4\n");
         await Expect(page.Locator("#paste-status")).ToContainTextAsync("붙여 넣지 않았습니다");
-        await PasteAsync(page, "1\r\n\r\n3\r\n");
+        await Clipboard.PasteTextAsync(page, "1\r\n\r\n3\r\n");
         await Expect(firstColumn.Last).ToHaveValueAsync("3");
         await Expect(page.Locator(".changed")).ToHaveCountAsync(2);
         await page.Keyboard.PressAsync("ControlOrMeta+z");
         await Expect(page.Locator(".changed")).ToHaveCountAsync(0);
 
-        await PasteAsync(page, "병결\r\n80\r\n70\r\n");
+        await Clipboard.PasteTextAsync(page, "병결\r\n80\r\n70\r\n");
         await Expect(page.Locator("#paste-status")).ToContainTextAsync("첫 행(병결)이 점수가 아니어서");
         await Expect(page.Locator(".changed")).ToHaveCountAsync(0);
         (string Text, string First, string Second)[] columns =
@@ -125,7 +125,7 @@ public sealed class ScheduledTermTests(Chromium chromium, SharedServer shared)
         ];
         foreach (var (text, first, second) in columns)
         {
-            await PasteAsync(page, text);
+            await Clipboard.PasteTextAsync(page, text);
             await Expect(firstColumn.First).ToHaveValueAsync(first);
             await Expect(firstColumn.Nth(1)).ToHaveValueAsync(second);
             await page.Keyboard.PressAsync("ControlOrMeta+z");
@@ -133,7 +133,7 @@ public sealed class ScheduledTermTests(Chromium chromium, SharedServer shared)
 
         (string Number, int Grade)[] sheet = [("20270003", 50), ("20279999", 1), ("20270001", 96), ("20270002", 88)];
         var rows = sheet.Select(row => $"{row.Number}\t{string.Join('\t', Enumerable.Repeat(row.Grade, Assignments))}");
-        await PasteAsync(page, string.Join('\n', rows));
+        await Clipboard.PasteTextAsync(page, string.Join('\n', rows));
         await Expect(page.Locator("#paste-status")).ToContainTextAsync("건너뛴 행: 20279999");
         await page.Locator("[name=why]").FillAsync("수업 중 채점");
         await page.LookAsync();
@@ -192,12 +192,6 @@ public sealed class ScheduledTermTests(Chromium chromium, SharedServer shared)
         await FollowAsync(page, "점수 입력");
         // This also waits for the page's scripts.
         await page.WaitForURLAsync("**/grades/edit*");
-    }
-
-    private static async Task PasteAsync(IPage page, string text)
-    {
-        await page.EvaluateAsync("text => navigator.clipboard.writeText(text)", text);
-        await page.Keyboard.PressAsync("ControlOrMeta+v");
     }
 
     private static Task OpenTabAsync(IPage page, string name) =>

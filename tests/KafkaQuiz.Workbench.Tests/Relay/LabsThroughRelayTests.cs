@@ -7,8 +7,9 @@ using KafkaQuiz.TestKit;
 namespace KafkaQuiz.Bench.Tests.Relay;
 
 /// <summary>
-/// Every lab that allows a learner's own cluster, graded through the relay over a slow network. The clusters are practice clusters without
-/// their journal. With <c>KAFKAQUIZ_TEST_RELAY=kafka</c> they are real ones from <c>KAFKA_HOME</c>, which takes hours.
+/// Labs graded through the relay over a slow network. The clusters are practice clusters without their journal; with
+/// <c>KAFKAQUIZ_TEST_RELAY=kafka</c> they are real ones from <c>KAFKA_HOME</c>. All labs take a quarter of an hour on the former and hours
+/// on the latter, so a few are replayed unless <c>KAFKAQUIZ_TEST_RELAY_LABS</c> names others, or is <c>all</c>.
 /// </summary>
 /// <remarks>
 /// xunit runs the tests of one class one after another. The labs are dealt out to two classes, so that their waiting overlaps.
@@ -21,12 +22,17 @@ public static class LabsThroughRelayTests
     private static IEnumerable<LabDefinition> Labs => ShippedCourse.Loaded.Content!.LabsOfKind(LabKind.Standard)
         .Where(lab => lab is { IsPracticeOnly: false, Cluster.Brokers: > 0 });
 
-    public static TheoryData<string> Half(int index) => [.. Labs.Where((_, position) => position % 2 == index).Select(lab => lab.Id)];
+    private static IEnumerable<string> Chosen => Environment.GetEnvironmentVariable("KAFKAQUIZ_TEST_RELAY_LABS") switch
+    {
+        null or "" => ["six-partitions", "cli-roundtrip", "controller-failover", "manual-commit", "lose-a-leader", "two-listeners"],
+        "all" => Labs.Select(lab => lab.Id),
+        var ids => ids.Split(','),
+    };
+
+    public static TheoryData<string> Half(int index) => [.. Chosen.Where((_, position) => position % 2 == index)];
 
     private static async Task ReplayAsync(string id)
     {
-        string? only = Environment.GetEnvironmentVariable("KAFKAQUIZ_TEST_RELAY_LABS");
-        Assert.SkipUnless(only?.Split(',').Contains(id) ?? true, "KAFKAQUIZ_TEST_RELAY_LABS does not name it");
         var lab = Labs.Single(candidate => candidate.Id == id);
         bool isReal = Environment.GetEnvironmentVariable("KAFKAQUIZ_TEST_RELAY") == "kafka";
         var sample = lab.For(0);
@@ -68,7 +74,8 @@ public static class LabsThroughRelayTests
     [Trait("Category", "External")]
     public sealed class SecondHalf
     {
-        [Theory]
+        // With a single lab, this half is empty.
+        [Theory(SkipTestWithoutData = true)]
         [MemberData(nameof(Half), 1, MemberType = typeof(LabsThroughRelayTests))]
         public Task The_solution_passes_and_wrong_attempts_fail(string id) => ReplayAsync(id);
     }

@@ -29,10 +29,12 @@ public static class LabsThroughRelayTests
         var ids => ids.Split(','),
     };
 
-    public static TheoryData<string> Half(int index) => [.. Chosen.Where((_, position) => position % 2 == index)];
+    /// <summary>xunit fails a theory without data, so an empty half has one empty id.</summary>
+    public static TheoryData<string> Half(int index) => [.. Chosen.Where((_, position) => position % 2 == index).DefaultIfEmpty("")];
 
     private static async Task ReplayAsync(string id)
     {
+        Assert.SkipWhen(id.Length == 0, "KAFKAQUIZ_TEST_RELAY_LABS names a single lab, which the other half replays");
         var lab = Labs.Single(candidate => candidate.Id == id);
         bool isReal = Environment.GetEnvironmentVariable("KAFKAQUIZ_TEST_RELAY") == "kafka";
         var sample = lab.For(0);
@@ -74,8 +76,7 @@ public static class LabsThroughRelayTests
     [Trait("Category", "External")]
     public sealed class SecondHalf
     {
-        // With a single lab, this half is empty.
-        [Theory(SkipTestWithoutData = true)]
+        [Theory]
         [MemberData(nameof(Half), 1, MemberType = typeof(LabsThroughRelayTests))]
         public Task The_solution_passes_and_wrong_attempts_fail(string id) => ReplayAsync(id);
     }

@@ -411,7 +411,6 @@ wrong:
       - wait: { for: { in-sync-replicas: { topic: "{topic}", equals: 3 } }, at-most: 5m }
     fails: no-gap
   - name: next-broker-before-the-isr-was-back
-    only: practice   # with one broker slow and another stopped, a snapshot can miss what the journal shows
     does:
       - stop-broker: 1
       - console: { run: "kafka-console-producer.sh --topic {topic}", input: "{word}-1\n{word}-2\n{word}-3\n{word}-4\n{word}-5\n{word}-6\n{word}-7\n{word}-8\n{word}-9\n{word}-10\n" }

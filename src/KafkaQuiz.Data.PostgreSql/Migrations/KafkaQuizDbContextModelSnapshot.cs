@@ -2361,6 +2361,51 @@ namespace KafkaQuiz.Data.PostgreSql.Migrations
                     b.ToTable("PracticePieces", (string)null);
                 });
 
+            modelBuilder.Entity("KafkaQuiz.Data.Labs.ProgramDraft", b =>
+                {
+                    b.Property<Guid>("SessionId")
+                        .HasColumnType("uuid");
+
+                    b.Property<int>("Revision")
+                        .HasColumnType("integer");
+
+                    b.Property<DateTime>("SavedAt")
+                        .HasColumnType("timestamp with time zone");
+
+                    b.Property<string>("Source")
+                        .IsRequired()
+                        .HasColumnType("text");
+
+                    b.HasKey("SessionId");
+
+                    b.ToTable("ProgramDrafts", (string)null);
+                });
+
+            modelBuilder.Entity("KafkaQuiz.Data.Labs.ProgramSource", b =>
+                {
+                    b.Property<Guid>("Id")
+                        .HasColumnType("uuid");
+
+                    b.Property<Guid>("SessionId")
+                        .HasColumnType("uuid");
+
+                    b.Property<string>("Source")
+                        .IsRequired()
+                        .HasColumnType("text");
+
+                    b.Property<DateTime>("StartedAt")
+                        .HasColumnType("timestamp with time zone");
+
+                    b.Property<DateTime?>("SupersededAt")
+                        .HasColumnType("timestamp with time zone");
+
+                    b.HasKey("Id");
+
+                    b.HasIndex("SessionId", "StartedAt");
+
+                    b.ToTable("ProgramSources", (string)null);
+                });
+
             modelBuilder.Entity("KafkaQuiz.Data.Lti.LtiAssignmentOrigin", b =>
                 {
                     b.Property<Guid>("AssignmentId")
@@ -3821,6 +3866,28 @@ namespace KafkaQuiz.Data.PostgreSql.Migrations
                         .IsRequired();
 
                     b.Navigation("Learner");
+                });
+
+            modelBuilder.Entity("KafkaQuiz.Data.Labs.ProgramDraft", b =>
+                {
+                    b.HasOne("KafkaQuiz.Data.Labs.LabSession", "Session")
+                        .WithMany()
+                        .HasForeignKey("SessionId")
+                        .OnDelete(DeleteBehavior.Cascade)
+                        .IsRequired();
+
+                    b.Navigation("Session");
+                });
+
+            modelBuilder.Entity("KafkaQuiz.Data.Labs.ProgramSource", b =>
+                {
+                    b.HasOne("KafkaQuiz.Data.Labs.LabSession", "Session")
+                        .WithMany()
+                        .HasForeignKey("SessionId")
+                        .OnDelete(DeleteBehavior.Cascade)
+                        .IsRequired();
+
+                    b.Navigation("Session");
                 });
 
             modelBuilder.Entity("KafkaQuiz.Data.Lti.LtiAssignmentOrigin", b =>

@@ -2360,6 +2360,51 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
                     b.ToTable("PracticePieces", (string)null);
                 });
 
+            modelBuilder.Entity("KafkaQuiz.Data.Labs.ProgramDraft", b =>
+                {
+                    b.Property<Guid>("SessionId")
+                        .HasColumnType("TEXT");
+
+                    b.Property<int>("Revision")
+                        .HasColumnType("INTEGER");
+
+                    b.Property<DateTime>("SavedAt")
+                        .HasColumnType("TEXT");
+
+                    b.Property<string>("Source")
+                        .IsRequired()
+                        .HasColumnType("TEXT");
+
+                    b.HasKey("SessionId");
+
+                    b.ToTable("ProgramDrafts", (string)null);
+                });
+
+            modelBuilder.Entity("KafkaQuiz.Data.Labs.ProgramSource", b =>
+                {
+                    b.Property<Guid>("Id")
+                        .HasColumnType("TEXT");
+
+                    b.Property<Guid>("SessionId")
+                        .HasColumnType("TEXT");
+
+                    b.Property<string>("Source")
+                        .IsRequired()
+                        .HasColumnType("TEXT");
+
+                    b.Property<DateTime>("StartedAt")
+                        .HasColumnType("TEXT");
+
+                    b.Property<DateTime?>("SupersededAt")
+                        .HasColumnType("TEXT");
+
+                    b.HasKey("Id");
+
+                    b.HasIndex("SessionId", "StartedAt");
+
+                    b.ToTable("ProgramSources", (string)null);
+                });
+
             modelBuilder.Entity("KafkaQuiz.Data.Lti.LtiAssignmentOrigin", b =>
                 {
                     b.Property<Guid>("AssignmentId")
@@ -3812,6 +3857,28 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
                         .IsRequired();
 
                     b.Navigation("Learner");
+                });
+
+            modelBuilder.Entity("KafkaQuiz.Data.Labs.ProgramDraft", b =>
+                {
+                    b.HasOne("KafkaQuiz.Data.Labs.LabSession", "Session")
+                        .WithMany()
+                        .HasForeignKey("SessionId")
+                        .OnDelete(DeleteBehavior.Cascade)
+                        .IsRequired();
+
+                    b.Navigation("Session");
+                });
+
+            modelBuilder.Entity("KafkaQuiz.Data.Labs.ProgramSource", b =>
+                {
+                    b.HasOne("KafkaQuiz.Data.Labs.LabSession", "Session")
+                        .WithMany()
+                        .HasForeignKey("SessionId")
+                        .OnDelete(DeleteBehavior.Cascade)
+                        .IsRequired();
+
+                    b.Navigation("Session");
                 });
 
             modelBuilder.Entity("KafkaQuiz.Data.Lti.LtiAssignmentOrigin", b =>

@@ -1556,3 +1556,25 @@ CREATE INDEX "IX_HelpRequests_MemberId" ON "HelpRequests" ("MemberId");
 INSERT INTO "__EFMigrationsHistory" ("MigrationId", "ProductVersion")
 VALUES ('20261229200755_DeadlinesAndHelp', '10.0.14');
 
+CREATE TABLE "ProgramDrafts" (
+    "SessionId" TEXT NOT NULL CONSTRAINT "PK_ProgramDrafts" PRIMARY KEY,
+    "Source" TEXT NOT NULL,
+    "Revision" INTEGER NOT NULL,
+    "SavedAt" TEXT NOT NULL,
+    CONSTRAINT "FK_ProgramDrafts_LabSessions_SessionId" FOREIGN KEY ("SessionId") REFERENCES "LabSessions" ("Id") ON DELETE CASCADE
+);
+
+CREATE TABLE "ProgramSources" (
+    "Id" TEXT NOT NULL CONSTRAINT "PK_ProgramSources" PRIMARY KEY,
+    "SessionId" TEXT NOT NULL,
+    "Source" TEXT NOT NULL,
+    "StartedAt" TEXT NOT NULL,
+    "SupersededAt" TEXT NULL,
+    CONSTRAINT "FK_ProgramSources_LabSessions_SessionId" FOREIGN KEY ("SessionId") REFERENCES "LabSessions" ("Id") ON DELETE CASCADE
+);
+
+CREATE INDEX "IX_ProgramSources_SessionId_StartedAt" ON "ProgramSources" ("SessionId", "StartedAt");
+
+INSERT INTO "__EFMigrationsHistory" ("MigrationId", "ProductVersion")
+VALUES ('20261230002248_ProgramSources', '10.0.14');
+

@@ -148,12 +148,13 @@ public sealed class LiveTests(ClassPeople people) : IClassFixture<ClassPeople>
     }
 
     [Fact]
-    public async Task Staff_finds_who_is_at_a_lab_and_sees_the_cluster_without_touching_it_or_what_was_typed()
+    public async Task Staff_finds_who_is_at_a_lab_and_sees_the_cluster_of_an_assigned_one_without_touching_it_or_what_was_typed()
     {
         var made = await people.ClassAsync();
         var (learner, assistant) = (people[Who.Learner], people[Who.Assistant]);
         var work = await PracticeSession.StartAsync(people.Site, "six-partitions", learner);
-        await work.RunAsync("echo typed-by-the-learner");
+        await work.RunAsync("kafka-topics.sh --bootstrap-server localhost:9092 --create --topic private-topic");
+        await learner.SubmitAsync($"{work.Path}/evaluate");
         // Nobody assigned this lab; its page is open.
         using (var open = await learner.Http.GetAsync(new Uri($"/labs/sessions/{work.Session}/open", UriKind.Relative), Token)) Assert.Equal(HttpStatusCode.NoContent, open.StatusCode);
         List<JsonElement> labs;
@@ -168,6 +169,18 @@ public sealed class LiveTests(ClassPeople people) : IClassFixture<ClassPeople>
         Assert.Equal((work.Session, "six-partitions"), (labs[0].GetProperty("session").GetGuid(), labs[0].GetProperty("lab").GetString()));
 
         var address = $"/classes/{made.Class.Id}/members/{made.Members[Who.Learner].Id}/labs/{work.Session}";
+        await AssertPrivateAsync(hasVerdict: false);
+
+        // An assignment does not uncover what was practised before it.
+        using var assigned = await people[Who.Instructor].CallAsync(
+            HttpMethod.Post, $"/api/v1/classes/{made.Class.Id}/assignments", new { what = "lab:six-partitions" });
+        assigned.EnsureSuccessStatusCode();
+        await AssertPrivateAsync(hasVerdict: true);
+
+        await learner.SubmitAsync("/labs/six-partitions/start", ("restart", "1"));
+        work = PracticeSession.Of(people.Site, "six-partitions", learner);
+        await work.RunAsync("echo typed-by-the-learner");
+        address = $"/classes/{made.Class.Id}/members/{made.Members[Who.Learner].Id}/labs/{work.Session}";
         await assistant.OpenAsync(address);
         Assert.NotEmpty(assistant.Page.QuerySelectorAll("#picture [data-node]"));
         Assert.NotEmpty(assistant.Page.QuerySelectorAll(".lab-task"));
@@ -190,6 +203,16 @@ public sealed class LiveTests(ClassPeople people) : IClassFixture<ClassPeople>
         await assistant.OpenAsync(address);
         Assert.Contains("다시 시작하지 않고", assistant.Text, StringComparison.Ordinal);
         Assert.False(benches.IsAwake(work.Session));
+
+        async Task AssertPrivateAsync(bool hasVerdict)
+        {
+            await assistant.OpenAsync(address);
+            string json = await assistant.Http.GetStringAsync(new Uri("/api/v1" + address, UriKind.Relative), Token);
+            Assert.Contains("개인 연습", assistant.Text, StringComparison.Ordinal);
+            Assert.DoesNotContain("private-topic", assistant.Page.Source.Text + json, StringComparison.Ordinal);
+            Assert.Equal(hasVerdict, assistant.Page.QuerySelector(".lab-task") is not null);
+            Assert.Equal(hasVerdict, json.Contains("\"tasks\"", StringComparison.Ordinal));
+        }
     }
 
     [Fact]

@@ -3,7 +3,9 @@ using KafkaQuiz.Data;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Labs.Verdicts;
+using KafkaQuiz.Web.Features.Classes.HelpRequests;
 using KafkaQuiz.Web.Features.Labs;
+using KafkaQuiz.Web.Features.Labs.Exams;
 using KafkaQuiz.Web.Features.Labs.Practice;
 using Microsoft.EntityFrameworkCore;
 
@@ -13,17 +15,21 @@ namespace KafkaQuiz.Web.Features.Classes.Live;
 /// <param name="Seat">Who looks.</param>
 /// <param name="Entry">Whose it is.</param>
 /// <param name="Run">The session in use.</param>
-/// <param name="Verdict">Of the newest evaluation; null before the first.</param>
-/// <param name="Picture">The practice cluster as it is; null where there is none that runs and can be reached.</param>
-public sealed record SeenLab(ClassSeat Seat, MemberEntry Entry, LabRun Run, LabVerdict? Verdict, PracticePicture? Picture);
+/// <param name="Verdict">Of the newest evaluation; null before the first, and if the class has not assigned the lab.</param>
+/// <param name="Picture">The practice cluster as it is; null in private practice, and where none runs and can be reached.</param>
+public sealed record SeenLab(ClassSeat Seat, MemberEntry Entry, LabRun Run, LabVerdict? Verdict, PracticePicture? Picture)
+{
+    /// <summary>Whether the session is the learner's own practice, and not work that this class may watch.</summary>
+    internal bool IsPrivate { get; init; }
+}
 
 /// <summary>
-/// Looks at a learner's lab, assigned or not, without touching it: a cluster that sleeps goes on sleeping, and to be looked at keeps none awake. What the learner typed
-/// is not shown.
+/// Reads a learner's lab without changing it: a suspended cluster stays suspended, and reading keeps none awake. It never reads the
+/// terminals. The picture holds what the learner typed too, so it follows the workspace's rule for sharing.
 /// </summary>
 internal sealed class SeeLab(
     ClassAccess access, ClassMembers members, KafkaQuizDbContext database, LabCatalog catalog, LabVersions versions,
-    ListEvaluations evaluations, PracticeBenches benches)
+    ListEvaluations evaluations, PracticeBenches benches, LabExams exams, HelpThreads threads, TimeProvider time)
 {
     /// <returns>Null where the member has no such session in use, or the user may not see it.</returns>
     public async Task<SeenLab?> HandleAsync(ClaimsPrincipal user, Guid classId, Guid member, Guid session, CancellationToken cancellationToken)
@@ -35,7 +41,15 @@ internal sealed class SeeLab(
         if (found is null or { LabId: LabSession.PlaygroundId }) return null;
         if (!await catalog.IsKnownToClassAsync(classId, found.LabId, cancellationToken)) return null;
         var run = new LabRun(found, await versions.OfAsync(database, found, cancellationToken));
-        return new(seat, entry, run, await VerdictAsync(session, cancellationToken), await PictureAsync(session));
+
+        var assigned = (await LearnerLab.FindAsync(database, learner, found.LabId, cancellationToken)).FindAll(lab => lab.Class.Id == classId);
+        bool isWatchable = await exams.FindAsync(learner, session, cancellationToken) is { } exam
+            ? exam.ClassId == classId
+            : HelpThreads.IsShared(assigned, found, await threads.ReadAsync(member, found.LabId, cancellationToken), time.GetUtcNow());
+
+        // The verdict of an assigned lab explains a grade, whenever its session began.
+        var verdict = isWatchable || assigned.Count > 0 ? await VerdictAsync(session, cancellationToken) : null;
+        return new(seat, entry, run, verdict, isWatchable ? await PictureAsync(session) : null) { IsPrivate = !isWatchable };
     }
 
     /// <summary>The newest verdict of a session that the caller may see; of an evaluation that was graded again, the one that counts.</summary>

@@ -23,7 +23,7 @@ internal static class LiveApi
         classes.MapGet("{id:guid}/live", LabsAsync)
             .WithSummary("List learners who have a lab page open, whether or not the lab is assigned");
         classes.MapGet("{id:guid}/members/{member:guid}/labs/{session:guid}", LabAsync).WithMetadata(AtBench.Seen)
-            .WithSummary("Get a learner's lab session with its latest verdict and, while it is running, its practice cluster");
+            .WithSummary("Get a learner's lab session with its latest verdict and running practice cluster; private practice has neither");
 
         var own = api.MapGroup("/me/messages").RequireAuthorization(AccountPolicies.Account).WithTags("classes");
         own.MapGet("", ListAsync)

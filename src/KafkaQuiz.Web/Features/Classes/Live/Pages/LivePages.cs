@@ -129,14 +129,16 @@ internal static class LivePages
 
     private static async Task<IResult> FollowLabAsync(HttpContext http, Guid id, Guid member, Guid session, SeeLab see, LiveStream stream, CancellationToken cancellationToken)
     {
-        if (await see.HandleAsync(http.User, id, member, session, cancellationToken) is not { } seen) return TypedResults.NotFound();
+        if (await see.HandleAsync(http.User, id, member, session, cancellationToken) is null) return TypedResults.NotFound();
         var (tasks, picture) = ("", "");
         return stream.Of(async () =>
         {
             // In a scope of its own: a database context that lived as long as the page would keep what it read.
             await using var scope = http.RequestServices.CreateAsyncScope();
             var again = scope.ServiceProvider.GetRequiredService<SeeLab>();
-            var now = seen with { Verdict = await again.VerdictAsync(session, CancellationToken.None), Picture = await again.PictureAsync(session) };
+
+            // Access is checked again, because an assignment may close while the page is open.
+            if (await again.HandleAsync(http.User, id, member, session, CancellationToken.None) is not { } now) return [];
             List<SseItem<string>> items = [];
             var html = await Fragment.RenderAsync<SeenTasks>(http.RequestServices, (nameof(SeenTasks.Seen), now));
             if (html != tasks) items.Add(new(tasks = html, Parts));

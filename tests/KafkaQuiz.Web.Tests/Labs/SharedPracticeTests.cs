@@ -92,18 +92,22 @@ public sealed class SharedPracticeTests
     }
 
     [Fact]
-    public async Task Nodes_that_cannot_reach_each_other_hand_a_practice_cluster_over_as_it_is()
+    public async Task Nodes_that_cannot_reach_each_other_hand_a_practice_cluster_over_as_it_is_with_its_undo()
     {
         await using var nodes = await TwoNodes.StartAsync(haveAddresses: false);
         var (here, there) = await nodes.SignInAsync();
         var work = await PracticeSession.StartAsync(nodes.First, "cli-roundtrip", here);
-        await work.RunAsync("echo said-last");
+        await work.RunAsync("kafka-topics.sh --bootstrap-server localhost:9092 --create --topic a-slip; echo said-last");
 
         // The first looks every two seconds of its clock, which stands still, whether somebody asks.
         var opened = there.OpenAsync("/labs/cli-roundtrip");
         await nodes.First.WhileTimePassesAsync(opened, WebNodes.Every);
         Assert.Contains("said-last", Transcript(there), StringComparison.Ordinal);
         Assert.Equal((false, true), nodes.IsAwake(work.Session));
+
+        Assert.Contains("a-slip", there.Page.QuerySelector("#picture")!.TextContent, StringComparison.Ordinal);
+        await there.SubmitAsync($"{work.Path}/undo");
+        Assert.DoesNotContain("a-slip", there.Page.QuerySelector("#picture")!.TextContent, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -112,9 +116,8 @@ public sealed class SharedPracticeTests
         await using var nodes = await TwoNodes.StartAsync();
         var (here, staff) = (nodes.First.Browser(), nodes.Second.Browser());
         var learner = await ClassPeople.AccountAsync(nodes.First, here, Roles.Learner);
-        var work = await PracticeSession.StartAsync(nodes.First, "six-partitions", here);
         var teacher = await ClassPeople.AccountAsync(nodes.Second, staff, Roles.Instructor);
-        var now = nodes.Second.Time.GetUtcNow();
+        var now = nodes.Second.Time.GetUtcNow().AddDays(-1);
         var classroom = new Classroom { Id = Guid.NewGuid(), Name = "분산 시스템", TimeZone = "Asia/Seoul", CreatedAt = now };
         ClassMember[] members =
         [
@@ -125,8 +128,17 @@ public sealed class SharedPracticeTests
         {
             database.Add(classroom);
             database.AddRange(members);
+            database.Add(new Assignment
+            {
+                Id = Guid.NewGuid(),
+                ClassId = classroom.Id,
+                Kind = AssignmentKind.Lab,
+                Scope = "six-partitions",
+                CreatedAt = now,
+            });
             return await database.SaveChangesAsync(Cancel);
         });
+        var work = await PracticeSession.StartAsync(nodes.First, "six-partitions", here);
 
         await staff.OpenAsync($"/classes/{classroom.Id}/members/{members[0].Id}/labs/{work.Session}");
         Assert.NotEmpty(staff.Page.QuerySelectorAll("#picture [data-node]"));

@@ -10,10 +10,13 @@ internal sealed record Checkpoint(string? Baseline, string Memory);
 
 /// <summary>
 /// The copy of each practice cluster that <see cref="UndoTask"/> goes back to: undo/SESSION and SESSION.json in this node's data folder.
-/// It is deleted with the cluster's own files, so it does not follow a cluster to another node.
+/// It is deleted with the cluster's own files. With several nodes, it goes into the database when the cluster is suspended.
 /// </summary>
 internal sealed class Checkpoints(Settings settings, ILogger<Checkpoints> log)
 {
+    /// <summary>Of the files of one checkpoint, in the order in which they are written.</summary>
+    public static readonly string[] Endings = ["", ".json"];
+
     /// <summary>A programming lab starts each run afresh, and in an incident the damage done is what is graded.</summary>
     public static bool AreKeptFor(LabRun run) => run.CanRestart && run.Lab.Definition.Kind == LabKind.Standard;
 

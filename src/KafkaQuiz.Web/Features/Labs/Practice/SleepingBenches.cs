@@ -139,7 +139,7 @@ internal sealed class SleepingBenches : IKeptBenches
 
     private void DeleteCheckpoint(Guid session)
     {
-        var paths = Endings.Select(ending => Path.Combine(_checkpoints, session.ToString("D") + ending));
+        var paths = Checkpoints.Endings.Select(ending => Path.Combine(_checkpoints, session.ToString("D") + ending));
         foreach (var path in paths.Where(File.Exists)) File.Delete(path);
     }
 }

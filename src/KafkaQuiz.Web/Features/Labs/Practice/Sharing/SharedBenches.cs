@@ -14,12 +14,17 @@ namespace KafkaQuiz.Web.Features.Labs.Practice.Sharing;
 /// Benches that any node may run: the database keeps them, and its <see cref="PracticeLease"/>s say which node has which. Who takes one raises its generation, and what is saved under an older
 /// generation is refused. This node's files hold a bench while it is awake here, and for as long as the database does not take it.
 /// </summary>
-internal sealed class SharedBenches(SleepingBenches files, WebNodes nodes, IDatabaseReader reader, IDurableWriter writer, TimeProvider time, ILogger<SharedBenches> log) : IKeptBenches
+internal sealed class SharedBenches(
+    SleepingBenches files, Checkpoints checkpoints, WebNodes nodes, IDatabaseReader reader, IDurableWriter writer, TimeProvider time,
+    ILogger<SharedBenches> log) : IKeptBenches
 {
     private const int PieceSize = 1024 * 1024;
 
     /// <summary>The machine comes last: with it a bench's files are complete.</summary>
     private static readonly string[] Endings = [".terminal", ""];
+
+    /// <summary>Precedes the endings of a checkpoint's files among the pieces of a save.</summary>
+    private const string UndoPrefix = ".undo";
 
     /// <summary>Generations of what this node has.</summary>
     private readonly ConcurrentDictionary<Guid, long> _held = new();
@@ -96,6 +101,7 @@ internal sealed class SharedBenches(SleepingBenches files, WebNodes nodes, IData
         {
             var path = await files.PrepareAsync(bench.Session, bench.Record with { Generation = generation });
             foreach (var ending in Endings) await WholeFile.WriteAsync(path + ending, file => ReceiveAsync(save, ending, file, cancellationToken));
+            await ReceiveCheckpointAsync(bench.Session, save, cancellationToken);
             return path;
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
@@ -225,18 +231,39 @@ internal sealed class SharedBenches(SleepingBenches files, WebNodes nodes, IData
     private async Task<bool> WriteAsync(Guid session, long generation, bool sleeps)
     {
         var (path, save, savedAt) = (files.Find(session)!, Guid.CreateVersion7(time.GetUtcNow()), files.SavedAt(session));
-        foreach (var ending in Endings)
+        foreach (var ending in Endings) await SendFileAsync(session, save, ending, path + ending);
+
+        // Only with the last save: it would double the size of every save of a running cluster.
+        if (sleeps && checkpoints.Has(session))
         {
-            await using var file = File.OpenRead(path + ending);
-            var buffer = new byte[(int)Math.Min(file.Length, PieceSize)];
-            for (var number = 0; await file.ReadAtLeastAsync(buffer, buffer.Length, throwOnEndOfStream: false) is > 0 and var read; number++)
-            {
-                var piece = new PracticePiece { Save = save, Ending = ending, Number = number, SessionId = session, Bytes = buffer[..read] };
-                await writer.WriteAsync(database => PracticeWrites.Pieces.InsertAsync(database, piece), CancellationToken.None);
-            }
+            foreach (string ending in Checkpoints.Endings)
+                await SendFileAsync(session, save, UndoPrefix + ending, checkpoints.PathOf(session) + ending);
         }
+
         // The pieces count from here on, or not at all.
         return await writer.WriteAsync(database => FinishAsync(database, session, generation, save, savedAt, sleeps), CancellationToken.None);
+    }
+
+    private async Task SendFileAsync(Guid session, Guid save, string ending, string path)
+    {
+        await using var file = File.OpenRead(path);
+        var buffer = new byte[(int)Math.Min(file.Length, PieceSize)];
+        for (var number = 0; await file.ReadAtLeastAsync(buffer, buffer.Length, throwOnEndOfStream: false) is > 0 and var read; number++)
+        {
+            var piece = new PracticePiece { Save = save, Ending = ending, Number = number, SessionId = session, Bytes = buffer[..read] };
+            await writer.WriteAsync(database => PracticeWrites.Pieces.InsertAsync(database, piece), CancellationToken.None);
+        }
+    }
+
+    private async Task ReceiveCheckpointAsync(Guid session, Guid save, CancellationToken cancellationToken)
+    {
+        string last = UndoPrefix + Checkpoints.Endings[^1];
+        if (await reader.ReadAsync(state => LabLookups.FindPieceAsync(state, save, last, 0), cancellationToken) is null) return;
+
+        string path = checkpoints.PathOf(session);
+        Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+        foreach (string ending in Checkpoints.Endings)
+            await WholeFile.WriteAsync(path + ending, file => ReceiveAsync(save, UndoPrefix + ending, file, cancellationToken));
     }
 
     private async ValueTask<bool> FinishAsync(IWriteTransaction database, Guid session, long generation, Guid save, DateTimeOffset savedAt, bool sleeps)

@@ -61,7 +61,7 @@ public sealed class DeadlineTests(ClassPeople people) : IClassFixture<ClassPeopl
         Assert.StartsWith(
             "2명", instructor.Page.QuerySelector("[data-kind=behind]:has(.write-to-them) > span")!.TextContent, StringComparison.Ordinal);
         Assert.Contains("계획보다 늦음 진도 중앙값은 0%, 계획은 50%입니다.", instructor.Text, StringComparison.Ordinal);
-        Assert.Contains("7명 중 2명이 계획을 따라오고 있습니다.", instructor.Text, StringComparison.Ordinal);
+        Assert.Contains("7명 중 5명이 뒤처졌거나 시작 전입니다.", instructor.Text, StringComparison.Ordinal);
 
         await learner.OpenAsync(home);
         Assert.Contains("뒤처짐 계획대로라면 지금까지 조건 1개를 충족해야 합니다.", learner.Text, StringComparison.Ordinal);
@@ -93,7 +93,7 @@ public sealed class DeadlineTests(ClassPeople people) : IClassFixture<ClassPeopl
 
     [Fact]
     [Trait("Category", "PostgreSql")]
-    public async Task Two_nodes_remind_each_learner_who_is_behind_once_and_nobody_who_opted_out()
+    public async Task Two_nodes_remind_each_learner_who_is_behind_once_and_nobody_who_opted_out_or_waits_for_a_result()
     {
         string shared = await MigratedDatabases.CreateAsync();
         await using var first = ReminderTests.MailingSite().With("KAFKAQUIZ_DATABASE", shared);
@@ -103,7 +103,14 @@ public sealed class DeadlineTests(ClassPeople people) : IClassFixture<ClassPeopl
 
         await first.DatabaseAsync(database =>
             database.Set<Classroom>().ExecuteUpdateAsync(set => set.SetProperty(row => row.RemindsOfPace, true), Token));
-        Assert.Equal(2, (await Task.WhenAll(RemindAsync(first), RemindAsync(second))).Sum());
+
+        // The learner who is behind may only seem so while a result of theirs is withheld or unmarked.
+        await SetWaitingAsync(awaitsRelease: true, awaitsMarking: false);
+        Assert.Equal(1, (await Task.WhenAll(RemindAsync(first), RemindAsync(second))).Sum());
+        await SetWaitingAsync(awaitsRelease: false, awaitsMarking: true);
+        Assert.Equal(0, await RemindAsync(second));
+        await SetWaitingAsync(awaitsRelease: false, awaitsMarking: false);
+        Assert.Equal(1, (await Task.WhenAll(RemindAsync(first), RemindAsync(second))).Sum());
         Assert.Equal(0, await RemindAsync(first));
 
         await Patience.UntilAsync(
@@ -120,6 +127,14 @@ public sealed class DeadlineTests(ClassPeople people) : IClassFixture<ClassPeopl
         Assert.Contains("2개 중 0개를 충족했습니다", letters[0].Text, StringComparison.Ordinal);
         Assert.Contains("You have not started yet.", letters[1].Text, StringComparison.Ordinal);
         Assert.All(letters, letter => Assert.NotNull(letter.UnsubscribeUrl));
+
+        Task SetWaitingAsync(bool awaitsRelease, bool awaitsMarking) => first.DatabaseAsync(database =>
+            database.Set<AssignmentStanding>().Where(standing => standing.Given == 400_000).ExecuteUpdateAsync(
+                set => set
+                    .SetProperty(standing => standing.HandedInAt, standing => standing.DecidedAt)
+                    .SetProperty(standing => standing.AwaitsRelease, awaitsRelease)
+                    .SetProperty(standing => standing.AwaitsMarking, awaitsMarking),
+                Token));
 
         static async Task<int> RemindAsync(TestSite site)
         {

@@ -13,7 +13,7 @@ public sealed class PlanProgressTests
         var progress = PlanProgress.Calculate([Learner(done: 0), Learner(done: 1), Learner(done: 2)], Start, Start.AddDays(15))!;
 
         Assert.Equal(new ProgressPoint(Start.AddDays(15), Plan: 50, LowerQuartile: 12.5, Median: 25, UpperQuartile: 37.5), progress.Today);
-        Assert.Equal((true, 50, 1, 3), (progress.IsBehind, progress.Forecast, progress.KeepingUp, progress.Learners));
+        Assert.Equal((true, 50), (progress.IsBehind, progress.Forecast));
         Assert.Equal(new ProgressPoint(Start.AddDays(28), 100, null, null, null), progress.Points[^1]);
     }
 

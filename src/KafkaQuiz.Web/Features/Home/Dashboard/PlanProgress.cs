@@ -11,9 +11,7 @@ internal sealed record ProgressPoint(DateOnly Day, double Plan, double? LowerQua
 /// <summary>How much of their required work the learners of a class have done over time, beside how much was due.</summary>
 /// <param name="Points">By day.</param>
 /// <param name="Today">The one of today, or the last one if the class is over.</param>
-/// <param name="Learners">How many have required work.</param>
-/// <param name="KeepingUp">How many of them have done at least as much as was due.</param>
-internal sealed record PlanProgress(IReadOnlyList<ProgressPoint> Points, ProgressPoint Today, int Learners, int KeepingUp)
+internal sealed record PlanProgress(IReadOnlyList<ProgressPoint> Points, ProgressPoint Today)
 {
     private const int MaxPoints = 20;
 
@@ -37,8 +35,7 @@ internal sealed record PlanProgress(IReadOnlyList<ProgressPoint> Points, Progres
         var lastDone = all.Max(works => works.Max(work => work.Done)) ?? lastDue;
         var days = ChooseDays(start, today, end: lastDone > lastDue ? lastDone : lastDue);
         var points = days.ConvertAll(day => Measure(all, day, isPast: day <= today));
-        int keepingUp = all.Count(works => ShareDone(works, today) >= ShareDue(works, today));
-        return new(points, points.FindLast(point => point.Day <= today)!, all.Count, keepingUp);
+        return new(points, points.FindLast(point => point.Day <= today)!);
     }
 
     /// <summary>Every day of a short class, else whole weeks; always with today and the last day.</summary>

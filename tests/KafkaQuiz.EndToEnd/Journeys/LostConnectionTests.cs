@@ -1,5 +1,8 @@
+using System.Net;
+using System.Net.Sockets;
 using System.Text.Json;
 using KafkaQuiz.EndToEnd.Support;
+using KafkaQuiz.TestKit;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -136,6 +139,34 @@ public sealed class LostConnectionTests(Chromium chromium, SharedServer shared)
             await CallAsync(instructor, "POST", assignment + "/messages", new { text = $"message-{change}" });
             await Expect(learner.Locator("[data-note] p", new() { HasText = $"message-{change}" })).ToBeVisibleAsync();
         }
+    }
+
+    [Fact]
+    public async Task An_incident_a_programming_lab_and_the_check_of_a_relay_keep_updating_behind_either_proxy()
+    {
+        await using var proxy = new FaultyProxy((await shared.GetAsync()).Address);
+        await using var profile = await chromium.NewProfileAsync();
+        var page = await NewPageAsync(profile);
+
+        await page.GotoAsync($"{proxy.Address}labs/failing-checkouts");
+        await page.Locator("button[value=practice]").ClickAsync();
+        await AssertUpdatesAsync(proxy, page, change => EchoAsync(page, change));
+
+        await page.GotoAsync($"{proxy.Address}labs/lose-nothing");
+        await page.Locator("button[value=practice]").ClickAsync();
+        await AssertUpdatesAsync(proxy, page, change => EchoAsync(page, change));
+
+        await page.GotoAsync($"{proxy.Address}labs/cli-roundtrip");
+        await page.GetByRole(AriaRole.Button, new() { Name = "내 Kafka에서 시작" }).ClickAsync();
+        await AssertUpdatesAsync(proxy, page, async _ =>
+        {
+            // A port of our own on which nothing listens: the page names it in its advice.
+            using var closed = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+            closed.Bind(new IPEndPoint(IPAddress.Loopback, 0));
+            string command = await page.Locator("#relay-command").InnerTextAsync();
+            await using var relay = RelayProcess.Paste($"{command} --bootstrap-server {closed.LocalEndPoint}");
+            await Expect(page.Locator("#relay-status")).ToContainTextAsync($"{closed.LocalEndPoint}");
+        });
     }
 
     /// <summary>A page whose timers the test can fast-forward.</summary>

@@ -1,4 +1,5 @@
 using KafkaQuiz.Load.Exams;
+using KafkaQuiz.Load.Targets;
 using static System.FormattableString;
 
 namespace KafkaQuiz.Load;
@@ -54,7 +55,7 @@ internal sealed class JourneyRun(ServerProcess server, LoadOptions options, Canc
         string comparison = baseline is null ? "|" : Invariant($"{Median(baseline):0.0} ms | {current / Median(baseline):0.00}");
         Console.WriteLine(Invariant($"| {engine} | {history} | {current:0.0} ms | {comparison} |"));
 
-        static double Median(List<double> turns) => turns.Skip(WarmUpTurns).Order().ElementAt((turns.Count - WarmUpTurns) / 2);
+        static double Median(List<double> turns) => TargetsRun.Median(turns.Skip(WarmUpTurns));
     }
 
     /// <summary>The earlier attempts are spread over the chapters, as a learner's would be.</summary>

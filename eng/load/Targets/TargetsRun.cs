@@ -47,7 +47,7 @@ internal sealed class TargetsRun(LoadOptions options, PostgreSqlServer? postgres
 
     private static void Row(string what, string measured, string target) => Console.WriteLine($"| {what} | {measured} | {target} |");
 
-    private static double Median(IEnumerable<double> values)
+    public static double Median(IEnumerable<double> values)
     {
         double[] sorted = [.. values.Order()];
         return (sorted[(sorted.Length - 1) / 2] + sorted[sorted.Length / 2]) / 2;

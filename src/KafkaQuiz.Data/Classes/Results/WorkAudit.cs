@@ -8,12 +8,9 @@ namespace KafkaQuiz.Data.Classes.Results;
 /// <summary>Compares the work of a class's learners with their results. It takes the same few reads however large the class is.</summary>
 public sealed class WorkAudit
 {
-    private const string StandingsOfClass = """WHERE "AssignmentId" IN (SELECT "Id" FROM "Assignments" WHERE "ClassId" = @p1)""";
-
     /// <summary>Quizzes of an assigned chapter that a learner without a result took on the course's own pages.</summary>
-    private static readonly string PracticeQuizzes =
+    private static readonly string FromPracticeQuizzes =
         $"""
-        SELECT assignment."Id", member."Id", attempt."Id", attempt."SubmittedAt", attempt."Points", attempt."MaxPoints"
         FROM "ClassMembers" AS member
         JOIN "Assignments" AS assignment ON assignment."ClassId" = member."ClassId"
             AND assignment."Kind" = {(int)AssignmentKind.ChapterQuiz}
@@ -23,7 +20,26 @@ public sealed class WorkAudit
                 WHERE submitted."AssignmentId" = assignment."Id" AND submitted."MemberId" = member."Id"
                     AND submitted."HandedInAt" IS NOT NULL)
             AND NOT EXISTS (SELECT 1 FROM "AssignedAttempts" AS assigned WHERE assigned."AttemptId" = attempt."Id")
+        """;
+
+    private static readonly string PracticeQuizzes =
+        $"""
+        SELECT assignment."Id", member."Id", attempt."Id", attempt."SubmittedAt", attempt."Points", attempt."MaxPoints"
+        {FromPracticeQuizzes}
         ORDER BY attempt."SubmittedAt"
+        """;
+
+    /// <summary>
+    /// The results that the audit can have a question about. Most of a class's results are plain quiz results, and reading those too would
+    /// take as long as the whole gradebook.
+    /// </summary>
+    private static readonly string AuditedStandings =
+        $"""
+        WHERE "AssignmentId" IN (SELECT "Id" FROM "Assignments" WHERE "ClassId" = @p1)
+            AND ("Given" IS NOT NULL OR "Excused"
+                OR "AssignmentId" IN (SELECT "Id" FROM "Assignments"
+                    WHERE "ClassId" = @p1 AND ("Kind" = {(int)AssignmentKind.Lab} OR "AudienceGroup" <> '' OR "AudienceTeam" <> ''))
+                OR ("AssignmentId", "MemberId") IN (SELECT assignment."Id", member."Id" {FromPracticeQuizzes}))
         """;
 
     /// <summary>Attempts that were submitted after the staff had entered a grade or an excuse.</summary>
@@ -57,7 +73,7 @@ public sealed class WorkAudit
     {
         var (members, standings) = await database.BatchAsync(
             () => ResultRows.MembersAsync(database, classroom.Id),
-            () => ClassRows.Standings.ReadAsync(database, StandingsOfClass, classroom.Id));
+            () => ClassRows.Standings.ReadAsync(database, AuditedStandings, classroom.Id));
         var (gradings, quizzes, later) = await database.BatchAsync(
             () => LabGradingRow.ReadUnsettledAsync(database, classroom.Id),
             () => database.QueryAsync(

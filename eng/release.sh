@@ -14,7 +14,10 @@ version=$(dotnet msbuild src/KafkaQuiz.Cli -getProperty:Version)
 build_if_stale all KafkaQuiz.sln
 packages=$PWD/artifacts/packages
 rm -f "$packages"/KafkaQuiz.*.nupkg
-DOTNET_TieredPGO=0 dotnet pack src/KafkaQuiz.Cli -c Release -o "$packages" -p:RunAnalyzers=false -v q -nologo -tl:off
+# With another setting than the last build's, everything would be compiled again. eng/lint.sh gives both stamps the same time.
+analyzers=true
+[ artifacts/all.built -nt artifacts/analyzed.built ] && analyzers=false
+DOTNET_TieredPGO=0 dotnet pack src/KafkaQuiz.Cli -c Release -o "$packages" -p:RunAnalyzers=$analyzers -v q -nologo -tl:off
 
 KAFKAQUIZ_TEST_INSTALLED=1 KAFKAQUIZ_TEST_PACKAGES=$packages \
   dotnet tests/KafkaQuiz.EndToEnd/bin/Release/net10.0/KafkaQuiz.EndToEnd.dll -trait Release=package -failSkips -noLogo -noColor

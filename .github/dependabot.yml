@@ -7,6 +7,13 @@ updates:
     groups:
       actions:
         patterns: ["*"]
+  - package-ecosystem: npm
+    directory: /src/KafkaQuiz.Web/Browser
+    schedule:
+      interval: monthly
+    groups:
+      compatible:
+        update-types: [minor, patch]
   - package-ecosystem: nuget
     directory: /
     schedule:

@@ -47,12 +47,16 @@ build_if_stale() {
   [ "${3:-}" = analyzers ] && analyzers=true
   mkdir -p artifacts
   # The server embeds a file of the Node.js starter and the Compose files. The rest of labs and questions is read when it runs.
+  # The stamp of a build without Node.js says so, because the browser's libraries can be built once it is installed.
+  if command -v node >/dev/null 2>&1 && grep -qs 'without Node.js' "$stamp"; then rm -f "$stamp"; fi
   if [ -f "$stamp" ] && [ -z "$(find src tests eng labs/starters/node labs/*/compose.yaml Directory.*.props global.json nuget.config \
-      .editorconfig KafkaQuiz.sln \( -name bin -o -name obj -o -name '*.nupkg' \) -prune -o -newer "$stamp" -type f -print -quit)" ]; then
+      .editorconfig KafkaQuiz.sln \( -name bin -o -name obj -o -name '*.nupkg' -o -path '*/wwwroot/lib' \) -prune \
+      -o -newer "$stamp" -type f -print -quit)" ]; then
     return 0
   fi
   need_dotnet
   local started; started=$(mktemp artifacts/.stamp.XXXXXX)
+  command -v node >/dev/null 2>&1 || echo "without Node.js" >"$started"
   echo "[1/2] 패키지를 복원하는 중입니다… (restoring packages)" >&2
   restore "$what"
   echo "[2/2] 빌드하는 중입니다… (building $what)" >&2

@@ -1,5 +1,6 @@
 using KafkaQuiz.Web;
 using KafkaQuiz.Web.Features.Course;
+using KafkaQuiz.Web.Features.Labs.Programs;
 using KafkaQuiz.Web.Features.Rehearsal;
 using KafkaQuiz.Web.Host;
 using KafkaQuiz.Web.Host.Keys;
@@ -48,6 +49,7 @@ var database = Task.Run(async () =>
 
 app.UseSite(settings);
 app.WarnOfAmbiguousSitePath(settings);
+if (!app.Services.GetRequiredService<BrowserLibraries>().AreBuilt) Console.Error.WriteLine(BrowserLibraries.MissingNotice);
 if (!await app.TryAsync(() => database)) return StartFaults.ExitCode;
 if (!app.CheckCourse(await course)) return 3;
 

@@ -87,6 +87,7 @@ internal static class SiteSetup
         app.UseResponseBodies(settings);
         app.UseLtiEmbedding();
         app.UseWebSockets();
+        app.UseHttp2WebSockets();
         app.UseRouting();
         app.UseAuthentication();
         app.UseUnreadKeys();

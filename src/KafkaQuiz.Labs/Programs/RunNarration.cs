@@ -39,7 +39,7 @@ public static class RunNarration
 
     internal static LocalizedText Status(RunState state) => state switch
     {
-        RunState.Waiting => new("준비되었습니다. 내 컴퓨터에서 프로그램을 실행하세요.", "The lab is ready. Start your program on your own computer."),
+        RunState.Waiting => new("준비되었습니다. 프로그램을 실행하세요.", "The lab is ready. Start your program."),
         RunState.Running => new("실행 중입니다. 끝나면 채점합니다.", "The run is in progress and will be graded when it ends."),
         RunState.Slept => new(
             "실행 도중에 연습 클러스터가 일시 중지되어 이번 실행은 채점하지 않습니다. 프로그램을 종료하고 새 실행을 준비하세요.",

@@ -12,9 +12,19 @@ internal sealed class AllowedOrigins
     /// <summary>Whether the page may send messages to a window of another origin that opened it.</summary>
     public bool KeepsOpener { get; set; }
 
+    /// <summary>Replaces the site's policy for a sandboxed page without data, which any page may then frame.</summary>
+    public string? SandboxPolicy { get; set; }
+
     /// <summary>Loosens headers that hold the strict defaults.</summary>
     public void ApplyTo(IHeaderDictionary headers)
     {
+        if (SandboxPolicy is not null)
+        {
+            headers.ContentSecurityPolicy = SandboxPolicy;
+            headers.Remove("X-Frame-Options");
+            return;
+        }
+
         string policy = SecurityHeaders.ContentSecurityPolicy;
         if (FormTargets.Count > 0)
             policy = policy.Replace("form-action 'self'", $"form-action 'self' {string.Join(' ', FormTargets)}", StringComparison.Ordinal);

@@ -60,6 +60,8 @@ public sealed class LmsLaunchTests(FullChromium chromium) : IClassFixture<FullCh
         await Expect(window.Locator(".site-header .who")).ToHaveTextAsync("박학생");
         await Expect(window.Locator(".lab-task[data-state=done]")).ToHaveCountAsync(2);
 
+        await RunProgramAsync(tool);
+
         await profile.ClearCookiesAsync();
         await page.GotoAsync(lms.PageUrl(launch, isEmbedded: false));
         await Expect(page.Locator(".site-header .who")).ToHaveTextAsync("박학생");
@@ -86,6 +88,19 @@ public sealed class LmsLaunchTests(FullChromium chromium) : IClassFixture<FullCh
         await page.LookAsync();
         await page.GotoAsync($"{link}?{lms.RegistrationQuery}");
         await Expect(page.Locator("#lti-registered")).ToBeVisibleAsync();
+    }
+
+    /// <summary>The program's sandbox is then a frame inside a frame.</summary>
+    private static async Task RunProgramAsync(IFrameLocator tool)
+    {
+        await tool.Locator(".workspace-bar a[href='/labs']").ClickAsync();
+        await tool.Locator("main a[href='/labs/at-least-once']").First.ClickAsync();
+        await tool.GetByRole(AriaRole.Button, new() { Name = "연습 클러스터로 시작" }).ClickAsync();
+        await Expect(tool.Locator("#editor .cm-content")).ToBeVisibleAsync();
+        await tool.Locator("#editor [data-start]").ClickAsync();
+        await Expect(tool.Locator("#program-output")).ToContainTextAsync("Processed order");
+        await tool.Locator("#editor [data-stop]").ClickAsync();
+        await Expect(tool.Locator("#verdict [data-run-failed]")).ToBeAttachedAsync();
     }
 
     private static async Task AgreeAsync(IFrameLocator tool)

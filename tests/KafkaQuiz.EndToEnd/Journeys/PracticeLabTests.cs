@@ -106,7 +106,7 @@ public sealed partial class PracticeLabTests(Chromium chromium, SharedServer sha
         await page.Locator("#file-list summary", new() { HasText = "config/server.properties" }).ClickAsync();
         var file = page.Locator("#file-list details[open]");
         await file.Locator("input[name=path]").FillAsync("config/my-node.properties");
-        await file.Locator("textarea").FillAsync($"""
+        await file.Locator(".cm-content").FillAsync($"""
             process.roles=broker,controller
             node.id=1
             controller.quorum.voters=1@localhost:{port + 1}

@@ -39,11 +39,11 @@ public sealed class TerminalHabitTests(Chromium chromium, SharedServer shared)
         await Expect(page.Locator("#transcript [data-job='2']")).ToHaveTextAsync("second");
 
         await PressAsync("vi client.properties", "Enter");
-        var editor = page.Locator("[data-path$='/client.properties'] textarea");
+        var editor = page.Locator("[data-path$='/client.properties'] .cm-content");
         await Expect(editor).ToBeFocusedAsync();
         await PressAsync("acks=all");
         await page.ReloadAsync();
-        await Expect(editor).ToHaveValueAsync("acks=all");
+        await Expect(editor).ToHaveTextAsync("acks=all");
         await Expect(page.Locator("#transcript [data-job='2']")).ToHaveTextAsync("second");
         await page.RunAndWaitForResponseAsync(() => editor.PressAsync("Control+s"), response => response.Request.Method == "POST");
         await line.FocusAsync();

@@ -44,13 +44,22 @@ public sealed class WorkspaceTests(Chromium chromium, SharedServer shared)
     [Theory]
     [InlineData("first-event", "ko-KR", ".lab-task-command")]
     [InlineData("late-payments", "en-GB", "#picture figure")]
-    [InlineData("at-least-once", "ko-KR", "#program a[href$=python]")]
+    [InlineData("at-least-once", "ko-KR", "#editor [data-start]")]
     public async Task Task_controls_and_verdict_are_in_view_and_a_group_of_six_partitions_is_not_wrapped(
         string lab, string language, string lead)
     {
         await using var profile = await chromium.NewProfileAsync(language, width: 1366, height: 768);
         var page = await StartAsync(profile, lab);
         await Expect(page.Locator("[aria-current=step] .lab-why")).ToBeAttachedAsync();
+
+        if (await page.Locator("#editor").CountAsync() > 0)
+        {
+            // The editor has the terminal's room until the learner asks for it.
+            await page.GetByRole(AriaRole.Tab, new() { Name = "내려받기" }).ClickAsync();
+            await Expect(page.Locator("#program a[href$=python]")).ToBeInViewportAsync(Whole);
+            await page.GetByRole(AriaRole.Tab, new() { Name = "터미널" }).ClickAsync();
+            await page.GetByRole(AriaRole.Button, new() { Name = "크게 보기" }).ClickAsync();
+        }
 
         foreach (string part in new[] { "[aria-current=step] > .prose", lead, "#line", "#verdict" })
             await Expect(page.Locator(part).First).ToBeInViewportAsync(Whole);

@@ -10,6 +10,16 @@ public class Chromium : IAsyncDisposable
 {
     protected const string HeadlessShell = "chromium-headless-shell";
 
+    internal static readonly string[] Arguments =
+    [
+        "--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
+        "--disable-component-update", "--disable-sync",
+        // Pages live for a moment, so V8's optimising compilers and parallel collection cost more CPU time than they save.
+        "--js-flags=--max-opt=1 --single-threaded-gc",
+        // Blocks third-party cookies, as Safari does by default.
+        "--test-third-party-cookie-phaseout",
+    ];
+
     private readonly SemaphoreSlim _gate = new(1, 1);
     private IPlaywright? _playwright;
     private IBrowser? _browser;
@@ -46,28 +56,26 @@ public class Chromium : IAsyncDisposable
         GC.SuppressFinalize(this);
     }
 
+    internal string FindOrSkip()
+    {
+        var program = Find();
+        Assert.SkipWhen(program is null, "Chromium is not installed (set CHROMIUM to its path, or put chromium on the PATH)");
+        return program!;
+    }
+
     private async Task<IBrowser> BrowserAsync()
     {
         await _gate.WaitAsync(TestContext.Current.CancellationToken);
         try
         {
             if (_browser is not null) return _browser;
-            var program = Find();
-            Assert.SkipWhen(program is null, "Chromium is not installed (set CHROMIUM to its path, or put chromium on the PATH)");
+            string program = FindOrSkip();
             _playwright ??= await Playwright.CreateAsync();
             return _browser = await _playwright.Chromium.LaunchAsync(new BrowserTypeLaunchOptions
             {
                 ExecutablePath = program,
                 Timeout = Patience.Milliseconds,
-                Args =
-                [
-                    "--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
-                    "--disable-component-update", "--disable-sync",
-                    // Pages live for a moment, so V8's optimising compilers and parallel collection cost more CPU time than they save.
-                    "--js-flags=--max-opt=1 --single-threaded-gc",
-                    // Blocks third-party cookies, as Safari does by default.
-                    "--test-third-party-cookie-phaseout",
-                ],
+                Args = Arguments,
             });
         }
         finally

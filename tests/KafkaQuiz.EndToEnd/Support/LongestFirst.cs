@@ -4,10 +4,10 @@ using Xunit.v3;
 
 namespace KafkaQuiz.EndToEnd.Support;
 
-/// <summary>Starts the two journeys that take minutes before all other tests, so that the run does not end with one of them alone.</summary>
+/// <summary>Starts the journeys that take minutes before all other tests, so that the run does not end with one of them alone.</summary>
 public sealed class LongestFirst : ITestCollectionOrderer
 {
-    private static readonly string[] LongJourneys = [nameof(WholeCourseTests), nameof(TermJourneyTests)];
+    private static readonly string[] LongJourneys = [nameof(WholeCourseTests), nameof(TermJourneyTests), nameof(ProgramVerdictTests)];
 
     public IReadOnlyCollection<TTestCollection> OrderTestCollections<TTestCollection>(IReadOnlyCollection<TTestCollection> testCollections)
         where TTestCollection : ITestCollection => [.. testCollections.OrderByDescending(collection => IsLong(collection))];

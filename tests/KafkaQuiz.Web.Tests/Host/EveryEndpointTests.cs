@@ -38,6 +38,8 @@ public sealed class EveryEndpointTests(ClassPeople people) : IClassFixture<Class
         "GET /password/forgot", "POST /password/forgot", "GET /password/reset", "POST /password/reset", "GET /email/confirm", "POST /email/confirm",
         // The password of the lab session opens it.
         "GET /tunnel/{session}", "GET /tunnel/{session}/run",
+        // The same empty frame for everybody.
+        "GET /program-sandbox.html",
         // The code of a relay's command opens the download, and the token in the download opens the WebSocket.
         "GET /relay/{code}", "GET /relay",
         // Whoever has the code or the number of these was given it.

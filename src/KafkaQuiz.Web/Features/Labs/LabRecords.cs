@@ -60,6 +60,10 @@ internal sealed class LabRecords(KafkaQuizDbContext database, ResultWriter resul
             .Select(s => new { Scene = s.LabHash, s.StartedAt, s.Answers }).ToListAsync(cancellationToken),
         Relays = await database.Set<LabRelay>().Where(relay => relay.LearnerId == user)
             .Select(relay => new { relay.LabId, relay.CodeExpiresAt, relay.DownloadedAt }).ToListAsync(cancellationToken),
+        ProgramDrafts = await database.Set<ProgramDraft>().Where(draft => draft.Session!.LearnerId == user).OrderBy(draft => draft.SavedAt)
+            .Select(draft => new { draft.SessionId, draft.SavedAt, draft.Source }).ToListAsync(cancellationToken),
+        ProgramRuns = await database.Set<ProgramSource>().Where(run => run.Session!.LearnerId == user).OrderBy(run => run.StartedAt)
+            .Select(run => new { run.SessionId, run.StartedAt, run.Source }).ToListAsync(cancellationToken),
         Evaluations = await database.Set<LabEvaluation>().Where(e => e.Session!.LearnerId == user).OrderBy(e => e.TakenAt)
             .Select(e => new
             {

@@ -58,6 +58,7 @@ internal static class LabsSetup
         services.AddScoped<IncidentReviews>();
         services.AddScoped<LabExams>().AddScoped<HandInExam>().AddScoped<GradeExamWork>();
         services.AddScoped<PrepareRun>().AddScoped<DownloadStarter>().AddScoped<RunStarter>().AddSingleton<StarterRunLimit>();
+        services.AddScoped<ProgramDrafts>().AddScoped<ProgramSources>().AddSingleton(BrowserLibraries.Find);
         services.AddScoped<ConnectCluster>();
         services.AddScoped<DisconnectCluster>();
         services.AddScoped<PrepareCluster>();
@@ -79,6 +80,7 @@ internal static class LabsSetup
         site.MapTunnel();
         site.MapRelayRoutes();
         site.MapStarterRun();
+        site.MapProgramSandbox();
         site.MapPlaygroundRoutes();
         site.MapComposeFiles();
         // All of them may show the session's practice cluster.

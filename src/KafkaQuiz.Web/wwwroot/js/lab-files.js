@@ -1,4 +1,5 @@
 // The files of a practice cluster's terminal: fetched again when a command may have changed them, or one was saved. What is being written stays.
+import { loadEditorLibrary } from "./code-editor.js";
 import { letterOf } from "./keys.js";
 import { reveal } from "./lab-panels.js";
 import { words } from "./words.js";
@@ -24,6 +25,9 @@ export function keepFiles(events) {
   said.setAttribute("role", "status");
   list.after(said);
   let last = null, timer = null, saved = null;
+  const editors = new Map();
+  // The event does not bubble.
+  list.addEventListener("toggle", (event) => { if (event.target.open) addEditor(event.target); }, true);
 
   restoreUnsaved(new Map(JSON.parse(recallState("files") ?? "[]")));
   addEventListener("pagehide", rememberUnsaved);
@@ -49,7 +53,7 @@ export function keepFiles(events) {
   list.addEventListener("input", () => { said.textContent = ""; rememberUnsaved(); });
 
   list.addEventListener("keydown", (event) => {
-    if ((event.ctrlKey || event.metaKey) && !event.altKey && letterOf(event) === "s") { event.preventDefault(); event.target.form?.requestSubmit(); }
+    if ((event.ctrlKey || event.metaKey) && !event.altKey && letterOf(event) === "s") { event.preventDefault(); event.target.closest("form")?.requestSubmit(); }
   });
 
   function later() { clearTimeout(timer); timer = setTimeout(refresh, 150); }
@@ -74,7 +78,10 @@ export function keepFiles(events) {
       if (isSaved) one.querySelector("button").after(words(" 저장했습니다", " Saved"));
     }
     restoreUnsaved(written, false);
-    if (focus) {
+    for (const one of list.querySelectorAll("details")) editors.get(keyOf(one))?.attach(one.querySelector("textarea"));
+    if (focus && active.matches(".code-editor")) {
+      editors.get(focus.key).focus();
+    } else if (focus) {
       const one = [...list.querySelectorAll("details")].find((other) => keyOf(other) === focus.key);
       const again = one?.querySelectorAll("summary, input, textarea, button")[focus.at];
       again?.focus({ preventScroll: true });
@@ -88,7 +95,14 @@ export function keepFiles(events) {
     reveal(list);
     if (!file) return;
     file.open = true;
-    file.querySelector("textarea").focus();
+    (editors.get(keyOf(file)) ?? file.querySelector("textarea")).focus();
+  }
+
+  /** The library is loaded when the first file is opened. Without it, the textarea stays. */
+  async function addEditor(file) {
+    const library = await loadEditorLibrary(list.dataset.editorUrl);
+    const key = keyOf(file);
+    if (library && file.isConnected && !editors.has(key)) editors.set(key, new library.Editor(file.querySelector("textarea"), key));
   }
 
   function listUnsaved() {

@@ -10,6 +10,7 @@ const workspace = /** @type {HTMLElement} */ (document.querySelector(".workspace
 const tabs = [.../** @type {NodeListOf<HTMLAnchorElement>} */ (workspace.querySelectorAll(".workspace-tabs > a"))];
 const views = [.../** @type {NodeListOf<HTMLAnchorElement>} */ (workspace.querySelectorAll(".workspace-views > a"))];
 const sizes = [.../** @type {NodeListOf<HTMLElement>} */ (workspace.querySelectorAll(".workspace-sizes > button"))];
+const editor = document.getElementById("editor");
 const secondTerminal = /** @type {HTMLInputElement | null} */ (document.getElementById("second-terminal"));
 
 export function arrangePanels() {
@@ -25,7 +26,8 @@ export function arrangePanels() {
     secondTerminal.addEventListener("change", () => rememberState("second", String(secondTerminal.checked)));
   }
   addDivider(".workspace-side", "--side-width", "vertical", words("왼쪽 열의 너비", "Width of the left column"));
-  addDivider(".workspace-panels", "--panels-height", "horizontal", words("클러스터 패널의 높이", "Height of the cluster panel"));
+  if (editor) addDivider("#editor", "--editor-height", "horizontal", words("편집기의 높이", "Height of the editor"));
+  else addDivider(".workspace-panels", "--panels-height", "horizontal", words("클러스터 패널의 높이", "Height of the cluster panel"));
 
   // A link or a redirect may lead to something in a part that is hidden.
   workspace.addEventListener("click", (event) => {

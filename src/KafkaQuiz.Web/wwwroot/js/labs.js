@@ -12,6 +12,8 @@ import { openWorkspace } from "./workspace.js";
 const { events, status } = openWorkspace({ isGraded: true });
 keepTasks(events, status);
 if (events) showRun(/** @type {any} */ (events), status);
+const editor = document.getElementById("editor");
+if (editor) import("./program.js").then(({ openProgram }) => openProgram(editor, status));
 followRelay(events);
 keepIncidentPanels();
 warnBeforeHandIn();

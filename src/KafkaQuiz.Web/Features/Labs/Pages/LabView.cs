@@ -5,6 +5,7 @@ using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Web.Features.Labs.Exams;
 using KafkaQuiz.Web.Features.Labs.Incidents;
 using KafkaQuiz.Web.Features.Labs.Practice;
+using KafkaQuiz.Web.Features.Labs.Programs;
 using KafkaQuiz.Web.Features.Labs.Relay;
 
 namespace KafkaQuiz.Web.Features.Labs.Pages;
@@ -37,6 +38,9 @@ public sealed record LabViewModel(
     /// <summary>The latest run of a programming lab whose practice cluster is awake; otherwise null.</summary>
     internal KafkaQuiz.Labs.Programs.ProgramRun? ProgramRun { get; init; }
 
+    /// <summary>The program in the page's editor; null if the page has none.</summary>
+    internal DraftJson? Draft { get; init; }
+
     /// <summary>What comes after the lab; null before it is finished.</summary>
     public NextStep? Next { get; init; }
 }
@@ -44,7 +48,7 @@ public sealed record LabViewModel(
 /// <summary>Reads what a lab's page shows. A running exam is graded first.</summary>
 internal sealed class LabView(
     LabCatalog catalog, LabSessions sessions, ListEvaluations evaluations, LabRecords records, NextSteps next, PracticeBenches benches,
-    GradeExamWork gradeExam, ReadRelayView relay)
+    GradeExamWork gradeExam, ReadRelayView relay, ProgramDrafts drafts, BrowserLibraries libraries)
 {
     /// <returns>Null where there is no such lab.</returns>
     public async Task<LabViewModel?> OfAsync(Guid? learner, string lab, CancellationToken cancellationToken)
@@ -74,6 +78,9 @@ internal sealed class LabView(
             Picture = bench is null ? null : await bench.LookAsync(),
             IsKept = run.Session.IsPractice && await benches.HasAsync(run.Session.Id, cancellationToken),
             ProgramRun = bench is null || run.Lab.Program is null ? null : await bench.Bench.ProgramRuns.ReadAsync(),
+            Draft = bench is not null && libraries.AreBuilt && drafts.HasStarter(run.Lab)
+                ? await drafts.ReadAsync(run, cancellationToken)
+                : null,
             Next = verdict is { IsComplete: true } ? await next.AfterAsync(id, definition, cancellationToken) : null,
         };
     }

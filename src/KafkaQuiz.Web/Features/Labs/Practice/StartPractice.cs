@@ -6,6 +6,7 @@ using KafkaQuiz.Labs.Egress;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Setup;
 using KafkaQuiz.Web.Features.Labs.Clusters;
+using KafkaQuiz.Web.Features.Labs.Programs;
 using Microsoft.EntityFrameworkCore;
 using Language = KafkaQuiz.Web.Languages.Language;
 
@@ -17,7 +18,7 @@ namespace KafkaQuiz.Web.Features.Labs.Practice;
 /// </summary>
 internal sealed class StartPractice(
     KafkaQuizDbContext database, LabSessions sessions, PracticeBenches benches, Preparations preparations, ClusterConnections connections,
-    Checkpoints checkpoints, TimeProvider time, ILogger<StartPractice> log)
+    Checkpoints checkpoints, ProgramSources sources, TimeProvider time, ILogger<StartPractice> log)
 {
     public static LocalizedText NeedsNoCluster { get; } = new("이 실습은 클러스터 없이 답만 적습니다.", "This lab needs no cluster, only answers.");
 
@@ -92,6 +93,7 @@ internal sealed class StartPractice(
             if (!setup.Done) throw new InvalidOperationException($"Setup of {run.Session.LabId}: {setup.Problem!.En}");
             if (run.Lab.Program is not null && await bench.Bench.ProgramRuns.PrepareAsync(run.Lab) is { } problem)
                 throw new InvalidOperationException($"First run of {run.Session.LabId}: {problem.En}");
+            if (run.Lab.Program is not null) await sources.SupersedeAsync(run.Session.Id);
             baseline = await connections.CollectAsync(trial, EvidenceNeeds.Of(run.Lab), null, null, cancellationToken);
             if (baseline.Cluster.Fault is { } fault) throw new InvalidOperationException($"Practice cluster of {bench.Session}: {fault.Message.En}");
         }

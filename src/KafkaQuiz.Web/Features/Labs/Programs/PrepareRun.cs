@@ -6,7 +6,8 @@ using KafkaQuiz.Web.Features.Labs.Watching;
 namespace KafkaQuiz.Web.Features.Labs.Programs;
 
 /// <summary>Gives a programming lab a clean state, in which it waits for the learner's program.</summary>
-internal sealed class PrepareRun(LabSessions sessions, PracticeBenches benches, LabWatches watches, EvaluateLab evaluate)
+internal sealed class PrepareRun(
+    LabSessions sessions, PracticeBenches benches, LabWatches watches, EvaluateLab evaluate, ProgramSources sources)
 {
     /// <param name="Problem">Why no run was prepared, and what to do; null if one was.</param>
     internal sealed record Result(LocalizedText? Problem);
@@ -21,9 +22,10 @@ internal sealed class PrepareRun(LabSessions sessions, PracticeBenches benches, 
             // The new run replaces the history. If no page was open when the last one ended, this is its only chance of a verdict.
             if (await bench.Bench.ProgramRuns.ReadAsync() is { State: RunState.Finished })
                 await evaluate.HandleAsync(learner, sessionId, cancellationToken);
-            var problem = await bench.Bench.ProgramRuns.PrepareAsync(run.Lab);
-            if (problem is null) watches.Keep(sessionId);
-            return new Result(problem);
+            if (await bench.Bench.ProgramRuns.PrepareAsync(run.Lab) is { } problem) return new Result(problem);
+            await sources.SupersedeAsync(sessionId);
+            watches.Keep(sessionId);
+            return new Result(null);
         }
         catch (ObjectDisposedException) when (!cancellationToken.IsCancellationRequested)
         {

@@ -28,6 +28,7 @@ internal static class ProgramEndpoints
 
     public static void MapProgramApi(this RouteGroupBuilder sessions)
     {
+        sessions.MapDraftApi();
         var routes = sessions.MapGroup("").WithMetadata(AtBench.Here);
         routes.MapPut("run", PrepareAsync).RequireRateLimiting(RateLimits.Costly)
             .WithSummary("Prepare a programming lab run with empty topics, no consumer group and the first orders");
@@ -58,7 +59,7 @@ internal static class ProgramEndpoints
         {
             null => TypedResults.NotFound(),
             { Problem: { } problem } => await LabPages.ViewAsync(http, lab, view, problem.Shown(), null, cancellationToken),
-            _ => new SeeOther(LabPages.Address(lab) + "#program"),
+            _ => new SeeOther(LabPages.Address(lab) + "#run"),
         };
 
     private static async Task<IResult> DownloadFromPageAsync(
@@ -104,7 +105,7 @@ internal static class ProgramEndpoints
         return TypedResults.Problem(problem, statusCode: StatusCodes.Status404NotFound);
     }
 
-    private static ProblemHttpResult NoProgrammingLab() => TypedResults.Problem(
+    public static ProblemHttpResult NoProgrammingLab() => TypedResults.Problem(
         T("연습 클러스터에서 진행 중인 프로그래밍 실습의 세션이 아닙니다.", "This is not a programming lab session on a practice cluster."),
         statusCode: StatusCodes.Status404NotFound);
 }

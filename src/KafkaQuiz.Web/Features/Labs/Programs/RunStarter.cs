@@ -10,9 +10,15 @@ using static KafkaQuiz.Web.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Labs.Programs;
 
-/// <summary>Prepares a run for a starter project, reports its rounds, grades it and prints the verdict.</summary>
+/// <summary>Prepares a run for a starter project or the page, reports its rounds, grades it and prints the verdict.</summary>
 internal sealed class RunStarter(
-    LabSessions sessions, PracticeBenches benches, PrepareRun prepare, EvaluateLab evaluate, Settings settings)
+    LabSessions sessions,
+    PracticeBenches benches,
+    PrepareRun prepare,
+    EvaluateLab evaluate,
+    ProgramDrafts drafts,
+    ProgramSources sources,
+    Settings settings)
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
 
@@ -27,10 +33,15 @@ internal sealed class RunStarter(
         "연습 클러스터를 쓸 수 없습니다. 브라우저에서 프로그래밍 실습 페이지를 연 뒤 다시 실행하세요.",
         "The practice cluster is not available. Open the programming lab's page in a browser, then run again.");
 
+    public static string ChangedElsewhere => T("다른 창에서 프로그램을 고쳤습니다.", "The program was changed in another window.");
+
+    /// <param name="draftRevision">Of the draft that the page runs, which is kept as the run's source; null for a downloaded starter.</param>
     public async Task<StarterExit> HandleAsync(
-        LabAccess access, StarterChannel starter, HttpRequest request, CancellationToken cancellationToken)
+        LabAccess access, int? draftRevision, StarterChannel starter, HttpRequest request, CancellationToken cancellationToken)
     {
-        if (await PlayAsync(access, starter, cancellationToken) is { } problem) return await GiveUpAsync(starter, problem);
+        var draft = draftRevision is null ? null : await drafts.FindAsync(access.Session, cancellationToken);
+        if (draft?.Revision != draftRevision) return await GiveUpAsync(starter, ChangedElsewhere);
+        if (await PlayAsync(access, draft?.Source, starter, cancellationToken) is { } problem) return await GiveUpAsync(starter, problem);
 
         var verdict = await evaluate.HandleAsync(access.Learner, access.Session, cancellationToken);
         var run = await sessions.FindAsync(access.Learner, access.Session, cancellationToken);
@@ -50,7 +61,7 @@ internal sealed class RunStarter(
     }
 
     /// <returns>Why there is no finished run; null if there is one.</returns>
-    private async Task<string?> PlayAsync(LabAccess access, StarterChannel starter, CancellationToken cancellationToken)
+    private async Task<string?> PlayAsync(LabAccess access, string? source, StarterChannel starter, CancellationToken cancellationToken)
     {
         try
         {
@@ -58,9 +69,14 @@ internal sealed class RunStarter(
             if (prepared.Problem is { } problem) return problem.Shown();
             if (benches.FindAwake(access.Session) is not { } bench) return Unavailable;
 
+            DateTimeOffset? keptAt = source is null ? null : await sources.AddAsync(access.Session, source, cancellationToken);
             await starter.PrintAsync(T("새 실행을 준비했습니다. 프로그램을 시작합니다.", "A new run is ready. Starting your program."));
             await starter.StartAsync();
-            return await FollowAsync(bench.Bench.ProgramRuns, starter, cancellationToken);
+            string? unfinished = await FollowAsync(bench.Bench.ProgramRuns, starter, cancellationToken);
+
+            // The run may still be waiting, and another program may take it.
+            if (unfinished is not null && keptAt is not null) await sources.SupersedeAsync(access.Session, keptAt);
+            return unfinished;
         }
         catch (Exception exception) when (exception is BenchElsewhereException or ObjectDisposedException)
         {

@@ -5,7 +5,7 @@ using KafkaQuiz.Web.Host;
 
 namespace KafkaQuiz.Web.Features.Labs.Programs;
 
-/// <summary>The WebSocket on which a starter project follows one run. Like the tunnel, only the session's password opens it.</summary>
+/// <summary>The WebSocket on which a starter or the page follows one run. Like the tunnel, only the session's password opens it.</summary>
 internal static class StarterEndpoint
 {
     /// <summary>Nobody is signed in, so the request is forwarded as an onlooker's is. The cluster's node verifies the password.</summary>
@@ -15,15 +15,17 @@ internal static class StarterEndpoint
         .AllowAnonymous()
         .ExcludeFromDescription();
 
+    /// <param name="draft">The revision of the draft that the page runs; null for a downloaded starter.</param>
     private static async Task<IResult> ServeAsync(
         HttpContext http,
         Guid session,
+        int? draft,
         LabCredentials credentials,
         StarterRunLimit limit,
         RunStarter run,
         IHostApplicationLifetime lifetime)
     {
-        if (await credentials.VerifyAsync(session, TunnelProtocol.ReadPassword(http.Request), http.RequestAborted) is not { } access)
+        if (await credentials.VerifyAsync(session, TunnelPassword.Negotiate(http), http.RequestAborted) is not { } access)
             return Refuse(TunnelStatus.WrongCredentials);
         if (!http.WebSockets.IsWebSocketRequest) return Refuse(TunnelStatus.UpgradeRequired);
         if (!limit.TryAcquire(access.Learner)) return Refuse(TunnelStatus.TooManyConnections);
@@ -33,7 +35,7 @@ internal static class StarterEndpoint
         {
             await using var stream = await TunnelProtocol.AcceptAsync(http);
             var starter = new StarterChannel(stream, stop.Token);
-            await starter.ExitAsync(await run.HandleAsync(access, starter, http.Request, stop.Token));
+            await starter.ExitAsync(await run.HandleAsync(access, draft, starter, http.Request, stop.Token));
         }
         catch (Exception exception) when (StarterChannel.IsDisconnect(exception))
         {

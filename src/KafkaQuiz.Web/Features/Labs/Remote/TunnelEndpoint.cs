@@ -31,7 +31,7 @@ internal static class TunnelEndpoint
             return isStopped ? Refuse(TunnelStatus.BrokerDown) : TypedResults.NoContent();
         }
 
-        string password = TunnelProtocol.ReadPassword(http.Request);
+        string password = TunnelPassword.Negotiate(http);
         if (await credentials.VerifyAsync(session, password, http.RequestAborted) is not { } access)
             return Refuse(TunnelStatus.WrongCredentials);
         if (!http.WebSockets.IsWebSocketRequest) return Refuse(TunnelStatus.UpgradeRequired);

@@ -8,7 +8,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Classes.Enrolment.Rosters;
 
-/// <summary>The part of <see cref="MoveWork"/> that concerns labs. Evidence and regrades come along; clusters do not.</summary>
+/// <summary>The part of <see cref="MoveWork"/> that concerns labs. Evidence, sources and regrades come along; clusters do not.</summary>
 internal sealed class MoveLabWork(KafkaQuizDbContext database, TimeProvider time)
 {
     /// <summary>
@@ -33,8 +33,15 @@ internal sealed class MoveLabWork(KafkaQuizDbContext database, TimeProvider time
             var regradings = await database.Set<LabRegrading>().AsNoTracking()
                 .Where(regrading => graded.Any(evaluation => evaluation.Id == regrading.EvaluationId))
                 .ToListAsync(cancellationToken);
+            var sources = await SourcesOf(session.Id).AsNoTracking().ToListAsync(cancellationToken);
 
             AddEnded(session, NewId(), to);
+            foreach (var source in sources)
+            {
+                (source.Id, source.SessionId) = (NewId(), session.Id);
+                database.Add(source);
+            }
+
             foreach (var evaluation in evaluations)
                 AddCopy(evaluation, session.Id, regradings.FindAll(regrading => regrading.EvaluationId == evaluation.Id));
             await SaveAsync(cancellationToken);
@@ -79,6 +86,9 @@ internal sealed class MoveLabWork(KafkaQuizDbContext database, TimeProvider time
         AddEnded(session, newId, owner);
         await SaveAsync(cancellationToken);
         await EvaluationsOf(id).ExecuteUpdateAsync(set => set.SetProperty(evaluation => evaluation.SessionId, newId), cancellationToken);
+        await SourcesOf(id).ExecuteUpdateAsync(set => set.SetProperty(source => source.SessionId, newId), cancellationToken);
+        await database.Set<ProgramDraft>().Where(draft => draft.SessionId == id)
+            .ExecuteUpdateAsync(set => set.SetProperty(draft => draft.SessionId, newId), cancellationToken);
         await stored.ExecuteDeleteAsync(cancellationToken);
         await RecordCompletionAsync(formerOwner, session.LabId, cancellationToken);
         await RecordCompletionAsync(owner, session.LabId, cancellationToken);
@@ -133,6 +143,8 @@ internal sealed class MoveLabWork(KafkaQuizDbContext database, TimeProvider time
 
     private IQueryable<LabEvaluation> EvaluationsOf(Guid session) =>
         database.Set<LabEvaluation>().Where(evaluation => evaluation.SessionId == session);
+
+    private IQueryable<ProgramSource> SourcesOf(Guid session) => database.Set<ProgramSource>().Where(source => source.SessionId == session);
 
     private async Task SaveAsync(CancellationToken cancellationToken)
     {

@@ -5,6 +5,7 @@ using KafkaQuiz.Web.Features.Classes.Assignments;
 using KafkaQuiz.Web.Features.Classes.Grades;
 using KafkaQuiz.Web.Features.Classes.Totals;
 using KafkaQuiz.Web.Features.Course;
+using KafkaQuiz.Web.Features.Labs.Programs;
 using KafkaQuiz.Web.Features.Quizzes.Json;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -139,7 +140,8 @@ internal static class GradeApi
     /// <param name="Evidence">
     /// The collected evidence. It reveals the lab's answers, so it is null for the learner until the lab is completed or closed.
     /// </param>
-    internal sealed record EvidenceJson(DateTimeOffset TakenAt, JsonElement Verdict, JsonElement? Evidence);
+    /// <param name="Source">The <c>app.js</c> of a programming lab's run in the page; otherwise null.</param>
+    internal sealed record EvidenceJson(DateTimeOffset TakenAt, JsonElement Verdict, JsonElement? Evidence, string? Source);
 
     private static async Task<Results<Ok<GradesJson>, NotFound>> ListAsync(
         HttpContext http, Guid id, string? search, string? group, string? state, string? sort, Gradebook gradebook, CurrentCourse course, CancellationToken cancellationToken) =>
@@ -206,11 +208,13 @@ internal static class GradeApi
         (await reopen.HandleAsync(http.User, id, attempt, body ?? new(null), cancellationToken)).ToApi();
 
     private static async Task<Results<Ok<EvidenceJson>, NotFound>> EvidenceAsync(
-        HttpContext http, Guid id, Guid assignment, Guid member, Guid evaluation, MemberWork work, CancellationToken cancellationToken) =>
+        HttpContext http, Guid id, Guid assignment, Guid member, Guid evaluation, MemberWork work, ProgramSources sources,
+        CancellationToken cancellationToken) =>
         await work.EvidenceAsync(http.User, id, assignment, member, evaluation, cancellationToken) is (var view, _, _, var found)
             ? TypedResults.Ok(new EvidenceJson(
                 found.TakenAt, JsonSerializer.Deserialize<JsonElement>(found.Verdict),
-                view.Seat.IsStaff || found.Complete || found.Session!.EndedAt is not null ? JsonSerializer.Deserialize<JsonElement>(found.Evidence) : null))
+                view.Seat.IsStaff || found.Complete || found.Session!.EndedAt is not null ? JsonSerializer.Deserialize<JsonElement>(found.Evidence) : null,
+                await sources.FindAsync(found, cancellationToken)))
             : TypedResults.NotFound();
 
     private static string? Out(LabEvidence? evidence) => evidence is { } known ? AssignmentTexts.Key(known) : null;

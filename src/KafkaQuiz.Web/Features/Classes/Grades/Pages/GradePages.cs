@@ -2,6 +2,7 @@ using System.Globalization;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Classes.Assignments;
 using KafkaQuiz.Web.Features.Classes.Grades;
+using KafkaQuiz.Web.Features.Labs.Programs;
 using KafkaQuiz.Web.Host;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -108,8 +109,12 @@ internal static class GradePages
     }
 
     private static async Task<IResult> ShowEvidenceAsync(
-        HttpContext http, Guid id, Guid assignment, Guid member, Guid evaluation, MemberWork work, CancellationToken cancellationToken) =>
-        await work.EvidenceAsync(http.User, id, assignment, member, evaluation, cancellationToken) is (var view, var run, var verdict, _)
-            ? new RazorComponentResult<EvidencePage>(new { View = view, Run = run, Verdict = verdict })
-            : TypedResults.NotFound();
+        HttpContext http, Guid id, Guid assignment, Guid member, Guid evaluation, MemberWork work, ProgramSources sources,
+        CancellationToken cancellationToken)
+    {
+        var evidence = await work.EvidenceAsync(http.User, id, assignment, member, evaluation, cancellationToken);
+        if (evidence is not (var view, var run, var verdict, var found)) return TypedResults.NotFound();
+        string? source = await sources.FindAsync(found, cancellationToken);
+        return new RazorComponentResult<EvidencePage>(new { View = view, Run = run, Verdict = verdict, Source = source });
+    }
 }

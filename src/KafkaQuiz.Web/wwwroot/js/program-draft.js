@@ -1,0 +1,171 @@
+// Saves the program of a programming lab. What the server has not acknowledged stays in this browser and survives a closed page.
+// A save names the revision that it replaces, so that the learner decides when two windows disagree.
+import { token } from "./quiet-forms.js";
+
+const TYPING_PAUSE = 1_000;
+const MAX_RETRY_PAUSE = 30_000;
+const REQUEST_TIMEOUT = 15_000;
+
+/**
+ * @typedef {{ source: string, revision: number }} Stored
+ * @typedef {"saved" | "saving" | "offline" | "conflict" | "refused"} DraftState
+ */
+
+export class Draft {
+  #address;
+  #key;
+  #show;
+  /** @type {Stored} What the server is known to have. */
+  #stored;
+  /** @type {string[]} The texts of requests without a response, one of which the server may have. */
+  #unconfirmed = [];
+  /** @type {Stored | null} */
+  #conflicting = null;
+  /** @type {Promise<unknown>} */
+  #queue = Promise.resolve();
+  #timer = 0;
+  #retryPause = TYPING_PAUSE;
+
+  /**
+   * @param {string} address
+   * @param {Stored} stored
+   * @param {(state: DraftState, detail?: string) => void} show
+   */
+  constructor(address, stored, show) {
+    this.#address = address;
+    this.#key = `kafkaquiz.draft ${address}`;
+    this.#show = show;
+    this.#stored = stored;
+    this.source = stored.source;
+
+    const unsent = this.#recall();
+    if (unsent) {
+      this.#stored = unsent.stored;
+      this.#unconfirmed = unsent.unconfirmed;
+      this.change(unsent.source);
+    }
+    addEventListener("online", () => this.#saveChanges());
+    addEventListener("pagehide", () => this.#saveChanges(true));
+    document.addEventListener("visibilitychange", () => document.hidden && this.#saveChanges(true));
+  }
+
+  get isSaved() {
+    return this.source === this.#stored.source && this.#unconfirmed.length === 0;
+  }
+
+  /** @param {string} source */
+  change(source) {
+    this.source = source;
+    this.#remember();
+    if (this.#conflicting) return;
+    this.#show("saving");
+    this.#saveAfter(TYPING_PAUSE);
+  }
+
+  /**
+   * Requests are sent one at a time.
+   * @param {boolean} [isLeaving] Whether the request must outlive the page.
+   * @returns {Promise<Stored | null>} What the server has now; null if it could not be saved.
+   */
+  save(isLeaving = false) {
+    const saving = this.#queue.then(() => this.#send(isLeaving));
+    this.#queue = saving;
+    return saving;
+  }
+
+  /**
+   * Ends a conflict. The next save replaces the other window's version.
+   * @returns {string} That version.
+   */
+  acceptConflict() {
+    this.#stored = this.#conflicting ?? this.#stored;
+    this.#conflicting = null;
+    return this.#stored.source;
+  }
+
+  #saveChanges(isLeaving = false) {
+    if (!this.isSaved) this.save(isLeaving);
+  }
+
+  /** @param {number} pause */
+  #saveAfter(pause) {
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => this.save(), pause);
+  }
+
+  /**
+   * @param {boolean} keepalive
+   * @returns {Promise<Stored | null>}
+   */
+  async #send(keepalive) {
+    clearTimeout(this.#timer);
+    if (this.#conflicting) return null;
+    const source = this.source;
+    if (!this.#unconfirmed.includes(source)) this.#unconfirmed = [...this.#unconfirmed.slice(-9), source];
+    this.#remember();
+    try {
+      const response = await this.#call({ method: "PUT", body: JSON.stringify({ source, revision: this.#stored.revision }), keepalive });
+      if (response.status === 409) return await this.#compare();
+      if (!response.ok) {
+        this.#show("refused", response.status === 422 ? (await response.json()).detail : undefined);
+        return null;
+      }
+      this.#stored = await response.json();
+    } catch {
+      this.#show("offline");
+      this.#saveAfter(this.#retryPause);
+      this.#retryPause = Math.min(2 * this.#retryPause, MAX_RETRY_PAUSE);
+      return null;
+    }
+    this.#unconfirmed = [];
+    this.#retryPause = TYPING_PAUSE;
+    this.#remember();
+    this.#show(this.isSaved ? "saved" : "saving");
+    return this.#stored;
+  }
+
+  /** The server has a newer revision: from another window, or from this one if a response was lost. */
+  async #compare() {
+    const response = await this.#call({ method: "GET" });
+    if (!response.ok) throw new Error(`HTTP ${response.status}`);
+    const newer = await response.json();
+    if (newer.source === this.#stored.source || this.#unconfirmed.includes(newer.source)) {
+      this.#stored = newer;
+      return this.#send(false);
+    }
+    this.#conflicting = newer;
+    this.#show("conflict");
+    return null;
+  }
+
+  /**
+   * Throws if trying again later may help.
+   * @param {RequestInit} request
+   */
+  async #call(request) {
+    const headers = { "Content-Type": "application/json", "Accept": "application/json", "RequestVerificationToken": token() };
+    const response = await fetch(this.#address, { ...request, headers, signal: AbortSignal.timeout(REQUEST_TIMEOUT) });
+    if (response.status === 429 || response.status >= 500) throw new Error(`HTTP ${response.status}`);
+    return response;
+  }
+
+  #remember() {
+    try {
+      if (this.isSaved) localStorage.removeItem(this.#key);
+      else localStorage.setItem(this.#key, JSON.stringify({ source: this.source, stored: this.#stored, unconfirmed: this.#unconfirmed }));
+      this.isKeptLocally = true;
+    } catch {
+      // Storage is off, as in some frames of an LMS.
+      this.isKeptLocally = false;
+    }
+  }
+
+  /** @returns {{ source: string, stored: Stored, unconfirmed: string[] } | null} */
+  #recall() {
+    try {
+      return JSON.parse(localStorage.getItem(this.#key) ?? "null");
+    } catch {
+      return null;
+    }
+  }
+}

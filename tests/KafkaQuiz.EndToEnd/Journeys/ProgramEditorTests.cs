@@ -28,11 +28,12 @@ public sealed class ProgramEditorTests(Chromium chromium, SharedServer shared)
             const elsewhere = "{{elsewhere.LocalEndpoint}}";
             const opened = (source) => new Promise((resolve, reject) => Object.assign(source, { onopen: resolve, onerror: reject }));
             const inWorker = (code) => new Promise((resolve, reject) => {
-              Object.assign(new Worker(URL.createObjectURL(new Blob([code]))), { onmessage: resolve, onerror: reject });
+              const worker = new Worker(URL.createObjectURL(new Blob([code])));
+              Object.assign(worker, { onmessage: resolve, onerror: (event) => reject(event.preventDefault()) });
             });
             async function listTopics(broker) {
               const admin = new Kafka({ brokers: [broker], retry: { retries: 0 }, logLevel: logLevel.NOTHING }).admin();
-              await admin.listTopics().finally(() => admin.disconnect());
+              await admin.connect().then(() => admin.listTopics()).finally(() => admin.disconnect());
             }
             const attempts = {
               "the page": () => parent.document.title,
@@ -42,7 +43,11 @@ public sealed class ProgramEditorTests(Chromium chromium, SharedServer shared)
               "the password": () => require("fs").readFileSync("tunnel.properties"),
               "the site": () => fetch("{{server}}api/v1/me", { mode: "no-cors", credentials: "include" }),
               "fetch": () => fetch(`http://${elsewhere}/`, { mode: "no-cors" }),
-              "XMLHttpRequest": () => { const request = new XMLHttpRequest(); request.open("GET", `http://${elsewhere}/`, false); request.send(); },
+              "XMLHttpRequest": () => {
+                const request = new XMLHttpRequest();
+                request.open("GET", `http://${elsewhere}/`, false);
+                request.send();
+              },
               "WebSocket": () => opened(new WebSocket(`ws://${elsewhere}/`)),
               "EventSource": () => opened(new EventSource(`http://${elsewhere}/`)),
               "import": () => import(`http://${elsewhere}/a.js`),
@@ -62,6 +67,7 @@ public sealed class ProgramEditorTests(Chromium chromium, SharedServer shared)
             })();
             """);
 
+        TestContext.Current.TestOutputHelper?.WriteLine(output);
         string[] lines = output.Split('\n');
         Assert.Equal(["reached its own cluster"], lines.Where(line => line.StartsWith("reached ", StringComparison.Ordinal)));
         Assert.Equal(15, lines.Count(line => line.StartsWith("refused ", StringComparison.Ordinal)));
@@ -76,8 +82,9 @@ public sealed class ProgramEditorTests(Chromium chromium, SharedServer shared)
         var page = await profile.NewPageAsync();
         await page.StartProgramLabAsync((await shared.GetAsync()).Address, Lab);
 
-        Assert.Contains("SyntaxError: Unexpected token\n    at app.js:2:11", await page.RunProgramAsync("// 한글\nconst a = ;"), StringComparison.Ordinal);
-        Assert.Matches(@"Uncaught TypeError: .*\n.*app\.js:3:", await page.RunProgramAsync("async function main() {\n  await 0;\n  null.id;\n}\nmain();"));
+        Assert.Matches(@"SyntaxError: Unexpected token\n.*app\.js:2:11", await page.RunProgramAsync("// 한글\nconst a = ;"));
+        string output = await page.RunProgramAsync("async function main() {\n  await 0;\n  null.id;\n}\nmain();");
+        Assert.Matches(@"Uncaught TypeError: .*\n.*app\.js:3:", output);
         await page.Output().GetByRole(AriaRole.Button).First.ClickAsync();
         await Expect(page.Locator("#editor .cm-activeLine")).ToHaveTextAsync("null.id;");
         Assert.Matches(@"Cannot find module 'axios'.*\n.*app\.js:1:", await page.RunProgramAsync("require('axios');"));

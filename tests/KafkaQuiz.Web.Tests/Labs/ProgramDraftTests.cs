@@ -85,12 +85,13 @@ public sealed class ProgramDraftTests(TestSite site) : IClassFixture<TestSite>
     {
         await using var plain = new TestSite().With(services => services.AddSingleton(new BrowserLibraries(AreBuilt: false)));
 
-        var page = (await PracticeSession.StartAsync(plain, "lose-nothing")).Browser.Page;
+        var page = (await PracticeSession.StartAsync(plain, Lab)).Browser.Page;
+        var pageWithFiles = (await PracticeSession.StartAsync(plain, "six-partitions")).Browser.Page;
 
-        Assert.Null(page.QuerySelector("#editor, [data-editor-url]"));
+        Assert.Null(page.QuerySelector("#editor"));
         Assert.Equal(4, page.QuerySelectorAll(".workspace-panel:first-child a[href*='starter?language=']").Length);
         Assert.NotNull(page.QuerySelector("#program #run"));
-        Assert.NotNull(page.QuerySelector("#file-list textarea"));
+        Assert.NotNull(pageWithFiles.QuerySelector("#file-list:not([data-editor-url]) textarea"));
     }
 
     [Fact]

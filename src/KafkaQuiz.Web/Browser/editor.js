@@ -1,6 +1,8 @@
 // CodeMirror in place of a textarea. The textarea stays in its form, hidden, and always holds the text.
 import { autocompletion, closeBrackets, closeBracketsKeymap } from "@codemirror/autocomplete";
-import { defaultKeymap, history, historyKeymap, indentLess, indentMore, indentWithTab, isolateHistory, redo, undo } from "@codemirror/commands";
+import {
+  defaultKeymap, history, historyKeymap, indentLess, indentMore, indentWithTab, isolateHistory, redo, undo,
+} from "@codemirror/commands";
 import { javascript } from "@codemirror/lang-javascript";
 import { bracketMatching, HighlightStyle, indentOnInput, StreamLanguage, syntaxHighlighting } from "@codemirror/language";
 import { properties } from "@codemirror/legacy-modes/mode/properties";
@@ -30,7 +32,7 @@ const theme = EditorView.theme({
   ".cm-activeLine": { backgroundColor: "transparent" },
   "&.cm-focused .cm-activeLine, .cm-activeLineGutter": { backgroundColor: "var(--surface-sunk)" },
   ".cm-panels, .cm-tooltip": { backgroundColor: "var(--surface-sunk)", color: "var(--ink)", borderColor: "var(--line-strong)" },
-  ".cm-textfield, .cm-button": { background: "var(--surface)", color: "var(--ink)", borderColor: "var(--line-strong)", fontSize: "inherit" },
+  ".cm-textfield, .cm-button": { background: "var(--surface)", color: "var(--ink)", borderColor: "var(--line-strong)", fontSize: "1em" },
   ".cm-panel.cm-search [name=close]": { color: "inherit", minWidth: "24px", minHeight: "24px" },
   ".cm-searchMatch": { backgroundColor: "var(--weak-soft)", outline: "1px solid var(--weak-fill)" },
   ".cm-tooltip-autocomplete ul li[aria-selected]": { backgroundColor: "var(--accent)", color: "var(--on-accent)" },

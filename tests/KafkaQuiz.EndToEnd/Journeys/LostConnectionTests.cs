@@ -154,6 +154,8 @@ public sealed class LostConnectionTests(Chromium chromium, SharedServer shared)
 
         await page.GotoAsync($"{proxy.Address}labs/lose-nothing");
         await page.Locator("button[value=practice]").ClickAsync();
+        await Expect(page.Editor()).ToBeVisibleAsync();
+        await page.Locator("#terminal-panel-tab").ClickAsync();
         await AssertUpdatesAsync(proxy, page, change => EchoAsync(page, change));
 
         await page.GotoAsync($"{proxy.Address}labs/cli-roundtrip");

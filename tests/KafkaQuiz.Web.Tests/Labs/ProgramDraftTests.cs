@@ -118,16 +118,17 @@ public sealed class ProgramDraftTests(TestSite site) : IClassFixture<TestSite>
         string evaluations = $"{exam}/members/{learner.Member}/evaluations";
         var evidence = await room.Instructor.OpenAsync($"{evaluations["/api/v1".Length..]}/{inPage}");
         Assert.Equal(Source, evidence.QuerySelector("#run-source code")!.TextContent);
-        Assert.Equal(Source, (await CallAsync(room.Instructor, HttpMethod.Get, $"{evaluations}/{inPage}")).GetProperty("source").GetString());
+        var json = await CallAsync(room.Instructor, HttpMethod.Get, $"{evaluations}/{inPage}");
+        Assert.Equal(Source, json.GetProperty("source").GetString());
         Assert.Null((await CallAsync(room.Instructor, HttpMethod.Get, $"{evaluations}/{downloaded}")).GetProperty("source").GetString());
         var listed = Assert.Single(await ListRunsAsync(work));
         Assert.Equal((Source, false), (listed.Source, listed.Passed));
 
-        var export = await CallAsync(learner.Browser, HttpMethod.Get, "/api/v1/me/export");
-        Assert.All(["practised", "changed afterwards", "alert("], text => Assert.Contains(text, export.GetRawText(), StringComparison.Ordinal));
+        string export = (await CallAsync(learner.Browser, HttpMethod.Get, "/api/v1/me/export")).GetRawText();
+        Assert.All(["practised", "changed afterwards", "alert("], text => Assert.Contains(text, export, StringComparison.Ordinal));
         string? email = (await CallAsync(learner.Browser, HttpMethod.Get, "/api/v1/me")).GetProperty("email").GetString();
-        var deleted = await StatusAsync(learner.Browser, HttpMethod.Post, "/api/v1/me/delete", new { email, password = AccountSteps.Password });
-        Assert.Equal(HttpStatusCode.NoContent, deleted);
+        var confirmation = new { email, password = AccountSteps.Password };
+        Assert.Equal(HttpStatusCode.NoContent, await StatusAsync(learner.Browser, HttpMethod.Post, "/api/v1/me/delete", confirmation));
         Assert.False(await room.Site.DatabaseAsync(database => database.Set<ProgramSource>().AnyAsync(Cancel)));
         Assert.False(await room.Site.DatabaseAsync(database => database.Set<ProgramDraft>().AnyAsync(Cancel)));
     }
@@ -162,7 +163,8 @@ public sealed class ProgramDraftTests(TestSite site) : IClassFixture<TestSite>
         using var socket = await OpenRunAsync(host, work, revision, await PasswordAsync(work));
         using var lines = new StreamReader(WebSocketStream.Create(socket, WebSocketMessageType.Binary));
         Assert.Equal("start", await ReadCommandAsync(lines));
-        using (var producer = new ProducerBuilder<Null, string>(new ProducerConfig { BootstrapServers = await work.ServersAsync() }).Build())
+        var config = new ProducerConfig { BootstrapServers = await work.ServersAsync() };
+        using (var producer = new ProducerBuilder<Null, string>(config).Build())
             await producer.ProduceAsync("payments", new Message<Null, string> { Value = "1,c1,1" }, Cancel);
         await socket.SendAsync("exited\n"u8.ToArray(), WebSocketMessageType.Binary, endOfMessage: true, Cancel);
         Assert.Equal("exit 1", await ReadCommandAsync(lines));

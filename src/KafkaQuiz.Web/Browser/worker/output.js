@@ -14,7 +14,8 @@ let programLines = 0;
 /** @param {number} lines Of app.js, which begins in the second line of the worker's script. */
 export function captureConsole(lines) {
   programLines = lines;
-  for (const [level, isError] of Object.entries({ log: false, info: false, debug: false, dir: false, table: false, warn: true, error: true })) {
+  for (const level of ["log", "info", "debug", "dir", "table", "warn", "error"]) {
+    const isError = level === "warn" || level === "error";
     console[level] = (...values) => {
       if (takeAllowance()) print(format(...values.map(makeReadable)), isError);
     };

@@ -23,6 +23,7 @@ export class Draft {
   #conflicting = null;
   /** @type {Promise<unknown>} */
   #queue = Promise.resolve();
+  #isKeptLocally = true;
   #timer = 0;
   #retryPause = TYPING_PAUSE;
 
@@ -51,6 +52,11 @@ export class Draft {
 
   get isSaved() {
     return this.source === this.#stored.source && this.#unconfirmed.length === 0;
+  }
+
+  /** Whether closing the page may lose changes. In a conflict, the other window may use the same storage. */
+  get couldBeLost() {
+    return !this.isSaved && (!this.#isKeptLocally || this.#conflicting !== null);
   }
 
   /** @param {string} source */
@@ -153,10 +159,10 @@ export class Draft {
     try {
       if (this.isSaved) localStorage.removeItem(this.#key);
       else localStorage.setItem(this.#key, JSON.stringify({ source: this.source, stored: this.#stored, unconfirmed: this.#unconfirmed }));
-      this.isKeptLocally = true;
+      this.#isKeptLocally = true;
     } catch {
       // Storage is off, as in some frames of an LMS.
-      this.isKeptLocally = false;
+      this.#isKeptLocally = false;
     }
   }
 

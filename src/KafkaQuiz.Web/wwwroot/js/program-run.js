@@ -77,8 +77,8 @@ export class Run {
       }
     };
     control.onclose = () => this.#end(words(
-      "실행을 위한 WebSocket을 열지 못했습니다. 잠시 뒤에 다시 해 보세요. 계속되면 중간의 프록시가 WebSocket을 막는 것이니 서버 관리자에게 알리세요.",
-      "The run's WebSocket could not be opened. Try again in a moment. If it keeps failing, a proxy blocks WebSockets: tell the administrator."));
+      "실행을 위한 WebSocket을 열지 못했습니다. 계속되면 중간의 프록시가 WebSocket을 막고 있을 수 있으니 서버 관리자에게 알리세요.",
+      "The run's WebSocket could not be opened. If this keeps happening, a proxy may block WebSockets: tell the administrator."));
     control.onopen = () => { control.onclose = () => this.#loseConnection(); };
   }
 

@@ -36,7 +36,7 @@ export async function openProgram(section, status) {
     button.addEventListener("click", () => resolveConflict(button.getAttribute("data-keep") === "theirs"));
   }
   addEventListener("beforeunload", (event) => {
-    if (run || (!draft.isSaved && !draft.isKeptLocally)) event.preventDefault();
+    if (run || draft.couldBeLost) event.preventDefault();
   });
   showButtons(false);
   listRuns();

@@ -1,6 +1,6 @@
 namespace KafkaQuiz.Web.Features.Labs.Programs;
 
-/// <summary>The editor and the runtime of programs in the page. They come from npm, so a site that was built without Node.js lacks them.</summary>
+/// <summary>The editor and the runtime of programs in the page. They come from npm, so a build without Node.js lacks them.</summary>
 internal sealed record BrowserLibraries(bool AreBuilt)
 {
     public const string Editor = "lib/editor.js";

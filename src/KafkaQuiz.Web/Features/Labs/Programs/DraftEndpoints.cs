@@ -11,7 +11,7 @@ internal static class DraftEndpoints
     public static void MapDraftApi(this RouteGroupBuilder sessions)
     {
         sessions.MapGet("program", ReadAsync).WithSummary("Get the program in a programming lab's editor");
-        sessions.MapPut("program", SaveAsync).WithSummary("Save the program in the editor; 409 if the revision is no longer the stored one");
+        sessions.MapPut("program", SaveAsync).WithSummary("Save the program in the editor; 409 if the revision is out of date");
         sessions.MapGet("program/runs", ListRunsAsync).WithSummary("List the sources of the last 50 runs in the page, newest first");
     }
 

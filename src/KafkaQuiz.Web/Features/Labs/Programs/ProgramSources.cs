@@ -40,7 +40,7 @@ internal sealed class ProgramSources(KafkaQuizDbContext database, IDurableWriter
         .Select(graded => graded.Source.Source)
         .FirstOrDefaultAsync(cancellationToken);
 
-    /// <summary>Newest first, also from before a restart of the lab. An exam shows only its own, and not what was practised before.</summary>
+    /// <summary>Newest first, also from before a restart of the lab. An exam shows only its own runs.</summary>
     public Task<List<RunSourceJson>> ListAsync(LabRun run, CancellationToken cancellationToken)
     {
         var session = run.Session;

@@ -35,7 +35,7 @@ internal sealed class RunStarter(
 
     public static string ChangedElsewhere => T("다른 창에서 프로그램을 고쳤습니다.", "The program was changed in another window.");
 
-    /// <param name="draftRevision">Of the draft that the page runs, which is kept as the run's source; null for a downloaded starter.</param>
+    /// <param name="draftRevision">Of the draft that the page runs, which is kept; null for a downloaded starter.</param>
     public async Task<StarterExit> HandleAsync(
         LabAccess access, int? draftRevision, StarterChannel starter, HttpRequest request, CancellationToken cancellationToken)
     {

@@ -12,7 +12,7 @@ internal static class SandboxPage
 {
     public const string Address = "/program-sandbox.html";
 
-    /// <summary>Inline, because the frame may load nothing. The program gets the first port, and the second reports if it cannot start.</summary>
+    /// <summary>Inline, because the frame may load nothing. The first port is the program's, and the second reports errors.</summary>
     private static readonly string Script = """
         addEventListener("message", ({ data: { script, ...settings }, ports: [program, errors] }) => {
           const worker = new Worker(URL.createObjectURL(new Blob([script], { type: "text/javascript" })));
@@ -22,14 +22,16 @@ internal static class SandboxPage
         """.ReplaceLineEndings("\n");
 
     private static readonly string Policy =
-        $"sandbox allow-scripts; default-src 'none'; script-src 'sha256-{Hash(Script)}'; worker-src blob:; form-action 'none'; base-uri 'none'";
+        $"sandbox allow-scripts; default-src 'none'; script-src 'sha256-{Hash(Script)}'; worker-src blob:; "
+        + "form-action 'none'; base-uri 'none'";
 
     public static void MapProgramSandbox(this IEndpointRouteBuilder site) => site.MapGet(Address, Serve).AllowAnonymous();
 
     private static IResult Serve(HttpContext http)
     {
         http.AllowedOrigins().SandboxPolicy = Policy;
-        return Results.Content($"<!DOCTYPE html><html lang=\"en\"><title>Sandbox</title><script>{Script}</script>", "text/html", Encoding.UTF8);
+        string html = $"<!DOCTYPE html><html lang=\"en\"><title>Sandbox</title><script>{Script}</script>";
+        return Results.Content(html, "text/html", Encoding.UTF8);
     }
 
     private static string Hash(string script) => Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(script)));

@@ -161,7 +161,7 @@ public sealed partial class MarkdownHtml : IDisposable
 
     /// <summary>Long lines wrap, so that nobody scrolls to the end of an error message; but columns and the shape of a program would be lost.</summary>
     private static bool HasColumns(CodeBlock code) =>
-        code is FencedCodeBlock { Info: "java" or "python" or "csharp" or "yaml" }
+        code is FencedCodeBlock { Info: "java" or "python" or "csharp" or "javascript" or "js" or "yaml" }
         || code.Lines.Lines.Take(code.Lines.Count).Count(line => Gap().IsMatch(line.ToString())) > 1;
 
     [GeneratedRegex(@"\S(\t|  )\s*\S")]
@@ -184,7 +184,8 @@ public sealed partial class MarkdownHtml : IDisposable
         foreach (string attribute in (string[])["href", "start", "class"]) sanitizer.AllowedAttributes.Add(attribute);
         sanitizer.AllowedClasses.Clear();
         foreach (string name in (string[])["language-bash", "language-sh", "language-java", "language-python", "language-csharp",
-                "language-properties", "language-yaml", "language-json", "language-text", "columns", "wide", "number"])
+                "language-javascript", "language-js", "language-properties", "language-yaml", "language-json", "language-text",
+                "columns", "wide", "number"])
             sanitizer.AllowedClasses.Add(name);
         sanitizer.AllowedSchemes.Clear();
         sanitizer.AllowedSchemes.Add("https");

@@ -27,6 +27,18 @@ internal static class Grammars
     private static readonly Grammar Yaml = new(
         "yaml", [Rule(HashComment, ScopeName.Comment), Rule(Quoted, ScopeName.String), Rule(@"(?<!\S)[\w.-]+(?=:(?!\S))", Key)]);
 
+    /// <summary>ColorCode's own predates template literals, <c>async</c> and <c>let</c>.</summary>
+    private static readonly Grammar JavaScript = new(
+        "javascript",
+        [
+            Rule(@"//.*|/\*[\s\S]*?\*/", ScopeName.Comment),
+            Rule(Quoted + @"|`(?:[^`\\]|\\.)*`", ScopeName.String),
+            Rule(
+                @"(?<![\w.$])(?:async|await|break|case|catch|class|const|continue|default|do|else|export|extends|false|finally|for|function"
+                + @"|if|import|in|instanceof|let|new|null|of|return|switch|this|throw|true|try|typeof|undefined|var|while|yield)\b",
+                ScopeName.Keyword),
+        ]);
+
     /// <summary>The grammar for the name after a code fence; null for plain text.</summary>
     public static ILanguage? Find(string name) => name switch
     {
@@ -34,6 +46,7 @@ internal static class Grammars
         "properties" => Properties,
         "yaml" => Yaml,
         "csharp" => ColorCode.Languages.CSharp,
+        "javascript" or "js" => JavaScript,
         "java" or "python" or "json" => ColorCode.Languages.FindById(name),
         _ => null,
     };

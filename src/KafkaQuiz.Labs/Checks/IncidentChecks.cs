@@ -42,8 +42,14 @@ internal static class IncidentChecks
                 "The simulation has reached its time limit, and the applications have stopped."));
         if (seen.Symptoms.Count > 0)
             return (false, Describe(seen.Symptoms[0], seen));
+
+        var outlook = seen.CauseRemains
+            ? new LocalizedText("지금은 증상이 없지만 원인이 남아 있습니다.", "There is no symptom right now, but the cause is still there.")
+            : new LocalizedText("다시 나타나는지 지켜보세요.", "Watch whether it returns.");
         if (seen.LastSymptom is { } last)
-            return (false, Describe(last));
+            return (false, Words.Join([Describe(last, seen.Fragility), outlook]));
+        if (seen.CauseRemains)
+            return (false, outlook);
         var minutes = (int)seen.HealthyFor.TotalMinutes;
         return (false, new($"증상이 {minutes}분째 없습니다. 계속 유지되는지 지켜보세요.", $"No symptoms for {minutes} min. Keep monitoring."));
     }
@@ -59,15 +65,29 @@ internal static class IncidentChecks
             IncidentSymptom.Duplicates => new("같은 이벤트가 다시 처리되고 있습니다.", "Events are being processed more than once."),
             IncidentSymptom.OutOfOrder => new("한 고객의 이벤트가 순서가 뒤바뀐 채 처리되고 있습니다.", "A customer's events are being processed out of order."),
             IncidentSymptom.Missing => new("이벤트가 처리되지 않은 채 사라지고 있습니다.", "Events are going missing."),
-            _ => new(
-                "이벤트는 처리되지만 원래만큼 복제되지 않거나, 클러스터에 동기화되지 않은 복제본이 있거나, 활성 컨트롤러가 없습니다.",
-                "Events are processed, but they have fewer replicas than before, a replica in the cluster is out of sync, "
-                + "or there is no active controller."),
+            _ => DescribeFragile(seen.Fragility),
         };
     }
 
+    private static LocalizedText DescribeFragile(IncidentFragility? fragility)
+    {
+        var reason = Name(fragility);
+        return new($"이벤트는 처리되지만 문제가 남아 있습니다: {reason.Ko}.", $"Events are processed, but a problem remains: {reason.En}.");
+    }
+
+    private static LocalizedText Name(IncidentFragility? fragility) => fragility switch
+    {
+        IncidentFragility.NoController => new("활성 컨트롤러 부재", "no active controller"),
+        IncidentFragility.ReplicaOutOfSync => new("동기화되지 않은 복제본", "a replica out of sync"),
+        IncidentFragility.InternalReplicaOutOfSync => new("내부 토픽의 동기화되지 않은 복제본", "a replica of an internal topic out of sync"),
+        IncidentFragility.FewerReplicas => new("복제본이 원래보다 적은 토픽에 쓰는 프로듀서", "writes to a topic with fewer replicas than before"),
+        IncidentFragility.LowerMinIsr => new(
+            "min.insync.replicas가 원래보다 낮은 토픽에 쓰는 프로듀서", "writes to a topic with a lower min.insync.replicas than before"),
+        _ => new("복제본 또는 컨트롤러 이상", "a missing replica or controller"),
+    };
+
     /// <summary>A symptom that comes and goes is absent most of the time, which must not read as good news.</summary>
-    private static LocalizedText Describe(SymptomSeen last)
+    private static LocalizedText Describe(SymptomSeen last, IncidentFragility? fragility)
     {
         var minutes = (int)last.Ago.TotalMinutes;
         var name = last.Kind switch
@@ -76,7 +96,7 @@ internal static class IncidentChecks
             IncidentSymptom.Duplicates => new("중복 처리", "repeated events"),
             IncidentSymptom.OutOfOrder => new("순서 뒤바뀜", "events out of order"),
             IncidentSymptom.Missing => new("이벤트 유실", "lost events"),
-            _ => new("복제본 또는 컨트롤러 이상", "a missing replica or controller"),
+            _ => Name(fragility),
         };
         List<LocalizedText> sentences = [new($"마지막 증상은 {minutes}분 전의 {name.Ko}입니다.", $"Last symptom, {minutes} min ago: {name.En}.")];
         if (last.Recurrences > 0)
@@ -87,7 +107,6 @@ internal static class IncidentChecks
 
         if (last.ExpiredEvents > 0)
             sentences.Add(new($"그동안 이벤트 {last.ExpiredEvents}건이 사라졌습니다.", $"Events lost since the ticket: {last.ExpiredEvents}."));
-        sentences.Add(new("다시 나타나는지 지켜보세요.", "Watch whether it returns."));
         return Words.Join(sentences);
     }
 

@@ -35,6 +35,16 @@ public static class IncidentWords
             "키나 파티셔너를 바꾸면 함께 저장되던 레코드가 여러 파티션으로 흩어집니다.", "Another key or partitioner separates records that used to share a partition."),
         IncidentRisk.SizeLimitRaised => new(
             "크기 한도를 올리면 브로커와 컨슈머가 지나치게 큰 레코드에 노출됩니다.", "A higher size limit exposes brokers and consumers to oversized records."),
+        IncidentRisk.MessageSizeRaised => new(
+            "max.message.bytes를 올리면 브로커와 컨슈머가 지나치게 큰 레코드에 노출됩니다.",
+            "A higher max.message.bytes exposes brokers and consumers to oversized records."),
+        IncidentRisk.RequestSizeRaised => new(
+            "max.request.size를 올리면 프로듀서가 지나치게 큰 레코드를 걸러 내지 못합니다.",
+            "With a higher max.request.size, the producer no longer stops oversized records."),
+        IncidentRisk.PollIntervalRaised => new(
+            "max.poll.interval.ms를 늘리면 멈춘 인스턴스를 더 늦게 발견합니다.", "With a longer max.poll.interval.ms, a stuck instance is noticed later."),
+        IncidentRisk.SessionTimeoutRaised => new(
+            "session.timeout.ms를 늘리면 죽은 인스턴스를 더 늦게 발견합니다.", "With a longer session.timeout.ms, a dead instance is noticed later."),
         _ => new("컨슈머의 제한 시간을 늘리면 멈춘 인스턴스를 더 늦게 발견합니다.", "With a longer consumer timeout, a stuck instance is noticed later."),
     };
 }

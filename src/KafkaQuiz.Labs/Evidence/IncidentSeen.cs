@@ -4,7 +4,7 @@ namespace KafkaQuiz.Labs.Evidence;
 
 /// <summary>How the simulated service of an incident is doing.</summary>
 /// <param name="Symptoms">Empty while it is healthy.</param>
-/// <param name="HealthyFor">Cluster time since the last symptom.</param>
+/// <param name="HealthyFor">Cluster time without a symptom or its cause.</param>
 /// <param name="Waiting">Events that are not processed yet.</param>
 /// <param name="LongestWait">The age of the oldest of them.</param>
 /// <param name="Damage">What was harmed since the ticket.</param>
@@ -24,6 +24,12 @@ public sealed record IncidentSeen(
 
     /// <summary>The latest symptom, even if it is absent now; null if none was recorded.</summary>
     public SymptomSeen? LastSymptom { get; init; }
+
+    /// <summary>The reason for the latest <see cref="IncidentSymptom.Fragile"/>; null if none was recorded.</summary>
+    public IncidentFragility? Fragility { get; init; }
+
+    /// <summary>The settings or the traffic that caused the incident are still in force, with or without a symptom.</summary>
+    public bool CauseRemains { get; init; }
 }
 
 /// <summary>The history of a symptom.</summary>
@@ -50,6 +56,22 @@ public enum IncidentSymptom
 
     /// <summary>Replicas are missing or out of sync, or there is no active controller.</summary>
     Fragile,
+}
+
+/// <summary>Why a service that processes its events would not survive the failures that it used to.</summary>
+public enum IncidentFragility
+{
+    NoController,
+    ReplicaOutOfSync,
+
+    /// <summary>Only internal topics have a replica that is out of sync.</summary>
+    InternalReplicaOutOfSync,
+
+    /// <summary>A producer writes to a topic with fewer replicas than the service's had.</summary>
+    FewerReplicas,
+
+    /// <summary>A producer writes to another topic, with a lower <c>min.insync.replicas</c>.</summary>
+    LowerMinIsr,
 }
 
 /// <summary>Harm that was done after the ticket was opened.</summary>

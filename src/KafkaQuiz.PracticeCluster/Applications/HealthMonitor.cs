@@ -5,8 +5,8 @@ using KafkaQuiz.Practice.Topics;
 namespace KafkaQuiz.Practice.Applications;
 
 /// <summary>
-/// Decides from the ledger whether the service is healthy and what was damaged since the ticket. It knows nothing of causes or
-/// remedies, so any change that has the right effect passes. Only on the loop.
+/// Decides whether the service is healthy and what was damaged since the ticket. It knows nothing of the drawn cause or of remedies, so
+/// any change passes that ends the symptoms and removes the hazards that were present at the ticket. Only on the loop.
 /// </summary>
 internal sealed class HealthMonitor(Simulation simulation)
 {
@@ -67,6 +67,7 @@ internal sealed class HealthMonitor(Simulation simulation)
         ScanLedger();
         simulation.Changes.CompareTopicSettings();
         _state.Baseline = ServiceProfile.Capture(simulation, topic);
+        _state.Hazards = new ServiceHazards(simulation, topic).Find();
         _state.Ticket = new Ticket(
             simulation.Now,
             simulation.Tick,
@@ -103,6 +104,8 @@ internal sealed class HealthMonitor(Simulation simulation)
         {
             Risks = FindRisks(),
             LastSymptom = GetLastSymptom(),
+            Fragility = _state.Fragility,
+            CauseRemains = _state.CauseRemains,
             Changes = [.. _state.Changes],
         };
     }
@@ -148,8 +151,15 @@ internal sealed class HealthMonitor(Simulation simulation)
         ScanLedger();
         if (Simulation.ToSpan(_state.LongestWait) > simulation.Plan.MaxDelay)
             _recentSymptoms.Add(ServiceSymptom.Delayed);
-        if (IsFragile())
+        if (FindFragility() is { } fragility)
+        {
             _recentSymptoms.Add(ServiceSymptom.Fragile);
+            _state.Fragility = fragility;
+        }
+
+        _state.CauseRemains = simulation.Topic is { } topic && _state.Hazards.Any(new ServiceHazards(simulation, topic).IsPresent);
+        if (_state.CauseRemains)
+            _state.HealthySince = simulation.Tick;
 
         // Adding instances is a natural first try, and the learner may then quote one of those as an idle member.
         if (_state.Facts.GetValueOrDefault(TicketFacts.IdleConsumers) is { Count: > 0 } idleAtTicket)
@@ -201,20 +211,33 @@ internal sealed class HealthMonitor(Simulation simulation)
         return risks;
     }
 
-    private bool IsFragile()
+    /// <summary>The first reason in the order in which an operator has to fix them.</summary>
+    private ServiceFragility? FindFragility()
     {
         if (_state.Ticket is not { } ticket)
-            return false;
+            return null;
         var cluster = simulation.Cluster;
-        var names = simulation.Producers.Select(producer => producer.Settings?.Topic);
-        return !cluster.Quorum.IsActive
-            || cluster.Topics.Partitions.Any(partition => partition.Isr.Count < partition.Assignment.Count)
-            || names.Any(name => cluster.Topics.TryGet(name, out var topic) && IsFragile(topic, ticket));
-    }
+        if (!cluster.Quorum.IsActive)
+            return ServiceFragility.NoController;
 
-    private static bool IsFragile(Topic topic, Ticket ticket) =>
-        (topic.Id != ticket.TopicId && topic.Settings.MinInsyncReplicas < ticket.MinIsr)
-        || topic.Partitions.Exists(partition => partition.Isr.Count < ticket.ReplicationFactor);
+        var outOfSync = cluster.Topics.Partitions.Where(partition => partition.Isr.Count < partition.Assignment.Count).ToList();
+        if (outOfSync.Exists(partition => !Topic.IsInternalName(partition.Topic.Name)))
+            return ServiceFragility.ReplicaOutOfSync;
+        if (outOfSync.Count > 0)
+            return ServiceFragility.InternalReplicaOutOfSync;
+
+        foreach (var producer in simulation.Producers)
+        {
+            if (!cluster.Topics.TryGet(producer.Settings?.Topic, out var topic))
+                continue;
+            if (topic.Partitions.Exists(partition => partition.Isr.Count < ticket.ReplicationFactor))
+                return ServiceFragility.FewerReplicas;
+            if (topic.Id != ticket.TopicId && topic.Settings.MinInsyncReplicas < ticket.MinIsr)
+                return ServiceFragility.LowerMinIsr;
+        }
+
+        return null;
+    }
 
     private long? CommittedOffset(Partition partition)
     {
@@ -381,5 +404,12 @@ internal sealed class HealthMonitor(Simulation simulation)
         public Dictionary<ServiceSymptom, int> Recurrences { get; set; } = [];
 
         public int Expired { get; set; }
+
+        /// <summary>Those at the ticket. Empty in an incident that an earlier version started.</summary>
+        public IReadOnlyList<ServiceHazard> Hazards { get; set; } = [];
+
+        public bool CauseRemains { get; set; }
+
+        public ServiceFragility? Fragility { get; set; }
     }
 }

@@ -9,8 +9,10 @@ internal enum ServiceRisk
     ReplicasWiped,
     ErrorsSkipped,
     PartitioningChanged,
-    SizeLimitRaised,
-    TimeoutRaised,
+    MessageSizeRaised,
+    RequestSizeRaised,
+    PollIntervalRaised,
+    SessionTimeoutRaised,
 }
 
 /// <summary>
@@ -78,11 +80,16 @@ internal sealed record ServiceProfile
             yield return ServiceRisk.ErrorsSkipped;
         if (!Partitioning.SequenceEqual(before.Partitioning))
             yield return ServiceRisk.PartitioningChanged;
-        if (SizeLimits.Zip(before.SizeLimits).Any(pair => pair.First > pair.Second))
-            yield return ServiceRisk.SizeLimitRaised;
-        if (Timeouts.Zip(before.Timeouts).Any(pair => pair.First > pair.Second))
-            yield return ServiceRisk.TimeoutRaised;
+        if (SizeLimits[0] > before.SizeLimits[0])
+            yield return ServiceRisk.MessageSizeRaised;
+        if (SizeLimits.Zip(before.SizeLimits).Skip(1).Any(pair => pair.First > pair.Second))
+            yield return ServiceRisk.RequestSizeRaised;
+        if (Timeouts[0] > before.Timeouts[0])
+            yield return ServiceRisk.PollIntervalRaised;
+        if (Timeouts[1] > before.Timeouts[1])
+            yield return ServiceRisk.SessionTimeoutRaised;
     }
 
-    private static long ToLimit(TopicSettings settings, long retention) => settings.IsDeleted && retention >= 0 ? retention : long.MaxValue;
+    /// <summary>A retention by time or size as an upper limit, which is the largest number if the topic deletes nothing.</summary>
+    public static long ToLimit(TopicSettings settings, long retention) => settings.IsDeleted && retention >= 0 ? retention : long.MaxValue;
 }

@@ -54,6 +54,8 @@ internal sealed class Simulation
 
     public IEnumerable<ProducerApplication> Producers => _applications.OfType<ProducerApplication>();
 
+    public IEnumerable<TracerApplication> Tracers => _applications.OfType<TracerApplication>();
+
     /// <summary>The number of ticks so far: the clock of the applications.</summary>
     public int Tick { get; private set; }
 

@@ -50,7 +50,7 @@ public enum ServiceDamage
 
 /// <summary>How the simulated service is doing.</summary>
 /// <param name="Symptoms">Empty while it is healthy.</param>
-/// <param name="HealthyFor">Cluster time since the last symptom, or since the ticket.</param>
+/// <param name="HealthyFor">Cluster time without a symptom or the condition that caused it, at most since the ticket.</param>
 /// <param name="Waiting">Events that are not processed yet.</param>
 /// <param name="LongestWait">The age of the oldest of them.</param>
 /// <param name="Damage">The number of affected events for each kind of damage; 0 where events are not counted.</param>
@@ -68,6 +68,12 @@ public sealed record SimulationStatus(
     internal IReadOnlyList<Applications.ServiceRisk> Risks { get; init; } = [];
 
     internal Applications.SymptomHistory? LastSymptom { get; init; }
+
+    /// <summary>Why the service was last fragile; null if that was not recorded.</summary>
+    internal Applications.ServiceFragility? Fragility { get; init; }
+
+    /// <summary>A hazard that the service had at the ticket is still there.</summary>
+    internal bool CauseRemains { get; init; }
 
     /// <summary>Oldest first.</summary>
     internal IReadOnlyList<Applications.OperatorChange> Changes { get; init; } = [];

@@ -62,8 +62,10 @@ internal sealed class ChangeReview(Incident incident, SimulationStatus status)
         { Kind: ChangeKind.ReplicasWiped } => IncidentRisk.ReplicasWiped,
         { Key: "on.error", After: "skip" } => IncidentRisk.ErrorsSkipped,
         { Key: "key.field" or "partitioner.fixed.count" or "partitioner.ignore.keys" } => IncidentRisk.PartitioningChanged,
-        { Key: "max.message.bytes" or "max.request.size" } => IncidentRisk.SizeLimitRaised,
-        { Key: "max.poll.interval.ms" or "session.timeout.ms" } => IncidentRisk.TimeoutRaised,
+        { Key: "max.message.bytes" } => IncidentRisk.MessageSizeRaised,
+        { Key: "max.request.size" } => IncidentRisk.RequestSizeRaised,
+        { Key: "max.poll.interval.ms" } => IncidentRisk.PollIntervalRaised,
+        { Key: "session.timeout.ms" } => IncidentRisk.SessionTimeoutRaised,
         _ => null,
     };
 

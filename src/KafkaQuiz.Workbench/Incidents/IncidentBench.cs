@@ -81,6 +81,8 @@ public sealed class IncidentBench
             LastSymptom = status.LastSymptom is { } last
                 ? new SymptomSeen(Enum.Parse<IncidentSymptom>(last.Kind.ToString()), last.Ago, last.Recurrences, last.ExpiredEvents)
                 : null,
+            Fragility = status.Fragility is { } fragility ? Enum.Parse<IncidentFragility>(fragility.ToString()) : null,
+            CauseRemains = status.CauseRemains,
         };
         var source = new Source("Simulation", "practice", takenAt);
         return new ClusterEvidence

@@ -1,5 +1,6 @@
 using System.Globalization;
 using KafkaQuiz.Content.Labs;
+using KafkaQuiz.Content.Labs.Incidents;
 using KafkaQuiz.Practice;
 using KafkaQuiz.Practice.Applications;
 
@@ -48,8 +49,7 @@ internal sealed class Remedies(Incident incident, SimulationStatus status)
     /// <summary>The producer checks its limit before compression, and the broker afterwards.</summary>
     private bool LetsLargeRecordsPass(OperatorChange change)
     {
-        var isProducerLimit = incident.Service.Applications.Any(
-            application => incident.Cause.Evidence.Values.Contains(application.Settings.GetValueOrDefault("max.request.size")));
+        var isProducerLimit = IncidentCauses.GetJustifiedRisks(incident).Contains(IncidentRisk.RequestSizeRaised);
         if (change.Key == "compression.type")
             return !isProducerLimit && HasRole(change, "producer") && change.After is not (null or "none");
         return change.Key == (isProducerLimit ? "max.request.size" : "max.message.bytes") && IsRaised(change);

@@ -37,13 +37,17 @@ public static class IncidentCauses
         {
             "hot-key" or "key-missing" => [IncidentRisk.PartitioningChanged],
             "partitions-added" when incident.Service.IsOrdered => [IncidentRisk.PartitioningChanged],
-            "oversized-records" => [IncidentRisk.SizeLimitRaised],
+            "oversized-records" when IsProducerLimit(incident) => [IncidentRisk.RequestSizeRaised, IncidentRisk.SizeLimitRaised],
+            "oversized-records" => [IncidentRisk.MessageSizeRaised, IncidentRisk.SizeLimitRaised],
             "idle-consumers" => [IncidentRisk.PartitionsAdded],
-            "rebalance-loop" => [IncidentRisk.TimeoutRaised],
+            "rebalance-loop" => [IncidentRisk.PollIntervalRaised, IncidentRisk.TimeoutRaised],
             "poison-record" => [IncidentRisk.ErrorsSkipped],
             _ => [],
         };
     }
+
+    private static bool IsProducerLimit(Incident incident) => incident.Service.Applications.Any(
+        application => incident.Cause.Evidence.Values.Contains(application.Settings.GetValueOrDefault("max.request.size")));
 
     private static AnswerChoice Cause(string id, string ko, string en, string evidenceKo, string evidenceEn) =>
         new(id, new LocalizedText($"**{ko}** (근거: {evidenceKo})", $"**{en}** (evidence: {evidenceEn})"));

@@ -15,9 +15,21 @@ public enum IncidentRisk
     /// <summary>A producer has another key or partitioner.</summary>
     PartitioningChanged,
 
-    /// <summary>The topic or a producer accepts larger records.</summary>
+    /// <summary>Only in evidence of earlier versions: <see cref="MessageSizeRaised"/> or <see cref="RequestSizeRaised"/>.</summary>
     SizeLimitRaised,
 
-    /// <summary>The group takes longer to notice a consumer that hangs or has died.</summary>
+    /// <summary>Only in evidence of earlier versions: <see cref="PollIntervalRaised"/> or <see cref="SessionTimeoutRaised"/>.</summary>
     TimeoutRaised,
+
+    /// <summary>The topic accepts larger records.</summary>
+    MessageSizeRaised,
+
+    /// <summary>A producer sends larger records.</summary>
+    RequestSizeRaised,
+
+    /// <summary>The group takes longer to notice a consumer that hangs.</summary>
+    PollIntervalRaised,
+
+    /// <summary>The group takes longer to notice a consumer that has died.</summary>
+    SessionTimeoutRaised,
 }

@@ -68,6 +68,7 @@ public static class IncidentTasks
 
             정상 상태의 조건:
 
+            - 원인이 해결되어 증상이 다시 나타나지 않습니다.
             - 밀린 이벤트가 모두 처리되었습니다.
             - 새 이벤트가 기존 복제 계수대로 복제되고 {delay}분 안에 처리됩니다.
             - 클러스터의 모든 복제본이 동기화되어 있습니다.
@@ -77,6 +78,7 @@ public static class IncidentTasks
 
             The service is healthy when:
 
+            - The cause is gone, so that the symptom will not return.
             - The backlog has been processed.
             - New events are replicated as before and processed within {delay} minutes.
             - All replicas in the cluster are in sync.
@@ -87,14 +89,16 @@ public static class IncidentTasks
 
             - 정상 이벤트를 건너뛰지 말고, 이미 처리한 것도 보존 기간 동안 토픽에 남겨 두세요.
             - 토픽과 프로듀서의 내구성 설정은 잠깐이라도 낮추지 마세요.
-            - 되돌릴 수 없거나 위험한 변경은 원인 해결에 필요할 때만 하세요. 시험 삼아 바꾼 설정은 되돌려 놓으세요.
+            - 되돌릴 수 없거나 위험한 변경은 그 변경으로 원인이 해결될 때만 남겨 두세요. 파티션 추가, 복제본 삭제, 키나 파티셔너 변경, 오류
+              건너뛰기, 크기 한도나 컨슈머 제한 시간 상향이 여기에 해당합니다. 이런 설정은 시험 삼아 바꿨더라도 되돌리면 감점하지 않습니다.
             """,
             """
             Cause no other damage.
 
             - Skip no valid event, and keep even the processed ones in the topic for its retention period.
             - Do not weaken the durability of the topic or its producers, even briefly.
-            - Make an irreversible or risky change only if the cause calls for it. Restore the settings that you only tried out.
+            - Keep an irreversible or risky change only if it fixes the cause: more partitions, a wiped replica, another key or partitioner,
+              skipping errors, a higher size limit or a longer consumer timeout. Trying such a setting costs nothing if you restore it.
             """);
         var diagnose = new LocalizedText(
             "원인을 고르고 근거를 적으세요. 둘은 함께 채점합니다. **저장한 답은 바꿀 수 없으니** 확인한 뒤에 저장하세요.",

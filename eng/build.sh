@@ -46,10 +46,10 @@ build_if_stale() {
   local stamp="artifacts/$1.built" what="$2" analyzers=false
   [ "${3:-}" = analyzers ] && analyzers=true
   mkdir -p artifacts
-  # The server embeds a file of the Node.js starter and the Compose files. The rest of labs and questions is read when it runs.
+  # The server embeds files of the starters and the Compose files. The rest of labs and questions is read when it runs.
   # The stamp of a build without Node.js says so, because the browser's libraries can be built once it is installed.
   if command -v node >/dev/null 2>&1 && grep -qs 'without Node.js' "$stamp"; then rm -f "$stamp"; fi
-  if [ -f "$stamp" ] && [ -z "$(find src tests eng labs/starters/node labs/*/compose.yaml Directory.*.props global.json nuget.config \
+  if [ -f "$stamp" ] && [ -z "$(find src tests eng labs/starters labs/*/compose.yaml Directory.*.props global.json nuget.config \
       .editorconfig KafkaQuiz.sln \( -name bin -o -name obj -o -name '*.nupkg' -o -path '*/wwwroot/lib' \) -prune \
       -o -newer "$stamp" -type f -print -quit)" ]; then
     return 0

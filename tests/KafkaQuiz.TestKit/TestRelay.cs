@@ -4,7 +4,6 @@ using System.Net.Sockets;
 using System.Net.WebSockets;
 using System.Security.Cryptography;
 using System.Text;
-using System.Text.Json;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Relay;
 
@@ -31,12 +30,7 @@ public sealed class TestRelay : IAsyncDisposable
     public RelayLink Link { get; private set; } = null!;
 
     /// <summary>The script as the site would fill it in.</summary>
-    public static string Script(string url)
-    {
-        string source = File.ReadAllText(Path.Combine(Repository.Root, "src/KafkaQuiz.Web/Features/Labs/Relay/relay.py"));
-        string settings = JsonSerializer.Serialize(new { url, token = "token", language = "en" });
-        return source.Replace("SETTINGS: dict[str, str] = {}", $"SETTINGS = {settings}", StringComparison.Ordinal);
-    }
+    public static string Script(string url) => RelayProgram.Create(url, "token", "en");
 
     /// <param name="arguments">Of the relay.</param>
     /// <param name="delay">Of the network, in each direction.</param>
@@ -69,16 +63,21 @@ public sealed class TestRelay : IAsyncDisposable
     }
 
     /// <summary>The server's half of the WebSocket handshake.</summary>
+    public static async Task<WebSocket> AcceptAsync(Stream stream) =>
+        await AcceptAsync(stream, await ReadHeadAsync(stream), compresses: true);
+
+    /// <summary>The same, for a request that has been read.</summary>
     [SuppressMessage("Security", "CA5350", Justification = "RFC 6455 prescribes SHA-1 for the accept header.")]
-    public static async Task<WebSocket> AcceptAsync(Stream stream)
+    public static async Task<WebSocket> AcceptAsync(Stream stream, IEnumerable<string> head, bool compresses)
     {
-        string key =
-            (await ReadHeadAsync(stream)).Single(line => line.StartsWith("Sec-WebSocket-Key", StringComparison.Ordinal)).Split(' ')[1];
+        string key = head.Single(line => line.StartsWith("Sec-WebSocket-Key", StringComparison.Ordinal)).Split(' ')[1];
         string accept = Convert.ToBase64String(SHA1.HashData(Encoding.ASCII.GetBytes(key + "258EAFA5-E914-47DA-95CA-C5AB0DC85B11")));
+        string extensions = compresses ? "Sec-WebSocket-Extensions: permessage-deflate\r\n" : "";
         await stream.WriteAsync(Encoding.ASCII.GetBytes(
             "HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
-            + $"Sec-WebSocket-Accept: {accept}\r\nSec-WebSocket-Extensions: permessage-deflate\r\n\r\n"));
-        return WebSocket.CreateFromStream(stream, new WebSocketCreationOptions { IsServer = true, DangerousDeflateOptions = new() });
+            + $"Sec-WebSocket-Accept: {accept}\r\n{extensions}\r\n"));
+        var options = new WebSocketCreationOptions { IsServer = true, DangerousDeflateOptions = compresses ? new() : null };
+        return WebSocket.CreateFromStream(stream, options);
     }
 
     /// <summary>The lines of an HTTP request that nothing follows before its response.</summary>

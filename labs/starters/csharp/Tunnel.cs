@@ -8,7 +8,6 @@ using System.Text;
 sealed class Tunnel(Dictionary<string, string> settings)
 {
     private const int Ports = 6; // One for bootstrapping, and one for each broker.
-    private const int ConnectMs = 8_000;
     private const int SilenceMs = 30_000; // The server sends a line every few seconds.
     private const int NoVerdict = 2;
 
@@ -55,10 +54,10 @@ sealed class Tunnel(Dictionary<string, string> settings)
         {
             await OpenAsync(_control, "/run");
         }
-        catch (Exception error) when (IsDisconnect(error))
+        catch (ConnectException error)
         {
-            string unreachable = $"{settings["error.unreachable"]} ({error.GetBaseException().Message})";
-            Console.Error.WriteLine(settings.GetValueOrDefault($"error.{(int)_control.HttpStatusCode}", unreachable));
+            string message = settings.GetValueOrDefault($"error.{error.Reason}", settings["error.unreachable"]);
+            Console.Error.WriteLine(error.Message.Length == 0 ? message : $"{message} ({error.Message})");
             return NoVerdict;
         }
 
@@ -94,13 +93,11 @@ sealed class Tunnel(Dictionary<string, string> settings)
         }
     }
 
-    private async Task OpenAsync(ClientWebSocket socket, string suffix)
+    private Task OpenAsync(ClientWebSocket socket, string suffix)
     {
-        socket.Options.CollectHttpResponseDetails = true;
         socket.Options.SetRequestHeader("Authorization", "KafkaQuiz-Lab " + settings["password"]);
         socket.Options.SetRequestHeader("Accept-Language", settings["language"]);
-        using var timeout = new CancellationTokenSource(ConnectMs);
-        await socket.ConnectAsync(new Uri("ws" + settings["url"]["http".Length..] + suffix), timeout.Token);
+        return Network.ConnectAsync(socket, new Uri(settings["url"] + suffix));
     }
 
     private async Task AcceptAsync(TcpListener listener, string query)

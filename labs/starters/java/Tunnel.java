@@ -3,18 +3,16 @@
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.WebSocket;
-import java.net.http.WebSocketHandshakeException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -26,15 +24,14 @@ import java.util.concurrent.TimeUnit;
 
 final class Tunnel {
     private static final int PORTS = 6; // One for bootstrapping, and one for each broker.
-    private static final int CONNECT_SECONDS = 8;
     private static final int SILENCE_SECONDS = 30; // The server sends a line every few seconds.
     private static final int NO_VERDICT = 2;
     private static final String CLOSED = "closed";
 
-    private final HttpClient http = HttpClient.newHttpClient();
     private final BlockingQueue<String> commands = new LinkedBlockingQueue<>();
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final Properties settings;
+    private Network network;
 
     Tunnel(Properties settings) {
         this.settings = settings;
@@ -42,6 +39,7 @@ final class Tunnel {
 
     /** Returns bootstrap.servers once the run is ready. The process exits when the verdict has been printed. */
     String startRun() throws IOException {
+        replaceAsciiOutput();
         WebSocket control = openControl();
         Thread follower = background(this::follow);
         follower.start();
@@ -65,13 +63,21 @@ final class Tunnel {
         return bootstrap;
     }
 
-    private WebSocket openControl() {
+    /** Under LC_ALL=C, or a locale that is not installed, Java would print Korean as question marks. Such terminals expect UTF-8. */
+    private static void replaceAsciiOutput() {
+        if (List.of("ANSI_X3.4-1968", "US-ASCII").contains(System.getProperty("native.encoding"))) {
+            System.setOut(new PrintStream(System.out, true, StandardCharsets.UTF_8));
+            System.setErr(new PrintStream(System.err, true, StandardCharsets.UTF_8));
+        }
+    }
+
+    private WebSocket openControl() throws IOException {
         try {
+            network = new Network(settings.getProperty("url"));
             return open("/run", new CommandSplitter());
-        } catch (CompletionException error) {
-            int status = error.getCause() instanceof WebSocketHandshakeException refusal ? refusal.getResponse().statusCode() : 0;
-            String detail = status == 0 ? error.getCause().toString() : "HTTP " + status;
-            fail(settings.getProperty("error." + status, settings.getProperty("error.unreachable") + " (" + detail + ")"));
+        } catch (Network.ConnectError error) {
+            String message = settings.getProperty("error." + error.reason, settings.getProperty("error.unreachable"));
+            fail(error.getMessage().isEmpty() ? message : message + " (" + error.getMessage() + ")");
             throw error;
         }
     }
@@ -106,13 +112,11 @@ final class Tunnel {
         }
     }
 
-    private WebSocket open(String suffix, OutputStream received) {
-        return http.newWebSocketBuilder()
-            .header("Authorization", "KafkaQuiz-Lab " + settings.getProperty("password"))
-            .header("Accept-Language", settings.getProperty("language"))
-            .connectTimeout(Duration.ofSeconds(CONNECT_SECONDS))
-            .buildAsync(URI.create(settings.getProperty("url").replaceFirst("^http", "ws") + suffix), new Receiver(received))
-            .join();
+    private WebSocket open(String suffix, OutputStream received) throws IOException {
+        var headers = Map.of(
+            "Authorization", "KafkaQuiz-Lab " + settings.getProperty("password"),
+            "Accept-Language", settings.getProperty("language"));
+        return network.open(suffix, headers, new Receiver(received));
     }
 
     /** Finds consecutive free ports. */

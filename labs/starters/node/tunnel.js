@@ -5,9 +5,9 @@ const { once } = require("node:events");
 const net = require("node:net");
 const readline = require("node:readline");
 const { PassThrough } = require("node:stream");
+const { upgrade } = require("./network");
 
 const PORTS = 6; // One for bootstrapping, and one for each broker.
-const CONNECT_MS = 8_000;
 const SILENCE_MS = 30_000; // The server sends a line every few seconds.
 const MAX_FRAME = 16_384;
 const NO_VERDICT = 2;
@@ -18,26 +18,16 @@ class WebSocket {
   received = new PassThrough();
   #buffer = Buffer.alloc(0);
 
-  static open(settings, suffix) {
-    const headers = {
+  static async open(settings, suffix) {
+    const { socket, head } = await upgrade(new URL(settings.url + suffix), {
       Connection: "Upgrade",
       Upgrade: "websocket",
       "Sec-WebSocket-Version": "13",
       "Sec-WebSocket-Key": randomBytes(16).toString("base64"),
       Authorization: `KafkaQuiz-Lab ${settings.password}`,
       "Accept-Language": settings.language,
-    };
-    const http = require(settings.url.startsWith("https:") ? "node:https" : "node:http");
-    return new Promise((resolve, reject) => {
-      const request = http.get(settings.url + suffix, { headers, agent: false, timeout: CONNECT_MS });
-      request.on("upgrade", (_, socket, head) => resolve(new WebSocket(socket, head)));
-      request.on("response", ({ statusCode }) => {
-        reject(Object.assign(new Error(`HTTP ${statusCode}`), { statusCode }));
-        request.destroy();
-      });
-      request.on("timeout", () => request.destroy(new Error("timed out")));
-      request.on("error", reject);
     });
+    return new WebSocket(socket, head);
   }
 
   constructor(socket, head) {
@@ -144,8 +134,11 @@ async function listen(settings, attemptsLeft = 50) {
 
 /** Resolves to bootstrap.servers once the run is ready. The process exits when the verdict has been printed. */
 async function startRun(settings) {
-  const explain = (error) =>
-    fail(settings[`error.${error.statusCode}`] ?? `${settings["error.unreachable"]} (${error.message || error.code})`);
+  const explain = (error) => {
+    const message = settings[`error.${error.reason}`] ?? settings["error.unreachable"];
+    const detail = error.message || error.code;
+    return fail(detail ? `${message} (${detail})` : message);
+  };
   const control = await WebSocket.open(settings, "/run").catch(explain);
   await new Promise((resolve) => follow(settings, control, resolve));
 

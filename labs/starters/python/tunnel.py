@@ -1,177 +1,156 @@
 # 실습 서버에 접속해 새 실행을 준비하고 채점 결과를 출력합니다. 고칠 필요가 없습니다.
 # Connects to the lab's server, prepares a new run and prints its verdict. You need not change it.
+import asyncio
 import atexit
-import base64
+import concurrent.futures
 import contextlib
+import functools
+import io
 import os
 import random
-import select
 import socket
-import ssl
-import struct
 import sys
 import threading
-from urllib.parse import urlsplit
+import traceback
+from typing import NoReturn
+
+from network import NETWORK_ERRORS, ConnectError, WebSocket
 
 PORTS = 6  # One for bootstrapping, and one for each broker.
 CONNECT_SECONDS = 8
 SILENCE_SECONDS = 30  # The server sends a line every few seconds.
 NO_VERDICT = 2
-BINARY, CLOSE, PING, PONG = 2, 8, 9, 10
+
+_resolve = functools.lru_cache(maxsize=None)(socket.getaddrinfo)
+_connections = set()  # The event loop holds its tasks only weakly.
 
 
-class Refused(OSError):
-    def __init__(self, status):
-        super().__init__(f"HTTP {status}")
-        self.status = status
-
-
-class WebSocket:
-    """The part of RFC 6455 that carries a stream of bytes. Python's standard library has no client."""
-
-    def __init__(self, settings, suffix):
-        url = urlsplit(settings["url"])
-        is_secure = url.scheme == "https"
-        self.socket = socket.create_connection((url.hostname, url.port or (443 if is_secure else 80)), CONNECT_SECONDS)
-        self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-        if is_secure:
-            self.socket = ssl.create_default_context().wrap_socket(self.socket, server_hostname=url.hostname)
-        request = [
-            f"GET {url.path}{suffix} HTTP/1.1",
-            f"Host: {url.netloc}",
-            "Connection: Upgrade",
-            "Upgrade: websocket",
-            "Sec-WebSocket-Version: 13",
-            f"Sec-WebSocket-Key: {base64.b64encode(os.urandom(16)).decode()}",
-            f"Authorization: KafkaQuiz-Lab {settings['password']}",
-            f"Accept-Language: {settings['language']}",
-        ]
-        self.socket.sendall(("\r\n".join(request) + "\r\n\r\n").encode())
-        head = b""
-        while not head.endswith(b"\r\n\r\n"):
-            head += self._read(1)
-        status = head[9:12].decode("ascii", "replace")
-        if status != "101":
-            self.socket.close()
-            raise Refused(status)
-        self.socket.settimeout(None)
-
-    def relay(self, client):
-        """Copies bytes in both directions until the server closes. One thread does both, because a TLS socket is not thread-safe."""
-        sources = [client, self.socket]
-        with client, self.socket, contextlib.suppress(OSError):
-            while True:
-                has_decrypted_bytes = isinstance(self.socket, ssl.SSLSocket) and self.socket.pending()
-                ready = [self.socket] if has_decrypted_bytes else select.select(sources, [], [])[0]
-                if client in ready:
-                    data = client.recv(16_384)
-                    self._send(BINARY if data else CLOSE, data)
-                    if not data:
-                        sources.remove(client)
-                if self.socket in ready:
-                    opcode, data = self._receive()
-                    if opcode == CLOSE:
-                        return
-                    if opcode == PING:
-                        self._send(PONG, data)
-                    elif opcode != PONG:
-                        client.sendall(data)
-
-    def _send(self, opcode, data):
-        length = bytes([0x80 | len(data)]) if len(data) < 126 else struct.pack("!BH", 0x80 | 126, len(data))
-        mask = os.urandom(4)
-        masked = bytes(byte ^ mask[index % 4] for index, byte in enumerate(data))
-        self.socket.sendall(bytes([0x80 | opcode]) + length + mask + masked)
-
-    def _receive(self):
-        first, length = self._read(2)
-        if length >= 126:
-            length = int.from_bytes(self._read(2 if length == 126 else 8), "big")
-        return first & 0x0F, self._read(length)
-
-    def _read(self, count):
-        data = b""
-        while len(data) < count:
-            chunk = self.socket.recv(count - len(data))
-            if not chunk:
-                raise ConnectionError("connection closed")
-            data += chunk
-        return data
+class _EventLoop(asyncio.SelectorEventLoop):
+    async def getaddrinfo(self, host, port, **options) -> list:
+        """asyncio's own uses a thread pool, which Python shuts down when the main thread ends, even if other threads still run."""
+        return _resolve(host, port, **options)
 
 
 def start_run(settings):
     """Returns bootstrap.servers once the run is ready. The process exits when the verdict has been printed."""
-    if hasattr(sys.stdout, "reconfigure"):
-        sys.stdout.reconfigure(errors="replace", line_buffering=True)
-    try:
-        websocket = WebSocket(settings, "/run")
-    except OSError as error:
-        status = error.status if isinstance(error, Refused) else ""
-        _fail(settings.get(f"error.{status}") or f"{settings['error.unreachable']} ({error})")
+    for stream in (sys.stdout, sys.stderr):
+        if isinstance(stream, io.TextIOWrapper):
+            stream.reconfigure(errors="replace", line_buffering=True)
 
-    control, far_end = socket.socketpair()
-    control.settimeout(SILENCE_SECONDS)
-    ready = threading.Event()
-    _in_background(websocket.relay, far_end)
-    follower = _in_background(_follow, settings, control, ready)
-    ready.wait()
+    loop = _EventLoop()
+    ready = concurrent.futures.Future()
+    thread = threading.Thread(target=loop.run_until_complete, args=[_run(settings, ready)], daemon=True)
+    thread.start()
+    control, bootstrap = ready.result()
 
     @atexit.register
     def wait_for_verdict():
-        with contextlib.suppress(OSError):
-            control.sendall(b"exited\n")
-        follower.join()
+        loop.call_soon_threadsafe(control.write, b"exited\n")
+        thread.join()
 
-    listeners = _listen()
-    bootstrap = f"127.0.0.1:{listeners[0].getsockname()[1]}"
-    for index, listener in enumerate(listeners):
-        _in_background(_accept, settings, listener, f"?bootstrap={bootstrap}&index={index}")
     return bootstrap
 
 
-def _follow(settings, control, ready):
-    with contextlib.suppress(OSError):
-        for line in control.makefile(encoding="utf-8"):
-            command, _, text = line.rstrip("\n").partition(" ")
-            if command == "print":
-                print(text + "\n", end="", flush=True)
-            elif command == "start":
-                ready.set()
-            elif command == "exit":
-                os._exit(int(text))
-    _fail(settings["error.lost"])
+async def _run(settings, ready):
+    try:
+        control = await _open_control(settings)
+        await _follow(settings, control, ready)
+    except Exception:
+        # Otherwise the main thread would wait for ever.
+        _fail(traceback.format_exc())
 
 
-def _listen():
-    """Finds consecutive free ports."""
-    for attempts_left in reversed(range(50)):
-        first = random.SystemRandom().randrange(20_000, 30_000)
-        try:
-            return [socket.create_server(("127.0.0.1", first + index)) for index in range(PORTS)]
-        except OSError:
-            if not attempts_left:
-                raise
+async def _open(settings, suffix):
+    authorization = f"KafkaQuiz-Lab {settings['password']}"
+    connecting = WebSocket.connect(settings["url"] + suffix, "kafkaquiz-starter (Python)", authorization, settings["language"])
+    return await asyncio.wait_for(connecting, CONNECT_SECONDS)
 
 
-def _accept(settings, listener, query):
+async def _open_control(settings):
+    try:
+        return await _open(settings, "/run")
+    except NETWORK_ERRORS as error:
+        cause = error.cause if isinstance(error, ConnectError) else "unreachable"
+        message = settings.get(f"error.{cause}", settings["error.unreachable"])
+        _fail(f"{message} ({error})" if str(error) else message)
+
+
+async def _follow(settings, control, ready):
     while True:
-        client, _ = listener.accept()
-        _in_background(_serve, settings, client, query)
+        command, _, text = (await _read_line(settings, control)).partition(" ")
+        if command == "print":
+            print(text + "\n", end="", flush=True)
+        elif command == "start":
+            ready.set_result((control, await _serve_ports(settings)))
+        elif command == "exit":
+            os._exit(int(text))
 
 
-def _serve(settings, client, query):
-    # The server refuses a connection to a stopped broker. Kafka clients reconnect by themselves.
-    with client, contextlib.suppress(OSError):
-        client.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-        WebSocket(settings, query).relay(client)
+async def _read_line(settings, control):
+    line = b""
+    try:
+        while not line.endswith(b"\n"):
+            line += await control.read(1, SILENCE_SECONDS)
+    except NETWORK_ERRORS:
+        _fail(settings["error.lost"])
+    return line[:-1].decode()
 
 
-def _in_background(function, *arguments):
-    thread = threading.Thread(target=function, args=arguments, daemon=True)
-    thread.start()
-    return thread
+def _listen(attempts_left=50):
+    """Finds consecutive free ports."""
+    first = random.SystemRandom().randrange(20_000, 30_000)
+    try:
+        return [socket.create_server(("127.0.0.1", first + index)) for index in range(PORTS)]
+    except OSError:
+        if not attempts_left:
+            raise
+        return _listen(attempts_left - 1)
 
 
-def _fail(message):
+async def _serve_ports(settings):
+    listeners = _listen()
+    bootstrap = f"127.0.0.1:{listeners[0].getsockname()[1]}"
+    for index, listener in enumerate(listeners):
+        await asyncio.start_server(functools.partial(_accept, settings, f"?bootstrap={bootstrap}&index={index}"), sock=listener)
+    return bootstrap
+
+
+def _accept(settings, query, reader, writer):
+    task = asyncio.ensure_future(_serve(settings, query, reader, writer))
+    _connections.add(task)
+    task.add_done_callback(_connections.discard)
+
+
+async def _serve(settings, query, reader, writer):
+    # The lab cuts connections and stops brokers on purpose. Kafka clients reconnect by themselves.
+    with contextlib.closing(writer), contextlib.suppress(*NETWORK_ERRORS):
+        writer.get_extra_info("socket").setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        with contextlib.closing(await _open(settings, query)) as broker:
+            upload = asyncio.ensure_future(_upload(reader, broker))
+            try:
+                await _download(broker, writer)
+            finally:
+                upload.cancel()
+
+
+async def _upload(reader, broker):
+    with contextlib.suppress(OSError):
+        while data := await reader.read(16_384):
+            broker.write(data)
+            await broker.drain()
+    broker.finish()
+
+
+async def _download(broker, writer):
+    """Goes on until the server closes, so that what a client sent just before it left still reaches the broker."""
+    while True:
+        data = await broker.read_available()
+        if not writer.is_closing():
+            writer.write(data)
+            with contextlib.suppress(OSError):
+                await writer.drain()
+
+
+def _fail(message) -> NoReturn:
     print(message, file=sys.stderr, flush=True)
     os._exit(NO_VERDICT)

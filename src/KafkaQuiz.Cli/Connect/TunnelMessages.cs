@@ -38,6 +38,9 @@ internal sealed class TunnelMessages(Speech say)
     public string Explain(TunnelResult result) => result.Status switch
     {
         TunnelStatus.Open or TunnelStatus.BrokerDown => say.Of("다시 연결되었습니다.", "Connected again."),
+        TunnelStatus.WrongCredentials when result.IsFiltered => say.Of(
+            "프록시나 웹 필터가 연결을 막았습니다(HTTP 403). 네트워크 관리자에게 이 사이트의 WebSocket 연결을 허용해 달라고 요청하세요.",
+            "A proxy or web filter blocks the connection (HTTP 403). Ask the network's administrator to allow WebSockets to this site."),
         TunnelStatus.WrongCredentials => say.Of(
             "비밀번호가 틀렸거나, 실습을 다시 시작하거나 로그아웃 또는 재로그인해 만료되었습니다. 실습 화면에서 명령과 비밀번호를 다시 복사하세요.",
             "The password is wrong, or it expired because you restarted the lab or signed out or in again. "

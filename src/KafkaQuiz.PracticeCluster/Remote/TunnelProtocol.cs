@@ -9,7 +9,11 @@ namespace KafkaQuiz.Practice.Remote;
 /// <param name="Status">Its outcome.</param>
 /// <param name="Stream">The connection to the broker, if the tunnel is open.</param>
 /// <param name="Detail">Why it failed, if the status is <see cref="TunnelStatus.Failed"/>.</param>
-public sealed record TunnelResult(TunnelStatus Status, Stream? Stream = null, string? Detail = null);
+public sealed record TunnelResult(TunnelStatus Status, Stream? Stream = null, string? Detail = null)
+{
+    /// <summary>The 403 came from a proxy or web filter, so it says nothing about the password.</summary>
+    public bool IsFiltered { get; init; }
+}
 
 /// <summary>
 /// One Kafka connection in the binary messages of one WebSocket. The query names the <see cref="RemotePort"/>, and a header carries the
@@ -18,6 +22,9 @@ public sealed record TunnelResult(TunnelStatus Status, Stream? Stream = null, st
 public static class TunnelProtocol
 {
     private const string PasswordPrefix = "KafkaQuiz-Lab ";
+
+    /// <summary>Distinguishes the server's 403 from a web filter's. The starter projects read it too.</summary>
+    private const string ServerHeader = "KafkaQuiz-Tunnel";
 
     /// <summary>Proxies close a WebSocket that is silent for a minute.</summary>
     private static readonly TimeSpan KeepAliveInterval = TimeSpan.FromSeconds(20);
@@ -47,6 +54,7 @@ public static class TunnelProtocol
         if (port.Index == RemotePort.StatusIndex)
             socket.Options.KeepAliveTimeout = KeepAliveInterval;
         socket.Options.SetRequestHeader("Authorization", PasswordPrefix + password);
+        socket.Options.SetRequestHeader("User-Agent", "kafkaquiz");
         if (header is var (name, value))
             socket.Options.SetRequestHeader(name, value);
 
@@ -60,15 +68,19 @@ public static class TunnelProtocol
         catch (Exception exception) when (exception is WebSocketException or OperationCanceledException)
         {
             var code = (int)socket.HttpStatusCode;
+            var isFromServer = socket.HttpResponseHeaders?.ContainsKey(ServerHeader) == true;
             socket.Dispose();
             cancel.ThrowIfCancellationRequested();
             var status = (TunnelStatus)code;
             if (Enum.IsDefined(status) && status is not (TunnelStatus.Open or TunnelStatus.Failed))
-                return new TunnelResult(status);
+                return new TunnelResult(status) { IsFiltered = status == TunnelStatus.WrongCredentials && !isFromServer };
             var detail = code == 0 ? exception.GetBaseException().Message : FormattableString.Invariant($"HTTP {code}");
             return new TunnelResult(TunnelStatus.Failed, Detail: detail);
         }
     }
+
+    /// <summary>The server's side: marks a response as its own.</summary>
+    public static void MarkResponse(HttpResponse response) => response.Headers[ServerHeader] = "1";
 
     /// <summary>The password of a request, or an empty text.</summary>
     public static string ReadPassword(HttpRequest request)

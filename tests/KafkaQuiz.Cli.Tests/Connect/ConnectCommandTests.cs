@@ -53,6 +53,14 @@ public sealed class ConnectCommandTests
     }
 
     [Fact]
+    public void A_web_filters_refusal_is_not_called_a_wrong_password()
+    {
+        var filtered = new TunnelResult(TunnelStatus.WrongCredentials) { IsFiltered = true };
+
+        Assert.Contains("web filter", new TunnelMessages(new Speech(Language.En)).Explain(filtered), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Only_changes_are_reported_and_a_stopped_broker_is_none()
     {
         using var output = new StringWriter();

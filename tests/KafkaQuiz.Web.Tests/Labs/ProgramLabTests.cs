@@ -64,8 +64,8 @@ public sealed class ProgramLabTests
             await using var zip = new ZipArchive(await download.Content.ReadAsStreamAsync(Cancel));
             Assert.Equal(
                 [
-                    ".gitignore", "README.ko.md", "README.md", "app.py", "client.properties", "lab.properties", "lab.py", "run.py",
-                    "tunnel.py", "tunnel.properties",
+                    ".gitignore", "README.ko.md", "README.md", "app.py", "client.properties", "lab.properties", "lab.py", "network.py",
+                    "run.py", "tunnel.py", "tunnel.properties",
                 ],
                 zip.Entries.Select(entry => entry.Name));
             using var settings = new StreamReader(await zip.Entries.Single(entry => entry.Name == "client.properties").OpenAsync(Cancel));

@@ -13,7 +13,7 @@ from pathlib import Path
 from confluent_kafka import OFFSET_BEGINNING, Consumer, KafkaError, KafkaException, Producer, TopicPartition
 
 # lab.py looks for its settings next to itself, and the trial writes them to the working directory.
-for module in ("lab.py", "tunnel.py"):
+for module in ("lab.py", "network.py", "tunnel.py"):
     shutil.copy(Path(__file__).resolve().parents[3] / "labs" / "starters" / "python" / module, module)
 sys.path.insert(0, os.getcwd())
 import lab

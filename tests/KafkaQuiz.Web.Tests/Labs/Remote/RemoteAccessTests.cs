@@ -409,6 +409,7 @@ public sealed class RemoteAccessTests(RemoteSite site) : IClassFixture<RemoteSit
         var port = new RemotePort(new HostPort("localhost", 9092), 0);
         var result = await TunnelProtocol.OpenAsync(http, new Uri(url), password, port, null, Cancel);
         await using var stream = result.Stream;
+        Assert.False(result.IsFiltered, "The server's own refusal was taken for a web filter's.");
         return result.Status;
     }
 

@@ -47,6 +47,9 @@ public sealed class StarterRunTests(RemoteSite site) : IClassFixture<RemoteSite>
         await work.Browser.SubmitAsync($"{work.Path}/evaluate");
         Assert.Null(work.Browser.Page.QuerySelector("[data-run-failed]"));
         Assert.Contains("idempotence", work.Browser.Page.QuerySelector("[data-solution=python]")!.TextContent, StringComparison.Ordinal);
+        Assert.All(
+            StarterProject.Languages.Keys,
+            language => Assert.NotNull(work.Browser.Page.QuerySelector($"[data-solution={language}] .code-keyword")));
     }
 
     [Fact]

@@ -25,6 +25,7 @@ internal static class StarterEndpoint
         RunStarter run,
         IHostApplicationLifetime lifetime)
     {
+        TunnelProtocol.MarkResponse(http.Response);
         if (await credentials.VerifyAsync(session, TunnelPassword.Negotiate(http), http.RequestAborted) is not { } access)
             return Refuse(TunnelStatus.WrongCredentials);
         if (!http.WebSockets.IsWebSocketRequest) return Refuse(TunnelStatus.UpgradeRequired);

@@ -1,4 +1,4 @@
-using System.Text.Json;
+using KafkaQuiz.Labs.Relay;
 using KafkaQuiz.Web.Host;
 using KafkaQuiz.Web.Languages;
 
@@ -11,14 +11,6 @@ internal static class RelayScript
 
     /// <summary>Where <c>relay.py</c> forwards to without <c>--bootstrap-server</c>.</summary>
     private const string DefaultServer = "localhost:9092";
-
-    private const string EmptySettings = "SETTINGS: dict[str, str] = {}";
-
-    private static readonly Lazy<string> Source = new(() =>
-    {
-        using var reader = new StreamReader(typeof(RelayScript).Assembly.GetManifestResourceStream("relay.py")!);
-        return reader.ReadToEnd().ReplaceLineEndings("\n");
-    });
 
     /// <summary>With an error status, <c>curl -f</c> would drop the explanation and Python would run nothing, successfully.</summary>
     public static string Expired { get; } =
@@ -41,17 +33,8 @@ internal static class RelayScript
         return namesServers ? $"{command} --bootstrap-server {Quote(run.Servers)}" : command;
     }
 
-    public static string Create(string url, RelayToken token, bool isEnglish)
-    {
-        var settings = new Dictionary<string, string>
-        {
-            ["url"] = url,
-            ["token"] = token.Format(),
-            ["language"] = isEnglish ? Language.English : Language.Korean,
-        };
-        // A JSON object of strings is also a Python literal.
-        return Source.Value.Replace(EmptySettings, $"SETTINGS = {JsonSerializer.Serialize(settings)}", StringComparison.Ordinal);
-    }
+    public static string Create(string url, RelayToken token, bool isEnglish) =>
+        RelayProgram.Create(url, token.Format(), isEnglish ? Language.English : Language.Korean);
 
     /// <summary>A host name comes from the request or from the cluster, and must stay one word in the shell.</summary>
     private static string Quote(string word) => word.All(letter => char.IsAsciiLetterOrDigit(letter) || ":/.,_-".Contains(letter))

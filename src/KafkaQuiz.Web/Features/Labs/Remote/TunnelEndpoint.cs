@@ -24,6 +24,7 @@ internal static class TunnelEndpoint
     private static async Task<IResult> ServeAsync(
         HttpContext http, Guid session, LabCredentials credentials, RemoteConnections connections, IHostApplicationLifetime lifetime)
     {
+        TunnelProtocol.MarkResponse(http.Response);
         bool isRelayed = http.Features.Get<PassedOn>() is not null;
         if (isRelayed && int.TryParse(http.Request.Query[StoppedQuery], CultureInfo.InvariantCulture, out int index))
         {

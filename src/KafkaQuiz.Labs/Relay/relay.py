@@ -23,11 +23,11 @@ import ssl
 import struct
 import sys
 import time
-import urllib.request
-import zlib
 from dataclasses import dataclass
 from typing import NamedTuple
-from urllib.parse import SplitResult, unquote, urlencode, urlsplit
+from urllib.parse import urlencode, urlsplit
+
+from network import NETWORK_ERRORS, ConnectError, WebSocket, open_socket, xor
 
 # The server fills in "url", "token" and "language".
 SETTINGS: dict[str, str] = {}
@@ -245,7 +245,7 @@ class Broker:
 
     @staticmethod
     async def _connect(address: Address, options: Options) -> Broker:
-        connection = await open_socket(address)
+        connection = await open_socket(address.host, address.port)
         try:
             name = address.host if options.tls else None
             broker = Broker(*await asyncio.open_connection(sock=connection, ssl=options.tls, server_hostname=name))
@@ -344,30 +344,6 @@ class Broker:
         return [address for address in addresses if address]
 
 
-async def open_socket(address: Address) -> socket.socket:
-    """Tries each IP address of the name. Unlike asyncio's own loop, it keeps the kind of error when all of them fail."""
-    loop = asyncio.get_running_loop()
-    candidates = await loop.getaddrinfo(address.host, address.port, type=socket.SOCK_STREAM)
-    errors = []
-    # Docker often publishes a port on IPv4 only, and Windows takes seconds to give up on IPv6.
-    for family, kind, protocol, _, endpoint in sorted(candidates, key=lambda candidate: candidate[0] != socket.AF_INET):
-        try:
-            with contextlib.ExitStack() as cleanup:
-                connection = cleanup.enter_context(socket.socket(family, kind, protocol))
-                connection.setblocking(False)
-                await loop.sock_connect(connection, endpoint)
-                connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-                cleanup.pop_all()
-                return connection
-        except OSError as error:
-            errors.append(error)
-    raise errors[0]
-
-
-def xor(data: bytes, key: bytes) -> bytes:
-    return (int.from_bytes(data, "big") ^ int.from_bytes(key[: len(data)], "big")).to_bytes(len(data), "big")
-
-
 class Cluster:
     """Decides where the relay may connect. It asks the cluster itself, and never takes the server's word for an address."""
 
@@ -440,145 +416,6 @@ class Cluster:
             show(text(f"브로커 {node}의 주소로 전달합니다: {address}", f"Forwarding to broker {node}: {address}"))
 
 
-# ---- The WebSocket ----
-
-
-class RefusedError(OSError):
-    """The server or a proxy answered, but did not open the connection."""
-
-    def __init__(self, head: str, by_proxy: bool) -> None:
-        status_line = head.partition("\r\n")[0][:100]
-        super().__init__(text(f"프록시의 응답: {status_line}", f"the proxy answered {status_line}") if by_proxy else status_line)
-        self.by_proxy = by_proxy
-        self.status = status_line[9:12]
-
-
-def find_proxy(url: SplitResult) -> SplitResult | None:
-    """The same variables as curl reads: HTTPS_PROXY for an https address, http_proxy, ALL_PROXY and NO_PROXY."""
-    proxies = urllib.request.getproxies()
-    proxy = proxies.get(url.scheme) or proxies.get("all")
-    if not proxy or urllib.request.proxy_bypass(url.netloc):
-        return None
-    parsed = urlsplit(proxy if "://" in proxy else "http://" + proxy)
-    if parsed.scheme != "http":
-        raise FatalError(text(f"{parsed.scheme}:// 프록시는 쓸 수 없습니다. http:// 프록시를 지정하세요.", "Only an http:// proxy is supported."))
-    return parsed
-
-
-async def open_route(url: SplitResult) -> socket.socket:
-    """A TCP connection that leads to the server, directly or through a proxy's tunnel."""
-    server = Address(url.hostname or "", url.port or (443 if url.scheme == "https" else 80))
-    proxy = find_proxy(url)
-    if proxy is None:
-        return await open_socket(server)
-
-    request = f"CONNECT {server} HTTP/1.1\r\nHost: {server}\r\nUser-Agent: kafkaquiz-relay\r\n"
-    if proxy.username:
-        credentials = f"{unquote(proxy.username)}:{unquote(proxy.password or '')}"
-        request += f"Proxy-Authorization: Basic {base64.b64encode(credentials.encode()).decode()}\r\n"
-    loop = asyncio.get_running_loop()
-    with contextlib.ExitStack() as cleanup:
-        connection = cleanup.enter_context(await open_socket(Address(proxy.hostname or "", proxy.port or 80)))
-        await loop.sock_sendall(connection, f"{request}\r\n".encode())
-        head = b""
-        while b"\r\n\r\n" not in head and len(head) < CHUNK_BYTES and (chunk := await loop.sock_recv(connection, 4096)):
-            head += chunk
-        if head[9:12] != b"200":
-            raise RefusedError(head.decode("latin-1"), by_proxy=True)
-        cleanup.pop_all()
-        return connection
-
-
-class WebSocket:
-    """The part of RFC 6455 that carries a stream of bytes, with RFC 7692's compression. The standard library has no client."""
-
-    CONTINUATION, BINARY, CLOSE, PING, PONG = 0, 2, 8, 9, 10
-    FINAL, COMPRESSED = 0x80, 0x40
-    DEFLATE_TAIL = b"\x00\x00\xff\xff"
-
-    def __init__(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter, compresses: bool) -> None:
-        self._reader = reader
-        self._writer = writer
-        self._compresses = compresses
-        # A grader asks the same questions twice a second, so nearly every response repeats an earlier one.
-        self._deflater = zlib.compressobj(wbits=-15)
-        self._inflater = zlib.decompressobj(wbits=-15)
-        self._is_message_compressed = False
-        self._received = bytearray()
-        self._draining = asyncio.Lock()
-
-    @staticmethod
-    async def connect(url: SplitResult, query: str) -> WebSocket:
-        tls = ssl.create_default_context() if url.scheme == "https" else None
-        route = await open_route(url)
-        reader, writer = await asyncio.open_connection(sock=route, ssl=tls, server_hostname=url.hostname if tls else None)
-        request = [
-            f"GET {url.path}?{query} HTTP/1.1",
-            f"Host: {url.netloc}",
-            "User-Agent: kafkaquiz-relay",
-            "Connection: Upgrade",
-            "Upgrade: websocket",
-            "Sec-WebSocket-Version: 13",
-            f"Sec-WebSocket-Key: {base64.b64encode(os.urandom(16)).decode()}",
-            "Sec-WebSocket-Extensions: permessage-deflate",
-            f"Authorization: KafkaQuiz-Relay {SETTINGS['token']}",
-            f"Accept-Language: {SETTINGS['language']}",
-        ]
-        with contextlib.ExitStack() as cleanup:
-            cleanup.callback(writer.transport.abort)
-            writer.write(("\r\n".join(request) + "\r\n\r\n").encode())
-            head = (await reader.readuntil(b"\r\n\r\n")).decode("latin-1")
-            if head[9:12] != "101":
-                raise RefusedError(head, by_proxy=False)
-            cleanup.pop_all()
-        return WebSocket(reader, writer, "permessage-deflate" in head)
-
-    def close(self) -> None:
-        self._writer.transport.abort()
-
-    def write(self, data: bytes) -> None:
-        if self._compresses:
-            deflated = self._deflater.compress(data) + self._deflater.flush(zlib.Z_SYNC_FLUSH)
-            self._send(self.BINARY | self.COMPRESSED, deflated[: -len(self.DEFLATE_TAIL)])
-        else:
-            self._send(self.BINARY, data)
-
-    async def drain(self) -> None:
-        # Before Python 3.10, only one task may wait at a time.
-        async with self._draining:
-            await self._writer.drain()
-
-    async def read(self, count: int) -> bytes:
-        while len(self._received) < count:
-            await asyncio.wait_for(self._receive(), SILENCE_SECONDS)
-        data = bytes(self._received[:count])
-        del self._received[:count]
-        return data
-
-    def _send(self, flags: int, data: bytes) -> None:
-        if self._writer.is_closing():
-            return
-        length = bytes([0x80 | len(data)]) if len(data) < 126 else struct.pack("!BH", 0x80 | 126, len(data))
-        mask = os.urandom(4)
-        self._writer.write(bytes([self.FINAL | flags]) + length + mask + xor(data, mask * (len(data) // 4 + 1)))
-
-    async def _receive(self) -> None:
-        flags, length = await self._reader.readexactly(2)
-        if length >= 126:
-            length = int.from_bytes(await self._reader.readexactly(2 if length == 126 else 8), "big")
-        data = await self._reader.readexactly(length)
-        opcode = flags & 0x0F
-        if opcode == self.CLOSE:
-            raise ConnectionResetError(text("서버가 연결을 닫았습니다", "the server closed the connection"))
-        if opcode == self.PING:
-            self._send(self.PONG, data)
-        if opcode == self.BINARY:
-            self._is_message_compressed = bool(flags & self.COMPRESSED)
-        if opcode in (self.BINARY, self.CONTINUATION):
-            tail = self.DEFLATE_TAIL if flags & self.FINAL else b""
-            self._received += self._inflater.decompress(data + tail) if self._is_message_compressed else data
-
-
 # ---- The relay ----
 
 
@@ -596,8 +433,8 @@ class Session:
         """Returns the server's last words if it ends the relay, and raises if the connection breaks."""
         try:
             while True:
-                kind, number, length = FRAME_HEADER.unpack(await self._websocket.read(FRAME_HEADER.size))
-                payload = await self._websocket.read(length)
+                kind, number, length = FRAME_HEADER.unpack(await self._websocket.read(FRAME_HEADER.size, SILENCE_SECONDS))
+                payload = await self._websocket.read(length, SILENCE_SECONDS)
                 if kind == EXIT:
                     return payload.decode(errors="replace")
                 self._handle(kind, number, payload)
@@ -666,43 +503,51 @@ class Session:
             show(line)
 
 
-def check_retriable(error: Exception) -> None:
-    """Raises if trying again cannot help."""
-    if isinstance(error, ssl.SSLCertVerificationError):
-        raise FatalError(
-            text(
-                f"서버의 인증서를 신뢰할 수 없습니다({error.verify_message}). 사내 CA라면 SSL_CERT_FILE에 그 인증서 파일을 지정하세요.",
-                f"The server's certificate is not trusted ({error.verify_message}). For a company's CA, set SSL_CERT_FILE to its file.",
-            )
-        )
-    if not isinstance(error, RefusedError):
-        return
-    if error.status == "407":
-        raise FatalError(
-            text(
-                "프록시에 인증해야 합니다. HTTPS_PROXY를 http://사용자:비밀번호@호스트:포트 형식으로 지정하세요.",
-                "The proxy needs credentials. Set HTTPS_PROXY to http://USER:PASSWORD@HOST:PORT.",
-            )
-        )
-    if error.status == "426" or error.status == "403":
-        raise FatalError(
-            text(
-                f"프록시나 웹 필터가 WebSocket 연결을 막았습니다({error}). 관리자에게 문의하거나 연습 클러스터를 쓰세요.",
-                f"A proxy or web filter blocks the WebSocket ({error}). Ask its administrator, or use a practice cluster.",
-            )
-        )
-    if error.status == "410" and not error.by_proxy:
-        raise FatalError(
-            text(
-                "이 릴레이는 만료되었거나 연결이 해제되었습니다. 실습 화면에서 새 명령을 복사하세요.",
-                "This relay has expired or was disconnected. Copy a new command from the lab's page.",
-            )
-        )
+def explain_permanent(error: ConnectError) -> str | None:
+    """None if trying again may help."""
+    blocked = text(
+        f"프록시나 웹 필터가 WebSocket 연결을 막았습니다({error}). 관리자에게 문의하거나 연습 클러스터를 쓰세요.",
+        f"A proxy or web filter blocks the WebSocket ({error}). Ask its administrator, or use a practice cluster.",
+    )
+    return {
+        "certificate.python": text(
+            f"서버의 인증서를 신뢰할 수 없습니다({error}). 사내 CA라면 SSL_CERT_FILE에 그 인증서 파일을 지정하세요.",
+            f"The server's certificate is not trusted ({error}). For a company's CA, set SSL_CERT_FILE to its file.",
+        ),
+        "certificate.invalid": text(
+            f"서버의 인증서가 유효하지 않습니다({error}). 이 컴퓨터의 시계를 확인하고, 맞다면 서버 관리자에게 알리세요.",
+            f"The server's certificate is not valid ({error}). Check this computer's clock, then tell the server's administrator.",
+        ),
+        "proxy.invalid": text(
+            "프록시 주소를 쓸 수 없습니다. HTTPS_PROXY를 http://호스트:포트 형식으로 지정하세요.",
+            "The proxy's address cannot be used. Set HTTPS_PROXY to http://HOST:PORT.",
+        ),
+        "407": text(
+            "프록시에 인증해야 합니다. HTTPS_PROXY를 http://사용자:비밀번호@호스트:포트 형식으로 지정하세요.",
+            "The proxy needs credentials. Set HTTPS_PROXY to http://USER:PASSWORD@HOST:PORT.",
+        ),
+        "filter": blocked,
+        "426": blocked,
+        "410": text(
+            "이 릴레이는 만료되었거나 연결이 해제되었습니다. 실습 화면에서 새 명령을 복사하세요.",
+            "This relay has expired or was disconnected. Copy a new command from the lab's page.",
+        ),
+    }.get(error.cause)
+
+
+def describe_temporary(error: Exception) -> str:
+    if isinstance(error, ConnectError) and error.cause == "proxy.unreachable":
+        return text(f"프록시에 연결할 수 없음: {error}", f"cannot reach the proxy: {error}")
+    if isinstance(error, ConnectError) and error.cause == "proxy.refused":
+        return text(f"프록시의 응답: {error}", f"the proxy answered {error}")
+    if isinstance(error, EOFError):
+        return text("서버가 연결을 닫았습니다", "the server closed the connection")
+    return str(error) if isinstance(error, OSError) and str(error) else text("응답 없음", "no response")
 
 
 async def relay(options: Options) -> None:
-    url = urlsplit(SETTINGS["url"])
     servers = ",".join(map(str, options.bootstrap))
+    address = f"{SETTINGS['url']}?{urlencode({'bootstrap': servers})}"
     show(text(f"부트스트랩 서버로 전달합니다: {servers}", f"Forwarding to the bootstrap servers: {servers}"))
     cluster = Cluster(options)
     await cluster.refresh()
@@ -712,15 +557,17 @@ async def relay(options: Options) -> None:
     while True:
         began = time.monotonic()
         try:
-            websocket = await asyncio.wait_for(WebSocket.connect(url, urlencode({"bootstrap": servers})), CONNECT_SECONDS)
+            connecting = WebSocket.connect(address, "kafkaquiz-relay", f"KafkaQuiz-Relay {SETTINGS['token']}", SETTINGS["language"])
+            websocket = await asyncio.wait_for(connecting, CONNECT_SECONDS)
             reported = ""
-            site = url.netloc
+            site = urlsplit(address).netloc
             show(text(f"{site}에 연결했습니다. 이 창은 그대로 두세요. 끝내려면 Ctrl+C.", f"Connected to {site}. Leave this running; Ctrl+C ends it."))
             show(await Session(websocket, cluster).run())
             return
-        except (OSError, EOFError, asyncio.TimeoutError, asyncio.LimitOverrunError, zlib.error) as error:
-            check_retriable(error)
-            reason = str(error) if isinstance(error, OSError) and str(error) else text("응답 없음", "no response")
+        except NETWORK_ERRORS as error:
+            if isinstance(error, ConnectError) and (message := explain_permanent(error)):
+                raise FatalError(message) from error
+            reason = describe_temporary(error)
             if reason != reported:
                 reported = reason
                 show(text(f"서버와 연결되어 있지 않습니다({reason}). 다시 시도합니다.", f"Not connected to the server ({reason}). Trying again."))

@@ -124,7 +124,8 @@ internal sealed class SetupWriter(BrokerLinks links, CancellationToken cancel)
     private static Record Record(ProducedRecords records, int number, long now) => new()
     {
         Timestamp = records.Time(number) ?? now,
-        Key = records.Key(number) is { } key ? Encoding.UTF8.GetBytes(key) : null,
+        // Without the cast, null would be a null array, which converts to an empty key.
+        Key = records.Key(number) is { } key ? Encoding.UTF8.GetBytes(key) : (ReadOnlyMemory<byte>?)null,
         Value = Encoding.UTF8.GetBytes(records.Value(number)),
     };
 

@@ -31,6 +31,8 @@ public sealed class PlaygroundTests(TestSite site) : IClassFixture<TestSite>
         await browser.SubmitAsync($"/playground/sessions/{work.Session}/actions", ("do", "step"));
 
         Assert.Contains("kim:order-3 | kafka-console-producer.sh", ReadTranscript(browser), StringComparison.Ordinal);
+        Assert.True(browser.Page.QuerySelector(".scene-steps li")!.HasAttribute("data-done"));
+        Assert.Single((await browser.OpenAsync("/playground")).QuerySelectorAll(".scene-steps [data-done]"));
         string verdict = browser.Page.QuerySelector(".scene-explanation .alert.weak")!.TextContent;
         Assert.Contains("한 파티션에 6건", verdict, StringComparison.Ordinal);
     }

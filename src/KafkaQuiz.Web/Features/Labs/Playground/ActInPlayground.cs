@@ -23,6 +23,8 @@ internal sealed class ActInPlayground(PlaygroundSessions playgrounds, PracticeBe
         {
             var outcome = await PlaygroundDriver.ActAsync(bench.Bench, action);
             if (outcome.Problem is not null) bench.Release(sent);
+            else if (request is { Action: "step", Step: { } step })
+                await playgrounds.MarkStepDoneAsync(user, session, step, CancellationToken.None);
             return outcome;
         }
         catch (ObjectDisposedException) when (!ReferenceEquals(benches.FindAwake(session), bench))

@@ -1,3 +1,4 @@
+using System.Globalization;
 using KafkaQuiz.Content.Scenes;
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Labs;
@@ -12,7 +13,11 @@ namespace KafkaQuiz.Web.Features.Labs.Playground;
 /// <param name="Id">Its row among the lab sessions, and the key of its practice cluster.</param>
 /// <param name="Scene">Null if it was started without one, or the course no longer has it.</param>
 /// <param name="Prediction">The index of the scene's choice that the user predicted; null until then.</param>
-public sealed record PlaygroundSession(Guid Id, PlaygroundScene? Scene, int? Prediction);
+public sealed record PlaygroundSession(Guid Id, PlaygroundScene? Scene, int? Prediction)
+{
+    /// <summary>The indexes of the scene's steps that the user has run.</summary>
+    public IReadOnlyCollection<int> DoneSteps { get; init; } = [];
+}
 
 /// <summary>
 /// Finds playgrounds. They are stored as lab sessions, so that their clusters sleep, move between nodes and expire like those of labs.
@@ -40,20 +45,39 @@ internal sealed class PlaygroundSessions(KafkaQuizDbContext database, CurrentCou
         if (await FindAsync(user, session, cancellationToken) is not { Scene: { } scene } || choice < 0 || choice >= scene.Choices.Count)
             return false;
 
-        var answer = new AnswerSeen(scene.Choices[choice].Text.En, choice, time.GetUtcNow());
-        string answers = VerdictJson.Write(new Dictionary<string, AnswerSeen> { [PredictionAnswer] = answer });
-        await Query(user).Where(row => row.Id == session)
-            .ExecuteUpdateAsync(set => set.SetProperty(row => row.Answers, answers), cancellationToken);
+        await SaveAsync(user, session, PredictionAnswer, new(scene.Choices[choice].Text.En, choice, time.GetUtcNow()), cancellationToken);
         return true;
+    }
+
+    public Task MarkStepDoneAsync(Guid user, Guid session, int step, CancellationToken cancellationToken) =>
+        SaveAsync(user, session, StepAnswer(step), new("done", null, time.GetUtcNow()), cancellationToken);
+
+    private static string StepAnswer(int step) => string.Create(CultureInfo.InvariantCulture, $"step-{step}");
+
+    /// <summary>Keeps the other answers, also one that another request saves at the same moment.</summary>
+    private async Task SaveAsync(Guid user, Guid session, string name, AnswerSeen answer, CancellationToken cancellationToken)
+    {
+        var rows = Query(user).Where(row => row.Id == session);
+        while (await rows.Select(row => row.Answers).SingleOrDefaultAsync(cancellationToken) is { } stored)
+        {
+            string answers = VerdictJson.Write(new Dictionary<string, AnswerSeen>(VerdictJson.ReadAnswers(stored)) { [name] = answer });
+            int saved = await rows.Where(row => row.Answers == stored)
+                .ExecuteUpdateAsync(set => set.SetProperty(row => row.Answers, answers), cancellationToken);
+            if (saved > 0) return;
+        }
     }
 
     private PlaygroundSession? Read(LabSession? row)
     {
         if (row is null) return null;
         var scene = FindScene(row.LabHash);
-        var prediction = (int?)VerdictJson.ReadAnswers(row.Answers).GetValueOrDefault(PredictionAnswer)?.Number;
+        var answers = VerdictJson.ReadAnswers(row.Answers);
+        var prediction = (int?)answers.GetValueOrDefault(PredictionAnswer)?.Number;
 
         // The scene's file may have been edited since.
-        return new(row.Id, scene, prediction < scene?.Choices.Count ? prediction : null);
+        return new(row.Id, scene, prediction < scene?.Choices.Count ? prediction : null)
+        {
+            DoneSteps = [.. Enumerable.Range(0, scene?.Steps.Count ?? 0).Where(step => answers.ContainsKey(StepAnswer(step)))],
+        };
     }
 }

@@ -26,27 +26,53 @@ public sealed class RecordPreviewReader
     public async Task<IReadOnlyDictionary<(string Topic, int Partition), IReadOnlyList<RecordPreview>>> ReadAsync(
         PracticeCluster cluster, IReadOnlyList<(string Topic, int Partition, long EndOffset)> partitions, int count)
     {
-        ArgumentNullException.ThrowIfNull(cluster);
         ArgumentNullException.ThrowIfNull(partitions);
+        var logs = await ReadLogsAsync(
+            cluster, [.. partitions.Select(log => new Log(log.Topic, log.Partition, null, log.EndOffset))], count);
+        Dictionary<(string Topic, int Partition), IReadOnlyList<RecordPreview>> result = [];
+        foreach (var (log, records) in logs)
+            result[(log.Topic, log.Partition)] = records;
+        return result;
+    }
+
+    /// <summary>The newest records that each replica holds, oldest first, also on a stopped broker or in a log that has diverged.</summary>
+    /// <param name="cluster">The cluster to read.</param>
+    /// <param name="replicas">Each with the offset before which to stop, so that the result matches an earlier snapshot.</param>
+    /// <param name="count">Records for each replica, 1 to <see cref="MaxCount"/>.</param>
+    public async Task<IReadOnlyDictionary<(string Topic, int Partition, int Broker), IReadOnlyList<RecordPreview>>> ReadReplicasAsync(
+        PracticeCluster cluster, IReadOnlyList<(string Topic, int Partition, int Broker, long EndOffset)> replicas, int count)
+    {
+        ArgumentNullException.ThrowIfNull(replicas);
+        var logs = await ReadLogsAsync(
+            cluster, [.. replicas.Select(log => new Log(log.Topic, log.Partition, log.Broker, log.EndOffset))], count);
+        return logs.ToDictionary(log => (log.Key.Topic, log.Key.Partition, log.Key.Broker!.Value), log => log.Value);
+    }
+
+    /// <summary>A null broker stands for the leader.</summary>
+    private readonly record struct Log(string Topic, int Partition, int? Broker, long EndOffset);
+
+    private async Task<Dictionary<Log, IReadOnlyList<RecordPreview>>> ReadLogsAsync(PracticeCluster cluster, List<Log> logs, int count)
+    {
+        ArgumentNullException.ThrowIfNull(cluster);
         ArgumentOutOfRangeException.ThrowIfLessThan(count, 1);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(count, MaxCount);
         var tails = await cluster.State.Loop.RunAsync(() => ValueTask.FromResult(
-            partitions.Select(wanted => LogTail.Find(cluster.State, wanted.Topic, wanted.Partition, wanted.EndOffset, count)).ToList()));
+            logs.ConvertAll(log => LogTail.Find(cluster.State, log.Topic, log.Partition, log.EndOffset, count, log.Broker))));
 
         var earlier = _unpacked;
         Dictionary<(long BaseOffset, uint Crc, int Size), RecordPreview[]> unpacked = [];
-        Dictionary<(string Topic, int Partition), IReadOnlyList<RecordPreview>> result = [];
-        foreach (var (wanted, tail) in partitions.Zip(tails))
+        Dictionary<Log, IReadOnlyList<RecordPreview>> result = [];
+        foreach (var (wanted, tail) in logs.Zip(tails))
         {
             List<RecordPreview> records = [];
             foreach (var (batch, transaction) in tail.Batches)
             {
                 var key = (batch.BaseOffset, batch.Header.Crc, batch.Size);
-                unpacked[key] = earlier.GetValueOrDefault(key) ?? Unpack(batch);
+                unpacked[key] = unpacked.GetValueOrDefault(key) ?? earlier.GetValueOrDefault(key) ?? Unpack(batch);
                 var kept = unpacked[key].Where(record => record.Offset >= tail.StartOffset && record.Offset < wanted.EndOffset);
                 records.AddRange(kept.Select(record => record with { Transaction = transaction }));
             }
-            result[(wanted.Topic, wanted.Partition)] = [.. records.TakeLast(count)];
+            result[wanted] = [.. records.TakeLast(count)];
         }
         _unpacked = unpacked;
         return result;

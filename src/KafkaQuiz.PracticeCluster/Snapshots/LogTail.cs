@@ -4,13 +4,15 @@ using KafkaQuiz.Protocol;
 
 namespace KafkaQuiz.Practice.Snapshots;
 
-/// <summary>The last batches of a leader's log before some offset, oldest first. Any thread may read them.</summary>
+/// <summary>The last batches of a replica's log before some offset, oldest first. Any thread may read them.</summary>
 internal sealed record LogTail(long StartOffset, IReadOnlyList<(Batch Batch, RecordTransaction Transaction)> Batches)
 {
     /// <summary>On the loop: enough batches for <paramref name="count"/> records, as far as the log has them.</summary>
-    public static LogTail Find(ClusterState cluster, string topic, int index, long endOffset, int count)
+    /// <remarks>Without a <paramref name="broker"/>, it reads the leader's log.</remarks>
+    public static LogTail Find(ClusterState cluster, string topic, int index, long endOffset, int count, int? broker = null)
     {
-        if (cluster.Topics.Find(topic, index) is not { LeaderReplica.Log: var log } partition)
+        if (cluster.Topics.Find(topic, index) is not { } partition
+            || partition.Replicas.GetValueOrDefault(broker ?? partition.Leader) is not { Log: var log })
             return new(0, []);
         List<(Batch Batch, RecordTransaction Transaction)> batches = [];
         foreach (var batch in Backwards(log, endOffset))

@@ -59,6 +59,59 @@ public sealed class ClusterPictureTests(Chromium chromium, SharedServer shared)
         await page.AssertNoViolationsAsync();
     }
 
+    [Fact]
+    public async Task A_scene_shows_what_a_follower_misses_steps_back_fills_its_panel_and_shares_a_phone_with_its_controls()
+    {
+        await using var profile = await chromium.NewProfileAsync("en-GB", width: 1920, height: 1080);
+        var page = await profile.NewPageAsync();
+        page.SetDefaultTimeout(Patience.Milliseconds);
+        await page.GotoAsync($"{(await shared.GetAsync()).Address}playground?scene=follower-stops");
+        await page.Locator("main form button.primary").ClickAsync();
+        await page.Locator("input[name=choice]").First.CheckAsync();
+        await page.Locator(".scene button.primary").ClickAsync();
+        await page.WaitForURLAsync("**/playground#scene-steps");
+        var (news, missing) = (page.Locator(".picture-news"), page.Locator("[data-broker='3'] .diagram-slot.missing"));
+        await Expect(page.Locator(".diagram-wires .copy-of.head")).ToHaveCountAsync(2, PatientCount);
+
+        await PressAsync(page, "Run step 1");
+        await Expect(news).ToContainTextAsync("Broker 3 was shut down", Patient);
+        await Expect(page.Locator(".diagram-wires .copy-of.head")).ToHaveCountAsync(1, PatientCount);
+        await page.EvaluateAsync("""
+            () => new MutationObserver(() => { window.hasFlown ||= !!document.querySelector(".flying"); })
+              .observe(document.body, { childList: true })
+            """);
+        await PressAsync(page, "Run step 2");
+        await Expect(missing).ToHaveCountAsync(3, PatientCount);
+        Assert.True(await page.EvaluateAsync<bool>("window.hasFlown === true"));
+
+        await PressAsync(page, "Previous event");
+        await Expect(page.Locator(".picture-position")).ToContainTextAsync("Past event", Patient);
+        await Expect(missing).Not.ToHaveCountAsync(3, PatientCount);
+        await Expect(page.Locator("[data-node='1'] form")).ToBeHiddenAsync();
+        await page.EmulateMediaAsync(new() { ReducedMotion = ReducedMotion.Reduce });
+        await Expect(page.Locator(".flying")).ToHaveCountAsync(0, PatientCount);
+        await page.EvaluateAsync("window.hasFlown = false");
+        await PressAsync(page, "Next event");
+        await Expect(missing).ToHaveCountAsync(3, PatientCount);
+        Assert.False(await page.EvaluateAsync<bool>("window.hasFlown"));
+
+        await PressAsync(page, "Enlarge");
+        await page.WaitForFunctionAsync("""
+            () => Math.abs(document.querySelector(".picture-stage").offsetHeight / document.getElementById("picture").clientHeight - 0.95) <= 0.05
+            """);
+        await page.AssertNoViolationsAsync();
+
+        await page.SetViewportSizeAsync(390, 844);
+        await page.ReloadAsync();
+        await Expect(page.Locator(".scene-steps [data-done]")).ToHaveCountAsync(2);
+        await PressAsync(page, "Run step 3");
+        await Expect(missing.Last).ToBeInViewportAsync(new() { Timeout = Patience.Milliseconds });
+        await Expect(page.Locator(".scene-steps button").Last).ToBeInViewportAsync();
+    }
+
+    private static Task PressAsync(IPage page, string button) =>
+        page.GetByRole(AriaRole.Button, new() { Name = button, Exact = true }).ClickAsync();
+
     private static async Task RunAsync(IPage page, string line)
     {
         await page.Locator("#line").FillAsync(line);

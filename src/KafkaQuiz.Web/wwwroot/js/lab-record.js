@@ -1,6 +1,6 @@
 // The records in the picture of a cluster: the arrow keys move between them, and selecting one shows its page in a dialog.
 
-const recordLinks = "a.picture-record";
+const recordLinks = "a.picture-record, a.diagram-record";
 
 /**
  * @param {HTMLElement} picture
@@ -89,9 +89,12 @@ function closestLink(event, selector) {
  * @returns {HTMLAnchorElement | undefined}
  */
 function findNeighbour(picture, record, key) {
-  const rows = [...picture.querySelectorAll(".picture-topic[open] .picture-records")]
+  const logs = record.closest(".diagram-log") ? ".diagram-log" : ".picture-topic[open] .picture-records";
+  const rows = [...picture.querySelectorAll(logs)]
     .map((row) => [...row.querySelectorAll("a")])
-    .filter((row) => row.length > 0);
+    .filter((row) => row.length > 0)
+    // The diagram's logs are in the order of their brokers.
+    .sort(([one], [other]) => Math.round(one.getBoundingClientRect().top - other.getBoundingClientRect().top));
   const y = rows.findIndex((row) => row.includes(record));
   const x = rows[y].indexOf(record);
   switch (key) {

@@ -49,6 +49,49 @@ public sealed class ChangeExplanationTests
         Assert.Equal("Broker 2 caught up with the leader and joined the ISR of orders-0 and 1 other partition.", English(shrunk, Healthy));
     }
 
+    [Theory]
+    [InlineData(NodeProcess.Stopped, false, "Broker 1 was shut down", "브로커 1이 종료되어")]
+    [InlineData(NodeProcess.Killed, false, "Broker 1 was killed", "브로커 1이 강제 종료되어")]
+    [InlineData(NodeProcess.Hung, false, "Broker 1 stopped responding", "브로커 1이 응답을 멈춰")]
+    [InlineData(NodeProcess.Starting, false, "Broker 1 is restarting", "브로커 1이 다시 시작하는 중이어서")]
+    [InlineData(NodeProcess.Running, true, "Broker 1 was cut off from the network", "브로커 1의 네트워크가 끊겨")]
+    public void What_a_failure_leads_to_is_explained_by_what_happened_to_the_broker(NodeProcess process, bool isCutOff, string en, string ko)
+    {
+        var failed = Node(1, process) with { Address = "127.0.0.1:9092", IsCutOff = isCutOff };
+        (ClusterSnapshot Before, ClusterSnapshot After, string Result)[] changes =
+        [
+            (Cluster(Partition(2)), Cluster(Partition(2, [2, 3])), "left the ISR"),
+            (Cluster(Partition(2)) with { Controller = 1 }, Cluster(Partition(2, [2, 3])), "left the ISR"),
+            (Cluster(Partition(1)), Cluster(Partition(2, [2, 3])), "elected broker 2"),
+            (Cluster(Partition(1, [1])), Cluster(Partition(-1, [], end: 0)), "no eligible replica"),
+            (Healthy with { Controller = 1 }, Healthy, "elected node 3"),
+        ];
+        foreach (var (before, after, result) in changes)
+        {
+            var sentence = ChangeExplanation.Between(before, after.WithNode(failed))!;
+            Assert.StartsWith(en, sentence.En, StringComparison.Ordinal);
+            Assert.StartsWith(ko, sentence.Ko, StringComparison.Ordinal);
+            Assert.Contains(result, sentence.En, StringComparison.Ordinal);
+        }
+    }
+
+    [Fact]
+    public void Only_appended_records_count_as_written()
+    {
+        var (online, offline) = (Cluster(Partition(end: 7)), Cluster(Partition(-1, [], end: 0)));
+        Assert.Equal(3, SituationExplanation.CountWritten(online, Cluster(Partition(end: 9), Partition(end: 1))));
+        Assert.Equal(0, SituationExplanation.CountWritten(online, offline));
+        Assert.Equal(0, SituationExplanation.CountWritten(offline, online));
+    }
+
+    [Fact]
+    public void An_idle_consumer_is_explained_once_the_group_is_stable()
+    {
+        ClusterSnapshot.Member[] members = [Member("a", 0), Member("b", 1), Member("c")];
+        Assert.StartsWith("c is idle", SituationExplanation.Describe(Healthy.WithGroup("Stable", members), 0).En, StringComparison.Ordinal);
+        Assert.Empty(SituationExplanation.Describe(Healthy.WithGroup("PreparingRebalance", members), 0).En);
+    }
+
     [Fact]
     public void A_killed_broker_is_not_noticed_at_once() => Assert.Equal(
         "Broker 1 stopped without warning, which the cluster notices only after a timeout.",

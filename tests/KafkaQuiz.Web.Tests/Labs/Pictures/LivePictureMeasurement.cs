@@ -83,7 +83,7 @@ public sealed class LivePictureMeasurement
             {
                 text = await events.ReadLineAsync(Cancel) ?? throw new EndOfStreamException();
             }
-            while (!WebUtility.HtmlDecode(text).Contains($">0–{endOffset}<", StringComparison.Ordinal));
+            while (!WebUtility.HtmlDecode(text).Contains($">0–{endOffset - 1}<", StringComparison.Ordinal));
             return TimeProvider.System.GetElapsedTime(began).TotalMilliseconds;
         }
 

@@ -22,6 +22,7 @@ public sealed class PictureRecordTests(TestSite site) : IClassFixture<TestSite>
     [Theory]
     [InlineData("a", "a")]
     [InlineData("", "\"\"")]
+    [InlineData("yoon", "yoon")]
     [InlineData("alice", "ali")]
     [InlineData("user-7", "u7")]
     [InlineData("customer-1328", "c28")]

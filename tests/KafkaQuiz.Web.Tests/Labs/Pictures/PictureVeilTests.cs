@@ -63,6 +63,35 @@ public sealed class PictureVeilTests(TestSite site) : IClassFixture<TestSite>
         Assert.Null(ChangeExplanation.Between(veil.Apply(second), veil.Apply(first)));
     }
 
+    [Theory]
+    [InlineData("partition-leader")]
+    [InlineData("in-sync-replicas")]
+    [InlineData("earliest-offset")]
+    public async Task The_length_of_each_replicas_log_is_hidden_with_what_it_would_give_away(string fact)
+    {
+        var first = Cluster(Partition() with { ReplicaEnds = [7, 5, 7] });
+        var second = Cluster(Partition() with { ReplicaEnds = [7, 7, 5] });
+        Assert.NotEqual(await RenderAsync(first), await RenderAsync(second));
+        Assert.Equal(await RenderAsync(first, fact), await RenderAsync(second, fact));
+    }
+
+    [Fact]
+    public async Task Hidden_leaders_are_question_marks_with_a_reason_until_they_are_uncovered()
+    {
+        var work = await PracticeSession.StartAsync(site, "lose-a-leader");
+        var page = work.Browser.Page;
+        Assert.Equal(6, page.QuerySelectorAll(".picture-partition .picture-replica.asked").Length);
+        Assert.Contains("가린 것: 리더.", page.QuerySelector(".picture-hint")!.TextContent, StringComparison.Ordinal);
+        Assert.Empty(page.QuerySelectorAll(".diagram-replica, .picture-partition .leader"));
+        // The lab's setup writes records without a key.
+        Assert.Equal("오프셋 29, 키 없음", page.QuerySelectorAll("a.picture-record")[^1].GetAttribute("aria-label"));
+
+        site.Services.GetRequiredService<PracticeBenches>().FindAwake(work.Session)!.Asked = new HashSet<string>();
+        var picture = await site.Services.GetRequiredService<PracticeBenches>().FindAwake(work.Session)!.LookAsync();
+        Assert.Empty(picture.Drawing!.Hidden);
+        Assert.Equal(18, picture.Drawing.ReplicaRecords!.Count);
+    }
+
     [Fact]
     public async Task Epochs_coordinators_and_topic_ids_are_not_drawn()
     {
@@ -111,6 +140,7 @@ public sealed class PictureVeilTests(TestSite site) : IClassFixture<TestSite>
         var page = work.Browser.Page;
         string topic = page.QuerySelector(".picture-topic-name code")!.TextContent;
         Assert.Empty(page.QuerySelectorAll("a.picture-record, .picture-record:not(.plain), .picture-record:not(:empty)"));
+        Assert.Empty(page.QuerySelectorAll("a.diagram-record, .diagram-record:not(.plain), .diagram-record:not(:empty)"));
 
         await work.Browser.OpenAsync(RecordEndpoint.Address(work.Path, topic, 0, 0));
         Assert.Equal(HttpStatusCode.NotFound, work.Browser.Status);

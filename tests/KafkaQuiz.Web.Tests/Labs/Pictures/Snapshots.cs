@@ -16,7 +16,8 @@ internal static class Snapshots
 
     public static ClusterSnapshot.Partition Partition(
         int leader = 1, int[]? isr = null, int[]? replicas = null, long start = 0, long end = 7) =>
-        new(0, leader, 0, 0, replicas ?? [1, 2, 3], isr ?? replicas ?? [1, 2, 3], [], start, end, end, [], [], []);
+        new(0, leader, 0, 0, replicas ?? [1, 2, 3], isr ?? replicas ?? [1, 2, 3], [], start, end, end,
+            [.. (replicas ?? [1, 2, 3]).Select(_ => end)], [], []);
 
     public static ClusterSnapshot.Member Member(string name, params int[] partitions) =>
         new($"{name}-id", name, null, [.. partitions.Select(partition => ("orders", partition))]);

@@ -12,11 +12,12 @@ internal static class ChangeExplanation
     {
         if (before.ClusterId != after.ClusterId) return null;
         var partitions = Pair(before, after);
-        return LostLeader(partitions)
+        return LostLeader(partitions, after)
             ?? Election(partitions, after)
-            ?? Controller(before, after)
+            ?? LostController(before, after)
             ?? Reassignment(partitions)
-            ?? Isr(partitions)
+            ?? Isr(partitions, after)
+            ?? NewController(before, after)
             ?? Node(before, after)
             ?? GroupExplanation.Between(before, after)
             ?? Topic(before, after)
@@ -33,11 +34,35 @@ internal static class ChangeExplanation
                 topics.now.Partitions, (earlier, now) => new PartitionPair($"{topics.now.Name}-{now.Index}", earlier, now))),
     ];
 
-    private static LocalizedText? LostLeader(List<PartitionPair> partitions)
+    /// <summary>The start of a sentence about what a node's failure led to; null if the node is healthy or hidden.</summary>
+    private static LocalizedText? Failure(ClusterSnapshot cluster, int id)
+    {
+        if (cluster.Nodes.FirstOrDefault(node => node.Id == id) is not { } node) return null;
+        var (ko, en) = PictureWords.NodeName(node);
+        return node switch
+        {
+            // Of a learner's own cluster, the protocol shows only that a node is gone.
+            { Process: NodeProcess.Stopped, Address.Length: > 0 } => new LocalizedText($"{ko}이 종료되어", $"{en} was shut down"),
+            { Process: NodeProcess.Killed } => new LocalizedText($"{ko}이 강제 종료되어", $"{en} was killed"),
+            { Process: NodeProcess.Hung } => new LocalizedText($"{ko}이 응답을 멈춰", $"{en} stopped responding"),
+            { Process: NodeProcess.Starting } => new LocalizedText($"{ko}이 다시 시작하는 중이어서", $"{en} is restarting"),
+            { IsCutOff: true } => new LocalizedText($"{ko}의 네트워크가 끊겨", $"{en} was cut off from the network"),
+            { Process: not NodeProcess.Running } or { IsFenced: true } => new LocalizedText($"{ko}을 쓸 수 없게 되어", $"{en} became unavailable"),
+            _ => null,
+        };
+    }
+
+    private static LocalizedText? LostLeader(List<PartitionPair> partitions, ClusterSnapshot after)
     {
         var offline = partitions.FindAll(pair => pair.Before.Leader != -1 && pair.After.Leader == -1);
         if (offline.Count == 0) return null;
         var names = Names(offline);
+        if (Failure(after, offline[0].Before.Leader) is { } cause)
+        {
+            return new(
+                $"{cause.Ko} 리더가 될 수 있는 복제본이 남지 않았고, {names.Ko}을 읽거나 쓸 수 없습니다.",
+                $"{cause.En}, and no eligible replica is left to lead {names.En}, so reads and writes there fail.");
+        }
         return new(
             $"리더가 될 수 있는 복제본이 남지 않아 {names.Ko}을 읽거나 쓸 수 없습니다.",
             $"No eligible replica is left to lead {names.En}, so reads and writes there fail.");
@@ -49,7 +74,7 @@ internal static class ChangeExplanation
         if (elected is not [var first, ..]) return null;
         int leader = first.After.Leader;
         int previous = first.Before.Leader;
-        var sentence = ElectionSentence(first, leader, previous, after.Nodes.FirstOrDefault(node => node.Id == previous));
+        var sentence = ElectionSentence(first, leader, previous, Failure(after, previous));
         int others = elected.Count - 1;
         if (others == 0) return sentence;
         return new(
@@ -57,7 +82,7 @@ internal static class ChangeExplanation
             $"{sentence.En[..^1]} ({EnglishText.Plural(others, "other partition")} also changed leader).");
     }
 
-    private static LocalizedText ElectionSentence(PartitionPair pair, int leader, int previous, ClusterSnapshot.Node? previousNode)
+    private static LocalizedText ElectionSentence(PartitionPair pair, int leader, int previous, LocalizedText? cause)
     {
         if (previous < 0)
         {
@@ -65,11 +90,11 @@ internal static class ChangeExplanation
                 $"리더가 없던 {pair.Name}의 리더로 브로커 {leader}이 선출되었습니다.",
                 $"Broker {leader} was elected leader of {pair.Name}, which had none.");
         }
-        if (previousNode is not { Process: NodeProcess.Running, IsFenced: false })
+        if (cause is not null)
         {
             return new(
-                $"브로커 {previous}을 쓸 수 없게 되어 컨트롤러가 브로커 {leader}을 {pair.Name}의 새 리더로 선출했습니다.",
-                $"Broker {previous} became unavailable, so the controller elected broker {leader} leader of {pair.Name}.");
+                $"{cause.Ko} 컨트롤러가 브로커 {leader}을 {pair.Name}의 새 리더로 선출했습니다.",
+                $"{cause.En}, so the controller elected broker {leader} leader of {pair.Name}.");
         }
         if (pair.After.Replicas is [var preferred, ..] && preferred == leader)
         {
@@ -82,19 +107,24 @@ internal static class ChangeExplanation
             $"Leadership of {pair.Name} moved from broker {previous} to broker {leader}.");
     }
 
-    private static LocalizedText? Controller(ClusterSnapshot before, ClusterSnapshot after)
+    private static LocalizedText? LostController(ClusterSnapshot before, ClusterSnapshot after)
+    {
+        if (before.Controller == -1 || after.Controller != -1) return null;
+        return new(
+            "컨트롤러 쿼럼의 리더가 없어졌고, 새 리더를 뽑으려면 과반수의 표가 필요합니다.",
+            "The controller quorum lost its leader, and electing another takes a majority of the voters.");
+    }
+
+    private static LocalizedText? NewController(ClusterSnapshot before, ClusterSnapshot after)
     {
         if (before.Controller == after.Controller) return null;
-        return after.Controller switch
-        {
-            -1 => new LocalizedText(
-                "컨트롤러 쿼럼의 리더가 없어졌고, 새 리더를 뽑으려면 과반수의 표가 필요합니다.",
-                "The controller quorum lost its leader, and electing another takes a majority of the voters."),
-            PracticePicture.Asked => new LocalizedText("컨트롤러 쿼럼이 리더를 선출했습니다.", "The controller quorum elected a leader."),
-            _ => new LocalizedText(
-                $"컨트롤러 쿼럼이 노드 {after.Controller}을 활성 컨트롤러로 선출했습니다.",
-                $"The quorum elected node {after.Controller} as the active controller."),
-        };
+        if (after.Controller == PracticePicture.Asked) return new("컨트롤러 쿼럼이 리더를 선출했습니다.", "The controller quorum elected a leader.");
+        var elected = new LocalizedText(
+            $"컨트롤러 쿼럼이 노드 {after.Controller}을 활성 컨트롤러로 선출했습니다.",
+            $"quorum elected node {after.Controller} as the active controller.");
+        return Failure(after, before.Controller) is { } cause
+            ? new LocalizedText($"{cause.Ko} {elected.Ko}", $"{cause.En}, so the {elected.En}")
+            : elected with { En = $"The {elected.En}" };
     }
 
     private static LocalizedText? Reassignment(List<PartitionPair> partitions)
@@ -108,14 +138,14 @@ internal static class ChangeExplanation
             $"A reassignment changed the brokers that hold {moved.Name} to {brokers}.");
     }
 
-    private static LocalizedText? Isr(List<PartitionPair> partitions)
+    private static LocalizedText? Isr(List<PartitionPair> partitions, ClusterSnapshot after)
     {
         var known = partitions.FindAll(pair => !PictureWords.IsIsrHidden(pair.Before) && !PictureWords.IsIsrHidden(pair.After));
         if (FirstBroker(pair => pair.Before.Isr.Except(pair.After.Isr)) is (var left, { } shrunk))
         {
-            return new(
-                $"브로커 {left}이 더는 리더를 따라가지 못해 {shrunk.Ko}의 ISR에서 빠졌습니다.",
-                $"Broker {left} no longer keeps up with the leader, so it left the ISR of {shrunk.En}.");
+            var cause = Failure(after, left)
+                ?? new LocalizedText($"브로커 {left}이 더는 리더를 따라가지 못해", $"Broker {left} no longer keeps up with the leader");
+            return new($"{cause.Ko} {shrunk.Ko}의 ISR에서 빠졌습니다.", $"{cause.En}, so it left the ISR of {shrunk.En}.");
         }
         if (FirstBroker(pair => pair.After.Isr.Except(pair.Before.Isr)) is (var joined, { } grown))
         {

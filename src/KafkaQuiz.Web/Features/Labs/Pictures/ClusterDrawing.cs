@@ -15,4 +15,17 @@ public sealed record ClusterDrawing(ClusterSnapshot Cluster)
 
     /// <summary>Whether something is left out because a task asks for it.</summary>
     public bool HidesSomething { get; init; }
+
+    /// <summary>The names of what is left out.</summary>
+    internal IReadOnlyList<LocalizedText> Hidden { get; init; } = [];
+
+    /// <summary>The newest records of each replica in the diagram; null while their content is hidden.</summary>
+    internal IReadOnlyDictionary<(string Topic, int Partition, int Broker), IReadOnlyList<RecordPreview>>? ReplicaRecords { get; init; }
+
+    internal KeyColours Colours { get; init; } = KeyColours.None;
+
+    /// <summary>The number of records that were written since the change that <see cref="Explanation"/> is about.</summary>
+    internal long Written { get; init; }
+
+    internal ClusterDrawing WithoutRecords() => this with { Records = null, ReplicaRecords = null, Colours = KeyColours.None };
 }

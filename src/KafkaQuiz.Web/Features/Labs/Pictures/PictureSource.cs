@@ -8,10 +8,13 @@ internal sealed class PictureSource
 {
     private readonly Lock _lock = new();
     private readonly RecordPreviewReader _records = new();
+    private readonly RecordPreviewReader _replicaRecords = new();
     private IReadOnlySet<string> _asked = new HashSet<string>();
     private TaskCompletionSource _askedChange = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private ClusterSnapshot? _previous;
     private LocalizedText? _explanation;
+    private long _written;
+    private KeyColours _colours = KeyColours.None;
 
     /// <summary>The facts that tasks still ask for.</summary>
     public IReadOnlySet<string> Asked
@@ -29,6 +32,7 @@ internal sealed class PictureSource
                 // Snapshots that hide different things cannot be compared, and the sentence may name what is hidden now.
                 _previous = null;
                 _explanation = null;
+                _written = 0;
                 _askedChange.SetResult();
                 _askedChange = new(TaskCreationOptions.RunContinuationsAsynchronously);
             }
@@ -50,7 +54,19 @@ internal sealed class PictureSource
         var extent = new PictureExtent(drawing.Cluster);
         var partitions = extent.Topics
             .SelectMany(topic => extent.PartitionsOf(topic).Select(partition => (topic.Name, partition.Index, partition.EndOffset)));
-        return drawing with { Records = await _records.ReadAsync(cluster, [.. partitions], extent.RecordsPerPartition) };
+        var records = await _records.ReadAsync(cluster, [.. partitions], extent.RecordsPerPartition);
+
+        var rows = DiagramRow.From(drawing.Cluster);
+        var replicas = rows.SelectMany(row => row.Replicas, (row, replica) => (row.Topic, row.Partition.Index, replica.Broker, replica.End));
+        var replicaRecords = rows.Count == 0 ? null : await _replicaRecords.ReadReplicasAsync(cluster, [.. replicas], rows[0].Slots);
+
+        // The diagram's records come first, in case there are more keys than colours.
+        var drawn = (replicaRecords?.Values ?? []).Concat(records.Values).SelectMany(log => log);
+        lock (_lock)
+        {
+            _colours = _colours.For(drawn);
+            return drawing with { Records = records, ReplicaRecords = replicaRecords, Colours = _colours };
+        }
     }
 
     public ClusterDrawing DrawWithoutRecords(ClusterSnapshot snapshot) => Advance(snapshot).Drawing;
@@ -64,10 +80,23 @@ internal sealed class PictureSource
             // Two pages may bring their snapshots in the wrong order.
             if (_previous is null || shown.Change > _previous.Change)
             {
-                if (_previous is not null) _explanation = ChangeExplanation.Between(_previous, shown) ?? _explanation;
+                if (_previous is not null) Explain(_previous, shown);
                 _previous = shown;
             }
-            return (new ClusterDrawing(shown) { Explanation = _explanation, HidesSomething = veil.HidesSomething }, veil);
+            var drawing = new ClusterDrawing(shown)
+            {
+                Explanation = _explanation,
+                Written = _written,
+                HidesSomething = veil.HidesSomething,
+                Hidden = veil.HiddenParts,
+            };
+            return (drawing, veil);
         }
+    }
+
+    private void Explain(ClusterSnapshot before, ClusterSnapshot after)
+    {
+        if (ChangeExplanation.Between(before, after) is { } explanation) (_explanation, _written) = (explanation, 0);
+        _written += SituationExplanation.CountWritten(before, after);
     }
 }

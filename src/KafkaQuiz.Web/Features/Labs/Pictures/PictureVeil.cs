@@ -1,3 +1,4 @@
+using KafkaQuiz.Content;
 using KafkaQuiz.Labs.Checks;
 using KafkaQuiz.Practice;
 using KafkaQuiz.Web.Features.Labs.Practice;
@@ -17,8 +18,26 @@ internal sealed class PictureVeil(IReadOnlySet<string> asked)
     public bool HidesRecords => HidesOffsets
         || asked.Overlaps([OpenFacts.RecordContent, "offset-at", "producer-id", "log-size", "bytes-per-record", "growth-rate"]);
 
-    public bool HidesSomething => HidesRecords || HidesCommits || HidesLeaders || HidesIsr
-        || asked.Overlaps(["cluster-id", "active-controller", "other-voter", "voters", "observers"]);
+    public bool HidesSomething => HiddenParts.Count > 0;
+
+    /// <summary>The names of what is hidden, so that the picture can say why it shows a question mark.</summary>
+    public List<LocalizedText> HiddenParts
+    {
+        get
+        {
+            List<LocalizedText> parts = [];
+            if (asked.Contains("cluster-id")) parts.Add(new("클러스터 ID", "the cluster id"));
+            if (HidesBrokers) parts.Add(new("브로커", "brokers"));
+            if (asked.Overlaps(["active-controller", "other-voter", "voters", "observers"])) parts.Add(new("컨트롤러", "controllers"));
+            if (HidesPartitions) parts.Add(new("파티션", "partitions"));
+            if (HidesLeaders) parts.Add(new("리더", "leaders"));
+            if (HidesIsr) parts.Add(new("ISR", "the ISR"));
+            if (HidesOffsets) parts.Add(new("오프셋", "offsets"));
+            if (HidesCommits) parts.Add(new("커밋과 랙", "commits and lag"));
+            if (HidesRecords) parts.Add(new("레코드 내용", "record contents"));
+            return parts;
+        }
+    }
 
     private bool HidesBrokers => asked.Contains("brokers");
 
@@ -64,6 +83,8 @@ internal sealed class PictureVeil(IReadOnlySet<string> asked)
             };
         }
         if (HidesIsr) partition = partition with { Isr = [Hidden] };
+        // The longest log is the leader's, and a shorter one is not in sync.
+        if (HidesLeaders || HidesIsr || HidesOffsets) partition = partition with { ReplicaEnds = [] };
         return HidesOffsets ? partition with { StartOffset = Hidden, HighWatermark = Hidden, EndOffset = Hidden } : partition;
     }
 

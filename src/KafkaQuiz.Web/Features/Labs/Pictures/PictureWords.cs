@@ -2,6 +2,7 @@ using System.Globalization;
 using KafkaQuiz.Content;
 using KafkaQuiz.Practice;
 using KafkaQuiz.Web.Features.Labs.Practice;
+using static KafkaQuiz.Web.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Labs.Pictures;
 
@@ -15,12 +16,28 @@ internal static class PictureWords
 
     public static bool IsIsrHidden(ClusterSnapshot.Partition partition) => partition.Isr.Contains(PracticePicture.Asked);
 
-    /// <summary>From the log start offset to the high watermark. Only the leader knows them.</summary>
+    /// <summary>The offsets of the first and the last record. Only the leader knows them.</summary>
     public static string Offsets(ClusterSnapshot.Partition partition)
     {
-        if (partition.HighWatermark == PracticePicture.Asked) return "?";
-        return partition.Leader == -1 ? "–" : $"{partition.StartOffset}–{partition.HighWatermark}";
+        if (partition.EndOffset == PracticePicture.Asked) return "?";
+        if (partition.Leader == -1) return "–";
+        return (partition.EndOffset - partition.StartOffset) switch
+        {
+            > 1 => $"{partition.StartOffset}–{partition.EndOffset - 1}",
+            1 => Number(partition.StartOffset),
+            _ when partition.EndOffset == 0 => T("비어 있음", "empty"),
+            _ => T($"비어 있음, 다음 {partition.EndOffset}", $"empty, next {partition.EndOffset}"),
+        };
     }
+
+    /// <summary>Whether the leader has records past the high watermark, which consumers cannot read yet.</summary>
+    public static bool HoldsRecordsBack(ClusterSnapshot.Partition partition) => partition.HighWatermark < partition.EndOffset;
+
+    /// <summary>How many offsets a replica is behind the leader or, without a leader, behind the longest log.</summary>
+    public static long Missing(ClusterSnapshot.Partition partition, long replicaEnd) =>
+        Math.Max(0, (partition.Leader == -1 ? partition.ReplicaEnds.Max() : partition.EndOffset) - replicaEnd);
+
+    public static bool IsRebalancing(ClusterSnapshot.Group group) => group.State is not ("Stable" or "Empty");
 
     public static string TotalLag(IReadOnlyCollection<ClusterSnapshot.Committed> commits) =>
         commits.Any(commit => commit.Lag == PracticePicture.Asked) ? "?" : Number(commits.Sum(commit => commit.Lag ?? 0));

@@ -5,21 +5,18 @@ using static KafkaQuiz.Web.Languages.Language;
 namespace KafkaQuiz.Web.Features.Labs.Pictures;
 
 /// <summary>How a record looks in its partition's row.</summary>
-/// <param name="Label">Up to three characters, so that colour is not all that tells keys apart.</param>
+/// <param name="Label">Up to four characters, so that colour is not all that tells keys apart.</param>
 /// <param name="Classes">CSS classes.</param>
 /// <param name="Description">Its tooltip.</param>
 internal sealed record RecordCell(string Label, string Classes, string Description)
 {
-    /// <summary>The number of <c>key-N</c> classes in picture.css.</summary>
-    private const int Colours = 11;
-
     /// <summary>Begins with the label if that is an abbreviation, because voice control goes by the visible text (WCAG 2.5.3).</summary>
     public string AccessibleName =>
         Label.Any(char.IsLetterOrDigit) && !Description.Split(' ', ',').Contains(Label) ? $"{Label}: {Description}" : Description;
 
-    public static RecordCell From(RecordPreview record, long highWatermark)
+    public static RecordCell From(RecordPreview record, long highWatermark, KeyColours colours)
     {
-        var cell = FromContent(record);
+        var cell = FromContent(record, colours);
         cell = cell with { Description = T($"오프셋 {record.Offset}", $"Offset {record.Offset}") + cell.Description };
         if (record.Kind == StoredRecordKind.Tombstone) cell = cell.With("tombstone", T("툼스톤", "tombstone"));
         if (record.Transaction == RecordTransaction.Aborted) cell = cell.With("aborted", T("중단된 트랜잭션", "aborted transaction"));
@@ -32,7 +29,7 @@ internal sealed record RecordCell(string Label, string Classes, string Descripti
     public static string Abbreviate(string key)
     {
         if (key.Length == 0) return "\"\"";
-        if (key.Length <= 3 && key.All(char.IsAscii)) return key;
+        if (key.Length <= 4 && key.All(char.IsAscii)) return key;
         string digits = key[(key.AsSpan().LastIndexOfAnyExceptInRange('0', '9') + 1)..];
         if (digits.Length == key.Length) return digits[^3..];
 
@@ -41,7 +38,7 @@ internal sealed record RecordCell(string Label, string Classes, string Descripti
         return key.Take(3).All(char.IsAscii) ? key[..3] : first + StringInfo.GetNextTextElement(key, first.Length);
     }
 
-    private static RecordCell FromContent(RecordPreview record)
+    private static RecordCell FromContent(RecordPreview record, KeyColours colours)
     {
         if (record.Kind == StoredRecordKind.Unread) return new("", "plain", "");
         if (record.Kind == StoredRecordKind.CommitMarker) return new("✓", "marker", T(", 커밋 마커", ", commit marker"));
@@ -50,7 +47,7 @@ internal sealed record RecordCell(string Label, string Classes, string Descripti
 
         var key = BytesText.From(bytes.Span, record.KeyLength);
         string label = key.IsBinary ? "x" + key.Text[^2..] : Abbreviate(key.Text);
-        return new(label, $"key-{record.KeyHash % Colours}", T(", 키 ", ", key ") + key.Text + (key.IsCut ? "…" : ""));
+        return new(label, colours.ClassesOf(record), T(", 키 ", ", key ") + key.Text + (key.IsCut ? "…" : ""));
     }
 
     private RecordCell With(string cssClass, string remark) =>

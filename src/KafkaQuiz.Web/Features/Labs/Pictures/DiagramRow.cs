@@ -1,0 +1,52 @@
+using KafkaQuiz.Practice;
+
+namespace KafkaQuiz.Web.Features.Labs.Pictures;
+
+/// <summary>A partition in the diagram of replicas. All its replicas show the same offsets, so that they can be compared.</summary>
+/// <param name="Topic">The topic's name.</param>
+/// <param name="Partition">The partition, with the ends of its replicas.</param>
+/// <param name="Label">Its name in the diagram.</param>
+/// <param name="Slots">How many offsets each replica shows.</param>
+public sealed record DiagramRow(string Topic, ClusterSnapshot.Partition Partition, string Label, int Slots)
+{
+    private const int MaxRows = 6;
+    private const int MaxNodes = 6;
+
+    /// <summary>The values of <c>--slots</c> in diagram.css. A single partition has the whole width.</summary>
+    private const int StackedSlots = 10, ColumnSlots = 6;
+
+    /// <summary>The offset of the leftmost slot.</summary>
+    internal long FirstOffset => Math.Max(0, Partition.ReplicaEnds.Max() - Slots);
+
+    /// <summary>None if the cluster is too large for the diagram, or the ends of its replicas are hidden or unknown.</summary>
+    internal static List<DiagramRow> From(ClusterSnapshot cluster)
+    {
+        var topics = cluster.Topics.Where(topic => !topic.IsInternal).ToList();
+        int count = topics.Sum(topic => topic.Partitions.Count);
+        if (count > MaxRows || cluster.Nodes.Count > MaxNodes) return [];
+        if (topics.SelectMany(topic => topic.Partitions).Any(partition => partition.ReplicaEnds.Count == 0)) return [];
+        return
+        [
+            .. topics.SelectMany(topic => topic.Partitions, (topic, partition) => new DiagramRow(
+                topic.Name,
+                partition,
+                topics.Count == 1 ? $"P{partition.Index}" : $"{topic.Name}-{partition.Index}",
+                count == 1 ? StackedSlots : ColumnSlots)),
+        ];
+    }
+
+    /// <summary>The end of the log on each broker that has one.</summary>
+    internal IEnumerable<(int Broker, long End)> Replicas => Partition.Replicas.Zip(Partition.ReplicaEnds);
+
+    /// <summary>The number of slots to the left of an offset.</summary>
+    internal int SlotsBefore(long offset) => (int)Math.Clamp(offset - FirstOffset, 0, Slots);
+
+    /// <summary>The records of one replica by offset. While their content is hidden, each offset has a blank one.</summary>
+    internal Dictionary<long, RecordPreview> RecordsOn(int broker, long end, ClusterDrawing drawing)
+    {
+        if (drawing.ReplicaRecords?.GetValueOrDefault((Topic, Partition.Index, broker)) is { } records)
+            return records.ToDictionary(record => record.Offset);
+        return Enumerable.Range(0, SlotsBefore(end)).Select(slot => FirstOffset + slot).Where(offset => offset >= Partition.StartOffset)
+            .ToDictionary(offset => offset, offset => new RecordPreview(offset, StoredRecordKind.Unread));
+    }
+}

@@ -1,0 +1,115 @@
+// Chooses between the diagram of replicas and the compact rows, and the type size at which the choice fills its panel.
+import { drawWires } from "./diagram-wires.js";
+import { recallState, rememberState } from "./workspace-state.js";
+
+/** Type sizes in pixels. A picture whose height is not limited by a panel keeps the size of ordinary text. */
+const smallest = 12, ordinary = 15, largest = 32;
+
+/** A record of the diagram is a link, and has up to four letters. */
+const minSlot = { pixels: 26, ems: 2.05 };
+
+/** In ems: how much a row of the diagram may grow where the panel is higher than the diagram's width lets it be. */
+const maxSpare = 3;
+
+/** In ems: enlarged rows still show about a dozen records. */
+const minRowsWidth = 52;
+
+/**
+ * @param {HTMLElement} picture
+ * @returns {() => void} to be called after the picture has changed
+ */
+export function arrangePicture(picture) {
+  let chosen = recallState("picture");
+  let fitted = "";
+
+  const describeSizes = () => [
+    picture.clientWidth, picture.clientHeight, findStage(picture)?.offsetHeight, picture.querySelector(".diagram-log")?.clientWidth, chosen,
+  ].join();
+
+  function arrange() {
+    if (!findStage(picture) || picture.clientWidth === 0) return;
+    if (fitted !== describeSizes()) fit(picture, chosen);
+    fitted = describeSizes();
+    drawWires(picture);
+  }
+
+  picture.addEventListener("click", (event) => {
+    if (!(event.target instanceof Element && event.target.closest("[data-switch-layout]"))) return;
+    chosen = picture.dataset.layout === "diagram" ? "rows" : "diagram";
+    rememberState("picture", chosen);
+    arrange();
+  });
+  // In the next frame, because arranging may change the size that is observed.
+  new ResizeObserver(() => requestAnimationFrame(arrange)).observe(picture);
+  document.fonts.ready.then(arrange);
+  return arrange;
+}
+
+/**
+ * @param {HTMLElement} picture
+ * @returns {HTMLElement | null}
+ */
+function findStage(picture) {
+  return picture.querySelector(".picture-stage");
+}
+
+/**
+ * @param {HTMLElement} picture
+ * @param {string | null} chosen the layout that the reader asked for, if any
+ */
+function fit(picture, chosen) {
+  const fillsPanel = getComputedStyle(picture).getPropertyValue("--fills-panel") !== "";
+  const isEnlarged = fillsPanel && picture.closest("[data-size=large]") !== null;
+  const fitsHeight = () => !fillsPanel || (findStage(picture)?.offsetHeight ?? 0) <= picture.clientHeight;
+  const log = picture.querySelector(".diagram-log");
+
+  picture.removeAttribute("data-narrow");
+  picture.style.removeProperty("--spare-height");
+  if (log) {
+    picture.dataset.layout = "diagram";
+    const slots = Number(getComputedStyle(log).getPropertyValue("--slots"));
+    const fitsWidth = (/** @type {number} */ size) => log.clientWidth / slots >= Math.max(minSlot.pixels, minSlot.ems * size);
+    const size = findSize(picture, smallest, fillsPanel ? largest : ordinary, (tried) => fitsWidth(tried) && fitsHeight());
+    const isNarrow = !fitsWidth(smallest) && size === null;
+    picture.toggleAttribute("data-narrow", isNarrow);
+    if (size !== null && fillsPanel) shareSpareHeight(picture, size);
+    // A diagram that was asked for may scroll.
+    if (!isNarrow && chosen !== "rows" && (size !== null || isEnlarged || chosen === "diagram")) return;
+  }
+
+  picture.dataset.layout = "rows";
+  picture.style.removeProperty("--picture-size");
+  if (!isEnlarged) return;
+  const usual = Math.ceil(parseFloat(getComputedStyle(findStage(picture) ?? picture).fontSize));
+  findSize(picture, usual, Math.min(largest, Math.floor(picture.clientWidth / minRowsWidth)), fitsHeight);
+}
+
+/**
+ * @param {HTMLElement} picture
+ * @param {number} size of its type
+ */
+function shareSpareHeight(picture, size) {
+  const rows = new Set([...picture.querySelectorAll(".diagram-replica")].map((replica) => replica.getBoundingClientRect().top)).size;
+  const spare = (picture.clientHeight - (findStage(picture)?.offsetHeight ?? 0)) / rows;
+  picture.style.setProperty("--spare-height", `${Math.floor(Math.min(spare, maxSpare * size))}px`);
+}
+
+/**
+ * Sets the largest type size that fits, or else the smallest.
+ * @param {HTMLElement} picture
+ * @param {number} min
+ * @param {number} max
+ * @param {(size: number) => boolean} fits
+ * @returns {number | null} null if none fits
+ */
+function findSize(picture, min, max, fits) {
+  let best = null;
+  for (let [low, high] = [min, max]; low <= high;) {
+    const size = Math.floor((low + high) / 2);
+    picture.style.setProperty("--picture-size", `${size}px`);
+    if (fits(size)) [best, low] = [size, size + 1];
+    else high = size - 1;
+  }
+  picture.style.setProperty("--picture-size", `${best ?? min}px`);
+  return best;
+}

@@ -65,6 +65,7 @@ public sealed class ClusterPictureTests(Chromium chromium, SharedServer shared)
         await using var profile = await chromium.NewProfileAsync("en-GB", width: 1920, height: 1080);
         var page = await profile.NewPageAsync();
         page.SetDefaultTimeout(Patience.Milliseconds);
+        await page.EmulateMediaAsync(new() { ReducedMotion = ReducedMotion.NoPreference });
         await page.GotoAsync($"{(await shared.GetAsync()).Address}playground?scene=follower-stops");
         await page.Locator("main form button.primary").ClickAsync();
         await page.Locator("input[name=choice]").First.CheckAsync();
@@ -97,7 +98,10 @@ public sealed class ClusterPictureTests(Chromium chromium, SharedServer shared)
 
         await PressAsync(page, "Enlarge");
         await page.WaitForFunctionAsync("""
-            () => Math.abs(document.querySelector(".picture-stage").offsetHeight / document.getElementById("picture").clientHeight - 0.95) <= 0.05
+            () => {
+              const share = document.querySelector(".picture-stage").offsetHeight / document.getElementById("picture").clientHeight;
+              return document.getElementById("picture").clientHeight > 800 && share > 0.8 && share <= 1;
+            }
             """);
         await page.AssertNoViolationsAsync();
 

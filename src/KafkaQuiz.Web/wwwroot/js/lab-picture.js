@@ -33,7 +33,7 @@ export function showPictures(events) {
 
   events.addEventListener("picture", (event) => { history.add(event.data); draw(); });
   picture.addEventListener("click", (event) => {
-    const button = event.target.closest("[data-step]");
+    const button = event.target.closest(".picture-controls [data-step]");
     if (!button) return;
     history.step(Number(button.dataset.step));
     draw();

@@ -74,7 +74,7 @@ function fit(picture, chosen) {
     picture.toggleAttribute("data-narrow", isNarrow);
     if (size !== null && fillsPanel) shareSpareHeight(picture, size);
     // A diagram that was asked for may scroll.
-    if (!isNarrow && chosen !== "rows" && (size !== null || isEnlarged || chosen === "diagram")) return;
+    if (!isNarrow && chosen !== "rows" && (size !== null || chosen === "diagram")) return;
   }
 
   picture.dataset.layout = "rows";

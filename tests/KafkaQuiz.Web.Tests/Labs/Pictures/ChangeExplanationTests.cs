@@ -55,7 +55,7 @@ public sealed class ChangeExplanationTests
     [InlineData(NodeProcess.Hung, false, "Broker 1 stopped responding", "브로커 1이 응답을 멈춰")]
     [InlineData(NodeProcess.Starting, false, "Broker 1 is restarting", "브로커 1이 다시 시작하는 중이어서")]
     [InlineData(NodeProcess.Running, true, "Broker 1 was cut off from the network", "브로커 1의 네트워크가 끊겨")]
-    public void What_a_failure_leads_to_is_explained_by_what_happened_to_the_broker(NodeProcess process, bool isCutOff, string en, string ko)
+    public void A_change_is_explained_by_what_happened_to_the_broker(NodeProcess process, bool isCutOff, string en, string ko)
     {
         var failed = Node(1, process) with { Address = "127.0.0.1:9092", IsCutOff = isCutOff };
         (ClusterSnapshot Before, ClusterSnapshot After, string Result)[] changes =
@@ -112,6 +112,17 @@ public sealed class ChangeExplanationTests
         Assert.Equal("b left group billing, so it rebalanced: a owns 2 partitions.", English(shared, alone));
         Assert.StartsWith("The last consumer left", English(alone, Healthy.WithGroup("Empty")), StringComparison.Ordinal);
         Assert.Null(English(shared, shared));
+    }
+
+    [Fact]
+    public void The_end_of_a_rebalance_still_names_who_caused_it()
+    {
+        var source = new PictureSource();
+        source.DrawWithoutRecords(Healthy.WithGroup("Stable", Member("a", 0), Member("b", 1)));
+        source.DrawWithoutRecords(Healthy.WithGroup("PreparingRebalance", Member("a", 0)) with { Change = 2 });
+        source.DrawWithoutRecords(Healthy.WithGroup("CompletingRebalance", Member("a")) with { Change = 3 });
+        var drawing = source.DrawWithoutRecords(Healthy.WithGroup("Stable", Member("a", 0, 1)) with { Change = 4 });
+        Assert.Equal("b left group billing, so it rebalanced: a owns 2 partitions.", drawing.Explanation!.En);
     }
 
     [Fact]

@@ -32,6 +32,7 @@ public sealed class DiagramTests(TestSite site) : IClassFixture<TestSite>
         Assert.Contains("브로커 3: 1건", page.QuerySelector(".picture-table")!.TextContent, StringComparison.Ordinal);
 
         await StopAsync("2");
+        Assert.Null(work.Browser.Page.QuerySelector(".diagram-replica.leader"));
         Assert.Equal(["0 a", "1 b", "2 c"], ReadLog(work.Browser.Page, broker: 2));
         Assert.Equal(["0 a", "1 b", "2 missing"], ReadLog(work.Browser.Page, broker: 3));
 

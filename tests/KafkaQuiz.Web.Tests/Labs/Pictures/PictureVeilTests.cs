@@ -81,7 +81,7 @@ public sealed class PictureVeilTests(TestSite site) : IClassFixture<TestSite>
         var work = await PracticeSession.StartAsync(site, "lose-a-leader");
         var page = work.Browser.Page;
         Assert.Equal(6, page.QuerySelectorAll(".picture-partition .picture-replica.asked").Length);
-        Assert.Contains("가린 것: 리더.", page.QuerySelector(".picture-hint")!.TextContent, StringComparison.Ordinal);
+        Assert.Contains("가렸습니다: 리더", page.QuerySelector(".picture-hint")!.TextContent, StringComparison.Ordinal);
         Assert.Empty(page.QuerySelectorAll(".diagram-replica, .picture-partition .leader"));
         // The lab's setup writes records without a key.
         Assert.Equal("오프셋 29, 키 없음", page.QuerySelectorAll("a.picture-record")[^1].GetAttribute("aria-label"));

@@ -12,6 +12,9 @@ internal sealed class PictureSource
     private IReadOnlySet<string> _asked = new HashSet<string>();
     private TaskCompletionSource _askedChange = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private ClusterSnapshot? _previous;
+
+    /// <summary>The groups that are rebalancing, as they were before it began.</summary>
+    private List<ClusterSnapshot.Group> _beforeRebalance = [];
     private LocalizedText? _explanation;
     private long _written;
     private KeyColours _colours = KeyColours.None;
@@ -33,6 +36,7 @@ internal sealed class PictureSource
                 _previous = null;
                 _explanation = null;
                 _written = 0;
+                _beforeRebalance = [];
                 _askedChange.SetResult();
                 _askedChange = new(TaskCreationOptions.RunContinuationsAsynchronously);
             }
@@ -57,7 +61,8 @@ internal sealed class PictureSource
         var records = await _records.ReadAsync(cluster, [.. partitions], extent.RecordsPerPartition);
 
         var rows = DiagramRow.From(drawing.Cluster);
-        var replicas = rows.SelectMany(row => row.Replicas, (row, replica) => (row.Topic, row.Partition.Index, replica.Broker, replica.End));
+        var replicas = rows.SelectMany(
+            row => row.Replicas, (row, replica) => (row.Topic, row.Partition.Index, replica.Broker, replica.End));
         var replicaRecords = rows.Count == 0 ? null : await _replicaRecords.ReadReplicasAsync(cluster, [.. replicas], rows[0].Slots);
 
         // The diagram's records come first, in case there are more keys than colours.
@@ -96,7 +101,15 @@ internal sealed class PictureSource
 
     private void Explain(ClusterSnapshot before, ClusterSnapshot after)
     {
-        if (ChangeExplanation.Between(before, after) is { } explanation) (_explanation, _written) = (explanation, 0);
+        // The end of a rebalance is compared with its beginning, so that the sentence still says who joined or left.
+        var rebalancing = after.Groups.Where(PictureWords.IsRebalancing).Select(group => group.Id).ToHashSet(StringComparer.Ordinal);
+        var finished = _beforeRebalance.Where(group => !rebalancing.Contains(group.Id)).ToList();
+        var beginning = before with { Groups = [.. finished.UnionBy(before.Groups, group => group.Id)] };
+        _beforeRebalance = [.. _beforeRebalance.UnionBy(before.Groups, group => group.Id).Where(group => rebalancing.Contains(group.Id))];
+
+        var explanation = finished.Count > 0 ? ChangeExplanation.Between(beginning, after) : null;
+        explanation ??= ChangeExplanation.Between(before, after);
+        if (explanation is not null) (_explanation, _written) = (explanation, 0);
         _written += SituationExplanation.CountWritten(before, after);
     }
 }

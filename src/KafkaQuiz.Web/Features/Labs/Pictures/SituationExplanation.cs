@@ -3,7 +3,7 @@ using KafkaQuiz.Practice;
 
 namespace KafkaQuiz.Web.Features.Labs.Pictures;
 
-/// <summary>What follows the sentence about the last change: how many records came since, and the most notable thing that holds now.</summary>
+/// <summary>What follows the sentence about the last change: the records written since, and what is most notable now.</summary>
 internal static class SituationExplanation
 {
     /// <returns>Empty if there is nothing to say.</returns>

@@ -11,8 +11,8 @@ public sealed class ProgramVerdictTests(Chromium chromium, FullChromium fullChro
     /// <summary>It depends on its timers, to send heartbeats during slow work.</summary>
     private const string HiddenLab = "slow-processing";
 
-    /// <summary>It loses a broker.</summary>
-    private const string VisibleLab = "lose-nothing";
+    /// <summary>Its starter earns a point, which must not be taken for the verdict of the next run.</summary>
+    private const string VisibleLab = "at-least-once";
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 

@@ -16,6 +16,12 @@ internal sealed class ProgramSources(KafkaQuizDbContext database, IDurableWriter
 {
     private const int MaxListed = 50;
 
+    /// <summary>
+    /// In the evidence of a finished run. <see cref="LabEvaluation.Graded"/> does not tell: a task that an earlier run has done keeps its
+    /// points while the next one is in progress.
+    /// </summary>
+    private const string FinishedRun = "\"state\":\"finished\"";
+
     /// <returns>When the run started.</returns>
     public async Task<DateTimeOffset> AddAsync(Guid session, string source, CancellationToken cancellationToken)
     {
@@ -64,7 +70,7 @@ internal sealed class ProgramSources(KafkaQuizDbContext database, IDurableWriter
     private IQueryable<GradedRun> GradedRuns() =>
         from source in database.Set<ProgramSource>()
         join evaluation in database.Set<LabEvaluation>() on source.SessionId equals evaluation.SessionId
-        where evaluation.Graded && source.StartedAt <= evaluation.TakenAt
+        where evaluation.Evidence.Contains(FinishedRun) && source.StartedAt <= evaluation.TakenAt
         where source.SupersededAt == null || evaluation.TakenAt < source.SupersededAt
         select new GradedRun { Source = source, Evaluation = evaluation };
 

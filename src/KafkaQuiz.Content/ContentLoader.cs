@@ -76,6 +76,7 @@ public static class ContentLoader
         {
             Objectives = [.. banks.SelectMany(bank => bank.Bank.Objectives).OrderBy(objective => order[objective.Section])],
             Notes = pairs,
+            OptionalNotes = OptionalNoteFiles.Read(root, labIds, ReadText, faults),
             Glossary = glossary,
             Plans = ReadPlans(root, course, labIds, faults),
             Scenes = ReadScenes(root, order, faults),

@@ -54,6 +54,9 @@ public sealed class CourseContent
     /// <summary>The study notes, by the order of the sections.</summary>
     public IReadOnlyList<SectionNote> Notes { get; init; } = [];
 
+    /// <summary>The notes on ideas that only labs use, by id.</summary>
+    public IReadOnlyList<OptionalNote> OptionalNotes { get; init; } = [];
+
     /// <summary>The words of the field, in the order of the file.</summary>
     public IReadOnlyList<GlossaryTerm> Glossary { get; init; } = [];
 

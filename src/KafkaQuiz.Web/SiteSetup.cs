@@ -151,6 +151,7 @@ internal static class SiteSetup
         site.MapPrivacyPages();
         site.MapHelpPages();
         site.MapErrorPages();
+        site.MapOptionalNotePages();
         site.MapSearchPage();
         site.MapHomePages();
     }

@@ -10,6 +10,7 @@ public static class FaultCodes
         ["answer-not-writable"] = new("허용 오차 없이 정확히 쓸 수 없는 정답", "an answer that cannot be written exactly, without a tolerance"),
         ["at-least-one"] = new("여러 키 중 하나도 없음", "none of the required alternative keys is present"),
         ["bad-encoding"] = new("알 수 없는 인코딩", "an unrecognised encoding"),
+        ["bad-example"] = new("실행할 수 없는 노트의 예제", "a `run`, `output` or `setup` block of a note that cannot be used"),
         ["bad-expression"] = new("읽을 수 없는 식", "an expression that cannot be parsed"),
         ["bad-figure"] = new("읽을 수 없는 `figure` 블록", "a `figure` block that cannot be parsed"),
         ["bad-form"] = new("형식에 맞지 않는 글", "text in the wrong format"),

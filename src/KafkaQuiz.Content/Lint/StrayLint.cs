@@ -21,7 +21,7 @@ internal static class StrayLint
     public static IEnumerable<Fault> Check(string root)
     {
         var read = ContentLoader.BankFiles(root).Concat(NoteFiles.Files(root)).Concat(ContentLoader.LabFiles(root).SelectMany(Lab))
-            .Concat(PlanReader.Files(root)).Concat(SceneReader.Files(root))
+            .Concat(PlanReader.Files(root)).Concat(SceneReader.Files(root)).Concat(OptionalNoteFiles.Files(root))
             .Concat(singleFiles.Select(name => Path.Combine(root, "questions", name))).ToHashSet(StringComparer.Ordinal);
         return from folder in new[] { "questions", "labs" }.Select(name => Path.Combine(root, name)).Where(Directory.Exists)
                from file in Directory.EnumerateFiles(folder, "*", SearchOption.AllDirectories)

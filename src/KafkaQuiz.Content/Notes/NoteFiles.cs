@@ -25,6 +25,13 @@ internal static partial class NoteFiles
 
             if (!ko!.Text!.Paragraphs.Select(paragraph => paragraph.Anchor).SequenceEqual(en!.Text!.Paragraphs.Select(paragraph => paragraph.Anchor)))
                 faults.Add(Missing(en, "marks-differ", new("두 언어의 노트에 있는 `{#이름}`이 다릅니다.", "The headings' `{#name}` anchors differ between the languages.")));
+            if (!HaveSameExamples(ko.Text!, en!.Text!))
+            {
+                faults.Add(Missing(en, "bad-example", new(
+                    "두 언어의 노트에서 `bash setup` 블록이나 `bash run` 블록의 수가 다릅니다.",
+                    "The `bash setup` block or the number of `bash run` blocks differs between the languages.")));
+            }
+
             pairs.Add(new(section, ko.Text!, en.Text!));
         }
 
@@ -35,6 +42,11 @@ internal static partial class NoteFiles
     internal static IReadOnlyList<string> Files(string root) => Path.Combine(root, "questions") is var folder && Directory.Exists(folder)
         ? [.. Directory.EnumerateDirectories(folder, "ch*").SelectMany(chapter => Directory.EnumerateFiles(chapter, "*.note.*.md")).Order(StringComparer.Ordinal)]
         : [];
+
+    /// <summary>A reader may switch the language between two examples, and goes on with the same cluster.</summary>
+    private static bool HaveSameExamples(NoteText ko, NoteText en) =>
+        ko.Commands.Count == en.Commands.Count && ko.Setup.Brokers == en.Setup.Brokers
+        && ko.Setup.Commands.SequenceEqual(en.Setup.Commands);
 
     private static Fault Missing(NoteFile file, string code, LocalizedText message) => new(code, FaultSeverity.Error, new(file.Faults.File, 1, 1), message, null);
 

@@ -12,12 +12,18 @@ internal static partial class NoteReader
     /// <summary>The note; a heading of another form is a fault, and stays in the text above it.</summary>
     public static NoteText Read(string text, FaultList faults)
     {
-        string[] lines = text.ReplaceLineEndings("\n").Split('\n');
+        text = text.ReplaceLineEndings("\n");
+        string[] lines = text.Split('\n');
         var headings = Headings(lines, faults).ToList();
-        string Between(int from, int heading) => string.Join('\n', lines[from..(heading < headings.Count ? headings[heading].Line - 1 : lines.Length)]).Trim('\n');
+        string Between(int from, int heading) => NoteCommands.WithoutSetup(
+            string.Join('\n', lines[from..(heading < headings.Count ? headings[heading].Line - 1 : lines.Length)])).Trim('\n');
         var note = new NoteText(Between(0, 0), [.. headings.Select((heading, at) => new NoteParagraph(heading.Anchor, heading.Title, Between(heading.Line, at + 1), heading.Line))]);
         Check(text, note.Paragraphs, faults);
-        return note;
+        return note with
+        {
+            Setup = NoteCommands.ReadSetup(text, faults),
+            Commands = [.. NoteCommands.Split(text).Select(part => part.Command).OfType<NoteCommand>()],
+        };
     }
 
     private static IEnumerable<(string Anchor, string Title, int Line)> Headings(string[] lines, FaultList faults)
@@ -43,7 +49,9 @@ internal static partial class NoteReader
         foreach (var twice in paragraphs.GroupBy(paragraph => paragraph.Anchor, StringComparer.Ordinal).Where(same => same.Count() > 1))
             faults.Add(FaultSeverity.Error, twice.Last().Line, 1, "duplicate-id", new($"이 노트에 이미 있는 이름입니다: '{twice.Key}'", $"'{twice.Key}' is already in this note."));
         var parts = FigureText.Split(text);
-        int length = parts.Where(part => part.Figure is null).SelectMany(part => CodeExamples.Split(part.Markdown)).Sum(part => part.Markdown.Length);
+        int length = parts.Where(part => part.Figure is null)
+            .SelectMany(part => CodeExamples.Split(NoteCommands.Prose(part.Markdown)))
+            .Sum(part => part.Markdown.Length);
         if (length > MaxLength)
             faults.Add(FaultSeverity.Warning, 1, 1, "too-long", new($"노트가 {length}자입니다({MaxLength}자 이하).", $"The note has {length} characters (at most {MaxLength})."));
         foreach (var wrong in parts.Where(part => part.Problem is not null))

@@ -15,6 +15,12 @@ public sealed record SectionNote(string Section, NoteText Ko, NoteText En)
 /// <param name="Paragraphs">What follows each heading.</param>
 public sealed record NoteText(string Intro, IReadOnlyList<NoteParagraph> Paragraphs)
 {
+    /// <summary>The cluster on which <see cref="Commands"/> run.</summary>
+    public NoteSetup Setup { get; init; } = NoteSetup.Default;
+
+    /// <summary>The examples that a reader can run, in order. Each may rely on those before it.</summary>
+    public IReadOnlyList<NoteCommand> Commands { get; init; } = [];
+
     /// <summary>The paragraph of an anchor, or null.</summary>
     public NoteParagraph? Paragraph(string anchor) => Paragraphs.FirstOrDefault(paragraph => paragraph.Anchor == anchor);
 }

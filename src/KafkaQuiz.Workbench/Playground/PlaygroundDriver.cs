@@ -41,17 +41,20 @@ public static class PlaygroundDriver
             new SceneAction.Run(PlaygroundCommands.CreateTopic(setup)),
             .. setup.Actions,
         ];
-        foreach (var action in actions)
-        {
-            long start = bench.Terminal.Transcript.End;
-            var outcome = await ActAsync(bench, action);
-            await bench.Terminal.WhenIdle.WaitAsync(cancel);
+        foreach (var action in actions) await CompleteAsync(bench, action, cancel);
+    }
 
-            var printed = bench.Terminal.Transcript.From(start);
-            bool hasFailed = action is not SceneAction.RemoveConsumer && printed.Any(IsFailure);
-            if (hasFailed || outcome.Problem is not null)
-                throw new InvalidOperationException(outcome.Problem?.En ?? string.Concat(printed.Select(chunk => chunk.Text)));
-        }
+    /// <summary>Carries out an action of a setup, and waits for its command to succeed.</summary>
+    internal static async Task CompleteAsync(Workbench bench, SceneAction action, CancellationToken cancel)
+    {
+        long start = bench.Terminal.Transcript.End;
+        var outcome = await ActAsync(bench, action);
+        await bench.Terminal.WhenIdle.WaitAsync(cancel);
+
+        var printed = bench.Terminal.Transcript.From(start);
+        bool hasFailed = action is not SceneAction.RemoveConsumer && printed.Any(IsFailure);
+        if (hasFailed || outcome.Problem is not null)
+            throw new InvalidOperationException(outcome.Problem?.En ?? string.Concat(printed.Select(chunk => chunk.Text)));
 
         static bool IsFailure(ConsoleChunk chunk) => chunk is { Kind: ConsoleChunkKind.Exit, Text: not "0" };
     }

@@ -18,6 +18,7 @@ internal static class Slips
         ["at-least-one"] = Bank(Samples.ShortText, "- when: [ consumer_offsets ]\n        why", "- why"),
         ["bad-encoding"] = () => Text([0x41, 0xFF, 0x00, 0x42]),
         ["bad-expression"] = Bank(Samples.Numeric, "answer: load *", "answer: load * *"),
+        ["bad-example"] = () => Note("## One {#one}\n\n```text output\nCreated topic a.\n```"),
         ["bad-figure"] = () => Note("## One {#one}\n\n```figure\ntype: log\nalt: a\nrows: [ { name: p0, to: 20 } ]\n```"),
         ["bad-form"] = Bank(Samples.TrueFalse, "id: statement", "id: Statement_1"),
         ["bad-pattern"] = Bank(Samples.ShortText, "pattern: __consumer_offsets(-[0-9]+)?", "pattern: (a)\\1"),

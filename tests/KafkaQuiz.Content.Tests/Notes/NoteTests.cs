@@ -1,4 +1,5 @@
 using KafkaQuiz.Content.Figures;
+using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Notes;
 
 namespace KafkaQuiz.Content.Tests.Notes;
@@ -46,6 +47,54 @@ public sealed class NoteTests
         var parts = CodeExamples.Split("Before.\n\n```java example=a\nj\n```\n\n```python example=a\np\n\nq\n```\n```java example=b\nk\n```\nAfter.");
         Assert.Equal([null, "a", "b", null], parts.Select(part => part.Example?.Name));
         Assert.Equal([new CodeListing("java", "j"), new CodeListing("python", "p\n\nq")], parts[1].Example!.Listings);
+    }
+
+    [Fact]
+    public void A_runnable_example_is_one_line_with_its_input_and_the_setup_is_not_shown()
+    {
+        var faults = new FaultList("note");
+        var note = NoteReader.Read(
+            "## A {#a}\r\n```bash run\r\n# why\r\nID=1\r\nsend \\\r\n  --to \"a,\\\r\nb\"\r\n>one\r\n```\r\n"
+            + "\r\n```text output\r\nsent\r\n```\r\n"
+            + "End.\r\n\r\n```bash setup brokers=1\r\ncreate \\\r\n  --topic a\r\nfill\r\n```\r\n",
+            faults);
+
+        Assert.Empty(faults.All);
+        var example = Assert.Single(note.Commands);
+        Assert.Equal(("ID=1 && send --to \"a,b\"", "one", "sent"), (example.Line, Assert.Single(example.Input), example.Output));
+        Assert.Equal(1, note.Setup.Brokers);
+        Assert.Equal(["create --topic a", "fill"], note.Setup.Commands);
+        Assert.EndsWith("End.", note.Paragraphs[0].Body, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("```sh run\nls\n```", 2)]
+    [InlineData("```bash run\nls\n```\nText.\n```text output\na\n```", 6)]
+    [InlineData("```bash setup brokers=9\n```", 2)]
+    [InlineData("```bash setup\n```\n```bash setup\n```", 4)]
+    public void A_block_that_was_meant_to_run_but_cannot_is_reported_at_its_line(string body, int line)
+    {
+        var faults = new FaultList("note");
+        NoteReader.Read("## A {#a}\n" + body, faults);
+
+        var fault = Assert.Single(faults.All);
+        Assert.Equal(("bad-example", line), (fault.Code, fault.Place.Line));
+    }
+
+    [Fact]
+    public void Every_programming_lab_has_an_optional_note_with_a_figure_and_Spring_unless_a_section_teaches_its_idea()
+    {
+        var content = Repository.Content;
+        var without = content.LabsOfKind(LabKind.Program).Select(lab => lab.Id)
+            .Except(content.OptionalNotes.SelectMany(note => note.Labs));
+
+        // Both are about acks and the idempotent producer, which note 3.5 teaches with its Spring properties.
+        Assert.Equal(["keep-order", "lose-nothing"], without);
+        Assert.All(content.OptionalNotes.SelectMany(note => new[] { note.Text.Ko, note.Text.En }), text =>
+        {
+            Assert.Contains(text.Paragraphs.SelectMany(paragraph => FigureText.Split(paragraph.Body)), part => part.Figure is not null);
+            Assert.Contains("https://docs.spring.io/spring-kafka/", text.Paragraph("spring")!.Body, StringComparison.Ordinal);
+        });
     }
 
     [Fact]

@@ -9,6 +9,32 @@ namespace KafkaQuiz.Differential.Tests.Banks;
 [Collection(nameof(CourseBanks))]
 public sealed class CommandTests(ClusterPair clusters, KafkaTools tools)
 {
+    /// <summary>
+    /// The commands that each note teaches. Other runnable examples only make an idea visible, and depend on the cluster that their note
+    /// prepares. <c>NoteCommandTests</c> compares the output of them all on a practice cluster.
+    /// </summary>
+    private static readonly Dictionary<string, string> Taught = new()
+    {
+        ["1.4"] = "--create|console-producer|console-consumer(?!.*--group)",
+        ["3.1"] = "console-producer",
+        ["3.2"] = "topics",
+        ["3.3"] = "--alter",
+        ["4.3"] = "consumer-groups",
+        ["4.5"] = "consumer-groups",
+        ["5.2"] = "storage",
+        ["5.3"] = "log-dirs",
+        ["5.5"] = "leader-election",
+        ["5.7"] = "leader-election",
+        ["6.2"] = "storage|server-start",
+        ["6.3"] = "--create|console-producer",
+        ["6.4"] = "--delete",
+        ["7.1"] = "server-start",
+        ["7.2"] = "storage",
+        ["7.5"] = "metadata-quorum",
+        ["7.7"] = "configs",
+        ["7.9"] = "storage|metadata-quorum",
+    };
+
     [NeedsKafka]
     public async Task Every_command_that_a_bank_calls_right_does_what_it_says()
     {
@@ -39,16 +65,18 @@ public sealed class CommandTests(ClusterPair clusters, KafkaTools tools)
     public async Task Every_Kafka_command_in_a_note_does_what_it_says()
     {
         var servers = await CourseBanks.ServersAsync(clusters);
-        var commands = CourseNotes.Blocks("bash").SelectMany(block => Commands(block.Code).Select(text => (block.Section, Text: text))).Distinct();
+        var commands = CourseNotes.Blocks("bash")
+            .SelectMany(block => Commands(block.Code).Select(text => (block.Section, Text: text))).Distinct()
+            .Where(command => Taught.TryGetValue(command.Section, out string? pattern) && Regex.IsMatch(command.Text, pattern))
+            .ToList();
+        Assert.Equal(Taught.Keys, commands.Select(command => command.Section).Distinct());
         var run = 0;
         var faults = new List<string>();
         foreach (var (section, text) in commands)
         {
             if (ToolLine.Read(text) is not { } line)
             {
-                // Lines of other programs, and what is typed into a producer, are left out. A line with a Kafka tool must not be.
-                if (Regex.IsMatch(text, @"kafka-[a-z-]+\.sh"))
-                    faults.Add($"Note {section}: {text}\nThis cannot be read as a command.");
+                faults.Add($"Note {section}: {text}\nThis cannot be read as a command.");
                 continue;
             }
             run++;
@@ -65,8 +93,10 @@ public sealed class CommandTests(ClusterPair clusters, KafkaTools tools)
         string text = block.Replace("\\\n", "", StringComparison.Ordinal);
         text = Regex.Replace(text, @"ID=\$\((.*)\)", "$1");
         text = Regex.Replace(text, @"(?<=-t )\S+", "MkU3OEVBNTcwNTJENDM2Qg");
-        text = Regex.Replace(text, @"(?<=:9093:)ID_?(\d)", "${1}kU3OEVBNTcwNTJENDM2Qg");
-        text = Regex.Replace(text, @"(?<=--topic )(NAME|\p{IsHangulSyllables}\S*)", "rehearsal");
+        text = Regex.Replace(text, @"(?<=:9093:)\$ID_(\d)", "${1}kU3OEVBNTcwNTJENDM2Qg");
+
+        // The proofs end a consumer themselves, and -daemon is an option of the start script, not of the class that runs here.
+        text = Regex.Replace(text, @" --max-messages \d+| -daemon", "");
         return text.Split('\n', StringSplitOptions.RemoveEmptyEntries);
     }
 

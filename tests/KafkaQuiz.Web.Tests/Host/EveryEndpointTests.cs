@@ -24,7 +24,7 @@ public sealed class EveryEndpointTests(ClassPeople people) : IClassFixture<Class
     /// <summary>What somebody needs before there is an account, and what is the same for everybody. All else refuses a visitor.</summary>
     private static readonly string[] open =
     [
-        "GET /playground", "POST /playground",
+        "GET /playground", "POST /playground", "GET /notes/{id}",
         "GET /search", "GET /api/v1/search", "GET /errors", "GET /errors/{id}", "GET /api/v1/errors",
         "GET /", "GET /chapters/{number}", "GET /sections/{id}", "GET /glossary", "GET /figures/{hash}", "GET /progress", "GET /review",
         "GET /help", "GET /help/{guide}", "GET /help/{language}/images/{file}",

@@ -53,7 +53,7 @@ internal static class LabsSetup
         services.AddScoped<WorkPractice>();
         services.AddSingleton<Checkpoints>();
         services.AddScoped<UndoTask>();
-        services.AddScoped<PlaygroundSessions>().AddScoped<StartPlayground>().AddScoped<ActInPlayground>();
+        services.AddScoped<PlaygroundSessions>().AddScoped<StartPlayground>().AddScoped<ActInPlayground>().AddScoped<RunNoteExample>();
         services.AddScoped<ChangeApplication>();
         services.AddScoped<IncidentReviews>();
         services.AddScoped<LabExams>().AddScoped<HandInExam>().AddScoped<GradeExamWork>();

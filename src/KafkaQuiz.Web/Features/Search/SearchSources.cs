@@ -4,6 +4,7 @@ using KafkaQuiz.Content;
 using KafkaQuiz.Content.Errors;
 using KafkaQuiz.Content.Figures;
 using KafkaQuiz.Content.Labs;
+using KafkaQuiz.Content.Notes;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Help;
 using KafkaQuiz.Web.Features.Labs.Pages;
@@ -22,7 +23,8 @@ internal static partial class SearchSources
     public static List<SearchEntry> Collect(CourseContent content)
     {
         var paragraphs = NoteParagraphs(content).ToList();
-        IEnumerable<SearchEntry> asMarkdown = [.. Terms(content), .. Settings(paragraphs), .. paragraphs, .. Labs(content)];
+        var optional = content.OptionalNotes.Select(ToEntry);
+        IEnumerable<SearchEntry> asMarkdown = [.. Terms(content), .. Settings(paragraphs), .. paragraphs, .. Labs(content), .. optional];
         var asText = asMarkdown.Select(entry => entry with { Title = ToText(entry.Title), Text = ToText(entry.Text) });
         return [.. asText, .. content.Errors.Select(ToEntry), .. GuideSections()];
     }
@@ -71,6 +73,14 @@ internal static partial class SearchSources
                 Keywords = GetKeywords(content, lab.Id),
             };
         }
+    }
+
+    /// <summary>An optional note is short and about one idea, so it is one entry.</summary>
+    private static SearchEntry ToEntry(OptionalNote note)
+    {
+        static string Whole(NoteText text) => string.Join("\n\n", text.Paragraphs.Select(paragraph => paragraph.Body).Prepend(text.Intro));
+        LocalizedText text = new(Whole(note.Text.Ko), Whole(note.Text.En));
+        return new(SearchKind.Note, Both(OptionalNotePages.Address(note)), new("선택 노트", "Optional note"), note.Title, text);
     }
 
     private static SearchEntry ToEntry(ExplainedError error)

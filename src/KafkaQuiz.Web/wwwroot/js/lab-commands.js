@@ -15,6 +15,8 @@ export function offerCommands(root) {
     const text = code.textContent ?? "";
     const block = code.closest("pre");
     if (block) {
+      // An example of a note has Run instead, which also types its input.
+      if (block.closest(".note-example")) continue;
       if (!tool.test(text) && !/^[A-Z_]+=\$\(kafka-/.test(text)) continue;
       const button = document.createElement("button");
       button.type = "button";

@@ -1,10 +1,10 @@
 // What every workspace (Pages/Workspace.razor) does: its tabs, the live picture, the terminals, the files and buttons that copy.
+import { copy, createCopyButton } from "./copy-code.js";
 import { offerCommands } from "./lab-commands.js";
 import { keepFiles } from "./lab-files.js";
 import { arrangePanels } from "./lab-panels.js";
 import { showPictures } from "./lab-picture.js";
 import { sendQuietly } from "./quiet-forms.js";
-import { words } from "./words.js";
 import { LiveFeed } from "./live.js";
 import { createStateNote } from "./live-state.js";
 import { openTerminals } from "./lab-terminal.js";
@@ -69,12 +69,7 @@ function closeMenusOnLeaving() {
 /** @param {HTMLElement} status */
 function offerCopying(status) {
   for (const block of document.querySelectorAll("[data-copy], .lab-text .prose pre")) {
-    const button = document.createElement("button");
-    button.type = "button";
-    button.className = "button small copy";
-    button.textContent = words("복사", "Copy");
-    button.addEventListener("click", () => copy(block.querySelector("code"), button, status));
-    block.after(button);
+    block.after(createCopyButton(block, status));
   }
 
   for (const button of document.querySelectorAll("[data-copies]")) button.removeAttribute("hidden");
@@ -82,20 +77,4 @@ function offerCopying(status) {
     const button = event.target instanceof Element ? event.target.closest("[data-copies]") : null;
     if (button) copy(document.getElementById(button.getAttribute("data-copies") ?? ""), button, status);
   });
-}
-
-/**
- * Copies an element's text; where the browser does not allow it, the text is selected for the reader to copy.
- * @param {Element | null} element
- * @param {Element} button
- * @param {HTMLElement} status
- */
-async function copy(element, button, status) {
-  try {
-    await navigator.clipboard.writeText(element?.textContent?.trim() ?? "");
-    button.textContent = status.textContent = words("복사됨", "Copied");
-    setTimeout(() => (button.textContent = words("복사", "Copy")), 2000);
-  } catch {
-    if (element) getSelection()?.selectAllChildren(element);
-  }
 }

@@ -116,6 +116,7 @@ public sealed class FindingTests(TestSite site) : IClassFixture<TestSite>
         var withoutQuestions = new Content.CourseContent(course.Course, [], course.Labs)
         {
             Notes = course.Notes,
+            OptionalNotes = course.OptionalNotes,
             Glossary = course.Glossary,
             Errors = course.Errors,
             Vocabulary = course.Vocabulary,

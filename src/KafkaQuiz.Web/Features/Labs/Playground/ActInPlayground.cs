@@ -4,7 +4,7 @@ using KafkaQuiz.Web.Features.Labs.Practice;
 namespace KafkaQuiz.Web.Features.Labs.Playground;
 
 /// <summary>Carries out a press of a button in the user's playground.</summary>
-internal sealed class ActInPlayground(PlaygroundSessions playgrounds, PracticeBenches benches)
+internal sealed class ActInPlayground(PlaygroundSessions playgrounds, PracticeBenches benches, RunNoteExample examples)
 {
     private static readonly TimeSpan CommandWait = TimeSpan.FromSeconds(3);
 
@@ -13,7 +13,9 @@ internal sealed class ActInPlayground(PlaygroundSessions playgrounds, PracticeBe
         Guid user, Guid session, PlaygroundAction request, Guid? sent, CancellationToken cancellationToken)
     {
         if (await playgrounds.FindAsync(user, session, cancellationToken) is not { } playground) return null;
-        if (request.Parse(playground.Scene) is not { } action) return new(null, request.DescribeError());
+        var action = request.Parse(playground.Scene);
+        bool isExample = request.Action == PlaygroundAction.RunExample && RunNoteExample.Exists(playground.Note, request.Step);
+        if (action is null && !isExample) return new(null, request.DescribeError());
         if (await benches.FindAsync(session, makesRoom: true, cancellationToken) is not { } bench) return new(null, StartPlayground.NoRoom);
 
         // The previous button's command is usually about to end.
@@ -21,7 +23,9 @@ internal sealed class ActInPlayground(PlaygroundSessions playgrounds, PracticeBe
         if (!bench.Take(sent)) return new(null, null);
         try
         {
-            var outcome = await PlaygroundDriver.ActAsync(bench.Bench, action);
+            var outcome = action is null
+                ? await examples.HandleAsync(user, playground, bench.Bench, request.Step.GetValueOrDefault(), cancellationToken)
+                : await PlaygroundDriver.ActAsync(bench.Bench, action);
             if (outcome.Problem is not null) bench.Release(sent);
             else if (request is { Action: "step", Step: { } step })
                 await playgrounds.MarkStepDoneAsync(user, session, step, CancellationToken.None);

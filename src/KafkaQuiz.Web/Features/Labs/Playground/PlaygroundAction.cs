@@ -6,12 +6,12 @@ using KafkaQuiz.Content.Scenes;
 namespace KafkaQuiz.Web.Features.Labs.Playground;
 
 /// <summary>A press of one of the playground's buttons.</summary>
-/// <param name="Action">send, add-consumer, remove-consumer, stop-broker, start-broker or step.</param>
+/// <param name="Action">send, add-consumer, remove-consumer, stop-broker, start-broker, step or example.</param>
 /// <param name="Records">For send: 1 to 30.</param>
 /// <param name="Key">For send: the key of all records. Without it, six keys take turns.</param>
 /// <param name="Group">For add-consumer and remove-consumer.</param>
 /// <param name="Broker">For stop-broker and start-broker: 1 to 3.</param>
-/// <param name="Step">For step: the index of a step of the scene, from 0.</param>
+/// <param name="Step">For step: the index of a step of the scene, from 0. For example: that of an example of the note.</param>
 internal sealed partial record PlaygroundAction(
     [property: Required] string? Action,
     int? Records = null,
@@ -20,6 +20,9 @@ internal sealed partial record PlaygroundAction(
     int? Broker = null,
     int? Step = null)
 {
+    /// <summary>The action that runs an example of the playground's note, which is no <see cref="SceneAction"/>.</summary>
+    public const string RunExample = "example";
+
     /// <returns>Null if the request is invalid; <see cref="DescribeError"/> then says why.</returns>
     public SceneAction? Parse(PlaygroundScene? scene)
     {
@@ -49,6 +52,7 @@ internal sealed partial record PlaygroundAction(
         "stop-broker" or "start-broker" => new(
             $"브로커 번호는 1~{SceneAction.Brokers}입니다.", $"The brokers are numbered 1 to {SceneAction.Brokers}."),
         "step" => new("이 장면에는 그런 단계가 없습니다.", "The scene has no such step."),
+        RunExample => new("이 노트에는 그런 예제가 없습니다.", "The note has no such example."),
         _ => new("지원하지 않는 동작입니다.", "There is no such action."),
     };
 

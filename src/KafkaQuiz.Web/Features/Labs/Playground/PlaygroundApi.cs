@@ -21,18 +21,19 @@ internal static class PlaygroundApi
         playground.MapPost("", StartPlaygroundAsync).WithMetadata(AtBench.Playground).RequireRateLimiting(RateLimits.Costly)
             .WithSummary("Start a playground in place of your current one; returns when it is ready");
         playground.MapPost("sessions/{session:guid}/actions", ActInPlaygroundAsync).WithMetadata(AtBench.Here)
-            .WithSummary("Send records, add or remove a consumer, stop or start a broker, or run a step of the scene");
+            .WithSummary("Send records, add or remove a consumer, stop or start a broker, or run a scene's step or a note's example");
         playground.MapPut("sessions/{session:guid}/prediction", PredictInPlaygroundAsync).WithSummary("Save your prediction for the scene");
     }
 
     /// <param name="Scene">The id of a scene; null for none.</param>
-    internal sealed record PlaygroundStartJson(string? Scene);
+    /// <param name="Note">In place of a scene: a section, whose note then prepares the cluster for its examples.</param>
+    internal sealed record PlaygroundStartJson(string? Scene, string? Note = null);
 
     /// <param name="Choice">The index of one of the scene's choices, from 0.</param>
     internal sealed record PlaygroundPredictionJson(int Choice);
 
     /// <summary>A playground. Its session also works with the practice endpoints of lab sessions, such as the terminal.</summary>
-    internal sealed record PlaygroundJson(Guid Session, PlaygroundSceneJson? Scene, int? Prediction);
+    internal sealed record PlaygroundJson(Guid Session, PlaygroundSceneJson? Scene, int? Prediction, string? Note);
 
     /// <summary>A scene, whose texts are Markdown. The right choice and the explanation are null until you have predicted.</summary>
     internal sealed record PlaygroundSceneJson(
@@ -57,7 +58,7 @@ internal static class PlaygroundApi
     {
         if (await playgrounds.FindCurrentAsync(http.User.UserId(), cancellationToken) is not { } current) return NoPlayground();
         var scene = current.Scene is null ? null : ToJson(current.Scene, current.Prediction is not null);
-        return TypedResults.Ok(new PlaygroundJson(current.Id, scene, current.Prediction));
+        return TypedResults.Ok(new PlaygroundJson(current.Id, scene, current.Prediction, current.Note?.Section));
     }
 
     private static async Task<Results<Ok<PlaygroundJson>, ProblemHttpResult>> StartPlaygroundAsync(
@@ -67,7 +68,14 @@ internal static class PlaygroundApi
         var scene = playgrounds.FindScene(body.Scene);
         if (scene is null && body.Scene is not null)
             return TypedResults.Problem(T("그런 장면이 없습니다.", "There is no such scene."), statusCode: 404);
-        return await start.HandleAsync(http.User.UserId(), scene, SentId.ForNew(http)) is { } problem
+        if (scene is not null && body.Note is not null)
+            return TypedResults.Problem(T("장면과 노트 중 하나만 지정하세요.", "Give either a scene or a note."), statusCode: 422);
+        var note = playgrounds.FindNote(body.Note);
+        if (note is null && body.Note is not null)
+            return TypedResults.Problem(T("예제가 있는 노트가 아닙니다.", "There is no such note with examples."), statusCode: 404);
+
+        var (user, id) = (http.User.UserId(), SentId.ForNew(http));
+        return await (note is null ? start.HandleAsync(user, scene, id) : start.HandleAsync(user, note, id)) is { } problem
             ? TypedResults.Problem(problem.Shown(), statusCode: 422)
             : await GetPlaygroundAsync(http, playgrounds, cancellationToken);
     }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using KafkaQuiz.Content;
 using KafkaQuiz.Content.Scenes;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Labs.Practice;
@@ -56,7 +57,10 @@ internal static class PlaygroundPages
             if (await benches.FindAsync(current.Id, makesRoom: true, cancellationToken) is { } bench)
             {
                 var view = new PlaygroundView(current, bench, await bench.LookAsync());
-                return new RazorComponentResult<PlaygroundPage>(new { View = view, Problem = problem }) { StatusCode = status };
+                var parameters = new { View = view, Problem = problem };
+                return current.Note is null
+                    ? new RazorComponentResult<PlaygroundPage>(parameters) { StatusCode = status }
+                    : new RazorComponentResult<NotePlaygroundPage>(parameters) { StatusCode = status };
             }
 
             problem ??= StartPlayground.NoRoom.Shown();
@@ -69,19 +73,45 @@ internal static class PlaygroundPages
     }
 
     private static async Task<IResult> StartAsync(
-        HttpContext http, IFormCollection form, Guests guests, PlaygroundSessions playgrounds, StartPlayground start)
+        HttpContext http, IFormCollection form, Guests guests, PlaygroundSessions playgrounds, StartPlayground start,
+        ActInPlayground act, PracticeBenches benches, CancellationToken cancellationToken)
     {
+        if (form.ContainsKey("note")) return await StartNoteAsync(http, form, guests, playgrounds, start, act, benches, cancellationToken);
+
         var scene = playgrounds.FindScene(form["scene"]);
         if (scene is null && !string.IsNullOrEmpty(form["scene"])) return TypedResults.NotFound();
-        if (await guests.EnsureUserAsync(http) is not { } user)
-            return TypedResults.LocalRedirect($"/sign-in?returnUrl={Uri.EscapeDataString(AddressOf(scene))}");
+        if (await guests.EnsureUserAsync(http) is not { } user) return SignIn(AddressOf(scene));
 
-        if (await start.HandleAsync(user, scene, SentId.ForNew(http)) is not { } problem) return new SeeOther(Address);
-        return new RazorComponentResult<PlaygroundStart>(new { Scene = scene, Problem = problem.Shown() })
-        {
-            StatusCode = StatusCodes.Status422UnprocessableEntity,
-        };
+        return await start.HandleAsync(user, scene, SentId.ForNew(http)) is { } problem ? Refuse(scene, problem) : new SeeOther(Address);
     }
+
+    /// <summary>Runs an example, in the note's playground if the user has that already. Without an example, it starts over.</summary>
+    private static async Task<IResult> StartNoteAsync(
+        HttpContext http, IFormCollection form, Guests guests, PlaygroundSessions playgrounds, StartPlayground start,
+        ActInPlayground act, PracticeBenches benches, CancellationToken cancellationToken)
+    {
+        var note = playgrounds.FindNote(form["note"]);
+        bool hasExample = form.ContainsKey("step");
+        if (note is null || (hasExample && !RunNoteExample.Exists(note, ReadNumber(form["step"])))) return TypedResults.NotFound();
+        if (await guests.EnsureUserAsync(http) is not { } user) return SignIn($"/sections/{note.Section}");
+
+        var current = await playgrounds.FindCurrentAsync(user, cancellationToken);
+        bool continues = hasExample && current?.Note?.Section == note.Section && await benches.HasAsync(current.Id, cancellationToken);
+        if (!continues)
+        {
+            if (await start.HandleAsync(user, note, SentId.ForNew(http)) is { } problem) return Refuse(null, problem);
+            current = await playgrounds.FindCurrentAsync(user, cancellationToken);
+        }
+
+        return hasExample && current is not null
+            ? await ActAsync(http, current.Id, form, act, benches, cancellationToken)
+            : new SeeOther(Address);
+    }
+
+    private static RedirectHttpResult SignIn(string back) => TypedResults.LocalRedirect($"/sign-in?returnUrl={Uri.EscapeDataString(back)}");
+
+    private static RazorComponentResult<PlaygroundStart> Refuse(PlaygroundScene? scene, LocalizedText problem) =>
+        new(new { Scene = scene, Problem = problem.Shown() }) { StatusCode = StatusCodes.Status422UnprocessableEntity };
 
     private static async Task<IResult> ActAsync(
         HttpContext http, Guid session, IFormCollection form, ActInPlayground act, PracticeBenches benches,
@@ -105,7 +135,7 @@ internal static class PlaygroundPages
 
         // Without a script the next page is all that the user sees, so it should have the command's output.
         if (benches.FindAwake(session) is { } bench) await ActInPlayground.WaitForPromptAsync(bench, cancellationToken);
-        return new SeeOther(Address);
+        return new SeeOther(request.Action == PlaygroundAction.RunExample ? $"{Address}#example-{request.Step}" : Address);
     }
 
     private static async Task<IResult> PredictAsync(

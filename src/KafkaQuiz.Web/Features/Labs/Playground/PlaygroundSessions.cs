@@ -1,4 +1,5 @@
 using System.Globalization;
+using KafkaQuiz.Content.Notes;
 using KafkaQuiz.Content.Scenes;
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Labs;
@@ -17,6 +18,9 @@ public sealed record PlaygroundSession(Guid Id, PlaygroundScene? Scene, int? Pre
 {
     /// <summary>The indexes of the scene's steps that the user has run.</summary>
     public IReadOnlyCollection<int> DoneSteps { get; init; } = [];
+
+    /// <summary>The study note that prepared it for its examples; null in any other playground.</summary>
+    public SectionNote? Note { get; init; }
 }
 
 /// <summary>
@@ -28,6 +32,9 @@ internal sealed class PlaygroundSessions(KafkaQuizDbContext database, CurrentCou
     private const string PredictionAnswer = "prediction";
 
     public PlaygroundScene? FindScene(string? id) => course.Content.Scenes.FirstOrDefault(scene => scene.Id == id);
+
+    /// <summary>A section's note, if it has examples to run. The id of a section has a dot, so it is never that of a scene.</summary>
+    public SectionNote? FindNote(string? section) => course.Content.Note(section ?? "") is { Ko.Commands.Count: > 0 } note ? note : null;
 
     /// <summary>The user's rows. There are two after a guest with a playground signs in to an account with one.</summary>
     public IQueryable<LabSession> Query(Guid user) =>
@@ -78,6 +85,7 @@ internal sealed class PlaygroundSessions(KafkaQuizDbContext database, CurrentCou
         return new(row.Id, scene, prediction < scene?.Choices.Count ? prediction : null)
         {
             DoneSteps = [.. Enumerable.Range(0, scene?.Steps.Count ?? 0).Where(step => answers.ContainsKey(StepAnswer(step)))],
+            Note = FindNote(row.LabHash),
         };
     }
 }

@@ -1,3 +1,5 @@
+using KafkaQuiz.Data.Labs;
+using KafkaQuiz.Web.Features.Labs.Pages;
 using KafkaQuiz.Web.Features.Labs.Practice;
 
 namespace KafkaQuiz.Web.Features.Labs.Playground;
@@ -13,4 +15,12 @@ public sealed class PlaygroundView
     public PracticePicture Picture { get; }
 
     internal PracticeBench Bench { get; }
+
+    /// <summary>Where the playground's own forms are sent.</summary>
+    internal string Path => $"{PlaygroundPages.Address}/sessions/{Session.Id}";
+
+    /// <summary>Where the forms of its terminals, files and brokers are sent.</summary>
+    internal string PracticePath => $"{LabPages.Address(LabSession.PlaygroundId)}/sessions/{Session.Id}";
+
+    internal string Stream => $"/labs/sessions/{Session.Id}/live?from={TerminalPositions.FormatEnds(Bench.Bench.Terminals)}";
 }

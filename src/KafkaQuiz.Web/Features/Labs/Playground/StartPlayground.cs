@@ -1,5 +1,7 @@
+using KafkaQuiz.Bench;
 using KafkaQuiz.Bench.Playground;
 using KafkaQuiz.Content;
+using KafkaQuiz.Content.Notes;
 using KafkaQuiz.Content.Scenes;
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Labs;
@@ -29,9 +31,23 @@ internal sealed partial class StartPlayground(
     /// <param name="id">The new session's id; sent twice, it starts one. Null if the client chose none.</param>
     /// <returns>Why it was not started; null once it is ready.</returns>
     public Task<LocalizedText?> HandleAsync(Guid user, PlaygroundScene? scene, Guid? id) =>
-        preparations.OnceAsync(user, () => StartAsync(user, scene, id ?? Guid.CreateVersion7(time.GetUtcNow())));
+        HandleAsync(user, id, new Plan(
+            scene?.Id ?? "",
+            PlaygroundDriver.Options,
+            (bench, cancel) => PlaygroundDriver.PrepareAsync(bench, scene?.Setup ?? SceneSetup.Default, cancel)));
 
-    private async Task<LocalizedText?> StartAsync(Guid user, PlaygroundScene? scene, Guid session)
+    /// <summary>The same with the cluster that a note prepares for its examples.</summary>
+    public Task<LocalizedText?> HandleAsync(Guid user, SectionNote note, Guid? id)
+    {
+        var setup = note.Ko.Setup;
+        var plan = new Plan(note.Section, NoteDriver.GetOptions(setup), (bench, cancel) => NoteDriver.PrepareAsync(bench, setup, cancel));
+        return HandleAsync(user, id, plan);
+    }
+
+    private Task<LocalizedText?> HandleAsync(Guid user, Guid? id, Plan plan) =>
+        preparations.OnceAsync(user, () => StartAsync(user, plan, id ?? Guid.CreateVersion7(time.GetUtcNow())));
+
+    private async Task<LocalizedText?> StartAsync(Guid user, Plan plan, Guid session)
     {
         var previous = await playgrounds.Query(user).Select(row => row.Id).ToListAsync();
         if (previous.Contains(session)) return null;
@@ -42,7 +58,7 @@ internal sealed partial class StartPlayground(
             Id = session,
             LearnerId = user,
             LabId = LabSession.PlaygroundId,
-            LabHash = scene?.Id ?? "",
+            LabHash = plan.Id,
             Servers = LabSession.PracticeServers,
             StartedAt = time.GetUtcNow(),
         };
@@ -51,7 +67,7 @@ internal sealed partial class StartPlayground(
         bool isReady = false;
         try
         {
-            var problem = await PrepareAsync(user, scene, session);
+            var problem = await PrepareAsync(user, plan, session);
             isReady = problem is null;
             return problem;
         }
@@ -61,19 +77,19 @@ internal sealed partial class StartPlayground(
         }
     }
 
-    private async Task<LocalizedText?> PrepareAsync(Guid user, PlaygroundScene? scene, Guid session)
+    private async Task<LocalizedText?> PrepareAsync(Guid user, Plan plan, Guid session)
     {
         var record = new BenchRecord(user, [], Language.Current == Language.English);
-        if (await benches.StartAsync(session, record, PlaygroundDriver.Options, CancellationToken.None) is not { } bench) return NoRoom;
+        if (await benches.StartAsync(session, record, plan.Options, CancellationToken.None) is not { } bench) return NoRoom;
 
         using var timeout = new CancellationTokenSource(SetupTimeout);
         try
         {
-            await PlaygroundDriver.PrepareAsync(bench.Bench, scene?.Setup ?? SceneSetup.Default, timeout.Token);
+            await plan.PrepareAsync(bench.Bench, timeout.Token);
         }
         catch (Exception error) when (error is InvalidOperationException or OperationCanceledException)
         {
-            LogSetupFailed(log, error, scene?.Id);
+            LogSetupFailed(log, error, plan.Id);
             return new(
                 "플레이그라운드를 준비하지 못했습니다. 잠시 후 다시 시도하세요. 계속되면 관리자에게 알려 주세요.",
                 "The playground could not be prepared. Try again later. If the problem persists, tell the administrator.");
@@ -89,6 +105,9 @@ internal sealed partial class StartPlayground(
         await playgrounds.Query(user).Where(row => row.Id == session).ExecuteDeleteAsync();
     }
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "The playground could not be prepared (scene: {Scene})")]
+    [LoggerMessage(Level = LogLevel.Error, Message = "The playground could not be prepared (scene or note: {Scene})")]
     private static partial void LogSetupFailed(ILogger log, Exception error, string? scene);
+
+    /// <summary>How a playground is set up. Its id is that of its scene or note, or empty.</summary>
+    private sealed record Plan(string Id, WorkbenchOptions Options, Func<Workbench, CancellationToken, Task> PrepareAsync);
 }

@@ -1,0 +1,17 @@
+using KafkaQuiz.Content.Notes;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace KafkaQuiz.Web.Features.Course;
+
+/// <summary>The optional notes, which are open to visitors like those of the sections.</summary>
+internal static class OptionalNotePages
+{
+    public static string Address(OptionalNote note) => "/notes/" + note.Id;
+
+    public static void MapOptionalNotePages(this IEndpointRouteBuilder site) => site.MapGet("/notes/{id}", Show);
+
+    private static IResult Show(string id, CurrentCourse course) =>
+        course.Content.OptionalNotes.FirstOrDefault(note => note.Id == id) is { } found
+            ? new RazorComponentResult<OptionalNotePage>(new { Note = found })
+            : TypedResults.NotFound();
+}

@@ -32,6 +32,9 @@ public sealed class SlowNetwork : IAsyncDisposable
     /// <summary>Where new connections go.</summary>
     public int TargetPort { get; set; }
 
+    /// <summary>May change each piece of data in place before it is passed on.</summary>
+    public Action<byte[]>? Rewrite { get; init; }
+
     /// <summary>The TCP payload so far, in both directions.</summary>
     public long Bytes => Interlocked.Read(ref _bytes);
 
@@ -92,6 +95,7 @@ public sealed class SlowNetwork : IAsyncDisposable
             var remaining = _delay - TimeProvider.System.GetElapsedTime(sentAt);
             if (remaining > TimeSpan.Zero) await Task.Delay(remaining);
             if (_stall is { } stall) await stall.Task;
+            Rewrite?.Invoke(data);
             await to.SendAsync(data);
         }
 

@@ -11,7 +11,7 @@ proves:
 program:
   input: { topic: orders, partitions: 1 }
   output: { topic: payments, partitions: 3 }
-  rounds: [ plain, refuse-write, refuse-write, burst ]
+  rounds: [ plain, refuse-write, refuse-write, burst, long-stall ]
 tasks:
   - id: in-order
     points: 3
@@ -103,3 +103,7 @@ wrong:
     does:
       - run-program: { producer: { retries: 0 } }
     fails: complete
+  - name: ignores-a-flush-timeout
+    does:
+      - run-program: { on-timeout: ignore }
+    fails: in-order

@@ -12,7 +12,7 @@ program:
   input: { topic: orders, partitions: 2 }
   output: { topic: payments, partitions: 1 }
   group: billing
-  rounds: [ plain, plain, stall-write, refuse-write, stall-write ]
+  rounds: [ plain, plain, stall-write, refuse-write, stall-write, stall-twice, long-stall ]
 tasks:
   - id: safe-commits
     points: 3
@@ -67,6 +67,9 @@ right:
   - name: consumer-protocol
     does:
       - run-program: { send: batch, commit: batch, consumer: { group.protocol: consumer } }
+  - name: exits-at-a-flush-timeout
+    does:
+      - run-program: { send: batch, commit: batch, on-timeout: exit }
 wrong:
   - name: commit-without-waiting
     does:
@@ -104,3 +107,11 @@ wrong:
     does:
       - run-program: { consumer: { auto.offset.reset: latest } }
     fails: complete
+  - name: commits-the-position-on-delivery
+    does:
+      - run-program: { send: forget, commit: on-delivery, producer: { enable.idempotence: true } }
+    fails: safe-commits
+  - name: ignores-a-flush-timeout
+    does:
+      - run-program: { send: batch, commit: batch, on-timeout: ignore }
+    fails: safe-commits

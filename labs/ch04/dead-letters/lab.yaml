@@ -13,7 +13,7 @@ program:
   output: { topic: payments, partitions: 1 }
   group: billing
   dead-letters: orders-dlt
-  rounds: [ plain, plain, malformed, refuse-write, malformed, malformed ]
+  rounds: [ plain, plain, malformed, refuse-write, malformed, malformed, stall-twice, long-stall ]
 tasks:
   - id: dead-letters
     points: 3
@@ -110,3 +110,7 @@ wrong:
     does:
       - run-program: { malformed: dead-letter, on-error: dead-letter, producer: { retries: 0 } }
     fails: dead-letters
+  - name: commits-only-valid-orders
+    does:
+      - run-program: { malformed: uncommitted }
+    fails: complete

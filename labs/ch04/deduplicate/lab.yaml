@@ -12,7 +12,7 @@ program:
   input: { topic: orders, partitions: 1 }
   output: { topic: payments, partitions: 1 }
   group: billing
-  rounds: [ previous-crash, plain, resend, lose-ack, stall-write, refuse-write, resend ]
+  rounds: [ previous-crash, plain, resend, lose-ack, stall-write, refuse-write, resend, stall-twice, long-stall, late-ack ]
 tasks:
   - id: no-duplicates
     points: 3

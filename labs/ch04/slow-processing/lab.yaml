@@ -12,7 +12,7 @@ program:
   input: { topic: orders, partitions: 2 }
   output: { topic: payments, partitions: 1 }
   group: billing
-  rounds: [ plain, plain, slow-order, stall-write, refuse-write ]
+  rounds: [ plain, plain, slow-order, stall-write, refuse-write, stall-twice ]
 tasks:
   - id: stays-in-group
     points: 3

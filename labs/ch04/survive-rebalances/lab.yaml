@@ -12,7 +12,7 @@ program:
   input: { topic: orders, partitions: 2 }
   output: { topic: payments, partitions: 1 }
   group: billing
-  rounds: [ plain, rebalance, rebalance, refuse-write ]
+  rounds: [ plain, rebalance, rebalance, refuse-write, stall-twice ]
 tasks:
   - id: no-duplicates
     points: 3

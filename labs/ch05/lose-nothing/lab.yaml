@@ -11,7 +11,7 @@ proves:
 program:
   input: { topic: orders, partitions: 1 }
   output: { topic: payments, partitions: 1 }
-  rounds: [ plain, lose-ack, lose-request, kill-leader, plain ]
+  rounds: [ plain, lose-ack, lose-request, kill-leader, plain, late-ack ]
 tasks:
   - id: complete
     points: 2
@@ -88,3 +88,7 @@ wrong:
     does:
       - run-program: { producer: { enable.idempotence: true, message.timeout.ms: 4000 } }
     fails: complete
+  - name: resends-after-a-delivery-timeout
+    does:
+      - run-program: { on-error: resend, producer: { enable.idempotence: true, message.timeout.ms: 10000 } }
+    fails: no-duplicates

@@ -48,9 +48,9 @@ internal static class CommitRules
                 ? new("결과를 트랜잭션 밖에서 썼습니다.", "The result was written outside a transaction.")
                 : new("트랜잭션에 결과는 있었지만 그 주문 다음의 오프셋은 없었습니다.", "The transaction held the result, but no offset past its order.");
             var commit = ledger.LastCommit(exposed[0].Partition);
-            bool isOffByOne = commit?.Transaction is not null && commit.Offset == exposed[0].Offset;
-            return history.Explain(summary, cause, [exposed[0].Order], entry, [commit])
-                .WithHint(isOffByOne ? ProgramHints.NextOffset : null);
+            bool isOffByOne = commit?.Transaction is not null && commit.Offset == exposed[0].Offset && !history.HasEverCaughtUp;
+            var hint = isOffByOne ? ProgramHints.NextOffset : history.HasOffsetsInTransactions ? ProgramHints.OffsetsWithResults : null;
+            return history.Explain(summary, cause, [exposed[0].Order], entry, [commit]).WithHint(hint);
         }
         return null;
     }

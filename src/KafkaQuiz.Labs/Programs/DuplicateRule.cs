@@ -43,7 +43,7 @@ internal static class DuplicateRule
             return (new(
                 $"파티션을 넘겨줄 때 커밋된 오프셋이 주문 {order}번을 포함하지 않아 다른 멤버가 다시 처리했습니다.",
                 $"When the partition was handed over, the committed offset did not cover order {order}, so the other member repeated it."),
-                null, [commit, groupChange, handover]);
+                HintForHandover(history, order, second), [commit, groupChange, handover]);
         }
         if (first.Actor == RunActor.OtherMember)
         {
@@ -58,8 +58,16 @@ internal static class DuplicateRule
                 "The previous instance had already written this result to the output, and the program wrote it again."),
                 ProgramHints.RestoreIds, [commit, read]);
         }
-        if (between.Exists(entry => entry.Kind == RunEventKind.AckLost && entry.Concerns(order)))
+        if (between.Exists(entry => entry.Kind is RunEventKind.AckLost or RunEventKind.AckHeld && entry.Concerns(order)))
         {
+            if (second.IsIdempotent == true)
+            {
+                return (new(
+                    "저장되었지만 응답을 받지 못한 쓰기를 재시도가 아닌 새 레코드로 다시 보냈습니다.",
+                    "A write was stored but not acknowledged, and the program sent it again as a new record instead of a retry."),
+                    ProgramHints.NoResend, []);
+            }
+
             return (new(
                 "응답을 받지 못한 쓰기를 다시 보냈는데, 브로커가 같은 쓰기로 알아볼 프로듀서 ID와 시퀀스 번호가 없었습니다.",
                 "The program repeated an unacknowledged write, without a producer id and sequence number that marked it as a retry."),
@@ -70,7 +78,17 @@ internal static class DuplicateRule
             return (new("같은 주문이 입력에 두 번 있었고, 둘 다 처리했습니다.", "The order was in the input twice, and the program processed both."),
                 ProgramHints.RememberIds, []);
         }
-        if (between.Exists(entry => entry.Kind == RunEventKind.Fetched && entry.Concerns(order)))
+
+        // The second delivery may precede the first result, if that write was held.
+        bool isRedelivered = between.Exists(Delivers) || before.Count(Delivers) > 1;
+        if (isRedelivered && rejected is null && FindRebalance(history, order, second) is { } rebalance)
+        {
+            return (new(
+                $"리밸런스 때 커밋된 오프셋이 주문 {order}번을 포함하지 않아, 그 주문을 다시 가져와 또 처리했습니다.",
+                $"At the rebalance, the committed offset did not cover order {order}, so the program fetched and processed it again."),
+                HintForHandover(history, order, second), [commit, rebalance]);
+        }
+        if (isRedelivered)
         {
             if (rejected is not null)
             {
@@ -83,6 +101,39 @@ internal static class DuplicateRule
             return (new("이미 결과를 쓴 주문을 다시 가져와 또 처리했습니다.", "The program fetched the order again after it had written its result."),
                 null, [commit, groupChange]);
         }
-        return (new("프로그램이 같은 주문의 결과를 두 번 썼습니다.", "The program wrote the result of this order twice."), ProgramHints.Idempotence, []);
+        return (new("프로그램이 같은 주문의 결과를 두 번 썼습니다.", "The program wrote the result of this order twice."),
+            second.IsIdempotent == true ? ProgramHints.NoResend : ProgramHints.Idempotence, []);
+
+        bool Delivers(RunEvent entry) => entry.Kind == RunEventKind.Fetched && entry.Concerns(order);
+    }
+
+    /// <summary>The other member's last join or leave before the repeat, if partitions changed hands while the order was open.</summary>
+    private static RunEvent? FindRebalance(RunHistory history, int order, RunEvent repeat)
+    {
+        var before = history.Before(repeat).ToList();
+        bool wasReassigned = before.SkipWhile(entry => !entry.Concerns(order)).Any(entry => entry.Kind == RunEventKind.Assigned);
+        return wasReassigned
+            ? before.FindLast(entry => entry is { Actor: RunActor.OtherMember, Kind: RunEventKind.Joined or RunEventKind.Left })
+            : null;
+    }
+
+    /// <summary>
+    /// The revoke callback does not commit, or does not wait for the writes first. A commit that left the fetched order out shows the
+    /// second. Other commits during a rebalance may come from a timer, and decide nothing.
+    /// </summary>
+    private static LocalizedText? HintForHandover(RunHistory history, int order, RunEvent repeat)
+    {
+        bool IsRebalanceCommit(RunEvent entry) =>
+            entry is { Kind: RunEventKind.Committed, Actor: RunActor.Program } && history.IsDuringRebalance(entry);
+
+        var sinceFetch = history.Before(repeat).SkipWhile(entry => entry.Kind != RunEventKind.Fetched || !entry.Concerns(order)).ToList();
+        if (sinceFetch.TakeWhile(entry => entry.Kind != RunEventKind.Assigned).Any(IsRebalanceCommit)) return ProgramHints.FlushOnRevoke;
+
+        bool wasHeld = sinceFetch.Exists(entry => entry.Kind == RunEventKind.WriteHeld && entry.Concerns(order));
+        if (!wasHeld && !history.Events.Any(IsRebalanceCommit)) return null;
+        var observed = new LocalizedText(
+            $"주문 {order}번을 가져간 뒤 파티션을 반납할 때까지 새 커밋이 없었습니다.",
+            $"No new commit arrived between the fetch of order {order} and the revocation of its partition.");
+        return ProgramHints.OneOf(observed, [ProgramHints.CommitOnRevoke, ProgramHints.FlushOnRevoke]);
     }
 }

@@ -15,7 +15,8 @@ internal sealed record MissingResult(LocalizedText Cause, LocalizedText? Hint, p
     {
         var (ko, en) = RunNarration.Orders([record.Order]);
         var known = history.Before(commit).Where(entry => entry.Concerns(record.Order)).ToList();
-        var last = known.LastOrDefault(entry => entry.Kind is not (RunEventKind.Sent or RunEventKind.Fetched or RunEventKind.WrongKey));
+        var last = known.LastOrDefault(entry =>
+            entry.Kind is not (RunEventKind.Sent or RunEventKind.Fetched or RunEventKind.WrongKey or RunEventKind.AckHeld));
         switch (last?.Kind)
         {
             case RunEventKind.WriteHeld or RunEventKind.WriteRefused or RunEventKind.RequestLost when last.Number == 0:
@@ -27,16 +28,17 @@ internal sealed record MissingResult(LocalizedText Cause, LocalizedText? Hint, p
                 var early = new LocalizedText(
                     $"{ko}의 쓰기가 아직 응답을 받지 못했는데 커밋이 먼저 도착했습니다.",
                     $"The commit arrived while the write of {en} was still waiting for its acknowledgement.");
-                return new(early, HintForEarlyCommit(history, record, commit));
+                return new(early, EarlyCommit.ChooseHint(history, record, commit));
             case RunEventKind.WriteRefused or RunEventKind.RequestLost:
                 LocalizedText failed = commit is null
                     ? new($"{ko}의 쓰기가 실패했는데 다시 보내지 않았습니다.", $"The write of {en} failed and was never repeated.")
                     : new($"{ko}의 쓰기가 실패했는데 다시 보내기 전에 커밋했습니다.", $"The write of {en} failed, and the commit came before a retry.");
-                return new(failed, ProgramHints.Retry);
+                bool retries = FindWriteAfter(history, commit, record.Order) is not null;
+                return new(failed, retries ? EarlyCommit.ChooseHint(history, record, commit!) : ProgramHints.Retry);
             case RunEventKind.LeaderKilled:
-                return new(DiagnoseLeaderLoss(known, ko, en), Hint: null);
+                return DiagnoseLeaderLoss(known, ko, en);
             case RunEventKind.Written or RunEventKind.DeadLettered when last.Transaction is not null:
-                return DiagnoseTransaction(history, last, commit, ko, en);
+                return DiagnoseTransaction(history, record.Order, last, commit);
             case RunEventKind.DeadLettered:
                 var misplaced = new LocalizedText(
                     $"정상인 {ko}을 데드 레터 토픽으로 보냈습니다.", $"The program sent {en}, which is valid, to the dead-letter topic.");
@@ -61,12 +63,10 @@ internal sealed record MissingResult(LocalizedText Cause, LocalizedText? Hint, p
             return new(unread, exitHint ?? hint, firstFetch, disconnect);
         }
 
-        var laterWrite = commit is null ? null : history.After(commit).FirstOrDefault(entry =>
-            entry.Kind is RunEventKind.Written or RunEventKind.DeadLettered && entry.Concerns(record.Order));
-        if (laterWrite is not null)
+        if (FindWriteAfter(history, commit, record.Order) is { } laterWrite)
         {
             var early = new LocalizedText($"{ko}의 쓰기보다 커밋이 먼저 도착했습니다.", $"The commit arrived before the write of {en}.");
-            return new(early, HintForEarlyCommit(history, record, commit!), laterWrite);
+            return new(early, EarlyCommit.ChooseHint(history, record, commit!), laterWrite);
         }
         if (record.Kind == InputKind.Malformed)
         {
@@ -79,8 +79,9 @@ internal sealed record MissingResult(LocalizedText Cause, LocalizedText? Hint, p
         // An abort discards the writes that the producer has not sent yet, so the broker may never have seen this one.
         var failure = history.Between(known[0], commit).FirstOrDefault(entry => entry.Kind == RunEventKind.TransactionFailed);
         var dropped = new LocalizedText($"{ko}을 가져갔지만 결과가 저장되지 않았습니다.", $"The program fetched {en}, but no result for it was stored.");
-        var dropHint = failure is not null ? ProgramHints.SeekAfterAbort : HintForDroppedRecord(history, known[0]);
-        return new(dropped, exitHint ?? dropHint, failure, disconnect);
+        var dropHint = failure is not null ? HintAfterAbort(history, record.Order, commit) : HintForDroppedRecord(history, known[0]);
+        var skipHint = commit is null ? null : ProgramHints.DoNotSkip;
+        return new(dropped, exitHint ?? dropHint ?? skipHint, failure, disconnect);
     }
 
     private static LocalizedText? HintForDroppedRecord(RunHistory history, RunEvent sent)
@@ -90,29 +91,36 @@ internal sealed record MissingResult(LocalizedText Cause, LocalizedText? Hint, p
         return hasStayed && pending.Any(record => record.Kind == InputKind.Slow) ? ProgramHints.PauseWhilePolling : null;
     }
 
-    private static LocalizedText HintForEarlyCommit(RunHistory history, InputRecord record, RunEvent commit) => record.Kind switch
-    {
-        InputKind.Slow => ProgramHints.CommitFinishedPrefix,
-        InputKind.Malformed => ProgramHints.AwaitDeadLetter,
-        _ => history.IsDuringRebalance(commit) ? ProgramHints.FlushOnRevoke : ProgramHints.AwaitWrite,
-    };
+    private static RunEvent? FindWriteAfter(RunHistory history, RunEvent? commit, int order) => commit is null ? null
+        : history.After(commit)
+            .FirstOrDefault(entry => entry.Kind is RunEventKind.Written or RunEventKind.DeadLettered && entry.Concerns(order));
 
-    private static LocalizedText DiagnoseLeaderLoss(List<RunEvent> known, string ko, string en)
+    /// <summary>A second delivery of the order shows that the program did seek back.</summary>
+    private static LocalizedText HintAfterAbort(RunHistory history, int order, RunEvent? commit) =>
+        history.Before(commit).Count(entry => entry.Kind == RunEventKind.Fetched && entry.Concerns(order)) > 1
+            ? ProgramHints.ForgetAbortedWork
+            : ProgramHints.SeekAfterAbort;
+
+    private static MissingResult DiagnoseLeaderLoss(List<RunEvent> known, string ko, string en)
     {
         int? acks = known.LastOrDefault(entry => entry.Kind == RunEventKind.Written)?.Number;
         if (acks is 0 or 1)
         {
-            return new(
+            var unreplicated = new LocalizedText(
                 $"acks={acks} 설정으로 보낸 {ko}은 복제를 기다리지 않았고, 리더와 함께 사라졌습니다.",
                 $"With acks={acks}, the write of {en} did not wait for the followers and was lost with the leader.");
+            return new(unreplicated, Hint: null);
         }
-        return new(
+
+        var abandoned = new LocalizedText(
             $"{ko}의 쓰기가 응답을 받지 못했는데 새 리더에 다시 보내지 않았습니다.",
             $"The write of {en} was never acknowledged, and the program did not send it to the new leader.");
+        return new(abandoned, ProgramHints.OutlastElection);
     }
 
-    private static MissingResult DiagnoseTransaction(RunHistory history, RunEvent write, RunEvent? commit, string ko, string en)
+    private static MissingResult DiagnoseTransaction(RunHistory history, int order, RunEvent write, RunEvent? commit)
     {
+        var (ko, en) = RunNarration.Orders([order]);
         var later = history.Between(write, commit).ToList();
         var abort = later.Find(entry => entry.Kind == RunEventKind.TransactionAborted && entry.Transaction == write.Transaction);
         var failure = later.Find(entry => entry.Kind == RunEventKind.TransactionFailed);
@@ -120,7 +128,8 @@ internal sealed record MissingResult(LocalizedText Cause, LocalizedText? Hint, p
             ? new($"{ko}의 결과가 든 트랜잭션이 커밋되지 않은 상태였습니다.", $"The transaction with the result of {en} had not been committed.")
             : new($"트랜잭션이 중단된 뒤 {ko}을 다시 처리하지 않았습니다.", $"After its transaction was aborted, {en} was not processed again.");
         var hint = commit is null && history.HasProgramExited ? ProgramHints.Exited
-            : abort is not null ? ProgramHints.SeekAfterAbort
+            : commit is { Kind: RunEventKind.Committed } && history.HasOffsetsInTransactions ? ProgramHints.OnlyTransactionCommits
+            : abort is not null ? HintAfterAbort(history, order, commit)
             : ProgramHints.OffsetsInTransaction;
         return new(cause, hint, failure, abort);
     }

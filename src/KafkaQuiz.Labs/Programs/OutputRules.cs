@@ -154,10 +154,18 @@ internal static class OutputRules
                 $"The committed offset {commit.Offset} is the next one to read, so it does not cover order {first.Order}.");
         var refusal = history.Events.LastOrDefault(entry => entry.Kind == RunEventKind.CommitRefused);
         var summary = new LocalizedText($"{ko}의 결과는 있지만 오프셋이 커밋되지 않았습니다.", $"The program processed {en} without committing.");
-        bool isOffByOne = commit is not null && uncommitted.Count(record => record.Partition == first.Partition) == 1;
+        bool isOffByOne = commit is not null && !history.HasEverCaughtUp
+            && uncommitted.Count(record => record.Partition == first.Partition) == 1;
+        bool hasCommittedElsewhere = history.Events.Any(entry =>
+            entry is { Kind: RunEventKind.Committed, Actor: RunActor.Program } && entry.Partition != first.Partition);
+        bool wasTakenBack = history.Events.Any(entry =>
+            entry is { Kind: RunEventKind.Committed, Transaction: null }
+            && entry.Partition == first.Partition && entry.Offset > first.Offset);
         var hint = history.HasProgramExited ? ProgramHints.Exited
+            : wasTakenBack ? ProgramHints.CommitForwards
             : first.Kind is InputKind.Resent or InputKind.Malformed ? ProgramHints.CommitSkipped
             : isOffByOne ? ProgramHints.NextOffset
+            : hasCommittedElsewhere ? ProgramHints.OneOf(summary, [ProgramHints.CommitEveryPartition, ProgramHints.CommitRegularly])
             : ProgramHints.CommitRegularly;
         RunEvent?[] context = [commit, refusal, history.First(RunEventKind.Disconnected)];
         return history.Explain(summary, cause, [first.Order], null, context).WithHint(hint);
@@ -192,7 +200,7 @@ internal static class OutputRules
                 new($"고객 {customer}의 주문이 여러 파티션에 흩어졌습니다.", $"The orders of customer {customer} are in several partitions."),
                 new("키가 같은 두 레코드를 서로 다른 파티션으로 보냈습니다.", "The program sent two records with the same key to different partitions."),
                 orders,
-                second.Write).WithHint(ProgramHints.Partitioning);
+                second.Write).WithHint(ProgramHints.DefaultPartitioner);
         }
 
         bool wasRetried = history.Before(second.Write).Any(entry =>
@@ -205,6 +213,10 @@ internal static class OutputRules
         var summary = new LocalizedText(
             $"고객 {customer}의 주문 {first.Order}번이 주문 {second.Order}번보다 앞에 있습니다.",
             $"Order {first.Order} of customer {customer} comes before order {second.Order}.");
-        return history.Explain(summary, cause, orders, second.Write).WithHint(wasRetried ? null : ProgramHints.SendInOrder);
+        var idempotentWrites = new LocalizedText("멱등 프로듀서를 쓰는데도 순서가 바뀌었습니다.", "The order changed although idempotence is on.");
+        var hint = !wasRetried ? ProgramHints.SendInOrder
+            : second.Write.IsIdempotent == true ? ProgramHints.OneOf(idempotentWrites, [ProgramHints.SendInOrder, ProgramHints.NoResend])
+            : null;
+        return history.Explain(summary, cause, orders, second.Write).WithHint(hint);
     }
 }

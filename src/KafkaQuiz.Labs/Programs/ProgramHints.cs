@@ -9,9 +9,27 @@ internal static class ProgramHints
 {
     public static LocalizedText AwaitWrite { get; } = new(
         "커밋은 결과가 브로커에 저장된 뒤에만 할 수 있습니다. 비동기 전송은 호출이 끝나도 아직 저장된 것이 아닙니다.\n\n"
-        + "전송 결과를 기다려 성공을 확인한 뒤, 그 주문까지만 커밋하세요. 자동 커밋은 이를 기다리지 않을 수 있습니다.",
+        + "전송 결과를 기다려 성공을 확인한 뒤, 그 주문까지만 커밋하세요.",
         "A commit must come after its results are stored. When an asynchronous send returns, the record is not stored yet.\n\n"
-        + "Wait for the outcome, check it, and commit no further than that order. Auto-commit may not wait for that.");
+        + "Wait for the outcome, check it, and commit no further than that order.");
+
+    public static LocalizedText CommitOwnOffset { get; } = new(
+        "인자 없는 커밋은 컨슈머의 현재 위치를 커밋합니다. 여기에는 `poll`이 반환한 레코드가 처리 여부와 상관없이 모두 포함됩니다.\n\n"
+        + "결과가 저장된 레코드의 오프셋에 1을 더해 직접 넘기거나, 그 `poll`의 결과가 모두 저장된 뒤에 커밋하세요.",
+        "A commit without arguments commits the consumer's position, which covers all that `poll` has returned, finished or not.\n\n"
+        + "Pass the offset after the record whose result is stored, or commit only when all results of the `poll` are stored.");
+
+    public static LocalizedText NoTimedCommit { get; } = new(
+        "자동 커밋이나 타이머로 하는 커밋은 쓰기가 끝났는지와 상관없이 실행됩니다.\n\n"
+        + "`enable.auto.commit=false`로 설정하고, 주기적으로 커밋할 때도 먼저 프로듀서를 `flush`하세요.",
+        "Auto-commit, or a commit on a timer, runs whether or not the writes have finished.\n\n"
+        + "Set `enable.auto.commit=false`, and `flush` the producer before a periodic commit too.");
+
+    public static LocalizedText CheckTimeout { get; } = new(
+        "`flush(10)`처럼 제한 시간이 있는 대기는 쓰기가 끝나지 않아도 시간이 지나면 반환됩니다.\n\n"
+        + "대기의 반환값이나 예외를 확인하세요. 끝나지 않은 쓰기가 있으면 계속 기다리거나, 커밋하지 않고 종료합니다.",
+        "A wait with a timeout, such as `flush(10)`, returns when the time is up, even if a write is unfinished.\n\n"
+        + "Check what the wait returns or throws. While a write is unfinished, keep waiting, or stop without a commit.");
 
     public static LocalizedText AwaitDeadLetter { get; } = new(
         "데드 레터도 결과입니다. 저장되기 전에 커밋하면 그 레코드는 어디에도 남지 않을 수 있습니다.\n\n"
@@ -25,6 +43,12 @@ internal static class ProgramHints
         "When a partition is revoked, writes may still be in flight, and fetched records may still be waiting.\n\n"
         + "In the revoke callback too, `flush` the producer before you commit. Drop the waiting records of revoked partitions.");
 
+    public static LocalizedText CommitOnRevoke { get; } = new(
+        "파티션을 넘겨받은 멤버는 커밋된 오프셋부터 읽으므로, 커밋하지 않고 반납한 주문은 다시 처리됩니다.\n\n"
+        + "revoke 콜백에서 커밋하세요. KafkaJS에는 이 콜백이 없으므로 처리할 때마다 커밋합니다.",
+        "A partition's next owner starts at the committed offset, so it repeats the orders that were given up without a commit.\n\n"
+        + "Commit in the revoke callback. KafkaJS has none: commit as you process.");
+
     public static LocalizedText CommitFinishedPrefix { get; } = new(
         "오프셋을 커밋하면 그 앞의 레코드가 모두 끝났다는 뜻이 됩니다. 느린 주문은 아직 처리 중이었습니다.\n\n"
         + "자동 커밋을 끄고, 파티션마다 빈틈없이 끝난 곳까지만 커밋하세요. 뒤 주문이 먼저 끝나도 기다려야 합니다.",
@@ -36,6 +60,12 @@ internal static class ProgramHints
         + "처리하는 동안 할당된 파티션을 모두 `pause`하고 끝나면 `resume`하세요. 또는 받은 레코드를 보관했다가 처리하세요.",
         "A `poll` that is only meant to keep the membership returns records too, and they do not come again.\n\n"
         + "`pause` all assigned partitions during the work and `resume` them after it, or keep those records for later.");
+
+    public static LocalizedText DoNotSkip { get; } = new(
+        "이 주문의 쓰기는 커밋 전에도 후에도 도착하지 않았습니다. 프로그램이 주문을 건너뛰고 그 뒤의 오프셋을 커밋했습니다.\n\n"
+        + "레코드를 건너뛰는 경로를 확인하세요. 반복문을 빠져나가는 예외나 `break`, 또는 새 주문까지 걸러 내는 중복 검사일 수 있습니다.",
+        "No write of this order arrived, before the commit or after it. The program skipped the order and committed past it.\n\n"
+        + "Check the paths that skip a record: an exception or a `break` that leaves the loop, or a test that takes it for a duplicate.");
 
     public static LocalizedText DoSlowWork { get; } = new(
         "느린 처리는 이 실습의 전제이므로 생략하거나 줄일 수 없습니다.\n\n"
@@ -67,11 +97,41 @@ internal static class ProgramHints
         "A record may be stored although its response is late or lost. If your own code sends it again, it counts as new.\n\n"
         + "Set `enable.idempotence=true`, and leave the retries to the producer.");
 
+    public static LocalizedText NoResend { get; } = new(
+        "멱등성은 프로듀서 자신의 재시도만 걸러 냅니다. 시간 초과된 쓰기도 저장되었을 수 있고, 코드에서 다시 보내면 새 레코드가 됩니다.\n\n"
+        + "직접 다시 보내지 말고, `delivery.timeout.ms`를 넉넉히 두어 같은 프로듀서가 재시도하게 하세요.",
+        "Idempotence covers only the producer's own retries. A write that timed out may be stored, and a resend by your code is new.\n\n"
+        + "Do not send it again yourself. Allow a generous `delivery.timeout.ms`, and let the same producer retry.");
+
+    public static LocalizedText OutlastElection { get; } = new(
+        "새 리더가 뽑히기까지 약 9초가 걸립니다. 프로듀서가 그 전에 재시도를 포기했습니다.\n\n"
+        + "선출이 끝날 때까지 재시도하도록 재시도 횟수와 `delivery.timeout.ms`를 넉넉히 두세요.",
+        "Electing a new leader takes about 9 seconds. The producer gave up before that.\n\n"
+        + "Allow enough retries and `delivery.timeout.ms` to outlast the election.");
+
     public static LocalizedText SeekAfterAbort { get; } = new(
         "트랜잭션을 중단해도 컨슈머의 읽기 위치는 되돌아가지 않습니다.\n\n"
         + "중단한 뒤에는 파티션마다 커밋된 오프셋으로 `seek`해서 다시 처리하세요.",
         "Aborting a transaction does not move the consumer back.\n\n"
         + "After an abort, `seek` each partition to its committed offset and process from there.");
+
+    public static LocalizedText ForgetAbortedWork { get; } = new(
+        "중단 뒤에 주문을 다시 가져왔지만 건너뛰었습니다. 처리한 주문 번호처럼 메모리에 둔 상태는 트랜잭션과 함께 되돌아가지 않습니다.\n\n"
+        + "그런 상태는 트랜잭션을 커밋한 뒤에만 갱신하거나, 중단할 때 함께 되돌리세요.",
+        "After the abort, the order was fetched again but skipped. An abort does not undo state in memory, such as a set of ids.\n\n"
+        + "Update such state only after the transaction is committed, or roll it back when you abort.");
+
+    public static LocalizedText OnlyTransactionCommits { get; } = new(
+        "트랜잭션에 오프셋을 넣고 있지만, 이 커밋은 트랜잭션 밖에서 컨슈머가 보냈습니다.\n\n"
+        + "`enable.auto.commit=false`(KafkaJS는 `autoCommit: false`)로 설정하고, 컨슈머의 커밋도 호출하지 마세요.",
+        "The program adds offsets to its transactions, but this commit came from the consumer, outside them.\n\n"
+        + "Set `enable.auto.commit=false` (`autoCommit: false` in KafkaJS), and do not call the consumer's commit.");
+
+    public static LocalizedText OffsetsWithResults { get; } = new(
+        "트랜잭션에 오프셋을 넣고 있지만, 이 결과가 든 트랜잭션에는 그 주문의 오프셋이 없었습니다.\n\n"
+        + "모든 파티션의 오프셋을 결과와 같은 트랜잭션에 넣고, 오프셋이 거부되면 그 트랜잭션을 중단하세요.",
+        "The program adds offsets to transactions, but the one with this result lacked its order's offset.\n\n"
+        + "Add the offsets of all partitions to the same transaction as their results, and abort it if they are rejected.");
 
     public static LocalizedText OffsetsInTransaction { get; } = new(
         "트랜잭션 안의 결과는 트랜잭션을 커밋해야 저장된 것으로 봅니다.\n\n"
@@ -115,6 +175,18 @@ internal static class ProgramHints
         "Processed orders must be committed within about 5 seconds, even if no more arrive.\n\n"
         + "Check `group.id`, and commit after an empty `poll` too. In Kafka Streams, lower `commit.interval.ms`.");
 
+    public static LocalizedText CommitEveryPartition { get; } = new(
+        "오프셋은 파티션마다 따로 커밋됩니다. `poll` 한 번에 여러 파티션의 레코드가 올 수 있습니다.\n\n"
+        + "마지막 레코드 하나만 커밋하지 말고, 처리한 모든 파티션의 오프셋을 커밋하세요.",
+        "Each partition has its own committed offset, and one `poll` can return records of several.\n\n"
+        + "Commit the offset of every partition that you processed, not only that of the last record.");
+
+    public static LocalizedText CommitForwards { get; } = new(
+        "이 주문은 커밋되었지만, 나중에 더 작은 오프셋을 커밋해 되돌렸습니다.\n\n"
+        + "늦게 끝난 주문의 오프셋을 그대로 커밋하지 말고, 파티션마다 빈틈없이 끝난 곳까지를 커밋하세요.",
+        "This order was committed, but a later commit of a lower offset took that back.\n\n"
+        + "Do not commit the offset of whichever order finishes last. Commit each partition up to its first unfinished order.");
+
     public static LocalizedText Subscribe { get; } = new(
         "파티션을 직접 `assign`한 컨슈머는 그룹의 멤버가 아닙니다.\n\n"
         + "요구 사항에 나온 `group.id`로 토픽을 `subscribe`하세요.",
@@ -151,6 +223,12 @@ internal static class ProgramHints
         "Kafka keeps order only within a partition.\n\n"
         + "Use the customer as the key, and let the default partitioner choose the partition.");
 
+    public static LocalizedText DefaultPartitioner { get; } = new(
+        "키가 맞아도 파티션을 직접 지정하거나 파티셔너를 바꾸면 같은 키가 여러 파티션으로 갈 수 있습니다.\n\n"
+        + "파티션을 지정하지 말고 기본 파티셔너가 정하게 하세요.",
+        "The key is right, but an explicit partition or another partitioner can still spread it over several partitions.\n\n"
+        + "Name no partition, and let the default partitioner choose it.");
+
     public static LocalizedText SendInOrder { get; } = new(
         "프로듀서는 `send`가 호출된 순서만 지킬 수 있습니다.\n\n"
         + "한 고객의 주문은 한 스레드에서 한 프로듀서로 차례대로 보내세요.",
@@ -180,6 +258,24 @@ internal static class ProgramHints
         + "파싱에 실패한 레코드만 데드 레터 토픽으로 보내고, 실패한 쓰기는 재시도하세요.",
         "Separate errors that will recur (a malformed record) from those that a retry fixes (a failed write).\n\n"
         + "Dead-letter only the records that cannot be parsed, and retry failed writes.");
+
+    /// <summary>The hint for the causes that a run has not ruled out. Several become a list of ideas and a list of their fixes.</summary>
+    /// <param name="observed">What the run showed, in one paragraph.</param>
+    /// <param name="causes">Hints of this class, the likeliest first.</param>
+    public static LocalizedText OneOf(LocalizedText observed, IReadOnlyList<LocalizedText> causes)
+    {
+        if (causes is [var only]) return only;
+        return new(
+            Combine($"{observed.Ko} 가능한 원인은 다음과 같습니다.", "원인별 해결 방법입니다.", causes.Select(cause => cause.Ko)),
+            Combine($"{observed.En} The possible causes are:", "The fix for each:", causes.Select(cause => cause.En)));
+
+        static string Combine(string ideasTitle, string fixesTitle, IEnumerable<string> hints)
+        {
+            var steps = hints.Select(HintSteps.Of).ToList();
+            string ListStep(int step) => string.Concat(steps.Select((hint, index) => $"\n{index + 1}. {hint[step]}"));
+            return $"{ideasTitle}{ListStep(0)}\n\n{fixesTitle}{ListStep(1)}";
+        }
+    }
 
     /// <summary>
     /// Replaces a task's general hint with the one for the detected cause. A task without hints, as in an exam, gets none. Nor does a

@@ -20,6 +20,9 @@ public sealed record RunEvent(RunEventKind Kind, RunActor Actor = RunActor.Progr
     /// <summary>The producer id of the transaction that it belongs to; null outside a transaction.</summary>
     public long? Transaction { get; init; }
 
+    /// <summary>Whether the program's write had sequence numbers; null in a history of an earlier release.</summary>
+    public bool? IsIdempotent { get; init; }
+
     /// <summary>A number whose meaning depends on the kind.</summary>
     public int? Number { get; init; }
 
@@ -122,6 +125,12 @@ public enum RunEventKind
 
     /// <summary>A fetch of the output from an Offset is made to wait.</summary>
     ReadHeld,
+
+    /// <summary>A write of Orders was appended, and its acknowledgement is made to wait.</summary>
+    AckHeld,
+
+    /// <summary>The run ended in an extra round, so its unfinished Orders need no result or commit.</summary>
+    Excused,
 }
 
 /// <summary>A record of the input topic.</summary>

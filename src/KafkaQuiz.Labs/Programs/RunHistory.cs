@@ -19,6 +19,11 @@ internal sealed class RunHistory(ProgramRun run)
         || Events.LastOrDefault(entry => entry.Kind is RunEventKind.Fetched or RunEventKind.Disconnected)?.Kind
         == RunEventKind.Disconnected;
 
+    /// <summary>A round ends only when all its orders are committed, which offsets that are one too low never achieve.</summary>
+    public bool HasEverCaughtUp => run.Round > 1;
+
+    public bool HasOffsetsInTransactions => Events.Any(entry => entry is { Kind: RunEventKind.Committed, Transaction: not null });
+
     /// <summary>Whether the other member had joined or left before an event, and the partitions had not changed hands yet.</summary>
     public bool IsDuringRebalance(RunEvent moment)
     {

@@ -64,6 +64,9 @@ public sealed class RunLedger
             case RunEventKind.LeaderKilled:
                 Truncate(entry.Partition!.Value, entry.Offset!.Value);
                 return [];
+            case RunEventKind.Excused:
+                _inputs.RemoveAll(record => entry.Concerns(record.Order));
+                return [];
             default:
                 return [];
         }

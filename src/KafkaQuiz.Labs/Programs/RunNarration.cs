@@ -128,6 +128,9 @@ public static class RunNarration
             RunEventKind.WriteRefused => new($"{ko}의 쓰기를 거부(NOT_ENOUGH_REPLICAS)", $"Rejected the write of {en} (NOT_ENOUGH_REPLICAS)"),
             RunEventKind.RequestLost => new($"{ko}의 쓰기를 저장하기 전에 연결을 끊음", $"Cut the connection before the write of {en} was stored"),
             RunEventKind.AckLost => new($"{ko}의 쓰기를 저장한 뒤 응답 없이 연결을 끊음", $"Cut the connection instead of acknowledging {en}"),
+            RunEventKind.AckHeld => new($"{ko}의 쓰기를 저장한 뒤 응답을 지연시킴", $"Stored the write of {en}, and stalled its acknowledgement"),
+            RunEventKind.Excused => new(
+                $"추가 라운드에서 실행이 끝나 {ko}은 완료하지 않아도 됨", $"Ended the run in an extra round, so {en} need not be finished"),
             RunEventKind.LeaderKilled when entry.Orders is [] => new("리더를 강제 종료", "Killed the leader"),
             RunEventKind.LeaderKilled => new($"{ko}이 복제되기 전에 리더를 강제 종료", $"Killed the leader before it had replicated {en}"),
             RunEventKind.WorkSkipped => new($"{ko}의 느린 처리를 건너뜀", $"Skipped the slow processing of {en}"),

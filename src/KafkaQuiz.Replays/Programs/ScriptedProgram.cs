@@ -83,7 +83,7 @@ internal sealed class ScriptedProgram : IDisposable
         else _consumer.Subscribe(_script.Input.Name);
 
         var commitPeriod = TimeSpan.FromMilliseconds(int.Parse(_options["period-ms"], CultureInfo.InvariantCulture));
-        bool takesBatches = _options["commit"] is "batch" or "before";
+        bool takesBatches = _options["commit"] is "batch" or "before" or "on-delivery" or "whole-poll";
         while (!_stop.IsCancellationRequested && !_hasCrashed)
         {
             if (_backlog.Count == 0) Poll(PollTime);
@@ -94,6 +94,7 @@ internal sealed class ScriptedProgram : IDisposable
             _backlog.RemoveRange(0, batch.Count);
             if (batch.Count > 0) HandleBatch(batch);
             if (_options["commit"] == "periodic" && Stopwatch.GetElapsedTime(_committedAt) > commitPeriod) FlushAndCommit();
+            if (_options["commit"] == "on-delivery" && _writer.TakeDeliveryReports()) Commit();
             FinishOvertakenOrders();
         }
     }
@@ -126,8 +127,16 @@ internal sealed class ScriptedProgram : IDisposable
 
         bool isTransactional = _options["transaction"] != "none";
         if (isTransactional) _writer.Producer.BeginTransaction();
-        batch.ForEach(Handle);
+        foreach (var record in batch)
+        {
+            Handle(record);
+            if (_options["commit"] != "whole-poll") continue;
+            batch.ForEach(MarkProcessed);
+            Commit();
+        }
+
         _writer.EndBatch();
+        if (_options["malformed"] == "uncommitted") batch.RemoveAll(record => !TryParse(record, out _, out _));
         batch.ForEach(MarkProcessed);
         if (isTransactional) EndTransaction();
 
@@ -135,11 +144,17 @@ internal sealed class ScriptedProgram : IDisposable
         if (_options["commit"] == "stored") batch.ForEach(_consumer.StoreOffset);
     }
 
+    private static bool TryParse(Input record, out string[] fields, out int amount)
+    {
+        fields = Encoding.UTF8.GetString(record.Message.Value).Split(',');
+        amount = 0;
+        return fields.Length == 3 && int.TryParse(fields[2], out amount);
+    }
+
     private void Handle(Input record)
     {
         byte[] value = record.Message.Value;
-        string[] fields = Encoding.UTF8.GetString(value).Split(',');
-        if (fields.Length != 3 || !int.TryParse(fields[2], out int amount))
+        if (!TryParse(record, out string[] fields, out int amount))
         {
             _writer.HandleMalformed(value);
             return;
@@ -223,7 +238,7 @@ internal sealed class ScriptedProgram : IDisposable
 
     private void FlushAndCommit()
     {
-        if (_options["send"] == "before-commit") _writer.Producer.Flush(_stop);
+        if (_options["send"] == "before-commit") _writer.Flush();
         Commit();
     }
 

@@ -6,10 +6,16 @@ using KafkaQuiz.Labs.Programs;
 namespace KafkaQuiz.Labs.Replay;
 
 /// <summary>
-/// The producer of a <see cref="ScriptedProgram"/>: options <c>key</c>, <c>send</c>, <c>on-error</c> and <c>malformed</c>.
+/// The producer of a <see cref="ScriptedProgram"/>: options <c>key</c>, <c>send</c>, <c>on-error</c>, <c>on-timeout</c> and
+/// <c>malformed</c>.
 /// </summary>
 internal sealed class ScriptedWriter(string servers, ProgramScript script, RunProgram step, CancellationToken stop) : IDisposable
 {
+    private static readonly TimeSpan FlushTimeout = TimeSpan.FromSeconds(10);
+
+    /// <summary>Written by the client's own thread.</summary>
+    private int _newReports;
+
     public IProducer<string?, byte[]> Producer { get; } = new ProducerBuilder<string?, byte[]>(Configure(servers, step))
         .SetLogHandler((_, _) => { })
         .SetErrorHandler((_, _) => { })
@@ -24,7 +30,7 @@ internal sealed class ScriptedWriter(string servers, ProgramScript script, RunPr
             _ => null,
         };
         Send(key, order);
-        if (step.Options["send"] == "each") Producer.Flush(stop);
+        if (step.Options["send"] == "each") Flush();
     }
 
     public void HandleMalformed(byte[] value)
@@ -42,13 +48,23 @@ internal sealed class ScriptedWriter(string servers, ProgramScript script, RunPr
                     handling == "as-text" ? Encoding.UTF8.GetBytes(Encoding.UTF8.GetString(value)) : value, handling != "no-header");
                 break;
         }
-        if (handling != "unawaited" && step.Options["send"] == "each") Producer.Flush(stop);
+        if (handling != "unawaited" && step.Options["send"] == "each") Flush();
     }
 
     public void EndBatch()
     {
-        if (step.Options["send"] == "batch") Producer.Flush(stop);
+        if (step.Options["send"] == "batch") Flush();
     }
+
+    public void Flush()
+    {
+        string onTimeout = step.Options["on-timeout"];
+        if (onTimeout == "wait") Producer.Flush(stop);
+        else if (Producer.Flush(FlushTimeout) > 0 && onTimeout == "exit") throw new OperationCanceledException("A write has timed out.");
+    }
+
+    /// <summary>Whether a delivery was reported since the last call.</summary>
+    public bool TakeDeliveryReports() => Interlocked.Exchange(ref _newReports, 0) > 0;
 
     public void Dispose() => Producer.Dispose();
 
@@ -64,6 +80,7 @@ internal sealed class ScriptedWriter(string servers, ProgramScript script, RunPr
         var result = new Message<string?, byte[]> { Key = key, Value = [.. order, .. ",paid"u8] };
         Producer.Produce(script.Output.Name, result, report =>
         {
+            if (!report.Error.IsError) Interlocked.Increment(ref _newReports);
             if (!report.Error.IsError || stop.IsCancellationRequested) return;
             if (step.Options["on-error"] == "resend") Send(key, order);
             if (step.Options["on-error"] == "dead-letter") SendDeadLetter(order, hasHeader: true);
@@ -74,6 +91,6 @@ internal sealed class ScriptedWriter(string servers, ProgramScript script, RunPr
     {
         var letter = new Message<string?, byte[]> { Value = value, Headers = [] };
         if (hasHeader) letter.Headers.Add(RunContract.ErrorHeader, "not an order"u8.ToArray());
-        Producer.Produce(script.DeadLetters, letter);
+        Producer.Produce(script.DeadLetters, letter, _ => Interlocked.Increment(ref _newReports));
     }
 }

@@ -13,6 +13,11 @@ namespace KafkaQuiz.Bench.Programs;
 /// </summary>
 internal sealed class FaultInjector(PracticeCluster practice, RunRecorder run, OrderFeed feed, WriteObserver writes, RunPacer pacer)
 {
+    /// <summary>
+    /// Outlasts a timeout of 10 s, which librdkafka notices up to a second late. The clients' default timeouts are 30 s or more.
+    /// </summary>
+    public static readonly TimeSpan LongHold = TimeSpan.FromSeconds(12);
+
     /// <summary>Added to a delay that the program has shown, so that it has the time to make its mistake.</summary>
     private static readonly TimeSpan Margin = TimeSpan.FromSeconds(1.5);
 
@@ -33,6 +38,7 @@ internal sealed class FaultInjector(PracticeCluster practice, RunRecorder run, O
     private TimeSpan _armedAt;
     private Func<bool>? _isReleased;
     private bool _hasStalled;
+    private TimeSpan _acksHeldUntil;
 
     /// <summary>The write that was refused last, and how long after its orders it arrived.</summary>
     public (WriteSummary Write, TimeSpan Delay)? LastRefusal { get; private set; }
@@ -63,6 +69,7 @@ internal sealed class FaultInjector(PracticeCluster practice, RunRecorder run, O
     public async ValueTask<IResponse?> ProduceAsync(RequestContext context, ProduceRequest request, ApiEntry api)
     {
         var plan = (ProducePlan)context.Prepared!;
+        if (run.Elapsed < _acksHeldUntil) return await AppendAndHoldAckAsync(context, request, api);
         if (_targets.Count == 0) return await AppendAsync(context, request, api);
 
         var write = writes.Summarize(plan);
@@ -83,14 +90,21 @@ internal sealed class FaultInjector(PracticeCluster practice, RunRecorder run, O
                 throw new IOException("The lab lost this acknowledgement.");
             case ProgramRound.RefuseWrite:
                 return await HoldAndRefuseAsync(request, write);
+            case ProgramRound.LongStall:
+                Record(RunEventKind.WriteHeld, request, orders);
+                await run.HoldAsync(LongHold + pacer.CommitDelay, HasUnsafeCommit);
+                return RecordAndRefuse(request, orders);
+            case ProgramRound.LateAck:
+                _acksHeldUntil = run.Elapsed + LongHold;
+                return await AppendAndHoldAckAsync(context, request, api);
             case ProgramRound.KillLeader:
                 KillLeaderSoon(plan);
                 return await AppendAsync(context, request, api);
             default:
                 Record(RunEventKind.WriteHeld, request, orders);
                 if (_isReleased is { } isReleased) await run.HoldAsync(RunContract.MaxSilence, isReleased);
-                else if (fault == ProgramRound.Rebalance || HasShortTimeouts) await run.HoldAsync(ShortHold, HasUnsafeCommit);
-                else await run.HoldAsync(StallAsync);
+                else if (IsShortHold(fault)) await run.HoldAsync(ShortHold, HasUnsafeCommit);
+                else await run.HoldAsync(() => StallAsync(sendsOrders: fault == ProgramRound.StallWrite));
                 if (run.IsOver || !context.Node.IsUp) throw new IOException("The run ended while this write was held.");
                 return await AppendAsync(context, request, api);
         }
@@ -155,6 +169,8 @@ internal sealed class FaultInjector(PracticeCluster practice, RunRecorder run, O
     private void Record(RunEventKind kind, ProduceRequest request, List<int> orders) =>
         run.Add(new RunEvent(kind, RunActor.Lab) { Orders = orders, Number = request.Acks });
 
+    private bool IsShortHold(ProgramRound fault) => fault is ProgramRound.Rebalance or ProgramRound.StallTwice || HasShortTimeouts;
+
     private bool HasUnsafeCommit() => run.Ledger.Unhandled.Except(run.Ledger.Uncommitted).Any();
 
     private async Task<ProduceResponse> HoldAndRefuseAsync(ProduceRequest request, WriteSummary write)
@@ -166,14 +182,31 @@ internal sealed class FaultInjector(PracticeCluster practice, RunRecorder run, O
         Record(RunEventKind.WriteHeld, request, orders);
         feed.Send(feed.DrawBatch());
         await run.HoldAsync(HasShortTimeouts ? ShortHold : writeDelay + Margin, HasUnsafeCommit);
-        Record(RunEventKind.WriteRefused, request, orders);
 
         // A program may wait for its first attempt and not for the retry.
         if (run.Script.Group is not null && !HasShortTimeouts) Arm(ProgramRound.StallWrite, orders);
+        return RecordAndRefuse(request, orders);
+    }
+
+    private ProduceResponse RecordAndRefuse(ProduceRequest request, List<int> orders)
+    {
+        Record(RunEventKind.WriteRefused, request, orders);
         return request.Acks == 0 ? throw new IOException("With acks=0, an error closes the connection.") : Refuse(request);
     }
 
-    private async Task StallAsync()
+    /// <summary>Retries are held too, or a client with a short request timeout would never reach its delivery timeout.</summary>
+    private async Task<IResponse?> AppendAndHoldAckAsync(RequestContext context, ProduceRequest request, ApiEntry api)
+    {
+        var orders = writes.Summarize((ProducePlan)context.Prepared!).Orders;
+        var response = await AppendAsync(context, request, api);
+        if (run.Elapsed >= _acksHeldUntil) return response;
+
+        if (orders.Count > 0) Record(RunEventKind.AckHeld, request, orders);
+        await run.HoldAsync(() => run.DelayAsync(_acksHeldUntil - run.Elapsed));
+        return response;
+    }
+
+    private async Task StallAsync(bool sendsOrders)
     {
         // An auto-commit that was left on beside the program's own commits shows no delay, so the first stall outlasts its interval.
         var delay = _hasStalled || pacer.CommitDelay > AutoCommitInterval ? pacer.CommitDelay : AutoCommitInterval;
@@ -181,7 +214,7 @@ internal sealed class FaultInjector(PracticeCluster practice, RunRecorder run, O
         if (await run.WaitUntilAsync(HasUnsafeCommit, delay + Margin - TimeWithNewOrders)) return;
 
         // Some programs commit what they have sent only when the next records arrive.
-        feed.Send(feed.DrawOnePerPartition(InputKind.Order));
+        if (sendsOrders) feed.Send(feed.DrawOnePerPartition(InputKind.Order));
         await run.WaitUntilAsync(HasUnsafeCommit, TimeWithNewOrders);
     }
 

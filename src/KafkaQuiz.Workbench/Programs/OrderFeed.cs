@@ -30,10 +30,19 @@ internal sealed class OrderFeed(RunRecorder run, Random random)
 
     public IReadOnlyList<Order> Orders => _orders;
 
-    /// <summary>Six to twelve orders, with at least one of each customer.</summary>
-    public List<Order> DrawBatch()
+    /// <summary>Lowered for a program that needs long for each order, so that it does not run out of time.</summary>
+    public int MaxBatchSize { get; set; } = 2 * Customers;
+
+    /// <summary>Few orders, because the program's pace is not known yet. They reach every partition of the output.</summary>
+    public List<Order> DrawFirstBatch() => DrawBatchOf(run.Script.Output.Partitions > 1 ? Customers : 4);
+
+    /// <summary>Six to twelve orders, with at least one of each customer, unless <see cref="MaxBatchSize"/> allows fewer.</summary>
+    public List<Order> DrawBatch(int minSize = 2) =>
+        DrawBatchOf(Math.Max(minSize, Math.Min(MaxBatchSize, random.Next(Customers, (2 * Customers) + 1))));
+
+    private List<Order> DrawBatchOf(int size)
     {
-        int[] customers = [.. Enumerable.Range(0, random.Next(Customers, (2 * Customers) + 1)).Select(index => index % Customers)];
+        int[] customers = [.. Enumerable.Range(0, size).Select(index => index % Customers)];
         random.Shuffle(customers);
         return [.. customers.Select(customer => Draw(InputKind.Order, $"c{customer + 1}"))];
     }

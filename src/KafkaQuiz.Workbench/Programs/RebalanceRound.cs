@@ -18,9 +18,12 @@ internal sealed class RebalanceRound(
 
     /// <summary>
     /// A client that is slow to notice rebalances, such as KafkaJS with its defaults, must not run out of time. Once it has met every
-    /// kind of handover, none is repeated after this time.
+    /// kind of handover, none is repeated after this time, less the time that it needs for <see cref="RemainingOrders"/>.
     /// </summary>
     private static readonly TimeSpan RepeatDeadline = RunContract.MaxDuration / 2;
+
+    /// <summary>About the orders of one more join and leave, and of the round after it.</summary>
+    private const int RemainingOrders = 20;
 
     /// <summary>A program that always commits this soon after its writes is taken to commit after every poll.</summary>
     private static readonly TimeSpan PromptCommitDelay = TimeSpan.FromSeconds(1);
@@ -83,7 +86,8 @@ internal sealed class RebalanceRound(
     {
         group.Observe();
         if (!group.HasProgram) run.Finish(RunEnding.NoMember);
-        if (run.IsOver || (_isRepeat && run.Elapsed > RepeatDeadline)) return;
+        bool isLate = run.Elapsed + (pacer.TimePerOrder * RemainingOrders) > RepeatDeadline;
+        if (run.IsOver || (_isRepeat && isLate)) return;
 
         var member = new SimulatedMember(run, feed, group);
 

@@ -14,6 +14,9 @@ internal sealed class RunDirector
     /// <summary>Between the sets of orders that arrive while a slow order is processed.</summary>
     private static readonly TimeSpan SlowOrderGap = RunContract.SlowOrderTime / 3;
 
+    /// <summary>A batch has no more orders than the program finishes in this time.</summary>
+    private static readonly TimeSpan MaxBatchTime = TimeSpan.FromSeconds(2);
+
     /// <summary>After the last commit, for writes that are still on their way.</summary>
     private static readonly TimeSpan FinalWait = TimeSpan.FromMilliseconds(500);
 
@@ -27,6 +30,7 @@ internal sealed class RunDirector
     private readonly FaultInjector _faults;
     private readonly RebalanceRound _rebalance;
     private readonly BurstRound _burst;
+    private readonly ExtraRounds _extra;
     private readonly RunInterceptor _interceptor;
     private int _round;
 
@@ -44,8 +48,10 @@ internal sealed class RunDirector
         var flushes = new FlushScheduler(_run, _feed, _faults);
         _rebalance = new RebalanceRound(_run, _feed, _group, _faults, _pacer, flushes);
         _burst = new BurstRound(_run, _feed, _faults, _pacer);
+        _extra = new ExtraRounds(_run, _feed, _faults, _pacer, _fetches);
         _interceptor = new RunInterceptor(_run, _fetches, writes, _group, _faults, _rebalance, flushes, _previous);
         _run.Started += _fetches.RecordEarlierFetches;
+        _run.ReviseEnding = _extra.ReviseEnding;
     }
 
     public bool IsProgramConnected => _interceptor.IsProgramConnected;
@@ -89,7 +95,7 @@ internal sealed class RunDirector
     {
         // The first orders are there before the program, so that one which starts at the end of the log misses them.
         if (Script.Rounds[0] == ProgramRound.PreviousCrash) _previous.Crash();
-        _feed.Send(_feed.DrawBatch());
+        _feed.Send(_feed.DrawFirstBatch());
         while (_run.State == RunState.Waiting)
             await _run.WaitUntilAsync(() => _run.State != RunState.Waiting, TimeSpan.FromDays(1));
 
@@ -98,13 +104,20 @@ internal sealed class RunDirector
         {
             _round++;
             if (_round > 1) await PlayAsync(Script.Rounds[_round - 1]);
-            else await _pacer.WaitUntilCaughtUpAsync();
+            else await PlayFirstRoundAsync();
         }
 
         await _pacer.WaitUntilCaughtUpAsync();
         await _run.DelayAsync(FinalWait);
         _run.Finish(RunEnding.Completed);
         await observing;
+    }
+
+    private async Task PlayFirstRoundAsync()
+    {
+        await _pacer.WaitUntilCaughtUpAsync();
+        _pacer.MeasureTimePerOrder();
+        if (_pacer.TimePerOrder * _feed.MaxBatchSize > MaxBatchTime) _feed.MaxBatchSize = (int)(MaxBatchTime / _pacer.TimePerOrder);
     }
 
     private Task PlayAsync(ProgramRound round)
@@ -115,6 +128,8 @@ internal sealed class RunDirector
             ProgramRound.Rebalance => _rebalance.PlayAsync(),
             ProgramRound.Burst => _burst.PlayAsync(),
             ProgramRound.SlowOrder => PlaySlowOrdersAsync(),
+            ProgramRound.Malformed => PlayMalformedAsync(),
+            _ when ProgramScript.IsExtra(round) => _extra.PlayAsync(round),
             _ => PlayBatchAsync(round),
         };
     }
@@ -124,18 +139,10 @@ internal sealed class RunDirector
         if (round == ProgramRound.StallWrite && _faults.LeadTime > TimeSpan.Zero) await _run.DelayAsync(_faults.LeadTime);
         if (round == ProgramRound.AbortedOrders) _feed.Send(_feed.DrawOnePerPartition(InputKind.Aborted));
 
-        // Waiting for a later result also waits for the dead letter before it. So the last malformed record comes alone.
-        bool isAlone = round == ProgramRound.Malformed && !Script.Rounds.Skip(_round).Contains(round);
         var orders = round == ProgramRound.RefuseWrite && MayGradeOrder ? DrawPairOfOneCustomer() : [];
-        if (!isAlone) orders.AddRange(_feed.DrawBatch());
+        orders.AddRange(_feed.DrawBatch());
         switch (round)
         {
-            case ProgramRound.Malformed:
-                // In the middle of a partition, so that a program which abandons the rest of a poll loses orders.
-                var malformed = _feed.Draw(InputKind.Malformed);
-                orders.Insert(isAlone ? 0 : 1, malformed);
-                _faults.Arm(ProgramRound.StallWrite, [malformed]);
-                break;
             case ProgramRound.Resend:
                 AddRepeats(orders);
 
@@ -147,7 +154,7 @@ internal sealed class RunDirector
                 break;
             case ProgramRound.RefuseWrite:
                 // Every customer has a second order in the same poll, which can overtake the first.
-                orders.AddRange(_feed.DrawBatch());
+                if (MayGradeOrder) orders.AddRange(_feed.DrawBatch());
                 _faults.Arm(round, orders);
                 break;
             case not (ProgramRound.Plain or ProgramRound.AbortedOrders):
@@ -155,6 +162,23 @@ internal sealed class RunDirector
                 break;
         }
 
+        _feed.Send(orders);
+        await _pacer.WaitUntilCaughtUpAsync();
+    }
+
+    /// <summary>
+    /// The first malformed record stands in the middle of a partition, so that a program which abandons the rest of a poll loses orders.
+    /// Later ones end the last partition. The last comes alone and nothing follows it, because the wait for a later result would cover
+    /// for its dead letter, and the commit of a later order for its offset.
+    /// </summary>
+    private async Task PlayMalformedAsync()
+    {
+        bool isFirst = !Script.Rounds.Take(_round - 1).Contains(ProgramRound.Malformed);
+        bool isLast = !Script.Rounds.Skip(_round).Contains(ProgramRound.Malformed);
+        var orders = isLast ? [] : _feed.DrawBatch(minSize: 2 * Script.Input.Partitions);
+        var malformed = _feed.Draw(InputKind.Malformed);
+        orders.Insert(isFirst && !isLast ? 1 : orders.Count, malformed);
+        _faults.Arm(isLast ? ProgramRound.Malformed : ProgramRound.StallWrite, [malformed]);
         _feed.Send(orders);
         await _pacer.WaitUntilCaughtUpAsync();
     }
@@ -205,7 +229,7 @@ internal sealed class RunDirector
         {
             _group.Observe();
             _fetches.ObserveConnections();
-            if (_run.Elapsed > RunContract.MaxDuration) _run.Finish(RunEnding.Deadline);
+            if (_run.Elapsed > RunContract.MaxDuration || _extra.IsOutOfTime) _run.Finish(RunEnding.Deadline);
             await _run.DelayAsync(ObserveInterval);
         }
     }

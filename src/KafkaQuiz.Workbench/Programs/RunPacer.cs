@@ -8,6 +8,9 @@ internal sealed class RunPacer(RunRecorder run)
     /// <summary>The longest that the program has taken from its last result to the commit, such as an auto-commit interval.</summary>
     public TimeSpan CommitDelay { get; private set; }
 
+    /// <summary>What an order took in the first round. That is several round trips if each is finished before the next.</summary>
+    public TimeSpan TimePerOrder { get; private set; }
+
     public bool IsCaughtUp => HasAllResults && (run.Script.Group is null || !run.Ledger.Uncommitted.Any());
 
     private bool HasAllResults => !run.IsHolding && !run.Ledger.Unhandled.Any();
@@ -23,6 +26,13 @@ internal sealed class RunPacer(RunRecorder run)
         await WaitWhileProgressingAsync(() => IsCaughtUp, RunContract.MaxSilence);
         var delay = run.Elapsed - writtenAt;
         if (delay > CommitDelay) CommitDelay = delay;
+    }
+
+    public void MeasureTimePerOrder()
+    {
+        var writes = run.Events.Where(entry => entry is { Kind: RunEventKind.Written, Actor: RunActor.Program }).ToList();
+        int laterOrders = writes.Skip(1).Sum(write => write.Orders!.Count);
+        if (laterOrders > 0) TimePerOrder = TimeSpan.FromMilliseconds(writes[^1].At - writes[0].At) / laterOrders;
     }
 
     private async Task WaitWhileProgressingAsync(Func<bool> isDone, TimeSpan maxSilence)

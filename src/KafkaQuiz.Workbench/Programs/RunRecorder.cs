@@ -22,6 +22,9 @@ internal sealed class RunRecorder(ClusterState cluster, ProgramScript script)
     /// <summary>Raised when the program first joins the group, writes or commits.</summary>
     public event Action? Started;
 
+    /// <summary>Called before the run ends. It may add events, and returns the ending to record.</summary>
+    public Func<RunEnding, RunEnding> ReviseEnding { get; set; } = ending => ending;
+
     public ClusterState Cluster => cluster;
 
     public ProgramScript Script => script;
@@ -79,6 +82,7 @@ internal sealed class RunRecorder(ClusterState cluster, ProgramScript script)
     /// </summary>
     public void Finish(RunEnding ending)
     {
+        if (!IsOver) ending = ReviseEnding(ending);
         if (IsOver) return;
         bool hasJumped = cluster.Time.Offset != _timeOffset;
         Ending = hasJumped ? null : ending;

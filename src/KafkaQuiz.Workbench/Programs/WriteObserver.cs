@@ -64,6 +64,7 @@ internal sealed class WriteObserver(RunRecorder run, OrderFeed feed)
                 Partition = partition.Index,
                 Offset = batch.BaseOffset,
                 Number = Acks,
+                IsIdempotent = batch.ProducerId >= 0,
                 Transaction = batch.IsTransactional ? batch.ProducerId : null,
             };
             if (partition.Topic.Name == run.Script.Output.Name) AddResults(write, ReadRecords(batch.Header));

@@ -4,7 +4,7 @@ namespace KafkaQuiz.Content.Tests.Labs;
 
 public sealed class ProgramScriptTests
 {
-    private const string Rounds = "[ plain, plain, slow-order, stall-write, refuse-write ]";
+    private const string Rounds = "[ plain, plain, slow-order, stall-write, refuse-write, stall-twice ]";
 
     private static readonly string yaml = File.ReadAllText(Path.Combine(Repository.Root, "labs/ch04/slow-processing/lab.yaml"));
 
@@ -13,6 +13,7 @@ public sealed class ProgramScriptTests
     [InlineData("  group: billing\n", "", "need a `group`")]
     [InlineData(Rounds, "[ slow-order, plain ]", "The first round")]
     [InlineData(Rounds, "[ plain, lose-ack ]", "must follow")]
+    [InlineData(Rounds, "[ plain, long-stall, plain ]", "after all other rounds")]
     [InlineData(Rounds, "[ plain, malformed ]", "needs `dead-letters`")]
     [InlineData(Rounds, "[ plain, kill-leader ]", "needs three")]
     public void Rounds_that_cannot_be_played_are_an_error(string written, string replacement, string words)

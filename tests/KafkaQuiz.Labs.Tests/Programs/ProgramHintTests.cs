@@ -1,3 +1,5 @@
+using System.IO.Compression;
+using System.Text.Json;
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Evidence;
@@ -92,6 +94,31 @@ public sealed class ProgramHintTests
 
         Assert.Equal(points, Grade(Lab("dead-letters"), Completed(events)).Points);
     }
+
+    [Fact]
+    public void An_excused_order_needs_no_result_but_its_early_commit_still_counts()
+    {
+        var excused = new RunEvent(RunEventKind.Excused, RunActor.Lab) { Orders = [2] };
+        RunEvent[] stopped = [Sent(2), Fetched(1, 2), Written(1), Committed(1)];
+
+        Assert.Equal(3, Grade(Lab("at-least-once"), Completed(stopped)).Points);
+        Assert.Equal(4, Grade(Lab("at-least-once"), Completed([.. stopped, excused])).Points);
+        Assert.Equal(1, Grade(Lab("at-least-once"), Completed([.. stopped, Committed(2), excused])).Points);
+    }
+
+    /// <summary>The file has each lab's solution and two of its flawed attempts, as the release without extra rounds graded them.</summary>
+    [Fact]
+    public void Histories_of_an_earlier_release_keep_the_points_of_every_task()
+    {
+        string path = Path.Combine(TestKit.Repository.Root, "tests", "KafkaQuiz.Labs.Tests", "Programs", "earlier-runs.json.gz");
+        using var file = new GZipStream(File.OpenRead(path), CompressionMode.Decompress);
+        var runs = JsonSerializer.Deserialize<List<StoredRun>>(file, EvidenceJson.Options)!;
+
+        Assert.Equal(24, runs.Count);
+        Assert.All(runs, stored => Assert.Equal(stored.Points, Grade(Lab(stored.Lab), With(stored.Run)).Tasks.Select(task => task.Points)));
+    }
+
+    private sealed record StoredRun(string Lab, string Attempt, decimal[] Points, ProgramRun Run);
 
     private static RunEvent SentOne(InputKind kind) => Sent(1) with { Records = [new InputRecord(1, "c1", kind, 0, 0)] };
 

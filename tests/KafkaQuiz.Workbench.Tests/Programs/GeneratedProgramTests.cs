@@ -65,10 +65,10 @@ public sealed class GeneratedProgramTests(ITestOutputHelper output)
         var lab = ProgramLabs.Get(program.Lab).For(seed);
         var step = program.ToStep(lab.Solution.OfType<RunProgram>().Single());
         await using var trial = await LabTrial.StartAsync(lab, Content.Language.En, cancel);
-        string servers = (await trial.ServersAsync())!;
+        await using var brokers = new DelayedBrokers((await trial.ServersAsync())!);
 
         long startedAt = Stopwatch.GetTimestamp();
-        await ProgramSteps.PlayAsync(trial.ReadRunAsync, lab, servers, step, cancel);
+        await ProgramSteps.PlayAsync(trial.ReadRunAsync, lab, brokers.Servers, step, cancel);
         var verdict = await trial.GradeAsync(cancel);
         var time = Stopwatch.GetElapsedTime(startedAt);
 
@@ -76,7 +76,7 @@ public sealed class GeneratedProgramTests(ITestOutputHelper output)
         var run = await trial.ReadRunAsync();
         output.WriteLine(
             $"{(isRight ? "ok" : "MISJUDGED")} {program} [{string.Concat(program.Flaws)}], seed {seed}: "
-            + $"{verdict.Points} points, {run.Ending}, {time.TotalSeconds:0.0} s");
+            + $"{verdict.Points} points, {run.Ending}, {time.TotalSeconds:0.0} s{ProgramLabs.DescribeHints(verdict)}");
         if (isRight) return (true, time);
 
         var history = run.Events.Select(entry => $"\n    {entry.At} {entry.Actor}: {RunNarration.ToTimelineEntry(entry).Text.En}");

@@ -10,9 +10,9 @@ namespace KafkaQuiz.Bench.Tests.Programs;
 [Collection(typeof(RealTimePrograms))]
 public sealed class ProgramAttemptTests
 {
-    /// <summary>Attempts mostly wait, so all of a lab run at once, and so do four labs.</summary>
-    private const int ParallelAttempts = 14;
-    private const int ParallelLabs = 4;
+    /// <summary>Attempts mostly wait, so all of a lab run at once, and so do six labs.</summary>
+    private const int ParallelAttempts = 17;
+    private const int ParallelLabs = 6;
 
     /// <summary><c>KAFKAQUIZ_PROGRAM_SEEDS=20</c> replays every attempt with twenty seeds.</summary>
     private static readonly int Seeds =
@@ -26,7 +26,7 @@ public sealed class ProgramAttemptTests
     {
         var misjudged = new ConcurrentQueue<string>();
         var replays = from seed in Enumerable.Range(1, Seeds)
-                      from lab in OnlyLab is null ? ProgramLabs.All : [ProgramLabs.Get(OnlyLab)]
+                      from lab in OnlyLab is null ? ProgramLabs.LongestFirst : [ProgramLabs.Get(OnlyLab)]
                       select (Lab: lab, Seed: (ulong)seed * 1000);
         var options =
             new ParallelOptions { MaxDegreeOfParallelism = ParallelLabs, CancellationToken = TestContext.Current.CancellationToken };

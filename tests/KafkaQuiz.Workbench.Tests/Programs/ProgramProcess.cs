@@ -17,8 +17,8 @@ internal sealed record ProgramProcess(LabVerdict Verdict, ProgramRun Run, string
         Lab lab, string folder, (string Program, string[] Arguments) command, CancellationToken cancel)
     {
         await using var trial = await LabTrial.StartAsync(lab, Content.Language.En, cancel);
-        await File.WriteAllTextAsync(
-            Path.Combine(folder, "client.properties"), $"bootstrap.servers={await trial.ServersAsync()}\n", cancel);
+        await using var brokers = new DelayedBrokers((await trial.ServersAsync())!);
+        await File.WriteAllTextAsync(Path.Combine(folder, "client.properties"), $"bootstrap.servers={brokers.Servers}\n", cancel);
 
         var start = new ProcessStartInfo(command.Program, command.Arguments)
         {

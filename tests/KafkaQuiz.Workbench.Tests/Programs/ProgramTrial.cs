@@ -131,9 +131,10 @@ public sealed class ProgramTrial(ITestOutputHelper output) : IDisposable
         string broken = string.Join('+', verdict.Tasks.Select(task => task.Id).Where(task => ProgramLabs.IsViolated(verdict, task)));
         bool isMisjudged = attempt.IsCorrect ? !verdict.IsComplete : broken.Length == 0;
         string line = $"{(isMisjudged ? "MISJUDGED" : "ok")} {attempt}, seed {seed}: {run.State} {run.Ending} {Seconds(time)} s {broken}";
+        string hints = ProgramLabs.DescribeHints(verdict);
         var history = run.Events.Select(entry => RunNarration.ToTimelineEntry(entry))
             .Select(entry => $"\n    {entry.At} {entry.Actor}: {entry.Text.En}");
-        output.WriteLine(isMisjudged ? $"{line}{ProgramLabs.Describe(verdict)}\n  History:{string.Concat(history)}\n{log}" : line);
+        output.WriteLine(isMisjudged ? $"{line}{ProgramLabs.Describe(verdict)}\n  History:{string.Concat(history)}\n{log}" : line + hints);
         return new Outcome(attempt, seed, isMisjudged, time, broken);
     }
 

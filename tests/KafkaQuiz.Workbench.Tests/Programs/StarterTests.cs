@@ -6,9 +6,9 @@ namespace KafkaQuiz.Bench.Tests.Programs;
 /// <summary>Runs every starter project and every reference solution as a process, with its language's own client.</summary>
 [Trait("Category", "External")]
 [Collection(typeof(RealTimePrograms))]
-public sealed class StarterTests : IDisposable
+public sealed class StarterTests(ITestOutputHelper report) : IDisposable
 {
-    private const int ParallelPrograms = 8;
+    private const int ParallelPrograms = 12;
 
     /// <summary>The task that each starter is written to fail, and words of the cause that its counter-example must name.</summary>
     private static readonly Dictionary<string, (string Task, string Cause)> Lessons = new(StringComparer.Ordinal)
@@ -43,7 +43,7 @@ public sealed class StarterTests : IDisposable
     {
         string? missing = StarterBuilds.FindMissing(language);
         Assert.SkipWhen(missing is not null, missing ?? "");
-        var projects = ProgramLabs.All.Select(definition => definition.For(1))
+        var projects = ProgramLabs.LongestFirst.Select(definition => definition.For(1))
             .SelectMany(lab =>
                 new[] { Project.Create(lab, language, isSolution: false, _folder), Project.Create(lab, language, true, _folder) })
             .ToList();
@@ -56,7 +56,8 @@ public sealed class StarterTests : IDisposable
         await Parallel.ForEachAsync(projects, options, async (project, cancel) =>
         {
             var command = StarterBuilds.Command(project, output);
-            var (verdict, _, log, _) = await ProgramProcess.RunAsync(project.Lab, project.Folder, command, cancel);
+            var (verdict, run, log, time) = await ProgramProcess.RunAsync(project.Lab, project.Folder, command, cancel);
+            report.WriteLine($"{language} {project.Name}: {verdict.Points} points, {run.Ending}, {time.TotalSeconds:0.0} s");
             if (!IsAsExpected(project, verdict)) errors.Enqueue($"{project.Name}:{ProgramLabs.Describe(verdict)}\n{log}");
         });
 

@@ -16,18 +16,21 @@ public sealed record ProgramScript(ProgramTopic Input, ProgramTopic Output, IRea
     /// <summary>The topic for malformed orders; null if the lab sends none.</summary>
     public string? DeadLetters { get; init; }
 
+    /// <summary>Whether a round can only reveal a broken rule: a program that stops in it, or runs out of time, still passes.</summary>
+    public static bool IsExtra(ProgramRound round) => round is ProgramRound.StallTwice or ProgramRound.LongStall or ProgramRound.LateAck;
+
     private static readonly MapShape topic = new(LabShapes.Topic, Key.Optional("partitions", NumberShape.Whole(1, 3)));
 
     private static readonly EnumShape round = new(
         "plain", "stall-write", "refuse-write", "lose-request", "lose-ack", "kill-leader", "rebalance", "slow-order", "malformed",
-        "previous-crash", "resend", "aborted-orders", "fail-transaction", "burst");
+        "previous-crash", "resend", "aborted-orders", "fail-transaction", "burst", "stall-twice", "long-stall", "late-ack");
 
     internal static MapShape Shape { get; } = new(
         Key.Required("input", topic),
         Key.Required("output", topic),
         Key.Optional("group", TextShape.Any),
         Key.Optional("dead-letters", TextShape.Any),
-        Key.Required("rounds", new ListShape(round, 2, 8)));
+        Key.Required("rounds", new ListShape(round, 2, 10)));
 
     internal static ProgramScript Read(YamlNode node)
     {
@@ -89,4 +92,13 @@ public enum ProgramRound
 
     /// <summary>Many orders of one customer arrive at once and their first write is refused, until they need several requests.</summary>
     Burst,
+
+    /// <summary>One write waits while more orders arrive. It is then acknowledged, and their write waits.</summary>
+    StallTwice,
+
+    /// <summary>One write waits for longer than the usual timeouts of a program, and is then refused with a retriable error.</summary>
+    LongStall,
+
+    /// <summary>Writes are stored, but their acknowledgements wait for longer than the usual timeouts of a program.</summary>
+    LateAck,
 }

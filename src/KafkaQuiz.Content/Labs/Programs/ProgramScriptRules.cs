@@ -48,6 +48,12 @@ internal static class ProgramScriptRules
         // The run would be over before the retry arrives.
         if (rounds[^1] == ProgramRound.LoseAck)
             return new("`lose-ack` 뒤에는 라운드가 하나 더 있어야 합니다.", "Another round must follow `lose-ack`.");
+        if (!rounds.SkipWhile(round => !ProgramScript.IsExtra(round)).All(ProgramScript.IsExtra))
+        {
+            return new(
+                "`stall-twice`, `long-stall`, `late-ack`는 다른 라운드보다 뒤에 와야 합니다.",
+                "`stall-twice`, `long-stall` and `late-ack` must come after all other rounds.");
+        }
         if (script.Group is null && rounds.Intersect(roundsWithGroup).Any())
             return new("이 라운드에는 `group`이 필요합니다.", "These rounds need a `group`.");
         if (script.DeadLetters is null && rounds.Contains(ProgramRound.Malformed))

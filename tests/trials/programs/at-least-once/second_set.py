@@ -44,4 +44,35 @@ def last_message_only():
         consumer.commit(message=records[-1], asynchronous=False)
 
 
+def position_on_delivery():
+    producer, consumer = new_producer(), subscribe()
+
+    def commit(error, message):
+        check(error, message)
+        consumer.commit(asynchronous=True)
+
+    while True:
+        for record in lab.poll(consumer):
+            send(producer, lab.parse(record.value()), on_delivery=commit)
+        producer.poll(0)
+
+
+def flush_for_ten_seconds(is_checked):
+    producer, consumer = new_producer(), subscribe()
+    for records in batches(consumer):
+        for record in records:
+            send(producer, lab.parse(record.value()))
+        if producer.flush(10) > 0 and is_checked:
+            raise TimeoutError("Some results are not stored")
+        consumer.commit(asynchronous=False)
+
+
+def ignored_flush_timeout():
+    flush_for_ten_seconds(is_checked=False)
+
+
+def raised_flush_timeout():
+    flush_for_ten_seconds(is_checked=True)
+
+
 run(globals())

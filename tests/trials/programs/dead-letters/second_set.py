@@ -56,4 +56,14 @@ def missing_continue():
         consumer.commit(asynchronous=False)
 
 
+def commit_valid_only():
+    producer, consumer = new_producer(), subscribe()
+    for records in batches(consumer):
+        for record in records:
+            try:
+                write_and_commit(producer, consumer, record)
+            except ValueError as error:
+                set_aside(producer, record.value(), error)
+
+
 run(globals())

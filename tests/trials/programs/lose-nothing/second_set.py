@@ -37,4 +37,15 @@ def six_second_deadline():
         producer.poll(0)
 
 
+def resend_after_delivery_timeout():
+    producer = new_producer({"message.timeout.ms": 6000})
+
+    def send_until_delivered(order):
+        send(producer, order, on_delivery=lambda error, _: error and send_until_delivered(order))
+
+    for order in lab.orders():
+        send_until_delivered(order)
+        producer.flush()
+
+
 run(globals())

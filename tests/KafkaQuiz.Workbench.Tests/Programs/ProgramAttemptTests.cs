@@ -10,9 +10,9 @@ namespace KafkaQuiz.Bench.Tests.Programs;
 [Collection(typeof(RealTimePrograms))]
 public sealed class ProgramAttemptTests
 {
-    /// <summary>Attempts mostly wait, so all of a lab run at once, and so do six labs.</summary>
+    /// <summary>Attempts mostly wait, so all of a lab run at once, and so do four labs.</summary>
     private const int ParallelAttempts = 17;
-    private const int ParallelLabs = 6;
+    private const int ParallelLabs = 4;
 
     /// <summary><c>KAFKAQUIZ_PROGRAM_SEEDS=20</c> replays every attempt with twenty seeds.</summary>
     private static readonly int Seeds =

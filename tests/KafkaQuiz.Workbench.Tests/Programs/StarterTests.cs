@@ -10,6 +10,9 @@ public sealed class StarterTests(ITestOutputHelper report) : IDisposable
 {
     private const int ParallelPrograms = 12;
 
+    /// <summary>More JVMs that start at once can keep each other silent until their runs end.</summary>
+    private const int ParallelJvms = 8;
+
     /// <summary>The task that each starter is written to fail, and words of the cause that its counter-example must name.</summary>
     private static readonly Dictionary<string, (string Task, string Cause)> Lessons = new(StringComparer.Ordinal)
     {
@@ -51,8 +54,8 @@ public sealed class StarterTests(ITestOutputHelper report) : IDisposable
         await StarterBuilds.CompileAsync(language, projects, output);
 
         var errors = new ConcurrentQueue<string>();
-        var options =
-            new ParallelOptions { MaxDegreeOfParallelism = ParallelPrograms, CancellationToken = TestContext.Current.CancellationToken };
+        int jobs = language == "java" ? ParallelJvms : ParallelPrograms;
+        var options = new ParallelOptions { MaxDegreeOfParallelism = jobs, CancellationToken = TestContext.Current.CancellationToken };
         await Parallel.ForEachAsync(projects, options, async (project, cancel) =>
         {
             var command = StarterBuilds.Command(project, output);

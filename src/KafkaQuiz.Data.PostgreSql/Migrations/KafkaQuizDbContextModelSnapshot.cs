@@ -2406,6 +2406,97 @@ namespace KafkaQuiz.Data.PostgreSql.Migrations
                     b.ToTable("ProgramSources", (string)null);
                 });
 
+            modelBuilder.Entity("KafkaQuiz.Data.Levels.LevelCheck", b =>
+                {
+                    b.Property<Guid>("Id")
+                        .HasColumnType("uuid");
+
+                    b.Property<DateTime?>("FinishedAt")
+                        .HasColumnType("timestamp with time zone");
+
+                    b.Property<Guid>("LearnerId")
+                        .HasColumnType("uuid");
+
+                    b.Property<Guid?>("RoundId")
+                        .HasColumnType("uuid");
+
+                    b.Property<long>("Seed")
+                        .HasColumnType("bigint");
+
+                    b.Property<DateTime>("StartedAt")
+                        .HasColumnType("timestamp with time zone");
+
+                    b.HasKey("Id");
+
+                    b.HasIndex("LearnerId");
+
+                    b.HasIndex("RoundId");
+
+                    b.ToTable("LevelChecks", (string)null);
+                });
+
+            modelBuilder.Entity("KafkaQuiz.Data.Levels.LevelCheckAnswer", b =>
+                {
+                    b.Property<Guid>("CheckId")
+                        .HasColumnType("uuid");
+
+                    b.Property<int>("Position")
+                        .HasColumnType("integer");
+
+                    b.Property<int>("Chapter")
+                        .HasColumnType("integer");
+
+                    b.Property<DateTime>("GivenAt")
+                        .HasColumnType("timestamp with time zone");
+
+                    b.Property<int>("GuessPercent")
+                        .HasColumnType("integer");
+
+                    b.Property<bool>("IsHard")
+                        .HasColumnType("boolean");
+
+                    b.Property<bool>("IsRight")
+                        .HasColumnType("boolean");
+
+                    b.Property<string>("QuestionId")
+                        .IsRequired()
+                        .HasMaxLength(128)
+                        .HasColumnType("text");
+
+                    b.Property<string>("Value")
+                        .IsRequired()
+                        .HasColumnType("text");
+
+                    b.HasKey("CheckId", "Position");
+
+                    b.ToTable("LevelCheckAnswers", (string)null);
+                });
+
+            modelBuilder.Entity("KafkaQuiz.Data.Levels.LevelRound", b =>
+                {
+                    b.Property<Guid>("Id")
+                        .HasColumnType("uuid");
+
+                    b.Property<Guid>("ClassId")
+                        .HasColumnType("uuid");
+
+                    b.Property<DateTime?>("ClosesAt")
+                        .HasColumnType("timestamp with time zone");
+
+                    b.Property<DateTime>("OpensAt")
+                        .HasColumnType("timestamp with time zone");
+
+                    b.Property<int>("Phase")
+                        .HasColumnType("integer");
+
+                    b.HasKey("Id");
+
+                    b.HasIndex("ClassId", "Phase")
+                        .IsUnique();
+
+                    b.ToTable("LevelRounds", (string)null);
+                });
+
             modelBuilder.Entity("KafkaQuiz.Data.Lti.LtiAssignmentOrigin", b =>
                 {
                     b.Property<Guid>("AssignmentId")
@@ -3888,6 +3979,38 @@ namespace KafkaQuiz.Data.PostgreSql.Migrations
                         .IsRequired();
 
                     b.Navigation("Session");
+                });
+
+            modelBuilder.Entity("KafkaQuiz.Data.Levels.LevelCheck", b =>
+                {
+                    b.HasOne("KafkaQuiz.Data.Accounts.User", null)
+                        .WithMany()
+                        .HasForeignKey("LearnerId")
+                        .OnDelete(DeleteBehavior.Cascade)
+                        .IsRequired();
+
+                    b.HasOne("KafkaQuiz.Data.Levels.LevelRound", null)
+                        .WithMany()
+                        .HasForeignKey("RoundId")
+                        .OnDelete(DeleteBehavior.SetNull);
+                });
+
+            modelBuilder.Entity("KafkaQuiz.Data.Levels.LevelCheckAnswer", b =>
+                {
+                    b.HasOne("KafkaQuiz.Data.Levels.LevelCheck", null)
+                        .WithMany()
+                        .HasForeignKey("CheckId")
+                        .OnDelete(DeleteBehavior.Cascade)
+                        .IsRequired();
+                });
+
+            modelBuilder.Entity("KafkaQuiz.Data.Levels.LevelRound", b =>
+                {
+                    b.HasOne("KafkaQuiz.Data.Classes.Classroom", null)
+                        .WithMany()
+                        .HasForeignKey("ClassId")
+                        .OnDelete(DeleteBehavior.Cascade)
+                        .IsRequired();
                 });
 
             modelBuilder.Entity("KafkaQuiz.Data.Lti.LtiAssignmentOrigin", b =>

@@ -2405,6 +2405,97 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
                     b.ToTable("ProgramSources", (string)null);
                 });
 
+            modelBuilder.Entity("KafkaQuiz.Data.Levels.LevelCheck", b =>
+                {
+                    b.Property<Guid>("Id")
+                        .HasColumnType("TEXT");
+
+                    b.Property<DateTime?>("FinishedAt")
+                        .HasColumnType("TEXT");
+
+                    b.Property<Guid>("LearnerId")
+                        .HasColumnType("TEXT");
+
+                    b.Property<Guid?>("RoundId")
+                        .HasColumnType("TEXT");
+
+                    b.Property<long>("Seed")
+                        .HasColumnType("INTEGER");
+
+                    b.Property<DateTime>("StartedAt")
+                        .HasColumnType("TEXT");
+
+                    b.HasKey("Id");
+
+                    b.HasIndex("LearnerId");
+
+                    b.HasIndex("RoundId");
+
+                    b.ToTable("LevelChecks", (string)null);
+                });
+
+            modelBuilder.Entity("KafkaQuiz.Data.Levels.LevelCheckAnswer", b =>
+                {
+                    b.Property<Guid>("CheckId")
+                        .HasColumnType("TEXT");
+
+                    b.Property<int>("Position")
+                        .HasColumnType("INTEGER");
+
+                    b.Property<int>("Chapter")
+                        .HasColumnType("INTEGER");
+
+                    b.Property<DateTime>("GivenAt")
+                        .HasColumnType("TEXT");
+
+                    b.Property<int>("GuessPercent")
+                        .HasColumnType("INTEGER");
+
+                    b.Property<bool>("IsHard")
+                        .HasColumnType("INTEGER");
+
+                    b.Property<bool>("IsRight")
+                        .HasColumnType("INTEGER");
+
+                    b.Property<string>("QuestionId")
+                        .IsRequired()
+                        .HasMaxLength(128)
+                        .HasColumnType("TEXT");
+
+                    b.Property<string>("Value")
+                        .IsRequired()
+                        .HasColumnType("TEXT");
+
+                    b.HasKey("CheckId", "Position");
+
+                    b.ToTable("LevelCheckAnswers", (string)null);
+                });
+
+            modelBuilder.Entity("KafkaQuiz.Data.Levels.LevelRound", b =>
+                {
+                    b.Property<Guid>("Id")
+                        .HasColumnType("TEXT");
+
+                    b.Property<Guid>("ClassId")
+                        .HasColumnType("TEXT");
+
+                    b.Property<DateTime?>("ClosesAt")
+                        .HasColumnType("TEXT");
+
+                    b.Property<DateTime>("OpensAt")
+                        .HasColumnType("TEXT");
+
+                    b.Property<int>("Phase")
+                        .HasColumnType("INTEGER");
+
+                    b.HasKey("Id");
+
+                    b.HasIndex("ClassId", "Phase")
+                        .IsUnique();
+
+                    b.ToTable("LevelRounds", (string)null);
+                });
+
             modelBuilder.Entity("KafkaQuiz.Data.Lti.LtiAssignmentOrigin", b =>
                 {
                     b.Property<Guid>("AssignmentId")
@@ -3879,6 +3970,38 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
                         .IsRequired();
 
                     b.Navigation("Session");
+                });
+
+            modelBuilder.Entity("KafkaQuiz.Data.Levels.LevelCheck", b =>
+                {
+                    b.HasOne("KafkaQuiz.Data.Accounts.User", null)
+                        .WithMany()
+                        .HasForeignKey("LearnerId")
+                        .OnDelete(DeleteBehavior.Cascade)
+                        .IsRequired();
+
+                    b.HasOne("KafkaQuiz.Data.Levels.LevelRound", null)
+                        .WithMany()
+                        .HasForeignKey("RoundId")
+                        .OnDelete(DeleteBehavior.SetNull);
+                });
+
+            modelBuilder.Entity("KafkaQuiz.Data.Levels.LevelCheckAnswer", b =>
+                {
+                    b.HasOne("KafkaQuiz.Data.Levels.LevelCheck", null)
+                        .WithMany()
+                        .HasForeignKey("CheckId")
+                        .OnDelete(DeleteBehavior.Cascade)
+                        .IsRequired();
+                });
+
+            modelBuilder.Entity("KafkaQuiz.Data.Levels.LevelRound", b =>
+                {
+                    b.HasOne("KafkaQuiz.Data.Classes.Classroom", null)
+                        .WithMany()
+                        .HasForeignKey("ClassId")
+                        .OnDelete(DeleteBehavior.Cascade)
+                        .IsRequired();
                 });
 
             modelBuilder.Entity("KafkaQuiz.Data.Lti.LtiAssignmentOrigin", b =>

@@ -1578,3 +1578,46 @@ CREATE INDEX "IX_ProgramSources_SessionId_StartedAt" ON "ProgramSources" ("Sessi
 INSERT INTO "__EFMigrationsHistory" ("MigrationId", "ProductVersion")
 VALUES ('20261230002248_ProgramSources', '10.0.14');
 
+CREATE TABLE "LevelRounds" (
+    "Id" TEXT NOT NULL CONSTRAINT "PK_LevelRounds" PRIMARY KEY,
+    "ClassId" TEXT NOT NULL,
+    "Phase" INTEGER NOT NULL,
+    "OpensAt" TEXT NOT NULL,
+    "ClosesAt" TEXT NULL,
+    CONSTRAINT "FK_LevelRounds_Classes_ClassId" FOREIGN KEY ("ClassId") REFERENCES "Classes" ("Id") ON DELETE CASCADE
+);
+
+CREATE TABLE "LevelChecks" (
+    "Id" TEXT NOT NULL CONSTRAINT "PK_LevelChecks" PRIMARY KEY,
+    "LearnerId" TEXT NOT NULL,
+    "RoundId" TEXT NULL,
+    "Seed" INTEGER NOT NULL,
+    "StartedAt" TEXT NOT NULL,
+    "FinishedAt" TEXT NULL,
+    CONSTRAINT "FK_LevelChecks_LevelRounds_RoundId" FOREIGN KEY ("RoundId") REFERENCES "LevelRounds" ("Id") ON DELETE SET NULL,
+    CONSTRAINT "FK_LevelChecks_Users_LearnerId" FOREIGN KEY ("LearnerId") REFERENCES "Users" ("Id") ON DELETE CASCADE
+);
+
+CREATE TABLE "LevelCheckAnswers" (
+    "CheckId" TEXT NOT NULL,
+    "Position" INTEGER NOT NULL,
+    "QuestionId" TEXT NOT NULL,
+    "Chapter" INTEGER NOT NULL,
+    "IsHard" INTEGER NOT NULL,
+    "GuessPercent" INTEGER NOT NULL,
+    "Value" TEXT NOT NULL,
+    "IsRight" INTEGER NOT NULL,
+    "GivenAt" TEXT NOT NULL,
+    CONSTRAINT "PK_LevelCheckAnswers" PRIMARY KEY ("CheckId", "Position"),
+    CONSTRAINT "FK_LevelCheckAnswers_LevelChecks_CheckId" FOREIGN KEY ("CheckId") REFERENCES "LevelChecks" ("Id") ON DELETE CASCADE
+);
+
+CREATE INDEX "IX_LevelChecks_LearnerId" ON "LevelChecks" ("LearnerId");
+
+CREATE INDEX "IX_LevelChecks_RoundId" ON "LevelChecks" ("RoundId");
+
+CREATE UNIQUE INDEX "IX_LevelRounds_ClassId_Phase" ON "LevelRounds" ("ClassId", "Phase");
+
+INSERT INTO "__EFMigrationsHistory" ("MigrationId", "ProductVersion")
+VALUES ('20261230003323_LevelChecks', '10.0.14');
+

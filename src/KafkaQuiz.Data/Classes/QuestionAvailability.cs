@@ -19,6 +19,9 @@ public static class QuestionAvailability
         WHERE attempt."LearnerId" = @p1
         """;
 
+    private const string ClassesOfLearner =
+        $"""SELECT member."ClassId" FROM "ClassMembers" AS member WHERE member."UserId" = @p1 AND {Enrolments.IsLearnerSql}""";
+
     /// <summary>What an attempt, a preview or a printed paper of the assignment avoids drawing.</summary>
     public static async ValueTask<ReservedQuestions> ReservedAsync(IReadTransaction database, Assignment assignment, DateTimeOffset now)
     {
@@ -36,6 +39,23 @@ public static class QuestionAvailability
     public static ValueTask<IReadOnlySet<string>> HiddenEverywhereAsync(
         IReadTransaction database, Guid learner, Guid attempt, DateTimeOffset now) =>
         HeldResults.QuestionsAsync(database, learner, attempt, now);
+
+    /// <summary>
+    /// What a level check does not ask: the questions that are hidden everywhere, and those that the draws of the learner's classes avoid.
+    /// It asks so few of the course's questions that a gap reveals nothing.
+    /// </summary>
+    public static async ValueTask<IReadOnlySet<string>> ReservedInLevelCheckAsync(
+        IReadTransaction database, Guid learner, DateTimeOffset now)
+    {
+        var reserved = (await HiddenEverywhereAsync(database, learner, Guid.Empty, now)).ToHashSet(StringComparer.Ordinal);
+        var classes = await database.QueryAsync(ClassesOfLearner, row => row.GetGuid(0), learner);
+        if (classes.Count == 0) return reserved;
+
+        var exams = await PendingExams.ForExamineeAsync(database, learner, now);
+        foreach (var classId in classes) exams.AddRange(await PendingExams.ForClassAsync(database, classId, [], Guid.Empty, now));
+        reserved.UnionWith(exams.SelectMany(exam => exam.Plan.Picked));
+        return reserved;
+    }
 
     /// <summary>Which of these questions the results of a class's assignments hide as well, because a pending exam may ask them.</summary>
     public static ValueTask<HashSet<string>> HiddenInClassWorkAsync(

@@ -6,6 +6,7 @@ using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Data.Labs;
+using KafkaQuiz.Data.Levels;
 using KafkaQuiz.Data.Lti;
 using KafkaQuiz.Data.Mail;
 using KafkaQuiz.Data.Marking;
@@ -140,6 +141,7 @@ public static class Erasure
         await database.Set<LtiScore>().Where(score => members.Contains(score.MemberId)).ExecuteDeleteAsync(cancellationToken);
         await database.Set<LtiMember>().Where(link => members.Contains(link.MemberId)).ExecuteDeleteAsync(cancellationToken);
         await DeleteRosterChangesAsync(database, members, cancellationToken);
+        await DetachLevelChecksAsync(database, members, cancellationToken);
         var rows = database.Set<ClassMember>().Where(member => members.Contains(member.Id));
         // Of a completion that was taken back nobody needs to know the reason any more, nor whose name its certificate had.
         var revoked = database.Set<CompletedCourse>().Where(completed => completed.RevokedAt != null && rows.Any(member => member.ClassId == completed.ClassId && member.UserId == completed.LearnerId));
@@ -182,6 +184,19 @@ public static class Erasure
         await database.Set<RegradeRequest>().Where(request => attempts.Any(attempt => attempt.AttemptId == request.AttemptId)).ExecuteDeleteAsync(cancellationToken);
         await ReleaseLevels.KeepAsync(database, attempts, cancellationToken);
         await attempts.ExecuteDeleteAsync(cancellationToken);
+    }
+
+    /// <summary>The checks stay with their learners, and no longer name the class.</summary>
+    private static Task<int> DetachLevelChecksAsync(KafkaQuizDbContext database, List<Guid> members, CancellationToken cancellationToken)
+    {
+        var assigned =
+            from member in database.Set<ClassMember>()
+            where members.Contains(member.Id)
+            join round in database.Set<LevelRound>() on member.ClassId equals round.ClassId
+            select new { member.UserId, RoundId = round.Id };
+        return database.Set<LevelCheck>()
+            .Where(check => assigned.Any(one => one.RoundId == check.RoundId && one.UserId == check.LearnerId))
+            .ExecuteUpdateAsync(set => set.SetProperty(check => check.RoundId, (Guid?)null), cancellationToken);
     }
 
     /// <summary>Deletes the members' help requests and the record of mails to them. Neither is part of a record that a class keeps.</summary>

@@ -11,6 +11,7 @@ using KafkaQuiz.Web.Features.Help;
 using KafkaQuiz.Web.Features.Home;
 using KafkaQuiz.Web.Features.Labs;
 using KafkaQuiz.Web.Features.Labs.Practice.Sharing;
+using KafkaQuiz.Web.Features.Levels;
 using KafkaQuiz.Web.Features.Lti;
 using KafkaQuiz.Web.Features.Lti.Embedding;
 using KafkaQuiz.Web.Features.Lti.Sync;
@@ -61,6 +62,7 @@ internal static class SiteSetup
         builder.Services.AddCompletion();
         builder.Services.AddEvents(settings);
         builder.Services.AddReviews();
+        builder.Services.AddLevels();
         builder.Services.AddRegrades();
         builder.Services.AddLti();
         builder.Services.AddLmsSync();
@@ -118,6 +120,7 @@ internal static class SiteSetup
         api.MapClassesApi();
         api.MapCompletionApi();
         api.MapReviewApi();
+        api.MapLevelApi();
         api.MapLmsSyncApi();
         api.MapRegradesApi();
         api.MapMarkingApi();
@@ -143,6 +146,7 @@ internal static class SiteSetup
         site.MapClassPages();
         site.MapCompletionPages();
         site.MapReviewPages();
+        site.MapLevelPages();
         site.MapRegradePages();
         site.MapLtiPages();
         site.MapLmsSyncPages();

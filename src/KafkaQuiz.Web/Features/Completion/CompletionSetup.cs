@@ -36,6 +36,7 @@ internal static class CompletionSetup
         services.AddScoped<IAssignmentDeletionGuard, RequiredAssignmentGuard>();
         services.AddScoped<IProgressListener>(provider => provider.GetRequiredService<RecordCompletion>());
         services.AddScoped<IClassCopyListener, CopyClassRule>();
+        services.AddScoped<ReadWeeklyPace>();
         services.AddScoped<ICompletionReportLists, CompletionReportLists>();
         services.AddScoped<IGuestWork, CompletionOfUser>().AddScoped<IPersonalData, CompletionOfUser>();
     }

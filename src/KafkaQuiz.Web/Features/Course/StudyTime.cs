@@ -23,9 +23,21 @@ internal static class StudyTime
     public static TimeSpan Remaining(CourseContent content, CourseProgress progress, ChapterProgress chapter) =>
         TimeSpan.FromMinutes((chapter.Passed ? 0 : MinutesToPass(content, chapter)) + MinutesOfOpenLabs(content, progress, chapter));
 
+    /// <summary>The time to pass these chapters, do these labs and answer so many further questions.</summary>
+    public static TimeSpan Estimate(
+        CourseContent content, IEnumerable<ChapterProgress> chapters, IEnumerable<string> labs, int questions) =>
+        TimeSpan.FromMinutes(
+            chapters.Sum(chapter => MinutesToPass(content, chapter))
+            + labs.Sum(lab => content.Lab(lab)?.Minutes ?? 0)
+            + (questions * MinutesPerQuestion));
+
     /// <summary>The time per week that finishes the work by the end of the last day. Within a week, that is all of it.</summary>
     public static TimeSpan PerWeek(TimeSpan remaining, DateOnly today, DateOnly lastDay) =>
         remaining / Math.Max(1, (lastDay.DayNumber - today.DayNumber + 1) / DaysPerWeek);
+
+    public static string DescribePace(TimeSpan remaining, TimeSpan perWeek) => perWeek == remaining
+        ? T($"그날까지 약 {Describe(perWeek)}을 공부하면 됩니다.", $"You need about {Describe(perWeek)} by then.")
+        : T($"일주일에 약 {Describe(perWeek)}씩 공부하면 됩니다.", $"You need about {Describe(perWeek)} a week.");
 
     /// <summary>Rounded up to five minutes below an hour, to half an hour below ten hours, and to an hour above.</summary>
     public static string Describe(TimeSpan time)

@@ -1,4 +1,5 @@
 using System.Globalization;
+using KafkaQuiz.Assessment.Progress;
 using KafkaQuiz.Content;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Completion;
@@ -7,9 +8,11 @@ using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Classes.Assignments;
 using KafkaQuiz.Web.Features.Classes.Counting;
 using KafkaQuiz.Web.Features.Completion;
+using KafkaQuiz.Web.Features.Completion.Deadlines;
 using KafkaQuiz.Web.Features.Completion.Issuing;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Home.Dashboard;
+using KafkaQuiz.Web.Features.Levels;
 using KafkaQuiz.Web.Features.Reviews;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -49,6 +52,10 @@ internal static class CoursePages
             Taught = taught,
             Due = due,
             Works = works,
+            Paces = await ReadPacesAsync(http, seats, progress.Course, cancellationToken),
+            Levels = http.User.FindUserId() is { } user
+                ? await http.RequestServices.GetRequiredService<ReadLevelStatus>().HandleAsync(user, seats, cancellationToken)
+                : LevelStatus.None,
         });
     }
 
@@ -70,6 +77,15 @@ internal static class CoursePages
         return (seats, [.. works.Where(work => work.IsToDo || work.IsExamRunning)], all.Any(seat => seat.IsStaff && seat.Class.ArchivedAt is not null));
     }
 
+    /// <summary>The weekly pace for the dates of the reader's classes. Their seats are read unless the caller has them.</summary>
+    private static async Task<List<WeeklyPace>> ReadPacesAsync(
+        HttpContext http, IReadOnlyList<ClassSeat>? seats, CourseProgress progress, CancellationToken cancellationToken)
+    {
+        if (!http.User.HasAccount()) return [];
+        seats ??= await http.RequestServices.GetRequiredService<ClassAccess>().OfAsync(http.User, all: false, cancellationToken);
+        return await http.RequestServices.GetRequiredService<ReadWeeklyPace>().HandleAsync(seats, progress, cancellationToken);
+    }
+
     private static async Task<IResult> ChapterAsync(
         HttpContext http, int number, CurrentCourse course, ProgressReader progress, CancellationToken cancellationToken)
     {
@@ -83,6 +99,7 @@ internal static class CoursePages
             Chapter = found,
             Progress = all.Course,
             all.PassedLabs,
+            Paces = await ReadPacesAsync(http, null, all.Course, cancellationToken),
             Assigned = await AssignedScope.FindAsync(http, AssignmentKind.ChapterQuiz, number.ToString(CultureInfo.InvariantCulture)),
         });
     }
@@ -123,6 +140,7 @@ internal static class CoursePages
             Progress = read,
             Certificate = certificate,
             Classes = classes,
+            Paces = await ReadPacesAsync(http, null, read.Course, cancellationToken),
             Due = (await reviews.OfAsync(http.User.FindUserId(), cancellationToken)).Due.Count,
         });
     }

@@ -60,7 +60,8 @@ internal sealed class SaveResponses(AttemptReader reader, RecentAttempts recent,
         return new Result(new SaveOutcome(SaveStatus.Saved, saved), null, [.. notices]);
     }
 
-    private static LocalizedText? FindRefusal(Item item, QuestionVariant? variant) =>
+    /// <returns>Why the answer cannot be stored, or null.</returns>
+    internal static LocalizedText? FindRefusal(Item item, QuestionVariant? variant) =>
         variant is { Fields: var fields } && item.Response.Names.FirstOrDefault(name => !fields.Contains(name)) is { } field
             ? AnswerFields.Refuse(item.Position, field, variant)
             : AnswerLength.Fault(item);

@@ -89,6 +89,10 @@ public sealed partial class ClassAccessTests(ClassPeople people) : IClassFixture
         ["POST /classes/{id}/announcements/{announcement}"] = (staff, Form(("title", "보강"))),
         ["POST /classes/{id}/announcements/{announcement}/delete"] = (staff, Form()),
 
+        ["GET /classes/{id}/level-checks"] = (staff, null),
+        ["POST /classes/{id}/level-checks"] = (managers, Form(("beforeFrom", "2099-03-02"))),
+        ["GET /api/v1/classes/{id}/level-checks"] = (staff, null),
+        ["PUT /api/v1/classes/{id}/level-checks"] = (managers, new { beforeFrom = "2099-03-02" }),
         ["GET /classes/{id}/completion/deadline"] = (managers, null),
         ["POST /classes/{id}/completion/deadline"] = (managers, Form(("completeBy", "2099-03-02"))),
         ["GET /classes/{id}/completion/pace"] = (staff, null),

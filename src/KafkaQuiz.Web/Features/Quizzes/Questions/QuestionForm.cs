@@ -67,14 +67,24 @@ internal static partial class QuestionForm
     public static Response Given(IFormCollection form, RunAttempt attempt, int position) =>
         attempt.Items.FirstOrDefault(item => item.Position == position) is { } item ? Read(form, item) : Response.Empty;
 
+    /// <summary>All answer fields of a position, for a form whose question is not known yet.</summary>
+    public static Response Given(IFormCollection form, int position)
+    {
+        string prefix = Name(position, "");
+        var names = form.Keys.Where(name => name.StartsWith(prefix, StringComparison.Ordinal));
+        return Read(form, position, names.Select(name => name[prefix.Length..]).Where(field => field != Base));
+    }
+
     /// <summary>Whether the page showed the newest answer to a question; else the form was sent twice, or another window was quicker.</summary>
     public static bool ShowsNewest(IFormCollection form, RunItem item) => int.TryParse(form[Name(item.Position, Base)], out int shown) && shown == item.Newest().Sequence;
 
     private static string AnswerAt(RunItem item, int sequence) =>
         item.Log.FirstOrDefault(entry => entry.Sequence == sequence)?.Value ?? Response.Empty.Json;
 
-    private static Response Read(IFormCollection form, RunItem item) =>
-        Response.Of([.. item.Variant.Fields.Select(field => (field, form[Name(item.Position, field)].OfType<string>().Select(Normal).ToArray()))]);
+    private static Response Read(IFormCollection form, RunItem item) => Read(form, item.Position, item.Variant.Fields);
+
+    private static Response Read(IFormCollection form, int position, IEnumerable<string> fields) =>
+        Response.Of([.. fields.Select(field => (field, form[Name(position, field)].OfType<string>().Select(Normal).ToArray()))]);
 
     // A form sends line ends as CR LF whatever the reader typed.
     private static string Normal(string value) => value.ReplaceLineEndings("\n");

@@ -138,7 +138,7 @@ public sealed class PracticeCluster : IAsyncDisposable
     public Task HealBrokerAsync(int id) => State.Loop.RunAsync(() => NetworkCut.Heal(Node(id)));
 
     /// <summary>Nodes, controller, topics and groups as they are now.</summary>
-    public Task<ClusterSnapshot> LookAsync() => State.Loop.RunAsync(() => ValueTask.FromResult(Snapshot.Of(State)));
+    public Task<ClusterSnapshot> LookAsync() => State.Loop.ReadAsync(() => Snapshot.Of(State));
 
     /// <summary>The record at an offset of a leader's log; null if there is no such record, partition or leader.</summary>
     public async Task<StoredRecord?> ReadRecordAsync(string topic, int partition, long offset)

@@ -38,6 +38,13 @@ public sealed class PracticeMachine : IAsyncDisposable
     /// <summary>A bug that a request ran into, if any.</summary>
     public Exception? LastFault => _machine.LastFault ?? _machine.Loop.LastFault;
 
+    /// <summary>
+    /// Completes when the machine next does anything but answer a grader: it serves a client, runs a timer, starts or ends a process, or
+    /// ends itself. Take it before reading the machine; until it completes, what was read is current. It completes more often than
+    /// <see cref="WaitForChangeAsync"/>, which reports only what a <see cref="ClusterSnapshot"/> shows.
+    /// </summary>
+    public Task WhenActive => _machine.Loop.WhenActive;
+
     /// <summary>Every process that was ever started, in that order.</summary>
     public IReadOnlyList<PracticeServer> Servers => _launcher.Servers;
 
@@ -100,20 +107,19 @@ public sealed class PracticeMachine : IAsyncDisposable
     public Task HealAsync(PracticeServer server) => OnLoopAsync(server, NetworkCut.Heal);
 
     /// <summary>The clusters that there are, in the order in which they began: one as soon as one of its nodes has started.</summary>
-    public Task<IReadOnlyList<PracticeCluster>> ClustersAsync() => _machine.Loop.RunAsync(() =>
+    public Task<IReadOnlyList<PracticeCluster>> ClustersAsync() => _machine.Loop.ReadAsync<IReadOnlyList<PracticeCluster>>(() =>
     {
-        var clusters = _machine.Clusters.Where(c => c.Quorum.Voters.Count > 0).Select(state =>
+        return _machine.Clusters.Where(c => c.Quorum.Voters.Count > 0).Select(state =>
         {
             if (!_clusters.TryGetValue(state, out var cluster))
                 _clusters.Add(state, cluster = _clusters.FirstOrDefault(c => c.Key.Current == state).Value ?? new PracticeCluster(state, this));
             return cluster;
         }).ToList();
-        return ValueTask.FromResult<IReadOnlyList<PracticeCluster>>(clusters);
     });
 
     /// <summary>The real address, "127.0.0.1:port", of what the learner calls host:port; null when that leads to no listener of this machine.</summary>
     public Task<string?> ResolveAsync(string host, int port) =>
-        _machine.Loop.RunAsync(() => ValueTask.FromResult(_machine.IsHere(host) && _machine.Ports.TryGetValue(port, out var real) ? $"127.0.0.1:{real}" : null));
+        _machine.Loop.ReadAsync(() => _machine.IsHere(host) && _machine.Ports.TryGetValue(port, out var real) ? $"127.0.0.1:{real}" : null);
 
     /// <summary>Connects a client of a gateway or tunnel to a broker, which advertises that gateway's or tunnel's ports to it.</summary>
     /// <returns>The connection, or null where a local client's would be refused. See also <see cref="RemotePort.StatusIndex"/>.</returns>
@@ -130,7 +136,7 @@ public sealed class PracticeMachine : IAsyncDisposable
     /// <param name="isWanted">Which entries; called on the machine's loop, so it must be quick.</param>
     /// <returns>The entries, and the number of the last thing that was noted, whether it is among them or not.</returns>
     public Task<(long Position, IReadOnlyList<JournalEntry> Entries)> JournalAsync(Func<JournalEntry, bool> isWanted) =>
-        _machine.Loop.RunAsync(() => ValueTask.FromResult(_machine.Journal.Look(isWanted)));
+        _machine.Loop.ReadAsync(() => _machine.Journal.Look(isWanted));
 
     /// <summary>Lets virtual time pass at once in all clusters; every timer on the way fires in order.</summary>
     public Task AdvanceAsync(TimeSpan span) => _machine.Loop.RunAsync(async () =>
@@ -174,7 +180,7 @@ public sealed class PracticeMachine : IAsyncDisposable
     }
 
     /// <summary>What is saved of it.</summary>
-    internal Task<SleepArchive> ArchiveAsync() => _machine.OneAtATimeAsync(() => _machine.Loop.RunAsync(() => ValueTask.FromResult(Archive())));
+    internal Task<SleepArchive> ArchiveAsync() => _machine.OneAtATimeAsync(() => _machine.Loop.ReadAsync(Archive));
 
     private SleepArchive Archive()
     {

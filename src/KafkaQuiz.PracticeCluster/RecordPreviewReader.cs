@@ -56,8 +56,8 @@ public sealed class RecordPreviewReader
         ArgumentNullException.ThrowIfNull(cluster);
         ArgumentOutOfRangeException.ThrowIfLessThan(count, 1);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(count, MaxCount);
-        var tails = await cluster.State.Loop.RunAsync(() => ValueTask.FromResult(
-            logs.ConvertAll(log => LogTail.Find(cluster.State, log.Topic, log.Partition, log.EndOffset, count, log.Broker))));
+        var tails = await cluster.State.Loop.ReadAsync(() =>
+            logs.ConvertAll(log => LogTail.Find(cluster.State, log.Topic, log.Partition, log.EndOffset, count, log.Broker)));
 
         var earlier = _unpacked;
         Dictionary<(long BaseOffset, uint Crc, int Size), RecordPreview[]> unpacked = [];

@@ -36,7 +36,11 @@ internal static class FactReading
             case "topic-config": needs.ConfigOf(fact.Topic, fact.Key); break;
             case "broker-config": needs.BrokerConfig(fact.Key); break;
             case "feature-level": needs.NeedFeatures(); break;
-            case "log-dir" or "log-size" or "growth-rate": needs.LogDirsOf(fact.Topic); break;
+            case "log-dir" or "log-size": needs.LogDirsOf(fact.Topic); break;
+            case "growth-rate":
+                needs.LogDirsOf(fact.Topic);
+                needs.DependsOnTime |= fact.Until is null;
+                break;
             case "bytes-per-record":
                 needs.LogDirsOf(fact.Topic);
                 needs.OffsetsOf(fact.Topic);

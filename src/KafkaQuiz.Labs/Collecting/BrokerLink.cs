@@ -28,6 +28,9 @@ internal sealed class BrokerLink(EgressSession egress, ClusterTarget target, Hos
     /// <summary>How often somebody waited for this broker as long as the limits allow, for nothing.</summary>
     public int WaitedInVain { get; private set; }
 
+    /// <summary>How many requests have failed, including those that were not sent because the broker hung.</summary>
+    public int Failures { get; private set; }
+
     /// <summary>The versions of an API that both sides have; null for none.</summary>
     /// <exception cref="NotGradableException">The broker cannot be reached.</exception>
     public async Task<(short Min, short Max)?> RangeAsync(ApiKey key, CancellationToken cancel) => (await ConnectionAsync(Begin().Opening, cancel)).CommonRange(key);
@@ -109,6 +112,7 @@ internal sealed class BrokerLink(EgressSession egress, ClusterTarget target, Hos
                 _failedAt = TimeProvider.System.GetTimestamp();
             }
             if (_opening is null && TimeProvider.System.GetElapsedTime(_failedAt) >= RetryAfter) _opening = Task.Run(OpenAsync);
+            Failures++;
             throw new NotGradableException(hangs);
         }
     }
@@ -129,6 +133,7 @@ internal sealed class BrokerLink(EgressSession egress, ClusterTarget target, Hos
             ? known.Fault
             : await FaultDiagnosis.OfAsync(egress, target, address, purpose, (KafkaClientException)fault, negotiated, cancel);
         var seen = new NotGradableException(noted, (fault as NotGradableException)?.IsTimeout ?? false);
+        lock (_gate) Failures++;
         if (seen.IsTimeout)
         {
             lock (_gate) (_hangs, _failedAt, WaitedInVain) = (noted, TimeProvider.System.GetTimestamp(), WaitedInVain + 1);

@@ -35,6 +35,9 @@ internal sealed class BrokerLinks(EgressSession egress, ClusterTarget target, Li
     /// <summary>How often somebody waited for a broker as long as the limits allow, for nothing.</summary>
     public int WaitedInVain => _links.Values.Sum(link => link.WaitedInVain);
 
+    /// <summary>How many requests have failed on the connections that are kept.</summary>
+    public int Failures => _links.Values.Sum(link => link.Failures);
+
     /// <summary>The connection to a broker at an address that the cluster named.</summary>
     public BrokerLink To(HostPort address) => To(address, _advertisedBy);
 

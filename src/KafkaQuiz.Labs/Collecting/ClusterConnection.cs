@@ -99,7 +99,12 @@ public sealed class ClusterConnection : IAsyncDisposable
             {
                 look = new Collection(_links, needs, baseline, memory ?? LabMemory.Empty, _time, limit.Token);
                 var evidence = await CollectWavesAsync(look);
-                if (!look.SawPassingError || last) return (evidence with { WatchedFor = _chain.End(needs, evidence.TakenAt) }, false);
+                if (!look.SawPassingError || last)
+                {
+                    var validFor = EvidenceValidity.Compute(look, evidence, _records);
+                    return (evidence with { WatchedFor = _chain.End(needs, evidence.TakenAt), ValidFor = validFor }, false);
+                }
+
                 await Task.Delay(Pause, limit.Token);
             }
         }

@@ -15,6 +15,9 @@ internal sealed class Collection(BrokerLinks links, EvidenceNeeds needs, Cluster
         ErrorCode.NotCoordinator, ErrorCode.CoordinatorNotAvailable, ErrorCode.CoordinatorLoadInProgress, ErrorCode.UnknownTopicOrPartition, ErrorCode.UnstableOffsetCommit,
     ];
 
+    private readonly int _earlierFailures = links.Failures;
+    private bool _sawError;
+
     public BrokerLinks Links => links;
 
     public EvidenceNeeds Needs => needs;
@@ -34,6 +37,9 @@ internal sealed class Collection(BrokerLinks links, EvidenceNeeds needs, Cluster
     /// <summary>True once an error was seen that passes by itself.</summary>
     public bool SawPassingError { get; private set; }
 
+    /// <summary>True once a request has failed or was answered with an error, even if a reader made up for it.</summary>
+    public bool SawFailure => _sawError || links.Failures != _earlierFailures;
+
     public Source Source(ApiKey key, HostPort broker) => new(key.ToString(), broker.ToString(), time.GetUtcNow());
 
     /// <summary>Where something was read that no broker was asked for alone.</summary>
@@ -51,6 +57,7 @@ internal sealed class Collection(BrokerLinks links, EvidenceNeeds needs, Cluster
         }
         catch (NotGradableException fault)
         {
+            _sawError = true;
             return new Reading<T>(Source(key, broker), null, fault.Fault);
         }
         catch (MalformedMessageException)
@@ -80,6 +87,7 @@ internal sealed class Collection(BrokerLinks links, EvidenceNeeds needs, Cluster
     /// <param name="right">The right that the request needs.</param>
     public NotGradable Fault(ErrorCode code, string about, string right = "Topic:Describe")
     {
+        _sawError = true;
         SawPassingError |= passing.Contains(code);
         return code switch
         {

@@ -36,6 +36,13 @@ internal sealed class RecordReader
         return readings.Where(reading => asked.Contains(reading.name)).ToDictionary(reading => reading.name, reading => reading.Reading, StringComparer.Ordinal);
     }
 
+    /// <summary>For how long the counts of this look stay as they are while the cluster does.</summary>
+    public TimeSpan ValidFor(Collection look)
+    {
+        var counts = _counts.Values.Where(count => count.TopicId == look.Topics.GetValueOrDefault(count.Topic)?.Value?.Id);
+        return counts.Select(count => count.ValidFor).DefaultIfEmpty(TimeSpan.MaxValue).Min();
+    }
+
     /// <summary>Commits with the offsets behind them that hold no record.</summary>
     public Reading<CommitsSeen> WithHidden(Reading<CommitsSeen> commits) => commits.Value is null ? commits : commits with
     {

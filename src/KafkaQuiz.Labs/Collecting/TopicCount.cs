@@ -25,6 +25,7 @@ internal sealed class TopicCount(string topic, string id)
     private Dictionary<int, long> _ends = [];
     private List<PartitionSeen> _partitions = [];
     private long _lookBytes;
+    private bool _needsRecount;
     private long _begunAt = TimeProvider.System.GetTimestamp();
 
     public string Topic => topic;
@@ -39,6 +40,21 @@ internal sealed class TopicCount(string topic, string id)
 
     /// <summary>True where the next look reads further.</summary>
     public bool GoesOn => Bytes < EvidenceLimits.TopicBytes && _partitions.Any(p => Next(p.Partition) < End(p.Partition));
+
+    /// <summary>
+    /// For how long another look would count the same. Compaction removes records without moving an offset, so a count that builds on
+    /// an earlier look holds only until the topic is counted again.
+    /// </summary>
+    public TimeSpan ValidFor
+    {
+        get
+        {
+            if (GoesOn) return TimeSpan.Zero;
+            if (!_needsRecount) return TimeSpan.MaxValue;
+            var left = Stale - TimeProvider.System.GetElapsedTime(_begunAt);
+            return left > TimeSpan.Zero ? left : TimeSpan.Zero;
+        }
+    }
 
     /// <summary>True where offsets were found that hold no record.</summary>
     public bool HasHidden
@@ -60,6 +76,7 @@ internal sealed class TopicCount(string topic, string id)
         var stale = TimeProvider.System.GetElapsedTime(_begunAt) > Stale && total <= Few;
         var restart = stale || _tracked.Values.Any(tracked => tracked.WasOvertaken(earliest, _ends));
         if (restart) Restart();
+        _needsRecount = Bytes > 0 && total <= Few;
         var asked = new HashSet<string>(StringComparer.Ordinal);
         foreach (var question in questions)
         {

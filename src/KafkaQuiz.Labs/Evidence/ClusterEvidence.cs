@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace KafkaQuiz.Labs.Evidence;
 
 /// <summary>
@@ -20,6 +22,13 @@ public sealed record ClusterEvidence
 
     /// <summary>For how long looks had followed each other then without a gap; null where that is not known, or nothing must hold.</summary>
     public TimeSpan? WatchedFor { get; init; }
+
+    /// <summary>
+    /// For how long another snapshot would show the same, provided that nothing happens on the cluster and the same is asked. Zero, the
+    /// default, if it may differ at once; <see cref="TimeSpan.MaxValue"/> if time makes no difference. It is not stored.
+    /// </summary>
+    [JsonIgnore]
+    public TimeSpan ValidFor { get; init; }
 
     /// <summary>Looks between the one that was sent before and this one, the oldest first. Only a learner's own machine sends some, while something must hold; null elsewhere.</summary>
     public IReadOnlyList<ClusterEvidence>? Earlier { get; init; }

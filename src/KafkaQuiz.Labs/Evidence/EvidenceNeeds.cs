@@ -93,6 +93,9 @@ public sealed class EvidenceNeeds
     /// <summary>Whether the latest run of a programming lab is needed.</summary>
     internal bool Program { get; set; }
 
+    /// <summary>Whether a check computes with the time of the snapshot itself, as a rate up to now does.</summary>
+    internal bool DependsOnTime { get; set; }
+
     /// <summary>Whether the transactions of all coordinators are needed.</summary>
     public bool AllTransactions { get; private set; }
 
@@ -108,7 +111,7 @@ public sealed class EvidenceNeeds
     /// <summary>Whether it wrote that down: what happened to brokers, controllers and transactions, and what was done with the topics that are asked about.</summary>
     public bool Wants(JournalEvent entry) => entry.Topic is null ? entry.Kind is JournalEventKind.Node or JournalEventKind.Elected or JournalEventKind.TransactionEnded : _journalTopics.Contains(entry.Topic);
 
-    /// <summary>What the tasks and hints of a lab need. A watch asks twice a second: it is found out once for each lab that lives.</summary>
+    /// <summary>What the tasks and hints of a lab need. A watch asks at every look: it is found out once for each lab that lives.</summary>
     public static EvidenceNeeds Of(Lab lab) => known.GetValue(lab, static one =>
     {
         var needs = Of(one.Tasks.SelectMany(task => task.Checks));

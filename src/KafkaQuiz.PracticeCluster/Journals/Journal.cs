@@ -18,9 +18,6 @@ internal sealed class Journal(VirtualTime time)
     /// <summary>Most characters that are kept of a name that a client chose.</summary>
     private const int LongestName = 100;
 
-    /// <summary>The client.id of graders: that they look is no work of the learner's.</summary>
-    private const string Grader = "kafkaquiz";
-
     private readonly Dictionary<Kin, int> _open = [];
     private readonly GroupReaders _readers = new();
     private List<JournalEntry> _entries = [];
@@ -41,7 +38,7 @@ internal sealed class Journal(VirtualTime time)
     /// <summary>The groups that a client asks for records for, by topic and partition; null for a grader, who is none of the learner's clients.</summary>
     public Dictionary<(string Topic, int Partition), IReadOnlyList<string>>? ReadersOf(RequestContext context, FetchRequest request)
     {
-        if (context.Header.ClientId == Grader)
+        if (context.Header.ClientId == GraderRequests.ClientId)
             return null;
         var readers = new Dictionary<(string Topic, int Partition), IReadOnlyList<string>>();
         foreach (var wanted in request.Topics)

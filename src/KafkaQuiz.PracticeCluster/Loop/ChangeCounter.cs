@@ -1,7 +1,7 @@
 namespace KafkaQuiz.Practice.Loop;
 
 /// <summary>Counts what changes on a machine and wakes those who wait for the next change; it costs an addition while nobody does. Only on the loop.</summary>
-internal sealed class ChangeCounter
+internal sealed class ChangeCounter(ClusterLoop loop)
 {
     private TaskCompletionSource? _next;
 
@@ -11,6 +11,7 @@ internal sealed class ChangeCounter
     public void Note()
     {
         Number++;
+        loop.ReportActivity();
         _next?.TrySetResult();
         _next = null;
     }

@@ -12,7 +12,8 @@ internal sealed class ClusterLoop : SynchronizationContext, IThreadPoolWorkItem
     /// <summary>Items run before the thread is given back, so that one busy cluster does not starve the others.</summary>
     private const int ItemsPerTurn = 256;
 
-    private readonly ConcurrentQueue<(SendOrPostCallback Work, object? State)> _items = new();
+    private readonly ConcurrentQueue<(SendOrPostCallback Work, object? State, bool IsRead)> _items = new();
+    private TaskCompletionSource? _active;
     private int _scheduled;
 
     /// <summary>A work item that threw: a bug in the cluster. The loop goes on with the next.</summary>
@@ -21,20 +22,33 @@ internal sealed class ClusterLoop : SynchronizationContext, IThreadPoolWorkItem
     /// <summary>Whether the caller runs on this loop.</summary>
     public bool IsCurrent => ReferenceEquals(Current, this);
 
-    public override void Post(SendOrPostCallback d, object? state)
+    /// <summary>
+    /// Completes after the next work item that is not declared a read. State changes only in work items, so no change goes unreported,
+    /// whether a request, a timer or a continuation makes it. Safe to use from any thread.
+    /// </summary>
+    public Task WhenActive
     {
-        _items.Enqueue((d, state));
-        if (Interlocked.Exchange(ref _scheduled, 1) == 0)
-            ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false);
+        get
+        {
+            var created = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+            return (Interlocked.CompareExchange(ref _active, created, null) ?? created).Task;
+        }
     }
+
+    /// <summary>Completes <see cref="WhenActive"/>, also from a work item that was declared a read.</summary>
+    public void ReportActivity() => Interlocked.Exchange(ref _active, null)?.SetResult();
+
+    public override void Post(SendOrPostCallback d, object? state) => Enqueue(d, state, isRead: false);
 
     public void Post(Action work) => Post(static state => ((Action)state!)(), work);
 
     /// <summary>Runs <paramref name="work"/> on the loop; its result, or its exception, comes back to the caller's own context.</summary>
-    public Task<T> RunAsync<T>(Func<ValueTask<T>> work)
+    /// <param name="work">What to run.</param>
+    /// <param name="isRead">It changes nothing that a client can see, up to its first await. Continuations are always activity.</param>
+    public Task<T> RunAsync<T>(Func<ValueTask<T>> work, bool isRead = false)
     {
         var done = new TaskCompletionSource<T>(TaskCreationOptions.RunContinuationsAsynchronously);
-        Post(async _ =>
+        Enqueue(async _ =>
         {
             try
             {
@@ -46,9 +60,12 @@ internal sealed class ClusterLoop : SynchronizationContext, IThreadPoolWorkItem
             {
                 done.SetException(e);
             }
-        }, null);
+        }, null, isRead);
         return done.Task;
     }
+
+    /// <summary>Runs work that changes nothing that a client can see, and so does not complete <see cref="WhenActive"/>.</summary>
+    public Task<T> ReadAsync<T>(Func<T> read) => RunAsync(() => ValueTask.FromResult(read()), isRead: true);
 
     public Task RunAsync(Action work) => RunAsync(() =>
     {
@@ -71,7 +88,11 @@ internal sealed class ClusterLoop : SynchronizationContext, IThreadPoolWorkItem
         try
         {
             for (var left = ItemsPerTurn; left > 0 && _items.TryDequeue(out var item); left--)
+            {
                 Run(item.Work, item.State);
+                if (!item.IsRead)
+                    ReportActivity();
+            }
         }
         finally
         {
@@ -81,6 +102,13 @@ internal sealed class ClusterLoop : SynchronizationContext, IThreadPoolWorkItem
             if (!_items.IsEmpty && Interlocked.Exchange(ref _scheduled, 1) == 0)
                 ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false);
         }
+    }
+
+    private void Enqueue(SendOrPostCallback work, object? state, bool isRead)
+    {
+        _items.Enqueue((work, state, isRead));
+        if (Interlocked.Exchange(ref _scheduled, 1) == 0)
+            ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false);
     }
 
     private void Run(SendOrPostCallback work, object? state)

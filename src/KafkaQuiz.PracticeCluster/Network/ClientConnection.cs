@@ -177,7 +177,7 @@ internal sealed class ClientConnection(Node node, Listener listener, ConnectionC
                 _machine.Changes.Note();
             // Nobody is told what may not have been saved.
             return _machine.IsAsleep ? throw new OperationCanceledException() : answered;
-        });
+        }, GraderRequests.IsRead(header.ClientId, entry.Key));
         return response is null ? null : Frame.Write(response, header.Version, header.CorrelationId);
     }
 

@@ -25,6 +25,7 @@ internal sealed class Machine : IAsyncDisposable
     {
         Time = new VirtualTime(time);
         Timers = new LoopTimers(Loop, Time);
+        Changes = new ChangeCounter(Loop);
         Journal = new Journal(Time);
         Random = new Random(seed ?? Guid.NewGuid().GetHashCode());
         Budget = new MemoryBudget(memoryLimit, shared, Refuse);
@@ -52,7 +53,7 @@ internal sealed class Machine : IAsyncDisposable
 
     public int MaxRequestSize { get; }
 
-    public ChangeCounter Changes { get; } = new();
+    public ChangeCounter Changes { get; }
 
     /// <summary>What its clusters saw.</summary>
     public Journal Journal { get; }
@@ -166,7 +167,7 @@ internal sealed class Machine : IAsyncDisposable
     {
         while (true)
         {
-            var (number, next) = await Loop.RunAsync(() => ValueTask.FromResult((Changes.Number, Changes.Number > since ? null : Changes.NextAsync())));
+            var (number, next) = await Loop.ReadAsync(() => (Changes.Number, Changes.Number > since ? null : Changes.NextAsync()));
             if (next is null)
                 return number;
             ObjectDisposedException.ThrowIf(_disposed, this);

@@ -65,7 +65,7 @@ public sealed class ProgramRuns
     public async Task<ProgramRun> ReadAsync()
     {
         if (await _bench.ClusterAsync() is not { } cluster) return new ProgramRun(RunState.NotStarted);
-        return await cluster.State.Loop.RunAsync(() => ValueTask.FromResult(_current?.ToProgramRun() ?? ReadFromJournal(cluster.State)));
+        return await cluster.State.Loop.ReadAsync(() => _current?.ToProgramRun() ?? ReadFromJournal(cluster.State));
     }
 
     /// <summary>Ends a run in progress at once, because its program is known to have exited.</summary>

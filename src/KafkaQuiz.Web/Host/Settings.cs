@@ -26,7 +26,7 @@ internal sealed record Settings
         "강의 사이트의 주소입니다. 절마다 해당 페이지 링크를 표시합니다. 비우면 표시하지 않습니다.", "Address of the course's own site; each section then links to its page there. Empty: no links.");
     public static readonly Setting LabNetworksAllowed = new("lab-networks", "127.0.0.0/8",
         "실습에서 접속해도 되는 클러스터의 네트워크(CIDR)입니다. 쉼표로 구분합니다. 기본값에서 localhost는 IPv4로 접속합니다.", "Networks (CIDR, comma-separated) of clusters that labs may connect to. By default localhost is reached over IPv4.");
-    public static readonly Setting PracticeMost = new("practice-clusters", "250",
+    public static readonly Setting PracticeMost = new("practice-clusters", "1000",
         "이 서버가 동시에 실행하는 연습 클러스터의 최대 개수(1~10000)입니다. 하나가 레코드를 64 MiB까지 메모리에 둡니다.",
         "Maximum number of practice clusters running at once on this server, 1 to 10000. Each holds up to 64 MiB of records in memory.");
     public static readonly Setting PracticeMemoryInAll = new("practice-memory", "2048",

@@ -31,20 +31,29 @@ internal sealed class LabGrading(
 
     /// <summary>Looks and grades. A watch stores the look only where <paramref name="lastStates"/> differs; a learner's is always stored.</summary>
     /// <returns>The verdict, or null where the session is gone.</returns>
-    public async Task<LabVerdict?> LookAsync(LabRun run, LabEvaluationBy by, string? lastStates, CancellationToken cancellationToken)
+    public async Task<LabVerdict?> LookAsync(LabRun run, LabEvaluationBy by, string? lastStates, CancellationToken cancellationToken) =>
+        (await GradeAsync(run, by, lastStates, cancellationToken)).Verdict;
+
+    /// <summary>The same as <see cref="LookAsync"/>, with the <see cref="ClusterEvidence.ValidFor"/> of what was seen.</summary>
+    public async Task<(LabVerdict? Verdict, TimeSpan ValidFor)> GradeAsync(
+        LabRun run, LabEvaluationBy by, string? lastStates, CancellationToken cancellationToken)
     {
         if (run is { Session.IsRelayed: true, Baseline: null })
         {
             if (await attach.HandleAsync(run, cancellationToken) is { } fault)
-                return await JudgeAsync(run, ClusterConnection.Unseen(fault, "", time.GetUtcNow()), by, lastStates, cancellationToken);
+            {
+                var unseen = ClusterConnection.Unseen(fault, "", time.GetUtcNow());
+                return (await JudgeAsync(run, unseen, by, lastStates, cancellationToken), TimeSpan.Zero);
+            }
+
             // The setup has stored the baseline.
-            if (await sessions.OpenAgainAsync(run, cancellationToken) is not { } prepared) return null;
+            if (await sessions.OpenAgainAsync(run, cancellationToken) is not { } prepared) return (null, TimeSpan.Zero);
             run = prepared;
         }
 
         var bench = benches.FindAwake(run.Session.Id);
         var evidence = await connections.CollectAsync(run.Session, EvidenceNeeds.Of(run.Lab), run.Baseline, run.Memory, cancellationToken);
-        return await JudgeAsync(run, evidence, by, lastStates, bench, cancellationToken);
+        return (await JudgeAsync(run, evidence, by, lastStates, bench, cancellationToken), evidence.ValidFor);
     }
 
     /// <summary>Grades and stores evidence of the session's cluster, whoever collected it. The learner's answers are the server's own.</summary>
@@ -67,7 +76,7 @@ internal sealed class LabGrading(
             var baseline = LabStart.After(run.Baseline, evidence);
             var (verdict, memory) = LabGrader.Grade(by == LabEvaluationBy.SelfReported ? run.Elsewhere : run.Lab, baseline, run.Memory, evidence);
             var keep = by != LabEvaluationBy.Watch || (lastStates is not null && lastStates != States(verdict));
-            // A page that stays open after a lab is done looks twice a second: it completes nothing more.
+            // A page that stays open after a lab is done goes on looking: it completes nothing more.
             var isNews = keep || !ReferenceEquals(baseline, run.Baseline) || !ReferenceEquals(memory, run.Memory);
             var (isStored, isCompleteByRegrade) = await StoreAsync(run, by, evidence, baseline, verdict, memory, keep, cancellationToken);
             if (isStored)

@@ -23,7 +23,7 @@ internal sealed class LabSessions(KafkaQuizDbContext database, IDatabaseReader r
         await database.Set<LabSession>().AsNoTracking().SingleOrDefaultAsync(s => s.Id == session && s.EndedAt == null, cancellationToken), cancellationToken);
 
     /// <summary>
-    /// A session that was opened before, as it is now; null where it has ended. A watch asks twice a second: where nothing changed but the duty to watch, what was read and
+    /// A session that was opened before, as it is now; null where it has ended. A watch asks at every turn: where nothing changed but the duty to watch, what was read and
     /// understood before is good still.
     /// </summary>
     public async Task<LabRun?> OpenAgainAsync(LabRun known, CancellationToken cancellationToken)

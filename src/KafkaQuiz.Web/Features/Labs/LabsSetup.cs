@@ -84,7 +84,7 @@ internal static class LabsSetup
         site.MapPlaygroundRoutes();
         site.MapComposeFiles();
         // All of them may show the session's practice cluster.
-        var pages = site.MapGroup("").WithMetadata(AtBench.Here);
+        var pages = site.MapGroup("").WithMetadata(AtBench.Here).NotifyWatches();
         pages.MapLabRoutes();
         pages.MapProgramRoutes();
         pages.MapPracticeRoutes();

@@ -69,7 +69,13 @@ internal sealed class ClusterConnections : IAsyncDisposable
         if (session.IsPractice && await FindIncidentAsync(session.Id, cancellationToken) is { } incident)
             return await incident.CollectAsync(_time.GetUtcNow());
         if (await TryReachAsync(session, cancellationToken) is not (var target, var policy))
-            return ClusterConnection.Unseen(new NotGradable(await CauseOfAsync(session, cancellationToken)), "", _time.GetUtcNow());
+        {
+            var cause = await CauseOfAsync(session, cancellationToken);
+            // Until the learner starts a server, there is nothing to see.
+            var validFor = cause == NotGradableCause.NothingRuns ? TimeSpan.MaxValue : TimeSpan.Zero;
+            return ClusterConnection.Unseen(new NotGradable(cause), "", _time.GetUtcNow()) with { ValidFor = validFor };
+        }
+
         if (!session.IsPractice) target = WithKnownBrokers(target, baseline);
         var slot = await EnterAsync(session.Id, cancellationToken);
         try
@@ -124,6 +130,12 @@ internal sealed class ClusterConnections : IAsyncDisposable
         session.IsRelayed ? NotGradableCause.NoRelay
         : !session.IsPractice ? NotGradableCause.NoCluster
         : !_benches.IsAwake(session.Id) && await _benches.HasAsync(session.Id, cancellationToken) ? NotGradableCause.Asleep : NotGradableCause.NothingRuns;
+
+    /// <summary>Keeps a session's connection as a look would. It knows the brokers that stand in for a bootstrap server.</summary>
+    public void Keep(Guid session)
+    {
+        if (_slots.TryGetValue(session, out var slot)) slot.UsedAt = _time.GetUtcNow();
+    }
 
     /// <summary>Closes a session's connection now.</summary>
     public async Task ForgetAsync(Guid session)

@@ -34,7 +34,7 @@ internal static class LabApi
             .WithSummary("Get your current session for a lab without starting one");
         labs.MapPost("{lab}/sessions", StartAsync).WithMetadata(AtBench.Here)
             .WithSummary("Start or resume a lab; restart=true generates new variables");
-        var sessions = api.MapGroup("/lab-sessions/{session:guid}").WithTags("labs");
+        var sessions = api.MapGroup("/lab-sessions/{session:guid}").WithTags("labs").NotifyWatches();
         sessions.MapGet("", GetAsync).WithSummary("Get one of your lab sessions");
         sessions.MapPut("cluster", ConnectAsync).RequireRateLimiting(RateLimits.Costly)
             .WithSummary("Connect your cluster; the password is write-only");

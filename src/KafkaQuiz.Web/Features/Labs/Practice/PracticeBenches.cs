@@ -202,7 +202,8 @@ internal sealed class PracticeBenches : IHostedService, IAsyncDisposable
         if (_benches.TryGetValue(session, out var bench)) bench.Asked = facts;
     }
 
-    private PracticeBench? Touch(Guid session)
+    /// <summary>The session's bench if it is awake here. This counts as use.</summary>
+    public PracticeBench? Touch(Guid session)
     {
         if (!_benches.TryGetValue(session, out var bench)) return null;
         bench.UsedAt = _time.GetUtcNow();

@@ -44,12 +44,14 @@ internal static class ProgramEndpoints
         object? shown = null;
         while (true)
         {
+            var activity = bench.Bench.Machine.WhenActive;
             var run = await bench.Bench.ProgramRuns.ReadAsync();
             var current = (run.State, run.Round, run.Events.Count);
             if (!current.Equals(shown))
                 yield return new SseItem<string>(await Fragment.RenderAsync<RunStatus>(services, (nameof(RunStatus.Run), run)), "run");
             shown = current;
             await Task.Delay(PollInterval, cancellationToken);
+            await activity.WaitAsync(cancellationToken);
         }
     }
 

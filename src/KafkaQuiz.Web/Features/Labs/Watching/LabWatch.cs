@@ -4,6 +4,7 @@ using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Verdicts;
+using KafkaQuiz.Web.Features.Labs.Clusters;
 using KafkaQuiz.Web.Features.Labs.Practice;
 using KafkaQuiz.Web.Features.Labs.Relay;
 using KafkaQuiz.Web.Host;
@@ -12,12 +13,16 @@ namespace KafkaQuiz.Web.Features.Labs.Watching;
 
 /// <summary>
 /// Looks at one session's cluster while somebody has its page open, in view or not. Of several nodes only the one that holds the duty looks; the others read
-/// what it stored.
+/// what it stored. A practice cluster is graded when it has been active or the session has changed. Other clusters, and verdicts that
+/// depend on time, are polled.
 /// </summary>
 internal sealed class LabWatch : IDisposable
 {
-    /// <summary>Between two looks: a change is shown within a second.</summary>
+    /// <summary>The shortest time from one look to the next: a change is shown within a second.</summary>
     private static readonly TimeSpan Every = TimeSpan.FromMilliseconds(500);
+
+    /// <summary>From a change to the look that it causes, so that a command's requests are graded together and not halfway.</summary>
+    private static readonly TimeSpan SettleTime = Every / 4;
 
     /// <summary>Between two looks at a cluster that cannot be reached.</summary>
     private static readonly TimeSpan EveryUnseen = TimeSpan.FromSeconds(3);
@@ -32,6 +37,15 @@ internal sealed class LabWatch : IDisposable
     private readonly ILogger _log;
     private readonly CancellationTokenSource _end;
     private readonly List<Channel<LabVerdict>> _readers = [];
+    private TaskCompletionSource _request = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    /// <summary>Completes when the practice cluster has been active since the last look began; null if it does not run here.</summary>
+    private Task? _clusterActivity;
+
+    /// <summary>Set while the last verdict is known to stand, so that nothing is polled.</summary>
+    private StableVerdict? _stable;
+
+    private DateTimeOffset _renewAt;
     private LabRun? _run;
     private LabVerdict? _last;
     private string? _lastShown;
@@ -52,6 +66,9 @@ internal sealed class LabWatch : IDisposable
     /// <summary>True once it looks no more.</summary>
     public bool HasEnded { get; private set; }
 
+    /// <summary>Whether it waits for a change, and polls nothing.</summary>
+    public bool IsIdle { get; private set; }
+
     /// <summary>Whether no page shows what it sees.</summary>
     public bool IsUnread
     {
@@ -66,6 +83,9 @@ internal sealed class LabWatch : IDisposable
     {
         lock (_readers) _heardAt = _time.GetUtcNow();
     }
+
+    /// <summary>A request may have changed the session's row.</summary>
+    public void Notify() => Volatile.Read(ref _request).TrySetResult();
 
     /// <summary>Looks no more, whoever reads.</summary>
     public void End()
@@ -108,6 +128,7 @@ internal sealed class LabWatch : IDisposable
             while (!_end.IsCancellationRequested && !IsForgotten())
             {
                 var began = _time.GetTimestamp();
+                Volatile.Write(ref _request, new(TaskCreationOptions.RunContinuationsAsynchronously));
                 LabVerdict? verdict;
                 try
                 {
@@ -123,10 +144,7 @@ internal sealed class LabWatch : IDisposable
                 if (verdict is null) break;
                 states = LabGrading.States(verdict);
                 Show(verdict);
-                // Asking for a relay costs nothing, and its learner waits for the first tick.
-                bool isUnreachable = verdict.Fault is { Cause: not NotGradableCause.NoRelay };
-                var pause = (isUnreachable ? EveryUnseen : Every) - _time.GetElapsedTime(began);
-                await Task.Delay(pause < Every / 4 ? Every / 4 : pause, _time, _end.Token);
+                await WaitForNextTurnAsync(verdict, began, _end.Token);
             }
         }
         catch (OperationCanceledException)
@@ -138,6 +156,34 @@ internal sealed class LabWatch : IDisposable
             _log.LogError(_scopes.Traced(fault), "Watching lab session {Session} ended: {Fault}", _session, fault.Reason());
         }
         await GiveUpAsync();
+    }
+
+    private async Task WaitForNextTurnAsync(LabVerdict verdict, long began, CancellationToken cancellationToken)
+    {
+        // Asking for a relay costs nothing, and its learner waits for the first tick.
+        bool isUnreachable = verdict.Fault is { Cause: not NotGradableCause.NoRelay };
+        var interval = isUnreachable ? EveryUnseen : Every;
+        if (_clusterActivity is { } activity && (_stable is not null || isUnreachable))
+        {
+            var longest = _stable is null ? interval : Min(_stable.ValidUntil, _renewAt) - _time.GetUtcNow();
+            var timer = Task.Delay(longest > SettleTime ? longest : SettleTime, _time, cancellationToken);
+            var woken = Task.WhenAny(activity, _request.Task, timer);
+            IsIdle = _stable is not null && !woken.IsCompleted;
+            var first = await woken;
+            IsIdle = false;
+            if (first == timer)
+            {
+                await timer;
+                return;
+            }
+
+            interval = Every;
+        }
+
+        var pause = interval - _time.GetElapsedTime(began);
+        await Task.Delay(pause > SettleTime ? pause : SettleTime, _time, cancellationToken);
+
+        static DateTimeOffset Min(DateTimeOffset one, DateTimeOffset other) => one < other ? one : other;
     }
 
     private bool IsDatabaseBusy(Exception fault)
@@ -170,17 +216,46 @@ internal sealed class LabWatch : IDisposable
         // The node that runs the practice cluster looks at it. Pages that listen here come again, and are led there.
         if (run.Session.IsPractice && await services.GetRequiredService<PracticeBenches>().IsElsewhereAsync(_session, cancellationToken)) return null;
         var duty = services.GetRequiredService<WatchDuty>();
+        _renewAt = duty.NextRenewal(run.Session);
         if (await IsRelayElsewhereAsync(services.GetRequiredService<RelayHub>(), run.Session, cancellationToken))
         {
             if (run.Session.Watcher == _node) await duty.GiveUpAsync(_session, _node, cancellationToken);
         }
         else if (await duty.TakeAsync(run.Session, _node, cancellationToken))
         {
-            return await services.GetRequiredService<LabGrading>().LookAsync(run, LabEvaluationBy.Watch, states, cancellationToken);
+            return IsStillValid(services, run) ? _last : await GradeAsync(services, run, states, cancellationToken);
         }
 
+        (_stable, _clusterActivity) = (null, null);
         var stored = await services.GetRequiredService<ListEvaluations>().LatestVerdictAsync(_session, cancellationToken);
         return stored ?? _last ?? Waiting(run);
+    }
+
+    /// <summary>Whether the last verdict stands. If so, the open page still counts as use of the cluster and of the connection.</summary>
+    private bool IsStillValid(IServiceProvider services, LabRun run)
+    {
+        if (_stable is not { } stable || _clusterActivity is not { IsCompleted: false }) return false;
+        if (stable.Revision != run.Session.Revision || stable.ValidUntil <= _time.GetUtcNow()) return false;
+        services.GetRequiredService<ClusterConnections>().Keep(_session);
+        return services.GetRequiredService<PracticeBenches>().Touch(_session) == stable.Bench;
+    }
+
+    private async Task<LabVerdict?> GradeAsync(IServiceProvider services, LabRun run, string states, CancellationToken cancellationToken)
+    {
+        var benches = services.GetRequiredService<PracticeBenches>();
+        var bench = run.Session.IsPractice ? benches.FindAwake(_session) : null;
+        // Taken before the look, so that what happens during it causes another.
+        (_stable, _clusterActivity) = (null, bench?.Bench.Machine.WhenActive);
+        var grading = services.GetRequiredService<LabGrading>();
+        var (verdict, validFor) = await grading.GradeAsync(run, LabEvaluationBy.Watch, states, cancellationToken);
+        if (bench is null || verdict is null || benches.FindAwake(_session) != bench) return verdict;
+        if (StableVerdict.FindExpiry(verdict, validFor, run.Answers.Values) is not { } validUntil) return verdict;
+
+        // What the look itself has stored, such as a finished task, changes what the next one reads.
+        var stored = await services.GetRequiredService<LabSessions>().OpenAgainAsync(run, cancellationToken);
+        if (ReferenceEquals(stored, run)) _stable = new StableVerdict(bench, run.Session.Revision, validUntil);
+        _run = stored;
+        return verdict;
     }
 
     private static async ValueTask<bool> IsRelayElsewhereAsync(RelayHub relays, LabSession session, CancellationToken cancellationToken) =>
@@ -192,6 +267,7 @@ internal sealed class LabWatch : IDisposable
     /// <summary>Tells the readers, where what they would see differs.</summary>
     private void Show(LabVerdict verdict)
     {
+        if (ReferenceEquals(verdict, _last)) return;
         var shown = VerdictJson.Write(Timeless(verdict));
         lock (_readers)
         {

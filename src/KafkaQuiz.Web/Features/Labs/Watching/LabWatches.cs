@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using System.Threading.Channels;
 using KafkaQuiz.Labs.Verdicts;
+using KafkaQuiz.Web.Features.Labs.Practice;
 
 namespace KafkaQuiz.Web.Features.Labs.Watching;
 
@@ -9,10 +10,14 @@ namespace KafkaQuiz.Web.Features.Labs.Watching;
 /// Open lab pages of this node: one watch a session, however many windows show it. A page in view reads its verdicts; one that nobody looks at only keeps the watch
 /// going, so that what happens meanwhile is seen.
 /// </summary>
-internal sealed class LabWatches(IServiceScopeFactory scopes, TimeProvider time, IHostApplicationLifetime lifetime, ILogger<LabWatches> log)
+internal sealed class LabWatches(
+    IServiceScopeFactory scopes, PracticeBenches benches, TimeProvider time, IHostApplicationLifetime lifetime, ILogger<LabWatches> log)
     : IHostedService
 {
-    /// <summary>Most sessions that one node watches; a further page is graded by its button only, until there is room.</summary>
+    /// <summary>
+    /// Most sessions that one node watches by polling; a further page is graded by its button only, until there is room. Sessions whose
+    /// practice cluster runs here do not count: the number of those clusters is their limit.
+    /// </summary>
     public const int MostWatches = 400;
 
     private static readonly TimeSpan BetweenTries = TimeSpan.FromSeconds(5);
@@ -24,6 +29,12 @@ internal sealed class LabWatches(IServiceScopeFactory scopes, TimeProvider time,
 
     private readonly ConcurrentDictionary<Guid, LabWatch> _watches = new();
     private readonly Lock _joining = new();
+
+    /// <inheritdoc cref="MostWatches"/>
+    public int MaxPolled { get; set; } = MostWatches;
+
+    /// <summary>Whether the session's watch waits for a change, and polls nothing.</summary>
+    public bool IsIdle(Guid session) => _watches.TryGetValue(session, out var watch) && watch.IsIdle;
 
     /// <summary>Whether this node looks at the session's cluster.</summary>
     public bool IsWatched(Guid session) => _watches.TryGetValue(session, out var watch) && !watch.HasEnded;
@@ -55,6 +66,9 @@ internal sealed class LabWatches(IServiceScopeFactory scopes, TimeProvider time,
     {
         lock (_joining) WatchOf(session, reads: false)?.Keep();
     }
+
+    /// <summary>A request may have changed the session's row, so its watch reads it now rather than when it renews its duty.</summary>
+    public void Notify(Guid session) => _watches.GetValueOrDefault(session)?.Notify();
 
     public Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
@@ -93,9 +107,10 @@ internal sealed class LabWatches(IServiceScopeFactory scopes, TimeProvider time,
     {
         if (_watches.TryGetValue(session, out var present) && !present.HasEnded) return present;
         foreach (var ended in _watches.Where(pair => pair.Value.HasEnded)) _watches.TryRemove(ended);
-        if (_watches.Count >= MostWatches)
+        var polled = _watches.Where(pair => !benches.IsAwake(pair.Key));
+        if (!benches.IsAwake(session) && polled.Count() >= MaxPolled)
         {
-            if (!reads || _watches.FirstOrDefault(pair => pair.Value.IsUnread) is not { Value: { } spare } unread) return null;
+            if (!reads || polled.FirstOrDefault(pair => pair.Value.IsUnread) is not { Value: { } spare } unread) return null;
             spare.End();
             _watches.TryRemove(unread);
         }

@@ -19,6 +19,17 @@ internal sealed class WatchDuty(IDurableWriter writer, TimeProvider time)
             database => LabWrites.TakeDutyAsync(database, session.Id, node, now, now + For), cancellationToken);
     }
 
+    /// <summary>
+    /// When a node that is about to call <see cref="TakeAsync"/> must call it again. It is a whole second, so that the renewals of many
+    /// idle watches share a transaction.
+    /// </summary>
+    public DateTimeOffset NextRenewal(LabSession session)
+    {
+        var now = time.GetUtcNow();
+        var heldUntil = session.WatchedUntil > now + RenewBefore ? session.WatchedUntil.Value : now + For;
+        return DateTimeOffset.FromUnixTimeSeconds((heldUntil - RenewBefore).ToUnixTimeSeconds() + 1);
+    }
+
     /// <summary>Lets another node take it at once.</summary>
     public Task GiveUpAsync(Guid session, string node, CancellationToken cancellationToken) =>
         writer.WriteReadCommittedAsync(database => LabWrites.GiveUpDutyAsync(database, session, node), cancellationToken);

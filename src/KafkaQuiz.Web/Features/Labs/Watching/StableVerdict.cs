@@ -1,0 +1,23 @@
+using KafkaQuiz.Labs.Evidence;
+using KafkaQuiz.Labs.Verdicts;
+using KafkaQuiz.Web.Features.Labs.Practice;
+
+namespace KafkaQuiz.Web.Features.Labs.Watching;
+
+/// <summary>What a watch's last verdict rests on. While none of it changes and the cluster is idle, grading would repeat it.</summary>
+/// <param name="Bench">The practice cluster that was graded.</param>
+/// <param name="Revision">Of the session's row, with its answers and the grader's memory.</param>
+/// <param name="ValidUntil">When the verdict must be checked again in any case.</param>
+internal sealed record StableVerdict(PracticeBench Bench, int Revision, DateTimeOffset ValidUntil)
+{
+    /// <summary>Until when a verdict stands if nothing happens; null if it depends on time and must be polled.</summary>
+    /// <param name="verdict">Of the last look.</param>
+    /// <param name="evidenceValidFor">The <see cref="ClusterEvidence.ValidFor"/> of that look.</param>
+    /// <param name="answers">The learner's. A changed one is judged only after a delay.</param>
+    public static DateTimeOffset? FindExpiry(LabVerdict verdict, TimeSpan evidenceValidFor, IEnumerable<AnswerSeen> answers)
+    {
+        if (evidenceValidFor <= TimeSpan.Zero || verdict.Tasks.Any(task => task.HoldLeft is not null)) return null;
+        if (answers.Any(answer => answer.CountsFrom > verdict.TakenAt)) return null;
+        return evidenceValidFor == TimeSpan.MaxValue ? DateTimeOffset.MaxValue : verdict.TakenAt + evidenceValidFor;
+    }
+}

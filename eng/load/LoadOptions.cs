@@ -24,8 +24,8 @@ internal sealed record LoadOptions(Uri? Url, int Learners, int Seconds, int? Rat
 
         dotnet run -c Release --project eng/load -- [--NAME VALUE]...
           --url URL            실행 중인 서버, 시험과 성적표에는 쓰지 않음 / a running server, not for an exam or a gradebook   (기본값: 임시 폴더에 하나를 띄움 / default: starts one on a temporary folder)
-          --learners N         동시 학습자 수 / learners at once, 1-5000   (8; exam, hall 300; targets 1000)
-          --seconds N          시나리오별 시간 / seconds of each scenario, 1-600   (10; exam, targets 60; hall 600)
+          --learners N         동시 학습자 수 / learners at once, 1-5000   (8; exam, hall 300; targets, labs 1000)
+          --seconds N          시나리오별 시간 / seconds of each scenario, 1-600   (10; exam, targets, labs 60; hall 600)
           --rate N             초당 시작하는 응시 수 / attempts begun in a second, 1-10000   (기본값: 쉬지 않고 / default: without a pause)
           --attempts N         시나리오별 최대 응시 수 / attempts of each scenario at most, 1-1000000   (100000)
           --scenario NAME      page: 20개 답을 한 번에 저장 / 20 answers in one save; one: 하나씩 / one at a time; both   (both)
@@ -41,13 +41,16 @@ internal sealed record LoadOptions(Uri? Url, int Learners, int Seconds, int? Rat
                                      the same, while the instructor has the live page open and gives everybody 5 minutes in the middle
                                hall: 실제 시험처럼 대기실, 1분 안에 시작, 약 30초마다 답 하나. 브라우저가 보내는 요청만 보냄
                                      a real exam: waiting room, a start within a minute, an answer about every 30 s, only a browser's requests
+                               labs: 연습 클러스터의 실습을 열어 두고 20초마다 명령 하나씩. 채점 지연, 유휴 CPU 시간, 메모리를 잼
+                                     open labs on practice clusters, a command in each every 20 s: tick latency, idle CPU time and memory
                                targets: exam, page, hall의 목표와 측정값을 표 하나로 / one table of exam, page and hall against their targets
                                costs: 퀴즈의 요청마다 드는 CPU 시간과 할당량. --engine postgresql이면 SQL 문의 수도
                                       CPU time and allocations of each request of a quiz; with --engine postgresql its statements too
                                scaling: 엔진 비교, DB 시간, 1,000명과 3,000명(또는 --learners)의 시험을 표 하나로. 20분 이상 걸림
                                         one table: both engines, database time, exams of 1,000 and 3,000 (or --learners); over 20 minutes
-          --baseline FOLDER    빌드된 다른 버전. scaling, targets, overview는 그것과 비교하고, exam, live, hall, costs는 그 서버에서 실행
-                               a built checkout of another version: scaling, targets, overview compare with it; exam, live, hall, costs run on it
+          --baseline FOLDER    빌드된 다른 버전. scaling, targets, overview, labs는 그것과 비교하고, exam, live, hall, costs는 그 서버에서 실행
+                               a built checkout of another version: scaling, targets, overview, labs compare with it;
+                               exam, live, hall, costs run on it
                                설치된 kafkaquiz의 경로도 됨 / the path of an installed kafkaquiz works too
           --chapter N          어느 장의 퀴즈인지 / whose quiz   (4)
           --engines            page와 one을 SQLite와 PostgreSQL에서 차례로 / page and one on SQLite, then on a PostgreSQL that it starts
@@ -137,8 +140,10 @@ internal sealed record LoadOptions(Uri? Url, int Learners, int Seconds, int? Rat
 
     public bool IsJourney => Scenarios is [Scenario.Journey];
 
+    public bool IsLabs => Scenarios is [Scenario.Labs];
+
     /// <summary>Whether the scenario starts its own servers and writes a Markdown table.</summary>
-    public bool WritesTable => IsScaling || IsTargets || IsCosts || IsJourney || IsOverview;
+    public bool WritesTable => IsScaling || IsTargets || IsCosts || IsJourney || IsOverview || IsLabs;
 
     public bool IsExam => Scenarios is [Scenario.Exam or Scenario.Live or Scenario.Hall];
 
@@ -203,6 +208,7 @@ internal sealed record LoadOptions(Uri? Url, int Learners, int Seconds, int? Rat
                 "--scenario" when value is "targets" => options with { Scenarios = [Scenario.Targets] },
                 "--scenario" when value is "costs" => options with { Scenarios = [Scenario.Costs] },
                 "--scenario" when value is "journey" => options with { Scenarios = [Scenario.Journey] },
+                "--scenario" when value is "labs" => options with { Scenarios = [Scenario.Labs] },
                 "--engine" when value is "both" => options,
                 "--engine" when TargetsRun.AllEngines.Contains(value) => options with { Engines = [value] },
                 "--rows" when value.Split(',').All(TargetsRun.AllRows.Contains) => options with { Rows = value.Split(',') },
@@ -243,8 +249,10 @@ internal sealed record LoadOptions(Uri? Url, int Learners, int Seconds, int? Rat
 
         return options with
         {
-            Learners = options.Learners > 0 || options.IsScaling ? options.Learners : options.IsTargets ? 1000 : options.IsExam ? 300 : 8,
-            Seconds = options.Seconds > 0 ? options.Seconds : options.IsHall ? 600 : options.IsExam || options.IsTargets ? 60 : 10,
+            Learners = options.Learners > 0 || options.IsScaling ? options.Learners
+                : options.IsTargets || options.IsLabs ? 1000 : options.IsExam ? 300 : 8,
+            Seconds = options.Seconds > 0 ? options.Seconds
+                : options.IsHall ? 600 : options.IsExam || options.IsTargets || options.IsLabs ? 60 : 10,
         };
     }
 
@@ -310,4 +318,7 @@ internal enum Scenario
 
     /// <summary>A quiz taken through the pages (<see cref="JourneyRun"/>).</summary>
     Journey,
+
+    /// <summary>Many open labs on practice clusters (<see cref="Load.Labs.LabsRun"/>).</summary>
+    Labs,
 }

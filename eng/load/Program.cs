@@ -2,6 +2,7 @@ using KafkaQuiz.Load;
 using KafkaQuiz.Load.Analyses;
 using KafkaQuiz.Load.Exams;
 using KafkaQuiz.Load.Gradebooks;
+using KafkaQuiz.Load.Labs;
 using KafkaQuiz.Load.Rosters;
 using KafkaQuiz.Load.Scaling;
 using KafkaQuiz.Load.Targets;
@@ -33,6 +34,7 @@ var runs = new List<LoadRun>();
 try
 {
     if (options.IsScaling) return await ScalingRun.RunAsync(options, stop.Token) ? 0 : 1;
+    if (options.IsLabs) return await LabsRun.RunAsync(options, stop.Token) ? 0 : 1;
     if (options.IsTargets) return await TargetsRun.RunAsync(options, stop.Token) ? 0 : 1;
 
     if (options.IsOverview)

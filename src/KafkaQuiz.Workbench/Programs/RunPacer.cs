@@ -15,6 +15,10 @@ internal sealed class RunPacer(RunRecorder run)
 
     private bool HasAllResults => !run.IsHolding && !run.Ledger.Unhandled.Any();
 
+    /// <summary>The first fetch counts, because a client on a slow network spends many seconds between its join and that fetch.</summary>
+    private (long Ledger, bool IsHolding, bool HasFetched) Progress =>
+        (run.Ledger.Progress, run.IsHolding, run.Events.Any(entry => entry.Kind == RunEventKind.Fetched));
+
     /// <param name="extraTime">Work that the program has to do without any sign of it.</param>
     public Task WaitForResultsAsync(TimeSpan extraTime = default) =>
         WaitWhileProgressingAsync(() => HasAllResults, RunContract.MaxSilence + extraTime);
@@ -39,8 +43,8 @@ internal sealed class RunPacer(RunRecorder run)
     {
         while (!run.IsOver && !isDone())
         {
-            var before = (run.Ledger.Progress, run.IsHolding);
-            bool hasChanged = await run.WaitUntilAsync(() => isDone() || before != (run.Ledger.Progress, run.IsHolding), maxSilence);
+            var before = Progress;
+            bool hasChanged = await run.WaitUntilAsync(() => isDone() || before != Progress, maxSilence);
             if (!hasChanged && !run.IsHolding) run.Finish(RunEnding.NoProgress);
         }
     }

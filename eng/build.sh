@@ -46,9 +46,12 @@ build_if_stale() {
   local stamp="artifacts/$1.built" what="$2" analyzers=false
   [ "${3:-}" = analyzers ] && analyzers=true
   mkdir -p artifacts
+  # A site that was built without the browser's libraries tries again: Node.js may be installed, or its registry reachable, by now.
+  case "$what" in
+    *.Cli*) ;;
+    *) if [ ! -f src/KafkaQuiz.Web/wwwroot/lib/licenses.txt ] && command -v npm >/dev/null 2>&1; then rm -f "$stamp"; fi ;;
+  esac
   # The server embeds files of the starters and the Compose files. The rest of labs and questions is read when it runs.
-  # The stamp of a build without Node.js says so, because the browser's libraries can be built once it is installed.
-  if command -v node >/dev/null 2>&1 && grep -qs 'without Node.js' "$stamp"; then rm -f "$stamp"; fi
   if [ -f "$stamp" ] && [ -z "$(find src tests eng labs/starters labs/*/compose.yaml Directory.*.props global.json nuget.config \
       .editorconfig KafkaQuiz.sln \( -name bin -o -name obj -o -name '*.nupkg' -o -path '*/wwwroot/lib' \) -prune \
       -o -newer "$stamp" -type f -print -quit)" ]; then
@@ -56,7 +59,6 @@ build_if_stale() {
   fi
   need_dotnet
   local started; started=$(mktemp artifacts/.stamp.XXXXXX)
-  command -v node >/dev/null 2>&1 || echo "without Node.js" >"$started"
   echo "[1/2] 패키지를 복원하는 중입니다… (restoring packages)" >&2
   restore "$what"
   echo "[2/2] 빌드하는 중입니다… (building $what)" >&2

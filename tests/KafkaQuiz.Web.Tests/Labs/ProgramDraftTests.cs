@@ -21,7 +21,7 @@ public sealed class ProgramDraftTests(TestSite site) : IClassFixture<TestSite>
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task A_draft_begins_as_the_starter_and_a_save_never_replaces_that_of_another_window()
+    public async Task A_draft_begins_as_the_starter_outlasts_a_restart_and_a_save_never_replaces_that_of_another_window()
     {
         var work = await PracticeSession.StartAsync(site, Lab);
         var first = await CallAsync(work.Browser, HttpMethod.Get, DraftAddress(work));
@@ -35,6 +35,11 @@ public sealed class ProgramDraftTests(TestSite site) : IClassFixture<TestSite>
         var page = await work.Browser.OpenAsync($"/labs/{Lab}");
         var shown = JsonElement.Parse(page.QuerySelector("#editor")!.GetAttribute("data-program")!).GetProperty("draft");
         Assert.Equal(new DraftJson("\n</textarea>\"둘\"", 2), shown.Deserialize<DraftJson>(JsonSerializerOptions.Web));
+
+        await work.Browser.SubmitAsync($"/labs/{Lab}/start", ("restart", "1"));
+        var restarted = PracticeSession.Of(site, Lab, work.Browser);
+        var kept = await CallAsync(work.Browser, HttpMethod.Get, DraftAddress(restarted));
+        Assert.Equal(new DraftJson("\n</textarea>\"둘\"", 0), kept.Deserialize<DraftJson>(JsonSerializerOptions.Web));
     }
 
     [Fact]
@@ -103,7 +108,7 @@ public sealed class ProgramDraftTests(TestSite site) : IClassFixture<TestSite>
         var learner = await room.EnrolAsync();
         var practice = await PracticeSession.StartAsync(room.Site, Lab, learner.Browser);
         await SaveAsync(practice, "practised", revision: 0);
-        await RunAsync(room.Site, practice, revision: 1);
+        var practised = await RunAsync(room.Site, practice, revision: 1);
         string exam = await room.AssignAsync(new { what = $"lab:{Lab}", practicalExam = true, minutes = 30 });
         await CallAsync(learner.Browser, HttpMethod.Post, $"{exam}/start");
         var page = await learner.Browser.OpenAsync($"/labs/{Lab}");
@@ -121,6 +126,8 @@ public sealed class ProgramDraftTests(TestSite site) : IClassFixture<TestSite>
         var json = await CallAsync(room.Instructor, HttpMethod.Get, $"{evaluations}/{inPage}");
         Assert.Equal(Source, json.GetProperty("source").GetString());
         Assert.Null((await CallAsync(room.Instructor, HttpMethod.Get, $"{evaluations}/{downloaded}")).GetProperty("source").GetString());
+        var ofPractice = await CallAsync(room.Instructor, HttpMethod.Get, $"{evaluations}/{practised}");
+        Assert.Null(ofPractice.GetProperty("source").GetString());
         var listed = Assert.Single(await ListRunsAsync(work));
         Assert.Equal((Source, false), (listed.Source, listed.Passed));
 

@@ -180,6 +180,18 @@ internal sealed class MemberWork(
         return (work, new LabRun(evaluation.Session!, await versions.OfAsync(database, evaluation.Session!, cancellationToken)), VerdictJson.ReadVerdict(evaluation.Verdict), evaluation);
     }
 
+    /// <summary>Whether a grading's program may be shown. The staff see work for this assignment, not practice or another exam.</summary>
+    public static bool ShowsSource(ClaimsPrincipal user, WorkView work, LabEvaluation evaluation)
+    {
+        var (assignment, member) = (work.Assignment, work.Entry.Member);
+        if (user.UserId() == member.UserId || evaluation.Id == work.Standing.WorkId) return true;
+        if (assignment.IsPracticalExam()) return evaluation.SessionId == PracticalExams.SessionId(assignment.Id, member.Id);
+
+        bool wasAssigned = evaluation.TakenAt >= assignment.CreatedAt && evaluation.TakenAt >= member.AddedAt;
+        bool wasOpen = AssignmentTimes.Of(assignment, work.Standing).IsOpen(evaluation.TakenAt);
+        return wasAssigned && wasOpen && !PracticalExams.MayBeSessionId(evaluation.SessionId);
+    }
+
     private async Task<IReadOnlyList<LabLook>> LooksAsync(
         Classroom classroom, ClassMember member, Assignment assignment, AssignmentStanding standing, CancellationToken cancellationToken)
     {

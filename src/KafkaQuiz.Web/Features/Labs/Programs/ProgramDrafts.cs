@@ -32,9 +32,25 @@ internal sealed class ProgramDrafts(KafkaQuizDbContext database, IDurableWriter 
         .Select(draft => new DraftJson(draft.Source, draft.Revision))
         .SingleOrDefaultAsync(cancellationToken);
 
-    /// <summary>The saved draft, or else the starter's program.</summary>
-    public async Task<DraftJson> ReadAsync(LabRun run, CancellationToken cancellationToken) =>
-        await FindAsync(run.Session.Id, cancellationToken) ?? new(ReadStarter(run.Lab)?.GetValueOrDefault(FileName) ?? "", Revision: 0);
+    /// <summary>The saved draft; else, outside an exam, the one from before the lab was restarted; else the starter's program.</summary>
+    public async Task<DraftJson> ReadAsync(LabRun run, CancellationToken cancellationToken)
+    {
+        var session = run.Session;
+        if (await FindAsync(session.Id, cancellationToken) is { } saved) return saved;
+
+        string? earlier = null;
+        if (run.Exam is null)
+        {
+            var sessions = database.Set<LabSession>().Where(own => own.LearnerId == session.LearnerId && own.LabId == session.LabId);
+            earlier = await database.Set<ProgramDraft>()
+                .Where(draft => sessions.Any(own => own.Id == draft.SessionId))
+                .OrderByDescending(draft => draft.SavedAt)
+                .Select(draft => draft.Source)
+                .FirstOrDefaultAsync(cancellationToken);
+        }
+
+        return new(earlier ?? ReadStarter(run.Lab)?.GetValueOrDefault(FileName) ?? "", Revision: 0);
+    }
 
     /// <summary>PostgreSQL cannot store a NUL character.</summary>
     public static bool CanStore(DraftJson draft) =>

@@ -214,7 +214,7 @@ internal static class GradeApi
             ? TypedResults.Ok(new EvidenceJson(
                 found.TakenAt, JsonSerializer.Deserialize<JsonElement>(found.Verdict),
                 view.Seat.IsStaff || found.Complete || found.Session!.EndedAt is not null ? JsonSerializer.Deserialize<JsonElement>(found.Evidence) : null,
-                await sources.FindAsync(found, cancellationToken)))
+                MemberWork.ShowsSource(http.User, view, found) ? await sources.FindAsync(found, cancellationToken) : null))
             : TypedResults.NotFound();
 
     private static string? Out(LabEvidence? evidence) => evidence is { } known ? AssignmentTexts.Key(known) : null;

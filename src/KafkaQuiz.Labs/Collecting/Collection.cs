@@ -40,6 +40,9 @@ internal sealed class Collection(BrokerLinks links, EvidenceNeeds needs, Cluster
     /// <summary>True once a request has failed or was answered with an error, even if a reader made up for it.</summary>
     public bool SawFailure => _sawError || links.Failures != _earlierFailures;
 
+    /// <summary>True if it waited for a request of an earlier snapshot, whose answer may be older than the cluster's last change.</summary>
+    public bool UsedEarlierRequest { get; set; }
+
     public Source Source(ApiKey key, HostPort broker) => new(key.ToString(), broker.ToString(), time.GetUtcNow());
 
     /// <summary>Where something was read that no broker was asked for alone.</summary>

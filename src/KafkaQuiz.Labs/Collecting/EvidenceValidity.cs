@@ -10,6 +10,7 @@ internal static class EvidenceValidity
     public static TimeSpan Compute(Collection look, ClusterEvidence evidence, RecordReader records)
     {
         bool mayDifferAtOnce = look.SawFailure
+            || look.UsedEarlierRequest
             || look.Needs.DependsOnTime
             || evidence.Program?.Value?.State == RunState.Running
             || (evidence.Quorum is { } quorum && !IsSteady(quorum.Value));

@@ -45,6 +45,10 @@ internal sealed class ForwardedAsk<TResponse>(string name)
             (_broker, _askedAt) = (near.Address, TimeProvider.System.GetTimestamp());
             _pending = link.AskAsync(question(), CancellationToken.None);
         }
+        else
+        {
+            look.UsedEarlierRequest = true;
+        }
         var pending = _pending;
         var left = EvidenceLimits.Controller - TimeProvider.System.GetElapsedTime(_askedAt);
         try

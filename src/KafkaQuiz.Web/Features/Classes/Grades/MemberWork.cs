@@ -7,6 +7,7 @@ using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Labs.Verdicts;
+using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Labs;
 using KafkaQuiz.Web.Features.Quizzes;
 using Microsoft.EntityFrameworkCore;

@@ -42,7 +42,7 @@ public static class QuestionAvailability
 
     /// <summary>
     /// What a level check does not ask: the questions that are hidden everywhere, and those that the draws of the learner's classes avoid.
-    /// It asks so few of the course's questions that a gap reveals nothing.
+    /// The check must leave out many others too, or the gaps would show what an exam has picked.
     /// </summary>
     public static async ValueTask<IReadOnlySet<string>> ReservedInLevelCheckAsync(
         IReadTransaction database, Guid learner, DateTimeOffset now)

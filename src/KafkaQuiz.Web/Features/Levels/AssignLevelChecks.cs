@@ -14,7 +14,7 @@ namespace KafkaQuiz.Web.Features.Levels;
 
 /// <summary>When a class's two level checks are open. Dates have the format <c>2027-03-02</c>, in the class's time zone.</summary>
 /// <param name="BeforeFrom">The first day of the check before the course; null or empty if it is not assigned.</param>
-/// <param name="BeforeUntil">Its last day, until 23:59; null or empty if it stays open.</param>
+/// <param name="BeforeUntil">Its last day, until 23:59; null or empty if it stays open until the other opens.</param>
 /// <param name="AfterFrom">The first day of the check after the course; null or empty if it is not assigned.</param>
 /// <param name="AfterUntil">Its last day, until 23:59; null or empty if it stays open.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
@@ -43,6 +43,13 @@ internal sealed class AssignLevelChecks(ClassAccess access, KafkaQuizDbContext d
         if (after?.OpensAt < before?.OpensAt)
             errors["afterFrom"] = T("사후 진단은 사전 진단보다 먼저 시작할 수 없습니다.", "The second check cannot open before the first.");
         if (errors.Count > 0) return errors;
+
+        // A first check that is taken after the course would hide the gain.
+        if (before is { ClosesAt: null } && after?.OpensAt > before.OpensAt)
+        {
+            var calendar = new ClassCalendar(classroom);
+            before.ClosesAt = calendar.GetEnd(calendar.GetDay(after.OpensAt).AddDays(-1));
+        }
 
         List<LevelRound> wanted = [.. new[] { before, after }.OfType<LevelRound>()];
         var refusal = await database.InOneTransactionAsync(() => SaveAsync(classId, wanted, cancellationToken), cancellationToken);

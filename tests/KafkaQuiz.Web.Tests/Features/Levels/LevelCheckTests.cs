@@ -129,7 +129,8 @@ public sealed class LevelCheckTests(ClassPeople people) : IClassFixture<ClassPeo
         await instructor.OpenAsync(page);
         await instructor.SubmitAsync(page, ("beforeFrom", Day(-1)), ("beforeUntil", Day(-2)));
         Assert.Contains("마지막 날은 첫날보다 빠를 수 없습니다.", instructor.Text, StringComparison.Ordinal);
-        await instructor.SubmitAsync(page, ("beforeUntil", Day(5)), ("afterFrom", Day(30)));
+        await instructor.SubmitAsync(page, ("beforeUntil", ""), ("afterFrom", Day(30)));
+        Assert.Equal(Day(29), instructor.Page.QuerySelector("[name=beforeUntil]")!.GetAttribute("value"));
         var rounds = await RoundsAsync(classId);
 
         Assert.Single((await learner.OpenAsync("/")).QuerySelectorAll(".level-card"));

@@ -5,6 +5,9 @@ namespace KafkaQuiz.Labs.Programs;
 /// <summary><c>stays-in-group</c>: the program is a member, with the agreed timeouts, until the run ends.</summary>
 internal static class MembershipRule
 {
+    /// <summary>A program that the slow work blocks has stored nothing for almost its whole timeout when it is evicted.</summary>
+    private static readonly TimeSpan RecentResult = RunContract.MaxMemberTimeout / 2;
+
     public static RuleViolation? FindViolation(RunHistory history)
     {
         var own = history.Events.Where(entry => entry.Actor == RunActor.Program).ToList();
@@ -43,8 +46,8 @@ internal static class MembershipRule
         foreach (var entry in history.Events)
         {
             ledger.Apply(entry);
-            if (entry is { Actor: RunActor.Program, Kind: RunEventKind.Left or RunEventKind.Expired } && ledger.Uncommitted.Any())
-                return ExplainEviction(history, ledger, entry);
+            bool isEviction = entry is { Actor: RunActor.Program, Kind: RunEventKind.Left or RunEventKind.Expired };
+            if (isEviction && ledger.Uncommitted.Any() && !IsExcused(entry, own, ledger)) return ExplainEviction(history, ledger, entry);
         }
         return null;
     }
@@ -65,6 +68,19 @@ internal static class MembershipRule
         };
         return history.Explain(RunNarration.Ending(history.Run), cause, [], null, [history.First(RunEventKind.Fetched), .. changes])
             .WithHint(changes.Exists(entry => entry.Kind == RunEventKind.Joined) ? ProgramHints.FinishRebalance : ProgramHints.Subscribe);
+    }
+
+    /// <summary>
+    /// On a slow network, the round trips for a few ordinary orders can outlast the poll interval. That says nothing about the slow work,
+    /// so it is excused if the program comes back.
+    /// </summary>
+    private static bool IsExcused(RunEvent eviction, List<RunEvent> own, RunLedger ledger)
+    {
+        bool comesBack = own.Exists(entry => entry.Kind == RunEventKind.Joined && entry.At > eviction.At);
+        bool hasSlowWork = ledger.Uncommitted.Any(input => input.Kind == InputKind.Slow);
+        var lastResult = own.FindLast(entry => entry.Kind == RunEventKind.Written && entry.At <= eviction.At);
+        bool wasWriting = eviction.At - lastResult?.At < RecentResult.TotalMilliseconds;
+        return comesBack && (!hasSlowWork || wasWriting);
     }
 
     private static RuleViolation ExplainEviction(RunHistory history, RunLedger ledger, RunEvent eviction)

@@ -60,6 +60,32 @@ public sealed class ProgramHintTests
         Assert.Equal(1, Grade(Lab("slow-processing"), Completed([.. stored, skipped])).Points);
     }
 
+    [Theory]
+    [InlineData(InputKind.Order, 5, true, TaskState.Done)]
+    [InlineData(InputKind.Order, 0, false, TaskState.Open)]
+    [InlineData(InputKind.Slow, 0, true, TaskState.Done)]
+    [InlineData(InputKind.Slow, 5, true, TaskState.Open)]
+    public void An_eviction_is_excused_only_if_slow_work_did_not_block_the_program_and_it_comes_back(
+        InputKind second, int silentSeconds, bool comesBack, TaskState expected)
+    {
+        var joined = new RunEvent(RunEventKind.Joined) { Number = 6000 };
+        RunEvent[] events =
+        [
+            Sent(1),
+            Sent(2) with { Orders = [2], Records = [new InputRecord(2, "c1", second, 0, 1)] },
+            joined,
+            Fetched(1),
+            Written(1),
+            .. Enumerable.Repeat(Fetched(2), silentSeconds + 1),
+            new(RunEventKind.Left),
+            comesBack ? joined : Fetched(2),
+            Written(2),
+            Committed(2),
+        ];
+
+        Assert.Equal(expected, Grade(Lab("slow-processing"), Completed(events)).Tasks[0].State);
+    }
+
     [Fact]
     public void An_altered_dead_letter_costs_only_its_own_task()
     {

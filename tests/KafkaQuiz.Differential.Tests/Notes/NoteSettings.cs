@@ -107,7 +107,6 @@ internal static class NoteSettings
     [
         "a.b", // a topic
         "kraft.version", // a feature
-        "print.offset", // a property of the console consumer's formatter
         "spring.kafka.producer.acks",
         "zookeeper.connect", // removed in 4.0
     ];

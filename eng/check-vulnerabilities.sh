@@ -6,7 +6,7 @@ set -uo pipefail
 cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/.." || exit 1
 . eng/lint-tools.sh
 
-find_files() { find src tests eng \( -name bin -o -name node_modules \) -prune -o -name "$1" -print; }
+find_files() { find src tests eng \( -name bin -o -name node_modules -o -path '*/obj/browser' \) -prune -o -name "$1" -print; }
 
 # The messages that the last restore logged with these codes. NuGet audits every restore, including transitive packages.
 restore_messages() { # regular expression for the code

@@ -82,7 +82,8 @@ public sealed class LostConnectionTests(Chromium chromium, SharedServer shared)
             await Expect(instructor.Locator("[data-live] td.answered")).ToHaveCountAsync(++answers);
         });
 
-        // The list of running labs, and the staff's view of one.
+        // The list of running labs, and the staff's view of an assigned one.
+        await AssignAsync(new { what = "lab:clean-up" });
         await instructor.GotoAsync($"{proxy.Address}{classPath}/live");
         var labs = new Queue<string>(["two-readers", "clean-up"]);
         await AssertUpdatesAsync(proxy, instructor, async _ =>

@@ -47,7 +47,8 @@ internal static class MembershipRule
         {
             ledger.Apply(entry);
             bool isEviction = entry is { Actor: RunActor.Program, Kind: RunEventKind.Left or RunEventKind.Expired };
-            if (isEviction && ledger.Uncommitted.Any() && !IsExcused(entry, own, ledger)) return ExplainEviction(history, ledger, entry);
+            if (isEviction && ledger.Uncommitted.Any() && !IsExcused(entry, history, ledger))
+                return ExplainEviction(history, ledger, entry);
         }
         return null;
     }
@@ -74,13 +75,22 @@ internal static class MembershipRule
     /// On a slow network, the round trips for a few ordinary orders can outlast the poll interval. That says nothing about the slow work,
     /// so it is excused if the program comes back.
     /// </summary>
-    private static bool IsExcused(RunEvent eviction, List<RunEvent> own, RunLedger ledger)
+    private static bool IsExcused(RunEvent eviction, RunHistory history, RunLedger ledger)
     {
-        bool comesBack = own.Exists(entry => entry.Kind == RunEventKind.Joined && entry.At > eviction.At);
-        bool hasSlowWork = ledger.Uncommitted.Any(input => input.Kind == InputKind.Slow);
-        var lastResult = own.FindLast(entry => entry.Kind == RunEventKind.Written && entry.At <= eviction.At);
-        bool wasWriting = eviction.At - lastResult?.At < RecentResult.TotalMilliseconds;
-        return comesBack && (!hasSlowWork || wasWriting);
+        var own = history.Events.Where(entry => entry.Actor == RunActor.Program).ToList();
+        if (!own.Exists(entry => entry.Kind == RunEventKind.Joined && entry.At > eviction.At)) return false;
+
+        var slowOrders = history.Events.SelectMany(entry => entry.Records ?? [])
+            .Where(input => input.Kind == InputKind.Slow).Select(input => input.Order).ToHashSet();
+        var recentResults = own
+            .Where(entry => entry.Kind == RunEventKind.Written && entry.At <= eviction.At)
+            .Where(entry => eviction.At - entry.At < RecentResult.TotalMilliseconds)
+            .SelectMany(entry => entry.Orders ?? [])
+            .ToList();
+
+        // A client may notice only after the slow work that it has overrun the interval.
+        if (slowOrders.Overlaps(recentResults)) return false;
+        return recentResults.Count > 0 || !ledger.Uncommitted.Any(input => slowOrders.Contains(input.Order));
     }
 
     private static RuleViolation ExplainEviction(RunHistory history, RunLedger ledger, RunEvent eviction)

@@ -87,6 +87,16 @@ public sealed class ProgramHintTests
     }
 
     [Fact]
+    public void Leaving_right_after_the_slow_work_is_not_excused()
+    {
+        var joined = new RunEvent(RunEventKind.Joined) { Number = 6000 };
+
+        var run = Completed(SentOne(InputKind.Slow), joined, Fetched(1), Written(1), new(RunEventKind.Left), joined, Committed(1));
+
+        Assert.Equal(TaskState.Open, Grade(Lab("slow-processing"), run).Tasks[0].State);
+    }
+
+    [Fact]
     public void An_altered_dead_letter_costs_only_its_own_task()
     {
         var run = Completed(

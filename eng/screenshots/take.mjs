@@ -25,7 +25,7 @@ const stages = [
   {
     prepare: sample => sample.addGrades(),
     pictures: [
-      { name: "home", height: 408, open: page => visit(page, "/") },
+      { name: "home", height: 540, open: page => visit(page, "/") },
       { name: "lab", height: 768, user: sample => sample.learners[0], open: openLab },
       { name: "incident", height: 768, user: sample => sample.learners[1], open: openIncident },
       { name: "final-grades", height: 1060, user: instructor, open: (page, sample) => visit(page, `${sample.path}/final-grades`) },

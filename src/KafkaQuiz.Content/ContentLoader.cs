@@ -72,7 +72,8 @@ public static class ContentLoader
             root, ErrorCatalogueReader.FileName, (text, found) => ErrorCatalogueReader.Read(text, sections, labIds, found), faults);
         var vocabulary = ReadOptional(
             root, VocabularyReader.FileName, (text, found) => VocabularyReader.Read(text, pairs, kept, found), faults);
-        var content = new CourseContent(course, [.. items.Select(item => item.Question)], kept)
+        var byPool = items.ToLookup(item => ExamPool.ContainsFile(item.File), item => item.Question);
+        var content = new CourseContent(course, questions: [.. byPool[false]], kept, examQuestions: [.. byPool[true]])
         {
             Objectives = [.. banks.SelectMany(bank => bank.Bank.Objectives).OrderBy(objective => order[objective.Section])],
             Notes = pairs,
@@ -86,8 +87,12 @@ public static class ContentLoader
         return new(content, faults, items);
     }
 
-    /// <summary>Paths of the banks below a root: <c>questions/chNN/*.yaml</c>, in ordinal order.</summary>
-    internal static IReadOnlyList<string> BankFiles(string root) => Files(Path.Combine(root, "questions"), "ch*", "*.yaml", depth: 1);
+    /// <summary>Paths of the banks below a root: <c>questions/chNN/*.yaml</c>, then those of the exam pool, in ordinal order.</summary>
+    internal static IReadOnlyList<string> BankFiles(string root) =>
+    [
+        .. Files(Path.Combine(root, "questions"), "ch*", "*.yaml", depth: 1),
+        .. Files(Path.Combine(root, "questions", ExamPool.Folder), "ch*", "*.yaml", depth: 1),
+    ];
 
     /// <summary>Paths of the labs below a root: <c>labs/*/*/lab.yaml</c>, in ordinal order.</summary>
     internal static IReadOnlyList<string> LabFiles(string root) => Files(Path.Combine(root, "labs"), "*", "lab.yaml", depth: 2);

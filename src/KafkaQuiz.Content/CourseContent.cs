@@ -17,33 +17,53 @@ public sealed class CourseContent
     private readonly Dictionary<string, IReadOnlyList<Question>> bySection;
     private readonly ILookup<string, Question> retiredBySection;
     private readonly Dictionary<string, LabDefinition> labById;
+    private readonly HashSet<string> examOnlyIds;
     private IReadOnlyList<OwnBank> ownBanks = [];
     private IReadOnlyList<LabDefinition> ownLabs = [];
 
     /// <summary>Puts together what was read, retired questions among the others. Ids are unique: the lint refuses duplicates before this is called.</summary>
     public CourseContent(Course course, IReadOnlyList<Question> questions, IReadOnlyList<LabDefinition> labs)
+        : this(course, questions, labs, [])
+    {
+    }
+
+    /// <summary>The same with an exam pool.</summary>
+    public CourseContent(
+        Course course, IReadOnlyList<Question> questions, IReadOnlyList<LabDefinition> labs, IReadOnlyList<Question> examQuestions)
     {
         Course = course;
+        AllQuestions = [.. questions, .. examQuestions];
+        ExamQuestions = [.. examQuestions.Where(question => !question.IsRetired)];
+        examOnlyIds = examQuestions.Select(question => question.Id).ToHashSet(StringComparer.Ordinal);
         Questions = [.. questions.Where(question => !question.IsRetired)];
         Retired = [.. questions.Where(question => question.IsRetired)];
         Labs = labs;
-        byId = questions.ToDictionary(question => question.Id, StringComparer.Ordinal);
-        byHash = questions.ToDictionary(question => question.ContentHash, StringComparer.Ordinal);
+        byId = AllQuestions.ToDictionary(question => question.Id, StringComparer.Ordinal);
+        byHash = AllQuestions.ToDictionary(question => question.ContentHash, StringComparer.Ordinal);
         retiredBySection = Retired.ToLookup(question => question.Section, StringComparer.Ordinal);
         bySection = Questions.GroupBy(question => question.Section, StringComparer.Ordinal)
             .ToDictionary(bank => bank.Key, bank => (IReadOnlyList<Question>)[.. bank], StringComparer.Ordinal);
         labById = labs.ToDictionary(lab => lab.Id, StringComparer.Ordinal);
-        Version = ContentHash.OfVersion(course, questions, labs);
+        Version = ContentHash.OfVersion(course, AllQuestions, labs);
     }
 
     /// <summary>The map.</summary>
     public Course Course { get; }
 
-    /// <summary>Every question that is asked, by the order of the sections and of the banks.</summary>
+    /// <summary>Every public question that is asked, by the order of the sections and of the banks.</summary>
     public IReadOnlyList<Question> Questions { get; }
 
     /// <summary>Questions that are asked no more, except where a quiz names them, in the same order. They are found by id and hash like the others, and marks that were given for them count.</summary>
     public IReadOnlyList<Question> Retired { get; }
+
+    /// <summary>
+    /// The exam pool without its retired questions, in the same order. They are found by id and hash, but <see cref="Questions"/>,
+    /// <see cref="Retired"/> and <see cref="Bank"/> never list them.
+    /// </summary>
+    public IReadOnlyList<Question> ExamQuestions { get; }
+
+    /// <summary>Every question in the files, including retired and exam-only ones. It is for checking content, never for drawing.</summary>
+    public IReadOnlyList<Question> AllQuestions { get; }
 
     /// <summary>Every lab, by the order of the sections.</summary>
     public IReadOnlyList<LabDefinition> Labs { get; }
@@ -113,6 +133,13 @@ public sealed class CourseContent
     /// <summary>The question of a full id (<c>4.3/idle-consumer</c>), a retired one too; or null.</summary>
     public Question? Question(string id) =>
         byId.GetValueOrDefault(id) ?? ownBanks.Select(bank => bank.FindById(id)).FirstOrDefault(question => question is not null);
+
+    /// <summary>Whether the question of this full id is in the exam pool, retired or not.</summary>
+    public bool IsExamOnly(string id) => examOnlyIds.Contains(id);
+
+    /// <summary>The question of a full id if learners may practise it; null if it is unknown, retired, exam-only or an instructor's.</summary>
+    public Question? FindForPractice(string id) =>
+        byId.GetValueOrDefault(id) is { IsRetired: false } question && !IsExamOnly(id) ? question : null;
 
     /// <summary>The question of a content hash, a retired one too; or null where this version of the content has no such question.</summary>
     public Question? QuestionByHash(string hash) =>

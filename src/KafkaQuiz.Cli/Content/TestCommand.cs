@@ -35,7 +35,7 @@ internal static class TestCommand
             return 2;
         }
 
-        Question[] questions = [.. loaded.Content.Questions.Concat(loaded.Content.Retired).Where(question => section is null || question.Section == section)];
+        Question[] questions = [.. loaded.Content.AllQuestions.Where(question => section is null || question.Section == section)];
         // Guessing takes what was learnt from the other chapters: it is measured over the whole course.
         FormGuess[] guesses = section is null ? [.. FormGuess.Of(loaded.Content)] : [];
         ReplayFault[] faults = [.. QuestionReplay.Of(questions, seeds), .. ContentQuality.Of(loaded.Content, section), .. guesses.Select(guess => guess.Fault).OfType<ReplayFault>()];

@@ -17,7 +17,10 @@ public static class ContentLint
         {
             var found = new FaultList(bank.Key);
             string section = bank.First().Question.Section;
-            LintBank([.. bank], [.. read.Content!.ObjectivesOf(section)], read.Content.Glossary, found);
+            if (ExamPool.ContainsFile(bank.Key))
+                Lint.ExamPoolLint.Check([.. bank], read.Content!, found);
+            else
+                LintBank([.. bank], [.. read.Content!.ObjectivesOf(section)], read.Content.Glossary, found);
             faults.AddRange(found.All);
         }
 

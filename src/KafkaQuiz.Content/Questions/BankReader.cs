@@ -35,6 +35,7 @@ internal static class BankReader
             faults.Warning(section, "wrong-file", $"파일 이름은 '{section.Text}-'로 시작해야 합니다.", $"The file name should start with '{section.Text}-'.");
         var ids = new HashSet<string>(StringComparer.Ordinal);
         var read = new List<ReadQuestion>();
+        bool isExamPool = ExamPool.ContainsFile(faults.File);
         foreach (var item in list.Items)
         {
             if (item["id"] is { } id && !ids.Add(id.Text))
@@ -42,25 +43,39 @@ internal static class BankReader
                 faults.Error(id, "duplicate-id", $"이 절에 이미 있는 id입니다: '{id.Text}'", $"The id '{id.Text}' is already in this section.", new("다른 id를 쓰세요.", "Choose another id."));
                 QuestionReader.Read(item, section.Text, folder, figureBytes, faults);
             }
+            else if (isExamPool && item["id"] is { } name && !name.Text.StartsWith(ExamPool.NamePrefix, StringComparison.Ordinal))
+            {
+                faults.Error(
+                    name,
+                    "bad-form",
+                    $"시험 전용 문제의 id는 '{ExamPool.NamePrefix}'로 시작해야 합니다.",
+                    $"The id of an exam-only question must start with '{ExamPool.NamePrefix}'.");
+            }
             else if (QuestionReader.Read(item, section.Text, folder, figureBytes, faults) is { } question)
             {
                 read.Add(new(question, item, faults.File));
             }
         }
 
-        return new(read, Objectives(node["objectives"], section.Text, read, faults));
+        // The pool uses the objectives of the section's ordinary bank, which ExamPoolLint checks.
+        return new(read, isExamPool ? [] : Objectives(node["objectives"], section.Text, read, faults));
     }
 
     private static List<Objective> Objectives(YamlNode? node, string section, IReadOnlyList<ReadQuestion> questions, FaultList faults)
     {
         var objectives = (node as YamlMap)?.Entries.Where(entry => entry.Value is YamlScalar || (entry.Value["ko"] is not null && entry.Value["en"] is not null))
             .Select(entry => new Objective(section, entry.Key.Text, ItemReader.Localized(entry.Value))).ToList() ?? [];
+        CheckObjectives(questions, objectives, faults);
+        return objectives;
+    }
+
+    /// <summary>Reports the questions that name an objective which is not among these.</summary>
+    public static void CheckObjectives(IReadOnlyList<ReadQuestion> questions, IReadOnlyList<Objective> objectives, FaultList faults)
+    {
         foreach (var named in questions.Select(item => item.Node[QuestionShapes.Objective]).OfType<YamlNode>().Where(named => objectives.All(objective => objective.Id != named.Text)))
         {
             faults.Error(named, "unknown-objective", $"`objectives`에 없는 목표입니다: '{named.Text}'", $"'{named.Text}' is not in `objectives`.", DidYouMean.Fix(named.Text, objectives.Select(objective => objective.Id)));
         }
-
-        return objectives;
     }
 
     // The questions are checked one by one below, so that one fault does not hide the others.

@@ -7,7 +7,12 @@ namespace KafkaQuiz.Data.Classes;
 /// <summary>So many questions from one place of the course.</summary>
 /// <param name="Scope">A section (<c>4.3</c>) or a chapter (<c>4</c>).</param>
 /// <param name="Count">1 or more.</param>
-public sealed record QuizPart(string Scope, int Count);
+public sealed record QuizPart(string Scope, int Count)
+{
+    /// <summary>Whether the question of this full id is in the part's section, chapter or bank.</summary>
+    public bool Covers(string question) =>
+        question.Length > Scope.Length && question[Scope.Length] is '.' or '/' && question.StartsWith(Scope, StringComparison.Ordinal);
+}
 
 /// <summary>What a quiz asks that an instructor composed: questions that are drawn anew for each attempt, questions that everybody gets, or both.</summary>
 public sealed record QuizPlan
@@ -35,6 +40,10 @@ public sealed record QuizPlan
     /// <summary>Whether everybody gets the picked questions in the order of <see cref="Picked"/>, followed by the drawn ones part by part.</summary>
     public bool FixedOrder { get; init; }
 
+    /// <summary>Whether the parts take the course's exam-only questions first, and give every attempt the same sections and levels.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool ExamPool { get; init; }
+
     /// <summary>Points by the id of a picked question, or by the scope of a part for each of its questions. Others keep their own.</summary>
     public IReadOnlyDictionary<string, decimal> Points { get; init; } = new Dictionary<string, decimal>();
 
@@ -50,6 +59,10 @@ public sealed record QuizPlan
 
     /// <summary>Whether one of its parts has exactly this scope, such as the key of a bank.</summary>
     public bool DrawsFrom(string scope) => Parts.Any(part => part.Scope == scope);
+
+    /// <summary>Whether it may draw the question of this full id from the exam pool.</summary>
+    public bool DrawsFromExamPool(string question) =>
+        ExamPool && Content.Questions.ExamPool.MayContain(question) && Parts.Any(part => part.Covers(question));
 
     /// <summary>Writes what <see cref="Read"/> reads.</summary>
     public string Write() => JsonSerializer.Serialize(this, Json);

@@ -26,7 +26,24 @@ public static class ContentQuality
             ]),
             .. content.Course.Chapters.Where(chapter => section is null || chapter.Sections.Any(part => part.Id == section))
                 .SelectMany(chapter => Quality.Balance.Of(chapter.Number, [.. chapter.Sections.SelectMany(part => content.Bank(part.Id))])),
-            .. Quality.NearDuplicates.Of(content.Questions).Where(fault => section is null || fault.QuestionId.StartsWith(section + "/", StringComparison.Ordinal)),
+            .. content.Course.Chapters.SelectMany(chapter => CheckExamPool(content, chapter, section)),
+            .. Quality.NearDuplicates.Of([.. content.Questions, .. content.ExamQuestions])
+                .Where(fault => section is null || fault.QuestionId.StartsWith(section + "/", StringComparison.Ordinal)),
+        ];
+    }
+
+    /// <summary>A section has only a few exam-only questions, so those of its chapter are measured together.</summary>
+    private static IEnumerable<ReplayFault> CheckExamPool(CourseContent content, Chapter chapter, string? section)
+    {
+        var sections = chapter.Sections.Select(part => part.Id).ToList();
+        if (section is not null && !sections.Contains(section)) return [];
+        var pool = content.ExamQuestions.Where(question => sections.Contains(question.Section)).ToList();
+        return
+        [
+            .. Quality.LongestChoice.Of(pool),
+            .. Quality.EveryChoice.Of(pool),
+            .. Quality.PrintedAnswers.Of(pool),
+            .. Quality.LanguagePairs.Of(pool, content.Glossary),
         ];
     }
 }

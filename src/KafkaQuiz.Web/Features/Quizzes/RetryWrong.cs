@@ -33,8 +33,8 @@ internal sealed class RetryWrong(AttemptReader reader, StartAttempt start, Curre
         [
             .. from item in attempt.Items
                where item.Points < Fraction.Of(item.Variant.Points) && !attempt.IsWithheld(item)
-               let question = content.Question(item.Variant.QuestionId)
-               where question is { IsRetired: false }
+               let question = content.FindForPractice(item.Variant.QuestionId)
+               where question is not null
                select variants.Draw(question, seed, [item.Variant.Seed, .. asked.Seeds(question.Id)]),
         ];
         if (shown.Length == 0 && attempt.Items.Any(attempt.IsWithheld))
@@ -46,7 +46,8 @@ internal sealed class RetryWrong(AttemptReader reader, StartAttempt start, Curre
         if (shown.Length == 0 && attempt.Items.Any(item => item.Points < Fraction.Of(item.Variant.Points)))
         {
             return StartAttempt.Result.Refuse(T(
-                "틀린 문제는 더 이상 나오지 않습니다. 같은 절의 다른 문제를 연습해 보세요.", "The questions you missed have been retired. Practise other questions from the same section."));
+                "틀린 문제는 연습에 더 이상 나오지 않습니다. 같은 절의 다른 문제를 연습해 보세요.",
+                "The questions you missed have been retired or are not for practice. Practise other questions from the same section."));
         }
 
         if (shown.Length == 0)

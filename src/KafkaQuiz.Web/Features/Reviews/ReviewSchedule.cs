@@ -46,8 +46,8 @@ public sealed record ReviewSchedule(IReadOnlyList<RememberedQuestion> Questions,
         int? left = exam?.DayNumber - today.DayNumber;
         return new(
             [.. from memory in memories
-                let question = content.Question(memory.QuestionId)
-                where question is { IsRetired: false }
+                let question = content.FindForPractice(memory.QuestionId)
+                where question is not null
                 let state = new MemoryState(memory.Stability, memory.Difficulty)
                 let since = Math.Max(0, today.DayNumber - CalendarDay.At(memory.ReviewedAt, zone).DayNumber)
                 select new RememberedQuestion(question, Fsrs.Standard.Retrievability(state, since), In(state, since, left))],

@@ -27,6 +27,9 @@ public sealed record QuizPlanForm(
     /// <inheritdoc cref="QuizPlan.FixedOrder"/>
     public bool FixedOrder { get; init; }
 
+    /// <inheritdoc cref="QuizPlan.ExamPool"/>
+    public bool ExamPool { get; init; }
+
     /// <summary>Points as typed, by the id of a picked question or the scope of a part; empty ones are left out.</summary>
     public IReadOnlyDictionary<string, string?> Points { get; init; } = new Dictionary<string, string?>();
 
@@ -40,6 +43,7 @@ public sealed record QuizPlanForm(
                 .. Parts.Where(part => !string.IsNullOrWhiteSpace(part.Count)).Select(part => $"{part.Scope}={part.Count!.Trim()}").Order(StringComparer.Ordinal), "|",
                 .. Picked, "|", .. Levels.Order(StringComparer.Ordinal), "|", .. Kinds.Order(StringComparer.Ordinal), "|",
                 .. TypedPoints.Select(entry => $"{entry.Key}={entry.Value}").Order(StringComparer.Ordinal), FixedOrder ? "fixed" : "shuffled",
+                ExamPool ? "exam-pool" : "public",
             ];
             return string.Join(' ', chosen);
         }
@@ -52,6 +56,7 @@ public sealed record QuizPlanForm(
         [.. plan.Parts.Select(part => (part.Scope, (string?)part.Count.ToString(CultureInfo.InvariantCulture)))], plan.Picked, plan.Levels, plan.Kinds)
     {
         FixedOrder = plan.FixedOrder,
+        ExamPool = plan.ExamPool,
         Points = plan.Points.ToDictionary(entry => entry.Key, entry => (string?)entry.Value.ToString("0.##", CultureInfo.InvariantCulture)),
     };
 
@@ -100,10 +105,18 @@ public sealed record QuizPlanForm(
             Levels = Levels,
             Kinds = Kinds,
             FixedOrder = FixedOrder,
+            ExamPool = ExamPool,
             Points = points,
         };
         if (plan.Picked.FirstOrDefault(id => content.Question(id) is null) is { } unknown)
             return Wrong(errors, T($"'{unknown}' 문제가 코스에 없습니다.", $"The course has no question '{unknown}'."));
+        if (plan.Picked.FirstOrDefault(content.IsExamOnly) is { } examOnly)
+        {
+            return Wrong(errors, T(
+                $"'{examOnly}' 문제는 시험 전용이라 직접 선택할 수 없습니다. 해당 절에서 무작위로 출제하세요.",
+                $"'{examOnly}' is an exam-only question and cannot be picked. Draw from its section instead."));
+        }
+
         if (plan.Levels.FirstOrDefault(name => !Enum.GetValues<Level>().Any(level => ComposedQuiz.Name(level) == name)) is { } level)
             return Wrong(errors, T($"'{level}' 수준은 없습니다.", $"There is no level '{level}'."));
         if (plan.Kinds.FirstOrDefault(name => !QuestionKinds.TryParse(name, out _)) is { } kind)

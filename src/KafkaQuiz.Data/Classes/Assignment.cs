@@ -105,6 +105,15 @@ public sealed class Assignment
     /// <summary>The start of the first attempt, if that attempt was erased. Regrades need to know it; it is never shown.</summary>
     public DateTimeOffset? ErasedAttemptStartedAt { get; set; }
 
+    /// <summary>While a learner's attempt runs, the site serves their account nothing else. It needs a time limit.</summary>
+    public bool IsClosedBook { get; set; }
+
+    /// <summary>The address ranges from which learners may take it, separated by commas; empty for anywhere.</summary>
+    public string AllowedNetworks { get; set; } = "";
+
+    /// <summary>The sittings after the first, which has the assignment's own times, as JSON; empty for none.</summary>
+    public string Sittings { get; set; } = "";
+
     /// <summary>The points out of which people type its grades.</summary>
     public decimal FullMarks => MaxPoints == 0 ? 100 : MaxPoints / 100m;
 

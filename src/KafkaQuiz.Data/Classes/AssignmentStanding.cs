@@ -76,6 +76,18 @@ public sealed class AssignmentStanding
     /// </summary>
     public DateTimeOffset? DecidedAt { get; set; }
 
+    /// <summary>The member's entry in <see cref="Assignment.Sittings"/>; null for the first sitting.</summary>
+    public Guid? SittingId { get; set; }
+
+    /// <summary>When that sitting opens.</summary>
+    public DateTimeOffset? SittingOpensAt { get; set; }
+
+    /// <summary>When it ends. <see cref="DueAt"/> and <see cref="ClosesAt"/> hold the same time, unless an extension is later.</summary>
+    public DateTimeOffset? SittingEndsAt { get; set; }
+
+    /// <summary>The staff let the member take the exam from outside <see cref="Assignment.AllowedNetworks"/>.</summary>
+    public bool IsAdmitted { get; set; }
+
     /// <summary>Whether the result waits for a marker: nobody has given a grade or excused the member instead.</summary>
     public bool IsWaiting => AwaitsMarking && Given is null && !Excused;
 
@@ -94,6 +106,10 @@ public sealed class AssignmentStanding
         HandedInAt = HandedInAt,
         ExamHandedInAt = ExamHandedInAt,
         Excused = Excused,
+        SittingId = SittingId,
+        SittingOpensAt = SittingOpensAt,
+        SittingEndsAt = SittingEndsAt,
+        IsAdmitted = IsAdmitted,
     };
 
     /// <summary>A copy that can be changed without touching this one.</summary>

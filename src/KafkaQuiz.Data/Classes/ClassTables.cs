@@ -56,6 +56,10 @@ internal sealed class AssignmentConfiguration : IEntityTypeConfiguration<Assignm
         builder.Property(assignment => assignment.AudienceGroup).HasMaxLength(User.DisplayNameMaxLength);
         builder.Property(assignment => assignment.AudienceTeam).HasMaxLength(User.DisplayNameMaxLength);
         builder.HasOne<Classroom>().WithMany().HasForeignKey(assignment => assignment.ClassId).OnDelete(DeleteBehavior.Cascade);
+        builder.HasIndex(assignment => assignment.ClassId);
+        // Every request of a learner looks for these, and a class has few.
+        builder.HasIndex(assignment => assignment.ClassId, "IX_Assignments_Restricted")
+            .HasFilter("\"IsClosedBook\" OR \"AllowedNetworks\" <> ''");
     }
 }
 

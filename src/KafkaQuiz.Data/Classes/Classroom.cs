@@ -68,6 +68,9 @@ public sealed class Classroom
     /// <summary>Whether quizzes and labs from before the term are left out of its completions and of labs without an opening time.</summary>
     public bool NeedsNewWork { get; set; }
 
+    /// <summary>Whether a completion requirement on a chapter that has an assigned quiz is met only by that assignment.</summary>
+    public bool NeedsAssignedQuizzes { get; set; }
+
     /// <summary>When learners should have completed the class: 23:59 of a day in its time zone; null if it has no such date.</summary>
     public DateTimeOffset? CompleteBy { get; set; }
 

@@ -54,5 +54,8 @@ public sealed class CompletedCourse
     /// <summary>Why, for the learner and the class's staff.</summary>
     public string? RevokedReason { get; set; }
 
+    /// <summary>Whether a requirement was met in an exam; null for a completion from before that was recorded.</summary>
+    public bool? InExam { get; set; }
+
     public User? Learner { get; set; }
 }

@@ -861,6 +861,10 @@ namespace KafkaQuiz.Data.PostgreSql.Migrations
                         .HasMaxLength(40)
                         .HasColumnType("text");
 
+                    b.Property<string>("AllowedNetworks")
+                        .IsRequired()
+                        .HasColumnType("text");
+
                     b.Property<bool>("AlwaysCounts")
                         .HasColumnType("boolean");
 
@@ -903,6 +907,9 @@ namespace KafkaQuiz.Data.PostgreSql.Migrations
 
                     b.Property<DateTime?>("ErasedAttemptStartedAt")
                         .HasColumnType("timestamp with time zone");
+
+                    b.Property<bool>("IsClosedBook")
+                        .HasColumnType("boolean");
 
                     b.Property<bool>("IsDraft")
                         .HasColumnType("boolean");
@@ -957,6 +964,10 @@ namespace KafkaQuiz.Data.PostgreSql.Migrations
                         .HasMaxLength(64)
                         .HasColumnType("text");
 
+                    b.Property<string>("Sittings")
+                        .IsRequired()
+                        .HasColumnType("text");
+
                     b.Property<string>("Title")
                         .IsRequired()
                         .HasMaxLength(60)
@@ -968,6 +979,9 @@ namespace KafkaQuiz.Data.PostgreSql.Migrations
                     b.HasKey("Id");
 
                     b.HasIndex("ClassId");
+
+                    b.HasIndex(new[] { "ClassId" }, "IX_Assignments_Restricted")
+                        .HasFilter("\"IsClosedBook\" OR \"AllowedNetworks\" <> ''");
 
                     b.ToTable("Assignments", (string)null);
                 });
@@ -1015,6 +1029,9 @@ namespace KafkaQuiz.Data.PostgreSql.Migrations
                     b.Property<DateTime?>("HandedInAt")
                         .HasColumnType("timestamp with time zone");
 
+                    b.Property<bool>("IsAdmitted")
+                        .HasColumnType("boolean");
+
                     b.Property<bool>("IsKept")
                         .HasColumnType("boolean");
 
@@ -1029,6 +1046,15 @@ namespace KafkaQuiz.Data.PostgreSql.Migrations
 
                     b.Property<int>("OwnMinutes")
                         .HasColumnType("integer");
+
+                    b.Property<DateTime?>("SittingEndsAt")
+                        .HasColumnType("timestamp with time zone");
+
+                    b.Property<Guid?>("SittingId")
+                        .HasColumnType("uuid");
+
+                    b.Property<DateTime?>("SittingOpensAt")
+                        .HasColumnType("timestamp with time zone");
 
                     b.Property<int?>("VerifiedBy")
                         .HasColumnType("integer");
@@ -1388,6 +1414,9 @@ namespace KafkaQuiz.Data.PostgreSql.Migrations
                         .HasMaxLength(60)
                         .HasColumnType("text");
 
+                    b.Property<bool>("NeedsAssignedQuizzes")
+                        .HasColumnType("boolean");
+
                     b.Property<bool>("NeedsNewWork")
                         .HasColumnType("boolean");
 
@@ -1742,6 +1771,9 @@ namespace KafkaQuiz.Data.PostgreSql.Migrations
                         .IsRequired()
                         .HasMaxLength(64)
                         .HasColumnType("text");
+
+                    b.Property<bool?>("InExam")
+                        .HasColumnType("boolean");
 
                     b.Property<Guid>("LearnerId")
                         .HasColumnType("uuid");

@@ -862,6 +862,10 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
                         .HasMaxLength(40)
                         .HasColumnType("TEXT");
 
+                    b.Property<string>("AllowedNetworks")
+                        .IsRequired()
+                        .HasColumnType("TEXT");
+
                     b.Property<bool>("AlwaysCounts")
                         .HasColumnType("INTEGER");
 
@@ -904,6 +908,9 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
 
                     b.Property<DateTime?>("ErasedAttemptStartedAt")
                         .HasColumnType("TEXT");
+
+                    b.Property<bool>("IsClosedBook")
+                        .HasColumnType("INTEGER");
 
                     b.Property<bool>("IsDraft")
                         .HasColumnType("INTEGER");
@@ -958,6 +965,10 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
                         .HasMaxLength(64)
                         .HasColumnType("TEXT");
 
+                    b.Property<string>("Sittings")
+                        .IsRequired()
+                        .HasColumnType("TEXT");
+
                     b.Property<string>("Title")
                         .IsRequired()
                         .HasMaxLength(60)
@@ -969,6 +980,9 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
                     b.HasKey("Id");
 
                     b.HasIndex("ClassId");
+
+                    b.HasIndex(new[] { "ClassId" }, "IX_Assignments_Restricted")
+                        .HasFilter("\"IsClosedBook\" OR \"AllowedNetworks\" <> ''");
 
                     b.ToTable("Assignments", (string)null);
                 });
@@ -1016,6 +1030,9 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
                     b.Property<DateTime?>("HandedInAt")
                         .HasColumnType("TEXT");
 
+                    b.Property<bool>("IsAdmitted")
+                        .HasColumnType("INTEGER");
+
                     b.Property<bool>("IsKept")
                         .HasColumnType("INTEGER");
 
@@ -1030,6 +1047,15 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
 
                     b.Property<int>("OwnMinutes")
                         .HasColumnType("INTEGER");
+
+                    b.Property<DateTime?>("SittingEndsAt")
+                        .HasColumnType("TEXT");
+
+                    b.Property<Guid?>("SittingId")
+                        .HasColumnType("TEXT");
+
+                    b.Property<DateTime?>("SittingOpensAt")
+                        .HasColumnType("TEXT");
 
                     b.Property<int?>("VerifiedBy")
                         .HasColumnType("INTEGER");
@@ -1389,6 +1415,9 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
                         .HasMaxLength(60)
                         .HasColumnType("TEXT");
 
+                    b.Property<bool>("NeedsAssignedQuizzes")
+                        .HasColumnType("INTEGER");
+
                     b.Property<bool>("NeedsNewWork")
                         .HasColumnType("INTEGER");
 
@@ -1743,6 +1772,9 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
                         .IsRequired()
                         .HasMaxLength(64)
                         .HasColumnType("TEXT");
+
+                    b.Property<bool?>("InExam")
+                        .HasColumnType("INTEGER");
 
                     b.Property<Guid>("LearnerId")
                         .HasColumnType("TEXT");

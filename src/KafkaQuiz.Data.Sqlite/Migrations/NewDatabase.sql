@@ -1621,3 +1621,26 @@ CREATE UNIQUE INDEX "IX_LevelRounds_ClassId_Phase" ON "LevelRounds" ("ClassId", 
 INSERT INTO "__EFMigrationsHistory" ("MigrationId", "ProductVersion")
 VALUES ('20261230003323_LevelChecks', '10.0.14');
 
+ALTER TABLE "CompletedCourses" ADD "InExam" INTEGER NULL;
+
+ALTER TABLE "Classes" ADD "NeedsAssignedQuizzes" INTEGER NOT NULL DEFAULT 0;
+
+ALTER TABLE "AssignmentStandings" ADD "IsAdmitted" INTEGER NOT NULL DEFAULT 0;
+
+ALTER TABLE "AssignmentStandings" ADD "SittingEndsAt" TEXT NULL;
+
+ALTER TABLE "AssignmentStandings" ADD "SittingId" TEXT NULL;
+
+ALTER TABLE "AssignmentStandings" ADD "SittingOpensAt" TEXT NULL;
+
+ALTER TABLE "Assignments" ADD "AllowedNetworks" TEXT NOT NULL DEFAULT '';
+
+ALTER TABLE "Assignments" ADD "IsClosedBook" INTEGER NOT NULL DEFAULT 0;
+
+ALTER TABLE "Assignments" ADD "Sittings" TEXT NOT NULL DEFAULT '';
+
+CREATE INDEX "IX_Assignments_Restricted" ON "Assignments" ("ClassId") WHERE "IsClosedBook" OR "AllowedNetworks" <> '';
+
+INSERT INTO "__EFMigrationsHistory" ("MigrationId", "ProductVersion")
+VALUES ('20261230074919_ExamRoom', '10.0.14');
+

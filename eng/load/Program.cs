@@ -6,6 +6,9 @@ using KafkaQuiz.Load.Labs;
 using KafkaQuiz.Load.Rosters;
 using KafkaQuiz.Load.Scaling;
 using KafkaQuiz.Load.Targets;
+using KafkaQuiz.Testing;
+
+InheritedEnvironment.Clear();
 
 if (args.Contains("--help"))
 {

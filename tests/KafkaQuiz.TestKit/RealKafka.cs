@@ -3,8 +3,8 @@ using KafkaQuiz.Labs.LocalKafka;
 namespace KafkaQuiz.TestKit;
 
 /// <summary>
-/// A real Apache Kafka for tests: the first there is of KAFKA_BOOTSTRAP (a running cluster), KAFKA_HOME (brokers started
-/// here) and Docker (<see cref="ContainerCluster"/>). Where there is none, the test is skipped with the reason.
+/// A real Apache Kafka for tests: started from KAFKA_HOME, or else in Docker (<see cref="ContainerCluster"/>). It is never a cluster
+/// that already runs, because tests delete every topic and group. Without either, the test is skipped with the reason.
 /// Register it once per test assembly, <c>[assembly: AssemblyFixture(typeof(RealKafka))]</c>,
 /// and take it in the constructor: at most one cluster of each size then runs, started by the first test that asks.
 /// </summary>
@@ -40,19 +40,13 @@ public sealed class RealKafka : IAsyncDisposable
 
     private async Task<string> StartAsync(int brokers, CancellationToken cancel)
     {
-        if (Environment.GetEnvironmentVariable("KAFKA_BOOTSTRAP") is { Length: > 0 } running)
-        {
-            Assert.SkipWhen(running.Split(',').Length < brokers, $"KAFKA_BOOTSTRAP names fewer than {brokers} brokers");
-            return running;
-        }
         if (KafkaHome.Find(out var noHome) is { } home)
         {
             var cluster = await LocalCluster.StartAsync(home, brokers, cancel);
             _started[brokers] = cluster;
             return cluster.BootstrapServers;
         }
-        Assert.SkipUnless(
-            ContainerCluster.HasEngine, $"Needs a real Kafka: KAFKA_BOOTSTRAP is not set, {noHome}, and no container engine answers");
+        Assert.SkipUnless(ContainerCluster.HasEngine, $"Needs a real Kafka: {noHome}, and no container engine answers");
         var containers = await ContainerCluster.StartAsync(brokers, cancel);
         _started[brokers] = containers;
         IsInContainers = true;

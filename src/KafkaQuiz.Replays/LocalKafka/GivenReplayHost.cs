@@ -1,16 +1,39 @@
+using Confluent.Kafka;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Replay;
+using KafkaQuiz.Replays.LocalKafka;
 
 namespace KafkaQuiz.Labs.LocalKafka;
 
-/// <summary>A cluster that runs already, named by its bootstrap servers: an author's own. Its brokers are left alone.</summary>
+/// <summary>A cluster that runs already, named by its bootstrap servers: an author's own. Replays change only what they created there.</summary>
 public sealed class GivenReplayHost(string bootstrapServers, KafkaHome? home) : IReplayHost
 {
+    private SharedClusterRule? _rule;
+
     public string Name => "kafka";
 
     public string? WhyNot(Lab lab) => lab.Definition.Cluster.Machine ? "the lab starts its own servers; set KAFKA_HOME instead of KAFKA_BOOTSTRAP" : KafkaReplayHost.OnlyPractice(lab);
 
     public Task<IReplayCluster> OpenAsync(Lab lab, CancellationToken cancel) => Task.FromResult<IReplayCluster>(new GivenReplayCluster(bootstrapServers, home));
+
+    /// <exception cref="StepNotHostedException">One of the steps would change something that the replay did not create.</exception>
+    internal async Task EnsureHarmlessAsync(IEnumerable<LabStep> steps, CancellationToken cancel)
+    {
+        _rule ??= new SharedClusterRule(await Task.Run(ListTopicsAndGroups, cancel));
+        foreach (var step in steps)
+        {
+            if (_rule.FindObjection(step) is { } objection) throw new StepNotHostedException(objection);
+        }
+    }
+
+    private HashSet<string> ListTopicsAndGroups()
+    {
+        var timeout = TimeSpan.FromMinutes(1);
+        var config = new AdminClientConfig { BootstrapServers = bootstrapServers };
+        using var admin = new AdminClientBuilder(config).SetLogHandler((_, _) => { }).Build();
+        var topics = admin.GetMetadata(timeout).Topics.Select(topic => topic.Topic);
+        return [.. topics, .. admin.ListGroups(timeout).Select(group => group.Group)];
+    }
 }
 
 /// <summary>See <see cref="GivenReplayHost"/>.</summary>

@@ -144,6 +144,7 @@ public sealed class LabReplay(IReplayHost host)
     private async Task<LabVerdict> AttemptAsync(
         Lab lab, IReadOnlyList<LabStep> steps, string attempt, bool patient, bool isEarly, CancellationToken cancel)
     {
+        if (host is LocalKafka.GivenReplayHost given) await given.EnsureHarmlessAsync([.. lab.Setup, .. steps], cancel);
         await using var cluster = await host.OpenAsync(lab, cancel);
         await PrepareAsync(lab, cluster, cancel);
         await using var look = new LabLook(lab, cluster);

@@ -28,8 +28,7 @@ public sealed class LabsOnRealKafkaTests(RealKafka kafka, ContainerReplayHost co
     [MemberData(nameof(Few))]
     public async Task On_three_brokers_correct_attempts_pass_and_wrong_ones_fail(string id)
     {
-        bool isGiven = Environment.GetEnvironmentVariable("KAFKA_BOOTSTRAP") is { Length: > 0 };
-        var replay = ContainerCluster.HasEngine && !isGiven ? new LabReplay(containers) : Replay(await kafka.ThreeBrokersAsync());
+        var replay = ContainerCluster.HasEngine ? new LabReplay(containers) : Replay(await kafka.ThreeBrokersAsync());
         var result = await replay.RunAsync(Lab(id), Seed(), ChooseAttempts(Lab(id).For(0)), TestContext.Current.CancellationToken);
         Assert.SkipWhen(result.NotRun is not null, result.NotRun ?? "");
         Assert.True(result.SolutionAccepted, $"{id}: " + string.Join("; ", result.Solution!.Tasks.Select(task => $"{task.Id} {task.State} {task.Check.Observed.En}")));

@@ -6,7 +6,7 @@ namespace KafkaQuiz.Practice.Tests.Groups;
 /// What a practice cluster's coordinator answers, request by request, against transcripts of the same conversations with Apache Kafka 4.3.1
 /// (<c>Groups/Transcripts</c>). They are recorded by this test from a single node that was started with
 /// <c>group.initial.rebalance.delay.ms=0</c>, <c>group.consumer.assignment.interval.ms=0</c> and replication factors of 1:
-/// <c>RECORD_FROM=127.0.0.1:9092 RECORD_TO=…/Groups/Transcripts dotnet …/KafkaQuiz.PracticeCluster.Tests.dll -class '*ConversationTests'</c>.
+/// <c>KAFKAQUIZ_TEST_RECORD_FROM=127.0.0.1:9092 KAFKAQUIZ_TEST_RECORD_TO=…/Groups/Transcripts dotnet …/KafkaQuiz.PracticeCluster.Tests.dll -class '*ConversationTests'</c>.
 /// </summary>
 public sealed class ConversationTests
 {
@@ -16,11 +16,11 @@ public sealed class ConversationTests
     [MemberData(nameof(Names))]
     public async Task A_conversation_goes_as_with_Apache_Kafka(string name)
     {
-        var from = Environment.GetEnvironmentVariable("RECORD_FROM");
+        var from = Environment.GetEnvironmentVariable("KAFKAQUIZ_TEST_RECORD_FROM");
         if (from is not null)
         {
             var recorded = await RunAsync(name, from, $"{name}-{Guid.NewGuid():N}"[..(name.Length + 9)], TimeSpan.FromSeconds(1));
-            await File.WriteAllTextAsync(Path.Combine(Environment.GetEnvironmentVariable("RECORD_TO")!, name + ".txt"), recorded, TestContext.Current.CancellationToken);
+            await File.WriteAllTextAsync(Path.Combine(Environment.GetEnvironmentVariable("KAFKAQUIZ_TEST_RECORD_TO")!, name + ".txt"), recorded, TestContext.Current.CancellationToken);
             return;
         }
         await using var cluster = await PracticeCluster.StartAsync(new()

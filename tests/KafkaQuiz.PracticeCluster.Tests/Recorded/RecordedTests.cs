@@ -34,7 +34,7 @@ public sealed class RecordedTests
         var cancel = TestContext.Current.CancellationToken;
         var path = Path.Combine(Folder, file + ".txt");
         var script = await File.ReadAllLinesAsync(path, cancel);
-        if (Environment.GetEnvironmentVariable("PRACTICE_RECORD_FROM") is { Length: > 0 } real)
+        if (Environment.GetEnvironmentVariable("KAFKAQUIZ_TEST_PRACTICE_RECORD_FROM") is { Length: > 0 } real)
         {
             await using var speaker = new AdminCommands(real, TimeProvider.System, span => Task.Delay(span, cancel));
             await File.WriteAllLinesAsync(path, await RunAsync(script, speaker, () => Task.Delay(Settling, cancel)), cancel);

@@ -47,7 +47,7 @@ public sealed class SecurityConversationTests
         var cancel = TestContext.Current.CancellationToken;
         var path = Path.Combine(Folder, file + ".txt");
         var script = await File.ReadAllLinesAsync(path, cancel);
-        if (Environment.GetEnvironmentVariable("SECURITY_RECORD_FROM") is { Length: > 0 } real)
+        if (Environment.GetEnvironmentVariable("KAFKAQUIZ_TEST_SECURITY_RECORD_FROM") is { Length: > 0 } real)
         {
             await File.WriteAllLinesAsync(path, await RunAsync(script, real.Split(','), () => Task.Delay(300, cancel)), cancel);
             return;

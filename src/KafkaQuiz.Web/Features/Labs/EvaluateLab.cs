@@ -24,7 +24,7 @@ internal sealed class EvaluateLab(
         if (await sessions.FindAsync(learner, sessionId, cancellationToken) is not { } run) return null;
         // Only lab check can see such a cluster, so its last result stands.
         if (run.IsSelfReported && await evaluations.LatestGradedVerdictAsync(sessionId, cancellationToken) is { } reported) return reported;
-        if (run.Session.IsPractice) await benches.FindAsync(sessionId, makesRoom: true, cancellationToken);
+        if (run.Cluster.IsHosted) await benches.FindAsync(sessionId, makesRoom: true, cancellationToken);
         var verdict = await grading.LookAsync(run, LabEvaluationBy.Learner, null, cancellationToken);
         if (verdict?.Tasks.Max(task => task.HoldLeft) is not { } left) return verdict;
         watches.Keep(sessionId);

@@ -38,7 +38,7 @@ internal sealed class LabGrading(
     public async Task<(LabVerdict? Verdict, TimeSpan ValidFor)> GradeAsync(
         LabRun run, LabEvaluationBy by, string? lastStates, CancellationToken cancellationToken)
     {
-        if (run is { Session.IsRelayed: true, Baseline: null })
+        if (run is { Cluster.Setup: SetupTrigger.Connection, Baseline: null })
         {
             if (await attach.HandleAsync(run, cancellationToken) is { } fault)
             {
@@ -83,7 +83,7 @@ internal sealed class LabGrading(
             {
                 if ((verdict.IsComplete && isNews) || isCompleteByRegrade)
                     await progressEvents.RaiseAsync(run.Session.LearnerId, cancellationToken);
-                if (run.Session.IsPractice && !ReferenceEquals(memory, run.Memory)) benches.Ask(run.Session.Id, OpenFacts.Of(run.Lab, memory));
+                if (run.Cluster.IsHosted && !ReferenceEquals(memory, run.Memory)) benches.Ask(run.Session.Id, OpenFacts.Of(run.Lab, memory));
                 if (bench is not null && Checkpoints.AreKeptFor(run) && StartsNextTask(run.Memory, memory, verdict))
                 {
                     string? baselineJson = baseline is null ? null : EvidenceJson.Write(baseline);
@@ -192,13 +192,7 @@ internal sealed class LabGrading(
         return isCompleteByRegrade;
     }
 
-    /// <summary>What a look rests on. A lab without a cluster is graded by what the server keeps itself.</summary>
-    internal static LabEvidence EvidenceOf(LabSession session, LabEvaluationBy by, ClusterEvidence? evidence)
-    {
-        if (by == LabEvaluationBy.SelfReported) return LabEvidence.SelfReported;
-        if (session.Servers is null or LabSession.PracticeServers) return LabEvidence.PracticeCluster;
-
-        // A practice cluster that the learner started is no real Kafka. Without its journal it proves less than the server's own, too.
-        return evidence?.Cluster.Value?.IsPractice == true ? LabEvidence.SelfReported : LabEvidence.OwnCluster;
-    }
+    /// <summary>The kind of evidence that an evaluation rests on.</summary>
+    internal static LabEvidence EvidenceOf(LabSession session, LabEvaluationBy by, ClusterEvidence? evidence) =>
+        by == LabEvaluationBy.SelfReported ? LabEvidence.SelfReported : ISessionCluster.From(session).Classify(evidence);
 }

@@ -6,6 +6,7 @@ using KafkaQuiz.Labs.Collecting;
 using KafkaQuiz.Labs.Egress;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Verdicts;
+using KafkaQuiz.Web.Features.Labs.Clusters;
 using KafkaQuiz.Web.Features.Labs.Exams;
 using KafkaQuiz.Web.Languages;
 
@@ -18,7 +19,10 @@ public sealed record LabRun(LabSession Session, Lab Lab)
     /// What commands on the page give as <c>--bootstrap-server</c>: every broker, so that they work while one is down. Before a cluster is connected these are the lab's own or Kafka's
     /// usual addresses.
     /// </summary>
-    public string Servers { get; } = ListServers(Session, Lab);
+    public string Servers => field ??= ListServers();
+
+    /// <summary>What the server can do with the session's cluster.</summary>
+    internal ISessionCluster Cluster { get; } = ISessionCluster.From(Session);
 
     /// <summary>Set if the session is an attempt at a practical exam.</summary>
     public LabExam? Exam { get; init; }
@@ -30,7 +34,7 @@ public sealed record LabRun(LabSession Session, Lab Lab)
     internal bool HasGivenUp => Answers.ContainsKey(IncidentTasks.GaveUp);
 
     /// <summary>The evidence comes from <c>lab check</c> on the learner's computer.</summary>
-    internal bool IsSelfReported => Session is { Servers: null, Baseline: not null } && Lab.Definition.Cluster.Brokers > 0;
+    internal bool IsSelfReported => Cluster is UnconnectedCluster { IsSelfReported: true } && Lab.Definition.Cluster.Brokers > 0;
 
     public ClusterEvidence? Baseline { get; } = Session.Baseline is null ? null : EvidenceJson.Read(Session.Baseline);
 
@@ -40,20 +44,16 @@ public sealed record LabRun(LabSession Session, Lab Lab)
     public IReadOnlyDictionary<string, AnswerSeen> Answers { get; } = VerdictJson.ReadAnswers(Session.Answers);
 
     /// <summary>What the learner is asked on this cluster.</summary>
-    public IReadOnlyList<LabAnswer> Asked => Lab.AnswersOn(Session.IsPractice);
+    public IReadOnlyList<LabAnswer> Asked => Lab.AnswersOn(Cluster.IsHosted);
 
     /// <summary>A text of the lab in the reader's language, whose commands reach this session's cluster.</summary>
     public string Told(LocalizedText text) => PrintedServers.Fill(PrintedServers.AddAddress(text.Shown()), Servers);
 
-    /// <summary>Where the learner named fewer servers than the cluster has brokers, those that the brokers told when it was connected.</summary>
-    private static string ListServers(LabSession session, Lab lab)
+    private string ListServers()
     {
-        string usual = string.Join(',', Workbench.AddressesOf(lab));
-        if (session is not { IsPractice: false, Servers: { } named } || (session.IsRelayed && lab.Servers.Count > 0)) return usual;
-        var told = session.Baseline is null ? [] : EvidenceJson.Read(session.Baseline).Cluster.Value?.Brokers ?? [];
-        string advertised = string.Join(',', told.Select(broker => new HostPort(broker.Host, broker.Port)));
-        if (session.IsRelayed) return told.Count > 0 ? advertised : usual;
-        return told.Count > named.Split(',').Length ? advertised : named;
+        var brokers = Baseline?.Cluster.Value?.Brokers ?? [];
+        var advertised = brokers.Select(broker => new HostPort(broker.Host, broker.Port)).ToList();
+        return Cluster.ChooseServers(advertised, labHasOwnPorts: Lab.Servers.Count > 0) ?? string.Join(',', Workbench.AddressesOf(Lab));
     }
 
     /// <summary>The lab for a cluster that the server cannot reach; see <see cref="LabDefinition.ForElsewhere"/>.</summary>

@@ -40,7 +40,7 @@ internal static class LabsSetup
         services.AddHostedService<ForgottenBenches>();
         services.AddRemoteAccess(settings);
         services.AddRelays();
-        services.AddSingleton<ClusterConnections>();
+        services.AddSingleton<ClusterHosts>().AddSingleton<ClusterConnections>();
         services.AddSingleton<Preparations>();
         services.AddSingleton<LabVersions>();
         services.AddSingleton<LabWatches>();

@@ -2,6 +2,7 @@ using KafkaQuiz.Data;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Labs.Verdicts;
+using KafkaQuiz.Web.Features.Labs.Clusters;
 using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Labs;
@@ -53,8 +54,8 @@ internal sealed class ListEvaluations(KafkaQuizDbContext database, IDatabaseRead
     /// </summary>
     public async Task<LabVerdict> KeepPointsAsync(LabSession session, LabVerdict verdict, CancellationToken cancellationToken)
     {
-        if (session.IsPractice || verdict.Fault is null || await LatestGradedVerdictAsync(session.Id, cancellationToken) is not { } graded)
-            return verdict;
+        if (verdict.Fault is null || ISessionCluster.From(session).IsHosted) return verdict;
+        if (await LatestGradedVerdictAsync(session.Id, cancellationToken) is not { } graded) return verdict;
         return graded.IsComplete ? graded : graded with { Fault = verdict.Fault };
     }
 }

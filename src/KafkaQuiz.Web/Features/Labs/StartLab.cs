@@ -5,6 +5,7 @@ using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.Writing;
+using KafkaQuiz.Web.Features.Labs.Clusters;
 using KafkaQuiz.Web.Features.Labs.Incidents;
 using KafkaQuiz.Web.Features.Labs.Practice;
 using Microsoft.EntityFrameworkCore;
@@ -50,7 +51,7 @@ internal sealed class StartLab(
         var sessionId = PracticalExams.SessionId(exam.Id, member);
         var run = await StartAsync(learner, exam.Scope, restart: true, sessionId, PostponeReleaseAsync, cancellationToken);
         if (run is null) return ExamStart.NoSuchLab;
-        if (run.Session.IsPractice || run.Lab.Definition.Cluster.Brokers == 0) return ExamStart.Started;
+        if (run.Cluster.IsHosted || run.Lab.Definition.Cluster.Brokers == 0) return ExamStart.Started;
         if (await practice.HandleAsync(learner, sessionId, cancellationToken) is { Ready: true }) return ExamStart.Started;
 
         await database.InOneTransactionAsync(
@@ -92,7 +93,7 @@ internal sealed class StartLab(
             StartedAsAssigned = assigned.Exists(lab => lab.IsOpen(now)),
         };
         // The cluster stays connected over a restart: the learner named it once. Its baseline is taken again, by the next look.
-        if (current?.Session is { IsPractice: false } before && !PracticalExams.MayBeSessionId(session.Id))
+        if (current is { Cluster.IsHosted: false, Session: var before } && !PracticalExams.MayBeSessionId(session.Id))
         {
             (session.Servers, session.Tls, session.CaCertificate) = (before.Servers, before.Tls, before.CaCertificate);
             (session.SaslMechanism, session.SaslUser, session.ProtectedPassword) = (before.SaslMechanism, before.SaslUser, before.ProtectedPassword);
@@ -117,8 +118,9 @@ internal sealed class StartLab(
         database.ChangeTracker.Clear();
         // A practice cluster is as fresh as its session. Whoever pressed twice waits for the one that the first press makes.
         var ended = await database.Set<LabSession>().Where(s => s.LearnerId == learner && s.LabId == labId && s.EndedAt != null)
-            .OrderByDescending(s => s.EndedAt).Select(s => new { s.Id, s.Servers }).FirstOrDefaultAsync(cancellationToken);
-        if (ended?.Servers == LabSession.PracticeServers)
+            .OrderByDescending(s => s.EndedAt)
+            .Select(s => new LabSession { Id = s.Id, Servers = s.Servers }).FirstOrDefaultAsync(cancellationToken);
+        if (ended is not null && ISessionCluster.From(ended).IsHosted)
         {
             await benches.EndAsync(ended.Id);
             await practice.HandleAsync(learner, session.Id, cancellationToken);

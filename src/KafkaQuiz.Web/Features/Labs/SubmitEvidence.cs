@@ -40,7 +40,7 @@ internal sealed class SubmitEvidence(LabSessions sessions, LabGrading grading, T
         if (run.Lab.Incident is not null) return new Result(null, ConnectCluster.WhyOnlyPractice(run.Lab.Definition));
         // A history is recorded by the server. One that is sent in could say anything.
         if (run.Lab.Program is not null) return new Result(null, ConnectCluster.WhyOnlyPractice(run.Lab.Definition));
-        if (run.Session.Servers is not null)
+        if (run.Cluster.CanCollect)
         {
             return new Result(null, new(
                 "이 세션은 서버가 직접 또는 릴레이로 클러스터를 읽어 채점하므로 lab check가 필요 없습니다. 그래도 쓰려면 실습 화면에서 연결을 끊은 뒤 다시 보내세요.",

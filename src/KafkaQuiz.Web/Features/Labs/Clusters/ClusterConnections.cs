@@ -5,9 +5,7 @@ using KafkaQuiz.Labs.Egress;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Relay;
 using KafkaQuiz.Labs.Verdicts;
-using KafkaQuiz.Protocol.Client;
 using KafkaQuiz.Web.Features.Labs.Practice;
-using KafkaQuiz.Web.Features.Labs.Relay;
 
 namespace KafkaQuiz.Web.Features.Labs.Clusters;
 
@@ -19,30 +17,20 @@ internal sealed class ClusterConnections : IAsyncDisposable
 {
     private static readonly TimeSpan Idle = TimeSpan.FromMinutes(1);
 
-    private readonly EgressPolicy _policy;
-    private readonly ClusterSecret _secret;
-    private readonly PracticeBenches _benches;
-    private readonly RelayHub _relays;
+    private readonly ClusterHosts _hosts;
     private readonly TimeProvider _time;
     private readonly ConcurrentDictionary<Guid, Slot> _slots = new();
     private readonly ITimer _sweep;
 
-    public ClusterConnections(EgressPolicy policy, ClusterSecret secret, PracticeBenches benches, RelayHub relays, TimeProvider time)
+    public ClusterConnections(ClusterHosts hosts, TimeProvider time)
     {
-        (_policy, _secret, _benches, _relays, _time) = (policy, secret, benches, relays, time);
+        (_hosts, _time) = (hosts, time);
         _sweep = time.CreateTimer(_ => _ = CloseIdleAsync(), null, Idle / 2, Idle / 2);
     }
 
-    /// <summary>Where a session's cluster is and how it may be reached, or null where none is named or none runs. A practice cluster is woken where there is room.</summary>
-    public async Task<(ClusterTarget Target, EgressPolicy Policy)?> ReachAsync(LabSession session, CancellationToken cancellationToken)
-    {
-        if (session.IsRelayed) return _relays.Find(session.LearnerId) is { } relay ? (relay.Target, relay.Link.Policy) : null;
-        if (!session.IsPractice) return TargetOf(session) is { } named ? (named, _policy) : null;
-        if (await _benches.FindAsync(session.Id, makesRoom: false, cancellationToken) is not { } bench || await bench.ServersAsync() is not { } servers) return null;
-        var target = ClusterTarget.Of(servers) with { Program = bench.Bench.ProgramRuns.ReadAsync };
-        return (target with { Where = bench.Bench.WhereAsync, Journal = bench.Bench.JournalAsync, Change = bench.Bench.ChangeAsync },
-            bench.Policy);
-    }
+    /// <inheritdoc cref="ISessionCluster.FindRouteAsync"/>
+    public Task<ClusterRoute?> ReachAsync(LabSession session, CancellationToken cancellationToken) =>
+        ISessionCluster.From(session).FindRouteAsync(_hosts, cancellationToken);
 
     /// <summary>A learner's own cluster has passed the connection check before its baseline was taken.</summary>
     public static ClusterTarget WithKnownBrokers(ClusterTarget target, ClusterEvidence? baseline)
@@ -51,32 +39,22 @@ internal sealed class ClusterConnections : IAsyncDisposable
         return target with { KnownBrokers = [.. brokers.Select(broker => new HostPort(broker.Host, broker.Port))] };
     }
 
-    /// <summary>Where a cluster of the learner's own is, or null where none is named.</summary>
-    private ClusterTarget? TargetOf(LabSession session)
-    {
-        if (session.Servers is null || ClusterTarget.ParseBootstrap(session.Servers, out _) is not { } bootstrap) return null;
-        var password = session.ProtectedPassword is { } stored ? _secret.Reveal(stored) : null;
-        var sasl = ClusterForm.Mechanism(session.SaslMechanism) is { } mechanism && password is not null
-            ? new SaslCredentials(mechanism, session.SaslUser ?? "", password)
-            : null;
-        return new ClusterTarget(bootstrap, session.Tls, session.CaCertificate, sasl);
-    }
-
     /// <summary>Evidence of the session's cluster; a fault is in it, never an exception.</summary>
     public async Task<ClusterEvidence> CollectAsync(
         LabSession session, EvidenceNeeds needs, ClusterEvidence? baseline, LabMemory? memory, CancellationToken cancellationToken)
     {
-        if (session.IsPractice && await FindIncidentAsync(session.Id, cancellationToken) is { } incident)
+        var cluster = ISessionCluster.From(session);
+        if (cluster.IsHosted && await FindIncidentAsync(session.Id, cancellationToken) is { } incident)
             return await incident.CollectAsync(_time.GetUtcNow());
         if (await TryReachAsync(session, cancellationToken) is not (var target, var policy))
         {
-            var cause = await CauseOfAsync(session, cancellationToken);
+            var cause = await cluster.ExplainMissingRouteAsync(_hosts, cancellationToken);
             // Until the learner starts a server, there is nothing to see.
             var validFor = cause == NotGradableCause.NothingRuns ? TimeSpan.MaxValue : TimeSpan.Zero;
             return ClusterConnection.Unseen(new NotGradable(cause), "", _time.GetUtcNow()) with { ValidFor = validFor };
         }
 
-        if (!session.IsPractice) target = WithKnownBrokers(target, baseline);
+        if (!cluster.IsHosted) target = WithKnownBrokers(target, baseline);
         var slot = await EnterAsync(session.Id, cancellationToken);
         try
         {
@@ -100,7 +78,7 @@ internal sealed class ClusterConnections : IAsyncDisposable
         }
     }
 
-    private async Task<(ClusterTarget Target, EgressPolicy Policy)?> TryReachAsync(LabSession session, CancellationToken cancellationToken)
+    private async Task<ClusterRoute?> TryReachAsync(LabSession session, CancellationToken cancellationToken)
     {
         try
         {
@@ -117,7 +95,7 @@ internal sealed class ClusterConnections : IAsyncDisposable
     {
         try
         {
-            return (await _benches.FindAsync(session, makesRoom: false, cancellationToken))?.Bench.Incident;
+            return (await _hosts.PracticeBenches.FindAsync(session, makesRoom: false, cancellationToken))?.Bench.Incident;
         }
         catch (BenchElsewhereException)
         {
@@ -125,11 +103,6 @@ internal sealed class ClusterConnections : IAsyncDisposable
             return null;
         }
     }
-
-    private async Task<NotGradableCause> CauseOfAsync(LabSession session, CancellationToken cancellationToken) =>
-        session.IsRelayed ? NotGradableCause.NoRelay
-        : !session.IsPractice ? NotGradableCause.NoCluster
-        : !_benches.IsAwake(session.Id) && await _benches.HasAsync(session.Id, cancellationToken) ? NotGradableCause.Asleep : NotGradableCause.NothingRuns;
 
     /// <summary>Keeps a session's connection as a look would. It knows the brokers that stand in for a bootstrap server.</summary>
     public void Keep(Guid session)

@@ -17,7 +17,7 @@ internal sealed class GradeExamWork(LabGrading grading, ListEvaluations evaluati
     public async Task HandleAsync(LabRun run, bool hasNewAnswer, CancellationToken cancellationToken)
     {
         var session = run.Session;
-        if (run.Exam is not { IsRunning: true } || (session.IsPractice && !benches.IsAwake(session.Id))) return;
+        if (run.Exam is not { IsRunning: true } || (run.Cluster.IsHosted && !benches.IsAwake(session.Id))) return;
 
         var last = hasNewAnswer ? null : await evaluations.LatestVerdictAsync(session.Id, cancellationToken);
         var verdict = await grading.LookAsync(run, LabEvaluationBy.Watch, last is null ? "" : LabGrading.States(last), cancellationToken);

@@ -82,7 +82,7 @@ internal sealed record CollectingJson(string Lab, string LabHash, ulong Seed, st
     {
         var (session, definition) = (run.Session, run.Lab.Definition);
         var seed = definition.OpenSeed(unchecked((ulong)session.Seed));
-        return session.Servers is null && !OwnLab.IsOwn(session.LabId)
+        return !run.Cluster.CanCollect && !OwnLab.IsOwn(session.LabId)
             ? new(session.LabId, session.LabHash, seed, session.Baseline, session.Memory, session.Answers, definition.Collecting(run.Elsewhere))
             : new(session.LabId, session.LabHash, seed, null, "", session.Answers, "");
     }

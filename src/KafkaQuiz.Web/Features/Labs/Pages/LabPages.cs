@@ -102,7 +102,7 @@ internal static class LabPages
         {
             LabSession.PracticeServers => (await practice.HandleAsync(learner, run.Session.Id, cancellationToken))?.Problem,
             // A page that was left open must not delete a practice cluster that was started since.
-            LabSession.RelayServers when !run.Session.IsPractice =>
+            LabSession.RelayServers when !run.Cluster.IsHosted =>
                 (await relay.HandleAsync(learner, run.Session.Id, http.Request, cancellationToken))?.Problem,
             _ => null,
         };

@@ -57,7 +57,7 @@ internal sealed class LabView(
         if (learner is not { } id) return new LabViewModel(definition, null, null, [], [], false);
         if (await sessions.CurrentAsync(id, lab, cancellationToken) is not { } run)
             return new LabViewModel(definition, null, null, [], [], (await records.OfAsync(id, cancellationToken)).Contains(lab));
-        var bench = run.Session.IsPractice ? await benches.FindAsync(run.Session.Id, makesRoom: true, cancellationToken) : null;
+        var bench = run.Cluster.IsHosted ? await benches.FindAsync(run.Session.Id, makesRoom: true, cancellationToken) : null;
         benches.Ask(run.Session.Id, OpenFacts.Of(run.Lab, run.Memory));
         await gradeExam.HandleAsync(run, hasNewAnswer: false, cancellationToken);
         var latest = await evaluations.LatestAsync(run.Session.Id, cancellationToken);
@@ -76,7 +76,7 @@ internal sealed class LabView(
             Relay = await relay.HandleAsync(run, cancellationToken),
             Incident = await IncidentView.ReadAsync(bench?.Bench, run),
             Picture = bench is null ? null : await bench.LookAsync(),
-            IsKept = run.Session.IsPractice && await benches.HasAsync(run.Session.Id, cancellationToken),
+            IsKept = run.Cluster.IsHosted && await benches.HasAsync(run.Session.Id, cancellationToken),
             ProgramRun = bench is null || run.Lab.Program is null ? null : await bench.Bench.ProgramRuns.ReadAsync(),
             Draft = bench is not null && libraries.AreBuilt && drafts.HasStarter(run.Lab)
                 ? await drafts.ReadAsync(run, cancellationToken)

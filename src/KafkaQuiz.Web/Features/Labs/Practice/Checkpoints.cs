@@ -20,7 +20,7 @@ internal sealed class Checkpoints(Settings settings, ILogger<Checkpoints> log)
     /// <summary>A programming lab starts each run afresh, and in an incident the damage done is what is graded.</summary>
     public static bool AreKeptFor(LabRun run) => run.CanRestart && run.Lab.Definition.Kind == LabKind.Standard;
 
-    public bool CanUndo(LabRun run) => run.Session.IsPractice && AreKeptFor(run) && Has(run.Session.Id);
+    public bool CanUndo(LabRun run) => run.Cluster.CanUndo && AreKeptFor(run) && Has(run.Session.Id);
 
     public static string FolderOf(Settings settings) => Path.Combine(settings.Data, "undo");
 

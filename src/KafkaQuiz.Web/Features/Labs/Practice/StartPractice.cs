@@ -47,7 +47,7 @@ internal sealed class StartPractice(
     {
         if (await sessions.FindAsync(learner, sessionId, cancellationToken) is not { } run) return null;
         if (run.Lab.Definition.Cluster.Brokers == 0) return new Result(false, NeedsNoCluster);
-        if (run.Session.IsPractice && await benches.FindAsync(sessionId, makesRoom: true, cancellationToken) is not null) return new Result(true, null);
+        if (run.Cluster.IsHosted && await benches.FindAsync(sessionId, makesRoom: true, cancellationToken) is not null) return new Result(true, null);
         if (await benches.StartAsync(sessionId, learner, run.Lab, Language.Current == Language.English, cancellationToken) is not { } bench)
         {
             return new Result(false, new(

@@ -25,7 +25,7 @@ internal sealed class UndoTask(
     public async Task<LocalizedText?> HandleAsync(Guid learner, Guid session, CancellationToken cancellationToken)
     {
         var run = await sessions.FindAsync(learner, session, cancellationToken);
-        if (run is not { Session.IsPractice: true } || !Checkpoints.AreKeptFor(run)) return NotOffered;
+        if (run is not { Cluster.CanUndo: true } || !Checkpoints.AreKeptFor(run)) return NotOffered;
         if (await benches.FindAsync(session, makesRoom: true, cancellationToken) is not { } bench) return WorkPractice.Gone;
         if (await checkpoints.FindAsync(session, cancellationToken) is not { } checkpoint) return NoCheckpoint;
 

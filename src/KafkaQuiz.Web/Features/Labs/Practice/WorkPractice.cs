@@ -1,15 +1,14 @@
 using KafkaQuiz.Bench;
 using KafkaQuiz.Console;
 using KafkaQuiz.Content;
-using KafkaQuiz.Labs.Checks;
+using KafkaQuiz.Web.Features.Labs.Clusters;
 using KafkaQuiz.Web.Features.Labs.Playground;
-using KafkaQuiz.Web.Features.Labs.Relay;
 using KafkaQuiz.Web.Host;
 
 namespace KafkaQuiz.Web.Features.Labs.Practice;
 
 /// <summary>What a learner does at the practice cluster of a session of theirs: lines in the terminal, buttons for brokers and time, files.</summary>
-internal sealed class WorkPractice(LabSessions sessions, PlaygroundSessions playgrounds, PracticeBenches benches, RelayBenches relayed)
+internal sealed class WorkPractice(LabSessions sessions, PlaygroundSessions playgrounds, PracticeBenches benches, ClusterHosts hosts)
 {
     /// <summary>Longest text that is typed or pasted at once, characters.</summary>
     public const int LongestLine = 16 * 1024;
@@ -40,16 +39,10 @@ internal sealed class WorkPractice(LabSessions sessions, PlaygroundSessions play
     public async Task<LabBench?> FindTerminalsAsync(Guid learner, Guid session, CancellationToken cancellationToken)
     {
         var run = await sessions.FindAsync(learner, session, cancellationToken);
-        if (run is { Session.IsRelayed: true }) return await relayed.OpenAsync(run);
-        if (run is not { Session.IsPractice: true })
-        {
-            bool isPlayground = await playgrounds.FindAsync(learner, session, cancellationToken) is not null;
-            return isPlayground ? await benches.FindAsync(session, makesRoom: true, cancellationToken) : null;
-        }
+        if (run is not null) return await run.Cluster.OpenBenchAsync(hosts, run, cancellationToken);
 
-        var bench = await benches.FindAsync(session, makesRoom: true, cancellationToken);
-        benches.Ask(session, OpenFacts.Of(run.Lab, run.Memory));
-        return bench;
+        bool isPlayground = await playgrounds.FindAsync(learner, session, cancellationToken) is not null;
+        return isPlayground ? await benches.FindAsync(session, makesRoom: true, cancellationToken) : null;
     }
 
     /// <summary>Whether the session is one of the learner's, in use.</summary>

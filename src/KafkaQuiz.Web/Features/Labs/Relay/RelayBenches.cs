@@ -1,4 +1,5 @@
 using KafkaQuiz.Labs.Checks;
+using KafkaQuiz.Web.Features.Labs.Clusters;
 using KafkaQuiz.Web.Features.Labs.Practice;
 
 namespace KafkaQuiz.Web.Features.Labs.Relay;
@@ -27,7 +28,7 @@ internal sealed class RelayBenches : IAsyncDisposable
     /// <returns>Null unless the session uses a relay whose cluster is ready.</returns>
     public async Task<RelayBench?> OpenAsync(LabRun run)
     {
-        if (!run.Session.IsRelayed || run.Baseline is null) return null;
+        if (run.Cluster is not RelayedCluster || run.Baseline is null) return null;
         RelayBench? bench;
         List<RelayBench> surplus = [];
         lock (_benches)

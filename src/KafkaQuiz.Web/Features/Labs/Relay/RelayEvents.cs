@@ -1,5 +1,6 @@
 using System.Net.ServerSentEvents;
 using System.Runtime.CompilerServices;
+using KafkaQuiz.Web.Features.Labs.Clusters;
 using KafkaQuiz.Web.Features.Labs.Practice;
 using KafkaQuiz.Web.Features.Labs.Watching;
 
@@ -97,6 +98,6 @@ internal sealed class RelayEvents(RelayHub hub, RelayBenches benches, IServicePr
         // In a scope of its own: a database context that lived as long as the stream would keep what it read.
         await using var scope = services.CreateAsyncScope();
         var current = await scope.ServiceProvider.GetRequiredService<LabSessions>().OpenAgainAsync(run, cancellationToken);
-        return current is { Session.IsRelayed: true } ? current : null;
+        return current is { Cluster: RelayedCluster } ? current : null;
     }
 }

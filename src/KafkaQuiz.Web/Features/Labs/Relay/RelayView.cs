@@ -1,3 +1,4 @@
+using KafkaQuiz.Web.Features.Labs.Clusters;
 using KafkaQuiz.Web.Features.Labs.Practice;
 
 namespace KafkaQuiz.Web.Features.Labs.Relay;
@@ -24,7 +25,7 @@ internal sealed class ReadRelayView(RelayHub hub, RelayBenches benches, RelayCod
     /// <returns>Null unless the session uses a relay.</returns>
     public async Task<RelayView?> HandleAsync(LabRun run, CancellationToken cancellationToken)
     {
-        if (!run.Session.IsRelayed) return null;
+        if (run.Cluster is not RelayedCluster) return null;
         var bench = await benches.OpenAsync(run);
         var code = await codes.FindAsync(run.Session.LearnerId, cancellationToken);
         return new RelayView(await hub.GetStatusAsync(run, cancellationToken) with { IsCommandExpired = code is null })

@@ -18,7 +18,7 @@ internal sealed class StartRelay(LabSessions sessions, DisconnectCluster disconn
     {
         if (await sessions.FindAsync(learner, sessionId, cancellationToken) is not { } run) return null;
         if (ConnectCluster.FindObstacle(run) is { } obstacle) return new Result(null, default, obstacle);
-        if (!run.Session.IsRelayed)
+        if (run.Cluster is not RelayedCluster)
         {
             if (!await disconnect.SwitchAsync(learner, sessionId, LabSession.RelayServers, cancellationToken)) return null;
             if (await sessions.FindAsync(learner, sessionId, cancellationToken) is not { } switched) return null;

@@ -10,7 +10,7 @@ internal sealed class DescribeConnection(Settings settings, LabCredentials crede
     /// <returns>Null if the session does not use a practice cluster.</returns>
     public ConnectionDetails? Handle(LabRun run, HttpRequest request)
     {
-        if (!run.Session.IsPractice) return null;
+        if (!run.Cluster.IsHosted) return null;
         var session = run.Session.Id;
         string user = LabCredentials.UserName(session);
         string password = credentials.IssuePassword(session, request.HttpContext.User);

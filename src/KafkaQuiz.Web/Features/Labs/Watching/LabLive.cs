@@ -4,6 +4,7 @@ using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Labs.Checks;
 using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Web.Features.Accounts;
+using KafkaQuiz.Web.Features.Labs.Clusters;
 using KafkaQuiz.Web.Features.Labs.Incidents;
 using KafkaQuiz.Web.Features.Labs.Pages;
 using KafkaQuiz.Web.Features.Labs.Playground;
@@ -47,13 +48,13 @@ internal static class LabLive
         if (run is not null)
         {
             var ticks = RenderAsync(http.RequestServices, run, watches.WatchAsync(session, cancellationToken), cancellationToken);
-            if (run.Session.IsRelayed)
+            if (run.Cluster is RelayedCluster)
             {
                 streams = [ticks, .. await relay.OpenAsync(run, position, cancellationToken)];
                 return new EventStream(MergedStreams.ReadAsync(streams, cancellationToken), time);
             }
 
-            if (!run.Session.IsPractice || !await benches.HasAsync(session, cancellationToken)) return new EventStream(ticks, time);
+            if (!run.Cluster.IsHosted || !await benches.HasAsync(session, cancellationToken)) return new EventStream(ticks, time);
             streams.Add(ticks);
         }
 

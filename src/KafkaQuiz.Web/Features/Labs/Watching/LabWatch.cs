@@ -214,10 +214,10 @@ internal sealed class LabWatch : IDisposable
         _run = _run is { } known ? await sessions.OpenAgainAsync(known, cancellationToken) : await sessions.OpenAsync(_session, cancellationToken);
         if (_run is not { } run) return null;
         // The node that runs the practice cluster looks at it. Pages that listen here come again, and are led there.
-        if (run.Session.IsPractice && await services.GetRequiredService<PracticeBenches>().IsElsewhereAsync(_session, cancellationToken)) return null;
+        if (run.Cluster.IsHosted && await services.GetRequiredService<PracticeBenches>().IsElsewhereAsync(_session, cancellationToken)) return null;
         var duty = services.GetRequiredService<WatchDuty>();
         _renewAt = duty.NextRenewal(run.Session);
-        if (await IsRelayElsewhereAsync(services.GetRequiredService<RelayHub>(), run.Session, cancellationToken))
+        if (await IsRelayElsewhereAsync(services.GetRequiredService<RelayHub>(), run, cancellationToken))
         {
             if (run.Session.Watcher == _node) await duty.GiveUpAsync(_session, _node, cancellationToken);
         }
@@ -243,7 +243,7 @@ internal sealed class LabWatch : IDisposable
     private async Task<LabVerdict?> GradeAsync(IServiceProvider services, LabRun run, string states, CancellationToken cancellationToken)
     {
         var benches = services.GetRequiredService<PracticeBenches>();
-        var bench = run.Session.IsPractice ? benches.FindAwake(_session) : null;
+        var bench = run.Cluster.IsHosted ? benches.FindAwake(_session) : null;
         // Taken before the look, so that what happens during it causes another.
         (_stable, _clusterActivity) = (null, bench?.Bench.Machine.WhenActive);
         var grading = services.GetRequiredService<LabGrading>();
@@ -258,9 +258,9 @@ internal sealed class LabWatch : IDisposable
         return verdict;
     }
 
-    private static async ValueTask<bool> IsRelayElsewhereAsync(RelayHub relays, LabSession session, CancellationToken cancellationToken) =>
-        session.IsRelayed && relays.Find(session.LearnerId) is null
-            && await relays.FindOtherNodeAsync(session.Id, cancellationToken) is not null;
+    private static async ValueTask<bool> IsRelayElsewhereAsync(RelayHub relays, LabRun run, CancellationToken cancellationToken) =>
+        run.Cluster is RelayedCluster && relays.Find(run.Session.LearnerId) is null
+            && await relays.FindOtherNodeAsync(run.Session.Id, cancellationToken) is not null;
 
     private LabVerdict Waiting(LabRun run) => new(_time.GetUtcNow(), null, [], 0, run.Lab.Tasks.Sum(task => task.Points));
 

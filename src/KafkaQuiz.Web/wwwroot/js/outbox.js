@@ -12,7 +12,7 @@ const longestPause = 30_000;
 
 export class Outbox {
   #key; #attempt; #token; #show; #page;
-  #sending = false; #again = 0; #pause = 1_000; #paused = false;
+  #sending = false; #again = 0; #pause = 1_000; #paused = false; #hasShownState = false;
   /** Positions whose entry was made in this page; those of others are left over. */
   #own = new Set();
   /** Positions whose number another window used. */
@@ -32,7 +32,10 @@ export class Outbox {
     this.#key = Outbox.#keyOf(attempt);
     this.#attempt = new URL(`../api/v1/attempts/${attempt}`, import.meta.url).href;
     this.#token = token;
-    this.#show = show;
+    this.#show = (state) => {
+      this.#hasShownState = true;
+      show(state);
+    };
     this.#page = page;
   }
 
@@ -59,7 +62,12 @@ export class Outbox {
   /** Sends what waits, one request at a time so that answers arrive in order. */
   async send() {
     clearTimeout(this.#again);
-    if (this.#sending || this.#paused || this.#waiting().length === 0) return;
+    if (this.#sending || this.#paused) return;
+    if (this.#waiting().length === 0) {
+      // Another tab may have sent what this one still shows as unsaved.
+      if (this.#hasShownState) this.#showRest();
+      return;
+    }
     this.#sending = true;
     try {
       const waiting = this.#waiting();
@@ -108,7 +116,7 @@ export class Outbox {
         this.#settle([entry], (await answer.json()).responses);
       } else if (answer.status === 422) {
         const { detail } = await answer.json();
-        this.#change((kept) => { if (kept[entry.position]?.sequence === entry.sequence) kept[entry.position].odd = true; });
+        if (this.#isUnchanged(entry)) this.#change((kept) => { kept[entry.position].odd = true; });
         this.#page.acknowledged({ position: entry.position, sequence: entry.sequence, result: "refused", problem: detail });
       } else {
         return void this.#later();
@@ -172,12 +180,18 @@ export class Outbox {
     this.#page.acknowledged({ position, sequence, result: "saved" });
   }
 
+  /** The number alone does not tell, because another tab may have stored a different answer under the same one. */
+  #isUnchanged({ position, sequence, response }) {
+    const stored = this.#read()[position];
+    return stored?.sequence === sequence && same(stored.response, response);
+  }
+
   #drop(position) { this.#change((entries) => { delete entries[position]; }); }
 
   #settle(sent, results) {
     for (const [at, result] of results.entries()) {
-      const { position, sequence } = sent[at];
-      if (this.#read()[position]?.sequence !== sequence) continue;
+      const { position } = sent[at];
+      if (!this.#isUnchanged(sent[at])) continue;
       if (result.result === "conflict" || result.result === "late") this.#disputed.add(position);
       else this.#drop(position);
     }

@@ -23,7 +23,6 @@ export class Draft {
   #conflicting = null;
   /** @type {Promise<unknown>} */
   #queue = Promise.resolve();
-  #isKeptLocally = true;
   #timer = 0;
   #retryPause = TYPING_PAUSE;
 
@@ -54,9 +53,9 @@ export class Draft {
     return this.source === this.#stored.source && this.#unconfirmed.length === 0;
   }
 
-  /** Whether closing the page may lose changes. In a conflict, the other window may use the same storage. */
+  /** Whether closing the page may lose changes. Storage may be off, and another window may overwrite it. */
   get couldBeLost() {
-    return !this.isSaved && (!this.#isKeptLocally || this.#conflicting !== null);
+    return !this.isSaved && (this.#recall()?.source !== this.source || this.#conflicting !== null);
   }
 
   /** @param {string} source */
@@ -159,10 +158,8 @@ export class Draft {
     try {
       if (this.isSaved) localStorage.removeItem(this.#key);
       else localStorage.setItem(this.#key, JSON.stringify({ source: this.source, stored: this.#stored, unconfirmed: this.#unconfirmed }));
-      this.#isKeptLocally = true;
     } catch {
       // Storage is off, as in some frames of an LMS.
-      this.#isKeptLocally = false;
     }
   }
 

@@ -1,0 +1,91 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { Browser, seededRandom, seeds } from "./support/browser.js";
+
+function startLab() {
+  const stored = { source: "starter", revision: 0 };
+  const browser = new Browser((_, { method, body }) => {
+    if (method === "GET") return Response.json(stored);
+    const { source, revision } = JSON.parse(body);
+    if (revision !== stored.revision) return new Response(null, { status: 409 });
+    return Response.json(Object.assign(stored, { source, revision: revision + 1 }));
+  });
+
+  async function openEditor() {
+    const editor = await browser.openTab("program-draft.js");
+    editor.draft = new editor.exports.Draft("/draft", { ...stored }, (state) => { editor.state = state; });
+    return editor;
+  }
+
+  return { stored, browser, openEditor };
+}
+
+test("continuous typing is saved once, after a pause", async () => {
+  const { stored, browser, openEditor } = startLab();
+  const editor = await openEditor();
+  for (const source of ["a", "ab", "abc"]) {
+    editor.draft.change(source);
+    await browser.wait(500);
+  }
+  await browser.wait(1_000);
+  assert.deepEqual([stored, editor.state, browser.storage.size], [{ source: "abc", revision: 1 }, "saved", 0]);
+});
+
+test("a second tab overwrites the first only after the learner has decided", async () => {
+  const { stored, browser, openEditor } = startLab();
+  const [first, second] = [await openEditor(), await openEditor()];
+  first.draft.change("first");
+  second.draft.change("second");
+  await browser.wait(60_000);
+  assert.deepEqual([stored.source, second.state, second.draft.couldBeLost], ["first", "conflict", true]);
+
+  assert.equal(second.draft.acceptConflict(), "first");
+  second.draft.save();
+  await browser.wait(100);
+  assert.equal(stored.source, "second");
+});
+
+test("without storage, closing the page with unsaved changes needs a warning", async () => {
+  const { browser, openEditor } = startLab();
+  browser.hasStorage = false;
+  const { draft } = await openEditor();
+  draft.change("mine");
+  assert.equal(draft.couldBeLost, true);
+  await browser.wait(2_000);
+  assert.equal(draft.couldBeLost, false);
+});
+
+test("a tab whose unsaved copy another tab has replaced needs a warning too", async () => {
+  const { browser, openEditor } = startLab();
+  const [first, second] = [await openEditor(), await openEditor()];
+  browser.network = "offline";
+  first.draft.change("first");
+  second.draft.change("second");
+  assert.deepEqual([first.draft.couldBeLost, second.draft.couldBeLost], [true, false]);
+});
+
+test("through outages, lost responses and reloads, one tab saves its last text without a conflict", async () => {
+  for (const seed of seeds) {
+    const { pick } = seededRandom(seed);
+    const { stored, browser, openEditor } = startLab();
+    let editor = await openEditor();
+    let typed = stored.source;
+    for (let step = 0; step < 20; step++) {
+      const action = pick(["type", "network", "reload"]);
+      if (action === "type") {
+        typed = `version ${step}`;
+        editor.draft.change(typed);
+      } else if (action === "network") {
+        browser.network = pick(["online", "offline", "losing-responses"]);
+      } else {
+        editor.close();
+        editor = await openEditor();
+        assert.equal(editor.draft.source, typed, `seed ${seed}`);
+      }
+      await browser.wait(pick([10, 1_010, 8_000]));
+    }
+    browser.network = "online";
+    await browser.wait(60_000);
+    assert.deepEqual([stored.source, editor.draft.isSaved], [typed, true], `seed ${seed}`);
+  }
+});

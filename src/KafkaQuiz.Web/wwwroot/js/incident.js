@@ -1,6 +1,7 @@
 // Keeps an incident's settings, logs and steps up to date while they are in view. Without it, reloading the page does.
 import { startTimeCursor } from "./incident-charts.js";
 import { showLogs, startLogFilter } from "./incident-logs.js";
+import { LiveFeed } from "./live.js";
 import { words } from "./words.js";
 
 const REFRESH_MILLISECONDS = 5000;
@@ -15,12 +16,16 @@ export function keepIncidentPanels() {
 
   const visibleParts = () => parts.filter((part) => part.checkVisibility());
 
-  /** @param {boolean} replacesForms Whether the learner has just sent the forms, so that they may be replaced under the focus. */
-  const refresh = async (replacesForms) => {
-    if (document.hidden || visibleParts().length === 0) return;
-    const response = await fetch(url).catch(() => null);
-    if (!response?.ok) return;
-    const fresh = new DOMParser().parseFromString(await response.text(), "text/html");
+  /**
+   * @param {boolean} replacesForms Whether the learner has just sent the forms, so that they may be replaced under the focus.
+   * @param {AbortSignal} [signal]
+   * @returns {Promise<boolean>} False if the server did not answer.
+   */
+  const refresh = async (replacesForms, signal) => {
+    if (visibleParts().length === 0) return true;
+    const html = await fetch(url, { signal }).then((response) => response.ok ? response.text() : null).catch(() => null);
+    if (html === null) return false;
+    const fresh = new DOMParser().parseFromString(html, "text/html");
     for (const shown of visibleParts()) {
       const name = shown.getAttribute("data-part");
       const next = fresh.querySelector(`[data-part="${name}"]`);
@@ -30,6 +35,7 @@ export function keepIncidentPanels() {
       else if (name === "logs") showLogs(shown, next);
       else shown.replaceChildren(...next.childNodes);
     }
+    return true;
   };
 
   // A part that was behind a tab or folded away is out of date when it appears.
@@ -50,7 +56,7 @@ export function keepIncidentPanels() {
       confirmApplied(part.querySelectorAll("form")[index]);
     });
   }
-  setInterval(() => refresh(false), REFRESH_MILLISECONDS);
+  new LiveFeed(undefined, { poll: (signal) => refresh(false, signal), pollInterval: () => REFRESH_MILLISECONDS });
 }
 
 /** @param {HTMLFormElement | undefined} form */

@@ -1,4 +1,5 @@
 // What the staff of a class writes to a learner who is at work: it appears within seconds and is read out. Without this it stands on the next page.
+import { LiveFeed } from "./live.js";
 
 /** @typedef {{ id: string, at: string, text: string }} Note */
 
@@ -46,15 +47,14 @@ export function showNotes(notes) {
 export function askForNotes() {
   const from = region?.dataset.notes;
   if (!from) return;
-  async function ask() {
-    if (document.visibilityState === "hidden") return;
+  const poll = async (/** @type {AbortSignal} */ signal) => {
     try {
-      const answer = await fetch(/** @type {string} */ (from), { headers: { Accept: "application/json" }, cache: "no-store" });
+      const answer = await fetch(from, { headers: { Accept: "application/json" }, cache: "no-store", signal });
       if (answer.ok) showNotes((await answer.json()).messages);
+      return answer.ok;
     } catch {
-      // Without a connection there is nothing new.
+      return false;
     }
-  }
-  setInterval(ask, often);
-  document.addEventListener("visibilitychange", ask);
+  };
+  new LiveFeed(undefined, { poll, pollInterval: () => often });
 }

@@ -1,6 +1,6 @@
 name: Release
 
-# Builds what a release consists of and keeps it with the run. It publishes nothing.
+# Builds what a release consists of and attaches the packages to a draft release of the tag.
 on:
   push:
     tags: ["v*"]
@@ -21,17 +21,36 @@ jobs:
       - name: Build and try the package for this platform
         run: eng/release.sh "$GITHUB_REF_NAME"
       - name: Build the packages for the other platforms
-        # They have the same file name, so each gets a folder.
+        # NuGet finds a package by its file name, which is the same for all five. Each goes into an archive named for its platform.
         run: |
           mkdir -p artifacts/release/linux-x64
           cp artifacts/packages/*.nupkg artifacts/release/linux-x64
           for runtime in linux-arm64 win-x64 osx-arm64 osx-x64; do
             dotnet pack src/KafkaQuiz.Cli -c Release -o "artifacts/release/$runtime" -p:PackageRuntime="$runtime" -p:RunAnalyzers=false
           done
+          cd artifacts/release
+          for runtime in *; do zip -0 --junk-paths "kafkaquiz-${GITHUB_REF_NAME#v}-$runtime.zip" "$runtime"/*.nupkg; done
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
           name: packages
-          path: artifacts/release
+          path: artifacts/release/*.zip
+
+  attach:
+    name: Attach the packages to the release
+    needs: [packages, image]
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    permissions:
+      actions: read
+      contents: write
+    env:
+      GH_TOKEN: ${{ github.token }}
+      GH_REPO: ${{ github.repository }}
+    steps:
+      - run: |
+          gh run download "$GITHUB_RUN_ID" --name packages
+          gh release view "$GITHUB_REF_NAME" >/dev/null 2>&1 || gh release create "$GITHUB_REF_NAME" --draft --verify-tag --generate-notes
+          gh release upload "$GITHUB_REF_NAME" ./*.zip --clobber
 
   image:
     name: Image

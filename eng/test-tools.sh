@@ -6,6 +6,11 @@ if [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null 2>&1; then
   missing=""
   command -v chromium >/dev/null 2>&1 || missing="$missing chromium"
   command -v chromium-headless-shell >/dev/null 2>&1 || missing="$missing chromium-headless-shell"
+  command -v firefox-esr >/dev/null 2>&1 || missing="$missing firefox-esr"
+  command -v WebKitWebDriver >/dev/null 2>&1 || missing="$missing webkit2gtk-driver"
+  command -v xvfb-run >/dev/null 2>&1 || missing="$missing xvfb"
+  command -v xauth >/dev/null 2>&1 || missing="$missing xauth"
+  command -v dbus-run-session >/dev/null 2>&1 || missing="$missing dbus-x11"
   command -v kcat >/dev/null 2>&1 || missing="$missing kcat"
   command -v gcc >/dev/null 2>&1 || missing="$missing gcc libc6-dev"
   [ -n "$(compgen -G '/usr/lib/postgresql/*/bin/postgres')" ] || missing="$missing postgresql"
@@ -64,4 +69,5 @@ install_packages() { # name of the cache, folder with the lock file, what they a
 install_packages kafkajs tests/KafkaQuiz.PracticeCluster.Tests/OtherClients/kafkajs KafkaJS
 install_packages badge-readers tests/KafkaQuiz.Credentials.Tests/OtherReaders "the libraries of wallets"
 install_packages api-client tests/KafkaQuiz.Web.Tests/Api/TypeScriptClient "the generator of TypeScript clients"
+install_packages browser-tests tests/browser "jsdom and Puppeteer"
 install_packages oidc-provider tests/KafkaQuiz.EndToEnd/OidcProvider "an OpenID Connect provider"

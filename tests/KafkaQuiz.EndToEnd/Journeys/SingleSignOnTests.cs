@@ -9,11 +9,7 @@ namespace KafkaQuiz.EndToEnd.Journeys;
 [Trait("Category", "External")]
 public sealed class SingleSignOnTests(Chromium chromium)
 {
-    private static readonly string Packages = Path.Combine(
-        Environment.GetEnvironmentVariable("XDG_CACHE_HOME") is { Length: > 0 } cache
-            ? cache
-            : Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".cache"),
-        "kafkaquiz", "oidc-provider", "node_modules");
+    private static readonly string Packages = NodePackages.Folder("oidc-provider");
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 

@@ -20,13 +20,7 @@ internal sealed class LabClients(LearnerNetwork network, string program, string 
     private static readonly string Sources = Path.Combine(Repository.Root, "tests", "KafkaQuiz.EndToEnd", "Remote", "Programs");
     private static readonly string KafkaLibraries = Path.Combine(Environment.GetEnvironmentVariable("KAFKA_HOME") ?? "", "libs");
 
-    private static readonly string NodeModules = Path.Combine(
-        Environment.GetEnvironmentVariable("XDG_CACHE_HOME") is { Length: > 0 } cache
-            ? cache
-            : Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".cache"),
-        "kafkaquiz",
-        "kafkajs",
-        "node_modules");
+    private static readonly string NodeModules = NodePackages.Folder("kafkajs");
 
     /// <summary>Only the client's own libraries: the whole distribution takes seconds to load.</summary>
     private string ClassPath => string.Join(

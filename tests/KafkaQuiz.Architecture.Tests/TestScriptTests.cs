@@ -82,6 +82,21 @@ public sealed class TestScriptTests : IDisposable
         Assert.Equal((expectedCode, counts), (code, output[^1]));
     }
 
+    [Theory]
+    [InlineData("--shuffle", true)]
+    [InlineData("--all", false)]
+    [InlineData("--strict", false)]
+    [InlineData("Web", false)]
+    public async Task Only_the_default_tier_filters_the_tests_and_it_says_what_it_left_out(string argument, bool isFiltered)
+    {
+        Report(1, Test("Pass", "One"));
+
+        var (_, output) = await RunAsync(argument);
+
+        Assert.Equal(isFiltered, Assert.Single(Calls).Contains("(Category!=Slow)] -filter /[Tier=Smoke]", StringComparison.Ordinal));
+        Assert.Equal(isFiltered, output.Any(line => line.StartsWith("Left out:", StringComparison.Ordinal)));
+    }
+
     [Fact]
     public async Task A_quick_run_leaves_out_the_three_categories()
     {

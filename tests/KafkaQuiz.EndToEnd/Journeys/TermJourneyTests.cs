@@ -18,6 +18,7 @@ public sealed class TermJourneyTests(Chromium chromium, SharedServer shared)
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
+    [Trait("Tier", "Smoke")]
     public async Task An_exam_is_assigned_watched_released_and_regraded_and_meets_what_the_class_asks_for()
     {
         var server = await shared.GetAsync();

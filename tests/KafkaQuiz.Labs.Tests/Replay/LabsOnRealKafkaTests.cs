@@ -38,6 +38,7 @@ public sealed class LabsOnRealKafkaTests(RealKafka kafka, ContainerReplayHost co
     }
 
     [Fact]
+    [Trait("Tier", "Smoke")]
     public async Task In_containers_a_solution_that_stops_and_starts_the_active_controller_passes()
     {
         var result = await new LabReplay(containers).RunAsync(

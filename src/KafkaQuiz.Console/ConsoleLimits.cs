@@ -6,6 +6,9 @@ public sealed record ConsoleLimits
     /// <summary>Longest run of one command line. Default 10 minutes.</summary>
     public TimeSpan Time { get; init; } = TimeSpan.FromMinutes(10);
 
+    /// <summary>How long an interrupted command may take to end before it is abandoned. Default 20 seconds.</summary>
+    public TimeSpan StopTime { get; init; } = TimeSpan.FromSeconds(20);
+
     /// <summary>Most background jobs at the same time. Default 8.</summary>
     public int Jobs { get; init; } = 8;
 

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using KafkaQuiz.Console.Budgets;
 using KafkaQuiz.Console.Jobs;
 using KafkaQuiz.Console.Terminal;
 using KafkaQuiz.Protocol.Client;
@@ -32,6 +33,9 @@ public sealed class ConsoleSession : IAsyncDisposable
     public KafkaClientOptions Client { get; init; } = new() { Timeout = TimeSpan.FromSeconds(30), MaxResponseSize = 64 * 1024 * 1024 };
 
     public ConsoleLimits Limits { get; init; } = new();
+
+    /// <summary>Memory and CPU time, shared with the session's siblings and with every session that is given the same budget.</summary>
+    public ConsoleBudget Budget { get; init; } = new();
 
     /// <summary>The session's files: what <c>cat &gt; file</c> wrote and <c>--command-config file</c> reads. In memory only.</summary>
     public VirtualFiles Files { get; init; } = new();
@@ -76,6 +80,8 @@ public sealed class ConsoleSession : IAsyncDisposable
     {
         Client = Client,
         Limits = Limits,
+        Budget = Budget,
+        Loop = Loop,
         Files = new VirtualFiles(Files),
         ExtraCommands = ExtraCommands,
         Machine = Machine,
@@ -89,7 +95,14 @@ public sealed class ConsoleSession : IAsyncDisposable
     {
         await Jobs.EndAsync();
         await _end.CancelAsync();
-        await Task.WhenAll(_following);
+        await Task.WhenAll(_following).WaitAsync(Limits.StopTime).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    /// <summary>Where the commands of this session and its siblings run.</summary>
+    internal CommandLoop Loop
+    {
+        get => field ?? LazyInitializer.EnsureInitialized(ref field, () => new CommandLoop(Budget));
+        private init;
     }
 
     /// <summary>What was entered in the terminal of this session.</summary>

@@ -19,7 +19,8 @@ public static class KafkaConsole
     /// <param name="cancel">The learner's Ctrl+C: a consumer leaves its group, counts what it read and ends with exit code 130.</param>
     /// <returns>
     /// The exit code as a shell shows it: 0, a tool's own code, 2 when the line is not understood, 124 when <c>timeout</c> or the
-    /// session's time limit ended it, 126 when it is refused, 127 when there is no such command, 130 after <paramref name="cancel"/>.
+    /// session's time limit ended it, 126 when it is refused, 127 when there is no such command, 130 after <paramref name="cancel"/>,
+    /// 137 when it passed the session's budget.
     /// </returns>
     public static Task<int> RunAsync(string commandLine, ConsoleSession session, ConsoleStreams streams, CancellationToken cancel = default)
     {

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Threading.Channels;
+using KafkaQuiz.Console.Budgets;
 using KafkaQuiz.Console.Cluster;
 using KafkaQuiz.Console.Java;
 using KafkaQuiz.Console.Jobs;
@@ -32,6 +33,15 @@ internal sealed class ToolContext(ConsoleSession session, IReadOnlyList<string> 
 
     /// <summary>Pauses and kills the tool.</summary>
     public ProcessSignals? Signals { get; init; }
+
+    /// <summary>Null for the look-ups of tab completion.</summary>
+    public CommandProcess? Process { get; init; }
+
+    /// <summary>Pays for the records that the tool holds.</summary>
+    public MemoryLease Memory { get; } = new(session.Budget);
+
+    /// <inheritdoc cref="CommandProcess.YieldAsync"/>
+    public ValueTask YieldAsync(CancellationToken cancel) => Process?.YieldAsync(Out, cancel) ?? default;
 
     /// <summary>Returns once the tool is not paused.</summary>
     public Task WhileRunningAsync(CancellationToken cancel) => Signals?.WhileRunningAsync(cancel) ?? Task.CompletedTask;

@@ -70,6 +70,8 @@ internal sealed class MachineOfConsole(PracticeMachine machine) : IConsoleMachin
         return [.. sizes.Select(directory => new MachineVolume(directory.Key, capacity, directory.Value))];
     }
 
+    public Task<long> WaitForChangeAsync(long since, CancellationToken cancel) => machine.WaitForChangeAsync(since, cancel);
+
     public bool IsHere(string host) => machine.IsHere(host);
 
     public Task<string?> ResolveAsync(string host, int port, CancellationToken cancel) => machine.ResolveAsync(host, port).WaitAsync(cancel);

@@ -42,7 +42,13 @@ public sealed class Workbench : IAsyncDisposable
         Machine = machine;
         ProgramRuns = new Programs.ProgramRuns(this);
         var adapter = new MachineOfConsole(machine);
-        Terminal = terminal(new ConsoleSession(ConsoleCluster.On(adapter)) { Machine = adapter, Language = options.Language, Time = machine.Time });
+        Terminal = terminal(new ConsoleSession(ConsoleCluster.On(adapter))
+        {
+            Machine = adapter,
+            Language = options.Language,
+            Time = machine.Time,
+            Budget = options.Budget ?? new(),
+        });
         Terminals = [Terminal, new ConsoleTerminal(Terminal.Session.CreateSibling(), second ?? new TerminalMemory())];
         if (PracticeSimulation.Find(machine) is { } simulation) Incident = new IncidentBench(this, simulation);
     }

@@ -1,4 +1,5 @@
 using KafkaQuiz.Console;
+using KafkaQuiz.Console.Budgets;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Practice;
 
@@ -27,6 +28,9 @@ public sealed record WorkbenchOptions
 
     /// <summary>A further cap, of all benches that have the same. Default: none.</summary>
     public PracticeMemory? Shared { get; init; }
+
+    /// <summary>Memory and CPU time of its terminals, which other benches may share. Default: a budget of its own.</summary>
+    public ConsoleBudget? Budget { get; init; }
 
     /// <summary>Language of the console's own messages. Default Korean.</summary>
     public ConsoleLanguage Language { get; init; } = ConsoleLanguage.Korean;

@@ -66,11 +66,16 @@ internal sealed class ConsumerTool : Tool
             var start = context.Session.Time.GetTimestamp();
             while (!context.Interrupted.IsCancellationRequested)
             {
+                await context.YieldAsync(context.Interrupted);
                 if (await source.NextAsync(cancel) is { } record)
                     return record;
                 if (context.Session.Time.GetElapsedTime(start).TotalMilliseconds > timeoutMs)
                     throw JavaException.Kafka("TimeoutException", null);
             }
+        }
+        catch (OperationCanceledException) when (context.Interrupted.IsCancellationRequested && !cancel.IsCancellationRequested)
+        {
+            // There is still time to commit and to leave the group.
         }
         catch (JavaException e)
         {

@@ -1,3 +1,4 @@
+using KafkaQuiz.Console.Budgets;
 using KafkaQuiz.Console.Cluster;
 using KafkaQuiz.Console.Java;
 using KafkaQuiz.Protocol.Messages;
@@ -5,10 +6,20 @@ using KafkaQuiz.Protocol.Messages;
 namespace KafkaQuiz.Console.Consumer;
 
 /// <summary>Fetches from the leaders of a set of partitions, and hands out records one by one.</summary>
-internal sealed class Fetcher(ClusterClient client, string resetPolicy, bool readCommitted, Func<long> now)
+internal sealed class Fetcher(
+    ClusterClient client, string resetPolicy, bool readCommitted, Func<long> now, MemoryLease memory, IdleWatch idle)
 {
     /// <summary>Version 13 names topics by id alone.</summary>
     private const short MaxVersion = 12;
+
+    /// <summary>Of one broker's response. A larger batch still comes whole.</summary>
+    private const int MaxFetchBytes = 2 * 1024 * 1024;
+
+    /// <summary>Once the decoded records cost this much, the remaining batches are left for the next fetch.</summary>
+    private const int MaxDecodedBytes = 8 * 1024 * 1024;
+
+    /// <summary>Bytes of a decoded record without its key and value.</summary>
+    private const int RecordCost = 200;
 
     private readonly Queue<(PartitionPosition Position, ConsumedRecord Record, int Epoch)> _records = new();
     private readonly Dictionary<TopicPartition, int> _leaders = [];
@@ -18,6 +29,7 @@ internal sealed class Fetcher(ClusterClient client, string resetPolicy, bool rea
 
     public void Assign(IEnumerable<PartitionPosition> positions)
     {
+        idle.Reset();
         Positions.Clear();
         _records.Clear();
         foreach (var position in positions)
@@ -30,7 +42,7 @@ internal sealed class Fetcher(ClusterClient client, string resetPolicy, bool rea
     /// <summary>The next record; null when none came within <paramref name="wait"/>.</summary>
     public async Task<ConsumedRecord?> NextAsync(TimeSpan wait, CancellationToken cancel)
     {
-        if (_records.Count == 0)
+        if (_records.Count == 0 && await idle.WaitUntilWorthFetchingAsync(wait, cancel))
             await FetchAsync(wait, cancel);
         return TryNext();
     }
@@ -63,6 +75,7 @@ internal sealed class Fetcher(ClusterClient client, string resetPolicy, bool rea
 
     private async Task FetchAsync(TimeSpan wait, CancellationToken cancel)
     {
+        memory.Resize(0);
         if (Positions.Keys.Any(p => !_leaders.ContainsKey(p)))
             await FindLeadersAsync(cancel);
         var byLeader = Positions.Values.Where(p => _leaders.GetValueOrDefault(p.Partition, -1) >= 0).GroupBy(p => _leaders[p.Partition]).ToList();
@@ -77,7 +90,13 @@ internal sealed class Fetcher(ClusterClient client, string resetPolicy, bool rea
             if (response is not null)
                 await TakeAsync(positions.ToDictionary(p => p.Partition), response, cancel);
         }
+        if (answers.All(IsEmpty) && Positions.Keys.All(_leaders.ContainsKey))
+            idle.BeginIdling(cancel);
     }
+
+    private static bool IsEmpty(FetchResponse? response) => response is { ErrorCode: ErrorCode.None } && response.Responses
+        .SelectMany(topic => topic.Partitions)
+        .All(partition => partition is { ErrorCode: ErrorCode.None, Records: null or { Length: 0 } });
 
     private async Task<FetchResponse?> FetchAsync(int leader, List<PartitionPosition> positions, TimeSpan wait, CancellationToken cancel)
     {
@@ -85,7 +104,7 @@ internal sealed class Fetcher(ClusterClient client, string resetPolicy, bool rea
         {
             MaxWaitMs = (int)wait.TotalMilliseconds,
             MinBytes = 1,
-            MaxBytes = 16 * 1024 * 1024,
+            MaxBytes = MaxFetchBytes,
             IsolationLevel = readCommitted ? (sbyte)1 : (sbyte)0,
             Topics = [.. positions.GroupBy(p => p.Partition.Topic).Select(g => new FetchRequest.FetchTopic
             {
@@ -130,6 +149,8 @@ internal sealed class Fetcher(ClusterClient client, string resetPolicy, bool rea
         var aborting = new HashSet<long>();
         foreach (var batch in RecordBatch.Split(records.ToMemory()))
         {
+            if (memory.Bytes > MaxDecodedBytes)
+                return;
             if (batch.LastOffset < position.Fetched)
                 continue;
             foreach (var transaction in aborted.Where(t => t.FirstOffset <= batch.LastOffset).ToList())
@@ -141,8 +162,10 @@ internal sealed class Fetcher(ClusterClient client, string resetPolicy, bool rea
             // The marker of an abort ends that producer's aborted transaction.
             if (batch.IsControl)
                 aborting.Remove(batch.ProducerId);
+            memory.Add(skip ? 0 : (long)RecordCost * Math.Max(0, batch.Count));
             foreach (var record in skip ? [] : batch.ReadRecords())
             {
+                memory.Add((record.Key?.Length ?? 0) + (record.Value?.Length ?? 0) + record.Headers.Sum(header => header.Value?.Length ?? 0));
                 if (record.Offset >= position.Fetched)
                     _records.Enqueue((position, new ConsumedRecord(position.Partition, record, batch.IsLogAppendTime), batch.LeaderEpoch));
             }

@@ -28,5 +28,5 @@ internal abstract class RecordSource
     public abstract Task CloseAsync(CancellationToken cancel);
 
     protected static Fetcher CreateFetcher(ToolContext context, ClusterClient client, ConsumerSettings settings) =>
-        new(client, settings.Reset, settings.ReadCommitted, () => context.Milliseconds);
+        new(client, settings.Reset, settings.ReadCommitted, () => context.Milliseconds, context.Memory, new IdleWatch(context.Session.Machine));
 }

@@ -7,6 +7,7 @@ internal static class SessionFiles
 {
     public static async Task<string?> ReadFileAsync(this ConsoleSession session, string path, CancellationToken cancel)
     {
+        cancel.ThrowIfCancellationRequested();
         if (session.Files.Read(path) is { } own)
             return own;
         var full = session.Files.FullPath(path);
@@ -21,6 +22,7 @@ internal static class SessionFiles
     /// <summary>Names in a folder, folders with a slash; null when there is no such folder.</summary>
     public static async Task<IReadOnlyList<string>?> ListFolderAsync(this ConsoleSession session, string path, CancellationToken cancel)
     {
+        cancel.ThrowIfCancellationRequested();
         var own = session.Files.List(path);
         var there = session.Machine is { } machine ? await machine.ListAsync(session.Files.FullPath(path), cancel) : null;
         return own is null && there is null ? null

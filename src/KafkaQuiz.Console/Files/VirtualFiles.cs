@@ -12,6 +12,9 @@ public sealed class VirtualFiles
     public const int MaxLength = 256 * 1024;
     public const int MaxTotal = 4 * 1024 * 1024;
 
+    /// <summary>Of a full path, in characters: more than fits into a typed line.</summary>
+    internal const int MaxPathLength = 17 * 1024;
+
     /// <summary>Where a session begins, and what <c>~</c> means.</summary>
     public const string Home = "/home/kafka";
 
@@ -61,6 +64,8 @@ public sealed class VirtualFiles
         ArgumentNullException.ThrowIfNull(text);
         lock (_lock)
         {
+            // First, so that a text that does not fit leaves the old one as it was.
+            RequireRoom(path, text.Length, text.Length - (_files.GetValueOrDefault(FullPath(path))?.Length ?? 0));
             Create(path);
             Append(path, text);
         }
@@ -77,6 +82,7 @@ public sealed class VirtualFiles
                 throw new InvalidOperationException($"{path}: Is a directory");
             if (!_files.ContainsKey(full) && _files.Count >= MaxFiles)
                 throw new InvalidOperationException($"{path}: more than {MaxFiles} files");
+            RequireShortPath(full);
             MakeFolders(Parent(full));
             _files[full] = new StringBuilder();
         }
@@ -89,12 +95,10 @@ public sealed class VirtualFiles
         var full = FullPath(path);
         lock (_lock)
         {
-            if (!_files.TryGetValue(full, out var file))
-                _files[full] = file = new StringBuilder();
-            if (file.Length + text.Length > MaxLength)
-                throw new InvalidOperationException($"{path}: more than {MaxLength} characters");
-            if (_files.Values.Sum(f => (long)f.Length) + text.Length > MaxTotal)
-                throw new InvalidOperationException($"{path}: more than {MaxTotal} characters in all files");
+            if (!_files.ContainsKey(full))
+                Create(path);
+            var file = _files[full];
+            RequireRoom(path, file.Length + text.Length, text.Length);
             file.Append(text);
         }
     }
@@ -193,8 +197,23 @@ public sealed class VirtualFiles
         return "/" + string.Join('/', parts);
     }
 
+    private static void RequireShortPath(string full)
+    {
+        if (full.Length > MaxPathLength)
+            throw new InvalidOperationException("File name too long");
+    }
+
+    private void RequireRoom(string path, int newLength, int growth)
+    {
+        if (newLength > MaxLength)
+            throw new InvalidOperationException($"{path}: more than {MaxLength} characters");
+        if (_files.Values.Sum(file => (long)file.Length) + growth > MaxTotal)
+            throw new InvalidOperationException($"{path}: more than {MaxTotal} characters in all files");
+    }
+
     private void MakeFolders(string full)
     {
+        RequireShortPath(full);
         var at = "";
         foreach (var part in full.Split('/', StringSplitOptions.RemoveEmptyEntries))
         {

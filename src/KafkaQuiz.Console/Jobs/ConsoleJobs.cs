@@ -1,3 +1,4 @@
+using KafkaQuiz.Console.Budgets;
 using KafkaQuiz.Console.Shell;
 
 namespace KafkaQuiz.Console.Jobs;
@@ -9,14 +10,19 @@ namespace KafkaQuiz.Console.Jobs;
 public sealed class ConsoleJobs : IDisposable
 {
     private const int FirstProcessId = 20001;
+
+    /// <summary>Ended jobs that wait to be reported. A loop can start any number of short ones.</summary>
+    private const int MaxUnreported = 100;
+
     private readonly ConsoleSession _session;
     private readonly List<ConsoleJob> _jobs = [];
     private readonly Lock _lock = new();
     private readonly CancellationTokenSource _sessionEnd = new();
+    private readonly CancellationToken _sessionEnded;
     private bool _disposed;
     private int _nextProcessId = FirstProcessId;
 
-    internal ConsoleJobs(ConsoleSession session) => _session = session;
+    internal ConsoleJobs(ConsoleSession session) => (_session, _sessionEnded) = (session, _sessionEnd.Token);
 
     /// <summary>Raised when a job has ended, on its own task; a terminal may say so.</summary>
     public event Action<ConsoleJob>? Ended;
@@ -56,12 +62,23 @@ public sealed class ConsoleJobs : IDisposable
                     $"백그라운드 작업은 {_session.Limits.Jobs}개까지 실행할 수 있습니다. jobs로 보고 kill %번호로 끝내세요.",
                     $"At most {_session.Limits.Jobs} background jobs may run. List them with jobs, and stop one with kill %NUMBER.");
             }
+            if (_jobs.Count >= _session.Limits.Jobs + MaxUnreported)
+                _jobs.Remove(_jobs.First(j => j.State == ConsoleJobState.Done));
             var number = _jobs.Select(j => j.Number).DefaultIfEmpty(0).Max() + 1;
-            job = new ConsoleJob(number, _nextProcessId++, list.Text, FirstTool(list), new ProcessSignals(_sessionEnd.Token), new JobOutput(_session.Terminal?.Invoke(number)));
+            job = new ConsoleJob(number, _nextProcessId++, list.Text, FirstTool(list), new ProcessSignals(CancellationToken.None), new JobOutput(_session.Terminal?.Invoke(number)));
             _jobs.Add(job);
         }
-        var inner = scope.Copy() with { IsConcurrent = true, Signals = job.Signals, IsInteractive = false, Typed = null };
-        job.Completion = RunAsync(job, inner, list);
+        var inner = scope.Copy() with
+        {
+            Process = new CommandProcess(_session, job.Signals.Interrupt),
+            VariableMemory = null,
+            IsConcurrent = true,
+            Signals = job.Signals,
+            IsInteractive = false,
+            Typed = null,
+        };
+        // Outside the command loop, so that the job can be abandoned even if it blocks the loop.
+        job.Completion = Task.Run(() => RunAsync(job, inner, list));
         _ = TellAsync(job);
         scope.Variables["!"] = job.ProcessId.ToString(System.Globalization.CultureInfo.InvariantCulture);
         if (scope.IsInteractive)
@@ -117,33 +134,35 @@ public sealed class ConsoleJobs : IDisposable
 
     private async Task RunAsync(ConsoleJob job, ShellScope scope, AndOrList list)
     {
-        // Off the caller's stack: the line that started it goes on.
-        await Task.Yield();
+        using var sessionEnd = _sessionEnded.Register(job.Signals.Interrupt);
         using var budget = new OutputBudget(_session.Limits.OutputCharacters);
         using var limit = new CancellationTokenSource(_session.Limits.JobTime);
         using var exceeded = budget.Exceeded.Register(job.Signals.Interrupt);
         using var late = limit.Token.Register(job.Signals.Interrupt);
         using var output = new LimitedWriter(job.Output.Out, budget);
         using var error = new LimitedWriter(job.Output.Error, budget);
-        int code;
-        try
-        {
-            code = await ListRun.RunAsync(scope, list.Pipelines, new ShellIo(LineChannel.Of(""), output, error));
-        }
-        catch (OperationCanceledException)
-        {
-            code = 130;
-        }
-        catch (ShellFault fault)
-        {
-            error.Write(fault.Text(_session.Language) + "\n");
-            code = fault.ExitCode;
-        }
-        if (budget.Exceeded.IsCancellationRequested)
+        var io = new ShellIo(LineChannel.Of(""), output, error);
+        int code = await scope.Process.RunAsync(() => RunPipelinesAsync(scope, list, io), job.Signals.Interrupted);
+        if (scope.Process.KillReason is { } reason)
+            Report(job, reason, reason);
+        else if (budget.Exceeded.IsCancellationRequested)
             Report(job, $"출력이 {_session.Limits.OutputCharacters:N0}자를 넘어 멈췄습니다.", $"stopped after {_session.Limits.OutputCharacters:N0} characters of output.");
         else if (limit.IsCancellationRequested)
             Report(job, $"제한 시간 {_session.Limits.JobTime.TotalMinutes:0}분을 넘어 멈췄습니다.", $"stopped after the time limit of {_session.Limits.JobTime.TotalMinutes:0} min.");
         job.Ended(code);
+    }
+
+    private async Task<int> RunPipelinesAsync(ShellScope scope, AndOrList list, ShellIo io)
+    {
+        try
+        {
+            return await ListRun.RunAsync(scope, list.Pipelines, io);
+        }
+        catch (ShellFault fault)
+        {
+            io.Error.Write(fault.Text(_session.Language) + "\n");
+            return fault.ExitCode;
+        }
     }
 
     /// <summary>Only once its task has ended: whoever is told sees it as done.</summary>

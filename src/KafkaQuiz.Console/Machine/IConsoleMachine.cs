@@ -6,6 +6,11 @@ namespace KafkaQuiz.Console;
 /// </summary>
 public interface IConsoleMachine
 {
+    /// <summary>Waits until records, topics, groups or nodes have changed. A machine that cannot tell returns at once.</summary>
+    /// <param name="since">What an earlier call returned; -1 to get the current number without waiting.</param>
+    /// <returns>The number of the last change.</returns>
+    Task<long> WaitForChangeAsync(long since, CancellationToken cancel) => Task.FromResult(since + 1);
+
     /// <summary>Servers that run or hang, in the order in which they were started.</summary>
     IReadOnlyList<IMachineServer> Servers { get; }
 

@@ -43,6 +43,7 @@ internal sealed class ConsumerPerfTool : Tool
         var last = context.Session.Time.GetTimestamp();
         while (stats.Records < options.NumRecords && context.Session.Time.GetElapsedTime(last).TotalMilliseconds <= options.TimeoutMs)
         {
+            await context.YieldAsync(cancel);
             if (await source.NextAsync(cancel) is not { } record)
                 continue;
             last = context.Session.Time.GetTimestamp();

@@ -7,10 +7,15 @@ namespace KafkaQuiz.Console.PerfTest;
 /// <summary>kafka-producer-perf-test's arguments, checked in the tool's order (ProducerPerformance.ConfigPostProcessor).</summary>
 internal sealed class ProducerPerfOptions
 {
-    private readonly byte[]? _payload;
+    /// <summary>The tool's script starts Java with -Xmx512M.</summary>
+    private const int JavaHeap = 512 * 1024 * 1024;
+
     private readonly IReadOnlyList<byte[]> _payloads;
 
-    private ProducerPerfOptions(byte[]? payload, IReadOnlyList<byte[]> payloads) => (_payload, _payloads) = (payload, payloads);
+    private ProducerPerfOptions(IReadOnlyList<byte[]> payloads) => _payloads = payloads;
+
+    /// <summary>Of values that are random letters; null if they come from <see cref="Payload"/>.</summary>
+    public required int? RecordSize { get; init; }
 
     public required string Topic { get; init; }
 
@@ -30,17 +35,12 @@ internal sealed class ProducerPerfOptions
     /// <summary>The producer's, with bootstrap.servers.</summary>
     public required IReadOnlyDictionary<string, string> Properties { get; init; }
 
-    /// <summary>The value of a record: random letters, a line of the file, or its number.</summary>
+    /// <summary>The value of a record: a line of the file, or its number.</summary>
     public ReadOnlyMemory<byte> Payload(Random random, long record)
     {
         if (_payloads.Count > 0)
             return _payloads[random.Next(_payloads.Count)];
-        if (_payload is null)
-            return Encoding.UTF8.GetBytes(record.ToString(System.Globalization.CultureInfo.InvariantCulture));
-        var value = new byte[_payload.Length];
-        for (var i = 0; i < value.Length; i++)
-            value[i] = (byte)(random.Next(26) + 'A');
-        return value;
+        return Encoding.UTF8.GetBytes(record.ToString(System.Globalization.CultureInfo.InvariantCulture));
     }
 
     /// <exception cref="ArgparseFault">Arguments that do not go together.</exception>
@@ -74,8 +74,11 @@ internal sealed class ProducerPerfOptions
         }
         var payloads = Payloads(context, arguments);
         var properties = ReadProperties(context, arguments, duration is not null);
-        return new ProducerPerfOptions(size is { } length ? new byte[length] : null, payloads)
+        if (size >= JavaHeap)
+            throw new JavaException("java.lang.OutOfMemoryError", "Java heap space");
+        return new ProducerPerfOptions(payloads)
         {
+            RecordSize = size,
             Topic = arguments.ValueOf("--topic")!,
             NumRecords = numRecords,
             WarmupRecords = warmup,
@@ -100,6 +103,7 @@ internal sealed class ProducerPerfOptions
         // Behind a last delimiter there is no more.
         if (parts[^1].Length == 0)
             parts.RemoveAt(parts.Count - 1);
+        context.Memory.Add(parts.Sum(Budgets.MemoryLease.SizeOf));
         context.Line("Number of records read: " + parts.Count);
         return [.. parts.Select(Encoding.UTF8.GetBytes)];
     }

@@ -69,6 +69,8 @@ internal sealed class ProducerPerfTool : Tool
             context.Line($"Warmup first {options.WarmupRecords} records. Steady state results will print after the complete test summary.");
         total.Begin();
         var throttle = new Throttle(context.Session.Time, options.Throughput);
+        // A generator without a seed fills eight bytes at a time.
+        var letters = new Random();
         var began = 0L;
         var open = false;
         for (var i = 0L; i < options.NumRecords; i++)
@@ -84,7 +86,10 @@ internal sealed class ProducerPerfTool : Tool
                 steady.Begin();
                 now = steady.StartMs;
             }
-            await sender.SendAsync(new Record { Timestamp = now, Value = options.Payload(context.Random, i) }, cancel);
+            if (options.RecordSize is { } size)
+                await sender.SendAsync(now, size, () => CreateRandomLetters(letters, size), cancel);
+            else
+                await sender.SendAsync(new Record { Timestamp = now, Value = options.Payload(context.Random, i) }, cancel);
             if (open && options.TransactionDurationMs <= now - began)
             {
                 await CommitAsync(sender, cancel);
@@ -101,6 +106,15 @@ internal sealed class ProducerPerfTool : Tool
         steady?.PrintTotal();
         if (options.PrintMetrics)
             context.ErrorLine(context.Session.Text("이 콘솔의 프로듀서에는 Java 클라이언트의 메트릭이 없어 --print-metrics로 출력할 것이 없습니다.", "This console's producer has no Java client metrics, so --print-metrics has no effect."));
+    }
+
+    private static byte[] CreateRandomLetters(Random random, int size)
+    {
+        var value = new byte[size];
+        random.NextBytes(value);
+        foreach (ref byte letter in value.AsSpan())
+            letter = (byte)('A' + (letter * 26 >> 8));
+        return value;
     }
 
     private static async Task CommitAsync(RecordSender sender, CancellationToken cancel)

@@ -22,6 +22,9 @@ internal sealed record ProducerConfig
     /// <summary>Bytes.</summary>
     public int BatchSize { get; init; }
 
+    /// <summary>Bytes.</summary>
+    public long BufferMemory { get; init; }
+
     public TimeSpan Linger { get; init; }
 
     public int Retries { get; init; }
@@ -98,6 +101,7 @@ internal sealed record ProducerConfig
             Acks = acks,
             Idempotent = IsIdempotent(given, acks, retries),
             BatchSize = (int)Number(given, "batch.size", 16384, "INT", 0),
+            BufferMemory = Number(given, "buffer.memory", 32 * 1024 * 1024, "LONG", 0),
             Linger = TimeSpan.FromMilliseconds(Math.Min(Number(given, "linger.ms", 5, "LONG", 0), 60_000)),
             Retries = (int)Math.Min(retries, int.MaxValue),
             RetryBackoff = TimeSpan.FromMilliseconds(Math.Clamp(Number(given, "retry.backoff.ms", 100, "LONG", 0), 1, 10_000)),
@@ -130,7 +134,8 @@ internal sealed record ProducerConfig
     {
         if (!given.TryGetValue(name, out var text))
             return fallback;
-        if (!long.TryParse(text.Trim(), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number))
+        if (!long.TryParse(text.Trim(), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
+            || (type == "INT" && number is < int.MinValue or > int.MaxValue))
             throw Config($"Invalid value {text} for configuration {name}: Not a number of type {type}");
         return number >= least ? number : throw Config($"Invalid value {number} for configuration {name}: Value must be at least {least}");
     }

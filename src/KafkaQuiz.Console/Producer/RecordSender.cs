@@ -11,6 +11,12 @@ namespace KafkaQuiz.Console.Producer;
 /// <param name="completed">Told of the records that were acknowledged, or given up for an error.</param>
 internal sealed class RecordSender(ToolContext context, ClusterClient client, ProducerConfig config, string topic, Action<IReadOnlyList<Record>, JavaException?> completed)
 {
+    /// <summary>A record is copied into its batch, the request and the broker's receive buffer.</summary>
+    private const int Copies = 4;
+
+    /// <summary>Open batches that cost more than this are sent early, as the Java client does when its buffer is exhausted.</summary>
+    private const int MaxOpenCost = 16 * 1024 * 1024;
+
     private readonly SortedDictionary<int, List<Record>> _open = [];
     private readonly Dictionary<int, int> _sizes = [];
     private readonly BatchWriter _writer = new(context, client, config, topic);
@@ -62,17 +68,54 @@ internal sealed class RecordSender(ToolContext context, ClusterClient client, Pr
     /// <summary>Takes a record in; when <see cref="ProducerConfig.Sync"/> returns once it is acknowledged.</summary>
     public async Task SendAsync(Record record, CancellationToken cancel)
     {
+        if (await AdmitAsync(record, Size(record), cancel) is { } partitions)
+            await AppendAsync(record, partitions, cancel);
+    }
+
+    /// <summary>The same for a value that is created only if the producer takes a record of its size.</summary>
+    public async Task SendAsync(long timestamp, int valueSize, Func<byte[]> createValue, CancellationToken cancel)
+    {
+        var empty = new Record { Timestamp = timestamp };
+        long size = (long)Size(empty) - Size(empty.Value) + Varint(valueSize) + valueSize;
+        if (await AdmitAsync(empty, size, cancel) is { } partitions)
+            await AppendAsync(new Record { Timestamp = timestamp, Value = createValue() }, partitions, cancel);
+    }
+
+    /// <summary>Reserves a record's memory.</summary>
+    /// <returns>The topic's partition count; null if the record has failed.</returns>
+    private async ValueTask<int?> AdmitAsync(Record record, long size, CancellationToken cancel)
+    {
+        await context.YieldAsync(cancel);
         int partitions;
         try
         {
             partitions = await _writer.PartitionsAsync(cancel);
-            CheckSize(record);
         }
         catch (JavaException e)
         {
             completed([record], e);
-            return;
+            return null;
         }
+        if (FindExceededLimit(RecordBatch.HeaderSize + size) is { } limit)
+        {
+            var message = $"The message is {RecordBatch.HeaderSize + size} bytes when serialized which is larger than {limit}.";
+            completed([record], JavaException.Kafka("RecordTooLargeException", message));
+            return null;
+        }
+        // BufferPool.allocate. It is no ApiException, so it ends the tool instead of reaching the callback.
+        if (config.BatchSize > config.BufferMemory)
+        {
+            throw JavaException.IllegalArgument(
+                $"Attempt to allocate {config.BatchSize} bytes, but there is a hard limit of {config.BufferMemory} on memory allocations.");
+        }
+        if (context.Memory.Bytes > MaxOpenCost)
+            await FlushAsync(cancel);
+        context.Memory.Add(Copies * size);
+        return partitions;
+    }
+
+    private async Task AppendAsync(Record record, int partitions, CancellationToken cancel)
+    {
         var partition = Choose(record, partitions);
         if (!_open.TryGetValue(partition, out var batch))
             _open[partition] = batch = [];
@@ -95,10 +138,11 @@ internal sealed class RecordSender(ToolContext context, ClusterClient client, Pr
     {
         var batch = _open[partition];
         _open.Remove(partition);
-        _sizes.Remove(partition);
+        _sizes.Remove(partition, out var size);
         if (_open.Count == 0)
             _lingeringSince = null;
         completed(batch, await _writer.WriteAsync(partition, batch, cancel));
+        context.Memory.Add(-(long)Copies * size);
     }
 
     private int Choose(Record record, int partitions)
@@ -117,14 +161,12 @@ internal sealed class RecordSender(ToolContext context, ClusterClient client, Pr
         return _sticky.Value;
     }
 
-    private void CheckSize(Record record)
+    /// <summary>KafkaProducer.ensureValidRecordSize.</summary>
+    private string? FindExceededLimit(long size)
     {
-        var size = RecordBatch.HeaderSize + Size(record);
         if (size > config.MaxRequestSize)
-        {
-            throw JavaException.Kafka("RecordTooLargeException",
-                $"The message is {size} bytes when serialized which is larger than {config.MaxRequestSize}, which is the value of the max.request.size configuration.");
-        }
+            return $"{config.MaxRequestSize}, which is the value of the max.request.size configuration";
+        return size > config.BufferMemory ? "the total memory buffer you have configured with the buffer.memory configuration" : null;
     }
 
     /// <summary>A record's share of its batch: DefaultRecord.recordSizeUpperBound.</summary>

@@ -16,7 +16,14 @@ internal static partial class Awk
         {
             var columns = print.Groups["column"].Captures.Select(column => column.Value).ToList();
             await foreach (string line in lines)
-                context.Line(string.Join(' ', columns.Select(column => Field(line, separator, column))));
+            {
+                foreach (var (index, column) in columns.Index())
+                {
+                    await context.YieldAsync(cancel);
+                    context.Out.Write(Field(line, separator, column) + (index == columns.Count - 1 ? "\n" : " "));
+                }
+            }
+
             return 0;
         }
 

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using System.Threading.Channels;
+using KafkaQuiz.Console.Budgets;
 using KafkaQuiz.Console.Jobs;
 using KafkaQuiz.Console.Servers;
 
@@ -10,6 +11,21 @@ namespace KafkaQuiz.Console.Shell;
 internal sealed record BuiltinContext(ShellScope Scope, string Name, IReadOnlyList<string> Arguments, ChannelReader<string> Input, TextWriter Out, TextWriter Error)
 {
     public ConsoleSession Session => Scope.Session;
+
+    /// <summary>Pays for the lines that the command keeps.</summary>
+    public required MemoryLease Memory { get; init; }
+
+    /// <inheritdoc cref="CommandProcess.YieldAsync"/>
+    public ValueTask YieldAsync(CancellationToken cancel) => Scope.Process.YieldAsync(Out, cancel);
+
+    /// <summary>Pays for a piece of a text that is being built, and for its copy in the result.</summary>
+    /// <returns>The same piece.</returns>
+    public string HoldPiece(string piece, CancellationToken cancel)
+    {
+        Scope.Process.ThrowIfStopped(cancel);
+        Memory.Add(2 * MemoryLease.SizeOf(piece));
+        return piece;
+    }
 
     public void Line(string text) => Out.Write(text + "\n");
 

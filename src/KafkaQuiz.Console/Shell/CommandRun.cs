@@ -1,5 +1,6 @@
 using System.Net.Sockets;
 using System.Text.RegularExpressions;
+using KafkaQuiz.Console.Budgets;
 using KafkaQuiz.Console.Java;
 using KafkaQuiz.Protocol.Client;
 
@@ -11,10 +12,15 @@ internal static class CommandRun
     /// <summary>How long an interrupted tool may take to finish properly.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(5);
 
+    /// <summary>Characters of a command's arguments together. Options, patterns and scripts take many times their size once parsed.</summary>
+    private const int MaxArgumentLength = 128 * 1024;
+
     /// <exception cref="ShellFault">There is no such command.</exception>
     public static void Require(ShellScope scope, List<string> words)
     {
-        if (DockerExec.Strip(words) is not [var command, ..] || command == "timeout" || Subshell.IsShell(command))
+        words = DockerExec.Strip(words);
+        RequireShortArguments(words);
+        if (words is not [var command, ..] || command == "timeout" || Subshell.IsShell(command))
             return;
         if (Builtins.Find(command) is not null || ToolTable.FindEntry(command) is not null)
             return;
@@ -29,6 +35,7 @@ internal static class CommandRun
         if (words[0] == "timeout")
             return await Timeout.RunAsync(words, scope.Session, (rest, source) => RunAsync(scope, rest, io, source), stop);
         Require(scope, words);
+        scope.Process.Command = ToolTable.NameOf(words[0]);
         if (!await scope.Signals.IsRunningAsync(stop.Token))
             return 130;
         if (Subshell.IsShell(words[0]))
@@ -44,6 +51,13 @@ internal static class CommandRun
         return code;
     }
 
+    /// <summary>As on Linux, the limit does not apply to the commands that are part of bash.</summary>
+    private static void RequireShortArguments(List<string> words)
+    {
+        if (words is not ["echo" or "printf" or "export" or "test" or "[", ..] && words.Sum(word => word.Length + 1L) > MaxArgumentLength)
+            throw ShellFault.Refused("인수 목록이 너무 깁니다.", "Argument list too long");
+    }
+
     private static async Task<int> RunToolAsync(ShellScope scope, Tool tool, List<string> words, ShellIo io, CancellationToken stop)
     {
         PastedCharacters.RequireHyphens(words.Skip(1));
@@ -57,7 +71,9 @@ internal static class CommandRun
             Interactive = io.In is null && scope.IsInteractive,
             Interrupted = stop,
             Signals = scope.Signals,
+            Process = scope.Process,
         };
+        scope.Session.Budget.StartTool();
         var keyboard = tool.BlocksTerminal ? scope.Typed as Keyboard : null;
         keyboard?.BlockedBy = tool.Name;
         try
@@ -79,15 +95,19 @@ internal static class CommandRun
         }
         finally
         {
+            context.Memory.Dispose();
+            scope.Session.Budget.EndTool();
             keyboard?.BlockedBy = null;
         }
     }
 
     private static async Task<int> RunBuiltinAsync(ShellScope scope, Builtin builtin, List<string> words, ShellIo io, CancellationToken stop)
     {
+        using var memory = new MemoryLease(scope.Session.Budget);
+        var input = io.In ?? scope.Typed ?? LineChannel.Of("");
         try
         {
-            return await builtin(new BuiltinContext(scope, words[0], [.. words.Skip(1)], io.In ?? scope.Typed ?? LineChannel.Of(""), io.Out, io.Error), stop);
+            return await builtin(new BuiltinContext(scope, words[0], [.. words.Skip(1)], input, io.Out, io.Error) { Memory = memory }, stop);
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {

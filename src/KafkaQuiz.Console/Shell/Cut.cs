@@ -30,14 +30,18 @@ internal static class Cut
         await foreach (var line in LineFilters.LinesAsync(context, files, cancel))
         {
             if (byCharacter)
-                context.Line(Escapes.ToText([.. Encoding.UTF8.GetBytes(line).Where((_, i) => IsIn(ranges, i + 1))]));
+                context.Line(Escapes.ToText([.. Encoding.UTF8.GetBytes(line).Where((_, i) => IsSelected(i + 1))]));
             else
-                context.Line(line.Contains(delimiter, StringComparison.Ordinal) ? string.Join(delimiter, line.Split(delimiter).Where((_, i) => IsIn(ranges, i + 1))) : line);
+                context.Line(line.Contains(delimiter, StringComparison.Ordinal) ? string.Join(delimiter, line.Split(delimiter).Where((_, i) => IsSelected(i + 1))) : line);
         }
         return 0;
-    }
 
-    private static bool IsIn(List<(int From, int To)> ranges, int place) => ranges.Any(r => place >= r.From && place <= r.To);
+        bool IsSelected(int place)
+        {
+            context.Scope.Process.ThrowIfStopped(cancel);
+            return ranges.Exists(range => place >= range.From && place <= range.To);
+        }
+    }
 
     private static List<(int From, int To)>? Ranges(string list)
     {

@@ -1,5 +1,6 @@
 using DiffPlex;
 using DiffPlex.Model;
+using KafkaQuiz.Console.Budgets;
 
 namespace KafkaQuiz.Console.Shell;
 
@@ -10,6 +11,9 @@ internal static class Diff
 
     /// <summary>Comparing takes quadratic time at worst, and cannot be interrupted.</summary>
     private const int MaxLines = 5_000;
+
+    /// <summary>Lines are read, joined, and split again by the comparison.</summary>
+    private const int CopiesOfLine = 4;
 
     public static async Task<int> RunAsync(BuiltinContext context, CancellationToken cancel)
     {
@@ -47,10 +51,16 @@ internal static class Diff
     {
         if (path != "-" && !await context.Session.FileExistsAsync(path, cancel))
             throw new ShellFault(2, $"diff: {path}: 그런 파일이 없습니다.", $"diff: {path}: No such file");
-        var lines = await LineFilters.LinesAsync(context, [path], cancel).Take(MaxLines + 1).ToListAsync(cancel);
+        var lines = await LineFilters.LinesAsync(context, [path], cancel).Take(MaxLines + 1).Select(Hold).ToListAsync(cancel);
         return lines.Count <= MaxLines
             ? lines
             : throw new ShellFault(2, $"diff: {path}: {MaxLines}줄까지만 비교할 수 있습니다.", $"diff: {path}: more than {MaxLines} lines");
+
+        string Hold(string line)
+        {
+            context.Memory.Add(CopiesOfLine * MemoryLease.SizeOf(line));
+            return line;
+        }
     }
 
     private static string Join(List<string> lines) => string.Concat(lines.Select(line => line + "\n"));

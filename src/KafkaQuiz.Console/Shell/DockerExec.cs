@@ -6,6 +6,8 @@ namespace KafkaQuiz.Console.Shell;
 /// </summary>
 internal static class DockerExec
 {
+    private const int MaxPrefixes = 16;
+
     private static readonly HashSet<string> WithValue =
     [
         "-u", "--user", "-w", "--workdir", "-e", "--env", "--index",
@@ -15,7 +17,7 @@ internal static class DockerExec
     /// <summary>The command inside all such prefixes.</summary>
     public static List<string> Strip(List<string> words)
     {
-        while (true)
+        for (int prefixes = 0; prefixes <= MaxPrefixes; prefixes++)
         {
             if (words is ["sudo" or "nohup" or "winpty", _, ..])
                 words = words[1..];
@@ -26,6 +28,8 @@ internal static class DockerExec
             else
                 return words;
         }
+
+        throw Subshell.NestedTooDeeply();
     }
 
     private static List<string> StripDocker(List<string> words)

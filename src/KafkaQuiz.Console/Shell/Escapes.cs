@@ -35,7 +35,7 @@ internal static partial class Escapes
         };
         List<byte> bytes = [];
         int end = 0;
-        foreach (Match match in escape.Matches(text))
+        for (var match = escape.Match(text); match.Success; match = match.NextMatch())
         {
             bytes.AddRange(Encoding.UTF8.GetBytes(text[end..match.Index]));
             bytes.AddRange(ToBytes(match.Value[1..]));

@@ -79,7 +79,8 @@ internal static class FileCommands
         var files = context.Session.Files;
         context.RequireFlags("a", "tee [-a] FILE...");
         var paths = context.Operands.Where(path => path != "/dev/null").ToList();
-        foreach (var path in paths.Where(p => !context.Arguments.Contains("-a") || !files.IsFile(p)))
+        var appends = context.Arguments.Contains("-a");
+        foreach (var path in paths.Where(p => !appends || !files.IsFile(p)))
             files.Create(path);
         await foreach (var line in LineFilters.RawLinesAsync(context, [], cancel))
         {

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
+using KafkaQuiz.Console.Budgets;
 
 namespace KafkaQuiz.Console.Shell;
 
@@ -11,10 +12,12 @@ internal static partial class FilePattern
     public static string Escape(string text) => Special().Replace(text, @"\$0");
 
     /// <summary>The paths that match, sorted and written as the pattern is. Empty if none does, or if the text is no pattern.</summary>
-    public static async Task<List<string>> FindAsync(ConsoleSession session, string pattern, CancellationToken cancel)
+    public static async Task<List<string>> FindAsync(ShellScope scope, string pattern, CancellationToken cancel)
     {
         if (!HasWildcard(pattern))
             return [];
+        var session = scope.Session;
+        using var memory = new MemoryLease(session.Budget);
         string[] segments = pattern.Split('/');
         List<string> found = [""];
         foreach (var (index, segment) in segments.Index())
@@ -23,8 +26,9 @@ internal static partial class FilePattern
             List<string> next = [];
             foreach (string folder in found)
             {
+                await scope.Process.YieldAsync(TextWriter.Null, cancel);
                 var names = await MatchAsync(session, folder, segment, onlyFolders: separator.Length > 0, cancel);
-                next.AddRange(names.Select(name => folder + name + separator));
+                next.AddRange(names.Select(name => memory.Hold(folder + name + separator)));
             }
 
             found = next;
@@ -33,6 +37,7 @@ internal static partial class FilePattern
         List<string> existing = [];
         foreach (string path in found.Order(StringComparer.Ordinal))
         {
+            await scope.Process.YieldAsync(TextWriter.Null, cancel);
             if (await session.FileExistsAsync(path, cancel) || await session.FolderExistsAsync(path, cancel))
                 existing.Add(path);
         }
@@ -41,7 +46,9 @@ internal static partial class FilePattern
     }
 
     private static bool HasWildcard(string pattern) =>
-        pattern.AsSpan().ContainsAny("*?[") && Element().Matches(pattern).Any(element => element.Groups["wildcard"].Success);
+        pattern.Length <= VirtualFiles.MaxPathLength
+        && pattern.AsSpan().ContainsAny("*?[")
+        && Element().Matches(pattern).Any(element => element.Groups["wildcard"].Success);
 
     private static async Task<IEnumerable<string>> MatchAsync(
         ConsoleSession session, string folder, string segment, bool onlyFolders, CancellationToken cancel)

@@ -49,12 +49,22 @@ internal sealed class Grep
     {
         var found = new List<string>();
         foreach (string path in _files.DefaultIfEmpty("."))
-            found.AddRange(await _context.Session.FindFilesAsync(path, cancel));
+        {
+            await _context.YieldAsync(cancel);
+            found.AddRange((await _context.Session.FindFilesAsync(path, cancel)).Select(_context.Memory.Hold));
+        }
 
         // Matches from a folder are labelled even if it has only one file.
         if (!found.SequenceEqual(_files))
             _flags.Add('H');
         return _files.Count == 0 ? found.ConvertAll(path => path["./".Length..]) : found;
+    }
+
+    /// <summary>Unlike <see cref="Regex.Matches(string)"/>, this does not keep the earlier matches.</summary>
+    private static IEnumerable<string> FindMatches(Regex regex, string line)
+    {
+        for (var match = regex.Match(line); match.Success; match = match.NextMatch())
+            yield return match.Value;
     }
 
     private bool Has(char flag) => _flags.Contains(flag);
@@ -109,9 +119,13 @@ internal sealed class Grep
                 count++;
                 linesOwed = after;
                 while (earlier.TryDequeue(out string? previous))
-                    Print(previous, number - earlier.Count - 1, '-');
-                foreach (string text in Has('o') ? regex.Matches(line).Select(match => match.Value).Where(part => part.Length > 0) : [line])
-                    Print(text, number, ':');
+                    Print(_context.Memory.Release(previous), number - earlier.Count - 1, '-');
+                foreach (string text in Has('o') ? FindMatches(regex, line) : [line])
+                {
+                    if (text.Length > 0 || !Has('o'))
+                        Print(text, number, ':');
+                    await _context.YieldAsync(cancel);
+                }
             }
             else if (linesOwed > 0)
             {
@@ -120,9 +134,9 @@ internal sealed class Grep
             }
             else
             {
-                earlier.Enqueue(line);
+                earlier.Enqueue(_context.Memory.Hold(line));
                 if (earlier.Count > before)
-                    earlier.Dequeue();
+                    _context.Memory.Release(earlier.Dequeue());
             }
 
             if (count == limit && linesOwed == 0)

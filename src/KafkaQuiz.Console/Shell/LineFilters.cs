@@ -1,11 +1,17 @@
 using System.Globalization;
 using System.Runtime.CompilerServices;
+using KafkaQuiz.Console.Budgets;
 
 namespace KafkaQuiz.Console.Shell;
 
 /// <summary>head, wc, sort, uniq over piped lines or the session's files.</summary>
 internal static class LineFilters
 {
+    /// <summary>Bytes that a filter needs for each character of its current line, which it may split into one-letter fields.</summary>
+    private const int WorkingCost = 20;
+
+    private const int SortEntryCost = 48;
+
     public static async Task<int> Head(BuiltinContext context, CancellationToken cancel)
     {
         var (count, files) = CountAndFiles(context, "head [-n N] [FILE]...");
@@ -60,13 +66,27 @@ internal static class LineFilters
     public static async Task<int> Sort(BuiltinContext context, CancellationToken cancel)
     {
         context.RequireFlags("hnru", "sort [-hnru] [FILE]...");
-        IEnumerable<string> lines = await AllAsync(context, cancel);
         Func<string, double>? number = context.HasFlag('h') ? ByteSize.Parse : context.HasFlag('n') ? Awk.Number : null;
-        if (context.HasFlag('u'))
-            lines = number is null ? lines.Distinct() : lines.DistinctBy(number);
-        var sorted = lines.OrderBy(number ?? (_ => 0)).ThenBy(line => line, StringComparer.Ordinal);
-        foreach (var line in context.HasFlag('r') ? sorted.Reverse() : sorted)
+        var seen = context.HasFlag('u') ? new HashSet<(double, string)>() : null;
+        int direction = context.HasFlag('r') ? -1 : 1;
+
+        // Unlike a list's sort, a heap can be interrupted after every line.
+        var heap = new PriorityQueue<string, (double Number, string Line)>(Comparer<(double Number, string Line)>.Create((left, right) =>
+            direction * (left.Number == right.Number ? string.CompareOrdinal(left.Line, right.Line) : left.Number.CompareTo(right.Number))));
+        await foreach (var line in LinesAsync(context, context.Operands, cancel))
+        {
+            double key = number?.Invoke(line) ?? 0;
+            if (seen?.Add((key, number is null ? line : "")) == false)
+                continue;
+            context.Memory.Add(MemoryLease.SizeOf(line) + (seen is null ? SortEntryCost : 2 * SortEntryCost));
+            heap.Enqueue(line, (key, line));
+        }
+
+        while (heap.TryDequeue(out var line, out _))
+        {
+            await context.YieldAsync(cancel);
             context.Line(line);
+        }
         return 0;
     }
 
@@ -75,25 +95,24 @@ internal static class LineFilters
         if (context.Arguments.Any(a => FileCommands.IsFlag(a) && a != "-c") || context.Operands.Count > 1)
             throw BuiltinContext.Usage("uniq [-c] [FILE]");
         var counts = context.Arguments.Contains("-c");
-        var groups = new List<(string Line, int Count)>();
-        foreach (var line in await AllAsync(context, cancel))
-        {
-            if (groups.Count > 0 && groups[^1].Line == line)
-                groups[^1] = (line, groups[^1].Count + 1);
-            else
-                groups.Add((line, 1));
-        }
-        foreach (var (line, count) in groups)
-            context.Line(counts ? $"{count,7} {line}" : line);
-        return 0;
-    }
-
-    private static async Task<List<string>> AllAsync(BuiltinContext context, CancellationToken cancel)
-    {
-        var lines = new List<string>();
+        var (previous, count) = ("", 0L);
         await foreach (var line in LinesAsync(context, context.Operands, cancel))
-            lines.Add(line);
-        return lines;
+        {
+            if (line != previous)
+            {
+                PrintGroup();
+                (previous, count) = (line, 0);
+            }
+            count++;
+        }
+        PrintGroup();
+        return 0;
+
+        void PrintGroup()
+        {
+            if (count > 0)
+                context.Line(counts ? $"{count,7} {previous}" : previous);
+        }
     }
 
     /// <summary>The lines of the files in turn; without a file, or for -, the piped lines.</summary>
@@ -106,10 +125,16 @@ internal static class LineFilters
     {
         foreach (var file in files.DefaultIfEmpty("-"))
         {
-            var lines = file == "-" ? context.Input : LineChannel.Of(file == "/dev/null" ? "" : await context.Session.ReadFileAsync(file, cancel)
-                ?? throw new ShellFault(1, $"{file}: 그런 파일이 없습니다.", $"{file}: No such file or directory"));
+            var text = file is "-" or "/dev/null" ? "" : await context.Session.ReadFileAsync(file, cancel)
+                ?? throw new ShellFault(1, $"{file}: 그런 파일이 없습니다.", $"{file}: No such file or directory");
+            var lines = file == "-" ? context.Input : LineChannel.Of(text);
+            using var memory = new MemoryLease(context.Session.Budget);
             await foreach (var line in lines.ReadAllAsync(cancel))
+            {
+                memory.Resize(MemoryLease.SizeOf(text) + ((long)WorkingCost * line.Length));
                 yield return line + LineChannel.EndOfLastRead(lines);
+                await context.YieldAsync(cancel);
+            }
         }
     }
 

@@ -12,6 +12,7 @@ internal static class ListFiles
         var (code, hasPrinted) = (0, false);
         foreach (string path in paths)
         {
+            await context.YieldAsync(cancel);
             var names = await session.ListFolderAsync(path, cancel);
             if (path.Length == 0 || (names is null && !await session.FileExistsAsync(path, cancel)))
             {
@@ -25,6 +26,7 @@ internal static class ListFiles
             }
             else
             {
+                context.Memory.Add(names.Sum(Budgets.MemoryLease.SizeOf));
                 folders.Add((path, names));
             }
         }
@@ -47,6 +49,7 @@ internal static class ListFiles
 
     private static async Task PrintAsync(BuiltinContext context, string path, string name, CancellationToken cancel)
     {
+        await context.YieldAsync(cancel);
         if (!context.HasFlag('l'))
         {
             context.Line(name);

@@ -7,9 +7,22 @@ internal static class ListRun
     /// <exception cref="ShellFault">A line that cannot be run.</exception>
     public static async Task<int> RunAsync(ShellScope scope, IReadOnlyList<AndOrList> lists, ShellIo io)
     {
+        try
+        {
+            return await RunInTurnAsync(scope, lists, io);
+        }
+        catch (OperationCanceledException) when (scope.Signals.Interrupted.IsCancellationRequested)
+        {
+            return 130;
+        }
+    }
+
+    private static async Task<int> RunInTurnAsync(ShellScope scope, IReadOnlyList<AndOrList> lists, ShellIo io)
+    {
         var code = 0;
         foreach (var list in lists)
         {
+            await scope.Process.YieldAsync(io.Out, scope.Signals.Interrupted);
             if (list.IsBackground)
             {
                 scope.Session.Jobs.Start(scope, list, io);

@@ -1,3 +1,4 @@
+using KafkaQuiz.Console.Budgets;
 using KafkaQuiz.Console.Jobs;
 
 namespace KafkaQuiz.Console.Shell;
@@ -5,15 +6,22 @@ namespace KafkaQuiz.Console.Shell;
 /// <summary>Runs the commands of one pipeline at the same time: fills in words, opens redirections, connects pipes, waits for all.</summary>
 internal static class PipelineRun
 {
+    /// <summary>Bytes of a running command's own state.</summary>
+    private const int CommandCost = 8 * 1024;
+
     /// <summary>Returns the exit code of the last command.</summary>
     public static async Task<int> RunAsync(ShellScope scope, IReadOnlyList<Command> commands, ShellIo io)
     {
+        using var memory = new MemoryLease(scope.Session.Budget);
+
         // Words first: a command that does not exist must not leave the others half run.
         var prepared = new List<PreparedCommand>();
         foreach (var command in commands)
         {
+            scope.Process.ThrowIfStopped(scope.Signals.Interrupted);
+            memory.Add(CommandCost + (scope.Variables.Count * MemoryLease.SizeOf("")));
             var own = commands.Count == 1 ? scope : scope.Copy() with { IsConcurrent = true };
-            prepared.Add(await PreparedCommand.CreateAsync(own, command, io.Error));
+            prepared.Add(await PreparedCommand.CreateAsync(own, command, io.Error, memory));
         }
         var stops = commands.Select(_ => CancellationTokenSource.CreateLinkedTokenSource(scope.Signals.Interrupted)).ToList();
         try
@@ -22,7 +30,7 @@ internal static class PipelineRun
             var input = io.In;
             for (var i = 0; i < commands.Count; i++)
             {
-                var pipe = i + 1 < commands.Count ? new LineChannel() : null;
+                var pipe = i + 1 < commands.Count ? new LineChannel(memory) : null;
                 var upstream = i > 0 ? stops[i - 1] : null;
                 running.Add(RunOneAsync(prepared[i], new ShellIo(input, pipe is null ? io.Out : pipe, io.Error), pipe, stops[i], upstream));
                 input = pipe?.Reader;
@@ -40,6 +48,9 @@ internal static class PipelineRun
         PreparedCommand prepared, ShellIo io, LineChannel? pipe, CancellationTokenSource stop, CancellationTokenSource? upstream)
     {
         var (scope, command) = (prepared.Scope, prepared.Command);
+        using var variables = new MemoryLease(scope.Session.Budget);
+        if (scope.IsConcurrent)
+            scope = scope with { VariableMemory = variables };
         using var redirections = new Redirections(scope);
         try
         {
@@ -54,6 +65,15 @@ internal static class PipelineRun
         {
             io.Error.Write(fault.Text(scope.Session.Language) + "\n");
             return fault.ExitCode;
+        }
+        catch (BudgetExceededException reason)
+        {
+            scope.Process.Kill(reason);
+            return CommandProcess.KilledExitCode;
+        }
+        catch (OperationCanceledException) when (stop.IsCancellationRequested || scope.Signals.Interrupted.IsCancellationRequested)
+        {
+            return 130;
         }
         finally
         {
@@ -71,7 +91,8 @@ internal static class PipelineRun
         using var signals = new ProcessSignals(stop);
         using var killed = scope.Signals.Killed.Register(signals.Kill);
         var inner = scope with { Signals = signals };
-        foreach (var value in await new WordExpansion(scope, io.Error).ExpandAsync(loop.Values))
+        using var memory = new MemoryLease(scope.Session.Budget);
+        foreach (var value in await new WordExpansion(scope, io.Error, memory).ExpandAsync(loop.Values))
         {
             if (!await scope.Signals.IsRunningAsync(stop))
                 return 130;

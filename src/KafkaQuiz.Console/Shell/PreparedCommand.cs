@@ -1,3 +1,5 @@
+using KafkaQuiz.Console.Budgets;
+
 namespace KafkaQuiz.Console.Shell;
 
 /// <summary>A command of a pipeline whose words are expanded, and whose assignments are made.</summary>
@@ -13,12 +15,12 @@ internal sealed record PreparedCommand(ShellScope Scope, Command Command, List<s
     public ShellScope? Environment { get; private init; }
 
     /// <exception cref="ShellFault">A word is refused, or there is no such command.</exception>
-    public static async Task<PreparedCommand> CreateAsync(ShellScope scope, Command command, TextWriter error)
+    public static async Task<PreparedCommand> CreateAsync(ShellScope scope, Command command, TextWriter error, MemoryLease memory)
     {
         if (command is not SimpleCommand simple)
             return new(scope, command, []);
         var assignments = simple.Words.TakeWhile(word => word.IsAssignment).ToList();
-        var expansion = new WordExpansion(scope, error);
+        var expansion = new WordExpansion(scope, error, memory);
         var words = await expansion.ExpandAsync([.. simple.Words.Skip(assignments.Count)]);
         CommandRun.Require(scope, words);
         if (words.Count == 0)
@@ -33,7 +35,7 @@ internal sealed record PreparedCommand(ShellScope Scope, Command Command, List<s
         var environment = scope.Copy();
         foreach (var assignment in assignments)
         {
-            string name = ShellVariables.Assign(environment, await new WordExpansion(environment, error).TextAsync(assignment));
+            string name = ShellVariables.Assign(environment, await new WordExpansion(environment, error, memory).TextAsync(assignment));
             ShellVariables.MarkExported(environment, name);
         }
 

@@ -20,7 +20,7 @@ internal static partial class Print
     }
 
     /// <summary>The format is used again until the arguments are spent.</summary>
-    public static Task<int> Printf(BuiltinContext context, CancellationToken cancel)
+    public static async Task<int> Printf(BuiltinContext context, CancellationToken cancel)
     {
         bool endsOptions = context.Arguments is ["--", ..];
         var arguments = new Queue<string>(context.Arguments.Skip(endsOptions ? 1 : 0));
@@ -29,20 +29,16 @@ internal static partial class Print
         int before;
         do
         {
-            cancel.ThrowIfCancellationRequested();
             before = arguments.Count;
-            context.Out.Write(PrintFormat.Element().Replace(format, element => element.Value switch
-            {
-                "%%" => "%",
-                ['%', ..] => PrintFormat.Apply(element, arguments.TryDequeue(out string? next) ? next : ""),
-                var text => Escapes.Decode(text, EscapeStyle.Format),
-            }));
+            context.Out.Write(PrintFormat.Element().Replace(format, element => context.HoldPiece(FormatElement(element, arguments), cancel)));
+            context.Memory.Resize(0);
+            await context.YieldAsync(cancel);
         }
         while (arguments.Count > 0 && arguments.Count < before);
-        return Task.FromResult(0);
+        return 0;
     }
 
-    public static Task<int> Seq(BuiltinContext context, CancellationToken cancel)
+    public static async Task<int> Seq(BuiltinContext context, CancellationToken cancel)
     {
         var (format, separator, isPadded) = ((string?)null, "\n", false);
         var words = new Queue<string>(context.Arguments);
@@ -74,14 +70,21 @@ internal static partial class Print
         int width = isPadded ? Math.Max(operands[0].Length, operands[^1].Length) : 0;
         for (long number = first; step > 0 ? number <= last : number >= last; number += step)
         {
-            cancel.ThrowIfCancellationRequested();
+            await context.YieldAsync(cancel);
             string digits = number.ToString(CultureInfo.InvariantCulture);
             bool isLast = step > 0 ? number + step > last : number + step < last;
             context.Out.Write((format is null ? PrintFormat.PadWithZeros(digits, width) : Fill(format, digits)) + (isLast ? "\n" : separator));
         }
 
-        return Task.FromResult(0);
+        return 0;
     }
+
+    private static string FormatElement(Match element, Queue<string> arguments) => element.Value switch
+    {
+        "%%" => "%",
+        ['%', ..] => PrintFormat.Apply(element, arguments.TryDequeue(out string? next) ? next : ""),
+        var text => Escapes.Decode(text, EscapeStyle.Format),
+    };
 
     private static string ReadValue(string option, Queue<string> words) =>
         option.Length > 2 ? option[2..] : words.TryDequeue(out string? value) ? value : throw BuiltinContext.Usage(SeqUsage);

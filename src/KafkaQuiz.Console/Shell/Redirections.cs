@@ -1,9 +1,12 @@
+using KafkaQuiz.Console.Budgets;
+
 namespace KafkaQuiz.Console.Shell;
 
 /// <summary>Opens what a command's redirections name.</summary>
 internal sealed class Redirections(ShellScope scope) : IDisposable
 {
     private readonly Dictionary<string, FileWriter> _files = new(StringComparer.Ordinal);
+    private readonly MemoryLease _memory = new(scope.Session.Budget);
 
     /// <exception cref="ShellFault">A file that is not there or cannot be made.</exception>
     public async Task<ShellIo> OpenAsync(IReadOnlyList<Redirect> redirects, ShellIo io)
@@ -13,7 +16,7 @@ internal sealed class Redirections(ShellScope scope) : IDisposable
             var target = await ExpandAsync(redirect, io.Error);
             io = redirect.Kind switch
             {
-                RedirectKind.Input => io with { In = LineChannel.Of(target == "/dev/null" ? "" : await scope.Session.ReadFileAsync(target, scope.Signals.Interrupted) ?? throw NoSuchFile(target)) },
+                RedirectKind.Input => io with { In = LineChannel.Of(target == "/dev/null" ? "" : await ReadAsync(target)) },
                 RedirectKind.Text => io with { In = LineChannel.Of(target) },
                 RedirectKind.Line => io with { In = LineChannel.Of(target + "\n") },
                 RedirectKind.ErrorToOutput => io with { Error = io.Out },
@@ -34,13 +37,17 @@ internal sealed class Redirections(ShellScope scope) : IDisposable
 
     public void Dispose()
     {
+        _memory.Dispose();
         foreach (var file in _files.Values)
             file.Dispose();
     }
 
+    private async Task<string> ReadAsync(string path) =>
+        _memory.Hold(await scope.Session.ReadFileAsync(path, scope.Signals.Interrupted) ?? throw NoSuchFile(path));
+
     private async Task<string> ExpandAsync(Redirect redirect, TextWriter error)
     {
-        var expansion = new WordExpansion(scope, error);
+        var expansion = new WordExpansion(scope, error, _memory);
         if (redirect.Kind is not (RedirectKind.Input or RedirectKind.Output or RedirectKind.Append))
             return await expansion.TextAsync(redirect.Target);
         var typed = string.Concat(redirect.Target.Pieces);

@@ -1,4 +1,4 @@
-using System.Text;
+using KafkaQuiz.Console.Budgets;
 
 namespace KafkaQuiz.Console.Shell;
 
@@ -8,6 +8,9 @@ namespace KafkaQuiz.Console.Shell;
 /// </summary>
 internal static class Sed
 {
+    /// <summary>Bytes of a command with its compiled expressions.</summary>
+    private const int CommandCost = 4096;
+
     private const string Usage = "sed [-i] [-E] [-n] 's/RE/TEXT/[g]' [FILE]...";
 
     public static async Task<int> RunAsync(BuiltinContext context, CancellationToken cancel)
@@ -34,14 +37,17 @@ internal static class Sed
         }
         if (scripts.Count == 0 || inPlace && rest.Count == 0)
             throw BuiltinContext.Usage(Usage);
-        var commands = scripts.SelectMany(s => SedCommand.Parse(s, extended)).ToList();
+        using var scriptMemory = new MemoryLease(context.Session.Budget);
+        var commands = new List<SedCommand>();
+        foreach (var command in scripts.SelectMany(script => SedCommand.Parse(script, extended)))
+        {
+            scriptMemory.Add(CommandCost);
+            commands.Add(command);
+        }
         if (!inPlace)
         {
             // Line numbers run on from one file to the next.
-            var all = new StringBuilder();
-            await foreach (var line in LineFilters.RawLinesAsync(context, rest, cancel))
-                all.Append(all.Length > 0 && all[^1] != '\n' ? "\n" : "").Append(line);
-            context.Out.Write(Edit(all.ToString(), commands, silent));
+            await new SedEditor(context, commands, silent, context.Out.Write).EditAsync(rest, cancel);
             return 0;
         }
         var code = 0;
@@ -53,43 +59,14 @@ internal static class Sed
             {
                 if (backupSuffix.Length > 0)
                     context.Session.Files.Write(path + backupSuffix, text);
-                context.Session.Files.Write(path, Edit(text, commands, silent));
+                using var memory = new MemoryLease(context.Session.Budget);
+                var edited = new List<string>();
+                var editor = new SedEditor(context, commands, silent, piece => edited.Add(memory.Hold(piece)));
+                await editor.EditAsync([context.Session.Files.FullPath(path)], cancel);
+                memory.Add(edited.Sum(piece => 2L * piece.Length));
+                context.Session.Files.Write(path, string.Concat(edited));
             }
         }
         return code;
-    }
-
-    private static string Edit(string text, List<SedCommand> commands, bool silent)
-    {
-        var lines = text.Split('\n').ToList();
-        var endsWithLine = lines[^1].Length == 0;
-        if (endsWithLine)
-            lines.RemoveAt(lines.Count - 1);
-        var edited = new List<string>();
-        var lastIsOpen = false;
-        for (var i = 0; i < lines.Count; i++)
-        {
-            var (line, isDeleted) = ((string?)lines[i], false);
-            var countBefore = edited.Count;
-            var behind = new List<string>();
-            foreach (var command in commands.Where(c => c.Applies(line!, i + 1, i == lines.Count - 1)))
-            {
-                if (command.Insertion is { } inserted)
-                {
-                    (inserted.IsBefore ? edited : behind).Add(inserted.Text);
-                    continue;
-                }
-                (line, var prints, isDeleted) = command.Apply(line!);
-                if (prints)
-                    edited.Add(line);
-                if (isDeleted)
-                    break;
-            }
-            if (!isDeleted && !silent)
-                edited.Add(line!);
-            edited.AddRange(behind);
-            lastIsOpen = !endsWithLine && behind.Count == 0 && edited.Count > countBefore;
-        }
-        return edited.Count == 0 ? "" : string.Join('\n', edited) + (lastIsOpen ? "" : "\n");
     }
 }

@@ -23,7 +23,8 @@ internal sealed class SedCommand
     public (string Text, bool IsBefore)? Insertion => _kind is 'a' or 'i' ? (_replacement, _kind == 'i') : null;
 
     /// <summary>The line after the command, whether it is printed at once, and whether it is gone.</summary>
-    public (string Line, bool Prints, bool IsDeleted) Apply(string line)
+    /// <param name="hold">Is given each piece of a replacement before it is used, and returns it.</param>
+    public (string Line, bool Prints, bool IsDeleted) Apply(string line, Func<string, string> hold)
     {
         if (_kind == 'd')
             return (line, false, true);
@@ -31,7 +32,7 @@ internal sealed class SedCommand
             return (line, true, false);
         if (!_pattern!.IsMatch(line))
             return (line, false, false);
-        return (_pattern.Replace(line, Replacement, _everywhere ? -1 : 1), _prints, false);
+        return (_pattern.Replace(line, match => hold(Replacement(match, hold)), _everywhere ? -1 : 1), _prints, false);
     }
 
     /// <summary>Commands parted by semicolons or line ends.</summary>
@@ -57,7 +58,7 @@ internal sealed class SedCommand
         while (at < script.Length && char.IsAsciiDigit(script[at]))
             at++;
         if (at > start)
-            command._line = int.Parse(script[start..at], CultureInfo.InvariantCulture);
+            command._line = int.TryParse(script[start..at], CultureInfo.InvariantCulture, out var number) ? number : int.MaxValue;
         else if (script[at] == '$')
             (command._lastLine, at) = (true, at + 1);
         else if (script[at] == '/')
@@ -126,14 +127,14 @@ internal sealed class SedCommand
         PosixPattern.Compile(PosixPattern.Translate(pattern, extended), ignoresCase);
 
     /// <summary>&amp; is what matched, \1 a group, \n a line's end.</summary>
-    private string Replacement(Match match)
+    private string Replacement(Match match, Func<string, string> hold)
     {
         var text = new StringBuilder();
         for (var i = 0; i < _replacement.Length; i++)
         {
             var c = _replacement[i];
             if (c == '&')
-                text.Append(match.Value);
+                text.Append(hold(match.Value));
             else if (c != '\\' || i + 1 == _replacement.Length)
                 text.Append(c);
             else
@@ -141,7 +142,7 @@ internal sealed class SedCommand
                 c = _replacement[++i];
                 if (char.IsAsciiLetter(c) && c is not ('n' or 't'))
                     throw ShellFault.Unsupported($"sed: \\{c}");
-                text.Append(char.IsAsciiDigit(c) ? match.Groups[c - '0'].Value : c switch { 'n' => "\n", 't' => "\t", _ => c.ToString() });
+                text.Append(char.IsAsciiDigit(c) ? hold(match.Groups[c - '0'].Value) : c switch { 'n' => "\n", 't' => "\t", _ => c.ToString() });
             }
         }
         return text.ToString();

@@ -6,12 +6,16 @@ internal sealed class ShellParser
     /// <summary>Longest command line, characters.</summary>
     public const int MaxLength = 64 * 1024;
 
+    /// <summary>Loops are parsed and run recursively, and a stack overflow would end the server.</summary>
+    private const int MaxLoopDepth = 16;
+
     private static readonly HashSet<string> Keywords =
         ["while", "until", "if", "then", "else", "fi", "case", "select", "function", "[[", "!"];
     private readonly string _text;
     private readonly ShellLexer _lexer;
     private readonly List<(string Mark, bool Strip, bool Expands, int Place, List<Redirect> In)> _documents = [];
     private Token? _next;
+    private int _loopDepth;
 
     private ShellParser(string text) => (_text, _lexer) = (text, new ShellLexer(text));
 
@@ -149,7 +153,10 @@ internal sealed class ShellParser
         if (Peek() is not { Word.Bare: "do" })
             throw Form();
         Take();
+        if (++_loopDepth > MaxLoopDepth)
+            throw ShellFault.Refused("for 문이 너무 깊게 중첩되었습니다.", "The for loops are nested too deeply.");
         var body = Lists("done");
+        _loopDepth--;
         var redirects = new List<Redirect>();
         while (PeekOperator() is { } op && IsRedirection(op))
         {

@@ -1,3 +1,4 @@
+using KafkaQuiz.Console.Budgets;
 using KafkaQuiz.Console.Jobs;
 
 namespace KafkaQuiz.Console.Shell;
@@ -13,23 +14,24 @@ internal sealed class ShellRunner(ConsoleSession session, ConsoleStreams streams
         using var signals = new ProcessSignals(stop.Token);
         using var output = new LimitedWriter(streams.Output, budget);
         using var error = new LimitedWriter(streams.Error, budget);
-        var scope = new ShellScope(session, session.Variables, signals) { IsInteractive = streams.Interactive, Typed = streams.Input };
+        var process = new CommandProcess(session, signals.Interrupt);
+        var scope = new ShellScope(session, session.Variables, signals)
+        {
+            Process = process,
+            IsInteractive = streams.Interactive,
+            Typed = streams.Input,
+        };
         if (PastedCharacters.IsBehindRootPrompt(text))
         {
             session.Advise(session.Text(
                 "#로 시작하는 줄은 주석이라 실행하지 않았습니다. 프롬프트까지 복사했다면 #를 빼고 입력하세요.\n",
                 "A line that begins with # is a comment, so it was not run. If that is a copied prompt, leave it out.\n"));
         }
-        int code;
-        try
+        int code = await process.RunAsync(() => RunListsAsync(scope, text, new ShellIo(null, output, error)), signals.Interrupted);
+        if (process.KillReason is { } reason)
         {
-            code = await ListRun.RunAsync(scope, ShellParser.Parse(text), new ShellIo(null, output, error));
-        }
-        catch (ShellFault fault)
-        {
-            error.Write(fault.Text(session.Language) + "\n");
-            code = fault.ExitCode;
-            scope.SetExitCode(code);
+            scope.SetExitCode(CommandProcess.KilledExitCode);
+            return Ended(CommandProcess.KilledExitCode, reason, reason);
         }
         if (budget.Exceeded.IsCancellationRequested)
             return Ended(1, $"출력이 {session.Limits.OutputCharacters:N0}자를 넘어 명령을 멈췄습니다. --max-messages 등으로 범위를 줄이세요.",
@@ -39,6 +41,20 @@ internal sealed class ShellRunner(ConsoleSession session, ConsoleStreams streams
         if (limit.IsCancellationRequested)
             return Ended(124, $"명령이 제한 시간 {session.Limits.Time.TotalSeconds:0}초를 넘어 멈췄습니다.", $"Stopped after the time limit of {session.Limits.Time.TotalSeconds:0} s.");
         return code;
+    }
+
+    private async Task<int> RunListsAsync(ShellScope scope, string text, ShellIo io)
+    {
+        try
+        {
+            return await ListRun.RunAsync(scope, ShellParser.Parse(text), io);
+        }
+        catch (ShellFault fault)
+        {
+            io.Error.Write(fault.Text(session.Language) + "\n");
+            scope.SetExitCode(fault.ExitCode);
+            return fault.ExitCode;
+        }
     }
 
     private int Ended(int code, string korean, string english)

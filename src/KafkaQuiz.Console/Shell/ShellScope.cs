@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Threading.Channels;
+using KafkaQuiz.Console.Budgets;
 using KafkaQuiz.Console.Jobs;
 
 namespace KafkaQuiz.Console.Shell;
@@ -7,6 +8,11 @@ namespace KafkaQuiz.Console.Shell;
 /// <summary>What the commands of one line share: the session, its variables (a background job has a copy), how they are stopped.</summary>
 internal sealed record ShellScope(ConsoleSession Session, IDictionary<string, string> Variables, ProcessSignals Signals)
 {
+    public required CommandProcess Process { get; init; }
+
+    /// <summary>Pays for the variables of a pipeline's stage, of which there can be thousands; null outside a pipeline.</summary>
+    public MemoryLease? VariableMemory { get; init; }
+
     /// <summary>A person types what no pipe or file gives.</summary>
     public bool IsInteractive { get; init; }
 

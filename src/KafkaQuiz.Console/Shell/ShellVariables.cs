@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using KafkaQuiz.Console.Budgets;
 
 namespace KafkaQuiz.Console.Shell;
 
@@ -8,6 +9,11 @@ internal static partial class ShellVariables
 {
     /// <summary>An exported variable has a second entry with this prefix, so that it is saved and copied with the others.</summary>
     private const string Exported = "^";
+
+    private const int MaxCount = 1000;
+
+    /// <summary>Of all names and values of one shell. They outlive commands, and are saved with the lab.</summary>
+    private const int MaxBytes = 2 * 1024 * 1024;
 
     /// <exception cref="ShellFault">Bash would have a value, and this shell has none.</exception>
     public static string Read(ShellScope scope, string name)
@@ -45,10 +51,10 @@ internal static partial class ShellVariables
             throw ShellFault.Unsupported(name + "=");
         if (value.Length > VirtualFiles.MaxLength)
             throw ShellFault.Refused($"{name}: 값이 너무 깁니다.", $"{name}: the value is too long.");
-        scope.Variables[name] = value;
+        Store(scope, name, value);
     }
 
-    public static void MarkExported(ShellScope scope, string name) => scope.Variables[Exported + name] = "";
+    public static void MarkExported(ShellScope scope, string name) => Store(scope, Exported + name, "");
 
     /// <summary>What a new shell starts with.</summary>
     public static Dictionary<string, string> CopyExported(ShellScope scope) => scope.Variables
@@ -80,6 +86,21 @@ internal static partial class ShellVariables
         }
 
         return Task.FromResult(0);
+    }
+
+    private static void Store(ShellScope scope, string name, string value)
+    {
+        scope.Process.ThrowIfStopped(CancellationToken.None);
+        var after = scope.Variables.Where(variable => variable.Key != name).Append(new(name, value)).ToList();
+        long bytes = after.Sum(variable => MemoryLease.SizeOf(variable.Key) + MemoryLease.SizeOf(variable.Value));
+        if (after.Count > MaxCount || bytes > MaxBytes)
+        {
+            throw ShellFault.Refused(
+                "변수가 너무 많거나 큽니다. 필요 없는 변수를 unset으로 지우세요.", "The variables are too many or too large. Remove some with unset.");
+        }
+
+        scope.VariableMemory?.Resize(bytes);
+        scope.Variables[name] = value;
     }
 
     [GeneratedRegex(@"^[A-Za-z_][A-Za-z0-9_]*\z")]

@@ -1,5 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Threading.Channels;
+using KafkaQuiz.Console.Budgets;
 using KafkaQuiz.Console.Jobs;
 
 namespace KafkaQuiz.Console.Shell;
@@ -8,6 +9,9 @@ namespace KafkaQuiz.Console.Shell;
 internal static class Subshell
 {
     private const int MaxDepth = 4;
+
+    /// <summary>Bytes of a parsed script for each of its characters.</summary>
+    private const int SyntaxCost = 100;
 
     public static bool IsShell(string command) => command is "bash" or "sh" or "/bin/bash" or "/bin/sh" or "/usr/bin/bash";
 
@@ -67,6 +71,8 @@ internal static class Subshell
             throw NestedTooDeeply();
         var files = scope.Session.Files;
         string folder = files.Current;
+        using var memory = new MemoryLease(scope.Session.Budget);
+        memory.Add((long)Math.Min(text.Length, ShellParser.MaxLength) * SyntaxCost);
         try
         {
             return await ListRun.RunAsync(scope with { Depth = scope.Depth + 1 }, ShellParser.Parse(text), io);

@@ -52,13 +52,17 @@ internal static class Tail
         await foreach (var line in LineFilters.RawLinesAsync(context, [file], cancel))
         {
             place++;
-            if (fromStart && place < count)
-                continue;
-            last.Enqueue(line);
-            if (!fromStart && last.Count > count)
-                last.Dequeue();
+            if (!fromStart)
+                last.Enqueue(context.Memory.Hold(line));
+            else if (place >= count)
+                context.Out.Write(line);
+            if (last.Count > count)
+                context.Memory.Release(last.Dequeue());
         }
-        foreach (var line in last)
-            context.Out.Write(line);
+        while (last.TryDequeue(out var line))
+        {
+            await context.YieldAsync(cancel);
+            context.Out.Write(context.Memory.Release(line));
+        }
     }
 }

@@ -5,6 +5,9 @@ namespace KafkaQuiz.Console.Shell;
 /// <summary><c>test</c> and <c>[ … ]</c>: -f, -d, -e, -s, -z, -n, =, !=, -eq, -ne, -lt, -le, -gt, -ge, and ! in front.</summary>
 internal static class TestCommand
 {
+    /// <summary>Bounds the recursion.</summary>
+    private const int MaxNegatedWords = 16;
+
     public static async Task<int> RunAsync(BuiltinContext context, CancellationToken cancel) => await JudgeAsync(context.Session, [.. context.Arguments], cancel) ? 0 : 1;
 
     public static async Task<int> RunBracketAsync(BuiltinContext context, CancellationToken cancel)
@@ -33,7 +36,7 @@ internal static class TestCommand
         [var a, "-le", var b] => Number(a) <= Number(b),
         [var a, "-gt", var b] => Number(a) > Number(b),
         [var a, "-ge", var b] => Number(a) >= Number(b),
-        ["!", .. var rest] => !await JudgeAsync(session, rest, cancel),
+        ["!", .. var rest] when rest.Length <= MaxNegatedWords => !await JudgeAsync(session, rest, cancel),
         _ => throw BuiltinContext.Usage("test -f FILE, test -d FOLDER, test A = B, test N -eq M"),
     };
 

@@ -1,12 +1,14 @@
 using System.Text;
 using System.Text.RegularExpressions;
+using KafkaQuiz.Console.Budgets;
 
 namespace KafkaQuiz.Console.Shell;
 
 /// <summary>Expands words in bash's order: braces, the tilde, variables and commands, splitting at blanks, file patterns.</summary>
 /// <param name="scope">Whose variables are read.</param>
 /// <param name="error">Where substituted commands print their errors.</param>
-internal sealed partial class WordExpansion(ShellScope scope, TextWriter error)
+/// <param name="memory">Pays for the words for as long as the command runs.</param>
+internal sealed partial class WordExpansion(ShellScope scope, TextWriter error, MemoryLease memory)
 {
     /// <summary>What one command's words may expand to. A short line could otherwise fill the server's memory.</summary>
     private const int MaxCharacters = 8 * 1024 * 1024;
@@ -25,9 +27,12 @@ internal sealed partial class WordExpansion(ShellScope scope, TextWriter error)
         bool isExport = words is [{ Bare: "export" }, ..];
         foreach (var typed in words)
         {
+            scope.Process.ThrowIfStopped(scope.Signals.Interrupted);
             var alternatives = typed.Pieces.Contains("{") ? BraceExpansion.Expand(typed.Pieces) : null;
             if (alternatives is not null && !alternatives.SequenceEqual([string.Concat(typed.Pieces)]))
             {
+                using var unexpanded = new MemoryLease(scope.Session.Budget);
+                unexpanded.Add(alternatives.Sum(MemoryLease.SizeOf));
                 foreach (string text in alternatives)
                     await SplitAsync(ExpandTildes(ShellLexer.ParseWord(text), isAssignment: false), expanded);
             }
@@ -99,7 +104,8 @@ internal sealed partial class WordExpansion(ShellScope scope, TextWriter error)
         {
             if (!exists)
                 return;
-            var paths = await FilePattern.FindAsync(scope.Session, pattern.ToString(), scope.Signals.Interrupted);
+            await scope.Process.YieldAsync(TextWriter.Null, scope.Signals.Interrupted);
+            var paths = await FilePattern.FindAsync(scope, pattern.ToString(), scope.Signals.Interrupted);
             expanded.AddRange(paths.Count > 0 ? paths.Select(Count) : [Count(text.ToString())]);
             text.Clear();
             pattern.Clear();
@@ -108,7 +114,7 @@ internal sealed partial class WordExpansion(ShellScope scope, TextWriter error)
     }
 
     private string Count(string text) => (_characters += text.Length + WordCost) <= MaxCharacters
-        ? text
+        ? memory.Hold(text)
         : throw ShellFault.Refused("확장한 명령이 너무 깁니다.", "The expanded command is too long.");
 
     private async Task<string> ValueAsync(WordPart part)

@@ -14,6 +14,9 @@ public sealed class ConsoleTerminal : IAsyncDisposable
     /// <summary>Lines that <see cref="History"/> keeps.</summary>
     public const int MaxHistory = 200;
 
+    /// <summary>Characters that may wait for a command that does not read them.</summary>
+    private const int MaxTypedAhead = 256 * 1024;
+
     private readonly Lock _lock = new();
 
     /// <summary>Typed after the running command's input had been ended.</summary>
@@ -147,6 +150,13 @@ public sealed class ConsoleTerminal : IAsyncDisposable
         {
             if (_disposed)
                 return;
+            if (_foreground?.Keyboard.WaitingCharacters + _ahead.Sum(waiting => waiting.Length + 1) > MaxTypedAhead)
+            {
+                Transcript.Append(ConsoleChunkKind.Notice, 0, Session.Text(
+                    "대기 중인 입력이 너무 많아 이 입력은 받지 않았습니다. 명령이 끝나기를 기다리거나 Ctrl+C를 누르세요.\n",
+                    "This input was dropped, because too much is waiting. Wait for the command to end, or press Ctrl+C.\n"));
+                return;
+            }
             if (_foreground is not null)
                 foreach (var typed in lines)
                     Transcript.Append(ConsoleChunkKind.Stdin, 0, typed + "\n");

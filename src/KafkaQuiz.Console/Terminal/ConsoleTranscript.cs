@@ -47,6 +47,9 @@ public sealed class ConsoleTranscript
     /// <summary>Longer pieces are not added to.</summary>
     private const int MaxChunk = 4096;
 
+    /// <summary>A piece costs about 200 bytes however short it is, and output that alternates with errors makes one for each line.</summary>
+    private const int MaxPieces = 5000;
+
     private readonly int _capacity;
     private readonly LinkedList<Piece> _pieces = new();
     private readonly Lock _lock = new();
@@ -129,6 +132,8 @@ public sealed class ConsoleTranscript
             last.Text.Append(text);
             End += text.Length;
             while (_pieces.First is { } first && End - (first.Value.Position + first.Value.Text.Length) >= _capacity)
+                _pieces.RemoveFirst();
+            while (_pieces.Count > MaxPieces)
                 _pieces.RemoveFirst();
             (changed, _changed) = (_changed, new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously));
         }

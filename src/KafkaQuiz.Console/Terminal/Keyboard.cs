@@ -16,6 +16,10 @@ internal sealed class Keyboard(Action<string> show) : ChannelReader<string>
     private readonly Channel<(string Text, bool IsShown)> _lines = Channel.CreateBounded<(string, bool)>(MostLines);
 
     private volatile string? _blockedBy;
+    private long _waitingCharacters;
+
+    /// <summary>Of the lines that were typed and not yet read.</summary>
+    public long WaitingCharacters => Interlocked.Read(ref _waitingCharacters);
 
     public override Task Completion => _lines.Reader.Completion;
 
@@ -27,7 +31,12 @@ internal sealed class Keyboard(Action<string> show) : ChannelReader<string>
     }
 
     /// <summary>False where the input was ended, or too much waits.</summary>
-    public bool Type(string line, bool isShown) => _lines.Writer.TryWrite((line, isShown));
+    public bool Type(string line, bool isShown)
+    {
+        if (!_lines.Writer.TryWrite((line, isShown))) return false;
+        Interlocked.Add(ref _waitingCharacters, line.Length);
+        return true;
+    }
 
     /// <summary>Ctrl+D.</summary>
     public void End() => _lines.Writer.TryComplete();
@@ -37,6 +46,7 @@ internal sealed class Keyboard(Action<string> show) : ChannelReader<string>
     {
         List<string> left = [];
         while (_lines.Reader.TryRead(out var line)) left.Add(line.Text);
+        Interlocked.Add(ref _waitingCharacters, -left.Sum(line => line.Length));
         return left;
     }
 
@@ -44,6 +54,7 @@ internal sealed class Keyboard(Action<string> show) : ChannelReader<string>
     {
         item = null;
         if (!_lines.Reader.TryRead(out var line)) return false;
+        Interlocked.Add(ref _waitingCharacters, -line.Text.Length);
         if (!line.IsShown) show(line.Text);
         item = line.Text;
         return true;

@@ -75,8 +75,12 @@ internal sealed record TopicCreation(string Name)
     }
 
     /// <summary>Null when the cluster takes <paramref name="added"/> more partitions, else why not.</summary>
-    public static string? RoomFault(ClusterState cluster, int added) =>
-        cluster.Topics.PartitionCount + added <= MaxPartitionsOfCluster ? null : $"The practice cluster has at most {MaxPartitionsOfCluster} partitions: delete a topic.";
+    public static string? RoomFault(ClusterState cluster, int added)
+    {
+        if ((long)cluster.Topics.PartitionCount + added > MaxPartitionsOfCluster)
+            return $"The practice cluster has at most {MaxPartitionsOfCluster} partitions: delete a topic.";
+        return cluster.Remembered.TryTakePartitions(added) ? null : "The server has no memory for so many partitions right now: use fewer.";
+    }
 
     /// <summary>Places <paramref name="count"/> partitions, or says why not.</summary>
     public static bool TryPlace(ClusterState cluster, int count, int factor, [NotNullWhen(true)] out List<List<int>>? placed, out string fault)

@@ -7,6 +7,7 @@ namespace KafkaQuiz.Practice.Logs;
 internal sealed class MemoryBudget(long limit, PracticeMemory? shared = null, Action? refused = null)
 {
     private bool _closed;
+    private bool _isSharedFull;
 
     public long Limit { get; } = limit;
 
@@ -14,14 +15,15 @@ internal sealed class MemoryBudget(long limit, PracticeMemory? shared = null, Ac
 
     public bool CanTake(long bytes)
     {
-        if (Used + bytes <= Limit && shared?.CanTake(bytes) != false)
+        if (Used + bytes <= Limit && shared?.CanTake(bytes, Used) != false)
             return true;
+        _isSharedFull = Used + bytes <= Limit;
         refused?.Invoke();
         return false;
     }
 
-    /// <summary>Why there is no room.</summary>
-    public string Full => Used >= Limit || shared is null || shared.CanTake(1)
+    /// <summary>Why the last request was refused.</summary>
+    public string Full => shared is null || !_isSharedFull
         ? $"The practice cluster holds at most {Limit} bytes of records: delete a topic or lower its retention."
         : $"Practice clusters hold at most {shared.Limit} bytes together: try again in a while.";
 

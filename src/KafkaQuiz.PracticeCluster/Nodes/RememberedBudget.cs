@@ -25,6 +25,14 @@ internal sealed class RememberedBudget(Machine machine, long limit, PracticeMemo
     /// <summary>A member of a group, without what it brings.</summary>
     public const int Member = 500;
 
+    /// <summary>An empty partition with its replicas, and its share of the snapshots that pictures and graders take.</summary>
+    private const int Partition = 4096;
+
+    /// <summary>As many as any lab needs, with the internal topics. They are part of what an empty cluster costs.</summary>
+    private const int FreePartitions = 200;
+
+    private long _partitionBytes;
+
     /// <summary>Never below what there is: taken is counted at once, released only when there seems to be no room.</summary>
     private long _atMost;
 
@@ -61,21 +69,51 @@ internal sealed class RememberedBudget(Machine machine, long limit, PracticeMemo
     }
 
     /// <summary>The machine has woken: what it remembers counts.</summary>
-    public void Wake() => Correct(Count());
+    public void Wake()
+    {
+        Correct(Count());
+        ChargePartitions(SizeOfPartitions(added: 0));
+    }
+
+    /// <summary>Partitions count only towards the shared cap. Deleted ones are given back at the next call.</summary>
+    /// <returns>False when there is no room.</returns>
+    public bool TryTakePartitions(int added)
+    {
+        if (shared is null)
+            return true;
+        long bytes = SizeOfPartitions(added);
+        bool hasRoom = bytes <= _partitionBytes || shared.CanTake(bytes - _partitionBytes, _partitionBytes);
+        if (hasRoom)
+            ChargePartitions(bytes);
+        return hasRoom;
+    }
 
     /// <summary>The machine is over: what it shared with others is theirs.</summary>
     public void Close()
     {
         Correct(0);
+        ChargePartitions(0);
         shared = null;
     }
 
-    private bool HasRoomFor(long bytes) => _atMost + bytes <= Limit && shared?.CanTake(bytes) != false;
+    private bool HasRoomFor(long bytes) => _atMost + bytes <= Limit && shared?.CanTake(bytes, _atMost) != false;
 
     private void Correct(long now)
     {
         shared?.Add(now - _atMost);
         _atMost = now;
+    }
+
+    private long SizeOfPartitions(int added)
+    {
+        long existing = machine.Nodes.Select(node => node.Cluster).Distinct().Sum(cluster => cluster.Topics.PartitionCount);
+        return Math.Max(0, existing + added - FreePartitions) * Partition;
+    }
+
+    private void ChargePartitions(long bytes)
+    {
+        shared?.Add(bytes - _partitionBytes);
+        _partitionBytes = bytes;
     }
 
     private long Count() => machine.Nodes.Select(n => n.Cluster).Distinct().Sum(Of);

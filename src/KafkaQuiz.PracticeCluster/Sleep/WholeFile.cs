@@ -23,7 +23,9 @@ public static class WholeFile
         try
         {
             await write(file);
-            file.Flush(flushToDisk: true);
+            // On a thread of its own: a few saves that wait for the disk would otherwise block all of the pool's.
+            await Task.Factory.StartNew(
+                () => file.Flush(flushToDisk: true), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
             await file.DisposeAsync();
             File.Move(temporary, path, overwrite: true);
         }

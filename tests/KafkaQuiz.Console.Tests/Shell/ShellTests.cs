@@ -200,8 +200,15 @@ public sealed class ShellTests
     {
         var session = new ConsoleSession(ConsoleCluster.Any("127.0.0.1:1")) { Language = ConsoleLanguage.English };
         using var error = new StringWriter();
-        await KafkaConsole.RunAsync("seq -f '%0200g' 300000 | sleep 0.2", session, new ConsoleStreams(TextWriter.Null, error), TestContext.Current.CancellationToken);
-        Assert.Contains("The pipe is full", error.ToString(), StringComparison.Ordinal);
+        session.ExtraCommands["idle"] = async (_, _, _) =>
+        {
+            // Each round gives the writer a turn, in which it would go on if it did not wait for the reader.
+            for (int round = 0; round < 200; round++) await Task.Yield();
+            return session.Budget.MemoryUsed < 1024 * 1024 ? 0 : 1;
+        };
+        var streams = new ConsoleStreams(TextWriter.Null, error);
+        int code = await KafkaConsole.RunAsync("seq -f '%0200g' 300000 | idle", session, streams, TestContext.Current.CancellationToken);
+        Assert.Equal((0, ""), (code, error.ToString()));
     }
 
     [Fact]

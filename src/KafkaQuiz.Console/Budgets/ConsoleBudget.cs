@@ -1,0 +1,77 @@
+using System.Diagnostics;
+
+namespace KafkaQuiz.Console.Budgets;
+
+/// <summary>The memory and CPU time that one learner's terminals and jobs share. Thread-safe.</summary>
+public sealed class ConsoleBudget
+{
+    /// <summary>Each of Kafka's tools holds connections, which count towards the server's open files.</summary>
+    internal const int MaxTools = 24;
+
+    /// <summary>Used CPU time is given back at this share of real time.</summary>
+    private const double RefillRate = 0.05;
+
+    /// <summary>CPU time that runs at full speed, before the host paces the learner's commands.</summary>
+    private static readonly TimeSpan Burst = TimeSpan.FromMilliseconds(300);
+
+    private readonly Lock _lock = new();
+    private TimeSpan _cpuUsed;
+    private long _chargedAt = Stopwatch.GetTimestamp();
+    private long _memoryUsed;
+    private int _tools;
+
+    /// <summary>Bytes that running commands may hold in pipes, buffers and expanded words. Default 64 MiB.</summary>
+    public long Memory { get; init; } = 64 * 1024 * 1024;
+
+    /// <summary>CPU time that commands may use in a row; three seconds are given back every minute. Default 30 seconds.</summary>
+    public TimeSpan CpuTime { get; init; } = TimeSpan.FromSeconds(30);
+
+    /// <summary>Further limits, shared with other learners. Without a host nothing is paced, and a command's bug is thrown.</summary>
+    public ConsoleHost? Host { get; init; }
+
+    /// <summary>Identifies the learner in the host's log.</summary>
+    public string Owner { get; init; } = "";
+
+    /// <summary>Bytes held now.</summary>
+    public long MemoryUsed => Interlocked.Read(ref _memoryUsed);
+
+    /// <param name="bytes">Negative to give memory back.</param>
+    /// <exception cref="BudgetExceededException">There is no room, and nothing was added.</exception>
+    internal void AddMemory(long bytes)
+    {
+        lock (_lock)
+        {
+            long total = _memoryUsed + bytes;
+            if (bytes > 0 && total > Memory)
+                throw BudgetExceededException.ForMemory(Memory);
+            if (bytes > 0 && Host?.HasRoom(bytes, total) == false)
+                throw BudgetExceededException.ForServerMemory();
+            _memoryUsed = total;
+            Host?.AddMemory(bytes);
+        }
+    }
+
+    /// <returns>Whether the burst is used up, and whether the whole budget is.</returns>
+    internal (bool IsPaced, bool IsSpent) ChargeCpu(TimeSpan used)
+    {
+        lock (_lock)
+        {
+            var refill = Stopwatch.GetElapsedTime(_chargedAt) * RefillRate;
+            _chargedAt = Stopwatch.GetTimestamp();
+            var total = (_cpuUsed > refill ? _cpuUsed - refill : TimeSpan.Zero) + used;
+            _cpuUsed = total < CpuTime ? total : CpuTime;
+            return (total > Burst, total >= CpuTime);
+        }
+    }
+
+    /// <exception cref="BudgetExceededException">Too many tools run already.</exception>
+    internal void StartTool()
+    {
+        if (Interlocked.Increment(ref _tools) <= MaxTools)
+            return;
+        EndTool();
+        throw BudgetExceededException.ForTools();
+    }
+
+    internal void EndTool() => Interlocked.Decrement(ref _tools);
+}

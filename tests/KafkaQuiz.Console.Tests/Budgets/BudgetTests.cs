@@ -1,0 +1,133 @@
+using KafkaQuiz.Console.Budgets;
+
+namespace KafkaQuiz.Console.Tests.Budgets;
+
+public sealed class BudgetTests
+{
+    private const string EndlessOutput = "for i in {1..9999}; do seq 1000000; done";
+    private const int MiB = 1024 * 1024;
+
+    [Theory]
+    [InlineData($"{EndlessOutput} | sort")]
+    [InlineData($"{EndlessOutput} | tail -n 2000000000")]
+    [InlineData($"{EndlessOutput} | grep -B 2000000000 x")]
+    [InlineData("seq -s '' 1000000 | wc -c")]
+    [InlineData("seq -s '' 999 | sed \"s/.*/$(printf '&%.0s' {1..999})/\"")]
+    [InlineData("echo {1..100000}")]
+    public async Task Past_the_memory_budget_the_whole_line_ends_with_the_reason_and_frees_its_memory(string line)
+    {
+        await using var session = Create(new() { Memory = 4 * MiB });
+
+        var result = await RunAsync(session, $"{line}; echo next");
+
+        Assert.Equal((137, "Stopped: your terminals reached their memory limit of 4 MiB. Use smaller sizes or counts.\n"), result);
+        Assert.Equal(0, session.Budget.MemoryUsed);
+    }
+
+    [Fact]
+    public async Task A_stream_may_be_larger_than_the_budget()
+    {
+        await using var session = Create(new() { Memory = 4 * MiB });
+        Assert.Equal((0, "9000\n"), await RunAsync(session, "seq -f %0999g 9000 | sed s/0/x/ | uniq | tail -n +1 | wc -l"));
+    }
+
+    [Fact]
+    public async Task Past_the_cpu_budget_the_busy_command_ends_and_light_ones_go_on()
+    {
+        await using var session = Create(new() { CpuTime = TimeSpan.FromMilliseconds(100) });
+        await using var second = session.CreateSibling();
+        await RunAsync(second, "sleep 9999 &");
+
+        var (code, output) = await RunAsync(session, $"{EndlessOutput} > /dev/null");
+
+        Assert.Same(session.Budget, second.Budget);
+        Assert.Equal(137, code);
+        Assert.Contains("CPU time limit", output, StringComparison.Ordinal);
+        Assert.Contains("Running", (await RunAsync(second, "jobs")).Output, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_jobs_of_both_terminals_use_one_thread_at_a_time()
+    {
+        await using var session = Create(new());
+        await using var second = session.CreateSibling();
+        var (running, overlaps) = (0, 0);
+        session.ExtraCommands["work"] = (_, _, _) =>
+        {
+            Interlocked.Add(ref overlaps, Interlocked.Increment(ref running) - 1);
+            Thread.SpinWait(2000);
+            Interlocked.Decrement(ref running);
+            return Task.FromResult(0);
+        };
+        const string jobs = "for job in {1..8}; do for i in {1..100}; do work; done & done; wait";
+
+        var results = await Task.WhenAll(RunAsync(session, jobs), RunAsync(second, jobs));
+
+        Assert.All(results, result => Assert.Equal(0, result.Code));
+        Assert.Equal(0, overlaps);
+    }
+
+    [Theory]
+    [InlineData("hang secret")]
+    [InlineData("hang secret &")]
+    public async Task A_command_that_blocks_its_thread_is_abandoned_and_counts_as_stuck_until_it_ends(string line)
+    {
+        var host = new ConsoleHost(64 * MiB, cores: 1);
+        var failures = new System.Collections.Concurrent.ConcurrentQueue<CommandFailure>();
+        host.CommandFailed += failures.Enqueue;
+        var terminal = new ConsoleTerminal(Create(new() { Host = host, Owner = "learner" }, new() { StopTime = TimeSpan.Zero }));
+        using var release = new ManualResetEventSlim();
+        var started = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        terminal.Session.ExtraCommands["hang"] = (_, _, _) =>
+        {
+            started.SetResult();
+            release.Wait(Patience.Limit);
+            return Task.FromResult(0);
+        };
+        terminal.Enter(line);
+        await started.Task;
+
+        await terminal.DisposeAsync();
+
+        Assert.Contains(new CommandFailure("learner", "hang", null), failures);
+        Assert.NotEqual(0, host.StuckCommands);
+        release.Set();
+        await Patience.UntilAsync(() => host.StuckCommands == 0, "the end of the abandoned command");
+    }
+
+    [Fact]
+    public async Task A_server_that_is_short_of_memory_refuses_large_commands_only()
+    {
+        await using var session = Create(new() { Host = new ConsoleHost(memoryLimit: 0, cores: 1) });
+        Assert.Contains("the server is short of memory", (await RunAsync(session, "seq 100000 | sort")).Output, StringComparison.Ordinal);
+        Assert.Equal((0, "2\n1\n"), await RunAsync(session, "seq 2 | sort -r"));
+    }
+
+    [Fact]
+    public void A_long_computation_pauses_for_the_rest_of_its_share() =>
+        Assert.Equal(TimeSpan.FromMilliseconds(3), new ConsoleHost(MiB, cores: 0.25).Book(TimeSpan.FromMilliseconds(1)));
+
+    [Fact]
+    public void A_text_that_does_not_fit_leaves_the_file_as_it_was()
+    {
+        var files = new VirtualFiles();
+        files.Write("notes", "kept");
+        Assert.Throws<InvalidOperationException>(() => files.Write("notes", new string('x', VirtualFiles.MaxLength + 1)));
+        Assert.Equal("kept", files.Read("notes"));
+    }
+
+    private static ConsoleSession Create(ConsoleBudget budget, ConsoleLimits? limits = null) =>
+        new(ConsoleCluster.Through("none:1", (_, _) => throw new IOException("These tests have no cluster.")))
+        {
+            Language = ConsoleLanguage.English,
+            Budget = budget,
+            Limits = limits ?? new(),
+        };
+
+    private static async Task<(int Code, string Output)> RunAsync(ConsoleSession session, string line)
+    {
+        using var output = new StringWriter();
+        int code = await KafkaConsole.RunAsync(line, session, new ConsoleStreams(output, output), TestContext.Current.CancellationToken);
+        return (code, output.ToString());
+    }
+}

@@ -43,6 +43,8 @@ internal sealed record LoadOptions(Uri? Url, int Learners, int Seconds, int? Rat
                                      a real exam: waiting room, a start within a minute, an answer about every 30 s, only a browser's requests
                                labs: 연습 클러스터의 실습을 열어 두고 20초마다 명령 하나씩. 채점 지연, 유휴 CPU 시간, 메모리를 잼
                                      open labs on practice clusters, a command in each every 20 s: tick latency, idle CPU time and memory
+                               crowded: labs의 30%에서 컨슈머, 2%에서 끝나지 않는 명령을 실행하면서 시험을 함께 진행
+                                        labs, 30% with a consumer and 2% with a runaway command, beside an exam
                                targets: exam, page, hall의 목표와 측정값을 표 하나로 / one table of exam, page and hall against their targets
                                costs: 퀴즈의 요청마다 드는 CPU 시간과 할당량. --engine postgresql이면 SQL 문의 수도
                                       CPU time and allocations of each request of a quiz; with --engine postgresql its statements too
@@ -140,7 +142,7 @@ internal sealed record LoadOptions(Uri? Url, int Learners, int Seconds, int? Rat
 
     public bool IsJourney => Scenarios is [Scenario.Journey];
 
-    public bool IsLabs => Scenarios is [Scenario.Labs];
+    public bool IsLabs => Scenarios is [Scenario.Labs or Scenario.Crowded];
 
     /// <summary>Whether the scenario starts its own servers and writes a Markdown table.</summary>
     public bool WritesTable => IsScaling || IsTargets || IsCosts || IsJourney || IsOverview || IsLabs;
@@ -209,6 +211,7 @@ internal sealed record LoadOptions(Uri? Url, int Learners, int Seconds, int? Rat
                 "--scenario" when value is "costs" => options with { Scenarios = [Scenario.Costs] },
                 "--scenario" when value is "journey" => options with { Scenarios = [Scenario.Journey] },
                 "--scenario" when value is "labs" => options with { Scenarios = [Scenario.Labs] },
+                "--scenario" when value is "crowded" => options with { Scenarios = [Scenario.Crowded] },
                 "--engine" when value is "both" => options,
                 "--engine" when TargetsRun.AllEngines.Contains(value) => options with { Engines = [value] },
                 "--rows" when value.Split(',').All(TargetsRun.AllRows.Contains) => options with { Rows = value.Split(',') },
@@ -321,4 +324,7 @@ internal enum Scenario
 
     /// <summary>Many open labs on practice clusters (<see cref="Load.Labs.LabsRun"/>).</summary>
     Labs,
+
+    /// <summary>The same with consumers and runaway commands, beside an exam (<see cref="Load.Labs.CrowdedRun"/>).</summary>
+    Crowded,
 }

@@ -37,6 +37,7 @@ var runs = new List<LoadRun>();
 try
 {
     if (options.IsScaling) return await ScalingRun.RunAsync(options, stop.Token) ? 0 : 1;
+    if (options.Scenarios is [Scenario.Crowded]) return await CrowdedRun.RunAsync(options, stop.Token) ? 0 : 1;
     if (options.IsLabs) return await LabsRun.RunAsync(options, stop.Token) ? 0 : 1;
     if (options.IsTargets) return await TargetsRun.RunAsync(options, stop.Token) ? 0 : 1;
 

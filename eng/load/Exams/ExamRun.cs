@@ -59,7 +59,8 @@ internal sealed record ExamRun(
         limit.CancelAfter(Limit);
         try
         {
-            return await HoldAsync(options, limit.Token);
+            await using var servers = await ExamServers.StartAsync(options, limit.Token);
+            return await HoldAsync(options, servers, () => Task.CompletedTask, limit.Token);
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
@@ -67,9 +68,10 @@ internal sealed record ExamRun(
         }
     }
 
-    private static async Task<ExamRun> HoldAsync(LoadOptions options, CancellationToken cancellationToken)
+    /// <summary>Holds the exam on running servers, and awaits <paramref name="beforeOpening"/> once the class is ready.</summary>
+    public static async Task<ExamRun> HoldAsync(
+        LoadOptions options, ExamServers servers, Func<Task> beforeOpening, CancellationToken cancellationToken)
     {
-        await using var servers = await ExamServers.StartAsync(options, cancellationToken);
         Console.Error.WriteLine($"{servers.Address}: 계정 {options.Learners}개를 만드는 중 / making {options.Learners} accounts");
         using var made = await ExamClass.CreateAsync(servers, options, cancellationToken);
         await using var lms = options.UsesLms ? new LoadLms(made) : null;
@@ -88,6 +90,7 @@ internal sealed record ExamRun(
         }
 
         if (options.IsCold) await servers.RestartAsync(options.KeepsLimits, cancellationToken);
+        await beforeOpening();
         var pause = TimeSpan.FromSeconds(options.OpensIn ?? (options.IsCold || options.IsHall ? NoticeSeconds : 0));
         var arrival = options.IsHall ? options.Rush : TimeSpan.Zero;
         var opensAt = await made.OpenInAsync(servers, pause + arrival, cancellationToken);

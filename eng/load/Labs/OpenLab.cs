@@ -60,6 +60,9 @@ internal sealed partial class OpenLab(Uri server, LabScript script) : IAsyncDisp
         }
     }
 
+    public async Task EnterInSecondTerminalAsync(string line, CancellationToken cancellationToken) =>
+        await _browser.CallAsync(HttpMethod.Post, $"lab-sessions/{_session}/practice/terminal?terminal=2", new { line }, cancellationToken);
+
     public async ValueTask DisposeAsync()
     {
         await _closed.CancelAsync();

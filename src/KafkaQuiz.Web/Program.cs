@@ -1,5 +1,6 @@
 using KafkaQuiz.Web;
 using KafkaQuiz.Web.Features.Course;
+using KafkaQuiz.Web.Features.Labs.Practice;
 using KafkaQuiz.Web.Features.Labs.Programs;
 using KafkaQuiz.Web.Features.Rehearsal;
 using KafkaQuiz.Web.Host;
@@ -53,7 +54,8 @@ if (!app.Services.GetRequiredService<BrowserLibraries>().AreBuilt) Console.Error
 if (!await app.TryAsync(() => database)) return StartFaults.ExitCode;
 if (!app.CheckCourse(await course)) return 3;
 
+var benches = app.Services.GetRequiredService<PracticeBenches>();
 if (!await app.TryAsync(() => app.StartAsync())) return StartFaults.ExitCode;
 await app.WaitForShutdownAsync();
 await app.DisposeAsync();
-return 0;
+return benches.HasLostWork ? PracticeBenches.UnsavedExitCode : 0;

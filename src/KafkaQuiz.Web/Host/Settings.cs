@@ -26,11 +26,12 @@ internal sealed record Settings
         "강의 사이트의 주소입니다. 절마다 해당 페이지 링크를 표시합니다. 비우면 표시하지 않습니다.", "Address of the course's own site; each section then links to its page there. Empty: no links.");
     public static readonly Setting LabNetworksAllowed = new("lab-networks", "127.0.0.0/8",
         "실습에서 접속해도 되는 클러스터의 네트워크(CIDR)입니다. 쉼표로 구분합니다. 기본값에서 localhost는 IPv4로 접속합니다.", "Networks (CIDR, comma-separated) of clusters that labs may connect to. By default localhost is reached over IPv4.");
-    public static readonly Setting PracticeMost = new("practice-clusters", "1000",
-        "이 서버가 동시에 실행하는 연습 클러스터의 최대 개수(1~10000)입니다. 하나가 레코드를 64 MiB까지 메모리에 둡니다.",
-        "Maximum number of practice clusters running at once on this server, 1 to 10000. Each holds up to 64 MiB of records in memory.");
-    public static readonly Setting PracticeMemoryInAll = new("practice-memory", "2048",
-        "실행 중인 연습 클러스터가 모두 합쳐 쓸 수 있는 메모리(MiB, 64~1048576)입니다.", "Total memory that running practice clusters may use, 64 to 1048576 MiB.");
+    public static readonly Setting PracticeMost = new("practice-clusters", "",
+        "이 서버가 동시에 실행하는 연습 클러스터의 최대 개수(1~10000)입니다. 비우면 메모리와 열린 파일 수 한도에 맞춰 1000 이하로 정합니다.",
+        "Practice clusters that may run at once, 1 to 10000. Empty: up to 1000, as the memory and the limit of open files allow.");
+    public static readonly Setting PracticeMemoryInAll = new("practice-memory", "",
+        "실행 중인 연습 클러스터가 모두 합쳐 쓸 수 있는 메모리(MiB, 64~1048576)입니다. 비우면 서버 메모리에 맞춰 2048 이하로 정합니다.",
+        "Total memory that running practice clusters may use, 64 to 1048576 MiB. Empty: up to 2048, as the server's memory allows.");
     public static readonly Setting PracticeIdleTime = new("practice-idle-minutes", "30",
         "아무도 쓰지 않는 연습 클러스터를 디스크에 저장하고 일시 중지할 때까지의 시간(분, 1~10080)입니다.", "Idle minutes after which a practice cluster is suspended to disk, 1 to 10080.");
     public static readonly Setting PublicAt = new("public-url", "",

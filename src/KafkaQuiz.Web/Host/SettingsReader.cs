@@ -61,8 +61,10 @@ internal sealed class SettingsReader(IConfiguration configuration)
         Content = ContentFolder(Settings.ContentAt),
         CourseSite = Address(Settings.CourseAt, "http", "https"),
         LabNetworks = Networks(Settings.LabNetworksAllowed),
-        PracticeClusters = Within(Settings.PracticeMost, 1, 10_000),
-        PracticeMemory = Within(Settings.PracticeMemoryInAll, 64, 1024 * 1024) * 1024L * 1024,
+        PracticeClusters = IsSet(Settings.PracticeMost) ? Within(Settings.PracticeMost, 1, 10_000) : ProcessLimits.Current.PracticeClusters,
+        PracticeMemory = IsSet(Settings.PracticeMemoryInAll)
+            ? Within(Settings.PracticeMemoryInAll, 64, 1024 * 1024) * 1024L * 1024
+            : ProcessLimits.Current.PracticeMemory,
         PracticeIdle = TimeSpan.FromMinutes(Within(Settings.PracticeIdleTime, 1, 10_080)),
         Gateway = GatewaySettings.Parse(Text, _faults),
         PublicUrl = Site(Settings.PublicAt),

@@ -32,6 +32,7 @@ public sealed class PracticeSleepTests
         await again.OpenAsync("/labs/six-partitions");
         var woken = PracticeSession.Of(after, "six-partitions", again);
         Assert.Equal(work.Session, woken.Session);
+        Assert.DoesNotContain("상태로 되돌렸습니다", again.Text, StringComparison.Ordinal);
         Assert.Contains($"Created topic {woken.Topic}.", again.Page.QuerySelector("#transcript")!.TextContent, StringComparison.Ordinal);
         Assert.Equal("stopped", await woken.ProcessAsync(1));
         await woken.RunAsync("cat client.properties");
@@ -166,7 +167,30 @@ public sealed class PracticeSleepTests
         var again = after.Browser();
         await again.SignInAsync(email);
         await again.OpenAsync("/labs/cli-roundtrip");
+        Assert.Contains("상태로 되돌렸습니다", again.Text, StringComparison.Ordinal);
         Assert.Contains("saved", again.Page.QuerySelector("#picture")!.TextContent, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_new_cluster_a_tick_and_a_saved_file_are_on_disk_when_the_page_shows_them()
+    {
+        TestSite.SkipOnServer();
+        await using var site = new TestSite();
+        var work = await PracticeSession.StartAsync(site, "six-partitions");
+        string? saved = site.Services.GetRequiredService<SleepingBenches>().Find(work.Session);
+        Assert.True(File.Exists(saved));
+
+        string topic = work.Topic;
+        await work.RunAsync($"kafka-topics.sh --bootstrap-server localhost:9092 --create --topic {topic} --partitions 6 --replication-factor 3");
+        await work.Browser.SubmitAsync($"{work.Path}/evaluate");
+        await using var afterTick = await Bench.Workbench.WakeAsync(saved, new(), Cancel);
+        var cluster = await afterTick.ClusterAsync();
+        Assert.Contains((await cluster!.LookAsync()).Topics, found => found.Name == topic);
+
+        using var response = await work.CallAsync(HttpMethod.Put, "/files", new { path = "notes", text = "kept" });
+        response.EnsureSuccessStatusCode();
+        await using var afterFile = await Bench.Workbench.WakeAsync(saved, new(), Cancel);
+        Assert.Equal("kept", afterFile.Terminal.Session.Files.Read("notes"));
     }
 
     [Fact]

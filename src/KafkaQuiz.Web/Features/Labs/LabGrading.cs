@@ -78,6 +78,8 @@ internal sealed class LabGrading(
             var keep = by != LabEvaluationBy.Watch || (lastStates is not null && lastStates != States(verdict));
             // A page that stays open after a lab is done goes on looking: it completes nothing more.
             var isNews = keep || !ReferenceEquals(baseline, run.Baseline) || !ReferenceEquals(memory, run.Memory);
+            var isRemembered = !ReferenceEquals(baseline, run.Baseline) || !ReferenceEquals(memory, run.Memory);
+            await benches.SecureProgressAsync(run.Session.Id, verdict, isRemembered);
             var (isStored, isCompleteByRegrade) = await StoreAsync(run, by, evidence, baseline, verdict, memory, keep, cancellationToken);
             if (isStored)
             {

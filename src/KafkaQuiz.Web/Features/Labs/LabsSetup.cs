@@ -14,6 +14,7 @@ using KafkaQuiz.Web.Features.Labs.Programs;
 using KafkaQuiz.Web.Features.Labs.Relay;
 using KafkaQuiz.Web.Features.Labs.Remote;
 using KafkaQuiz.Web.Features.Labs.Watching;
+using KafkaQuiz.Web.Features.Operations;
 using KafkaQuiz.Web.Host;
 using Microsoft.AspNetCore.Components.Web;
 
@@ -35,7 +36,9 @@ internal static class LabsSetup
         if (settings.Database.Length > 0) services.AddSharedBenches();
         else services.AddSingleton<IKeptBenches>(provider => provider.GetRequiredService<SleepingBenches>());
         services.AddSingleton<BenchLife>();
+        services.AddSingleton<LearnerBudgets>();
         services.AddSingleton<PracticeBenches>();
+        services.AddHealthChecks().AddCheck<LabsHealth>("labs", tags: [Health.Ready]);
         services.AddHostedService(provider => provider.GetRequiredService<PracticeBenches>());
         services.AddHostedService<ForgottenBenches>();
         services.AddRemoteAccess(settings);

@@ -8,8 +8,8 @@ namespace KafkaQuiz.Web.Features.Labs.Practice;
 /// </summary>
 internal interface IKeptBenches
 {
-    /// <summary>Whether several nodes share them.</summary>
-    bool IsShared => false;
+    /// <summary>Sessions whose latest save is only on this node, although several nodes share the benches.</summary>
+    ICollection<Guid> Unsent => [];
 
     /// <summary>Whether there is anything of the session's bench.</summary>
     ValueTask<bool> HasAsync(Guid session, CancellationToken cancellationToken);
@@ -27,6 +27,9 @@ internal interface IKeptBenches
     /// <exception cref="BenchElsewhereException">Another node was faster.</exception>
     ValueTask<string?> OpenAsync(KeptBench bench, CancellationToken cancellationToken);
 
+    /// <summary>Undoes <see cref="OpenAsync"/>: there is no room for the bench after all.</summary>
+    Task PutBackAsync(KeptBench bench);
+
     /// <summary>A new bench, of which nothing is kept yet, is this node's.</summary>
     /// <exception cref="BenchElsewhereException">Another node was faster.</exception>
     ValueTask BeginAsync(Guid session, BenchRecord record, CancellationToken cancellationToken) => default;
@@ -40,9 +43,8 @@ internal interface IKeptBenches
     /// <exception cref="IOException">It was not kept, and goes on.</exception>
     Task<bool> KeepAsync(Guid session, BenchRecord record, Func<string, Task> write, bool sleeps);
 
-    /// <summary>Tries again to bring those that sleep here to where other nodes find them.</summary>
-    /// <param name="isAwake">Those that woke again are saved as they are.</param>
-    Task SendAsync(Func<Guid, bool> isAwake) => Task.CompletedTask;
+    /// <summary>Tries again to bring one of <see cref="Unsent"/>, which sleeps, to where other nodes find it.</summary>
+    Task SendAsync(Guid session) => Task.CompletedTask;
 
     /// <summary>Another node has it: what this one had of it is deleted.</summary>
     void Forget(Guid session)

@@ -1,6 +1,7 @@
 using KafkaQuiz.Bench;
 using KafkaQuiz.Console;
 using KafkaQuiz.Labs.Egress;
+using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Practice;
 using KafkaQuiz.Web.Features.Labs.Pictures;
 
@@ -31,6 +32,18 @@ internal sealed class PracticeBench(Guid session, BenchRecord record, Workbench 
 
     /// <summary>The state that was saved last; it begins as none is.</summary>
     public (long Machine, long Terminal) Saved { get; set; } = (-1, -1);
+
+    public bool HasFailedSave { get; set; }
+
+    /// <summary>The last verdict. The work for which it gives credit has been saved.</summary>
+    public LabVerdict? SecuredVerdict { get; set; }
+
+    /// <summary>Whether a verdict ticks a task, or gives it points, that <see cref="SecuredVerdict"/> did not.</summary>
+    public bool IsProgress(LabVerdict verdict) => verdict.Tasks.Any(task =>
+    {
+        var before = SecuredVerdict?.Tasks.FirstOrDefault(other => other.Id == task.Id);
+        return task.Points > (before?.Points ?? 0) || (task.State == TaskState.Done && before?.State != TaskState.Done);
+    });
 
     /// <summary>The moment that it went on from, where the node that ran it before ended without putting it to sleep.</summary>
     public DateTimeOffset? RestoredFrom { get; set; }

@@ -1,19 +1,24 @@
 using System.Collections.Concurrent;
+using System.Net.Sockets;
 using KafkaQuiz.Bench;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Egress;
-using KafkaQuiz.Practice;
+using KafkaQuiz.Labs.Verdicts;
+using KafkaQuiz.Practice.Network;
 using KafkaQuiz.Web.Host;
 
 namespace KafkaQuiz.Web.Features.Labs.Practice;
 
 /// <summary>
-/// The workbenches of this node: one a session, made when the learner asks for it, ended with the session. One that is not used goes to sleep where it is kept, as all do when
-/// the server stops, and wakes when it is asked for: nothing is lost but connections and commands that ran. Those in use are saved every minute, so that a crash
-/// costs no more than that.
+/// The workbenches of this node, one for each session. An unused one is suspended, as all are when the server stops, and wakes when it
+/// is asked for. Running ones are saved before anything is shown as done or saved, and every minute.
 /// </summary>
+/// <remarks>Each session has its own lock. Nobody waits for another session without a timeout, so a stuck lab stops only itself.</remarks>
 internal sealed class PracticeBenches : IHostedService, IAsyncDisposable
 {
+    /// <summary>Of a server that stopped without having saved every practice cluster.</summary>
+    public const int UnsavedExitCode = 5;
+
     /// <summary>Most of one learner that are awake; the one that was left alone longest goes to sleep.</summary>
     public const int MostOfALearner = 2;
 
@@ -22,26 +27,56 @@ internal sealed class PracticeBenches : IHostedService, IAsyncDisposable
 
     private static readonly TimeSpan BetweenSaves = TimeSpan.FromMinutes(1);
 
+    /// <summary>How long others wait for a bench to be saved or suspended.</summary>
+    private static readonly TimeSpan SaveTimeout = TimeSpan.FromSeconds(15);
+
+    /// <summary>How long a request waits for a bench that is ended or handed over.</summary>
+    private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(5);
+
+    private static readonly TimeSpan StuckAfter = TimeSpan.FromMinutes(1);
+
     private readonly ConcurrentDictionary<Guid, PracticeBench> _benches = new();
-    private readonly SemaphoreSlim _gate = new(1, 1);
+
+    /// <summary>Benches that are being suspended or ended. Their ports may still be open.</summary>
+    private readonly ConcurrentDictionary<PracticeBench, bool> _closing = new();
+
+    private readonly SessionLocks _locks;
+    private readonly BenchCapacity _capacity;
     private readonly Settings _settings;
-    private readonly PracticeMemory _memory;
     private readonly IKeptBenches _kept;
+    private readonly LearnerBudgets _budgets;
     private readonly EgressPolicy _everyones;
     private readonly TimeProvider _time;
     private readonly ILogger<PracticeBenches> _log;
     private readonly ITimer _timer;
+    private readonly Lazy<Task> _stopping;
     private Task _tending = Task.CompletedTask;
-    private bool _over;
+    private volatile bool _over;
 
-    public PracticeBenches(Settings settings, IKeptBenches kept, EgressPolicy everyones, TimeProvider time, ILogger<PracticeBenches> log)
+    public PracticeBenches(
+        Settings settings, IKeptBenches kept, LearnerBudgets budgets, EgressPolicy everyones, TimeProvider time,
+        ILogger<PracticeBenches> log)
     {
-        (_settings, _kept, _everyones, _time, _log) = (settings, kept, everyones, time, log);
-        _memory = new PracticeMemory(settings.PracticeMemory);
+        (_settings, _kept, _budgets, _everyones, _time, _log) = (settings, kept, budgets, everyones, time, log);
+        _locks = new SessionLocks(time);
+        _capacity = new BenchCapacity(settings);
+        _stopping = new Lazy<Task>(SuspendAllAsync);
         // No named cluster leads to a practice cluster: those of other learners are on this machine too.
-        everyones.DeniesPort = port => _benches.Values.Any(bench => bench.Bench.Machine.HasPort(port));
+        everyones.DeniesPort = port => _benches.Values.Concat(_closing.Keys).Any(bench => bench.Bench.Machine.HasPort(port));
         _timer = time.CreateTimer(_ => Tend(), null, BetweenSaves, BetweenSaves);
     }
+
+    /// <summary>Whether the server has stopped without having saved every bench.</summary>
+    public bool HasLostWork { get; private set; }
+
+    public PracticeStatus GetStatus() => new(
+        _benches.Count,
+        _settings.PracticeClusters,
+        _capacity.Memory.Used,
+        _capacity.Memory.Limit,
+        Stuck: _budgets.StuckCommands + _locks.CountHeldLongerThan(StuckAfter),
+        Unsaved: _benches.Count(entry => entry.Value.HasFailedSave),
+        _capacity.IsFull);
 
     public bool IsAwake(Guid session) => _benches.ContainsKey(session);
 
@@ -69,15 +104,9 @@ internal sealed class PracticeBenches : IHostedService, IAsyncDisposable
     {
         if (Touch(session) is { } awake) return awake;
         if (!await _kept.HasAsync(session, cancellationToken)) return null;
-        await _gate.WaitAsync(cancellationToken);
-        try
-        {
-            return Touch(session) ?? (_over ? null : await WakeAsync(session, makesRoom, cancellationToken));
-        }
-        finally
-        {
-            _gate.Release();
-        }
+        using var held = await _locks.AcquireAsync(session, cancellationToken);
+        if (Touch(session) is { } woken) return woken;
+        return await FindKeptAsync(session, cancellationToken) is { } kept ? await WakeAsync(kept, makesRoom) : null;
     }
 
     /// <summary>Makes the session's bench, or gives the one that there is; null where this node has no room.</summary>
@@ -91,27 +120,32 @@ internal sealed class PracticeBenches : IHostedService, IAsyncDisposable
     public async Task<PracticeBench?> StartAsync(
         Guid session, BenchRecord record, WorkbenchOptions options, CancellationToken cancellationToken)
     {
-        await _gate.WaitAsync(cancellationToken);
-        try
+        using var held = await _locks.AcquireAsync(session, cancellationToken);
+        if (Touch(session) is { } present) return present;
+        if (await FindKeptAsync(session, cancellationToken) is { } kept && await WakeAsync(kept, makesRoom: true) is { } woken) return woken;
+
+        // A saved cluster that cannot wake right now must not be replaced by an empty one.
+        if (await _kept.IsElsewhereAsync(session, cancellationToken)) throw new BenchElsewhereException();
+        if (await _kept.HasAsync(session, cancellationToken)) return null;
+        return await OpenInSlotAsync(session, record.Learner, makesRoom: true, async () =>
         {
-            if ((Touch(session) ?? await WakeAsync(session, makesRoom: true, cancellationToken)) is { } present) return present;
-            if (_over || !await HasRoomAsync(record.Learner, makesRoom: true)) return null;
             await _kept.BeginAsync(session, record, cancellationToken);
-            var workbench = await Workbench.StartAsync(options with { Language = record.Language, Shared = _memory }, cancellationToken);
-            return Put(session, record, workbench);
-        }
-        finally
-        {
-            _gate.Release();
-        }
+            return Put(session, record, await Workbench.StartAsync(WithLimits(options, record), cancellationToken));
+        });
     }
 
     /// <summary>Ends the session's bench, with all that was on it.</summary>
-    public Task EndAsync(Guid session) => InGateAsync(async () =>
+    public async Task EndAsync(Guid session)
     {
-        if (_benches.TryRemove(session, out var bench)) await bench.DisposeAsync();
-        await _kept.DeleteAsync(session);
-    });
+        var closing = Task.CompletedTask;
+        using (await _locks.AcquireAsync(session, CancellationToken.None))
+        {
+            if (FindAwake(session) is { } bench) closing = RemoveAsync(bench);
+            await _kept.DeleteAsync(session);
+        }
+
+        await WaitAsync(session, closing, RequestTimeout);
+    }
 
     /// <summary>Replaces a bench's machine with a saved one. Its terminals go on, without the commands that run in them.</summary>
     /// <returns>False if the saved machine cannot be read, or the bench has ended meanwhile.</returns>
@@ -126,7 +160,7 @@ internal sealed class PracticeBenches : IHostedService, IAsyncDisposable
                 var next = Put(bench.Session, bench.Record, restored);
                 next.Asked = bench.Asked;
                 isRestored = true;
-                await bench.DisposeAsync();
+                _ = CloseAsync(bench);
                 await SaveAsync(next);
             }
             catch (IOException fault)
@@ -137,14 +171,42 @@ internal sealed class PracticeBenches : IHostedService, IAsyncDisposable
         return isRestored;
     }
 
-    /// <summary>Where another node may have to go on with it, saves a bench now: what a learner was just given does not end with this node.</summary>
-    public Task SecureAsync(PracticeBench bench) => _kept.IsShared ? GuardAsync(bench, () => SaveAsync(bench)) : Task.CompletedTask;
+    /// <summary>Saves a bench now, so that what the learner is about to be told survives a crash.</summary>
+    /// <returns>False if it could not be written, or no longer runs here.</returns>
+    public async Task<bool> SecureAsync(PracticeBench bench)
+    {
+        var isSaved = false;
+        await GuardAsync(bench, async () => isSaved = await SaveAsync(bench));
+        return isSaved;
+    }
+
+    /// <summary>
+    /// Saves the session's bench if a verdict shows progress. Call it before the verdict is stored or shown. A failed save does not
+    /// hold the verdict back, as that would cost the learner points.
+    /// </summary>
+    /// <param name="session">Whose cluster was graded.</param>
+    /// <param name="verdict">The new verdict.</param>
+    /// <param name="isRemembered">The grader stores something that later verdicts will compare the cluster with.</param>
+    public async Task SecureProgressAsync(Guid session, LabVerdict verdict, bool isRemembered)
+    {
+        if (FindAwake(session) is not { } bench || !verdict.IsGraded) return;
+        if (isRemembered || bench.IsProgress(verdict)) await SecureAsync(bench);
+        bench.SecuredVerdict = verdict;
+    }
 
     /// <summary>Another node asks for it: it goes to sleep, and that node wakes it.</summary>
-    public Task HandOverAsync(PracticeBench bench) => GuardAsync(bench, () => SleepAsync(bench));
+    public Task HandOverAsync(PracticeBench bench) => SuspendAsync(bench, RequestTimeout);
 
     /// <summary>Another node has taken it over, because this one was not heard of: the copy that is here ends.</summary>
-    public Task LoseAsync(PracticeBench bench) => GuardAsync(bench, () => DropAsync(bench));
+    public Task LoseAsync(PracticeBench bench)
+    {
+        var dropping = GuardAsync(bench, () =>
+        {
+            Drop(bench);
+            return Task.CompletedTask;
+        });
+        return WaitAsync(bench.Session, dropping, RequestTimeout);
+    }
 
     /// <summary>Saves what changed, puts to sleep what is not used or takes too much of the memory: every minute, and now.</summary>
     public async Task TendAsync()
@@ -153,46 +215,16 @@ internal sealed class PracticeBenches : IHostedService, IAsyncDisposable
         await (_tending = TendOnceAsync());
     }
 
-    private async Task TendOnceAsync()
-    {
-        foreach (var bench in _benches.Values) await GuardAsync(bench, () => bench.UsedAt < _time.GetUtcNow() - _settings.PracticeIdle ? SleepAsync(bench) : SaveAsync(bench));
-        foreach (var bench in LongestUnused())
-        {
-            if (_memory.Used < _memory.Limit / 10 * 8) break;
-            await GuardAsync(bench, () => SleepAsync(bench));
-        }
-        if (_kept.IsShared) await InGateAsync(() => _kept.SendAsync(IsAwake));
-    }
-
     public Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
     /// <summary>The server stops, after its last request: all go to sleep.</summary>
-    public async Task StopAsync(CancellationToken cancellationToken)
-    {
-        await _timer.DisposeAsync();
-        await _tending.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        await _gate.WaitAsync(CancellationToken.None);
-        try
-        {
-            _over = true;
-            // Those of a learner share a folder: one after another.
-            await Parallel.ForEachAsync(_benches.Values.GroupBy(bench => bench.Learner), new ParallelOptions { MaxDegreeOfParallelism = 4, CancellationToken = CancellationToken.None }, async (own, _) =>
-            {
-                foreach (var bench in own) await SleepAsync(bench);
-            });
-        }
-        finally
-        {
-            _gate.Release();
-        }
-    }
+    public Task StopAsync(CancellationToken cancellationToken) => _stopping.Value;
 
     public async ValueTask DisposeAsync()
     {
         await StopAsync(CancellationToken.None);
         // What could not be saved is lost; it was logged.
-        foreach (var bench in _benches.Values) await bench.DisposeAsync();
-        _benches.Clear();
+        await Task.WhenAll(Awake.Select(bench => WaitAsync(bench.Session, RemoveAsync(bench), RequestTimeout)));
         _everyones.DeniesPort = null;
     }
 
@@ -210,8 +242,14 @@ internal sealed class PracticeBenches : IHostedService, IAsyncDisposable
         return bench;
     }
 
-    private WorkbenchOptions OptionsOf(BenchRecord record) =>
-        new() { Language = record.Language, Shared = _memory, CatchUpTime = record.CatchUpTime };
+    /// <summary>No port or file descriptor is left. On Unix the result of an I/O error is its errno, here ENFILE or EMFILE.</summary>
+    private static bool IsOutOfHandles(Exception fault) =>
+        fault is SocketException or PortUnavailableException or IOException { HResult: 23 or 24 };
+
+    private WorkbenchOptions OptionsOf(BenchRecord record) => WithLimits(new() { CatchUpTime = record.CatchUpTime }, record);
+
+    private WorkbenchOptions WithLimits(WorkbenchOptions options, BenchRecord record) =>
+        options with { Language = record.Language, Shared = _capacity.Memory, Budget = _budgets.Get(record.Learner) };
 
     private PracticeBench Put(Guid session, BenchRecord record, Workbench workbench)
     {
@@ -225,82 +263,218 @@ internal sealed class PracticeBenches : IHostedService, IAsyncDisposable
         if (_tending.IsCompleted) _tending = TendOnceAsync();
     }
 
-    private async Task InGateAsync(Func<Task> work)
+    private async Task TendOnceAsync()
     {
-        await _gate.WaitAsync();
-        try
+        foreach (var bench in Awake)
         {
-            await work();
+            var work = GuardAsync(bench, () => IsUnusedFor(bench, _settings.PracticeIdle) ? SleepAsync(bench) : SaveIfChangedAsync(bench));
+            await WaitAsync(bench.Session, work, SaveTimeout);
         }
-        finally
+
+        foreach (var bench in LongestUnused().TakeWhile(_ => _capacity.IsMemoryLow)) await SuspendAsync(bench, SaveTimeout);
+        foreach (var session in _kept.Unsent.TakeWhile(_ => !_over)) await WaitAsync(session, SendAsync(session), SaveTimeout);
+    }
+
+    private async Task SendAsync(Guid session)
+    {
+        using var held = await _locks.AcquireAsync(session, CancellationToken.None);
+        if (!IsAwake(session)) await _kept.SendAsync(session);
+    }
+
+    private async Task SuspendAllAsync()
+    {
+        _over = true;
+        await _timer.DisposeAsync();
+
+        // A session whose lock is held may be about to have a bench, or to have it again after a failed suspension.
+        var sessions = _locks.Sessions.Union(_benches.Keys).Union(_locks.Sessions);
+        await Parallel.ForEachAsync(sessions, new ParallelOptions { MaxDegreeOfParallelism = 8 }, async (session, _) =>
         {
-            _gate.Release();
+            if (await WaitAsync(session, SuspendSessionAsync(session), SaveTimeout) && !IsAwake(session)) return;
+            _log.LogError("The server stops without the latest work of lab session {Session}", session);
+            HasLostWork = true;
+        });
+
+        async Task SuspendSessionAsync(Guid session)
+        {
+            using var held = await _locks.AcquireAsync(session, CancellationToken.None);
+            if (FindAwake(session) is { } bench) await SleepAsync(bench);
         }
     }
 
-    /// <summary>In the gate: one that was ended meanwhile is left alone.</summary>
-    private Task GuardAsync(PracticeBench bench, Func<Task> work) =>
-        InGateAsync(() => _benches.TryGetValue(bench.Session, out var present) && ReferenceEquals(present, bench) ? work() : Task.CompletedTask);
-
-    private async Task<PracticeBench?> WakeAsync(Guid session, bool makesRoom, CancellationToken cancellationToken)
+    /// <summary>Waits for a session's work on behalf of somebody else. After the timeout, the work goes on alone.</summary>
+    /// <returns>False if it failed or is late.</returns>
+    private async Task<bool> WaitAsync(Guid session, Task work, TimeSpan timeout)
     {
         try
         {
-            if (await _kept.FindAsync(session, cancellationToken) is not { Record: var record } kept || !await HasRoomAsync(record.Learner, makesRoom)) return null;
-            // From here on it is this node's: it wakes although whoever asked may have left.
-            if (await _kept.OpenAsync(kept, CancellationToken.None) is not { } path) return null;
-            var bench = Put(session, record, await Workbench.WakeAsync(path, OptionsOf(record), CancellationToken.None));
-            bench.RestoredFrom = kept.RestoredFrom;
-            return bench;
+            await work.WaitAsync(timeout);
+            return true;
+        }
+        catch (TimeoutException)
+        {
+            _log.LogWarning("The practice cluster of lab session {Session} did not respond within {Timeout}", session, timeout);
+        }
+        catch (Exception fault) when (fault is not OutOfMemoryException)
+        {
+            _log.LogError(fault, "The practice cluster of lab session {Session} failed", session);
+        }
+
+        return false;
+    }
+
+    /// <summary>Works under the session's lock, unless the bench was ended or replaced meanwhile.</summary>
+    private async Task GuardAsync(PracticeBench bench, Func<Task> work)
+    {
+        using var held = await _locks.AcquireAsync(bench.Session, CancellationToken.None);
+        if (FindAwake(bench.Session) == bench) await work();
+    }
+
+    private async Task<KeptBench?> FindKeptAsync(Guid session, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await _kept.FindAsync(session, cancellationToken);
         }
         catch (IOException fault)
         {
-            _log.LogError(fault, "The practice cluster of lab session {Session} cannot be woken; its files are set aside", session);
-            await _kept.SetAsideAsync(session);
+            if (!IsOutOfHandles(fault)) await SetAsideAsync(session, fault);
             return null;
         }
     }
 
-    private async Task<bool> HasRoomAsync(Guid learner, bool makesRoom)
+    private async Task<PracticeBench?> WakeAsync(KeptBench kept, bool makesRoom)
     {
-        var own = _benches.Values.Where(bench => bench.Learner == learner).OrderByDescending(bench => bench.UsedAt).Skip(MostOfALearner - 1).ToList();
-        if (!makesRoom) return own.Count == 0 && !IsFull;
-        foreach (var bench in own) await SleepAsync(bench);
-        foreach (var bench in LongestUnused())
+        try
         {
-            if (!IsFull) break;
-            await SleepAsync(bench);
+            return await OpenInSlotAsync(kept.Session, kept.Record.Learner, makesRoom, () => LoadAsync(kept));
         }
-        return !IsFull;
+        catch (IOException fault)
+        {
+            await SetAsideAsync(kept.Session, fault);
+            return null;
+        }
     }
 
-    private bool IsFull => _benches.Count >= _settings.PracticeClusters || _memory.Used >= _memory.Limit / 10 * 9;
+    /// <summary>Once opened the bench is this node's, so it wakes even if whoever asked has left.</summary>
+    private async Task<PracticeBench?> LoadAsync(KeptBench kept)
+    {
+        if (await _kept.OpenAsync(kept, CancellationToken.None) is not { } path) return null;
+        long size = new FileInfo(path).Length;
+        if (!_capacity.TryBeginLoading(size))
+        {
+            await _kept.PutBackAsync(kept);
+            return null;
+        }
 
-    private List<PracticeBench> LongestUnused() => [.. _benches.Values.Where(bench => bench.UsedAt < _time.GetUtcNow() - InUse).OrderBy(bench => bench.UsedAt)];
+        try
+        {
+            var bench = Put(kept.Session, kept.Record, await Workbench.WakeAsync(path, OptionsOf(kept.Record), CancellationToken.None));
+            bench.RestoredFrom = kept.RestoredFrom;
+            return bench;
+        }
+        finally
+        {
+            _capacity.EndLoading(size);
+        }
+    }
 
-    private async Task SaveAsync(PracticeBench bench)
+    private Task SetAsideAsync(Guid session, IOException fault)
+    {
+        _log.LogError(fault, "The practice cluster of lab session {Session} cannot be woken; its files are set aside", session);
+        return _kept.SetAsideAsync(session);
+    }
+
+    /// <returns>Null if there is no room.</returns>
+    private async Task<PracticeBench?> OpenInSlotAsync(Guid session, Guid learner, bool makesRoom, Func<Task<PracticeBench?>> open)
+    {
+        if (_over || !await TakeSlotAsync(session, learner, makesRoom)) return null;
+        try
+        {
+            return await open();
+        }
+        catch (Exception fault) when (IsOutOfHandles(fault))
+        {
+            _log.LogError("There are no files or ports left for lab session {Session}: {Fault}", session, fault.Message);
+            return null;
+        }
+        finally
+        {
+            if (!IsAwake(session)) _capacity.ReleaseSlot(session);
+        }
+    }
+
+    private async Task<bool> TakeSlotAsync(Guid session, Guid learner, bool makesRoom)
+    {
+        if (_capacity.TryTakeSlot(session, learner)) return true;
+        if (!makesRoom) return false;
+        var own = Awake.Where(bench => bench.Learner == learner).OrderBy(bench => bench.UsedAt);
+        var candidates = own.TakeWhile(_ => _capacity.HasAllSlots(learner)).Concat(LongestUnused().TakeWhile(_ => _capacity.IsFull));
+        foreach (var bench in candidates)
+        {
+            await SuspendAsync(bench, SaveTimeout);
+            if (_capacity.TryTakeSlot(session, learner)) return true;
+        }
+
+        return _capacity.TryTakeSlot(session, learner);
+    }
+
+    private bool IsUnusedFor(PracticeBench bench, TimeSpan span) => bench.UsedAt < _time.GetUtcNow() - span;
+
+    private List<PracticeBench> LongestUnused() => [.. Awake.Where(bench => IsUnusedFor(bench, InUse)).OrderBy(bench => bench.UsedAt)];
+
+    private async Task SaveIfChangedAsync(PracticeBench bench)
+    {
+        if (bench.HasFailedSave || await bench.StateAsync() != bench.Saved) await SaveAsync(bench);
+    }
+
+    private async Task<bool> SaveAsync(PracticeBench bench)
     {
         var seen = await bench.StateAsync();
-        if (seen == bench.Saved) return;
         var kept = await TryAsync(bench, path => bench.Bench.SaveAsync(path), sleeps: false);
         if (kept == true) bench.Saved = seen;
-        else if (kept == false) await DropAsync(bench);
+        else if (kept == false) Drop(bench);
+        return kept == true;
     }
 
-    /// <summary>One that cannot be saved goes on.</summary>
+    private Task<bool> SuspendAsync(PracticeBench bench, TimeSpan timeout) =>
+        WaitAsync(bench.Session, GuardAsync(bench, () => SleepAsync(bench)), timeout);
+
+    /// <summary>Requests wait for the session's lock meanwhile. A bench that cannot be saved goes on.</summary>
     private async Task SleepAsync(PracticeBench bench)
     {
+        _closing[bench] = true;
         _benches.TryRemove(bench.Session, out _);
-        if (await TryAsync(bench, path => bench.Bench.SleepAsync(path), sleeps: true) is null) _benches[bench.Session] = bench;
-        else await bench.DisposeAsync();
+        if (await TryAsync(bench, path => bench.Bench.SleepAsync(path), sleeps: true) is not null)
+        {
+            _ = RemoveAsync(bench);
+            return;
+        }
+
+        _benches[bench.Session] = bench;
+        _closing.TryRemove(bench, out _);
     }
 
-    private async Task DropAsync(PracticeBench bench)
+    private void Drop(PracticeBench bench)
     {
         _log.LogWarning("Another node has taken over the practice cluster of lab session {Session}; the copy here ends", bench.Session);
-        _benches.TryRemove(bench.Session, out _);
+        _ = RemoveAsync(bench);
         _kept.Forget(bench.Session);
-        await bench.DisposeAsync();
+    }
+
+    /// <summary>Frees the bench's slot at once. The task ends when its commands have stopped, so never await it under a lock.</summary>
+    private Task RemoveAsync(PracticeBench bench)
+    {
+        _benches.TryRemove(bench.Session, out _);
+        _capacity.ReleaseSlot(bench.Session);
+        return CloseAsync(bench);
+    }
+
+    private async Task CloseAsync(PracticeBench bench)
+    {
+        _closing[bench] = true;
+        await WaitAsync(bench.Session, bench.DisposeAsync().AsTask(), StuckAfter);
+        _closing.TryRemove(bench, out _);
     }
 
     /// <returns>False where another node has it by now; null when it could not be written.</returns>
@@ -308,12 +482,15 @@ internal sealed class PracticeBenches : IHostedService, IAsyncDisposable
     {
         try
         {
-            return await _kept.KeepAsync(bench.Session, bench.Record, write, sleeps);
+            bool isOurs = await _kept.KeepAsync(bench.Session, bench.Record, write, sleeps);
+            bench.HasFailedSave = false;
+            return isOurs;
         }
-        catch (Exception fault) when (fault is not OutOfMemoryException)
+        catch (Exception fault)
         {
-            // Whatever it was, those after it are saved, too.
+            // Whatever it was, the bench goes on, and the others are saved.
             _log.LogError(fault, "The practice cluster of lab session {Session} was not saved", bench.Session);
+            bench.HasFailedSave = true;
             return null;
         }
     }

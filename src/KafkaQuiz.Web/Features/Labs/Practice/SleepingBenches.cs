@@ -21,6 +21,10 @@ internal sealed record BenchRecord(Guid Learner, IReadOnlyList<string> Servers, 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public TimeSpan CatchUpTime { get; init; }
 
+    /// <summary>Set in a single node's file until the bench is suspended. Found when it wakes, it means that the server crashed.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsRunning { get; init; }
+
     public ConsoleLanguage Language => English ? ConsoleLanguage.English : ConsoleLanguage.Korean;
 }
 
@@ -35,6 +39,9 @@ internal sealed class SleepingBenches : IKeptBenches
     private readonly string _folder;
     private readonly string _checkpoints;
     private readonly ConcurrentDictionary<Guid, string> _paths = new();
+
+    /// <summary>A learner's sessions share a folder, which one must not delete while another is about to use it.</summary>
+    private readonly Lock _folders = new();
 
     public SleepingBenches(Settings settings)
     {
@@ -67,9 +74,14 @@ internal sealed class SleepingBenches : IKeptBenches
     {
         if (Find(session) is { } known) return known;
         var folder = Path.Combine(_folder, record.Learner.ToString("D"));
-        if (!OperatingSystem.IsWindows()) Directory.CreateDirectory(folder, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
-        else Directory.CreateDirectory(folder);
         var path = Path.Combine(folder, session.ToString("D"));
+        lock (_folders)
+        {
+            if (OperatingSystem.IsWindows()) Directory.CreateDirectory(folder);
+            else Directory.CreateDirectory(folder, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
+            File.WriteAllBytes(path + ".json", []);
+        }
+
         await WriteAsync(path, record);
         return _paths[session] = path;
     }
@@ -96,7 +108,10 @@ internal sealed class SleepingBenches : IKeptBenches
         if (!_paths.TryRemove(session, out var path)) return;
         foreach (var ending in Endings) File.Delete(path + ending);
         var folder = Path.GetDirectoryName(path)!;
-        if (Directory.Exists(folder) && !Directory.EnumerateFileSystemEntries(folder).Any()) Directory.Delete(folder);
+        lock (_folders)
+        {
+            if (Directory.Exists(folder) && !Directory.EnumerateFileSystemEntries(folder).Any()) Directory.Delete(folder);
+        }
     }
 
     /// <summary>Keeps damaged files for whoever looks into it; the session begins anew.</summary>
@@ -109,14 +124,25 @@ internal sealed class SleepingBenches : IKeptBenches
 
     public ValueTask<bool> HasAsync(Guid session, CancellationToken cancellationToken) => new(Find(session) is not null);
 
-    public async ValueTask<KeptBench?> FindAsync(Guid session, CancellationToken cancellationToken) =>
-        Find(session) is { } path ? new KeptBench(session, await ReadAsync(path, cancellationToken)) : null;
+    public async ValueTask<KeptBench?> FindAsync(Guid session, CancellationToken cancellationToken)
+    {
+        if (Find(session) is not { } path) return null;
+        var record = await ReadAsync(path, cancellationToken);
+        return new KeptBench(session, record) { RestoredFrom = record.IsRunning ? SavedAt(session) : null };
+    }
 
-    public ValueTask<string?> OpenAsync(KeptBench bench, CancellationToken cancellationToken) => new(Find(bench.Session));
+    public async ValueTask<string?> OpenAsync(KeptBench bench, CancellationToken cancellationToken)
+    {
+        await TryUpdateAsync(bench.Session, bench.Record with { IsRunning = true });
+        return Find(bench.Session);
+    }
+
+    public Task PutBackAsync(KeptBench bench) => TryUpdateAsync(bench.Session, bench.Record);
 
     public async Task<bool> KeepAsync(Guid session, BenchRecord record, Func<string, Task> write, bool sleeps)
     {
-        await write(await PrepareAsync(session, record));
+        await write(await PrepareAsync(session, record with { IsRunning = true }));
+        if (sleeps) await TryUpdateAsync(session, record with { IsRunning = false });
         return true;
     }
 
@@ -136,6 +162,18 @@ internal sealed class SleepingBenches : IKeptBenches
 
     private static string[] ListFiles(string folder) =>
         Directory.Exists(folder) ? Directory.GetFiles(folder, "*", SearchOption.AllDirectories) : [];
+
+    private async Task TryUpdateAsync(Guid session, BenchRecord record)
+    {
+        try
+        {
+            if (Find(session) is { } path) await WriteAsync(path, record);
+        }
+        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+        {
+            // Only the notice after a crash depends on it. The bench itself is whole, and must wake on a full disk too.
+        }
+    }
 
     private void DeleteCheckpoint(Guid session)
     {

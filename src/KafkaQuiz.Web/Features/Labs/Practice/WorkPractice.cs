@@ -23,6 +23,10 @@ internal sealed class WorkPractice(LabSessions sessions, PlaygroundSessions play
     public static readonly LocalizedText Gone = new(
         "연습 클러스터가 실행 중이 아닙니다. 연습 클러스터를 다시 시작하세요.", "The practice cluster is not running. Start it again.");
 
+    private static readonly LocalizedText FileNotStored = new(
+        "파일을 터미널에는 반영했지만 서버 디스크에 저장하지 못했습니다. 잠시 후 다시 저장하세요.",
+        "The terminal has the file, but the server could not store it on disk. Save it again in a moment.");
+
     private static readonly LocalizedText NoSuchTerminal = new("터미널 번호는 1 또는 2입니다.", "The terminal must be 1 or 2.");
 
     /// <summary>A terminal by its number, from 1; the first if there is no number. Null if the bench has no such terminal.</summary>
@@ -122,9 +126,11 @@ internal sealed class WorkPractice(LabSessions sessions, PlaygroundSessions play
         if (string.IsNullOrWhiteSpace(path) || path.Length > 200) return new("파일 경로를 입력하세요. 예: config/server.properties", "Enter a path, such as config/server.properties");
         // An empty file has an empty text; without one, whatever stood there would be lost.
         if (text is null) return new("파일 내용(text)이 없어 저장하지 않았습니다.", "Nothing was saved: the file contents (text) are missing.");
+        var isStored = true;
         try
         {
-            return await DoAsync(() => FindTerminalsAsync(learner, session, cancellationToken), SaveAndRecordAsync, cancellationToken);
+            var problem = await DoAsync(() => FindTerminalsAsync(learner, session, cancellationToken), SaveAndRecordAsync, cancellationToken);
+            return problem ?? (isStored ? null : FileNotStored);
         }
         catch (InvalidOperationException fault) when (fault is not ObjectDisposedException)
         {
@@ -133,10 +139,13 @@ internal sealed class WorkPractice(LabSessions sessions, PlaygroundSessions play
                 $"The file cannot be saved. You can have up to {VirtualFiles.MaxFiles} files of {VirtualFiles.MaxLength / 1024} Ki characters each, and the path must not be a folder.");
         }
 
-        Task SaveAndRecordAsync(LabBench running)
+        async Task SaveAndRecordAsync(LabBench running)
         {
             running.Terminals[0].Session.Files.Write(path, text.ReplaceLineEndings("\n"));
-            return RecordStepAsync(running, $"save {path}");
+            await RecordStepAsync(running, $"save {path}");
+            if (running is not PracticeBench bench) return;
+            isStored = await benches.SecureAsync(bench);
+            ObjectDisposedException.ThrowIf(!isStored && benches.FindAwake(session) != bench, bench);
         }
     }
 

@@ -10,13 +10,14 @@ internal sealed class RelayBench : LabBench, IAsyncDisposable
 {
     private const int MaxResponseBytes = 16 * 1024 * 1024;
 
-    public RelayBench(LabRun run, RelayHub hub)
+    public RelayBench(LabRun run, RelayHub hub, LearnerBudgets budgets)
     {
         Learner = run.Session.LearnerId;
         var cluster = ConsoleCluster.Through(run.Servers, (address, cancel) =>
             hub.Find(Learner)?.Link.ConnectAsync(address, cancel) ?? throw new IOException("The relay is not connected."));
         var session = new ConsoleSession(cluster)
         {
+            Budget = budgets.Get(Learner),
             Language = Language.Current == Language.English ? ConsoleLanguage.English : ConsoleLanguage.Korean,
             Client = new KafkaClientOptions
             {

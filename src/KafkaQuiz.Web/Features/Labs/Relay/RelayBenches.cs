@@ -14,12 +14,14 @@ internal sealed class RelayBenches : IAsyncDisposable
 
     private readonly Dictionary<Guid, RelayBench> _benches = [];
     private readonly RelayHub _hub;
+    private readonly LearnerBudgets _budgets;
     private readonly TimeProvider _time;
     private readonly ITimer _sweep;
 
-    public RelayBenches(RelayHub hub, TimeProvider time)
+    public RelayBenches(RelayHub hub, LearnerBudgets budgets, TimeProvider time)
     {
         _hub = hub;
+        _budgets = budgets;
         _time = time;
         _sweep = time.CreateTimer(
             _ => _ = EndAsync(bench => bench.UsedAt < time.GetUtcNow() - MaxIdleTime), null, SweepInterval, SweepInterval);
@@ -39,7 +41,7 @@ internal sealed class RelayBenches : IAsyncDisposable
                 surplus.AddRange(
                     newestFirst.Where(other => other.Learner == run.Session.LearnerId).Skip(PracticeBenches.MostOfALearner - 1));
                 surplus.AddRange(newestFirst.Skip((_hub.MaxRelays * PracticeBenches.MostOfALearner) - 1));
-                _benches[run.Session.Id] = bench = new RelayBench(run, _hub);
+                _benches[run.Session.Id] = bench = new RelayBench(run, _hub, _budgets);
             }
 
             bench.UsedAt = _time.GetUtcNow();

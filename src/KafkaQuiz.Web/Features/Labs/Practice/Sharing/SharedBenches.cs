@@ -35,7 +35,7 @@ internal sealed class SharedBenches(
     /// <summary>Until then nothing is sent, because the database did not answer: a node that stops meanwhile brings all that it has to its own disk in time.</summary>
     private long _quietUntil;
 
-    public bool IsShared => true;
+    public ICollection<Guid> Unsent => _unsent.Keys;
 
     /// <summary>Takes what lies in this node's files: of a process that was killed, and of the time when practice clusters belonged to one node.</summary>
     public async Task ClaimAsync(CancellationToken cancellationToken)
@@ -138,19 +138,26 @@ internal sealed class SharedBenches(
         }
     }
 
-    public async Task SendAsync(Func<Guid, bool> isAwake)
+    public async Task SendAsync(Guid session)
     {
-        foreach (var session in _unsent.Keys.Where(session => !isAwake(session)))
+        try
         {
-            try
-            {
-                if (_held.TryGetValue(session, out var generation)) await SendAsync(session, generation, sleeps: true);
-            }
-            catch (IOException fault)
-            {
-                log.LogWarning("The practice cluster of lab session {Session} is still saved on this node only: {Fault}", session, fault.GetBaseException().Message);
-            }
+            if (_unsent.ContainsKey(session) && _held.TryGetValue(session, out var generation)) await SendAsync(session, generation, sleeps: true);
         }
+        catch (IOException fault)
+        {
+            log.LogWarning(
+                "The practice cluster of lab session {Session} is still saved on this node only: {Fault}",
+                session,
+                fault.GetBaseException().Message);
+        }
+    }
+
+    /// <summary>It stays in this node's files, so that the next try need not load it again, until it is sent back.</summary>
+    public Task PutBackAsync(KeptBench bench)
+    {
+        _unsent[bench.Session] = bench.RestoredFrom;
+        return Task.CompletedTask;
     }
 
     public void Forget(Guid session)

@@ -107,14 +107,13 @@ questions:
         09:11:30  BIKE-07  RENTED
         09:20:44  BIKE-12  RETURNED
         ```
-    answers: [ "BIKE-07" ]
-    pattern: "(?:bike|자전거)?[\\s_-]*0?7\\s*번?(?:\\s*자전거)?(?:입니다)?\\.?"
+    answers: [ BIKE-07, BIKE-7, "07", "7" ]
     mistakes:
-      - when: [ "BIKE-12", "12", "12번" ]
+      - when: [ "BIKE-12", "12" ]
         why:
           ko: "`BIKE-12`는 마지막 줄에서 돌아왔습니다. 자전거마다 가장 나중에 일어난 일을 보세요."
           en: "`BIKE-12` was returned in the last line. Look at the latest event for each bike."
-      - when: [ "BIKE-31", "31", "31번" ]
+      - when: [ "BIKE-31", "31" ]
         why:
           ko: "`BIKE-31`은 09:09:58에 돌아왔습니다."
           en: "`BIKE-31` was returned at 09:09:58."

@@ -512,8 +512,7 @@ questions:
         ```
 
         Which setting must be changed to `IntegerSerializer`? Enter its name.
-    answers: [ "value.serializer", "VALUE_SERIALIZER_CLASS_CONFIG" ]
-    pattern: "value\\.serializer\\s*[=:].*|ProducerConfig\\.VALUE_SERIALIZER_CLASS_CONFIG"
+    answers: [ value.serializer, VALUE_SERIALIZER_CLASS_CONFIG, ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG ]
     mistakes:
       - when: [ "value.deserializer" ]
         why:

@@ -541,7 +541,6 @@ questions:
         metadata.max.age.ms=300000
         ```
     answers: [ "bootstrap.servers" ]
-    pattern: "bootstrap\\.servers ?[=:].*"
     mistakes:
       - when: [ "bootstrap-server", "--bootstrap-server", "bootstrap.server" ]
         why:

@@ -714,7 +714,6 @@ questions:
         max.partition.fetch.bytes=1048576
         ```
     answers: [ "fetch.min.bytes" ]
-    pattern: "fetch\\.min\\.bytes ?[=:].*"
     mistakes:
       - when: [ "fetch.max.bytes", "max.partition.fetch.bytes" ]
         why:

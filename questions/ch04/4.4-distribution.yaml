@@ -775,7 +775,6 @@ questions:
         Every deployment briefly restarts the consumers and triggers rebalances.
         Which consumer setting lets a consumer that returns within the session timeout **rejoin as the same member, without a rebalance**?
     answers: [ "group.instance.id" ]
-    pattern: "group\\.instance\\.id ?[=:].*"
     mistakes:
       - when: [ "client.id" ]
         why:

@@ -883,7 +883,6 @@ questions:
         max.poll.interval.ms=600000
         ```
     answers: [ "auto.commit.interval.ms" ]
-    pattern: "auto\\.commit\\.interval\\.ms ?[=:].*"
     mistakes:
       - when: [ "enable.auto.commit" ]
         why:

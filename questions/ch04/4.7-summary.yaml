@@ -679,8 +679,7 @@ questions:
         TOPIC   PARTITION  CURRENT-OFFSET  LOG-END-OFFSET  LAG
         orders  0          5120            5200            80
         ```
-    answers: [ "CURRENT-OFFSET" ]
-    pattern: "current[-_ ]?offset ?(?:열|column)?"
+    answers: [ CURRENT-OFFSET, CURRENT OFFSET, CURRENT_OFFSET, CURRENTOFFSET ]
     mistakes:
       - when: [ "LOG-END-OFFSET" ]
         why:

@@ -696,13 +696,13 @@ questions:
         ```text
         INFO [Partition payments-4 broker=21] Shrinking ISR from 23,22,21 to 21,22. Leader: (highWatermark: 5, endOffset: 7).
         ```
-    answers: [ "23", "23번", "23번 브로커", "브로커 23", "브로커 23번", "broker 23", "broker=23" ]
+    answers: [ "23" ]
     mistakes:
-      - when: [ "21", "21번", "21번 브로커", "브로커 21", "broker 21" ]
+      - when: [ "21" ]
         why:
           ko: "`broker=21`은 이 로그를 남긴 리더입니다."
           en: "`broker=21` is the leader, which wrote this line."
-      - when: [ "21,22", "22,21", "21, 22", "22", "22번", "22번 브로커", "브로커 22", "broker 22" ]
+      - when: [ "21,22", "22,21", "21, 22", "22" ]
         why:
           ko: "`to` 뒤는 ISR에 **남은** 브로커입니다. 앞의 목록에만 있는 브로커를 찾으세요."
           en: "The list after `to` shows the brokers that **remain** in the ISR. Look for the broker that appears only in the first list."

@@ -320,8 +320,7 @@ questions:
         어제 멈춘 컨테이너 `kafka-b`가 아직 목록에 있습니다. 새로 만들지 않고 **이 컨테이너를 다시 켜는** 명령을 쓰세요.
       en: |
         The container `kafka-b` was stopped yesterday and is still listed. Write the command that **starts this container again**, without creating a new one.
-    answers: [ docker start kafka-b, docker container start kafka-b, sudo docker start kafka-b, docker restart kafka-b ]
-    pattern: "(?:\\$ )?(?:sudo )?docker (?:container )?(?:start|restart)(?: -[ai]+)* kafka-b"
+    answers: [ docker start kafka-b, docker restart kafka-b ]
     mistakes:
       - when: [ docker run kafka-b, docker run apache/kafka ]
         why:

@@ -292,7 +292,7 @@ questions:
         Awaiting socket connections on 0.0.0.0:9092.  ← PLAINTEXT
         ```
     answers: [ "9092" ]
-    pattern: "([Pp]ort |포트 ?|:|[Ll]ocalhost:)?9092 ?(번|번 ?포트|포트|port)?(입니다)?"
+    pattern: "localhost:9092"
     mistakes:
       - when: [ "9093" ]
         why:

@@ -115,8 +115,7 @@ questions:
     ask:
       ko: "플러그인 방식의 Compose(v2)가 설치되었는지, **버전**을 출력해 확인하는 명령을 쓰세요."
       en: "Write the command that prints the **version** of the Compose plugin (v2), to confirm that it is installed."
-    answers: [ docker compose version, docker compose --version, docker compose -v, sudo docker compose version ]
-    pattern: "(?:\\$ )?(?:sudo )?docker compose (?:version(?: --short)?|--version|-v)"
+    answers: [ docker compose version, docker compose --version ]
     mistakes:
       - when: [ docker-compose --version, docker-compose version ]
         why:

@@ -231,8 +231,7 @@ questions:
     ask:
       ko: "고친 `compose.yaml`을 **실행하지 않고** 검사해, 변수까지 채운 최종 내용을 출력하는 명령을 쓰세요."
       en: "Write the command that validates an edited `compose.yaml` **without starting anything** and prints it with its variables resolved."
-    answers: [ docker compose config, docker compose convert, sudo docker compose config ]
-    pattern: "(?:\\$ )?(?:sudo )?docker compose (?:(?:-f|--file) \\S+ )?(?:config|convert)"
+    answers: [ docker compose config, docker compose convert ]
     mistakes:
       - when: [ docker compose up, docker compose up -d ]
         why:

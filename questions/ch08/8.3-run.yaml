@@ -21,8 +21,7 @@ questions:
     ask:
       ko: "`compose.yaml`이 있는 폴더에서, 세 노드를 모두 **백그라운드에서** 띄우고 터미널을 바로 돌려받는 명령을 쓰세요."
       en: "You are in the directory that contains `compose.yaml`. Write the command that starts all three nodes **in the background** and returns you to the prompt."
-    answers: [ docker compose up -d, docker compose up --detach, sudo docker compose up -d, docker compose up -d --wait, docker compose up --wait ]
-    pattern: "(?:\\$ )?(?:sudo )?docker compose (?:(?:-f|--file) \\S+ )?up(?: --[a-z-]+)* (?:-d|--detach|--wait)(?: --[a-z-]+)*(?: kafka-1 kafka-2 kafka-3)?"
+    answers: [ docker compose up -d, docker compose up -d kafka-1 kafka-2 kafka-3 ]
     mistakes:
       - when: [ docker compose up ]
         why:
@@ -148,8 +147,7 @@ questions:
     ask:
       ko: "`kafka-2`의 로그만 **계속 이어서** 보는 명령을 쓰세요."
       en: "Write the command that shows the logs of `kafka-2` only and **follows them** as new lines arrive."
-    answers: [ docker compose logs -f kafka-2, docker compose logs --follow kafka-2, docker logs -f kafka-2, docker compose logs kafka-2 -f ]
-    pattern: "(?:\\$ )?(?:sudo )?docker (?:compose |container )?logs(?: --?[a-z]+(?:[= ][0-9]+)?)* (?:-f|--follow)(?: --?[a-z]+(?:[= ][0-9]+)?)* kafka-2"
+    answers: [ docker compose logs -f kafka-2, docker logs -f kafka-2 ]
     mistakes:
       - when: [ docker compose logs kafka-2 ]
         why:

@@ -37,8 +37,7 @@ questions:
         lab-kafka-1   Up 5 minutes
         lab-kafka-3   Up 5 minutes
         ```
-    answers: [ docker compose ps -a, docker compose ps --all, sudo docker compose ps -a, sudo docker compose ps --all ]
-    pattern: "(?:\\$ )?(?:sudo )?docker compose (?:(?:-f|--file) \\S+ )?ps (?:-a|--all)"
+    answers: [ docker compose ps -a ]
     mistakes:
       - when: [ docker compose ps ]
         why:
@@ -68,8 +67,7 @@ questions:
     ask:
       ko: "실습이 모두 끝났습니다. 컨테이너와 네트워크는 물론 **레코드가 든 볼륨까지** 한 번에 지우는 Compose 명령을 쓰세요."
       en: "You have finished the exercises. Write the single Compose command that removes the containers, the network and **the volumes that hold the records**."
-    answers: [ docker compose down -v, docker compose down --volumes, sudo docker compose down -v, docker compose down -v --remove-orphans, docker compose down --volumes --remove-orphans ]
-    pattern: "(?:\\$ )?(?:sudo )?docker compose (?:(?:-f|--file) \\S+ )?down(?: --remove-orphans)? (?:-v|--volumes)(?: --remove-orphans)?"
+    answers: [ docker compose down -v ]
     mistakes:
       - when: [ docker compose down ]
         why:

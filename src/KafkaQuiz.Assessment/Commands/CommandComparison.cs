@@ -30,8 +30,8 @@ internal static class CommandComparison
             });
         }
 
-        var free = Names(answer.Tool, optional);
-        var any = Names(answer.Tool, anyValue);
+        var free = Names(answer, optional);
+        var any = Names(answer, anyValue);
         foreach (var (option, values) in answer.Options)
         {
             bool there = given.Options.TryGetValue(option, out var typed);
@@ -42,14 +42,15 @@ internal static class CommandComparison
 
         parts.AddRange(given.Options
             .Where(option => !answer.Options.ContainsKey(option.Key) && !free.Contains(option.Key))
+            .Where(option => !DockerCommands.IsHarmless(given, option.Key))
             .Select(option => new PartVerdict(option.Key, false, tooMuch) { Given = Shown(option.Key, option.Value) }));
         return parts;
     }
 
-    private static HashSet<string> Names(string tool, IReadOnlyCollection<string> options)
+    private static HashSet<string> Names(CommandMeaning answer, IReadOnlyCollection<string> options)
     {
-        var names = options.Select(option => OptionMeaning.Name(tool, option)).ToHashSet(StringComparer.Ordinal);
-        if (tool == "kafka-configs" && names.Contains("--entity-name")) names.UnionWith(ConfigEntities.Options);
+        var names = options.Select(answer.GetName).ToHashSet(StringComparer.Ordinal);
+        if (answer.Tool == "kafka-configs" && names.Contains("--entity-name")) names.UnionWith(ConfigEntities.Options);
         return names;
     }
 

@@ -18,9 +18,12 @@ internal static class CommandFaults
             return new("`--broker-list`는 더 이상 쓰지 않습니다. `--bootstrap-server`를 사용하세요.",
                 "`--broker-list` has been removed. Use `--bootstrap-server`.");
         return Spelling.Nearest(option, known.Options) is not { } near
-            ? new($"`{tool}`에는 `{option}` 옵션이 없습니다.", $"`{tool}` has no option `{option}`.")
+            ? Unknown(tool, option)
             : new($"`{tool}`에는 `{option}` 옵션이 없습니다. `{near}`와 비슷합니다.", $"`{tool}` has no option `{option}`. Did you mean `{near}`?");
     }
+
+    public static LocalizedText Unknown(string tool, string option) =>
+        new($"`{tool}`에는 `{option}` 옵션이 없습니다.", $"`{tool}` has no option `{option}`.");
 
     /// <summary>The option needs a value.</summary>
     public static LocalizedText NoValue(string option) => new($"`{option}` 뒤에 값이 필요합니다.", $"`{option}` needs a value.");

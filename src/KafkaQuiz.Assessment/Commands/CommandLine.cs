@@ -19,6 +19,9 @@ internal sealed record CommandLine(
     /// <summary>What was read although a shell would not read it.</summary>
     public LocalizedText? Hint { get; init; }
 
+    /// <summary>The command of Docker or Compose that it runs; null for any other tool.</summary>
+    public DockerSyntax? Docker { get; init; }
+
     private static readonly string[] wrappers = ["cmd", "cmd.exe", "sudo", "docker", "podman", "kubectl", "bash", "sh", "env", "exec", "nohup", "time"];
 
     /// <summary>Reads a line; <paramref name="problem"/> says what to change where no shell would read it as one command.</summary>
@@ -28,7 +31,8 @@ internal sealed record CommandLine(
         problem = reading.Problem;
         if (problem is not null) return null;
         var (tool, rest) = FindTool(reading.Words);
-        return Parse(tool, rest) with { Hint = reading.Hint };
+        var docker = DockerParser.IsTool(tool) ? DockerParser.Parse(tool, rest) : null;
+        return (docker ?? Parse(tool, rest)) with { Hint = reading.Hint };
     }
 
     // A path before the tool and what only starts it (VAR=value, sudo, docker exec -it NAME) do not change what the tool does.
@@ -37,7 +41,12 @@ internal sealed record CommandLine(
         int at = 0;
         while (at < words.Count && IsVariable(words[at])) at++;
         if (at == words.Count) return ("", []);
-        if (wrappers.Contains(words[at]))
+        if (words[at] == "sudo" && at + 1 < words.Count && DockerParser.IsTool(words[at + 1])) at++;
+
+        // In `docker logs kafka-cluster`, the name of a Kafka tool is that of a container.
+        string program = words[at].ToLowerInvariant();
+        if (DockerParser.IsTool(program) && !words.Any(word => word is "exec" or "run")) return (program, [.. words.Skip(at + 1)]);
+        if (wrappers.Contains(words[at]) || DockerParser.IsTool(program))
         {
             int inside = at + 1;
             while (inside < words.Count && KafkaTool.Find(ToolName(words[inside])) is null) inside++;

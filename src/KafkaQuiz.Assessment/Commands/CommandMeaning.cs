@@ -6,6 +6,9 @@ namespace KafkaQuiz.Assessment.Commands;
 /// <param name="Arguments">Words that are no options, in order (sub-commands, files).</param>
 internal sealed record CommandMeaning(string Tool, SortedDictionary<string, SortedSet<string>> Options, IReadOnlyList<string> Arguments)
 {
+    /// <inheritdoc cref="CommandLine.Docker"/>
+    public DockerSyntax? Docker { get; private init; }
+
     public static CommandMeaning Of(CommandLine line)
     {
         var options = new SortedDictionary<string, SortedSet<string>>(StringComparer.Ordinal);
@@ -17,16 +20,24 @@ internal sealed record CommandMeaning(string Tool, SortedDictionary<string, Sort
         }
 
         DropDefaults(line.Tool, options);
-        return new(line.Tool, options, [.. line.Arguments.Select(OptionMeaning.Path)]);
+        return new(line.Tool, options, [.. line.Arguments.Select(OptionMeaning.Path)]) { Docker = line.Docker };
+    }
+
+    /// <summary>The name that stands for every spelling of an option.</summary>
+    public string GetName(string option)
+    {
+        if (Docker is null) return OptionMeaning.Name(Tool, option);
+        var parent = DockerSyntax.Find(Docker.Name.StartsWith("docker compose", StringComparison.Ordinal) ? "docker compose" : "docker")!;
+        return Docker.Options.TryGetValue(option, out var known) || parent.Options.TryGetValue(option, out known) ? known.Name : option;
     }
 
     /// <summary>Whether the option is there, under any of its names.</summary>
-    public bool Has(string option) => Options.ContainsKey(OptionMeaning.Name(Tool, option));
+    public bool Has(string option) => Options.ContainsKey(GetName(option));
 
     /// <summary>Whether the option is there with that value.</summary>
     public bool HasValue(string option, string value)
     {
-        string name = OptionMeaning.Name(Tool, option);
+        string name = GetName(option);
         return Options.TryGetValue(name, out var values) && OptionMeaning.Values(Tool, name, value).All(values.Contains);
     }
 
@@ -42,6 +53,9 @@ internal sealed record CommandMeaning(string Tool, SortedDictionary<string, Sort
             case "kafka-console-consumer":
                 Drop("--isolation-level", "read_uncommitted");
                 if (options.ContainsKey("--partition")) Drop("--offset", "latest");
+                else ReplaceProperty("auto.offset.reset=earliest", "--from-beginning");
+                if (options.GetValueOrDefault("--command-property")?.FirstOrDefault(IsGroupId) is { } group)
+                    ReplaceProperty(group, "--group", group.Split('=', 2)[1]);
                 break;
             case "kafka-get-offsets":
                 Drop("--time", "-1");
@@ -59,6 +73,17 @@ internal sealed record CommandMeaning(string Tool, SortedDictionary<string, Sort
         void Drop(string option, string standard)
         {
             if (options.TryGetValue(option, out var values) && values.SetEquals([standard])) options.Remove(option);
+        }
+
+        static bool IsGroupId(string property) => property.StartsWith("group.id=", StringComparison.Ordinal);
+
+        // Some options only set a property of the client.
+        void ReplaceProperty(string property, string option, params string[] values)
+        {
+            if (!options.TryGetValue("--command-property", out var properties) || !properties.Remove(property)) return;
+            if (properties.Count == 0) options.Remove("--command-property");
+            options.TryAdd(option, new(StringComparer.Ordinal));
+            options[option].UnionWith(values);
         }
 
         void Rename(string option, string number, string word)

@@ -10,29 +10,40 @@ internal static class ClozeGrading
 {
     public static GradedResponse Grade(ClozeVariant question, Response response)
     {
-        (PartVerdict Verdict, LocalizedText? Problem)[] blanks = [.. question.Blanks.Select(blank => Judge(blank, response.Typed(blank.Field)))];
+        JudgedBlank[] blanks = [.. question.Blanks.Select(blank => Judge(question, blank, response.Typed(blank.Field)))];
         PartVerdict[] parts = [.. blanks.Select(blank => blank.Verdict)];
         if (question.Blanks.All(blank => response.Typed(blank.Field) is null)) return Verdicts.Unanswered(question, parts);
         var graded = Verdicts.Graded(question, question.Scoring == ClozeScoring.PerBlank ? Verdicts.Share(parts) : Verdicts.All(parts), parts);
-        return graded with { Problem = blanks.Select((blank, at) => Of(at + 1, blank.Problem)).FirstOrDefault(problem => problem is not null) };
+        var readings = blanks.Select((blank, index) => DescribeReading(index + 1, blank.ReadAs)).OfType<LocalizedText>().ToList();
+        return graded with
+        {
+            Problem = blanks.Select((blank, at) => Of(at + 1, blank.Problem)).FirstOrDefault(problem => problem is not null),
+            Reading = readings.Count == 0 ? null : readings.Aggregate((all, next) => new($"{all.Ko} · {next.Ko}", $"{all.En} · {next.En}")),
+        };
     }
+
+    private static LocalizedText? DescribeReading(int blank, string? readAs) =>
+        Verdicts.ReadAs(readAs) is { } reading ? new($"빈칸 {blank}에서 {reading.Ko}", $"Blank {blank}: {reading.En}") : null;
 
     private static LocalizedText? Of(int blank, LocalizedText? problem) =>
         problem is null ? null : new($"빈칸 {blank}: {problem.Ko}", $"Blank {blank}: {problem.En}");
 
-    private static (PartVerdict Verdict, LocalizedText? Problem) Judge(VariantBlank blank, string? typed)
+    private static JudgedBlank Judge(ClozeVariant question, VariantBlank blank, string? typed)
     {
-        if (typed is null) return (Part(blank, false, null), null);
+        if (typed is null) return new(Part(blank, false, null));
+        var context = new Lazy<QuestionContext>(() => QuestionContext.For(question, blank));
         switch (blank)
         {
             case MenuBlank menu:
                 var option = menu.Options.FirstOrDefault(option => option.Key == typed);
-                return (Part(blank, option is { Correct: true }, option?.Text), option is null ? Verdicts.StalePage : null);
+                return new(Part(blank, option is { Correct: true }, option?.Text), option is null ? Verdicts.StalePage : null);
             case NumberBlank number:
-                var (value, problem) = NumberReader.Read(typed);
-                return (Part(blank, value is { } given && number.Tolerance.Accepts(number.Answer, given), LocalizedText.Same(typed.Trim())), problem);
+                var (value, problem, readAs) = new NumberAnswer(context, null, null).Read(typed);
+                bool isRight = value is { } given && number.Tolerance.Accepts(number.Answer, given);
+                return new(Part(blank, isRight, LocalizedText.Same(typed.Trim())), problem, readAs);
             case TextBlank text:
-                return (Part(blank, text.Matches.Matches(typed), LocalizedText.Same(typed.Trim())), null);
+                var reading = new TextReading(typed, context);
+                return new(Part(blank, reading.Means(text.Matches), LocalizedText.Same(typed.Trim())), ReadAs: reading.ReadAs);
             default:
                 throw new ArgumentException($"No rule grades {blank.GetType().Name}.", nameof(blank));
         }
@@ -43,4 +54,6 @@ internal static class ClozeGrading
         Given = given,
         Expected = blank is MenuBlank menu ? menu.Options.First(option => option.Correct).Text : LocalizedText.Same(blank.RightValue),
     };
+
+    private sealed record JudgedBlank(PartVerdict Verdict, LocalizedText? Problem = null, string? ReadAs = null);
 }

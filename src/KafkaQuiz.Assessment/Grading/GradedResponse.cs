@@ -32,6 +32,9 @@ public sealed record GradedResponse(GradeStatus Status, Fraction Fraction, decim
     /// a part of it (a blank of a cloze) could not be read.
     /// </summary>
     public LocalizedText? Problem { get; init; }
+
+    /// <summary>"Read as 5", where a text or a number was not taken as it was typed; otherwise null. It never depends on the key.</summary>
+    public LocalizedText? Reading { get; init; }
 }
 
 /// <summary>Whether a response could be graded.</summary>

@@ -12,13 +12,13 @@ internal static class NumericGrading
     public static GradedResponse Grade(NumericVariant question, Response response)
     {
         if (response.Typed("text") is not { } typed) return Verdicts.Unanswered(question, [Part(question, false, null)]);
-        var (value, problem) = NumberReader.Read(typed, question.Unit, question.Units);
+        var (value, problem, readAs) = NumberAnswer.For(question).Read(typed);
         if (value is not { } given) return Verdicts.Invalid(question, problem!, [Part(question, false, typed)]);
 
         bool right = question.Tolerance.Accepts(question.Answer, given);
         var mistake = question.Mistakes.FirstOrDefault(mistake => question.Tolerance.Accepts(mistake.Value, given));
-        return Verdicts.Graded(question, right ? Fraction.One : Fraction.Zero, [Part(question, right, typed)])
-            .WithMistake(mistake?.Why, mistake?.Credit ?? 0);
+        var graded = Verdicts.Graded(question, right ? Fraction.One : Fraction.Zero, [Part(question, right, typed)]);
+        return graded.WithMistake(mistake?.Why, mistake?.Credit ?? 0) with { Reading = Verdicts.ReadAs(readAs) };
     }
 
     private static PartVerdict Part(NumericVariant question, bool right, string? typed) => new("answer", right, null)

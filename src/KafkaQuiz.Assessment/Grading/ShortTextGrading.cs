@@ -1,3 +1,4 @@
+using KafkaQuiz.Assessment.Commands;
 using KafkaQuiz.Assessment.Texts;
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Questions;
@@ -10,10 +11,13 @@ internal static class ShortTextGrading
     public static GradedResponse Grade(ShortTextVariant question, Response response)
     {
         if (response.Typed("text") is not { } typed) return Verdicts.Unanswered(question, [Part(question, false, null)]);
-        bool right = question.Matches.Matches(typed);
-        var mistake = question.Mistakes.FirstOrDefault(mistake => mistake.When.Matches(typed));
-        return Verdicts.Graded(question, right ? Fraction.One : Fraction.Zero, [Part(question, right, typed)])
-            .WithMistake(mistake?.Why, mistake?.Credit ?? 0);
+        var reading = new TextReading(typed, new(() => QuestionContext.For(question.Ask)));
+        bool right = reading.Means(question.Matches, question.Mistakes);
+        var mistake = question.Mistakes.FirstOrDefault(mistake => mistake.When.Matches(typed))
+            ?? question.Mistakes.FirstOrDefault(mistake => reading.Means(mistake.When));
+        var part = Part(question, right, typed) with { Why = right ? null : DockerCommands.FindError(reading.Core) };
+        var graded = Verdicts.Graded(question, right ? Fraction.One : Fraction.Zero, [part]);
+        return graded.WithMistake(mistake?.Why, mistake?.Credit ?? 0) with { Reading = Verdicts.ReadAs(reading.ReadAs) };
     }
 
     private static PartVerdict Part(ShortTextVariant question, bool right, string? typed) => new("answer", right, null)

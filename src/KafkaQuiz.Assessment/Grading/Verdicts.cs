@@ -30,6 +30,10 @@ internal static class Verdicts
     public static Fraction Share(IReadOnlyCollection<PartVerdict> parts) =>
         parts.Count == 0 ? Fraction.One : new Fraction(parts.Count(part => part.Right), parts.Count);
 
+    /// <summary>The text of <see cref="GradedResponse.Reading"/>. A backquote of the learner's would end the code span.</summary>
+    public static LocalizedText? ReadAs(string? answer) =>
+        answer?.Replace('`', '\'') is { } shown ? new($"인식한 답: `{shown}`", $"Read as `{shown}`") : null;
+
     public static LocalizedText StalePage { get; } = new(
         "지금 문제에 없는 보기입니다. 페이지를 새로 고친 뒤 다시 골라 주세요.",
         "That is not among this question's choices. Reload the page and choose again.");

@@ -38,7 +38,7 @@ public static partial class NumberReader
         string typed = LeadingWords().Replace(TextMatching.Tidy(text, NormalizationForm.FormKC).Replace('\u2212', '-'), "");
         typed = NumberWords.ToDigits(TrailingWords().Replace(typed, ""));
         var match = shape.Match(typed);
-        if (!match.Success) return NotANumber(unit);
+        if (!match.Success || typed.Any(letter => char.IsDigit(letter) && !char.IsAsciiDigit(letter))) return NotANumber(unit);
 
         string number = match.Groups["number"].Value;
         if (HasBadGrouping(number)) return BadGrouping();
@@ -46,10 +46,11 @@ public static partial class NumberReader
         {
             if (Amount(match) is not { } amount) return NotANumber(unit);
             string suffix = match.Groups["unit"].Value.Trim();
-            if (UnitSpellings.Factor(suffix, unit, units) is not { } factor) return WrongUnit(suffix, unit, units);
+            if ((UnitSpellings.Factor(suffix, unit, units) ?? UnitSpellings.ScaledFactor(suffix, unit, units)) is not { } factor)
+                return WrongUnit(suffix, unit, units);
             return new NumberReading(amount * factor.Times / factor.Over, null);
         }
-        catch (Exception wrong) when (wrong is OverflowException or DivideByZeroException)
+        catch (Exception wrong) when (wrong is OverflowException or FormatException or DivideByZeroException)
         {
             return NotANumber(unit);
         }
@@ -92,7 +93,7 @@ public static partial class NumberReader
     {
         if (unit is null && units is not { Count: > 0 })
             return new(null, new($"‘{suffix}’ 없이 숫자만 입력해 주세요.", $"Enter the number alone, without “{suffix}”."));
-        string known = string.Join(", ", units?.Keys.Order(StringComparer.Ordinal) ?? Enumerable.Repeat(unit!, 1));
+        string known = string.Join(", ", units is { Count: > 0 } ? units.Keys.Order(StringComparer.Ordinal) : Enumerable.Repeat(unit!, 1));
         return new(null, new(
             $"‘{suffix}’ 단위는 인식할 수 없습니다. {known} 단위로 적거나 숫자만 입력해 주세요.",
             $"The unit “{suffix}” is not recognised. Use {known}, or enter the number alone."));

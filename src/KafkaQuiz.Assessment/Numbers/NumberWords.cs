@@ -11,8 +11,6 @@ internal static partial class NumberWords
 {
     private const string SinoDigits = "영일이삼사오육칠팔구";
 
-    private static readonly string[] englishWords = ["zero", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten", "eleven", "twelve"];
-
     private static readonly string[] tens = ["열", "스물", "서른", "마흔", "쉰", "예순", "일흔", "여든", "아흔"];
 
     private static readonly string[] ones = ["하나", "둘", "셋", "넷", "다섯", "여섯", "일곱", "여덟", "아홉"];
@@ -34,11 +32,13 @@ internal static partial class NumberWords
     {
         if (Native().Match(text) is { Success: true, Length: > 0 } native) return Replace(text, native, NativeValue(native));
         if (Sino().Match(text) is { Success: true, Length: > 0 } sino && SinoValue(sino.Value) is { } value) return Replace(text, sino, value);
-        if (English().Match(text) is { Success: true } english)
-            return Replace(text, english, Array.FindIndex(englishWords, word => word.Equals(english.Value, StringComparison.OrdinalIgnoreCase)));
+        if (EnglishNumerals.ToDigits(text) is { } english) return english;
         // 3만 오천: a digit in words before its power.
         return DigitBeforePower().Replace(text, digit => Digit(digit.Value[0]));
     }
+
+    public static bool IsNumber(string word) =>
+        beforeNoun.ContainsKey(word) || EnglishNumerals.GetScale(word) is not null || ToDigits(word) != word;
 
     private static string Replace(string text, Match number, decimal value) =>
         value.ToString(CultureInfo.InvariantCulture) + text[(number.Index + number.Length)..];
@@ -65,11 +65,8 @@ internal static partial class NumberWords
         RegexOptions.IgnorePatternWhitespace | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture)]
     private static partial Regex Native();
 
-    [GeneratedRegex(@"^(([일이삼사오육칠팔구]?[십백천만억조]\s?)+([일이삼사오육칠팔구]|(?<=[십백천만억조]))(?=$|\s|[개건대명번회%])|[영일이삼사오육칠팔구](?=$|[번%]|\s*퍼센트))", RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture)]
+    [GeneratedRegex(@"^(([일이삼사오육칠팔구]?[십백천만억조]\s?)+([일이삼사오육칠팔구]|(?<=[십백천만억조]))(?=$|\s|[개건대명번회%초분원])|[영일이삼사오육칠팔구](?=$|\s?[번%초]|\s[분개]|\s*퍼센트))", RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture)]
     private static partial Regex Sino();
-
-    [GeneratedRegex(@"^(zero|one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve)\b", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture)]
-    private static partial Regex English();
 
     [GeneratedRegex(@"(?<=^\d.*[만억조천백십]\s?)[일이삼사오육칠팔구](?=[십백천만억조])", RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture)]
     private static partial Regex DigitBeforePower();

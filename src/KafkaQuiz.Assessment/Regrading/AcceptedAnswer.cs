@@ -21,7 +21,8 @@ public static class AcceptedAnswer
         SingleChoiceVariant single when single.Choices.Count(choice => Reads(choice, accepted)) == 1 =>
             single with { Choices = [.. single.Choices.Select(choice => choice with { Correct = Reads(choice, accepted) })] },
         ShortTextVariant text => text with { Matches = new TextMatch([accepted], null, text.Matches.CaseMatters), Mistakes = [] },
-        NumericVariant numeric when NumberReader.Read(accepted, numeric.Unit, numeric.Units).Value is { } number => numeric with { Answer = number, Mistakes = [] },
+        NumericVariant numeric when NumberAnswer.For(numeric).Read(accepted).Value is { } number =>
+            numeric with { Answer = number, Mistakes = [] },
         CommandVariant command => command with { Answers = [accepted], Mistakes = [] },
         ConfigVariant config => config with { Answers = [accepted], Mistakes = [] },
         _ => null,

@@ -31,6 +31,7 @@ public static class QuestionReplay
             var variants = Enumerable.Range(0, seeds).Select(seed => question.Vary((ulong)seed)).ToList();
             foreach (var variant in variants)
                 faults.AddRange(Answers(variant).Concat(Wrong(variant)).Concat(Written(variant)));
+            faults.AddRange(GivenValues.Check(variants));
             faults.AddRange(Mistakes(question, variants));
             faults.AddRange(question.Examples.SelectMany(example => Examples(question, example)));
             return [.. faults.DistinctBy(fault => (fault.Code, fault.Place, fault.Seed is null ? fault.Problem.En : ""))];
@@ -92,7 +93,7 @@ public static class QuestionReplay
                 {
                     foreach (var (_, why) in line.Faults)
                         yield return new(variant.QuestionId, "refused-command", why);
-                    if (KafkaTool.Find(line.Tool) is null)
+                    if (KafkaTool.Find(line.Tool) is null && line.Docker is null)
                     {
                         yield return new(variant.QuestionId, "unknown-tool", new(
                             $"`{line.Tool}`의 옵션 정보가 없어, 옵션과 값의 짝을 형태로만 추정합니다.",

@@ -67,8 +67,9 @@ internal static class WrongResponses
     private static IEnumerable<(Response, string)> Command(CommandVariant question)
     {
         if (CommandLine.Read(question.Answers[0], out _) is not { } line) yield break;
-        var optional = question.Optional.Select(option => OptionMeaning.Name(line.Tool, option)).ToHashSet(StringComparer.Ordinal);
         var right = CommandMeaning.Of(line);
+        var optional = question.Optional.Select(right.GetName).ToHashSet(StringComparer.Ordinal);
+        if (line.Docker is not null && right.Has("--wait")) optional.Add("--detach");
         foreach (string option in line.Options.Select(option => option.Name).Distinct().Where(option => !optional.Contains(OptionMeaning.Name(line.Tool, option))))
         {
             var shorter = line with { Options = [.. line.Options.Where(other => other.Name != option)] };

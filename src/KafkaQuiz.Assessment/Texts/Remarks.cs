@@ -1,0 +1,30 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using KafkaQuiz.Assessment.Numbers;
+
+namespace KafkaQuiz.Assessment.Texts;
+
+/// <summary>Tells a remark in brackets from a second guess, a unit or a hedge.</summary>
+internal static partial class Remarks
+{
+    /// <summary>Whether it consists of ordinary words, as in "9092 (PLAINTEXT)".</summary>
+    public static bool IsComment(string remark, QuestionContext context) =>
+        Qualifiers.Remove(remark, context) is { } rest && !Vocabulary.ChangesMeaning().IsMatch(rest)
+        && rest.Split([' ', ','], StringSplitOptions.RemoveEmptyEntries).All(word =>
+            word.All(char.IsLetter) && !UnitSpellings.StartsWithMeasure(word) && !NumberWords.IsNumber(word) && word is not [< '가']);
+
+    /// <summary>Whether it lists the things that were counted, as in "7건 (5~11)" and "2 (partitions 0, 2)".</summary>
+    public static bool Enumerates(string remark, decimal count)
+    {
+        var list = Enumeration().Match(remark);
+        int[] numbers = [.. list.Groups["number"].Captures.Select(number => int.Parse(number.Value, CultureInfo.InvariantCulture))];
+        return list.Success && !Vocabulary.ChangesMeaning().IsMatch(list.Groups["noun"].Value)
+            && count == (list.Groups["range"].Success ? numbers[1] - numbers[0] + 1 : numbers.Length);
+    }
+
+    [GeneratedRegex("""
+        \A(?<noun>\p{L}+[ -]?)? (?<number>[0-9]{1,9})번?
+        ( [ ]?(?<range>[~–-]|to|\.\.)[ ]?(?<number>[0-9]{1,9})번? | ((,|[ ]and|[와과])[ ]?\k<noun>?(?<number>[0-9]{1,9})번?)+ )\z
+        """, RegexOptions.IgnorePatternWhitespace)]
+    private static partial Regex Enumeration();
+}

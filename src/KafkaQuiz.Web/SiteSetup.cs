@@ -4,6 +4,7 @@ using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Analysis;
 using KafkaQuiz.Web.Features.Banks;
 using KafkaQuiz.Web.Features.Classes;
+using KafkaQuiz.Web.Features.Classes.ExamRooms;
 using KafkaQuiz.Web.Features.Completion;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Events;
@@ -95,6 +96,7 @@ internal static class SiteSetup
         app.UseUnreadKeys();
         app.UseAuthorization();
         if (limitsRates) app.UseRateLimiter();
+        app.UseMiddleware<ExamGate>();
         app.UseBenchForwarding();
         app.UseAntiForgery();
 

@@ -27,6 +27,14 @@ public static class AssignmentRules
     public static Fraction CreditAt(this Assignment assignment, AssignmentStanding? standing, DateTimeOffset handedInAt) =>
         LateCreditRule.Credit(LateCredit.Steps(assignment.LateCredit), AssignmentTimes.Of(assignment, standing).DueAt, handedInAt);
 
+    /// <summary>Whether certificates count it as an exam. A time limit alone leaves every other help at hand.</summary>
+    public static bool HasExamConditions(this Assignment assignment, AssignmentStanding? standing) =>
+        (assignment.Kind != AssignmentKind.Lab || assignment.IsPracticalExam())
+        && (assignment.IsClosedBook || assignment.AllowedNetworks.Length > 0 || assignment.GetAccessCode(standing).Length > 0);
+
+    /// <summary>The extra minutes that follow from a member's <see cref="ClassMember.MoreTime"/>.</summary>
+    public static int GetAccommodation(this Assignment assignment, int moreTime) => (int)Math.Ceiling(assignment.Minutes * moreTime / 100m);
+
     /// <summary>When a member's term began (<see cref="CountingRule.TermStart"/>).</summary>
     public static DateTimeOffset TermStart(this Classroom classroom, ClassMember member) =>
         CountingRule.TermStart(classroom.TermStartsAt, classroom.CreatedAt, member.AddedAt, classroom.NeedsNewWork);

@@ -13,7 +13,8 @@ public readonly record struct AssignmentTimes(DateTimeOffset? OpensAt, DateTimeO
     {
         // Minutes that a member was given move all that would end their work.
         var more = TimeSpan.FromMinutes(standing?.MoreMinutes ?? 0);
-        return new(assignment.OpensAt, Later(assignment.DueAt, standing?.DueAt) + more, Later(assignment.ClosesAt, standing?.ClosesAt) + more)
+        var opensAt = Later(assignment.OpensAt, standing?.SittingOpensAt) ?? standing?.SittingOpensAt;
+        return new(opensAt, Later(assignment.DueAt, standing?.DueAt) + more, Later(assignment.ClosesAt, standing?.ClosesAt) + more)
         {
             Limit = assignment.Minutes == 0 ? null : TimeSpan.FromMinutes(assignment.Minutes) + more,
             IsDay = assignment.Kind == AssignmentKind.Offline,

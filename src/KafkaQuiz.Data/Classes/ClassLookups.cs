@@ -60,6 +60,10 @@ public static class ClassLookups
     public static async ValueTask<Assignment?> FindAssignmentAsync(IReadTransaction database, Guid classId, Guid id) =>
         (await ClassRows.Assignments.ReadAsync(database, """WHERE "Id" = @p1 AND "ClassId" = @p2""", id, classId)).SingleOrDefault();
 
+    /// <returns>Null if the member has no result, times or decision of their own yet.</returns>
+    public static ValueTask<AssignmentStanding?> FindStandingAsync(IReadTransaction database, Guid assignment, Guid member) =>
+        Results.ResultRows.StandingAsync(database, assignment, member);
+
     /// <summary>All assignments of a class, drafts included.</summary>
     public static ValueTask<List<Assignment>> AssignmentsAsync(IReadTransaction database, Guid classId) =>
         ClassRows.Assignments.ReadAsync(database, """WHERE "ClassId" = @p1""", classId);

@@ -17,6 +17,8 @@ public sealed class ClockFingerprints
         UNION ALL SELECT "MemberId", "ExamHandedInAt", 0, 3 FROM "AssignmentStandings"
             WHERE "AssignmentId" = @p1 AND "ExamHandedInAt" IS NOT NULL
         UNION ALL SELECT "MemberId", "At", 0, 4 FROM "ClassMessages" WHERE "AssignmentId" = @p1
+        UNION ALL SELECT "MemberId", "SittingOpensAt", 0, 7 FROM "AssignmentStandings"
+            WHERE "AssignmentId" = @p1 AND "SittingId" IS NOT NULL
         UNION ALL SELECT NULL, "ClosesAt", "Minutes", 5 FROM "Assignments" WHERE "Id" = @p1
         UNION ALL SELECT NULL, "OpensAt", 0, 6 FROM "Assignments" AS assignment WHERE "Id" = @p1 AND {PublishedAssignments.Rule}
         """;

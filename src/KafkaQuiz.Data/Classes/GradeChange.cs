@@ -60,8 +60,8 @@ public sealed class GradeChange
         Given = standing.Given,
         Excused = standing.Excused,
         Comment = standing.Comment,
-        DueAt = standing.DueAt,
-        ClosesAt = standing.ClosesAt,
+        DueAt = standing.GetExtension().DueAt,
+        ClosesAt = standing.GetExtension().ClosesAt,
         MoreAttempts = standing.MoreAttempts,
         MoreMinutes = standing.MoreMinutes,
     };

@@ -16,7 +16,7 @@ public static class GradeReads
         return database.QueryAsync(
             """
             SELECT standing."MemberId", standing."AssignmentId", standing."Earned", standing."Given", standing."Excused", standing."IsLate", standing."DueAt", standing."ClosesAt",
-                standing."MoreMinutes", standing."VerifiedBy", standing."AwaitsMarking"
+                standing."MoreMinutes", standing."VerifiedBy", standing."AwaitsMarking", standing."SittingEndsAt"
             FROM "Assignments" AS assignment JOIN "AssignmentStandings" AS standing ON standing."AssignmentId" = assignment."Id"
             """ + (member is null ? """ WHERE assignment."ClassId" = @p1""" : """ WHERE assignment."ClassId" = @p1 AND standing."MemberId" = @p2"""),
             row => new AssignmentStanding
@@ -32,6 +32,7 @@ public static class GradeReads
                 MoreMinutes = row.GetInt32(8),
                 VerifiedBy = row.IsDBNull(9) ? null : (LabEvidence)row.GetInt32(9),
                 AwaitsMarking = row.GetBoolean(10),
+                SittingEndsAt = row.GetInstantOrNull(11),
             },
             values);
     }

@@ -47,7 +47,10 @@ public static class StaffMessages
         JOIN "Classes" AS class ON class."Id" = member."ClassId" AND class."ArchivedAt" IS NULL
         JOIN "Assignments" AS assignment ON assignment."ClassId" = member."ClassId" AND assignment."Kind" = 1 AND assignment."Scope" = @p3 AND {PublishedAssignments.Rule}
         LEFT JOIN "ClassMessages" AS message ON message."AssignmentId" = assignment."Id" AND {IsUnread}
-        WHERE member."UserId" = @p1 AND {Enrolments.IsEnrolledSql} AND (assignment."ClosesAt" IS NULL OR assignment."ClosesAt" > @p2)
+        WHERE member."UserId" = @p1 AND {Enrolments.IsEnrolledSql}
+            AND (assignment."ClosesAt" IS NULL OR assignment."ClosesAt" > @p2 OR EXISTS (
+            SELECT 1 FROM "AssignmentStandings" AS standing
+            WHERE standing."AssignmentId" = assignment."Id" AND standing."MemberId" = member."Id" AND standing."ClosesAt" > @p2))
         ORDER BY message."At"
         """;
 

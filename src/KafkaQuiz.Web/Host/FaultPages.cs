@@ -106,7 +106,7 @@ internal static partial class FaultPages
         return new RazorComponentResult<FaultPage>(new { Status = status, Sent = sent, Trace = trace }) { StatusCode = status }.ExecuteAsync(http);
     }
 
-    private static bool WantsJson(HttpRequest request) =>
+    public static bool WantsJson(HttpRequest request) =>
         request.Path.StartsWithSegments("/api") || request.Path.StartsWithSegments("/openapi")
         || (request.Headers.Accept.ToString() is var accept
             && accept.Contains("json", StringComparison.OrdinalIgnoreCase)

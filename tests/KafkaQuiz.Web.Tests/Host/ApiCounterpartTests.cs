@@ -166,6 +166,12 @@ public sealed class ApiCounterpartTests(TestSite site) : IClassFixture<TestSite>
         ["/classes/{id}/assignments/{assignment}/time"] = ["POST /classes/{id}/assignments/{assignment}/time"],
         ["/classes/{id}/assignments/{assignment}/close"] = ["POST /classes/{id}/assignments/{assignment}/close"],
         ["/classes/{id}/assignments/{assignment}/messages"] = ["POST /classes/{id}/assignments/{assignment}/messages"],
+        ["/classes/{id}/assignments/{assignment}/admissions"] = ["POST /classes/{id}/assignments/{assignment}/admissions"],
+        ["/classes/{id}/assignments/{assignment}/sittings"] =
+        [
+            "POST /classes/{id}/assignments/{assignment}/sittings", "PUT /classes/{id}/assignments/{assignment}/sittings/{sitting}",
+            "DELETE /classes/{id}/assignments/{assignment}/sittings/{sitting}",
+        ],
         ["/messages/{message}/read"] = ["POST /me/messages/{message}/read"],
         ["/classes/{id}/assignments/{assignment}/release"] = ["POST /classes/{id}/assignments/{assignment}/release"],
         ["/classes/{id}/assignments/{assignment}/members/{member}"] = ["PUT /classes/{id}/assignments/{assignment}/members/{member}"],

@@ -195,6 +195,7 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
         if (await ResultRows.MemberAsync(database, memberId) is not { } member) return;
         foreach (var assignment in await ClassRows.Assignments.ReadAsync(database, """WHERE "ClassId" = @p1""", member.ClassId))
         {
+            await SittingPlacement.UpdateMemberAsync(database, assignment, member, at);
             var stored = await ResultRows.StandingAsync(database, assignment.Id, memberId);
             if (stored is not null) await AssignmentSchedule.UpdateAsync(database, assignment, at);
             var standing = stored ?? Empty(assignment, memberId);

@@ -5,6 +5,7 @@ using KafkaQuiz.Web.Features.Classes.Appeals;
 using KafkaQuiz.Web.Features.Classes.Assignments;
 using KafkaQuiz.Web.Features.Classes.Counting;
 using KafkaQuiz.Web.Features.Classes.Enrolment.Rosters;
+using KafkaQuiz.Web.Features.Classes.ExamRooms;
 using KafkaQuiz.Web.Features.Classes.Grades;
 using KafkaQuiz.Web.Features.Classes.HelpRequests;
 using KafkaQuiz.Web.Features.Classes.Invitations;
@@ -14,6 +15,7 @@ using KafkaQuiz.Web.Features.Classes.Mailings;
 using KafkaQuiz.Web.Features.Classes.Overview;
 using KafkaQuiz.Web.Features.Classes.Pages;
 using KafkaQuiz.Web.Features.Classes.Rosters;
+using KafkaQuiz.Web.Features.Classes.Sittings;
 using KafkaQuiz.Web.Features.Classes.Totals;
 using KafkaQuiz.Web.Features.Classes.WaitingRooms;
 using KafkaQuiz.Web.Layout;
@@ -41,6 +43,7 @@ internal static class ClassesSetup
         .AddSingleton<LiveBoards>().AddSingleton<LiveStream>().AddScoped<ReadLive>().AddScoped<SecondDevices>().AddScoped<SeeLab>().AddScoped<SendMessage>()
         .AddScoped<Gradebook>().AddScoped<MemberWork>().AddScoped<DecideGrade>().AddScoped<ExcuseEarlier>().AddScoped<ImportGrades>().AddSingleton<ClassWeights>()
         .AddScoped<FindLabClusters>()
+        .AddScoped<AdmitLearners>().AddScoped<EditSittings>().AddScoped<GrantRetakes>().AddScoped<IOpenItemSource, SittingOpenItems>()
         .AddScoped<SetCategories>().AddScoped<ReadAssignmentOverview>().AddScoped<ReadFinalGrades>().AddScoped<DecideFinalGrades>()
         .AddScoped<RecountAfterUnlock>().AddScoped<KeepPoints>().AddScoped<IPersonalData, FinalGradesOfUser>()
         .AddScoped<EnterGrades>().AddScoped<FinalGradeLog>().AddScoped<FinalGradeChecks>()

@@ -51,6 +51,7 @@ internal sealed class CopyClass(ClassAccess access, KafkaQuizDbContext database,
         (copy.FinalisedAt, copy.PeriodStart, copy.PeriodEnd) = (null, null, null);
         copy.AppealsUntil = null;
         copy.NeedsNewWork = true;
+        copy.NeedsAssignedQuizzes = true;
         if (copy.TermStartsAt is { } start) copy.TermStartsAt = Shift(start, days, ReaderZone.Find(copy.TimeZone)!);
         if (copy.PaceStartsAt is { } paceStart) copy.PaceStartsAt = Shift(paceStart, days, ReaderZone.Find(copy.TimeZone)!);
         if (copy.CompleteBy is { } completeBy) copy.CompleteBy = Shift(completeBy, days, ReaderZone.Find(copy.TimeZone)!);
@@ -81,6 +82,17 @@ internal sealed class CopyClass(ClassAccess access, KafkaQuizDbContext database,
         (assignment.Id, assignment.ClassId, assignment.CreatedAt) = (Guid.CreateVersion7(createdAt), copy.Id, createdAt);
         RestoreSettings(assignment);
         var zone = ReaderZone.Find(copy.TimeZone)!;
+        // Make-ups were for the old class's learners.
+        assignment.SetSittings(
+            from sitting in assignment.GetSittings()
+            where sitting.Groups.Count > 0
+            select sitting with
+            {
+                OpensAt = Shift(sitting.OpensAt, days, zone),
+                ClosesAt = Shift(sitting.ClosesAt, days, zone),
+                ClosedEarlyAt = null,
+                Members = [],
+            });
         foreach (var property in database.Add(assignment).Properties)
         {
             if (property.Metadata.Name != nameof(Assignment.CreatedAt) && property.CurrentValue is DateTimeOffset moment)

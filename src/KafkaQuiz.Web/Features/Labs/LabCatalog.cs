@@ -59,11 +59,14 @@ internal sealed class LabCatalog(KafkaQuizDbContext database, LabVersions versio
 
     private async Task<bool> IsAssignedToAsync(Guid user, string id, CancellationToken cancellationToken)
     {
+        var now = time.GetUtcNow();
+        var laterSittings = database.Set<AssignmentStanding>().Where(standing => standing.SittingOpensAt > now);
         var assigned = await (
             from member in database.EnrolledMembers().AsNoTracking()
             where member.UserId == user
             join assignment in database.Set<Assignment>().AsNoTracking() on member.ClassId equals assignment.ClassId
             where assignment.Scope == id
+            where !laterSittings.Any(standing => standing.AssignmentId == assignment.Id && standing.MemberId == member.Id)
             select new { Member = member, Assignment = assignment }).ToListAsync(cancellationToken);
         return assigned.Exists(row => row.Member.Role != ClassRole.Learner || HasOpened(row.Assignment, row.Member));
     }

@@ -48,9 +48,29 @@ internal sealed class ShiftDates(
 
         // An extension was promised to a learner, so it is never shortened.
         if (shift.Days > 0) await MoveExtensionsAsync(user.UserId(), classId, shift, cancellationToken);
+        await MoveSittingsAsync(user.UserId(), classId, shift, cancellationToken);
         return await MoveCompletionAsync(user, classId, shift, cancellationToken) is { } refusal ? refusal : answer;
 
         static string? Write(DateTimeOffset? moment) => moment?.ToString("O", CultureInfo.InvariantCulture);
+    }
+
+    private async Task MoveSittingsAsync(Guid by, Guid classId, DateShift shift, CancellationToken cancellationToken)
+    {
+        var exams = await database.Set<Assignment>().AsNoTracking()
+            .Where(exam => exam.ClassId == classId && exam.Sittings != "")
+            .ToListAsync(cancellationToken);
+        var statements = new ContextStatements(database);
+        var edit = new ResultEdit(GradeChangeKind.SettingsChanged, by, StandardReasons.SettingsChanged, time.GetUtcNow());
+        foreach (var exam in exams)
+        {
+            await SittingPlacement.SaveAsync(statements, exam, exam.GetSittings().Select(Move), edit.At);
+            await results.RecountAssignmentAsync(statements, exam, edit);
+        }
+
+        // Learners may have started in a sitting that has opened.
+        ExamSitting Move(ExamSitting sitting) => sitting.OpensAt > edit.At && shift.Move(sitting.OpensAt) is { } opensAt
+            ? sitting with { OpensAt = opensAt, ClosesAt = shift.Move(sitting.ClosesAt)!.Value }
+            : sitting;
     }
 
     private async Task MoveExtensionsAsync(Guid by, Guid classId, DateShift shift, CancellationToken cancellationToken)
@@ -59,6 +79,7 @@ internal sealed class ShiftDates(
             from assignment in database.Set<Assignment>().AsNoTracking()
             join standing in database.Set<AssignmentStanding>() on assignment.Id equals standing.AssignmentId
             where assignment.ClassId == classId && (standing.DueAt >= shift.From || standing.ClosesAt >= shift.From)
+            where standing.SittingId == null || standing.DueAt != standing.SittingEndsAt
             select new { Assignment = assignment, standing.MemberId }).ToListAsync(cancellationToken);
         var edit = new ResultEdit(GradeChangeKind.Decision, by, StandardReasons.DatesShifted, time.GetUtcNow());
         foreach (var group in extensions.GroupBy(extension => extension.Assignment.Id))

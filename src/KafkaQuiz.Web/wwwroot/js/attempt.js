@@ -150,7 +150,7 @@ function start(form) {
   function show(name) {
     const text = words["words" + name[0].toUpperCase() + name.slice(1)];
     if (!state || state.textContent === text) return;
-    state.dataset.state = { closed: "refused", odd: "refused", busy: "kept", full: "kept" }[name] ?? name;
+    state.dataset.state = { closed: "refused", odd: "refused", outside: "refused", busy: "kept", full: "kept" }[name] ?? name;
     state.textContent = text;
   }
 }

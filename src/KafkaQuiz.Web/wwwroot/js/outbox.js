@@ -21,7 +21,7 @@ export class Outbox {
   /**
    * @param {string} attempt id
    * @param {string} token anti-forgery token
-   * @param {(state: "saved" | "saving" | "kept" | "busy" | "full" | "refused" | "odd" | "closed") => void} show
+   * @param {(state: "saved" | "saving" | "kept" | "busy" | "full" | "outside" | "refused" | "odd" | "closed") => void} show
    * @param {{
    *   acknowledged(saved: { position: number, sequence: number, result: string, problem?: string | null }): void,
    *   restored(entry: Entry): void,
@@ -84,6 +84,8 @@ export class Outbox {
         if (answer) this.#settle(sent, (await answer.json()).responses);
       } else if (answer.status === 429 || answer.status >= 500) {
         this.#later({ 503: "busy", 507: "full" }[answer.status]);
+      } else if (await isOutsideNetwork(answer)) {
+        this.#later("outside");
       } else if (answer.status === 422) {
         await this.#sendApart(sent);
       } else {
@@ -223,6 +225,16 @@ export class Outbox {
       this.#memory = entries;
     }
   }
+}
+
+/**
+ * The learner may reconnect or be admitted at any moment, so such a refusal is retried.
+ * @param {Response} answer
+ */
+async function isOutsideNetwork(answer) {
+  if (answer.status !== 403) return false;
+  const problem = await answer.json().catch(() => null);
+  return problem?.examRestriction === "outside-network";
 }
 
 /** Whether two answers have the same values in the same fields. */

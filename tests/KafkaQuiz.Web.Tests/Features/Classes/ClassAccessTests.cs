@@ -78,6 +78,15 @@ public sealed partial class ClassAccessTests(ClassPeople people) : IClassFixture
         ["GET /classes/{id}/assignments/{assignment}/live/changes"] = (staff, null),
         ["GET /classes/{id}/assignments/{assignment}/messages"] = (staff, null),
         ["POST /classes/{id}/assignments/{assignment}/messages"] = (staff, Form(("all", "1"), ("text", "10분 남았습니다"))),
+        ["GET /classes/{id}/assignments/{assignment}/sittings"] = (staff, null),
+        ["GET /api/v1/classes/{id}/assignments/{assignment}/sittings"] = (staff, null),
+        // These need an exam and its learners. SittingTests sends everybody to them in a class that has one.
+        ["POST /classes/{id}/assignments/{assignment}/sittings"] = ([], Form()),
+        ["POST /classes/{id}/assignments/{assignment}/admissions"] = ([], Form()),
+        ["POST /api/v1/classes/{id}/assignments/{assignment}/sittings"] = ([], new { }),
+        ["PUT /api/v1/classes/{id}/assignments/{assignment}/sittings/{sitting}"] = ([], new { }),
+        ["DELETE /api/v1/classes/{id}/assignments/{assignment}/sittings/{sitting}"] = ([], null),
+        ["POST /api/v1/classes/{id}/assignments/{assignment}/admissions"] = ([], new { }),
         ["GET /classes/{id}/live"] = (staff, null),
         ["GET /classes/{id}/live/changes"] = (staff, null),
         ["GET /classes/{id}/members/{member}/labs/{session}"] = (staff, null),
@@ -396,6 +405,7 @@ public sealed partial class ClassAccessTests(ClassPeople people) : IClassFixture
             .Replace("{member}", there.Members[Who.Learner].Id.ToString(), StringComparison.Ordinal)
             .Replace("{other}", there.Members[Who.Classmate].Id.ToString(), StringComparison.Ordinal)
             .Replace("{course}", Guid.Empty.ToString(), StringComparison.Ordinal)
+            .Replace("{sitting}", Guid.Empty.ToString(), StringComparison.Ordinal)
             .Replace("{change}", Guid.Empty.ToString(), StringComparison.Ordinal)
             .Replace("{assignment}", assignment.Id.ToString(), StringComparison.Ordinal)
             .Replace("{attempt}", there.Attempt.ToString(), StringComparison.Ordinal).Replace("{evaluation}", there.Evaluation.ToString(), StringComparison.Ordinal)

@@ -1,6 +1,7 @@
 using System.Security.Claims;
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Accounts;
+using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Engines;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Data.Writing;
@@ -55,7 +56,7 @@ internal sealed class SessionCookie(
         var principal = context.Principal;
         var now = time.GetUtcNow();
         if (principal?.FindUserId() is not { } user || principal.FindSessionId() is not { } session
-            || await FindStandingAsync(principal, session, user, context.HttpContext.RequestAborted) is not { } standing
+            || await FindForRequestAsync(context.HttpContext, principal, session, user) is not { } standing
             // Only a cookie from before the site's cookies had their prefix may come without it.
             || (CookieNames.IsUnprefixed(context.HttpContext, Name) && context.Properties.Items.ContainsKey(Mark)))
         {
@@ -107,6 +108,25 @@ internal sealed class SessionCookie(
         ClaimsPrincipal principal, Guid session, Guid user, CancellationToken cancellationToken)
     {
         var standing = await reader.ReadLatestAsync(state => SessionStanding.FindAsync(state, session, user), cancellationToken);
+        return KeepIfValid(principal, standing);
+    }
+
+    /// <summary>Also leaves the user's restricted exam attempts in the request's features, which saves a round trip later.</summary>
+    private async ValueTask<SessionStanding?> FindForRequestAsync(HttpContext http, ClaimsPrincipal principal, Guid session, Guid user)
+    {
+        if (!principal.HasAccount()) return await FindStandingAsync(principal, session, user, http.RequestAborted);
+        var now = time.GetUtcNow();
+        var (standing, attempts) = await reader.ReadLatestAsync(
+            state => state.BatchAsync(
+                () => SessionStanding.FindAsync(state, session, user),
+                () => RestrictedAttempt.FindCandidatesAsync(state, user, now)),
+            http.RequestAborted);
+        http.Features.Set(new SessionExams(user, attempts));
+        return KeepIfValid(principal, standing);
+    }
+
+    private SessionStanding? KeepIfValid(ClaimsPrincipal principal, SessionStanding? standing)
+    {
         bool isValid = standing is not null
             && standing.SecurityStamp == principal.FindFirstValue(identity.Value.ClaimsIdentity.SecurityStampClaimType)
             && time.GetUtcNow() - standing.CreatedAt <= AbsoluteLifetime;

@@ -56,7 +56,10 @@ public sealed record AssignedWork(ClassSeat Seat, Assignment Assignment, Assignm
     }
 
     /// <summary>Whether a new attempt needs the access code.</summary>
-    public bool NeedsAccessCode => !Seat.IsStaff && Assignment.AccessCode.Length > 0;
+    public bool NeedsAccessCode => !Seat.IsStaff && AccessCode.Length > 0;
+
+    /// <summary>The code of the member's sitting; empty for none.</summary>
+    internal string AccessCode => Assignment.GetAccessCode(Standing);
 
     /// <summary>Whether it has closed without any work, and so counts as 0.</summary>
     public bool IsMissing => Seat.Member is { } member && Assignment.IsMissing(member, Standing, Now);

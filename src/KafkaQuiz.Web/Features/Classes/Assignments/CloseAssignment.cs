@@ -56,6 +56,8 @@ internal sealed class CloseAssignment(ClassAccess access, KafkaQuizDbContext dat
                 if (assignment.Kind == AssignmentKind.Offline) return 0;
                 int running = await database.Set<AssignedAttempt>().CountAsync(attempt => attempt.AssignmentId == assignmentId && attempt.HandedInAt == null, cancellationToken);
                 var standings = await database.Set<AssignmentStanding>().AsNoTracking().Where(standing => standing.AssignmentId == assignmentId).ToListAsync(cancellationToken);
+                // A sitting that has not opened still takes place.
+                standings.RemoveAll(standing => standing.SittingOpensAt > time.GetUtcNow());
                 var before = standings.ToDictionary(standing => standing.MemberId, standing => AssignmentTimes.Of(assignment, standing));
 
                 // As it is stored: what ends now is over for whoever asks next.
@@ -63,6 +65,7 @@ internal sealed class CloseAssignment(ClassAccess access, KafkaQuizDbContext dat
                 var statements = new ContextStatements(database);
                 await ResultWriter.HandInExtendedAttemptsAsync(statements, assignment, user.UserId(), StandardReasons.Closed, now);
                 await CloseAsync(assignment, now, cancellationToken);
+                await CloseOpenSittingsAsync(statements, assignment, now);
                 await results.ApplyAsync(
                     statements, assignment, before.Keys, standing =>
                     {
@@ -78,6 +81,12 @@ internal sealed class CloseAssignment(ClassAccess access, KafkaQuizDbContext dat
             cancellationToken);
         if (closed is { IsDone: true, Value: > 0 }) await overdue.SubmitAsync(cancellationToken);
         return closed;
+    }
+
+    private static async Task CloseOpenSittingsAsync(ContextStatements statements, Assignment assignment, DateTimeOffset now)
+    {
+        var sittings = assignment.GetSittings().ConvertAll(sitting => sitting.IsOpen(now) ? sitting with { ClosedEarlyAt = now } : sitting);
+        if (sittings.Count > 0) await SittingPlacement.SaveAsync(statements, assignment, sittings, now);
     }
 
     /// <summary>Moves the times of all to now, and keeps the planned ones for a copy of the class.</summary>

@@ -102,7 +102,8 @@ internal sealed class EditAssignment(
     /// </summary>
     private IQueryable<Assignment> Untouched(Guid id) => database.Set<Assignment>().Where(one => one.Id == id
         && !database.Set<AssignedAttempt>().Any(attempt => attempt.AssignmentId == id)
-        && !database.Set<AssignmentStanding>().Any(standing => standing.AssignmentId == id && (standing.OwnMinutes == 0 || standing.HandedInAt != null)
+        && !database.Set<AssignmentStanding>().Any(standing => standing.AssignmentId == id
+            && ((standing.OwnMinutes == 0 && standing.SittingId == null) || standing.HandedInAt != null)
             && database.Set<ClassMember>().Any(member => member.Id == standing.MemberId && member.Role == ClassRole.Learner))
         && !database.Set<GradeChange>().Any(change => change.AssignmentId == id && change.Kind != GradeChangeKind.Accommodation
             && change.Kind != GradeChangeKind.FirstAttemptErased

@@ -19,8 +19,9 @@ internal static class Extension
         if (dueAt == ClassTime.Write(standing.DueAt, zone)) return;
         standing.DueAt = string.IsNullOrWhiteSpace(dueAt) ? null : ClassTime.Read(dueAt, zone);
         if (standing.DueAt is null && !string.IsNullOrWhiteSpace(dueAt)) errors["dueAt"] = T("날짜와 시각을 2027-03-02 23:59처럼 입력해 주세요.", "Enter a date and time such as 2027-03-02 23:59.");
-        else if (standing.DueAt <= assignment.DueAt) errors["dueAt"] = T("연장한 마감은 원래 마감보다 늦어야 합니다.", "An extension must end after the original due date.");
-        standing.ClosesAt = standing.DueAt > assignment.ClosesAt ? standing.DueAt : null;
+        else if (standing.DueAt <= assignment.DueAt || standing.DueAt < standing.SittingEndsAt)
+            errors["dueAt"] = T("연장한 마감은 원래 마감보다 늦어야 합니다.", "An extension must end after the original due date.");
+        standing.SetExtension(standing.DueAt, standing.DueAt > assignment.ClosesAt ? standing.DueAt : null);
     }
 
     /// <summary>Moves the member's own times where an attempt that got minutes of its own goes on beyond them: those make it neither late nor closed.</summary>

@@ -5,6 +5,7 @@ using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Api;
 using KafkaQuiz.Web.Features.Accounts;
+using KafkaQuiz.Web.Features.Classes.Sittings;
 using KafkaQuiz.Web.TimeZones;
 using Microsoft.EntityFrameworkCore;
 using static KafkaQuiz.Web.Languages.Language;
@@ -42,6 +43,8 @@ internal sealed class GiveTime(ClassAccess access, KafkaQuizDbContext database, 
     {
         if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is not { } seat) return default;
         var chosen = form.Members?.Distinct().ToList();
+        if (form.DueAt is null)
+            chosen ??= await CurrentSitting.FindLearnersAsync(database, classId, assignmentId, time.GetUtcNow(), cancellationToken);
         return await database.InOneTransactionAsync<ClassAnswer<GivenTime>>(
             async () =>
             {

@@ -35,7 +35,7 @@ internal sealed class MemberTime(KafkaQuizDbContext database, ResultWriter resul
             {
                 // What is over for the member stays as it was.
                 if (AssignmentTimes.Of(assignment, standing).IsOver(now)) return;
-                int minutes = (int)Math.Ceiling(assignment.Minutes * members[standing.MemberId] / 100m);
+                int minutes = assignment.GetAccommodation(members[standing.MemberId]);
                 standing.MoreMinutes = Math.Max(0, standing.MoreMinutes + minutes - standing.OwnMinutes);
                 standing.OwnMinutes = minutes;
             },

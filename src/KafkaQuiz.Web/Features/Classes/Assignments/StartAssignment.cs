@@ -1,9 +1,11 @@
+using System.Net;
 using System.Security.Claims;
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Attempts;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Features.Accounts;
+using KafkaQuiz.Web.Features.Classes.ExamRooms;
 using KafkaQuiz.Web.Features.Quizzes;
 using Microsoft.EntityFrameworkCore;
 using static KafkaQuiz.Web.Languages.Language;
@@ -28,17 +30,19 @@ internal sealed class StartAssignment(
     /// <param name="classId">The class.</param>
     /// <param name="assignmentId">The assignment.</param>
     /// <param name="attempt">Id of the new attempt; sent twice, it starts one.</param>
+    /// <param name="accessCode">As the learner typed it. An attempt in progress goes on without it.</param>
+    /// <param name="address">Where the request comes from.</param>
     /// <param name="cancellationToken">Ends the waiting.</param>
-    public Task<ClassAnswer<BegunWork>> HandleAsync(
-        ClaimsPrincipal user, Guid classId, Guid assignmentId, Guid attempt, CancellationToken cancellationToken) =>
-        HandleAsync(user, classId, assignmentId, attempt, accessCode: null, cancellationToken);
-
-    /// <summary>The same with the access code as the learner typed it. An attempt in progress goes on without it.</summary>
     public async Task<ClassAnswer<BegunWork>> HandleAsync(
-        ClaimsPrincipal user, Guid classId, Guid assignmentId, Guid attempt, string? accessCode, CancellationToken cancellationToken)
+        ClaimsPrincipal user, Guid classId, Guid assignmentId, Guid attempt, string? accessCode, IPAddress? address,
+        CancellationToken cancellationToken)
     {
         if (await access.FindAsync(user, classId, ClassAct.Work, cancellationToken) is not { Member: { } member } seat) return default;
-        var assignment = await reader.ReadAsync(state => ClassLookups.FindAssignmentAsync(state, classId, assignmentId), cancellationToken);
+        var (assignment, standing) = await reader.ReadAsync(
+            state => state.BatchAsync(
+                () => ClassLookups.FindAssignmentAsync(state, classId, assignmentId),
+                () => ClassLookups.FindStandingAsync(state, assignmentId, member.Id)),
+            cancellationToken);
         if (assignment is null) return default;
         bool hasWork = !assignment.IsFor(member) && await database.Set<AssignedAttempt>()
             .AnyAsync(assigned => assigned.AssignmentId == assignmentId && assigned.MemberId == member.Id, cancellationToken);
@@ -48,28 +52,32 @@ internal sealed class StartAssignment(
             return new FormErrors("", T("성적이 확정된 수업입니다. 더 이상 제출할 수 없습니다.", "The grades are finalised, so this class no longer accepts submissions."));
         if (seat.Class.ArchivedAt is not null)
             return new FormErrors("", T("보관한 수업입니다. 더 이상 제출할 수 없습니다.", "This class is archived and no longer accepts submissions."));
+        string? outsideNetwork = ExamNetworks.FindRefusal(assignment, standing, address);
+        string? learnerRefusal = outsideNetwork ?? LearnerRefusal(assignment, member, standing, accessCode);
         if (assignment.IsPracticalExam())
         {
-            var reason = seat.IsStaff ? null : LearnerRefusal(assignment, member, accessCode);
+            var reason = seat.IsStaff ? null : learnerRefusal;
             return WithCodeError(await practicalExam.HandleAsync(user.UserId(), assignment, member, reason, cancellationToken), reason);
         }
 
         var request = Request(assignment, attempt, assignment.Kind == AssignmentKind.Quiz ? AttemptKind.ClassQuiz : AttemptKind.ChapterQuiz) with { For = (assignmentId, member.Id) };
-        var refusal = seat.IsStaff ? await StaffRefusalAsync(user, assignment, cancellationToken) : LearnerRefusal(assignment, member, accessCode);
+        var refusal = seat.IsStaff ? await StaffRefusalAsync(user, assignment, cancellationToken) : learnerRefusal;
         var begun = await start.HandleAsync(user.UserId(), assignment, request with { RefusalIfNew = refusal }, cancellationToken);
         return WithCodeError(Answer(begun), refusal);
 
-        // The only refusal of a learner in the audience is that of the code, so the page asks for it again.
+        // The only refusal of a learner in the audience and the network is that of the code, so the page asks for it again.
         ClassAnswer<BegunWork> WithCodeError(ClassAnswer<BegunWork> answer, string? ownRefusal) =>
             ownRefusal is not null && answer.Errors?.Of("") == ownRefusal && !seat.IsStaff && assignment.IsFor(member)
+                && outsideNetwork is null
                 ? new FormErrors("accessCode", ownRefusal)
                 : answer;
     }
 
-    internal static string? LearnerRefusal(Assignment assignment, ClassMember member, string? accessCode)
+    internal static string? LearnerRefusal(Assignment assignment, ClassMember member, AssignmentStanding? standing, string? accessCode)
     {
         if (!assignment.IsFor(member)) return T("다른 분반이나 조의 과제입니다.", "This assignment is for another section or team.");
-        if (assignment.AccessCode.Length == 0 || ExamOptionsForm.IsAccessCode(assignment, accessCode)) return null;
+        string expected = assignment.GetAccessCode(standing);
+        if (expected.Length == 0 || ExamOptionsForm.IsAccessCode(expected, accessCode)) return null;
         return string.IsNullOrWhiteSpace(accessCode)
             ? T("시작하려면 강사가 알려 준 응시 코드가 필요합니다.", "Enter the access code from your instructor to start.")
             : T("응시 코드가 맞지 않습니다. 다시 입력하세요.", "Incorrect access code. Try again.");

@@ -4,6 +4,7 @@ using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Api;
 using KafkaQuiz.Web.Features.Accounts;
+using KafkaQuiz.Web.Features.Classes.Sittings;
 using Microsoft.EntityFrameworkCore;
 using static KafkaQuiz.Web.Languages.Language;
 
@@ -35,6 +36,7 @@ internal sealed class SendMessage(ClassAccess access, KafkaQuizDbContext databas
     {
         if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is null) return default;
         var chosen = form.Members?.Distinct().ToList();
+        chosen ??= await CurrentSitting.FindLearnersAsync(database, classId, assignmentId, time.GetUtcNow(), cancellationToken);
         var text = Remark.Read(form.Text);
         return await database.InOneTransactionAsync<ClassAnswer<int>>(
             async () =>

@@ -147,7 +147,7 @@ internal sealed class FinalGradeChecks(
         string blanks = DescribeBlanks(table.Blanks);
         yield return new("blanks", table.Blanks, blanks, T("점수 입력", "Enter grades"), GradeEntryEndpoints.Address(classroom.Id));
 
-        int open = table.Gradebook.Assignments.Count(assignment => assignment.ClosesAt > now);
+        int open = table.Gradebook.Assignments.Count(assignment => assignment.GetLastClosingTime() > now);
         string early = T($"아직 마감되지 않은 과제가 {open}개 있습니다.", $"{Plural(open, "assignment")} not closed yet.");
         yield return new("not-closed", open, early, T("일정 보기", "See the schedule"), Page(table, "schedule")) { NeedsInstructor = true };
 

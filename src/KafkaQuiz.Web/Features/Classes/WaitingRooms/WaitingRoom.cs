@@ -23,11 +23,11 @@ internal sealed class WaitingRoom(ClassAccess access, AssignedWorks works, OwnMe
     public static readonly TimeSpan OpensBefore = TimeSpan.FromHours(1);
 
     public static bool IsOpen(Assignment assignment, DateTimeOffset now) =>
-        PendingExams.IsExam(assignment) && now < assignment.OpensAt && assignment.OpensAt - now <= OpensBefore;
+        PendingExams.IsExam(assignment) && assignment.GetTimesOfSittings().Any(times => OpensSoon(times, now));
 
     /// <summary>Whether the room is open for this learner, who could start once the exam opens.</summary>
     public static bool IsOpen(AssignedWork work) =>
-        IsOpen(work.Assignment, work.Now) && MayStart(work with { Now = work.Assignment.OpensAt!.Value });
+        OpensSoon(work.Times, work.Now) && MayStart(work with { Now = work.Times.OpensAt!.Value });
 
     /// <summary>An exam whose room is open, or that has opened and that the learner can still start.</summary>
     /// <returns>Neither value nor errors if the user has no such assignment.</returns>
@@ -48,13 +48,15 @@ internal sealed class WaitingRoom(ClassAccess access, AssignedWorks works, OwnMe
     public string? Enter(AssignedWork work, string? accessCode)
     {
         var member = work.Seat.Member!;
-        if (StartAssignment.LearnerRefusal(work.Assignment, member, accessCode) is { } refusal) return refusal;
+        if (StartAssignment.LearnerRefusal(work.Assignment, member, work.Standing, accessCode) is { } refusal) return refusal;
         presence.Arrive(work.Assignment.Id, member.Id, work.Times.OpensAt ?? work.Now);
         return null;
     }
 
     public async Task<WaitingRoomTime> ReadTimeAsync(ClaimsPrincipal user, AssignedWork work, CancellationToken cancellationToken) =>
         new(work.Now, work.Times.OpensAt, await messages.AtAssignmentAsync(user.UserId(), work.Assignment.Id, cancellationToken));
+
+    public static bool OpensSoon(AssignmentTimes times, DateTimeOffset now) => times.IsAhead(now) && times.OpensAt - now <= OpensBefore;
 
     private static bool MayStart(AssignedWork work) =>
         !work.Seat.IsStaff && PendingExams.IsExam(work.Assignment) && !work.IsRunning && work.MayBegin;

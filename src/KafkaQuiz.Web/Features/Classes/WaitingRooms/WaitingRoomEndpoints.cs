@@ -76,7 +76,7 @@ internal static class WaitingRoomEndpoints
             };
         }
 
-        return new SeeOther(Address(id, assignment, passes.Create(http.User, assignment, work.Assignment.AccessCode)));
+        return new SeeOther(Address(id, assignment, passes.Create(http.User, assignment, work.AccessCode)));
     }
 
     private static async Task<IResult> FollowAsync(

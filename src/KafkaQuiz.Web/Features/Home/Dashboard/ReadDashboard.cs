@@ -119,7 +119,7 @@ internal sealed class ReadDashboard(
         var now = time.GetUtcNow();
         foreach (var exam in assignments.Where(assignment => assignment.Minutes > 0 && assignment.ClosesAt < now.AddDays(1)))
         {
-            if (exam.IsDraft || !AssignmentTimes.Of(exam, null).IsOpen(now)) continue;
+            if (exam.IsDraft || !exam.GetTimesOfSittings().Any(times => times.IsOpen(now))) continue;
             string title = AssignmentTexts.Title(exam, course.Content);
             string text = T($"{title}: 시험이 진행 중입니다.", $"{title}: the exam is in progress.");
             yield return new("open-exam", 1, text, T("실시간 현황", "Live view"), AssignmentPages.Address(exam) + "/live");
@@ -137,7 +137,8 @@ internal sealed class ReadDashboard(
             yield return new("essays", waiting, text, T("채점하기", "Mark"), AssignmentPages.Address(assignment) + "/marking");
 
             bool awaitsRelease = assignment is { Release: ResultRelease.ByHand, ReleaseRequestedAt: null } && assignment.HoldsResults(now);
-            bool isReady = waiting == 0 && !(assignment.ClosesAt > now) && rows.Any(row => row.Cells[column].Result is not null);
+            bool isReady = waiting == 0 && !(assignment.GetLastClosingTime() > now)
+                && rows.Any(row => row.Cells[column].Result is not null);
             if (awaitsRelease && isReady) yield return FinalGradeChecks.Unreleased(assignment, title);
         }
 

@@ -2,6 +2,7 @@ using System.Buffers.Text;
 using System.Security.Claims;
 using System.Security.Cryptography;
 using System.Text;
+using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Features.Accounts;
@@ -66,13 +67,15 @@ internal sealed class LabCredentials(
         return await IsValidAsync(access, cancellationToken) ? access : null;
     }
 
-    /// <summary>Whether a genuine password has not expired.</summary>
+    /// <summary>Whether a genuine password has not expired, and its owner is not taking a closed-book exam elsewhere.</summary>
     public async Task<bool> IsValidAsync(LabAccess access, CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow();
         string? stamp = await reader.ReadAsync(
             state => RemoteAccessReads.FindStampAsync(state, access.Session, access.Issuer, now), cancellationToken);
-        return stamp == access.SecurityStamp;
+        if (stamp != access.SecurityStamp) return false;
+        var exams = await RestrictedAttempt.ListAsync(reader, access.Learner, now, cancellationToken);
+        return !exams.Exists(exam => exam.IsClosedBook) || exams.Exists(exam => exam.WorkId == access.Session);
     }
 
     public void Dispose() => _verifying.Dispose();

@@ -53,7 +53,7 @@ internal static class LoggedPages
     private static AccessKind OfClass(string path) => path switch
     {
         "members" or "members/review" or "assignments/{assignment:guid}/time" => AccessKind.Members,
-        "as-learner" => AccessKind.Members,
+        "as-learner" or "assignments/{assignment:guid}/sittings" => AccessKind.Members,
         "members/{member:guid}" or "as-learner/{member:guid}" => AccessKind.Member,
         "grades" or GradesOfFile or "final-grades" or "final-grades/{member:guid}" => AccessKind.Grades,
         "assignments/{assignment:guid}/overview" => AccessKind.Grades,

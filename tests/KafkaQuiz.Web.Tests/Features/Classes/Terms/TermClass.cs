@@ -179,7 +179,8 @@ internal sealed class TermClass
         await using var scope = _site.Services.CreateAsyncScope();
         var services = scope.ServiceProvider;
         var learner = new ClaimsPrincipal(new ClaimsIdentity([new Claim(ClaimTypes.NameIdentifier, $"{user}")], "test"));
-        var begun = await services.GetRequiredService<StartAssignment>().HandleAsync(learner, Id, exam, Guid.NewGuid(), Token);
+        var begun = await services.GetRequiredService<StartAssignment>().HandleAsync(
+            learner, Id, exam, Guid.NewGuid(), accessCode: null, address: null, Token);
         Assert.True(begun.IsDone);
         if (!answers) return;
         var attempt = begun.Value!.Attempt!.Value;

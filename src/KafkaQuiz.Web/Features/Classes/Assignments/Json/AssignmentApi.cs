@@ -5,6 +5,7 @@ using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Api;
 using KafkaQuiz.Web.Features.Classes.Assignments;
 using KafkaQuiz.Web.Features.Classes.Counting;
+using KafkaQuiz.Web.Features.Classes.ExamRooms;
 using KafkaQuiz.Web.Features.Classes.Totals;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Quizzes;
@@ -33,6 +34,8 @@ internal static class AssignmentApi
                 + "the attempt is not linked to an assignment and does not count");
         classes.MapPost("{id:guid}/assignments/{assignment:guid}/time", GiveTimeAsync).TakeOnce()
             .WithSummary("Grant extra time to some or all learners; applies immediately to attempts in progress");
+        classes.MapPost("{id:guid}/assignments/{assignment:guid}/admissions", AdmitAsync)
+            .WithSummary("Let learners take an exam from outside its allowed networks, or withdraw that");
         classes.MapPost("{id:guid}/assignments/{assignment:guid}/close", CloseAsync)
             .WithSummary("Close an assignment now for some or all members, submitting their attempts in progress");
         classes.MapPost("{id:guid}/assignments/{assignment:guid}/release", ReleaseAsync)
@@ -81,6 +84,12 @@ internal static class AssignmentApi
         /// <summary>The code that learners must send to start a quiz attempt, 4 to 40 characters; empty for none.</summary>
         public string? AccessCode { get; init; }
 
+        /// <summary>Whether a learner's account gets nothing else from the site during an attempt. Requires <c>minutes</c>.</summary>
+        public bool? ClosedBook { get; init; }
+
+        /// <summary>IP addresses, CIDR blocks or ranges from which learners may take it; empty for anywhere.</summary>
+        public IReadOnlyList<string>? AllowedNetworks { get; init; }
+
         /// <summary>Restricts the assignment to one section (a member's <c>group</c>); empty for all.</summary>
         public string? AudienceGroup { get; init; }
 
@@ -114,7 +123,11 @@ internal static class AssignmentApi
         {
             Questions = Questions?.ToForm(),
             Minutes = Minutes?.ToString(CultureInfo.InvariantCulture),
-            Options = new(AccessCode, AudienceGroup, AudienceTeam),
+            Options = new(AccessCode, AudienceGroup, AudienceTeam)
+            {
+                ClosedBook = ClosedBook,
+                AllowedNetworks = AllowedNetworks is null ? null : string.Join(',', AllowedNetworks),
+            },
             Release = Release,
             ReleaseAt = ReleaseAt,
             ReleaseLevel = ReleaseLevel,
@@ -238,6 +251,12 @@ internal static class AssignmentApi
         /// <summary>The access code; returned only to instructors.</summary>
         public string? AccessCode { get; init; }
 
+        /// <summary>Whether a learner's account gets nothing else from the site during an attempt.</summary>
+        public bool ClosedBook { get; init; }
+
+        /// <summary>The address ranges from which learners may take it; empty for anywhere.</summary>
+        public IReadOnlyList<string> AllowedNetworks { get; init; } = [];
+
         /// <summary>The section it is restricted to; empty for all.</summary>
         public string AudienceGroup { get; init; } = "";
 
@@ -263,6 +282,8 @@ internal static class AssignmentApi
             Draft = assignment.IsDraft,
             ReleaseLevel = ReleaseLevelTexts.Key(assignment.ReleaseLevel),
             HasAccessCode = assignment.AccessCode.Length > 0,
+            ClosedBook = assignment.IsClosedBook,
+            AllowedNetworks = ExamNetworks.Split(assignment.AllowedNetworks),
             AudienceGroup = assignment.AudienceGroup,
             AudienceTeam = assignment.AudienceTeam,
         };
@@ -310,7 +331,8 @@ internal static class AssignmentApi
         HttpContext http, Guid id, ReadClass read, CurrentCourse course, CancellationToken cancellationToken) =>
         await read.HandleAsync(http.User, id, cancellationToken) is { } view
             ? TypedResults.Ok<IReadOnlyList<AssignedJson>>([.. view.Works.Select(work => new AssignedJson(
-                AssignmentJson.Of(work.Assignment, work.Times, course.Content), work.MayBegin, work.Left, work.Running,
+                AssignmentJson.Of(work.Assignment, work.Times, course.Content) with { HasAccessCode = work.AccessCode.Length > 0 },
+                work.MayBegin, work.Left, work.Running,
                 work.Standing?.InForce is { } result ? AssignmentTexts.Exact(result) : null, work.Standing?.Excused ?? false, work.Standing?.IsLate ?? false, work.Standing?.Comment ?? "",
                 work.Standing?.HandedInAt, work.IsHeldBack, work.Standing?.VerifiedBy is { } evidence ? AssignmentTexts.Key(evidence) : null,
                 view.Dropped.Contains(work.Assignment.Id))
@@ -338,7 +360,8 @@ internal static class AssignmentApi
         CancellationToken cancellationToken)
     {
         var attempt = body?.Attempt ?? SentId.ForNew(http) ?? Guid.CreateVersion7(time.GetUtcNow());
-        var answer = await start.HandleAsync(http.User, id, assignment, attempt, body?.AccessCode, cancellationToken);
+        var answer = await start.HandleAsync(
+            http.User, id, assignment, attempt, body?.AccessCode, http.Connection.RemoteIpAddress, cancellationToken);
         if (answer.Value?.Attempt is { } running) await devices.RecordAsync(http, running);
         return answer.ToApi(begun => new BegunJson(begun.Attempt, begun.Lab));
     }
@@ -351,6 +374,10 @@ internal static class AssignmentApi
         HttpContext http, Guid id, Guid assignment, TimeForm body, GiveTime give, CancellationToken cancellationToken) =>
         (await give.HandleAsync(http.User, id, assignment, body, cancellationToken))
             .ToApi(given => new TimeGivenJson(given.Members, given.HandedIn));
+
+    private static async Task<Results<NoContent, NotFound, ValidationProblem>> AdmitAsync(
+        HttpContext http, Guid id, Guid assignment, AdmissionForm body, AdmitLearners admit, CancellationToken cancellationToken) =>
+        (await admit.HandleAsync(http.User, id, assignment, body, cancellationToken)).ToApi();
 
     private static async Task<Results<Ok<ClosedJson>, NotFound, ValidationProblem>> CloseAsync(
         HttpContext http, Guid id, Guid assignment, CloseJson? body, CloseAssignment close, CancellationToken cancellationToken) =>

@@ -3,7 +3,9 @@ using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Banks;
 using KafkaQuiz.Web.Features.Classes.Assignments;
 using KafkaQuiz.Web.Features.Classes.Counting;
+using KafkaQuiz.Web.Features.Classes.ExamRooms;
 using KafkaQuiz.Web.Features.Classes.Live.Pages;
+using KafkaQuiz.Web.Features.Classes.Sittings;
 using KafkaQuiz.Web.Features.Classes.Totals;
 using KafkaQuiz.Web.Features.Classes.WaitingRooms;
 using KafkaQuiz.Web.Features.Course;
@@ -42,6 +44,7 @@ internal static class AssignmentPages
         classes.MapPost("{id:guid}/assignments/{assignment:guid}/close", CloseAsync);
         classes.MapPost("{id:guid}/assignments/{assignment:guid}/release", ReleaseAsync);
         PrintPages.Map(classes);
+        SittingPages.Map(classes);
         WaitingRoomEndpoints.MapPages(classes);
         classes.MapGet("{id:guid}/questions", ShowQuestionAsync).WithholdKeysFromExaminees();
     }
@@ -90,7 +93,8 @@ internal static class AssignmentPages
         HttpContext http, Guid id, IFormCollection form, EditAssignment edit, ClassAccess access, CurrentCourse course,
         TimeProvider time, CancellationToken cancellationToken)
     {
-        var typed = Read(form);
+        var typed = Read(AssignmentPreset.Apply(form));
+        if (form[AssignmentPreset.Field] == AssignmentPreset.Exam.Key) typed = AssignmentPreset.ToChapterExam(typed);
         return await edit.HandleAsync(http.User, id, null, typed, cancellationToken) switch
         {
             { Value: { } saved } => Saved(saved, time),
@@ -144,7 +148,8 @@ internal static class AssignmentPages
         HttpContext http, Guid id, Guid assignment, IFormCollection form, StartAssignment start, TimeProvider time, CancellationToken cancellationToken)
     {
         var attempt = Attempt(form, time);
-        var answer = await start.HandleAsync(http.User, id, assignment, attempt, form["accessCode"], cancellationToken);
+        var answer = await start.HandleAsync(
+            http.User, id, assignment, attempt, form["accessCode"], http.Connection.RemoteIpAddress, cancellationToken);
         if (answer.Errors is not null && await WaitingRoomEndpoints.BackIfEarlyAsync(http, id, assignment, form) is { } room) return room;
         if (answer.Errors?.Of("accessCode") is not { } error) return Begun(http, answer);
         return new RazorComponentResult<AccessCodePage>(new { ClassId = id, AssignmentId = assignment, AttemptId = attempt, Error = error })
@@ -195,7 +200,7 @@ internal static class AssignmentPages
     /// <summary>What is offered for a new assignment. Offline work has no due time by itself.</summary>
     private static AssignmentForm Fresh(ClassSeat seat, string? what, DateTimeOffset now)
     {
-        var form = AssignmentForm.Fresh(now, Zone(seat)) with { What = what };
+        var form = AssignmentForm.Fresh(now, Zone(seat)) with { What = what, Attempts = AssignmentPreset.Homework.Attempts };
         if (what == AssignmentForm.Composed) return form with { Release = "" };
         return what == AssignmentForm.Offline ? form with { DueAt = "" } : form;
     }
@@ -215,6 +220,7 @@ internal static class AssignmentPages
             ("category", TotalSettings.GetCategoryName(assignment, seat.Class)), ("bonus", form.Bonus),
             ("alwaysCounts", form.AlwaysCounts == true ? "1" : ""), (QuizPlanForm.Field, form.Questions?.Key),
             ("accessCode", form.Options.AccessCode), ("audienceGroup", form.Options.Group), ("audienceTeam", form.Options.Team),
+            ("closedBook", assignment.IsClosedBook ? "1" : ""), ($"{ExamNetworks.Field} ownNetwork", assignment.AllowedNetworks),
         ];
     }
 
@@ -230,7 +236,12 @@ internal static class AssignmentPages
         form.ContainsKey("lateHours") ? [.. form["lateHours"].Zip(form["latePercent"])] : null)
     {
         Questions = form.ContainsKey(QuizParts.Sent) ? ReadPlan(form) : null,
-        Options = new(form["accessCode"], form["audienceGroup"], form["audienceTeam"]),
+        Options = new(form["accessCode"], form["audienceGroup"], form["audienceTeam"])
+        {
+            ClosedBook = form.ContainsKey("closedBook") ? form["closedBook"].Contains("1") : null,
+            AllowedNetworks =
+                form.ContainsKey(ExamNetworks.Field) ? ShownFields.Text([form[ExamNetworks.Field], form["ownNetwork"]]) : null,
+        },
         Minutes = form["minutes"],
         Release = form["release"],
         ReleaseAt = form["releaseAt"],

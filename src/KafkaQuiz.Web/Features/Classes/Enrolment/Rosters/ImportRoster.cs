@@ -196,6 +196,7 @@ internal sealed class ImportRoster(ClassAccess access, ClassMembers members, Kaf
         }
 
         await database.SaveChangesAsync(cancellationToken);
+        await SittingPlacement.UpdateClassAsync(new ContextStatements(database), classId, now);
         // An assignment may be for one section or team.
         foreach (var member in regrouped) await results.RecountMemberAsync(new ContextStatements(database), member, now);
         if (people.Count > 0) await KeepRecordsByDefaultAsync(classId, cancellationToken);

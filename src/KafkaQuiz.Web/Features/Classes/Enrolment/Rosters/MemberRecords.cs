@@ -82,6 +82,7 @@ internal sealed class MemberRecords(KafkaQuizDbContext database, ResultWriter re
                 statements, assignment, remaining.Keys, standing => remaining[standing.MemberId].DecisionOn(assignment.Id).WriteTo(standing), edit);
         }
 
+        await SittingPlacement.UpdateClassAsync(statements, classId, now);
         foreach (var member in rows)
         {
             bool hasOtherTime = current.Single(record => record.Id == member.Id).Identity.MoreTime != member.MoreTime;

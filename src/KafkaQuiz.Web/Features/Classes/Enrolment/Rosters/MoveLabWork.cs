@@ -75,6 +75,10 @@ internal sealed class MoveLabWork(KafkaQuizDbContext database, TimeProvider time
         await MoveSessionAsync(temporary, secondSession, second.UserId.Value, cancellationToken);
     }
 
+    /// <summary>Turns a member's attempt at a practical exam into an ended practice session, so that they can start another.</summary>
+    public Task DetachExamAsync(Guid exam, ClassMember member, CancellationToken cancellationToken) =>
+        MoveSessionAsync(PracticalExams.SessionId(exam, member.Id), NewId(), member.UserId!.Value, cancellationToken);
+
     /// <summary>The id of an exam's session is derived from its member, so moving it means storing it under another id.</summary>
     private async Task MoveSessionAsync(Guid id, Guid newId, Guid owner, CancellationToken cancellationToken)
     {

@@ -12,8 +12,8 @@ internal sealed record StaffDecision(
         standing.Given,
         standing.Excused,
         standing.Comment,
-        standing.DueAt,
-        standing.ClosesAt,
+        standing.GetExtension().DueAt,
+        standing.GetExtension().ClosesAt,
         standing.MoreAttempts,
         standing.MoreMinutes,
         standing.OwnMinutes);
@@ -23,8 +23,7 @@ internal sealed record StaffDecision(
         standing.Given = Given;
         standing.Excused = Excused;
         standing.Comment = Comment;
-        standing.DueAt = DueAt;
-        standing.ClosesAt = ClosesAt;
+        standing.SetExtension(DueAt, ClosesAt);
         standing.MoreAttempts = MoreAttempts;
         standing.MoreMinutes = MoreMinutes;
         standing.OwnMinutes = OwnMinutes;

@@ -1,6 +1,7 @@
 using System.Net.ServerSentEvents;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Classes.Assignments;
+using KafkaQuiz.Web.Features.Classes.ExamRooms;
 using KafkaQuiz.Web.Features.Classes.HelpRequests;
 using KafkaQuiz.Web.Features.Classes.Pages;
 using KafkaQuiz.Web.Features.Labs.Practice.Sharing;
@@ -34,6 +35,7 @@ internal static class LivePages
         classes.MapGet("{id:guid}/assignments/{assignment:guid}/live", ShowAsync);
         classes.MapGet("{id:guid}/assignments/{assignment:guid}/live/changes", FollowAsync);
         classes.MapPost("{id:guid}/assignments/{assignment:guid}/messages", SendAsync).TakeOnce();
+        classes.MapPost("{id:guid}/assignments/{assignment:guid}/admissions", AdmitAsync);
         // The page after a mistake, when it is loaded again.
         classes.MapGet("{id:guid}/assignments/{assignment:guid}/messages", ShowAsync);
         classes.MapGet("{id:guid}/members/{member:guid}/labs/{session:guid}", ShowLabAsync).WithMetadata(AtBench.Seen);
@@ -85,6 +87,16 @@ internal static class LivePages
             _ => TypedResults.NotFound(),
         };
     }
+
+    private static async Task<IResult> AdmitAsync(
+        HttpContext http, Guid id, Guid assignment, IFormCollection form, AdmitLearners admit, SendMessage messages, ReadLive read,
+        CancellationToken cancellationToken) =>
+        await admit.HandleAsync(http.User, id, assignment, new(Members(form), form["admitted"] != "0"), cancellationToken) switch
+        {
+            { IsDone: true } => new SeeOther($"{Address(id, assignment)}#admissions"),
+            { Errors: { } errors } => await PageAsync(http, id, assignment, read, messages, null, errors, null, cancellationToken),
+            _ => TypedResults.NotFound(),
+        };
 
     private static async Task<IResult> FollowAsync(HttpContext http, Guid id, Guid assignment, ReadLive read, LiveBoards boards, LiveStream stream, CancellationToken cancellationToken)
     {

@@ -1,0 +1,115 @@
+using System.Security.Claims;
+using KafkaQuiz.Data;
+using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Classes.Results;
+using KafkaQuiz.Data.Reading;
+using KafkaQuiz.Data.Writing;
+using KafkaQuiz.Web.Features.Accounts;
+using KafkaQuiz.Web.Features.Classes.Assignments;
+using KafkaQuiz.Web.Features.Classes.Totals;
+using static KafkaQuiz.Web.Languages.Language;
+
+namespace KafkaQuiz.Web.Features.Classes.Sittings;
+
+/// <summary>Lists, adds, changes and deletes the later sittings of an exam.</summary>
+internal sealed class EditSittings(
+    ClassAccess access,
+    AssignedWorks works,
+    ClassMembers members,
+    KafkaQuizDbContext database,
+    ContextReader reader,
+    GrantRetakes retakes,
+    ResultWriter results,
+    TimeProvider time)
+{
+    /// <returns>Null if there is no such assignment, or the user is not on the class's staff.</returns>
+    public async Task<SittingList?> ListAsync(ClaimsPrincipal user, Guid classId, Guid examId, CancellationToken cancellationToken)
+    {
+        if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is not { } seat) return null;
+        if (await works.FindAsync(seat, examId, cancellationToken) is not { } exam) return null;
+        var entries = await members.OfAsync(classId, cancellationToken);
+        var standings = await works.StandingsAsync(exam, cancellationToken);
+        var starts = await reader.ReadLearnersAsync(
+            entries.Count, state => SittingPlacement.ReadStartsAsync(state, exam), cancellationToken);
+        var learners = entries
+            .Where(entry => entry.Member.IsNamedLearner() && exam.IsFor(entry.Member))
+            .Select(entry => new SittingLearner(
+                entry,
+                standings.GetValueOrDefault(entry.Member.Id)?.SittingId,
+                starts.TryGetValue(entry.Member.Id, out var start) ? start : null));
+        return new(seat, exam, [.. learners]);
+    }
+
+    /// <summary>Changes a sitting, or adds one if the id is null.</summary>
+    public async Task<ClassAnswer<ExamSitting>> SaveAsync(
+        ClaimsPrincipal user, Guid classId, Guid examId, Guid? id, SittingForm form, CancellationToken cancellationToken)
+    {
+        List<ClassMember> retaking = [];
+        var answer = await database.InOneTransactionAsync<ClassAnswer<ExamSitting>>(
+            async () =>
+            {
+                if (await ListAsync(user, classId, examId, cancellationToken) is not { Seat.Manages: true } list) return default;
+                if (GradeLock.Check(list.Seat.Class) is { } locked) return locked;
+                var sittings = list.Exam.GetSittings();
+                var stored = sittings.Find(sitting => sitting.Id == id);
+                if (id is not null && stored is null) return default;
+
+                var now = time.GetUtcNow();
+                var errors = new FormErrors();
+                var zone = new ClassCalendar(list.Seat.Class).Zone;
+                if (form.Parse(id ?? Guid.CreateVersion7(now), stored, zone, errors) is not { } saved) return errors;
+                if (SittingChecks.Check(list, saved, stored, now) is { Count: > 0 } invalid) return invalid;
+
+                var haveTaken = list.Learners
+                    .Where(learner => learner.StartedAt is not null && learner.SittingId != saved.Id)
+                    .Select(learner => learner.Entry)
+                    .Where(entry => saved.Members.Contains(entry.Member.Id))
+                    .ToList();
+                if (haveTaken.Count > 0 && form.Retake != true) return AskAboutRetake(haveTaken);
+                retaking = haveTaken.ConvertAll(entry => entry.Member);
+                if (await retakes.HandleAsync(list.Exam, retaking, user.UserId(), cancellationToken) is { } refused) return refused;
+
+                // A learner is named in one sitting only, so naming them again moves them.
+                var others = sittings.Where(other => other.Id != id)
+                    .Select(other => other with { Members = [.. other.Members.Except(saved.Members)] });
+                await StoreAsync(user, list.Exam, others.Append(saved));
+                return saved;
+            },
+            cancellationToken);
+        if (answer.IsDone) await retakes.EndClustersAsync(examId, retaking);
+        return answer;
+    }
+
+    public Task<ClassAnswer<ExamSitting>> DeleteAsync(
+        ClaimsPrincipal user, Guid classId, Guid examId, Guid id, CancellationToken cancellationToken) =>
+        database.InOneTransactionAsync<ClassAnswer<ExamSitting>>(
+            async () =>
+            {
+                if (await ListAsync(user, classId, examId, cancellationToken) is not { Seat.Manages: true } list) return default;
+                if (GradeLock.Check(list.Seat.Class) is { } locked) return locked;
+                var sittings = list.Exam.GetSittings();
+                if (sittings.Find(sitting => sitting.Id == id) is not { } stored) return default;
+                if (list.In(id).Any(learner => learner.StartedAt >= stored.OpensAt))
+                    return new FormErrors("", T("이미 응시한 학습자가 있는 회차는 삭제할 수 없습니다.", "Learners have started, so it cannot be deleted."));
+
+                await StoreAsync(user, list.Exam, sittings.Where(other => other.Id != id));
+                return stored;
+            },
+            cancellationToken);
+
+    private static FormErrors AskAboutRetake(List<MemberEntry> learners)
+    {
+        string names = string.Join(", ", learners.Select(entry => entry.Name));
+        return new("retake", T(
+            $"이미 응시한 학습자가 있습니다({names}). 다시 응시하게 하려면 ‘재시험 허용’도 선택하세요.",
+            $"Already taken by {names}. To let them take it again, also choose “Allow a retake”."));
+    }
+
+    private async Task StoreAsync(ClaimsPrincipal user, Assignment exam, IEnumerable<ExamSitting> sittings)
+    {
+        var statements = new ContextStatements(database);
+        var edit = new ResultEdit(GradeChangeKind.SettingsChanged, user.UserId(), StandardReasons.SettingsChanged, time.GetUtcNow());
+        await SittingPlacement.SaveAsync(statements, exam, sittings, edit.At);
+        await results.RecountAssignmentAsync(statements, exam, edit);
+    }
+}

@@ -1,0 +1,83 @@
+using KafkaQuiz.Data;
+using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Web.Features.Classes.Assignments;
+using KafkaQuiz.Web.Features.Classes.Overview;
+using KafkaQuiz.Web.Features.Classes.Pages;
+using KafkaQuiz.Web.Features.Course;
+using Microsoft.EntityFrameworkCore;
+using static KafkaQuiz.Web.Languages.Language;
+
+namespace KafkaQuiz.Web.Features.Classes.Sittings;
+
+/// <summary>Reports an exam that was assigned once for each section, and sittings that a moved exam has overtaken.</summary>
+internal sealed class SittingOpenItems(KafkaQuizDbContext database, CurrentCourse course, TimeProvider time) : IOpenItemSource
+{
+    private static readonly TimeSpan MaxPairDistance = TimeSpan.FromDays(7);
+
+    public async Task<IReadOnlyList<OpenItem>> ListAsync(ClassSeat seat, CancellationToken cancellationToken)
+    {
+        if (seat.Class.GradesLocked) return [];
+        var assignments = await database.Set<Assignment>().AsNoTracking()
+            .Where(exam => exam.ClassId == seat.Class.Id && (exam.AudienceGroup != "" || exam.Sittings != ""))
+            .OrderBy(exam => exam.CreatedAt)
+            .ToListAsync(cancellationToken);
+        var items = assignments.Where(HasOvertakenSitting).Select(DescribeOvertaken).ToList();
+
+        var ofSections = assignments.FindAll(exam => exam.AudienceGroup.Length > 0 && PendingExams.IsExam(exam));
+        while (ofSections is [var first, ..])
+        {
+            var copies = ofSections.Where(other => LookAlike(first, other))
+                .DistinctBy(exam => exam.AudienceGroup, StringComparer.OrdinalIgnoreCase)
+                .ToList();
+            ofSections.RemoveAll(copies.Contains);
+            if (copies.Count > 1 && await DescribeCopiesAsync(copies, cancellationToken) is { } item) items.Add(item);
+        }
+
+        return items;
+    }
+
+    private static bool LookAlike(Assignment first, Assignment second) =>
+        (first.Kind, first.Scope, first.Category) == (second.Kind, second.Scope, second.Category)
+        && !((first.DueAt - second.DueAt)?.Duration() > MaxPairDistance);
+
+    private bool HasOvertakenSitting(Assignment exam) =>
+        !(exam.ClosesAt <= time.GetUtcNow()) && !exam.GetSittings().TrueForAll(sitting => SittingChecks.FollowsExam(sitting, exam));
+
+    private OpenItem DescribeOvertaken(Assignment exam)
+    {
+        string title = AssignmentTexts.Title(exam, course.Content);
+        string text = T(
+            $"{title}: 시험보다 일정이 이른 회차가 있어, 그 회차에도 시험의 일정이 적용됩니다. 회차도 옮겨 주세요.",
+            $"{title}: a sitting is now earlier than the exam, so the exam's times apply to it. Move the sitting too.");
+        return new("early-sitting", 1, text, T("회차", "Sittings"), SittingPages.Address(exam)) { NeedsInstructor = true };
+    }
+
+    private async Task<OpenItem?> DescribeCopiesAsync(List<Assignment> copies, CancellationToken cancellationToken)
+    {
+        var ids = copies.ConvertAll(exam => exam.Id);
+        var learners = database.EnrolledLearners();
+        var satTwice = await database.Set<AssignmentStanding>()
+            .Where(standing => ids.Contains(standing.AssignmentId) && standing.HandedInAt != null && !standing.Excused)
+            .Where(standing => learners.Any(member => member.Id == standing.MemberId))
+            .GroupBy(standing => standing.MemberId)
+            .Where(results => results.Count() > 1)
+            .Select(results => results.Key)
+            .ToListAsync(cancellationToken);
+        string titles = string.Join(", ", copies.Select(exam => $"{AssignmentTexts.Title(exam, course.Content)} ({exam.AudienceGroup})"));
+        if (satTwice.Count > 0)
+        {
+            string twice = T(
+                $"{titles}: {satTwice.Count}명이 두 분반의 시험에 모두 응시해 두 점수가 다 반영됩니다. 하나를 면제하세요.",
+                $"{titles}: {Plural(satTwice.Count, "learner")} sat the exam in two sections, and both results count. Excuse one.");
+            string learner = $"{ClassPages.Address(copies[0].ClassId)}/members/{satTwice.Min()}";
+            return new("exam-sat-twice", satTwice.Count, twice, T("학습자 보기", "View the learner"), learner);
+        }
+
+        if (copies.TrueForAll(exam => exam.ClosesAt <= time.GetUtcNow())) return null;
+        string text = T(
+            $"{titles}: 분반별로 따로 낸 시험은 분반을 옮긴 학습자가 두 번 응시할 수 있습니다. 시험 하나를 모든 분반에 내고 회차를 추가하세요.",
+            $"{titles}: with one exam for each section, a learner who changes section can sit both. "
+            + "Assign one to all sections, and add sittings to it.");
+        return new("exam-per-section", 1, text, T("과제 수정", "Edit"), AssignmentPages.Address(copies[0])) { NeedsInstructor = true };
+    }
+}

@@ -1,0 +1,225 @@
+using System.Net;
+using System.Text.Json;
+using KafkaQuiz.Data.Classes;
+using Microsoft.EntityFrameworkCore;
+using static KafkaQuiz.Web.Tests.Features.Classes.ExamRoom;
+
+namespace KafkaQuiz.Web.Tests.Features.Classes;
+
+public sealed class SittingTests(ClassPeople people) : IClassFixture<ClassPeople>
+{
+    private static readonly string[] SectionB = ["B"];
+    private static readonly object Morning = new { accessCode = "morning" };
+    private static readonly object Afternoon = new { accessCode = "afternoon" };
+
+    private static CancellationToken Token => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Each_section_has_its_times_and_code_and_a_learner_who_changes_section_sits_once()
+    {
+        await using var room = await OpenAsync();
+        var early = await room.EnrolAsync(group: "A");
+        var absent = await room.EnrolAsync(group: "A");
+        var late = await room.EnrolAsync(group: "B");
+        string exam = await AssignWithSittingAsync(room);
+
+        Assert.False(await MayStartAsync(late, exam, Afternoon));
+        await room.SubmitAsync(early, await BeginAsync(early, exam, Morning));
+        await MoveAsync(room, early, "B");
+        await MoveAsync(room, absent, "B");
+        room.Site.Time.Advance(TimeSpan.FromHours(3.5));
+        await CallAsync(late.Browser, HttpMethod.Post, exam + "/waiting-room", Afternoon);
+        Assert.Null(await ResultAsync(early, exam));
+
+        room.Site.Time.Advance(TimeSpan.FromHours(0.5));
+        Assert.False(await MayStartAsync(early, exam, Afternoon));
+        Assert.False(await MayStartAsync(late, exam, Morning));
+        await room.SubmitAsync(absent, await BeginAsync(absent, exam, Afternoon));
+        var running = await BeginAsync(late, exam, Afternoon);
+        await MoveAsync(room, late, "A");
+        await room.SubmitAsync(late, running);
+
+        room.Site.Time.Advance(TimeSpan.FromHours(1));
+        foreach (var learner in new[] { early, absent, late })
+        {
+            var own = await ReadOwnAsync(room, learner);
+            Assert.Equal((100, false), (own.GetProperty("result").GetDecimal(), own.GetProperty("late").GetBoolean()));
+        }
+    }
+
+    [Fact]
+    public async Task Minutes_messages_and_closing_for_everybody_concern_only_the_sitting_in_progress()
+    {
+        await using var room = await OpenAsync();
+        await room.EnrolAsync(group: "A");
+        var late = await room.EnrolAsync(group: "B");
+        string exam = await AssignWithSittingAsync(room);
+
+        await CallAsync(room.Instructor, HttpMethod.Post, exam + "/time", new { minutes = 10 });
+        await CallAsync(room.Instructor, HttpMethod.Post, exam + "/messages", new { text = "10분 남았습니다" });
+        await CallAsync(room.Instructor, HttpMethod.Post, exam + "/close");
+        room.Site.Time.Advance(TimeSpan.FromHours(4));
+        var attempt = await BeginAsync(late, exam, Afternoon);
+
+        var clock = await CallAsync(late.Browser, HttpMethod.Get, $"/api/v1/attempts/{attempt}/time");
+        Assert.Empty(clock.GetProperty("messages").EnumerateArray());
+        Assert.Equal(30, (await ReadOwnAsync(room, late)).GetProperty("assignment").GetProperty("minutes").GetInt32());
+
+        room.Site.Time.Advance(TimeSpan.FromMinutes(5));
+        await room.Instructor.OpenAsync(exam["/api/v1".Length..] + "/live");
+        await room.Instructor.SubmitAsync(exam["/api/v1".Length..] + "/close");
+        Assert.Equal(0, await ResultAsync(late, exam));
+        Assert.False((await ReadOwnAsync(room, late)).GetProperty("late").GetBoolean());
+    }
+
+    [Fact]
+    public async Task A_sitting_outlasts_a_withdrawn_extension_and_follows_an_import_a_shift_and_a_copy()
+    {
+        await using var room = await OpenAsync();
+        var late = await room.EnrolAsync(group: "B");
+        string exam = await AssignWithSittingAsync(room);
+        var end = room.Minute.AddHours(5);
+        Guid[] members = [late.Member];
+
+        await CallAsync(room.Instructor, HttpMethod.Post, exam + "/time", new { members, dueAt = end.AddHours(1) });
+        await CallAsync(room.Instructor, HttpMethod.Post, exam + "/time", new { members, dueAt = "" });
+        var roster = new[] { new { name = "홍길동", studentNumber = "20271001", group = "B" } };
+        await CallAsync(room.Instructor, HttpMethod.Post, room.Address + "/members", new { people = roster });
+        Assert.Equal([end, end], await ReadClosingTimesAsync());
+
+        await CallAsync(room.Instructor, HttpMethod.Post, room.Address + "/schedule/shift", new { from = "2020-01-01", days = 7 });
+        Assert.Equal([end.AddDays(7), end.AddDays(7)], await ReadClosingTimesAsync());
+
+        await CallAsync(
+            room.Instructor, HttpMethod.Post, room.Address + "/copy", new { firstDay = "2030-01-01", newFirstDay = "2030-01-11" });
+        var copy = await room.Site.DatabaseAsync(
+            database => database.Set<Assignment>().SingleAsync(row => row.ClassId != room.ClassId, Token));
+        Assert.Equal(end.AddDays(17), Assert.Single(copy.GetSittings()).ClosesAt);
+
+        await CallAsync(room.Instructor, HttpMethod.Put, exam, new { dueAt = end.AddDays(30) });
+        Assert.Contains("early-sitting", await ReadOverviewAsync(room), StringComparison.Ordinal);
+
+        Task<List<DateTimeOffset?>> ReadClosingTimesAsync() =>
+            room.Site.DatabaseAsync(database => database.Set<AssignmentStanding>().Select(row => row.ClosesAt).ToListAsync(Token));
+    }
+
+    [Fact]
+    public async Task The_page_adds_and_deletes_a_sitting_and_says_what_is_wrong()
+    {
+        await using var room = await OpenAsync();
+        var learner = await room.EnrolAsync(group: "B");
+        string exam = await room.AssignAsync(new { what = "quiz:4", minutes = 30, dueAt = "2099-03-02T11:00" });
+        string page = exam["/api/v1".Length..] + "/sittings";
+        var instructor = room.Instructor;
+
+        await instructor.OpenAsync(page);
+        await instructor.SubmitAsync(page, ("opensAt", "2099-03-01T14:00"), ("closesAt", "2099-03-01T15:00"), ("group", "B"));
+        Assert.Contains("1회차보다 먼저", instructor.Text, StringComparison.Ordinal);
+        await instructor.SubmitAsync(page, ("opensAt", "2099-03-02T14:00"), ("closesAt", "2099-03-02T15:00"));
+        Assert.False(await MayStartAsync(learner, exam, Morning));
+        await instructor.SubmitAsync(page, ("opensAt", "2099-03-03T14:00"), ("closesAt", "2099-03-03T15:00"), ("group", "B"));
+        Assert.Contains("이미 다른 회차에", instructor.Text, StringComparison.Ordinal);
+
+        await instructor.OpenAsync(instructor.Page.QuerySelector("#sittings a[href*='?sitting=']")!.GetAttribute("href")!.Split('#')[0]);
+        await instructor.SubmitAsync(page, ("delete", "1"));
+        Assert.True(await MayStartAsync(learner, exam, Morning));
+    }
+
+    [Fact]
+    public async Task A_make_up_of_a_practical_exam_admits_the_absent_and_gives_a_retake_a_fresh_cluster()
+    {
+        await using var room = await OpenAsync();
+        var absent = await room.EnrolAsync();
+        var unlucky = await room.EnrolAsync();
+        var settings = new { what = "lab:first-event", practicalExam = true, minutes = 30, dueAt = room.Minute.AddHours(1) };
+        string exam = await room.AssignAsync(settings);
+        await CallAsync(unlucky.Browser, HttpMethod.Post, exam + "/start");
+        string session = $"/api/v1/lab-sessions/{PracticalExams.SessionId(Guid.Parse(exam.Split('/')[^1]), unlucky.Member)}";
+        await CallAsync(unlucky.Browser, HttpMethod.Post, session + "/practice/terminal", new { line = "echo first-try" });
+        await CallAsync(unlucky.Browser, HttpMethod.Post, session + "/exam/hand-in");
+        Guid[] members = [absent.Member, unlucky.Member];
+        var makeUp = new { opensAt = room.Minute.AddMinutes(1), closesAt = room.Minute.AddHours(3), members, retake = false };
+
+        Assert.Equal(HttpStatusCode.BadRequest, await StatusAsync(room.Instructor, HttpMethod.Post, exam + "/sittings", makeUp));
+        Assert.Equal(0, await ResultAsync(unlucky, exam));
+        var sitting = await CallAsync(room.Instructor, HttpMethod.Post, exam + "/sittings", makeUp with { retake = true });
+        Assert.Null(await ResultAsync(unlucky, exam));
+        Assert.False(await MayStartAsync(unlucky, exam, Morning));
+
+        room.Site.Time.Advance(TimeSpan.FromMinutes(1));
+        Assert.True(await MayStartAsync(unlucky, exam, Morning));
+        var terminal = await CallAsync(unlucky.Browser, HttpMethod.Get, session + "/practice/terminal");
+        Assert.DoesNotContain("first-try", terminal.GetRawText(), StringComparison.Ordinal);
+        await CallAsync(unlucky.Browser, HttpMethod.Post, session + "/exam/hand-in");
+        Assert.Equal(0, await ResultAsync(unlucky, exam));
+
+        room.Site.Time.Advance(TimeSpan.FromHours(1));
+        Assert.True(await MayStartAsync(absent, exam, Morning));
+        var deleted = await StatusAsync(room.Instructor, HttpMethod.Delete, $"{exam}/sittings/{sitting.GetProperty("id")}");
+        Assert.Equal(HttpStatusCode.BadRequest, deleted);
+    }
+
+    [Fact]
+    public async Task The_staff_are_told_of_one_exam_for_each_section_and_of_a_learner_who_sat_both()
+    {
+        await using var room = await OpenAsync();
+        var learner = await room.EnrolAsync(group: "A");
+        await room.EnrolAsync(group: "B");
+        string first = await room.AssignAsync(new { what = "quiz:4", minutes = 30, audienceGroup = "A" });
+        Assert.DoesNotContain("exam-per-section", await ReadOverviewAsync(room), StringComparison.Ordinal);
+        string second = await room.AssignAsync(new { what = "quiz:4", minutes = 30, audienceGroup = "B" });
+        Assert.Contains("exam-per-section", await ReadOverviewAsync(room), StringComparison.Ordinal);
+
+        await room.SubmitAsync(learner, await BeginAsync(learner, first));
+        await MoveAsync(room, learner, "B");
+        await room.SubmitAsync(learner, await BeginAsync(learner, second));
+
+        Assert.Contains("exam-sat-twice", await ReadOverviewAsync(room), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Only_instructors_change_sittings_and_only_the_staff_admit_learners()
+    {
+        var made = await people.ClassAsync();
+        string exam = $"/api/v1/classes/{made.Class.Id}/assignments/{made.Quiz.Id}";
+        await CallAsync(people[Who.Instructor], HttpMethod.Put, exam, new { minutes = 30, dueAt = "2099-03-02T11:00" });
+        Guid[] members = [made.Members[Who.Classmate].Id];
+        var sitting = new { opensAt = "2099-03-03T10:00", closesAt = "2099-03-03T11:00", members };
+        foreach (var who in Enum.GetValues<Who>())
+        {
+            var id = (await CallAsync(people[Who.Instructor], HttpMethod.Post, exam + "/sittings", sitting)).GetProperty("id");
+            bool manages = who is Who.Instructor or Who.Administrator;
+
+            Assert.Equal(manages, await MayAsync(HttpMethod.Put, $"/sittings/{id}", sitting));
+            Assert.Equal(manages, await MayAsync(HttpMethod.Delete, $"/sittings/{id}", null));
+            Assert.Equal(manages, await MayAsync(HttpMethod.Post, "/sittings", sitting));
+            Assert.Equal(manages || who == Who.Assistant, await MayAsync(HttpMethod.Post, "/admissions", new { members }));
+
+            async Task<bool> MayAsync(HttpMethod method, string path, object? body) =>
+                await StatusAsync(people[who], method, exam + path, body) is HttpStatusCode.OK or HttpStatusCode.NoContent;
+        }
+    }
+
+    /// <summary>An exam that is open for an hour from now, and for section B four hours later.</summary>
+    private static async Task<string> AssignWithSittingAsync(ExamRoom room)
+    {
+        var now = room.Minute;
+        string exam = await room.AssignAsync(
+            new { what = "quiz:4", minutes = 30, attempts = 1, release = "when-closed", dueAt = now.AddHours(1), accessCode = "morning" });
+        var sitting = new { opensAt = now.AddHours(4), closesAt = now.AddHours(5), accessCode = "afternoon", groups = SectionB };
+        await CallAsync(room.Instructor, HttpMethod.Post, exam + "/sittings", sitting);
+        return exam;
+    }
+
+    private static async Task<bool> MayStartAsync(Examinee learner, string exam, object code) =>
+        await StatusAsync(learner.Browser, HttpMethod.Post, exam + "/start", code) == HttpStatusCode.OK;
+
+    private static Task<JsonElement> MoveAsync(ExamRoom room, Examinee learner, string group) =>
+        CallAsync(room.Instructor, HttpMethod.Put, $"{room.Address}/members/{learner.Member}", new { group });
+
+    private static async Task<JsonElement> ReadOwnAsync(ExamRoom room, Examinee learner) =>
+        Assert.Single((await CallAsync(learner.Browser, HttpMethod.Get, room.Address + "/assignments")).EnumerateArray());
+
+    private static async Task<string> ReadOverviewAsync(ExamRoom room) =>
+        (await CallAsync(room.Instructor, HttpMethod.Get, room.Address + "/overview")).GetRawText();
+}

@@ -66,6 +66,7 @@ internal sealed record LoadOptions(Uri? Url, int Learners, int Seconds, int? Rat
           --opens-in N         준비가 끝나고 학습자가 올 때까지의 초 / seconds from the set-up until learners come, 0-600   (0; hall, --cold 60)
           --lms                학습자가 LMS에서 들어옴(targets에서는 hall만) / learners arrive by an LMS launch (in targets: hall only)
         exam, live, hall:
+          --exam-room          클로즈드 북, 네트워크 제한, 분반 회차를 켬 / closed book, only from this network, and in a section's sitting
           --limits             서버의 기본 요청 제한을 켬 / turns the server's default rate limits on
           --nginx              deploy/nginx.conf 뒤에서 실행 / behind deploy/nginx.conf
           --pgbouncer          직접 띄운 PostgreSQL 앞에 트랜잭션 모드의 PgBouncer를 둠 / PgBouncer in transaction mode before its own PostgreSQL
@@ -114,6 +115,9 @@ internal sealed record LoadOptions(Uri? Url, int Learners, int Seconds, int? Rat
 
     /// <summary>Of an exam: whether the servers have their default rate limits. All learners share one address.</summary>
     public bool KeepsLimits { get; init; }
+
+    /// <summary>Of an exam: whether it is closed-book, limited to the loopback network, and taken in a later sitting.</summary>
+    public bool UsesExamRoom { get; init; }
 
     public bool UsesNginx { get; init; }
 
@@ -174,6 +178,7 @@ internal sealed record LoadOptions(Uri? Url, int Learners, int Seconds, int? Rat
                 "--lms" => options with { UsesLms = true },
                 "--cold" => options with { IsCold = true },
                 "--limits" => options with { KeepsLimits = true },
+                "--exam-room" => options with { UsesExamRoom = true },
                 "--nginx" => options with { UsesNginx = true },
                 "--pgbouncer" => options with { UsesPgBouncer = true },
                 "--close" => options with { Closes = true },
@@ -234,7 +239,8 @@ internal sealed record LoadOptions(Uri? Url, int Learners, int Seconds, int? Rat
         }
 
         bool isForExams = options is { Nodes: > 1 } or { Kills: true } or { KillsDatabase: true } or { Database.Length: > 0 }
-            or { SignsIn: true } or { Closes: true } or { KeepsLimits: true } or { UsesNginx: true } or { UsesPgBouncer: true };
+            or { SignsIn: true } or { Closes: true } or { KeepsLimits: true } or { UsesNginx: true } or { UsesPgBouncer: true }
+            or { UsesExamRoom: true };
         bool isOdd = options.ComparesEngines && options is { Url: not null }
             or { Scenarios: [Scenario.Home or Scenario.Gradebook or Scenario.Analysis or Scenario.Roster] } or { IsExam: true };
         // Its classes come into the database of a server that was started for it.

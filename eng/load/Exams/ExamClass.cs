@@ -49,7 +49,9 @@ internal sealed record ExamClass(SiteBrowser Instructor, Guid ClassId, Guid Exam
         await using var database = servers.OpenDatabase();
         await SeededAccounts.CreateAsync(database, instructor, browsers, made.GetProperty("joinCode").GetString()!, cancellationToken);
         string quiz = $"/{assignments}/{rehearsal.GetProperty("id").GetString()}";
-        return new(instructor, classId, exam.GetProperty("id").GetGuid(), quiz, browsers);
+        var created = new ExamClass(instructor, classId, exam.GetProperty("id").GetGuid(), quiz, browsers);
+        if (options.UsesExamRoom) await created.SetUpExamRoomAsync(database, settings.accessCode, cancellationToken);
+        return created;
     }
 
     /// <summary>Sets the opening time in the database: the API takes whole minutes, and a request would warm a cold server up.</summary>
@@ -59,6 +61,14 @@ internal sealed record ExamClass(SiteBrowser Instructor, Guid ClassId, Guid Exam
         var opensAt = TimeProvider.System.GetUtcNow() + delay;
         await database.Set<Assignment>().Where(assignment => assignment.Id == ExamId)
             .ExecuteUpdateAsync(set => set.SetProperty(assignment => assignment.OpensAt, opensAt), cancellationToken);
+        var exam = await database.Set<Assignment>().AsNoTracking().SingleAsync(row => row.Id == ExamId, cancellationToken);
+        if (exam.GetSittings() is not [var sitting]) return opensAt;
+
+        exam.SetSittings([sitting with { OpensAt = opensAt }]);
+        await database.Set<Assignment>().Where(row => row.Id == ExamId)
+            .ExecuteUpdateAsync(set => set.SetProperty(row => row.Sittings, exam.Sittings), cancellationToken);
+        await database.Set<AssignmentStanding>().Where(standing => standing.SittingId == sitting.Id)
+            .ExecuteUpdateAsync(set => set.SetProperty(standing => standing.SittingOpensAt, opensAt), cancellationToken);
         return opensAt;
     }
 
@@ -66,5 +76,19 @@ internal sealed record ExamClass(SiteBrowser Instructor, Guid ClassId, Guid Exam
     {
         Instructor.Dispose();
         foreach (var browser in Learners) browser.Dispose();
+    }
+
+    /// <summary>Puts everybody into one section with a sitting of its own, which costs more than the first sitting does.</summary>
+    private async Task SetUpExamRoomAsync(DbContext database, string accessCode, CancellationToken cancellationToken)
+    {
+        const string Section = "B";
+        await database.Set<ClassMember>().Where(member => member.ClassId == ClassId && member.Role == ClassRole.Learner)
+            .ExecuteUpdateAsync(set => set.SetProperty(member => member.GroupName, Section), cancellationToken);
+        var dueAt = TimeProvider.System.GetUtcNow().AddDays(2);
+        string[] allowedNetworks = ["127.0.0.0/8", "::1"];
+        string[] groups = [Section];
+        await Instructor.CallAsync(HttpMethod.Put, Exam[1..], new { closedBook = true, allowedNetworks, dueAt }, cancellationToken);
+        var sitting = new { opensAt = dueAt, closesAt = dueAt.AddDays(1), accessCode, groups };
+        await Instructor.CallAsync(HttpMethod.Post, Exam[1..] + "/sittings", sitting, cancellationToken);
     }
 }

@@ -52,4 +52,8 @@ public sealed record ClassRule
 /// <param name="Rule">The rule that was in force; null where the class had none and was completed with the course.</param>
 /// <param name="Met">All that the rule asked for, with the results that met it.</param>
 /// <param name="Course">How the course was completed; null where the class had a rule of its own.</param>
-public sealed record ClassRecord(DateTimeOffset At, ClassRule? Rule, IReadOnlyList<Requirement> Met, CompletionRecord? Course);
+public sealed record ClassRecord(DateTimeOffset At, ClassRule? Rule, IReadOnlyList<Requirement> Met, CompletionRecord? Course)
+{
+    /// <summary>For a completion with the course: its requirements, with how each was met. Older records have none.</summary>
+    public IReadOnlyList<Requirement>? MetWithCourse { get; init; }
+}

@@ -33,6 +33,15 @@ public sealed record Requirement(RequirementKind Kind, string Of, decimal? Least
     /// <summary>What a completed lab rests on.</summary>
     public LabEvidence? Evidence { get; init; }
 
+    /// <summary>For a chapter: the assignment that has to meet it; null if any quiz of the chapter does.</summary>
+    public Guid? AssignmentId { get; init; }
+
+    /// <summary>How it was met; null if that was not looked up or not recorded.</summary>
+    public Supervision? Supervision { get; init; }
+
+    /// <summary>The attempt that met it, from 1; null for a total or a grade that the staff entered.</summary>
+    public int? Attempt { get; init; }
+
     /// <summary>Whether it is met.</summary>
     public bool IsMet => MetAt is not null;
 }
@@ -43,7 +52,19 @@ public sealed record Requirement(RequirementKind Kind, string Of, decimal? Least
 /// <param name="Assignments">Results of the assignments that count for the learner, 0 to 100, by id; null where there is none yet.</param>
 /// <param name="Total">Of the class, 0 to 100; null where nothing counts.</param>
 public sealed record ClassWork(
-    IReadOnlyCollection<QuizResult> Quizzes, IReadOnlyCollection<CompletedLab> Labs, IReadOnlyDictionary<string, decimal?> Assignments, decimal? Total);
+    IReadOnlyCollection<QuizResult> Quizzes, IReadOnlyCollection<CompletedLab> Labs, IReadOnlyDictionary<string, decimal?> Assignments, decimal? Total)
+{
+    /// <summary>A chapter that is listed here is judged by these results, and not by <see cref="Quizzes"/>.</summary>
+    public IReadOnlyCollection<AssignedQuizResult> AssignedQuizzes { get; init; } = [];
+}
+
+/// <summary>A learner's result in an assigned quiz of a chapter.</summary>
+/// <param name="Chapter">The chapter's number.</param>
+/// <param name="AssignmentId">The assignment.</param>
+/// <param name="IsExam">An exam takes precedence over homework on the same chapter.</param>
+/// <param name="Result">0 to 100; null while there is none, or it is withheld.</param>
+/// <param name="At">When it was handed in or entered.</param>
+public sealed record AssignedQuizResult(string Chapter, Guid AssignmentId, bool IsExam, decimal? Result, DateTimeOffset At);
 
 /// <summary>How a learner stands with all that a class asks for.</summary>
 /// <param name="Requirements">In the order of the rule.</param>
@@ -66,7 +87,7 @@ public sealed record ClassStanding(IReadOnlyList<Requirement> Requirements)
         ArgumentNullException.ThrowIfNull(work);
         List<Requirement> asked =
         [
-            .. rule.Chapters.Select(chapter => Chapter(chapter, work.Quizzes)),
+            .. rule.Chapters.Select(chapter => AssignedChapter(chapter, work.AssignedQuizzes) ?? Chapter(chapter, work.Quizzes)),
             .. rule.Labs.Select(lab => Lab(lab, work.Labs.Where(done => rule.Evidence.Contains(done.Evidence)))),
             // One that was deleted, or that the learner is excused from, is not there.
             .. rule.Assignments.Where(assignment => work.Assignments.ContainsKey(assignment.Of))
@@ -75,6 +96,12 @@ public sealed record ClassStanding(IReadOnlyList<Requirement> Requirements)
         if (rule.LeastTotal is { } least) asked.Add(Grade(RequirementKind.Total, "", least, work.Total, now));
         if (rule.JudgedFrom is { } day) asked.Add(new(RequirementKind.Day, "", null, null, now >= day ? day : null));
         return new(asked);
+    }
+
+    private static Requirement? AssignedChapter(LeastResult asked, IEnumerable<AssignedQuizResult> assigned)
+    {
+        if (assigned.Where(quiz => quiz.Chapter == asked.Of).MaxBy(quiz => (quiz.IsExam, quiz.Result)) is not { } best) return null;
+        return Grade(RequirementKind.Chapter, asked.Of, asked.Least, best.Result, best.At) with { AssignmentId = best.AssignmentId };
     }
 
     private static Requirement Chapter(LeastResult asked, IEnumerable<QuizResult> quizzes)

@@ -22,7 +22,7 @@ internal static class CompletionSetup
 {
     public static void AddCompletion(this IServiceCollection services)
     {
-        services.AddScoped<JudgeClass>().AddScoped<RecordClassCompletions>();
+        services.AddScoped<JudgeClass>().AddScoped<RecordClassCompletions>().AddScoped<WorkHistories>();
         services.AddScoped<SetClassRule>().AddScoped<SetEarlierWork>();
         services.AddScoped<OwnClassCompletion>().AddScoped<ClassCompletionReport>().AddScoped<RevokeClassCompletion>();
         services.AddScoped<RecordCompletion>().AddScoped<MissedCompletions>().AddHostedService<MissedCompletionsTimer>();

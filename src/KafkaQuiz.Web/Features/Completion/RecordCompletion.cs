@@ -66,6 +66,8 @@ internal sealed class RecordCompletion(
             TitleKo = content.Course.Title.Ko,
             TitleEn = content.Course.Title.En,
             Record = CompletionJson.Write(record),
+            // The course asks for no exam: only a class can.
+            InExam = false,
         };
         var added = await database.InOneTransactionAsync(
             async () =>

@@ -35,13 +35,15 @@ public sealed class DeadlineTests(ClassPeople people) : IClassFixture<ClassPeopl
             .Replace("\"", "", StringComparison.Ordinal)
             .Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
         Assert.EndsWith(
-            "진도,과제 '보고서 1' 70점 이상 (점수),과제 '보고서 1' 70점 이상 (충족 일시),과제 '보고서 2' 70점 이상 (점수),과제 '보고서 2' 70점 이상 (충족 일시)",
+            "진도,과제 '보고서 1' 70점 이상 (점수),과제 '보고서 1' 70점 이상 (충족 일시),과제 '보고서 2' 70점 이상 (점수),과제 '보고서 2' 70점 이상 (충족 일시),"
+            + "과제 '보고서 1' 70점 이상 (평가 방식),과제 '보고서 1' 70점 이상 (시도 차수),과제 '보고서 2' 70점 이상 (평가 방식),과제 '보고서 2' 70점 이상 (시도 차수)",
             lines[0],
             StringComparison.Ordinal);
         Assert.Matches(
-            $",수료,90,{Day(-20)}[^,]*,80,{Day(-10)}[^,]*$", Assert.Single(lines, line => line.Contains("done", StringComparison.Ordinal)));
+            $",수료,90,{Day(-20)}[^,]*,80,{Day(-10)}[^,]*,강사 입력,,강사 입력,$",
+            Assert.Single(lines, line => line.Contains("done", StringComparison.Ordinal)));
         Assert.EndsWith(
-            ",뒤처짐,40,,,", Assert.Single(lines, line => line.Contains("behind", StringComparison.Ordinal)), StringComparison.Ordinal);
+            ",뒤처짐,40,,,,,,,", Assert.Single(lines, line => line.Contains("behind", StringComparison.Ordinal)), StringComparison.Ordinal);
         Assert.Equal(3, lines.Count(line => line.Contains(",시작 전,", StringComparison.Ordinal)));
 
         await manager.OpenAsync($"/completions?class={classroom.Id}");

@@ -31,6 +31,12 @@ public sealed record CheckedCertificate(
 
     /// <summary>The training time in hours; null if the certificate states none.</summary>
     public decimal? Hours { get; init; }
+
+    /// <summary>
+    /// True if at least one requirement was met in an exam, false if it was earned unsupervised. Null if the certificate is revoked, or the
+    /// completion is from before this was recorded.
+    /// </summary>
+    public bool? InExam { get; init; }
 }
 
 /// <summary>Looks a certificate up for whoever has its number.</summary>
@@ -49,6 +55,7 @@ internal sealed class CheckCertificate(KafkaQuizDbContext database)
                 Term = found.Completion.Term.Length == 0 ? null : found.Completion.Term,
                 PeriodStart = found.PeriodStart is { } start ? Certificate.Day(start) : null,
                 PeriodEnd = found.PeriodEnd is { } end ? Certificate.Day(end) : null,
+                InExam = found.RevokedAt is null ? found.Completion.InExam : null,
                 Hours = TrainingHours.FromMinutes(found.TrainingMinutes),
             }
             : null;

@@ -77,9 +77,10 @@ internal sealed class ClassCompletionRows(
     }
 
     /// <summary>A class that is completed with the course keeps the course's record instead of a list of requirements.</summary>
-    private static IReadOnlyList<Requirement> ListMet(ClassRecord kept)
+    public static IReadOnlyList<Requirement> ListMet(ClassRecord kept)
     {
         if (kept.Course is not { } passed) return kept.Met;
+        if (kept.MetWithCourse is { } described) return described;
         var chapters = passed.Chapters.Select(chapter => new Requirement(
             RequirementKind.Chapter,
             chapter.Number.ToString(CultureInfo.InvariantCulture),

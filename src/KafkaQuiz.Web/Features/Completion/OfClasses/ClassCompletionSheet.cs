@@ -21,21 +21,33 @@ internal static class ClassCompletionSheet
             .WithSummary("Download each learner's completion status and unmet requirements as an Excel workbook");
     }
 
-    /// <param name="requirements">Adds columns for the pace, and for each requirement's score and date.</param>
+    /// <param name="requirements">Adds columns for the pace, and for each requirement's score, date, supervision and attempt.</param>
     private static async Task<Results<PushStreamHttpResult, NotFound>> CsvAsync(
         HttpContext http, Guid id, string? search, string? group, string? state, string? sort, string? department,
-        bool? requirements, ClassCompletionReport report, CurrentCourse course, CancellationToken cancellationToken) =>
-        await report.HandleAsync(http.User, id, new(search, group, state, sort, null) { Department = department }, cancellationToken) is { } table
-            ? TypedResults.Stream(file => SheetWriter.WriteCsvAsync(file, Of(table, course.Content, requirements == true), Zone(table)), SheetWriter.CsvType, FileName(table, "csv"))
-            : TypedResults.NotFound();
+        bool? requirements, ClassCompletionReport report, WorkHistories histories, CurrentCourse course,
+        CancellationToken cancellationToken)
+    {
+        var query = new ClassCompletionQuery(search, group, state, sort, null) { Department = department };
+        if (await report.HandleAsync(http.User, id, query, cancellationToken) is not { } table) return TypedResults.NotFound();
+        if (requirements == true) table = await histories.DescribeAsync(table, cancellationToken);
+        var sheet = Of(table, course.Content, requirements == true);
+        return TypedResults.Stream(
+            file => SheetWriter.WriteCsvAsync(file, sheet, Zone(table)), SheetWriter.CsvType, FileName(table, "csv"));
+    }
 
-    /// <param name="requirements">Adds columns for the pace, and for each requirement's score and date.</param>
+    /// <param name="requirements">Adds columns for the pace, and for each requirement's score, date, supervision and attempt.</param>
     private static async Task<Results<PushStreamHttpResult, NotFound>> WorkbookAsync(
         HttpContext http, Guid id, string? search, string? group, string? state, string? sort, string? department,
-        bool? requirements, ClassCompletionReport report, CurrentCourse course, CancellationToken cancellationToken) =>
-        await report.HandleAsync(http.User, id, new(search, group, state, sort, null) { Department = department }, cancellationToken) is { } table
-            ? TypedResults.Stream(file => SheetWriter.WriteWorkbookAsync(file, [Of(table, course.Content, requirements == true)], Zone(table)), SheetWriter.WorkbookType, FileName(table, "xlsx"))
-            : TypedResults.NotFound();
+        bool? requirements, ClassCompletionReport report, WorkHistories histories, CurrentCourse course,
+        CancellationToken cancellationToken)
+    {
+        var query = new ClassCompletionQuery(search, group, state, sort, null) { Department = department };
+        if (await report.HandleAsync(http.User, id, query, cancellationToken) is not { } table) return TypedResults.NotFound();
+        if (requirements == true) table = await histories.DescribeAsync(table, cancellationToken);
+        var sheet = Of(table, course.Content, requirements == true);
+        return TypedResults.Stream(
+            file => SheetWriter.WriteWorkbookAsync(file, [sheet], Zone(table)), SheetWriter.WorkbookType, FileName(table, "xlsx"));
+    }
 
     private static TimeZoneInfo Zone(ClassCompletionTable table) => ReaderZone.Find(table.Seat.Class.TimeZone)!;
 

@@ -49,11 +49,12 @@ internal sealed class JudgeClass(KafkaQuizDbContext database, ContextReader read
 
         // The best quiz and the first completion may be from an earlier term, or rest on other evidence. Then all are needed.
         bool needsAllLabs = classroom.NeedsNewWork || !acceptsAnyEvidence;
-        var (quizzes, done) = await reader.ReadLearnersAsync(
+        var (quizzes, done, assigned) = await reader.ReadLearnersAsync(
             learners.Length,
             state => state.BatchAsync(
                 () => CompletedWork.BestQuizzesAsync(state, rule.Chapters.Count > 0 && !classroom.NeedsNewWork ? learners : []),
-                () => CompletedWork.FirstLabsAsync(state, rule.Labs.Count > 0 && !needsAllLabs ? learners : [])),
+                () => CompletedWork.FirstLabsAsync(state, rule.Labs.Count > 0 && !needsAllLabs ? learners : []),
+                () => AssignedChapters.ReadAsync(state, classroom, rule, members)),
             cancellationToken);
         if (rule.Chapters.Count > 0 && classroom.NeedsNewWork)
             quizzes = await AllQuizzesAsync(Learners(classroom.Id, members), cancellationToken);
@@ -67,8 +68,21 @@ internal sealed class JudgeClass(KafkaQuizDbContext database, ContextReader read
             var from = classroom.NeedsNewWork ? classroom.TermStart(member) : DateTimeOffset.MinValue;
             var work = new ClassWork(
                 [.. quizzes[user].Where(quiz => quiz.SubmittedAt >= from)], [.. done[user].Where(lab => lab.At >= from)], results, total);
-            return ClassStanding.Of(rule, work, now);
+            return ClassStanding.Of(rule, work with { AssignedQuizzes = assigned.GetResults(member, now) }, now);
         });
+    }
+
+    /// <summary>The learners in progress who would lose a chapter if the class counted only its assigned quizzes.</summary>
+    public async Task<List<ClassCompletionRow>> FindRelyingOnPracticeAsync(
+        Guid classId, ClassRule rule, IEnumerable<ClassCompletionRow> rows, CancellationToken cancellationToken)
+    {
+        var stricter = await database.Set<Classroom>().AsNoTracking().SingleAsync(row => row.Id == classId, cancellationToken);
+        stricter.NeedsAssignedQuizzes = true;
+        var inProgress = rows.Where(row => row is { Completion: null, Entry.Member.UserId: not null }).ToList();
+        var chapters = new ClassRule { Chapters = rule.Chapters };
+        var standings = await OfAsync(stricter, chapters, inProgress.ConvertAll(row => row.Entry.Member), cancellationToken);
+        return inProgress.FindAll(row => standings[row.Entry.Member.Id].Missing
+            .Any(lost => row.Requirements.Any(met => met.IsMet && (met.Kind, met.Of) == (lost.Kind, lost.Of))));
     }
 
     /// <summary>Every submitted chapter quiz, by learner. A withheld one has another kind until it is released.</summary>

@@ -13,7 +13,7 @@ namespace KafkaQuiz.Web.Features.Completion.OfClasses;
 /// <summary>Writes down who completed a class, once, with the rule of that moment. Whom an instructor took it back from is not judged again.</summary>
 internal sealed class RecordClassCompletions(
     KafkaQuizDbContext database, ContextReader reader, IDatabaseEngine engine, JudgeClass judge, CurrentCourse course, TimeProvider time,
-    ILogger<RecordClassCompletions> log)
+    WorkHistories histories, ILogger<RecordClassCompletions> log)
 {
     /// <summary>How long a new rule waits before it completes anything: a completion stays, so that a slip must be mended before.</summary>
     public static readonly TimeSpan Grace = TimeSpan.FromHours(1);
@@ -30,9 +30,7 @@ internal sealed class RecordClassCompletions(
         Classroom classroom, StoredClassRule? stored, IReadOnlyList<ClassMember> members, CancellationToken cancellationToken)
     {
         var rule = GetRuleInForce(classroom, stored is null ? null : CompletionJson.Read<ClassRule?>(stored.Rule));
-        var standings = rule is null
-            ? new Dictionary<Guid, ClassStanding>()
-            : await judge.OfAsync(classroom, rule, members, cancellationToken);
+        var standings = await JudgeIfNeededAsync(classroom, rule, members, cancellationToken);
         var records = await FindRecordsAsync(classroom, members, rule, standings, cancellationToken);
         return [.. records.Select(found => found.Member.Id)];
     }
@@ -83,15 +81,19 @@ internal sealed class RecordClassCompletions(
     }
 
     // Where nobody asks how learners stand, a class without a rule needs no more than who completed the course.
+    private async Task<IReadOnlyDictionary<Guid, ClassStanding>> JudgeIfNeededAsync(
+        Classroom classroom, ClassRule? rule, IReadOnlyList<ClassMember> members, CancellationToken cancellationToken) =>
+        rule is null && !classroom.NeedsAssignedQuizzes
+            ? new Dictionary<Guid, ClassStanding>()
+            : await judge.OfAsync(classroom, rule ?? ClassRule.Of(course.Content), members, cancellationToken);
+
     private async Task RecordAsync(Classroom classroom, List<ClassMember> members, CancellationToken cancellationToken)
     {
         if (members.Count == 0) return;
         var (rule, isNew) = await RuleAsync(classroom, cancellationToken);
         if (isNew) return;
         rule = GetRuleInForce(classroom, rule);
-        var standings = rule is null
-            ? new Dictionary<Guid, ClassStanding>()
-            : await judge.OfAsync(classroom, rule, members, cancellationToken);
+        var standings = await JudgeIfNeededAsync(classroom, rule, members, cancellationToken);
         await WriteAsync(classroom, members, rule, standings, cancellationToken);
     }
 
@@ -109,7 +111,14 @@ internal sealed class RecordClassCompletions(
         Classroom classroom, IReadOnlyList<ClassMember> members, ClassRule? rule, IReadOnlyDictionary<Guid, ClassStanding> standings, CancellationToken cancellationToken)
     {
         var records = await FindRecordsAsync(classroom, members, rule, standings, cancellationToken);
-        foreach (var (member, record) in records) await AddAsync(classroom, member, record, time.GetUtcNow(), cancellationToken);
+        var work = await histories.ReadAsync(classroom.Id, records.ConvertAll(found => found.Member), cancellationToken);
+        foreach (var (member, record) in records)
+        {
+            var met = ClassCompletionRows.ListMet(record).Select(work[member.Id].Describe).ToList();
+            var described = record.Course is null ? record with { Met = met } : record with { MetWithCourse = met };
+            await AddAsync(classroom, member, described, time.GetUtcNow(), cancellationToken);
+        }
+
         return records.Count;
     }
 
@@ -125,10 +134,17 @@ internal sealed class RecordClassCompletions(
         var courses = rule is null ? await CoursesAsync(classroom.Id, members, cancellationToken) : [];
         foreach (var member in members)
         {
-            var record = rule is null ? courses.GetValueOrDefault(member.UserId!.Value)
-                : standings[member.Id] is { CompletedAt: { } at } standing ? new ClassRecord(at, rule, standing.Requirements, null)
-                : null;
-            if (record is not null) records.Add((member, record));
+            var standing = standings.GetValueOrDefault(member.Id);
+            // The course accepts any quiz, so its completion does not stand in for one that the class has assigned.
+            bool hasAssignedChapter = standing?.Requirements.Any(requirement => requirement.AssignmentId is not null) == true;
+            if (rule is null && !hasAssignedChapter)
+            {
+                if (courses.TryGetValue(member.UserId!.Value, out var withCourse)) records.Add((member, withCourse));
+            }
+            else if (standing is { CompletedAt: { } at })
+            {
+                records.Add((member, new ClassRecord(at, rule ?? ClassRule.Of(course.Content), standing.Requirements, null)));
+            }
         }
 
         return records;
@@ -174,6 +190,7 @@ internal sealed class RecordClassCompletions(
                     ClassId = classroom.Id,
                     ClassName = classroom.Name,
                     Term = classroom.Term,
+                    InExam = ClassCompletionRows.ListMet(record).Any(requirement => requirement.Supervision == Supervision.Exam),
                 },
                 cancellationToken);
             if (added) log.LogInformation("{Learner} completed the class {Class}", member.UserId, classroom.Id);

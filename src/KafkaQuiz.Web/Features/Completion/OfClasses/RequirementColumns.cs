@@ -8,7 +8,7 @@ using static KafkaQuiz.Web.Languages.Language;
 namespace KafkaQuiz.Web.Features.Completion.OfClasses;
 
 /// <summary>
-/// The columns that the completion export has for an auditor: the pace, and each requirement's score and the date on which it was met.
+/// The columns that the completion export has for an auditor: the pace, and each requirement's score, date, supervision and attempt.
 /// Learners who completed under an earlier rule bring that rule's columns along.
 /// </summary>
 internal sealed class RequirementColumns(ClassCompletionTable table, CourseContent content, TimeZoneInfo zone)
@@ -21,10 +21,16 @@ internal sealed class RequirementColumns(ClassCompletionTable table, CourseConte
             .OrderBy(requirement => requirement.Kind),
     ];
 
-    public IEnumerable<string> Titles => _requirements
-        .Select(requirement => RequirementTexts.Asked(requirement, content, table.Assignments, zone))
+    public IEnumerable<string> Titles => Names
         .SelectMany(asked => new[] { T($"{asked} (점수)", $"{asked} (score)"), T($"{asked} (충족 일시)", $"{asked} (met on)") })
-        .Prepend(T("진도", "Pace"));
+        .Prepend(T("진도", "Pace"))
+        .Concat(Names.SelectMany(asked => new[]
+        {
+            T($"{asked} (평가 방식)", $"{asked} (supervision)"), T($"{asked} (시도 차수)", $"{asked} (attempt)"),
+        }));
+
+    private IEnumerable<string> Names => _requirements.Select(
+        requirement => RequirementTexts.Asked(requirement with { AssignmentId = null }, content, table.Assignments, zone));
 
     public IEnumerable<SheetValue> GetValues(ClassCompletionRow row)
     {
@@ -39,6 +45,13 @@ internal sealed class RequirementColumns(ClassCompletionTable table, CourseConte
                 ? (SheetValue)T($"통과 ({AssignmentTexts.Of(evidence)})", $"Passed ({AssignmentTexts.Of(evidence)})")
                 : (SheetValue)requirement?.Result;
             yield return requirement?.MetAt;
+        }
+
+        // These come last, so that programs find the other columns where they always were.
+        foreach (var requirement in _requirements.Select(column => own[GetKey(column)].FirstOrDefault()))
+        {
+            yield return RequirementTexts.Describe(requirement?.Supervision);
+            yield return (decimal?)requirement?.Attempt;
         }
     }
 

@@ -14,6 +14,22 @@ internal static class RequirementTexts
 {
     public static string OnlyNewWork => T("이번 학기에 한 퀴즈와 실습만 인정합니다.", "Only quizzes and labs done in this term count.");
 
+    public static string OnlyAssignedQuizzes => T(
+        "퀴즈를 과제로 낸 장은 그 과제의 점수로 판정합니다.", "A chapter with an assigned quiz is judged by that assignment.");
+
+    public static string SupervisionNotice => T(
+        "조건마다 시험에서 충족했는지와 몇 번째 시도였는지가 기록되어 강사에게 보입니다. 수료증 확인 페이지에는 시험 포함 여부만 공개됩니다.",
+        "The staff see whether you met each requirement in an exam or unsupervised, and at which attempt. "
+        + "The certificate's public page says only whether it includes an exam.");
+
+    public static string Describe(Supervision? supervision) => supervision switch
+    {
+        Supervision.Exam => T("시험", "Exam"),
+        Supervision.Unsupervised => T("감독 없음", "Unsupervised"),
+        Supervision.EnteredByStaff => T("강사 입력", "Entered by staff"),
+        _ => "",
+    };
+
     /// <summary>Said of a class that has no completion.</summary>
     public static string None => T(
         "이 수업은 수료 기능을 사용하지 않습니다. 학습자에게 수료 조건이 나오지 않고 수료를 기록하지 않습니다.",
@@ -26,6 +42,9 @@ internal static class RequirementTexts
     /// <param name="zone">That of the class.</param>
     public static string Asked(Requirement requirement, CourseContent content, IEnumerable<Assignment> assignments, TimeZoneInfo zone) => requirement.Kind switch
     {
+        RequirementKind.Chapter when requirement.AssignmentId is not null => T(
+            $"{requirement.Of}장 퀴즈(과제) {Least(requirement)}점 이상",
+            $"Chapter {requirement.Of} quiz (assigned): {Least(requirement)} or more"),
         RequirementKind.Chapter => T(
             $"{requirement.Of}장 퀴즈 {Least(requirement)}점 이상",
             $"Chapter {requirement.Of} quiz: {Least(requirement)} or more"),
@@ -44,6 +63,7 @@ internal static class RequirementTexts
     {
         { Kind: RequirementKind.Day } => T("판정 시작 전", "not reached yet"),
         { Result: { } result } => T($"현재 {Points(result)}점", $"currently {Points(result)}"),
+        { AssignmentId: not null } => T("아직 점수 없음", "no result yet"),
         { Kind: RequirementKind.Chapter } => T("미응시", "not taken yet"),
         _ => T("미완료", "not done yet"),
     };
@@ -55,7 +75,7 @@ internal static class RequirementTexts
     /// <summary>Where a learner goes on with it; null where there is nothing to open.</summary>
     public static string? Address(Requirement requirement) => requirement.Kind switch
     {
-        RequirementKind.Chapter => $"/chapters/{requirement.Of}",
+        RequirementKind.Chapter when requirement.AssignmentId is null => $"/chapters/{requirement.Of}",
         RequirementKind.Lab => $"/labs/{requirement.Of}",
         _ => null,
     };

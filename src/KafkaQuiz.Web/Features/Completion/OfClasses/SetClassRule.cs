@@ -19,15 +19,17 @@ internal sealed class SetClassRule(
     /// <summary>Sets the rule, and leaves it as it is whether earlier work counts.</summary>
     public Task<ClassAnswer<Classroom>> HandleAsync(
         ClaimsPrincipal user, Guid classId, ClassRuleForm? form, CancellationToken cancellationToken) =>
-        HandleAsync(user, classId, form, needsNewWork: null, cancellationToken);
+        HandleAsync(user, classId, form, needsNewWork: null, needsAssignedQuizzes: null, cancellationToken);
 
     /// <param name="user">Who does it.</param>
     /// <param name="classId">The class.</param>
     /// <param name="form">Null: the class is completed with the course.</param>
     /// <param name="needsNewWork">Whether work from before the term is refused; null leaves that as it is.</param>
+    /// <param name="needsAssignedQuizzes">Whether assigned quizzes decide their chapters; null leaves that as it is.</param>
     /// <param name="cancellationToken">Ends the waiting.</param>
     public async Task<ClassAnswer<Classroom>> HandleAsync(
-        ClaimsPrincipal user, Guid classId, ClassRuleForm? form, bool? needsNewWork, CancellationToken cancellationToken)
+        ClaimsPrincipal user, Guid classId, ClassRuleForm? form, bool? needsNewWork, bool? needsAssignedQuizzes,
+        CancellationToken cancellationToken)
     {
         if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { Class: var classroom }) return default;
         bool changesEarlierWork = needsNewWork == !classroom.NeedsNewWork;
@@ -37,10 +39,28 @@ internal sealed class SetClassRule(
             async () =>
             {
                 var answer = await StoreAsync(classroom, form, by, now, cancellationToken);
-                if (answer.IsDone && changesEarlierWork)
-                    await earlierWork.HandleAsync(classId, !classroom.NeedsNewWork, by, now, cancellationToken);
+                if (!answer.IsDone) return answer;
+                if (changesEarlierWork) await earlierWork.HandleAsync(classId, !classroom.NeedsNewWork, by, now, cancellationToken);
+                bool changesQuizzes = needsAssignedQuizzes == !classroom.NeedsAssignedQuizzes;
+                if (changesQuizzes)
+                {
+                    await database.Set<Classroom>().Where(row => row.Id == classId).ExecuteUpdateAsync(
+                        set => set.SetProperty(row => row.NeedsAssignedQuizzes, !classroom.NeedsAssignedQuizzes), cancellationToken);
+                }
+
+                if (changesEarlierWork || changesQuizzes) await RestartWaitAsync(classId, by, now, cancellationToken);
                 return answer;
             },
+            cancellationToken);
+    }
+
+    /// <summary>A completion is permanent, so a changed option waits for an hour like any other change of the rule.</summary>
+    private async Task RestartWaitAsync(Guid classId, Guid by, DateTimeOffset now, CancellationToken cancellationToken)
+    {
+        await database.InsertIfAbsentAsync(new StoredClassRule { ClassId = classId, Rule = StoredClassRule.None }, cancellationToken);
+        await database.Set<StoredClassRule>().Where(rule => rule.ClassId == classId).ExecuteUpdateAsync(
+            set => set.SetProperty(rule => rule.ChangedAt, now).SetProperty(rule => rule.ChangedBy, by)
+                .SetProperty(rule => rule.AppliedAt, (DateTimeOffset?)null),
             cancellationToken);
     }
 

@@ -1,7 +1,6 @@
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Classes.Results;
-using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Classes;
 using Microsoft.EntityFrameworkCore;
@@ -16,13 +15,6 @@ internal sealed class SetEarlierWork(KafkaQuizDbContext database, ResultWriter r
     {
         await database.Set<Classroom>().Where(row => row.Id == classId)
             .ExecuteUpdateAsync(set => set.SetProperty(row => row.NeedsNewWork, needsNewWork), cancellationToken);
-
-        // A completion is permanent, so this waits for an hour like any other change of the rule.
-        await database.InsertIfAbsentAsync(new StoredClassRule { ClassId = classId, Rule = StoredClassRule.None }, cancellationToken);
-        await database.Set<StoredClassRule>().Where(rule => rule.ClassId == classId).ExecuteUpdateAsync(
-            set => set.SetProperty(rule => rule.ChangedAt, now).SetProperty(rule => rule.ChangedBy, by)
-                .SetProperty(rule => rule.AppliedAt, (DateTimeOffset?)null),
-            cancellationToken);
 
         var labs = await database.Published().AsNoTracking()
             .Where(assignment => assignment.ClassId == classId && assignment.Kind == AssignmentKind.Lab)

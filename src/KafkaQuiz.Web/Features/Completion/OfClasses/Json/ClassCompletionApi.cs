@@ -60,6 +60,11 @@ internal static class ClassCompletionApi
         /// </summary>
         public bool? NeedsNewWork { get; init; }
 
+        /// <summary>
+        /// Whether a chapter that has an assigned quiz is judged by that assignment, as in a new class. Unchanged if omitted.
+        /// </summary>
+        public bool? NeedsAssignedQuizzes { get; init; }
+
         public ClassRuleForm ToForm() => new(Typed(Chapters), Labs ?? [], Evidence, Typed(Assignments), Typed(Total), JudgedFrom) { NoCompletion = NoCompletion };
 
         public static RuleJson Of(ClassRule rule) => new(
@@ -147,7 +152,11 @@ internal static class ClassCompletionApi
         var query = new ClassCompletionQuery(search, group, state, sort, null) { Department = department };
         if (await report.HandleAsync(http.User, id, query, cancellationToken) is not { } table) return TypedResults.NotFound();
         var zone = ReaderZone.Find(table.Seat.Class.TimeZone)!;
-        var rule = table.Rule is null ? null : RuleJson.Of(table.Rule) with { NeedsNewWork = table.Seat.Class.NeedsNewWork };
+        var rule = table.Rule is null ? null : RuleJson.Of(table.Rule) with
+        {
+            NeedsNewWork = table.Seat.Class.NeedsNewWork,
+            NeedsAssignedQuizzes = table.Seat.Class.NeedsAssignedQuizzes,
+        };
         return TypedResults.Ok(new ReportJson(rule, [.. table.Rows.Select(row => new LearnerJson(
             row.Entry.Member.Id, row.Entry.Name, row.Entry.Member.StudentNumber, row.Entry.Member.GroupName, row.Completion?.CompletedAt, row.Completion?.RevokedAt, row.Certificate,
             [.. row.Missing.Select(one => Of(one, RequirementTexts.Missing(one, course.Content, table.Assignments, zone)))])
@@ -159,7 +168,7 @@ internal static class ClassCompletionApi
     }
 
     private static async Task<Results<NoContent, NotFound, ValidationProblem>> SetAsync(HttpContext http, Guid id, RuleJson body, SetClassRule set, CancellationToken cancellationToken) =>
-        (await set.HandleAsync(http.User, id, body.ToForm(), body.NeedsNewWork, cancellationToken)).ToApi();
+        (await set.HandleAsync(http.User, id, body.ToForm(), body.NeedsNewWork, body.NeedsAssignedQuizzes, cancellationToken)).ToApi();
 
     private static async Task<Results<NoContent, NotFound, ValidationProblem>> ClearAsync(HttpContext http, Guid id, SetClassRule set, CancellationToken cancellationToken) =>
         (await set.HandleAsync(http.User, id, null, cancellationToken)).ToApi();

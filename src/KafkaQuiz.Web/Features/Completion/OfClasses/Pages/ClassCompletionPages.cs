@@ -81,7 +81,9 @@ internal static class ClassCompletionPages
             "none" => Read(form) with { NoCompletion = true },
             _ => null,
         };
-        return await set.HandleAsync(http.User, id, typed, ReadNeedsNewWork(form), cancellationToken) switch
+        bool? needsNewWork = ReadCheckbox(form, "needsNewWork");
+        bool? needsAssignedQuizzes = ReadCheckbox(form, "needsAssignedQuizzes");
+        return await set.HandleAsync(http.User, id, typed, needsNewWork, needsAssignedQuizzes, cancellationToken) switch
         {
             { Value: not null } => new SeeOther(Address(id)),
             { Errors: { } errors } => await RulePageAsync((await access.FindAsync(http.User, id, ClassAct.Manage, cancellationToken))!, typed, errors, database, course, cancellationToken),
@@ -90,8 +92,8 @@ internal static class ClassCompletionPages
     }
 
     /// <summary>A hidden field of the same name tells a cleared checkbox from a form without one.</summary>
-    internal static bool? ReadNeedsNewWork(IFormCollection form) =>
-        form.ContainsKey("needsNewWork") ? form["needsNewWork"].Contains("1") : null;
+    internal static bool? ReadCheckbox(IFormCollection form, string name) =>
+        form.ContainsKey(name) ? form[name].Contains("1") : null;
 
     private static ClassRuleForm Read(IFormCollection form) => new(
         Results(form, ChapterField), [.. form["lab"].OfType<string>()], [.. form["evidence"].OfType<string>()], Results(form, AssignmentField), form["total"], form["judgedFrom"]);

@@ -1,0 +1,81 @@
+using KafkaQuiz.Assessment.Progress;
+using KafkaQuiz.Assessment.Totals;
+using KafkaQuiz.Data.Classes;
+
+namespace KafkaQuiz.Web.Features.Completion.OfClasses;
+
+/// <summary>A quiz attempt or a lab session.</summary>
+/// <param name="Id">Its id.</param>
+/// <param name="Scope">The chapter or the lab; empty for a custom quiz.</param>
+/// <param name="At">When the quiz was submitted, or the session was started.</param>
+/// <param name="AssignmentId">The assignment of a quiz; null for practice and for labs.</param>
+internal sealed record PastWork(Guid Id, string Scope, DateTimeOffset At, Guid? AssignmentId);
+
+/// <summary>One learner's work, from which it follows how and at which attempt they met each requirement.</summary>
+/// <param name="Member">The learner.</param>
+/// <param name="Assignments">The class's published assignments.</param>
+/// <param name="Standings">The learner's, by assignment.</param>
+/// <param name="Quizzes">Oldest first.</param>
+/// <param name="Labs">Oldest first.</param>
+/// <param name="Now">The server's time.</param>
+internal sealed record WorkHistory(
+    ClassMember Member,
+    List<Assignment> Assignments,
+    Dictionary<Guid, AssignmentStanding> Standings,
+    List<PastWork> Quizzes,
+    List<PastWork> Labs,
+    DateTimeOffset Now)
+{
+    public Requirement Describe(Requirement requirement)
+    {
+        if (requirement.MetAt is not { } metAt) return requirement;
+        var (supervision, attempt) = requirement switch
+        {
+            { AssignmentId: { } assignment } => DescribeAssignment(assignment),
+            { Kind: RequirementKind.Assignment } => DescribeAssignment(Guid.Parse(requirement.Of)),
+            { Kind: RequirementKind.Chapter } => DescribeLast(Quizzes, requirement.Of, metAt),
+            { Kind: RequirementKind.Lab } => DescribeLast(Labs, requirement.Of, metAt),
+            { Kind: RequirementKind.Total } => (ToSupervision(GetExamMean() >= requirement.Least), 0),
+            _ => default,
+        };
+        return requirement with { Supervision = supervision, Attempt = attempt > 0 ? attempt : null };
+    }
+
+    private static Supervision ToSupervision(bool isExam) => isExam ? Supervision.Exam : Supervision.Unsupervised;
+
+    private bool IsExam(Assignment assignment) => assignment.HasExamConditions(Standings.GetValueOrDefault(assignment.Id));
+
+    private (Supervision? Supervision, int Attempt) DescribeAssignment(Guid id)
+    {
+        if (Assignments.Find(found => found.Id == id) is not { } assignment || !Standings.TryGetValue(id, out var standing)) return default;
+        if (standing.Given is not null) return (Supervision.EnteredByStaff, 0);
+        var supervision = ToSupervision(IsExam(assignment));
+        if (assignment.IsPracticalExam()) return (supervision, 1 + standing.MoreAttempts);
+        if (assignment.Kind == AssignmentKind.Lab) return DescribeLast(Labs, assignment.Scope, standing.HandedInAt ?? Now);
+        return (supervision, Quizzes.FindAll(quiz => quiz.AssignmentId == id).FindIndex(quiz => quiz.Id == standing.WorkId) + 1);
+    }
+
+    private (Supervision? Supervision, int Attempt) DescribeLast(List<PastWork> works, string scope, DateTimeOffset until)
+    {
+        var tries = works.FindAll(work => work.Scope == scope && work.At <= until);
+        bool isExam = tries is [.., var last] && Assignments.Where(IsExam)
+            .Any(exam => last.AssignmentId == exam.Id || last.Id == PracticalExams.SessionId(exam.Id, Member.Id));
+        return (ToSupervision(isExam), tries.Count);
+    }
+
+    /// <summary>Homework can carry a total, so a total counts as met in an exam only if the exams alone reach its minimum.</summary>
+    private decimal? GetExamMean()
+    {
+        decimal earned = 0;
+        decimal weights = 0;
+        foreach (var exam in Assignments.Where(exam => IsExam(exam) && exam.Bonus == 0))
+        {
+            var standing = Standings.GetValueOrDefault(exam.Id);
+            if (standing is { Excused: true } || (!exam.IsFor(Member) && standing?.InForce is null)) continue;
+            weights += exam.Weight;
+            if (!exam.HoldsResults(Now)) earned += (decimal)exam.Weight * (standing?.InForce ?? 0);
+        }
+
+        return weights == 0 ? null : GradeRounding.Round(earned * 100 / AssignmentStanding.Whole / weights);
+    }
+}

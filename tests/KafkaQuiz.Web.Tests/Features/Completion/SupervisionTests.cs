@@ -1,0 +1,133 @@
+using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Completion;
+using KafkaQuiz.Web.Tests.Features.Classes;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.VisualBasic.FileIO;
+using static KafkaQuiz.Web.Tests.Features.Classes.ExamRoom;
+
+namespace KafkaQuiz.Web.Tests.Features.Completion;
+
+public sealed class SupervisionTests
+{
+    private static readonly object Exam = new { what = "quiz:4", minutes = 30, closedBook = true };
+
+    private static CancellationToken Token => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Completing_the_course_does_not_replace_an_assigned_exam_and_the_certificate_says_that_it_had_one()
+    {
+        await using var room = await OpenAsync();
+        var learner = await room.EnrolAsync();
+        string homework = await room.AssignAsync(new { what = "quiz:4" });
+        string exam = await room.AssignAsync(new { what = "quiz:4", minutes = 30, closedBook = true, release = "by-hand" });
+        await PassCourseAsync(room, learner);
+        await room.SubmitAsync(learner, await BeginAsync(learner, homework));
+        Assert.False(await HasCompletedAsync(room, learner));
+        Assert.Contains("시험 포함 여부만 공개", learner.Browser.Text, StringComparison.Ordinal);
+
+        await room.SubmitAsync(learner, await BeginAsync(learner, exam), knows: _ => false);
+        await room.SubmitAsync(learner, await BeginAsync(learner, exam));
+        Assert.False(await HasCompletedAsync(room, learner));
+        await CallAsync(room.Instructor, HttpMethod.Post, exam + "/release");
+        Assert.True(await HasCompletedAsync(room, learner));
+
+        // What was recorded does not follow later changes.
+        await CallAsync(room.Instructor, HttpMethod.Put, exam, new { closedBook = false });
+        Assert.Equal(("시험", "2"), await ReadExportAsync(room, "4장 퀴즈 70점 이상"));
+        Assert.Equal(("감독 없음", "1"), await ReadExportAsync(room, "5장 퀴즈 70점 이상"));
+        Assert.Equal("시험 포함", await VerifyAsync(room, learner));
+    }
+
+    [Fact]
+    public async Task Without_an_exam_it_says_unsupervised_and_an_older_certificate_says_nothing()
+    {
+        await using var room = await OpenAsync();
+        var learner = await room.EnrolAsync();
+        await room.AssignAsync(new { what = "quiz:4", weight = 0 });
+        await PassCourseAsync(room, learner);
+
+        Assert.Equal("감독 없는 평가", await VerifyAsync(room, learner));
+        Assert.Equal(("감독 없음", "1"), await ReadExportAsync(room, "4장 퀴즈 70점 이상"));
+
+        await room.Site.DatabaseAsync(database =>
+            database.Set<CompletedCourse>().ExecuteUpdateAsync(set => set.SetProperty(row => row.InExam, (bool?)null), Token));
+        Assert.Null(await VerifyAsync(room, learner));
+    }
+
+    [Fact]
+    public async Task An_existing_class_keeps_its_rule_and_its_staff_see_whom_the_new_one_would_affect()
+    {
+        await using var room = await OpenAsync();
+        await room.Site.DatabaseAsync(database =>
+            database.Set<Classroom>().ExecuteUpdateAsync(set => set.SetProperty(row => row.NeedsAssignedQuizzes, false), Token));
+        var learner = await room.EnrolAsync();
+        await room.AssignAsync(Exam);
+        await PassCourseAsync(room, learner, except: 5);
+        string page = $"/classes/{room.ClassId}/completion";
+
+        Assert.Equal(("감독 없음", "1"), await ReadExportAsync(room, "4장 퀴즈 70점 이상"));
+        var notice = (await room.Instructor.OpenAsync(page)).QuerySelector("#any-quiz-counts")!;
+        Assert.Contains("1명의 조건이", notice.TextContent, StringComparison.Ordinal);
+
+        await room.Instructor.OpenAsync(page + "/rule");
+        await room.Instructor.SubmitAsync(page + "/rule", ("needsAssignedQuizzes", "1"));
+        Assert.Equal(("", ""), await ReadExportAsync(room, "4장 퀴즈 70점 이상"));
+    }
+
+    [Theory]
+    [InlineData(true, "시험")]
+    [InlineData(false, "감독 없음")]
+    public async Task A_total_counts_as_an_exam_only_if_the_exams_alone_reach_it(bool passesExam, string expected)
+    {
+        await using var room = await OpenAsync();
+        var learner = await room.EnrolAsync();
+        await room.SubmitAsync(learner, await BeginAsync(learner, await room.AssignAsync(new { what = "quiz:5", weight = 3 })));
+        await room.SubmitAsync(learner, await BeginAsync(learner, await room.AssignAsync(Exam)), knows: _ => passesExam);
+
+        await CallAsync(room.Instructor, HttpMethod.Put, room.Address + "/completion/rule", new { total = 60, judgedFrom = room.Minute });
+
+        Assert.Equal((expected, ""), await ReadExportAsync(room, "최종 총점 60점 이상"));
+    }
+
+    [Fact]
+    public async Task A_grade_that_the_staff_entered_is_not_called_an_exam()
+    {
+        await using var room = await OpenAsync();
+        var learner = await room.EnrolAsync();
+        string exam = await room.AssignAsync(Exam);
+
+        await CallAsync(room.Instructor, HttpMethod.Put, $"{exam}/members/{learner.Member}", new { grade = "90", why = "구술 평가" });
+
+        Assert.Equal(("강사 입력", ""), await ReadExportAsync(room, "4장 퀴즈 70점 이상"));
+    }
+
+    private static async Task PassCourseAsync(ExamRoom room, Examinee learner, params int[] except)
+    {
+        var user = (await CallAsync(learner.Browser, HttpMethod.Get, "/api/v1/me")).GetProperty("id").GetGuid();
+        await room.Site.PassAsync(user, except);
+        await learner.Browser.OpenAsync("/progress");
+    }
+
+    private static async Task<bool> HasCompletedAsync(ExamRoom room, Examinee learner)
+    {
+        await learner.Browser.OpenAsync($"/classes/{room.ClassId}");
+        return learner.Browser.Text.Contains("이 수업을 수료했습니다", StringComparison.Ordinal);
+    }
+
+    private static async Task<string?> VerifyAsync(ExamRoom room, Examinee learner)
+    {
+        await CallAsync(learner.Browser, HttpMethod.Post, room.Address + "/certificate", new { name = "홍길동" });
+        var certificate = await room.Site.DatabaseAsync(database => database.Set<IssuedCertificate>().SingleAsync(Token));
+        var page = await room.Site.Browser().OpenAsync($"/certificates/{certificate.Number}");
+        Assert.NotNull(page.QuerySelector("#valid"));
+        return page.QuerySelector("#assessment")?.TextContent;
+    }
+
+    private static async Task<(string Supervision, string Attempt)> ReadExportAsync(ExamRoom room, string requirement)
+    {
+        var address = new Uri($"{room.Address}/completion.csv?requirements=true", UriKind.Relative);
+        using var csv = new TextFieldParser(await room.Instructor.Http.GetStreamAsync(address, Token)) { Delimiters = [","] };
+        var cells = csv.ReadFields()!.Zip(csv.ReadFields()!).ToDictionary();
+        return (cells[$"{requirement} (평가 방식)"], cells[$"{requirement} (시도 차수)"]);
+    }
+}

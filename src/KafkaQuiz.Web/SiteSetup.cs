@@ -5,6 +5,7 @@ using KafkaQuiz.Web.Features.Analysis;
 using KafkaQuiz.Web.Features.Banks;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Classes.ExamRooms;
+using KafkaQuiz.Web.Features.Classes.Outages;
 using KafkaQuiz.Web.Features.Completion;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Events;
@@ -92,6 +93,7 @@ internal static class SiteSetup
         app.UseWebSockets();
         app.UseHttp2WebSockets();
         app.UseRouting();
+        app.UseLostTime();
         app.UseAuthentication();
         app.UseUnreadKeys();
         app.UseAuthorization();

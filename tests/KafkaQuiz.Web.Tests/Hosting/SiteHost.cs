@@ -9,6 +9,7 @@ using KafkaQuiz.Operations;
 using KafkaQuiz.TestKit;
 using KafkaQuiz.Web.Features.Accounts.TwoFactor;
 using KafkaQuiz.Web.Features.Banks.OwnLabs;
+using KafkaQuiz.Web.Features.Classes.Outages;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Lti;
 using KafkaQuiz.Web.Host;
@@ -64,6 +65,8 @@ internal sealed class SiteHost(SiteConfiguration configuration, string data, Sit
         builder.ConfigureTestServices(services =>
         {
             services.Replace(ServiceDescriptor.Singleton<TimeProvider>(Time));
+            // A test that moves the clock lets time pass; it does not mean that the server was frozen.
+            services.Replace(ServiceDescriptor.Singleton(new HeartbeatTolerance(TimeSpan.FromDays(36_500))));
             services.Replace(ServiceDescriptor.Singleton<ContentSource>(ReadCourse));
             // A busy machine may need longer than the product waits.
             services.Replace(ServiceDescriptor.Singleton(provider => OpenDatabase(provider.GetRequiredService<Settings>())));

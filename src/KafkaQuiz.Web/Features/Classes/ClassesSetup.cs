@@ -12,6 +12,7 @@ using KafkaQuiz.Web.Features.Classes.Invitations;
 using KafkaQuiz.Web.Features.Classes.Json;
 using KafkaQuiz.Web.Features.Classes.Live;
 using KafkaQuiz.Web.Features.Classes.Mailings;
+using KafkaQuiz.Web.Features.Classes.Outages;
 using KafkaQuiz.Web.Features.Classes.Overview;
 using KafkaQuiz.Web.Features.Classes.Pages;
 using KafkaQuiz.Web.Features.Classes.Rosters;
@@ -37,7 +38,7 @@ internal static class ClassesSetup
         .AddScoped<StartPracticalExam>().AddScoped<AssignmentProblems>().AddScoped<IClassCopyListener, CopyBankLimits>()
         .AddScoped<OverdueAttempts>().AddScoped<PendingReleases>().AddScoped<ReleasedResults>().AddHostedService<OverdueAttemptsTimer>()
         .AddScoped<GiveTime>().AddScoped<MemberTime>().AddScoped<ReopenAttempt>().AddScoped<CloseAssignment>().AddScoped<ReleaseResults>()
-        .AddSingleton<LostTime>().AddHostedService(provider => provider.GetRequiredService<LostTime>())
+        .AddLostTime()
         .AddScoped<WaitingRoom>().AddSingleton<WaitingRoomPasses>()
         .AddSingleton<WaitingRoomPresence>().AddHostedService(provider => provider.GetRequiredService<WaitingRoomPresence>())
         .AddSingleton<LiveBoards>().AddSingleton<LiveStream>().AddScoped<ReadLive>().AddScoped<SecondDevices>().AddScoped<SeeLab>().AddScoped<SendMessage>()

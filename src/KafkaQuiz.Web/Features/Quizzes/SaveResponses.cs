@@ -22,7 +22,9 @@ internal sealed class SaveResponses(AttemptReader reader, RecentAttempts recent,
 
     public async Task<Result> HandleAsync(Guid learner, Guid attempt, IReadOnlyList<Item> items, CancellationToken cancellationToken)
     {
-        if (await TryAppendAsync(learner, attempt, items, cancellationToken) is { } appended) return appended;
+        // Waiting for another writer must not make an answer late.
+        var arrivedAt = time.GetUtcNow();
+        if (await TryAppendAsync(learner, attempt, items, arrivedAt, cancellationToken) is { } appended) return appended;
 
         var asked = await reader.VariantsAsync(learner, attempt, cancellationToken);
         if (asked.Count > 0) recent.Remember(attempt, asked);
@@ -33,13 +35,14 @@ internal sealed class SaveResponses(AttemptReader reader, RecentAttempts recent,
 
         GivenResponse[] responses = [.. items.Select(item => new GivenResponse(item.Position, item.Sequence, item.Response.Json))];
         var outcome = await writer.WriteReadCommittedAsync(
-            database => AttemptWrites.SaveAsync(database, learner, attempt, responses, time.GetUtcNow()), cancellationToken);
+            database => AttemptWrites.SaveAsync(database, learner, attempt, responses, arrivedAt), cancellationToken);
         return new Result(outcome, null, [.. items.Select(item => asked.ElementAtOrDefault(item.Position - 1) is { } variant ? Grader.Grade(variant, item.Response).Problem : null)]);
     }
 
     /// <summary>Saves new, numbered answers in one round trip, without reading the attempt first.</summary>
     /// <returns>Null if this is not such a save, or the node does not remember the attempt.</returns>
-    private async Task<Result?> TryAppendAsync(Guid learner, Guid attempt, IReadOnlyList<Item> items, CancellationToken cancellationToken)
+    private async Task<Result?> TryAppendAsync(
+        Guid learner, Guid attempt, IReadOnlyList<Item> items, DateTimeOffset arrivedAt, CancellationToken cancellationToken)
     {
         if (items.Count is 0 or > NewAnswers.MaxCount) return null;
         var answers = new List<NewAnswer>(items.Count);
@@ -53,7 +56,7 @@ internal sealed class SaveResponses(AttemptReader reader, RecentAttempts recent,
         }
 
         bool areAppended = await writer.WriteReadCommittedAsync(
-            database => NewAnswers.AppendAsync(database, learner, attempt, answers, time.GetUtcNow()), cancellationToken);
+            database => NewAnswers.AppendAsync(database, learner, attempt, answers, arrivedAt), cancellationToken);
         if (!areAppended) return null;
         var saved = answers.ConvertAll(answer => new SavedResponse(answer.Position, answer.Sequence, ItemSave.Saved));
         var notices = variants.Zip(items, (variant, item) => Grader.Grade(variant, item.Response).Problem);

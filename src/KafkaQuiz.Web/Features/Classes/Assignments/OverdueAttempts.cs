@@ -1,6 +1,7 @@
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Attempts;
 using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Web.Features.Classes.Outages;
 using KafkaQuiz.Web.Features.Operations;
 using KafkaQuiz.Web.Features.Quizzes;
 using Microsoft.EntityFrameworkCore;
@@ -8,7 +9,8 @@ using Microsoft.EntityFrameworkCore;
 namespace KafkaQuiz.Web.Features.Classes.Assignments;
 
 /// <summary>Hands in the attempts whose assignment has closed, with the answers that were saved until then.</summary>
-internal sealed class OverdueAttempts(KafkaQuizDbContext database, SubmitAttempt submit, TimeProvider time, ILogger<OverdueAttempts> log)
+internal sealed class OverdueAttempts(
+    KafkaQuizDbContext database, SubmitAttempt submit, LostTime lostTime, TimeProvider time, ILogger<OverdueAttempts> log)
 {
     /// <summary>Attempts that are looked up at once.</summary>
     private const int Batch = 100;
@@ -49,6 +51,7 @@ internal sealed class OverdueAttempts(KafkaQuizDbContext database, SubmitAttempt
     {
         try
         {
+            await lostTime.EnsureGivenBackAsync();
             return (await submit.HandleOverdueAsync(learner, attempt, cancellationToken)).Outcome == GradeOutcome.Done;
         }
         catch (Exception fault) when (fault is not OutOfMemoryException && !cancellationToken.IsCancellationRequested)
@@ -70,6 +73,7 @@ internal sealed class OverdueAttemptsTimer(IServiceScopeFactory scopes, TimeProv
 
     protected override async Task TurnAsync(IServiceProvider services, CancellationToken cancellationToken)
     {
+        await services.GetRequiredService<LostTime>().EnsureGivenBackAsync();
         var (overdue, released) = (services.GetRequiredService<OverdueAttempts>(), services.GetRequiredService<ReleasedResults>());
         var pending = services.GetRequiredService<PendingReleases>();
         bool isReleaseNear = await pending.AnyAsync(cancellationToken);

@@ -1,4 +1,5 @@
 using KafkaQuiz.Data.Accounts;
+using KafkaQuiz.Data.Classes.Results;
 using Microsoft.AspNetCore.DataProtection.EntityFrameworkCore;
 using Microsoft.AspNetCore.Identity.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore;
@@ -15,6 +16,9 @@ public sealed class KafkaQuizDbContext(DbContextOptions<KafkaQuizDbContext> opti
 {
     /// <summary>Keys that protect cookies and tokens: in the database, so that every web node reads the same.</summary>
     public DbSet<DataProtectionKey> DataProtectionKeys => Set<DataProtectionKey>();
+
+    /// <summary>Null unless a caller is recording them.</summary>
+    internal WrittenStandings? WrittenStandings { get; set; }
 
     protected override void ConfigureConventions(ModelConfigurationBuilder configurationBuilder)
     {

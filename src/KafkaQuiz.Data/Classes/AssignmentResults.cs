@@ -1,3 +1,4 @@
+using System.Data.Common;
 using System.Numerics;
 using KafkaQuiz.Assessment;
 using KafkaQuiz.Assessment.Progress;
@@ -20,12 +21,25 @@ public sealed record HandedIn(Guid Id, DateTimeOffset HandedInAt, Fraction Share
     public bool AwaitsMarking { get; init; }
 }
 
+/// <summary>Returns the work that counts for the member of a standing, oldest first.</summary>
+internal delegate List<HandedIn> WorkLookup(AssignmentStanding standing);
+
 /// <summary>
 /// What work earns for an assignment. It follows from the ledger of grades, so it can be counted again at any time, which
 /// <see cref="ResultWriter"/> does. The recount methods here are for tools: they notify no listener. SQL that every engine reads.
 /// </summary>
 public static class AssignmentResults
 {
+    private const string SubmittedAttempts =
+        """
+        SELECT attempt."Id", attempt."SubmittedAt", attempt."Points", attempt."MaxPoints", assigned."AwaitsMarking", assigned."MemberId"
+        FROM "AssignedAttempts" AS assigned
+        JOIN "Attempts" AS attempt ON attempt."Id" = assigned."AttemptId"
+        WHERE assigned."AssignmentId" = @p1 AND attempt."SubmittedAt" IS NOT NULL
+        """;
+
+    private const string OldestFirst = """ORDER BY assigned."Number", attempt."SubmittedAt" """;
+
     /// <summary>The result of all that was handed in: exact until here, then rounded to whole millionths, a half up.</summary>
     /// <param name="assignment">What counts and how.</param>
     /// <param name="standing">The member's own times; null where there are none.</param>
@@ -103,19 +117,29 @@ public static class AssignmentResults
         return [.. assigned.Where(one => (lab is null || one.Lab == lab) && (withArchived || !one.IsArchived)).Select(one => (one.Assignment, one.Member))];
     }
 
-    private static ValueTask<List<HandedIn>> AttemptsAsync(IReadTransaction database, Guid assignment, Guid member) => database.QueryAsync(
-        """
-        SELECT attempt."Id", attempt."SubmittedAt", attempt."Points", attempt."MaxPoints", assigned."AwaitsMarking"
-        FROM "AssignedAttempts" AS assigned
-        JOIN "Attempts" AS attempt ON attempt."Id" = assigned."AttemptId"
-        WHERE assigned."AssignmentId" = @p1 AND assigned."MemberId" = @p2 AND attempt."SubmittedAt" IS NOT NULL
-        ORDER BY assigned."Number", attempt."SubmittedAt"
-        """,
-        row => new HandedIn(row.GetGuid(0), row.GetInstant(1), Fraction.Parse(row.GetString(2)) / Fraction.Parse(row.GetString(3)))
+    /// <summary><see cref="WorksAsync"/> for all members, in one query.</summary>
+    internal static async ValueTask<WorkLookup> WorksOfAllAsync(IReadTransaction database, Assignment assignment)
+    {
+        if (assignment.Kind == AssignmentKind.Lab)
+        {
+            var gradings = (await LabGradingRow.ReadOfAssignmentAsync(database, assignment.Id)).ToLookup(grading => grading.Member.Id);
+            return standing => LabGradingRow.Counted(assignment, standing, gradings[standing.MemberId]);
+        }
+
+        var rows = await database.QueryAsync(
+            $"{SubmittedAttempts} {OldestFirst}", row => (Member: row.GetGuid(5), Work: ReadAttempt(row)), assignment.Id);
+        var attempts = rows.ToLookup(row => row.Member, row => row.Work);
+        return standing => [.. attempts[standing.MemberId]];
+    }
+
+    private static ValueTask<List<HandedIn>> AttemptsAsync(IReadTransaction database, Guid assignment, Guid member) =>
+        database.QueryAsync($"""{SubmittedAttempts} AND assigned."MemberId" = @p2 {OldestFirst}""", ReadAttempt, assignment, member);
+
+    private static HandedIn ReadAttempt(DbDataReader row) =>
+        new(row.GetGuid(0), row.GetInstant(1), Fraction.Parse(row.GetString(2)) / Fraction.Parse(row.GetString(3)))
         {
             AwaitsMarking = row.GetBoolean(4),
-        },
-        assignment, member);
+        };
 
     /// <summary>
     /// The evaluations of an assigned lab that count, oldest first and with their newest points. Work after the class was archived is the

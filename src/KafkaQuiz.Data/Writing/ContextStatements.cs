@@ -9,6 +9,8 @@ public sealed class ContextStatements(KafkaQuizDbContext database) : IWriteTrans
 {
     private readonly ICommandDeadline? _deadline = database.FindInterceptor<ICommandDeadline>();
 
+    internal KafkaQuizDbContext Context => database;
+
     /// <inheritdoc/>
     public ValueTask<int> ExecuteAsync(string sql, params ReadOnlySpan<object?> values) => RunAsync(Command(sql, values));
 

@@ -16,6 +16,7 @@ public static class AssignmentSchedule
     /// <param name="now">The server's time.</param>
     public static async ValueTask UpdateAsync(IWriteTransaction database, Assignment assignment, DateTimeOffset now)
     {
+        if (assignment.Release == ResultRelease.AtOnce && !await HasRunningAttemptsAsync(database, assignment.Id)) return;
         var standings = await ResultRows.StandingsAsync(database, assignment.Id);
         var attemptEnds = await MoveAttemptEndsAsync(database, assignment, standings);
         if (assignment.Release == ResultRelease.AtOnce) return;
@@ -155,6 +156,13 @@ public static class AssignmentSchedule
         long remainder = exact.UtcTicks % Step.Ticks;
         var rounded = remainder == 0 ? exact : exact.AddTicks(Step.Ticks - remainder);
         return closesAt < rounded ? closesAt : rounded;
+    }
+
+    private static async ValueTask<bool> HasRunningAttemptsAsync(IReadTransaction database, Guid assignmentId)
+    {
+        var found = await database.QueryAsync(
+            """SELECT 1 FROM "AssignedAttempts" WHERE "AssignmentId" = @p1 AND "HandedInAt" IS NULL LIMIT 1""", _ => true, assignmentId);
+        return found.Count > 0;
     }
 
     private static bool IsPostponed(Assignment assignment) =>

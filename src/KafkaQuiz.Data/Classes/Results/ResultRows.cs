@@ -35,8 +35,29 @@ internal static class ResultRows
         return standings.ToDictionary(standing => standing.MemberId);
     }
 
-    public static ValueTask SaveAsync(IWriteTransaction database, AssignmentStanding standing) =>
-        database.QueueAsync(SaveStanding, Rows<AssignmentStanding>.ValuesOf(standing));
+    /// <summary>At least the standings of these members. A change for one member does not read those of a whole class.</summary>
+    public static async ValueTask<Dictionary<Guid, AssignmentStanding>> StandingsAsync(
+        IReadTransaction database, Guid assignment, IReadOnlyCollection<Guid> members)
+    {
+        if (members.Count > 1) return await StandingsAsync(database, assignment);
+        var only = members.Count == 0 ? null : await StandingAsync(database, assignment, members.First());
+        return only is null ? [] : new() { [only.MemberId] = only };
+    }
+
+    /// <summary>The same for the members themselves.</summary>
+    public static async ValueTask<Dictionary<Guid, ClassMember>> MembersAsync(
+        IReadTransaction database, Guid classId, IReadOnlyCollection<Guid> members)
+    {
+        if (members.Count > 1) return await MembersAsync(database, classId);
+        var only = members.Count == 0 ? null : await MemberAsync(database, members.First());
+        return only?.ClassId == classId ? new() { [only.Id] = only } : [];
+    }
+
+    public static ValueTask SaveAsync(IWriteTransaction database, AssignmentStanding standing)
+    {
+        (database as ContextStatements)?.Context.WrittenStandings?.Add(standing);
+        return database.QueueAsync(SaveStanding, Rows<AssignmentStanding>.ValuesOf(standing));
+    }
 
     public static bool AreEqual(AssignmentStanding first, AssignmentStanding second) =>
         Enumerable.SequenceEqual(Rows<AssignmentStanding>.ValuesOf(first), Rows<AssignmentStanding>.ValuesOf(second));

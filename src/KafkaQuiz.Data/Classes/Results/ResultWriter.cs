@@ -30,7 +30,7 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
         Action<AssignmentStanding> change,
         ResultEdit edit)
     {
-        var stored = await ResultRows.StandingsAsync(database, assignment.Id);
+        var stored = await ResultRows.StandingsAsync(database, assignment.Id, members);
         var changed = new List<(AssignmentStanding Before, AssignmentStanding After)>();
         foreach (var memberId in members.Distinct())
         {
@@ -48,12 +48,14 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
         foreach (var (_, after) in changed) await ResultRows.SaveAsync(database, after);
         await AssignmentSchedule.UpdateAsync(database, assignment, edit.DownSince ?? edit.At);
 
-        var roster = await ResultRows.MembersAsync(database, assignment.ClassId);
+        var roster = await ResultRows.MembersAsync(database, assignment.ClassId, members);
+        var works = await PrefetchWorksAsync(database, assignment, changed.Count);
         var results = new List<AssignmentStanding>(changed.Count);
         foreach (var (before, after) in changed)
         {
             var member = roster[after.MemberId];
-            results.Add(await SettleAsync(database, assignment, member, before, after, ResultCause.Decision, edit.At, isSideEffect: true));
+            results.Add(
+                await SettleAsync(database, assignment, member, before, after, ResultCause.Decision, edit.At, isSideEffect: true, works));
         }
 
         await ResultRows.History.InsertAllAsync(database, results.ConvertAll(edit.ToEntry));
@@ -138,10 +140,12 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
     {
         await RefuseIfLockedAsync(database, assignment, edit);
         await AssignmentSchedule.UpdateAsync(database, assignment, edit.At);
-        var roster = await ResultRows.MembersAsync(database, assignment.ClassId);
-        var stored = await ResultRows.StandingsAsync(database, assignment.Id);
+        var members = await ResultRows.MembersWithWorkAsync(database, assignment);
+        var roster = await ResultRows.MembersAsync(database, assignment.ClassId, members);
+        var stored = await ResultRows.StandingsAsync(database, assignment.Id, members);
+        var works = await PrefetchWorksAsync(database, assignment, members.Count);
         var entries = new List<GradeChange>();
-        foreach (var memberId in await ResultRows.MembersWithWorkAsync(database, assignment))
+        foreach (var memberId in members)
         {
             if (!roster.TryGetValue(memberId, out var member)) continue;
 
@@ -149,7 +153,7 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
             bool isFirst = !stored.ContainsKey(memberId);
             var before = isFirst ? Empty(assignment, memberId) : stored[memberId];
             var cause = isFirst ? ResultCause.NewWork : ResultCause.Decision;
-            var after = await SettleAsync(database, assignment, member, before, before, cause, edit.At, isSideEffect: true);
+            var after = await SettleAsync(database, assignment, member, before, before, cause, edit.At, isSideEffect: true, works);
             if (!isFirst && after.InForce != before.InForce) entries.Add(edit.ToEntry(after));
         }
 
@@ -268,6 +272,7 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
     /// <param name="cause">Why it is counted.</param>
     /// <param name="at">The server's time.</param>
     /// <param name="isSideEffect">Whether it only follows from an edit, a comment or a move on the roster, and is not about the work.</param>
+    /// <param name="works">The work of all members, if the caller has read it.</param>
     private async ValueTask<AssignmentStanding> SettleAsync(
         IWriteTransaction database,
         Assignment assignment,
@@ -276,7 +281,8 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
         AssignmentStanding stored,
         ResultCause cause,
         DateTimeOffset at,
-        bool isSideEffect)
+        bool isSideEffect,
+        WorkLookup? works = null)
     {
         // Nobody has a result of a draft. A lab that was done earlier counts once the draft is published.
         if (assignment.IsDraft) return stored;
@@ -284,7 +290,11 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
 
         // The work of an erased member is gone, so the result stays as it is.
         if (member.ErasedAt is null && assignment.Kind != AssignmentKind.Offline)
-            Count(assignment, standing, await AssignmentResults.WorksAsync(database, assignment, standing, member.Id));
+        {
+            var own = works?.Invoke(standing) ?? await AssignmentResults.WorksAsync(database, assignment, standing, member.Id);
+            Count(assignment, standing, own);
+        }
+
         bool isFrozen = !ResultRows.AreEqual(stored, standing) && await IsFrozenAsync(database, assignment, cause);
 
         // A side effect must not apply what the lock kept out. Once the work has been counted, there is nothing left to keep out.
@@ -307,6 +317,10 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
         if (!ResultRows.AreEqual(stored, change.Standing)) await ResultRows.SaveAsync(database, change.Standing);
         if (isNews && !isWithheld) await NotifyAsync(database, change);
     }
+
+    /// <summary>One query in place of one for each member: on SQLite, learners' saves wait until the transaction ends.</summary>
+    private static async ValueTask<WorkLookup?> PrefetchWorksAsync(IReadTransaction database, Assignment assignment, int members) =>
+        members > 1 ? await AssignmentResults.WorksOfAllAsync(database, assignment) : null;
 
     private static DateTimeOffset? GetDecisionTime(AssignmentStanding standing, ResultEdit edit)
     {

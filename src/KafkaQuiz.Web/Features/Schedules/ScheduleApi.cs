@@ -15,11 +15,11 @@ internal static class ScheduleApi
     {
         classes.MapGet("{id:guid}/schedule", GetAsync).WithSummary("Get the dates of all assignments, and the available plans");
         classes.MapPost("{id:guid}/schedule/preview", PreviewAsync).WithSummary("Preview a plan from a start date without saving it");
-        classes.MapPost("{id:guid}/schedule", ApplyAsync).TakeOnce().ReportLosses()
+        classes.MapPost("{id:guid}/schedule", ApplyAsync).ReportLosses().TakeOnce()
             .WithSummary("Apply a plan: create its assignments, categories and completion rule");
         classes.MapPut("{id:guid}/schedule", ChangeAsync).ReportLosses()
             .WithSummary("Change the dates of several assignments, all or none");
-        classes.MapPost("{id:guid}/schedule/shift", ShiftAsync).TakeOnce().ReportLosses()
+        classes.MapPost("{id:guid}/schedule/shift", ShiftAsync).ReportLosses().TakeOnce()
             .WithSummary("Move all dates from a given day onwards");
     }
 

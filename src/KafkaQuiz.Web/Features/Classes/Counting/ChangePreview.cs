@@ -1,10 +1,13 @@
 using System.Globalization;
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Classes.Results;
+using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Classes.Grades;
 using KafkaQuiz.Web.Features.Privacy.Accesses;
 using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.Net.Http.Headers;
 using static KafkaQuiz.Web.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Classes.Counting;
@@ -14,13 +17,17 @@ public sealed record LoweredTotal(MemberEntry Learner, int Before, int? After);
 
 /// <summary>
 /// Asks before a form lowers a total or closes an open assignment. It makes the change, compares the gradebook, and rolls back, so it
-/// cannot disagree with what saving does.
+/// cannot disagree with what saving does. The gradebook is read before the transaction, for which learners' saves may have to wait.
 /// </summary>
 /// <remarks>Only for use cases that write through EF Core, which then run in its transaction.</remarks>
-internal sealed class ChangePreview(ClassAccess access, Gradebook gradebook, KafkaQuizDbContext database, TimeProvider time)
+internal sealed class ChangePreview(
+    ClassAccess access, ClassMembers members, IDatabaseReader reader, KafkaQuizDbContext database, TimeProvider time)
 {
     /// <summary>The field with which the preview sends the form again.</summary>
     public const string ConfirmedField = "previewed";
+
+    /// <summary>A larger class is compared after the rollback, and a harmless change is then made again.</summary>
+    internal const int MaxLearnersComparedInTransaction = 200;
 
     private const string Savepoint = "preview";
 
@@ -33,7 +40,8 @@ internal sealed class ChangePreview(ClassAccess access, Gradebook gradebook, Kaf
         var change = await SaveUnlessLossAsync(seat, call, next);
         if (!change.HasLosses) return change.Answer;
         http.Shows(seat.Class.Id);
-        return new RazorComponentResult<ChangePreviewPage>(new { Seat = seat, change.Lowered, change.Closed })
+        var lowered = await AddNamesAsync(seat, change.Lowered, http.RequestAborted);
+        return new RazorComponentResult<ChangePreviewPage>(new { Seat = seat, Lowered = lowered, change.Closed })
         {
             StatusCode = StatusCodes.Status409Conflict,
         };
@@ -67,38 +75,68 @@ internal sealed class ChangePreview(ClassAccess access, Gradebook gradebook, Kaf
         ? await access.FindAsync(http.User, classId, ClassAct.Manage, http.RequestAborted)
         : null;
 
-    private Task<Change> SaveUnlessLossAsync(ClassSeat seat, EndpointFilterInvocationContext call, EndpointFilterDelegate next)
+    private async Task<Change> SaveUnlessLossAsync(ClassSeat seat, EndpointFilterInvocationContext call, EndpointFilterDelegate next)
     {
-        var cancellationToken = call.HttpContext.RequestAborted;
-        return database.InOneTransactionAsync(
-            async () =>
-            {
-                // A savepoint, because the transaction may be that of an idempotent request.
-                var transaction = database.Database.CurrentTransaction!;
-                await transaction.CreateSavepointAsync(Savepoint, cancellationToken);
-                var change = await SaveAsync(seat, call, next);
-                if (change.HasLosses)
-                {
-                    await transaction.RollbackToSavepointAsync(Savepoint, cancellationToken);
-                    database.ChangeTracker.Clear();
-                }
+        var (response, cancellationToken) = (call.HttpContext.Response, call.HttpContext.RequestAborted);
+        var now = time.GetUtcNow();
+        var before = await ReadAsync(seat, cancellationToken);
+        var (answer, after, isSaved) = await database.InOneTransactionAsync(TryAsync, cancellationToken);
+        if (isSaved) return new Change(answer, [], []);
 
-                return change;
-            },
-            cancellationToken);
+        Reset(response);
+        var change = Compare(before, after, now);
+        return change.HasLosses ? change : change with { Answer = await next(call) };
+
+        async Task<(object? Answer, GradebookSource After, bool IsSaved)> TryAsync()
+        {
+            Reset(response);
+            var transaction = database.Database.CurrentTransaction!;
+            await transaction.CreateSavepointAsync(Savepoint, cancellationToken);
+            using var written = new WrittenStandings(database);
+            var result = await next(call);
+            var standings = before.Standings.Concat(await written.ReadAsync());
+            var changed = await GradebookSource.ReadAsync(new ContextStatements(database), seat.Class.Id, standings);
+            if (before.Learners.Count <= MaxLearnersComparedInTransaction && !Compare(before, changed, now).HasLosses)
+                return (result, changed, true);
+
+            await transaction.RollbackToSavepointAsync(Savepoint, cancellationToken);
+            database.ChangeTracker.Clear();
+            return (null, changed, false);
+        }
     }
 
     private async Task<Change> SaveAsync(ClassSeat seat, EndpointFilterInvocationContext call, EndpointFilterDelegate next)
     {
         var cancellationToken = call.HttpContext.RequestAborted;
-
-        // Both gradebooks are for the same moment: a deadline that passes meanwhile is no effect of the change.
         var now = time.GetUtcNow();
-        var before = await gradebook.ReadAtAsync(seat.Class.Id, now, cancellationToken);
+        var before = await ReadAsync(seat, cancellationToken);
         var answer = await next(call);
-        var after = await gradebook.ReadAtAsync(seat.Class.Id, now, cancellationToken);
-        return new Change(answer, FindLowered(before.Rows, after.Rows), FindClosed(before.Assignments, after.Assignments, now));
+        return Compare(before, await ReadAsync(seat, cancellationToken), now) with { Answer = answer };
     }
+
+    private ValueTask<GradebookSource> ReadAsync(ClassSeat seat, CancellationToken cancellationToken) =>
+        reader.ReadAsync(state => GradebookSource.ReadAsync(state, seat.Class.Id), cancellationToken);
+
+    private async Task<List<LoweredTotal>> AddNamesAsync(ClassSeat seat, List<LoweredTotal> lowered, CancellationToken cancellationToken) =>
+    [
+        .. from entry in await members.OfAsync(seat.Class.Id, cancellationToken)
+           join total in lowered on entry.Member.Id equals total.Learner.Member.Id
+           select total with { Learner = entry },
+    ];
+
+    /// <summary>An idempotent request has prepared its response by the time that it is rolled back.</summary>
+    private static void Reset(HttpResponse response)
+    {
+        response.StatusCode = StatusCodes.Status200OK;
+        response.ContentType = null;
+        response.Headers.Remove(HeaderNames.Location);
+    }
+
+    /// <summary>Both gradebooks are for the same moment: a deadline that passes meanwhile is no effect of the change.</summary>
+    private static Change Compare(GradebookSource before, GradebookSource after, DateTimeOffset now) => new(
+        Answer: null,
+        FindLowered(Gradebook.Compute(before, now), Gradebook.Compute(after, now)),
+        FindClosed(before.Assignments, after.Assignments, now));
 
     private static List<LoweredTotal> FindLowered(IReadOnlyList<GradeRow> before, IReadOnlyList<GradeRow> after) =>
     [
@@ -114,6 +152,7 @@ internal sealed class ChangePreview(ClassAccess access, Gradebook gradebook, Kaf
            join later in after on earlier.Id equals later.Id
            where later.Kind != AssignmentKind.Offline
            where AssignmentTimes.Of(earlier, null).IsOpen(now) && !AssignmentTimes.Of(later, null).IsOpen(now)
+           orderby earlier.DueAt ?? DateTimeOffset.MaxValue, earlier.CreatedAt
            select later,
     ];
 
@@ -126,7 +165,7 @@ internal sealed class ChangePreview(ClassAccess access, Gradebook gradebook, Kaf
 /// <summary>Puts <see cref="ChangePreview"/> before an endpoint.</summary>
 internal static class ChangePreviewSetup
 {
-    /// <summary>For a form below <c>/classes/{id}</c>. Call it after <c>TakeOnce</c>.</summary>
+    /// <summary>For a form below <c>/classes/{id}</c>. Call it before <c>TakeOnce</c>, which opens a transaction.</summary>
     public static RouteHandlerBuilder PreviewLosses(this RouteHandlerBuilder endpoint) => endpoint.AddEndpointFilter(async (call, next) =>
         await call.HttpContext.RequestServices.GetRequiredService<ChangePreview>().RunForPageAsync(call, next));
 

@@ -155,23 +155,17 @@ internal sealed class Gradebook(ClassAccess access, ClassMembers members, Contex
         Classroom classroom, IReadOnlyList<MemberEntry> learners, CancellationToken cancellationToken) =>
         ReadAsync(classroom, learners, isTold: true, cancellationToken);
 
-    /// <summary>The staff's gradebook of a class that the caller has access to, with what is missing at a given time.</summary>
-    internal async Task<(IReadOnlyList<Assignment> Assignments, IReadOnlyList<GradeRow> Rows)> ReadAtAsync(
-        Guid classId, DateTimeOffset now, CancellationToken cancellationToken)
+    /// <summary>The staff's gradebook without names, with what is missing at a given time.</summary>
+    internal static IReadOnlyList<GradeRow> Compute(GradebookSource source, DateTimeOffset now)
     {
-        var (classroom, _) = await reader.ReadAsync(
-            state => ClassLookups.FindWithMemberAsync(state, classId, Guid.Empty), cancellationToken);
-        var learners = (await members.OfAsync(classId, cancellationToken)).Where(entry => entry.Member.IsEnrolledLearner()).ToList();
-        return await ReadAsync(classroom!, learners, isTold: false, now, cancellationToken);
+        var learners = source.Learners.Select(member => new MemberEntry(member, "", "")).ToList();
+        return Compute(source.Class, learners, source.Assignments, source.Standings, isTold: false, now).Rows;
     }
 
-    private Task<(IReadOnlyList<Assignment> Assignments, IReadOnlyList<GradeRow> Rows)> ReadAsync(
-        Classroom classroom, IReadOnlyList<MemberEntry> learners, bool isTold, CancellationToken cancellationToken) =>
-        ReadAsync(classroom, learners, isTold, time.GetUtcNow(), cancellationToken);
-
     private async Task<(IReadOnlyList<Assignment> Assignments, IReadOnlyList<GradeRow> Rows)> ReadAsync(
-        Classroom classroom, IReadOnlyList<MemberEntry> learners, bool isTold, DateTimeOffset now, CancellationToken cancellationToken)
+        Classroom classroom, IReadOnlyList<MemberEntry> learners, bool isTold, CancellationToken cancellationToken)
     {
+        var now = time.GetUtcNow();
         Guid? only = learners.Count == 1 ? learners[0].Member.Id : null;
         // A finalisation reads in its own transaction, so that no result can change between reading and storing it.
         var (assignments, read) = await reader.ReadLearnersAsync(
@@ -179,7 +173,19 @@ internal sealed class Gradebook(ClassAccess access, ClassMembers members, Contex
             state => state.BatchAsync(
                 () => ClassLookups.PublishedAsync(state, classroom.Id), () => GradeReads.StandingsAsync(state, classroom.Id, only)),
             cancellationToken);
-        assignments = [.. assignments.OrderBy(assignment => assignment.DueAt ?? DateTimeOffset.MaxValue).ThenBy(assignment => assignment.CreatedAt)];
+        return Compute(classroom, learners, assignments, read, isTold, now);
+    }
+
+    private static (IReadOnlyList<Assignment> Assignments, IReadOnlyList<GradeRow> Rows) Compute(
+        Classroom classroom,
+        IReadOnlyList<MemberEntry> learners,
+        IEnumerable<Assignment> published,
+        IEnumerable<AssignmentStanding> read,
+        bool isTold,
+        DateTimeOffset now)
+    {
+        List<Assignment> assignments =
+            [.. published.OrderBy(assignment => assignment.DueAt ?? DateTimeOffset.MaxValue).ThenBy(assignment => assignment.CreatedAt)];
         // Each of tens of thousands finds its place once; from then on places are numbers.
         var columns = assignments.Index().ToDictionary(column => column.Item.Id, column => column.Index);
         var standings = learners.ToDictionary(entry => entry.Member.Id, _ => new AssignmentStanding?[assignments.Count]);

@@ -22,7 +22,14 @@ internal sealed class ReadFinalGrades(
     }
 
     /// <summary>The same for a caller that has checked access.</summary>
-    public async Task<FinalGradeTable> ReadAsync(ClassSeat seat, CancellationToken cancellationToken)
+    public Task<FinalGradeTable> ReadAsync(ClassSeat seat, CancellationToken cancellationToken) =>
+        ReadAsync(seat, only: null, cancellationToken);
+
+    /// <summary>A table with one learner's row, for a short transaction. The rank and the letter from the scale mean nothing in it.</summary>
+    public Task<FinalGradeTable> ReadUnrankedAsync(ClassSeat seat, Guid member, CancellationToken cancellationToken) =>
+        ReadAsync(seat, member, cancellationToken);
+
+    private async Task<FinalGradeTable> ReadAsync(ClassSeat seat, Guid? only, CancellationToken cancellationToken)
     {
         var classroom = seat.Class;
         var changes = await database.Set<FinalGradeChange>().AsNoTracking()
@@ -38,6 +45,7 @@ internal sealed class ReadFinalGrades(
         // Who joins, leaves or is removed after the finalisation does not change the list that was signed.
         var entries = await members.OfAsync(classroom.Id, cancellationToken);
         var learners = entries.Where(entry => finalRevision is null ? entry.Counts : finalised.ContainsKey(entry.Member.Id)).ToList();
+        if (only is not null) learners.RemoveAll(entry => entry.Member.Id != only);
         var (assignments, gradeRows) = await gradebook.OfAsync(classroom, FlagRepeatedNumbers(learners), cancellationToken);
 
         // The online work of a claimed entry is still with the account, so its total would be too low.

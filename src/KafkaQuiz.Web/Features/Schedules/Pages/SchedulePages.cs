@@ -18,11 +18,11 @@ internal static class SchedulePages
     {
         classes.MapGet("{id:guid}/schedule", ShowAsync);
         classes.MapPost("{id:guid}/schedule", ChangeAsync).WithFormOptions(valueCountLimit: MaxFormValues).PreviewLosses();
-        classes.MapPost("{id:guid}/schedule/delete", DeleteAsync).TakeOnce().PreviewLosses();
+        classes.MapPost("{id:guid}/schedule/delete", DeleteAsync).PreviewLosses().TakeOnce();
         classes.MapGet("{id:guid}/schedule/plan", ShowPlanAsync);
-        classes.MapPost("{id:guid}/schedule/plan", ApplyAsync).TakeOnce().PreviewLosses();
+        classes.MapPost("{id:guid}/schedule/plan", ApplyAsync).PreviewLosses().TakeOnce();
         classes.MapGet("{id:guid}/schedule/shift", ShowShiftAsync);
-        classes.MapPost("{id:guid}/schedule/shift", ShiftAsync).TakeOnce().PreviewLosses();
+        classes.MapPost("{id:guid}/schedule/shift", ShiftAsync).PreviewLosses().TakeOnce();
     }
 
     public static string Address(Guid classId) => ClassPages.Address(classId) + "/schedule";

@@ -21,7 +21,7 @@ internal static class AssignmentApi
     public static void Map(IEndpointRouteBuilder classes)
     {
         classes.MapGet("{id:guid}/assignments", ListAsync).WithSummary("List assignments with your results");
-        classes.MapPost("{id:guid}/assignments", CreateAsync).TakeOnce().ReportLosses()
+        classes.MapPost("{id:guid}/assignments", CreateAsync).ReportLosses().TakeOnce()
             .WithSummary("Create an assignment: a chapter quiz, a quiz of your own questions, a lab, or offline work such as a paper exam");
         classes.MapPut("{id:guid}/assignments/{assignment:guid}", ChangeAsync).ReportLosses()
             .WithSummary("Update an assignment or publish a draft; omitted fields are unchanged and results are updated immediately");

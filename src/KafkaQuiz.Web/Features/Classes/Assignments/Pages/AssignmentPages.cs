@@ -34,7 +34,7 @@ internal static class AssignmentPages
     public static void Map(IEndpointRouteBuilder classes)
     {
         classes.MapGet("{id:guid}/assignments/new", ShowNewAsync);
-        classes.MapPost("{id:guid}/assignments", CreateAsync).TakeOnce().PreviewLosses();
+        classes.MapPost("{id:guid}/assignments", CreateAsync).PreviewLosses().TakeOnce();
         classes.MapGet("{id:guid}/assignments/{assignment:guid}", ShowAsync);
         classes.MapPost("{id:guid}/assignments/{assignment:guid}", ChangeAsync).PreviewLosses();
         classes.MapPost("{id:guid}/assignments/{assignment:guid}/publish", PublishAsync).PreviewLosses();

@@ -15,7 +15,7 @@ internal static class RosterApi
     {
         classes.MapPost("{id:guid}/roster", PreviewAsync).WithMetadata(SheetUpload.PreviewLimit).RequireRateLimiting(RateLimits.Costly)
             .WithSummary("Preview each row of a roster file without saving; send the .xlsx, .xls or CSV file as the raw request body");
-        classes.MapPost("{id:guid}/members", ImportAsync).WithMetadata(SheetUpload.ConfirmLimit).TakeOnce().ReportLosses()
+        classes.MapPost("{id:guid}/members", ImportAsync).WithMetadata(SheetUpload.ConfirmLimit).ReportLosses().TakeOnce()
             .WithSummary("Add people to the roster; existing members are matched by student number or e-mail address");
     }
 

@@ -23,8 +23,8 @@ internal static class RosterPages
         classes.MapPost("{id:guid}/roster", PreviewAsync).WithLargeForm(SheetUpload.PreviewLimit);
         classes.MapPost("{id:guid}/roster/import", ImportAsync).WithLargeForm(SheetUpload.ConfirmLimit)
             .AddEndpointFilter(PreviewAgainAsync)
-            .TakeOnce()
-            .PreviewLosses();
+            .PreviewLosses()
+            .TakeOnce();
     }
 
     /// <summary>Somebody in the form that confirms: with the row's number and whether it needs a decision.</summary>

@@ -27,7 +27,7 @@ FROM ${PROGRAM} AS program
 
 FROM ${RUNTIME}
 COPY --from=program /app /app
-RUN install -d -o 1654 -g 1654 /data \
+RUN install -d -m 700 -o 1654 -g 1654 /data /backups \
  && printf '#!/bin/sh\nexec dotnet /app/kafkaquiz.dll "$@"\n' > /usr/local/bin/kafkaquiz \
  && chmod 755 /usr/local/bin/kafkaquiz
 # Without a debugger's door in /tmp the root file system may be read-only.

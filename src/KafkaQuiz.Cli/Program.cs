@@ -24,6 +24,7 @@ var root = new RootCommand(say.Of("KafkaQuiz 명령줄 도구", "The KafkaQuiz c
     BackupCommand.Make(say),
     RestoreCommand.Make(say),
     MoveCommand.Make(say),
+    RecoverAdminCommand.Make(say),
     LabCommands.Make(say),
     ClusterCommands.Make(say),
     ConnectCommand.Make(say),

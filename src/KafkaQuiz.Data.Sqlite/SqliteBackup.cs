@@ -1,3 +1,4 @@
+using KafkaQuiz.Data.Engines;
 using Microsoft.Data.Sqlite;
 
 namespace KafkaQuiz.Data.Sqlite;
@@ -10,7 +11,10 @@ public static class SqliteBackup
     /// write it, checks the copy, and only then gives it its name (an existing file is replaced). A copy that fails leaves nothing behind.
     /// </summary>
     /// <exception cref="InvalidDataException">The copy failed SQLite's integrity check.</exception>
-    public static void Save(string source, string target)
+    public static void Save(string source, string target) => Save(source, target, _ => { });
+
+    /// <summary>The same, and <paramref name="complete"/> may add to the copy before it is checked.</summary>
+    public static void Save(string source, string target, Action<string> complete)
     {
         if (!File.Exists(source)) throw new FileNotFoundException(null, source);
         Write(target, partial =>
@@ -18,6 +22,7 @@ public static class SqliteBackup
             using var from = Open(source, SqliteOpenMode.ReadWrite);
             // One read transaction, so the copy is a state that existed; also compact (https://sqlite.org/lang_vacuum.html).
             from.Run("VACUUM INTO @p1", partial);
+            complete(partial);
         });
     }
 
@@ -33,7 +38,7 @@ public static class SqliteBackup
     {
         using var connection = Open(file, SqliteOpenMode.ReadOnly);
         var tables = connection.Names(
-            "SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT GLOB 'sqlite_*' AND name NOT GLOB '__EF*' ORDER BY name");
+            "SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT GLOB 'sqlite_*' AND name NOT GLOB '__*' ORDER BY name");
         return [.. tables.Select(table => (table, (long)connection.Value($"SELECT COUNT(*) FROM \"{table}\"")!))];
     }
 
@@ -59,6 +64,7 @@ public static class SqliteBackup
         Delete(partial);
         try
         {
+            OwnerOnly.CreateIfMissing(partial);
             write(partial);
             using (var handle = File.OpenHandle(partial, FileMode.Open, FileAccess.ReadWrite)) RandomAccess.FlushToDisk(handle);
             Check(partial);

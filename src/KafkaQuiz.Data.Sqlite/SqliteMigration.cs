@@ -1,3 +1,4 @@
+using KafkaQuiz.Data.Engines;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
 
@@ -15,6 +16,7 @@ public static class SqliteMigration
     {
         NativeSqlite.Ensure();
         using var one = await LockAsync(FileOf(database), cancellationToken);
+        OwnerOnly.CreateIfMissing(FileOf(database));
         await ApplyAsync(database, backupFolder, cancellationToken);
     }
 
@@ -27,6 +29,7 @@ public static class SqliteMigration
     {
         file = Path.GetFullPath(file);
         using var one = await LockAsync(file, cancellationToken);
+        OwnerOnly.CreateIfMissing(file);
         using (var connection = new SqliteConnection(SqliteOptions.ConnectionString(file, pooling: false)))
         {
             connection.Open();
@@ -56,7 +59,7 @@ public static class SqliteMigration
 
         if (applied.Count > 0 && backupFolder is not null)
         {
-            Directory.CreateDirectory(backupFolder);
+            OwnerOnly.CreateFolder(backupFolder);
             SqliteBackup.Save(file, Path.Combine(backupFolder, $"before-{known.Except(applied).Order().First()}.db"));
         }
 

@@ -1,4 +1,5 @@
 using System.Globalization;
+using KafkaQuiz.Data.Engines;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
 
@@ -19,7 +20,7 @@ public static class SqliteRestore
     /// <exception cref="InvalidDataException">The backup or the database is damaged.</exception>
     /// <exception cref="UnknownSchemaException">A newer version of KafkaQuiz made the backup or the database.</exception>
     /// <exception cref="IOException">There is not enough room; nothing was changed.</exception>
-    /// <exception cref="Engines.UnsavedStateException">The backup is in force, but the old state has no file yet.</exception>
+    /// <exception cref="UnsavedStateException">The backup is in force, but the old state has no file yet.</exception>
     public static Task<string?> RunAsync(string backup, string live, string backupFolder, DateTimeOffset now, CancellationToken cancellationToken) =>
         RunAsync(backup, live, backupFolder, now, null, cancellationToken);
 
@@ -29,8 +30,8 @@ public static class SqliteRestore
         string backup, string live, string backupFolder, DateTimeOffset now, IProgress<(string Table, long Rows)>? progress, CancellationToken cancellationToken)
     {
         SqliteBackup.Check(backup);
-        Directory.CreateDirectory(backupFolder);
-        Directory.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(live))!);
+        OwnerOnly.CreateFolder(backupFolder);
+        OwnerOnly.CreateFolder(Path.GetDirectoryName(Path.GetFullPath(live))!);
         using var one = await SqliteMigration.LockAsync(Path.GetFullPath(live), cancellationToken);
         // Of restores that were killed.
         foreach (var left in Directory.GetFiles(backupFolder, "restoring-*")) File.Delete(left);
@@ -76,7 +77,12 @@ public static class SqliteRestore
     {
         SqliteBackup.Save(backup, staged);
         // A backup that was taken during a restore holds two states; the one in force is meant.
-        using (var copy = SqliteBackup.Open(staged, SqliteOpenMode.ReadWrite)) TablesBeside.Drop(copy);
+        using (var copy = SqliteBackup.Open(staged, SqliteOpenMode.ReadWrite))
+        {
+            TablesBeside.Drop(copy);
+            copy.Run($"DROP TABLE IF EXISTS \"{BackupAttachments.Table}\"");
+        }
+
         await MigrateAsync(staged, null, cancellationToken);
         SqliteBackup.Check(staged);
         using var checking = SqliteBackup.Open(staged, SqliteOpenMode.ReadWrite);
@@ -118,7 +124,7 @@ public static class SqliteRestore
         }
         catch (Exception fault) when (fault is not OutOfMemoryException)
         {
-            throw new Engines.UnsavedStateException(fault);
+            throw new UnsavedStateException(fault);
         }
     }
 

@@ -25,8 +25,7 @@ public static class PracticeFiles
         {
             using var record = JsonDocument.Parse(lease.Record);
             var folder = Path.Combine(dataFolder, "practice", record.RootElement.GetProperty("Learner").GetGuid().ToString("D"));
-            if (!OperatingSystem.IsWindows()) Directory.CreateDirectory(folder, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
-            else Directory.CreateDirectory(folder);
+            OwnerOnly.CreateFolder(folder);
             var path = Path.Combine(folder, lease.SessionId.ToString("D"));
             await File.WriteAllTextAsync(path + ".json", lease.Record, cancellationToken);
             foreach (var ending in await EndingsAsync(database, lease, cancellationToken)) await WriteAsync(database, lease, ending, path + ending, cancellationToken);

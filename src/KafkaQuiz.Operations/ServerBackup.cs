@@ -17,12 +17,19 @@ public static class ServerBackup
     /// <summary>Writes one checked state of the database to <paramref name="file"/> while others use it. One that fails leaves nothing behind.</summary>
     /// <remarks>It only reads the database, whichever version made its tables.</remarks>
     /// <exception cref="EmptyDatabaseException">The database has no tables of KafkaQuiz.</exception>
-    public static async Task SaveAsync(IDatabaseEngine engine, string file, CancellationToken cancellationToken)
+    public static Task SaveAsync(IDatabaseEngine engine, string file, CancellationToken cancellationToken) =>
+        SaveAsync(engine, file, dataFolder: null, cancellationToken);
+
+    /// <summary>The same with the practice clusters of the server that has <paramref name="dataFolder"/>; null leaves them out.</summary>
+    public static async Task SaveAsync(IDatabaseEngine engine, string file, string? dataFolder, CancellationToken cancellationToken)
     {
         if (engine is SqliteEngine)
         {
             if (File.Exists(engine.Place) && !SqliteBackup.HasTables(engine.Place)) throw new EmptyDatabaseException(engine.Place);
-            SqliteBackup.Save(engine.Place, file);
+            SqliteBackup.Save(engine.Place, file, copy =>
+            {
+                if (dataFolder is not null) PracticeBackup.AddFiles(copy, dataFolder, cancellationToken);
+            });
             return;
         }
 
@@ -30,6 +37,7 @@ public static class ServerBackup
         {
             await ServerSnapshot.CopyAsync(engine, new SqliteEngine(copy, Path.GetDirectoryName(copy)!), cancellationToken);
             SqliteOptions.CloseIdle(copy);
+            if (dataFolder is not null) await PracticeBackup.AddSharedAsync(copy, engine, cancellationToken);
             SqliteBackup.Save(copy, file);
         });
     }
@@ -53,7 +61,7 @@ public static class ServerBackup
     {
         if (engine is not PostgreSqlEngine server) return await SqliteRestore.RunAsync(file, engine.Place, backupFolder, now, progress, cancellationToken);
         SqliteBackup.Check(file);
-        Directory.CreateDirectory(backupFolder);
+        OwnerOnly.CreateFolder(backupFolder);
         string? safety = null;
         await WithCopyAsync(backupFolder, async staged =>
         {
@@ -113,7 +121,7 @@ public static class ServerBackup
     /// <summary>Makes a folder for a copy of a database, and deletes it afterwards.</summary>
     private static async Task WithCopyAsync(string parent, Func<string, Task> use)
     {
-        var folder = Directory.CreateDirectory(Path.Combine(parent, $".{Guid.CreateVersion7():n}")).FullName;
+        var folder = OwnerOnly.CreateFolder(Path.Combine(parent, $".{Guid.CreateVersion7():n}")).FullName;
         try
         {
             DeleteLeft(parent);

@@ -28,6 +28,7 @@ using KafkaQuiz.Web.Features.Regrades;
 using KafkaQuiz.Web.Features.Reviews;
 using KafkaQuiz.Web.Features.Schedules;
 using KafkaQuiz.Web.Features.Search;
+using KafkaQuiz.Web.Features.Status;
 using KafkaQuiz.Web.Host;
 using KafkaQuiz.Web.Host.Keys;
 using KafkaQuiz.Web.Host.Paths;
@@ -73,6 +74,7 @@ internal static class SiteSetup
         builder.Services.AddHome();
         builder.Services.AddPrivacy();
         builder.Services.AddHealth();
+        builder.Services.AddStatus(settings);
     }
 
     /// <param name="app">The built application.</param>
@@ -132,6 +134,7 @@ internal static class SiteSetup
         api.MapHomeApi();
         api.MapLtiApi();
         api.MapPrivacyApi();
+        api.MapStatusApi();
     }
 
     private static void MapPages(WebApplication app)
@@ -161,6 +164,7 @@ internal static class SiteSetup
         site.MapErrorPages();
         site.MapOptionalNotePages();
         site.MapSearchPage();
+        site.MapStatusPage();
         site.MapHomePages();
     }
 }

@@ -26,7 +26,7 @@ internal static class BackupCommand
         Console.WriteLine(say.Of($"원본: {engine.Place}", $"Source: {engine.Place}"));
         try
         {
-            await ServerBackup.SaveAsync(engine, file, cancellationToken);
+            await ServerBackup.SaveAsync(engine, file, DataFolder.Folder(data), cancellationToken);
             var lines = new TableLines(Console.Out);
             foreach (var table in ServerBackup.CountRows(file)) lines.Report(table);
         }

@@ -48,7 +48,7 @@ internal static class DataFolder
 
     public static string Backups(string? named) => Path.Combine(Folder(named), "backups");
 
-    private static string Folder(string? named)
+    public static string Folder(string? named)
     {
         if (named is { Length: > 0 }) return Path.GetFullPath(named);
         if (Environment.GetEnvironmentVariable("KAFKAQUIZ_DATA") is { Length: > 0 } variable) return Path.GetFullPath(variable);

@@ -32,7 +32,7 @@ internal static class MoveCommand
             MovedDatabase.ThrowIfMoved(from);
             to = ServerDatabase.LooksLikeServer(target)
                 ? ServerDatabase.Open(target, "")
-                : ServerDatabase.Open(null, Directory.CreateDirectory(target).FullName);
+                : ServerDatabase.Open(null, OwnerOnly.CreateFolder(target).FullName);
         }
         catch (Exception fault) when (fault is FormatException or MovedDatabaseException or IOException or UnauthorizedAccessException)
         {

@@ -32,10 +32,11 @@ internal static class RestoreCommand
             var safety = await ServerBackup.RestoreAsync(engine, file, DataFolder.Backups(data), TimeProvider.System.GetUtcNow(), progress, cancellationToken);
             Console.WriteLine(say.Of($"백업을 복원했습니다: {file}", $"Restored: {file}"));
             if (safety is not null) Console.WriteLine(say.Of($"복원 전 데이터를 저장했습니다: {safety}", $"The previous data was saved to {safety}"));
-            return 0;
+            return await RestoreClustersAsync(say, engine, file, data, cancellationToken);
         }
         catch (UnsavedStateException fault)
         {
+            await RestoreClustersAsync(say, engine, file, data, cancellationToken);
             return Fail(say.Of(
                 $"백업을 복원했습니다: {file}. 이전 데이터는 파일로 저장하지 못해({fault.Message}) 데이터베이스 안에 남아 있습니다. 서버가 다음에 시작할 때, PostgreSQL이면 다음에 복원할 때 저장합니다.",
                 $"Restored: {file}. The previous data could not be saved to a file ({fault.Message}) and is still in the database. It will be saved at the next server start or, with PostgreSQL, at the next restore."));
@@ -59,6 +60,26 @@ internal static class RestoreCommand
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or DbException)
         {
             return Fail(say.Of($"복원에 실패했습니다. 아무것도 바꾸지 않았습니다: {fault.Message}", $"Restore failed; nothing was changed: {fault.Message}"));
+        }
+    }
+
+    private static async Task<int> RestoreClustersAsync(
+        Speech say, IDatabaseEngine engine, string file, string? data, CancellationToken cancellationToken)
+    {
+        try
+        {
+            int count = await PracticeBackup.RestoreAsync(engine, file, DataFolder.Folder(data), cancellationToken);
+            if (count == 0) return 0;
+            Console.WriteLine(say.Of(
+                $"연습 클러스터 {count}개를 복원했습니다. 서버가 실행 중이면 다시 시작해야 불러옵니다.",
+                $"Practice clusters restored: {count}. If the server is running, restart it to load them."));
+            return 0;
+        }
+        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or DbException)
+        {
+            return Fail(say.Of(
+                $"데이터베이스는 복원했지만 연습 클러스터는 일부 복원하지 못했습니다: {fault.Message}",
+                $"The database was restored, but not all practice clusters: {fault.Message}"));
         }
     }
 

@@ -29,7 +29,7 @@ internal static class DatabaseSetup
 
     public static async Task MigrateDatabaseAsync(this WebApplication app)
     {
-        Directory.CreateDirectory(app.Services.GetRequiredService<Settings>().Data);
+        OwnerOnly.CreateFolder(app.Services.GetRequiredService<Settings>().Data);
         var engine = app.Services.GetRequiredService<IDatabaseEngine>();
         MovedDatabase.ThrowIfMoved(engine);
         if (await engine.TryPrepareAsync(app.Lifetime.ApplicationStopping)) return;

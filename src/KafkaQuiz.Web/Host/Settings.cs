@@ -14,6 +14,10 @@ internal sealed record Settings
         "Address to listen on; separate several with ;. If not set, --urls (ASPNETCORE_URLS) is used.");
     public static readonly Setting DataAt = new("data", "data",
         "데이터베이스와 백업, 보낼 메일을 두는 폴더입니다.", "Folder for the database, backups and outgoing mail.");
+    public static readonly Setting BackupsAt = new("backup-folder", "",
+        "매일 백업을 만들어 둘 폴더입니다. 비우면 자동으로 백업하지 않습니다.", "Folder for daily backups. Empty: no automatic backups.");
+    public static readonly Setting BackupLifetime = new("backup-days", "14",
+        "자동 백업을 보관할 일수입니다.", "Days for which daily backups are kept.");
     public static readonly Setting DatabaseAt = new("database", "",
         "PostgreSQL 서버(Host=…;Database=…;Username=…;Password=… 또는 postgres://…)입니다. 비우면 데이터 폴더의 SQLite 파일을 씁니다.",
         "PostgreSQL server (Host=…;Database=…;Username=…;Password=…, or postgres://…). Empty: SQLite, a file in the data folder.");
@@ -107,11 +111,16 @@ internal sealed record Settings
         PrivacyContactAt, ClassLifetime, InstructorCompletions, ProxiesTrusted, RequestRate, RehearsalMode, LogAs, OtlpAt,
         SmtpAt, MailSender, MailPace, SmtpTokenAt, SmtpClientId, SmtpClientSecret, SmtpScope, SmtpRefreshToken,
         .. GatewaySettings.All,
+        BackupsAt, BackupLifetime,
         EventsAt, EventsTo, EventsAsXapi, EventsOfResults, PreviewMode,
     ];
 
     public required string Listen { get; init; }
     public required string Data { get; init; }
+
+    /// <summary>Null if daily backups are off.</summary>
+    public string? DailyBackupFolder { get; init; }
+    public int BackupDays { get; init; }
 
     /// <summary>The PostgreSQL server, or empty for SQLite. It may hold a password.</summary>
     public required string Database { get; init; }

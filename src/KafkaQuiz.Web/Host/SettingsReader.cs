@@ -56,6 +56,8 @@ internal sealed class SettingsReader(IConfiguration configuration)
     {
         Listen = Listen(Settings.ListenAt),
         Data = Folder(Settings.DataAt),
+        DailyBackupFolder = IsSet(Settings.BackupsAt) ? Folder(Settings.BackupsAt) : null,
+        BackupDays = Within(Settings.BackupLifetime, 1, 3650),
         Database = Server(Settings.DatabaseAt),
         NodeUrl = Address(Settings.NodeAt, "http", "https"),
         Content = ContentFolder(Settings.ContentAt),

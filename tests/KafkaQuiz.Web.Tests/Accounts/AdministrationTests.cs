@@ -24,7 +24,7 @@ public sealed class AdministrationTests
         Assert.Equal(link, browser.Address);
 
         await browser.SubmitAsync(link);
-        Assert.Equal("/admin/users", browser.Address);
+        Assert.Equal("/admin/status", browser.Address);
         Assert.Equal(HttpStatusCode.OK, browser.Status);
 
         var second = site.Browser();

@@ -15,6 +15,7 @@ internal sealed class EventPublisher(
     IServiceScopeFactory scopes,
     IDatabaseReader database,
     IDurableWriter writer,
+    JobFailures jobs,
     TimeProvider time,
     ILogger<EventPublisher> log) : BackgroundService
 {
@@ -46,9 +47,11 @@ internal sealed class EventPublisher(
             {
                 while (await PublishAsync(reader, stoppingToken)) failures = 0;
                 failures = 0;
+                jobs.Clear(reader.Subject);
             }
             catch (Exception error) when (error is not OutOfMemoryException && !stoppingToken.IsCancellationRequested)
             {
+                jobs.Record(reader.Subject, error);
                 // One line for an outage, however long it lasts.
                 if (failures++ > 0) continue;
                 log.LogWarning(

@@ -12,8 +12,8 @@ internal abstract class DailyWork(string name, IServiceScopeFactory scopes, Time
 
     protected abstract Task WorkAsync(IServiceProvider services, CancellationToken cancellationToken);
 
-    protected override async Task TurnAsync(IServiceProvider services, CancellationToken cancellationToken)
-    {
-        if (await services.GetRequiredService<NodeDuty>().TakeAsync(Name, Hold, cancellationToken)) await WorkAsync(services, cancellationToken);
-    }
+    protected override Task<bool> IsDueAsync(IServiceProvider services, CancellationToken cancellationToken) =>
+        services.GetRequiredService<NodeDuty>().TakeAsync(Name, Hold, cancellationToken);
+
+    protected override Task TurnAsync(IServiceProvider services, CancellationToken cancellationToken) => WorkAsync(services, cancellationToken);
 }

@@ -11,6 +11,9 @@ internal abstract class RecurringWork(string name, TimeSpan every, IServiceScope
 
     protected TimeProvider Time => time;
 
+    /// <summary>A turn that is skipped here does not count as a success, so an earlier failure stays on the status page.</summary>
+    protected virtual Task<bool> IsDueAsync(IServiceProvider services, CancellationToken cancellationToken) => Task.FromResult(true);
+
     protected abstract Task TurnAsync(IServiceProvider services, CancellationToken cancellationToken);
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
@@ -21,7 +24,9 @@ internal abstract class RecurringWork(string name, TimeSpan every, IServiceScope
             try
             {
                 await using var scope = scopes.CreateAsyncScope();
-                await TurnAsync(scope.ServiceProvider, stoppingToken);
+                if (!await IsDueAsync(scope.ServiceProvider, stoppingToken)) continue;
+                await scope.ServiceProvider.GetRequiredService<JobFailures>()
+                    .WatchAsync(name, () => TurnAsync(scope.ServiceProvider, stoppingToken));
             }
             catch (Exception fault) when (fault is not OutOfMemoryException && !stoppingToken.IsCancellationRequested)
             {

@@ -1,6 +1,7 @@
 using System.Threading.Channels;
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Regrades;
+using KafkaQuiz.Web.Features.Operations;
 using KafkaQuiz.Web.Host;
 using Microsoft.EntityFrameworkCore;
 
@@ -17,7 +18,8 @@ internal sealed class RegradeQueue
 }
 
 /// <summary>Does what is in the <see cref="RegradeQueue"/>, and every minute takes up regrades that rest because their node stopped.</summary>
-internal sealed class RegradeWorker(IServiceScopeFactory scopes, RegradeQueue queue, TimeProvider time, ILogger<RegradeWorker> log) : BackgroundService
+internal sealed class RegradeWorker(
+    IServiceScopeFactory scopes, RegradeQueue queue, JobFailures jobs, TimeProvider time, ILogger<RegradeWorker> log) : BackgroundService
 {
     /// <summary>Steps after which a node looks again whether it is to stop.</summary>
     private const int AtOnce = 500;
@@ -38,9 +40,12 @@ internal sealed class RegradeWorker(IServiceScopeFactory scopes, RegradeQueue qu
                     await using var scope = scopes.CreateAsyncScope();
                     done = await scope.ServiceProvider.GetRequiredService<RunRegrade>().HandleAsync(regrade, AtOnce, stoppingToken);
                 }
+
+                jobs.Clear($"regrade-{regrade}");
             }
             catch (Exception fault) when (fault is not OutOfMemoryException && !stoppingToken.IsCancellationRequested)
             {
+                jobs.Record($"regrade-{regrade}", fault);
                 log.LogError(scopes.Traced(fault), "Regrade {Regrade} stopped; it is taken up again in {Wait}: {Fault}", regrade, AskEvery, fault.Reason());
             }
         }

@@ -1,7 +1,7 @@
 using System.Net;
 using KafkaQuiz.Data.Accounts;
 using KafkaQuiz.Data.Classes;
-using KafkaQuiz.Web.Features.Classes.Assignments;
+using KafkaQuiz.Web.Features.Classes.Outages;
 using KafkaQuiz.Web.Tests.Hosting;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
@@ -38,7 +38,7 @@ public sealed class LostTimeTests
         });
         foreach (var one in (Assignment[])[exam, closing])
             using (var begun = await learner.CallAsync(HttpMethod.Post, $"/api/v1/classes/{one.ClassId}/assignments/{one.Id}/start")) Assert.Equal(HttpStatusCode.OK, begun.StatusCode);
-        await before.Services.GetRequiredService<LostTime>().NoteAsync(Token);
+        await before.Services.GetRequiredService<LostTime>().BeatAsync();
         await before.DisposeAsync();
 
         await using var after = new TestSite { Data = before.Data };

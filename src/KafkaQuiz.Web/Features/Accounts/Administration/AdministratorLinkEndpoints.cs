@@ -34,6 +34,6 @@ internal static class AdministratorLinkEndpoints
         HttpContext http, string code, AdministratorLink link, CancellationToken cancellationToken)
     {
         if (!http.User.HasAccount()) return LocalUrl.Redirect(AdministratorLink.Path + code);
-        return await link.UseAsync(code, http.User.UserId(), cancellationToken) ? LocalUrl.Redirect("/admin/users") : TypedResults.NotFound();
+        return await link.UseAsync(code, http.User.UserId(), cancellationToken) ? LocalUrl.Redirect("/admin/status") : TypedResults.NotFound();
     }
 }

@@ -1,6 +1,7 @@
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Accounts;
 using KafkaQuiz.Data.Writing;
+using KafkaQuiz.Operations;
 using KafkaQuiz.Web.Features.Accounts.Administration;
 using KafkaQuiz.Web.Features.Accounts.SignInMethods;
 using Microsoft.AspNetCore.Identity;
@@ -14,7 +15,12 @@ namespace KafkaQuiz.Web.Features.Accounts.Passwords;
 /// sign-in methods stay.
 /// </summary>
 internal sealed class ResetPassword(
-    KafkaQuizDbContext database, UserManager<User> users, AccountRecovery recovery, AccountMail mail, ILogger<ResetPassword> log)
+    KafkaQuizDbContext database,
+    UserManager<User> users,
+    AccountRecovery recovery,
+    AccountMail mail,
+    TimeProvider time,
+    ILogger<ResetPassword> log)
 {
     public async Task<FormErrors> HandleAsync(ResetPasswordForm form, CancellationToken cancellationToken)
     {
@@ -24,13 +30,15 @@ internal sealed class ResetPassword(
 
         var token = PasswordLink.Token(form.Code);
         var isInvited = await IsInvitedAsync(user, token);
-        if (!isInvited && !await IsResetTokenAsync(user, token)) return new("", expired);
+        bool isRecovery = await AdministratorRecovery.IsValidAsync(database, user, form.Code ?? "", time.GetUtcNow(), cancellationToken);
+        if (!isInvited && !isRecovery && !await IsResetTokenAsync(user, token)) return new("", expired);
 
         // Hashing is slow, so it stays outside the transaction.
         string hash = users.PasswordHasher.HashPassword(user, form.Password!);
         database.ChangeTracker.Clear();
-        if (!await database.InOneTransactionAsync(() => SaveAsync(user, hash, isInvited, cancellationToken), cancellationToken))
+        if (!await database.InOneTransactionAsync(() => SaveAsync(user, hash, isInvited, isRecovery, cancellationToken), cancellationToken))
             return new("", expired);
+        if (isRecovery) log.LogWarning("The administrator {User} recovered the account with a link from recover-admin", user.Id);
         log.LogInformation("{User} set a password by a link (invited: {Invited})", user.Id, isInvited);
         return [];
     }
@@ -40,7 +48,7 @@ internal sealed class ResetPassword(
         await FindAsync(form) is { } user && await IsInvitedAsync(user, PasswordLink.Token(form.Code)) ? user : null;
 
     /// <returns>False if the link was used since it was checked.</returns>
-    private async Task<bool> SaveAsync(User verified, string passwordHash, bool isInvited, CancellationToken cancellationToken)
+    private async Task<bool> SaveAsync(User verified, string passwordHash, bool isInvited, bool isRecovery, CancellationToken cancellationToken)
     {
         var user = await database.Users
             .SingleOrDefaultAsync(row => row.Id == verified.Id && row.SecurityStamp == verified.SecurityStamp, cancellationToken);
@@ -49,6 +57,12 @@ internal sealed class ResetPassword(
         // An invited account has had the administrator's language so far.
         if (isInvited) user.Language = Current;
         else mail.Changed(user, "비밀번호를 재설정했습니다.", "A new password was set.");
+        if (isRecovery)
+        {
+            mail.FactorsReset(user);
+            await recovery.RemoveFactorsAsync(user, cancellationToken);
+        }
+
         await recovery.RecoverAsync(user, cancellationToken);
         user.PasswordHash = passwordHash;
         await database.SaveChangesAsync(cancellationToken);

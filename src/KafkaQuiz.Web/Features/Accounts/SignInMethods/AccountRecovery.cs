@@ -77,7 +77,8 @@ internal sealed class AccountRecovery(
         return isReset;
     }
 
-    private async Task RemoveFactorsAsync(User user, CancellationToken cancellationToken)
+    /// <summary>The caller saves the user in the same transaction.</summary>
+    public async Task RemoveFactorsAsync(User user, CancellationToken cancellationToken)
     {
         user.TwoFactorEnabled = false;
         // The authenticator key goes even if it was never turned on, because the setup page would offer the same key again.

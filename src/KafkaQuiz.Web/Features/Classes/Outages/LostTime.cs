@@ -2,6 +2,7 @@ using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Operations;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Data.Writing;
+using KafkaQuiz.Web.Features.Operations;
 using KafkaQuiz.Web.Host;
 
 namespace KafkaQuiz.Web.Features.Classes.Outages;
@@ -22,6 +23,7 @@ internal sealed class LostTime(
     IDatabaseReader reader,
     IDurableWriter writer,
     HeartbeatTolerance tolerance,
+    JobFailures jobs,
     Settings settings,
     TimeProvider time,
     ILogger<LostTime> log) : BackgroundService
@@ -92,7 +94,7 @@ internal sealed class LostTime(
     {
         try
         {
-            await BeatAsync();
+            await jobs.WatchAsync("database-heartbeat", BeatAsync);
             return true;
         }
         catch (Exception fault) when (fault is not OutOfMemoryException)

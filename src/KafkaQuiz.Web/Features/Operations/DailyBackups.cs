@@ -1,0 +1,71 @@
+using System.Globalization;
+using KafkaQuiz.Data.Engines;
+using KafkaQuiz.Operations;
+using KafkaQuiz.Web.Host;
+
+namespace KafkaQuiz.Web.Features.Operations;
+
+internal sealed record BackupFile(FileInfo File, DateTimeOffset TakenAt);
+
+/// <summary>The backups in <c>--backup-folder</c>. A file gets its name only once it is verified, so the folder is the only record.</summary>
+internal sealed class DailyBackups(IDatabaseEngine engine, Settings settings, TimeProvider time, ILogger<DailyBackups> log)
+{
+    public static readonly TimeSpan Interval = TimeSpan.FromDays(1);
+
+    private const string NameFormat = "'kafkaquiz-daily-'yyyyMMdd-HHmmss'.db'";
+
+    /// <summary>The folder may share its disk with the database, which must still be able to save answers.</summary>
+    private const long ReservedBytes = 100L << 20;
+
+    public bool IsDue => List().LastOrDefault() is not { } newest || time.GetUtcNow() - newest.TakenAt >= Interval;
+
+    /// <summary>Oldest first. Other files in the folder are never listed or deleted.</summary>
+    public List<BackupFile> List()
+    {
+        if (!Directory.Exists(settings.DailyBackupFolder)) return [];
+        var backups = new List<BackupFile>();
+        var options = new EnumerationOptions { IgnoreInaccessible = true };
+        foreach (var file in new DirectoryInfo(settings.DailyBackupFolder).EnumerateFiles("*.db", options))
+        {
+            if (DateTimeOffset.TryParseExact(file.Name, NameFormat, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var at))
+                backups.Add(new BackupFile(file, at));
+        }
+
+        return [.. backups.OrderBy(backup => backup.TakenAt)];
+    }
+
+    /// <summary>Old backups are deleted only after a new one has succeeded.</summary>
+    public async Task TakeAsync(CancellationToken cancellationToken)
+    {
+        var folder = OwnerOnly.CreateFolder(settings.DailyBackupFolder!);
+        foreach (var abandoned in folder.GetFiles("kafkaquiz-daily-*.db.partial*")) abandoned.Delete();
+        EnsureRoom(folder.FullName);
+
+        var now = time.GetUtcNow();
+        string file = Path.Combine(folder.FullName, now.ToString(NameFormat, CultureInfo.InvariantCulture));
+        await ServerBackup.SaveAsync(engine, file, settings.Data, cancellationToken);
+        var expired = List().FindAll(backup => backup.TakenAt <= now.AddDays(-settings.BackupDays));
+        foreach (var backup in expired) backup.File.Delete();
+        log.LogInformation("The daily backup {File} was created and verified; {Count} old ones were deleted", file, expired.Count);
+    }
+
+    private void EnsureRoom(string folder)
+    {
+        long previous = List().LastOrDefault()?.File.Length ?? 0;
+        // A backup of PostgreSQL is first written to a working copy beside it.
+        long expected = ServerDatabase.FileOf(engine) is { } database ? Math.Max(previous, new FileInfo(database).Length) : 2 * previous;
+        long needed = expected + ReservedBytes;
+        long free = new DriveInfo(folder).AvailableFreeSpace;
+        if (free < needed) throw new IOException($"{folder}: {needed >> 20} MiB are needed, but only {free >> 20} MiB are free.");
+    }
+}
+
+/// <summary>Takes a backup whenever the newest is a day old. A failed one is tried again after an hour.</summary>
+internal sealed class DailyBackupTimer(DailyBackups backups, IServiceScopeFactory scopes, TimeProvider time, ILogger<DailyBackupTimer> log)
+    : RecurringWork("daily-backup", TimeSpan.FromMinutes(1), scopes, time, log)
+{
+    protected override async Task<bool> IsDueAsync(IServiceProvider services, CancellationToken cancellationToken) =>
+        backups.IsDue && await services.GetRequiredService<NodeDuty>().TakeAsync(Name, TimeSpan.FromHours(1), cancellationToken);
+
+    protected override Task TurnAsync(IServiceProvider services, CancellationToken cancellationToken) => backups.TakeAsync(cancellationToken);
+}

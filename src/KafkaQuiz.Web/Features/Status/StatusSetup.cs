@@ -1,0 +1,35 @@
+using KafkaQuiz.Web.Api;
+using KafkaQuiz.Web.Features.Accounts;
+using KafkaQuiz.Web.Features.Course;
+using KafkaQuiz.Web.Features.Operations;
+using KafkaQuiz.Web.Host;
+using KafkaQuiz.Web.Layout;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace KafkaQuiz.Web.Features.Status;
+
+internal static class StatusSetup
+{
+    public const string Address = "/admin/status";
+
+    public static void AddStatus(this IServiceCollection services, Settings settings)
+    {
+        services.AddSingleton<JobFailures>().AddSingleton<DailyBackups>();
+        services.AddScoped<ReadStatus>().AddScoped<ReadSetupSteps>().AddPagePart<CoursePage, StatusNotice>();
+        if (settings.DailyBackupFolder is not null && !settings.Preview) services.AddHostedService<DailyBackupTimer>();
+        if (settings.Otlp is not null) services.AddHostedService<StatusMetrics>();
+    }
+
+    public static void MapStatusPage(this IEndpointRouteBuilder site) =>
+        site.MapGet(Address, RazorComponentResult () => new RazorComponentResult<StatusPage>())
+            .RequireAuthorization(AccountPolicies.Administrator);
+
+    public static void MapStatusApi(this IEndpointRouteBuilder api) => api.MapGet(Address, GetAsync)
+        .RequireAuthorization(AccountPolicies.Administrator)
+        .WithMetadata(new TokenScope(TokenScope.Admin))
+        .WithTags("administration")
+        .WithSummary("Get the site's status: resources, exams, failures and the last backup");
+
+    private static async Task<Ok<SiteStatus>> GetAsync(ReadStatus status, CancellationToken cancellationToken) =>
+        TypedResults.Ok(await status.HandleAsync(cancellationToken));
+}

@@ -34,6 +34,7 @@ internal sealed record LoadOptions(Uri? Url, int Learners, int Seconds, int? Rat
                                home: 퀴즈를 10번, 100번 푼 학습자의 홈 화면 / the home page after 10 and 100 quizzes
                                gradebook: 학습자 500명, 과제 40개의 성적표를 화면, JSON, CSV로 / 500 learners by 40 assignments as pages, JSON and CSV
                                overview: 학습자 500명과 5,000명인 수업의 개요와 성적표 / the overview and gradebook of 500 and of 5,000 learners
+                               staff: 강사가 큰 수업(--learners)을 바꾸는 동안의 답 저장 / saves while the staff change a class of --learners
                                roster: 학습자 2,000명의 명단 파일 / a roster file of 2,000 learners
                                analysis: 답이 백만 개일 때의 문항 분석 / item analysis of a million answers
                                exam: 한 수업이 함께 시작하는 시험 / an exam that a class begins together
@@ -82,6 +83,8 @@ internal sealed record LoadOptions(Uri? Url, int Learners, int Seconds, int? Rat
         """;
 
     public bool IsOverview => Scenarios is [Scenario.Overview];
+
+    public bool IsStaff => Scenarios is [Scenario.Staff];
 
     /// <summary>Whether the scenarios run on one database engine after the other (<see cref="EngineRuns"/>).</summary>
     public bool ComparesEngines { get; init; }
@@ -149,7 +152,7 @@ internal sealed record LoadOptions(Uri? Url, int Learners, int Seconds, int? Rat
     public bool IsLabs => Scenarios is [Scenario.Labs or Scenario.Crowded];
 
     /// <summary>Whether the scenario starts its own servers and writes a Markdown table.</summary>
-    public bool WritesTable => IsScaling || IsTargets || IsCosts || IsJourney || IsOverview || IsLabs;
+    public bool WritesTable => IsScaling || IsTargets || IsCosts || IsJourney || IsOverview || IsStaff || IsLabs;
 
     public bool IsExam => Scenarios is [Scenario.Exam or Scenario.Live or Scenario.Hall];
 
@@ -206,6 +209,7 @@ internal sealed record LoadOptions(Uri? Url, int Learners, int Seconds, int? Rat
                 "--scenario" when value is "home" => options with { Scenarios = [Scenario.Home] },
                 "--scenario" when value is "gradebook" => options with { Scenarios = [Scenario.Gradebook] },
                 "--scenario" when value is "overview" => options with { Scenarios = [Scenario.Overview] },
+                "--scenario" when value is "staff" => options with { Scenarios = [Scenario.Staff] },
                 "--scenario" when value is "roster" => options with { Scenarios = [Scenario.Roster] },
                 "--scenario" when value is "analysis" => options with { Scenarios = [Scenario.Analysis] },
                 "--scenario" when value is "exam" => options with { Scenarios = [Scenario.Exam] },
@@ -250,7 +254,7 @@ internal sealed record LoadOptions(Uri? Url, int Learners, int Seconds, int? Rat
             : options is { Baseline: not null, IsExam: false };
         isOdd |= options is { IsExam: false, IsTargets: false } and ({ IsCold: true } or { OpensIn: not null } or { UsesLms: true });
         isOdd |= options is { UsesLms: true, SignsIn: true } or { UsesPgBouncer: true, Database.Length: > 0 };
-        if (isOdd || (options.IsExam ? options is { Url: not null } or { KillsDatabase: true, Database.Length: > 0 } : isForExams))
+        if (isOdd || (options.IsExam ? options is { Url: not null } or { KillsDatabase: true, Database.Length: > 0 } : isForExams && !options.IsStaff))
         {
             fault = "함께 쓸 수 없는 옵션입니다. --help를 보세요. / These options do not go together: see --help.";
             return null;
@@ -259,7 +263,7 @@ internal sealed record LoadOptions(Uri? Url, int Learners, int Seconds, int? Rat
         return options with
         {
             Learners = options.Learners > 0 || options.IsScaling ? options.Learners
-                : options.IsTargets || options.IsLabs ? 1000 : options.IsExam ? 300 : 8,
+                : options.IsStaff ? 5000 : options.IsTargets || options.IsLabs ? 1000 : options.IsExam ? 300 : 8,
             Seconds = options.Seconds > 0 ? options.Seconds
                 : options.IsHall ? 600 : options.IsExam || options.IsTargets || options.IsLabs ? 60 : 10,
         };
@@ -300,6 +304,9 @@ internal enum Scenario
 
     /// <summary>The overview and the gradebook at two sizes (<see cref="Gradebooks.OverviewRun"/>).</summary>
     Overview,
+
+    /// <summary>Saves beside the staff's changes (<see cref="Gradebooks.StaffRun"/>).</summary>
+    Staff,
 
     /// <summary>The largest roster (<see cref="Rosters.RosterRun"/>).</summary>
     Roster,

@@ -47,6 +47,12 @@ try
         return 0;
     }
 
+    if (options.IsStaff)
+    {
+        await StaffRun.RunAsync(options, stop.Token);
+        return 0;
+    }
+
     if (options.IsCosts)
     {
         await RequestCosts.RunAsync(options, stop.Token);

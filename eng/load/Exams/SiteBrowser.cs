@@ -183,7 +183,7 @@ internal sealed partial class SiteBrowser(Uri server, string email, Decompressio
         ? WebUtility.HtmlDecode(token.Groups[1].Value)
         : throw new InvalidOperationException($"{page.Address} has no form.");
 
-    private void SetHeader(string name, string? value)
+    public void SetHeader(string name, string? value)
     {
         http.DefaultRequestHeaders.Remove(name);
         http.DefaultRequestHeaders.Add(name, value);

@@ -34,6 +34,11 @@ internal static class GradebookClass
         var options = new DbContextOptionsBuilder<KafkaQuizDbContext>();
         ServerDatabase.Open(null, server.Folder).Use(options);
         await using var database = new KafkaQuizDbContext(options.Options);
+        await FillAsync(database, classId, learners, cancellationToken);
+    }
+
+    public static async Task FillAsync(KafkaQuizDbContext database, Guid classId, int learners, CancellationToken cancellationToken)
+    {
         var (random, now) = (new Random(1), TimeProvider.System.GetUtcNow());
         var members = new List<ClassMember>();
         for (int at = 0; at < learners; at++)

@@ -12,7 +12,7 @@ namespace KafkaQuiz.Data.Sqlite;
 /// </summary>
 public static class SqliteRestore
 {
-    /// <param name="backup">A file that <see cref="SqliteBackup.Save"/> wrote, by this or an older version.</param>
+    /// <param name="backup">A file that <see cref="SqliteBackup.Save(string, string)"/> wrote, by this or an older version.</param>
     /// <param name="live">The database to replace; created where it is missing.</param>
     /// <param name="backupFolder">Where the old state goes.</param>
     /// <param name="now">Names the safety copy.</param>

@@ -9,6 +9,7 @@ using KafkaQuiz.Web.Mail;
 using Microsoft.AspNetCore.Mvc.Testing;
 using Microsoft.AspNetCore.TestHost;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Time.Testing;
 
 namespace KafkaQuiz.Web.Tests.Hosting;
@@ -138,7 +139,9 @@ public sealed class TestSite : IAsyncDisposable, IDisposable
 
     /// <summary>Leaves out a background job, whose work the test does itself or must not see.</summary>
     internal TestSite Without<TJob>() => WithShared(
-        $"without {typeof(TJob).Name}", services => services.Remove(services.Single(service => service.ImplementationType == typeof(TJob))));
+        $"without {typeof(TJob).Name}",
+        services => services.Remove(services.Single(service => service.ServiceType == typeof(IHostedService)
+            && (service.ImplementationType ?? service.ImplementationFactory?.Method.ReturnType) == typeof(TJob))));
 
     /// <summary>Listens on a real port; before the first request.</summary>
     public void UseKestrel()

@@ -18,8 +18,6 @@ public sealed class LostTimeTests
     [InlineData(3, 1)]
     public async Task An_attempt_gets_back_the_time_in_which_no_server_ran_and_a_later_one_has_the_limit_of_all(int seconds, int minutes)
     {
-        // Of several servers another one was there for so short a time.
-        if (minutes == 1) TestSite.SkipOnServer();
         var before = new TestSite { KeepsData = true };
         // The next site begins at the real time, and no clock goes back.
         before.Time.Advance(TimeSpan.FromHours(1));

@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
 using System.Net;
 using KafkaQuiz.Data.Accounts;
-using KafkaQuiz.TestKit;
 using KafkaQuiz.Web.Features.Operations;
 using KafkaQuiz.Web.Features.Status;
 using KafkaQuiz.Web.Tests.Features.Classes;

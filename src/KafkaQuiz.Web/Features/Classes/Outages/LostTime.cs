@@ -24,7 +24,6 @@ internal sealed class LostTime(
     IDurableWriter writer,
     HeartbeatTolerance tolerance,
     JobFailures jobs,
-    Settings settings,
     TimeProvider time,
     ILogger<LostTime> log) : BackgroundService
 {
@@ -34,9 +33,6 @@ internal sealed class LostTime(
     private const string QuizHeartbeatRow = "exam-clock";
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
-
-    /// <summary>The gap that counts after a start or a failure. On PostgreSQL, a shorter one means that another node was serving.</summary>
-    private readonly TimeSpan _maxGapAfterFailure = TimeSpan.FromSeconds(1) + (settings.Database.Length > 0 ? Interval : TimeSpan.Zero);
 
     private readonly Lock _gate = new();
     private Task _beat = Task.CompletedTask;
@@ -117,10 +113,10 @@ internal sealed class LostTime(
     {
         bool isInterrupted, wasDiskFull;
         lock (_gate) (isInterrupted, wasDiskFull) = (_isInterrupted, _wasDiskFull);
-        var maxGap = isInterrupted ? _maxGapAfterFailure : tolerance.MaxGap;
         var startedAt = time.GetUtcNow();
         try
         {
+            var maxGap = isInterrupted ? await GetMaxGapAfterFailureAsync() : tolerance.MaxGap;
             // A full disk may still take the heartbeat, which needs no new page, so a refused request counts without a gap.
             if (wasDiskFull) await CloseGapAsync(TimeSpan.MinValue);
             else if (!await TryAdvanceAsync(maxGap)) await CloseGapAsync(maxGap);
@@ -137,6 +133,13 @@ internal sealed class LostTime(
             if (isInterrupted) _isInterrupted = false;
             if (wasDiskFull) _wasDiskFull = false;
         }
+    }
+
+    /// <summary>A lone node's failure or restart is an outage, however short. Among several, a recent heartbeat is another node's.</summary>
+    private async Task<TimeSpan> GetMaxGapAfterFailureAsync()
+    {
+        var nodes = await reader.ReadAsync(state => WebNodeStatements.ListAsync(state), CancellationToken.None);
+        return nodes.Count > 1 ? Interval + TimeSpan.FromSeconds(1) : TimeSpan.Zero;
     }
 
     private Task<bool> TryAdvanceAsync(TimeSpan maxGap) => writer.WriteReadCommittedAsync(

@@ -32,14 +32,17 @@ internal sealed class ReadStatus(
         var now = time.GetUtcNow();
         var yesterday = now.AddDays(-1);
         var disk = new DriveInfo(settings.Data);
+        var memory = GC.GetGCMemoryInfo();
+        var labs = benches.GetStatus();
         var mails = database.Set<WaitingMail>();
         var status = new SiteStatus
         {
             Version = ProductVersion.Text,
             Nodes = await ReadNodesAsync(cancellationToken),
             Disk = new(disk.TotalSize - disk.AvailableFreeSpace, disk.TotalSize),
-            Memory = new(Environment.WorkingSet, GC.GetGCMemoryInfo().TotalAvailableMemoryBytes),
-            Labs = new(benches.Awake.Count, settings.PracticeClusters),
+            Memory = new(Math.Max(memory.MemoryLoadBytes, Environment.WorkingSet), memory.HighMemoryLoadThresholdBytes),
+            Labs = new(labs.Open, labs.MaxOpen),
+            RefusesLabs = labs.IsFull,
             RunningExams = await ReadRunningExamsAsync(now, cancellationToken),
             ComingExams = await ReadComingExamsAsync(now, cancellationToken),
             FailingJobs = jobs.List(),
@@ -87,11 +90,17 @@ internal sealed class ReadStatus(
         var coming =
             from exam in database.Published().AsNoTracking()
             join classroom in database.Set<Classroom>() on exam.ClassId equals classroom.Id
-            where exam.Minutes > 0 && exam.OpensAt > now && exam.OpensAt <= nextWeek && classroom.ArchivedAt == null
-            orderby exam.OpensAt
+            where exam.Minutes > 0 && (exam.OpensAt > now || exam.Sittings != "") && classroom.ArchivedAt == null
             select new { Exam = exam, classroom.Name, Learners = learners.Count(learner => learner.ClassId == exam.ClassId) };
         var rows = await coming.ToListAsync(cancellationToken);
-        return rows.ConvertAll(row => Describe(row.Exam, row.Name, row.Learners, row.Exam.OpensAt!.Value));
+        return
+        [
+            .. from row in rows
+               from sitting in row.Exam.GetTimesOfSittings()
+               where sitting.OpensAt > now && sitting.OpensAt <= nextWeek
+               orderby sitting.OpensAt
+               select Describe(row.Exam, row.Name, row.Learners, sitting.OpensAt!.Value),
+        ];
     }
 
     private ExamActivity Describe(Assignment exam, string className, int learners, DateTimeOffset at) =>

@@ -32,16 +32,19 @@ internal sealed record SiteStatus
     /// <summary>Bytes on the disk of the data folder.</summary>
     public required ResourceUse Disk { get; init; }
 
-    /// <summary>Bytes that the process uses, and that the machine or container allows it.</summary>
+    /// <summary>Bytes in use on the machine or in the container. The limit is where .NET considers memory scarce, usually 90%.</summary>
     public required ResourceUse Memory { get; init; }
 
     /// <summary>Running practice clusters.</summary>
     public required ResourceUse Labs { get; init; }
 
+    /// <summary>Whether new labs are refused because the node is full.</summary>
+    public bool RefusesLabs { get; init; }
+
     /// <summary>The exams that learners are sitting.</summary>
     public required IReadOnlyList<ExamActivity> RunningExams { get; init; }
 
-    /// <summary>The timed exams that open within a week.</summary>
+    /// <summary>The sittings of timed exams that open within a week.</summary>
     public required IReadOnlyList<ExamActivity> ComingExams { get; init; }
 
     /// <summary>Background jobs whose last run failed.</summary>

@@ -102,6 +102,7 @@ public sealed class StatusTests
             healthy with { Labs = new(90, 100) },
             healthy with { FailingJobs = [new JobFailure("old-data", now, "timeout")] },
             healthy with { FailingChecks = ["A lab is stuck"] },
+            healthy with { RefusesLabs = true },
             healthy with { DelayedMails = 1 },
             healthy with { FailedMails = 1 },
             healthy with { LastBackupAt = now.AddHours(-27) },

@@ -14,7 +14,7 @@ public static partial class ClusterIds
         "c1VzdGVyVHdvVHdvVHdvMg", // labs/ch08/compose.yaml
     ];
 
-    /// <summary>Whether two clusters with this id are the same one. False for a well-known id or a made-up one.</summary>
+    /// <summary>False for a well-known or made-up id. Any other may be copied too, so only topic ids identify a cluster.</summary>
     public static bool IsUnique(string clusterId) => IsGenerated(clusterId) && !Copied.Contains(clusterId, StringComparer.Ordinal);
 
     /// <summary>The ids of the lab's topics and of the sample of other topics. Kafka generates them at random.</summary>

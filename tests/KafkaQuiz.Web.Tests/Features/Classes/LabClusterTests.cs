@@ -20,10 +20,11 @@ public sealed class LabClusterTests
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Theory]
-    [InlineData(GeneratedId, OtherTopicId, true)]
+    [InlineData(GeneratedId, OtherTopicId, false)]
+    [InlineData(GeneratedId, TopicId, true)]
     [InlineData(ImageDefaultId, TopicId, true)]
     [InlineData(ImageDefaultId, OtherTopicId, false)]
-    public async Task A_cluster_is_shared_if_a_generated_id_matches(string clusterId, string classmatesTopicId, bool isShared)
+    public async Task A_cluster_is_shared_only_if_a_topic_id_matches(string clusterId, string classmatesTopicId, bool isShared)
     {
         await using var room = await OpenAsync();
         var (learner, classmate) = (await room.EnrolAsync(), await room.EnrolAsync());

@@ -41,18 +41,17 @@ internal sealed class FindLabClusters(KafkaQuizDbContext database, ClassMembers 
         foreach (var snapshots in byCluster.Take(MaxClusters))
         {
             var (id, isPractice) = snapshots.Key;
-            var sharedWith = isPractice ? [] : await FindUsersAsync(work, Identifiers(id, snapshots), cancellationToken);
+            var sharedWith = isPractice ? [] : await FindUsersAsync(work, Identifiers(snapshots), cancellationToken);
             clusters.Add(new LabCluster(id, isPractice, sharedWith));
         }
         return clusters;
     }
 
-    /// <summary>The ids that no other cluster has, as JSON strings.</summary>
-    private static List<string> Identifiers(string clusterId, IEnumerable<ClusterEvidence> snapshots)
+    /// <summary>The topic ids, as JSON strings. A cluster id is no evidence: any of them may be copied from a tutorial.</summary>
+    private static List<string> Identifiers(IEnumerable<ClusterEvidence> snapshots)
     {
         var topicIds = snapshots.SelectMany(ClusterIds.TopicIdsIn).Distinct(StringComparer.Ordinal).Take(MaxTopicIds);
-        var ids = ClusterIds.IsUnique(clusterId) ? topicIds.Prepend(clusterId) : topicIds;
-        return [.. ids.Select(id => $"\"{id}\"")];
+        return [.. topicIds.Select(id => $"\"{id}\"")];
     }
 
     private async Task<IReadOnlyList<MemberEntry>> FindUsersAsync(

@@ -51,6 +51,18 @@ public sealed class ConsoleCluster
     public static ConsoleCluster Through(string bootstrapServers, Func<HostPort, CancellationToken, Task<Stream>> connect) =>
         new(bootstrapServers, typed => typed) { Connect = connect };
 
+    /// <summary>The same cluster, on which tools ask before they delete or alter anything but the given things.</summary>
+    /// <param name="labNames">The lab's topics, groups and keys of broker settings.</param>
+    public ConsoleCluster WithConfirmationOutside(IEnumerable<string> labNames)
+    {
+        var guarded = (ConsoleCluster)MemberwiseClone();
+        guarded.LabNames = labNames.ToHashSet(StringComparer.Ordinal);
+        return guarded;
+    }
+
+    /// <summary>Set by <see cref="WithConfirmationOutside"/>.</summary>
+    internal IReadOnlySet<string>? LabNames { get; private set; }
+
     /// <summary>Set by <see cref="Through"/>.</summary>
     internal Func<HostPort, CancellationToken, Task<Stream>>? Connect { get; private init; }
 

@@ -20,6 +20,7 @@ internal sealed class ClusterClient : IAsyncDisposable
     private readonly Dictionary<int, KafkaConnection> _connections = [];
     private readonly SemaphoreSlim _connecting = new(1, 1);
     private readonly HashSet<string> _warned = [];
+    private readonly ChangeConfirmation? _confirmation;
     private Dictionary<int, KafkaNode> _nodes = [];
     private int? _activeController;
 
@@ -29,6 +30,7 @@ internal sealed class ClusterClient : IAsyncDisposable
         _options = options;
         _bootstrap = bootstrap;
         _logContext = logContext;
+        _confirmation = context.Session.Cluster.LabNames is { } labNames ? new ChangeConfirmation(context, labNames) : null;
     }
 
     /// <summary>It was given controllers (<c>--bootstrap-controller</c>) instead of brokers.</summary>
@@ -147,7 +149,17 @@ internal sealed class ClusterClient : IAsyncDisposable
         var deadline = Deadline();
         while (true)
         {
-            var found = (await AskAsync(new FindCoordinatorRequest { KeyType = type, CoordinatorKeys = [key] }, "findCoordinator", cancel)).Coordinators.First();
+            var request = new FindCoordinatorRequest { KeyType = type, Key = key, CoordinatorKeys = [key] };
+            var response = await AskAsync(request, "findCoordinator", cancel);
+            // Before version 4 (Kafka 3.0), a request names one key, and the response has no list.
+            var found = response.Coordinators.FirstOrDefault() ?? new()
+            {
+                NodeId = response.NodeId,
+                Host = response.Host,
+                Port = response.Port,
+                ErrorCode = response.ErrorCode,
+                ErrorMessage = response.ErrorMessage,
+            };
             if (found.ErrorCode == ErrorCode.None)
             {
                 var node = new KafkaNode(found.NodeId, found.Host, found.Port, null);
@@ -179,17 +191,16 @@ internal sealed class ClusterClient : IAsyncDisposable
         where TResponse : class, IResponse
     {
         await _context.WhileRunningAsync(cancel);
+        if (_confirmation is not null)
+            await _confirmation.RequireAsync(request, cancel);
         var deadline = Deadline();
         while (true)
         {
             var connection = await ConnectionAsync(node, call, cancel);
+            RequireVersion(connection, request);
             try
             {
                 return await connection.SendAsync(request, version, cancel);
-            }
-            catch (KafkaClientException e) when (e.Fault == KafkaClientFault.Unsupported)
-            {
-                throw JavaException.Execution(JavaException.Kafka("UnsupportedVersionException", $"The node does not support {JavaName(request.ApiKey)}"));
             }
             catch (KafkaClientException e)
             {
@@ -199,6 +210,25 @@ internal sealed class ClusterClient : IAsyncDisposable
                 await PauseAsync(cancel);
             }
         }
+    }
+
+    private void RequireVersion(KafkaConnection connection, IRequest request)
+    {
+        int required = RequiredVersion.Find(request);
+        if (connection.CommonRange(request.ApiKey)?.Max >= required)
+            return;
+
+        // Controllers and practice clusters lack some APIs, whatever their version.
+        bool mayBeOlder = !AsksControllers && _context.Session.Machine is null;
+        if (mayBeOlder && KafkaReleases.FirstServing(request.ApiKey, required) is { } release)
+        {
+            _context.Session.Advise(_context.Session.Text(
+                $"이 명령이나 옵션은 Kafka {release} 이상의 브로커가 필요합니다.\n",
+                $"This command or option needs brokers of Kafka {release} or later.\n"));
+        }
+
+        string api = JavaName(request.ApiKey) + (required > 0 ? $" version {required}" : "");
+        throw JavaException.Execution(JavaException.Kafka("UnsupportedVersionException", $"The node does not support {api}"));
     }
 
     private async Task<KafkaConnection> ConnectionAsync(int node, string call, CancellationToken cancel)

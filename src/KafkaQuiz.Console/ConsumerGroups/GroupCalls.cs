@@ -27,6 +27,8 @@ internal static class GroupCalls
         var committed = new Dictionary<TopicPartition, (long, int)>();
         if (version < 8)
         {
+            if (response.ErrorCode != ErrorCode.None)
+                throw JavaException.Execution(KafkaErrors.Exception(response.ErrorCode));
             foreach (var topic in response.Topics)
             {
                 foreach (var partition in topic.Partitions.Where(p => p.CommittedOffset >= 0))

@@ -8,6 +8,7 @@ using KafkaQuiz.Labs.Setup;
 using KafkaQuiz.Labs.Tallies;
 using KafkaQuiz.Practice;
 using KafkaQuiz.Protocol;
+using KafkaQuiz.TestKit;
 
 namespace KafkaQuiz.Labs.Tests.Collecting;
 
@@ -20,11 +21,12 @@ public sealed class OldBrokerTests
     public async Task Kafka_2_8_is_set_up_and_seen_by_the_versions_that_it_has()
     {
         await using var cluster = await PracticeCluster.StartAsync(new PracticeClusterOptions { Brokers = 1 }, Cancel);
-        await using var old = new OldBroker(int.Parse(cluster.BootstrapServers.Split(':')[1], null));
-        var target = new ClusterTarget([new HostPort("127.0.0.1", old.Port)]);
+        var old = new VersionProxy("2.8");
+        var policy = new EgressPolicy(connect: old.ConnectAsync);
+        var target = ClusterTarget.Of(cluster.BootstrapServers);
         var lab = TestLab.Of(TestLab.Task("t", new TopicExists("t"))) with { Setup = [new CreateTopic("t", 2, 1, new Dictionary<string, string> { ["retention.ms"] = "-1" }), new Produce("t", 10, null, "key-{i}", "value-{i}", null, 1_000_000_000_000)] };
-        Assert.True((await LabSetup.RunAsync(lab, target, new EgressPolicy(), Cancel)).Done);
-        Assert.True((await LabSetup.RunAsync(lab, target, new EgressPolicy(), Cancel)).Done);
+        Assert.True((await LabSetup.RunAsync(lab, target, policy, Cancel)).Done);
+        Assert.True((await LabSetup.RunAsync(lab, target, policy, Cancel)).Done);
         using (var consumer = new ConsumerBuilder<Ignore, Ignore>(new ConsumerConfig { BootstrapServers = cluster.BootstrapServers, GroupId = "g" }).Build())
             consumer.Commit([new TopicPartitionOffset("t", 0, 1)]);
 
@@ -39,7 +41,7 @@ public sealed class OldBrokerTests
         needs.NeedQuorum();
         needs.NeedFeatures();
         needs.NeedTransactions();
-        await using var connection = await ClusterConnection.OpenAsync(target, new EgressPolicy(), TimeProvider.System, Cancel);
+        await using var connection = await ClusterConnection.OpenAsync(target, policy, TimeProvider.System, Cancel);
         var evidence = await connection.CollectAsync(needs, null, null, Cancel);
 
         Assert.Equal(2, evidence.Topics["t"].Value!.Partitions.Count);

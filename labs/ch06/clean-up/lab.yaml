@@ -59,6 +59,10 @@ tasks:
         say:
           ko: "그룹 `{group}`은 있지만 `{topic}`을 읽고 커밋한 기록이 없습니다. 다른 토픽을 읽었거나, 커밋하기 전에 컨슈머가 끝났을 수 있습니다."
           en: "Group `{group}` exists but has no committed offsets for `{topic}`. It may have read a different topic, or its consumer stopped before committing."
+      - when: { any: [ { topic-deleted: { topic: "{topic}" } }, { topic-created: { topic: "{topic}" } } ] }
+        say:
+          ko: "`{topic}`이 삭제되었는데, 그 전에 그룹 `{group}`이 읽은 기록은 찾지 못했습니다. 이 단계만 다시 하면 됩니다. `{topic}`을 다시 만들어 메시지를 하나 보내고, 그룹 `{group}`으로 처음부터 읽으세요. 이 단계가 완료되면 토픽과 그룹을 다시 삭제합니다."
+          en: "`{topic}` was deleted, and there is no record that group `{group}` read it first. Repeat only this step: create `{topic}` again, send it a message, and read it from the beginning as group `{group}`. Once this task is done, delete the topic and the group again."
       - when: { topic-exists: { topic: "{topic}" } }
         say:
           ko: |
@@ -70,8 +74,8 @@ tasks:
 
             Run `kafka-console-consumer.sh --topic {topic} --group {group} --from-beginning`, and stop it with `Ctrl+C` once it has printed all the messages.
       - say:
-          ko: "토픽 `{topic}`이 없습니다. 실습 준비를 마쳤는지 확인하고, 이미 지웠다면 실습을 다시 시작하세요."
-          en: "There is no topic `{topic}`. Make sure the lab is prepared. If you have already deleted the topic, restart the lab."
+          ko: "토픽 `{topic}`이 없습니다. 실습 준비를 마쳤는지 확인하세요."
+          en: "There is no topic `{topic}`. Make sure the lab is prepared."
   - id: result
     points: 1
     objective: delete-topics
@@ -246,6 +250,15 @@ right:
       - answer: { answer: result, value: "{word}" }
       - console: kafka-consumer-groups.sh --delete --group {group}
       - delete-topic: { topic: "{topic}" }
+  - name: deleted-first-and-the-test-repeated
+    does:
+      - answer: { answer: result, value: "{word}" }
+      - delete-topic: { topic: "{topic}" }
+      - create-topic: { topic: "{topic}", partitions: 1 }
+      - produce: { topic: "{topic}", records: 1, value: again }
+      - consume: { topic: "{topic}", group: "{group}", commit: auto }
+      - console: kafka-consumer-groups.sh --delete --group {group}
+      - delete-topic: { topic: "{topic}" }
 wrong:
   - name: consumer-brings-it-back
     does:
@@ -306,7 +319,7 @@ wrong:
       - console: kafka-console-consumer.sh --topic {topic} --group {group} --timeout-ms 6000
       - delete-topic: { topic: "{topic}" }
       - console: kafka-consumer-groups.sh --delete --group {group}
-    fails: result
+    fails: [tested, result]
   - name: group-moved-by-the-tool
     does:
       - console: kafka-consumer-groups.sh --group {group} --topic {topic} --reset-offsets --to-latest --execute

@@ -19,6 +19,7 @@ answers:
   - id: seen-in
     kind: number
     only: own
+    hides: end-offset
     ask:
       ko: "컨슈머에 나온 `{message}`는 몇 번 파티션에 있나요?"
       en: "Which partition did the consumer show for `{message}`?"
@@ -269,6 +270,13 @@ wrong:
       - produce: { topic: "{topic}", records: 1, value: "{message}", partition: 1 }
       - console: kafka-console-consumer.sh --topic {topic} --group {group} --timeout-ms 6000
       - produce: { topic: "{topic}", records: 1, value: hello again, partition: 1 }
+      - console: kafka-console-consumer.sh --topic {topic} --group {group} --timeout-ms 6000
+    fails: consume
+  - name: begun-at-the-end-and-the-partition-guessed
+    does:
+      - create-topic: { topic: "{topic}", partitions: 2 }
+      - produce: { topic: "{topic}", records: 1, value: "{message}", partition: 1 }
+      - answer: { answer: seen-in, value: "1" }
       - console: kafka-console-consumer.sh --topic {topic} --group {group} --timeout-ms 6000
     fails: consume
   - name: moved-to-the-end-and-the-partition-looked-up

@@ -32,11 +32,11 @@ internal static class CheckedCluster
             "Some tasks must be observed while you work: leave this running with --watch, or choose “Start on my own Kafka” on the lab's page."));
     }
 
-    /// <summary>A wrong advertised address lets connecting succeed, and would show only at a later task.</summary>
-    public static async Task WarnOfAdvertisedAddressAsync(Speech say, ClusterTarget target, CancellationToken cancel)
+    /// <summary>A wrong advertised address or an unmet requirement lets connecting succeed, and would show only later.</summary>
+    public static async Task WarnOfProblemsAsync(Speech say, ClusterTarget target, Lab lab, CancellationToken cancel)
     {
-        if (await ConnectionCheck.RunAsync(target, Policy, brokersNeeded: 1, cancel)
-            is { Step: ConnectionStep.AdvertisedAddresses } failure)
+        if (await ConnectionCheck.RunAsync(target, Policy, lab, cancel)
+            is { Step: ConnectionStep.AdvertisedAddresses or ConnectionStep.Requirements } failure)
             await Console.Error.WriteLineAsync(say.Of(failure.Fault.Message));
     }
 

@@ -17,7 +17,7 @@ internal static class LocalCheck
         var kept = wish.Restart ? LocalLab.Begin(definition) : Resume(say, definition, wish.Seed);
         if (Answered(say, lab, kept, wish.Answers) is not { } answered) return 2;
         kept = answered;
-        if (kept.Baseline is null) await CheckedCluster.WarnOfAdvertisedAddressAsync(say, target, cancel);
+        if (kept.Baseline is null) await CheckedCluster.WarnOfProblemsAsync(say, target, lab, cancel);
         if (wish.Prepare)
         {
             if (await LabSetup.RunAsync(lab, target, CheckedCluster.Policy, cancel) is { Done: false, Problem: { } refused }) return LabCheckCommand.Refuse(say.Of(refused));

@@ -27,7 +27,7 @@ internal static class ServerCheck
         }
         var lab = string.IsNullOrEmpty(known.Filled) ? definition.For(known.Seed) : definition.ReadCollecting(known.Filled);
         if (CheckedCluster.Find(say, wish.Servers, lab) is not { } target) return 2;
-        if (known.Baseline is null) await CheckedCluster.WarnOfAdvertisedAddressAsync(say, target, cancel);
+        if (known.Baseline is null) await CheckedCluster.WarnOfProblemsAsync(say, target, lab, cancel);
         if (wish.Prepare && await LabSetup.RunAsync(lab, target, CheckedCluster.Policy, cancel) is { Done: false, Problem: { } refused }) return LabCheckCommand.Refuse(say.Of(refused));
 
         await using var connection = await ClusterConnection.OpenAsync(target, CheckedCluster.Policy, TimeProvider.System, cancel);

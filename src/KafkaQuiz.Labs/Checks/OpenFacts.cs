@@ -10,14 +10,20 @@ public static class OpenFacts
     public const string RecordContent = "record-content";
 
     /// <summary>Names of the facts that tasks ask for which were never done, and of those that give such an answer away.</summary>
-    public static IReadOnlySet<string> Of(Lab lab, LabMemory memory)
+    public static IReadOnlySet<string> Of(Lab lab, LabMemory memory) => Find(lab, memory, isPractice: true);
+
+    /// <summary>The same on a learner's own cluster, where a lab may ask for more answers.</summary>
+    public static IReadOnlySet<string> OnOwnCluster(Lab lab, LabMemory memory) => Find(lab, memory, isPractice: false);
+
+    private static HashSet<string> Find(Lab lab, LabMemory memory, bool isPractice)
     {
         ArgumentNullException.ThrowIfNull(lab);
         ArgumentNullException.ThrowIfNull(memory);
         var tasks = lab.Tasks.Where(task => memory.Tasks.GetValueOrDefault(task.Id)?.DoneAt is null).ToList();
         var open = tasks.SelectMany(task => task.Check.Everything()).ToList();
+        var openAnswers = lab.AnswersOn(isPractice).Where(answer => open.Any(check => check.Answers.Contains(answer.Id)));
         var facts = open.OfType<AnswerFact>().Select(check => check.Fact.Name)
-            .Concat(lab.Answers.Where(answer => open.Any(check => check.Answers.Contains(answer.Id))).Select(answer => answer.Hides).OfType<string>())
+            .Concat(openAnswers.Select(answer => answer.Hides).OfType<string>())
             .ToHashSet(StringComparer.Ordinal);
         if (RecordsMayHoldAnswer(lab, tasks, open)) facts.Add(RecordContent);
         return facts;

@@ -31,6 +31,9 @@ internal sealed class BrokerLink(EgressSession egress, ClusterTarget target, Hos
     /// <summary>How many requests have failed, including those that were not sent because the broker hung.</summary>
     public int Failures { get; private set; }
 
+    /// <summary>How often an open connection was lost.</summary>
+    public int Disconnections { get; private set; }
+
     /// <summary>The versions of an API that both sides have; null for none.</summary>
     /// <exception cref="NotGradableException">The broker cannot be reached.</exception>
     public async Task<(short Min, short Max)?> RangeAsync(ApiKey key, CancellationToken cancel) => (await ConnectionAsync(Begin().Opening, cancel)).CommonRange(key);
@@ -122,6 +125,7 @@ internal sealed class BrokerLink(EgressSession egress, ClusterTarget target, Hos
         lock (_gate)
         {
             if (_opening != opening) return;
+            if (opening.IsCompletedSuccessfully) Disconnections++;
             _opening = null;
         }
         _ = CloseAsync(opening);

@@ -38,6 +38,9 @@ internal sealed class BrokerLinks(EgressSession egress, ClusterTarget target, Li
     /// <summary>How many requests have failed on the connections that are kept.</summary>
     public int Failures => _links.Values.Sum(link => link.Failures);
 
+    /// <summary>How often an open connection was lost, as when a broker restarts.</summary>
+    public int Disconnections => _links.Values.Sum(link => link.Disconnections);
+
     /// <summary>The connection to a broker at an address that the cluster named.</summary>
     public BrokerLink To(HostPort address) => To(address, _advertisedBy);
 

@@ -162,6 +162,7 @@ public sealed class ClusterConnection : IAsyncDisposable
             Offsets = offsets.Result,
             Groups = groups.Result.Groups,
             Commits = groups.Result.Commits.ToDictionary(group => group.Key, group => _records.WithHidden(group.Value), StringComparer.Ordinal),
+            DeletedCommits = _groups.ListDeletedCommits(look.Needs),
             Coordinators = groups.Result.Coordinators,
             Records = records.Result,
             Producers = producers.Result,

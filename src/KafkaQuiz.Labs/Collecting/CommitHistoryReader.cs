@@ -12,7 +12,7 @@ namespace KafkaQuiz.Labs.Collecting;
 /// </summary>
 internal sealed class CommitHistoryReader
 {
-    private const string OffsetsTopic = "__consumer_offsets";
+    private const string OffsetsTopic = OffsetsTopicReader.Name;
 
     /// <summary>The last version of Fetch that names topics by name.</summary>
     private const short FetchByName = 12;
@@ -24,13 +24,14 @@ internal sealed class CommitHistoryReader
     private readonly ConcurrentDictionary<string, (int Partition, CommitHistory History)> _groups = new(StringComparer.Ordinal);
 
     /// <summary>The same commits, with what their history shows. A history that cannot be read leaves them as they are.</summary>
-    public async Task<CommitsSeen> AddHistoryAsync(Collection look, string group, BrokerLink coordinator, CommitsSeen commits)
+    public async Task<CommitsSeen?> AddHistoryAsync(Collection look, string group, BrokerLink coordinator, CommitsSeen? commits)
     {
         try
         {
             if (await ReadAsync(look, group, coordinator) is { } history)
             {
-                return new CommitsSeen([.. commits.Offsets.Select(commit => commit with
+                await ConsumerStart.ResolveAsync(look, history);
+                return commits is null ? null : new CommitsSeen([.. commits.Offsets.Select(commit => commit with
                 {
                     WasSetFromOutside = history.WasSetFromOutside(commit.Topic, commit.Partition),
                     Consumed = history.Consumed(commit.Topic, commit.Partition),
@@ -44,6 +45,20 @@ internal sealed class CommitHistoryReader
 
         _groups.TryRemove(group, out _);
         return commits;
+    }
+
+    /// <inheritdoc cref="ClusterEvidence.DeletedCommits"/>
+    public Dictionary<string, CommitsSeen>? ListDeleted(EvidenceNeeds needs)
+    {
+        if (!needs.DeletedCommits) return null;
+        var deleted = new Dictionary<string, CommitsSeen>(StringComparer.Ordinal);
+        foreach (var (group, (_, history)) in _groups)
+        {
+            var commits = history.ListDeleted().Where(commit => needs.Topics.Contains(commit.Topic)).ToList();
+            if (commits.Count > 0) deleted[group] = new CommitsSeen(commits);
+        }
+
+        return deleted.Count > 0 ? deleted : null;
     }
 
     private async Task<CommitHistory?> ReadAsync(Collection look, string group, BrokerLink coordinator)

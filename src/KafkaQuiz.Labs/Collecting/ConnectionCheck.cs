@@ -1,10 +1,11 @@
+using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Egress;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Protocol.Messages;
 
 namespace KafkaQuiz.Labs.Collecting;
 
-/// <summary>What must work before a cluster can be graded, in the order in which it is checked.</summary>
+/// <summary>What must work before a cluster can be graded.</summary>
 public enum ConnectionStep
 {
     /// <summary>The learner's relay is connected to this server.</summary>
@@ -24,6 +25,9 @@ public enum ConnectionStep
 
     /// <summary>The lab's topics and records exist.</summary>
     Setup,
+
+    /// <summary>The cluster has the version, controllers and group coordinator that the lab needs. Checked before the setup.</summary>
+    Requirements,
 }
 
 /// <summary>The first step that fails.</summary>
@@ -31,9 +35,31 @@ public enum ConnectionStep
 /// <param name="Fault">Names the address and the remedy.</param>
 public sealed record ConnectionFailure(ConnectionStep Step, NotGradable Fault);
 
-/// <summary>Finds at once what a lab would otherwise run into at some later task. It only reads.</summary>
+/// <summary>Finds at once what a lab would otherwise run into at some later task.</summary>
 public static class ConnectionCheck
 {
+    /// <summary>
+    /// Checks the connection, and what this lab needs of the cluster. Like any consumer, it makes Kafka create <c>__consumer_offsets</c>.
+    /// </summary>
+    /// <returns>Null if the lab can begin.</returns>
+    public static async Task<ConnectionFailure?> RunAsync(ClusterTarget target, EgressPolicy policy, Lab lab, CancellationToken cancel)
+    {
+        ArgumentNullException.ThrowIfNull(lab);
+        if (await RunAsync(target, policy, lab.Definition.Cluster.Brokers, cancel) is { } failure) return failure;
+
+        await using var links = BrokerLinks.ForReading(target, policy);
+        try
+        {
+            var unmet = await new LabRequirements(lab, links, cancel).FindUnmetAsync();
+            return unmet is null ? null : new ConnectionFailure(ConnectionStep.Requirements, unmet);
+        }
+        catch (NotGradableException exception)
+        {
+            return Fail(exception.Fault);
+        }
+    }
+
+    /// <summary>Checks only the connection and the number of brokers. It changes nothing.</summary>
     /// <returns>Null if the cluster can be graded.</returns>
     public static async Task<ConnectionFailure?> RunAsync(
         ClusterTarget target, EgressPolicy policy, int brokersNeeded, CancellationToken cancel)

@@ -42,6 +42,9 @@ internal sealed class GroupReader
         return seen;
     }
 
+    /// <inheritdoc cref="ClusterEvidence.DeletedCommits"/>
+    public Dictionary<string, CommitsSeen>? ListDeletedCommits(EvidenceNeeds needs) => _histories.ListDeleted(needs);
+
     private async Task<Reading<GroupSeen>> GroupAsync(Collection look, string group, CoordinatorFinder.Found found)
     {
         if (!look.Needs.Groups.Contains(group)) return null!;
@@ -92,7 +95,8 @@ internal sealed class GroupReader
             var coordinator = look.To(found.Broker(group), group);
             var commits = Commits(look, group, await coordinator.AskAsync(request, look.Cancel, OffsetFetchByName));
             bool needsHistory = look.Needs.CommitHistories.Contains(group) && look.Links.Target.Journal is null;
-            return commits is not null && needsHistory ? await _histories.AddHistoryAsync(look, group, coordinator, commits) : commits;
+            bool mayHaveHistory = commits is not null || look.Needs.DeletedCommits;
+            return needsHistory && mayHaveHistory ? await _histories.AddHistoryAsync(look, group, coordinator, commits) : commits;
         });
         if (reading.Fault is not null) _finder.Forget(group);
         return reading;

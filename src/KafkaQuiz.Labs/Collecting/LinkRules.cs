@@ -11,9 +11,12 @@ internal enum LinkMode
 
     /// <summary>Also what a lab's setup does, which the learner agreed to: create topics and produce.</summary>
     Setup,
+
+    /// <summary>Also deleting topics and groups and restoring settings, which the learner has selected.</summary>
+    CleanUp,
 }
 
-/// <summary>The requests that look, and those of a setup. Nothing else is ever sent.</summary>
+/// <summary>The requests that look, and those of a setup or a clean-up. Nothing else is ever sent.</summary>
 internal static class LinkRules
 {
     /// <summary>Before this version Metadata could not be told to leave topics that are not there uncreated (KIP-204).</summary>
@@ -29,6 +32,7 @@ internal static class LinkRules
                 or ApiKey.FindCoordinator or ApiKey.DescribeGroups or ApiKey.ConsumerGroupDescribe or ApiKey.OffsetFetch or ApiKey.DescribeLogDirs
                 or ApiKey.DescribeQuorum or ApiKey.DescribeProducers or ApiKey.DescribeTransactions or ApiKey.ListTransactions or ApiKey.ListPartitionReassignments => true,
             ApiKey.CreateTopics or ApiKey.Produce or ApiKey.InitProducerId => mode == LinkMode.Setup,
+            ApiKey.DeleteTopics or ApiKey.DeleteGroups or ApiKey.IncrementalAlterConfigs => mode == LinkMode.CleanUp,
             _ => false,
         },
     };

@@ -13,12 +13,13 @@ internal sealed class MetadataReader
     /// Kafka makes these topics when the first group or transaction asks for its coordinator. While one is not there, there are no groups or
     /// transactions, and asking would create it.
     /// </summary>
-    private const string GroupsTopic = "__consumer_offsets";
+    private const string GroupsTopic = OffsetsTopicReader.Name;
     private const string TransactionsTopic = "__transaction_state";
 
     /// <summary>Longest name of a host, and of a cluster's id, that is kept (RFC 1035).</summary>
     private const int LongestName = 255;
 
+    private readonly OffsetsTopicReader _offsetsTopic = new();
     private string _clusterId = "";
 
     /// <summary>Whether asking for a group's coordinator changes nothing.</summary>
@@ -32,14 +33,21 @@ internal sealed class MetadataReader
     {
         var needs = look.Needs;
         var names = needs.Topics.Take(EvidenceLimits.Names).ToList();
-        if (!GroupsExist && needs.Groups.Count + needs.Commits.Count + needs.Coordinators.Count > 0) names.Add(GroupsTopic);
+        bool asksForId = _offsetsTopic.MustAsk(look.Links);
+        bool needsGroups = needs.Groups.Count + needs.Commits.Count + needs.Coordinators.Count > 0;
+        if ((asksForId || (needsGroups && !GroupsExist)) && !names.Contains(GroupsTopic)) names.Add(GroupsTopic);
         if (!TransactionsExist && needs.Transactions.Count > 0) names.Add(TransactionsTopic);
         var eligible = needs.Eligible ? EligibleAsync(look) : null;
         var request = new MetadataRequest { Topics = [.. names.Select(name => new MetadataRequest.MetadataRequestTopic { Name = name })], AllowAutoTopicCreation = false };
         var (answer, broker) = await look.Links.AskAnyAsync(request, look.Cancel);
         if (answer.Brokers.Count == 0) throw new NotGradableException(new NotGradable(NotGradableCause.NotKafka, broker.ToString()));
 
-        var cluster = Cluster(answer);
+        // The connection was opened again for this very request, so another cluster may have answered it.
+        if (!asksForId && _offsetsTopic.MustAsk(look.Links)) return await ReadAsync(look);
+        if (asksForId) _offsetsTopic.Read(look.Links, answer);
+        if (_offsetsTopic.Id is "") GroupsExist = false;
+
+        var cluster = Cluster(answer) with { OffsetsTopicId = _offsetsTopic.Id };
         if (cluster.ClusterId != _clusterId) (_clusterId, GroupsExist, TransactionsExist) = (cluster.ClusterId, false, false);
         look.Brokers = cluster.Brokers.Where(b => HostPort.IsValid(b.Host, b.Port)).ToDictionary(b => b.Id, b => new HostPort(b.Host, b.Port));
         look.Links.Know([.. look.Brokers.Values]);

@@ -57,6 +57,12 @@ public sealed record ClusterEvidence
     /// <summary>Committed offsets of groups.</summary>
     public IReadOnlyDictionary<string, Reading<CommitsSeen>> Commits { get; init; } = new Dictionary<string, Reading<CommitsSeen>>();
 
+    /// <summary>
+    /// By group, commits after reading that were deleted with the group or the topic, according to <c>__consumer_offsets</c>. Null if none
+    /// are known, or no task asks.
+    /// </summary>
+    public IReadOnlyDictionary<string, CommitsSeen>? DeletedCommits { get; init; }
+
     /// <summary>Records of topics.</summary>
     public IReadOnlyDictionary<string, Reading<RecordsSeen>> Records { get; init; } = new Dictionary<string, Reading<RecordsSeen>>();
 

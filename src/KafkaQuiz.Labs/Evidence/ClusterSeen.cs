@@ -16,6 +16,12 @@ public sealed record ClusterSeen(string ClusterId, IReadOnlyList<BrokerSeen> Bro
     /// from an image or a compose file. Null in the same cases as <see cref="IsPractice"/>.
     /// </summary>
     public IReadOnlyList<string>? TopicIds { get; init; }
+
+    /// <summary>
+    /// The id of <c>__consumer_offsets</c>, by which <see cref="ClusterReset"/> recognises the cluster. Empty if there is no such topic;
+    /// null without the permission to describe it, and in the same cases as <see cref="IsPractice"/>.
+    /// </summary>
+    public string? OffsetsTopicId { get; init; }
 }
 
 /// <summary>A live broker, with the address that it advertises.</summary>

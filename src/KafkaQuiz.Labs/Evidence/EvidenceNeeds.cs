@@ -63,6 +63,9 @@ public sealed class EvidenceNeeds
     /// <summary>Groups whose earlier commits are needed, unless there is a journal.</summary>
     internal IReadOnlyCollection<string> CommitHistories => _commitHistories;
 
+    /// <summary>Whether a task can be passed by commits that have since been deleted.</summary>
+    internal bool DeletedCommits { get; private set; }
+
     /// <summary>What is asked of records.</summary>
     internal IReadOnlyCollection<RecordQuestion> Records => _records.Values;
 
@@ -117,6 +120,7 @@ public sealed class EvidenceNeeds
         var needs = Of(one.Tasks.SelectMany(task => task.Checks));
         // Where a practice cluster tells when a task was done, what is counted from it is counted from there.
         foreach (var topic in OfMarks(one).Offsets) needs.JournalOf(topic);
+        needs.DeletedCommits = one.Tasks.Any(Verdicts.PastCommits.CanDecide);
         var shortest = one.Tasks.Select(task => task.Hold).Where(hold => hold > TimeSpan.Zero).DefaultIfEmpty().Min();
         if (shortest > TimeSpan.Zero) needs.Gap = shortest / 2 > LeastGap ? shortest / 2 : LeastGap;
         return needs;
@@ -221,7 +225,7 @@ public sealed class EvidenceNeeds
 
     internal void Transaction(string id) => _transactions.Add(id);
 
-    private static EvidenceNeeds Of(IEnumerable<Check> checks)
+    internal static EvidenceNeeds Of(IEnumerable<Check> checks)
     {
         var needs = new EvidenceNeeds();
         foreach (var check in checks) CheckNeeds.Add(check, needs);

@@ -92,6 +92,24 @@ public enum NotGradableCause
 
     /// <summary>The cluster refused the lab's topics or records.</summary>
     NotPrepared,
+
+    /// <summary>The cluster has lost all its data since the lab's start, or is another one.</summary>
+    ClusterReset,
+
+    /// <summary>The lab needs a later Kafka. The detail is that release.</summary>
+    VersionTooOld,
+
+    /// <summary>The offsets topic is to have more replicas than there are brokers. The detail is the number of brokers.</summary>
+    OffsetsTopicReplicas,
+
+    /// <summary>No group coordinator is available, for another reason.</summary>
+    NoCoordinator,
+
+    /// <summary>The controller quorum has no leader.</summary>
+    NoController,
+
+    /// <summary>The quorum has another size than the lab needs. The detail is the size needed.</summary>
+    QuorumSize,
 }
 
 /// <summary>An outcome of its own: no verdict about the learner's work, and no attempt used.</summary>

@@ -26,6 +26,35 @@ internal static class NotGradableMessages
         NotGradableCause.NotPrepared => new(
             "실습에 필요한 토픽과 레코드를 클러스터에 만들지 못했습니다. 연결 점검에서 원인을 확인하세요.",
             "The lab's topics and records could not be created on the cluster. The connection check says why."),
+        NotGradableCause.ClusterReset => new(
+            "실습을 시작할 때의 데이터가 클러스터에 없습니다. 컨테이너를 삭제하고 새로 실행하면 이렇게 됩니다. "
+                + "실습 화면에서 다시 준비하거나 실습을 다시 시작하세요. 지금까지의 최고 점수는 남습니다.",
+            "The cluster no longer has the data that the lab started with, as happens when its container is removed. "
+                + "Prepare it again on the lab's page, or restart the lab. Your best score so far is kept."),
+        NotGradableCause.VersionTooOld => new(
+            $"이 실습에는 Kafka {fault.Detail} 이상이 필요합니다. 그 버전의 클러스터를 연결하거나 연습 클러스터를 사용하세요.",
+            $"This lab needs Kafka {fault.Detail} or later. Connect such a cluster, or use a practice cluster."),
+        NotGradableCause.OffsetsTopicReplicas => new(
+            "__consumer_offsets 토픽의 복제 계수가 브로커 수보다 커서 컨슈머 그룹을 쓸 수 없습니다. "
+                + $"offsets.topic.replication.factor={fault.Detail} 설정을 넣고 브로커를 다시 실행하세요. "
+                + $"Docker 환경 변수: KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR={fault.Detail}",
+            "Consumer groups cannot work, because __consumer_offsets needs more replicas than there are brokers. "
+                + $"Set offsets.topic.replication.factor={fault.Detail} and restart the broker. "
+                + $"In Docker: KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR={fault.Detail}"),
+        NotGradableCause.NoCoordinator => new(
+            "그룹 코디네이터가 아직 없어 컨슈머 그룹을 쓸 수 없습니다. 잠시 뒤에도 같다면 모든 브로커가 실행 중인지, "
+                + "offsets.topic.replication.factor가 브로커 수 이하인지 확인하세요.",
+            "Consumer groups cannot work yet, because there is no group coordinator. If this persists, check that all brokers "
+                + "are running and that offsets.topic.replication.factor is at most their number."),
+        NotGradableCause.NoController => new(
+            "액티브 컨트롤러가 없습니다. 컨트롤러의 과반수가 실행 중인지, 모든 노드의 controller.quorum.voters가 같은지 확인하세요.",
+            "There is no active controller. Check that a majority of the controllers is running, "
+                + "and that controller.quorum.voters is the same on every node."),
+        NotGradableCause.QuorumSize => new(
+            $"이 실습에는 컨트롤러 {fault.Detail}대로 된 쿼럼이 필요합니다. 노드 {fault.Detail}대의 process.roles에 controller를 넣고 "
+                + "controller.quorum.voters에 모두 적어 클러스터를 새로 만드세요.",
+            $"This lab needs a quorum of {fault.Detail} controllers. Create a cluster in which {fault.Detail} nodes have controller "
+                + "in process.roles and are listed in controller.quorum.voters."),
         NotGradableCause.NothingRuns => new(
             "연습 클러스터에서 실행 중인 서버가 없습니다. 서버가 실행되면 채점을 시작합니다. 연습 클러스터가 종료되었다면 다시 시작하세요.",
             "No server is running on the practice cluster. Grading starts as soon as one is. If the cluster has ended, start it again."),

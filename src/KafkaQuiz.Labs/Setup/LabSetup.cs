@@ -14,8 +14,8 @@ public sealed record SetupResult(bool Done, LocalizedText? Problem)
 }
 
 /// <summary>
-/// Prepares a learner's cluster for a lab. Only run when the learner asked for it: nothing else of this project writes to a learner's
-/// cluster. Its connections let through creating topics and producing, nothing more. Running it twice changes nothing the second time.
+/// Prepares a learner's cluster for a lab. Only run when the learner asked for it.
+/// Its connections let through creating topics and producing, nothing more. Running it twice changes nothing the second time.
 /// </summary>
 public static class LabSetup
 {

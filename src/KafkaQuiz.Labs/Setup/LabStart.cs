@@ -27,6 +27,7 @@ public static class LabStart
         if (start is null) return look;
         var filled = start with
         {
+            Cluster = ClusterReset.AddOffsetsTopic(start.Cluster, look.Cluster.Value),
             Topics = Filled(start.Topics, look.Topics),
             Offsets = Filled(start.Offsets, look.Offsets),
             Configs = Filled(start.Configs, look.Configs),

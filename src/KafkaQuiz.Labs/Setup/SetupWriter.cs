@@ -8,7 +8,7 @@ using KafkaQuiz.Protocol.Messages;
 
 namespace KafkaQuiz.Labs.Setup;
 
-/// <summary>Creates topics and produces on a learner's cluster: all that this project ever writes there.</summary>
+/// <summary>Creates topics and produces on a learner's cluster.</summary>
 internal sealed class SetupWriter(BrokerLinks links, CancellationToken cancel)
 {
     /// <summary>The last version of Produce that names topics by name.</summary>

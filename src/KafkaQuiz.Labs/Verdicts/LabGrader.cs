@@ -30,12 +30,13 @@ public static class LabGrader
         return (new LabVerdict(evidence.TakenAt, null, tasks, tasks.Sum(task => task.Points), max), look.Memory());
     }
 
-    /// <summary>What makes the whole lab not gradable: the cluster was not seen, or is too small. A broker lost during the lab does not count.</summary>
+    /// <summary>What makes the whole lab not gradable: the cluster was not seen, was reset, or is too small. A broker lost during the lab does not count.</summary>
     private static NotGradable? Fault(Lab lab, ClusterEvidence? baseline, ClusterEvidence evidence)
     {
         var need = lab.Definition.Cluster.Brokers;
         if (need == 0 || evidence.Incident is not null) return null;
         if (evidence.Cluster.Fault is { } fault) return fault;
+        if (ClusterReset.HasHappened(lab, baseline, evidence)) return new NotGradable(NotGradableCause.ClusterReset);
         var live = evidence.Cluster.Value?.Brokers.Count ?? 0;
         var most = Math.Max(live, baseline?.Cluster.Value?.Brokers.Count ?? 0);
         return most < need ? new NotGradable(NotGradableCause.TooFewBrokers, $"{live} < {need}") : null;

@@ -66,7 +66,7 @@ internal sealed class Look
 
     private (TaskVerdict Verdict, TaskMemory Memory) GradeGoal(LabTask task, TaskMemory? before)
     {
-        var check = CheckGrading.Evaluate(task.Check, _scene);
+        var check = PastCommits.FindPass(task, _scene) ?? CheckGrading.Evaluate(task.Check, _scene);
         var waitsFor = NotDone(task.After);
         var holds = check.Outcome == CheckOutcome.Holds && waitsFor.Count == 0;
         var wasDone = before is { DoneAt: not null, HoldsSince: not null, Again: not true };

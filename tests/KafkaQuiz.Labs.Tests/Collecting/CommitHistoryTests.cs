@@ -81,6 +81,30 @@ public sealed class CommitHistoryTests
     public void After_a_gap_in_the_log_the_consumed_offsets_are_unknown() =>
         Assert.Null(Read(5, [ClassicGroup(leader: null), Commit(47)]).Consumed(Topic, 0));
 
+    [Theory]
+    [InlineData("console-consumer", -1, true)]
+    [InlineData("console-consumer", 0, false)]
+    [InlineData("kafkajs", -1, false)]
+    public void Only_a_console_consumers_first_commit_without_an_epoch_may_be_its_start(string client, int epoch, bool mayBeStart)
+    {
+        Assert.All([ClassicGroup(leader: client + "-1"), Member(isPresent: true, client)], joined =>
+        {
+            var consumed = Assert.Single(Read(0, [joined, Commit(20, epoch), Commit(25, leaderEpoch: 0)]).All).Value;
+            Assert.Equal([new(0, 24)], consumed.Ranges!);
+
+            consumed.ResolveStart(wasEnd: true);
+            Assert.Equal([new(mayBeStart ? 20 : 0, 24)], consumed.Ranges!);
+        });
+    }
+
+    [Fact]
+    public void A_deleted_commit_is_remembered_only_if_it_followed_reading()
+    {
+        var deletion = Commit(0) with { Value = null };
+        Assert.Empty(Read(0, [Commit(20), deletion]).ListDeleted());
+        Assert.Equal(20, Assert.Single(Read(0, [Commit(20, leaderEpoch: 0), deletion, Commit(0), deletion]).ListDeleted()).Offset);
+    }
+
     private static IReadOnlyList<NumberRange> Consumed(params Record[] records) => Read(0, records).Consumed(Topic, 0)!;
 
     private static bool? Replay(params Record[] records) => ReplayFrom(0, records);
@@ -117,14 +141,22 @@ public sealed class CommitHistoryTests
         value.WriteInt32(1);
         value.WriteNullableString(leader is null ? null : "range", compact: false);
         value.WriteNullableString(leader, compact: false);
+        value.WriteInt64(0);
+        value.WriteInt32(leader is null ? 0 : 1);
+        if (leader is not null) value.WriteString(leader, compact: false);
         return new Record { Key = key.ToArray(), Value = value.ToArray() };
     }
 
-    private static Record Member(bool isPresent)
+    private static Record Member(bool isPresent, string client = "client")
     {
         using var key = Key(5, Group, "member-1");
         var tombstone = new Record { Key = key.ToArray() };
-        return isPresent ? tombstone with { Value = new byte[2] } : tombstone;
+        using var value = new MessageWriter();
+        value.WriteInt16(0);
+        value.WriteNullableString(null, compact: true);
+        value.WriteNullableString(null, compact: true);
+        value.WriteString(client, compact: true);
+        return isPresent ? tombstone with { Value = value.ToArray() } : tombstone;
     }
 
     private static MessageWriter Key(short type, params string[] names)

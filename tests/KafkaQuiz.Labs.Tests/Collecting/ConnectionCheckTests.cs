@@ -2,6 +2,7 @@ using KafkaQuiz.Labs.Collecting;
 using KafkaQuiz.Labs.Egress;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Practice;
+using KafkaQuiz.TestKit;
 
 namespace KafkaQuiz.Labs.Tests.Collecting;
 
@@ -53,5 +54,36 @@ public sealed class ConnectionCheckTests
         var needs = new EvidenceNeeds();
         needs.BrokerConfig("node.id");
         Assert.Equal(stopped, (await connection.CollectAsync(needs, null, null, Cancel)).BrokerConfigs[$"{victim}"].Fault);
+    }
+
+    [Theory]
+    [InlineData("cli-roundtrip", true)]
+    [InlineData("manual-commit", true)]
+    [InlineData("topic-override", false)]
+    public async Task One_broker_with_three_offsets_replicas_is_refused_for_labs_that_use_groups(string lab, bool isRefused)
+    {
+        var configs = new Dictionary<string, string> { ["offsets.topic.replication.factor"] = "3" };
+
+        var failure = await CheckAsync(lab, new PracticeClusterOptions { Brokers = 1, Configs = configs });
+
+        Assert.Equal(isRefused ? new NotGradable(NotGradableCause.OffsetsTopicReplicas, "1") : null, failure?.Fault);
+    }
+
+    [Fact]
+    public async Task A_failover_needs_three_controllers()
+    {
+        PracticeNodeOptions[] nodes = [new(1), new(2) { Roles = NodeRoles.Broker }, new(3) { Roles = NodeRoles.Broker }];
+
+        Assert.Null(await CheckAsync("controller-failover", new PracticeClusterOptions()));
+        Assert.Equal(
+            new ConnectionFailure(ConnectionStep.Requirements, new NotGradable(NotGradableCause.QuorumSize, "3")),
+            await CheckAsync("controller-failover", new PracticeClusterOptions { Nodes = nodes }));
+    }
+
+    private static async Task<ConnectionFailure?> CheckAsync(string id, PracticeClusterOptions options)
+    {
+        await using var cluster = await PracticeCluster.StartAsync(options, Cancel);
+        var lab = ShippedCourse.Loaded.Content!.Lab(id)!.For(1);
+        return await ConnectionCheck.RunAsync(ClusterTarget.Of(cluster.BootstrapServers), Policy, lab, Cancel);
     }
 }

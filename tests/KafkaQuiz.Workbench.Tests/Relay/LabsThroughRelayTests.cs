@@ -60,7 +60,9 @@ public static class LabsThroughRelayTests
     /// </summary>
     private static bool NeedsCommitHistory(Lab lab, WrongAttempt attempt) =>
         lab.Tasks.SelectMany(task => task.Check.Everything()).Any(check => check is GroupRead or CommitBy)
-        && attempt.Does.OfType<ConsoleStep>().Any(step => step.Run.Contains("--reset-offsets", StringComparison.Ordinal));
+        && (attempt.Name is "begun-at-the-end-and-the-partition-guessed"
+            || (lab.Definition.Id, attempt.Name) is ("clean-up", "begun-at-the-end")
+            || attempt.Does.OfType<ConsoleStep>().Any(step => step.Run.Contains("--reset-offsets", StringComparison.Ordinal)));
 
     private static string Describe(LabVerdict verdict) =>
         verdict.Fault?.Message.En ?? string.Join("; ", verdict.Tasks.Select(task => $"{task.Id} {task.State} {task.Check.Observed.En}"));

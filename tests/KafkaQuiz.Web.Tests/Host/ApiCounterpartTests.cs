@@ -100,6 +100,7 @@ public sealed class ApiCounterpartTests(TestSite site) : IClassFixture<TestSite>
         ["/labs/{lab}/sessions/{session}/disconnect"] = ["DELETE /lab-sessions/{session}/cluster"],
         ["/labs/{lab}/sessions/{session}/relay"] = ["POST /lab-sessions/{session}/relay"],
         ["/labs/{lab}/sessions/{session}/disconnect-relay"] = ["DELETE /lab-sessions/{session}/relay"],
+        ["/labs/{lab}/sessions/{session}/clean-up"] = ["POST /lab-sessions/{session}/clean-up"],
         ["/labs/{lab}/sessions/{session}/prepare"] = ["POST /lab-sessions/{session}/setup"],
         ["/labs/{lab}/sessions/{session}/answers"] = ["PUT /lab-sessions/{session}/answers"],
         ["/labs/{lab}/sessions/{session}/evaluate"] = ["POST /lab-sessions/{session}/evaluations"],

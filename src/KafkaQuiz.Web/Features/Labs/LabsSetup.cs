@@ -1,6 +1,7 @@
 using KafkaQuiz.Labs.Egress;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Web.Features.Accounts;
+using KafkaQuiz.Web.Features.Labs.CleanUp;
 using KafkaQuiz.Web.Features.Labs.Clusters;
 using KafkaQuiz.Web.Features.Labs.Exams;
 using KafkaQuiz.Web.Features.Labs.Incidents;
@@ -64,7 +65,8 @@ internal static class LabsSetup
         services.AddScoped<ProgramDrafts>().AddScoped<ProgramSources>().AddSingleton(BrowserLibraries.Find);
         services.AddScoped<ConnectCluster>();
         services.AddScoped<DisconnectCluster>();
-        services.AddScoped<PrepareCluster>();
+        services.AddScoped<PrepareCluster>().AddScoped<RequestPreparation>();
+        services.AddScoped<PastAttempts>().AddScoped<CleanUpCluster>();
         services.AddScoped<LabGrading>();
         services.AddScoped<SaveAnswers>();
         services.AddScoped<EvaluateLab>().AddScoped<SubmitEvidence>();
@@ -89,6 +91,7 @@ internal static class LabsSetup
         // All of them may show the session's practice cluster.
         var pages = site.MapGroup("").WithMetadata(AtBench.Here).NotifyWatches();
         pages.MapLabRoutes();
+        pages.MapCleanUpRoutes();
         pages.MapProgramRoutes();
         pages.MapPracticeRoutes();
         pages.MapRecordRoute();

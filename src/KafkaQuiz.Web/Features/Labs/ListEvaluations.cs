@@ -1,6 +1,7 @@
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.Reading;
+using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Web.Features.Labs.Clusters;
 using Microsoft.EntityFrameworkCore;
@@ -56,7 +57,10 @@ internal sealed class ListEvaluations(KafkaQuizDbContext database, IDatabaseRead
     {
         if (verdict.Fault is null || ISessionCluster.From(session).IsHosted) return verdict;
         if (await LatestGradedVerdictAsync(session.Id, cancellationToken) is not { } graded) return verdict;
-        return graded.IsComplete ? graded : graded with { Fault = verdict.Fault };
+        if (graded.IsComplete) return graded;
+
+        // After a reset the tasks start over, and a rule that the shutdown broke is no fault of the learner's.
+        return verdict.Fault.Cause == NotGradableCause.ClusterReset ? verdict : graded with { Fault = verdict.Fault };
     }
 }
 

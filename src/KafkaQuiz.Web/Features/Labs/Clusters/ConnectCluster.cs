@@ -51,7 +51,7 @@ internal sealed class ConnectCluster(
         if (await sessions.FindAsync(learner, sessionId, cancellationToken) is not { } run) return null;
         if (FindObstacle(run) is { } obstacle) return new Result(false, obstacle);
         if (form.ToTarget(out var problem) is not { } target) return new Result(false, problem);
-        if (await ConnectionCheck.RunAsync(target, policy, run.Lab.Definition.Cluster.Brokers, cancellationToken) is { } failure)
+        if (await ConnectionCheck.RunAsync(target, policy, run.Lab, cancellationToken) is { } failure)
             return new Result(false, Explain(failure, target));
 
         var trial = new LabSession

@@ -4,6 +4,7 @@ using System.Text.Json;
 using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Course;
+using KafkaQuiz.Web.Features.Labs.CleanUp;
 using KafkaQuiz.Web.Features.Labs.Clusters;
 using KafkaQuiz.Web.Features.Labs.Exams;
 using KafkaQuiz.Web.Features.Labs.Incidents;
@@ -41,8 +42,9 @@ internal static class LabApi
         sessions.MapDelete("cluster", DisconnectAsync).WithMetadata(AtBench.Here)
             .WithSummary("Disconnect your cluster and delete the stored password");
         sessions.MapRelayApi();
+        sessions.MapCleanUpApi();
         sessions.MapPost("setup", PrepareAsync).WithMetadata(AtBench.Here).RequireRateLimiting(RateLimits.Costly)
-            .WithSummary("Prepare your cluster for the lab from the server");
+            .WithSummary("Prepare your cluster for the lab from the server, or again after it was reset");
         sessions.MapPut("answers", AnswerAsync).WithMetadata(AtBench.Here).WithSummary("Save answers; omitted answers are unchanged");
         sessions.MapPost("evaluations", EvaluateAsync).WithMetadata(AtBench.Here).RequireRateLimiting(RateLimits.Costly)
             .WithSummary("Grade the lab now");
@@ -106,7 +108,7 @@ internal static class LabApi
         await disconnect.HandleAsync(http.User.UserId(), session, cancellationToken) ? TypedResults.NoContent() : NoSession();
 
     private static async Task<Results<NoContent, ProblemHttpResult>> PrepareAsync(
-        HttpContext http, Guid session, PrepareCluster prepare, CancellationToken cancellationToken) =>
+        HttpContext http, Guid session, RequestPreparation prepare, CancellationToken cancellationToken) =>
         await prepare.HandleAsync(http.User.UserId(), session, cancellationToken) switch
         {
             null => NoSession(),

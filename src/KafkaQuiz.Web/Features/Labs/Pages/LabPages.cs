@@ -131,7 +131,7 @@ internal static class LabPages
             : TypedResults.NotFound();
 
     private static async Task<IResult> PrepareAsync(
-        HttpContext http, string lab, Guid session, PrepareCluster prepare, LabView view, CancellationToken cancellationToken)
+        HttpContext http, string lab, Guid session, RequestPreparation prepare, LabView view, CancellationToken cancellationToken)
     {
         if (http.User.FindUserId() is not { } learner) return TypedResults.NotFound();
         return await prepare.HandleAsync(learner, session, cancellationToken) switch

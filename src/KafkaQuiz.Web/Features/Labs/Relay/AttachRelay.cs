@@ -36,8 +36,7 @@ internal sealed class AttachRelay(RelayHub hub, PrepareCluster prepare)
             return new RelayProblem(ConnectionStep.Bootstrap, fault, fault.Message);
         }
 
-        var failure = await ConnectionCheck.RunAsync(
-            relay.Target, relay.Link.Policy, run.Lab.Definition.Cluster.Brokers, cancellationToken);
+        var failure = await ConnectionCheck.RunAsync(relay.Target, relay.Link.Policy, run.Lab, cancellationToken);
         return failure is null ? null : new RelayProblem(failure.Step, failure.Fault, Explain(failure.Fault, run));
     }
 

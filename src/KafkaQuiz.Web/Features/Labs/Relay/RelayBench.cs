@@ -1,4 +1,5 @@
 using KafkaQuiz.Console;
+using KafkaQuiz.Labs.CleanUp;
 using KafkaQuiz.Protocol.Client;
 using KafkaQuiz.Web.Features.Labs.Practice;
 using KafkaQuiz.Web.Languages;
@@ -15,6 +16,8 @@ internal sealed class RelayBench : LabBench, IAsyncDisposable
         Learner = run.Session.LearnerId;
         var cluster = ConsoleCluster.Through(run.Servers, (address, cancel) =>
             hub.Find(Learner)?.Link.ConnectAsync(address, cancel) ?? throw new IOException("The relay is not connected."));
+        var resources = LabResources.From(run.Lab);
+        cluster = cluster.WithConfirmationOutside([.. resources.Topics, .. resources.Groups, .. resources.Settings]);
         var session = new ConsoleSession(cluster)
         {
             Budget = budgets.Get(Learner),

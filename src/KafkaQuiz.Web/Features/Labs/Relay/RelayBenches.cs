@@ -47,7 +47,7 @@ internal sealed class RelayBenches : IAsyncDisposable
             bench.UsedAt = _time.GetUtcNow();
         }
 
-        bench.Asked = OpenFacts.Of(run.Lab, run.Memory);
+        bench.Asked = OpenFacts.OnOwnCluster(run.Lab, run.Memory);
         if (surplus.Count > 0) await EndAsync(surplus.Contains);
         return bench;
     }

@@ -11,6 +11,7 @@ proves:
 program:
   input: { topic: orders, partitions: 1 }
   output: { topic: payments, partitions: 3 }
+  passed-by-starters: [ at-least-once, dead-letters, deduplicate, exactly-once, slow-processing, survive-rebalances ]
   rounds: [ plain, refuse-write, refuse-write, burst, long-stall ]
 tasks:
   - id: in-order

@@ -12,6 +12,7 @@ program:
   input: { topic: orders, partitions: 2 }
   output: { topic: payments, partitions: 1 }
   group: billing
+  passed-by-starters: [ dead-letters, deduplicate, exactly-once, survive-rebalances ]
   rounds: [ plain, plain, stall-write, refuse-write, stall-write, stall-twice, long-stall ]
 tasks:
   - id: safe-commits

@@ -12,6 +12,7 @@ program:
   input: { topic: orders, partitions: 2 }
   output: { topic: payments, partitions: 1 }
   group: billing
+  passed-by-starters: [ dead-letters, deduplicate, exactly-once ]
   rounds: [ plain, rebalance, rebalance, refuse-write, stall-twice ]
 tasks:
   - id: no-duplicates

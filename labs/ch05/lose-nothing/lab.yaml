@@ -11,6 +11,7 @@ proves:
 program:
   input: { topic: orders, partitions: 1 }
   output: { topic: payments, partitions: 1 }
+  passed-by-starters: [ at-least-once, dead-letters, deduplicate, exactly-once, survive-rebalances ]
   rounds: [ plain, lose-ack, lose-request, kill-leader, plain, late-ack ]
 tasks:
   - id: complete

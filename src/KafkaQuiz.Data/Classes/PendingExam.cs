@@ -18,7 +18,9 @@ public sealed record PendingExam(Guid Id, Guid ClassId, bool IsDraft, QuizPlan P
     /// <summary>Whether the result of an assignment must hide a question for the sake of this exam.</summary>
     public bool Hides(string question, Guid assignmentId) => !IsDraft && !(ShowsOwnResults && Id == assignmentId) && MayAsk(question);
 
-    /// <summary>Whether it picks the question or draws from its private bank. Draws from the public course reserve nothing.</summary>
+    /// <summary>Whether it picks the question or draws it from a private bank or the exam pool. Public draws reserve nothing.</summary>
     public bool MayAsk(string question) =>
-        Plan.Picked.Contains(question) || (OwnQuestion.IsOwn(question) && Plan.DrawsFrom(OwnQuestion.GetBankKey(question)));
+        Plan.Picked.Contains(question)
+        || Plan.DrawsFromExamPool(question)
+        || (OwnQuestion.IsOwn(question) && Plan.DrawsFrom(OwnQuestion.GetBankKey(question)));
 }

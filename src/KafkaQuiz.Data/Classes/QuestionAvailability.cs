@@ -1,4 +1,5 @@
 using KafkaQuiz.Content.Questions;
+using KafkaQuiz.Data.Attempts;
 using KafkaQuiz.Data.Banks;
 using KafkaQuiz.Data.Reading;
 
@@ -39,6 +40,17 @@ public static class QuestionAvailability
     public static ValueTask<IReadOnlySet<string>> HiddenEverywhereAsync(
         IReadTransaction database, Guid learner, Guid attempt, DateTimeOffset now) =>
         HeldResults.QuestionsAsync(database, learner, attempt, now);
+
+    /// <summary>What practice and review do not draw: the questions that are hidden everywhere, and those of <see cref="OpenQuizzes"/>.</summary>
+    /// <inheritdoc cref="HeldResults.OfExamineeAsync" path="/param"/>
+    public static async ValueTask<IReadOnlySet<string>> HiddenInPracticeAsync(
+        IReadTransaction database, Guid learner, Guid attempt, DateTimeOffset now)
+    {
+        var (inExams, inQuizzes) = await database.BatchAsync(
+            () => HiddenEverywhereAsync(database, learner, attempt, now),
+            () => OpenQuizzes.QuestionsAsync(database, learner, attempt, now));
+        return inExams.Concat(inQuizzes).ToHashSet(StringComparer.Ordinal);
+    }
 
     /// <summary>
     /// What a level check does not ask: the questions that are hidden everywhere, and those that the draws of the learner's classes avoid.
@@ -98,13 +110,19 @@ public static class QuestionAvailability
     }
 
     /// <summary>The questions that somebody may not see even as staff, because they sit an exam with them in another class.</summary>
-    public static async ValueTask<IReadOnlySet<string>> HiddenFromStaffAsync(IReadTransaction database, Guid user, DateTimeOffset now)
+    public static ValueTask<IReadOnlySet<string>> HiddenFromStaffAsync(IReadTransaction database, Guid user, DateTimeOffset now) =>
+        HiddenFromStaffAsync(database, user, examPool: [], now);
+
+    /// <summary>The same, with those questions of the exam pool that the user's exams may draw.</summary>
+    public static async ValueTask<IReadOnlySet<string>> HiddenFromStaffAsync(
+        IReadTransaction database, Guid user, IReadOnlyList<Question> examPool, DateTimeOffset now)
     {
         var (opened, exams) = await database.BatchAsync(
             () => HeldResults.OfExamineeAsync(database, user, Guid.Empty, now),
             () => PendingExams.ForExamineeAsync(database, user, now));
         var hidden = opened.ToHashSet(StringComparer.Ordinal);
         hidden.UnionWith(exams.SelectMany(exam => exam.Plan.Picked).Where(OwnQuestion.IsOwn));
+        hidden.UnionWith(exams.SelectMany(exam => examPool.Select(question => question.Id).Where(exam.Plan.DrawsFromExamPool)));
         var banks = exams.SelectMany(exam => exam.Plan.Parts).Select(part => part.Scope).Where(OwnQuestion.IsOwn);
         foreach (string bank in banks.Distinct())
             hidden.UnionWith((await BankReads.PublishedNamesAsync(database, bank)).Select(name => $"{bank}/{name}"));

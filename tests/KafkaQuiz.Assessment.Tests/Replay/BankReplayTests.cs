@@ -13,7 +13,7 @@ public sealed class BankReplayTests
     public void Every_question_of_every_bank_grades_as_its_bank_says()
     {
         Assert.NotEmpty(Course.Questions);
-        var faults = QuestionReplay.Of(Course.Questions.Concat(Course.Retired)).Where(fault => !fault.IsWarning).Select(fault => $"{fault.Place} {fault.QuestionId} seed {fault.Seed} {fault.Code}: {fault.Problem.En}");
+        var faults = QuestionReplay.Of(Course.AllQuestions).Where(fault => !fault.IsWarning).Select(fault => $"{fault.Place} {fault.QuestionId} seed {fault.Seed} {fault.Code}: {fault.Problem.En}");
         Assert.True(!faults.Any(), string.Join('\n', faults));
     }
 

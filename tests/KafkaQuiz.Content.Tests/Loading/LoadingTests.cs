@@ -37,6 +37,42 @@ public sealed class LoadingTests : IDisposable
     }
 
     [Fact]
+    public void An_exam_only_question_is_found_by_id_but_is_in_no_public_list_with_and_without_the_cache()
+    {
+        WriteExamPool("id: exam-statement");
+
+        foreach (var content in new[] { ContentLoader.Load(root, Cache).Content!, ContentLoader.Load(root, Cache).Content! })
+        {
+            var question = Assert.Single(content.ExamQuestions);
+            Assert.Same(question, content.Question("4.3/exam-statement"));
+            Assert.Same(question, content.QuestionByHash(question.ContentHash));
+            Assert.DoesNotContain(question, content.Questions.Concat(content.Bank("4.3")));
+            Assert.Null(content.FindForPractice(question.Id));
+        }
+    }
+
+    [Fact]
+    public void A_retired_exam_only_question_is_not_drawn_and_does_not_become_public()
+    {
+        WriteExamPool("id: exam-statement\n    retired: true");
+
+        var content = ContentLoader.Load(root).Content!;
+
+        Assert.Empty(content.ExamQuestions.Concat(content.Retired));
+        Assert.True(content.IsExamOnly("4.3/exam-statement"));
+    }
+
+    [Theory]
+    [InlineData("id: no-prefix", "bad-form")]
+    [InlineData("id: exam-statement\n    objective: missing", "unknown-objective")]
+    public void An_exam_only_question_needs_the_prefix_and_an_objective_of_its_section(string head, string code)
+    {
+        WriteExamPool(head);
+
+        Assert.Equal(code, Assert.Single(ContentLint.Run(root, Path.Combine(root, "questions", "exams"))).Code);
+    }
+
+    [Fact]
     public void A_retired_question_is_found_but_not_asked_with_and_without_the_cache()
     {
         string shown = ContentLoader.Load(root).Content!.Question("4.3/statement")!.ContentHash;
@@ -232,6 +268,13 @@ public sealed class LoadingTests : IDisposable
             Write(section.Id, bank);
         Assert.Equal(660, ContentLoader.Load(root, Cache).Content!.Questions.Count);
         Assert.Equal(660, ContentLoader.Load(root, Cache).Content!.Questions.Count);
+    }
+
+    private void WriteExamPool(string head)
+    {
+        string folder = Directory.CreateDirectory(Path.Combine(root, "questions", "exams", "ch04")).FullName;
+        string question = Samples.TrueFalse.Replace("id: statement", head, StringComparison.Ordinal);
+        File.WriteAllText(Path.Combine(folder, "4.3-exam.yaml"), $"section: \"4.3\"\nquestions:\n{question}\n");
     }
 
     private void Write(string section, string questions)

@@ -19,7 +19,7 @@ public sealed class RetiredQuestionTests
     [Fact]
     public void Every_question_is_on_the_list_of_those_that_never_leave_the_course()
     {
-        string[] all = [.. File.ReadAllLines(list).Union(Repository.Content.Questions.Concat(Repository.Content.Retired).Select(question => question.Id)).Order(StringComparer.Ordinal)];
+        string[] all = [.. File.ReadAllLines(list).Union(Repository.Content.AllQuestions.Select(question => question.Id)).Order(StringComparer.Ordinal)];
         if (Environment.GetEnvironmentVariable("KAFKAQUIZ_GOLDEN") == "write")
             File.WriteAllText(list, string.Join('\n', all) + "\n");
 

@@ -16,6 +16,9 @@ public sealed record ProgramScript(ProgramTopic Input, ProgramTopic Output, IRea
     /// <summary>The topic for malformed orders; null if the lab sends none.</summary>
     public string? DeadLetters { get; init; }
 
+    /// <summary>The ids of the labs whose starter passes this lab. Instructors are told when they assign it.</summary>
+    public IReadOnlyList<string> PassedByStarters { get; init; } = [];
+
     /// <summary>Whether a round can only reveal a broken rule: a program that stops in it, or runs out of time, still passes.</summary>
     public static bool IsExtra(ProgramRound round) => round is ProgramRound.StallTwice or ProgramRound.LongStall or ProgramRound.LateAck;
 
@@ -30,6 +33,7 @@ public sealed record ProgramScript(ProgramTopic Input, ProgramTopic Output, IRea
         Key.Required("output", topic),
         Key.Optional("group", TextShape.Any),
         Key.Optional("dead-letters", TextShape.Any),
+        Key.Optional("passed-by-starters", new ListShape(QuestionShapes.Slug, 1, 20)),
         Key.Required("rounds", new ListShape(round, 2, 10)));
 
     internal static ProgramScript Read(YamlNode node)
@@ -39,6 +43,7 @@ public sealed record ProgramScript(ProgramTopic Input, ProgramTopic Output, IRea
         {
             Group = node["group"]?.Text,
             DeadLetters = node["dead-letters"]?.Text,
+            PassedByStarters = [.. (node["passed-by-starters"]?.Items ?? []).Select(item => item.Text)],
         };
     }
 

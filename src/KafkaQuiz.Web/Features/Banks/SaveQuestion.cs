@@ -112,10 +112,13 @@ internal sealed class SaveQuestion(KafkaQuizDbContext database, BankWrites write
         cancellationToken);
 
     /// <summary>Copies a course question into a bank, as a draft.</summary>
-    /// <returns>The copy; null if the course has no such question or the bank is full.</returns>
+    /// <returns>The copy; null if the course has no such public question or the bank is full.</returns>
     public async Task<BankQuestion?> CopyAsync(OpenBank bank, string? questionId, CancellationToken cancellationToken)
     {
         if (course.Content.Question(questionId?.Trim() ?? "") is not { } original) return null;
+
+        // A copy could be assigned as homework.
+        if (course.Content.IsExamOnly(original.Id)) return null;
         string name = QuestionTexts.NewName();
         var tree = QuestionYaml.ToTree(original);
         tree["id"] = name;

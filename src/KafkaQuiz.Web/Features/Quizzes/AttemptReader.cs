@@ -25,16 +25,18 @@ internal sealed class AttemptReader(IDatabaseReader database, CurrentCourse cour
     {
         var now = time.GetUtcNow();
         // One batch, so one state. What is read after it never changes, or may be newer.
-        var ((attempt, items, responses, grades), place, withheld) = await state.BatchAsync(
+        var ((attempt, items, responses, grades), place, withheld, inOpenQuizzes) = await state.BatchAsync(
             () => state.BatchAsync(
                 () => AttemptReads.AttemptAsync(state, learner, id),
                 () => AttemptReads.ItemsAsync(state, id),
                 () => AttemptReads.ResponsesAsync(state, id),
                 () => AttemptReads.GradesAsync(state, id)),
             () => AssignedPlace.FindAsync(state, id),
-            () => QuestionAvailability.HiddenEverywhereAsync(state, learner, id, now));
+            () => QuestionAvailability.HiddenEverywhereAsync(state, learner, id, now),
+            () => OpenQuizzes.QuestionsAsync(state, learner, id, now));
         if (attempt is null) return null;
-        if (attempt.Kind == AttemptKind.Trial) withheld = await QuestionAvailability.HiddenFromStaffAsync(state, learner, now);
+        if (attempt.Kind == AttemptKind.Trial)
+            withheld = await QuestionAvailability.HiddenFromStaffAsync(state, learner, course.Content.ExamQuestions, now);
 
         // An exam whose results are withheld shows no key anyway, so its many requests are spared this query.
         if (place is not null && !place.HoldsResults(now))
@@ -65,6 +67,7 @@ internal sealed class AttemptReader(IDatabaseReader database, CurrentCourse cour
             IsHeldBack = place?.HoldsResults(now) == true,
             Level = place?.ReleaseLevel ?? attempt.ReleaseLevel ?? ReleaseLevel.Keys,
             Withheld = withheld,
+            InOpenQuizzes = attempt.Kind == AttemptKind.Trial ? [] : inOpenQuizzes,
             Requests = place is null || attempt.SubmittedAt is null ? [] : await RegradeLookups.RequestsAsync(state, id),
         };
     }

@@ -32,10 +32,19 @@ internal static class ComposedQuiz
         // Each question belongs to an entry of the plan: its own id if it was picked, else the scope that it was drawn from.
         var entryOf = drawn.Keys.ToDictionary(id => id, StringComparer.Ordinal);
 
+        var fixedMix = plan.ExamPool ? new FixedMixDraw(seed, lastAsked) : null;
+
         // What a section gives comes before what its whole chapter does, which then finds the others.
         foreach (var part in plan.Parts.OrderByDescending(part => part.Scope.Contains('.', StringComparison.Ordinal)))
         {
-            int missing = part.Count - DrawPart(part.Scope, part.Count, id => !reserved.Ids.Contains(id));
+            int missing = part.Count;
+            if (fixedMix is not null)
+            {
+                var examOnly = content.ExamQuestions.Where(question => part.Covers(question.Id) && MayDraw(question));
+                missing -= Add(part.Scope, fixedMix.Take(examOnly, missing));
+            }
+
+            if (missing > 0) missing -= DrawPart(part.Scope, missing, id => !reserved.Ids.Contains(id));
             if (missing > 0) DrawPart(part.Scope, missing, reserved.MayFillUpWith);
         }
 
@@ -49,16 +58,23 @@ internal static class ComposedQuiz
         List<string> entries = [.. plan.Picked, .. plan.Parts.Select(part => part.Scope)];
         return [.. shuffled.OrderBy(question => entries.IndexOf(entryOf[question.Id]))];
 
+        bool MayDraw(Question question) => Fits(question, plan) && !drawn.ContainsKey(question.Id);
+
         // Returns how many questions it found.
         int DrawPart(string scope, int count, Func<string, bool> isAvailable)
         {
-            bool IsOpen(Question question) => Fits(question, plan) && !drawn.ContainsKey(question.Id) && isAvailable(question.Id);
+            bool IsOpen(Question question) => MayDraw(question) && isAvailable(question.Id);
             var pool = content.FindOwnBank(scope) is { } bank
                 ? BankSample.Take(bank, seed, MaxCandidates, IsOpen)
                 : [.. Pool(content, scope).Where(IsOpen)];
             if (pool.Count == 0) return 0;
+            if (fixedMix is not null && !OwnQuestion.IsOwn(scope)) return Add(scope, fixedMix.Take(pool, count));
             var sections = pool.Select(question => question.Section).Distinct().ToDictionary(id => id, _ => 1m, StringComparer.Ordinal);
-            var found = new Blueprint(count, sections).Draw(pool, seed, lastAsked);
+            return Add(scope, new Blueprint(count, sections).Draw(pool, seed, lastAsked));
+        }
+
+        int Add(string scope, IReadOnlyList<Question> found)
+        {
             foreach (var question in found)
             {
                 drawn.Add(question.Id, question);

@@ -4,6 +4,7 @@ using KafkaQuiz.Data.Attempts;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Features.Accounts;
+using KafkaQuiz.Web.Features.Course;
 using static KafkaQuiz.Web.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Quizzes;
@@ -12,7 +13,7 @@ namespace KafkaQuiz.Web.Features.Quizzes;
 /// Keeps answer keys from somebody who teaches one class and sits an exam in another. Whatever shows the staff a key, or tells them
 /// whether an answer is right, asks here.
 /// </summary>
-internal sealed class ExamineeKeys(IDatabaseReader database, TimeProvider time)
+internal sealed class ExamineeKeys(IDatabaseReader database, CurrentCourse course, TimeProvider time)
 {
     public static string Refusal => T(
         "본인이 응시하는 시험에 나오는 문제입니다. 그 시험을 마치고 결과가 공개된 뒤에 볼 수 있습니다.",
@@ -20,16 +21,19 @@ internal sealed class ExamineeKeys(IDatabaseReader database, TimeProvider time)
 
     /// <summary>The ids of the questions whose keys the user may not see now.</summary>
     public ValueTask<IReadOnlySet<string>> WithheldAsync(ClaimsPrincipal user, CancellationToken cancellationToken) =>
-        database.ReadAsync(state => QuestionAvailability.HiddenFromStaffAsync(state, user.UserId(), time.GetUtcNow()), cancellationToken);
+        database.ReadAsync(
+            state => QuestionAvailability.HiddenFromStaffAsync(state, user.UserId(), course.Content.ExamQuestions, time.GetUtcNow()),
+            cancellationToken);
 
     public async Task<bool> WithholdsAsync(ClaimsPrincipal user, string? question, CancellationToken cancellationToken) =>
         question is not null && (await WithheldAsync(user, cancellationToken)).Contains(question);
 
-    /// <summary>Whether a plan can ask a private question among them, whose text is as secret as its key.</summary>
+    /// <summary>Whether a plan can ask a private or exam-only question among them, whose text is as secret as its key.</summary>
     public async Task<bool> WithholdsBankOfAsync(ClaimsPrincipal user, QuizPlan plan, CancellationToken cancellationToken)
     {
-        if (!plan.GetBankReferences().Any()) return false;
+        if (!plan.ExamPool && !plan.GetBankReferences().Any()) return false;
         var withheld = await WithheldAsync(user, cancellationToken);
+        if (withheld.Any(plan.DrawsFromExamPool)) return true;
         return withheld.Where(OwnQuestion.IsOwn).Any(id => plan.Picked.Contains(id) || plan.DrawsFrom(OwnQuestion.GetBankKey(id)));
     }
 

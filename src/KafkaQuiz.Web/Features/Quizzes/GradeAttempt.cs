@@ -36,8 +36,7 @@ internal sealed class GradeAttempt(
         for (int tried = 0; ; tried++)
         {
             if (attempt.IsSubmitted) return (GradeOutcome.Submitted, attempt);
-            // Practising the questions of an exam would tell its answers. Work for a class is handed in all the same.
-            if (attempt.Assigned is null && attempt.Items.Any(item => attempt.IsWithheld(item) && item.Grade is null && item.IsAnswered && which(item)))
+            if (attempt.Items.Any(item => attempt.MustWaitForGrading(item) && which(item)))
                 return (GradeOutcome.HeldBack, attempt);
             // As it is stored, so that this answer and a later reading of the attempt say the same.
             var now = new DateTimeOffset(UtcInstantConverter.ToStored(askedAt));

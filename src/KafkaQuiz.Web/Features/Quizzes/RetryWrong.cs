@@ -40,7 +40,8 @@ internal sealed class RetryWrong(AttemptReader reader, StartAttempt start, Curre
         if (shown.Length == 0 && attempt.Items.Any(attempt.IsWithheld))
         {
             return StartAttempt.Result.Refuse(T(
-                "남은 문제는 시험에도 나오는 문제입니다. 시험 결과가 공개된 뒤에 다시 풀어 보세요.", "The remaining questions are also in an exam. Retry them once the exam results are released."));
+                "남은 문제는 풀고 있는 퀴즈나 시험에도 나오는 문제입니다. 그 결과가 공개된 뒤에 다시 풀어 보세요.",
+                "The remaining questions are also in an exam or your open quiz. Retry them once its results are out."));
         }
 
         if (shown.Length == 0 && attempt.Items.Any(item => item.Points < Fraction.Of(item.Variant.Points)))

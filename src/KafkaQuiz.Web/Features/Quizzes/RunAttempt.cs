@@ -24,6 +24,9 @@ public sealed record RunAttempt(Attempt Attempt, IReadOnlyList<RunItem> Items, i
     /// <summary>Ids of questions whose answers may not be told now, because the learner is asked them elsewhere: in an exam.</summary>
     public IReadOnlySet<string> Withheld { get; init; } = new HashSet<string>();
 
+    /// <summary>Ids of the questions in the learner's other open chapter quizzes, whose answers are withheld as well.</summary>
+    internal IReadOnlyList<string> InOpenQuizzes { get; init; } = [];
+
     /// <summary>What the learner asked to have looked at again, the oldest first; of a submitted attempt of an assignment.</summary>
     public IReadOnlyList<RegradeRequest> Requests { get; init; } = [];
 
@@ -54,7 +57,17 @@ public sealed record RunAttempt(Attempt Attempt, IReadOnlyList<RunItem> Items, i
         && item is { Tone: not "right", HasAskedForAnswer: false } && !item.Newest().Judge().IsRight;
 
     /// <summary>Whether a question is one of <see cref="Withheld"/>.</summary>
-    public bool IsWithheld(RunItem item) => Withheld.Contains(item.Variant.QuestionId);
+    public bool IsWithheld(RunItem item) => Withheld.Contains(item.Variant.QuestionId) || InOpenQuizzes.Contains(item.Variant.QuestionId);
+
+    /// <summary>
+    /// Whether grading this answer has to wait, because it would reveal a withheld key. Class work never waits. Nor does a quiz wait for
+    /// another open quiz: the two would block each other.
+    /// </summary>
+    internal bool MustWaitForGrading(RunItem item)
+    {
+        if (Assigned is not null || item.Grade is not null || !item.IsAnswered) return false;
+        return Attempt.Kind.IsQuiz() ? Withheld.Contains(item.Variant.QuestionId) : IsWithheld(item);
+    }
 
     /// <summary>The same for whoever teaches the class: nothing is held back.</summary>
     public RunAttempt ForStaff() => this with { IsHeldBack = false, Level = ReleaseLevel.Keys, Withheld = new HashSet<string>() };

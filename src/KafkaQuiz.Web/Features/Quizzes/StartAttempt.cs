@@ -58,15 +58,17 @@ internal sealed class StartAttempt(
         var (asked, withheld) = await database.ReadLatestAsync(
             state => state.BatchAsync(
                 () => AskedBefore.OfAsync(state, learner, request.Scope),
-                // What is asked in an exam is not practised meanwhile.
-                () => QuestionAvailability.HiddenEverywhereAsync(state, learner, request.Id, time.GetUtcNow())),
+                // A quiz may repeat the questions of an open quiz. Otherwise opening several would leave a short one, which is easy to pass.
+                () => request.Kind.IsQuiz()
+                    ? QuestionAvailability.HiddenEverywhereAsync(state, learner, request.Id, time.GetUtcNow())
+                    : QuestionAvailability.HiddenInPracticeAsync(state, learner, request.Id, time.GetUtcNow())),
             cancellationToken);
         var questions = QuestionDraw.Draw(content, request.Kind, request.Scope, grades, asked, seed, withheld, request.Length);
         if (questions.Count == 0 && withheld.Count > 0 && QuestionDraw.Pool(content, request.Kind, request.Scope).Any())
         {
             return Result.Refuse(T(
-                "이 범위의 문제는 시험에도 출제됩니다. 시험 결과가 공개된 뒤에 연습하거나 다른 절을 골라 주세요.",
-                "These questions are also in an exam. Practise them once the exam results are released, or choose another section."));
+                "이 범위의 문제는 풀고 있는 퀴즈나 시험에도 출제됩니다. 그 결과가 공개된 뒤에 연습하거나 다른 절을 골라 주세요.",
+                "These questions are also in an exam or your open quiz. Practise them once its results are out, or choose another section."));
         }
 
         if (questions.Count == 0)

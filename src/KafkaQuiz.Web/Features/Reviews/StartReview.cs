@@ -32,7 +32,7 @@ internal sealed class StartReview(ReadReviews reviews, StartAttempt start, Grade
         var now = time.GetUtcNow();
         var (withheld, asked) = await database.ReadAsync(
             async state => (
-                await QuestionAvailability.HiddenEverywhereAsync(state, learner, newId, now),
+                await QuestionAvailability.HiddenInPracticeAsync(state, learner, newId, now),
                 await AskedBefore.OfAsync(state, learner, "")),
             cancellationToken);
         QuestionVariant[] shown = [.. questions.Where(question => !withheld.Contains(question.Id)).Take(length ?? Most).Select(question => variants.Draw(question, seed, asked.Seeds(question.Id)))];
@@ -42,7 +42,9 @@ internal sealed class StartReview(ReadReviews reviews, StartAttempt start, Grade
 
     private static string Nothing(bool isWithheld, string? objective) => (isWithheld, string.IsNullOrEmpty(objective)) switch
     {
-        (true, _) => T("남은 문제는 시험에도 나오는 문제입니다. 시험 결과가 공개된 뒤에 복습하세요.", "The remaining questions are also in an exam. Review them once the exam results are released."),
+        (true, _) => T(
+            "남은 문제는 풀고 있는 퀴즈나 시험에도 나오는 문제입니다. 그 결과가 공개된 뒤에 복습하세요.",
+            "The remaining questions are also in an exam or your open quiz. Review them once its results are out."),
         (_, true) => T("오늘 복습할 문제가 없습니다.", "You have nothing to review today."),
         _ => T("이 목표의 문제가 없습니다. 복습 화면에서 다시 골라 주세요.", "There are no questions for this objective. Choose another one on the review page."),
     };

@@ -118,7 +118,7 @@ internal sealed class ApplyPlan(
             What = AssignmentForm.Composed,
             Title = planned.Title,
             Options = ExamOptionsForm.Unchanged with { ClosedBook = exam.Minutes > 0 },
-            Questions = QuizPlanForm.Of(new QuizPlan { Parts = [.. parts] }),
+            Questions = QuizPlanForm.Of(new QuizPlan { Parts = [.. parts], ExamPool = true }),
             Minutes = GradeTexts.Number(exam.Minutes),
             Release = AssignmentTexts.Key(planned.DueAt is null ? ResultRelease.ByHand : ResultRelease.WhenClosed),
         };

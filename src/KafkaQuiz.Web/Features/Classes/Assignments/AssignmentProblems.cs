@@ -1,4 +1,5 @@
 using KafkaQuiz.Content;
+using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Classes;
@@ -12,7 +13,7 @@ namespace KafkaQuiz.Web.Features.Classes.Assignments;
 /// <summary>Something about an assignment's questions that its staff should know.</summary>
 /// <param name="Assignment">The assignment.</param>
 /// <param name="Title">Its title.</param>
-/// <param name="IsBroken">True if learners do not get what was planned; false if it only shares questions with an exam.</param>
+/// <param name="IsBroken">True if learners do not get what was planned; false if it only shares questions or a solution.</param>
 /// <param name="Message">The cause and the remedy, in the reader's language.</param>
 internal sealed record AssignmentProblem(Assignment Assignment, string Title, bool IsBroken, string Message)
 {
@@ -40,13 +41,38 @@ internal sealed class AssignmentProblems(KafkaQuizDbContext database, IDatabaseR
         var problems = new List<AssignmentProblem>();
         foreach (var assignment in assignments)
         {
-            bool isClosed = assignment.ClosesAt <= now;
+            bool isClosed = assignment.GetLastClosingTime() <= now;
             if (!isClosed && DescribeShortage(assignment, content, exams) is { } shortage)
                 problems.Add(new(assignment, titles[assignment.Id], IsBroken: true, shortage));
-            if (FindOverlap(assignment, exams, titles) is { } overlap) problems.Add(overlap);
+            if (FindOverlap(assignment, content, exams, titles) is { } overlap) problems.Add(overlap);
+            if ((!isClosed || assignment.HoldsResults(now)) && ExamPoolRules.RevealsPool(assignment))
+                problems.Add(new(assignment, titles[assignment.Id], IsBroken: false, ExamPoolRules.ReleaseWarning));
+            if (!isClosed && DescribePassingStarters(assignment, content) is { } starters)
+                problems.Add(new(assignment, titles[assignment.Id], IsBroken: false, starters));
         }
 
         return problems;
+    }
+
+    /// <inheritdoc cref="ExamPoolRules.DescribePublicQuestions"/>
+    public async Task<string?> DescribePublicQuestionsAsync(ClassSeat seat, Guid id, CancellationToken cancellationToken)
+    {
+        if (!seat.IsStaff) return null;
+        var assignment = await reader.ReadAsync(state => ClassLookups.FindAssignmentAsync(state, seat.Class.Id, id), cancellationToken);
+        if (assignment is null) return null;
+        var content = await banks.ForPlanAsync(seat.Class.Id, QuizPlan.Read(assignment.Questions), cancellationToken);
+        return ExamPoolRules.DescribePublicQuestions(assignment, content);
+    }
+
+    private static string? DescribePassingStarters(Assignment assignment, CourseContent content)
+    {
+        if (assignment.Kind != AssignmentKind.Lab || assignment.Weight + assignment.Bonus == 0) return null;
+        if (content.Lab(assignment.Scope) is not { Kind: LabKind.Program } lab) return null;
+        if (lab.For(0).Program is not { PassedByStarters.Count: > 0 } program) return null;
+        string others = string.Join(", ", program.PassedByStarters);
+        return T(
+            $"다른 실습({others})의 시작 코드를 복사하면 이 실습을 통과할 수 있습니다. 비중을 0으로 두고 연습용으로 쓰거나, 다른 실습을 과제로 내세요.",
+            $"Learners can pass this lab by copying the starter of another ({others}). Give it weight 0, or assign a different lab.");
     }
 
     private static string? DescribeShortage(Assignment assignment, CourseContent content, List<PendingExam> exams)
@@ -72,11 +98,15 @@ internal sealed class AssignmentProblems(KafkaQuizDbContext database, IDatabaseR
             $"Only {available} of {Plural(plan.Count, "question")} can be asked. {cause} Add questions or ask fewer.");
     }
 
-    private static AssignmentProblem? FindOverlap(Assignment assignment, List<PendingExam> exams, Dictionary<Guid, string> titles)
+    private static AssignmentProblem? FindOverlap(
+        Assignment assignment, CourseContent content, List<PendingExam> exams, Dictionary<Guid, string> titles)
     {
         var plan = QuizPlan.Read(assignment.Questions);
+        bool revealsPool = ExamPoolRules.RevealsPool(assignment);
         bool AsksTheSame(PendingExam exam) =>
-            plan.Picked.Any(exam.MayAsk) || plan.Parts.Any(part => OwnQuestion.IsOwn(part.Scope) && exam.Plan.DrawsFrom(part.Scope));
+            plan.Picked.Any(exam.MayAsk)
+            || plan.Parts.Any(part => OwnQuestion.IsOwn(part.Scope) && exam.Plan.DrawsFrom(part.Scope))
+            || (revealsPool && content.ExamQuestions.Any(question => plan.DrawsFromExamPool(question.Id) && exam.MayAsk(question.Id)));
         bool PicksFromItsBank(PendingExam exam) =>
             exam.Plan.Picked.Where(OwnQuestion.IsOwn).Select(OwnQuestion.GetBankKey).Any(plan.DrawsFrom);
 

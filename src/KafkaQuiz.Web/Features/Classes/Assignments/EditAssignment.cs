@@ -55,6 +55,7 @@ internal sealed class EditAssignment(
                 var errors = form.Fill(assignment, isNew: id is null, content, ReaderZone.Find(seat.Class.TimeZone)!);
                 released?.ApplyTo(assignment, form, time.GetUtcNow(), errors);
                 await form.Options.FillAsync(assignment, database, errors, cancellationToken);
+                ExamPoolRules.Apply(assignment, errors);
                 if (errors.Count > 0) return errors;
                 if (id is not null && !form.MayEndAttempts && await EndedAsync(assignment, cancellationToken) is > 0 and var ended) return WouldEnd(assignment, ended);
                 if (id is not null && !wasDraft && assignment.IsDraft && !await Untouched(assignment.Id).AnyAsync(cancellationToken)) return Begun();

@@ -161,6 +161,12 @@ internal static class AssignmentApi
         public bool? FixedOrder { get; init; }
 
         /// <summary>
+        /// Whether <c>draw</c> takes the course's exam-only questions first, with the same sections and levels for every learner. It
+        /// needs a time limit or an access code, and makes <c>score</c> the default release level. If omitted, public questions are drawn.
+        /// </summary>
+        public bool? ExamPool { get; init; }
+
+        /// <summary>
         /// Points per question, keyed by the id of a picked question or by the <c>from</c> of a draw. Other questions keep their own
         /// points.
         /// </summary>
@@ -173,6 +179,7 @@ internal static class AssignmentApi
             return new([.. plan.Parts.Select(part => new PartJson(part.Scope, part.Count))], plan.Picked, plan.Levels, plan.Kinds)
             {
                 FixedOrder = plan.FixedOrder,
+                ExamPool = plan.ExamPool,
                 Points = plan.Points,
             };
         }
@@ -183,6 +190,7 @@ internal static class AssignmentApi
             [.. Pick?.OfType<string>() ?? []], [.. Levels?.OfType<string>() ?? []], [.. Kinds?.OfType<string>() ?? []])
         {
             FixedOrder = FixedOrder == true,
+            ExamPool = ExamPool == true,
             Points = Points?.ToDictionary(entry => entry.Key, entry => (string?)entry.Value.ToString(CultureInfo.InvariantCulture)) ?? [],
         };
     }

@@ -4,7 +4,7 @@ namespace KafkaQuiz.Web.Features.Classes.Assignments.Json;
 
 /// <summary>A problem with an assignment's questions.</summary>
 /// <param name="Assignment">The id of the assignment.</param>
-/// <param name="Kind"><c>broken</c> if questions are missing, or <c>overlap</c> if it shares questions with a pending exam.</param>
+/// <param name="Kind"><c>broken</c> if questions are missing, or <c>overlap</c> if it shares questions or a solution with other work.</param>
 /// <param name="Message">The cause and the remedy.</param>
 internal sealed record AssignmentProblemJson(Guid Assignment, string Kind, string Message);
 

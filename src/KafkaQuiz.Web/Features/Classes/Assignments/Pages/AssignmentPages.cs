@@ -84,9 +84,10 @@ internal static class AssignmentPages
         if (await access.FindAsync(http.User, id, ClassAct.Manage, cancellationToken) is not { } seat) return TypedResults.NotFound();
         var content = await banks.ContentAsync(http.User, question, id, cancellationToken);
         var withheld = await keys.WithheldAsync(http.User, cancellationToken);
-        return (question is null ? content.Questions.FirstOrDefault(first => !withheld.Contains(first.Id)) : content.Question(question)) is { } found
-            ? new RazorComponentResult<QuestionPreview>(new { Seat = seat, Question = found, Bank = content.Bank(found.Section) })
-            : TypedResults.NotFound();
+        var found = question is null ? content.Questions.FirstOrDefault(first => !withheld.Contains(first.Id)) : content.Question(question);
+        if (found is null) return TypedResults.NotFound();
+        var bank = content.IsExamOnly(found.Id) ? content.ExamQuestions : content.Bank(found.Section);
+        return new RazorComponentResult<QuestionPreview>(new { Seat = seat, Question = found, Bank = bank });
     }
 
     private static async Task<IResult> CreateAsync(
@@ -275,6 +276,7 @@ internal static class AssignmentPages
         return new(parts, picked, [.. form["level"].OfType<string>()], [.. form["kind"].OfType<string>()])
         {
             FixedOrder = form[OrderAndPoints.FixedOrder] == "1",
+            ExamPool = form[QuizParts.ExamPoolField] == "1",
             Points = picked.Union(drawn).ToDictionary(entry => entry, entry => (string?)form[OrderAndPoints.Points + entry]),
         };
     }

@@ -71,7 +71,10 @@ public sealed class ContentHashTests
     public void The_version_of_the_course_follows_its_items()
     {
         var content = Repository.Content;
-        Assert.Equal(content.Version, new CourseContent(content.Course, [.. content.Retired, .. content.Questions.Reverse()], content.Labs).Version);
-        Assert.NotEqual(content.Version, new CourseContent(content.Course, [.. content.Retired, .. content.Questions.Skip(1)], content.Labs).Version);
+        Assert.Equal(content.Version, GetVersion(content.AllQuestions.Reverse()));
+        Assert.NotEqual(content.Version, GetVersion(content.AllQuestions.Skip(1)));
+        Assert.NotEqual(content.Version, GetVersion(content.AllQuestions.Where(question => !content.IsExamOnly(question.Id))));
+
+        string GetVersion(IEnumerable<Question> questions) => new CourseContent(content.Course, [.. questions], content.Labs).Version;
     }
 }

@@ -63,9 +63,12 @@ public sealed record AnswerPoints(Fraction Share, PointsSource Source, Guid? Reg
 
     private static AnswerPoints Apply(AnswerPoints current, RegradeEffect regrade)
     {
-        if (regrade.KeyHash is null) return new(regrade.Share, PointsSource.Award, regrade.RegradeId, current.KeyHash);
+        if (regrade.KeyHash is null)
+            return regrade.Share < current.Share ? current : new(regrade.Share, PointsSource.Award, regrade.RegradeId, current.KeyHash);
 
-        bool keepsShare = current.Source == PointsSource.Award || (regrade.NeverLower && regrade.Share < current.Share);
+        // An accepted blank awards only a part of the points, and a corrected key still decides about the other blanks.
+        bool hasFullAward = current.Source == PointsSource.Award && current.Share == Fraction.One;
+        bool keepsShare = hasFullAward || (regrade.NeverLower && regrade.Share < current.Share);
         return keepsShare
             ? current with { RegradeId = regrade.RegradeId, KeyHash = regrade.KeyHash }
             : new(regrade.Share, PointsSource.CorrectedKey, regrade.RegradeId, regrade.KeyHash);

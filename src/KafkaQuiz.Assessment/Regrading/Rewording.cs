@@ -124,7 +124,7 @@ public static partial class Rewording
     }
 
     /// <summary>The length of the longest common subsequence, as a share of the longer text.</summary>
-    private static double Similarity(string first, string second)
+    internal static double Similarity(string first, string second)
     {
         int[] previous = new int[second.Length + 1];
         int[] current = new int[second.Length + 1];

@@ -197,6 +197,7 @@ public sealed class ApiCounterpartTests(TestSite site) : IClassFixture<TestSite>
         ["/regrades/answers/{attempt}/{position}"] =
             ["PUT /regrades/answers/{attempt}/{position}", "DELETE /regrades/answers/{attempt}/{position}"],
         ["/regrades/check/{id}"] = ["POST /regrades/check/{id}"],
+        ["/regrades/rejected/{id}/{assignment}"] = ["POST /regrades"],
         ["/regrades/requests"] = ["POST /regrades/requests"],
         ["/regrades/requests/{id}"] = ["PUT /regrades/requests/{id}"],
     };

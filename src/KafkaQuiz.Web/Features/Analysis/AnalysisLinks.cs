@@ -16,6 +16,8 @@ internal static class AnalysisLinks
 
     public static string Of(Classroom classroom, AttemptRule rule) => $"{ClassPages.Address(classroom.Id)}/analysis" + Query(AnswerSource.Quizzes, rule);
 
+    public static string RejectedAnswers(Assignment assignment) => $"/regrades/rejected/{assignment.ClassId}/{assignment.Id}";
+
     public static string Of(Assignment assignment, AttemptRule rule) => Path(assignment) + Query(AnswerSource.Quizzes, rule);
 
     /// <param name="questionId">Full id.</param>

@@ -17,8 +17,11 @@ internal sealed class SaveResponses(AttemptReader reader, RecentAttempts recent,
 
     /// <param name="Outcome">What became of the answers; null where one was refused, and nothing saved.</param>
     /// <param name="Refused">A field that does not belong to its question, or an answer that is too long, in words that help.</param>
-    /// <param name="Notices">By answer: what to change so that it can be read as it was meant, or null.</param>
-    internal sealed record Result(SaveOutcome? Outcome, LocalizedText? Refused, IReadOnlyList<LocalizedText?> Notices);
+    /// <param name="Notices">By answer.</param>
+    internal sealed record Result(SaveOutcome? Outcome, LocalizedText? Refused, IReadOnlyList<Notice> Notices);
+
+    /// <summary>What to change so that an answer can be read, and how it was read. Neither depends on the key.</summary>
+    internal readonly record struct Notice(LocalizedText? Problem, LocalizedText? Reading);
 
     public async Task<Result> HandleAsync(Guid learner, Guid attempt, IReadOnlyList<Item> items, CancellationToken cancellationToken)
     {
@@ -36,7 +39,7 @@ internal sealed class SaveResponses(AttemptReader reader, RecentAttempts recent,
         GivenResponse[] responses = [.. items.Select(item => new GivenResponse(item.Position, item.Sequence, item.Response.Json))];
         var outcome = await writer.WriteReadCommittedAsync(
             database => AttemptWrites.SaveAsync(database, learner, attempt, responses, arrivedAt), cancellationToken);
-        return new Result(outcome, null, [.. items.Select(item => asked.ElementAtOrDefault(item.Position - 1) is { } variant ? Grader.Grade(variant, item.Response).Problem : null)]);
+        return new Result(outcome, null, [.. items.Select(item => GetNotice(asked.ElementAtOrDefault(item.Position - 1), item))]);
     }
 
     /// <summary>Saves new, numbered answers in one round trip, without reading the attempt first.</summary>
@@ -59,8 +62,14 @@ internal sealed class SaveResponses(AttemptReader reader, RecentAttempts recent,
             database => NewAnswers.AppendAsync(database, learner, attempt, answers, arrivedAt), cancellationToken);
         if (!areAppended) return null;
         var saved = answers.ConvertAll(answer => new SavedResponse(answer.Position, answer.Sequence, ItemSave.Saved));
-        var notices = variants.Zip(items, (variant, item) => Grader.Grade(variant, item.Response).Problem);
+        var notices = variants.Zip(items, GetNotice);
         return new Result(new SaveOutcome(SaveStatus.Saved, saved), null, [.. notices]);
+    }
+
+    private static Notice GetNotice(QuestionVariant? variant, Item item)
+    {
+        var graded = variant is null ? null : Grader.Grade(variant, item.Response);
+        return new(graded?.Problem, graded?.Reading);
     }
 
     /// <returns>Why the answer cannot be stored, or null.</returns>

@@ -1,5 +1,4 @@
 using KafkaQuiz.Assessment;
-using KafkaQuiz.Assessment.Grading;
 using KafkaQuiz.Assessment.Regrading;
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Questions;
@@ -35,9 +34,16 @@ internal sealed class AnswerJudge(RegradeRun run, Question? question, ShownFigur
         question is not null && CorrectedKey.Of(shown.Variant, Today(answer.Seed), run.AllowsRewording).Variant is not null;
 
     /// <returns>What the regrade says about the answer, if anything, or why its corrected key does not fit the question shown.</returns>
-    public (RegradeEffect? Effect, LocalizedText? Unlike) Judge(GradedAnswer answer, ShownThen shown)
+    public (RegradeEffect? Effect, LocalizedText? Unlike) Judge(GradedAnswer answer, ShownThen shown, KeyInForce key)
     {
         var response = answer.Value is { } value && Response.TryParse(value, out var given) ? given : Response.Empty;
+        if (run.Mode == RegradeMode.Accepted && AcceptedEntry.Parse(run.Accepted) is { } entry)
+        {
+            if (!entry.IsGiven(key.Variant, response)) return default;
+            key.AcceptedFields.Add(entry.Field);
+            return (new RegradeEffect(run.Id, key.Grade(response), KeyHash: null), null);
+        }
+
         if (run.Mode != RegradeMode.Corrected)
         {
             bool earnsAll = run.Mode != RegradeMode.Accepted || AcceptedAnswer.IsGiven(shown.Variant, run.Accepted, response);
@@ -49,7 +55,8 @@ internal sealed class AnswerJudge(RegradeRun run, Question? question, ShownFigur
         var (corrected, unlike) = CorrectedKey.Of(shown.Variant, today, run.AllowsRewording);
         if (corrected is not null && shown.Variant.Head.Figure is not null && !(shown.Figure?.Bytes ?? []).SequenceEqual(figure?.Bytes ?? [])) unlike = CorrectedKey.OtherFigure;
         if (corrected is null || unlike is not null) return (null, unlike);
-        return (new RegradeEffect(run.Id, Grader.Grade(corrected, response).Fraction, run.ContentHash, run.NeverLower), null);
+        key.Variant = corrected;
+        return (new RegradeEffect(run.Id, key.Grade(response), run.ContentHash, run.NeverLower), null);
     }
 
     /// <summary>The question of today under a seed.</summary>

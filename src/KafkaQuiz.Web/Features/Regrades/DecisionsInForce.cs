@@ -117,6 +117,7 @@ internal sealed class DecisionsInForce(IReadTransaction database, ShownVariants 
         var effects = new List<RegradeEffect>();
         LocalizedText? unlike = null;
         string key = answer.ContentHash;
+        var keyInForce = new KeyInForce(shown.Variant);
         foreach (var judge in judges)
         {
             var run = judge.Run;
@@ -125,7 +126,7 @@ internal sealed class DecisionsInForce(IReadTransaction database, ShownVariants 
             var applied = ledger.Find(grade => grade.RegradeId == run.Id);
             if (judge != Applying && applied is null && !await CoversAsync(judge, answer, shown)) continue;
 
-            var (effect, reason) = judge.Judge(answer, shown);
+            var (effect, reason) = judge.Judge(answer, shown, keyInForce);
             if (judge == Applying) unlike = reason;
             if (effect is null) continue;
 

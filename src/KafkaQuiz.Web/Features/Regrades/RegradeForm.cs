@@ -19,7 +19,10 @@ namespace KafkaQuiz.Web.Features.Regrades;
 /// administrator.
 /// </param>
 /// <param name="Mode">For a question: <c>corrected</c> (default), <c>accepted</c>, <c>full-marks</c> or <c>full-marks-before</c>.</param>
-/// <param name="Accepted">With <c>accepted</c>: the answer as a learner would type it, or the text of the choice.</param>
+/// <param name="Accepted">
+/// With <c>accepted</c>: the answer as a learner would type it, the text of the choice, or the <c>accepted</c> value of a group of
+/// rejected answers.
+/// </param>
 /// <param name="NeverLower">Whether to prevent any score from being lowered.</param>
 /// <param name="Why">The reason, shown to everyone who can see the grades, including the learners. Not needed for a dry run.</param>
 public sealed record RegradeForm(Guid? Id, string? Question, string? Lab, Guid? Class, string? Mode, string? Accepted, bool? NeverLower, string? Why) : GuardedBody
@@ -78,6 +81,8 @@ public sealed record RegradeForm(Guid? Id, string? Question, string? Lab, Guid? 
         if (run.Accepted.Length == 0) errors["accepted"] = T("정답으로 인정할 답을 입력해 주세요.", "Enter the answer to accept as correct.");
         else if (run.Accepted.Length > RegradeRun.AcceptedMaxLength)
             errors["accepted"] = T($"답은 {RegradeRun.AcceptedMaxLength}자까지 입력할 수 있습니다.", $"An answer can have up to {RegradeRun.AcceptedMaxLength} characters.");
+        else if (AcceptedEntry.Parse(run.Accepted) is not null && RejectedAnswers.AppliesTo(question.Kind))
+            return;
         else if (question.IsParameterised)
             errors["accepted"] = T("학습자마다 다른 값으로 나온 문제입니다. 문제를 수정한 뒤 다시 채점하세요.", "Each learner got different values. Correct the question, then regrade with the corrected version.");
         else if (!AcceptedAnswer.CanBe(question.Vary(0), run.Accepted))

@@ -1,3 +1,4 @@
+using KafkaQuiz.Assessment.Regrading;
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Data.Attempts;
@@ -65,4 +66,7 @@ internal static class RegradeTexts
         GradeReasons.Withdraw => T("직접 수정한 점수를 취소했습니다.", "The manual change was withdrawn."),
         _ => grade.Reason,
     };
+
+    /// <summary>The accepted answer without the field and key that it is limited to.</summary>
+    public static string AcceptedText(RegradeRun run) => AcceptedEntry.Parse(run.Accepted)?.Text ?? run.Accepted;
 }

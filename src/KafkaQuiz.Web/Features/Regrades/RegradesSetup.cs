@@ -7,6 +7,7 @@ using KafkaQuiz.Web.Features.Quizzes.Pages;
 using KafkaQuiz.Web.Features.Regrades.Checks;
 using KafkaQuiz.Web.Features.Regrades.Json;
 using KafkaQuiz.Web.Features.Regrades.Pages;
+using KafkaQuiz.Web.Features.Regrades.Rejected;
 using KafkaQuiz.Web.Features.Regrades.Requests;
 using KafkaQuiz.Web.Layout;
 
@@ -22,6 +23,7 @@ internal static class RegradesSetup
         .AddScoped<CheckGrades>().AddScoped<ApplyGradeCheck>().AddScoped<IOpenItemSource, GradeCheckOpenItems>()
         .AddScoped<PreviewRegrade>().AddScoped<StartRegrade>().AddScoped<RunRegrade>().AddScoped<UndoRegrade>().AddScoped<ReadRegrades>()
         .AddScoped<AskForRegrade>().AddScoped<ReadRequests>().AddScoped<AnswerRequest>()
+        .AddScoped<ListRejectedAnswers>().AddScoped<AcceptAnswer>()
         .AddScoped<IPersonalData, RequestsOfUser>().AddScoped<IOpenItemSource, RegradeOpenItems>()
         .AddPagePart<AttemptResult, RegradeNote>()
         .AddPagePart<AnswersPage, GradeStory>()

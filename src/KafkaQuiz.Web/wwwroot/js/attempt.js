@@ -94,7 +94,7 @@ function start(form) {
     return true;
   }
 
-  function acknowledged({ position, sequence, result, problem }) {
+  function acknowledged({ position, sequence, result, problem, reading = "" }) {
     const question = find(position);
     if (!question || result === "conflict" || result === "late") return;
     const base = question.querySelector("[name$='.base']");
@@ -102,6 +102,7 @@ function start(form) {
     if (sequence > Number(question.dataset.sequence)) question.dataset.sequence = sequence;
     // What was typed since will be acknowledged by itself.
     if (sequence < Number(question.dataset.sequence) || problem === undefined) return;
+    question.querySelector("[data-reading]")?.replaceChildren(...withCode(reading ?? ""));
     question.dataset.problem = problem ?? "";
     // Nobody is told off in the middle of a word.
     if (!problem || !question.querySelector(":focus")?.matches(typed)) tell(question);
@@ -112,13 +113,7 @@ function start(form) {
     const { problem } = question.dataset;
     if (problem === undefined) return;
     delete question.dataset.problem;
-    // `code` stands between backquotes.
-    fill(question, problem.split("`").map((part, at) => {
-      if (at % 2 === 0) return part;
-      const code = document.createElement("code");
-      code.textContent = part;
-      return code;
-    }).filter((part) => part !== ""));
+    fill(question, withCode(problem));
     const cell = form.querySelector(`[data-cell="${question.dataset.question}"]`);
     cell?.toggleAttribute("data-notice", problem !== "");
     const said = cell?.querySelector("[data-cell-said]");
@@ -153,6 +148,16 @@ function start(form) {
     state.dataset.state = { closed: "refused", odd: "refused", outside: "refused", busy: "kept", full: "kept" }[name] ?? name;
     state.textContent = text;
   }
+}
+
+/** A message as nodes. Code stands between backquotes. */
+function withCode(message) {
+  return message.split("`").map((part, at) => {
+    if (at % 2 === 0) return part;
+    const code = document.createElement("code");
+    code.textContent = part;
+    return code;
+  }).filter((part) => part !== "");
 }
 
 /** The fields of a question, as the server names them. */

@@ -23,7 +23,7 @@ export class Outbox {
    * @param {string} token anti-forgery token
    * @param {(state: "saved" | "saving" | "kept" | "busy" | "full" | "outside" | "refused" | "odd" | "closed") => void} show
    * @param {{
-   *   acknowledged(saved: { position: number, sequence: number, result: string, problem?: string | null }): void,
+   *   acknowledged(saved: { position: number, sequence: number, result: string, problem?: string | null, reading?: string | null }): void,
    *   restored(entry: Entry): void,
    *   overtaken(entry: Entry, inForce: { response: Record<string, string[]>, sequence: number }): boolean,
    * }} page overtaken returns false where the question is not on the page

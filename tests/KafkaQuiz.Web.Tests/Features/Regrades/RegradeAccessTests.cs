@@ -25,6 +25,8 @@ public sealed partial class RegradeAccessTests(ClassPeople people) : IClassFixtu
         ["GET /regrades/new"] = (managers, "?question={question}&class={class}&mode=full-marks", null),
         ["GET /regrades/{id}"] = (managers, null, null),
         ["POST /regrades/{id}/undo"] = (managers, null, []),
+        ["GET /regrades/rejected/{id}/{assignment}"] = (staff, null, null),
+        ["POST /regrades/rejected/{id}/{assignment}"] = (managers, null, [("question", "4.3/empty-group"), ("accepted", "Idle")]),
         ["GET /regrades/requests"] = (staff, "?class={class}", null),
         ["POST /regrades/requests"] = ([Who.Learner], null, [("attempt", "{attempt}"), ("position", "2"), ("why", "…")]),
         ["GET /regrades/requests/new"] = ([Who.Learner], "?attempt={attempt}&position=2", null),
@@ -44,6 +46,7 @@ public sealed partial class RegradeAccessTests(ClassPeople people) : IClassFixtu
         ["POST /api/v1/regrades/preview"] = (managers, null, [("question", "{question}"), ("class", "{class}"), ("mode", "full-marks")]),
         ["GET /api/v1/regrades/{id}"] = (managers, null, null),
         ["POST /api/v1/regrades/{id}/undo"] = (managers, null, null),
+        ["GET /api/v1/regrades/rejected/{id}/{assignment}"] = (staff, null, null),
         ["GET /api/v1/regrades/requests"] = (staff, "?class={class}", null),
         ["POST /api/v1/regrades/requests"] = ([Who.Learner], null, [("attempt", "{attempt}"), ("position", 2), ("why", "…")]),
         ["GET /api/v1/regrades/requests/{id}"] = (staff, null, null),
@@ -95,7 +98,8 @@ public sealed partial class RegradeAccessTests(ClassPeople people) : IClassFixtu
         var (regrade, request) = await RegradeAsync(here);
         var (_, query, sent) = table[call];
         var id = path.Contains("/requests", StringComparison.Ordinal) ? request : regrade;
-        if (path.Contains("/check/", StringComparison.Ordinal)) id = here.Class.Id;
+        if (path.Contains("/check/", StringComparison.Ordinal) || path.Contains("/rejected/", StringComparison.Ordinal))
+            id = here.Class.Id;
         var address = Filled(path.Replace("{id}", $"{id}", StringComparison.Ordinal) + query, here);
         var fields = sent?.ToDictionary(field => field.Name, field => field.Value is string text ? Filled(text, here) : field.Value);
         using HttpContent? body = fields is null ? null
@@ -125,6 +129,7 @@ public sealed partial class RegradeAccessTests(ClassPeople people) : IClassFixtu
     });
 
     private string Filled(string text, NewClass here) => text.Replace("{class}", $"{here.Class.Id}", StringComparison.Ordinal)
+        .Replace("{assignment}", $"{here.Quiz.Id}", StringComparison.Ordinal)
         .Replace("{position}", "2", StringComparison.Ordinal)
         .Replace("{attempt}", $"{here.Attempt}", StringComparison.Ordinal).Replace("{question}", people.Site.Questions[0].Id, StringComparison.Ordinal);
 

@@ -45,7 +45,8 @@ internal static class SaveApi
     /// How to fix an answer that cannot be parsed as intended (such as a word instead of a number), in the request's language; otherwise
     /// null. It does not reveal whether the answer is correct.
     /// </param>
-    internal sealed record SavedJson(int Position, int? Sequence, string Result, string? Problem);
+    /// <param name="Reading">How a text or number was read, if not as it was typed; otherwise null. It does not depend on the key.</param>
+    internal sealed record SavedJson(int Position, int? Sequence, string Result, string? Problem, string? Reading);
 
     internal sealed record AnswerJson(IReadOnlyList<SavedJson> Responses);
 
@@ -80,7 +81,8 @@ internal static class SaveApi
         {
             null => AttemptApi.Problem(StatusCodes.Status422UnprocessableEntity, refused!.Shown()),
             SaveStatus.Saved => TypedResults.Ok(new AnswerJson(
-                [.. outcome.Responses.Zip(notices, (saved, notice) => new SavedJson(saved.Position, saved.Sequence, Name(saved.Result), notice?.Shown()))])),
+                [.. outcome.Responses.Zip(notices, (saved, notice) => new SavedJson(
+                    saved.Position, saved.Sequence, Name(saved.Result), notice.Problem?.Shown(), notice.Reading?.Shown()))])),
             SaveStatus.Submitted => AttemptApi.AlreadySubmitted(),
             SaveStatus.Closed => AttemptApi.Problem(409, T(
                 "과제가 마감되어 저장하지 않았습니다. 그때까지 저장된 답으로 제출됩니다.", "The assignment is closed, so nothing was saved. The answers saved earlier will be submitted.")),

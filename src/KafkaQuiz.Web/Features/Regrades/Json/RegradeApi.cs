@@ -6,6 +6,7 @@ using KafkaQuiz.Web.Features.Classes.Assignments;
 using KafkaQuiz.Web.Features.Classes.Totals;
 using KafkaQuiz.Web.Features.Privacy.Accesses;
 using KafkaQuiz.Web.Features.Regrades.Checks;
+using KafkaQuiz.Web.Features.Regrades.Rejected;
 using KafkaQuiz.Web.Host;
 using KafkaQuiz.Web.Host.Repeats;
 using KafkaQuiz.Web.Languages;
@@ -27,6 +28,7 @@ internal static class RegradeApi
             .WithSummary("Preview how a regrade would affect each learner, 100 per page, without saving");
         regrades.MapGet("/{id:guid}", GetAsync).WithSummary("Get a regrade with its progress and point changes");
         regrades.MapPost("/{id:guid}/undo", UndoAsync).WithSummary("Undo a regrade, restoring every answer's previous points");
+        RejectedAnswerApi.Map(regrades);
         RequestApi.Map(regrades);
         AnswerPointsApi.Map(regrades);
         GradeCheckApi.Map(regrades);

@@ -6,6 +6,7 @@ using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Privacy.Accesses;
 using KafkaQuiz.Web.Features.Quizzes;
 using KafkaQuiz.Web.Features.Regrades.Checks;
+using KafkaQuiz.Web.Features.Regrades.Rejected;
 using KafkaQuiz.Web.Host;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -24,6 +25,7 @@ internal static class RegradePages
         pages.MapGet("/new", PreviewAsync).RequireRateLimiting(RateLimits.Costly).WithholdKeysFromExaminees();
         pages.MapGet("/{id:guid}", ShowAsync);
         pages.MapPost("/{id:guid}/undo", UndoAsync);
+        RejectedAnswerPages.Map(pages);
         RequestPages.Map(pages);
         AnswerPointsPages.Map(pages);
         GradeCheckPages.Map(pages);

@@ -72,6 +72,20 @@ internal static class Doubts
         "이 텍스트는 표로도, 시험지로도 읽을 수 있습니다. 어느 쪽으로 읽을지 지정하세요.",
         "This text can be read as a sheet and as a pasted exam. Specify which it is.");
 
+    public static LocalizedText RefersToFormatting { get; } = new(
+        "밑줄이나 굵은 글씨를 가리키는 문제인데, 문서의 서식은 가져오지 않습니다.",
+        "The question refers to underlining or bold type, but the document's formatting is not imported.");
+
+    public static LocalizedText KeyWasSplit(string answer) => Quote(
+        answer,
+        "정답 '{0}'의 일부만 입력해도 인정합니다. 인정하는 답의 목록이 맞는지 확인하세요.",
+        "The answer '{0}' seems to include an alternative or a remark, so a part of it is enough. Check the accepted answers.");
+
+    public static LocalizedText KeyMayBeList(string answer) => Quote(
+        answer,
+        "'{0}' 전체를 입력해야 정답입니다. 인정할 답이 여러 개라면 '또는'으로 잇거나 한 줄에 하나씩 쓰세요.",
+        "Learners must type all of '{0}'. If these are alternatives, write one on each line.");
+
     public static LocalizedText KeyIsLabel(string answer) => Quote(
         answer, "정답 '{0}'이(가) 선택지 기호처럼 보이는데 선택지가 없습니다.", "The answer '{0}' looks like a choice's label, but there are no choices.");
 

@@ -1,4 +1,6 @@
+using System.Text;
 using System.Text.RegularExpressions;
+using KafkaQuiz.Exchange.Importing.Documents;
 using KafkaQuiz.Exchange.Importing.Gift;
 using KafkaQuiz.Exchange.Importing.Moodle;
 using KafkaQuiz.Exchange.Importing.Pasted;
@@ -19,19 +21,52 @@ internal static partial class FormatDetection
         return file switch
         {
             [] => throw new ImportException("파일이 비어 있습니다.", "The file is empty."),
-            [0xD0, 0xCF, 0x11, 0xE0, ..] => TableReader.Read(WorkbookFile.Read(file), options),
+            [0xD0, 0xCF, 0x11, 0xE0, ..] => OpenCompoundFile(file, options),
             [0x50, 0x4B, 3 or 5, ..] => OpenArchive(file, options),
             [0x89, 0x50, 0x4E, 0x47, ..] or [0xFF, 0xD8, 0xFF, ..] => throw UnknownFormat(), // PNG, JPEG
-            _ when file.AsSpan().StartsWith("%PDF"u8) || file.AsSpan().StartsWith(@"{\rtf"u8) => throw Document(),
+            _ when file.AsSpan().StartsWith("%PDF"u8) => OpenDocument(PdfReader.Read(file), options),
+            _ when file.AsSpan().StartsWith(@"{\rtf"u8) => throw OldDocument(".rtf", ".docx"),
+            _ when file.AsSpan().StartsWith("HWP Document File"u8) => throw OldDocument(".hwp", ".hwpx"),
+
+            // The text of a document that was edited after its review still lacks its pictures.
+            _ when file.AsSpan().IndexOf(Encoding.UTF8.GetBytes(DocumentText.Picture)) >= 0 =>
+                OpenDocument(new(SafeXml.Decode(file), []), options),
             _ => OpenText(SafeXml.Decode(file), options),
         };
+    }
+
+    // Old versions of Hangul, Word and Excel share one container, whose directory names its streams in UTF-16.
+    private static SourceFile OpenCompoundFile(byte[] file, ImportOptions options)
+    {
+        bool HasStream(string name) => file.AsSpan().IndexOf(Encoding.Unicode.GetBytes(name + '\0')) >= 0;
+        if (HasStream("FileHeader") && HasStream("DocInfo"))
+            throw OldDocument(".hwp", ".hwpx");
+        if (HasStream("WordDocument") && !HasStream("Workbook"))
+            throw OldDocument(".doc", ".docx");
+        return TableReader.Read(WorkbookFile.Read(file), options);
+    }
+
+    private static SourceFile OpenDocument(DocumentText document, ImportOptions options)
+    {
+        try
+        {
+            return document.ReadWith(text => OpenText(text, options));
+        }
+        catch (ImportException refusal) when (refusal.Reason == UnknownFormat().Reason)
+        {
+            throw new ImportException(
+                "문서는 읽었지만 문제를 찾지 못했습니다. 문제마다 번호와 정답이 있어야 합니다.",
+                "The document was read, but no questions were found. Each needs a number and an answer.");
+        }
     }
 
     private static SourceFile OpenArchive(byte[] file, ImportOptions options)
     {
         var entries = SafeArchive.Unpack(file);
-        if (entries.ContainsKey("word/document.xml") || entries.ContainsKey("Contents/section0.xml"))
-            throw Document();
+        if (entries.ContainsKey(WordReader.MainPart))
+            return OpenDocument(new WordReader(entries).Read(), options);
+        if (entries.ContainsKey(HangulReader.MainPart))
+            return OpenDocument(new HangulReader(entries).Read(), options);
         byte[]? sharedStrings = entries.GetValueOrDefault("xl/sharedStrings.xml");
         return entries.ContainsKey("[Content_Types].xml")
             ? TableReader.Read(WorkbookFile.Read(ErrorCells.ConvertToText(file, entries), sharedStrings), options)
@@ -121,9 +156,9 @@ internal static partial class FormatDetection
         start.Rows is [{ Cells: [not ['{' or '[', ..], _, ..] cells }, _, ..]
         && start.Rows.TrueForAll(row => row.Cells.Length == cells.Length);
 
-    private static ImportException Document() => new(
-        "한글, Word, PDF 문서는 파일로 읽을 수 없습니다. 문서의 내용을 복사해서 붙여 넣거나 텍스트 파일로 저장하세요.",
-        "A Hangul, Word or PDF document cannot be read as a file. Copy its text and paste it, or save it as a text file.");
+    private static ImportException OldDocument(string format, string successor) => new(
+        $"예전 형식({format})의 문서는 읽을 수 없습니다. {successor} 또는 PDF로 저장해서 올리거나 내용을 복사해서 붙여 넣으세요.",
+        $"This document is in the old {format} format. Save it as {successor} or PDF, or copy its text and paste it.");
 
     private static ImportException UnknownFormat() => new(
         "형식을 알 수 없습니다. GIFT, Moodle XML, QTI 1.2, YAML, '문제'와 '정답' 열이 있는 스프레드시트, 문제 번호와 정답이 있는 텍스트를 가져올 수 있습니다.",

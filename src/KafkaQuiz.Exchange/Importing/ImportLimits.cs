@@ -21,6 +21,9 @@ public static class ImportLimits
     /// <summary>Maximum number of lines of a GIFT file or a pasted text.</summary>
     public const int MaxLines = 500_000;
 
+    /// <summary>Maximum number of pages of a PDF file.</summary>
+    public const int MaxPages = 300;
+
     /// <summary>A passage or a cell that many questions share counts once for each of them.</summary>
     internal static void CheckTextLength(long characters)
     {

@@ -23,6 +23,9 @@ public sealed record ImportReport(string Format, IReadOnlyList<ImportedItem> Ite
     /// <summary>The lines of a text or a sheet that went into no item. Empty lines and rules are not listed.</summary>
     public IReadOnlyList<SourceLine> UnusedLines { get; init; } = [];
 
+    /// <summary>The text that was taken from a Word, Hangul or PDF document; null for other files.</summary>
+    public string? ExtractedText { get; init; }
+
     /// <summary>Whether a text reads about as well as a sheet as it does as an exam. Its items are then doubtful.</summary>
     public bool HasTwoReadings { get; init; }
 }

@@ -5,7 +5,7 @@ using KafkaQuiz.Content.Questions;
 
 namespace KafkaQuiz.Exchange.Importing;
 
-/// <summary>Reads questions from GIFT, Moodle XML, QTI 1.2, our YAML, spreadsheets and pasted text, recognised by their content.</summary>
+/// <summary>Reads questions from GIFT, Moodle XML, QTI 1.2, our YAML, spreadsheets, documents and pasted text.</summary>
 public static class QuestionImporter
 {
     /// <summary>Reads a file. A bad file never throws, nothing is fetched, and the same item always gets the same id.</summary>
@@ -49,6 +49,7 @@ public static class QuestionImporter
                 NeedsAnswerColumn = items.Exists(item => item.Needs == Decision.AnswerColumn),
                 NeedsFirstChoice = items.Exists(item => item.Needs == Decision.FirstChoice),
                 Columns = found.Columns,
+                ExtractedText = found.ExtractedText,
                 UnusedLines = found.UnusedLines,
                 HasTwoReadings = found.HasTwoReadings,
             };

@@ -11,6 +11,9 @@ internal sealed record SourceFile(string Format, IEnumerable<SourceItem> Items)
     /// <summary>As in <see cref="ImportReport.UnusedLines"/>. It is complete once the items are enumerated.</summary>
     public IReadOnlyList<SourceLine> UnusedLines { get; init; } = [];
 
+    /// <inheritdoc cref="ImportReport.ExtractedText"/>
+    public string? ExtractedText { get; init; }
+
     /// <inheritdoc cref="ImportReport.HasTwoReadings"/>
     public bool HasTwoReadings { get; init; }
 }

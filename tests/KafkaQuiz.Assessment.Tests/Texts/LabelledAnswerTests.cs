@@ -13,6 +13,7 @@ public sealed class LabelledAnswerTests(ITestOutputHelper output)
 {
     [Theory]
     [InlineData("typed-answers-tune.tsv")]
+    [InlineData("typed-answers-held-out.tsv")]
     public void At_least_98_percent_of_right_answers_earn_full_marks_and_no_wrong_one_does(string file)
     {
         using var reader = new StreamReader(typeof(LabelledAnswerTests).Assembly.GetManifestResourceStream(file)!);

@@ -179,11 +179,12 @@ internal sealed partial record ChoiceKey(string Answer)
     [GeneratedRegex(@"\A(=>|->|[→:–—-]|해설\s?:|(?=\())\s*")]
     private static partial Regex RemarkStart();
 
-    [GeneratedRegex(@"\A([\s,.()>→~/번-]|또는|혹은|or\b)*(([①-⑩]|[A-J1-9](?![A-Za-z0-9]))([\s,.()>→~/번-]|또는|혹은|or\b)*){1,10}\z")]
+    [GeneratedRegex(@"\A([\s,.()>→~/번-]|또는|혹은|or\b)*(([①-⑩]|[A-Ja-j1-9](?![A-Za-z0-9]))([\s,.()>→~/번-]|또는|혹은|or\b)*){1,10}\z")]
     private static partial Regex OnlyLabels();
 
     [GeneratedRegex("""
-        ([,;~/&과와및]|또는|혹은|\band|\bor) [ ]? ([①-⑩] | \(?[A-Ja-j1-9]([.)](?=\s)|번|[ ][(–—-]) | [A-J]\)?\z)
+        ([,;~/&과와및]|또는|혹은|이나|아니면|\band|\bor) [ ]? ([①-⑩] | \(?[A-Ja-j1-9]([.)](?=\s)|번|[ ][(–—-]) | \b[A-Ja-j]\)?\z)
+        | \A\W{0,3}(나|이나|아니면|또는|혹은|or)[ ] | 도[ ]?(인정|가능|허용)
         | \A\W{0,3}(,|and|or|또는)[ ]?[A-J1-9]\b | \s\(?[A-Ja-j1-9]\)[ ] | 도[ ]?정답 | 복수[ ]?정답 | \balso[ ](correct|accept)
         """, RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex MoreLabels();

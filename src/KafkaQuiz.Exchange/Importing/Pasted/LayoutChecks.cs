@@ -13,13 +13,6 @@ internal sealed partial class LayoutChecks(PastedItem item, WrittenQuestion writ
 {
     private const int MinLinesWithChoices = 4;
 
-    public static LocalizedText? CheckShortAnswer(string answer)
-    {
-        if (answer.Contains('\n', StringComparison.Ordinal))
-            return Doubts.SeveralTypedAnswers;
-        return Remark().IsMatch(answer) ? Doubts.TypedAnswerHasRemark : null;
-    }
-
     /// <summary>Why the question must be skipped; null if nothing in its layout stands in the way.</summary>
     /// <param name="hasConflict">Whether its key is given more than once, and not always the same.</param>
     public ImportException? FindProblem(bool hasConflict)
@@ -108,9 +101,6 @@ internal sealed partial class LayoutChecks(PastedItem item, WrittenQuestion writ
     }
 
     private List<string> StemLines() => [.. CodeFences.Mask(written.Ask).Split('\n').Where(line => line.Any(char.IsLetterOrDigit))];
-
-    [GeneratedRegex(@"\S (=>|[–—→-]) \S|\S \(.*\)|[\w)]\. \S|\A(\S+ ){6}")]
-    private static partial Regex Remark();
 
     [GeneratedRegex(@"\A\s*([-*+•○□]|\(?\w[.):])\s")]
     private static partial Regex Bullet();

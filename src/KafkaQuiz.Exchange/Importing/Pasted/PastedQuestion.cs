@@ -87,8 +87,8 @@ internal sealed partial class PastedQuestion
             builder.Tree["labels"] = "letters";
         if (choices is { List.FirstLabel: '가' })
             builder.Lose("선택지 기호 가, 나, 다는 ①, ②, ③으로 표시됩니다.", "The labels 가, 나, 다 are shown as ①, ②, ③.");
-        if (builder.Tree["answers"] is not null && LayoutChecks.CheckShortAnswer(Written.Answer) is { } doubt)
-            builder.Doubt(doubt);
+        if (builder.Tree["answers"] is not null && Written.Answer.Contains('\n', StringComparison.Ordinal))
+            builder.Doubt(Doubts.SeveralTypedAnswers);
         if (QuestionBuilder.Shorten(string.Join(' ', leftOut.Select(line => line.Text))) is { Length: > 0 } text)
             builder.Lose($"문제에 속하지 않는 텍스트는 제외했습니다: {text}", $"Text that belongs to no question is left out: {text}");
         if (builder.Image is null && Picture().IsMatch(question.Ask))

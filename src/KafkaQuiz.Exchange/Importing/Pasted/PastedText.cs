@@ -20,6 +20,7 @@ internal sealed partial class PastedText
     {
         source = text.Split('\n');
         lines = PastedLine.ReadAll(text);
+        RunningHeaders.Remove(lines);
         hasFolds = lines.Exists(line => line.IsFolded);
         tables = AnswerTableFinder.Take(lines);
         tablesByNumber = tables.SelectMany(table => table.Entries.Keys, (table, number) => (table, number))

@@ -19,6 +19,8 @@ internal static partial class WrittenKeys
             BuildEssay(builder, question);
         else if (question.Answer.Length == 0)
             throw new ImportException("정답이 적혀 있지 않습니다.", "No answer is given.");
+        else if (NamesEitherChoice(question))
+            throw EitherChoiceIsRight(question.Answer);
         else if (question.Choices.Count > 0)
             BuildChoices(builder, question, question.IsKeyFirst ? [0] : convention.FindRightChoices(builder, question));
         else
@@ -52,6 +54,13 @@ internal static partial class WrittenKeys
     public static ImportException NoChoices(string answer) => new(
         $"정답 '{answer}'에 해당하는 선택지를 찾지 못했습니다. 선택지 열을 지정하거나 선택지 앞에 ①, A. 같은 기호를 붙이세요. 단답형이라면 유형을 적어 주세요.",
         $"No choices were found for the answer '{answer}'. Map their columns, or label them ① or A. For a short answer, state that type.");
+
+    private static bool NamesEitherChoice(WrittenQuestion question) =>
+        question.Choices.Count > 0 && EitherChoice().IsMatch(question.Answer) && question.Choices.All(choice => choice.Text != question.Answer);
+
+    private static ImportException EitherChoiceIsRight(string answer) => new(
+        $"정답 '{answer}'처럼 어느 쪽을 골라도 맞는 문제는 만들 수 없습니다. 선택지 하나를 고치거나, 모두 고르는 문제라면 정답을 쉼표로 이어 쓰세요.",
+        $"The answer '{answer}' accepts either choice, but a question has one key. Change a choice, or join them with a comma to require all.");
 
     private static bool LooksLikeEssay(WrittenQuestion question)
     {
@@ -121,20 +130,24 @@ internal static partial class WrittenKeys
             return;
         }
 
+        if (TypedKey.ParseQuantity(answer) is var (amount, unit))
+        {
+            builder.Numeric([new(amount, 0, 100)]);
+            builder.Tree["unit"] = unit;
+            return;
+        }
+
         if (DecimalComma().IsMatch(answer))
         {
             builder.Lose(
                 $"정답 '{answer}'은(는) 글자 그대로 비교합니다. 소수라면 쉼표 대신 마침표를 쓰세요.",
                 $"The answer '{answer}' is compared as text. If it is a decimal number, write it with a point.");
         }
-        else if (Alternatives().IsMatch(answer))
-        {
-            builder.Lose(
-                $"'{answer}' 전체를 입력해야 정답입니다. 인정할 답이 여러 개라면 한 줄에 하나씩 쓰세요.",
-                $"Learners must type all of '{answer}'. If these are alternatives, write one on each line.");
-        }
 
-        var accepted = answer.Split('\n').Select(text => new WeightedAnswer(SourceText.Plain(text), 100));
+        var key = new TypedKey(answer);
+        if (key.Doubt is { } doubt)
+            builder.Doubt(doubt);
+        var accepted = key.Answers.Select(text => new WeightedAnswer(SourceText.Plain(text), 100));
         builder.ShortText([.. accepted], caseMatters: false, wildcards: false);
     }
 
@@ -153,8 +166,8 @@ internal static partial class WrittenKeys
     [GeneratedRegex(@"\A[0-9]{3}(,(?!000)[0-9]{3})+\z")]
     private static partial Regex ListOrThousands();
 
-    [GeneratedRegex(@"\w( (또는|혹은|or|/) |[,;] | ?\| ?)\w|[가-힣] ?[(/,]\w")]
-    private static partial Regex Alternatives();
+    [GeneratedRegex(@"\A\(?[A-Ja-j1-9①-⑩][.)번]?( ?(또는|혹은|or) ?\(?[A-Ja-j1-9①-⑩][.)번]?)+\z")]
+    private static partial Regex EitherChoice();
 
     [GeneratedRegex(@"(설명|서술|논술|기술|약술|논)(하시오|하세요|하라)|\A(Explain|Describe|Discuss)\b")]
     private static partial Regex AsksForEssay();

@@ -38,7 +38,7 @@ internal static class ExchangePages
             return Upload(opened, new("file", T("파일을 선택하거나 텍스트를 붙여 넣으세요. 둘 중 하나만 가능합니다.", "Either choose a file or paste a text.")), text);
 
         string action = form["do"].ToString();
-        if (action == "edit") return Upload(opened, [], SavedText.Read(file, out _) ?? "");
+        if (action == "edit") return Upload(opened, [], QuestionImporter.Read(file).ExtractedText ?? SavedText.Read(file, out _) ?? "");
         var options = ImportForm.ReadOptions(form);
         bool asksToImport = action is "publish" or "draft";
         bool confirms = asksToImport && !ImportForm.IsUnreviewed(form, options);

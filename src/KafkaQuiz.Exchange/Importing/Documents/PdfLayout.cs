@@ -1,0 +1,128 @@
+using System.Text;
+using System.Text.RegularExpressions;
+using KafkaQuiz.Exchange.Importing.Pasted;
+
+namespace KafkaQuiz.Exchange.Importing.Documents;
+
+internal sealed record PdfPage(double Width, double Height, List<PdfGlyph> Glyphs);
+
+/// <summary>
+/// Puts the pages of an exam in reading order. General page segmentation takes choices that stand side by side for columns, so here a
+/// column is recognised by the questions that begin in it.
+/// </summary>
+internal static partial class PdfLayout
+{
+    // The share of a page's height, at its top and bottom, in which headers are looked for.
+    private const double Margin = 0.13;
+    private const int MaxIndent = 40;
+
+    public static string ToText(List<PdfPage> pages)
+    {
+        var bodies = RemoveRunningParts(pages);
+        var gutters = pages.Zip(bodies, (page, lines) => FindGutter(lines, page.Width)).ToList();
+        double? usual = gutters.Find(gutter => gutter is not null);
+        var text = new StringBuilder();
+        foreach (var (page, lines, own) in pages.Zip(bodies, gutters))
+        {
+            // The last column may hold only the rest of a question.
+            double? gutter = own ?? (usual is { } x && lines.Exists(line => QuestionStart().IsMatch(line.Text))
+                && !lines.Exists(line => line.Crosses(x)) ? x : null);
+            foreach (var column in SplitColumns(lines, gutter).Where(column => column.Count > 0))
+                AppendColumn(text, column, gutter is null ? page.Width : page.Width / 2);
+        }
+
+        return text.ToString();
+    }
+
+    private static bool IsPlainText(PdfLine line) => PastedLine.ReadAll(line.Text) is [{ Kind: LineKind.Text }];
+
+    /// <summary>Drops page numbers, and what several pages repeat at the same place in a margin.</summary>
+    private static List<List<PdfLine>> RemoveRunningParts(List<PdfPage> pages)
+    {
+        static (string, int) GetKey(PdfLine line) => (Digits().Replace(line.Text, "#"), (int)Math.Round(line.Baseline));
+
+        // A picture at the same place on each of three or more pages is a watermark.
+        var watermarks = pages.SelectMany(page => page.Glyphs.Where(glyph => glyph.IsPicture).Distinct()).CountBy(picture => picture)
+            .Where(picture => picture.Value >= Math.Max(3, pages.Count)).Select(picture => picture.Key).ToHashSet();
+        var bodies = pages.ConvertAll(page => PdfLine.Group(page.Glyphs.Where(glyph => !watermarks.Contains(glyph))));
+        var inMargins = pages.Zip(bodies, (page, lines) => lines.FindAll(line => Math.Abs((line.Baseline / page.Height) - 0.5) > 0.5 - Margin))
+            .SelectMany(lines => lines).Where(line => IsPlainText(line) && !line.Text.EndsWith('?')).ToList();
+        var repeated = inMargins.Where(line => line.Text.Any(char.IsLetter)).GroupBy(GetKey)
+            .Where(same => same.Count() >= Math.Max(2, pages.Count / 3)).SelectMany(same => same);
+        var outermost = bodies.SelectMany(lines => lines.Take(1).Concat(lines.TakeLast(1)));
+        var running = inMargins.Intersect(outermost).Where(line => PageNumber().IsMatch(line.Text)).Concat(repeated).ToHashSet();
+        return bodies.ConvertAll(lines => lines.FindAll(line => !running.Contains(line)));
+    }
+
+    private static double? FindGutter(List<PdfLine> lines, double width)
+    {
+        var nearCentre = Enumerable.Range(-10, 21).OrderBy(Math.Abs).Select(step => width * (0.5 + (step * 0.005)));
+        double gutter = nearCentre.MinBy(x => lines.Count(line => line.Crosses(x)));
+        var apart = lines.FindAll(line => !line.Crosses(gutter));
+        var right = PdfLine.Group(apart.SelectMany(line => line.Glyphs).Where(glyph => glyph.Left > gutter));
+        return apart.Count * 2 > lines.Count && right.Exists(line => QuestionStart().IsMatch(line.Text)) ? gutter : null;
+    }
+
+    /// <summary>A line across both columns, such as a title, ends the columns above it.</summary>
+    private static List<List<PdfLine>> SplitColumns(List<PdfLine> lines, double? gutter)
+    {
+        if (gutter is not { } x) return [lines];
+        var columns = new List<List<PdfLine>>();
+        for (int start = 0; start < lines.Count;)
+        {
+            bool isAcross = lines[start].Crosses(x);
+            var band = lines.Skip(start).TakeWhile(line => line.Crosses(x) == isAcross).ToList();
+            var sides = band.SelectMany(line => line.Glyphs).ToLookup(glyph => isAcross || glyph.Left < x);
+            columns.AddRange(PdfLine.Group(sides[true]), PdfLine.Group(sides[false]));
+            start += band.Count;
+        }
+
+        return columns;
+    }
+
+    private static void AppendColumn(StringBuilder text, List<PdfLine> lines, double width)
+    {
+        double right = lines.Max(line => line.Right);
+        bool isFilled = right - lines.Min(line => line.Left) > width * 0.65;
+        double? blockLeft = null;
+        foreach (var (index, line) in lines.Index())
+        {
+            var previous = index > 0 ? lines[index - 1] : null;
+            bool isPlain = IsPlainText(line);
+            if (isFilled && isPlain && previous is not null && FindJoint(previous, line, right) is { } joint)
+            {
+                text.Append(joint).Append(line.Text);
+                continue;
+            }
+
+            // Code keeps its indentation, measured from the first line of its block.
+            blockLeft = isPlain && !line.Glyphs[0].IsPicture ? Math.Min(blockLeft ?? line.Left, line.Left) : null;
+            int indent = (int)Math.Round((line.Left - (blockLeft ?? line.Left)) / (0.6 * line.Size));
+            bool followsGap = previous?.Baseline - line.Baseline > 2.5 * line.Size && !line.Glyphs.Exists(glyph => glyph.IsPicture);
+            if (text.Length > 0) text.Append(followsGap && isPlain ? "\n\n" : "\n");
+            text.Append(' ', Math.Clamp(indent, 0, MaxIndent)).Append(line.Text);
+        }
+    }
+
+    /// <summary>What joins a wrapped line to the one above it; null if the line break is to stay.</summary>
+    private static string? FindJoint(PdfLine above, PdfLine line, double right)
+    {
+        int firstWord = Math.Min(line.Text.Split(' ')[0].Length, line.Glyphs.Count - 1);
+        bool isWrapped = above.Right + (line.Glyphs[firstWord].Right - line.Left) > right && above.Baseline - line.Baseline < 2.2 * line.Size;
+        bool isProse = (char.IsLetter(above.Text[^1]) || above.Text[^1] == ',') && !(above.Text + line.Text).Any("\t={;⟦".Contains);
+        if (!isWrapped || !isProse) return null;
+
+        // Korean also wraps within a word, and not every program prints the space at the end of a line.
+        bool mayBeWithinWord = above.Text[^1] >= '가' && line.Text[0] >= '가' && !above.Glyphs[^1].IsSpace;
+        return mayBeWithinWord ? null : " ";
+    }
+
+    [GeneratedRegex(@"\A((문제?|Question|Q) ?[0-9]|[0-9]{1,3}\.\s?[^\t]{10}|[0-9]{1,3}[.)].*\?|([①❶]|\(?[Aa][.)])\s?[^\s①-⑩][^\t])")]
+    private static partial Regex QuestionStart();
+
+    [GeneratedRegex(@"\A[-–(\s]*(Page )?[0-9]{1,3}(\s?(/|of)\s?[0-9]{1,3})?\s?(쪽|페이지)?[-–)\s]*\z")]
+    private static partial Regex PageNumber();
+
+    [GeneratedRegex("[0-9]+")]
+    private static partial Regex Digits();
+}

@@ -623,7 +623,7 @@ questions:
           ko: "구독은 한 번, `poll()`은 계속 호출합니다."
           en: "You subscribe once, but call `poll()` in a loop."
       key:
-        answers: [ "group.id" ]
+        answers: [ group.id, group ID, 그룹 ID ]
         why:
           ko: "`group.id`가 그룹을 정합니다."
           en: "`group.id` determines which group a consumer belongs to."

@@ -41,14 +41,16 @@ internal static partial class DockerCommands
     public static bool IsHarmless(CommandMeaning line, string option)
     {
         if (line.Docker is not { Name: var command }) return false;
-        if (option == "--file") return command.Contains("compose", StringComparison.Ordinal) && line.Options[option].All(DefaultFile().IsMatch);
+        if (option == "--file")
+            return command.Contains("compose", StringComparison.Ordinal) && line.Options[option].All(DefaultFile().IsMatch);
 
         // Whoever follows a log is after its new lines.
         if (option is "--tail" or "--since") return line.Has("--follow");
         return harmless.TryGetValue(command, out string[]? options) && options.Contains(option);
     }
 
-    private static CommandLine? Read(string text) => IsCommand(text) && CommandLine.Read(text, out _) is { Docker: not null } line ? line : null;
+    private static CommandLine? Read(string text) =>
+        IsCommand(text) && CommandLine.Read(text, out _) is { Docker: not null } line ? line : null;
 
     [GeneratedRegex(@"\A(\S*[$#%>] )?(sudo )?[Dd]ocker(-compose)? [a-z–—-]")]
     private static partial Regex CommandStart();

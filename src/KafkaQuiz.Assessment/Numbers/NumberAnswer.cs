@@ -19,7 +19,8 @@ internal sealed partial class NumberAnswer(Lazy<QuestionContext> context, string
 
     private Dictionary<string, decimal>? statedUnits;
 
-    public static NumberAnswer For(NumericVariant question) => new(new(() => QuestionContext.For(question.Ask)), question.Unit, question.Units);
+    public static NumberAnswer For(NumericVariant question) =>
+        new(new(() => QuestionContext.For(question.Ask)), question.Unit, question.Units);
 
     /// <returns>The number or what to change, and the number as text if that differs from what was typed.</returns>
     public (decimal? Value, LocalizedText? Problem, string? ReadAs) Read(string typed)
@@ -68,7 +69,8 @@ internal sealed partial class NumberAnswer(Lazy<QuestionContext> context, string
     private decimal? ReadQuantity(string text)
     {
         if (Nothing().IsMatch(text)) return 0;
-        string quantity = UnitInBrackets().Replace(LeadingCurrency().Replace(QuestionUnits.ExpandDuration(text), "${amount} ${sign}"), " ${unit}");
+        string quantity = LeadingCurrency().Replace(QuestionUnits.ExpandDuration(text), "${amount} ${sign}");
+        quantity = UnitInBrackets().Replace(quantity, " ${unit}");
         if (TwoDurations().Match(quantity) is { Success: true } parts && parts.Length == quantity.Length)
         {
             decimal? larger = Convert($"{parts.Groups["amount"]} {parts.Groups["unit"]}");
@@ -95,6 +97,13 @@ internal sealed partial class NumberAnswer(Lazy<QuestionContext> context, string
         if (text.StartsWith(result, StringComparison.Ordinal))
         {
             if (Remarks.IsComment(working, context.Value) || Remarks.Enumerates(working, value)) return result;
+        }
+
+        // "5 (4-6)" and "5 (5/6)" are hedges, unless they compute the result.
+        if (RangeOrList().Match(working) is { Success: true } pair)
+        {
+            decimal? left = NumberReader.Read(pair.Groups["left"].Value).Value, right = NumberReader.Read(pair.Groups["right"].Value).Value;
+            return left - right == value || (right >= 1 && (left / right) - 1 < value && value < (left / right) + 1) ? result : text;
         }
 
         bool isCalculation = Calculation().IsMatch(working) && !Vocabulary.ChangesMeaning().IsMatch(working);
@@ -126,6 +135,9 @@ internal sealed partial class NumberAnswer(Lazy<QuestionContext> context, string
 
     [GeneratedRegex(@"\A[가-힣]{0,2}(한|두|세|네|스무)\z")]
     private static partial Regex BeforeNoun();
+
+    [GeneratedRegex(@"\A(?<left>[0-9]{1,9})[-/](?<right>[0-9]{1,9})\z")]
+    private static partial Regex RangeOrList();
 
     [GeneratedRegex("[, ]")]
     private static partial Regex Grouping();

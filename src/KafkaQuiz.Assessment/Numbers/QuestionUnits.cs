@@ -51,7 +51,8 @@ internal static partial class QuestionUnits
         if (asked is null) return factors;
         foreach (Match equation in Equation().Matches(context.Text))
         {
-            if (FindQuantities(equation.Value).ToList() is not [(_, { Length: > 0 } larger), (var amount, { Length: > 0 } smaller)]) continue;
+            if (FindQuantities(equation.Value).ToList() is not [(_, { Length: > 0 } larger), (var amount, { Length: > 0 } smaller)])
+                continue;
             if (NumberReader.Read(amount).Value is not (> 0 and var factor)) continue;
             if (UnitSpellings.GetSymbol(larger) == UnitSpellings.GetSymbol(asked)) factors[smaller] = 1 / factor;
             if (UnitSpellings.GetSymbol(smaller) == UnitSpellings.GetSymbol(asked)) factors[larger] = factor;

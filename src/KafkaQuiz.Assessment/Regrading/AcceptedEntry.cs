@@ -32,7 +32,8 @@ public sealed partial record AcceptedEntry(string Field, string KeyHash, string 
         if (typed.ReplaceLineEndings("\n").Trim() == Text) return true;
 
         // The question's tolerance would let the accepted number stand for its neighbours too.
-        if (GetNumberReader(variant, Field) is { } numbers) return numbers.Read(Text).Value is { } value && value == numbers.Read(typed).Value;
+        if (GetNumberReader(variant, Field) is { } numbers)
+            return numbers.Read(Text).Value is { } value && value == numbers.Read(typed).Value;
         if (variant is not ClozeVariant cloze) return AcceptedAnswer.IsGiven(variant, Text, response);
         return FindBlank(variant, Field) is TextBlank blank
             && new TextReading(typed, new(() => QuestionContext.For(cloze, blank))).Means(new([Text], null, blank.Matches.CaseMatters));

@@ -1,3 +1,4 @@
+using System.Text;
 using KafkaQuiz.Assessment.Grading;
 using KafkaQuiz.Assessment.Numbers;
 using KafkaQuiz.Assessment.Texts;
@@ -12,7 +13,8 @@ namespace KafkaQuiz.Assessment.Regrading;
 /// <param name="Spellings">What was typed, the most frequent first.</param>
 /// <param name="Count">How many answers there are.</param>
 /// <param name="Closeness">From 0 to 1, which means that today's rules accept it.</param>
-public sealed record RejectedGroup(AcceptedEntry Entry, int? Blank, string Key, IReadOnlyList<string> Spellings, int Count, double Closeness)
+public sealed record RejectedGroup(
+    AcceptedEntry Entry, int? Blank, string Key, IReadOnlyList<string> Spellings, int Count, double Closeness)
 {
     /// <summary>Whether it is likely a typo or another wording of the key.</summary>
     public bool IsNearMiss => Closeness >= 0.65;
@@ -50,10 +52,12 @@ public static class RejectedAnswers
             // Frequent answers must not be crowded out by rare ones that are a little closer.
             var first = groups.Count < MaxGroups / 2 ? remaining[0] : remaining.MaxBy(field => field.Count)!;
             var entry = first.Entry with { Text = first.Core };
-            var members = candidates.Where(field => field == first || field.IsReachedBy(entry)).OrderByDescending(field => field.Count).ToList();
+            var members = candidates.Where(field => field == first || field.IsReachedBy(entry))
+                .OrderByDescending(field => field.Count).ToList();
             remaining.RemoveAll(members.Contains);
             string key = first.Variant.RightResponse().Single(entry.Field)!;
-            groups.Add(new(entry, first.Blank, key, members.ConvertAll(field => field.Entry.Text), members.Sum(field => field.Count), first.Closeness));
+            var spellings = members.ConvertAll(field => field.Entry.Text);
+            groups.Add(new(entry, first.Blank, key, spellings, members.Sum(field => field.Count), first.Closeness));
         }
 
         return [.. groups.OrderByDescending(group => group.IsNearMiss ? group.Closeness : 0).ThenByDescending(group => group.Count)];
@@ -65,7 +69,8 @@ public static class RejectedAnswers
         foreach (var (index, field) in variant.Fields.Index())
         {
             var blank = AcceptedEntry.FindBlank(variant, field);
-            if (blank is MenuBlank || response.Typed(field)?.ReplaceLineEndings("\n").Trim() is not { Length: <= MaxLength } typed) continue;
+            if (blank is MenuBlank || response.Typed(field)?.ReplaceLineEndings("\n").Trim() is not { Length: <= MaxLength } typed)
+                continue;
 
             // Earlier rules may have rejected what is right today.
             bool isRight = blank is null ? graded.IsRight : graded.Parts[index].Right;
@@ -109,7 +114,7 @@ public static class RejectedAnswers
     private static double CompareTexts(string key, string typed)
     {
         // Decomposed, a slip of one Hangul letter is not a whole wrong syllable.
-        static string Letters(string text) => TextMatching.Tidy(text, System.Text.NormalizationForm.FormD).ToUpperInvariant();
+        static string Letters(string text) => TextMatching.Tidy(text, NormalizationForm.FormD).ToUpperInvariant();
         double similarity = Rewording.Similarity(Letters(key), Letters(typed));
         return key.Length > 1 && typed.Contains(key, StringComparison.OrdinalIgnoreCase) ? Math.Max(ContainsKey, similarity) : similarity;
     }

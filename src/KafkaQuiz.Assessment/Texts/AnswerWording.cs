@@ -12,7 +12,10 @@ internal enum WordingLevel
     /// <summary>An article, a particle, or the noun that is asked for. Allowed around any answer.</summary>
     Noun,
 
-    /// <summary>A sentence. Allowed around a name that cannot be one of its words, such as <c>group.id</c>.</summary>
+    /// <summary>Common verbs and prepositions. Allowed around a Latin term in a Korean sentence.</summary>
+    Sentence,
+
+    /// <summary>Other nouns of the question. Allowed around a name that cannot be mistaken for one, such as <c>group.id</c>.</summary>
     AroundName,
 
     /// <summary>Any word of the question, and counters. Allowed around a number.</summary>
@@ -126,7 +129,7 @@ internal static partial class AnswerWording
 
         bool isCandidate = context.Candidates.Contains(Vocabulary.Stem(word));
         if (!isCandidate && (context.AsksFor(word) || Vocabulary.Category().IsMatch(word))) return WordingLevel.Noun;
-        if (Vocabulary.Filler().IsMatch(word)) return WordingLevel.AroundName;
+        if (Vocabulary.Filler().IsMatch(word) || word == "'s") return WordingLevel.Sentence;
         if (Vocabulary.NumberFiller().IsMatch(word)) return WordingLevel.AroundNumber;
         if (!context.Uses(word) || word.Any(char.IsDigit)) return WordingLevel.Content;
         if (!isCandidate && Vocabulary.IsCommonNoun(word)) return WordingLevel.AroundName;
@@ -147,7 +150,7 @@ internal static partial class AnswerWording
     [GeneratedRegex($@"(?<! )([.。!,;]+|(?<=[가-힣])~+)(?=[{Quotes}]*\z)")]
     private static partial Regex FullStop();
 
-    [GeneratedRegex(@"[가-힣]+|[A-Za-z][A-Za-z0-9]*('s)?|\*\*|\S")]
+    [GeneratedRegex(@"[가-힣]+|[A-Za-z][A-Za-z0-9]*|'s\b|\*\*|\S")]
     private static partial Regex Token();
 
     [GeneratedRegex(@"[A-Za-z]+([._][A-Za-z]+)+(\(\))?")]
@@ -162,6 +165,6 @@ internal static partial class AnswerWording
     [GeneratedRegex(@"(#|\b[Nn]o\. ?|(?<=[A-Za-z])-)\z")]
     private static partial Regex NumberSign();
 
-    [GeneratedRegex(@"(?<=[a-z])'(?=s\b)")]
+    [GeneratedRegex(@"'(?=s\b)")]
     private static partial Regex Apostrophe();
 }

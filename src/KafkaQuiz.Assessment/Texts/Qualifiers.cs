@@ -37,7 +37,8 @@ internal static class Qualifiers
         return text;
     }
 
-    private static (Regex, Regex) Period(string phrases, string units) => Kind($@"{phrases}|(/ ?|\b(per|an?|each|every|in (one|1)) )({units})\b");
+    private static (Regex, Regex) Period(string phrases, string units) =>
+        Kind($@"{phrases}|(/ ?|\b(per|an?|each|every|in (one|1)) )({units})\b");
 
     private static (Regex, Regex) Kind(string phrases, string? onlyInQuestion = null)
     {

@@ -36,8 +36,11 @@ internal sealed partial class QuestionContext
         // The candidates that a question offers are answers, never wording.
         Candidates = GetWords(string.Join(' ', Alternatives().Matches(Request).Select(match => match.Value)));
         askedNouns.ExceptWith(Candidates);
-        Vocabulary.AddSynonyms(words);
         Vocabulary.AddSynonyms(askedNouns);
+
+        // A learner may know the term for what the question only calls a number.
+        if (AsksFor("number") || Request.Contains("번호", StringComparison.Ordinal)) words.UnionWith(["offset", "index", "인덱스"]);
+        Vocabulary.AddSynonyms(words);
     }
 
     /// <summary>The whole question, with its code.</summary>
@@ -68,7 +71,8 @@ internal sealed partial class QuestionContext
     /// <summary>Whether an answer such as "3번 파티션" is given to a question for a broker.</summary>
     public bool NamesOtherThing(string answer)
     {
-        if (NumberedThing().Match(Request) is not { Success: true } asked || Thing().Matches(answer) is not { Count: > 0 } named) return false;
+        if (NumberedThing().Match(Request) is not { Success: true } asked || Thing().Matches(answer) is not { Count: > 0 } named)
+            return false;
         HashSet<string> wanted = [Vocabulary.Stem(asked.Value)];
         Vocabulary.AddSynonyms(wanted);
         return !wanted.Overlaps(named.Select(noun => Vocabulary.Stem(noun.Value)));

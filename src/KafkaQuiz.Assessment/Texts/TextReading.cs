@@ -29,7 +29,8 @@ internal sealed partial class TextReading
         ReadAs = Core == text ? null : Core;
 
         // A setting may be named by its whole line.
-        forms.AddRange(parts.Select(part => Setting().Match(part.Core)).Where(line => line.Success).Select(line => line.Groups["name"].Value));
+        var settings = parts.Select(part => Setting().Match(part.Core).Groups["name"].Value).Where(name => name.Length > 0);
+        forms.AddRange(settings.Where(name => DottedName().IsMatch(name) || context.Value.AsksFor("setting")));
     }
 
     /// <summary>The text without what is surely wording.</summary>
@@ -77,7 +78,8 @@ internal sealed partial class TextReading
 
     /// <summary>The key 12개 means 12.</summary>
     private static bool IsCountOf(string answer, string number) =>
-        Number().IsMatch(number) && answer.StartsWith(number, StringComparison.Ordinal) && Vocabulary.Counter().IsMatch(answer[number.Length..]);
+        Number().IsMatch(number) && answer.StartsWith(number, StringComparison.Ordinal)
+        && Vocabulary.Counter().IsMatch(answer[number.Length..]);
 
     /// <summary>"오프셋(offset)" is right if both halves are. Otherwise the brackets may hold a second guess.</summary>
     private static bool IsGlossed(TextMatch key, string form) =>
@@ -87,17 +89,20 @@ internal sealed partial class TextReading
     private static WordingLevel GetAllowedLevel(string core, string text)
     {
         if (Number().IsMatch(core)) return WordingLevel.AroundNumber;
-        if (Name().IsMatch(core) || IsOnlyLatinPart(core, text)) return WordingLevel.AroundName;
+        if (Name().IsMatch(core)) return WordingLevel.AroundName;
+        if (IsOnlyLatinPart(core, text)) return WordingLevel.Sentence;
 
         // The A of "A C" is no article.
         bool isListOfLetters = core.Length == 1 && text.StartsWith("a ", StringComparison.OrdinalIgnoreCase);
         return isListOfLetters ? WordingLevel.Punctuation : WordingLevel.Noun;
     }
 
-    private static bool StandsOut(string core, string text) => Number().IsMatch(core) || Name().IsMatch(core) || IsOnlyLatinPart(core, text);
+    private static bool StandsOut(string core, string text) =>
+        Number().IsMatch(core) || Name().IsMatch(core) || IsOnlyLatinPart(core, text);
 
     private static bool IsOnlyLatinPart(string core, string text) =>
-        !core.Any(AnswerWording.IsHangul) && text.Any(AnswerWording.IsHangul) && core.Count(char.IsAsciiLetter) == text.Count(char.IsAsciiLetter);
+        !core.Any(AnswerWording.IsHangul) && text.Any(AnswerWording.IsHangul)
+        && core.Count(char.IsAsciiLetter) == text.Count(char.IsAsciiLetter);
 
     [GeneratedRegex(@"\A-?[0-9]+\z")]
     private static partial Regex Number();
@@ -105,7 +110,7 @@ internal sealed partial class TextReading
     [GeneratedRegex(@"\A(?=.*[0-9._=/-])[A-Za-z0-9._=:/-]*[A-Za-z0-9]\z")]
     private static partial Regex Name();
 
-    [GeneratedRegex(@"\A(?<name>[A-Za-z]+([._][A-Za-z0-9]+)+)( ?= ?|: )[!-~-[?=]]+\z")]
+    [GeneratedRegex(@"\A(?<name>[A-Za-z]+([._][A-Za-z0-9]+)*)( ?= ?|: )[!-~-[?=]]+\z")]
     private static partial Regex Setting();
 
     [GeneratedRegex(@"\A(?<term>[^()]*[^() ]) ?\((?<gloss>[^()]+)\)\z")]

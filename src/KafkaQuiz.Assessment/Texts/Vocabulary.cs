@@ -46,9 +46,11 @@ internal static partial class Vocabulary
     /// <summary>Denials, hedges, conjunctions and comparisons. They are never wording, even if the question uses them.</summary>
     [GeneratedRegex("""
         \? | n't | \b(no|not|non|never|neither|nor|none|cannot|without|except|excluding|but|instead|rather|wrong|false|incorrect
-          |maybe|perhaps|probably|possibly|might|could|think|guess|unsure|uncertain|likely|hopefully|idk|ish|nope|if|unless|or|and|either|both|also|vs|versus|between|other|another
+          |maybe|perhaps|probably|possibly|might|could|think|guess|unsure|uncertain|likely|hopefully|idk|ish|nope
+          |if|unless|or|and|either|both|also|vs|versus|between|other|another
           |than|over|under|above|below|before|almost|nearly|plus|minus|negative|half|doubles?|squared|previous|beyond)\b
-        | 아[니닌님닙냐녜닐] | 않 | 없(?!어[지집져진짐]) | 추[정측] | 찍[었음] | 확실 | 글쎄 | 헷갈 | 말고 | 빼 | 뺀 | 제외 | 대신 | 이?외[의에]?\b | 틀[리린림립] | 오답 | 반대 | \b[안못](\b|[되됩돼됨된하합해함한])
+        | 아[니닌님닙냐녜닐] | 않 | 없(?!어[지집져진짐]) | 추[정측] | 찍[었음] | 확실 | 글쎄 | 헷갈 | 말고
+        | 빼 | 뺀 | 제외 | 대신 | 이?외[의에]?\b | 틀[리린림립] | 오답 | 반대 | \b[안못](\b|[되됩돼됨된하합해함한])
         | 아마 | 혹시 | 같[아습다음은] | 듯 | 모[르름] | 수도 | [인일][가까지] | 나요 | 또는 | 혹은 | [이거]나\b | 그리고 | 및 | (?<![가-힣])(와|과|이?랑)\b
         | 보다 | 초과 | 미만 | 넘 | 거의 | 사이 | 다른 | 절반 | 제곱 | [이직]전 | \b[전앞반배](\b|[의에입이])
         """, Options)]
@@ -62,7 +64,7 @@ internal static partial class Vocabulary
     public static partial Regex Introduction();
 
     /// <summary>Endings with which no noun ends.</summary>
-    [GeneratedRegex(@"(입니다|입니당|이에요|이예요|예요|에요|이요|이다|이죠|이?라고\s?(합니다|한다|해요|함|부릅니다|부른다))(?=\W*\z)", Options)]
+    [GeneratedRegex(@"\s?(입니다|입니당|이에요|이예요|예요|에요|이요|이다|이죠|이?라고\s?(합니다|한다|해요|함|부릅니다|부른다))(?=\W*\z)", Options)]
     public static partial Regex Ending();
 
     /// <summary>Particles and short endings. They may as well be the last syllable of a noun, as in 타임 and 딜레이.</summary>
@@ -83,8 +85,8 @@ internal static partial class Vocabulary
           | needs?|different|changed|connects?|into
           | 의|인|쪽|것|부분|이름|값|번호|아이디|사용|입력|실행|수정|변경|저장|접속|설정|지정|표시|출력
           | (걸[리립려림린]|남|있|생[기깁겨김긴]|받|잃|읽|맡|넣|나[옵와옴온]|(없어|사라|지워)[집져진짐]|쌓[입여임인]|보[냅내냄낸]|바[꿔꿉꾸]|고[쳐칩치]
-             |[갑씁듭]|[하합해함한되됩돼됨된])
-            (습니다|니다|[어아][요야]?|요|는다|다|음|야|으?면)? )\z
+             |[갑씁듭]|[하합해함한되됩돼됨된했됐])
+            [았었]?(습니다|니다|[어아][요야]?|요|는다|다|음|야|으?면)? )\z
         """, Options)]
     public static partial Regex Filler();
 

@@ -33,7 +33,8 @@ public sealed class LabelledAnswerTests(ITestOutputHelper output)
     {
         var variant = BankReplayTests.Course.Question(row[0])!.Vary(ulong.Parse(row[1], CultureInfo.InvariantCulture));
         if (variant is not ClozeVariant cloze) return Grader.Grade(variant, Response.Of("text", row[4]));
-        var fields = cloze.Blanks.Zip(row[4].Split('|'), (blank, typed) => (blank.Field, new[] { typed == "*" ? blank.RightValue : typed }));
+        var fields = cloze.Blanks.Zip(row[4].Split('|'), (blank, typed) =>
+            (blank.Field, new[] { typed == "*" ? blank.RightValue : typed }));
         return Grader.Grade(variant, Response.Of([.. fields]));
     }
 }

@@ -5,7 +5,7 @@ using KafkaQuiz.Content.Questions;
 
 namespace KafkaQuiz.Assessment.Tests.Texts;
 
-/// <summary>Each row has answers that earn full marks, then answers that do not. They are separated by |, and @ stands for the key.</summary>
+/// <summary>Each row has answers that earn full marks, then some that do not, separated by |. @ is the key.</summary>
 public sealed class TypedAnswerTests
 {
     [Theory]
@@ -13,8 +13,12 @@ public sealed class TypedAnswerTests
         "@ 토픽|`@`|“@”입니다.|the @ topic|내부 토픽 @에 저장됩니다|정답: @|It's @|@이요|토픽 이름은 @입니다|`@` 토픽이에요",
         "@ 아님|not @|@?|아마 @|@ 또는 __transaction_state|@, __cluster_metadata|@ 파일|@s|@-1|@ 토픽이 아닙니다|@ 말고")]
     [InlineData("4.3/which-server-is-stuck", "@입니다|@ 서버|host @|IP: @|서버 주소는 @", "@0|@.1|1@|@ 빼고|@ / 10.0.3.22|@ 10.0.3.22")]
-    [InlineData("4.3/empty-group", "Empty.|Empty 상태|STATE: Empty|'empty'|Empty가 나옵니다", "Empty Dead|Stable, Empty|Empty (Dead)|Dead: Empty|non-Empty")]
-    [InlineData("5.4/isr-short", "브로커23|23번 브로커입니다|broker #23|broker-23|node 23|broker=23|23번이요", "-23|2 3|23, 22|23번 제외|23번 다음|23만|23번 파티션|23 (아마)|23~")]
+    [InlineData("4.3/empty-group",
+        "Empty.|Empty 상태|STATE: Empty|'empty'|Empty가 나옵니다",
+        "Empty Dead|Stable, Empty|Empty (Dead)|Dead: Empty|non-Empty")]
+    [InlineData("5.4/isr-short",
+        "브로커23|23번 브로커입니다|broker #23|broker-23|node 23|broker=23|23번이요",
+        "-23|2 3|23, 22|23번 제외|23번 다음|23만|23번 파티션|23 (아마)|23~")]
     [InlineData("4.4/static-member-setting", "@ 설정|@=a|the @ setting|@ 옵션입니다", "@ or group.id|@=a client.id=b|@ group.id|@s")]
     [InlineData("7.1/setting-as-variable", "@입니다|`@`|환경 변수 @", "kafka_log_segment_bytes입니다|KAFKA LOG SEGMENT BYTES")]
     [InlineData("8.3/follow-one-log",
@@ -36,14 +40,16 @@ public sealed class TypedAnswerTests
     [InlineData("7.6/keep-a-weekend", "@분|@ minutes|log.retention.minutes=@|@으로 설정합니다", "@시간|@일|@ ms|log.retention.hours=@")]
     [InlineData("3.4/hash-of-a-room", "@번 파티션|partition @|파티션 @번에 기록됩니다|partition-@", "@번 아니면 9번|최소 @|@번일 수도|@번 브로커|@ (99)")]
     [InlineData("3.3/partitions-for-traffic",
-        "최소 @개|@개 이상|at least @ partitions|파티션 @개가 필요합니다|You need @.|120/8 = @|@ (120 ÷ 8)",
-        "최대 @개|@개 미만|more than @|@개인 것 같아요|@~99|@ or so?|@배|@ MB|@ two|@ (million)|@ (maybe)|1+1 != @")]
+        "최소 @개|@개 이상|at least @ partitions|파티션 @개가 필요합니다|You need @.|120 / 8 = @|@ (120 ÷ 8)",
+        "최대 @개|@개 미만|more than @|@개인 것 같아요|@~99|@ or so?|@배|@ MB|@ two|@ (98-99)|@ (million)|@ (maybe)|1+1 != @")]
     public void An_answer_to_the_course_is_read_within_its_wording(string id, string right, string wrong) =>
         Check(BankReplayTests.Course.Question(id)!.Vary(1), right, wrong);
 
     [Theory]
     [InlineData("파티션을 나누어 읽는 컨슈머의 묶음은?", "컨슈머 그룹", "컨슈머그룹|컨슈머 그룹이요|답은 @입니다|@이라고 합니다|@임", "그룹|컨슈머|파티션 @|@ 아님")]
     [InlineData("리더와 팔로워 중 쓰기를 받는 복제본은?", "리더", "리더요|리더 복제본|리더가", "리더 팔로워|팔로워, 리더|리더와 팔로워|리더십|비리더|리더인가")]
+    [InlineData("팔로워가 복제하는 대상은?", "leader", "leader 입니다.|leader가 됩니다", "leader 팔로워|팔로워 leader")]
+    [InlineData("응답을 기다리는 범위를 정하는 설정은?", "acks", "acks=all|acks 옵션", "acks retries|retries=acks")]
     [InlineData("복제본은 모두 몇 개인가?", "12개", "12|12 개|총 12개입니다", "1|120|12개 이상")]
     [InlineData("먼저 넣은 것을 먼저 꺼내는 자료 구조는?", "큐", "큐입니다|큐요|큐 구조", "큐브|큐 스택|원형 큐")]
     [InlineData("Which codec is faster than gzip?", "lz4", "the lz4 codec|It is LZ4.", "gzip lz4|lz4/gzip|lz 4")]
@@ -105,14 +111,16 @@ public sealed class TypedAnswerTests
         Assert.Contains(GivenValues.Check([copied, Number("4 brokers, 6 topics?", null, 6)]), fault => fault.Code == "given-value-full");
         Assert.Empty(GivenValues.Check([copied, Number("7 brokers, 6 topics?", null, 7)]));
         Assert.Empty(BankReplayTests.Course.Questions.OfType<NumericQuestion>()
-            .SelectMany(question => GivenValues.Check(Enumerable.Range(0, QuestionReplay.DefaultSeeds).Select(n => question.Vary((ulong)n))))
+            .SelectMany(question =>
+                GivenValues.Check(Enumerable.Range(0, QuestionReplay.DefaultSeeds).Select(n => question.Vary((ulong)n))))
             .Select(fault => fault.QuestionId));
     }
 
     [Fact]
     public void No_mix_of_numbers_and_wording_makes_the_reader_throw()
     {
-        string[] pieces = "5|1.2.|79228162514264337593543950335|만|천|٣|ms|일|시간| |(|)|=|`|'|-|/|.|,|입니다|a |billion|docker |\ud83d|반|$".Split('|');
+        string[] pieces =
+            "5|1.2.|79228162514264337593543950335|만|천|٣|ms|일|시간| |(|)|=|`|'|-|/|.|,|입니다|a |billion|docker |\ud83d|반|$".Split('|');
         QuestionVariant[] variants = [Number("3일은?", "ms", 1), Number("몇 개?", null, 1), Text("어느 토픽?", "docker ps")];
         var random = new System.Random(1);
         for (int run = 0; run < 6000; run++)

@@ -28,7 +28,8 @@ internal sealed class BoundedPdfFilters : IFilterProvider
 
     public IReadOnlyList<IFilter> GetFilters(DictionaryToken dictionary) => Wrap(DefaultFilterProvider.Instance.GetFilters(dictionary));
 
-    public IReadOnlyList<IFilter> GetNamedFilters(IReadOnlyList<NameToken> names) => Wrap(DefaultFilterProvider.Instance.GetNamedFilters(names));
+    public IReadOnlyList<IFilter> GetNamedFilters(IReadOnlyList<NameToken> names) =>
+        Wrap(DefaultFilterProvider.Instance.GetNamedFilters(names));
 
     public IReadOnlyList<IFilter> GetAllFilters() => Wrap(DefaultFilterProvider.Instance.GetAllFilters());
 
@@ -55,7 +56,8 @@ internal sealed class BoundedPdfFilters : IFilterProvider
 
     private void Count(long bytes, DictionaryToken stream)
     {
-        bool isFont = stream.ContainsKey(NameToken.Length1) || (stream.TryGet(NameToken.Subtype, out var type) && !NameToken.Form.Equals(type));
+        bool isFont = stream.ContainsKey(NameToken.Length1)
+            || (stream.TryGet(NameToken.Subtype, out var type) && !NameToken.Form.Equals(type));
         fileBytes += bytes;
         if (!isFont) pageBytes += bytes;
         if (IsExceeded) throw DocumentText.TooLarge();

@@ -98,7 +98,8 @@ internal sealed partial class HangulReader : XmlDocumentReader
             ? new(GetAttribute(level, "numFormat"), level.Value.Trim(), Math.Max(1, ParseInteger(GetAttribute(level, "start")) ?? 1))
             : null;
 
-    private bool IsRaised(XElement run) => characterStyles.GetValueOrDefault(GetAttribute(run, "charPrIDRef")).Child("supscript") is not null;
+    private bool IsRaised(XElement run) =>
+        characterStyles.GetValueOrDefault(GetAttribute(run, "charPrIDRef")).Child("supscript") is not null;
 
     private string ReadNode(XNode node) => node switch
     {

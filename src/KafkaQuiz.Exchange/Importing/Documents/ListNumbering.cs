@@ -33,7 +33,7 @@ internal sealed partial class ListNumbering
         string label = Placeholder().Replace(own.Pattern, placeholder =>
         {
             int index = placeholder.Value[1] - '1';
-            return findLevel(index) is { } named ? Write(numbers[index] ?? named.Start, named.Format) : "";
+            return findLevel(index) is { } named ? Write(index <= level ? numbers[index] ??= named.Start : named.Start, named.Format) : "";
         });
 
         // Without its indent, a bare number would not be recognised as a label.

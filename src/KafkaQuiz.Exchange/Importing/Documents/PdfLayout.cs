@@ -21,6 +21,7 @@ internal static partial class PdfLayout
         var bodies = RemoveRunningParts(pages);
         var gutters = pages.Zip(bodies, (page, lines) => FindGutter(lines, page.Width)).ToList();
         double? usual = gutters.Find(gutter => gutter is not null);
+        bool printsEndSpaces = bodies.Sum(lines => lines.Count(line => line.Text[^1] >= '가' && line.Glyphs[^1].IsSpace)) >= 3;
         var text = new StringBuilder();
         foreach (var (page, lines, own) in pages.Zip(bodies, gutters))
         {
@@ -28,7 +29,7 @@ internal static partial class PdfLayout
             double? gutter = own ?? (usual is { } x && lines.Exists(line => QuestionStart().IsMatch(line.Text))
                 && !lines.Exists(line => line.Crosses(x)) ? x : null);
             foreach (var column in SplitColumns(lines, gutter).Where(column => column.Count > 0))
-                AppendColumn(text, column, gutter is null ? page.Width : page.Width / 2);
+                AppendColumn(text, column, gutter is null ? page.Width : page.Width / 2, printsEndSpaces);
         }
 
         return text.ToString();
@@ -45,7 +46,8 @@ internal static partial class PdfLayout
         var watermarks = pages.SelectMany(page => page.Glyphs.Where(glyph => glyph.IsPicture).Distinct()).CountBy(picture => picture)
             .Where(picture => picture.Value >= Math.Max(3, pages.Count)).Select(picture => picture.Key).ToHashSet();
         var bodies = pages.ConvertAll(page => PdfLine.Group(page.Glyphs.Where(glyph => !watermarks.Contains(glyph))));
-        var inMargins = pages.Zip(bodies, (page, lines) => lines.FindAll(line => Math.Abs((line.Baseline / page.Height) - 0.5) > 0.5 - Margin))
+        var inMargins = pages
+            .Zip(bodies, (page, lines) => lines.FindAll(line => Math.Abs((line.Baseline / page.Height) - 0.5) > 0.5 - Margin))
             .SelectMany(lines => lines).Where(line => IsPlainText(line) && !line.Text.EndsWith('?')).ToList();
         var repeated = inMargins.Where(line => line.Text.Any(char.IsLetter)).GroupBy(GetKey)
             .Where(same => same.Count() >= Math.Max(2, pages.Count / 3)).SelectMany(same => same);
@@ -80,7 +82,7 @@ internal static partial class PdfLayout
         return columns;
     }
 
-    private static void AppendColumn(StringBuilder text, List<PdfLine> lines, double width)
+    private static void AppendColumn(StringBuilder text, List<PdfLine> lines, double width, bool printsEndSpaces)
     {
         double right = lines.Max(line => line.Right);
         bool isFilled = right - lines.Min(line => line.Left) > width * 0.65;
@@ -89,7 +91,7 @@ internal static partial class PdfLayout
         {
             var previous = index > 0 ? lines[index - 1] : null;
             bool isPlain = IsPlainText(line);
-            if (isFilled && isPlain && previous is not null && FindJoint(previous, line, right) is { } joint)
+            if (isFilled && isPlain && previous is not null && FindJoint(previous, line, right, printsEndSpaces) is { } joint)
             {
                 text.Append(joint).Append(line.Text);
                 continue;
@@ -105,16 +107,18 @@ internal static partial class PdfLayout
     }
 
     /// <summary>What joins a wrapped line to the one above it; null if the line break is to stay.</summary>
-    private static string? FindJoint(PdfLine above, PdfLine line, double right)
+    private static string? FindJoint(PdfLine above, PdfLine line, double right, bool printsEndSpaces)
     {
         int firstWord = Math.Min(line.Text.Split(' ')[0].Length, line.Glyphs.Count - 1);
-        bool isWrapped = above.Right + (line.Glyphs[firstWord].Right - line.Left) > right && above.Baseline - line.Baseline < 2.2 * line.Size;
+        bool isWrapped = above.Right + (line.Glyphs[firstWord].Right - line.Left) > right
+            && above.Baseline - line.Baseline < 2.2 * line.Size;
         bool isProse = (char.IsLetter(above.Text[^1]) || above.Text[^1] == ',') && !(above.Text + line.Text).Any("\t={;⟦".Contains);
         if (!isWrapped || !isProse) return null;
 
         // Korean also wraps within a word, and not every program prints the space at the end of a line.
         bool mayBeWithinWord = above.Text[^1] >= '가' && line.Text[0] >= '가' && !above.Glyphs[^1].IsSpace;
-        return mayBeWithinWord ? null : " ";
+        if (!mayBeWithinWord) return " ";
+        return printsEndSpaces && above.Right + (1.5 * above.Size) > right ? "" : null;
     }
 
     [GeneratedRegex(@"\A((문제?|Question|Q) ?[0-9]|[0-9]{1,3}\.\s?[^\t]{10}|[0-9]{1,3}[.)].*\?|([①❶]|\(?[Aa][.)])\s?[^\s①-⑩][^\t])")]

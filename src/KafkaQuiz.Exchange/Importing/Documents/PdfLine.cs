@@ -54,7 +54,8 @@ internal sealed class PdfLine
         return [.. rows.Where(row => row.Exists(glyph => !glyph.IsSpace)).Select(row => new PdfLine(row))];
     }
 
-    public bool Crosses(double x) => Glyphs.Exists(glyph => !glyph.IsSpace && glyph.Left - (glyph.Size / 3) < x && x < glyph.Right + (glyph.Size / 3));
+    public bool Crosses(double x) =>
+        Glyphs.Exists(glyph => !glyph.IsSpace && glyph.Left - (glyph.Size / 3) < x && x < glyph.Right + (glyph.Size / 3));
 
     private bool IsRaised(PdfGlyph glyph) => glyph.Size < Size && glyph.Baseline - Baseline > Raised * Size && !glyph.IsPicture;
 

@@ -56,7 +56,8 @@ internal sealed class WordReader : XmlDocumentReader
         // Lists with the same definition continue each other, unless one overrides the start.
         int level = ParseInteger(Inherit("ilvl")) ?? 0;
         if (!counters.TryGetValue(definition, out var counter)) counters[definition] = counter = new();
-        if (AtLevel(list, "lvlOverride", level).Child("startOverride") is { } restart && appliedRestarts.Add(restart)) counter.Restart(level);
+        if (AtLevel(list, "lvlOverride", level).Child("startOverride") is { } restart && appliedRestarts.Add(restart))
+            counter.Restart(level);
         return counter.Next(level, index => FindLevel(list, definition, index));
     }
 

@@ -56,11 +56,13 @@ internal static partial class WrittenKeys
         $"No choices were found for the answer '{answer}'. Map their columns, or label them ① or A. For a short answer, state that type.");
 
     private static bool NamesEitherChoice(WrittenQuestion question) =>
-        question.Choices.Count > 0 && EitherChoice().IsMatch(question.Answer) && question.Choices.All(choice => choice.Text != question.Answer);
+        question.Choices.Count > 0 && EitherChoice().IsMatch(question.Answer)
+        && question.Choices.All(choice => choice.Text != question.Answer);
 
     private static ImportException EitherChoiceIsRight(string answer) => new(
         $"정답 '{answer}'처럼 어느 쪽을 골라도 맞는 문제는 만들 수 없습니다. 선택지 하나를 고치거나, 모두 고르는 문제라면 정답을 쉼표로 이어 쓰세요.",
-        $"The answer '{answer}' accepts either choice, but a question has one key. Change a choice, or join them with a comma to require all.");
+        $"No choice matches '{answer}', because a question cannot accept either of two choices. "
+        + "Change a choice, or join them with a comma to require all.");
 
     private static bool LooksLikeEssay(WrittenQuestion question)
     {

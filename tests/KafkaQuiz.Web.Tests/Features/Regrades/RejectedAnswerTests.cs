@@ -103,7 +103,8 @@ public sealed class RejectedAnswerTests(ClassPeople people) : IClassFixture<Clas
             .Select(cell => string.Join('|', cell.QuerySelectorAll("code").Select(code => code.TextContent))),
     ];
 
-    private Task<Guid> TakeAsync(Quiz quiz, string typed) => people.TakeAsync(Who.Learner, quiz.Assignment, _ => Response.Of("text", typed));
+    private Task<Guid> TakeAsync(Quiz quiz, string typed) =>
+        people.TakeAsync(Who.Learner, quiz.Assignment, _ => Response.Of("text", typed));
 
     private Task<string> SharesAsync(params Guid[] attempts) => people.Site.DatabaseAsync(async database =>
     {

@@ -29,7 +29,7 @@ public sealed record RejectedAnswerList(ClassSeat Seat, Assignment Assignment, I
 public sealed record RejectedQuestion(
     QuestionVariant Sample, IReadOnlyList<RejectedGroup> Groups, IReadOnlyList<RegradeRun> Accepted, IReadOnlyList<string> EditableFields);
 
-/// <summary>Unlike the item analysis, this reads every submitted attempt of a learner, since any of them may be the one that counts.</summary>
+/// <summary>Unlike the item analysis, this reads every submitted attempt of a learner, since any of them may count.</summary>
 internal sealed class ListRejectedAnswers(
     ClassAccess access,
     AssignedWorks works,
@@ -58,7 +58,8 @@ internal sealed class ListRejectedAnswers(
             if (content.Question(id) is not { } question || !RejectedAnswers.AppliesTo(question.Kind)) continue;
             var answers = await database.ReadAsync(state => ReadAnswersAsync(state, assignmentId, id, content), cancellationToken);
             var accepted = regrades.FindAll(run => run.Subject == id && run.ClassId == classId && run.Mode == RegradeMode.Accepted);
-            var groups = RejectedAnswers.Group(answers, [.. accepted.Select(run => AcceptedEntry.Parse(run.Accepted)).OfType<AcceptedEntry>()]);
+            var entries = accepted.Select(run => AcceptedEntry.Parse(run.Accepted)).OfType<AcceptedEntry>();
+            var groups = RejectedAnswers.Group(answers, [.. entries]);
             if (groups.Count + accepted.Count == 0) continue;
 
             bool canEdit = OwnQuestion.IsOwn(id) && editable.Contains(OwnQuestion.GetBankKey(id));
@@ -74,7 +75,8 @@ internal sealed class ListRejectedAnswers(
     {
         var answers = await DecisionReads.AnswersAsync(state, assignmentId, questionId);
         answers.RemoveAll(answer => answer.Value is null or Erasure.ErasedAnswer || Fraction.Parse(answer.Grade.Fraction) == Fraction.One);
-        var items = answers.ConvertAll(answer => new AttemptItem { ContentHash = answer.Grade.KeyHash ?? answer.ContentHash, Seed = answer.Seed });
+        var items = answers.ConvertAll(answer =>
+            new AttemptItem { ContentHash = answer.Grade.KeyHash ?? answer.ContentHash, Seed = answer.Seed });
         var keysInForce = await variants.OfAsync(items, content, state);
         return [.. answers.Zip(keysInForce, (answer, key) => (key, ParseResponse(answer.Value!), Fraction.Parse(answer.Grade.Fraction)))];
     }

@@ -19,7 +19,7 @@ function directConnection() {
   const settings = load("client.properties");
   const protocol = settings["security.protocol"]?.toUpperCase() ?? "PLAINTEXT";
   const login = (name) => settings[`sasl.${name}`] ?? settings["sasl.jaas.config"]?.match(`${name}="([^"]*)"`)?.[1];
-  const mechanism = settings["sasl.mechanism"]?.toLowerCase();
+  const mechanism = (settings["sasl.mechanism"] ?? settings["sasl.mechanisms"])?.toLowerCase();
   const [username, password] = [login("username"), login("password")];
   const authenticationProvider = mechanism === "plain" ? retriablePlain(username, password) : undefined;
   return {

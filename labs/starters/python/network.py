@@ -94,10 +94,18 @@ async def open_proxy_tunnel(proxy: SplitResult, host: str, port: int, user_agent
         return connection
 
 
+def create_tls_context(ca_file: str | None = None) -> ssl.SSLContext:
+    """Verifies the chain, the dates and the host name, as curl and Kafka's clients do."""
+    context = ssl.create_default_context(cafile=ca_file)
+    # Since 3.13, Python also demands extensions that a CA from a plain `openssl req -x509` lacks, such as its key usage.
+    context.verify_flags &= ~ssl.VERIFY_X509_STRICT
+    return context
+
+
 @functools.lru_cache(maxsize=None)
 def trusted_certificates() -> ssl.SSLContext:
     """Loading them takes long enough to hold up the other connections."""
-    return ssl.create_default_context()
+    return create_tls_context()
 
 
 async def open_streams(url: SplitResult, user_agent: str) -> tuple[asyncio.StreamReader, asyncio.StreamWriter]:

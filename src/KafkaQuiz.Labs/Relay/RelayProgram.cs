@@ -1,13 +1,15 @@
 using System.Text.Json;
+using System.Text.RegularExpressions;
 
 namespace KafkaQuiz.Labs.Relay;
 
 /// <summary>The relay as the single Python file that a learner downloads.</summary>
-public static class RelayProgram
+public static partial class RelayProgram
 {
     private const string EmptySettings = "SETTINGS: dict[str, str] = {}";
+    private const string MainModule = "relay";
 
-    private static readonly Lazy<string> source = new(InlineNetworkModule);
+    private static readonly Lazy<string> source = new(() => EscapeNonAscii(Inline(MainModule, included: [])));
 
     /// <param name="url">The address of the server's WebSocket, with http or https.</param>
     /// <param name="token">Identifies the learner's relay.</param>
@@ -19,18 +21,27 @@ public static class RelayProgram
         return source.Value.Replace(EmptySettings, $"SETTINGS = {settings}", StringComparison.Ordinal);
     }
 
-    /// <summary>Replaces the import of the Python starter's <c>network.py</c> with its code.</summary>
-    private static string InlineNetworkModule()
+    /// <summary>Replaces the first import of each embedded module with its code. All modules then share one namespace.</summary>
+    private static string Inline(string module, HashSet<string> included)
     {
-        // Python accepts this import only at the top of a file, where relay.py has it too.
-        var network = ReadLines("network.py").Where(line => !line.StartsWith("from __future__ ", StringComparison.Ordinal));
-        var lines = ReadLines("relay.py").SelectMany(line => line.StartsWith("from network ", StringComparison.Ordinal) ? network : [line]);
-        return string.Join('\n', lines);
+        var assembly = typeof(RelayProgram).Assembly;
+        using var reader = new StreamReader(assembly.GetManifestResourceStream($"{module}.py")!);
+        return Import().Replace(reader.ReadToEnd().ReplaceLineEndings("\n"), import =>
+        {
+            string name = import.Groups["module"].Value;
+            // Python accepts this import only at the top of a file.
+            if (name == "__future__" && module != MainModule) return "";
+            if (assembly.GetManifestResourceInfo($"{name}.py") is null) return import.Value;
+            return included.Add(name) ? Inline(name, included) + "\n\n" : "";
+        });
     }
 
-    private static string[] ReadLines(string resource)
-    {
-        using var reader = new StreamReader(typeof(RelayProgram).Assembly.GetManifestResourceStream(resource)!);
-        return reader.ReadToEnd().ReplaceLineEndings("\n").Split('\n');
-    }
+    /// <summary>Windows PowerShell pipes text to a program as ASCII, which would turn Korean into question marks.</summary>
+    private static string EscapeNonAscii(string code) => NonAscii().Replace(code, letter => $@"\u{(int)letter.Value[0]:x4}");
+
+    [GeneratedRegex(@"^from (?<module>\w+) import .+\n", RegexOptions.Multiline)]
+    private static partial Regex Import();
+
+    [GeneratedRegex(@"\P{IsBasicLatin}")]
+    private static partial Regex NonAscii();
 }

@@ -63,6 +63,9 @@ public sealed class ConsoleSession : IAsyncDisposable
     /// </summary>
     public bool HasEditor { get; set; }
 
+    /// <summary>Whether tools warn of options that Kafka 4.2 renamed. Default true; false suits the commands of an older Kafka.</summary>
+    public bool WarnsOfRenamedOptions { get; set; } = true;
+
     /// <summary>The language of the console's own messages; the tools' messages are English as Kafka prints them. Default Korean.</summary>
     public ConsoleLanguage Language { get; init; } = ConsoleLanguage.Korean;
 

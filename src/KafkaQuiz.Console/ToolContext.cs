@@ -54,6 +54,12 @@ internal sealed class ToolContext(ConsoleSession session, IReadOnlyList<string> 
     /// <summary>A line with its end.</summary>
     public void Line(string text) => Out.Write(text + "\n");
 
+    /// <summary>Kafka prints this on the standard output, where a pipe takes it for a record.</summary>
+    public void WarnOfRenamedOption(string warning)
+    {
+        if (Session.WarnsOfRenamedOptions) Line(warning);
+    }
+
     public void ErrorLine(string text) => Error.Write(text + "\n");
 
     /// <summary>A line of the tools' log4j configuration: "[time] LEVEL message (logger)".</summary>

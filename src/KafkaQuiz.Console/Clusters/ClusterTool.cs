@@ -35,7 +35,8 @@ internal sealed class ClusterTool : Tool
         if (arguments.Has("--config") && arguments.Has("--command-config"))
             throw new JavaException("net.sourceforge.argparse4j.inf.ArgumentParserException", "--config and --command-config cannot be specified together.");
         if (arguments.Has("--config"))
-            context.Line("Option --config has been deprecated and will be removed in a future version. Use --command-config instead.");
+            context.WarnOfRenamedOption(
+                "Option --config has been deprecated and will be removed in a future version. Use --command-config instead.");
         var properties = context.Properties(arguments.ValueOf("--config") ?? arguments.ValueOf("--command-config"));
         await using var client = context.Connect(arguments, properties);
         switch (arguments.Command)

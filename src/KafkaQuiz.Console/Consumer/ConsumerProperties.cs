@@ -14,9 +14,11 @@ internal static class ConsumerProperties
         if (set.Has("consumer.config") && set.Has("command-config"))
             throw context.UsageAndExit(usage, "Options --consumer.config and --command-config cannot be specified together.");
         if (set.Has("consumer-property"))
-            context.Line("Option --consumer-property is deprecated and will be removed in a future version. Use --command-property instead.");
+            context.WarnOfRenamedOption(
+                "Option --consumer-property is deprecated and will be removed in a future version. Use --command-property instead.");
         if (set.Has("consumer.config"))
-            context.Line("Option --consumer.config is deprecated and will be removed in a future version. Use --command-config instead.");
+            context.WarnOfRenamedOption(
+                "Option --consumer.config is deprecated and will be removed in a future version. Use --command-config instead.");
         var file = context.Properties(set.ValueOf(set.Has("consumer.config") ? "consumer.config" : "command-config"));
         var extra = UsageChecks.KeyValues(set.ValuesOf(set.Has("consumer-property") ? "consumer-property" : "command-property"));
         var group = Group(context, set, file, extra);

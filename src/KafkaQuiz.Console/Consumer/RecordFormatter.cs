@@ -35,7 +35,8 @@ internal sealed class RecordFormatter
         if (set.Has("property") && set.Has("formatter-property"))
             throw context.UsageAndExit(set.Usage, "Options --property and --formatter-property cannot be specified together.");
         if (set.Has("property"))
-            context.Line("Option --property is deprecated and will be removed in a future version. Use --formatter-property instead.");
+            context.WarnOfRenamedOption(
+                "Option --property is deprecated and will be removed in a future version. Use --formatter-property instead.");
         var properties = context.Properties(set.ValueOf("formatter-config"));
         if (set.ValueOf("key-deserializer") is { Length: > 0 } key)
             properties["key.deserializer"] = key;

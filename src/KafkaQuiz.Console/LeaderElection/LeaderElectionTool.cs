@@ -26,7 +26,8 @@ internal sealed class LeaderElectionTool : Tool
             var config = options.ValueOf("command-config");
             if (options.Has("admin.config"))
             {
-                context.Line("Option --admin.config has been deprecated and will be removed in a future version. Use --command-config instead.");
+                context.WarnOfRenamedOption(
+                    "Option --admin.config has been deprecated and will be removed in a future version. Use --command-config instead.");
                 config = options.ValueOf("admin.config");
             }
             await using var client = context.Connect(options.ValueOf("bootstrap-server")!, context.Properties(config));

@@ -52,9 +52,9 @@ internal sealed class ConsumerPerfOptions
         context.CheckInvalid(set, "consumer.config", "command-config");
         context.CheckRequired(set, "bootstrap-server");
         if (set.Has("messages"))
-            context.Line("Warning: --messages is deprecated. Use --num-records instead.");
+            context.WarnOfRenamedOption("Warning: --messages is deprecated. Use --num-records instead.");
         if (set.Has("consumer.config"))
-            context.Line("Warning: --consumer.config is deprecated. Use --command-config instead.");
+            context.WarnOfRenamedOption("Warning: --consumer.config is deprecated. Use --command-config instead.");
         if (!set.Has("hide-header"))
             PrintHeader(context, set.Has("show-detailed-stats"));
         return new ConsumerPerfOptions(context, set, ReadSettings(context, set));

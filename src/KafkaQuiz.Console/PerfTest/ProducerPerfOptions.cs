@@ -70,7 +70,8 @@ internal sealed class ProducerPerfOptions
         foreach (var (old, now) in new[] { ("--producer-props", "--command-property"), ("--producer.config", "--command-config") })
         {
             if (arguments.Has(old))
-                context.Line($"Option {old} has been deprecated and will be removed in a future version. Use {now} instead.");
+                context.WarnOfRenamedOption(
+                    $"Option {old} has been deprecated and will be removed in a future version. Use {now} instead.");
         }
         var payloads = Payloads(context, arguments);
         var properties = ReadProperties(context, arguments, duration is not null);

@@ -95,7 +95,8 @@ internal sealed class ProducerTool : Tool
         foreach (var (old, now) in new[] { ("producer-property", "command-property"), ("producer.config", "command-config"), ("property", "reader-property") })
         {
             if (options.Has(old))
-                context.Line($"Warning: --{old} is deprecated and will be removed in a future version. Use --{now} instead.");
+                context.WarnOfRenamedOption(
+                    $"Warning: --{old} is deprecated and will be removed in a future version. Use --{now} instead.");
         }
         if (options.Has("max-partition-memory-bytes"))
             context.Line("Warning: --max-partition-memory-bytes is deprecated and will be removed in Apache Kafka 5.0. Use --batch-size instead.");

@@ -14,9 +14,13 @@ internal sealed class ClusterIdentityReader
 {
     private const int MaxTopicIds = 8;
 
+    /// <summary>A broker does not report its release, but 4.2 is the first to serve this version of ListOffsets.</summary>
+    private const short ListOffsetsOfKafka42 = 11;
+
     /// <summary>The ids of the cluster and of the lab's topics when it last asked.</summary>
     private string? _askedAt;
     private bool? _isPractice;
+    private bool? _hasOlderTools;
     private IReadOnlyList<string>? _topicIds;
 
     /// <summary>The same cluster, with its identity. No check depends on it, so a failure is no fault of the snapshot.</summary>
@@ -30,14 +34,18 @@ internal sealed class ClusterIdentityReader
         var topicIds = hasChanged ? ListTopicIdsAsync(look) : Task.FromResult(_topicIds);
         await Task.WhenAll(isPractice, topicIds);
         (_askedAt, _isPractice, _topicIds) = (state, await isPractice, await topicIds);
+        cluster = cluster with { HasOlderTools = _hasOlderTools, Containers = look.Links.Relay?.Containers };
         return reading with { Value = cluster with { IsPractice = _isPractice, TopicIds = _topicIds } };
     }
 
-    private static async Task<bool?> IsPracticeAsync(Collection look)
+    private async Task<bool?> IsPracticeAsync(Collection look)
     {
         var request = new ApiVersionsRequest { ClientSoftwareName = PracticeMarker.ClientSoftwareName, ClientSoftwareVersion = "1" };
         var response = await TryAskAsync(look, request);
-        return response?.SupportedFeatures.Exists(feature => feature.Name == PracticeMarker.Feature);
+        if (response is null) return null;
+        bool isPractice = response.SupportedFeatures.Exists(feature => feature.Name == PracticeMarker.Feature);
+        _hasOlderTools = response.ApiKeys.Exists(api => api is { ApiKey: (short)ApiKey.ListOffsets, MaxVersion: < ListOffsetsOfKafka42 });
+        return isPractice;
     }
 
     private static async Task<IReadOnlyList<string>?> ListTopicIdsAsync(Collection look)

@@ -22,6 +22,12 @@ public sealed record ClusterSeen(string ClusterId, IReadOnlyList<BrokerSeen> Bro
     /// null without the permission to describe it, and in the same cases as <see cref="IsPractice"/>.
     /// </summary>
     public string? OffsetsTopicId { get; init; }
+
+    /// <summary>Whether it is older than Kafka 4.2, which renamed options of the tools. Null as for <see cref="IsPractice"/>.</summary>
+    public bool? HasOlderTools { get; init; }
+
+    /// <summary>Null unless a relay has found the cluster in containers.</summary>
+    public KafkaContainers? Containers { get; init; }
 }
 
 /// <summary>A live broker, with the address that it advertises.</summary>

@@ -47,6 +47,9 @@ public sealed class RelayLink
     /// <summary>Sends all connections of a grader through this relay.</summary>
     public EgressPolicy Policy { get; }
 
+    /// <summary>The containers in which the relay has found the cluster, or null.</summary>
+    public KafkaContainers? Containers { get; init; }
+
     /// <summary>Completes when the link has ended.</summary>
     public Task Closed => _closed.Task;
 

@@ -132,6 +132,7 @@ public sealed class RelayScriptTests
     [InlineData("--bootstrap-server localhost", "'localhost' is not a valid address")]
     [InlineData("--command-config missing.properties", "Cannot read missing.properties")]
     [InlineData("--ca-file missing.jks", "It must be a PEM file")]
+    [InlineData("--container a --bootstrap-server a:1", "not both")]
     [InlineData("--sasl-mechanism plain", "SASL needs --sasl-user")]
     public async Task A_wrong_option_is_explained_without_a_stack_trace(string arguments, string message)
     {
@@ -194,6 +195,42 @@ public sealed class RelayScriptTests
                 $"listener {listener} answers");
             return failure?.Fault.Cause;
         }
+    }
+
+    [Fact]
+    public async Task The_mechanism_is_also_read_from_librdkafkas_plural_name()
+    {
+        using var broker = new TcpListener(IPAddress.Loopback, 0);
+        broker.Start();
+        string properties = Path.GetTempFileName();
+        await File.WriteAllLinesAsync(
+            properties, ["security.protocol=sasl_plaintext", "sasl.mechanisms=SCRAM-SHA-256", "sasl.username=a", "sasl.password=b"], Cancel);
+        await using var relay = RelayProcess.Run(
+            TestRelay.Script($"http://{Unused()}/relay"), ["--bootstrap-server", $"{broker.LocalEndpoint}", "--command-config", properties]);
+
+        using var client = await broker.AcceptTcpClientAsync(Cancel).AsTask().WaitAsync(Patience.Limit, Cancel);
+        File.Delete(properties);
+        var handshake = new byte[256];
+        int length = await client.GetStream().ReadAsync(handshake, Cancel);
+
+        Assert.EndsWith("SCRAM-SHA-256", Encoding.ASCII.GetString(handshake, 0, length), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task TLS_verifies_the_chain_and_the_host_name_without_the_strict_mode_of_newer_Pythons()
+    {
+        // The test's Python may be older than 3.13, so it is given that version's default.
+        string script = TestRelay.Script("").Replace("sys.exit(main())", "pass", StringComparison.Ordinal) + """
+            strict = ssl.create_default_context()
+            strict.verify_flags |= ssl.VERIFY_X509_STRICT
+            ssl.create_default_context = lambda cafile: strict
+            context = trusted_certificates()
+            print(context.verify_mode.name, context.check_hostname, bool(context.verify_flags & ssl.VERIFY_X509_STRICT))
+            """;
+
+        await using var python = RelayProcess.Run(script, []);
+
+        await python.PrintsAsync("CERT_REQUIRED True False");
     }
 
     private static string Unused()

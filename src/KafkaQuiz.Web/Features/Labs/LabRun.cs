@@ -6,8 +6,10 @@ using KafkaQuiz.Labs.Collecting;
 using KafkaQuiz.Labs.Egress;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Verdicts;
+using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Labs.Clusters;
 using KafkaQuiz.Web.Features.Labs.Exams;
+using KafkaQuiz.Web.Features.Labs.Relay;
 using KafkaQuiz.Web.Languages;
 
 namespace KafkaQuiz.Web.Features.Labs;
@@ -46,8 +48,21 @@ public sealed record LabRun(LabSession Session, Lab Lab)
     /// <summary>What the learner is asked on this cluster.</summary>
     public IReadOnlyList<LabAnswer> Asked => Lab.AnswersOn(Cluster.IsHosted);
 
-    /// <summary>A text of the lab in the reader's language, whose commands reach this session's cluster.</summary>
-    public string Told(LocalizedText text) => PrintedServers.Fill(PrintedServers.AddAddress(text.Shown()), Servers);
+    /// <summary>A text of the lab in the reader's language, whose commands fit the cluster's addresses, version and containers.</summary>
+    public string Told(LocalizedText text)
+    {
+        string markdown = PrintedServers.Fill(PrintedServers.AddAddress(text.Shown()), Servers);
+        if (HasOlderTools) markdown = OlderTools.Rewrite(markdown);
+        if (Containers is not { } containers) return markdown;
+        if (text == Lab.Page) markdown = ContainerCommands.FitStory(markdown, containers, Servers);
+        return ContainerCommands.FitToolNames(markdown, containers);
+    }
+
+    /// <summary>Whether the learner's own Kafka is older than 4.2.</summary>
+    internal bool HasOlderTools => Baseline?.Cluster.Value?.HasOlderTools == true;
+
+    /// <summary>Where the relay found the cluster. Self-reported evidence could name anything, so it does not count.</summary>
+    internal KafkaContainers? Containers => Cluster is RelayedCluster ? Baseline?.Cluster.Value?.Containers : null;
 
     private string ListServers()
     {

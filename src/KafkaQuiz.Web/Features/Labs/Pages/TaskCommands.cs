@@ -48,12 +48,12 @@ internal static partial class TaskCommands
     private static IEnumerable<string> Words(string text) => ToolOrOption().Matches(text).Select(match => match.Value);
 
     /// <summary>A tool with arguments, as inline code or as a line of a code block.</summary>
-    [GeneratedRegex(@"`(?<command>kafka-[a-z-]+\.sh [^`\n]+)`|^ *(?<command>kafka-[a-z-]+\.sh .+)$", RegexOptions.Multiline)]
+    [GeneratedRegex(@"`(?<command>kafka-[a-z-]+(\.sh)? [^`\n]+)`|^ *(?<command>kafka-[a-z-]+(\.sh)? .+)$", RegexOptions.Multiline)]
     private static partial Regex Command();
 
     [GeneratedRegex(@" *\\\r?\n *")]
     private static partial Regex ContinuedLine();
 
-    [GeneratedRegex(@"kafka-[a-z-]+\.sh|--[a-z-]+")]
+    [GeneratedRegex(@"kafka-[a-z-]+(?=\.sh| )|--[a-z-]+")]
     private static partial Regex ToolOrOption();
 }

@@ -37,7 +37,7 @@ internal sealed class AttachRelay(RelayHub hub, PrepareCluster prepare)
         }
 
         var failure = await ConnectionCheck.RunAsync(relay.Target, relay.Link.Policy, run.Lab, cancellationToken);
-        return failure is null ? null : new RelayProblem(failure.Step, failure.Fault, Explain(failure.Fault, run));
+        return failure is null ? null : new RelayProblem(failure.Step, failure.Fault, Explain(failure.Fault, run, relay));
     }
 
     private async Task<RelayProblem?> PrepareAsync(LabRun run, CancellationToken cancellationToken)
@@ -50,11 +50,23 @@ internal sealed class AttachRelay(RelayHub hub, PrepareCluster prepare)
     }
 
     /// <summary>The general messages speak of a form's fields. A relay has options instead.</summary>
-    private static LocalizedText Explain(NotGradable fault, LabRun run) => fault.Cause switch
+    private static LocalizedText Explain(NotGradable fault, LabRun run, RelayConnection relay) => fault.Cause switch
     {
         NotGradableCause.Refused when run.Lab.Servers.Count > 0 => new(
             $"{fault.Detail} 주소에서 실행 중인 Kafka가 아직 없습니다. 이 실습에서는 서버를 직접 설정하고 실행합니다. 실행되면 채점을 시작합니다.",
             $"No Kafka runs at {fault.Detail} yet. In this lab you configure and start it, and grading begins as soon as it runs."),
+        NotGradableCause.Refused when relay.Link.Containers is { Nodes: [var node, ..] } => new(
+            $"{node.Name} 컨테이너의 Kafka가 응답하지 않습니다. 실행되면 자동으로 연결됩니다. 다른 클러스터를 쓰려면 명령을 다시 실행하세요.",
+            $"Kafka in the container {node.Name} is not responding. The check continues once it is up. "
+                + "For another cluster, run the command again."),
+        NotGradableCause.Refused when relay.IsEngineDenied => new(
+            $"{fault.Detail} 주소에 Kafka가 없고, Docker를 쓸 권한이 없어 컨테이너는 확인하지 못했습니다. "
+                + "docker 그룹에 가입(sudo usermod -aG docker $USER)하고 다시 로그인한 뒤 명령을 실행하세요.",
+            $"No Kafka runs at {fault.Detail}, and the relay has no permission to look for it in Docker. "
+                + "Join the docker group (sudo usermod -aG docker $USER), log in again and repeat the command."),
+        NotGradableCause.TooFewBrokers when relay.Link.Containers is { Nodes: [var node, ..] } => new(
+            $"{fault.Message.Ko} 지금은 {node.Name} 컨테이너에 연결되어 있습니다. 다른 클러스터를 쓰려면 명령을 다시 실행하세요.",
+            $"{fault.Message.En} The relay is connected to the container {node.Name}. For another cluster, run the command again."),
         NotGradableCause.Refused => new(
             $"{fault.Detail} 주소에서 실행 중인 Kafka가 없습니다. Kafka를 실행하면 잠시 뒤 자동으로 연결됩니다. "
                 + "주소가 다르면 명령 끝에 --bootstrap-server 호스트:포트를 붙여 다시 실행하세요.",

@@ -31,6 +31,7 @@ internal sealed class RelayBench : LabBench, IAsyncDisposable
         };
         Terminals = [new ConsoleTerminal(session), new ConsoleTerminal(session.CreateSibling())];
         foreach (var terminal in Terminals) terminal.Session.HasEditor = true;
+        foreach (var terminal in Terminals) terminal.Session.WarnsOfRenamedOptions = !run.HasOlderTools;
     }
 
     public Guid Learner { get; }

@@ -14,6 +14,9 @@ internal sealed class RelayConnection(Guid id, RelayLink link, IReadOnlyList<Hos
 
     public RelayLink Link => link;
 
+    /// <summary>The relay could not look for containers, because the learner may not use Docker.</summary>
+    public bool IsEngineDenied { get; init; }
+
     /// <summary>Without TLS and SASL, which the relay adds.</summary>
     public ClusterTarget Target { get; } = new(bootstrap);
 

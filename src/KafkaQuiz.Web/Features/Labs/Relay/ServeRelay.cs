@@ -39,8 +39,12 @@ internal sealed class ServeRelay(
             // Compression is dangerous where secrets share a stream with an attacker's text. Credentials never enter this one.
             using var socket = await http.WebSockets.AcceptWebSocketAsync(new WebSocketAcceptContext { DangerousEnableCompression = true });
             await using var stream = WebSocketStream.Create(socket, WebSocketMessageType.Binary, ownsWebSocket: false);
-            var link = new RelayLink(stream, hub.Budget.ForRelay(), timeouts);
-            await RunAsync(token, new RelayConnection(connectionId, link, bootstrap));
+            var link = new RelayLink(stream, hub.Budget.ForRelay(), timeouts)
+            {
+                Containers = KafkaContainers.Parse(http.Request.Query["containers"]),
+            };
+            bool isEngineDenied = http.Request.Query["engine"] == "denied";
+            await RunAsync(token, new RelayConnection(connectionId, link, bootstrap) { IsEngineDenied = isEngineDenied });
         }
         finally
         {

@@ -50,13 +50,13 @@ tasks:
 
             `kafka-console-consumer.sh`에 `--group`으로 그룹 이름을 주세요. 콘솔이 하나라면 명령 끝에 `&`를 붙여 백그라운드로 실행합니다.
 
-            `kafka-console-consumer.sh --topic {topic} --group {group} &`를 세 번 실행하고, 네 번째에는 `--command-property client.id={standby}`도 붙이세요.
+            `kafka-console-consumer.sh --topic {topic} --group {group} &`를 세 번 실행하고, 네 번째에는 `kafka-console-consumer.sh --topic {topic} --group {group} --command-property client.id={standby} &`를 실행하세요.
           en: |
             Group `{group}` has no members. A consumer is a member only while it runs, so leave all four running.
 
             Pass the group name to `kafka-console-consumer.sh` with `--group`. If you have only one console, end each command with `&` to run it in the background.
 
-            Run `kafka-console-consumer.sh --topic {topic} --group {group} &` three times, and a fourth time with `--command-property client.id={standby}` as well.
+            Run `kafka-console-consumer.sh --topic {topic} --group {group} &` three times, and then `kafka-console-consumer.sh --topic {topic} --group {group} --command-property client.id={standby} &`.
   - id: one-idle
     points: 2
     shows-numbers: true

@@ -204,9 +204,12 @@ public sealed class RelayScriptTests
         broker.Start();
         string properties = Path.GetTempFileName();
         await File.WriteAllLinesAsync(
-            properties, ["security.protocol=sasl_plaintext", "sasl.mechanisms=SCRAM-SHA-256", "sasl.username=a", "sasl.password=b"], Cancel);
+            properties,
+            ["security.protocol=sasl_plaintext", "sasl.mechanisms=SCRAM-SHA-256", "sasl.username=a", "sasl.password=b"],
+            Cancel);
         await using var relay = RelayProcess.Run(
-            TestRelay.Script($"http://{Unused()}/relay"), ["--bootstrap-server", $"{broker.LocalEndpoint}", "--command-config", properties]);
+            TestRelay.Script($"http://{Unused()}/relay"),
+            ["--bootstrap-server", $"{broker.LocalEndpoint}", "--command-config", properties]);
 
         using var client = await broker.AcceptTcpClientAsync(Cancel).AsTask().WaitAsync(Patience.Limit, Cancel);
         File.Delete(properties);

@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.Sockets;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Practice;
 using KafkaQuiz.TestKit;
@@ -169,6 +170,33 @@ public sealed class RelayTests(RelayTests.Fixture fixture) : IClassFixture<Relay
         await CreateTopicAsync(learner, kafka, replicationFactor: 3);
         await relay.PrintsAsync("The lab is complete");
         Assert.Equal(HttpStatusCode.OK, learner.Browser.Status);
+    }
+
+    [Fact]
+    public async Task Kafka_4_0_gets_its_own_options_and_the_terminal_does_not_call_them_deprecated()
+    {
+        await using var kafka = await PracticeCluster.StartAsync(cancel: Cancel);
+        using var older = new TcpListener(IPAddress.Loopback, 0);
+        older.Start();
+        _ = ForwardAsync(older, new VersionProxy("4.0"), IPEndPoint.Parse(kafka.BootstrapServers.Split(',')[0]));
+        var learner = await RelayLearner.StartAsync(Site, "same-key-same-partition");
+        Assert.Contains("--formatter-property print.key", learner.Browser.Text, StringComparison.Ordinal);
+
+        await using var relay = learner.Paste($"{older.LocalEndpoint}");
+
+        await learner.SeesAsync("--property print.key");
+        await learner.Work.RunAsync(
+            $"kafka-console-consumer.sh --bootstrap-server {kafka.BootstrapServers} --topic a --timeout-ms 1 --property print.key=true");
+        Assert.Contains("Processed a total of 0", learner.Browser.Text, StringComparison.Ordinal);
+        Assert.DoesNotContain("--formatter-property", learner.Browser.Text, StringComparison.Ordinal);
+    }
+
+    private static async Task ForwardAsync(TcpListener listener, VersionProxy proxy, IPEndPoint broker)
+    {
+        using var client = await listener.AcceptTcpClientAsync(Cancel);
+        _ = ForwardAsync(listener, proxy, broker);
+        await using var server = await proxy.ConnectAsync(broker, Cancel);
+        await Task.WhenAny(client.GetStream().CopyToAsync(server, Cancel), server.CopyToAsync(client.GetStream(), Cancel));
     }
 
     private static Task CreateTopicAsync(RelayLearner learner, PracticeCluster kafka, int replicationFactor) => learner.Work.RunAsync(

@@ -100,6 +100,10 @@ internal static class Builtins
         ["date"] = Date,
         ["export"] = ShellVariables.Export,
         ["unset"] = ShellVariables.Unset,
+        ["source"] = Subshell.SourceAsync,
+        ["."] = Subshell.SourceAsync,
+        ["exit"] = ShellExit.RunAsync,
+        ["chmod"] = ChangeMode.RunAsync,
         ["history"] = Terminal.CommandHistory.PrintAsync,
         ["jobs"] = JobCommands.List,
         ["fg"] = JobCommands.Foreground,
@@ -113,7 +117,7 @@ internal static class Builtins
         ["false"] = (_, _) => Task.FromResult(1),
     };
 
-    public static IReadOnlyList<string> Names { get; } = [.. Table.Keys.Where(k => k != "["), "timeout", "bash", "vi", "nano"];
+    public static IReadOnlyList<string> Names { get; } = [.. Table.Keys.Where(k => k is not ("[" or ".")), "timeout", "bash", "vi", "nano"];
 
     public static Builtin? Find(string name) => Editor.Names.Contains(name) ? Editor.RunAsync : Table.GetValueOrDefault(name);
 

@@ -42,6 +42,8 @@ internal static class Help
             context.Line(context.Session.Text($"{name}: 셸 명령", $"{name}: a shell command"));
             return 0;
         }
+        if (MissingCommands.Find(name) is { } missing)
+            return context.Fault(missing.Text(context.Session.Language));
         var nearest = UnknownCommand.Nearest(name);
         return context.Fault(context.Session.Text(
             $"{name}: 그런 도구가 없습니다.{(nearest is null ? "" : $" 혹시 {nearest}인가요?")}", $"{name}: no such tool.{(nearest is null ? "" : $" Did you mean {nearest}?")}"));

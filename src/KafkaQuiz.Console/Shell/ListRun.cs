@@ -31,7 +31,7 @@ internal static class ListRun
             else
                 code = await RunAsync(scope, list.Pipelines, io);
             scope.SetExitCode(code);
-            if (scope.Signals.Interrupted.IsCancellationRequested)
+            if (scope.Signals.Interrupted.IsCancellationRequested || scope.Exit.Code is not null)
                 break;
         }
         return code;
@@ -46,7 +46,7 @@ internal static class ListRun
                 continue;
             code = await PipelineRun.RunAsync(scope, pipeline.Commands, io);
             scope.SetExitCode(code);
-            if (scope.Signals.Interrupted.IsCancellationRequested)
+            if (scope.Signals.Interrupted.IsCancellationRequested || scope.Exit.Code is not null)
                 break;
         }
         return code;

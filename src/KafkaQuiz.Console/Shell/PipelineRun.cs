@@ -100,6 +100,8 @@ internal static class PipelineRun
             code = await ListRun.RunAsync(inner, loop.Body, io);
             if (stop.IsCancellationRequested)
                 return 130;
+            if (scope.Exit.Code is not null)
+                break;
         }
         return code;
     }

@@ -28,8 +28,11 @@ internal sealed record ShellScope(ConsoleSession Session, IDictionary<string, st
     /// <summary>A copy with the assignments in front of the running command, which only a new shell sees; null if there are none.</summary>
     public ShellScope? Environment { get; init; }
 
+    /// <summary>Shared by the commands of one shell.</summary>
+    public ShellExit Exit { get; init; } = new();
+
     /// <summary>A subshell: what it sets, it sets for itself.</summary>
-    public ShellScope Copy() => this with { Variables = new Dictionary<string, string>(Variables, StringComparer.Ordinal) };
+    public ShellScope Copy() => this with { Variables = new Dictionary<string, string>(Variables, StringComparer.Ordinal), Exit = new() };
 
     /// <summary>Sets <c>$?</c>.</summary>
     public void SetExitCode(int code) => Variables["?"] = code.ToString(CultureInfo.InvariantCulture);

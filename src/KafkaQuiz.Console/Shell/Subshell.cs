@@ -5,7 +5,7 @@ using KafkaQuiz.Console.Jobs;
 
 namespace KafkaQuiz.Console.Shell;
 
-/// <summary>Command lines that run in a shell of their own: <c>$(…)</c>, <c>bash -c</c> and <c>bash FILE</c>.</summary>
+/// <summary>Nested command lines: <c>$(…)</c>, <c>bash -c</c>, <c>bash FILE</c> and <c>source FILE</c>.</summary>
 internal static class Subshell
 {
     private const int MaxDepth = 4;
@@ -55,17 +55,36 @@ internal static class Subshell
                 $"{words[0]}: there is no container or other shell to enter. Kafka's tools run right here, "
                     + "for example kafka-topics.sh --bootstrap-server localhost:9092 --list"),
             [_, "-c" or "-lc", var command] => command,
-            [_, var path] when !path.StartsWith('-') => await scope.Session.ReadFileAsync(path, stop)
-                ?? throw new ShellFault(127, $"{path}: 그런 파일이 없습니다.", $"{path}: No such file or directory"),
+            [_, var path] when !path.StartsWith('-') => await ReadScriptAsync(scope, path, 127, stop),
             _ => throw BuiltinContext.Usage($"{words[0]} -c 'COMMANDS', {words[0]} FILE"),
         };
         using var signals = new ProcessSignals(stop);
         using var killed = scope.Signals.Killed.Register(signals.Kill);
         var variables = ShellVariables.CopyExported(scope.Environment ?? scope);
-        return await RunAsync(scope with { Variables = variables, Environment = null, Signals = signals }, text, io);
+        return await RunAsync(scope with { Variables = variables, Environment = null, Signals = signals, Exit = new() }, text, io);
     }
 
-    private static async Task<int> RunAsync(ShellScope scope, string text, ShellIo io)
+    /// <summary><c>source FILE</c>: the script's variables and folder stay in effect.</summary>
+    public static async Task<int> SourceAsync(BuiltinContext context, CancellationToken stop)
+    {
+        if (context.Arguments is not [var path])
+            throw BuiltinContext.Usage("source FILE");
+        string text = await ReadScriptAsync(context.Scope, path, 1, stop);
+        using var signals = new ProcessSignals(stop);
+        using var killed = context.Scope.Signals.Killed.Register(signals.Kill);
+        var io = new ShellIo(context.Input == context.Scope.Typed ? null : context.Input, context.Out, context.Error);
+        return await RunAsync(context.Scope with { Signals = signals }, text, io, restoresFolder: false);
+    }
+
+    /// <summary>Whether a command such as <c>./load.sh</c> names one of the session's files.</summary>
+    public static bool IsScript(ConsoleSession session, string command) =>
+        command.Contains('/', StringComparison.Ordinal) && ToolTable.FindEntry(command) is null && session.Files.IsFile(command);
+
+    private static async Task<string> ReadScriptAsync(ShellScope scope, string path, int codeIfMissing, CancellationToken stop) =>
+        await scope.Session.ReadFileAsync(path, stop)
+        ?? throw new ShellFault(codeIfMissing, $"{path}: 그런 파일이 없습니다.", $"{path}: No such file or directory");
+
+    private static async Task<int> RunAsync(ShellScope scope, string text, ShellIo io, bool restoresFolder = true)
     {
         if (scope.Depth >= MaxDepth)
             throw NestedTooDeeply();
@@ -79,7 +98,7 @@ internal static class Subshell
         }
         finally
         {
-            if (!scope.IsConcurrent)
+            if (restoresFolder && !scope.IsConcurrent)
                 files.Enter(folder);
         }
     }

@@ -8,6 +8,8 @@ internal static class UnknownCommand
 
     public static ShellFault Fault(ConsoleSession session, string name)
     {
+        if (MissingCommands.Find(name) is { } missing)
+            return missing;
         var latin = HangulKeys.ToLatin(name);
         var nearest = Nearest(latin);
         if (latin != name && nearest is not null)

@@ -175,8 +175,16 @@ internal sealed class Machine : IAsyncDisposable
         }
     }
 
-    /// <summary>A random id of version 4, as Kafka's Uuid.randomUuid.</summary>
+    /// <summary>A random id of version 4, as Kafka's Uuid.randomUuid. Tools would take a leading dash for an option.</summary>
     public Guid NewId()
+    {
+        var id = DrawId();
+        while (KafkaId.Text(id).StartsWith('-'))
+            id = DrawId();
+        return id;
+    }
+
+    private Guid DrawId()
     {
         var bytes = new byte[16];
         Random.NextBytes(bytes);

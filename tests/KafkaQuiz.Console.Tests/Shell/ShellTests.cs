@@ -22,6 +22,11 @@ public sealed class ShellTests
         { "echo 'order-1   300 paid' | awk '{print $2, $1}'", "300 order-1\n" },
         { "echo a,b | awk -F , '{ print $2 }'", "b\n" },
         { "clear", "" },
+        { "echo 'A=1; mkdir d; cd d' > env.sh; source env.sh; echo $A; pwd", "1\n/home/kafka/d\n" },
+        { "echo 'A=1; cat' > env.sh; echo in | . env.sh; echo [$A]", "in\n[]\n" },
+        { "printf '#!/bin/bash\\necho a; exit 3; echo b' > s.sh; chmod +x s.sh && ./s.sh; echo $?", "a\n3\n" },
+        { "bash -c 'for i in 1 2; do echo $i; false || exit; done; echo b'; echo $?", "1\n1\n" },
+        { "echo $(echo a; exit; echo b); exit | cat; echo c; exit 0; echo d", "a\nc\n" },
         { "seq 10 | grep -c 1", "2\n" },
         { "seq 10 | wc -l", "10\n" },
         { "seq 3 > a; seq 3 4 > b; grep 3 *; grep -h 4 a b; grep -l 4 a b; grep -c 1 a b", "a:3\nb:3\n4\nb\na:1\nb:0\n" },
@@ -142,6 +147,12 @@ public sealed class ShellTests
     [InlineData("date +%j", 126, "date +%j: not supported")]
     [InlineData("echo 'bash a' > a; bash a", 126, "too deeply")]
     [InlineData("kafka-topics --create --config min.insync.replicas=…", 2, "in place of …")]
+    [InlineData("echo 'source a' > a; source a", 126, "too deeply")]
+    [InlineData("echo ./a > a; ./a", 126, "too deeply")]
+    [InlineData("source nothing", 1, "No such file")]
+    [InlineData("chmod +x nothing", 1, "No such file")]
+    [InlineData("touch a; chmod 000 a", 126, "chmod 000: not supported")]
+    [InlineData("exit now", 2, "usage: exit")]
     [InlineData("sudo", 127, "sudo")]
     [InlineData("fg", 1, "no such job")]
     [InlineData("kill %1", 1, "no such job")]

@@ -1,0 +1,87 @@
+using KafkaQuiz.Bench.Playground;
+using KafkaQuiz.Console;
+using KafkaQuiz.Content.Notes;
+using KafkaQuiz.TestKit;
+
+namespace KafkaQuiz.Bench.Tests;
+
+/// <summary>Commands from the course book and other tutorials work in the practice terminal, or get advice that does.</summary>
+public sealed class TutorialCommandTests
+{
+    private const string DistributionTools = """
+        connect-distributed connect-mirror-maker connect-plugin-path connect-standalone kafka-acls kafka-broker-api-versions
+        kafka-client-metrics kafka-cluster kafka-configs kafka-console-consumer kafka-console-producer kafka-console-share-consumer
+        kafka-consumer-groups kafka-consumer-perf-test kafka-delegation-tokens kafka-delete-records kafka-dump-log kafka-e2e-latency
+        kafka-features kafka-get-offsets kafka-groups kafka-jmx kafka-leader-election kafka-log-dirs kafka-metadata-quorum
+        kafka-metadata-shell kafka-producer-perf-test kafka-reassign-partitions kafka-replica-verification kafka-run-class
+        kafka-server-start kafka-server-stop kafka-share-consumer-perf-test kafka-share-groups kafka-storage
+        kafka-streams-application-reset kafka-streams-groups kafka-topics kafka-transactions kafka-verifiable-consumer
+        kafka-verifiable-producer kafka-verifiable-share-consumer trogdor
+        """;
+
+    private const string ShellCommands = "dnf systemctl groupadd usermod curl wget java nc top iostat find which env alias set tr";
+
+    private const string Bootstrap = "--bootstrap-server localhost:9092";
+
+    [Fact]
+    public async Task Every_missing_tool_gets_advice_whose_example_runs()
+    {
+        await using var bench = await StartAsync();
+        await EnterAsync(bench, $"./kafka-topics.sh {Bootstrap} --create --topic orders");
+        var names = $"{DistributionTools} {ShellCommands}".Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
+        var examples = new HashSet<string>();
+        foreach (string name in names.Except(KafkaConsole.Tools))
+        {
+            string advice = await EnterAsync(bench, name);
+            Assert.StartsWith($"{name}: 이 콘솔에서는 지원하지 않습니다.", advice, StringComparison.Ordinal);
+            examples.UnionWith(advice.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries).Skip(1));
+        }
+
+        Assert.NotEmpty(examples);
+        foreach (string example in examples)
+        {
+            string limit = example.StartsWith("kafka-console-consumer", StringComparison.Ordinal) ? " --timeout-ms 100" : "";
+            string printed = await EnterAsync(bench, $"{example}{limit}; echo code=$?");
+            Assert.True(printed.Contains("code=0", StringComparison.Ordinal), $"{example}\n{printed}");
+        }
+    }
+
+    [Theory]
+    [InlineData("./kafka-topics.sh --bootstrap-server broker-controller-1:19092,broker-controller-2:19092 --list", Bootstrap)]
+    [InlineData("./kafka-console-producer.sh --bootstrap-server broker-controller-1:19092 --topic test-topic", Bootstrap)]
+    [InlineData("./kafka-console-consumer.sh --bootstrap-server=kafka1:9092 --topic test-topic", Bootstrap)]
+    [InlineData("docker exec --workdir /opt/kafka/bin/ -it broker sh", Bootstrap)]
+    [InlineData("sudo dnf install -y docker", Bootstrap)]
+    [InlineData("bin/kafka-dump-log.sh --files 0.log", "kafka-console-consumer")]
+    [InlineData("cat /opt/kafka/config/server.properties", "ls ~/config")]
+    [InlineData("cd /opt/kafka/bin", "어느 폴더에서나")]
+    [InlineData("exit", "그대로 열려 있습니다")]
+    public async Task A_command_for_a_container_says_what_to_do_here(string line, string advice)
+    {
+        await using var bench = await StartAsync();
+
+        Assert.Contains(advice, await EnterAsync(bench, line), StringComparison.Ordinal);
+        Assert.Contains("server-1.properties", await EnterAsync(bench, "ls ~/config"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_cluster_id_never_looks_like_an_option()
+    {
+        await using var machine = new Practice.PracticeMachine(new() { Seed = 1 });
+
+        Assert.DoesNotContain(Enumerable.Range(0, 2000).Select(_ => machine.NewClusterId()), id => id.StartsWith('-'));
+    }
+
+    private static Task<Workbench> StartAsync() =>
+        Workbench.StartAsync(NoteDriver.GetOptions(new NoteSetup(1, [])), TestContext.Current.CancellationToken);
+
+    private static async Task<string> EnterAsync(Workbench bench, string line)
+    {
+        long start = bench.Terminal.Transcript.End;
+        bench.Terminal.Enter(line);
+        await bench.Terminal.WhenIdle.WaitAsync(Patience.Limit, TestContext.Current.CancellationToken);
+        return string.Concat(bench.Terminal.Transcript.From(start)
+            .Where(chunk => chunk.Kind is ConsoleChunkKind.Output or ConsoleChunkKind.Error or ConsoleChunkKind.Notice)
+            .Select(chunk => chunk.Text));
+    }
+}

@@ -34,5 +34,24 @@ public sealed class NoteJourneyTests(Chromium chromium, SharedServer shared)
         await Expect(page.Locator("#example-3")).ToBeInViewportAsync();
     }
 
+    [Fact]
+    public async Task Copy_works_without_the_Clipboard_API_and_says_when_the_browser_refuses()
+    {
+        var server = await shared.GetAsync();
+        await using var profile = await chromium.NewProfileAsync(width: 1366, height: 768);
+        await profile.GrantPermissionsAsync(["clipboard-read", "clipboard-write"]);
+        var page = await profile.NewPageAsync();
+        await page.GotoAsync($"{server.Address}sections/5.4");
+        var button = page.Locator("#example-0 button.copy");
+
+        // Loopback counts as secure, so take away what a page on plain HTTP lacks.
+        await page.EvaluateAsync("() => { navigator.clipboard.writeText = undefined; }");
+        Assert.Equal("kafka-server-stop.sh --node-id=3", await Clipboard.CopyAsync(button));
+
+        await page.EvaluateAsync("() => { document.execCommand = () => false; }");
+        await button.ClickAsync();
+        await Expect(page.Locator(".note > [role=status]")).ToContainTextAsync("직접 복사하세요", Patient);
+    }
+
     private static Task RunAsync(IPage page, int example) => page.Locator($"#example-{example} button[name=step]").ClickAsync();
 }

@@ -1,4 +1,5 @@
 // Buttons that copy code.
+import { copyText } from "./clipboard.js";
 import { words } from "./words.js";
 
 /**
@@ -21,11 +22,6 @@ export function createCopyButton(block, status) {
  * @param {HTMLElement} status
  */
 export async function copy(element, button, status) {
-  try {
-    await navigator.clipboard.writeText(element?.textContent?.trim() ?? "");
-    button.textContent = status.textContent = words("복사됨", "Copied");
-    setTimeout(() => (button.textContent = words("복사", "Copy")), 2000);
-  } catch {
-    if (element) getSelection()?.selectAllChildren(element);
-  }
+  if (!element) return;
+  status.textContent = await copyText(element.textContent?.trim() ?? "", button, () => getSelection()?.selectAllChildren(element));
 }

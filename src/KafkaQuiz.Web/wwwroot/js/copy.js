@@ -1,12 +1,11 @@
-// Buttons that copy the text of a field: <button data-copy="id of the field" data-done="Copied">.
+// Buttons that copy the text of a field: <button data-copy="id of the field">.
+import { copyText } from "./clipboard.js";
+
 for (const button of /** @type {NodeListOf<HTMLButtonElement>} */ (document.querySelectorAll("[data-copy]"))) {
-  const words = button.textContent;
-  button.addEventListener("click", async () => {
+  button.setAttribute("aria-live", "polite");
+  button.addEventListener("click", () => {
     const field = /** @type {HTMLInputElement} */ (document.getElementById(/** @type {string} */ (button.dataset.copy)));
     field.select();
-    // Over plain HTTP a page has no clipboard: the text is selected, and the keyboard copies it.
-    try { await navigator.clipboard.writeText(field.value); } catch { return void field.focus(); }
-    button.textContent = button.dataset.done ?? words;
-    setTimeout(() => { button.textContent = words; }, 2_000);
+    void copyText(field.value, button, () => field.focus());
   });
 }

@@ -36,7 +36,7 @@ internal static partial class ClozeHtml
     public static string InMenu(string text) => QuestionMarkdown.ToMenuText(text);
 
     public static string Input(string name, string label, string? given, bool number) =>
-        $"""<input class="input" name="{Encoder.Encode(name)}" aria-label="{Encoder.Encode(label)}" value="{Encoder.Encode(given ?? "")}" autocomplete="off" autocapitalize="off" spellcheck="false"{(number ? " inputmode=\"decimal\"" : "")}>""";
+        $"""<input class="input" name="{Encoder.Encode(name)}" aria-label="{Encoder.Encode(label)}" value="{Encoder.Encode(given ?? "")}" autocomplete="off" autocapitalize="off" spellcheck="false" autocorrect="off"{(number ? " inputmode=\"decimal\"" : "")}>""";
 
     /// <summary>Shows the number by which feedback names a blank. Screen readers get it from the field's label.</summary>
     public static string Numbered(int number, string field) =>

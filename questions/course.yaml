@@ -35,6 +35,9 @@ chapters:
   - number: 1
     title: { ko: "Kafka란 무엇인가", en: "What is Kafka?" }
     page: 01-intro.md
+    beyond-book:
+      ko: "키와 순서, 오프셋, 콘솔 도구의 출력, Kafka가 맞지 않는 경우"
+      en: "keys and ordering, offsets, the output of the console tools, and when Kafka is the wrong choice"
     sections:
       - id: "1.1"
         title: { ko: "Kafka는 어떤 서비스인가?", en: "What kind of service is Kafka?" }
@@ -54,6 +57,9 @@ chapters:
   - number: 2
     title: { ko: "Kafka 기본 구조 이해하기", en: "The basic architecture of Kafka" }
     page: 02-architecture.md
+    beyond-book:
+      ko: "컨트롤러와 쿼럼, 리더와 복제본, ZooKeeper에서 옮겨 오는 순서"
+      en: "controllers and their quorum, leaders and replicas, and migrating from ZooKeeper"
     sections:
       - id: "2.1"
         title: { ko: "Kafka의 구성 요소", en: "The components of Kafka" }
@@ -67,6 +73,9 @@ chapters:
   - number: 3
     title: { ko: "Kafka 프로듀서", en: "Kafka producers" }
     page: 03-producer.md
+    beyond-book:
+      ko: "프로듀서 코드, 토픽 명령, 멱등성, 버퍼와 타임아웃, 파티션을 늘릴 때 생기는 일"
+      en: "producer code, topic commands, idempotence, buffers and timeouts, and the effects of adding partitions"
     sections:
       - id: "3.1"
         title: { ko: "Kafka에 메시지를 보내는 역할: Producer", en: "The producer: sending messages to Kafka" }
@@ -92,6 +101,9 @@ chapters:
   - number: 4
     title: { ko: "Kafka 컨슈머", en: "Kafka consumers" }
     page: 04-consumer.md
+    beyond-book:
+      ko: "컨슈머 코드, 랙, fetch 설정, 할당 전략과 리밸런스, 오프셋 재설정"
+      en: "consumer code, lag, fetch settings, assignors and rebalances, and resetting offsets"
     sections:
       - id: "4.1"
         title: { ko: "Consumer란 무엇인가요?", en: "What is a consumer?" }
@@ -117,6 +129,9 @@ chapters:
   - number: 5
     title: { ko: "Kafka 클러스터와 브로커", en: "Kafka clusters and brokers" }
     page: 05-cluster-broker.md
+    beyond-book:
+      ko: "ISR과 하이 워터마크, 세그먼트와 인덱스, 리더 선출, 파티션 재할당, 브로커 수 계산"
+      en: "the ISR and the high watermark, segments and indexes, leader elections, reassignment, and sizing a cluster"
     sections:
       - id: "5.1"
         title: { ko: "Kafka 클러스터란?", en: "What is a Kafka cluster?" }
@@ -145,6 +160,9 @@ chapters:
   - number: 6
     title: { ko: "Kafka 설치 및 기본 사용법", en: "Installing Kafka and first steps" }
     page: 06-kafka-setup.md
+    beyond-book:
+      ko: "포트와 볼륨, Docker 없이 포맷하고 시작하기, 외부 접속, 토픽 조회와 삭제"
+      en: "ports and volumes, formatting and starting without Docker, remote access, and describing and deleting topics"
     sections:
       - id: "6.1"
         title: { ko: "Docker 설치", en: "Installing Docker" }
@@ -161,6 +179,9 @@ chapters:
   - number: 7
     title: { ko: "Kafka 브로커 설정 이해하기 (KRaft 기반)", en: "Understanding broker configuration (KRaft)" }
     page: 07-kafka-broker-config.md
+    beyond-book:
+      ko: "클러스터 ID, 여러 리스너, 동적 쿼럼, 컴팩션, 동적 설정과 우선순위, 롤링 재시작"
+      en: "the cluster ID, multiple listeners, dynamic quorums, compaction, dynamic settings and precedence, and rolling restarts"
     sections:
       - id: "7.1"
         title: { ko: "설정 파일 위치", en: "Where to find the configuration file" }
@@ -195,10 +216,13 @@ chapters:
   - number: 8
     title: { ko: "Kafka KRaft 클러스터 실습", en: "Hands-on with a Kafka KRaft cluster" }
     page: 08-kafka-kraft-cluster.md
+    beyond-book:
+      ko: "Compose 파일 읽고 고치기, 상태 검사와 로그, 노드 장애와 복구, 볼륨 정리"
+      en: "reading and editing a Compose file, health checks and logs, node failures and recovery, and removing volumes"
     sections:
       - id: "8.1"
         title: { ko: "Docker Compose 설치", en: "Installing Docker Compose" }
-        anchor: "81-docker-compose-설치-linux-x86_64-기준"
+        anchor: "81-docker-compose-설치-amazon-linux-2023-기준"
       - id: "8.2"
         title: { ko: "클러스터 구성 파일 다운로드", en: "Downloading the cluster configuration files" }
         anchor: "82-클러스터-구성-파일-다운로드"
@@ -214,6 +238,9 @@ chapters:
   - number: 9
     title: { ko: "Kafka 디스크 선택 가이드", en: "Choosing disks for Kafka" }
     page: 09-kafka-disk.md
+    beyond-book:
+      ko: "페이지 캐시, iostat, 로컬 디스크와 네트워크 볼륨, 계층형 스토리지, 플러시와 스레드 설정"
+      en: "the page cache, iostat, local and network volumes, tiered storage, and flush and thread settings"
     sections:
       - id: "9.1"
         title: { ko: "디스크 성능 개념 이해", en: "Understanding disk performance" }

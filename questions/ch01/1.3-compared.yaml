@@ -538,3 +538,38 @@ questions:
           ko: "읽어도 남아 있으므로 팀마다 자기 위치에서 읽으면 됩니다."
           en: "Records stay in the topic after they are read, so each team reads from its own position."
     source: https://kafka.apache.org/43/getting-started/uses/#messaging
+
+  - id: built-at-linkedin
+    kind: single-choice
+    level: understand
+    objective: read-again
+    ask:
+      ko: "LinkedIn은 같은 사용자 활동 기록을 실시간 서비스와 야간 분석 작업에 모두 공급하려고 Kafka를 만들었습니다. 이를 가능하게 한 설계는 무엇인가요?"
+      en: "LinkedIn created Kafka to feed the same user activity to both real-time services and nightly analytics jobs. Which design makes that possible?"
+    choices:
+      - text:
+          ko: "읽은 뒤에도 기록을 두고, 읽은 위치를 따로 관리합니다."
+          en: "Records outlast reading, and each reader has a position."
+        correct: true
+        why:
+          ko: "실시간 서비스가 낮에 읽은 기록을 분석 작업이 밤에 자기 위치부터 읽습니다."
+          en: "At night the job reads, from its own position, what the services read during the day."
+      - text:
+          ko: "읽는 시스템마다 전용 큐를 만들어 기록을 복사해 둡니다."
+          en: "Records are copied into a separate queue for each reader."
+        why:
+          ko: "읽는 시스템이 늘어도 Kafka가 저장하는 양은 그대로입니다."
+          en: "Another reader adds nothing to what Kafka stores."
+      - text:
+          ko: "급한 기록에 높은 우선순위를 매겨 먼저 전달합니다."
+          en: "Urgent records get a higher priority and are delivered first."
+        why:
+          ko: "Kafka에는 메시지 우선순위가 없습니다."
+          en: "Kafka has no message priorities."
+      - text:
+          ko: "밤이 되면 보낸 쪽에 기록을 다시 보내 달라고 요청합니다."
+          en: "At night the senders are asked to send their records again."
+        why:
+          ko: "보내는 쪽은 누가 언제 읽는지 알지 못합니다."
+          en: "Senders do not know who reads, or when."
+    source: https://kafka.apache.org/43/design/design/#motivation

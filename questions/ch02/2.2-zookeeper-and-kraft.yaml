@@ -570,3 +570,35 @@ questions:
         - say: { ko: "전체", en: "Total" }
           value: d + u
     source: https://kafka.apache.org/43/operations/kraft/#controllers
+
+  - id: kraft-by-release
+    kind: matching
+    level: understand
+    objective: leaving-zookeeper
+    ask:
+      ko: "여러 시기에 쓰인 설치 안내서를 읽고 있습니다. 각 설명이 처음으로 맞게 된 Kafka 버전을 고르세요."
+      en: "You are reading installation guides from different years. Match each statement to the first Kafka release for which it was true."
+    pairs:
+      - left:
+          ko: "ZooKeeper 없이 띄워 볼 수 있지만 시험용입니다."
+          en: "You can run it without ZooKeeper, but only for testing."
+        right: "2.8"
+        why:
+          ko: "KRaft는 얼리 액세스로 처음 공개되었습니다."
+          en: "KRaft was first released as early access."
+      - left:
+          ko: "새 운영 클러스터에 ZooKeeper와 KRaft 중 하나를 고릅니다."
+          en: "A new production cluster can use either ZooKeeper or KRaft."
+        right: "3.3"
+        why:
+          ko: "KRaft가 운영용이 된 뒤에도 한동안 두 방식이 함께 있었습니다."
+          en: "Both modes existed for a while after KRaft became ready for production."
+      - left:
+          ko: "ZooKeeper 모드로는 브로커가 시작되지 않습니다."
+          en: "A broker cannot start in ZooKeeper mode."
+        right: "4.0"
+        why:
+          ko: "메이저 버전이 바뀌면서 ZooKeeper 지원이 빠졌습니다."
+          en: "A major release removed support for ZooKeeper."
+    extra: [ "2.1" ]
+    source: https://kafka.apache.org/40/getting-started/upgrade/

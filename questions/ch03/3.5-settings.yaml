@@ -924,3 +924,34 @@ questions:
           ko: "그 기다리는 시간이 `max.block.ms`입니다."
           en: "That waiting time is what `max.block.ms` limits."
     source: https://kafka.apache.org/43/configuration/producer-configs/#producerconfigs_max.block.ms
+
+  - id: codec-for-the-job
+    kind: matching
+    level: apply
+    objective: bigger-batches
+    ask:
+      ko: "각 프로듀서에 가장 알맞은 `compression.type` 압축 방식을 고르세요."
+      en: "Choose the most suitable `compression.type` for each producer."
+    pairs:
+      - left:
+          ko: "텍스트 로그의 크기를 줄이되 CPU는 최소한으로 써야 합니다."
+          en: "Text logs have to shrink, with as little CPU as possible."
+        right: "`snappy` / `lz4`"
+        why:
+          ko: "덜 줄어드는 대신 CPU를 적게 쓰는 방식이 맞습니다."
+          en: "A codec that saves less but needs little CPU fits here."
+      - left:
+          ko: "CPU는 넉넉하고, JSON을 보내는 회선의 요금이 바이트 단위입니다."
+          en: "CPU is plentiful, and JSON is sent over a link that is billed by the byte."
+        right: "`zstd` / `gzip`"
+        why:
+          ko: "CPU를 더 쓰더라도 가장 작게 줄이는 편이 이득입니다."
+          en: "The smallest result is worth the extra CPU."
+      - left:
+          ko: "JPEG 썸네일을 보냅니다."
+          en: "The records are JPEG thumbnails."
+        right: "`none`"
+        why:
+          ko: "이미 압축된 데이터는 거의 줄지 않습니다."
+          en: "Data that is already compressed hardly shrinks."
+    source: https://kafka.apache.org/43/configuration/producer-configs/#producerconfigs_compression.type

@@ -4,6 +4,9 @@ objectives:
   large-messages:
     ko: "큰 레코드가 거절될 때 함께 바꿀 설정을 찾을 수 있다."
     en: "Can identify the settings that must be changed together when large records are rejected."
+  forbid-deletion:
+    ko: "토픽 삭제를 막는 설정이 무엇을 막고 무엇을 막지 않는지 안다."
+    en: "Knows what disabling topic deletion does and does not prevent."
   internal-topics:
     ko: "내부 토픽의 복제 설정을 클러스터 크기에 맞출 수 있다."
     en: "Can match the replication settings of internal topics to the cluster size."
@@ -334,3 +337,73 @@ questions:
         - say: { ko: "{mib} MiB를 바이트로", en: "{mib} MiB in bytes" }
           value: mib * 1048576
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_message.max.bytes
+
+  - id: deletion-disabled
+    kind: single-choice
+    level: understand
+    objective: forbid-deletion
+    ask:
+      ko: "모든 노드가 `delete.topic.enable=false`로 실행 중입니다. 운영자가 실수로 `kafka-topics.sh --delete`를 실행하면 토픽은 어떻게 되나요?"
+      en: "All nodes run with `delete.topic.enable=false`. An operator runs `kafka-topics.sh --delete` by mistake. What happens to the topic?"
+    choices:
+      - text:
+          ko: "요청이 거절되고 그대로 남습니다."
+          en: "The request fails, and nothing changes."
+        correct: true
+        why:
+          ko: "컨트롤러가 삭제 요청에 오류로 응답합니다."
+          en: "The controller answers the request with an error."
+      - text:
+          ko: "이름은 남고 레코드만 지워집니다."
+          en: "It keeps its name, but loses its records."
+        why:
+          ko: "이 명령은 토픽을 비우는 용도로 쓸 수 없습니다."
+          en: "This command cannot be used to empty a topic."
+      - text:
+          ko: "표시해 두었다가 재시작할 때 지웁니다."
+          en: "It is marked, and deleted at the next restart."
+        why:
+          ko: "컨트롤러는 이 요청을 나중을 위해 저장하지 않습니다."
+          en: "The controller does not save the request for later."
+      - text:
+          ko: "읽는 컨슈머가 없으면 지워집니다."
+          en: "It is deleted if no consumer is reading it."
+        why:
+          ko: "토픽 삭제는 컨슈머가 있는지 보지 않습니다."
+          en: "Deleting a topic takes no account of consumers."
+    source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_delete.topic.enable
+
+  - id: protected-but-expired
+    kind: single-choice
+    level: analyse
+    objective: forbid-deletion
+    ask:
+      ko: "감사 기록을 지키려고 모든 노드에 `delete.topic.enable=false`를 적용했고 나머지는 기본값입니다. 토픽은 있는데 지난달 레코드가 사라졌습니다. 재발을 막으려면 어떻게 해야 하나요?"
+      en: "To protect an audit trail, `delete.topic.enable=false` was applied to all nodes; everything else is at its default. The topic still exists, but last month's records are gone. What prevents this in future?"
+    choices:
+      - text:
+          ko: "토픽의 보존 기간을 늘립니다."
+          en: "Give the topic a longer retention time."
+        correct: true
+        why:
+          ko: "이 설정은 토픽 삭제 요청만 막습니다. 보존 기간이 지난 세그먼트는 계속 지워집니다."
+          en: "The setting only blocks requests to delete a topic. Expired segments are still deleted."
+      - text:
+          ko: "같은 설정을 토픽에도 추가합니다."
+          en: "Add the same setting to the topic as well."
+        why:
+          ko: "토픽에는 그런 설정이 없습니다."
+          en: "Topics have no such setting."
+      - text:
+          ko: "토픽의 복제 계수를 올립니다."
+          en: "Give the topic a higher replication factor."
+        why:
+          ko: "모든 복제본이 같은 규칙으로 레코드를 지웁니다."
+          en: "All replicas delete records by the same rules."
+      - text:
+          ko: "컨슈머의 자동 커밋을 끕니다."
+          en: "Turn off the consumers' auto-commit."
+        why:
+          ko: "읽거나 커밋해도 레코드는 지워지지 않습니다."
+          en: "Neither reading nor committing deletes records."
+    source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_delete.topic.enable

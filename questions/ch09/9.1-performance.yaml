@@ -475,3 +475,43 @@ questions:
         ko: "끝에만 쓰는 것은 파티션 하나 안에서의 일입니다. 파티션마다 파일이 다르므로 디스크에서는 여러 곳에 나누어 씁니다."
         en: "Writes are sequential only within a partition. Each partition has its own files, so the disk writes to many different locations."
     source: https://kafka.apache.org/43/implementation/log/
+
+  - id: iops-from-blocks
+    kind: numeric
+    level: apply
+    objective: three-measures
+    given:
+      rate: { pick: [6000, 9000, 14000] }
+      size: { pick: [300, 700, 900] }
+    ask:
+      ko: "브로커가 {size}바이트짜리 레코드를 초당 {rate}건 저장합니다. 레코드를 빈틈없이 이어 붙여 4,096바이트 블록을 한 번에 하나씩 쓴다면, 최소 몇 IOPS가 필요한가요? 정수로 답하세요."
+      en: "A broker stores {rate} records of {size} bytes per second. They are packed without gaps into blocks of 4,096 bytes, and each write is one block. How many IOPS does it need at least? Give a whole number."
+    answer: ceil(rate * size / 4096)
+    unit: IOPS
+    mistakes:
+      - when: floor(rate * size / 4096)
+        why:
+          ko: "내림하면 매초 조금씩 밀립니다."
+          en: "If you round down, the disk falls a little further behind every second."
+      - when: rate
+        why:
+          ko: "블록 하나에 레코드가 여러 건 들어갑니다."
+          en: "One block holds several records."
+    accept:
+      - { given: { rate: 6000, size: 700 }, text: "1026" }
+    reject:
+      - { given: { rate: 6000, size: 700 }, text: "1025" }
+    solution:
+      text:
+        ko: "초당 바이트를 블록 크기로 나누고 올림합니다."
+        en: "Divide the bytes per second by the block size, and round up."
+      steps:
+        - say:
+            ko: "초당 바이트"
+            en: "Bytes per second"
+          value: rate * size
+        - say:
+            ko: "초당 블록 수"
+            en: "Blocks per second"
+          value: ceil(rate * size / 4096)
+    source: https://docs.aws.amazon.com/ebs/latest/userguide/ebs-io-characteristics.html

@@ -489,3 +489,41 @@ questions:
       - text: { ko: "프로듀서가 새 디스크 경로를 설정해야 합니다.", en: "Producers have to be configured with the new path." }
         why: { ko: "클라이언트는 브로커의 디스크를 알 필요가 없습니다.", en: "Clients need not know about a broker's disks." }
     source: https://docs.aws.amazon.com/AWSEC2/latest/UserGuide/InstanceStorage.html
+
+  - id: ebs-for-the-job
+    kind: matching
+    level: apply
+    objective: hdd-or-ssd
+    ask:
+      ko: "각 요구를 가장 낮은 비용으로 채우는 EBS 볼륨 종류를 고르세요."
+      en: "For each need, choose the cheapest EBS volume type that meets it."
+    pairs:
+      - left:
+          ko: "읽기와 쓰기가 섞인 보통의 부하, 약 2,500 IOPS"
+          en: "An ordinary mix of reads and writes, about 2,500 IOPS"
+        right: "gp3"
+        why:
+          ko: "HDD로는 모자라고 범용 SSD의 기본 성능이면 충분합니다."
+          en: "That is too much for an HDD, but within the baseline of a general-purpose SSD."
+      - left:
+          ko: "매우 높은 IOPS에서도 가장 짧고 고른 지연 시간"
+          en: "The lowest and steadiest latency, even at very high IOPS"
+        right: "io2"
+        why:
+          ko: "프로비저닝된 IOPS SSD가 비싼 대신 지연 시간이 가장 고릅니다."
+          en: "A provisioned IOPS SSD costs the most and has the steadiest latency."
+      - left:
+          ko: "대용량 로그를 순차로만 400 MiB/s"
+          en: "Very large logs, purely sequential at 400 MiB/s"
+        right: "st1"
+        why:
+          ko: "순차 입출력은 HDD로 되지만 콜드 HDD의 한도는 넘습니다."
+          en: "An HDD can do sequential I/O, but this is above the limit of a cold HDD."
+      - left:
+          ko: "조금씩 쌓이고 거의 읽지 않는 보관 기록"
+          en: "An archive that grows slowly and is hardly read"
+        right: "sc1"
+        why:
+          ko: "속도가 필요 없으므로 용량당 가격만 봅니다."
+          en: "Speed is not needed, so only the price of capacity counts."
+    source: https://docs.aws.amazon.com/ebs/latest/userguide/ebs-volume-types.html

@@ -397,3 +397,34 @@ questions:
         ko: "최근 레코드는 브로커에 있습니다. 원격에서 읽는 것은 브로커에서 이미 지운 옛 기록뿐입니다."
         en: "Recent records are on the brokers. Only older records that have already been deleted locally are fetched from remote storage."
     source: https://kafka.apache.org/43/operations/tiered-storage/
+
+  - id: interface-is-the-limit
+    kind: single-choice
+    level: analyse
+    objective: heavy-load
+    ask:
+      ko: "SATA SSD 하나를 쓰는 브로커의 순차 쓰기가 약 550 MB/s에서 더 오르지 않습니다. CPU와 네트워크는 여유가 있습니다. 디스크 하나로 1,800 MB/s를 계속 쓰려면 무엇으로 바꿔야 하나요?"
+      en: "Sequential writes on a broker with one SATA SSD level off at about 550 MB/s, with CPU and network to spare. Which single disk can sustain 1,800 MB/s?"
+    choices:
+      - text: "PCIe NVMe SSD"
+        correct: true
+        why:
+          ko: "PCIe에 바로 연결되어 초당 수 GB를 전송합니다."
+          en: "It connects directly to PCIe, which carries several GB/s."
+      - text:
+          ko: "IOPS가 더 높은 SATA SSD"
+          en: "A SATA SSD with more IOPS"
+        why:
+          ko: "이미 SATA 인터페이스의 상한에 닿았습니다."
+          en: "The SATA interface is already at its limit."
+      - text:
+          ko: "포트 하나로 연결한 12 Gb/s SAS SSD"
+          en: "A SAS SSD on one 12 Gb/s port"
+        why:
+          ko: "Gb는 비트 단위입니다. SATA의 두 배쯤에 그칩니다."
+          en: "Gb means bits. That is only about twice as fast as SATA."
+      - text: "SAS HDD"
+        why:
+          ko: "HDD는 인터페이스와 상관없이 초당 수백 MB에 그칩니다."
+          en: "An HDD manages a few hundred MB/s at most, whatever its interface."
+    source: https://github.com/i31pc17/bitbook/blob/main/Apache%20Kafka/09-kafka-disk.md

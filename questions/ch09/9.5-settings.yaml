@@ -388,3 +388,38 @@ questions:
         ko: "복제본 세 벌이 모두 메모리에만 있을 수 있습니다. 동시에 꺼지면 플러시하기 전의 것은 남지 않습니다."
         en: "All three replicas may still be only in memory. If the brokers go down together, anything not yet flushed is lost."
     source: https://kafka.apache.org/43/operations/hardware-and-os/#application-vs-os-flush-management
+
+  - id: space-but-no-inodes
+    kind: single-choice
+    level: analyse
+    objective: retention-and-room
+    ask:
+      ko: "세그먼트를 몇 초마다 새로 만들도록 바꾼 뒤 몇 주가 지나자 브로커가 새 파일을 만들지 못합니다. 데이터 디스크의 사용률은 `df -h`에서 35%, `df -i`에서 100%입니다. 재발을 막는 방법은 무엇인가요?"
+      en: "Some weeks after topics were set to roll a segment every few seconds, a broker can no longer create files. Its data disk is 35% used according to `df -h`, and 100% according to `df -i`. What keeps this from happening again?"
+    choices:
+      - text:
+          ko: "세그먼트를 덜 자주 나눕니다."
+          en: "Roll segments less often."
+        correct: true
+        why:
+          ko: "작은 파일이 너무 많아 inode가 바닥났습니다. 세그먼트가 커지면 파일 수가 줄어듭니다."
+          en: "Too many small files have used up the inodes. Larger segments mean fewer files."
+      - text:
+          ko: "프로듀서에서 압축을 켭니다."
+          en: "Turn on compression in the producers."
+        why:
+          ko: "파일이 작아질 뿐 개수는 그대로입니다."
+          en: "The files get smaller, but there are just as many."
+      - text:
+          ko: "열 수 있는 파일 수의 한도를 올립니다."
+          en: "Raise the limit on open files."
+        why:
+          ko: "그것은 프로세스의 한도입니다. 여기서는 파일 시스템의 한도에 닿았습니다."
+          en: "That is a limit of the process. Here the file system has reached one of its own."
+      - text:
+          ko: "토픽의 파티션을 늘립니다."
+          en: "Add partitions to the topics."
+        why:
+          ko: "파티션마다 파일이 따로 있어 더 빨리 바닥납니다."
+          en: "Each partition has its own files, so this makes it worse."
+    source: https://kafka.apache.org/43/configuration/topic-configs/#topicconfigs_segment.ms

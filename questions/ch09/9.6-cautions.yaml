@@ -468,3 +468,82 @@ questions:
           ko: "오지 않습니다. 지금 가장 많이 찼지만 더 늘지 않습니다. 남은 공간이 아니라 남은 시간을 봅니다."
           en: "It never alerts. This disk is the fullest, but its usage is not growing. What matters is the time left, not the space left."
     source: https://kafka.apache.org/43/operations/hardware-and-os/#disks-and-filesystem
+
+  - id: jbod-busy-disks
+    kind: numeric
+    level: analyse
+    objective: one-disk-fails
+    given:
+      each: { pick: [300, 450, 700] }
+      disks: { pick: [6, 8, 12] }
+      busy: { pick: [2, 3, 4] }
+    ask:
+      ko: "브로커에 {each} IOPS짜리 디스크 {disks}개를 JBOD로 구성했습니다. 이 브로커에서 쓰기를 받는 파티션은 {busy}개뿐이고 서로 다른 디스크에 있습니다. 이 파티션들이 쓸 수 있는 IOPS는 모두 합쳐 최대 얼마인가요?"
+      en: "A broker has {disks} disks of {each} IOPS each as JBOD. Only {busy} of its partitions receive writes, and they are on different disks. How many IOPS can these partitions use in total, at most?"
+    answer: busy * each
+    unit: IOPS
+    mistakes:
+      - when: disks * each
+        why:
+          ko: "JBOD는 파티션을 여러 디스크에 쪼개지 않으므로 나머지 디스크는 놉니다."
+          en: "JBOD does not stripe a partition over disks, so the other disks are idle."
+      - when: each
+        why:
+          ko: "서로 다른 디스크는 동시에 일합니다."
+          en: "Different disks work in parallel."
+    accept:
+      - { given: { each: 300, disks: 8, busy: 3 }, text: "900" }
+    reject:
+      - { given: { each: 300, disks: 8, busy: 3 }, text: "2400" }
+    solution:
+      text:
+        ko: "파티션은 디스크 하나에 통째로 있으므로, 쓰기를 받는 디스크의 IOPS만 더합니다."
+        en: "A partition is entirely on one disk, so add up only the disks that receive writes."
+      steps:
+        - say:
+            ko: "일하는 디스크의 합"
+            en: "Total of the busy disks"
+          value: busy * each
+    source: https://kafka.apache.org/43/operations/hardware-and-os/#disks-and-filesystem
+
+  - id: file-system-and-mount
+    kind: multiple-choice
+    level: understand
+    objective: own-disk
+    ask:
+      ko: "브로커의 새 데이터 디스크를 포맷하고 마운트하려고 합니다. 맞는 설명을 모두 고르세요."
+      en: "You are about to format and mount a new data disk for a broker. Select all true statements."
+    choices:
+      - text:
+          ko: "XFS는 기본 설정으로도 Kafka에 잘 맞습니다."
+          en: "XFS suits Kafka with its default settings."
+        correct: true
+        why:
+          ko: "Kafka 문서의 비교에서 튜닝한 ext4보다 쓰기가 빨랐습니다."
+          en: "In the comparison in Kafka's documentation, it wrote faster than a tuned ext4."
+      - text:
+          ko: "`noatime`은 파일을 읽을 때 생기는 쓰기를 없앱니다."
+          en: "`noatime` avoids writes that reading a file would cause."
+        correct: true
+        why:
+          ko: "접근 시각을 갱신하지 않기 때문입니다."
+          en: "The access time is no longer updated."
+      - text:
+          ko: "ext4에서는 복제 기능을 쓸 수 없습니다."
+          en: "Replication is not available on ext4."
+        why:
+          ko: "Kafka는 일반 파일을 쓰므로 기능은 같습니다."
+          en: "Kafka uses ordinary files, so its features are the same."
+      - text:
+          ko: "`noatime`을 쓰면 기간에 따른 보존이 동작하지 않습니다."
+          en: "`noatime` stops time-based retention from working."
+        why:
+          ko: "보존은 접근 시각이 아니라 레코드의 타임스탬프를 봅니다."
+          en: "Retention goes by the records' timestamps, not by access times."
+      - text:
+          ko: "XFS는 디스크가 고장 나도 데이터를 지켜 줍니다."
+          en: "XFS keeps the data safe if the disk fails."
+        why:
+          ko: "그것은 다른 브로커의 복제본이나 RAID가 하는 일입니다."
+          en: "That takes replicas on other brokers, or RAID."
+    source: https://kafka.apache.org/43/operations/hardware-and-os/

@@ -18,7 +18,11 @@ public sealed record Course(LocalizedText Title, CompletionRule Completion, IRea
 /// <param name="Title">Korean exactly as the course prints it.</param>
 /// <param name="Page">The course's page of this chapter, relative to the course's address (<c>04-consumer.md</c>).</param>
 /// <param name="Sections">In the order of the course.</param>
-public sealed record Chapter(int Number, LocalizedText Title, string Page, IReadOnlyList<Section> Sections);
+public sealed record Chapter(int Number, LocalizedText Title, string Page, IReadOnlyList<Section> Sections)
+{
+    /// <summary>The topics that the notes and the quiz add to this chapter of the course book.</summary>
+    public LocalizedText? BeyondBook { get; init; }
+}
 
 /// <summary>A section of a chapter.</summary>
 /// <param name="Id">Chapter and place: <c>4.3</c>, <c>7.10</c>. A name, not a number: 7.1 and 7.10 differ.</param>

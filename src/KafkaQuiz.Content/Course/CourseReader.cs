@@ -19,6 +19,7 @@ internal static class CourseReader
         Key.Required("number", NumberShape.Whole(1, 99)),
         Key.Required("title", LocalizedShape.Any),
         Key.Required("page", TextShape.Any),
+        Key.Optional("beyond-book", LocalizedShape.Any),
         Key.Required("sections", new ListShape(section, 1, 40)));
 
     private static readonly MapShape completion = new(
@@ -55,15 +56,20 @@ internal static class CourseReader
                 (int)ItemReader.Number(rule?["chapter-quiz"], 20),
                 ItemReader.Number(rule?["course-pass"], 1),
                 [.. (rule?["labs"]?.Items ?? []).Select(lab => lab.Text).Distinct(StringComparer.Ordinal)]),
-            [.. node["chapters"]!.Items.Select(item => new Chapter(
-                (int)ItemReader.Number(item["number"], 0),
-                Text(item["title"]!),
-                item["page"]!.Text,
-                [.. item["sections"]!.Items.Select(part => new Section(part["id"]!.Text, Text(part["title"]!), part["anchor"]!.Text))]))])
+            [.. node["chapters"]!.Items.Select(ReadChapter)])
         {
             FirstLab = node["first-lab"]?.Text,
         };
     }
+
+    private static Chapter ReadChapter(YamlNode item) => new(
+        (int)ItemReader.Number(item["number"], 0),
+        Text(item["title"]!),
+        item["page"]!.Text,
+        [.. item["sections"]!.Items.Select(part => new Section(part["id"]!.Text, Text(part["title"]!), part["anchor"]!.Text))])
+    {
+        BeyondBook = item["beyond-book"] is { } topics ? Text(topics) : null,
+    };
 
     private static LocalizedText Text(YamlNode node) => node is YamlScalar ? LocalizedText.Same(node.Text) : new(node["ko"]!.Text, node["en"]!.Text);
 

@@ -26,8 +26,9 @@ internal sealed record Settings
         "With several servers on one PostgreSQL: address at which the others reach this one (http://10.0.0.2:5080). Empty: they cannot forward requests to its practice clusters, and take the clusters over instead.");
     public static readonly Setting ContentAt = new("content", ".",
         "questions(course.yaml과 문제 은행)와 labs(실습) 폴더가 들어 있는 폴더입니다.", "Folder that holds questions (course.yaml and the banks) and labs.");
-    public static readonly Setting CourseAt = new("course-url", "",
-        "강의 사이트의 주소입니다. 절마다 해당 페이지 링크를 표시합니다. 비우면 표시하지 않습니다.", "Address of the course's own site; each section then links to its page there. Empty: no links.");
+    public static readonly Setting CourseAt = new("course-url", "https://github.com/i31pc17/bitbook/blob/main/Apache%20Kafka/",
+        "교재의 주소입니다. 절마다 해당 페이지 링크를 표시합니다. off이면 표시하지 않습니다.",
+        "Address of the course book; each section links to its page there. off: no links.");
     public static readonly Setting LabNetworksAllowed = new("lab-networks", "127.0.0.0/8",
         "실습에서 접속해도 되는 클러스터의 네트워크(CIDR)입니다. 쉼표로 구분합니다. 기본값에서 localhost는 IPv4로 접속합니다.", "Networks (CIDR, comma-separated) of clusters that labs may connect to. By default localhost is reached over IPv4.");
     public static readonly Setting PracticeMost = new("practice-clusters", "",

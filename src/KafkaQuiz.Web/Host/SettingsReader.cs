@@ -61,7 +61,7 @@ internal sealed class SettingsReader(IConfiguration configuration)
         Database = Server(Settings.DatabaseAt),
         NodeUrl = Address(Settings.NodeAt, "http", "https"),
         Content = ContentFolder(Settings.ContentAt),
-        CourseSite = Address(Settings.CourseAt, "http", "https"),
+        CourseSite = configuration[Settings.CourseAt.Variable] is "" or "off" ? null : Address(Settings.CourseAt, "http", "https"),
         LabNetworks = Networks(Settings.LabNetworksAllowed),
         PracticeClusters = IsSet(Settings.PracticeMost) ? Within(Settings.PracticeMost, 1, 10_000) : ProcessLimits.Current.PracticeClusters,
         PracticeMemory = IsSet(Settings.PracticeMemoryInAll)

@@ -49,6 +49,21 @@ public sealed class ConfigClaimTests(KafkaTools tools) : IAsyncDisposable
         await UntilRetentionAsync(Topic, "4000000");
     }
 
+    /// <summary>Note 7.8.</summary>
+    [NeedsKafka]
+    public async Task With_topic_deletion_disabled_a_request_to_delete_fails()
+    {
+        CourseNotes.AssertSays("7.8", "fails with a `TopicDeletionDisabledException`");
+        await StartAsync("delete.topic.enable=false");
+        await CreateTopicAsync(Topic);
+        await UntilRetentionAsync(Topic, "604800000");
+
+        var run = await tools.RunAsync(["kafka-topics", "--bootstrap-server", _node.Servers, "--delete", .. Topic]);
+
+        Assert.NotEqual(0, run.Code);
+        Assert.Contains("Topic deletion is disabled", run.Output + run.Errors, StringComparison.Ordinal);
+    }
+
     /// <summary>Notes 7.7 and 7.10.</summary>
     [NeedsKafka]
     public async Task An_override_that_is_set_to_the_default_hides_a_later_change_of_the_default()

@@ -54,6 +54,7 @@ internal static class NoteSettings
         ("7.8", "topic", "max.message.bytes", "1048588", "up to about 1 MB"),
         ("7.8", "broker", "offsets.topic.replication.factor", "3", "The first two have 3 replicas by default."),
         ("7.8", "broker", "transaction.state.log.replication.factor", "3", "The first two have 3 replicas by default."),
+        ("7.8", "broker", "delete.topic.enable", "true", "`delete.topic.enable` is `true` by default"),
         ("7.8", "broker", "unclean.leader.election.enable", "false", "By default Kafka waits instead."),
         ("7.8", "broker", "group.initial.rebalance.delay.ms", "3000", "3 seconds by default"),
         ("9.3", "topic", "compression.type", "producer", "stay compressed on disk"),

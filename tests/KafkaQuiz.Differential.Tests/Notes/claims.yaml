@@ -128,6 +128,9 @@
     - QuorumClaimTests.Standby_controllers_have_the_metadata_in_memory_before_one_of_them_takes_over
 2.2/leaving-zookeeper:
   documented:
+    - claim: KRaft first appeared in 2.8, for testing only.
+      about: older releases
+      source: https://github.com/apache/kafka/blob/2.8.0/config/kraft/README.md
     - claim: 3.9 is the last release that migrates from ZooKeeper to KRaft.
       about: older releases
       source: https://kafka.apache.org/43/operations/kraft/#zookeeper-to-kraft-migration
@@ -923,6 +926,10 @@
   tests:
     - NoteSettingTests.A_default_that_a_note_states_is_Kafkas
     - FailoverClaimTests.After_a_power_cut_a_replica_leaves_the_ELR_and_an_unclean_election_loses_what_only_the_old_leader_had
+7.8/forbid-deletion:
+  tests:
+    - NoteSettingTests.A_default_that_a_note_states_is_Kafkas
+    - ConfigClaimTests.With_topic_deletion_disabled_a_request_to_delete_fails
 7.8/racks-and-groups:
   tests:
     - NoteSettingTests.A_default_that_a_note_states_is_Kafkas
@@ -1139,6 +1146,10 @@
   tests:
     - BrokerClaimTests.A_broker_survives_a_failed_folder_unless_it_is_the_first_which_holds_its_metadata_or_the_last
 9.6/own-disk:
+  documented:
+    - claim: XFS wrote faster and more steadily than ext4, and noatime is safe.
+      about: Linux
+      source: https://kafka.apache.org/43/operations/hardware-and-os/
   tests:
     - NoteSettingTests.A_default_that_a_note_states_is_Kafkas
 9.6/watch-and-grow:

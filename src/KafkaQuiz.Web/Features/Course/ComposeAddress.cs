@@ -3,7 +3,7 @@ using KafkaQuiz.Web.Host;
 namespace KafkaQuiz.Web.Features.Course;
 
 /// <summary>
-/// Where the site serves the course's Compose files. Notes and lab pages name them at the site's default address, which stands for the
+/// Where the site serves its own Compose files. Notes and lab pages name them at the site's default address, which stands for the
 /// address at which the reader reaches the site.
 /// </summary>
 internal static class ComposeAddress

@@ -930,7 +930,7 @@ questions:
     level: apply
     objective: bigger-batches
     ask:
-      ko: "각 프로듀서에 가장 알맞은 `compression.type` 압축 방식을 고르세요."
+      ko: "각 프로듀서에 가장 알맞은 `compression.type`을 고르세요."
       en: "Choose the most suitable `compression.type` for each producer."
     pairs:
       - left:

@@ -19,7 +19,7 @@ internal sealed record ProcessLimits(long Memory, long? OpenFiles)
     private const long MemoryPerCluster = MiB * 5 / 4;
 
     /// <summary>An open lab takes about 10. The rest is for its commands, and for the connections of other learners.</summary>
-    private const int FilesPerCluster = 20;
+    private const int FilesPerCluster = 19;
 
     public static ProcessLimits Current { get; } = new(GC.GetGCMemoryInfo().TotalAvailableMemoryBytes, ReadOpenFiles());
 

@@ -12,8 +12,11 @@ public sealed class ExtremeSizeTests
     private const long HeapLimit = 256 * 1024 * 1024;
     private const string PerfTest = $"kafka-producer-perf-test.sh {ExtremeCommands.Server} --topic t --num-records 1000000 --throughput -1";
 
-    /// <summary>When the learner presses Ctrl+C. A command may end before that, or be anywhere in its work.</summary>
-    private static readonly TimeSpan InterruptAfter = TimeSpan.FromMilliseconds(400);
+    /// <summary>The CPU time after which the learner presses Ctrl+C, so that a command gets as far on a busy machine.</summary>
+    private static readonly TimeSpan WorkBeforeInterrupt = TimeSpan.FromMilliseconds(400);
+
+    /// <summary>The same in real time, for commands that wait.</summary>
+    private static readonly TimeSpan WaitBeforeInterrupt = TimeSpan.FromSeconds(5);
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
@@ -40,10 +43,12 @@ public sealed class ExtremeSizeTests
             await using var bench = await Workbench.StartAsync(new() { Budget = budget }, Cancel);
             Assert.Equal(0, (await RunAsync(bench, ExtremeCommands.Setup, Cancel)).Code);
 
-            using var interrupt = new CancellationTokenSource();
+            using var interrupt = new CancellationTokenSource(WaitBeforeInterrupt);
+            var enoughWork = Environment.CpuUsage.TotalTime + WorkBeforeInterrupt;
             var running = RunAsync(bench, line, interrupt.Token);
             Assert.Equal((0, "orders\n"), await RunAsync(other, $"kafka-topics {ExtremeCommands.Server} --list", Cancel));
-            interrupt.CancelAfter(InterruptAfter);
+            await Patience.UntilAsync(() => running.IsCompleted || Environment.CpuUsage.TotalTime > enoughWork, line);
+            await interrupt.CancelAsync();
             var (code, output) = await running;
 
             TestContext.Current.TestOutputHelper!.WriteLine($"{code}: {line}: {output[..Math.Min(output.Length, 100)]}");

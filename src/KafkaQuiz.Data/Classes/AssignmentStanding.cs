@@ -88,6 +88,9 @@ public sealed class AssignmentStanding
     /// <summary>The staff let the member take the exam from outside <see cref="Assignment.AllowedNetworks"/>.</summary>
     public bool IsAdmitted { get; set; }
 
+    /// <summary>The practice quiz that the member asks the staff to count; null if there is none.</summary>
+    public Guid? OfferedAttemptId { get; set; }
+
     /// <summary>Whether the result waits for a marker: nobody has given a grade or excused the member instead.</summary>
     public bool IsWaiting => AwaitsMarking && Given is null && !Excused;
 
@@ -110,6 +113,7 @@ public sealed class AssignmentStanding
         SittingOpensAt = SittingOpensAt,
         SittingEndsAt = SittingEndsAt,
         IsAdmitted = IsAdmitted,
+        OfferedAttemptId = OfferedAttemptId,
     };
 
     /// <summary>A copy that can be changed without touching this one.</summary>

@@ -167,6 +167,7 @@ public sealed class ApiCounterpartTests(TestSite site) : IClassFixture<TestSite>
         ["/classes/{id}/assignments/{assignment}/time"] = ["POST /classes/{id}/assignments/{assignment}/time"],
         ["/classes/{id}/assignments/{assignment}/close"] = ["POST /classes/{id}/assignments/{assignment}/close"],
         ["/classes/{id}/assignments/{assignment}/messages"] = ["POST /classes/{id}/assignments/{assignment}/messages"],
+        ["/classes/{id}/assignments/{assignment}/practice-offer"] = ["PUT /classes/{id}/assignments/{assignment}/practice-offer"],
         ["/classes/{id}/assignments/{assignment}/admissions"] = ["POST /classes/{id}/assignments/{assignment}/admissions"],
         ["/classes/{id}/assignments/{assignment}/sittings"] =
         [

@@ -8,25 +8,19 @@ namespace KafkaQuiz.Data.Classes.Results;
 /// <summary>Compares the work of a class's learners with their results. It takes the same few reads however large the class is.</summary>
 public sealed class WorkAudit
 {
-    /// <summary>Quizzes of an assigned chapter that a learner without a result took on the course's own pages.</summary>
-    private static readonly string FromPracticeQuizzes =
-        $"""
-        FROM "ClassMembers" AS member
-        JOIN "Assignments" AS assignment ON assignment."ClassId" = member."ClassId"
-            AND assignment."Kind" = {(int)AssignmentKind.ChapterQuiz}
-        JOIN "Attempts" AS attempt ON attempt."LearnerId" = member."UserId" AND attempt."Scope" = assignment."Scope"
-        WHERE member."ClassId" = @p1 AND attempt."Kind" = {(int)AttemptKind.ChapterQuiz} AND attempt."SubmittedAt" IS NOT NULL
-            AND NOT EXISTS (SELECT 1 FROM "AssignedAttempts" AS submitted
-                WHERE submitted."AssignmentId" = assignment."Id" AND submitted."MemberId" = member."Id"
-                    AND submitted."HandedInAt" IS NOT NULL)
-            AND NOT EXISTS (SELECT 1 FROM "AssignedAttempts" AS assigned WHERE assigned."AttemptId" = attempt."Id")
-        """;
-
+    /// <summary>Quizzes of an assigned chapter that a learner took as practice and has offered. Other practice is never read.</summary>
     private static readonly string PracticeQuizzes =
         $"""
         SELECT assignment."Id", member."Id", attempt."Id", attempt."SubmittedAt", attempt."Points", attempt."MaxPoints"
-        {FromPracticeQuizzes}
-        ORDER BY attempt."SubmittedAt"
+        FROM "ClassMembers" AS member
+        JOIN "Assignments" AS assignment ON assignment."ClassId" = member."ClassId"
+            AND assignment."Kind" = {(int)AssignmentKind.ChapterQuiz}
+        JOIN "AssignmentStandings" AS offer ON offer."AssignmentId" = assignment."Id" AND offer."MemberId" = member."Id"
+        JOIN "Attempts" AS attempt ON attempt."Id" = offer."OfferedAttemptId" AND attempt."LearnerId" = member."UserId"
+        WHERE member."ClassId" = @p1 AND attempt."Kind" = {(int)AttemptKind.ChapterQuiz} AND attempt."SubmittedAt" IS NOT NULL
+            AND NOT EXISTS (SELECT 1 FROM "AssignedAttempts" AS begun
+                WHERE begun."AssignmentId" = assignment."Id" AND begun."MemberId" = member."Id")
+            AND NOT EXISTS (SELECT 1 FROM "AssignedAttempts" AS assigned WHERE assigned."AttemptId" = attempt."Id")
         """;
 
     /// <summary>
@@ -39,7 +33,7 @@ public sealed class WorkAudit
             AND ("Given" IS NOT NULL OR "Excused"
                 OR "AssignmentId" IN (SELECT "Id" FROM "Assignments"
                     WHERE "ClassId" = @p1 AND ("Kind" = {(int)AssignmentKind.Lab} OR "AudienceGroup" <> '' OR "AudienceTeam" <> ''))
-                OR ("AssignmentId", "MemberId") IN (SELECT assignment."Id", member."Id" {FromPracticeQuizzes}))
+                OR "OfferedAttemptId" IS NOT NULL)
         """;
 
     /// <summary>Attempts that were submitted after the staff had entered a grade or an excuse.</summary>
@@ -151,15 +145,14 @@ public sealed class WorkAudit
             yield break;
         }
 
-        // Practice is worth a question only if it may have been mistaken for the assignment.
-        bool listsPractice = standing?.HandedInAt is null && !(now < assignment.OpensAt);
+        bool listsPractice = assignment.AcceptsPractice() && !(now < assignment.OpensAt);
         foreach (var (work, verdict) in JudgeWork(assignment, member, standing))
         {
             if (verdict is WorkVerdict.Counts or WorkVerdict.Overridden or WorkVerdict.Locked) continue;
-            if (verdict == WorkVerdict.Practice && !(listsPractice && work.HandedInAt >= _class.TermStart(member))) continue;
+            if (verdict == WorkVerdict.Practice && !listsPractice) continue;
 
-            // The late policy ends at the closing time. Accepting later work is a decision to waive it.
-            bool isAfterClosing = AssignmentTimes.Of(assignment, standing).IsOver(work.HandedInAt);
+            // The late policy ends at the closing time. Accepting later work is a decision to waive it, unless it becomes an attempt.
+            bool isAfterClosing = verdict != WorkVerdict.Practice && AssignmentTimes.Of(assignment, standing).IsOver(work.HandedInAt);
             var share = isAfterClosing ? work.Share : work.Share * assignment.CreditAt(standing, work.HandedInAt);
             yield return new(assignment, member, verdict, AssignmentResults.Millionths(share), work.HandedInAt);
         }

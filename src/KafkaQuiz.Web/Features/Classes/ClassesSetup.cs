@@ -43,7 +43,7 @@ internal static class ClassesSetup
         .AddSingleton<WaitingRoomPresence>().AddHostedService(provider => provider.GetRequiredService<WaitingRoomPresence>())
         .AddSingleton<LiveBoards>().AddSingleton<LiveStream>().AddScoped<ReadLive>().AddScoped<SecondDevices>().AddScoped<SeeLab>().AddScoped<SendMessage>()
         .AddScoped<Gradebook>().AddScoped<MemberWork>().AddScoped<DecideGrade>().AddScoped<ExcuseEarlier>().AddScoped<ImportGrades>().AddSingleton<ClassWeights>()
-        .AddScoped<FindLabClusters>()
+        .AddScoped<FindLabClusters>().AddScoped<OfferPractice>()
         .AddScoped<AdmitLearners>().AddScoped<EditSittings>().AddScoped<GrantRetakes>().AddScoped<IOpenItemSource, SittingOpenItems>()
         .AddScoped<SetCategories>().AddScoped<ReadAssignmentOverview>().AddScoped<ReadFinalGrades>().AddScoped<DecideFinalGrades>()
         .AddScoped<RecountAfterUnlock>().AddScoped<KeepPoints>().AddScoped<IPersonalData, FinalGradesOfUser>()

@@ -69,6 +69,8 @@ public sealed partial class ClassAccessTests(ClassPeople people) : IClassFixture
         ["GET /api/v1/classes/{id}/assignments/{assignment}/waiting-room"] = ([], null),
         ["POST /api/v1/classes/{id}/assignments/{assignment}/waiting-room"] = ([], null),
         ["POST /classes/{id}/assignments/{assignment}/start"] = (enrolled, Form()),
+        ["POST /classes/{id}/assignments/{assignment}/practice-offer"] = (learners, Form(("attempt", $"{Guid.Empty}"))),
+        ["PUT /api/v1/classes/{id}/assignments/{assignment}/practice-offer"] = (learners, new { }),
         ["POST /classes/{id}/assignments/{assignment}/try"] = (managers, Form()),
         ["GET /classes/{id}/assignments/{assignment}/time"] = (staff, null),
         ["POST /classes/{id}/assignments/{assignment}/time"] = (staff, Form(("all", "1"), ("minutes", "5"))),

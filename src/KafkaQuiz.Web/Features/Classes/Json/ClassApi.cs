@@ -41,6 +41,7 @@ internal static class ClassApi
         InvitationApi.Map(api, classes);
         LiveApi.Map(api, classes);
         WaitingRooms.WaitingRoomEndpoints.MapApi(classes);
+        Counting.PracticeOfferEndpoints.MapApi(classes);
         Sittings.SittingApi.Map(classes);
         AnnouncementApi.Map(classes);
         Mailings.MailingApi.Map(classes);

@@ -60,7 +60,7 @@ public sealed class CountedWorkTests(TermSite host) : IClassFixture<TermSite>
 
         Assert.Equal("Practice", Verdict(learner));
         Assert.Null(await made.Course.ResultAsync(exam, learner.Member));
-        Assert.Equal("practice", Assert.Single(await made.UncountedAsync()).Text("reason"));
+        Assert.Empty(await made.UncountedAsync());
     }
 
     [Fact]
@@ -112,11 +112,64 @@ public sealed class CountedWorkTests(TermSite host) : IClassFixture<TermSite>
     }
 
     [Fact]
+    public async Task The_staff_see_a_practice_quiz_only_while_the_learner_offers_it()
+    {
+        var made = await CreateAsync(Site);
+        var learner = await made.JoinAsync();
+        await made.TakeChapterQuizAsync(learner, asPractice: true);
+        decimal offered = await made.TakeChapterQuizAsync(learner, asPractice: true, questions: 4);
+        Assert.Empty(await made.UncountedAsync());
+
+        await made.ToggleOfferAsync(learner);
+        Assert.Equal(offered, Assert.Single(await made.UncountedAsync()).Number("score"));
+
+        await made.ToggleOfferAsync(learner);
+        Assert.Empty(await made.UncountedAsync());
+    }
+
+    [Fact]
+    public async Task Counted_practice_is_an_attempt_that_a_better_one_replaces()
+    {
+        var made = await CreateAsync(Site);
+        var learner = await made.JoinAsync();
+        decimal offered = await made.TakeChapterQuizAsync(learner, asPractice: true, questions: 4);
+        await made.ToggleOfferAsync(learner);
+        await made.DecideAsync(Assert.Single(await made.UncountedAsync()), counts: true);
+        Assert.Equal(offered, await made.Course.ResultAsync(made.Quiz, learner.Member));
+
+        await made.TakeChapterQuizAsync(learner);
+
+        Assert.Equal(100, await made.Course.ResultAsync(made.Quiz, learner.Member));
+    }
+
+    [Fact]
+    public async Task Practice_cannot_be_offered_for_an_exam_or_by_somebody_else()
+    {
+        var made = await CreateAsync(Site);
+        var (learner, classmate) = (await made.JoinAsync(), await made.JoinAsync());
+        await made.TakeChapterQuizAsync(learner, asPractice: true);
+        var offer = new { attempt = learner.Browser.Address.Split('/')[^1] };
+        string what = "quiz:" + ChapterPage.Split('/')[^1];
+
+        Assert.False(await IsAcceptedAsync(learner, await made.AssignAsync(new { what, minutes = 30 })));
+        Assert.False(await IsAcceptedAsync(learner, await made.AssignAsync(new { what, accessCode = "4711" })));
+        Assert.False(await IsAcceptedAsync(classmate, made.Quiz));
+        Assert.True(await IsAcceptedAsync(learner, made.Quiz));
+
+        async Task<bool> IsAcceptedAsync(SectionLearner sender, Guid assignment)
+        {
+            using var response = await sender.Browser.CallAsync(HttpMethod.Put, $"/api/v1{made.Address(assignment)}/practice-offer", offer);
+            return response.IsSuccessStatusCode;
+        }
+    }
+
+    [Fact]
     public async Task A_practice_quiz_says_that_it_does_not_count_and_the_staff_can_count_it()
     {
         var made = await CreateAsync(Site);
         var learner = await made.JoinAsync();
         await made.TakeChapterQuizAsync(learner, asPractice: true);
+        Assert.True(await made.ToggleOfferAsync(learner));
         Assert.Equal("Practice", Verdict(learner));
         await learner.Browser.OpenAsync(ChapterPage);
         await learner.Browser.SubmitAsync("/attempts");

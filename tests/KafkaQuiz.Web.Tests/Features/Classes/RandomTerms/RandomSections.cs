@@ -79,7 +79,15 @@ internal sealed class RandomSections(TestSite site, SectionedClass made, Random 
     private async Task<string?> TakeQuizAsync(SectionLearner learner)
     {
         decimal score = await made.TakeChapterQuizAsync(learner, asPractice: random.Next(3) == 0, questions: random.Next(1, 5));
-        await RecordAsync(new(learner, made.Quiz, score, IsPractice: SectionedClass.Verdict(learner) == "Practice"));
+        bool isPractice = SectionedClass.Verdict(learner) == "Practice";
+        if (isPractice)
+        {
+            // Practice stays private unless it is offered, and an offer replaces the one before.
+            if (!await made.ToggleOfferAsync(learner)) return $"private practice {learner.Number} {score}";
+            _works.RemoveAll(work => work.Learner == learner && work.IsPractice);
+        }
+
+        await RecordAsync(new(learner, made.Quiz, score, isPractice));
         return $"quiz {learner.Number} {score} {SectionedClass.Verdict(learner)}";
     }
 

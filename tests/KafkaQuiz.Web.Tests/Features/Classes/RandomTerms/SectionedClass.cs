@@ -128,6 +128,16 @@ internal sealed class SectionedClass(TestSite site, RosteredClass course)
         return score;
     }
 
+    /// <summary>Offers the practice quiz whose result the learner has open, or withdraws that offer.</summary>
+    /// <returns>False if the page has no such button.</returns>
+    public async Task<bool> ToggleOfferAsync(SectionLearner learner)
+    {
+        string action = Address(Quiz) + "/practice-offer";
+        if (learner.Browser.Page.QuerySelector($"form[action='{action}']") is null) return false;
+        await learner.Browser.SubmitAsync(action);
+        return true;
+    }
+
     /// <returns>The score.</returns>
     public async Task<decimal> SitExamAsync(SectionLearner learner, int questions = int.MaxValue)
     {

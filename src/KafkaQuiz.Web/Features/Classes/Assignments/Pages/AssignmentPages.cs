@@ -44,6 +44,7 @@ internal static class AssignmentPages
         classes.MapPost("{id:guid}/assignments/{assignment:guid}/close", CloseAsync);
         classes.MapPost("{id:guid}/assignments/{assignment:guid}/release", ReleaseAsync);
         PrintPages.Map(classes);
+        Counting.PracticeOfferEndpoints.MapPages(classes);
         SittingPages.Map(classes);
         WaitingRoomEndpoints.MapPages(classes);
         classes.MapGet("{id:guid}/questions", ShowQuestionAsync).WithholdKeysFromExaminees();

@@ -1,0 +1,56 @@
+using System.Security.Claims;
+using KafkaQuiz.Data;
+using KafkaQuiz.Data.Attempts;
+using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Classes.Results;
+using KafkaQuiz.Data.Writing;
+using KafkaQuiz.Web.Features.Accounts;
+using KafkaQuiz.Web.Features.Classes.Assignments;
+using Microsoft.EntityFrameworkCore;
+using static KafkaQuiz.Web.Languages.Language;
+
+namespace KafkaQuiz.Web.Features.Classes.Counting;
+
+/// <summary>A learner offers a chapter quiz that they took as practice for its assignment, or withdraws the offer.</summary>
+internal sealed class OfferPractice(ClassAccess access, AssignedWorks works, KafkaQuizDbContext database)
+{
+    public static bool MayOffer(AssignedWork work, Attempt attempt)
+    {
+        if (attempt is not { Kind: AttemptKind.ChapterQuiz, SubmittedAt: { } submittedAt }) return false;
+        var (classroom, member) = (work.Seat.Class, work.Seat.Member!);
+        bool fits = attempt.Scope == work.Assignment.Scope && work.Assignment.AcceptsPractice() && work.Assignment.IsFor(member);
+        bool isInTime = submittedAt >= classroom.TermStart(member) && !work.Times.IsOver(submittedAt);
+        bool isOutstanding = work.Begun == 0 && work.Standing is not { Excused: true };
+        return fits && isInTime && isOutstanding && classroom is { FinalisedAt: null, ArchivedAt: null };
+    }
+
+    /// <summary>Without an attempt, it withdraws the offer.</summary>
+    public async Task<ClassAnswer<bool>> HandleAsync(
+        ClaimsPrincipal user, Guid classId, Guid assignmentId, Guid? attemptId, CancellationToken cancellationToken)
+    {
+        if (await access.FindAsync(user, classId, ClassAct.See, cancellationToken) is not { } seat) return default;
+        var assigned = await works.OfLearnerAsync([seat], cancellationToken);
+        if (assigned.FirstOrDefault(work => work.Assignment.Id == assignmentId) is not { } own) return default;
+
+        if (attemptId is { } id && (await FindPracticeAsync(user.UserId(), id, cancellationToken) is not { } attempt || !MayOffer(own, attempt)))
+        {
+            return new FormErrors("attempt", T(
+                "이번 학기에 마감 전까지 푼 같은 장의 퀴즈만, 아직 시작하지 않은 과제에 대해 인정을 요청할 수 있습니다. 시험은 대신할 수 없습니다.",
+                "You can offer only this chapter's quiz, taken this term before the closing time, for an assignment that you have not "
+                + "started. Practice never replaces an exam."));
+        }
+
+        return await database.InOneTransactionAsync<ClassAnswer<bool>>(
+            async () =>
+            {
+                await PracticeOffers.SetAsync(new ContextStatements(database), assignmentId, seat.Member!.Id, attemptId);
+                return true;
+            },
+            cancellationToken);
+    }
+
+    private Task<Attempt?> FindPracticeAsync(Guid learnerId, Guid attemptId, CancellationToken cancellationToken) =>
+        database.Set<Attempt>().AsNoTracking()
+            .Where(attempt => !database.Set<AssignedAttempt>().Any(assigned => assigned.AttemptId == attempt.Id))
+            .FirstOrDefaultAsync(attempt => attempt.Id == attemptId && attempt.LearnerId == learnerId, cancellationToken);
+}

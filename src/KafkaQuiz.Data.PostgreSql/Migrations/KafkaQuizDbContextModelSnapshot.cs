@@ -1044,6 +1044,9 @@ namespace KafkaQuiz.Data.PostgreSql.Migrations
                     b.Property<int>("MoreMinutes")
                         .HasColumnType("integer");
 
+                    b.Property<Guid?>("OfferedAttemptId")
+                        .HasColumnType("uuid");
+
                     b.Property<int>("OwnMinutes")
                         .HasColumnType("integer");
 

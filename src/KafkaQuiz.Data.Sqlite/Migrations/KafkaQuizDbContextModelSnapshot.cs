@@ -1045,6 +1045,9 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
                     b.Property<int>("MoreMinutes")
                         .HasColumnType("INTEGER");
 
+                    b.Property<Guid?>("OfferedAttemptId")
+                        .HasColumnType("TEXT");
+
                     b.Property<int>("OwnMinutes")
                         .HasColumnType("INTEGER");
 

@@ -1644,3 +1644,8 @@ CREATE INDEX "IX_Assignments_Restricted" ON "Assignments" ("ClassId") WHERE "IsC
 INSERT INTO "__EFMigrationsHistory" ("MigrationId", "ProductVersion")
 VALUES ('20261230074919_ExamRoom', '10.0.14');
 
+ALTER TABLE "AssignmentStandings" ADD "OfferedAttemptId" TEXT NULL;
+
+INSERT INTO "__EFMigrationsHistory" ("MigrationId", "ProductVersion")
+VALUES ('20261230083133_PracticeOffers', '10.0.14');
+

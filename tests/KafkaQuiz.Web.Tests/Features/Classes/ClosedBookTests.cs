@@ -114,7 +114,7 @@ public sealed class ClosedBookTests
     public async Task A_practical_exam_leaves_only_its_own_lab_open_also_for_Kafka_clients()
     {
         await using var room = await OpenAsync();
-        var learner = await room.EnrolAsync();
+        var learner = await room.EnrolAsync(Roles.Administrator);
         var browser = learner.Browser;
         var other = (await CallAsync(browser, HttpMethod.Post, "/api/v1/labs/six-partitions/sessions")).GetProperty("id").GetGuid();
         await CallAsync(browser, HttpMethod.Put, $"/api/v1/lab-sessions/{other}/practice");

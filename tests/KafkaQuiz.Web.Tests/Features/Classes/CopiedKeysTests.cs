@@ -22,9 +22,9 @@ public sealed class CopiedKeysTests
         var exams = await ApplyPlanAsync(room, plan);
         Assert.NotEmpty(exams);
 
-        foreach (var (exam, questions) in exams)
+        foreach (string exam in exams)
         {
-            var draw = questions.GetProperty("draw");
+            var draw = (await OpenNowAsync(room, exam)).GetProperty("questions").GetProperty("draw");
             string homework = await room.AssignAsync(new { what = "questions", questions = new { draw } });
             await keys.SubmitBlankAsync(second.Browser, await BeginAsync(second, homework));
             await SitAheadAsync(room, exam, second, keys);
@@ -57,7 +57,6 @@ public sealed class CopiedKeysTests
     /// <summary>The second account sits the exam days earlier and gets its result, as a friend in another class would.</summary>
     private static async Task SitAheadAsync(ExamRoom room, string exam, Examinee second, KeyCollector keys)
     {
-        await OpenNowAsync(room, exam);
         var attempt = await BeginAsync(second, exam);
         await keys.SubmitBlankAsync(second.Browser, attempt);
         await ExamPoolSecrecyTests.CloseAndWaitAsync(room, exam);
@@ -69,7 +68,7 @@ public sealed class CopiedKeysTests
     private static Task<JsonElement> OpenNowAsync(ExamRoom room, string exam) =>
         CallAsync(room.Instructor, HttpMethod.Put, exam, new { opensAt = room.Minute.AddDays(-7), dueAt = room.Minute.AddHours(3) });
 
-    private static async Task<List<(string Address, JsonElement Questions)>> ApplyPlanAsync(ExamRoom room, string plan)
+    private static async Task<List<string>> ApplyPlanAsync(ExamRoom room, string plan)
     {
         await CallAsync(room.Instructor, HttpMethod.Post, room.Address + "/schedule", new { plan, firstDay = "2099-03-02" });
         var assignments = await CallAsync(room.Instructor, HttpMethod.Get, room.Address + "/assignments");
@@ -77,8 +76,8 @@ public sealed class CopiedKeysTests
         [
             .. from work in assignments.EnumerateArray()
                let assignment = work.GetProperty("assignment")
-               where assignment.GetProperty("questions").ValueKind == JsonValueKind.Object
-               select ($"{room.Address}/assignments/{assignment.GetProperty("id").GetGuid()}", assignment.GetProperty("questions")),
+               where assignment.GetProperty("minutes").GetInt32() > 0
+               select $"{room.Address}/assignments/{assignment.GetProperty("id").GetGuid()}",
         ];
     }
 }

@@ -88,7 +88,7 @@ public sealed class ExamPoolSecrecyTests
         string ownClass = $"/classes/{created.GetProperty("id").GetGuid()}";
         var assigned = await CallAsync(examinee, HttpMethod.Post, $"/api/v1{ownClass}/assignments", exam);
         string ownExam = $"{ownClass}/assignments/{assigned.GetProperty("id").GetGuid()}";
-        string[] routes = [$"{ownClass}/questions?question={Question}", $"/analysis/questions/{Question}", ownExam + "/print"];
+        string[] routes = [$"{ownClass}/questions?question={Question}", $"/analysis/questions/{Question}", ownExam + "/print?draw=1"];
         foreach (string route in routes) Assert.Equal((route, HttpStatusCode.OK), (route, await StatusAsync(examinee, HttpMethod.Get, route)));
 
         await room.AssignAsync(exam);

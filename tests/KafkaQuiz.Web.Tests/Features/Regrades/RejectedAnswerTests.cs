@@ -79,7 +79,7 @@ public sealed class RejectedAnswerTests(ClassPeople people) : IClassFixture<Clas
 
         Assert.Equal(hasDraft, Instructor.Status != HttpStatusCode.OK);
         Assert.Equal("1", await SharesAsync(attempt));
-        string elsewhere = await Instructor.AssignAsync(await people.ClassAsync(), new { picked = new[] { quiz.Bank + "/term" } });
+        string elsewhere = await Instructor.AssignAsync(await people.ClassAsync(), new { pick = new[] { quiz.Bank + "/term" } });
         Assert.Equal(hasDraft ? "0" : "1", await SharesAsync(await TakeAsync(quiz with { Assignment = elsewhere }, "offset {n}")));
     }
 
@@ -117,7 +117,7 @@ public sealed class RejectedAnswerTests(ClassPeople people) : IClassFixture<Clas
         var made = await people.ClassAsync();
         var quiz = new Quiz(made.Class.Id, await Instructor.CreateBankAsync(), "");
         await Instructor.JsonAsync(HttpMethod.Put, quiz.Question, new { yaml, publish = true });
-        return quiz with { Assignment = await Instructor.AssignAsync(made, new { picked = new[] { quiz.Bank + "/term" } }) };
+        return quiz with { Assignment = await Instructor.AssignAsync(made, new { pick = new[] { quiz.Bank + "/term" } }) };
     }
 
     private sealed record Quiz(Guid Class, string Bank, string Assignment)

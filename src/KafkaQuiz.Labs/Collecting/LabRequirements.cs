@@ -47,8 +47,9 @@ internal sealed class LabRequirements
     private IEnumerable<(ApiKey Api, int Version)> ListRequiredApis()
     {
         var needs = _look.Needs;
+        bool learnerFormsQuorum = _lab.Servers.Count > 1;
         if (needs.Eligible) yield return (ApiKey.DescribeTopicPartitions, 0);
-        if (needs.Quorum) yield return (ApiKey.DescribeQuorum, 1);
+        if (needs.Quorum || learnerFormsQuorum) yield return (ApiKey.DescribeQuorum, 1);
         if (needs.AllTransactions || needs.Transactions.Count > 0) yield return (ApiKey.DescribeTransactions, 0);
         if (needs.Producers.Count > 0) yield return (ApiKey.DescribeProducers, 0);
         if (_checks.Exists(check => check is SameTopic or AnswerFact { Fact.Name: "topic-id" })) yield return (ApiKey.Metadata, 10);

@@ -15,7 +15,10 @@ public sealed class LabsOnOlderKafkaTests
     private const ulong Seed = 20261230;
 
     private static readonly string[] NeedKRaft =
-        ["kraft-evidence", "who-is-who", "controller-failover", "three-node-cluster", "separate-roles"];
+    [
+        "kraft-evidence", "who-is-who", "controller-failover", "lose-the-quorum",
+        "three-node-cluster", "separate-roles", "broker-wide-defaults",
+    ];
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 

@@ -29,7 +29,7 @@ public sealed class LabOnRealKafkaTests(TestSite site, RealKafka kafka) : IClass
         Assert.Contains("연결됨", browser.Text, StringComparison.Ordinal);
         await browser.SubmitAsync($"{path}/prepare");
         Assert.Contains("준비됨", browser.Text, StringComparison.Ordinal);
-        Assert.DoesNotContain(browser.Page.Forms, form => form.GetAttribute("action") == $"{path}/prepare");
+        Assert.Empty(browser.Page.QuerySelectorAll("#setup form, button[form=prepare-again]"));
 
         var codes = browser.Page.QuerySelectorAll(".lab-task .prose code").Select(code => code.TextContent).ToList();
         var (group, topic) = (codes[0], codes[1]);

@@ -1,8 +1,10 @@
 using System.Net;
+using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Tests.Features.Classes.Identity;
 using KafkaQuiz.Web.Tests.Features.Completion;
 using KafkaQuiz.Web.Tests.Features.Regrades;
 using KafkaQuiz.Web.Tests.Hosting;
+using Microsoft.EntityFrameworkCore;
 using static KafkaQuiz.Web.Tests.Features.Classes.RandomTerms.SectionedClass;
 
 namespace KafkaQuiz.Web.Tests.Features.Classes.RandomTerms;
@@ -426,6 +428,10 @@ public sealed class CountedWorkTests(TermSite host) : IClassFixture<TermSite>
     {
         Site.Time.Advance(TimeSpan.FromMilliseconds(1));
         var copy = await original.Course.PostAsync("/copy", new { term = "다음 학기" });
+        // Earlier work matters only for chapters that any quiz can meet.
+        List<Guid> classes = [original.Course.Id, copy.GetProperty("id").GetGuid()];
+        await Site.DatabaseAsync(database => database.Set<Classroom>().Where(row => classes.Contains(row.Id)).ExecuteUpdateAsync(
+            set => set.SetProperty(row => row.NeedsAssignedQuizzes, false), TestContext.Current.CancellationToken));
         return new(Site, new RosteredClass(Site, original.Staff, copy.GetProperty("id").GetGuid(), copy.Text("joinCode")!));
     }
 

@@ -33,7 +33,9 @@ public sealed class ExamSecrecyTests
         {
             room.Site.Time.Advance(TimeSpan.FromMinutes(minutes));
             Assert.Equal([free], (await PractiseAsync(room, guest, "section-practice", "2.1")).Asked);
-            Assert.Empty((await PractiseAsync(room, guest, "chapter-quiz", "2")).Asked.Intersect(picked));
+            var (quiz, askedInQuiz) = await PractiseAsync(room, guest, "chapter-quiz", "2");
+            Assert.Empty(askedInQuiz.Intersect(picked));
+            await room.SubmitAsync(new Examinee(guest, Guid.Empty), quiz);
             var items = (await CallAsync(guest, HttpMethod.Get, $"/api/v1/attempts/{earlier}")).GetProperty("items").EnumerateArray();
             Assert.All(
                 items.Where(item => item.GetProperty("question").GetProperty("id").GetString() != free),

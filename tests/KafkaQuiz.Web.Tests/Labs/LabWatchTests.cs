@@ -5,6 +5,7 @@ using KafkaQuiz.Data.Engines;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Data.Writing;
+using KafkaQuiz.Web.Features.Classes.Outages;
 using KafkaQuiz.Web.Features.Labs.Watching;
 using KafkaQuiz.Web.Tests.Hosting;
 using Microsoft.Data.Sqlite;
@@ -68,7 +69,7 @@ public sealed class LabWatchTests(TestSite site) : IClassFixture<TestSite>
     public async Task A_watch_goes_on_after_the_database_was_busy()
     {
         TestSite.SkipOnServer();
-        await using var own = new TestSite().With(services => services.AddSingleton<IDurableWriter>(
+        await using var own = new TestSite().Without<LostTime>().With(services => services.AddSingleton<IDurableWriter>(
             provider => new BusyWriter(provider.GetRequiredService<IDatabaseEngine>().CreateWriter())));
         var work = await PracticeSession.StartAsync(own, "six-partitions");
         var writer = (BusyWriter)own.Services.GetRequiredService<IDurableWriter>();

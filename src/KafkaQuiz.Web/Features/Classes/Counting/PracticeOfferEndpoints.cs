@@ -1,4 +1,3 @@
-using KafkaQuiz.Web.Features.Classes.Json;
 using KafkaQuiz.Web.Host;
 using Microsoft.AspNetCore.Http.HttpResults;
 

@@ -50,7 +50,7 @@ questions:
         {brokers} x process.roles=broker
         ```
 
-        어느 노드가 멈추더라도 쿼럼이 메타데이터를 계속 변경할 수 있으려면, 동시에 멈추는 노드는 최대 몇 대여야 하나요?
+        어느 노드가 멈추든 쿼럼이 메타데이터를 계속 변경할 수 있어야 합니다. 노드가 동시에 몇 대까지 멈춰도 되나요?
       en: |
         You count a cluster's nodes by role. Every node with the controller role belongs to the quorum.
 
@@ -162,7 +162,7 @@ questions:
     answer: "2 - if(first <= 5, 1, 0) - if(third <= 5, 1, 0)"
     solution:
       text:
-        ko: "`CurrentVoters` 5대 중 3대가 남아야 합니다. 옵저버는 세지 않고, 액티브 컨트롤러가 꺼지면 새로 선출합니다."
+        ko: "`CurrentVoters` 5대 중 3대가 남아야 합니다. 옵저버는 세지 않고, 활성 컨트롤러가 꺼지면 새로 선출합니다."
         en: |
           Three of the five `CurrentVoters` must remain. Observers do not count, and a lost active controller is replaced by election.
     mistakes:

@@ -33,8 +33,8 @@ questions:
           ko: "결과는 나중에 `Future`나 콜백으로 옵니다."
           en: "The result comes later, through the `Future` or a callback."
       - text:
-          ko: "리더에는 있고 팔로워에는 없을 수 있다"
-          en: "The leader has it, though followers may not"
+          ko: "적어도 리더에는 저장되어 있다"
+          en: "At least the leader has it"
         why:
           ko: "`send()`는 리더의 응답을 기다리지 않습니다."
           en: "`send()` does not wait for the leader."
@@ -63,26 +63,26 @@ questions:
         which changes often, before it can decrypt one. Where do the two go?
     choices:
       - text:
-          ko: "환자 ID는 키, 버전은 헤더"
+          ko: "환자 ID는 키에, 버전은 헤더에 담는다"
           en: "Patient ID in the key, version in a header"
         correct: true
         why:
           ko: "키는 파티션을 정하고, 헤더는 값을 풀지 않고 읽을 수 있습니다."
           en: "The key decides the partition, and a header can be read without the value."
       - text:
-          ko: "환자 ID는 헤더, 버전은 키"
+          ko: "환자 ID는 헤더에, 버전은 키에 담는다"
           en: "Patient ID in a header, version in the key"
         why:
           ko: "헤더는 파티션을 정하지 않습니다."
           en: "Headers do not decide the partition."
       - text:
-          ko: "환자 ID와 버전을 이어서 키"
+          ko: "환자 ID와 버전을 이어 붙여 키에 담는다"
           en: "Patient ID and version joined in the key"
         why:
           ko: "버전이 바뀌면 같은 환자의 파티션이 달라질 수 있습니다."
           en: "A new version could move a patient to another partition."
       - text:
-          ko: "환자 ID와 버전을 각각 헤더"
+          ko: "환자 ID와 버전을 각각 헤더에 담는다"
           en: "Patient ID and version in a header each"
         why:
           ko: "키가 없으면 한 환자의 기록이 여러 파티션에 흩어집니다."

@@ -47,7 +47,7 @@ questions:
       second:
         answer: "if(shift < 0, low + 110 - shift, if(reset = 'earliest', low + 110, high + 60))"
         why:
-          ko: "파티션마다 따로 판단하며, 커밋한 위치가 이미 지워졌을 때만 설정을 따릅니다."
+          ko: "파티션마다 따로 판단하며, 커밋이 있으면 그 위치가 이미 지워졌을 때만 설정을 따릅니다."
           en: "Each partition is judged separately. The setting overrides a commit only if that position was deleted."
       third:
         answer: "if(reset = 'earliest', low - 80, high - 130)"

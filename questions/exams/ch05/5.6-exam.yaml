@@ -18,8 +18,8 @@ questions:
         A cluster has {voters} dedicated controllers and {brokers} brokers. A topic has replication factor {factor} and a `min.insync.replicas` of {least}. One controller and one broker with replicas of this topic are down for maintenance. How many **more** can fail, whichever servers they are?
     text:
       ko: |
-        - 새 리더를 계속 선출할 수 있는 컨트롤러 고장 수: [[controllers]]
-        - 모든 파티션에 `acks=all`로 계속 쓸 수 있는 브로커 고장 수: [[brokers]]
+        - 리더 선출이 계속되어야 할 때, 더 고장 나도 되는 컨트롤러 수: [[controllers]]
+        - 모든 파티션이 `acks=all` 쓰기를 받아야 할 때, 더 고장 나도 되는 브로커 수: [[brokers]]
       en: |
         - Controllers, if leaders must still be elected: [[controllers]]
         - Brokers, if every partition must still accept `acks=all`: [[brokers]]

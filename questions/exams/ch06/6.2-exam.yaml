@@ -273,7 +273,7 @@ questions:
           ko: "호스트의 포트가 컨테이너로 이어져 있지 않습니다."
           en: "No port of the host leads to the container."
       - left:
-          ko: "호스트에서는 쓸 수 있지만, 다른 컴퓨터에서는 첫 연결만 되고 쓰기는 실패합니다."
+          ko: "호스트에서는 레코드를 쓸 수 있지만, 다른 컴퓨터에서는 첫 연결만 되고 쓰기는 실패합니다."
           en: "Producing works from the host, but from another computer only the first connection does."
         right:
           ko: "`advertised.listeners`의 값"
@@ -282,7 +282,7 @@ questions:
           ko: "안내받은 주소가 호스트에서만 통합니다."
           en: "The address that clients are told works only on the host."
       - left:
-          ko: "어디서든 쓸 수 있지만, 컨슈머 그룹은 아무것도 받지 못합니다."
+          ko: "어디서든 레코드를 쓸 수 있지만, 컨슈머 그룹은 아무것도 받지 못합니다."
           en: "Producing works from anywhere, but consumer groups receive nothing."
         right:
           ko: "내부 토픽의 복제 계수"

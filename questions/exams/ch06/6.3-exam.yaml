@@ -154,7 +154,7 @@ questions:
       more: { from: 10, to: 16 }
     ask:
       ko: |
-        오늘 만든 토픽에 파일 하나를 콘솔 프로듀서로 보내기 전(왼쪽)과 후(오른쪽)의 `kafka-get-offsets.sh` 출력입니다. 그 사이에 다른 콘솔 컨슈머가 레코드 8건을 읽었습니다.
+        오늘 만든 토픽에 파일 하나를 콘솔 프로듀서로 보내기 전(왼쪽)과 후(오른쪽)의 `kafka-get-offsets.sh` 출력입니다. 그사이에 콘솔 컨슈머가 레코드 8건을 읽었습니다.
 
         ```text
         walks:0:{first}    walks:0:{=first + added}

@@ -12,7 +12,7 @@ questions:
       other: { from: 17, to: 20 }
     ask:
       ko: |
-        브로커를 `kafka-server-start.sh config/lab.properties`로 시작할 때 이 파일에는 `num.io.threads={first}`만 스레드 설정으로 적혀 있었습니다. 실행 중에 두 파일의 **끝에** 아래 줄을 덧붙였습니다. 명령으로 바꾼 설정은 없습니다. 적용되는 `num.io.threads`는 얼마인가요?
+        브로커를 `kafka-server-start.sh config/lab.properties`로 시작할 때 이 파일의 스레드 설정은 `num.io.threads={first}`뿐이었습니다. 실행 중에 두 파일의 **끝에** 아래 줄을 덧붙였습니다. 명령으로 바꾼 설정은 없습니다. 적용되는 `num.io.threads`는 얼마인가요?
 
         ```properties
         # config/lab.properties

@@ -12,16 +12,16 @@ questions:
       brokers: { from: 4, to: 9 }
     ask:
       ko: |
-        동적 쿼럼에 투표하는 전용 컨트롤러 {voters}대가 있고, 브로커는 {brokers}대입니다. 새 컨트롤러 {started}대를 켜서 모두 메타데이터를 따라잡았고, 그중 {added}대에 `add-controller`를 실행해 성공했습니다.
+        동적 쿼럼에 투표권을 가진 전용 컨트롤러 {voters}대가 있고, 브로커는 {brokers}대입니다. 새 컨트롤러 {started}대를 켜서 모두 메타데이터를 따라잡았고, 그중 {added}대에 `add-controller`를 실행해 성공했습니다.
       en: |
         A dynamic quorum has {voters} dedicated controllers as voters, and the cluster has {brokers} brokers. You start {started} new controllers, which all catch up with the metadata, and successfully run `add-controller` for {added} of them.
     text:
       ko: |
         - `CurrentObservers`에 나오는 노드 수: [[observers]]
-        - 메타데이터 변경을 기록해야 하는 최소 컨트롤러 수: [[majority]]
+        - 메타데이터 변경을 확정하는 데 필요한 최소 컨트롤러 수: [[majority]]
       en: |
         - Number of nodes in `CurrentObservers`: [[observers]]
-        - Minimum number of controllers that must record a metadata change: [[majority]]
+        - Minimum number of controllers needed for a metadata change to take effect: [[majority]]
     blanks:
       observers:
         answer: "brokers + started - added"

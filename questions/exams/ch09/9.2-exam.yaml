@@ -47,7 +47,7 @@ questions:
       missed: { from: 11, to: 39 }
     ask:
       ko: |
-        복제본 {held} GB를 가진 브로커의 클라우드 서버를 새 서버로 바꾸고 같은 노드 ID로 시작합니다. 그동안 이 브로커의 파티션에는 {missed} GB가 더 쓰였고, 지워진 레코드는 없습니다. 다시 쓸 수 있는 디스크는 다시 씁니다. 다른 브로커에서 **몇 GB**를 복제해 와야 하나요?
+        복제본 {held} GB를 가진 브로커의 클라우드 서버를 새 서버로 바꾸고 같은 노드 ID로 시작합니다. 그동안 이 브로커의 파티션에는 {missed} GB가 더 쓰였고, 지워진 레코드는 없습니다. 기존 디스크는 가능하면 재사용합니다. 다른 브로커에서 **몇 GB**를 복제해 와야 하나요?
       en: |
         A broker holds {held} GB of replicas. You replace its cloud server and start the new one with the same node ID, reusing the disk if that is possible. Meanwhile, {missed} GB more was written to its partitions, and nothing was deleted. **How many GB** must it copy from other brokers?
     text:
@@ -90,7 +90,7 @@ questions:
           en: "The same data is split into thousands of per-customer topics."
         correct: true
         why:
-          ko: "쓰기가 많은 파일로 흩어져 헤드가 계속 움직입니다."
+          ko: "쓰기가 수많은 파일로 흩어져 헤드가 계속 움직입니다."
           en: "Writes scatter over many files and keep the head moving."
       - text:
           ko: "여러 그룹이 지난달의 레코드를 수시로 다시 읽습니다."

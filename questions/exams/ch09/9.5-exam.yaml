@@ -114,7 +114,7 @@ questions:
         ```
     text:
       ko: |
-        - 시작할 때 로그를 검사할 수 있는 스레드가 전보다 늘어난 수: [[added]]
+        - 시작할 때 로그를 검사할 수 있는 스레드 수의 증가분: [[added]]
         - 이제 요청을 처리하는 I/O 스레드의 총수: [[io]]
       en: |
         - How many more threads than before can check logs at startup: [[added]]

@@ -14,7 +14,7 @@ questions:
       three: { from: 31, to: 39 }
     ask:
       ko: |
-        브로커의 `/disk1`, `/disk2`, `/disk3`은 서로 다른 디스크이고, 복제본이 각각 {one}개, {two}개, {three}개 있습니다. `metadata.log.dir`은 설정하지 않았습니다. 디스크 하나만 고장 날 때, 이 브로커의 복제본 가운데 **쓸 수 없게 되는** 것은 몇 개인가요?
+        브로커의 `/disk1`, `/disk2`, `/disk3`은 서로 다른 디스크이고, 복제본이 각각 {one}개, {two}개, {three}개 있습니다. `metadata.log.dir`은 설정하지 않았습니다. 디스크 하나만 고장 날 때, 이 브로커의 복제본 가운데 **사용할 수 없게 되는** 것은 몇 개인가요?
 
         ```properties
         log.dirs=/disk{first}/kafka,/disk{second}/kafka,/disk{third}/kafka

@@ -1,6 +1,8 @@
 using System.Net;
 using System.Text.Json;
 using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Labs;
+using KafkaQuiz.Web.Tests.Labs;
 using Microsoft.EntityFrameworkCore;
 using static KafkaQuiz.Web.Tests.Features.Classes.ExamRoom;
 
@@ -160,6 +162,67 @@ public sealed class SittingTests(ClassPeople people) : IClassFixture<ClassPeople
     }
 
     [Fact]
+    public async Task A_retake_does_not_open_the_review_of_the_earlier_attempt()
+    {
+        const string Incident = IncidentPageTests.Lab;
+        await using var room = await OpenAsync();
+        var learner = await room.EnrolAsync();
+        string exam = await room.AssignAsync(
+            new { what = $"lab:{Incident}", practicalExam = true, minutes = 30, release = "by-hand", dueAt = room.Minute.AddHours(1) });
+        await CallAsync(learner.Browser, HttpMethod.Post, exam + "/start");
+        await CallAsync(room.Instructor, HttpMethod.Post, exam + "/close");
+        Assert.Equal(HttpStatusCode.UnprocessableEntity, await OpenReviewAsync());
+
+        await AddMakeUpAsync(room, exam, learner, inHours: 2);
+
+        Assert.Equal(HttpStatusCode.NotFound, await OpenReviewAsync());
+
+        async Task<HttpStatusCode> OpenReviewAsync()
+        {
+            var session = await room.Site.DatabaseAsync(database => database.Set<LabSession>().SingleAsync(Token));
+            return await StatusAsync(learner.Browser, HttpMethod.Post, $"/api/v1/lab-sessions/{session.Id}/review");
+        }
+    }
+
+    [Fact]
+    public async Task A_retake_that_is_moved_to_another_make_up_is_still_one_attempt()
+    {
+        await using var room = await OpenAsync();
+        var learner = await room.EnrolAsync();
+        string exam = await room.AssignAsync(new { what = "quiz:4", minutes = 30, attempts = 1, dueAt = room.Minute.AddHours(1) });
+        await room.SubmitAsync(learner, await BeginAsync(learner, exam));
+
+        await AddMakeUpAsync(room, exam, learner, inHours: 2);
+        await AddMakeUpAsync(room, exam, learner, inHours: 4);
+        room.Site.Time.Advance(TimeSpan.FromHours(4));
+
+        await room.SubmitAsync(learner, await BeginAsync(learner, exam));
+        Assert.False(await MayStartAsync(learner, exam, Morning));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_make_up_follows_a_merge_and_its_undo_unless_the_person_has_taken_the_exam(bool hasTaken)
+    {
+        await using var room = await OpenAsync();
+        var kept = await room.EnrolAsync();
+        var other = await room.EnrolAsync();
+        string exam = await room.AssignAsync(new { what = "quiz:4", minutes = 30, dueAt = room.Minute.AddHours(1) });
+        if (hasTaken) await room.SubmitAsync(kept, await BeginAsync(kept, exam));
+        await AddMakeUpAsync(room, exam, other, inHours: 2);
+
+        var merge = await CallAsync(room.Instructor, HttpMethod.Post, $"{room.Address}/members/{kept.Member}/merge/{other.Member}");
+        Assert.Equal(hasTaken ? null : kept.Member, await FindPlacedAsync());
+
+        await CallAsync(room.Instructor, HttpMethod.Post, $"{room.Address}/roster-changes/{merge.GetProperty("id")}/undo");
+        Assert.Equal(other.Member, await FindPlacedAsync());
+
+        Task<Guid?> FindPlacedAsync() => room.Site.DatabaseAsync(database => database.Set<AssignmentStanding>()
+            .Where(row => row.SittingId != null).Select(row => (Guid?)row.MemberId).SingleOrDefaultAsync(Token));
+    }
+
+    [Fact]
     public async Task The_staff_are_told_of_one_exam_for_each_section_and_of_a_learner_who_sat_both()
     {
         await using var room = await OpenAsync();
@@ -209,6 +272,13 @@ public sealed class SittingTests(ClassPeople people) : IClassFixture<ClassPeople
         var sitting = new { opensAt = now.AddHours(4), closesAt = now.AddHours(5), accessCode = "afternoon", groups = SectionB };
         await CallAsync(room.Instructor, HttpMethod.Post, exam + "/sittings", sitting);
         return exam;
+    }
+
+    private static Task<JsonElement> AddMakeUpAsync(ExamRoom room, string exam, Examinee learner, int inHours)
+    {
+        var opensAt = room.Minute.AddHours(inHours);
+        var makeUp = new { opensAt, closesAt = opensAt.AddHours(1), members = new[] { learner.Member }, retake = true };
+        return CallAsync(room.Instructor, HttpMethod.Post, exam + "/sittings", makeUp);
     }
 
     private static async Task<bool> MayStartAsync(Examinee learner, string exam, object code) =>

@@ -1,4 +1,6 @@
 using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Classes.Results;
+using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Rehearsal;
 using KafkaQuiz.Web.Tests.Hosting;
 
@@ -17,7 +19,7 @@ public sealed class UpcomingExamsTests(TestSite site) : IClassFixture<TestSite>
     [InlineData(Large, -5, 60, 90, true)]
     [InlineData(Large, -5, 0, 90, false)]
     [InlineData(Large, -90, 60, 0, false)]
-    public async Task Only_a_quiz_that_a_large_class_is_about_to_start_is_rehearsed(
+    public async Task Only_a_quiz_or_sitting_that_a_large_class_is_about_to_start_is_rehearsed(
         int learners, int opensInMinutes, int timeLimit, int closesInMinutes, bool isRehearsed)
     {
         var now = site.Time.GetUtcNow();
@@ -33,7 +35,7 @@ public sealed class UpcomingExamsTests(TestSite site) : IClassFixture<TestSite>
             CreatedAt = now,
         };
 
-        var found = await site.DatabaseAsync(async database =>
+        var (first, later) = await site.DatabaseAsync(async database =>
         {
             // Never committed, so that no case sees the class of another.
             await using var transaction = await database.Database.BeginTransactionAsync(Token);
@@ -41,9 +43,17 @@ public sealed class UpcomingExamsTests(TestSite site) : IClassFixture<TestSite>
             for (int number = 0; number < learners; number++)
                 database.Add(new ClassMember { Id = Guid.NewGuid(), ClassId = classroom.Id, Role = ClassRole.Learner, AddedAt = now });
             await database.SaveChangesAsync(Token);
-            return await UpcomingExams.FindAsync(database, now, Token);
+            var found = await UpcomingExams.FindAsync(database, now, Token);
+
+            var sitting = new ExamSitting(Guid.NewGuid(), quiz.OpensAt!.Value.AddDays(1), quiz.ClosesAt!.Value.AddDays(1))
+            {
+                Members = [.. database.Set<ClassMember>().Local.Select(member => member.Id)],
+            };
+            await SittingPlacement.SaveAsync(new ContextStatements(database), quiz, [sitting], now);
+            return (found, await UpcomingExams.FindAsync(database, now.AddDays(1), Token));
         });
 
-        Assert.Equal(isRehearsed ? quiz.Id : null, found?.Id);
+        Assert.Equal(isRehearsed ? quiz.Id : null, first?.Id);
+        Assert.Equal(isRehearsed ? quiz.Id : null, later?.Id);
     }
 }

@@ -5,6 +5,7 @@ using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Classes.Enrolment.Rosters;
 using KafkaQuiz.Web.Features.Labs.Practice;
+using Microsoft.EntityFrameworkCore;
 using static KafkaQuiz.Web.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Classes.Sittings;
@@ -31,12 +32,20 @@ internal sealed class GrantRetakes(
             foreach (var member in members) await labs.DetachExamAsync(exam.Id, member, cancellationToken);
         }
 
+        var ids = members.ConvertAll(member => member.Id);
+        var begunBy = await database.Set<AssignedAttempt>()
+            .Where(attempt => attempt.AssignmentId == exam.Id && ids.Contains(attempt.MemberId))
+            .Select(attempt => attempt.MemberId)
+            .ToListAsync(cancellationToken);
         var edit = new ResultEdit(GradeChangeKind.Decision, by, StandardReasons.Retake, now);
-        await results.ApplyAsync(statements, exam, members.ConvertAll(member => member.Id), AddAttempt, edit);
+        await results.ApplyAsync(statements, exam, ids, AddAttempt, edit);
         return null;
 
-        static void AddAttempt(AssignmentStanding standing)
+        void AddAttempt(AssignmentStanding standing)
         {
+            // A retake that is moved to another make-up is still one retake.
+            int left = exam.Attempts + standing.MoreAttempts - begunBy.Count(member => member == standing.MemberId);
+            if (!exam.IsPracticalExam() && standing.MoreAttempts > 0 && left > 0) return;
             standing.MoreAttempts++;
             standing.ExamHandedInAt = null;
         }

@@ -25,6 +25,13 @@ internal sealed class MemberRecords(KafkaQuizDbContext database, ResultWriter re
             .Select(standing => (standing.AssignmentId, Decision: StaffDecision.FromStanding(standing)))
             .Where(found => found.Decision != StaffDecision.None)
             .ToDictionary();
+        var exams = database.Set<Assignment>().AsNoTracking().Where(exam => exam.ClassId == classId && exam.Sittings != "");
+        foreach (var exam in await exams.ToListAsync(cancellationToken))
+        {
+            if (exam.GetSittings().FindLast(sitting => sitting.Members.Contains(id)) is { } makeUp)
+                decisions[exam.Id] = decisions.GetValueOrDefault(exam.Id, StaffDecision.None) with { MakeUp = makeUp.Id };
+        }
+
         var work = standings
             .Where(standing => standing.Earned is not null && member.UserId is not null)
             .ToDictionary(standing => standing.AssignmentId, standing => standing.Earned);
@@ -78,6 +85,9 @@ internal sealed class MemberRecords(KafkaQuizDbContext database, ResultWriter re
         var assignments = database.Set<Assignment>().AsNoTracking().Where(assignment => changed.Contains(assignment.Id));
         foreach (var assignment in await assignments.ToListAsync(cancellationToken))
         {
+            // First, because the release must go on waiting for the make-up of an entry that was just deleted.
+            if (assignment.Sittings.Length > 0)
+                await SittingPlacement.SaveAsync(statements, assignment, AssignMakeUps(assignment, wanted), now);
             await results.ApplyAsync(
                 statements, assignment, remaining.Keys, standing => remaining[standing.MemberId].DecisionOn(assignment.Id).WriteTo(standing), edit);
         }
@@ -91,6 +101,14 @@ internal sealed class MemberRecords(KafkaQuizDbContext database, ResultWriter re
             if (mayHaveWork) await results.RecountMemberAsync(statements, member.Id, now);
         }
     }
+
+    /// <returns>The exam's sittings, in which these members are named as their records say.</returns>
+    private static List<ExamSitting> AssignMakeUps(Assignment exam, MemberRecord[] records) => exam.GetSittings().ConvertAll(sitting =>
+    {
+        var others = sitting.Members.Except(records.Select(record => record.Id));
+        var named = records.Where(record => record.Exists && record.DecisionOn(exam.Id).MakeUp == sitting.Id);
+        return sitting with { Members = [.. others, .. named.Select(record => record.Id)] };
+    });
 
     /// <returns>The quizzes and practical exams that the member has begun, and how often.</returns>
     private async Task<List<(Assignment Assignment, int Begun)>> CountAttemptsAsync(ClassMember member, CancellationToken cancellationToken)

@@ -39,6 +39,11 @@ internal static class RosterEdits
             if (other.Work.ContainsKey(assignment)) (kept.Work.ContainsKey(assignment) ? combined : takenOver).Add(assignment);
             decisions[assignment] = own.CombinedWith(incoming);
 
+            // A make-up for an entry that only seemed absent must not give a second sitting, or make the first one too early to count.
+            bool hasOwnWork = kept.Work.ContainsKey(assignment);
+            if (hasOwnWork != other.Work.ContainsKey(assignment))
+                decisions[assignment] = decisions[assignment] with { MakeUp = hasOwnWork ? own.MakeUp : incoming.MakeUp };
+
             // Earned results never conflict: the assignment's rule for several attempts decides between them.
             if (decisions[assignment].Given is null || ownResult is null || otherResult is null || ownResult == otherResult) continue;
             if (takesOther is null) conflicts.Add(assignment);
@@ -159,7 +164,7 @@ internal static class RosterEdits
         {
             var own = decisions.GetValueOrDefault(assignment, StaffDecision.None);
             if (own.ConflictsWith(incoming)) conflicts.Add(assignment);
-            decisions[assignment] = own.CombinedWith(incoming);
+            decisions[assignment] = own.CombinedWith(member.KeepsDecisionOn(assignment) ? incoming with { MakeUp = null } : incoming);
         }
 
         return member with

@@ -8,6 +8,9 @@ internal sealed record StaffDecision(
 {
     public static StaffDecision None { get; } = FromStanding(new AssignmentStanding());
 
+    /// <summary>The sitting that names the member. It is stored with the exam, not in the standing.</summary>
+    public Guid? MakeUp { get; init; }
+
     public static StaffDecision FromStanding(AssignmentStanding standing) => new(
         standing.Given,
         standing.Excused,
@@ -47,6 +50,9 @@ internal sealed record StaffDecision(
             later.ClosesAt,
             Math.Max(MoreAttempts, other.MoreAttempts),
             ownMinutes + extraMinutes,
-            ownMinutes);
+            ownMinutes)
+        {
+            MakeUp = MakeUp ?? other.MakeUp,
+        };
     }
 }

@@ -79,7 +79,9 @@ public static partial class PracticeBackup
             using var record = JsonDocument.Parse(cluster.Record);
             string name = $"{record.RootElement.GetProperty("Learner").GetGuid()}/{cluster.SessionId}";
             attachments.AddPiece(name + ".json", 0, Encoding.UTF8.GetBytes(cluster.Record));
-            foreach (var piece in pieces) attachments.AddPiece(name + piece.Ending, piece.Number, piece.Bytes);
+            // A save may also hold the checkpoint for undo. Restored into the clusters' folder, it would never be read or deleted.
+            foreach (var piece in pieces.Where(piece => FileName().IsMatch(name + piece.Ending)))
+                attachments.AddPiece(name + piece.Ending, piece.Number, piece.Bytes);
         }
     }
 
@@ -102,6 +104,6 @@ public static partial class PracticeBackup
     }
 
     /// <summary>It also keeps a name in a backup from leading out of the folder.</summary>
-    [GeneratedRegex(@"^[0-9a-f-]{36}/[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}(\.(?!tmp|damaged)[a-z]+)?\z")]
+    [GeneratedRegex(@"^[0-9a-f-]{36}/[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}(\.json|\.terminal)?\z")]
     private static partial Regex FileName();
 }

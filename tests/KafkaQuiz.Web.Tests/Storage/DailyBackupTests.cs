@@ -43,6 +43,15 @@ public sealed class DailyBackupTests : IDisposable
     }
 
     [Fact]
+    public async Task A_backup_dated_in_the_future_does_not_stop_daily_backups()
+    {
+        await using var site = CreateSite("");
+        await File.WriteAllTextAsync(Path.Combine(_folder, "kafkaquiz-daily-29990101-000000.db"), "", Token);
+
+        Assert.True(site.Services.GetRequiredService<DailyBackups>().IsDue);
+    }
+
+    [Fact]
     [Trait("Category", "PostgreSql")]
     public async Task An_unfinished_lab_continues_from_a_backup_on_another_machine_and_engine()
     {
@@ -63,6 +72,8 @@ public sealed class DailyBackupTests : IDisposable
             await ServerBackup.RestoreAsync(engine, backup, Path.Combine(site.Data, "backups"), site.Time.GetUtcNow(), Token);
             Assert.Equal(1, await PracticeBackup.RestoreAsync(engine, backup, site.Data, Token));
             Assert.Equal(0, await PracticeBackup.RestoreAsync(engine, backup, site.Data, Token));
+            var restored = Directory.GetFiles(PracticeBackup.GetFolder(site.Data), "*", SearchOption.AllDirectories);
+            Assert.Equal(["", ".json", ".terminal"], restored.Select(file => Path.GetExtension(file)).Order(StringComparer.Ordinal));
             if (engine is IAsyncDisposable connections) await connections.DisposeAsync();
 
             var browser = site.Browser();

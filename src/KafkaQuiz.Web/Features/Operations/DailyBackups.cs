@@ -17,7 +17,8 @@ internal sealed class DailyBackups(IDatabaseEngine engine, Settings settings, Ti
     /// <summary>The folder may share its disk with the database, which must still be able to save answers.</summary>
     private const long ReservedBytes = 100L << 20;
 
-    public bool IsDue => List().LastOrDefault() is not { } newest || time.GetUtcNow() - newest.TakenAt >= Interval;
+    /// <summary>A backup that was taken while the clock ran far ahead must not hold up the following ones.</summary>
+    public bool IsDue => !List().Exists(backup => (time.GetUtcNow() - backup.TakenAt).Duration() < Interval);
 
     /// <summary>Oldest first. Other files in the folder are never listed or deleted.</summary>
     public List<BackupFile> List()

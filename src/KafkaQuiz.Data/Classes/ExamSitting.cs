@@ -17,6 +17,9 @@ public sealed record ExamSitting(Guid Id, DateTimeOffset OpensAt, DateTimeOffset
     /// <summary>The members who take it whatever their section is, as in a make-up exam.</summary>
     public IReadOnlyList<Guid> Members { get; init; } = [];
 
+    /// <summary>The retakes that were granted to its members.</summary>
+    public IReadOnlyList<ExamRetake> Retakes { get; init; } = [];
+
     /// <summary>When an instructor chose "Close now" during it; null if nobody did.</summary>
     public DateTimeOffset? ClosedEarlyAt { get; init; }
 

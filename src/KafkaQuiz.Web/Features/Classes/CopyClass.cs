@@ -92,6 +92,7 @@ internal sealed class CopyClass(ClassAccess access, KafkaQuizDbContext database,
                 ClosesAt = Shift(sitting.ClosesAt, days, zone),
                 ClosedEarlyAt = null,
                 Members = [],
+                Retakes = [],
             });
         foreach (var property in database.Add(assignment).Properties)
         {

@@ -222,6 +222,73 @@ public sealed class SittingTests(ClassPeople people) : IClassFixture<ClassPeople
             .Where(row => row.SittingId != null).Select(row => (Guid?)row.MemberId).SingleOrDefaultAsync(Token));
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Deleting_a_make_up_restores_the_result_of_a_practical_exam(bool wasMoved)
+    {
+        await using var room = await OpenAsync();
+        var learner = await room.EnrolAsync();
+        string exam = await room.AssignAsync(
+            new { what = "lab:first-event", practicalExam = true, minutes = 30, dueAt = room.Minute.AddHours(1) });
+        await CallAsync(learner.Browser, HttpMethod.Post, exam + "/start");
+        var session = PracticalExams.SessionId(Guid.Parse(exam.Split('/')[^1]), learner.Member);
+        await CallAsync(learner.Browser, HttpMethod.Post, $"/api/v1/lab-sessions/{session}/exam/hand-in");
+        var before = await ReadStandingAsync(room, learner);
+        Assert.NotNull(before.Earned);
+
+        var makeUp = await AddMakeUpAsync(room, exam, learner, inHours: 2);
+        if (wasMoved) makeUp = await AddMakeUpAsync(room, exam, learner, inHours: 4);
+        string address = $"{exam}/sittings/{makeUp.GetProperty("id")}";
+        await CallAsync(room.Instructor, HttpMethod.Put, address, new { closesAt = room.Minute.AddHours(6) });
+        Assert.Null(await ResultAsync(learner, exam));
+        Assert.Equal(HttpStatusCode.NoContent, await StatusAsync(room.Instructor, HttpMethod.Delete, address));
+
+        var after = await ReadStandingAsync(room, learner);
+        Assert.Equal((before.Earned, before.WorkId, before.ExamHandedInAt), (after.Earned, after.WorkId, after.ExamHandedInAt));
+        Assert.Equal(0, after.MoreAttempts);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Taking_a_learner_off_a_make_up_takes_back_only_an_unused_attempt(bool wasUsed)
+    {
+        await using var room = await OpenAsync();
+        var learner = await room.EnrolAsync();
+        Guid[] members = [(await room.EnrolAsync()).Member];
+        string exam = await room.AssignAsync(new { what = "quiz:4", minutes = 30, attempts = 1, dueAt = room.Minute.AddHours(1) });
+        await room.SubmitAsync(learner, await BeginAsync(learner, exam));
+        var makeUp = await AddMakeUpAsync(room, exam, learner, inHours: 2);
+        room.Site.Time.Advance(TimeSpan.FromHours(2));
+        if (wasUsed) await room.SubmitAsync(learner, await BeginAsync(learner, exam));
+
+        await CallAsync(room.Instructor, HttpMethod.Put, $"{exam}/sittings/{makeUp.GetProperty("id")}", new { members });
+
+        Assert.Equal(wasUsed ? 1 : 0, (await ReadStandingAsync(room, learner)).MoreAttempts);
+        Assert.Equal(100, await ResultAsync(learner, exam));
+    }
+
+    [Fact]
+    public async Task A_withdrawn_retake_restores_the_extension_that_the_earlier_attempt_needed()
+    {
+        await using var room = await OpenAsync();
+        var learner = await room.EnrolAsync();
+        Guid[] members = [learner.Member];
+        string exam = await room.AssignAsync(new { what = "quiz:4", minutes = 30, attempts = 1, dueAt = room.Minute.AddHours(1) });
+        var dueAt = room.Minute.AddHours(3);
+        await CallAsync(room.Instructor, HttpMethod.Post, exam + "/time", new { members, dueAt });
+        room.Site.Time.Advance(TimeSpan.FromHours(2));
+        await room.SubmitAsync(learner, await BeginAsync(learner, exam));
+        var makeUp = await AddMakeUpAsync(room, exam, learner, inHours: 4);
+
+        await StatusAsync(room.Instructor, HttpMethod.Delete, $"{exam}/sittings/{makeUp.GetProperty("id")}");
+
+        Assert.Equal(dueAt, (await ReadStandingAsync(room, learner)).DueAt);
+        Assert.Equal(100, await ResultAsync(learner, exam));
+        Assert.False(await MayStartAsync(learner, exam, Morning));
+    }
+
     [Fact]
     public async Task The_staff_are_told_of_one_exam_for_each_section_and_of_a_learner_who_sat_both()
     {
@@ -280,6 +347,9 @@ public sealed class SittingTests(ClassPeople people) : IClassFixture<ClassPeople
         var makeUp = new { opensAt, closesAt = opensAt.AddHours(1), members = new[] { learner.Member }, retake = true };
         return CallAsync(room.Instructor, HttpMethod.Post, exam + "/sittings", makeUp);
     }
+
+    private static Task<AssignmentStanding> ReadStandingAsync(ExamRoom room, Examinee learner) =>
+        room.Site.DatabaseAsync(database => database.Set<AssignmentStanding>().SingleAsync(row => row.MemberId == learner.Member, Token));
 
     private static async Task<bool> MayStartAsync(Examinee learner, string exam, object code) =>
         await StatusAsync(learner.Browser, HttpMethod.Post, exam + "/start", code) == HttpStatusCode.OK;

@@ -19,6 +19,7 @@ internal sealed class EditSittings(
     KafkaQuizDbContext database,
     ContextReader reader,
     GrantRetakes retakes,
+    WithdrawRetakes withdrawals,
     ResultWriter results,
     TimeProvider time)
 {
@@ -60,19 +61,28 @@ internal sealed class EditSittings(
                 if (form.Parse(id ?? Guid.CreateVersion7(now), stored, zone, errors) is not { } saved) return errors;
                 if (SittingChecks.Check(list, saved, stored, now) is { Count: > 0 } invalid) return invalid;
 
+                // A retake that is moved to another make-up is still one retake.
+                var unused = await withdrawals.FindUnusedAsync(list.Exam, cancellationToken);
+                var kept = unused.FindAll(retake => saved.Members.Contains(retake.Member));
                 var haveTaken = list.Learners
                     .Where(learner => learner.StartedAt is not null && learner.SittingId != saved.Id)
                     .Select(learner => learner.Entry)
-                    .Where(entry => saved.Members.Contains(entry.Member.Id))
+                    .Where(entry => saved.Members.Contains(entry.Member.Id) && !kept.Exists(retake => retake.Member == entry.Member.Id))
                     .ToList();
                 if (haveTaken.Count > 0 && form.Retake != true) return AskAboutRetake(haveTaken);
                 retaking = haveTaken.ConvertAll(entry => entry.Member);
-                if (await retakes.HandleAsync(list.Exam, retaking, user.UserId(), cancellationToken) is { } refused) return refused;
+                if (await retakes.CheckAsync(list.Exam, retaking) is { } refused) return refused;
+                var granted = await retakes.HandleAsync(list.Exam, retaking, user.UserId(), cancellationToken);
+                saved = saved with { Retakes = [.. kept, .. granted] };
 
                 // A learner is named in one sitting only, so naming them again moves them.
-                var others = sittings.Where(other => other.Id != id)
-                    .Select(other => other with { Members = [.. other.Members.Except(saved.Members)] });
-                await StoreAsync(user, list.Exam, others.Append(saved));
+                var others = sittings.Where(other => other.Id != id).Select(other => other with
+                {
+                    Members = [.. other.Members.Except(saved.Members)],
+                    Retakes = [.. other.Retakes.ExceptBy(saved.Members, retake => retake.Member)],
+                });
+                var withdrawn = unused.Intersect(stored?.Retakes ?? []).Except(kept);
+                await StoreAsync(user, list.Exam, others.Append(saved), withdrawn, cancellationToken);
                 return saved;
             },
             cancellationToken);
@@ -89,13 +99,22 @@ internal sealed class EditSittings(
                 if (GradeLock.Check(list.Seat.Class) is { } locked) return locked;
                 var sittings = list.Exam.GetSittings();
                 if (sittings.Find(sitting => sitting.Id == id) is not { } stored) return default;
-                if (list.In(id).Any(learner => learner.StartedAt >= stored.OpensAt))
+                var unused = await withdrawals.FindUnusedAsync(list.Exam, cancellationToken);
+                if (HasAttempts(list, stored, unused))
                     return new FormErrors("", T("이미 응시한 학습자가 있는 회차는 삭제할 수 없습니다.", "Learners have started, so it cannot be deleted."));
 
-                await StoreAsync(user, list.Exam, sittings.Where(other => other.Id != id));
+                var withdrawn = unused.Intersect(stored.Retakes);
+                await StoreAsync(user, list.Exam, sittings.Where(other => other.Id != id), withdrawn, cancellationToken);
                 return stored;
             },
             cancellationToken);
+
+    /// <summary>The attempt of a learner with an unused retake belongs to their earlier sitting, to which they may yet return.</summary>
+    private static bool HasAttempts(SittingList list, ExamSitting sitting, List<ExamRetake> unused) =>
+        unused.Exists(retake => retake.SittingId == sitting.Id)
+        || list.In(sitting.Id)
+            .ExceptBy(unused.Select(retake => retake.Member), learner => learner.Entry.Member.Id)
+            .Any(learner => learner.StartedAt >= sitting.OpensAt);
 
     private static FormErrors AskAboutRetake(List<MemberEntry> learners)
     {
@@ -105,11 +124,15 @@ internal sealed class EditSittings(
             $"Already taken by {names}. To let them take it again, also choose “Allow a retake”."));
     }
 
-    private async Task StoreAsync(ClaimsPrincipal user, Assignment exam, IEnumerable<ExamSitting> sittings)
+    private async Task StoreAsync(
+        ClaimsPrincipal user, Assignment exam, IEnumerable<ExamSitting> sittings, IEnumerable<ExamRetake> withdrawn,
+        CancellationToken cancellationToken)
     {
         var statements = new ContextStatements(database);
         var edit = new ResultEdit(GradeChangeKind.SettingsChanged, user.UserId(), StandardReasons.SettingsChanged, time.GetUtcNow());
+        var restored = await withdrawals.RestoreAttemptsAsync(exam, withdrawn, cancellationToken);
         await SittingPlacement.SaveAsync(statements, exam, sittings, edit.At);
+        await withdrawals.RestoreStandingsAsync(exam, restored, user.UserId());
         await results.RecountAssignmentAsync(statements, exam, edit);
     }
 }

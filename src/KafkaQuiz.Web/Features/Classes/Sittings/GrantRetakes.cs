@@ -14,39 +14,35 @@ namespace KafkaQuiz.Web.Features.Classes.Sittings;
 internal sealed class GrantRetakes(
     KafkaQuizDbContext database, MoveLabWork labs, PracticeBenches benches, ResultWriter results, TimeProvider time)
 {
-    /// <summary>A quiz gets an extra attempt. A practical exam has room for only one, so the earlier one stops counting.</summary>
-    /// <returns>Null if it was done, in the caller's transaction. Otherwise nothing was changed.</returns>
-    public async Task<FormErrors?> HandleAsync(Assignment exam, List<ClassMember> members, Guid by, CancellationToken cancellationToken)
+    /// <returns>Null if these members can be given a retake.</returns>
+    public async Task<FormErrors?> CheckAsync(Assignment exam, List<ClassMember> members)
     {
+        if (!exam.IsPracticalExam()) return null;
         var statements = new ContextStatements(database);
-        var now = time.GetUtcNow();
-        if (exam.IsPracticalExam())
+        foreach (var member in members)
         {
-            foreach (var member in members)
-            {
-                var standing = await ClassLookups.FindStandingAsync(statements, exam.Id, member.Id);
-                if (await PracticalExams.FindEndAsync(statements, exam, standing, member.Id) > now)
-                    return new("members", T("아직 응시 중인 학습자가 있습니다.", "One of the selected learners is still taking the exam."));
-            }
-
-            foreach (var member in members) await labs.DetachExamAsync(exam.Id, member, cancellationToken);
+            var standing = await ClassLookups.FindStandingAsync(statements, exam.Id, member.Id);
+            if (await PracticalExams.FindEndAsync(statements, exam, standing, member.Id) > time.GetUtcNow())
+                return new("members", T("아직 응시 중인 학습자가 있습니다.", "One of the selected learners is still taking the exam."));
         }
 
-        var ids = members.ConvertAll(member => member.Id);
-        var begunBy = await database.Set<AssignedAttempt>()
-            .Where(attempt => attempt.AssignmentId == exam.Id && ids.Contains(attempt.MemberId))
-            .Select(attempt => attempt.MemberId)
-            .ToListAsync(cancellationToken);
-        var edit = new ResultEdit(GradeChangeKind.Decision, by, StandardReasons.Retake, now);
-        await results.ApplyAsync(statements, exam, ids, AddAttempt, edit);
         return null;
+    }
+
+    /// <summary>A quiz gets an extra attempt. A practical exam has room for only one, so the earlier one stops counting.</summary>
+    /// <returns>What <see cref="WithdrawRetakes"/> needs to undo it. The caller stores it in the same transaction.</returns>
+    public async Task<List<ExamRetake>> HandleAsync(
+        Assignment exam, List<ClassMember> members, Guid by, CancellationToken cancellationToken)
+    {
+        Dictionary<Guid, ExamRetake> retakes = [];
+        foreach (var member in members) retakes[member.Id] = await PrepareAsync(exam, member, cancellationToken);
+        var edit = new ResultEdit(GradeChangeKind.Decision, by, StandardReasons.Retake, time.GetUtcNow());
+        await results.ApplyAsync(new ContextStatements(database), exam, retakes.Keys, AddAttempt, edit);
+        return [.. retakes.Values];
 
         void AddAttempt(AssignmentStanding standing)
         {
-            // A retake that is moved to another make-up is still one retake.
-            int left = exam.Attempts + standing.MoreAttempts - begunBy.Count(member => member == standing.MemberId);
-            if (!exam.IsPracticalExam() && standing.MoreAttempts > 0 && left > 0) return;
-            standing.MoreAttempts++;
+            standing.MoreAttempts = retakes[standing.MemberId].MoreAttempts ?? standing.MoreAttempts;
             standing.ExamHandedInAt = null;
         }
     }
@@ -55,5 +51,31 @@ internal sealed class GrantRetakes(
     public async Task EndClustersAsync(Guid exam, List<ClassMember> members)
     {
         foreach (var member in members) await benches.EndAsync(PracticalExams.SessionId(exam, member.Id));
+    }
+
+    /// <summary>Records how the member stands, and sets their attempt at a practical exam aside.</summary>
+    private async Task<ExamRetake> PrepareAsync(Assignment exam, ClassMember member, CancellationToken cancellationToken)
+    {
+        var statements = new ContextStatements(database);
+        var standing = await ClassLookups.FindStandingAsync(statements, exam.Id, member.Id) ?? new AssignmentStanding();
+        var (dueAt, closesAt) = standing.GetExtension();
+        var retake = new ExamRetake(member.Id)
+        {
+            MoreAttempts = standing.MoreAttempts + 1,
+            SittingId = standing.SittingId,
+            DueAt = dueAt,
+            ClosesAt = closesAt,
+        };
+        if (exam.IsPracticalExam())
+        {
+            var endedAt = await PracticalExams.FindEndAsync(statements, exam, standing, member.Id);
+            var session = await labs.DetachExamAsync(exam.Id, member, cancellationToken);
+            return retake with { SessionId = session, EndedAt = endedAt, WasHandedIn = standing.ExamHandedInAt is not null };
+        }
+
+        int begun = await database.Set<AssignedAttempt>()
+            .CountAsync(attempt => attempt.AssignmentId == exam.Id && attempt.MemberId == member.Id, cancellationToken);
+        bool hasExtraAttemptLeft = standing.MoreAttempts > 0 && begun < exam.Attempts + standing.MoreAttempts;
+        return retake with { AttemptsBegun = begun, MoreAttempts = hasExtraAttemptLeft ? null : retake.MoreAttempts };
     }
 }

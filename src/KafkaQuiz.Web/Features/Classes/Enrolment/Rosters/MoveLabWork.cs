@@ -76,8 +76,24 @@ internal sealed class MoveLabWork(KafkaQuizDbContext database, TimeProvider time
     }
 
     /// <summary>Turns a member's attempt at a practical exam into an ended practice session, so that they can start another.</summary>
-    public Task DetachExamAsync(Guid exam, ClassMember member, CancellationToken cancellationToken) =>
-        MoveSessionAsync(PracticalExams.SessionId(exam, member.Id), NewId(), member.UserId!.Value, cancellationToken);
+    /// <returns>The id of the practice session.</returns>
+    public async Task<Guid> DetachExamAsync(Guid exam, ClassMember member, CancellationToken cancellationToken)
+    {
+        var practice = NewId();
+        await MoveSessionAsync(PracticalExams.SessionId(exam, member.Id), practice, member.UserId!.Value, cancellationToken);
+        return practice;
+    }
+
+    /// <summary>Undoes <see cref="DetachExamAsync"/> for a member who has not started again.</summary>
+    /// <returns>False if the member's account has no such session.</returns>
+    public async Task<bool> ReattachExamAsync(Guid exam, ClassMember member, Guid practice, CancellationToken cancellationToken)
+    {
+        if (member.UserId is not { } owner) return false;
+        if (!await database.Set<LabSession>().AnyAsync(row => row.Id == practice && row.LearnerId == owner, cancellationToken))
+            return false;
+        await MoveSessionAsync(practice, PracticalExams.SessionId(exam, member.Id), owner, cancellationToken);
+        return true;
+    }
 
     /// <summary>The id of an exam's session is derived from its member, so moving it means storing it under another id.</summary>
     private async Task MoveSessionAsync(Guid id, Guid newId, Guid owner, CancellationToken cancellationToken)

@@ -14,6 +14,8 @@ public sealed class SqliteEngine(string file, string backupFolder) : IDatabaseEn
 {
     public string Place => file;
 
+    public bool HasSingleWriter => true;
+
     /// <summary>How long a write waits for another writer before it fails as busy: five seconds by default.</summary>
     public TimeSpan MaxWait { get; init; } = DurableConnection.LongestWait;
 

@@ -13,6 +13,9 @@ public interface IDatabaseEngine
     /// <summary>Where the database is, in words for people: a file, or a host and a name; never a password.</summary>
     string Place { get; }
 
+    /// <summary>Whether a write transaction makes all other writes wait.</summary>
+    bool HasSingleWriter => false;
+
     /// <summary>Points a context at the database.</summary>
     DbContextOptionsBuilder Use(DbContextOptionsBuilder options);
 

@@ -38,7 +38,7 @@ internal static class ClassesSetup
         .AddScoped<StartPracticalExam>().AddScoped<AssignmentProblems>().AddScoped<IClassCopyListener, CopyBankLimits>()
         .AddScoped<OverdueAttempts>().AddScoped<PendingReleases>().AddScoped<ReleasedResults>().AddHostedService<OverdueAttemptsTimer>()
         .AddScoped<GiveTime>().AddScoped<MemberTime>().AddScoped<ReopenAttempt>().AddScoped<CloseAssignment>().AddScoped<ReleaseResults>()
-        .AddLostTime()
+        .AddLostTime().AddScoped<LongWriteGuard>()
         .AddScoped<WaitingRoom>().AddSingleton<WaitingRoomPasses>()
         .AddSingleton<WaitingRoomPresence>().AddHostedService(provider => provider.GetRequiredService<WaitingRoomPresence>())
         .AddSingleton<LiveBoards>().AddSingleton<LiveStream>().AddScoped<ReadLive>().AddScoped<SecondDevices>().AddScoped<SeeLab>().AddScoped<SendMessage>()

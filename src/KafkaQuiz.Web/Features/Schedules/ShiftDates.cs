@@ -22,7 +22,13 @@ internal sealed record ShiftForm(string? From, int? Days);
 
 /// <summary>Makes room for a holiday: moves later assignments, extensions and the date from which completion is judged.</summary>
 internal sealed class ShiftDates(
-    ReadSchedule reader, ChangeDates dates, SetClassRule rules, ResultWriter results, KafkaQuizDbContext database, TimeProvider time)
+    ReadSchedule reader,
+    ChangeDates dates,
+    SetClassRule rules,
+    ResultWriter results,
+    LongWriteGuard longWrites,
+    KafkaQuizDbContext database,
+    TimeProvider time)
 {
     /// <returns>The number of assignments changed.</returns>
     public Task<ClassAnswer<int>> HandleAsync(ClaimsPrincipal user, Guid classId, ShiftForm form, CancellationToken cancellationToken) =>
@@ -34,6 +40,7 @@ internal sealed class ShiftDates(
         var classroom = schedule.Seat.Class;
         var errors = new FormErrors();
         if (DateShift.Parse(form, classroom, errors) is not { } shift) return errors;
+        if (await longWrites.CheckAsync(classroom, cancellationToken) is { } examRunning) return examRunning;
 
         var calendar = new ClassCalendar(classroom);
         string? firstDay = shift.Move(classroom.TermStartsAt) is { } start ? ClassCalendar.WriteDay(calendar.GetDay(start)) : null;

@@ -17,7 +17,12 @@ internal sealed record PublishLettersForm(string? AppealsUntil, bool? BlanksAsZe
 
 /// <summary>The instructor's side of the appeal period. Grades stay editable throughout it.</summary>
 internal sealed class AppealPeriod(
-    FinalGradeLog log, ReadFinalGrades reader, FinalGradeChecks checks, WriteAnnouncement announcements, TimeProvider time)
+    FinalGradeLog log,
+    ReadFinalGrades reader,
+    FinalGradeChecks checks,
+    WriteAnnouncement announcements,
+    LongWriteGuard longWrites,
+    TimeProvider time)
 {
     /// <summary>Shows learners their current letter as provisional, and takes appeals until the given time.</summary>
     public Task<ClassAnswer<Classroom>> PublishAsync(
@@ -29,6 +34,7 @@ internal sealed class AppealPeriod(
         {
             if (GradeLock.Check(seat.Class) is { } locked) return locked;
             if (ParseDeadline(form.AppealsUntil, seat.Class) is not { } until) return InvalidDeadline("appealsUntil");
+            if (await longWrites.CheckAsync(seat.Class, cancellationToken) is { } refusal) return refusal;
             var table = await reader.ReadAsync(seat, cancellationToken);
             string? obstacle = await checks.FindObstacleAsync(table, form.BlanksAsZero == true, form.Version, cancellationToken);
             if (obstacle is not null) return new FormErrors("", obstacle);
@@ -70,6 +76,8 @@ internal sealed class AppealPeriod(
 
         async Task<ClassAnswer<Classroom>> StoreAsync(ClassSeat seat)
         {
+            // One learner's letter depends on everybody's rank.
+            if (await longWrites.CheckAsync(seat.Class, cancellationToken) is { } refusal) return refusal;
             var table = await reader.ReadAsync(seat, cancellationToken);
             if (table.Appeals.LastOrDefault(found => found.Member == memberId) is not { } appeal) return default;
             string reply = Remark.Read(typed);

@@ -12,6 +12,7 @@ internal sealed class DecideFinalGrades(
     FinalGradeChecks checks,
     ReadFinalGrades reader,
     RecountAfterUnlock recount,
+    LongWriteGuard longWrites,
     KafkaQuizDbContext database,
     TimeProvider time)
 {
@@ -79,6 +80,7 @@ internal sealed class DecideFinalGrades(
         {
             if (seat.Class.FinalisedAt is not null) return seat.Class;
             if (GradeLock.Check(seat.Class) is { } locked) return locked;
+            if (await longWrites.CheckAsync(seat.Class, cancellationToken) is { } refusal) return refusal;
             var table = await reader.ReadAsync(seat, cancellationToken);
             if (await checks.FindObstacleAsync(table, blanksAsZero, version, cancellationToken) is { } obstacle)
             {
@@ -107,6 +109,7 @@ internal sealed class DecideFinalGrades(
             if (seat.Class.FinalisedAt is null) return seat.Class;
             if (seat.Class.ArchivedAt is not null) return GradeLock.Check(seat.Class)!;
             if (CheckReason(why) is { } errors) return errors;
+            if (await longWrites.CheckAsync(seat.Class, cancellationToken) is { } refusal) return refusal;
 
             var change = log.NewEntry(await reader.ReadAsync(seat, cancellationToken), FinalGradeAction.Reopen, user);
             change.Why = Remark.Read(why);

@@ -98,8 +98,12 @@ public sealed record RosterEntry(string? StudentNumber, string? Name, string? Em
 public sealed record ImportedRoster(int Added, int Updated);
 
 /// <summary>Takes the members of a class from a roster file: first a preview that explains every row, then what the instructor confirmed.</summary>
-internal sealed class ImportRoster(ClassAccess access, ClassMembers members, KafkaQuizDbContext database, ResultWriter results, TimeProvider time)
+internal sealed class ImportRoster(
+    ClassAccess access, ClassMembers members, KafkaQuizDbContext database, ResultWriter results, LongWriteGuard longWrites, TimeProvider time)
 {
+    /// <summary>An import that changes more members is a long write: a new section or team recounts all of a member's results.</summary>
+    private const int MaxQuickUpdates = 20;
+
     /// <summary>Reads a file and says what would come of each row. Nothing is written.</summary>
     /// <param name="user">Who imports.</param>
     /// <param name="classId">The class.</param>
@@ -147,17 +151,19 @@ internal sealed class ImportRoster(ClassAccess access, ClassMembers members, Kaf
     public async Task<ClassAnswer<ImportedRoster>> HandleAsync(
         ClaimsPrincipal user, Guid classId, IReadOnlyList<RosterEntry> people, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is null) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { } seat) return default;
         // A body may leave out what its type promises.
         if (people is null || people.Any(person => person is null))
             return new FormErrors("people", T("명단에 추가할 학습자를 people에 입력해 주세요.", "List the people for the roster in “people”."));
         if (people.Count > SheetUpload.MaxPeople)
             return new FormErrors("people", T($"한 번에 {SheetUpload.MaxPeople}명까지 추가할 수 있습니다.", $"You can add up to {SheetUpload.MaxPeople} people at a time."));
-        return await database.InOneTransactionAsync(() => ImportAsync(classId, people, cancellationToken), cancellationToken);
+        return await database.InOneTransactionAsync(() => ImportAsync(seat.Class, people, cancellationToken), cancellationToken);
     }
 
-    private async Task<ClassAnswer<ImportedRoster>> ImportAsync(Guid classId, IReadOnlyList<RosterEntry> people, CancellationToken cancellationToken)
+    private async Task<ClassAnswer<ImportedRoster>> ImportAsync(
+        Classroom classroom, IReadOnlyList<RosterEntry> people, CancellationToken cancellationToken)
     {
+        var classId = classroom.Id;
         var entries = await members.OfAsync(classId, cancellationToken);
         var matcher = new RosterMatcher(entries);
         var unnumbered = entries.Where(IsUnnumbered).ToDictionary(entry => entry.Member.Id, entry => entry.Member);
@@ -193,6 +199,12 @@ internal sealed class ImportRoster(ClassAccess access, ClassMembers members, Kaf
                 updated.Add(member.Id);
                 if (member.UserId is not null && (before.Group, before.Team) != (after.Group, after.Team)) regrouped.Add(member.Id);
             }
+        }
+
+        if (updated.Count > MaxQuickUpdates && await longWrites.CheckAsync(classroom, cancellationToken) is { } refusal)
+        {
+            database.ChangeTracker.Clear();
+            return refusal;
         }
 
         await database.SaveChangesAsync(cancellationToken);

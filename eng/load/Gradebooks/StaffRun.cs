@@ -22,10 +22,13 @@ internal static class StaffRun
         var started = await examinee.CallAsync(HttpMethod.Post, exam.Exam[1..] + "/start", new { }, cancellationToken);
         string answer = $"attempts/{started.GetProperty("attempt")}/responses/1";
         int sequence = 0;
+        // If saving does not work at all, fail before the long set-up.
+        await SaveAsync();
 
         var created = await instructor.CallAsync(HttpMethod.Post, "classes", new { name = "대형 강의", timeZone = "UTC" }, cancellationToken);
         var classId = created.GetProperty("id").GetGuid();
         await using var database = servers.OpenDatabase();
+        Console.Error.WriteLine($"학습자 {options.Learners}명을 넣는 중 / writing {options.Learners} learners");
         await GradebookClass.FillAsync(database, classId, options.Learners, cancellationToken);
         var (quiz, member) = await AddAttemptsAsync(database, classId, cancellationToken);
 
@@ -40,9 +43,9 @@ internal static class StaffRun
             do
             {
                 long startedAt = Stopwatch.GetTimestamp();
-                await examinee.AskAsync(HttpMethod.Put, answer, new { sequence = ++sequence, response = new { } }, cancellationToken);
+                await GetStatusAsync(SaveAsync());
                 saves.Add(startedAt);
-                await Task.Delay(10, cancellationToken);
+                await Task.Delay(50, cancellationToken);
             }
             while (!acting.IsCompleted);
 
@@ -50,6 +53,9 @@ internal static class StaffRun
             double longest = Latencies.Merge([saves]).Percentile(1);
             Console.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{name,-32}{status,7}{duration.ElapsedMilliseconds,10}{longest,17:0}"));
         }
+
+        Task SaveAsync() =>
+            examinee.CallAsync(HttpMethod.Put, answer, new { sequence = ++sequence, response = new { } }, cancellationToken);
     }
 
     private static (string Name, HttpMethod Method, string Path, object? Body)[] ListActions(string quiz, Guid member) =>
@@ -63,6 +69,7 @@ internal static class StaffRun
         ("edit a quiz that all took", HttpMethod.Put, quiz, new { attempts = 3 }),
         ("preview lower totals", HttpMethod.Put, quiz, new { weight = 9 }),
         ("give everybody time", HttpMethod.Post, $"{quiz}/time", new { minutes = 5, why = "정전" }),
+        // On SQLite, a large class is refused these with 400 while the exam runs.
         ("shift all dates", HttpMethod.Post, "/schedule/shift", new { from = "2020-01-01", days = -7 }),
         ("finalise", HttpMethod.Post, "/final-grades/finalise", new { blanksAsZero = true }),
     ];

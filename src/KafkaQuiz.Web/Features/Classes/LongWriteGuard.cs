@@ -22,8 +22,7 @@ internal sealed class LongWriteGuard(IDatabaseEngine engine, KafkaQuizDbContext 
     public async Task<FormErrors?> CheckAsync(Classroom classroom, CancellationToken cancellationToken)
     {
         if (!engine.HasSingleWriter) return null;
-        int learners = await database.Set<ClassMember>()
-            .CountAsync(member => member.ClassId == classroom.Id && member.Role == ClassRole.Learner, cancellationToken);
+        int learners = await database.EnrolledLearners().CountAsync(member => member.ClassId == classroom.Id, cancellationToken);
         if (learners <= MaxLearners) return null;
 
         var running = await RunningExams.ReadAsync(new ContextStatements(database), time.GetUtcNow());

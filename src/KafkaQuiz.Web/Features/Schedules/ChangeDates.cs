@@ -24,7 +24,7 @@ internal sealed record AssignmentDates(Guid Id, string? OpensAt, string? DueAt, 
 internal sealed record DatesForm(string? FirstDay, IReadOnlyList<AssignmentDates>? Assignments);
 
 /// <summary>Changes the dates of several assignments, all or none.</summary>
-internal sealed class ChangeDates(ClassAccess access, EditAssignment assignments, KafkaQuizDbContext database)
+internal sealed class ChangeDates(ClassAccess access, EditAssignment assignments, LongWriteGuard longWrites, KafkaQuizDbContext database)
 {
     /// <summary>The name of an assignment's field in the form and in errors.</summary>
     public static string Field(Guid assignment, string name) => $"{assignment}.{name}";
@@ -38,6 +38,12 @@ internal sealed class ChangeDates(ClassAccess access, EditAssignment assignments
     {
         if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { } seat) return default;
         if (GradeLock.Check(seat.Class) is { } locked) return locked;
+        var edits = (form.Assignments ?? [])
+            .Where(dates => dates is not (null or { OpensAt: null, DueAt: null, ClosesAt: null, ReleaseAt: null }))
+            .ToList();
+        // One assignment can always be changed: it may be the running exam.
+        if (edits.Count > 1 && await longWrites.CheckAsync(seat.Class, cancellationToken) is { } refusal) return refusal;
+
         var errors = new FormErrors();
         if (form.FirstDay is not null)
         {
@@ -49,9 +55,8 @@ internal sealed class ChangeDates(ClassAccess access, EditAssignment assignments
         }
 
         int changed = 0;
-        foreach (var dates in form.Assignments ?? [])
+        foreach (var dates in edits)
         {
-            if (dates is null or { OpensAt: null, DueAt: null, ClosesAt: null, ReleaseAt: null }) continue;
             var edit = new AssignmentForm(null, null, dates.OpensAt, dates.DueAt, dates.ClosesAt, null, null, null, null)
             {
                 ReleaseAt = dates.ReleaseAt,

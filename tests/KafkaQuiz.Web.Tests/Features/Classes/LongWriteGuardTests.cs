@@ -53,6 +53,7 @@ public sealed class LongWriteGuardOnSqliteTests(ClassPeople people) : LongWriteG
         await AssertRefusedAsync(large, "/final-grades/publish", new { appealsUntil = "2099-01-01T00:00", blanksAsZero = true });
         await AssertRefusedAsync(large, "/schedule/shift", new { from = "2020-01-01", days = 7 });
         await AssertRefusedAsync(large, "/members", new { people = regrouped });
+        await AssertRefusedAsync(large, $"/final-grades/{large.Member(Who.Learner)}/reply", new { reply = "확인했습니다" });
         await AssertRefusedAsync(finalised, "/final-grades/reopen", new { why = "재채점" });
 
         await small.CallAsync(HttpMethod.Post, Finalise, new { blanksAsZero = true });

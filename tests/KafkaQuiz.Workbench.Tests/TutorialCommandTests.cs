@@ -1,7 +1,6 @@
 using KafkaQuiz.Bench.Playground;
 using KafkaQuiz.Console;
 using KafkaQuiz.Content.Notes;
-using KafkaQuiz.TestKit;
 
 namespace KafkaQuiz.Bench.Tests;
 

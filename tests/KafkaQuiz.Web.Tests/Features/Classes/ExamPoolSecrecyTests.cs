@@ -2,7 +2,6 @@ using System.Net;
 using KafkaQuiz.Data.Accounts;
 using KafkaQuiz.Web.Features.Classes.Assignments;
 using KafkaQuiz.Web.Tests.Features.Banks;
-using KafkaQuiz.Web.Tests.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using static KafkaQuiz.Web.Tests.Features.Classes.ExamRoom;
 

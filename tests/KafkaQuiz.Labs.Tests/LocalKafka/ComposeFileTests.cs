@@ -13,12 +13,13 @@ public sealed partial class ComposeFileTests
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public void Every_container_that_a_page_names_is_in_the_file_that_it_downloads()
+    public void Every_container_that_a_page_names_is_started_by_it_or_in_the_file_that_it_downloads()
     {
         var named = (
             from lab in ShippedCourse.Loaded.Content!.Labs
             from page in new[] { lab.PageTemplate.Ko, lab.PageTemplate.En }
             from Capture container in NamedContainer().Matches(page).SelectMany(match => match.Groups["name"].Captures)
+            where !page.Contains($" --name {container.Value} ", StringComparison.Ordinal)
             select (lab.Id, Chapter: DownloadedChapter().Match(page).Groups[1].Value, Container: container.Value)).ToList();
 
         Assert.NotEmpty(named);

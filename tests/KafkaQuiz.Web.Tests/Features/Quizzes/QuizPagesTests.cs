@@ -164,11 +164,12 @@ public sealed class QuizPagesTests(TestSite site) : IClassFixture<TestSite>
         await player.Browser.OpenAsync("/attempts");
         Assert.Contains("7 / 20", player.Browser.Text, StringComparison.Ordinal);
 
-        // A link to the study note, and what was gained in a section, are there as long as the note and the section's questions are.
+        // What comes from the study note, and what was gained in a section, are there as long as the note and the section's questions are.
         // The recommended next step follows today's course.
         string WithoutNotes()
         {
-            foreach (var link in player.Browser.Page.QuerySelectorAll(".note-link, .gains, .score > .actions > a.primary").ToList()) link.Remove();
+            const string FromCourse = ".note-link, .book-difference, .gains, .score > .actions > a.primary";
+            foreach (var link in player.Browser.Page.QuerySelectorAll(FromCourse).ToList()) link.Remove();
             return player.Browser.Text;
         }
     }

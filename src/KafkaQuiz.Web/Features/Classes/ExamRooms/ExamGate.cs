@@ -60,7 +60,7 @@ internal sealed class ExamGate(RequestDelegate next, IDatabaseReader reader, Tim
     private static IResult Refuse(HttpContext http, RestrictedAttempt attempt, string restriction, string title, string detail)
     {
         const int Status = StatusCodes.Status403Forbidden;
-        http.Response.Headers.CacheControl = "no-store";
+        http.Response.Headers.CacheControl = "no-cache, no-store";
         if (FaultPages.WantsJson(http.Request))
         {
             var extensions = new Dictionary<string, object?>

@@ -33,7 +33,16 @@ internal static class SittingChecks
         var errors = new FormErrors();
         if (CheckOpening(list, sitting, stored) is { } opening) errors["opensAt"] = opening;
         if (sitting.EndsAt <= now && sitting.EndsAt != stored?.EndsAt)
-            errors["closesAt"] = T("이미 지난 시각입니다. 지금 끝내려면 ‘지금 마감’을 누르세요.", "This time has passed. To end a sitting, use “Close now”.");
+        {
+            errors["closesAt"] = T("이미 지난 시각입니다.", "This time has passed.");
+        }
+        else if (sitting.EndsAt < list.Exam.DueAt)
+        {
+            errors["closesAt"] = T(
+                "1회차보다 먼저 끝날 수 없습니다. 먼저 시험의 마감을 1회차가 끝나는 시각으로 바꾸세요.",
+                "A sitting cannot close before the first. Change the exam's due time to the end of its first sitting.");
+        }
+
         if (CheckGroups(list, sitting.Groups.Except(stored?.Groups ?? []), others) is { } groups) errors["groups"] = groups;
         if (sitting.Members.Except(stored?.Members ?? []).Except(list.Learners.Select(learner => learner.Entry.Member.Id)).Any())
             errors["members"] = T("선택한 사람 중 이 시험의 대상이 아닌 사람이 있습니다.", "One of the selected people does not have this exam.");
@@ -45,11 +54,11 @@ internal static class SittingChecks
     private static string? CheckOpening(SittingList list, ExamSitting sitting, ExamSitting? stored)
     {
         if (sitting.OpensAt >= sitting.EndsAt) return T("시작 일시는 종료 일시보다 빨라야 합니다.", "The sitting must open before it closes.");
-        if (!FollowsExam(sitting, list.Exam))
+        if (sitting.OpensAt < list.Exam.OpensAt)
         {
             return T(
-                "1회차보다 먼저 시작하거나 끝날 수 없습니다. 가장 이른 일정을 시험의 시작과 마감으로 설정하세요.",
-                "A sitting cannot open or close before the first. Give the exam itself the earliest times.");
+                "1회차보다 먼저 시작할 수 없습니다. 가장 이른 일정을 시험의 시작과 마감으로 설정하세요.",
+                "A sitting cannot open before the first. Give the exam itself the earliest times.");
         }
 
         return list.In(sitting.Id).Any(learner => learner.StartedAt >= stored?.OpensAt && learner.StartedAt < sitting.OpensAt)

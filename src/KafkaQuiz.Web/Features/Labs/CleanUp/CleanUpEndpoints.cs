@@ -44,11 +44,11 @@ internal static class CleanUpEndpoints
     private static async Task<IResult> SubmitAsync(
         HttpContext http, string lab, Guid session, IFormCollection form, CleanUpCluster cleanUp) =>
         await cleanUp.HandleAsync(http.User.UserId(), session, form["item"], http.RequestAborted) is { } result
-            ? Render(lab, session, result)
+            ? Render(lab, session, result, form["item"].Count == 0 ? T("정리할 항목을 선택해 주세요.", "Select the items to clean up.") : null)
             : new SeeOther(LabPages.Address(lab));
 
-    private static RazorComponentResult<CleanUpPage> Render(string lab, Guid session, CleanUpCluster.Result result) =>
-        new(new { Lab = lab, Session = session, result.View, Problem = result.Problem?.Shown() });
+    private static RazorComponentResult<CleanUpPage> Render(string lab, Guid session, CleanUpCluster.Result result, string? notice = null) =>
+        new(new { Lab = lab, Session = session, result.View, Problem = result.Problem?.Shown() ?? notice });
 
     private static async Task<Results<Ok<CleanUpView>, ProblemHttpResult>> ListAsync(
         HttpContext http, Guid session, CleanUpCluster cleanUp) =>

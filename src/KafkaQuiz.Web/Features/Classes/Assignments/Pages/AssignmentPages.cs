@@ -153,7 +153,7 @@ internal static class AssignmentPages
         var answer = await start.HandleAsync(
             http.User, id, assignment, attempt, form["accessCode"], http.Connection.RemoteIpAddress, cancellationToken);
         if (answer.Errors is not null && await WaitingRoomEndpoints.BackIfEarlyAsync(http, id, assignment, form) is { } room) return room;
-        if (answer.Errors?.Of("accessCode") is not { } error) return Begun(http, answer);
+        if (answer.Errors?.Of("accessCode") is not { } error) return Begun(http, id, answer);
         return new RazorComponentResult<AccessCodePage>(new { ClassId = id, AssignmentId = assignment, AttemptId = attempt, Error = error })
         {
             StatusCode = StatusCodes.Status422UnprocessableEntity,
@@ -162,16 +162,19 @@ internal static class AssignmentPages
 
     private static async Task<IResult> TryAsync(
         HttpContext http, Guid id, Guid assignment, IFormCollection form, TryAssignment tries, TimeProvider time, CancellationToken cancellationToken) =>
-        Begun(http, await tries.HandleAsync(http.User, id, assignment, Attempt(form, time), cancellationToken));
+        Begun(http, id, await tries.HandleAsync(http.User, id, assignment, Attempt(form, time), cancellationToken));
 
     /// <summary>The id that the page gave the new attempt.</summary>
     private static Guid Attempt(IFormCollection form, TimeProvider time) => Guid.TryParse(form["attempt"], out var given) ? given : Guid.CreateVersion7(time.GetUtcNow());
 
-    private static IResult Begun(HttpContext http, ClassAnswer<BegunWork> answer) => answer switch
+    private static IResult Begun(HttpContext http, Guid classId, ClassAnswer<BegunWork> answer) => answer switch
     {
         { Value: { Attempt: { } begun } } => new SeeOther(AttemptPages.Beginning(http, begun)),
         { Value: { Lab: { } lab } } => new SeeOther(LabPages.Address(lab)),
-        { Errors: { } errors } => new RazorComponentResult<NotStarted>(new { Why = errors.Of("") }) { StatusCode = StatusCodes.Status422UnprocessableEntity },
+        { Errors: { } errors } => new RazorComponentResult<NotStarted>(new { Why = errors.Of(""), ClassAddress = ClassPages.Address(classId) })
+        {
+            StatusCode = StatusCodes.Status422UnprocessableEntity,
+        },
         _ => TypedResults.NotFound(),
     };
 

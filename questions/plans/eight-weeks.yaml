@@ -7,9 +7,9 @@ description:
 period: week
 
 categories:
-  quizzes: { title: { ko: "퀴즈", en: "Quizzes" }, weight: 30, drop-lowest: 1 }
+  quizzes: { title: { ko: "퀴즈", en: "Quizzes" }, weight: 20, drop-lowest: 1 }
   labs: { title: { ko: "실습", en: "Labs" }, weight: 30, drop-lowest: 1 }
-  exams: { title: { ko: "시험", en: "Exams" }, weight: 40 }
+  exams: { title: { ko: "시험", en: "Exams" }, weight: 50 }
 
 completion: { total: 60 }
 

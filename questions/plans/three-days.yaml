@@ -8,8 +8,8 @@ period: day
 
 categories:
   quizzes: { title: { ko: "퀴즈", en: "Quizzes" }, weight: 20 }
-  labs: { title: { ko: "실습", en: "Labs" }, weight: 50 }
-  exams: { title: { ko: "시험", en: "Exams" }, weight: 30 }
+  labs: { title: { ko: "실습", en: "Labs" }, weight: 40 }
+  exams: { title: { ko: "시험", en: "Exams" }, weight: 40 }
 
 completion: { total: 70 }
 

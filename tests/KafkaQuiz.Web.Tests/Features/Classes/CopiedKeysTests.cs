@@ -13,6 +13,17 @@ public sealed class CopiedKeysTests
 
     [Theory]
     [MemberData(nameof(PlansWithExams))]
+    public void Full_marks_in_everything_but_the_exams_do_not_complete_a_plan(string id)
+    {
+        var plan = TestSite.RealCourse.Plans.Single(shipped => shipped.Id == id);
+
+        var otherCategories = plan.Assignments.Where(item => item.Exam is null).Select(item => item.Category).Distinct();
+
+        Assert.True(otherCategories.Sum(category => category.Weight) < plan.MinTotal);
+    }
+
+    [Theory]
+    [MemberData(nameof(PlansWithExams))]
     public async Task Remembering_every_shown_key_passes_a_public_quiz_but_earns_nothing_in_a_plans_exams(string plan)
     {
         await using var room = await OpenAsync();

@@ -31,6 +31,16 @@ test("continuous typing is saved once, after a pause", async () => {
   assert.deepEqual([stored, editor.state, browser.storage.size], [{ source: "abc", revision: 1 }, "saved", 0]);
 });
 
+test("hiding the tab during the save before a run does not outdate that run's revision", async () => {
+  const { stored, browser, openEditor } = startLab();
+  const editor = await openEditor();
+  editor.draft.change("mine");
+  const saving = editor.draft.save();
+  editor.setHidden(true);
+  await browser.wait(2_000);
+  assert.deepEqual(await saving, stored);
+});
+
 test("a second tab overwrites the first only after the learner has decided", async () => {
   const { stored, browser, openEditor } = startLab();
   const [first, second] = [await openEditor(), await openEditor()];

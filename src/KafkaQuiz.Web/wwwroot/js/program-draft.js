@@ -88,8 +88,9 @@ export class Draft {
     return this.#stored.source;
   }
 
+  /** A save in progress may leave nothing to send. Sending its text again would outdate the revision that a run is about to name. */
   #saveChanges(isLeaving = false) {
-    if (!this.isSaved) this.save(isLeaving);
+    this.#queue = this.#queue.then(() => this.isSaved ? null : this.#send(isLeaving));
   }
 
   /** @param {number} pause */

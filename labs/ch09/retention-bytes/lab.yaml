@@ -296,6 +296,7 @@ wrong:
     # A replay on a real Kafka has a broker that deletes within half a second: there nobody has to wait.
     only: practice
     does:
+      - advance: 40s   # past the broker's first retention check, which a slow replay would otherwise meet
       - console: kafka-configs.sh --entity-type topics --entity-name {topic} --alter --add-config retention.bytes={limit},segment.bytes=1048576
       - console: kafka-producer-perf-test.sh --topic {topic} --num-records 24000 --record-size 1024 --throughput -1
     fails: bounded
@@ -309,6 +310,7 @@ wrong:
     # As above: only where a broker deletes every five minutes.
     only: practice
     does:
+      - advance: 40s   # past the broker's first retention check, which a slow replay would otherwise meet
       - console: kafka-configs.sh --entity-type topics --entity-name {topic} --alter --add-config retention.bytes={limit},segment.bytes=1048576
       - console: kafka-producer-perf-test.sh --topic {topic} --num-records 24000 --record-size 1024 --throughput -1
       - file: { path: delete.json, text: "{{\"version\": 1, \"partitions\": [{{\"topic\": \"{topic}\", \"partition\": 0, \"offset\": 5000}, {{\"topic\": \"{topic}\", \"partition\": 1, \"offset\": 5000}, {{\"topic\": \"{topic}\", \"partition\": 2, \"offset\": 5000}]}" }

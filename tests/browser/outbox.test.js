@@ -4,7 +4,7 @@ import { Browser, seededRandom, seeds } from "./support/browser.js";
 
 /** An attempt of three questions that is saved by the rules of docs/contributing/attempts.md. */
 function startAttempt() {
-  const server = { status: 200, items: [1, 2, 3].map(() => ({ sequence: 0, response: {} })) };
+  const server = { status: 200, attempt: {}, items: [1, 2, 3].map(() => ({ sequence: 0, response: {} })) };
   const answerAt = (position) => server.items[position - 1].response.text?.[0];
 
   function save({ position, sequence, response }, now) {
@@ -18,7 +18,7 @@ function startAttempt() {
 
   const browser = new Browser((_, { method, body }, now) => {
     if (server.status !== 200) return new Response(null, { status: server.status });
-    if (method === "GET") return Response.json({ attempt: {}, items: server.items }, { headers: { Date: new Date(now).toUTCString() } });
+    if (method === "GET") return Response.json(server, { headers: { Date: new Date(now).toUTCString() } });
     const { responses } = JSON.parse(body);
     if (responses.some(({ response }) => response.text[0] === "too long")) return Response.json({ detail: "Too long" }, { status: 422 });
     return Response.json({ responses: responses.map((entry) => save(entry, now)) });
@@ -111,6 +111,21 @@ test("a slow acknowledgement in one tab does not discard what was typed in anoth
   second.send();
   await browser.wait(1_000);
   assert.deepEqual([answerAt(1), second.state], ["second", "saved"]);
+});
+
+test("an unsent answer is not shown as saved after another tab has submitted the attempt", async () => {
+  const { server, browser, openPage } = startAttempt();
+  const page = await openPage();
+  browser.network = "offline";
+  page.answer(1, "unsent");
+  await browser.wait(100);
+  server.attempt.submittedAt = new Date(browser.now).toISOString();
+  (await browser.openTab("outbox.js")).exports.Outbox.forget("attempt");
+  await browser.wait(5_000);
+  assert.equal(page.state, "kept");
+  browser.network = "online";
+  await browser.wait(60_000);
+  assert.equal(page.state, "closed");
 });
 
 for (const tabs of [1, 2]) {

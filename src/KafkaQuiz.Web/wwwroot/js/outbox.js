@@ -12,7 +12,7 @@ const longestPause = 30_000;
 
 export class Outbox {
   #key; #attempt; #token; #show; #page;
-  #sending = false; #again = 0; #pause = 1_000; #paused = false; #hasShownState = false;
+  #sending = false; #again = 0; #pause = 1_000; #paused = false; #state = "saved";
   /** Positions whose entry was made in this page; those of others are left over. */
   #own = new Set();
   /** Positions whose number another window used. */
@@ -33,7 +33,7 @@ export class Outbox {
     this.#attempt = new URL(`../api/v1/attempts/${attempt}`, import.meta.url).href;
     this.#token = token;
     this.#show = (state) => {
-      this.#hasShownState = true;
+      this.#state = state;
       show(state);
     };
     this.#page = page;
@@ -64,8 +64,7 @@ export class Outbox {
     clearTimeout(this.#again);
     if (this.#sending || this.#paused) return;
     if (this.#waiting().length === 0) {
-      // Another tab may have sent what this one still shows as unsaved.
-      if (this.#hasShownState) this.#showRest();
+      if (!["saved", "odd", "closed"].includes(this.#state)) await this.#checkOtherTab();
       return;
     }
     this.#sending = true;
@@ -126,6 +125,14 @@ export class Outbox {
     }
     // What was typed meanwhile, once this sending is over.
     if (this.#waiting().length > 0) this.#again = setTimeout(() => this.send());
+  }
+
+  /** Another tab has emptied the outbox: either it sent these answers, or it submitted the attempt without them. */
+  async #checkOtherTab() {
+    const stored = await this.#call("", { method: "GET" }).then((answer) => answer.ok ? answer.json() : null).catch(() => null);
+    if (stored?.attempt.submittedAt) this.#show("closed");
+    else if (stored) this.#showRest();
+    else this.#later(this.#state);
   }
 
   #showRest() {

@@ -10,7 +10,7 @@ namespace KafkaQuiz.Data.Sqlite;
 internal sealed class PreparedConnection : IWriteTransaction, IDisposable
 {
     private readonly SqliteConnection _connection;
-    private readonly Dictionary<string, PreparedStatement> _prepared = new(StringComparer.Ordinal);
+    private readonly StatementCache _statements;
 
     public PreparedConnection(string connectionString)
     {
@@ -19,6 +19,7 @@ internal sealed class PreparedConnection : IWriteTransaction, IDisposable
         {
             _connection.Open();
             DurableConnection.Instance.Ensure(_connection);
+            _statements = new StatementCache(_connection.Handle!);
         }
         catch
         {
@@ -53,13 +54,7 @@ internal sealed class PreparedConnection : IWriteTransaction, IDisposable
     public void OnlyRead() => Execute("PRAGMA query_only=ON");
 
     /// <summary>For the connection that writes as long as the server runs.</summary>
-    public void PrepareForWriting()
-    {
-        // 16 MiB of pages, instead of 2: those that one attempt after the other writes are not read again each time.
-        Execute("PRAGMA cache_size=-16384");
-        // For RunApart SQLite keeps a copy of every page before it changes. Past 64 KiB, which a quiz that is handed in has, it would put them into a temporary file.
-        Execute("PRAGMA temp_store=MEMORY");
-    }
+    public void PrepareForWriting() => _connection.Run(WriteMemory.Settings);
 
     /// <summary>Runs one caller's work; if it fails, what it wrote is undone and the others' stays.</summary>
     public void RunApart(WaitingWork work)
@@ -75,23 +70,17 @@ internal sealed class PreparedConnection : IWriteTransaction, IDisposable
         Execute("RELEASE work");
     }
 
-    public int Execute(string sql, params ReadOnlySpan<object?> values) => Prepared(sql, values.Length).Execute(values);
+    public int Execute(string sql, params ReadOnlySpan<object?> values) => _statements.Execute(sql, values);
 
-    public List<T> Query<T>(string sql, Func<DbDataReader, T> read, params ReadOnlySpan<object?> values) => Prepared(sql, values.Length).Query(read, values);
+    public List<T> Query<T>(string sql, Func<DbDataReader, T> read, params ReadOnlySpan<object?> values) => _statements.Query(sql, read, values);
 
     // A restore raises it (TablesBeside.Exchange). So does whatever else changes tables, which is rare and costs those who ask no more than time.
     public ValueTask<long> HistoryAsync() => new(Query("PRAGMA schema_version", row => row.GetInt64(0))[0]);
 
     public void Dispose()
     {
-        foreach (var statement in _prepared.Values) statement.Dispose();
+        _statements.Dispose();
         // Closing rolls back what was not committed.
         _connection.Dispose();
-    }
-
-    private PreparedStatement Prepared(string sql, int values)
-    {
-        if (!_prepared.TryGetValue(sql, out var statement)) _prepared[sql] = statement = new PreparedStatement(_connection.Handle!, sql, values);
-        return statement;
     }
 }

@@ -35,6 +35,19 @@ internal sealed class PreparedStatement : IDisposable
         throw new ArgumentException($"{values} values are not those of the statement: {sql}", nameof(values));
     }
 
+    /// <summary>Whether the text is a single statement, and every value has a type that <see cref="Bind(int, object)"/> knows.</summary>
+    public static bool Supports(string sql, ReadOnlySpan<object?> values)
+    {
+        foreach (var value in values)
+        {
+            bool isKnown = value
+                is null or int or bool or Guid or string or DateTimeOffset or long or DateTime or double or byte[] or Enum or DBNull;
+            if (!isKnown) return false;
+        }
+
+        return !sql.Contains(';', StringComparison.Ordinal);
+    }
+
     /// <returns>Number of rows changed.</returns>
     public int Execute(ReadOnlySpan<object?> values)
     {

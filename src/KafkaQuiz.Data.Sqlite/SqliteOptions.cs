@@ -38,7 +38,8 @@ public static class SqliteOptions
 
     internal static DbContextOptionsBuilder Use(DbContextOptionsBuilder options, string file, TimeSpan maxWait) => options
         .UseSqlite(ConnectionString(file), sqlite => sqlite.MigrationsAssembly(typeof(SqliteOptions).Assembly.GetName().Name))
-        .AddInterceptors(StoredText.Interceptor, DurableConnection.Instance, new WriteTurn(maxWait))
+        .AddInterceptors(StoredText.Interceptor, DurableConnection.Instance, ContextStatementCaches.Instance, WriteMemory.Instance)
+        .AddInterceptors(new WriteTurn(maxWait))
         .ReplaceService<IMemoryCache, QueryCache>()
         .UseIdentityStores();
 

@@ -81,6 +81,17 @@ internal sealed class StatementRow(sqlite3_stmt statement) : DbDataReader
         _ => GetString(ordinal),
     };
 
+    public override T GetFieldValue<T>(int ordinal)
+    {
+        var type = Nullable.GetUnderlyingType(typeof(T)) ?? typeof(T);
+        if (type == typeof(Guid)) return (T)(object)GetGuid(ordinal);
+        if (type == typeof(DateTimeOffset)) return (T)(object)new DateTimeOffset(GetDateTime(ordinal), TimeSpan.Zero);
+        if (type.IsEnum) return (T)Enum.ToObject(type, GetInt64(ordinal));
+
+        object stored = GetValue(ordinal);
+        return stored is T value ? value : (T)Convert.ChangeType(stored, type, CultureInfo.InvariantCulture);
+    }
+
     public override int GetValues(object[] values)
     {
         int count = Math.Min(values.Length, FieldCount);

@@ -8,14 +8,17 @@ namespace KafkaQuiz.Data.Writing;
 public sealed class ContextStatements(KafkaQuizDbContext database) : IWriteTransaction
 {
     private readonly ICommandDeadline? _deadline = database.FindInterceptor<ICommandDeadline>();
+    private readonly IPreparedStatements? _prepared = database.FindInterceptor<IPreparedStatements>();
 
     internal KafkaQuizDbContext Context => database;
 
     /// <inheritdoc/>
-    public ValueTask<int> ExecuteAsync(string sql, params ReadOnlySpan<object?> values) => RunAsync(Command(sql, values));
+    public ValueTask<int> ExecuteAsync(string sql, params ReadOnlySpan<object?> values) =>
+        FindRunner(sql, values) is { } runner ? runner.ExecuteAsync(sql, values) : RunAsync(Command(sql, values));
 
     /// <inheritdoc/>
-    public ValueTask<List<T>> QueryAsync<T>(string sql, Func<DbDataReader, T> read, params ReadOnlySpan<object?> values) => ReadAsync(Command(sql, values), read);
+    public ValueTask<List<T>> QueryAsync<T>(string sql, Func<DbDataReader, T> read, params ReadOnlySpan<object?> values) =>
+        FindRunner(sql, values) is { } runner ? runner.QueryAsync(sql, read, values) : ReadAsync(Command(sql, values), read);
 
     /// <inheritdoc/>
     public int Execute(string sql, params ReadOnlySpan<object?> values)
@@ -33,6 +36,9 @@ public sealed class ContextStatements(KafkaQuizDbContext database) : IWriteTrans
         while (reader.Read()) rows.Add(read(reader));
         return rows;
     }
+
+    private IWriteTransaction? FindRunner(string sql, ReadOnlySpan<object?> values) =>
+        _prepared?.FindRunner(database.Database.GetDbConnection(), sql, values);
 
     // Those with spans for parameters cannot wait by themselves.
     private async ValueTask<int> RunAsync(DbCommand command)

@@ -18,8 +18,11 @@ public static class AssignmentRules
     /// <summary>Whether the member's work counts as 0 because nothing came before it closed.</summary>
     public static bool IsMissing(this Assignment assignment, ClassMember member, AssignmentStanding? standing, DateTimeOffset now)
     {
-        bool isOwed = assignment.IsFor(member) && standing is not { Excused: true };
         bool hasWork = standing is not null && (standing.InForce is not null || standing.HandedInAt is not null || standing.IsWaiting);
+        // Most cells of a gradebook have work, and need neither the audience nor the member's times.
+        if (hasWork) return false;
+
+        bool isOwed = assignment.IsFor(member) && standing is not { Excused: true };
         return MissingWorkRule.IsMissing(isOwed, hasWork, AssignmentTimes.Of(assignment, standing).ClosesAt, member.JudgedAt(now));
     }
 

@@ -13,15 +13,30 @@ public sealed class AssignmentStanding
 
     public const int CommentMaxLength = 2000;
 
+    // A large gradebook holds 200,000 standings in which nearly all of these are null. A null reference takes a third of the space of a
+    // nullable time or id, which halves the memory that its pages allocate and scan.
+    private object? _boxedDueAt;
+    private object? _boxedClosesAt;
+    private object? _boxedHandedInAt;
+    private object? _boxedWorkId;
+    private object? _boxedExamHandedInAt;
+    private object? _boxedDecidedAt;
+    private object? _boxedSittingId;
+    private object? _boxedSittingOpensAt;
+    private object? _boxedSittingEndsAt;
+    private object? _boxedOfferedAttemptId;
+    private object? _boxedOfferedAt;
+    private object? _boxedAcceptedEvaluationId;
+
     public Guid AssignmentId { get; set; }
 
     public Guid MemberId { get; set; }
 
     /// <summary>The member's own due time; null: that of all.</summary>
-    public DateTimeOffset? DueAt { get; set; }
+    public DateTimeOffset? DueAt { get => (DateTimeOffset?)_boxedDueAt; set => _boxedDueAt = value; }
 
     /// <summary>The member's own closing time; null: that of all.</summary>
-    public DateTimeOffset? ClosesAt { get; set; }
+    public DateTimeOffset? ClosesAt { get => (DateTimeOffset?)_boxedClosesAt; set => _boxedClosesAt = value; }
 
     /// <summary>Attempts that the member has beyond those of all.</summary>
     public int MoreAttempts { get; set; }
@@ -30,13 +45,13 @@ public sealed class AssignmentStanding
     public int? Earned { get; set; }
 
     /// <summary>When the work that counts was handed in.</summary>
-    public DateTimeOffset? HandedInAt { get; set; }
+    public DateTimeOffset? HandedInAt { get => (DateTimeOffset?)_boxedHandedInAt; set => _boxedHandedInAt = value; }
 
     /// <summary>Whether that was after the due time.</summary>
     public bool IsLate { get; set; }
 
     /// <summary>The attempt or the lab's evaluation that counts; of a mean the last one.</summary>
-    public Guid? WorkId { get; set; }
+    public Guid? WorkId { get => (Guid?)_boxedWorkId; set => _boxedWorkId = value; }
 
     /// <summary>A grade that a person gave in place of what was earned, in millionths.</summary>
     public int? Given { get; set; }
@@ -66,7 +81,7 @@ public sealed class AssignmentStanding
     /// When the member's practical exam was handed in: by the member before the time was up, or by closing the exam after it had used
     /// extra time. Later work does not count.
     /// </summary>
-    public DateTimeOffset? ExamHandedInAt { get; set; }
+    public DateTimeOffset? ExamHandedInAt { get => (DateTimeOffset?)_boxedExamHandedInAt; set => _boxedExamHandedInAt = value; }
 
     /// <summary>The lab work would earn another result, which waits for the grade check or for new work. Other recounts leave it.</summary>
     public bool IsKept { get; set; }
@@ -74,28 +89,28 @@ public sealed class AssignmentStanding
     /// <summary>
     /// When the staff last entered the grade, excused the member or declined to count some work. The decision does not cover later work.
     /// </summary>
-    public DateTimeOffset? DecidedAt { get; set; }
+    public DateTimeOffset? DecidedAt { get => (DateTimeOffset?)_boxedDecidedAt; set => _boxedDecidedAt = value; }
 
     /// <summary>The member's entry in <see cref="Assignment.Sittings"/>; null for the first sitting.</summary>
-    public Guid? SittingId { get; set; }
+    public Guid? SittingId { get => (Guid?)_boxedSittingId; set => _boxedSittingId = value; }
 
     /// <summary>When that sitting opens.</summary>
-    public DateTimeOffset? SittingOpensAt { get; set; }
+    public DateTimeOffset? SittingOpensAt { get => (DateTimeOffset?)_boxedSittingOpensAt; set => _boxedSittingOpensAt = value; }
 
     /// <summary>When it ends. <see cref="DueAt"/> and <see cref="ClosesAt"/> hold the same time, unless an extension is later.</summary>
-    public DateTimeOffset? SittingEndsAt { get; set; }
+    public DateTimeOffset? SittingEndsAt { get => (DateTimeOffset?)_boxedSittingEndsAt; set => _boxedSittingEndsAt = value; }
 
     /// <summary>The staff let the member take the exam from outside <see cref="Assignment.AllowedNetworks"/>.</summary>
     public bool IsAdmitted { get; set; }
 
     /// <summary>The practice quiz, or the lab evaluation of an earlier term, that the member asks the staff to count; null if none.</summary>
-    public Guid? OfferedAttemptId { get; set; }
+    public Guid? OfferedAttemptId { get => (Guid?)_boxedOfferedAttemptId; set => _boxedOfferedAttemptId = value; }
 
     /// <summary>When the member made that offer. Offers stored in format 17 have no time.</summary>
-    public DateTimeOffset? OfferedAt { get; set; }
+    public DateTimeOffset? OfferedAt { get => (DateTimeOffset?)_boxedOfferedAt; set => _boxedOfferedAt = value; }
 
     /// <summary>An offered lab evaluation that the staff have accepted. It counts although it is from an earlier term.</summary>
-    public Guid? AcceptedEvaluationId { get; set; }
+    public Guid? AcceptedEvaluationId { get => (Guid?)_boxedAcceptedEvaluationId; set => _boxedAcceptedEvaluationId = value; }
 
     /// <summary>
     /// Whether the assignment had exam conditions when the counted work was submitted. Null without such work, and for work that was

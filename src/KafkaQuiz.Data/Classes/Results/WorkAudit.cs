@@ -110,6 +110,8 @@ public sealed class WorkAudit
         var found =
             from assignment in _assignments
             from member in _learners
+            // Offered practice has a standing too.
+            where _standings.ContainsKey((assignment.Id, member.Id)) || _gradings.Contains((assignment.Id, member.Id))
             from work in FindCandidates(assignment, member, now)
             select work with { Standing = FindStanding(work.Assignment, member) };
         return

@@ -137,10 +137,11 @@ internal sealed class ReadDashboard(
     private IEnumerable<OpenItem> FindGrading(Classroom classroom, IReadOnlyList<Assignment> assignments, IReadOnlyList<GradeRow> rows)
     {
         var now = time.GetUtcNow();
+        var awaitingMarks = rows.Where(row => row.Cells.Any(cell => cell.IsWaiting)).ToList();
         foreach (var (column, assignment) in assignments.Index())
         {
             string title = AssignmentTexts.Title(assignment, course.Content);
-            int waiting = classroom.GradesLocked ? 0 : rows.Count(row => row.Cells[column].IsWaiting);
+            int waiting = classroom.GradesLocked ? 0 : awaitingMarks.Count(row => row.Cells[column].IsWaiting);
             string text = T($"{title}: {waiting}명의 서술형 답안을 채점해야 합니다.", $"{title}: essays from {Plural(waiting, "learner")} to mark.");
             yield return new("essays", waiting, text, T("채점하기", "Mark"), AssignmentPages.Address(assignment) + "/marking");
 

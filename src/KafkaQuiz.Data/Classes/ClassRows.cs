@@ -10,5 +10,6 @@ public static class ClassRows
     public static readonly Rows<Assignment> Assignments = new("Assignments");
     public static readonly Rows<AssignmentStanding> Standings = new("AssignmentStandings");
     public static readonly Rows<AssignedAttempt> Attempts = new("AssignedAttempts");
+    public static readonly Rows<ClassMessage> Messages = new("ClassMessages");
     public static readonly Rows<ClassMessageRead> MessageReads = new("ClassMessageReads");
 }

@@ -66,7 +66,18 @@ public sealed class Rows<T>(string table)
     }
 
     /// <summary>The values of a row, in the order of <see cref="Columns"/>.</summary>
-    internal static object?[] ValuesOf(T row) => [.. All.Select(column => column.Get(row))];
+    internal static object?[] ValuesOf(T row) => ValuesOfAll([row]);
+
+    /// <summary>Whether two rows have the same value in every column.</summary>
+    internal static bool AreEqual(T first, T second)
+    {
+        foreach (var column in All)
+        {
+            if (!column.AreEqual(first, second)) return false;
+        }
+
+        return true;
+    }
 
     /// <summary>The row whose first columns are <see cref="Columns"/>.</summary>
     public T Read(DbDataReader row)
@@ -95,6 +106,8 @@ public sealed class Rows<T>(string table)
         /// <summary>As a statement takes it.</summary>
         public abstract object? Get(T row);
 
+        public abstract bool AreEqual(T first, T second);
+
         public abstract void Set(T row, DbDataReader from, int at);
     }
 
@@ -105,6 +118,8 @@ public sealed class Rows<T>(string table)
         private readonly Func<DbDataReader, int, TValue> _read = Values.Reader<TValue>();
 
         public override object? Get(T row) => (object?)_get(row) is { } value ? value is Enum ? Convert.ToInt32(value, null) : value : null;
+
+        public override bool AreEqual(T first, T second) => EqualityComparer<TValue>.Default.Equals(_get(first), _get(second));
 
         public override void Set(T row, DbDataReader from, int at) => _set(row, _read(from, at));
     }

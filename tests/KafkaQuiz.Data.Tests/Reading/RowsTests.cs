@@ -29,6 +29,7 @@ public sealed class RowsTests(TemporaryDatabase database) : IClassFixture<Tempor
         Same(ClassRows.Assignments);
         Same(ClassRows.Standings);
         Same(ClassRows.Attempts);
+        Same(ClassRows.Messages);
         Same(ClassRows.MessageReads);
         Same(CompletionLookups.Completions);
         Same(CompletionLookups.ClassRules);

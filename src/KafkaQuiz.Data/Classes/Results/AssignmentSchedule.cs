@@ -14,16 +14,21 @@ public static class AssignmentSchedule
     /// <param name="database">The transaction that changed the assignment or somebody's times.</param>
     /// <param name="assignment">As it is now. Its <see cref="Assignment.ReleaseAt"/> is updated too.</param>
     /// <param name="now">The server's time.</param>
-    public static async ValueTask UpdateAsync(IWriteTransaction database, Assignment assignment, DateTimeOffset now)
+    public static ValueTask UpdateAsync(IWriteTransaction database, Assignment assignment, DateTimeOffset now) =>
+        UpdateFromRowsAsync(database, assignment, now, known: null);
+
+    /// <summary>The same for a caller that may have read the rows already.</summary>
+    internal static async ValueTask UpdateFromRowsAsync(
+        IWriteTransaction database, Assignment assignment, DateTimeOffset now, AssignmentRows? known)
     {
         if (assignment.Release == ResultRelease.AtOnce && !await HasRunningAttemptsAsync(database, assignment.Id)) return;
-        var standings = await ResultRows.StandingsAsync(database, assignment.Id);
+        var standings = known?.Standings ?? await ResultRows.StandingsAsync(database, assignment.Id);
         var attemptEnds = await MoveAttemptEndsAsync(database, assignment, standings);
         if (assignment.Release == ResultRelease.AtOnce) return;
 
         if (attemptEnds.Exists(attempt => attempt.EndsAt is null)) attemptEnds.AddRange(await IdleTimesAsync(database, assignment.Id));
         if (assignment.IsPracticalExam()) attemptEnds.AddRange(await PracticalExamEndsAsync(database, assignment, standings, now));
-        var roster = await ResultRows.MembersAsync(database, assignment.ClassId);
+        var roster = known?.Members ?? await ResultRows.MembersAsync(database, assignment.ClassId);
         var facts = new ReleaseFacts
         {
             Current = assignment.ReleaseAt,
@@ -198,7 +203,7 @@ public static class AssignmentSchedule
             var endsAt = times.ClosingOf(attempt.StartedAt, attempt.MoreMinutes);
             ends.Add((attempt.Member, RoundUp(endsAt, times.ClosesAt)));
             if (endsAt == attempt.EndsAt) continue;
-            await database.ExecuteAsync("""UPDATE "AssignedAttempts" SET "ClosesAt" = @p2 WHERE "AttemptId" = @p1""", attempt.Id, endsAt);
+            await database.QueueAsync("""UPDATE "AssignedAttempts" SET "ClosesAt" = @p2 WHERE "AttemptId" = @p1""", attempt.Id, endsAt);
         }
 
         return ends;

@@ -6,7 +6,15 @@ namespace KafkaQuiz.Data.Classes.Results;
 /// <summary>The statements that <see cref="ResultWriter"/> and <see cref="AssignmentSchedule"/> share.</summary>
 internal static class ResultRows
 {
+    /// <summary>A page of the gradebook.</summary>
+    private const int MaxLookedUpMembers = 100;
+
     public static readonly Rows<GradeChange> History = new("GradeChanges");
+
+    private static readonly ManyRows MembersById = new("""WHERE "Id" IN (""", number => $"@p{number}", ")", columns: 1);
+
+    private static readonly ManyRows StandingsOfMembers =
+        new("""WHERE "AssignmentId" = @p1 AND "MemberId" IN (""", number => $"@p{number + 1}", ")", columns: 1);
 
     private static readonly string SaveStanding =
         ClassRows.Standings.Upsert(nameof(AssignmentStanding.AssignmentId), nameof(AssignmentStanding.MemberId));
@@ -35,22 +43,37 @@ internal static class ResultRows
         return standings.ToDictionary(standing => standing.MemberId);
     }
 
-    /// <summary>At least the standings of these members. A change for one member does not read those of a whole class.</summary>
+    /// <summary>Whether a change to so many members reads the rows of the whole class at once, instead of looking each member up.</summary>
+    public static bool ReadsWholeClass(int members) => members > MaxLookedUpMembers;
+
+    /// <summary>At least the standings of these members.</summary>
     public static async ValueTask<Dictionary<Guid, AssignmentStanding>> StandingsAsync(
         IReadTransaction database, Guid assignment, IReadOnlyCollection<Guid> members)
     {
-        if (members.Count > 1) return await StandingsAsync(database, assignment);
-        var only = members.Count == 0 ? null : await StandingAsync(database, assignment, members.First());
-        return only is null ? [] : new() { [only.MemberId] = only };
+        if (ReadsWholeClass(members.Count)) return await StandingsAsync(database, assignment);
+        var standings = new Dictionary<Guid, AssignmentStanding>();
+        foreach (var some in members.Chunk(ManyRows.Most))
+        {
+            var rows = await ClassRows.Standings.ReadAsync(database, StandingsOfMembers.Of(some.Length), [assignment, .. some]);
+            foreach (var standing in rows) standings[standing.MemberId] = standing;
+        }
+
+        return standings;
     }
 
     /// <summary>The same for the members themselves.</summary>
     public static async ValueTask<Dictionary<Guid, ClassMember>> MembersAsync(
         IReadTransaction database, Guid classId, IReadOnlyCollection<Guid> members)
     {
-        if (members.Count > 1) return await MembersAsync(database, classId);
-        var only = members.Count == 0 ? null : await MemberAsync(database, members.First());
-        return only?.ClassId == classId ? new() { [only.Id] = only } : [];
+        if (ReadsWholeClass(members.Count)) return await MembersAsync(database, classId);
+        var roster = new Dictionary<Guid, ClassMember>();
+        foreach (var some in members.Chunk(ManyRows.Most))
+        {
+            var rows = await ClassRows.Members.ReadAsync(database, MembersById.Of(some.Length), [.. some]);
+            foreach (var member in rows.Where(member => member.ClassId == classId)) roster[member.Id] = member;
+        }
+
+        return roster;
     }
 
     public static ValueTask SaveAsync(IWriteTransaction database, AssignmentStanding standing)
@@ -59,8 +82,7 @@ internal static class ResultRows
         return database.QueueAsync(SaveStanding, Rows<AssignmentStanding>.ValuesOf(standing));
     }
 
-    public static bool AreEqual(AssignmentStanding first, AssignmentStanding second) =>
-        Enumerable.SequenceEqual(Rows<AssignmentStanding>.ValuesOf(first), Rows<AssignmentStanding>.ValuesOf(second));
+    public static bool AreEqual(AssignmentStanding first, AssignmentStanding second) => Rows<AssignmentStanding>.AreEqual(first, second);
 
     /// <summary>The members who have work that may count for an assignment.</summary>
     public static ValueTask<List<Guid>> MembersWithWorkAsync(IReadTransaction database, Assignment assignment)

@@ -46,11 +46,17 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
         await RefuseIfLockedAsync(database, assignment, edit);
 
         // The new times decide whether results are still withheld, so they are stored before anybody is notified.
-        foreach (var (_, after) in changed) await ResultRows.SaveAsync(database, after);
-        await AssignmentSchedule.UpdateAsync(database, assignment, edit.DownSince ?? edit.At);
+        foreach (var (_, after) in changed)
+        {
+            await ResultRows.SaveAsync(database, after);
+            stored[after.MemberId] = after;
+        }
 
         var roster = await ResultRows.MembersAsync(database, assignment.ClassId, members);
-        var works = await PrefetchWorksAsync(database, assignment, changed.Count);
+        var wholeClass = ResultRows.ReadsWholeClass(members.Count) ? new AssignmentRows(roster, stored) : null;
+        await AssignmentSchedule.UpdateFromRowsAsync(database, assignment, edit.DownSince ?? edit.At, wholeClass);
+
+        var works = ResultRows.ReadsWholeClass(changed.Count) ? await AssignmentResults.WorksOfAllAsync(database, assignment) : null;
         var results = new List<AssignmentStanding>(changed.Count);
         foreach (var (before, after) in changed)
         {
@@ -140,11 +146,14 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
     public async ValueTask RecountAssignmentAsync(IWriteTransaction database, Assignment assignment, ResultEdit edit)
     {
         await RefuseIfLockedAsync(database, assignment, edit);
-        await AssignmentSchedule.UpdateAsync(database, assignment, edit.At);
         var members = await ResultRows.MembersWithWorkAsync(database, assignment);
         var roster = await ResultRows.MembersAsync(database, assignment.ClassId, members);
         var stored = await ResultRows.StandingsAsync(database, assignment.Id, members);
-        var works = await PrefetchWorksAsync(database, assignment, members.Count);
+        var wholeClass = ResultRows.ReadsWholeClass(members.Count) ? new AssignmentRows(roster, stored) : null;
+        await AssignmentSchedule.UpdateFromRowsAsync(database, assignment, edit.At, wholeClass);
+        if (members.Count == 0) return;
+
+        var works = await AssignmentResults.WorksOfAllAsync(database, assignment);
         var entries = new List<GradeChange>();
         foreach (var memberId in members)
         {
@@ -318,10 +327,6 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
         if (!ResultRows.AreEqual(stored, change.Standing)) await ResultRows.SaveAsync(database, change.Standing);
         if (isNews && !isWithheld) await NotifyAsync(database, change);
     }
-
-    /// <summary>One query in place of one for each member: on SQLite, learners' saves wait until the transaction ends.</summary>
-    private static async ValueTask<WorkLookup?> PrefetchWorksAsync(IReadTransaction database, Assignment assignment, int members) =>
-        members > 1 ? await AssignmentResults.WorksOfAllAsync(database, assignment) : null;
 
     private static DateTimeOffset? GetDecisionTime(AssignmentStanding standing, ResultEdit edit)
     {

@@ -22,6 +22,7 @@ internal sealed record ShiftForm(string? From, int? Days);
 
 /// <summary>Makes room for a holiday: moves later assignments, extensions and the date from which completion is judged.</summary>
 internal sealed class ShiftDates(
+    ClassAccess access,
     ReadSchedule reader,
     ChangeDates dates,
     SetClassRule rules,
@@ -36,11 +37,11 @@ internal sealed class ShiftDates(
 
     private async Task<ClassAnswer<int>> ShiftAsync(ClaimsPrincipal user, Guid classId, ShiftForm form, CancellationToken cancellationToken)
     {
-        if (await reader.HandleAsync(user, classId, cancellationToken) is not { } schedule) return default;
-        var classroom = schedule.Seat.Class;
+        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { Class: var classroom }) return default;
         var errors = new FormErrors();
         if (DateShift.Parse(form, classroom, errors) is not { } shift) return errors;
         if (await longWrites.CheckAsync(classroom, cancellationToken) is { } examRunning) return examRunning;
+        if (await reader.HandleAsync(user, classId, cancellationToken) is not { } schedule) return default;
 
         var calendar = new ClassCalendar(classroom);
         string? firstDay = shift.Move(classroom.TermStartsAt) is { } start ? ClassCalendar.WriteDay(calendar.GetDay(start)) : null;

@@ -47,9 +47,12 @@ public sealed class LongWriteGuardOnSqliteTests(ClassPeople people) : LongWriteG
         var roster = Enumerable.Range(0, 30).Select(number => new { studentNumber = $"{20990000 + number}", group = "A" }).ToList();
         await large.CallAsync(HttpMethod.Post, "/members", new { people = roster });
         var regrouped = roster.ConvertAll(person => person with { group = "Moved" });
+        var everybody = await People.Site.DatabaseAsync(database =>
+            database.EnrolledLearners().Where(member => member.ClassId == large.Made.Class.Id).Select(member => member.Id).ToListAsync(Token));
         await StartExamAsync();
 
         await AssertRefusedAsync(large, Finalise, new { blanksAsZero = true });
+        await AssertRefusedAsync(large, "/mail", new { members = everybody, subject = "과제", text = "제출하세요." });
         await AssertRefusedAsync(large, "/final-grades/publish", new { appealsUntil = "2099-01-01T00:00", blanksAsZero = true });
         await AssertRefusedAsync(large, "/schedule/shift", new { from = "2020-01-01", days = 7 });
         await AssertRefusedAsync(large, "/members", new { people = regrouped });
@@ -61,6 +64,7 @@ public sealed class LongWriteGuardOnSqliteTests(ClassPeople people) : LongWriteG
         await finalised.CallAsync(HttpMethod.Put, "/archived", new { archived = true });
         Assert.Contains("까지 시험이", await finalised.RefusedAsync(HttpMethod.Put, "/archived", new { archived = false }), StringComparison.Ordinal);
 
+        await large.CallAsync(HttpMethod.Post, "/mail", new { members = new[] { large.Member(Who.Learner) }, subject = "과제", text = "제출하세요." });
         await small.CallAsync(HttpMethod.Post, Finalise, new { blanksAsZero = true });
         await large.CallAsync(HttpMethod.Post, "/members", new { people = regrouped.Take(1) });
         Assert.Equal(1, await People.Site.DatabaseAsync(database =>

@@ -74,13 +74,14 @@ internal sealed class ClassMail(
     public static bool IsAddressable(ClassMember member) =>
         member.IsNamedLearner() && member.LeftAt is null && (member.UserId is not null || member.LeaveRequestedAt is null);
 
-    /// <summary>How each member who <see cref="IsAddressable"/> is reached, by their id.</summary>
-    public async Task<Dictionary<Guid, MailRoute>> FindLearnerRoutesAsync(Guid classId, CancellationToken cancellationToken)
+    /// <summary>How each of these members who <see cref="IsAddressable"/> is reached, by their id.</summary>
+    public async Task<Dictionary<Guid, MailRoute>> FindLearnerRoutesAsync(
+        Guid classId, List<Guid> members, CancellationToken cancellationToken)
     {
         var optOuts = database.Set<RosterOptOut>();
         var learners = await (
             from member in database.EnrolledLearners().AsNoTracking()
-            where member.ClassId == classId
+            where member.ClassId == classId && EF.Parameter(members).Contains(member.Id)
             join found in database.Set<User>() on member.UserId equals found.Id into accounts
             from account in accounts.DefaultIfEmpty()
             select new

@@ -51,7 +51,9 @@ internal sealed class GiveTime(ClassAccess access, KafkaQuizDbContext database, 
                 var assignment = await database.Set<Assignment>().AsNoTracking().SingleOrDefaultAsync(one => one.Id == assignmentId && one.ClassId == classId, cancellationToken);
                 if (assignment is null) return default;
                 var members = database.EnrolledMembers().Where(member => member.ClassId == classId && member.ErasedAt == null);
-                members = chosen is null ? members.Where(member => member.Role == ClassRole.Learner) : members.Where(member => chosen.Contains(member.Id));
+                members = chosen is null
+                    ? members.Where(member => member.Role == ClassRole.Learner)
+                    : members.Where(member => EF.Parameter(chosen).Contains(member.Id));
                 var ids = await members.Select(member => member.Id).ToListAsync(cancellationToken);
                 if (Check(form, assignment, ids.Count, chosen?.Count, ReaderZone.Find(seat.Class.TimeZone)!) is { Count: > 0 } errors) return errors;
                 // A hand-in is final, so minutes are of no use. A later due date still applies: it decides whether the work was late.

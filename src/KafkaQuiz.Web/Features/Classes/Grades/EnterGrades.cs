@@ -90,9 +90,10 @@ internal sealed class EnterGrades(ClassAccess access, KafkaQuizDbContext databas
                 "A learner or an assignment is not in the gradebook. Check the grades and save again."));
         }
 
+        var members = cells.Select(cell => cell.Member).Distinct().ToList();
         var columns = cells.Select(cell => cell.Assignment).Distinct().ToList();
         var standings = await database.Set<AssignmentStanding>().AsNoTracking()
-            .Where(standing => columns.Contains(standing.AssignmentId))
+            .Where(standing => columns.Contains(standing.AssignmentId) && EF.Parameter(members).Contains(standing.MemberId))
             .ToDictionaryAsync(standing => (standing.AssignmentId, standing.MemberId), cancellationToken);
         var errors = new FormErrors();
         foreach (var cell in cells)

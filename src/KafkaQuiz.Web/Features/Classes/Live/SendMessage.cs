@@ -45,11 +45,11 @@ internal sealed class SendMessage(ClassAccess access, KafkaQuizDbContext databas
                 var members = database.EnrolledMembers().Where(member => member.ClassId == classId && member.ErasedAt == null);
                 int found = chosen is null
                     ? await members.CountAsync(member => member.Role == ClassRole.Learner, cancellationToken)
-                    : await members.CountAsync(member => chosen.Contains(member.Id), cancellationToken);
+                    : await members.CountAsync(member => EF.Parameter(chosen).Contains(member.Id), cancellationToken);
                 if (Check(text, found, chosen?.Count) is { Count: > 0 } errors) return errors;
                 var now = time.GetUtcNow();
                 IEnumerable<Guid?> to = chosen is null ? [null] : chosen.Select(member => (Guid?)member);
-                database.AddRange(to.Select(member => new ClassMessage
+                var messages = to.Select(member => new ClassMessage
                 {
                     Id = Guid.CreateVersion7(now),
                     AssignmentId = assignmentId,
@@ -57,8 +57,8 @@ internal sealed class SendMessage(ClassAccess access, KafkaQuizDbContext databas
                     Text = text,
                     By = user.UserId(),
                     At = now,
-                }));
-                await database.SaveChangesAsync(cancellationToken);
+                });
+                await ClassRows.Messages.QueueNewAsync(new ContextStatements(database), [.. messages]);
                 return found;
             },
             cancellationToken);

@@ -4,6 +4,7 @@ using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Classes.Announcements;
+using Microsoft.EntityFrameworkCore;
 using static KafkaQuiz.Web.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Classes.Mailings;
@@ -21,7 +22,7 @@ public sealed record QueuedMailing(Guid Id, int Queued);
 
 /// <summary>Mails chosen learners of a class, including those who have not joined, and stores the message for their class page.</summary>
 internal sealed class WriteToLearners(
-    ClassAccess access, ClassMembers members, ClassMail mail, KafkaQuizDbContext database, TimeProvider time)
+    ClassAccess access, ClassMembers members, ClassMail mail, LongWriteGuard longWrites, KafkaQuizDbContext database, TimeProvider time)
 {
     /// <summary>The recipients are listed even if the form has errors, because the page shows them beside the empty form.</summary>
     /// <returns>Null if the user may not write to the class.</returns>
@@ -49,6 +50,9 @@ internal sealed class WriteToLearners(
     private async Task<ClassAnswer<QueuedMailing>> SendAsync(
         ClaimsPrincipal user, Classroom classroom, MailingForm form, CancellationToken cancellationToken)
     {
+        bool isLong = form.Members?.Count > LongWriteGuard.MaxLearners;
+        if (isLong && await longWrites.CheckAsync(classroom, cancellationToken) is { } refusal) return refusal;
+
         var draft = await PrepareAsync(user, classroom, form, cancellationToken);
         if (draft.Errors.Count > 0) return draft.Errors;
 
@@ -75,11 +79,11 @@ internal sealed class WriteToLearners(
         var errors = new FormErrors();
         var (subject, text) = form.Read(errors);
         var chosen = (form.Members ?? []).ToHashSet();
-        var routes = await mail.FindLearnerRoutesAsync(classroom.Id, cancellationToken);
-        var entries = await members.OfAsync(classroom.Id, cancellationToken);
-        var addressed = entries
-            .Where(entry => chosen.Contains(entry.Member.Id) && routes.ContainsKey(entry.Member.Id))
-            .Select(entry => (entry, routes[entry.Member.Id]));
+        var routes = await mail.FindLearnerRoutesAsync(classroom.Id, [.. chosen], cancellationToken);
+        var addressable = routes.Keys.ToList();
+        var entries = await members.ReadAsync(
+            database.Set<ClassMember>().Where(member => EF.Parameter(addressable).Contains(member.Id)), cancellationToken);
+        var addressed = entries.Select(entry => (entry, routes[entry.Member.Id]));
         var draft = new Draft([.. addressed], subject, text, user.Identity?.Name ?? "", errors);
 
         if (classroom.ArchivedAt is not null)

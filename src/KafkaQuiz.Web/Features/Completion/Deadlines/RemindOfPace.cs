@@ -128,7 +128,7 @@ internal sealed class RemindOfPace(
     private async Task<int> RemindAsync(ClassPace pace, List<LearnerPace> behind, CancellationToken cancellationToken)
     {
         var classId = pace.Class.Id;
-        var routes = await mail.FindLearnerRoutesAsync(classId, cancellationToken);
+        var routes = await mail.FindLearnerRoutesAsync(classId, behind.ConvertAll(learner => learner.Entry.Member.Id), cancellationToken);
         var reminded = await (
             from member in database.Set<ClassMember>()
             where member.ClassId == classId

@@ -23,9 +23,6 @@ internal static class GradebookClass
 
     private const int Groups = 20;
 
-    /// <summary>SQLite finds parameters by name, so a statement's cost grows with the square of its rows.</summary>
-    private const int RowsPerInsert = 4;
-
     private static readonly string[] labs = ["first-event", "six-partitions", "idle-consumer", "lose-a-leader"];
 
     /// <param name="server">With its database in its data folder.</param>
@@ -85,11 +82,7 @@ internal static class GradebookClass
             List<AssignmentStanding> standings =
                 [.. members.Select(member => StandingOf(member, assignment, random)).OfType<AssignmentStanding>()];
             await database.InOneTransactionAsync(
-                async () =>
-                {
-                    var statements = new ContextStatements(database);
-                    foreach (var rows in standings.Chunk(RowsPerInsert)) await ClassRows.Standings.InsertAllAsync(statements, rows);
-                },
+                async () => await ClassRows.Standings.InsertAllAsync(new ContextStatements(database), standings),
                 cancellationToken);
         }
     }

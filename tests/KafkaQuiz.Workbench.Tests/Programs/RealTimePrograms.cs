@@ -1,5 +1,5 @@
 namespace KafkaQuiz.Bench.Tests.Programs;
 
-/// <summary>Programs that must meet timeouts of six seconds in real time run while no other test of this project does.</summary>
+/// <summary>Programs that must meet timeouts of a few seconds in real time run while no other test of this project does.</summary>
 [CollectionDefinition(DisableParallelization = true)]
 public sealed class RealTimePrograms;

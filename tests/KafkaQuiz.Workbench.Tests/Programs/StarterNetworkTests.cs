@@ -7,7 +7,9 @@ using KafkaQuiz.Practice.Tests.OtherClients;
 namespace KafkaQuiz.Bench.Tests.Programs;
 
 /// <summary>Runs each language's starter, under <c>LC_ALL=C</c>, against a <see cref="MockGateway"/>.</summary>
+/// <remarks>A starter gives up after 8 s, and the mock answers from the thread pool that other tests fill with simulations.</remarks>
 [Trait("Category", "External")]
+[Collection(typeof(RealTimePrograms))]
 public sealed class StarterNetworkTests : IDisposable
 {
     private const string Site = "https://quiz.kafka.test";

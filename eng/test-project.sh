@@ -8,40 +8,30 @@
 set -uo pipefail
 cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/.." || exit 1
 . eng/test-results.sh
-name="$1" at="$2/$1" began=$SECONDS
+name="$1" at="$2/$1" began=$SECONDS minutes=${KAFKAQUIZ_TEST_MINUTES:-25}
 shift 2
 label=$name${KAFKAQUIZ_TEST_DATABASE:+ on $KAFKAQUIZ_TEST_DATABASE}
 
 is_alive() { kill -0 "$1" 2>/dev/null; }
+is_run_over() { [ -n "${KAFKAQUIZ_TEST_UNTIL:-}" ] && [ "$(date +%s)" -gt "$KAFKAQUIZ_TEST_UNTIL" ]; }
 
-# Says why the runner has to end; nothing while all is well.
-too_much() { # process
-  local now memory longest
-  now=$(date +%s)
-  # Since when each test runs; no log tells it.
-  running "$at.log" | awk -v now="$now" -v old="$at.running" '
-    BEGIN { while ((getline line < old) > 0) { name = line; sub(/^[0-9]+ /, "", name); since[name] = line + 0 } }
-    { print ($0 in since ? since[$0] : now), $0 }' >"$at.running.new"
-  mv "$at.running.new" "$at.running"
-  memory=$(ps -o rss= -p "$1" 2>/dev/null | awk '{ print int($1 / 1024) }')
-  [ "${memory:-0}" -gt "$(cat "$at.memory" 2>/dev/null || echo 0)" ] && echo "$memory" >"$at.memory"
-  [ "${memory:-0}" -gt "${KAFKAQUIZ_TEST_MEMORY:-10240}" ] && { echo "it had taken $memory MB of memory"; return; }
-  [ "$now" -gt "${KAFKAQUIZ_TEST_UNTIL:-$((now + 1))}" ] && { echo "the time for the whole run was over"; return; }
-  longest=$(sort -n "$at.running" | head -1)
-  [ -n "$longest" ] && [ $((now - ${longest%% *})) -gt $((${KAFKAQUIZ_TEST_MINUTES:-25} * 60)) ] &&
-    { echo "a test had run for more than ${KAFKAQUIZ_TEST_MINUTES:-25} minutes: ${longest#* }"; return; }
-  [ -z "$longest" ] && [ -n "$(find "$at.log" -mmin +15)" ] && echo "nothing had happened for 15 minutes"
+# Says why the runner has to stop; nothing while all is well.
+find_exceeded_limit() { # process
+  local memory
+  memory=$(ps -o rss= -p "$1" | awk '{ print int($1 / 1024) }')
+  if [ "${memory:-0}" -gt "${KAFKAQUIZ_TEST_MEMORY:-10240}" ]; then echo "it had taken $memory MB of memory"
+  elif is_run_over; then echo "the time for the whole run was over"
+  elif grep -qaF '[Long Running Test]' "$at.log"; then echo "a test had run for more than $minutes minutes"
+  # The runner's own timeout does not cover fixtures.
+  elif [ -n "$(find "$at.log" -mmin +$((minutes + 1)))" ]; then echo "nothing had happened for $minutes minutes"
+  fi
 }
 
 # A process and all that it started.
 tree() {
-  ps -A -o pid= -o ppid= | awk -v root="$1" '
-    { parent[$1] = $2 }
-    END {
-      own[root] = 1
-      do { more = 0; for (p in parent) if (!(p in own) && (parent[p] in own)) { own[p] = 1; more = 1 } } while (more)
-      for (p in own) print p
-    }'
+  local child
+  echo "$1"
+  for child in $(pgrep -P "$1"); do tree "$child"; done
 }
 
 # Prints the failures that the log has gained since the last call.
@@ -70,9 +60,9 @@ watch() {
       print_progress
       reported=$SECONDS
     fi
-    why=$(too_much "$process")
+    why=$(find_exceeded_limit "$process")
     [ -n "$why" ] || continue
-    { echo "$why"; cut -d ' ' -f 2- "$at.running" 2>/dev/null; } >"$at.ended"
+    { echo "$why"; running "$at.log"; } >"$at.ended"
     # As Ctrl+C does: the runner ends its tests, which end what they started, and reports. What is still there after a minute is killed.
     kill -INT "$process"
     for ((left = ${KAFKAQUIZ_TEST_GRACE:-60}; left > 0; left--)); do is_alive "$process" || return; sleep 1; done
@@ -82,9 +72,9 @@ watch() {
   done
 }
 
-rm -f "$at".{pid,xml,ended,crashed,running,memory,shown,starts}
+rm -f "$at".{pid,xml,ended,crashed,shown,starts}
 : >"$at.log"
-if [ -n "${KAFKAQUIZ_TEST_UNTIL:-}" ] && [ "$(date +%s)" -gt "$KAFKAQUIZ_TEST_UNTIL" ]; then
+if is_run_over; then
   echo "ENDED $name: the time for the whole run was over before it began"
   echo "the time for the whole run was over" >"$at.ended"
   : >"$at.crashed"
@@ -105,7 +95,8 @@ KAFKAQUIZ_TEST_STARTS=$(cd "$(dirname "$at")" && pwd)/$name.starts
 export KAFKAQUIZ_TEST_STARTS
 # shellcheck disable=SC2016 # the inner shell expands it
 bash -c 'echo $$ >"$1"; shift; exec env "$@"' _ "$at.pid" ${listen:+"$listen"} "$mark" \
-  dotnet "tests/$name/bin/Release/net10.0/$name.dll" "$@" -xml "$at.xml" -noLogo -noColor -reporter verbose >>"$at.log" 2>&1
+  dotnet "tests/$name/bin/Release/net10.0/$name.dll" "$@" -xml "$at.xml" -longRunning $((minutes * 60)) \
+  -noLogo -noColor -reporter verbose >>"$at.log" 2>&1
 code=$?
 kill "$watcher" 2>/dev/null
 # Servers of a runner that was killed would go on, beside the tests that come after it. All that it started has its environment, which Linux shows.
@@ -126,8 +117,7 @@ else
   # The second line of `times` is the user and system time of the runner. Far less of it than elapsed time means that tests wait.
   times >"$at.times"
   processor=$(awk -F '[ms ]' 'NR == 2 { print int(60 * ($1 + $4) + $2 + $5) }' "$at.times")
-  memory=""; [ -s "$at.memory" ] && memory=$(printf ', %5d MB of memory' "$(cat "$at.memory")")
-  printf 'ran  %-36s %4d s, %4d s of CPU%s\n' "$label" $((SECONDS - began)) "$processor" "$memory"
+  printf 'ran  %-36s %4d s, %4d s of CPU\n' "$label" $((SECONDS - began)) "$processor"
   [ "$code" = 0 ] && exit
   # A runner that fails without a failed test (an error in a fixture's clean-up) fails the run as well.
   grep -q 'result="Fail"' "$at.xml" || { echo "FAIL $name: exit code $code"; tail -40 "$at.log"; : >"$at.crashed"; }

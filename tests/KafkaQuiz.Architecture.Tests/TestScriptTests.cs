@@ -144,6 +144,26 @@ public sealed class TestScriptTests : IDisposable
         Assert.Single(output, "Expected: 2");
     }
 
+    [Theory]
+    [InlineData("trap 'exit 1' INT")]
+    [InlineData("trap '' INT")]
+    public async Task A_project_is_stopped_when_the_runner_reports_a_hanging_test_even_if_it_ignores_the_interrupt(string trap)
+    {
+        Report(1, Test("Pass", "Hangs"));
+        Write("during", $"""
+            {trap}
+            printf '    C.Hangs [STARTING]\n    [D::C] [Long Running Test] C.Hangs\n'
+            for second in $(seq 120); do sleep 1; done
+            """);
+
+        var (code, output) = await RunAsync();
+
+        Assert.Contains("-longRunning 1500", Assert.Single(Calls), StringComparison.Ordinal);
+        Assert.Contains($"ENDED {Project}: a test had run for more than 25 minutes. These tests ran:", output);
+        Assert.Contains("    C.Hangs", output);
+        Assert.Equal((1, "0 passed, 1 failed, 0 skipped"), (code, output[^1]));
+    }
+
     [Fact]
     public async Task The_hosts_and_servers_of_all_passes_are_counted()
     {
@@ -237,7 +257,7 @@ public sealed class TestScriptTests : IDisposable
         {
             WorkingDirectory = _root,
             RedirectStandardOutput = true,
-            Environment = { ["KAFKAQUIZ_TEST_LOOK"] = "1" },
+            Environment = { ["KAFKAQUIZ_TEST_LOOK"] = "1", ["KAFKAQUIZ_TEST_GRACE"] = "1", ["KAFKAQUIZ_TEST_MINUTES"] = "25" },
         };
         string[] settingsOfThisRun =
             ["KAFKAQUIZ_TEST_DATABASE", "KAFKAQUIZ_TEST_SEED", "KAFKAQUIZ_TEST_INSTALLED", "KAFKAQUIZ_TEST_UNTIL", "KAFKA_HOME"];

@@ -21,9 +21,9 @@ find_exceeded_limit() { # process
   memory=$(ps -o rss= -p "$1" | awk '{ print int($1 / 1024) }')
   if [ "${memory:-0}" -gt "${KAFKAQUIZ_TEST_MEMORY:-10240}" ]; then echo "it had taken $memory MB of memory"
   elif is_run_over; then echo "the time for the whole run was over"
-  elif grep -qaF '[Long Running Test]' "$at.log"; then echo "a test had run for more than $minutes minutes"
-  # The runner's own timeout does not cover fixtures.
-  elif [ -n "$(find "$at.log" -mmin +$((minutes + 1)))" ]; then echo "nothing had happened for $minutes minutes"
+  elif [ "$(longest_minutes "$at.log")" -ge "$minutes" ]; then echo "a test had run for more than $minutes minutes"
+  # The runner's report of long tests does not cover fixtures.
+  elif [ -n "$(find "$at.log" -mmin +15)" ]; then echo "nothing had happened for 15 minutes"
   fi
 }
 
@@ -95,7 +95,7 @@ KAFKAQUIZ_TEST_STARTS=$(cd "$(dirname "$at")" && pwd)/$name.starts
 export KAFKAQUIZ_TEST_STARTS
 # shellcheck disable=SC2016 # the inner shell expands it
 bash -c 'echo $$ >"$1"; shift; exec env "$@"' _ "$at.pid" ${listen:+"$listen"} "$mark" \
-  dotnet "tests/$name/bin/Release/net10.0/$name.dll" "$@" -xml "$at.xml" -longRunning $((minutes * 60)) \
+  dotnet "tests/$name/bin/Release/net10.0/$name.dll" "$@" -xml "$at.xml" -longRunning 60 \
   -noLogo -noColor -reporter verbose >>"$at.log" 2>&1
 code=$?
 kill "$watcher" 2>/dev/null

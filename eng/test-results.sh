@@ -88,6 +88,11 @@ running() {
     END { for (name in began) print name }' | sort
 }
 
+# longest_minutes LOG: the longest time that the runner's -longRunning has reported for a test, as in "Elapsed: 00:25:00".
+longest_minutes() {
+  LC_ALL=C awk -F '[: ]' '/\[Long Running Test\]/ && (n = 60 * $(NF - 2) + $(NF - 1)) > max { max = n } END { print max + 0 }' "$1"
+}
+
 # failures LOG: the first 40 lines of each failure's report. After ten failures, only their names.
 failures() {
   LC_ALL=C awk '

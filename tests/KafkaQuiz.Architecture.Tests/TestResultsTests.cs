@@ -41,6 +41,17 @@ public sealed class TestResultsTests : IDisposable
         Assert.Equal(["C.Hangs"], Run("running log"));
     }
 
+    [Theory]
+    [InlineData("C.Ends [FINISHED] Time: 01:02:03", "0")]
+    [InlineData("[D::C] [Long Running Test] 'C.Slow(n: 99)', Elapsed: 00:09:59", "9")]
+    [InlineData("[Long Running Test] 'C.Hangs', Elapsed: 01:08:00\n[Long Running Test] 'C.Slow', Elapsed: 00:01:00", "68")]
+    public void The_longest_test_is_the_one_that_the_runner_reports(string log, string minutes)
+    {
+        File.WriteAllText(Path.Combine(folder, "log"), log + "\n");
+
+        Assert.Equal([minutes], Run("longest_minutes log"));
+    }
+
     private void Write(string file, params (string Result, string Method, string Arguments)[] tests) => File.WriteAllText(
         Path.Combine(folder, file),
         $"<assemblies><assembly><collection>{string.Concat(tests.Select(test => $"""<test id="1" name="C.{test.Method}{test.Arguments}" result="{test.Result}" type="C" method="{test.Method}" />"""))}</collection></assembly></assemblies>");

@@ -152,13 +152,13 @@ public sealed class TestScriptTests : IDisposable
         Report(1, Test("Pass", "Hangs"));
         Write("during", $"""
             {trap}
-            printf '    C.Hangs [STARTING]\n    [D::C] [Long Running Test] C.Hangs\n'
+            printf '    C.Hangs [STARTING]\n    [D::C] [Long Running Test] C.Hangs, Elapsed: 00:25:00\n'
             for second in $(seq 120); do sleep 1; done
             """);
 
         var (code, output) = await RunAsync();
 
-        Assert.Contains("-longRunning 1500", Assert.Single(Calls), StringComparison.Ordinal);
+        Assert.Contains("-longRunning 60", Assert.Single(Calls), StringComparison.Ordinal);
         Assert.Contains($"ENDED {Project}: a test had run for more than 25 minutes. These tests ran:", output);
         Assert.Contains("    C.Hangs", output);
         Assert.Equal((1, "0 passed, 1 failed, 0 skipped"), (code, output[^1]));

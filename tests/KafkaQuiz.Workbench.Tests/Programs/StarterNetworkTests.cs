@@ -7,7 +7,7 @@ using KafkaQuiz.Practice.Tests.OtherClients;
 namespace KafkaQuiz.Bench.Tests.Programs;
 
 /// <summary>Runs each language's starter, under <c>LC_ALL=C</c>, against a <see cref="MockGateway"/>.</summary>
-/// <remarks>A starter gives up after 8 s, and the mock answers from the thread pool that other tests fill with simulations.</remarks>
+/// <remarks>A starter gives up after 8 s, which a JVM's first TLS handshake can take beside this project's replays.</remarks>
 [Trait("Category", "External")]
 [Collection(typeof(RealTimePrograms))]
 public sealed class StarterNetworkTests : IDisposable

@@ -107,10 +107,10 @@ public sealed class WorkAudit
     /// </summary>
     public List<UncountedWork> FindUncounted(DateTimeOffset now)
     {
+        // All work has a standing or a lab grading, offered practice included.
         var found =
             from assignment in _assignments
             from member in _learners
-            // Offered practice has a standing too.
             where _standings.ContainsKey((assignment.Id, member.Id)) || _gradings.Contains((assignment.Id, member.Id))
             from work in FindCandidates(assignment, member, now)
             select work with { Standing = FindStanding(work.Assignment, member) };

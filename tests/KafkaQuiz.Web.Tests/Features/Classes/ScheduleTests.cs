@@ -150,6 +150,28 @@ public sealed class ScheduleTests(ClassPeople people) : IClassFixture<ClassPeopl
         Assert.Equal([Utc(3, 9, 0, 0), Utc(3, 5, 0, 0)], (await AssignmentsAsync(term.Made.Class.Id)).Select(found => found.DueAt));
     }
 
+    [Theory]
+    [InlineData("one-day", 1, "1일차")]
+    [InlineData("three-days", 3, "3일차")]
+    [InlineData("eight-weeks", 8, "8주차")]
+    public async Task A_workshop_is_numbered_by_days_and_a_term_by_weeks_on_every_page(string plan, int periods, string last)
+    {
+        var term = await GradedClass.CreateAsync(people);
+        await term.CallAsync(HttpMethod.Post, "/schedule", new { plan, firstDay = FirstDay, existing = "keep" });
+
+        foreach (var reader in new[] { Instructor, people[Who.Classmate] })
+        {
+            var page = await reader.OpenAsync(term.Address);
+            var titles = page.QuerySelectorAll(".class-week > summary strong").Select(title => title.TextContent).Except(["마감 없음"]).ToList();
+            Assert.Equal((periods, last), (titles.Count, titles[^1]));
+        }
+
+        await Instructor.OpenAsync(term.Address + "/schedule");
+        Assert.Contains(last, Instructor.Text, StringComparison.Ordinal);
+        var gradebook = await Instructor.OpenAsync(term.Address + "/grades");
+        Assert.Contains(last, gradebook.QuerySelector(".grade-weeks")!.TextContent, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task The_overview_numbers_weeks_from_the_first_day_for_staff_and_learners_and_in_a_copy()
     {

@@ -3,7 +3,7 @@ using static KafkaQuiz.Web.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Classes.Overview;
 
-/// <summary>The assignments that are due in one week.</summary>
+/// <summary>The assignments that are due in one week, or on one day of a workshop.</summary>
 /// <param name="Title">Its number if the class numbers its weeks, or else its dates.</param>
 /// <param name="Dates">Its dates, if the title does not give them.</param>
 /// <param name="IsCurrent">Whether today is in it.</param>
@@ -15,20 +15,20 @@ internal sealed record ClassWeek(string Title, string? Dates, bool IsCurrent, bo
     private const int FewWeeks = 4;
 
     /// <summary>Groups by the class's due dates, so an extension moves nothing to another week. Undated work comes last.</summary>
-    public static List<ClassWeek> Group(IEnumerable<AssignedWork> works, ClassCalendar calendar, DateTimeOffset now)
+    public static List<ClassWeek> Group(IEnumerable<AssignedWork> works, ClassPeriods periods, DateTimeOffset now)
     {
         var groups = works
-            .GroupBy(work => (work.Assignment.DueAt ?? work.Assignment.ClosesAt) is { } due ? calendar.GetWeekStart(due) : (DateOnly?)null)
+            .GroupBy(work => (work.Assignment.DueAt ?? work.Assignment.ClosesAt) is { } due ? periods.GetStart(due) : (DateOnly?)null)
             .OrderBy(group => group.Key ?? DateOnly.MaxValue)
             .ToList();
-        var thisWeek = calendar.GetWeekStart(now);
+        var thisWeek = periods.GetStart(now);
         var nextWeek = groups.Find(group => group.Key > thisWeek)?.Key;
         return groups.ConvertAll(group =>
         {
             if (group.Key is not { } start) return new ClassWeek(T("마감 없음", "No due date"), null, false, true, [.. group]);
             bool isExpanded = groups.Count <= FewWeeks || start == thisWeek || start == nextWeek || group.Any(IsActive);
-            string dates = $"{ClassCalendar.Describe(start)} – {ClassCalendar.Describe(start.AddDays(6))}";
-            string? title = calendar.GetWeekNumber(start) is { } number ? T($"{number}주차", $"Week {number}") : null;
+            string dates = periods.DescribeDates(start);
+            string? title = periods.GetTitle(start);
             return new ClassWeek(title ?? dates, title is null ? null : dates, start == thisWeek, isExpanded, [.. group]);
         });
     }

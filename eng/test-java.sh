@@ -13,5 +13,6 @@ share_kafka_classes() { # folder for the archive
   KAFKA_OPTS="-XX:ArchiveClassesAtExit=$archive" LOG_DIR="$1" \
     "${command[@]}" eng/tests/LoadKafkaClasses.java "$1" >"$1/kafka-classes.log" 2>&1 || return 0
   # Tests compare what the tools print, so the JVM must not warn about the archive.
-  export KAFKA_OPTS="-XX:SharedArchiveFile=$archive -Xlog:cds=off -Xlog:cds+dynamic=off ${KAFKA_OPTS:-}"
+  # Most of these JVMs live for a second or two, and would compile methods that they never call again.
+  export KAFKA_OPTS="-XX:SharedArchiveFile=$archive -Xlog:cds=off -Xlog:cds+dynamic=off -XX:CompileThresholdScaling=5 ${KAFKA_OPTS:-}"
 }

@@ -39,6 +39,8 @@ public sealed class ComposeProject : IAsyncDisposable
             Assert.SkipUnless(await project.SucceedsAsync($"docker image inspect {Image}"), $"Needs the image {Image} on this machine");
 
             string file = ReadFile(chapter).Replace("container_name: ", $"container_name: {project._name}-", StringComparison.Ordinal);
+            // Without a value, the variable is that of the shell. The optimising compiler would never pay off in a broker's short life.
+            file = file.Replace("    environment:", "    environment:\n      KAFKA_JVM_PERFORMANCE_OPTS:", StringComparison.Ordinal);
             await File.WriteAllTextAsync(project.FilePath, file, TestContext.Current.CancellationToken);
             await project.RunAsync("docker compose up -d");
             return project;

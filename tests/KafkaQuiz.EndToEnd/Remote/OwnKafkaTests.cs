@@ -110,12 +110,30 @@ public sealed partial class OwnKafkaTests(Chromium chromium)
         async () =>
         {
             await page.Locator("#relay-command").WaitForAsync();
-            await page.WaitForLoadStateAsync();
-            if (await page.Locator("#relay button.copy").CountAsync() > 0) return true;
+            if (await FinishesLoadingAsync(page) && await page.Locator("#relay button.copy").CountAsync() > 0) return true;
             await page.ReloadAsync();
             return false;
         },
         "the page's scripts run");
+
+    /// <summary>A page whose loading was interrupted may never raise its load event. The run's summary lists the warning.</summary>
+    private static async Task<bool> FinishesLoadingAsync(IPage page)
+    {
+        try
+        {
+            await page.WaitForLoadStateAsync(LoadState.Load, new() { Timeout = 30_000 });
+            return true;
+        }
+        catch (TimeoutException)
+        {
+            string state = await page.EvaluateAsync<string>("document.readyState");
+            var unfinished = (await page.RequestsAsync())
+                .Where(request => request.Failure is not null || request.Timing.ResponseEnd < 0)
+                .Select(request => $"{request.Url} {request.Failure}");
+            TestContext.Current.AddWarning($"Reloaded a page without a load event ({state}): {string.Join(", ", unfinished)}");
+            return false;
+        }
+    }
 
     private static Task ClickAsync(IPage page, string button) =>
         page.GetByRole(AriaRole.Button, new() { Name = button, Exact = true }).ClickAsync();

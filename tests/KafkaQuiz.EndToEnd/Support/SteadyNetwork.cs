@@ -21,7 +21,10 @@ internal static class SteadyNetwork
         if (!OperatingSystem.IsLinux() || Commands.Find("gcc") is null) return null;
         string source = Path.Combine(Repository.Root, "tests", "KafkaQuiz.EndToEnd", "Support", "steady-network.c");
         string library = Path.Combine(AppContext.BaseDirectory, "steady-network.so");
-        await Commands.In(Repository.Root, "gcc", "-shared", "-fPIC", "-o", library, source).RunAsync(CancellationToken.None);
+        // Another test process may be starting Chromium, which runs without the library if the file is missing or incomplete.
+        string compiled = $"{library}.{Environment.ProcessId}";
+        await Commands.In(Repository.Root, "gcc", "-shared", "-fPIC", "-o", compiled, source).RunAsync(CancellationToken.None);
+        File.Move(compiled, library, overwrite: true);
         return library;
     }
 }

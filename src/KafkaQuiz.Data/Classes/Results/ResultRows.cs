@@ -11,10 +11,10 @@ internal static class ResultRows
 
     public static readonly Rows<GradeChange> History = new("GradeChanges");
 
-    private static readonly ManyRows MembersById = new("""WHERE "Id" IN (""", number => $"@p{number}", ")", columns: 1);
+    private static readonly string MembersById = $"""WHERE "Id" IN ({ManyIds.Places})""";
 
-    private static readonly ManyRows StandingsOfMembers =
-        new("""WHERE "AssignmentId" = @p1 AND "MemberId" IN (""", number => $"@p{number + 1}", ")", columns: 1);
+    private static readonly string StandingsOfMembers =
+        $"""WHERE "MemberId" IN ({ManyIds.Places}) AND "AssignmentId" = @p{ManyIds.Most + 1}""";
 
     private static readonly string SaveStanding =
         ClassRows.Standings.Upsert(nameof(AssignmentStanding.AssignmentId), nameof(AssignmentStanding.MemberId));
@@ -52,9 +52,9 @@ internal static class ResultRows
     {
         if (ReadsWholeClass(members.Count)) return await StandingsAsync(database, assignment);
         var standings = new Dictionary<Guid, AssignmentStanding>();
-        foreach (var some in members.Chunk(ManyRows.Most))
+        foreach (var some in members.Chunk(ManyIds.Most))
         {
-            var rows = await ClassRows.Standings.ReadAsync(database, StandingsOfMembers.Of(some.Length), [assignment, .. some]);
+            var rows = await ClassRows.Standings.ReadAsync(database, StandingsOfMembers, [.. ManyIds.Filled(some), assignment]);
             foreach (var standing in rows) standings[standing.MemberId] = standing;
         }
 
@@ -67,9 +67,9 @@ internal static class ResultRows
     {
         if (ReadsWholeClass(members.Count)) return await MembersAsync(database, classId);
         var roster = new Dictionary<Guid, ClassMember>();
-        foreach (var some in members.Chunk(ManyRows.Most))
+        foreach (var some in members.Chunk(ManyIds.Most))
         {
-            var rows = await ClassRows.Members.ReadAsync(database, MembersById.Of(some.Length), [.. some]);
+            var rows = await ClassRows.Members.ReadAsync(database, MembersById, ManyIds.Filled(some));
             foreach (var member in rows.Where(member => member.ClassId == classId)) roster[member.Id] = member;
         }
 

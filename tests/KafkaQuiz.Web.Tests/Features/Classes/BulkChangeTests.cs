@@ -3,10 +3,10 @@ using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Tests.Features.Classes;
 
-/// <summary>A change looks its members up in groups of 20, or reads the whole class if it has more than 100. Both have the same effect.</summary>
+/// <summary>A change looks its members up in groups of 50, or reads the whole class if it has more than 100. Both have the same effect.</summary>
 public sealed class BulkChangeTests(ClassPeople people) : IClassFixture<ClassPeople>
 {
-    public static TheoryData<int> Sizes => [1, 21, 100, 101];
+    public static TheoryData<int> Sizes => [1, 21, 51, 100, 101];
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 

@@ -14,6 +14,9 @@ internal sealed class ClassPeriods(ClassCalendar calendar, IEnumerable<Assignmen
         .OfType<DateTimeOffset>()
         .All(due => calendar.GetDay(due) < first.AddDays(MaxWorkshopDays));
 
+    public static string FormatTitle(int number, bool isDay) =>
+        isDay ? T($"{number}일차", $"Day {number}") : T($"{number}주차", $"Week {number}");
+
     public DateOnly GetStart(DateTimeOffset moment) => AreDays ? calendar.GetDay(moment) : calendar.GetWeekStart(moment);
 
     /// <summary><c>Week 2</c> or <c>Day 2</c>; null before the first day, and if the class has none.</summary>
@@ -21,7 +24,7 @@ internal sealed class ClassPeriods(ClassCalendar calendar, IEnumerable<Assignmen
     {
         if (calendar.GetWeekNumber(start) is not { } week) return null;
         int day = start.DayNumber - calendar.FirstDay!.Value.DayNumber + 1;
-        return AreDays ? T($"{day}일차", $"Day {day}") : T($"{week}주차", $"Week {week}");
+        return FormatTitle(AreDays ? day : week, AreDays);
     }
 
     public string DescribeDates(DateOnly start) =>

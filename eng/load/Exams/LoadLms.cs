@@ -1,6 +1,4 @@
 using System.Buffers.Text;
-using System.Net;
-using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
@@ -22,24 +20,19 @@ internal sealed class LoadLms : IAsyncDisposable
     private const string Course = "course";
 
     private readonly RSA key = RSA.Create(2048);
-
-    // Not HttpListener: its waits take no cancellation token, so nothing bounds its shutdown.
-    private readonly TcpListener listener = new(IPAddress.Loopback, 0);
-    private readonly CancellationTokenSource stopped = new();
-    private readonly string issuer;
+    private readonly JsonServer server;
     private readonly ExamClass exam;
-    private readonly Task serving;
 
     public LoadLms(ExamClass exam)
     {
         this.exam = exam;
-        listener.Start();
-        issuer = $"http://{listener.LocalEndpoint}";
-        serving = ServeKeyAsync();
+        var parameters = key.ExportParameters(includePrivateParameters: false);
+        var (n, e) = (Base64Url.EncodeToString(parameters.Modulus), Base64Url.EncodeToString(parameters.Exponent));
+        server = new JsonServer(_ => new { keys = new[] { new { kty = "RSA", kid = "1", n, e } } });
     }
 
-    /// <summary>Registers the LMS and links the class and its learners, as after the first weeks of a term.</summary>
-    public async Task SeedAsync(KafkaQuizDbContext database, CancellationToken cancellationToken)
+    /// <summary>Adds an LMS with one course, which is linked to a class. The caller saves them.</summary>
+    public static (LtiRegistration Registration, LtiCourse Course) AddCourse(DbContext database, string issuer, Guid classId, Guid courseId)
     {
         var now = TimeProvider.System.GetUtcNow();
         var registration = new LtiRegistration
@@ -56,14 +49,21 @@ internal sealed class LoadLms : IAsyncDisposable
         };
         var course = new LtiCourse
         {
-            Id = Guid.NewGuid(),
+            Id = courseId,
             RegistrationId = registration.Id,
             DeploymentId = Deployment,
             ContextId = Course,
-            ClassId = exam.ClassId,
+            ClassId = classId,
             CreatedAt = now,
         };
         database.AddRange(registration, new LtiDeployment { RegistrationId = registration.Id, DeploymentId = Deployment }, course);
+        return (registration, course);
+    }
+
+    /// <summary>Registers the LMS and links the class and its learners, as after the first weeks of a term.</summary>
+    public async Task SeedAsync(KafkaQuizDbContext database, CancellationToken cancellationToken)
+    {
+        var (registration, course) = AddCourse(database, server.Origin, exam.ClassId, Guid.NewGuid());
         foreach (var member in await database.EnrolledLearners().AsNoTracking().ToListAsync(cancellationToken))
         {
             var user = member.UserId!.Value;
@@ -78,16 +78,13 @@ internal sealed class LoadLms : IAsyncDisposable
     /// <summary>A click on the exam's link in the LMS, which opens in a window of its own.</summary>
     public Task<Page> LaunchAsync(SiteBrowser browser, Latencies pages, CancellationToken cancellationToken)
     {
-        string login = $"/lti/login?iss={Uri.EscapeDataString(issuer)}&client_id={ClientId}&login_hint={browser.UserId}";
+        string login = $"/lti/login?iss={Uri.EscapeDataString(server.Origin)}&client_id={ClientId}&login_hint={browser.UserId}";
         return browser.LaunchAsync(login, authorization => Authorize(authorization, browser.UserId), pages, cancellationToken);
     }
 
     public async ValueTask DisposeAsync()
     {
-        await stopped.CancelAsync();
-        await serving;
-        listener.Dispose();
-        stopped.Dispose();
+        await server.DisposeAsync();
         key.Dispose();
     }
 
@@ -99,7 +96,7 @@ internal sealed class LoadLms : IAsyncDisposable
         long now = TimeProvider.System.GetUtcNow().ToUnixTimeSeconds();
         var claims = new Dictionary<string, object?>
         {
-            ["iss"] = issuer,
+            ["iss"] = server.Origin,
             ["aud"] = ClientId,
             ["sub"] = user,
             ["nonce"] = query["nonce"],
@@ -117,33 +114,5 @@ internal sealed class LoadLms : IAsyncDisposable
         byte[] signature;
         lock (key) signature = key.SignData(Encoding.ASCII.GetBytes(unsigned), HashAlgorithmName.SHA256, RSASignaturePadding.Pkcs1);
         return [new("id_token", $"{unsigned}.{Base64Url.EncodeToString(signature)}"), new("state", query["state"]!)];
-    }
-
-    private async Task ServeKeyAsync()
-    {
-        var parameters = key.ExportParameters(includePrivateParameters: false);
-        var (n, e) = (Base64Url.EncodeToString(parameters.Modulus), Base64Url.EncodeToString(parameters.Exponent));
-        var jwk = new { kty = "RSA", kid = "1", n, e };
-        byte[] keys = JsonSerializer.SerializeToUtf8Bytes(new { keys = new[] { jwk } });
-        string head = $"HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: {keys.Length}\r\nConnection: close\r\n\r\n";
-        byte[] response = [.. Encoding.ASCII.GetBytes(head), .. keys];
-        while (!stopped.IsCancellationRequested)
-        {
-            try
-            {
-                using var client = await listener.AcceptTcpClientAsync(stopped.Token);
-                using var request = new StreamReader(client.GetStream());
-                while (await request.ReadLineAsync(stopped.Token) is { Length: > 0 })
-                {
-                    // Every request gets the keys. Closing with its headers unread would reset the connection.
-                }
-
-                await request.BaseStream.WriteAsync(response, stopped.Token);
-            }
-            catch (Exception fault) when (fault is IOException or SocketException or OperationCanceledException)
-            {
-                // The run is over, or the server that asked was killed.
-            }
-        }
     }
 }

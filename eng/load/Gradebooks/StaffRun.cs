@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
+using KafkaQuiz.Data;
 using KafkaQuiz.Load.Exams;
 
 namespace KafkaQuiz.Load.Gradebooks;
@@ -18,7 +19,8 @@ internal static class StaffRun
         var (instructor, examinee) = (exam.Instructor, exam.Learners[0]);
         await examinee.TakeTokenAsync(cancellationToken);
         var started = await examinee.CallAsync(HttpMethod.Post, exam.Exam[1..] + "/start", new { }, cancellationToken);
-        string answer = $"attempts/{started.GetProperty("attempt")}/responses/1";
+        var attempt = started.GetProperty("attempt").GetGuid();
+        string answer = $"attempts/{attempt}/responses/1";
         int sequence = 0;
         // If saving does not work at all, fail before the long set-up.
         await SaveAsync();
@@ -31,17 +33,21 @@ internal static class StaffRun
             var classId = created.GetProperty("id").GetGuid();
             await using var database = servers.OpenDatabase();
             Console.Error.WriteLine($"학습자 {learners}명을 넣는 중 / writing {learners} learners");
-            var classroom = await StaffClass.FillAsync(database, classId, learners, cancellationToken);
+            var classroom = await StaffClass.FillAsync(database, classId, learners, attempt, cancellationToken);
+            await using var lms = new StaffLms(classroom);
+            var bank = await instructor.CallAsync(HttpMethod.Post, "banks", new { name = "기말고사" }, cancellationToken);
 
             Console.WriteLine($"{$"{learners} learners",-32}{"status",7}{"takes ms",10}{"longest save ms",17}");
-            foreach (var action in StaffActions.List(classroom)) await MeasureAsync(classId, action);
+            foreach (var action in new StaffActions(classroom, lms, bank.GetProperty("key").GetString()!).List()) await MeasureAsync(action);
         }
 
-        async Task MeasureAsync(Guid classId, StaffAction action)
+        async Task MeasureAsync(StaffAction action)
         {
+            await using var database = servers.OpenDatabase();
+            if (action.Prepare is { } prepare) await prepare(database, cancellationToken);
             var saves = new Latencies();
             var duration = Stopwatch.StartNew();
-            var acting = GetStatusAsync(instructor.CallAsync(action.Method, $"classes/{classId}{action.Path}", action.Body, cancellationToken));
+            var acting = ActAsync(instructor, action, database, cancellationToken);
             do
             {
                 long startedAt = Stopwatch.GetTimestamp();
@@ -61,11 +67,16 @@ internal static class StaffRun
             examinee.CallAsync(HttpMethod.Put, answer, new { sequence = ++sequence, response = new { } }, cancellationToken);
     }
 
-    private static async Task<int> GetStatusAsync(Task call)
+    /// <returns>The HTTP status, once the server has finished the work.</returns>
+    private static async Task<int> ActAsync(
+        SiteBrowser instructor, StaffAction action, KafkaQuizDbContext database, CancellationToken cancellationToken)
     {
         try
         {
-            await call;
+            using var file = action.Body is string text ? new StringContent(text) : null;
+            await instructor.CallAsync(action.Method, action.Path, file ?? action.Body, cancellationToken);
+            while (action.IsRunning is { } isRunning && await isRunning(database, cancellationToken))
+                await Task.Delay(500, cancellationToken);
             return 200;
         }
         catch (HttpRequestException refusal) when (refusal.StatusCode is { } status)

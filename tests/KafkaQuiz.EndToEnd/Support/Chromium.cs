@@ -20,6 +20,21 @@ public class Chromium : IAsyncDisposable
         "--test-third-party-cookie-phaseout",
     ];
 
+    /// <summary>
+    /// A page is shown before its scripts have run, and until then behaves as it does without JavaScript. On a busy machine a test can act
+    /// in that gap. Playwright waits to click or fill a control while an ancestor is marked as disabled.
+    /// </summary>
+    private const string WaitForScripts = """
+        (() => {
+          const observer = new MutationObserver(() => document.documentElement?.setAttribute("aria-disabled", "true"));
+          observer.observe(document, { childList: true });
+          document.addEventListener("DOMContentLoaded", () => {
+            observer.disconnect();
+            document.documentElement.removeAttribute("aria-disabled");
+          });
+        })();
+        """;
+
     private readonly SemaphoreSlim _gate = new(1, 1);
     private IPlaywright? _playwright;
     private IBrowser? _browser;
@@ -42,6 +57,7 @@ public class Chromium : IAsyncDisposable
             ReducedMotion = ReducedMotion.Reduce,
             TimezoneId = timeZone,
         });
+        if (javaScript) await profile.AddInitScriptAsync(WaitForScripts);
         profile.SetDefaultTimeout(Patience.Milliseconds);
         // A busy machine may need as long for what a page shows as for what is clicked.
         Assertions.SetDefaultExpectTimeout(Patience.Milliseconds);

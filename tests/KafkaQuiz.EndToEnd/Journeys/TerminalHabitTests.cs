@@ -34,7 +34,13 @@ public sealed class TerminalHabitTests(Chromium chromium, SharedServer shared)
         await PressAsync("ArrowUp");
         await Expect(line).ToHaveValueAsync("echo one two again");
 
-        await PressAsync("Control+u", "echo first & echo second & wait", "Enter");
+        var prompt = page.Locator("#terminal-1 .lab-prompt");
+        await PressAsync("Control+u", "echo 'open quote", "Enter");
+        await Expect(prompt).ToHaveTextAsync(">");
+        await PressAsync("Control+c");
+        await Expect(prompt).ToHaveTextAsync("$");
+
+        await PressAsync("echo first & echo second & wait", "Enter");
         await Expect(page.Locator("#transcript [data-job='1']")).ToHaveTextAsync("first");
         await Expect(page.Locator("#transcript [data-job='2']")).ToHaveTextAsync("second");
 

@@ -86,9 +86,11 @@ function openTerminal(terminal, events, session) {
       return;
     }
     if (kind === "stdin") showBusy(true);
-    if (kind === "exit") showBusy(false);
+    // Ctrl+C drops an unfinished line, such as an open quote, and no command exits.
+    const isDropped = kind === "typed" && text === "$ ^C\n";
+    if (kind === "exit" || isDropped) showBusy(false);
     // Most commands are over before anybody reads that they run.
-    if (kind === "typed" && !text.includes("^C")) starting ??= setTimeout(() => showBusy(true), 1_000);
+    if (kind === "typed" && !isDropped) starting ??= setTimeout(() => showBusy(true), 1_000);
     if (!text) return;
     if (kind !== "typed" && kind !== "stdin") hear(text);
     if (kind === "typed") rememberExpanded(text.slice("$ ".length).trimEnd());

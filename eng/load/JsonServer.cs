@@ -46,7 +46,8 @@ internal sealed class JsonServer : IAsyncDisposable
                 await SkipRestAsync(request);
 
                 byte[] body = JsonSerializer.SerializeToUtf8Bytes(respond(path));
-                string head = $"HTTP/1.1 200 OK\r\nContent-Type: application/json\r\n{LengthHeader} {body.Length}\r\nConnection: close\r\n\r\n";
+                string head =
+                    $"HTTP/1.1 200 OK\r\nContent-Type: application/json\r\n{LengthHeader} {body.Length}\r\nConnection: close\r\n\r\n";
                 await request.BaseStream.WriteAsync((byte[])[.. Encoding.ASCII.GetBytes(head), .. body], stopped.Token);
             }
             catch (Exception fault) when (fault is IOException or SocketException or OperationCanceledException)

@@ -39,6 +39,7 @@ internal sealed class StaffActions(StaffClass classroom, StaffLms lms, string ba
         new("change one grade", Put, $"{Quiz}/members/{classroom.Members[0]}", new { grade = "90", why = "재채점" }),
         new("change a learner's 40 grades", Put, $"{Class}/grades", EditCells(learners: 1, assignments: 40, "80")),
         new("change 100 grades of a quiz", Put, $"{Class}/grades", EditCells(learners: 100, assignments: 1, "75")),
+        new("change 1,000 grades", Put, $"{Class}/grades", EditCells(learners: 100, assignments: 10, "82")),
         new("change a page of 4,000 grades", Put, $"{Class}/grades", EditCells(learners: 100, assignments: 40, "85")),
         new("edit a quiz that all took", Put, Quiz, new { attempts = 3 }),
         new("preview lower totals", Put, Quiz, new { weight = 9 }),
@@ -64,7 +65,8 @@ internal sealed class StaffActions(StaffClass classroom, StaffLms lms, string ba
 
     private StaffAction[] AfterExam()
     {
-        var regrade = new { id = Guid.NewGuid(), question = classroom.ExamQuestion, @class = classroom.Id, mode = "full-marks", why = "출제 오류" };
+        var id = Guid.NewGuid();
+        var regrade = new { id, question = classroom.ExamQuestion, @class = classroom.Id, mode = "full-marks", why = "출제 오류" };
         return
         [
             new("release the results", Post, $"{Exam}/release", new { })
@@ -72,7 +74,7 @@ internal sealed class StaffActions(StaffClass classroom, StaffLms lms, string ba
                 IsRunning = (database, token) => database.Set<AssignmentStanding>().AnyAsync(standing => standing.AwaitsRelease, token),
             },
             new("regrade a question", Post, "regrades", regrade) { IsRunning = IsRegradingAsync },
-            new("undo the regrade", Post, $"regrades/{regrade.id}/undo", new { }) { IsRunning = IsRegradingAsync },
+            new("undo the regrade", Post, $"regrades/{id}/undo", new { }) { IsRunning = IsRegradingAsync },
         ];
     }
 
@@ -89,8 +91,8 @@ internal sealed class StaffActions(StaffClass classroom, StaffLms lms, string ba
     {
         return
         [
-            Import(first: 1, count: 200),
-            Import(first: 201, count: classroom.Members.Count),
+            Import(first: 1, count: 1000),
+            Import(first: 1001, count: classroom.Members.Count),
             new("delete the bank", HttpMethod.Delete, $"banks/{bank}", null),
         ];
 

@@ -7,7 +7,8 @@ using Microsoft.EntityFrameworkCore;
 namespace KafkaQuiz.Load.Gradebooks;
 
 /// <summary>A <see cref="GradebookClass"/> with the attempts of one finished quiz, and an exam that all its learners are taking.</summary>
-internal sealed record StaffClass(Guid Id, List<Guid> Members, List<Guid> Assignments, Guid SubmittedQuiz, Guid RunningExam, string ExamQuestion)
+internal sealed record StaffClass(
+    Guid Id, List<Guid> Members, List<Guid> Assignments, Guid SubmittedQuiz, Guid RunningExam, string ExamQuestion)
 {
     /// <summary>Every learner's exam is a copy of the attempt <paramref name="templateId"/>, without its answers.</summary>
     public static async Task<StaffClass> FillAsync(

@@ -38,7 +38,8 @@ internal static class StaffRun
             var bank = await instructor.CallAsync(HttpMethod.Post, "banks", new { name = "기말고사" }, cancellationToken);
 
             Console.WriteLine($"{$"{learners} learners",-32}{"status",7}{"takes ms",10}{"longest save ms",17}");
-            foreach (var action in new StaffActions(classroom, lms, bank.GetProperty("key").GetString()!).List()) await MeasureAsync(action);
+            var actions = new StaffActions(classroom, lms, bank.GetProperty("key").GetString()!);
+            foreach (var action in actions.List()) await MeasureAsync(action);
         }
 
         async Task MeasureAsync(StaffAction action)

@@ -6,6 +6,8 @@ using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Exchange;
 using KafkaQuiz.Exchange.Exporting;
 using KafkaQuiz.Exchange.Importing;
+using KafkaQuiz.Web.Features.Accounts;
+using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Quizzes;
 using KafkaQuiz.Web.Languages;
 using Microsoft.EntityFrameworkCore;
@@ -13,7 +15,7 @@ using Microsoft.EntityFrameworkCore;
 namespace KafkaQuiz.Web.Features.Banks;
 
 /// <summary>Imports a file into a bank, and exports a bank's published questions.</summary>
-internal sealed class ExchangeQuestions(KafkaQuizDbContext database, BankWrites writes, PublishedBanks published)
+internal sealed class ExchangeQuestions(KafkaQuizDbContext database, BankWrites writes, PublishedBanks published, LongWriteGuard longWrites)
 {
     private static readonly LocalizedText Known = new("이미 이 문제 은행에 있는 문제입니다. 바꾸지 않았습니다.", "This bank already has this question. It was not changed.");
     private static readonly LocalizedText Full = new("문제 은행이 가득 찼습니다.", "The bank is full.");
@@ -66,17 +68,22 @@ internal sealed class ExchangeQuestions(KafkaQuizDbContext database, BankWrites 
     /// Imports all items that can be, in one transaction. An item that the bank has is skipped, so importing again adds nothing.
     /// A doubtful item stays a draft until an import confirms it or it is published in the editor.
     /// </summary>
-    public Task<ImportReport> ImportAsync(
+    /// <returns>What the file holds, and why nothing was imported if it has to wait until an exam ends.</returns>
+    public Task<(ImportReport Report, FormErrors? Errors)> ImportAsync(
         OpenBank bank, byte[] file, ImportOptions options, bool publish, CancellationToken cancellationToken)
     {
         // Reading the file and describing its questions is done before the transaction, which other writers wait for.
         var read = QuestionImporter.ReadWith(file, options, bank.Key, bank.Bank.Secret);
         var rows = read.Items.Where(item => item.Question is not null).ToDictionary(item => item.Number, item => ToRow(bank, item));
-        return database.InOneTransactionAsync(
+        return database.InOneTransactionAsync<(ImportReport, FormErrors?)>(
             async () =>
             {
                 var waiting = await FindWaitingAsync(bank, read, cancellationToken);
                 var report = await SkipKnownAsync(bank, read, waiting, cancellationToken);
+                bool isLarge = report.Items.Count(item => item.Question is not null) > LongWriteGuard.MaxItems;
+                if (isLarge && await longWrites.RefuseDuringExamAsync(classroom: null, cancellationToken) is { } refusal)
+                    return (report, refusal);
+
                 int position = await writes.GetLastPositionAsync(bank, cancellationToken);
                 foreach (var item in report.Items.Where(item => item.Question is not null))
                 {
@@ -96,7 +103,7 @@ internal sealed class ExchangeQuestions(KafkaQuizDbContext database, BankWrites 
                 }
 
                 await writes.CommitAsync(bank, publish, cancellationToken);
-                return report;
+                return (report, null);
             },
             cancellationToken);
     }

@@ -31,7 +31,7 @@ public sealed record RubricForm(IReadOnlyList<RubricRow> Rows, int Revision);
 /// <summary>Changes an assignment's rubric for one question and, in the same transaction, every mark that used a changed item.</summary>
 internal sealed class ChangeRubric(
     ReadMarking marking, SubmittedEssays essays, KafkaQuizDbContext database, AnswerGrades grades, ProgressEvents progress,
-    TimeProvider time)
+    LongWriteGuard longWrites, TimeProvider time)
 {
     /// <returns>The number of essays whose points changed.</returns>
     public async Task<ClassAnswer<int>> HandleAsync(
@@ -71,11 +71,11 @@ internal sealed class ChangeRubric(
         rubric.Items = written;
         rubric.Revision++;
         rubric.NextItemId = items.Select(item => item.Id + 1).Append(rubric.NextItemId).Max();
-        return await UpdateMarksAsync(rubric, items, by, cancellationToken);
+        return await UpdateMarksAsync(sheet.Seat.Class, rubric, items, by, cancellationToken);
     }
 
-    private async Task<List<Guid>> UpdateMarksAsync(
-        EssayRubric rubric, List<RubricEntry> items, Guid by, CancellationToken cancellationToken)
+    private async Task<ClassAnswer<List<Guid>>> UpdateMarksAsync(
+        Classroom classroom, EssayRubric rubric, List<RubricEntry> items, Guid by, CancellationToken cancellationToken)
     {
         // Also those of removed members, who may be restored.
         var marks = await (
@@ -94,6 +94,13 @@ internal sealed class ChangeRubric(
             if (RubricEntry.WriteList(used) == mark.Items) continue;
             mark.Apply(used);
             changed.Add(mark);
+        }
+
+        bool isLarge = changed.Count > LongWriteGuard.MaxItems;
+        if (isLarge && await longWrites.RefuseDuringExamAsync(classroom, cancellationToken) is { } refusal)
+        {
+            database.ChangeTracker.Clear();
+            return refusal;
         }
 
         await database.SaveChangesAsync(cancellationToken);

@@ -29,6 +29,7 @@ internal sealed record PlanForm(string? Plan, string? FirstDay, string? Existing
 
 /// <summary>Creates the assignments, categories and completion rule of a plan, through the use cases that create them one by one.</summary>
 internal sealed class ApplyPlan(
+    ClassAccess access,
     ReadSchedule reader,
     EditAssignment assignments,
     SetCategories categories,
@@ -43,8 +44,10 @@ internal sealed class ApplyPlan(
 
     private async Task<ClassAnswer<int>> ApplyAsync(ClaimsPrincipal user, Guid classId, PlanForm form, CancellationToken cancellationToken)
     {
+        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { } seat) return default;
+        if (GradeLock.Check(seat.Class) is { } locked) return locked;
+        if (await longWrites.CheckAsync(seat.Class, cancellationToken) is { } duringExam) return duringExam;
         if (await reader.HandleAsync(user, classId, cancellationToken) is not { } schedule) return default;
-        if (GradeLock.Check(schedule.Seat.Class) is { } locked) return locked;
         var errors = new FormErrors();
         if (PlanPreview.Create(schedule, form.Plan, form.FirstDay, course.Content, errors) is not { } preview) return errors;
         if (schedule.Assignments.Count > 0 && form.Existing is not (PlanForm.Keep or PlanForm.Replace))
@@ -54,7 +57,6 @@ internal sealed class ApplyPlan(
                 "The class already has assignments. Choose whether to keep or replace them."));
         }
 
-        if (await longWrites.CheckAsync(schedule.Seat.Class, cancellationToken) is { } duringExam) return duringExam;
         bool keeps = schedule.Assignments.Count > 0 && form.Existing == PlanForm.Keep;
         if (!keeps && await ResetAsync(user, schedule, preview.Plan, cancellationToken) is { } refusal) return refusal;
 

@@ -1,5 +1,6 @@
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Classes;
+using KafkaQuiz.Web.Tests.Hosting;
 using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Tests.Features.Classes;
@@ -8,6 +9,7 @@ namespace KafkaQuiz.Web.Tests.Features.Classes;
 public abstract class LongWriteGuardTests(ClassPeople people)
 {
     protected const string Finalise = "/final-grades/finalise";
+    protected const string Refusal = "까지 시험이 진행됩니다";
 
     protected ClassPeople People => people;
 
@@ -27,6 +29,11 @@ public abstract class LongWriteGuardTests(ClassPeople people)
         return term;
     }
 
+    private protected Task<List<Guid>> ListLearnersAsync(GradedClass term) => people.Site.DatabaseAsync(database =>
+        database.EnrolledLearners().Where(member => member.ClassId == term.Made.Class.Id).Select(member => member.Id).ToListAsync(Token));
+
+    protected void EndExam() => people.Site.Time.Advance(TimeSpan.FromMinutes(6));
+
     protected async Task StartExamAsync()
     {
         var other = await GradedClass.CreateAsync(people);
@@ -40,6 +47,7 @@ public sealed class LongWriteGuardOnSqliteTests(ClassPeople people) : LongWriteG
     [Fact]
     public async Task Only_long_changes_to_a_large_class_are_refused_and_only_until_the_exam_ends()
     {
+        TestSite.SkipOnServer();
         var (large, finalised) = (await CreateLargeClassAsync(), await CreateLargeClassAsync());
         var small = await GradedClass.CreateAsync(People);
         await small.AddOfflineAsync("시험");
@@ -47,8 +55,7 @@ public sealed class LongWriteGuardOnSqliteTests(ClassPeople people) : LongWriteG
         var roster = Enumerable.Range(0, 30).Select(number => new { studentNumber = $"{20990000 + number}", group = "A" }).ToList();
         await large.CallAsync(HttpMethod.Post, "/members", new { people = roster });
         var regrouped = roster.ConvertAll(person => person with { group = "Moved" });
-        var everybody = await People.Site.DatabaseAsync(database =>
-            database.EnrolledLearners().Where(member => member.ClassId == large.Made.Class.Id).Select(member => member.Id).ToListAsync(Token));
+        var everybody = await ListLearnersAsync(large);
         await StartExamAsync();
 
         await AssertRefusedAsync(large, Finalise, new { blanksAsZero = true });
@@ -70,12 +77,12 @@ public sealed class LongWriteGuardOnSqliteTests(ClassPeople people) : LongWriteG
         Assert.Equal(1, await People.Site.DatabaseAsync(database =>
             database.Set<ClassMember>().CountAsync(member => member.GroupName == "Moved", Token)));
 
-        People.Site.Time.Advance(TimeSpan.FromMinutes(6));
+        EndExam();
         await large.CallAsync(HttpMethod.Post, Finalise, new { blanksAsZero = true });
     }
 
     private static async Task AssertRefusedAsync(GradedClass term, string path, object body) =>
-        Assert.Contains("까지 시험이 진행됩니다", await term.RefusedAsync(HttpMethod.Post, path, body), StringComparison.Ordinal);
+        Assert.Contains(Refusal, await term.RefusedAsync(HttpMethod.Post, path, body), StringComparison.Ordinal);
 }
 
 [Trait("Category", "PostgreSql")]

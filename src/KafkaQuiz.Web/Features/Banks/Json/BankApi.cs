@@ -154,9 +154,10 @@ internal static class BankApi
                 + $"and columns a list of: {roles}")).ToProblem();
         }
 
-        var report = mode is null or "review"
-            ? await exchange.ReviewAsync(access.Opened(bank), file, options, cancellationToken)
+        var (report, errors) = mode is null or "review"
+            ? (await exchange.ReviewAsync(access.Opened(bank), file, options, cancellationToken), null)
             : await exchange.ImportAsync(access.Opened(bank), file, options, mode == "publish", cancellationToken);
+        if (errors is not null) return errors.ToProblem();
         return report.Refusal is { } refusal ? new FormErrors("", refusal.Shown()).ToProblem() : TypedResults.Ok(QuestionImportJson.From(report));
     }
 

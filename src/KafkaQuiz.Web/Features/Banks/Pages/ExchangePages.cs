@@ -42,12 +42,12 @@ internal static class ExchangePages
         var options = ImportForm.ReadOptions(form);
         bool asksToImport = action is "publish" or "draft";
         bool confirms = asksToImport && !ImportForm.IsUnreviewed(form, options);
-        var report = confirms
+        var (report, errors) = confirms
             ? await exchange.ImportAsync(opened, file, options, action == "publish", cancellationToken)
-            : await exchange.ReviewAsync(opened, file, options, cancellationToken);
+            : (await exchange.ReviewAsync(opened, file, options, cancellationToken), null);
         if (report is { Refusal: { } refusal, Columns.Count: 0 })
             return Upload(opened, new(isPasted ? "text" : "file", refusal.Shown()), text);
-        if (confirms && report.Refusal is null) return new SeeOther(opened.Address);
+        if (confirms && report.Refusal is null && errors is null) return new SeeOther(opened.Address);
         return new RazorComponentResult<ImportReviewPage>(new
         {
             Bank = opened,
@@ -55,9 +55,10 @@ internal static class ExchangePages
             EncodedFile = Base64Url.EncodeToString(file),
             AnswerColumn = form["answerColumn"].ToString(),
             Options = options,
-            IsReadAgain = asksToImport,
+            IsReadAgain = asksToImport && errors is null,
+            Errors = errors ?? [],
             PageNumber = int.TryParse(form["page"], CultureInfo.InvariantCulture, out int page) ? page : 1,
-        });
+        }).WithStatus(errors ?? []);
     }
 
     private static async Task<IResult> ExportAsync(

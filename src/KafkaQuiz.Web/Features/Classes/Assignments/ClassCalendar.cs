@@ -36,8 +36,10 @@ internal sealed class ClassCalendar(Classroom classroom)
         T($"{day.Month}월 {day.Day}일({"일월화수목금토"[(int)day.DayOfWeek]})", day.ToString("ddd d MMM", CultureInfo.InvariantCulture));
 
     /// <summary>The same with the time of day.</summary>
-    public string Describe(DateTimeOffset moment) =>
-        Describe(GetDay(moment)) + TimeZoneInfo.ConvertTime(moment, Zone).ToString(" HH:mm", CultureInfo.InvariantCulture);
+    public string Describe(DateTimeOffset moment) => Describe(moment, Zone);
+
+    public static string Describe(DateTimeOffset moment, TimeZoneInfo zone) =>
+        Describe(CalendarDay.At(moment, zone)) + TimeZoneInfo.ConvertTime(moment, zone).ToString(" HH:mm", CultureInfo.InvariantCulture);
 
     public DateOnly GetDay(DateTimeOffset moment) => CalendarDay.At(moment, Zone);
 

@@ -31,7 +31,7 @@ internal sealed class AdmitLearners(
             {
                 if (await works.FindAsync(seat, examId, cancellationToken) is not { } exam) return default;
                 int found = await database.EnrolledLearners()
-                    .CountAsync(member => member.ClassId == classId && chosen.Contains(member.Id), cancellationToken);
+                    .CountAsync(member => member.ClassId == classId && EF.Parameter(chosen).Contains(member.Id), cancellationToken);
                 if (found == 0 || found < chosen.Count)
                     return new FormErrors("members", T("접속을 허용할 학습자를 선택해 주세요.", "Select the learners of this class to admit."));
 

@@ -25,7 +25,8 @@ internal sealed record GradeCellEdit(Guid Assignment, Guid Member, string? Grade
 internal sealed record GradeCellsForm(IReadOnlyList<GradeCellEdit>? Cells, string? Why);
 
 /// <summary>Saves edited cells of the gradebook, all or none. Each change is an entry in that grade's history.</summary>
-internal sealed class EnterGrades(ClassAccess access, KafkaQuizDbContext database, ResultWriter results, TimeProvider time)
+internal sealed class EnterGrades(
+    ClassAccess access, KafkaQuizDbContext database, ResultWriter results, LongWriteGuard longWrites, TimeProvider time)
 {
     /// <summary>The name of a cell in the form and in errors.</summary>
     public static string Field(Guid assignment, Guid member) => $"{assignment}.{member}";
@@ -38,12 +39,15 @@ internal sealed class EnterGrades(ClassAccess access, KafkaQuizDbContext databas
     public async Task<ClassAnswer<int>> HandleAsync(
         ClaimsPrincipal user, Guid classId, GradeCellsForm form, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is null) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is not { } seat) return default;
         var distinct = form.Cells?.Where(cell => cell?.Grade is not null).DistinctBy(cell => (cell.Assignment, cell.Member)).ToList();
         if (distinct is null || distinct.Count != form.Cells!.Count)
         {
             return new FormErrors("cells", T("칸마다 grade를 하나씩 입력해 주세요.", "List each cell once, with its grade."));
         }
+
+        bool isLarge = distinct.Count > LongWriteGuard.MaxItems;
+        if (isLarge && await longWrites.RefuseDuringExamAsync(seat.Class, cancellationToken) is { } refusal) return refusal;
 
         string why = Remark.Read(form.Why);
         return await database.InOneTransactionAsync(

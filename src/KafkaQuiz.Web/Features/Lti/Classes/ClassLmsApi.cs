@@ -126,9 +126,9 @@ internal static class ClassLmsApi
         HttpContext http, Guid id, Guid course, LmsNightlyJson body, ManageClassLms manage, CancellationToken cancellationToken) =>
         Done(await manage.SetNightlyAsync(http.User, id, course, body.Nightly, cancellationToken));
 
-    private static async Task<Results<NoContent, NotFound>> UnlinkAsync(
+    private static async Task<Results<NoContent, NotFound, ValidationProblem>> UnlinkAsync(
         HttpContext http, Guid id, Guid course, ManageClassLms manage, CancellationToken cancellationToken) =>
-        Done(await manage.UnlinkAsync(http.User, id, course, cancellationToken));
+        (await manage.UnlinkAsync(http.User, id, course, cancellationToken)).ToApi();
 
     private static Results<NoContent, NotFound> Done(bool isFound) => isFound ? TypedResults.NoContent() : TypedResults.NotFound();
 }

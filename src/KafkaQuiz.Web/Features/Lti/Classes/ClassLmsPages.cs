@@ -48,8 +48,13 @@ internal static class ClassLmsPages
         if (answer.Value is { } outcome)
             return new SeeOther(
                 string.Create(CultureInfo.InvariantCulture, $"{Address(id)}?done=roster&added={outcome.Added}&removed={outcome.Removed}"));
-        if (answer.Errors is not { } errors || await lms.HandleAsync(http.User, id, cancellationToken) is not { } view)
-            return TypedResults.NotFound();
+        return await ShowRefusalAsync(http, id, answer.Errors, lms, cancellationToken);
+    }
+
+    private static async Task<IResult> ShowRefusalAsync(
+        HttpContext http, Guid id, FormErrors? errors, ReadClassLms lms, CancellationToken cancellationToken)
+    {
+        if (errors is null || await lms.HandleAsync(http.User, id, cancellationToken) is not { } view) return TypedResults.NotFound();
         return new RazorComponentResult<ClassLmsPage>(new { View = view, Errors = errors }).WithStatus(errors);
     }
 
@@ -73,8 +78,11 @@ internal static class ClassLmsPages
         Done(await manage.SetNightlyAsync(http.User, id, course, form["to"] == "on", cancellationToken), id);
 
     private static async Task<IResult> UnlinkAsync(
-        HttpContext http, Guid id, Guid course, ManageClassLms manage, CancellationToken cancellationToken) =>
-        Done(await manage.UnlinkAsync(http.User, id, course, cancellationToken), id);
+        HttpContext http, Guid id, Guid course, ManageClassLms manage, ReadClassLms lms, CancellationToken cancellationToken)
+    {
+        var answer = await manage.UnlinkAsync(http.User, id, course, cancellationToken);
+        return answer.IsDone ? new SeeOther(Address(id)) : await ShowRefusalAsync(http, id, answer.Errors, lms, cancellationToken);
+    }
 
     /// <summary>A malformed id names nothing; it must not be read as "all".</summary>
     private static Guid? ReadId(IFormCollection form, string field)

@@ -7,7 +7,6 @@ using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Lti.Grades;
 using KafkaQuiz.Web.Features.Lti.Roster;
-using KafkaQuiz.Web.Features.Lti.Sync;
 using Microsoft.EntityFrameworkCore;
 using static KafkaQuiz.Web.Languages.Language;
 
@@ -20,7 +19,8 @@ namespace KafkaQuiz.Web.Features.Lti.Classes;
 internal sealed record ChangedGradeChoice(Guid? Member, Guid? Column, bool Overwrite);
 
 /// <summary>What the staff of a class can ask of its LMS courses. A method that returns false found no such thing for this user.</summary>
-internal sealed class ManageClassLms(ClassAccess access, KafkaQuizDbContext database, SyncRoster roster, TimeProvider time)
+internal sealed class ManageClassLms(
+    ClassAccess access, KafkaQuizDbContext database, SyncRoster roster, LongWriteGuard longWrites, TimeProvider time)
 {
     /// <summary>Full marks of the total's column, in hundredths of a point.</summary>
     private const int TotalMaximum = 100 * 100;
@@ -40,9 +40,9 @@ internal sealed class ManageClassLms(ClassAccess access, KafkaQuizDbContext data
         var failures = new List<string>();
         foreach (var course in await Courses(classId).AsNoTracking().OrderBy(row => row.CreatedAt).ToListAsync(cancellationToken))
         {
-            var (outcome, problem) = await roster.SyncAsync(course, cancellationToken);
-            total = new RosterOutcome(total.Added + outcome.Added, total.Removed + outcome.Removed);
-            if (problem != LmsProblem.None) failures.Add($"{course.Title}: {problem.Describe().Message}");
+            var (outcome, errors) = await roster.SyncAsync(course, cancellationToken);
+            if (outcome is not null) total = new RosterOutcome(total.Added + outcome.Added, total.Removed + outcome.Removed);
+            if (errors is not null) failures.Add($"{course.Title}: {errors[""]}");
         }
 
         if (failures.Count > 0) return new FormErrors("", string.Join(' ', failures));
@@ -59,17 +59,16 @@ internal sealed class ManageClassLms(ClassAccess access, KafkaQuizDbContext data
         ClaimsPrincipal user, Guid classId, Guid? member, bool includesSent, CancellationToken cancellationToken)
     {
         if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is null) return false;
-        var members = database.Set<ClassMember>().Where(row => row.ClassId == classId && (member == null || row.Id == member))
-            .Select(row => row.Id);
-        if (member is not null && !await members.AnyAsync(cancellationToken)) return false;
+        var members = database.Set<ClassMember>().Where(row => row.ClassId == classId);
+        if (member is not null && !await members.AnyAsync(row => row.Id == member, cancellationToken)) return false;
 
-        var scores = database.Set<LtiScore>().Where(score => members.Contains(score.MemberId));
-        await scores.Where(score => score.State == LtiScoreState.Refused).ExecuteUpdateAsync(
-            set => set.SetProperty(score => score.State, LtiScoreState.Waiting).SetProperty(score => score.Failures, 0),
-            cancellationToken);
-        if (includesSent)
+        foreach (var scores in await SelectScoresByColumnAsync(classId, member, column: null, cancellationToken))
         {
-            await OverwriteAsync(scores.Where(score => score.SentValue != "" || score.LmsResult != null), cancellationToken);
+            await scores.Where(score => score.State == LtiScoreState.Refused).ExecuteUpdateAsync(
+                set => set.SetProperty(score => score.State, LtiScoreState.Waiting).SetProperty(score => score.Failures, 0),
+                cancellationToken);
+            if (includesSent)
+                await OverwriteAsync(scores.Where(score => score.SentValue != "" || score.LmsResult != null), cancellationToken);
         }
 
         await SendSoonAsync(classId, cancellationToken);
@@ -81,15 +80,13 @@ internal sealed class ManageClassLms(ClassAccess access, KafkaQuizDbContext data
         ClaimsPrincipal user, Guid classId, ChangedGradeChoice choice, CancellationToken cancellationToken)
     {
         if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is null) return false;
-        var members = database.Set<ClassMember>().Where(row => row.ClassId == classId).Select(row => row.Id);
-        var changed = database.Set<LtiScore>()
-            .Where(score => members.Contains(score.MemberId))
-            .Where(score => score.State == LtiScoreState.ChangedInLms || score.State == LtiScoreState.KeptInLms);
-        if (choice.Member is { } member) changed = changed.Where(score => score.MemberId == member);
-        if (choice.Column is { } column) changed = changed.Where(score => score.LineItemId == column);
+        foreach (var scores in await SelectScoresByColumnAsync(classId, choice.Member, choice.Column, cancellationToken))
+        {
+            var changed = scores.Where(score => score.State == LtiScoreState.ChangedInLms || score.State == LtiScoreState.KeptInLms);
+            if (choice.Overwrite) await OverwriteAsync(changed, cancellationToken);
+            else await changed.ExecuteUpdateAsync(set => set.SetProperty(score => score.State, LtiScoreState.KeptInLms), cancellationToken);
+        }
 
-        if (choice.Overwrite) await OverwriteAsync(changed, cancellationToken);
-        else await changed.ExecuteUpdateAsync(set => set.SetProperty(score => score.State, LtiScoreState.KeptInLms), cancellationToken);
         await SendSoonAsync(classId, cancellationToken);
         return true;
     }
@@ -128,10 +125,13 @@ internal sealed class ManageClassLms(ClassAccess access, KafkaQuizDbContext data
     }
 
     /// <summary>Ends the link. Members and grades stay, here and in the LMS.</summary>
-    public async Task<bool> UnlinkAsync(ClaimsPrincipal user, Guid classId, Guid courseId, CancellationToken cancellationToken)
+    public async Task<ClassAnswer<Guid>> UnlinkAsync(ClaimsPrincipal user, Guid classId, Guid courseId, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is null) return false;
-        return await Courses(classId).Where(course => course.Id == courseId).ExecuteDeleteAsync(cancellationToken) == 1;
+        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { } seat) return default;
+        var course = Courses(classId).Where(row => row.Id == courseId);
+        if (await longWrites.CheckUnlinkingAsync(course, seat.Class, cancellationToken) is { } refusal) return refusal;
+        if (await course.ExecuteDeleteAsync(cancellationToken) == 0) return default;
+        return courseId;
     }
 
     private static Task<int> OverwriteAsync(IQueryable<LtiScore> scores, CancellationToken cancellationToken) => scores.ExecuteUpdateAsync(
@@ -153,6 +153,19 @@ internal sealed class ManageClassLms(ClassAccess access, KafkaQuizDbContext data
         }
 
         if (includesTotal && columns.Find(row => row is { AssignmentId: null, Url: "" }) is { } total) total.ScoreMaximum = TotalMaximum;
+    }
+
+    /// <summary>One query for each column, so that saves can run between the updates. A null member or column means all.</summary>
+    private async Task<List<IQueryable<LtiScore>>> SelectScoresByColumnAsync(
+        Guid classId, Guid? member, Guid? column, CancellationToken cancellationToken)
+    {
+        var columns = await (
+            from course in Courses(classId)
+            join item in database.Set<LtiLineItem>() on course.Id equals item.CourseId
+            where column == null || item.Id == column
+            select item.Id).ToListAsync(cancellationToken);
+        var scores = database.Set<LtiScore>().Where(score => member == null || score.MemberId == member);
+        return columns.ConvertAll(id => scores.Where(score => score.LineItemId == id));
     }
 
     private IQueryable<LtiCourse> Courses(Guid classId) => database.Set<LtiCourse>().Where(course => course.ClassId == classId);

@@ -15,7 +15,8 @@ namespace KafkaQuiz.Web.Features.Lti.Registering;
 public sealed record RegisteredLms(Guid Id, RegistrationForm Settings, int Courses);
 
 /// <summary>Lists, adds, changes and deletes registrations.</summary>
-internal sealed class ManageRegistrations(KafkaQuizDbContext database, TimeProvider time, ILogger<ManageRegistrations> log)
+internal sealed class ManageRegistrations(
+    KafkaQuizDbContext database, LongWriteGuard longWrites, TimeProvider time, ILogger<ManageRegistrations> log)
 {
     public async Task<List<RegisteredLms>> ListAsync(CancellationToken cancellationToken)
     {
@@ -52,6 +53,9 @@ internal sealed class ManageRegistrations(KafkaQuizDbContext database, TimeProvi
             if (await row.AsNoTracking().SingleOrDefaultAsync(cancellationToken) is not { } registration) return default;
             if (registration.DisabledAt is null)
                 return new FormErrors("", T("사용 중인 등록은 삭제할 수 없습니다. 먼저 연동을 끄세요.", "The registration is in use. Turn it off first."));
+
+            var courses = database.Set<LtiCourse>().Where(course => course.RegistrationId == id);
+            if (await longWrites.CheckUnlinkingAsync(courses, classroom: null, cancellationToken) is { } refusal) return refusal;
 
             string provider = registration.LoginProvider;
             await database.UserLogins.Where(login => login.LoginProvider == provider).ExecuteDeleteAsync(cancellationToken);

@@ -2,6 +2,9 @@ using KafkaQuiz.Data;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Lti;
 using KafkaQuiz.Data.Writing;
+using KafkaQuiz.Web.Features.Accounts;
+using KafkaQuiz.Web.Features.Classes;
+using KafkaQuiz.Web.Features.Classes.Totals;
 using KafkaQuiz.Web.Features.Lti.Grades;
 using KafkaQuiz.Web.Features.Lti.Sync;
 using Microsoft.EntityFrameworkCore;
@@ -14,7 +17,8 @@ namespace KafkaQuiz.Web.Features.Lti.Roster;
 internal sealed record RosterOutcome(int Added, int Removed);
 
 /// <summary>Reads the roster of an LMS course and applies it, completely or not at all.</summary>
-internal sealed class SyncRoster(KafkaQuizDbContext database, LmsServices services, ApplyRoster apply, LtiLog log, TimeProvider time)
+internal sealed class SyncRoster(
+    KafkaQuizDbContext database, LmsServices services, ApplyRoster apply, LongWriteGuard longWrites, LtiLog log, TimeProvider time)
 {
     private const string Scope = "https://purl.imsglobal.org/spec/lti-nrps/scope/contextmembership.readonly";
     private const string MediaType = "application/vnd.ims.lti-nrps.v2.membershipcontainer+json";
@@ -22,7 +26,7 @@ internal sealed class SyncRoster(KafkaQuizDbContext database, LmsServices servic
     /// <summary>The hour of the nightly run, in the time zone of the class.</summary>
     private const int NightlyHour = 4;
 
-    /// <summary>Both the lease of a node that has begun and the pause while the LMS is unavailable.</summary>
+    /// <summary>Both the lease of a node that has begun and the pause while the LMS is unavailable or an exam runs.</summary>
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMinutes(15);
 
     /// <summary>
@@ -47,21 +51,28 @@ internal sealed class SyncRoster(KafkaQuizDbContext database, LmsServices servic
         }
     }
 
-    /// <returns>What changed, or why nothing did. A problem is also stored with the course and logged.</returns>
-    public async Task<(RosterOutcome Outcome, LmsProblem Problem)> SyncAsync(LtiCourse course, CancellationToken cancellationToken)
+    /// <returns>What changed, or why nothing did. A problem with the LMS is also stored with the course and logged.</returns>
+    public async Task<ClassAnswer<RosterOutcome>> SyncAsync(LtiCourse course, CancellationToken cancellationToken)
     {
-        if (course is { MembershipsUrl: null, AwaitsLinkLaunch: true }) return (new RosterOutcome(0, 0), LmsProblem.AwaitsLaunch);
+        if (course is { MembershipsUrl: null, AwaitsLinkLaunch: true }) return Explain(LmsProblem.AwaitsLaunch);
         var registration = await database.Set<LtiRegistration>().AsNoTracking()
             .SingleAsync(row => row.Id == course.RegistrationId, cancellationToken);
-        string zone = await database.Set<Classroom>().Where(row => row.Id == course.ClassId).Select(row => row.TimeZone)
-            .SingleAsync(cancellationToken);
+        var classroom = await database.ReadClassroomAsync(course.ClassId, cancellationToken);
+        if (await longWrites.CheckAsync(classroom, cancellationToken) is { } duringExam) return duringExam;
+
+        string zone = classroom.TimeZone;
         var stored = database.Set<LtiCourse>().Where(row => row.Id == course.Id);
         try
         {
             var (people, dropped) = await ReadAsync(registration, course, cancellationToken);
+
+            // The roster may be what makes the class large, and an exam may have begun while it was read.
+            bool isLarge = people.Count(person => person.Role == ClassRole.Learner) > LongWriteGuard.MaxLearners;
+            if (isLarge && await longWrites.RefuseDuringExamAsync(classroom, cancellationToken) is { } refusal) return refusal;
+
             var now = time.GetUtcNow();
             var nextNight = NextNight(now, zone);
-            var outcome = await database.InOneTransactionAsync(
+            return await database.InOneTransactionAsync(
                 async () =>
                 {
                     // Learners who are new to the course may have grades already.
@@ -78,7 +89,6 @@ internal sealed class SyncRoster(KafkaQuizDbContext database, LmsServices servic
                         : await apply.ApplyAsync(registration, course, people, dropped, cancellationToken);
                 },
                 cancellationToken);
-            return (outcome, LmsProblem.None);
         }
         catch (LmsException error)
         {
@@ -90,13 +100,15 @@ internal sealed class SyncRoster(KafkaQuizDbContext database, LmsServices servic
                 cancellationToken);
             if (problem != course.RosterProblem)
                 await log.WriteAsync(registration.Id, LtiActivity.Roster, error.Diagnose(course), cancellationToken);
-            return (new RosterOutcome(0, 0), error.Problem);
+            return Explain(error.Problem);
         }
         finally
         {
             database.ChangeTracker.Clear();
         }
     }
+
+    private static FormErrors Explain(LmsProblem problem) => new("", problem.Describe().Message);
 
     private static DateTimeOffset NextNight(DateTimeOffset now, string zoneId)
     {

@@ -58,7 +58,8 @@ internal sealed class InviteMembers(ClassAccess access, KafkaQuizDbContext datab
         var recently = now - Pause;
         var had = (await database.Set<ClassInvitation>().Where(invitation => invitation.SentAt > recently).Select(invitation => invitation.Address).ToListAsync(cancellationToken)).ToHashSet(StringComparer.Ordinal);
         var ids = expected.ConvertAll(member => member.Id);
-        var earlier = await database.Set<ClassInvitation>().Where(invitation => ids.Contains(invitation.MemberId)).ToDictionaryAsync(invitation => invitation.MemberId, cancellationToken);
+        var earlier = await database.Set<ClassInvitation>().Where(invitation => EF.Parameter(ids).Contains(invitation.MemberId))
+            .ToDictionaryAsync(invitation => invitation.MemberId, cancellationToken);
         int sent = 0;
         foreach (var member in expected.Where(member => member.Email.Length > 0))
         {

@@ -67,6 +67,9 @@ internal static class Accessibility
 
     private static async Task<string[]> FindViolationsAsync(IPage page)
     {
+        // A page that is half loaded would pass without the controls that its scripts add.
+        foreach (var frame in page.Frames.Where(frame => frame.Url.StartsWith("http", StringComparison.Ordinal)).ToList())
+            await frame.WaitForLoadStateAsync(LoadState.DOMContentLoaded);
         if (page.Frames.Count > 1) return await FindViolationsInFramesAsync(page);
 
         if (await page.EvaluateAsync<bool>("typeof axe === 'undefined'")) await page.EvaluateAsync($"() => {{ {AxeScript}\n}}");

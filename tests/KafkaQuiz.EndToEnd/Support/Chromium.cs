@@ -26,6 +26,7 @@ public class Chromium : IAsyncDisposable
     /// </summary>
     private const string WaitForScripts = """
         (() => {
+          if (location.protocol === "about:") return;
           const observer = new MutationObserver(() => document.documentElement?.setAttribute("aria-disabled", "true"));
           observer.observe(document, { childList: true });
           document.addEventListener("DOMContentLoaded", () => {

@@ -168,7 +168,7 @@ public sealed class ContainerCluster : IAsyncDisposable
         [
             .. settings,
             .. KafkaHome.QuickStartVariables.Select(variable => $"{variable.Key}={variable.Value}"),
-            "KAFKA_HEAP_OPTS=-Xmx256m -Xms64m",
+            "KAFKA_HEAP_OPTS=-Xmx512m -Xms64m",
             // A container that is started again may get another IP address.
             "KAFKA_OPTS=-Dsun.net.inetaddr.ttl=0 -Dsun.net.inetaddr.negative.ttl=0",
         ];

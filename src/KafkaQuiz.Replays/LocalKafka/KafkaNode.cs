@@ -51,7 +51,8 @@ internal sealed class KafkaNode : IDisposable
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
-            Environment = { ["KAFKA_HEAP_OPTS"] = "-Xmx256m -Xms64m" },
+            // With its default settings, the log cleaner alone allocates 128 MiB in one piece.
+            Environment = { ["KAFKA_HEAP_OPTS"] = "-Xmx512m -Xms64m" },
         };
         KafkaHome.Hasten(info);
         info.ArgumentList.Add("-c");

@@ -71,7 +71,7 @@ internal sealed class BookContainers : IAsyncDisposable
         .WithLogger(NullLogger.Instance)
         .WithName($"{name}-{_run}")
         .WithLabel(Label, _run)
-        .WithEnvironment("KAFKA_HEAP_OPTS", "-Xmx300m -Xms64m")
+        .WithEnvironment("KAFKA_HEAP_OPTS", "-Xmx512m -Xms64m")
         .WithEnvironment("KAFKA_JVM_PERFORMANCE_OPTS", "-XX:+UseSerialGC -XX:TieredStopAtLevel=1")
         // A container that is started again may get another IP address.
         .WithEnvironment("KAFKA_OPTS", "-Dsun.net.inetaddr.ttl=0 -Dsun.net.inetaddr.negative.ttl=0");

@@ -7,7 +7,6 @@ using KafkaQuiz.Exchange;
 using KafkaQuiz.Exchange.Exporting;
 using KafkaQuiz.Exchange.Importing;
 using KafkaQuiz.Web.Features.Accounts;
-using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Quizzes;
 using KafkaQuiz.Web.Languages;
 using Microsoft.EntityFrameworkCore;
@@ -15,7 +14,7 @@ using Microsoft.EntityFrameworkCore;
 namespace KafkaQuiz.Web.Features.Banks;
 
 /// <summary>Imports a file into a bank, and exports a bank's published questions.</summary>
-internal sealed class ExchangeQuestions(KafkaQuizDbContext database, BankWrites writes, PublishedBanks published, LongWriteGuard longWrites)
+internal sealed class ExchangeQuestions(KafkaQuizDbContext database, BankWrites writes, PublishedBanks published, ILargeImportGuard guard)
 {
     private static readonly LocalizedText Known = new("이미 이 문제 은행에 있는 문제입니다. 바꾸지 않았습니다.", "This bank already has this question. It was not changed.");
     private static readonly LocalizedText Full = new("문제 은행이 가득 찼습니다.", "The bank is full.");
@@ -80,9 +79,8 @@ internal sealed class ExchangeQuestions(KafkaQuizDbContext database, BankWrites 
             {
                 var waiting = await FindWaitingAsync(bank, read, cancellationToken);
                 var report = await SkipKnownAsync(bank, read, waiting, cancellationToken);
-                bool isLarge = report.Items.Count(item => item.Question is not null) > LongWriteGuard.MaxItems;
-                if (isLarge && await longWrites.RefuseDuringExamAsync(classroom: null, cancellationToken) is { } refusal)
-                    return (report, refusal);
+                int count = report.Items.Count(item => item.Question is not null);
+                if (await guard.CheckImportAsync(count, cancellationToken) is { } refusal) return (report, refusal);
 
                 int position = await writes.GetLastPositionAsync(bank, cancellationToken);
                 foreach (var item in report.Items.Where(item => item.Question is not null))

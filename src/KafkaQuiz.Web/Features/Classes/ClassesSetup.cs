@@ -61,6 +61,7 @@ internal static class ClassesSetup
         .AddScoped<AskForHelp>().AddScoped<HelpThreads>().AddScoped<SeeWorkspace>().AddScoped<ReplyToHelp>().AddScoped<SharedTerminals>()
         .AddScoped<HelpQueue>().AddScoped<IOpenItemSource, HelpQueue>().AddScoped<IPersonalData, HelpOfUser>()
         .AddPagePart<Labs.Pages.LabWorkspace, HelpRequests.Pages.LabHelp>()
+        .AddScoped<Banks.ILargeImportGuard, LongWriteGuard>()
         .AddScoped<IPersonalData, ClassesOfUser>();
 
     public static void MapClassPages(this IEndpointRouteBuilder site) => ClassPages.Map(site);

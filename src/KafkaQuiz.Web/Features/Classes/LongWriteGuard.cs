@@ -4,6 +4,7 @@ using KafkaQuiz.Data.Engines;
 using KafkaQuiz.Data.Lti;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Features.Accounts;
+using KafkaQuiz.Web.Features.Banks;
 using KafkaQuiz.Web.Features.Classes.Assignments;
 using KafkaQuiz.Web.TimeZones;
 using Microsoft.EntityFrameworkCore;
@@ -15,6 +16,7 @@ namespace KafkaQuiz.Web.Features.Classes;
 /// Refuses a large atomic change while a timed exam runs in any class, if the exam's saves would have to wait for it.
 /// </summary>
 internal sealed class LongWriteGuard(IDatabaseEngine engine, KafkaQuizDbContext database, ContextReader reader, TimeProvider time)
+    : ILargeImportGuard
 {
     /// <summary>A class with more learners is large.</summary>
     internal const int MaxLearners = 500;
@@ -37,6 +39,9 @@ internal sealed class LongWriteGuard(IDatabaseEngine engine, KafkaQuizDbContext 
         int learners = await database.EnrolledLearners().CountAsync(member => member.ClassId == classroom.Id, cancellationToken);
         return learners + addedLearners > MaxLearners ? await RefuseDuringExamAsync(classroom, cancellationToken) : null;
     }
+
+    public async Task<FormErrors?> CheckImportAsync(int questions, CancellationToken cancellationToken) =>
+        questions > MaxItems ? await RefuseDuringExamAsync(classroom: null, cancellationToken) : null;
 
     /// <summary>For deleting links to LMS courses, which deletes the record of every score that was sent to them.</summary>
     public async Task<FormErrors?> CheckUnlinkingAsync(

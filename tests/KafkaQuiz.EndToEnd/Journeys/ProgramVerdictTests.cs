@@ -24,7 +24,7 @@ public sealed class ProgramVerdictTests(Chromium chromium, FullChromium fullChro
             .ToDictionary(folder => Path.GetFileName(folder));
         bool runsAll = Environment.GetEnvironmentVariable("KAFKAQUIZ_PAGE_LABS") == "all";
         var visibleLabs = runsAll ? folders.Keys.Where(lab => lab != HiddenLab) : [VisibleLab];
-        var server = (await shared.GetAsync()).Address;
+        var server = await shared.GetAsync();
         await using var tabbed = new TabbedChromium();
         var tabs = await tabbed.StartAsync(fullChromium.FindOrSkip(), Cancel);
 
@@ -40,19 +40,19 @@ public sealed class ProgramVerdictTests(Chromium chromium, FullChromium fullChro
 
     private static string SolutionIn(string folder) => Path.Combine(folder, "solution", "node", "app.js");
 
-    private static async Task FailThenPassAsync(IBrowserContext profile, Uri server, string folder, bool hidesTab)
+    private static async Task FailThenPassAsync(IBrowserContext profile, ServerProcess server, string folder, bool hidesTab)
     {
         string lab = Path.GetFileName(folder);
         var page = await profile.NewPageAsync();
-        await page.StartProgramLabAsync(server, lab);
+        await page.StartProgramLabAsync(server.Address, lab);
         await page.PressRunAsync();
-        AssertVerdict($"{lab}, starter", "FAILED", await page.WaitForRunAsync());
+        AssertVerdict(server, $"{lab}, starter", "FAILED", await page.WaitForRunAsync());
         await Expect(page.Locator("#task-list .run-timeline").First).ToBeAttachedAsync();
 
         await page.WriteProgramAsync(await File.ReadAllTextAsync(SolutionIn(folder), Cancel));
         await page.PressRunAsync();
         if (hidesTab) await (await profile.NewPageAsync()).BringToFrontAsync();
-        AssertVerdict($"{lab}, solution{(hidesTab ? " in a hidden tab" : "")}", "PASSED", await page.WaitForRunAsync());
+        AssertVerdict(server, $"{lab}, solution{(hidesTab ? " in a hidden tab" : "")}", "PASSED", await page.WaitForRunAsync());
         Assert.Equal(hidesTab, await page.EvaluateAsync<bool>("document.hidden"));
 
         await page.BringToFrontAsync();
@@ -60,10 +60,10 @@ public sealed class ProgramVerdictTests(Chromium chromium, FullChromium fullChro
         await Expect(page.Locator("#program-runs .badge")).ToHaveTextAsync(["Passed", "Failed"]);
     }
 
-    private static void AssertVerdict(string run, string expected, string output)
+    private static void AssertVerdict(ServerProcess server, string run, string expected, string output)
     {
         string? verdict = output.Split('\n').FirstOrDefault(line => line.StartsWith($"{expected}: ", StringComparison.Ordinal));
-        Assert.True(verdict is not null, $"{run}:\n{output}");
+        Assert.True(verdict is not null, $"{run}:\n{output}\nThe server's log:\n{server.Output}");
         TestContext.Current.TestOutputHelper?.WriteLine($"{run}: {verdict}");
     }
 }

@@ -70,8 +70,8 @@ public sealed class ProgramDraftTests(TestSite site) : IClassFixture<TestSite>
         using var lines = new StreamReader(WebSocketStream.Create(socket, WebSocketMessageType.Binary));
 
         Assert.Contains("403", refusal.Message, StringComparison.Ordinal);
-        Assert.StartsWith("print ", await lines.ReadLineAsync(Cancel), StringComparison.Ordinal);
-        Assert.Equal("exit 2", await lines.ReadLineAsync(Cancel));
+        Assert.StartsWith("print ", await ReadLineAsync(lines), StringComparison.Ordinal);
+        Assert.Equal("exit 2", await ReadLineAsync(lines));
         Assert.Empty(await ListRunsAsync(work));
     }
 
@@ -183,9 +183,19 @@ public sealed class ProgramDraftTests(TestSite site) : IClassFixture<TestSite>
 
     private static async Task<string?> ReadCommandAsync(StreamReader lines)
     {
+        while (await ReadLineAsync(lines) is { } line)
+        {
+            if (!line.StartsWith("print ", StringComparison.Ordinal)) return line;
+        }
+        return null;
+    }
+
+    /// <summary>Skips keep-alives.</summary>
+    internal static async Task<string?> ReadLineAsync(StreamReader lines)
+    {
         while (await lines.ReadLineAsync(Cancel) is { } line)
         {
-            if (line != "wait" && !line.StartsWith("print ", StringComparison.Ordinal)) return line;
+            if (line != "wait") return line;
         }
         return null;
     }

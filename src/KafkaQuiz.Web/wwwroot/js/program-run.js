@@ -3,7 +3,7 @@ import { Sandbox } from "./program-sandbox.js";
 import { openSocket, Tunnel } from "./program-tunnel.js";
 import { words } from "./words.js";
 
-/** The server sends a line twice a second during a run, but may first have to resume the cluster. */
+/** The server sends a line twice a second, also while it prepares or grades the run. */
 const MAX_SILENCE = 30_000;
 const MAX_ERROR_LENGTH = 200;
 

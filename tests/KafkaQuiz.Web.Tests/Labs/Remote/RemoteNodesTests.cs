@@ -122,7 +122,7 @@ public sealed class RemoteNodesTests
         await socket.ConnectAsync(new Uri($"ws://{entry.Address.Authority}{TunnelEndpoint.PathOf(work.Session)}/run"), Cancel);
 
         using var lines = new StreamReader(WebSocketStream.Create(socket, WebSocketMessageType.Binary));
-        Assert.StartsWith("print A new run is ready", await lines.ReadLineAsync(Cancel), StringComparison.Ordinal);
+        Assert.StartsWith("print A new run is ready", await ProgramDraftTests.ReadLineAsync(lines), StringComparison.Ordinal);
         Assert.False(entry.Benches.IsAwake(work.Session));
     }
 }

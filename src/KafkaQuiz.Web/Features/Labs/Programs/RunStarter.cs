@@ -104,7 +104,6 @@ internal sealed class RunStarter(
             if (waited > StartTimeout + RunContract.MaxDuration + RunContract.MaxSilence) return Unavailable;
 
             if (run.Round > shownRound) await starter.PrintAsync(RunNarration.Status(run).Shown());
-            else await starter.KeepAliveAsync();
             shownRound = run.Round;
             await Task.Delay(PollInterval, cancellationToken);
         }

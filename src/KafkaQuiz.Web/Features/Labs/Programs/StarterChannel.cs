@@ -1,5 +1,7 @@
 using System.Text;
+using KafkaQuiz.Labs.Programs;
 using KafkaQuiz.Practice.Remote;
+using static KafkaQuiz.Web.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Labs.Programs;
 
@@ -15,16 +17,25 @@ internal enum StarterExit
 /// The lines that a starter project obeys: <c>print TEXT</c>, <c>start</c> and <c>exit CODE</c>. It ignores all others. It sends
 /// something only when its program has exited. Downloaded starters depend on this protocol.
 /// </summary>
-internal sealed class StarterChannel
+internal sealed class StarterChannel : IDisposable
 {
+    /// <summary>The page gives up after 30 s without a line.</summary>
+    internal static readonly TimeSpan KeepAliveInterval = TimeSpan.FromMilliseconds(500);
+
+    /// <summary>Work that takes longer is stuck. The keep-alives then end, so that the page stops waiting.</summary>
+    private static readonly TimeSpan KeepAliveLimit = RunContract.MaxDuration + TimeSpan.FromMinutes(5);
+
     private readonly Stream _stream;
-    private readonly CancellationToken _cancellationToken;
+    private readonly TimeProvider _time;
+    private readonly CancellationTokenSource _disconnected;
+    private readonly SemaphoreSlim _sendLock = new(1);
     private readonly Task<ExitReport?> _exitReport;
 
-    public StarterChannel(Stream stream, CancellationToken cancellationToken)
+    public StarterChannel(Stream stream, TimeProvider time, CancellationToken cancellationToken)
     {
-        (_stream, _cancellationToken) = (stream, cancellationToken);
-        _exitReport = ReadExitReportAsync();
+        (_stream, _time) = (stream, time);
+        _disconnected = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        _exitReport = ReadExitReportAsync(cancellationToken);
     }
 
     /// <summary>Null until the program has exited.</summary>
@@ -37,17 +48,70 @@ internal sealed class StarterChannel
 
     public Task StartAsync() => SendAsync("start");
 
-    public Task KeepAliveAsync() => SendAsync("wait");
+    /// <summary>
+    /// Does the work of a run and sends its exit code. Slow or failing work must not look like a lost connection, so this sends
+    /// keep-alives meanwhile, and reports a failure to the learner and to the log.
+    /// </summary>
+    public async Task ServeAsync(Func<CancellationToken, Task<StarterExit>> work, ILogger log)
+    {
+        using var timer = new PeriodicTimer(KeepAliveInterval, _time);
+        var keepingAlive = KeepAliveAsync(timer);
+        var exit = StarterExit.NoVerdict;
+        try
+        {
+            exit = await work(_disconnected.Token);
+        }
+        catch (Exception exception) when (!_disconnected.IsCancellationRequested)
+        {
+            log.LogError(exception, "A run of a programming lab failed before its verdict was sent");
+            await PrintAsync(T(
+                "서버 오류로 채점 결과를 받지 못했습니다. 프로그램의 문제가 아닙니다. 잠시 후 다시 실행하세요.",
+                "There is no verdict because of a server error. This is not your program's fault. Run again in a moment."));
+        }
+        finally
+        {
+            timer.Dispose();
+            await keepingAlive.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
 
-    public Task ExitAsync(StarterExit code) => SendAsync($"exit {(int)code}");
+        await SendAsync($"exit {(int)exit}");
+    }
 
-    private async Task SendAsync(string lines) => await _stream.WriteAsync(Encoding.UTF8.GetBytes(lines + "\n"), _cancellationToken);
+    public void Dispose()
+    {
+        _disconnected.Dispose();
+        _sendLock.Dispose();
+    }
 
-    private async Task<ExitReport?> ReadExitReportAsync()
+    private async Task KeepAliveAsync(PeriodicTimer timer)
+    {
+        long startedAt = _time.GetTimestamp();
+        while (await timer.WaitForNextTickAsync() && _time.GetElapsedTime(startedAt) < KeepAliveLimit) await SendAsync("wait");
+    }
+
+    private async Task SendAsync(string lines)
+    {
+        await _sendLock.WaitAsync(_disconnected.Token);
+        try
+        {
+            await _stream.WriteAsync(Encoding.UTF8.GetBytes(lines + "\n"), _disconnected.Token);
+        }
+        catch (Exception exception) when (IsDisconnect(exception))
+        {
+            await _disconnected.CancelAsync();
+            throw;
+        }
+        finally
+        {
+            _sendLock.Release();
+        }
+    }
+
+    private async Task<ExitReport?> ReadExitReportAsync(CancellationToken cancellationToken)
     {
         try
         {
-            return await ExitReport.ReadAsync(_stream, _cancellationToken);
+            return await ExitReport.ReadAsync(_stream, cancellationToken);
         }
         catch (Exception exception) when (IsDisconnect(exception))
         {

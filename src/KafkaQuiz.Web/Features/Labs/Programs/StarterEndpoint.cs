@@ -23,7 +23,8 @@ internal static class StarterEndpoint
         LabCredentials credentials,
         StarterRunLimit limit,
         RunStarter run,
-        IHostApplicationLifetime lifetime)
+        IHostApplicationLifetime lifetime,
+        ILogger<RunStarter> log)
     {
         TunnelProtocol.MarkResponse(http.Response);
         if (await credentials.VerifyAsync(session, TunnelPassword.Negotiate(http), http.RequestAborted) is not { } access)
@@ -35,8 +36,8 @@ internal static class StarterEndpoint
         try
         {
             await using var stream = await TunnelProtocol.AcceptAsync(http);
-            var starter = new StarterChannel(stream, stop.Token);
-            await starter.ExitAsync(await run.HandleAsync(access, draft, starter, http.Request, stop.Token));
+            using var starter = new StarterChannel(stream, TimeProvider.System, stop.Token);
+            await starter.ServeAsync(token => run.HandleAsync(access, draft, starter, http.Request, token), log);
         }
         catch (Exception exception) when (StarterChannel.IsDisconnect(exception))
         {

@@ -72,22 +72,22 @@ public class AutoCommit {
         int[] numbers = Arrays.stream(draw.split(":")).mapToInt(Integer::parseInt).toArray();
         int rate = numbers[0], interval = numbers[1], most = numbers[2];
         Queue<Long> commits = new ConcurrentLinkedQueue<>();
-        // How long the consumer had not polled when it came to an offset.
-        Map<Long, Long> pauses = new HashMap<>();
-        long allowed = TimeUnit.MILLISECONDS.toNanos(interval / SPEED) / 50 + TimeUnit.SECONDS.toNanos(most) / rate / SPEED;
+        // How far the consumer was behind its pace when it polled at an offset. After a stall, it takes many polls to catch up.
+        Map<Long, Long> delays = new HashMap<>();
+        long allowed = TimeUnit.MILLISECONDS.toNanos(interval / SPEED) / 50;
         try (var consumer = new KafkaConsumer<>(Map.<String, Object>of(
             "bootstrap.servers", servers, "group.id", draw, "auto.offset.reset", "earliest", "auto.commit.interval.ms", interval / SPEED,
             "max.poll.records", most, "interceptor.classes", List.of(Commits.class), "commits", commits), new StringDeserializer(), new StringDeserializer())) {
             consumer.assign(List.of(new TopicPartition(TOPIC, 0)));
-            long processed = 0, begin = 0, polled = System.nanoTime();
+            long processed = 0, begin = 0;
             // The first interval began before there was anything to process.
             Commit last = new Commit(0, true);
             for (int counted = 0; counted < COUNTED && System.nanoTime() < end; ) {
-                pauses.merge(processed, System.nanoTime() - polled, Math::max);
-                polled = System.nanoTime();
                 var records = consumer.poll(Duration.ofMillis(100));
+                if (begin != 0)
+                    delays.put(processed, System.nanoTime() - begin - TimeUnit.SECONDS.toNanos(processed) / rate / SPEED);
                 for (Long offset; (offset = commits.poll()) != null; ) {
-                    var commit = new Commit(offset, pauses.getOrDefault(offset, Long.MAX_VALUE) > allowed);
+                    var commit = new Commit(offset, delays.getOrDefault(offset, Long.MAX_VALUE) > allowed);
                     if (!commit.isLate && !last.isLate) {
                         System.out.println(draw + " " + (offset - last.offset));
                         counted++;

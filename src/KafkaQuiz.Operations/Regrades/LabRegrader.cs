@@ -101,10 +101,12 @@ public sealed class LabRegrader(KafkaQuizDbContext database, LabDefinition? lab,
                 (run.ContentHash, run.Total) = (by.ContentHash, evaluations.Count);
                 await database.InsertIfAbsentAsync(
                     new LabVersion { Hash = by.ContentHash, LabId = by.Id, Canonical = by.Canonical, PageKo = by.PageTemplate.Ko, PageEn = by.PageTemplate.En }, cancel);
-                if (!await RegradeWrites.AddRunAsync(new ContextStatements(database), run)) return;
-                database.AddRange(evaluations.Select((id, at) => new RegradeStep { RegradeId = run.Id, Number = at + 1, WorkId = id }));
-                await database.SaveChangesAsync(cancel);
-                database.ChangeTracker.Clear();
+                var statements = new ContextStatements(database);
+                if (!await RegradeWrites.AddRunAsync(statements, run)) return;
+
+                // A large class has tens of thousands. Through the change tracker, they would hold up other writers for seconds.
+                var steps = evaluations.Select((id, at) => new RegradeStep { RegradeId = run.Id, Number = at + 1, WorkId = id });
+                await RegradeRows.Steps.InsertAllAsync(statements, [.. steps]);
             },
             cancel);
     }

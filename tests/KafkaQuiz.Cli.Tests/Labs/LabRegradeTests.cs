@@ -125,6 +125,22 @@ public sealed class LabRegradeTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task The_steps_of_a_large_regrade_are_stored_in_order_without_the_slow_change_tracker()
+    {
+        await using var database = Open();
+        int tracked = 0;
+        database.ChangeTracker.Tracked += (_, change) => tracked += change.Entry.Entity is RegradeStep ? 1 : 0;
+        Guid[] evaluations = [.. Enumerable.Range(0, 1001).Select(_ => Guid.NewGuid())];
+        var run = new RegradeRun { Id = Guid.NewGuid(), Kind = RegradeKind.Lab, Subject = Id, Why = "A large class" };
+
+        await new LabRegrader(database, today).StartAsync(run, evaluations, Cancel);
+
+        var steps = database.Set<RegradeStep>().OrderBy(step => step.Number).Select(step => step.WorkId);
+        Assert.Equal(evaluations, await steps.ToListAsync(Cancel));
+        Assert.Equal(0, tracked);
+    }
+
+    [Fact]
     public async Task By_the_checks_of_that_time_the_verdicts_are_the_same()
     {
         var (code, output) = await CliProgram.RunAsync(["lab", "regrade", Id, "--data", folder, "--as-given", "--lang", "en"]);

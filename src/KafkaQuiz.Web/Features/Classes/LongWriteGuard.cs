@@ -15,14 +15,14 @@ namespace KafkaQuiz.Web.Features.Classes;
 /// <summary>
 /// Refuses a large atomic change while a timed exam runs in any class, if the exam's saves would have to wait for it.
 /// </summary>
-internal sealed class LongWriteGuard(IDatabaseEngine engine, KafkaQuizDbContext database, ContextReader reader, TimeProvider time)
+internal sealed class LongWriteGuard(IDatabaseEngine engine, KafkaQuizDbContext database, IDatabaseReader reader, TimeProvider time)
     : ILargeImportGuard
 {
     /// <summary>A class with more learners is large.</summary>
     internal const int MaxLearners = 500;
 
     /// <summary>The most grades, marks or questions that one change may write during an exam.</summary>
-    internal const int MaxItems = 1000;
+    private const int MaxItems = 1000;
 
     /// <summary>The most records of scores sent to an LMS that one change may delete: those of a class of 500 with 40 columns.</summary>
     internal const int MaxLmsScores = MaxLearners * 40;
@@ -40,13 +40,18 @@ internal sealed class LongWriteGuard(IDatabaseEngine engine, KafkaQuizDbContext 
         return learners + addedLearners > MaxLearners ? await RefuseDuringExamAsync(classroom, cancellationToken) : null;
     }
 
-    public async Task<FormErrors?> CheckImportAsync(int questions, CancellationToken cancellationToken) =>
-        questions > MaxItems ? await RefuseDuringExamAsync(classroom: null, cancellationToken) : null;
+    /// <summary>For a change to a known number of grades, marks or questions, whatever the size of the class.</summary>
+    public async Task<FormErrors?> CheckItemsAsync(Classroom? classroom, int items, CancellationToken cancellationToken) =>
+        items > MaxItems ? await RefuseDuringExamAsync(classroom, cancellationToken) : null;
+
+    public Task<FormErrors?> CheckImportAsync(int questions, CancellationToken cancellationToken) =>
+        CheckItemsAsync(classroom: null, questions, cancellationToken);
 
     /// <summary>For deleting links to LMS courses, which deletes the record of every score that was sent to them.</summary>
     public async Task<FormErrors?> CheckUnlinkingAsync(
         IQueryable<LtiCourse> courses, Classroom? classroom, CancellationToken cancellationToken)
     {
+        if (!engine.HasSingleWriter) return null;
         int scores = await (
             from course in courses
             join column in database.Set<LtiLineItem>() on course.Id equals column.CourseId

@@ -84,23 +84,27 @@ internal sealed class ChangeRubric(
             join item in database.Set<AttemptItem>() on assigned.AttemptId equals item.AttemptId
             where item.QuestionId == rubric.QuestionId
             join mark in database.Set<EssayMark>() on new { item.AttemptId, item.Position } equals new { mark.AttemptId, mark.Position }
-            select mark).AsTracking().ToListAsync(cancellationToken);
+            select mark).AsNoTracking().ToListAsync(cancellationToken);
 
-        var changed = new List<EssayMark>();
-        foreach (var mark in marks)
+        // Other writers wait for this, so each combination of items is compared once, and only changed marks are tracked.
+        var changed = new List<(EssayMark Mark, List<RubricEntry> Items)>();
+        foreach (var alike in marks.GroupBy(mark => mark.Items, StringComparer.Ordinal))
         {
-            var usedIds = RubricEntry.ReadList(mark.Items).Select(entry => entry.Id).ToHashSet();
+            var usedIds = RubricEntry.ReadList(alike.Key).Select(entry => entry.Id).ToHashSet();
             var used = items.FindAll(item => usedIds.Contains(item.Id));
-            if (RubricEntry.WriteList(used) == mark.Items) continue;
-            mark.Apply(used);
-            changed.Add(mark);
+            if (RubricEntry.WriteList(used) != alike.Key) changed.AddRange(alike.Select(mark => (mark, used)));
         }
 
-        bool isLarge = changed.Count > LongWriteGuard.MaxItems;
-        if (isLarge && await longWrites.RefuseDuringExamAsync(classroom, cancellationToken) is { } refusal)
+        if (await longWrites.CheckItemsAsync(classroom, changed.Count, cancellationToken) is { } refusal)
         {
             database.ChangeTracker.Clear();
             return refusal;
+        }
+
+        foreach (var (mark, used) in changed)
+        {
+            database.Attach(mark);
+            mark.Apply(used);
         }
 
         await database.SaveChangesAsync(cancellationToken);
@@ -108,7 +112,7 @@ internal sealed class ChangeRubric(
         var decisions = grades.ReadDecisions(statements);
         var now = time.GetUtcNow();
         var learners = new List<Guid>();
-        foreach (var mark in changed)
+        foreach (var (mark, _) in changed)
         {
             if (await RegradeReads.AnswerAsync(statements, mark.AttemptId, mark.Position) is not { SubmittedAt: not null } answer) continue;
             var derived = await decisions.DeriveAsync(answer);

@@ -46,8 +46,7 @@ internal sealed class EnterGrades(
             return new FormErrors("cells", T("칸마다 grade를 하나씩 입력해 주세요.", "List each cell once, with its grade."));
         }
 
-        bool isLarge = distinct.Count > LongWriteGuard.MaxItems;
-        if (isLarge && await longWrites.RefuseDuringExamAsync(seat.Class, cancellationToken) is { } refusal) return refusal;
+        if (await longWrites.CheckItemsAsync(seat.Class, distinct.Count, cancellationToken) is { } refusal) return refusal;
 
         string why = Remark.Read(form.Why);
         return await database.InOneTransactionAsync(

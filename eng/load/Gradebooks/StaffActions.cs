@@ -16,7 +16,7 @@ internal sealed record StaffAction(string Name, HttpMethod Method, string Path, 
 }
 
 /// <summary>What the staff do in <see cref="StaffRun"/>. On SQLite, some of it is refused with 400 for a large class.</summary>
-internal sealed class StaffActions(StaffClass classroom, StaffLms lms, string bank)
+internal sealed class StaffActions(StaffClass classroom, StaffLms lms, StaffEssay essay, StaffLab lab, string bank)
 {
     private static readonly HttpMethod Post = HttpMethod.Post;
     private static readonly HttpMethod Put = HttpMethod.Put;
@@ -28,7 +28,12 @@ internal sealed class StaffActions(StaffClass classroom, StaffLms lms, string ba
     private string Exam => $"{Class}/assignments/{classroom.RunningExam}";
 
     /// <summary>In the order in which they run: later ones build on earlier ones.</summary>
-    public StaffAction[] List() => [.. OnGrades(), .. OnRunningExam(), .. AfterExam(), .. OnLms(), .. OnBank(), .. OnClass(), .. OnMail()];
+    public StaffAction[] List() =>
+    [
+        .. OnGrades(), .. OnRunningExam(), .. AfterExam(), .. OnRubric(), .. OnLab(), .. OnLms(), .. OnBank(), .. OnClass(),
+        .. OnCompletion(), .. OnMail(),
+        new("archive the class", Put, $"{Class}/archived", new { archived = true }),
+    ];
 
     private static Task<bool> IsRegradingAsync(KafkaQuizDbContext database, CancellationToken cancellationToken) =>
         database.Set<RegradeRun>().AnyAsync(run => run.FinishedAt == null, cancellationToken);
@@ -78,6 +83,25 @@ internal sealed class StaffActions(StaffClass classroom, StaffLms lms, string ba
         ];
     }
 
+    private StaffAction[] OnRubric() =>
+    [
+        new("rubric: change an unused item", Put, essay.RubricPath, StaffEssay.ChangeItem(1)),
+        new("rubric: change 100 marks", Put, essay.RubricPath, StaffEssay.ChangeItem(2)),
+        new("rubric: change up to 1,000", Put, essay.RubricPath, StaffEssay.ChangeItem(3)),
+        new("rubric: change all marks", Put, essay.RubricPath, StaffEssay.ChangeItem(4)),
+    ];
+
+    private StaffAction[] OnLab()
+    {
+        var id = Guid.NewGuid();
+        var regrade = new { id, lab = StaffLab.Id, @class = classroom.Id, why = "채점 오류" };
+        return
+        [
+            new("regrade a lab", Post, "regrades", regrade) { Prepare = lab.AddEvaluationsAsync, IsRunning = IsRegradingAsync },
+            new("undo the lab's regrade", Post, $"regrades/{id}/undo", new { }) { IsRunning = IsRegradingAsync },
+        ];
+    }
+
     private StaffAction[] OnLms() =>
     [
         new("LMS: first roster sync", Post, $"{Class}/lms/roster", new { }) { Prepare = lms.LinkAsync },
@@ -112,6 +136,15 @@ internal sealed class StaffActions(StaffClass classroom, StaffLms lms, string ba
         new("copy the class", Post, $"{Class}/copy", new { }),
         new("apply a plan", Post, $"{Class}/schedule", new { plan = "fifteen-weeks", firstDay = "2099-03-02", existing = "keep" }),
         new("shift all dates", Post, $"{Class}/schedule/shift", new { from = "2020-01-01", days = 7 }),
+        new("assign level checks", Put, $"{Class}/level-checks", new { beforeFrom = "2099-03-02" }),
+        new("set categories", Put, $"{Class}/categories", new { categories = (object[])[new { name = "시험", weight = 100 }] }),
+    ];
+
+    private StaffAction[] OnCompletion() =>
+    [
+        new("set a completion deadline", Put, $"{Class}/completion/deadline", new { completeBy = "2099-12-31" }),
+        new("set the completion rule", Put, $"{Class}/completion/rule", RequireQuiz()),
+        new("apply the completion rule", Post, $"{Class}/completion/apply", new { }),
         new("finalise", Post, $"{Class}/final-grades/finalise", new { blanksAsZero = true }),
     ];
 
@@ -122,12 +155,18 @@ internal sealed class StaffActions(StaffClass classroom, StaffLms lms, string ba
             new("write to one learner", Post, $"{Class}/mail", WriteTo(1)),
             new("write to up to 500", Post, $"{Class}/mail", WriteTo(500)),
             new("write to everybody", Post, $"{Class}/mail", WriteTo(classroom.Members.Count)),
-            new("announce by mail", Post, $"{Class}/announcements", new { title = "휴강", text = "다음 주는 휴강입니다.", byMail = true }),
+            new("announce by mail", Post, $"{Class}/announcements", new { title = "휴강", text = "다음 주는 휴강입니다.", byMail = true })
+            {
+                // The server queues the mails beyond the first 500 within five minutes.
+                IsRunning = (database, token) => database.Set<ClassAnnouncement>().AnyAsync(row => row.MailsAfter != null, token),
+            },
             new("invite the roster", Post, $"{Class}/invitations", new { }) { Prepare = classroom.AddRosterEntriesAsync },
         ];
 
         object WriteTo(int learners) => new { members = classroom.Members.Take(learners), subject = "과제", text = "제출하세요." };
     }
+
+    private object RequireQuiz() => new { assignments = new Dictionary<Guid, int> { [classroom.SubmittedQuiz] = 60 } };
 
     private object GradeEverybody(string grade) => new { grades = classroom.Members.Select(member => new { member, grade }) };
 

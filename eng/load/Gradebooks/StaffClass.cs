@@ -10,6 +10,9 @@ namespace KafkaQuiz.Load.Gradebooks;
 internal sealed record StaffClass(
     Guid Id, List<Guid> Members, List<Guid> Assignments, Guid SubmittedQuiz, Guid RunningExam, string ExamQuestion)
 {
+    /// <summary>The id of each member's account.</summary>
+    public required Dictionary<Guid, Guid> Accounts { get; init; }
+
     /// <summary>Every learner's exam is a copy of the attempt <paramref name="templateId"/>, without its answers.</summary>
     public static async Task<StaffClass> FillAsync(
         KafkaQuizDbContext database, Guid classId, int learners, Guid templateId, CancellationToken cancellationToken)
@@ -29,7 +32,10 @@ internal sealed record StaffClass(
         var template = await database.Set<Attempt>().SingleAsync(attempt => attempt.Id == templateId, cancellationToken);
         var items = await database.Set<AttemptItem>().Where(item => item.AttemptId == templateId).ToListAsync(cancellationToken);
         var exam = await StartExamAsync(database, classId, members, template, items, cancellationToken);
-        return new(classId, [.. members.Keys], assignments.ConvertAll(assignment => assignment.Id), quiz.Id, exam, items[0].QuestionId);
+        return new(classId, [.. members.Keys], assignments.ConvertAll(assignment => assignment.Id), quiz.Id, exam, items[0].QuestionId)
+        {
+            Accounts = members,
+        };
     }
 
     /// <summary>Adds as many people who have not joined as the class has learners.</summary>

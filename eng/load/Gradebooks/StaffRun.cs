@@ -36,9 +36,11 @@ internal static class StaffRun
             var classroom = await StaffClass.FillAsync(database, classId, learners, attempt, cancellationToken);
             await using var lms = new StaffLms(classroom);
             var bank = await instructor.CallAsync(HttpMethod.Post, "banks", new { name = "기말고사" }, cancellationToken);
+            var essay = await StaffEssay.CreateAsync(database, exam, classroom, cancellationToken);
+            var lab = new StaffLab(instructor, classroom);
 
             Console.WriteLine($"{$"{learners} learners",-32}{"status",7}{"takes ms",10}{"longest save ms",17}");
-            var actions = new StaffActions(classroom, lms, bank.GetProperty("key").GetString()!);
+            var actions = new StaffActions(classroom, lms, essay, lab, bank.GetProperty("key").GetString()!);
             foreach (var action in actions.List()) await MeasureAsync(action);
         }
 

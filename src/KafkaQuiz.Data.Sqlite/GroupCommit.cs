@@ -19,12 +19,14 @@ internal sealed class GroupCommit : IDurableWriter, IAsyncDisposable
     private readonly TaskCompletionSource _stopped = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     private readonly TimeSpan _longestWait;
+    private readonly WritePriority _priority;
 
     /// <param name="file">The database.</param>
     /// <param name="longestWait">How long a write waits for another process; null for as long as every other.</param>
     public GroupCommit(string file, TimeSpan? longestWait = null)
     {
         _longestWait = longestWait ?? DurableConnection.LongestWait;
+        _priority = new WritePriority(file);
         // Its own handle, not one of the pool.
         _connectionString = SqliteOptions.ConnectionString(file, pooling: false);
         _writer = new Thread(Run) { IsBackground = true, Name = "group commit" };
@@ -63,13 +65,16 @@ internal sealed class GroupCommit : IDurableWriter, IAsyncDisposable
                     database.PrepareForWriting();
                 }
 
+                _priority.Claim();
                 if (!database.TryBeginWriting())
                 {
                     // Another process writes. Each caller waits for its own time, however long that one takes.
                     while (line.TryPeek(out var first) && first.Waited >= _longestWait) line.Dequeue().Fail(DurableConnection.Busy());
+                    if (line.Count == 0) _priority.Release();
                     continue;
                 }
 
+                _priority.Release();
                 while (group.Count < LargestGroup && line.TryDequeue(out var work))
                     if (work.Begin()) group.Add(work);
                 foreach (var work in group) database.RunApart(work);
@@ -80,6 +85,7 @@ internal sealed class GroupCommit : IDurableWriter, IAsyncDisposable
             catch (Exception fault)
 #pragma warning restore CA1031
             {
+                _priority.Release();
                 // Before a group began, the database could not be opened: for none of those who wait.
                 if (group.Count == 0) while (line.TryDequeue(out var work)) work.Fail(fault);
                 foreach (var work in group) work.Fail(fault);

@@ -11,7 +11,8 @@ namespace KafkaQuiz.Data.Sqlite;
 /// dozen requests that do so, the server would have no thread left for those that only read.
 /// </summary>
 /// <param name="maxWait">After this long a write fails as busy.</param>
-internal sealed class WriteTurn(TimeSpan maxWait) : IDbTransactionInterceptor, IDbCommandInterceptor
+/// <param name="priority">Of the saves that are waiting already.</param>
+internal sealed class WriteTurn(TimeSpan maxWait, WritePriority priority) : IDbTransactionInterceptor, IDbCommandInterceptor
 {
     private static readonly TimeSpan LongestPause = TimeSpan.FromMilliseconds(100);
 
@@ -49,6 +50,8 @@ internal sealed class WriteTurn(TimeSpan maxWait) : IDbTransactionInterceptor, I
         var pause = TimeSpan.FromMilliseconds(1);
         try
         {
+            // If this wait ends early because the database stays locked, the loop reports it.
+            await priority.Released.WaitAsync(maxWait, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             while (true)
             {
                 raw.sqlite3_busy_timeout(handle, 0);

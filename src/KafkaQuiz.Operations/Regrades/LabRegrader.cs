@@ -21,6 +21,9 @@ public sealed class LabRegrader(KafkaQuizDbContext database, LabDefinition? lab,
     /// <summary>Steps that are read at once.</summary>
     private const int Batch = 50;
 
+    /// <summary>An undo does all its work in transactions. On SQLite, other requests can write only in the gaps between them.</summary>
+    private static readonly TimeSpan UndoPause = TimeSpan.FromMilliseconds(5);
+
     /// <summary>Versions of the lab by which others were graded again.</summary>
     private readonly Dictionary<string, LabDefinition> _labs = new(StringComparer.Ordinal);
 
@@ -123,6 +126,7 @@ public sealed class LabRegrader(KafkaQuizDbContext database, LabDefinition? lab,
             if (step.Undoes)
             {
                 if (await database.InOneTransactionAsync(() => RestoreAsync(run, step, now, cancel), cancel)) verdicts++;
+                await Task.Delay(UndoPause, cancel);
                 continue;
             }
 
@@ -266,13 +270,21 @@ public sealed class LabRegrader(KafkaQuizDbContext database, LabDefinition? lab,
                 && (assignment.OpensAt == null || assignment.OpensAt <= look.TakenAt)));
     }
 
-    private IQueryable<SeenEvaluation> Seen(IQueryable<LabEvaluation> looks) => looks.Select(look => new SeenEvaluation(
-        look, look.Session!.Seed, look.Session.LearnerId, look.Session.StartedAt,
-        database.Set<LabRegrading>().Where(again => again.EvaluationId == look.Id).OrderByDescending(again => again.At).FirstOrDefault())
-    {
-        OwnVersion = database.Set<LabVersion>()
-            .FirstOrDefault(version => version.Hash == look.LabHash && version.LabId.StartsWith(OwnLab.Prefix)),
-    });
+    /// <summary>The latest regrading is joined by its id. To select the row itself, EF Core would rank the whole table.</summary>
+    private IQueryable<SeenEvaluation> Seen(IQueryable<LabEvaluation> looks) =>
+        from look in looks
+        let latestId = database.Set<LabRegrading>()
+            .Where(again => again.EvaluationId == look.Id)
+            .OrderByDescending(again => again.At)
+            .Select(again => (Guid?)again.Id)
+            .FirstOrDefault()
+        join regrading in database.Set<LabRegrading>() on latestId equals regrading.Id into found
+        from latest in found.DefaultIfEmpty()
+        select new SeenEvaluation(look, look.Session!.Seed, look.Session.LearnerId, look.Session.StartedAt, latest)
+        {
+            OwnVersion = database.Set<LabVersion>()
+                .FirstOrDefault(version => version.Hash == look.LabHash && version.LabId.StartsWith(OwnLab.Prefix)),
+        };
 
     /// <summary>The row of a verdict, without its id and time.</summary>
     private static LabRegrading Regrading(RegradeRun run, RegradedEvaluation one) => new()

@@ -36,6 +36,8 @@ public sealed class ConsoleBudget
     /// <summary>Bytes held now.</summary>
     public long MemoryUsed => Interlocked.Read(ref _memoryUsed);
 
+    internal bool AllowsConnection() => Host?.AllowsConnection(Volatile.Read(ref _tools)) ?? true;
+
     /// <param name="bytes">Negative to give memory back.</param>
     /// <exception cref="BudgetExceededException">There is no room, and nothing was added.</exception>
     internal void AddMemory(long bytes)

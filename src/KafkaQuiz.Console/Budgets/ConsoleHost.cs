@@ -22,6 +22,9 @@ public sealed class ConsoleHost(long memoryLimit, double cores)
     /// <summary>Raised when a command ignores the request to stop, or runs into a bug.</summary>
     public event Action<CommandFailure>? CommandFailed;
 
+    /// <summary>Whether a learner who runs the given number of Kafka's tools may open another socket. By default, always.</summary>
+    public Func<int, bool> AllowsConnection { get; init; } = _ => true;
+
     /// <summary>Commands that were abandoned and still run.</summary>
     public int StuckCommands => Volatile.Read(ref _stuckCommands);
 

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using KafkaQuiz.Console.Budgets;
 using KafkaQuiz.Console.Java;
 using KafkaQuiz.Protocol.Client;
 using KafkaQuiz.Protocol.Messages;
@@ -281,6 +282,9 @@ internal sealed class ClusterClient : IAsyncDisposable
     private async Task<KafkaConnection?> TryConnectAsync(int id, HostPort address, CancellationToken cancel)
     {
         var connect = _context.Session.Cluster.Connect;
+        // A relay carries all of its connections over one socket.
+        if (connect is null)
+            RequireRoomForSocket();
         var options = connect is null
             ? _options
             : _options with { Connect = async (_, limit) => await connect(address, limit), Tls = null, Sasl = null };
@@ -309,6 +313,17 @@ internal sealed class ClusterClient : IAsyncDisposable
         if (id >= 0)
             WarnOnce(id, address);
         return null;
+    }
+
+    private void RequireRoomForSocket()
+    {
+        if (_context.Session.Budget.AllowsConnection())
+            return;
+
+        // This may be a tool's background task, whose exception alone would not end the command.
+        var reason = BudgetExceededException.ForServerConnections();
+        _context.Process?.Kill(reason);
+        throw reason;
     }
 
     private void WarnOnce(int id, HostPort address)

@@ -1,3 +1,4 @@
+using KafkaQuiz.Console.Budgets;
 using KafkaQuiz.Console.Cluster;
 using KafkaQuiz.Console.ConsumerGroups;
 using KafkaQuiz.Console.Java;
@@ -49,7 +50,8 @@ internal sealed class ClusterNames
                 metadata.Topics.Where(t => t.Name is not null && t.ErrorCode == ErrorCode.None).ToDictionary(t => t.Name!, t => t.Partitions.Count, StringComparer.Ordinal),
                 [.. groups.Select(g => g.GroupId).Order(StringComparer.Ordinal)], brokers);
         }
-        catch (Exception e) when (e is OperationCanceledException or JavaException or KafkaClientException or MalformedMessageException or IOException)
+        catch (Exception e) when (e is OperationCanceledException or JavaException or KafkaClientException or MalformedMessageException
+            or IOException or BudgetExceededException)
         {
             return Snapshot.Nothing;
         }

@@ -145,6 +145,8 @@ public sealed class ConsoleJobs : IDisposable
         using var error = new LimitedWriter(job.Output.Error, budget);
         var io = new ShellIo(LineChannel.Of(""), output, error);
         int code = await scope.Process.RunAsync(() => RunPipelinesAsync(scope, list, io), job.Signals.Interrupted);
+        if (budget.HasCutLine)
+            job.Output.Error.Write('\n');
         if (scope.Process.KillReason is { } reason)
             Report(job, reason, reason);
         else if (budget.Exceeded.IsCancellationRequested)

@@ -11,6 +11,11 @@ internal sealed class OutputBudget(long characters) : IDisposable
     /// <summary>Fires when more was printed than allowed.</summary>
     public CancellationToken Exceeded => _exceeded.Token;
 
+    public bool IsMidLine { get; set; }
+
+    /// <summary>The limit was reached in the middle of a line, which must be ended before the reason is printed.</summary>
+    public bool HasCutLine => IsMidLine && Exceeded.IsCancellationRequested;
+
     public void Dispose() => _exceeded.Dispose();
 
     /// <summary>How many of the characters may still be printed.</summary>
@@ -40,8 +45,10 @@ internal sealed class LimitedWriter(TextWriter inner, OutputBudget budget) : Tex
         lock (_lock)
         {
             var allowed = budget.Take(value.Length);
-            if (allowed > 0)
-                inner.Write(allowed == value.Length ? value : value[..allowed]);
+            if (allowed == 0)
+                return;
+            inner.Write(allowed == value.Length ? value : value[..allowed]);
+            budget.IsMidLine = value[allowed - 1] != '\n';
         }
     }
 }

@@ -28,6 +28,8 @@ internal sealed class ShellRunner(ConsoleSession session, ConsoleStreams streams
                 "A line that begins with # is a comment, so it was not run. If that is a copied prompt, leave it out.\n"));
         }
         int code = await process.RunAsync(() => RunListsAsync(scope, text, new ShellIo(null, output, error)), signals.Interrupted);
+        if (budget.HasCutLine)
+            streams.Error.Write('\n');
         if (process.KillReason is { } reason)
         {
             scope.SetExitCode(CommandProcess.KilledExitCode);

@@ -12,13 +12,13 @@ internal sealed record ProcessLimits(long Memory, long? OpenFiles)
     /// <summary>For the course, pages and exams, which must go on when the labs have used their share.</summary>
     private const long ReservedMemory = 256 * MiB;
 
-    /// <summary>The runtime keeps about 300 files open.</summary>
-    private const int ReservedFiles = 400;
+    /// <summary>The runtime and the database keep about 500 files open, and even a small server needs some for its pages.</summary>
+    private const int ReservedFiles = 700;
 
     /// <summary>An empty cluster takes about 0.5 MiB. Empty clusters get two fifths of the labs' memory.</summary>
     private const long MemoryPerCluster = MiB * 5 / 4;
 
-    /// <summary>An open lab takes about 10. The rest is for its commands, and for the connections of other learners.</summary>
+    /// <summary>An open lab takes 10 to 14. The rest is for its commands, and for the connections of other learners.</summary>
     private const int FilesPerCluster = 19;
 
     public static ProcessLimits Current { get; } = new(GC.GetGCMemoryInfo().TotalAvailableMemoryBytes, ReadOpenFiles());

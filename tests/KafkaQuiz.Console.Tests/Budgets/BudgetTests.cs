@@ -103,6 +103,36 @@ public sealed class BudgetTests
         Assert.Equal((0, "2\n1\n"), await RunAsync(session, "seq 2 | sort -r"));
     }
 
+    [Theory]
+    [InlineData("kafka-topics.sh --list")]
+    [InlineData("kafka-console-consumer.sh --topic t --group g")]
+    [InlineData("echo a | kafka-console-producer.sh --topic t")]
+    [InlineData("kafka-consumer-groups.sh --describe --group g")]
+    [InlineData("kafka-producer-perf-test.sh --topic t --num-records 10 --record-size 10 --throughput -1")]
+    public async Task A_server_that_is_short_of_sockets_ends_the_line_with_the_reason(string command)
+    {
+        await using var session = new ConsoleSession(ConsoleCluster.Any("127.0.0.1:1"))
+        {
+            Language = ConsoleLanguage.English,
+            Budget = new() { Host = new ConsoleHost(256 * MiB, cores: 1) { AllowsConnection = tools => tools == 0 } },
+        };
+
+        var (code, output) = await RunAsync(session, $"{command} --bootstrap-server 127.0.0.1:1; echo next");
+
+        Assert.Contains("Stopped: the server has too many open connections.", output, StringComparison.Ordinal);
+        Assert.DoesNotContain("next\n", output, StringComparison.Ordinal);
+        Assert.Equal(137, code);
+    }
+
+    [Theory]
+    [InlineData(3)]
+    [InlineData(4)]
+    public async Task The_notice_of_the_output_limit_has_its_own_line(int limit)
+    {
+        await using var session = Create(new(), new() { OutputCharacters = limit });
+        Assert.StartsWith("1\n2\nStopped: ", (await RunAsync(session, "seq 9")).Output, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void A_long_computation_pauses_for_the_rest_of_its_share() =>
         Assert.Equal(TimeSpan.FromMilliseconds(3), new ConsoleHost(MiB, cores: 0.25).Book(TimeSpan.FromMilliseconds(1)));

@@ -32,15 +32,24 @@ internal sealed class ServerProcess : IAsyncDisposable
     /// <param name="port">The port to listen at; 0 takes a free one.</param>
     /// <param name="runtimeConfig">A runtimeconfig.json to use in place of the built one.</param>
     /// <param name="isLongLived">Whether it serves many tests, so that optimising its hot methods early pays off.</param>
+    /// <param name="maxOpenFiles">The hard limit of open files; null inherits it.</param>
     public static Task<ServerProcess> StartAsync(
         string data, CancellationToken cancel, int port = 0, IReadOnlyDictionary<string, string>? environment = null,
-        string? runtimeConfig = null, bool isLongLived = false)
+        string? runtimeConfig = null, bool isLongLived = false, int? maxOpenFiles = null)
     {
         if (port == 0) port = FreePort();
         var address = new Uri($"http://127.0.0.1:{port}");
         var start = Command(data, address.ToString().TrimEnd('/'), runtimeConfig);
         if (!isLongLived) TestKit.ShortLivedProcess.OptimiseLate(start);
         foreach (var (name, value) in environment ?? new Dictionary<string, string>()) start.Environment[name] = value;
+        if (maxOpenFiles is not null)
+        {
+            start.ArgumentList.Insert(0, "-c");
+            start.ArgumentList.Insert(1, $"ulimit -n {maxOpenFiles} && exec \"$0\" \"$@\"");
+            start.ArgumentList.Insert(2, start.FileName);
+            start.FileName = "sh";
+        }
+
         ShareCourse(data);
         return StartAsync(start, address, cancel);
     }

@@ -116,7 +116,7 @@ public sealed class LabIsolationTests : IAsyncDisposable
     [InlineData(384, 1_000_000, 102, 64)]
     [InlineData(768, 1_000_000, 409, 204)]
     [InlineData(1536, 1_000_000, 1000, 512)]
-    [InlineData(16_384, 1024, 32, 2048)]
+    [InlineData(16_384, 1024, 17, 2048)]
     [InlineData(16_384, 256, 2, 2048)]
     public void Default_limits_follow_the_heap_and_the_open_files(long heapMiB, long openFiles, int clusters, long recordsMiB)
     {

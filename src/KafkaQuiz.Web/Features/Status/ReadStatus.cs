@@ -43,6 +43,7 @@ internal sealed class ReadStatus(
             Memory = new(Math.Max(memory.MemoryLoadBytes, Environment.WorkingSet), memory.HighMemoryLoadThresholdBytes),
             Labs = new(labs.Open, labs.MaxOpen),
             RefusesLabs = labs.IsFull,
+            IsShortOfFiles = OpenFileReserve.Current.HasRefusedRecently,
             RunningExams = await ReadRunningExamsAsync(now, cancellationToken),
             ComingExams = await ReadComingExamsAsync(now, cancellationToken),
             FailingJobs = jobs.List(),

@@ -41,6 +41,9 @@ internal sealed record SiteStatus
     /// <summary>Whether new labs are refused because the node is full.</summary>
     public bool RefusesLabs { get; init; }
 
+    /// <summary>Whether labs have reached their share of the limit of open files within the last hour.</summary>
+    public bool IsShortOfFiles { get; init; }
+
     /// <summary>The exams that learners are sitting.</summary>
     public required IReadOnlyList<ExamActivity> RunningExams { get; init; }
 

@@ -103,6 +103,8 @@ public sealed class StatusTests
             healthy with { FailingJobs = [new JobFailure("old-data", now, "timeout")] },
             healthy with { FailingChecks = ["A lab is stuck"] },
             healthy with { RefusesLabs = true },
+            healthy with { IsShortOfFiles = true },
+            healthy with { RefusesLabs = true, IsShortOfFiles = true },
             healthy with { DelayedMails = 1 },
             healthy with { FailedMails = 1 },
             healthy with { LastBackupAt = now.AddHours(-27) },

@@ -23,6 +23,7 @@ internal sealed class BenchCapacity(Settings settings)
     {
         get
         {
+            if (!OpenFileReserve.Current.HasRoomForLab()) return true;
             lock (_lock) return _slots.Count >= settings.PracticeClusters || Memory.Used >= Memory.Limit / 10 * 9 || IsHeapNearlyFull();
         }
     }

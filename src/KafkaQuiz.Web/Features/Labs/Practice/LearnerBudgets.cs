@@ -9,7 +9,10 @@ internal sealed class LearnerBudgets
     /// <summary>The share of the cores that long computations get. The rest is for grading, pages and exams.</summary>
     private const double CpuShare = 1.0 / 6;
 
-    private readonly ConsoleHost _host = new(ProcessLimits.Current.CommandMemory, Environment.ProcessorCount * CpuShare);
+    private readonly ConsoleHost _host = new(ProcessLimits.Current.CommandMemory, Environment.ProcessorCount * CpuShare)
+    {
+        AllowsConnection = tools => OpenFileReserve.Current.HasRoom(tools * OpenFileReserve.FilesPerTool),
+    };
 
     /// <summary>A budget lives as long as a terminal or a command refers to it.</summary>
     private readonly Dictionary<Guid, WeakReference<ConsoleBudget>> _budgets = [];

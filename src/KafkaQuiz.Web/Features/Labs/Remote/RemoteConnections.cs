@@ -2,6 +2,7 @@ using KafkaQuiz.Data.Engines;
 using KafkaQuiz.Labs.Egress;
 using KafkaQuiz.Practice.Remote;
 using KafkaQuiz.Web.Features.Labs.Practice;
+using KafkaQuiz.Web.Host;
 
 namespace KafkaQuiz.Web.Features.Labs.Remote;
 
@@ -127,6 +128,7 @@ internal sealed class RemoteConnections(
         {
             int count = _counts.GetValueOrDefault(owner);
             if (count >= MaxPerLearner) return false;
+            if (!OpenFileReserve.Current.HasRoom(count * OpenFileReserve.FilesPerRemoteConnection)) return false;
             _counts[owner] = count + 1;
             return true;
         }

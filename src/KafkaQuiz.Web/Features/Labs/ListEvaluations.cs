@@ -14,15 +14,33 @@ internal sealed class ListEvaluations(KafkaQuizDbContext database, IDatabaseRead
     /// <summary>Most that are listed.</summary>
     public const int Most = 50;
 
-    public async Task<IReadOnlyList<EvaluationEntry>> HandleAsync(Guid learner, Guid session, CancellationToken cancellationToken) =>
-        await database.Set<LabEvaluation>().AsNoTracking()
+    public async Task<IReadOnlyList<EvaluationEntry>> HandleAsync(Guid learner, Guid session, CancellationToken cancellationToken)
+    {
+        var entries = await database.Set<LabEvaluation>()
             .Where(evaluation => evaluation.SessionId == session && evaluation.Session!.LearnerId == learner)
             .OrderByDescending(evaluation => evaluation.TakenAt).Take(Most)
-            .Select(e => new { Row = e, Latest = database.Set<LabRegrading>().Where(r => r.EvaluationId == e.Id).OrderByDescending(r => r.At).FirstOrDefault() })
-            .Select(e => e.Latest == null
-                ? new EvaluationEntry(e.Row.Id, e.Row.TakenAt, e.Row.By, e.Row.Graded, e.Row.Points / 100m, e.Row.MaxPoints / 100m, e.Row.Complete, null, null)
-                : new EvaluationEntry(e.Row.Id, e.Row.TakenAt, e.Row.By, e.Row.Graded, e.Latest.Points / 100m, e.Latest.MaxPoints / 100m, e.Latest.Complete, e.Latest.At, e.Latest.Why))
+            .Select(e => new EvaluationEntry(e.Id, e.TakenAt, e.By, e.Graded, e.Points / 100m, e.MaxPoints / 100m, e.Complete, null, null))
             .ToListAsync(cancellationToken);
+
+        // A second query, because to select each evaluation's latest regrading, EF Core would rank the whole table.
+        var regradings = await database.Set<LabRegrading>()
+            .Where(regrading => regrading.Evaluation!.SessionId == session)
+            .OrderByDescending(regrading => regrading.At)
+            .Select(row => new { row.EvaluationId, row.Points, row.MaxPoints, row.Complete, row.At, row.Why })
+            .ToListAsync(cancellationToken);
+        return entries.ConvertAll(entry =>
+        {
+            if (regradings.Find(regrading => regrading.EvaluationId == entry.Id) is not { } latest) return entry;
+            return entry with
+            {
+                Points = latest.Points / 100m,
+                MaxPoints = latest.MaxPoints / 100m,
+                Complete = latest.Complete,
+                RegradedAt = latest.At,
+                RegradedWhy = latest.Why,
+            };
+        });
+    }
 
     /// <summary>One evaluation of the learner, with its evidence, or null.</summary>
     public async Task<LabEvaluation?> FindAsync(Guid learner, Guid evaluation, CancellationToken cancellationToken) =>

@@ -112,15 +112,26 @@ public abstract partial class OwnLabTests
         await Instructor.OpenAsync($"/regrades?class={made.Class.Id}");
         Assert.NotNull(Instructor.Page.QuerySelector($"option[value='{lab}']"));
         Assert.False(await HasFullMarksAsync());
+        Assert.False(await IsLearnerToldAsync());
 
         await Instructor.OpenAsync(preview);
         await Instructor.SubmitAsync("/regrades", ("why", "정답 오타"));
         Assert.Contains("실습: 기본 포트", Instructor.Text, StringComparison.Ordinal);
         Assert.True(await HasFullMarksAsync());
+        Assert.True(await IsLearnerToldAsync());
+        Assert.Matches(@"다시 채점됨: 정답 오타\s*1 / 1", learner.Page.GetElementById("grading-history")!.TextContent);
 
         await learner.JsonAsync(HttpMethod.Post, session + "/evaluations");
         await Instructor.SubmitAsync(Instructor.Address + "/undo");
         Assert.False(await HasFullMarksAsync());
+        Assert.False(await IsLearnerToldAsync());
+        Assert.DoesNotContain("1 / 1", learner.Page.GetElementById("grading-history")!.TextContent, StringComparison.Ordinal);
+
+        async Task<bool> IsLearnerToldAsync()
+        {
+            await learner.OpenAsync($"/labs/{lab}");
+            return learner.Page.GetElementById("lab-regraded") is not null;
+        }
 
         Task<bool> HasFullMarksAsync() => people.Site.DatabaseAsync(database =>
             database.Set<AssignmentStanding>().AnyAsync(row => row.AssignmentId == assignment && row.Earned == AssignmentStanding.Whole, Token));

@@ -1,4 +1,6 @@
 using KafkaQuiz.Content.Labs;
+using KafkaQuiz.Data.Reading;
+using KafkaQuiz.Data.Regrades;
 using KafkaQuiz.Labs.Checks;
 using KafkaQuiz.Labs.Setup;
 using KafkaQuiz.Labs.Verdicts;
@@ -41,6 +43,9 @@ public sealed record LabViewModel(
     /// <summary>The program in the page's editor; null if the page has none.</summary>
     internal DraftJson? Draft { get; init; }
 
+    /// <summary>Whether a regrade applies another version of the lab than the session shows.</summary>
+    internal bool IsRegraded { get; init; }
+
     /// <summary>What comes after the lab; null before it is finished.</summary>
     public NextStep? Next { get; init; }
 }
@@ -48,7 +53,8 @@ public sealed record LabViewModel(
 /// <summary>Reads what a lab's page shows. A running exam is graded first.</summary>
 internal sealed class LabView(
     LabCatalog catalog, LabSessions sessions, ListEvaluations evaluations, LabRecords records, NextSteps next, PracticeBenches benches,
-    GradeExamWork gradeExam, ReadRelayView relay, ProgramDrafts drafts, BrowserLibraries libraries)
+    GradeExamWork gradeExam, ReadRelayView relay, ProgramDrafts drafts, BrowserLibraries libraries, IDatabaseReader reader,
+    TimeProvider time)
 {
     /// <returns>Null where there is no such lab.</returns>
     public async Task<LabViewModel?> OfAsync(Guid? learner, string lab, CancellationToken cancellationToken)
@@ -64,6 +70,8 @@ internal sealed class LabView(
         var verdict = latest is null ? null : VerdictJson.ReadVerdict(latest.Verdict);
         if (verdict is not null) verdict = await evaluations.KeepPointsAsync(run.Session, verdict, cancellationToken);
         var history = await evaluations.HandleAsync(id, run.Session.Id, cancellationToken);
+        var regrades = await reader.ReadAsync(
+            state => LabRegradeRows.InForceAsync(state, run.Session, time.GetUtcNow()), cancellationToken);
         return new LabViewModel(
             run.Lab.Definition,
             run,
@@ -73,6 +81,7 @@ internal sealed class LabView(
             await records.IsPassedAsync(run, cancellationToken))
         {
             Bench = bench,
+            IsRegraded = regrades.Exists(regrade => regrade.ContentHash != run.Session.LabHash),
             Relay = await relay.HandleAsync(run, cancellationToken),
             Incident = await IncidentView.ReadAsync(bench?.Bench, run),
             Picture = bench is null ? null : await bench.LookAsync(),

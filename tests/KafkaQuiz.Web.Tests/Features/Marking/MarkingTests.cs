@@ -182,6 +182,8 @@ public sealed class MarkingTests(MarkingPeople people) : IClassFixture<MarkingPe
         Assert.Null(Instructor.Page.GetElementById("over-full-mark"));
         await Instructor.SubmitAsync(exam.Marking + "/rubric", ("points-0", "9"));
         Assert.Contains("모두 더하면 10.5점", Instructor.Page.GetElementById("over-full-mark")!.TextContent, StringComparison.Ordinal);
+        await Instructor.SubmitAsync(exam.Marking + "/rubric", ("points-0", "0.5"));
+        Assert.Contains("모두 더해도 2점", Instructor.Page.GetElementById("under-full-mark")!.TextContent, StringComparison.Ordinal);
         Assert.Equal("Explains the ISR", items[0].En);
     }
 

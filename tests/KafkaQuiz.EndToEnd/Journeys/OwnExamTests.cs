@@ -72,7 +72,7 @@ public sealed partial class OwnExamTests(Chromium chromium, SharedServer shared)
         var file = new FilePayload { Name = "기말.gift", MimeType = "text/plain", Buffer = Encoding.UTF8.GetBytes(Gift) };
         await page.Locator("[name=file]").SetInputFilesAsync(file);
         await page.Locator("main button.primary").ClickAsync();
-        await Expect(page.Locator(".import-items .badge")).ToHaveTextAsync(["가져옴", "건너뜀"]);
+        await Expect(page.Locator(".import-items .badge")).ToHaveTextAsync(["준비됨", "건너뜀"]);
         await page.LookAsync();
         await page.Locator("button[value=publish]").ClickAsync();
         await Expect(page.Locator("tbody tr")).ToHaveCountAsync(1);

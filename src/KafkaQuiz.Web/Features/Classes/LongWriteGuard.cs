@@ -44,8 +44,14 @@ internal sealed class LongWriteGuard(IDatabaseEngine engine, KafkaQuizDbContext 
     public async Task<FormErrors?> CheckItemsAsync(Classroom? classroom, int items, CancellationToken cancellationToken) =>
         items > MaxItems ? await RefuseDuringExamAsync(classroom, cancellationToken) : null;
 
-    public Task<FormErrors?> CheckImportAsync(int questions, CancellationToken cancellationToken) =>
-        CheckItemsAsync(classroom: null, questions, cancellationToken);
+    public async Task<FormErrors?> CheckImportAsync(int questions, CancellationToken cancellationToken)
+    {
+        if (await CheckItemsAsync(classroom: null, questions, cancellationToken) is not { } refusal) return null;
+        string advice = T(
+            $"가져온 문제는 없습니다. {MaxItems:N0}개 이하로 나누면 지금도 가져올 수 있습니다.",
+            $"Nothing was imported. Files of up to {MaxItems:N0} questions can be imported now.");
+        return new FormErrors("", $"{refusal[""]} {advice}");
+    }
 
     /// <summary>For deleting links to LMS courses, which deletes the record of every score that was sent to them.</summary>
     public async Task<FormErrors?> CheckUnlinkingAsync(

@@ -41,7 +41,7 @@ public abstract class BankTests(ClassPeople people)
 
         await Instructor.SubmitAsync(bank + "/import", ("encoded", Base64Url.EncodeToString(Encoding.UTF8.GetBytes(Gift))));
 
-        Assert.Contains("전체 3개: 그대로 가져옴 2개, 일부 바꿔서 가져옴 0개, 건너뜀 1개", Instructor.Text, StringComparison.Ordinal);
+        Assert.Contains("전체 3개: 그대로 가져올 문제 2개, 일부 바꿔서 가져올 문제 0개, 건너뜀 1개", Instructor.Text, StringComparison.Ordinal);
         Assert.Contains("acks=all", Instructor.Text, StringComparison.Ordinal);
         Assert.Equal(0, await CountAsync(bank + "/questions"));
         await Instructor.SubmitAsync(bank + "/import", ("do", "publish"));

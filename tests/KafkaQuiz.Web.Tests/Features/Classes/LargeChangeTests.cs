@@ -46,6 +46,7 @@ public sealed class LargeChangeTests(MarkingPeople people) : LongWriteGuardTests
         await instructor.OpenAsync(address);
         await instructor.SubmitAsync(address, ("text", text));
         await instructor.SubmitAsync(address, ("do", "publish"));
+        Assert.Contains("1,000개 이하로 나누면", instructor.Text, StringComparison.Ordinal);
         Assert.Contains(Refusal, instructor.Text, StringComparison.Ordinal);
         Assert.Equal(1, await CountAsync());
 

@@ -25,6 +25,7 @@ internal sealed class ConsoleSteps(Workbench bench, ConsoleSession session) : IA
         var stop = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         var streams = new ConsoleStreams(TextWriter.Synchronized(output), TextWriter.Synchronized(output), ToInput(step.Input));
         int consumers = session.Consumers.Started;
+        int refusals = session.Budget.HostRefusals;
         var run = KafkaConsole.RunAsync(line, session, streams, stop.Token);
         if (step.Background)
         {
@@ -45,7 +46,10 @@ internal sealed class ConsoleSteps(Workbench bench, ConsoleSession session) : IA
         int code = await run;
         bool isInTime = isIdle || !stop.IsCancellationRequested;
         bool mayFail = step.MayFail || stop.IsCancellationRequested || step.Run.Contains("--timeout-ms", StringComparison.Ordinal);
-        if (code != 0 && !mayFail)
+
+        // A busy server is not the failure that the author allowed. Going on would give the learner a lab that is only partly set up.
+        bool isRefused = code == OverBudget && session.Budget.HostRefusals != refusals;
+        if (isRefused || (code != 0 && !mayFail))
             throw new InvalidOperationException($"{step.Run} ended with {code}: {output}") { Data = { [ExitCodeKey] = code } };
         if (_waitsForConsumers) await IdleConsumers.WaitAsync(bench, session, 0, null, cancel);
         return isInTime;

@@ -16,6 +16,7 @@ internal sealed class CommandLoop(ConsoleBudget budget) : IThreadPoolWorkItem
 
     private readonly ConcurrentQueue<(CommandProcess Process, SendOrPostCallback Work, object? State)> _turns = new();
     private int _waiting;
+    private long _queuedAt;
     private long _turnStartedAt;
     private TimeSpan _cpuAtTurnStart;
     private TimeSpan _unbooked;
@@ -29,7 +30,7 @@ internal sealed class CommandLoop(ConsoleBudget budget) : IThreadPoolWorkItem
     {
         _turns.Enqueue((process, work, state));
         if (Interlocked.Increment(ref _waiting) == 1)
-            ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false);
+            Schedule();
     }
 
     void IThreadPoolWorkItem.Execute()
@@ -51,7 +52,7 @@ internal sealed class CommandLoop(ConsoleBudget budget) : IThreadPoolWorkItem
     /// <returns>How long the loop must pause.</returns>
     private TimeSpan Charge(CommandProcess process, TimeSpan used)
     {
-        var (isPaced, isSpent) = budget.ChargeCpu(used);
+        var (isPaced, isSpent) = budget.ChargeCpu(used, Stopwatch.GetElapsedTime(_queuedAt));
         if (isSpent)
             process.Overdraw(used);
         if (!isPaced || budget.Host is not { } host)
@@ -77,6 +78,12 @@ internal sealed class CommandLoop(ConsoleBudget budget) : IThreadPoolWorkItem
     private void Continue()
     {
         if (Interlocked.Decrement(ref _waiting) > 0)
-            ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false);
+            Schedule();
+    }
+
+    private void Schedule()
+    {
+        _queuedAt = Stopwatch.GetTimestamp();
+        ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false);
     }
 }

@@ -8,7 +8,7 @@ public sealed class ConsoleBudget
     /// <summary>Each of Kafka's tools holds connections, which count towards the server's open files.</summary>
     internal const int MaxTools = 24;
 
-    /// <summary>Used CPU time is given back at this share of the real time in which no command is paused.</summary>
+    /// <summary>Used CPU time is given back at this share of the real time in which no command runs, is queued or is paused.</summary>
     private const double RefillRate = 0.05;
 
     /// <summary>CPU time that runs at full speed, before the host paces the learner's commands.</summary>
@@ -20,11 +20,12 @@ public sealed class ConsoleBudget
     private TimeSpan _refillFrom;
     private long _memoryUsed;
     private int _tools;
+    private int _hostRefusals;
 
     /// <summary>Bytes that running commands may hold in pipes, buffers and expanded words. Default 64 MiB.</summary>
     public long Memory { get; init; } = 64 * 1024 * 1024;
 
-    /// <summary>CPU time that commands may use in a row; three seconds are given back every minute. Default 30 seconds.</summary>
+    /// <summary>CPU time that commands may use in a row; three seconds are given back every idle minute. Default 30 seconds.</summary>
     public TimeSpan CpuTime { get; init; } = TimeSpan.FromSeconds(30);
 
     /// <summary>Further limits, shared with other learners. Without a host nothing is paced, and a command's bug is thrown.</summary>
@@ -36,7 +37,16 @@ public sealed class ConsoleBudget
     /// <summary>Bytes held now.</summary>
     public long MemoryUsed => Interlocked.Read(ref _memoryUsed);
 
-    internal bool AllowsConnection() => Host?.AllowsConnection(Volatile.Read(ref _tools)) ?? true;
+    /// <summary>How often the host had no memory or socket for a command that was within this budget.</summary>
+    public int HostRefusals => Volatile.Read(ref _hostRefusals);
+
+    internal bool AllowsConnection()
+    {
+        if (Host is null || Host.AllowsConnection(Volatile.Read(ref _tools)))
+            return true;
+        Interlocked.Increment(ref _hostRefusals);
+        return false;
+    }
 
     /// <param name="bytes">Negative to give memory back.</param>
     /// <exception cref="BudgetExceededException">There is no room, and nothing was added.</exception>
@@ -48,24 +58,31 @@ public sealed class ConsoleBudget
             if (bytes > 0 && total > Memory)
                 throw BudgetExceededException.ForMemory(Memory);
             if (bytes > 0 && Host?.HasRoom(bytes, total) == false)
+            {
+                Interlocked.Increment(ref _hostRefusals);
                 throw BudgetExceededException.ForServerMemory();
+            }
+
             _memoryUsed = total;
             Host?.AddMemory(bytes);
         }
     }
 
+    /// <param name="used">The CPU time of a turn.</param>
+    /// <param name="sinceQueued">
+    /// The time since that turn began to wait for a thread, for which nothing is given back. Otherwise runaway commands would never be
+    /// paced on a busy server, where they wait far longer than they run.
+    /// </param>
     /// <returns>Whether the burst is used up, and whether the whole budget is.</returns>
-    internal (bool IsPaced, bool IsSpent) ChargeCpu(TimeSpan used)
+    internal (bool IsPaced, bool IsSpent) ChargeCpu(TimeSpan used, TimeSpan sinceQueued = default)
     {
         lock (_lock)
         {
             var now = _clock.Elapsed;
-            var refill = TimeSpan.Zero;
+            var idle = now - sinceQueued - _refillFrom;
+            var refill = idle > TimeSpan.Zero ? idle * RefillRate : TimeSpan.Zero;
             if (now > _refillFrom)
-            {
-                refill = (now - _refillFrom) * RefillRate;
                 _refillFrom = now;
-            }
 
             var total = (_cpuUsed > refill ? _cpuUsed - refill : TimeSpan.Zero) + used;
             _cpuUsed = total < CpuTime ? total : CpuTime;

@@ -25,6 +25,9 @@ public sealed class ConsoleHost(long memoryLimit, double cores)
     /// <summary>Whether a learner who runs the given number of Kafka's tools may open another socket. By default, always.</summary>
     public Func<int, bool> AllowsConnection { get; init; } = _ => true;
 
+    /// <summary>Whether the server is short of CPU time. Long computations then get a quarter as much. By default, never.</summary>
+    public Func<bool> IsOverloaded { get; init; } = () => false;
+
     /// <summary>Commands that were abandoned and still run.</summary>
     public int StuckCommands => Volatile.Read(ref _stuckCommands);
 
@@ -38,11 +41,12 @@ public sealed class ConsoleHost(long memoryLimit, double cores)
     /// <returns>How long it must pause, so that all of them together stay within their cores.</returns>
     internal TimeSpan Book(TimeSpan used)
     {
+        double available = IsOverloaded() ? cores / 4 : cores;
         lock (_lock)
         {
             var now = _clock.Elapsed;
             var start = _bookedUntil > now - used ? _bookedUntil : now - used;
-            var end = start + (used / cores);
+            var end = start + (used / available);
             _bookedUntil = end < now + MaxPause ? end : now + MaxPause;
             return _bookedUntil - now;
         }

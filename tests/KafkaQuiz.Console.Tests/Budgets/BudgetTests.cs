@@ -138,6 +138,25 @@ public sealed class BudgetTests
         Assert.Equal(TimeSpan.FromMilliseconds(3), new ConsoleHost(MiB, cores: 0.25).Book(TimeSpan.FromMilliseconds(1)));
 
     [Fact]
+    public void An_overloaded_server_gives_long_computations_a_quarter_of_their_share()
+    {
+        var host = new ConsoleHost(MiB, cores: 0.25) { IsOverloaded = () => true };
+        Assert.Equal(TimeSpan.FromMilliseconds(15), host.Book(TimeSpan.FromMilliseconds(1)));
+    }
+
+    [Theory]
+    [InlineData(0, false)]
+    [InlineData(1, true)]
+    public void Cpu_time_is_given_back_while_idle_but_not_while_waiting_for_a_thread(int daysQueued, bool isSpent)
+    {
+        var budget = new ConsoleBudget();
+        budget.ChargeCpu(budget.CpuTime);
+        Thread.SpinWait(10_000);
+
+        Assert.Equal(isSpent, budget.ChargeCpu(TimeSpan.Zero, TimeSpan.FromDays(daysQueued)).IsSpent);
+    }
+
+    [Fact]
     public void No_cpu_time_is_given_back_during_a_pause()
     {
         var budget = new ConsoleBudget();

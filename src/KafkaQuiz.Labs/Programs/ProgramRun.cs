@@ -46,6 +46,9 @@ public enum RunState
 
     /// <summary>The simulated member could not take part in a group with the program's partition assignor.</summary>
     UnsupportedAssignor,
+
+    /// <summary>The server refused a connection for a reason of its own: it was short of open files, or its database was down.</summary>
+    ConnectionRefused,
 }
 
 /// <summary>Why a run ended.</summary>

@@ -82,6 +82,13 @@ public sealed class ProgramRuns
         });
     }
 
+    /// <summary>Ends an unfinished run without a verdict: a correct program would fail if it could not reach a broker.</summary>
+    internal async Task NoteRefusedConnectionAsync()
+    {
+        if (_current is null || await _bench.ClusterAsync() is not { } cluster) return;
+        await cluster.State.Loop.RunAsync(() => _current.ConnectionRefused());
+    }
+
     private static ProgramRun ReadFromJournal(ClusterState cluster) =>
         new(RunJournal.IsUnderWay(cluster) ? RunState.Slept : RunState.NotStarted);
 }

@@ -78,6 +78,8 @@ internal sealed class RunDirector
 
     public void Abandon() => _run.Disturb();
 
+    public void ConnectionRefused() => _run.Void(RunState.ConnectionRefused);
+
     public void ProgramExited(ProgramCrash? crash)
     {
         if (_run.State != RunState.Running) return;

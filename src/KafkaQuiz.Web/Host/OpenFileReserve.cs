@@ -21,9 +21,9 @@ internal sealed class OpenFileReserve(long? limit, Func<long> findNextDescriptor
 
     private long _warnUntilTicks;
 
-    public static OpenFileReserve Current { get; } = new(ProcessLimits.Current.OpenFiles, ProbeNextDescriptor, TimeProvider.System);
-
     public bool HasRefusedRecently => time.GetUtcNow().UtcTicks < Interlocked.Read(ref _warnUntilTicks);
+
+    public static OpenFileReserve ForThisProcess() => new(ProcessLimits.Current.OpenFiles, ProbeNextDescriptor, TimeProvider.System);
 
     /// <summary>New labs are refused earlier than connections, so that the open labs can still run commands.</summary>
     public bool HasRoomForLab() => HasRoom((limit ?? 0) / 16);

@@ -38,6 +38,9 @@ internal sealed record ProcessLimits(long Memory, long? OpenFiles)
     /// <summary>Bytes that the running commands of all terminals hold.</summary>
     public long CommandMemory => Math.Clamp(LabMemory / 8, 32 * MiB, 256 * MiB);
 
+    /// <summary>Of the Kafka gateway. They get at most half of the <see cref="OpenFileReserve"/>.</summary>
+    public int UnauthenticatedConnections => (int)Math.Min((OpenFiles ?? int.MaxValue) / 10, 512);
+
     private long LabMemory => Memory - ReservedMemory;
 
     /// <summary>The soft limit, which the runtime has raised to the hard one.</summary>

@@ -28,6 +28,7 @@ public sealed class HandInObstacleTests
     [InlineData("Waiting", false)]
     [InlineData("Slept", false)]
     [InlineData("Disturbed", false)]
+    [InlineData("ConnectionRefused", false)]
     [InlineData("Running", true)]
     public void Of_unfinished_runs_only_one_in_progress_is_an_obstacle(string state, bool expected) =>
         Assert.Equal(expected, IsObstacle(Ungraded(NotGradableCause.RunNotFinished, state)));

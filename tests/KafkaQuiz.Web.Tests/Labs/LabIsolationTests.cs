@@ -18,15 +18,18 @@ public sealed class LabIsolationTests : IAsyncDisposable
     private readonly FakeTimeProvider _time = new();
     private readonly FaultyStore _store;
     private readonly PracticeBenches _benches;
+    private readonly LabQueues _queues = new();
+    private int _openFiles;
 
     public LabIsolationTests()
     {
         var variables = new Dictionary<string, string?> { ["KAFKAQUIZ_DATA"] = _data, ["KAFKAQUIZ_PRACTICE_CLUSTERS"] = $"{MaxClusters}" };
         var (settings, _) = SettingsReader.Read(new ConfigurationBuilder().AddInMemoryCollection(variables).Build());
         _store = new FaultyStore(new SleepingBenches(settings!));
-        var budgets = new LearnerBudgets(NullLogger<LearnerBudgets>.Instance);
+        var files = new OpenFileReserve(1000, () => _openFiles, _time);
+        var budgets = new LearnerBudgets(files, _queues, NullLogger<LearnerBudgets>.Instance);
         _benches = new PracticeBenches(
-            settings!, _store, budgets, new EgressPolicy(settings!.LabNetworks), _time, NullLogger<PracticeBenches>.Instance);
+            settings!, _store, budgets, files, new EgressPolicy(settings!.LabNetworks), _time, NullLogger<PracticeBenches>.Instance);
     }
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
@@ -103,6 +106,22 @@ public sealed class LabIsolationTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_server_that_is_short_of_files_refuses_a_lab_and_does_not_blame_its_memory()
+    {
+        _openFiles = 790;
+
+        Assert.Null(await StartAsync());
+        Assert.True(_benches.GetStatus() is { IsFull: true, IsMemoryFull: false });
+    }
+
+    [Theory]
+    [InlineData(1024L, 102)]
+    [InlineData(20_000L, 512)]
+    [InlineData(null, 512)]
+    public void Unauthenticated_gateway_connections_get_at_most_a_tenth_of_the_open_files(long? openFiles, int expected) =>
+        Assert.Equal(expected, new ProcessLimits(1L << 30, openFiles).UnauthenticatedConnections);
+
+    [Fact]
     public async Task The_labs_of_a_learner_share_a_budget_that_nobody_else_has()
     {
         var first = (await StartAsync())!;
@@ -127,6 +146,7 @@ public sealed class LabIsolationTests : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         await _benches.DisposeAsync();
+        _queues.Dispose();
         Directory.Delete(_data, recursive: true);
     }
 

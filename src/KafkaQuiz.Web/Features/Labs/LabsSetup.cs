@@ -37,6 +37,7 @@ internal static class LabsSetup
         if (settings.Database.Length > 0) services.AddSharedBenches();
         else services.AddSingleton<IKeptBenches>(provider => provider.GetRequiredService<SleepingBenches>());
         services.AddSingleton<BenchLife>();
+        services.AddSingleton<LabQueues>();
         services.AddSingleton<LearnerBudgets>();
         services.AddSingleton<PracticeBenches>();
         services.AddHealthChecks().AddCheck<LabsHealth>("labs", tags: [Health.Ready]);

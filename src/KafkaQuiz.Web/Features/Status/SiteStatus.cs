@@ -67,4 +67,7 @@ internal sealed record SiteStatus
 
     /// <summary>What needs action and what to do, in the request's language.</summary>
     public IReadOnlyList<string> Problems { get; init; } = [];
+
+    /// <summary>Whether memory is a reason for <see cref="RefusesLabs"/>.</summary>
+    internal bool IsLabMemoryFull { get; init; }
 }

@@ -38,7 +38,8 @@ internal static class StatusProblems
                 $"실습이 한도 {status.Labs.Limit}개 중 {status.Labs.Used}개 열려 있습니다. 메모리를 늘리거나 KAFKAQUIZ_PRACTICE_CLUSTERS를 높이세요.",
                 $"{status.Labs.Used} of at most {status.Labs.Limit} labs are open. Add memory, or raise KAFKAQUIZ_PRACTICE_CLUSTERS.");
         }
-        else if (status.RefusesLabs && !status.IsShortOfFiles)
+
+        if (status.IsLabMemoryFull)
         {
             yield return T("메모리가 부족해 새 실습을 시작할 수 없습니다. 메모리를 늘리세요.", "New labs are refused for lack of memory. Add memory.");
         }

@@ -102,7 +102,7 @@ public sealed class StatusTests
             healthy with { Labs = new(90, 100) },
             healthy with { FailingJobs = [new JobFailure("old-data", now, "timeout")] },
             healthy with { FailingChecks = ["A lab is stuck"] },
-            healthy with { RefusesLabs = true },
+            healthy with { RefusesLabs = true, IsLabMemoryFull = true },
             healthy with { IsShortOfFiles = true },
             healthy with { RefusesLabs = true, IsShortOfFiles = true },
             healthy with { DelayedMails = 1 },
@@ -112,6 +112,7 @@ public sealed class StatusTests
 
         Assert.Empty(StatusProblems.Find(healthy, now));
         Assert.All(troubled, status => Assert.Single(StatusProblems.Find(status, now)));
+        Assert.Equal(2, StatusProblems.Find(healthy with { IsLabMemoryFull = true, IsShortOfFiles = true }, now).Count());
     }
 
     private static async Task<TestBrowser> SignInAsync(TestSite site)

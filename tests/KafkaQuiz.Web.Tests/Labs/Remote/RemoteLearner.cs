@@ -47,9 +47,11 @@ internal sealed class RemoteLearner : IAsyncDisposable
     /// <param name="site">Runs the cluster.</param>
     /// <param name="entry">The node to which clients connect; by default the same.</param>
     /// <param name="browser">Of the learner; by default a new guest's.</param>
-    public static async Task<RemoteLearner> StartAsync(RemoteSite site, RemoteSite? entry = null, TestBrowser? browser = null)
+    /// <param name="lab">The lab's id.</param>
+    public static async Task<RemoteLearner> StartAsync(
+        RemoteSite site, RemoteSite? entry = null, TestBrowser? browser = null, string lab = Lab)
     {
-        var work = await PracticeSession.StartAsync(site.Site, Lab, browser ?? site.Browser());
+        var work = await PracticeSession.StartAsync(site.Site, lab, browser ?? site.Browser());
         using var response = await work.CallAsync(HttpMethod.Get, "/connection");
         response.EnsureSuccessStatusCode();
         return new RemoteLearner(entry ?? site, work, (await response.Content.ReadFromJsonAsync<ConnectionDetails>(Cancel))!);

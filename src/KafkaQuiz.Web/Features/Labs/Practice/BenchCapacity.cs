@@ -4,7 +4,7 @@ using KafkaQuiz.Web.Host;
 namespace KafkaQuiz.Web.Features.Labs.Practice;
 
 /// <summary>Decides whether this node has room for another practice cluster. Clusters that are still starting count too.</summary>
-internal sealed class BenchCapacity(Settings settings)
+internal sealed class BenchCapacity(Settings settings, OpenFileReserve files)
 {
     private readonly Lock _lock = new();
 
@@ -19,14 +19,10 @@ internal sealed class BenchCapacity(Settings settings)
     /// <summary>Idle clusters should be suspended.</summary>
     public bool IsMemoryLow => Memory.Used >= Memory.Limit / 10 * 7;
 
-    public bool IsFull
-    {
-        get
-        {
-            if (!OpenFileReserve.Current.HasRoomForLab()) return true;
-            lock (_lock) return _slots.Count >= settings.PracticeClusters || Memory.Used >= Memory.Limit / 10 * 9 || IsHeapNearlyFull();
-        }
-    }
+    /// <summary>New clusters are refused.</summary>
+    public bool IsMemoryFull => Memory.Used >= Memory.Limit / 10 * 9 || IsHeapNearlyFull();
+
+    public bool IsFull => IsShortOfResources() || !HasFreeSlot();
 
     public bool HasAllSlots(Guid learner)
     {
@@ -35,9 +31,10 @@ internal sealed class BenchCapacity(Settings settings)
 
     public bool TryTakeSlot(Guid session, Guid learner)
     {
+        if (IsShortOfResources()) return false;
         lock (_lock)
         {
-            if (IsFull || HasAllSlots(learner)) return false;
+            if (!HasFreeSlot() || HasAllSlots(learner)) return false;
             _slots[session] = learner;
             return true;
         }
@@ -63,6 +60,13 @@ internal sealed class BenchCapacity(Settings settings)
     public void EndLoading(long bytes)
     {
         lock (_lock) _loadingBytes -= bytes;
+    }
+
+    private bool IsShortOfResources() => !files.HasRoomForLab() || IsMemoryFull;
+
+    private bool HasFreeSlot()
+    {
+        lock (_lock) return _slots.Count < settings.PracticeClusters;
     }
 
     /// <summary>For what no budget counts, such as files and transcripts, and for limits that were set too high.</summary>

@@ -9,21 +9,26 @@ internal sealed class LearnerBudgets
     /// <summary>The share of the cores that long computations get. The rest is for grading, pages and exams.</summary>
     private const double CpuShare = 1.0 / 6;
 
-    private readonly ConsoleHost _host = new(ProcessLimits.Current.CommandMemory, Environment.ProcessorCount * CpuShare)
-    {
-        AllowsConnection = tools => OpenFileReserve.Current.HasRoom(tools * OpenFileReserve.FilesPerTool),
-    };
+    private readonly ConsoleHost _host;
 
     /// <summary>A budget lives as long as a terminal or a command refers to it.</summary>
     private readonly Dictionary<Guid, WeakReference<ConsoleBudget>> _budgets = [];
 
-    public LearnerBudgets(ILogger<LearnerBudgets> log) => _host.CommandFailed += failure =>
+    public LearnerBudgets(OpenFileReserve files, LabQueues queues, ILogger<LearnerBudgets> log)
     {
-        if (failure.Error is null)
-            log.LogError("The command {Command} of learner {Learner} did not stop and was abandoned", failure.Command, failure.Owner);
-        else
-            log.LogError(failure.Error, "The command {Command} of learner {Learner} failed", failure.Command, failure.Owner);
-    };
+        _host = new(ProcessLimits.Current.CommandMemory, Environment.ProcessorCount * CpuShare)
+        {
+            AllowsConnection = tools => files.HasRoom(tools * OpenFileReserve.FilesPerTool),
+            IsOverloaded = () => queues.IsOverloaded,
+        };
+        _host.CommandFailed += failure =>
+        {
+            if (failure.Error is null)
+                log.LogError("The command {Command} of learner {Learner} did not stop and was abandoned", failure.Command, failure.Owner);
+            else
+                log.LogError(failure.Error, "The command {Command} of learner {Learner} failed", failure.Command, failure.Owner);
+        };
+    }
 
     public int StuckCommands => _host.StuckCommands;
 

@@ -54,12 +54,12 @@ internal sealed class PracticeBenches : IHostedService, IAsyncDisposable
     private volatile bool _over;
 
     public PracticeBenches(
-        Settings settings, IKeptBenches kept, LearnerBudgets budgets, EgressPolicy everyones, TimeProvider time,
+        Settings settings, IKeptBenches kept, LearnerBudgets budgets, OpenFileReserve files, EgressPolicy everyones, TimeProvider time,
         ILogger<PracticeBenches> log)
     {
         (_settings, _kept, _budgets, _everyones, _time, _log) = (settings, kept, budgets, everyones, time, log);
         _locks = new SessionLocks(time);
-        _capacity = new BenchCapacity(settings);
+        _capacity = new BenchCapacity(settings, files);
         _stopping = new Lazy<Task>(SuspendAllAsync);
         // No named cluster leads to a practice cluster: those of other learners are on this machine too.
         everyones.DeniesPort = port => _benches.Values.Concat(_closing.Keys).Any(bench => bench.Bench.Machine.HasPort(port));
@@ -79,7 +79,8 @@ internal sealed class PracticeBenches : IHostedService, IAsyncDisposable
         _capacity.Memory.Limit,
         Stuck: _budgets.StuckCommands + _locks.CountHeldLongerThan(StuckAfter),
         Unsaved: _benches.Count(entry => entry.Value.HasFailedSave),
-        _capacity.IsFull);
+        _capacity.IsFull,
+        _capacity.IsMemoryFull);
 
     public bool IsAwake(Guid session) => _benches.ContainsKey(session);
 

@@ -8,4 +8,6 @@ namespace KafkaQuiz.Web.Features.Labs.Practice;
 /// <param name="Stuck">Commands that did not stop when asked, and clusters whose start or save hangs.</param>
 /// <param name="Unsaved">Running clusters whose last save failed.</param>
 /// <param name="IsFull">Whether a new cluster would be refused, unless an idle one can be suspended.</param>
-internal sealed record PracticeStatus(int Open, int MaxOpen, long MemoryUsed, long MemoryLimit, int Stuck, int Unsaved, bool IsFull);
+/// <param name="IsMemoryFull">Whether memory is a reason for that.</param>
+internal sealed record PracticeStatus(
+    int Open, int MaxOpen, long MemoryUsed, long MemoryLimit, int Stuck, int Unsaved, bool IsFull, bool IsMemoryFull);

@@ -13,6 +13,7 @@ internal static class PracticeStream
     /// <summary>Events <c>picture</c>: HTML.</summary>
     public static async IAsyncEnumerable<SseItem<string>> PicturesAsync(PracticeBench bench, string path, IServiceProvider services, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
+        var queue = services.GetRequiredService<LabQueues>().Pictures;
         string? shown = null;
         var clusterChange = bench.Bench.Machine.WaitForChangeAsync(-1, cancellationToken);
         var askedChange = bench.WhenAskedChanges;
@@ -20,6 +21,7 @@ internal static class PracticeStream
         {
             // An answer uncovers part of the picture without changing the cluster.
             await Task.WhenAny(clusterChange, askedChange);
+            await queue.WaitAsync(cancellationToken);
             if (clusterChange.IsCompleted) clusterChange = bench.Bench.Machine.WaitForChangeAsync(await LatestAsync(), cancellationToken);
             askedChange = bench.WhenAskedChanges;
             var html = await Fragment.RenderAsync<PicturePanel>(

@@ -13,7 +13,8 @@ namespace KafkaQuiz.Web.Features.Labs.Programs;
 internal sealed record ProgramRunJson(string State, string Message, int Round, int Rounds, IReadOnlyList<TimelineEntryJson> Timeline)
 {
     public static ProgramRunJson From(ProgramRun run) => new(
-        Names.Kebab(run.State),
+        // Clients poll until they see a final state that they know. The message has the reason.
+        Names.Kebab(run.State == RunState.ConnectionRefused ? RunState.Disturbed : run.State),
         RunNarration.Status(run).Shown(),
         run.Round,
         run.Rounds,

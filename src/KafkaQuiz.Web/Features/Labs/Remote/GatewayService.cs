@@ -8,7 +8,6 @@ namespace KafkaQuiz.Web.Features.Labs.Remote;
 /// <summary>Runs the Kafka gateway, if the operator has enabled it.</summary>
 internal sealed class GatewayService(
     Settings settings,
-    LabCredentials credentials,
     RemoteConnections connections,
     SessionHosts hosts,
     EgressPolicy egress,
@@ -56,6 +55,7 @@ internal sealed class GatewayService(
                 Certificate = new GatewayCertificate(gateway, time, log).Current,
                 Authenticate = AuthenticateAsync,
                 IsBrokerStopped = gateway.HasWildcard ? IsBrokerStoppedAsync : null,
+                MaxUnauthenticatedConnections = ProcessLimits.Current.UnauthenticatedConnections,
                 OnError = LogError,
                 Time = time,
             });
@@ -77,7 +77,7 @@ internal sealed class GatewayService(
     private async Task<GatewayRoute?> AuthenticateAsync(string user, string password, CancellationToken cancellationToken)
     {
         if (!Guid.TryParse(user, out var session)) return null;
-        if (await credentials.VerifyAsync(session, password, cancellationToken) is not { } access) return null;
+        if (await connections.AuthenticateAsync(session, password, cancellationToken) is not { } access) return null;
         return (stream, port, stopping) => connections.ServeAsync(
             new RemoteClient(access, port with { Bootstrap = Own(port.Bootstrap, session, access.SecurityStamp) }, IsRelayed: false),
             async broker => await GatewayStream.WaitForBrokerAsync(stream, broker, stopping) ? stream : null,

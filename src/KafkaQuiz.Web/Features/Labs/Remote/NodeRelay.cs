@@ -38,8 +38,18 @@ internal sealed class NodeRelay(BenchForwarding forwarding, SharedBenches shared
     /// <returns>False also if no other node runs it, or that one does not answer in time.</returns>
     public async Task<bool> IsStoppedAsync(Guid session, int index, CancellationToken cancellationToken)
     {
-        if (await shared.HolderAsync(session, cancellationToken) is not { Url: { } node }) return false;
-        var url = new Uri(FormattableString.Invariant($"{node}{TunnelEndpoint.PathOf(session)}?{TunnelEndpoint.StoppedQuery}={index}"));
+        string query = FormattableString.Invariant($"{TunnelEndpoint.StoppedQuery}={index}");
+        return await AskHolderAsync(session, query, cancellationToken) == TunnelStatus.BrokerDown;
+    }
+
+    /// <summary>Tells the node that runs the cluster that this one had no room for a client's connection.</summary>
+    public Task ReportRefusalAsync(Guid session, CancellationToken cancellationToken) =>
+        AskHolderAsync(session, $"{TunnelEndpoint.RefusedQuery}=true", cancellationToken);
+
+    private async Task<TunnelStatus> AskHolderAsync(Guid session, string query, CancellationToken cancellationToken)
+    {
+        if (await shared.HolderAsync(session, cancellationToken) is not { Url: { } node }) return TunnelStatus.Failed;
+        var url = new Uri($"{node}{TunnelEndpoint.PathOf(session)}?{query}");
         using var request = new HttpRequestMessage(HttpMethod.Get, url);
         request.Headers.Add(NodePass.Header, PassFor(url));
         using var timeout = new CancellationTokenSource(StoppedQueryTimeout, time);
@@ -47,12 +57,12 @@ internal sealed class NodeRelay(BenchForwarding forwarding, SharedBenches shared
         try
         {
             using var response = await forwarding.Http.SendAsync(request, waiting.Token);
-            return (TunnelStatus)response.StatusCode == TunnelStatus.BrokerDown;
+            return (TunnelStatus)response.StatusCode;
         }
         catch (Exception exception) when (
             exception is HttpRequestException or OperationCanceledException && !cancellationToken.IsCancellationRequested)
         {
-            return false;
+            return TunnelStatus.Failed;
         }
     }
 

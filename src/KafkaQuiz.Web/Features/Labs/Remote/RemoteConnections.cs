@@ -18,7 +18,8 @@ internal sealed record RemoteClient(LabAccess Access, RemotePort Port, bool IsRe
 
 /// <summary>Connects remote clients to their practice cluster, on this node or on the one that runs it.</summary>
 internal sealed class RemoteConnections(
-    PracticeBenches benches, LabCredentials credentials, IDatabaseEngine engine, TimeProvider time, NodeRelay? relay = null)
+    PracticeBenches benches, LabCredentials credentials, OpenFileReserve files, IDatabaseEngine engine, TimeProvider time,
+    NodeRelay? relay = null)
 {
     /// <summary>On one node, over all of a learner's labs. A client needs up to ten for three brokers.</summary>
     /// <remarks>Watchers are counted apart, and have the same limit.</remarks>
@@ -27,10 +28,21 @@ internal sealed class RemoteConnections(
     /// <summary>Less than the shortest idle time after which a bench is suspended.</summary>
     public static readonly TimeSpan RenewalInterval = TimeSpan.FromSeconds(45);
 
+    /// <summary>Less than a run waits for a silent program, and less than the gateway waits for authentication.</summary>
+    public static readonly TimeSpan MaxConnectDelay = TimeSpan.FromSeconds(8);
+
     /// <summary>The status names no address.</summary>
     private static readonly RemotePort StatusPort = new(new HostPort("", 0), RemotePort.StatusIndex);
 
     private readonly Dictionary<(Guid Learner, bool IsWatcher), int> _counts = [];
+
+    /// <returns>Null if the password is wrong or has expired.</returns>
+    public Task<LabAccess?> AuthenticateAsync(Guid session, string password, CancellationToken cancellationToken) =>
+        VoidRunOnOutageAsync(session, credentials.VerifyAsync(session, password, cancellationToken));
+
+    /// <summary>After a refusal that is not the learner's fault. Does nothing unless a programming lab runs on this node.</summary>
+    public Task VoidRunAsync(Guid session) =>
+        benches.FindAwake(session)?.Bench.ProgramRuns.NoteRefusedConnectionAsync() ?? Task.CompletedTask;
 
     /// <summary>Serves a connection until it ends.</summary>
     /// <param name="client">Who connects.</param>
@@ -40,10 +52,16 @@ internal sealed class RemoteConnections(
     public async Task<TunnelStatus> ServeAsync(RemoteClient client, Func<Stream, Task<Stream?>> accept, CancellationToken stopping)
     {
         var owner = (client.Access.Learner, client.IsWatcher);
-        if (!TryCount(owner)) return TunnelStatus.TooManyConnections;
+        if (!TryCount(owner, out int held)) return TunnelStatus.TooManyConnections;
         try
         {
-            var (result, bench) = await ConnectAsync(client, stopping);
+            if (!files.HasRoom(held * OpenFileReserve.FilesPerRemoteConnection))
+            {
+                await ReportRefusalAsync(client, stopping);
+                return TunnelStatus.TooManyConnections;
+            }
+
+            var (result, bench) = await VoidRunOnOutageAsync(client.Access.Session, ConnectAsync(client, stopping));
             await using var broker = result.Stream;
             if (broker is null) return result.Status;
 
@@ -84,6 +102,32 @@ internal sealed class RemoteConnections(
         return await status!.ReadAsync(stopped, cancellationToken) > 0 && (stopped[0] & (1 << index)) != 0;
     }
 
+    private async Task ReportRefusalAsync(RemoteClient client, CancellationToken cancellationToken)
+    {
+        // A program works without its tunnel's watcher.
+        if (client.IsWatcher) return;
+        var session = client.Access.Session;
+        if (benches.IsAwake(session)) await VoidRunAsync(session);
+        else if (relay is not null && !client.IsRelayed) await relay.ReportRefusalAsync(session, cancellationToken);
+    }
+
+    /// <summary>Labs cut connections on purpose, and a program cannot connect again while the database is down or hangs.</summary>
+    private async Task<T> VoidRunOnOutageAsync<T>(Guid session, Task<T> connecting)
+    {
+        try
+        {
+            Task waiting = connecting.WaitAsync(MaxConnectDelay, time);
+            await waiting.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (!connecting.IsCompleted) await VoidRunAsync(session);
+            return await connecting;
+        }
+        catch (Exception exception) when (engine.FaultOf(exception) is not null)
+        {
+            await VoidRunAsync(session);
+            throw;
+        }
+    }
+
     /// <summary>Nothing waits or retries here, because Kafka clients reconnect by themselves.</summary>
     private async Task<(TunnelResult Result, PracticeBench? Bench)> ConnectAsync(RemoteClient client, CancellationToken cancellationToken)
     {
@@ -122,14 +166,13 @@ internal sealed class RemoteConnections(
         }
     }
 
-    private bool TryCount((Guid Learner, bool IsWatcher) owner)
+    private bool TryCount((Guid Learner, bool IsWatcher) owner, out int held)
     {
         lock (_counts)
         {
-            int count = _counts.GetValueOrDefault(owner);
-            if (count >= MaxPerLearner) return false;
-            if (!OpenFileReserve.Current.HasRoom(count * OpenFileReserve.FilesPerRemoteConnection)) return false;
-            _counts[owner] = count + 1;
+            held = _counts.GetValueOrDefault(owner);
+            if (held >= MaxPerLearner) return false;
+            _counts[owner] = held + 1;
             return true;
         }
     }

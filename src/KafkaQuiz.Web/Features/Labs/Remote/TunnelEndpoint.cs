@@ -12,6 +12,9 @@ internal static class TunnelEndpoint
     /// <summary>With a port's index in it, another node only asks whether that broker is stopped. It has no password yet.</summary>
     public const string StoppedQuery = "stopped";
 
+    /// <summary>Another node only reports that it has refused a client of this session.</summary>
+    public const string RefusedQuery = "refused";
+
     public static string PathOf(Guid session) => $"/tunnel/{LabCredentials.UserName(session)}";
 
     /// <summary>Only the session's password opens it. Cookies count for nothing, so another site's script cannot use them here.</summary>
@@ -22,7 +25,7 @@ internal static class TunnelEndpoint
         .ExcludeFromDescription();
 
     private static async Task<IResult> ServeAsync(
-        HttpContext http, Guid session, LabCredentials credentials, RemoteConnections connections, IHostApplicationLifetime lifetime)
+        HttpContext http, Guid session, RemoteConnections connections, IHostApplicationLifetime lifetime)
     {
         TunnelProtocol.MarkResponse(http.Response);
         bool isRelayed = http.Features.Get<PassedOn>() is not null;
@@ -32,8 +35,14 @@ internal static class TunnelEndpoint
             return isStopped ? Refuse(TunnelStatus.BrokerDown) : TypedResults.NoContent();
         }
 
+        if (isRelayed && http.Request.Query.ContainsKey(RefusedQuery))
+        {
+            await connections.VoidRunAsync(session);
+            return TypedResults.NoContent();
+        }
+
         string password = TunnelPassword.Negotiate(http);
-        if (await credentials.VerifyAsync(session, password, http.RequestAborted) is not { } access)
+        if (await connections.AuthenticateAsync(session, password, http.RequestAborted) is not { } access)
             return Refuse(TunnelStatus.WrongCredentials);
         if (!http.WebSockets.IsWebSocketRequest) return Refuse(TunnelStatus.UpgradeRequired);
         if (TunnelProtocol.ReadPort(http.Request) is not { } port) return TypedResults.BadRequest();

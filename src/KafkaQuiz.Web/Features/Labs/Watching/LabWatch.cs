@@ -1,4 +1,5 @@
 using System.Threading.Channels;
+using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Data.Engines;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.Writing;
@@ -33,6 +34,7 @@ internal sealed class LabWatch : IDisposable
     private readonly Guid _session;
     private readonly string _node;
     private readonly IServiceScopeFactory _scopes;
+    private readonly LowPriorityQueue _queue;
     private readonly TimeProvider _time;
     private readonly ILogger _log;
     private readonly CancellationTokenSource _end;
@@ -52,9 +54,11 @@ internal sealed class LabWatch : IDisposable
     private DateTimeOffset _heardAt;
     private bool _isDisposed;
 
-    public LabWatch(Guid session, string node, IServiceScopeFactory scopes, TimeProvider time, ILogger log, CancellationToken stopping)
+    public LabWatch(
+        Guid session, string node, IServiceScopeFactory scopes, LowPriorityQueue queue, TimeProvider time, ILogger log,
+        CancellationToken stopping)
     {
-        (_session, _node, _scopes, _time, _log) = (session, node, scopes, time, log);
+        (_session, _node, _scopes, _queue, _time, _log) = (session, node, scopes, queue, time, log);
         _end = CancellationTokenSource.CreateLinkedTokenSource(stopping);
         _heardAt = time.GetUtcNow();
         Completion = Task.Run(RunAsync, CancellationToken.None);
@@ -77,6 +81,15 @@ internal sealed class LabWatch : IDisposable
             lock (_readers) return _readers.Count == 0;
         }
     }
+
+    /// <summary>
+    /// Whether a busy server may put off the next grading. An exam has a deadline. A gap between gradings would restart a hold,
+    /// and could hide a transient state from a task that must be true once or always.
+    /// </summary>
+    public static bool CanWait(LabRun run, LabVerdict verdict) =>
+        run.Exam is not { IsRunning: true }
+        && run.Lab.Tasks.All(task => task.Mode == TaskMode.Level)
+        && verdict.Tasks.All(task => task.HoldLeft is null);
 
     /// <summary>A page is open still.</summary>
     public void Keep()
@@ -145,6 +158,7 @@ internal sealed class LabWatch : IDisposable
                 states = LabGrading.States(verdict);
                 Show(verdict);
                 await WaitForNextTurnAsync(verdict, began, _end.Token);
+                if (CanWait(_run!, verdict)) await _queue.WaitAsync(_end.Token);
             }
         }
         catch (OperationCanceledException)

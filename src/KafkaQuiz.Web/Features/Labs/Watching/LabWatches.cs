@@ -11,8 +11,8 @@ namespace KafkaQuiz.Web.Features.Labs.Watching;
 /// going, so that what happens meanwhile is seen.
 /// </summary>
 internal sealed class LabWatches(
-    IServiceScopeFactory scopes, PracticeBenches benches, TimeProvider time, IHostApplicationLifetime lifetime, ILogger<LabWatches> log)
-    : IHostedService
+    IServiceScopeFactory scopes, PracticeBenches benches, LabQueues queues, TimeProvider time, IHostApplicationLifetime lifetime,
+    ILogger<LabWatches> log) : IHostedService
 {
     /// <summary>
     /// Most sessions that one node watches by polling; a further page is graded by its button only, until there is room. Sessions whose
@@ -114,6 +114,6 @@ internal sealed class LabWatches(
             spare.End();
             _watches.TryRemove(unread);
         }
-        return _watches[session] = new LabWatch(session, _node, scopes, time, log, lifetime.ApplicationStopping);
+        return _watches[session] = new LabWatch(session, _node, scopes, queues.Gradings, time, log, lifetime.ApplicationStopping);
     }
 }

@@ -158,7 +158,7 @@ internal sealed class LabWatch : IDisposable
                 states = LabGrading.States(verdict);
                 Show(verdict);
                 await WaitForNextTurnAsync(verdict, began, _end.Token);
-                if (CanWait(_run!, verdict)) await _queue.WaitAsync(_end.Token);
+                if (_run is { } run && CanWait(run, verdict)) await _queue.WaitAsync(_end.Token);
             }
         }
         catch (OperationCanceledException)

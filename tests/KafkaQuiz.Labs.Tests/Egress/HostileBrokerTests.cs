@@ -248,7 +248,7 @@ public sealed class HostileBrokerTests
     public async Task A_never_ending_answer_is_given_up_and_the_next_looks_do_not_wait()
     {
         await using var broker = new FakeBroker();
-        await using var connection = await OpenAsync(new OwnServers(broker.Port).Policy(), broker.Port);
+        await using var connection = await OpenAsync(new OwnServers(broker.Port) { MayTimeOut = true }.Policy(), broker.Port);
         broker.Trickles = true;
         Assert.Equal(NotGradableCause.TimedOut, (await connection.CollectAsync(new EvidenceNeeds(), null, null, Cancel)).Cluster.Fault!.Cause);
         var waited = connection.WaitedInVain;
@@ -269,7 +269,8 @@ public sealed class HostileBrokerTests
             await using var broker = new FakeBroker();
             var random = new Random(seed);
             // A damaged host name is not looked for on the network.
-            await using var connection = await OpenAsync(new OwnServers(broker.Port).Policy(resolve: (_, _) => Task.FromResult<IPAddress[]>([])), broker.Port);
+            var policy = new OwnServers(broker.Port) { MayTimeOut = true }.Policy(resolve: (_, _) => Task.FromResult<IPAddress[]>([]));
+            await using var connection = await OpenAsync(policy, broker.Port);
             broker.Distort = answer =>
             {
                 // Sizes and correlation ids stay, or every case would be the same one.
@@ -305,7 +306,7 @@ public sealed class HostileBrokerTests
     public async Task A_silent_listener_is_not_waited_for_without_end()
     {
         await using var broker = new FakeBroker { Silent = true };
-        Assert.Equal(NotGradableCause.TimedOut, await CauseAsync(broker.Port));
+        Assert.Equal(NotGradableCause.TimedOut, await CauseAsync(broker.Port, mayTimeOut: true));
     }
 
     [Fact]
@@ -314,7 +315,7 @@ public sealed class HostileBrokerTests
         var bytes = new byte[400];
         new Random(7).NextBytes(bytes);
         await using var broker = new FakeBroker { Nonsense = [0, 0, 1, 0x8c, .. bytes] };
-        Assert.Contains(await CauseAsync(broker.Port), new[] { NotGradableCause.NotKafka, NotGradableCause.TimedOut });
+        Assert.Contains(await CauseAsync(broker.Port, mayTimeOut: true), new[] { NotGradableCause.NotKafka, NotGradableCause.TimedOut });
     }
 
     [Fact]
@@ -367,6 +368,7 @@ public sealed class HostileBrokerTests
     private static Task<ClusterConnection> OpenAsync(EgressPolicy policy, int port, string host = "127.0.0.1") =>
         ClusterConnection.OpenAsync(new ClusterTarget([new HostPort(host, port)]), policy, TimeProvider.System, Cancel);
 
-    private static async Task<NotGradableCause> CauseAsync(int port) =>
-        (await Assert.ThrowsAsync<NotGradableException>(() => OpenAsync(new OwnServers(port).Policy(), port))).Fault.Cause;
+    private static async Task<NotGradableCause> CauseAsync(int port, bool mayTimeOut = false) =>
+        (await Assert.ThrowsAsync<NotGradableException>(
+            () => OpenAsync(new OwnServers(port) { MayTimeOut = mayTimeOut }.Policy(), port))).Fault.Cause;
 }

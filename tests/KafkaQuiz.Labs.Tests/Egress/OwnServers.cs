@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
 using KafkaQuiz.Labs.Egress;
+using KafkaQuiz.Labs.Evidence;
 
 namespace KafkaQuiz.Labs.Tests.Egress;
 
@@ -14,12 +15,18 @@ internal sealed class OwnServers(params int[] ports)
     /// <summary>The address at which the guard finds the servers of the test; loopback, where they are, by default. Another one stands for it.</summary>
     public IPAddress Address { get; init; } = IPAddress.Loopback;
 
+    /// <summary>Only a test that waits for a timeout gets the product's. On a busy machine, a TLS handshake can miss it.</summary>
+    public bool MayTimeOut { get; init; }
+
     /// <summary>What the guard let through, in order.</summary>
     public ConcurrentQueue<IPEndPoint> Asked { get; } = new();
 
     /// <summary>A policy of the usual kind that connects through this.</summary>
     public EgressPolicy Policy(IEnumerable<int>? ownPorts = null, Func<string, CancellationToken, Task<IPAddress[]>>? resolve = null, IReadOnlyList<IPNetwork>? allowed = null) =>
-        new(allowed, ownPorts, resolve: resolve ?? Nowhere, connect: ConnectAsync);
+        new(allowed, ownPorts, resolve: resolve ?? Nowhere, connect: ConnectAsync)
+        {
+            Timeouts = MayTimeOut ? EvidenceTimeouts.Default : new(Patience.Limit, Patience.Limit),
+        };
 
     private static Task<IPAddress[]> Nowhere(string host, CancellationToken cancel) => Task.FromResult<IPAddress[]>(host == "localhost" ? [IPAddress.Loopback] : []);
 

@@ -75,7 +75,11 @@ public sealed class TlsAndSaslTests
         Assert.DoesNotContain("right", new ClusterTarget([new HostPort("h", 9092)], Sasl: new SaslCredentials(SaslMechanism.Plain, "ann", "right")).ToString(), StringComparison.Ordinal);
 
     private static Task<ClusterConnection> OpenAsync(FakeBroker broker, bool tls = false, string? ca = null, SaslCredentials? sasl = null) =>
-        ClusterConnection.OpenAsync(new ClusterTarget([new HostPort("127.0.0.1", broker.Port)], tls, ca, sasl), new OwnServers(broker.Port).Policy(), TimeProvider.System, Cancel);
+        ClusterConnection.OpenAsync(
+            new ClusterTarget([new HostPort("127.0.0.1", broker.Port)], tls, ca, sasl),
+            new OwnServers(broker.Port) { MayTimeOut = tls && broker.Certificate is null }.Policy(),
+            TimeProvider.System,
+            Cancel);
 
     private static async Task<NotGradableCause> CauseAsync(FakeBroker broker, bool tls = false, string? ca = null, SaslCredentials? sasl = null) =>
         (await Assert.ThrowsAsync<NotGradableException>(() => OpenAsync(broker, tls, ca, sasl))).Fault.Cause;

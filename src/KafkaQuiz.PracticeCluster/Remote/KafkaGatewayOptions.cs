@@ -22,6 +22,8 @@ public delegate Task<bool> GatewayBrokerCheck(string host, int index, Cancellati
 /// <summary>The settings of a <see cref="KafkaGateway"/>.</summary>
 public sealed record KafkaGatewayOptions
 {
+    public const int DefaultMaxUnauthenticatedConnections = 512;
+
     /// <summary>The address and the first port to listen on. Port 0 chooses free ports.</summary>
     public required IPEndPoint Listen { get; init; }
 
@@ -48,8 +50,8 @@ public sealed record KafkaGatewayOptions
     /// <summary>Bytes that a client may send before it has authenticated, including TLS. Default 32 KiB.</summary>
     public int MaxUnauthenticatedBytes { get; init; } = 32 * 1024;
 
-    /// <summary>Connections that have not authenticated yet, on all ports together. Default 512.</summary>
-    public int MaxUnauthenticatedConnections { get; init; } = 512;
+    /// <summary>Connections that have not authenticated yet, on all ports together.</summary>
+    public int MaxUnauthenticatedConnections { get; init; } = DefaultMaxUnauthenticatedConnections;
 
     public TimeProvider Time { get; init; } = TimeProvider.System;
 }

@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using KafkaQuiz.Practice.Remote;
 
 namespace KafkaQuiz.Web.Host;
 
@@ -39,7 +40,8 @@ internal sealed record ProcessLimits(long Memory, long? OpenFiles)
     public long CommandMemory => Math.Clamp(LabMemory / 8, 32 * MiB, 256 * MiB);
 
     /// <summary>Of the Kafka gateway. They get at most half of the <see cref="OpenFileReserve"/>.</summary>
-    public int UnauthenticatedConnections => (int)Math.Min((OpenFiles ?? int.MaxValue) / 10, 512);
+    public int UnauthenticatedConnections =>
+        (int)Math.Min((OpenFiles ?? int.MaxValue) / 10, KafkaGatewayOptions.DefaultMaxUnauthenticatedConnections);
 
     private long LabMemory => Memory - ReservedMemory;
 

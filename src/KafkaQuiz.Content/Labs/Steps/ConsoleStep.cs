@@ -18,7 +18,7 @@ public sealed record ConsoleStep(string Run, string? Input, bool Background, int
     /// </summary>
     public bool UntilIdle { get; init; }
 
-    /// <summary><c>may-fail: true</c>: any exit code is accepted.</summary>
+    /// <summary><c>may-fail: true</c>: any exit code is accepted, unless an overloaded server has stopped the command.</summary>
     public bool MayFail { get; init; }
 
     internal static StepForm Form { get; } = new(

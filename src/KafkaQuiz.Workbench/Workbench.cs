@@ -41,7 +41,7 @@ public sealed class Workbench : IAsyncDisposable
         PracticeMachine machine, Func<ConsoleSession, ConsoleTerminal> terminal, WorkbenchOptions options, TerminalMemory? second = null)
     {
         Machine = machine;
-        ProgramRuns = new Programs.ProgramRuns(this);
+        ProgramRuns = new Programs.ProgramRuns(this, options.CountOutages);
         var adapter = new MachineOfConsole(machine) { OnBroker = LogBroker };
         Terminal = terminal(new ConsoleSession(ConsoleCluster.On(adapter))
         {

@@ -44,6 +44,9 @@ public sealed record WorkbenchOptions
     /// <summary>Seed of the cluster's random choices, such as the placement of replicas. Default: another one each time.</summary>
     internal int? Seed { get; init; }
 
+    /// <summary>A number that rises during an outage of the server through which programs connect. By default there is none.</summary>
+    internal Func<long> CountOutages { get; init; } = () => 0;
+
     /// <summary>How far its clock starts behind the wall clock. Default zero.</summary>
     public TimeSpan StartsEarlierBy { get; init; }
 

@@ -34,6 +34,13 @@ internal static class ProgramRuleGrading
         return CheckVerdict.Of(isCompleted, expected, observed, reading.Source) with { Interruption = interruption };
     }
 
+    public static bool BreaksAnyRule(Lab lab, ProgramRun run)
+    {
+        var history = new RunHistory(run);
+        var checks = lab.Tasks.SelectMany(task => task.Checks).OfType<ProgramRuleCheck>();
+        return checks.Any(check => FindViolation(check.Rule, history) is not null);
+    }
+
     private static RuleViolation? FindViolation(ProgramRule rule, RunHistory history) => rule switch
     {
         ProgramRule.Complete => OutputRules.Complete(history),

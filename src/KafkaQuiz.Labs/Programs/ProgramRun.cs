@@ -49,6 +49,9 @@ public enum RunState
 
     /// <summary>The server refused a connection for a reason of its own: it was short of open files, or its database was down.</summary>
     ConnectionRefused,
+
+    /// <summary>The server had an outage during the run, which may have changed its result.</summary>
+    Outage,
 }
 
 /// <summary>Why a run ended.</summary>

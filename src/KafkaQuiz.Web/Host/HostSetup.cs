@@ -16,6 +16,7 @@ internal static class HostSetup
         builder.Services.AddSingleton(TimeProvider.System);
         builder.Services.AddSingleton<RequestBacklog>();
         builder.Services.AddTransient<RequestQueue>();
+        builder.Services.AddSingleton<OutageCounter>();
         builder.Services.AddSingleton(OpenFileReserve.ForThisProcess());
         builder.Services.Configure<HostOptions>(options => options.ShutdownTimeout = DrainFor);
         builder.WebHost.UseUrls(settings.Listen);

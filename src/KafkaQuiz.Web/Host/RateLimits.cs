@@ -44,7 +44,7 @@ internal static class RateLimits
             };
             options.GlobalLimiter = PartitionedRateLimiter.Create<HttpContext, string>(http => settings.RateLimit == 0 || IsExempt(http)
                 ? RateLimitPartition.GetNoLimiter("")
-                : RateLimitPartition.GetTokenBucketLimiter(Separate(http)?.Name + Visitor(http), _ => new TokenBucketRateLimiterOptions
+                : RateLimitPartition.GetTokenBucketLimiter(Separate(http)?.KeyOf(http) + Visitor(http), _ => new TokenBucketRateLimiterOptions
                 {
                     TokenLimit = settings.RateLimit * 3,
                     TokensPerPeriod = settings.RateLimit,

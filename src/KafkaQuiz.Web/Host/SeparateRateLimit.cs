@@ -5,4 +5,8 @@ namespace KafkaQuiz.Web.Host;
 /// use up that of a classroom's pages. A request from another node was admitted there, and is not counted again.
 /// </summary>
 /// <param name="Name">Distinguishes the allowance from others.</param>
-internal sealed record SeparateRateLimit(string Name);
+/// <param name="FindOwner">Whose own allowance a request uses; null for the one that its address shares.</param>
+internal sealed record SeparateRateLimit(string Name, Func<HttpContext, Guid?>? FindOwner = null)
+{
+    public string KeyOf(HttpContext http) => $"{Name}/{FindOwner?.Invoke(http)}/";
+}

@@ -7,7 +7,8 @@ namespace KafkaQuiz.Bench.Programs;
 /// The last rounds of a run, which can only reveal a broken rule. A program that raises an error when a wait times out loses nothing, and
 /// neither does a slow one. So a run that ends during these rounds counts as completed. Only on the loop.
 /// </summary>
-internal sealed class ExtraRounds(RunRecorder run, OrderFeed feed, FaultInjector faults, RunPacer pacer, FetchObserver fetches)
+internal sealed class ExtraRounds(
+    RunRecorder run, OrderFeed feed, FaultInjector faults, RunPacer pacer, FetchObserver fetches, OutageRule outages)
 {
     /// <summary>For the program to poll the orders that arrive while its write is held.</summary>
     private static readonly TimeSpan PollTime = TimeSpan.FromSeconds(1.5);
@@ -23,7 +24,11 @@ internal sealed class ExtraRounds(RunRecorder run, OrderFeed feed, FaultInjector
     public async Task PlayAsync(ProgramRound round)
     {
         _requiredInputs ??= run.Ledger.Inputs.Count;
-        if (Deadline - run.Elapsed < FaultInjector.LongHold) return;
+        if (Deadline - run.Elapsed < FaultInjector.LongHold)
+        {
+            outages.NoteSkippedRound();
+            return;
+        }
 
         if (round == ProgramRound.StallTwice) await StallTwiceAsync();
         else await OutlastTimeoutsAsync(round);

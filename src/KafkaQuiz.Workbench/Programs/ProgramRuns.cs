@@ -24,9 +24,13 @@ public sealed class ProgramRuns
         "The run could not be prepared, because the practice cluster is not healthy. Restart the lab.");
 
     private readonly Workbench _bench;
+    private readonly Func<long> _countOutages;
     private RunDirector? _current;
 
-    internal ProgramRuns(Workbench bench) => _bench = bench;
+    internal ProgramRuns(Workbench bench, Func<long> countOutages) => (_bench, _countOutages) = (bench, countOutages);
+
+    /// <summary>It does not wait for the loop, and so may lag by a moment.</summary>
+    internal bool HasUnfinishedRun => _current is { IsOver: false };
 
     /// <summary>
     /// Deletes what earlier runs left, creates the lab's topics with the first orders, and waits for the program. Each run draws other
@@ -55,7 +59,7 @@ public sealed class ProgramRuns
             _current?.Abandon();
             string number = RunJournal.CountStarted(cluster.State).ToString(CultureInfo.InvariantCulture);
             ulong seed = Seed.From("run", lab.Seed.ToString(CultureInfo.InvariantCulture), number);
-            _current = new RunDirector(cluster, script, new Random((int)(seed % int.MaxValue)));
+            _current = new RunDirector(cluster, script, new OutageRule(lab, _countOutages), new Random((int)(seed % int.MaxValue)));
             _current.Start();
             return null;
         });

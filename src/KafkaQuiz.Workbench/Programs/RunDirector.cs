@@ -21,6 +21,7 @@ internal sealed class RunDirector
     private static readonly TimeSpan FinalWait = TimeSpan.FromMilliseconds(500);
 
     private readonly Random _random;
+    private readonly OutageRule _outages;
     private readonly RunRecorder _run;
     private readonly OrderFeed _feed;
     private readonly GroupObserver _group;
@@ -35,9 +36,10 @@ internal sealed class RunDirector
     private int _round;
     private ProgramCrash? _crash;
 
-    public RunDirector(PracticeCluster cluster, ProgramScript script, Random random)
+    public RunDirector(PracticeCluster cluster, ProgramScript script, OutageRule outages, Random random)
     {
         _random = random;
+        _outages = outages;
         _run = new RunRecorder(cluster.State, script);
         _feed = new OrderFeed(_run, random);
         _group = new GroupObserver(_run);
@@ -49,11 +51,15 @@ internal sealed class RunDirector
         var flushes = new FlushScheduler(_run, _feed, _faults);
         _rebalance = new RebalanceRound(_run, _feed, _group, _faults, _pacer, flushes);
         _burst = new BurstRound(_run, _feed, _faults, _pacer);
-        _extra = new ExtraRounds(_run, _feed, _faults, _pacer, _fetches);
+        _extra = new ExtraRounds(_run, _feed, _faults, _pacer, _fetches, outages);
         _interceptor = new RunInterceptor(_run, _fetches, writes, _group, _faults, _rebalance, flushes, _previous);
         _run.Started += _fetches.RecordEarlierFetches;
         _run.ReviseEnding = _extra.ReviseEnding;
+        _run.Started += outages.NoteStart;
+        _run.IsVoidedByOutage = ending => outages.Voids(ToProgramRun(RunState.Finished, ending));
     }
+
+    public bool IsOver => _run.IsOver;
 
     public bool IsProgramConnected => _interceptor.IsProgramConnected;
 
@@ -89,14 +95,16 @@ internal sealed class RunDirector
         if (_run.Ending == RunEnding.Exited) _crash = crash;
     }
 
-    public ProgramRun ToProgramRun() => new(_run.State)
+    public ProgramRun ToProgramRun() => ToProgramRun(_run.State, _run.Ending);
+
+    private ProgramRun ToProgramRun(RunState state, RunEnding? ending) => new(state)
     {
         Round = _round,
         Rounds = Script.Rounds.Count,
         HasGroup = Script.Group is not null,
-        Ending = _run.Ending,
+        Ending = ending,
         Crash = _crash,
-        Events = _run.State == RunState.Finished ? _run.Events : [],
+        Events = state == RunState.Finished ? _run.Events : [],
     };
 
     private async Task PlayAsync()
@@ -235,6 +243,7 @@ internal sealed class RunDirector
     {
         while (!_run.IsOver)
         {
+            _outages.Observe(_run.Elapsed);
             _group.Observe();
             _fetches.ObserveConnections();
             if (_run.Elapsed > RunContract.MaxDuration || _extra.IsOutOfTime) _run.Finish(RunEnding.Deadline);

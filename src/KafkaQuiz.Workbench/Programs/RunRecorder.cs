@@ -25,6 +25,9 @@ internal sealed class RunRecorder(ClusterState cluster, ProgramScript script)
     /// <summary>Called before the run ends. It may add events, and returns the ending to record.</summary>
     public Func<RunEnding, RunEnding> ReviseEnding { get; set; } = ending => ending;
 
+    /// <summary>Whether a run that is about to end in this way gets no verdict. Called before <see cref="ReviseEnding"/>.</summary>
+    public Func<RunEnding, bool> IsVoidedByOutage { get; set; } = _ => false;
+
     public ClusterState Cluster => cluster;
 
     public ProgramScript Script => script;
@@ -82,6 +85,7 @@ internal sealed class RunRecorder(ClusterState cluster, ProgramScript script)
     /// </summary>
     public void Finish(RunEnding ending)
     {
+        if (State == RunState.Running && IsVoidedByOutage(ending)) End(RunState.Outage);
         if (!IsOver) ending = ReviseEnding(ending);
         if (IsOver) return;
         bool hasJumped = cluster.Time.Offset != _timeOffset;

@@ -29,7 +29,8 @@ public sealed class LabIsolationTests : IAsyncDisposable
         var files = new OpenFileReserve(1000, () => _openFiles, _time);
         var budgets = new LearnerBudgets(files, _queues, NullLogger<LearnerBudgets>.Instance);
         _benches = new PracticeBenches(
-            settings!, _store, budgets, files, new EgressPolicy(settings!.LabNetworks), _time, NullLogger<PracticeBenches>.Instance);
+            settings!, _store, budgets, files, new OutageCounter(_time), new EgressPolicy(settings!.LabNetworks), _time,
+            NullLogger<PracticeBenches>.Instance);
     }
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

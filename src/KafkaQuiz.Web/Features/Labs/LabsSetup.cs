@@ -63,6 +63,7 @@ internal static class LabsSetup
         services.AddScoped<IncidentReviews>();
         services.AddScoped<LabExams>().AddScoped<HandInExam>().AddScoped<GradeExamWork>();
         services.AddScoped<PrepareRun>().AddScoped<DownloadStarter>().AddScoped<RunStarter>().AddSingleton<StarterRunLimit>();
+        services.AddSingleton<OutageProbe>().AddHostedService(provider => provider.GetRequiredService<OutageProbe>());
         services.AddScoped<ProgramDrafts>().AddScoped<ProgramSources>().AddSingleton(BrowserLibraries.Find);
         services.AddScoped<ConnectCluster>();
         services.AddScoped<DisconnectCluster>();

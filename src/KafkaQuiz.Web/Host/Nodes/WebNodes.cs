@@ -10,13 +10,18 @@ namespace KafkaQuiz.Web.Host.Nodes;
 /// The web nodes that share the database, as this one sees them. Each raises a number in its own row; one whose number was seen unchanged several times in a row, with time for it to be raised
 /// in between, is gone. Looks are counted and no clocks compared, so that neither a database that was away nor a pause of this node makes the others look dead.
 /// </summary>
-internal sealed class WebNodes(Settings settings, IDatabaseReader reader, IDurableWriter writer, TimeProvider time, ILogger<WebNodes> log) : IDisposable
+internal sealed class WebNodes(
+    Settings settings, IDatabaseReader reader, IDurableWriter writer, OutageCounter outages, TimeProvider time, ILogger<WebNodes> log)
+    : IDisposable
 {
     /// <summary>Between two looks.</summary>
     public static readonly TimeSpan Every = TimeSpan.FromSeconds(2);
 
     /// <summary>How often in a row a node's number is seen unchanged before it is gone.</summary>
     private const int Patience = 6;
+
+    /// <summary>A single missed heartbeat is normal, because the timers of the nodes drift.</summary>
+    private const int MissedBeatsOfOutage = 2;
 
     /// <summary>The other nodes, how often each was silent in a row, and at which look that was counted.</summary>
     private readonly ConcurrentDictionary<Guid, (WebNode Node, int Silent, long Look)> _others = new();
@@ -96,9 +101,14 @@ internal sealed class WebNodes(Settings settings, IDatabaseReader reader, IDurab
             if (isSilent && time.GetElapsedTime(known.Look, look) < Every * 0.9) continue;
             var silent = isSilent ? known.Silent + 1 : 0;
             _others[node.Id] = (node, silent, look);
+            if (silent >= MissedBeatsOfOutage) outages.ReportOutage();
             if (silent >= Patience) await BuryAsync(node);
         }
-        foreach (var gone in _others.Keys.Except(nodes.Select(node => node.Id))) _others.TryRemove(gone, out _);
+        foreach (var gone in _others.Keys.Except(nodes.Select(node => node.Id)))
+        {
+            _others.TryRemove(gone, out _);
+            outages.ReportOutage();
+        }
     }
 
     private ValueTask<int> RaiseAsync(IWriteTransaction database) =>

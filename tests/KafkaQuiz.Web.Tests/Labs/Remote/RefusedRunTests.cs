@@ -6,7 +6,6 @@ using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Protocol.Client;
 using KafkaQuiz.Web.Features.Labs.Remote;
 using KafkaQuiz.Web.Host;
-using KafkaQuiz.Web.Host.Nodes;
 using KafkaQuiz.Web.Tests.Hosting;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
@@ -57,6 +56,24 @@ public sealed class RefusedRunTests
     }
 
     [Fact]
+    public async Task A_wrong_password_voids_no_run_during_a_database_outage()
+    {
+        TestSite.SkipOnServer();
+        await using var site = new RemoteSite(site => site.With(AddFailingCredentials));
+        await using var learner = await RemoteLearner.StartAsync(site, lab: Lab);
+        await using var classmate = await RemoteLearner.StartAsync(site, lab: Lab);
+        _isDatabaseDown = true;
+
+        foreach (string password in new[] { "guess", classmate.Details.Password })
+        {
+            var credentials = (learner.Details.UserName, password);
+            await Assert.ThrowsAsync<KafkaClientException>(() => learner.ConnectAsync(Way.Gateway, credentials: credentials));
+        }
+
+        Assert.Equal("waiting", (await ReadRunAsync(learner)).State);
+    }
+
+    [Fact]
     public async Task A_database_that_hangs_voids_the_run()
     {
         await using var site = new RemoteSite(site => site.With(AddFailingCredentials));
@@ -84,14 +101,8 @@ public sealed class RefusedRunTests
         var database = await MigratedDatabases.CreateAsync();
         await using var first = new RemoteSite(
             site => site.With("KAFKAQUIZ_DATABASE", database).With("KAFKAQUIZ_NODE_URL", "http://first.test"));
-        var firstAddress = new IPEndPoint(IPAddress.Loopback, first.Address.Port);
-        NodeTransport transport = () => new SocketsHttpHandler
-        {
-            UseProxy = false,
-            ConnectCallback = (_, cancel) => KafkaClientOptions.ConnectDirectly(firstAddress, cancel),
-        };
         await using var second = new RemoteSite(
-            site => site.With("KAFKAQUIZ_DATABASE", database).With(AddReserve).With(services => services.AddSingleton(transport)));
+            site => site.With("KAFKAQUIZ_DATABASE", database).With(AddReserve).With(services => services.AddSingleton(first.Transport)));
         await using var learner = await RemoteLearner.StartAsync(first, entry: second, lab: Lab);
 
         using var withoutPass = await learner.Work.Browser.Http.GetAsync(new Uri($"{learner.Details.TunnelUrl}?refused=true"), Cancel);

@@ -1,7 +1,6 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Net.Sockets;
-using System.Net.WebSockets;
 using KafkaQuiz.Protocol.Client;
 using KafkaQuiz.Protocol.Messages;
 using KafkaQuiz.TestKit;
@@ -104,7 +103,7 @@ public sealed class RemoteNodesTests
         hangs = true;
         var resets = learner.GatewayResetsAsync(2);
         await asked.Task.WaitAsync(Patience.Limit, Cancel);
-        second.Site.Time.Advance(NodeRelay.StoppedQueryTimeout);
+        second.Site.Time.Advance(NodeRelay.QueryTimeout);
         Assert.False(await resets.WaitAsync(Patience.Limit, Cancel));
         var isWanted = await first.Site.Services.GetRequiredService<SharedBenches>().HeldAsync(Cancel);
         Assert.False(isWanted[learner.Work.Session]);
@@ -115,13 +114,9 @@ public sealed class RemoteNodesTests
         var work = await PracticeSession.StartAsync(site.Site, "keep-order", site.Browser());
         using var response = await work.CallAsync(HttpMethod.Get, "/connection");
         var details = (await response.Content.ReadFromJsonAsync<ConnectionDetails>(Cancel))!;
-        using var socket = new ClientWebSocket();
-        socket.Options.SetRequestHeader("Authorization", $"KafkaQuiz-Lab {details.Password}");
-        socket.Options.SetRequestHeader("Accept-Language", "en");
 
-        await socket.ConnectAsync(new Uri($"ws://{entry.Address.Authority}{TunnelEndpoint.PathOf(work.Session)}/run"), Cancel);
+        using var lines = await entry.ConnectStarterAsync(work.Session, details.Password);
 
-        using var lines = new StreamReader(WebSocketStream.Create(socket, WebSocketMessageType.Binary));
         Assert.StartsWith("print A new run is ready", await ProgramDraftTests.ReadLineAsync(lines), StringComparison.Ordinal);
         Assert.False(entry.Benches.IsAwake(work.Session));
     }

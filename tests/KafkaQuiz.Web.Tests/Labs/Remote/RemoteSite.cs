@@ -1,9 +1,12 @@
 using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Security;
+using System.Net.WebSockets;
+using KafkaQuiz.Protocol.Client;
 using KafkaQuiz.TestKit;
 using KafkaQuiz.Web.Features.Labs.Practice;
 using KafkaQuiz.Web.Features.Labs.Remote;
+using KafkaQuiz.Web.Host.Nodes;
 using KafkaQuiz.Web.Tests.Hosting;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
@@ -51,7 +54,25 @@ public sealed class RemoteSite : IAsyncDisposable
 
     internal PracticeBenches Benches => Site.Services.GetRequiredService<PracticeBenches>();
 
+    /// <summary>Leads another node to this one, whatever address this one has registered.</summary>
+    internal NodeTransport Transport => () => new SocketsHttpHandler
+    {
+        UseProxy = false,
+        ConnectCallback = (_, cancel) => KafkaClientOptions.ConnectDirectly(new IPEndPoint(IPAddress.Loopback, Address.Port), cancel),
+    };
+
     public TestBrowser Browser() => new(Site, "en", Address.ToString());
+
+    /// <summary>Opens the WebSocket on which a starter project follows a run.</summary>
+    public async Task<StreamReader> ConnectStarterAsync(Guid session, string password)
+    {
+        var socket = new ClientWebSocket();
+        socket.Options.SetRequestHeader("Authorization", $"KafkaQuiz-Lab {password}");
+        socket.Options.SetRequestHeader("Accept-Language", "en");
+        var address = new Uri($"ws://{Address.Authority}{TunnelEndpoint.PathOf(session)}/run");
+        await socket.ConnectAsync(address, TestContext.Current.CancellationToken);
+        return new StreamReader(WebSocketStream.Create(socket, WebSocketMessageType.Binary, closeTimeout: TimeSpan.Zero));
+    }
 
     /// <summary>Options that accept the certificate's current version and no other.</summary>
     public static SslClientAuthenticationOptions Trusting(TestCertificate trusted, string host = "127.0.0.1") => new()

@@ -45,6 +45,7 @@ internal sealed class PracticeBenches : IHostedService, IAsyncDisposable
     private readonly Settings _settings;
     private readonly IKeptBenches _kept;
     private readonly LearnerBudgets _budgets;
+    private readonly OutageCounter _outages;
     private readonly EgressPolicy _everyones;
     private readonly TimeProvider _time;
     private readonly ILogger<PracticeBenches> _log;
@@ -54,10 +55,11 @@ internal sealed class PracticeBenches : IHostedService, IAsyncDisposable
     private volatile bool _over;
 
     public PracticeBenches(
-        Settings settings, IKeptBenches kept, LearnerBudgets budgets, OpenFileReserve files, EgressPolicy everyones, TimeProvider time,
-        ILogger<PracticeBenches> log)
+        Settings settings, IKeptBenches kept, LearnerBudgets budgets, OpenFileReserve files, OutageCounter outages, EgressPolicy everyones,
+        TimeProvider time, ILogger<PracticeBenches> log)
     {
         (_settings, _kept, _budgets, _everyones, _time, _log) = (settings, kept, budgets, everyones, time, log);
+        _outages = outages;
         _locks = new SessionLocks(time);
         _capacity = new BenchCapacity(settings, files);
         _stopping = new Lazy<Task>(SuspendAllAsync);
@@ -252,8 +254,13 @@ internal sealed class PracticeBenches : IHostedService, IAsyncDisposable
 
     private WorkbenchOptions OptionsOf(BenchRecord record) => WithLimits(new() { CatchUpTime = record.CatchUpTime }, record);
 
-    private WorkbenchOptions WithLimits(WorkbenchOptions options, BenchRecord record) =>
-        options with { Language = record.Language, Shared = _capacity.Memory, Budget = _budgets.Get(record.Learner) };
+    private WorkbenchOptions WithLimits(WorkbenchOptions options, BenchRecord record) => options with
+    {
+        Language = record.Language,
+        Shared = _capacity.Memory,
+        Budget = _budgets.Get(record.Learner),
+        CountOutages = _outages.Read,
+    };
 
     private PracticeBench Put(Guid session, BenchRecord record, Workbench workbench)
     {

@@ -18,6 +18,8 @@ internal sealed class RunStarter(
     EvaluateLab evaluate,
     ProgramDrafts drafts,
     ProgramSources sources,
+    OutageCounter outages,
+    OutageProbe probe,
     Settings settings)
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
@@ -60,6 +62,13 @@ internal sealed class RunStarter(
         return StarterExit.NoVerdict;
     }
 
+    private static string ExplainFailedStart(ProgramCrash? crash, bool hadOutage)
+    {
+        if (hadOutage) return RunNarration.Status(new ProgramRun(RunState.Outage)).Shown();
+        if (crash is null) return NotStarted;
+        return $"{crash.Describe().Shown()}\n{T("이번 실행은 채점하지 않았습니다.", "This run was not graded.")}";
+    }
+
     /// <returns>Why there is no finished run; null if there is one.</returns>
     private async Task<string?> PlayAsync(LabAccess access, string? source, StarterChannel starter, CancellationToken cancellationToken)
     {
@@ -71,8 +80,7 @@ internal sealed class RunStarter(
 
             DateTimeOffset? keptAt = source is null ? null : await sources.AddAsync(access.Session, source, cancellationToken);
             await starter.PrintAsync(T("새 실행을 준비했습니다. 프로그램을 시작합니다.", "A new run is ready. Starting your program."));
-            await starter.StartAsync();
-            string? unfinished = await FollowAsync(bench.Bench.ProgramRuns, starter, cancellationToken);
+            string? unfinished = await StartAndFollowAsync(bench.Bench.ProgramRuns, starter, cancellationToken);
 
             // The run may still be waiting, and another program may take it.
             if (unfinished is not null && keptAt is not null) await sources.SupersedeAsync(access.Session, keptAt);
@@ -84,21 +92,28 @@ internal sealed class RunStarter(
         }
     }
 
-    private static async Task<string?> FollowAsync(ProgramRuns runs, StarterChannel starter, CancellationToken cancellationToken)
+    private async Task<string?> StartAndFollowAsync(ProgramRuns runs, StarterChannel starter, CancellationToken cancellationToken)
     {
+        long outagesAtStart = outages.Read();
+        await starter.StartAsync();
         long preparedAt = Stopwatch.GetTimestamp();
         int shownRound = 0;
         while (true)
         {
             var exit = starter.Exit;
-            if (exit is not null) await runs.NoteProgramExitAsync(exit.Crash);
+            if (exit is not null)
+            {
+                // A program that does not retry exits before the next probe is due.
+                await probe.ProbeAsync(cancellationToken);
+                await runs.NoteProgramExitAsync(exit.Crash);
+            }
+
             var run = await runs.ReadAsync();
             var waited = Stopwatch.GetElapsedTime(preparedAt);
             if (run.State == RunState.Finished) return null;
             if (run.State is not (RunState.Waiting or RunState.Running)) return RunNarration.Status(run).Shown();
-            if (run.State == RunState.Waiting && exit?.Crash is { } crash)
-                return $"{crash.Describe().Shown()}\n{T("이번 실행은 채점하지 않았습니다.", "This run was not graded.")}";
-            if (run.State == RunState.Waiting && (exit is not null || waited > StartTimeout)) return NotStarted;
+            if (run.State == RunState.Waiting && (exit is not null || waited > StartTimeout))
+                return ExplainFailedStart(exit?.Crash, hadOutage: outages.Read() != outagesAtStart);
 
             // The clock of a suspended cluster stands still, so its run never ends.
             if (waited > StartTimeout + RunContract.MaxDuration + RunContract.MaxSilence) return Unavailable;

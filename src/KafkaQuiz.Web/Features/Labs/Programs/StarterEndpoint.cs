@@ -1,7 +1,6 @@
 using KafkaQuiz.Practice.Remote;
 using KafkaQuiz.Web.Features.Labs.Practice.Sharing;
 using KafkaQuiz.Web.Features.Labs.Remote;
-using KafkaQuiz.Web.Host;
 
 namespace KafkaQuiz.Web.Features.Labs.Programs;
 
@@ -11,7 +10,7 @@ internal static class StarterEndpoint
     /// <summary>Nobody is signed in, so the request is forwarded as an onlooker's is. The cluster's node verifies the password.</summary>
     public static void MapStarterRun(this IEndpointRouteBuilder site) => site
         .MapGet("/tunnel/{session:guid}/run", ServeAsync)
-        .WithMetadata(AtBench.SeenLive, new SeparateRateLimit("tunnel"))
+        .WithMetadata(AtBench.SeenLive, TunnelEndpoint.RateLimit)
         .AllowAnonymous()
         .ExcludeFromDescription();
 

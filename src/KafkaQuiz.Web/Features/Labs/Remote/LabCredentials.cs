@@ -67,6 +67,10 @@ internal sealed class LabCredentials(
         return await IsValidAsync(access, cancellationToken) ? access : null;
     }
 
+    /// <summary>Whether the password was issued for this session. It may have expired, which only the database knows.</summary>
+    public async Task<bool> IsGenuineAsync(Guid session, string password, CancellationToken cancellationToken) =>
+        await UnprotectAsync(session, password, cancellationToken) is not null;
+
     /// <summary>Whether a genuine password has not expired, and its owner is not taking a closed-book exam elsewhere.</summary>
     public async Task<bool> IsValidAsync(LabAccess access, CancellationToken cancellationToken)
     {

@@ -10,8 +10,8 @@ namespace KafkaQuiz.Web.Features.Labs.Remote;
 /// </summary>
 internal sealed class NodeRelay(BenchForwarding forwarding, SharedBenches shared, NodePass passes, TimeProvider time)
 {
-    /// <summary>The client's handshake waits for the answer, so a node that hangs must not use up its time to authenticate.</summary>
-    public static readonly TimeSpan StoppedQueryTimeout = TimeSpan.FromSeconds(2);
+    /// <summary>A client waits for the other node's answer, so a node that hangs must not use up its time to authenticate.</summary>
+    public static readonly TimeSpan QueryTimeout = TimeSpan.FromSeconds(2);
 
     /// <returns>Null if this node runs the cluster or may resume it.</returns>
     public async Task<TunnelResult?> TryRelayAsync(RemoteClient client, CancellationToken cancellationToken)
@@ -52,7 +52,7 @@ internal sealed class NodeRelay(BenchForwarding forwarding, SharedBenches shared
         var url = new Uri($"{node}{TunnelEndpoint.PathOf(session)}?{query}");
         using var request = new HttpRequestMessage(HttpMethod.Get, url);
         request.Headers.Add(NodePass.Header, PassFor(url));
-        using var timeout = new CancellationTokenSource(StoppedQueryTimeout, time);
+        using var timeout = new CancellationTokenSource(QueryTimeout, time);
         using var waiting = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
         try
         {

@@ -34,11 +34,24 @@ internal sealed class RemoteConnections(
     /// <summary>The status names no address.</summary>
     private static readonly RemotePort StatusPort = new(new HostPort("", 0), RemotePort.StatusIndex);
 
-    private readonly Dictionary<(Guid Learner, bool IsWatcher), int> _counts = [];
+    private readonly ConnectionCounts<(Guid Learner, bool IsWatcher)> _owners = new();
+    private readonly ConnectionCounts<Guid> _sessions = new();
 
     /// <returns>Null if the password is wrong or has expired.</returns>
-    public Task<LabAccess?> AuthenticateAsync(Guid session, string password, CancellationToken cancellationToken) =>
-        VoidRunOnOutageAsync(session, credentials.VerifyAsync(session, password, cancellationToken));
+    public Task<LabAccess?> AuthenticateAsync(Guid session, string password, CancellationToken cancellationToken)
+    {
+        return WatchForOutageAsync(credentials.VerifyAsync(session, password, cancellationToken), VoidOwnRunAsync);
+
+        // The session's id is no secret, so knowing it must not be enough to end a run.
+        async Task VoidOwnRunAsync()
+        {
+            if (benches.IsAwake(session) && await credentials.IsGenuineAsync(session, password, cancellationToken))
+                await VoidRunAsync(session);
+        }
+    }
+
+    /// <summary>Whether this node serves an authenticated connection of the session.</summary>
+    public bool IsConnected(Guid session) => _sessions.Contains(session);
 
     /// <summary>After a refusal that is not the learner's fault. Does nothing unless a programming lab runs on this node.</summary>
     public Task VoidRunAsync(Guid session) =>
@@ -52,16 +65,18 @@ internal sealed class RemoteConnections(
     public async Task<TunnelStatus> ServeAsync(RemoteClient client, Func<Stream, Task<Stream?>> accept, CancellationToken stopping)
     {
         var owner = (client.Access.Learner, client.IsWatcher);
-        if (!TryCount(owner, out int held)) return TunnelStatus.TooManyConnections;
+        int held = _owners.Add(owner);
+        _sessions.Add(client.Access.Session);
         try
         {
+            if (held >= MaxPerLearner) return TunnelStatus.TooManyConnections;
             if (!files.HasRoom(held * OpenFileReserve.FilesPerRemoteConnection))
             {
                 await ReportRefusalAsync(client, stopping);
                 return TunnelStatus.TooManyConnections;
             }
 
-            var (result, bench) = await VoidRunOnOutageAsync(client.Access.Session, ConnectAsync(client, stopping));
+            var (result, bench) = await WatchForOutageAsync(ConnectAsync(client, stopping), () => VoidRunAsync(client.Access.Session));
             await using var broker = result.Stream;
             if (broker is null) return result.Status;
 
@@ -84,7 +99,8 @@ internal sealed class RemoteConnections(
         }
         finally
         {
-            Uncount(owner);
+            _owners.Remove(owner);
+            _sessions.Remove(client.Access.Session);
         }
     }
 
@@ -112,18 +128,18 @@ internal sealed class RemoteConnections(
     }
 
     /// <summary>Labs cut connections on purpose, and a program cannot connect again while the database is down or hangs.</summary>
-    private async Task<T> VoidRunOnOutageAsync<T>(Guid session, Task<T> connecting)
+    private async Task<T> WatchForOutageAsync<T>(Task<T> connecting, Func<Task> onOutage)
     {
         try
         {
             Task waiting = connecting.WaitAsync(MaxConnectDelay, time);
             await waiting.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            if (!connecting.IsCompleted) await VoidRunAsync(session);
+            if (!connecting.IsCompleted) await onOutage();
             return await connecting;
         }
         catch (Exception exception) when (engine.FaultOf(exception) is not null)
         {
-            await VoidRunAsync(session);
+            await onOutage();
             throw;
         }
     }
@@ -163,25 +179,6 @@ internal sealed class RemoteConnections(
             {
                 // The connection has ended, or the database is down. The latter is no reason to interrupt the learner's program.
             }
-        }
-    }
-
-    private bool TryCount((Guid Learner, bool IsWatcher) owner, out int held)
-    {
-        lock (_counts)
-        {
-            held = _counts.GetValueOrDefault(owner);
-            if (held >= MaxPerLearner) return false;
-            _counts[owner] = held + 1;
-            return true;
-        }
-    }
-
-    private void Uncount((Guid Learner, bool IsWatcher) owner)
-    {
-        lock (_counts)
-        {
-            if (--_counts[owner] == 0) _counts.Remove(owner);
         }
     }
 }

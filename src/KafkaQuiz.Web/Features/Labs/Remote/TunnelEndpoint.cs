@@ -15,14 +15,26 @@ internal static class TunnelEndpoint
     /// <summary>Another node only reports that it has refused a client of this session.</summary>
     public const string RefusedQuery = "refused";
 
+    /// <summary>
+    /// A classroom shares one address, and a program that reconnects in a loop must not lock out the others. Only a connected session has
+    /// its own allowance, so invented ids gain nothing.
+    /// </summary>
+    public static SeparateRateLimit RateLimit { get; } = new("tunnel", FindConnectedSession);
+
     public static string PathOf(Guid session) => $"/tunnel/{LabCredentials.UserName(session)}";
 
     /// <summary>Only the session's password opens it. Cookies count for nothing, so another site's script cannot use them here.</summary>
     public static void MapTunnel(this IEndpointRouteBuilder site) => site
         .MapGet("/tunnel/{session:guid}", ServeAsync)
-        .WithMetadata(new SeparateRateLimit("tunnel"))
+        .WithMetadata(RateLimit)
         .AllowAnonymous()
         .ExcludeFromDescription();
+
+    private static Guid? FindConnectedSession(HttpContext http)
+    {
+        if (!Guid.TryParse(http.Request.RouteValues["session"]?.ToString(), out var session)) return null;
+        return http.RequestServices.GetRequiredService<RemoteConnections>().IsConnected(session) ? session : null;
+    }
 
     private static async Task<IResult> ServeAsync(
         HttpContext http, Guid session, RemoteConnections connections, IHostApplicationLifetime lifetime)

@@ -6,8 +6,8 @@ import { words } from "./words.js";
 /** @type {StateTexts} */
 export const sentences = {
   polling: words(
-    "실시간 연결이 막혀 있어 몇 초마다 갱신합니다.",
-    "The live connection is blocked, so this page updates every few seconds."),
+    "실시간 연결을 사용할 수 없어 몇 초마다 갱신합니다.",
+    "The live connection is unavailable, so this page updates every few seconds."),
   lost: words(
     "서버와 연결이 끊겨 다시 연결하고 있습니다. 화면이 최신 상태가 아닐 수 있습니다. 계속되면 페이지를 새로 고치세요.",
     "Connection lost. Reconnecting… This page may be out of date. If this goes on, reload it."),

@@ -52,8 +52,8 @@ public static class RunNarration
             "The server was too busy or had an outage, and refused a connection, so the run does not count. "
             + "Stop your program and start a new run in a moment."),
         RunState.Outage => new(
-            "실행 도중에 서버 장애가 발생하여 이번 실행은 채점하지 않습니다. 프로그램을 종료하고 잠시 후 다시 실행하세요.",
-            "The server had an outage during the run, so the run does not count. Stop your program and run it again in a moment."),
+            "실행 도중에 서버 장애가 발생하여 이번 실행은 채점하지 않습니다. 잠시 후 새로 실행하세요.",
+            "The server had an outage during the run, so the run does not count. Start a new run in a moment."),
         RunState.UnsupportedAssignor => new(
             "실습의 가상 멤버가 이 프로그램의 파티션 할당 전략으로는 파티션을 주고받지 못해 이번 실행은 채점하지 않습니다. "
             + "range, roundrobin, sticky, cooperative-sticky 중 하나로 다시 실행하세요.",

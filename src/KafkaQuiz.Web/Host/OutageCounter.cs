@@ -1,13 +1,13 @@
 namespace KafkaQuiz.Web.Host;
 
 /// <summary>
-/// Counts the signs of an outage that this node sees: a probe of the database that fails or is overdue, and other nodes that stop. If two
-/// readings differ, clients may have been kept out between them.
+/// Counts the signs of an outage that this node sees: a probe of the database that fails or is overdue, and other nodes that stall or
+/// stop. If two readings differ, clients may have been kept out between them.
 /// </summary>
 internal sealed class OutageCounter(TimeProvider time)
 {
-    /// <summary>Less than the shortest timeout that a programming lab requires of a program.</summary>
-    public static readonly TimeSpan MaxProbeGap = TimeSpan.FromSeconds(5);
+    /// <summary>A longer stall can evict a program that has a lab's 6 s session timeout and the default 3 s heartbeat.</summary>
+    public static readonly TimeSpan MaxProbeGap = TimeSpan.FromSeconds(3);
 
     private readonly Lock _gate = new();
     private long _count;
@@ -30,17 +30,21 @@ internal sealed class OutageCounter(TimeProvider time)
         lock (_gate) _count++;
     }
 
-    public void ReportHealthy()
+    /// <returns>Whether this ends a stall.</returns>
+    public bool ReportHealthy()
     {
         lock (_gate)
         {
-            CountOverdueProbe();
+            bool wasOverdue = CountOverdueProbe();
             _probedAt = time.GetUtcNow();
+            return wasOverdue;
         }
     }
 
-    private void CountOverdueProbe()
+    private bool CountOverdueProbe()
     {
-        if (time.GetUtcNow() - _probedAt > MaxProbeGap) _count++;
+        bool isOverdue = time.GetUtcNow() - _probedAt > MaxProbeGap;
+        if (isOverdue) _count++;
+        return isOverdue;
     }
 }

@@ -44,7 +44,7 @@ internal static class RateLimits
             };
             options.GlobalLimiter = PartitionedRateLimiter.Create<HttpContext, string>(http => settings.RateLimit == 0 || IsExempt(http)
                 ? RateLimitPartition.GetNoLimiter("")
-                : RateLimitPartition.GetTokenBucketLimiter(Separate(http)?.KeyOf(http) + Visitor(http), _ => new TokenBucketRateLimiterOptions
+                : RateLimitPartition.GetTokenBucketLimiter(GlobalKey(http), _ => new TokenBucketRateLimiterOptions
                 {
                     TokenLimit = settings.RateLimit * 3,
                     TokensPerPeriod = settings.RateLimit,
@@ -80,6 +80,8 @@ internal static class RateLimits
             });
 
     private static SeparateRateLimit? Separate(HttpContext http) => http.GetEndpoint()?.Metadata.GetMetadata<SeparateRateLimit>();
+
+    private static string GlobalKey(HttpContext http) => Separate(http)?.KeyOf(http) + Visitor(http);
 
     private static bool IsExempt(HttpContext http) => Separate(http) is not null && http.Features.Get<PassedOn>() is not null;
 

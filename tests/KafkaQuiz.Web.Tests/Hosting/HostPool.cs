@@ -1,5 +1,7 @@
 using System.Collections.Concurrent;
+using KafkaQuiz.Web.Host;
 using KafkaQuiz.Web.Tests.Hosting;
+using Microsoft.Extensions.DependencyInjection;
 
 [assembly: AssemblyFixture(typeof(HostPool.Shared))]
 
@@ -22,6 +24,9 @@ internal sealed class HostPool : IAsyncDisposable
     {
         if (!_idle.TryGetValue(key, out var hosts) || !hosts.TryPop(out var host)) return null;
         host.Time.Reset();
+
+        // No timer fires for that jump, so the host would look frozen.
+        host.Services.GetRequiredService<OutageCounter>().ReportHealthy();
         return host;
     }
 

@@ -1,3 +1,4 @@
+using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using Confluent.Kafka;
@@ -16,6 +17,9 @@ public sealed class OutageRunTests
 {
     private const string Lab = "at-least-once";
     private const string Message = "The server had an outage during the run";
+
+    /// <summary>Enough to evict a correct program of <c>slow-processing</c>.</summary>
+    private static readonly TimeSpan ShortStall = TimeSpan.FromSeconds(3.1);
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
@@ -62,7 +66,7 @@ public sealed class OutageRunTests
         using var starter = await ConnectStarterAsync(site, learner);
         if (hasStarted) await StartProgramAsync(learner);
 
-        site.Site.Time.Advance(OutageCounter.MaxProbeGap + OutageProbe.Interval);
+        site.Site.Time.Advance(ShortStall);
 
         await AssertExitGetsNoVerdictAsync(starter);
     }
@@ -96,6 +100,26 @@ public sealed class OutageRunTests
             await observer.BeatAsync();
             return outages.Read() != before;
         }
+    }
+
+    [Fact]
+    [Trait("Category", "PostgreSql")]
+    public async Task A_node_that_stalled_while_relaying_tells_the_one_that_runs_the_lab_and_nobody_else_can()
+    {
+        string database = await MigratedDatabases.CreateAsync();
+        await using var first = new RemoteSite(
+            site => site.With("KAFKAQUIZ_DATABASE", database).With("KAFKAQUIZ_NODE_URL", "http://first.test"));
+        await using var second = new RemoteSite(
+            site => site.With("KAFKAQUIZ_DATABASE", database).With(services => services.AddSingleton(first.Transport)));
+        await using var learner = await RemoteLearner.StartAsync(first, entry: second, lab: Lab);
+        await using var connection = await learner.ConnectAsync(Way.Gateway);
+        var outages = first.Site.Services.GetRequiredService<OutageCounter>();
+
+        using var withoutPass = await learner.Work.Browser.Http.GetAsync(new Uri($"{learner.Details.TunnelUrl}?stalled=true"), Cancel);
+        Assert.Equal((HttpStatusCode.Forbidden, 0), (withoutPass.StatusCode, outages.Read()));
+
+        second.Site.Time.Advance(ShortStall);
+        await Patience.UntilAsync(() => Task.FromResult(outages.Read() > 0), "the first node knows of the stall");
     }
 
     [Fact]

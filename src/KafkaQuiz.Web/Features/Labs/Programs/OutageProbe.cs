@@ -1,5 +1,7 @@
+using KafkaQuiz.Data.Operations;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Features.Labs.Practice;
+using KafkaQuiz.Web.Features.Labs.Remote;
 using KafkaQuiz.Web.Host;
 
 namespace KafkaQuiz.Web.Features.Labs.Programs;
@@ -8,18 +10,29 @@ namespace KafkaQuiz.Web.Features.Labs.Programs;
 /// Probes the database while this node has an unfinished run. Without the database, other nodes can neither admit the run's program nor
 /// find this node to say so. The exams' heartbeat is too infrequent for a program's timeouts.
 /// </summary>
-internal sealed class OutageProbe(PracticeBenches benches, IDatabaseReader reader, OutageCounter outages, TimeProvider time)
-    : BackgroundService
+internal sealed class OutageProbe(
+    PracticeBenches benches, RemoteConnections connections, IDatabaseReader reader, OutageCounter outages, TimeProvider time,
+    ILogger<OutageProbe> log) : BackgroundService
 {
-    public static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
+    public static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
+
+    private Task _announcing = Task.CompletedTask;
 
     public async Task ProbeAsync(CancellationToken cancellationToken)
     {
         try
         {
-            if (benches.Awake.Exists(bench => bench.Bench.ProgramRuns.HasUnfinishedRun))
-                await reader.ReadAsync(state => state.QueryAsync("SELECT 1", _ => true), cancellationToken);
-            outages.ReportHealthy();
+            bool hasRuns = benches.Awake.Exists(bench => bench.Bench.ProgramRuns.HasUnfinishedRun);
+
+            // Any small read will do.
+            if (hasRuns) await reader.ReadAsync(state => WebNodeStatements.ListAsync(state), cancellationToken);
+            bool wasStalled = outages.ReportHealthy();
+            if (!wasStalled) return;
+
+            if (hasRuns) log.LogWarning("This node or its database was stalled; runs of programming labs may have to be repeated");
+
+            // Waiting for the other nodes would make the next probe overdue.
+            if (_announcing.IsCompleted) _announcing = connections.AnnounceStallAsync();
         }
         catch (Exception) when (!cancellationToken.IsCancellationRequested)
         {

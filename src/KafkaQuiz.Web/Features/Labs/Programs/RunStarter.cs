@@ -64,9 +64,9 @@ internal sealed class RunStarter(
 
     private static string ExplainFailedStart(ProgramCrash? crash, bool hadOutage)
     {
-        if (hadOutage) return RunNarration.Status(new ProgramRun(RunState.Outage)).Shown();
-        if (crash is null) return NotStarted;
-        return $"{crash.Describe().Shown()}\n{T("이번 실행은 채점하지 않았습니다.", "This run was not graded.")}";
+        string? outage = hadOutage ? RunNarration.Status(new ProgramRun(RunState.Outage)).Shown() : null;
+        if (crash is null) return outage ?? NotStarted;
+        return $"{crash.Describe().Shown()}\n{outage ?? T("이번 실행은 채점하지 않았습니다.", "This run was not graded.")}";
     }
 
     /// <returns>Why there is no finished run; null if there is one.</returns>

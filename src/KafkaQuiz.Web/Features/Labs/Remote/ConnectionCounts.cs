@@ -6,6 +6,11 @@ internal sealed class ConnectionCounts<TKey>
 {
     private readonly Dictionary<TKey, int> _counts = [];
 
+    public List<TKey> ListKeys()
+    {
+        lock (_counts) return [.. _counts.Keys];
+    }
+
     public bool Contains(TKey key)
     {
         lock (_counts) return _counts.ContainsKey(key);

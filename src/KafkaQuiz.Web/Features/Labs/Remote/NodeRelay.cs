@@ -46,6 +46,8 @@ internal sealed class NodeRelay(BenchForwarding forwarding, SharedBenches shared
     public Task ReportRefusalAsync(Guid session, CancellationToken cancellationToken) =>
         AskHolderAsync(session, $"{TunnelEndpoint.RefusedQuery}=true", cancellationToken);
 
+    public Task ReportStallAsync(Guid session) => AskHolderAsync(session, $"{TunnelEndpoint.StalledQuery}=true", CancellationToken.None);
+
     private async Task<TunnelStatus> AskHolderAsync(Guid session, string query, CancellationToken cancellationToken)
     {
         if (await shared.HolderAsync(session, cancellationToken) is not { Url: { } node }) return TunnelStatus.Failed;

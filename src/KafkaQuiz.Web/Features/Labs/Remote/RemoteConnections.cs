@@ -57,6 +57,20 @@ internal sealed class RemoteConnections(
     public Task VoidRunAsync(Guid session) =>
         benches.FindAwake(session)?.Bench.ProgramRuns.NoteRefusedConnectionAsync() ?? Task.CompletedTask;
 
+    /// <summary>Tells the nodes to which this one relays clients that it was stalled. Its heartbeat shows only long stalls.</summary>
+    public async Task AnnounceStallAsync()
+    {
+        if (relay is null) return;
+        try
+        {
+            foreach (var session in _sessions.ListKeys().Where(session => !benches.IsAwake(session))) await relay.ReportStallAsync(session);
+        }
+        catch (Exception exception) when (engine.FaultOf(exception) is not null)
+        {
+            // Without the database, this node misses its heartbeats too.
+        }
+    }
+
     /// <summary>Serves a connection until it ends.</summary>
     /// <param name="client">Who connects.</param>
     /// <param name="accept">Takes the connection that the broker has accepted. Returns the client's stream, or null to refuse it.</param>

@@ -15,6 +15,9 @@ internal static class TunnelEndpoint
     /// <summary>Another node only reports that it has refused a client of this session.</summary>
     public const string RefusedQuery = "refused";
 
+    /// <summary>Another node only reports that it was stalled while it relayed a client of this session.</summary>
+    public const string StalledQuery = "stalled";
+
     /// <summary>
     /// A classroom shares one address, and a program that reconnects in a loop must not lock out the others. Only a connected session has
     /// its own allowance, so invented ids gain nothing.
@@ -37,7 +40,7 @@ internal static class TunnelEndpoint
     }
 
     private static async Task<IResult> ServeAsync(
-        HttpContext http, Guid session, RemoteConnections connections, IHostApplicationLifetime lifetime)
+        HttpContext http, Guid session, RemoteConnections connections, OutageCounter outages, IHostApplicationLifetime lifetime)
     {
         TunnelProtocol.MarkResponse(http.Response);
         bool isRelayed = http.Features.Get<PassedOn>() is not null;
@@ -50,6 +53,12 @@ internal static class TunnelEndpoint
         if (isRelayed && http.Request.Query.ContainsKey(RefusedQuery))
         {
             await connections.VoidRunAsync(session);
+            return TypedResults.NoContent();
+        }
+
+        if (isRelayed && http.Request.Query.ContainsKey(StalledQuery))
+        {
+            outages.ReportOutage();
             return TypedResults.NoContent();
         }
 

@@ -7,7 +7,7 @@ namespace KafkaQuiz.Bench.Programs;
 /// Sends many orders of one customer at once, and refuses their first write. A producer without idempotence that flushes after each poll
 /// keeps the order only while a poll fits into one request. So the bursts grow for as long as they fit. Only on the loop.
 /// </summary>
-internal sealed class BurstRound(RunRecorder run, OrderFeed feed, FaultInjector faults, RunPacer pacer)
+internal sealed class BurstRound(RunRecorder run, OrderFeed feed, FaultInjector faults, RunPacer pacer, OutageRule outages)
 {
     private const int FirstSize = 30;
 
@@ -30,11 +30,16 @@ internal sealed class BurstRound(RunRecorder run, OrderFeed feed, FaultInjector 
             await pacer.WaitUntilCaughtUpAsync();
 
             if (faults.LastRefusal is not { Write.IsIdempotent: false } refusal || !refusal.Write.Orders.Contains(orders[^1].Id)) return;
+            if (size == LastSize || refusal.Write.Bytes * Growth > MaxRequestBytes) return;
 
             // The write is held for as long as it took to arrive. A correct program must not run out of time because it is slow.
             expectedTime = refusal.Delay * Growth * 2;
             var timeLeft = RunContract.MaxDuration - run.Elapsed - RunContract.MaxSilence;
-            if (expectedTime > timeLeft || refusal.Write.Bytes * Growth > MaxRequestBytes) return;
+            if (expectedTime > timeLeft)
+            {
+                outages.NoteSkippedRound();
+                return;
+            }
         }
     }
 }

@@ -5,7 +5,7 @@ using KafkaQuiz.Labs.Programs;
 namespace KafkaQuiz.Bench.Programs;
 
 /// <summary>
-/// A run during which the server had an outage counts only if it met every failure and broke no rule. A correct program that is kept
+/// A run during which the server had an outage counts only if it played every round and broke no rule. A correct program that is kept
 /// from reconnecting stalls, crashes, or is evicted and repeats orders; a flawed one may escape a round.
 /// </summary>
 internal sealed class OutageRule(Lab lab, Func<long> countOutages)
@@ -19,6 +19,7 @@ internal sealed class OutageRule(Lab lab, Func<long> countOutages)
 
     public void NoteStart() => _countAtStart = countOutages();
 
+    /// <summary>A round, or a part of one, was left out for lack of time.</summary>
     public void NoteSkippedRound() => _mayHaveMissedFailure = true;
 
     /// <summary>Call it several times a second.</summary>

@@ -8,7 +8,7 @@ namespace KafkaQuiz.Bench.Programs;
 /// response until the program has unfinished work: a result that is not committed, or a write that is not acknowledged. Only on the loop.
 /// </summary>
 internal sealed class RebalanceRound(
-    RunRecorder run, OrderFeed feed, GroupObserver group, FaultInjector faults, RunPacer pacer, FlushScheduler flushes)
+    RunRecorder run, OrderFeed feed, GroupObserver group, FaultInjector faults, RunPacer pacer, FlushScheduler flushes, OutageRule outages)
 {
     /// <summary>The least time between two sets of orders during a rebalance.</summary>
     private static readonly TimeSpan TrickleInterval = TimeSpan.FromMilliseconds(300);
@@ -87,7 +87,12 @@ internal sealed class RebalanceRound(
         group.Observe();
         if (!group.HasProgram) run.Finish(RunEnding.NoMember);
         bool isLate = run.Elapsed + (pacer.TimePerOrder * RemainingOrders) > RepeatDeadline;
-        if (run.IsOver || (_isRepeat && isLate)) return;
+        if (run.IsOver) return;
+        if (_isRepeat && isLate)
+        {
+            outages.NoteSkippedRound();
+            return;
+        }
 
         var member = new SimulatedMember(run, feed, group);
 

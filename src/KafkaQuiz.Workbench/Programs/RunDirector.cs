@@ -49,8 +49,8 @@ internal sealed class RunDirector
         var writes = new WriteObserver(_run, _feed);
         _faults = new FaultInjector(cluster, _run, _feed, writes, _pacer);
         var flushes = new FlushScheduler(_run, _feed, _faults);
-        _rebalance = new RebalanceRound(_run, _feed, _group, _faults, _pacer, flushes);
-        _burst = new BurstRound(_run, _feed, _faults, _pacer);
+        _rebalance = new RebalanceRound(_run, _feed, _group, _faults, _pacer, flushes, outages);
+        _burst = new BurstRound(_run, _feed, _faults, _pacer, outages);
         _extra = new ExtraRounds(_run, _feed, _faults, _pacer, _fetches, outages);
         _interceptor = new RunInterceptor(_run, _fetches, writes, _group, _faults, _rebalance, flushes, _previous);
         _run.Started += _fetches.RecordEarlierFetches;

@@ -15,6 +15,9 @@ public sealed class LabLook(Lab lab, IReplayCluster cluster) : IAsyncDisposable
 {
     private static readonly TimeSpan Between = TimeSpan.FromMilliseconds(500);
 
+    /// <summary>Several heartbeats on a busy machine. The attempt may have left a group that never settles.</summary>
+    private static readonly TimeSpan MaxRebalanceWait = TimeSpan.FromSeconds(30);
+
     private readonly EgressPolicy _policy = new() { Timeouts = cluster.Timeouts };
     private readonly EvidenceNeeds _needs = EvidenceNeeds.Of(lab);
     private readonly Dictionary<string, AnswerSeen> _answers = new(StringComparer.Ordinal);
@@ -56,9 +59,17 @@ public sealed class LabLook(Lab lab, IReplayCluster cluster) : IAsyncDisposable
     public async Task<LabVerdict> SettleAsync(bool patient, CancellationToken cancel)
     {
         var before = "";
+        var rebalanceWait = TimeSpan.Zero;
         for (var (unseen, incomplete) = (0, 0); ;)
         {
             var verdict = await GradeAsync(cancel);
+            if (WaitsForClients(verdict) && rebalanceWait < MaxRebalanceWait)
+            {
+                await Task.Delay(Between, cancel);
+                (before, rebalanceWait) = ("", rebalanceWait + Between);
+                continue;
+            }
+
             var left = verdict.Tasks.Max(task => task.HoldLeft) ?? TimeSpan.Zero;
             if (left <= TimeSpan.Zero)
             {
@@ -114,6 +125,10 @@ public sealed class LabLook(Lab lab, IReplayCluster cluster) : IAsyncDisposable
     }
 
     private static TimeSpan Least(TimeSpan one, TimeSpan other) => one < other ? one : other;
+
+    /// <summary>Clients need real time to rejoin their group. Only an incident's simulated ones follow virtual time.</summary>
+    private bool WaitsForClients(LabVerdict verdict) => cluster.Incident is null
+        && verdict.Tasks.Any(task => task is { State: TaskState.NotGradable, Check.Fault.Cause: NotGradableCause.GroupRebalancing });
 
     private async Task<ClusterEvidence> CollectAsync(EvidenceNeeds asked, CancellationToken cancel) =>
         await SeeAsync(asked, cancel) with { Answers = new Dictionary<string, AnswerSeen>(_answers) };

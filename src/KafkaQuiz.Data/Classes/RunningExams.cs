@@ -26,6 +26,16 @@ public static class RunningExams
     public static ValueTask AddMinutesAsync(IWriteTransaction database, Guid attempt, int minutes) =>
         database.QueueAsync("""UPDATE "AssignedAttempts" SET "MoreMinutes" = "MoreMinutes" + @p2 WHERE "AttemptId" = @p1""", attempt, minutes);
 
+    /// <summary>How often the member has been given time in this exam because of an outage.</summary>
+    public static async ValueTask<int> CountOutageExtensionsAsync(IReadTransaction database, RunningExam attempt)
+    {
+        var entries = await database.QueryAsync(
+            """SELECT 1 FROM "GradeChanges" WHERE "AssignmentId" = @p1 AND "MemberId" = @p2 AND "Kind" = @p3""",
+            _ => true,
+            attempt.Exam.Id, attempt.Member, (int)GradeChangeKind.Downtime);
+        return entries.Count;
+    }
+
     private static async ValueTask<List<RunningExam>> ReadQuizzesAsync(IReadTransaction database, DateTimeOffset since)
     {
         var attempts = await database.QueryAsync(

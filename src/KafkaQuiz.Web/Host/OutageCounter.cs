@@ -11,6 +11,7 @@ internal sealed class OutageCounter(TimeProvider time)
 
     private readonly Lock _gate = new();
     private long _count;
+    private DateTimeOffset? _nodeLostAt;
 
     /// <summary>By the wall clock, which also advances while the machine is suspended.</summary>
     private DateTimeOffset _probedAt = time.GetUtcNow();
@@ -28,6 +29,27 @@ internal sealed class OutageCounter(TimeProvider time)
     public void ReportOutage()
     {
         lock (_gate) _count++;
+    }
+
+    /// <param name="maxSilence">How long ago the other node may have stopped.</param>
+    public void ReportLostNode(TimeSpan maxSilence)
+    {
+        lock (_gate)
+        {
+            _count++;
+            _nodeLostAt ??= time.GetUtcNow() - maxSilence;
+        }
+    }
+
+    /// <returns>When another node was lost; null if none was reported since the last call.</returns>
+    public DateTimeOffset? TakeNodeLoss()
+    {
+        lock (_gate)
+        {
+            var lostAt = _nodeLostAt;
+            _nodeLostAt = null;
+            return lostAt;
+        }
     }
 
     /// <returns>Whether this ends a stall.</returns>

@@ -59,7 +59,9 @@ internal sealed class RunDirector
         _run.IsVoidedByOutage = ending => outages.Voids(ToProgramRun(RunState.Finished, ending));
     }
 
-    public bool IsOver => _run.IsOver;
+    public Guid Id { get; } = Guid.NewGuid();
+
+    public RunState State => _run.State;
 
     public bool IsProgramConnected => _interceptor.IsProgramConnected;
 

@@ -101,13 +101,13 @@ internal sealed class WebNodes(
             if (isSilent && time.GetElapsedTime(known.Look, look) < Every * 0.9) continue;
             var silent = isSilent ? known.Silent + 1 : 0;
             _others[node.Id] = (node, silent, look);
-            if (silent >= MissedBeatsOfOutage) outages.ReportOutage();
+            if (silent >= MissedBeatsOfOutage) outages.ReportLostNode((silent + 1) * Every);
             if (silent >= Patience) await BuryAsync(node);
         }
         foreach (var gone in _others.Keys.Except(nodes.Select(node => node.Id)))
         {
-            _others.TryRemove(gone, out _);
-            outages.ReportOutage();
+            _others.TryRemove(gone, out var last);
+            outages.ReportLostNode((last.Silent + 2) * Every);
         }
     }
 

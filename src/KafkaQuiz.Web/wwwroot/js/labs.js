@@ -1,5 +1,6 @@
 // The page of a started lab. Without it the page is graded by its button, and every form loads the page again.
 import { startClock } from "./clock.js";
+import { watchForReopening } from "./exam-reopening.js";
 import { keepIncidentPanels } from "./incident.js";
 import { warnBeforeHandIn } from "./lab-hand-in.js";
 import { followRelay } from "./lab-relay.js";
@@ -22,6 +23,9 @@ shortenStory();
 const clock = /** @type {HTMLElement | null} */ (document.querySelector("[data-clock]"));
 if (clock) startClock(clock, { tell: showNotes });
 else askForNotes();
+
+const endedExam = /** @type {HTMLElement | null} */ (document.querySelector("[data-exam-time-url]"));
+if (endedExam) watchForReopening(endedExam);
 
 // Parts that change their size while the page loads can push the field out of sight that the browser has focused.
 const refused = document.querySelector("#answers [aria-invalid=true]");

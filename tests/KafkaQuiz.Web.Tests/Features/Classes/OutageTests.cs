@@ -121,7 +121,7 @@ public sealed class OutageTests
         }
     }
 
-    private sealed class FailingWriter(IDatabaseEngine engine) : IDurableWriter, IAsyncDisposable
+    internal sealed class FailingWriter(IDatabaseEngine engine) : IDurableWriter, IAsyncDisposable
     {
         private readonly IDurableWriter _real = engine.CreateWriter();
 

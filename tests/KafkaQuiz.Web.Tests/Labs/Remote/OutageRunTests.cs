@@ -98,7 +98,9 @@ public sealed class OutageRunTests
             long before = outages.Read();
             time.Advance(WebNodes.Every);
             await observer.BeatAsync();
-            return outages.Read() != before;
+            bool seesOutage = outages.Read() != before;
+            Assert.Equal(seesOutage, outages.TakeNodeLoss() is not null);
+            return seesOutage;
         }
     }
 

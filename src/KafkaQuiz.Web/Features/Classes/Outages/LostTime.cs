@@ -155,7 +155,7 @@ internal sealed class LostTime(
                 var (last, running) = await ReadInterruptedAsync(database, now);
                 await DutyStatements.SetAsync(database, HeartbeatRow, now);
                 // Another node may have been quicker.
-                if (running.Count == 0 || now - last <= maxGap) return (0, last);
+                if (now - last <= maxGap) return (0, last);
                 return (await scope.ServiceProvider.GetRequiredService<ExtendExams>().HandleAsync(database, running, last, now), last);
             },
             CancellationToken.None);

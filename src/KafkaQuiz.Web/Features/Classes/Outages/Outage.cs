@@ -1,3 +1,5 @@
+using KafkaQuiz.Labs.Programs;
+
 namespace KafkaQuiz.Web.Features.Classes.Outages;
 
 /// <summary>The last time that exams were extended.</summary>
@@ -13,6 +15,9 @@ internal sealed record Outage(DateTimeOffset From, DateTimeOffset Until, Compens
 
     /// <summary>A page needs this long to reconnect and send the answers that it kept.</summary>
     private static readonly TimeSpan ReconnectTime = TimeSpan.FromSeconds(20);
+
+    /// <summary>Enough to start a program again and play a run of the maximum length.</summary>
+    public static int MinutesToRepeatRun => (int)Math.Ceiling((ReconnectTime + RunContract.MaxDuration).TotalMinutes);
 
     /// <summary>The minutes that an attempt is still owed, and the time until which they make up for failures.</summary>
     public (int Minutes, DateTimeOffset CoversUntil) GetLoss(DateTimeOffset startedAt)

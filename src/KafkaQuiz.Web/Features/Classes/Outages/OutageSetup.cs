@@ -11,7 +11,9 @@ internal static class OutageSetup
         .AddSingleton(HeartbeatTolerance.Default)
         .AddScoped<ExtendExams>()
         .AddSingleton<LostTime>()
-        .AddHostedService(provider => provider.GetRequiredService<LostTime>());
+        .AddHostedService(provider => provider.GetRequiredService<LostTime>())
+        .AddSingleton<ExamRunMonitor>()
+        .AddHostedService(provider => provider.GetRequiredService<ExamRunMonitor>());
 
     /// <summary>The first request after an outage may be an answer that waited in a browser. It must find its attempt extended.</summary>
     public static void UseLostTime(this WebApplication app) =>
@@ -23,6 +25,7 @@ internal static class OutageSetup
         try
         {
             await lostTime.EnsureGivenBackAsync();
+            await services.GetRequiredService<ExamRunMonitor>().EnsureGivenBackAsync();
             await next(http);
         }
         catch (Exception exception) when (services.GetRequiredService<IDatabaseEngine>().FaultOf(exception) is { } fault)

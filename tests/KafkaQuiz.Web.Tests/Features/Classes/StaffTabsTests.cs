@@ -4,6 +4,7 @@ using AngleSharp.Html.Dom;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Web.Features.Classes.Overview;
+using KafkaQuiz.Web.Tests.Hosting;
 using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Tests.Features.Classes;
@@ -131,6 +132,7 @@ public sealed class StaffTabsTests(ClassPeople people) : IClassFixture<ClassPeop
 
         Assert.Equal(HttpStatusCode.UnprocessableEntity, term.Instructor.Status);
         Assert.Equal(["quiz:1", "lab:six-partitions"], page.QuerySelectorAll<IHtmlInputElement>("#what :checked").Select(box => box.Value));
+        Assert.All(TestSite.RealCourse.Labs, lab => Assert.NotNull(page.QuerySelector($"#what [value='lab:{lab.Id}']")));
         Assert.Empty(await ReadAddedAsync(term));
     }
 

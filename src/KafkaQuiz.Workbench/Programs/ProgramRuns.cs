@@ -16,8 +16,8 @@ public sealed class ProgramRuns
     private static readonly TimeSpan DisconnectTime = TimeSpan.FromSeconds(2);
 
     private static readonly LocalizedText StillConnected = new(
-        "이전 프로그램이 아직 연결되어 있습니다. 프로그램을 종료한 뒤 다시 시도하세요.",
-        "Your previous program is still connected. Stop it, then try again.");
+        "이전 프로그램이 아직 연결되어 있습니다. 다른 탭이나 터미널에서 실행 중인지 확인하고, 종료한 뒤 다시 시도하세요.",
+        "Your previous program is still connected, perhaps in another tab or terminal. Stop it, then try again.");
 
     private static readonly LocalizedText Unhealthy = new(
         "연습 클러스터가 정상이 아니어서 실행을 준비하지 못했습니다. 실습을 다시 시작하세요.",
@@ -87,6 +87,9 @@ public sealed class ProgramRuns
             return ValueTask.FromResult(true);
         });
     }
+
+    /// <summary>A starter or a page is about to run its program. No other run is prepared until it has ended, or this run has.</summary>
+    internal void NoteStarter(Task ended) => _current?.StarterEnded = ended;
 
     /// <summary>Ends an unfinished run without a verdict: a correct program would fail if it could not reach a broker.</summary>
     internal async Task NoteRefusedConnectionAsync()

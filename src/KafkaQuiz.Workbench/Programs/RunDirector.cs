@@ -63,7 +63,11 @@ internal sealed class RunDirector
 
     public RunState State => _run.State;
 
-    public bool IsProgramConnected => _interceptor.IsProgramConnected;
+    /// <summary>Completes when the starter that follows this run reports its program's exit, or disconnects.</summary>
+    public Task StarterEnded { get; set; } = Task.CompletedTask;
+
+    /// <summary>A program has no connection while it starts or after a round has cut it off, but its starter has.</summary>
+    public bool IsProgramConnected => _interceptor.IsProgramConnected || (!_run.IsOver && !StarterEnded.IsCompleted);
 
     private ProgramScript Script => _run.Script;
 

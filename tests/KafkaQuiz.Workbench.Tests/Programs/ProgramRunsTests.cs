@@ -54,6 +54,20 @@ public sealed class ProgramRunsTests
     }
 
     [Fact]
+    public async Task A_new_run_is_refused_while_a_starter_runs_a_program_that_has_no_connection()
+    {
+        await using var bench = await Workbench.StartAsync(options, Cancel);
+        await bench.ProgramRuns.PrepareAsync(lab);
+        var starter = new TaskCompletionSource();
+        bench.ProgramRuns.NoteStarter(starter.Task);
+
+        Assert.Contains("another tab", (await bench.ProgramRuns.PrepareAsync(lab))!.En, StringComparison.Ordinal);
+
+        starter.SetResult();
+        Assert.Null(await bench.ProgramRuns.PrepareAsync(lab));
+    }
+
+    [Fact]
     public async Task Advancing_the_time_voids_a_run_and_the_next_one_brings_a_killed_broker_back()
     {
         await using var bench = await Workbench.StartAsync(options, Cancel);

@@ -77,6 +77,7 @@ internal sealed class RunStarter(
             if (await prepare.HandleAsync(access.Learner, access.Session, cancellationToken) is not { } prepared) return Unavailable;
             if (prepared.Problem is { } problem) return problem.Shown();
             if (benches.FindAwake(access.Session) is not { } bench) return Unavailable;
+            bench.Bench.ProgramRuns.NoteStarter(starter.Ended);
 
             DateTimeOffset? keptAt = source is null ? null : await sources.AddAsync(access.Session, source, cancellationToken);
             await starter.PrintAsync(T("새 실행을 준비했습니다. 프로그램을 시작합니다.", "A new run is ready. Starting your program."));

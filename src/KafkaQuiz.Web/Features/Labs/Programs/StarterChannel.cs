@@ -41,6 +41,9 @@ internal sealed class StarterChannel : IDisposable
     /// <summary>Null until the program has exited.</summary>
     public ExitReport? Exit => _exitReport is { IsCompletedSuccessfully: true, Result: var report } ? report : null;
 
+    /// <summary>Completes when the program has exited or the starter has disconnected.</summary>
+    public Task Ended => _exitReport;
+
     /// <summary>The stream of an aborted WebSocket throws <see cref="NotSupportedException"/>.</summary>
     public static bool IsDisconnect(Exception exception) => StreamRelay.IsDisconnect(exception) || exception is NotSupportedException;
 

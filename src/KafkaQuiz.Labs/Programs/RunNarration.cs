@@ -42,8 +42,8 @@ public static class RunNarration
         RunState.Waiting => new("준비되었습니다. 프로그램을 실행하세요.", "The lab is ready. Start your program."),
         RunState.Running => new("실행 중입니다. 끝나면 채점합니다.", "The run is in progress and will be graded when it ends."),
         RunState.Slept => new(
-            "실행 도중에 연습 클러스터가 일시 중지되어 이번 실행은 채점하지 않습니다. 프로그램을 종료하고 새 실행을 준비하세요.",
-            "The practice cluster was suspended during the run, so the run does not count. Stop your program and prepare a new run."),
+            "실행 도중에 연습 클러스터가 일시 중지되어 이번 실행은 채점하지 않습니다. 새로 실행하세요.",
+            "The practice cluster was suspended during the run, so the run does not count. Start a new run."),
         RunState.Disturbed => new(
             "실행 도중에 시간, 토픽 또는 브로커가 바뀌어 이번 실행은 채점하지 않습니다. 프로그램을 종료하고 새 실행을 준비하세요.",
             "The time, a topic or a broker was changed during the run, so it does not count. Stop your program and prepare a new run."),
@@ -59,7 +59,9 @@ public static class RunNarration
             + "range, roundrobin, sticky, cooperative-sticky 중 하나로 다시 실행하세요.",
             "The lab's simulated member could not exchange partitions under your program's assignor, so the run is not graded. "
             + "Run again with range, roundrobin, sticky or cooperative-sticky."),
-        _ => new("새 실행을 준비한 뒤 프로그램을 실행하세요.", "Prepare a new run, then start your program."),
+        _ => new(
+            "페이지나 시작 프로젝트에서 프로그램을 실행하세요. 그 밖의 프로그램은 먼저 새 실행을 준비해야 합니다.",
+            "Run your program in the page or from a starter project. For any other program, prepare a new run first."),
     };
 
     internal static LocalizedText Ending(ProgramRun run)

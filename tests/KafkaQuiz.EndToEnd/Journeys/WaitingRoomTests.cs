@@ -52,6 +52,7 @@ public sealed class WaitingRoomTests(Chromium chromium, SharedServer shared)
         await Expect(learner.Locator("[data-question='1']")).ToBeVisibleAsync();
         await CallAsync("POST", exam + "/time", new { minutes = 30 });
         await Expect(learner.Locator("[data-clock-said]")).ToContainTextAsync("시간이 늘었습니다");
+        await Expect(learner.Locator("[data-clock-extended]")).ToBeVisibleAsync();
 
         await learner.UnrouteAllAsync();
         await learner.RouteAsync("**/time/changes", route => route.AbortAsync());

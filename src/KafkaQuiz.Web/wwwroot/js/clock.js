@@ -9,6 +9,9 @@ const hour = 60 * minute;
 /** Minutes before the end at which the reader is told. */
 const told = [1, 5, 10];
 
+/** A server that has not confirmed the end after this long may have an outage, whose time it will give back. */
+const confirmationTime = 2_000;
+
 /**
  * @param {HTMLElement} clock
  * @param {object} [page]
@@ -18,6 +21,8 @@ const told = [1, 5, 10];
 export function startClock(clock, { save = () => {}, tell = () => {} } = {}) {
   const left = /** @type {HTMLElement} */ (clock.querySelector("[data-clock-left]"));
   const status = /** @type {HTMLElement} */ (clock.querySelector("[data-clock-said]"));
+  const extended = /** @type {HTMLElement} */ (clock.querySelector("[data-clock-extended]"));
+  const waiting = /** @type {HTMLElement} */ (clock.querySelector("[data-clock-waiting]"));
   const isExam = "timed" in clock.dataset;
   // Without an end there may be one later.
   let end = clock.dataset.left ? performance.now() + Number(clock.dataset.left) : Infinity;
@@ -49,6 +54,8 @@ export function startClock(clock, { save = () => {}, tell = () => {} } = {}) {
     if (mark && saidAt > mark * minute) say(status.dataset.words, mark);
     if (time < 3_000) save();
     if (time <= 0 && !ending) finish();
+    waiting.hidden = time > -confirmationTime;
+    if (!waiting.hidden && status.textContent !== waiting.textContent) status.textContent = waiting.textContent;
   }
 
   /** @param {number} to */
@@ -58,6 +65,7 @@ export function startClock(clock, { save = () => {}, tell = () => {} } = {}) {
     if (to === Infinity || Math.abs(more) < minute / 2) return;
     // The countdown says it; the time of day that the page was made with is no longer true.
     /** @type {HTMLElement} */ (clock.querySelector("[data-clock-end]")).hidden = true;
+    extended.hidden = more < 0;
     saidAt = remaining();
     if (more > 0 || remaining() < hour) say(more > 0 ? status.dataset.more : status.dataset.words, Math.round(remaining() / minute));
     tick();
@@ -74,7 +82,8 @@ export function startClock(clock, { save = () => {}, tell = () => {} } = {}) {
 
   async function finish() {
     ending = true;
-    status.textContent = status.dataset.over ?? "";
+    extended.hidden = true;
+    if (waiting.hidden) status.textContent = status.dataset.over ?? "";
     if (await ask() && remaining() <= 0) return open();
     // More time was given in the last moment, or nobody answers: then the page stays, with all that was typed.
     setTimeout(() => { ending = false; }, 2_000);

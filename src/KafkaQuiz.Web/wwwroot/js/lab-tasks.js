@@ -113,7 +113,7 @@ function showTask(task) {
 }
 
 /** The next key belongs to the field, so a verdict must not take the focus from it. */
-function isTyping() {
+export function isTyping() {
   return document.activeElement?.matches("input, textarea, select, .code-editor") ?? false;
 }
 

@@ -7,6 +7,9 @@ import { words } from "./words.js";
 const MAX_SILENCE = 30_000;
 const MAX_ERROR_LENGTH = 200;
 
+/** Passed and failed. */
+const VERDICT_LINES = ["exit 0", "exit 1"];
+
 /**
  * @typedef {{ url: string, tunnelUrl: string, runtimeUrl: string, sandboxUrl: string }} Addresses
  * @typedef {{ source: string, revision: number, files: Record<string, string> }} Program
@@ -14,6 +17,7 @@ const MAX_ERROR_LENGTH = 200;
  */
 
 export class Run {
+  hasVerdict = false;
   #addresses;
   #output;
   #showError;
@@ -76,6 +80,7 @@ export class Run {
       const lines = (unfinishedLine + decoder.decode(data, { stream: true })).split("\n");
       unfinishedLine = lines.pop() ?? "";
       for (const line of lines) {
+        this.hasVerdict ||= VERDICT_LINES.includes(line);
         if (line === "start") this.#startProgram({ ...program, runtime }, password);
         else if (line.startsWith("print ")) this.#output.print(line.slice("print ".length), "notice");
         else if (line.startsWith("exit ")) this.#end();

@@ -2,6 +2,7 @@
 import { loadEditorLibrary } from "./code-editor.js";
 import { letterOf } from "./keys.js";
 import { reveal } from "./lab-panels.js";
+import { isTyping } from "./lab-tasks.js";
 import { completeKafkaJs, readReference } from "./program-completion.js";
 import { Draft } from "./program-draft.js";
 import { Output } from "./program-output.js";
@@ -83,6 +84,8 @@ export async function openProgram(section, status) {
     // A tablet that locks its screen would freeze the program.
     const wakeLock = navigator.wakeLock?.request("screen").catch(() => null);
     await run.play({ ...saved, source: library?.toFunctionBody(saved.source) ?? saved.source, files });
+    // Only the output says why there is no verdict, and on a phone it is below the editor.
+    if (!run.hasVerdict && !isTyping()) outputElement.scrollIntoView({ block: "nearest" });
     run = null;
     wakeLock?.then((lock) => lock?.release());
     listRuns();

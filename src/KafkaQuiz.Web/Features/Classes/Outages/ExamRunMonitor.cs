@@ -73,7 +73,7 @@ internal sealed class ExamRunMonitor(
         }
         catch (Exception fault) when (fault is not OutOfMemoryException)
         {
-            if (!_isFailing) log.LogWarning(scopes.Traced(fault), "The runs of practical exams cannot be recorded: {Fault}", fault.Reason());
+            if (!_isFailing) log.LogWarning(scopes.Traced(fault), "Runs in practical exams cannot be recorded: {Fault}", fault.Reason());
             _isFailing = true;
         }
     }

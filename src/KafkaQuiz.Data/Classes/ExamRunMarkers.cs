@@ -18,7 +18,7 @@ public static class ExamRunMarkers
 
     /// <returns>False if it was removed or replaced before.</returns>
     public static async ValueTask<bool> TryRemoveAsync(IWriteTransaction database, Guid session, DateTimeOffset startedAt) =>
-        await database.ExecuteAsync("""DELETE FROM "Duties" WHERE "Name" = @p1 AND "HeldUntil" = @p2""", NameOf(session), startedAt) == 1;
+        await DutyStatements.ReleaseAsync(database, NameOf(session), startedAt) == 1;
 
     /// <summary>Removes the markers of all nodes.</summary>
     /// <returns>By session, when the outage reached its run: when the outage began, or when the run did.</returns>

@@ -35,5 +35,5 @@ public static class MailSenderLease
 
     /// <summary>Ends the lease that was to end at <paramref name="held"/>. A lease that another node has taken since stays.</summary>
     public static ValueTask<int> ReleaseAsync(IWriteTransaction database, DateTimeOffset held) =>
-        database.ExecuteAsync("""DELETE FROM "Duties" WHERE "Name" = @p1 AND "HeldUntil" = @p2""", Duty, held);
+        DutyStatements.ReleaseAsync(database, Duty, held);
 }

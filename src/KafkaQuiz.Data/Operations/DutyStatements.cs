@@ -32,4 +32,8 @@ public static class DutyStatements
 
     public static ValueTask<int> SetAsync(IWriteTransaction database, string name, DateTimeOffset heldUntil) =>
         database.ExecuteAsync(Set, name, heldUntil);
+
+    /// <summary>Deletes the duty, unless somebody has set another time since.</summary>
+    internal static ValueTask<int> ReleaseAsync(IWriteTransaction database, string name, DateTimeOffset heldUntil) =>
+        database.ExecuteAsync("""DELETE FROM "Duties" WHERE "Name" = @p1 AND "HeldUntil" = @p2""", name, heldUntil);
 }

@@ -32,7 +32,7 @@ public sealed class ProgramRuns
     /// <summary>It does not wait for the loop, and so may lag by a moment.</summary>
     internal (Guid Id, RunState State) Latest => _current is { } run ? (run.Id, run.State) : (Guid.Empty, RunState.NotStarted);
 
-    internal bool HasUnfinishedRun => Latest.State is RunState.Waiting or RunState.Running;
+    internal bool HasUnfinishedRun => _current is { IsOver: false };
 
     /// <summary>
     /// Deletes what earlier runs left, creates the lab's topics with the first orders, and waits for the program. Each run draws other

@@ -63,6 +63,8 @@ internal sealed class RunDirector
 
     public RunState State => _run.State;
 
+    public bool IsOver => _run.IsOver;
+
     /// <summary>Completes when the starter that follows this run reports its program's exit, or disconnects.</summary>
     public Task StarterEnded { get; set; } = Task.CompletedTask;
 

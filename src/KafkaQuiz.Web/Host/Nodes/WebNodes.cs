@@ -101,15 +101,18 @@ internal sealed class WebNodes(
             if (isSilent && time.GetElapsedTime(known.Look, look) < Every * 0.9) continue;
             var silent = isSilent ? known.Silent + 1 : 0;
             _others[node.Id] = (node, silent, look);
-            if (silent >= MissedBeatsOfOutage) outages.ReportLostNode((silent + 1) * Every);
+            if (silent >= MissedBeatsOfOutage) ReportLoss(silent);
             if (silent >= Patience) await BuryAsync(node);
         }
         foreach (var gone in _others.Keys.Except(nodes.Select(node => node.Id)))
         {
             _others.TryRemove(gone, out var last);
-            outages.ReportLostNode((last.Silent + 2) * Every);
+            ReportLoss(last.Silent + 1);
         }
     }
+
+    /// <summary>The node's last heartbeat may have been a whole interval old when this node saw it.</summary>
+    private void ReportLoss(int missedBeats) => outages.ReportLostNode((missedBeats + 1) * Every);
 
     private ValueTask<int> RaiseAsync(IWriteTransaction database) =>
         WebNodeStatements.BeatAsync(database, Id, settings.NodeUrl?.GetLeftPart(UriPartial.Authority));

@@ -20,6 +20,7 @@ public sealed class ClusterConnection : IAsyncDisposable
     private readonly MetadataReader _metadata = new();
     private readonly ClusterIdentityReader _identity = new();
     private readonly ControllerReader _controller = new();
+    private readonly ElectionDetector _election = new();
     private readonly GroupReader _groups = new();
     private readonly TransactionReader _transactions = new();
     private readonly RecordReader _records = new();
@@ -131,11 +132,12 @@ public sealed class ClusterConnection : IAsyncDisposable
         var configs = ConfigReader.ReadAsync(look);
         var compacted = _records.FindCompactedAsync(look);
         var features = FeatureReader.ReadAsync(look);
-        var quorum = _controller.QuorumAsync(look);
+        var reportedQuorum = _controller.QuorumAsync(look);
         var reassignments = _controller.ReassignmentsAsync(look);
         var servers = ListenerReader.ServersAsync(look);
         var cluster = await described;
 
+        var quorum = _election.ReviewAsync(look, reportedQuorum);
         var identified = _identity.AddIdentityAsync(look, cluster);
         var offsets = OffsetReader.ReadAsync(look);
         var brokerConfigs = BrokerConfigsAsync(look);

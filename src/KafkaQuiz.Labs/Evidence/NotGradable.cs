@@ -123,4 +123,7 @@ public sealed record NotGradable(NotGradableCause Cause, string Detail = "")
     /// <summary>The cause in plain words, and what to do. Not stored: it follows from the rest, and its wording may get better.</summary>
     [JsonIgnore]
     public LocalizedText Message => NotGradableMessages.Of(this);
+
+    /// <summary>It has no cause of its own, so that servers of earlier releases can read evidence that contains it.</summary>
+    internal static NotGradable ControllerElection { get; } = new(NotGradableCause.BrokerError, "quorum: election in progress");
 }

@@ -123,6 +123,7 @@ public sealed class FailingClusterTests
     [Theory]
     [InlineData("TERM")]
     [InlineData("KILL")]
+    [InlineData("STOP")]
     [Trait("Category", "External")]
     public async Task A_real_quorum_that_elects_another_leader_is_never_seen_without_one(string signal)
     {

@@ -3,6 +3,8 @@
 # Docker commands and Compose files, and stops it on exit. KAFKAQUIZ_TEST_CONTAINERS names a folder with two programs: `engine start|stop`,
 # whose start prints the variables to export, and `kafka-image`, which builds apache/kafka. If the engine cannot run containers, the
 # replays use KAFKA_HOME and the other tests are skipped.
+. eng/test-java.sh
+
 start_test_engine() { # folder
   local programs=$1 variables compose
   export CONTAINER_ENGINE_DIR
@@ -12,6 +14,7 @@ start_test_engine() { # folder
   variables=$("$programs/engine" start) || return
   (eval "$variables" && "$programs/kafka-image" && docker run --rm apache/kafka:4.3.1 true) || return
   eval "$variables"
+  share_kafka_classes_in_image docker.io/apache/kafka:4.3.1 "$CONTAINER_ENGINE_DIR/classes"
 
   docker compose version && return
   # Debian has only the old docker-compose, which is no plugin.

@@ -1,5 +1,3 @@
-using KafkaQuiz.Differential.Tests.Banks;
-
 namespace KafkaQuiz.Differential.Tests;
 
 // Tests that start their own nodes mostly wait for them, so these collections run at the same time. The classes of a collection share

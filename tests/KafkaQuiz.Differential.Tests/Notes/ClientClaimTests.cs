@@ -1,6 +1,5 @@
 using System.Globalization;
 using Confluent.Kafka;
-using KafkaQuiz.Differential.Tests.Banks;
 using static KafkaQuiz.Differential.Tests.Recording.RecordSteps;
 
 namespace KafkaQuiz.Differential.Tests.Notes;

@@ -1,5 +1,4 @@
 using System.Globalization;
-using KafkaQuiz.Differential.Tests.Banks;
 
 namespace KafkaQuiz.Differential.Tests.Notes;
 

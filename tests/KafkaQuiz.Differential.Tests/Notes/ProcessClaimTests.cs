@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Net;
-using KafkaQuiz.Differential.Tests.Banks;
 using KafkaQuiz.Differential.Tests.Recording;
 using KafkaQuiz.Protocol.Messages;
 using static KafkaQuiz.Differential.Tests.Recording.RecordSteps;

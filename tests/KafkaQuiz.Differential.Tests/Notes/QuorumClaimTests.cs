@@ -1,5 +1,3 @@
-using KafkaQuiz.Differential.Tests.Banks;
-
 namespace KafkaQuiz.Differential.Tests.Notes;
 
 /// <summary>What the notes say about the majority of the controllers. Each test has a quorum of its own.</summary>

@@ -1,4 +1,3 @@
-using KafkaQuiz.Differential.Tests.Banks;
 using KafkaQuiz.Differential.Tests.Recording;
 
 namespace KafkaQuiz.Differential.Tests.Notes;

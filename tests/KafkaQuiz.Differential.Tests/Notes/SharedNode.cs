@@ -1,5 +1,3 @@
-using KafkaQuiz.Differential.Tests.Banks;
-
 namespace KafkaQuiz.Differential.Tests.Notes;
 
 /// <summary>A node for the tests of a class, each of which uses topics of its own.</summary>

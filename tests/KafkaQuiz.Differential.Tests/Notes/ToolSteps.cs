@@ -1,5 +1,3 @@
-using KafkaQuiz.Differential.Tests.Banks;
-
 namespace KafkaQuiz.Differential.Tests.Notes;
 
 /// <summary>Runs Kafka's tools and asserts how they end.</summary>

@@ -2,7 +2,6 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text.Json;
-using KafkaQuiz.Differential.Tests.Banks;
 using KafkaQuiz.Differential.Tests.Recording;
 using KafkaQuiz.Labs.LocalKafka;
 using KafkaQuiz.Protocol;

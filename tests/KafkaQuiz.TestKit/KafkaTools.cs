@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Text.Json;
 
-namespace KafkaQuiz.Differential.Tests.Banks;
+namespace KafkaQuiz.TestKit;
 
 /// <summary>Kafka's own command line tools in one JVM (<c>Java/KafkaTools.java</c>), one after the other and in a folder of their own.</summary>
 public sealed class KafkaTools : IAsyncDisposable
@@ -14,7 +14,7 @@ public sealed class KafkaTools : IAsyncDisposable
     public string Folder { get; } = Directory.CreateTempSubdirectory("kafkaquiz-tools-").FullName;
 
     /// <summary>The process id of the JVM, once a tool has run.</summary>
-    internal int ProcessId => _java!.Id;
+    public int ProcessId => _java!.Id;
 
     public async ValueTask DisposeAsync()
     {
@@ -33,7 +33,7 @@ public sealed class KafkaTools : IAsyncDisposable
     /// <param name="input">What is typed.</param>
     /// <param name="until">It gets Ctrl+C once it has printed this.</param>
     /// <exception cref="TimeoutException">It did not end, or never printed that.</exception>
-    internal async Task<ToolRun> RunAsync(IReadOnlyList<string> words, string? input = null, string? until = null)
+    public async Task<ToolRun> RunAsync(IReadOnlyList<string> words, string? input = null, string? until = null)
     {
         var run = await AskAsync(new { run = words, input, until });
         return run.Code is null ? throw new TimeoutException($"{string.Join(' ', words)} did not end. It printed:\n{run.Output}{run.Errors}") : run;
@@ -43,10 +43,10 @@ public sealed class KafkaTools : IAsyncDisposable
     /// <param name="name">What it is called until then.</param>
     /// <param name="words">The tool's name and its arguments.</param>
     /// <param name="until">Waits until it has printed this.</param>
-    internal Task<ToolRun> StartAsync(string name, IReadOnlyList<string> words, string? until = null) => AskAsync(new { start = name, run = words, until });
+    public Task<ToolRun> StartAsync(string name, IReadOnlyList<string> words, string? until = null) => AskAsync(new { start = name, run = words, until });
 
     /// <summary>Ctrl+C for one that was started.</summary>
-    internal Task<ToolRun> EndAsync(string name) => AskAsync(new { end = name });
+    public Task<ToolRun> EndAsync(string name) => AskAsync(new { end = name });
 
     private async Task<ToolRun> AskAsync(object request)
     {
@@ -70,4 +70,4 @@ public sealed class KafkaTools : IAsyncDisposable
 /// <param name="Code">Its exit code: 130 after Ctrl+C, null where it goes on.</param>
 /// <param name="Output">Standard output.</param>
 /// <param name="Errors">Standard error, with what it logged.</param>
-internal sealed record ToolRun(int? Code, string Output, string Errors);
+public sealed record ToolRun(int? Code, string Output, string Errors);

@@ -1,13 +1,13 @@
 using System.Diagnostics;
 using KafkaQuiz.Labs.LocalKafka;
 
-namespace KafkaQuiz.Differential.Tests.Banks;
+namespace KafkaQuiz.TestKit;
 
 /// <summary>
 /// A program of the folder <c>Java</c>, run from its source with the classes of the Kafka that KAFKA_HOME names. One that a test has written elsewhere is
 /// named by its full path without <c>.java</c>.
 /// </summary>
-internal static class JavaProgram
+public static class JavaProgram
 {
     public static Process Start(string name, string folder, params string[] arguments)
     {

@@ -5,7 +5,10 @@ using KafkaQuiz.Console.Budgets;
 
 namespace KafkaQuiz.Console.Shell;
 
-/// <summary>A writer whose lines come out of a channel: the pipe between two commands. Both ends run on one command loop.</summary>
+/// <summary>
+/// A writer whose lines come out of a channel: the pipe between two commands. Both ends must run on one command loop, so read it with
+/// WaitToReadAsync and TryRead only.
+/// </summary>
 internal sealed class LineChannel : TextWriter
 {
     /// <summary>Unread characters above which a writer waits at its next yield. A pipe of Linux holds as many bytes.</summary>

@@ -129,11 +129,16 @@ internal static class LineFilters
                 ?? throw new ShellFault(1, $"{file}: 그런 파일이 없습니다.", $"{file}: No such file or directory");
             var lines = file == "-" ? context.Input : LineChannel.Of(text);
             using var memory = new MemoryLease(context.Session.Budget);
-            await foreach (var line in lines.ReadAllAsync(cancel))
+
+            // ReadAllAsync would leave the command loop after a wait, and read the pipe while its writer runs.
+            while (await lines.WaitToReadAsync(cancel))
             {
-                memory.Resize(MemoryLease.SizeOf(text) + ((long)WorkingCost * line.Length));
-                yield return line + LineChannel.EndOfLastRead(lines);
-                await context.YieldAsync(cancel);
+                while (lines.TryRead(out string? line))
+                {
+                    memory.Resize(MemoryLease.SizeOf(text) + ((long)WorkingCost * line.Length));
+                    yield return line + LineChannel.EndOfLastRead(lines);
+                    await context.YieldAsync(cancel);
+                }
             }
         }
     }

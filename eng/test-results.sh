@@ -1,8 +1,8 @@
 # shellcheck shell=bash
 # Sourced by ./test and eng/test-project.sh: reads what xunit's runner writes. Plain sed and awk, for a machine may have nothing else.
 
-# results XML…: each test as RESULT, METHOD, NAME, REASON (of a skip, or else its first warning) and the word "external" for a test of that
-# category that may get a second try, separated by tabs.
+# results XML…: each test as RESULT, METHOD, NAME, REASON (of a skip, the start of a failure's message, or else its first warning) and the
+# word "external" for a test of that category that may get a second try, separated by tabs.
 results() {
   # The sed of macOS takes a line break in a replacement only as a backslash and the break itself.
   local break=$'\\\n'
@@ -22,8 +22,16 @@ results() {
       sub(/^<!\[CDATA\[/, "", text); sub(/\]\]>$/, "", text)
       return text
     }
+    # Some awks count bytes, so a cut inside a word could split a character.
+    function first_words(text) {
+      if (length(text) <= 400) return text
+      text = substr(text, 1, 400)
+      sub(/[^ ]*$/, "...", text)
+      return text
+    }
     /^<test / {
       tag = substr($0, 1, index($0, ">")); reason = content("reason")
+      if (reason == "") reason = first_words(content("message"))
       if (reason == "") reason = content("warning")
       category = index($0, "<trait name=\"Category\" value=\"External\"") ? "external" : ""
       if (index($0, "<trait name=\"Retry\" value=\"never\"")) category = ""

@@ -213,6 +213,20 @@ public sealed class TestScriptTests : IDisposable
         Assert.Equal(["Passed with a warning:", "  C.Scenario: Run 1 was repeated"], output[^3..^1]);
     }
 
+    [Theory]
+    [InlineData("Pass")]
+    [InlineData("Fail")]
+    public async Task The_summary_gives_the_start_of_the_first_failures_message(string second)
+    {
+        string failure = $"<failure><message><![CDATA[Kafka did\nnot start: {new string('가', 500)}]]></message></failure></test>";
+        Report(1, Test("Fail", "Replay", "External").Replace("</test>", failure, StringComparison.Ordinal));
+        Report(2, Test(second, "Replay", "External"));
+
+        var (_, output) = await RunAsync();
+
+        Assert.Equal("  C.Replay: Kafka did not start: ...", output[^2]);
+    }
+
     [Fact]
     public async Task An_external_test_that_forbids_a_second_try_gets_none()
     {

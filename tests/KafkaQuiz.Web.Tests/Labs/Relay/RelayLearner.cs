@@ -43,14 +43,23 @@ internal sealed class RelayLearner(RemoteSite site, string lab, PracticeSession 
     }
 
     /// <summary>Reloads the lab's page until it has the text.</summary>
-    public Task SeesAsync(string text) => Patience.UntilAsync(
-        async () =>
+    public async Task SeesAsync(string text)
+    {
+        try
+        {
+            await Patience.UntilAsync(IsShownAsync, $"the page says '{text}'", TimeSpan.FromMilliseconds(300));
+        }
+        catch (TimeoutException timeout)
+        {
+            throw new TimeoutException($"{timeout.Message}. It says:\n{Browser.Text}", timeout);
+        }
+
+        async Task<bool> IsShownAsync()
         {
             await Browser.OpenAsync($"/labs/{lab}");
             return Browser.Text.Contains(text, StringComparison.Ordinal);
-        },
-        $"the page says '{text}'",
-        TimeSpan.FromMilliseconds(300));
+        }
+    }
 
     public async Task<JsonElement> CallAsync(HttpMethod method, string path)
     {

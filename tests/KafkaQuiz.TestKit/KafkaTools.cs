@@ -43,7 +43,8 @@ public sealed class KafkaTools : IAsyncDisposable
     /// <param name="name">What it is called until then.</param>
     /// <param name="words">The tool's name and its arguments.</param>
     /// <param name="until">Waits until it has printed this.</param>
-    public Task<ToolRun> StartAsync(string name, IReadOnlyList<string> words, string? until = null) => AskAsync(new { start = name, run = words, until });
+    public Task<ToolRun> StartAsync(string name, IReadOnlyList<string> words, string? until = null) =>
+        AskAsync(new { start = name, run = words, until });
 
     /// <summary>Ctrl+C for one that was started.</summary>
     public Task<ToolRun> EndAsync(string name) => AskAsync(new { end = name });

@@ -18,6 +18,7 @@ public sealed class ClusterSurvey(ClusterTarget target, EgressPolicy policy, Tim
     private readonly BrokerLinks _links = BrokerLinks.ForReading(target, policy);
     private readonly MetadataReader _metadata = new();
     private readonly ControllerReader _controller = new();
+    private readonly ElectionDetector _election = new();
     private readonly GroupReader _groups = new();
 
     /// <param name="lab">Its topics and groups come first, if the cluster has more than the picture shows.</param>
@@ -52,8 +53,9 @@ public sealed class ClusterSurvey(ClusterTarget target, EgressPolicy policy, Tim
     private async Task<ClusterEvidence> ReadAllAsync(EvidenceNeeds lab, CancellationToken cancel)
     {
         var look = new Collection(_links, await DiscoverAsync(lab, cancel), baseline: null, LabMemory.Empty, time, cancel);
-        var quorum = _controller.QuorumAsync(look);
+        var reportedQuorum = _controller.QuorumAsync(look);
         var cluster = await _metadata.ReadAsync(look);
+        var quorum = _election.ReviewAsync(look, reportedQuorum);
         var offsets = OffsetReader.ReadAsync(look);
         var groups = await _groups.ReadAsync(look, _metadata.GroupsExist);
         return new ClusterEvidence

@@ -88,7 +88,7 @@ public static class ConnectionCheck
         return new ConnectionFailure(ConnectionStep.BrokerCount, tooFew);
     }
 
-    private static MetadataRequest BrokersOnly() => new() { Topics = [], AllowAutoTopicCreation = false };
+    internal static MetadataRequest BrokersOnly() => new() { Topics = [], AllowAutoTopicCreation = false };
 
     private static ConnectionFailure Fail(NotGradable fault)
     {

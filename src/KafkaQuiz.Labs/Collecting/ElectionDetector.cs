@@ -1,6 +1,5 @@
 using KafkaQuiz.Labs.Egress;
 using KafkaQuiz.Labs.Evidence;
-using KafkaQuiz.Protocol.Messages;
 
 namespace KafkaQuiz.Labs.Collecting;
 
@@ -52,7 +51,7 @@ internal sealed class ElectionDetector
     {
         try
         {
-            await look.Links.To(broker).AskAsync(new MetadataRequest { Topics = [], AllowAutoTopicCreation = false }, look.Cancel);
+            await look.Links.To(broker).AskAsync(ConnectionCheck.BrokersOnly(), look.Cancel);
             return true;
         }
         catch (NotGradableException)

@@ -100,8 +100,9 @@ internal static class NotGradableMessages
             $"{fault.Detail} 컨슈머 그룹이 리밸런스 중입니다. 잠시 후 다시 채점하세요.",
             $"The consumer group {fault.Detail} is rebalancing. Grade again in a moment."),
         NotGradableCause.BrokerError when fault == NotGradable.ControllerElection => new(
-            "투표자 과반이 실행 중이므로 새 활성 컨트롤러가 응답하기를 기다리고 있습니다. 1분까지 걸릴 수 있습니다.",
-            "A majority of the voters is running, so the grader is waiting for a new active controller. This can take up to a minute."),
+            "투표자 과반이 실행 중이므로 아직 쿼럼을 잃은 것으로 보지 않습니다. 새 활성 컨트롤러의 응답을 최대 1분 기다립니다.",
+            "A majority of the voters is running, so the quorum does not count as lost. "
+                + "The grader waits up to a minute for a new active controller to respond."),
         NotGradableCause.TooFewBrokers => new(
             $"브로커가 이 실습에 필요한 수보다 적습니다: {fault.Detail}. 브로커를 더 실행하거나 다른 클러스터를 연결하세요.",
             $"The cluster has fewer brokers than this lab needs: {fault.Detail}. Start more brokers, or connect another cluster."),

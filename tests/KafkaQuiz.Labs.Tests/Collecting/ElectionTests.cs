@@ -15,6 +15,7 @@ public sealed class ElectionTests : IAsyncLifetime
 {
     private readonly GraderClock _clock = new();
     private readonly EvidenceNeeds _needs = new();
+    private readonly EgressPolicy _policy = new() { Timeouts = new(Patience.Limit, Patience.Limit) };
     private PracticeCluster _cluster = null!;
     private ClusterConnection _connection = null!;
     private ClusterEvidence _start = null!;
@@ -73,17 +74,26 @@ public sealed class ElectionTests : IAsyncLifetime
         Assert.Equal(CheckOutcome.Holds, (await CheckAsync(_connection)).Outcome);
     }
 
+    [Fact]
+    public async Task The_picture_does_not_show_an_election_as_a_lost_quorum_either()
+    {
+        await using var survey = new ClusterSurvey(ClusterTarget.Of(_cluster.BootstrapServers), _policy, _clock);
+        await Patience.UntilAsync(
+            async () => (await survey.ReadAsync(_needs, Cancel))?.Quorum?.Value?.Leader is not null, "the controller is seen");
+
+        await _cluster.KillBrokerAsync(Controller);
+
+        Assert.Equal(NotGradable.ControllerElection, (await survey.ReadAsync(_needs, Cancel))?.Quorum?.Fault);
+    }
+
     private async Task<CheckVerdict> CheckAsync(ClusterConnection connection)
     {
         var now = await connection.CollectAsync(_needs, _start, null, Cancel);
         return CheckGrading.Evaluate(new QuorumLeader(false, null, null), new Scene(now, _start));
     }
 
-    private Task<ClusterConnection> OpenAsync()
-    {
-        var policy = new EgressPolicy { Timeouts = new(Patience.Limit, Patience.Limit) };
-        return ClusterConnection.OpenAsync(ClusterTarget.Of(_cluster.BootstrapServers), policy, _clock, Cancel);
-    }
+    private Task<ClusterConnection> OpenAsync() =>
+        ClusterConnection.OpenAsync(ClusterTarget.Of(_cluster.BootstrapServers), _policy, _clock, Cancel);
 
     private sealed class GraderClock : TimeProvider
     {

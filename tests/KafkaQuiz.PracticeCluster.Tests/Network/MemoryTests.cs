@@ -24,6 +24,7 @@ public sealed class MemoryTests() : NetworkTest(new() { Brokers = 1, MaxRequestS
     {
         const int each = 4 * 1024 * 1024;
         var limit = Cluster.State.Machine.MaxRequestSize + UnfinishedRequests.Spare;
+        int fitting = limit / each;
         var before = MeasuredTests.Reachable();
         var start = StartOfProduce(each);
         var clients = new List<RawClient>();
@@ -35,11 +36,14 @@ public sealed class MemoryTests() : NetworkTest(new() { Brokers = 1, MaxRequestS
                 clients.Add(await RawClient.ConnectAsync(Cluster));
                 await clients[^1].TrySendAsync(start);
                 Assert.InRange(Cluster.State.Machine.Unfinished.Held, 0, limit);
+
+                // A cut connection frees its buffers a moment later. If the clients ran ahead, the buffer pool would keep that peak.
+                if (i >= fitting) Assert.True(await clients[i - fitting].IsClosedAsync());
+                int expected = Math.Min(i + 1, fitting) * each;
+                await Patience.UntilAsync(() => Cluster.State.Machine.Unfinished.Held == expected, "the request has been read");
             }
             Assert.InRange(MeasuredTests.Reachable() - before, long.MinValue, limit + (24 * MeasuredTests.MiB));
             await AssertServedAsync();
-            Assert.True(await clients[0].IsClosedAsync());
-            Assert.True(await clients[20].IsClosedAsync());
             // The last one has its place: the rest of its request is read, and answered by an end as it makes no sense.
             await clients[^1].SendAsync(new byte[16_777_200 + 4 - each]);
             Assert.True(await clients[^1].IsClosedAsync());

@@ -4,6 +4,7 @@ using KafkaQuiz.Labs.Collecting;
 using KafkaQuiz.Labs.Egress;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Practice;
+using Microsoft.Extensions.Time.Testing;
 
 namespace KafkaQuiz.Labs.Tests.Collecting;
 
@@ -13,7 +14,7 @@ namespace KafkaQuiz.Labs.Tests.Collecting;
 /// </summary>
 public sealed class ElectionTests : IAsyncLifetime
 {
-    private readonly GraderClock _clock = new();
+    private readonly FakeTimeProvider _clock = new();
     private readonly EvidenceNeeds _needs = new();
     private readonly EgressPolicy _policy = new() { Timeouts = new(Patience.Limit, Patience.Limit) };
     private PracticeCluster _cluster = null!;
@@ -70,7 +71,7 @@ public sealed class ElectionTests : IAsyncLifetime
         await _cluster.CutOffBrokerAsync(Follower);
         Assert.Equal(NotGradable.ControllerElection, (await CheckAsync(_connection)).Fault);
 
-        _clock.Now += ElectionDetector.MaxElection;
+        _clock.Advance(ElectionDetector.MaxElection);
         Assert.Equal(CheckOutcome.Holds, (await CheckAsync(_connection)).Outcome);
     }
 
@@ -94,11 +95,4 @@ public sealed class ElectionTests : IAsyncLifetime
 
     private Task<ClusterConnection> OpenAsync() =>
         ClusterConnection.OpenAsync(ClusterTarget.Of(_cluster.BootstrapServers), _policy, _clock, Cancel);
-
-    private sealed class GraderClock : TimeProvider
-    {
-        public DateTimeOffset Now { get; set; } = System.GetUtcNow();
-
-        public override DateTimeOffset GetUtcNow() => Now;
-    }
 }

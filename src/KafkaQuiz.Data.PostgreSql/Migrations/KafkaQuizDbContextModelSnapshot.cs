@@ -832,6 +832,9 @@ namespace KafkaQuiz.Data.PostgreSql.Migrations
                     b.Property<int>("Number")
                         .HasColumnType("integer");
 
+                    b.Property<int>("OutageMinutes")
+                        .HasColumnType("integer");
+
                     b.Property<DateTime?>("ReopenedAt")
                         .HasColumnType("timestamp with time zone");
 
@@ -912,6 +915,9 @@ namespace KafkaQuiz.Data.PostgreSql.Migrations
                         .HasColumnType("boolean");
 
                     b.Property<bool>("IsDraft")
+                        .HasColumnType("boolean");
+
+                    b.Property<bool>("IsOptionalExam")
                         .HasColumnType("boolean");
 
                     b.Property<int>("Kind")
@@ -1070,6 +1076,9 @@ namespace KafkaQuiz.Data.PostgreSql.Migrations
 
                     b.Property<DateTime?>("SittingOpensAt")
                         .HasColumnType("timestamp with time zone");
+
+                    b.Property<string>("TimeCauses")
+                        .HasColumnType("text");
 
                     b.Property<int?>("VerifiedBy")
                         .HasColumnType("integer");
@@ -1253,6 +1262,15 @@ namespace KafkaQuiz.Data.PostgreSql.Migrations
                         .HasColumnType("text");
 
                     b.Property<Guid>("ClassId")
+                        .HasColumnType("uuid");
+
+                    b.Property<DateTime?>("CompleteBy")
+                        .HasColumnType("timestamp with time zone");
+
+                    b.Property<DateTime?>("CompleteByChangedAt")
+                        .HasColumnType("timestamp with time zone");
+
+                    b.Property<Guid?>("CompleteByChangedBy")
                         .HasColumnType("uuid");
 
                     b.Property<int>("ConsentVersion")
@@ -1439,6 +1457,9 @@ namespace KafkaQuiz.Data.PostgreSql.Migrations
                         .HasColumnType("text");
 
                     b.Property<bool>("NeedsAssignedQuizzes")
+                        .HasColumnType("boolean");
+
+                    b.Property<bool?>("NeedsExams")
                         .HasColumnType("boolean");
 
                     b.Property<bool>("NeedsNewWork")

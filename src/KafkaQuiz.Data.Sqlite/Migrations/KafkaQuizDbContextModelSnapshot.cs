@@ -833,6 +833,9 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
                     b.Property<int>("Number")
                         .HasColumnType("INTEGER");
 
+                    b.Property<int>("OutageMinutes")
+                        .HasColumnType("INTEGER");
+
                     b.Property<DateTime?>("ReopenedAt")
                         .HasColumnType("TEXT");
 
@@ -913,6 +916,9 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
                         .HasColumnType("INTEGER");
 
                     b.Property<bool>("IsDraft")
+                        .HasColumnType("INTEGER");
+
+                    b.Property<bool>("IsOptionalExam")
                         .HasColumnType("INTEGER");
 
                     b.Property<int>("Kind")
@@ -1070,6 +1076,9 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
                         .HasColumnType("TEXT");
 
                     b.Property<DateTime?>("SittingOpensAt")
+                        .HasColumnType("TEXT");
+
+                    b.Property<string>("TimeCauses")
                         .HasColumnType("TEXT");
 
                     b.Property<int?>("VerifiedBy")
@@ -1256,6 +1265,15 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
                     b.Property<Guid>("ClassId")
                         .HasColumnType("TEXT");
 
+                    b.Property<DateTime?>("CompleteBy")
+                        .HasColumnType("TEXT");
+
+                    b.Property<DateTime?>("CompleteByChangedAt")
+                        .HasColumnType("TEXT");
+
+                    b.Property<Guid?>("CompleteByChangedBy")
+                        .HasColumnType("TEXT");
+
                     b.Property<int>("ConsentVersion")
                         .HasColumnType("INTEGER");
 
@@ -1440,6 +1458,9 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
                         .HasColumnType("TEXT");
 
                     b.Property<bool>("NeedsAssignedQuizzes")
+                        .HasColumnType("INTEGER");
+
+                    b.Property<bool?>("NeedsExams")
                         .HasColumnType("INTEGER");
 
                     b.Property<bool>("NeedsNewWork")

@@ -1695,3 +1695,20 @@ ALTER TABLE "AssignmentStandings" ADD "OfferedAt" TEXT NULL;
 INSERT INTO "__EFMigrationsHistory" ("MigrationId", "ProductVersion")
 VALUES ('20261230195601_OffersAndExamConditions', '10.0.14');
 
+ALTER TABLE "AssignedAttempts" ADD "OutageMinutes" INTEGER NOT NULL DEFAULT 0;
+
+ALTER TABLE "Assignments" ADD "IsOptionalExam" INTEGER NOT NULL DEFAULT 0;
+
+ALTER TABLE "AssignmentStandings" ADD "TimeCauses" TEXT NULL;
+
+ALTER TABLE "Classes" ADD "NeedsExams" INTEGER NULL;
+
+ALTER TABLE "ClassMembers" ADD "CompleteBy" TEXT NULL;
+
+ALTER TABLE "ClassMembers" ADD "CompleteByChangedAt" TEXT NULL;
+
+ALTER TABLE "ClassMembers" ADD "CompleteByChangedBy" TEXT NULL;
+
+INSERT INTO "__EFMigrationsHistory" ("MigrationId", "ProductVersion")
+VALUES ('20270102000501_ExamModel', '10.0.14');
+

@@ -29,4 +29,7 @@ public sealed class AssignedAttempt
 
     /// <summary>When the staff last reopened it; null if they never did.</summary>
     public DateTimeOffset? ReopenedAt { get; set; }
+
+    /// <summary>Those of <see cref="MoreMinutes"/> that make up for outages. Attempts from before format 19 have 0.</summary>
+    public int OutageMinutes { get; set; }
 }

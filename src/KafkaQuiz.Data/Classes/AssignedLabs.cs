@@ -1,3 +1,4 @@
+using KafkaQuiz.Data.Classes.Exams;
 using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Reading;
 
@@ -11,7 +12,10 @@ public static class AssignedLabs
     {
         var standings = await ResultRows.StandingsAsync(database, assignment.Id);
         if (assignment.IsPracticalExam())
-            return [.. (await PracticalExams.RunningAsync(database, assignment, standings, now)).Select(attempt => attempt.Member)];
+        {
+            var running = await ExamAttempts.ReadUnfinishedAsync(database, assignment, standings, now);
+            return [.. running.Select(attempt => attempt.MemberId)];
+        }
 
         var members = (await SessionsAsync(database, assignment)).Select(session => session.Member);
         return [.. members.Where(member => AssignmentTimes.Of(assignment, standings.GetValueOrDefault(member)).IsOpen(now))];

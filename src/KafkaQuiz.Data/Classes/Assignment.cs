@@ -114,6 +114,9 @@ public sealed class Assignment
     /// <summary>The sittings after the first, which has the assignment's own times, as JSON; empty for none.</summary>
     public string Sittings { get; set; } = "";
 
+    /// <summary>The staff exempted this exam from <see cref="Classroom.NeedsExams"/>.</summary>
+    public bool IsOptionalExam { get; set; }
+
     /// <summary>The points out of which people type its grades.</summary>
     public decimal FullMarks => MaxPoints == 0 ? 100 : MaxPoints / 100m;
 

@@ -121,6 +121,9 @@ public sealed class AssignmentStanding
     /// <summary>The 0 in <see cref="Given"/> was entered as an absence. It means nothing beside another grade.</summary>
     public bool IsAbsent { get; set; }
 
+    /// <summary>The causes of the member's own times and minutes, as JSON; null where those columns already tell them.</summary>
+    public string? TimeCauses { get; set; }
+
     /// <summary>Whether the result waits for a marker: nobody has given a grade or excused the member instead.</summary>
     public bool IsWaiting => AwaitsMarking && Given is null && !Excused;
 
@@ -136,6 +139,8 @@ public sealed class AssignmentStanding
         ClosesAt = ClosesAt,
         MoreAttempts = MoreAttempts,
         MoreMinutes = MoreMinutes,
+        OwnMinutes = OwnMinutes,
+        TimeCauses = TimeCauses,
         HandedInAt = HandedInAt,
         ExamHandedInAt = ExamHandedInAt,
         Excused = Excused,

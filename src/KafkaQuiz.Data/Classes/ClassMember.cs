@@ -97,6 +97,15 @@ public sealed class ClassMember
     /// <summary>When the newest announcement of the class was written that the member has seen; null before the first.</summary>
     public DateTimeOffset? NewsReadAt { get; set; }
 
+    /// <summary>The member's own completion deadline, in place of the class's; null if it was not moved.</summary>
+    public DateTimeOffset? CompleteBy { get; set; }
+
+    /// <summary>When that deadline was last moved or reset.</summary>
+    public DateTimeOffset? CompleteByChangedAt { get; set; }
+
+    /// <summary>The user who did so; kept when that account is deleted.</summary>
+    public Guid? CompleteByChangedBy { get; set; }
+
     /// <summary>The time by which their work is judged: what closes after their data was erased is not theirs to hand in, so that nothing of it is missing.</summary>
     /// <param name="now">The time for everybody else.</param>
     public DateTimeOffset JudgedAt(DateTimeOffset now) => ErasedAt is { } erased && erased < now ? erased : now;

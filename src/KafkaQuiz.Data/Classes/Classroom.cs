@@ -68,6 +68,9 @@ public sealed class Classroom
     /// <summary>Whether quizzes and labs from before the term are left out of its completions and of labs without an opening time.</summary>
     public bool NeedsNewWork { get; set; }
 
+    /// <summary>Whether completing the class takes every weighted exam; null in an older class whose staff have not said.</summary>
+    public bool? NeedsExams { get; set; }
+
     /// <summary>Whether a completion requirement on a chapter that has an assigned quiz is met only by that assignment.</summary>
     public bool NeedsAssignedQuizzes { get; set; }
 

@@ -13,13 +13,13 @@ public sealed record ExamRetake(Guid Member)
     /// <summary>The sitting of the earlier attempt; null for the first.</summary>
     public Guid? SittingId { get; init; }
 
-    /// <summary>The due time of the member's extension, which a later make-up overwrites.</summary>
+    /// <summary>The due time of the member's extension. It is set only before format 19, when a make-up overwrote the extension.</summary>
     public DateTimeOffset? DueAt { get; init; }
 
     /// <summary>The closing time of that extension.</summary>
     public DateTimeOffset? ClosesAt { get; init; }
 
-    /// <summary>The practice session that holds the earlier attempt at a practical exam.</summary>
+    /// <summary>The practice session that holds the earlier attempt at a practical exam. It counts until the retake is graded.</summary>
     public Guid? SessionId { get; init; }
 
     /// <summary>When that attempt ended, by a hand-in or because its time was up.</summary>

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using KafkaQuiz.Data.Classes.Exams;
 
 namespace KafkaQuiz.Data.Classes;
 
@@ -39,15 +40,21 @@ public static class ExamSittings
         return own is { AccessCode.Length: > 0 } ? own.AccessCode : exam.AccessCode;
     }
 
+    /// <summary>The retake for which this lab session, a member's earlier attempt, was set aside; null if there is none.</summary>
+    internal static ExamRetake? FindRetakeOf(this Assignment exam, Guid member, Guid session)
+    {
+        // Every grading of a practice session asks this, so the JSON is parsed only if it mentions the session.
+        if (!exam.Sittings.Contains(session.ToString(), StringComparison.Ordinal)) return null;
+        var retakes = exam.GetSittings().SelectMany(sitting => sitting.Retakes);
+        return retakes.FirstOrDefault(retake => retake.Member == member && retake.SessionId == session);
+    }
+
     /// <summary>A member's own times, unless they only come from the sitting.</summary>
     public static (DateTimeOffset? DueAt, DateTimeOffset? ClosesAt) GetExtension(this AssignmentStanding standing) => (
         standing.DueAt == standing.SittingEndsAt ? null : standing.DueAt,
         standing.ClosesAt == standing.SittingEndsAt ? null : standing.ClosesAt);
 
     /// <summary>Sets a member's own times, but not before the end of their sitting.</summary>
-    public static void SetExtension(this AssignmentStanding standing, DateTimeOffset? dueAt, DateTimeOffset? closesAt)
-    {
-        standing.DueAt = AssignmentTimes.Later(dueAt, standing.SittingEndsAt) ?? standing.SittingEndsAt;
-        standing.ClosesAt = AssignmentTimes.Later(closesAt, standing.SittingEndsAt) ?? standing.SittingEndsAt;
-    }
+    public static void SetExtension(this AssignmentStanding standing, DateTimeOffset? dueAt, DateTimeOffset? closesAt) =>
+        standing.Grant(grants => grants with { ExtendedTo = dueAt, OnTimeUntil = null, OpenUntil = closesAt <= dueAt ? null : closesAt });
 }

@@ -16,9 +16,7 @@ public static class PendingExams
     /// <summary>Another class's exam counts from this long before it opens, so that next term's copy hides nothing in this term.</summary>
     private static readonly TimeSpan OtherClassLeadTime = TimeSpan.FromDays(30);
 
-    private const string IsExamSql = """(assignment."Minutes" > 0 OR assignment."AccessCode" <> '')""";
-
-    private const string IsExamOrDelayed = $"""({IsExamSql} OR assignment."Release" <> 0)""";
+    private const string IsExamOrDelayed = $"""({ExamRules.IsExamSql} OR assignment."Release" <> 0)""";
 
     private const string HasNotOpened = """assignment."OpensAt" > @p2""";
 
@@ -26,7 +24,7 @@ public static class PendingExams
 
     private static readonly string WithholdsKeys = $"""({IsExamOrDelayed} AND assignment."ReleaseLevel" < {(int)ReleaseLevel.Keys})""";
 
-    private static string IsUnreleased(string isSecret) => $"({WithheldAssignments.Condition("@p2")} OR ({IsExamSql} AND {isSecret}))";
+    private static string IsUnreleased(string isSecret) => $"({WithheldAssignments.Condition("@p2")} OR ({ExamRules.IsExamSql} AND {isSecret}))";
 
     // @p1 is the viewer, from whom the exams that they teach hide nothing, and @p2 is the time.
     // CROSS JOIN keeps SQLite at this order, so the assignments of archived classes are never read.
@@ -89,8 +87,8 @@ public static class PendingExams
             AND ({HasNotClosed} OR standing."ClosesAt" > @p2 OR standing."MoreMinutes" > 0)
         """;
 
-    /// <summary>A time limit or an access code makes an assignment an exam. <see cref="IsExamSql"/> is the same for queries.</summary>
-    public static bool IsExam(Assignment assignment) => assignment.Minutes > 0 || assignment.AccessCode.Length > 0;
+    /// <summary>A time limit or an access code makes an assignment an exam. <see cref="ExamRules.IsExamSql"/> is the same for queries.</summary>
+    public static bool IsExam(Assignment assignment) => assignment.IsExam();
 
     /// <summary>
     /// The exams that a class's work could give away: its own, and those that somebody can still sit in a class with the same

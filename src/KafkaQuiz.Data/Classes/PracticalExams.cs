@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using KafkaQuiz.Data.Classes.Exams;
 using KafkaQuiz.Data.Reading;
 
 namespace KafkaQuiz.Data.Classes;
@@ -9,7 +10,11 @@ namespace KafkaQuiz.Data.Classes;
 /// <param name="Role">Staff can try an exam too.</param>
 /// <param name="EndsAt">When the member's time is up, extra time included.</param>
 /// <param name="HandedInAt">When the member handed in early; null if they have not.</param>
-public sealed record PracticalExamAttempt(Assignment Exam, Guid Member, ClassRole Role, DateTimeOffset EndsAt, DateTimeOffset? HandedInAt);
+public sealed record PracticalExamAttempt(Assignment Exam, Guid Member, ClassRole Role, DateTimeOffset EndsAt, DateTimeOffset? HandedInAt)
+{
+    /// <summary>The causes of <see cref="EndsAt"/>.</summary>
+    internal AttemptEnd? End { get; init; }
+}
 
 /// <summary>
 /// A practical exam is a lab assignment with a time limit. A member has one attempt: the lab session whose id is derived from the
@@ -85,7 +90,8 @@ public static class PracticalExams
         {
             if (!exam.IsPracticalExam() || SessionId(exam.Id, member) != session) continue;
             var standing = standings.Find(found => found.AssignmentId == exam.Id && found.MemberId == member);
-            return new PracticalExamAttempt(exam, member, role, EndOf(exam, standing, startedAt), standing?.ExamHandedInAt);
+            var end = AttemptEnd.Derive(exam, standing, new ExamAttempt(session, member, startedAt))!;
+            return new PracticalExamAttempt(exam, member, role, end.At, standing?.ExamHandedInAt) { End = end };
         }
 
         return null;
@@ -113,27 +119,6 @@ public static class PracticalExams
         var starts = await database.QueryAsync(
             """SELECT "StartedAt" FROM "LabSessions" WHERE "Id" = @p1""", row => row.GetInstant(0), SessionId(exam, member));
         return starts.Count > 0 ? starts[0] : null;
-    }
-
-    /// <summary>The members whose time is running, each with its end.</summary>
-    internal static async ValueTask<List<(Guid Member, DateTimeOffset EndsAt)>> RunningAsync(
-        IReadTransaction database, Assignment exam, Dictionary<Guid, AssignmentStanding> standings, DateTimeOffset now) =>
-        [.. from attempt in await NotHandedInAsync(database, exam, standings)
-            where attempt.EndsAt > now
-            select (attempt.Member, attempt.EndsAt)];
-
-    /// <summary>The attempts that are running or whose time is up.</summary>
-    internal static async ValueTask<List<(Guid Member, DateTimeOffset StartedAt, DateTimeOffset EndsAt)>> NotHandedInAsync(
-        IReadTransaction database, Assignment exam, Dictionary<Guid, AssignmentStanding> standings)
-    {
-        var sessions = await AssignedLabs.SessionsAsync(database, exam);
-        return
-        [
-            .. from session in sessions
-               let standing = standings.GetValueOrDefault(session.Member)
-               where session.Id == SessionId(exam.Id, session.Member) && standing?.ExamHandedInAt is null
-               select (session.Member, session.StartedAt, EndOf(exam, standing, session.StartedAt)),
-        ];
     }
 
     /// <summary>False for most ordinary sessions, which saves them a query.</summary>

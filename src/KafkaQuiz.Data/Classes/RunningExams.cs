@@ -1,3 +1,4 @@
+using KafkaQuiz.Data.Classes.Exams;
 using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Data.Writing;
@@ -15,16 +16,16 @@ public sealed record RunningExam(Assignment Exam, Guid Member, Guid? Attempt, Da
 /// <summary>Finds the work in all classes for which minutes count.</summary>
 public static class RunningExams
 {
-    /// <summary>An attempt without a time limit is an exam too if it closes this soon.</summary>
+    /// <summary>An attempt without a time limit needs its minutes too if it closes this soon.</summary>
     private static readonly TimeSpan Soon = TimeSpan.FromHours(3);
 
     /// <summary>The work that is not handed in and whose time was not up at <paramref name="since"/>.</summary>
     public static async ValueTask<List<RunningExam>> ReadAsync(IReadTransaction database, DateTimeOffset since) =>
         [.. await ReadQuizzesAsync(database, since), .. await ReadPracticalExamsAsync(database, since)];
 
-    /// <summary>Adds to one attempt's own minutes. <see cref="AssignmentSchedule.UpdateAsync"/> then moves its end.</summary>
+    /// <summary>Adds an outage's minutes to one attempt. <see cref="AssignmentSchedule.UpdateAsync"/> then moves its end.</summary>
     public static ValueTask AddMinutesAsync(IWriteTransaction database, Guid attempt, int minutes) =>
-        database.QueueAsync("""UPDATE "AssignedAttempts" SET "MoreMinutes" = "MoreMinutes" + @p2 WHERE "AttemptId" = @p1""", attempt, minutes);
+        TimeGrantWriter.DelayAttemptAsync(database, attempt, minutes, isOutage: true);
 
     /// <summary>How often the member has been given time in this exam because of an outage.</summary>
     public static async ValueTask<int> CountOutageExtensionsAsync(IReadTransaction database, RunningExam attempt)
@@ -74,11 +75,10 @@ public static class RunningExams
         var running = new List<RunningExam>();
         foreach (var exam in exams)
         {
-            var attempts = await PracticalExams.NotHandedInAsync(database, exam, await ResultRows.StandingsAsync(database, exam.Id));
+            var roll = await ExamRoll.ReadAsync(database, exam);
             running.AddRange(
-                from attempt in attempts
-                where attempt.EndsAt > since
-                select new RunningExam(exam, attempt.Member, null, attempt.StartedAt, attempt.EndsAt));
+                from attempt in roll.GetRunning(since)
+                select new RunningExam(exam, attempt.MemberId, null, attempt.StartedAt, attempt.EndsAt!.Value));
         }
 
         return running;

@@ -1,4 +1,5 @@
 using KafkaQuiz.Assessment.Assignments;
+using KafkaQuiz.Data.Classes.Exams;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Data.Writing;
 
@@ -23,11 +24,10 @@ public static class AssignmentSchedule
     {
         if (assignment.Release == ResultRelease.AtOnce && !await HasRunningAttemptsAsync(database, assignment.Id)) return;
         var standings = known?.Standings ?? await ResultRows.StandingsAsync(database, assignment.Id);
-        var attemptEnds = await MoveAttemptEndsAsync(database, assignment, standings);
+        var attemptEnds = await MoveAttemptEndsAsync(database, assignment, standings, now);
         if (assignment.Release == ResultRelease.AtOnce) return;
 
         if (attemptEnds.Exists(attempt => attempt.EndsAt is null)) attemptEnds.AddRange(await IdleTimesAsync(database, assignment.Id));
-        if (assignment.IsPracticalExam()) attemptEnds.AddRange(await PracticalExamEndsAsync(database, assignment, standings, now));
         var roster = known?.Members ?? await ResultRows.MembersAsync(database, assignment.ClassId);
         var facts = new ReleaseFacts
         {
@@ -142,18 +142,6 @@ public static class AssignmentSchedule
             },
             assignmentId);
 
-    /// <returns>The members whose time in a practical exam is running, each with the time until which a release waits for them.</returns>
-    private static async ValueTask<List<(Guid Member, DateTimeOffset? EndsAt)>> PracticalExamEndsAsync(
-        IWriteTransaction database, Assignment assignment, Dictionary<Guid, AssignmentStanding> standings, DateTimeOffset now)
-    {
-        var running = await PracticalExams.RunningAsync(database, assignment, standings, now);
-        return running.ConvertAll(attempt =>
-        {
-            var times = AssignmentTimes.Of(assignment, standings.GetValueOrDefault(attempt.Member));
-            return (attempt.Member, RoundUp(attempt.EndsAt, times.ClosesAt));
-        });
-    }
-
     /// <summary>An attempt's end, rounded up to a whole <see cref="Step"/> but not past the member's closing time.</summary>
     private static DateTimeOffset? RoundUp(DateTimeOffset? end, DateTimeOffset? closesAt)
     {
@@ -181,27 +169,17 @@ public static class AssignmentSchedule
 
     /// <returns>The attempts in progress, each with the time until which a release waits for it.</returns>
     private static async ValueTask<List<(Guid Member, DateTimeOffset? EndsAt)>> MoveAttemptEndsAsync(
-        IWriteTransaction database, Assignment assignment, Dictionary<Guid, AssignmentStanding> standings)
+        IWriteTransaction database, Assignment assignment, Dictionary<Guid, AssignmentStanding> standings, DateTimeOffset now)
     {
-        var running = await database.QueryAsync(
-            """
-            SELECT assigned."AttemptId", assigned."MemberId", assigned."ClosesAt", attempt."StartedAt", assigned."MoreMinutes"
-            FROM "AssignedAttempts" AS assigned JOIN "Attempts" AS attempt ON attempt."Id" = assigned."AttemptId"
-            WHERE assigned."AssignmentId" = @p1 AND assigned."HandedInAt" IS NULL
-            """,
-            row => (
-                Id: row.GetGuid(0),
-                Member: row.GetGuid(1),
-                EndsAt: row.GetInstantOrNull(2),
-                StartedAt: row.GetInstant(3),
-                MoreMinutes: row.GetInt32(4)),
-            assignment.Id);
+        var running = await ExamAttempts.ReadUnfinishedAsync(database, assignment, standings, now);
         var ends = new List<(Guid Member, DateTimeOffset? EndsAt)>(running.Count);
         foreach (var attempt in running)
         {
-            var times = AssignmentTimes.Of(assignment, standings.GetValueOrDefault(attempt.Member));
-            var endsAt = times.ClosingOf(attempt.StartedAt, attempt.MoreMinutes);
-            ends.Add((attempt.Member, RoundUp(endsAt, times.ClosesAt)));
+            var standing = standings.GetValueOrDefault(attempt.MemberId);
+            var endsAt = attempt.GetEnd(assignment, standing);
+            ends.Add((attempt.MemberId, RoundUp(endsAt, AssignmentTimes.Of(assignment, standing).ClosesAt)));
+
+            // Only a quiz attempt stores its end, so no other can be out of date.
             if (endsAt == attempt.EndsAt) continue;
             await database.QueueAsync("""UPDATE "AssignedAttempts" SET "ClosesAt" = @p2 WHERE "AttemptId" = @p1""", attempt.Id, endsAt);
         }

@@ -49,6 +49,8 @@ internal sealed record LabGradingRow(HandedIn Work, Guid AssignmentId, ClassMemb
     /// <summary>An open page is graded without being asked. Until that earns something, the learner has only begun.</summary>
     private bool IsIdle { get; init; }
 
+    private bool IsOfCurrentAttempt => Session == PracticalExams.SessionId(AssignmentId, Member.Id);
+
     /// <summary>One member's gradings for an assignment, oldest first.</summary>
     public static ValueTask<List<LabGradingRow>> ReadOfMemberAsync(
         IReadTransaction database, Guid assignment, Guid member, IReadOnlyDictionary<Guid, Fraction>? regraded) => database.QueryAsync(
@@ -69,14 +71,17 @@ internal sealed record LabGradingRow(HandedIn Work, Guid AssignmentId, ClassMemb
         database.QueryAsync(Unsettled, row => Read(row, regraded: null), classId);
 
     /// <summary>The work that makes what a member earned. That is still computed while a manual grade takes its place.</summary>
-    public static List<HandedIn> Counted(Assignment assignment, AssignmentStanding? standing, IEnumerable<LabGradingRow> gradings) =>
-    [
-        .. from grading in gradings
-           // Starting an exam uses up its only attempt, so 0 points are a result there.
-           where !grading.IsIdle || assignment.IsPracticalExam()
-           where grading.Judge(assignment, standing) is WorkVerdict.Counts or WorkVerdict.Overridden
-           select grading.Work,
-    ];
+    public static List<HandedIn> Counted(Assignment assignment, AssignmentStanding? standing, IEnumerable<LabGradingRow> gradings)
+    {
+        var counted = gradings
+            .Where(grading => grading.Judge(assignment, standing) is WorkVerdict.Counts or WorkVerdict.Overridden)
+            .ToList();
+        if (!assignment.IsPracticalExam()) return [.. counted.Where(grading => !grading.IsIdle).Select(grading => grading.Work)];
+
+        // Starting an exam uses up the attempt, so 0 points are a result there. A retake replaces the earlier attempt.
+        var current = counted.FindAll(grading => grading.IsOfCurrentAttempt);
+        return (current.Count > 0 ? current : counted).ConvertAll(grading => grading.Work);
+    }
 
     /// <summary>What a member's gradings earn, in millionths; null if none counts.</summary>
     public static int? Earned(Assignment assignment, AssignmentStanding? standing, IEnumerable<LabGradingRow> gradings) =>
@@ -86,16 +91,23 @@ internal sealed record LabGradingRow(HandedIn Work, Guid AssignmentId, ClassMemb
     {
         var facts = assignment.WorkFacts(Class, Member, standing, Work.HandedInAt);
         if (Work.Id == standing?.AcceptedEvaluationId) facts = facts with { CountsFrom = null };
-        if (!assignment.IsPracticalExam() || Session != PracticalExams.SessionId(assignment.Id, Member.Id))
+        if (!assignment.IsPracticalExam() || FindLastCountedTime(assignment, standing) is not { } lastCounted)
             return CountingRule.Judge(facts with { IsEvidenceRefused = !assignment.Accepts(Work.VerifiedBy!.Value) });
 
-        var lastCounted = PracticalExams.LastCountedAt(ExamHandedInAt, PracticalExams.EndOf(assignment, standing, StartedAt));
         return CountingRule.Judge(facts with
         {
             IsAttempt = true,
             ClosesAt = lastCounted.AddTicks(1),
             IsEvidenceRefused = Work.VerifiedBy != LabEvidence.PracticeCluster,
         });
+    }
+
+    /// <returns>Null if the session is no attempt at this practical exam.</returns>
+    private DateTimeOffset? FindLastCountedTime(Assignment exam, AssignmentStanding? standing)
+    {
+        if (IsOfCurrentAttempt) return PracticalExams.LastCountedAt(ExamHandedInAt, PracticalExams.EndOf(exam, standing, StartedAt));
+        if (exam.FindRetakeOf(Member.Id, Session) is not { EndedAt: { } endedAt } retake) return null;
+        return PracticalExams.LastCountedAt(retake.WasHandedIn ? endedAt : null, endedAt);
     }
 
     private static LabGradingRow Read(DbDataReader row, IReadOnlyDictionary<Guid, Fraction>? regraded)

@@ -1,3 +1,4 @@
+using KafkaQuiz.Data.Classes.Exams;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Data.Writing;
 
@@ -11,6 +12,9 @@ namespace KafkaQuiz.Data.Classes.Results;
 /// </summary>
 public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
 {
+    /// <summary>For the grade's history, which stores the server's reasons in both languages.</summary>
+    internal const string AbsenceLiftedReason = "추가 시험에 배정되어 결시 처리를 취소했습니다. · The absence was cleared for a make-up.";
+
     private readonly IResultListener[] _listeners = [.. listeners];
 
     /// <summary>For the older static methods, whose callers have no listeners to pass.</summary>
@@ -46,13 +50,16 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
         await RefuseIfLockedAsync(database, assignment, edit);
 
         // The new times decide whether results are still withheld, so they are stored before anybody is notified.
-        foreach (var (_, after) in changed)
+        var roster = await ResultRows.MembersAsync(database, assignment.ClassId, members);
+        foreach (var (before, after) in changed)
         {
+            // An accommodation skips what is over, so it has to catch up when an extension reopens the assignment.
+            if (IsReopenedByExtension(assignment, before, after, edit.At))
+                after.Accommodate(assignment, roster[after.MemberId].MoreTime, edit.At);
             await ResultRows.SaveAsync(database, after);
             stored[after.MemberId] = after;
         }
 
-        var roster = await ResultRows.MembersAsync(database, assignment.ClassId, members);
         var wholeClass = ResultRows.ReadsWholeClass(members.Count) ? new AssignmentRows(roster, stored) : null;
         await AssignmentSchedule.UpdateFromRowsAsync(database, assignment, edit.DownSince ?? edit.At, wholeClass);
 
@@ -66,7 +73,27 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
         }
 
         await ResultRows.History.InsertAllAsync(database, results.ConvertAll(edit.ToEntry));
-        return results;
+
+        // The absences of a sitting may be entered after the make-up was arranged.
+        var absent = results.FindAll(standing => standing.IsAbsent && assignment.HasMakeUpAhead(standing, edit.At));
+        if (absent.Count == 0 || edit.IsAllowedWhileLocked) return results;
+        var lifted = await LiftAbsencesAsync(database, assignment, absent.ConvertAll(standing => standing.MemberId), edit.By, edit.At);
+        return [.. results.Except(absent), .. lifted];
+    }
+
+    /// <summary>Removes the 0 of members who were absent and now have a make-up, so that its result counts.</summary>
+    /// <returns>The standings that changed.</returns>
+    internal ValueTask<IReadOnlyList<AssignmentStanding>> LiftAbsencesAsync(
+        IWriteTransaction database, Assignment exam, IReadOnlyCollection<Guid> members, Guid by, DateTimeOffset at)
+    {
+        // The history is ordered by time, and the absence may have been entered at this very moment.
+        var edit = new ResultEdit(GradeChangeKind.Decision, by, AbsenceLiftedReason, at.AddMicroseconds(1));
+        return ApplyAsync(database, exam, members, Lift, edit);
+
+        static void Lift(AssignmentStanding standing)
+        {
+            if (standing.IsMarkedAbsent()) standing.Given = null;
+        }
     }
 
     /// <summary>Counts one result again, because work was handed in or graded again.</summary>
@@ -88,8 +115,8 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
     {
         if (await ResultRows.AssignmentAsync(database, examId) is not { } exam || !exam.IsPracticalExam()) return;
         var standing = await ResultRows.StandingAsync(database, examId, memberId) ?? Empty(exam, memberId);
-        if (standing.ExamHandedInAt is not null) return;
-        if (await PracticalExams.FindEndAsync(database, exam, standing, memberId) is not { } endsAt || endsAt <= at) return;
+        var attempt = await ExamAttempts.FindLatestAsync(database, exam, standing, memberId);
+        if (attempt is null || !attempt.IsRunning(at)) return;
 
         await HandInAsync(database, standing, new ResultEdit(GradeChangeKind.HandedInEarly, Guid.Empty, why, at));
         await AssignmentSchedule.PracticalExamWithdrawnAsync(database, examId, at);
@@ -104,12 +131,12 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
         IWriteTransaction database, Assignment exam, Guid by, string why, DateTimeOffset now)
     {
         if (!exam.IsPracticalExam()) return;
-        var standings = await ResultRows.StandingsAsync(database, exam.Id);
-        foreach (var (member, startedAt, endsAt) in await PracticalExams.NotHandedInAsync(database, exam, standings))
+        var roll = await ExamRoll.ReadAsync(database, exam);
+        foreach (var attempt in roll.Attempts.Where(attempt => attempt.HandedInAt is null))
         {
-            var end = endsAt < now ? endsAt : now;
-            if (end > startedAt.AddMinutes(exam.Minutes))
-                await HandInAsync(database, standings[member], new ResultEdit(GradeChangeKind.HandedInEarly, by, why, end));
+            var end = attempt.EndsAt < now ? attempt.EndsAt.Value : now;
+            if (end > attempt.StartedAt.AddMinutes(exam.Minutes))
+                await HandInAsync(database, roll.Standings[attempt.MemberId], new ResultEdit(GradeChangeKind.HandedInEarly, by, why, end));
         }
     }
 
@@ -327,6 +354,9 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
         if (!ResultRows.AreEqual(stored, change.Standing)) await ResultRows.SaveAsync(database, change.Standing);
         if (isNews && !isWithheld) await NotifyAsync(database, change);
     }
+
+    private static bool IsReopenedByExtension(Assignment exam, AssignmentStanding before, AssignmentStanding after, DateTimeOffset now) =>
+        AssignmentTimes.Of(exam, before).IsOver(now) && after.GetGrants().ExtendedTo > now;
 
     private static DateTimeOffset? GetDecisionTime(AssignmentStanding standing, ResultEdit edit)
     {

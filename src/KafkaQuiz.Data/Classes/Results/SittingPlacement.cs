@@ -1,3 +1,4 @@
+using KafkaQuiz.Data.Classes.Exams;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Data.Writing;
 
@@ -30,21 +31,9 @@ public static class SittingPlacement
     /// <summary>When each member who has started the exam last did so.</summary>
     public static async ValueTask<Dictionary<Guid, DateTimeOffset>> ReadStartsAsync(IReadTransaction database, Assignment exam)
     {
-        if (exam.IsPracticalExam())
-        {
-            return (await AssignedLabs.SessionsAsync(database, exam))
-                .Where(session => session.Id == PracticalExams.SessionId(exam.Id, session.Member))
-                .ToDictionary(session => session.Member, session => session.StartedAt);
-        }
-
-        var attempts = await database.QueryAsync(
-            """
-            SELECT assigned."MemberId", attempt."StartedAt" FROM "AssignedAttempts" AS assigned
-            JOIN "Attempts" AS attempt ON attempt."Id" = assigned."AttemptId" WHERE assigned."AssignmentId" = @p1
-            """,
-            row => (Member: row.GetGuid(0), StartedAt: row.GetInstant(1)),
-            exam.Id);
-        return attempts.GroupBy(attempt => attempt.Member).ToDictionary(own => own.Key, own => own.Max(attempt => attempt.StartedAt));
+        // A start does not depend on anybody's own times.
+        var attempts = await ExamAttempts.ReadAllAsync(database, exam, new Dictionary<Guid, AssignmentStanding>());
+        return attempts.GroupBy(attempt => attempt.MemberId).ToDictionary(own => own.Key, own => own.Max(attempt => attempt.StartedAt));
     }
 
     internal static async ValueTask UpdateMemberAsync(IWriteTransaction database, Assignment exam, ClassMember member, DateTimeOffset now)
@@ -72,18 +61,9 @@ public static class SittingPlacement
             var before = stored ?? new AssignmentStanding { AssignmentId = exam.Id, MemberId = member.Id };
             var sitting = Choose(exam, sittings, member, before, starts.TryGetValue(member.Id, out var start) ? start : null);
             var after = before.Copy();
-            after.SittingId = sitting?.Id;
-            after.SittingOpensAt = sitting?.OpensAt;
-            after.SittingEndsAt = sitting?.EndsAt;
-            var (dueAt, closesAt) = before.GetExtension();
-            after.SetExtension(dueAt, closesAt);
+            after.PlaceIn(sitting);
             // "Close now" ends accommodations too, and they must apply again in a make-up.
-            if (sitting?.EndsAt > now && after.OwnMinutes == 0)
-            {
-                after.OwnMinutes = exam.GetAccommodation(member.MoreTime);
-                after.MoreMinutes += after.OwnMinutes;
-            }
-
+            if (sitting?.EndsAt > now) after.Accommodate(exam, member.MoreTime, now);
             if (!ResultRows.AreEqual(before, after)) await ResultRows.SaveAsync(database, after);
         }
     }

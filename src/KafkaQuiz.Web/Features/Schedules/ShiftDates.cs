@@ -3,6 +3,7 @@ using System.Security.Claims;
 using KafkaQuiz.Assessment.Progress;
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Classes.Exams;
 using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Data.Writing;
@@ -87,7 +88,6 @@ internal sealed class ShiftDates(
             from assignment in database.Set<Assignment>().AsNoTracking()
             join standing in database.Set<AssignmentStanding>() on assignment.Id equals standing.AssignmentId
             where assignment.ClassId == classId && (standing.DueAt >= shift.From || standing.ClosesAt >= shift.From)
-            where standing.SittingId == null || standing.DueAt != standing.SittingEndsAt
             select new { Assignment = assignment, standing.MemberId }).ToListAsync(cancellationToken);
         var edit = new ResultEdit(GradeChangeKind.Decision, by, StandardReasons.DatesShifted, time.GetUtcNow());
         foreach (var group in extensions.GroupBy(extension => extension.Assignment.Id))
@@ -96,11 +96,12 @@ internal sealed class ShiftDates(
             await results.ApplyAsync(new ContextStatements(database), group.First().Assignment, members, Move, edit);
         }
 
-        void Move(AssignmentStanding standing)
+        void Move(AssignmentStanding standing) => standing.Grant(grants => grants with
         {
-            standing.DueAt = shift.Move(standing.DueAt) ?? standing.DueAt;
-            standing.ClosesAt = shift.Move(standing.ClosesAt) ?? standing.ClosesAt;
-        }
+            ExtendedTo = shift.Move(grants.ExtendedTo) ?? grants.ExtendedTo,
+            OnTimeUntil = shift.Move(grants.OnTimeUntil) ?? grants.OnTimeUntil,
+            OpenUntil = shift.Move(grants.OpenUntil) ?? grants.OpenUntil,
+        });
     }
 
     private async Task<FormErrors?> MoveCompletionAsync(

@@ -1,4 +1,3 @@
-using System.Globalization;
 using KafkaQuiz.Assessment.Plans;
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Classes;
@@ -6,7 +5,6 @@ using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Classes.Assignments;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Host;
-using KafkaQuiz.Web.TimeZones;
 using Microsoft.EntityFrameworkCore;
 using static KafkaQuiz.Web.Languages.Language;
 
@@ -105,33 +103,12 @@ internal sealed class RemindOfDue(ClassMail mail, KafkaQuizDbContext database, C
 
     private void Put(MailedMember to, Classroom classroom, Assignment assignment, AssignmentTimes times, DateTimeOffset due)
     {
-        var title = TitleIn(to.Language, assignment);
-        var zone = ReaderZone.Find(classroom.TimeZone) ?? TimeZoneInfo.Utc;
-        var until = In(to.Language, $"마감: {Moment(due, zone, "yyyy년 M월 d일 HH:mm")}", $"Due: {Moment(due, zone, "d MMMM yyyy, HH:mm")}");
+        var title = AssignmentMailTexts.GetTitle(to.Language, assignment, course.Content);
         // An exam may begin only shortly before.
-        if (times.OpensAt is { } opens && times.IsAhead(time.GetUtcNow()))
-            until = In(to.Language, $"시작: {Moment(opens, zone, "yyyy년 M월 d일 HH:mm")}", $"Opens: {Moment(opens, zone, "d MMMM yyyy, HH:mm")}") + "\n" + until;
+        var until = AssignmentMailTexts.DescribeTimes(to.Language, classroom, times.IsAhead(time.GetUtcNow()) ? times.OpensAt : null, due);
         var missing = assignment.Kind == AssignmentKind.Lab
             ? In(to.Language, "아직 마치지 않은 실습입니다.", "You have not finished this lab yet.")
             : In(to.Language, "아직 제출하지 않은 과제입니다.", "You have not submitted this assignment yet.");
         mail.Put(to, classroom, In(to.Language, $"곧 마감: {title}", $"Due soon: {title}"), $"{title}\n{until}\n\n{missing}", due - time.GetUtcNow());
-    }
-
-    private static string Moment(DateTimeOffset at, TimeZoneInfo zone, string format) =>
-        $"{TimeZoneInfo.ConvertTime(at, zone).ToString(format, CultureInfo.InvariantCulture)} ({ReaderZone.Offset(zone, at)})";
-
-    /// <summary>What the course calls an assignment takes the language of the running code.</summary>
-    private string TitleIn(string language, Assignment assignment)
-    {
-        var before = CultureInfo.CurrentUICulture;
-        CultureInfo.CurrentUICulture = CultureInfo.GetCultureInfo(language);
-        try
-        {
-            return AssignmentTexts.Title(assignment, course.Content);
-        }
-        finally
-        {
-            CultureInfo.CurrentUICulture = before;
-        }
     }
 }

@@ -2,6 +2,7 @@ using KafkaQuiz.Assessment.Assignments;
 using KafkaQuiz.Assessment.Plans;
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Classes.Exams;
 using KafkaQuiz.Data.Reading;
 using Microsoft.EntityFrameworkCore;
 
@@ -16,7 +17,13 @@ namespace KafkaQuiz.Web.Features.Classes.Assignments;
 /// <param name="Now">The server's time when it was read.</param>
 public sealed record AssignedWork(ClassSeat Seat, Assignment Assignment, AssignmentStanding? Standing, int Begun, Guid? Running, DateTimeOffset Now)
 {
-    public AssignmentTimes Times => AssignmentTimes.Of(Assignment, Standing);
+    /// <summary>The member's own times. Until they have a sitting, these span all sittings.</summary>
+    public AssignmentTimes Times => NeedsApproval && Assignment.GetLastClosingTime() is { } last
+        ? AssignmentTimes.Of(Assignment, Standing) with { DueAt = last, ClosesAt = last }
+        : AssignmentTimes.Of(Assignment, Standing);
+
+    /// <summary>The member has no sitting, and cannot start, until their account is approved.</summary>
+    internal bool NeedsApproval { get; init; }
 
     /// <summary>When the attempt that runs is handed in by itself; null where none runs, or none has an end.</summary>
     public DateTimeOffset? RunsUntil { get; init; }
@@ -44,7 +51,7 @@ public sealed record AssignedWork(ClassSeat Seat, Assignment Assignment, Assignm
     {
         get
         {
-            if (Assignment.Kind == AssignmentKind.Offline) return false;
+            if (Assignment.Kind == AssignmentKind.Offline || NeedsApproval) return false;
             if (!IsRunning && Seat.Member is { } member && !Assignment.IsFor(member)) return false;
             var facts = Assignment.StartFacts(Standing, Begun) with
             {
@@ -63,7 +70,7 @@ public sealed record AssignedWork(ClassSeat Seat, Assignment Assignment, Assignm
     internal string AccessCode => Assignment.GetAccessCode(Standing);
 
     /// <summary>Whether it has closed without any work, and so counts as 0.</summary>
-    public bool IsMissing => Seat.Member is { } member && Assignment.IsMissing(member, Standing, Now);
+    public bool IsMissing => !NeedsApproval && Seat.Member is { } member && Assignment.IsMissing(member, Standing, Now);
 
     /// <summary>It can be worked on now, and has no result yet, is a make-up, or is a lab that is not finished.</summary>
     public bool IsToDo => MayBegin && ToPlanItem().IsToDo;
@@ -119,7 +126,10 @@ internal sealed class AssignedWorks(KafkaQuizDbContext database, ContextReader r
             var running = attempts.Find(attempt => attempt.HandedInAt is null);
             var shown = seat.IsStaff || !assignment.HoldsResults(now) ? standing : standing?.WithoutResults();
             var work = new AssignedWork(seat, assignment, shown, attempts.Count, running?.AttemptId, now) { RunsUntil = running?.ClosesAt };
-            works.Add(assignment.IsPracticalExam() ? await WithExamSessionAsync(work, member, cancellationToken) : work);
+            if (assignment.IsPracticalExam()) work = await WithExamSessionAsync(work, member, cancellationToken);
+            bool needsApproval = work.Begun == 0 && assignment.DependsOnRoster(member, standing, now)
+                && await reader.ReadAsync(state => ClassLookups.HasRosterAsync(state, member.ClassId), cancellationToken);
+            works.Add(needsApproval ? work with { NeedsApproval = true } : work);
         }
 
         return works;
@@ -128,10 +138,8 @@ internal sealed class AssignedWorks(KafkaQuizDbContext database, ContextReader r
     /// <summary>The attempt of a practical exam is a lab session, and so is not among the assigned attempts.</summary>
     private async Task<AssignedWork> WithExamSessionAsync(AssignedWork work, ClassMember member, CancellationToken cancellationToken)
     {
-        var end = await reader.ReadAsync(
-            state => PracticalExams.FindEndAsync(state, work.Assignment, work.Standing, member.Id), cancellationToken);
-        if (end is not { } endsAt) return work;
-
-        return work with { Begun = 1, RunsUntil = endsAt > work.Now ? endsAt : null };
+        var attempt = await reader.ReadAsync(
+            state => ExamAttempts.FindLatestAsync(state, work.Assignment, work.Standing, member.Id), cancellationToken);
+        return attempt is null ? work : work with { Begun = 1, RunsUntil = attempt.IsRunning(work.Now) ? attempt.EndsAt : null };
     }
 }

@@ -2,6 +2,7 @@ using System.Security.Claims;
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Attempts;
 using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Classes.Exams;
 using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Accounts;
@@ -18,29 +19,24 @@ internal sealed class CloseAssignment(ClassAccess access, KafkaQuizDbContext dat
     public async Task<ClassAnswer<int>> HandInAsync(ClaimsPrincipal user, Guid classId, Guid assignmentId, IReadOnlyCollection<Guid> members, CancellationToken cancellationToken)
     {
         if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is null) return default;
-        if (!await database.Set<Assignment>().AnyAsync(one => one.Id == assignmentId && one.ClassId == classId, cancellationToken)) return default;
-        var chosen = members.Distinct().ToList();
-        var running = await (
-            from assigned in database.Set<AssignedAttempt>()
-            where assigned.AssignmentId == assignmentId && assigned.HandedInAt == null && chosen.Contains(assigned.MemberId)
-            join attempt in database.Set<Attempt>() on assigned.AttemptId equals attempt.Id
-            select new { attempt.Id, attempt.LearnerId, assigned.MemberId }).ToListAsync(cancellationToken);
-        var handedIn = new List<Guid>();
-        foreach (var one in running)
-        {
-            var (outcome, _) = await submit.HandleForStaffAsync(one.LearnerId, one.Id, cancellationToken);
-            if (outcome == GradeOutcome.Done) handedIn.Add(one.MemberId);
-        }
-
-        await database.InOneTransactionAsync(
+        var stored = database.Set<Assignment>().AsNoTracking().Where(row => row.Id == assignmentId && row.ClassId == classId);
+        if (!await stored.AnyAsync(cancellationToken)) return default;
+        var submitted = await SubmitQuizzesAsync(assignmentId, [.. members.Distinct()], cancellationToken);
+        return await database.InOneTransactionAsync(
             async () =>
             {
-                var assignment = await database.Set<Assignment>().AsNoTracking().SingleAsync(one => one.Id == assignmentId, cancellationToken);
-                var edit = new ResultEdit(GradeChangeKind.HandedInByStaff, user.UserId(), StandardReasons.HandedInByStaff, time.GetUtcNow());
-                await results.ApplyAsync(new ContextStatements(database), assignment, handedIn, _ => { }, edit);
+                var exam = await stored.SingleAsync(cancellationToken);
+                var statements = new ContextStatements(database);
+                var now = time.GetUtcNow();
+                var edit = new ResultEdit(GradeChangeKind.HandedInByStaff, user.UserId(), StandardReasons.HandedInByStaff, now);
+                if (!exam.IsPracticalExam()) return (await results.ApplyAsync(statements, exam, submitted, _ => { }, edit)).Count;
+
+                // Its work is graded already, so the attempt only has to end.
+                var roll = await ExamRoll.ReadAsync(statements, exam);
+                var running = roll.GetRunning(now).Select(attempt => attempt.MemberId).Intersect(members).ToList();
+                return (await results.ApplyAsync(statements, exam, running, standing => standing.ExamHandedInAt = now, edit)).Count;
             },
             cancellationToken);
-        return handedIn.Count;
     }
 
     /// <returns>How many attempts were running.</returns>
@@ -54,29 +50,27 @@ internal sealed class CloseAssignment(ClassAccess access, KafkaQuizDbContext dat
                 if (assignment is null) return default;
                 // Of offline work nothing is missing because it closed: whoever has no grade yet would get 0.
                 if (assignment.Kind == AssignmentKind.Offline) return 0;
-                int running = await database.Set<AssignedAttempt>().CountAsync(attempt => attempt.AssignmentId == assignmentId && attempt.HandedInAt == null, cancellationToken);
-                var standings = await database.Set<AssignmentStanding>().AsNoTracking().Where(standing => standing.AssignmentId == assignmentId).ToListAsync(cancellationToken);
+                var statements = new ContextStatements(database);
+                var standings = await ResultRows.StandingsAsync(statements, assignmentId);
+                var running = await ExamAttempts.ReadUnfinishedAsync(statements, assignment, standings, time.GetUtcNow());
                 // A sitting that has not opened still takes place.
-                standings.RemoveAll(standing => standing.SittingOpensAt > time.GetUtcNow());
-                var before = standings.ToDictionary(standing => standing.MemberId, standing => AssignmentTimes.Of(assignment, standing));
+                var before = standings.Values
+                    .Where(standing => !(standing.SittingOpensAt > time.GetUtcNow()))
+                    .ToDictionary(standing => standing.MemberId, standing => AssignmentTimes.Of(assignment, standing));
 
                 // As it is stored: what ends now is over for whoever asks next.
                 var now = new DateTimeOffset(UtcInstantConverter.ToStored(time.GetUtcNow()));
-                var statements = new ContextStatements(database);
                 await ResultWriter.HandInExtendedAttemptsAsync(statements, assignment, user.UserId(), StandardReasons.Closed, now);
                 await CloseAsync(assignment, now, cancellationToken);
                 await CloseOpenSittingsAsync(statements, assignment, now);
                 await results.ApplyAsync(
-                    statements, assignment, before.Keys, standing =>
-                    {
-                        // Who handed in within an extension stays in time.
-                        var (_, due, closes) = before[standing.MemberId];
-                        (standing.MoreMinutes, standing.OwnMinutes) = (0, 0);
-                        (standing.DueAt, standing.ClosesAt) = (Own(due, assignment.DueAt, now), Own(closes, assignment.ClosesAt, now));
-                    },
+                    statements,
+                    assignment,
+                    before.Keys,
+                    standing => standing.Grant(grants => grants.EndAt(before[standing.MemberId], assignment, now)),
                     new ResultEdit(GradeChangeKind.Closed, user.UserId(), StandardReasons.Closed, now));
                 await AssignmentSchedule.UpdateAsync(statements, assignment, now);
-                return running;
+                return running.Count;
             },
             cancellationToken);
         if (closed is { IsDone: true, Value: > 0 }) await overdue.SubmitAsync(cancellationToken);
@@ -106,10 +100,22 @@ internal sealed class CloseAssignment(ClassAccess access, KafkaQuizDbContext dat
             cancellationToken);
     }
 
-    /// <summary>A member's own time where it is later than that of all; it ends now at the latest.</summary>
-    private static DateTimeOffset? Own(DateTimeOffset? own, DateTimeOffset? all, DateTimeOffset now)
+    /// <summary>Each attempt is graded in a transaction of its own.</summary>
+    /// <returns>The members whose attempt was submitted.</returns>
+    private async Task<List<Guid>> SubmitQuizzesAsync(Guid assignmentId, List<Guid> members, CancellationToken cancellationToken)
     {
-        var ends = own > now ? now : own;
-        return ends > all ? ends : null;
+        var running = await (
+            from assigned in database.Set<AssignedAttempt>()
+            where assigned.AssignmentId == assignmentId && assigned.HandedInAt == null && members.Contains(assigned.MemberId)
+            join attempt in database.Set<Attempt>() on assigned.AttemptId equals attempt.Id
+            select new { attempt.Id, attempt.LearnerId, assigned.MemberId }).ToListAsync(cancellationToken);
+        var submitted = new List<Guid>();
+        foreach (var attempt in running)
+        {
+            var (outcome, _) = await submit.HandleForStaffAsync(attempt.LearnerId, attempt.Id, cancellationToken);
+            if (outcome == GradeOutcome.Done) submitted.Add(attempt.MemberId);
+        }
+
+        return submitted;
     }
 }

@@ -2,8 +2,8 @@ using System.Security.Claims;
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Data;
-using KafkaQuiz.Data.Attempts;
 using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Classes.Exams;
 using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Accounts;
@@ -47,7 +47,7 @@ internal sealed class EditAssignment(
                 if (assignment is null) return default;
                 var classroom = await database.ReadClassroomAsync(classId, cancellationToken);
                 if (GradeLock.Check(classroom) is { } locked) return locked;
-                bool wasDraft = assignment.IsDraft;
+                var oldClosingTime = assignment.ClosesAt;
                 decimal oldMaximum = assignment.FullMarks;
                 if (TotalSettings.Fill(form, assignment, classroom) is { Count: > 0 } refused) return refused;
                 var content = await ContentAsync(user, assignment, form, cancellationToken);
@@ -57,8 +57,7 @@ internal sealed class EditAssignment(
                 await form.Options.FillAsync(assignment, database, errors, cancellationToken);
                 ExamPoolRules.Apply(assignment, errors);
                 if (errors.Count > 0) return errors;
-                if (id is not null && !form.MayEndAttempts && await EndedAsync(assignment, cancellationToken) is > 0 and var ended) return WouldEnd(assignment, ended);
-                if (id is not null && !wasDraft && assignment.IsDraft && !await Untouched(assignment.Id).AnyAsync(cancellationToken)) return Begun();
+                if (id is not null && await ProtectAttemptsAsync(assignment, form, cancellationToken) is { } harm) return harm;
                 if (id is not null && form.KeepPoints && assignment.FullMarks != oldMaximum)
                 {
                     var tooHigh = await keepPoints.HandleAsync(assignment, oldMaximum, user.UserId(), cancellationToken);
@@ -69,6 +68,7 @@ internal sealed class EditAssignment(
                 await database.SaveChangesAsync(cancellationToken);
                 database.ChangeTracker.Clear();
                 var statements = new ContextStatements(database);
+                if (assignment.ClosesAt != oldClosingTime) await TimeGrantWriter.CompleteOlderExtensionsAsync(statements, assignment.Id);
                 await times.OfAssignmentAsync(assignment, user.UserId(), cancellationToken);
                 var edit = new ResultEdit(GradeChangeKind.SettingsChanged, user.UserId(), StandardReasons.SettingsChanged, time.GetUtcNow());
                 await results.RecountAssignmentAsync(statements, assignment, edit);
@@ -130,19 +130,26 @@ internal sealed class EditAssignment(
     private static FormErrors Begun() => new("", T(
         "이미 시작했거나 점수나 시간을 받은 학습자가 있어 초안으로 되돌릴 수 없습니다.", "Learners have already started this assignment or received a grade or extra time, so it cannot be reverted to a draft."));
 
-    /// <summary>How many attempts run now that would be over at once by the times that the assignment is to have.</summary>
-    private async Task<int> EndedAsync(Assignment assignment, CancellationToken cancellationToken)
+    /// <summary>Refuses an edit that would end attempts in progress at once, or hide an assignment that learners have started.</summary>
+    private async Task<FormErrors?> ProtectAttemptsAsync(Assignment edited, AssignmentForm form, CancellationToken cancellationToken)
     {
-        var now = time.GetUtcNow();
-        var running = await (
-            from assigned in database.Set<AssignedAttempt>()
-            where assigned.AssignmentId == assignment.Id && assigned.HandedInAt == null && (assigned.ClosesAt == null || assigned.ClosesAt > now)
-            join attempt in database.Set<Attempt>() on assigned.AttemptId equals attempt.Id
-            select new { assigned.MemberId, assigned.MoreMinutes, attempt.StartedAt }).ToListAsync(cancellationToken);
-        if (running.Count == 0) return 0;
-        var standings = await database.Set<AssignmentStanding>().AsNoTracking().Where(standing => standing.AssignmentId == assignment.Id)
-            .ToDictionaryAsync(standing => standing.MemberId, cancellationToken);
-        return running.Count(one => AssignmentTimes.Of(assignment, standings.GetValueOrDefault(one.MemberId)).ClosingOf(one.StartedAt, one.MoreMinutes) <= now);
+        var stored = await database.Set<Assignment>().AsNoTracking().SingleAsync(row => row.Id == edited.Id, cancellationToken);
+        bool checksEnds = !form.MayEndAttempts && (stored.Minutes, stored.ClosesAt) != (edited.Minutes, edited.ClosesAt);
+        bool becomesDraft = edited.IsDraft && !stored.IsDraft;
+        if (!checksEnds && !becomesDraft) return null;
+
+        var roll = await ExamRoll.ReadAsync(new ContextStatements(database), stored);
+        if (checksEnds)
+        {
+            int ended = roll.CountEndedBy(edited, await times.ReadSharesAsync(edited.ClassId, cancellationToken), time.GetUtcNow());
+            if (ended > 0) return WouldEnd(edited, ended);
+        }
+
+        if (!becomesDraft) return null;
+        var starters = roll.Attempts.Select(attempt => attempt.MemberId).ToList();
+        bool hasLearnerStarted = await database.Set<ClassMember>()
+            .AnyAsync(member => EF.Parameter(starters).Contains(member.Id) && member.Role == ClassRole.Learner, cancellationToken);
+        return hasLearnerStarted || !await Untouched(edited.Id).AnyAsync(cancellationToken) ? Begun() : null;
     }
 
     private FormErrors WouldEnd(Assignment assignment, int attempts) => new(assignment.ClosesAt <= time.GetUtcNow() ? "dueAt" : "minutes", T(

@@ -82,7 +82,7 @@ public sealed record ExamOptionsForm(string? AccessCode, string? Group, string? 
 
     private void FillRestrictions(Assignment assignment, FormErrors errors)
     {
-        bool hasAttempts = assignment.Kind is AssignmentKind.ChapterQuiz or AssignmentKind.Quiz || assignment.IsPracticalExam();
+        bool hasAttempts = assignment.HasAttempts();
         if (AccessCode is not null)
         {
             assignment.AccessCode = ParseAccessCode(AccessCode, errors);

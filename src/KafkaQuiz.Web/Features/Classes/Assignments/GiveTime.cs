@@ -1,6 +1,7 @@
 using System.Security.Claims;
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Classes.Exams;
 using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Api;
@@ -55,35 +56,33 @@ internal sealed class GiveTime(ClassAccess access, KafkaQuizDbContext database, 
                     ? members.Where(member => member.Role == ClassRole.Learner)
                     : members.Where(member => EF.Parameter(chosen).Contains(member.Id));
                 var ids = await members.Select(member => member.Id).ToListAsync(cancellationToken);
-                if (Check(form, assignment, ids.Count, chosen?.Count, ReaderZone.Find(seat.Class.TimeZone)!) is { Count: > 0 } errors) return errors;
+                var errors = Check(form, ids.Count, chosen?.Count);
+                var extendedTo = Extension.Parse(form.DueAt ?? "", assignment, null, ReaderZone.Find(seat.Class.TimeZone)!, errors);
+                if (errors.Count > 0) return errors;
+
+                int handedIn = 0;
+                var edit = new ResultEdit(GradeChangeKind.Decision, user.UserId(), Remark.Read(form.Why), time.GetUtcNow());
+                var changed = await results.ApplyAsync(new ContextStatements(database), assignment, ids, Give, edit);
+                return new GivenTime(changed.Count, handedIn);
+
                 // A hand-in is final, so minutes are of no use. A later due date still applies: it decides whether the work was late.
-                var handedIn = form.Minutes is not null && assignment.IsPracticalExam()
-                    ? await HandedInAsync(assignmentId, cancellationToken)
-                    : [];
-                var changed = await results.ApplyAsync(
-                    new ContextStatements(database), assignment, ids, standing =>
-                    {
-                        if (!handedIn.Contains(standing.MemberId)) standing.MoreMinutes += form.Minutes ?? 0;
-                        if (form.DueAt is not null) Extension.Fill(standing, form.DueAt, assignment, ReaderZone.Find(seat.Class.TimeZone)!, []);
-                    },
-                    new ResultEdit(GradeChangeKind.Decision, user.UserId(), Remark.Read(form.Why), time.GetUtcNow()));
-                return new GivenTime(changed.Count, ids.Count(handedIn.Contains));
+                void Give(AssignmentStanding standing)
+                {
+                    if (form.DueAt is not null) standing.Grant(grants => grants with { ExtendedTo = extendedTo });
+                    if (form.Minutes is not { } minutes) return;
+                    if (assignment.IsExam() && standing.ExamHandedInAt is not null) handedIn++;
+                    else standing.Grant(grants => grants with { StaffMinutes = grants.StaffMinutes + minutes });
+                }
             },
             cancellationToken);
     }
 
-    private Task<HashSet<Guid>> HandedInAsync(Guid exam, CancellationToken cancellationToken) => database.Set<AssignmentStanding>()
-        .Where(standing => standing.AssignmentId == exam && standing.ExamHandedInAt != null)
-        .Select(standing => standing.MemberId)
-        .ToHashSetAsync(cancellationToken);
-
-    private static FormErrors Check(TimeForm form, Assignment assignment, int found, int? chosen, TimeZoneInfo zone)
+    private static FormErrors Check(TimeForm form, int found, int? chosen)
     {
         var errors = new FormErrors();
         if (chosen == 0) errors["members"] = T("추가 시간을 줄 학습자를 선택해 주세요.", "Select the learners who get extra time.");
         else if (chosen is { } asked && found < asked) errors["members"] = T("선택한 학습자 중 이 수업의 구성원이 아닌 사람이 있습니다.", "One of the selected people is not in this class.");
         if (form.Minutes is < 1 or > MostMinutes) errors["minutes"] = T($"1에서 {MostMinutes} 사이의 정수를 입력해 주세요.", $"Enter a whole number from 1 to {MostMinutes}.");
-        if (form.DueAt is not null) Extension.Fill(new AssignmentStanding(), form.DueAt, assignment, zone, errors);
         if (form is { Minutes: null, DueAt: null }) errors["minutes"] = T("추가 시간이나 새 마감을 입력해 주세요.", "Enter extra minutes or a new due date.");
         if (Remark.Fault(Remark.Read(form.Why), GradeChange.WhyMaxLength) is { } why) errors["why"] = why;
         return errors;

@@ -1,5 +1,6 @@
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Classes.Exams;
 using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Writing;
 using Microsoft.EntityFrameworkCore;
@@ -22,23 +23,24 @@ internal sealed class MemberTime(KafkaQuizDbContext database, ResultWriter resul
     /// <summary>The same for all members of an assignment that was made or changed.</summary>
     public async Task OfAssignmentAsync(Assignment assignment, Guid by, CancellationToken cancellationToken)
     {
-        var members = await database.Set<ClassMember>().Where(member => member.ClassId == assignment.ClassId && member.MoreTime > 0)
-            .ToDictionaryAsync(member => member.Id, member => member.MoreTime, cancellationToken);
+        var members = await ReadSharesAsync(assignment.ClassId, cancellationToken);
         if (members.Count > 0) await GiveAsync(assignment, members, by);
     }
+
+    /// <summary>The <see cref="ClassMember.MoreTime"/> of the members who have any.</summary>
+    public Task<Dictionary<Guid, int>> ReadSharesAsync(Guid classId, CancellationToken cancellationToken) => database.Set<ClassMember>()
+        .AsNoTracking()
+        .Where(member => member.ClassId == classId && member.MoreTime > 0)
+        .ToDictionaryAsync(member => member.Id, member => member.MoreTime, cancellationToken);
 
     private async Task GiveAsync(Assignment assignment, Dictionary<Guid, int> members, Guid by)
     {
         var now = time.GetUtcNow();
         await results.ApplyAsync(
-            new ContextStatements(database), assignment, members.Keys, standing =>
-            {
-                // What is over for the member stays as it was.
-                if (AssignmentTimes.Of(assignment, standing).IsOver(now)) return;
-                int minutes = assignment.GetAccommodation(members[standing.MemberId]);
-                standing.MoreMinutes = Math.Max(0, standing.MoreMinutes + minutes - standing.OwnMinutes);
-                standing.OwnMinutes = minutes;
-            },
+            new ContextStatements(database),
+            assignment,
+            members.Keys,
+            standing => standing.Accommodate(assignment, members[standing.MemberId], now),
             new ResultEdit(GradeChangeKind.Accommodation, by, StandardReasons.Accommodation, now));
     }
 }

@@ -2,6 +2,7 @@ using System.Security.Claims;
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Attempts;
 using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Classes.Exams;
 using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Accounts;
@@ -52,16 +53,17 @@ internal sealed class ReopenAttempt(ClassAccess access, KafkaQuizDbContext datab
                 var gone = now - handedIn - (left is { } rest && rest < TimeSpan.Zero ? rest : TimeSpan.Zero);
                 int more = Math.Max(1, (int)Math.Ceiling(gone.TotalMinutes)) + (form.Minutes ?? 0);
                 await database.Set<AssignedAttempt>().Where(one => one.AttemptId == attempt).ExecuteUpdateAsync(
-                    set => set.SetProperty(one => one.HandedInAt, (DateTimeOffset?)null).SetProperty(one => one.MoreMinutes, assigned.MoreMinutes + more)
+                    set => set.SetProperty(one => one.HandedInAt, (DateTimeOffset?)null)
                         .SetProperty(one => one.AwaitsMarking, false).SetProperty(one => one.ReopenedAt, now),
                     cancellationToken);
+                await TimeGrantWriter.DelayAttemptAsync(new ContextStatements(database), attempt, more, isOutage: false);
                 await results.ApplyAsync(
                     new ContextStatements(database),
                     assignment,
                     [assigned.MemberId],
                     own =>
                     {
-                        if (end is { } ended) Extension.KeepOpen(own, hadTimes, ended, TimeSpan.FromMinutes(more));
+                        if (end is { } ended) own.Grant(grants => grants.WithDelayedAttempt(hadTimes, ended, TimeSpan.FromMinutes(more)));
                     },
                     new ResultEdit(GradeChangeKind.Reopened, user.UserId(), Why(form.Minutes ?? 0), now));
                 return assigned;

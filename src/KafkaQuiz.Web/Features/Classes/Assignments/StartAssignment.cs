@@ -3,6 +3,7 @@ using System.Security.Claims;
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Attempts;
 using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Classes.Exams;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Classes.Enrolment;
@@ -26,7 +27,8 @@ internal sealed class StartAssignment(
     ContextReader reader,
     StartAttempt start,
     StartPracticalExam practicalExam,
-    ExamineeKeys keys)
+    ExamineeKeys keys,
+    TimeProvider time)
 {
     /// <param name="user">The member.</param>
     /// <param name="classId">The class.</param>
@@ -54,11 +56,13 @@ internal sealed class StartAssignment(
             return default;
         }
 
-        if (!assignment.IsPracticalExam() && Elsewhere(assignment) is { } elsewhere) return elsewhere;
+        if (!assignment.HasAttempts() && Elsewhere(assignment) is { } elsewhere) return elsewhere;
         if (seat.Class.FinalisedAt is not null)
             return new FormErrors("", T("성적이 확정된 수업입니다. 더 이상 제출할 수 없습니다.", "The grades are finalised, so this class no longer accepts submissions."));
         if (seat.Class.ArchivedAt is not null)
             return new FormErrors("", T("보관한 수업입니다. 더 이상 제출할 수 없습니다.", "This class is archived and no longer accepts submissions."));
+        if (await NeedsApprovalAsync(assignment, member, standing, cancellationToken))
+            return new FormErrors("", PendingClaims.SittingRefusal);
         string? outsideNetwork = ExamNetworks.FindRefusal(assignment, standing, address);
         string? learnerRefusal = outsideNetwork ?? LearnerRefusal(assignment, member, standing, accessCode);
         if (assignment.IsPracticalExam())
@@ -89,6 +93,13 @@ internal sealed class StartAssignment(
             ? T("시작하려면 강사가 알려 준 응시 코드가 필요합니다.", "Enter the access code from your instructor to start.")
             : T("응시 코드가 맞지 않습니다. 다시 입력하세요.", "Incorrect access code. Try again.");
     }
+
+    /// <summary>A learner who has started can always continue.</summary>
+    private async Task<bool> NeedsApprovalAsync(
+        Assignment exam, ClassMember member, AssignmentStanding? standing, CancellationToken cancellationToken) =>
+        exam.DependsOnRoster(member, standing, time.GetUtcNow())
+        && await members.AwaitsApprovalAsync(member, cancellationToken)
+        && await reader.ReadAsync(state => ExamAttempts.FindLatestAsync(state, exam, standing, member.Id), cancellationToken) is null;
 
     /// <summary>The staff sees its score at once, which would show an examinee of another class whether an answer is right.</summary>
     private async Task<string?> StaffRefusalAsync(ClaimsPrincipal user, Assignment assignment, CancellationToken cancellationToken)

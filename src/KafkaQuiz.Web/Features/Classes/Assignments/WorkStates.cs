@@ -35,7 +35,9 @@ internal sealed class WorkStates(Classroom classroom, Assignment assignment, Dat
             IsExhausted = _commonTerms.Kind == WorkKind.Lab ? record.IsExhausted : !work.MayBegin,
             HasMakeUp = work.IsMakeUp,
         };
-        return PlanItem.FromAssignment(GetTerms(work.Standing), record, work.Standing?.HandedInAt, now);
+        var terms = GetTerms(work.Standing);
+        if (work.NeedsApproval) terms = terms with { DueAt = work.Times.DueAt, ClosesAt = work.Times.ClosesAt };
+        return PlanItem.FromAssignment(terms, record, work.Standing?.HandedInAt, now);
     }
 
     private static WorkTerms CreateTerms(Assignment assignment, AssignmentStanding? standing)

@@ -1,6 +1,7 @@
 using System.Security.Claims;
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Classes.Exams;
 using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Api;
@@ -108,13 +109,14 @@ internal sealed class DecideGrade(ClassAccess access, KafkaQuizDbContext databas
         standing.Excused = form.Excused ?? standing.Excused;
         if (form.Comment is not null) standing.Comment = Remark.Read(form.Comment);
         if (Remark.Fault(standing.Comment, AssignmentStanding.CommentMaxLength) is { } comment) errors["comment"] = comment;
-        if (form.DueAt is not null) Extension.Fill(standing, form.DueAt, assignment, zone, errors);
+        if (form.DueAt is { } dueAt)
+            standing.Grant(grants => grants with { ExtendedTo = Extension.Parse(dueAt, assignment, before, zone, errors) });
         standing.MoreAttempts = form.MoreAttempts ?? standing.MoreAttempts;
         if (standing.MoreAttempts is < 0 or > MostAttempts) errors["moreAttempts"] = T($"0에서 {MostAttempts} 사이의 정수를 입력해 주세요.", $"Enter a whole number from 0 to {MostAttempts}.");
         // What was given bit by bit may be more than can be typed here, and stays.
         if (form.MoreMinutes is { } minutes && minutes != standing.MoreMinutes)
         {
-            standing.MoreMinutes = minutes;
+            standing.Grant(grants => grants.WithTotalMinutes(minutes));
             if (minutes is < 0 or > MostMinutes) errors["moreMinutes"] = T($"0에서 {MostMinutes} 사이의 정수를 입력해 주세요.", $"Enter a whole number from 0 to {MostMinutes}.");
         }
 

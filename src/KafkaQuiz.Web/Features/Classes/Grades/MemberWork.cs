@@ -4,6 +4,7 @@ using KafkaQuiz.Data;
 using KafkaQuiz.Data.Accounts;
 using KafkaQuiz.Data.Attempts;
 using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Classes.Exams;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Labs.Verdicts;
@@ -63,6 +64,9 @@ public sealed record WorkView(
 
     /// <summary>When the member's attempt at a practical exam ends or ended; null if they have not begun one.</summary>
     public DateTimeOffset? ExamEndsAt { get; init; }
+
+    /// <summary>When the time of the member's latest attempt at an exam is or was up, and why; null if that did not matter.</summary>
+    internal AttemptEnd? End { get; init; }
 }
 
 /// <summary>Reads a member's work for an assignment: for the class's staff, and for the member.</summary>
@@ -109,6 +113,9 @@ internal sealed class MemberWork(
             from person in people.DefaultIfEmpty()
             orderby change.At descending
             select new { Change = change, By = person == null ? "" : person.DisplayName }).ToListAsync(cancellationToken);
+        var latest = assignment.IsExam()
+            ? await rows.ReadAsync(state => ExamAttempts.FindLatestAsync(state, assignment, standing, memberId), cancellationToken)
+            : null;
         var view = new WorkView(
             seat, assignment, entry, standing, attempts,
             assignment.Kind == AssignmentKind.Lab
@@ -117,7 +124,8 @@ internal sealed class MemberWork(
             [.. decisions.Select(one => new Decision(one.Change, one.By))])
         {
             Devices = devices,
-            ExamEndsAt = await ExamEndAsync(assignment, standing, cancellationToken),
+            ExamEndsAt = assignment.IsPracticalExam() ? latest?.HandedInAt ?? latest?.EndsAt : null,
+            End = ExplainEnd(assignment, standing, latest),
             IsDropped = seat.Class is not { DropLowest: 0, GradeCategories: null }
                 && (await gradebook.TotalAsync(seat.Class, entry.Member, isTold: !seat.IsStaff, cancellationToken))
                     .Dropped.Contains(assignmentId),
@@ -125,12 +133,13 @@ internal sealed class MemberWork(
         return seat.IsStaff || !assignment.HoldsResults(time.GetUtcNow()) ? view : WithoutResults(view);
     }
 
-    private async Task<DateTimeOffset?> ExamEndAsync(
-        Assignment assignment, AssignmentStanding standing, CancellationToken cancellationToken)
+    private static AttemptEnd? ExplainEnd(Assignment exam, AssignmentStanding standing, ExamAttempt? attempt)
     {
-        if (!assignment.IsPracticalExam()) return null;
-        return await rows.ReadAsync(
-            state => PracticalExams.FindEndAsync(state, assignment, standing, standing.MemberId), cancellationToken);
+        if (attempt is null || attempt.HandedInAt < attempt.EndsAt) return null;
+
+        // Grants that changed after the attempt was submitted no longer explain its end.
+        var end = AttemptEnd.Derive(exam, standing, attempt);
+        return end?.At == (attempt.HandedInAt ?? attempt.EndsAt) ? end : null;
     }
 
     /// <summary>The same for a learner whose results are held back: what they handed in, and the time that they were given.</summary>
@@ -177,7 +186,9 @@ internal sealed class MemberWork(
         var evaluation = await database.Set<LabEvaluation>().AsNoTracking().Include(one => one.Session)
             .SingleOrDefaultAsync(one => one.Id == evaluationId && one.Session!.LearnerId == work.Entry.Member.UserId && one.Session.LabId == work.Assignment.Scope, cancellationToken);
         // What was done before the assignment opened is the learner's own.
-        if (evaluation is null || AssignmentTimes.Of(work.Assignment, work.Standing).IsAhead(evaluation.TakenAt)) return null;
+        if (evaluation is null) return null;
+        bool countsUntilRetake = work.Assignment.IsExam() && evaluation.Id == work.Standing.WorkId;
+        if (!countsUntilRetake && AssignmentTimes.Of(work.Assignment, work.Standing).IsAhead(evaluation.TakenAt)) return null;
         return (work, new LabRun(evaluation.Session!, await versions.OfAsync(database, evaluation.Session!, cancellationToken)), VerdictJson.ReadVerdict(evaluation.Verdict), evaluation);
     }
 

@@ -1,9 +1,9 @@
 using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Classes.Exams;
 using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Operations;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Data.Writing;
-using KafkaQuiz.Web.Features.Classes.Assignments;
 
 namespace KafkaQuiz.Web.Features.Classes.Outages;
 
@@ -87,11 +87,9 @@ internal sealed class ExtendExams(ResultWriter results)
         var edit = new ResultEdit(GradeChangeKind.Downtime, Guid.Empty, extra.Reason, outage.Until) { DownSince = outage.From };
         await results.ApplyAsync(database, exam, [.. ends.Select(member => member.Key)], Extend, edit);
 
-        void Extend(AssignmentStanding standing)
-        {
-            if (exam.IsPracticalExam()) standing.MoreMinutes += minutes;
-            else Extension.KeepOpen(standing, AssignmentTimes.Of(exam, standing), ends[standing.MemberId].Max(), TimeSpan.FromMinutes(minutes));
-        }
+        void Extend(AssignmentStanding standing) => standing.Grant(grants => exam.IsPracticalExam()
+            ? grants with { OutageMinutes = grants.OutageMinutes + minutes }
+            : grants.WithDelayedAttempt(AssignmentTimes.Of(exam, standing), ends[standing.MemberId].Max(), TimeSpan.FromMinutes(minutes)));
     }
 
     private static async ValueTask<Compensation?> ReadCompensationAsync(IReadTransaction database)

@@ -1,6 +1,7 @@
 using System.Security.Claims;
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Classes.Exams;
 using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Data.Writing;
@@ -20,6 +21,7 @@ internal sealed class EditSittings(
     ContextReader reader,
     GrantRetakes retakes,
     WithdrawRetakes withdrawals,
+    MakeUpMails mails,
     ResultWriter results,
     TimeProvider time)
 {
@@ -50,45 +52,37 @@ internal sealed class EditSittings(
             async () =>
             {
                 if (await ListAsync(user, classId, examId, cancellationToken) is not { Seat.Manages: true } list) return default;
-                if (GradeLock.Check(list.Seat.Class) is { } locked) return locked;
-                var sittings = list.Exam.GetSittings();
-                var stored = sittings.Find(sitting => sitting.Id == id);
-                if (id is not null && stored is null) return default;
-
-                var now = time.GetUtcNow();
-                var errors = new FormErrors();
-                var zone = new ClassCalendar(list.Seat.Class).Zone;
-                if (form.Parse(id ?? Guid.CreateVersion7(now), stored, zone, errors) is not { } saved) return errors;
-                if (SittingChecks.Check(list, saved, stored, now) is { Count: > 0 } invalid) return invalid;
-
-                // A retake that is moved to another make-up is still one retake.
-                var unused = await withdrawals.FindUnusedAsync(list.Exam, cancellationToken);
-                var kept = unused.FindAll(retake => saved.Members.Contains(retake.Member));
-                var haveTaken = list.Learners
-                    .Where(learner => learner.StartedAt is not null && learner.SittingId != saved.Id)
-                    .Select(learner => learner.Entry)
-                    .Where(entry => saved.Members.Contains(entry.Member.Id) && !kept.Exists(retake => retake.Member == entry.Member.Id))
-                    .ToList();
-                if (haveTaken.Count > 0 && form.Retake != true) return AskAboutRetake(haveTaken);
-                retaking = haveTaken.ConvertAll(entry => entry.Member);
-                if (await retakes.CheckAsync(list.Exam, retaking) is { } refused) return refused;
-                var granted = await retakes.HandleAsync(list.Exam, retaking, user.UserId(), cancellationToken);
-                saved = saved with { Retakes = [.. kept, .. granted] };
-
-                // A learner is named in one sitting only, so naming them again moves them.
-                var others = sittings.Where(other => other.Id != id).Select(other => other with
-                {
-                    Members = [.. other.Members.Except(saved.Members)],
-                    Retakes = [.. other.Retakes.ExceptBy(saved.Members, retake => retake.Member)],
-                });
-                var withdrawn = unused.Intersect(stored?.Retakes ?? []).Except(kept);
-                await StoreAsync(user, list.Exam, others.Append(saved), withdrawn, cancellationToken);
-                return saved;
+                retaking.Clear();
+                return await ApplyAsync(user, list, id, form, retaking, cancellationToken);
             },
             cancellationToken);
         if (answer.IsDone) await retakes.EndClustersAsync(examId, retaking);
         return answer;
     }
+
+    /// <summary>
+    /// Names a learner who has not sat the exam in a later sitting, or in a new one with these times if the id is null. Unlike other
+    /// changes of sittings, this is open to assistants.
+    /// </summary>
+    public Task<ClassAnswer<ExamSitting>> NameInMakeUpAsync(
+        ClaimsPrincipal user, Guid classId, Guid examId, Guid memberId, Guid? sittingId, string? opensAt, string? closesAt,
+        CancellationToken cancellationToken) => database.InOneTransactionAsync<ClassAnswer<ExamSitting>>(
+        async () =>
+        {
+            if (await ListAsync(user, classId, examId, cancellationToken) is not { } list) return default;
+            var stored = list.Exam.GetSittings().Find(sitting => sitting.Id == sittingId);
+            if (stored?.EndsAt <= time.GetUtcNow()) return new FormErrors("", T("이미 끝난 회차입니다.", "This sitting is over."));
+
+            var form = stored is null
+                ? new SittingForm(opensAt, closesAt, null, null, [memberId])
+                : new SittingForm(null, null, null, null, [.. stored.Members, memberId]);
+            var answer = await ApplyAsync(user, list, sittingId, form, retaking: [], cancellationToken);
+            if (answer.Errors?.Of("retake") is null) return answer;
+            return new FormErrors("", T(
+                "이미 응시한 학습자입니다. 재시험은 강사가 회차 화면에서 허용할 수 있습니다.",
+                "This learner has already sat the exam. An instructor can allow a retake on the page of its sittings."));
+        },
+        cancellationToken);
 
     public Task<ClassAnswer<ExamSitting>> DeleteAsync(
         ClaimsPrincipal user, Guid classId, Guid examId, Guid id, CancellationToken cancellationToken) =>
@@ -99,15 +93,64 @@ internal sealed class EditSittings(
                 if (GradeLock.Check(list.Seat.Class) is { } locked) return locked;
                 var sittings = list.Exam.GetSittings();
                 if (sittings.Find(sitting => sitting.Id == id) is not { } stored) return default;
-                var unused = await withdrawals.FindUnusedAsync(list.Exam, cancellationToken);
+                var unused = (await ExamRoll.ReadAsync(new ContextStatements(database), list.Exam)).UnusedRetakes;
                 if (HasAttempts(list, stored, unused))
                     return new FormErrors("", T("이미 응시한 학습자가 있는 회차는 삭제할 수 없습니다.", "Learners have started, so it cannot be deleted."));
 
                 var withdrawn = unused.Intersect(stored.Retakes);
-                await StoreAsync(user, list.Exam, sittings.Where(other => other.Id != id), withdrawn, cancellationToken);
+                await StoreAsync(user, list.Exam, sittings.Where(other => other.Id != id), granted: [], withdrawn, cancellationToken);
                 return stored;
             },
             cancellationToken);
+
+    /// <summary>Checks and stores a sitting. It adds the learners who get a retake to <paramref name="retaking"/>.</summary>
+    private async Task<ClassAnswer<ExamSitting>> ApplyAsync(
+        ClaimsPrincipal user, SittingList list, Guid? id, SittingForm form, List<ClassMember> retaking, CancellationToken cancellationToken)
+    {
+        if (GradeLock.Check(list.Seat.Class) is { } locked) return locked;
+        var sittings = list.Exam.GetSittings();
+        var stored = sittings.Find(sitting => sitting.Id == id);
+        if (id is not null && stored is null) return default;
+
+        var now = time.GetUtcNow();
+        var errors = new FormErrors();
+        var zone = new ClassCalendar(list.Seat.Class).Zone;
+        if (form.Parse(id ?? Guid.CreateVersion7(now), stored, zone, errors) is not { } saved) return errors;
+        if (SittingChecks.Check(list, saved, stored, now) is { Count: > 0 } invalid) return invalid;
+
+        // A retake that is moved to another make-up is still one retake.
+        var statements = new ContextStatements(database);
+        var roll = await ExamRoll.ReadAsync(statements, list.Exam);
+        var kept = roll.UnusedRetakes.FindAll(retake => saved.Members.Contains(retake.Member));
+        var haveTaken = list.Learners
+            .Where(learner => learner.StartedAt is not null && learner.SittingId != saved.Id)
+            .Select(learner => learner.Entry)
+            .Where(entry => saved.Members.Contains(entry.Member.Id) && !kept.Exists(retake => retake.Member == entry.Member.Id))
+            .ToList();
+        if (haveTaken.Count > 0 && form.Retake != true) return AskAboutRetake(haveTaken);
+        retaking.AddRange(haveTaken.Select(entry => entry.Member));
+        if (retakes.Check(roll, retaking) is { } refused) return refused;
+        List<ExamRetake> granted = [];
+        foreach (var member in retaking) granted.Add(await retakes.PrepareAsync(roll, member, cancellationToken));
+        var used = (stored?.Retakes ?? []).Except(roll.UnusedRetakes).ExceptBy(retaking.Select(member => member.Id), old => old.Member);
+        saved = saved with { Retakes = [.. used, .. kept, .. granted] };
+
+        // A learner is named in one sitting only, so naming them again moves them.
+        var others = sittings.Where(other => other.Id != id).Select(other => other with
+        {
+            Members = [.. other.Members.Except(saved.Members)],
+            Retakes = [.. other.Retakes.ExceptBy(saved.Members, retake => retake.Member)],
+        });
+        var withdrawn = roll.UnusedRetakes.Intersect(stored?.Retakes ?? []).Except(kept);
+        await StoreAsync(user, list.Exam, others.Append(saved), granted, withdrawn, cancellationToken);
+        if (saved.EndsAt <= now) return saved;
+
+        // A sitting that was moved is a new date for all of its learners.
+        var invited = saved.Members.Except(stored?.OpensAt == saved.OpensAt ? stored.Members : []).ToList();
+        await results.LiftAbsencesAsync(statements, list.Exam, invited, user.UserId(), now);
+        await mails.SendAsync(list.Seat.Class, list.Exam, saved, invited, cancellationToken);
+        return saved;
+    }
 
     /// <summary>The attempt of a learner with an unused retake belongs to their earlier sitting, to which they may yet return.</summary>
     private static bool HasAttempts(SittingList list, ExamSitting sitting, List<ExamRetake> unused) =>
@@ -125,13 +168,14 @@ internal sealed class EditSittings(
     }
 
     private async Task StoreAsync(
-        ClaimsPrincipal user, Assignment exam, IEnumerable<ExamSitting> sittings, IEnumerable<ExamRetake> withdrawn,
-        CancellationToken cancellationToken)
+        ClaimsPrincipal user, Assignment exam, IEnumerable<ExamSitting> sittings, List<ExamRetake> granted,
+        IEnumerable<ExamRetake> withdrawn, CancellationToken cancellationToken)
     {
         var statements = new ContextStatements(database);
         var edit = new ResultEdit(GradeChangeKind.SettingsChanged, user.UserId(), StandardReasons.SettingsChanged, time.GetUtcNow());
         var restored = await withdrawals.RestoreAttemptsAsync(exam, withdrawn, cancellationToken);
         await SittingPlacement.SaveAsync(statements, exam, sittings, edit.At);
+        await retakes.AddAttemptsAsync(exam, granted, user.UserId());
         await withdrawals.RestoreStandingsAsync(exam, restored, user.UserId());
         await results.RecountAssignmentAsync(statements, exam, edit);
     }

@@ -19,7 +19,7 @@ internal static class SittingChecks
     /// <param name="now">The server's time.</param>
     public static FormErrors Check(SittingList list, ExamSitting sitting, ExamSitting? stored, DateTimeOffset now)
     {
-        if (!PendingExams.IsExam(list.Exam) || list.Exam.DueAt is null)
+        if (!list.Exam.IsExam() || list.Exam.DueAt is null)
         {
             return new("", T(
                 "회차를 추가하려면 시험에 마감과 제한 시간(또는 응시 코드)이 있어야 합니다.",

@@ -18,7 +18,7 @@ public sealed record SittingForm(
 {
     /// <summary>
     /// Required to add members who have already taken the exam. They get an extra attempt at a quiz; their attempt at a practical exam
-    /// stops counting. Removing them or deleting the sitting undoes this, unless they have started again.
+    /// counts until they start again. Until then, removing them or deleting the sitting undoes this.
     /// </summary>
     public bool? Retake { get; init; }
 

@@ -1,5 +1,6 @@
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Classes.Exams;
 using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Classes.Enrolment.Rosters;
@@ -10,24 +11,6 @@ namespace KafkaQuiz.Web.Features.Classes.Sittings;
 /// <summary>Undoes <see cref="GrantRetakes"/> for learners who lose their make-up before they have used it.</summary>
 internal sealed class WithdrawRetakes(KafkaQuizDbContext database, MoveLabWork labs, ResultWriter results, TimeProvider time)
 {
-    /// <summary>The exam's retakes whose learners have not started again.</summary>
-    public async Task<List<ExamRetake>> FindUnusedAsync(Assignment exam, CancellationToken cancellationToken)
-    {
-        var retakes = exam.GetSittings().SelectMany(sitting => sitting.Retakes).ToList();
-        if (retakes.Count == 0) return retakes;
-        if (exam.IsPracticalExam())
-        {
-            var starts = await SittingPlacement.ReadStartsAsync(new ContextStatements(database), exam);
-            return retakes.FindAll(retake => !starts.ContainsKey(retake.Member));
-        }
-
-        var begunBy = await database.Set<AssignedAttempt>()
-            .Where(attempt => attempt.AssignmentId == exam.Id)
-            .Select(attempt => attempt.MemberId)
-            .ToListAsync(cancellationToken);
-        return retakes.FindAll(retake => begunBy.Count(member => member == retake.Member) <= retake.AttemptsBegun);
-    }
-
     /// <summary>Call it before placing the learners: the start of the earlier attempt decides which sitting they return to.</summary>
     /// <returns>The retakes that can be undone, because the member and the earlier attempt still exist.</returns>
     public async Task<List<ExamRetake>> RestoreAttemptsAsync(
@@ -60,8 +43,8 @@ internal sealed class WithdrawRetakes(KafkaQuizDbContext database, MoveLabWork l
             var retake = retakes.First(found => found.Member == standing.MemberId);
             // The staff may have taken the attempt back by hand already.
             if (standing.MoreAttempts >= retake.MoreAttempts) standing.MoreAttempts--;
-            var (dueAt, closesAt) = standing.GetExtension();
-            standing.SetExtension(dueAt ?? retake.DueAt, closesAt ?? retake.ClosesAt);
+            bool hasLostExtension = (retake.DueAt ?? retake.ClosesAt) is not null && standing.GetGrants().ExtendedTo is null;
+            if (hasLostExtension) standing.SetExtension(retake.DueAt, retake.ClosesAt);
             if (!exam.IsPracticalExam() || !starts.TryGetValue(retake.Member, out var start)) return;
 
             // Times that have changed since must neither shorten the earlier attempt nor reopen it.

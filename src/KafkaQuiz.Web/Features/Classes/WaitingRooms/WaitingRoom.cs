@@ -25,7 +25,7 @@ internal sealed class WaitingRoom(
     public static readonly TimeSpan OpensBefore = TimeSpan.FromHours(1);
 
     public static bool IsOpen(Assignment assignment, DateTimeOffset now) =>
-        PendingExams.IsExam(assignment) && assignment.GetTimesOfSittings().Any(times => OpensSoon(times, now));
+        assignment.IsExam() && assignment.GetTimesOfSittings().Any(times => OpensSoon(times, now));
 
     /// <summary>Whether the room is open for this learner, who could start once the exam opens.</summary>
     public static bool IsOpen(AssignedWork work) =>
@@ -45,6 +45,7 @@ internal sealed class WaitingRoom(
             return default;
         }
 
+        if (work.NeedsApproval) return new FormErrors("", PendingClaims.SittingRefusal);
         if (IsOpen(work) || MayStart(work)) return work;
         return new FormErrors("", T(
             "지금은 대기실에 입장할 수 없습니다. 대기실은 시험 시작 1시간 전에 열립니다.",
@@ -67,5 +68,5 @@ internal sealed class WaitingRoom(
     public static bool OpensSoon(AssignmentTimes times, DateTimeOffset now) => times.IsAhead(now) && times.OpensAt - now <= OpensBefore;
 
     private static bool MayStart(AssignedWork work) =>
-        !work.Seat.IsStaff && PendingExams.IsExam(work.Assignment) && !work.IsRunning && work.MayBegin;
+        !work.Seat.IsStaff && work.Assignment.IsExam() && !work.IsRunning && work.MayBegin;
 }

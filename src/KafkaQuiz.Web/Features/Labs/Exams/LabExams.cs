@@ -1,5 +1,6 @@
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Classes.Exams;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Labs.Evidence;
 
@@ -16,6 +17,9 @@ public sealed record LabExam(DateTimeOffset EndsAt, bool IsRunning, bool IsRestr
 
     /// <summary>When the learner handed in early; null if they have not.</summary>
     public DateTimeOffset? HandedInAt { get; init; }
+
+    /// <summary>The causes of <see cref="EndsAt"/>.</summary>
+    internal AttemptEnd? End { get; init; }
 
     internal string LabId { get; init; } = "";
 
@@ -57,6 +61,7 @@ internal sealed class LabExams(ContextReader reader, TimeProvider time)
         return new LabExam(attempt.EndsAt, isRunning, isRunning || isWithheld)
         {
             HandedInAt = attempt.HandedInAt,
+            End = attempt.End,
             LabId = attempt.Exam.Scope,
             AssignmentId = attempt.Exam.Id,
             MemberId = attempt.Member,

@@ -1,11 +1,21 @@
+using System.Text.Json.Serialization;
 using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Classes.Exams;
 
 namespace KafkaQuiz.Web.Features.Classes.Rosters;
 
 /// <summary>What the staff decided about one member's assignment, apart from what the member's work earned.</summary>
-internal sealed record StaffDecision(
-    int? Given, bool Excused, string Comment, DateTimeOffset? DueAt, DateTimeOffset? ClosesAt, int MoreAttempts, int MoreMinutes, int OwnMinutes)
+internal sealed record StaffDecision(int? Given, bool Excused, string Comment, int MoreAttempts, TimeGrants Time)
 {
+    /// <summary>Reads the snapshot of a roster change. Before format 19, it held the member's times without their causes.</summary>
+    [JsonConstructor]
+    public StaffDecision(
+        int? given, bool excused, string comment, int moreAttempts, TimeGrants? time,
+        DateTimeOffset? dueAt, DateTimeOffset? closesAt, int moreMinutes, int ownMinutes)
+        : this(given, excused, comment, moreAttempts, time ?? TimeGrants.Infer(new(dueAt, closesAt, moreMinutes, ownMinutes), null))
+    {
+    }
+
     public static StaffDecision None { get; } = FromStanding(new AssignmentStanding());
 
     /// <summary>The sitting that names the member. It is stored with the exam, not in the standing.</summary>
@@ -17,15 +27,17 @@ internal sealed record StaffDecision(
     /// <inheritdoc cref="AssignmentStanding.AcceptedEvaluationId"/>
     public Guid? AcceptedEvaluationId { get; init; }
 
+    // The serializer needs a property for each parameter of the constructor.
+    public DateTimeOffset? DueAt => Time.Derive().DueAt;
+
+    public DateTimeOffset? ClosesAt => Time.Derive().ClosesAt;
+
+    public int MoreMinutes => Time.Derive().MoreMinutes;
+
+    public int OwnMinutes => Time.AccommodationMinutes;
+
     public static StaffDecision FromStanding(AssignmentStanding standing) => new(
-        standing.Given,
-        standing.Excused,
-        standing.Comment,
-        standing.GetExtension().DueAt,
-        standing.GetExtension().ClosesAt,
-        standing.MoreAttempts,
-        standing.MoreMinutes,
-        standing.OwnMinutes)
+        standing.Given, standing.Excused, standing.Comment, standing.MoreAttempts, standing.GetGrants() with { SittingEndsAt = null })
     {
         IsAbsent = standing.IsAbsent,
         AcceptedEvaluationId = standing.AcceptedEvaluationId,
@@ -38,10 +50,8 @@ internal sealed record StaffDecision(
         standing.AcceptedEvaluationId = AcceptedEvaluationId;
         standing.Excused = Excused;
         standing.Comment = Comment;
-        standing.SetExtension(DueAt, ClosesAt);
         standing.MoreAttempts = MoreAttempts;
-        standing.MoreMinutes = MoreMinutes;
-        standing.OwnMinutes = OwnMinutes;
+        standing.Grant(grants => Time with { SittingEndsAt = grants.SittingEndsAt });
     }
 
     public bool ConflictsWith(StaffDecision other) => Given is not null && other.Given is not null && Given != other.Given;
@@ -49,20 +59,14 @@ internal sealed record StaffDecision(
     /// <summary>Both decisions for one person: this grade first, both comments, and the more generous times.</summary>
     public StaffDecision CombinedWith(StaffDecision other)
     {
-        var later = other.DueAt > (DueAt ?? DateTimeOffset.MinValue) ? other : this;
-        int ownMinutes = Math.Max(OwnMinutes, other.OwnMinutes);
-        int extraMinutes = Math.Max(MoreMinutes - OwnMinutes, other.MoreMinutes - other.OwnMinutes);
         string comments = other.Comment == Comment ? Comment : $"{Comment}\n{other.Comment}".Trim();
         return new(
             Given ?? other.Given,
             Excused || other.Excused,
             // The other comment is still in the history.
             comments.Length <= AssignmentStanding.CommentMaxLength ? comments : Comment,
-            later.DueAt,
-            later.ClosesAt,
             Math.Max(MoreAttempts, other.MoreAttempts),
-            ownMinutes + extraMinutes,
-            ownMinutes)
+            Time.CombineWith(other.Time))
         {
             MakeUp = MakeUp ?? other.MakeUp,
             IsAbsent = IsAbsent || other.IsAbsent,

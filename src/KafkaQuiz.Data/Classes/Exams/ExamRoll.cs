@@ -1,0 +1,87 @@
+using KafkaQuiz.Data.Classes.Results;
+using KafkaQuiz.Data.Reading;
+
+namespace KafkaQuiz.Data.Classes.Exams;
+
+/// <summary>
+/// A snapshot of a quiz or a practical exam: who is expected in which sitting, who has sat it, what is running and when it ends.
+/// </summary>
+internal sealed class ExamRoll
+{
+    private readonly ILookup<Guid, ExamAttempt> _attemptsByMember;
+
+    public ExamRoll(Assignment exam, IReadOnlyDictionary<Guid, AssignmentStanding> standings, IReadOnlyList<ExamAttempt> attempts)
+    {
+        Exam = exam;
+        Standings = standings;
+        Attempts = attempts;
+        _attemptsByMember = attempts.ToLookup(attempt => attempt.MemberId);
+        var retakes = exam.GetSittings().SelectMany(sitting => sitting.Retakes);
+        UnusedRetakes = [.. retakes.Where(retake => CountAttempts(retake.Member) <= retake.AttemptsBegun)];
+    }
+
+    public Assignment Exam { get; }
+
+    /// <summary>By member.</summary>
+    public IReadOnlyDictionary<Guid, AssignmentStanding> Standings { get; }
+
+    /// <summary>Those of all members, including the staff.</summary>
+    public IReadOnlyList<ExamAttempt> Attempts { get; }
+
+    /// <summary>The retakes whose learners have not started again.</summary>
+    public List<ExamRetake> UnusedRetakes { get; }
+
+    public static async ValueTask<ExamRoll> ReadAsync(IReadTransaction database, Assignment exam)
+    {
+        var standings = await ResultRows.StandingsAsync(database, exam.Id);
+        return new(exam, standings, await ExamAttempts.ReadAllAsync(database, exam, standings));
+    }
+
+    public int CountAttempts(Guid member) => _attemptsByMember[member].Count();
+
+    /// <summary>A member's attempt in progress, or else their last one.</summary>
+    public ExamAttempt? FindAttempt(Guid member) => ExamAttempts.GetLatest(_attemptsByMember[member]);
+
+    public IEnumerable<ExamAttempt> GetRunning(DateTimeOffset now) => Attempts.Where(attempt => attempt.IsRunning(now));
+
+    /// <summary>How many attempts in progress would be over at once if the exam had these settings.</summary>
+    /// <param name="edited">The exam as it is to be.</param>
+    /// <param name="moreTime">The <see cref="ClassMember.MoreTime"/> of the members who have any, which follows the time limit.</param>
+    /// <param name="now">The server's time.</param>
+    public int CountEndedBy(Assignment edited, IReadOnlyDictionary<Guid, int> moreTime, DateTimeOffset now) =>
+        GetRunning(now).Count(attempt =>
+        {
+            var standing = Standings.GetValueOrDefault(attempt.MemberId)?.Copy() ?? new AssignmentStanding();
+            if (moreTime.TryGetValue(attempt.MemberId, out int share)) standing.Accommodate(edited, share, now);
+            return attempt.GetEnd(edited, standing) <= now;
+        });
+
+    /// <param name="member">A learner.</param>
+    /// <param name="now">The server's time.</param>
+    /// <param name="awaitsApproval">Whether the class has a roster, and the account is not matched to it yet.</param>
+    /// <param name="claimedEntry">The roster entry that such an account probably belongs to.</param>
+    public ExamCandidate Get(ClassMember member, DateTimeOffset now, bool awaitsApproval = false, ClassMember? claimedEntry = null)
+    {
+        var standing = Standings.GetValueOrDefault(member.Id);
+        var attempt = FindAttempt(member.Id);
+        bool isRunning = attempt?.IsRunning(now) == true;
+        bool awaitsRetake = !isRunning && UnusedRetakes.Exists(retake => retake.Member == member.Id);
+        bool isUnplaced = awaitsApproval && attempt is null && standing is null or { SittingId: null, IsAdmitted: false };
+        var placement = isUnplaced && claimedEntry is not null ? Standings.GetValueOrDefault(claimedEntry.Id) ?? standing : standing;
+        var times = AssignmentTimes.Of(Exam, placement);
+        return new(member, placement?.SittingId, GetStatus(), standing, times, awaitsRetake ? null : attempt)
+        {
+            NeedsApproval = awaitsApproval && attempt is null && (!Exam.IsFor(member) || Exam.DependsOnRoster(member, standing, now)),
+            End = isRunning ? AttemptEnd.Derive(Exam, standing, attempt!) : null,
+        };
+
+        CandidateStatus GetStatus()
+        {
+            if (isRunning) return CandidateStatus.Working;
+            if (standing is { Excused: true }) return CandidateStatus.Excused;
+            if (standing.IsMarkedAbsent()) return CandidateStatus.Absent;
+            if (!awaitsRetake && (attempt is not null || standing?.InForce is not null)) return CandidateStatus.Done;
+            return times.IsOver(now) ? CandidateStatus.Missing : CandidateStatus.Expected;
+        }
+    }
+}

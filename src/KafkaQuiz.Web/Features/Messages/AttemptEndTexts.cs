@@ -1,0 +1,43 @@
+using KafkaQuiz.Data.Classes.Exams;
+using static KafkaQuiz.Web.Languages.Language;
+
+namespace KafkaQuiz.Web.Features.Messages;
+
+/// <summary>Tells learners and staff why an attempt ends when it does.</summary>
+internal static class AttemptEndTexts
+{
+    /// <summary>For example "Time limit 60 min + accommodation 30 min + server outage 4 min".</summary>
+    public static string Explain(AttemptEnd end)
+    {
+        (int Minutes, string Cause)[] grants =
+        [
+            (end.AccommodationMinutes, T("개인별 시험 시간", "accommodation")),
+            (end.OutageMinutes, T("서버 장애 보상", "server outage")),
+            (end.ReopeningMinutes, T("다시 열기", "reopening")),
+            (end.StaffMinutes, end.StaffMinutes < 0 ? T("강사 조정", "staff adjustment") : T("추가 시간", "extra time")),
+        ];
+        var terms = grants
+            .Where(grant => grant.Minutes != 0)
+            .Select(grant => $" {(grant.Minutes < 0 ? '−' : '+')} {grant.Cause} {FormatMinutes(Math.Abs(grant.Minutes))}");
+        return DescribeBasis(end) + string.Concat(terms);
+    }
+
+    /// <summary>For the exam's own page, where space is short: null if the learner has just the time that was announced.</summary>
+    public static string? ExplainIfUnusual(AttemptEnd? end)
+    {
+        if (end is null) return null;
+        var usual = new AttemptEnd(end.At, end.LimitMinutes > 0 ? EndBasis.TimeLimit : EndBasis.ClosingTime, end.LimitMinutes);
+        return end == usual ? null : Explain(end);
+    }
+
+    private static string DescribeBasis(AttemptEnd end) => end.Basis switch
+    {
+        EndBasis.TimeLimit => T("제한 시간 ", "Time limit ") + FormatMinutes(end.LimitMinutes),
+        EndBasis.Sitting => T("회차 종료 시각", "End of the sitting"),
+        EndBasis.Extension => T("연장된 마감", "Extended deadline"),
+        EndBasis.Postponed => T("중단된 시간만큼 늦춘 마감", "Closing time, postponed by an interruption"),
+        _ => T("마감 시각", "Closing time"),
+    };
+
+    private static string FormatMinutes(int minutes) => T($"{minutes}분", $"{minutes} min");
+}

@@ -5,6 +5,7 @@ using KafkaQuiz.Data.Accounts;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Labs.Remote;
 using KafkaQuiz.Web.Tests.Accounts;
+using KafkaQuiz.Web.Tests.Features.Classes.Exams;
 using KafkaQuiz.Web.Tests.Hosting;
 using Microsoft.AspNetCore.Http.Metadata;
 using Microsoft.AspNetCore.Routing;
@@ -86,25 +87,30 @@ public sealed class ClosedBookTests
     }
 
     [Theory]
-    [InlineData("submitted")]
-    [InlineData("time is up, and nothing has submitted it")]
-    [InlineData("closed")]
-    [InlineData("option turned off")]
-    [InlineData("time limit removed")]
-    public async Task The_site_opens_again_however_it_ends(string end)
+    [InlineData(ExamKind.Quiz, "submitted")]
+    [InlineData(ExamKind.Quiz, "time is up, and nothing has submitted it")]
+    [InlineData(ExamKind.Quiz, "closed")]
+    [InlineData(ExamKind.Quiz, "option turned off")]
+    [InlineData(ExamKind.Quiz, "time limit removed")]
+    [InlineData(ExamKind.Practical, "submitted")]
+    [InlineData(ExamKind.Practical, "time is up, and nothing has submitted it")]
+    [InlineData(ExamKind.Practical, "closed")]
+    [InlineData(ExamKind.Practical, "option turned off")]
+    [InlineData(ExamKind.Practical, "time limit removed")]
+    public async Task The_site_opens_again_however_it_ends(ExamKind kind, string end)
     {
         await using var room = await OpenAsync();
         var learner = await room.EnrolAsync();
-        string exam = await room.AssignAsync(Quiz);
-        var attempt = await BeginAsync(learner, exam);
-        await CallAsync(room.Instructor, HttpMethod.Post, exam + "/time", new { minutes = 10 });
+        var exam = await TestExam.AssignAsync(room, kind, new { closedBook = true });
+        await exam.StartAsync(learner);
+        await CallAsync(room.Instructor, HttpMethod.Post, exam.Address + "/time", new { minutes = 10 });
         room.Site.Time.Advance(TimeSpan.FromMinutes(39));
         Assert.False(await HasSiteAsync(learner));
 
-        if (end == "submitted") await room.SubmitAsync(learner, attempt);
-        else if (end == "closed") await CallAsync(room.Instructor, HttpMethod.Post, exam + "/close");
-        else if (end == "option turned off") await CallAsync(room.Instructor, HttpMethod.Put, exam, new { closedBook = false });
-        else if (end == "time limit removed") await CallAsync(room.Instructor, HttpMethod.Put, exam, new { minutes = 0 });
+        if (end == "submitted") await exam.SitAsync(learner);
+        else if (end == "closed") await CallAsync(room.Instructor, HttpMethod.Post, exam.Address + "/close");
+        else if (end == "option turned off") await CallAsync(room.Instructor, HttpMethod.Put, exam.Address, new { closedBook = false });
+        else if (end == "time limit removed") await CallAsync(room.Instructor, HttpMethod.Put, exam.Address, new { minutes = 0 });
         else room.Site.Time.Advance(TimeSpan.FromMinutes(1));
 
         Assert.True(await HasSiteAsync(learner));

@@ -14,7 +14,7 @@ internal sealed record Examinee(TestBrowser Browser, Guid Member);
 /// <summary>A class on a site of its own, for tests that move the clock or hold back questions from everybody.</summary>
 internal sealed class ExamRoom : IAsyncDisposable
 {
-    private ExamRoom() => Site = new TestSite().Without<OverdueAttemptsTimer>();
+    private ExamRoom(TestSite site) => Site = site;
 
     public TestSite Site { get; }
 
@@ -28,10 +28,17 @@ internal sealed class ExamRoom : IAsyncDisposable
     /// <summary>The server's time to the minute, as forms hold it.</summary>
     public DateTimeOffset Minute => DateTimeOffset.FromUnixTimeSeconds(Site.Time.GetUtcNow().ToUnixTimeSeconds() / 60 * 60);
 
-    public static async Task<ExamRoom> OpenAsync(Action<TestSite>? configure = null)
+    public static Task<ExamRoom> OpenAsync(Action<TestSite>? configure = null)
     {
-        var room = new ExamRoom();
-        configure?.Invoke(room.Site);
+        var site = new TestSite().Without<OverdueAttemptsTimer>();
+        configure?.Invoke(site);
+        return OpenOnAsync(site);
+    }
+
+    /// <summary>Disposing of the room disposes of the site.</summary>
+    public static async Task<ExamRoom> OpenOnAsync(TestSite site)
+    {
+        var room = new ExamRoom(site);
         room.Instructor = room.Site.Browser();
         await ClassPeople.AccountAsync(room.Site, room.Instructor, Roles.Instructor);
         var created = await CallAsync(room.Instructor, HttpMethod.Post, "/api/v1/classes", new { name = "분산 시스템", timeZone = "Asia/Seoul" });
@@ -91,13 +98,19 @@ internal sealed class ExamRoom : IAsyncDisposable
     /// <summary>Hands in an attempt with the right answer to the questions that <paramref name="knows"/> takes; by default to all.</summary>
     public async Task<JsonElement> SubmitAsync(Examinee learner, Guid attempt, Func<string, bool>? knows = null)
     {
+        await AnswerAsync(learner, attempt, knows);
+        return await CallAsync(learner.Browser, HttpMethod.Post, $"/api/v1/attempts/{attempt}/submit");
+    }
+
+    /// <summary>Saves those answers without handing in.</summary>
+    public async Task AnswerAsync(Examinee learner, Guid attempt, Func<string, bool>? knows = null)
+    {
         var responses = (await QuizPlayer.VariantsAsync(Site, attempt))
             .Index()
             .Where(item => knows?.Invoke(item.Item.QuestionId) ?? true)
             .Select(item => new { position = item.Index + 1, response = JsonSerializer.Deserialize<JsonElement>(item.Item.RightResponse().Json) })
             .ToList();
         if (responses.Count > 0) await CallAsync(learner.Browser, HttpMethod.Post, $"/api/v1/attempts/{attempt}/responses", new { responses });
-        return await CallAsync(learner.Browser, HttpMethod.Post, $"/api/v1/attempts/{attempt}/submit");
     }
 
     public ValueTask DisposeAsync() => Site.DisposeAsync();

@@ -2,6 +2,7 @@ using System.Net;
 using System.Text.Json;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Labs;
+using KafkaQuiz.Web.Tests.Features.Classes.Exams;
 using KafkaQuiz.Web.Tests.Labs;
 using Microsoft.EntityFrameworkCore;
 using static KafkaQuiz.Web.Tests.Features.Classes.ExamRoom;
@@ -16,30 +17,32 @@ public sealed class SittingTests(ClassPeople people) : IClassFixture<ClassPeople
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    [Fact]
-    public async Task Each_section_has_its_times_and_code_and_a_learner_who_changes_section_sits_once()
+    [Theory]
+    [InlineData(ExamKind.Quiz)]
+    [InlineData(ExamKind.Practical)]
+    public async Task Each_section_has_its_times_and_code_and_a_learner_who_changes_section_sits_once(ExamKind kind)
     {
         await using var room = await OpenAsync();
         var early = await room.EnrolAsync(group: "A");
         var absent = await room.EnrolAsync(group: "A");
         var late = await room.EnrolAsync(group: "B");
-        string exam = await AssignWithSittingAsync(room);
+        var exam = await AssignWithSittingAsync(room, kind);
 
-        Assert.False(await MayStartAsync(late, exam, Afternoon));
-        await room.SubmitAsync(early, await BeginAsync(early, exam, Morning));
+        Assert.False(await exam.TryStartAsync(late, Afternoon));
+        await exam.SitAsync(early, Morning);
         await MoveAsync(room, early, "B");
         await MoveAsync(room, absent, "B");
         room.Site.Time.Advance(TimeSpan.FromHours(3.5));
-        await CallAsync(late.Browser, HttpMethod.Post, exam + "/waiting-room", Afternoon);
-        Assert.Null(await ResultAsync(early, exam));
+        await CallAsync(late.Browser, HttpMethod.Post, exam.Address + "/waiting-room", Afternoon);
+        Assert.Null(await ResultAsync(early, exam.Address));
 
         room.Site.Time.Advance(TimeSpan.FromHours(0.5));
-        Assert.False(await MayStartAsync(early, exam, Afternoon));
-        Assert.False(await MayStartAsync(late, exam, Morning));
-        await room.SubmitAsync(absent, await BeginAsync(absent, exam, Afternoon));
-        var running = await BeginAsync(late, exam, Afternoon);
+        Assert.False(await exam.TryStartAsync(early, Afternoon));
+        Assert.False(await exam.TryStartAsync(late, Morning));
+        await exam.SitAsync(absent, Afternoon);
+        await exam.StartAsync(late, Afternoon);
         await MoveAsync(room, late, "A");
-        await room.SubmitAsync(late, running);
+        await exam.SitAsync(late);
 
         room.Site.Time.Advance(TimeSpan.FromHours(1));
         foreach (var learner in new[] { early, absent, late })
@@ -49,42 +52,47 @@ public sealed class SittingTests(ClassPeople people) : IClassFixture<ClassPeople
         }
     }
 
-    [Fact]
-    public async Task Minutes_messages_and_closing_for_everybody_concern_only_the_sitting_in_progress()
+    [Theory]
+    [InlineData(ExamKind.Quiz)]
+    [InlineData(ExamKind.Practical)]
+    public async Task Minutes_messages_and_closing_for_everybody_concern_only_the_sitting_in_progress(ExamKind kind)
     {
         await using var room = await OpenAsync();
         await room.EnrolAsync(group: "A");
         var late = await room.EnrolAsync(group: "B");
-        string exam = await AssignWithSittingAsync(room);
+        var exam = await AssignWithSittingAsync(room, kind);
 
-        await CallAsync(room.Instructor, HttpMethod.Post, exam + "/time", new { minutes = 10 });
-        await CallAsync(room.Instructor, HttpMethod.Post, exam + "/messages", new { text = "10분 남았습니다" });
-        await CallAsync(room.Instructor, HttpMethod.Post, exam + "/close");
+        await CallAsync(room.Instructor, HttpMethod.Post, exam.Address + "/time", new { minutes = 10 });
+        await CallAsync(room.Instructor, HttpMethod.Post, exam.Address + "/messages", new { text = "10분 남았습니다" });
+        await CallAsync(room.Instructor, HttpMethod.Post, exam.Address + "/close");
         room.Site.Time.Advance(TimeSpan.FromHours(4));
-        var attempt = await BeginAsync(late, exam, Afternoon);
+        await exam.StartAsync(late, Afternoon);
 
-        var clock = await CallAsync(late.Browser, HttpMethod.Get, $"/api/v1/attempts/{attempt}/time");
+        await late.Browser.OpenAsync(exam.GetWorkPage(late));
+        var clock = await exam.ReadClockAsync(late);
         Assert.Empty(clock.GetProperty("messages").EnumerateArray());
         Assert.Equal(30, (await ReadOwnAsync(room, late)).GetProperty("assignment").GetProperty("minutes").GetInt32());
 
         room.Site.Time.Advance(TimeSpan.FromMinutes(5));
-        await room.Instructor.OpenAsync(exam["/api/v1".Length..] + "/live");
-        await room.Instructor.SubmitAsync(exam["/api/v1".Length..] + "/close");
-        Assert.Equal(0, await ResultAsync(late, exam));
+        await room.Instructor.OpenAsync(exam.Page + "/live");
+        await room.Instructor.SubmitAsync(exam.Page + "/close");
+        Assert.Equal(0, await ResultAsync(late, exam.Address));
         Assert.False((await ReadOwnAsync(room, late)).GetProperty("late").GetBoolean());
     }
 
-    [Fact]
-    public async Task A_sitting_outlasts_a_withdrawn_extension_and_follows_an_import_a_shift_and_a_copy()
+    [Theory]
+    [InlineData(ExamKind.Quiz)]
+    [InlineData(ExamKind.Practical)]
+    public async Task A_sitting_outlasts_a_withdrawn_extension_and_follows_an_import_a_shift_and_a_copy(ExamKind kind)
     {
         await using var room = await OpenAsync();
         var late = await room.EnrolAsync(group: "B");
-        string exam = await AssignWithSittingAsync(room);
+        var exam = await AssignWithSittingAsync(room, kind);
         var end = room.Minute.AddHours(5);
         Guid[] members = [late.Member];
 
-        await CallAsync(room.Instructor, HttpMethod.Post, exam + "/time", new { members, dueAt = end.AddHours(1) });
-        await CallAsync(room.Instructor, HttpMethod.Post, exam + "/time", new { members, dueAt = "" });
+        await CallAsync(room.Instructor, HttpMethod.Post, exam.Address + "/time", new { members, dueAt = end.AddHours(1) });
+        await CallAsync(room.Instructor, HttpMethod.Post, exam.Address + "/time", new { members, dueAt = "" });
         var roster = new[] { new { name = "홍길동", studentNumber = "20271001", group = "B" } };
         await CallAsync(room.Instructor, HttpMethod.Post, room.Address + "/members", new { people = roster });
         Assert.Equal([end, end], await ReadClosingTimesAsync());
@@ -98,7 +106,7 @@ public sealed class SittingTests(ClassPeople people) : IClassFixture<ClassPeople
             database => database.Set<Assignment>().SingleAsync(row => row.ClassId != room.ClassId, Token));
         Assert.Equal(end.AddDays(17), Assert.Single(copy.GetSittings()).ClosesAt);
 
-        await CallAsync(room.Instructor, HttpMethod.Put, exam, new { dueAt = end.AddDays(30) });
+        await CallAsync(room.Instructor, HttpMethod.Put, exam.Address, new { dueAt = end.AddDays(30) });
         Assert.Contains("early-sitting", await ReadOverviewAsync(room), StringComparison.Ordinal);
 
         Task<List<DateTimeOffset?>> ReadClosingTimesAsync() =>
@@ -145,7 +153,7 @@ public sealed class SittingTests(ClassPeople people) : IClassFixture<ClassPeople
         Assert.Equal(HttpStatusCode.BadRequest, await StatusAsync(room.Instructor, HttpMethod.Post, exam + "/sittings", makeUp));
         Assert.Equal(0, await ResultAsync(unlucky, exam));
         var sitting = await CallAsync(room.Instructor, HttpMethod.Post, exam + "/sittings", makeUp with { retake = true });
-        Assert.Null(await ResultAsync(unlucky, exam));
+        Assert.Equal(0, await ResultAsync(unlucky, exam));
         Assert.False(await MayStartAsync(unlucky, exam, Morning));
 
         room.Site.Time.Advance(TimeSpan.FromMinutes(1));
@@ -184,33 +192,37 @@ public sealed class SittingTests(ClassPeople people) : IClassFixture<ClassPeople
         }
     }
 
-    [Fact]
-    public async Task A_retake_that_is_moved_to_another_make_up_is_still_one_attempt()
+    [Theory]
+    [InlineData(ExamKind.Quiz)]
+    [InlineData(ExamKind.Practical)]
+    public async Task A_retake_that_is_moved_to_another_make_up_is_still_one_attempt(ExamKind kind)
     {
         await using var room = await OpenAsync();
         var learner = await room.EnrolAsync();
-        string exam = await room.AssignAsync(new { what = "quiz:4", minutes = 30, attempts = 1, dueAt = room.Minute.AddHours(1) });
-        await room.SubmitAsync(learner, await BeginAsync(learner, exam));
+        var exam = await TestExam.AssignAsync(room, kind, new { dueAt = room.Minute.AddHours(1) });
+        await exam.SitAsync(learner);
 
-        await AddMakeUpAsync(room, exam, learner, inHours: 2);
-        await AddMakeUpAsync(room, exam, learner, inHours: 4);
+        await AddMakeUpAsync(room, exam.Address, learner, inHours: 2);
+        await AddMakeUpAsync(room, exam.Address, learner, inHours: 4);
         room.Site.Time.Advance(TimeSpan.FromHours(4));
 
-        await room.SubmitAsync(learner, await BeginAsync(learner, exam));
-        Assert.False(await MayStartAsync(learner, exam, Morning));
+        await exam.SitAsync(learner);
+        Assert.False(await exam.TryStartAsync(learner, Morning));
     }
 
     [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task A_make_up_follows_a_merge_and_its_undo_unless_the_person_has_taken_the_exam(bool hasTaken)
+    [InlineData(ExamKind.Quiz, false)]
+    [InlineData(ExamKind.Quiz, true)]
+    [InlineData(ExamKind.Practical, false)]
+    [InlineData(ExamKind.Practical, true)]
+    public async Task A_make_up_follows_a_merge_and_its_undo_unless_the_person_has_taken_the_exam(ExamKind kind, bool hasTaken)
     {
         await using var room = await OpenAsync();
         var kept = await room.EnrolAsync();
         var other = await room.EnrolAsync();
-        string exam = await room.AssignAsync(new { what = "quiz:4", minutes = 30, dueAt = room.Minute.AddHours(1) });
-        if (hasTaken) await room.SubmitAsync(kept, await BeginAsync(kept, exam));
-        await AddMakeUpAsync(room, exam, other, inHours: 2);
+        var exam = await TestExam.AssignAsync(room, kind, new { dueAt = room.Minute.AddHours(1) });
+        if (hasTaken) await exam.SitAsync(kept);
+        await AddMakeUpAsync(room, exam.Address, other, inHours: 2);
 
         var merge = await CallAsync(room.Instructor, HttpMethod.Post, $"{room.Address}/members/{kept.Member}/merge/{other.Member}");
         Assert.Equal(hasTaken ? null : kept.Member, await FindPlacedAsync());
@@ -241,7 +253,7 @@ public sealed class SittingTests(ClassPeople people) : IClassFixture<ClassPeople
         if (wasMoved) makeUp = await AddMakeUpAsync(room, exam, learner, inHours: 4);
         string address = $"{exam}/sittings/{makeUp.GetProperty("id")}";
         await CallAsync(room.Instructor, HttpMethod.Put, address, new { closesAt = room.Minute.AddHours(6) });
-        Assert.Null(await ResultAsync(learner, exam));
+        Assert.Equal(0, await ResultAsync(learner, exam));
         Assert.Equal(HttpStatusCode.NoContent, await StatusAsync(room.Instructor, HttpMethod.Delete, address));
 
         var after = await ReadStandingAsync(room, learner);
@@ -285,43 +297,47 @@ public sealed class SittingTests(ClassPeople people) : IClassFixture<ClassPeople
     }
 
     [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task Taking_a_learner_off_a_make_up_takes_back_only_an_unused_attempt(bool wasUsed)
+    [InlineData(ExamKind.Quiz, false)]
+    [InlineData(ExamKind.Quiz, true)]
+    [InlineData(ExamKind.Practical, false)]
+    [InlineData(ExamKind.Practical, true)]
+    public async Task Taking_a_learner_off_a_make_up_takes_back_only_an_unused_attempt(ExamKind kind, bool wasUsed)
     {
         await using var room = await OpenAsync();
         var learner = await room.EnrolAsync();
         Guid[] members = [(await room.EnrolAsync()).Member];
-        string exam = await room.AssignAsync(new { what = "quiz:4", minutes = 30, attempts = 1, dueAt = room.Minute.AddHours(1) });
-        await room.SubmitAsync(learner, await BeginAsync(learner, exam));
-        var makeUp = await AddMakeUpAsync(room, exam, learner, inHours: 2);
+        var exam = await TestExam.AssignAsync(room, kind, new { dueAt = room.Minute.AddHours(1) });
+        await exam.SitAsync(learner);
+        var makeUp = await AddMakeUpAsync(room, exam.Address, learner, inHours: 2);
         room.Site.Time.Advance(TimeSpan.FromHours(2));
-        if (wasUsed) await room.SubmitAsync(learner, await BeginAsync(learner, exam));
+        if (wasUsed) await exam.SitAsync(learner);
 
-        await CallAsync(room.Instructor, HttpMethod.Put, $"{exam}/sittings/{makeUp.GetProperty("id")}", new { members });
+        await CallAsync(room.Instructor, HttpMethod.Put, $"{exam.Address}/sittings/{makeUp.GetProperty("id")}", new { members });
 
         Assert.Equal(wasUsed ? 1 : 0, (await ReadStandingAsync(room, learner)).MoreAttempts);
-        Assert.Equal(100, await ResultAsync(learner, exam));
+        Assert.Equal(100, await ResultAsync(learner, exam.Address));
     }
 
-    [Fact]
-    public async Task A_withdrawn_retake_restores_the_extension_that_the_earlier_attempt_needed()
+    [Theory]
+    [InlineData(ExamKind.Quiz)]
+    [InlineData(ExamKind.Practical)]
+    public async Task A_withdrawn_retake_restores_the_extension_that_the_earlier_attempt_needed(ExamKind kind)
     {
         await using var room = await OpenAsync();
         var learner = await room.EnrolAsync();
         Guid[] members = [learner.Member];
-        string exam = await room.AssignAsync(new { what = "quiz:4", minutes = 30, attempts = 1, dueAt = room.Minute.AddHours(1) });
+        var exam = await TestExam.AssignAsync(room, kind, new { dueAt = room.Minute.AddHours(1) });
         var dueAt = room.Minute.AddHours(3);
-        await CallAsync(room.Instructor, HttpMethod.Post, exam + "/time", new { members, dueAt });
+        await CallAsync(room.Instructor, HttpMethod.Post, exam.Address + "/time", new { members, dueAt });
         room.Site.Time.Advance(TimeSpan.FromHours(2));
-        await room.SubmitAsync(learner, await BeginAsync(learner, exam));
-        var makeUp = await AddMakeUpAsync(room, exam, learner, inHours: 4);
+        await exam.SitAsync(learner);
+        var makeUp = await AddMakeUpAsync(room, exam.Address, learner, inHours: 4);
 
-        await StatusAsync(room.Instructor, HttpMethod.Delete, $"{exam}/sittings/{makeUp.GetProperty("id")}");
+        await StatusAsync(room.Instructor, HttpMethod.Delete, $"{exam.Address}/sittings/{makeUp.GetProperty("id")}");
 
         Assert.Equal(dueAt, (await ReadStandingAsync(room, learner)).DueAt);
-        Assert.Equal(100, await ResultAsync(learner, exam));
-        Assert.False(await MayStartAsync(learner, exam, Morning));
+        Assert.Equal(100, await ResultAsync(learner, exam.Address));
+        Assert.False(await exam.TryStartAsync(learner, Morning));
     }
 
     [Fact]
@@ -366,13 +382,12 @@ public sealed class SittingTests(ClassPeople people) : IClassFixture<ClassPeople
     }
 
     /// <summary>An exam that is open for an hour from now, and for section B four hours later.</summary>
-    private static async Task<string> AssignWithSittingAsync(ExamRoom room)
+    private static async Task<TestExam> AssignWithSittingAsync(ExamRoom room, ExamKind kind)
     {
         var now = room.Minute;
-        string exam = await room.AssignAsync(
-            new { what = "quiz:4", minutes = 30, attempts = 1, release = "when-closed", dueAt = now.AddHours(1), accessCode = "morning" });
+        var exam = await TestExam.AssignAsync(room, kind, new { release = "when-closed", dueAt = now.AddHours(1), accessCode = "morning" });
         var sitting = new { opensAt = now.AddHours(4), closesAt = now.AddHours(5), accessCode = "afternoon", groups = SectionB };
-        await CallAsync(room.Instructor, HttpMethod.Post, exam + "/sittings", sitting);
+        await exam.PostAsync("/sittings", sitting);
         return exam;
     }
 

@@ -2,6 +2,7 @@ using System.Net;
 using KafkaQuiz.Data.Attempts;
 using KafkaQuiz.Data.Operations;
 using KafkaQuiz.Web.Features.Classes.WaitingRooms;
+using KafkaQuiz.Web.Tests.Features.Classes.Exams;
 using Microsoft.EntityFrameworkCore;
 using static KafkaQuiz.Web.Tests.Features.Classes.ExamRoom;
 
@@ -94,37 +95,41 @@ public sealed class WaitingRoomTests
         Assert.Equal(opensAt, time.GetProperty("opensAt").GetDateTimeOffset());
     }
 
-    [Fact]
-    public async Task The_room_is_pushed_messages_and_a_new_opening_time()
+    [Theory]
+    [InlineData(ExamKind.Quiz)]
+    [InlineData(ExamKind.Practical)]
+    public async Task The_room_is_pushed_messages_and_a_new_opening_time(ExamKind kind)
     {
         await using var room = await OpenAsync();
         var learner = await room.EnrolAsync();
         var opensAt = room.Minute.AddMinutes(10);
-        var exam = await room.AssignAsync(new { what = "quiz:4", minutes = 30, opensAt });
-        using var stream = await ClockStream.OpenAsync(room.Site, learner.Browser, Page(exam) + "/waiting-room");
+        var exam = await TestExam.AssignAsync(room, kind, new { opensAt });
+        using var stream = await ClockStream.OpenAsync(room.Site, learner.Browser, exam.Page + "/waiting-room");
         await ClockStream.CheckAsync(room.Site);
 
-        await CallAsync(room.Instructor, HttpMethod.Post, exam + "/messages", new { text = "5분 늦게 시작합니다" });
+        await CallAsync(room.Instructor, HttpMethod.Post, exam.Address + "/messages", new { text = "5분 늦게 시작합니다" });
         Assert.NotNull(await stream.NextAsync(time => time.GetProperty("messages").GetArrayLength() == 1));
-        await CallAsync(room.Instructor, HttpMethod.Put, exam, new { opensAt = opensAt.AddMinutes(5) });
+        await CallAsync(room.Instructor, HttpMethod.Put, exam.Address, new { opensAt = opensAt.AddMinutes(5) });
         Assert.NotNull(await stream.NextAsync(time => time.GetProperty("opensAt").GetDateTimeOffset() == opensAt.AddMinutes(5)));
 
-        var page = await learner.Browser.OpenAsync(Page(exam) + "/waiting-room");
+        var page = await learner.Browser.OpenAsync(exam.Page + "/waiting-room");
         Assert.Equal("5분 늦게 시작합니다", page.QuerySelector("[data-notes] [data-note] p")!.TextContent);
     }
 
-    [Fact]
-    public async Task The_live_view_shows_who_waits_until_they_leave_or_start()
+    [Theory]
+    [InlineData(ExamKind.Quiz)]
+    [InlineData(ExamKind.Practical)]
+    public async Task The_live_view_shows_who_waits_until_they_leave_or_start(ExamKind kind)
     {
         await using var room = await OpenAsync();
         var (withoutScript, leaving, absent) = (await room.EnrolAsync(), await room.EnrolAsync(), await room.EnrolAsync());
         var opensAt = room.Minute.AddMinutes(50);
-        var exam = await room.AssignAsync(new { what = "quiz:4", minutes = 30, opensAt });
-        await withoutScript.Browser.OpenAsync(Page(exam) + "/waiting-room");
-        using (await ClockStream.OpenAsync(room.Site, leaving.Browser, Page(exam) + "/waiting-room"))
+        var exam = await TestExam.AssignAsync(room, kind, new { opensAt });
+        await withoutScript.Browser.OpenAsync(exam.Page + "/waiting-room");
+        using (await ClockStream.OpenAsync(room.Site, leaving.Browser, exam.Page + "/waiting-room"))
         {
             await UntilWaitingAsync(withoutScript, leaving);
-            var live = await room.Instructor.OpenAsync(Page(exam) + "/live");
+            var live = await room.Instructor.OpenAsync(exam.Page + "/live");
             Assert.Equal("2 / 3", live.QuerySelector("[data-waiting] dd")!.TextContent);
             Assert.Contains("대기 중", live.QuerySelector($"[data-part='{leaving.Member}']")!.TextContent, StringComparison.Ordinal);
             Assert.DoesNotContain("대기 중", live.QuerySelector($"[data-part='{absent.Member}']")!.TextContent, StringComparison.Ordinal);
@@ -133,7 +138,7 @@ public sealed class WaitingRoomTests
         room.Site.Time.Advance(WaitingRoomPresence.Lease);
         await UntilWaitingAsync(withoutScript);
         room.Site.Time.SetUtcNow(opensAt);
-        await BeginAsync(withoutScript, exam);
+        await exam.StartAsync(withoutScript);
         await UntilWaitingAsync();
 
         await Patience.UntilAsync(
@@ -149,7 +154,7 @@ public sealed class WaitingRoomTests
             async () =>
             {
                 room.Site.Time.Advance(TimeSpan.FromSeconds(2));
-                var learners = (await CallAsync(room.Instructor, HttpMethod.Get, exam + "/live")).GetProperty("learners").EnumerateArray();
+                var learners = (await CallAsync(room.Instructor, HttpMethod.Get, exam.Address + "/live")).GetProperty("learners").EnumerateArray();
                 var waiting =
                     learners.Where(row => row.GetProperty("isWaiting").GetBoolean()).Select(row => row.GetProperty("member").GetGuid());
                 return waiting.ToHashSet().SetEquals(expected.Select(learner => learner.Member));

@@ -27,9 +27,11 @@ public sealed class RandomTermTests(TermSite host)
         ["they save assignments through EditAssignment, which has a step"] =
             ["PickContent", "AssignSeveral", "ApplyPlan", "ChangeDates", "ShiftDates"],
         ["it deletes through EditAssignment, and only assignments that nobody has begun"] = ["DeleteAssignments"],
-        ["they need a cluster; a step grades a lab from made-up evidence"] = ["HandInExam", "LabRecords"],
-        ["they change only how long an attempt may take, or from where"] = ["MemberTime", "ExtendExams", "AdmitLearners"],
-        ["the random term has no sittings; SittingTests checks their results"] = ["EditSittings", "GrantRetakes", "WithdrawRetakes"],
+        ["it needs a cluster; a step grades a lab from made-up evidence"] = ["LabRecords"],
+        ["they change only how long an attempt may take, or from where"] = ["ExtendExams", "AdmitLearners"],
+        ["RandomExams has a step for each"] = ["EditSittings", "GrantRetakes", "HandInExam", "MemberTime"],
+        ["SittingTests checks the results that it restores"] = ["WithdrawRetakes"],
+        ["it stores the same absence that RandomExams enters as a grade"] = ["MarkAbsent"],
         ["they enter grades or excusals in bulk, as a step does for one learner"] = ["ExcuseEarlier", "KeepPoints"],
         ["it grades a practice, which counts in no class"] = ["CheckAnswer"],
         ["it erases the data of every class on the site"] = ["OldData"],
@@ -88,6 +90,25 @@ public sealed class RandomTermTests(TermSite host)
         finally
         {
             await steps.EndAsync();
+        }
+    }
+
+    [Theory]
+    [MemberData(nameof(Seeds))]
+    public async Task Independent_staff_actions_give_the_same_times_and_results_in_any_order_for_both_kinds_of_exam(int seed)
+    {
+        var exams = new RandomExams(host.Site, new Random(seed));
+        try
+        {
+            await exams.RunAsync();
+        }
+        catch (Xunit.Sdk.XunitException failure)
+        {
+            Assert.Fail($"{failure.Message}\nafter:\n{string.Join('\n', exams.Log)}");
+        }
+        finally
+        {
+            await exams.EndAsync();
         }
     }
 

@@ -1,0 +1,334 @@
+using System.Net;
+using KafkaQuiz.Data;
+using KafkaQuiz.Data.Accounts;
+using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Classes.Exams;
+using KafkaQuiz.Data.Writing;
+using KafkaQuiz.Web.Features.Classes;
+using KafkaQuiz.Web.Features.Classes.Announcements;
+using KafkaQuiz.Web.Features.Classes.Assignments;
+using KafkaQuiz.Web.Features.Classes.Outages;
+using KafkaQuiz.Web.Features.Classes.Sittings;
+using KafkaQuiz.Web.Tests.Hosting;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
+using static KafkaQuiz.Web.Tests.Features.Classes.ExamRoom;
+
+namespace KafkaQuiz.Web.Tests.Features.Classes.Exams;
+
+public sealed class QuizExamRuleTests() : ExamRuleTests(ExamKind.Quiz);
+
+public sealed class PracticalExamRuleTests() : ExamRuleTests(ExamKind.Practical);
+
+/// <summary>The rules that hold for every exam. Each runs once for a quiz and once for a practical exam.</summary>
+public abstract class ExamRuleTests(ExamKind kind) : IAsyncLifetime
+{
+    private static readonly string[] SectionB = ["B"];
+
+    private ExamRoom _room = null!;
+    private Examinee _learner = null!;
+    private TestExam _exam = null!;
+    private DateTimeOffset _start;
+
+    private static CancellationToken Token => TestContext.Current.CancellationToken;
+
+    private TestBrowser Staff => _room.Instructor;
+
+    /// <summary>An exam of 30 minutes, which is open now and due in an hour.</summary>
+    public async ValueTask InitializeAsync()
+    {
+        _room = await OpenOnAsync(ReminderTests.MailingSite().Without<OverdueAttemptsTimer>());
+        _learner = await _room.EnrolAsync();
+        _start = _room.Minute.AddMinutes(1);
+        GoTo(0);
+        _exam = await TestExam.AssignAsync(_room, kind, new { title = "중간고사", dueAt = At(60) });
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await _room.DisposeAsync();
+        GC.SuppressFinalize(this);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task An_extension_stands_when_the_late_deadline_is_cleared(bool isReversed)
+    {
+        await _exam.EditAsync(new { closesAt = At(300) });
+        await RunBothAsync(isReversed, () => _exam.ExtendAsync(_learner, At(120)), () => _exam.EditAsync(new { closesAt = "" }));
+
+        GoTo(100);
+        await _exam.StartAsync(_learner);
+        await AssertEndAsync(20, "연장된 마감");
+        await _exam.SitAsync(_learner);
+        Assert.Equal(100, await _exam.ReadResultAsync(_learner));
+    }
+
+    [Fact]
+    public async Task An_extension_from_before_format_19_stands_too()
+    {
+        await _exam.EditAsync(new { closesAt = At(300) });
+        var older = new AssignmentStanding { AssignmentId = _exam.Id, MemberId = _learner.Member, DueAt = At(120) };
+        await _room.Site.DatabaseAsync(database => database.Add(older).Context.SaveChangesAsync(Token));
+
+        await _exam.EditAsync(new { closesAt = "" });
+
+        GoTo(100);
+        Assert.True(await _exam.TryStartAsync(_learner));
+    }
+
+    [Fact]
+    public async Task An_extension_returns_when_a_later_make_up_is_deleted()
+    {
+        await _exam.ExtendAsync(_learner, At(120));
+        await CallAsync(Staff, HttpMethod.Delete, await _exam.AddMakeUpAsync(_learner, At(200)));
+
+        GoTo(100);
+        await _exam.StartAsync(_learner);
+        await AssertEndAsync(20, "연장된 마감");
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task An_accommodation_applies_when_an_extension_reopens_the_exam(bool isReversed)
+    {
+        GoTo(70);
+        await RunBothAsync(isReversed, AccommodateAsync, () => _exam.ExtendAsync(_learner, At(200)));
+
+        await _exam.StartAsync(_learner);
+        await AssertEndAsync(45, "제한 시간 30분 + 개인별 시험 시간 15분");
+    }
+
+    [Fact]
+    public async Task Learner_and_staff_see_every_cause_of_the_end_while_results_are_withheld()
+    {
+        await _exam.EditAsync(new { release = "by-hand" });
+        await _exam.StartAsync(_learner);
+        await AccommodateAsync();
+        await _exam.AddMinutesAsync(_learner, 5);
+        await HaveOutageAsync(from: 1, until: 5);
+
+        await AssertEndAsync(49, "제한 시간 30분 + 개인별 시험 시간 15분 + 서버 장애 보상 4분 + 추가 시간 5분");
+    }
+
+    [Fact]
+    public async Task Withdrawing_an_extension_leaves_the_time_of_an_outage()
+    {
+        GoTo(50);
+        await _exam.StartAsync(_learner);
+        await HaveOutageAsync(from: 51, until: 55);
+
+        await _exam.ExtendAsync(_learner, At(120));
+        await _exam.PostAsync("/time", new { dueAt = "" });
+
+        Assert.Equal(TimeSpan.FromMinutes(9), await _exam.ReadTimeLeftAsync(_learner));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task The_form_refuses_a_limit_that_would_end_a_running_attempt(bool hasAccommodation)
+    {
+        if (hasAccommodation) await AccommodateAsync();
+        await _exam.StartAsync(_learner);
+        GoTo(10);
+
+        await Staff.OpenAsync(_exam.Page);
+        await Staff.SubmitAsync(_exam.Page, ("minutes", "1"));
+
+        Assert.Contains("응시 중인 1명", Staff.Text, StringComparison.Ordinal);
+        Assert.Equal(TimeSpan.FromMinutes(hasAccommodation ? 35 : 20), await _exam.ReadTimeLeftAsync(_learner));
+    }
+
+    [Fact]
+    public async Task A_running_exam_cannot_be_made_a_draft_deleted_or_left_with_the_class()
+    {
+        await _exam.StartAsync(_learner);
+
+        Assert.Equal(HttpStatusCode.BadRequest, await StatusAsync(Staff, HttpMethod.Put, _exam.Address, new { draft = true }));
+        Assert.Equal(HttpStatusCode.BadRequest, await StatusAsync(Staff, HttpMethod.Delete, _exam.Address));
+        Assert.Equal(HttpStatusCode.BadRequest, await StatusAsync(_learner.Browser, HttpMethod.Post, _room.Address + "/leave"));
+
+        await _exam.HandInAsync(_learner);
+        await CallAsync(_learner.Browser, HttpMethod.Post, _room.Address + "/leave");
+    }
+
+    [Fact]
+    public async Task Closing_for_some_members_submits_only_them_and_closing_for_all_the_rest()
+    {
+        var other = await _room.EnrolAsync();
+        await _exam.StartAsync(_learner);
+        await _exam.StartAsync(other);
+        await _exam.SolveAsync(_learner);
+        await _exam.AddMinutesAsync(other, 10);
+        GoTo(5);
+
+        Assert.Equal(1, await CloseAsync(new { members = new[] { _learner.Member } }));
+        Assert.Equal(0, await CloseAsync(new { members = new[] { _learner.Member } }));
+        Assert.Equal(100, await _exam.ReadResultAsync(_learner));
+        Assert.False(await _exam.TryStartAsync(_learner));
+        Assert.Equal(TimeSpan.FromMinutes(35), await _exam.ReadTimeLeftAsync(other));
+
+        Assert.Equal(1, await CloseAsync(null));
+        Assert.Equal(TimeSpan.Zero, await _exam.ReadTimeLeftAsync(other));
+
+        async Task<int> CloseAsync(object? body) => (await _exam.PostAsync("/close", body)).EnumerateObject().Single().Value.GetInt32();
+    }
+
+    [Fact]
+    public async Task An_unused_retake_leaves_the_first_result()
+    {
+        await _exam.SitAsync(_learner);
+        await _exam.AddMakeUpAsync(_learner, At(70));
+        Assert.Equal(100, await _exam.ReadResultAsync(_learner));
+        Assert.Equal(CandidateStatus.Expected, Assert.Single(await ListCandidatesAsync()).Status);
+
+        GoTo(140);
+        await _exam.EditAsync(new { weight = 2 });
+
+        Assert.Equal(100, await _exam.ReadResultAsync(_learner));
+        Assert.False(await _room.Site.DatabaseAsync(database => database.Set<GradeChange>()
+            .AnyAsync(change => change.Earned != AssignmentStanding.Whole, Token)));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Naming_an_absent_learner_in_a_make_up_is_enough(bool isReversed)
+    {
+        await _room.Site.DatabaseAsync(database =>
+            database.Set<User>().ExecuteUpdateAsync(set => set.SetProperty(user => user.EmailConfirmed, true), Token));
+        await CallAsync(Staff, HttpMethod.Put, _room.Address, new { remindsOfDue = true });
+        GoTo(70);
+        await RunBothAsync(isReversed, () => _exam.MarkAbsentAsync(_learner), () => _exam.AddMakeUpAsync(_learner, At(80)));
+
+        var account = await CallAsync(_learner.Browser, HttpMethod.Get, "/api/v1/me");
+        await _room.Site.MailedLinkAsync(account.GetProperty("email").GetString()!, "추가 시험에 배정되었습니다");
+        await using var scope = _room.Site.Services.CreateAsyncScope();
+        Assert.Equal(1, await scope.ServiceProvider.GetRequiredService<RemindOfDue>().HandleAsync(Token));
+
+        GoTo(80);
+        Assert.Contains("중간고사", (await _learner.Browser.OpenAsync("/")).QuerySelector("#next-title")!.TextContent, StringComparison.Ordinal);
+        await _exam.SitAsync(_learner);
+        Assert.Equal(100, await _exam.ReadResultAsync(_learner));
+    }
+
+    [Fact]
+    public async Task A_learner_who_awaits_approval_is_told_so_in_both_sittings_and_is_expected_once_in_her_own()
+    {
+        var people = new[] { new { name = "홍길동", studentNumber = "20271001", group = "B" } };
+        await CallAsync(Staff, HttpMethod.Post, _room.Address + "/members", new { people });
+        await _room.Site.DatabaseAsync(async database =>
+        {
+            var joined = await database.Set<ClassMember>().AsTracking().SingleAsync(member => member.Id == _learner.Member, Token);
+            (joined.IsUnverified, joined.StudentNumber) = (true, "20271001");
+            (await database.Set<User>().AsTracking().SingleAsync(user => user.Id == joined.UserId, Token)).DisplayName = "홍길동";
+            return await database.SaveChangesAsync(Token);
+        });
+        var sitting = await _exam.PostAsync("/sittings", new { opensAt = At(70), closesAt = At(90), groups = SectionB });
+
+        foreach (int minute in (int[])[1, 70])
+        {
+            GoTo(minute);
+            Assert.False(await _exam.TryStartAsync(_learner));
+            foreach (string page in (string[])[$"/classes/{_room.ClassId}", $"{_exam.Page}/members/{_learner.Member}"])
+            {
+                await _learner.Browser.OpenAsync(page);
+                Assert.Contains("응시할 회차가 아직 정해지지 않았습니다", _learner.Browser.Text, StringComparison.Ordinal);
+            }
+
+            var candidate = Assert.Single(await ListCandidatesAsync());
+            Assert.Equal((true, CandidateStatus.Expected), (candidate.NeedsApproval, candidate.Status));
+            Assert.Equal(sitting.GetProperty("id").GetGuid(), candidate.SittingId);
+        }
+
+        await CallAsync(Staff, HttpMethod.Post, _room.Address + "/members/approve", new { members = new[] { _learner.Member } });
+        await _exam.StartAsync(_learner);
+        await AssertEndAsync(20, "회차 종료 시각");
+    }
+
+    [Fact]
+    public async Task Starting_needs_the_opening_time_the_audience_and_the_code_but_continuing_does_not()
+    {
+        var code = new { accessCode = "room 4711" };
+        var invited = await _room.EnrolAsync(group: "B");
+        await _exam.EditAsync(new { opensAt = At(5), code.accessCode, audienceGroup = "B" });
+        Assert.False(await _exam.TryStartAsync(invited, code));
+
+        GoTo(5);
+        Assert.False(await _exam.TryStartAsync(_learner, code));
+        Assert.False(await _exam.TryStartAsync(invited));
+        Assert.True(await _exam.TryStartAsync(invited, code));
+        Assert.True(await _exam.TryStartAsync(invited));
+    }
+
+    [Fact]
+    public async Task Outside_the_allowed_network_only_an_admitted_learner_starts()
+    {
+        await _exam.EditAsync(new { allowedNetworks = (string[])["203.0.113.0/24"] });
+        Assert.False(await _exam.TryStartAsync(_learner));
+
+        await _exam.PostAsync("/admissions", new { members = new[] { _learner.Member } });
+        Assert.True(await _exam.TryStartAsync(_learner));
+    }
+
+    [Fact]
+    public async Task A_release_waits_for_a_running_attempt()
+    {
+        var slower = await _room.EnrolAsync();
+        await _exam.EditAsync(new { release = "by-hand" });
+        await _exam.SitAsync(_learner);
+        await _exam.StartAsync(slower);
+
+        await _exam.PostAsync("/release");
+        Assert.Null(await _exam.ReadResultAsync(_learner));
+
+        await _exam.PostAsync("/close", new { members = new[] { slower.Member } });
+        Assert.Equal(100, await _exam.ReadResultAsync(_learner));
+    }
+
+    private static async Task RunBothAsync(bool isReversed, Func<Task> first, Func<Task> second)
+    {
+        await (isReversed ? second : first)();
+        await (isReversed ? first : second)();
+    }
+
+    private DateTimeOffset At(int minute) => _start.AddMinutes(minute);
+
+    private void GoTo(int minute) => _room.Site.Time.SetUtcNow(At(minute));
+
+    private async Task AccommodateAsync() =>
+        await CallAsync(Staff, HttpMethod.Put, $"{_room.Address}/members/{_learner.Member}", new { timeFactor = 1.5 });
+
+    private async Task AssertEndAsync(int minutesLeft, string reason)
+    {
+        Assert.Equal(TimeSpan.FromMinutes(minutesLeft), await _exam.ReadTimeLeftAsync(_learner));
+        string record = $"{_exam.Page}/members/{_learner.Member}";
+        var views = new[] { (Staff, record), (_learner.Browser, record), (_learner.Browser, _exam.GetWorkPage(_learner)) };
+        foreach (var (browser, page) in views)
+            Assert.Equal(reason, (await browser.OpenAsync(page)).QuerySelector("#end-reason")?.TextContent.Trim('(', ')'));
+    }
+
+    private async Task HaveOutageAsync(int from, int until)
+    {
+        GoTo(until);
+        await InTransactionAsync(async (services, statements) => await services.GetRequiredService<ExtendExams>()
+            .HandleAsync(statements, await RunningExams.ReadAsync(statements, At(from)), At(from), At(until)));
+    }
+
+    private Task<List<ExamCandidate>> ListCandidatesAsync() => InTransactionAsync(async (services, statements) =>
+    {
+        var roll = await ExamRoll.ReadAsync(statements, (await ClassLookups.FindAssignmentAsync(statements, _room.ClassId, _exam.Id))!);
+        var entries = await services.GetRequiredService<ClassMembers>().OfAsync(_room.ClassId, Token);
+        return roll.ListCandidates(entries, _room.Site.Time.GetUtcNow()).ConvertAll(listed => listed.Candidate);
+    });
+
+    private async Task<T> InTransactionAsync<T>(Func<IServiceProvider, ContextStatements, Task<T>> work)
+    {
+        await using var scope = _room.Site.Services.CreateAsyncScope();
+        var database = scope.ServiceProvider.GetRequiredService<KafkaQuizDbContext>();
+        return await database.InOneTransactionAsync(() => work(scope.ServiceProvider, new ContextStatements(database)), Token);
+    }
+}

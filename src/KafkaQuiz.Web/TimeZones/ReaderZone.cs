@@ -45,11 +45,14 @@ internal sealed partial record ReaderZone(TimeZoneInfo Zone, ReaderZone.Origin F
     };
 
     /// <summary>The zones that this machine knows, by name, with their distance from UTC at a time.</summary>
-    public static IEnumerable<(string Id, string Offset)> Choices(DateTimeOffset at) => GetIanaIds(TimeZoneInfo.GetSystemTimeZones())
-        .Concat(["Asia/Seoul", "UTC", Current.Zone.Id])
-        .Distinct()
-        .Order(StringComparer.Ordinal)
-        .Select(id => (id, Offset(Find(id)!, at)));
+    /// <param name="at">The time.</param>
+    /// <param name="chosen">The zone in force. It is offered even if it is an alias that the system does not list, such as Etc/UTC.</param>
+    public static IEnumerable<(string Id, string Offset)> Choices(DateTimeOffset at, string? chosen = null) =>
+        GetIanaIds(TimeZoneInfo.GetSystemTimeZones())
+            .Concat(["Asia/Seoul", "UTC", Current.Zone.Id, Find(chosen) is null ? "UTC" : chosen!])
+            .Distinct()
+            .Order(StringComparer.Ordinal)
+            .Select(id => (id, Offset(Find(id)!, at)));
 
     /// <summary>The IANA identifiers of the zones that name a place. Windows lists zones by names of its own, which are converted.</summary>
     internal static IEnumerable<string> GetIanaIds(IEnumerable<TimeZoneInfo> systemZones)

@@ -98,16 +98,16 @@ public sealed class ClassTests(Chromium chromium, SharedServer shared)
     /// <summary>The style sheet hides the fields that do not apply, so only a browser shows which ones an instructor gets.</summary>
     private static async Task ExpectALabToOfferThePracticalExamSettingsAsync(IPage page)
     {
-        var moreSettings = page.Locator("form.class-form > details:has(#release) > summary");
+        var results = page.Locator("#release-settings > summary");
         var lab = page.Locator("#what [value='lab:first-event']");
         await page.Locator("#what details:has([value='lab:first-event']) > summary").ClickAsync();
         await lab.CheckAsync();
-        await moreSettings.ClickAsync();
+        await results.ClickAsync();
         await Expect(page.Locator("#minutes")).ToBeVisibleAsync();
         await Expect(page.Locator("#release")).ToBeVisibleAsync();
-        await Expect(page.Locator("#attempts")).ToBeHiddenAsync();
+        await Expect(page.Locator("#attempt-settings")).ToBeHiddenAsync();
         await lab.UncheckAsync();
-        await moreSettings.ClickAsync();
+        await results.ClickAsync();
     }
 
     /// <summary>Answers one question of the assigned quiz and hands it in.</summary>

@@ -87,6 +87,13 @@ public sealed class DashboardDensityTests(Chromium chromium, SharedServer shared
             await CheckAsync();
         }
 
+        await OpenAsync("/assignments/new?what=questions");
+        await page.Locator("[name=preset][value=exam]").CheckAsync();
+        await AssertInViewAsync("#title, #opensAt, #dueAt, #minutes, #accessCode, #draw-1", 6);
+        await Expect(page.Locator("#room-settings > summary")).ToContainTextAsync(locale == "ko-KR" ? "클로즈드 북" : "Closed book");
+        Assert.InRange((await page.Locator(".assignment-form").BoundingBoxAsync())!.Height, 1, 800);
+        await CheckAsync();
+
         await page.Locator(".as-learner").ClickAsync();
         await Expect(page.Locator(".learner-view .work button").First).ToBeDisabledAsync();
         await CheckAsync();

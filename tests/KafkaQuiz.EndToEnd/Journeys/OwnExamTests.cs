@@ -183,7 +183,8 @@ public sealed partial class OwnExamTests(Chromium chromium, SharedServer shared)
         await page.Locator("a[href$='/assignments/new?what=questions']").ClickAsync();
         await page.GetByText("문제 은행: 작년 기말고사").ClickAsync();
         await page.Locator("[name^='draw.bank-']").FillAsync("3");
-        await page.Locator("form.class-form > details:has(#release) > summary").ClickAsync();
+        await page.Locator("#attempt-settings > summary").ClickAsync();
+        await page.Locator("#release-settings > summary").ClickAsync();
         await page.Locator("#minutes").FillAsync("30");
         await page.Locator("#attempts").FillAsync("1");
         await page.Locator("#release").SelectOptionAsync("by-hand");

@@ -72,7 +72,8 @@ public sealed class TermJourneyTests(Chromium chromium, SharedServer shared)
         }
 
         await Expect(page.Locator("#quiz-count")).ToHaveTextAsync("총 2문제");
-        await page.Locator("form.class-form > details > summary").ClickAsync();
+        await page.Locator("#attempt-settings > summary").ClickAsync();
+        await page.Locator("#release-settings > summary").ClickAsync();
         await page.Locator("#title").FillAsync("중간시험");
         await page.Locator("#minutes").FillAsync("30");
         await page.Locator("#attempts").FillAsync("1");

@@ -25,9 +25,19 @@ function find() {
   if (words.length === 0) opened = null;
 }
 
+/** @param {Element} scope */
+function countQuestions(scope) {
+  const draws = /** @type {HTMLInputElement[]} */ ([...scope.querySelectorAll(".quiz-part input")]);
+  const drawn = draws.reduce((sum, field) => sum + (Number.parseInt(field.value, 10) || 0), 0);
+  return drawn + scope.querySelectorAll("input[name=pick]:checked").length;
+}
+
 function tell() {
-  let asked = parts.querySelectorAll("input[name=pick]:checked").length;
-  for (const field of /** @type {NodeListOf<HTMLInputElement>} */ (parts.querySelectorAll(".quiz-part input"))) asked += Number.parseInt(field.value, 10) || 0;
+  for (const badge of parts.querySelectorAll("[data-chosen]")) {
+    const chosen = countQuestions(badge.closest("details") ?? parts);
+    badge.textContent = chosen > 0 ? `+${chosen}` : "";
+  }
+  const asked = countQuestions(parts);
   const said = (count.dataset.words ?? "").replace("{n}", `${asked}`);
   // What has not changed is not read out again.
   if (count.textContent !== said) count.textContent = said;

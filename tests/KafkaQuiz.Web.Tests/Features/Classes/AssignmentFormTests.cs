@@ -27,4 +27,32 @@ public sealed class AssignmentFormTests
         var header = (await instructor.OpenAsync(exam + "/print?version=B")).QuerySelector(".paper-header")!;
         Assert.Matches(@"중간고사 · B형 · \w{6}\s*이름", header.TextContent);
     }
+
+    [Theory]
+    [InlineData("quiz:4")]
+    [InlineData("lab:first-event")]
+    public async Task Settings_are_folded_into_summaries_and_an_error_opens_only_its_own_group(string what)
+    {
+        await using var room = await ExamRoom.OpenAsync();
+        await room.EnrolAsync(group: "A");
+        var settings = new { what, minutes = 30, practicalExam = true, closedBook = true, release = "by-hand", weight = 2.5 };
+        string exam = (await room.AssignAsync(settings))["/api/v1".Length..];
+
+        var form = await room.Instructor.OpenAsync(exam);
+
+        Assert.Empty(form.QuerySelectorAll(".assignment-form details[open]"));
+        Assert.Equal(
+            ["title", "opensAt", "dueAt", "minutes", "accessCode"],
+            form.QuerySelectorAll(".field-row input").Select(input => input.Id));
+        var summaries = form.QuerySelectorAll(".setting-values > span").Select(value => value.TextContent).ToHashSet();
+        Assert.Superset(new HashSet<string> { "수동 공개", "클로즈드 북", "비중 2.5", "받지 않음" }, summaries);
+        foreach (string field in new[] { "release", "allowedNetworks", "audienceGroup", "weight", "bonus", "closesAt", "lateHours" })
+        {
+            await room.Instructor.OpenAsync(exam);
+            var refused = await room.Instructor.SubmitAsync(exam, (field, "?"));
+            var opened = Assert.Single(refused.QuerySelectorAll(".setting-group[open]"));
+            Assert.NotNull(opened.QuerySelector($"[name={field}]"));
+            Assert.NotNull(opened.QuerySelector(".error"));
+        }
+    }
 }

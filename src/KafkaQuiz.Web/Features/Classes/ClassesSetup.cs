@@ -43,7 +43,7 @@ internal static class ClassesSetup
         .AddScoped<OverdueAttempts>().AddScoped<PendingReleases>().AddScoped<ReleasedResults>().AddHostedService<OverdueAttemptsTimer>()
         .AddScoped<GiveTime>().AddScoped<MemberTime>().AddScoped<ReopenAttempt>().AddScoped<CloseAssignment>().AddScoped<ReleaseResults>()
         .AddLostTime().AddScoped<LongWriteGuard>()
-        .AddScoped<WaitingRoom>().AddSingleton<WaitingRoomPasses>()
+        .AddScoped<WaitingRoom>().AddSingleton<WaitingRoomPasses>().AddSingleton<RecordRefusal>()
         .AddSingleton<WaitingRoomPresence>().AddHostedService(provider => provider.GetRequiredService<WaitingRoomPresence>())
         .AddSingleton<LiveBoards>().AddSingleton<LiveStream>().AddScoped<ReadLive>().AddScoped<SecondDevices>().AddScoped<SeeLab>().AddScoped<SendMessage>()
         .AddScoped<Gradebook>().AddScoped<MemberWork>().AddScoped<DecideGrade>().AddScoped<ExcuseEarlier>().AddScoped<ImportGrades>().AddSingleton<ClassWeights>()

@@ -11,7 +11,7 @@ using static KafkaQuiz.Web.Languages.Language;
 namespace KafkaQuiz.Web.Features.Classes.ExamRooms;
 
 /// <summary>Middleware that enforces closed-book exams and their networks on every request of an account, by cookie or token.</summary>
-internal sealed class ExamGate(RequestDelegate next, IDatabaseReader reader, TimeProvider time)
+internal sealed class ExamGate(RequestDelegate next, IDatabaseReader reader, RecordRefusal refusals, TimeProvider time)
 {
     /// <summary>The values of <c>examRestriction</c> in a problem response.</summary>
     public const string ClosedBook = "closed-book", OutsideNetwork = "outside-network";
@@ -44,6 +44,7 @@ internal sealed class ExamGate(RequestDelegate next, IDatabaseReader reader, Tim
         var outside = attempts.Find(
             attempt => ExamRoutes.Touches(attempt, route, values) && !ExamNetworks.Allows(attempt.AllowedNetworks, address));
         if (outside is null) return null;
+        await refusals.HandleAsync(outside.AssignmentId, http.User.UserId(), RefusalCause.OutsideNetwork, http.RequestAborted);
         string detail = ExamNetworks.DescribeRefusal(address)
             + T(" 저장된 답은 그대로 있고, 시험 시간은 계속 흐릅니다.", " Your saved answers are safe, and the timer keeps running.");
         return Refuse(http, outside, OutsideNetwork, T("시험장 네트워크가 아닙니다", "You are outside the exam's network"), detail);

@@ -1,6 +1,8 @@
 using System.Security.Claims;
+using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Classes.Assignments;
+using KafkaQuiz.Web.Features.Classes.ExamRooms;
 using KafkaQuiz.Web.Features.Classes.Pages;
 using KafkaQuiz.Web.Features.Messages;
 using KafkaQuiz.Web.Host;
@@ -63,13 +65,14 @@ internal static class WaitingRoomEndpoints
     }
 
     private static async Task<IResult> EnterAsync(
-        HttpContext http, Guid id, Guid assignment, IFormCollection form, WaitingRoom room, WaitingRoomPasses passes,
+        HttpContext http, Guid id, Guid assignment, IFormCollection form, WaitingRoom room, WaitingRoomPasses passes, RecordRefusal refusals,
         CancellationToken cancellationToken)
     {
         var found = await room.FindAsync(http.User, id, assignment, cancellationToken);
         if (found.Value is not { } work) return Leave(id, found);
         if (room.Enter(work, form["accessCode"]) is { } error)
         {
+            await refusals.HandleAsync(assignment, http.User.UserId(), RefusalCause.WrongCode, cancellationToken);
             return new RazorComponentResult<WaitingRoomPage>(new { Work = work, Error = error })
             {
                 StatusCode = StatusCodes.Status422UnprocessableEntity,
@@ -113,11 +116,16 @@ internal static class WaitingRoomEndpoints
         };
 
     private static async Task<Results<NoContent, NotFound, ValidationProblem>> PostAsync(
-        HttpContext http, Guid id, Guid assignment, EnterWaitingRoomJson? body, WaitingRoom room, CancellationToken cancellationToken)
+        HttpContext http, Guid id, Guid assignment, EnterWaitingRoomJson? body, WaitingRoom room, RecordRefusal refusals,
+        CancellationToken cancellationToken)
     {
         var found = await room.FindAsync(http.User, id, assignment, cancellationToken);
         if (found.Value is { } work && room.Enter(work, body?.AccessCode) is { } error)
+        {
+            await refusals.HandleAsync(assignment, http.User.UserId(), RefusalCause.WrongCode, cancellationToken);
             return new FormErrors("accessCode", error).ToProblem();
+        }
+
         return found.ToApi();
     }
 

@@ -1,0 +1,108 @@
+using System.Text.Json;
+using KafkaQuiz.Data.Lti;
+using KafkaQuiz.Web.Tests.Features.Banks;
+using KafkaQuiz.Web.Tests.Features.Classes;
+using KafkaQuiz.Web.Tests.Features.Marking;
+
+namespace KafkaQuiz.Web.Tests.Host.UnchangedForms;
+
+/// <summary>Saving a form as it was shown changes nothing. Forms are found by following links, so new ones are covered too.</summary>
+public sealed class UnchangedFormTests(MarkingPeople people) : IClassFixture<MarkingPeople>
+{
+    [Theory]
+    [InlineData("Etc/UTC")]
+    [InlineData("Etc/GMT-9")]
+    [InlineData("America/New_York")]
+    public async Task The_settings_of_a_class_show_its_own_time_zone(string timeZone)
+    {
+        var instructor = people[Who.OtherInstructor];
+        var created = await instructor.JsonAsync(HttpMethod.Post, "/classes", new { name = "분산 시스템", timeZone });
+
+        var page = await instructor.OpenAsync($"/classes/{created.GetProperty("id")}/settings");
+
+        Assert.Equal(timeZone, page.QuerySelector("#timeZone [selected]")?.GetAttribute("value"));
+    }
+
+    [Fact]
+    public async Task No_edit_form_changes_the_database_when_it_is_saved_untouched()
+    {
+        var exam = await EssayExam.CreateAsync(people);
+        var attempt = await exam.HandInAsync(Who.Classmate);
+        await exam.MarkAsync(attempt, 1, 3);
+        await AddAssignmentsAsync(exam.Class, exam.Made.Members[Who.Classmate].Id);
+        await ChangeSettingsAsync(exam);
+        await RegisterLmsAsync();
+        await people[Who.Instructor].CreateLabAsync();
+        var crawl = new EditFormCrawl(people.Site);
+
+        await crawl.RunAsync(people[Who.Instructor], exam.Class, $"{exam.Marking}?attempt={attempt}", "/banks", "/own-labs", "/regrades");
+        await crawl.RunAsync(people[Who.Stranger], "/", "/account", "/review", "/time-zone");
+        await crawl.RunAsync(people[Who.Administrator], "/admin", "/admin/users", "/admin/lms", "/admin/certificate-design");
+
+        Assert.True(crawl.Faults.Count == 0, string.Join('\n', crawl.Faults.Concat(crawl.SavedRoutes)));
+        //ROUTES
+    }
+
+    /// <summary>With values that the API accepts and a form may not hold: seconds, long fractions, line breaks, an order of its own.</summary>
+    private async Task AddAssignmentsAsync(string home, Guid learner)
+    {
+        const string Times = """ "opensAt":"2099-03-02T09:00:07Z", "dueAt":"2099-03-02T10:00:59Z" """;
+        await PutAsync($"{home}/members/{learner}", """{"group":"A","team":"1조","timeFactor":1.33,"studentNumber":"007"}""");
+        string quiz = await AssignAsync($$"""
+            {"what":"questions", {{Times}}, "minutes":30, "accessCode":"room 4711", "closedBook":true, "weight":0.07,
+             "allowedNetworks":["203.0.113.0/24","2001:db8::/48"], "release":"at-time", "releaseAt":"2099-03-09T09:00:30Z",
+             "questions":{"draw":[{"from":"4.3","count":2},{"from":"1","count":1}], "points":{"4.3":2.25} } }
+            """);
+        await AssignAsync($$"""{"what":"lab:six-partitions", {{Times}}, "practicalExam":true, "minutes":45, "release":"when-closed"}""");
+        await AssignAsync($$"""{"what":"quiz:2", {{Times}}, "draft":true, "late":[{"hours":48,"percent":0},{"hours":1,"percent":90}]}""");
+        string paper = await AssignAsync("""{"what":"offline","title":"지필 시험","maxPoints":33.33,"dueAt":"2099-03-02T10:00:59Z"}""");
+        await SendAsync(
+            HttpMethod.Post, quiz + "/sittings", """{"opensAt":"2099-03-03T09:00:07Z","closesAt":"2099-03-03T10:00:07Z","groups":["a"]}""");
+        await PutAsync($"{quiz}/members/{learner}", """{"dueAt":"2099-03-05T10:00:30Z","moreMinutes":7,"comment":"첫 줄\n둘째 줄"}""");
+        await PutAsync($"{paper}/members/{learner}", """{"grade":"1/7","comment":"첫 줄\n둘째 줄"}""");
+
+        async Task<string> AssignAsync(string json) =>
+            $"{home}/assignments/{(await SendAsync(HttpMethod.Post, home + "/assignments", json)).GetProperty("id")}";
+    }
+
+    private async Task ChangeSettingsAsync(EssayExam exam)
+    {
+        string home = exam.Class;
+        await PutAsync(home, """{"name":"분산 시스템","timeZone":"Etc/UTC"}""");
+        await PutAsync($"{home}/announcements/{exam.Made.Announcement}", """{"text":"첫 줄\n\n    code"}""");
+        await PutAsync(home + "/categories", $$"""
+            {"categories":[{"name":"시험","weight":66.67,"assignments":["{{exam.Id}}"]},{"name":"실습","weight":33.33,"dropLowest":1}]}
+            """);
+        await PutAsync(home + "/completion/rule", """
+            {"labs":["six-partitions","first-event"],"chapters":{"4":66.67,"2":70},"total":59.99,"judgedFrom":"2099-03-02T09:00:07Z"}
+            """);
+        await PutAsync(home + "/completion/deadline", """{"completeBy":"2099-06-01"}""");
+        await PutAsync(home + "/completion/certificate", """{"hours":7.5,"start":"2099-03-02","end":"2099-06-01"}""");
+        await PutAsync(home + "/level-checks", """{"beforeFrom":"2099-03-02"}""");
+
+        // A letter that was set by hand, and that the scale then loses.
+        await PutAsync($"{home}/final-grades/{exam.Made.Members[Who.Classmate].Id}", """{"letter":"P","why":"이의 신청"}""");
+        await PutAsync(home + "/final-grades/scale", """{"method":"cutoffs","bands":[{"letter":"A","limit":89.99}]}""");
+    }
+
+    private Task<int> RegisterLmsAsync() => people.Site.DatabaseAsync(database =>
+    {
+        database.Add(new LtiRegistration
+        {
+            Id = Guid.NewGuid(),
+            Name = "LMS",
+            Issuer = "https://lms.example",
+            ClientId = "client",
+            AuthorizationUrl = "https://lms.example/auth",
+            TokenUrl = "https://lms.example/token",
+            KeysUrl = "https://lms.example/keys",
+            SiteOrigins = "https://lms.example",
+        });
+        return database.SaveChangesAsync(TestContext.Current.CancellationToken);
+    });
+
+    private Task<JsonElement> PutAsync(string address, string json) => SendAsync(HttpMethod.Put, address, json);
+
+    private Task<JsonElement> SendAsync(HttpMethod method, string address, string json) =>
+        ExamRoom.CallAsync(people[Who.Instructor], method, "/api/v1" + address, JsonSerializer.Deserialize<JsonElement>(json));
+}

@@ -74,6 +74,8 @@ internal static class CheckForms
         CommitAfter.Form,
         CreationStalled.Form,
         TopicInherited.Form,
+        ChangedInPlace.Form,
+        InOrder.Form,
         CreatedAfterFailover.Form,
         RecordsSent.Form,
         RecordsDeleted.Form,

@@ -645,6 +645,21 @@ created-after-failover:
 topic-inherited:
   ko: 파티션 수, 복제 계수, 배치를 지정하지 않고 토픽을 만들었습니다(연습 클러스터).
   en: The topic was created without a partition count, replication factor or assignment (practice clusters).
+changed-in-place:
+  ko: 토픽을 삭제한 적이 없거나, 다시 만든 뒤에 변경했습니다(연습 클러스터).
+  en: The topic was never deleted, or was changed after it was created again (practice clusters).
+changed-in-place/what:
+  ko: 파티션 추가, 설정 변경, 복제본 재할당 중 하나입니다.
+  en: Adding partitions, changing settings or reassigning replicas.
+in-order:
+  ko: 두 작업을 모두 했다면, `first` 뒤에 `then`을 한 번 이상 했어야 합니다(연습 클러스터).
+  en: Once both actions have been taken, `then` came after `first` at least once (practice clusters).
+in-order/first:
+  ko: 먼저 할 작업입니다.
+  en: The action that comes first.
+in-order/then:
+  ko: 그 뒤에 할 작업입니다.
+  en: The action that follows it.
 records-sent:
   ko: 브로커가 받아들인 레코드의 수입니다(연습 클러스터).
   en: The number of records that the brokers accepted (practice clusters).

@@ -71,6 +71,8 @@ internal static class CheckGrading
         CreationStalled stalled => JournalChecks.Evaluate(stalled, scene),
         CreatedAfterFailover topic => JournalChecks.Evaluate(topic, scene),
         TopicInherited topic => JournalChecks.Evaluate(topic, scene),
+        ChangedInPlace change => ActionChecks.Evaluate(change, scene),
+        InOrder order => ActionChecks.Evaluate(order, scene),
         RecordsSent sent => JournalChecks.Evaluate(sent, scene),
         RecordsDeleted deleted => JournalChecks.Evaluate(deleted, scene),
         BrokerEvent happened => JournalChecks.Evaluate(happened, scene),

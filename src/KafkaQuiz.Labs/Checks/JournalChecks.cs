@@ -222,7 +222,7 @@ internal static class JournalChecks
     }
 
     /// <summary>What was noted since then; of a topic that was made again only what was done with the present one.</summary>
-    private static bool TryRead(
+    public static bool TryRead(
         Scene scene,
         Since? since,
         string? topic,

@@ -60,6 +60,9 @@ internal static class Api45AlterPartitionReassignments
         var factor = partition.Assignment.Except(partition.Adding).Count();
         if (!anyFactor && wanted.Replicas.Count != factor)
             return (ErrorCode.InvalidReplicationFactor, $"The replication factor is changed from {factor} to {wanted.Replicas.Count}");
+        // A plan usually also lists the partitions that stay where they are.
+        if (!found.IsInternal && !partition.Assignment.SequenceEqual(wanted.Replicas))
+            cluster.Machine.Journal.Note(JournalKind.Topic, entry => entry with { Topic = topic, What = "reassigned" });
         Reassignment.Start(cluster, partition, wanted.Replicas);
         return (ErrorCode.None, null);
     }

@@ -38,6 +38,7 @@ internal static class CheckProposals
         var proposals = TopicProposals.For(change).Concat(GroupProposals.For(change)).Concat(BrokerProposals.For(change))
             .Concat(ThrottleProposals.For(change))
             .Where(check => check.HoldsIn(change.After)).DistinctBy(check => check.Id).Take(MaxProposals);
-        return [.. proposals.Select(check => check.FitTo(change))];
+        List<ProposedCheck> outcomes = [.. proposals.Select(check => check.FitTo(change))];
+        return [.. outcomes, .. ActionProposals.For(change, outcomes)];
     }
 }

@@ -19,6 +19,7 @@ internal sealed class RecordedTask
             Ask = Part.Ask,
             Material = string.Join('\n', [recording.Page, .. recording.Files.Values]),
             Spare = previous is null ? [] : RecordNeeds.ListSpare(previous.Change),
+            EarlierEvents = previous is null ? [] : [.. previous.Change.EarlierEvents, .. previous.Change.Events],
             Typed = string.Join('\n', Part.Actions.Select(action => action.Text.Replace("\\n", "\n", StringComparison.Ordinal))),
             Given = string.Join(
                 '\n', [recording.Page, .. recording.Parts.Take(number).Select(part => part.Ask), .. recording.Files.Values]),

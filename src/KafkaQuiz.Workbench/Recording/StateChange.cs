@@ -51,6 +51,9 @@ internal sealed record StateChange(PracticeState Before, PracticeState After)
     /// <summary>What else the learner has been given: the introduction, earlier tasks and files.</summary>
     public string Given { get; init; } = "";
 
+    /// <summary>What the journal recorded during the tasks before this one.</summary>
+    public IReadOnlyList<JournalEntry> EarlierEvents { get; init; } = [];
+
     public IEnumerable<JournalEntry> Events => After.JournalSince(Before);
 
     public bool Ran(params string[] options) => options.Any(option => Commands.Contains(option, StringComparison.OrdinalIgnoreCase));

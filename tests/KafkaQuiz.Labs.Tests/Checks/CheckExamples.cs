@@ -91,6 +91,8 @@ internal static class CheckExamples
         var elsewhere = Empty with { Journal = Unread<JournalSeen>(NotGradableCause.NoJournal) };
         ClusterEvidence History(bool? wasSetFromOutside) =>
             elsewhere.WithCommits(G, new CommitSeen(T, 0, 40) { WasSetFromOutside = wasSetFromOutside });
+        ClusterEvidence Changed(params string[] changes) =>
+            Noted([.. changes.Select((what, index) => made with { Number = index + 1, Last = index + 1, What = what })]);
         var work = Noted(given, byMember, taken, refused, elected, controller, stopped, ended, deleted);
         return
         [
@@ -167,6 +169,19 @@ internal static class CheckExamples
             Of(new TopicInherited(T), Noted(made with { Number = 2, Last = 2, What = "inherited" }, made), Fails),
             Of(new TopicInherited(T), elsewhere, Unknown),
             Of(new TopicInherited(T, IfKnown: true), elsewhere, Holds),
+            Of(new ChangedInPlace(T, "partitions"), Changed("created"), Holds),
+            Of(new ChangedInPlace(T, "partitions"), Changed("created", "deleted", "created", "partitions"), Holds),
+            Of(new ChangedInPlace(T, "partitions"), Changed("created", "partitions", "deleted", "created", "configs"), Fails),
+            Of(new ChangedInPlace("another", "partitions"), Changed("created", "deleted"), Holds),
+            Of(new ChangedInPlace(T, "partitions"), elsewhere, Unknown),
+            Of(new ChangedInPlace(T, "partitions", IfKnown: true), elsewhere, Holds),
+            Of(new InOrder(T, "read", "broker-down"), Noted(given, stopped), Holds),
+            Of(new InOrder(T, "broker-down", "read"), Noted(given, stopped), Fails),
+            Of(new InOrder(T, "broker-down", "read", Since.Start), Noted(given, stopped), Holds, Noted(given)),
+            Of(new InOrder(T, "configs", "partitions"), Changed("partitions"), Holds),
+            Of(new InOrder(T, "configs", "partitions"), Changed("partitions", "configs"), Fails),
+            Of(new InOrder(T, "partitions", "configs"), Changed("configs", "partitions", "configs", "partitions"), Holds),
+            Of(new InOrder(T, "configs", "written"), elsewhere, Unknown),
             Of(new CreationStalled(T, null, Two), Noted(stalled), Holds),
             Of(new CreationStalled("another", null, new(AtLeast: 1)), Noted(stalled), Fails),
             Of(new CreationStalled(T, Since.Start, new(AtLeast: 1)), Noted(stalled), Fails, Noted(stalled)),

@@ -217,6 +217,64 @@ public sealed class RecordedLabTests
     }
 
     [Fact]
+    public async Task Recreating_a_topic_or_working_out_of_order_fails_until_the_learner_corrects_it()
+    {
+        const string Create = """{ create-topic: { topic: "{topic}", partitions: 2 } }""";
+        const string Delete = """{ delete-topic: { topic: "{topic}" } }""";
+        const string Recreate = Delete + """, { create-topic: { topic: "{topic}", partitions: 4 } }""";
+        const string Alter = """{ console: "kafka-topics.sh --alter --topic {topic} --partitions 4" }""";
+        const string Send = """{ produce: { topic: "{topic}", records: 2 } }""";
+        await using var author = await Author.StartAsync(1);
+        await author.FinishAsync();
+        await author.RunAsync("kafka-topics.sh --create --topic news --partitions 2");
+        await author.FinishAsync("Create `news` with 2 partitions.");
+        await author.RunAsync("kafka-topics.sh --alter --topic news --partitions 4");
+        await author.FinishAsync("Increase it to 4 partitions.");
+        await author.RunAsync(Producer + "news", "x", "y");
+        await author.FinishAsync("After adding the partitions, send two messages.");
+
+        await author.AssertReplaysAsync($$"""
+            right:
+              - { name: starts-over, does: [ {{Create}}, {{Recreate}}, {{Delete}}, {{Create}}, {{Alter}}, {{Send}} ] }
+              - { name: sends-again, does: [ {{Create}}, {{Send}}, {{Alter}}, {{Send}} ] }
+            wrong:
+              - { name: recreates, fails: task-2, does: [ {{Create}}, {{Recreate}}, {{Send}} ] }
+              - { name: sends-first, fails: task-3, does: [ {{Create}}, {{Send}}, {{Alter}} ] }
+            """);
+    }
+
+    [Fact]
+    public async Task Replicas_are_added_by_a_reassignment_and_records_are_sent_during_the_outage()
+    {
+        const string Plan = """{"version":1,"partitions":[{"topic":"logs","partition":0,"replicas":[1,2,3]}]}""";
+        const string Move = "kafka-reassign-partitions.sh --reassignment-json-file move.json --execute";
+        const string Create = """{ console: "kafka-topics.sh --create --topic {topic} --replication-factor 1" }""";
+        const string Recreate = """
+            { delete-topic: { topic: "{topic}" } }, { console: "kafka-topics.sh --create --topic {topic} --replication-factor 3" }
+            """;
+        await using var author = await Author.StartAsync(3);
+        await author.RunAsync("cat > move.json", Plan);
+        await author.FinishAsync();
+        await author.RunAsync("kafka-topics.sh --create --topic logs --replication-factor 1");
+        await author.FinishAsync("Create `logs` with 1 replica.");
+        await author.RunAsync(Move);
+        await author.FinishAsync("Raise its replication factor to 3.");
+        await author.RunAsync("kafka-server-stop.sh --node-id=3");
+        await author.AdvanceAsync(10);
+        await author.FinishAsync("Stop broker 3.");
+        await author.RunAsync(Producer + "logs", "x");
+        await author.FinishAsync("Send a message while it is down.");
+
+        await author.AssertReplaysAsync($$"""
+            wrong:
+              - { name: recreates, fails: task-2, does: [ {{Create}}, {{Recreate}} ] }
+              - name: sends-first
+                fails: task-4
+                does: [ {{Create}}, { console: {{Move}} }, { produce: { topic: "{topic}", records: 1 } }, { stop-broker: 3 } ]
+            """);
+    }
+
+    [Fact]
     public async Task A_key_that_was_sent_only_once_is_not_compacted()
     {
         await using var author = await Author.StartAsync(1);

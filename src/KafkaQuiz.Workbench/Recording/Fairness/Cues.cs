@@ -76,6 +76,23 @@ internal static partial class Cues
     [GeneratedRegex(@"\b(without|not|never|don't)\ (\w+\ )?(delet|re-?creat)|\bkeep\w*\ the\ topic|(삭제하|지우|다시\ 만들)지\ (않|말)", Prose)]
     public static partial Regex KeepingTopic { get; }
 
+    [GeneratedRegex("""
+        \b(any\ (way|method|means)|however\ you|(may|can|or|free\ to)\ (also\ )?(re-?creat|delete\ (\w+\ ){0,2}and))
+        |(다시|새로)\ 만들(어도|거나)|어떤\ 방법|방법은\ (자유|상관)
+        """, Prose)]
+    public static partial Regex AnyMethod { get; }
+
+    [GeneratedRegex(@"retention|delete-records|expir|보존|보관|만료", Prose)]
+    public static partial Regex PurgeMethod { get; }
+
+    /// <summary>A verb for changing what exists, unlike "make sure that it has".</summary>
+    [GeneratedRegex("""
+        \b(alter|chang|modif|updat|(re)?configur|increas|rais|grow|expand|extend|doubl|lower|reduc|decreas|shorten|(re)?mov|reassign
+           |switch|enabl|disabl|turn|(add|set|give|make(?!\ sure))\b)
+        |변경|수정|바꾸|바꿔|늘리|늘려|줄이|줄여|추가|높이|높여|낮추|낮춰|올리|올려|옮기|옮겨|재할당|설정하|제거
+        """, Prose)]
+    public static partial Regex Changing { get; }
+
     [GeneratedRegex(@"forever|unlimited|indefinite|infinite|never|permanent|no\ (time\ |size\ )?limit|무제한|무기한|영구|영원", Prose)]
     public static partial Regex Unlimited { get; }
 

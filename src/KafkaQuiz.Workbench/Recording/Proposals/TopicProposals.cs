@@ -44,9 +44,11 @@ internal sealed class TopicProposals(StateChange change, TopicState topic, Topic
         List<ProposedCheck> changes = [.. Size(), .. Placement(), .. Settings()];
 
         // A task that only empties a topic may be done by creating it again, unless it says otherwise.
-        bool isGuarded = change.Asks(Cues.KeepingTopic) || changes.Exists(check => check.FitTo(change).IsRecommended);
+        bool isPurged = topic.Start > old?.Start;
+        bool isChanged = changes.Exists(check => check.FitTo(change).IsRecommended) || (isPurged && change.Asks(Cues.PurgeMethod));
+        bool isGuarded = change.Asks(Cues.KeepingTopic) || (isChanged && !change.Asks(Cues.AnyMethod));
         var guards = Guards().Select(guard => guard with { IsRecommended = isGuarded });
-        return changes.Concat(changes.Count > 0 || (isGuarded && change.Asks(Name)) ? guards : []).Concat(Leaders());
+        return changes.Concat(changes.Count > 0 || (isGuarded && (isPurged || change.Asks(Name))) ? guards : []).Concat(Leaders());
     }
 
     private IEnumerable<ProposedCheck> Size()

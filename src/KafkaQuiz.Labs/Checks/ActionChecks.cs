@@ -1,0 +1,59 @@
+using KafkaQuiz.Content.Labs.Checks;
+using KafkaQuiz.Labs.Evidence;
+
+namespace KafkaQuiz.Labs.Checks;
+
+/// <summary>
+/// <c>changed-in-place</c> and <c>in-order</c>. Both only rule a shortcut out, and hold until the journal shows it. They do not
+/// depend on when a snapshot found an earlier task done, so a learner may work faster than the grader or answer a question later.
+/// </summary>
+internal static class ActionChecks
+{
+    public static CheckVerdict Evaluate(ChangedInPlace check, Scene scene)
+    {
+        var (topic, action) = (check.Topic, LearnerAction.FromName(check.What));
+        var expected = Words.Text(
+            $"{topic} 토픽은 새로 만들지 말고 기존 토픽을 변경해야 합니다.", $"Topic {topic} must be changed, not replaced with a new one.");
+        if (!JournalChecks.TryRead(scene, null, null, expected, out var events, out var source, out var unknown)) return unknown;
+
+        bool holds = IsChangedInPlace(events, topic, action);
+        var observed = holds
+            ? Words.Text($"{topic} 토픽을 새 토픽으로 대체하지 않았습니다.", $"Topic {topic} has not been replaced.")
+            : Words.Text(
+                $"{topic} 토픽을 삭제한 뒤로 {action.Noun.Ko} 기록이 없습니다. 토픽이 앞 단계와 같은 상태일 때 {action.Command.Ko}.",
+                $"Topic {topic} was deleted, and has not been changed since. "
+                + $"With the topic as the earlier tasks describe it, {action.Command.En}.");
+        return CheckVerdict.Of(holds, expected, observed, source);
+    }
+
+    public static CheckVerdict Evaluate(InOrder check, Scene scene)
+    {
+        var (topic, first, then) = (check.Topic, LearnerAction.FromName(check.First), LearnerAction.FromName(check.Then));
+        var expected = Words.Text(
+            $"{topic} 토픽은 {first.Noun.Ko}, {then.Noun.Ko} 순서로 작업해야 합니다.",
+            $"For topic {topic}, {then.Noun.En} must come after {first.Noun.En}.");
+        if (!JournalChecks.TryRead(scene, check.Since, topic, expected, out var events, out var source, out var unknown)) return unknown;
+        if (IsInOrder(events, topic, first, then))
+            return CheckVerdict.Of(true, expected, Words.Text("순서가 뒤바뀐 작업은 없습니다.", "Nothing was done out of order."), source);
+
+        var observed = Words.Text(
+            $"{first.Noun.Ko}보다 {then.Noun.Ko} 작업을 먼저 했습니다.", $"For topic {topic}, {then.Noun.En} came before {first.Noun.En}.");
+        var advice = then == LearnerAction.Partitions
+            ? Words.Text("추가한 파티션은 없앨 수 없으므로 처음부터 다시 해야 합니다.", "Partitions cannot be removed, so you need to start over.")
+            : Words.Text($"지금 한 번 더 {then.Command.Ko}.", $"Now {then.Command.En} again.");
+        return CheckVerdict.Of(false, expected, Words.Join(observed, advice), source);
+    }
+
+    public static bool IsChangedInPlace(IReadOnlyList<JournalEvent> events, string topic, LearnerAction change)
+    {
+        var deletion = events.LastOrDefault(entry => entry is { Kind: JournalEventKind.Topic, What: "deleted" } && entry.Topic == topic);
+        return deletion is null || events.Any(entry => entry.Number > deletion.Number && LearnerAction.FromEvent(entry, topic) == change);
+    }
+
+    public static bool IsInOrder(IReadOnlyList<JournalEvent> events, string topic, LearnerAction first, LearnerAction then)
+    {
+        long? began = events.Where(entry => LearnerAction.FromEvent(entry, topic) == first).Min(entry => (long?)entry.Number);
+        long? followed = events.Where(entry => LearnerAction.FromEvent(entry, topic) == then).Max(entry => (long?)entry.Last);
+        return began is null || followed is null || followed > began;
+    }
+}

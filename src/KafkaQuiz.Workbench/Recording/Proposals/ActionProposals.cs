@@ -1,0 +1,111 @@
+using KafkaQuiz.Bench.Recording.Fairness;
+using KafkaQuiz.Labs.Checks;
+using KafkaQuiz.Labs.Evidence;
+using KafkaQuiz.Practice;
+using static KafkaQuiz.Bench.Recording.LabSyntax;
+
+namespace KafkaQuiz.Bench.Recording.Proposals;
+
+/// <summary>
+/// Rules against two shortcuts that reach the right state: recreating a topic that was to be changed, and working in another order.
+/// Each is proposed only if the task's text rules the shortcut out.
+/// </summary>
+/// <param name="change">The task.</param>
+/// <param name="topic">The topic that the rules are about.</param>
+/// <param name="outcomes">The task's other proposals, which show what its text asks for.</param>
+internal sealed class ActionProposals(StateChange change, TopicState topic, IReadOnlyList<ProposedCheck> outcomes)
+{
+    private static readonly LearnerAction[] TopicChanges = [LearnerAction.Partitions, LearnerAction.Configs, LearnerAction.Reassigned];
+
+    private string Name => topic.Name;
+
+    public static IEnumerable<ProposedCheck> For(StateChange change, IReadOnlyList<ProposedCheck> outcomes) =>
+        from topic in change.After.Topics
+        where change.HasText && !change.IsStray(topic.Name)
+        from check in new ActionProposals(change, topic, outcomes).List()
+        where check.HoldsIn(change.After)
+        select check;
+
+    /// <summary>Numbered anew, because the earlier tasks may have been recorded on another cluster.</summary>
+    private static List<JournalEvent> ToEvents(IEnumerable<JournalEntry> entries) =>
+    [
+        .. entries.Select((entry, index) => new JournalEvent(index, index, entry.At, Enum.Parse<JournalEventKind>(entry.Kind.ToString()))
+        {
+            Topic = entry.Topic,
+            What = entry.What,
+        }),
+    ];
+
+    private IEnumerable<ProposedCheck> List()
+    {
+        var history = ListActions(change.EarlierEvents.Concat(change.Events));
+        foreach (var action in ListActions(change.Events).Distinct().Where(IsRequired))
+        {
+            if (TopicChanges.Contains(action) && MustBeChangedInPlace()) yield return ChangedInPlace(action);
+
+            var earlier = history[..history.LastIndexOf(action)];
+            foreach (var first in earlier.Distinct().Where(first => MustFollow(first, action, earlier))) yield return InOrder(first, action);
+        }
+    }
+
+    private List<LearnerAction> ListActions(IEnumerable<JournalEntry> entries) =>
+        [.. ToEvents(entries).Select(entry => LearnerAction.FromEvent(entry, Name)).OfType<LearnerAction>()];
+
+    private List<JournalEvent> ListEventsUntil(PracticeState state) =>
+        ToEvents(change.EarlierEvents.Concat(state.JournalSince(change.Before)));
+
+    /// <summary>Authors also do things that they do not ask for, such as reading what they wrote.</summary>
+    private bool IsRequired(LearnerAction action) => action.Name switch
+    {
+        "written" => RecordNeeds.Needed(change, topic).Count > 0,
+        "read" => IsChecked("group-read"),
+        "partitions" => IsChecked("topic-partitions"),
+
+        // A reassignment sets and removes its throttle by itself.
+        "configs" => IsChecked("topic-config") && !change.Ran("reassign-partitions"),
+        "reassigned" => IsChecked("replication-factor", "partition-replicas", "replicas-on-broker") && !MayBePlacedByChance(),
+        _ => true,
+    };
+
+    /// <summary>A learner's own topic may happen to be on the right brokers from the start, and then needs no reassignment.</summary>
+    private bool MayBePlacedByChance() => change.Start.Topic(Name) is null && change.Old(topic)?.ReplicationFactor == topic.ReplicationFactor;
+
+    private bool IsChecked(params string[] kinds) => outcomes.Where(check => check.IsRecommended)
+        .SelectMany(check => UntoldValue.ListParts(check.Check))
+        .Select(part => part["not"] ?? part)
+        .Any(part => kinds.Any(kind => part[kind]?["topic"]?.ToString() == Name));
+
+    /// <summary>A topic of the setup has the stricter <c>same-topic</c>, since a learner could not restore its records.</summary>
+    private bool MustBeChangedInPlace() => change.Start.Topic(Name)?.Id != topic.Id
+        && (change.Old(topic) is not null || change.Asks("then", "뒤", "후", "다음"))
+        && (change.Asks(Cues.KeepingTopic) || (change.Asks(Cues.Changing) && !change.Asks(Cues.AnyMethod)));
+
+    private bool MustFollow(LearnerAction first, LearnerAction then, List<LearnerAction> earlier)
+    {
+        bool isInevitable = (first.Name, then.Name) is ("written", "read") or ("broker-down", "broker-up");
+        if (first == then || isInevitable) return false;
+        if (StatedOrder.IsStated(change.Ask, first, then)) return true;
+
+        // "Now" is often only a filler. It counts where the task tries out the change that was asked for just before.
+        bool isOfBroker = first == LearnerAction.BrokerDown || first == LearnerAction.BrokerUp;
+        bool triesItOut = then == LearnerAction.Written || (then == LearnerAction.Read && isOfBroker);
+        var latestChange = earlier.FindLast(action => action != LearnerAction.Written && action != LearnerAction.Read);
+        return triesItOut && first == latestChange && StatedOrder.IsContinuation(change.Ask, first, then)
+            && StatedOrder.Mentions($"{change.Given}\n{change.Ask}", first);
+    }
+
+    private ProposedCheck ChangedInPlace(LearnerAction action) => new(
+        Tagged("changed-in-place", ("topic", Name), ("what", action.Name), ("if-known", true)),
+        state => ActionChecks.IsChangedInPlace(ListEventsUntil(state), Name, action),
+        new($"{action.Noun.Ko} 대신 `{Name}` 토픽을 다시 만들지 않았습니다", $"`{Name}` was not recreated instead of {action.Noun.En}"));
+
+    private ProposedCheck InOrder(LearnerAction first, LearnerAction then)
+    {
+        bool isInSetup = ListActions(change.Start.Journal).Exists(action => action == first || action == then);
+        return new(
+            Tagged(
+                "in-order", ("topic", Name), ("first", first.Name), ("then", then.Name), ("since-start", Flag(isInSetup)), ("if-known", true)),
+            state => ActionChecks.IsInOrder(ListEventsUntil(state), Name, first, then),
+            new($"`{Name}` 토픽은 {first.Noun.Ko}, {then.Noun.Ko} 순서로 작업했습니다", $"For `{Name}`, {then.Noun.En} came after {first.Noun.En}"));
+    }
+}

@@ -1,0 +1,91 @@
+using KafkaQuiz.Bench.Recording;
+using KafkaQuiz.Practice;
+
+namespace KafkaQuiz.Bench.Tests.Recording;
+
+/// <summary>Recreating a topic, or another order of work, is refused only if a task's text rules it out.</summary>
+public sealed class ActionProposalTests
+{
+    [Theory]
+    [InlineData("Increase it to 6 partitions.", true)]
+    [InlineData("파티션을 6개로 늘리세요.", true)]
+    [InlineData("It needs 6 partitions. Do not recreate it.", true)]
+    [InlineData("Make sure that it has 6 partitions.", false)]
+    [InlineData("Give it 6 partitions. You may delete it and create it again.", false)]
+    [InlineData("파티션을 6개로 늘리세요. 다시 만들어도 됩니다.", false)]
+    public void A_learners_topic_must_be_changed_in_place_if_the_text_says_so(string ask, bool isRequired) =>
+        Assert.Equal(isRequired, ListChecks((ask, "partitions")).Contains("changed-in-place"));
+
+    [Theory]
+    [InlineData("Empty it by lowering its retention for a while.", true)]
+    [InlineData("Empty it without deleting it.", true)]
+    [InlineData("kafka-delete-records.sh로 비우세요.", true)]
+    [InlineData("Empty it.", false)]
+    [InlineData("Empty it in any way, for example by retention.", false)]
+    public void An_emptied_topic_must_keep_its_offsets_if_the_text_names_the_method(string ask, bool isRequired) =>
+        Assert.Equal(isRequired, ListChecks(("Send a message.", "write"), (ask, "purge")).Contains("end-offset"));
+
+    [Theory]
+    [InlineData("While the broker is down, send a message.", true)]
+    [InlineData("Send a message with one broker down.", true)]
+    [InlineData("Now send a message.", true)]
+    [InlineData("Check that you can still write to it.", true)]
+    [InlineData("브로커가 멈춘 상태에서 메시지를 보내세요.", true)]
+    [InlineData("이제 메시지를 보내세요.", true)]
+    [InlineData("Send a message.", false)]
+    [InlineData("Send a message, then stop the producer.", false)]
+    [InlineData("Send a message before or after stopping it.", false)]
+    [InlineData("메시지를 보낸 뒤 프로듀서를 종료하세요.", false)]
+    [InlineData("다음 메시지를 보내세요.", false)]
+    public void A_write_must_follow_an_earlier_tasks_outage_if_the_text_says_so(string ask, bool isRequired) =>
+        Assert.Equal(isRequired, ListChecks(("Stop a broker.", "stop"), ("Describe it.", ""), (ask, "write")).Contains("in-order"));
+
+    [Theory]
+    [InlineData("Add partitions, then send a message.", "partitions write", true)]
+    [InlineData("Add partitions. Then send a message.", "partitions write", true)]
+    [InlineData("파티션을 늘린 다음 메시지를 보내세요.", "partitions write", true)]
+    [InlineData("Send a message before you add partitions.", "write partitions", true)]
+    [InlineData("파티션을 늘리기 전에 메시지를 보내세요.", "write partitions", true)]
+    [InlineData("Add partitions and send a message.", "partitions write", false)]
+    [InlineData("Now add partitions and send a message.", "partitions write", false)]
+    [InlineData("Add partitions and send a message, then describe it.", "partitions write", false)]
+    [InlineData("Send a message. Now add partitions.", "write partitions", false)]
+    public void The_actions_of_one_task_have_an_order_if_the_text_gives_one(string ask, string actions, bool isRequired) =>
+        Assert.Equal(isRequired, ListChecks((ask, actions)).Contains("in-order"));
+
+    /// <summary>The kinds of the last task's ticked checks. A first task, which is added here, creates the topic.</summary>
+    private static List<string> ListChecks(params (string Ask, string Actions)[] tasks)
+    {
+        List<RecordedPart> parts = [new() { After = new() { LiveBrokers = [1, 2, 3] } }];
+        foreach (var (ask, actions) in tasks.Prepend(("Create `orders`.", "create")))
+        {
+            var before = parts[^1].After;
+            var after = actions.Split(' ', StringSplitOptions.RemoveEmptyEntries).Aggregate(before, Apply);
+            parts.Add(new() { Ask = ask, Before = before, After = after });
+        }
+
+        var lab = new RecordedLab(new("T", "3.1", 3) { Parts = [.. parts, new()] });
+        return [.. lab.Tasks[^2].Ticked.Select(check => check.Check.First().Key)];
+    }
+
+    private static PracticeState Apply(PracticeState state, string action)
+    {
+        var (kind, what) = action switch
+        {
+            "create" => (JournalKind.Topic, "created"),
+            "write" => (JournalKind.Written, ""),
+            "stop" => (JournalKind.Node, "stopped"),
+            "purge" => (JournalKind.Deleted, "request"),
+            _ => (JournalKind.Topic, action),
+        };
+        long number = state.JournalPosition + 1;
+        List<JournalEntry> journal = [.. state.Journal, new(number, number, default, kind) { Topic = "orders", What = what }];
+        int end = journal.Count(entry => entry.Kind == JournalKind.Written);
+        int start = action == "purge" ? end : 0;
+        var logs = Enumerable.Range(0, journal.Exists(entry => entry.What == "partitions") ? 6 : 1)
+            .Select(index => new PartitionState(index, 1, [1], [1], 0, 0, 0))
+            .Select(log => log.Index == 0 ? log with { Start = start, End = end, Count = end - start } : log);
+        var topic = new TopicState("orders", "id", new Dictionary<string, string>(), [.. logs], []);
+        return state with { Topics = [topic], Journal = journal, JournalPosition = number };
+    }
+}

@@ -49,7 +49,7 @@ internal static class ClassesSetup
         .AddScoped<Gradebook>().AddScoped<MemberWork>().AddScoped<DecideGrade>().AddScoped<ExcuseEarlier>().AddScoped<ImportGrades>().AddSingleton<ClassWeights>()
         .AddScoped<FindLabClusters>().AddScoped<OfferPractice>()
         .AddScoped<AdmitLearners>().AddScoped<EditSittings>().AddScoped<GrantRetakes>().AddScoped<WithdrawRetakes>()
-        .AddScoped<IOpenItemSource, SittingOpenItems>()
+        .AddScoped<MarkAbsent>().AddScoped<MakeUpMails>().AddScoped<IOpenItemSource, SittingOpenItems>()
         .AddScoped<SetCategories>().AddScoped<ReadAssignmentOverview>().AddScoped<ReadFinalGrades>().AddScoped<DecideFinalGrades>()
         .AddScoped<RecountAfterUnlock>().AddScoped<KeepPoints>().AddScoped<IPersonalData, FinalGradesOfUser>()
         .AddScoped<EnterGrades>().AddScoped<FinalGradeLog>().AddScoped<FinalGradeChecks>()

@@ -40,7 +40,7 @@ public sealed class UnchangedFormTests(MarkingPeople people) : IClassFixture<Mar
         await crawl.RunAsync(people[Who.Administrator], "/admin", "/admin/users", "/admin/lms", "/admin/certificate-design");
 
         Assert.True(crawl.Faults.Count == 0, string.Join('\n', crawl.Faults.Concat(crawl.SavedRoutes)));
-        //ROUTES
+        Assert.Contains("/classes/*/settings", crawl.SavedRoutes);
     }
 
     /// <summary>With values that the API accepts and a form may not hold: seconds, long fractions, line breaks, an order of its own.</summary>

@@ -1,5 +1,6 @@
 using KafkaQuiz.Content;
 using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Classes.Exams;
 
 namespace KafkaQuiz.Web.Features.Classes.Live;
 
@@ -105,6 +106,9 @@ public sealed record LiveRow(Guid Member, string Name, string StudentNumber, Liv
     /// <summary>Whether they have asked for help with this lab and are still waiting.</summary>
     internal bool AsksForHelp { get; init; }
 
+    /// <summary>Their entry on the exam's roll; null unless the board is that of a sitting.</summary>
+    internal LiveCandidate? Candidate { get; init; }
+
     /// <summary>Whether somebody else of the class has the same name: then the student number stands beside it.</summary>
     public bool HasNamesake { get; init; }
 
@@ -137,6 +141,21 @@ public sealed record LiveBoard(
     /// <summary>Roster entries whose person is in <see cref="Rows"/> with an unapproved account. Only the API lists them.</summary>
     internal IReadOnlyList<LiveRow> ClaimedRows { get; init; } = [];
 
+    /// <summary>The members who are in the waiting room.</summary>
+    internal IReadOnlySet<Guid> Waiting { get; init; } = new HashSet<Guid>();
+
+    /// <summary>What the rows were made from.</summary>
+    internal IReadOnlyList<LiveWork> Works { get; init; } = [];
+
+    /// <summary>The ids of the columns' questions or tasks; null if each learner has different ones.</summary>
+    internal IReadOnlyList<string>? Keys { get; init; }
+
+    /// <summary>The sitting that the rows are limited to; null for the whole class.</summary>
+    internal ScheduledSitting? Sitting { get; init; }
+
+    /// <summary>A board for each sitting of an exam; none for other assignments.</summary>
+    internal IReadOnlyList<LiveBoard> Sittings { get; init; } = [];
+
     public bool IsLab => Assignment.Kind == AssignmentKind.Lab;
 
     public int Count(LiveState state) => Rows.Count(row => row.State == state);
@@ -147,7 +166,7 @@ public sealed record LiveBoard(
     /// <summary>The lines that are new to a page which shows another state; null where it needs the whole table: it has none yet, other columns, or the line of somebody who has left.</summary>
     public IReadOnlyList<LiveRow>? NewTo(LiveBoard? shown)
     {
-        if (shown is null || !HasColumnsOf(shown)) return null;
+        if (shown is null || !HasColumnsOf(shown) || (Sitting is null) != (shown.Sitting is null)) return null;
         var before = shown.Rows.ToDictionary(row => row.Member);
         return before.Keys.Except(Rows.Select(row => row.Member)).Any()
             ? null

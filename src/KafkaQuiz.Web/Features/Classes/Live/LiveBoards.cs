@@ -5,7 +5,6 @@ using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Web.Features.Classes.HelpRequests;
-using KafkaQuiz.Web.Features.Classes.WaitingRooms;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Quizzes;
 using Microsoft.Extensions.Caching.Memory;
@@ -26,8 +25,14 @@ internal sealed class LiveBoards(IDatabaseReader reader, CurrentCourse course, I
     /// <returns>Null where the class has no such assignment, for a draft, and for one that is not done here.</returns>
     public Task<LiveBoard?> OfAsync(Guid classId, Guid assignment) =>
         SharedAsync((classId, assignment), async known =>
-            await WithHelpRequestsAsync(await WithWaitingRoomAsync(
-                await WithoutClaimedEntriesAsync(await ReadBoardAsync(known, classId, assignment)))));
+        {
+            var board = await WithoutClaimedEntriesAsync(await ReadBoardAsync(known, classId, assignment));
+            board = await WithHelpRequestsAsync(await WithWaitingRoomAsync(board));
+            return await WithSittingsAsync(board, known.Roll ??= new(reader, scopes));
+        });
+
+    /// <summary>Drops what was read, so that the page after a proctor's action shows its effect.</summary>
+    public void Forget(Guid classId, Guid assignment) => _shared.Remove((classId, assignment));
 
     /// <summary>The learners of a class who are at a lab now, by lab and name.</summary>
     public Task<IReadOnlyList<LabNow>> LabsAsync(Guid classId) => SharedAsync(classId, known => ReadLabsAsync(known, classId));
@@ -73,13 +78,20 @@ internal sealed class LiveBoards(IDatabaseReader reader, CurrentCourse course, I
 
     private async Task<LiveBoard?> WithWaitingRoomAsync(LiveBoard? board)
     {
-        if (board is null || !PendingExams.IsExam(board.Assignment)) return board;
+        if (board is null || !board.Assignment.IsExam()) return board;
         var present = await reader.ReadLatestAsync(
             state => WaitingRoomLeases.PresentAsync(state, board.Assignment.Id, board.At), CancellationToken.None);
         var rows = board.Rows
             .Select(row => row with { IsWaiting = row.State == LiveState.NotBegun && present.Contains(row.Member) }).ToList();
-        bool isInUse = WaitingRoom.IsOpen(board.Assignment, board.At) || rows.Exists(row => row.IsWaiting);
-        return board with { Rows = rows, ShowsWaitingRoom = isInUse };
+        return board with { Rows = rows, Waiting = present };
+    }
+
+    private async Task<LiveBoard?> WithSittingsAsync(LiveBoard? board, LiveRoll roll)
+    {
+        if (board is null || !board.Assignment.IsExam()) return board;
+        var refusals = await reader.ReadLatestAsync(
+            state => ExamRefusal.ListByMemberAsync(state, board.Assignment.Id, board.At), CancellationToken.None);
+        return board with { Sittings = LiveSittings.Split(board, await roll.ListAsync(board), refusals) };
     }
 
     /// <summary>Those who ask for help come before everybody else.</summary>
@@ -215,6 +227,8 @@ internal sealed class LiveBoards(IDatabaseReader reader, CurrentCourse course, I
     private sealed class KnownSteps
     {
         private Dictionary<WorkMark, List<LiveStep>> _steps = [];
+
+        public LiveRoll? Roll { get; set; }
 
         public async ValueTask ReadAsync(List<LiveLearner> learners, Func<List<Guid>, ValueTask<Dictionary<Guid, List<LiveStep>>>> read)
         {

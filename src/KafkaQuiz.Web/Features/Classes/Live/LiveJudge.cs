@@ -31,7 +31,11 @@ internal static class LiveJudge
         var columns = Enumerable.Range(0, width).Select(at => Column(keys?[at], rows.Select(row => row.Cells[at]))).ToList();
         var running = judged.Where(one => IsRunning(one.Now.State)).Select(one => one.Work.Learner.ClosesAt).Max();
         var endsAt = running ?? assignment.GetSittings().Find(sitting => sitting.IsOpen(now))?.EndsAt ?? assignment.ClosesAt;
-        return new(assignment, now, columns, rows, Worst(judged.SelectMany(one => one.Work.Steps.Zip(one.Now.Cells))), endsAt);
+        return new(assignment, now, columns, rows, Worst(judged.SelectMany(one => one.Work.Steps.Zip(one.Now.Cells))), endsAt)
+        {
+            Works = works,
+            Keys = keys,
+        };
     }
 
     private static (LiveState State, TimeSpan Quiet, LiveCell[] Cells) Judge(LiveWork work, Pace pace, bool isExam, DateTimeOffset now)

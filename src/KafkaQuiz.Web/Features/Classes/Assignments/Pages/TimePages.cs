@@ -2,10 +2,12 @@ using System.Globalization;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Classes.Assignments;
+using KafkaQuiz.Web.Features.Classes.Live;
 using KafkaQuiz.Web.Features.Classes.Live.Pages;
 using KafkaQuiz.Web.Host;
 using KafkaQuiz.Web.Host.Repeats;
 using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.WebUtilities;
 
 namespace KafkaQuiz.Web.Features.Classes.Pages;
 
@@ -24,7 +26,8 @@ internal static class TimePages
         http, id, assignment, members, works, new([], null, null, null), "", [], GivenTime.From(given, handedIn), cancellationToken);
 
     private static async Task<IResult> GiveAsync(
-        HttpContext http, Guid id, Guid assignment, IFormCollection form, GiveTime give, ClassMembers members, AssignedWorks works, CancellationToken cancellationToken)
+        HttpContext http, Guid id, Guid assignment, IFormCollection form, GiveTime give, ClassMembers members, AssignedWorks works,
+        ReadLive live, CancellationToken cancellationToken)
     {
         if (await members.HandleAsync(http.User, id, cancellationToken) is not { } list) return TypedResults.NotFound();
         var (ids, groups) = (form["member"].ToHashSet(), form["group"].ToHashSet());
@@ -34,18 +37,23 @@ internal static class TimePages
         // A number that is none is refused as one that is too small.
         int? minutes = string.IsNullOrWhiteSpace(typed) ? null : TypedNumber.Whole(typed, "분") ?? 0;
         string? due = form["dueAt"];
-        var asked = new TimeForm(form["all"] == "1" ? null : chosen, minutes, string.IsNullOrWhiteSpace(due) ? null : due, form["why"]);
+        var recipients = form["all"] == "1" ? await LivePages.ListSittingAsync(http, form, id, assignment, live) : chosen;
+        var asked = new TimeForm(recipients, minutes, string.IsNullOrWhiteSpace(due) ? null : due, form["why"]);
         return await give.HandleAsync(http.User, id, assignment, asked, cancellationToken) switch
         {
-            { IsDone: true, Value: { } given } => new SeeOther(LivePages.Back(form, id, assignment, http.Request.Path) + Query(given)),
+            { IsDone: true, Value: { } given } => new SeeOther(WithOutcome(LivePages.Back(form, id, assignment, http.Request.Path), given)),
             { Errors: { } errors } => await PageAsync(http, id, assignment, members, works, asked, typed, errors, null, cancellationToken),
             _ => TypedResults.NotFound(),
         };
     }
 
-    private static string Query(GivenTime given) => given.HandedIn > 0
-        ? string.Create(CultureInfo.InvariantCulture, $"?given={given.Members}&handedIn={given.HandedIn}")
-        : string.Create(CultureInfo.InvariantCulture, $"?given={given.Members}");
+    private static string WithOutcome(string address, GivenTime given) => QueryHelpers.AddQueryString(
+        address,
+        new Dictionary<string, string?>
+        {
+            ["given"] = given.Members.ToString(CultureInfo.InvariantCulture),
+            ["handedIn"] = given.HandedIn > 0 ? given.HandedIn.ToString(CultureInfo.InvariantCulture) : null,
+        });
 
     private static async Task<IResult> PageAsync(
         HttpContext http, Guid id, Guid assignment, ClassMembers members, AssignedWorks works, TimeForm form, string minutes,

@@ -17,6 +17,7 @@ internal static class LiveApi
 {
     public static void Map(IEndpointRouteBuilder api, IEndpointRouteBuilder classes)
     {
+        ProctorApi.Map(classes);
         classes.MapGet("{id:guid}/assignments/{assignment:guid}/live", GetAsync)
             .WithSummary("Get each learner's progress on an assignment, including where they are stuck; poll at most once per second");
         classes.MapPost("{id:guid}/assignments/{assignment:guid}/messages", SendAsync).TakeOnce()

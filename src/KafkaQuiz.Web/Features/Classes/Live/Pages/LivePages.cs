@@ -10,6 +10,7 @@ using KafkaQuiz.Web.Features.Messages;
 using KafkaQuiz.Web.Host;
 using KafkaQuiz.Web.Host.Repeats;
 using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.WebUtilities;
 
 namespace KafkaQuiz.Web.Features.Classes.Live.Pages;
 
@@ -25,12 +26,16 @@ internal static class LivePages
     /// <summary>What a button says in <c>to</c> that is for the ticked learners alone.</summary>
     public const string Chosen = "chosen";
 
+    /// <summary>The query parameter and form field with the key of the sitting that is shown.</summary>
+    public const string SittingField = "sitting";
+
     /// <summary>Kind of event that holds parts of a page.</summary>
     private const string Parts = "parts";
 
     public static void Map(IEndpointRouteBuilder site, IEndpointRouteBuilder classes)
     {
         ClassLivePages.Map(classes);
+        ProctorActions.Map(classes);
         classes.MapGet("{id:guid}/assignments/{assignment:guid}/live", ShowAsync);
         classes.MapGet("{id:guid}/assignments/{assignment:guid}/live/changes", FollowAsync);
         classes.MapPost("{id:guid}/assignments/{assignment:guid}/messages", SendAsync).TakeOnce();
@@ -48,7 +53,25 @@ internal static class LivePages
     public static string LabAddress(Guid id, Guid member, Guid session) => $"{ClassPages.Address(id)}/members/{member}/labs/{session}";
 
     /// <summary>Where a form leads that stands here and elsewhere.</summary>
-    public static string Back(IFormCollection form, Guid id, Guid assignment, string otherwise) => form["from"] == Live ? Address(id, assignment) : otherwise;
+    public static string Back(IFormCollection form, Guid id, Guid assignment, string otherwise) =>
+        form["from"] == Live ? InSitting(Address(id, assignment), form[SittingField]) : otherwise;
+
+    /// <summary>Keeps an address on the sitting that a board shows, if the exam has several.</summary>
+    public static string InSitting(string address, LiveBoard board) =>
+        InSitting(address, board.Sittings.Count > 1 ? board.Sitting?.GetKey() : null);
+
+    public static string InSitting(string address, string? key) =>
+        string.IsNullOrEmpty(key) ? address : QueryHelpers.AddQueryString(address, SittingField, key);
+
+    /// <summary>Whom "everybody" means on a form: the learners of the sitting that it showed. Null if it names none.</summary>
+    public static async Task<List<Guid>?> ListSittingAsync(
+        HttpContext http, IFormCollection form, Guid id, Guid assignment, ReadLive read)
+    {
+        if (!form.ContainsKey(SittingField)) return null;
+        var live = await read.HandleAsync(http.User, id, assignment, http.RequestAborted);
+        var sitting = live?.Board.Sittings.FirstOrDefault(board => board.Sitting!.GetKey() == form[SittingField]);
+        return [.. sitting?.Rows.Select(row => row.Member) ?? []];
+    }
 
     /// <summary>Members who are ticked; what is no id is nobody.</summary>
     public static List<Guid> Members(IFormCollection form) => [.. form["member"].Select(one => Guid.TryParse(one, out var member) ? member : Guid.Empty)];
@@ -58,14 +81,14 @@ internal static class LivePages
         CancellationToken cancellationToken) =>
         PageAsync(http, id, assignment, read, messages, null, [], GivenTime.From(given, handedIn), cancellationToken);
 
-    private static async Task<IResult> PageAsync(
+    public static async Task<IResult> PageAsync(
         HttpContext http, Guid id, Guid assignment, ReadLive read, SendMessage messages, MessageForm? typed, FormErrors errors,
         GivenTime? given, CancellationToken cancellationToken) =>
         await read.HandleAsync(http.User, id, assignment, cancellationToken) is (var seat, var board)
             ? new RazorComponentResult<LivePage>(new
             {
                 Seat = seat,
-                Board = board,
+                Board = board.GetSitting(ReadSittingKey(http.Request)),
                 Sent = await messages.SentAsync(assignment, cancellationToken),
                 Errors = errors,
                 Typed = typed,
@@ -74,14 +97,18 @@ internal static class LivePages
             }).WithStatus(errors)
             : TypedResults.NotFound();
 
+    private static string? ReadSittingKey(HttpRequest request) =>
+        request.HasFormContentType && request.Form.TryGetValue(SittingField, out var key) ? key : request.Query[SittingField];
+
     private static async Task<IResult> SendAsync(
         HttpContext http, Guid id, Guid assignment, IFormCollection form, SendMessage send, ReadLive read, CancellationToken cancellationToken)
     {
         var chosen = Members(form);
         var typed = new MessageForm(form["all"] == "1" ? null : chosen, form["text"]);
-        return await send.HandleAsync(http.User, id, assignment, typed, cancellationToken) switch
+        var message = typed with { Members = typed.Members ?? await ListSittingAsync(http, form, id, assignment, read) };
+        return await send.HandleAsync(http.User, id, assignment, message, cancellationToken) switch
         {
-            { IsDone: true } => new SeeOther($"{Address(id, assignment)}#{LivePage.Messages}"),
+            { IsDone: true } => new SeeOther(InSitting($"{Address(id, assignment)}#{LivePage.Messages}", form[SittingField])),
             { Errors: { } errors } => await PageAsync(http, id, assignment, read, send, typed, errors, null, cancellationToken),
             _ => TypedResults.NotFound(),
         };
@@ -92,7 +119,7 @@ internal static class LivePages
         CancellationToken cancellationToken) =>
         await admit.HandleAsync(http.User, id, assignment, new(Members(form), form["admitted"] != "0"), cancellationToken) switch
         {
-            { IsDone: true } => new SeeOther($"{Address(id, assignment)}#admissions"),
+            { IsDone: true } => new SeeOther(InSitting($"{Address(id, assignment)}#admissions", form[SittingField])),
             { Errors: { } errors } => await PageAsync(http, id, assignment, read, messages, null, errors, null, cancellationToken),
             _ => TypedResults.NotFound(),
         };
@@ -100,12 +127,16 @@ internal static class LivePages
     private static async Task<IResult> FollowAsync(HttpContext http, Guid id, Guid assignment, ReadLive read, LiveBoards boards, LiveStream stream, CancellationToken cancellationToken)
     {
         if (await read.HandleAsync(http.User, id, assignment, cancellationToken) is not (var seat, _)) return TypedResults.NotFound();
+        string? sitting = ReadSittingKey(http.Request);
+        LiveBoard? lastRead = null;
         LiveBoard? shown = null;
         string last = "";
         return stream.Of(async () =>
         {
             // The same object where nothing was read since; null where the assignment was deleted.
-            if (await boards.OfAsync(id, assignment) is not { } board || ReferenceEquals(board, shown)) return [];
+            if (await boards.OfAsync(id, assignment) is not { } whole || ReferenceEquals(whole, lastRead)) return [];
+            lastRead = whole;
+            var board = whole.GetSitting(sitting);
             var changed = board.NewTo(shown);
             shown = board;
             var html = await Fragment.RenderAsync<LiveChanges>(

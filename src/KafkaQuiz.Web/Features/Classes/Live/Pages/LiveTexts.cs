@@ -1,5 +1,5 @@
 using KafkaQuiz.Content;
-using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Classes.Exams;
 using KafkaQuiz.Web.Features.Quizzes;
 using static KafkaQuiz.Web.Languages.Language;
 
@@ -60,19 +60,38 @@ internal static class LiveTexts
         _ => null,
     };
 
-    /// <summary>The label of a count in the summary. In a practical exam, learners finish in three ways.</summary>
-    public static string Tally(LiveState state, LiveBoard board) =>
-        state == LiveState.Finished && board.Assignment.IsPracticalExam() ? T("종료", "Finished") : Of(state, board.IsLab);
+    public static string LockedOut => T("입장 불가", "Locked out");
+
+    public static string Name(ScheduledSitting sitting)
+    {
+        string number = T($"{sitting.Number}회차", $"Sitting {sitting.Number}");
+        if (sitting.Id is null) return number;
+        return $"{number} · {(sitting.IsMakeUp ? T("추가 시험", "make-up") : string.Join(", ", sitting.Groups))}";
+    }
+
+    public static string Of(CandidateStatus status) => status switch
+    {
+        CandidateStatus.Working => T("진행 중", "Working"),
+        CandidateStatus.Done => T("종료", "Finished"),
+        CandidateStatus.Missing => T("미응시", "Missing"),
+        CandidateStatus.Absent => T("결시", "Absent"),
+        CandidateStatus.Excused => T("면제", "Excused"),
+        _ => T("시작 전", "Not started"),
+    };
 
     public static string Of(LiveRow row, bool isLab) => row.EndedBy switch
     {
+        _ when row.Candidate is { IsLockedOut: true } => LockedOut,
+        _ when row.Candidate is { Status: CandidateStatus.Missing or CandidateStatus.Absent or CandidateStatus.Excused } =>
+            Of(row.Candidate.Status),
+        _ when row is { Candidate.Status: CandidateStatus.Done, State: not LiveState.Finished } => Of(CandidateStatus.Done),
         PracticalExamEnd.HandIn => T("제출함", "Handed in"),
         PracticalExamEnd.TimeUp => T("시간 종료", "Time is up"),
         _ when row.IsWaiting => T("대기 중", "Waiting"),
         _ => Of(row.State, isLab),
     };
 
-    private static string Of(LiveState state, bool isLab) => state switch
+    public static string Of(LiveState state, bool isLab) => state switch
     {
         LiveState.Stuck => T("막힘", "Stuck"),
         LiveState.Working => T("진행 중", "Working"),
@@ -83,7 +102,8 @@ internal static class LiveTexts
 
     public static string Tone(LiveRow row) => row.State switch
     {
-        _ when row.AsksForHelp => "bad",
+        _ when row.AsksForHelp || row.Candidate is { IsLockedOut: true } => "bad",
+        _ when row.Candidate?.Status is CandidateStatus.Missing or CandidateStatus.Absent => "weak",
         LiveState.Stuck => "bad",
         LiveState.Working => "accent",
         LiveState.NotBegun when row.IsWaiting => "good",

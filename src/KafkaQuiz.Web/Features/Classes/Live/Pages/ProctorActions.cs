@@ -1,0 +1,83 @@
+using KafkaQuiz.Web.Features.Accounts;
+using KafkaQuiz.Web.Features.Classes.Assignments;
+using KafkaQuiz.Web.Features.Classes.ExamRooms;
+using KafkaQuiz.Web.Features.Classes.Sittings;
+using KafkaQuiz.Web.Host;
+using KafkaQuiz.Web.Host.Repeats;
+using static KafkaQuiz.Web.Languages.Language;
+
+namespace KafkaQuiz.Web.Features.Classes.Live.Pages;
+
+/// <summary>The buttons on a row of a sitting. A button's name is the action, and its value is the member.</summary>
+internal static class ProctorActions
+{
+    /// <summary>The id of their form. It stands outside the rows, which are sent again without an anti-forgery token.</summary>
+    public const string Form = "proctor";
+
+    public const string Admit = "admit";
+    public const string AddTime = "addTime";
+    public const string Absent = "absent";
+    public const string NotAbsent = "notAbsent";
+    public const string MakeUp = "makeUp";
+
+    public const int Minutes = 5;
+
+    private static readonly string[] All = [Admit, AddTime, Absent, NotAbsent, MakeUp];
+
+    public static void Map(IEndpointRouteBuilder classes) =>
+        classes.MapPost("{id:guid}/assignments/{assignment:guid}/live", HandleAsync).TakeOnce();
+
+    private static async Task<IResult> HandleAsync(
+        HttpContext http, Guid id, Guid assignment, IFormCollection form, ReadLive read, LiveBoards boards, SendMessage messages,
+        AdmitLearners admissions, GiveTime time, MarkAbsent absences, EditSittings sittings, CancellationToken cancellationToken)
+    {
+        var user = http.User;
+        string? action = Array.Find(All, form.ContainsKey);
+        if (action is null || !Guid.TryParse(form[action], out var member)) return TypedResults.NotFound();
+        if (await read.HandleAsync(user, id, assignment, cancellationToken) is not (_, var whole)) return TypedResults.NotFound();
+        var board = whole.GetSitting(http.Request.Query[LivePages.SittingField]);
+
+        var errors = action switch
+        {
+            Admit => await AdmitAsync(),
+            AddTime => await AddTimeAsync(),
+            MakeUp => await MoveAsync(Guid.TryParse(form["into"], out var sitting) ? sitting : null),
+            _ => GetErrors(await absences.HandleAsync(user, id, assignment, member, action == Absent, cancellationToken)),
+        };
+        if (errors is null) return TypedResults.NotFound();
+        boards.Forget(id, assignment);
+        if (errors.Count == 0)
+        {
+            string address = $"{LivePages.Address(id, assignment)}?done={action}&for={member}";
+            return new SeeOther(LivePages.InSitting(address, board.Sitting?.GetKey()));
+        }
+
+        // Only the times of a make-up have fields to show an error at.
+        if (!errors.Keys.All(field => field is "opensAt" or "closesAt")) errors = new("", string.Join(' ', errors.Values));
+        return await LivePages.PageAsync(http, id, assignment, read, messages, null, errors, null, cancellationToken);
+
+        // An account that awaits approval has no section yet, so it enters a later sitting by being named in it.
+        async Task<FormErrors?> AdmitAsync() =>
+            board.Sitting?.Id is { } later && board.Rows.Any(row => row.Member == member && row.Candidate!.NeedsApproval)
+                ? await MoveAsync(later)
+                : GetErrors(await admissions.HandleAsync(user, id, assignment, new([member], Admitted: true), cancellationToken));
+
+        async Task<FormErrors?> AddTimeAsync()
+        {
+            var answer = await time.HandleAsync(user, id, assignment, new([member], Minutes, DueAt: null, Why: null), cancellationToken);
+            return answer.Value is { HandedIn: > 0 }
+                ? new("", T("이미 제출한 학습자에게는 시간을 추가할 수 없습니다.", "This learner has handed in, so no time was added."))
+                : GetErrors(answer);
+        }
+
+        async Task<FormErrors?> MoveAsync(Guid? into)
+        {
+            string? opensAt = into is null ? form["opensAt"].ToString() : null;
+            string? closesAt = into is null ? form["closesAt"].ToString() : null;
+            return GetErrors(await sittings.NameInMakeUpAsync(user, id, assignment, member, into, opensAt, closesAt, cancellationToken));
+        }
+    }
+
+    /// <returns>Empty if it was done; null if there is no such learner or sitting.</returns>
+    private static FormErrors? GetErrors<TValue>(ClassAnswer<TValue> answer) => answer.IsDone ? [] : answer.Errors;
+}

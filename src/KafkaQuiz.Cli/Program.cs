@@ -7,10 +7,11 @@ using KafkaQuiz.Cli.Content;
 using KafkaQuiz.Cli.Labs;
 using KafkaQuiz.Cli.Server;
 
+if (!SystemLibraries.Check()) return SystemLibraries.ExitCode;
+
 Console.OutputEncoding = System.Text.Encoding.UTF8;
 var say = Speech.From(args);
-// Every option after "serve" is the server's, --help too, and the server starts sooner without the parser of the other commands.
-if (args is ["serve", .. var options]) return await ServeCommand.RunAsync(say, options, here: true);
+if (ServerCommandLine.Parse(args) is { } server) return await ServeCommand.RunAsync(say, server);
 
 ParserTexts.UseLanguage(say);
 var environmentFile = EnvironmentFile.Option(say);
@@ -18,6 +19,7 @@ var root = new RootCommand(say.Of("KafkaQuiz 명령줄 도구", "The KafkaQuiz c
 {
     Speech.Option,
     environmentFile,
+    ServeCommand.MakeStart(say),
     ServeCommand.Make(say),
     HealthCommand.Make(say),
     ContentCommands.Make(say),

@@ -3,9 +3,9 @@ using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Demo;
 using KafkaQuiz.Web.Features.Labs.Practice;
 using KafkaQuiz.Web.Features.Labs.Programs;
-using KafkaQuiz.Web.Features.Rehearsal;
 using KafkaQuiz.Web.Host;
 using KafkaQuiz.Web.Host.Keys;
+using KafkaQuiz.Web.Host.Launching;
 using KafkaQuiz.Web.Host.Paths;
 using KafkaQuiz.Web.Uploads;
 
@@ -25,26 +25,11 @@ if (args.Contains("--version"))
 
 if (DemoOptions.IsRequested(args)) return await DemoProgram.RunAsync(args, ServeAsync);
 
-var builder = WebApplication.CreateBuilder(new WebApplicationOptions
-{
-    Args = SettingsReader.ToConfiguration(args),
-    // The command line runs this program, too.
-    ApplicationName = typeof(SettingsReader).Assembly.GetName().Name,
-    ContentRootPath = AppContext.BaseDirectory,
-});
-var (settings, faults) = SettingsReader.Read(builder.Configuration);
-if (settings is null)
-{
-    foreach (var fault in faults) Console.Error.WriteLine(fault);
-    return 2;
-}
+if (args is [Launcher.Command, .. var launcherOptions]) return await Launcher.RunAsync(launcherOptions, ServeAsync);
 
-foreach (var unknown in SettingsReader.Unknown(args))
-    Console.Error.WriteLine($"{unknown}: 모르는 옵션이라 무시합니다. 쓸 수 있는 옵션은 {Typed.Run} --help로 볼 수 있습니다. / not an option, ignored. {Typed.Run} --help lists them.");
-
-builder.AddSite(settings);
-builder.Services.AddExamRehearsal(settings);
-return await ServeAsync(builder.Build(), settings);
+var builder = SiteSetup.CreateBuilder(args);
+if (SettingsReader.ReadOrReport(builder.Configuration, args) is not { } settings) return 2;
+return await ServeAsync(builder.BuildSite(settings), settings);
 
 static async Task<int> ServeAsync(WebApplication app, Settings settings)
 {

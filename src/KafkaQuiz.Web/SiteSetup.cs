@@ -26,12 +26,14 @@ using KafkaQuiz.Web.Features.Privacy.Accesses;
 using KafkaQuiz.Web.Features.Quizzes;
 using KafkaQuiz.Web.Features.Quizzes.Json;
 using KafkaQuiz.Web.Features.Regrades;
+using KafkaQuiz.Web.Features.Rehearsal;
 using KafkaQuiz.Web.Features.Reviews;
 using KafkaQuiz.Web.Features.Schedules;
 using KafkaQuiz.Web.Features.Search;
 using KafkaQuiz.Web.Features.Status;
 using KafkaQuiz.Web.Host;
 using KafkaQuiz.Web.Host.Keys;
+using KafkaQuiz.Web.Host.Networks;
 using KafkaQuiz.Web.Host.Paths;
 using KafkaQuiz.Web.Languages;
 using KafkaQuiz.Web.Layout;
@@ -44,6 +46,23 @@ namespace KafkaQuiz.Web;
 /// <summary>Everything that the site consists of: its services, its middleware and its routes.</summary>
 internal static class SiteSetup
 {
+    /// <summary>For the real site, which is configured by the command line and the environment.</summary>
+    public static WebApplicationBuilder CreateBuilder(string[] arguments) => WebApplication.CreateBuilder(new WebApplicationOptions
+    {
+        Args = SettingsReader.ToConfiguration(arguments),
+        // The command line runs this program, too.
+        ApplicationName = typeof(SiteSetup).Assembly.GetName().Name,
+        ContentRootPath = AppContext.BaseDirectory,
+    });
+
+    /// <summary>Builds the real site, the only one that rehearses exams.</summary>
+    public static WebApplication BuildSite(this WebApplicationBuilder builder, Settings settings)
+    {
+        builder.AddSite(settings);
+        builder.Services.AddExamRehearsal(settings);
+        return builder.Build();
+    }
+
     /// <summary>For a throw-away site, which takes no configuration from the environment or from files.</summary>
     public static WebApplicationBuilder CreateIsolatedBuilder()
     {
@@ -71,6 +90,7 @@ internal static class SiteSetup
         builder.Services.AddPages();
         builder.Services.AddApi();
         builder.Services.AddSitePath(settings);
+        builder.Services.AddClassroom(settings);
         builder.Services.AddRateLimits(settings);
         builder.Services.AddMail(settings);
         builder.Services.AddUploads();
@@ -103,6 +123,7 @@ internal static class SiteSetup
     public static void UseSite(this WebApplication app, Settings settings, bool limitsRates = true)
     {
         app.UseProxyHeaders(settings);
+        app.UseClassroom(settings);
         app.UseHeadRequests();
         app.UseNodePasses();
         app.UseSitePath(settings);

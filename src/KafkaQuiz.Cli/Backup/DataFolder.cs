@@ -27,6 +27,7 @@ internal static class DataFolder
         try
         {
             var engine = Engine(named, server);
+            if (named is null && ServerDatabase.FileOf(engine) is { } chosen && !File.Exists(chosen)) MentionProfile(say);
             MovedDatabase.ThrowIfMoved(engine);
             if (!isThere || ServerDatabase.FileOf(engine) is not { } file || File.Exists(file)) return engine;
             Console.Error.WriteLine(say.Of($"데이터베이스가 없습니다: {file}. --data로 폴더를 지정하세요.", $"There is no database at {file}. Set the folder with --data."));
@@ -53,5 +54,14 @@ internal static class DataFolder
         if (named is { Length: > 0 }) return Path.GetFullPath(named);
         if (Environment.GetEnvironmentVariable("KAFKAQUIZ_DATA") is { Length: > 0 } variable) return Path.GetFullPath(variable);
         return Path.Combine(ContentRoot.Checkout() ?? Directory.GetCurrentDirectory(), "data");
+    }
+
+    /// <summary>Somebody who only knows the launcher does not expect the other commands to use another folder.</summary>
+    private static void MentionProfile(Speech say)
+    {
+        if (ProfileFolder.Find() is not { } profile || !File.Exists(Database(profile))) return;
+        Console.Error.WriteLine(say.Of(
+            $"이 명령은 {Folder(null)} 폴더를 씁니다. kafkaquiz start의 데이터를 쓰려면 다음 옵션을 붙이세요: --data \"{profile}\"",
+            $"This command uses {Folder(null)}. For the data of kafkaquiz start, add --data \"{profile}\""));
     }
 }

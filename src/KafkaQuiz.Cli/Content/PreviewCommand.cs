@@ -58,7 +58,11 @@ internal static class PreviewCommand
 
     private static Process Start(string program, string root, string data, string address)
     {
-        var start = new ProcessStartInfo(ServerProgram.Dotnet, [program]) { WorkingDirectory = root };
+        var start = ServerProgram.CreateChild(program);
+        start.WorkingDirectory = root;
+        // A preview stays on this computer and on its own database, whatever the real site uses.
+        start.Environment.Remove("KAFKAQUIZ_CLASSROOM");
+        start.Environment.Remove("KAFKAQUIZ_DATABASE");
         start.Environment["KAFKAQUIZ_PREVIEW"] = "1";
         start.Environment["KAFKAQUIZ_LISTEN"] = address;
         start.Environment["KAFKAQUIZ_DATA"] = data;

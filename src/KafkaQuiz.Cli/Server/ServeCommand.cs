@@ -8,23 +8,19 @@ namespace KafkaQuiz.Cli.Server;
 /// </summary>
 internal static class ServeCommand
 {
-    public static Command Make(Speech say)
-    {
-        var command = new Command("serve", say.Of(
-            "웹 서버를 시작합니다. 데이터는 현재 폴더의 data에 둡니다. 설정: serve --help",
-            "Starts the web server, with its data in ./data. Settings: serve --help"))
-        {
-            TreatUnmatchedTokensAsErrors = false,
-        };
-        command.SetAction((parsed, _) => RunAsync(say, parsed.UnmatchedTokens, here: false));
-        return command;
-    }
+    public static Command Make(Speech say) => Make(say, ServerCommandLine.Serve, say.Of(
+        "웹 서버를 시작합니다. 데이터는 현재 폴더의 data에 둡니다. 설정: serve --help",
+        "Starts the web server, with its data in ./data. Settings: serve --help"));
 
-    /// <param name="options">Of the server; a <c>--</c> among them, which other tools want there, means nothing.</param>
-    /// <param name="here">Whether the server may run in this process: the parser of the other commands, once it runs, ends whatever does not stop within two seconds.</param>
-    /// <returns>Its exit code.</returns>
-    public static async Task<int> RunAsync(Speech say, IReadOnlyList<string> options, bool here)
+    /// <summary><c>start</c>: the same server behind its launcher.</summary>
+    public static Command MakeStart(Speech say) => Make(say, ServerCommandLine.Start, say.Of(
+        "사이트를 시작하고 브라우저로 엽니다. 데이터는 사용자 폴더에 둡니다. 강의실에서는 start --classroom",
+        "Starts the site with its data in your profile, and opens the browser. For a room: start --classroom"));
+
+    /// <returns>The server's exit code.</returns>
+    public static async Task<int> RunAsync(Speech say, ServerCommandLine line)
     {
+        if (line.EnvironmentFile is { } file && !EnvironmentFile.TryApply(say, file)) return 2;
         var root = ContentRoot.Find();
         if (ServerProgram.Find(root) is not { } program)
         {
@@ -33,7 +29,14 @@ internal static class ServeCommand
         }
 
         if (root is not null && string.IsNullOrEmpty(Environment.GetEnvironmentVariable(ServerProgram.Content))) Environment.SetEnvironmentVariable(ServerProgram.Content, root);
-        string[] arguments = [.. options.Where(option => option != "--")];
-        return here && ServerProgram.IsInstalled ? ServerProgram.Run(arguments) : await ServerProgram.BecomeAsync(program, arguments);
+        string[] arguments = [.. line.Arguments];
+        return ServerProgram.IsInstalled ? ServerProgram.Run(arguments) : await ServerProgram.BecomeAsync(program, arguments);
+    }
+
+    private static Command Make(Speech say, string name, string description)
+    {
+        var command = new Command(name, description) { TreatUnmatchedTokensAsErrors = false };
+        command.SetAction((parsed, _) => RunAsync(say, ServerCommandLine.Parse([name, .. parsed.UnmatchedTokens])!));
+        return command;
     }
 }

@@ -33,7 +33,13 @@ internal static class ServerProgram
     }
 
     /// <summary>The runtime that runs this program: an installed tool may run where no <c>dotnet</c> is on the path.</summary>
-    public static string Dotnet { get; } = FindDotnet();
+    private static string Dotnet { get; } = FindDotnet();
+
+    /// <summary>The server as a child process. A self-contained program, whose runtime is in its own folder, starts itself.</summary>
+    public static ProcessStartInfo CreateChild(string program) =>
+        File.Exists(Path.Combine(AppContext.BaseDirectory, "System.Private.CoreLib.dll"))
+            ? new ProcessStartInfo(Environment.ProcessPath!, [ServerCommandLine.Serve])
+            : new ProcessStartInfo(Dotnet, [program]);
 
     /// <summary>Runs the installed server in this process, which saves the start of a second runtime.</summary>
     /// <returns>Its exit code.</returns>
@@ -53,7 +59,12 @@ internal static class ServerProgram
         if (!OperatingSystem.IsWindows())
         {
             // The variables that this program set are its own until the system knows them.
-            if (Environment.GetEnvironmentVariable(Content) is { } content) _ = SetVariable(Marshal.StringToCoTaskMemUTF8(Content), Marshal.StringToCoTaskMemUTF8(content), 1);
+            foreach (string name in Environment.GetEnvironmentVariables().Keys)
+            {
+                string value = Environment.GetEnvironmentVariable(name) ?? "";
+                _ = SetVariable(Marshal.StringToCoTaskMemUTF8(name), Marshal.StringToCoTaskMemUTF8(value), 1);
+            }
+
             // Comes back only where it fails; then the child below does.
             _ = Execute(Marshal.StringToCoTaskMemUTF8(Dotnet), Texts(["dotnet", program, .. arguments]));
         }

@@ -12,6 +12,19 @@ internal static class ListenAddress
         return addresses.Count == 0 || addresses.Contains(null) ? null : string.Join(';', addresses);
     }
 
+    /// <summary>
+    /// Replaces each loopback address with all IPv4 addresses. IPv6 stays closed, because a laptop's IPv6 address is often public.
+    /// </summary>
+    /// <param name="addresses">A result of <see cref="Read"/>.</param>
+    public static string OpenToNetwork(string addresses)
+    {
+        var opened =
+            from text in addresses.Split(';')
+            let address = BindingAddress.Parse(text)
+            select PublicAddress.IsLoopback(text) && address.Host != "[::]" ? $"{address.Scheme}://0.0.0.0:{address.Port}" : text;
+        return string.Join(';', opened.Distinct());
+    }
+
     private static string? One(string text)
     {
         var full = text.Contains("://", StringComparison.Ordinal) ? text

@@ -1,4 +1,5 @@
 using System.Net;
+using KafkaQuiz.Web.Host.Networks;
 
 namespace KafkaQuiz.Web.Host;
 
@@ -10,6 +11,22 @@ internal static class PublicAddress
     public static string Of(Settings settings, HttpRequest request, string path) =>
         (settings.PublicSite ?? $"{request.Scheme}://{request.Host}") + path;
 
+    /// <summary>
+    /// As <see cref="Of"/>, for a link that the reader passes on. In a classroom the instructor is at <c>localhost</c>, and the link
+    /// gets this computer's current address instead.
+    /// </summary>
+    public static string ToShare(Settings settings, HttpRequest request, string path)
+    {
+        string link = Of(settings, request, path);
+        if (settings.PublicUrl is not null || !IsLoopback(link)) return link;
+        var addresses = ClassroomNetwork.Find(settings, request.HttpContext)?.ListAddresses();
+        return addresses is [var best, ..] ? AtAddress(request, best.Address) + path : link;
+    }
+
+    /// <summary>The request's scheme and port, at another IPv4 address of this computer.</summary>
+    public static string AtAddress(HttpRequest request, IPAddress address) =>
+        request.Host.Port is { } port ? $"{request.Scheme}://{address}:{port}" : $"{request.Scheme}://{address}";
+
     /// <summary>Scheme, host and port without the site's path, as in an <c>Origin</c> header.</summary>
     public static string Origin(Settings settings, HttpRequest request) =>
         settings.PublicUrl?.GetLeftPart(UriPartial.Authority) ?? $"{request.Scheme}://{request.Host}";
@@ -20,7 +37,7 @@ internal static class PublicAddress
     /// </summary>
     /// <returns>Null where <see cref="Settings.PublicAt"/> must be set first.</returns>
     public static string? ForOthers(Settings settings, HttpRequest request, string path) =>
-        settings.PublicUrl is not null || IsThisServer(request) ? Of(settings, request, path) : null;
+        settings.PublicUrl is not null || IsThisServer(request) ? ToShare(settings, request, path) : null;
 
     /// <summary>Whether a link leads everybody who opens it to their own device.</summary>
     public static bool IsLoopback(string link) =>

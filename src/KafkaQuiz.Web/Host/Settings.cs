@@ -12,6 +12,10 @@ internal sealed record Settings
     public static readonly Setting ListenAt = new("listen", "http://localhost:5080",
         "서버가 요청을 받을 주소입니다. 여러 개는 ;로 구분합니다. 지정하지 않으면 --urls(ASPNETCORE_URLS)를 따릅니다.",
         "Address to listen on; separate several with ;. If not set, --urls (ASPNETCORE_URLS) is used.");
+    public static readonly Setting ClassroomMode = new("classroom", "off",
+        "on이거나 값 없이 쓰면 같은 네트워크에 사이트를 열고, 링크와 QR 코드에 이 컴퓨터의 현재 주소를 씁니다. --lab-networks의 기본값은 적용하지 않습니다.",
+        "on, or no value: serves the local network, with this computer's current address in links and QR codes. "
+        + "--lab-networks then has no default.");
     public static readonly Setting DataAt = new("data", "data",
         "데이터베이스와 백업, 보낼 메일을 두는 폴더입니다.", "Folder for the database, backups and outgoing mail.");
     public static readonly Setting BackupsAt = new("backup-folder", "",
@@ -108,7 +112,8 @@ internal sealed record Settings
     /// <summary>All settings, in the order of the help text.</summary>
     public static readonly IReadOnlyList<Setting> All =
     [
-        ListenAt, DataAt, DatabaseAt, NodeAt, ContentAt, CourseAt, LabNetworksAllowed, PracticeMost, PracticeMemoryInAll, PracticeIdleTime, PublicAt, IssuerName, RegistrationMode, .. OidcSettings.All, GuestMode, GuestLifetime,
+        ListenAt, ClassroomMode,
+        DataAt, DatabaseAt, NodeAt, ContentAt, CourseAt, LabNetworksAllowed, PracticeMost, PracticeMemoryInAll, PracticeIdleTime, PublicAt, IssuerName, RegistrationMode, .. OidcSettings.All, GuestMode, GuestLifetime,
         PrivacyContactAt, ClassLifetime, InstructorCompletions, ProxiesTrusted, RequestRate, RehearsalMode, LogAs, OtlpAt,
         SmtpAt, MailSender, MailPace, SmtpTokenAt, SmtpClientId, SmtpClientSecret, SmtpScope, SmtpRefreshToken,
         .. GatewaySettings.All,
@@ -117,6 +122,12 @@ internal sealed record Settings
     ];
 
     public required string Listen { get; init; }
+
+    /// <summary>Whether a laptop serves the network that it is on.</summary>
+    public bool IsClassroom { get; init; }
+
+    /// <summary>Whether <c>kafkaquiz start</c> runs the site.</summary>
+    public bool IsLaunched { get; init; }
     public required string Data { get; init; }
 
     /// <summary>Null if daily backups are off.</summary>

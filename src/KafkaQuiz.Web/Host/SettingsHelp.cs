@@ -10,7 +10,7 @@ internal static class SettingsHelp
     /// <summary>A setting is listed in the first group that has a prefix of its name. The last group takes the rest.</summary>
     private static readonly (string Ko, string En, string[] Prefixes)[] Groups =
     [
-        ("자주 쓰는 설정", "Common settings", ["listen", "data", "public-url", "issuer", "registration", "guests"]),
+        ("자주 쓰는 설정", "Common settings", ["listen", "classroom", "data", "public-url", "issuer", "registration", "guests"]),
         ("강의와 실습", "Course and labs", ["content", "course-", "preview", "lab-", "practice-"]),
         ("Kafka 게이트웨이", "Kafka gateway", ["kafka-"]),
         ("메일", "Mail", ["smtp", "mail-"]),
@@ -36,6 +36,10 @@ internal static class SettingsHelp
         text.Append("      ").AppendLine(Localize(
             "가상의 수업이 들어 있는 임시 사이트를 이 컴퓨터에서만 엽니다. 실제 데이터와 설정은 쓰지 않습니다.",
             "Starts a throw-away site with simulated classes, for this machine only. It uses no real data or settings."));
+        text.Append("  ").Append(Typed.Tool).AppendLine(" start [--classroom] [--no-browser] [--NAME VALUE]...");
+        text.Append("      ").AppendLine(Localize(
+            "빈 포트에서 시작해 브라우저로 엽니다. 데이터와 매일 백업은 사용자 폴더에 둡니다. 이미 실행 중이면 그 사이트를 엽니다.",
+            "Starts on a free port, with data and daily backups in your profile, and opens the browser. A second start opens that site."));
         foreach (var group in Settings.All.GroupBy(FindGroup).OrderBy(group => group.Key))
         {
             text.AppendLine().Append(Localize(Groups[group.Key].Ko, Groups[group.Key].En)).AppendLine(":");

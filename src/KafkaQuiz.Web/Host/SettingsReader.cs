@@ -17,6 +17,7 @@ internal sealed class SettingsReader(IConfiguration configuration)
     {
         var reader = new SettingsReader(configuration);
         var settings = reader.Read();
+        if (reader.Choice(Settings.ClassroomMode, "on", "off") && reader._faults.Count == 0) settings = reader.ForClassroom(settings);
         if (!settings.SitePath.IsValid)
         {
             reader.Fault(
@@ -36,9 +37,29 @@ internal sealed class SettingsReader(IConfiguration configuration)
         return (reader._faults.Count == 0 ? settings : null, reader._faults);
     }
 
+    /// <summary>The same for a start: invalid values and unknown options are printed.</summary>
+    public static Settings? ReadOrReport(IConfiguration configuration, IEnumerable<string> arguments)
+    {
+        var (settings, faults) = Read(configuration);
+        foreach (string fault in faults) System.Console.Error.WriteLine(fault);
+        if (settings is null) return null;
+        foreach (string unknown in Unknown(arguments))
+        {
+            System.Console.Error.WriteLine(
+                $"{unknown}: 모르는 옵션이라 무시합니다. 쓸 수 있는 옵션은 {Typed.Run} --help로 볼 수 있습니다. / "
+                + $"not an option, ignored. {Typed.Run} --help lists them.");
+        }
+
+        return settings;
+    }
+
+    public static bool NamesListenAddress(IConfiguration configuration) =>
+        !string.IsNullOrEmpty(configuration[Settings.ListenAt.Variable])
+        || !string.IsNullOrEmpty(configuration[WebHostDefaults.ServerUrlsKey]);
+
     /// <summary>Turns <c>--data x</c> and <c>--data=x</c> into the configuration keys of the environment variables.</summary>
     public static string[] ToConfiguration(IEnumerable<string> arguments) =>
-        [.. arguments.Select(argument => Settings.All.Aggregate(argument, (text, setting) =>
+        [.. ExpandFlag([.. arguments]).Select(argument => Settings.All.Aggregate(argument, (text, setting) =>
             text.Equals("--" + setting.Name, StringComparison.OrdinalIgnoreCase) ? "--" + setting.Variable
             : text.StartsWith($"--{setting.Name}=", StringComparison.OrdinalIgnoreCase) ? "--" + setting.Variable + text[(setting.Name.Length + 2)..]
             : text))];
@@ -48,9 +69,28 @@ internal sealed class SettingsReader(IConfiguration configuration)
         from argument in arguments
         where argument.StartsWith("--", StringComparison.Ordinal)
         let name = argument[2..].Split('=')[0]
+        where name != "lang"
         where !name.Contains(':', StringComparison.Ordinal) && !DotNetOptions.Contains(name, StringComparer.OrdinalIgnoreCase)
             && !Settings.All.Any(setting => name.Equals(setting.Name, StringComparison.OrdinalIgnoreCase) || name.Equals(setting.Variable, StringComparison.OrdinalIgnoreCase))
         select "--" + name;
+
+    /// <summary>.NET would take the next option for the value of a bare <c>--classroom</c>.</summary>
+    private static IEnumerable<string> ExpandFlag(string[] arguments) => arguments.Select((argument, index) =>
+    {
+        bool isFlag = argument.Equals("--" + Settings.ClassroomMode.Name, StringComparison.OrdinalIgnoreCase);
+        bool hasValue = index + 1 < arguments.Length && !arguments[index + 1].StartsWith('-');
+        return isFlag && !hasValue ? argument + "=on" : argument;
+    });
+
+    /// <summary>
+    /// A learner who enters <c>localhost:9092</c> means their own computer, and must not get the Kafka on the instructor's laptop.
+    /// </summary>
+    private Settings ForClassroom(Settings settings) => settings with
+    {
+        IsClassroom = true,
+        Listen = ListenAddress.OpenToNetwork(settings.Listen),
+        LabNetworks = IsSet(Settings.LabNetworksAllowed) ? settings.LabNetworks : [],
+    };
 
     private Settings Read() => new()
     {

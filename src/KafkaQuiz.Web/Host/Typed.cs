@@ -10,4 +10,11 @@ internal static class Typed
 
     /// <summary>The command line.</summary>
     public static string Tool { get; } = Installed ? "kafkaquiz" : "./kafkaquiz";
+
+    /// <summary>Starts the launcher in classroom mode: the file of an archive, or else the command.</summary>
+    public static string ClassroomLauncher { get; } =
+        Array.Find<string>(["Start-Classroom.cmd", "Start-Classroom.command", "start-classroom.sh"], IsInArchive)
+        ?? $"{Tool} start --classroom";
+
+    private static bool IsInArchive(string file) => File.Exists(Path.Combine(AppContext.BaseDirectory, "..", file));
 }

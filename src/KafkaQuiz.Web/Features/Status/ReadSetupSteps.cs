@@ -31,7 +31,7 @@ internal sealed class ReadSetupSteps(KafkaQuizDbContext database, Settings setti
             T("관리자 계정은 모든 성적을 볼 수 있습니다.", "Your account can see every grade."),
             "/account"),
         new(
-            settings.PublicUrl is { IsLoopback: false },
+            settings.PublicUrl is { IsLoopback: false } || settings.IsClassroom || settings.IsLaunched,
             T("공개 주소 정하기", "Set the public address"),
             T("초대 링크와 배지에 쓰입니다.", "Invitations and badges use it."),
             Link: null,
@@ -43,7 +43,8 @@ internal sealed class ReadSetupSteps(KafkaQuizDbContext database, Settings setti
             Link: null,
             Settings.BackupsAt),
         new(
-            settings.Smtp is not null,
+            // Mail needs a public address, which a laptop does not have.
+            settings.Smtp is not null || (settings.PublicUrl is null && (settings.IsClassroom || settings.IsLaunched)),
             T("메일 서버 연결하기", "Connect a mail server"),
             T("연결하기 전에는 비밀번호 재설정 링크를 직접 전달해야 합니다.", "Until then, you pass password links on yourself."),
             Link: null,

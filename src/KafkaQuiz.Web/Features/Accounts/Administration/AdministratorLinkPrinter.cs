@@ -14,15 +14,19 @@ namespace KafkaQuiz.Web.Features.Accounts.Administration;
 internal sealed class AdministratorLinkPrinter(
     NewAdministratorLink links, IServer server, Settings settings, ILogger<AdministratorLinkPrinter> log) : IHostedLifecycleService
 {
+    /// <summary>The link from <c>/</c>; null if none was printed.</summary>
+    public string? PrintedPath { get; private set; }
+
     public async Task StartedAsync(CancellationToken cancellationToken)
     {
         if (await CreateAsync(cancellationToken) is not { } code) return;
+        PrintedPath = AdministratorLink.Path + code;
         var listening = server.Features.Get<IServerAddressesFeature>()?.Addresses.FirstOrDefault();
         var site = settings.PublicSite ?? (listening is null ? "" : Openable(listening));
         System.Console.WriteLine(
             "관리자가 아직 없습니다. 이 주소를 여는 사람이 관리자가 됩니다(24시간 안에 한 번). / "
             + "There is no administrator yet. Open this link to become one (it works once, within 24 hours):\n  "
-            + site + AdministratorLink.Path + code);
+            + site + PrintedPath);
     }
 
     /// <summary>

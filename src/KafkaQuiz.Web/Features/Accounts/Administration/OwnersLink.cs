@@ -26,6 +26,6 @@ internal sealed class OwnersLink(
         else if (mailed is not null) mail.PasswordReset(user, mailed);
         await database.SaveChangesAsync(http.RequestAborted);
         log.LogWarning("{Administrator} made a link for the password of {User}", http.User.UserId(), user.Id);
-        return new(PublicAddress.Of(settings, http.Request, path), isInvitation, mailed is not null && settings.Smtp is not null);
+        return new(PublicAddress.ToShare(settings, http.Request, path), isInvitation, mailed is not null && settings.Smtp is not null);
     }
 }

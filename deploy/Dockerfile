@@ -32,6 +32,7 @@ RUN install -d -m 700 -o 1654 -g 1654 /data /backups \
  && chmod 755 /usr/local/bin/kafkaquiz
 # Without a debugger's door in /tmp the root file system may be read-only.
 ENV KAFKAQUIZ_DATA=/data KAFKAQUIZ_LISTEN=http://0.0.0.0:5080 ASPNETCORE_HTTP_PORTS= DOTNET_EnableDiagnostics=0
+ENV DOTNET_RUNNING_IN_CONTAINER=true
 USER 1654:1654
 WORKDIR /data
 VOLUME /data

@@ -68,7 +68,7 @@ public static class SqliteBackup
             write(partial);
             using (var handle = File.OpenHandle(partial, FileMode.Open, FileAccess.ReadWrite)) RandomAccess.FlushToDisk(handle);
             Check(partial);
-            File.Move(partial, target, overwrite: true);
+            FinishedFile.Rename(partial, target);
         }
         finally
         {

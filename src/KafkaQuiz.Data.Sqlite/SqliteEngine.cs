@@ -40,8 +40,8 @@ public sealed class SqliteEngine(string file, string backupFolder) : IDatabaseEn
     {
         Engines.UnknownSchemaException or UnsoundSqliteException or NotDurableException => fault.Message,
         SqliteException { SqliteErrorCode: raw.SQLITE_NOTADB or raw.SQLITE_CORRUPT } =>
-            $"{file}: 데이터베이스 파일이 아니거나 손상되었습니다. {backupFolder}의 백업으로 되돌리세요(kafkaquiz restore). / "
-            + $"not a database, or corrupt. Restore a backup from {backupFolder} (kafkaquiz restore).",
+            $"{file}: 데이터베이스 파일이 아니거나 손상되었습니다. 백업으로 되돌리세요(kafkaquiz restore). / "
+            + "not a database, or corrupt. Restore a backup (kafkaquiz restore).",
         _ => null,
     };
 }

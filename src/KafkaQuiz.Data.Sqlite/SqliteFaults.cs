@@ -22,6 +22,10 @@ public static class SqliteFaults
         _ => Of(fault.InnerException),
     };
 
+    /// <summary>Whether the exception, or what it wraps, says that the file is damaged or no database.</summary>
+    public static bool IsCorrupt(Exception fault) =>
+        fault.GetBaseException() is SqliteException { SqliteErrorCode: raw.SQLITE_NOTADB or raw.SQLITE_CORRUPT };
+
     /// <summary>Whether a row was refused because another has its key, or a value that may be there only once.</summary>
     public static bool IsDuplicate(Exception fault) =>
         fault.GetBaseException() is SqliteException { SqliteExtendedErrorCode: raw.SQLITE_CONSTRAINT_UNIQUE or raw.SQLITE_CONSTRAINT_PRIMARYKEY };

@@ -17,7 +17,7 @@ public static class SqliteRestore
     /// <param name="backupFolder">Where the old state goes.</param>
     /// <param name="now">Names the safety copy.</param>
     /// <returns>The safety copy, or null if there was no database before.</returns>
-    /// <exception cref="InvalidDataException">The backup or the database is damaged.</exception>
+    /// <exception cref="InvalidDataException">The backup is damaged, or the database is damaged and in use.</exception>
     /// <exception cref="UnknownSchemaException">A newer version of KafkaQuiz made the backup or the database.</exception>
     /// <exception cref="IOException">There is not enough room; nothing was changed.</exception>
     /// <exception cref="UnsavedStateException">The backup is in force, but the old state has no file yet.</exception>
@@ -26,8 +26,15 @@ public static class SqliteRestore
 
     /// <inheritdoc cref="RunAsync(string, string, string, DateTimeOffset, CancellationToken)"/>
     /// <param name="progress">Told each table with its number of rows once it is copied, between two turns of writing.</param>
+    public static Task<string?> RunAsync(
+        string backup, string live, string backupFolder, DateTimeOffset now, IProgress<(string Table, long Rows)>? progress, CancellationToken cancellationToken) =>
+        RunAsync(backup, live, backupFolder, now, progress, () => Task.CompletedTask, cancellationToken);
+
+    /// <inheritdoc cref="RunAsync(string, string, string, DateTimeOffset, CancellationToken)"/>
+    /// <param name="beforeExchange">Runs once the backup is accepted, if it replaces tables that may be in use.</param>
     public static async Task<string?> RunAsync(
-        string backup, string live, string backupFolder, DateTimeOffset now, IProgress<(string Table, long Rows)>? progress, CancellationToken cancellationToken)
+        string backup, string live, string backupFolder, DateTimeOffset now, IProgress<(string Table, long Rows)>? progress,
+        Func<Task> beforeExchange, CancellationToken cancellationToken)
     {
         SqliteBackup.Check(backup);
         OwnerOnly.CreateFolder(backupFolder);
@@ -43,12 +50,15 @@ public static class SqliteRestore
             await StageAsync(backup, staged, cancellationToken);
             if (!File.Exists(live))
             {
+                // SQLite would apply the log of a database that was moved away to the restored one.
+                if (File.Exists(live + "-wal")) File.Move(live + "-wal", SafetyFile(backupFolder, now) + "-wal.orphaned", overwrite: true);
                 SqliteBackup.Save(staged, live);
                 return null;
             }
 
-            SqliteBackup.Check(live);
+            if (DamagedFile.IsDamaged(live)) return DamagedFile.Replace(live, staged, backupFolder, now);
             await MigrateAsync(live, backupFolder, cancellationToken);
+            await beforeExchange();
             var safety = SafetyFile(backupFolder, now);
             await ReplaceAsync(staged, live, safety, progress, cancellationToken);
             return safety;
@@ -156,8 +166,7 @@ public static class SqliteRestore
     {
         // The staged copy, the new content in the database, and the old one in its file.
         long needed = 2 * new FileInfo(backup).Length + (File.Exists(live) ? new FileInfo(live).Length : 0);
-        long free = new DriveInfo(Path.GetFullPath(backupFolder)).AvailableFreeSpace;
-        if (free < needed)
+        if (DiskSpace.Read(backupFolder) is { Free: var free } && free < needed)
             throw new IOException($"{needed >> 20} MiB 필요, {free >> 20} MiB 남음 / {needed >> 20} MiB are needed, {free >> 20} MiB are free: {Path.GetFullPath(backupFolder)}");
     }
 }

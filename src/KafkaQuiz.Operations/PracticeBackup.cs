@@ -14,11 +14,23 @@ namespace KafkaQuiz.Operations;
 /// </summary>
 public static partial class PracticeBackup
 {
+    private const int PieceSize = 1 << 20;
+
+    /// <summary>A save that could not replace its file, because that was open on Windows, waits beside it with this ending.</summary>
+    private const string PendingEnding = ".new";
+
+    /// <summary>In the data folder. Each restore appends a line.</summary>
+    private const string RestoreLog = "restored-labs.log";
+
     public static string GetFolder(string dataFolder) => Path.Combine(dataFolder, "practice");
 
+    /// <summary>A number that changes whenever a restore may have added files. It is cheap enough to read in a request.</summary>
+    public static long ReadRestoreMark(string dataFolder) =>
+        new FileInfo(Path.Combine(dataFolder, RestoreLog)) is { Exists: true } log ? log.Length : 0;
+
     /// <summary>
-    /// Writes the clusters that the server lacks to its data folder, where its next start finds them. A cluster that it still has is
-    /// newer than the backup's, and stays.
+    /// Writes the clusters that the server lacks to its data folder, and on PostgreSQL from there to the database. A running server finds
+    /// them at once. A cluster that it still has is newer than the backup's, and stays.
     /// </summary>
     /// <returns>How many were written.</returns>
     public static async Task<int> RestoreAsync(IDatabaseEngine engine, string backup, string dataFolder, CancellationToken cancellationToken)
@@ -27,15 +39,28 @@ public static partial class PracticeBackup
         var clusters = attachments.ListNames().Where(name => FileName().IsMatch(name)).ToLookup(name => name.Split('.')[0]);
         var shared = engine is SqliteEngine ? [] : await ReadSharedSessionsAsync(engine, cancellationToken);
         int restored = 0;
-        foreach (var files in clusters.Where(files => files.Contains(files.Key)))
+        try
         {
-            string machine = Path.Combine(GetFolder(dataFolder), files.Key);
-            if (File.Exists(machine) || shared.Contains(Guid.Parse(Path.GetFileName(machine)))) continue;
+            foreach (var files in clusters.Where(files => files.Contains(files.Key)))
+            {
+                string machine = Path.Combine(GetFolder(dataFolder), files.Key);
+                if (shared.Contains(Guid.Parse(Path.GetFileName(machine)))) continue;
+                bool isMissing = !File.Exists(machine);
+                if (isMissing)
+                {
+                    OwnerOnly.CreateFolder(Path.GetDirectoryName(machine)!);
+                    // The file without an ending marks a cluster as present, so it comes last.
+                    foreach (string name in files.OrderByDescending(name => name.Length)) Extract(attachments, name, GetFolder(dataFolder));
+                }
 
-            OwnerOnly.CreateFolder(Path.GetDirectoryName(machine)!);
-            // The file without an ending marks a cluster as present, so it comes last.
-            foreach (string name in files.OrderByDescending(name => name.Length)) Extract(attachments, name, GetFolder(dataFolder));
-            restored++;
+                if (engine is SqliteEngine ? isMissing : await ShareAsync(engine, machine, cancellationToken)) restored++;
+            }
+        }
+        finally
+        {
+            // Also if none was missing: an earlier restore may have been killed before this line.
+            if (engine is SqliteEngine && clusters.Count > 0)
+                await File.AppendAllLinesAsync(Path.Combine(dataFolder, RestoreLog), [$"{restored} from {backup}"], CancellationToken.None);
         }
 
         return restored;
@@ -54,7 +79,7 @@ public static partial class PracticeBackup
             if (!FileName().IsMatch(name)) continue;
             try
             {
-                using var file = new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
+                using var file = OpenLatest(path);
                 attachments.Add(name, file);
             }
             catch (IOException fault) when (fault is FileNotFoundException or DirectoryNotFoundException)
@@ -91,6 +116,62 @@ public static partial class PracticeBackup
         return await database.Set<PracticeLease>().Select(lease => lease.SessionId).ToHashSetAsync(cancellationToken);
     }
 
+    /// <summary>Puts a cluster's files into the database as a suspended cluster, which any node may wake.</summary>
+    /// <returns>False if its files are incomplete, or a node has started it meanwhile.</returns>
+    private static async Task<bool> ShareAsync(IDatabaseEngine server, string machine, CancellationToken cancellationToken)
+    {
+        if (!File.Exists(machine + ".json") || !File.Exists(machine + ".terminal")) return false;
+        var (session, save) = (Guid.Parse(Path.GetFileName(machine)), Guid.NewGuid());
+        await using var database = DatabaseMove.Open(server);
+        using var record = new StreamReader(OpenLatest(machine + ".json"));
+        database.Add(new PracticeLease
+        {
+            SessionId = session,
+            Generation = 1,
+            Record = await record.ReadToEndAsync(cancellationToken),
+            Save = save,
+            // Later than the files, which the node therefore deletes at its next start.
+            SavedAt = TimeProvider.System.GetUtcNow(),
+        });
+        var buffer = new byte[PieceSize];
+        foreach (string ending in (string[])[".terminal", ""])
+        {
+            await using var file = OpenLatest(machine + ending);
+            for (int number = 0; file.Position < file.Length; number++)
+            {
+                int length = await file.ReadAtLeastAsync(buffer, PieceSize, throwOnEndOfStream: false, cancellationToken);
+                byte[] bytes = buffer[..length];
+                database.Add(new PracticePiece { Save = save, Ending = ending, Number = number, SessionId = session, Bytes = bytes });
+            }
+        }
+
+        try
+        {
+            await database.SaveChangesAsync(cancellationToken);
+            return true;
+        }
+        catch (DbUpdateException error)
+        {
+            if (server.IsDuplicate(error)) return false;
+            throw new IOException(error.GetBaseException().Message, error);
+        }
+    }
+
+    private static FileStream OpenLatest(string path)
+    {
+        try
+        {
+            return Open(File.Exists(path + PendingEnding) ? path + PendingEnding : path);
+        }
+        catch (FileNotFoundException)
+        {
+            // The server may just have given the pending file its name.
+            return Open(path);
+        }
+
+        static FileStream Open(string file) => new(file, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
+    }
+
     private static void Extract(BackupAttachments attachments, string name, string folder)
     {
         string path = Path.Combine(folder, name);
@@ -100,7 +181,7 @@ public static partial class PracticeBackup
             file.Flush(flushToDisk: true);
         }
 
-        File.Move(path + ".tmp", path, overwrite: true);
+        FinishedFile.Rename(path + ".tmp", path);
     }
 
     /// <summary>It also keeps a name in a backup from leading out of the folder.</summary>

@@ -56,17 +56,26 @@ public static class ServerBackup
 
     /// <inheritdoc cref="RestoreAsync(IDatabaseEngine, string, string, DateTimeOffset, CancellationToken)"/>
     /// <param name="progress">Told each table with its number of rows once it is copied.</param>
+    public static Task<string?> RestoreAsync(
+        IDatabaseEngine engine, string file, string backupFolder, DateTimeOffset now, IProgress<(string Table, long Rows)>? progress, CancellationToken cancellationToken) =>
+        RestoreAsync(engine, file, backupFolder, now, progress, () => Task.CompletedTask, cancellationToken);
+
+    /// <inheritdoc cref="RestoreAsync(IDatabaseEngine, string, string, DateTimeOffset, CancellationToken)"/>
+    /// <param name="beforeExchange">Runs once the backup is accepted, if it replaces tables that may be in use.</param>
     public static async Task<string?> RestoreAsync(
-        IDatabaseEngine engine, string file, string backupFolder, DateTimeOffset now, IProgress<(string Table, long Rows)>? progress, CancellationToken cancellationToken)
+        IDatabaseEngine engine, string file, string backupFolder, DateTimeOffset now, IProgress<(string Table, long Rows)>? progress,
+        Func<Task> beforeExchange, CancellationToken cancellationToken)
     {
-        if (engine is not PostgreSqlEngine server) return await SqliteRestore.RunAsync(file, engine.Place, backupFolder, now, progress, cancellationToken);
+        if (engine is not PostgreSqlEngine server)
+            return await SqliteRestore.RunAsync(file, engine.Place, backupFolder, now, progress, beforeExchange, cancellationToken);
         SqliteBackup.Check(file);
         OwnerOnly.CreateFolder(backupFolder);
         string? safety = null;
         await WithCopyAsync(backupFolder, async staged =>
         {
             await SqliteRestore.StageAsync(file, staged, cancellationToken);
-            safety = await ReplaceAsync(new SqliteEngine(staged, backupFolder), server, backupFolder, now, progress, cancellationToken);
+            var restored = new SqliteEngine(staged, backupFolder);
+            safety = await ReplaceAsync(restored, server, backupFolder, now, progress, beforeExchange, cancellationToken);
             SqliteOptions.CloseIdle(staged);
         });
         return safety;
@@ -75,7 +84,8 @@ public static class ServerBackup
     /// <summary>Puts one database in the place of another that is on a server and in use.</summary>
     /// <returns>The file with what was there before.</returns>
     private static async Task<string> ReplaceAsync(
-        SqliteEngine restored, PostgreSqlEngine server, string backupFolder, DateTimeOffset now, IProgress<(string Table, long Rows)>? progress, CancellationToken cancellationToken)
+        SqliteEngine restored, PostgreSqlEngine server, string backupFolder, DateTimeOffset now,
+        IProgress<(string Table, long Rows)>? progress, Func<Task> beforeExchange, CancellationToken cancellationToken)
     {
         List<string> tables;
         await using (var database = DatabaseMove.Open(server))
@@ -89,6 +99,7 @@ public static class ServerBackup
         await SaveOldAsync(server, beside, backupFolder, cancellationToken);
         // While a serializable transaction lasts the server remembers what all others read, and at some time has no room for more.
         await using (var filled = server.In(SchemaBeside.Name)) await DatabaseMove.RunAsync(restored, filled, replace: true, IsolationLevel.ReadCommitted, progress, cancellationToken);
+        await beforeExchange();
         // Named here, where nobody else restores.
         var safety = SqliteRestore.SafetyFile(backupFolder, now);
         await beside.ExchangeAsync(Path.GetFileNameWithoutExtension(safety).Replace('-', '_'), cancellationToken);

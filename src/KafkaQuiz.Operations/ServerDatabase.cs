@@ -40,7 +40,17 @@ public static class ServerDatabase
     /// <returns>Why work at a database or a backup failed and what to do, in one line in Korean and English; null for a fault of another kind.</returns>
     // Backups are SQLite files whatever the server's engine is.
     public static string? Explain(IDatabaseEngine engine, Exception fault) =>
-        fault is UnsoundSqliteException or MovedDatabaseException or EmptyDatabaseException ? fault.Message : engine.Explain(fault);
+        Explain(engine, fault, Environment.GetEnvironmentVariable("KAFKAQUIZ_BACKUP_FOLDER"));
+
+    /// <inheritdoc cref="Explain(IDatabaseEngine, Exception)"/>
+    /// <param name="dailyBackupFolder">Where to look for a backup of a damaged database, besides its data folder.</param>
+    public static string? Explain(IDatabaseEngine engine, Exception fault, string? dailyBackupFolder) => fault switch
+    {
+        UnsoundSqliteException or MovedDatabaseException or EmptyDatabaseException => fault.Message,
+        _ when FileOf(engine) is { } file && SqliteFaults.IsCorrupt(fault) && fault is not InvalidDataException =>
+            RestoreAdvice.Describe(file, dailyBackupFolder),
+        _ => engine.Explain(fault),
+    };
 
     /// <summary>Whether the text names a server, without opening it.</summary>
     public static bool IsServer(string text) => PostgreSqlAddress.Parse(text) is not null;

@@ -176,7 +176,7 @@ public sealed class PracticeMachine : IAsyncDisposable
     /// <exception cref="Network.PortUnavailableException">A port that was asked for by <see cref="PracticeMachineOptions.BindsNamedPorts"/> is taken.</exception>
     public static async Task<PracticeMachine> WakeAsync(string path, PracticeMachineOptions? options = null, CancellationToken cancel = default)
     {
-        await using var file = new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.Read | FileShare.Delete);
+        await using var file = WholeFile.OpenRead(path);
         return await WakeAsync(await SleepFile.ReadAsync(file, cancel), options);
     }
 

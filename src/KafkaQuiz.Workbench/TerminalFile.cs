@@ -19,7 +19,7 @@ internal static class TerminalFile
     /// <exception cref="IOException">There is none, or it is damaged.</exception>
     public static async Task<TerminalMemory> ReadAsync(string path, CancellationToken cancel)
     {
-        await using var file = new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.Read | FileShare.Delete);
+        await using var file = WholeFile.OpenRead(path);
         try
         {
             return await JsonSerializer.DeserializeAsync<TerminalMemory>(file, options, cancel) ?? throw new IOException($"{path} holds no terminal.");

@@ -25,18 +25,20 @@ internal static class RestoreCommand
     {
         if (!File.Exists(file)) return Fail(say.Of($"파일이 없습니다: {file}", $"File not found: {file}"));
         if (DataFolder.Open(say, data, server, isThere: false) is not { } engine) return 1;
+        int earlyCount = 0;
         try
         {
             // For who watches it; a program reads what stands below.
             var progress = Console.IsErrorRedirected ? null : new TableLines(Console.Error);
-            var safety = await ServerBackup.RestoreAsync(engine, file, DataFolder.Backups(data), TimeProvider.System.GetUtcNow(), progress, cancellationToken);
+            var safety = await ServerBackup.RestoreAsync(
+                engine, file, DataFolder.Backups(data), TimeProvider.System.GetUtcNow(), progress, RestoreClustersEarlyAsync, cancellationToken);
             Console.WriteLine(say.Of($"백업을 복원했습니다: {file}", $"Restored: {file}"));
             if (safety is not null) Console.WriteLine(say.Of($"복원 전 데이터를 저장했습니다: {safety}", $"The previous data was saved to {safety}"));
-            return await RestoreClustersAsync(say, engine, file, data, cancellationToken);
+            return await RestoreClustersAsync(say, engine, file, data, earlyCount, cancellationToken);
         }
         catch (UnsavedStateException fault)
         {
-            await RestoreClustersAsync(say, engine, file, data, cancellationToken);
+            await RestoreClustersAsync(say, engine, file, data, earlyCount, cancellationToken);
             return Fail(say.Of(
                 $"백업을 복원했습니다: {file}. 이전 데이터는 파일로 저장하지 못해({fault.Message}) 데이터베이스 안에 남아 있습니다. 서버가 다음에 시작할 때, PostgreSQL이면 다음에 복원할 때 저장합니다.",
                 $"Restored: {file}. The previous data could not be saved to a file ({fault.Message}) and is still in the database. It will be saved at the next server start or, with PostgreSQL, at the next restore."));
@@ -44,8 +46,8 @@ internal static class RestoreCommand
         catch (InvalidDataException fault) when (fault.Message == DataFolder.Database(data))
         {
             return Fail(say.Of(
-                $"현재 데이터베이스가 손상되었습니다: {fault.Message}. 서버를 멈추고 이 파일을 -wal, -shm 파일과 함께 다른 곳으로 옮긴 뒤 다시 실행하세요.",
-                $"The current database is corrupt: {fault.Message}. Stop the server, move that file and its -wal and -shm files elsewhere, and run this again."));
+                $"현재 데이터베이스가 손상되었습니다: {fault.Message}. 아직 사용 중이니 서버를 멈춘 뒤 다시 실행하세요.",
+                $"The current database is corrupt: {fault.Message}. It is still in use: stop the server, and run this again."));
         }
         catch (InvalidDataException fault)
         {
@@ -61,18 +63,31 @@ internal static class RestoreCommand
         {
             return Fail(say.Of($"복원에 실패했습니다. 아무것도 바꾸지 않았습니다: {fault.Message}", $"Restore failed; nothing was changed: {fault.Message}"));
         }
+
+        // A learner who saw her restored lab before its cluster would start an empty one in its place.
+        async Task RestoreClustersEarlyAsync()
+        {
+            try
+            {
+                earlyCount = await PracticeBackup.RestoreAsync(engine, file, DataFolder.Folder(data), cancellationToken);
+            }
+            catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or DbException)
+            {
+                // The database matters more. The second pass reports what still fails.
+            }
+        }
     }
 
     private static async Task<int> RestoreClustersAsync(
-        Speech say, IDatabaseEngine engine, string file, string? data, CancellationToken cancellationToken)
+        Speech say, IDatabaseEngine engine, string file, string? data, int earlyCount, CancellationToken cancellationToken)
     {
         try
         {
-            int count = await PracticeBackup.RestoreAsync(engine, file, DataFolder.Folder(data), cancellationToken);
+            int count = earlyCount + await PracticeBackup.RestoreAsync(engine, file, DataFolder.Folder(data), cancellationToken);
             if (count == 0) return 0;
             Console.WriteLine(say.Of(
-                $"연습 클러스터 {count}개를 복원했습니다. 서버가 실행 중이면 다시 시작해야 불러옵니다.",
-                $"Practice clusters restored: {count}. If the server is running, restart it to load them."));
+                $"연습 클러스터 {count}개를 복원했습니다.",
+                $"Practice clusters restored: {count}."));
             return 0;
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or DbException)

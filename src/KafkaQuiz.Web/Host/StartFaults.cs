@@ -46,7 +46,8 @@ internal static class StartFaults
     public static string? Explain(Exception fault, Settings settings)
     {
         if (fault is UnusableSettingException) return fault.Message;
-        if (ServerDatabase.Explain(ServerDatabase.Open(settings.Database, settings.Data), fault) is { } ofDatabase) return ofDatabase;
+        var engine = ServerDatabase.Open(settings.Database, settings.Data);
+        if (ServerDatabase.Explain(engine, fault, settings.DailyBackupFolder) is { } ofDatabase) return ofDatabase;
         var chain = Chain(fault).ToList();
         if (chain.Any(one => one is AddressInUseException or SocketException { SocketErrorCode: SocketError.AddressAlreadyInUse }))
         {

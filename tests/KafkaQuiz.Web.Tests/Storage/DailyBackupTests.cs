@@ -51,9 +51,11 @@ public sealed class DailyBackupTests : IDisposable
         Assert.True(site.Services.GetRequiredService<DailyBackups>().IsDue);
     }
 
-    [Fact]
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
     [Trait("Category", "PostgreSql")]
-    public async Task An_unfinished_lab_continues_from_a_backup_on_another_machine_and_engine()
+    public async Task An_unfinished_lab_continues_from_a_backup_on_another_machine_and_engine(bool isServerRunning)
     {
         string email, backup;
         await using (var site = CreateSite(""))
@@ -68,6 +70,7 @@ public sealed class DailyBackupTests : IDisposable
         foreach (string database in (string[])[await MigratedDatabases.CreateAsync(), ""])
         {
             await using var site = CreateSite(database);
+            if (isServerRunning) await site.Browser().OpenAsync("/");
             var engine = ServerDatabase.Open(database, site.Data);
             await ServerBackup.RestoreAsync(engine, backup, Path.Combine(site.Data, "backups"), site.Time.GetUtcNow(), Token);
             Assert.Equal(1, await PracticeBackup.RestoreAsync(engine, backup, site.Data, Token));

@@ -56,8 +56,8 @@ internal sealed class DailyBackups(IDatabaseEngine engine, Settings settings, Ti
         // A backup of PostgreSQL is first written to a working copy beside it.
         long expected = ServerDatabase.FileOf(engine) is { } database ? Math.Max(previous, new FileInfo(database).Length) : 2 * previous;
         long needed = expected + ReservedBytes;
-        long free = new DriveInfo(folder).AvailableFreeSpace;
-        if (free < needed) throw new IOException($"{folder}: {needed >> 20} MiB are needed, but only {free >> 20} MiB are free.");
+        if (DiskSpace.Read(folder) is { Free: var free } && free < needed)
+            throw new IOException($"{folder}: {needed >> 20} MiB are needed, but only {free >> 20} MiB are free.");
     }
 }
 

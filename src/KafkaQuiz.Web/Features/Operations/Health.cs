@@ -37,7 +37,8 @@ internal static class Health
 
         public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default)
         {
-            if (new DriveInfo(Path.GetFullPath(settings.Data)).AvailableFreeSpace < LeastRoom) return HealthCheckResult.Unhealthy("The disk is full");
+            if (!Directory.Exists(settings.Data)) return HealthCheckResult.Unhealthy("The data folder is missing");
+            if (DiskSpace.Read(settings.Data) is { Free: < LeastRoom }) return HealthCheckResult.Unhealthy("The disk is full");
             try
             {
                 await probe.WriteAsync().WaitAsync(Patience, time, cancellationToken);

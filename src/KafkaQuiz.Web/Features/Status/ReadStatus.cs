@@ -1,5 +1,6 @@
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Engines;
 using KafkaQuiz.Data.Mail;
 using KafkaQuiz.Data.Operations;
 using KafkaQuiz.Data.Reading;
@@ -32,16 +33,15 @@ internal sealed class ReadStatus(
     {
         var now = time.GetUtcNow();
         var yesterday = now.AddDays(-1);
-        var disk = new DriveInfo(settings.Data);
-        var memory = GC.GetGCMemoryInfo();
+        var disk = DiskSpace.Read(settings.Data);
         var labs = benches.GetStatus();
         var mails = database.Set<WaitingMail>();
         var status = new SiteStatus
         {
             Version = ProductVersion.Text,
             Nodes = await ReadNodesAsync(cancellationToken),
-            Disk = new(disk.TotalSize - disk.AvailableFreeSpace, disk.TotalSize),
-            Memory = new(Math.Max(memory.MemoryLoadBytes, Environment.WorkingSet), memory.HighMemoryLoadThresholdBytes),
+            Disk = disk is null ? new(0, 0) : new(disk.Total - disk.Free, disk.Total),
+            Memory = MemoryUse.Read(),
             Labs = new(labs.Open, labs.MaxOpen),
             RefusesLabs = labs.IsFull,
             IsLabMemoryFull = labs.IsMemoryFull,

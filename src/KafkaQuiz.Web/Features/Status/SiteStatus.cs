@@ -7,6 +7,8 @@ namespace KafkaQuiz.Web.Features.Status;
 /// <param name="Limit">The most that there is, or that is allowed.</param>
 internal sealed record ResourceUse(long Used, long Limit)
 {
+    internal bool IsKnown => Limit > 0;
+
     internal long Free => Limit - Used;
 
     internal decimal Share => Limit == 0 ? 0 : (decimal)Used / Limit;
@@ -29,10 +31,10 @@ internal sealed record SiteStatus
     /// <summary>The address of each live node, starting with the one that answers; empty for a node that has none.</summary>
     public required IReadOnlyList<string> Nodes { get; init; }
 
-    /// <summary>Bytes on the disk of the data folder.</summary>
+    /// <summary>Bytes on the disk of the data folder; both 0 if the system does not report them.</summary>
     public required ResourceUse Disk { get; init; }
 
-    /// <summary>Bytes in use on the machine or in the container. The limit is where .NET considers memory scarce, usually 90%.</summary>
+    /// <summary>Bytes of the heap, if it has a limit. Otherwise, or if they run out first, those of the machine or container.</summary>
     public required ResourceUse Memory { get; init; }
 
     /// <summary>Running practice clusters.</summary>

@@ -17,8 +17,8 @@ internal sealed class StatusMetrics : RecurringWork
         var meter = meters.Create(MeterName, ProductVersion.Text);
         AddGauge("problems", "{problem}", status => status.Problems.Count);
         AddGauge("nodes", "{node}", status => status.Nodes.Count);
-        AddGauge("disk.usage", "By", status => status.Disk.Used);
-        AddGauge("disk.limit", "By", status => status.Disk.Limit);
+        AddGauge("disk.usage", "By", status => status.Disk.IsKnown ? status.Disk.Used : null);
+        AddGauge("disk.limit", "By", status => status.Disk.IsKnown ? status.Disk.Limit : null);
         AddGauge("memory.usage", "By", status => status.Memory.Used);
         AddGauge("memory.limit", "By", status => status.Memory.Limit);
         AddGauge("labs.open", "{lab}", status => status.Labs.Used);

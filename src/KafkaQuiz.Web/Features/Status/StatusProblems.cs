@@ -18,7 +18,7 @@ internal static class StatusProblems
     {
         foreach (string check in status.FailingChecks) yield return T($"헬스 체크 실패: {check}", $"A health check is failing: {check}");
 
-        if (status.Disk.Free < GiB || (status.Disk.Share >= NearlyFull && status.Disk.Free < 10 * GiB))
+        if (status.Disk.IsKnown && (status.Disk.Free < GiB || (status.Disk.Share >= NearlyFull && status.Disk.Free < 10 * GiB)))
         {
             yield return T(
                 $"디스크가 {FormatBytes(status.Disk.Free)} 남았습니다. 가득 차면 답을 저장할 수 없으니 공간을 확보하세요.",
@@ -28,8 +28,8 @@ internal static class StatusProblems
         if (status.Memory.Share >= NearlyFull)
         {
             yield return T(
-                "메모리가 거의 찼습니다. 메모리를 늘리거나 KAFKAQUIZ_PRACTICE_MEMORY를 낮추세요.",
-                "Memory is nearly full. Add memory, or lower KAFKAQUIZ_PRACTICE_MEMORY.");
+                "메모리가 거의 찼습니다. 메모리나 힙 한도를 늘리거나 KAFKAQUIZ_PRACTICE_MEMORY를 낮추세요.",
+                "Memory is nearly full. Add memory, raise the heap limit if one is set, or lower KAFKAQUIZ_PRACTICE_MEMORY.");
         }
 
         if (status.Labs.Share >= NearlyFull)

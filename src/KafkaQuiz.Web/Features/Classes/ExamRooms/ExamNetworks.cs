@@ -4,6 +4,7 @@ using System.Text.RegularExpressions;
 using KafkaQuiz.Content;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Accounts;
+using KafkaQuiz.Web.Host.Networks;
 using static KafkaQuiz.Web.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Classes.ExamRooms;
@@ -17,6 +18,9 @@ internal static partial class ExamNetworks
     private const int MaxRangeLength = 100;
     private const string Separator = ", ";
     private const string PrivateNetworks = "10.0.0.0/8, 172.16.0.0/12, 192.168.0.0/16";
+
+    /// <summary>Of the virtual machine in which Docker Desktop runs containers, so they do not have it among their routes.</summary>
+    private static readonly IPAddress DockerDesktopGateway = IPAddress.Parse("192.168.65.1");
 
     public static string[] Split(string stored) => stored.Split(Separator, StringSplitOptions.RemoveEmptyEntries);
 
@@ -67,6 +71,21 @@ internal static partial class ExamNetworks
         if (address.AddressFamily == AddressFamily.InterNetworkV6) return $"{AddressRange.FromPrefix(address, 64).First}/64";
         return Allows(PrivateNetworks, address) ? $"{AddressRange.FromPrefix(address, 24).First}/24" : address.ToString();
     }
+
+    /// <summary>The same on a laptop that serves a classroom, where the instructor is at <c>localhost</c> and the subnet is known.</summary>
+    /// <param name="classroom">The laptop's addresses, the room's first; empty on other servers.</param>
+    public static string Suggest(IPAddress own, IReadOnlyList<LocalAddress> classroom)
+    {
+        var address = AddressRange.Unmap(own);
+        var room = classroom.FirstOrDefault(local => IPAddress.IsLoopback(address) || GetSubnet(local).Contains(address));
+        return room is null ? Suggest(own) : $"{GetSubnet(room).First}/{room.PrefixLength}";
+
+        static AddressRange GetSubnet(LocalAddress local) => AddressRange.FromPrefix(local.Address, local.PrefixLength);
+    }
+
+    /// <summary>Whether the address is that of a gateway which has put its own in the visitor's place, as Docker's port proxy does.</summary>
+    public static bool IsGateway(IPAddress address, IEnumerable<IPAddress> gateways) =>
+        gateways.Append(DockerDesktopGateway).Contains(AddressRange.Unmap(address));
 
     /// <summary>Whether the address is that of a proxy, which all visitors share. A trusted proxy's entry has been consumed.</summary>
     public static bool IsBehindUntrustedProxy(HttpRequest request) =>

@@ -5,6 +5,7 @@ using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Egress;
 using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Practice.Network;
+using KafkaQuiz.Practice.Sleep;
 using KafkaQuiz.Web.Host;
 
 namespace KafkaQuiz.Web.Features.Labs.Practice;
@@ -378,7 +379,7 @@ internal sealed class PracticeBenches : IHostedService, IAsyncDisposable
     private async Task<PracticeBench?> LoadAsync(KeptBench kept)
     {
         if (await _kept.OpenAsync(kept, CancellationToken.None) is not { } path) return null;
-        long size = new FileInfo(path).Length;
+        long size = new FileInfo(WholeFile.Locate(path)).Length;
         if (!_capacity.TryBeginLoading(size))
         {
             await _kept.PutBackAsync(kept);
@@ -399,6 +400,12 @@ internal sealed class PracticeBenches : IHostedService, IAsyncDisposable
 
     private Task SetAsideAsync(Guid session, IOException fault)
     {
+        if (WholeFile.IsInUse(fault))
+        {
+            _log.LogWarning("The practice cluster of lab session {Session} cannot be woken yet: {Fault}", session, fault.Message);
+            return Task.CompletedTask;
+        }
+
         _log.LogError(fault, "The practice cluster of lab session {Session} cannot be woken; its files are set aside", session);
         return _kept.SetAsideAsync(session);
     }

@@ -4,6 +4,7 @@ using System.Text.Json.Serialization;
 using KafkaQuiz.Console;
 using KafkaQuiz.Practice.Sleep;
 using KafkaQuiz.Web.Host;
+using PracticeBackup = KafkaQuiz.Operations.PracticeBackup;
 
 namespace KafkaQuiz.Web.Features.Labs.Practice;
 
@@ -36,6 +37,7 @@ internal sealed class SleepingBenches : IKeptBenches
 {
     private static readonly string[] Endings = ["", ".terminal", ".json"];
 
+    private readonly string _data;
     private readonly string _folder;
     private readonly string _checkpoints;
     private readonly ConcurrentDictionary<Guid, string> _paths = new();
@@ -43,19 +45,20 @@ internal sealed class SleepingBenches : IKeptBenches
     /// <summary>A learner's sessions share a folder, which one must not delete while another is about to use it.</summary>
     private readonly Lock _folders = new();
 
+    private long _restoreMark = -1;
+
     public SleepingBenches(Settings settings)
     {
-        _folder = Path.Combine(settings.Data, "practice");
+        _data = settings.Data;
+        _folder = PracticeBackup.GetFolder(_data);
         _checkpoints = Checkpoints.FolderOf(settings);
-        foreach (var path in ListFiles(_folder))
-        {
-            if (Guid.TryParseExact(Path.GetFileName(path), "D", out var session)) _paths[session] = path;
-        }
+        ScanIfRestored();
 
         // Of a cluster that was lost before its first save.
         foreach (var path in ListFiles(_checkpoints))
         {
-            if (Guid.TryParse(Path.GetFileName(path).Split('.')[0], out var session) && !_paths.ContainsKey(session)) File.Delete(path);
+            if (Guid.TryParse(Path.GetFileName(path).Split('.')[0], out var session) && !_paths.ContainsKey(session))
+                WholeFile.Delete(path);
         }
     }
 
@@ -66,7 +69,8 @@ internal sealed class SleepingBenches : IKeptBenches
     public string? Find(Guid session) => _paths.GetValueOrDefault(session);
 
     /// <summary>When it was saved.</summary>
-    public DateTimeOffset SavedAt(Guid session) => Find(session) is { } path ? File.GetLastWriteTimeUtc(path) : DateTimeOffset.MinValue;
+    public DateTimeOffset SavedAt(Guid session) =>
+        Find(session) is { } path ? File.GetLastWriteTimeUtc(WholeFile.Locate(path)) : DateTimeOffset.MinValue;
 
     /// <summary>Where a bench is to be saved, with what it is written there.</summary>
     /// <exception cref="IOException">Nothing can be written.</exception>
@@ -94,7 +98,9 @@ internal sealed class SleepingBenches : IKeptBenches
     {
         try
         {
-            return JsonSerializer.Deserialize<BenchRecord>(await File.ReadAllTextAsync(path + ".json", cancellationToken)) ?? throw new IOException($"{path}.json is empty.");
+            await using var file = WholeFile.OpenRead(path + ".json");
+            return await JsonSerializer.DeserializeAsync<BenchRecord>(file, cancellationToken: cancellationToken)
+                ?? throw new IOException($"{path}.json is empty.");
         }
         catch (JsonException fault)
         {
@@ -105,11 +111,11 @@ internal sealed class SleepingBenches : IKeptBenches
     public void Delete(Guid session)
     {
         DeleteCheckpoint(session);
-        if (!_paths.TryRemove(session, out var path)) return;
-        foreach (var ending in Endings) File.Delete(path + ending);
-        var folder = Path.GetDirectoryName(path)!;
         lock (_folders)
         {
+            if (!_paths.TryRemove(session, out var path)) return;
+            foreach (var ending in Endings) WholeFile.Delete(path + ending);
+            var folder = Path.GetDirectoryName(path)!;
             if (Directory.Exists(folder) && !Directory.EnumerateFileSystemEntries(folder).Any()) Directory.Delete(folder);
         }
     }
@@ -118,15 +124,22 @@ internal sealed class SleepingBenches : IKeptBenches
     public void SetAside(Guid session)
     {
         DeleteCheckpoint(session);
-        if (!_paths.TryRemove(session, out var path)) return;
-        foreach (var ending in Endings.Where(ending => File.Exists(path + ending))) File.Move(path + ending, path + ".damaged" + ending, overwrite: true);
+        lock (_folders)
+        {
+            if (!_paths.TryRemove(session, out var path)) return;
+            foreach (var ending in Endings.Where(ending => File.Exists(path + ending)))
+            {
+                File.Move(WholeFile.Locate(path + ending), path + ".damaged" + ending, overwrite: true);
+                WholeFile.Delete(path + ending);
+            }
+        }
     }
 
-    public ValueTask<bool> HasAsync(Guid session, CancellationToken cancellationToken) => new(Find(session) is not null);
+    public ValueTask<bool> HasAsync(Guid session, CancellationToken cancellationToken) => new(FindOrScan(session) is not null);
 
     public async ValueTask<KeptBench?> FindAsync(Guid session, CancellationToken cancellationToken)
     {
-        if (Find(session) is not { } path) return null;
+        if (FindOrScan(session) is not { } path) return null;
         var record = await ReadAsync(path, cancellationToken);
         return new KeptBench(session, record) { RestoredFrom = record.IsRunning ? SavedAt(session) : null };
     }
@@ -163,6 +176,29 @@ internal sealed class SleepingBenches : IKeptBenches
     private static string[] ListFiles(string folder) =>
         Directory.Exists(folder) ? Directory.GetFiles(folder, "*", SearchOption.AllDirectories) : [];
 
+    private string? FindOrScan(Guid session)
+    {
+        if (!_paths.ContainsKey(session)) ScanIfRestored();
+        return Find(session);
+    }
+
+    /// <summary>A restore adds files while the server runs. Unnoticed, they would be overwritten by a new, empty cluster.</summary>
+    private void ScanIfRestored()
+    {
+        long mark = PracticeBackup.ReadRestoreMark(_data);
+        if (mark == Volatile.Read(ref _restoreMark)) return;
+        lock (_folders)
+        {
+            if (mark == _restoreMark) return;
+            foreach (var path in ListFiles(_folder))
+            {
+                if (Guid.TryParseExact(Path.GetFileName(path), "D", out var session)) _paths.TryAdd(session, path);
+            }
+
+            Volatile.Write(ref _restoreMark, mark);
+        }
+    }
+
     private async Task TryUpdateAsync(Guid session, BenchRecord record)
     {
         try
@@ -178,6 +214,6 @@ internal sealed class SleepingBenches : IKeptBenches
     private void DeleteCheckpoint(Guid session)
     {
         var paths = Checkpoints.Endings.Select(ending => Path.Combine(_checkpoints, session.ToString("D") + ending));
-        foreach (var path in paths.Where(File.Exists)) File.Delete(path);
+        foreach (var path in paths) WholeFile.Delete(path);
     }
 }

@@ -253,7 +253,7 @@ internal sealed class SharedBenches(
 
     private async Task SendFileAsync(Guid session, Guid save, string ending, string path)
     {
-        await using var file = File.OpenRead(path);
+        await using var file = WholeFile.OpenRead(path);
         var buffer = new byte[(int)Math.Min(file.Length, PieceSize)];
         for (var number = 0; await file.ReadAtLeastAsync(buffer, buffer.Length, throwOnEndOfStream: false) is > 0 and var read; number++)
         {

@@ -18,6 +18,7 @@ from urllib.parse import SplitResult, unquote, urlsplit
 NETWORK_ERRORS = (OSError, EOFError, asyncio.TimeoutError, asyncio.LimitOverrunError, zlib.error)
 
 MAX_HEAD_BYTES = 32 * 1024
+NEXT_ADDRESS_SECONDS = 0.25
 
 # OpenSSL's codes for a chain that ends at no trusted CA. Trusting another CA does not help with any other code.
 UNKNOWN_ISSUER_CODES = (2, 18, 19, 20, 21)
@@ -36,23 +37,45 @@ def xor(data: bytes, key: bytes) -> bytes:
 
 
 async def open_socket(host: str, port: int) -> socket.socket:
-    """Tries each IP address of the name. Unlike asyncio's own loop, it keeps the kind of error when all of them fail."""
-    loop = asyncio.get_running_loop()
-    candidates = await loop.getaddrinfo(host, port, type=socket.SOCK_STREAM)
-    errors = []
-    # Docker often publishes a port on IPv4 only, and Windows takes seconds to give up on IPv6.
-    for family, kind, protocol, _, endpoint in sorted(candidates, key=lambda candidate: candidate[0] != socket.AF_INET):
-        try:
-            with contextlib.ExitStack() as cleanup:
-                connection = cleanup.enter_context(socket.socket(family, kind, protocol))
-                connection.setblocking(False)
-                await loop.sock_connect(connection, endpoint)
-                connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-                cleanup.pop_all()
-                return connection
-        except OSError as error:
-            errors.append(error)
-    raise errors[0]
+    """Tries each IP address of the name. Unlike asyncio's own loop, it keeps the kind of error when all of them fail.
+
+    The attempts overlap (RFC 8305). Windows takes two seconds to refuse each, and their sum would look like a server that hangs.
+    """
+    candidates = await asyncio.get_running_loop().getaddrinfo(host, port, type=socket.SOCK_STREAM)
+    # Docker often publishes a port on IPv4 only.
+    waiting = sorted(candidates, key=lambda candidate: candidate[0] != socket.AF_INET)
+    attempts: list[asyncio.Task[socket.socket]] = []
+    pending: set[asyncio.Task[socket.socket]] = set()
+    winner = None
+    try:
+        while winner is None and (waiting or pending):
+            if waiting:
+                family, _, _, _, endpoint = waiting.pop(0)
+                attempts.append(asyncio.create_task(connect_socket(family, endpoint)))
+                pending.add(attempts[-1])
+            timeout = NEXT_ADDRESS_SECONDS if waiting else None
+            _, pending = await asyncio.wait(pending, timeout=timeout, return_when=asyncio.FIRST_COMPLETED)
+            winner = next(filter(has_connected, attempts), None)
+        return (winner or attempts[0]).result()
+    finally:
+        for attempt in attempts:
+            if attempt is not winner and has_connected(attempt):
+                attempt.result().close()
+            attempt.cancel()
+
+
+def has_connected(attempt: asyncio.Task[socket.socket]) -> bool:
+    return attempt.done() and not attempt.cancelled() and attempt.exception() is None
+
+
+async def connect_socket(family: int, endpoint: tuple) -> socket.socket:
+    with contextlib.ExitStack() as cleanup:
+        connection = cleanup.enter_context(socket.socket(family, socket.SOCK_STREAM, socket.IPPROTO_TCP))
+        connection.setblocking(False)
+        await asyncio.get_running_loop().sock_connect(connection, endpoint)
+        connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        cleanup.pop_all()
+        return connection
 
 
 def find_proxy(url: SplitResult) -> SplitResult | None:
@@ -222,3 +245,31 @@ class WebSocket:
         if opcode in (self.BINARY, self.CONTINUATION):
             tail = self.DEFLATE_TAIL if flags & self.FINAL else b""
             self._received += self._inflater.decompress(data + tail) if self._is_message_compressed else data
+
+
+async def carry(reader: asyncio.StreamReader, writer: asyncio.StreamWriter, broker: WebSocket) -> None:
+    """Copies both ways between a Kafka client and its WebSocket. It ends with one of NETWORK_ERRORS."""
+    writer.get_extra_info("socket").setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+    upload = asyncio.ensure_future(_upload(reader, broker))
+    try:
+        await _download(broker, writer)
+    finally:
+        upload.cancel()
+
+
+async def _upload(reader: asyncio.StreamReader, broker: WebSocket) -> None:
+    with contextlib.suppress(OSError):
+        while data := await reader.read(16_384):
+            broker.write(data)
+            await broker.drain()
+    broker.finish()
+
+
+async def _download(broker: WebSocket, writer: asyncio.StreamWriter) -> None:
+    """Goes on until the server closes, so that what a client sent just before it left still reaches the broker."""
+    while True:
+        data = await broker.read_available()
+        if not writer.is_closing():
+            writer.write(data)
+            with contextlib.suppress(OSError):
+                await writer.drain()

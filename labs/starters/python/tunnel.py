@@ -14,7 +14,7 @@ import threading
 import traceback
 from typing import NoReturn
 
-from network import NETWORK_ERRORS, ConnectError, WebSocket
+from network import NETWORK_ERRORS, ConnectError, WebSocket, carry
 
 PORTS = 6  # One for bootstrapping, and one for each broker.
 CONNECT_SECONDS = 8
@@ -124,31 +124,8 @@ def _accept(settings, query, reader, writer):
 async def _serve(settings, query, reader, writer):
     # The lab cuts connections and stops brokers on purpose. Kafka clients reconnect by themselves.
     with contextlib.closing(writer), contextlib.suppress(*NETWORK_ERRORS):
-        writer.get_extra_info("socket").setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         with contextlib.closing(await _open(settings, query)) as broker:
-            upload = asyncio.ensure_future(_upload(reader, broker))
-            try:
-                await _download(broker, writer)
-            finally:
-                upload.cancel()
-
-
-async def _upload(reader, broker):
-    with contextlib.suppress(OSError):
-        while data := await reader.read(16_384):
-            broker.write(data)
-            await broker.drain()
-    broker.finish()
-
-
-async def _download(broker, writer):
-    """Goes on until the server closes, so that what a client sent just before it left still reaches the broker."""
-    while True:
-        data = await broker.read_available()
-        if not writer.is_closing():
-            writer.write(data)
-            with contextlib.suppress(OSError):
-                await writer.drain()
+            await carry(reader, writer, broker)
 
 
 def _fail(message) -> NoReturn:

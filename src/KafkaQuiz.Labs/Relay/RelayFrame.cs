@@ -26,6 +26,9 @@ internal enum RelayFrameKind : byte
 
     /// <summary>To the relay: print the payload and end, instead of reconnecting.</summary>
     Exit,
+
+    /// <summary>To the relay: the payload lists the addresses at which the learner builds a lab's cluster.</summary>
+    Lab,
 }
 
 /// <summary>

@@ -112,6 +112,10 @@ public sealed class RelayLink
         return pong.Task.IsCompleted;
     }
 
+    /// <summary>Makes the relay also forward to a cluster on <see cref="LabPorts"/>. It ignores all other addresses.</summary>
+    public void AnnounceLab(string servers) =>
+        _outgoing.Writer.TryWrite(new RelayFrame(RelayFrameKind.Lab, 0, Encoding.UTF8.GetBytes(servers)));
+
     /// <summary>Shows a line in the learner's terminal.</summary>
     public void Print(string line) => _outgoing.Writer.TryWrite(new RelayFrame(RelayFrameKind.Print, 0, Encoding.UTF8.GetBytes(line)));
 

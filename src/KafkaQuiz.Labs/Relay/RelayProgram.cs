@@ -14,10 +14,13 @@ public static partial class RelayProgram
     /// <param name="url">The address of the server's WebSocket, with http or https.</param>
     /// <param name="token">Identifies the learner's relay.</param>
     /// <param name="language">Of its messages: ko or en.</param>
-    public static string Create(string url, string token, string language)
+    public static string Create(string url, string token, string language) => Create(url, token, language, RelayPurpose.OwnCluster);
+
+    /// <summary>The same for any purpose. For a practice cluster, the address is its tunnel's and the token is its password.</summary>
+    public static string Create(string url, string token, string language, RelayPurpose purpose)
     {
         // A JSON object of strings is also a Python literal.
-        var settings = JsonSerializer.Serialize(new { url, token, language });
+        var settings = JsonSerializer.Serialize(new { url, token, language, purpose = purpose.ToString() });
         return source.Value.Replace(EmptySettings, $"SETTINGS = {settings}", StringComparison.Ordinal);
     }
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import inspect
 import marshal
 import os
 import shlex
@@ -20,6 +21,7 @@ from messages import FatalError, show, text
 RUN_FILE = Path(os.path.expanduser("~/.kafkaquiz-relay.run"))
 LOG_FILE = RUN_FILE.with_suffix(".log")
 CONNECTED_MARK = " connected"
+STOP_POLL_SECONDS = 0.5
 
 # The program holds the token, so it goes through a pipe, like the password, and never into a file or the list of processes.
 RUN_FROM_INPUT = "import marshal, sys; program, HANDOVER = marshal.loads(sys.stdin.buffer.read()); exec(program)"
@@ -40,8 +42,10 @@ def read_run_file() -> str:
         return ""
 
 
-def start_in_background(program: CodeType, password: str, container: str | None) -> int:
+def start_in_background(password: str, container: str | None) -> int:
     """Shows the new process's output until it has connected or failed. Returns the exit code."""
+    # The program came through a pipe, so there is no file to run again.
+    program = inspect.stack(0)[-1].frame.f_code
     handover = Handover(os.urandom(8).hex(), password, container)
     try:
         RUN_FILE.write_text(handover.run_id)
@@ -97,5 +101,5 @@ def report_connected(handover: Handover) -> None:
 async def wait_for_stop(handover: Handover) -> None:
     """Also returns when a newer relay takes over the run file."""
     while read_run_file().startswith(handover.run_id):
-        await asyncio.sleep(0.5)
+        await asyncio.sleep(STOP_POLL_SECONDS)
     show(text("릴레이를 종료했습니다. 점수는 그대로입니다.", "The relay has stopped. Your points are kept."))

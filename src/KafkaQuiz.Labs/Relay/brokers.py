@@ -207,6 +207,9 @@ class Cluster:
             raise BrokerError("not-allowed")
         return await Broker.connect(allowed, self._options)
 
+    def knows(self, address: Address) -> bool:
+        return self._find(address) is not None
+
     def _find(self, address: Address) -> Address | None:
         allowed = [*self._options.bootstrap, *self._advertised.values()]
         if address in allowed:

@@ -133,7 +133,9 @@ class Container:
         if self._shared_network == "host":
             return {listener.bound.port: listener.bound.port for listener in self.listeners}
         ports = self.details["NetworkSettings"].get("Ports") or {}
-        return {int(binding["HostPort"]): int(port.split("/")[0]) for port, bindings in ports.items() for binding in bindings or []}
+        pairs = [(binding.get("HostPort") or "", *port.split("/")) for port, bindings in ports.items() for binding in bindings or []]
+        # An engine leaves the host's port empty if it has not assigned one.
+        return {int(outside): int(inside) for outside, inside, *protocol in pairs if outside.isdecimal() and protocol != ["udp"]}
 
     @property
     def host_names(self) -> set[str]:

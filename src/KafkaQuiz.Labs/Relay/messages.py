@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-# The server fills in "url", "token" and "language".
+# The server fills in "url", "token", "language" and "purpose" (RelayPurpose.cs).
 SETTINGS: dict[str, str] = {}
 
 

@@ -12,6 +12,7 @@ from typing import NamedTuple
 
 from messages import FatalError, text
 from network import create_tls_context
+from ports import PORT_COUNT
 
 MAX_BOOTSTRAP_SERVERS = 10
 MECHANISMS = ["PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"]
@@ -53,15 +54,33 @@ class Options:
         return ("SASL_" if self.mechanism else "") + ("SSL" if self.tls else "PLAINTEXT")
 
 
+class TunnelOptions(NamedTuple):
+    port: int
+    background: bool
+
+
+def create_parser(description: str) -> argparse.ArgumentParser:
+    parser = argparse.ArgumentParser(prog="curl … | python3 -", description=description)
+    parser.add_argument("--background", action="store_true", help=text("연결한 뒤 백그라운드에서 실행", "continue in the background once connected"))
+    return parser
+
+
+def read_tunnel_options() -> TunnelOptions:
+    parser = create_parser(text("연습 클러스터를 로컬 Kafka처럼 쓰게 해 줍니다.", "Lets you use a practice cluster like a local Kafka."))
+    explanation = text("부트스트랩 포트. 0이면 빈 포트를 고릅니다", "the bootstrap port; 0 chooses a free one")
+    parser.add_argument("--port", type=int, default=DEFAULT_SERVER.port, help=explanation)
+    arguments = parser.parse_args()
+    highest = 65536 - PORT_COUNT
+    if not 0 <= arguments.port <= highest:
+        raise FatalError(text(f"--port는 0에서 {highest}까지입니다.", f"--port must be from 0 to {highest}."))
+    return TunnelOptions(arguments.port, arguments.background)
+
+
 def parse_arguments() -> argparse.Namespace:
-    parser = argparse.ArgumentParser(
-        prog="curl … | python3 -",
-        description=text("내 Kafka를 KafkaQuiz 실습에 연결합니다.", "Connects your Kafka to a KafkaQuiz lab."),
-    )
+    parser = create_parser(text("내 Kafka를 KafkaQuiz 실습에 연결합니다.", "Connects your Kafka to a KafkaQuiz lab."))
     add = parser.add_argument
     add("--bootstrap-server", "--bootstrap-servers", metavar="HOST:PORT,...", help=str(DEFAULT_SERVER))
     add("--container", metavar="NAME", help=text("이 컨테이너가 속한 클러스터에 연결", "connect to the cluster of this container"))
-    add("--background", action="store_true", help=text("연결한 뒤 백그라운드에서 실행", "continue in the background once connected"))
     add("--command-config", metavar="FILE", help=text("Kafka 도구에 쓰는 접속 설정 파일", "the properties file that you give Kafka's tools"))
     add("--tls", action="store_true", help=text("TLS로 접속", "connect with TLS"))
     add("--ca-file", metavar="PEM", help=text("사설 CA 인증서", "the certificate of a private CA"))

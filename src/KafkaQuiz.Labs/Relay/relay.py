@@ -1,7 +1,8 @@
-"""The KafkaQuiz relay: lets a KafkaQuiz server grade a Kafka cluster that it cannot reach.
+"""The KafkaQuiz relay: lets a KafkaQuiz server grade a Kafka cluster that it cannot reach, or your tools use a practice cluster.
 
-It opens one outbound WebSocket and carries the server's Kafka connections to the cluster. It connects only to the bootstrap servers
-that you give and to the addresses that this cluster advertises, or to the Kafka containers that it prints.
+For your own Kafka, it opens one outbound WebSocket and carries the server's Kafka connections to the cluster. It connects only to the
+bootstrap servers that you give, to a Kafka on a lab's own ports of localhost, to the addresses that these clusters advertise, or to
+the Kafka containers that it prints. For a practice cluster, it listens on loopback and gives the server no access to this computer.
 Passwords and keys stay on this computer, and nothing is installed. It needs Python 3.9 and only the standard library.
 """
 
@@ -9,7 +10,6 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
-import inspect
 import io
 import random
 import struct
@@ -21,8 +21,10 @@ from background import Handover, report_connected, start_in_background, wait_for
 from brokers import Broker, BrokerError
 from messages import SETTINGS, FatalError, show, text
 from network import NETWORK_ERRORS, ConnectError, WebSocket
-from options import Address, Options, read_options
+from options import Address, Options, read_options, read_tunnel_options
+from practice_tunnel import serve_practice_cluster
 from routing import ClusterChoice, Router
+from server_errors import describe_temporary, explain_permanent
 
 CONNECT_SECONDS = 15
 # The server sends a ping every 10 seconds.
@@ -33,7 +35,7 @@ MAX_UNSENT_BYTES = 16 * 1024 * 1024
 CHUNK_BYTES = 32 * 1024
 
 # A frame is its kind, the number of its connection, the payload's length and the payload. RelayFrame.cs has the same list.
-OPEN, OPENED, FAILED, DATA, CLOSE, PING, PONG, PRINT, EXIT = range(1, 10)
+OPEN, OPENED, FAILED, DATA, CLOSE, PING, PONG, PRINT, EXIT, LAB = range(1, 11)
 FRAME_HEADER = struct.Struct("!BII")
 
 
@@ -77,6 +79,8 @@ class Session:
             self._send(PONG, number)
         elif kind == PRINT:
             show(payload.decode(errors="replace"))
+        elif kind == LAB:
+            self._router.add_lab(payload.decode(errors="replace"))
 
     def _open(self, number: int, address: Address | None) -> None:
         if address is None or len(self._tasks) >= MAX_CONNECTIONS:
@@ -121,51 +125,9 @@ class Session:
             show(line)
 
 
-def explain_permanent(error: ConnectError) -> str | None:
-    """None if trying again may help."""
-    blocked = text(
-        f"프록시나 웹 필터가 WebSocket 연결을 막았습니다({error}). 관리자에게 문의하거나 연습 클러스터를 쓰세요.",
-        f"A proxy or web filter blocks the WebSocket ({error}). Ask its administrator, or use a practice cluster.",
-    )
-    return {
-        "certificate.python": text(
-            f"서버의 인증서를 신뢰할 수 없습니다({error}). 사내 CA라면 SSL_CERT_FILE에 그 인증서 파일을 지정하세요.",
-            f"The server's certificate is not trusted ({error}). For a company's CA, set SSL_CERT_FILE to its file.",
-        ),
-        "certificate.invalid": text(
-            f"서버의 인증서가 유효하지 않습니다({error}). 이 컴퓨터의 시계를 확인하고, 맞다면 서버 관리자에게 알리세요.",
-            f"The server's certificate is not valid ({error}). Check this computer's clock, then tell the server's administrator.",
-        ),
-        "proxy.invalid": text(
-            "프록시 주소를 쓸 수 없습니다. HTTPS_PROXY를 http://호스트:포트 형식으로 지정하세요.",
-            "The proxy's address cannot be used. Set HTTPS_PROXY to http://HOST:PORT.",
-        ),
-        "407": text(
-            "프록시에 인증해야 합니다. HTTPS_PROXY를 http://사용자:비밀번호@호스트:포트 형식으로 지정하세요.",
-            "The proxy needs credentials. Set HTTPS_PROXY to http://USER:PASSWORD@HOST:PORT.",
-        ),
-        "filter": blocked,
-        "426": blocked,
-        "410": text(
-            "이 릴레이는 만료되었거나 연결이 해제되었습니다. 실습 화면에서 새 명령을 복사하세요.",
-            "This relay has expired or was disconnected. Copy a new command from the lab's page.",
-        ),
-    }.get(error.cause)
-
-
-def describe_temporary(error: Exception) -> str:
-    if isinstance(error, ConnectError) and error.cause == "proxy.unreachable":
-        return text(f"프록시에 연결할 수 없음: {error}", f"cannot reach the proxy: {error}")
-    if isinstance(error, ConnectError) and error.cause == "proxy.refused":
-        return text(f"프록시의 응답: {error}", f"the proxy answered {error}")
-    if isinstance(error, EOFError):
-        return text("서버가 연결을 닫았습니다", "the server closed the connection")
-    return str(error) if isinstance(error, OSError) and str(error) else text("응답 없음", "no response")
-
-
 async def stay_connected(router: Router, handover: Handover | None) -> None:
     """Returns when the server ends the relay."""
-    address = f"{SETTINGS['url']}?{urlencode(router.description)}"
+    address = f"{SETTINGS['url']}?{urlencode(router.description)}&follows=labs"
     advice = "" if handover else text(" 이 창은 그대로 두세요. 끝내려면 Ctrl+C.", " Leave this running; Ctrl+C ends it.")
     pause = 0.5
     reported = ""
@@ -213,13 +175,23 @@ async def relay(options: Options, choice: ClusterChoice, handover: Handover | No
 
 def run() -> int:
     handover = Handover(*globals()["HANDOVER"]) if "HANDOVER" in globals() else None
+    return run_tunnel(handover) if SETTINGS.get("purpose") == "PracticeCluster" else run_relay(handover)
+
+
+def run_tunnel(handover: Handover | None) -> int:
+    options = read_tunnel_options()
+    if options.background and not handover:
+        return start_in_background(password="", container=None)
+    asyncio.run(serve_practice_cluster(options.port, handover))
+    return 0
+
+
+def run_relay(handover: Handover | None) -> int:
     options = read_options(handover.password if handover else None)
     choice = ClusterChoice(options, options.container or (handover.container if handover else None))
     choice.choose()
     if options.background and not handover:
-        # The program came through a pipe, so there is no file to run again.
-        program = inspect.stack(0)[-1].frame.f_code
-        return start_in_background(program, options.password, choice.name)
+        return start_in_background(options.password, choice.name)
     asyncio.run(relay(options, choice, handover))
     return 0
 

@@ -6,23 +6,18 @@ import asyncio
 import contextlib
 import json
 import os
-import socket
 import sys
 
-from brokers import BROKER_SECONDS, Broker, BrokerError, Cluster
+from brokers import Broker, BrokerError, Cluster
 from containers import ENGINE_SECONDS, Container, ContainerScanner, Listener, group_clusters, open_in_container
-from messages import FatalError, show, text
+from lab_clusters import LabClusters
+from messages import SETTINGS, FatalError, show, text
 from options import DEFAULT_SERVER, MAX_BOOTSTRAP_SERVERS, Address, Options
+from ports import is_port_open
 
 SCAN_SECONDS = 3
 # The description travels in the WebSocket's address. KafkaContainers.cs has the same limit.
 MAX_DESCRIBED_CONTAINERS = 12
-
-
-def is_default_port_open() -> bool:
-    with contextlib.suppress(OSError), socket.create_connection(DEFAULT_SERVER, BROKER_SECONDS):
-        return True
-    return False
 
 
 def has_default_port(cluster: list[Container]) -> bool:
@@ -73,20 +68,27 @@ class ClusterChoice:
         self.name = name
         self.scanner = ContainerScanner()
         self.is_scanning = options.searches_containers
+        # A lab with ports of its own needs no other cluster, and the next lab's may not exist yet.
+        self.is_deferred = self.is_scanning and not name and SETTINGS.get("purpose") == "LabPorts"
+        self.lab_ports: set[int] = set()
         self.is_on_default_port = False
         # Stopped containers stay members, since labs stop brokers and start them again.
         self.members: list[Container] = []
         self.running: set[str] = set()
 
     def choose(self) -> None:
-        if self.is_scanning:
+        if self.is_scanning and not self.is_deferred:
             self.update(may_ask=True)
 
     def update(self, may_ask: bool = False) -> None:
         containers = self.scanner.scan()
         self.running = {container.id for container in containers}
-        clusters = group_clusters(containers)
+        clusters = [cluster for cluster in group_clusters(containers) if self.name or not self._is_built_for_lab(cluster)]
         self.members = self._follow(clusters) if self.members else self._pick(clusters, may_ask)
+
+    def _is_built_for_lab(self, cluster: list[Container]) -> bool:
+        """Such a cluster is removed after its lab, so the choice must not settle on it."""
+        return not has_default_port(cluster) and any(self.lab_ports.intersection(container.published_ports) for container in cluster)
 
     def _pick(self, clusters: list[list[Container]], may_ask: bool) -> list[Container]:
         if name := self.name:
@@ -94,7 +96,7 @@ class ClusterChoice:
             clusters = exact or [cluster for cluster in clusters if any(container.is_called(name) for container in cluster)]
         elif on_default_port := list(filter(has_default_port, clusters)):
             clusters = on_default_port
-        elif is_default_port_open():
+        elif is_port_open(DEFAULT_SERVER.port):
             # This may also be Docker's proxy for a broker that has yet to start, so the scans go on.
             self.is_on_default_port = True
         if not clusters or (self.is_on_default_port and not has_default_port(clusters[0])):
@@ -126,15 +128,23 @@ class Router:
         self._options = options
         self._choice = choice
         self._direct = Cluster(options)
+        self._labs = LabClusters(options)
+        self._search_wanted = asyncio.Event()
         self.description: dict[str, str] = {}
 
     @property
     def _is_direct(self) -> bool:
         return not self._choice.name and (not self._choice.members or is_published(self._choice.members))
 
+    def add_lab(self, servers: str) -> None:
+        self._labs.add(servers)
+        self._choice.lab_ports = self._labs.ports
+
     async def announce(self) -> None:
         """Prints where connections go, and describes that for the server."""
         self.description = self._describe()
+        if self._choice.is_deferred:
+            return
         for container in self._choice.members:
             address = self._address_of(container) or text("컨트롤러", "controller")
             found = f"{container.name} ({container.engine.name}, {address})"
@@ -147,12 +157,35 @@ class Router:
             await self._direct.refresh()
 
     async def wait_for_change(self) -> None:
+        if self._choice.is_deferred:
+            await self._search_wanted.wait()
+            await asyncio.to_thread(self._choice.update)
+            self._choice.is_deferred = False
+            return
         while self._describe() == self.description:
             await asyncio.sleep(SCAN_SECONDS)
             if self._choice.is_scanning:
                 await asyncio.to_thread(self._choice.update)
 
     async def connect(self, address: Address) -> Broker:
+        # A lab's broker may advertise the usual cluster's address by mistake, which must not change the way to that cluster.
+        is_usual = self._direct.knows(address) or self._find_route(address) is not None
+        lab = None if is_usual else self._labs.find(address)
+        if lab is None:
+            try:
+                return await self._connect_to_usual_cluster(address)
+            except BrokerError:
+                if is_usual or (lab := await self._labs.discover(address)) is None:
+                    raise
+        return await lab.connect(address)
+
+    async def _connect_to_usual_cluster(self, address: Address) -> Broker:
+        if self._choice.is_deferred:
+            if not self._direct.knows(address):
+                raise BrokerError("not-allowed")
+            # The search ends with a new WebSocket, on which the server asks again.
+            self._search_wanted.set()
+            raise BrokerError("disconnected")
         route = self._find_route(address)
         if self._is_direct:
             try:

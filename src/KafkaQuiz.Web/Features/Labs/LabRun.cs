@@ -61,7 +61,9 @@ public sealed record LabRun(LabSession Session, Lab Lab)
     internal bool HasOlderTools => Baseline?.Cluster.Value?.HasOlderTools == true;
 
     /// <summary>Where the relay found the cluster. Self-reported evidence could name anything, so it does not count.</summary>
-    internal KafkaContainers? Containers => Cluster is RelayedCluster ? Baseline?.Cluster.Value?.Containers : null;
+    /// <remarks>A lab with ports of its own does not run in those containers.</remarks>
+    internal KafkaContainers? Containers =>
+        Cluster is RelayedCluster && Lab.Servers.Count == 0 ? Baseline?.Cluster.Value?.Containers : null;
 
     private string ListServers()
     {

@@ -1,5 +1,9 @@
 using KafkaQuiz.Content.Labs;
+using KafkaQuiz.Data;
+using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Web.Features.Course;
+using KafkaQuiz.Web.Features.Labs.Clusters;
+using Microsoft.EntityFrameworkCore;
 using CourseStep = KafkaQuiz.Assessment.Progress.NextStep;
 
 namespace KafkaQuiz.Web.Features.Labs;
@@ -17,11 +21,21 @@ public sealed record NextStep(LabDefinition Done, CourseStep? Step)
 
     /// <summary>Whether the lab is required and nothing else is, so that the certificate comes next.</summary>
     internal bool CompletesCourse { get; init; }
+
+    /// <summary>The next lab for the same relay; null if this one used none, or none is left.</summary>
+    internal LabDefinition? OnRelay { get; init; }
 }
 
 /// <summary>Finds it: the same step as on the home page.</summary>
-internal sealed class NextSteps(CurrentCourse course, ProgressReader progress, IPlanSteps plans, TimeProvider time)
+internal sealed class NextSteps(
+    CurrentCourse course, ProgressReader progress, IPlanSteps plans, KafkaQuizDbContext database, TimeProvider time)
 {
+    public async Task<NextStep> AfterAsync(LabRun run, CancellationToken cancellationToken)
+    {
+        var next = await AfterAsync(run.Session.LearnerId, run.Lab.Definition, cancellationToken);
+        return run.Cluster is RelayedCluster ? next with { OnRelay = await FindLabForRelayAsync(run, cancellationToken) } : next;
+    }
+
     public async Task<NextStep> AfterAsync(Guid learner, LabDefinition done, CancellationToken cancellationToken)
     {
         var content = course.Content;
@@ -35,5 +49,23 @@ internal sealed class NextSteps(CurrentCourse course, ProgressReader progress, I
         {
             CompletesCourse = after.Complete && after.RequiredLabs.ContainsKey(done.Id),
         };
+    }
+
+    /// <summary>The next lab in the course's order that is not passed, or else the first that was skipped.</summary>
+    private async Task<LabDefinition?> FindLabForRelayAsync(LabRun done, CancellationToken cancellationToken)
+    {
+        // Moving such a session to the relay would discard its progress.
+        var learner = done.Session.LearnerId;
+        var begunElsewhere = await database.Set<LabSession>()
+            .Where(session => session.LearnerId == learner && session.EndedAt == null && session.Servers != LabSession.RelayServers)
+            .Where(session => session.Servers != null || session.Baseline != null)
+            .Select(session => session.LabId)
+            .ToListAsync(cancellationToken);
+        var passed = (await progress.OfAsync(course.Content, learner, cancellationToken)).PassedLabs;
+        HashSet<string> excluded = [done.Session.LabId, .. passed, .. begunElsewhere];
+
+        var labs = course.Content.Labs;
+        return labs.SkipWhile(lab => lab.Id != done.Session.LabId).Concat(labs)
+            .FirstOrDefault(lab => lab is { IsPracticeOnly: false, Cluster.Brokers: > 0 } && !excluded.Contains(lab.Id));
     }
 }

@@ -91,11 +91,61 @@ public sealed class ContainerSearchTests(RelayTests.Fixture fixture) : IClassFix
     {
         var engine = new FakeEngine(_computer);
         engine.Start("another", Port);
-        engine.Start("broker", Port, publishesDefaultPort: true);
+        engine.Start("broker", Port, hostPort: "9092");
 
         await using var relay = _computer.Paste(_learner.Command);
 
         await _learner.SeesAsync("docker exec -it -w /tmp broker bash");
+    }
+
+    [Fact]
+    public async Task A_container_whose_port_has_no_number_on_the_host_is_reached_from_inside()
+    {
+        new FakeEngine(_computer).Start("broker", Port, hostPort: "");
+
+        await using var relay = _computer.Paste(_learner.Command);
+
+        await relay.PrintsAsync("] 0 of ");
+    }
+
+    [Fact]
+    public async Task The_pages_shell_does_not_pass_the_brokers_Java_options_on_to_the_tools()
+    {
+        new FakeEngine(_computer).Start("broker", Port);
+        await using var relay = _computer.Paste(_learner.Command);
+        const string Exec = "docker exec -it -w /tmp broker ";
+        await _learner.SeesAsync(Exec);
+        string shell = _learner.Browser.Page.QuerySelectorAll("code").Select(code => code.TextContent)
+            .First(code => code.StartsWith(Exec, StringComparison.Ordinal))[Exec.Length..];
+
+        string seen = await _computer.RunAsync(
+            "echo 'echo $JMX_PORT$KAFKA_JMX_OPTS$KAFKA_OPTS$KAFKA_HEAP_OPTS$OTHER' | "
+            + $"JMX_PORT=1 KAFKA_JMX_OPTS=2 KAFKA_OPTS=3 KAFKA_HEAP_OPTS=4 OTHER=kept {shell}");
+
+        Assert.Equal("kept", seen.Trim());
+    }
+
+    [Fact]
+    public async Task Slow_refusals_of_both_loopback_addresses_mean_no_Kafka_and_not_a_hung_one()
+    {
+        // As on Windows, localhost has two addresses, and each takes two seconds to refuse a connection.
+        _computer.CustomisePython(
+            """
+            import asyncio
+            redirected, connect = socket.getaddrinfo, asyncio.SelectorEventLoop.sock_connect
+            socket.getaddrinfo = lambda host, port, *rest: redirected(host, port, *rest) * (2 if port == 9092 else 1)
+            async def refuse_slowly(*arguments):
+                try:
+                    await connect(*arguments)
+                except ConnectionRefusedError:
+                    await asyncio.sleep(2)
+                    raise
+            asyncio.SelectorEventLoop.sock_connect = refuse_slowly
+            """);
+
+        await using var relay = _computer.Paste(_learner.Command);
+
+        await relay.PrintsAsync("No Kafka runs at localhost:9092");
     }
 
     [Fact]

@@ -29,10 +29,10 @@ internal sealed class FakeEngine
     public string Calls => File.ReadAllText(Path.Combine(_home, "calls"));
 
     /// <summary>Starts a single node that advertises the container's name, and returns the container's id.</summary>
-    public string Start(string name, int port, string image = "apache/kafka:4.0.0", bool publishesDefaultPort = false)
+    public string Start(string name, int port, string image = "apache/kafka:4.0.0", string? hostPort = null)
     {
         string id = RandomNumberGenerator.GetHexString(64, lowercase: true);
-        Dictionary<string, object> ports = publishesDefaultPort ? new() { [$"{port}/tcp"] = new[] { new { HostPort = "9092" } } } : [];
+        Dictionary<string, object> ports = hostPort is not null ? new() { [$"{port}/tcp"] = new[] { new { HostPort = hostPort } } } : [];
         var details = new
         {
             Id = id,

@@ -14,6 +14,12 @@ internal sealed class LearnerComputer : IDisposable
 
     public LearnerComputer()
     {
+        CustomisePython(
+            """
+            import socket
+            redirects, resolve = {}, socket.getaddrinfo
+            socket.getaddrinfo = lambda host, port, *rest: resolve(*redirects.get(port, (host, port)), *rest)
+            """);
         _closedPort.Bind(new IPEndPoint(IPAddress.Loopback, 0));
         RedirectDefaultPort(((IPEndPoint)_closedPort.LocalEndPoint!).Port);
         Install("docker", "exit 0");
@@ -23,14 +29,13 @@ internal sealed class LearnerComputer : IDisposable
 
     public string Home { get; } = Directory.CreateTempSubdirectory("kafkaquiz-computer-").FullName;
 
-    /// <summary>Python loads this module at its start.</summary>
-    public void RedirectDefaultPort(int port) => File.WriteAllText(
-        Path.Combine(Home, "sitecustomize.py"),
-        $"""
-        import socket
-        resolve = socket.getaddrinfo
-        socket.getaddrinfo = lambda host, port, *rest: resolve(*(("127.0.0.1", {port}) if port == 9092 else (host, port)), *rest)
-        """);
+    public void RedirectDefaultPort(int port) => Redirect(9092, port);
+
+    /// <summary>Leads Python's connections to a port of any host to one on loopback.</summary>
+    public void Redirect(int port, int actualPort) => CustomisePython($"redirects[{port}] = ('127.0.0.1', {actualPort})");
+
+    /// <summary>Adds code that Python runs at its start.</summary>
+    public void CustomisePython(string code) => File.AppendAllText(Path.Combine(Home, "sitecustomize.py"), code + "\n");
 
     public void Install(string program, string shellScript)
     {

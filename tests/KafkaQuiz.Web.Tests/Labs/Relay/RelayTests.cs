@@ -89,16 +89,15 @@ public sealed class RelayTests(RelayTests.Fixture fixture) : IClassFixture<Relay
     }
 
     [Fact]
-    public async Task A_lab_with_ports_of_its_own_does_not_grade_the_last_labs_cluster()
+    public async Task A_lab_with_ports_of_its_own_does_not_grade_the_last_labs_cluster_through_an_older_relay()
     {
         await using var kafka = await PracticeCluster.StartAsync(new PracticeClusterOptions { Brokers = 1 }, Cancel);
         var learner = await RelayLearner.StartAsync(Site, "reachable-broker");
-        string labServers = learner.Command.Split(' ')[^1];
-        Assert.EndsWith($"python3 - --bootstrap-server {labServers}", learner.Command, StringComparison.Ordinal);
+        string older = learner.Command.Replace("| python3", "| sed 's/&follows=labs//' | python3", StringComparison.Ordinal);
 
-        await using var relay = learner.Paste(kafka.BootstrapServers);
+        await using var relay = RelayProcess.Paste($"{older} --bootstrap-server {kafka.BootstrapServers}");
 
-        await learner.SeesAsync($"The relay does not forward to {labServers}");
+        await learner.SeesAsync("The relay does not forward to localhost:2");
         Assert.Null((await Site.Site.DatabaseAsync(database => database.Set<LabSession>().SingleAsync(s => s.Id == learner.Work.Session, Cancel))).Baseline);
     }
 

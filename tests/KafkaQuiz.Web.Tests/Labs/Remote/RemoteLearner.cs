@@ -31,6 +31,7 @@ internal sealed class RemoteLearner : IAsyncDisposable
         (_entry, Work, Details) = (entry, work, details);
         _tunnel = new KafkaTunnel(new Uri(entry.Address, new Uri(details.TunnelUrl).AbsolutePath), details.Password, firstPort: 0);
         _tunnel.Start(result => LastTunnelStatus = result.Status);
+        TunnelPort = _tunnel.FirstPort;
     }
 
     public PracticeSession Work { get; }
@@ -39,6 +40,9 @@ internal sealed class RemoteLearner : IAsyncDisposable
 
     /// <summary>The gateway's host name, as the site hands it out.</summary>
     public string Host => Details.Gateway!.BootstrapServers.Split(':')[0];
+
+    /// <summary>The bootstrap port of <see cref="Way.Tunnel"/>. A test may set that of another tunnel.</summary>
+    public int TunnelPort { get; set; }
 
     public TunnelStatus? LastTunnelStatus { get; private set; }
 
@@ -57,12 +61,12 @@ internal sealed class RemoteLearner : IAsyncDisposable
         return new RemoteLearner(entry ?? site, work, (await response.Content.ReadFromJsonAsync<ConnectionDetails>(Cancel))!);
     }
 
-    public int FirstPort(Way way) => way == Way.Gateway ? _entry.GatewayPort : _tunnel.FirstPort;
+    public int FirstPort(Way way) => way == Way.Gateway ? _entry.GatewayPort : TunnelPort;
 
     /// <summary>The librdkafka configuration that the site hands out, with the test's CA.</summary>
     public Dictionary<string, string> Config(Way way)
     {
-        if (way == Way.Tunnel) return new() { ["bootstrap.servers"] = $"localhost:{_tunnel.FirstPort}" };
+        if (way == Way.Tunnel) return new() { ["bootstrap.servers"] = $"localhost:{TunnelPort}" };
         var config = Details.Gateway!.Librdkafka.Split('\n')
             .Select(line => line.Split('=', 2))
             .ToDictionary(pair => pair[0], pair => pair[1]);
@@ -127,7 +131,7 @@ internal sealed class RemoteLearner : IAsyncDisposable
         using var client = new TcpClient();
         try
         {
-            await client.ConnectAsync(IPAddress.Loopback, _tunnel.FirstPort + index, Cancel);
+            await client.ConnectAsync(IPAddress.Loopback, TunnelPort + index, Cancel);
             return false;
         }
         catch (SocketException exception)

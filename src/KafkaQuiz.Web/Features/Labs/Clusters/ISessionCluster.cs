@@ -28,7 +28,7 @@ internal interface ISessionCluster
     static ISessionCluster From(LabSession session) => session.Servers switch
     {
         LabSession.PracticeServers => new HostedCluster(session.Id),
-        LabSession.RelayServers => new RelayedCluster(session.LearnerId),
+        LabSession.RelayServers => new RelayedCluster(session.LearnerId, session.Id),
         { } servers => new DirectCluster(servers, session),
         null => new UnconnectedCluster(IsSelfReported: session.Baseline is not null),
     };

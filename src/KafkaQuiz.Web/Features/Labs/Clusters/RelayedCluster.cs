@@ -5,7 +5,7 @@ using KafkaQuiz.Web.Features.Labs.Practice;
 namespace KafkaQuiz.Web.Features.Labs.Clusters;
 
 /// <summary>A learner's own Kafka behind their relay, which knows its addresses and credentials.</summary>
-internal sealed class RelayedCluster(Guid learner) : OwnCluster
+internal sealed class RelayedCluster(Guid learner, Guid session) : OwnCluster
 {
     public override SetupTrigger Setup => SetupTrigger.Connection;
 
@@ -15,7 +15,7 @@ internal sealed class RelayedCluster(Guid learner) : OwnCluster
         labHasOwnPorts || advertised.Count == 0 ? null : string.Join(',', advertised);
 
     public override Task<ClusterRoute?> FindRouteAsync(ClusterHosts hosts, CancellationToken cancellationToken) =>
-        Task.FromResult(hosts.Relays.Find(learner) is { } relay ? new ClusterRoute(relay.Target, relay.Link.Policy) : null);
+        hosts.Relays.FindRouteAsync(learner, session, cancellationToken);
 
     public override Task<NotGradableCause> ExplainMissingRouteAsync(ClusterHosts hosts, CancellationToken cancellationToken) =>
         Task.FromResult(NotGradableCause.NoRelay);

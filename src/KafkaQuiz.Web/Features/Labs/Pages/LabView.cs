@@ -90,7 +90,7 @@ internal sealed class LabView(
             Draft = bench is not null && libraries.AreBuilt && drafts.HasStarter(run.Lab)
                 ? await drafts.ReadAsync(run, cancellationToken)
                 : null,
-            Next = verdict is { IsComplete: true } ? await next.AfterAsync(id, definition, cancellationToken) : null,
+            Next = verdict is { IsComplete: true } ? await next.AfterAsync(run, cancellationToken) : null,
         };
     }
 }

@@ -1,6 +1,5 @@
 using KafkaQuiz.Content;
 using KafkaQuiz.Labs.Collecting;
-using KafkaQuiz.Labs.Egress;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Web.Features.Labs.Clusters;
 
@@ -28,15 +27,18 @@ internal sealed class AttachRelay(RelayHub hub, PrepareCluster prepare)
 
     private static async Task<RelayProblem?> CheckAsync(LabRun run, RelayConnection relay, CancellationToken cancellationToken)
     {
-        // Such a lab has ports of its own. A relay that still runs from the last lab would have that lab's cluster graded.
-        var ports = relay.Target.Bootstrap.Select(server => server.Port).ToHashSet();
-        if (run.Lab.Servers.Any(server => HostPort.TryParse(server, out var address) && !ports.Contains(address.Port)))
+        // A relay that cannot follow this lab to its ports would have the last lab's cluster graded.
+        var target = relay.Follow(run);
+        if (!RelayConnection.HasPortsOf(run.Lab, target))
         {
             var fault = new NotGradable(NotGradableCause.RelayRefused, string.Join(',', run.Lab.Servers));
-            return new RelayProblem(ConnectionStep.Bootstrap, fault, fault.Message);
+            var advice = new LocalizedText(
+                $"릴레이가 {fault.Detail} 주소로 전달하지 않습니다. 실습 화면의 명령을 그대로 다시 실행하세요.",
+                $"The relay does not forward to {fault.Detail}. Run the command on the lab's page again, as it is shown.");
+            return new RelayProblem(ConnectionStep.Bootstrap, fault, advice);
         }
 
-        var failure = await ConnectionCheck.RunAsync(relay.Target, relay.Link.Policy, run.Lab, cancellationToken);
+        var failure = await ConnectionCheck.RunAsync(target, relay.Link.Policy, run.Lab, cancellationToken);
         return failure is null ? null : new RelayProblem(failure.Step, failure.Fault, Explain(failure.Fault, run, relay));
     }
 
@@ -67,11 +69,16 @@ internal sealed class AttachRelay(RelayHub hub, PrepareCluster prepare)
         NotGradableCause.TooFewBrokers when relay.Link.Containers is { Nodes: [var node, ..] } => new(
             $"{fault.Message.Ko} 지금은 {node.Name} 컨테이너에 연결되어 있습니다. 다른 클러스터를 쓰려면 명령을 다시 실행하세요.",
             $"{fault.Message.En} The relay is connected to the container {node.Name}. For another cluster, run the command again."),
+        NotGradableCause.Refused when relay.Target.BootstrapServers != RelayScript.DefaultServer => new(
+            $"{fault.Detail} 주소에서 실행 중인 Kafka가 없습니다. 이 주소에서 Kafka를 실행하거나, --bootstrap-server 없이 명령을 다시 실행하세요. "
+                + $"옵션을 빼면 {RelayScript.DefaultServer} 주소와 컨테이너에서 Kafka를 찾습니다.",
+            $"No Kafka runs at {fault.Detail}. Start it there, or run the command again without --bootstrap-server, "
+                + $"so that the relay looks at {RelayScript.DefaultServer} and in containers."),
         NotGradableCause.Refused => new(
             $"{fault.Detail} 주소에서 실행 중인 Kafka가 없습니다. Kafka를 실행하면 잠시 뒤 자동으로 연결됩니다. "
-                + "주소가 다르면 명령 끝에 --bootstrap-server 호스트:포트를 붙여 다시 실행하세요.",
+                + "컨테이너 밖의 다른 주소를 쓰려면 명령 끝에 --bootstrap-server 호스트:포트를 붙여 다시 실행하세요.",
             $"No Kafka runs at {fault.Detail}. Start it, and the check continues once it is up. "
-                + "For another address, run the command again with --bootstrap-server HOST:PORT at its end."),
+                + "For another address outside containers, run the command again with --bootstrap-server HOST:PORT at its end."),
         NotGradableCause.Tls => new(
             $"{fault.Detail} 주소와 TLS 설정이 맞지 않습니다. TLS 리스너에는 --tls를, 사설 CA에는 --ca-file ca.pem을 붙이고, TLS가 아니면 빼세요.",
             $"The TLS settings do not match {fault.Detail}. Add --tls for a TLS listener and --ca-file ca.pem for a private CA; "

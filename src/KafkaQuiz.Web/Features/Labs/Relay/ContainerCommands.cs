@@ -7,6 +7,9 @@ namespace KafkaQuiz.Web.Features.Labs.Relay;
 /// <summary>Fits a lab's texts to the containers in which the relay has found the learner's cluster.</summary>
 internal static partial class ContainerCommands
 {
+    /// <summary>A tool that inherited these would try to take the broker's JMX, agent or debugger port, or a heap of its size.</summary>
+    private const string BrokerVariables = "JMX_PORT KAFKA_JMX_OPTS KAFKA_OPTS KAFKA_HEAP_OPTS KAFKA_DEBUG";
+
     /// <summary>Of <c>labs/ch08/compose.yaml</c>, from outside and from inside its containers.</summary>
     private static readonly (string Outside, string Inside) OurComposeServers =
         ("localhost:9092,localhost:9094,localhost:9096", "kafka-1:19092,kafka-2:19092,kafka-3:19092");
@@ -51,7 +54,7 @@ internal static partial class ContainerCommands
 
         // In a shell, pipes and files work as printed. The image's user may write to /tmp.
         string folder = tool[..Math.Max(tool.LastIndexOf('/'), 0)];
-        string shell = $"{containers.Engine} exec -it -w /tmp {broker.Name} bash -c 'PATH={folder}:$PATH bash'";
+        string shell = $"{containers.Engine} exec -it -w /tmp {broker.Name} bash -c 'unset {BrokerVariables}; PATH={folder}:$PATH bash'";
         string introduction = T(
             "명령은 이 화면의 터미널이나 내 컨테이너의 셸에서 실행합니다. 셸은 내 컴퓨터에서 다음 명령으로 열고 `exit`로 나옵니다.",
             "Run the commands in the terminal on this page, or in your container. On your computer, this opens a shell there, "

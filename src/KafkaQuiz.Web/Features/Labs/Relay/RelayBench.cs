@@ -16,7 +16,11 @@ internal sealed class RelayBench : LabBench, IAsyncDisposable
     {
         Learner = run.Session.LearnerId;
         var cluster = ConsoleCluster.Through(run.Servers, (address, cancel) =>
-            hub.Find(Learner)?.Link.ConnectAsync(address, cancel) ?? throw new IOException("The relay is not connected."));
+        {
+            var relay = hub.Find(Learner) ?? throw new IOException("The relay is not connected.");
+            relay.Follow(run);
+            return relay.Link.ConnectAsync(address, cancel);
+        });
         var resources = LabResources.From(run.Lab);
         cluster = cluster.WithConfirmationOutside([.. resources.Topics, .. resources.Groups, .. resources.Settings]);
         var session = new ConsoleSession(cluster)

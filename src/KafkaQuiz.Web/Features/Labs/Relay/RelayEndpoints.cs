@@ -1,5 +1,3 @@
-using KafkaQuiz.Data.Labs;
-using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Labs.Pages;
 using KafkaQuiz.Web.Features.Labs.Practice.Sharing;
@@ -17,7 +15,7 @@ internal static class RelayEndpoints
     {
         services.AddSingleton<RelayHub>().AddSingleton<RelayBenches>().AddSingleton<RelayFollower>();
         services.AddScoped<RelayCodes>().AddScoped<StartRelay>().AddScoped<DisconnectRelay>().AddScoped<AttachRelay>();
-        services.AddScoped<ServeRelay>().AddScoped<ReadRelayView>().AddScoped<RelayEvents>();
+        services.AddScoped<ServeRelay>().AddScoped<ReadRelayView>().AddScoped<RelayEvents>().AddScoped<DownloadRelay>();
     }
 
     public static void MapRelayRoutes(this IEndpointRouteBuilder site)
@@ -74,17 +72,9 @@ internal static class RelayEndpoints
             ? new SeeOther(LabPages.Address(lab) + "#relay")
             : TypedResults.NotFound();
 
-    private static async Task<IResult> DownloadAsync(
-        HttpContext http, string code, RelayCodes codes, IDatabaseReader reader, Settings settings, TimeProvider time)
+    private static async Task<IResult> DownloadAsync(HttpContext http, string code, DownloadRelay download)
     {
-        string script = RelayScript.Expired;
-        if (await codes.RedeemAsync(code, http.RequestAborted) is { } relay
-            && await reader.ReadLatestAsync(read => RelayReads.FindStateAsync(read, relay.LearnerId), http.RequestAborted) is { } state)
-        {
-            var token = RelayToken.Create(relay.LearnerId, time.GetUtcNow(), state);
-            script = RelayScript.Create(PublicAddress.Of(settings, http.Request, RelayScript.Path), token, relay.IsEnglish);
-        }
-
+        string script = await download.HandleAsync(code, http.Request, http.RequestAborted) ?? RelayScript.Expired;
         http.Response.Headers.CacheControl = "no-store";
         return TypedResults.Text(script, "text/plain; charset=utf-8");
     }

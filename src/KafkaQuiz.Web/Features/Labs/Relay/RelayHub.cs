@@ -3,12 +3,13 @@ using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.Operations;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Labs.Relay;
+using KafkaQuiz.Web.Features.Labs.Clusters;
 using KafkaQuiz.Web.Host.Nodes;
 
 namespace KafkaQuiz.Web.Features.Labs.Relay;
 
 /// <summary>The relays that are connected to this node, one for each learner, and the way to those of other nodes.</summary>
-internal sealed class RelayHub(IDatabaseReader reader, WebNodes? nodes = null)
+internal sealed class RelayHub(IDatabaseReader reader, IServiceScopeFactory scopes, WebNodes? nodes = null)
 {
     private readonly ConcurrentDictionary<Guid, RelayConnection> _connections = new();
 
@@ -25,6 +26,17 @@ internal sealed class RelayHub(IDatabaseReader reader, WebNodes? nodes = null)
     /// <returns>Null unless the learner's relay is connected to this node.</returns>
     public RelayConnection? Find(Guid learner) =>
         _connections.GetValueOrDefault(learner) is { Link.Closed.IsCompleted: false } connection ? connection : null;
+
+    /// <returns>The way to a session's cluster; null unless the learner's relay is connected to this node.</returns>
+    public async Task<ClusterRoute?> FindRouteAsync(Guid learner, Guid session, CancellationToken cancellationToken)
+    {
+        if (Find(learner) is not { } relay) return null;
+        if (relay.FindTarget(session) is { } target) return new ClusterRoute(target, relay.Link.Policy);
+
+        await using var scope = scopes.CreateAsyncScope();
+        var run = await scope.ServiceProvider.GetRequiredService<LabSessions>().OpenAsync(session, cancellationToken);
+        return run is null ? null : new ClusterRoute(relay.Follow(run), relay.Link.Policy);
+    }
 
     /// <returns>The connection that it replaces, or null.</returns>
     public RelayConnection? Add(Guid learner, RelayConnection connection)
@@ -54,7 +66,7 @@ internal sealed class RelayHub(IDatabaseReader reader, WebNodes? nodes = null)
             return new RelayStatus(IsConnected: await FindOtherNodeAsync(run.Session.Id, cancellationToken) is not null, isReady);
         return new RelayStatus(IsConnected: true, isReady)
         {
-            Servers = connection.Target.BootstrapServers,
+            Servers = connection.Follow(run).BootstrapServers,
             Problem = isReady ? null : connection.Problems.GetValueOrDefault(run.Session.Id),
         };
     }

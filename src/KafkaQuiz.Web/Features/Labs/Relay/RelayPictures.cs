@@ -23,7 +23,7 @@ internal sealed class RelayPictures(RelayHub hub, TimeProvider time) : IAsyncDis
             _relay = relay;
             _survey = relay is null
                 ? null
-                : new ClusterSurvey(ClusterConnections.WithKnownBrokers(relay.Target, run.Baseline), relay.Link.Policy, time);
+                : new ClusterSurvey(ClusterConnections.WithKnownBrokers(relay.Follow(run), run.Baseline), relay.Link.Policy, time);
         }
 
         var needs = EvidenceNeeds.Of(run.Lab);

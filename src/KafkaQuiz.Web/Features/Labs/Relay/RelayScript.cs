@@ -1,7 +1,6 @@
 using System.Text.Json;
 using KafkaQuiz.Labs.Relay;
 using KafkaQuiz.Web.Host;
-using KafkaQuiz.Web.Languages;
 
 namespace KafkaQuiz.Web.Features.Labs.Relay;
 
@@ -14,7 +13,7 @@ internal static class RelayScript
     public const string StopCommand = "rm ~/.kafkaquiz-relay.run";
 
     /// <summary>Where <c>relay.py</c> forwards to without <c>--bootstrap-server</c>.</summary>
-    private const string DefaultServer = "localhost:9092";
+    public const string DefaultServer = "localhost:9092";
 
     private const string ExpiredMessage = "이 명령은 만료되었습니다. 실습 화면을 새로 고치고 새 명령을 복사하세요.\n"
         + "This command has expired. Reload the lab's page and copy the new one.";
@@ -24,20 +23,24 @@ internal static class RelayScript
 
     /// <summary>Options can be appended to it, and a second <c>--bootstrap-server</c> replaces the first.</summary>
     public static string CommandFor(LabRun run, RelayCode code, Settings settings, HttpRequest request) =>
-        $"curl -fsSL {Quote(DownloadAddress(code, settings, request))} | python3 -{FormatOptions(run, Quote)}";
+        Command(DownloadAddress(code.Value, settings, request)) + FormatOptions(run, Quote);
+
+    public static string PowerShellCommandFor(LabRun run, RelayCode code, Settings settings, HttpRequest request) =>
+        PowerShellCommand(DownloadAddress(code.Value, settings, request)) + FormatOptions(run, QuoteForPowerShell);
+
+    public static string Command(string downloadAddress) => $"curl -fsSL {Quote(downloadAddress)} | python3 -";
 
     /// <summary>In Windows PowerShell, <c>curl</c> is another command, and <c>python3</c> usually opens the Microsoft Store.</summary>
-    public static string PowerShellCommandFor(LabRun run, RelayCode code, Settings settings, HttpRequest request) =>
-        $"irm {QuoteForPowerShell(DownloadAddress(code, settings, request))} | python -{FormatOptions(run, QuoteForPowerShell)}";
+    public static string PowerShellCommand(string downloadAddress) => $"irm {QuoteForPowerShell(downloadAddress)} | python -";
 
-    public static string Create(string url, RelayToken token, bool isEnglish) =>
-        RelayProgram.Create(url, token.Format(), isEnglish ? Language.English : Language.Korean);
-
-    private static string DownloadAddress(RelayCode code, Settings settings, HttpRequest request) =>
-        PublicAddress.Of(settings, request, $"{Path}/{code.Value}");
+    public static string DownloadAddress(string code, Settings settings, HttpRequest request) =>
+        PublicAddress.Of(settings, request, $"{Path}/{code}");
 
     private static string FormatOptions(LabRun run, Func<string, string> quote)
     {
+        // The relay learns these ports when it connects. As an option they would bind it to this lab.
+        if (LabPorts.FindTarget(run.Lab) is not null) return "";
+
         // Once the brokers are known it names them all, so that it also works while one of them is stopped.
         // The relay finds containers again by itself, and their addresses may mean nothing outside them.
         bool hasOtherServers = run.Baseline is not null && run.Containers is null && run.Servers != DefaultServer;

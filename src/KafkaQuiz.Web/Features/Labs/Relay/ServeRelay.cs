@@ -46,8 +46,12 @@ internal sealed class ServeRelay(
             {
                 Containers = KafkaContainers.Parse(http.Request.Query["containers"]),
             };
-            bool isEngineDenied = http.Request.Query["engine"] == "denied";
-            await RunAsync(token, new RelayConnection(connectionId, link, bootstrap) { IsEngineDenied = isEngineDenied });
+            var connection = new RelayConnection(connectionId, link, bootstrap)
+            {
+                IsEngineDenied = http.Request.Query["engine"] == "denied",
+                FollowsLabs = http.Request.Query["follows"] == "labs",
+            };
+            await RunAsync(token, connection);
         }
         finally
         {

@@ -8,7 +8,8 @@ namespace KafkaQuiz.Web.Features.Labs.Remote;
 /// </param>
 /// <param name="TunnelUrl">The argument of <c>kafkaquiz connect</c>.</param>
 /// <param name="Gateway">Null if the server has no Kafka gateway.</param>
-internal sealed record ConnectionDetails(string UserName, string Password, string TunnelUrl, GatewayConfig? Gateway)
+/// <param name="RelayUrl">For 30 minutes, the address of a Python program that opens the tunnel without asking for the password.</param>
+internal sealed record ConnectionDetails(string UserName, string Password, string TunnelUrl, GatewayConfig? Gateway, string RelayUrl)
 {
     /// <summary>Never shows the password.</summary>
     public override string ToString() => UserName;

@@ -1,3 +1,4 @@
+using KafkaQuiz.Web.Features.Labs.Relay;
 using KafkaQuiz.Web.Host;
 
 namespace KafkaQuiz.Web.Features.Labs.Remote;
@@ -18,6 +19,7 @@ internal sealed class DescribeConnection(Settings settings, LabCredentials crede
         var config = gateway.BootstrapOf(session, credentials.StampOf(request.HttpContext.User)) is { } bootstrap
             ? GatewayConfig.Create(bootstrap.ToString(), user, password, settings.Gateway!.HasWildcard)
             : null;
-        return new ConnectionDetails(user, password, tunnelUrl, config);
+        string relayUrl = RelayScript.DownloadAddress(credentials.IssueCode(session, request.HttpContext.User), settings, request);
+        return new ConnectionDetails(user, password, tunnelUrl, config, relayUrl);
     }
 }

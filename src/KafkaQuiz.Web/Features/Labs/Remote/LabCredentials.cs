@@ -6,6 +6,8 @@ using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Features.Accounts;
+using KafkaQuiz.Web.Features.Labs.Relay;
+using KafkaQuiz.Web.Languages;
 using Microsoft.AspNetCore.DataProtection;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.Options;
@@ -47,11 +49,26 @@ internal sealed class LabCredentials(
     public string StampOf(ClaimsPrincipal user) => user.FindFirstValue(identity.Value.ClaimsIdentity.SecurityStampClaimType) ?? "";
 
     /// <summary>The caller has checked that the session belongs to the user.</summary>
-    public string IssuePassword(Guid session, ClaimsPrincipal user)
+    public string IssuePassword(Guid session, ClaimsPrincipal user) =>
+        CreatePassword(session, user.FindSignInId().GetValueOrDefault(), StampOf(user));
+
+    /// <summary>A <see cref="TunnelCode"/>. The caller has checked that the session belongs to the user.</summary>
+    public string IssueCode(Guid session, ClaimsPrincipal user)
     {
         var issuer = user.FindSignInId().GetValueOrDefault();
-        string stamp = StampOf(user);
-        return Base64Url.EncodeToString(ProtectorFor(session).Protect([.. issuer.ToByteArray(), .. Encoding.UTF8.GetBytes(stamp)]));
+        var expiresAt = time.GetUtcNow() + RelayCodes.Lifetime;
+        return new TunnelCode(session, issuer, expiresAt, IsEnglish: Language.Current == Language.English).Sign(StampOf(user));
+    }
+
+    /// <summary>Exchanges a code for a password, which expires like one from the page that showed the code.</summary>
+    /// <returns>Null if the text is not a genuine <see cref="TunnelCode"/>, or has expired.</returns>
+    public async Task<(TunnelCode Code, string Password)?> RedeemCodeAsync(string text, CancellationToken cancellationToken)
+    {
+        var now = time.GetUtcNow();
+        if (TunnelCode.Parse(text) is not { } code || code.ExpiresAt <= now) return null;
+        string? stamp = await reader.ReadAsync(
+            state => RemoteAccessReads.FindStampAsync(state, code.Session, code.Issuer, now), cancellationToken);
+        return stamp is not null && code.Matches(text, stamp) ? (code, CreatePassword(code.Session, code.Issuer, stamp)) : null;
     }
 
     /// <returns>Null if the password is not one of this session, or has expired.</returns>
@@ -83,6 +100,9 @@ internal sealed class LabCredentials(
     }
 
     public void Dispose() => _verifying.Dispose();
+
+    private string CreatePassword(Guid session, Guid issuer, string stamp) =>
+        Base64Url.EncodeToString(ProtectorFor(session).Protect([.. issuer.ToByteArray(), .. Encoding.UTF8.GetBytes(stamp)]));
 
     private async Task<byte[]?> UnprotectAsync(Guid session, string password, CancellationToken cancellationToken)
     {

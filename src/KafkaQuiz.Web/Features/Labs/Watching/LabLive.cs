@@ -94,7 +94,7 @@ internal static class LabLive
             await using var scope = services.CreateAsyncScope();
             var verdict = await scope.ServiceProvider.GetRequiredService<ListEvaluations>().KeepPointsAsync(
                 run.Session, latest, cancellationToken);
-            var next = verdict.IsComplete ? await scope.ServiceProvider.GetRequiredService<NextSteps>().AfterAsync(run.Session.LearnerId, run.Lab.Definition, cancellationToken) : null;
+            var next = verdict.IsComplete ? await scope.ServiceProvider.GetRequiredService<NextSteps>().AfterAsync(run, cancellationToken) : null;
             var records = scope.ServiceProvider.GetRequiredService<LabRecords>();
             bool isPassed = TaskList.WasUndone(verdict) && await records.IsPassedAsync(run, cancellationToken);
             string html = await Fragment.RenderAsync<LiveTasks>(

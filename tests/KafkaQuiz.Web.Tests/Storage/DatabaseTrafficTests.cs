@@ -1,7 +1,10 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.TestKit;
 using KafkaQuiz.Web.Features.Messages;
 using KafkaQuiz.Web.Tests.Features.Classes;
+using KafkaQuiz.Web.Tests.Features.Quizzes;
 using KafkaQuiz.Web.Tests.Hosting;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
@@ -72,6 +75,46 @@ public sealed class DatabaseTrafficTests
                 using var saved = await learner.SaveAsync(position);
                 saved.EnsureSuccessStatusCode();
             }
+        }
+    }
+
+    [Fact]
+    public async Task An_exam_with_sittings_and_extra_time_takes_a_fixed_number_of_round_trips()
+    {
+        var server = await PostgreSqlServer.SharedAsync(Token);
+        await using var tap = new PostgreSqlTap(server);
+        var database = tap.AddressOf(await server.CreateDatabaseAsync(Token));
+        await using var room = await ExamRoom.OpenAsync(site => site.With("KAFKAQUIZ_DATABASE", database));
+        var learner = await room.EnrolAsync(group: "B");
+        var dueAt = room.Minute.AddHours(1);
+        string exam = await room.AssignAsync(new { what = "quiz:4", minutes = 30, dueAt, release = "when-closed", closedBook = true });
+        var sitting = new { opensAt = room.Minute, closesAt = dueAt.AddHours(1), groups = (string[])["B"] };
+        await ExamRoom.CallAsync(room.Instructor, HttpMethod.Post, exam + "/sittings", sitting);
+        await ExamRoom.CallAsync(room.Instructor, HttpMethod.Post, exam + "/time", new { minutes = 5 });
+
+        // The least of several: background jobs and new connections use the same wire.
+        Dictionary<string, int> least = [];
+        for (int i = 0; i < 10; i++)
+        {
+            var attempt = await CountAsync("start", () => ExamRoom.BeginAsync(learner, exam));
+            await CountAsync("page", () => learner.Browser.OpenAsync($"/attempts/{attempt}"));
+            var response = JsonNode.Parse((await QuizPlayer.VariantsAsync(room.Site, attempt))[0].RightResponse().Json);
+            var save = new { responses = new[] { new { position = 1, sequence = 1, response } } };
+            await CountAsync("save", () => PostAsync($"{attempt}/responses", save));
+            await CountAsync("submit", () => PostAsync($"{attempt}/submit", null));
+        }
+
+        Assert.Equal((0, 0, 0, 0), (least["start"], least["page"], least["save"], least["submit"]));
+
+        Task<JsonElement> PostAsync(string path, object? body) =>
+            ExamRoom.CallAsync(learner.Browser, HttpMethod.Post, $"/api/v1/attempts/{path}", body);
+
+        async Task<T> CountAsync<T>(string step, Func<Task<T>> work)
+        {
+            tap.TakeCounts();
+            var result = await work();
+            least[step] = Math.Min(least.GetValueOrDefault(step, int.MaxValue), tap.TakeCounts().RoundTrips);
+            return result;
         }
     }
 

@@ -45,9 +45,12 @@ internal static class ExamTimetable
     public static bool DependsOnRoster(this Assignment exam, ClassMember member, AssignmentStanding? standing, DateTimeOffset now)
     {
         if (member is not { IsUnverified: true, Role: ClassRole.Learner }) return false;
-        if (exam.Sittings.Length == 0 || standing is { SittingId: not null } or { IsAdmitted: true } || standing.HasSat()) return false;
+        if (exam.Sittings.Length == 0 || standing?.SittingId is not null || standing.HasSat()) return false;
         var remaining = exam.GetSittings().FindAll(sitting => sitting.EndsAt > now);
         if (AssignmentTimes.Of(exam, standing).IsOver(now)) return remaining.Count > 0;
+
+        // A proctor who admits them has decided that the first sitting is theirs.
+        if (standing is { IsAdmitted: true }) return false;
         return member.GroupName.Length == 0 && remaining.Exists(sitting => sitting.Groups.Count > 0);
     }
 

@@ -60,6 +60,18 @@ public sealed class WaitingRoomTests(Chromium chromium, SharedServer shared)
         await CallAsync("POST", exam + "/messages", new { text = "스트림이 없어도 도착합니다." });
         await Expect(learner.Locator("[data-note] p")).ToHaveTextAsync("스트림이 없어도 도착합니다.");
 
+        // The page that says "submitted" hears of a reopening too.
+        await learner.UnrouteAllAsync();
+        string attempt = new Uri(learner.Url).Segments[2].TrimEnd('/');
+        await CallAsync("PUT", exam, new { release = "by-hand" });
+        await CallAsync("POST", exam + "/close", new { });
+        await Expect(learner.Locator("[data-receipt]")).ToBeVisibleAsync();
+        await CallAsync("POST", $"classes/{made.GetProperty("id")}/attempts/{attempt}/reopen", new { minutes = 20 });
+        await Expect(learner.Locator("[data-receipt]")).ToBeHiddenAsync();
+        await learner.LookAsync();
+        await learner.Locator("[data-reopened] a").ClickAsync();
+        await Expect(learner.Locator("#end-reason")).ToBeVisibleAsync();
+
         async Task<JsonElement> CallAsync(string method, string path, object body)
         {
             var token = (await (await desk.APIRequest.GetAsync($"{server.Address}api/v1/anti-forgery-token")).JsonAsync())!.Value;

@@ -28,6 +28,7 @@ internal sealed class StartAssignment(
     StartAttempt start,
     StartPracticalExam practicalExam,
     ExamineeKeys keys,
+    RecordRefusal refusals,
     TimeProvider time)
 {
     /// <param name="user">The member.</param>
@@ -68,20 +69,28 @@ internal sealed class StartAssignment(
         if (assignment.IsPracticalExam())
         {
             var reason = seat.IsStaff ? null : learnerRefusal;
-            return WithCodeError(await practicalExam.HandleAsync(user.UserId(), assignment, member, reason, cancellationToken), reason);
+            var started = await practicalExam.HandleAsync(user.UserId(), assignment, member, reason, cancellationToken);
+            return await ReportRefusalAsync(started, reason);
         }
 
         var request = Request(assignment, attempt, assignment.Kind == AssignmentKind.Quiz ? AttemptKind.ClassQuiz : AttemptKind.ChapterQuiz) with { For = (assignmentId, member.Id) };
         var refusal = seat.IsStaff ? await StaffRefusalAsync(user, assignment, cancellationToken) : learnerRefusal;
         var begun = await start.HandleAsync(user.UserId(), assignment, request with { RefusalIfNew = refusal }, cancellationToken);
-        return WithCodeError(Answer(begun), refusal);
+        return await ReportRefusalAsync(Answer(begun), refusal);
 
-        // The only refusal of a learner in the audience and the network is that of the code, so the page asks for it again.
-        ClassAnswer<BegunWork> WithCodeError(ClassAnswer<BegunWork> answer, string? ownRefusal) =>
-            ownRefusal is not null && answer.Errors?.Of("") == ownRefusal && !seat.IsStaff && assignment.IsFor(member)
-                && outsideNetwork is null
-                ? new FormErrors("accessCode", ownRefusal)
-                : answer;
+        // A learner in the audience is refused only for the network or the code. The proctor sees both, and the page asks for the code.
+        async Task<ClassAnswer<BegunWork>> ReportRefusalAsync(ClassAnswer<BegunWork> answer, string? ownRefusal)
+        {
+            if (ownRefusal is null || answer.Errors?.Of("") != ownRefusal || seat.IsStaff || !assignment.IsFor(member)) return answer;
+            if (outsideNetwork is not null)
+            {
+                await refusals.HandleAsync(assignmentId, user.UserId(), RefusalCause.OutsideNetwork, cancellationToken);
+                return answer;
+            }
+
+            await refusals.HandleAsync(assignmentId, user.UserId(), RefusalCause.WrongCode, cancellationToken);
+            return new FormErrors("accessCode", ownRefusal);
+        }
     }
 
     internal static string? LearnerRefusal(Assignment assignment, ClassMember member, AssignmentStanding? standing, string? accessCode)

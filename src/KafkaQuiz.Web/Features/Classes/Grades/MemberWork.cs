@@ -67,6 +67,9 @@ public sealed record WorkView(
 
     /// <summary>When the time of the member's latest attempt at an exam is or was up, and why; null if that did not matter.</summary>
     internal AttemptEnd? End { get; init; }
+
+    /// <summary>The member has no sitting, and cannot start, until their account is approved.</summary>
+    internal bool NeedsApproval { get; init; }
 }
 
 /// <summary>Reads a member's work for an assignment: for the class's staff, and for the member.</summary>
@@ -126,6 +129,8 @@ internal sealed class MemberWork(
             Devices = devices,
             ExamEndsAt = assignment.IsPracticalExam() ? latest?.HandedInAt ?? latest?.EndsAt : null,
             End = ExplainEnd(assignment, standing, latest),
+            NeedsApproval = latest is null && assignment.DependsOnRoster(entry.Member, standing, time.GetUtcNow())
+                && await members.AwaitsApprovalAsync(entry.Member, cancellationToken),
             IsDropped = seat.Class is not { DropLowest: 0, GradeCategories: null }
                 && (await gradebook.TotalAsync(seat.Class, entry.Member, isTold: !seat.IsStaff, cancellationToken))
                     .Dropped.Contains(assignmentId),

@@ -10,7 +10,6 @@ internal static class OutageSetup
     public static IServiceCollection AddLostTime(this IServiceCollection services) => services
         .AddSingleton(HeartbeatTolerance.Default)
         .AddScoped<ExtendExams>()
-        .AddScoped<Sittings.MarkAbsent>().AddScoped<Sittings.MakeUpMails>()
         .AddSingleton<LostTime>()
         .AddHostedService(provider => provider.GetRequiredService<LostTime>())
         .AddSingleton<ExamRunMonitor>()

@@ -6,7 +6,6 @@ using KafkaQuiz.Data.Classes.Exams;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Classes.Announcements;
-using KafkaQuiz.Web.Features.Classes.Assignments;
 using KafkaQuiz.Web.Features.Classes.Outages;
 using KafkaQuiz.Web.Features.Classes.Sittings;
 using KafkaQuiz.Web.Tests.Hosting;
@@ -35,14 +34,7 @@ public abstract class ExamRuleTests(ExamKind kind) : IAsyncLifetime
     private TestBrowser Staff => _room.Instructor;
 
     /// <summary>An exam of 30 minutes, which is open now and due in an hour.</summary>
-    public async ValueTask InitializeAsync()
-    {
-        _room = await OpenOnAsync(ReminderTests.MailingSite().Without<OverdueAttemptsTimer>());
-        _learner = await _room.EnrolAsync();
-        _start = _room.Minute.AddMinutes(1);
-        GoTo(0);
-        _exam = await TestExam.AssignAsync(_room, kind, new { title = "중간고사", dueAt = At(60) });
-    }
+    public async ValueTask InitializeAsync() => await SetUpAsync(await OpenAsync());
 
     public async ValueTask DisposeAsync()
     {
@@ -110,7 +102,7 @@ public abstract class ExamRuleTests(ExamKind kind) : IAsyncLifetime
         await _exam.AddMinutesAsync(_learner, 5);
         await HaveOutageAsync(from: 1, until: 5);
 
-        await AssertEndAsync(49, "제한 시간 30분 + 개인별 시험 시간 15분 + 서버 장애 보상 4분 + 추가 시간 5분");
+        await AssertEndAsync(50, "제한 시간 30분 + 개인별 시험 시간 15분 + 서버 장애 보상 5분 + 추가 시간 5분");
     }
 
     [Fact]
@@ -123,7 +115,7 @@ public abstract class ExamRuleTests(ExamKind kind) : IAsyncLifetime
         await _exam.ExtendAsync(_learner, At(120));
         await _exam.PostAsync("/time", new { dueAt = "" });
 
-        Assert.Equal(TimeSpan.FromMinutes(9), await _exam.ReadTimeLeftAsync(_learner));
+        Assert.Equal(TimeSpan.FromMinutes(10), await _exam.ReadTimeLeftAsync(_learner));
     }
 
     [Theory]
@@ -198,21 +190,33 @@ public abstract class ExamRuleTests(ExamKind kind) : IAsyncLifetime
     [InlineData(true)]
     public async Task Naming_an_absent_learner_in_a_make_up_is_enough(bool isReversed)
     {
+        GoTo(70);
+        await RunBothAsync(isReversed, () => _exam.MarkAbsentAsync(_learner), () => _exam.AddMakeUpAsync(_learner, At(80)));
+
+        GoTo(80);
+        var home = await _learner.Browser.OpenAsync("/");
+        Assert.Contains("중간고사", home.QuerySelector("#next-title")!.TextContent, StringComparison.Ordinal);
+        await _exam.SitAsync(_learner);
+        Assert.Equal(100, await _exam.ReadResultAsync(_learner));
+    }
+
+    [Fact]
+    public async Task An_absent_learner_is_mailed_her_make_up_and_reminded_of_it()
+    {
+        // A site with mail needs a host of its own, which the other tests do without.
+        await _room.DisposeAsync();
+        await SetUpAsync(await OpenOnAsync(ReminderTests.MailingSite()));
         await _room.Site.DatabaseAsync(database =>
             database.Set<User>().ExecuteUpdateAsync(set => set.SetProperty(user => user.EmailConfirmed, true), Token));
         await CallAsync(Staff, HttpMethod.Put, _room.Address, new { remindsOfDue = true });
-        GoTo(70);
-        await RunBothAsync(isReversed, () => _exam.MarkAbsentAsync(_learner), () => _exam.AddMakeUpAsync(_learner, At(80)));
+
+        await _exam.MarkAbsentAsync(_learner);
+        await _exam.AddMakeUpAsync(_learner, At(80));
 
         var account = await CallAsync(_learner.Browser, HttpMethod.Get, "/api/v1/me");
         await _room.Site.MailedLinkAsync(account.GetProperty("email").GetString()!, "추가 시험에 배정되었습니다");
         await using var scope = _room.Site.Services.CreateAsyncScope();
         Assert.Equal(1, await scope.ServiceProvider.GetRequiredService<RemindOfDue>().HandleAsync(Token));
-
-        GoTo(80);
-        Assert.Contains("중간고사", (await _learner.Browser.OpenAsync("/")).QuerySelector("#next-title")!.TextContent, StringComparison.Ordinal);
-        await _exam.SitAsync(_learner);
-        Assert.Equal(100, await _exam.ReadResultAsync(_learner));
     }
 
     [Fact]
@@ -295,6 +299,15 @@ public abstract class ExamRuleTests(ExamKind kind) : IAsyncLifetime
         await (isReversed ? first : second)();
     }
 
+    private async Task SetUpAsync(ExamRoom room)
+    {
+        _room = room;
+        _learner = await _room.EnrolAsync();
+        _start = _room.Minute.AddMinutes(1);
+        GoTo(0);
+        _exam = await TestExam.AssignAsync(_room, kind, new { title = "중간고사", dueAt = At(60) });
+    }
+
     private DateTimeOffset At(int minute) => _start.AddMinutes(minute);
 
     private void GoTo(int minute) => _room.Site.Time.SetUtcNow(At(minute));
@@ -311,6 +324,7 @@ public abstract class ExamRuleTests(ExamKind kind) : IAsyncLifetime
             Assert.Equal(reason, (await browser.OpenAsync(page)).QuerySelector("#end-reason")?.TextContent.Trim('(', ')'));
     }
 
+    /// <summary>It gives back one minute more than it lasted, for reconnecting.</summary>
     private async Task HaveOutageAsync(int from, int until)
     {
         GoTo(until);

@@ -67,7 +67,8 @@ check watched-paths check_watched_paths
 check vulnerabilities eng/check-vulnerabilities.sh
 check browser-scripts eng/check-scripts.sh
 check css-python-starters eng/check-new-code.sh
-check shell-scripts with_program shellcheck --external-sources --severity=warning run test kafkaquiz .ci/run eng/*.sh
+check shell-scripts with_program shellcheck --external-sources --severity=warning run test kafkaquiz .ci/run eng/*.sh \
+  eng/archives/*.sh deploy/archive/linux/*.sh deploy/archive/osx/*.command
 check workflow with_program actionlint .github/workflows/*.yml
 
 [ -z "$failures" ] || fail "These checks failed:$failures"

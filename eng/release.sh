@@ -3,12 +3,28 @@
 # the data of the last release, and names the same version everywhere.
 #   eng/release.sh [TAG]    With a tag such as v0.2.0, it first checks that this is the version in Directory.Build.props.
 # The package is left in artifacts/packages.
+#
+#   eng/release.sh --archives [PLATFORM…]
+# builds the self-contained archives instead, by default for all five platforms, and leaves them in artifacts/archives with their
+# checksums. eng/try-archives.sh tries them.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/.."
 . eng/build.sh
+. eng/archives/build.sh
 need_dotnet
 
 version=$(dotnet msbuild src/KafkaQuiz.Cli -getProperty:Version)
+if [ "${1:-}" = --archives ]; then
+  shift
+  for platform in "$@"; do
+    case " ${archive_platforms[*]} " in *" $platform "*) ;; *) fail "$platform is not one of ${archive_platforms[*]}." ;; esac
+  done
+  build_if_stale all KafkaQuiz.sln
+  build_archives "$version" "$PWD/artifacts/archives" "$@"
+  echo "KafkaQuiz $version is in artifacts/archives."
+  exit
+fi
+
 [ "${1:-v$version}" = "v$version" ] || fail "The tag is $1, but the version in Directory.Build.props is $version."
 
 build_if_stale all KafkaQuiz.sln

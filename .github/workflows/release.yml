@@ -29,11 +29,17 @@ jobs:
             dotnet pack src/KafkaQuiz.Cli -c Release -o "artifacts/release/$runtime" -p:PackageRuntime="$runtime" -p:RunAnalyzers=false
           done
           cd artifacts/release
-          for runtime in *; do zip -0 --junk-paths "kafkaquiz-${GITHUB_REF_NAME#v}-$runtime.zip" "$runtime"/*.nupkg; done
+          for runtime in *; do zip -0 --junk-paths "kafkaquiz-${GITHUB_REF_NAME#v}-$runtime-tool.zip" "$runtime"/*.nupkg; done
+      - name: Build the self-contained archives
+        run: |
+          eng/release.sh --archives
+          mv artifacts/archives/* artifacts/release
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
           name: packages
-          path: artifacts/release/*.zip
+          path: |
+            artifacts/release/kafkaquiz-*
+            artifacts/release/SHA256SUMS
 
   attach:
     name: Attach the packages to the release
@@ -50,7 +56,7 @@ jobs:
       - run: |
           gh run download "$GITHUB_RUN_ID" --name packages
           gh release view "$GITHUB_REF_NAME" >/dev/null 2>&1 || gh release create "$GITHUB_REF_NAME" --draft --verify-tag --generate-notes
-          gh release upload "$GITHUB_REF_NAME" ./*.zip --clobber
+          gh release upload "$GITHUB_REF_NAME" ./kafkaquiz-* SHA256SUMS --clobber
 
   image:
     name: Image

@@ -10,6 +10,9 @@ internal static class DatabaseDump
     /// <summary>Tables that any request or background job may write to.</summary>
     private static readonly string[] Bookkeeping = ["AccessRecords", "Duties", "SentRequests", "UserSessions", "WebNodes"];
 
+    /// <summary>Columns that count saves, to detect concurrent edits.</summary>
+    private static readonly string[] SaveCounters = ["BankQuestions.Revision", "Users.ConcurrencyStamp"];
+
     public static Task<HashSet<string>> ReadAsync(TestSite site) => site.DatabaseAsync(async database =>
     {
         var token = TestContext.Current.CancellationToken;
@@ -21,14 +24,16 @@ internal static class DatabaseDump
 #pragma warning disable CA2100 // The name comes from the model.
             command.CommandText = $"SELECT * FROM \"{table.Name}\"";
 #pragma warning restore CA2100
+            var columns = table.Columns.Where(column => !SaveCounters.Contains($"{table.Name}.{column.Name}")).ToList();
             await using var row = await command.ExecuteReaderAsync(token);
             while (await row.ReadAsync(token))
             {
                 string key = string.Join(' ', table.PrimaryKey?.Columns.Select(column => Format(row[column.Name])) ?? []);
-                values.UnionWith(table.Columns.Select(column => $"{table.Name}[{key}].{column.Name} = {Format(row[column.Name])}"));
+                values.UnionWith(columns.Select(column => $"{table.Name}[{key}].{column.Name} = {Format(row[column.Name])}"));
             }
         }
 
+        await database.Database.CloseConnectionAsync();
         return values;
     });
 

@@ -49,8 +49,7 @@ internal sealed partial class EditFormCrawl(TestSite site)
     {
         var button = form.QuerySelectorAll<IHtmlButtonElement>("button").FirstOrDefault(button => SaveLabel().IsMatch(button.TextContent));
         string action = button?.GetAttribute("formaction") ?? form.GetAttribute("action") ?? address;
-        bool addsSitting = action.EndsWith("/sittings", StringComparison.Ordinal);
-        if (button is null || addsSitting || !_saved.Add(action)) return;
+        if (button is null || AddsSomething().IsMatch(action) || !_saved.Add(action)) return;
 
         // A browser shows the first option when none is selected, which misstates a stored value that the list lacks.
         foreach (var list in form.QuerySelectorAll<IHtmlSelectElement>("select:not(:has([selected]))"))
@@ -95,6 +94,10 @@ internal sealed partial class EditFormCrawl(TestSite site)
 
     [GeneratedRegex("저장|이름 (바꾸기|변경)")]
     private static partial Regex SaveLabel();
+
+    /// <summary>These forms say Save too, but start empty.</summary>
+    [GeneratedRegex("/sittings$|/lms/registrations$|^/regrades/answers/")]
+    private static partial Regex AddsSomething();
 
     /// <summary>Forms for new things, downloads, and reports with a page for each question.</summary>
     [GeneratedRegex(@"/(new|analysis|print|export|as-learner)\b|/questions\?|\.(csv|xlsx|pdf)")]

@@ -9,6 +9,18 @@ namespace KafkaQuiz.Web.Tests.Host.UnchangedForms;
 /// <summary>Saving a form as it was shown changes nothing. Forms are found by following links, so new ones are covered too.</summary>
 public sealed class UnchangedFormTests(MarkingPeople people) : IClassFixture<MarkingPeople>
 {
+    /// <summary>The crawl must reach at least these.</summary>
+    private static readonly string[] KnownForms =
+    [
+        "/classes/*/settings", "/classes/*/schedule", "/classes/*/categories", "/classes/*/members/*", "/classes/*/announcements/*",
+        "/classes/*/assignments/*", "/classes/*/assignments/*/sittings", "/classes/*/assignments/*/members/*", "/classes/*/grades/edit",
+        "/classes/*/assignments/*/marking/*/why", "/classes/*/assignments/*/marking/*/why/rubric", "/classes/*/level-checks",
+        "/classes/*/final-grades/scale", "/classes/*/final-grades/*",
+        "/classes/*/completion/rule", "/classes/*/completion/deadline", "/classes/*/completion/certificate",
+        "/banks/*/settings", "/banks/*/questions/leader", "/own-labs/*", "/account/name", "/account/class-mail",
+        "/admin/users/*/role", "/admin/certificate-design", "/admin/lms/registrations/*",
+    ];
+
     [Theory]
     [InlineData("Etc/UTC")]
     [InlineData("Etc/GMT-9")]
@@ -33,17 +45,20 @@ public sealed class UnchangedFormTests(MarkingPeople people) : IClassFixture<Mar
         await ChangeSettingsAsync(exam);
         await RegisterLmsAsync();
         await people[Who.Instructor].CreateLabAsync();
+        await people[Who.Administrator].JsonAsync(HttpMethod.Put, "/admin/certificate-design", new { hours = 7.5 });
+        await people[Who.Stranger].OpenAsync("/");
+        await people[Who.Stranger].SubmitAsync("/progress/goal");
         var crawl = new EditFormCrawl(people.Site);
 
-        await crawl.RunAsync(people[Who.Instructor], exam.Class, $"{exam.Marking}?attempt={attempt}", "/banks", "/own-labs", "/regrades");
+        await crawl.RunAsync(people[Who.Instructor], exam.Class, $"{exam.Marking}?attempt={attempt}", "/banks", "/own-labs");
         await crawl.RunAsync(people[Who.Stranger], "/", "/account", "/review", "/time-zone");
         await crawl.RunAsync(people[Who.Administrator], "/admin", "/admin/users", "/admin/lms", "/admin/certificate-design");
 
-        Assert.True(crawl.Faults.Count == 0, string.Join('\n', crawl.Faults.Concat(crawl.SavedRoutes)));
-        Assert.Contains("/classes/*/settings", crawl.SavedRoutes);
+        Assert.True(crawl.Faults.Count == 0, string.Join('\n', crawl.Faults));
+        Assert.Empty(KnownForms.Except(crawl.SavedRoutes));
     }
 
-    /// <summary>With values that the API accepts and a form may not hold: seconds, long fractions, line breaks, an order of its own.</summary>
+    /// <summary>With values that the API accepts and a form may not hold: seconds, long fractions, line breaks, another order.</summary>
     private async Task AddAssignmentsAsync(string home, Guid learner)
     {
         const string Times = """ "opensAt":"2099-03-02T09:00:07Z", "dueAt":"2099-03-02T10:00:59Z" """;
@@ -68,6 +83,10 @@ public sealed class UnchangedFormTests(MarkingPeople people) : IClassFixture<Mar
     private async Task ChangeSettingsAsync(EssayExam exam)
     {
         string home = exam.Class;
+
+        // The fixture inserts work without its results, and a real edit counts it.
+        await PutAsync($"{home}/assignments/{exam.Made.Quiz.Id}", """{"weight":2}""");
+        await PutAsync($"{home}/assignments/{exam.Made.Lab.Id}", """{"weight":2}""");
         await PutAsync(home, """{"name":"분산 시스템","timeZone":"Etc/UTC"}""");
         await PutAsync($"{home}/announcements/{exam.Made.Announcement}", """{"text":"첫 줄\n\n    code"}""");
         await PutAsync(home + "/categories", $$"""

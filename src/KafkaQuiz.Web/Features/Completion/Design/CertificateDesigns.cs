@@ -38,6 +38,7 @@ internal sealed class CertificateDesigns(KafkaQuizDbContext database, TimeProvid
                 if (change.Logo is not null) design.Logo = change.Logo.Length == 0 ? null : change.Logo;
                 if (change.Seal is not null) design.Seal = change.Seal.Length == 0 ? null : change.Seal;
                 if (change.Hours is not null) design.CourseMinutes = minutes;
+                if (database.Entry(design).State == EntityState.Unchanged) return;
                 design.ChangedAt = time.GetUtcNow();
                 design.ChangedBy = administrator;
                 await database.SaveChangesAsync(cancellationToken);

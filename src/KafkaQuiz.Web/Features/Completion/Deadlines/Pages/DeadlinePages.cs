@@ -33,7 +33,7 @@ internal static class DeadlinePages
         var typed = new DeadlineForm(form["completeBy"], form["start"], form["reminders"] == "1")
         {
             WithinDays = ReadNumber(form["withinDays"], "일"),
-            ReminderLimit = ReadNumber(form["reminderLimit"], "번"),
+            ReminderLimit = form["reminders"] == "1" ? ReadNumber(form["reminderLimit"], "번") : null,
         };
         if (typed.WithinDays is null || string.IsNullOrWhiteSpace(typed.CompleteBy)) return typed;
         return form["kind"] == "days" ? typed with { CompleteBy = null } : typed with { WithinDays = null };

@@ -35,7 +35,10 @@ public sealed record ExamRefusal(Guid Member, RefusalCause Cause, DateTimeOffset
         await database.ExecuteAsync(
             """DELETE FROM "Duties" WHERE substr("Name", 1, @p1) = @p2 AND "HeldUntil" <= @p3""", Prefix.Length, Prefix, now);
         var members = await database.QueryAsync(
-            """SELECT "Id" FROM "ClassMembers" WHERE "UserId" = @p1 AND "ClassId" = (SELECT "ClassId" FROM "Assignments" WHERE "Id" = @p2)""",
+            """
+            SELECT "Id" FROM "ClassMembers"
+            WHERE "UserId" = @p1 AND "ClassId" = (SELECT "ClassId" FROM "Assignments" WHERE "Id" = @p2)
+            """,
             row => row.GetGuid(0), user, exam);
         foreach (var member in members)
             await database.ExecuteAsync(DutyStatements.Set, $"{Prefix}{Encode(exam)}{(int)cause}{Encode(member)}", now + Lease);

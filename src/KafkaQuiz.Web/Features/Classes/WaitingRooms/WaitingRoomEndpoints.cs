@@ -65,8 +65,8 @@ internal static class WaitingRoomEndpoints
     }
 
     private static async Task<IResult> EnterAsync(
-        HttpContext http, Guid id, Guid assignment, IFormCollection form, WaitingRoom room, WaitingRoomPasses passes, RecordRefusal refusals,
-        CancellationToken cancellationToken)
+        HttpContext http, Guid id, Guid assignment, IFormCollection form, WaitingRoom room, WaitingRoomPasses passes,
+        RecordRefusal refusals, CancellationToken cancellationToken)
     {
         var found = await room.FindAsync(http.User, id, assignment, cancellationToken);
         if (found.Value is not { } work) return Leave(id, found);

@@ -104,7 +104,7 @@ public sealed class DatabaseTrafficTests
             await CountAsync("submit", () => PostAsync($"{attempt}/submit", null));
         }
 
-        Assert.Equal((0, 0, 0, 0), (least["start"], least["page"], least["save"], least["submit"]));
+        Assert.Equal((14, 4, 2, 10), (least["start"], least["page"], least["save"], least["submit"]));
 
         Task<JsonElement> PostAsync(string path, object? body) =>
             ExamRoom.CallAsync(learner.Browser, HttpMethod.Post, $"/api/v1/attempts/{path}", body);

@@ -52,8 +52,8 @@ services:
 networks:
   default:
     # On a network without IPv6, Docker relays IPv6 visitors itself, and all of them get the gateway's address.
-    # Before Docker 27, this also needs "ip6tables" and "experimental" in daemon.json. On a host with IPv6 disabled, set IPV6=false.
-    enable_ipv6: ${IPV6:-true}
+    # Before Docker 27, this also needs "ip6tables" and "experimental" in daemon.json. On a host with IPv6 disabled, remove this block.
+    enable_ipv6: true
     ipam:
       config:
         - subnet: ${IPV6_SUBNET:-fd5c:7a31:90e4::/64}

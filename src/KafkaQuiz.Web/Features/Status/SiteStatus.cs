@@ -72,4 +72,7 @@ internal sealed record SiteStatus
 
     /// <summary>Whether memory is a reason for <see cref="RefusesLabs"/>.</summary>
     internal bool IsLabMemoryFull { get; init; }
+
+    /// <summary>A laptop is off between classes, so an old backup is no failure there. A failed one is among the jobs.</summary>
+    internal bool RunsOnLaptop { get; init; }
 }

@@ -61,7 +61,7 @@ internal static class StatusProblems
                 $"{Plural(unsent, "e-mail")} could not be sent. The Users page or the class's member list has the reason.");
         }
 
-        if (now - status.LastBackupAt > MaxBackupAge)
+        if (!status.RunsOnLaptop && now - status.LastBackupAt > MaxBackupAge)
         {
             yield return T(
                 "마지막 백업 후 하루가 넘었습니다. 백업 폴더의 권한과 남은 공간을 확인하세요.",

@@ -112,12 +112,11 @@ internal sealed record Settings
     /// <summary>All settings, in the order of the help text.</summary>
     public static readonly IReadOnlyList<Setting> All =
     [
-        ListenAt, ClassroomMode,
-        DataAt, DatabaseAt, NodeAt, ContentAt, CourseAt, LabNetworksAllowed, PracticeMost, PracticeMemoryInAll, PracticeIdleTime, PublicAt, IssuerName, RegistrationMode, .. OidcSettings.All, GuestMode, GuestLifetime,
+        ListenAt, DataAt, DatabaseAt, NodeAt, ContentAt, CourseAt, LabNetworksAllowed, PracticeMost, PracticeMemoryInAll, PracticeIdleTime, PublicAt, IssuerName, RegistrationMode, .. OidcSettings.All, GuestMode, GuestLifetime,
         PrivacyContactAt, ClassLifetime, InstructorCompletions, ProxiesTrusted, RequestRate, RehearsalMode, LogAs, OtlpAt,
         SmtpAt, MailSender, MailPace, SmtpTokenAt, SmtpClientId, SmtpClientSecret, SmtpScope, SmtpRefreshToken,
         .. GatewaySettings.All,
-        BackupsAt, BackupLifetime,
+        ClassroomMode, BackupsAt, BackupLifetime,
         EventsAt, EventsTo, EventsAsXapi, EventsOfResults, PreviewMode,
     ];
 

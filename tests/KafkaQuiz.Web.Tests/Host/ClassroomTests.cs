@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using System.Text;
 using KafkaQuiz.Web.Features.Classes.ExamRooms;
 using KafkaQuiz.Web.Host;
 using KafkaQuiz.Web.Host.Launching;
@@ -117,6 +118,27 @@ public sealed class ClassroomTests
         int taken = ((IPEndPoint)other.LocalEndpoint).Port;
 
         Assert.NotEqual(taken, FreePort.Choose(taken));
+    }
+
+    [Theory]
+    [InlineData("settings.ini", 949)]
+    [InlineData("settings.ini", 1200)]
+    [InlineData("settings.ini.txt", 65001)]
+    public void The_launchers_settings_are_read_as_Notepad_saves_them(string name, int codePage)
+    {
+        string data = Directory.CreateTempSubdirectory("kafkaquiz-settings-").FullName;
+        try
+        {
+            Assert.Empty(LauncherSettings.Read(LauncherSettings.Locate(data)));
+            var encoding = CodePagesEncodingProvider.Instance.GetEncoding(codePage) ?? Encoding.GetEncoding(codePage);
+            File.WriteAllText(Path.Combine(data, name), "KAFKAQUIZ_BACKUP_FOLDER = E:\\수업 백업\r\n", encoding);
+
+            Assert.Equal(@"E:\수업 백업", LauncherSettings.Read(LauncherSettings.Locate(data))["KAFKAQUIZ_BACKUP_FOLDER"]);
+        }
+        finally
+        {
+            Directory.Delete(data, recursive: true);
+        }
     }
 
     private static void Visit(ClassroomNetwork network, LocalAddress local, string remote)

@@ -12,9 +12,6 @@ internal static class Launcher
     /// <summary>The first argument, by which the command line asks for the launcher.</summary>
     public const string Command = "start";
 
-    /// <summary>In the data folder, for people who have no place to set environment variables.</summary>
-    public const string SettingsFile = "settings.ini";
-
     /// <param name="arguments">The command line after <see cref="Command"/>.</param>
     /// <param name="serve">Serves a site until it is stopped, and returns the exit code.</param>
     public static async Task<int> RunAsync(string[] arguments, Func<WebApplication, Settings, Task<int>> serve)
@@ -69,11 +66,10 @@ internal static class Launcher
             return false;
         }
 
-        string file = Path.Combine(data, SettingsFile);
+        string file = LauncherSettings.Locate(data);
         try
         {
-            using var text = File.Exists(file) ? File.OpenRead(file) : Stream.Null;
-            foreach (var (name, value) in new ConfigurationBuilder().AddIniStream(text).Build().AsEnumerable())
+            foreach (var (name, value) in LauncherSettings.Read(file))
             {
                 bool isKnown = Settings.All.Any(setting => setting.Variable.Equals(name, StringComparison.OrdinalIgnoreCase));
                 if (isKnown && !name.Equals(Settings.DataAt.Variable, StringComparison.OrdinalIgnoreCase)) SetIfMissing(name, value);

@@ -27,6 +27,8 @@ public sealed class LabRegrader(KafkaQuizDbContext database, LabDefinition? lab,
     /// <summary>Versions of the lab by which others were graded again.</summary>
     private readonly Dictionary<string, LabDefinition> _labs = new(StringComparer.Ordinal);
 
+    private readonly DrawnLabs? _drawn = lab is null ? null : new(lab);
+
     /// <summary>The server's writer of results, with all its listeners; null for one that only writes to the outbox.</summary>
     public ResultWriter? Results { get; set; }
 
@@ -43,13 +45,16 @@ public sealed class LabRegrader(KafkaQuizDbContext database, LabDefinition? lab,
         var versions = await database.Set<LabVersion>().AsNoTracking().Where(version => version.LabId == labId).ToDictionaryAsync(version => version.Hash, cancel);
         var changed = new List<RegradedEvaluation>();
         var all = 0;
-        await foreach (var seen in Seen(Of(labId, classId).OrderBy(look => look.TakenAt)).AsAsyncEnumerable().WithCancellation(cancel))
+        var archived = versions.ToDictionary(version => version.Key, version => new Lazy<DrawnLabs>(() => new(Archived(version.Value))));
+
+        // Session by session, so that each learner's lab is drawn once.
+        await foreach (var seen in Seen(Of(labId, classId).OrderBy(look => look.SessionId)).AsAsyncEnumerable().WithCancellation(cancel))
         {
             all++;
-            if (seen.Judge(lab ?? Archived(versions[seen.Look.LabHash])) is { } one) changed.Add(one);
+            if (seen.Judge(_drawn ?? archived[seen.Look.LabHash].Value) is { } one) changed.Add(one);
         }
 
-        return (changed, all);
+        return ([.. changed.OrderBy(one => one.TakenAt).ThenBy(one => one.Evaluation)], all);
     }
 
     /// <summary>Ids of the evaluations that <see cref="FindAsync"/> looks at, by time.</summary>
@@ -121,6 +126,9 @@ public sealed class LabRegrader(KafkaQuizDbContext database, LabDefinition? lab,
         var (verdicts, unlike) = (0, 0);
         var completed = new List<Guid>();
         var same = new List<RegradeStep>();
+        List<Guid> ids = [.. steps.Where(step => !step.Undoes).Select(step => step.WorkId)];
+        var evaluations = await Seen(database.Set<LabEvaluation>().AsNoTracking().Where(look => ids.Contains(look.Id)))
+            .ToDictionaryAsync(seen => seen.Look.Id, cancel);
         foreach (var step in steps)
         {
             if (step.Undoes)
@@ -131,7 +139,7 @@ public sealed class LabRegrader(KafkaQuizDbContext database, LabDefinition? lab,
             }
 
             // Most are judged as before: those are ticked off together.
-            var one = await Seen(database.Set<LabEvaluation>().AsNoTracking().Where(look => look.Id == step.WorkId)).SingleOrDefaultAsync(cancel) is { } seen ? seen.Judge(lab!) : null;
+            var one = evaluations.GetValueOrDefault(step.WorkId)?.Judge(_drawn!);
             if (one is null || one.Lacks.Count > 0 || (run.NeverLower && one.IsLower))
             {
                 if (one is { Lacks.Count: > 0 }) unlike++;
@@ -241,7 +249,7 @@ public sealed class LabRegrader(KafkaQuizDbContext database, LabDefinition? lab,
 
     /// <summary>The verdict in force after a regrade.</summary>
     internal static LabRegrading? Next(RegradeRun run, LabDefinition by, SeenEvaluation seen) =>
-        seen.Judge(by) is not { Lacks.Count: 0 } one || (run.NeverLower && one.IsLower) ? seen.Latest : Regrading(run, one);
+        seen.Judge(new(by)) is not { Lacks.Count: 0 } one || (run.NeverLower && one.IsLower) ? seen.Latest : Regrading(run, one);
 
     private async Task<LabDefinition> LabOfAsync(RegradeRun run, CancellationToken cancel)
     {

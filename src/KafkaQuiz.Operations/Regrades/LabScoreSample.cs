@@ -41,6 +41,7 @@ public sealed class LabScoreSample(KafkaQuizDbContext database, LabDefinition la
     {
         var stored = database.Set<LabEvaluation>().AsNoTracking().Where(look => evaluations.Contains(look.Id));
         var seen = await _regrader.Seen(stored).ToListAsync(cancel);
-        return seen.Exists(one => one.Judge(lab) is { Lacks.Count: 0 } again && (again.IsHigher || (again.IsLower && !neverLower)));
+        var labs = new DrawnLabs(lab);
+        return seen.Exists(one => one.Judge(labs) is { Lacks.Count: 0 } again && (again.IsHigher || (again.IsLower && !neverLower)));
     }
 }

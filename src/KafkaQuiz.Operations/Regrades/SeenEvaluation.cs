@@ -1,4 +1,3 @@
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Verdicts;
@@ -17,10 +16,11 @@ internal sealed record SeenEvaluation(LabEvaluation Look, long Seed, Guid Learne
     public LabVersion? OwnVersion { get; init; }
 
     /// <returns>Null where it is judged as before.</returns>
-    public RegradedEvaluation? Judge(LabDefinition by)
+    public RegradedEvaluation? Judge(DrawnLabs labs)
     {
+        var by = labs.Definition;
         var given = VerdictJson.ReadVerdict(Latest?.Verdict ?? Look.Verdict);
-        if (HasOtherStart(by))
+        if (OwnVersion is { } started && labs.HasOtherStart(started, Seed))
         {
             List<string> tasks = [.. by.Tasks.Select(task => task.Id)];
             return new(Look.Id, LearnerId, Look.TakenAt, given, by.ContentHash, [], Latest?.Complete ?? Look.Complete, tasks)
@@ -31,7 +31,7 @@ internal sealed record SeenEvaluation(LabEvaluation Look, long Seed, Guid Learne
         }
 
         var result = Regrade.Of(
-            Look.By == LabEvaluationBy.SelfReported ? by.ForElsewhere(unchecked((ulong)Seed)) : by.For(unchecked((ulong)Seed)),
+            labs.Get(Seed, Look.By == LabEvaluationBy.SelfReported),
             Look.Baseline is null ? null : EvidenceJson.Read(Look.Baseline),
             VerdictJson.ReadMemory(Look.MemoryBefore),
             EvidenceJson.Read(Look.Evidence),
@@ -40,10 +40,4 @@ internal sealed record SeenEvaluation(LabEvaluation Look, long Seed, Guid Learne
         var lacks = result.Verdict.Tasks.Where(task => task.Check.Fault?.Cause == NotGradableCause.NotCollected).Select(task => task.Id).ToList();
         return new(Look.Id, LearnerId, Look.TakenAt, result.Verdict, by.ContentHash, result.Changes, Latest?.Complete ?? Look.Complete, lacks) { Given = given, Regrading = Latest?.Id, VerifiedBy = Look.VerifiedBy };
     }
-
-    private bool HasOtherStart(LabDefinition by) =>
-        OwnVersion is { } started
-        && started.Hash != by.ContentHash
-        && OwnLab.IsOwn(by.Id)
-        && !OwnLab.HasSameStart(LabRegrader.Archived(started), by, unchecked((ulong)Seed));
 }

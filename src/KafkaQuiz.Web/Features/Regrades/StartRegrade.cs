@@ -31,7 +31,7 @@ internal sealed class StartRegrade(
         if (run.Kind == RegradeKind.Lab)
         {
             await new LabRegrader(database, content.Lab(run.Subject)).StartAsync(run, cancellationToken);
-            if (run.ClassId is { } classId) LabRegradeOffers.Forget(overview, classId);
+            if (run.ClassId is { } classId) LabRegradeOffers.Forget(overview, classId, run.Subject);
         }
         else
         {

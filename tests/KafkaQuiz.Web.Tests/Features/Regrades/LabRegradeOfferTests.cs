@@ -2,6 +2,7 @@ using AngleSharp.Dom;
 using KafkaQuiz.Data.Accounts;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Labs;
+using KafkaQuiz.Data.Regrades;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Web.Features.Course;
@@ -62,7 +63,10 @@ public sealed class LabRegradeOfferTests(TestSite site) : IClassFixture<TestSite
         var learners = await CreateClassAsync(1);
         await StoreAsync(learners, generous: learners[0]);
         string address = (await FindInboxOfferAsync())!.GetAttribute("href")!;
-        Assert.NotNull((await _instructor.OpenAsync(address + "&neverLower=1")).QuerySelector("input[name=why]"));
+        string withoutLowering = (await _instructor.OpenAsync(address)).QuerySelector("#lowers-scores a")!.GetAttribute("href")!;
+        var preview = await _instructor.OpenAsync(withoutLowering);
+        Assert.NotNull(preview.QuerySelector("input[name=why]"));
+        Assert.NotNull(preview.QuerySelector("form[method=post] [name=neverLower][value='1']"));
 
         await RegradeAsync(neverLower: true);
 
@@ -77,6 +81,36 @@ public sealed class LabRegradeOfferTests(TestSite site) : IClassFixture<TestSite
 
         Assert.Null(await FindAssignmentOfferAsync());
         Assert.NotNull(await FindAssignmentOfferAsync());
+    }
+
+    [Fact]
+    public async Task The_checklist_before_finalising_searches_further_and_says_when_it_has_not_finished()
+    {
+        var learners = await CreateClassAsync(FindOutdatedLabs.FinalBudget + 100);
+        await StoreAsync(learners, generous: learners[^1]);
+        string address = $"/api/v1/classes/{_class}/final-grades";
+
+        using var first = await _instructor.CallAsync(HttpMethod.Get, address);
+        using var second = await _instructor.CallAsync(HttpMethod.Get, address);
+
+        Assert.Contains("unchecked-lab-scores", await first.Content.ReadAsStringAsync(Token), StringComparison.Ordinal);
+        string finished = await second.Content.ReadAsStringAsync(Token);
+        Assert.Contains(LabRegradeOffers.Kind, finished, StringComparison.Ordinal);
+        Assert.DoesNotContain("unchecked-lab-scores", finished, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_regrade_that_is_still_running_is_not_offered_again()
+    {
+        var learners = await CreateClassAsync(1);
+        await StoreAsync(learners, generous: learners[0]);
+        Assert.NotNull(await FindInboxOfferAsync());
+
+        var run = new RegradeRun { Id = Guid.NewGuid(), Kind = RegradeKind.Lab, Subject = FaultyLab.Id, ClassId = _class };
+        (run.At, run.TouchedAt) = (site.Time.GetUtcNow(), site.Time.GetUtcNow());
+        await site.DatabaseAsync(database => database.Add(run).Context.SaveChangesAsync(Token));
+
+        Assert.Null(await FindInboxOfferAsync());
     }
 
     [Fact]

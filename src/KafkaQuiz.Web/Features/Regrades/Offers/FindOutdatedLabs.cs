@@ -20,6 +20,9 @@ internal sealed partial class FindOutdatedLabs(
     /// <summary>The work of one call, in evaluations that are graded.</summary>
     public const int Budget = 60;
 
+    /// <summary>The same before finalising, which is rare, and the last chance to notice.</summary>
+    public const int FinalBudget = 1500;
+
     private const int BatchSize = 10;
 
     /// <summary>Listing this many evaluations costs about as much as grading one.</summary>
@@ -27,23 +30,26 @@ internal sealed partial class FindOutdatedLabs(
 
     /// <param name="seat">The caller has checked access. Only instructors can regrade, and only while grades are not locked.</param>
     /// <param name="assignmentId">Null for all assignments.</param>
+    /// <param name="budget">About how many evaluations may be graded.</param>
     /// <param name="cancellationToken">Ends the reading.</param>
-    public async Task<IReadOnlyList<LabDefinition>> HandleAsync(ClassSeat seat, Guid? assignmentId, CancellationToken cancellationToken)
+    /// <returns>The labs found so far, and the number of labs whose search is not finished.</returns>
+    public async Task<(IReadOnlyList<LabDefinition> Outdated, int Unfinished)> HandleAsync(
+        ClassSeat seat, Guid? assignmentId, int budget, CancellationToken cancellationToken)
     {
-        if (!seat.Manages || seat.Class.GradesLocked) return [];
+        if (!seat.Manages || seat.Class.GradesLocked) return ([], 0);
         var classId = seat.Class.Id;
         var scans = await LoadAsync(classId, assignmentId, cancellationToken);
-        for (int spent = 0; spent < Budget;)
+        for (int spent = 0; spent < budget;)
         {
             // The labs take turns, because a difference usually shows in a lab's first batch.
-            if (scans.Where(scan => !scan.IsFinished).MinBy(scan => scan.Steps) is not { } next) break;
+            if (scans.Where(scan => !scan.IsFinished && !scan.IsBeingRegraded).MinBy(scan => scan.Steps) is not { } next) break;
             var (advanced, cost) = await AdvanceAsync(classId, next, cancellationToken);
             cache.Set(GetKey(classId, next.Lab.Id), advanced, OverviewCache.AssignmentAge);
             scans[scans.IndexOf(next)] = advanced;
             spent += cost;
         }
 
-        return [.. scans.Where(scan => scan.IsOutdated).Select(scan => scan.Lab)];
+        return ([.. scans.Where(scan => scan.IsOutdated).Select(scan => scan.Lab)], scans.Count(scan => !scan.IsFinished));
     }
 
     private static (string, Guid) GetKey(Guid classId, string labId) => ("lab-scores:" + labId, classId);
@@ -74,7 +80,7 @@ internal sealed partial class FindOutdatedLabs(
 
             // The staff have decided to leave the scores that would fall.
             bool neverLower = own.FindLast(run => run.UndoneAt is null) is { NeverLower: true } last && last.ContentHash == lab.ContentHash;
-            return new Scan(lab, version, neverLower);
+            return new Scan(lab, version, neverLower) { IsBeingRegraded = own.Exists(run => run.FinishedAt is null) };
         }
     }
 
@@ -112,6 +118,9 @@ internal sealed partial class FindOutdatedLabs(
 
         /// <summary>The batches that were graded.</summary>
         public int Steps { get; init; }
+
+        /// <summary>A large class's regrade goes on in the background, and must not be offered again meanwhile.</summary>
+        public bool IsBeingRegraded { get; init; }
 
         public bool IsOutdated { get; init; }
 

@@ -23,15 +23,28 @@ internal sealed class LabRegradeOffers(FindOutdatedLabs outdated, OverviewCache 
         $"{RegradePages.Address}/new?class={classId}&lab={Uri.EscapeDataString(lab.Id)}";
 
     /// <summary>A regrade settles what the inbox's tab has counted.</summary>
-    public static void Forget(OverviewCache cache, Guid classId) => cache.Forget(GetKey(classId));
+    public static void Forget(OverviewCache cache, Guid classId, string labId)
+    {
+        if (cache.Find<IReadOnlyList<LabDefinition>>(GetKey(classId)) is { } labs)
+            cache.Set(GetKey(classId), labs.Where(lab => lab.Id != labId).ToList(), OverviewCache.AssignmentAge);
+    }
 
-    public Task RefreshAsync(ClassSeat seat, int learners, CancellationToken cancellationToken) => FindAsync(seat, cancellationToken);
+    public Task RefreshAsync(ClassSeat seat, int learners, CancellationToken cancellationToken) =>
+        ListRecentAsync(seat, learners, cancellationToken);
 
-    async Task<IReadOnlyList<OpenItem>> IOpenItemSource.ListAsync(ClassSeat seat, CancellationToken cancellationToken) =>
-    [
-        .. from lab in await FindAsync(seat, cancellationToken)
-           select new OpenItem(Kind, 1, Describe(lab), Action, Address(seat.Class.Id, lab)) { NeedsInstructor = true },
-    ];
+    public async Task<IReadOnlyList<OpenItem>> ListRecentAsync(ClassSeat seat, int learners, CancellationToken cancellationToken) =>
+        (await FindAsync(seat, FindOutdatedLabs.Budget, cancellationToken)).Offers;
+
+    /// <summary>The checklist before finalising must not look clear only because the search is unfinished.</summary>
+    async Task<IReadOnlyList<OpenItem>> IOpenItemSource.ListAsync(ClassSeat seat, CancellationToken cancellationToken)
+    {
+        var (offers, unfinished) = await FindAsync(seat, FindOutdatedLabs.FinalBudget, cancellationToken);
+        string text = T(
+            $"실습 {unfinished}개는 저장된 점수가 현재 채점 기준과 맞는지 아직 다 확인하지 못했습니다.",
+            $"Labs whose stored scores have not all been compared with the current grading yet: {unfinished}.");
+        string checklist = $"/classes/{seat.Class.Id}/final-grades";
+        return [.. offers, new("unchecked-lab-scores", unfinished, text, T("이어서 확인", "Continue checking"), checklist)];
+    }
 
     /// <summary>Every staff page counts the rows, so they are what the latest search on this node found.</summary>
     Task<IReadOnlyList<InboxRow>> IInboxSource.ListAsync(ClassSeat seat, CancellationToken cancellationToken)
@@ -48,10 +61,11 @@ internal sealed class LabRegradeOffers(FindOutdatedLabs outdated, OverviewCache 
 
     private static (string, Guid) GetKey(Guid classId) => (Kind, classId);
 
-    private async Task<IReadOnlyList<LabDefinition>> FindAsync(ClassSeat seat, CancellationToken cancellationToken)
+    private async Task<(List<OpenItem> Offers, int Unfinished)> FindAsync(ClassSeat seat, int budget, CancellationToken cancellationToken)
     {
-        var labs = await outdated.HandleAsync(seat, assignmentId: null, cancellationToken);
+        var (labs, unfinished) = await outdated.HandleAsync(seat, assignmentId: null, budget, cancellationToken);
         if (seat.Manages) cache.Set(GetKey(seat.Class.Id), labs, OverviewCache.AssignmentAge);
-        return labs;
+        var offers = labs.Select(lab => new OpenItem(Kind, 1, Describe(lab), Action, Address(seat.Class.Id, lab)) { NeedsInstructor = true });
+        return ([.. offers], unfinished);
     }
 }

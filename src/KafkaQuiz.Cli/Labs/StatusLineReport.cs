@@ -36,7 +36,8 @@ internal sealed partial class StatusLineReport
             foreach (var (label, line) in byTask[task.Id].SelectMany(ListLines))
             {
                 // Each task shows its own expectation, even if an earlier task's differs only in a number.
-                string shape = (label == "Expected" ? $"{definition.Id}/{task.Id}" : "") + DrawnValue().Replace(line.En, "#");
+                string scope = label.StartsWith("Expected", StringComparison.Ordinal) ? $"{definition.Id}/{task.Id}" : label;
+                string shape = scope + DrawnValue().Replace(line.En, "#");
                 if (line.En.Length > 0 && _printed.Add(shape)) Print(label, line);
             }
         }
@@ -46,7 +47,8 @@ internal sealed partial class StatusLineReport
 
     private static IEnumerable<(string Label, LocalizedText Line)> ListLines(TaskVerdict task)
     {
-        yield return ("Expected", task.Check.Expected);
+        // A finished task shows the values that it withheld until then.
+        yield return (task.State == TaskState.Done ? "Expected (once done)" : "Expected", task.Check.Expected);
         foreach (var part in ListParts(task.Check))
         {
             yield return (part.Outcome == CheckOutcome.Holds ? "Observed (met)" : "Observed (not met)", part.Observed);

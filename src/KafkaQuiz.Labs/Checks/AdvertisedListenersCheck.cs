@@ -26,7 +26,7 @@ internal static class AdvertisedListenersCheck
         // A listener that wants an identity which the grader was not given, or that lies where it may not go, may well be reachable for others.
         if (check.Reachable is not null && unfit.All(IsHidden) && seen.FirstOrDefault(IsHidden) is { } hidden) return CheckVerdict.Unknown(hidden.Problem!, expected, reading.Source);
         var holds = unfit.Count == 0 && brokers.Count > 0 && brokers.All(broker => count.Holds(seen.Count(l => l.Broker == broker)));
-        var observed = Words.Join(DescribeMissingAddress(check.Address, seen), Observed(seen, cluster));
+        var observed = DescribeMissingAddress(check.Address, seen) is { En.Length: > 0 } missing ? missing : Observed(check, seen, cluster);
         return CheckVerdict.Of(holds, expected, observed, reading.Source);
 
         // Of a listener that is asked for by name, clients must not come to another one.
@@ -45,7 +45,7 @@ internal static class AdvertisedListenersCheck
         if (check is not { Reachable: null, Address: { Not: { } address, EqualTo: null, OneOf: null, Contains: null } }) return null;
         var wanted = Words.Condition(new TextCondition(EqualTo: address) { IsSecret = check.Address.IsSecret });
         return Words.Text(
-            $"브로커가 알리는 리스너 가운데 하나의 주소가 {Words.MustBe(wanted.Ko)}", $"The address of an advertised listener must be {wanted.En}.");
+            $"브로커가 알리는 주소 중 하나가 {Words.MustBe(wanted.Ko)}", $"The address of an advertised listener must be {wanted.En}.");
     }
 
     private static LocalizedText Expected(AdvertisedListeners check, NumberCondition count)
@@ -70,7 +70,7 @@ internal static class AdvertisedListenersCheck
         return Words.Join(number, address, reach);
     }
 
-    /// <summary>A wrong address may well be reachable, which alone would read as good news.</summary>
+    /// <summary>A wrong address may well be reachable, which would read as good news.</summary>
     private static LocalizedText DescribeMissingAddress(TextCondition? address, List<ListenerSeen> seen)
     {
         if (address is null || seen.Count == 0) return Words.None;
@@ -80,7 +80,9 @@ internal static class AdvertisedListenersCheck
         {
             if (!seen.TrueForAll(listener => address.Holds(listener.Address))) return Words.None;
             var wanted = Words.Condition(new TextCondition(EqualTo: other) { IsSecret = address.IsSecret });
-            return Words.Text($"주소가 {wanted.Ko}인 리스너를 알리는 브로커가 없습니다.", $"No broker advertises {wanted.En}.");
+            string advertised = Words.Few(seen.Select(listener => listener.Address).Distinct());
+            return Words.Text(
+                $"브로커가 알리는 주소({advertised}) 중에 {wanted.Ko} 주소가 없습니다.", $"No broker advertises {wanted.En}, only {advertised}.");
         }
 
         string wrong = Words.Few(seen.Select(listener => listener.Address).Where(found => !address.Holds(found)).Distinct());
@@ -89,8 +91,8 @@ internal static class AdvertisedListenersCheck
             : Words.Text($"요구한 것과 다른 주소({wrong})를 알리고 있습니다.", $"The wrong address is advertised: {wrong}.");
     }
 
-    private static LocalizedText Observed(List<ListenerSeen> seen, string? cluster) => seen.Count == 0
-        ? Words.Text("브로커가 알리는 리스너 가운데 조건에 맞는 것이 없습니다.", "No advertised listener matches.")
+    private static LocalizedText Observed(AdvertisedListeners check, List<ListenerSeen> seen, string? cluster) => seen.Count == 0
+        ? Words.Text($"브로커가 {check.Name ?? "클라이언트용"} 리스너의 주소를 알리지 않습니다.", $"No {check.Name ?? "client"} listener is advertised.")
         : Words.Join(seen.Take(8).Select(listener => Describe(listener, cluster)));
 
     private static LocalizedText Describe(ListenerSeen listener, string? cluster)

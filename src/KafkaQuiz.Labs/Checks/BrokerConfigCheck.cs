@@ -7,7 +7,7 @@ namespace KafkaQuiz.Labs.Checks;
 
 internal static class BrokerConfigCheck
 {
-    private static readonly LocalizedText clusterDefault = new("클러스터 기본값", "the cluster-wide defaults");
+    private static readonly LocalizedText clusterDefault = new("클러스터 전체", "the whole cluster");
 
     public static CheckVerdict Evaluate(BrokerConfig check, Scene scene)
     {

@@ -33,6 +33,9 @@ internal static class CombinedChecks
             : decisive.Any(p => p.Outcome == CheckOutcome.NotGradable) ? CheckOutcome.NotGradable
             : CheckOutcome.Fails;
         var closest = decisive.Where(part => part.Outcome == outcome).MaxBy(part => part.Credit)!;
+        // Beside a plain answer check, the other alternatives are only further spellings of that answer.
+        var answer = parts.Where((_, index) => check.Parts[index] is AnswerText or AnswerNumber or AnswerFact).FirstOrDefault();
+        if (outcome == CheckOutcome.Fails && RequiresAnswer(check)) closest = answer ?? closest;
         // Alternatives that differ by the answer would list the possible answers.
         var expected = RequiresAnswer(check) ? AnswerChecks.Expected : Alternatives(decisive);
         double credit = outcome == CheckOutcome.NotGradable ? 0 : decisive.Max(part => part.Credit);

@@ -42,7 +42,7 @@ internal static class CommittedOffsetCheck
         var target = Words.Target(topic, partition);
         return partition is null
             ? Words.Text(
-                $"{group} 그룹이 {target.Ko}의 파티션마다 커밋한 오프셋이 모두 {Words.MustBe(wanted.Ko)}",
+                $"{group} 그룹의 커밋 오프셋이 {target.Ko}의 모든 파티션에서 {Words.MustBe(wanted.Ko)}",
                 $"The committed offset of group {group} must be {wanted.En} on all partitions of {target.En}.")
             : Words.Text(
                 $"{group} 그룹이 {target.Ko}에 커밋한 오프셋이 {Words.MustBe(wanted.Ko)}",

@@ -14,8 +14,8 @@ internal static class CommittedPositionCheck
             _ => Words.Wanted(
                 Time(check.Time),
                 Words.Text($"{Time(check.Time)} 시점의 위치", $"at the position for {Time(check.Time)}"),
-                "과제에 적힌 시각의 위치",
-                "at the position for the time that the task states"),
+                "지정된 시각에 해당하는 위치",
+                "at the position for the given time"),
         };
         var expected = CommittedOffsetCheck.Expected(check.Group, check.Topic, check.Partition, place);
         if (!Scene.TryRead(scene.Now.Commits, check.Group, expected, out var commits, out var unknown)) return unknown;
@@ -32,7 +32,7 @@ internal static class CommittedPositionCheck
         if (off.Count > 0 && scene.Now.Journal is { Value: { } journal } noted && WasThere(check, journal, partitions, seen))
         {
             var earlier = Words.Text(
-                $"{check.Group} 그룹의 커밋이 앞서 요구한 위치에 도달했으므로, 그 뒤에 옮겨졌어도 인정됩니다.",
+                $"{check.Group} 그룹의 오프셋이 요구한 위치에 도달한 적이 있으므로, 지금은 옮겨졌어도 인정됩니다.",
                 $"The offsets of group {check.Group} reached the required position earlier. That counts, although they have moved since.");
             return CheckVerdict.Of(true, expected, earlier, noted.Source);
         }
@@ -53,6 +53,12 @@ internal static class CommittedPositionCheck
             observed = Words.Text(
                 $"{check.Group} 그룹이 {target.Ko}에 커밋한 오프셋은 요구한 시각의 위치에 있습니다.",
                 $"Group {check.Group} is at the position for the required time in {target.En}.");
+        }
+        else
+        {
+            string missed = Words.Few(off.Select(value => Words.Of(check.Topic, value.Partition)));
+            var mismatch = Words.Text($"{missed} 파티션이 요구한 시각의 위치와 다릅니다.", $"That is not the position for the required time in {missed}.");
+            observed = Words.Join(observed, mismatch);
         }
         if (off.Count == 0) return CheckVerdict.Of(true, expected, observed, commits.Source);
 

@@ -29,7 +29,7 @@ internal static class ConfigDescriptions
         "compression.type" => new("압축 방식", "compression codec"),
         "max.message.bytes" or "message.max.bytes" => new("최대 메시지 크기", "maximum message size"),
         "message.timestamp.type" => new("타임스탬프 종류", "timestamp type"),
-        "min.insync.replicas" => new("쓰기에 필요한 최소 복제본 수", "minimum replica count for writes"),
+        "min.insync.replicas" => new("최소 ISR 크기", "minimum ISR size"),
         "unclean.leader.election.enable" => new("ISR 밖 리더 선출", "setting for leaders from outside the ISR"),
         "num.partitions" => new("기본 파티션 수", "default partition count"),
         "default.replication.factor" => new("기본 복제 계수", "default replication factor"),
@@ -75,6 +75,13 @@ internal static class ConfigDescriptions
         if (IsDuration(key))
         {
             var unit = Array.Find(durations, unit => number % unit.Size == 0);
+            if (unit.Size == 1 && number > 1000)
+            {
+                var rough = Array.Find(durations, larger => number >= larger.Size);
+                long rounded = (long)Math.Round((double)number / rough.Size);
+                return new($"약 {Words.Number(rounded)}{rough.Ko}", $"about {Words.Many(rounded, rough.En)}");
+            }
+
             return new(Words.Number(number / unit.Size) + unit.Ko, Words.Many(number / unit.Size, unit.En));
         }
 

@@ -8,7 +8,7 @@ internal static class ConfigSources
     /// <summary>In everyday words.</summary>
     public static LocalizedText Describe(int source) => source switch
     {
-        1 => new("토픽 자체의 설정", "the topic's own config"),
+        1 => new("토픽 수준 설정", "the topic's own config"),
         2 => new("브로커별 동적 설정", "a dynamic per-broker config"),
         3 => new("클러스터 전체의 동적 기본값", "the cluster-wide dynamic defaults"),
         4 => new("브로커 설정 파일", "the broker's properties file"),

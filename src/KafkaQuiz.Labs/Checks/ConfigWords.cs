@@ -43,7 +43,7 @@ internal static class ConfigWords
         if (check.Value is not { IsSecret: false, OneOf: null, Contains: null } value) return null;
         var config = Name(Words.Target(check.Topic), check.Key);
         var place = check.Source is { } source ? ConfigSources.Describe((int)source) : null;
-        var where = place is null ? Words.None : Words.Text($"{place.Ko}에 ", $" in {place.En}");
+        var where = place is null ? Words.None : Words.Text($"{place.Ko}에서 ", $" in {place.En}");
         if (value is { EqualTo: null, Not: { } allowed })
         {
             var only = NameInRule(allowed, "허용된 값", "the allowed value");
@@ -61,7 +61,7 @@ internal static class ConfigWords
     public static LocalizedText Observed(LocalizedText owner, string key, ConfigSeen entry)
     {
         var config = Name(owner, key);
-        if (entry.Value is null) return Words.Text($"{config.Ko}에 값이 없습니다.", $"The {config.En} has no value.");
+        if (entry.Value is null) return Words.Text($"{config.Ko}은 따로 지정되어 있지 않습니다.", $"The {config.En} is not set explicitly.");
 
         var amount = ConfigDescriptions.DescribeAmount(key, entry.Value);
         var meaning = amount is null ? Words.None : new LocalizedText($"({amount.Ko})", $" ({amount.En})");

@@ -18,7 +18,7 @@ internal static class EarliestOffsetCheck
         if (check is { Since: null, Offset: { EqualTo: 0, IsSecret: false } })
         {
             expected = Words.Sentence(
-                $"{target.Ko}의 레코드가 삭제되지 않고 오프셋 0부터 남아 있어야 합니다.", $"{target.En} must keep its records from offset 0 on.");
+                $"{target.Ko}의 레코드가 삭제되지 않고 모두 남아 있어야 합니다.", $"{target.En} must keep all of its records.");
         }
 
         return EndOffsetCheck.Offset(check.Topic, check.Partition, check.Since, check.Offset, expected, scene, p => p.Earliest, Observed);
@@ -29,7 +29,9 @@ internal static class EarliestOffsetCheck
                 $"{target.En} has had {Words.ManyOrNo(value, "record")} deleted{since.En}.")
             : Words.Withheld(
                 "earliest-offset",
-                Words.Sentence($"{subject.Ko}은 {Words.Number(value)}입니다.", $"{subject.En} is {Words.Number(value)}."),
+                Words.Sentence(
+                    $"{target.Ko}의 로그 앞부분에서 삭제된 레코드가 {Words.Exist(value)}",
+                    $"{target.En} has had {Words.ManyOrNo(value, "record")} deleted from the start of its log."),
                 subject);
     }
 }

@@ -15,6 +15,12 @@ internal static class EndOffsetCheck
             : Words.Sentence(
                 $"{since.Ko}{target.Ko}에 추가된 레코드가 {Words.MustExist(check.Offset)}",
                 $"{target.En} must have received {counted.En}{since.En}.");
+        if (check is { Since: null, Partition: null })
+        {
+            expected = Words.Sentence(
+                $"{target.Ko}에 지금까지 기록된 레코드가 {Words.MustExist(check.Offset)}", $"{target.En} must have received {counted.En} in total.");
+        }
+
         return Offset(check.Topic, check.Partition, check.Since, check.Offset, expected, scene, p => p.Records, Observed);
 
         Content.LocalizedText Observed(long value, bool isGrowth) => isGrowth
@@ -28,6 +34,13 @@ internal static class EndOffsetCheck
         {
             var hidden = scene.Now.Offsets[check.Topic].Value!.Partitions.Where(p => check.Partition is null || p.Partition == check.Partition).Sum(p => p.Hidden ?? 0);
             string end = Words.Number(records + hidden);
+            if (hidden == 0 && check.Partition is null)
+            {
+                return Words.Sentence(
+                    $"{target.Ko}에 지금까지 기록된 레코드가 {Words.Exist(records)}",
+                    $"{target.En} has received {Words.ManyOrNo(records, "record")} in total.");
+            }
+
             var observed = Words.Sentence($"{subject.Ko}은 {end}입니다.", $"{subject.En} is {end}.");
             var markers = Words.Text(
                 $"이 가운데 {Words.Number(hidden)}개는 트랜잭션 마커이거나 중단된 트랜잭션의 레코드라서 세지 않습니다.",

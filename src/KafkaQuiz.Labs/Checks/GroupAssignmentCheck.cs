@@ -9,10 +9,10 @@ internal static class GroupAssignmentCheck
     public static CheckVerdict Evaluate(GroupAssignment check, Scene scene)
     {
         string shares = Words.Ids(check.Sizes.OrderDescending());
-        var wanted = Veil.OfAmount(shares, isSecret: false, LocalizedText.Same(shares), hidden: new("올바른 값", "the correct numbers"));
+        var wanted = Veil.OfAmount(shares, isSecret: false, Describe(check.Sizes), hidden: new("요구한 대로 나누어", "the required shares"));
         var expected = Words.Text(
-            $"{check.Group} 그룹의 멤버별로 할당된 {check.Topic} 토픽의 파티션 수가 {Words.MustBe(wanted.Ko)}",
-            $"In group {check.Group}, the partitions of topic {check.Topic} per member must be {wanted.En}.");
+            $"{check.Group} 그룹의 멤버들이 {check.Topic} 토픽의 파티션을 {wanted.Ko} 맡아야 합니다.",
+            $"For topic {check.Topic}, the members of group {check.Group} must have {wanted.En}.");
         if (!Scene.TryRead(scene.Now.Groups, check.Group, expected, out var reading, out var unknown)) return unknown;
         if (!Scene.TryRead(scene.Now.Topics, check.Topic, expected, out var topic, out unknown)) return unknown;
         if (topic.Value is null) return CheckVerdict.Of(false, expected, Words.NoTopic(check.Topic), topic.Source);
@@ -31,9 +31,16 @@ internal static class GroupAssignmentCheck
                 $"{check.Group} 그룹의 멤버는 하나뿐이고, 맡은 파티션이 {Words.Exist(only)}",
                 $"The only member of group {check.Group} has {Words.ManyOrNo(only, "partition")}."),
             _ => Words.Text(
-                $"{check.Group} 그룹의 멤버는 {sizes.Count}개이고, 멤버별로 할당된 파티션 수는 {Words.Ids(sizes)}입니다.",
-                $"Group {check.Group} has {Words.Many(sizes.Count, "member")}, and the partitions per member are {Words.Ids(sizes)}."),
+                $"{check.Group} 그룹의 멤버는 {sizes.Count}개이고, 파티션을 {Describe(sizes).Ko} 맡고 있습니다.",
+                $"Group {check.Group} has {Words.Many(sizes.Count, "member")}, with {Describe(sizes).En}."),
         };
         return CheckVerdict.Of(holds, expected, observed, reading.Source);
+    }
+
+    private static LocalizedText Describe(IEnumerable<int> shares)
+    {
+        var sizes = shares.OrderDescending().ToList();
+        if (sizes.Distinct().Count() <= 1) return new($"{sizes.FirstOrDefault()}개씩", $"{Words.Many(sizes.FirstOrDefault(), "partition")} each");
+        return new($"각각 {string.Join("개, ", sizes)}개", $"{Words.Ids(sizes.SkipLast(1))} and {sizes[^1]} partitions");
     }
 }

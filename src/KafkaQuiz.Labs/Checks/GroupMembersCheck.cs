@@ -45,7 +45,8 @@ internal static class GroupMembersCheck
         {
             var since = Words.From(check.Since);
             return Words.Text(
-                $"{name.Ko}멤버는 {since.Ko}그룹에 새로 참여했습니다.", $"The member{name.En} has joined or rejoined the group{since.En}.");
+                $"{name.Ko}멤버는 {since.Ko}그룹에 새로 참여했습니다. 그 전부터 계속 실행 중이던 컨슈머만 인정됩니다.",
+                $"The member{name.En} has joined or rejoined the group{since.En}. Only one that kept running counts.");
         }
 
         return check.Idle == true
@@ -58,23 +59,24 @@ internal static class GroupMembersCheck
     {
         var idle = check.Idle switch
         {
-            true => Words.Text("파티션 없이 대기 중인 ", " without a partition"),
-            false => Words.Text("파티션을 할당받은 ", " with a partition"),
+            true => Words.Text("파티션 없이 대기 중인 ", check.Since is null ? " without a partition" : " that has no partition"),
+            false => Words.Text("파티션을 할당받은 ", check.Since is null ? " with a partition" : " that has a partition"),
             null => Words.None,
         };
+        string link = check.Idle is null ? "that" : "and";
         string stayed = check.Idle is null ? "있던 " : "그룹에 있으면서 ";
         var since = check.Since switch
         {
             null => Words.None,
-            { Task: null } => Words.Text($"실습을 시작할 때부터 {stayed}", " that has been in the group since the lab started"),
-            _ => Words.Text($"이전 단계부터 {stayed}", " that has been in the group since the earlier task"),
+            { Task: null } => Words.Text($"실습을 시작할 때부터 {stayed}", $" {link} has been in the group since the lab started"),
+            _ => Words.Text($"이전 단계부터 {stayed}", $" {link} has been in the group since the earlier task"),
         };
         var conditions = Words.Join(
             [Having("client.id", check.ClientId), Having("group.instance.id", check.InstanceId), Having("host", check.Host)], "", " and");
 
         // In parentheses, the member's name cannot be read as belonging to the partition.
         if (conditions.En.Length > 0 && idle.En.Length + since.En.Length > 0)
-            conditions = new($"({conditions.Ko.TrimEnd()}) ", $" ({conditions.En.TrimStart()})");
+            conditions = new($"{conditions.Ko[..^"인 ".Length]}이고 ", $" ({conditions.En.TrimStart()})");
         return new(conditions.Ko + since.Ko + idle.Ko, conditions.En + idle.En + since.En);
     }
 

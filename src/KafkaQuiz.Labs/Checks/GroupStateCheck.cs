@@ -1,3 +1,4 @@
+using System.Globalization;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Evidence;
 
@@ -7,14 +8,15 @@ internal static class GroupStateCheck
 {
     public static CheckVerdict Evaluate(GroupState check, Scene scene)
     {
+        var states = check.Is.Select(state => Plain(CultureInfo.InvariantCulture.TextInfo.ToTitleCase(state))).ToList();
         var expected = Words.Text(
-            $"{check.Group} 그룹이 {string.Join(" 또는 ", check.Is)} 상태여야 합니다.",
-            $"Group {check.Group} must be in the state {string.Join(" or ", check.Is)}.");
+            $"{check.Group} 그룹이 {string.Join(" 또는 ", states)} 상태여야 합니다.",
+            $"Group {check.Group} must be in the {string.Join(" or ", states)} state.");
         if (!Scene.TryRead(scene.Now.Groups, check.Group, expected, out var reading, out var unknown)) return unknown;
         if (reading.Value is not { } group) return CheckVerdict.Of(false, expected, Words.NoGroup(check.Group), reading.Source);
         var holds = check.Is.Any(state => string.Equals(Plain(state), Plain(group.State), StringComparison.OrdinalIgnoreCase));
         if (group.IsRebalancing && (!holds || group.IsBetweenRounds == true)) return CheckVerdict.Unknown(new NotGradable(NotGradableCause.GroupRebalancing, check.Group), expected, reading.Source);
-        var observed = Words.Text($"{check.Group} 그룹은 {group.State} 상태입니다.", $"Group {check.Group} is in the state {group.State}.");
+        var observed = Words.Text($"{check.Group} 그룹은 {group.State} 상태입니다.", $"Group {check.Group} is in the {group.State} state.");
         return CheckVerdict.Of(holds, expected, observed, reading.Source);
     }
 

@@ -29,11 +29,12 @@ internal static class IncidentChecks
     private static LocalizedText Expected(IncidentCheck check) => check switch
     {
         RecoveryCheck { Hold.TotalMinutes: var minutes } => new(
-            $"서비스가 {minutes}분 동안 증상 없이 동작해야 합니다.", $"The service must run for {minutes} minutes without symptoms."),
+            $"원인을 없앤 뒤 서비스가 {minutes}분 동안 증상 없이 동작해야 합니다.",
+            $"With the cause removed, the service must run for {minutes} minutes without symptoms."),
         DiagnosisCheck => new("장애의 원인을 고르고, 그 근거를 입력해야 합니다.", "You must choose the cause of the incident and enter the evidence for it."),
         _ => new(
-            "복구하면서 이벤트를 잃거나 다시 처리하거나, 필요 없는 위험한 변경을 해서는 안 됩니다.",
-            "Your repair must not lose or repeat events, or make a risky change that is not needed."),
+            "복구 중에 이벤트가 유실되거나 중복 처리되면 안 됩니다. 내구성을 낮추거나 불필요하게 위험한 변경을 해서도 안 됩니다.",
+            "Your repair must not lose or repeat events, weaken durability, or make a risky change that is not needed."),
     };
 
     private static (bool Holds, LocalizedText Observed) Recovery(RecoveryCheck check, IncidentSeen seen)
@@ -75,17 +76,17 @@ internal static class IncidentChecks
     private static LocalizedText DescribeFragile(IncidentFragility? fragility)
     {
         var reason = Name(fragility);
-        return new($"이벤트는 처리되지만 문제가 남아 있습니다: {reason.Ko}.", $"Events are processed, but a problem remains: {reason.En}.");
+        return new($"이벤트는 처리되고 있지만 아직 문제({reason.Ko})가 남아 있습니다.", $"Events are processed, but a problem remains: {reason.En}.");
     }
 
     private static LocalizedText Name(IncidentFragility? fragility) => fragility switch
     {
         IncidentFragility.NoController => new("활성 컨트롤러 부재", "no active controller"),
-        IncidentFragility.ReplicaOutOfSync => new("동기화되지 않은 복제본", "a replica out of sync"),
-        IncidentFragility.InternalReplicaOutOfSync => new("내부 토픽의 동기화되지 않은 복제본", "a replica of an internal topic out of sync"),
-        IncidentFragility.FewerReplicas => new("복제본이 원래보다 적은 토픽에 쓰는 프로듀서", "writes to a topic with fewer replicas than before"),
+        IncidentFragility.ReplicaOutOfSync => new("복제본이 ISR에서 빠짐", "a replica out of sync"),
+        IncidentFragility.InternalReplicaOutOfSync => new("내부 토픽의 복제본이 ISR에서 빠짐", "a replica of an internal topic out of sync"),
+        IncidentFragility.FewerReplicas => new("복제본이 원래보다 적은 토픽에 기록 중", "writes to a topic with fewer replicas than before"),
         IncidentFragility.LowerMinIsr => new(
-            "min.insync.replicas가 원래보다 낮은 토픽에 쓰는 프로듀서", "writes to a topic with a lower min.insync.replicas than before"),
+            "min.insync.replicas가 원래보다 낮은 토픽에 기록 중", "writes to a topic with a lower min.insync.replicas than before"),
         _ => new("복제본 또는 컨트롤러 이상", "a missing replica or controller"),
     };
 
@@ -97,16 +98,16 @@ internal static class IncidentChecks
         {
             IncidentSymptom.Delayed => new LocalizedText("처리 지연", "delayed events"),
             IncidentSymptom.Duplicates => new("중복 처리", "repeated events"),
-            IncidentSymptom.OutOfOrder => new("순서 뒤바뀜", "events out of order"),
+            IncidentSymptom.OutOfOrder => new("처리 순서 역전", "events out of order"),
             IncidentSymptom.Missing => new("이벤트 유실", "lost events"),
             _ => Name(fragility),
         };
         LocalizedText ago = minutes == 0 ? new("조금 전", "just now") : new($"{minutes}분 전", $"{minutes} min ago");
-        List<LocalizedText> sentences = [new($"마지막 증상은 {ago.Ko}의 {name.Ko}입니다.", $"Last symptom, {ago.En}: {name.En}.")];
+        List<LocalizedText> sentences = [new($"{ago.Ko}에 마지막으로 증상({name.Ko})이 나타났습니다.", $"Last symptom, {ago.En}: {name.En}.")];
         if (last.Recurrences > 0)
         {
             sentences.Add(new(
-                $"티켓 접수 뒤 {last.Recurrences}번 재발했습니다.", $"It has recurred {Words.Many(last.Recurrences, "time")} since the ticket."));
+                $"티켓 접수 뒤 {last.Recurrences}번 재발했습니다.", $"It has recurred {Words.Times(last.Recurrences)} since the ticket."));
         }
 
         if (last.ExpiredEvents > 0)
@@ -121,13 +122,7 @@ internal static class IncidentChecks
         if (seen.Damage.Count > 0)
         {
             var sentences = seen.Damage.Select(IncidentWords.Describe).ToList();
-            if (seen.Damage.Any(damage => damage.IsPermanent()))
-            {
-                sentences.Add(new("이 피해는 되돌릴 수 없습니다.", "This damage cannot be undone."));
-                sentences.Add(new(
-                    "설정을 원래대로 바꿔도 이번 시도에서는 이 단계를 통과할 수 없습니다.",
-                    "Restoring a setting does not clear it, so this run can no longer pass the task."));
-            }
+            if (seen.Damage.Any(damage => damage.IsPermanent())) sentences.Add(DescribeFinality(seen.Damage));
 
             return (false, Words.Join(sentences));
         }
@@ -141,7 +136,7 @@ internal static class IncidentChecks
 
         var needless = seen.Risks.Except(check.Justified).ToList();
         if (needless.Count == 0)
-            return (true, new("지금까지 다른 피해는 없습니다.", "There is no other damage so far."));
+            return (true, new("지금까지 복구 작업으로 생긴 피해는 없습니다.", "Your repair has caused no damage so far."));
 
         // Naming the needless changes would single out the needed one, and with it the cause.
         var summary = new LocalizedText(
@@ -150,6 +145,14 @@ internal static class IncidentChecks
         var details = IncidentDiagnosis.IsFinal(answers) ? needless.ConvertAll(IncidentWords.Describe) : [withheld];
         return (false, Words.Join(details.Prepend(summary)));
     }
+
+    /// <summary>A setting can be restored, so saying that it cannot be undone would puzzle the learner.</summary>
+    private static LocalizedText DescribeFinality(IEnumerable<DamageSeen> damage) => damage.Any(item => item.Kind
+        is IncidentDamage.Destroyed or IncidentDamage.Replayed or IncidentDamage.HistoryLost or IncidentDamage.TopicDeleted)
+        ? new("되돌릴 수 없는 피해이므로 이번 시도에서는 이 단계를 통과할 수 없습니다.", "This damage cannot be undone, so this run can no longer pass the task.")
+        : new(
+            "그동안 데이터가 유실될 수 있었으므로, 원래대로 되돌려도 이번 시도에서는 이 단계를 통과할 수 없습니다.",
+            "That put data at risk, so this run can no longer pass the task, even if you change it back.");
 
     private static (bool Holds, LocalizedText Observed) Diagnosis(
         DiagnosisCheck check, IncidentSeen seen, IReadOnlyDictionary<string, AnswerSeen> answers)

@@ -12,14 +12,14 @@ public static class IncidentWords
         IncidentDamage.Skipped => new($"이벤트 {damage.Events}건을 처리하지 않고 건너뛰었습니다.", $"Events skipped: {damage.Events}."),
         IncidentDamage.Destroyed => new($"이벤트 {damage.Events}건이 처리되기 전에 지워졌습니다.", $"Events deleted before processing: {damage.Events}."),
         IncidentDamage.Replayed => new(
-            $"이미 끝난 이벤트 {damage.Events}건을 다시 처리했습니다.", $"The service processed {Words.Many(damage.Events, "finished event")} again."),
+            $"이미 처리한 이벤트 {damage.Events}건을 다시 처리했습니다.", $"The service processed {Words.Many(damage.Events, "event")} a second time."),
         IncidentDamage.HistoryLost => new(
             $"보존 기간이 남은 이벤트 {damage.Events}건이 토픽에서 사라졌습니다.", $"Stored events lost before their retention ended: {damage.Events}."),
         IncidentDamage.RetentionShortened => new(
             "토픽이 레코드를 전보다 일찍 지우도록 설정되어 있습니다.", "The topic is set to discard records sooner than before."),
         IncidentDamage.TopicDeleted => new("서비스의 토픽이 삭제되었습니다.", "The service's topic was deleted."),
         IncidentDamage.MinIsrLowered => new("min.insync.replicas를 낮췄습니다.", "min.insync.replicas was lowered."),
-        IncidentDamage.AcksLowered => new("프로듀서의 acks를 낮췄습니다.", "A producer's acks was lowered."),
+        IncidentDamage.AcksLowered => new("프로듀서의 acks를 낮췄습니다.", "A producer's acks setting was lowered."),
         IncidentDamage.UncleanElectionEnabled => new("언클린 리더 선출을 허용했습니다.", "Unclean leader election was enabled."),
         _ => new("복제 계수를 줄였습니다.", "The replication factor was reduced."),
     };

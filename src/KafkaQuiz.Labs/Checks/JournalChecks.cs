@@ -101,7 +101,9 @@ internal static class JournalChecks
         bool inherited = events.Any(entry => entry.Kind == JournalEventKind.Topic && entry.Topic == check.Topic && entry.What == "inherited");
         var observed = inherited
             ? Words.Text($"{check.Topic} 토픽은 기본값으로 만들어졌습니다.", $"Topic {check.Topic} was created with the defaults.")
-            : Words.Text($"{check.Topic} 토픽을 기본값만으로 만든 기록이 없습니다.", $"Topic {check.Topic} was not created with the defaults alone.");
+            : Words.Text(
+                $"파티션 수와 복제 계수를 생략하고 {check.Topic} 토픽을 만든 기록이 없습니다.",
+                $"Topic {check.Topic} has not been created with both the partition count and the replication factor left out.");
         return CheckVerdict.Of(inherited, expected, observed, source);
     }
 

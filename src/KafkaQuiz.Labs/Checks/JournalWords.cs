@@ -37,7 +37,7 @@ internal static class JournalWords
             ? reader
             : Words.Text("레코드를 읽지 않은 도구나 클라이언트", "a tool or a client that did not read the records");
         return Words.Text(
-            $"{target.Ko}에 대한 {check.Group} 그룹의 오프셋은 {committer.Ko}가 커밋해야 합니다.",
+            $"{check.Group} 그룹의 {target.Ko} 오프셋은 {committer.Ko}가 커밋해야 합니다.",
             $"The offset of group {check.Group} on {target.En} must be committed by {committer.En}.");
     }
 
@@ -48,8 +48,8 @@ internal static class JournalWords
         return names.Length == 0
             ? Words.Text("레코드를 읽은 컨슈머가 오프셋을 커밋했습니다.", "The offsets were committed by a consumer that read the records.")
             : Words.Text(
-                $"{names} 파티션의 오프셋은 레코드를 읽지 않은 클라이언트가 커밋했습니다.",
-                $"A client that did not read the records committed the offset of {names}.");
+                $"{names} 파티션의 오프셋이 레코드를 다 읽지 않은 채 옮겨졌습니다. 오프셋을 재설정하거나 건너뛴 것은 읽은 것으로 보지 않습니다.",
+                $"The group moved past records of {names} without reading them. Resetting or skipping ahead does not count as reading.");
     }
 
     public static LocalizedText Expected(CommitAfter check) => check.First || check.Every
@@ -71,36 +71,38 @@ internal static class JournalWords
                 : Words.None;
             return Words.Sentence(
                 $"{since.Ko}{target.Ko}에 {acks.Ko}쓰기가 {error.Ko}거부된 적이 {Words.MustExist(check.Count, "번")}",
-                $"{target.En} must have rejected {Words.Counted(check.Count, "번", "write").En}{error.En}{since.En}{acks.En}.");
+                $"{target.En} must have rejected {Words.Counted(check.Count, "번", "write").En}{acks.En}{error.En}{since.En}.");
         }
         var which = Words.RecordFilter(check.Key, check.Value);
         var recompressed = check.Recompressed ? Words.Text("브로커가 다시 압축한 ", " that the broker recompressed") : Words.None;
         var wanted = Words.Counted(check.Count, "개", "record");
         return Words.Sentence(
-            $"{since.Ko}{target.Ko}에 {which.Ko}{acks.Ko}{recompressed.Ko}레코드가 {Words.MustExist(check.Count)}",
-            $"{target.En} must have received {wanted.En}{recompressed.En}{which.En}{since.En}{acks.En}.");
+            $"{since.Ko}{target.Ko}에 {acks.Ko}{recompressed.Ko}{which.Ko}레코드가 {Words.MustExist(check.Count)}",
+            $"{target.En} must have received {wanted.En}{acks.En}{recompressed.En}{which.En}{since.En}.");
     }
 
     public static LocalizedText Observed(RecordsSent check, long count)
     {
         if (check.Refused)
         {
+            var reason = check.Error is null ? Words.None : Words.Text("이 단계에서 다루는 이유로 ", " for the reason that this task is about");
             return Words.Text(
-                $"해당 쓰기가 거부된 적이 {Words.Exist(count, "번")}", $"The cluster has rejected {Words.ManyOrNo(count, "matching write")}.");
+                $"{check.Topic} 토픽에 {SentWith(check).Ko}쓰기가 {reason.Ko}거부된 적이 {Words.Exist(count, "번")}",
+                $"Topic {check.Topic} has rejected {Words.ManyOrNo(count, "write")}{SentWith(check).En}{reason.En}.");
         }
 
         var (since, acks, which) = (Words.From(check.Since), SentWith(check), Words.RecordFilter(check.Key, check.Value));
         return check.Recompressed
             ? Words.Text($"브로커가 다시 압축한 레코드가 {Words.Exist(count)}", $"The broker has recompressed {Words.ManyOrNo(count, "record")}.")
             : Words.Text(
-                $"{since.Ko}토픽에 {which.Ko}{acks.Ko}레코드가 {Words.Exist(count)}",
-                $"The topic has received {Words.ManyOrNo(count, "record")}{which.En}{since.En}{acks.En}.");
+                $"{since.Ko}{check.Topic} 토픽에 {acks.Ko}{which.Ko}레코드가 {Words.Exist(count)}",
+                $"Topic {check.Topic} has received {Words.ManyOrNo(count, "record")}{acks.En}{which.En}{since.En}.");
     }
 
     private static LocalizedText SentWith(RecordsSent check)
     {
         string value = check.Acks < 0 ? "all" : $"{check.Acks}";
-        return check.Acks is null ? Words.None : Words.Text($"acks={value}로 보낸 ", $", sent with acks={value}");
+        return check.Acks is null ? Words.None : Words.Text($"acks={value}로 보낸 ", $" sent with acks={value}");
     }
 
     public static EventName Events(CreationStalled check) => new(
@@ -112,17 +114,23 @@ internal static class JournalWords
         var cause = check.By switch
         {
             "retention" => Words.Text("보존 정책으로 ", " by retention"),
-            "request" => Words.Text("삭제 요청으로 ", " by request"),
+            "request" => Words.Text("수동으로 ", " by hand"),
             _ => Words.None,
         };
-        return new($"{target.Ko}의 레코드가 {cause.Ko}삭제된", "deletion", $" of records{cause.En} in {target.En}");
+        return new($"{target.Ko}의 레코드가 {cause.Ko}삭제된", "deletion", $" of records{cause.En} in {target.En}")
+        {
+            Passive = ($"records of {target.En}", "have", $"deleted{cause.En}"),
+        };
     }
 
     public static EventName Events(BrokerEvent check)
     {
         var broker = check.Broker is { } id ? Words.Brokers([id]) : Words.Text("브로커", "a broker");
         var what = Words.Join(check.What.Select(NodeEvent), " 또는 ", " or ");
-        return new($"{broker.Ko}가 {what.Ko}된", "occasion", $" on which {broker.En} was {what.En}");
+        return new($"{broker.Ko}가 {what.Ko}된", "occasion", $" on which {broker.En} was {what.En}")
+        {
+            Passive = (broker.En, "has", what.En),
+        };
     }
 
     public static EventName Events(LeaderElected check)
@@ -163,7 +171,7 @@ internal static class JournalWords
 
     private static LocalizedText ElectionCause(string cause) => cause switch
     {
-        "lost" => new("기존 리더의 중단", "the loss of the leader"),
+        "lost" => new("리더 브로커의 중단", "the loss of the leader"),
         "preferred" => new("선호 리더 선출", "a preferred leader election"),
         "balanced" => new("자동 리더 리밸런스", "automatic leader rebalancing"),
         "reassigned" => new("재할당", "a reassignment"),
@@ -186,12 +194,29 @@ internal static class JournalWords
     /// <param name="Detail">What follows the noun.</param>
     internal sealed record EventName(string KoreanClause, string Noun, string Detail)
     {
-        public LocalizedText Expected(NumberCondition count, Since? since) => Words.Text(
-            $"{Words.From(since).Ko}{KoreanClause} 적이 {Words.MustExist(count, "번")}",
-            $"There must have been {Words.Counted(count, "번", Noun).En}{Detail}{Words.From(since).En}.");
+        /// <summary>The parts of a passive English sentence, for events whose noun reads badly.</summary>
+        public (string Subject, string Auxiliary, string Participle)? Passive { get; init; }
 
-        public LocalizedText Observed(long count, Since? since) => Words.Text(
-            $"{Words.From(since).Ko}{KoreanClause} 적이 {Words.Exist(count, "번")}",
-            $"There {(count == 1 ? "has" : "have")} been {Words.ManyOrNo(count, Noun)}{Detail}{Words.From(since).En}.");
+        public LocalizedText Expected(NumberCondition count, Since? since)
+        {
+            string english = (Passive, count) switch
+            {
+                ({ } passive, { AtLeast: 1, EqualTo: null, AtMost: null, Not: null, IsSecret: false }) =>
+                    $"{passive.Subject} must have been {passive.Participle}",
+                _ => $"there must have been {Words.Counted(count, "번", Noun).En}{Detail}",
+            };
+            return Words.Sentence($"{Words.From(since).Ko}{KoreanClause} 적이 {Words.MustExist(count, "번")}", $"{english}{Words.From(since).En}.");
+        }
+
+        public LocalizedText Observed(long count, Since? since)
+        {
+            string english = Passive switch
+            {
+                { } passive when count == 0 => $"{passive.Subject} {passive.Auxiliary} not been {passive.Participle}",
+                { } passive => $"{passive.Subject} {passive.Auxiliary} been {passive.Participle} {Words.Times(count)}",
+                null => $"there {(count == 1 ? "has" : "have")} been {Words.ManyOrNo(count, Noun)}{Detail}",
+            };
+            return Words.Sentence($"{Words.From(since).Ko}{KoreanClause} 적이 {Words.Exist(count, "번")}", $"{english}{Words.From(since).En}.");
+        }
     }
 }

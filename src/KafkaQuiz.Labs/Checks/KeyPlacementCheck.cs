@@ -16,7 +16,7 @@ internal static class KeyPlacementCheck
                 $"{since.Ko}{check.Topic} 토픽에 기록된 레코드는 키가 같으면 같은 파티션에 있어야 합니다.",
                 $"Records with the same key must be in the same partition of topic {check.Topic}{since.En}."),
             Words.Text(
-                $"서로 다른 키는 {Words.Counted(distinct, "개", "key").Ko}, 사용한 파티션은 {Words.MustExist(used)}",
+                $"서로 다른 키를 {Words.Counted(distinct, "개", "key").Ko}, 파티션을 {Words.Counted(used, "개", "partition").Ko} 사용해야 합니다.",
                 $"There must be {Words.Counted(distinct, "개", "distinct key").En} in {Words.Counted(used, "개", "partition").En}."),
             check.NullKeys ? Words.None : Words.Text("모든 레코드에 키가 있어야 합니다.", "Every record must have a key."));
         if (check.HasRepeatedKey)
@@ -40,7 +40,9 @@ internal static class KeyPlacementCheck
             keys.Split == 1
                 ? $"Key {keys.Example} is split across partitions."
                 : $"{Words.Many(keys.Split, "key")} are split across partitions, for example {keys.Example}.");
-        var observed = Words.Join(spread, keys.NullKeys > 0 ? keyless : Words.None, keys.Example is null ? Words.None : split);
+        var observed = broken
+            ? Words.Join(keys.NullKeys > 0 && !check.NullKeys ? keyless : Words.None, keys.Split > 0 ? split : Words.None)
+            : spread;
         return CheckVerdict.Of(!broken && keys.Keys >= check.Keys && keys.Partitions.Count >= check.Partitions, expected, observed, reading.Source);
     }
 }

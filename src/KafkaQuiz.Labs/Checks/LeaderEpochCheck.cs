@@ -36,6 +36,13 @@ internal static class LeaderEpochCheck
             var target = Words.Target(check.Topic, check.Partition);
             observed = Words.Text($"{since.Ko}{target.Ko}의 리더 에포크는 그대로입니다.", $"The leader epoch of {target.En} has not changed{since.En}.");
         }
+        else if (values.Count == 1 || check.Any)
+        {
+            var (partition, rise) = values.MaxBy(value => value.Value);
+            var target = Words.Target(check.Topic, partition);
+            observed = Words.Text(
+                $"{since.Ko}{target.Ko}의 리더 에포크가 {rise}만큼 올랐습니다.", $"The leader epoch of {target.En} has risen by {rise}{since.En}.");
+        }
         return check.Any ? CheckVerdict.Of(fit > 0, expected, observed, reading.Source) : CheckVerdict.OfShare(fit, values.Count, expected, observed, reading.Source);
     }
 

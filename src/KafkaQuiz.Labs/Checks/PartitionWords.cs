@@ -11,7 +11,7 @@ internal static class PartitionWords
         var target = Words.Target(topic, partition);
         return partition is null
             ? Words.Text(
-                $"{target.Ko}에 있는 파티션의 {property.Ko}이 모두 {Words.MustBe(wanted.Ko)}",
+                $"{target.Ko}의 {property.Ko}이 모든 파티션에서 {Words.MustBe(wanted.Ko)}",
                 $"The {property.En} must be {wanted.En} for all partitions of {target.En}.")
             : Words.Text(
                 $"{target.Ko}의 {property.Ko}이 {Words.MustBe(wanted.Ko)}",
@@ -39,9 +39,9 @@ internal static class PartitionWords
                 $"{topic} 토픽의 {property.Ko}은 모든 파티션에서 {first.Ko}입니다.",
                 $"The {property.En} is {first.En} for all partitions of topic {topic}.");
         }
-        string korean = Words.Few(values.Select(item => $"{topic}-{item.Partition}에서 {item.Value.Ko}"));
-        string english = Words.Few(values.Select(item => $"{item.Value.En} for {topic}-{item.Partition}"));
-        return Words.Text($"{property.Ko}은 {korean}입니다.", $"The {property.En} is {english}.");
+        string korean = Words.Few(values.Select(item => $"{item.Partition}번 파티션이 {item.Value.Ko}"));
+        string english = Words.Few(values.Select(item => $"{item.Value.En} for partition {item.Partition}"));
+        return Words.Text($"{topic} 토픽의 {property.Ko}은 {korean}입니다.", $"In topic {topic}, the {property.En} is {english}.");
     }
 
     /// <summary>The same for numbers.</summary>

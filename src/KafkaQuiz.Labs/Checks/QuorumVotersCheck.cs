@@ -26,13 +26,16 @@ internal static class QuorumVotersCheck
         string voters = Words.Ids(quorum.Voters.Select(voter => voter.Id));
         var members = Words.Text(
             $"컨트롤러 쿼럼의 투표자는 {voters}번 노드입니다.",
-            $"The controller quorum has {Words.Many(quorum.Voters.Count, "voter")}: {voters}.");
+            quorum.Voters.Count == 1 ? $"The only voter of the quorum is node {voters}." : $"The voters of the quorum are nodes {voters}.");
         var roles = both.Count == 0
             ? Words.Text("브로커를 겸하는 투표자는 없습니다.", "No voter is also a broker.")
             : Words.Text($"{Words.Ids(both)}번 노드는 브로커를 겸합니다.", Nodes(both, "is also a broker", "are also brokers"));
+        if (check.Apart is null) roles = Words.None;
         var lagging = behind.Count == 0
             ? Words.None
-            : Words.Text($"{Words.Ids(behind)}번 노드는 아직 리더를 따라잡지 못했습니다.", Nodes(behind, "is still catching up", "are still catching up"));
+            : Words.Text(
+                $"{Words.Ids(behind)}번 노드는 멈춰 있거나 아직 리더를 따라잡지 못했습니다.",
+                Nodes(behind, "is down or still catching up", "are down or still catching up"));
         var observed = Words.Withheld("voters", Words.Join(members, roles, lagging), Words.Text("투표자 목록", "the list of voters"));
         return CheckVerdict.Of(holds, expected, observed, reading.Source);
     }

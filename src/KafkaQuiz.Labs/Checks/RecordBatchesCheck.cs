@@ -72,7 +72,7 @@ internal static class RecordBatchesCheck
     /// <summary>Reports only the properties that the check is about.</summary>
     private static LocalizedText Observed(RecordBatches check, BatchesDigest seen, long records)
     {
-        if (seen.Count == 0) return Words.Text("기록된 레코드 배치가 없습니다.", "There are no record batches.");
+        if (seen.Count == 0) return Words.Text("아직 기록된 레코드가 없습니다.", "No records have been written yet.");
         var sentences = new List<LocalizedText>
         {
             seen.Count == 1 || check.RecordsPerBatch is null
@@ -83,12 +83,11 @@ internal static class RecordBatchesCheck
                     $"배치는 {Words.Number(seen.Count)}개이고, 배치당 레코드는 평균 {Words.Number(records / seen.Count)}개입니다.",
                     $"{Words.ThereAre(seen.Count, "batch")}, with {Words.Many(records / seen.Count, "record")} each on average."),
         };
-        if (check.Codecs.Count > 0)
+        foreach (var (codec, batches) in seen.Codecs.Where(_ => check.Codecs.Count > 0))
         {
-            string korean = string.Join(
-                ", ", seen.Codecs.Select(codec => $"{(codec.Key == "none" ? "압축 안 함(none)" : codec.Key)} {Words.Number(codec.Value)}개"));
-            string english = string.Join(", ", seen.Codecs.Select(codec => $"{codec.Key} for {Words.Many(codec.Value, "batch")}"));
-            sentences.Add(Words.Text($"압축 코덱별 배치 수는 {korean}입니다.", $"The compression codec is {english}."));
+            var how = codec == "none" ? Words.Text("압축하지 않은", "uncompressed") : Words.Text($"{codec} 코덱으로 압축한", $"compressed with {codec}");
+            sentences.Add(Words.Text(
+                $"{how.Ko} 배치는 {Words.Number(batches)}개입니다.", $"Of these, {Words.Many(batches, "batch")} {(batches == 1 ? "is" : "are")} {how.En}."));
         }
         if (check.ProducerId is not null) sentences.Add(Count(seen.WithProducerId, "프로듀서 ID가 있는", "with a producer id"));
         if (check.Transactional is not null) sentences.Add(Count(seen.Transactional, "트랜잭션에 속한", "in a transaction"));

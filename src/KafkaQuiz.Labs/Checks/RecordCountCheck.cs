@@ -28,9 +28,7 @@ internal static class RecordCountCheck
         if (!RecordDigests.TryRead(scene, question, expected, out var reading, out var digest, out var verdict)) return verdict;
         // Of an incomplete count only "at least" is known: more matching records may lie beyond it.
         if (!digest.Complete && !Decided(check.Count, digest.Records)) return RecordDigests.Undecided(question, expected, reading);
-        var observed = Words.Text(
-            $"{KoreanSubject(check)}가 {Words.Exist(digest.Records)}",
-            $"{Words.ThereAre(digest.Records, "matching record")}{Producer(check).En}.");
+        var observed = Observed(check, digest.Records);
         if (!check.IsOnly) return CheckVerdict.Of(check.Count.Holds(digest.Records), expected, observed, reading.Source);
 
         if (!RecordDigests.TryRead(scene, Total(check), expected, out _, out var total, out verdict)) return verdict;
@@ -49,19 +47,26 @@ internal static class RecordCountCheck
         return surelyFails || surelyHolds;
     }
 
-    /// <summary>Says which records were counted without naming the partition, key or value, which a task may ask for.</summary>
-    private static string KoreanSubject(RecordCount check)
+    /// <summary>It does not name the partition, which a task may ask for. The filter withholds what the task does not state.</summary>
+    private static LocalizedText Observed(RecordCount check, long count)
     {
-        string where = check.Partition is null ? "토픽에" : "해당 파티션에";
-        string which = (check.Key is not null, check.Value is not null || check.ValueBytes is not null) switch
-        {
-            _ when RecordWords.ListClauses(check).Any() => "조건에 맞는 ",
-            (true, true) => "해당 키와 값의 ",
-            (true, false) => "해당 키의 ",
-            (false, true) => "해당 값의 ",
-            _ => "",
-        };
-        return $"{where} {Producer(check).Ko}{which}{(check.Since is null ? "" : "새 ")}레코드";
+        var where = check.Partition is null
+            ? Words.Target(check.Topic)
+            : Words.Text($"{check.Topic} 토픽의 채점 대상 파티션", $"the graded partition of topic {check.Topic}");
+        var (which, since) = (DescribeFilter(check), Words.From(check.Since));
+        string verb = check.Since is null ? "holds" : "has received";
+        var observed = Words.Sentence(
+            $"{since.Ko}{where.Ko}에 {which.Ko}{(check.Since is null ? "" : "새 ")}레코드가 {Words.Exist(count)}",
+            $"{where.En} {verb} {Words.ManyOrNo(count, "record")}{which.En}{since.En}.");
+        bool isTooMany = !check.Count.IsSecret && count > check.Count.EqualTo;
+        return isTooMany ? Words.Join(observed, new("허용된 개수보다 많습니다.", "That is more than the task allows.")) : observed;
+    }
+
+    private static LocalizedText DescribeFilter(RecordCount check)
+    {
+        var filter = Words.RecordFilter(check.Key, check.Value, check.ValueBytes, RecordWords.ListClauses(check));
+        var producer = Producer(check);
+        return new(producer.Ko + filter.Ko, filter.En + producer.En);
     }
 
     private static LocalizedText Producer(RecordCount check) =>
@@ -71,9 +76,7 @@ internal static class RecordCountCheck
     {
         var wanted = Words.Counted(check.Count, "개", "record");
         var (target, since) = (Words.Target(check.Topic, check.Partition), Words.From(check.Since));
-        var filter = Words.RecordFilter(check.Key, check.Value, check.ValueBytes, RecordWords.ListClauses(check));
-        var producer = Producer(check);
-        var which = new LocalizedText(producer.Ko + filter.Ko, filter.En + producer.En);
+        var which = DescribeFilter(check);
         return check.Since is null
             ? Words.Sentence(
                 $"{target.Ko}에 {which.Ko}레코드가 {Words.MustExist(check.Count)}",

@@ -9,7 +9,7 @@ internal static class SameTopicCheck
 {
     public static CheckVerdict Evaluate(SameTopic check, Scene scene) => Evaluate(
         check.Topic,
-        Words.Text($"{check.Topic} 토픽은 삭제하거나 다시 만들지 않고 두어야 합니다.", $"Topic {check.Topic} must be kept, not deleted or recreated."),
+        Words.Text($"{check.Topic} 토픽은 삭제하지 말고 그대로 유지해야 합니다.", $"Topic {check.Topic} must be kept, not deleted or recreated."),
         scene,
         (then, now) => then is not null && now is not null ? !now.IsAnotherThan(then) : false,
         afterLoss: new(
@@ -53,7 +53,7 @@ internal static class SameTopicCheck
             (_, null) => Words.Text($"{topic} 토픽이 삭제되었습니다.", $"Topic {topic} has been deleted."),
             (_, { HasId: false }) => Words.Text($"{topic} 토픽이 있습니다.", $"Topic {topic} exists."),
             var (then, now) when then.Id == now.Id =>
-                Words.Text($"{topic} 토픽은 삭제되거나 다시 만들어지지 않았습니다.", $"Topic {topic} has not been deleted or recreated."),
+                Words.Text($"처음부터 있던 {topic} 토픽이 그대로 있습니다.", $"The original topic {topic} still exists."),
             _ => Words.Text($"{topic} 토픽이 삭제된 뒤 다시 만들어졌습니다.", $"Topic {topic} has been deleted and recreated."),
         };
         if (!holds && before.Value is not null && afterLoss is not null) observed = Words.Join(observed, afterLoss);

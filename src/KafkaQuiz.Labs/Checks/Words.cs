@@ -55,8 +55,12 @@ internal static class Words
     public static string Copula(string word) => Particle.Fit(word, "이어야")[..^1];
 
     /// <summary>The end of a Korean expectation on a count: <c>3개 이상 있어야 합니다.</c>, <c>없어야 합니다.</c></summary>
-    public static string MustExist(NumberCondition condition, string counter = "개") =>
-        condition is { EqualTo: 0, IsSecret: false } ? "없어야 합니다." : $"{Counted(condition, counter, "").Ko} 있어야 합니다.";
+    public static string MustExist(NumberCondition condition, string counter = "개") => condition switch
+    {
+        { EqualTo: 0, IsSecret: false } => "없어야 합니다.",
+        { AtMost: not null, Not: null } => $"{Counted(condition, counter, "").Ko}로 있어야 합니다.",
+        _ => $"{Counted(condition, counter, "").Ko} 있어야 합니다.",
+    };
 
     /// <summary>The end of a Korean observation of a count: <c>3개 있습니다.</c>, <c>없습니다.</c></summary>
     public static string Exist(long count, string counter = "개") => count == 0 ? "없습니다." : $"{Number(count)}{counter} 있습니다.";
@@ -113,6 +117,8 @@ internal static class Words
 
     /// <summary>The same with <c>no records</c> for zero.</summary>
     public static string ManyOrNo(long count, string noun) => count == 0 ? $"no {Plural(noun)}" : Many(count, noun);
+
+    public static string Times(long count) => count == 1 ? "once" : Many(count, "time");
 
     /// <summary><c>There is 1 record</c>, <c>There are no records</c>.</summary>
     public static string ThereAre(long count, string noun) => $"There {(count == 1 ? "is" : "are")} {ManyOrNo(count, noun)}";
@@ -189,6 +195,12 @@ internal static class Words
         if (value is not null) clauses.Add(Clause("값이", "value is", Condition(value)));
         if (valueBytes is not null) clauses.Add(Clause("값의 크기가", "value has", Counted(valueBytes, "바이트", "byte")));
         clauses.AddRange(otherClauses ?? []);
+        if (clauses.Count == 1 && value is { Contains: { } part, EqualTo: null, OneOf: null, Not: null })
+        {
+            var containing = Text($"값에 '{part}' 문자열이 들어 있는 ", $" whose value contains '{part}'");
+            return Veil.OfWanted(part, value.IsSecret, containing, new("내용이 조건에 맞는 ", " with the required content"));
+        }
+
         var joined = Join(clauses, "이고 ", " and ");
         return clauses.Count == 0 ? None : new(joined.Ko + "인 ", " " + joined.En);
 

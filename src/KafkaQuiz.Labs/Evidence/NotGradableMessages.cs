@@ -128,8 +128,8 @@ internal static class NotGradableMessages
             $"채점에 필요한 정보({fault.Detail})가 수집되지 않았습니다. 다시 채점해도 같으면 알려 주세요.",
             $"Data needed for grading ({fault.Detail}) was not collected. If grading again does not help, please report it."),
         _ => new(
-            $"브로커가 오류를 반환했습니다: {fault.Detail}. 잠시 후 다시 시도하세요.",
-            $"A broker returned an error: {fault.Detail}. Try again in a moment."),
+            $"브로커가 오류({fault.Detail})를 반환해 채점하지 못했습니다. 브로커가 모두 정상인지 확인하고 다시 시도하세요.",
+            $"A broker returned an error ({fault.Detail}), so this is not graded yet. Check that all brokers are healthy, then try again."),
     };
 
     private static LocalizedText Right(NotGradable fault)

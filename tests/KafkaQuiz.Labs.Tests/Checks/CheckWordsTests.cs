@@ -49,6 +49,28 @@ public sealed partial class CheckWordsTests
     }
 
     [Fact]
+    public void A_count_names_its_topic_and_records_and_says_when_there_are_too_many()
+    {
+        var check = new RecordCount("t", null, null, null, new(EqualTo: "hi"), new(EqualTo: 1));
+        var evidence = TestEvidence.Empty.WithTopic("t", 1).WithRecords("t", true, new(0, 0, null, "hi"), new(0, 1, null, "hi"));
+
+        Assert.Equal(
+            "Topic t holds 2 records whose value is 'hi'. That is more than the task allows.",
+            Veil.Lifted(Evaluate(check, evidence).Observed.En));
+    }
+
+    [Fact]
+    public void A_wrong_answer_is_called_wrong_also_if_it_would_be_right_on_another_cluster()
+    {
+        var onAnotherCluster = new AllOf([new AnswerNumber("a", 2, null, null, default), new TopicPartitions("t", new(EqualTo: 2))]);
+        var check = new AnyOf([new AnswerNumber("a", 1, null, null, default), onAnotherCluster]);
+
+        var verdict = Evaluate(check, TestEvidence.Empty.WithTopic("t", 1).WithAnswer("a", "2", 2));
+
+        Assert.Equal("Your answer '2' is not correct.", verdict.Observed.En);
+    }
+
+    [Fact]
     public void A_negated_expectation_is_a_sentence_of_its_own()
     {
         var verdict = Evaluate(new Not(new TopicExists("t")), TestEvidence.Empty.WithTopic("t", 1));

@@ -18,6 +18,9 @@ tasks:
     ask:
       ko: "`{topic}`에 `transfer-0`부터 `transfer-19`까지 값이 서로 다른 레코드 20개를 **빠짐없이, 한 번씩만** 보내세요."
       en: "Send the 20 values `transfer-0` to `transfer-19` to `{topic}`, **each exactly once**."
+    expects:
+      ko: "{topic} 토픽에 transfer-0부터 transfer-19까지 한 번씩만 있고, 다른 레코드는 없어야 합니다."
+      en: "Topic {topic} must hold each value from transfer-0 to transfer-19 exactly once, and nothing else."
     check:
       all:
         - value-sequence: { topic: "{topic}", pattern: "transfer-#", from: 0, to: 19, copies: one }

@@ -19,6 +19,9 @@ tasks:
     ask:
       ko: "고객 ID를 키로 써서, 고객마다 결과가 주문 번호 순서대로 저장되게 하세요."
       en: "Use the customer as the key, and keep each customer's results in the order of their ids."
+    expects:
+      ko: "결과의 키가 고객 ID이고, 고객마다 결과가 한 파티션에 주문 순서대로 있어야 합니다."
+      en: "Each customer's results must have the customer id as their key, and be in one partition, in order."
     check: { program-rule: in-order }
     hints:
       - say:

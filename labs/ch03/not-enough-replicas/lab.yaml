@@ -184,6 +184,9 @@ tasks:
     ask:
       ko: "복구된 뒤 `{landed}`를 `acks=all`로 보내세요. 거부되었던 `{refused}`는 로그에 **없어야** 합니다."
       en: "After the recovery, send `{landed}` with `acks=all`. The rejected `{refused}` must **not be in the log**."
+    expects:
+      ko: "ISR이 2로 돌아온 뒤 '{landed}' 레코드를 acks=all로 보내야 하고, '{refused}' 레코드는 로그에 없어야 합니다."
+      en: "Once the ISR is back to 2, '{landed}' must be sent with acks=all. '{refused}' must not be in the log."
     check:
       all:
         # With a lower limit one would be taken while the ISR is 1.

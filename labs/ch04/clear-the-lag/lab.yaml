@@ -72,6 +72,9 @@ tasks:
     ask:
       ko: "그룹 `{group}`으로 `{topic}`을 구독해 랙을 **0**으로 만들고 5초 동안 유지하세요. 커밋은 첫 번째부터 마지막까지 모두 결과를 쓴 **다음**에 해야 합니다."
       en: "Subscribe to `{topic}` as group `{group}`, bring its lag to **0** and keep it there for 5 seconds. Every commit, from first to last, must come **after** its results are written."
+    expects:
+      ko: "{group} 그룹이 주문을 모두 직접 읽고, 항상 결과를 쓴 뒤에 커밋해서, 랙이 5초 동안 0이어야 합니다."
+      en: "Group {group} must read all orders, always commit after writing their results, and keep its lag at 0 for 5 seconds."
     check:
       all:
         - group-lag: { group: "{group}", topic: "{topic}", equals: 0 }
@@ -152,6 +155,9 @@ tasks:
     ask:
       ko: "재시도로 생긴 중복은 괜찮지만 **500건**까지만입니다."
       en: "Duplicates from retries are fine, but no more than **500**."
+    expects:
+      ko: "중복은 500건까지 허용되므로 {out} 토픽의 레코드가 10,500개 이하여야 합니다."
+      en: "With at most 500 duplicates, topic {out} must hold no more than 10,500 records."
     check:
       record-count: { topic: "{out}", at-most: 10500 }
     hints:

@@ -20,6 +20,9 @@ tasks:
     ask:
       ko: "형식이 잘못된 레코드만, 원래 바이트 그대로 `error` 헤더와 함께 `orders-dlt`에 쓰세요."
       en: "Copy the malformed records, and only those, to `orders-dlt`, byte for byte and with an `error` header."
+    expects:
+      ko: "형식이 잘못된 레코드만 빠짐없이, 원래 바이트 그대로 error 헤더와 함께 데드 레터 토픽에 있어야 합니다."
+      en: "All malformed records, and no others, must be in the dead-letter topic, byte for byte and with an error header."
     check: { program-rule: dead-letters }
     hints:
       - say:
@@ -55,6 +58,9 @@ tasks:
     ask:
       ko: "정상 주문의 결과를 모두 `payments`에 쓰고 오프셋을 끝까지 커밋하세요."
       en: "Write a result for every valid order to `payments`, and commit the offsets to the end."
+    expects:
+      ko: "모든 정상 주문의 결과가 출력 토픽에 있고, 오프셋이 끝까지 커밋되어야 합니다."
+      en: "Every valid order must have a result in the output topic, with the offsets committed to the end."
     check: { program-rule: complete }
     hints:
       - say:

@@ -54,6 +54,9 @@ tasks:
     ask:
       ko: "모든 주문의 결과를 `payments`에 쓰고 오프셋을 끝까지 커밋하세요."
       en: "Write a result for every order to `payments`, and commit the offsets to the end."
+    expects:
+      ko: "모든 정상 주문의 결과가 출력 토픽에 있고, 오프셋이 끝까지 커밋되어야 합니다."
+      en: "Every valid order must have a result in the output topic, with the offsets committed to the end."
     check: { program-rule: complete }
     hints:
       - say:

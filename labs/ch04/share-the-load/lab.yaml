@@ -72,6 +72,9 @@ tasks:
     ask:
       ko: "`{topic}`의 파티션 6개가 세 멤버에게 **2개씩** 나뉜 상태를 5초 동안 유지하세요."
       en: "The six partitions of `{topic}` must be assigned **two to each member**. Hold that state for 5 seconds."
+    expects:
+      ko: "{group} 그룹의 멤버 셋이 파티션을 2개씩 맡은 상태가 5초 동안 이어져야 합니다."
+      en: "For 5 seconds, the three members of group {group} must have 2 partitions each."
     check:
       all:
         - group-state: { group: "{group}", is: stable }

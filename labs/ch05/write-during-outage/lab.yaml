@@ -25,8 +25,8 @@ tasks:
       ko: "토픽 `{topic}`을 만드세요. 한 대가 멈춰도 `acks=all` 쓰기가 되고, 두 대가 멈추면 거부되어야 합니다. 복제본은 세 대 모두에 둡니다."
       en: "Create the topic `{topic}`, with a replica on each of three brokers. With one broker down, `acks=all` writes must still succeed; with two down, they must be rejected."
     expects:
-      ko: "{topic} 토픽의 복제 계수가 3이고, 쓰기에 필요한 최소 복제본 수는 브로커 한 대가 멈추면 acks=all 쓰기를 받고 두 대가 멈추면 거부하는 값이어야 합니다."
-      en: "Topic {topic} must have 3 replicas, and its minimum replica count for writes must allow acks=all writes with one broker down, but not with two."
+      ko: "{topic} 토픽의 복제 계수가 3이고, 최소 ISR 크기는 브로커 한 대가 멈추면 acks=all 쓰기를 받고 두 대가 멈추면 거부하는 값이어야 합니다."
+      en: "Topic {topic} must have 3 replicas, and its minimum ISR size must allow acks=all writes with one broker down, but not with two."
     check:
       all:
         - replication-factor: { topic: "{topic}", equals: 3 }
@@ -99,8 +99,8 @@ tasks:
       ko: "**브로커가 멈춰 있는 동안** `acks=all`과 `enable.idempotence=true`로 레코드를 {count}건 이상 보내세요. 두 설정 모두 콘솔 프로듀서와 Java 클라이언트의 기본값입니다."
       en: "**While the broker is down**, send at least {count} records with `acks=all` and `enable.idempotence=true`. Both are the defaults of the console producer and the Java client."
     expects:
-      ko: "ISR이 2인 동안 {topic} 토픽에 acks=all로 보낸 레코드가 {count}개 이상 저장되어야 합니다."
-      en: "While its ISR size is 2, topic {topic} must receive at least {count} records sent with acks=all."
+      ko: "ISR이 2인 동안 {topic} 토픽에 acks=all, enable.idempotence=true로 보낸 레코드가 {count}개 이상 저장되어야 합니다."
+      en: "While its ISR size is 2, topic {topic} must receive at least {count} records sent with acks=all and enable.idempotence=true."
     check:
       all:
         - in-sync-replicas: { topic: "{topic}", equals: 2 }

@@ -83,6 +83,9 @@ tasks:
     ask:
       ko: "보존 기간이 지난 메시지 {old}건이 **보존 정책에 따라** 지워질 때까지 기다리세요."
       en: "Wait until the {old} expired messages are deleted **by retention**."
+    expects:
+      ko: "만료된 메시지 {old}개가 보존 정책으로 삭제되어야 합니다. 직접 삭제한 것은 인정되지 않습니다."
+      en: "Retention must delete the {old} expired messages. Deleting them yourself does not count."
     check:
       all:
         - earliest-offset: { topic: "{topic}", partition: 0, equals: "{old}" }
@@ -157,8 +160,8 @@ tasks:
       all:
         - records-deleted: { topic: "{topic}", since-start: true, by: request, equals: 0 }
         - any:   # nor has a limit of size deleted anything
-            - topic-config: { topic: "{topic}", key: retention.ms, not: -1 }
             - earliest-offset: { topic: "{topic}", partition: 0, equals: 0 }
+            - topic-config: { topic: "{topic}", key: retention.ms, not: -1 }
     hints:
       - when: { records-deleted: { topic: "{topic}", since-start: true, by: request, at-least: 1 } }
         say:

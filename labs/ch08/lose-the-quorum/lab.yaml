@@ -44,8 +44,11 @@ tasks:
       en: "One voter out of three is not a majority, so the metadata cannot change. Even `kafka-metadata-quorum.sh describe --status` fails, because there is no controller to answer it."
     mode: edge
     ask:
-      ko: "노드를 멈춰 **활성 컨트롤러가 없는 상태**를 만드세요. 노드 한 대는 실행해 둡니다."
-      en: "Stop nodes until there is **no active controller**. Leave one node running."
+      ko: "노드를 멈춰 **활성 컨트롤러가 없는 상태**를 만드세요. 노드 한 대는 실행해 두고, `{made}` 토픽은 아직 만들지 마세요."
+      en: "Stop nodes until there is **no active controller**. Leave one node running, and do not create `{made}` yet."
+    expects:
+      ko: "노드 한 대는 실행 중이고 활성 컨트롤러는 없어야 합니다. {made} 토픽을 미리 만들면 안 됩니다."
+      en: "One node must be running, with no active controller. Do not create topic {made} beforehand."
     check:
       all:
         - quorum-leader: { exists: false }
@@ -193,6 +196,9 @@ tasks:
     ask:
       ko: "복구된 뒤 토픽 `{made}`를 만드세요. 메타데이터를 다시 바꿀 수 있다는 증거입니다."
       en: "After the recovery, create the topic `{made}` to prove that metadata can change again."
+    expects:
+      ko: "쿼럼을 복구한 뒤 {made} 토픽을 만들어야 합니다."
+      en: "Topic {made} must be created after the quorum is restored."
     check:
       topic-created: { topic: "{made}" }
     hints:

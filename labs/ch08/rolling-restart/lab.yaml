@@ -27,6 +27,9 @@ tasks:
     ask:
       ko: "재시작하는 내내 브로커는 **한 번에 한 대만** 멈추고, `{topic}`의 ISR은 **2 아래로 내려가지 않게** 하세요."
       en: "Throughout the restart, have at most **one broker down at a time**, and **never let the ISR drop below 2** for `{topic}`."
+    expects:
+      ko: "재시작하는 내내 브로커가 2대 이상 실행 중이고, {topic} 토픽의 파티션마다 복제본 3개 중 2개 이상이 ISR에 있어야 합니다."
+      en: "Throughout the restart, at least 2 brokers must be running, and each partition of {topic} must have at least 2 of its 3 replicas in the ISR."
     check:
       all:
         - broker-count: { at-least: 2 }
@@ -129,6 +132,9 @@ tasks:
     ask:
       ko: "브로커가 한 대 멈춰 있는 동안에도 `{topic}`에 새 레코드가 5건 이상 들어오게 하세요."
       en: "Write at least 5 new records to `{topic}` while a broker is down."
+    expects:
+      ko: "브로커 한 대가 멈춰 있는 동안 {topic} 토픽에 새 레코드가 5개 이상 기록되어야 합니다."
+      en: "While one broker is down, topic {topic} must receive at least 5 new records."
     check:
       all:
         - broker-count: { equals: 2 }

@@ -125,8 +125,8 @@ tasks:
     after: [ limit-set, small-segments, written ]
     hold: 3s
     ask:
-      ko: "브로커가 오래된 세그먼트를 지워, 토픽이 **상한을 지키는** 상태로 만드세요. 로그는 상한보다 세그먼트 하나(1 MiB)까지 클 수 있습니다."
-      en: "Let the broker delete old segments until the topic is **within the limit**. A log may exceed the limit by up to one segment (1 MiB)."
+      ko: "브로커가 오래된 세그먼트를 지워, 토픽이 **상한을 지키는** 상태로 만드세요. 로그는 상한보다 세그먼트 하나(1 MiB)까지 클 수 있고, 적어도 한 파티션은 상한까지 차 있어야 합니다."
+      en: "Let the broker delete old segments until the topic is **within the limit**. A log may exceed the limit by up to one segment (1 MiB), and at least one partition must stay filled to its limit."
     expects:
       ko: "{topic} 토픽의 오래된 세그먼트가 삭제되어, 어느 파티션도 상한보다 1 MiB 넘게 크지 않아야 합니다. 적어도 한 파티션은 상한까지 차 있어야 합니다."
       en: "Old segments of topic {topic} must have been deleted, so that no partition exceeds its limit by more than 1 MiB. At least one partition must be filled to its limit."

@@ -36,8 +36,8 @@ internal sealed partial class StatusLineReport
             foreach (var (label, line) in byTask[task.Id].SelectMany(ListLines))
             {
                 // Each task shows its own expectation, even if an earlier task's differs only in a number.
-                string scope = label.StartsWith("Expected", StringComparison.Ordinal) ? $"{definition.Id}/{task.Id}" : label;
-                string shape = scope + DrawnValue().Replace(line.En, "#");
+                string scope = label.StartsWith("Expected", StringComparison.Ordinal) ? $"{definition.Id}/{task.Id}" : "";
+                string shape = scope + label + DrawnValue().Replace(line.En, "#");
                 if (line.En.Length > 0 && _printed.Add(shape)) Print(label, line);
             }
         }

@@ -26,6 +26,8 @@ internal static class AdvertisedListenersCheck
         // A listener that wants an identity which the grader was not given, or that lies where it may not go, may well be reachable for others.
         if (check.Reachable is not null && unfit.All(IsHidden) && seen.FirstOrDefault(IsHidden) is { } hidden) return CheckVerdict.Unknown(hidden.Problem!, expected, reading.Source);
         var holds = unfit.Count == 0 && brokers.Count > 0 && brokers.All(broker => count.Holds(seen.Count(l => l.Broker == broker)));
+        // Labs ask for one reachable listener by negating "all are unreachable". The others then do not matter.
+        if (check is { Reachable: false, Address: null } && unfit.Count > 0) seen = unfit;
         var observed = DescribeMissingAddress(check.Address, seen) is { En.Length: > 0 } missing ? missing : Observed(check, seen, cluster);
         return CheckVerdict.Of(holds, expected, observed, reading.Source);
 

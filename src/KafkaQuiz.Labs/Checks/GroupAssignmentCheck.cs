@@ -40,7 +40,8 @@ internal static class GroupAssignmentCheck
     private static LocalizedText Describe(IEnumerable<int> shares)
     {
         var sizes = shares.OrderDescending().ToList();
-        if (sizes.Distinct().Count() <= 1) return new($"{sizes.FirstOrDefault()}개씩", $"{Words.Many(sizes.FirstOrDefault(), "partition")} each");
+        if (sizes.Distinct().Count() <= 1)
+            return new($"{sizes.FirstOrDefault()}개씩", $"{Words.Many(sizes.FirstOrDefault(), "partition")} each");
         return new($"각각 {string.Join("개, ", sizes)}개", $"{Words.Ids(sizes.SkipLast(1))} and {sizes[^1]} partitions");
     }
 }

@@ -33,8 +33,8 @@ internal static class IncidentChecks
             $"With the cause removed, the service must run for {minutes} minutes without symptoms."),
         DiagnosisCheck => new("장애의 원인을 고르고, 그 근거를 입력해야 합니다.", "You must choose the cause of the incident and enter the evidence for it."),
         _ => new(
-            "복구 중에 이벤트가 유실되거나 중복 처리되면 안 됩니다. 내구성을 낮추거나 불필요하게 위험한 변경을 해서도 안 됩니다.",
-            "Your repair must not lose or repeat events, weaken durability, or make a risky change that is not needed."),
+            "복구 중에 이벤트가 유실되거나 중복 처리되면 안 됩니다. 내구성을 낮추거나 필요 없는 위험한 변경을 남겨서도 안 됩니다.",
+            "Your repair must not lose or repeat events, weaken durability, or leave an unneeded risky change in place."),
     };
 
     private static (bool Holds, LocalizedText Observed) Recovery(RecoveryCheck check, IncidentSeen seen)

@@ -205,7 +205,8 @@ internal static class JournalWords
                     $"{passive.Subject} must have been {passive.Participle}",
                 _ => $"there must have been {Words.Counted(count, "번", Noun).En}{Detail}",
             };
-            return Words.Sentence($"{Words.From(since).Ko}{KoreanClause} 적이 {Words.MustExist(count, "번")}", $"{english}{Words.From(since).En}.");
+            return Words.Sentence(
+                $"{Words.From(since).Ko}{KoreanClause} 적이 {Words.MustExist(count, "번")}", $"{english}{Words.From(since).En}.");
         }
 
         public LocalizedText Observed(long count, Since? since)

@@ -12,8 +12,14 @@ internal static class OwnExpectation
     /// <param name="task">The graded task.</param>
     /// <param name="marked">Its verdict with the marks of <see cref="Veil"/>.</param>
     /// <param name="veiled">The same as the learner may read it.</param>
-    public static CheckVerdict Apply(LabTask task, CheckVerdict marked, CheckVerdict veiled) =>
-        task.Expects is { } sentence ? Apply(sentence, task.Check, marked, veiled) : veiled;
+    public static CheckVerdict Apply(LabTask task, CheckVerdict marked, CheckVerdict veiled)
+    {
+        if (task.Expects is not { } sentence) return veiled;
+        var verdict = Apply(sentence, task.Check, marked, veiled);
+
+        // Until the check holds, the author's sentence also sums up a check that withholds nothing.
+        return verdict.Outcome == CheckOutcome.Holds ? verdict : verdict with { Expected = sentence };
+    }
 
     private static CheckVerdict Apply(LocalizedText sentence, Check check, CheckVerdict marked, CheckVerdict veiled)
     {

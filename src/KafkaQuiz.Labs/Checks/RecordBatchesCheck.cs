@@ -87,7 +87,8 @@ internal static class RecordBatchesCheck
         {
             var how = codec == "none" ? Words.Text("압축하지 않은", "uncompressed") : Words.Text($"{codec} 코덱으로 압축한", $"compressed with {codec}");
             sentences.Add(Words.Text(
-                $"{how.Ko} 배치는 {Words.Number(batches)}개입니다.", $"Of these, {Words.Many(batches, "batch")} {(batches == 1 ? "is" : "are")} {how.En}."));
+                $"{how.Ko} 배치는 {Words.Number(batches)}개입니다.",
+                $"Of these, {Words.Many(batches, "batch")} {(batches == 1 ? "is" : "are")} {how.En}."));
         }
         if (check.ProducerId is not null) sentences.Add(Count(seen.WithProducerId, "프로듀서 ID가 있는", "with a producer id"));
         if (check.Transactional is not null) sentences.Add(Count(seen.Transactional, "트랜잭션에 속한", "in a transaction"));

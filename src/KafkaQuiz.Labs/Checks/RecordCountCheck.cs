@@ -77,12 +77,13 @@ internal static class RecordCountCheck
         var wanted = Words.Counted(check.Count, "개", "record");
         var (target, since) = (Words.Target(check.Topic, check.Partition), Words.From(check.Since));
         var which = DescribeFilter(check);
+        var exactly = check.Count is { EqualTo: > 0, IsSecret: false } ? new LocalizedText("정확히 ", "exactly ") : Words.None;
         return check.Since is null
             ? Words.Sentence(
-                $"{target.Ko}에 {which.Ko}레코드가 {Words.MustExist(check.Count)}",
-                $"{target.En} must hold {wanted.En}{which.En}.")
+                $"{target.Ko}에 {which.Ko}레코드가 {exactly.Ko}{Words.MustExist(check.Count)}",
+                $"{target.En} must hold {exactly.En}{wanted.En}{which.En}.")
             : Words.Sentence(
-                $"{since.Ko}{target.Ko}에 {which.Ko}새 레코드가 {Words.MustExist(check.Count)}",
-                $"{target.En} must have received {wanted.En}{which.En}{since.En}.");
+                $"{since.Ko}{target.Ko}에 {which.Ko}새 레코드가 {exactly.Ko}{Words.MustExist(check.Count)}",
+                $"{target.En} must have received {exactly.En}{wanted.En}{which.En}{since.En}.");
     }
 }

@@ -73,7 +73,7 @@ internal static class NotGradableMessages
             $"{fault.Detail} 주소에 연결할 수 없거나 연결이 끊어졌습니다. 브로커 상태와 네트워크, 방화벽을 확인하세요.",
             $"The server at {fault.Detail} is unreachable or closed the connection. Check the broker, the network and the firewall."),
         NotGradableCause.TimedOut => new(
-            $"{fault.Detail} 주소의 브로커가 제한 시간 안에 응답하지 않았습니다. 브로커가 멈춰 있지 않은지 확인하고 다시 시도하세요.",
+            $"{fault.Detail} 주소의 브로커가 제한 시간 안에 응답하지 않았습니다. 브로커가 실행 중인데도 응답하지 않는지 확인하고 다시 시도하세요.",
             $"The server at {fault.Detail} did not respond in time. Check that the broker is not hung, then try again."),
         NotGradableCause.NotKafka => new(
             $"{fault.Detail} 주소에서 실행 중인 프로그램은 Kafka 브로커가 아닙니다. 컨트롤러 포트나 웹 서버 포트가 아니라 브로커 리스너의 포트를 입력하세요.",

@@ -94,6 +94,15 @@ public sealed class VeilTests
     }
 
     [Fact]
+    public void A_tasks_own_sentence_also_sums_up_an_unmet_check_that_withholds_nothing()
+    {
+        var own = LocalizedText.Same("The topic must be gone after the recovery.");
+        var task = TestLab.Task("t", new Not(new TopicExists(Topic))) with { Expects = own };
+
+        Assert.Equal(own, Grade(task, Empty.WithTopic(Topic, 3)).Check.Expected);
+    }
+
+    [Fact]
     public void Of_alternatives_the_closest_is_shown_first_with_the_tasks_own_sentence()
     {
         var own = LocalizedText.Same("One topic must be complete.");
@@ -126,7 +135,7 @@ public sealed class VeilTests
     {
         var task = TestLab.Task("t", new TopicConfig(Topic, "min.insync.replicas", new(EqualTo: "2"), null)) with { Ask = LocalizedText.Same("Refuse writes with two brokers down.") };
         var verdict = Grade(task, Empty.WithTopic(Topic, 1).WithConfig(Topic, "min.insync.replicas", "1"));
-        string setting = $"The minimum replica count for writes of topic {Topic}";
+        string setting = $"The minimum ISR size of topic {Topic}";
         Assert.Equal($"{setting} must be a value that you have to find.", verdict.Check.Expected.En);
         Assert.Equal($"{setting} is '1', from the topic's own config (DYNAMIC_TOPIC_CONFIG).", verdict.Check.Observed.En);
     }
@@ -145,7 +154,7 @@ public sealed class VeilTests
                 "The retention time of topic t must be 3 days, written in milliseconds. "
                 + "That value must come from the topic's own config."),
             verdict.Expected);
-        Assert.StartsWith("The retention time of topic t is '259200' (259,200 milli", verdict.Observed.En, StringComparison.Ordinal);
+        Assert.StartsWith("The retention time of topic t is '259200' (about 4 minutes)", verdict.Observed.En, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -88,6 +88,7 @@ public static class IncidentTasks
             추가 피해를 일으키지 마세요.
 
             - 정상 이벤트를 건너뛰지 말고, 이미 처리한 것도 보존 기간 동안 토픽에 남겨 두세요.
+            - 이미 처리한 이벤트를 불필요하게 다시 처리하지 마세요.
             - 토픽과 프로듀서의 내구성 설정은 잠깐이라도 낮추지 마세요.
             - 되돌릴 수 없거나 위험한 변경은 그 변경으로 원인이 해결될 때만 남겨 두세요. 파티션 추가, 복제본 삭제, 키나 파티셔너 변경, 오류
               건너뛰기, 크기 한도나 컨슈머 제한 시간 상향이 여기에 해당합니다. 이런 설정은 시험 삼아 바꿨더라도 되돌리면 감점하지 않습니다.
@@ -96,6 +97,7 @@ public static class IncidentTasks
             Cause no other damage.
 
             - Skip no valid event, and keep even the processed ones in the topic for its retention period.
+            - Do not needlessly reprocess events that are already done.
             - Do not weaken the durability of the topic or its producers, even briefly.
             - Keep an irreversible or risky change only if it fixes the cause: more partitions, a wiped replica, another key or partitioner,
               skipping errors, a higher size limit or a longer consumer timeout. Trying such a setting costs nothing if you restore it.

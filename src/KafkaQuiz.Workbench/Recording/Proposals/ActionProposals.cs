@@ -44,7 +44,8 @@ internal sealed class ActionProposals(StateChange change, TopicState topic, IRea
             if (TopicChanges.Contains(action) && MustBeChangedInPlace()) yield return ChangedInPlace(action);
 
             var earlier = history[..history.LastIndexOf(action)];
-            foreach (var first in earlier.Distinct().Where(first => MustFollow(first, action, earlier))) yield return InOrder(first, action);
+            foreach (var first in earlier.Distinct().Where(first => MustFollow(first, action, earlier)))
+                yield return InOrder(first, action);
         }
     }
 
@@ -68,7 +69,8 @@ internal sealed class ActionProposals(StateChange change, TopicState topic, IRea
     };
 
     /// <summary>A learner's own topic may happen to be on the right brokers from the start, and then needs no reassignment.</summary>
-    private bool MayBePlacedByChance() => change.Start.Topic(Name) is null && change.Old(topic)?.ReplicationFactor == topic.ReplicationFactor;
+    private bool MayBePlacedByChance() =>
+        change.Start.Topic(Name) is null && change.Old(topic)?.ReplicationFactor == topic.ReplicationFactor;
 
     private bool IsChecked(params string[] kinds) => outcomes.Where(check => check.IsRecommended)
         .SelectMany(check => UntoldValue.ListParts(check.Check))
@@ -104,7 +106,8 @@ internal sealed class ActionProposals(StateChange change, TopicState topic, IRea
         bool isInSetup = ListActions(change.Start.Journal).Exists(action => action == first || action == then);
         return new(
             Tagged(
-                "in-order", ("topic", Name), ("first", first.Name), ("then", then.Name), ("since-start", Flag(isInSetup)), ("if-known", true)),
+                "in-order", ("topic", Name), ("first", first.Name), ("then", then.Name),
+                ("since-start", Flag(isInSetup)), ("if-known", true)),
             state => ActionChecks.IsInOrder(ListEventsUntil(state), Name, first, then),
             new($"`{Name}` 토픽은 {first.Noun.Ko}, {then.Noun.Ko} 순서로 작업했습니다", $"For `{Name}`, {then.Noun.En} came after {first.Noun.En}"));
     }

@@ -65,7 +65,8 @@ internal sealed class LabRegradeOffers(FindOutdatedLabs outdated, OverviewCache 
     {
         var (labs, unfinished) = await outdated.HandleAsync(seat, assignmentId: null, budget, cancellationToken);
         if (seat.Manages) cache.Set(GetKey(seat.Class.Id), labs, OverviewCache.AssignmentAge);
-        var offers = labs.Select(lab => new OpenItem(Kind, 1, Describe(lab), Action, Address(seat.Class.Id, lab)) { NeedsInstructor = true });
+        var offers = labs.Select(lab =>
+            new OpenItem(Kind, 1, Describe(lab), Action, Address(seat.Class.Id, lab)) { NeedsInstructor = true });
         return ([.. offers], unfinished);
     }
 }

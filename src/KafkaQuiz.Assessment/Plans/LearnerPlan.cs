@@ -78,6 +78,9 @@ public sealed class LearnerPlan
     public IEnumerable<PlanItem> ToDo =>
         Agenda.Where(item => item.IsToDo || item is { IsOpen: true, Record.IsRunning: true }).OrderBy(item => item.Priority);
 
+    /// <summary>The open requirements that only the staff can unblock: their assignment has closed, or no attempt is left.</summary>
+    public IEnumerable<PlanItem> Blocked => Facts.CompletedAt is null && !Facts.AwaitsApproval ? _requirements.Where(IsBlocked) : [];
+
     /// <summary>The next step; null if there is nothing to do now.</summary>
     public PlanItem? Next => ToDo.FirstOrDefault();
 
@@ -151,7 +154,26 @@ public sealed class LearnerPlan
 
     private bool HasStartedBy(DateTimeOffset at) => Facts.HasJoined
         && (Facts.IsRevoked || IsCompleteBy(at) || Facts.StartedAt <= at
-            || _items.Exists(item => item.IsBegun && IsBy(item.WorkedAt, at)));
+            || _items.Exists(item => item.IsBegun && IsBy(item.WorkedAt, at) && !MayBeEarlierTry(item)));
+
+    /// <summary>A failed quiz of the course has no date here. One after the enrolment sets <see cref="PlanFacts.StartedAt"/>.</summary>
+    private bool MayBeEarlierTry(PlanItem item) => Facts.EnrolledAt is { } enrolledAt && item switch
+    {
+        { Assignment: null, State: WorkState.NotPassed } => true,
+        { Assignment.Kind: WorkKind.Lab, Record.Result: 0 } => item.WorkedAt < enrolledAt,
+        _ => false,
+    };
+
+    private bool IsBlocked(PlanItem item)
+    {
+        if (item is not { Requirement.IsMet: false, CanUseCourse: false, Assignment.Kind: not WorkKind.Offline }) return false;
+        var alternatives = item.Requirement.Alternatives ?? [];
+        return IsOver(item) && _items.Where(other => other.Assignment is { } terms && alternatives.Contains(terms.Id)).All(IsOver);
+
+        // A make-up may be scheduled for later.
+        bool IsOver(PlanItem work) => !work.IsOpen && !(Now < work.Assignment!.OpensAt)
+            && work.State is WorkState.Done or WorkState.NotPassed or WorkState.Missing or WorkState.Absent;
+    }
 
     private int CountExpected(DateTimeOffset at) => CompleteBy is null ? 0 : _requirements.Count(item => item.ExpectedAt <= at);
 

@@ -18,6 +18,9 @@ public sealed record PlanFacts(PacePlan Pace)
     /// <summary>When the learner began any other work that leads towards the plan; null if never.</summary>
     public DateTimeOffset? StartedAt { get; init; }
 
+    /// <summary>When the learner was enrolled. If it is given, a failed try from before then is no start.</summary>
+    public DateTimeOffset? EnrolledAt { get; init; }
+
     /// <summary>When the learner completed the class; null if they have not, or it was revoked.</summary>
     public DateTimeOffset? CompletedAt { get; init; }
 

@@ -59,4 +59,12 @@ public sealed record ClassRecord(DateTimeOffset At, ClassRule? Rule, IReadOnlyLi
 
     /// <summary>Whether each requirement is dated by the work that first met it. Older records have the time of evaluation.</summary>
     public bool HasWorkDates { get; init; }
+
+    /// <summary>The exams that the learner took under exam conditions. Older records have no list.</summary>
+    public IReadOnlyList<TakenExam>? Exams { get; init; }
 }
+
+/// <summary>An exam as a certificate names it.</summary>
+/// <param name="Title">The title that the instructor gave it; may be empty.</param>
+/// <param name="Practical">True for a practical exam, false for a quiz exam.</param>
+public sealed record TakenExam(string Title, bool Practical);

@@ -42,6 +42,12 @@ public sealed record Requirement(RequirementKind Kind, string Of, decimal? Least
     /// <summary>The attempt that met it, from 1; null for a total or a grade that the staff entered.</summary>
     public int? Attempt { get; init; }
 
+    /// <summary>Whether it is one of <see cref="ClassWork.RequiredExams"/>, which any score above 0 meets.</summary>
+    public bool IsRequiredExam { get; init; }
+
+    /// <summary>For a chapter: the other assignments that could meet it in place of <see cref="AssignmentId"/>; null for none.</summary>
+    internal IReadOnlyList<Guid>? Alternatives { get; init; }
+
     /// <summary>Whether it is met.</summary>
     public bool IsMet => MetAt is not null;
 }
@@ -56,6 +62,9 @@ public sealed record ClassWork(
 {
     /// <summary>A chapter that is listed here is judged by these results, and not by <see cref="Quizzes"/>.</summary>
     public IReadOnlyCollection<AssignedQuizResult> AssignedQuizzes { get; init; } = [];
+
+    /// <summary>The exams that the learner must take besides what the rule names, with their released results, 0 to 100.</summary>
+    public IReadOnlyCollection<(Guid Id, decimal? Result)> RequiredExams { get; init; } = [];
 }
 
 /// <summary>A learner's result in an assigned quiz of a chapter.</summary>
@@ -70,6 +79,9 @@ public sealed record AssignedQuizResult(string Chapter, Guid AssignmentId, bool 
 /// <param name="Requirements">In the order of the rule.</param>
 public sealed record ClassStanding(IReadOnlyList<Requirement> Requirements)
 {
+    /// <summary>The lowest score that is shown as more than 0. An absence or a blank submission does not reach it.</summary>
+    private const decimal AnyScore = 0.01m;
+
     /// <summary>What is still open.</summary>
     public IEnumerable<Requirement> Missing => Requirements.Where(one => !one.IsMet);
 
@@ -94,14 +106,32 @@ public sealed record ClassStanding(IReadOnlyList<Requirement> Requirements)
                 .Select(assignment => Grade(RequirementKind.Assignment, assignment.Of, assignment.Least, work.Assignments[assignment.Of], now)),
         ];
         if (rule.LeastTotal is { } least) asked.Add(Grade(RequirementKind.Total, "", least, work.Total, now));
+        // A rule that asks for nothing completes nobody, and an exam must not change that.
+        if (asked.Count > 0) AddRequiredExams(asked, work, now);
         if (rule.JudgedFrom is { } day) asked.Add(new(RequirementKind.Day, "", null, null, now >= day ? day : null));
         return new(asked);
     }
 
+    private static void AddRequiredExams(List<Requirement> asked, ClassWork work, DateTimeOffset now)
+    {
+        foreach (var (exam, result) in work.RequiredExams)
+        {
+            string id = exam.ToString();
+            bool hasOwnMinimum = asked.Exists(requirement => requirement.Of == id || requirement.AssignmentId == exam);
+            if (!hasOwnMinimum) asked.Add(Grade(RequirementKind.Assignment, id, AnyScore, result, now) with { IsRequiredExam = true });
+        }
+    }
+
     private static Requirement? AssignedChapter(LeastResult asked, IEnumerable<AssignedQuizResult> assigned)
     {
-        if (assigned.Where(quiz => quiz.Chapter == asked.Of).MaxBy(quiz => (quiz.IsExam, quiz.Result)) is not { } best) return null;
-        return Grade(RequirementKind.Chapter, asked.Of, asked.Least, best.Result, best.At) with { AssignmentId = best.AssignmentId };
+        var quizzes = assigned.Where(quiz => quiz.Chapter == asked.Of).ToList();
+        if (quizzes.MaxBy(quiz => (quiz.IsExam, quiz.Result)) is not { } best) return null;
+        var others = quizzes.FindAll(quiz => quiz.IsExam == best.IsExam && quiz.AssignmentId != best.AssignmentId);
+        return Grade(RequirementKind.Chapter, asked.Of, asked.Least, best.Result, best.At) with
+        {
+            AssignmentId = best.AssignmentId,
+            Alternatives = others.Count == 0 ? null : others.ConvertAll(quiz => quiz.AssignmentId),
+        };
     }
 
     private static Requirement Chapter(LeastResult asked, IEnumerable<QuizResult> quizzes)

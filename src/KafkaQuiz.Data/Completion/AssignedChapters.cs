@@ -4,18 +4,22 @@ using KafkaQuiz.Data.Reading;
 
 namespace KafkaQuiz.Data.Completion;
 
-/// <summary>The assigned quizzes that decide chapter requirements (<see cref="Classroom.NeedsAssignedQuizzes"/>).</summary>
+/// <summary>
+/// The assigned quizzes that decide chapter requirements (<see cref="Classroom.NeedsAssignedQuizzes"/>), and the
+/// <see cref="RequiredExams"/>. Every submission is followed by this read, so the two share its statements.
+/// </summary>
 public sealed class AssignedChapters
 {
     private static readonly string Candidates =
         $"""
         AS assignment WHERE "ClassId" = @p1
-            AND ("Kind" = {(int)AssignmentKind.ChapterQuiz} OR ("Kind" = {(int)AssignmentKind.Quiz} AND "Minutes" > 0))
+            AND ("Kind" = {(int)AssignmentKind.ChapterQuiz} OR {ExamRules.IsExamSql})
         """;
 
     private static readonly string OfCandidates = $"""WHERE "AssignmentId" IN (SELECT "Id" FROM "Assignments" {Candidates})""";
 
     private List<(Assignment Quiz, string Chapter)> _quizzes = [];
+    private List<Assignment> _exams = [];
     private Dictionary<(Guid Assignment, Guid Member), AssignmentStanding> _standings = [];
 
     private AssignedChapters()
@@ -35,15 +39,18 @@ public sealed class AssignedChapters
     public static async ValueTask<AssignedChapters> ReadAsync(
         IReadTransaction database, Classroom classroom, ClassRule rule, IReadOnlyList<ClassMember> members)
     {
-        if (!classroom.NeedsAssignedQuizzes || rule.Chapters.Count == 0) return new();
-        var (quizzes, standings) = await database.BatchAsync(
+        bool needsQuizzes = classroom.NeedsAssignedQuizzes && rule.Chapters.Count > 0;
+        if (rule.NoCompletion || (!needsQuizzes && classroom.NeedsExams != true)) return new();
+        var (assignments, standings) = await database.BatchAsync(
             () => ClassRows.Assignments.ReadAsync(database, Candidates, classroom.Id),
             () => members is [var member]
                 ? ClassRows.Standings.ReadAsync(database, """WHERE "MemberId" = @p1""", member.Id)
                 : ClassRows.Standings.ReadAsync(database, OfCandidates, classroom.Id));
+        var quizzes = needsQuizzes ? assignments : [];
         return new()
         {
             _quizzes = [.. from quiz in quizzes let chapter = FindChapter(quiz) where chapter is not null select (quiz, chapter)],
+            _exams = [.. assignments.Where(exam => RequiredExams.IsRequired(classroom, exam)).OrderBy(exam => exam.CreatedAt)],
             _standings = standings.ToDictionary(standing => (standing.AssignmentId, standing.MemberId)),
         };
     }
@@ -55,12 +62,26 @@ public sealed class AssignedChapters
         foreach (var (quiz, chapter) in _quizzes)
         {
             var standing = _standings.GetValueOrDefault((quiz.Id, member.Id));
-            if (standing is { Excused: true } || (!quiz.IsFor(member) && standing?.InForce is null)) continue;
-            decimal? percent = quiz.HoldsResults(now) ? null : standing?.InForce * 100m / AssignmentStanding.Whole;
+            if (!IsOwed(quiz, member, standing)) continue;
             var doneAt = standing?.Given is null ? standing?.HandedInAt : standing.DecidedAt;
-            results.Add(new(chapter, quiz.Id, quiz.CountsAsExam(standing), percent, doneAt ?? now));
+            results.Add(new(chapter, quiz.Id, quiz.CountsAsExam(standing), GetReleasedPercent(quiz, standing, now), doneAt ?? now));
         }
 
         return results;
     }
+
+    /// <summary>The same for the required exams.</summary>
+    internal List<(Guid Id, decimal? Result)> GetExamResults(ClassMember member, DateTimeOffset now) =>
+    [
+        .. from exam in _exams
+           let standing = _standings.GetValueOrDefault((exam.Id, member.Id))
+           where IsOwed(exam, member, standing)
+           select (exam.Id, GetReleasedPercent(exam, standing, now)),
+    ];
+
+    private static bool IsOwed(Assignment assignment, ClassMember member, AssignmentStanding? standing) =>
+        standing is not { Excused: true } && (assignment.IsFor(member) || standing?.InForce is not null);
+
+    private static decimal? GetReleasedPercent(Assignment assignment, AssignmentStanding? standing, DateTimeOffset now) =>
+        assignment.HoldsResults(now) ? null : standing?.InForce * 100m / AssignmentStanding.Whole;
 }

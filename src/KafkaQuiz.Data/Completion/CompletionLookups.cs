@@ -1,3 +1,4 @@
+using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Reading;
 
 namespace KafkaQuiz.Data.Completion;
@@ -12,6 +13,10 @@ public static class CompletionLookups
     /// <summary>The rule that an instructor set; null where the class is completed with the course.</summary>
     public static async ValueTask<StoredClassRule?> FindRuleAsync(IReadTransaction database, Guid classId) =>
         (await ClassRules.ReadAsync(database, """WHERE "ClassId" = @p1""", classId)).SingleOrDefault();
+
+    /// <summary>The assignments that a class's requirements can name, drafts included.</summary>
+    internal static ValueTask<List<Assignment>> AssignmentsAsync(IReadTransaction database, Guid classId) =>
+        ClassRows.Assignments.ReadAsync(database, """WHERE "ClassId" = @p1""", classId);
 
     /// <summary>All completions of a learner, of the course and of classes, including revoked ones.</summary>
     public static ValueTask<List<CompletedCourse>> OfLearnerAsync(IReadTransaction database, Guid learner) =>

@@ -138,6 +138,21 @@ public sealed class LearnerPlanTests
     }
 
     [Theory]
+    [InlineData(false, true)]
+    [InlineData(true, false)]
+    public void A_failed_exam_blocks_a_chapter_unless_another_exam_on_it_is_open(bool isSecondAnExam, bool isBlocked)
+    {
+        var (failed, second) = (Quiz("1", Scored(40) with { IsExhausted = true }), Quiz("1"));
+        var work = new ClassWork([], [], new Dictionary<string, decimal?>(), null)
+        {
+            AssignedQuizzes = [new("1", failed.Assignment!.Id, true, 40, Now), new("1", second.Assignment!.Id, isSecondAnExam, null, Now)],
+        };
+        var standing = ClassStanding.Of(new ClassRule { Chapters = [new("1", 70)] }, work, Now);
+
+        Assert.Equal(isBlocked, Create(Class with { Assignments = [failed, second], Requirements = standing.Requirements }).Blocked.Any());
+    }
+
+    [Theory]
     [InlineData(WorkKind.Lab, BehindReasons.None)]
     [InlineData(WorkKind.Quiz, BehindReasons.LowTotal)]
     public void A_total_is_not_low_because_of_work_in_progress(WorkKind kind, BehindReasons reasons) =>

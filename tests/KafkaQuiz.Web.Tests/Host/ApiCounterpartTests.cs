@@ -79,6 +79,7 @@ public sealed class ApiCounterpartTests(TestSite site) : IClassFixture<TestSite>
         ["/own-labs/{lab}/shares"] = ["PUT /own-labs/{lab}/shares"],
         ["/own-labs/{lab}/owner"] = ["PUT /own-labs/{lab}/owner"],
         ["/own-labs"] = ["POST /own-labs"],
+        ["/own-labs/{lab}/program"] = ["PUT /own-labs/{lab}", "POST /own-labs/{lab}/trial", "PUT /own-labs/{lab}/model"],
         ["/own-labs/recordings"] = ["POST /own-labs/recordings"],
         ["/own-labs/{lab}/record"] = ["PUT /own-labs/{lab}/recording"],
         ["/own-labs/{lab}"] = ["PUT /own-labs/{lab}", "POST /own-labs/{lab}/trial"],
@@ -193,6 +194,12 @@ public sealed class ApiCounterpartTests(TestSite site) : IClassFixture<TestSite>
         ["/classes/{id}/announcements"] = ["POST /classes/{id}/announcements"],
         ["/classes/{id}/announcements/{announcement}"] = ["PUT /classes/{id}/announcements/{announcement}"],
         ["/classes/{id}/announcements/{announcement}/delete"] = ["DELETE /classes/{id}/announcements/{announcement}"],
+        ["/classes/{id}/assignments/{assignment}/live"] =
+        [
+            "POST /classes/{id}/assignments/{assignment}/admissions", "POST /classes/{id}/assignments/{assignment}/time",
+            "POST /classes/{id}/assignments/{assignment}/absences", "POST /classes/{id}/assignments/{assignment}/make-ups",
+        ],
+        ["/classes/{id}/completion/{member}/deadline"] = ["PUT /classes/{id}/completion/{member}/deadline"],
         ["/classes/{id}/completion/deadline"] = ["PUT /classes/{id}/completion/deadline"],
         ["/classes/{id}/mail"] = ["POST /classes/{id}/mail"],
         ["/classes/{id}/mail/preview"] = ["POST /classes/{id}/mail/preview"],

@@ -1,5 +1,6 @@
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Classes.Exams;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Classes.Assignments;
 using Microsoft.EntityFrameworkCore;
@@ -61,6 +62,8 @@ internal sealed class ClassesOfUser(KafkaQuizDbContext database, TimeProvider ti
             TimeFactor = MemberTexts.TimeFactor(one.Member.MoreTime),
             one.Member.AddedAt,
             one.Member.ListedAt,
+            one.Member.CompleteBy,
+            one.Member.CompleteByChangedAt,
             one.Member.RemovedAt,
             AnnouncementsSeenUntil = one.Member.NewsReadAt,
             Reminders = reminders.Where(reminder => reminder.MemberId == one.Member.Id).OrderBy(reminder => reminder.SentAt).Select(reminder => new { reminder.SentAt, reminder.DueAt }),
@@ -79,6 +82,7 @@ internal sealed class ClassesOfUser(KafkaQuizDbContext database, TimeProvider ti
                 result.Standing.HandedInAt,
                 result.Standing.DueAt,
                 result.Standing.MoreMinutes,
+                GrantedTime = result.Standing.GetGrants(),
                 result.Standing.SittingOpensAt,
                 Absent = result.Standing is { IsAbsent: true, Given: 0 },
                 AdmittedFromAnyNetwork = result.Standing.IsAdmitted,

@@ -7,8 +7,15 @@ namespace KafkaQuiz.Web.Features.Classes;
 /// <summary>The time that a learner has to complete a class: until the class's date, or a number of days after their enrolment.</summary>
 internal static class CompletionDeadline
 {
-    /// <summary>The days count from the roster entry, so that joining late does not postpone the deadline.</summary>
+    /// <summary>A date that was set for the member replaces the class's, as long as the class has a deadline.</summary>
     public static PacePlan For(Classroom classroom, ClassMember member)
+    {
+        var usual = GetDefault(classroom, member);
+        return classroom.HasDeadline && member.CompleteBy is { } own ? usual with { CompleteBy = own } : usual;
+    }
+
+    /// <summary>The days count from the roster entry, so that joining late does not postpone the deadline.</summary>
+    public static PacePlan GetDefault(Classroom classroom, ClassMember member)
     {
         var classStart = classroom.PaceStartsAt ?? classroom.TermStartsAt ?? classroom.CreatedAt;
         if (classroom.CompleteWithinDays is not { } days) return new(classStart, classroom.CompleteBy);

@@ -57,6 +57,7 @@ internal sealed class CopyClass(ClassAccess access, KafkaQuizDbContext database,
         if (copy.CompleteBy is { } completeBy) copy.CompleteBy = Shift(completeBy, days, ReaderZone.Find(copy.TimeZone)!);
         // Where the old class was never asked, the new one is like any other.
         copy.RemindsOfDue ??= true;
+        copy.NeedsExams ??= true;
         if (copy.KeepsRecords is null) copy.RecordYears = RecordRetention.DefaultYears;
         database.Add(copy);
         database.Add(new ClassMember { Id = Guid.CreateVersion7(now), ClassId = copy.Id, UserId = user.UserId(), Role = ClassRole.Instructor, AddedAt = now });
@@ -81,6 +82,7 @@ internal sealed class CopyClass(ClassAccess access, KafkaQuizDbContext database,
     {
         (assignment.Id, assignment.ClassId, assignment.CreatedAt) = (Guid.CreateVersion7(createdAt), copy.Id, createdAt);
         RestoreSettings(assignment);
+        assignment.AccessCode = RenewCode(assignment.AccessCode);
         var zone = ReaderZone.Find(copy.TimeZone)!;
         // Make-ups were for the old class's learners.
         assignment.SetSittings(
@@ -90,6 +92,7 @@ internal sealed class CopyClass(ClassAccess access, KafkaQuizDbContext database,
             {
                 OpensAt = Shift(sitting.OpensAt, days, zone),
                 ClosesAt = Shift(sitting.ClosesAt, days, zone),
+                AccessCode = RenewCode(sitting.AccessCode),
                 ClosedEarlyAt = null,
                 Members = [],
                 Retakes = [],
@@ -100,6 +103,9 @@ internal sealed class CopyClass(ClassAccess access, KafkaQuizDbContext database,
                 property.CurrentValue = Shift(moment, days, zone);
         }
     }
+
+    /// <summary>Last term's learners know the old code. An exam or sitting without a code of its own stays without one.</summary>
+    private static string RenewCode(string code) => code.Length == 0 ? "" : JoinCodes.Create();
 
     /// <summary>Leaves behind what happened during the term: "Close now", "Release now", and the extensions for which results waited.</summary>
     private static void RestoreSettings(Assignment assignment)

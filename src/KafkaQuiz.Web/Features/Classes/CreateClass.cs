@@ -15,6 +15,7 @@ internal sealed class CreateClass(KafkaQuizDbContext database, WithheldAccess wi
         var now = time.GetUtcNow();
         var classroom = new Classroom { Id = Guid.CreateVersion7(now), JoinCode = JoinCodes.Create(), CreatedAt = now, RemindsOfDue = true };
         classroom.NeedsAssignedQuizzes = true;
+        classroom.NeedsExams = true;
         classroom.RecordYears = RecordRetention.DefaultYears;
         if (form.Fill(classroom) is { Count: > 0 } errors) return errors;
         database.Add(classroom);

@@ -1,8 +1,11 @@
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Classes.Assignments;
+using KafkaQuiz.Web.Features.Classes.Inbox;
 using KafkaQuiz.Web.Features.Classes.Json;
+using KafkaQuiz.Web.Features.Classes.Overview;
 using KafkaQuiz.Web.Features.Classes.Pages;
+using KafkaQuiz.Web.Features.Completion.Blocked;
 using KafkaQuiz.Web.Features.Completion.Deadlines;
 using KafkaQuiz.Web.Features.Completion.Design;
 using KafkaQuiz.Web.Features.Completion.Issuing;
@@ -25,7 +28,9 @@ internal static class CompletionSetup
     public static void AddCompletion(this IServiceCollection services)
     {
         services.AddScoped<JudgeClass>().AddScoped<RecordClassCompletions>().AddScoped<WorkHistories>();
-        services.AddScoped<SetClassRule>().AddScoped<SetEarlierWork>();
+        services.AddScoped<SetClassRule>().AddScoped<SetEarlierWork>().AddScoped<SetRequiredExams>();
+        services.AddScoped<MoveDeadline>().AddScoped<PendingApprovals>();
+        services.AddScoped<IOpenItemSource, SkippableExams>().AddScoped<IInboxSource, BlockedLearners>();
         services.AddScoped<OwnClassCompletion>().AddScoped<ClassCompletionReport>().AddScoped<RevokeClassCompletion>();
         services.AddScoped<RecordCompletion>().AddScoped<MissedCompletions>().AddHostedService<MissedCompletionsTimer>();
         services.AddScoped<ClassCompletionRows>().AddScoped<PaceHistories>().AddScoped<ReadClassPace>().AddScoped<SetDeadline>();

@@ -23,7 +23,7 @@ public sealed class SupervisionTests
         await PassCourseAsync(room, learner);
         await room.SubmitAsync(learner, await BeginAsync(learner, homework));
         Assert.False(await HasCompletedAsync(room, learner));
-        Assert.Contains("시험 포함 여부만 공개", learner.Browser.Text, StringComparison.Ordinal);
+        Assert.Contains("응시한 시험의 이름만 공개", learner.Browser.Text, StringComparison.Ordinal);
 
         await room.SubmitAsync(learner, await BeginAsync(learner, exam), knows: _ => false);
         await room.SubmitAsync(learner, await BeginAsync(learner, exam));

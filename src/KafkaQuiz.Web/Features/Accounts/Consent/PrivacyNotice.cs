@@ -16,7 +16,7 @@ public sealed record NoticeLine(string Why, string What, string HowLong);
 /// </summary>
 internal sealed class PrivacyNotice(Settings settings)
 {
-    public const int Version = 7;
+    public const int Version = 8;
 
     /// <summary>The version as forms and claims hold it.</summary>
     public static readonly string Current = Version.ToString(CultureInfo.InvariantCulture);
@@ -38,7 +38,9 @@ internal sealed class PrivacyNotice(Settings settings)
             UntilDeleted),
         new(
             T("채점, 진도와 수료 확인", "Grading, progress and completion"),
-            T("문제의 답과 점수, 실습에서 입력한 내용과 채점 시점의 클러스터 상태", "Answers and points, what you write in labs and the state of your cluster when it was graded"),
+            T(
+                "선택한 학습 목표, 문제의 답과 점수, 실습에서 입력한 내용과 채점 시점의 클러스터 상태",
+                "Your learning goal, answers and points, what you write in labs and the state of your cluster when it was graded"),
             T("계정을 삭제할 때까지. 선택한 답과 점수는 그 뒤에도 익명 통계로 남습니다", "Until you delete your account. Choices and points stay in statistics without your name")),
     ];
 
@@ -48,8 +50,8 @@ internal sealed class PrivacyNotice(Settings settings)
         new(
             T("수업 운영과 성적 처리, 공지와 마감 알림", "Running the class and grading it; announcements and due reminders"),
             T(
-                "이름, 이메일, 학번, 학과, 분반과 조, 시험 추가 시간과 회차, 네트워크 제한의 예외, 이 수업 과제의 답과 점수와 제출 시각, 본인이 인정을 요청한 연습 퀴즈, 등록일과 수료 기한, 시험에 응시한 브라우저, 수료 조건별 점수와 충족 일시(시험 여부와 시도 차수 포함, 교육 담당자도 열람)과 마지막 학습일, 진행 중인 실습과 그 클러스터의 상태, 과제인 실습에서 입력한 명령과 그 출력, 도움 요청과 답변, 강사가 보낸 메시지와 메일, 공지를 본 시각과 마감 알림을 보낸 시각",
-                "Name, e-mail address, student number, department, section and team; extra time, sittings and network exemptions in exams; answers, points and times of this class's assignments; practice quizzes that you offer to be counted; your enrolment date and deadline; the browsers on which you sat its exams; your score and date for each completion requirement (whether in an exam, and at which attempt; education managers see these too) and date of last activity; the lab you are working on and its cluster; your commands and their output in assigned labs; requests for help and the replies; messages and e-mails from instructors; when you saw announcements and were reminded of due work"),
+                "이름, 이메일, 학번, 학과, 분반과 조, 시험 추가 시간과 회차, 네트워크 제한의 예외, 이 수업 과제의 답과 점수와 제출 시각, 본인이 인정을 요청한 연습 퀴즈, 등록일과 수료 기한(변경한 사람과 일시 포함), 시험에 응시한 브라우저, 수료 조건별 점수와 충족 일시(시험 여부와 시도 차수 포함, 교육 담당자도 열람)과 마지막 학습일, 진행 중인 실습과 그 클러스터의 상태, 과제인 실습에서 입력한 명령과 그 출력, 도움 요청과 답변, 강사가 보낸 메시지와 메일, 공지를 본 시각과 마감 알림을 보낸 시각",
+                "Name, e-mail address, student number, department, section and team; extra time, sittings and network exemptions in exams; answers, points and times of this class's assignments; practice quizzes that you offer to be counted; your enrolment date and deadline, and who moved it when; the browsers on which you sat its exams; your score and date for each completion requirement (whether in an exam, and at which attempt; education managers see these too) and date of last activity; the lab you are working on and its cluster; your commands and their output in assigned labs; requests for help and the replies; messages and e-mails from instructors; when you saw announcements and were reminded of due work"),
             KeptInClass + T(". 참여할 때 보존 기간을 안내한 수업은 그 기간을 따릅니다", ". A class that states a retention period when you join keeps its records for that period")),
     ];
 
@@ -77,14 +79,18 @@ internal sealed class PrivacyNotice(Settings settings)
             yield return new(
                 T("수료증 발급과 확인", "Issuing and checking certificates"),
                 T(
-                    "수료증에 기재한 이름, 발급번호, 수료일, 시험 포함 여부. 발급번호를 아는 사람은 누구나 볼 수 있습니다",
-                    "The name on the certificate, its number, the completion date, and whether it includes an exam. "
+                    "수료증에 기재한 이름, 발급번호, 수료일, 평가 방식과 응시한 시험의 이름. 발급번호를 아는 사람은 누구나 볼 수 있습니다",
+                    "The name on the certificate, its number, the completion date, how you were assessed and which exams you took. "
                     + "Anybody with the number can see these"),
                 UntilDeleted);
             yield return new(
                 T("네트워크를 제한한 시험의 접속 확인", "Checking access to an exam that is limited to a network"),
                 T("IP 주소", "Your IP address"),
                 T("요청마다 확인만 하고 시험 기록에 저장하지 않습니다", "Checked on each request, and not stored with the exam"));
+            yield return new(
+                T("강사의 문제 가져오기 이어서 하기", "Letting instructors continue an unfinished import of questions"),
+                T("올린 파일과 검토 중에 고친 내용(암호화하여 저장)", "The uploaded file and your changes during its review, stored encrypted"),
+                T("가져오기를 마치거나 취소할 때까지, 최대 2일", "Until you finish or discard the import, and at most two days"));
             yield return new(
                 T("개인정보 접근 기록", "Access log for personal data"),
                 T("강사, 조교, 교육 담당자, 관리자의 이름과 열람 일시, 열람 대상과 항목", "Names of instructors, assistants, education managers and administrators, and whose data they accessed and when"),

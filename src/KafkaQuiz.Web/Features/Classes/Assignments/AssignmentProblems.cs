@@ -24,6 +24,8 @@ internal sealed record AssignmentProblem(Assignment Assignment, string Title, bo
 /// <summary>Finds the assignments of a class that lack questions or share them with a pending exam. Nothing is stored.</summary>
 internal sealed class AssignmentProblems(KafkaQuizDbContext database, IDatabaseReader reader, PublishedBanks banks, TimeProvider time)
 {
+    private readonly ReleasedQuestions _released = new(database, reader, time);
+
     /// <summary>The problems in the order of the assignments; none for a learner or an archived class.</summary>
     public async Task<List<AssignmentProblem>> ListAsync(ClassSeat seat, CancellationToken cancellationToken)
     {
@@ -47,6 +49,8 @@ internal sealed class AssignmentProblems(KafkaQuizDbContext database, IDatabaseR
             if (FindOverlap(assignment, content, exams, titles) is { } overlap) problems.Add(overlap);
             if ((!isClosed || assignment.HoldsResults(now)) && ExamPoolRules.RevealsPool(assignment))
                 problems.Add(new(assignment, titles[assignment.Id], IsBroken: false, ExamPoolRules.ReleaseWarning));
+            if (!isClosed && await DescribeReleasedAsync(assignment, content, cancellationToken) is { } released)
+                problems.Add(new(assignment, titles[assignment.Id], IsBroken: false, released));
             if (!isClosed && DescribePassingStarters(assignment, content) is { } starters)
                 problems.Add(new(assignment, titles[assignment.Id], IsBroken: false, starters));
         }
@@ -54,14 +58,33 @@ internal sealed class AssignmentProblems(KafkaQuizDbContext database, IDatabaseR
         return problems;
     }
 
-    /// <inheritdoc cref="ExamPoolRules.DescribePublicQuestions"/>
+    /// <summary>How much of an exam can be looked up on this site, in one line; null for other work.</summary>
     public async Task<string?> DescribePublicQuestionsAsync(ClassSeat seat, Guid id, CancellationToken cancellationToken)
     {
         if (!seat.IsStaff) return null;
         var assignment = await reader.ReadAsync(state => ClassLookups.FindAssignmentAsync(state, seat.Class.Id, id), cancellationToken);
-        if (assignment is null) return null;
+        if (assignment is null || !IsMeantToBeSecret(assignment)) return null;
+        if (assignment.IsPracticalExam() && !OwnLab.IsOwn(assignment.Scope))
+        {
+            return T(
+                "코스의 공개 실습이므로, 누구나 시험 전에 힌트를 보며 연습할 수 있습니다.",
+                "This is a public lab of the course: anybody can practise it, with hints, before the exam.");
+        }
+
         var content = await banks.ForPlanAsync(seat.Class.Id, QuizPlan.Read(assignment.Questions), cancellationToken);
-        return ExamPoolRules.DescribePublicQuestions(assignment, content);
+        var exposure = ExamExposure.Count(assignment, content, await _released.FindAsync(assignment, content, cancellationToken));
+        return exposure.All == 0 ? null : exposure.Describe();
+    }
+
+    private static bool IsMeantToBeSecret(Assignment assignment) => assignment.IsExam() || assignment.Release != ResultRelease.AtOnce;
+
+    private async Task<string?> DescribeReleasedAsync(Assignment assignment, CourseContent content, CancellationToken cancellationToken)
+    {
+        if (!IsMeantToBeSecret(assignment)) return null;
+        var released = await _released.FindAsync(assignment, content, cancellationToken);
+        if (released.Count == 0) return null;
+        var exposure = ExamExposure.Count(assignment, content, released);
+        return exposure.MaxReleased == 0 ? null : exposure.DescribeReleased();
     }
 
     private static string? DescribePassingStarters(Assignment assignment, CourseContent content)

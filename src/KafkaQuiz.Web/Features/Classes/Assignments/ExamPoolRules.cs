@@ -1,8 +1,5 @@
-using KafkaQuiz.Content;
-using KafkaQuiz.Data.Attempts;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Accounts;
-using KafkaQuiz.Web.Features.Quizzes;
 using static KafkaQuiz.Web.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Classes.Assignments;
@@ -22,7 +19,7 @@ internal static class ExamPoolRules
         // A mistyped time limit is not a missing one.
         if (errors.Count > 0 || !UsesExamPool(assignment)) return;
         assignment.ReleaseLevel ??= ReleaseLevel.Score;
-        if (PendingExams.IsExam(assignment)) return;
+        if (assignment.IsExam()) return;
         errors[QuizPlanForm.Field] = T(
             "시험 전용 문제는 시험에만 출제할 수 있습니다. 제한 시간이나 응시 코드를 설정하거나, 시험 전용 문제 사용을 해제하세요.",
             "Only an exam can ask exam-only questions. Set a time limit or an access code, or turn off exam-only questions.");
@@ -30,30 +27,4 @@ internal static class ExamPoolRules
 
     /// <summary>Whether its release shows questions of the pool.</summary>
     public static bool RevealsPool(Assignment assignment) => assignment.ReleaseLevel != ReleaseLevel.Score && UsesExamPool(assignment);
-
-    /// <summary>How many questions of an attempt are public, in one line; null unless the assignment is an exam with questions.</summary>
-    public static string? DescribePublicQuestions(Assignment assignment, CourseContent content)
-    {
-        if (!PendingExams.IsExam(assignment) && assignment.Release == ResultRelease.AtOnce) return null;
-        var (open, all) = CountQuestions(assignment, content);
-        if (all == 0) return null;
-        return T(
-            $"사이트에서 정답을 찾아볼 수 있는 공개 문제: {all}문제 중 {open}문제",
-            $"Public questions, whose answers can be looked up on this site: {open} of {all}");
-    }
-
-    private static (int Public, int All) CountQuestions(Assignment assignment, CourseContent content)
-    {
-        if (assignment.Kind == AssignmentKind.ChapterQuiz)
-        {
-            int available = QuestionDraw.Pool(content, AttemptKind.ChapterQuiz, assignment.Scope).Count();
-            int asked = Math.Min(available, content.Course.Completion.ChapterQuizLength);
-            return (asked, asked);
-        }
-
-        // Every seed takes the same number from the pool.
-        var plan = QuizPlan.Read(assignment.Questions);
-        var drawn = ComposedQuiz.Draw(content, plan, seed: 0);
-        return (drawn.Count(question => !question.Info.IsOwn && !content.IsExamOnly(question.Id)), plan.Count);
-    }
 }

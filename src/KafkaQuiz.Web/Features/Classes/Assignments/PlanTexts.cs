@@ -51,9 +51,10 @@ internal static class PlanTexts
         _ => T("수료 취소", "Completion revoked"),
     };
 
-    /// <summary>Tells a learner why they are behind; empty if they are not, or have only not started.</summary>
+    /// <summary>Tells a learner why they are behind or blocked; empty if they are not, or have only not started.</summary>
     public static string Explain(LearnerPlan plan, string language)
     {
+        bool isBlocked = plan.Blocked.Any();
         var sentences = Split(plan.Reasons).Select(reason => reason switch
         {
             BehindReasons.MissedWork => In(language, $"제출하지 않은 과제가 {plan.Missed}개 있습니다.", $"You have missed {plan.Missed} assignments."),
@@ -63,17 +64,26 @@ internal static class PlanTexts
                 language,
                 $"계획대로라면 지금까지 조건 {plan.Expected}개를 충족해야 합니다.",
                 $"The plan expects {Plural(plan.Expected, "requirement")} by now."),
-            BehindReasons.Overdue when !plan.Facts.IsRevoked => In(
+            BehindReasons.Overdue when !plan.Facts.IsRevoked && !isBlocked => In(
                 language, "남은 조건을 충족하면 수료할 수 있습니다.", "Meet the remaining requirements to complete the class."),
             BehindReasons.Revoked => In(language, "수료가 취소되었습니다.", "Your completion was revoked."),
             _ => null,
         });
+        if (isBlocked)
+        {
+            sentences = sentences.Append(In(
+                language,
+                "수료에 필요한 과제 중 더 이상 응시할 수 없는 것이 있습니다. 강사에게 문의하세요.",
+                "You can no longer attempt an assignment that completion requires. Ask your instructor."));
+        }
+
         return string.Join(' ', sentences.OfType<string>());
     }
 
     /// <summary>What completion still needs of an item; null if nothing.</summary>
     public static string? DescribeMinimum(PlanItem item, Assignment? assignment) => item.Requirement switch
     {
+        { IsMet: false, IsRequiredExam: true } => T("수료 필수 시험", "required for completion"),
         // The result beside it is in the assignment's own points.
         { IsMet: false, Least: { } least } when assignment is { FullMarks: not 100 } =>
             T($"수료 기준 {GradeRounding.Round(least):0.##}점(100점 환산)", $"needs {GradeRounding.Round(least):0.##}%"),

@@ -9,7 +9,9 @@ using static KafkaQuiz.Web.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Classes.Sittings;
 
-/// <summary>Reports an exam that was assigned once for each section, and sittings that a moved exam has overtaken.</summary>
+/// <summary>
+/// Reports an exam that was assigned once for each section, sittings that a moved exam has overtaken, and sections without learners.
+/// </summary>
 internal sealed class SittingOpenItems(KafkaQuizDbContext database, CurrentCourse course, TimeProvider time) : IOpenItemSource
 {
     private static readonly TimeSpan MaxPairDistance = TimeSpan.FromDays(7);
@@ -23,7 +25,8 @@ internal sealed class SittingOpenItems(KafkaQuizDbContext database, CurrentCours
             .ToListAsync(cancellationToken);
         var items = assignments.Where(HasOvertakenSitting).Select(DescribeOvertaken).ToList();
 
-        var ofSections = assignments.FindAll(exam => exam.AudienceGroup.Length > 0 && PendingExams.IsExam(exam));
+        items.AddRange(await FindEmptySectionsAsync(seat.Class.Id, assignments, cancellationToken));
+        var ofSections = assignments.FindAll(exam => exam.AudienceGroup.Length > 0 && exam.IsExam());
         while (ofSections is [var first, ..])
         {
             var copies = ofSections.Where(other => LookAlike(first, other))
@@ -39,6 +42,46 @@ internal sealed class SittingOpenItems(KafkaQuizDbContext database, CurrentCours
     private static bool LookAlike(Assignment first, Assignment second) =>
         (first.Kind, first.Scope, first.Category) == (second.Kind, second.Scope, second.Category)
         && !((first.DueAt - second.DueAt)?.Duration() > MaxPairDistance);
+
+    /// <summary>A copied class names last term's sections, and a new roster may rename them.</summary>
+    private async Task<List<OpenItem>> FindEmptySectionsAsync(
+        Guid classId, List<Assignment> assignments, CancellationToken cancellationToken)
+    {
+        if (assignments.Count == 0) return [];
+        var sections = await database.EnrolledLearners()
+            .Where(member => member.ClassId == classId)
+            .Select(member => member.GroupName)
+            .Distinct()
+            .ToListAsync(cancellationToken);
+
+        var items = new List<OpenItem>();
+        // A copy has no learners yet, and its dates may still be last term's.
+        foreach (var assignment in assignments.Where(work => sections.Count == 0 || !(work.GetLastClosingTime() <= time.GetUtcNow())))
+        {
+            string title = AssignmentTexts.Title(assignment, course.Content);
+            if (NameEmpty(assignment.GetSittings().SelectMany(sitting => sitting.Groups)) is { Length: > 0 } ofSittings)
+            {
+                string text = T(
+                    $"{title}: 회차에 지정한 분반({ofSittings})에 학습자가 없습니다. 명단을 등록하거나 회차의 분반을 바꾸세요. 회차가 없는 분반은 첫 회차에 응시합니다.",
+                    $"{title}: a sitting is for a section without learners ({ofSittings}). Import the roster or change the sitting. "
+                    + "Sections without a sitting take the first one.");
+                items.Add(new("empty-sitting", 1, text, T("회차", "Sittings"), SittingPages.Address(assignment)) { NeedsInstructor = true });
+            }
+
+            if (NameEmpty([assignment.AudienceGroup]) is { Length: > 0 } audience)
+            {
+                string text = T(
+                    $"{title}: 대상 분반({audience})에 학습자가 없어 아무에게도 보이지 않습니다. 명단을 등록하거나 대상을 바꾸세요.",
+                    $"{title}: nobody gets it, because its section ({audience}) has no learners. Import the roster or change the section.");
+                items.Add(
+                    new("empty-audience", 1, text, T("과제 수정", "Edit"), AssignmentPages.Address(assignment)) { NeedsInstructor = true });
+            }
+        }
+
+        return items;
+
+        string NameEmpty(IEnumerable<string> named) => string.Join(", ", named.Except(sections, StringComparer.OrdinalIgnoreCase));
+    }
 
     private bool HasOvertakenSitting(Assignment exam) =>
         !(exam.ClosesAt <= time.GetUtcNow()) && !exam.GetSittings().TrueForAll(sitting => SittingChecks.FollowsExam(sitting, exam));

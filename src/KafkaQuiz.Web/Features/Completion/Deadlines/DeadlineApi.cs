@@ -12,9 +12,14 @@ internal static class DeadlineApi
         classes.MapGet("{id:guid}/completion/deadline", GetAsync).WithSummary("Get the date by which the class is to be completed");
         classes.MapPut("{id:guid}/completion/deadline", SetAsync)
             .WithSummary("Set or remove the deadline (a date, or days after each enrolment) and its automatic reminders");
+        classes.MapPut("{id:guid}/completion/{member:guid}/deadline", MoveAsync)
+            .WithSummary("Move one learner's completion deadline (class staff and education managers)");
         classes.MapGet("{id:guid}/completion/pace", GetPaceAsync)
             .WithSummary("Count the learners who have not started, are behind, on track, complete or overdue, by department and over time");
     }
+
+    /// <param name="CompleteBy">The last day, such as <c>2027-03-02</c>, in the class's time zone; empty for the class's deadline.</param>
+    internal sealed record MemberDeadlineJson(string? CompleteBy);
 
     /// <param name="Department">The name on the roster; empty for learners without one.</param>
     /// <param name="Counts">The counts now.</param>
@@ -37,6 +42,10 @@ internal static class DeadlineApi
     private static async Task<Results<NoContent, NotFound, ValidationProblem>> SetAsync(
         HttpContext http, Guid id, DeadlineForm body, SetDeadline set, CancellationToken cancellationToken) =>
         (await set.HandleAsync(http.User, id, body, cancellationToken)).ToApi();
+
+    private static async Task<Results<NoContent, NotFound, ValidationProblem>> MoveAsync(
+        HttpContext http, Guid id, Guid member, MemberDeadlineJson body, MoveDeadline move, CancellationToken cancellationToken) =>
+        (await move.HandleAsync(http.User, id, member, body.CompleteBy, cancellationToken)).ToApi();
 
     private static async Task<Results<Ok<ClassPaceJson>, NotFound>> GetPaceAsync(
         HttpContext http, Guid id, CompletionAccess access, ReadClassPace read, CancellationToken cancellationToken)

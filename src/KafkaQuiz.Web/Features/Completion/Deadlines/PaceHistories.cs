@@ -17,7 +17,7 @@ internal sealed class PaceHistories(KafkaQuizDbContext database)
         return new(work.Count, [.. work.Select(requirement => requirement.MetAt).OfType<DateTimeOffset>()], startedAt, completedAt);
     }
 
-    /// <summary>When each member, or just one, first began a quiz, a practice or a lab that can count for the class.</summary>
+    /// <summary>When each member, or just one, first began a quiz, a practice or a lab since their enrolment.</summary>
     public async Task<Dictionary<Guid, DateTimeOffset?>> ReadStartsAsync(
         Classroom classroom, Guid? onlyMember, CancellationToken cancellationToken)
     {
@@ -30,8 +30,12 @@ internal sealed class PaceHistories(KafkaQuizDbContext database)
             .Select(member => new
             {
                 member.Id,
-                Quiz = attempts.Where(attempt => attempt.LearnerId == member.UserId).Min(attempt => (DateTimeOffset?)attempt.StartedAt),
-                Lab = sessions.Where(session => session.LearnerId == member.UserId).Min(session => (DateTimeOffset?)session.StartedAt),
+                Quiz = attempts
+                    .Where(attempt => attempt.LearnerId == member.UserId && attempt.StartedAt >= (member.ListedAt ?? member.AddedAt))
+                    .Min(attempt => (DateTimeOffset?)attempt.StartedAt),
+                Lab = sessions
+                    .Where(session => session.LearnerId == member.UserId && session.StartedAt >= (member.ListedAt ?? member.AddedAt))
+                    .Min(session => (DateTimeOffset?)session.StartedAt),
             })
             .ToListAsync(cancellationToken);
         return starts.ToDictionary(start => start.Id, start => start.Quiz is null || start.Lab < start.Quiz ? start.Lab : start.Quiz);

@@ -118,10 +118,12 @@ internal sealed class RemindOfPace(
     {
         var now = time.GetUtcNow();
         var oldestDeadline = now - ReminderSchedule.EndsAfterDeadline;
+        var movedDeadlines = database.EnrolledLearners().Where(member => member.CompleteBy >= oldestDeadline);
         return database.Set<Classroom>().AsNoTracking()
             .Where(classroom => classroom.RemindsOfPace && classroom.PaceStartsAt < now)
             .Where(classroom => classroom.CompleteWithinDays != null || classroom.CompleteBy > now
-                || (classroom.ReminderLimit > 0 && classroom.CompleteBy >= oldestDeadline))
+                || (classroom.ReminderLimit > 0 && classroom.CompleteBy >= oldestDeadline)
+                || movedDeadlines.Any(member => member.ClassId == classroom.Id))
             .Where(classroom => classroom.ArchivedAt == null && classroom.FinalisedAt == null);
     }
 
@@ -147,7 +149,9 @@ internal sealed class RemindOfPace(
             if (routes.GetValueOrDefault(member)?.To is not { } to) continue;
             var sent = remindersByMember[member].ToList();
             var completeBy = CompletionDeadline.For(pace.Class, learner.Entry.Member).CompleteBy!.Value;
-            if (!ReminderSchedule.IsDue(pace.Class.ReminderLimit, sent.ConvertAll(reminder => reminder.At), completeBy, pace.Now)) continue;
+            var sentAt = sent.ConvertAll(reminder => reminder.At);
+            var movedAt = learner.Entry.Member.CompleteByChangedAt;
+            if (!ReminderSchedule.IsDue(pace.Class.ReminderLimit, sentAt, completeBy, pace.Now, movedAt)) continue;
 
             int index = sent.Count == 0 ? 0 : sent.Max(reminder => reminder.ReminderIndex) + 1;
             if (written == 0) database.Add(mailing);

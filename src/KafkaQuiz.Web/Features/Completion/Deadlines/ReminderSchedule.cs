@@ -16,12 +16,14 @@ internal static class ReminderSchedule
     /// <param name="sent">When the learner was reminded so far.</param>
     /// <param name="completeBy">The learner's deadline.</param>
     /// <param name="now">The server's time.</param>
-    public static bool IsDue(int limit, IReadOnlyCollection<DateTimeOffset> sent, DateTimeOffset completeBy, DateTimeOffset now)
+    /// <param name="movedAt">When the learner's deadline was moved. Reminders of the earlier one do not count towards the limit.</param>
+    public static bool IsDue(
+        int limit, IReadOnlyCollection<DateTimeOffset> sent, DateTimeOffset completeBy, DateTimeOffset now, DateTimeOffset? movedAt = null)
     {
         if (now > completeBy + EndsAfterDeadline) return false;
 
         // The last of several is kept back, so that a learner who was behind all along still hears that the deadline has passed.
         int allowed = PacePlan.IsLate(now, completeBy) ? limit : Math.Max(1, limit - 1);
-        return sent.Count < allowed && sent.All(at => now - at >= Interval);
+        return sent.Count(at => !(at < movedAt)) < allowed && sent.All(at => now - at >= Interval);
     }
 }

@@ -1,3 +1,4 @@
+using KafkaQuiz.Assessment.Progress;
 using KafkaQuiz.Credentials;
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Completion;
@@ -33,10 +34,16 @@ public sealed record CheckedCertificate(
     public decimal? Hours { get; init; }
 
     /// <summary>
-    /// True if at least one requirement was met in an exam, false if it was earned unsupervised. Null if the certificate is revoked, or the
+    /// Whether the learner took an exam of the class under exam conditions. Null if the certificate is revoked, or the
     /// completion is from before this was recorded.
     /// </summary>
     public bool? InExam { get; init; }
+
+    /// <summary>Those exams. Null for the course itself, a revoked certificate, or a completion from before they were recorded.</summary>
+    public IReadOnlyList<TakenExam>? Exams { get; init; }
+
+    /// <summary>Whether a requirement was met by grades that the staff entered. Null where <c>exams</c> is.</summary>
+    public bool? GradedByStaff { get; init; }
 }
 
 /// <summary>Looks a certificate up for whoever has its number.</summary>
@@ -46,7 +53,12 @@ internal sealed class CheckCertificate(KafkaQuizDbContext database)
     public async Task<CheckedCertificate?> HandleAsync(string number, CancellationToken cancellationToken)
     {
         if (CertificateNumber.Read(number) is not { } read) return null;
-        return await database.Set<IssuedCertificate>().AsNoTracking().Include(one => one.Completion).SingleOrDefaultAsync(one => one.Number == read, cancellationToken) is { } found
+        var found = await database.Set<IssuedCertificate>().AsNoTracking().Include(one => one.Completion)
+            .SingleOrDefaultAsync(one => one.Number == read, cancellationToken);
+        var record = found is { RevokedAt: null, Completion.ClassId: not null }
+            ? CompletionJson.Read<ClassRecord>(found.Completion.Record)
+            : null;
+        return found is not null
             ? new(
                 found.Number, found.RevokedAt is null ? found.Name : null, found.Completion!.TitleKo, found.Completion.TitleEn, found.Issuer,
                 Certificate.Day(found.Completion.CompletedAt), Certificate.Day(found.IssuedAt), found.RevokedAt is { } revoked ? Certificate.Day(revoked) : null)
@@ -56,6 +68,8 @@ internal sealed class CheckCertificate(KafkaQuizDbContext database)
                 PeriodStart = found.PeriodStart is { } start ? Certificate.Day(start) : null,
                 PeriodEnd = found.PeriodEnd is { } end ? Certificate.Day(end) : null,
                 InExam = found.RevokedAt is null ? found.Completion.InExam : null,
+                Exams = record?.Exams,
+                GradedByStaff = record?.Exams is null ? null : record.Met.Any(met => met.Supervision == Supervision.EnteredByStaff),
                 Hours = TrainingHours.FromMinutes(found.TrainingMinutes),
             }
             : null;

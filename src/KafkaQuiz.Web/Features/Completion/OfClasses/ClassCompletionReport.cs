@@ -1,8 +1,10 @@
 using System.Security.Claims;
+using KafkaQuiz.Assessment.Plans;
 using KafkaQuiz.Assessment.Progress;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Web.Features.Classes;
+using KafkaQuiz.Web.Features.Completion.Blocked;
 using KafkaQuiz.Web.Features.Completion.Deadlines;
 using KafkaQuiz.Web.Features.Completion.Reports;
 
@@ -11,7 +13,7 @@ namespace KafkaQuiz.Web.Features.Completion.OfClasses;
 /// <summary>What of a class's completions is asked for.</summary>
 /// <param name="Search">Part of a name, a student number or an address.</param>
 /// <param name="Group">Only members of that group.</param>
-/// <param name="State"><c>done</c>, <c>open</c>, <c>revoked</c>, <c>late</c> or a state of the pace; empty for all.</param>
+/// <param name="State"><c>done</c>, <c>open</c>, <c>revoked</c>, <c>late</c>, <c>blocked</c> or a state of the pace; empty for all.</param>
 /// <param name="Sort"><c>number</c>, <c>name</c>, <c>date</c> or <c>missing</c>; with <c>-</c> before it the other way round.</param>
 /// <param name="Page">From 1.</param>
 public sealed record ClassCompletionQuery(string? Search, string? Group, string? State, string? Sort, int? Page)
@@ -48,6 +50,10 @@ public sealed record ClassCompletionRow(MemberEntry Entry, CompletedCourse? Comp
         { RevokedAt: null } => "done",
         _ => "revoked",
     };
+
+    /// <summary>What they cannot meet without the staff. Once the grades are locked, there is nothing left to decide.</summary>
+    internal IEnumerable<PlanItem> GetBlockedItems(Classroom classroom) =>
+        classroom.GradesLocked || Entry.Member.UserId is null ? [] : Pace?.Plan?.Blocked ?? [];
 
     /// <summary>The learner's own deadline; null if the class has none.</summary>
     internal DateTimeOffset? GetDeadline(Classroom classroom) => CompletionDeadline.For(classroom, Entry.Member).CompleteBy;
@@ -90,7 +96,7 @@ public sealed record ClassCompletionTable(
     /// <summary>The departments of all learners; an empty name stands for those without one.</summary>
     public IReadOnlyList<string> Departments { get; init; } = [];
 
-    /// <summary>The page shows somebody who awaits approval once. Files and the API keep both rows.</summary>
+    /// <summary>Pages and files show somebody who awaits approval once. The JSON has both members, each with its id.</summary>
     internal IEnumerable<ClassCompletionRow> People => Rows.Where(row => !row.Entry.IsClaimed);
 
     public int Pages => Math.Max(1, (People.Count() + PageSize - 1) / PageSize);
@@ -106,7 +112,7 @@ internal sealed class ClassCompletionReport(
 {
     /// <summary>The values of <see cref="ClassCompletionQuery.State"/>.</summary>
     public static IReadOnlyList<string> States { get; } =
-        ["done", "open", "revoked", CompletionStates.Late, .. Enum.GetValues<PaceState>().Select(PaceTexts.Key)];
+        ["done", "open", "revoked", CompletionStates.Late, .. Enum.GetValues<PaceState>().Select(PaceTexts.Key), BlockedLearners.State];
 
     /// <summary>The values of <see cref="ClassCompletionQuery.Sort"/>.</summary>
     public static IReadOnlyList<string> Orders { get; } = ["number", "name", "date", "missing", "-number", "-name", "-date", "-missing"];
@@ -150,6 +156,7 @@ internal sealed class ClassCompletionReport(
     {
         bool hasState = string.IsNullOrWhiteSpace(query.State)
             || row.State == query.State
+            || (query.State == BlockedLearners.State && row.GetBlockedItems(classroom).Any())
             || (query.State == CompletionStates.Late && row.IsLate(classroom))
             || (row.Pace is { } pace && PaceTexts.Key(pace.State) == query.State);
         bool hasDepartment = string.IsNullOrEmpty(query.Department)

@@ -7,6 +7,8 @@ using KafkaQuiz.Data;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Web.Features.Classes.Grades;
+using KafkaQuiz.Web.Features.Classes.Overview;
+using KafkaQuiz.Web.Features.Completion.Blocked;
 using KafkaQuiz.Web.Features.Completion.Deadlines;
 using KafkaQuiz.Web.Features.Completion.Plans;
 using KafkaQuiz.Web.Features.Course;
@@ -31,6 +33,7 @@ internal sealed class ClassCompletionRows(
     ReadClassPlans plans,
     RecordClassCompletions record,
     PaceHistories histories,
+    OverviewCache cache,
     KafkaQuizDbContext database,
     CurrentCourse course)
 {
@@ -63,7 +66,8 @@ internal sealed class ClassCompletionRows(
             .Select(member => member.Id)
             .ToHashSetAsync(cancellationToken);
 
-        var nothingMet = ListUnmet(rule ?? ClassRule.Of(course.Content), now);
+        var ruleInForce = rule ?? ClassRule.Of(course.Content);
+        var exams = assignments.FindAll(exam => RequiredExams.IsRequired(classroom, exam));
         var rows = new List<ClassCompletionRow>();
         foreach (var entry in entries.Where(entry => reported.Contains(entry.Member.Id)))
         {
@@ -75,19 +79,30 @@ internal sealed class ClassCompletionRows(
             else
             {
                 var requirements = standings.GetValueOrDefault(entry.Member.Id)?.Requirements;
-                rows.Add(new(entry, null, null, requirements ?? []) { Details = requirements ?? (entry.IsExpected ? nothingMet : []) });
+                var ownExams = exams.Where(exam => exam.IsFor(entry.Member));
+                var details = requirements ?? (entry.IsExpected ? ListUnmet(classroom, ruleInForce, ownExams, now) : []);
+                rows.Add(new(entry, null, null, requirements ?? []) { Details = details });
             }
         }
 
         rows = await AddPaceAsync(grades, rule, await DateResultsAsync(rows, cancellationToken), assignments, cancellationToken);
         var pace = new ClassPace(classroom, ClassPace.GetPlan(classroom), now, [.. rows.Select(row => row.Pace).OfType<LearnerPace>()]);
+        BlockedLearners.Remember(cache, classId, rows.Count(row => row.GetBlockedItems(classroom).Any()));
         return new(rule, assignments, rows, pace);
     }
 
-    private static IReadOnlyList<Requirement> ListUnmet(ClassRule rule, DateTimeOffset now)
+    private static IReadOnlyList<Requirement> ListUnmet(
+        Classroom classroom, ClassRule rule, IEnumerable<Assignment> exams, DateTimeOffset now)
     {
         var noResults = rule.Assignments.ToDictionary(required => required.Of, _ => (decimal?)null);
-        return ClassStanding.Of(rule, new ClassWork([], [], noResults, null), now).Requirements;
+        var work = new ClassWork([], [], noResults, null)
+        {
+            RequiredExams = [.. exams.Where(exam => !IsChapterRequirement(exam)).Select(exam => (exam.Id, (decimal?)null))],
+        };
+        return ClassStanding.Of(rule, work, now).Requirements;
+
+        bool IsChapterRequirement(Assignment exam) => classroom.NeedsAssignedQuizzes
+            && AssignedChapters.FindChapter(exam) is { } chapter && rule.Chapters.Any(required => required.Of == chapter);
     }
 
     /// <summary>A class that is completed with the course keeps the course's record instead of a list of requirements.</summary>

@@ -73,7 +73,7 @@ internal static class ClassCompletionSheet
     /// <summary>The columns of the requirements depend on the class's rule, so a program gets them only if it asks.</summary>
     private static SheetTable Of(ClassCompletionTable table, CourseContent content, bool withRequirements)
     {
-        string[] notes = table.Rows.Any(row => MemberFlagTexts.Join(row.Entry).Length > 0) ? [MemberFlagTexts.ColumnTitle] : [];
+        string[] notes = table.People.Any(row => DescribeFlags(row).Length > 0) ? [MemberFlagTexts.ColumnTitle] : [];
         var requirements = withRequirements ? new RequirementColumns(table, content, Zone(table)) : null;
         return new(
             T("수료", "Completion"),
@@ -83,16 +83,19 @@ internal static class ClassCompletionSheet
                 .. notes,
                 .. requirements?.Titles ?? [],
             ],
-            table.Rows.Select(row => (IReadOnlyList<SheetValue>)
+            table.People.Select(row => (IReadOnlyList<SheetValue>)
             [
-                row.Entry.Member.StudentNumber, row.Entry.Name, row.Entry.Member.Department, row.Entry.Member.GroupName, row.Entry.Email,
+                row.Entry.Listed.StudentNumber, row.Entry.Name, row.Entry.Listed.Department, row.Entry.Listed.GroupName, row.Entry.Email,
                 row.Completion?.CompletedAt, row.Certificate, row.Completion?.RevokedAt,
                 string.Join("; ", row.Missing.Select(open => RequirementTexts.Missing(open, content, table.Assignments, Zone(table)))),
                 State(row.State),
-                .. notes.Select(_ => (SheetValue)MemberFlagTexts.Join(row.Entry)),
+                .. notes.Select(_ => (SheetValue)DescribeFlags(row)),
                 .. requirements?.GetValues(row) ?? [],
             ]));
     }
+
+    private static string DescribeFlags(ClassCompletionRow row) =>
+        string.Join(" / ", MemberFlagTexts.List(row.Entry).Select(flag => flag.Text));
 
     /// <summary>Of somebody whose data was erased only this says that they completed the class.</summary>
     private static string State(string state) => state switch

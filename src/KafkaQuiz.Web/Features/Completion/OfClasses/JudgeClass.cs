@@ -73,7 +73,8 @@ internal sealed class JudgeClass(KafkaQuizDbContext database, ContextReader read
             var from = classroom.NeedsNewWork ? classroom.TermStart(member) : DateTimeOffset.MinValue;
             var work = new ClassWork(
                 [.. quizzes[user].Where(quiz => quiz.SubmittedAt >= from)], [.. done[user].Where(lab => lab.At >= from)], results, total);
-            return ClassStanding.Of(rule, work with { AssignedQuizzes = assigned.GetResults(member, now) }, now);
+            work = work with { AssignedQuizzes = assigned.GetResults(member, now), RequiredExams = assigned.GetExamResults(member, now) };
+            return ClassStanding.Of(rule, work, now);
         });
     }
 

@@ -1,6 +1,5 @@
 using System.Security.Claims;
 using KafkaQuiz.Assessment.Progress;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Data.Reading;
@@ -10,7 +9,6 @@ using KafkaQuiz.Web.Features.Completion.Deadlines;
 using KafkaQuiz.Web.Features.Completion.Issuing;
 using KafkaQuiz.Web.Features.Completion.Plans;
 using KafkaQuiz.Web.Features.Course;
-using Microsoft.EntityFrameworkCore;
 using static KafkaQuiz.Web.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Completion.OfClasses;
@@ -38,7 +36,6 @@ internal sealed class OwnClassCompletion(
     RecordClassCompletions record,
     OwnCertificate certificates,
     IssueCertificate issue,
-    KafkaQuizDbContext database,
     ContextReader reader,
     CurrentCourse course)
 {
@@ -82,7 +79,7 @@ internal sealed class OwnClassCompletion(
             ? new OwnCompletion(seat.Class, open, null, null) { Scope = scope }
             : new OwnCompletion(seat.Class, Read(completion).Met, completion, completion.RevokedAt is null ? await certificates.OfAsync(completion, cancellationToken) : null);
         if (own.Requirements.All(one => one.Kind != RequirementKind.Assignment)) return own;
-        var assignments = await database.Set<Assignment>().AsNoTracking().Where(assignment => assignment.ClassId == classId).ToListAsync(cancellationToken);
+        var assignments = await reader.ReadAsync(state => CompletionLookups.AssignmentsAsync(state, classId), cancellationToken);
         // What is asked for and still a draft is told once it is published.
         var drafts = assignments.Where(assignment => assignment.IsDraft).Select(assignment => assignment.Id.ToString()).ToHashSet(StringComparer.Ordinal);
         return own with

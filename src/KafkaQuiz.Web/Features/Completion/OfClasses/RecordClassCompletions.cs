@@ -85,7 +85,7 @@ internal sealed class RecordClassCompletions(
     // Where nobody asks how learners stand, a class without a rule needs no more than who completed the course.
     private async Task<IReadOnlyDictionary<Guid, ClassStanding>> JudgeIfNeededAsync(
         Classroom classroom, ClassRule? rule, IReadOnlyList<ClassMember> members, CancellationToken cancellationToken) =>
-        rule is null && !classroom.NeedsAssignedQuizzes
+        rule is null && !classroom.NeedsAssignedQuizzes && classroom.NeedsExams != true
             ? new Dictionary<Guid, ClassStanding>()
             : await judge.OfAsync(classroom, rule ?? ClassRule.Of(course.Content), members, cancellationToken);
 
@@ -119,7 +119,8 @@ internal sealed class RecordClassCompletions(
         {
             var met = ClassCompletionRows.ListMet(record).Select(work[member.Id].Describe).ToList();
             var described = record.Course is null ? record with { Met = met } : record with { MetWithCourse = met };
-            await AddAsync(classroom, member, described with { HasWorkDates = true }, time.GetUtcNow(), cancellationToken);
+            described = described with { HasWorkDates = true, Exams = work[member.Id].ListExams(met) };
+            await AddAsync(classroom, member, described, time.GetUtcNow(), cancellationToken);
         }
 
         return records.Count;
@@ -138,9 +139,10 @@ internal sealed class RecordClassCompletions(
         foreach (var member in members)
         {
             var standing = standings.GetValueOrDefault(member.Id);
-            // The course accepts any quiz, so its completion does not stand in for one that the class has assigned.
-            bool hasAssignedChapter = standing?.Requirements.Any(requirement => requirement.AssignmentId is not null) == true;
-            if (rule is null && !hasAssignedChapter)
+            // The course accepts any quiz and has no exam, so its completion does not stand in for what the class has assigned.
+            bool needsAssignment =
+                standing?.Requirements.Any(requirement => RequirementDates.FindAssignment(requirement) is not null) == true;
+            if (rule is null && !needsAssignment)
             {
                 if (courses.TryGetValue(member.UserId!.Value, out var withCourse)) records.Add((member, withCourse));
             }
@@ -150,7 +152,10 @@ internal sealed class RecordClassCompletions(
             }
         }
 
-        return records;
+        if (records.Count == 0 || classroom.NeedsExams != true) return records;
+        var waiting = await reader.ReadAsync(
+            state => UnsettledExams.FindWaitingAsync(state, classroom, records, time.GetUtcNow()), cancellationToken);
+        return records.FindAll(found => !waiting.Contains(found.Member.Id));
     }
 
     /// <summary>Learners who have joined and never completed their class.</summary>
@@ -193,7 +198,8 @@ internal sealed class RecordClassCompletions(
                     ClassId = classroom.Id,
                     ClassName = classroom.Name,
                     Term = classroom.Term,
-                    InExam = ClassCompletionRows.ListMet(record).Any(requirement => requirement.Supervision == Supervision.Exam),
+                    InExam = record.Exams is { Count: > 0 }
+                        || ClassCompletionRows.ListMet(record).Any(requirement => requirement.Supervision == Supervision.Exam),
                 },
                 cancellationToken);
             if (added) log.LogInformation("{Learner} completed the class {Class}", member.UserId, classroom.Id);

@@ -18,9 +18,9 @@ internal static class RequirementTexts
         "퀴즈를 과제로 낸 장은 그 과제의 점수로 판정합니다.", "A chapter with an assigned quiz is judged by that assignment.");
 
     public static string SupervisionNotice => T(
-        "조건마다 시험에서 충족했는지와 몇 번째 시도였는지가 기록되어 강사와 교육 담당자에게 보입니다. 수료증 확인 페이지에는 시험 포함 여부만 공개됩니다.",
+        "조건마다 시험에서 충족했는지와 몇 번째 시도였는지가 기록되어 강사와 교육 담당자에게 보입니다. 수료증 확인 페이지에는 평가 방식과 응시한 시험의 이름만 공개됩니다.",
         "The staff and education managers see whether you met each requirement in an exam or unsupervised, and at which attempt. "
-        + "The certificate's public page says only whether it includes an exam.");
+        + "The certificate's public page says how you were assessed and names the exams that you took, without scores.");
 
     public static string Describe(Supervision? supervision) => supervision switch
     {
@@ -49,6 +49,9 @@ internal static class RequirementTexts
             $"{requirement.Of}장 퀴즈 {Least(requirement)}점 이상",
             $"Chapter {requirement.Of} quiz: {Least(requirement)} or more"),
         RequirementKind.Lab => T($"실습: {LabTitle(requirement.Of, content)}", $"Lab: {LabTitle(requirement.Of, content)}"),
+        RequirementKind.Assignment when requirement.IsRequiredExam => T(
+            $"시험 '{AssignmentTitle(requirement.Of, content, assignments)}' 응시(0점 제외)",
+            $"Exam '{AssignmentTitle(requirement.Of, content, assignments)}': any score above 0"),
         RequirementKind.Assignment => T(
             $"과제 '{AssignmentTitle(requirement.Of, content, assignments)}' {Least(requirement)}점 이상",
             $"Assignment '{AssignmentTitle(requirement.Of, content, assignments)}': {Least(requirement)} or more"),
@@ -63,7 +66,7 @@ internal static class RequirementTexts
     {
         { Kind: RequirementKind.Day } => T("판정 시작 전", "not reached yet"),
         { Result: { } result } => T($"현재 {Points(result)}점", $"currently {Points(result)}"),
-        { AssignmentId: not null } => T("아직 점수 없음", "no result yet"),
+        { AssignmentId: not null } or { IsRequiredExam: true } => T("아직 점수 없음", "no result yet"),
         { Kind: RequirementKind.Chapter } => T("미응시", "not taken yet"),
         _ => T("미완료", "not done yet"),
     };

@@ -15,42 +15,51 @@ namespace KafkaQuiz.Web.Features.Completion.OfClasses;
 /// <summary>Says what completes a class, or that it has no completion. Who completed it before keeps that.</summary>
 internal sealed class SetClassRule(
     ClassAccess access, SetEarlierWork earlierWork, LongWriteGuard longWrites, KafkaQuizDbContext database, CurrentCourse course,
-    TimeProvider time)
+    SetRequiredExams exams, TimeProvider time)
 {
     /// <summary>Sets the rule, and leaves it as it is whether earlier work counts.</summary>
     public Task<ClassAnswer<Classroom>> HandleAsync(
         ClaimsPrincipal user, Guid classId, ClassRuleForm? form, CancellationToken cancellationToken) =>
-        HandleAsync(user, classId, form, needsNewWork: null, needsAssignedQuizzes: null, cancellationToken);
+        HandleAsync(user, classId, form, new RuleOptions(), cancellationToken);
 
     /// <param name="user">Who does it.</param>
     /// <param name="classId">The class.</param>
     /// <param name="form">Null: the class is completed with the course.</param>
-    /// <param name="needsNewWork">Whether work from before the term is refused; null leaves that as it is.</param>
-    /// <param name="needsAssignedQuizzes">Whether assigned quizzes decide their chapters; null leaves that as it is.</param>
+    /// <param name="options">The options to change with it.</param>
     /// <param name="cancellationToken">Ends the waiting.</param>
-    public async Task<ClassAnswer<Classroom>> HandleAsync(
-        ClaimsPrincipal user, Guid classId, ClassRuleForm? form, bool? needsNewWork, bool? needsAssignedQuizzes,
-        CancellationToken cancellationToken)
+    public Task<ClassAnswer<Classroom>> HandleAsync(
+        ClaimsPrincipal user, Guid classId, ClassRuleForm? form, RuleOptions options, CancellationToken cancellationToken) =>
+        SaveAsync(user, classId, form, keepsRule: false, options, cancellationToken);
+
+    /// <summary>Changes only options, whichever rule the class has.</summary>
+    public Task<ClassAnswer<Classroom>> SetOptionsAsync(
+        ClaimsPrincipal user, Guid classId, RuleOptions options, CancellationToken cancellationToken) =>
+        SaveAsync(user, classId, form: null, keepsRule: true, options, cancellationToken);
+
+    private async Task<ClassAnswer<Classroom>> SaveAsync(
+        ClaimsPrincipal user, Guid classId, ClassRuleForm? form, bool keepsRule, RuleOptions options, CancellationToken cancellationToken)
     {
         if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { Class: var classroom }) return default;
-        bool changesEarlierWork = needsNewWork == !classroom.NeedsNewWork;
+        bool changesEarlierWork = options.NeedsNewWork == !classroom.NeedsNewWork;
         if (changesEarlierWork && GradeLock.Check(classroom) is { } locked) return locked;
         var (now, by) = (time.GetUtcNow(), user.UserId());
         return await database.InOneTransactionAsync<ClassAnswer<Classroom>>(
             async () =>
             {
                 if (changesEarlierWork && await longWrites.CheckAsync(classroom, cancellationToken) is { } duringExam) return duringExam;
-                var answer = await StoreAsync(classroom, form, by, now, cancellationToken);
+                if (await exams.CheckAsync(classId, options, cancellationToken) is { } unknownExam) return unknownExam;
+                var answer = keepsRule ? classroom : await StoreAsync(classroom, form, by, now, cancellationToken);
                 if (!answer.IsDone) return answer;
                 if (changesEarlierWork) await earlierWork.HandleAsync(classId, !classroom.NeedsNewWork, by, now, cancellationToken);
-                bool changesQuizzes = needsAssignedQuizzes == !classroom.NeedsAssignedQuizzes;
+                bool changesQuizzes = options.NeedsAssignedQuizzes == !classroom.NeedsAssignedQuizzes;
                 if (changesQuizzes)
                 {
                     await database.Set<Classroom>().Where(row => row.Id == classId).ExecuteUpdateAsync(
                         set => set.SetProperty(row => row.NeedsAssignedQuizzes, !classroom.NeedsAssignedQuizzes), cancellationToken);
                 }
 
-                if (changesEarlierWork || changesQuizzes) await RestartWaitAsync(classId, by, now, cancellationToken);
+                bool changesExams = await exams.HandleAsync(classroom, options, cancellationToken);
+                if (changesEarlierWork || changesQuizzes || changesExams) await RestartWaitAsync(classId, by, now, cancellationToken);
                 return answer;
             },
             cancellationToken);
@@ -88,7 +97,8 @@ internal sealed class SetClassRule(
         var row = new StoredClassRule { ClassId = classId, Rule = CompletionJson.Write(rule), ChangedAt = now, ChangedBy = by };
         if (!await database.InsertIfAbsentAsync(row, cancellationToken))
         {
-            await rules.ExecuteUpdateAsync(
+            // Saving the same rule again must not suspend it for another hour.
+            await rules.Where(stored => stored.Rule != row.Rule).ExecuteUpdateAsync(
                 set => set.SetProperty(one => one.Rule, row.Rule).SetProperty(one => one.ChangedAt, now).SetProperty(one => one.ChangedBy, by)
                     .SetProperty(one => one.AppliedAt, (DateTimeOffset?)null),
                 cancellationToken);

@@ -42,26 +42,60 @@ internal sealed record WorkHistory(
         if (requirement.MetAt is not { } metAt) return requirement;
         var (supervision, attempt) = requirement switch
         {
-            { AssignmentId: { } assignment } => DescribeAssignment(assignment),
-            { Kind: RequirementKind.Assignment } => DescribeAssignment(Guid.Parse(requirement.Of)),
+            { AssignmentId: { } assignment } => DescribeAssignment(assignment, requirement.Least),
+            { Kind: RequirementKind.Assignment } => DescribeAssignment(Guid.Parse(requirement.Of), requirement.Least),
             { Kind: RequirementKind.Chapter } => DescribeLast(Quizzes, requirement.Of, metAt),
             { Kind: RequirementKind.Lab } => DescribeLast(Labs, requirement.Of, metAt),
-            { Kind: RequirementKind.Total } => (ToSupervision(GetExamMean() >= requirement.Least), 0),
+            { Kind: RequirementKind.Total } => (DescribeTotal(requirement.Least), 0),
             _ => default,
         };
         return this.Date(requirement) with { Supervision = supervision, Attempt = attempt > 0 ? attempt : null };
+    }
+
+    /// <summary>What a certificate names: the released exams that the learner sat under exam conditions, without mock exams.</summary>
+    public List<TakenExam> ListExams(IReadOnlyList<Requirement> met)
+    {
+        var deciding = met.Select(RequirementDates.FindAssignment).ToHashSet();
+        bool hasTotal = met.Any(requirement => requirement.Kind == RequirementKind.Total);
+        return
+        [
+            .. from exam in Assignments
+               where WasSatAsExam(exam) && !exam.HoldsResults(Now) && (exam.Weight > 0 || deciding.Contains(exam.Id))
+               let result = Standings[exam.Id].InForce
+               // A blank exam was part of the assessment only where its 0 went into a required total.
+               where result > 0 || (result == 0 && hasTotal)
+               orderby exam.OpensAt ?? exam.CreatedAt, exam.CreatedAt
+               select new TakenExam(exam.Title, exam.IsPracticalExam()),
+        ];
     }
 
     private static Supervision ToSupervision(bool isExam) => isExam ? Supervision.Exam : Supervision.Unsupervised;
 
     private bool IsExam(Assignment assignment) => assignment.CountsAsExam(Standings.GetValueOrDefault(assignment.Id));
 
-    private (Supervision? Supervision, int Attempt) DescribeAssignment(Guid id)
+    private bool WasSatAsExam(Assignment assignment) => assignment.WasSatUnderExamConditions(Standings.GetValueOrDefault(assignment.Id));
+
+    private Supervision DescribeTotal(decimal? least)
+    {
+        if (GetExamMean() >= least) return Supervision.Exam;
+        bool isAllTyped = Standings.Values.Where(standing => standing.InForce > 0).All(standing => standing.Given is not null);
+        return isAllTyped ? Supervision.EnteredByStaff : Supervision.Unsupervised;
+    }
+
+    private (Supervision? Supervision, int Attempt) DescribeAssignment(Guid id, decimal? least)
     {
         if (Assignments.Find(found => found.Id == id) is not { } assignment || !Standings.TryGetValue(id, out var standing)) return default;
-        if (standing.Given is not null) return (Supervision.EnteredByStaff, 0);
+        // Correcting the score of an exam that was passed anyway does not change where it was passed.
+        bool passedInExam = WasSatAsExam(assignment) && GradeRounding.ToPercent(standing.Earned ?? 0) >= GradeRounding.Round(least ?? 0);
+        if (standing.Given is not null && !passedInExam) return (Supervision.EnteredByStaff, 0);
         var supervision = ToSupervision(IsExam(assignment));
-        if (assignment.IsPracticalExam()) return (supervision, 1 + standing.MoreAttempts);
+        if (assignment.IsPracticalExam())
+        {
+            // A retake that was granted has no session until it is begun.
+            bool hasBegunLast = Labs.Exists(session => session.Id == PracticalExams.SessionId(id, Member.Id));
+            return (supervision, standing.MoreAttempts + (hasBegunLast ? 1 : 0));
+        }
+
         if (assignment.Kind == AssignmentKind.Lab) return DescribeLast(Labs, assignment.Scope, standing.HandedInAt ?? Now);
         return (supervision, Quizzes.FindAll(quiz => quiz.AssignmentId == id).FindIndex(quiz => quiz.Id == standing.WorkId) + 1);
     }
@@ -84,7 +118,7 @@ internal sealed record WorkHistory(
             var standing = Standings.GetValueOrDefault(exam.Id);
             if (standing is { Excused: true } || (!exam.IsFor(Member) && standing?.InForce is null)) continue;
             weights += exam.Weight;
-            if (!exam.HoldsResults(Now)) earned += (decimal)exam.Weight * (standing?.InForce ?? 0);
+            if (!exam.HoldsResults(Now) && WasSatAsExam(exam)) earned += (decimal)exam.Weight * (standing?.InForce ?? 0);
         }
 
         return weights == 0 ? null : GradeRounding.Round(earned * 100 / AssignmentStanding.Whole / weights);

@@ -41,6 +41,7 @@ internal sealed class PlanScope(Classroom classroom, ClassRule? rule, CourseCont
         return new(HasRequirements ? pace : pace with { CompleteBy = null })
         {
             Assignments = assignments,
+            EnrolledAt = HasRequirements ? member.ListedAt ?? member.AddedAt : null,
             Requirements = HasRequirements ? [.. requirements.OrderBy(GetPosition)] : [],
             Total = total is { } current ? GradeRounding.ToPercent(current) : null,
         };

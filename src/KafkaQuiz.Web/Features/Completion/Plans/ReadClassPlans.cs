@@ -2,6 +2,7 @@ using KafkaQuiz.Assessment.Plans;
 using KafkaQuiz.Assessment.Progress;
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Classes.Exams;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.Reading;
@@ -24,7 +25,7 @@ internal sealed class ReadClassPlans(KafkaQuizDbContext database, ContextReader 
     public async Task<Dictionary<Guid, LearnerPlan>> HandleAsync(
         ClassGrades grades, PlanScope scope, Dictionary<Guid, IReadOnlyList<Requirement>> requirements, CancellationToken cancellationToken)
     {
-        var columns = await ReadColumnsAsync(grades, cancellationToken);
+        var columns = await ReadColumnsAsync(grades, FindFailed(scope, requirements), cancellationToken);
         var completions = await ReadCompletionsAsync(grades.Class.Id, cancellationToken);
         var begunLabs = await ReadBegunLabsAsync(grades, scope, cancellationToken);
         Dictionary<Guid, DateTimeOffset?>? starts = null;
@@ -35,7 +36,7 @@ internal sealed class ReadClassPlans(KafkaQuizDbContext database, ContextReader 
             // This person has joined, and their work is with an account that awaits approval.
             if (row.Entry.IsClaimed) continue;
             var member = row.Entry.Member;
-            var items = ListAssignments(columns, row, index);
+            var items = ListAssignments(columns, row, index, grades.Now);
             bool countsPractice = scope.CountsPractice(items.Count);
             if (countsPractice) starts ??= await histories.ReadStartsAsync(grades.Class, null, cancellationToken);
             var facts = CreateFacts(member, items, row.Total) with
@@ -67,7 +68,7 @@ internal sealed class ReadClassPlans(KafkaQuizDbContext database, ContextReader 
         }
     }
 
-    private static List<PlanItem> ListAssignments(List<Column> columns, GradeRow row, int rowIndex)
+    private static List<PlanItem> ListAssignments(List<Column> columns, GradeRow row, int rowIndex, DateTimeOffset now)
     {
         var member = row.Entry.Member;
         var items = new List<PlanItem>(columns.Count);
@@ -75,14 +76,25 @@ internal sealed class ReadClassPlans(KafkaQuizDbContext database, ContextReader 
         {
             var (column, standing) = (columns[index], row.Standings[index]);
             bool isRunning = column.Running.Contains(member.Id);
-            if (isRunning || column.States.IsInPlan(member, standing))
-                items.Add(column.States.GetItem(member, standing, isRunning, column.WorkedAt[rowIndex]));
+            if (!isRunning && !column.States.IsInPlan(member, standing)) continue;
+            var item = column.States.GetItem(member, standing, isRunning, column.WorkedAt[rowIndex]);
+            if (!isRunning && column.Exhausted.Contains(member.Id))
+                item = PlanItem.FromAssignment(item.Assignment!, item.Record with { IsExhausted = true }, item.WorkedAt, now);
+            items.Add(item);
         }
 
         return items;
     }
 
-    private async Task<List<Column>> ReadColumnsAsync(ClassGrades grades, CancellationToken cancellationToken)
+    /// <summary>The chapters and assignments in which somebody's result is too low. Attempts left matter only there.</summary>
+    private static HashSet<string> FindFailed(PlanScope scope, Dictionary<Guid, IReadOnlyList<Requirement>> requirements) =>
+    [
+        .. from requirement in scope.HasRequirements ? requirements.Values.SelectMany(own => own) : []
+           where requirement is { IsMet: false, Result: not null, Kind: RequirementKind.Chapter or RequirementKind.Assignment }
+           select requirement.Of,
+    ];
+
+    private async Task<List<Column>> ReadColumnsAsync(ClassGrades grades, HashSet<string> failed, CancellationToken cancellationToken)
     {
         var classId = grades.Class.Id;
         var attempts = await (
@@ -104,10 +116,25 @@ internal sealed class ReadClassPlans(KafkaQuizDbContext database, ContextReader 
                 grades.Counted.Count,
                 OverviewCache.AssignmentAge,
                 () => ReadWorkTimesAsync(grades, index, cancellationToken));
-            columns.Add(new(new WorkStates(grades.Class, assignment, grades.Now), running, workedAt));
+            bool isFailed = failed.Contains(assignment.Id.ToString()) || failed.Contains(AssignedChapters.FindChapter(assignment) ?? "");
+            var exhausted = isFailed ? await ReadExhaustedAsync(assignment, cancellationToken) : [];
+            columns.Add(new(new WorkStates(grades.Class, assignment, grades.Now), running, exhausted, workedAt));
         }
 
         return columns;
+    }
+
+    /// <summary>The members who have no attempt left.</summary>
+    private async Task<HashSet<Guid>> ReadExhaustedAsync(Assignment assignment, CancellationToken cancellationToken)
+    {
+        if (!assignment.HasAttempts() || assignment.StartFacts(null, 0).AttemptsLeft is null) return [];
+        var roll = await reader.ReadAsync(state => ExamRoll.ReadAsync(state, assignment), cancellationToken);
+        return
+        [
+            .. from standing in roll.Standings.Values
+               where assignment.StartFacts(standing, roll.CountAttempts(standing.MemberId)).AttemptsLeft <= 0
+               select standing.MemberId,
+        ];
     }
 
     private static bool MayBeRunning(ClassGrades grades, int column) =>
@@ -159,5 +186,5 @@ internal sealed class ReadClassPlans(KafkaQuizDbContext database, ContextReader 
         return (isNeeded ? await begun.ToListAsync(cancellationToken) : []).ToLookup(row => row.Id, row => row.LabId);
     }
 
-    private sealed record Column(WorkStates States, HashSet<Guid> Running, DateTimeOffset?[] WorkedAt);
+    private sealed record Column(WorkStates States, HashSet<Guid> Running, HashSet<Guid> Exhausted, DateTimeOffset?[] WorkedAt);
 }

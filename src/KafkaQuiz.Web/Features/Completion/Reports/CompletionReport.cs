@@ -5,6 +5,7 @@ using KafkaQuiz.Data;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Web.Api;
+using KafkaQuiz.Web.Features.Classes;
 using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Completion.Reports;
@@ -91,6 +92,9 @@ public sealed record CompletionRow(string Name, string Email, DateTimeOffset? Co
     /// <summary>Whether the learner was active in the last 14 days; null if they have already completed.</summary>
     public bool? ActiveLately { get; init; }
 
+    /// <summary>The learner's member id, by which their deadline is moved; null unless the class has a deadline.</summary>
+    public Guid? Member { get; init; }
+
     /// <summary>The learner's own deadline; null unless the class has one.</summary>
     public DateTimeOffset? CompleteBy { get; init; }
 
@@ -101,7 +105,7 @@ public sealed record CompletionRow(string Name, string Email, DateTimeOffset? Co
     /// <summary>Whether they completed the class with work done after that deadline.</summary>
     public bool Late { get; init; }
 
-    /// <summary>Whether they are still to complete a class whose staff have yet to match them to its roster.</summary>
+    /// <summary>Whether the class's staff have yet to match them to its roster.</summary>
     public bool AwaitsApproval { get; init; }
 
     /// <summary>The last three in words, with the class of their badge; null if there is nothing to say.</summary>
@@ -109,7 +113,8 @@ public sealed record CompletionRow(string Name, string Email, DateTimeOffset? Co
 }
 
 /// <summary>Who completed the course, or classes, and who is still to do so, the latest first. Guests have no name and are left out.</summary>
-internal sealed class CompletionReport(CompletionAccess access, OpenLearners open, ReportedDeadlines deadlines, KafkaQuizDbContext database)
+internal sealed class CompletionReport(
+    CompletionAccess access, OpenLearners open, ReportedDeadlines deadlines, PendingApprovals approvals, KafkaQuizDbContext database)
 {
     public const int PageSize = 50;
 
@@ -180,13 +185,29 @@ internal sealed class CompletionReport(CompletionAccess access, OpenLearners ope
         var entries = (await access.RosterEntriesAsync(user, cancellationToken)).Where(member =>
             member.Name.Contains(search) || member.StudentNumber.Contains(search) || member.StudentNumber.Contains(upper)
             || member.Department.Contains(search));
+        var claimants = await FindClaimantsAsync(rows, search, cancellationToken);
         return rows.Where(completed =>
             completed.Learner!.NormalizedEmail!.Contains(upper)
             || completed.Learner.DisplayName.Contains(search)
             || completed.ClassName.Contains(search)
+            || claimants.Any(member => member.UserId == completed.LearnerId && member.ClassId == completed.ClassId)
             || certificates.Any(certificate => certificate.CompletionId == completed.Id)
             || entries.Any(member => member.UserId == completed.LearnerId
                 && (completed.ClassId == null || member.ClassId == completed.ClassId)));
+    }
+
+    /// <summary>The unapproved accounts that a search finds by the number or department of the roster entry that they claim.</summary>
+    private async Task<IQueryable<ClassMember>> FindClaimantsAsync(
+        IQueryable<CompletedCourse> completions, string search, CancellationToken cancellationToken)
+    {
+        var classes = await completions.Select(completed => completed.ClassId).Distinct().ToListAsync(cancellationToken);
+        var ids = (await approvals.ListAsync(classes.OfType<Guid>(), cancellationToken))
+            .Where(account => account.ClaimedEntry is { } entry && (Matches(entry.StudentNumber) || Matches(entry.Department)))
+            .Select(account => account.Member.Id)
+            .ToList();
+        return database.Set<ClassMember>().Where(member => ids.Contains(member.Id));
+
+        bool Matches(string text) => text.Contains(search, StringComparison.OrdinalIgnoreCase);
     }
 
     /// <summary>How many rows stand on the pages before this one.</summary>
@@ -220,11 +241,15 @@ internal sealed class CompletionReport(CompletionAccess access, OpenLearners ope
         var wanted = page is { } at ? sorted.Skip(Before(at)).Take(PageSize) : sorted;
         var found = await wanted.ToListAsync(cancellationToken);
         var entries = await access.ReadRosterEntriesAsync(user, found.ConvertAll(row => row.LearnerId), cancellationToken);
+        var pending = (await approvals.ListAsync(found.Select(row => row.ClassId).OfType<Guid>(), cancellationToken))
+            .ToLookup(account => ((Guid?)account.Member.ClassId, account.Member.UserId));
         var result = new List<CompletionRow>(found.Count);
         foreach (var row in found)
         {
             var entry = entries[row.LearnerId].FirstOrDefault(member => row.ClassId is null || member.ClassId == row.ClassId);
             string? rosterName = row.ClassId is not null && entry?.Name is { Length: > 0 } ? entry.Name : null;
+            var unapproved = pending[(row.ClassId, row.LearnerId)].FirstOrDefault();
+            entry ??= unapproved?.ClaimedEntry;
             var described = new CompletionRow(
                 row.Name ?? rosterName ?? row.DisplayName, row.Email!, row.CompletedAt, row.Number, row.IssuedAt, row.RevokedAt)
             {
@@ -233,6 +258,8 @@ internal sealed class CompletionReport(CompletionAccess access, OpenLearners ope
                 Class = row.ClassName.Length == 0 ? null : row.ClassName,
                 Term = row.Term.Length == 0 ? null : row.Term,
                 ClassId = row.ClassId,
+                AwaitsApproval = unapproved is not null,
+                Badge = unapproved is null ? null : (MemberFlagTexts.AwaitingApproval, "weak"),
             };
             result.Add(await deadlines.AddToAsync(described, row.Id, cancellationToken));
         }

@@ -56,7 +56,7 @@ internal sealed record OpenLearner(Guid Id, string Name, string Email, DateTimeO
 /// </summary>
 internal sealed class OpenLearners(
     CompletionAccess access, ClassMembers members, JudgeClass judge, KafkaQuizDbContext database, ContextReader reader,
-    ReportedDeadlines deadlines, CurrentCourse course, TimeProvider time)
+    ReportedDeadlines deadlines, PendingApprovals approvals, CurrentCourse course, TimeProvider time)
 {
     /// <summary>Days without activity after which somebody may need a reminder.</summary>
     public const int ActiveDays = 14;
@@ -171,10 +171,10 @@ internal sealed class OpenLearners(
         var open = database.EnrolledLearners().Where(member => ids.Contains(member.ClassId) && member.ErasedAt == null
             && !completions.Any(completed => completed.ClassId == member.ClassId && completed.LearnerId == member.UserId));
         var active = await LastActiveAsync(open.Where(member => member.UserId != null).Select(member => member.UserId!.Value), cancellationToken);
-        var entries = await FlagClaimsAsync(await members.ReadAsync(open, cancellationToken), cancellationToken);
-
-        // A roster entry gives way only to a row that carries its number.
-        var replaced = entries.Select(entry => entry.ClaimedEntry?.Id).ToHashSet();
+        var pending = (await approvals.ListAsync(ids, cancellationToken)).ToDictionary(account => account.Member.Id);
+        var entries = (await members.ReadAsync(open, cancellationToken)).Select(entry => pending.GetValueOrDefault(entry.Member.Id, entry));
+        // A claimed roster entry gives way to the account, whose row carries its number, here or among the completions.
+        var replaced = pending.Values.Select(account => account.ClaimedEntry?.Id).ToHashSet();
         return [.. entries.Where(entry => !replaced.Contains(entry.Member.Id)).Select(entry => new OpenLearner(
             entry.Member.Id, entry.Name, entry.Email, entry.Member.AddedAt, entry.Member.UserId is { } user ? active.GetValueOrDefault(user) : null)
         {
@@ -183,21 +183,6 @@ internal sealed class OpenLearners(
             RosterEntry = entry.Member.IsUnverified ? entry.ClaimedEntry : entry.Member,
             AwaitsApproval = entry.AwaitsApproval,
         })];
-    }
-
-    /// <summary>Claims follow from a class's whole list of members, which is read only if it has an unverified account.</summary>
-    private async Task<List<MemberEntry>> FlagClaimsAsync(IReadOnlyList<MemberEntry> entries, CancellationToken cancellationToken)
-    {
-        var flagged = new List<MemberEntry>();
-        foreach (var ofClass in entries.GroupBy(entry => entry.Member.ClassId))
-        {
-            var ids = ofClass.Select(entry => entry.Member.Id);
-            flagged.AddRange(ofClass.Any(entry => entry.Member.IsUnverified)
-                ? (await members.OfAsync(ofClass.Key, cancellationToken)).IntersectBy(ids, entry => entry.Member.Id)
-                : ofClass);
-        }
-
-        return flagged;
     }
 
     /// <summary>When each of them last began a quiz, a practice or a lab, without what staff only tried.</summary>

@@ -43,7 +43,7 @@ internal sealed class ReportedDeadlines(ClassCompletionRows completions, WorkHis
     {
         if (await ReadAsync(row.ClassId, cancellationToken) is not { } report || !report.Rows.TryGetValue(id, out var own)) return row;
         var classroom = report.Pace.Class;
-        row = row with { CompleteBy = own.GetDeadline(classroom), Late = own.IsLate(classroom) };
+        row = row with { Member = own.Entry.Member.Id, CompleteBy = own.GetDeadline(classroom), Late = own.IsLate(classroom) };
         if (own.Pace is not { State: var state }) return row;
         return row with { Pace = PaceTexts.Key(state), Badge = DeadlineTexts.DescribeState(state, row.Late, classroom) };
     }

@@ -23,7 +23,7 @@ internal static class LoggedPages
         "categories", "final-grades/scale", "grades/own", "completion/certificate",
         "assignments/{assignment:guid}/marking", "assignments/{assignment:guid}/marking/{section}/{name}/rubric",
         "announcements", "announcements/new", "announcements/{announcement:guid}",
-        "completion/deadline", "completion/pace", "labs/{session:guid}/help",
+        "completion/deadline", "completion/exams", "completion/pace", "labs/{session:guid}/help",
         "completion/rule", "completion/own", "certificate", "certificate/pdf", "certificate/badge", "certificate/jwt",
     ];
 
@@ -65,9 +65,9 @@ internal static class LoggedPages
         _ when path.StartsWith("grades.", StringComparison.Ordinal) => AccessKind.GradesFile,
         "assignments/{assignment:guid}/members/{member:guid}" or "assignments/{assignment:guid}/tasks/{task}" => AccessKind.Work,
         "assignments/{assignment:guid}/analysis/{section}/{name}/answers" => AccessKind.QuestionAnswers,
-        "completion" or "completion.csv" or "completion.xlsx" or "completion/apply" => AccessKind.Completions,
+        "completion" or "completion.csv" or "completion.xlsx" or "completion/apply" or "completion/blocked" => AccessKind.Completions,
         "assignments/{assignment:guid}/marking/{section}/{name}" => AccessKind.QuestionAnswers,
-        "completion/{member:guid}" => AccessKind.Completion,
+        "completion/{member:guid}" or "completion/{member:guid}/deadline" => AccessKind.Completion,
         "live" or "live/changes" or "assignments/{assignment:guid}/live" or "assignments/{assignment:guid}/live/changes"
             or "assignments/{assignment:guid}/messages" => AccessKind.Live,
         "mail" or MailPreview => AccessKind.Mailings,

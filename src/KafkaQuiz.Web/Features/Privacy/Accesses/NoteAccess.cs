@@ -65,7 +65,7 @@ internal sealed class NoteAccess(IDatabaseReader reader, IDurableWriter writer, 
                 http.RequestAborted);
             // Learners are shown nothing else; staff may try an assignment too.
             // An education manager, however, may be a learner of the class whose lists they read.
-            bool isManagersList = kind is AccessKind.Completions or AccessKind.Mailings;
+            bool isManagersList = kind is AccessKind.Completions or AccessKind.Completion or AccessKind.Mailings;
             if ((own is (_, ClassRole.Learner) && !isManagersList) || (own is (var self, _) && self == member)) return [];
         }
 

@@ -76,7 +76,7 @@ public sealed class JoiningTests(ClassPeople people) : IClassFixture<ClassPeople
     [Theory]
     [InlineData(null)]
     [InlineData("1001")]
-    public async Task Files_and_the_API_keep_a_claimed_roster_entry_and_mark_only_the_account(string? typed)
+    public async Task The_grades_file_and_the_API_keep_a_claimed_roster_entry_and_mark_only_the_account(string? typed)
     {
         var course = await RosteredClass.CreateAsync(people.Site, people[Who.Instructor]);
         await course.ImportRosterAsync("학번,이름\n1001,김하나\n");
@@ -85,12 +85,15 @@ public sealed class JoiningTests(ClassPeople people) : IClassFixture<ClassPeople
 
         var learners = (await course.GetAsync("/completion")).GetProperty("learners").EnumerateArray();
         Assert.Equal(expected, learners.Select(row => (row.GetProperty("awaitsApproval").GetBoolean(), row.Text("studentNumber"))).Order());
-        foreach (string file in new[] { "grades.csv", "completion.csv" })
+        Assert.Equal(expected, await ReadFileAsync("grades.csv"));
+        Assert.Equal([(true, "1001")], await ReadFileAsync("completion.csv"));
+
+        async Task<IEnumerable<(bool, string?)>> ReadFileAsync(string file)
         {
             string csv = await course.Instructor.Http.GetStringAsync(new Uri($"{course.Api}/{file}", UriKind.Relative), Token);
             var rows = csv.Trim().Split('\n').Skip(1)
                 .Select(line => (line.Contains("승인 대기", StringComparison.Ordinal), (string?)line.Split(',')[0].Trim('"', '=')));
-            Assert.Equal(expected, rows.Order());
+            return rows.Order();
         }
     }
 

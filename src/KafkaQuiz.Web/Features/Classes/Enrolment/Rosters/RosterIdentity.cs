@@ -12,6 +12,9 @@ internal sealed record RosterIdentity(
     /// <summary>When the person was enrolled. A relative deadline counts from it, whichever account they turn out to have.</summary>
     public DateTimeOffset? EnrolledAt { get; init; }
 
+    /// <summary>Null unless the person's completion deadline was ever moved.</summary>
+    public MovedDeadline? Deadline { get; init; }
+
     public static RosterIdentity FromMember(ClassMember member) => new(
         member.Name,
         member.StudentNumber,
@@ -24,6 +27,7 @@ internal sealed record RosterIdentity(
         member.IsUnverified)
     {
         EnrolledAt = member.ListedAt ?? member.AddedAt,
+        Deadline = member.CompleteByChangedAt is { } changedAt ? new(member.CompleteBy, changedAt, member.CompleteByChangedBy) : null,
     };
 
     public void WriteTo(ClassMember member)
@@ -38,6 +42,9 @@ internal sealed record RosterIdentity(
         member.MoreTime = MoreTime;
         member.IsUnverified = IsUnverified;
         member.ListedAt = EnrolledAt == member.AddedAt ? null : EnrolledAt;
+        member.CompleteBy = Deadline?.CompleteBy;
+        member.CompleteByChangedAt = Deadline?.ChangedAt;
+        member.CompleteByChangedBy = Deadline?.ChangedBy;
     }
 
     /// <summary>This identity, with its blanks filled from another one of the same person.</summary>
@@ -53,7 +60,10 @@ internal sealed record RosterIdentity(
         IsUnverified && other.IsUnverified)
     {
         EnrolledAt = new[] { EnrolledAt, other.EnrolledAt }.Min(),
+        Deadline = new[] { Deadline, other.Deadline }.MaxBy(deadline => deadline?.ChangedAt),
     };
 
     private static string Either(string first, string second) => first.Length > 0 ? first : second;
+
+    internal sealed record MovedDeadline(DateTimeOffset? CompleteBy, DateTimeOffset ChangedAt, Guid? ChangedBy);
 }

@@ -34,6 +34,7 @@ internal static class ClassCompletionApi
         classes.MapPost("{id:guid}/certificate", IssueAsync).WithSummary("Issue your class certificate in the name that you confirm");
         ClassCertificateFiles.Map(classes);
         CompletionSettingApi.Map(classes);
+        RequiredExamsApi.Map(classes);
         DeadlineApi.Map(classes);
     }
 
@@ -71,6 +72,8 @@ internal static class ClassCompletionApi
         public bool? NeedsAssignedQuizzes { get; init; }
 
         public ClassRuleForm ToForm() => new(Typed(Chapters), Labs ?? [], Evidence, Typed(Assignments), Typed(Total), JudgedFrom) { NoCompletion = NoCompletion };
+
+        public RuleOptions ToOptions() => new() { NeedsNewWork = NeedsNewWork, NeedsAssignedQuizzes = NeedsAssignedQuizzes };
 
         public static RuleJson Of(ClassRule rule) => new(
             rule.Chapters.ToDictionary(one => one.Of, one => (decimal?)one.Least), rule.Labs, [.. rule.Evidence.Select(AssignmentTexts.Key)],
@@ -123,6 +126,12 @@ internal static class ClassCompletionApi
 
         /// <summary>Whether this is an unapproved account, with the number that it typed. Any roster entry has its own row.</summary>
         public bool AwaitsApproval { get; init; }
+
+        /// <summary>Whether this is the roster entry of such an account. Leave it out to count each person once.</summary>
+        public bool Claimed { get; init; }
+
+        /// <summary>The ids of the required assignments that they have not passed and cannot attempt again.</summary>
+        public IReadOnlyList<Guid> BlockedBy { get; init; } = [];
     }
 
     /// <param name="Rule">Null if completing the course completes the class.</param>
@@ -156,8 +165,8 @@ internal static class ClassCompletionApi
     /// <param name="search">Part of a name, student number or e-mail address.</param>
     /// <param name="group">Only members of that group.</param>
     /// <param name="state">
-    /// <c>done</c>, <c>open</c>, <c>revoked</c>, <c>not-started</c>, <c>behind</c>, <c>on-track</c>, <c>overdue</c> or <c>late</c>;
-    /// defaults to all.
+    /// <c>done</c>, <c>open</c>, <c>revoked</c>, <c>not-started</c>, <c>behind</c>, <c>on-track</c>, <c>overdue</c>, <c>late</c> or
+    /// <c>blocked</c>; defaults to all.
     /// </param>
     /// <param name="department">Only learners of that department; <c>-</c> for those without one.</param>
     /// <param name="sort"><c>number</c>, <c>name</c>, <c>date</c> or <c>missing</c>; prefix with <c>-</c> to reverse the order.</param>
@@ -189,13 +198,15 @@ internal static class ClassCompletionApi
             CompleteBy = row.GetDeadline(table.Seat.Class),
             Late = row.IsLate(table.Seat.Class),
             AwaitsApproval = row.Entry.AwaitsApproval,
+            Claimed = row.Entry.IsClaimed,
+            BlockedBy = [.. row.GetBlockedItems(table.Seat.Class).Select(item => item.Assignment!.Id)],
             Removed = !row.Entry.Member.IsEnrolled(),
             Pace = row.Pace is { } pace ? PaceTexts.Key(pace.State) : null,
         })]));
     }
 
     private static async Task<Results<NoContent, NotFound, ValidationProblem>> SetAsync(HttpContext http, Guid id, RuleJson body, SetClassRule set, CancellationToken cancellationToken) =>
-        (await set.HandleAsync(http.User, id, body.ToForm(), body.NeedsNewWork, body.NeedsAssignedQuizzes, cancellationToken)).ToApi();
+        (await set.HandleAsync(http.User, id, body.ToForm(), body.ToOptions(), cancellationToken)).ToApi();
 
     private static async Task<Results<NoContent, NotFound, ValidationProblem>> ClearAsync(HttpContext http, Guid id, SetClassRule set, CancellationToken cancellationToken) =>
         (await set.HandleAsync(http.User, id, null, cancellationToken)).ToApi();

@@ -2,6 +2,7 @@ using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Classes.Counting;
 using KafkaQuiz.Web.Features.Classes.Pages;
+using KafkaQuiz.Web.Features.Completion.Blocked;
 using KafkaQuiz.Web.Features.Completion.Deadlines.Pages;
 using KafkaQuiz.Web.Features.Completion.Pages;
 using KafkaQuiz.Web.Host;
@@ -32,6 +33,8 @@ internal static class ClassCompletionPages
         ClassCertificateFiles.Map(classes);
         CompletionSettingPages.Map(classes);
         DeadlinePages.Map(classes);
+        MemberDeadlinePages.Map(classes);
+        BlockedLearnerPages.Map(classes);
     }
 
     public static string Address(Guid classId) => ClassPages.Address(classId) + "/completion";
@@ -58,9 +61,14 @@ internal static class ClassCompletionPages
             "none" => Read(form) with { NoCompletion = true },
             _ => null,
         };
-        bool? needsNewWork = ReadCheckbox(form, "needsNewWork");
-        bool? needsAssignedQuizzes = ReadCheckbox(form, "needsAssignedQuizzes");
-        return await set.HandleAsync(http.User, id, typed, needsNewWork, needsAssignedQuizzes, cancellationToken) switch
+        var options = new RuleOptions
+        {
+            NeedsNewWork = ReadCheckbox(form, "needsNewWork"),
+            NeedsAssignedQuizzes = ReadCheckbox(form, "needsAssignedQuizzes"),
+            NeedsExams = ReadCheckbox(form, "needsExams"),
+            OptionalExams = ReadOptionalExams(form),
+        };
+        return await set.HandleAsync(http.User, id, typed, options, cancellationToken) switch
         {
             { Value: not null } => new SeeOther(PlanFocus.SavedAddress(id, PlanFocus.Requirements)),
             { Errors: { } errors } => await plan.ShowAsync(http, id, new(PlanFocus.Requirements) { TypedRule = typed, Errors = errors }),
@@ -71,6 +79,11 @@ internal static class ClassCompletionPages
     /// <summary>A hidden field of the same name tells a cleared checkbox from a form without one.</summary>
     internal static bool? ReadCheckbox(IFormCollection form, string name) =>
         form.ContainsKey(name) ? form[name].Contains("1") : null;
+
+    /// <summary>Null for a form without these boxes. Text that is no id becomes an empty one, which is refused as unknown.</summary>
+    internal static List<Guid>? ReadOptionalExams(IFormCollection form) => form.ContainsKey("needsExams")
+        ? [.. form["optionalExams"].Select(typed => Guid.TryParse(typed, out var exam) ? exam : Guid.Empty)]
+        : null;
 
     private static ClassRuleForm Read(IFormCollection form) => new(
         Results(form, ChapterField), [.. form["lab"].OfType<string>()], [.. form["evidence"].OfType<string>()], Results(form, AssignmentField), form["total"], form["judgedFrom"]);

@@ -1,0 +1,41 @@
+using KafkaQuiz.Web.Features.Accounts;
+using KafkaQuiz.Web.Features.Completion.OfClasses.Pages;
+using KafkaQuiz.Web.Host;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace KafkaQuiz.Web.Features.Completion.Deadlines.Pages;
+
+/// <summary>The page that moves one learner's deadline. It shows no grades, so education managers can open it too.</summary>
+internal static class MemberDeadlinePages
+{
+    public static void Map(IEndpointRouteBuilder classes)
+    {
+        classes.MapGet("{id:guid}/completion/{member:guid}/deadline", ShowAsync);
+        classes.MapPost("{id:guid}/completion/{member:guid}/deadline", MoveAsync);
+    }
+
+    public static string Address(Guid classId, Guid memberId) => $"{ClassCompletionPages.Address(classId)}/{memberId}/deadline";
+
+    private static Task<IResult> ShowAsync(
+        HttpContext http, Guid id, Guid member, MoveDeadline move, CancellationToken cancellationToken) =>
+        RenderAsync(http, id, member, move, typed: null, errors: [], cancellationToken);
+
+    private static async Task<IResult> MoveAsync(
+        HttpContext http, Guid id, Guid member, IFormCollection form, MoveDeadline move, CancellationToken cancellationToken)
+    {
+        string? typed = form[MoveDeadline.Field];
+        var answer = await move.HandleAsync(http.User, id, member, typed, cancellationToken);
+        if (answer.IsDone) return new SeeOther(Address(id, member) + "?saved=1");
+        if (answer.Errors is not { } errors) return TypedResults.NotFound();
+        return await RenderAsync(http, id, member, move, typed, errors, cancellationToken);
+    }
+
+    private static async Task<IResult> RenderAsync(
+        HttpContext http, Guid id, Guid member, MoveDeadline move, string? typed, FormErrors errors, CancellationToken cancellationToken)
+    {
+        if (await move.FindAsync(http.User, id, member, cancellationToken) is not var (seat, entry)) return TypedResults.NotFound();
+        string? movedBy = await move.FindMoverAsync(entry.Member, cancellationToken);
+        var parameters = new { Seat = seat, Entry = entry, MovedBy = movedBy, Typed = typed, Errors = errors };
+        return new RazorComponentResult<MemberDeadlinePage>(parameters).WithStatus(errors);
+    }
+}

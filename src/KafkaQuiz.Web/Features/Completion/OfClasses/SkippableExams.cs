@@ -1,0 +1,40 @@
+using KafkaQuiz.Assessment.Progress;
+using KafkaQuiz.Content;
+using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Completion;
+using KafkaQuiz.Data.Reading;
+using KafkaQuiz.Web.Features.Classes;
+using KafkaQuiz.Web.Features.Classes.Assignments;
+using KafkaQuiz.Web.Features.Classes.Overview;
+using KafkaQuiz.Web.Features.Completion.OfClasses.Pages;
+using KafkaQuiz.Web.Features.Course;
+using static KafkaQuiz.Web.Languages.Language;
+
+namespace KafkaQuiz.Web.Features.Completion.OfClasses;
+
+/// <summary>Warns on the overview of a class whose staff have never decided whether its exams are required.</summary>
+internal sealed class SkippableExams(JudgeClass judge, ContextReader reader, CurrentCourse course) : IOpenItemSource
+{
+    public static string Describe(IEnumerable<Assignment> exams, CourseContent content)
+    {
+        var names = exams.Select(exam => AssignmentTexts.Title(exam, content) + (exam.IsDraft ? T("(초안)", " (draft)") : ""));
+        string titles = string.Join(", ", names);
+        return T($"응시하지 않아도 수료할 수 있는 시험: {titles}.", $"Learners can complete the class without these exams: {titles}.");
+    }
+
+    /// <summary>It changes no grade, so the checklist before finalising leaves it out.</summary>
+    public Task<IReadOnlyList<OpenItem>> ListAsync(ClassSeat seat, CancellationToken cancellationToken) =>
+        Task.FromResult<IReadOnlyList<OpenItem>>([]);
+
+    public async Task<IReadOnlyList<OpenItem>> ListRecentAsync(ClassSeat seat, int learners, CancellationToken cancellationToken)
+    {
+        if (seat.Class is not { NeedsExams: null, GradesLocked: false, Id: var classId }) return [];
+        var rule = await judge.ReadRuleAsync(classId, cancellationToken) ?? ClassRule.Of(course.Content);
+        var assignments = await reader.ReadAsync(state => CompletionLookups.AssignmentsAsync(state, classId), cancellationToken);
+        var exams = RequiredExams.FindSkippable(seat.Class, rule, assignments).FindAll(exam => !exam.IsOptionalExam && !exam.IsDraft);
+
+        string text = Describe(exams, course.Content) + T(" 필수로 정하거나 예외로 표시하세요.", " Require them, or mark them as optional.");
+        string address = ClassCompletionPages.Address(classId) + "/rule";
+        return [new("skippable-exams", exams.Count, text, T("수료 조건", "Completion requirements"), address) { NeedsInstructor = true }];
+    }
+}

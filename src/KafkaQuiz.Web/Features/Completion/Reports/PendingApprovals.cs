@@ -1,0 +1,42 @@
+using KafkaQuiz.Data;
+using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Web.Features.Classes;
+using Microsoft.EntityFrameworkCore;
+
+namespace KafkaQuiz.Web.Features.Completion.Reports;
+
+/// <summary>
+/// The accounts that await approval, with the roster entries that they claim. The report's lists of completed and of open learners both
+/// ask here, so that such a person is in only one of them. The caller has checked access.
+/// </summary>
+internal sealed class PendingApprovals(ClassMembers members, KafkaQuizDbContext database)
+{
+    private readonly Dictionary<Guid, List<MemberEntry>> _byClass = [];
+    private HashSet<Guid>? _affectedClasses;
+
+    public async Task<List<MemberEntry>> ListAsync(IEnumerable<Guid> classIds, CancellationToken cancellationToken)
+    {
+        var accounts = new List<MemberEntry>();
+        foreach (var classId in classIds.Distinct())
+        {
+            // Claims follow from a class's whole list of members, which is read only if it can have any.
+            _affectedClasses ??= await FindAffectedClassesAsync(cancellationToken);
+            if (!_affectedClasses.Contains(classId)) continue;
+            if (!_byClass.TryGetValue(classId, out var ofClass))
+            {
+                var entries = await members.OfAsync(classId, cancellationToken);
+                _byClass[classId] = ofClass = [.. entries.Where(entry => entry.AwaitsApproval)];
+            }
+
+            accounts.AddRange(ofClass);
+        }
+
+        return accounts;
+    }
+
+    private Task<HashSet<Guid>> FindAffectedClassesAsync(CancellationToken cancellationToken) => database.EnrolledLearners()
+        .Where(member => member.IsUnverified)
+        .Select(member => member.ClassId)
+        .Intersect(RosterRule.Entries(database.Set<ClassMember>()).Select(member => member.ClassId))
+        .ToHashSetAsync(cancellationToken);
+}

@@ -1,10 +1,12 @@
 using System.Security.Claims;
+using KafkaQuiz.Assessment.Progress;
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Classes;
+using KafkaQuiz.Web.Features.Classes.Assignments;
 using KafkaQuiz.Web.Features.Classes.Totals;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.TimeZones;
@@ -65,6 +67,13 @@ internal sealed class SetClassRule(
             cancellationToken);
     }
 
+    private static string WriteSorted(ClassRule rule) => CompletionJson.Write(rule with
+    {
+        Chapters = [.. rule.Chapters.OrderBy(chapter => chapter.Of, StringComparer.Ordinal)],
+        Labs = [.. rule.Labs.Order(StringComparer.Ordinal)],
+        Assignments = [.. rule.Assignments.OrderBy(assignment => assignment.Of, StringComparer.Ordinal)],
+    });
+
     /// <summary>A completion is permanent, so a changed option waits for an hour like any other change of the rule.</summary>
     private async Task RestartWaitAsync(Guid classId, Guid by, DateTimeOffset now, CancellationToken cancellationToken)
     {
@@ -92,13 +101,22 @@ internal sealed class SetClassRule(
 
         var assignments = await database.Set<Assignment>().AsNoTracking().Where(assignment => assignment.ClassId == classId).ToListAsync(cancellationToken);
         var errors = new FormErrors();
-        var rule = form.Read(course.Content, assignments, ReaderZone.Find(classroom.TimeZone)!, errors);
+        var zone = ReaderZone.Find(classroom.TimeZone)!;
+        var rule = form.Read(course.Content, assignments, zone, errors);
         if (errors.Count > 0) return errors;
+        string? stored = await rules.Select(found => found.Rule).SingleOrDefaultAsync(cancellationToken);
+        if (stored is not null && CompletionJson.Read<ClassRule?>(stored) is { } before)
+        {
+            // Saving the same rule must not suspend it for another hour. A form sends it back in its own order, and without seconds.
+            bool keepsDay = !rule.NoCompletion && form.JudgedFrom == ClassTime.Write(before.JudgedFrom, zone);
+            if (keepsDay) rule = rule with { JudgedFrom = before.JudgedFrom };
+            if (WriteSorted(rule) == WriteSorted(before)) return classroom;
+        }
+
         var row = new StoredClassRule { ClassId = classId, Rule = CompletionJson.Write(rule), ChangedAt = now, ChangedBy = by };
         if (!await database.InsertIfAbsentAsync(row, cancellationToken))
         {
-            // Saving the same rule again must not suspend it for another hour.
-            await rules.Where(stored => stored.Rule != row.Rule).ExecuteUpdateAsync(
+            await rules.ExecuteUpdateAsync(
                 set => set.SetProperty(one => one.Rule, row.Rule).SetProperty(one => one.ChangedAt, now).SetProperty(one => one.ChangedBy, by)
                     .SetProperty(one => one.AppliedAt, (DateTimeOffset?)null),
                 cancellationToken);

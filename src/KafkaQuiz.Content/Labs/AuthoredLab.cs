@@ -1,5 +1,6 @@
 using System.Globalization;
 using KafkaQuiz.Content.Expressions;
+using KafkaQuiz.Content.Labs.Exercises;
 using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Content.Yaml;
 
@@ -77,6 +78,8 @@ internal sealed record AuthoredLab(YamlNode Node, Draws Draws, LocalizedText Pag
 
     private void TryAttempts(Dictionary<string, Value> values, Lab lab, FaultList faults)
     {
+        // An instructor's programming lab has none.
+        if (attempts.Entries.Count == 0) return;
         var node = Fill(attempts, values);
         LabReader.Attempts.Check(node, faults);
         if (faults.Errors > 0) return;
@@ -95,6 +98,7 @@ internal sealed record AuthoredLab(YamlNode Node, Draws Draws, LocalizedText Pag
 
     private LabAttempts ReadAttempts(ulong seed, Dictionary<string, Value> values)
     {
+        if (attempts.Entries.Count == 0) return new([], [], []);
         var faults = new FaultList(Id) { IsRelaxed = IsOwn };
         var node = Fill(attempts, values);
         LabReader.Attempts.Check(node, faults);
@@ -146,23 +150,33 @@ internal sealed record AuthoredLab(YamlNode Node, Draws Draws, LocalizedText Pag
     private Lab Read(YamlNode node, ulong seed, IReadOnlyDictionary<string, Value> drawn, LocalizedText page, Lazy<LabAttempts> given)
     {
         var setup = Steps(node["setup"]);
+        var program = node["program"] is { } script ? ProgramScript.Read(script) : null;
+        if (program?.Exercise is not null)
+        {
+            var contract = ExerciseContract.Write(program);
+            page = new($"{page.Ko}\n\n{contract.Ko}", $"{page.En}\n\n{contract.En}");
+        }
+
         return new(
             this,
             seed,
             drawn.ToDictionary(value => value.Key, value => value.Value.ToString(), StringComparer.Ordinal),
             page,
             setup,
-            [.. node["tasks"]!.Items.Select(item => Task(item, setup))],
+            [.. node["tasks"]!.Items.Select(item => WithFreeParts(Task(item, setup), program?.Exercise))],
             new LateList<LabStep>(() => given.Value.Solution),
             new LateList<WrongAttempt>(() => given.Value.Wrong))
         {
             OpenVars = drawn.Where(value => !secrets.Contains(value.Key) && told.Value.Contains(value.Key)).ToDictionary(value => value.Key, value => value.Value.ToString(), StringComparer.Ordinal),
-            Program = node["program"] is { } program ? ProgramScript.Read(program) : null,
+            Program = program,
             Right = new LateList<RightAttempt>(() => given.Value.Right),
             Servers = LabShapes.Words(node["cluster"]!["servers"]),
             Answers = [.. (node["answers"]?.Items ?? []).Select(AnswerForms.Read)],
         };
     }
+
+    private static LabTask WithFreeParts(LabTask task, Exercise? exercise) =>
+        exercise is not null && task.Check is ProgramRuleCheck rule ? task with { Check = rule with { Free = exercise.Free } } : task;
 
     private static LabTask Task(YamlNode node, IReadOnlyList<LabStep> setup) => new(
         node["id"]!.Text,
@@ -213,7 +227,7 @@ internal sealed record AuthoredLab(YamlNode Node, Draws Draws, LocalizedText Pag
                 var entries = new List<YamlEntry>(node.Entries.Count);
                 foreach (var entry in node.Entries)
                 {
-                    var value = Fill(entry.Value, values);
+                    var value = ProgramScript.IsVerbatim(Node, entry) ? entry.Value : Fill(entry.Value, values);
                     entries.Add(value == entry.Value ? entry : new(entry.Key, value));
                 }
                 return new YamlMap(entries, node.Line, node.Column);

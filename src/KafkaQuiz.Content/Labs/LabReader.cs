@@ -201,7 +201,7 @@ internal static class LabReader
         var names = draws.Parameters.Select(parameter => parameter.Name).Concat(AuthoredLab.RecordMarks).ToHashSet(StringComparer.Ordinal);
         foreach (var text in faults.IsRelaxed ? [] : Localized(node))
             TextLint.Check(text, Text(text), faults);
-        CheckMarks(node, names, faults);
+        CheckMarks(node, node, names, faults);
         if (page is null)
             return;
         ExpressionReader.CheckMarks(pagePlace, page.Ko, names, faults);
@@ -220,14 +220,14 @@ internal static class LabReader
         .. (node["tasks"]?.Items ?? []).SelectMany(item => new[] { item["expects"], item["shows"] }).OfType<YamlNode>(),
     ];
 
-    private static void CheckMarks(YamlNode node, HashSet<string> names, FaultList faults)
+    private static void CheckMarks(YamlNode lab, YamlNode node, HashSet<string> names, FaultList faults)
     {
         if (node is YamlScalar)
             ExpressionReader.CheckMarks(node, node.Text, names, faults);
         foreach (var item in node.Items)
-            CheckMarks(item, names, faults);
-        foreach (var entry in node.Entries)
-            CheckMarks(entry.Value, names, faults);
+            CheckMarks(lab, item, names, faults);
+        foreach (var entry in node.Entries.Where(entry => !ProgramScript.IsVerbatim(lab, entry)))
+            CheckMarks(lab, entry.Value, names, faults);
     }
 
     private static void CheckTasks(YamlNode node, FaultList faults)

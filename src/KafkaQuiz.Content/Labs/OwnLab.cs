@@ -21,17 +21,21 @@ public static partial class OwnLab
 
     private const string PageKey = "page";
 
-    // The server chooses the id.
-    // Programming labs and incidents run simulations on the server, for which there are no limits.
-    private static readonly string[] courseOnlyKeys = ["id", "kind", "program"];
-
     // A course lab has dozens of attempts, which are slow to replay and would all have to follow the instructor's changes.
-    private static readonly string[] uncopiedKeys = [.. courseOnlyKeys, "right", "wrong", "fine"];
+    private static readonly string[] uncopiedKeys = ["id", "right", "wrong", "fine"];
 
     private static readonly ConcurrentDictionary<Language, string> schemas = new();
 
+    // The server chooses the id. Incidents run simulations on the server, for which there are no limits.
     private static readonly MapShape shape = new(
-        [.. LabReader.Shape.Keys.Where(key => !courseOnlyKeys.Contains(key.Name)), Key.Required(PageKey, LocalizedShape.Any)]);
+    [
+        .. LabReader.Shape.Keys.Where(key => key.Name is not ("id" or "kind")),
+        Key.Optional("kind", new EnumShape("program")),
+        Key.Required(PageKey, LocalizedShape.Any),
+    ]);
+
+    // The server runs no program of an instructor's, not even a simulated one. Its author runs the model solution instead.
+    private static readonly MapShape programShape = new([.. shape.Keys.Where(key => !AuthoredLab.IsAttempt(key.Name))]);
 
     /// <summary>Whether an id is that of an instructor's lab.</summary>
     public static bool IsOwn(string id) => Id().IsMatch(id);
@@ -114,11 +118,40 @@ public static partial class OwnLab
         if (!CanDraw(corrected, seed)) return false;
         var values = corrected.For(seed).Vars;
         return started.For(seed).OpenVars.All(shown => values.GetValueOrDefault(shown.Key, shown.Value) == shown.Value)
-            && ((AuthoredLab)started).WriteSetup(seed) == ((AuthoredLab)corrected).WriteSetup(seed);
+            && ((AuthoredLab)started).WriteSetup(seed) == ((AuthoredLab)corrected).WriteSetup(seed)
+            && HasSameRuns(started, corrected);
+    }
+
+    /// <summary>Whether a program meets the same input, expected results and failures in both labs. Free parts may differ.</summary>
+    public static bool HasSameRuns(LabDefinition first, LabDefinition second)
+    {
+        ArgumentNullException.ThrowIfNull(first);
+        ArgumentNullException.ThrowIfNull(second);
+        return JsonNode.DeepEquals(DescribeRuns(first), DescribeRuns(second));
+    }
+
+    /// <summary>The YAML text of a copy of a programming lab of the course, with its starters and its Node.js solution.</summary>
+    /// <param name="lab">The original.</param>
+    /// <param name="root">The folder that holds <c>labs</c>.</param>
+    public static string CopyProgram(LabDefinition lab, string root)
+    {
+        var tree = QuestionYaml.Parse(Copy(lab, []), out _)!;
+        var program = tree["program"]!.AsObject();
+        program.Remove("passed-by-starters");
+        var starters = new JsonObject();
+        foreach (string language in StarterProject.Languages.Keys)
+        {
+            if (StarterProject.ReadProgram(root, lab.For(0), language) is { } source) starters[language] = source;
+        }
+
+        if (starters.Count > 0) program["starters"] = starters;
+        if (StarterProject.FindSolution(root, lab, "node") is { } model)
+            program["model"] = File.ReadAllText(model).ReplaceLineEndings("\n");
+        return QuestionYaml.Write(tree);
     }
 
     /// <summary>Whether an instructor's lab can do all that this course lab does.</summary>
-    public static bool CanCopy(LabDefinition lab) => lab is { Kind: LabKind.Standard, Cluster.Machine: false };
+    public static bool CanCopy(LabDefinition lab) => lab is { Kind: LabKind.Standard or LabKind.Program, Cluster.Machine: false };
 
     /// <summary>The YAML text of an instructor's copy of a course lab.</summary>
     /// <param name="lab">The original.</param>
@@ -131,10 +164,20 @@ public static partial class OwnLab
         string source = file ?? QuestionYaml.Write(JsonNode.Parse(lab.Canonical)!);
 
         var entries = Parse(source)!.Entries;
+        string[] omitted = lab.Kind == LabKind.Program ? [.. uncopiedKeys, "solution"] : uncopiedKeys;
         var kept = source.ReplaceLineEndings("\n").TrimEnd().Split('\n').Where((_, index) =>
-            entries.LastOrDefault(entry => entry.Key.Line <= index + 1) is { } entry && !uncopiedKeys.Contains(entry.Key.Text));
+            entries.LastOrDefault(entry => entry.Key.Line <= index + 1) is { } entry && !omitted.Contains(entry.Key.Text));
         var page = new JsonObject { [PageKey] = new JsonObject { ["ko"] = lab.PageTemplate.Ko, ["en"] = lab.PageTemplate.En } };
         return string.Join('\n', kept) + "\n" + QuestionYaml.Write(page);
+    }
+
+    private static JsonObject? DescribeRuns(LabDefinition lab)
+    {
+        if (lab.Kind != LabKind.Program || JsonNode.Parse(lab.Canonical)!["program"] is not JsonObject program) return null;
+        foreach (string key in new[] { "starters", "model", "passed-by-starters" }) program.Remove(key);
+        (program["exercise"] as JsonObject)?.Remove("free");
+        program["brokers"] = lab.Cluster.Brokers;
+        return program;
     }
 
     private static YamlNode? Parse(string text) => YamlFile.Read(text, new FaultList("lab"));
@@ -143,7 +186,7 @@ public static partial class OwnLab
 
     private static LabDefinition? Validate(YamlNode written, string id, CourseContent course, FaultList faults)
     {
-        shape.Check(written, faults);
+        (written["program"] is null ? shape : programShape).Check(written, faults);
         if (faults.Errors == 0) OwnLabLimits.CheckSource(written, faults);
         if (faults.Errors > 0) return null;
 

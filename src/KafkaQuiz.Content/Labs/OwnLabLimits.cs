@@ -58,6 +58,14 @@ internal static partial class OwnLabLimits
                 $"검사는 힌트의 것을 포함해 {MaxChecks}개까지입니다.", $"A lab can have at most {MaxChecks} checks, including those in hints."));
         }
 
+        var programTopics = lab.Program?.WrittenTopics.Append(lab.Program.Input).Select(topic => topic.Name) ?? [];
+        foreach (string name in programTopics.Where(name => !TopicName().IsMatch(name) || name is "." or ".." or ['_', '_', ..]))
+            Refuse(node["program"]!, faults, new($"토픽 이름으로 쓸 수 없습니다: {name}", $"This is not a legal topic name: {name}"));
+
+        // It is written into the properties file of a starter project.
+        if (lab.Program?.Group is { } group && !TopicName().IsMatch(group))
+            Refuse(node["program"]!, faults, new("그룹 ID에는 영문자, 숫자와 . _ -만 쓰세요.", "Use only letters, digits and . _ - in the group id."));
+
         if (node["setup"] is { } setup) CheckSteps(lab.Setup, setup, faults);
     }
 

@@ -2,6 +2,7 @@ using KafkaQuiz.Content;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Programs;
+using KafkaQuiz.Labs.Programs.Exercises;
 
 namespace KafkaQuiz.Labs.Checks;
 
@@ -10,7 +11,7 @@ internal static class ProgramRuleGrading
 {
     public static CheckVerdict Evaluate(ProgramRuleCheck check, Scene scene)
     {
-        var expected = Expected(check.Rule);
+        var expected = scene.Now.Program?.Value?.Exercise is null ? Expected(check.Rule) : ExpectedOfExercise(check.Rule);
         if (!Scene.TryRead(scene.Now.Program, "program", expected, out var reading, out var unknown)) return unknown;
 
         var run = reading.Value ?? new ProgramRun(RunState.NotStarted);
@@ -19,10 +20,16 @@ internal static class ProgramRuleGrading
 
         var history = new RunHistory(run);
         var interruption = RunInterruption.Find(history);
-        if (FindViolation(check.Rule, history) is { } violation)
+        if (FindViolation(check, history) is { } violation)
         {
             var failed = CheckVerdict.Of(false, expected, violation.Summary, reading.Source);
             return failed with { CounterExample = violation.Example, Interruption = interruption };
+        }
+
+        if (run.Exercise is not null && new ExerciseRules(history, check.Free).HasWrongResults)
+        {
+            var unconfirmed = new LocalizedText("결과가 모두 맞아야 확인할 수 있습니다.", "Only a run without wrong results can confirm this.");
+            return CheckVerdict.Of(false, expected, unconfirmed, reading.Source) with { Interruption = interruption };
         }
 
         // A program that does nothing breaks no rule. Only one that met every failure has shown that it keeps them.
@@ -38,12 +45,16 @@ internal static class ProgramRuleGrading
     {
         var history = new RunHistory(run);
         var checks = lab.Tasks.SelectMany(task => task.Checks).OfType<ProgramRuleCheck>();
-        return checks.Any(check => FindViolation(check.Rule, history) is not null);
+        return checks.Any(check => FindViolation(check, history) is not null);
     }
+
+    private static RuleViolation? FindViolation(ProgramRuleCheck check, RunHistory history) => history.Run.Exercise is null
+        ? FindViolation(check.Rule, history)
+        : new ExerciseRules(history, check.Free).FindViolation(check.Rule, () => FindViolation(check.Rule, history));
 
     private static RuleViolation? FindViolation(ProgramRule rule, RunHistory history) => rule switch
     {
-        ProgramRule.Complete => OutputRules.Complete(history),
+        ProgramRule.Complete or ProgramRule.SameResults => OutputRules.Complete(history),
         ProgramRule.InOrder => OutputRules.InOrder(history),
         ProgramRule.DeadLetters => OutputRules.DeadLetters(history),
         ProgramRule.CommittedInput => OutputRules.CommittedInput(history),
@@ -55,8 +66,13 @@ internal static class ProgramRuleGrading
         _ => throw new ArgumentOutOfRangeException(nameof(rule), rule, null),
     };
 
+    private static LocalizedText ExpectedOfExercise(ProgramRule rule) => rule == ProgramRule.InOrder
+        ? new("키가 같은 결과는 한 파티션에 순서대로 있어야 합니다.", "The results of each key must be in one partition, in order.")
+        : InputWording.Apply(Expected(rule));
+
     private static LocalizedText Expected(ProgramRule rule) => rule switch
     {
+        ProgramRule.SameResults => new("결과가 모범 답안의 결과와 같아야 합니다.", "The results must equal those of the model solution."),
         ProgramRule.InOrder => new("고객마다 주문이 한 파티션에 순서대로 있어야 합니다.", "Each customer's orders must be in one partition, in order."),
         ProgramRule.DeadLetters => new(
             "형식이 잘못된 레코드는 빠짐없이 데드 레터 토픽에 있어야 하고, 정상 레코드는 없어야 합니다.", "All malformed records, and no others, must be dead-lettered."),

@@ -9,7 +9,13 @@ public sealed record CounterExample(LocalizedText Cause, IReadOnlyList<TimelineE
 {
     /// <summary>The hint for this cause; null if the task's own fits. It is not serialised, because an exam must not reveal it.</summary>
     internal LocalizedText? Hint { get; init; }
+
+    /// <summary>In an exercise: the input, what was expected and what arrived. Null where the timeline says it all.</summary>
+    public IReadOnlyList<ShownRecord>? Records { get; init; }
 }
+
+/// <summary>A record in a counterexample, and its role there. Both are plain text.</summary>
+public sealed record ShownRecord(LocalizedText Label, LocalizedText Text);
 
 /// <summary>An event in words.</summary>
 /// <param name="At">Milliseconds since the program's first request.</param>

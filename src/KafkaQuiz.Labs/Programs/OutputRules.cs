@@ -16,6 +16,11 @@ internal static class OutputRules
                 unknown).WithHint(ProgramHints.ResultFormat);
         }
 
+        return FindUnfinished(history);
+    }
+
+    public static RuleViolation? FindUnfinished(RunHistory history)
+    {
         // The orders that such a run leaves open are a consequence, not the cause.
         if (history.Run.Ending is RunEnding.NoMember or RunEnding.NoHandover) return MembershipRule.ExplainFailedRebalance(history);
         if (history.IsTooSlow) return FindSkippedWork(history);
@@ -156,7 +161,7 @@ internal static class OutputRules
                 $"The committed offset {commit.Offset} of partition {first.Partition} is the next one to read, "
                     + $"so it does not cover order {first.Order}.");
         var refusal = history.Events.LastOrDefault(entry => entry.Kind == RunEventKind.CommitRefused);
-        var summary = new LocalizedText($"{ko}의 결과는 있지만 오프셋이 커밋되지 않았습니다.", $"The program processed {en} without committing.");
+        var summary = new LocalizedText($"{ko}의 결과는 있지만 오프셋이 커밋되지 않았습니다.", $"No commit covers the processed {en}.");
         bool isOffByOne = commit is not null && !history.HasEverCaughtUp
             && uncommitted.Count(record => record.Partition == first.Partition) == 1;
         bool hasCommittedElsewhere = history.Events.Any(entry =>

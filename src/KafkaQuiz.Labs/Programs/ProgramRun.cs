@@ -1,3 +1,6 @@
+using KafkaQuiz.Content;
+using KafkaQuiz.Labs.Programs.Exercises;
+
 namespace KafkaQuiz.Labs.Programs;
 
 /// <summary>The latest run of a programming lab. A finished run is evidence: its verdict needs nothing else.</summary>
@@ -21,6 +24,12 @@ public sealed record ProgramRun(RunState State)
 
     /// <summary>The history, oldest first. It is empty until the run is finished.</summary>
     public IReadOnlyList<RunEvent> Events { get; init; } = [];
+
+    /// <summary>How the results compare with the model's; null unless the lab is an exercise. Empty until the run ends.</summary>
+    public ExerciseOutcome? Exercise { get; init; }
+
+    /// <summary>What a run of a model solution has led to, for its author.</summary>
+    public LocalizedText? Note { get; init; }
 }
 
 /// <summary>How far a run is. Only a finished run is judged.</summary>
@@ -55,6 +64,9 @@ public enum RunState
 
     /// <summary>The page or the starter that ran the program went away without reporting its exit, as on a reload.</summary>
     Interrupted,
+
+    /// <summary>The lab has no expected results yet, so the run was taken for one of its model solution.</summary>
+    Recorded,
 }
 
 /// <summary>Why a run ended.</summary>

@@ -18,6 +18,12 @@ public static class RunContract
     /// <summary>How long the lab waits for the next result or commit.</summary>
     public static TimeSpan MaxSilence { get; } = TimeSpan.FromSeconds(15);
 
+    /// <summary>How long an exercise waits for a commit or an aggregate. Kafka Streams writes both every 30 s.</summary>
+    public static TimeSpan MaxCommitSilence { get; } = TimeSpan.FromSeconds(40);
+
+    /// <summary>The time limit of a run. That of an exercise leaves room for every failure, and for a framework's defaults.</summary>
+    public static TimeSpan TimeLimit(bool isExercise) => isExercise ? TimeSpan.FromSeconds(240) : MaxDuration;
+
     /// <summary>The processing time of a slow order.</summary>
     public static TimeSpan SlowOrderTime { get; } = TimeSpan.FromSeconds(9);
 

@@ -153,4 +153,7 @@ public enum InputKind
 
     /// <summary>Nothing: its transaction was aborted.</summary>
     Aborted,
+
+    /// <summary>Read it. It has no result of its own: an exercise filters it out, or adds it to an aggregate.</summary>
+    NoResult,
 }

@@ -9,6 +9,8 @@ internal sealed class RunHistory(ProgramRun run)
 
     public ProgramRun Run => run;
 
+    public TimeSpan TimeLimit => RunContract.TimeLimit(isExercise: run.Exercise is not null);
+
     public IReadOnlyList<RunEvent> Events => run.Events;
 
     /// <summary>The state at the end of the run.</summary>
@@ -22,7 +24,7 @@ internal sealed class RunHistory(ProgramRun run)
     /// <summary>Whether the time ran out while the program was progressing. An order that it committed past is lost, not late.</summary>
     public bool IsTooSlow => run.Ending == RunEnding.Deadline
         && !Final.Unhandled.Any(Final.IsCommitted)
-        && RunContract.MaxDuration - FindLastProgress() <= RunContract.MaxSilence + RunContract.SlowOrderTime;
+        && TimeLimit - FindLastProgress() <= RunContract.MaxSilence + RunContract.SlowOrderTime;
 
     /// <summary>A round ends only when all its orders are committed, which offsets that are one too low never achieve.</summary>
     public bool HasEverCaughtUp => run.Round > 1;
@@ -77,7 +79,7 @@ internal sealed class RunHistory(ProgramRun run)
         var shown = Before(violation).Where(entry => orders.Any(entry.Concerns)).Concat(needed.OfType<RunEvent>())
             .ToHashSet<RunEvent>(ReferenceEqualityComparer.Instance);
         var timeline = Events.Where(shown.Contains)
-            .Select(entry => RunNarration.ToTimelineEntry(Narrow(entry, orders), ReferenceEquals(entry, violation)))
+            .Select(entry => RunNarration.Narrate(run, Narrow(entry, orders), ReferenceEquals(entry, violation)))
             .ToList();
 
         // A program in a retry loop repeats itself: the beginning and the end say it all.

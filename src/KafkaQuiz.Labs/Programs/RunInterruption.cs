@@ -1,4 +1,5 @@
 using KafkaQuiz.Content;
+using KafkaQuiz.Labs.Programs.Exercises;
 
 namespace KafkaQuiz.Labs.Programs;
 
@@ -13,11 +14,12 @@ public sealed record RunInterruption(bool IsTooSlow, LocalizedText Text)
         if (run.Crash is { } crash) return new(IsTooSlow: false, crash.Describe());
         if (!history.IsTooSlow) return null;
 
-        double limit = RunContract.MaxDuration.TotalSeconds;
-        return new(IsTooSlow: true, new LocalizedText(
+        double limit = history.TimeLimit.TotalSeconds;
+        var text = new LocalizedText(
             $"프로그램이 너무 느립니다. 제한 시간 {limit}초가 지났을 때 아직 {run.Round}/{run.Rounds} 라운드를 처리하고 있었습니다. "
             + "불필요한 대기나 주문마다 새로 맺는 연결이 없는지, 네트워크가 느리지 않은지 확인하세요.",
             $"Your program was too slow: it was still working on round {run.Round} of {run.Rounds} when the {limit} s were up. "
-            + "Look for needless waits, a new connection for each order, or a slow network."));
+            + "Look for needless waits, a new connection for each order, or a slow network.");
+        return new(IsTooSlow: true, run.Exercise is null ? text : InputWording.Apply(text));
     }
 }

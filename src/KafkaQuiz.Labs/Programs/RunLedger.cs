@@ -76,7 +76,7 @@ public sealed class RunLedger
 
     private bool IsHandled(InputRecord record) => record.Kind switch
     {
-        InputKind.Aborted => true,
+        InputKind.Aborted or InputKind.NoResult => true,
         InputKind.Malformed => _deadLettered.Contains(record.Order),
         _ => _processed.Contains(record.Order),
     };

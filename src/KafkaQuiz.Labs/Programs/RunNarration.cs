@@ -1,5 +1,6 @@
 using System.Globalization;
 using KafkaQuiz.Content;
+using KafkaQuiz.Labs.Programs.Exercises;
 
 namespace KafkaQuiz.Labs.Programs;
 
@@ -12,6 +13,23 @@ public static class RunNarration
     {
         ArgumentNullException.ThrowIfNull(entry);
         return new TimelineEntry(entry.At, entry.Actor, entry.Kind, Describe(entry), isViolation);
+    }
+
+    /// <summary>An event in the terms of its run: an exercise has inputs where the course's labs have orders.</summary>
+    public static TimelineEntry Narrate(ProgramRun run, RunEvent entry, bool isViolation = false)
+    {
+        ArgumentNullException.ThrowIfNull(run);
+        var told = ToTimelineEntry(entry, isViolation);
+        if (run.Exercise is null) return told;
+        LocalizedText text = entry switch
+        {
+            { Kind: RunEventKind.UnknownResult } => new($"기대와 다른 결과를 씀: {entry.Detail}", $"Wrote a wrong result: {entry.Detail}"),
+            { Kind: RunEventKind.Written, Orders: [] } => new($"저장: {entry.Detail}", $"Stored {entry.Detail}"),
+            { Kind: RunEventKind.RequestLost, Orders: [] } => new("쓰기를 저장하기 전에 연결을 끊음", "Cut the connection before a write was stored"),
+            { Kind: RunEventKind.AckLost, Orders: [] } => new("쓰기를 저장한 뒤 응답 없이 연결을 끊음", "Cut the connection instead of acknowledging"),
+            _ => InputWording.Apply(told.Text),
+        };
+        return told with { Text = text };
     }
 
     /// <summary>Milliseconds as seconds with two decimals.</summary>
@@ -33,6 +51,8 @@ public static class RunNarration
         {
             RunState.Running => new($"실행 중입니다({run.Round}/{run.Rounds} 라운드).", $"Running: round {run.Round} of {run.Rounds}."),
             RunState.Finished => RunInterruption.Find(new RunHistory(run))?.Text ?? Ending(run),
+            RunState.Recorded when run.Note is { } note => note,
+            RunState.Recorded => DescribeFailedRecording(run),
             _ => Status(run.State),
         };
     }
@@ -41,6 +61,7 @@ public static class RunNarration
     {
         RunState.Waiting => new("준비되었습니다. 프로그램을 실행하세요.", "The lab is ready. Start your program."),
         RunState.Running => new("실행 중입니다. 끝나면 채점합니다.", "The run is in progress and will be graded when it ends."),
+        RunState.Recorded => new("모범 답안을 기록하는 실행은 채점하지 않습니다.", "A run that records the model solution is not graded."),
         RunState.Slept => new(
             "실행 도중에 연습 클러스터가 일시 중지되어 이번 실행은 채점하지 않습니다. 새로 실행하세요.",
             "The practice cluster was suspended during the run, so the run does not count. Start a new run."),
@@ -67,6 +88,14 @@ public static class RunNarration
             "Run your program in the page or from a starter project. For any other program, prepare a new run first."),
     };
 
+    private static LocalizedText DescribeFailedRecording(ProgramRun run)
+    {
+        var reason = run.Crash?.Describe() ?? Ending(run);
+        return new(
+            $"{reason.Ko} 이번 실행은 기록하지 않았습니다. 모범 답안은 입력 토픽을 처음부터 읽고, 입력이 끝날 때까지 실행되어야 합니다.",
+            $"{reason.En} This run was not recorded. The model must read the input topic from its beginning, and keep running.");
+    }
+
     internal static LocalizedText Ending(ProgramRun run)
     {
         if (run.Ending == RunEnding.Completed)
@@ -75,6 +104,8 @@ public static class RunNarration
         double silence = RunContract.MaxSilence.TotalSeconds;
         LocalizedText reason = run.Ending switch
         {
+            RunEnding.NoProgress when run.Exercise is not null =>
+                new("기다리던 읽기, 결과 또는 커밋이 오지 않았습니다.", "an expected read, result or commit did not arrive."),
             RunEnding.NoProgress => new($"{silence}초 동안 새 결과도 커밋도 없었습니다.", $"nothing new was written or committed for {silence} s."),
             RunEnding.Deadline => new("제한 시간이 지났습니다.", "the time limit had passed."),
             RunEnding.Exited when run.Crash is not null => new("프로그램이 오류로 중단되었습니다.", "the program crashed."),
@@ -172,7 +203,7 @@ public static class RunNarration
 
     private static LocalizedText DescribeInput(IReadOnlyList<InputRecord> records)
     {
-        var parts = records.GroupBy(record => record.Kind).Select(group =>
+        var parts = records.GroupBy(record => record.Kind == InputKind.NoResult ? InputKind.Order : record.Kind).Select(group =>
         {
             var (ko, en) = Orders(group.Select(record => record.Order));
             return group.Key switch

@@ -48,7 +48,8 @@ internal sealed class MistakeTest
         $"The solution did not finish within {timeout.TotalSeconds:0} s. Look for a command or `wait` that never finishes.");
 
     /// <summary>The seeds with which the solution neither passed nor failed. They count as not tried.</summary>
-    public static int CountUnfinishedSeeds(MistakeReport report) => report.Failures.Count > 0 ? 0 : seeds.Length - report.Seeds;
+    public static int CountUnfinishedSeeds(MistakeReport report) =>
+        report.Failures.Count > 0 || report.IsOfProgram ? 0 : seeds.Length - report.Seeds;
 
     /// <returns>Null if the solution finished with every seed.</returns>
     public static LocalizedText? DescribeUnfinishedSeeds(MistakeReport report) => CountUnfinishedSeeds(report) == 0 ? null : new(

@@ -8,13 +8,13 @@ namespace KafkaQuiz.Bench.Programs;
 /// neither does a slow one. So a run that ends during these rounds counts as completed. Only on the loop.
 /// </summary>
 internal sealed class ExtraRounds(
-    RunRecorder run, OrderFeed feed, FaultInjector faults, RunPacer pacer, FetchObserver fetches, OutageRule outages)
+    RunRecorder run, InputFeed feed, FaultInjector faults, RunPacer pacer, FetchObserver fetches, OutageRule outages)
 {
     /// <summary>For the program to poll the orders that arrive while its write is held.</summary>
     private static readonly TimeSpan PollTime = TimeSpan.FromSeconds(1.5);
 
     /// <summary>Nothing depends on the end of these rounds, so they leave a busy server more time for the verdict.</summary>
-    private static readonly TimeSpan Deadline = RunContract.MaxDuration - TimeSpan.FromSeconds(4);
+    private TimeSpan Deadline => run.TimeLimit - TimeSpan.FromSeconds(4);
 
     /// <summary>KafkaJS doubles its pause after each refusal, and may wait for longer than the usual silence after the last.</summary>
     private static readonly TimeSpan BackoffTime = TimeSpan.FromSeconds(10);
@@ -26,6 +26,9 @@ internal sealed class ExtraRounds(
 
     public async Task PlayAsync(ProgramRound round)
     {
+        // A program may stop in these rounds, so it must have had the time to commit the earlier ones.
+        if (_requiredInputs is null) await pacer.WaitForLateCommitsAsync();
+        if (run.IsOver) return;
         _requiredInputs ??= run.Ledger.Inputs.Count;
         if (Deadline - run.Elapsed < FaultInjector.LongHold)
         {

@@ -11,7 +11,7 @@ namespace KafkaQuiz.Bench.Programs;
 /// Makes a request of the program fail. The program's own write triggers a failure, and a write is held until the program commits past it
 /// or has had the time to do so at its own pace. So no program misses a failure by being quick or slow. Only on the loop.
 /// </summary>
-internal sealed class FaultInjector(PracticeCluster practice, RunRecorder run, OrderFeed feed, WriteObserver writes, RunPacer pacer)
+internal sealed class FaultInjector(PracticeCluster practice, RunRecorder run, InputFeed feed, WriteObserver writes, RunPacer pacer)
 {
     /// <summary>KafkaJS gives up after five retries by default. The other clients retry for minutes.</summary>
     private const int RefusalsOfOneWrite = 6;
@@ -39,6 +39,7 @@ internal sealed class FaultInjector(PracticeCluster practice, RunRecorder run, O
     /// <summary>A hold of any length shows the pacer that the program is not silent between its retries.</summary>
     private static readonly TimeSpan RetryHold = TimeSpan.FromMilliseconds(20);
 
+    private Queue<ProgramRound> _nextWriteFaults = [];
     private ProgramRound _fault;
     private HashSet<int> _targets = [];
     private TimeSpan _armedAt;
@@ -69,6 +70,9 @@ internal sealed class FaultInjector(PracticeCluster practice, RunRecorder run, O
         _isReleased = isReleased;
     }
 
+    /// <summary>The next writes of results meet these failures, one each, whatever they hold.</summary>
+    public void ArmNextWrites(IEnumerable<ProgramRound> faults) => _nextWriteFaults = new(faults);
+
     public void ArmTransactionFailure() => (_fault, _targets) = (ProgramRound.FailTransaction, []);
 
     public void Disarm() => (_fault, _targets) = (ProgramRound.Plain, []);
@@ -77,11 +81,17 @@ internal sealed class FaultInjector(PracticeCluster practice, RunRecorder run, O
     {
         var plan = (ProducePlan)context.Prepared!;
         if (run.Elapsed < _acksHeldUntil) return await AppendAndHoldAckAsync(context, request, api);
-        if (_targets.Count == 0) return await AppendAsync(context, request, api);
+        if (_targets.Count == 0 && _nextWriteFaults.Count == 0) return await AppendAsync(context, request, api);
 
         var write = writes.Summarize(plan);
         var orders = write.Orders;
         bool isTargeted = _targets.RemoveWhere(orders.Contains) > 0;
+        if (write.Bytes > 0 && _nextWriteFaults.TryDequeue(out var next))
+        {
+            run.ProgramArrived();
+            (_fault, isTargeted) = (next, true);
+        }
+
         if (!isTargeted || (_fault == ProgramRound.StallWrite && _targets.Count > 0)) return await AppendAsync(context, request, api);
 
         var fault = _fault;

@@ -51,6 +51,9 @@ internal sealed class FetchObserver(RunRecorder run)
         ForgetClosedReaders();
         _readers.Add(context.Gone);
         _lastFetchAt = run.Cluster.Now;
+
+        // A model solution may have no group, and no result for the only record that is there.
+        if (run.IsRecordingModel) run.ProgramArrived();
         var response = await api.AnswerAsync(context, request);
         if (response is not FetchResponse fetched || context.Gone.IsCancellationRequested) return response;
 

@@ -7,7 +7,7 @@ namespace KafkaQuiz.Bench.Programs;
 /// flush is waiting for it, and releases it just before a heartbeat. The program then learns of the rebalance at the start of a period,
 /// however long its period is. Only on the loop.
 /// </summary>
-internal sealed class FlushScheduler(RunRecorder run, OrderFeed feed, FaultInjector faults)
+internal sealed class FlushScheduler(RunRecorder run, InputFeed feed, FaultInjector faults)
 {
     /// <summary>The time for the program to finish its flush and commit before the heartbeat.</summary>
     private static readonly TimeSpan LeadTime = TimeSpan.FromMilliseconds(200);

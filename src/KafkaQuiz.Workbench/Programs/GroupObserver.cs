@@ -14,6 +14,8 @@ internal sealed class GroupObserver(RunRecorder run)
 
     public bool HasProgram => _known.Values.Any(member => member.Actor == RunActor.Program);
 
+    public bool HasSeveralConsumers => _known.Values.Count(member => member.Actor == RunActor.Program) > 1;
+
     public bool ProgramHasEveryPartition =>
         ReadMembers().Where(member => member.Actor == RunActor.Program).Sum(member => member.Partitions?.Length ?? 0)
         == run.Script.Input.Partitions;
@@ -60,5 +62,6 @@ internal sealed class GroupObserver(RunRecorder run)
         return new Member(member.Id, ActorOf(member.ClientId), member.RebalanceTimeout, [.. held.Select(key => key.Partition).Order()]);
     }
 
-    private static RunActor ActorOf(string clientId) => clientId == SimulatedMember.ClientId ? RunActor.OtherMember : RunActor.Program;
+    private static RunActor ActorOf(string clientId) =>
+        clientId is SimulatedMember.ClientId or SimulatedMember.FirstClientId ? RunActor.OtherMember : RunActor.Program;
 }

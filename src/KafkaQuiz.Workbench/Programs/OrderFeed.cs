@@ -1,7 +1,6 @@
 using System.Buffers.Text;
 using System.Text;
 using KafkaQuiz.Labs.Programs;
-using KafkaQuiz.Practice.Topics;
 using KafkaQuiz.Protocol;
 
 namespace KafkaQuiz.Bench.Programs;
@@ -14,30 +13,23 @@ internal sealed record Order(int Id, string Customer, int Amount, InputKind Kind
 }
 
 /// <summary>Draws the orders of a run, appends them to the input, and recognises their results. Only on the loop.</summary>
-internal sealed class OrderFeed(RunRecorder run, Random random)
+internal sealed class OrderFeed(RunRecorder run, Random random) : InputFeed(run)
 {
     private const int Customers = 6;
 
     /// <summary>Long enough for the results of one default poll of the Java client, 500 records, to exceed its default batch.</summary>
     private const string BurstCustomer = "c1000000007";
 
-    /// <summary>Far above the ids that a practice cluster gives to clients.</summary>
-    private const long AbortedProducerId = 1L << 40;
-
     private readonly List<Order> _orders = [];
-    private readonly Topic _input = run.Cluster.Topics.All.Single(topic => topic.Name == run.Script.Input.Name);
     private int _malformedCount;
 
     public IReadOnlyList<Order> Orders => _orders;
 
-    /// <summary>Lowered for a program that needs long for each order, so that it does not run out of time.</summary>
-    public int MaxBatchSize { get; set; } = 2 * Customers;
-
     /// <summary>Few orders, because the program's pace is not known yet. They reach every partition of the output.</summary>
-    public List<Order> DrawFirstBatch() => DrawBatchOf(run.Script.Output.Partitions > 1 ? Customers : 4);
+    public override List<Order> DrawFirstBatch() => DrawBatchOf(Run.Script.Output.Partitions > 1 ? Customers : 4);
 
-    /// <summary>Six to twelve orders, with at least one of each customer, unless <see cref="MaxBatchSize"/> allows fewer.</summary>
-    public List<Order> DrawBatch(int minSize = 2) =>
+    /// <summary>Six to twelve orders, at least one of each customer, unless <see cref="InputFeed.MaxBatchSize"/> allows fewer.</summary>
+    public override List<Order> DrawBatch(int minSize = 2) =>
         DrawBatchOf(Math.Max(minSize, Math.Min(MaxBatchSize, random.Next(Customers, (2 * Customers) + 1))));
 
     private List<Order> DrawBatchOf(int size)
@@ -47,7 +39,8 @@ internal sealed class OrderFeed(RunRecorder run, Random random)
         return [.. customers.Select(customer => Draw(InputKind.Order, $"c{customer + 1}"))];
     }
 
-    public List<Order> DrawOnePerPartition(InputKind kind) => [.. Enumerable.Range(0, run.Script.Input.Partitions).Select(_ => Draw(kind))];
+    public override List<Order> DrawOnePerPartition(InputKind kind) =>
+        [.. Enumerable.Range(0, Run.Script.Input.Partitions).Select(_ => Draw(kind))];
 
     /// <summary>Orders of one customer. The tracked ones are evenly spread, and include the first and the last.</summary>
     public List<Order> DrawBurst(int size, int tracked)
@@ -60,7 +53,7 @@ internal sealed class OrderFeed(RunRecorder run, Random random)
         return _orders[^size..];
     }
 
-    public Order Draw(InputKind kind, string? customer = null, int? amount = null)
+    public override Order Draw(InputKind kind, string? customer = null, int? amount = null)
     {
         int id = _orders.Count + 1;
         customer ??= $"c{random.Next(Customers) + 1}";
@@ -72,48 +65,15 @@ internal sealed class OrderFeed(RunRecorder run, Random random)
         return _orders[^1];
     }
 
-    /// <summary>Appends the orders in consecutive blocks, one block to each partition.</summary>
-    public void Send(IReadOnlyList<Order> orders) => Send(orders, index => index * run.Script.Input.Partitions / orders.Count);
-
-    public void Send(IReadOnlyList<Order> orders, int partition) => Send(orders, _ => partition);
-
-    private void Send(IReadOnlyList<Order> orders, Func<int, int> partitionOf)
-    {
-        var records = new List<InputRecord>();
-        foreach (var block in orders.Index().GroupBy(order => partitionOf(order.Index), order => order.Item))
-        {
-            var partition = _input.Partitions[block.Key];
-            if (!IsWritable(partition)) return;
-            long offset = partition.LeaderReplica!.EndOffset;
-            foreach (var (index, order) in block.Index().Where(entry => entry.Item.IsTracked))
-                records.Add(new InputRecord(order.Id, order.Customer, order.Kind, block.Key, offset + index));
-            Append(partition, [.. block]);
-        }
-
-        run.Add(new RunEvent(RunEventKind.Sent, RunActor.Lab)
-        {
-            Records = records,
-            Orders = [.. records.Select(record => record.Order)],
-            Number = records.Count < orders.Count ? orders.Count : null,
-        });
-    }
-
     /// <summary>Writes results as a simulated instance of the program would.</summary>
-    public void WriteResults(IReadOnlyList<int> ids, RunActor actor)
+    public override void WriteResults(IReadOnlyList<int> ids, RunActor actor)
     {
-        var partition = run.Cluster.Topics.Find(run.Script.Output.Name, 0);
-        if (!IsWritable(partition)) return;
         var records = ids.Select(id => _orders[id - 1])
             .Select(order => ToRecord([.. order.Value, .. ",paid"u8]) with { Key = Encoding.UTF8.GetBytes(order.Customer) });
 
-        IsWritingResults = true;
-        var batch = run.Cluster.Replicator.Append(partition!, new RecordBatchBuilder().Build([.. records]));
-        IsWritingResults = false;
-        run.Add(new RunEvent(RunEventKind.Written, actor) { Orders = ids, Partition = 0, Offset = batch.BaseOffset });
+        if (AppendResults(Run.Script.Output.Name, 0, [.. records]) is not { } offset) return;
+        Run.Add(new RunEvent(RunEventKind.Written, actor) { Orders = ids, Partition = 0, Offset = offset });
     }
-
-    /// <summary>True during an append to the output that is not the program's.</summary>
-    public bool IsWritingResults { get; private set; }
 
     /// <summary>The valid order whose value a result repeats, alone or followed by a comma and anything else.</summary>
     public Order? MatchResult(ReadOnlySpan<byte> value)
@@ -143,27 +103,7 @@ internal sealed class OrderFeed(RunRecorder run, Random random)
         _ => [.. Encoding.UTF8.GetBytes($"{id},{customer},"), 0xBF, 0xC0, 0xB7, 0xF9],
     };
 
-    private void Append(Partition partition, List<Order> orders)
-    {
-        List<Record> records = [.. orders.Select(order => ToRecord(order.Value))];
-        if (orders[0].Kind != InputKind.Aborted)
-        {
-            run.Cluster.Replicator.Append(partition, new RecordBatchBuilder().Build(records));
-            return;
-        }
+    protected override Record ToRecord(Order order) => ToRecord(order.Value);
 
-        long producerId = AbortedProducerId + orders[0].Id;
-        var transactional = new RecordBatchBuilder { IsTransactional = true, ProducerId = producerId, ProducerEpoch = 0, BaseSequence = 0 };
-        run.Cluster.Replicator.Append(partition, transactional.Build(records));
-        run.Cluster.Replicator.Append(partition, TransactionMarker.Build(commit: false, producerId, 0, 0, run.Cluster.Time.Milliseconds));
-    }
-
-    private Record ToRecord(byte[] value) => new() { Timestamp = run.Cluster.Time.Milliseconds, Value = value };
-
-    /// <summary>The learner can delete a topic or stop a broker at any time. That voids the run.</summary>
-    private bool IsWritable(Partition? partition)
-    {
-        if (partition is null || !run.Cluster.IsRunning(partition.Leader)) run.Disturb();
-        return !run.IsOver;
-    }
+    private Record ToRecord(byte[] value) => new() { Timestamp = Run.Cluster.Time.Milliseconds, Value = value };
 }

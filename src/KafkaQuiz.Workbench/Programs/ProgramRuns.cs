@@ -1,4 +1,5 @@
 using System.Globalization;
+using KafkaQuiz.Bench.Programs.Exercises;
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Random;
@@ -26,11 +27,15 @@ public sealed class ProgramRuns
     private readonly Workbench _bench;
     private readonly Func<long> _countOutages;
     private RunDirector? _current;
+    private ModelRecording? _recording;
 
     internal ProgramRuns(Workbench bench, Func<long> countOutages) => (_bench, _countOutages) = (bench, countOutages);
 
     /// <summary>It does not wait for the loop, and so may lag by a moment.</summary>
     internal (Guid Id, RunState State) Latest => _current is { } run ? (run.Id, run.State) : (Guid.Empty, RunState.NotStarted);
+
+    /// <summary>Null unless the lab is an exercise without expected results, and all runs of its model solution are recorded.</summary>
+    internal ModelResults? ModelResults => _recording?.Results;
 
     internal bool HasUnfinishedRun => _current is { IsOver: false };
 
@@ -61,7 +66,9 @@ public sealed class ProgramRuns
             _current?.Abandon();
             string number = RunJournal.CountStarted(cluster.State).ToString(CultureInfo.InvariantCulture);
             ulong seed = Seed.From("run", lab.Seed.ToString(CultureInfo.InvariantCulture), number);
-            _current = new RunDirector(cluster, script, new OutageRule(lab, _countOutages), new Random((int)(seed % int.MaxValue)));
+            var random = new Random((int)(seed % int.MaxValue));
+            _recording = script.Exercise is { IsRecorded: false } ? _recording ?? new ModelRecording(script) : null;
+            _current = new RunDirector(cluster, script, new OutageRule(lab, _countOutages), random, _recording);
             _current.Start();
             return null;
         });

@@ -8,7 +8,7 @@ namespace KafkaQuiz.Bench.Programs;
 /// response until the program has unfinished work: a result that is not committed, or a write that is not acknowledged. Only on the loop.
 /// </summary>
 internal sealed class RebalanceRound(
-    RunRecorder run, OrderFeed feed, GroupObserver group, FaultInjector faults, RunPacer pacer, FlushScheduler flushes, OutageRule outages)
+    RunRecorder run, InputFeed feed, GroupObserver group, FaultInjector faults, RunPacer pacer, FlushScheduler flushes, OutageRule outages)
 {
     /// <summary>The least time between two sets of orders during a rebalance.</summary>
     private static readonly TimeSpan TrickleInterval = TimeSpan.FromMilliseconds(300);
@@ -101,7 +101,7 @@ internal sealed class RebalanceRound(
         if (overlapsCommit) await pacer.WaitUntilCaughtUpAsync();
         var membership = member.RunAsync();
         if (overlapsCommit) await HandOverDuringCommitAsync(member);
-        else await HandOverAsync(member, new Handover(holdsWriteAtJoin, run.Script.Input.Partitions), () => member.HasPartition);
+        else await HandOverAsync(member, new Handover(holdsWriteAtJoin, run.Script.Input.Partitions), () => member.HasJoined);
         if (member.HasPartition) _lastRevokedPartition = member.Partitions[0];
 
         // A program that kept the offsets of a revoked partition shows it with its next commit. One such wait in a round is enough.
@@ -129,7 +129,7 @@ internal sealed class RebalanceRound(
     private async Task HandOverDuringCommitAsync(SimulatedMember member)
     {
         _delaysNewGeneration = true;
-        if (!await run.WaitUntilAsync(() => member.HasPartition, RunContract.MaxSilence)) run.Finish(RunEnding.NoHandover);
+        if (!await run.WaitUntilAsync(() => member.HasJoined, RunContract.MaxSilence)) run.Finish(RunEnding.NoHandover);
         await ResumeWorkAsync();
     }
 

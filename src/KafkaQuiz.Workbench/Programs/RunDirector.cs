@@ -1,5 +1,7 @@
+using KafkaQuiz.Bench.Programs.Exercises;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Programs;
+using KafkaQuiz.Labs.Programs.Exercises;
 using KafkaQuiz.Practice;
 
 namespace KafkaQuiz.Bench.Programs;
@@ -23,35 +25,43 @@ internal sealed class RunDirector
     private readonly Random _random;
     private readonly OutageRule _outages;
     private readonly RunRecorder _run;
-    private readonly OrderFeed _feed;
+    private readonly InputFeed _feed;
+    private readonly ExerciseRun? _exercise;
+    private readonly IRunPlan? _plan;
     private readonly GroupObserver _group;
     private readonly RunPacer _pacer;
     private readonly FetchObserver _fetches;
-    private readonly PreviousInstance _previous;
+    private readonly PreviousInstance? _previous;
     private readonly FaultInjector _faults;
     private readonly RebalanceRound _rebalance;
-    private readonly BurstRound _burst;
+    private readonly BurstRound? _burst;
     private readonly ExtraRounds _extra;
     private readonly RunInterceptor _interceptor;
     private int _round;
     private ProgramCrash? _crash;
     private bool _hasStarter;
 
-    public RunDirector(PracticeCluster cluster, ProgramScript script, OutageRule outages, Random random)
+    public RunDirector(PracticeCluster cluster, ProgramScript script, OutageRule outages, Random random, ModelRecording? recording)
     {
         _random = random;
         _outages = outages;
         _run = new RunRecorder(cluster.State, script);
-        _feed = new OrderFeed(_run, random);
+        _exercise = script.Exercise is null ? null : new ExerciseRun(_run, recording, random);
+        _feed = _exercise is null ? new OrderFeed(_run, random) : _exercise.Feed;
         _group = new GroupObserver(_run);
         _pacer = new RunPacer(_run);
         _fetches = new FetchObserver(_run);
-        _previous = new PreviousInstance(_run, _feed, random);
-        var writes = new WriteObserver(_run, _feed);
+        WriteObserver writes = _exercise is null ? new OrderWrites(_run, (OrderFeed)_feed) : _exercise.Writes;
         _faults = new FaultInjector(cluster, _run, _feed, writes, _pacer);
         var flushes = new FlushScheduler(_run, _feed, _faults);
         _rebalance = new RebalanceRound(_run, _feed, _group, _faults, _pacer, flushes, outages);
-        _burst = new BurstRound(_run, _feed, _faults, _pacer, outages);
+        _plan = _exercise?.CreatePlan(_faults);
+        if (_feed is OrderFeed orders)
+        {
+            _previous = new PreviousInstance(_run, orders, random);
+            _burst = new BurstRound(_run, orders, _faults, _pacer, outages);
+        }
+
         _extra = new ExtraRounds(_run, _feed, _faults, _pacer, _fetches, outages);
         _interceptor = new RunInterceptor(_run, _fetches, writes, _group, _faults, _rebalance, flushes, _previous);
         _run.Started += _fetches.RecordEarlierFetches;
@@ -76,8 +86,8 @@ internal sealed class RunDirector
 
     private ProgramScript Script => _run.Script;
 
-    /// <summary>The rule <c>in-order</c> needs several output partitions.</summary>
-    private bool MayGradeOrder => Script.Output.Partitions > 1;
+    /// <summary>The rule <c>in-order</c> needs several output partitions, except in an exercise.</summary>
+    private bool MayGradeOrder => Script.Output.Partitions > 1 || _exercise is not null;
 
     /// <summary>What it throws ends up as the loop's fault.</summary>
     public async void Start()
@@ -100,6 +110,7 @@ internal sealed class RunDirector
     public void ProgramExited(ProgramCrash? crash)
     {
         if (_run.State != RunState.Running) return;
+        if (crash is null) _plan?.ProgramEnded();
         _run.Finish(RunEnding.Exited);
 
         // In an extra round, a program may stop with an error and still pass.
@@ -117,23 +128,38 @@ internal sealed class RunDirector
 
     private ProgramRun ToProgramRun(RunState state, RunEnding? ending) => new(state)
     {
-        Round = _round,
-        Rounds = Script.Rounds.Count,
+        Round = _plan is null || state == RunState.Waiting ? _round : _plan.Round,
+        Rounds = _plan?.Rounds ?? Script.Rounds.Count,
+        Exercise = CompareResults(state),
+        Note = _run.Note,
         HasGroup = Script.Group is not null,
         Ending = ending,
         Crash = _crash,
         Events = state == RunState.Finished ? _run.Events : [],
     };
 
+    private ExerciseOutcome? CompareResults(RunState state)
+    {
+        if (_exercise is null) return null;
+        return state == RunState.Finished ? _exercise.Outcome : new ExerciseOutcome();
+    }
+
     private async Task PlayAsync()
     {
         // The first orders are there before the program, so that one which starts at the end of the log misses them.
-        if (Script.Rounds[0] == ProgramRound.PreviousCrash) _previous.Crash();
-        _feed.Send(_feed.DrawFirstBatch());
+        if (Script.Rounds[0] == ProgramRound.PreviousCrash) _previous!.Crash();
+        if (_plan is null) _feed.Send(_feed.DrawFirstBatch());
+        else _plan.Prepare();
         while (_run.State == RunState.Waiting)
             await _run.WaitUntilAsync(() => _run.State != RunState.Waiting, TimeSpan.FromDays(1));
 
         var observing = ObserveAsync();
+        await (_plan?.PlayAsync() ?? PlayRoundsAsync());
+        await observing;
+    }
+
+    private async Task PlayRoundsAsync()
+    {
         while (!_run.IsOver && _round < Script.Rounds.Count)
         {
             _round++;
@@ -142,9 +168,9 @@ internal sealed class RunDirector
         }
 
         await _pacer.WaitUntilCaughtUpAsync();
+        await _pacer.WaitForLateCommitsAsync();
         await _run.DelayAsync(FinalWait);
         _run.Finish(RunEnding.Completed);
-        await observing;
     }
 
     private async Task PlayFirstRoundAsync()
@@ -160,7 +186,7 @@ internal sealed class RunDirector
         return round switch
         {
             ProgramRound.Rebalance => _rebalance.PlayAsync(),
-            ProgramRound.Burst => _burst.PlayAsync(),
+            ProgramRound.Burst => _burst!.PlayAsync(),
             ProgramRound.SlowOrder => PlaySlowOrdersAsync(),
             ProgramRound.Malformed => PlayMalformedAsync(),
             _ when ProgramScript.IsExtra(round) => _extra.PlayAsync(round),
@@ -253,7 +279,7 @@ internal sealed class RunDirector
     /// </summary>
     private void AddRepeats(List<Order> orders)
     {
-        var earlier = _feed.Orders.Where(order => order.Kind == InputKind.Order && order.Id < orders[0].Id).ToList();
+        var earlier = ((OrderFeed)_feed).Orders.Where(order => order.Kind == InputKind.Order && order.Id < orders[0].Id).ToList();
         Order[] repeated = [orders[^1], earlier[^1], earlier[_random.Next(earlier.Count)], earlier[0]];
         orders.Add(_feed.Draw(InputKind.Order, orders[0].Customer, orders[0].Amount));
         orders.AddRange(repeated.Select(order => order with { Kind = InputKind.Resent }));
@@ -267,7 +293,7 @@ internal sealed class RunDirector
             _outages.Observe(_run.Elapsed);
             _group.Observe();
             _fetches.ObserveConnections();
-            if (_run.Elapsed > RunContract.MaxDuration || _extra.IsOutOfTime) _run.Finish(RunEnding.Deadline);
+            if (_run.Elapsed > _run.TimeLimit || _extra.IsOutOfTime) _run.Finish(RunEnding.Deadline);
             await _run.DelayAsync(ObserveInterval);
         }
     }

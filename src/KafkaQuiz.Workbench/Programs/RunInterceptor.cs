@@ -1,3 +1,4 @@
+using System.Text;
 using KafkaQuiz.Labs.Programs;
 using KafkaQuiz.Practice.Apis;
 using KafkaQuiz.Practice.Logs;
@@ -17,7 +18,7 @@ internal sealed class RunInterceptor(
     FaultInjector faults,
     RebalanceRound rebalance,
     FlushScheduler flushes,
-    PreviousInstance previous) : IRequestInterceptor
+    PreviousInstance? previous) : IRequestInterceptor
 {
     /// <summary>The grader, and a learner who looks into a topic from the console.</summary>
     private static readonly string[] Onlookers = ["kafkaquiz", "console-consumer"];
@@ -25,12 +26,20 @@ internal sealed class RunInterceptor(
     /// <summary>The connections that wrote or took part in the group, which a tool that only reads never does.</summary>
     private readonly HashSet<CancellationToken> _programConnections = [];
 
+    private bool _acceptsAnyGroup = run.Script is { Group: not null, Exercise.AcceptsAnyGroup: true };
+
     public bool IsProgramConnected => fetches.HasActiveReader && _programConnections.Any(gone => !gone.IsCancellationRequested);
 
     public void Appended(Partition partition, Batch batch) => writes.Appended(partition, batch);
 
     public ValueTask<IResponse?> AnswerAsync(RequestContext context, IRequest request, ApiEntry api)
     {
+        if (_acceptsAnyGroup && !Onlookers.Contains(context.Header.ClientId) && FindGroupOfInput(request) is { } chosen)
+        {
+            _acceptsAnyGroup = false;
+            run.UseGroup(chosen);
+        }
+
         string? id = run.Script.Group;
         return request switch
         {
@@ -49,6 +58,23 @@ internal sealed class RunInterceptor(
         };
     }
 
+    /// <summary>The group in which a request subscribes to the input or commits it. A program may have other consumers too.</summary>
+    private string? FindGroupOfInput(IRequest request) => request switch
+    {
+        JoinGroupRequest join when join.Protocols.Any(protocol => NamesInput(protocol.Metadata.Span)) => join.GroupId,
+        ConsumerGroupHeartbeatRequest beat when beat.SubscribedTopicNames?.Contains(run.Script.Input.Name) == true => beat.GroupId,
+        OffsetCommitRequest commit when commit.Topics.Any(topic => run.IsInput(topic.Name, topic.TopicId)) => commit.GroupId,
+        TxnOffsetCommitRequest commit when commit.Topics.Any(topic => run.IsInput(topic.Name, Guid.Empty)) => commit.GroupId,
+        _ => null,
+    };
+
+    /// <summary>Every version of a subscription has each topic's name after two bytes of length.</summary>
+    private bool NamesInput(ReadOnlySpan<byte> subscription)
+    {
+        byte[] name = [0, (byte)run.Script.Input.Name.Length, .. Encoding.ASCII.GetBytes(run.Script.Input.Name)];
+        return subscription.IndexOf(name) >= 0;
+    }
+
     private void NoteProgramConnection(RequestContext context)
     {
         if (_programConnections.Add(context.Gone)) _programConnections.RemoveWhere(gone => gone.IsCancellationRequested);
@@ -56,7 +82,7 @@ internal sealed class RunInterceptor(
 
     private async ValueTask<IResponse?> FetchAsync(RequestContext context, FetchRequest request, ApiEntry api)
     {
-        await previous.SlowDownAsync(request);
+        if (previous is not null) await previous.SlowDownAsync(request);
         return await fetches.FetchAsync(context, request, api);
     }
 

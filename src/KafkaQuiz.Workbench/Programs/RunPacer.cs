@@ -5,6 +5,12 @@ namespace KafkaQuiz.Bench.Programs;
 /// <summary>Waits for the program to catch up, and measures how long it takes to commit. Only on the loop.</summary>
 internal sealed class RunPacer(RunRecorder run)
 {
+    /// <summary>Outlasts the default interval of auto-commit.</summary>
+    private static readonly TimeSpan PromptCommit = TimeSpan.FromSeconds(7);
+
+    /// <summary>An exercise allows commits as rare as those of Kafka Streams. Its rounds then go on without them.</summary>
+    private bool _commitsRarely;
+
     /// <summary>The longest that the program has taken from its last result to the commit, such as an auto-commit interval.</summary>
     public TimeSpan CommitDelay { get; private set; }
 
@@ -13,7 +19,7 @@ internal sealed class RunPacer(RunRecorder run)
 
     public bool IsCaughtUp => HasAllResults && (run.Script.Group is null || !run.Ledger.Uncommitted.Any());
 
-    private bool HasAllResults => !run.IsHolding && !run.Ledger.Unhandled.Any();
+    private bool HasAllResults => !run.IsHolding && !run.Ledger.Unhandled.Any() && (run.Script.Exercise is null || run.HasFetchedAll);
 
     /// <summary>The first fetch counts, because a client on a slow network spends many seconds between its join and that fetch.</summary>
     private (long Ledger, bool IsHolding, bool HasFetched) Progress =>
@@ -27,10 +33,15 @@ internal sealed class RunPacer(RunRecorder run)
     {
         await WaitForResultsAsync();
         var writtenAt = run.Elapsed;
+        if (run.Script.Exercise is not null && !_commitsRarely) _commitsRarely = !await run.WaitUntilAsync(() => IsCaughtUp, PromptCommit);
+        if (_commitsRarely) return;
         await WaitWhileProgressingAsync(() => IsCaughtUp, RunContract.MaxSilence);
         var delay = run.Elapsed - writtenAt;
         if (delay > CommitDelay) CommitDelay = delay;
     }
+
+    public Task WaitForLateCommitsAsync() =>
+        _commitsRarely ? WaitWhileProgressingAsync(() => IsCaughtUp, RunContract.MaxCommitSilence) : Task.CompletedTask;
 
     public void MeasureTimePerOrder()
     {

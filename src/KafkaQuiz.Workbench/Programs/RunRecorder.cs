@@ -1,3 +1,4 @@
+using KafkaQuiz.Content;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Programs;
 using KafkaQuiz.Practice;
@@ -13,6 +14,7 @@ internal sealed class RunRecorder(ClusterState cluster, ProgramScript script)
     private const int MaxOrderMentions = 20_000;
 
     private readonly List<RunEvent> _events = [];
+    private readonly HashSet<int> _fetched = [];
     private readonly Signal _changed = new();
     private int _orderMentions;
     private int _holds;
@@ -21,6 +23,8 @@ internal sealed class RunRecorder(ClusterState cluster, ProgramScript script)
 
     /// <summary>Raised when the program first joins the group, writes or commits.</summary>
     public event Action? Started;
+
+    public event Action<RunEvent>? Added;
 
     /// <summary>Called before the run ends. It may add events, and returns the ending to record.</summary>
     public Func<RunEnding, RunEnding> ReviseEnding { get; set; } = ending => ending;
@@ -34,6 +38,15 @@ internal sealed class RunRecorder(ClusterState cluster, ProgramScript script)
     public ClusterState Cluster => cluster;
 
     public ProgramScript Script => script;
+
+    public TimeSpan TimeLimit => RunContract.TimeLimit(isExercise: script.Exercise is not null);
+
+    public bool IsRecordingModel => script.Exercise is { IsRecorded: false };
+
+    /// <inheritdoc cref="ProgramRun.Note"/>
+    public LocalizedText? Note { get; set; }
+
+    public bool HasFetchedAll => Ledger.Inputs.All(record => record.Kind == InputKind.Aborted || WasFetched(record.Order));
 
     public RunLedger Ledger { get; } = new();
 
@@ -54,6 +67,13 @@ internal sealed class RunRecorder(ClusterState cluster, ProgramScript script)
     public bool IsInput(string? name, Guid id) => cluster.Topics.NameOf(name, id) == script.Input.Name;
 
     public bool HasEvent(RunEventKind kind, int order) => _events.Exists(entry => entry.Kind == kind && entry.Orders!.Contains(order));
+
+    public bool WasFetched(int order) => _fetched.Contains(order);
+
+    public void NoteFetched(int order) => _fetched.Add(order);
+
+    /// <summary>Follows the group that the program has chosen, in place of the lab's.</summary>
+    public void UseGroup(string id) => script = script with { Group = id };
 
     /// <summary>Starts the clock, if this is the program's first request.</summary>
     public void ProgramArrived()
@@ -80,6 +100,8 @@ internal sealed class RunRecorder(ClusterState cluster, ProgramScript script)
         var timed = entry with { At = (int)Math.Min(Elapsed.TotalMilliseconds, int.MaxValue) };
         _events.Add(timed);
         Ledger.Apply(timed);
+        if (timed.Kind == RunEventKind.Fetched) _fetched.UnionWith(timed.Orders!);
+        Added?.Invoke(timed);
         Notify();
     }
 
@@ -94,7 +116,8 @@ internal sealed class RunRecorder(ClusterState cluster, ProgramScript script)
         if (IsOver) return;
         bool hasJumped = cluster.Time.Offset != _timeOffset;
         Ending = hasJumped ? null : ending;
-        End(hasJumped ? RunState.Disturbed : RunState.Finished);
+        var state = IsRecordingModel ? RunState.Recorded : RunState.Finished;
+        End(hasJumped ? RunState.Disturbed : state);
     }
 
     /// <summary>Ends the run without a verdict, unless it is over.</summary>

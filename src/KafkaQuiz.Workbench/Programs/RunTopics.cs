@@ -23,9 +23,21 @@ internal static class RunTopics
         // The output's leader may be killed. It is neither the active controller nor the input's leader, so that nothing else fails.
         int[] brokers = [.. cluster.Brokers.Keys.OrderByDescending(id => id == cluster.Quorum.LeaderId)];
         int[] outputBrokers = [.. brokers.Skip(1), brokers[0]];
-        if (!TryRecreate(cluster, script.Input, brokers) || !TryRecreate(cluster, script.Output, outputBrokers)) return false;
-        if (script.DeadLetters is { } deadLetters && !TryRecreate(cluster, new ProgramTopic(deadLetters, 1), outputBrokers)) return false;
+        if (script.Exercise is not null) RemoveProgramState(cluster);
+        if (!TryRecreate(cluster, script.Input, brokers)) return false;
+        if (!script.WrittenTopics.All(topic => TryRecreate(cluster, topic, outputBrokers))) return false;
         return script.Group is null || TryResetGroup(cluster, script.Group);
+    }
+
+    public static bool IsOfKafkaStreams(string topic) =>
+        topic.EndsWith("-changelog", StringComparison.Ordinal) || topic.EndsWith("-repartition", StringComparison.Ordinal);
+
+    /// <summary>The program of an exercise may name its own group, and would restore its old counts from its own topics.</summary>
+    private static void RemoveProgramState(ClusterState cluster)
+    {
+        foreach (var topic in cluster.Topics.All.Where(topic => IsOfKafkaStreams(topic.Name)).ToList())
+            Api20DeleteTopics.Delete(cluster, topic);
+        foreach (var group in cluster.Groups.All.ToList()) TryResetGroup(cluster, group.Id);
     }
 
     private static bool IsHealthy(ClusterState cluster) => cluster.Quorum.IsActive && cluster.Nodes.Values.All(node =>

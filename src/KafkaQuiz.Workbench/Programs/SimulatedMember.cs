@@ -12,9 +12,12 @@ namespace KafkaQuiz.Bench.Programs;
 /// A second, flawless instance of the learner's program. It joins through the coordinator's own handlers, starts at the committed offset,
 /// and commits at once. It speaks the classic protocol, which groups of both kinds accept. Only on the loop.
 /// </summary>
-internal sealed class SimulatedMember(RunRecorder run, OrderFeed feed, GroupObserver observer)
+internal sealed class SimulatedMember(RunRecorder run, InputFeed feed, GroupObserver observer)
 {
     public const string ClientId = "kafkaquiz-other-member";
+
+    /// <summary>Sorts first, so that the range assignor gives it a partition however many consumers an exercise's program has.</summary>
+    public const string FirstClientId = "0-" + ClientId;
 
     private const int TimeoutMs = 30_000;
 
@@ -31,6 +34,9 @@ internal sealed class SimulatedMember(RunRecorder run, OrderFeed feed, GroupObse
     private bool _hasLeft;
 
     public bool HasPartition => _partitions.Count > 0;
+
+    /// <summary>A sticky assignor gives it nothing if the program has a consumer for each partition, which an exercise allows.</summary>
+    public bool HasJoined => HasPartition || (run.Script.Exercise is not null && _generation is not null && observer.HasSeveralConsumers);
 
     public IReadOnlyList<int> Partitions => _partitions;
 
@@ -157,7 +163,8 @@ internal sealed class SimulatedMember(RunRecorder run, OrderFeed feed, GroupObse
         var nodes = run.Cluster.Nodes;
         var node = nodes.GetValueOrDefault(Coordinators.Existing(run.Cluster, _group)?.Leader ?? -1) ?? nodes.Values.First();
         var listener = node.Config.BrokerListeners.First();
-        return new RequestContext(node, listener, new RequestHeader(key, version, 0, ClientId), CancellationToken.None)
+        string clientId = run.Script.Exercise is null ? ClientId : FirstClientId;
+        return new RequestContext(node, listener, new RequestHeader(key, version, 0, clientId), CancellationToken.None)
         {
             Session = Session.Of(listener, null, null),
         };

@@ -37,13 +37,15 @@ public sealed class LabKindTests
         Assert.Contains("cannot be required", fault.In(Language.En), StringComparison.Ordinal);
     }
 
-    [Fact]
-    public void An_instructors_lab_cannot_have_a_kind()
+    [Theory]
+    [InlineData("incident", "unknown-value")]
+    [InlineData("program", "out-of-range")]
+    public void An_instructors_lab_is_no_incident_and_no_programming_lab_without_a_program(string kind, string code)
     {
-        string yaml = "kind: program\n" + OwnLab.Copy(Repository.Content.Lab("first-event")!, []);
+        string yaml = $"kind: {kind}\n" + OwnLab.Copy(Repository.Content.Lab("first-event")!, []);
 
         var reading = OwnLab.Read(yaml, "own-0123456789abcdef", Repository.Content);
 
-        Assert.Equal("unknown-key", Assert.Single(reading.Problems).Code);
+        Assert.Equal(code, Assert.Single(reading.Problems).Code);
     }
 }

@@ -8,11 +8,20 @@ public sealed record ProgramRuleCheck(ProgramRule Rule) : Check
 {
     public override bool NeedsJournal => true;
 
+    /// <summary>The free parts of the lab's exercise, with which a regrade compares the wrong results of a run again.</summary>
+    public IReadOnlyList<string> Free { get; init; } = [];
+
+    public static IReadOnlyList<ProgramRule> ListRules(Lab lab)
+    {
+        ArgumentNullException.ThrowIfNull(lab);
+        return [.. lab.Tasks.SelectMany(task => task.Checks).OfType<ProgramRuleCheck>().Select(check => check.Rule).Distinct()];
+    }
+
     internal static CheckForm Form { get; } = new(
         "program-rule",
         new EnumShape(
             "complete", "in-order", "no-duplicates", "safe-commits", "no-rewind", "stays-in-group", "dead-letters", "atomic",
-            "committed-input"),
+            "committed-input", "same-results"),
         node => new ProgramRuleCheck(ItemReader.Word(node, ProgramRule.Complete)));
 }
 
@@ -45,4 +54,7 @@ public enum ProgramRule
 
     /// <summary>No order of an aborted transaction has a result.</summary>
     CommittedInput,
+
+    /// <summary>The results of an exercise equal those of its model solution.</summary>
+    SameResults,
 }

@@ -1,3 +1,4 @@
+using KafkaQuiz.Content.Labs.Exercises;
 using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Content.Shapes;
 using KafkaQuiz.Content.Yaml;
@@ -19,11 +20,34 @@ public sealed record ProgramScript(ProgramTopic Input, ProgramTopic Output, IRea
     /// <summary>The ids of the labs whose starter passes this lab. Instructors are told when they assign it.</summary>
     public IReadOnlyList<string> PassedByStarters { get; init; } = [];
 
+    /// <summary>The author's own input and expected results; null in a lab with the built-in orders.</summary>
+    public Exercise? Exercise { get; init; }
+
+    /// <summary>The starter programs of an instructor's lab, by language. A language without one gets a skeleton.</summary>
+    public IReadOnlyDictionary<string, string> Starters { get; init; } = new Dictionary<string, string>();
+
+    /// <summary>The <c>app.js</c> of an instructor's model solution. Learners never see it.</summary>
+    public string? Model { get; init; }
+
+    /// <summary>The outputs and the dead-letter topic.</summary>
+    public IEnumerable<ProgramTopic> WrittenTopics
+    {
+        get
+        {
+            var outputs = (Exercise?.MoreOutputs ?? []).Prepend(Output);
+            return DeadLetters is null ? outputs : outputs.Append(new ProgramTopic(DeadLetters, 1));
+        }
+    }
+
+    /// <summary>Records and source code are full of braces, so no variables are filled in below these keys of <c>program</c>.</summary>
+    internal static bool IsVerbatim(YamlNode lab, YamlEntry entry) =>
+        entry.Key.Text is "exercise" or "starters" or "model" && lab["program"]?[entry.Key.Text] == entry.Value;
+
     /// <summary>Whether a round can only reveal a broken rule: a program that stops in it, or runs out of time, still passes.</summary>
     public static bool IsExtra(ProgramRound round) =>
         round is ProgramRound.StallTwice or ProgramRound.LongStall or ProgramRound.LateAck or ProgramRound.RefuseRetries;
 
-    private static readonly MapShape topic = new(LabShapes.Topic, Key.Optional("partitions", NumberShape.Whole(1, 3)));
+    private static readonly MapShape topic = new(LabShapes.Topic, Key.Optional("partitions", NumberShape.Whole(1, 12)));
 
     private static readonly EnumShape round = new(
         "plain", "stall-write", "refuse-write", "lose-request", "lose-ack", "kill-leader", "rebalance", "slow-order", "malformed",
@@ -36,7 +60,10 @@ public sealed record ProgramScript(ProgramTopic Input, ProgramTopic Output, IRea
         Key.Optional("group", TextShape.Any),
         Key.Optional("dead-letters", TextShape.Any),
         Key.Optional("passed-by-starters", new ListShape(QuestionShapes.Slug, 1, 20)),
-        Key.Required("rounds", new ListShape(round, 2, 10)));
+        Key.Required("rounds", new ListShape(round, 2, 16)),
+        Key.Optional("exercise", ExerciseYaml.CreateShape(topic)),
+        Key.Optional("starters", new MapShape([.. StarterProject.Languages.Keys.Select(name => Key.Optional(name, TextShape.Any))])),
+        Key.Optional("model", TextShape.Any));
 
     internal static ProgramScript Read(YamlNode node)
     {
@@ -44,12 +71,15 @@ public sealed record ProgramScript(ProgramTopic Input, ProgramTopic Output, IRea
         return new ProgramScript(ReadTopic(node["input"]!), ReadTopic(node["output"]!), rounds)
         {
             Group = node["group"]?.Text,
+            Exercise = node["exercise"] is { } exercise ? ExerciseYaml.Read(exercise) : null,
+            Starters = LabShapes.Texts(node["starters"]),
+            Model = node["model"]?.Text,
             DeadLetters = node["dead-letters"]?.Text,
             PassedByStarters = [.. (node["passed-by-starters"]?.Items ?? []).Select(item => item.Text)],
         };
     }
 
-    private static ProgramTopic ReadTopic(YamlNode node) => new(node["topic"]!.Text, LabShapes.Int(node["partitions"]) ?? 1);
+    internal static ProgramTopic ReadTopic(YamlNode node) => new(node["topic"]!.Text, LabShapes.Int(node["partitions"]) ?? 1);
 }
 
 /// <summary>A topic that every run creates again.</summary>

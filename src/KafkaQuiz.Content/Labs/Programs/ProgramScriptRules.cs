@@ -1,3 +1,4 @@
+using KafkaQuiz.Content.Labs.Exercises;
 using KafkaQuiz.Content.Yaml;
 
 namespace KafkaQuiz.Content.Labs;
@@ -17,10 +18,14 @@ internal static class ProgramScriptRules
     public static void Check(Lab lab, YamlNode node, FaultList faults)
     {
         bool hasScript = lab.Program is not null;
-        bool hasRules = lab.Tasks.SelectMany(task => task.Checks).Any(check => check is ProgramRuleCheck);
+        var rules = ProgramRuleCheck.ListRules(lab);
+        bool hasRules = rules.Count > 0;
         if (hasScript != (lab.Definition.Kind == LabKind.Program) || hasScript != hasRules)
             Refuse(node["kind"] ?? node["program"] ?? node["tasks"]!, needsProgram, faults);
-        else if (lab.Program is { } script && FindError(script, lab.Definition.Cluster) is { } error)
+        else if (lab.Program?.Exercise is not null && lab.Vars.Count > 0)
+            Refuse(node["program"]!, new("`exercise`와 `vars`는 함께 쓸 수 없습니다.", "A lab with an `exercise` cannot have `vars`."), faults);
+        else if (lab.Program is { } script
+            && (FindError(script, lab.Definition.Cluster) ?? ExerciseOptions.FindError(script, rules)) is { } error)
             Refuse(node["program"]!, error, faults);
     }
 
@@ -36,6 +41,11 @@ internal static class ProgramScriptRules
     private static LocalizedText? FindError(ProgramScript script, ClusterNeed cluster)
     {
         var rounds = script.Rounds;
+        List<ProgramTopic> topics = [script.Input, .. script.WrittenTopics];
+        if (topics.DistinctBy(topic => topic.Name.Replace('.', '_')).Count() < topics.Count)
+            return new("입력, 출력, 데드 레터 토픽의 이름은 서로 달라야 합니다.", "The input, output and dead-letter topics need different names.");
+        if (script.Exercise is null && (rounds.Count > 10 || topics.Exists(topic => topic.Partitions > 3)))
+            return new("`exercise`가 없으면 파티션은 3개, 라운드는 10개까지입니다.", "Without an `exercise`, the limits are 3 partitions and 10 rounds.");
 
         // The first round shows how quick the program is, and makes its producer known to every partition.
         if (rounds[0] is not (ProgramRound.Plain or ProgramRound.PreviousCrash) || rounds.Skip(1).Contains(ProgramRound.PreviousCrash))

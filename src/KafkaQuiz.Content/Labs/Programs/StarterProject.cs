@@ -49,9 +49,14 @@ public static class StarterProject
         foreach (string file in folders.Where(Directory.Exists).SelectMany(Directory.EnumerateFiles))
             files[Path.GetFileName(file)] = File.ReadAllBytes(file);
 
+        if (OwnLab.IsOwn(lab.Definition.Id))
+            files[Path.GetFileName(FindProgram(root, lab, language))] = Encoding.UTF8.GetBytes(ReadProgram(root, lab, language)!);
+
+        // The skeletons subscribe, also where commits are not graded.
+        string? group = script.Group ?? (OwnLab.IsOwn(lab.Definition.Id) ? "my-app" : null);
         (string Name, string? Value)[] names =
         [
-            ("input", script.Input.Name), ("output", script.Output.Name), ("group", script.Group), ("dead.letters", script.DeadLetters),
+            ("input", script.Input.Name), ("output", script.Output.Name), ("group", group), ("dead.letters", script.DeadLetters),
         ];
         var lines = names.Where(name => name.Value is not null).Select(name => $"{name.Name}={name.Value}\n");
         files["lab.properties"] = Encoding.UTF8.GetBytes(string.Concat(lines));
@@ -67,15 +72,35 @@ public static class StarterProject
         return files;
     }
 
+    /// <summary>The starter's program, which learners edit; null if there is no such starter.</summary>
+    /// <param name="root">The folder that holds <c>labs</c>.</param>
+    public static string? ReadProgram(string root, Lab lab, string language)
+    {
+        ArgumentNullException.ThrowIfNull(lab);
+        if (lab.Program is not { } script || !Exists(root, lab.Definition, language)) return null;
+        return (script.Starters.GetValueOrDefault(language) ?? File.ReadAllText(FindProgram(root, lab, language))).ReplaceLineEndings("\n");
+    }
+
     /// <summary>The path of the model solution, which replaces the starter's file of the same name; null if there is none.</summary>
     /// <param name="root">The folder that holds <c>labs</c>.</param>
     public static string? FindSolution(string root, LabDefinition lab, string language)
     {
-        if (!Exists(root, lab, language)) return null;
+        if (!Exists(root, lab, language) || OwnLab.IsOwn(lab.Id)) return null;
         string folder = Path.Combine(root, LabLint.Folder(lab), "solution", language);
         return Directory.Exists(folder) ? Directory.EnumerateFiles(folder).Min(StringComparer.Ordinal) : null;
     }
 
+    private static string FindProgram(string root, Lab lab, string language)
+    {
+        string folder = lab.Program?.Exercise is { HasInput: false }
+            ? SkeletonFolder(root, "producer", language)
+            : OwnFolder(root, lab.Definition, language);
+        return Directory.EnumerateFiles(folder).Min(StringComparer.Ordinal)!;
+    }
+
+    private static string SkeletonFolder(string root, string kind, string language) =>
+        Path.Combine(root, "labs", "starters", "skeletons", kind, language);
+
     private static string OwnFolder(string root, LabDefinition lab, string language) =>
-        Path.Combine(root, LabLint.Folder(lab), "starter", language);
+        OwnLab.IsOwn(lab.Id) ? SkeletonFolder(root, "consumer", language) : Path.Combine(root, LabLint.Folder(lab), "starter", language);
 }

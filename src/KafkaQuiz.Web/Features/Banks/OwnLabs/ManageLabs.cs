@@ -5,6 +5,7 @@ using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Api;
 using KafkaQuiz.Web.Features.Accounts;
+using KafkaQuiz.Web.Features.Banks.OwnLabs.Programs;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Host;
 using KafkaQuiz.Web.Languages;
@@ -26,6 +27,9 @@ public sealed record OwnLabEntry(string Id, string Title, int PublishedVersion, 
 
     /// <summary>Whether it has a recording that can be continued.</summary>
     public bool IsRecorded { get; init; }
+
+    /// <summary>Whether it is a programming lab.</summary>
+    public bool IsProgram { get; init; }
 }
 
 /// <summary>A published version of an instructor's lab.</summary>
@@ -41,6 +45,12 @@ internal sealed class ManageLabs(KafkaQuizDbContext database, CurrentCourse cour
 {
     /// <summary>Maximum number of labs that one instructor owns.</summary>
     private const int MaxLabs = 100;
+
+    /// <summary>In place of a lab to copy: the example of a programming lab with its own input.</summary>
+    public const string NewExercise = "new-exercise";
+
+    /// <summary>Enough to choose a link without reading the lab. The page of programming labs sends any other to the YAML editor.</summary>
+    private const string ProgramKind = "kind: program";
 
     public string Name => "ownLabs";
 
@@ -66,6 +76,8 @@ internal sealed class ManageLabs(KafkaQuizDbContext database, CurrentCourse cour
 
     public static string Address(string id) => "/own-labs/" + id;
 
+    public static bool IsProgram(InstructorLab lab) => lab.Yaml.Contains(ProgramKind, StringComparison.Ordinal);
+
     /// <summary>The title as the owner's list shows it.</summary>
     public static string ListTitle(LabDefinition lab) => QuestionTexts.Shorten(lab.Title.Shown(), InstructorLab.TitleMaxLength);
 
@@ -77,6 +89,7 @@ internal sealed class ManageLabs(KafkaQuizDbContext database, CurrentCourse cour
             {
                 Role = lab.OwnerId == user ? "owner" : editable.Contains(lab.Id) ? "editor" : "reader",
                 IsRecorded = lab.Recording != null,
+                IsProgram = lab.Yaml.Contains(ProgramKind),
             })
             .ToListAsync(cancellationToken);
     }
@@ -108,13 +121,19 @@ internal sealed class ManageLabs(KafkaQuizDbContext database, CurrentCourse cour
         {
             yaml = readable.Yaml;
         }
+        else if (copyOf == NewExercise)
+        {
+            yaml = ExerciseTree.Example.ReplaceLineEndings("\n");
+        }
         else if (!string.IsNullOrEmpty(copyOf))
         {
             if (course.Content.Lab(copyOf) is not { } original)
                 return (null, new("copyOf", T("코스에 없는 실습입니다.", "The course has no such lab.")));
-            if (original.Kind != LabKind.Standard)
-                return (null, new("copyOf", T("프로그래밍 실습과 장애 대응 실습은 복사할 수 없습니다.", "Programming labs and incidents cannot be copied.")));
-            yaml = OwnLab.Copy(original, ReadCourseFiles());
+            if (original.Kind == LabKind.Incident)
+                return (null, new("copyOf", T("장애 대응 실습은 복사할 수 없습니다.", "Incidents cannot be copied.")));
+            yaml = original.Kind == LabKind.Program
+                ? OwnLab.CopyProgram(original, settings.Content)
+                : OwnLab.Copy(original, ReadCourseFiles());
         }
 
         string id = OwnLab.Prefix + RandomNumberGenerator.GetHexString(16, lowercase: true);

@@ -1,6 +1,7 @@
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Web.Api;
 using KafkaQuiz.Web.Features.Accounts;
+using KafkaQuiz.Web.Features.Banks.OwnLabs.Programs;
 using KafkaQuiz.Web.Features.Banks.OwnLabs.Testing;
 using KafkaQuiz.Web.Features.Labs.Practice.Sharing;
 using KafkaQuiz.Web.Host;
@@ -52,6 +53,7 @@ internal static class OwnLabApi
         labs.MapPost("/{lab}/trial", TryAsync).WithMetadata(AtBench.Here).RequireRateLimiting(RateLimits.Costly)
             .WithSummary("Start a new session of the saved draft on a practice cluster; retrieve it from /labs/{lab}/session");
         LabTestApi.Map(labs);
+        ProgramLabEndpoints.MapApi(labs);
     }
 
     private static async Task<Ok<List<OwnLabEntry>>> ListAsync(HttpContext http, ManageLabs labs, CancellationToken cancellationToken) =>

@@ -2,6 +2,7 @@ using System.Globalization;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Web.Features.Accounts;
+using KafkaQuiz.Web.Features.Banks.OwnLabs.Programs;
 using KafkaQuiz.Web.Features.Banks.OwnLabs.Testing;
 using KafkaQuiz.Web.Features.Labs.Pages;
 using KafkaQuiz.Web.Features.Labs.Practice.Sharing;
@@ -50,6 +51,7 @@ internal static class OwnLabPages
         labs.MapGet("/{lab}/versions", VersionsAsync);
         labs.MapPost("/{lab}/delete", DeleteAsync);
         LabTestPages.Map(labs);
+        ProgramLabEndpoints.MapPages(labs);
         LabSharingEndpoints.MapPages(labs);
     }
 
@@ -60,7 +62,8 @@ internal static class OwnLabPages
         HttpContext http, IFormCollection form, ManageLabs labs, CancellationToken cancellationToken)
     {
         var (lab, errors) = await labs.CreateAsync(http.User.UserId(), form["copyOf"], cancellationToken);
-        return lab is null ? await RenderListAsync(http, labs, errors, cancellationToken) : new SeeOther(ManageLabs.Address(lab.Id));
+        if (lab is null) return await RenderListAsync(http, labs, errors, cancellationToken);
+        return new SeeOther(ManageLabs.IsProgram(lab) ? EditProgramLab.Address(lab.Id) : ManageLabs.Address(lab.Id));
     }
 
     private static async Task<IResult> ShowAsync(

@@ -17,7 +17,7 @@ internal sealed record DraftJson(string Source, int Revision);
 internal sealed class ProgramDrafts(KafkaQuizDbContext database, IDurableWriter writer, Settings settings, TimeProvider time)
 {
     public const string FileName = "app.js";
-    private const string Language = "node";
+    public const string Language = "node";
 
     public bool HasStarter(Lab lab) => StarterProject.Exists(settings.Content, lab.Definition, Language);
 

@@ -12,7 +12,7 @@ namespace KafkaQuiz.Web.Features.Labs.Programs;
 /// <param name="Rounds">The number of rounds; 0 if there is no run.</param>
 /// <param name="Timeline">The whole history, oldest first; empty until the run is finished.</param>
 internal sealed record ProgramRunJson(
-    [Values(typeof(RunState), Except = ["connection-refused", "outage", "interrupted"])] string State,
+    [Values(typeof(RunState), Except = ["connection-refused", "outage", "interrupted", "recorded"])] string State,
     string Message,
     int Round,
     int Rounds,
@@ -20,11 +20,16 @@ internal sealed record ProgramRunJson(
 {
     public static ProgramRunJson From(ProgramRun run) => new(
         // Clients poll until they see a final state that they know. The message has the reason.
-        Names.Kebab(run.State is RunState.ConnectionRefused or RunState.Outage or RunState.Interrupted ? RunState.Disturbed : run.State),
+        Names.Kebab(run.State switch
+        {
+            RunState.ConnectionRefused or RunState.Outage or RunState.Interrupted => RunState.Disturbed,
+            RunState.Recorded => RunState.Finished,
+            _ => run.State,
+        }),
         RunNarration.Status(run).Shown(),
         run.Round,
         run.Rounds,
-        [.. run.Events.Select(entry => TimelineEntryJson.From(RunNarration.ToTimelineEntry(entry)))]);
+        [.. run.Events.Select(entry => TimelineEntryJson.From(RunNarration.Narrate(run, entry)))]);
 }
 
 /// <summary>The smallest part of a run's history that breaks a task's rule.</summary>
@@ -32,8 +37,14 @@ internal sealed record ProgramRunJson(
 /// <param name="Timeline">Oldest first.</param>
 internal sealed record CounterExampleJson(string Cause, IReadOnlyList<TimelineEntryJson> Timeline)
 {
+    /// <summary>In an instructor's exercise: the input, what was expected and what arrived, one line each.</summary>
+    public IReadOnlyList<string> Records { get; init; } = [];
+
     public static CounterExampleJson? From(CounterExample? example) =>
-        example is null ? null : new(example.Cause.Shown(), [.. example.Timeline.Select(TimelineEntryJson.From)]);
+        example is null ? null : new(example.Cause.Shown(), [.. example.Timeline.Select(TimelineEntryJson.From)])
+        {
+            Records = [.. VerdictText.ListRecords(example)],
+        };
 }
 
 /// <summary>One event of a run.</summary>

@@ -54,6 +54,15 @@ internal sealed class ProgramSources(KafkaQuizDbContext database, IDurableWriter
             .Where(source => source.Session!.LearnerId == session.LearnerId && source.Session.LabId == session.LabId);
         if (run.Exam is not null) sources = sources.Where(source => source.SessionId == session.Id);
 
+        return ListAsync(sources, cancellationToken);
+    }
+
+    /// <summary>The runs of these sessions, newest first.</summary>
+    public Task<List<RunSourceJson>> ListAsync(List<Guid> sessions, CancellationToken cancellationToken) =>
+        ListAsync(database.Set<ProgramSource>().Where(source => sessions.Contains(source.SessionId)), cancellationToken);
+
+    private Task<List<RunSourceJson>> ListAsync(IQueryable<ProgramSource> sources, CancellationToken cancellationToken)
+    {
         var gradedRuns = GradedRuns();
         return sources.OrderByDescending(source => source.StartedAt).Take(MaxListed)
             .Select(source => new RunSourceJson(

@@ -117,7 +117,8 @@ internal sealed class RunStarter(
                 return ExplainFailedStart(exit?.Crash, hadOutage: outages.Read() != outagesAtStart);
 
             // The clock of a suspended cluster stands still, so its run never ends.
-            if (waited > StartTimeout + RunContract.MaxDuration + RunContract.MaxSilence) return Unavailable;
+            var timeLimit = RunContract.TimeLimit(isExercise: run.Exercise is not null);
+            if (waited > StartTimeout + timeLimit + RunContract.MaxSilence) return Unavailable;
 
             if (run.Round > shownRound) await starter.PrintAsync(RunNarration.Status(run).Shown());
             shownRound = run.Round;

@@ -29,6 +29,9 @@ internal static class VerdictText
         return string.Join('\n', lines);
     }
 
+    public static IEnumerable<string> ListRecords(CounterExample example) =>
+        (example.Records ?? []).Select(record => $"{record.Label.Shown()}: {record.Text.Shown()}");
+
     public static RunInterruption? FindInterruption(LabVerdict verdict) =>
         verdict.Tasks.Select(task => task.Check.Interruption).FirstOrDefault(found => found is not null);
 
@@ -51,6 +54,7 @@ internal static class VerdictText
         if (example is null) yield break;
 
         yield return $"    {T("추정 원인:", "Likely cause:")} {example.Cause.Shown()}";
+        foreach (string record in ListRecords(example)) yield return $"    {record}";
         foreach (var entry in example.Timeline)
         {
             string time = RunNarration.Seconds(entry.At) + T("초", " s");

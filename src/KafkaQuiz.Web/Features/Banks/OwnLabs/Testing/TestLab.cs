@@ -3,6 +3,8 @@ using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Replays.Mistakes;
+using KafkaQuiz.Replays.Programs;
+using KafkaQuiz.Web.Features.Banks.OwnLabs.Programs;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Labs.Practice;
 using KafkaQuiz.Web.Host;
@@ -20,6 +22,7 @@ internal sealed class TestLab(
     LearnerBudgets budgets,
     PracticeBenches benches,
     UserAllowances allowances,
+    ReadProgramTrials trials,
     CurrentCourse course,
     TimeProvider time)
 {
@@ -42,6 +45,12 @@ internal sealed class TestLab(
     {
         var reading = OwnLab.Read(yaml, id, course.Content);
         if (reading.Lab is not { } lab) return SaveLab.Invalid(reading);
+        if (lab.Kind == LabKind.Program)
+        {
+            var proof = await ProveProgramAsync(user, lab, yaml, cancellationToken);
+            return publish && !NeedsReview(proof) ? await save.PublishAsync(lab, yaml, cancellationToken) : null;
+        }
+
         if (publish && await FindPassedAsync(id, yaml, cancellationToken) is { } report)
             return NeedsReview(report) ? null : await save.PublishAsync(lab, yaml, cancellationToken);
 
@@ -60,7 +69,12 @@ internal sealed class TestLab(
         var reading = OwnLab.Read(yaml, id, course.Content);
         if (reading.Lab is not { } lab) return SaveLab.Invalid(reading);
 
-        if (await FindPassedAsync(id, yaml, cancellationToken) is null)
+        if (lab.Kind == LabKind.Program)
+        {
+            var proof = await ProveProgramAsync(user, lab, yaml, cancellationToken);
+            if (proof.Failures.Count > 0) return new LabRefusal([.. proof.Failures.Select(failure => failure.Shown())]);
+        }
+        else if (await FindPassedAsync(id, yaml, cancellationToken) is null)
         {
             // The request waits, and proxies commonly give up after a minute.
             var options = CreateOptions(user) with { MistakesTimeout = checks.Options.MistakesTimeout / 3 };
@@ -83,6 +97,16 @@ internal sealed class TestLab(
     {
         string? json = test?.ToJson();
         return await Saved(id, yaml).ExecuteUpdateAsync(set => set.SetProperty(row => row.LastTest, json), cancellationToken) == 1;
+    }
+
+    /// <summary>It reads the verdicts of the author's own runs, so it needs no job.</summary>
+    private async Task<MistakeReport> ProveProgramAsync(
+        Guid user, LabDefinition definition, string yaml, CancellationToken cancellationToken)
+    {
+        var lab = definition.For(0);
+        var report = ProgramProof.Judge(lab, await trials.HandleAsync(user, lab, cancellationToken));
+        await StoreAsync(definition.Id, yaml, StoredTest.Begin(yaml, time.GetUtcNow()) with { Report = report }, cancellationToken);
+        return report;
     }
 
     private async Task<MistakeReport?> FindPassedAsync(string id, string yaml, CancellationToken cancellationToken)

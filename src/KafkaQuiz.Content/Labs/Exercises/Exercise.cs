@@ -1,0 +1,52 @@
+namespace KafkaQuiz.Content.Labs.Exercises;
+
+/// <summary><c>program.exercise</c>: an author's own input in place of the built-in orders, with the results of a model solution.</summary>
+/// <param name="Comparison">How results are compared with the model's.</param>
+/// <param name="Samples">In the format of <see cref="SampleInput"/>; empty for a producer that reads nothing.</param>
+public sealed record Exercise(ResultComparison Comparison, string Samples)
+{
+    /// <summary>The topics that the program writes besides <see cref="ProgramScript.Output"/>.</summary>
+    public IReadOnlyList<ProgramTopic> MoreOutputs { get; init; } = [];
+
+    /// <summary>Whether the program may choose its group id. The lab's group is then only that of the starter projects.</summary>
+    public bool AcceptsAnyGroup { get; init; }
+
+    /// <summary>The parts of a result that may have any value, as <see cref="ResultComparer"/> names them.</summary>
+    public IReadOnlyList<string> Free { get; init; } = [];
+
+    /// <summary>The parts that differed between two runs of the model.</summary>
+    public IReadOnlyList<string> Varying { get; init; } = [];
+
+    /// <summary>A run gets one of these. Empty until the model has been recorded.</summary>
+    public IReadOnlyList<ExerciseInput> Inputs { get; init; } = [];
+
+    public bool HasInput => !string.IsNullOrWhiteSpace(Samples);
+
+    public bool IsRecorded => Inputs.Count > 0;
+
+    public IEnumerable<ExerciseRecord> AllResults => Inputs.SelectMany(input => input.AllResults);
+}
+
+/// <summary>How a program's results are compared with the model's.</summary>
+public enum ResultComparison
+{
+    /// <summary>Each input record has its own results, whatever came before it.</summary>
+    Each,
+
+    /// <summary>Only the last value of each key counts, because a program may merge intermediate counts.</summary>
+    Last,
+
+    /// <summary>All results together, in any order.</summary>
+    All,
+}
+
+/// <summary>One generated input, and what the model made of it.</summary>
+/// <param name="Cases">In the order in which they are sent.</param>
+/// <param name="Results">Those of the whole input; empty with <see cref="ResultComparison.Each"/>.</param>
+public sealed record ExerciseInput(IReadOnlyList<ExerciseCase> Cases, IReadOnlyList<ExerciseRecord> Results)
+{
+    public IEnumerable<ExerciseRecord> AllResults => Cases.SelectMany(entry => entry.Results).Concat(Results);
+}
+
+/// <summary>An input record and its own results.</summary>
+public sealed record ExerciseCase(ExerciseRecord Input, IReadOnlyList<ExerciseRecord> Results);

@@ -1,0 +1,142 @@
+using System.Globalization;
+using System.Runtime.CompilerServices;
+using System.Text.Json;
+using System.Text.RegularExpressions;
+
+namespace KafkaQuiz.Content.Labs.Exercises;
+
+/// <summary>
+/// Compares results part by part. The parts are <c>topic</c>, <c>partition</c>, <c>key</c>, <c>header.NAME</c>, and those of the value:
+/// <c>value.user.id</c> in JSON, or <c>value#2</c> for the second field of a text.
+/// </summary>
+/// <param name="free">A free field or header must be there, with any content. A free key, partition or whole value is ignored.</param>
+public sealed partial class ResultComparer(IReadOnlyList<string> free)
+{
+    public const string Key = "key";
+    public const string Partition = "partition";
+    public const string Value = "value";
+    private const string Topic = "topic";
+
+    private static readonly ConditionalWeakTable<ExerciseRecord, Dictionary<string, string>> knownParts = [];
+
+    /// <summary>The parts of a result that an author can set free.</summary>
+    public static IEnumerable<string> ListParts(ExerciseRecord record) =>
+        PartsOf(record).Keys.Where(part => part != Topic).Select(WithoutIndexes).Distinct();
+
+    /// <summary>The same text for two keys that are equal as data.</summary>
+    public static string? NormalizeKey(ExerciseRecord record) => PartsOf(record).GetValueOrDefault(Key);
+
+    /// <summary>The words and numbers of a text, in lower case.</summary>
+    public static IEnumerable<string> ListWords(string text) => Word().Matches(text).Select(match => match.Value.ToLowerInvariant());
+
+    public bool IsFree(string part) => free.Any(name => IsWithin(WithoutIndexes(part), name));
+
+    public bool Matches(ExerciseRecord expected, ExerciseRecord arrived) => !FindDifferences(expected, arrived).Any();
+
+    /// <summary>A key or header that the model does not write is no difference, because frameworks add their own.</summary>
+    public IEnumerable<string> FindDifferences(ExerciseRecord expected, ExerciseRecord arrived)
+    {
+        var (wanted, found) = (PartsOf(expected), PartsOf(arrived));
+        var changed = wanted.Keys.Where(part => found.GetValueOrDefault(part) != wanted[part] && !IsExcused(part, found));
+        var added = found.Keys.Where(part => IsWithin(part, Value) && !wanted.ContainsKey(part) && !IsFree(part));
+        return changed.Concat(added).Select(WithoutIndexes).Distinct();
+    }
+
+    /// <summary>The contents of the parts that must equal the model's.</summary>
+    public IEnumerable<string> ListComparedTexts(ExerciseRecord record) =>
+        PartsOf(record).Where(part => part.Key != Topic && !IsFree(part.Key)).Select(part => part.Value);
+
+    private bool IsExcused(string part, Dictionary<string, string> found) => free
+        .Where(name => IsWithin(WithoutIndexes(part), name))
+        .Any(name => name is Key or Partition or Value || found.Keys.Any(other => IsWithin(WithoutIndexes(other), name)));
+
+    private static bool IsWithin(string part, string parent) =>
+        part.StartsWith(parent, StringComparison.Ordinal) && (part.Length == parent.Length || part[parent.Length] is '.' or '#' or '[');
+
+    private static string WithoutIndexes(string part) => part.Contains('[', StringComparison.Ordinal) ? Index().Replace(part, "[]") : part;
+
+    private static Dictionary<string, string> PartsOf(ExerciseRecord record) => knownParts.GetValue(record, Split);
+
+    private static Dictionary<string, string> Split(ExerciseRecord record)
+    {
+        var parts = new Dictionary<string, string>(StringComparer.Ordinal) { [Topic] = record.Topic ?? "" };
+        if (record.Key is { } key)
+        {
+            var fields = key.StartsWith('{') ? TrySplitJson(key, "") : null;
+            parts[Key] = fields is null ? key : string.Concat(fields.OrderBy(field => field.Key, StringComparer.Ordinal));
+        }
+
+        if (record.Value is { } value)
+        {
+            foreach (var (name, text) in TrySplitJson(value, Value) ?? SplitText(value)) parts[name] = text;
+        }
+
+        foreach (var (name, text) in record.Headers) parts[$"header.{name}"] = text;
+        if (record.Partition is { } partition) parts[Partition] = partition.ToString(CultureInfo.InvariantCulture);
+        return parts;
+    }
+
+    private static Dictionary<string, string> SplitText(string text)
+    {
+        string[] fields = FieldBoundary().Split(text);
+        if (fields.Length == 1) return new() { [Value] = text };
+        return fields.Index().ToDictionary(field => $"{Value}#{field.Index + 1}", field => field.Item);
+    }
+
+    private static Dictionary<string, string>? TrySplitJson(string text, string path)
+    {
+        if (text.AsSpan().TrimStart() is not ['{' or '[' or '"', ..] && !double.TryParse(text, CultureInfo.InvariantCulture, out _))
+            return null;
+
+        try
+        {
+            using var document = JsonDocument.Parse(text);
+            var parts = new Dictionary<string, string>(StringComparer.Ordinal);
+            AddJson(parts, path, document.RootElement);
+            return parts;
+        }
+        catch (Exception error) when (error is JsonException or InvalidOperationException)
+        {
+            // The second is thrown for a string with half of a surrogate pair.
+            return null;
+        }
+    }
+
+    private static void AddJson(Dictionary<string, string> parts, string path, JsonElement element)
+    {
+        if (element.ValueKind == JsonValueKind.Object && element.GetPropertyCount() > 0)
+        {
+            foreach (var property in element.EnumerateObject())
+                AddJson(parts, $"{path}.{property.Name.Replace(".", "\\.", StringComparison.Ordinal)}", property.Value);
+        }
+        else if (element.ValueKind == JsonValueKind.Array && element.GetArrayLength() > 0)
+        {
+            foreach (var (index, item) in element.EnumerateArray().Index()) AddJson(parts, $"{path}[{index}]", item);
+        }
+        else
+        {
+            parts[path] = element.ValueKind switch
+            {
+                JsonValueKind.Object => "{}",
+                JsonValueKind.Array => "[]",
+                JsonValueKind.String => $"\"{element.GetString()}\"",
+                JsonValueKind.Number => NormalizeNumber(element),
+                _ => element.GetRawText(),
+            };
+        }
+    }
+
+    /// <summary>Fractions are rounded, because a sum of floating-point numbers depends on the order of its terms.</summary>
+    private static string NormalizeNumber(JsonElement element) => element.TryGetDecimal(out decimal number)
+        ? number.ToString(decimal.IsInteger(number) ? "0" : "G12", CultureInfo.InvariantCulture)
+        : element.GetRawText();
+
+    [GeneratedRegex(@"\[[0-9]+\]")]
+    private static partial Regex Index();
+
+    [GeneratedRegex(@"(?<=[,;|\t ])(?=[^ ])")]
+    private static partial Regex FieldBoundary();
+
+    [GeneratedRegex(@"\p{L}+|[0-9]+")]
+    private static partial Regex Word();
+}

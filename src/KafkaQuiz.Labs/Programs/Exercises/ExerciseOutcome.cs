@@ -1,0 +1,34 @@
+using KafkaQuiz.Content.Labs.Exercises;
+
+namespace KafkaQuiz.Labs.Programs.Exercises;
+
+/// <summary>How the results of a run compare with those of the model solution. It is stored with the run's history.</summary>
+public sealed record ExerciseOutcome
+{
+    /// <summary>Results that are wrong, unexpected or missing.</summary>
+    public IReadOnlyList<ResultDifference> Differences { get; init; } = [];
+
+    /// <summary>A result that arrived too often. Results that are compared record by record show that in the history instead.</summary>
+    public ExerciseRecord? Repeated { get; init; }
+
+    /// <summary>Two results of one key, as they were stored, that are in different partitions or in the wrong order; or none.</summary>
+    public IReadOnlyList<PlacedResult> Disorder { get; init; } = [];
+}
+
+/// <summary>A result that is not the model's.</summary>
+/// <param name="Inputs">The input records that it most likely belongs to.</param>
+/// <param name="Expected">Null if the model wrote nothing.</param>
+/// <param name="Arrived">Null if the program wrote nothing.</param>
+public sealed record ResultDifference(IReadOnlyList<ExerciseRecord> Inputs, ExerciseRecord? Expected = null, ExerciseRecord? Arrived = null)
+{
+    /// <summary>The input record's number in the history; null for a result of the whole input.</summary>
+    public int? Order { get; init; }
+
+    /// <summary>The parts in which the two differ.</summary>
+    public IReadOnlyList<string> Parts { get; init; } = [];
+
+    public bool IsDeadLetter { get; init; }
+}
+
+/// <summary>A result, and the place in the input or in the model's output that it stands for.</summary>
+public sealed record PlacedResult(int Order, ExerciseRecord Result);

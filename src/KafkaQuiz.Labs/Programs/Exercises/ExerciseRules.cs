@@ -1,0 +1,133 @@
+using KafkaQuiz.Content;
+using KafkaQuiz.Content.Labs;
+using KafkaQuiz.Content.Labs.Exercises;
+
+namespace KafkaQuiz.Labs.Programs.Exercises;
+
+/// <summary>The rules that look at the contents of an exercise's results. All others need only the history.</summary>
+/// <param name="history">Of an exercise.</param>
+/// <param name="free">The free parts as they are now, which a regrade may have added to.</param>
+internal sealed class ExerciseRules(RunHistory history, IReadOnlyList<string> free)
+{
+    private const int MaxShownInputs = 12;
+
+    private static readonly LocalizedText nothing = new("(없음)", "(nothing)");
+    private static readonly LocalizedText commitInTime = new(
+        "결과가 없는 레코드를 포함해, 처리한 레코드는 30초 안에 커밋해야 합니다.\n\n마지막으로 처리한 오프셋에 1을 더한 값을 파티션마다 커밋하세요.",
+        "Every processed record must be committed within 30 seconds, also one without a result.\n\n"
+        + "For each partition, commit the last processed offset plus one.");
+
+    private ExerciseOutcome Outcome => history.Run.Exercise!;
+
+    public bool HasWrongResults => Wrong.Any();
+
+    private IEnumerable<ResultDifference> Wrong => Outcome.Differences.Where(difference => difference.Arrived is { } arrived
+        && (difference.Expected is null || !new ResultComparer(free).Matches(difference.Expected, arrived)));
+
+    private IEnumerable<ResultDifference> Missing => Outcome.Differences.Where(difference => difference.Arrived is null
+        && !history.IsTooSlow
+        && (difference.Order is null || history.Final.Unhandled.Any(record => record.Order == difference.Order)));
+
+    /// <param name="rule">The rule.</param>
+    /// <param name="findInHistory">Judges it as in any programming lab.</param>
+    public RuleViolation? FindViolation(ProgramRule rule, Func<RuleViolation?> findInHistory) => rule switch
+    {
+        ProgramRule.SameResults => Explain(Wrong.Concat(Missing).FirstOrDefault()) ?? FindUnread(),
+        ProgramRule.DeadLetters => Explain(Wrong.Concat(Missing).FirstOrDefault(difference => difference.IsDeadLetter)),
+
+        // The history only guesses which record a wrong result belongs to.
+        _ when HasWrongResults => null,
+        ProgramRule.InOrder => FindDisorder(),
+        ProgramRule.Complete when Missing.FirstOrDefault() is { Order: null } missing => Explain(missing),
+        ProgramRule.Complete => FindIncomplete(),
+        ProgramRule.NoDuplicates when Outcome.Repeated is { } repeated => ExplainRepeat(repeated),
+        _ => InputWording.Apply(findInHistory()),
+    };
+
+    private RuleViolation? FindIncomplete()
+    {
+        var violation = InputWording.Apply(OutputRules.FindUnfinished(history));
+        bool lacksOnlyCommits = history.Run.Ending == RunEnding.NoProgress && !history.HasProgramExited && !history.Final.Unhandled.Any();
+        return lacksOnlyCommits ? violation?.WithHint(commitInTime) : violation;
+    }
+
+    private RuleViolation? FindUnread()
+    {
+        if (history.Run.Ending != RunEnding.NoProgress || history.Run.Round > 1) return null;
+        var fetched = history.Events.Where(entry => entry.Kind == RunEventKind.Fetched).SelectMany(entry => entry.Orders!).ToHashSet();
+        return history.Final.Inputs.FirstOrDefault(record => !fetched.Contains(record.Order)) is { } unread
+            ? Diagnose(new("읽지 않은 입력이 있습니다.", "Some of the input was never read."), unread)
+            : null;
+    }
+
+    private RuleViolation Diagnose(LocalizedText summary, InputRecord record)
+    {
+        var missing = MissingResult.Diagnose(history, record, null);
+        var hint = record.Kind == InputKind.Malformed ? null : missing.Hint;
+        return InputWording.Apply(history.Explain(summary, missing.Cause, [record.Order], null, missing.Context).WithHint(hint))!;
+    }
+
+    private RuleViolation? Explain(ResultDifference? difference)
+    {
+        if (difference is null) return null;
+        bool showsPartition = !free.Contains(ResultComparer.Partition);
+        var inputs = difference.Inputs.Take(MaxShownInputs).Select(input => Show(new("입력", "Input"), input, false)).ToList();
+        if (difference.Inputs.Count > MaxShownInputs) inputs.Add(new(new("입력", "Input"), LocalizedText.Same("…")));
+        return WithRecords(
+            difference.Arrived is null ? ExplainMissing(difference) : ExplainWrong(difference),
+            [
+                .. inputs,
+                Show(new("기대한 결과", "Expected"), difference.Expected, showsPartition),
+                Show(new("도착한 결과", "Arrived"), difference.Arrived, showsPartition),
+            ]);
+    }
+
+    private RuleViolation ExplainMissing(ResultDifference difference)
+    {
+        var summary = new LocalizedText("있어야 할 결과가 없습니다.", "An expected result is missing.");
+        if (history.Final.Inputs.FirstOrDefault(record => record.Order == difference.Order) is { } input) return Diagnose(summary, input);
+        var cause = new LocalizedText("실행이 끝날 때까지 이 결과가 저장되지 않았습니다.", "It had not been stored when the run ended.");
+        return history.Explain(summary, cause, [], null, [history.First(RunEventKind.RequestLost)]);
+    }
+
+    private RuleViolation ExplainWrong(ResultDifference difference)
+    {
+        int count = Wrong.Count();
+        var summary = new LocalizedText($"기대와 다른 결과가 {count}건 있습니다.", count == 1 ? "1 result is wrong." : $"{count} results are wrong.");
+        string parts = string.Join(", ", difference.Parts.Take(MaxShownInputs));
+        LocalizedText cause = difference.Expected is null
+            ? new("쓰지 않아야 할 결과를 썼습니다.", "The program wrote a result where none is expected.")
+            : new($"기대한 결과와 다른 부분: {parts}", $"It differs from the expected result in: {parts}");
+        if (difference.Order is not { } order) return history.Explain(summary, cause, [], null);
+        var write = history.Events.FirstOrDefault(entry => entry.Kind == RunEventKind.UnknownResult && entry.Concerns(order));
+        return history.Explain(summary, cause, [order], write);
+    }
+
+    private RuleViolation ExplainRepeat(ExerciseRecord repeated)
+    {
+        var violation = history.Explain(
+            new("같은 결과가 너무 여러 번 저장되었습니다.", "A result was stored too often."),
+            new("같은 결과를 다시 썼거나, 멱등성 없이 쓰기를 재시도했습니다.", "The program wrote it again, or retried a write without idempotence."),
+            [], null, [history.First(RunEventKind.AckLost)]);
+        return WithRecords(violation, [Show(new("중복된 결과", "Repeated"), repeated, false)]);
+    }
+
+    private RuleViolation? FindDisorder()
+    {
+        if (Outcome.Disorder is not [var first, var second]) return null;
+        LocalizedText cause = first.Result.Partition == second.Result.Partition
+            ? new("나중 결과가 먼저 저장되었습니다.", "A later result was stored before an earlier one.")
+            : new("키가 같은 두 결과를 서로 다른 파티션으로 보냈습니다.", "Two results with the same key went to different partitions.");
+        var written = history.Final.Results.SelectMany(write => write.Orders!).Intersect([first.Order, second.Order]);
+        var violation = history.Explain(new("키별 순서가 지켜지지 않았습니다.", "The results of a key are out of order."), cause, [.. written], null);
+        return WithRecords(
+            violation,
+            [Show(new("먼저 저장됨", "Stored first"), first.Result, true), Show(new("나중에 저장됨", "Stored later"), second.Result, true)]);
+    }
+
+    private static ShownRecord Show(LocalizedText label, ExerciseRecord? record, bool showsPartition) =>
+        new(label, record is null ? nothing : LocalizedText.Same(record.Describe(showsPartition)));
+
+    private static RuleViolation WithRecords(RuleViolation violation, IReadOnlyList<ShownRecord> records) =>
+        violation with { Example = violation.Example with { Records = records } };
+}

@@ -1,0 +1,73 @@
+using KafkaQuiz.Content.Labs.Exercises;
+
+namespace KafkaQuiz.Labs.Programs.Exercises;
+
+/// <summary>Compares the results of a whole input, where no result belongs to a single input record.</summary>
+internal static class FinalResults
+{
+    /// <summary>The results that count: all, or each key's last. Every dead letter counts.</summary>
+    public static List<ExerciseRecord> Reduce(IEnumerable<ExerciseRecord> results, ResultComparison comparison, string? deadLetters) =>
+        comparison == ResultComparison.Last
+            ? [.. results.GroupBy(result => Identify(result, deadLetters)).Select(group => group.Last())]
+            : [.. results];
+
+    public static ExerciseOutcome Compare(Exercise exercise, ExerciseInput input, IEnumerable<ExerciseRecord> stored, string? deadLetters)
+    {
+        var comparer = new ResultComparer(exercise.Free);
+        var open = input.AllResults.Select((result, index) => new PlacedResult(index + 1, result)).ToList();
+        bool isLast = exercise.Comparison == ResultComparison.Last;
+        List<(PlacedResult, string)> matched = [];
+        List<ExerciseRecord> wrong = [];
+        ExerciseRecord? repeated = null;
+        foreach (var result in Reduce(stored, exercise.Comparison, deadLetters))
+        {
+            if (open.Find(expected => comparer.Matches(expected.Result, result)) is { } match)
+            {
+                open.Remove(match);
+                matched.Add((match with { Result = result }, ""));
+            }
+            else if (input.AllResults.Any(expected => comparer.Matches(expected, result)))
+            {
+                repeated ??= result;
+            }
+            else
+            {
+                wrong.Add(result);
+            }
+        }
+
+        List<ResultDifference> differences = [];
+        foreach (var result in wrong)
+        {
+            var meant = isLast
+                ? open.Find(expected => Identify(expected.Result, deadLetters) == Identify(result, deadLetters))
+                : Resemblance.FindClosest(result, open, expected => [expected.Result]);
+            if (meant is not null) open.Remove(meant);
+            differences.Add(new(FindInputs(input, meant?.Result ?? result), meant?.Result, result)
+            {
+                Parts = meant is null ? [] : [.. comparer.FindDifferences(meant.Result, result)],
+            });
+        }
+
+        differences.AddRange(open.Select(missing => new ResultDifference(FindInputs(input, missing.Result), missing.Result)));
+        return new ExerciseOutcome { Differences = differences, Repeated = repeated, Disorder = KeyOrder.FindDisorder(matched) };
+    }
+
+    private static (string? Topic, string? Key) Identify(ExerciseRecord result, string? deadLetters) =>
+        (result.Topic, result.Topic == deadLetters ? result.Value : ResultComparer.NormalizeKey(result));
+
+    /// <summary>The records with the result's key; else those that mention it; else the most similar one.</summary>
+    private static List<ExerciseRecord> FindInputs(ExerciseInput input, ExerciseRecord result)
+    {
+        var records = input.Cases.Select(entry => entry.Input).ToList();
+        if (result.Key is { Length: > 0 } key)
+        {
+            var related = records.FindAll(record => record.Key == key);
+            if (related.Count == 0)
+                related = records.FindAll(record => record.Value?.Contains(key, StringComparison.OrdinalIgnoreCase) == true);
+            if (related.Count > 0) return related;
+        }
+
+        return Resemblance.FindClosest(result, records, record => [record]) is { } closest ? [closest] : [];
+    }
+}

@@ -1,0 +1,89 @@
+using KafkaQuiz.Content.Labs.Exercises;
+using KafkaQuiz.Labs.Programs;
+using KafkaQuiz.Labs.Programs.Exercises;
+using KafkaQuiz.Protocol;
+
+namespace KafkaQuiz.Bench.Programs.Exercises;
+
+/// <summary>
+/// Sends one of an exercise's inputs. The first batch is all of it. A failure needs a write to strike at, so later batches repeat the
+/// records that have results. Only on the loop.
+/// </summary>
+internal sealed class ExerciseFeed : InputFeed
+{
+    private const int BatchSize = 6;
+
+    private readonly List<Source> _sources;
+    private readonly List<Source> _drawn = [];
+
+    private sealed record Source(ExerciseCase Case, InputKind Kind, int Partition);
+
+    public ExerciseFeed(RunRecorder run, ExerciseInput input)
+        : base(run)
+    {
+        var comparer = new ResultComparer(run.Script.Exercise!.Free);
+        int[] partitions = InputPartitions.Assign(input.Cases, comparer, run.Script.Input.Partitions);
+        _sources = [.. input.Cases.Select((entry, index) => new Source(entry, Classify(entry), partitions[index]))];
+        Matcher = new ResultMatcher(comparer, run.WasFetched);
+    }
+
+    public ResultMatcher Matcher { get; }
+
+    public override List<Order> DrawFirstBatch() => [.. _sources.Select(source => Draw(source, source.Kind))];
+
+    public override List<Order> DrawBatch(int minSize = 2) =>
+        [.. Enumerable.Range(0, Math.Max(minSize, Math.Min(MaxBatchSize, BatchSize))).Select(_ => Draw(InputKind.Order))];
+
+    public override List<Order> DrawOnePerPartition(InputKind kind) =>
+        [.. ListSources(kind).DistinctBy(source => source.Partition).Select(source => Draw(source, kind))];
+
+    public override Order Draw(InputKind kind, string? customer = null, int? amount = null)
+    {
+        var sources = ListSources(kind);
+        return Draw(sources.Find(source => KeyOf(source) == customer) ?? sources[0], kind);
+    }
+
+    public override void WriteResults(IReadOnlyList<int> ids, RunActor actor)
+    {
+        foreach (int id in ids)
+        {
+            Run.NoteFetched(id);
+            var source = _drawn[id - 1];
+            foreach (var result in source.Case.Results)
+                AppendResults(result.Topic!, result.Partition ?? 0, [RecordText.Write(result, Run.Cluster.Time.Milliseconds)]);
+            if (source.Kind == InputKind.NoResult) continue;
+
+            Matcher.AddAllOf(id);
+            var kind = source.Kind == InputKind.Malformed ? RunEventKind.DeadLettered : RunEventKind.Written;
+            Run.Add(new RunEvent(kind, actor) { Orders = [id], Partition = source.Case.Results[0].Partition ?? 0 });
+        }
+    }
+
+    protected override int ChoosePartition(Order order, int proposed) => _drawn[order.Id - 1].Partition;
+
+    protected override Record ToRecord(Order order) => RecordText.Write(_drawn[order.Id - 1].Case.Input, Run.Cluster.Time.Milliseconds);
+
+    protected override void NoteSent(InputRecord record) => Matcher.Expect(record, _drawn[record.Order - 1].Case);
+
+    private static string KeyOf(Source source) =>
+        source.Case.Input.Key ?? (source.Case.Results is [var first, ..] ? first.Key : null) ?? "";
+
+    private InputKind Classify(ExerciseCase entry)
+    {
+        if (entry.Results.Count == 0) return InputKind.NoResult;
+        return entry.Results.All(result => result.Topic == Run.Script.DeadLetters) ? InputKind.Malformed : InputKind.Order;
+    }
+
+    /// <summary>The one that was sent longest ago comes first. A consumer that only commits has no records with results.</summary>
+    private List<Source> ListSources(InputKind kind)
+    {
+        var fitting = _sources.FindAll(source => source.Kind == (kind == InputKind.Malformed ? kind : InputKind.Order));
+        return [.. (fitting.Count > 0 ? fitting : _sources).OrderBy(source => _drawn.LastIndexOf(source))];
+    }
+
+    private Order Draw(Source source, InputKind kind)
+    {
+        _drawn.Add(source);
+        return new Order(_drawn.Count, KeyOf(source), Amount: 0, kind == InputKind.Aborted ? kind : source.Kind, Value: []);
+    }
+}

@@ -1,0 +1,122 @@
+using KafkaQuiz.Content;
+using KafkaQuiz.Content.Labs;
+using KafkaQuiz.Content.Labs.Exercises;
+using KafkaQuiz.Labs.Programs.Exercises;
+
+namespace KafkaQuiz.Bench.Programs.Exercises;
+
+/// <summary>The expected results of an exercise, and the parts of them that differed between two runs of the model.</summary>
+internal sealed record ModelResults(IReadOnlyList<ExerciseInput> Inputs, IReadOnlyList<string> Varying);
+
+/// <summary>
+/// Collects the runs of a model solution. A model without state gets all inputs in one run, and one with state needs a run for each. The
+/// last run repeats the first, to show what varies. Without state it is reversed, which also shows a model that does have some.
+/// </summary>
+internal sealed class ModelRecording
+{
+    private readonly ProgramScript _script;
+    private readonly Exercise _exercise;
+    private readonly List<List<ExerciseRecord>> _inputs;
+    private readonly List<List<ExerciseRecord>> _plan;
+    private readonly List<ExerciseInput> _runs = [];
+
+    public ModelRecording(ProgramScript script)
+    {
+        (_script, _exercise) = (script, script.Exercise!);
+        var generated = Enumerable.Range(0, _exercise.HasInput ? SampleInput.InputCount : 1)
+            .Select(number => SampleInput.Generate(_exercise.Samples, number));
+        _inputs = [.. generated.Select(records => IsEach ? Distinct(records) : [.. records])];
+        var all = Distinct(_inputs.SelectMany(records => records));
+        _plan = IsEach ? [all, [.. Enumerable.Reverse(all)]] : [.. _inputs, _inputs[0]];
+    }
+
+    public int RunsNeeded => _plan.Count;
+
+    /// <summary>Of the latest complete set of runs. A further run begins a new set. It may be read from any thread.</summary>
+    public ModelResults? Results { get; private set; }
+
+    public ExerciseInput NextInput => new([.. _plan[_runs.Count].Select(record => new ExerciseCase(record, []))], []);
+
+    private bool IsEach => _exercise.Comparison == ResultComparison.Each;
+
+    /// <param name="run"><see cref="NextInput"/> with its results.</param>
+    /// <returns>What the author should do next.</returns>
+    public LocalizedText Add(ExerciseInput run)
+    {
+        var results = FinalResults.Reduce(run.Results, _exercise.Comparison, _script.DeadLetters);
+        _runs.Add(new([.. run.Cases.Select(entry => entry with { Results = Trim(entry.Results) })], Trim(results)));
+        int count = _runs[^1].AllResults.Count();
+        if (_runs.Count < RunsNeeded)
+        {
+            return new(
+                $"{RunsNeeded}번 중 {_runs.Count}번째 실행을 기록했습니다(결과 {count}건). 같은 프로그램을 다시 실행하세요.",
+                $"Recorded run {_runs.Count} of {RunsNeeded} (results: {count}). Run the same program again.");
+        }
+
+        var problem = TryFinish();
+        _runs.Clear();
+        return problem ?? new(
+            "실행을 모두 기록했습니다. 실습 페이지에서 '결과 저장하고 계속'을 누르세요.",
+            "All runs are recorded. Press 'Save the results and continue' on the lab's page.");
+    }
+
+    private static List<ExerciseRecord> Distinct(IEnumerable<ExerciseRecord> records) =>
+        [.. records.DistinctBy(record => record.Describe())];
+
+    /// <summary>Frameworks differ in the keys and headers that they give a dead letter.</summary>
+    private List<ExerciseRecord> Trim(IEnumerable<ExerciseRecord> results) =>
+        [.. results.Select(result => result.Topic == _script.DeadLetters ? new(null, result.Value) { Topic = result.Topic } : result)];
+
+    private LocalizedText? TryFinish()
+    {
+        Results = null;
+        var (first, again) = (_runs[0], _runs[^1]);
+        List<ExerciseInput> inputs = IsEach ? SplitIntoInputs(first) : _runs[..^1];
+        if (inputs.Exists(input => input.AllResults.Count() > ExerciseYaml.MaxResults))
+        {
+            return new(
+                $"입력 하나의 결과가 {ExerciseYaml.MaxResults}건을 넘어 기록하지 못했습니다. 예시 입력이나 결과를 줄이세요.",
+                $"Not recorded: an input has more than {ExerciseYaml.MaxResults} results. Use fewer samples or results.");
+        }
+
+        var pairs = first.Cases
+            .Zip(again.Cases.Reverse(), (one, other) => (Name: one.Input.Describe(), One: one.Results, Other: other.Results))
+            .Append((Name: "", One: first.Results, Other: again.Results));
+        var varying = new SortedSet<string>(StringComparer.Ordinal);
+        foreach (var (name, one, other) in pairs)
+        {
+            if (!one.Select(result => result.Topic).Order().SequenceEqual(other.Select(result => result.Topic).Order()))
+                return DescribeDisagreement(name, one.Count, other.Count);
+            varying.UnionWith(FindVarying(one, other));
+        }
+
+        Results = new ModelResults(inputs, [.. varying]);
+        return null;
+    }
+
+    private List<ExerciseInput> SplitIntoInputs(ExerciseInput run)
+    {
+        var cases = run.Cases.ToDictionary(entry => entry.Input.Describe());
+        return [.. _inputs.Select(records => new ExerciseInput([.. records.Select(record => cases[record.Describe()])], []))];
+    }
+
+    private static IEnumerable<string> FindVarying(IReadOnlyList<ExerciseRecord> first, IReadOnlyList<ExerciseRecord> second)
+    {
+        var exact = new ResultComparer([]);
+        var anyPartition = new ResultComparer([ResultComparer.Partition]);
+        var left = second.ToList();
+        foreach (var result in first)
+        {
+            var closest = left.Where(other => other.Topic == result.Topic)
+                .MinBy(other => (other.Key != result.Key, anyPartition.FindDifferences(result, other).Count()))!;
+            left.Remove(closest);
+            foreach (string part in exact.FindDifferences(result, closest)) yield return part;
+        }
+    }
+
+    private static LocalizedText DescribeDisagreement(string input, int first, int second) => new(
+        $"같은 입력의 결과가 실행마다 개수({first}건, {second}건)나 토픽이 달라 기록하지 못했습니다. 결과가 앞선 레코드에 따라 달라진다면 "
+        + $"설정에서 프로그램의 종류를 바꾸고, 아니라면 첫 실행부터 다시 하세요. {input}",
+        $"Not recorded: two runs on the same input differ in the number of results ({first} and {second}) or in their topics. If results "
+        + $"depend on earlier records, choose another kind of program in the settings. Otherwise start again with the first run. {input}");
+}

@@ -1,0 +1,170 @@
+using System.Net;
+using System.Text.Json;
+using Confluent.Kafka;
+using KafkaQuiz.Bench.Programs.Exercises;
+using KafkaQuiz.Content.Labs;
+using KafkaQuiz.Content.Labs.Exercises;
+using KafkaQuiz.Labs.Programs;
+using KafkaQuiz.Replays.Mistakes;
+using KafkaQuiz.Replays.Programs;
+using KafkaQuiz.Web.Features.Labs.Practice;
+using KafkaQuiz.Web.Tests.Features.Classes;
+using KafkaQuiz.Web.Tests.Hosting;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace KafkaQuiz.Web.Tests.Features.Banks;
+
+public sealed class OwnProgramLabTests(ClassPeople people) : IClassFixture<ClassPeople>
+{
+    private TestBrowser Author => people[Who.Instructor];
+
+    [Fact]
+    [Trait("Category", "External")]
+    public async Task An_exercise_is_recorded_and_is_published_only_once_its_model_has_passed()
+    {
+        string lab = (await CreateAsync("new-exercise")).GetProperty("id").GetString()!;
+        string page = $"/own-labs/{lab}/program";
+        await Author.OpenAsync(page);
+        await Author.SubmitAsync(page, ("samples", "a => <b>one\nb => two"), ("do", "record"));
+        await RunAsync(lab, value => $"{value.ToUpperInvariant()},{Guid.NewGuid()}");
+        Assert.Equal(HttpStatusCode.BadRequest, await Author.StatusAsync(HttpMethod.Put, $"/own-labs/{lab}/model", new { }));
+        await RunAsync(lab, value => $"{value.ToUpperInvariant()},{Guid.NewGuid()}");
+        await Author.SubmitAsync(page);
+        Assert.False(Author.Page.QuerySelector("[name=compared][value='value#2']")!.HasAttribute("checked"));
+        Assert.Contains("<B>ONE", Author.Text, StringComparison.Ordinal);
+
+        await Author.JsonAsync(HttpMethod.Post, $"/own-labs/{lab}/trial", new { });
+        var wrong = await RunAsync(lab, value => value.Replace("<b>one", "<B>ONE", StringComparison.Ordinal) + ",x");
+        Assert.Contains("value=TWO,", wrong.ToString(), StringComparison.Ordinal);
+        Assert.Contains("value=two,x", wrong.ToString(), StringComparison.Ordinal);
+        Assert.Equal(HttpStatusCode.BadRequest, await PublishAsync(lab, yaml => yaml));
+
+        await RunAsync(lab, value => value.ToUpperInvariant() + ",x");
+        Assert.Equal(HttpStatusCode.OK, await PublishAsync(lab, yaml => yaml.Replace("points: 3", "points: 5", StringComparison.Ordinal)));
+        Assert.Equal(
+            HttpStatusCode.BadRequest,
+            await PublishAsync(lab, yaml => yaml.Replace("rule: complete", "rule: atomic", StringComparison.Ordinal)));
+    }
+
+    [Fact]
+    public async Task A_copy_of_each_course_lab_needs_no_run_until_its_starter_changes()
+    {
+        foreach (var original in TestSite.RealCourse.LabsOfKind(LabKind.Program))
+        {
+            string lab = (await CreateAsync(original.Id)).GetProperty("id").GetString()!;
+
+            Assert.Equal(HttpStatusCode.OK, await PublishAsync(lab, yaml => yaml));
+            Assert.Equal(
+                HttpStatusCode.BadRequest, await PublishAsync(lab, yaml => yaml.Replace("const lab", "let lab", StringComparison.Ordinal)));
+        }
+    }
+
+    [Theory]
+    [InlineData("outputs", "orders")]
+    [InlineData("outputs", "__consumer_offsets")]
+    [InlineData("inputPartitions", "99")]
+    [InlineData("group", "a b")]
+    public async Task A_form_with_an_error_is_shown_again_and_not_saved(string field, string value)
+    {
+        string lab = (await CreateAsync("new-exercise")).GetProperty("id").GetString()!;
+        await Author.OpenAsync($"/own-labs/{lab}/program");
+
+        await Author.SubmitAsync($"/own-labs/{lab}/program", (field, value));
+
+        Assert.Equal(value, Author.Page.GetElementById(field)!.GetAttribute("value"));
+        Assert.Equal(1, (await Author.JsonAsync(HttpMethod.Get, $"/own-labs/{lab}")).GetProperty("revision").GetInt32());
+    }
+
+    [Theory]
+    [InlineData("{ value: a }", "Writing nothing")]
+    [InlineData("{ value: a, results: [ { topic: out, value: a } ] }", "Copying the input")]
+    public void A_lab_that_needs_no_solution_is_not_published(string record, string reason)
+    {
+        var report = ProgramProof.Judge(ReadLab(record), new ProgramTrials(ModelPasses: true, StarterTrial.Skeleton));
+
+        Assert.StartsWith(reason, Assert.Single(report.Failures).En, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_compared_partition_must_be_told()
+    {
+        var lab = ReadLab("{ value: a, results: [ { topic: out, partition: 1, value: a } ] }");
+
+        var report = ProgramProof.Judge(lab, new ProgramTrials(ModelPasses: true, StarterTrial.Skeleton));
+
+        Assert.Equal("untold-partition", Assert.Single(report.Mistakes, mistake => mistake.Outcome == MistakeOutcome.Untold).Id);
+    }
+
+    [Fact]
+    public void A_model_whose_runs_disagree_is_not_recorded()
+    {
+        var recording = new ModelRecording(ReadLab("{ value: a }").Program!);
+        var result = new ExerciseRecord(null, "A") { Topic = "out" };
+
+        recording.Add(new([recording.NextInput.Cases[0] with { Results = [result] }], []));
+
+        Assert.StartsWith("Not recorded", recording.Add(recording.NextInput).En, StringComparison.Ordinal);
+        Assert.Null(recording.Results);
+    }
+
+    [Theory]
+    [InlineData("000000000000002A", "42")]
+    [InlineData("FFFFFFFF", "-1")]
+    [InlineData("4028333333333333", "12.1")]
+    [InlineData("406B61666B616573", "@kafkaes")]
+    [InlineData("00FF", "0x00FF")]
+    public void Binary_numbers_are_read_as_their_text(string hex, string text) =>
+        Assert.Equal(text, RecordText.Decode(Convert.FromHexString(hex)));
+
+    private static Lab ReadLab(string record) => OwnLab.Read(
+        $$"""
+        kind: program
+        title: Letters
+        section: "4.1"
+        minutes: 5
+        cluster: { brokers: 1 }
+        page: Pass the letters on.
+        tasks: [ { id: same, points: 1, ask: Do it., check: { program-rule: same-results } } ]
+        program:
+          input: { topic: in }
+          output: { topic: out, partitions: 2 }
+          rounds: [ plain, plain ]
+          exercise: { compare: each, samples: a, inputs: [ { records: [ {{record}} ] } ] }
+        """,
+        OwnLabSteps.Id,
+        TestSite.RealCourse).Lab!.For(0);
+
+    private Task<JsonElement> CreateAsync(string copyOf) => Author.JsonAsync(HttpMethod.Post, "/own-labs", new { copyOf });
+
+    private async Task<HttpStatusCode> PublishAsync(string lab, Func<string, string> change)
+    {
+        var stored = await Author.JsonAsync(HttpMethod.Get, $"/own-labs/{lab}");
+        string yaml = change(stored.GetProperty("yaml").GetString()!);
+        int revision = stored.GetProperty("revision").GetInt32();
+        return await Author.StatusAsync(HttpMethod.Put, $"/own-labs/{lab}", new { yaml, revision, publish = true });
+    }
+
+    /// <summary>Runs a program that maps each value, in a group of its own choice.</summary>
+    /// <returns>The verdict.</returns>
+    private async Task<JsonElement> RunAsync(string lab, Func<string, string> map)
+    {
+        var session = (await Author.JsonAsync(HttpMethod.Get, $"/labs/{lab}/session")).GetProperty("id").GetGuid();
+        await Author.JsonAsync(HttpMethod.Put, $"/lab-sessions/{session}/run", new { });
+        var bench = people.Site.Services.GetRequiredService<PracticeBenches>().FindAwake(session)!;
+        string? servers = await bench.ServersAsync();
+        using var producer = new ProducerBuilder<string, string>(new ProducerConfig { BootstrapServers = servers }).Build();
+        var config = new ConsumerConfig { BootstrapServers = servers, GroupId = "mine", AutoOffsetReset = AutoOffsetReset.Earliest };
+        using var consumer = new ConsumerBuilder<string, string>(config).Build();
+        consumer.Subscribe("orders");
+        while (await bench.Bench.ProgramRuns.ReadAsync() is { State: RunState.Waiting or RunState.Running })
+        {
+            if (consumer.Consume(TimeSpan.FromMilliseconds(100)) is not { } record) continue;
+            var result = new Message<string, string> { Key = record.Message.Key, Value = map(record.Message.Value) };
+            await producer.ProduceAsync("large-orders", result, TestContext.Current.CancellationToken);
+            consumer.Commit(record);
+        }
+
+        consumer.Close();
+        return await Author.JsonAsync(HttpMethod.Post, $"/lab-sessions/{session}/evaluations", new { });
+    }
+}

@@ -1,6 +1,5 @@
 using System.Net;
 using KafkaQuiz.Data.Classes;
-using KafkaQuiz.Web.Tests.Features.Classes;
 using KafkaQuiz.Web.Tests.Features.Classes.Identity;
 using Microsoft.EntityFrameworkCore;
 using static KafkaQuiz.Web.Tests.Features.Classes.ExamRoom;

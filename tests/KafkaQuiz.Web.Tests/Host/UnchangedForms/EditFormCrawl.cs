@@ -54,7 +54,8 @@ internal sealed partial class EditFormCrawl(TestSite site)
         // A browser shows the first option when none is selected, which misstates a stored value that the list lacks.
         foreach (var list in form.QuerySelectorAll<IHtmlSelectElement>("select:not(:has([selected]))"))
         {
-            if (list.Options.FirstOrDefault() is { Value.Length: > 0 }) Faults.Add($"{address}: {list.Name} does not show what is stored");
+            if (list.Options.ElementAtOrDefault(0) is { Value.Length: > 0 })
+                Faults.Add($"{address}: {list.Name} does not show what is stored");
         }
 
         // So that a rewritten "changed at" shows.
@@ -82,7 +83,7 @@ internal sealed partial class EditFormCrawl(TestSite site)
                 IHtmlInputElement { Type: "file" } or IHtmlInputElement { Type: "checkbox" or "radio", IsChecked: false } => null,
                 IHtmlInputElement input => input.Value,
                 IHtmlTextAreaElement area => area.Value,
-                IHtmlSelectElement list => list.Value ?? list.Options.FirstOrDefault()?.Value,
+                IHtmlSelectElement list => list.Value ?? list.Options.ElementAtOrDefault(0)?.Value,
                 _ => field == pressed ? pressed.Value : null,
             };
 

@@ -924,6 +924,45 @@ passed-by-starters:
 rounds:
   ko: 실행 중에 차례로 일어날 장애입니다.
   en: The failures of a run, in order.
+program/exercise:
+  ko: 코스의 주문 대신 쓸 입력과, 모범 답안으로 기록한 결과입니다.
+  en: Your own input in place of the course's orders, with the recorded results of a model solution.
+exercise/compare:
+  ko: 레코드마다(`each`), 키마다 마지막 값만(`last`), 또는 전체를(`all`) 비교합니다.
+  en: Compares the results of `each` record, the `last` value of each key, or `all` results together.
+exercise/samples:
+  ko: 입력을 생성할 예시입니다. 한 줄이 레코드 하나입니다.
+  en: The samples from which inputs are generated, one record on each line.
+exercise/more-outputs:
+  ko: 프로그램이 결과를 쓰는 다른 토픽입니다.
+  en: Further topics to which the program writes results.
+exercise/any-group:
+  ko: 프로그램이 어떤 그룹 ID를 써도 됩니다.
+  en: The program may use any group id.
+exercise/free:
+  ko: 어떤 값이어도 되는 항목입니다. `partition`, `key`, `value.time`, `header.id`처럼 씁니다.
+  en: The parts of a result that may have any value, such as `partition`, `key`, `value.time` or `header.id`.
+exercise/varying:
+  ko: 모범 답안을 두 번 실행했을 때 달랐던 항목입니다.
+  en: The parts that differed between two runs of the model solution.
+exercise/inputs:
+  ko: 기록한 입력과 결과입니다. 실행마다 그중 하나를 씁니다.
+  en: The recorded inputs with their results. A run gets one of them.
+inputs/records:
+  ko: 입력 토픽에 보낼 레코드입니다.
+  en: The records that are sent to the input topic.
+inputs/results, records/results:
+  ko: 모범 답안이 쓴 레코드입니다.
+  en: The records that the model solution wrote.
+program/starters:
+  ko: 학습자가 처음 받는 프로그램입니다. 없는 언어에는 뼈대 코드를 줍니다.
+  en: The programs that learners start from. Other languages get a skeleton.
+starters/java, starters/python, starters/csharp, starters/node:
+  ko: 이 언어로 쓴 시작 코드입니다.
+  en: The starter's source in this language.
+program/model:
+  ko: 모범 답안의 `app.js`입니다. 학습자에게는 보이지 않습니다.
+  en: The `app.js` of the model solution. Learners never see it.
 program-rule:
   ko: 프로그램의 최근 실행이 규칙을 지킵니다. 프로그래밍 실습 전용입니다.
   en: The program's latest run satisfies a rule. Only in programming labs.

@@ -98,12 +98,12 @@ public sealed class EveryEndpointTests(ClassPeople people) : IClassFixture<Class
 
     /// <summary>By its name, among those whose learners can be asked for.</summary>
     [Fact]
-    public async Task Only_the_reports_of_completions_tell_an_education_manager_of_a_class()
+    public async Task Only_the_reports_of_completions_and_a_learners_deadline_tell_an_education_manager_of_a_class()
     {
         var telling = await TellingAsync(Who.EducationManager);
 
         // The auditor's export has an address in the pages and one in the API.
-        Assert.Equal(["completion.csv", "completions"], telling.Select(address => address.Split('/')[^1]).Distinct().Order());
+        Assert.Equal(["completion.csv", "completions", "deadline"], telling.Select(address => address.Split('/')[^1]).Distinct().Order());
     }
 
     [Fact]

@@ -85,7 +85,7 @@ public sealed class ExamReuseTests
         string bank = await room.Instructor.CreateBankAsync();
         await room.Instructor.PublishAsync(bank, "leader");
         var questions = new { draw = new[] { new { from = bank, count = 1 } } };
-        var homework = await BeginAsync(learner, await room.AssignAsync(new { what = "questions", questions }));
+        var homework = await BeginAsync(learner, await room.AssignAsync(new { what = "questions", questions, release = "at-once" }));
         await CallAsync(learner.Browser, HttpMethod.Post, $"/api/v1/attempts/{homework}/submit");
 
         string exam = await room.AssignAsync(new { what = "questions", questions, minutes = 30, release });

@@ -14,7 +14,7 @@ internal sealed class ReleasedQuestions(KafkaQuizDbContext database, IDatabaseRe
     private static readonly Guid AnyLearner = Guid.AllBitsSet;
 
     private readonly Dictionary<Guid, List<string>> _shownByAssignment = [];
-    private List<PendingExam>? _releasedQuizzes;
+    private List<(PendingExam Quiz, ReleaseLevel Level)>? _releasedQuizzes;
 
     public async Task<HashSet<string>> FindAsync(Assignment exam, CourseContent content, CancellationToken cancellationToken)
     {
@@ -23,10 +23,11 @@ internal sealed class ReleasedQuestions(KafkaQuizDbContext database, IDatabaseRe
         if (secret.Count == 0) return released;
 
         _releasedQuizzes ??= await ReadReleasedQuizzesAsync(cancellationToken);
-        foreach (var quiz in _releasedQuizzes.Where(quiz => quiz.Id != exam.Id && secret.Any(quiz.MayAsk)))
+        foreach (var (quiz, level) in _releasedQuizzes)
         {
+            if (quiz.Id == exam.Id || !secret.Any(quiz.MayAsk)) continue;
             if (!_shownByAssignment.TryGetValue(quiz.Id, out var shown))
-                _shownByAssignment[quiz.Id] = shown = await ReadShownAsync(quiz, cancellationToken);
+                _shownByAssignment[quiz.Id] = shown = await ReadShownAsync(quiz, level, cancellationToken);
             released.UnionWith(shown.Where(secret.Contains));
             secret.ExceptWith(shown);
         }
@@ -34,24 +35,24 @@ internal sealed class ReleasedQuestions(KafkaQuizDbContext database, IDatabaseRe
         return released;
     }
 
-    private async Task<List<PendingExam>> ReadReleasedQuizzesAsync(CancellationToken cancellationToken)
+    private async Task<List<(PendingExam Quiz, ReleaseLevel Level)>> ReadReleasedQuizzesAsync(CancellationToken cancellationToken)
     {
         var withheld = database.Withheld(time.GetUtcNow());
         var quizzes = await database.Published()
             .Where(quiz => quiz.Kind == AssignmentKind.Quiz && quiz.ReleaseLevel != ReleaseLevel.Score)
             .Where(quiz => !withheld.Any(other => other.Id == quiz.Id))
-            .Select(quiz => new { quiz.Id, quiz.ClassId, quiz.Questions })
+            .Select(quiz => new { quiz.Id, quiz.ClassId, quiz.Questions, quiz.ReleaseLevel })
             .ToListAsync(cancellationToken);
         return
         [
             .. from quiz in quizzes
                let plan = QuizPlan.Read(quiz.Questions)
                where plan.ExamPool || plan.GetBankReferences().Any()
-               select new PendingExam(quiz.Id, quiz.ClassId, IsDraft: false, plan),
+               select (new PendingExam(quiz.Id, quiz.ClassId, IsDraft: false, plan), quiz.ReleaseLevel ?? ReleaseLevel.Keys),
         ];
     }
 
-    private async Task<List<string>> ReadShownAsync(PendingExam quiz, CancellationToken cancellationToken)
+    private async Task<List<string>> ReadShownAsync(PendingExam quiz, ReleaseLevel level, CancellationToken cancellationToken)
     {
         var asked = await (
             from attempt in database.Set<AssignedAttempt>()
@@ -62,8 +63,9 @@ internal sealed class ReleasedQuestions(KafkaQuizDbContext database, IDatabaseRe
             select item.QuestionId).Distinct().ToListAsync(cancellationToken);
         if (asked.Count == 0) return asked;
 
+        var place = new AssignedPlace(quiz.ClassId, quiz.Id, DueAt: null, ClosesAt: null) { ReleaseLevel = level };
         var hidden = await reader.ReadAsync(
-            state => QuestionAvailability.HiddenInClassWorkAsync(state, AnyLearner, quiz.ClassId, quiz.Id, asked, time.GetUtcNow()),
+            state => QuestionAvailability.HiddenInClassWorkAsync(state, AnyLearner, place, asked, time.GetUtcNow()),
             cancellationToken);
         return asked.FindAll(question => !hidden.Contains(question));
     }

@@ -32,6 +32,12 @@ public sealed class OutageTests
     }
 
     [Theory]
+    [InlineData("at-least-once", 2)]
+    [InlineData("own-0123456789abcdef", 5)]
+    public void An_interrupted_run_gets_the_time_of_the_longest_run_of_its_lab(string lab, int minutes) =>
+        Assert.Equal(minutes, Outage.GetMinutesToRepeatRun(lab));
+
+    [Theory]
     [InlineData(13, HttpStatusCode.InsufficientStorage)]
     [InlineData(5, HttpStatusCode.ServiceUnavailable)]
     public async Task An_answer_that_waited_beyond_the_deadline_is_accepted_once_the_database_takes_writes(int error, HttpStatusCode refusal)

@@ -22,7 +22,8 @@ internal sealed class ExtendExams(ResultWriter results)
     {
         var outage = new Outage(from, now, await ReadCompensationAsync(database));
         var owedRun = await FindOwedRunAsync(database, running, await ExamRunMarkers.InterruptAllAsync(database, from));
-        int extended = await ExtendAllAsync(database, running, outage, attempt => new(GetLoss(attempt).Minutes, owedRun.Contains(attempt)));
+        int extended = await ExtendAllAsync(
+            database, running, outage, attempt => new(attempt.Exam.Scope, GetLoss(attempt).Minutes, owedRun.Contains(attempt)));
         if (extended == 0) return 0;
 
         await DutyStatements.SetAsync(database, GivenAtRow, now);
@@ -43,7 +44,7 @@ internal sealed class ExtendExams(ResultWriter results)
         if (now - outage.From > Outage.MaxLength) return 0;
 
         var owedRun = await FindOwedRunAsync(database, await RunningExams.ReadAsync(database, outage.From), interrupted);
-        return await ExtendAllAsync(database, owedRun, outage, _ => new(DowntimeMinutes: 0, RepeatsRun: true));
+        return await ExtendAllAsync(database, owedRun, outage, attempt => new(attempt.Exam.Scope, DowntimeMinutes: 0, RepeatsRun: true));
     }
 
     private static async ValueTask<HashSet<RunningExam>> FindOwedRunAsync(
@@ -99,9 +100,9 @@ internal sealed class ExtendExams(ResultWriter results)
         return givenAt is null || coversUntil is null ? null : new Compensation(givenAt.Value, coversUntil.Value);
     }
 
-    private readonly record struct ExtraTime(int DowntimeMinutes, bool RepeatsRun)
+    private readonly record struct ExtraTime(string Scope, int DowntimeMinutes, bool RepeatsRun)
     {
-        public int Minutes => DowntimeMinutes + (RepeatsRun ? Outage.MinutesToRepeatRun : 0);
+        public int Minutes => DowntimeMinutes + (RepeatsRun ? Outage.GetMinutesToRepeatRun(Scope) : 0);
 
         public string Reason => RepeatsRun
             ? $"프로그램 실행 중에 서버 장애가 발생하여 시간을 더 드립니다(+{Minutes}분). · Extra time for a server outage during a run (+{Minutes} min)."

@@ -1,3 +1,4 @@
+using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Programs;
 
 namespace KafkaQuiz.Web.Features.Classes.Outages;
@@ -17,7 +18,9 @@ internal sealed record Outage(DateTimeOffset From, DateTimeOffset Until, Compens
     private static readonly TimeSpan ReconnectTime = TimeSpan.FromSeconds(20);
 
     /// <summary>Enough to start a program again and play a run of the maximum length.</summary>
-    public static int MinutesToRepeatRun => (int)Math.Ceiling((ReconnectTime + RunContract.MaxDuration).TotalMinutes);
+    /// <remarks>An instructor's lab always counts as an exercise, so that recovering from an outage need not load it.</remarks>
+    public static int GetMinutesToRepeatRun(string lab) =>
+        (int)Math.Ceiling((ReconnectTime + RunContract.TimeLimit(isExercise: OwnLab.IsOwn(lab))).TotalMinutes);
 
     /// <summary>The minutes that an attempt is still owed, and the time until which they make up for failures.</summary>
     public (int Minutes, DateTimeOffset CoversUntil) GetLoss(DateTimeOffset startedAt)

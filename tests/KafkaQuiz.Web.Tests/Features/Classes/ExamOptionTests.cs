@@ -3,6 +3,7 @@ using System.Text.Json;
 using KafkaQuiz.Data.Attempts;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Tests.Accounts;
+using KafkaQuiz.Web.Tests.Features.Classes.Exams;
 using KafkaQuiz.Web.Tests.Features.Quizzes;
 using Microsoft.EntityFrameworkCore;
 using static KafkaQuiz.Web.Tests.Features.Classes.ExamRoom;
@@ -14,25 +15,31 @@ public sealed class ExamOptionTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    [Fact]
-    public async Task An_access_code_is_needed_to_begin_but_not_to_continue_and_learners_read_it_nowhere()
+    [Theory]
+    [InlineData(ExamKind.Quiz)]
+    [InlineData(ExamKind.Practical)]
+    public async Task An_access_code_is_needed_to_begin_but_not_to_continue_and_learners_read_it_nowhere(ExamKind kind)
     {
         await using var room = await OpenAsync();
         var learner = await room.EnrolAsync();
-        var exam = await room.AssignAsync(new { what = "quiz:4", attempts = 1, accessCode = "Room 4711" });
+        var exam = await TestExam.AssignPlainAsync(room, kind, new { attempts = 1, accessCode = "Room 4711" });
         var page = room.Address["/api/v1".Length..];
 
-        Assert.Equal(HttpStatusCode.BadRequest, await StatusAsync(learner.Browser, HttpMethod.Post, exam + "/start"));
-        Assert.Equal(HttpStatusCode.BadRequest, await StatusAsync(learner.Browser, HttpMethod.Post, exam + "/start", new { accessCode = "4711" }));
-        foreach (var address in new[] { "/", page, room.Address + "/assignments", $"{exam}/members/{learner.Member}", "/api/v1/me/export" })
+        Assert.Equal(HttpStatusCode.BadRequest, await StatusAsync(learner.Browser, HttpMethod.Post, exam.Address + "/start"));
+        Assert.Equal(
+            HttpStatusCode.BadRequest,
+            await StatusAsync(learner.Browser, HttpMethod.Post, exam.Address + "/start", new { accessCode = "4711" }));
+        string record = $"{exam.Address}/members/{learner.Member}";
+        foreach (var address in new[] { "/", page, room.Address + "/assignments", record, "/api/v1/me/export" })
             Assert.DoesNotContain("Room 4711", await learner.Browser.Http.GetStringAsync(new Uri(address, UriKind.Relative), Token), StringComparison.Ordinal);
 
         await learner.Browser.OpenAsync(page);
-        var start = exam["/api/v1".Length..] + "/start";
+        var start = exam.Page + "/start";
         await learner.Browser.SubmitAsync(start, ("accessCode", "room 4712"));
         Assert.Equal(HttpStatusCode.UnprocessableEntity, learner.Browser.Status);
         await learner.Browser.SubmitAsync(start, ("accessCode", " ｒoom4711"));
-        Assert.StartsWith($"/attempts/{await BeginAsync(learner, exam)}", learner.Browser.Address, StringComparison.Ordinal);
+        await exam.StartAsync(learner);
+        Assert.StartsWith(exam.GetWorkPage(learner), learner.Browser.Address, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -126,29 +133,36 @@ public sealed class ExamOptionTests
         Assert.Equal(("kafka", "", "1조"), (stored.AccessCode, stored.AudienceGroup, stored.AudienceTeam));
     }
 
-    [Fact]
-    public async Task An_assignment_for_one_section_is_neither_shown_to_another_nor_missing_there()
+    [Theory]
+    [InlineData(ExamKind.Quiz)]
+    [InlineData(ExamKind.Practical)]
+    public async Task An_assignment_for_one_section_is_neither_shown_to_another_nor_missing_there(ExamKind kind)
     {
         await using var room = await OpenAsync();
         var (inside, absent, outside) = (await room.EnrolAsync(group: "A"), await room.EnrolAsync(group: "A"), await room.EnrolAsync(group: "B"));
         var misspelt = new { what = "quiz:4", audienceGroup = "C" };
         Assert.Equal(HttpStatusCode.BadRequest, await StatusAsync(room.Instructor, HttpMethod.Post, room.Address + "/assignments", misspelt));
-        var quiz = await room.AssignAsync(new { what = "quiz:4", audienceGroup = "A" });
+        var exam = await TestExam.AssignPlainAsync(room, kind, new { audienceGroup = "A" });
 
         Assert.Empty((await CallAsync(outside.Browser, HttpMethod.Get, room.Address + "/assignments")).EnumerateArray());
-        Assert.Equal(HttpStatusCode.NotFound, await StatusAsync(outside.Browser, HttpMethod.Post, quiz + "/start"));
-        Assert.Equal(HttpStatusCode.NotFound, await StatusAsync(outside.Browser, HttpMethod.Get, $"{quiz}/members/{outside.Member}"));
-        Assert.DoesNotContain($"{outside.Member}", (await CallAsync(room.Instructor, HttpMethod.Get, quiz + "/live")).GetRawText(), StringComparison.Ordinal);
-        await room.SubmitAsync(inside, await BeginAsync(inside, quiz));
-        await CallAsync(room.Instructor, HttpMethod.Post, quiz + "/close");
+        Assert.Equal(HttpStatusCode.NotFound, await StatusAsync(outside.Browser, HttpMethod.Post, exam.Address + "/start"));
+        Assert.Equal(
+            HttpStatusCode.NotFound,
+            await StatusAsync(outside.Browser, HttpMethod.Get, $"{exam.Address}/members/{outside.Member}"));
+        Assert.DoesNotContain(
+            $"{outside.Member}",
+            (await CallAsync(room.Instructor, HttpMethod.Get, exam.Address + "/live")).GetRawText(), StringComparison.Ordinal);
+        await exam.SitAsync(inside);
+        room.Site.Time.Advance(TimeSpan.FromSeconds(1));
+        await exam.PostAsync("/close");
 
         var missing = (await CallAsync(room.Instructor, HttpMethod.Get, room.Address + "/grades")).GetProperty("learners").EnumerateArray()
             .Where(row => row.GetProperty("results")[0].GetProperty("missing").GetBoolean());
         Assert.Equal(absent.Member, Assert.Single(missing).GetProperty("member").GetGuid());
 
         // A learner who is no longer in the audience keeps the grade.
-        await CallAsync(room.Instructor, HttpMethod.Put, quiz, new { audienceGroup = "B" });
-        Assert.Equal(100m, await ResultAsync(inside, quiz));
+        await exam.EditAsync(new { audienceGroup = "B" });
+        Assert.Equal(100m, await exam.ReadResultAsync(inside));
     }
 
     [Fact]

@@ -1,7 +1,9 @@
 using System.Net;
 using KafkaQuiz.Data.Accounts;
 using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Classes.Outages;
+using KafkaQuiz.Web.Tests.Features.Classes.Exams;
 using KafkaQuiz.Web.Tests.Hosting;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
@@ -12,6 +14,29 @@ namespace KafkaQuiz.Web.Tests.Features.Classes;
 public sealed class LostTimeTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
+
+    [Theory]
+    [InlineData(ExamKind.Quiz)]
+    [InlineData(ExamKind.Practical)]
+    public async Task An_exam_whose_time_ran_out_while_no_server_ran_goes_on_after_the_restart(ExamKind kind)
+    {
+        var before = new TestSite { KeepsData = true };
+        before.Time.Advance(TimeSpan.FromHours(1));
+        var began = before.Time.GetUtcNow();
+        await using (var room = await ExamRoom.OpenOnAsync(before))
+        {
+            var exam = await TestExam.AssignAsync(room, kind, new { minutes = 5 });
+            await exam.StartAsync(await room.EnrolAsync());
+            await before.Services.GetRequiredService<LostTime>().BeatAsync();
+        }
+
+        await using var after = new TestSite { Data = before.Data };
+        after.Time.SetUtcNow(began.AddSeconds(570));
+
+        var running = await after.DatabaseAsync(database => database.InOneTransactionAsync(
+            async () => await RunningExams.ReadAsync(new ContextStatements(database), after.Time.GetUtcNow()), Token));
+        Assert.Equal(began.AddMinutes(15), Assert.Single(running).EndsAt, TimeSpan.FromSeconds(1));
+    }
 
     [Theory]
     [InlineData(570, 10)]

@@ -4,6 +4,7 @@ using AngleSharp.Dom;
 using KafkaQuiz.Data.Attempts;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Classes.Assignments;
+using KafkaQuiz.Web.Tests.Features.Classes.Exams;
 using KafkaQuiz.Web.Tests.Features.Quizzes;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
@@ -17,91 +18,106 @@ public sealed class ReleaseTests
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     [Theory]
-    [InlineData("at-time")]
-    [InlineData("when-closed")]
-    public async Task Results_due_at_the_closing_time_wait_for_extra_time_and_stay_out_after_a_make_up_extension(string release)
+    [InlineData(ExamKind.Quiz, "at-time")]
+    [InlineData(ExamKind.Quiz, "when-closed")]
+    [InlineData(ExamKind.Practical, "at-time")]
+    [InlineData(ExamKind.Practical, "when-closed")]
+    public async Task Results_due_at_the_closing_time_wait_for_extra_time_and_stay_out_after_a_make_up_extension(
+        ExamKind kind, string release)
     {
         await using var room = await OpenAsync();
         var (quick, slow, absent) = (await room.EnrolAsync(), await room.EnrolAsync(), await room.EnrolAsync());
         var closes = room.Minute.AddHours(1);
-        var exam = await room.AssignAsync(new { what = "quiz:4", minutes = 60, attempts = 1, dueAt = closes, release, releaseAt = closes });
-        await CallAsync(room.Instructor, HttpMethod.Post, exam + "/time", new { members = new[] { slow.Member }, minutes = 30 });
-        await room.SubmitAsync(quick, await BeginAsync(quick, exam));
-        await BeginAsync(slow, exam);
+        var exam = await TestExam.AssignPlainAsync(
+            room, kind, new { minutes = 60, attempts = 1, dueAt = closes, release, releaseAt = closes });
+        await exam.PostAsync("/time", new { members = new[] { slow.Member }, minutes = 30 });
+        await exam.SitAsync(quick);
+        await exam.StartAsync(slow);
 
         room.Site.Time.Advance(TimeSpan.FromMinutes(70));
-        Assert.Null(await ResultAsync(quick, exam));
+        Assert.Null(await exam.ReadResultAsync(quick));
 
         room.Site.Time.Advance(TimeSpan.FromMinutes(21));
-        Assert.Equal(100m, await ResultAsync(quick, exam));
+        Assert.Equal(100m, await exam.ReadResultAsync(quick));
 
-        await CallAsync(room.Instructor, HttpMethod.Post, exam + "/time", new { members = new[] { absent.Member }, dueAt = closes.AddDays(7) });
-        Assert.Equal(100m, await ResultAsync(quick, exam));
-        await CallAsync(room.Instructor, HttpMethod.Put, exam, new { title = "중간시험", dueAt = closes.AddDays(1) });
-        Assert.Equal(100m, await ResultAsync(quick, exam));
+        await exam.PostAsync("/time", new { members = new[] { absent.Member }, dueAt = closes.AddDays(7) });
+        Assert.Equal(100m, await exam.ReadResultAsync(quick));
+        await exam.EditAsync(new { title = "중간시험", dueAt = closes.AddDays(1) });
+        Assert.Equal(100m, await exam.ReadResultAsync(quick));
     }
 
     [Theory]
-    [InlineData("by-hand", "at-time")]
-    [InlineData("when-closed", "by-hand")]
-    [InlineData("at-once", "by-hand")]
-    public async Task Released_results_stay_out_when_the_release_setting_changes_unless_they_are_withheld_again(string before, string after)
+    [InlineData(ExamKind.Quiz, "by-hand", "at-time")]
+    [InlineData(ExamKind.Quiz, "when-closed", "by-hand")]
+    [InlineData(ExamKind.Quiz, "at-once", "by-hand")]
+    [InlineData(ExamKind.Practical, "by-hand", "at-time")]
+    [InlineData(ExamKind.Practical, "when-closed", "by-hand")]
+    [InlineData(ExamKind.Practical, "at-once", "by-hand")]
+    public async Task Released_results_stay_out_when_the_release_setting_changes_unless_they_are_withheld_again(
+        ExamKind kind, string before, string after)
     {
         await using var room = await OpenAsync();
         var learner = await room.EnrolAsync();
-        var exam = await room.AssignAsync(new { what = "quiz:4", dueAt = room.Minute.AddHours(1), release = before });
-        await room.SubmitAsync(learner, await BeginAsync(learner, exam));
-        await CallAsync(room.Instructor, HttpMethod.Post, exam + "/close");
-        await CallAsync(room.Instructor, HttpMethod.Post, exam + "/release");
+        var exam = await TestExam.AssignPlainAsync(room, kind, new { dueAt = room.Minute.AddHours(1), release = before });
+        await exam.SitAsync(learner);
+        room.Site.Time.Advance(TimeSpan.FromSeconds(1));
+        await exam.PostAsync("/close");
+        await exam.PostAsync("/release");
 
-        var changed = await CallAsync(room.Instructor, HttpMethod.Put, exam, new { release = after, releaseAt = room.Minute.AddDays(7) });
+        var changed = await exam.EditAsync(new { release = after, releaseAt = room.Minute.AddDays(7) });
         Assert.Equal(after, changed.GetProperty("release").GetString());
-        Assert.Equal(100m, await ResultAsync(learner, exam));
+        Assert.Equal(100m, await exam.ReadResultAsync(learner));
 
-        await CallAsync(room.Instructor, HttpMethod.Put, exam, new { withholdAgain = true });
-        Assert.Null(await ResultAsync(learner, exam));
+        await exam.EditAsync(new { withholdAgain = true });
+        Assert.Null(await exam.ReadResultAsync(learner));
     }
 
-    [Fact]
-    public async Task Delaying_the_results_of_an_open_quiz_that_showed_some_at_once_needs_the_instructors_word()
+    [Theory]
+    [InlineData(ExamKind.Quiz)]
+    [InlineData(ExamKind.Practical)]
+    public async Task Delaying_the_results_of_an_open_exam_that_showed_some_at_once_needs_the_instructors_word(ExamKind kind)
     {
         await using var room = await OpenAsync();
         var learner = await room.EnrolAsync();
-        var exam = await room.AssignAsync(new { what = "quiz:4" });
-        string page = exam["/api/v1".Length..];
+        var exam = await TestExam.AssignPlainAsync(room, kind);
+        string page = exam.Page;
         Assert.Null((await room.Instructor.OpenAsync(page)).QuerySelector("[name=withholdAgain]"));
-        await room.SubmitAsync(learner, await BeginAsync(learner, exam));
+        await exam.SitAsync(learner);
 
         await room.Instructor.OpenAsync(page);
         await room.Instructor.SubmitAsync(page, ("release", "by-hand"));
         Assert.Equal(HttpStatusCode.UnprocessableEntity, room.Instructor.Status);
-        Assert.Equal(100m, await ResultAsync(learner, exam));
+        Assert.Equal(100m, await exam.ReadResultAsync(learner));
 
         await room.Instructor.SubmitAsync(page, ("withholdAgain", "1"));
-        Assert.Null(await ResultAsync(learner, exam));
+        Assert.Null(await exam.ReadResultAsync(learner));
     }
 
-    [Fact]
-    public async Task A_program_that_delays_the_results_of_an_open_quiz_needs_no_further_field()
+    [Theory]
+    [InlineData(ExamKind.Quiz)]
+    [InlineData(ExamKind.Practical)]
+    public async Task A_program_that_delays_the_results_of_an_open_exam_needs_no_further_field(ExamKind kind)
     {
         await using var room = await OpenAsync();
         var learner = await room.EnrolAsync();
-        var exam = await room.AssignAsync(new { what = "quiz:4" });
-        await room.SubmitAsync(learner, await BeginAsync(learner, exam));
+        var exam = await TestExam.AssignPlainAsync(room, kind);
+        await exam.SitAsync(learner);
 
-        await CallAsync(room.Instructor, HttpMethod.Put, exam, new { release = "by-hand" });
+        await exam.EditAsync(new { release = "by-hand" });
 
-        Assert.Null(await ResultAsync(learner, exam));
+        Assert.Null(await exam.ReadResultAsync(learner));
     }
 
-    [Fact]
-    public async Task A_release_stops_waiting_for_the_extension_of_a_removed_learner_and_waits_again_once_they_are_readmitted()
+    [Theory]
+    [InlineData(ExamKind.Quiz)]
+    [InlineData(ExamKind.Practical)]
+    public async Task A_release_stops_waiting_for_the_extension_of_a_removed_learner_and_waits_again_once_they_are_readmitted(ExamKind kind)
     {
         await using var room = await OpenAsync();
         var absent = await room.EnrolAsync();
         var closes = room.Minute.AddHours(1);
-        var exam = await room.AssignAsync(new { what = "quiz:4", dueAt = closes, release = "when-closed" });
-        await CallAsync(room.Instructor, HttpMethod.Post, exam + "/time", new { members = new[] { absent.Member }, dueAt = closes.AddDays(7) });
+        var exam = await TestExam.AssignPlainAsync(room, kind, new { dueAt = closes, release = "when-closed" });
+        await exam.PostAsync("/time", new { members = new[] { absent.Member }, dueAt = closes.AddDays(7) });
         string member = $"/classes/{room.ClassId}/members/{absent.Member}";
 
         await room.Instructor.OpenAsync(member);
@@ -115,39 +131,44 @@ public sealed class ReleaseTests
             room.Site.DatabaseAsync(database => database.Set<Assignment>().Select(assignment => assignment.ReleaseAt).SingleAsync(Token));
     }
 
-    [Fact]
-    public async Task Release_now_waits_for_the_attempt_in_progress_and_no_longer()
+    [Theory]
+    [InlineData(ExamKind.Quiz)]
+    [InlineData(ExamKind.Practical)]
+    public async Task Release_now_waits_for_the_attempt_in_progress_and_no_longer(ExamKind kind)
     {
         await using var room = await OpenAsync();
         var (quick, slow) = (await room.EnrolAsync(), await room.EnrolAsync());
-        var exam = await room.AssignAsync(new { what = "quiz:4", minutes = 60, release = "by-hand" });
-        await room.SubmitAsync(quick, await BeginAsync(quick, exam));
-        var running = await BeginAsync(slow, exam);
+        var exam = await TestExam.AssignPlainAsync(room, kind, new { minutes = 60, release = "by-hand" });
+        await exam.SitAsync(quick);
+        await exam.StartAsync(slow);
 
-        await CallAsync(room.Instructor, HttpMethod.Post, exam + "/release");
-        Assert.Null(await ResultAsync(quick, exam));
+        await exam.PostAsync("/release");
+        Assert.Null(await exam.ReadResultAsync(quick));
 
-        await room.SubmitAsync(slow, running);
-        Assert.Equal((100m, 100m), (await ResultAsync(quick, exam), await ResultAsync(slow, exam)));
+        await exam.SitAsync(slow);
+        Assert.Equal((100m, 100m), (await exam.ReadResultAsync(quick), await exam.ReadResultAsync(slow)));
     }
 
-    [Fact]
-    public async Task The_page_says_whether_release_now_has_released_or_waits_also_for_an_attempt_without_an_end()
+    [Theory]
+    [InlineData(ExamKind.Quiz)]
+    [InlineData(ExamKind.Practical)]
+    public async Task The_page_says_whether_release_now_has_released_or_waits_also_for_an_attempt_without_an_end(ExamKind kind)
     {
         await using var room = await OpenAsync();
         var (quick, slow) = (await room.EnrolAsync(), await room.EnrolAsync());
-        var exam = await room.AssignAsync(new { what = "quiz:4", release = "by-hand" });
-        string page = exam["/api/v1".Length..];
-        await room.SubmitAsync(quick, await BeginAsync(quick, exam));
-        var running = await BeginAsync(slow, exam);
+        var exam = await TestExam.AssignPlainAsync(room, kind, new { release = "by-hand" });
+        string page = exam.Page;
+        await exam.SitAsync(quick);
+        await exam.StartAsync(slow);
 
         await room.Instructor.OpenAsync(page + "/overview");
-        Assert.Contains("모두 제출하면", Confirmation(await room.Instructor.SubmitAsync(page + "/release")), StringComparison.Ordinal);
-        Assert.Null(await ResultAsync(quick, exam));
+        string waiting = kind == ExamKind.Quiz ? "모두 제출하면" : "모두 끝나면";
+        Assert.Contains(waiting, Confirmation(await room.Instructor.SubmitAsync(page + "/release")), StringComparison.Ordinal);
+        Assert.Null(await exam.ReadResultAsync(quick));
 
-        await room.SubmitAsync(slow, running);
-        Assert.Equal(100m, await ResultAsync(quick, exam));
-        var reloaded = await room.Instructor.OpenAsync($"/classes/{room.ClassId}?released={exam[^36..]}");
+        await exam.SitAsync(slow);
+        Assert.Equal(100m, await exam.ReadResultAsync(quick));
+        var reloaded = await room.Instructor.OpenAsync($"/classes/{room.ClassId}?released={exam.Id}");
         Assert.Contains("결과를 공개했습니다", Confirmation(reloaded), StringComparison.Ordinal);
 
         await room.Instructor.OpenAsync(page);
@@ -203,27 +224,31 @@ public sealed class ReleaseTests
         Assert.Equal(100m, await ResultAsync(finished, exam));
     }
 
-    [Fact]
-    public async Task An_exam_that_closed_before_anybody_sat_it_withholds_results_again_when_it_is_moved()
+    [Theory]
+    [InlineData(ExamKind.Quiz)]
+    [InlineData(ExamKind.Practical)]
+    public async Task An_exam_that_closed_before_anybody_sat_it_withholds_results_again_when_it_is_moved(ExamKind kind)
     {
         await using var room = await OpenAsync();
         var learner = await room.EnrolAsync();
-        var exam = await room.AssignAsync(new { what = "quiz:4", dueAt = room.Minute.AddDays(-1), release = "when-closed" });
+        var exam = await TestExam.AssignPlainAsync(room, kind, new { dueAt = room.Minute.AddDays(-1), release = "when-closed" });
 
-        await CallAsync(room.Instructor, HttpMethod.Put, exam, new { dueAt = room.Minute.AddDays(1) });
-        await room.SubmitAsync(learner, await BeginAsync(learner, exam));
+        await exam.EditAsync(new { dueAt = room.Minute.AddDays(1) });
+        await exam.SitAsync(learner);
 
-        Assert.Null(await ResultAsync(learner, exam));
+        Assert.Null(await exam.ReadResultAsync(learner));
     }
 
-    [Fact]
-    public async Task A_copy_inherits_the_planned_times_after_close_now_and_release_now()
+    [Theory]
+    [InlineData(ExamKind.Quiz)]
+    [InlineData(ExamKind.Practical)]
+    public async Task A_copy_inherits_the_planned_times_after_close_now_and_release_now(ExamKind kind)
     {
         await using var room = await OpenAsync();
         var (dueAt, closesAt, releaseAt) = (room.Minute.AddDays(1), room.Minute.AddDays(2), room.Minute.AddDays(3));
-        var exam = await room.AssignAsync(new { what = "quiz:4", dueAt, closesAt, release = "at-time", releaseAt });
-        await CallAsync(room.Instructor, HttpMethod.Post, exam + "/close");
-        var released = await CallAsync(room.Instructor, HttpMethod.Post, exam + "/release");
+        var exam = await TestExam.AssignPlainAsync(room, kind, new { dueAt, closesAt, release = "at-time", releaseAt });
+        await exam.PostAsync("/close");
+        var released = await exam.PostAsync("/release");
         Assert.True(released.GetProperty("closesAt").GetDateTimeOffset() < dueAt);
         Assert.True(released.GetProperty("releaseAt").GetDateTimeOffset() < dueAt);
 

@@ -121,12 +121,14 @@ internal sealed class AssignedWorks(KafkaQuizDbContext database, ContextReader r
         {
             var standing = standings.GetValueOrDefault(assignment.Id);
             var attempts = begun.FindAll(attempt => attempt.AssignmentId == assignment.Id);
-            if (!seat.Sees(assignment, hasWork: attempts.Count > 0 || standing?.InForce is not null)) continue;
+            if (!seat.Sees(assignment, hasWork: true)) continue;
 
             var running = attempts.Find(attempt => attempt.HandedInAt is null);
             var shown = seat.IsStaff || !assignment.HoldsResults(now) ? standing : standing?.WithoutResults();
             var work = new AssignedWork(seat, assignment, shown, attempts.Count, running?.AttemptId, now) { RunsUntil = running?.ClosesAt };
             if (assignment.IsPracticalExam()) work = await WithExamSessionAsync(work, member, cancellationToken);
+            if (!seat.Sees(assignment, hasWork: work.Begun > 0 || standing?.InForce is not null)) continue;
+
             bool needsApproval = work.Begun == 0 && assignment.DependsOnRoster(member, standing, now)
                 && await reader.ReadAsync(state => ClassLookups.HasRosterAsync(state, member.ClassId), cancellationToken);
             works.Add(needsApproval ? work with { NeedsApproval = true } : work);

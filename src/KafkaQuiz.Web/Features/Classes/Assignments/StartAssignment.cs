@@ -1,6 +1,5 @@
 using System.Net;
 using System.Security.Claims;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Attempts;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Classes.Exams;
@@ -9,7 +8,6 @@ using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Classes.Enrolment;
 using KafkaQuiz.Web.Features.Classes.ExamRooms;
 using KafkaQuiz.Web.Features.Quizzes;
-using Microsoft.EntityFrameworkCore;
 using static KafkaQuiz.Web.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Classes.Assignments;
@@ -23,7 +21,6 @@ public sealed record BegunWork(Guid? Attempt, string? Lab);
 internal sealed class StartAssignment(
     ClassAccess access,
     ClassMembers members,
-    KafkaQuizDbContext database,
     ContextReader reader,
     StartAttempt start,
     StartPracticalExam practicalExam,
@@ -49,8 +46,7 @@ internal sealed class StartAssignment(
                 () => ClassLookups.FindStandingAsync(state, assignmentId, member.Id)),
             cancellationToken);
         if (assignment is null) return default;
-        bool hasWork = !assignment.IsFor(member) && await database.Set<AssignedAttempt>()
-            .AnyAsync(assigned => assigned.AssignmentId == assignmentId && assigned.MemberId == member.Id, cancellationToken);
+        bool hasWork = !assignment.IsFor(member) && await HasStartedAsync(assignment, member, standing, cancellationToken);
         if (!seat.Sees(assignment, hasWork))
         {
             if (!assignment.IsDraft && await members.AwaitsApprovalAsync(member, cancellationToken)) return PendingClaims.AudienceRefusal;
@@ -108,7 +104,11 @@ internal sealed class StartAssignment(
         Assignment exam, ClassMember member, AssignmentStanding? standing, CancellationToken cancellationToken) =>
         exam.DependsOnRoster(member, standing, time.GetUtcNow())
         && await members.AwaitsApprovalAsync(member, cancellationToken)
-        && await reader.ReadAsync(state => ExamAttempts.FindLatestAsync(state, exam, standing, member.Id), cancellationToken) is null;
+        && !await HasStartedAsync(exam, member, standing, cancellationToken);
+
+    private async Task<bool> HasStartedAsync(
+        Assignment exam, ClassMember member, AssignmentStanding? standing, CancellationToken cancellationToken) =>
+        await reader.ReadAsync(state => ExamAttempts.FindLatestAsync(state, exam, standing, member.Id), cancellationToken) is not null;
 
     /// <summary>The staff sees its score at once, which would show an examinee of another class whether an answer is right.</summary>
     private async Task<string?> StaffRefusalAsync(ClaimsPrincipal user, Assignment assignment, CancellationToken cancellationToken)

@@ -95,7 +95,10 @@ internal sealed class MemberWork(
             join attempt in database.Set<Attempt>().AsNoTracking() on assigned.AttemptId equals attempt.Id
             orderby assigned.Number, attempt.StartedAt
             select attempt).ToListAsync(cancellationToken);
-        if (!seat.Sees(assignment, hasWork: attempts.Count > 0 || standing.InForce is not null)) return null;
+        var latest = assignment.IsExam()
+            ? await rows.ReadAsync(state => ExamAttempts.FindLatestAsync(state, assignment, standing, memberId), cancellationToken)
+            : null;
+        if (!seat.Sees(assignment, hasWork: attempts.Count > 0 || latest is not null || standing.InForce is not null)) return null;
         var attemptIds = attempts.ConvertAll(attempt => attempt.Id);
         if (standing.AwaitsMarking)
         {
@@ -116,9 +119,6 @@ internal sealed class MemberWork(
             from person in people.DefaultIfEmpty()
             orderby change.At descending
             select new { Change = change, By = person == null ? "" : person.DisplayName }).ToListAsync(cancellationToken);
-        var latest = assignment.IsExam()
-            ? await rows.ReadAsync(state => ExamAttempts.FindLatestAsync(state, assignment, standing, memberId), cancellationToken)
-            : null;
         var view = new WorkView(
             seat, assignment, entry, standing, attempts,
             assignment.Kind == AssignmentKind.Lab

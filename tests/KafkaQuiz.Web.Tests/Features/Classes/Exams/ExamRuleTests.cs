@@ -293,6 +293,49 @@ public abstract class ExamRuleTests(ExamKind kind) : IAsyncLifetime
         Assert.Equal(100, await _exam.ReadResultAsync(_learner));
     }
 
+    [Fact]
+    public async Task A_learner_who_leaves_the_audience_during_the_exam_can_continue_and_stays_in_the_live_view()
+    {
+        await _room.EnrolAsync(group: "B");
+        await _exam.StartAsync(_learner);
+
+        await _exam.EditAsync(new { audienceGroup = "B" });
+
+        Assert.Single((await CallAsync(_learner.Browser, HttpMethod.Get, _room.Address + "/assignments")).EnumerateArray());
+        Assert.Equal(HttpStatusCode.OK, await StatusAsync(_learner.Browser, HttpMethod.Get, $"{_exam.Address}/members/{_learner.Member}"));
+        var live = await CallAsync(Staff, HttpMethod.Get, _exam.Address + "/live");
+        Assert.Contains($"{_learner.Member}", live.GetRawText(), StringComparison.Ordinal);
+        await _exam.SitAsync(_learner);
+        Assert.Equal(100, await _exam.ReadResultAsync(_learner));
+    }
+
+    [Fact]
+    public async Task A_draft_is_neither_listed_nor_started_until_it_is_published()
+    {
+        await _exam.EditAsync(new { draft = true });
+        Assert.Empty((await CallAsync(_learner.Browser, HttpMethod.Get, _room.Address + "/assignments")).EnumerateArray());
+        Assert.Equal(HttpStatusCode.NotFound, await StatusAsync(_learner.Browser, HttpMethod.Post, _exam.Address + "/start"));
+
+        await _exam.EditAsync(new { draft = false });
+        Assert.True(await _exam.TryStartAsync(_learner));
+    }
+
+    [Fact]
+    public async Task An_extra_attempt_is_either_usable_or_named_as_ignored()
+    {
+        string record = $"{_exam.Address}/members/{_learner.Member}";
+        bool isGranted = kind == ExamKind.Quiz;
+        await _exam.SitAsync(_learner);
+
+        using var answer = await Staff.CallAsync(HttpMethod.Put, record, new { moreAttempts = 1 });
+
+        Assert.Equal(HttpStatusCode.NoContent, answer.StatusCode);
+        string? ignored = answer.Headers.TryGetValues("KafkaQuiz-Ignored", out var names) ? names.Single() : null;
+        Assert.Equal(isGranted ? null : "moreAttempts", ignored);
+        Assert.Equal(isGranted ? 1 : 0, (await CallAsync(Staff, HttpMethod.Get, record)).GetProperty("moreAttempts").GetInt32());
+        Assert.Equal(isGranted, await _exam.TryStartAsync(_learner));
+    }
+
     private static async Task RunBothAsync(bool isReversed, Func<Task> first, Func<Task> second)
     {
         await (isReversed ? second : first)();

@@ -37,6 +37,15 @@ internal sealed class TestExam(ExamRoom room, ExamKind kind, string address)
         return new(room, kind, await room.AssignAsync(body));
     }
 
+    /// <summary>A quiz gets only these settings; a practical exam also needs a time limit.</summary>
+    public static async Task<TestExam> AssignPlainAsync(ExamRoom room, ExamKind kind, object? settings = null)
+    {
+        if (kind == ExamKind.Practical) return await AssignAsync(room, kind, settings);
+        var body = JsonSerializer.SerializeToNode(settings ?? new { })!;
+        body["what"] = "quiz:4";
+        return new(room, kind, await room.AssignAsync(body));
+    }
+
     public Task<JsonElement> PostAsync(string path, object? body = null) =>
         CallAsync(room.Instructor, HttpMethod.Post, address + path, body);
 

@@ -11,12 +11,14 @@ publish_for_platform() { # project, platform, folder, further properties…
 
 # The command line brings the runtime, and runs the server in its own process, as in the tool package.
 publish_programs() { # platform, folder
-  local server=$2.server
+  local server=$2.server precompile=false
+  # Precompiled code helps a server in the first seconds of a large exam. For a laptop, the smaller download matters more.
+  case "$1" in linux-*) precompile=true ;; esac
   publish_for_platform src/KafkaQuiz.Cli "$1" "$2" -p:SelfContained=true -p:UseAppHost=true -p:PackAsTool=false
   # The SDK would take what it precompiled for another platform as up to date.
   rm -rf src/KafkaQuiz.Web/obj/Release/net10.0/R2R
   publish_for_platform src/KafkaQuiz.Web "$1" "$server" -p:NoBuild=true -p:AppendRuntimeIdentifierToOutputPath=false \
-    -p:SelfContained=false -p:UseAppHost=false -p:PublishReadyToRun=true
+    -p:SelfContained=false -p:UseAppHost=false -p:PublishReadyToRun=$precompile
   cp -R "$server/." "$2"
   rm -rf "$server" "$2/alpine-librdkafka.so"
 }

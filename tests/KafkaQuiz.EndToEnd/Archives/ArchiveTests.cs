@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Reflection.PortableExecutable;
 using System.Security.Cryptography;
 using KafkaQuiz.EndToEnd.Support;
 
@@ -58,12 +57,10 @@ public sealed class ArchiveTests
     }
 
     [Theory]
-    [InlineData("osx-arm64", 0x0100000C, Machine.Arm64)]
-    [InlineData("osx-x64", 0x01000007, Machine.Amd64)]
-    public async Task An_archive_for_macOS_has_executable_launchers_and_code_for_its_processor(string platform, int cpuType, Machine machine)
+    [InlineData("osx-arm64", 0x0100000C)]
+    [InlineData("osx-x64", 0x01000007)]
+    public async Task An_archive_for_macOS_has_executable_launchers_and_code_for_its_processor(string platform, int cpuType)
     {
-        // A precompiled assembly names its operating system by combining this with the machine type.
-        const int Apple = 0x4644;
         await using var laptop = await Laptop.CreateAsync(platform);
 
         foreach (string file in new[] { "Start.command", "Start-Classroom.command", "app/kafkaquiz" })
@@ -73,9 +70,6 @@ public sealed class ArchiveTests
             byte[] machO = await File.ReadAllBytesAsync(Path.Combine(laptop.ProgramFolder, "app", file), Cancel);
             Assert.Equal((file, cpuType), (file, BitConverter.ToInt32(machO, 4)));
         }
-
-        using var server = new PEReader(File.OpenRead(Path.Combine(laptop.ProgramFolder, "app", "KafkaQuiz.Web.dll")));
-        Assert.Equal((int)machine ^ Apple, (int)server.PEHeaders.CoffHeader.Machine);
     }
 
     [Theory]

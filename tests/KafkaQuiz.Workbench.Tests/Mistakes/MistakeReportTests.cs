@@ -232,7 +232,7 @@ public sealed class MistakeReportTests
             """);
 
         Assert.StartsWith("A step failed: step 2: The wait timed out", report.Failures[0].En, StringComparison.Ordinal);
-        Assert.Contains("must be at least 7. / observed", report.Failures[0].En, StringComparison.Ordinal);
+        Assert.Contains("must have received at least 7 records in total. / observed", report.Failures[0].En, StringComparison.Ordinal);
         Assert.Matches("^Task 1 is not done.*at least 7", report.Failures[1].En);
         Assert.DoesNotContain("partition", report.Failures[1].En, StringComparison.Ordinal);
     }

@@ -51,6 +51,8 @@ public sealed class UnchangedFormTests(MarkingPeople people) : IClassFixture<Mar
         var crawl = new EditFormCrawl(people.Site);
 
         await crawl.RunAsync(people[Who.Instructor], exam.Class, $"{exam.Marking}?attempt={attempt}", "/banks", "/own-labs");
+        // Only the analysis, which the crawl leaves out, links to this page.
+        await crawl.RunAsync(people[Who.Instructor], exam.Class + "/level-checks");
         await crawl.RunAsync(people[Who.Stranger], "/", "/account", "/review", "/time-zone");
         await crawl.RunAsync(people[Who.Administrator], "/admin", "/admin/users", "/admin/lms", "/admin/certificate-design");
 

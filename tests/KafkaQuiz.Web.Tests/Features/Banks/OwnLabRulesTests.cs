@@ -4,6 +4,7 @@ using KafkaQuiz.Bench;
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Replays.Mistakes;
+using KafkaQuiz.Replays.Programs;
 using KafkaQuiz.TestKit;
 using KafkaQuiz.Web.Features.Banks.OwnLabs;
 using KafkaQuiz.Web.Tests.Hosting;
@@ -164,16 +165,18 @@ public sealed class OwnLabRulesTests
 
     // The replays can also start a real Kafka and its tools.
     [Fact]
-    public void The_server_uses_nothing_of_the_replays_but_the_test_with_mistakes()
+    public void The_server_uses_nothing_of_the_replays_but_the_tests_before_publishing()
     {
         using var file = new PEReader(File.OpenRead(typeof(SolutionChecks).Assembly.Location));
         var metadata = file.GetMetadataReader();
+        string[] proofOfPrograms = [nameof(ProgramProof), nameof(ProgramTrials), nameof(StarterTrial)];
 
         var used =
             from type in metadata.TypeReferences.Select(metadata.GetTypeReference)
             where type.ResolutionScope.Kind == HandleKind.AssemblyReference
             let assembly = metadata.GetAssemblyReference((AssemblyReferenceHandle)type.ResolutionScope)
             where metadata.GetString(assembly.Name) == "KafkaQuiz.Replays"
+            where !proofOfPrograms.Contains(metadata.GetString(type.Name))
             select metadata.GetString(type.Namespace);
 
         Assert.Equal([typeof(MistakeTest).Namespace!], used.Distinct());

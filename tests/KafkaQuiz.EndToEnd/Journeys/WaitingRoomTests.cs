@@ -80,7 +80,7 @@ public sealed class WaitingRoomTests(Chromium chromium, SharedServer shared)
             var answer = await desk.APIRequest.FetchAsync(
                 $"{server.Address}api/v1/{path}", new() { Method = method, Headers = headers, DataObject = body });
             Assert.True(answer.Ok, await answer.TextAsync());
-            return (await answer.JsonAsync())!.Value;
+            return answer.Status == 204 ? default : (await answer.JsonAsync())!.Value;
         }
     }
 }

@@ -100,11 +100,12 @@ internal sealed class TestExam(ExamRoom room, ExamKind kind, string address)
     public Task<JsonElement> ReadClockAsync(Examinee learner) =>
         CallAsync(learner.Browser, HttpMethod.Get, GetWorkAddress(learner) + (kind == ExamKind.Quiz ? "/time" : "/exam"));
 
-    /// <summary>To the second; zero once the attempt is handed in.</summary>
+    /// <summary>To the second; zero once the attempt is handed in, and the maximum if it has no end.</summary>
     public async Task<TimeSpan> ReadTimeLeftAsync(Examinee learner)
     {
         var clock = await ReadClockAsync(learner);
         if (clock.GetProperty("submittedAt").ValueKind != JsonValueKind.Null) return TimeSpan.Zero;
+        if (clock.GetProperty("closesAt").ValueKind == JsonValueKind.Null) return TimeSpan.MaxValue;
         var left = clock.GetProperty("closesAt").GetDateTimeOffset() - room.Site.Time.GetUtcNow();
         return TimeSpan.FromSeconds(Math.Round(left.TotalSeconds));
     }

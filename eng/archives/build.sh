@@ -14,6 +14,8 @@ publish_programs() { # platform, folder
   local server=$2.server precompile=false
   # Precompiled code helps a server in the first seconds of a large exam. For a laptop, the smaller download matters more.
   case "$1" in linux-*) precompile=true ;; esac
+  # An interrupted build can leave an empty file here, which the SDK would take as up to date.
+  rm -rf "src/KafkaQuiz.Cli/bin/Release/net10.0/$1"
   publish_for_platform src/KafkaQuiz.Cli "$1" "$2" -p:SelfContained=true -p:UseAppHost=true -p:PackAsTool=false
   # The SDK would take what it precompiled for another platform as up to date.
   rm -rf src/KafkaQuiz.Web/obj/Release/net10.0/R2R

@@ -17,7 +17,7 @@ public sealed class UserSession
     /// <summary>The browser's User-Agent header, cut to <see cref="BrowserMaxLength"/> characters.</summary>
     public string Browser { get; set; } = "";
 
-    /// <summary>The user's name or roles changed: the cookie is written anew at the next request.</summary>
+    /// <summary>The user's name, roles or consent changed, and the browser has not yet sent a cookie with the change.</summary>
     public bool ClaimsChanged { get; set; }
 
     /// <summary>The session in an LMS's frame from which this one was opened in a new window; null for any other session.</summary>

@@ -61,7 +61,7 @@ public sealed class SharedServer : IAsyncDisposable
         var administrator = await AccountHolder.SignUpAsync(server.Address, timeout.Token, _administratorEmail);
         await administrator.BecomeAdministratorAsync(await server.AdministratorCodeAsync(timeout.Token), timeout.Token);
 
-        // Only the next request gets a cookie with the new role. Of two journeys that started together, one would be refused.
+        // Journeys share this cookie. A delayed request with the old one would be refused once another journey had sent the new one.
         await administrator.RefreshCookieAsync(timeout.Token);
         return administrator;
     }

@@ -134,7 +134,7 @@ internal sealed class SessionCookie(
     }
 
     /// <summary>
-    /// <see cref="UserSession.ClaimsChanged"/> is cleared once a new cookie was sent, but a copy of the old one can still be presented.
+    /// <see cref="UserSession.ClaimsChanged"/> is cleared once the new cookie came back, but a copy of the old one can still be presented.
     /// So the roles of the staff are compared on every request. A learner's cookie costs no read.
     /// </summary>
     private async ValueTask<bool> ClaimsLostRoleAsync(ClaimsPrincipal principal, Guid user, CancellationToken cancellationToken)
@@ -215,9 +215,18 @@ internal sealed class SessionCookie(
         var user = await Database(context.HttpContext).Users.SingleAsync(row => row.Id == id, context.HttpContext.RequestAborted);
         var renewed = await context.HttpContext.RequestServices.GetRequiredService<IUserClaimsPrincipalFactory<User>>().CreateAsync(user);
         renewed.Identities.First().AddClaim(new Claim(SessionClaim, session.ToString()));
-        context.ReplacePrincipal(renewed);
-        context.ShouldRenew = true;
+        if (!GetClaimSet(renewed).SetEquals(GetClaimSet(context.Principal!)))
+        {
+            // The session stays marked until the new cookie comes back: this response may be lost, or another tab may send the old one.
+            context.ReplacePrincipal(renewed);
+            context.ShouldRenew = true;
+            return;
+        }
+
         await Database(context.HttpContext).Set<UserSession>().Where(row => row.Id == session)
             .ExecuteUpdateAsync(set => set.SetProperty(row => row.ClaimsChanged, false), context.HttpContext.RequestAborted);
     }
+
+    private static HashSet<(string Type, string Value)> GetClaimSet(ClaimsPrincipal principal) =>
+        [.. principal.Claims.Select(claim => (claim.Type, claim.Value))];
 }

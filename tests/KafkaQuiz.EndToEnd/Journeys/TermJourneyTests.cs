@@ -6,7 +6,7 @@ namespace KafkaQuiz.EndToEnd.Journeys;
 
 /// <summary>What a term has beside quizzes: an exam, a regrade, the completion of the class. The instructor is at a desk, the learner on a phone.</summary>
 [Trait("Category", "External")]
-public sealed class TermJourneyTests(Chromium chromium, SharedServer shared)
+public sealed class TermJourneyTests(Chromium chromium)
 {
     private const string Message = "문제를 끝까지 읽고 답하세요.";
     private const string Doubt = "문장이 두 가지로 읽힙니다.";
@@ -21,8 +21,10 @@ public sealed class TermJourneyTests(Chromium chromium, SharedServer shared)
     [Trait("Tier", "Smoke")]
     public async Task An_exam_is_assigned_watched_released_and_regraded_and_meets_what_the_class_asks_for()
     {
-        var server = await shared.GetAsync();
-        string teacher = await shared.CreateInstructorAsync(Cancel);
+        // An open exam withholds its hand-picked course questions from everybody, which would block the quizzes of other journeys.
+        await using var ownSite = new SharedServer();
+        var server = await ownSite.GetAsync();
+        string teacher = await ownSite.CreateInstructorAsync(Cancel);
         await using var desk = await chromium.NewProfileAsync();
         await using var phone = await chromium.NewProfileAsync(width: 390, height: 844);
         var (instructor, learner) = (await desk.NewPageAsync(), await phone.NewPageAsync());

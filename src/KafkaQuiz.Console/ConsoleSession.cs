@@ -52,6 +52,9 @@ public sealed class ConsoleSession : IAsyncDisposable
     /// <summary>Receives the commands of its terminal, their input and their ends. It must not block.</summary>
     public Action<UserAction>? Recorder { get; set; }
 
+    /// <summary>Awaited before each Kafka tool starts, so that a grader can see what the previous one left.</summary>
+    public Func<CancellationToken, Task>? BeforeTool { get; set; }
+
     /// <summary>Commands that only this session has, by name.</summary>
     public IDictionary<string, ExtraCommand> ExtraCommands { get; private init; } =
         new ConcurrentDictionary<string, ExtraCommand>(StringComparer.Ordinal);

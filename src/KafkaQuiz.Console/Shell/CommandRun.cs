@@ -86,6 +86,7 @@ internal static class CommandRun
         keyboard?.BlockedBy = tool.Name;
         try
         {
+            if (scope.Session.BeforeTool is { } before) await before(hard.Token);
             return await tool.RunAsync(context, hard.Token);
         }
         catch (ToolExitException exit)

@@ -6,6 +6,7 @@ using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Classes.Outages;
+using KafkaQuiz.Web.Features.Labs;
 using KafkaQuiz.Web.Features.Labs.Watching;
 using KafkaQuiz.Web.Tests.Hosting;
 using Microsoft.Data.Sqlite;
@@ -63,6 +64,25 @@ public sealed class LabWatchTests(TestSite site) : IClassFixture<TestSite>
             },
             "the task is done");
         Assert.NotNull(work.Browser.Page.QuerySelector(".lab-done"));
+    }
+
+    [Fact]
+    public async Task A_task_that_must_hold_once_is_graded_before_the_next_tool_although_no_time_passes()
+    {
+        var work = await PracticeSession.StartAsync(site, "clean-up");
+        var verdicts = site.Services.GetRequiredService<LabWatches>().WatchAsync(work.Session, Cancel);
+        await verdicts.FirstAsync(Cancel);
+        await using var scope = site.Services.CreateAsyncScope();
+        var sessions = scope.ServiceProvider.GetRequiredService<LabSessions>();
+        var names = (await sessions.OpenAsync(work.Session, Cancel))!.Lab.Vars;
+        string target = $"--bootstrap-server localhost:9092 --topic {names["topic"]}";
+        string line = $"kafka-console-consumer.sh {target} --group {names["group"]} --from-beginning --max-messages 40; "
+            + $"kafka-topics.sh {target} --describe";
+
+        using var entered = await work.CallAsync(HttpMethod.Post, "/terminal", new { line });
+
+        var graded = await verdicts.FirstAsync(verdict => verdict.Tasks[0].DoneAt is not null, Cancel);
+        Assert.Equal("tested", graded.Tasks[0].Id);
     }
 
     [Fact]

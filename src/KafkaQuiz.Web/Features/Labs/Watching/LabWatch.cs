@@ -38,6 +38,7 @@ internal sealed class LabWatch : IDisposable
     private readonly TimeProvider _time;
     private readonly ILogger _log;
     private readonly CancellationTokenSource _end;
+    private readonly CommandGate _gate;
     private readonly List<Channel<LabVerdict>> _readers = [];
     private TaskCompletionSource _request = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
@@ -63,6 +64,7 @@ internal sealed class LabWatch : IDisposable
     {
         (_session, _node, _scopes, _queue, _time, _log) = (session, node, scopes, queue, time, log);
         _end = CancellationTokenSource.CreateLinkedTokenSource(stopping);
+        _gate = new CommandGate(time);
         _heardAt = time.GetUtcNow();
         Completion = Task.Run(RunAsync, CancellationToken.None);
     }
@@ -144,6 +146,7 @@ internal sealed class LabWatch : IDisposable
             {
                 var began = _time.GetTimestamp();
                 Volatile.Write(ref _request, new(TaskCreationOptions.RunContinuationsAsynchronously));
+                _gate.BeginSnapshot();
                 LabVerdict? verdict;
                 try
                 {
@@ -157,9 +160,11 @@ internal sealed class LabWatch : IDisposable
                 }
 
                 if (verdict is null) break;
+                bool holdsCommands = _run is not null && CommandGate.IsNeeded(_run.Lab, verdict);
+                _gate.EndSnapshot(holdsCommands ? _clusterActivity : null);
                 Show(verdict);
                 await WaitForNextTurnAsync(verdict, began, _end.Token);
-                if (_run is { } run && CanWait(run, verdict)) await _queue.WaitAsync(_end.Token);
+                if (!holdsCommands && _run is { } run && CanWait(run, verdict)) await _queue.WaitAsync(_end.Token);
             }
         }
         catch (OperationCanceledException)
@@ -170,6 +175,7 @@ internal sealed class LabWatch : IDisposable
         {
             _log.LogError(_scopes.Traced(fault), "Watching lab session {Session} ended: {Fault}", _session, fault.Reason());
         }
+        _gate.EndSnapshot(activity: null);
         await GiveUpAsync();
     }
 
@@ -182,7 +188,7 @@ internal sealed class LabWatch : IDisposable
         {
             var longest = _stable is null ? interval : Min(_stable.ValidUntil, _renewAt) - _time.GetUtcNow();
             var timer = Task.Delay(longest > SettleTime ? longest : SettleTime, _time, cancellationToken);
-            var woken = Task.WhenAny(activity, _request.Task, timer);
+            var woken = Task.WhenAny(activity, _request.Task, _gate.WhenRequested, timer);
             IsIdle = _stable is not null && !woken.IsCompleted;
             var first = await woken;
             IsIdle = false;
@@ -196,7 +202,7 @@ internal sealed class LabWatch : IDisposable
         }
 
         var pause = interval - _time.GetElapsedTime(began);
-        await Task.Delay(pause > SettleTime ? pause : SettleTime, _time, cancellationToken);
+        await Task.WhenAny(Task.Delay(pause > SettleTime ? pause : SettleTime, _time, cancellationToken), _gate.WhenRequested).Unwrap();
 
         static DateTimeOffset Min(DateTimeOffset one, DateTimeOffset other) => one < other ? one : other;
     }
@@ -251,6 +257,8 @@ internal sealed class LabWatch : IDisposable
     {
         var benches = services.GetRequiredService<PracticeBenches>();
         var bench = run.Cluster.IsHosted ? benches.FindAwake(_session) : null;
+        foreach (var terminal in bench?.Terminals ?? []) terminal.Session.BeforeTool = _gate.WaitAsync;
+
         // Taken before the look, so that what happens during it causes another.
         (_stable, _clusterActivity) = (null, bench?.Bench.Machine.WhenActive);
         _stored ??= await services.GetRequiredService<ListEvaluations>().ReadStoredAsync(_session, cancellationToken);

@@ -196,6 +196,7 @@ internal sealed record AuthoredLab(YamlNode Node, Draws Draws, LocalizedText Pag
         Commands = TaskCommand.ReadAll(node["command"]),
         Expects = node["expects"] is { } expects ? LabReader.Text(expects) : null,
         Shows = node["shows"] is { } shows ? LabReader.Text(shows) : null,
+        AnswersLater = LabShapes.Truth(node["answers-later"]),
         ShowsNumbers = LabShapes.Truth(node["shows-numbers"]),
         ShowsRequirements = LabShapes.Truth(node["shows-requirements"]),
     };

@@ -93,6 +93,9 @@ public sealed record LabTask(
     /// <summary>Whether learners see what its checks require, below its text. Default false.</summary>
     public bool ShowsRequirements { get; init; }
 
+    /// <summary>Whether later tasks wait only for its checks of the cluster, and count from when those hold.</summary>
+    internal bool AnswersLater { get; init; }
+
     /// <summary>Null if the lab states none for this task.</summary>
     internal MarkingScheme? Scheme { get; init; }
 

@@ -38,6 +38,7 @@ internal static class LabReader
         Key.Optional("hints", new ListShape(hint, 1, 12)),
         Key.Optional("expects", LocalizedShape.Any),
         Key.Optional("shows", LocalizedShape.Any),
+        Key.Optional("answers-later", TruthShape.Any),
         Key.Optional("shows-numbers", TruthShape.Any),
         Key.Optional("shows-requirements", TruthShape.Any),
         Key.Optional("objective", QuestionShapes.Slug));

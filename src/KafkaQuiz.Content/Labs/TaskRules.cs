@@ -43,6 +43,15 @@ internal static class TaskRules
             faults.Error(place[key]!, "not-for-mode", $"이 mode에서는 '{key}' 키를 쓸 수 없습니다.", $"'{key}' is not allowed with this mode.",
                 new("`since`와 `until`은 `mode: always`에만, `hold`는 그 밖의 mode에만 씁니다.", "`since` and `until` are allowed only with `mode: always`, and `hold` only with the other modes."));
         }
+        if (task.AnswersLater && (task.Mode is TaskMode.Each or TaskMode.Always || task.Hold > TimeSpan.Zero))
+        {
+            faults.Error(
+                place["answers-later"]!,
+                "not-for-mode",
+                "이 단계에는 'answers-later' 키를 쓸 수 없습니다.",
+                "'answers-later' is not allowed in this task.",
+                new("`hold`가 없는 `mode: level`이나 `mode: edge`에서만 쓰세요.", "Use it with `mode: level` or `mode: edge`, and without `hold`."));
+        }
         foreach (string id in Named(task.Since).Concat(Named(task.Until)))
         {
             if (lab.Tasks.FirstOrDefault(other => other.Id == id && other != task) is not { } other)

@@ -283,6 +283,9 @@ shows-requirements:
 find-out:
   ko: 학습자가 직접 알아낼 조건이므로 완료 조건 목록에 표시하지 않습니다.
   en: Leaves this check out of the listed requirements, for learners to work out.
+answers-later:
+  ko: 클러스터 작업만 끝나면 답을 입력하기 전에도 다음 단계를 채점합니다.
+  en: Later tasks wait only for the work on the cluster, not for the answers.
 shows-numbers:
   ko: 지시문에 없는 기대 숫자도 학습자에게 보여 줍니다.
   en: Shows the expected numbers even if `ask` does not mention them.

@@ -11,9 +11,12 @@ namespace KafkaQuiz.Labs.Checks;
 /// </summary>
 internal static class CombinedChecks
 {
-    public static CheckVerdict All(AllOf check, Scene scene)
+    public static CheckVerdict All(AllOf check, Scene scene) =>
+        Conjoin(Together(check, [.. check.Parts.Select(part => CheckGrading.Evaluate(part, scene))], scene));
+
+    /// <summary>The verdict of an <c>all</c> whose parts are evaluated.</summary>
+    public static CheckVerdict Conjoin(List<CheckVerdict> parts)
     {
-        var parts = Together(check, [.. check.Parts.Select(part => CheckGrading.Evaluate(part, scene))], scene);
         var outcome = parts.Any(p => p.Outcome == CheckOutcome.Fails) ? CheckOutcome.Fails
             : parts.Any(p => p.Outcome == CheckOutcome.NotGradable) ? CheckOutcome.NotGradable
             : CheckOutcome.Holds;

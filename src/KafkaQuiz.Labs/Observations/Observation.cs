@@ -35,7 +35,7 @@ public sealed record Observation(string Task, IReadOnlyList<Finding> Findings)
         var observer = new TaskObserver(lab, new Scene(evidence, baseline, after.Marks) { EarlyTopics = after.EarlyTopics });
         var observations = lab.Tasks.Zip(verdict.Tasks, (task, graded) => graded.State switch
         {
-            TaskState.Open when task.Mode != TaskMode.Always => observer.Observe(task),
+            TaskState.Open when task.Mode != TaskMode.Always => observer.Observe(task, after.Tasks.GetValueOrDefault(task.Id)),
             TaskState.Broken => observer.Observe(task, after.Tasks[task.Id].Violation!),
             _ => null,
         });

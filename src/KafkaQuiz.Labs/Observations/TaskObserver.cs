@@ -14,9 +14,10 @@ internal sealed class TaskObserver(Lab lab, Scene scene)
     private const int MinNameLength = 4;
 
     /// <returns>Null if the check holds, or a part of it could not be seen.</returns>
-    public Observation? Observe(LabTask task)
+    public Observation? Observe(LabTask task, TaskMemory? memory)
     {
-        var failed = ListUnmet(task.Check).ToList();
+        bool wasWorkSeen = TaskWork.WasSeen(task, memory);
+        var failed = ListUnmet(task.Check).Where(part => !wasWorkSeen || TaskWork.NeedsAnswer(part.Check)).ToList();
         if (failed.Count == 0 || failed.Exists(part => part.Verdict.Outcome == CheckOutcome.NotGradable)) return null;
 
         var findings = failed.Select(part =>

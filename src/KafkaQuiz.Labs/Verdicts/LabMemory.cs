@@ -28,6 +28,9 @@ public sealed record TaskMemory(DateTimeOffset? HoldsSince, DateTimeOffset? Done
     /// <summary>True while its check holds anew, after the task had come undone, and not yet for long enough; else null.</summary>
     public bool? Again { get; init; }
 
+    /// <summary>True once the work of an edge task with <c>answers-later</c> was seen; else null.</summary>
+    public bool? WasWorkSeen { get; init; }
+
     /// <summary>The highest share of its points that a credit rule with <c>keep</c> has awarded; null for none.</summary>
     public decimal? KeptShare { get; init; }
 

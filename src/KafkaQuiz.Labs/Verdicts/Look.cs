@@ -20,6 +20,9 @@ internal sealed class Look
     private readonly Dictionary<string, TaskMemory> _remembered;
     private readonly HashSet<string> _toMark;
 
+    /// <summary>The tasks with <c>answers-later</c> whose work is done. Other tasks do not wait for their answers.</summary>
+    private readonly HashSet<string> _workDone = new(StringComparer.Ordinal);
+
     public Look(Lab lab, ClusterEvidence? baseline, LabMemory memory, ClusterEvidence evidence)
     {
         (_lab, _before) = (lab, memory);
@@ -43,14 +46,19 @@ internal sealed class Look
         if (before?.AcceptedAs is { } keys && !AreAccepted(keys))
         {
             // The acceptance was undone. The mark stays, so that later work counts again once the task is really done.
-            before = new TaskMemory(null, null) { KeptShare = before.KeptShare, Violation = before.Violation };
+            before = before with { HoldsSince = null, DoneAt = null, Again = null, AcceptedAs = null };
         }
 
         var (verdict, kept) = task.Mode == TaskMode.Always ? GradeInvariant(task, before) : GradeGoal(task, before);
         Verdicts[task.Id] = verdict;
+        bool wasWorkSeen = TaskWork.WasSeen(task, before);
+        bool isWorkDone = wasWorkSeen || (task.AnswersLater && verdict.WaitsFor.Count == 0 && TaskWork.IsDone(task.Check, verdict.Check));
+        if (isWorkDone) _workDone.Add(task.Id);
+        if (isWorkDone && task.Mode == TaskMode.Edge) kept = kept with { WasWorkSeen = true };
         if (before is not null || kept != new TaskMemory(null, null)) _remembered[task.Id] = kept with { KeptShare = before?.KeptShare };
         if (task.Mode == TaskMode.Each && before is { HoldsSince: null } && kept.HoldsSince is not null) _marks.Remove(task.Id);
-        if (kept.DoneAt is not null && _toMark.Contains(task.Id)) SetMark(task, verdict.Check.Outcome == CheckOutcome.Holds);
+        if ((kept.DoneAt is not null || isWorkDone) && _toMark.Contains(task.Id))
+            SetMark(task, !wasWorkSeen && (isWorkDone || verdict.Check.Outcome == CheckOutcome.Holds));
     }
 
     /// <summary>Call it once all tasks are graded.</summary>
@@ -80,6 +88,7 @@ internal sealed class Look
     private (TaskVerdict Verdict, TaskMemory Memory) GradeGoal(LabTask task, TaskMemory? before)
     {
         var check = PastCommits.FindPass(task, _scene) ?? CheckGrading.Evaluate(task.Check, _scene);
+        if (TaskWork.WasSeen(task, before)) check = TaskWork.AsDone(task.Check, check);
         var waitsFor = NotDone(task.After);
         if (waitsFor.Count == 0 && FindAcceptance(task, check, before) is { } acceptedAs)
         {
@@ -133,7 +142,9 @@ internal sealed class Look
             return check.Outcome == CheckOutcome.Holds && Now - before.HoldsSince >= task.Hold ? null : keys;
 
         bool hasHappened = task.Mode != TaskMode.Level && before?.DoneAt is not null;
-        return hasHappened || check.Outcome != CheckOutcome.Fails ? null : FindAcceptance(new TaskObserver(_lab, _scene).Observe(task));
+        return hasHappened || check.Outcome != CheckOutcome.Fails
+            ? null
+            : FindAcceptance(new TaskObserver(_lab, _scene).Observe(task, before));
     }
 
     private string? FindAcceptance(LabTask task, Violation? violation) => violation is null || _lab.AcceptedFindings.Count == 0
@@ -207,7 +218,8 @@ internal sealed class Look
     private LabHint? FindEarlySlip(LabTask task, CheckVerdict check) =>
         check.Outcome == CheckOutcome.Fails && Hint(task, TaskState.Open) is { When: not null } hint ? hint : null;
 
-    private List<string> NotDone(IReadOnlyList<string> ids) => [.. ids.Where(id => !Verdicts.TryGetValue(id, out var other) || other.State != TaskState.Done)];
+    private List<string> NotDone(IReadOnlyList<string> ids) =>
+        [.. ids.Where(id => Verdicts.GetValueOrDefault(id)?.State != TaskState.Done && !_workDone.Contains(id))];
 
     private bool WasDone(string id) => Verdicts.GetValueOrDefault(id)?.DoneAt is not null;
 

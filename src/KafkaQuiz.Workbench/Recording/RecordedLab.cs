@@ -100,6 +100,7 @@ internal sealed class RecordedLab
             ("ask", Names.InProse(task.Part.Ask)),
             ("after", task.Change.PreviousTask),
             ("mode", IsUndoneLater(task) ? "edge" : null),
+            ("answers-later", Flag(task.Number < _finished.Count && ListQuestions(task).Any())),
             ("shows-requirements", Flag(task.Part.ShowsRequirements)),
             ("check", Map(("all", new JsonArray([.. checks.Count > MaxParts ? checks.Chunk(MaxParts).Select(All) : checks])))));
     }
@@ -147,15 +148,19 @@ internal sealed class RecordedLab
             (name, topic.Length == 0 ? (JsonNode)"active-controller" : Tagged("partition-leader", ("topic", topic), ("partition", partition))));
     }
 
-    /// <summary>A task is done only with its answers, so work that counts from it would be lost on a learner who answers last.</summary>
-    private LocalizedText WithReminder(RecordedTask task, LocalizedText question)
+    /// <summary>An answer is compared with the cluster as it is then, so it cannot wait for a task that changes the value.</summary>
+    private static LocalizedText WithReminder(LocalizedText question, ProposedQuestion fact, RecordedTask changing) =>
+        fact.Topic is { } topic && changing.Part.After.Topic(topic) is null
+            ? new($"{question.Ko} 토픽을 삭제하기 전에 답을 저장하세요.", $"{question.En} Save your answer before you delete the topic.")
+            : new($"{question.Ko} {changing.Number}단계를 시작하기 전에 답을 저장하세요.",
+                $"{question.En} Save your answer before you start task {changing.Number}.");
+
+    /// <summary>The first later task that changes or removes the value that a question asks for; null if there is none.</summary>
+    private RecordedTask? FindChangingTask(RecordedTask task, ProposedQuestion fact)
     {
-        bool isCountedFrom = _finished.Skip(task.Number).SelectMany(later => later.Ticked)
-            .SelectMany(check => ListArguments(check.Check))
-            .Any(arguments => $"{arguments["since"]}" == task.Id);
-        return isCountedFrom
-            ? new($"{question.Ko} 다음 단계를 시작하기 전에 답을 저장하세요.", $"{question.En} Save your answer before you start the next task.")
-            : question;
+        object? ValueIn(PracticeState state) =>
+            ProposedQuestion.For(task.Change with { After = state }, [fact.Id]).Find(question => question.Id == fact.Id)?.Value;
+        return _finished.Skip(task.Number).FirstOrDefault(later => !Equals(ValueIn(later.Part.Before), ValueIn(later.Part.After)));
     }
 
     /// <summary>A partition count that every learner has, because it is prepared or required exactly; otherwise null.</summary>
@@ -174,13 +179,11 @@ internal sealed class RecordedLab
         {
             string id = $"{task.Id}-{fact.Id}";
 
-            // Learners often answer last, when a deleted topic has no value left to compare with.
-            bool isDeletedLater = fact.Topic is { } topic && _finished.Skip(task.Number).Any(next => next.Part.After.Topic(topic) is null);
-            int? fixedAnswer = isDeletedLater ? FindCommonAnswer(task, fact) : null;
-            LocalizedText proposed = isDeletedLater && fixedAnswer is null
-                ? new($"{fact.Ask.Ko} 토픽을 삭제하기 전에 답을 저장하세요.", $"{fact.Ask.En} Save your answer before you delete the topic.")
-                : fact.Ask;
-            var ask = WithReminder(task, task.Part.Facts[fact.Id] is { Length: > 0 } own ? LocalizedText.Same(own) : proposed);
+            // Learners often answer last, when the cluster no longer has the value that they saw.
+            var changing = FindChangingTask(task, fact);
+            int? fixedAnswer = changing is null ? null : FindCommonAnswer(task, fact);
+            var ask = task.Part.Facts[fact.Id] is { Length: > 0 } own ? LocalizedText.Same(own) : fact.Ask;
+            if (changing is not null && fixedAnswer is null) ask = WithReminder(ask, fact, changing);
             yield return (
                 Map(("id", id), ("kind", fact.Value is string ? "text" : "number"), ("ask", ToNode(ask.Select(Names.InProse)))),
                 fixedAnswer is null
@@ -196,9 +199,8 @@ internal sealed class RecordedLab
                 && question.Answer.Length <= MaxDigits;
             bool isRecord = task.Part.After.Topics.SelectMany(topic => topic.Records).Any(record => record.Value == question.Answer);
             string answer = isRecord ? LabNames.Escape(question.Answer) : Names.InName(question.Answer);
-            var ask = WithReminder(task, LocalizedText.Same(question.Ask));
             yield return (
-                Map(("id", id), ("kind", isNumber ? "number" : "text"), ("ask", ToNode(ask.Select(Names.InProse)))),
+                Map(("id", id), ("kind", isNumber ? "number" : "text"), ("ask", Names.InProse(question.Ask))),
                 Tagged(isNumber ? "answer-number" : "answer-text", ("answer", id), ("equals", isNumber ? number : answer)),
                 Tagged("answer", ("answer", id), ("value", answer)));
         }

@@ -79,6 +79,8 @@ public sealed class LabTests
     [InlineData("    since: topic", "    since: nothing", "unknown-task")]
     [InlineData("since: stop, at-least: 1", "since: nothing, at-least: 1", "unknown-task")]
     [InlineData("    until: stop\n", "", "not-for-mode", "    after: stop", "    after: [ stop, keep ]")]
+    [InlineData("    mode: always\n", "    mode: always\n    answers-later: true\n", "not-for-mode")]
+    [InlineData("    mode: edge\n", "    mode: each\n    answers-later: true\n", "not-for-mode")]
     [InlineData("fact: active-controller, plus: 0", "value: \"{topic}\"", null)]
     [InlineData("answer: controller, fact: active-controller, plus: 0", "answer: contrller, value: a", "unknown-answer")]
     public void What_tasks_and_answers_are_spoken_of_is_checked(string from, string to, string? code, string from2 = "", string to2 = "")

@@ -24,6 +24,33 @@ public sealed class TimeTests
         Assert.Equal([TaskState.Done, TaskState.Done], session.Look(State(2, end: 115)));
     }
 
+    [Theory]
+    [InlineData(true, TaskState.Done)]
+    [InlineData(false, TaskState.Waiting)]
+    public void Work_counts_ahead_of_an_answer_only_if_the_answer_may_come_later(bool answersLater, TaskState next)
+    {
+        var asking = Down with { Check = new AllOf([Down.Check, new AnswerGiven("a")]), AnswersLater = answersLater };
+        var session = new Session(TestLab.Of(asking, Written), State(3, end: 100));
+        Assert.Equal([TaskState.Open, TaskState.Waiting], session.Look(State(3, end: 107)));
+        Assert.DoesNotContain(TaskState.Done, session.Look(State(2, end: 110)));
+        Assert.Equal([TaskState.Open, next], session.Look(State(2, end: 115)));
+    }
+
+    [Theory]
+    [InlineData(TaskMode.Edge, 2, TaskState.Done)]
+    [InlineData(TaskMode.Edge, 3, TaskState.Open)]
+    [InlineData(TaskMode.Level, 2, TaskState.Open)]
+    public void A_late_answer_completes_an_edge_task_whose_work_was_seen_and_undone(TaskMode mode, int brokers, TaskState expected)
+    {
+        var asking = Down with { Check = new AllOf([Down.Check, new AnswerGiven("a")]), Mode = mode, AnswersLater = true };
+        var session = new Session(TestLab.Of(asking), State(3, end: 0));
+        session.Look(State(brokers, end: 0));
+        Assert.Equal([TaskState.Open], session.Look(State(3, end: 0)));
+
+        var answers = new Dictionary<string, AnswerSeen> { ["a"] = new("2", 2, Noon) };
+        Assert.Equal([expected], session.Look(State(3, end: 0) with { Answers = answers }));
+    }
+
     [Fact]
     public void A_mark_is_that_of_the_first_time_even_where_the_task_comes_undone()
     {

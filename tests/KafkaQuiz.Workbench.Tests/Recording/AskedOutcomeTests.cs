@@ -286,7 +286,7 @@ public sealed class AskedOutcomeTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task A_question_says_to_answer_first_if_the_next_task_counts_from_it(bool readsTwice)
+    public async Task A_question_may_be_answered_last_even_if_the_next_task_counts_from_it(bool readsTwice)
     {
         const string ReadOne = "kafka-console-consumer.sh --topic shop --from-beginning --max-messages 1";
         await using var author = await PrepareAsync(1);
@@ -300,10 +300,39 @@ public sealed class AskedOutcomeTests
         await author.RunAsync(ReadOne);
         await author.FinishAsync("Read it.");
 
+        var answer = new RecordedLab(author.Recording).ToTree()["answers"]![0]!;
+        string read = $$"""{ console: "{{ReadOne.Replace("shop", "{topic}", StringComparison.Ordinal)}}" },""";
+        string AnswerLast(string lastTask, int value) => $$"""
+            [ { console: "kafka-topics.sh --create --topic {topic} --partitions 3" },
+                  { produce: { topic: "{topic}", records: 1 } }, {{(readsTwice ? read : "")}} {{lastTask}}
+                  { answer: { answer: {{answer["id"]}}, value: "{{value}}" } } ]
+            """;
+
+        Assert.DoesNotContain("Save your answer", $"{answer["ask"]!["en"]}", StringComparison.Ordinal);
+        await author.AssertReplaysAsync($$"""
+            right:
+              - { name: answers-last, does: {{AnswerLast(read, 3)}} }
+            wrong:
+              - { name: miscounts, fails: task-2, does: {{AnswerLast(read, 2)}} }
+              - { name: skips-the-last-task, fails: task-3, does: {{AnswerLast("", 3)}} }
+            """);
+    }
+
+    [Fact]
+    public async Task A_question_names_the_task_that_changes_its_answer()
+    {
+        await using var author = await PrepareAsync(1, Create);
+        await author.RunAsync("kafka-get-offsets.sh --topic shop");
+        await author.AskAsync("What is the end offset");
+        await author.FinishAsync("Find the end of `shop`.");
+        await author.RunAsync("kafka-topics.sh --create --topic other");
+        await author.FinishAsync("Create `other`.");
+        await author.RunAsync(Send, "one");
+        await author.FinishAsync("Send a message to `shop`.");
+
         string question = $"{new RecordedLab(author.Recording).ToTree()["answers"]![0]!["ask"]!["en"]}";
 
-        Assert.Equal(readsTwice, question.EndsWith("before you start the next task.", StringComparison.Ordinal));
-        await author.AssertReplaysAsync("");
+        Assert.EndsWith("? Save your answer before you start task 3.", question, StringComparison.Ordinal);
     }
 
     [Theory]

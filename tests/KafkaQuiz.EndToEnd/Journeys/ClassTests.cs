@@ -16,7 +16,6 @@ public sealed class ClassTests(Chromium chromium, SharedServer shared)
     [Theory]
     [InlineData(1280, 900)]
     [InlineData(390, 844)]
-    [Trait("Tier", "Smoke")]
     public async Task A_new_instructor_has_a_class_with_an_assignment_within_two_minutes_and_a_learner_reads_the_grade_that_was_given_for_it(int width, int height)
     {
         var server = await shared.GetAsync();

@@ -56,6 +56,22 @@ internal static class RequirementWords
             $"Topic {check.Topic} must hold {Words.Counted(check.Count, "개", "record").En} {(hasKey ? "with" : "without")} a key.");
     }
 
+    /// <summary>One sentence for all partitions of a topic that must receive the same number of records.</summary>
+    /// <returns>Null unless the check is one of several such among <paramref name="listed"/>.</returns>
+    public static LocalizedText? DescribeSpread(Check check, IEnumerable<Check> listed)
+    {
+        if (check is not EndOffset { Partition: not null } one) return null;
+        var partitions = listed.OfType<EndOffset>()
+            .Where(other => other.Topic == one.Topic && other.Since == one.Since && other.Offset == one.Offset)
+            .Select(other => other.Partition).OfType<int>().Distinct().Order().ToList();
+        if (partitions.Count < 2) return null;
+
+        var (ids, since, records) = (Words.Ids(partitions), Words.From(one.Since), Words.Counted(one.Offset, "개", "record"));
+        return Words.Text(
+            $"{since.Ko}{one.Topic} 토픽의 {ids}번 파티션에 기록된 레코드가 각각 {Words.MustExist(one.Offset)}",
+            $"Partitions {ids} of topic {one.Topic} must each have received {records.En}{since.En}.");
+    }
+
     private static LocalizedText? DescribeSetting(LocalizedText owner, string key, TextCondition? text, NumberCondition? range)
     {
         var wanted = (text, range) switch

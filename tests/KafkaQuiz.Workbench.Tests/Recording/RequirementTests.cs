@@ -19,6 +19,10 @@ public sealed class RequirementTests
     [InlineData(
         "topic-config: { topic: ledger, key: retention.ms, at-most: 86400000, source: topic }",
         "Topic ledger must set retention.ms to at most 86400000 (1 day).")]
+    [InlineData(
+        "all: [ end-offset: { topic: ledger, partition: 0, at-least: 1 }, end-offset: { topic: ledger, partition: 1, at-least: 1 }, "
+        + "end-offset: { topic: ledger, partition: 2, at-least: 1, find-out: true } ]",
+        "Partitions 0, 1 of topic ledger must each have received at least 1 record. There is something for you to find out.")]
     public void A_check_becomes_one_sentence(string check, string expected) => Assert.Equal(expected, ListFor(Read(check), null));
 
     [Theory]

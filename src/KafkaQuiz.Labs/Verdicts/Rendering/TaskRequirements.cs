@@ -37,8 +37,9 @@ public static class TaskRequirements
             Tasks = lab.Tasks,
             MaskNames = text => AskedValues.MaskNames(text, askedNames),
         };
-        var sentences = parts.Where(part => IsListed(task, part))
-            .Select(part => reader.Render(CheckKind.For(part).DescribeRequirement(part)))
+        var listed = parts.FindAll(part => IsListed(task, part));
+        var sentences = listed
+            .Select(part => reader.Render(RequirementWords.DescribeSpread(part, listed) ?? CheckKind.For(part).DescribeRequirement(part)))
             .Distinct()
             .ToList();
         if (parts.Exists(part => !IsListed(task, part))) sentences.Add(toFindOut);

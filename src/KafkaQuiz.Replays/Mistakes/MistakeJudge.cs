@@ -162,7 +162,7 @@ internal sealed class MistakeJudge(AttemptPlayer player, AttemptTrace solution, 
             return Undecided(mistake, first.HitLimit ? overLimit : SolutionCheck.DescribeFailedStep(first.Message));
         if (!IsRejected(trace.End)) return Undecided(mistake, FindCause(trace.End));
 
-        string task = trace.End.OpenTask?.Id ?? mistake.Task;
+        string task = FindRefusingTask(mistake.Task, trace);
         int position = solution.PositionOf(task);
         if (trace.Checkpoints[position].Task(task)?.State is TaskState.Done or TaskState.Holding) position = AttemptTrace.EndPosition;
 
@@ -178,6 +178,18 @@ internal sealed class MistakeJudge(AttemptPlayer player, AttemptTrace solution, 
         }
 
         return Caught(mistake with { Task = task }, trace.Checkpoints[position], mutant.Steps[mutant.StepIndex] as Answer);
+    }
+
+    /// <summary>
+    /// A learner is stopped by the task in which they slip. The replay carries on, so a later step may complete that task instead of
+    /// its own, which is then the one left open.
+    /// </summary>
+    private string FindRefusingTask(string taskOfStep, AttemptTrace trace)
+    {
+        string leftOpen = trace.End.OpenTask?.Id ?? taskOfStep;
+        int position = solution.PositionOf(taskOfStep);
+        if (changes is null || position >= solution.PositionOf(leftOpen)) return leftOpen;
+        return trace.Checkpoints[position].Task(taskOfStep)?.State == TaskState.Open ? taskOfStep : leftOpen;
     }
 
     /// <summary>Whether the lab is incomplete through the attempt's doing. That includes leaving too few brokers to be graded.</summary>

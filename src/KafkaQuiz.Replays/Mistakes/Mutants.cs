@@ -45,7 +45,7 @@ internal static partial class Mutants
                 int use = uses[id] = uses.GetValueOrDefault(id) + 1;
                 LabStep?[] steps = [.. lab.Solution];
                 steps[index] = change.Result;
-                var mutant = new Mutant(use == 1 ? id : $"{id}-{use}", change.Description, index, text, steps);
+                var mutant = new Mutant(use == 1 ? id : $"{id}-{use}", WithRunNumber(change.Description, lab, index), index, text, steps);
                 mutants.Add((turn, mutant with { IsSkip = change.Name == StepMutations.SkipName, IsNearMiss = IsNear(change.Name) }));
             }
         }
@@ -63,6 +63,16 @@ internal static partial class Mutants
     /// <summary>A step of the solution as its author would recognise it.</summary>
     public static string DescribeStep(Lab lab, int index) =>
         DescribeStep(lab, lab.Solution[index], JsonNode.Parse(lab.Definition.Canonical)!["solution"]![index]!);
+
+    /// <summary>An instructor's page lists slips below their command, where those of a repeated command would look the same.</summary>
+    private static LocalizedText WithRunNumber(LocalizedText slip, Lab lab, int index)
+    {
+        if (!OwnLab.IsOwn(lab.Definition.Id) || lab.Solution[index] is not ConsoleStep command) return slip;
+
+        bool IsSame(LabStep step) => step is ConsoleStep other && other.Run == command.Run;
+        var (run, runs) = (lab.Solution.Take(index + 1).Count(IsSame), lab.Solution.Count(IsSame));
+        return runs == 1 ? slip : new($"{slip.Ko}(이 명령의 {run}번째 실행)", $"{slip.En} (run {run} of this command)");
+    }
 
     private static bool IsNear(string mutation) =>
         mutation is not (StepMutations.SkipName or "skip-command" or "other-topic" or "other-group" or "other-entity-name" or "other-to");

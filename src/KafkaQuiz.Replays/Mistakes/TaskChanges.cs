@@ -22,7 +22,7 @@ internal sealed class TaskChanges
         {
             var steps = lab.Solution.Where((_, index) => index > from.Key && index <= to.Key).OfType<ConsoleStep>().ToList();
             var earlier = lab.Tasks.Where(task => solution.PositionOf(task.Id) < to.Key).ToList();
-            _byPosition[to.Key] = new StateChange(from.Value.State, to.Value.State)
+            var change = new StateChange(from.Value.State, to.Value.State)
             {
                 Start = solution.Start.State,
                 PreviousTask = earlier.LastOrDefault()?.Id,
@@ -33,6 +33,9 @@ internal sealed class TaskChanges
                 Given = $"{material}\n{JoinTexts(earlier)}",
                 ManagedGroups = [.. needs.Groups.Concat(needs.Commits)],
             };
+            _byPosition[to.Key] = ListShownChecks(to.Key) is { Count: > 0 } shown
+                ? new WrittenChoices(CheckAdvisor.FindNames(lab), shown).ApplyTo(change, _byPosition.GetValueOrDefault(from.Key))
+                : change;
         }
     }
 
@@ -71,12 +74,16 @@ internal sealed class TaskChanges
     /// <summary>A range that learners read below the task is the author's answer already.</summary>
     private bool IsAllowed(ProposedCheck proposal, int position, PracticeState state)
     {
-        var (lab, change) = (_solution.Lab, _byPosition[position]);
-        var listed = lab.Tasks.Where(task => task.ShowsRequirements && _solution.PositionOf(task.Id) == position)
-            .SelectMany(task => LabEdits.ListParts(JsonNode.Parse(lab.Definition.Canonical)!, task.Id));
-        return SavedChoices.FindChoice(change.Decide(proposal), change, CheckAdvisor.FindNames(lab), [.. listed]) is { } choice
+        var (names, change) = (CheckAdvisor.FindNames(_solution.Lab), _byPosition[position]);
+        return SavedChoices.FindChoice(change.Decide(proposal), change, names, ListShownChecks(position)) is { } choice
             && new DecidedCheck(proposal, choice, change).Adjusted.HoldsIn(state);
     }
+
+    private List<JsonObject> ListShownChecks(int position) =>
+    [
+        .. _solution.Lab.Tasks.Where(task => task.ShowsRequirements && _solution.PositionOf(task.Id) == position)
+            .SelectMany(task => LabEdits.ListParts(JsonNode.Parse(_solution.Lab.Definition.Canonical)!, task.Id)),
+    ];
 
     private static string JoinTexts(IEnumerable<LabTask> tasks) => string.Join("\n\n", tasks.Select(task => InBothLanguages(task.Ask)));
 }

@@ -21,6 +21,15 @@ internal sealed class DecidedCheck(ProposedCheck proposed, CheckChoice choice, S
         ? proposed.WithAnyValue(change)
         : proposed with { Amount = proposed.Amount is { } amount ? choice.ApplyTo(amount) : null };
 
+    /// <summary>What the choice "any" still requires of the N in <see cref="ProposedCheck.GeneralSentence"/>; otherwise null.</summary>
+    public LocalizedText? AnyNumberRule => (AllowsAny ? Adjusted.Amount : null) switch
+    {
+        null => null,
+        { Max: < long.MaxValue and var max } => new($"N이 {max + 1}보다 작기만 하면 통과", $"Any N below {max + 1} passes"),
+        { Min: > 0 and var min } => new($"N이 {min - 1}보다 크기만 하면 통과", $"Any N above {min - 1} passes"),
+        _ => new("N이 얼마든 통과", "Any N passes"),
+    };
+
     /// <summary>A setting's number in a larger unit, such as "7 days"; null for any other check.</summary>
     public LocalizedText? Meaning => Adjusted is { Amount: { UpTo: null } amount, Check: var check }
         ? ConfigDescriptions.DescribeAmount($"{(check["topic-config"] ?? check["broker-config"])?["key"]}", $"{amount.Number}")

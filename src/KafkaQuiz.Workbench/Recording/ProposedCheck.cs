@@ -60,6 +60,9 @@ internal sealed partial record ProposedCheck
     /// <summary>Set if the commands aim at this outcome but did not reach it: what the author can do.</summary>
     public LocalizedText? Shortfall { get; init; }
 
+    /// <summary>A consequence of requiring it that its sentence does not show.</summary>
+    public LocalizedText? Caveat { get; init; }
+
     /// <summary>It comes true some time after the last command, as retention does.</summary>
     public bool IsDelayed { get; init; }
 
@@ -90,6 +93,9 @@ internal sealed partial record ProposedCheck
     /// <summary>The template with its English noun in the singular or plural of the present amount.</summary>
     public LocalizedText FittedTemplate =>
         new(Template.Ko, CountedNoun().Replace(Template.En, (Amount?.UpTo ?? Amount?.Number) == 1 ? "$1" : "$1s"));
+
+    /// <summary>The sentence with "N" for its amount, so that it is true of every comparison and number.</summary>
+    public LocalizedText GeneralSentence => new(Fill(Template.Ko, "N"), Fill(CountedNoun().Replace(Template.En, "$1s"), "N"));
 
     public LocalizedText Sentence => Amount is { } amount
         ? new(Fill(Template.Ko, amount.Phrase.Ko), Fill(FittedTemplate.En, amount.Phrase.En))

@@ -23,6 +23,7 @@ internal sealed class RecordedTask
             Material = string.Join('\n', [recording.Page, .. recording.Files.Values]),
             Spare = previous is null ? [] : RecordNeeds.ListSpare(previous.Change),
             EarlierEvents = previous is null ? [] : [.. previous.Change.EarlierEvents, .. previous.Change.Events],
+            EarlierChecks = previous is null ? [] : [.. previous.Change.EarlierChecks, .. previous.Ticked],
             PreviousResetChecks = previous?.Change.Ran("--reset-offsets") == true ? [.. previous.Ticked] : [],
             Typed = string.Join('\n', Part.Actions.Select(action => action.Text.Replace("\\n", "\n", StringComparison.Ordinal))),
             Given = string.Join(

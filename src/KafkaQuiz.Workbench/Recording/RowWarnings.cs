@@ -11,7 +11,8 @@ internal static partial class RowWarnings
         if (row.Proposed.Shortfall is { } shortfall) return shortfall;
         if (!row.IsTicked) return null;
         if (!row.Adjusted.HoldsIn(task.Part.After)) return new("녹화한 풀이가 이 검사를 통과하지 못합니다.", "Your own solution fails this check.");
-        return task.Part.ShowsRequirements && !row.IsToFindOut ? FindGivenAnswer(row, task) ?? FindOtherNumber(row, task) : FindUntold(row);
+        bool isShown = task.Part.ShowsRequirements && !row.IsToFindOut;
+        return (isShown ? FindGivenAnswer(row, task) ?? FindOtherNumber(row, task) : FindUntold(row)) ?? row.Proposed.Caveat;
     }
 
     private static LocalizedText? FindUntold(DecidedCheck row)

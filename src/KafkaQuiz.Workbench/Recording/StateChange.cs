@@ -44,6 +44,9 @@ internal sealed record StateChange(PracticeState Before, PracticeState After)
     /// <summary>What the journal recorded during the tasks before this one.</summary>
     public IReadOnlyList<JournalEntry> EarlierEvents { get; init; } = [];
 
+    /// <summary>The ticked checks of all tasks before this one, in order.</summary>
+    public IReadOnlyList<ProposedCheck> EarlierChecks { get; init; } = [];
+
     /// <summary>The ticked checks of the task before this one, if that task reset offsets.</summary>
     public IReadOnlyList<ProposedCheck> PreviousResetChecks { get; init; } = [];
 

@@ -268,7 +268,7 @@ public sealed class AskedOutcomeTests
     [Fact]
     public async Task By_default_other_texts_groups_and_tools_pass_but_missing_work_does_not()
     {
-        const string Write = """{ produce: { topic: "{topic}", records: 3, key: k } }""";
+        const string Write = """{ produce: { topic: "{topic}", records: 3 } }""";
         await using var author = await PrepareAsync(1, Create);
         await author.RunAsync(Send, "tea", "rice");
         await author.FinishAsync("메시지를 저장하세요.");

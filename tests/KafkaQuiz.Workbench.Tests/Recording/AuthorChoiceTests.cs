@@ -24,7 +24,7 @@ public sealed class AuthorChoiceTests
     [InlineData("보존 기간을 7일보다 짧게 바꾸세요.")]
     public void The_default_is_what_was_done_whatever_the_wording(string ask) => Assert.Equal(
         "`orders` has exactly 6 partitions; `orders` has `retention.ms` set to exactly 1000; `orders` was not deleted and created again; "
-        + "`orders` has received at least 2 records in total",
+        + "`orders` has received at least 2 records in total; `orders` has at least 2 records without a key",
         Ticked(Record((ask, Topic(6, ["tea", "rice"], "retention.ms=1000")))));
 
     [Theory]
@@ -43,8 +43,36 @@ public sealed class AuthorChoiceTests
     [InlineData("Send five messages, and no more.", "5 records: equals", "exactly 5 records")]
     [InlineData("Send at least 3 messages.", "5 records: at-least 3", "at least 3 records")]
     [InlineData("Send `red`, and a few more.", "5 records: at-least 2", "at least 2 records; `orders` has the records `red`")]
-    public void The_author_chooses_how_many_records_are_required(string ask, string choices, string expected) =>
-        Assert.Equal($"`orders` has {expected}", Ticked(Choose(ask, Topic(1, ["red", "green", "blue", "a", "test"]), choices)));
+    public void The_author_chooses_how_many_records_are_required(string ask, string choices, string expected) => Assert.Equal(
+        $"`orders` has {expected}", Ticked(Choose(ask, Topic(1, ["red", "green", "blue", "a", "test"]), choices + "; without a key: no")));
+
+    [Theory]
+    [InlineData("", "", 5)]
+    [InlineData("3 records: any", "", 3)]
+    [InlineData("without a key: no", "", 2)]
+    [InlineData("without a key: at-least 1", "", 3)]
+    [InlineData("", "5 records: any", 4)]
+    [InlineData("", "5 records: no", null)]
+    public void The_number_of_keyless_records_follows_the_choices_of_both_tasks(string first, string second, int? expected)
+    {
+        var recording = Recording(("Send some.", Topic(1, ["a", "b", "c"])), ("Send more.", Topic(1, ["a", "b", "c", "d", "e"])));
+
+        var ticked = new RecordedLab(recording.Choose(1, first).Choose(2, second)).Tasks[1].Ticked;
+
+        Assert.Equal(expected, ticked.SingleOrDefault(check => check.Check["record-count"]?["has-key"] is not null)?.Amount?.Number);
+    }
+
+    [Fact]
+    public void A_task_stays_done_when_its_keyless_records_expire() =>
+        Assert.Equal("edge", $"{Record(("Send one.", Topic(1, ["a"], "retention.ms=1000"))).ToTree()["tasks"]![0]!["mode"]}");
+
+    [Fact]
+    public void A_row_with_any_number_names_no_comparison_and_says_what_passes()
+    {
+        var row = Choose("Give it more partitions.", Topic(6), "partitions: any").Tasks[0].Checks[0];
+
+        Assert.Equal(("`orders` has N partitions", "Any N above 1 passes"), (row.Adjusted.GeneralSentence.En, row.AnyNumberRule?.En));
+    }
 
     [Theory]
     [InlineData("Send a test message.", "test message", false)]
@@ -75,7 +103,7 @@ public sealed class AuthorChoiceTests
         var recording =
             Recording(("Send a few.", Topic(1, ["a", "b", "c", "d"])), ("Send two more.", Topic(1, ["a", "b", "c", "d", "e", "f"])));
 
-        var lab = new RecordedLab(recording.Choose(1, "4 records: any"));
+        var lab = new RecordedLab(recording.Choose(1, "4 records: any").Choose(2, "without a key: no"));
 
         Assert.Equal(
             """{"end-offset":{"topic":"orders","since":"task-1","at-least":2}}""", lab.Tasks[1].Ticked.Single().Check.ToJsonString());

@@ -64,13 +64,30 @@ internal sealed class RecordProposals(StateChange change, TopicState topic, Topi
         if (partitions is 1 or > MaxParts) yield break;
         long share = change.Ran("RoundRobin") ? Math.Max(1, _needed / partitions) : 1;
         if (topic.Partitions.Any(log => log.End < share)) share = 1;
+
+        // Where older records meet it already, only the new ones show this task's work.
+        bool countsNew = topic.Partitions.All(log => old?.Partition(log.Index)?.End >= share);
+        long Count(PartitionState log) => log.End - (countsNew ? old?.Partition(log.Index)?.End ?? 0 : 0);
+        if (topic.Partitions.Any(log => Count(log) < share)) share = 1;
+
+        JsonObject Reaches(PartitionState log) => Tagged(
+            "end-offset", ("topic", Name), ("partition", log.Index), ("since", countsNew ? change.PreviousTask : null),
+            ("since-start", Flag(countsNew && change.PreviousTask is null)), ("at-least", share));
+        LocalizedText records = countsNew ? new("새 레코드", "new records") : new("레코드", "records");
+        int empty = topic.Partitions.Count(log => countsNew || old?.Partition(log.Index)?.End is not > 0);
         yield return new(
-            All(topic.Partitions.Select(log => Tagged("end-offset", ("topic", Name), ("partition", log.Index), ("at-least", share)))),
-            state => state.Topic(Name)?.Partitions.All(partition => partition.End >= share) == true,
+            All(topic.Partitions.Select(Reaches)),
+            state => state.Topic(Name)?.Partitions.All(log => Count(log) >= share) == true,
             share == 1
-                ? new($"`{Name}` 토픽의 모든 파티션에 레코드가 있습니다", $"Every partition of `{Name}` has records")
-                : new($"`{Name}` 토픽의 모든 파티션에 레코드가 {share}개 이상 있습니다", $"Every partition of `{Name}` has at least {share} records"))
-        { IsRecommended = change.Ran("RoundRobin") };
+                ? new($"`{Name}` 토픽의 모든 파티션에 {records.Ko}가 있습니다", $"Every partition of `{Name}` has {records.En}")
+                : new($"`{Name}` 토픽의 모든 파티션에 {records.Ko}가 {share}개 이상 있습니다",
+                    $"Every partition of `{Name}` has at least {share} {records.En}"))
+        {
+            IsRecommended = change.Ran("RoundRobin"),
+            Caveat = empty <= Math.Max(1, _needed) ? null : new(
+                $"이 조건을 채우려면 레코드를 {empty}개 이상 보내야 합니다. 더 적어도 된다면 선택을 해제하세요. 그러면 파티셔너는 검사하지 않습니다.",
+                $"This takes at least {empty} records. Untick it to accept fewer; any partitioner then passes."),
+        };
     }
 
     /// <summary>At least as many matching records as there are now, less those that a learner need not have written.</summary>
@@ -78,8 +95,7 @@ internal sealed class RecordProposals(StateChange change, TopicState topic, Topi
     {
         var found = topic.Records.Where(matches);
         int fresh = _written.Count(matches);
-        long count = Math.Max(0, found.Count() - fresh - change.SpareBefore(topic))
-            + Math.Max(1, fresh - Math.Max(0, RecordNeeds.Written(change, topic) - _needed));
+        long count = Math.Max(0, found.Count() - fresh - change.SpareBefore(topic)) + CountRequired(fresh);
         if (IsCompacted) count = 1;
         return new(
             Tagged("record-count", [("topic", Name), .. conditions]),
@@ -87,6 +103,9 @@ internal sealed class RecordProposals(StateChange change, TopicState topic, Topi
             state => state.Topic(Name)?.Records.Count(matches),
             new($"`{Name}` 토픽에 {which.Ko} 레코드가 {Slot}개 있습니다", $"`{Name}` has {Counted(count, "record")} {which.En}"));
     }
+
+    /// <summary>Of some of the author's new records, how many a learner must write too.</summary>
+    private long CountRequired(int fresh) => Math.Max(1, fresh - Math.Max(0, RecordNeeds.Written(change, topic) - _needed));
 
     private static ProposedCheck Together(List<ProposedCheck> parts, LocalizedText sentence) =>
         new(All(parts.Select(part => part.Check)), state => parts.TrueForAll(part => part.HoldsIn(state)), sentence);
@@ -129,11 +148,27 @@ internal sealed class RecordProposals(StateChange change, TopicState topic, Topi
         }
     }
 
+    /// <summary>It sets a minimum and forbids no keys, so neither a slip nor an earlier task's records keep the task open.</summary>
     private IEnumerable<ProposedCheck> Keyless()
     {
-        if (!_written.Exists(record => record.Key is null)) yield break;
+        int fresh = _written.Count(record => record.Key is null);
+        if (fresh == 0) yield break;
         var keyless = Matching(new("키가 없는", "without a key"), record => record.Key is null, ("has-key", false));
-        yield return keyless with { IsRecommended = _written.Exists(record => record.Key is not null) };
+
+        // The older records count only if every learner still has them, and had no choice about their keys.
+        bool mayExpire = topic.Config.ContainsKey("retention.ms") || topic.Config.ContainsKey("retention.bytes");
+        long? older = change.EarlierChecks.LastOrDefault(check => check.Id == keyless.Id)?.Amount?.Min ?? keyless.Measure(change.Start);
+        long count = Math.Min(keyless.Amount!.Number, (mayExpire ? 0 : older ?? 0) + CountRequired(fresh));
+
+        // The author of a load test or of a real program's output made no decision about keys.
+        bool isDeliberate = topic.IsComplete && !change.Ran("perf-test") && change.After.Components is null;
+        yield return keyless with
+        {
+            Amount = Amount.AtLeast(count),
+            IsRecommended = fresh < _written.Count || (isDeliberate && _needed > 0),
+            IsTransient = mayExpire,
+            IsUpsetBy = later => later.Reconfigured(Name) && later.Ran("retention.", "cleanup.policy"),
+        };
     }
 
     private ProposedCheck KeyPlacement(bool needsRepeat)

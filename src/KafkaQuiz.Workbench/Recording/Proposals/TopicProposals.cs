@@ -30,7 +30,11 @@ internal sealed class TopicProposals(StateChange change, TopicState topic, Topic
         }
 
         if (deleted.Count == 0) yield break;
-        foreach (var kept in change.After.Topics) yield return Exists(kept.Name) with { IsRecommended = change.IsKnown(kept.Name) };
+        foreach (string name in change.After.Topics.Select(topic => topic.Name))
+        {
+            var kept = Exists(name);
+            yield return kept with { IsRecommended = change.IsKnown(name) || change.EarlierChecks.Any(check => check.Id == kept.Id) };
+        }
     }
 
     private static ProposedCheck Exists(string name) => new(
@@ -180,13 +184,32 @@ internal sealed class TopicProposals(StateChange change, TopicState topic, Topic
             yield return check with { IsRecommended = !isThrottle, IsUpsetBy = Changes };
         }
 
+        bool requiresRemoval = false;
         foreach (string key in old?.Config.Keys.Except(topic.Config.Keys).Where(key => !ThrottleProposals.Covers(change, key)) ?? [])
         {
-            yield return new(
+            var removed = new ProposedCheck(
                 All([Exists(Name).Check, Negated(Tagged("topic-config", ("topic", Name), ("key", key), ("source", "topic")))]),
                 state => state.Topic(Name)?.Config.ContainsKey(key) == false,
                 new($"`{Name}` 토픽에서 `{key}` 설정이 삭제되었습니다", $"`{Name}` no longer overrides `{key}`"));
+            requiresRemoval |= change.Decide(removed).IsTicked;
+            yield return removed;
         }
+
+        foreach (var kept in requiresRemoval && change.Ran("--delete-config") ? KeptSettings() : []) yield return kept;
+    }
+
+    /// <summary>A learner who deletes a setting must keep the others that the setup made or an earlier task required.</summary>
+    private IEnumerable<ProposedCheck> KeptSettings()
+    {
+        var required = change.EarlierChecks.SelectMany(check => ListParts(check.Check)).Select(part => part["topic-config"])
+            .Where(arguments => $"{arguments?["topic"]}" == Name).Select(arguments => $"{arguments?["key"]}");
+        return
+            from key in required.Union(change.Start.Topic(Name)?.Config.Keys ?? [])
+            where topic.Config.TryGetValue(key, out string? value) && value == old?.Config.GetValueOrDefault(key)
+            select new ProposedCheck(
+                Tagged("topic-config", ("topic", Name), ("key", key), ("source", "topic")),
+                state => state.Topic(Name)?.Config.ContainsKey(key) == true,
+                new($"`{Name}` 토픽에 `{key}` 설정이 남아 있습니다", $"`{Name}` still overrides `{key}`"));
     }
 
     /// <summary>Deleting a topic and creating it again is the usual wrong way to change it.</summary>

@@ -1,0 +1,129 @@
+using KafkaQuiz.Bench.Recording;
+using KafkaQuiz.Content.Labs;
+using KafkaQuiz.Replays.Mistakes;
+using KafkaQuiz.TestKit;
+
+namespace KafkaQuiz.Bench.Tests.Recording;
+
+/// <summary>Rows that depend on an earlier task, as the grader and the test before publishing treat them.</summary>
+[Trait("Category", "Slow")]
+public sealed class RecordedRowTests
+{
+    private const string Create = "kafka-topics.sh --create --topic shop";
+    private const string Send = "kafka-console-producer.sh --topic shop";
+    private const string Spread = Send + " --producer-property partitioner.class=org.apache.kafka.clients.producer.RoundRobinPartitioner";
+
+    [Fact]
+    public async Task Keyless_records_are_required_and_keyed_ones_before_them_do_no_harm()
+    {
+        const string Keyed = """{ produce: { topic: "{topic}", records: 2, key: k } }""";
+        const string Keyless = """{ produce: { topic: "{topic}", records: 2 } }""";
+        await using var author = await PrepareAsync(Create);
+        await author.RunAsync(Send + " --property parse.key=true --property key.separator=:", "x:tea", "y:rice");
+        await author.FinishAsync("키를 붙여 보내세요.");
+        await author.RunAsync(Send, "salt", "oil");
+        await author.FinishAsync("값만 보내세요.");
+
+        await author.AssertReplaysAsync($$"""
+            right:
+              - { name: sends-again, does: [ {{Keyed}}, {{Keyed}}, {{Keyless}} ] }
+            wrong:
+              - { name: keyed, fails: task-2, does: [ {{Keyed}}, {{Keyed}} ] }
+            """);
+    }
+
+    [Fact]
+    public async Task Fewer_records_are_no_mistake_where_any_number_was_chosen()
+    {
+        await using var author = await PrepareAsync(Create);
+        await author.RunAsync(Send, "tea", "rice", "salt");
+        await author.FinishAsync("Send messages.", "3 records: any");
+        await author.RunAsync(Send + " --producer-property acks=all", "oil", "egg", "jam");
+        await author.FinishAsync("Send more with acks=all.", "3 new records: any");
+
+        var mistakes = await TryMistakesAsync(author);
+
+        Assert.NotEmpty(mistakes);
+        Assert.DoesNotContain(mistakes, mistake => mistake.Description.En.StartsWith("2 records instead of 3", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task A_spread_says_how_many_records_it_takes_and_is_not_offered_once_it_is_met()
+    {
+        static bool IsSpread(DecidedCheck row) => row.Proposed.Sentence.En.StartsWith("Every partition", StringComparison.Ordinal);
+        static string? Warn(RecordedTask task) => RowWarnings.Find(task.Checks.Single(IsSpread), task)?.En;
+        await using var author = await PrepareAsync(Create + " --partitions 3");
+        await author.RunAsync(Spread, "tea", "rice", "salt");
+        Assert.Null(Warn(await author.PreviewAsync("Spread some.")));
+        Assert.StartsWith(
+            "This takes at least 3 records", Warn(await author.PreviewAsync("Spread some.", "3 records: any")), StringComparison.Ordinal);
+        await author.FinishAsync("Spread some.");
+
+        await author.RunAsync(Spread, "oil");
+
+        Assert.DoesNotContain((await author.PreviewAsync("Send one more.")).Checks, IsSpread);
+    }
+
+    [Fact]
+    public async Task Each_run_of_a_repeated_command_has_its_near_misses_under_its_own_task()
+    {
+        await using var author = await PrepareAsync(Create + " --partitions 3");
+        await author.RunAsync(Spread, "tea", "rice", "salt");
+        await author.FinishAsync("Spread some messages.");
+        await author.RunAsync(Spread, "tea", "rice", "salt");
+        await author.FinishAsync("Spread some more.");
+
+        var mistakes = await TryMistakesAsync(author);
+
+        var unspread = mistakes.Where(mistake => mistake.Id.StartsWith("without-partitioner", StringComparison.Ordinal)).ToList();
+        Assert.Equal(["task-1", "task-2"], unspread.Select(mistake => mistake.Task));
+        Assert.Equal("Without `partitioner.class` (run 2 of this command)", unspread[1].Description.En);
+        Assert.All(unspread, mistake => Assert.StartsWith(
+            "Every partition", Assert.Single(mistake.Widenings!).Sentence.En, StringComparison.Ordinal));
+        Assert.Distinct(mistakes.Select(mistake => (mistake.Task, mistake.Step, mistake.Description.En)));
+    }
+
+    [Fact]
+    public async Task Deleting_more_settings_or_topics_than_the_author_did_fails()
+    {
+        const string Settings = " --config segment.ms=900000 --config max.message.bytes=2000";
+        await using var author = await PrepareAsync(Create + Settings);
+        await author.RunAsync("kafka-configs.sh --alter --topic shop --delete-config segment.ms");
+        await author.FinishAsync("Remove its segment time.");
+        await author.AssertReplaysAsync("""
+            wrong:
+              - name: both
+                fails: task-1
+                does: [ { console: "kafka-configs.sh --alter --topic {topic} --delete-config segment.ms,max.message.bytes" } ]
+            """);
+
+        await author.RunAsync("kafka-topics.sh --create --topic stock");
+        await author.FinishAsync("Create another topic.");
+        await author.RunAsync("kafka-topics.sh --delete --topic shop");
+
+        Assert.Equal("`shop` is deleted; `stock` exists", await author.FinishAsync("Delete the first one."));
+    }
+
+    private static async Task<Author> PrepareAsync(string command)
+    {
+        var author = await Author.StartAsync(1);
+        await author.RunAsync(command);
+        await author.FinishAsync();
+        return author;
+    }
+
+    private static async Task<IReadOnlyList<Mistake>> TryMistakesAsync(Author author)
+    {
+        var options = new MistakeTestOptions
+        {
+            SolutionTimeout = Patience.Limit,
+            MistakesTimeout = Patience.Limit,
+            StepGrace = Patience.Limit,
+            Grading = new(Patience.Limit, Patience.Limit),
+        };
+        var lab = OwnLab.Read(author.Yaml, "own-0123456789abcdef", ShippedCourse.Loaded.Content!).Lab!;
+        var report = await MistakeTest.RunAsync(lab, options, TestContext.Current.CancellationToken);
+        Assert.Empty(report.Failures);
+        return report.Mistakes;
+    }
+}

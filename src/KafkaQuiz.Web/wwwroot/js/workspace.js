@@ -9,6 +9,7 @@ import { LiveFeed } from "./live.js";
 import { createStateNote } from "./live-state.js";
 import { openTerminals } from "./lab-terminal.js";
 import { linkErrors } from "./terminal-errors.js";
+import { words } from "./words.js";
 
 const KEEP_OPEN_INTERVAL = 60_000;
 
@@ -32,13 +33,35 @@ export function openWorkspace({ isGraded = false } = {}) {
   const address = workspace.dataset.live;
   if (!address) return { events: null, status };
   const events = new LiveFeed(address);
-  workspace.querySelector(".workspace-notices")?.append(createStateNote(events));
+  workspace.querySelector(".workspace-notices")?.append(createStateNote(events), createSuspensionNote(events));
   if (isGraded) reportOpenWhileHidden(address.replace(/live[^/]*$/, "open"));
   showPictures(events);
   openTerminals(events, address.split("/").at(-2) ?? "");
   keepFiles(events);
   linkErrors();
   return { events, status };
+}
+
+/**
+ * Says that the page's cluster is suspended, for as long as it is. Opening the page again resumes it.
+ * @param {EventTarget} events
+ */
+function createSuspensionNote(events) {
+  const region = document.createElement("div");
+  region.setAttribute("aria-live", "polite");
+  events.addEventListener("suspension", (event) => {
+    const text = JSON.parse(/** @type {MessageEvent} */ (event).data);
+    region.replaceChildren();
+    if (!text) return;
+    const resume = document.createElement("a");
+    resume.href = location.pathname + location.search;
+    resume.textContent = words("클러스터 재개", "Resume the cluster");
+    const notice = document.createElement("div");
+    notice.className = "alert weak";
+    notice.appendChild(document.createElement("p")).append(text, " ", resume);
+    region.append(notice);
+  });
+  return region;
 }
 
 /**

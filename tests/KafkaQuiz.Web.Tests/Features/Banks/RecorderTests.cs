@@ -1,4 +1,6 @@
 using System.Net;
+using System.Net.ServerSentEvents;
+using System.Text.Json;
 using KafkaQuiz.Web.Features.Labs.Practice;
 using KafkaQuiz.Web.Tests.Features.Classes;
 using KafkaQuiz.Web.Tests.Hosting;
@@ -165,8 +167,19 @@ public sealed class RecorderTests(ClassPeople people) : IClassFixture<ClassPeopl
         using var refresh = new HttpRequestMessage(HttpMethod.Get, first) { Headers = { { "X-Quiet", "1" } } };
         using var response = await Author.Http.SendAsync(refresh, TestContext.Current.CancellationToken);
         Assert.Equal((HttpStatusCode.NoContent, false), (response.StatusCode, Benches.IsAwake(bench.Session)));
+        Assert.Contains("다른 연습 클러스터를 열어", await ReadNoticeAsync(), StringComparison.Ordinal);
         await Author.OpenAsync(first);
         Assert.Contains("동시에 2개까지 실행할 수 있습니다", Author.Text, StringComparison.Ordinal);
+        Assert.Null(await ReadNoticeAsync());
+
+        async Task<string?> ReadNoticeAsync()
+        {
+            var cancel = TestContext.Current.CancellationToken;
+            await using var stream = await Author.Http.GetStreamAsync($"/labs/sessions/{bench.Session}/live", cancel);
+            var found = await SseParser.Create(stream).EnumerateAsync(cancel)
+                .FirstAsync(item => item.EventType == "suspension", cancel).AsTask().WaitAsync(Patience.Limit, cancel);
+            return JsonSerializer.Deserialize<string>(found.Data);
+        }
     }
 
     [Fact]

@@ -2,7 +2,7 @@ using KafkaQuiz.Content;
 
 namespace KafkaQuiz.Web.Features.Labs.Practice;
 
-/// <summary>Why a practice cluster is suspended. Its owner notices that only by the commands that it ends.</summary>
+/// <summary>Why a practice cluster is suspended, as told in the terminals whose commands that ends.</summary>
 internal static class PauseReasons
 {
     public static LocalizedText OtherCluster { get; } = new(

@@ -62,6 +62,7 @@ internal static class LabLive
         {
             var asleep = UntilAwakeAsync(benches, session, time, cancellationToken);
             if (run?.Lab.Program is not null) asleep = asleep.Prepend(await ProgramEndpoints.RenderSuspensionAsync(http.RequestServices));
+            if (await benches.HasAsync(session, cancellationToken)) asleep = asleep.Prepend(SuspensionEvent.Explain(benches, learner));
             streams.Add(asleep);
             return new EventStream(MergedStreams.ReadAsync(streams, cancellationToken), time);
         }
@@ -72,7 +73,7 @@ internal static class LabLive
             ? IncidentPages.ChartsAsync(incident.Simulation, http.RequestServices, cancellationToken)
             : PracticeStream.PicturesAsync(bench, path, http.RequestServices, cancellationToken));
         if (run?.Lab.Program is not null) streams.Add(ProgramEndpoints.StreamRunAsync(bench, http.RequestServices, cancellationToken));
-        streams.Add(PracticeStream.TerminalAsync(bench, position, cancellationToken));
+        streams.Add(PracticeStream.TerminalAsync(bench, position, cancellationToken).Prepend(SuspensionEvent.Running));
         return new EventStream(MergedStreams.ReadAsync(streams, cancellationToken), time);
     }
 

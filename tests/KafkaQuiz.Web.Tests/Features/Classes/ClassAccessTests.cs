@@ -61,7 +61,8 @@ public sealed partial class ClassAccessTests(ClassPeople people) : IClassFixture
         ["POST /classes/{id}/members/{member}/excuse"] = (staff, Form()),
         ["GET /classes/{id}/assignments/new"] = (managers, null),
         ["POST /classes/{id}/assignments"] = (managers, Form(("what", "quiz:5"))),
-        ["GET /classes/{id}/assignments/{assignment}"] = (managers, null),
+        // Only managers get the form, which AssignmentLinkTests shows.
+        ["GET /classes/{id}/assignments/{assignment}"] = (members, null),
         ["POST /classes/{id}/assignments/{assignment}"] = (managers, Form(("weight", "2"))),
         ["POST /classes/{id}/assignments/{assignment}/publish"] = (managers, Form()),
         ["POST /classes/{id}/assignments/{assignment}/delete"] = (managers, Form()),

@@ -5,6 +5,7 @@ using KafkaQuiz.Web.Features.Banks;
 using KafkaQuiz.Web.Features.Classes.Assignments;
 using KafkaQuiz.Web.Features.Classes.Counting;
 using KafkaQuiz.Web.Features.Classes.ExamRooms;
+using KafkaQuiz.Web.Features.Classes.Grades;
 using KafkaQuiz.Web.Features.Classes.Live.Pages;
 using KafkaQuiz.Web.Features.Classes.Sittings;
 using KafkaQuiz.Web.Features.Classes.Totals;
@@ -126,9 +127,16 @@ internal static class AssignmentPages
         };
     }
 
-    private static Task<IResult> ShowAsync(
-        HttpContext http, Guid id, Guid assignment, ClassAccess access, AssignedWorks works, CurrentCourse course, CancellationToken cancellationToken) =>
-        PageAsync(http, id, assignment, access, works, course, null, [], cancellationToken);
+    /// <summary>Instructors share this address, so members who may not edit the assignment are sent to their own view of it.</summary>
+    private static async Task<IResult> ShowAsync(
+        HttpContext http, Guid id, Guid assignment, ClassAccess access, AssignedWorks works, MemberWork work, CurrentCourse course,
+        CancellationToken cancellationToken)
+    {
+        if (await access.FindAsync(http.User, id, ClassAct.See, cancellationToken) is not { Manages: false, Member: { } member } seat)
+            return await PageAsync(http, id, assignment, access, works, course, null, [], cancellationToken);
+        if (await work.HandleAsync(http.User, id, assignment, member.Id, cancellationToken) is not { } own) return TypedResults.NotFound();
+        return new SeeOther(Address(own.Assignment) + (seat.IsStaff ? "/overview" : $"/members/{member.Id}"));
+    }
 
     private static async Task<IResult> PageAsync(
         HttpContext http, Guid id, Guid assignment, ClassAccess access, AssignedWorks works, CurrentCourse course, AssignmentForm? typed, FormErrors errors,

@@ -209,7 +209,8 @@ internal sealed class MemberWork(
     }
 
     /// <summary>Whether a grading's program may be shown. The staff see work for this assignment, not practice or another exam.</summary>
-    public static bool ShowsSource(ClaimsPrincipal user, WorkView work, LabEvaluation evaluation)
+    public async Task<bool> ShowsSourceAsync(
+        ClaimsPrincipal user, WorkView work, LabEvaluation evaluation, CancellationToken cancellationToken)
     {
         var (assignment, member) = (work.Assignment, work.Entry.Member);
         if (user.UserId() == member.UserId || evaluation.Id == work.Standing.WorkId) return true;
@@ -217,7 +218,10 @@ internal sealed class MemberWork(
 
         bool wasAssigned = evaluation.TakenAt >= assignment.CreatedAt && evaluation.TakenAt >= member.AddedAt;
         bool wasOpen = AssignmentTimes.Of(assignment, work.Standing).IsOpen(evaluation.TakenAt);
-        return wasAssigned && wasOpen && !PracticalExams.MayBeSessionId(evaluation.SessionId);
+        if (!wasAssigned || !wasOpen || member.UserId is not { } learner) return false;
+
+        var exam = await rows.ReadAsync(state => PracticalExams.FindAttemptAsync(state, learner, evaluation.SessionId), cancellationToken);
+        return exam is null;
     }
 
     private async Task<IReadOnlyList<LabLook>> LooksAsync(

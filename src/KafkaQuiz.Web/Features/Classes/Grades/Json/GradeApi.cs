@@ -270,7 +270,9 @@ internal static class GradeApi
                 view.Seat.IsStaff || LearnerEvidence.IsShown(found.Evidence, found.Complete, found.Session!.EndedAt is not null)
                     ? JsonSerializer.Deserialize<JsonElement>(found.Evidence)
                     : null,
-                MemberWork.ShowsSource(http.User, view, found) ? await sources.FindAsync(found, cancellationToken) : null))
+                await work.ShowsSourceAsync(http.User, view, found, cancellationToken)
+                    ? await sources.FindAsync(found, cancellationToken)
+                    : null))
             : TypedResults.NotFound();
 
     private static string? Out(LabEvidence? evidence) => evidence is { } known ? AssignmentTexts.Key(known) : null;

@@ -124,7 +124,8 @@ internal static class GradePages
     {
         var evidence = await work.EvidenceAsync(http.User, id, assignment, member, evaluation, cancellationToken);
         if (evidence is not (var view, var run, var verdict, var found)) return TypedResults.NotFound();
-        string? source = MemberWork.ShowsSource(http.User, view, found) ? await sources.FindAsync(found, cancellationToken) : null;
+        bool showsSource = await work.ShowsSourceAsync(http.User, view, found, cancellationToken);
+        string? source = showsSource ? await sources.FindAsync(found, cancellationToken) : null;
         return new RazorComponentResult<EvidencePage>(new { View = view, Run = run, Verdict = verdict, Source = source });
     }
 }

@@ -26,6 +26,10 @@ internal sealed class ClusterRecords(Dictionary<string, List<LogTail>> logs)
             topic => topic.Partitions
                 .Select(log => LogTail.Find(cluster.State, topic.Name, log.Index, long.MaxValue, int.MaxValue)).ToList())));
 
+    /// <summary>Opening lists every batch of the cluster, so this opens no log unless a part begins with a schema id.</summary>
+    public static async Task<ClusterRecords> OpenToDecodeAsync(PracticeCluster cluster, params ReadOnlyMemory<byte>?[] parts) =>
+        parts.Any(part => WireFormat.ReadSchemaId(part.GetValueOrDefault().Span) is not null) ? await OpenAsync(cluster) : new([]);
+
     /// <inheritdoc cref="RecordDecoder.Decode"/>
     public static string? DecodeWithoutSchemas(ReadOnlyMemory<byte> bytes, bool isKey) => RecordDecoder.Decode(bytes, isKey);
 

@@ -2,6 +2,7 @@ using System.Net;
 using System.Text;
 using AngleSharp.Dom;
 using Confluent.Kafka;
+using KafkaQuiz.Bench;
 using KafkaQuiz.Web.Features.Labs.Pictures;
 using KafkaQuiz.Web.Features.Labs.Practice;
 using KafkaQuiz.Web.Features.Labs.Watching;
@@ -84,6 +85,18 @@ public sealed class PictureRecordTests(TestSite site) : IClassFixture<TestSite>
         Assert.Contains("키 42", picture, StringComparison.Ordinal);
         Assert.DoesNotContain("hunter2", picture, StringComparison.Ordinal);
         Assert.Equal(["42", "<b>"], (await OpenAsync(work, 0)).QuerySelectorAll("[data-decoded] bdi").Select(text => text.TextContent));
+    }
+
+    [Fact]
+    public async Task The_logs_are_opened_only_for_a_record_with_a_schema_id()
+    {
+        var work = await StartAsync(partitions: 1);
+        await work.RunAsync($"echo paid | kafka-console-producer.sh {Tool} --topic orders");
+        var cluster = (await site.Services.GetRequiredService<PracticeBenches>().FindAwake(work.Session)!.Bench.ClusterAsync())!;
+        byte[] withSchemaId = [0, 0, 0, 0, 1, 2];
+
+        Assert.Empty((await ClusterRecords.OpenToDecodeAsync(cluster, null, Utf8("paid"))).Read("orders"));
+        Assert.Single((await ClusterRecords.OpenToDecodeAsync(cluster, withSchemaId, Utf8("paid"))).Read("orders"));
     }
 
     [Fact]

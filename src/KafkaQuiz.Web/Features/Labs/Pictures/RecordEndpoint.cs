@@ -30,7 +30,7 @@ internal static class RecordEndpoint
         var found = (await cluster.LookAsync()).Topics.FirstOrDefault(candidate => candidate.Name == topic && !candidate.IsInternal);
         if (found?.Partitions.ElementAtOrDefault(index) is not { } log) return TypedResults.NotFound();
         var record = await cluster.ReadRecordAsync(topic, index, at);
-        var records = await ClusterRecords.OpenAsync(cluster);
+        var records = await ClusterRecords.OpenToDecodeAsync(cluster, record?.Record.Key, record?.Record.Value);
         return new RazorComponentResult<RecordPage>(new
         {
             Topic = topic,

@@ -36,7 +36,7 @@ internal static class RecordBatchesCheck
         || (check.CompleteSequences == true && seen.SequenceGaps > 0);
 
     /// <summary>
-    /// librdkafka sends a batch uncompressed if compression would enlarge it, and timing decides whether a record travels alone.
+    /// Timing decides whether a record travels alone, and then uncompressed (see <see cref="SkippedCompression"/>).
     /// So a few tiny batches among compressed ones say nothing about the producer's settings.
     /// </summary>
     private static IEnumerable<string> ListChosenCodecs(BatchesDigest seen, long records)

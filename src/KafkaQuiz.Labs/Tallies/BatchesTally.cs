@@ -9,7 +9,7 @@ internal sealed class BatchesTally(BatchesQuestion question) : RecordTally(quest
     private const int MostNamed = 8;
     private const int MostProducers = 10_000;
 
-    /// <summary>Up to this size in bytes, a codec's framing can outweigh what it saves.</summary>
+    /// <summary>Only batches up to this size in bytes are compressed on trial, which keeps the tally of a large topic cheap.</summary>
     private const int TinyBatchSize = 512;
 
     private readonly SortedDictionary<string, long> _codecs = new(StringComparer.Ordinal);
@@ -35,7 +35,7 @@ internal sealed class BatchesTally(BatchesQuestion question) : RecordTally(quest
         _bytes += batch.Size;
         var codec = Enum.IsDefined(batch.Compression) ? batch.Compression.ToString().ToLowerInvariant() : $"codec {(int)batch.Compression}";
         _codecs[codec] = _codecs.GetValueOrDefault(codec) + 1;
-        if (codec == "none" && batch.Size <= TinyBatchSize) _tinyUncompressed++;
+        if (codec == "none" && batch.Size <= TinyBatchSize && SkippedCompression.IsPossible(batch.ReadRecords())) _tinyUncompressed++;
         if (batch.IsTransactional) _transactional++;
         if (batch.IsLogAppendTime) _appendTime++;
         if (batch.ProducerId < 0) return;

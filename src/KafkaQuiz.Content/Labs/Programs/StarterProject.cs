@@ -126,8 +126,8 @@ public static class StarterProject
         {
             { Exercise.HasInput: false } => SkeletonFolder(root, "producer", language),
 
-            // The usual skeleton reads and prints, which would solve such an exercise.
-            { WritesNothing: true, Group: null } => SkeletonFolder(root, "reader", language),
+            // The usual skeleton has a producer, and its reading and printing could solve such an exercise.
+            { WritesNothing: true } => SkeletonFolder(root, "reader", language),
             _ => OwnFolder(root, lab.Definition, language),
         };
         return Directory.EnumerateFiles(folder).Min(StringComparer.Ordinal)!;

@@ -5,7 +5,7 @@ public class App {
         var consumerConfig = Lab.consumerConfig();
         consumerConfig.put("group.id", Lab.GROUP);
         var consumer = new KafkaConsumer<String, byte[]>(consumerConfig);
-        // 할 일: Lab.INPUT 토픽을 처음부터 읽으세요. / To do: read Lab.INPUT from its beginning.
+        // 할 일: Lab.INPUT 토픽을 실습 설명대로 읽으세요. / To do: read Lab.INPUT as the lab describes.
         consumer.close();
     }
 }

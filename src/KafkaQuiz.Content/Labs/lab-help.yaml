@@ -1137,6 +1137,12 @@ exercise/more-outputs:
 exercise/any-group:
   ko: 프로그램이 어떤 그룹 ID를 써도 됩니다.
   en: The program may use any group id.
+exercise/any-start:
+  ko: 컨슈머가 읽기 시작한 뒤에 입력을 보내므로 `latest`에서 시작해도 됩니다.
+  en: The input is sent once the consumer is reading, so it may start at `latest`.
+exercise/text-keys:
+  ko: 결과의 키를 문자열로 직렬화해야 합니다.
+  en: The keys of results must be serialized as strings.
 exercise/free:
   ko: 어떤 값이어도 되는 항목입니다. `partition`, `key`, `value.time`, `header.id`처럼 씁니다.
   en: The parts of a result that may have any value, such as `partition`, `key`, `value.time` or `header.id`.
@@ -1156,8 +1162,11 @@ observed/assignor, required/assignor:
   ko: 파티션 할당 전략입니다. `broker`는 `group.protocol=consumer`입니다.
   en: The partition assignor. `broker` means `group.protocol=consumer`.
 observed/commits, required/commits:
-  ko: 타이머가 아니라 처리 직후에 커밋합니다.
-  en: Commits follow the processing of records, not a timer.
+  ko: 커밋 시점입니다. `prompt`는 기본 자동 커밋보다 빨라야 하고, `manual`은 짧은 주기의 커밋도 허용하지 않습니다.
+  en: When commits come. `prompt` is sooner than default auto-commit, and `manual` also rules out short intervals.
+observed/commit-every, required/commit-every:
+  ko: 레코드를 이만큼 처리할 때마다 커밋합니다.
+  en: The number of records from one commit to the next.
 observed/keys, required/keys:
   ko: 레코드에 키가 있는지 정합니다.
   en: Whether the records have keys.

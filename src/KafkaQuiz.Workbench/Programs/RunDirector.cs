@@ -150,15 +150,20 @@ internal sealed class RunDirector
     {
         // The first orders are there before the program, so that one which starts at the end of the log misses them.
         if (Script.Rounds[0] == ProgramRound.PreviousCrash) _previous!.Crash();
-        if (_plan is null) _feed.Send(_feed.DrawFirstBatch());
-        else _plan.Prepare();
+        if (_exercise?.TryDeferInput(SendFirstInput) != true) SendFirstInput();
         while (_run.State == RunState.Waiting)
             await _run.WaitUntilAsync(() => _run.State != RunState.Waiting, TimeSpan.FromDays(1));
 
         var observing = ObserveAsync();
-        if (_exercise is not null) await _exercise.WaitForMembersAsync();
+        if (_exercise is not null) await _exercise.WaitForConsumersAsync();
         await (_plan?.PlayAsync() ?? PlayRoundsAsync());
         await observing;
+    }
+
+    private void SendFirstInput()
+    {
+        if (_plan is null) _feed.Send(_feed.DrawFirstBatch());
+        else _plan.Prepare();
     }
 
     private async Task PlayRoundsAsync()
@@ -171,7 +176,7 @@ internal sealed class RunDirector
         }
 
         await _pacer.WaitUntilCaughtUpAsync();
-        await _pacer.WaitForLateCommitsAsync();
+        await (_exercise?.WaitForLastCommitsAsync(_pacer) ?? _pacer.WaitForLateCommitsAsync());
         await _run.DelayAsync(FinalWait);
         _run.Finish(RunEnding.Completed);
     }

@@ -147,7 +147,7 @@ internal sealed class RunInterceptor(
         var commit = new RunEvent(RunEventKind.Committed) { Partition = partition, Offset = offset, Transaction = transaction };
         if (error != ErrorCode.None)
         {
-            if (run.Events[^1].Kind != RunEventKind.CommitRefused)
+            if (run.Events is not [.., { Kind: RunEventKind.CommitRefused }])
                 run.Add(commit with { Kind = RunEventKind.CommitRefused, Detail = $"{error}" });
         }
         else if (run.Ledger.LastCommit(partition)?.Offset != offset)

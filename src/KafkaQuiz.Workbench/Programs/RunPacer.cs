@@ -9,7 +9,7 @@ internal sealed class RunPacer(RunRecorder run)
     private static readonly TimeSpan PromptCommit = TimeSpan.FromSeconds(7);
 
     /// <summary>An exercise allows commits as rare as those of Kafka Streams. Its rounds then go on without them.</summary>
-    private bool _commitsRarely;
+    private bool _commitsRarely = run.Script.Exercise?.RecordsPerCommit is not null;
 
     /// <summary>The longest that the program has taken from its last result to the commit, such as an auto-commit interval.</summary>
     public TimeSpan CommitDelay { get; private set; }
@@ -43,6 +43,16 @@ internal sealed class RunPacer(RunRecorder run)
     public Task WaitForLateCommitsAsync() =>
         _commitsRarely ? WaitWhileProgressingAsync(() => IsCaughtUp, RunContract.MaxCommitSilence) : Task.CompletedTask;
 
+    /// <summary>Waits until everything is committed or the commits have stopped, which does not end the run.</summary>
+    public async Task WaitWhileCommittingAsync()
+    {
+        while (run.Ledger.Uncommitted.Any())
+        {
+            long before = run.Ledger.Progress;
+            if (!await run.WaitUntilAsync(() => run.Ledger.Progress != before, PromptCommit)) return;
+        }
+    }
+
     public void MeasureTimePerOrder()
     {
         var writes = run.Events.Where(entry => entry is { Kind: RunEventKind.Written, Actor: RunActor.Program }).ToList();
@@ -50,7 +60,7 @@ internal sealed class RunPacer(RunRecorder run)
         if (laterOrders > 0) TimePerOrder = TimeSpan.FromMilliseconds(writes[^1].At - writes[0].At) / laterOrders;
     }
 
-    private async Task WaitWhileProgressingAsync(Func<bool> isDone, TimeSpan maxSilence)
+    public async Task WaitWhileProgressingAsync(Func<bool> isDone, TimeSpan maxSilence)
     {
         while (!run.IsOver && !isDone())
         {

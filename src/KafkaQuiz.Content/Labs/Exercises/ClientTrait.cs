@@ -11,6 +11,7 @@ public sealed record ClientTrait(string Name, string Value)
     public const string Members = "members";
     public const string Assignor = "assignor";
     public const string Commits = "commits";
+    public const string CommitEvery = "commit-every";
     public const string Keys = "keys";
     public const string Acks = "acks";
     public const string Idempotence = "idempotence";
@@ -25,12 +26,27 @@ public sealed record ClientTrait(string Name, string Value)
 
     public const int MaxMembers = 12;
 
+    /// <summary>The largest value of <see cref="CommitEvery"/>.</summary>
+    public const int MaxCommitBatch = 100;
+
+    /// <summary>Commits that follow each record, whenever it arrives.</summary>
+    public const string ManualCommits = "manual";
+
+    /// <summary>Commits that come sooner than default auto-commit. A paced poll loop and a short timer look alike to a broker.</summary>
+    public const string PromptCommits = "prompt";
+
+    /// <summary>Commits that come late or never.</summary>
+    public const string TimerCommits = "timer";
+
+    /// <summary>Commits that come far more often than <see cref="CommitEvery"/> asks.</summary>
+    public const string TooOften = "too-often";
+
     private const string Cooperative = "cooperative-sticky";
 
     private static readonly OrderedDictionary<string, string[]> requirableValues = new()
     {
         [Assignor] = ["range", "roundrobin", "sticky", Cooperative, BrokerAssignor],
-        [Commits] = ["manual"],
+        [Commits] = [ManualCommits, PromptCommits],
         [Keys] = ["always", "never"],
         [Acks] = ["none", "leader", "all"],
         [Idempotence] = ["always"],
@@ -41,17 +57,22 @@ public sealed record ClientTrait(string Name, string Value)
     internal static MapShape Shape { get; } = new(
     [
         Key.Optional(Members, NumberShape.Whole(0, MaxMembers)),
+        Key.Optional(CommitEvery, NumberShape.Whole(2, MaxCommitBatch)),
         .. requirableValues.Select(trait => Key.Optional(trait.Key, new EnumShape(trait.Value))),
     ]);
 
     /// <summary>Its place in a list: those of consumers come first, beginning with the members.</summary>
-    internal int Rank => requirableValues.IndexOf(Name);
+    internal int Rank => requirableValues.IndexOf(Name == CommitEvery ? Commits : Name);
 
     /// <summary>The number of <see cref="Members"/>; null for any other trait.</summary>
-    public int? CountMembers() =>
-        Name == Members && int.TryParse(Value, NumberStyles.None, CultureInfo.InvariantCulture, out int count) ? count : null;
+    public int? CountMembers() => ReadNumber(Members);
 
-    public bool CanBeRequired() => CountMembers() <= MaxMembers || requirableValues.GetValueOrDefault(Name, []).Contains(Value);
+    /// <summary>The number of <see cref="CommitEvery"/>; null for any other trait.</summary>
+    public int? CountRecordsPerCommit() => ReadNumber(CommitEvery);
+
+    public bool CanBeRequired() => CountMembers() <= MaxMembers
+        || CountRecordsPerCommit() is >= 2 and <= MaxCommitBatch
+        || requirableValues.GetValueOrDefault(Name, []).Contains(Value);
 
     /// <summary>Whether KafkaJS, the client of the page's editor, can meet this requirement.</summary>
     public bool WorksInPage() => (Name, Value) is not ((Members, "0") or (Assignor, not "roundrobin") or (Compression, not "gzip"));
@@ -63,7 +84,8 @@ public sealed record ClientTrait(string Name, string Value)
         if (CountMembers() > 0) return seen.CountMembers() >= CountMembers();
 
         // The consumer protocol always rebalances incrementally.
-        return seen == this || (seen.Name == Name && (Value, seen.Value) is (Cooperative, BrokerAssignor) or (_, TooSmall));
+        return seen == this || (seen.Name == Name
+            && (Value, seen.Value) is (Cooperative, BrokerAssignor) or (PromptCommits, ManualCommits) or (_, TooSmall));
     }
 
     /// <summary>The requirement as a sentence for learners, in plain text.</summary>
@@ -75,6 +97,11 @@ public sealed record ClientTrait(string Name, string Value)
         (Assignor, Cooperative) => new("협력적 리밸런싱(cooperative-sticky)을 사용하세요.", "Use cooperative rebalancing (cooperative-sticky)."),
         (Assignor, BrokerAssignor) => new("group.protocol=consumer로 그룹에 참여하세요.", "Join the group with group.protocol=consumer."),
         (Assignor, _) => new($"{Value} 파티션 할당 전략을 사용하세요.", $"Use the {Value} partition assignor."),
+        (CommitEvery, _) => new(
+            $"자동 커밋을 끄고, 레코드를 {Value}건 처리할 때마다 직접 커밋하세요.", $"Turn auto-commit off, and commit after every {Value} records."),
+        (Commits, PromptCommits) => new(
+            "자동 커밋을 끄고, 레코드가 도착하면 3초 안에 처리하고 직접 커밋하세요.",
+            "Turn auto-commit off, and commit records manually within 3 seconds of their arrival."),
         (Commits, _) => new("자동 커밋을 끄고, 레코드를 처리한 직후에 직접 커밋하세요.", "Turn auto-commit off, and commit right after processing."),
         (Keys, "always") => new("모든 레코드에 키를 지정하세요.", "Give every record a key."),
         (Keys, _) => new("레코드를 키 없이 보내세요.", "Send the records without keys."),
@@ -91,6 +118,10 @@ public sealed record ClientTrait(string Name, string Value)
         (Members, _) => new($"그룹에 동시에 있던 컨슈머는 최대 {Value}개입니다.", $"The most consumers in the group at one time was {Value}."),
         (Assignor, BrokerAssignor) => new("group.protocol=consumer를 사용했습니다.", "The group used group.protocol=consumer."),
         (Assignor, _) => new($"그룹이 {Value} 할당 전략을 사용했습니다.", $"The group used the {Value} assignor."),
+        (CommitEvery, TooOften) => new("요구한 것보다 훨씬 자주 커밋했습니다.", "The program committed far more often than that."),
+        (CommitEvery, _) => new(
+            "그만큼의 레코드가 도착해도 바로 커밋하지 않았습니다. 타이머에 맞춰 커밋했거나, 더 드물게 커밋했거나, 커밋하지 않았습니다.",
+            "That many records did not lead to a commit. The program committed on a timer, less often, or not at all."),
         (Commits, _) => new("레코드를 처리한 직후가 아니라 타이머에 맞춰 커밋했거나 커밋하지 않았습니다.", "Records were committed on a timer, or not at all."),
         (_, "") => new("프로그램이 쓴 레코드가 없습니다.", "The program wrote no records."),
         (Keys, "always") => new("레코드에 키가 있습니다.", "The records had keys."),
@@ -102,6 +133,9 @@ public sealed record ClientTrait(string Name, string Value)
         (Compression, _) => new($"레코드를 {Value} 방식으로 압축했습니다.", $"The records were compressed with {Value}."),
         _ => new("트랜잭션 밖에서 쓴 레코드가 있습니다.", "Records were written outside a transaction."),
     };
+
+    private int? ReadNumber(string name) =>
+        Name == name && int.TryParse(Value, NumberStyles.None, CultureInfo.InvariantCulture, out int number) ? number : null;
 
     private string AcksSetting => Value.Replace("none", "0", StringComparison.Ordinal).Replace("leader", "1", StringComparison.Ordinal);
 }

@@ -16,6 +16,12 @@ public sealed record Exercise(ResultComparison Comparison, string Samples)
     /// <summary>Whether the program may choose its group id. The lab's group is then only that of the starter projects.</summary>
     public bool AcceptsAnyGroup { get; init; }
 
+    /// <summary>Whether the program may start at the end of the input, which is then sent only once the program is reading.</summary>
+    public bool AcceptsAnyStart { get; init; }
+
+    /// <summary>Whether keys must be text. Otherwise a binary number equals its decimal text.</summary>
+    public bool HasTextKeys { get; init; }
+
     /// <summary>The parts of a result that may have any value, as <see cref="ResultComparer"/> names them.</summary>
     public IReadOnlyList<string> Free { get; init; } = [];
 
@@ -30,6 +36,9 @@ public sealed record Exercise(ResultComparison Comparison, string Samples)
 
     /// <summary><see cref="HiddenResults"/> says which of these a run gets. Empty until the model has been recorded.</summary>
     public IReadOnlyList<ExerciseInput> Inputs { get; init; } = [];
+
+    /// <summary>How many records a program may collect before it commits; null if it must commit each one in time.</summary>
+    public int? RecordsPerCommit => Required.Concat(Observed).Select(trait => trait.CountRecordsPerCommit()).FirstOrDefault(n => n > 0);
 
     public bool HasInput => !string.IsNullOrWhiteSpace(Samples);
 

@@ -97,8 +97,11 @@ public static class ExerciseContract
         if (exercise.HasInput)
         {
             var (ko, en) = Name([script.Input]);
-            yield return new($"**입력:** {ko} 토픽을 처음부터 읽으세요. 키와 값은 UTF-8 텍스트이고, 내용은 실행마다 다를 수 있습니다.",
-                $"**Input:** Read {en} from its beginning, as UTF-8 text. Its records may differ from run to run.");
+            LocalizedText read = exercise.AcceptsAnyStart
+                ? new($"{ko} 토픽을 읽으세요. 레코드는 컨슈머가 읽기 시작한 뒤에 도착합니다.", $"Read {en} as UTF-8 text. It is empty until your consumer is reading.")
+                : new($"{ko} 토픽을 처음부터 읽으세요.", $"Read {en} from its beginning, as UTF-8 text.");
+            yield return new($"**입력:** {read.Ko} 키와 값은 UTF-8 텍스트이고, 내용은 실행마다 다를 수 있습니다.",
+                $"**Input:** {read.En} Its records may differ from run to run.");
         }
 
         bool hasOutput = exercise.IsRecorded
@@ -113,6 +116,7 @@ public static class ExerciseContract
                 "**형식:** 예시에 나온 항목을 비교합니다. JSON의 필드 순서와 공백은 상관없고, 숫자만 있는 값은 Kafka의 Long, Integer, Double 형식이어도 됩니다.",
                 "**Format:** What the examples show is compared. In JSON, field order and spacing do not matter. "
                 + "A value that is just a number may also be Kafka's Long, Integer or Double.");
+            if (exercise.HasTextKeys) yield return new("**키 형식:** 키는 문자열로 직렬화하세요.", "**Key format:** Serialize keys as strings.");
         }
 
         if (hasOutput && exercise.HasInput && !HiddenResults.AreLacking(exercise))
@@ -130,9 +134,7 @@ public static class ExerciseContract
             LocalizedText id = exercise.AcceptsAnyGroup
                 ? new("그룹 ID는 자유입니다.", "Use any group id.")
                 : new($"`{group}` 그룹을 쓰세요.", $"Use the group `{group}`.");
-            yield return new(
-                $"**커밋:** {id.Ko} 결과가 없는 레코드를 포함해, 처리한 레코드의 오프셋을 30초 안에 커밋하세요.",
-                $"**Commits:** {id.En} Commit each processed record within 30 seconds, also one that has no result.");
+            yield return Join(" ", [new("**커밋:**", "**Commits:**"), id, DescribeCommits(exercise)]);
         }
 
         if (!exercise.HasInput) yield break;
@@ -140,6 +142,14 @@ public static class ExerciseContract
             "**실행:** 채점 결과가 나올 때까지 프로그램을 켜 두세요. 매번 빈 상태로 시작해야 합니다(Kafka Streams는 `cleanUp()`).",
             "**Runs:** Keep the program running until the verdict appears. Start without old state (`cleanUp()` in Kafka Streams).");
     }
+
+    internal static LocalizedText DescribeCommits(Exercise exercise) => exercise.RecordsPerCommit is { } count
+        ? new(
+            $"처리한 레코드가 {count}건 쌓이면 오프셋을 커밋해야 합니다. 종료할 때 나머지를 커밋하는지는 채점하지 않습니다.",
+            $"A commit is due once {count} records have been processed. Committing the rest on exit is not graded.")
+        : new(
+            "결과가 없는 레코드를 포함해, 처리한 레코드의 오프셋을 30초 안에 커밋하세요.",
+            "Commit each processed record within 30 seconds, also one that has no result.");
 
     private static LocalizedText Describe(ResultComparison comparison) => comparison switch
     {

@@ -71,8 +71,8 @@ public static class ExerciseOptions
         return trait.Name switch
         {
             ClientTrait.Members or ClientTrait.Assignor => exercise.HasInput ? null : new("입력이 필요합니다.", "It needs an input."),
-            ClientTrait.Commits when script.Group is null => needsGroup,
-            ClientTrait.Commits => exercise.Comparison == ResultComparison.Each ? null : needsEach,
+            ClientTrait.Commits or ClientTrait.CommitEvery when script.Group is null => needsGroup,
+            ClientTrait.Commits or ClientTrait.CommitEvery => exercise.Comparison == ResultComparison.Each ? null : needsEach,
             _ => script.WritesNothing ? needsResults : null,
         };
     }

@@ -32,6 +32,8 @@ public static class ExerciseYaml
         Key.Optional("samples", TextShape.Any),
         Key.Optional("more-outputs", new ListShape(topic, 1, 5)),
         Key.Optional("any-group", TruthShape.Any),
+        Key.Optional("any-start", TruthShape.Any),
+        Key.Optional("text-keys", TruthShape.Any),
         Key.Optional("free", new ListShape(TextShape.Any, 1, MaxParts)),
         Key.Optional("varying", new ListShape(TextShape.Any, 1, MaxParts)),
         Key.Optional("observed", ClientTrait.Shape),
@@ -49,6 +51,8 @@ public static class ExerciseYaml
     {
         MoreOutputs = [.. (node["more-outputs"]?.Items ?? []).Select(ProgramScript.ReadTopic)],
         AcceptsAnyGroup = LabShapes.Truth(node["any-group"]),
+        AcceptsAnyStart = LabShapes.Truth(node["any-start"]),
+        HasTextKeys = LabShapes.Truth(node["text-keys"]),
         Free = LabShapes.Words(node["free"]),
         Varying = LabShapes.Words(node["varying"]),
         Observed = ReadTraits(node["observed"]),

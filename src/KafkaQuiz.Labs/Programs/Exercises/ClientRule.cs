@@ -32,7 +32,7 @@ internal static class ClientRule
     private static bool Shows(RunEvent entry, ClientTrait trait) => trait.Name switch
     {
         ClientTrait.Members or ClientTrait.Assignor => entry.Kind is RunEventKind.Joined or RunEventKind.Assigned or RunEventKind.Left,
-        ClientTrait.Commits => entry.Kind is RunEventKind.Fetched or RunEventKind.Committed,
+        ClientTrait.Commits or ClientTrait.CommitEvery => entry.Kind is RunEventKind.Fetched or RunEventKind.Committed,
         _ => false,
     };
 
@@ -45,6 +45,8 @@ internal static class ClientRule
             "Every consumer must `subscribe` with the same group id, and all must keep reading at the same time."),
         ClientTrait.Assignor => Check(trait.Value == ClientTrait.BrokerAssignor ? "group.protocol" : "partition.assignment.strategy"),
         ClientTrait.Commits => Check(isKafkaJs ? "autoCommit" : "enable.auto.commit"),
+        ClientTrait.CommitEvery => new(
+            "자동 커밋을 끄고, 처리한 레코드 수를 세어 커밋할 때를 정하세요.", "With auto-commit off, count the processed records to decide when to commit."),
         ClientTrait.Keys => new("레코드를 만들 때 넘기는 키를 확인하세요.", "Check the key with which you create each record."),
         ClientTrait.Acks => Check("acks"),
         ClientTrait.Idempotence => Check(isKafkaJs ? "idempotent" : "enable.idempotence"),

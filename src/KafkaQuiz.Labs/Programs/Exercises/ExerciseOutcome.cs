@@ -21,6 +21,9 @@ public sealed record ExerciseOutcome
     /// <summary>Whether the program skipped the records that were in the input before it started.</summary>
     public bool SkippedBeginning { get; init; }
 
+    /// <summary>Whether the run could be completed while its last batch was still uncommitted.</summary>
+    public bool AllowsOpenBatch { get; init; }
+
     /// <summary>The numbers in the history of the input records whose expected results are never shown.</summary>
     public IReadOnlyList<int> HiddenOrders { get; init; } = [];
 

@@ -56,11 +56,13 @@ internal sealed class ExerciseRules(RunHistory history, Exercise exercise)
 
     private RuleViolation? FindIncomplete()
     {
+        if (Outcome.AllowsOpenBatch && history.Run.Ending == RunEnding.Completed && !history.Final.Unhandled.Any()) return null;
         var violation = OutputRules.FindUnfinished(history);
         bool lacksOnlyCommits = history.Run.Ending == RunEnding.NoProgress && !history.HasProgramExited && !history.Final.Unhandled.Any();
         if (lacksOnlyCommits && violation is not null && Outcome.WrongName is { } wrongName)
             return history.Explain(violation.Summary, wrongName, [], null);
-        return lacksOnlyCommits ? FindUnread() ?? violation?.WithHint(commitInTime) : violation;
+        var hint = Outcome.AllowsOpenBatch ? ExerciseContract.DescribeCommits(exercise) : commitInTime;
+        return lacksOnlyCommits ? FindUnread() ?? violation?.WithHint(hint) : violation;
     }
 
     private RuleViolation? FindUnread()

@@ -2,6 +2,7 @@ using System.Globalization;
 using KafkaQuiz.Content.Labs.Exercises;
 using KafkaQuiz.Labs.Programs;
 using KafkaQuiz.Labs.Programs.Exercises;
+using KafkaQuiz.Labs.Tallies;
 using KafkaQuiz.Practice.Groups.Classic;
 using KafkaQuiz.Practice.Groups.Consumer;
 using KafkaQuiz.Protocol;
@@ -11,8 +12,9 @@ namespace KafkaQuiz.Bench.Programs.Exercises;
 /// <summary>Collects what the broker sees of a program's consumers and producers. Only on the loop.</summary>
 internal sealed class ClientObserver(RunRecorder run)
 {
-    /// <summary>What a batch must lose in our codecs before we trust that it shrinks in a client's too.</summary>
-    private const int MinSavedBytes = 24;
+    /// <summary>Consumers that a program starts together join within this time.</summary>
+    private static readonly TimeSpan JoinTime = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(300);
 
     private readonly HashSet<ClientTrait> _ofWrites = [];
     private string _assignor = "";
@@ -23,8 +25,14 @@ internal sealed class ClientObserver(RunRecorder run)
 
     public bool IsRebalancing { get; private set; }
 
-    /// <summary>Null unless a <see cref="CommitProbe"/> has found out.</summary>
-    public bool? CommitsManually { get; set; }
+    /// <summary>What <see cref="CommitProbe"/> and <see cref="BatchCommits"/> have found out.</summary>
+    public List<ClientTrait> Commits { get; } = [];
+
+    /// <summary>Whether the model solution started at the end of the input.</summary>
+    public bool StartsAtEnd { get; set; }
+
+    /// <summary>Whether all keys were text; null if there were none.</summary>
+    public bool? HasTextKeys { get; private set; }
 
     /// <summary>Only stable groups count, because a restarted consumer's old member stays until the rebalance ends.</summary>
     public void ObserveGroups()
@@ -44,33 +52,37 @@ internal sealed class ClientObserver(RunRecorder run)
         if (Members != before) run.Notify();
     }
 
+    public async Task WaitForStableGroupAsync()
+    {
+        await run.DelayAsync(JoinTime);
+        var deadline = run.Elapsed + RunContract.MaxSilence;
+        while (!run.IsOver && IsRebalancing && run.Elapsed < deadline) await run.DelayAsync(PollInterval);
+    }
+
     public void NoteWrite(RunEvent write, CompressionType compression, List<Record> records)
     {
         _ofWrites.Add(new(ClientTrait.Acks, write.Number switch { 0 => "none", 1 => "leader", _ => "all" }));
         NoteUse(ClientTrait.Idempotence, write.IsIdempotent == true);
         NoteUse(ClientTrait.Transactions, write.Transaction is not null);
-        foreach (var record in records) NoteUse(ClientTrait.Keys, record.Key is not null);
+        foreach (var record in records)
+        {
+            NoteUse(ClientTrait.Keys, record.Key is not null);
+            if (record.Key is { } key) HasTextKeys = HasTextKeys != false && RecordText.IsText(key);
+        }
 
-        // librdkafka and kafka-python send a batch uncompressed if it would not shrink. Java and KafkaJS always compress.
+        // Java and KafkaJS compress even a batch that does not shrink.
         if (compression != CompressionType.None) _ofWrites.Add(new(ClientTrait.Compression, compression.ToString().ToLowerInvariant()));
-        else _couldHaveCompressed = _couldHaveCompressed || run.Language is "java" or "node" || WouldShrink(records);
+        else _couldHaveCompressed = _couldHaveCompressed || run.Language is "java" or "node" || !SkippedCompression.IsPossible(records);
     }
 
     public IEnumerable<ClientTrait> Summarize()
     {
         yield return new(ClientTrait.Members, Members.ToString(CultureInfo.InvariantCulture));
         yield return new(ClientTrait.Assignor, _assignor);
-        if (CommitsManually is { } isManual) yield return new(ClientTrait.Commits, isManual ? "manual" : "timer");
+        foreach (var trait in Commits) yield return trait;
         foreach (string name in new[] { ClientTrait.Keys, ClientTrait.Acks, ClientTrait.Idempotence, ClientTrait.Transactions })
             yield return Summarize(name, otherwise: "");
         yield return Summarize(ClientTrait.Compression, otherwise: _couldHaveCompressed ? "none" : ClientTrait.TooSmall);
-    }
-
-    private static bool WouldShrink(List<Record> records)
-    {
-        int Measure(CompressionType codec) => new RecordBatchBuilder { Compression = codec }.Build(records).Length;
-        return records.Count > 0
-            && Math.Max(Measure(CompressionType.Gzip), Measure(CompressionType.Lz4)) + MinSavedBytes < Measure(CompressionType.None);
     }
 
     private ClientTrait Summarize(string name, string otherwise)

@@ -1,3 +1,4 @@
+using KafkaQuiz.Content.Labs.Exercises;
 using KafkaQuiz.Labs.Programs;
 
 namespace KafkaQuiz.Bench.Programs.Exercises;
@@ -12,24 +13,27 @@ internal sealed class CommitProbe(RunRecorder run, ExerciseFeed feed)
     private static readonly TimeSpan Immediate = TimeSpan.FromMilliseconds(400);
 
     /// <summary>Below the default interval of 5 s.</summary>
-    private static readonly TimeSpan MaxDelay = TimeSpan.FromSeconds(4);
+    public static TimeSpan MaxDelay { get; } = TimeSpan.FromSeconds(4);
 
-    public async Task<bool> CommitsManuallyAsync()
+    public async Task<ClientTrait> ObserveAsync() => new(ClientTrait.Commits, await ClassifyAsync());
+
+    private async Task<string> ClassifyAsync()
     {
         // The first record only finds the moment of a commit.
         var record = feed.Draw(InputKind.Order);
-        if (await MeasureAsync(record) is null || await MeasureAsync(feed.DrawAgain(record)) is not { } period) return false;
-        if (period < Immediate) return true;
+        if (await MeasureAsync(record) is null || await MeasureAsync(feed.DrawAgain(record)) is not { } period)
+            return ClientTrait.TimerCommits;
+        if (period < Immediate) return ClientTrait.ManualCommits;
 
         // A manual commit on a busy machine may look like a timer's once.
         foreach (var pause in new[] { period / 2, period / 3 })
         {
             await run.DelayAsync(pause);
-            if (await MeasureAsync(feed.DrawAgain(record)) is not { } delay) return false;
-            if ((pause + delay - period).Duration() > period / 4) return true;
+            if (await MeasureAsync(feed.DrawAgain(record)) is not { } delay) return ClientTrait.TimerCommits;
+            if ((pause + delay - period).Duration() > period / 4) return ClientTrait.ManualCommits;
         }
 
-        return false;
+        return ClientTrait.PromptCommits;
     }
 
     /// <returns>The time from sending a record to its commit; null if that did not come.</returns>

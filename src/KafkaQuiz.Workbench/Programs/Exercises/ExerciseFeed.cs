@@ -45,6 +45,14 @@ internal sealed class ExerciseFeed : InputFeed
 
     public Order DrawAgain(Order record) => Draw(_drawn[record.Id - 1], record.Kind);
 
+    /// <summary>Appends copies of a record to its partition, as new records.</summary>
+    public void SendCopies(InputRecord record, int count) =>
+        Send([.. Enumerable.Range(0, count).Select(_ => Draw(_drawn[record.Order - 1], record.Kind))]);
+
+    /// <summary>Appends all records once more under their old numbers, for a model that has read none of them.</summary>
+    public void SendAllAgain() =>
+        Send([.. Run.Ledger.Inputs.Select(record => new Order(record.Order, record.Customer, Amount: 0, record.Kind, Value: []))]);
+
     public override List<Order> DrawFirstBatch() => [.. _firstBatch.Select(source => Draw(source, source.Kind))];
 
     public override List<Order> DrawBatch(int minSize = 2) =>

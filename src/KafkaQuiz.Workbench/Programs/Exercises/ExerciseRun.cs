@@ -22,6 +22,7 @@ internal sealed class ExerciseRun
     private readonly ModelRecording? _recording;
     private readonly ClientObserver _clients;
     private readonly SetupMistakes _mistakes;
+    private DeferredInput? _deferred;
     private int _awaitedMembers;
 
     public ExerciseRun(RunRecorder run, ModelRecording? recording, Random random)
@@ -30,7 +31,7 @@ internal sealed class ExerciseRun
         var inputs = HiddenResults.ListRunInputs(_exercise);
         _input = recording?.NextInput ?? inputs[random.Next(inputs.Count)];
         _clients = new ClientObserver(run);
-        _mistakes = new SetupMistakes(run);
+        _mistakes = new SetupMistakes(run, _clients);
         Feed = new ExerciseFeed(run, _input, HiddenResults.ListCases(_exercise));
         Writes = new ExerciseWrites(run, Feed, _clients);
     }
@@ -54,6 +55,7 @@ internal sealed class ExerciseRun
         _mistakes.Observe(request, groupOfInput, connection);
         if (_run.IsOver) return;
         _clients.ObserveGroups();
+        _deferred?.Observe(request);
 
         // Outside the lab's group, a program that only prints or starts at the end would never be noticed.
         bool readsInput = request is FetchRequest fetch && fetch.Topics.Any(topic => _run.IsInput(topic.Topic, topic.TopicId));
@@ -64,11 +66,27 @@ internal sealed class ExerciseRun
     public void Observe()
     {
         _clients.ObserveGroups();
-        if (_mistakes.IsHopeless) _run.Finish(RunEnding.NoProgress);
+        if (!_mistakes.IsHopeless) return;
+        _clients.StartsAtEnd = _mistakes.MayStartAtEnd;
+        if (_clients.StartsAtEnd) Feed.SendAllAgain();
+        else _run.Finish(RunEnding.NoProgress);
+    }
+
+    /// <summary>Takes over the sending of the first records if the program may start at the end of the input.</summary>
+    public bool TryDeferInput(Action send)
+    {
+        if (_exercise is { IsRecorded: true, HasInput: true, AcceptsAnyStart: true }) _deferred = new DeferredInput(_run, _clients, send);
+        return _deferred is not null;
+    }
+
+    public async Task WaitForConsumersAsync()
+    {
+        await WaitForMembersAsync();
+        if (_deferred is not null) await _deferred.SendOnceReadingAsync();
     }
 
     /// <summary>The first consumer could finish the whole run before the others have started.</summary>
-    public async Task WaitForMembersAsync()
+    private async Task WaitForMembersAsync()
     {
         int required = _exercise.Required.Max(trait => trait.CountMembers()) ?? 0;
         if (required < 2) return;
@@ -80,10 +98,22 @@ internal sealed class ExerciseRun
     /// <summary>Finds out how the program commits, if that is graded. Call it after the first round.</summary>
     public async Task ProbeCommitsAsync(RunPacer pacer)
     {
-        if (_run.IsOver || _exercise.Required.All(trait => trait.Name != ClientTrait.Commits)) return;
-        _clients.CommitsManually = await new CommitProbe(_run, Feed).CommitsManuallyAsync();
-        await pacer.WaitUntilCaughtUpAsync();
+        foreach (var trait in _exercise.Required.Where(trait => trait.Name is ClientTrait.Commits or ClientTrait.CommitEvery))
+        {
+            if (_run.IsOver) return;
+
+            // A program that only reads may still be processing what it has fetched.
+            int? size = trait.CountRecordsPerCommit();
+            if (size is null) await pacer.WaitWhileCommittingAsync();
+            var probe = size is null ? new CommitProbe(_run, Feed).ObserveAsync() : new BatchCommits(_run, Feed).ObserveAsync(size.Value);
+            _clients.Commits.Add(await probe);
+            await pacer.WaitUntilCaughtUpAsync();
+        }
     }
+
+    public Task WaitForLastCommitsAsync(RunPacer pacer) => _run.Script.Group is not null && _exercise.RecordsPerCommit is { } size
+        ? new BatchCommits(_run, Feed).FlushAsync(size, pacer)
+        : pacer.WaitForLateCommitsAsync();
 
     /// <returns>Null if the lab's rounds are played as in any programming lab.</returns>
     public IRunPlan? CreatePlan(FaultInjector faults)
@@ -108,6 +138,7 @@ internal sealed class ExerciseRun
             HiddenOrders = hidden,
             Clients = [.. _clients.Summarize()],
             SkippedBeginning = _mistakes.HasSkippedBeginning,
+            AllowsOpenBatch = _exercise.RecordsPerCommit is not null,
             WrongName = _mistakes.WrongName,
         };
     }

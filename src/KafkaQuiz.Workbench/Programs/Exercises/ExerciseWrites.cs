@@ -46,10 +46,13 @@ internal sealed class ExerciseWrites : WriteObserver
     /// <summary>The number of records that were appended, including those that were aborted or lost.</summary>
     public int Count { get; private set; }
 
+    /// <summary>Whether further input can be sent without any risk of ending the run for too many results.</summary>
+    public bool HasRoom => Count < MaxResults / 2 && _bytes < _byteLimit / 2;
+
     protected override IEnumerable<int> FindOrders(string topic, int partition, List<Record> records) =>
         _matcher is null || IsTooMuch(records)
             ? []
-            : _matcher.Preview([.. records.Select(record => RecordText.Read(record, topic, partition))]);
+            : _matcher.Preview([.. records.Select(record => Read(record, topic, partition))]);
 
     protected override void AddWrite(RunEvent write, string topic, List<Record> records)
     {
@@ -64,7 +67,7 @@ internal sealed class ExerciseWrites : WriteObserver
 
         // Frameworks write dead letters with a producer of their own.
         if (topic != Run.Script.DeadLetters || Run.Script.Output.Name == Exercise.NoOutput) _clients.NoteWrite(write, Codec, records);
-        var results = records.ConvertAll(record => RecordText.Read(record, topic, write.Partition!.Value));
+        var results = records.ConvertAll(record => Read(record, topic, write.Partition!.Value));
         _stored.AddRange(results.Select(result => new Stored(result, write.Offset!.Value) { OpenTransaction = write.Transaction }));
 
         List<InputRecord> completed = _matcher is null ? [] : [.. results.SelectMany(result => Match(_matcher, result))];
@@ -78,6 +81,9 @@ internal sealed class ExerciseWrites : WriteObserver
         string text = string.Join("; ", results.Select(result => result.Describe()));
         return text.Length <= MaxShownCharacters ? text : string.Concat(text.EnumerateRunes().Take(MaxShownCharacters)) + "…";
     }
+
+    private ExerciseRecord Read(Record record, string topic, int partition) =>
+        RecordText.Read(record, topic, partition, Run.Script.Exercise is { IsRecorded: true, HasTextKeys: true });
 
     private bool IsTooMuch(List<Record> records) => Count + records.Count > MaxResults || _bytes + records.Sum(SizeOf) > _byteLimit;
 

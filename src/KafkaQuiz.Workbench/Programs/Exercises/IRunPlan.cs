@@ -8,7 +8,7 @@ internal interface IRunPlan
 
     int Rounds { get; }
 
-    /// <summary>Called before the program connects.</summary>
+    /// <summary>Sends the first records: before the program connects, unless it may start at the end of the input.</summary>
     void Prepare();
 
     /// <summary>Called once the program has connected. It ends the run.</summary>

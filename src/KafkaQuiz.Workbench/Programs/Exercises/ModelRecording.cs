@@ -7,7 +7,14 @@ namespace KafkaQuiz.Bench.Programs.Exercises;
 
 /// <summary>The expected results of an exercise, the parts that differed between two runs, and what the model's clients did.</summary>
 internal sealed record ModelResults(
-    IReadOnlyList<ExerciseInput> Inputs, IReadOnlyList<string> Varying, IReadOnlyList<ClientTrait> Observed);
+    IReadOnlyList<ExerciseInput> Inputs, IReadOnlyList<string> Varying, IReadOnlyList<ClientTrait> Observed)
+{
+    /// <inheritdoc cref="ClientObserver.StartsAtEnd"/>
+    public bool StartsAtEnd { get; init; }
+
+    /// <inheritdoc cref="Exercise.HasTextKeys"/>
+    public bool HasTextKeys { get; init; }
+}
 
 /// <summary>
 /// Collects the runs of a model solution. A model without state gets all inputs in one run, and one with state needs a run for each. The
@@ -51,15 +58,24 @@ internal sealed class ModelRecording
 
     private bool IsEach => _exercise.Comparison == ResultComparison.Each;
 
+    /// <summary>Whether this run may complete the set. Only the clients of the last run are kept.</summary>
+    public bool IsLastRun(ExerciseInput run) => (State?.Runs.Count ?? 0) + 1 == RunsNeeded || !run.AllResults.Any();
+
     /// <param name="run"><see cref="NextInput"/> with its results.</param>
     /// <param name="clients">What the broker saw of the model's clients.</param>
     /// <returns>What the author should do next.</returns>
-    public LocalizedText Add(ExerciseInput run, IEnumerable<ClientTrait>? clients = null)
+    public LocalizedText Add(ExerciseInput run, ClientObserver? clients = null)
     {
         var results = FinalResults.Reduce(run.Results, _exercise.Comparison, _script.DeadLetters);
         var trimmed = new ExerciseInput([.. run.Cases.Select(entry => entry with { Results = Trim(entry.Results) })], Trim(results));
-        var observed = (clients ?? []).Where(trait => trait.CanBeRequired() && ExerciseOptions.FindObstacle(_script, trait) is null);
-        State = Advance([.. State?.Runs ?? [], trimmed], [.. observed]);
+        var observed = (clients?.Summarize() ?? [])
+            .Where(trait => trait.CanBeRequired() && ExerciseOptions.FindObstacle(_script, trait) is null);
+        var seen = new ModelResults([], [], [.. observed])
+        {
+            StartsAtEnd = clients?.StartsAtEnd == true,
+            HasTextKeys = clients?.HasTextKeys == true,
+        };
+        State = Advance([.. State?.Runs ?? [], trimmed], seen);
         return State.Note;
     }
 
@@ -68,12 +84,12 @@ internal sealed class ModelRecording
 
     private static RecordedRuns Refuse(LocalizedText reason) => new([], Results: null, reason);
 
-    private RecordedRuns Advance(List<ExerciseInput> runs, List<ClientTrait> observed)
+    private RecordedRuns Advance(List<ExerciseInput> runs, ModelResults seen)
     {
         // Without results, nothing could vary in a second run.
         int count = runs[^1].AllResults.Count();
         if (_script.WritesNothing || (IsEach && runs.Count == 1 && count == 0))
-            return new([], new([.. _inputs.Select(WithoutResults)], [], observed), _script.WritesNothing ? allRecorded : wroteNothing);
+            return new([], seen with { Inputs = [.. _inputs.Select(WithoutResults)] }, _script.WritesNothing ? allRecorded : wroteNothing);
 
         var inputs = IsEach ? SplitIntoInputs(runs[^1]) : [runs[^1]];
         if (inputs.Exists(input => input.AllResults.Count() > ExerciseYaml.MaxResults || ExerciseYaml.AreTooLong(input.AllResults)))
@@ -84,7 +100,7 @@ internal sealed class ModelRecording
                 + $"{ExerciseYaml.MaxCharacters} characters. Use fewer or shorter samples or results."));
         }
 
-        return runs.Count == RunsNeeded ? Finish(runs, observed) : new(runs, Results, new(
+        return runs.Count == RunsNeeded ? Finish(runs, seen) : new(runs, Results, new(
             $"{RunsNeeded}번 중 {runs.Count}번째 실행을 기록했습니다(결과 {count}건). 같은 프로그램을 다시 실행하세요.",
             $"Recorded run {runs.Count} of {RunsNeeded} (results: {count}). Run the same program again."));
     }
@@ -96,7 +112,7 @@ internal sealed class ModelRecording
     private List<ExerciseRecord> Trim(IEnumerable<ExerciseRecord> results) =>
         [.. results.Select(result => result.Topic == _script.DeadLetters ? new(null, result.Value) { Topic = result.Topic } : result)];
 
-    private RecordedRuns Finish(List<ExerciseInput> runs, List<ClientTrait> observed)
+    private RecordedRuns Finish(List<ExerciseInput> runs, ModelResults seen)
     {
         var (first, again) = (runs[0], runs[^1]);
         var pairs = first.Cases
@@ -110,7 +126,7 @@ internal sealed class ModelRecording
             varying.UnionWith(FindVarying(one, other));
         }
 
-        return new([], new(IsEach ? SplitIntoInputs(first) : runs[..^1], [.. varying], observed), allRecorded);
+        return new([], seen with { Inputs = IsEach ? SplitIntoInputs(first) : runs[..^1], Varying = [.. varying] }, allRecorded);
     }
 
     private List<ExerciseInput> SplitIntoInputs(ExerciseInput run)

@@ -19,9 +19,6 @@ internal sealed class ModelRun(RunRecorder run, ExerciseFeed feed, ExerciseWrite
     private static readonly TimeSpan MaxPatience = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan Silence = TimeSpan.FromMilliseconds(300);
 
-    /// <summary>Consumers that a program starts together join within this time.</summary>
-    private static readonly TimeSpan JoinTime = TimeSpan.FromSeconds(2);
-
     private readonly ExerciseInput _input = recording.NextInput;
     private readonly List<ExerciseCase> _cases = [];
 
@@ -53,13 +50,14 @@ internal sealed class ModelRun(RunRecorder run, ExerciseFeed feed, ExerciseWrite
 
     public async Task PlayAsync()
     {
-        if (_input.Cases.Count > 0) await WaitForStableGroupAsync();
+        // A rebalance would make the model process a record twice, and its consumers are counted only afterwards.
+        if (_input.Cases.Count > 0) await clients.WaitForStableGroupAsync();
         if (_whole is not null) await _whole.SendRestAndWaitAsync(isRight: () => false);
         else if (!run.Script.WritesNothing) _recorded = await RecordEachAsync();
         else if (await run.WaitUntilAsync(() => run.HasFetchedAll, RunContract.MaxSilence)) _recorded = _input;
 
-        if (_recorded is not null && run.Script.Group is not null && !run.IsOver)
-            clients.CommitsManually = await new CommitProbe(run, feed).CommitsManuallyAsync();
+        if (_recorded is not null && run.Script.Group is not null && !run.IsOver && recording.IsLastRun(_recorded))
+            await ProbeCommitsAsync();
         ProgramEnded();
         run.Finish(RunEnding.NoProgress);
     }
@@ -69,16 +67,17 @@ internal sealed class ModelRun(RunRecorder run, ExerciseFeed feed, ExerciseWrite
         if (_whole is { IsRead: true }) _recorded = _input with { Results = [.. writes.Visible] };
         if (run.Script.WritesNothing && run.HasFetchedAll) _recorded = _input;
         if (run.IsOver || _recorded is null) return;
-        run.Note = recording.Add(_recorded, clients.Summarize());
+        run.Note = recording.Add(_recorded, clients);
         run.Void(RunState.Recorded);
     }
 
-    /// <summary>A rebalance would make the model process a record twice, and its consumers are counted only afterwards.</summary>
-    private async Task WaitForStableGroupAsync()
+    private async Task ProbeCommitsAsync()
     {
-        await run.DelayAsync(JoinTime);
-        var deadline = run.Elapsed + RunContract.MaxSilence;
-        while (!run.IsOver && clients.IsRebalancing && run.Elapsed < deadline) await run.DelayAsync(Silence);
+        await new RunPacer(run).WaitWhileCommittingAsync();
+        var commits = await new CommitProbe(run, feed).ObserveAsync();
+        clients.Commits.Add(commits);
+        if (commits.CanBeRequired()) return;
+        if (await new BatchCommits(run, feed).DiscoverAsync(() => writes.HasRoom) is { } batches) clients.Commits.Add(batches);
     }
 
     /// <returns>Null if the model stopped reading.</returns>

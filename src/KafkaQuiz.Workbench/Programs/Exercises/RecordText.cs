@@ -11,8 +11,10 @@ internal static class RecordText
     /// <summary>Frameworks and tracing agents add these. A program in another language could not know them.</summary>
     private static readonly string[] frameworkHeaders = ["__", "spring_", "kafka_", "traceparent", "tracestate"];
 
-    public static ExerciseRecord Read(Record record, string topic, int partition) => new(Decode(record.Key), Decode(record.Value))
+    public static ExerciseRecord Read(Record record, string topic, int partition, bool hasTextKeys) => new()
     {
+        Key = hasTextKeys && record.Key is { } key && !IsText(key) ? ToHex(key) : Decode(record.Key),
+        Value = Decode(record.Value),
         Topic = topic,
         Partition = partition,
         Headers = record.Headers
@@ -31,7 +33,11 @@ internal static class RecordText
 
     /// <summary>Kafka's binary numbers become decimal text, so that a count of Kafka Streams equals one written as a string.</summary>
     public static string? Decode(ReadOnlyMemory<byte>? data) =>
-        data is { } bytes ? RecordDecoder.Decode(bytes) ?? "0x" + Convert.ToHexString(bytes.Span) : null;
+        data is { } bytes ? RecordDecoder.Decode(bytes) ?? ToHex(bytes) : null;
+
+    public static bool IsText(ReadOnlyMemory<byte> data) => RecordDecoder.Decode(data) == Encoding.UTF8.GetString(data.Span);
+
+    private static string ToHex(ReadOnlyMemory<byte> data) => "0x" + Convert.ToHexString(data.Span);
 
     private static ReadOnlyMemory<byte>? Encode(string? text)
     {

@@ -8,7 +8,7 @@ using KafkaQuiz.Protocol.Messages;
 namespace KafkaQuiz.Bench.Programs.Exercises;
 
 /// <summary>Notices a program that was started with other settings than the lab's, or without a new run. Only on the loop.</summary>
-internal sealed class SetupMistakes(RunRecorder run)
+internal sealed class SetupMistakes(RunRecorder run, ClientObserver clients)
 {
     /// <summary>A program may poll once before it seeks to the beginning.</summary>
     private static readonly TimeSpan SeekTime = TimeSpan.FromSeconds(6);
@@ -20,10 +20,14 @@ internal sealed class SetupMistakes(RunRecorder run)
     private bool _hasJoined;
     private bool _isRerun;
 
-    public bool HasSkippedBeginning => _fetches.Values.Any(fetch => fetch.LowestOffset > 0);
+    public bool HasSkippedBeginning => !clients.StartsAtEnd && _fetches.Values.Any(fetch => fetch.LowestOffset > 0);
 
     /// <summary>Whether there is no point in waiting for the program to read the input.</summary>
-    public bool IsHopeless => _fetches.Values.Any(fetch => fetch.LowestOffset > 0 && run.Elapsed - fetch.At > SeekTime);
+    public bool IsHopeless =>
+        HasSkippedBeginning && _fetches.Values.Any(fetch => fetch.LowestOffset > 0 && run.Elapsed - fetch.At > SeekTime);
+
+    /// <summary>A model may skip all earlier records, as a tutorial's consumer does, but not just some of them.</summary>
+    public bool MayStartAtEnd => run.IsRecordingModel && !run.Ledger.Inputs.Any(record => run.WasFetched(record.Order));
 
     public LocalizedText? WrongName
     {
@@ -43,7 +47,7 @@ internal sealed class SetupMistakes(RunRecorder run)
         get
         {
             if (run.IsOver) return _isRerun ? ExerciseNotices.Rerun : null;
-            return WrongName ?? (HasSkippedBeginning ? ExerciseNotices.SkippedBeginning : null);
+            return WrongName ?? (HasSkippedBeginning && !MayStartAtEnd ? ExerciseNotices.SkippedBeginning : null);
         }
     }
 

@@ -135,7 +135,8 @@ public sealed partial class OwnProgramLabTests
     }
 
     /// <summary>Runs consumers that write nothing, until the run ends or its status has the given words.</summary>
-    private static async Task ConsumeAsync(PracticeBench bench, Action<ConsumerConfig> configure, int consumers = 1, string? until = null)
+    private static async Task ConsumeAsync(
+        PracticeBench bench, Action<ConsumerConfig> configure, int consumers = 1, string? until = null, int commitEvery = 1)
     {
         var config = new ConsumerConfig
         {
@@ -151,10 +152,11 @@ public sealed partial class OwnProgramLabTests
         {
             using var consumer = new ConsumerBuilder<string, string>(config).Build();
             consumer.Subscribe("orders");
+            int count = 0;
             while (!IsDone(await bench.Bench.ProgramRuns.ReadAsync()))
             {
                 if (consumer.Consume(TimeSpan.Zero) is not { } record) await Task.Delay(TimeSpan.FromMilliseconds(20), timeout.Token);
-                else if (config.EnableAutoCommit == false) consumer.Commit(record);
+                else if (config.EnableAutoCommit == false && ++count % commitEvery == 0) consumer.Commit(record);
             }
 
             consumer.Close();
@@ -166,12 +168,13 @@ public sealed partial class OwnProgramLabTests
     }
 
     /// <returns>The cause of the first failed task.</returns>
-    private async Task<string?> ProduceAsync(string lab, CompressionType codec, Message<string?, string> message)
+    private async Task<string?> ProduceAsync<TKey>(
+        string lab, CompressionType codec, Message<TKey, string> message, string topic = "large-orders")
     {
         var bench = await PrepareAsync(lab);
         var config = new ProducerConfig { BootstrapServers = await bench.ServersAsync(), CompressionType = codec };
-        using (var producer = new ProducerBuilder<string?, string>(config).Build())
-            await producer.ProduceAsync("large-orders", message, Token);
+        using (var producer = new ProducerBuilder<TKey, string>(config).Build())
+            await producer.ProduceAsync(topic, message, Token);
         await bench.Bench.ProgramRuns.NoteProgramExitAsync();
         return await FindCauseAsync(bench);
     }

@@ -97,6 +97,8 @@ internal sealed class EditProgramLab(
             Varying = results.Varying,
             Free = [.. script.Exercise.Free.Union(results.Varying)],
             Observed = results.Observed,
+            AcceptsAnyStart = results.StartsAtEnd,
+            HasTextKeys = results.HasTextKeys,
         };
 
         // The author was told that the model wrote nothing, and has confirmed that it only reads.

@@ -83,6 +83,8 @@ internal static class ExerciseTree
         Set(node, "samples", exercise.HasInput ? exercise.Samples : null);
         Set(node, "more-outputs", new JsonArray([.. exercise.MoreOutputs.Select(WriteTopic)]));
         Set(node, "any-group", exercise.AcceptsAnyGroup ? true : null);
+        Set(node, "any-start", exercise.AcceptsAnyStart ? true : null);
+        Set(node, "text-keys", exercise.HasTextKeys ? true : null);
         Set(node, "free", WriteList(exercise.Free));
         Set(node, "varying", WriteList(exercise.Varying));
         Set(node, "observed", WriteTraits(exercise.Observed));
@@ -131,7 +133,8 @@ internal static class ExerciseTree
     private static JsonObject WriteText(LocalizedText text) => new() { ["ko"] = text.Ko, ["en"] = text.En };
 
     private static JsonObject WriteTraits(IEnumerable<ClientTrait> traits) =>
-        new(traits.Select(trait => KeyValuePair.Create<string, JsonNode?>(trait.Name, (JsonNode?)trait.CountMembers() ?? trait.Value)));
+        new(traits.Select(trait => KeyValuePair.Create<string, JsonNode?>(
+            trait.Name, (JsonNode?)(trait.CountMembers() ?? trait.CountRecordsPerCommit()) ?? trait.Value)));
 
     private static JsonArray WriteList(IEnumerable<string> texts) => [.. texts.Select(text => (JsonNode)text)];
 

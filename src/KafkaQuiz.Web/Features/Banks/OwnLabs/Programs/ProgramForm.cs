@@ -19,6 +19,9 @@ internal sealed class ProgramForm(IFormCollection fields)
     private const string StarterGroup = "my-app";
     private const int MaxPartitions = 12;
 
+    /// <summary>The page offers this as an addition to prompt commits, because it can refuse a correct poll loop.</summary>
+    public static ClientTrait StrictCommits { get; } = new(ClientTrait.Commits, ClientTrait.ManualCommits);
+
     public FormErrors Errors { get; } = [];
 
     public string this[string name] => SaveLab.Normalize(fields[name]).Trim();
@@ -44,7 +47,8 @@ internal sealed class ProgramForm(IFormCollection fields)
     public static List<ClientTrait> ListTraits(ProgramScript script)
     {
         var exercise = script.Exercise!;
-        var traits = exercise.Observed.Concat(exercise.Required).GroupBy(trait => trait.Name, (_, alike) => alike.Last());
+        var traits = exercise.Observed.Concat(exercise.Required).GroupBy(trait => trait.Name, (_, alike) => alike.Last())
+            .Select(trait => trait == StrictCommits ? trait with { Value = ClientTrait.PromptCommits } : trait);
         return [.. traits.Where(trait => ExerciseOptions.FindObstacle(script, trait) is null)];
     }
 
@@ -80,6 +84,8 @@ internal sealed class ProgramForm(IFormCollection fields)
             values["outputs"] = outputs is [Exercise.NoOutput] ? "" : string.Join(", ", outputs);
             values["group"] = exercise.AcceptsAnyGroup ? "" : script.Group;
             values["client"] = exercise.Required.Select(trait => trait.Name).ToArray();
+            values["strictCommits"] = exercise.Required.Contains(StrictCommits) ? "on" : "";
+            values["anyStart"] = exercise.AcceptsAnyStart ? "on" : "";
             values["members"] = ListTraits(script).Find(trait => trait.Name == ClientTrait.Members)?.Value;
             values["compared"] = ListParts(script).Except(exercise.Free).ToArray();
         }
@@ -105,7 +111,7 @@ internal sealed class ProgramForm(IFormCollection fields)
         // The page offers these only once there are results.
         if (exercise.IsRecorded)
         {
-            exercise = exercise with { Required = ReadRequiredTraits(script) };
+            exercise = exercise with { Required = ReadRequiredTraits(script), AcceptsAnyStart = Has("anyStart", "on") };
             SetTasks(tree, hasClientRule: exercise.Required.Count > 0);
             List<string> free = [.. ListParts(script).Where(part => !Has("compared", part))];
             bool isUnchanged = free.ToHashSet().SetEquals(exercise.Free);
@@ -189,7 +195,8 @@ internal sealed class ProgramForm(IFormCollection fields)
     private List<ClientTrait> ReadRequiredTraits(ProgramScript script)
     {
         var traits = ListTraits(script);
-        var ticked = traits.FindAll(trait => Has("client", trait.Name));
+        var ticked = traits.FindAll(trait => Has("client", trait.Name))
+            .ConvertAll(trait => trait.Name == ClientTrait.Commits && Has("strictCommits", "on") ? StrictCommits : trait);
         if (traits.Find(trait => trait.CountMembers() > 0) is not { } members || this["members"] == members.Value) return ticked;
 
         // To change the number is to require it, also without a tick.

@@ -1,0 +1,44 @@
+using KafkaQuiz.Labs.Programs;
+using KafkaQuiz.Protocol;
+using KafkaQuiz.Protocol.Messages;
+
+namespace KafkaQuiz.Bench.Programs.Exercises;
+
+/// <summary>Holds the first records back until a consumer that starts at <c>latest</c> would get them. Only on the loop.</summary>
+internal sealed class DeferredInput(RunRecorder run, ClientObserver clients, Action send)
+{
+    private readonly HashSet<int> _fetchedPartitions = [];
+    private bool _isSent;
+
+    public void Observe(IRequest request)
+    {
+        // Every result is attributed to an input record, so there must be some before the first write.
+        if (request is ProduceRequest) Send();
+        if (_isSent || request is not FetchRequest fetch) return;
+
+        var inputs = fetch.Topics.Where(topic => run.IsInput(topic.Topic, topic.TopicId));
+        foreach (var part in inputs.SelectMany(topic => topic.Partitions))
+        {
+            run.ProgramArrived();
+            if (part.Partition >= 0 && part.Partition < run.Script.Input.Partitions) _fetchedPartitions.Add(part.Partition);
+        }
+
+        run.Notify();
+    }
+
+    public async Task SendOnceReadingAsync()
+    {
+        // A partition's new owner looks up the end again, so only fetches after the rebalance count.
+        await clients.WaitForStableGroupAsync();
+        _fetchedPartitions.Clear();
+        await run.WaitUntilAsync(() => _isSent || _fetchedPartitions.Count == run.Script.Input.Partitions, RunContract.MaxSilence);
+        Send();
+    }
+
+    private void Send()
+    {
+        if (_isSent) return;
+        _isSent = true;
+        send();
+    }
+}

@@ -722,6 +722,9 @@ group-coordinator, coordinator:
 group-members:
   ko: 조건에 맞는 멤버의 수입니다.
   en: The number of matching members.
+group-members/topic:
+  ko: 이 토픽의 파티션을 할당받은 멤버만 셉니다.
+  en: Counts only members that are assigned a partition of this topic.
 group-members/since, group-members/since-start:
   ko: 그때부터 그룹에 있던 멤버만 셉니다. 재시작한 컨슈머는 새 멤버입니다.
   en: Counts only members that were already in the group then. A restarted consumer is a new member.
@@ -801,6 +804,12 @@ group-read:
 group-read/group:
   ko: 컨슈머 그룹의 ID입니다. 생략하면 모든 컨슈머를 봅니다.
   en: The consumer group's id. Without it, every consumer counts.
+group-read/from-start:
+  ko: 레코드가 있던 모든 파티션을 시작 오프셋부터 읽었어야 합니다.
+  en: Each partition that had records was read from its earliest offset.
+group-read/consumers:
+  ko: 레코드를 하나 이상 받은 그룹 멤버의 최소 수입니다. 재시작한 컨슈머는 새 멤버입니다.
+  en: The minimum number of group members that each received a record. A restarted consumer is a new member.
 commit-by:
   ko: 현재 오프셋을 누가 커밋했는지 검사합니다(연습 클러스터).
   en: Who set the current committed offset (practice clusters).

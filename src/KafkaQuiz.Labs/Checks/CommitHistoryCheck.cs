@@ -38,6 +38,8 @@ internal static class CommitHistoryCheck
         if (commits.Count == 0 || commits.Exists(commit => commit.Consumed is null)) return null;
         if (CountConsumed(check, commits, scene) is not { } bound || Decide(check.Records, bound) is not { } holds) return null;
 
+        if (holds && (check.FromStart || check.Consumers is not null)) return null;
+
         var observed = bound == 0
             ? JournalWords.Observed(check, 0)
             : Words.Text(

@@ -27,11 +27,12 @@ internal static class GroupMembersCheck
             && (check.InstanceId?.Holds(member.InstanceId) ?? true)
             && (check.Host?.Holds(member.Host) ?? true)).ToList();
         var stayed = named.FindAll(member => known?.Contains(member.Id) ?? true);
-        var count = stayed.Count(member => check.Idle is not { } idle || idle == (member.Owns.Count == 0));
+        var count = stayed.Count(member => (check.Idle is not { } idle || idle == (member.Owns.Count == 0))
+            && (check.Topic is null || member.Owns.Any(owned => owned.Topic == check.Topic)));
         var observed = Words.Text(
             $"{check.Group} 그룹에 {which.Ko}멤버가 {Words.Exist(count)}",
             $"Group {check.Group} has {Words.ManyOrNo(count, "member")}{which.En}.");
-        if (count == 0 && check is { ClientId: not null, InstanceId: null, Host: null })
+        if (count == 0 && check is { ClientId: not null, InstanceId: null, Host: null, Topic: null })
             observed = ExplainAbsence(check, isMember: named.Count > 0, hasStayed: stayed.Count > 0);
         return CheckVerdict.Of(check.Count.Holds(count), expected, observed, reading.Source);
     }
@@ -78,7 +79,8 @@ internal static class GroupMembersCheck
         // In parentheses, the member's name cannot be read as belonging to the partition.
         if (conditions.En.Length > 0 && idle.En.Length + since.En.Length > 0)
             conditions = new($"{conditions.Ko[..^"인 ".Length]}이고 ", $" ({conditions.En.TrimStart()})");
-        return new(conditions.Ko + since.Ko + idle.Ko, conditions.En + idle.En + since.En);
+        var topic = check.Topic is null ? Words.None : Words.Text($"{check.Topic} 토픽을 읽는 ", $" consuming topic {check.Topic}");
+        return new(conditions.Ko + since.Ko + idle.Ko + topic.Ko, topic.En + conditions.En + idle.En + since.En);
     }
 
     private static LocalizedText Having(string name, TextCondition? condition)

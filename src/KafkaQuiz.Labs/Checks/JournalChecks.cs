@@ -25,6 +25,7 @@ internal static class JournalChecks
             if (!RecordDigests.TryRead(scene, places, expected, out _, out var digest, out unknown)) return unknown;
             count = Among(digest, read);
         }
+        if (check.Records.Holds(count) && ReadConditions.FindFailure(check, read, events, scene, source) is { } failure) return failure;
         return CheckVerdict.Of(check.Records.Holds(count), expected, JournalWords.Observed(check, count), source);
     }
 

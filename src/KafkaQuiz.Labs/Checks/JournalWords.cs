@@ -8,6 +8,32 @@ internal static class JournalWords
 {
     public static LocalizedText Expected(GroupRead check)
     {
+        var conditions = ListConditions(check).ToList();
+        if (conditions.Count == 0) return ExpectedCount(check);
+
+        bool isCountImplied = check is { Value: null, Records: { AtLeast: 1, AtMost: null, EqualTo: null, Not: null } };
+        return Words.Join(isCountImplied ? conditions : conditions.Prepend(ExpectedCount(check)));
+    }
+
+    private static IEnumerable<LocalizedText> ListConditions(GroupRead check)
+    {
+        var (target, since) = (Words.Target(check.Topic, check.Partition), Words.From(check.Since));
+        if (check.FromStart)
+        {
+            yield return Words.Text(
+                $"{since.Ko}{Reader(check).Ko} {target.Ko}의 레코드를 처음부터 읽어야 합니다.",
+                $"{Reader(check).En} must have read {target.En} from the beginning{since.En}.");
+        }
+
+        if (check.Consumers is not { } consumers) yield break;
+        var group = check.IsAnyConsumer ? Words.None : Words.Text($"{check.Group} 그룹의 ", $" of group {check.Group}");
+        yield return Words.Text(
+            $"{since.Ko}{group.Ko}컨슈머 {consumers}개 이상이 각각 {target.Ko}의 레코드를 받아야 합니다.",
+            $"At least {Words.Many(consumers, "consumer")}{group.En} must each have received records from {target.En}{since.En}.");
+    }
+
+    private static LocalizedText ExpectedCount(GroupRead check)
+    {
         var (target, since) = (Words.Target(check.Topic, check.Partition), Words.From(check.Since));
         var (wanted, which) = (Words.Counted(check.Records, "개", "record"), Words.RecordFilter(null, check.Value));
         return Words.Text(

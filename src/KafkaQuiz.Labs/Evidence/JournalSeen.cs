@@ -105,7 +105,7 @@ public sealed record JournalEvent(long Number, long Last, DateTimeOffset At, Jou
     /// <summary>Node id; null for none.</summary>
     public int? Broker { get; init; }
 
-    /// <summary>Transactional id; null for none.</summary>
+    /// <summary>Transactional id, or the id of the group member that read; null for none.</summary>
     public string? Id { get; init; }
 
     /// <summary>How, why or with what error; null where there is nothing to say.</summary>

@@ -59,7 +59,7 @@ internal static class Api01Fetch
     /// <summary>Records that an answer holds.</summary>
     private readonly record struct Given(string Topic, int Partition, long From, long To);
 
-    private static FetchResponse Noted(RequestContext context, Dictionary<(string Topic, int Partition), IReadOnlyList<string>>? readers, List<Given> given, FetchResponse response)
+    private static FetchResponse Noted(RequestContext context, Dictionary<(string Topic, int Partition), IReadOnlyList<Journals.ReadingMember>>? readers, List<Given> given, FetchResponse response)
     {
         foreach (var (topic, partition, from, to) in given)
         {

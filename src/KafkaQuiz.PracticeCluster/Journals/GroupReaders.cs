@@ -18,22 +18,22 @@ internal sealed class GroupReaders
 
     /// <summary>The groups that a client reads a partition for, asked when its request arrives: while it waits for records the partition may go to another member.</summary>
     /// <returns>One empty name where the client is no member that holds the partition.</returns>
-    public IReadOnlyList<string> Of(RequestContext context, string topic, int partition)
+    public IReadOnlyList<ReadingMember> Of(RequestContext context, string topic, int partition)
     {
         var client = context.Header.ClientId ?? "";
         var holders = context.Cluster.Groups.All.Select(group => (Group: group.Id, Member: Holder(context.Cluster, group, client, topic, partition))).Where(one => one.Member is not null).ToList();
         if (holders.Count == 0)
-            return [""];
+            return [ReadingMember.None];
         var own = holders.FindIndex(one => _readers.TryGetValue((one.Group, topic, partition), out var reader) && reader.Connection == context.Session.Connection && reader.Member == one.Member);
         if (own < 0)
             own = holders.FindIndex(one => !_readers.TryGetValue((one.Group, topic, partition), out var reader) || reader.Member != one.Member || reader.Node != context.Node.Id || reader.Gone.IsCancellationRequested);
         // Nobody else is taken for a member of the only group that there is: a client may have opened another connection.
         if (own < 0)
-            return holders.Count == 1 ? [holders[0].Group] : [""];
+            return holders.Count == 1 ? [new(holders[0].Group, holders[0].Member!)] : [ReadingMember.None];
         if (_readers.Count >= Most)
             Forget();
         _readers[(holders[own].Group, topic, partition)] = new(context.Session.Connection, holders[own].Member!, context.Node.Id, context.Gone);
-        return [holders[own].Group];
+        return [new(holders[own].Group, holders[own].Member!)];
     }
 
     private void Forget()

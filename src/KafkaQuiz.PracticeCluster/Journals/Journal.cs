@@ -36,11 +36,11 @@ internal sealed class Journal(VirtualTime time)
     }
 
     /// <summary>The groups that a client asks for records for, by topic and partition; null for a grader, who is none of the learner's clients.</summary>
-    public Dictionary<(string Topic, int Partition), IReadOnlyList<string>>? ReadersOf(RequestContext context, FetchRequest request)
+    public Dictionary<(string Topic, int Partition), IReadOnlyList<ReadingMember>>? ReadersOf(RequestContext context, FetchRequest request)
     {
         if (context.Header.ClientId == GraderRequests.ClientId)
             return null;
-        var readers = new Dictionary<(string Topic, int Partition), IReadOnlyList<string>>();
+        var readers = new Dictionary<(string Topic, int Partition), IReadOnlyList<ReadingMember>>();
         foreach (var wanted in request.Topics)
         {
             if (context.Cluster.Topics.NameOf(wanted.Topic, wanted.TopicId) is not { } topic)
@@ -58,10 +58,22 @@ internal sealed class Journal(VirtualTime time)
     /// <param name="partition">The partition.</param>
     /// <param name="from">The first offset.</param>
     /// <param name="to">The offset after the last.</param>
-    public void Read(RequestContext context, IReadOnlyList<string> groups, string topic, int partition, long from, long to)
+    public void Read(RequestContext context, IReadOnlyList<ReadingMember> groups, string topic, int partition, long from, long to)
     {
-        foreach (var group in groups)
-            Continue(New(JournalKind.Read) with { Client = Short(context.Header.ClientId), Group = group, Topic = topic, Partition = partition, From = from, To = to });
+        foreach (var (group, member) in groups)
+        {
+            Continue(New(JournalKind.Read) with
+            {
+                Client = Short(context.Header.ClientId),
+                Group = group,
+                // A member id begins with the client id, so its end is what tells members apart.
+                Id = member[Math.Max(0, member.Length - LongestName)..],
+                Topic = topic,
+                Partition = partition,
+                From = from,
+                To = to,
+            });
+        }
     }
 
     public void Written(string? client, string topic, int partition, long from, long to, int acks, string? transactionalId, bool isRecompressed = false) => Continue(New(JournalKind.Written) with

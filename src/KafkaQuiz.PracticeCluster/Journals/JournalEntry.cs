@@ -75,7 +75,7 @@ public sealed record JournalEntry(long Number, long Last, DateTimeOffset At, Jou
     /// <summary>Node id; -1 for none.</summary>
     public int Broker { get; init; } = -1;
 
-    /// <summary>Transactional id; empty for none.</summary>
+    /// <summary>Transactional id, or the id of the group member that read; empty for none.</summary>
     public string Id { get; init; } = "";
 
     /// <summary>How, why or with what error.</summary>

@@ -146,6 +146,9 @@ internal sealed record RecordState(
 internal sealed partial record ConsumerGroupState(
     string Name, string Type, int Coordinator, int Members, IReadOnlyList<ClusterSnapshot.Committed> Offsets)
 {
+    /// <summary>The topics whose partitions are assigned to its running members.</summary>
+    public IReadOnlyList<string> AssignedTopics { get; init; } = [];
+
     /// <summary>False for the group that a tool makes up when it is given none.</summary>
     [JsonIgnore]
     public bool IsNamed => !GeneratedName().IsMatch(Name);

@@ -34,7 +34,10 @@ internal static class StateCapture
             Quotas = await cluster.State.Loop.ReadAsync(() => ListQuotas(cluster.State)),
             Topics = topics.ConvertAll(topic => ToState(topic, MaxBytes / topics.Count)),
             Groups = [.. snapshot.Groups.Select(group =>
-                new ConsumerGroupState(group.Id, group.Type, group.Coordinator, group.Members.Count, group.Offsets))],
+                new ConsumerGroupState(group.Id, group.Type, group.Coordinator, group.Members.Count, group.Offsets)
+                {
+                    AssignedTopics = [.. group.Members.SelectMany(member => member.Assigned).Select(owned => owned.Topic).Distinct()],
+                })],
             Journal = [.. journal.TakeLast(MaxJournalEntries)],
             JournalPosition = position,
         };

@@ -23,7 +23,22 @@ internal static partial class UncheckedWork
 
         var unused = task.Steps.SelectMany((step, index) => ListWrittenFiles(step).Where(name =>
             !task.Steps.Skip(index + 1).Any(later => RecordedSteps.CommandOf(later)?.Contains(name, StringComparison.Ordinal) == true)));
-        return unused.Any(name => task.Checks.Count == 0 || task.Change.Asks(name)) ? File : null;
+        return unused.Any(name => task.Checks.Count == 0 || task.Change.Asks(name)) ? File : FindDisplayOptions(task.Change);
+    }
+
+    /// <summary>A consumer formats records after it has fetched them, so no request shows these options.</summary>
+    private static LocalizedText? FindDisplayOptions(StateChange change)
+    {
+        var options = ConsumerCommand().Matches(change.Commands)
+            .SelectMany(command => DisplayOption().Matches(command.Value)).Select(option => option.Value).Distinct().ToList();
+        if (options.Count == 0) return null;
+
+        string names = LabSyntax.Codes(options);
+        return new(
+            $"컨슈머의 출력 옵션({names})은 검사하지 않으므로, 학습자가 빼고 실행해도 통과합니다. "
+            + "꼭 쓰게 하려면 미리 준비한 레코드의 키처럼 그 옵션을 써야 보이는 값을 질문으로 추가하세요.",
+            $"The consumer's display options ({names}) are not checked, so a learner passes without them. "
+            + "If they matter, add a question about something that only they show, such as the key of a prepared record.");
     }
 
     private static IEnumerable<string> ListWrittenFiles(JsonObject step) =>
@@ -31,6 +46,12 @@ internal static partial class UncheckedWork
             .Append((string?)step["file"]?["path"])
             .Select(Path.GetFileName)
             .OfType<string>();
+
+    [GeneratedRegex("""console-consumer(?:\\\n|"[^"\n]*"|'[^'\n]*'|[^\n;|&])*""")]
+    private static partial Regex ConsumerCommand();
+
+    [GeneratedRegex(@"\b(?:print\.[a-z]+|[a-z]+\.(?:separator|deserializer)|null\.literal)(?==)")]
+    private static partial Regex DisplayOption();
 
     [GeneratedRegex("""(?<![2=-])>\s*['"]?(?!/dev/)(?<path>[\w./~-]+)""")]
     private static partial Regex Redirection();

@@ -85,7 +85,9 @@ public sealed class RecordedLabTests
         await author.ConsumeAsync("--topic chat --group app &");
         await author.ConsumeAsync("--topic chat --group app");
         Assert.EndsWith(
-            "exactly 2 running consumers", await author.FinishAsync("Start two consumers in a group."), StringComparison.Ordinal);
+            "exactly 2 running consumers; Group `app` is consuming `chat`",
+            await author.FinishAsync("Start two consumers in a group."),
+            StringComparison.Ordinal);
         await author.RunAsync(Producer + "chat --property parse.headers=true --compression-codec gzip", "via:web\t{\"say\": \"hi\"}");
         await author.FinishAsync("""Send {"say":"hi"} with the header via:web, and watch a consumer print it.""");
         await author.StopConsumerAsync();

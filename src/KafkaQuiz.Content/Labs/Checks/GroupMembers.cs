@@ -20,6 +20,9 @@ public sealed record GroupMembers(
     /// </summary>
     public Since? Since { get; init; }
 
+    /// <summary><c>topic</c>: only members that are assigned a partition of this topic; null for any.</summary>
+    public string? Topic { get; init; }
+
     public override IReadOnlyList<string> Marks => Labs.Since.Marks(Since);
 
     internal static CheckForm Form { get; } = new(
@@ -27,6 +30,7 @@ public sealed record GroupMembers(
         LabShapes.Counting(
         [
             LabShapes.Group,
+            Key.Optional("topic", TextShape.Any),
             Key.Optional("idle", TruthShape.Any),
             Key.Optional("client-id", LabShapes.Text),
             Key.Optional("instance-id", LabShapes.Text),
@@ -42,5 +46,6 @@ public sealed record GroupMembers(
             LabShapes.TextCondition(node["host"]))
         {
             Since = LabShapes.ReadSince(node),
+            Topic = node["topic"]?.Text,
         });
 }

@@ -9,6 +9,12 @@ public sealed record GroupRead(string Group, string Topic, int? Partition, Since
     /// <summary><c>value</c>: only records with such a value; null for any.</summary>
     public TextCondition? Value { get; init; }
 
+    /// <summary><c>from-start</c>: each partition that had records must have been read from its earliest offset.</summary>
+    public bool FromStart { get; init; }
+
+    /// <summary><c>consumers</c>: at least this many group members must each have received a record; null for any number.</summary>
+    public int? Consumers { get; init; }
+
     /// <summary>Without a <c>group</c>, every consumer counts, even one that is in no group.</summary>
     public bool IsAnyConsumer => Group.Length == 0;
 
@@ -22,6 +28,8 @@ public sealed record GroupRead(string Group, string Topic, int? Partition, Since
             LabShapes.Topic,
             LabShapes.OptionalPartition,
             Shapes.Key.Optional("value", LabShapes.Text),
+            Shapes.Key.Optional("from-start", Shapes.TruthShape.Any),
+            Shapes.Key.Optional("consumers", Shapes.NumberShape.Template(1, 1_000)),
             LabShapes.IfKnown,
             .. LabShapes.Since,
         ]),
@@ -34,5 +42,7 @@ public sealed record GroupRead(string Group, string Topic, int? Partition, Since
             LabShapes.Truth(node["if-known"]))
         {
             Value = LabShapes.TextCondition(node["value"]),
+            FromStart = LabShapes.Truth(node["from-start"]),
+            Consumers = LabShapes.Int(node["consumers"]),
         });
 }

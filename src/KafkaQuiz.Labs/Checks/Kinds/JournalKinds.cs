@@ -17,6 +17,7 @@ internal static class JournalKinds
             Needs = (check, needs) =>
             {
                 needs.JournalOf(check.Topic);
+                if (check.FromStart) needs.OffsetsOf(check.Topic);
                 if (check is { Since: null, IsAnyConsumer: false }) needs.CommitHistoryOf(check.Group, check.Topic);
                 if (JournalChecks.Places(check) is { } places) needs.Ask(places);
             },

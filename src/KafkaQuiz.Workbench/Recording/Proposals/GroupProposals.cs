@@ -84,12 +84,17 @@ internal static partial class GroupProposals
 
             // A single consumer that has read something may only have been left running.
             bool isMeant = group.Members > 1 || old?.Members > 1 || (group.Members == 0 ? IsMeant(change, group) : !hasRead);
-            yield return new(
+            ProposedCheck members = new(
                 Tagged("group-members", ("group", name)),
                 Amount.Exactly(group.Members),
                 state => state.Group(name)?.Members,
                 new($"{Code(name)} 그룹에서 컨슈머가 {Slot}개 실행 중입니다", $"Group {Code(name)} has {Counted(group.Members, "running consumer")}"))
             { IsRecommended = isMeant, IsTransient = true };
+            yield return members;
+
+            bool isRequired = change.Decide(members) is { IsTicked: true, Adjusted.Amount.Min: > 0 };
+            foreach (string topic in group.AssignedTopics.Except(old?.AssignedTopics ?? []).Order(StringComparer.Ordinal).Take(MaxParts))
+                yield return Consumes(name, topic) with { IsRecommended = isRequired && !change.IsStray(topic) };
         }
 
         if (group.Type == "consumer" && old?.Type != "consumer")
@@ -100,6 +105,12 @@ internal static partial class GroupProposals
                 new($"{Code(name)} 그룹이 `group.protocol=consumer` 설정을 사용합니다", $"Group {Code(name)} uses `group.protocol=consumer`"));
         }
     }
+
+    private static ProposedCheck Consumes(string group, string topic) => new(
+        Tagged("group-members", ("group", group), ("topic", topic), ("at-least", 1)),
+        state => state.Group(group)?.AssignedTopics.Contains(topic) == true,
+        new($"{Code(group)} 그룹의 컨슈머가 `{topic}` 토픽을 읽고 있습니다", $"Group {Code(group)} is consuming `{topic}`"))
+    { IsTransient = true };
 
     /// <summary>A reset to a certain offset, which the group's position no longer shows because it has read on.</summary>
     private static IEnumerable<ProposedCheck> Resets(StateChange change, ConsumerGroupState group, TopicState topic)
@@ -190,7 +201,7 @@ internal static partial class GroupProposals
     private static bool MustCatchUp(StateChange change, ConsumerGroupState group, TopicState topic)
     {
         var reads = ReadProposals.For(change).Select(change.Decide)
-            .Where(row => row.Proposed.Check["group-read"] is { } read
+            .Where(row => row.Proposed.Amount is not null && row.Proposed.Check["group-read"] is { } read
                 && $"{read["topic"]} {read["group"]}" == $"{topic.Name} {group.Name}");
         return change.Before.Group(group.Name) is not { Members: > 0 }
             && reads.All(row => row.IsTicked && !row.AllowsAny && row.Adjusted.Amount!.Min >= row.Proposed.Amount!.Min);

@@ -46,12 +46,19 @@ internal static partial class ReadProposals
 
             bool mayFindNothing = RemovalProposals.IsToExpire(change, change.After.Topic(topic)!);
             bool isIncidental = group is not null && !GroupProposals.IsMeant(change, change.After.Group(group));
-            yield return new(
+            ProposedCheck counted = new(
                 Tagged("group-read", ("group", group), ("topic", topic), ("partition", partition), change.Since(IsCounted)),
                 Amount.AtLeast(count),
                 state => CountOffsets(state.JournalSince(change.Before).Where(IsCounted)),
                 new($"{who.Ko} {source.Ko}에서 레코드를 {Slot}개 읽었습니다", $"{who.En} has read {Counted(count, "record")} from {source.En}"))
             { IsRecommended = !mayFindNothing && !isIncidental && !change.IsStray(topic) };
+            yield return counted;
+
+            if (partition is not null) continue;
+            var conditions = new ReadConditionProposals(change, change.After.Topic(topic)!, group, change.Decide(counted), IsCounted);
+            if (MaxPrinted(change.Commands) >= change.After.Topic(topic)!.Count && conditions.FromStart(who) is { } fromStart)
+                yield return fromStart;
+            if (conditions.EachConsumer() is { } eachConsumer) yield return eachConsumer;
         }
     }
 

@@ -1,0 +1,36 @@
+using KafkaQuiz.Content.Labs;
+using KafkaQuiz.Labs.Evidence;
+
+namespace KafkaQuiz.Labs.Checks;
+
+/// <summary>What <c>group-read</c> can require besides a number of records: who received them, and where reading began.</summary>
+internal static class ReadConditions
+{
+    /// <returns>Null if the reads meet these conditions.</returns>
+    public static CheckVerdict? FindFailure(
+        GroupRead check, List<JournalEvent> reads, IReadOnlyList<JournalEvent> events, Scene scene, Source source)
+    {
+        var expected = JournalWords.Expected(check);
+        int members = reads.Select(read => read.Id).OfType<string>().Distinct().Count();
+        if (members < check.Consumers)
+        {
+            var tooFew = Words.Text(
+                $"레코드를 받은 컨슈머는 {members}개입니다. 컨슈머가 모두 실행 중일 때 각 파티션에 레코드를 보내세요.",
+                $"Records reached {Words.ManyOrNo(members, "consumer")}. Send records to every partition while all consumers are running.");
+            return CheckVerdict.Of(false, expected, tooFew, source);
+        }
+
+        if (!check.FromStart) return null;
+        if (!Scene.TryRead(scene.Now.Offsets, check.Topic, expected, out var offsets, out var unknown)) return unknown;
+        if (offsets.Value is null) return CheckVerdict.Of(false, expected, Words.NoTopic(check.Topic), offsets.Source);
+
+        long lastRead = reads.Select(read => read.Last).DefaultIfEmpty(long.MaxValue).Max();
+        bool WasEmpty(PartitionOffsets log) => log.End == log.Earliest || events.Any(entry => entry.Kind == JournalEventKind.Written
+            && entry.IsOf(check.Topic, log.Partition) && entry.From <= log.Earliest && entry.Number > lastRead);
+
+        bool isFromStart = offsets.Value.Partitions.Where(log => check.Partition is null || log.Partition == check.Partition)
+            .All(log => WasEmpty(log) || reads.Exists(read => read.Partition == log.Partition && read.From <= log.Earliest));
+        var skipped = Words.Text("첫 레코드를 읽지 않은 파티션이 있습니다.", "The first record of a partition has not been read.");
+        return isFromStart ? null : CheckVerdict.Of(false, expected, skipped, source);
+    }
+}

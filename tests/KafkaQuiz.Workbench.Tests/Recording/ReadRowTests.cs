@@ -1,0 +1,105 @@
+using KafkaQuiz.Bench.Recording;
+
+namespace KafkaQuiz.Bench.Tests.Recording;
+
+/// <summary>Rows about how a topic was read, graded by the real grader.</summary>
+[Trait("Category", "Slow")]
+public sealed class ReadRowTests
+{
+    private const string RoundRobin = " --producer-property partitioner.class=org.apache.kafka.clients.producer.RoundRobinPartitioner";
+    private const string Send = "kafka-console-producer.sh --topic shop" + RoundRobin;
+    private const string SendStep = """{ console: "seq 4 | kafka-console-producer.sh --bootstrap-server localhost:9092 --topic {topic}"""
+        + RoundRobin + "\" }";
+
+    [Fact]
+    public async Task Reading_any_number_of_records_from_the_beginning_still_starts_at_the_first_of_each_partition()
+    {
+        await using var author = await PrepareAsync();
+        await author.ConsumeAsync("--topic shop");
+        await author.RunAsync(Send, "a", "b", "c", "d");
+        await WaitForRowAsync(author, "has read at least 4");
+        await author.StopConsumerAsync();
+        await author.FinishAsync("Watch records arrive.");
+        await author.ConsumeAsync("--topic shop --from-beginning");
+        await author.StopConsumerAsync();
+        Assert.EndsWith("from the beginning", await author.FinishAsync("Read them again.", "has read: any"), StringComparison.Ordinal);
+
+        string first = $"{SendStep}, {Read("--from-beginning --max-messages 4")}";
+        await author.AssertReplaysAsync($$"""
+            right:
+              - { name: by-property, does: [ {{first}}, {{Read("--consumer-property auto.offset.reset=earliest --max-messages 4")}} ] }
+            wrong:
+              - { name: only-earlier, fails: task-2, does: [ {{first}} ] }
+              - { name: only-new-records, fails: task-2, does: [ {{first}}, {{Start("--topic {topic}")}}, {{SendStep}} ] }
+              - { name: one-partition, fails: task-2, does: [ {{first}}, {{Read("--partition 0 --offset 0 --max-messages 1")}} ] }
+            """);
+    }
+
+    [Fact]
+    public async Task A_running_member_must_consume_the_same_topic_as_the_authors()
+    {
+        await using var author = await PrepareAsync();
+        await author.ConsumeAsync("--topic shop --group till");
+        Assert.Equal(
+            "Group `till` has exactly 1 running consumer; Group `till` is consuming `shop`", await author.FinishAsync("Start `till`."));
+
+        await author.AssertReplaysAsync($$"""
+            right:
+              - { name: by-pattern, does: [ {{Start("--include 'shop.*' --group {group}")}} ] }
+            wrong:
+              - name: other-topic
+                fails: task-1
+                does: [ { console: "kafka-topics.sh --create --topic other" }, {{Start("--topic other --group {group}")}} ]
+            """);
+    }
+
+    [Fact]
+    public async Task A_consumer_that_joins_after_the_records_were_read_has_not_shared_them()
+    {
+        await using var author = await PrepareAsync();
+        await author.ConsumeAsync("--topic shop --group till &");
+        await author.ConsumeAsync("--topic shop --group till");
+        await author.RunAsync(Send, "a", "b", "c", "d");
+        await WaitForRowAsync(author, "has read at least 4");
+        Assert.Contains(
+            "2 consumers of group `till` each received", await author.FinishAsync("Share records in `till`."), StringComparison.Ordinal);
+
+        string member = Start("--topic {topic} --group {group}");
+        await author.AssertReplaysAsync($$"""
+            wrong:
+              - { name: joins-late, fails: task-1, does: [ {{member}}, {{SendStep}}, {{member}} ] }
+            """);
+    }
+
+    [Fact]
+    public async Task The_author_is_told_which_display_options_are_not_checked()
+    {
+        await using var author = await PrepareAsync();
+        await author.RunAsync(Send + " --property parse.key=true --property key.separator=:", "a:1");
+        await author.RunAsync("kafka-console-consumer.sh --topic shop --from-beginning --max-messages 1");
+        Assert.Null(UncheckedWork.Find(await author.PreviewAsync("Read it.")));
+
+        await author.ConsumeAsync("--topic shop --from-beginning --property key.separator='|' --property print.key=true");
+        await author.StopConsumerAsync();
+        var note = UncheckedWork.Find(await author.PreviewAsync("Show its key."));
+        Assert.Contains("(`key.separator`, `print.key`) are not checked", note?.En, StringComparison.Ordinal);
+    }
+
+    private static string Read(string options) => $$"""{ console: "kafka-console-consumer.sh --topic {topic} {{options}}" }""";
+
+    private static string Start(string options) =>
+        $$"""{ console: { run: "kafka-console-consumer.sh {{options}}", background: true, until: idle } }""";
+
+    private static Task WaitForRowAsync(Author author, string words) => TestKit.Patience.UntilAsync(
+        async () => (await author.PreviewAsync("")).Checks
+            .Exists(row => row.Proposed.Sentence.En.Contains(words, StringComparison.Ordinal)),
+        words);
+
+    private static async Task<Author> PrepareAsync()
+    {
+        var author = await Author.StartAsync(1);
+        await author.RunAsync("kafka-topics.sh --create --topic shop --partitions 2");
+        await author.FinishAsync();
+        return author;
+    }
+}

@@ -44,6 +44,13 @@ internal sealed class Author(Workbench bench, LabRecording recording) : IAsyncDi
         await Patience.UntilAsync(() => IdleConsumers.WaitAsync(bench, terminal.Session, started + 1, null, Token), "an idle consumer");
     }
 
+    /// <summary>Waits until the running consumers have printed what was sent.</summary>
+    public async Task WaitForConsumersAsync()
+    {
+        var session = bench.Terminals[1].Session;
+        await Patience.UntilAsync(() => IdleConsumers.WaitAsync(bench, session, session.Consumers.Started, null, Token), "idle consumers");
+    }
+
     public Task StopConsumerAsync()
     {
         bench.Terminals[1].Interrupt();

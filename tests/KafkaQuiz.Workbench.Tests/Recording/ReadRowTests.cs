@@ -17,7 +17,7 @@ public sealed class ReadRowTests
         await using var author = await PrepareAsync();
         await author.ConsumeAsync("--topic shop");
         await author.RunAsync(Send, "a", "b", "c", "d");
-        await WaitForRowAsync(author, "has read at least 4");
+        await author.WaitForConsumersAsync();
         await author.StopConsumerAsync();
         await author.FinishAsync("Watch records arrive.");
         await author.ConsumeAsync("--topic shop --from-beginning");
@@ -60,7 +60,7 @@ public sealed class ReadRowTests
         await author.ConsumeAsync("--topic shop --group till &");
         await author.ConsumeAsync("--topic shop --group till");
         await author.RunAsync(Send, "a", "b", "c", "d");
-        await WaitForRowAsync(author, "has read at least 4");
+        await author.WaitForConsumersAsync();
         Assert.Contains(
             "2 consumers of group `till` each received", await author.FinishAsync("Share records in `till`."), StringComparison.Ordinal);
 
@@ -89,11 +89,6 @@ public sealed class ReadRowTests
 
     private static string Start(string options) =>
         $$"""{ console: { run: "kafka-console-consumer.sh {{options}}", background: true, until: idle } }""";
-
-    private static Task WaitForRowAsync(Author author, string words) => TestKit.Patience.UntilAsync(
-        async () => (await author.PreviewAsync("")).Checks
-            .Exists(row => row.Proposed.Sentence.En.Contains(words, StringComparison.Ordinal)),
-        words);
 
     private static async Task<Author> PrepareAsync()
     {

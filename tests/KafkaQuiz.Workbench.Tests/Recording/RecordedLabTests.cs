@@ -321,6 +321,7 @@ public sealed class RecordedLabTests
         await author.ConsumeAsync("--topic chat --group app");
         await author.FinishAsync("Create chat with 6 partitions, and keep a consumer of the group app running.");
         await author.RunAsync(Producer + "chat", "hi", "bye");
+        await author.WaitForConsumersAsync();
         await author.StopConsumerAsync();
         await author.FinishAsync("Send two messages, then stop the consumer.");
 

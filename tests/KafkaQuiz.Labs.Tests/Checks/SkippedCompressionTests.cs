@@ -1,6 +1,5 @@
 using System.Text;
 using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Tallies;
 using KafkaQuiz.Protocol;
 

@@ -104,8 +104,21 @@ running() {
 }
 
 # longest_minutes LOG: the longest time that the runner's -longRunning has reported for a test, as in "Elapsed: 00:25:00".
+# The runner times all rows together if a theory lists them only when it runs, so each finished row restarts the count.
 longest_minutes() {
-  LC_ALL=C awk -F '[: ]' '/\[Long Running Test\]/ && (n = 60 * $(NF - 2) + $(NF - 1)) > max { max = n } END { print max + 0 }' "$1"
+  LC_ALL=C awk -F '[: ]' '
+    /\[Long Running Test\]/ {
+      split($0, quoted, "\047")
+      name = quoted[2]
+      elapsed[name] = 60 * $(NF - 2) + $(NF - 1)
+      if (elapsed[name] - earlier_rows[name] > max) max = elapsed[name] - earlier_rows[name]
+    }
+    /\[FINISHED\]/ {
+      name = $0
+      gsub(/^ +|\(.*/, "", name)
+      if (name in elapsed) earlier_rows[name] = elapsed[name]
+    }
+    END { print max + 0 }' "$1"
 }
 
 # failures LOG: the first 40 lines of each failure's report. After ten failures, only their names.

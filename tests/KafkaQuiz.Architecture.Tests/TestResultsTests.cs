@@ -52,6 +52,20 @@ public sealed class TestResultsTests : IDisposable
         Assert.Equal([minutes], Run("longest_minutes log"));
     }
 
+    [Theory]
+    [InlineData("C.Rows(n: 1)", "20")]
+    [InlineData("C.Other(n: 1)", "30")]
+    public void Each_row_of_a_theory_is_timed_by_itself(string finished, string minutes)
+    {
+        File.WriteAllText(Path.Combine(folder, "log"), $"""
+                [D::C] [Long Running Test] 'C.Rows', Elapsed: 00:10:00
+                {finished} [FINISHED] Time: 600s
+                [D::C] [Long Running Test] 'C.Rows', Elapsed: 00:30:00
+            """);
+
+        Assert.Equal([minutes], Run("longest_minutes log"));
+    }
+
     private void Write(string file, params (string Result, string Method, string Arguments)[] tests) => File.WriteAllText(
         Path.Combine(folder, file),
         $"<assemblies><assembly><collection>{string.Concat(tests.Select(test => $"""<test id="1" name="C.{test.Method}{test.Arguments}" result="{test.Result}" type="C" method="{test.Method}" />"""))}</collection></assembly></assemblies>");

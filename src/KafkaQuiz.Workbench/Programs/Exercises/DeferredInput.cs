@@ -12,8 +12,8 @@ internal sealed class DeferredInput(RunRecorder run, ClientObserver clients, Act
 
     public void Observe(IRequest request)
     {
-        // Every result is attributed to an input record, so there must be some before the first write.
-        if (request is ProduceRequest) Send();
+        // Every result is attributed to an input record, so there must be some before the first result.
+        if (request is ProduceRequest produce && HasResults(produce)) Send();
         if (_isSent || request is not FetchRequest fetch) return;
 
         var inputs = fetch.Topics.Where(topic => run.IsInput(topic.Topic, topic.TopicId));
@@ -34,6 +34,10 @@ internal sealed class DeferredInput(RunRecorder run, ClientObserver clients, Act
         await run.WaitUntilAsync(() => _isSent || _fetchedPartitions.Count == run.Script.Input.Partitions, RunContract.MaxSilence);
         Send();
     }
+
+    private bool HasResults(ProduceRequest request) => request.TopicData
+        .Select(topic => run.Cluster.Topics.NameOf(topic.Name, topic.TopicId))
+        .Any(name => run.Script.WrittenTopics.Any(written => written.Name == name));
 
     private void Send()
     {

@@ -20,11 +20,11 @@ internal sealed class SetupMistakes(RunRecorder run, ClientObserver clients)
     private bool _hasJoined;
     private bool _isRerun;
 
-    public bool HasSkippedBeginning => !clients.StartsAtEnd && _fetches.Values.Any(fetch => fetch.LowestOffset > 0);
+    public bool HasSkippedBeginning => !clients.StartsAtEnd && _fetches.Keys.Any(HasSkippedInput);
 
     /// <summary>Whether there is no point in waiting for the program to read the input.</summary>
     public bool IsHopeless =>
-        HasSkippedBeginning && _fetches.Values.Any(fetch => fetch.LowestOffset > 0 && run.Elapsed - fetch.At > SeekTime);
+        HasSkippedBeginning && _fetches.Any(fetch => HasSkippedInput(fetch.Key) && run.Elapsed - fetch.Value.At > SeekTime);
 
     /// <summary>A model may skip all earlier records, as a tutorial's consumer does, but not just some of them.</summary>
     public bool MayStartAtEnd => run.IsRecordingModel && !run.Ledger.Inputs.Any(record => run.WasFetched(record.Order));
@@ -74,6 +74,10 @@ internal sealed class SetupMistakes(RunRecorder run, ClientObserver clients)
         if (request is FetchRequest fetch) NoteFetch(fetch);
         if (request is ProduceRequest produce) NoteProduce(produce);
     }
+
+    /// <summary>Records that the learner sent before the lab's own need not be read.</summary>
+    private bool HasSkippedInput(int partition) =>
+        run.Ledger.Inputs.Any(record => record.Partition == partition && record.Offset < _fetches[partition].LowestOffset);
 
     private bool IsOutput(string? name) => run.Script.WrittenTopics.Any(topic => topic.Name == name);
 

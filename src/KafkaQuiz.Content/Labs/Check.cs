@@ -27,6 +27,9 @@ public abstract record Check
     /// <summary>The check, knowing what the lab's setup did.</summary>
     internal virtual Check After(IReadOnlyList<LabStep> setup) => this;
 
+    /// <summary>Whether it, or a check within it, looks at an answer of the learner.</summary>
+    public bool NeedsAnswer() => Answers.Count > 0 || Within.Any(part => part.NeedsAnswer());
+
     /// <summary>This check and all that are within it.</summary>
     public IEnumerable<Check> Everything() => Within.SelectMany(part => part.Everything()).Prepend(this);
 }

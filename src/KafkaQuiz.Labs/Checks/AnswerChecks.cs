@@ -47,7 +47,17 @@ internal static partial class AnswerChecks
         var expected = Expected;
         if (Find(check.Answer, scene) is not { } answer) return NotAnswered(expected, scene);
         if (Waits(answer, scene, expected) is { } waiting) return waiting;
-        if (!FactReading.TryRead(check.Fact, scene, expected, out var fact, out var verdict)) return verdict;
+        var earlier = EarlierFacts.List(check, scene).Select(value => Compare(check, answer, value)).ToList();
+        if (earlier.Find(compared => compared.Outcome == CheckOutcome.Holds) is { } accepted) return accepted;
+        if (FactReading.TryRead(check.Fact, scene, expected, out var fact, out var verdict)) return Compare(check, answer, fact);
+
+        // If a later task has deleted the topic, the answer is what is wrong.
+        return verdict.Outcome == CheckOutcome.Fails && earlier.Count > 0 ? earlier[0] : verdict;
+    }
+
+    private static CheckVerdict Compare(AnswerFact check, AnswerSeen answer, FactSeen fact)
+    {
+        var expected = Expected;
         if (fact.Number is not { } actual)
         {
             var isInOrder = fact.IsInOrder;

@@ -19,6 +19,9 @@ internal sealed record Scene(ClusterEvidence Now, ClusterEvidence? Baseline, IRe
     /// <inheritdoc cref="Verdicts.LabMemory.EarlyTopics"/>
     public IReadOnlyList<string>? EarlyTopics { get; init; }
 
+    /// <inheritdoc cref="Verdicts.LabMemory.EarlierFacts"/>
+    public IReadOnlyDictionary<string, IReadOnlyList<FactSeen>>? EarlierFacts { get; init; }
+
     /// <summary>The reading of <paramref name="name"/>, where it was collected and could be read; else the verdict to return.</summary>
     public static bool TryRead<T>(
         IReadOnlyDictionary<string, Reading<T>> readings,

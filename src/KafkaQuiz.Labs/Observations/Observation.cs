@@ -32,7 +32,8 @@ public sealed record Observation(string Task, IReadOnlyList<Finding> Findings)
     public static IReadOnlyList<Observation> FindAll(Lab lab, ClusterEvidence? baseline, LabMemory memory, ClusterEvidence evidence)
     {
         var (verdict, after) = LabGrader.Grade(lab, baseline, memory, evidence);
-        var observer = new TaskObserver(lab, new Scene(evidence, baseline, after.Marks) { EarlyTopics = after.EarlyTopics });
+        var scene = new Scene(evidence, baseline, after.Marks) { EarlyTopics = after.EarlyTopics, EarlierFacts = after.EarlierFacts };
+        var observer = new TaskObserver(lab, scene);
         var observations = lab.Tasks.Zip(verdict.Tasks, (task, graded) => graded.State switch
         {
             TaskState.Open when task.Mode != TaskMode.Always => observer.Observe(task, after.Tasks.GetValueOrDefault(task.Id)),

@@ -17,7 +17,7 @@ internal sealed class TaskObserver(Lab lab, Scene scene)
     public Observation? Observe(LabTask task, TaskMemory? memory)
     {
         bool wasWorkSeen = TaskWork.WasSeen(task, memory);
-        var failed = ListUnmet(task.Check).Where(part => !wasWorkSeen || TaskWork.NeedsAnswer(part.Check)).ToList();
+        var failed = ListUnmet(task.Check).Where(part => !wasWorkSeen || part.Check.NeedsAnswer()).ToList();
         if (failed.Count == 0 || failed.Exists(part => part.Verdict.Outcome == CheckOutcome.NotGradable)) return null;
 
         var findings = failed.Select(part =>

@@ -1,4 +1,6 @@
+using System.Text.Json.Serialization;
 using KafkaQuiz.Content;
+using KafkaQuiz.Labs.Checks;
 using KafkaQuiz.Labs.Evidence;
 
 namespace KafkaQuiz.Labs.Verdicts;
@@ -18,6 +20,10 @@ public sealed record LabMemory(IReadOnlyDictionary<string, TaskMemory> Tasks)
 
     /// <summary>The ids of topics that were seen before a controller election that they had to follow; null if there are none.</summary>
     public IReadOnlyList<string>? EarlyTopics { get; init; }
+
+    /// <summary>The values that still answer each question with <c>answers-later</c>; null if there are none.</summary>
+    [JsonInclude]
+    internal IReadOnlyDictionary<string, IReadOnlyList<FactSeen>>? EarlierFacts { get; init; }
 }
 
 /// <summary>What is remembered of a task.</summary>

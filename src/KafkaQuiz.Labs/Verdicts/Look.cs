@@ -23,13 +23,20 @@ internal sealed class Look
     /// <summary>The tasks with <c>answers-later</c> whose work is done. Other tasks do not wait for their answers.</summary>
     private readonly HashSet<string> _workDone = new(StringComparer.Ordinal);
 
+    private IReadOnlyDictionary<string, IReadOnlyList<FactSeen>>? _earlierFacts;
+
     public Look(Lab lab, ClusterEvidence? baseline, LabMemory memory, ClusterEvidence evidence)
     {
         (_lab, _before) = (lab, memory);
         _marks = new Dictionary<string, ClusterEvidence>(memory.Marks, StringComparer.Ordinal);
         _remembered = new Dictionary<string, TaskMemory>(memory.Tasks, StringComparer.Ordinal);
         _toMark = lab.Tasks.SelectMany(task => task.Checks).SelectMany(check => check.Marks).ToHashSet(StringComparer.Ordinal);
-        _scene = new Scene(evidence, baseline, _marks) { EarlyTopics = EarlyTopics.Update(memory.EarlyTopics, lab, baseline, evidence) };
+        _earlierFacts = memory.EarlierFacts;
+        _scene = new Scene(evidence, baseline, _marks)
+        {
+            EarlyTopics = EarlyTopics.Update(memory.EarlyTopics, lab, baseline, evidence),
+            EarlierFacts = memory.EarlierFacts,
+        };
         // Whose learner starts the servers has worked before anybody sees a cluster. Labs that began before this was looked at go on as they were. An answer is work, whenever it was given.
         _start = baseline is null || lab.Definition.Cluster.Machine || baseline.Form < 3 ? null : new Scene(baseline with { Answers = new Dictionary<string, AnswerSeen>() }, baseline);
     }
@@ -55,6 +62,7 @@ internal sealed class Look
         bool isWorkDone = wasWorkSeen || (task.AnswersLater && verdict.WaitsFor.Count == 0 && TaskWork.IsDone(task.Check, verdict.Check));
         if (isWorkDone) _workDone.Add(task.Id);
         if (isWorkDone && task.Mode == TaskMode.Edge) kept = kept with { WasWorkSeen = true };
+        if (kept is { WasWorkSeen: true, DoneAt: null }) _earlierFacts = EarlierFacts.Update(_earlierFacts, task, _scene);
         if (before is not null || kept != new TaskMemory(null, null)) _remembered[task.Id] = kept with { KeptShare = before?.KeptShare };
         if (task.Mode == TaskMode.Each && before is { HoldsSince: null } && kept.HoldsSince is not null) _marks.Remove(task.Id);
         if ((kept.DoneAt is not null || isWorkDone) && _toMark.Contains(task.Id))
@@ -68,8 +76,9 @@ internal sealed class Look
     {
         var same = _marks.Count == _before.Marks.Count && _marks.All(mark => ReferenceEquals(mark.Value, _before.Marks.GetValueOrDefault(mark.Key))) && _remembered.Count == _before.Tasks.Count
             && _remembered.All(task => _before.Tasks.TryGetValue(task.Key, out var before) && before == task.Value)
-            && ReferenceEquals(_scene.EarlyTopics, _before.EarlyTopics);
-        return same ? _before : new LabMemory(_remembered) { Marks = _marks, EarlyTopics = _scene.EarlyTopics };
+            && ReferenceEquals(_scene.EarlyTopics, _before.EarlyTopics) && ReferenceEquals(_earlierFacts, _before.EarlierFacts);
+        if (same) return _before;
+        return new LabMemory(_remembered) { Marks = _marks, EarlyTopics = _scene.EarlyTopics, EarlierFacts = _earlierFacts };
     }
 
     private void SetMark(LabTask task, bool isSo)

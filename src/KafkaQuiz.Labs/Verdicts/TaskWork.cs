@@ -13,7 +13,7 @@ internal static class TaskWork
 
     public static bool IsDone(Check check, CheckVerdict verdict)
     {
-        if (!NeedsAnswer(check)) return verdict.Outcome == CheckOutcome.Holds;
+        if (!check.NeedsAnswer()) return verdict.Outcome == CheckOutcome.Holds;
         return check is not AllOf all || all.Parts.Zip(verdict.Parts).All(part => IsDone(part.First, part.Second));
     }
 
@@ -21,10 +21,8 @@ internal static class TaskWork
     public static CheckVerdict AsDone(Check check, CheckVerdict verdict)
     {
         if (check is AllOf all) return CombinedChecks.Conjoin([.. all.Parts.Zip(verdict.Parts, AsDone)]);
-        return NeedsAnswer(check) || verdict.Outcome == CheckOutcome.Holds
+        return check.NeedsAnswer() || verdict.Outcome == CheckOutcome.Holds
             ? verdict
             : verdict with { Outcome = CheckOutcome.Holds, Credit = 1, Observed = SeenEarlier, QuotedParts = null, Fault = null };
     }
-
-    public static bool NeedsAnswer(Check check) => check.Everything().Any(part => part.Answers.Count > 0);
 }

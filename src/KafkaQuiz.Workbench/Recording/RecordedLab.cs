@@ -148,12 +148,12 @@ internal sealed class RecordedLab
             (name, topic.Length == 0 ? (JsonNode)"active-controller" : Tagged("partition-leader", ("topic", topic), ("partition", partition))));
     }
 
-    /// <summary>An answer is compared with the cluster as it is then, so it cannot wait for a task that changes the value.</summary>
+    /// <summary>The answer can wait, but the value can no longer be looked up once a task has changed it.</summary>
     private static LocalizedText WithReminder(LocalizedText question, ProposedQuestion fact, RecordedTask changing) =>
         fact.Topic is { } topic && changing.Part.After.Topic(topic) is null
-            ? new($"{question.Ko} 토픽을 삭제하기 전에 답을 저장하세요.", $"{question.En} Save your answer before you delete the topic.")
-            : new($"{question.Ko} {changing.Number}단계를 시작하기 전에 답을 저장하세요.",
-                $"{question.En} Save your answer before you start task {changing.Number}.");
+            ? new($"{question.Ko} 토픽을 삭제하기 전에 확인하세요.", $"{question.En} Look it up before you delete the topic.")
+            : new($"{question.Ko} {changing.Number}단계를 시작하기 전에 확인하세요.",
+                $"{question.En} Look it up before you start task {changing.Number}.");
 
     /// <summary>The first later task that changes or removes the value that a question asks for; null if there is none.</summary>
     private RecordedTask? FindChangingTask(RecordedTask task, ProposedQuestion fact)

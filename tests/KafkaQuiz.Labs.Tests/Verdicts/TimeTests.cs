@@ -1,6 +1,7 @@
 using System.Text.Json;
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Labs;
+using KafkaQuiz.Labs.Checks;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Verdicts;
 using static KafkaQuiz.Labs.Tests.TestEvidence;
@@ -49,6 +50,40 @@ public sealed class TimeTests
 
         var answers = new Dictionary<string, AnswerSeen> { ["a"] = new("2", 2, Noon) };
         Assert.Equal([expected], session.Look(State(3, end: 0) with { Answers = answers }));
+    }
+
+    [Theory]
+    [InlineData("brokers", "2", true, TaskState.Done)]
+    [InlineData("brokers", "2", false, TaskState.Open)]
+    [InlineData("brokers", "3", true, TaskState.Open)]
+    [InlineData("end-offset", "0", true, TaskState.Open)]
+    [InlineData("end-offset", "10", true, TaskState.Done)]
+    [InlineData("end-offset", "11", true, TaskState.Open)]
+    [InlineData("end-offset", "12", true, TaskState.Done)]
+    [InlineData("end-offset", "20", true, TaskState.Done)]
+    [InlineData("topic-id", "id", true, TaskState.Done)]
+    [InlineData("topic-id", "other", true, TaskState.Open)]
+    public void A_late_answer_is_right_if_it_was_true_after_the_work_was_done(string fact, string text, bool later, TaskState expected)
+    {
+        var session = new Session(TestLab.Of(Asking(fact) with { AnswersLater = later }), State(3));
+        session.Look(State(3, end: 0));
+        session.Look(State(2, end: 10));
+        session.Look(State(2, end: 12));
+
+        var answers = new Dictionary<string, AnswerSeen> { ["a"] = new(text, null, Noon) };
+        Assert.Equal([expected], session.Look(State(1, end: 20, id: "new") with { Answers = answers }));
+    }
+
+    [Fact]
+    public void A_value_that_keeps_changing_does_not_grow_the_memory_without_end()
+    {
+        var session = new Session(TestLab.Of(Asking("end-offset")), State(3));
+        for (int end = 0; end < EarlierFacts.MaxValues; end++) session.Look(State(2, end));
+        string stored = session.Stored;
+
+        session.Look(State(2, end: 1000));
+
+        Assert.Equal(stored, session.Stored);
     }
 
     [Fact]
@@ -318,6 +353,12 @@ public sealed class TimeTests
         Assert.All(verdict.Tasks, task => Assert.True(task.State == TaskState.Done, $"{task.Id}: {task.Check.Observed.En}"));
         Assert.Equal(1, EvidenceJson.Read(EvidenceJson.Write(evidence)).Form);
     }
+
+    private static LabTask Asking(string fact) => Down with
+    {
+        Check = new AllOf([Down.Check, new AnswerFact("a", new Fact(fact) { Topic = "t" }, Content.Questions.Tolerance.Exact)]),
+        AnswersLater = true,
+    };
 
     private static LabTask Always() => TestLab.Task("always", TwoInSync, mode: TaskMode.Always, hints: new LabHint(null, LocalizedText.Same("hint")));
 

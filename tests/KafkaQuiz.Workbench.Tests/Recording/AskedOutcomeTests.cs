@@ -308,7 +308,7 @@ public sealed class AskedOutcomeTests
                   { answer: { answer: {{answer["id"]}}, value: "{{value}}" } } ]
             """;
 
-        Assert.DoesNotContain("Save your answer", $"{answer["ask"]!["en"]}", StringComparison.Ordinal);
+        Assert.DoesNotContain("Look it up", $"{answer["ask"]!["en"]}", StringComparison.Ordinal);
         await author.AssertReplaysAsync($$"""
             right:
               - { name: answers-last, does: {{AnswerLast(read, 3)}} }
@@ -332,14 +332,14 @@ public sealed class AskedOutcomeTests
 
         string question = $"{new RecordedLab(author.Recording).ToTree()["answers"]![0]!["ask"]!["en"]}";
 
-        Assert.EndsWith("? Save your answer before you start task 3.", question, StringComparison.Ordinal);
+        Assert.EndsWith("? Look it up before you start task 3.", question, StringComparison.Ordinal);
     }
 
     [Theory]
     [InlineData("How many partitions", "", true)]
     [InlineData("How many partitions", "partitions: at-least 2", false)]
     [InlineData("What is the topic id", "", false)]
-    public async Task A_question_outlasts_its_topic_or_says_to_answer_first(string question, string choices, bool outlasts)
+    public async Task A_question_outlasts_its_topic_and_says_when_to_look(string question, string choices, bool isCommon)
     {
         await using var author = await PrepareAsync(1);
         await author.RunAsync(Create + " --partitions 3");
@@ -362,8 +362,8 @@ public sealed class AskedOutcomeTests
               - { name: miscounts, fails: task-2, does: {{AnswerLast(2)}} }
             """;
 
-        Assert.Equal(!outlasts, $"{answer["ask"]!["en"]}".EndsWith("before you delete the topic.", StringComparison.Ordinal));
-        await author.AssertReplaysAsync(outlasts ? attempts : "");
+        Assert.Equal(!isCommon, $"{answer["ask"]!["en"]}".EndsWith("before you delete the topic.", StringComparison.Ordinal));
+        await author.AssertReplaysAsync(question == "How many partitions" ? attempts : "");
     }
 
     private static async Task<Author> PrepareAsync(int brokers, params string[] commands)

@@ -27,7 +27,7 @@ internal sealed partial class AskedValues(Lab lab, IReadOnlyList<Check> open, Sc
     {
         if (lab.Answers.Count == 0 || !OwnLab.IsOwn(lab.Definition.Id)) return null;
         var open = lab.Tasks
-            .Where((task, index) => verdicts[index].DoneAt is null && task.Check.Everything().Any(check => check.Answers.Count > 0))
+            .Where((task, index) => verdicts[index].DoneAt is null && task.Check.NeedsAnswer())
             .SelectMany(task => task.Check.Everything())
             .ToList();
         return open.Count == 0 ? null : new(lab, open, scene);

@@ -24,11 +24,11 @@ public static class TaskRequirements
         if (!task.ShowsRequirements) return [];
 
         // A question has its own field.
-        var parts = ListParts(task.Check).Where(part => !AsksQuestion(part)).ToList();
+        var parts = ListParts(task.Check).Where(part => !part.NeedsAnswer()).ToList();
         if (parts.Count == 0) return [];
 
         bool IsOpen(LabTask other) => memory is not null && memory.Tasks.GetValueOrDefault(other.Id)?.DoneAt is null;
-        var asking = lab.Tasks.Where(other => AsksQuestion(other.Check) && IsOpen(other)).ToList();
+        var asking = lab.Tasks.Where(other => other.Check.NeedsAnswer() && IsOpen(other)).ToList();
         if (TaskStatement.ListWithPrerequisites(lab, task).Skip(1).Any(asking.Contains)) return [afterQuestion];
 
         var askedNames = asking.Count == 0 ? [] : AskedValues.ListAskedNames(lab, asking.SelectMany(other => other.Check.Everything()));
@@ -51,9 +51,7 @@ public static class TaskRequirements
 
     /// <summary>Whether the learner is told every value of a check, so that its verdict need hide none.</summary>
     internal static bool IsListed(LabTask task, Check check) =>
-        task.ShowsRequirements && !AsksQuestion(check) && !check.Everything().Any(part => part.IsToFindOut);
+        task.ShowsRequirements && !check.NeedsAnswer() && !check.Everything().Any(part => part.IsToFindOut);
 
     internal static bool IsRequiredValue(SlotKind kind) => kind is SlotKind.Wanted or SlotKind.Amount;
-
-    private static bool AsksQuestion(Check check) => check.Everything().Any(part => part.Answers.Count > 0);
 }

@@ -28,6 +28,7 @@ public sealed class ProgramRuns
     private readonly Func<long> _countOutages;
     private RunDirector? _current;
     private ModelRecording? _recording;
+    private Task _lastAdmission = Task.CompletedTask;
 
     /// <summary>The recorded runs that the workbench's last save is known to hold.</summary>
     private RecordedRuns? _savedRuns;
@@ -113,6 +114,28 @@ public sealed class ProgramRuns
 
     /// <summary>A starter or a page is about to run its program. No other run is prepared until it has ended, or this run has.</summary>
     internal void NoteStarter(Task ended) => _current?.StarterEnded = ended;
+
+    /// <summary>Adds a starter to the run of another program, if that run still needs consumers.</summary>
+    internal async Task<bool> TryJoinAsync(Task starterEnded)
+    {
+        if (_current is null || await _bench.ClusterAsync() is not { } cluster) return false;
+        return await cluster.State.Loop.RunAsync(() => ValueTask.FromResult(_current.TryJoin(starterEnded)));
+    }
+
+    /// <summary>Admits starters one at a time. Of two that are launched together, the second would replace the run of the first.</summary>
+    internal async Task<T> AdmitInTurnAsync<T>(Func<Task<T>> admit)
+    {
+        var admission = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        await Interlocked.Exchange(ref _lastAdmission, admission.Task);
+        try
+        {
+            return await admit();
+        }
+        finally
+        {
+            admission.SetResult();
+        }
+    }
 
     internal void Restore(string? recordedRuns) => _savedRuns = RecordedRuns.Parse(recordedRuns);
 

@@ -40,6 +40,7 @@ internal sealed class RunDirector
     private int _round;
     private ProgramCrash? _crash;
     private bool _hasStarter;
+    private bool _isShared;
 
     public RunDirector(PracticeCluster cluster, ProgramScript script, OutageRule outages, Random random, ModelRecording? recording)
     {
@@ -78,7 +79,7 @@ internal sealed class RunDirector
 
     public bool IsOver => _run.IsOver;
 
-    /// <summary>Completes when the starter that follows this run reports its program's exit, or disconnects.</summary>
+    /// <summary>Completes when every starter that follows this run has reported its program's exit, or disconnected.</summary>
     public Task StarterEnded { get; set; } = Task.CompletedTask;
 
     /// <summary>A program has no connection while it starts or after a round has cut it off, but its starter has.</summary>
@@ -107,9 +108,23 @@ internal sealed class RunDirector
 
     public void ConnectionRefused() => _run.Void(RunState.ConnectionRefused);
 
+    /// <inheritdoc cref="ProgramRuns.TryJoinAsync"/>
+    public bool TryJoin(Task starterEnded)
+    {
+        // The connections of a program that was stopped with its starter may still be open.
+        bool hasProgram = _hasStarter ? !StarterEnded.IsCompleted : IsProgramConnected;
+        if (_exercise is not { AwaitsMembers: true } || !hasProgram) return false;
+        StarterEnded = Task.WhenAll(StarterEnded, starterEnded);
+        _isShared = true;
+        return true;
+    }
+
     public void ProgramExited(ProgramCrash? crash)
     {
         if (_run.State != RunState.Running) return;
+
+        // The remaining consumers take over the partitions.
+        if (_isShared && crash is null && !StarterEnded.IsCompleted) return;
         if (crash is null) _plan?.ProgramEnded();
         _run.Finish(RunEnding.Exited);
 

@@ -24,6 +24,7 @@ internal sealed class ExerciseRun
     private readonly SetupMistakes _mistakes;
     private DeferredInput? _deferred;
     private int _awaitedMembers;
+    private bool _hasWaitedForMembers;
 
     public ExerciseRun(RunRecorder run, ModelRecording? recording, Random random)
     {
@@ -44,6 +45,11 @@ internal sealed class ExerciseRun
     public ExerciseOutcome Outcome => field ??= Compare();
 
     public bool HasSkippedBeginning => _mistakes.HasSkippedBeginning;
+
+    /// <summary>Whether the run is waiting, or is going to wait, for several consumers.</summary>
+    public bool AwaitsMembers => RequiredMembers > 1 && !_run.IsOver && !_hasWaitedForMembers;
+
+    private int RequiredMembers => _exercise.Required.Max(trait => trait.CountMembers()) ?? 0;
 
     /// <inheritdoc cref="ProgramRun.Notice"/>
     public LocalizedText? Notice => _mistakes.Notice
@@ -88,11 +94,12 @@ internal sealed class ExerciseRun
     /// <summary>The first consumer could finish the whole run before the others have started.</summary>
     private async Task WaitForMembersAsync()
     {
-        int required = _exercise.Required.Max(trait => trait.CountMembers()) ?? 0;
+        int required = RequiredMembers;
         if (required < 2) return;
         _awaitedMembers = required;
         await _run.WaitUntilAsync(() => _clients.Members >= required, MemberTimeout);
         _awaitedMembers = 0;
+        _hasWaitedForMembers = true;
     }
 
     /// <summary>Finds out how the program commits, if that is graded. Call it after the first round.</summary>

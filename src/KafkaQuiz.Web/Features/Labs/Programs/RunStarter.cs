@@ -75,14 +75,17 @@ internal sealed class RunStarter(
     {
         try
         {
-            if (await prepare.HandleAsync(access.Learner, access.Session, cancellationToken) is not { } prepared) return Unavailable;
-            if (prepared.Problem is { } problem) return problem.Shown();
-            if (benches.FindAwake(access.Session) is not { } bench) return Unavailable;
-            bench.Bench.ProgramRuns.NoteStarter(starter.Ended);
+            if (await sessions.FindAsync(access.Learner, access.Session, cancellationToken) is not { Lab.Program: not null })
+                return Unavailable;
+            if (await benches.FindAsync(access.Session, makesRoom: true, cancellationToken) is not { } bench)
+                return WorkPractice.Gone.Shown();
+            var runs = bench.Bench.ProgramRuns;
+            var (isAdmitted, message) = await runs.AdmitInTurnAsync(() => JoinOrPrepareAsync(access, runs, starter, cancellationToken));
+            if (!isAdmitted) return message;
 
             DateTimeOffset? keptAt = source is null ? null : await sources.AddAsync(access.Session, source, cancellationToken);
-            await starter.PrintAsync(T("새 실행을 준비했습니다. 프로그램을 시작합니다.", "A new run is ready. Starting your program."));
-            string? unfinished = await StartAndFollowAsync(bench.Bench.ProgramRuns, starter, cancellationToken);
+            await starter.PrintAsync(message);
+            string? unfinished = await StartAndFollowAsync(runs, starter, cancellationToken);
 
             // The run may still be waiting, and another program may take it.
             if (unfinished is not null && keptAt is not null) await sources.SupersedeAsync(access.Session, keptAt);
@@ -92,6 +95,19 @@ internal sealed class RunStarter(
         {
             return Unavailable;
         }
+    }
+
+    private async Task<(bool IsAdmitted, string Message)> JoinOrPrepareAsync(
+        LabAccess access, ProgramRuns runs, StarterChannel starter, CancellationToken cancellationToken)
+    {
+        if (await runs.TryJoinAsync(starter.Ended))
+            return (true, T("컨슈머를 기다리는 실행에 참여합니다. 프로그램을 시작합니다.", "Joining the run that is waiting for consumers. Starting your program."));
+
+        if (await prepare.HandleAsync(access.Learner, access.Session, cancellationToken) is not { } prepared) return (false, Unavailable);
+        if (prepared.Problem is { } problem) return (false, problem.Shown());
+        if (benches.FindAwake(access.Session)?.Bench.ProgramRuns != runs) return (false, Unavailable);
+        runs.NoteStarter(starter.Ended);
+        return (true, T("새 실행을 준비했습니다. 프로그램을 시작합니다.", "A new run is ready. Starting your program."));
     }
 
     private async Task<string?> StartAndFollowAsync(ProgramRuns runs, StarterChannel starter, CancellationToken cancellationToken)

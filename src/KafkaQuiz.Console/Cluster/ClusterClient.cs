@@ -252,7 +252,7 @@ internal sealed class ClusterClient : IAsyncDisposable
                     return _connections[node] = connection;
                 }
                 if (_context.Session.Time.GetElapsedTime(patience) >= Patience)
-                    throw JavaException.Execution(JavaException.Kafka("TimeoutException", "Timed out waiting for a node assignment. Call: " + call));
+                    throw Unreachable(node, call);
                 await PauseAsync(cancel);
             }
         }
@@ -261,6 +261,12 @@ internal sealed class ClusterClient : IAsyncDisposable
             _connecting.Release();
         }
     }
+
+    private static JavaException Unreachable(int node, string call) => JavaException.Execution(
+        new("org.apache.kafka.common.errors.TimeoutException", "Timed out waiting for a node assignment. Call: " + call)
+        {
+            IsBrokerUnreachable = node != Any,
+        });
 
     private async Task<KafkaConnection?> TryConnectAsync(int node, CancellationToken cancel)
     {
@@ -275,6 +281,13 @@ internal sealed class ClusterClient : IAsyncDisposable
                     return connection;
             }
             WarnOnce(-1 - i, typed);
+        }
+
+        // A client that has found the cluster no longer depends on its bootstrap servers.
+        foreach (int id in _nodes.Keys.Where(id => id >= 0))
+        {
+            if (await TryConnectAsync(id, cancel) is { } connection)
+                return connection;
         }
         return null;
     }

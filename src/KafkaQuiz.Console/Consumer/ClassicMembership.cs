@@ -48,14 +48,16 @@ internal sealed class ClassicMembership : GroupMembership
         }
         if (_joined && !_isCooperative)
             await revoking();
-        (_subscribed, _rejoin) = (shape, false);
+        // A join that fails is repeated by the next poll.
+        (_subscribed, _rejoin) = (shape, true);
         var before = _isCooperative ? _owned : [];
         var assigned = await JoinAsync(topics, before, cancel);
+        _rejoin = false;
         if (_isCooperative && before.Except(assigned).Any())
         {
             // What was taken away is given up, and the next round gives it to another.
-            await revoking();
             _rejoin = true;
+            await revoking();
         }
         (_joined, _owned) = (true, assigned);
         _heartbeatAt = _context.Session.Time.GetTimestamp();

@@ -35,10 +35,14 @@ public sealed class ConsumerActivity
         public async Task<ConsumedRecord?> NextAsync(RecordSource source, CancellationToken cancel)
         {
             long began = Stopwatch.GetTimestamp();
+            bool wasEmpty = _wasEmpty;
+
+            // A poll that fails and is repeated says nothing about what is left to read.
+            _wasEmpty = false;
             var record = await source.NextAsync(cancel);
 
             // One empty poll proves little: it may only have created the topic, or found a new leader.
-            Volatile.Write(ref _idleAt, record is null && _wasEmpty ? began : 0);
+            Volatile.Write(ref _idleAt, record is null && wasEmpty ? began : 0);
             _wasEmpty = record is null;
             return record;
         }

@@ -54,7 +54,7 @@ internal sealed class ConsumerTool : Tool
         }
         finally
         {
-            await source.CloseAsync(cancel);
+            await Failover.RetryAsync(context, () => source.CloseAsync(cancel));
             context.ErrorLine($"Processed a total of {count} messages");
         }
     }
@@ -69,7 +69,9 @@ internal sealed class ConsumerTool : Tool
             while (!context.Interrupted.IsCancellationRequested)
             {
                 await context.YieldAsync(context.Interrupted);
-                if (await polls.NextAsync(source, cancel) is { } record)
+                ConsumedRecord? record = null;
+                await Failover.RetryAsync(context, async () => record = await polls.NextAsync(source, cancel));
+                if (record is not null)
                     return record;
                 if (context.Session.Time.GetElapsedTime(start).TotalMilliseconds > timeoutMs)
                     throw JavaException.Kafka("TimeoutException", null);

@@ -27,14 +27,19 @@ internal sealed class GroupSource(ToolContext context, ClusterClient client, Con
     /// <summary>The last commit, if it was accepted and no rebalance has followed.</summary>
     private List<(TopicPartition Partition, long Offset)> _committed = [];
 
+    /// <summary>Kept until its offsets are known, because the poll that looks them up may fail and be repeated.</summary>
+    private IReadOnlyList<TopicPartition>? _pendingAssignment;
+
     public override async Task<ConsumedRecord?> NextAsync(CancellationToken cancel)
     {
         if (!await LookAtTopicsAsync(cancel))
             return null;
-        if (await membership.PollAsync(_topics, () => RevokeAsync(cancel), cancel) is { } assignment)
+        _pendingAssignment ??= await membership.PollAsync(_topics, () => RevokeAsync(cancel), cancel);
+        if (_pendingAssignment is { } assignment)
         {
             listener?.Assigned();
             await AssignAsync(assignment, cancel);
+            _pendingAssignment = null;
         }
         if (settings.AutoCommit && IsCommitDue())
             await CommitAsync(cancel);
@@ -68,7 +73,7 @@ internal sealed class GroupSource(ToolContext context, ClusterClient client, Con
     private async Task RevokeAsync(CancellationToken cancel)
     {
         listener?.Revoked();
-        await CommitAsync(cancel);
+        await Failover.RetryAsync(context, () => CommitAsync(cancel));
     }
 
     /// <summary>False while none of the subscribed topics is there.</summary>

@@ -37,9 +37,9 @@ internal sealed class ModernMembership(ClusterClient client, ConsumerSettings se
             SubscribedTopicNames = _epoch == 0 || changed ? names : null,
             TopicPartitions = _epoch == 0 ? [] : _acknowledge ? Owned(topics) : null,
         };
-        (_subscribed, _acknowledge) = (string.Join(',', names), false);
         _sinceHeartbeat.Restart();
         var response = await SendAsync(request, cancel);
+        (_subscribed, _acknowledge) = (string.Join(',', names), false);
         if (response.ErrorCode is ErrorCode.UnknownMemberId or ErrorCode.FencedMemberEpoch)
         {
             // Thrown out: what was owned is another's, and the member joins anew.

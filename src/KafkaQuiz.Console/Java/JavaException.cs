@@ -16,6 +16,9 @@ internal sealed class JavaException(string className, string? message, JavaExcep
     /// <summary>Set on exceptions that stand for a Kafka error code.</summary>
     public ErrorCode? Error { get; init; }
 
+    /// <summary>A broker that the cluster named could not be reached. Another may take over its work.</summary>
+    public bool IsBrokerUnreachable { get; init; }
+
     public List<JavaException> Suppressed { get; } = [];
 
     /// <summary>getMessage() in a string concatenation.</summary>

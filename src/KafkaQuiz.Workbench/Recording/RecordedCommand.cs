@@ -8,6 +8,9 @@ internal sealed partial class RecordedCommand(string text, int start, bool isJob
 {
     private const int TimedOut = 124;
 
+    /// <summary>The jobs that this line started.</summary>
+    private readonly List<RecordedCommand> _jobs = [];
+
     public string Text { get; private set; } = text.Trim();
 
     public int Start => start;
@@ -67,8 +70,8 @@ internal sealed partial class RecordedCommand(string text, int start, bool isJob
             switch (action.Kind)
             {
                 case UserActionKind.Started:
-                    if (action.Job > 0) running.GetValueOrDefault((action.Terminal, 0))?.RemoveJob(action.Text.Trim());
                     commands.Add(running[slot] = new RecordedCommand(action.Text, position, action.Job > 0));
+                    if (action.Job > 0) running.GetValueOrDefault((action.Terminal, 0))?._jobs.Add(running[slot]);
                     break;
                 case UserActionKind.Input:
                     running.GetValueOrDefault(slot)?.Inputs.Add(position);
@@ -79,7 +82,36 @@ internal sealed partial class RecordedCommand(string text, int start, bool isJob
             }
         }
 
+        foreach (var command in commands) command.ResolveJobs();
         return commands;
+    }
+
+    private void ResolveJobs()
+    {
+        foreach (var jobs in _jobs.GroupBy(job => job.Text))
+        {
+            if (TryKeepInLoop([.. jobs])) continue;
+            foreach (var job in jobs) RemoveJob(job.Text);
+        }
+    }
+
+    /// <summary>
+    /// Jobs that may use a loop's variables cannot stand alone. If they end by themselves, the loop runs them one after another instead.
+    /// </summary>
+    /// <param name="jobs">All with the same text.</param>
+    private bool TryKeepInLoop(List<RecordedCommand> jobs)
+    {
+        string jobText = jobs[0].Text;
+        bool canRunInTurn = jobs.TrueForAll(job => job is { End: not null, WasStopped: false, IsConsumer: false, ControlsProcess: false });
+        if (!canRunInTurn || !jobText.Contains('$', StringComparison.Ordinal)) return false;
+
+        string[] around = Text.Split(jobText);
+        if (around.Length == 1 || !Loop().IsMatch(around[0])) return false;
+
+        Text = string.Join(jobText, around.Select(part => LeadingAmpersand().Replace(part, ";")));
+        if (ExitCode == 0 && jobs.Exists(job => job.HasFailed)) ExitCode = 1;
+        foreach (var job in jobs) job.Text = "";
+        return true;
     }
 
     /// <summary>A job is a command of its own, so the line that started it must not start it again.</summary>
@@ -92,6 +124,12 @@ internal sealed partial class RecordedCommand(string text, int start, bool isJob
 
     [GeneratedRegex(@"\bkafka-[a-z-]+(\.sh|\.bat)?\s")]
     private static partial Regex Tool();
+
+    [GeneratedRegex(@"\bfor\s+\w+\s+in\s")]
+    private static partial Regex Loop();
+
+    [GeneratedRegex(@"\A[\s\\]*&(?![&>])")]
+    private static partial Regex LeadingAmpersand();
 
     [GeneratedRegex("""'[^']*'|"(\\.|[^"\\])*"|\\.""", RegexOptions.Singleline)]
     private static partial Regex Quoted();

@@ -360,6 +360,15 @@ since-start:
 since:
   ko: 이 단계를 마친 뒤의 변화만 셉니다. `after`에도 적어야 합니다.
   en: Counts only what happened after this task was done. Name it in `after` too.
+earlier:
+  ko: '`since` 단계까지에 속하는 레코드 수입니다. 미리 보내거나 읽은 레코드를 인정할 때 씁니다.'
+  en: How many records belong to the tasks up to `since`. It lets records count that were sent or read ahead.
+earlier/required:
+  ko: 앞 단계에 필요한 레코드 수입니다. 미리 한 작업에서 이만큼은 빼고 셉니다.
+  en: The records that the earlier tasks need. They never count as work done ahead.
+earlier/expected:
+  ko: '`since` 단계를 마쳤을 때 레코드가 이보다 많으면 미리 작업한 것으로 봅니다.'
+  en: A learner who had more records than this when the `since` task was done has worked ahead.
 same-as-start:
   ko: '`true`면 실습을 시작할 때와 같아야 하고 `false`면 달라야 합니다.'
   en: Must be the same as at the start (`true`), or different (`false`).
@@ -807,6 +816,9 @@ group-read/group:
 group-read/from-start:
   ko: 레코드가 있던 모든 파티션을 시작 오프셋부터 읽었어야 합니다.
   en: Each partition that had records was read from its earliest offset.
+group-read/first-time:
+  ko: '`since` 이전에 이미 읽은 레코드는 세지 않습니다.'
+  en: Records that were already read before `since` do not count.
 group-read/consumers:
   ko: 레코드를 하나 이상 받은 그룹 멤버의 최소 수입니다. 재시작한 컨슈머는 새 멤버입니다.
   en: The minimum number of group members that each received a record. A restarted consumer is a new member.

@@ -21,7 +21,7 @@ internal static class EndOffsetCheck
                 $"{target.Ko}에 지금까지 기록된 레코드가 {Words.MustExist(check.Offset)}", $"{target.En} must have received {counted.En} in total.");
         }
 
-        return Offset(check.Topic, check.Partition, check.Since, check.Offset, expected, scene, p => p.Records, Observed);
+        return Offset(check.Topic, check.Partition, check.Since, check.Offset, expected, scene, p => p.Records, Observed, check.Earlier);
 
         Content.LocalizedText Observed(long value, bool isGrowth) => isGrowth
             ? Words.Sentence(
@@ -67,7 +67,8 @@ internal static class EndOffsetCheck
         Content.LocalizedText expected,
         Scene scene,
         Func<PartitionOffsets, long> kind,
-        Func<long, bool, Content.LocalizedText> observed)
+        Func<long, bool, Content.LocalizedText> observed,
+        EarlierRecords? earlier = null)
     {
         if (!Scene.TryRead(scene.Now.Offsets, topic, expected, out var reading, out var unknown)) return unknown;
         if (reading.Value is not { } offsets) return CheckVerdict.Of(false, expected, Words.NoTopic(topic), reading.Source);
@@ -80,7 +81,8 @@ internal static class EndOffsetCheck
             if (!scene.TryFrom(since, topic, expected, reading.Source, out var from, out unknown)) return unknown;
             if (scene.OffsetsThen(from, topic) is not { } then)
                 return CheckVerdict.Unknown(new NotGradable(NotGradableCause.NotCollected, $"offsets of {topic} then"), expected, reading.Source);
-            value -= partitions.Sum(seen => then.TryGetValue(seen.Partition, out var before) ? kind(before) : 0);
+            long valueThen = partitions.Sum(seen => then.TryGetValue(seen.Partition, out var before) ? kind(before) : 0);
+            value += (earlier?.CountAhead(valueThen) ?? 0) - valueThen;
         }
         return CheckVerdict.Of(condition.Holds(value), expected, observed(value, since is not null), reading.Source);
     }

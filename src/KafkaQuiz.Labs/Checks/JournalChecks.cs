@@ -17,14 +17,24 @@ internal static class JournalChecks
     {
         var expected = JournalWords.Expected(check);
         if (!TryRead(scene, check.Since, check.Topic, expected, out var events, out var source, out var unknown)) return unknown;
-        var delivered = check.IsAnyConsumer ? events.Where(entry => entry.Kind == JournalEventKind.Read) : ReadBy(check.Group, events);
-        var read = delivered.Where(one => one.IsOf(check.Topic, check.Partition)).ToList();
-        var count = read.GroupBy(one => one.Partition).Sum(Different);
-        if (Places(check) is { } places)
+        RecordDigest? digest = null;
+        if (Places(check) is { } places && !RecordDigests.TryRead(scene, places, expected, out _, out digest, out unknown)) return unknown;
+        long CountRecords(List<JournalEvent> reads) =>
+            digest is null ? reads.GroupBy(entry => entry.Partition).Sum(Different) : Among(digest, reads);
+
+        var read = ListReads(check, events);
+        long count = CountRecords(read);
+        if (check.IsFirstTime || check.Earlier is not null)
         {
-            if (!RecordDigests.TryRead(scene, places, expected, out _, out var digest, out unknown)) return unknown;
-            count = Among(digest, read);
+            if (!TryRead(scene, null, check.Topic, expected, out var history, out _, out unknown)) return unknown;
+            var everRead = ListReads(check, history);
+            long before = CountRecords([.. everRead.Except(read)]);
+            long ahead = check.Earlier?.CountAhead(before) ?? 0;
+            long fresh = CountRecords(everRead) - before + ahead;
+            count = check.IsFirstTime ? fresh : Math.Max(count, fresh);
+            if (ahead > 0) (read, events) = (everRead, history);
         }
+
         if (check.Records.Holds(count) && ReadConditions.FindFailure(check, read, events, scene, source) is { } failure) return failure;
         return CheckVerdict.Of(check.Records.Holds(count), expected, JournalWords.Observed(check, count), source);
     }
@@ -251,6 +261,12 @@ internal static class JournalChecks
         var made = topic is null ? -1 : all.Where(one => one.Kind == JournalEventKind.Topic && one.Topic == topic && one.What == "created").Select(one => one.Number).LastOrDefault(-1);
         (events, source) = ([.. all.Where(one => one.Last > Math.Max(position, made))], reading.Source);
         return true;
+    }
+
+    private static List<JournalEvent> ListReads(GroupRead check, IReadOnlyList<JournalEvent> events)
+    {
+        var delivered = check.IsAnyConsumer ? events.Where(entry => entry.Kind == JournalEventKind.Read) : ReadBy(check.Group, events);
+        return [.. delivered.Where(entry => entry.IsOf(check.Topic, check.Partition))];
     }
 
     /// <summary>

@@ -11,7 +11,7 @@ internal static class JournalWords
         var conditions = ListConditions(check).ToList();
         if (conditions.Count == 0) return ExpectedCount(check);
 
-        bool isCountImplied = check is { Value: null, Records: { AtLeast: 1, AtMost: null, EqualTo: null, Not: null } };
+        bool isCountImplied = check is { Value: null, IsFirstTime: false, Records: { AtLeast: 1, AtMost: null, EqualTo: null, Not: null } };
         return Words.Join(isCountImplied ? conditions : conditions.Prepend(ExpectedCount(check)));
     }
 
@@ -35,7 +35,7 @@ internal static class JournalWords
     private static LocalizedText ExpectedCount(GroupRead check)
     {
         var (target, since) = (Words.Target(check.Topic, check.Partition), Words.From(check.Since));
-        var (wanted, which) = (Words.Counted(check.Records, "개", "record"), Words.RecordFilter(null, check.Value));
+        var (wanted, which) = (Words.Counted(check.Records, "개", Noun(check)), Filter(check));
         return Words.Text(
             $"{since.Ko}{Reader(check).Ko} {target.Ko}에서 {which.Ko}레코드를 {wanted.Ko} 읽어야 합니다.",
             $"{Reader(check).En} must have read {wanted.En}{which.En} from {target.En}{since.En}.");
@@ -44,11 +44,19 @@ internal static class JournalWords
     /// <summary>It does not name the partition, which a task may ask for.</summary>
     public static LocalizedText Observed(GroupRead check, long count)
     {
-        var (which, since) = (Words.RecordFilter(null, check.Value), Words.From(check.Since));
+        var (which, since) = (Filter(check), Words.From(check.Since));
         string read = count == 0 ? "읽지 않았습니다." : $"{Words.Number(count)}개 읽었습니다.";
         return Words.Text(
             $"{since.Ko}{Reader(check).Ko} {which.Ko}레코드를 {read}",
-            $"{Reader(check).En} has read {Words.ManyOrNo(count, "record")}{which.En}{since.En}.");
+            $"{Reader(check).En} has read {Words.ManyOrNo(count, Noun(check))}{which.En}{since.En}.");
+    }
+
+    private static string Noun(GroupRead check) => check.IsFirstTime ? "new record" : "record";
+
+    private static LocalizedText Filter(GroupRead check)
+    {
+        var filter = Words.RecordFilter(null, check.Value);
+        return check.IsFirstTime ? new($"{filter.Ko}새 ", filter.En) : filter;
     }
 
     private static LocalizedText Reader(GroupRead check) =>

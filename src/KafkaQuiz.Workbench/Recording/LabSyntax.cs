@@ -11,6 +11,9 @@ internal static class LabSyntax
     /// <summary>The argument that keeps a check out of the requirements that learners see.</summary>
     public const string FindOutKey = "find-out";
 
+    /// <summary>The argument that lets work count that was done ahead. It follows from other rows, and is no choice of its own.</summary>
+    public const string EarlierKey = "earlier";
+
     private const int MaxListed = 4;
     private const int MaxQuotedLength = 60;
 
@@ -57,7 +60,7 @@ internal static class LabSyntax
     /// <summary>Equal for two checks that require the same, whatever their quotes, order of arguments and visibility.</summary>
     public static string Fingerprint(JsonNode? node) => node switch
     {
-        JsonObject map => string.Concat(map.Where(entry => entry.Key != FindOutKey)
+        JsonObject map => string.Concat(map.Where(entry => entry.Key is not (FindOutKey or EarlierKey))
             .OrderBy(entry => entry.Key, StringComparer.Ordinal)
             .Select(entry => $"{entry.Key}({Fingerprint(entry.Value)})")),
         JsonArray list => string.Join(',', list.Select(Fingerprint)),

@@ -92,7 +92,7 @@ internal sealed class RecordedLab
     private JsonObject WriteTask(RecordedTask task)
     {
         List<JsonObject> checks =
-            [.. task.Checks.Where(check => check.IsTicked).Select(check => Names.InCheck(check.Write()).AsObject()),
+            [.. task.Checks.Where(check => check.IsTicked).Select(check => Names.InCheck(LateReading.Write(task, check)).AsObject()),
                 .. ListQuestions(task).Select(question => question.Check)];
         return Map(
             ("id", task.Id),

@@ -16,6 +16,7 @@ internal sealed class RecordedTask
         {
             Start = FindStart(recording, number),
             PreviousTask = number > 1 ? IdOf(number - 1) : null,
+            Previous = previous?.Change,
             Ask = Part.Ask,
             Choices = Part.Choices,
             HasWaited = Part.Actions.Any(action => action.Kind == UserActionKind.Advanced),

@@ -12,6 +12,9 @@ internal sealed record StateChange(PracticeState Before, PracticeState After)
     /// <summary>The id of the task before this one; null for the first.</summary>
     public string? PreviousTask { get; init; }
 
+    /// <summary>What that task changed.</summary>
+    public StateChange? Previous { get; init; }
+
     /// <summary>With two dashes before every option, which the tools also take with one.</summary>
     public string Commands { get; init => field = ToolOptions.WithTwoDashes(value); } = "";
 

@@ -85,6 +85,82 @@ public sealed class ReadRowTests
         Assert.Contains("(`key.separator`, `print.key`) are not checked", note?.En, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_learner_may_send_the_records_of_every_task_and_read_them_all_at_the_end()
+    {
+        await using var author = await WatchAsync(5, "5 records: at-least 2");
+        await SendAsync(author, 1);
+        await author.FinishAsync("Send another.");
+        await SendAsync(author, 10);
+        Assert.Contains("has read at least 10 records", await author.FinishAsync("Send ten."), StringComparison.Ordinal);
+
+        string watch = Start("--topic {topic} --from-beginning");
+        await author.AssertReplaysAsync($$"""
+            right:
+              - { name: reads-last, does: [ {{Produce(3)}}, {{Produce(1)}}, {{Produce(10)}}, {{ReadAll(14)}} ] }
+              - { name: catches-up, does: [ {{Produce(5)}}, {{Produce(1)}}, {{ReadAll(6)}}, {{Produce(10)}}, {{ReadAll(16)}} ] }
+              - { name: fewest, does: [ {{watch}}, {{Produce(2)}}, {{Produce(1)}}, {{Produce(10)}} ] }
+            wrong:
+              - { name: first-task-only, fails: task-2, does: [ {{Produce(5)}}, {{ReadAll(5)}} ] }
+              - { name: too-few, fails: task-3, does: [ {{Produce(2)}}, {{Produce(1)}}, {{Produce(9)}}, {{ReadAll(12)}} ] }
+              - { name: last-unread, fails: task-3, does: [ {{Produce(5)}}, {{Produce(1)}}, {{ReadAll(6)}}, {{Produce(10)}} ] }
+            """);
+    }
+
+    [Fact]
+    public async Task Where_order_matters_neither_surplus_records_nor_rereading_pass_for_a_new_record()
+    {
+        await using var author = await WatchAsync(2, "2 records: any");
+        await SendAsync(author, 1);
+        await author.FinishAsync("Send another and see it arrive.", "came after: yes");
+
+        string first = $"{Produce(3)}, {ReadAll(3)}";
+        await author.AssertReplaysAsync($$"""
+            right:
+              - { name: restarts-consumer, does: [ {{first}}, {{Produce(1)}}, {{ReadAll(4)}} ] }
+            wrong:
+              - { name: surplus, fails: task-2, does: [ {{first}} ] }
+              - { name: rereads-old-records, fails: task-2, does: [ {{first}}, {{ReadAll(3)}}, {{Produce(1)}} ] }
+            """);
+    }
+
+    [Fact]
+    public async Task Optional_records_lower_a_read_count_only_if_the_consumer_read_them()
+    {
+        await using var author = await WatchAsync(5, "5 records: any");
+        await SendAsync(author, 4);
+        async Task<long> CountAsync(string choices) =>
+            (await author.PreviewAsync("Send more.", choices)).Ticked.First(check => check.Check.ContainsKey("group-read")).Amount!.Min;
+
+        Assert.Equal(4, await CountAsync(""));
+        Assert.Equal(3, await CountAsync("4 new records: at-least 3"));
+
+        await author.StopConsumerAsync();
+        await author.ConsumeAsync("--topic shop --from-beginning");
+        Assert.Equal(5, await CountAsync(""));
+    }
+
+    /// <summary>Records a first task that sends records to a consumer, and leaves it running.</summary>
+    private static async Task<Author> WatchAsync(int records, string choices)
+    {
+        var author = await PrepareAsync();
+        await author.ConsumeAsync("--topic shop");
+        await SendAsync(author, records);
+        await author.FinishAsync("Watch some records arrive.", choices);
+        return author;
+    }
+
+    private static async Task SendAsync(Author author, int records)
+    {
+        await author.RunAsync("kafka-console-producer.sh --topic shop", [.. Enumerable.Repeat("tea", records)]);
+        await author.WaitForConsumersAsync();
+    }
+
+    private static string Produce(int records) =>
+        $$"""{ console: "seq {{records}} | kafka-console-producer.sh --bootstrap-server localhost:9092 --topic {topic}" }""";
+
+    private static string ReadAll(int records) => Read($"--from-beginning --max-messages {records}");
+
     private static string Read(string options) => $$"""{ console: "kafka-console-consumer.sh --topic {topic} {{options}}" }""";
 
     private static string Start(string options) =>

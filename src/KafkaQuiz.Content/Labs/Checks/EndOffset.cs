@@ -8,9 +8,14 @@ public sealed record EndOffset(string Topic, int? Partition, Since? Since, Numbe
 {
     public override IReadOnlyList<string> Marks => Labs.Since.Marks(Since);
 
+    internal EarlierRecords? Earlier { get; init; }
+
     internal static CheckForm Form { get; } = new(
         "end-offset",
-        LabShapes.Counting([LabShapes.Topic, LabShapes.OptionalPartition, .. LabShapes.Since]),
+        LabShapes.Counting([LabShapes.Topic, LabShapes.OptionalPartition, .. LabShapes.Since, EarlierRecords.Argument]),
         node => new EndOffset(
-            node["topic"]!.Text, LabShapes.Int(node["partition"]), LabShapes.ReadSince(node), LabShapes.NumberCondition(node)));
+            node["topic"]!.Text, LabShapes.Int(node["partition"]), LabShapes.ReadSince(node), LabShapes.NumberCondition(node))
+        {
+            Earlier = EarlierRecords.Read(node),
+        });
 }

@@ -20,6 +20,11 @@ public sealed record GroupRead(string Group, string Topic, int? Partition, Since
 
     public override IReadOnlyList<string> Marks => Labs.Since.Marks(Since);
 
+    /// <summary><c>first-time</c>: records that were already read before <see cref="Since"/> do not count.</summary>
+    internal bool IsFirstTime { get; init; }
+
+    internal EarlierRecords? Earlier { get; init; }
+
     internal static CheckForm Form { get; } = new(
         "group-read",
         LabShapes.Counting(
@@ -30,8 +35,10 @@ public sealed record GroupRead(string Group, string Topic, int? Partition, Since
             Shapes.Key.Optional("value", LabShapes.Text),
             Shapes.Key.Optional("from-start", Shapes.TruthShape.Any),
             Shapes.Key.Optional("consumers", Shapes.NumberShape.Template(1, 1_000)),
+            Shapes.Key.Optional("first-time", Shapes.TruthShape.Any),
             LabShapes.IfKnown,
             .. LabShapes.Since,
+            EarlierRecords.Argument,
         ]),
         node => new GroupRead(
             node["group"]?.Text ?? "",
@@ -44,5 +51,7 @@ public sealed record GroupRead(string Group, string Topic, int? Partition, Since
             Value = LabShapes.TextCondition(node["value"]),
             FromStart = LabShapes.Truth(node["from-start"]),
             Consumers = LabShapes.Int(node["consumers"]),
+            IsFirstTime = LabShapes.Truth(node["first-time"]),
+            Earlier = EarlierRecords.Read(node),
         });
 }

@@ -27,6 +27,23 @@ internal sealed class ReadConditionProposals(
         { IsRecommended = count.IsTicked && !isImplied && !mayMissBroker, IsUpsetBy = later => later.Saw(JournalKind.Written, topic.Name) };
     }
 
+    /// <summary>Null unless the author read what the task sent, and learners could meet the count by reading old records again.</summary>
+    public ProposedCheck? NewRecord(long maxPrinted)
+    {
+        // A named group resumes after what it has read.
+        if (group is not null || change.Old(topic) is not { } old || !change.EarlierEvents.Any(isCounted)) return null;
+
+        bool ReadsNew(PracticeState state) => ListReads(state).Exists(read => read.To > (old.Partition(read.Partition)?.End ?? 0));
+        if (!ReadsNew(change.After) || maxPrinted < ListReads(change.After).Sum(read => read.To - read.From)) return null;
+
+        bool isImplied = count.Adjusted.Amount!.Min > old.Count;
+        return new(
+            Write("first-time", true),
+            ReadsNew,
+            new($"컨슈머가 `{topic.Name}` 토픽의 새 레코드를 받았습니다", $"A consumer has received a new record from `{topic.Name}`"))
+        { IsRecommended = count.IsTicked && !isImplied && RecordNeeds.Needed(change, topic) > 0 };
+    }
+
     /// <summary>Null unless several members of a named group received records.</summary>
     public ProposedCheck? EachConsumer()
     {

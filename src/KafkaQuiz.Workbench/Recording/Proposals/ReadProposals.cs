@@ -58,6 +58,7 @@ internal static partial class ReadProposals
             var conditions = new ReadConditionProposals(change, change.After.Topic(topic)!, group, change.Decide(counted), IsCounted);
             if (MaxPrinted(change.Commands) >= change.After.Topic(topic)!.Count && conditions.FromStart(who) is { } fromStart)
                 yield return fromStart;
+            if (conditions.NewRecord(MaxPrinted(change.Commands)) is { } newRecord) yield return newRecord;
             if (conditions.EachConsumer() is { } eachConsumer) yield return eachConsumer;
         }
     }
@@ -110,7 +111,23 @@ internal static partial class ReadProposals
 
         long spare = RecordNeeds.Spare(change, topic);
         bool isLimited = count == MaxPrinted(change.Commands) && !change.Ran("--offset");
-        return Math.Clamp((isLimited ? topic.Count : count) - spare, 1, count);
+        return Math.Clamp(isLimited ? topic.Count - spare : count - spare + CountSpareSkipped(change, topic), 1, count);
+    }
+
+    /// <summary>The optional records of earlier tasks do not lower the count of a consumer that began after them.</summary>
+    private static long CountSpareSkipped(StateChange change, TopicState topic)
+    {
+        // A fixed position selects other records in a shorter log.
+        if (change.Ran("--offset", "--reset-offsets") || change.PreviousResetChecks.Count > 0 || topic.IsCompacted) return 0;
+
+        var reads = change.Events.Where(entry => entry.Kind == JournalKind.Read && entry.Topic == topic.Name).ToList();
+        foreach (var first in new[] { change, LateReading.FindFirstUnread(change, topic.Name) })
+        {
+            if (first.Before.Topic(topic.Name) is { } old && reads.TrueForAll(read => read.From >= old.Partition(read.Partition)?.End))
+                return first.SpareBefore(old);
+        }
+
+        return 0;
     }
 
     /// <summary>A fetch brings more records than a consumer with <c>--max-messages</c> prints.</summary>

@@ -1185,6 +1185,12 @@ observed/assignor, required/assignor:
 observed/commits, required/commits:
   ko: 커밋 시점입니다. `prompt`는 기본 자동 커밋보다 빨라야 하고, `manual`은 짧은 주기의 커밋도 허용하지 않습니다.
   en: When commits come. `prompt` is sooner than default auto-commit, and `manual` also rules out short intervals.
+observed/start, required/start:
+  ko: 컨슈머가 토픽의 끝부터 읽기 시작합니다. `any-start`가 필요합니다.
+  en: The consumer starts at the end of the topic. It needs `any-start`.
+observed/idle, required/idle:
+  ko: 입력이 한동안 없어도 컨슈머가 계속 읽습니다.
+  en: The consumer keeps reading after a pause in the input.
 observed/commit-every, required/commit-every:
   ko: 레코드를 이만큼 처리할 때마다 커밋합니다.
   en: The number of records from one commit to the next.

@@ -80,6 +80,8 @@ internal static class ProgramRuleGrading
         ProgramRule.Clients => ClientRule.Describe(GetExercise(check).Required),
         ProgramRule.InOrder => new("키가 같은 결과는 한 파티션에 순서대로 있어야 합니다.", "The results of each key must be in one partition, in order."),
         ProgramRule.Complete => new("빠뜨린 레코드가 없어야 합니다.", "No record may be left out."),
+        ProgramRule.NoDuplicates when check.Exercise is { HasInput: false } =>
+            new("요구한 것보다 많은 레코드가 저장되면 안 됩니다.", "No more records may be stored than are required."),
         ProgramRule.NoDuplicates => new("두 번 저장된 결과가 없어야 합니다.", "No result may be stored twice."),
         _ => Expected(check.Rule, InputNoun.Input),
     };

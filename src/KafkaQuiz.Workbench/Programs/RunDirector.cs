@@ -202,6 +202,7 @@ internal sealed class RunDirector
         _pacer.MeasureTimePerOrder();
         if (_pacer.TimePerOrder * _feed.MaxBatchSize > MaxBatchTime) _feed.MaxBatchSize = (int)(MaxBatchTime / _pacer.TimePerOrder);
         if (_exercise is not null) await _exercise.ProbeCommitsAsync(_pacer);
+        if (_exercise is not null) await _exercise.ProbeIdlingAsync(_pacer);
     }
 
     private Task PlayAsync(ProgramRound round)

@@ -10,6 +10,8 @@ public sealed record ClientTrait(string Name, string Value)
 {
     public const string Members = "members";
     public const string Assignor = "assignor";
+    public const string Start = "start";
+    public const string Idle = "idle";
     public const string Commits = "commits";
     public const string CommitEvery = "commit-every";
     public const string Keys = "keys";
@@ -41,11 +43,18 @@ public sealed record ClientTrait(string Name, string Value)
     /// <summary>Commits that come far more often than <see cref="CommitEvery"/> asks.</summary>
     public const string TooOften = "too-often";
 
+    /// <summary>The pause that tests <see cref="Idle"/>. It outlasts the timeout of 10 s that tutorials often give a consumer.</summary>
+    public const int IdleSeconds = 12;
+
+    private const string Latest = "latest";
+    private const string KeepReading = "keep-reading";
     private const string Cooperative = "cooperative-sticky";
 
     private static readonly OrderedDictionary<string, string[]> requirableValues = new()
     {
         [Assignor] = ["range", "roundrobin", "sticky", Cooperative, BrokerAssignor],
+        [Start] = [Latest],
+        [Idle] = [KeepReading],
         [Commits] = [ManualCommits, PromptCommits],
         [Keys] = ["always", "never"],
         [Acks] = ["none", "leader", "all"],
@@ -53,6 +62,12 @@ public sealed record ClientTrait(string Name, string Value)
         [Compression] = ["gzip", "snappy", "lz4", "zstd"],
         [Transactions] = ["always"],
     };
+
+    /// <summary>The consumer skips the records that were there before it started.</summary>
+    public static ClientTrait StartsAtLatest { get; } = new(Start, Latest);
+
+    /// <summary>The consumer still reads after <see cref="IdleSeconds"/> without input.</summary>
+    public static ClientTrait KeepsReading { get; } = new(Idle, KeepReading);
 
     internal static MapShape Shape { get; } = new(
     [
@@ -97,6 +112,8 @@ public sealed record ClientTrait(string Name, string Value)
         (Assignor, Cooperative) => new("협력적 리밸런싱(cooperative-sticky)을 사용하세요.", "Use cooperative rebalancing (cooperative-sticky)."),
         (Assignor, BrokerAssignor) => new("group.protocol=consumer로 그룹에 참여하세요.", "Join the group with group.protocol=consumer."),
         (Assignor, _) => new($"{Value} 파티션 할당 전략을 사용하세요.", $"Use the {Value} partition assignor."),
+        (Start, _) => new("토픽의 끝(latest)부터 읽기 시작하세요.", "Start reading at the end of the topic (latest)."),
+        (Idle, _) => new("새 레코드가 없어도 종료하지 말고 계속 읽으세요.", "Keep consuming, even when no records arrive for a while."),
         (CommitEvery, _) => new(
             $"자동 커밋을 끄고, 레코드를 {Value}건 처리할 때마다 직접 커밋하세요.", $"Turn auto-commit off, and commit after every {Value} records."),
         (Commits, PromptCommits) => new(
@@ -118,6 +135,11 @@ public sealed record ClientTrait(string Name, string Value)
         (Members, _) => new($"그룹에 동시에 있던 컨슈머는 최대 {Value}개입니다.", $"The most consumers in the group at one time was {Value}."),
         (Assignor, BrokerAssignor) => new("group.protocol=consumer를 사용했습니다.", "The group used group.protocol=consumer."),
         (Assignor, _) => new($"그룹이 {Value} 할당 전략을 사용했습니다.", $"The group used the {Value} assignor."),
+        (Start, "") => new("입력 토픽을 읽은 컨슈머가 없습니다.", "No consumer read the input topic."),
+        (Start, _) => new("컨슈머가 토픽의 처음(earliest)부터 읽기 시작했습니다.", "The consumer started at the beginning of the topic (earliest)."),
+        (Idle, _) => new(
+            $"입력을 {IdleSeconds}초 동안 보내지 않는 사이에 프로그램이 종료되었거나 읽기를 멈췄습니다.",
+            $"The program exited or stopped reading during a {IdleSeconds}-second pause in the input."),
         (CommitEvery, TooOften) => new("요구한 것보다 훨씬 자주 커밋했습니다.", "The program committed far more often than that."),
         (CommitEvery, _) => new(
             "그만큼의 레코드가 도착해도 바로 커밋하지 않았습니다. 타이머에 맞춰 커밋했거나, 더 드물게 커밋했거나, 커밋하지 않았습니다.",

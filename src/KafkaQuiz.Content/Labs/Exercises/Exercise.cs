@@ -45,6 +45,10 @@ public sealed record Exercise(ResultComparison Comparison, string Samples)
     public bool IsRecorded => Inputs.Count > 0;
 
     public IEnumerable<ExerciseRecord> AllResults => Inputs.SelectMany(input => input.AllResults);
+
+    /// <summary>How many records a producer without input must write; null for other programs, or without a fixed number.</summary>
+    public int? CountProducedRecords() =>
+        !HasInput && Inputs.Select(input => input.Results.Count).Distinct().ToList() is [> 0 and var count] ? count : null;
 }
 
 /// <summary>How a program's results are compared with the model's.</summary>

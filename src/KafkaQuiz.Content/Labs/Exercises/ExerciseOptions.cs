@@ -71,6 +71,10 @@ public static class ExerciseOptions
         return trait.Name switch
         {
             ClientTrait.Members or ClientTrait.Assignor => exercise.HasInput ? null : new("입력이 필요합니다.", "It needs an input."),
+            ClientTrait.Start => exercise is { HasInput: true, AcceptsAnyStart: true }
+                ? null
+                : new("입력과 `any-start: true`가 필요합니다.", "It needs an input and `any-start: true`."),
+            ClientTrait.Idle => exercise.Comparison == ResultComparison.Each ? null : needsEach,
             ClientTrait.Commits or ClientTrait.CommitEvery when script.Group is null => needsGroup,
             ClientTrait.Commits or ClientTrait.CommitEvery => exercise.Comparison == ResultComparison.Each ? null : needsEach,
             _ => script.WritesNothing ? needsResults : null,

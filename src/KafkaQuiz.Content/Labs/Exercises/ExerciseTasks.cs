@@ -11,12 +11,20 @@ internal static class ExerciseTasks
     public static LabTask Complete(LabTask task, Exercise? exercise)
     {
         if (exercise is null || task.Check is not ProgramRuleCheck rule) return task;
-        var sentences = (rule.Rule == ProgramRule.Clients ? exercise.Required : []).Select(trait => trait.Ask());
         return task with
         {
-            Ask = ExerciseContract.Join(" ", [task.Ask, .. sentences]),
+            Ask = ExerciseContract.Join(" ", [task.Ask, .. ListRequirements(rule.Rule, exercise)]),
             Check = rule with { Free = exercise.Free, IsOfExercise = true, Exercise = exercise },
             Hints = task.Hints.Any(hint => hint.When is null) ? task.Hints : [.. task.Hints, generalHint],
         };
     }
+
+    private static IEnumerable<LocalizedText> ListRequirements(ProgramRule rule, Exercise exercise) =>
+        (rule, exercise.CountProducedRecords()) switch
+        {
+            (ProgramRule.Clients, _) => exercise.Required.Select(trait => trait.Ask()),
+            (ProgramRule.SameResults, > 1 and var count) => [new($"최소 {count}건이 필요합니다.", $"At least {count} records are required.")],
+            (ProgramRule.NoDuplicates, { } count) => [new($"모두 합쳐 정확히 {count}건이어야 합니다.", $"The total must be exactly {count}.")],
+            _ => [],
+        };
 }

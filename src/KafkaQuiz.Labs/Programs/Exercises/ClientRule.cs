@@ -18,12 +18,47 @@ internal static class ClientRule
 
         // A run that was cut short before the first write or join has shown no settings.
         if (history.Run.Ending != RunEnding.Completed) unmet.RemoveAll(trait => FindSeen(history.Run, trait)!.Value.Length == 0);
+
+        // The time limit may end a run during the pause, while the program is still waiting.
+        if (history.Run.Ending == RunEnding.Deadline) unmet.Remove(ClientTrait.KeepsReading);
         if (unmet.Count == 0) return null;
 
         var summary = Join([new("지키지 않은 조건:", "Not met:"), Describe(unmet)]);
-        var cause = Join([.. unmet.Select(trait => FindSeen(history.Run, trait)!.DescribeMismatch()).Distinct()]);
-        var hint = Join([.. unmet.Select(trait => Advise(trait, isKafkaJs: history.Run.Language == "node"))]);
+        var diagnoses = unmet.ConvertAll(trait => Diagnose(history, trait));
+        var cause = Join([.. diagnoses.Select(found => found.Cause).Distinct()]);
+        var hint = Join([.. diagnoses.Select(found => found.Hint).Distinct()]);
         return history.Explain(summary, cause, [], null, history.Events.Where(entry => Shows(entry, unmet[0]))).WithHint(hint);
+    }
+
+    /// <summary>A commit in another group or of the wrong offset never covers its record, so its timing says nothing.</summary>
+    private static (LocalizedText Cause, LocalizedText Hint) Diagnose(RunHistory history, ClientTrait trait)
+    {
+        bool isKafkaJs = history.Run.Language == "node";
+        if (trait.Name is ClientTrait.Commits or ClientTrait.CommitEvery
+            && history.Run.Exercise?.WrongName is { } wrongName
+            && history.First(RunEventKind.Committed) is null)
+        {
+            return (wrongName, Check(isKafkaJs ? "groupId" : "group.id"));
+        }
+
+        if (trait.Name == ClientTrait.Commits && CommitsOneTooLow(history))
+        {
+            return (
+                new("다음에 읽을 오프셋이 아니라 마지막으로 처리한 레코드의 오프셋을 커밋했습니다.",
+                    "The program committed the offset of the last processed record instead of the next offset to read."),
+                new("마지막으로 처리한 오프셋에 1을 더한 값을 커밋하세요.", "Commit the last processed offset plus one."));
+        }
+
+        return (FindSeen(history.Run, trait)!.DescribeMismatch(), Advise(trait, isKafkaJs));
+    }
+
+    /// <summary>Whether every partition's commit stayed at its last record, although a timer would have had time to pass it.</summary>
+    private static bool CommitsOneTooLow(RunHistory history)
+    {
+        var lastRecords = history.Final.Inputs.GroupBy(record => record.Partition, (_, records) => records.Last());
+        return history.Run.Ending == RunEnding.NoProgress
+            && !history.HasProgramExited
+            && lastRecords.All(record => history.Final.LastCommit(record.Partition)?.Offset == record.Offset);
     }
 
     private static ClientTrait? FindSeen(ProgramRun run, ClientTrait required) =>
@@ -33,6 +68,7 @@ internal static class ClientRule
     {
         ClientTrait.Members or ClientTrait.Assignor => entry.Kind is RunEventKind.Joined or RunEventKind.Assigned or RunEventKind.Left,
         ClientTrait.Commits or ClientTrait.CommitEvery => entry.Kind is RunEventKind.Fetched or RunEventKind.Committed,
+        ClientTrait.Idle => entry.Kind is RunEventKind.Fetched or RunEventKind.Left or RunEventKind.Disconnected,
         _ => false,
     };
 
@@ -44,6 +80,10 @@ internal static class ClientRule
             "모든 컨슈머가 같은 그룹 ID로 `subscribe`를 호출하고, 동시에 계속 읽어야 합니다.",
             "Every consumer must `subscribe` with the same group id, and all must keep reading at the same time."),
         ClientTrait.Assignor => Check(trait.Value == ClientTrait.BrokerAssignor ? "group.protocol" : "partition.assignment.strategy"),
+        ClientTrait.Start => Check(isKafkaJs ? "fromBeginning" : "auto.offset.reset"),
+        ClientTrait.Idle => new(
+            "읽은 레코드가 없을 때 루프를 빠져나가거나, 일정 시간이 지나면 컨슈머를 닫는 코드가 있는지 확인하세요.",
+            "Look for code that leaves the loop after an empty poll, or a timeout that ends the consumer."),
         ClientTrait.Commits => Check(isKafkaJs ? "autoCommit" : "enable.auto.commit"),
         ClientTrait.CommitEvery => new(
             "자동 커밋을 끄고, 처리한 레코드 수를 세어 커밋할 때를 정하세요.", "With auto-commit off, count the processed records to decide when to commit."),

@@ -1,4 +1,5 @@
 using KafkaQuiz.Content;
+using KafkaQuiz.Content.Labs.Exercises;
 
 namespace KafkaQuiz.Labs.Programs.Exercises;
 
@@ -16,6 +17,10 @@ internal static class ExerciseNotices
         "방금 시작한 프로그램은 반영되지 않으며, 지금 보이는 결과는 이전 실행의 것입니다. 프로그램을 종료하고 '새 실행 준비'를 누른 뒤 다시 실행하세요.",
         "The program that you just started does not count, and the result shown is that of the previous run. "
         + "Stop the program, press 'Prepare a new run', and start it again.");
+
+    public static LocalizedText InputPaused { get; } = new(
+        $"프로그램이 계속 읽는지 확인하려고 입력을 {ClientTrait.IdleSeconds}초 동안 멈춥니다.",
+        $"The lab pauses the input for {ClientTrait.IdleSeconds} s to check that your program keeps reading.");
 
     public static LocalizedText WrongGroup(string used, string required) => new(
         $"프로그램이 '{Shorten(used)}' 그룹을 쓰고 있습니다. 이 실습은 '{required}' 그룹을 채점하므로 group.id를 바꾸세요.",

@@ -170,6 +170,16 @@ internal sealed class ExerciseRules(RunHistory history, Exercise exercise)
 
     private RuleViolation ExplainRepeat(ExerciseRecord repeated)
     {
+        // With free values, every further record of a producer matches an expected one, although it need not be a copy.
+        if (exercise.CountProducedRecords() is { } count && Outcome.Differences.Count == 0 && history.First(RunEventKind.AckLost) is null)
+        {
+            var surplus = history.Explain(
+                new("레코드가 너무 많이 저장되었습니다.", "Too many records were stored."),
+                new($"프로그램이 요구한 {count}건보다 많이 보냈습니다.", $"The program sent more than the required {count}."),
+                [], null);
+            return WithRecords(surplus, [Show(new("초과한 레코드", "Extra record"), repeated, false)]);
+        }
+
         var violation = history.Explain(
             new("같은 결과가 너무 여러 번 저장되었습니다.", "A result was stored too often."),
             new("같은 결과를 다시 썼거나, 멱등성 없이 쓰기를 재시도했습니다.", "The program wrote it again, or retried a write without idempotence."),

@@ -6,12 +6,16 @@ using KafkaQuiz.Labs.Tallies;
 using KafkaQuiz.Practice.Groups.Classic;
 using KafkaQuiz.Practice.Groups.Consumer;
 using KafkaQuiz.Protocol;
+using KafkaQuiz.Protocol.Messages;
 
 namespace KafkaQuiz.Bench.Programs.Exercises;
 
 /// <summary>Collects what the broker sees of a program's consumers and producers. Only on the loop.</summary>
 internal sealed class ClientObserver(RunRecorder run)
 {
+    /// <summary>The timestamp with which ListOffsets asks for the beginning of a partition.</summary>
+    private const long EarliestTimestamp = -2;
+
     /// <summary>Consumers that a program starts together join within this time.</summary>
     private static readonly TimeSpan JoinTime = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(300);
@@ -19,6 +23,8 @@ internal sealed class ClientObserver(RunRecorder run)
     private readonly HashSet<ClientTrait> _ofWrites = [];
     private string _assignor = "";
     private bool _couldHaveCompressed;
+    private bool _hasFetched;
+    private bool _hasLookedUpEnd;
 
     /// <summary>The most consumers that shared the input in one group.</summary>
     public int Members { get; private set; }
@@ -27,6 +33,9 @@ internal sealed class ClientObserver(RunRecorder run)
 
     /// <summary>What <see cref="CommitProbe"/> and <see cref="BatchCommits"/> have found out.</summary>
     public List<ClientTrait> Commits { get; } = [];
+
+    /// <summary>What <see cref="IdleProbe"/> has found out; null if it has not run.</summary>
+    public ClientTrait? Idle { get; set; }
 
     /// <summary>Whether the model solution started at the end of the input.</summary>
     public bool StartsAtEnd { get; set; }
@@ -59,6 +68,18 @@ internal sealed class ClientObserver(RunRecorder run)
         while (!run.IsOver && IsRebalancing && run.Elapsed < deadline) await run.DelayAsync(PollInterval);
     }
 
+    /// <summary>
+    /// Both ends of an empty input are offset 0, so only the lookup shows where a consumer means to start. A lookup by time counts as the
+    /// end. One of the beginning proves nothing, because a program may seek afterwards or ask for both watermarks.
+    /// </summary>
+    public void ObserveStart(IRequest request)
+    {
+        _hasFetched |= request is FetchRequest fetch && fetch.Topics.Any(topic => run.IsInput(topic.Topic, topic.TopicId));
+        if (request is not ListOffsetsRequest lookup) return;
+        var partitions = lookup.Topics.Where(topic => topic.Name == run.Script.Input.Name).SelectMany(topic => topic.Partitions);
+        _hasLookedUpEnd |= partitions.Any(partition => partition.Timestamp != EarliestTimestamp);
+    }
+
     public void NoteWrite(RunEvent write, CompressionType compression, List<Record> records)
     {
         _ofWrites.Add(new(ClientTrait.Acks, write.Number switch { 0 => "none", 1 => "leader", _ => "all" }));
@@ -79,6 +100,8 @@ internal sealed class ClientObserver(RunRecorder run)
     {
         yield return new(ClientTrait.Members, Members.ToString(CultureInfo.InvariantCulture));
         yield return new(ClientTrait.Assignor, _assignor);
+        yield return _hasLookedUpEnd ? ClientTrait.StartsAtLatest : new(ClientTrait.Start, _hasFetched ? "earliest" : "");
+        if (Idle is not null) yield return Idle;
         foreach (var trait in Commits) yield return trait;
         foreach (string name in new[] { ClientTrait.Keys, ClientTrait.Acks, ClientTrait.Idempotence, ClientTrait.Transactions })
             yield return Summarize(name, otherwise: "");

@@ -22,6 +22,7 @@ internal sealed class ExerciseRun
     private readonly ModelRecording? _recording;
     private readonly ClientObserver _clients;
     private readonly SetupMistakes _mistakes;
+    private readonly IdleProbe _idle;
     private DeferredInput? _deferred;
     private int _awaitedMembers;
     private bool _hasWaitedForMembers;
@@ -35,6 +36,7 @@ internal sealed class ExerciseRun
         _mistakes = new SetupMistakes(run, _clients);
         Feed = new ExerciseFeed(run, _input, HiddenResults.ListCases(_exercise));
         Writes = new ExerciseWrites(run, Feed, _clients);
+        _idle = new IdleProbe(run, Feed, _clients);
     }
 
     public ExerciseFeed Feed { get; }
@@ -53,6 +55,7 @@ internal sealed class ExerciseRun
 
     /// <inheritdoc cref="ProgramRun.Notice"/>
     public LocalizedText? Notice => _mistakes.Notice
+        ?? (_idle.IsPausing && !_run.IsOver ? ExerciseNotices.InputPaused : null)
         ?? (_clients.Members < _awaitedMembers ? ExerciseNotices.AwaitsMembers(_clients.Members, _awaitedMembers, MemberTimeout) : null);
 
     /// <inheritdoc cref="SetupMistakes.Observe"/>
@@ -60,6 +63,7 @@ internal sealed class ExerciseRun
     {
         _mistakes.Observe(request, groupOfInput, connection);
         if (_run.IsOver) return;
+        _clients.ObserveStart(request);
         _clients.ObserveGroups();
         _deferred?.Observe(request);
 
@@ -116,6 +120,14 @@ internal sealed class ExerciseRun
             _clients.Commits.Add(await probe);
             await pacer.WaitUntilCaughtUpAsync();
         }
+    }
+
+    /// <summary>Finds out whether the program outlasts a pause in the input, if that is graded. Call it after the first round.</summary>
+    public async Task ProbeIdlingAsync(RunPacer pacer)
+    {
+        if (_run.IsOver || !_exercise.Required.Contains(ClientTrait.KeepsReading)) return;
+        await _idle.ObserveAsync();
+        await pacer.WaitUntilCaughtUpAsync();
     }
 
     public Task WaitForLastCommitsAsync(RunPacer pacer) => _run.Script.Group is not null && _exercise.RecordsPerCommit is { } size

@@ -12,6 +12,16 @@ internal static class ExerciseTree
 {
     /// <summary>What <see cref="ProgramRule.SameResults"/> asks of a program that writes nothing.</summary>
     private static readonly LocalizedText readEverything = new("입력 토픽의 레코드를 처음부터 모두 읽으세요.", "Read every record of the input topic.");
+    private static readonly LocalizedText readArrivals =
+        new("입력 토픽에 도착하는 레코드를 모두 읽으세요.", "Read every record that arrives in the input topic.");
+
+    /// <summary>The texts that differ for a producer without input.</summary>
+    private static readonly Dictionary<ProgramRule, LocalizedText> producerAsks = new()
+    {
+        [ProgramRule.SameResults] = new("설명에 맞는 레코드를 보내세요.", "Send the described records."),
+        [ProgramRule.Complete] = new("보낸 레코드가 빠짐없이 저장되게 하세요.", "Lose nothing: make sure that every record is stored."),
+        [ProgramRule.NoDuplicates] = new("요구한 개수보다 많은 레코드가 저장되지 않게 하세요.", "Store no more records than required."),
+    };
 
     /// <summary>The rules that an author can tick, each with the text of its task.</summary>
     public static IReadOnlyDictionary<ProgramRule, LocalizedText> Asks { get; } = new OrderedDictionary<ProgramRule, LocalizedText>
@@ -94,10 +104,16 @@ internal static class ExerciseTree
         foreach (var rule in Enum.GetValues<ProgramRule>().Where(rule => ExerciseOptions.FindObstacle(script, rule) is not null))
             SetTask(lab, rule, points: null);
 
-        var (fitting, other) = (Asks[ProgramRule.SameResults], readEverything);
-        if (script.WritesNothing) (fitting, other) = (other, fitting);
-        foreach (var task in lab["tasks"]!.AsArray().Where(task => JsonNode.DeepEquals(task!["ask"], WriteText(other))))
-            task!["ask"] = WriteText(fitting);
+        UpdateAsks(lab, script);
+    }
+
+    /// <summary>The text of a rule's task for this kind of program.</summary>
+    public static LocalizedText ChooseAsk(ProgramRule rule, ProgramScript script)
+    {
+        var exercise = script.Exercise!;
+        if (!exercise.HasInput) return producerAsks.GetValueOrDefault(rule, Asks[rule]);
+        if (rule != ProgramRule.SameResults || !script.WritesNothing) return Asks[rule];
+        return exercise.AcceptsAnyStart ? readArrivals : readEverything;
     }
 
     /// <summary>Adds or changes the task of a rule, or without points removes it.</summary>
@@ -128,6 +144,19 @@ internal static class ExerciseTree
     {
         if (value is null or JsonArray { Count: 0 } or JsonObject { Count: 0 }) parent.AsObject().Remove(key);
         else parent[key] = value;
+    }
+
+    /// <summary>Replaces only generated texts, so that an author's own stay.</summary>
+    private static void UpdateAsks(JsonNode lab, ProgramScript script)
+    {
+        var generated = Asks.Concat(producerAsks)
+            .Append(new(ProgramRule.SameResults, readEverything))
+            .Append(new(ProgramRule.SameResults, readArrivals));
+        foreach (var (rule, text) in generated)
+        {
+            foreach (var task in lab["tasks"]!.AsArray().Where(task => JsonNode.DeepEquals(task!["ask"], WriteText(text))))
+                task!["ask"] = WriteText(ChooseAsk(rule, script));
+        }
     }
 
     private static JsonObject WriteText(LocalizedText text) => new() { ["ko"] = text.Ko, ["en"] = text.En };

@@ -47,7 +47,10 @@ internal sealed class ProgramForm(IFormCollection fields)
     public static List<ClientTrait> ListTraits(ProgramScript script)
     {
         var exercise = script.Exercise!;
-        var traits = exercise.Observed.Concat(exercise.Required).GroupBy(trait => trait.Name, (_, alike) => alike.Last())
+
+        // A recording does not test these two. The model's passing run does, before the lab is published.
+        ClientTrait[] untested = [ClientTrait.StartsAtLatest, ClientTrait.KeepsReading];
+        var traits = exercise.Observed.Concat(untested).Concat(exercise.Required).GroupBy(trait => trait.Name, (_, alike) => alike.Last())
             .Select(trait => trait == StrictCommits ? trait with { Value = ClientTrait.PromptCommits } : trait);
         return [.. traits.Where(trait => ExerciseOptions.FindObstacle(script, trait) is null)];
     }
@@ -111,7 +114,9 @@ internal sealed class ProgramForm(IFormCollection fields)
         // The page offers these only once there are results.
         if (exercise.IsRecorded)
         {
-            exercise = exercise with { Required = ReadRequiredTraits(script), AcceptsAnyStart = Has("anyStart", "on") };
+            var required = ReadRequiredTraits(script);
+            bool defersInput = Has("anyStart", "on") || required.Contains(ClientTrait.StartsAtLatest);
+            exercise = exercise with { Required = required, AcceptsAnyStart = defersInput };
             SetTasks(tree, hasClientRule: exercise.Required.Count > 0);
             List<string> free = [.. ListParts(script).Where(part => !Has("compared", part))];
             bool isUnchanged = free.ToHashSet().SetEquals(exercise.Free);

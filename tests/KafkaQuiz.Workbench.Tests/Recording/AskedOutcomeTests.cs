@@ -366,6 +366,23 @@ public sealed class AskedOutcomeTests
         await author.AssertReplaysAsync(question == "How many partitions" ? attempts : "");
     }
 
+    [Theory]
+    [InlineData("", "right:", "")]
+    [InlineData("0 records: yes", "wrong:", "fails: task-1,")]
+    public async Task A_recreated_topic_must_stay_empty_if_the_author_says_so(string choices, string kind, string outcome)
+    {
+        await using var author = await PrepareAsync(1, Create);
+        await author.RunAsync("kafka-topics.sh --delete --topic shop");
+        await author.RunAsync(Create + " --partitions 3");
+        await author.FinishAsync("Recreate `shop`.", choices);
+
+        await author.AssertReplaysAsync($$"""
+            {{kind}}
+              - { name: sends-a-record, {{outcome}} does: [ { console: "kafka-topics.sh --delete --topic {topic}" },
+                  { console: "kafka-topics.sh --create --topic {topic} --partitions 3" }, { produce: { topic: "{topic}", records: 1 } } ] }
+            """);
+    }
+
     private static async Task<Author> PrepareAsync(int brokers, params string[] commands)
     {
         var author = await Author.StartAsync(brokers);

@@ -22,6 +22,7 @@ internal sealed partial class RemovalProposals(StateChange change, TopicState to
         .. Deletion().Select(check => check with { IsRecommended = check.Shortfall is null && IsDeletionCaused() }),
         .. Compaction().Select(check => IsCompactionCaused() ? check : check with { IsRecommended = false }),
         .. Survivors(),
+        .. LeftEmpty(),
     ];
 
     /// <summary>Whether the task shortened the retention so much that the records may be gone before a learner reads them.</summary>
@@ -46,6 +47,11 @@ internal sealed partial class RemovalProposals(StateChange change, TopicState to
         state => state.Topic(Name)?.Count,
         new($"`{Name}` 토픽에 레코드가 {Slot}개 있습니다", $"`{Name}` has {Counted(0, "record")}"))
     { IsDelayed = true };
+
+    /// <summary>A recreated topic that was empty before. By default a learner may try it out.</summary>
+    private IEnumerable<ProposedCheck> LeftEmpty() => old is null && topic.End == 0 && change.Before.Topic(Name) is { Count: 0 }
+        ? [Emptied() with { IsRecommended = false, IsDelayed = false }]
+        : [];
 
     /// <summary>The latest values that the text quotes. Values that were sent in another order leave others.</summary>
     private IEnumerable<ProposedCheck> Survivors()

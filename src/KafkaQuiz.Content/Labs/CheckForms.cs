@@ -80,6 +80,7 @@ internal static class CheckForms
         CommitAfter.Form,
         CreationStalled.Form,
         TopicInherited.Form,
+        CreatedExplicitly.Form,
         ChangedInPlace.Form,
         InOrder.Form,
         CreatedAfterFailover.Form,

@@ -861,6 +861,9 @@ created-after-failover:
 topic-inherited:
   ko: 파티션 수, 복제 계수, 배치를 지정하지 않고 토픽을 만들었습니다(연습 클러스터).
   en: The topic was created without a partition count, replication factor or assignment (practice clusters).
+created-explicitly:
+  ko: 토픽이 있고, 프로듀서나 컨슈머 때문에 자동 생성된 것이 아닙니다(연습 클러스터).
+  en: The topic exists, and was not auto-created for a producer or consumer (practice clusters).
 changed-in-place:
   ko: 토픽을 삭제한 적이 없거나, 다시 만든 뒤에 변경했습니다(연습 클러스터).
   en: The topic was never deleted, or was changed after it was created again (practice clusters).

@@ -188,14 +188,26 @@ internal static class JournalChecks
         entry => entry.Kind == JournalEventKind.Deleted && entry.IsOf(check.Topic, check.Partition)
             && (check.By is null || entry.What == check.By));
 
-    public static CheckVerdict Evaluate(BrokerEvent check, Scene scene) => Count(
-        scene,
-        check.Since,
-        null,
-        check.Count,
-        JournalWords.Events(check),
-        entry => entry.Kind == JournalEventKind.Node && (check.Broker is null || entry.Broker == check.Broker)
-            && entry.What is { } happened && check.What.Contains(happened));
+    public static CheckVerdict Evaluate(BrokerEvent check, Scene scene)
+    {
+        var name = JournalWords.Events(check);
+        var expected = name.Expected(check.Count, check.Since);
+        if (!TryRead(scene, check.Since, null, expected, out var events, out var source, out var unknown)) return unknown;
+
+        var happened = events.Where(entry => entry.Kind == JournalEventKind.Node && (check.Broker is null || entry.Broker == check.Broker))
+            .Select(entry => entry.What).OfType<string>().ToList();
+        int count = happened.Count(check.What.Contains);
+        var observed = name.Observed(count, check.Since);
+        if (check.What is ["stopped"] && count < check.Count.AtLeast && happened.Contains("killed"))
+        {
+            var advice = Words.Text(
+                "강제 종료(kill -9)는 인정되지 않습니다. 브로커를 다시 시작한 뒤 kafka-server-stop.sh나 옵션 없는 kill로 종료하세요.",
+                "A forced stop (kill -9) does not count. Start the broker again, then stop it with kafka-server-stop.sh or a plain kill.");
+            observed = Words.Join(observed, advice);
+        }
+
+        return CheckVerdict.Of(check.Count.Holds(count), expected, observed, source);
+    }
 
     public static CheckVerdict Evaluate(LeaderElected check, Scene scene) => Count(
         scene,

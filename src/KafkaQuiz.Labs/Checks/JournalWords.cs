@@ -165,7 +165,9 @@ internal static class JournalWords
     public static EventName Events(BrokerEvent check)
     {
         var broker = check.Broker is { } id ? Words.Brokers([id]) : Words.Text("브로커", "a broker");
-        var what = Words.Join(check.What.Select(NodeEvent), " 또는 ", " or ");
+        var what = check.What is ["stopped"]
+            ? Words.Text("정상 종료", "shut down cleanly")
+            : Words.Join(check.What.Select(NodeEvent), " 또는 ", " or ");
         return new($"{broker.Ko}가 {what.Ko}된", "occasion", $" on which {broker.En} was {what.En}")
         {
             Passive = (broker.En, "has", what.En),

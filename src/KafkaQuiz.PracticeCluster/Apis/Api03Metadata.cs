@@ -76,7 +76,7 @@ internal static class Api03Metadata
             missing.ErrorCode = ErrorCode.InvalidTopicException;
         else if (autoCreate && cluster.Quorum.IsActive)
         {
-            var creation = new TopicCreation(wanted.Name!);
+            var creation = new TopicCreation(wanted.Name!) { IsAutomatic = true };
             var (code, _) = creation.Check(cluster);
             // It is not there yet: a client asks again (AutoTopicCreationManager).
             if (code == ErrorCode.None)

@@ -24,6 +24,9 @@ internal sealed record TopicCreation(string Name)
 
     public IReadOnlyDictionary<string, string> Configs { get; init; } = new Dictionary<string, string>();
 
+    /// <summary>Whether <c>auto.create.topics.enable</c> causes it, rather than a request to create the topic.</summary>
+    public bool IsAutomatic { get; init; }
+
     private List<List<int>> _placed = [];
 
     /// <summary>Checks everything and places the replicas without making anything.</summary>
@@ -47,6 +50,8 @@ internal sealed record TopicCreation(string Name)
             cluster.Machine.Journal.Note(JournalKind.Topic, entry => entry with { Topic = Name, What = "created" });
         if (!topic.IsInternal && PartitionCount == -1 && ReplicationFactor == -1 && Assignments.Count == 0)
             cluster.Machine.Journal.Note(JournalKind.Topic, entry => entry with { Topic = Name, What = "inherited" });
+        if (!topic.IsInternal && IsAutomatic)
+            cluster.Machine.Journal.Note(JournalKind.Topic, entry => entry with { Topic = Name, What = "auto-created" });
         cluster.Quorum.Wrote(1 + _placed.Count + Configs.Count);
         return topic;
     }

@@ -91,7 +91,7 @@ internal sealed class CheckAdvisor(AttemptPlayer player, AttemptTrace solution, 
     {
         try
         {
-            foreach (var proposal in proposals.DistinctBy(proposal => proposal.Key).Take(MaxProposalsPerMistake))
+            foreach (var proposal in proposals.DistinctBy(proposal => proposal.Key).Where(IsNew).Take(MaxProposalsPerMistake))
             {
                 var tree = JsonNode.Parse(Definition.Canonical)!;
                 LabEdits.AddSuggestion(tree, proposal.Task, proposal.Check);
@@ -107,6 +107,10 @@ internal sealed class CheckAdvisor(AttemptPlayer player, AttemptTrace solution, 
 
         return null;
     }
+
+    /// <summary>A check that the task already has would only use up one of the tries.</summary>
+    private bool IsNew(TaskCheck proposal) => !LabEdits.ListParts(JsonNode.Parse(Definition.Canonical)!, proposal.Task)
+        .Select(LabSyntax.Fingerprint).Contains(LabSyntax.Fingerprint(proposal.Check.Check));
 
     private async Task<bool> AcceptsSolutionAsync(LabDefinition stricter, CancellationToken cancel)
     {

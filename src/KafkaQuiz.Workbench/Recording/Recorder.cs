@@ -39,6 +39,11 @@ internal sealed class Recorder(Workbench bench)
         if (Log.Running.Count > 0)
             await Task.WhenAny(Task.WhenAll(bench.Terminals.Select(terminal => terminal.WhenIdle)), Task.Delay(Linger, cancel));
         if (FindObstacle(recording) is { } obstacle) return (recording, obstacle);
+
+        // Before settling, because a consumer without a broker may never become idle.
+        var current = recording.Parts[^1] with { After = await PracticeState.CaptureAsync(bench) };
+        var outage = recording.Open == 0 ? TotalOutage.FindProblem(current) : TotalOutage.FindProblemInTask(current);
+        if (outage is not null) return (recording, outage);
         await SettleAsync(cancel);
 
         var observed = await ObserveAsync(recording);

@@ -97,7 +97,10 @@ public sealed class AskedOutcomeTests
 
         await author.RunAsync("kafka-server-stop.sh --node-id=3");
         await author.AdvanceAsync(10);
-        Assert.EndsWith("partition 2 of `shop` went down", await TickedAsync(author, "Stop its leader."), StringComparison.Ordinal);
+        Assert.EndsWith(
+            "partition 2 of `shop` went down; A broker was shut down cleanly, not killed",
+            await TickedAsync(author, "Stop its leader."),
+            StringComparison.Ordinal);
     }
 
     [Fact]

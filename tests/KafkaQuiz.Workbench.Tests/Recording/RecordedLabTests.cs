@@ -113,7 +113,10 @@ public sealed class RecordedLabTests
         int leader = author.Recording.Parts[^1].Before.Topic("safe")!.Partitions[0].Leader;
         await author.RunAsync($"kafka-server-stop.sh --node-id={leader}");
         await author.AdvanceAsync(10);
-        Assert.EndsWith("another took over", await author.FinishAsync("Stop the leader."), StringComparison.Ordinal);
+        Assert.EndsWith(
+            "another took over; A broker was shut down cleanly, not killed",
+            await author.FinishAsync("Stop the leader."),
+            StringComparison.Ordinal);
         await author.RunAsync(Producer + "safe", "lost");
         Assert.Equal(
             "`safe` refused a write with `NotEnoughReplicas`; The cluster has exactly 2 running brokers",

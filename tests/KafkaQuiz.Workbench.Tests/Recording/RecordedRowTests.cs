@@ -1,5 +1,6 @@
 using KafkaQuiz.Bench.Recording;
 using KafkaQuiz.Content.Labs;
+using KafkaQuiz.Labs.Verdicts.Rendering;
 using KafkaQuiz.Replays.Mistakes;
 using KafkaQuiz.TestKit;
 
@@ -102,6 +103,128 @@ public sealed class RecordedRowTests
         await author.RunAsync("kafka-topics.sh --delete --topic shop");
 
         Assert.Equal("`shop` is deleted; `stock` exists", await author.FinishAsync("Delete the first one."));
+    }
+
+    [Fact]
+    public async Task A_clean_stop_is_required_and_a_killed_broker_can_be_started_and_stopped_again()
+    {
+        await using var author = await Author.StartAsync(3);
+        await author.Bench.ActAsync(BrokerAction.Stop, 3);
+        await author.FinishAsync();
+        await author.Bench.ActAsync(BrokerAction.Start, 3);
+        await author.AdvanceAsync(10);
+        await author.FinishAsync("Start the broker.");
+        await author.RunAsync("kafka-server-stop.sh --node-id=3");
+        await author.AdvanceAsync(10);
+        Assert.Empty((await author.PreviewAsync("Stop one.", "running brokers: no")).Ticked);
+        await author.FinishAsync("Stop one.");
+
+        const string Start = "{ start-broker: 3 }, { advance: 15s }";
+        const string Kill = "{ kill-broker: 3 }, { advance: 15s }";
+        await author.AssertReplaysAsync($$"""
+            right:
+              - { name: another, does: [ {{Start}}, { stop-broker: 2 }, { advance: 15s } ] }
+              - { name: repairs, does: [ {{Start}}, {{Kill}}, {{Start}}, { stop-broker: 3 }, { advance: 15s } ] }
+            wrong:
+              - { name: kills, fails: task-2, does: [ {{Start}}, {{Kill}} ] }
+            """);
+    }
+
+    [Theory]
+    [InlineData("kill", true)]
+    [InlineData("kill -INT", true)]
+    [InlineData("kill -9", false)]
+    public async Task The_signal_decides_whether_a_stop_is_clean(string kill, bool isClean)
+    {
+        await using var author = await Author.StartAsync(3);
+        await author.FinishAsync();
+        await author.RunAsync($"{kill} {author.Bench.Machine.Servers.First(server => server.NodeId == 3).ProcessId}");
+        await author.AdvanceAsync(15);
+
+        Assert.Equal(isClean, (await author.FinishAsync("Stop one.")).Contains("cleanly", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData(1, true)]
+    [InlineData(1, false)]
+    [InlineData(3, true)]
+    [InlineData(3, false)]
+    public async Task Stopping_all_brokers_is_refused_unless_the_preparation_starts_them_again(int brokers, bool isPreparation)
+    {
+        await using var author = await Author.StartAsync(brokers);
+        if (!isPreparation) await author.FinishAsync();
+        await author.RunAsync("kafka-server-stop.sh");
+
+        var (_, problem) = await new Recorder(author.Bench).FinishAsync(author.Recording, TestContext.Current.CancellationToken);
+
+        Assert.StartsWith("All brokers were stopped", problem?.En, StringComparison.Ordinal);
+        for (int broker = 1; broker <= brokers; broker++) await author.Bench.ActAsync(BrokerAction.Start, broker);
+        await author.AdvanceAsync(15);
+        var (_, afterRestart) = await new Recorder(author.Bench).FinishAsync(author.Recording, TestContext.Current.CancellationToken);
+        Assert.Equal(isPreparation ? null : problem, afterRestart);
+    }
+
+    [Fact]
+    public async Task Replication_has_a_row_although_the_lab_starts_with_one_running_broker()
+    {
+        await using var author = await Author.StartAsync(3);
+        for (int broker = 2; broker <= 3; broker++) await author.Bench.ActAsync(BrokerAction.Stop, broker);
+        await author.FinishAsync();
+        for (int broker = 2; broker <= 3; broker++) await author.Bench.ActAsync(BrokerAction.Start, broker);
+        await author.AdvanceAsync(15);
+        await author.RunAsync(Create + " --replication-factor 3");
+
+        Assert.Contains("exactly 3 replicas", await author.FinishAsync("Start the others, and create `shop`."), StringComparison.Ordinal);
+        await author.AssertReplaysAsync();
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData(" --partitions 1 --replication-factor 1")]
+    public async Task Publishing_offers_a_check_against_an_auto_created_topic(string options)
+    {
+        await using var author = await PrepareAsync("true");
+        await author.RunAsync(Create + options);
+        await author.FinishAsync("Create `shop`.");
+        await author.RunAsync(Send, "tea");
+        await author.FinishAsync("Send a message.");
+
+        var skipped = (await TryMistakesAsync(author)).First(mistake => mistake.Id.StartsWith("skip-", StringComparison.Ordinal));
+
+        Assert.Equal(("task-1", MistakeOutcome.Passes), (skipped.Task, skipped.Outcome));
+        Assert.NotNull(skipped.Suggestion?.Check["created-explicitly"]);
+    }
+
+    [Fact]
+    public async Task An_auto_created_topic_fails_where_the_author_rules_it_out_until_it_is_created_again()
+    {
+        const string Auto = """{ console: { run: "kafka-console-producer.sh --topic {topic}", input: tea } }""";
+        const string Delete = """{ delete-topic: { topic: "{topic}" } }""";
+        await using var author = await PrepareAsync("true");
+        await author.RunAsync(Create);
+        await author.FinishAsync("Create `shop`.", "explicitly: yes");
+        await author.RunAsync(Send, "tea");
+        await author.FinishAsync("Send a message.");
+
+        await author.AssertReplaysAsync($$"""
+            right:
+              - { name: repairs, does: [ {{Auto}}, {{Delete}}, { create-topic: { topic: "{topic}", partitions: 1 } }, {{Auto}} ] }
+            wrong:
+              - { name: only-sends, fails: task-1, does: [ {{Auto}} ] }
+            """);
+    }
+
+    [Fact]
+    public async Task Required_values_are_listed_as_they_were_typed()
+    {
+        await using var author = await PrepareAsync(Create + " --partitions 3");
+        await author.RunAsync(Spread, "tea", "rice", "salt", "oil", "ice");
+        await author.FinishAsync("Send `tea`, `rice`, `salt`, `oil` and `ice`.");
+        var lab = OwnLab.Read(author.Yaml, "own-0123456789abcdef", ShippedCourse.Loaded.Content!).Lab!.For(1);
+
+        var listed = TaskRequirements.List(lab, lab.Tasks[0], null).Select(sentence => sentence.En);
+
+        Assert.Matches("tea.*rice.*salt.*oil.*ice", string.Join(' ', listed));
     }
 
     private static async Task<Author> PrepareAsync(string command)

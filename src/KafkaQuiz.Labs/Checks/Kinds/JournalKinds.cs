@@ -84,6 +84,18 @@ internal static class JournalKinds
             Role = _ => CheckRole.Condition,
             GivesAway = null,
         },
+        new CheckKind<CreatedExplicitly>
+        {
+            Evaluator = (check, scene) => Waive(check, scene) ?? CreatedExplicitlyCheck.Evaluate(check, scene),
+            Needs = (check, needs) =>
+            {
+                needs.Topic(check.Topic);
+                needs.JournalOf(check.Topic);
+            },
+            Subjects = null,
+            Role = _ => CheckRole.Condition,
+            GivesAway = null,
+        },
         new CheckKind<ChangedInPlace>
         {
             Evaluator = (check, scene) => Waive(check, scene) ?? ActionChecks.Evaluate(check, scene),

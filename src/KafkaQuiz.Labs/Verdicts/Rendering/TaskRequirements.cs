@@ -24,7 +24,7 @@ public static class TaskRequirements
         if (!task.ShowsRequirements) return [];
 
         // A question has its own field.
-        var parts = ListParts(task.Check).Where(part => !part.NeedsAnswer()).ToList();
+        var parts = ListParts(TypedOrder.Apply(task.Check, lab)).Where(part => !part.NeedsAnswer()).ToList();
         if (parts.Count == 0) return [];
 
         bool IsOpen(LabTask other) => memory is not null && memory.Tasks.GetValueOrDefault(other.Id)?.DoneAt is null;

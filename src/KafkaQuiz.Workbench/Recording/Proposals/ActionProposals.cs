@@ -6,7 +6,8 @@ using static KafkaQuiz.Bench.Recording.LabSyntax;
 namespace KafkaQuiz.Bench.Recording.Proposals;
 
 /// <summary>
-/// Rules against two shortcuts that reach the right state: recreating a topic that was to be changed, and working in another order.
+/// Rules against shortcuts that reach the right state: auto-creating a topic, recreating one that was to be changed, and working in
+/// another order.
 /// </summary>
 /// <param name="change">The task.</param>
 /// <param name="topic">The topic that the rules are about.</param>
@@ -39,6 +40,9 @@ internal sealed class ActionProposals(StateChange change, TopicState topic, IRea
 
     private IEnumerable<ProposedCheck> List()
     {
+        if (change.Old(topic) is null && change.Saw(JournalKind.Topic, Name))
+            yield return CreatedExplicitly() with { IsRecommended = false };
+
         var history = ListActions(change.EarlierEvents.Concat(change.Events));
         foreach (var action in ListActions(change.Events).Distinct().Where(IsRequired))
         {
@@ -93,6 +97,11 @@ internal sealed class ActionProposals(StateChange change, TopicState topic, IRea
         if (IsOfBroker(first)) return then == LearnerAction.Written || then == LearnerAction.Read;
         return then == LearnerAction.Written && !ListActions(change.Events).Contains(first);
     }
+
+    private ProposedCheck CreatedExplicitly() => new(
+        Tagged("created-explicitly", ("topic", Name), ("if-known", true)),
+        state => state.Topic(Name) is not null && !CreatedExplicitlyCheck.IsAutoCreated(ToEvents(state.Journal), Name),
+        new($"`{Name}` 토픽을 자동 생성에 맡기지 않고 직접 만들었습니다", $"`{Name}` was created explicitly, not auto-created"));
 
     private ProposedCheck ChangedInPlace(LearnerAction action) => new(
         Tagged("changed-in-place", ("topic", Name), ("what", action.Name), ("if-known", true)),

@@ -11,7 +11,11 @@ internal static class BrokerProposals
 {
     private const int MaxLeaders = 3;
 
-    public static IEnumerable<ProposedCheck> For(StateChange change) => Outages(change).Concat(Settings(change));
+    public static IEnumerable<ProposedCheck> For(StateChange change)
+    {
+        var outages = Outages(change).ToList();
+        return [.. outages, .. CleanStops(change, outages), .. Settings(change)];
+    }
 
     /// <summary>Any broker may be stopped, unless the text has the id or the role of the author's: leader or controller.</summary>
     private static IEnumerable<ProposedCheck> Outages(StateChange change)
@@ -64,6 +68,34 @@ internal static class BrokerProposals
             broker is null
                 ? new("브로커를 멈춘 적이 있습니다", "A broker was stopped")
                 : new($"{broker}번 브로커를 멈춘 적이 있습니다", $"Broker {broker} was stopped"));
+    }
+
+    /// <summary>These rows name a broker only to tell several apart, so they never take away the learner's choice of one.</summary>
+    private static IEnumerable<ProposedCheck> CleanStops(StateChange change, List<ProposedCheck> outages)
+    {
+        var required = outages.Select(change.Decide).Where(row => row.IsTicked && !row.Adjusted.HoldsIn(change.Before)).ToList();
+        var shown = required.Where(row => !row.IsToFindOut).Select(row => row.Proposed.Id).ToList();
+        var lastOutages = change.Events.Where(IsOutage).GroupBy(entry => entry.Broker, (_, entries) => entries.Last()).ToList();
+        foreach (int broker in lastOutages.Where(entry => entry.What == "stopped").Select(entry => entry.Broker))
+        {
+            bool isNamed = lastOutages.Count > 1 && (shown.Contains(Down(broker).Id) || shown.Contains(WasStopped(change, broker).Id));
+            yield return WasStoppedCleanly(change, isNamed ? broker : null) with { IsRecommended = required.Count > 0, IsRule = true };
+        }
+    }
+
+    private static ProposedCheck WasStoppedCleanly(StateChange change, int? broker)
+    {
+        bool IsCounted(JournalEntry entry) => IsOutage(entry) && (broker is null || entry.Broker == broker);
+
+        // Unless an earlier task had an outage too, a stop also counts if the learner made it before finishing the previous task.
+        bool isFirst = change.Before.Journal.Count(IsCounted) <= change.Start.Journal.Count(IsCounted);
+        var since = isFirst ? ("since-start", Flag(change.Start.Journal.Any(IsCounted))) : change.Since(IsCounted);
+        return new(
+            Tagged("broker-event", ("broker", broker), ("what", "stopped"), since, ("at-least", 1), ("if-known", true)),
+            state => state.JournalSince(change.Before).Any(entry => IsCounted(entry) && entry.What == "stopped"),
+            broker is null
+                ? new("브로커를 강제 종료하지 않고 정상 종료했습니다", "A broker was shut down cleanly, not killed")
+                : new($"{broker}번 브로커를 강제 종료하지 않고 정상 종료했습니다", $"Broker {broker} was shut down cleanly, not killed"));
     }
 
     private static IEnumerable<ProposedCheck> Failovers(StateChange change, int broker)

@@ -69,7 +69,8 @@ internal sealed class TopicProposals(StateChange change, TopicState topic, Topic
         }
 
         bool isMeant = change.Ran("--replica", "reassign");
-        if (topic.ReplicationFactor is { } factor && factor != old?.ReplicationFactor && change.Start.LiveBrokers.Count > 1)
+        bool hasSeveralBrokers = change.Start.LiveBrokers.Count > 1 || change.After.LiveBrokers.Count > 1;
+        if (topic.ReplicationFactor is { } factor && factor != old?.ReplicationFactor && (factor > 1 || hasSeveralBrokers))
             yield return Replication(factor) with { IsRecommended = factor > 1 || isMeant };
     }
 

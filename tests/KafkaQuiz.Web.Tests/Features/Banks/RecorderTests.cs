@@ -117,6 +117,23 @@ public sealed class RecorderTests(ClassPeople people) : IClassFixture<ClassPeopl
     }
 
     [Fact]
+    public async Task The_page_renders_a_tasks_Markdown_and_warns_once_all_brokers_are_down()
+    {
+        await StartAsync();
+        await PressAsync(0, "finish");
+        await RunAsync(Topics + "--create --topic orders");
+        await Author.OpenAsync(Recorder);
+        await PressAsync(1, "finish", ("ask", "`orders` 토픽을 **직접** 만드세요."));
+        await RunAsync("kafka-server-stop.sh");
+
+        await Author.OpenAsync(Recorder);
+
+        Assert.Equal("직접", Author.Page.QuerySelector("[data-key=sample] strong")!.TextContent);
+        Assert.Contains("토픽을 직접 만드세요", Author.Page.QuerySelector("[data-key=task-1] summary")!.TextContent, StringComparison.Ordinal);
+        Assert.StartsWith("브로커가 모두 멈춰", Author.Page.QuerySelector("#part-2 .alert.bad")!.TextContent, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_recording_is_private_refuses_bad_changes_and_is_not_replaced_by_a_playground()
     {
         await StartAsync();

@@ -136,6 +136,7 @@ internal sealed class RecordLab(
     private async Task<(LabRecording, string?)> CompleteAsync(Guid user, string id, LabRecording recording)
     {
         if (recording.Open == 0) return (recording, T("먼저 단계를 하나 이상 녹화하세요.", "Record at least one task first."));
+        if (TotalOutage.FindProblem(recording.Parts[0]) is { } outage) return (recording, $"{RecorderView.NameOf(0)}: {outage.Shown()}");
         var bench = await clusters.FindAsync(user, recording, CancellationToken.None);
         var tasks = new RecordedLab(bench is null ? recording : await new Recorder(bench.Bench).ObserveAsync(recording)).Tasks;
         foreach (var task in tasks.SkipLast(1))

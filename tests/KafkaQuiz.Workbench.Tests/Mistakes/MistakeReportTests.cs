@@ -319,12 +319,30 @@ public sealed class MistakeReportTests
               - { id: send, points: 1, ask: Send a message., check: { record-count: { topic: "{topic}", at-least: 1 } } }
             solution:
               - console: kafka-topics.sh --create --topic {topic}
+              - console: kafka-topics.sh --create --if-not-exists --topic {topic}
               - console: { run: "kafka-console-producer.sh --topic {topic}", input: hello }
             """);
 
         var passing = report.Mistakes.Where(mistake => mistake.Outcome == MistakeOutcome.Passes).ToList();
         Assert.NotEmpty(passing);
         Assert.All(passing, mistake => Assert.StartsWith("The task stays open", mistake.Note?.En, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task A_mistake_that_auto_creation_hides_gets_a_check()
+    {
+        var report = await RunAsync("""
+            tasks:
+              - { id: create, points: 1, ask: "Create {topic}.", check: { topic-exists: { topic: "{topic}" } } }
+              - { id: send, points: 1, ask: Send a message., check: { record-count: { topic: "{topic}", at-least: 1 } } }
+            solution:
+              - console: kafka-topics.sh --create --topic {topic}
+              - console: { run: "kafka-console-producer.sh --topic {topic}", input: hello }
+            """);
+
+        var passing = report.Mistakes.Where(mistake => mistake.Outcome == MistakeOutcome.Passes).ToList();
+        Assert.NotEmpty(passing);
+        Assert.All(passing, mistake => Assert.NotNull(mistake.Suggestion?.Check["created-explicitly"]));
     }
 
     private static Mistake Find(MistakeReport report, string id)

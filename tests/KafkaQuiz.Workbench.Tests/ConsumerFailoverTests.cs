@@ -1,6 +1,5 @@
 using KafkaQuiz.Bench.Tests.Recording;
 using KafkaQuiz.Content.Labs;
-using KafkaQuiz.TestKit;
 
 namespace KafkaQuiz.Bench.Tests;
 

@@ -2,7 +2,6 @@ using System.Net.WebSockets;
 using Confluent.Kafka;
 using KafkaQuiz.Labs.Programs;
 using KafkaQuiz.Web.Features.Labs.Remote;
-using KafkaQuiz.Web.Tests.Hosting;
 
 namespace KafkaQuiz.Web.Tests.Features.Banks;
 

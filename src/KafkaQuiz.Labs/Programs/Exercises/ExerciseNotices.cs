@@ -35,8 +35,8 @@ internal static class ExerciseNotices
         $"Your program subscribes to another topic. This lab's input is '{required}'.");
 
     public static LocalizedText AwaitsMembers(int joined, int required, TimeSpan limit) => new(
-        $"컨슈머 {required}개 중 {joined}개가 그룹에 있습니다. 나머지를 최대 {limit.TotalSeconds}초 기다립니다.",
-        $"The group has {joined} of {required} consumers. The lab waits up to {limit.TotalSeconds} s for the others.");
+        $"컨슈머 {required}개 중 {joined}개가 그룹에 있습니다. 다음 컨슈머를 최대 {limit.TotalSeconds}초 기다립니다.",
+        $"The group has {joined} of {required} consumers. The lab waits up to {limit.TotalSeconds} s for the next one.");
 
     /// <summary>The name comes from the program, and may be stored with the verdict.</summary>
     public static string Shorten(string name) =>

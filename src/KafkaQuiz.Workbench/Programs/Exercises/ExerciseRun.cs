@@ -13,8 +13,11 @@ internal sealed class ExerciseRun
     /// <summary>A regrade needs every wrong result, but only the first few are ever shown with their input.</summary>
     private const int MaxExplained = 50;
 
-    /// <summary>Long enough to start further consumers by hand.</summary>
+    /// <summary>Long enough to start the next consumer by hand.</summary>
     private static readonly TimeSpan MemberTimeout = TimeSpan.FromSeconds(45);
+
+    /// <summary>A consumer that joins later does not extend the wait, so that the rounds still fit into the run's time limit.</summary>
+    private static readonly TimeSpan LastExtension = TimeSpan.FromSeconds(100);
 
     private readonly RunRecorder _run;
     private readonly Exercise _exercise;
@@ -101,7 +104,12 @@ internal sealed class ExerciseRun
         int required = RequiredMembers;
         if (required < 2) return;
         _awaitedMembers = required;
-        await _run.WaitUntilAsync(() => _clients.Members >= required, MemberTimeout);
+        while (_clients.Members < required && _run.Elapsed < LastExtension)
+        {
+            int joined = _clients.Members;
+            if (!await _run.WaitUntilAsync(() => _clients.Members > joined, MemberTimeout)) break;
+        }
+
         _awaitedMembers = 0;
         _hasWaitedForMembers = true;
     }

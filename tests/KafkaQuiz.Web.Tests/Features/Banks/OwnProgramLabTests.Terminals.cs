@@ -57,6 +57,31 @@ public sealed partial class OwnProgramLabTests
         Assert.False(await runs.TryJoinAsync(Task.CompletedTask));
     }
 
+    [Fact]
+    [Trait("Category", "External")]
+    public async Task Each_consumer_that_joins_restarts_the_wait_for_the_next()
+    {
+        string lab = await StartRecordingAsync(("outputs", ""), ("commits", ""));
+        await ConsumeAsync(await PrepareAsync(lab), _ => { });
+        await RequireAsync(lab, ("members", "3"));
+        var bench = await PrepareAsync(lab);
+        var cluster = await bench.Bench.ClusterAsync();
+
+        List<Task> consumers = [];
+        foreach (string status in new[] { "1 of 3", "2 of 3" })
+        {
+            consumers.Add(ConsumeAsync(bench, _ => { }));
+            await Patience.UntilAsync(
+                async () => (await bench.Bench.ProgramRuns.ReadAsync()).Notice?.En.Contains(status, StringComparison.Ordinal) == true,
+                $"the notice about {status} consumers");
+            await cluster!.AdvanceAsync(TimeSpan.FromSeconds(25));
+        }
+
+        Assert.Contains("2 of 3", (await bench.Bench.ProgramRuns.ReadAsync()).Notice?.En, StringComparison.Ordinal);
+        await Task.WhenAll([.. consumers, ConsumeAsync(bench, _ => { })]);
+        Assert.Null(await FindCauseAsync(bench));
+    }
+
     private static async Task<string?> ReadStarterCommandAsync(StreamReader lines)
     {
         while (await lines.ReadLineAsync(Token) is { } line)

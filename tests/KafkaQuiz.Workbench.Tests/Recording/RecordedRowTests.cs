@@ -33,6 +33,27 @@ public sealed class RecordedRowTests
             """);
     }
 
+    [Theory]
+    [InlineData("all", "1")]
+    [InlineData("1", "all")]
+    public async Task One_record_with_the_required_acks_does_not_stand_for_all(string required, string other)
+    {
+        static string SendStep(int count, string acks) =>
+            $$"""{ console: "seq {{count}} | kafka-console-producer.sh --bootstrap-server localhost:9092 --topic {topic} """
+            + $$"""--request-required-acks {{acks}}" }""";
+        await using var author = await PrepareAsync(Create);
+        await author.RunAsync($"{Send} --request-required-acks {required}", "tea", "rice", "salt");
+        await author.FinishAsync($"Send messages with acks={required}.");
+
+        await author.AssertReplaysAsync($$"""
+            right:
+              - { name: in-two-parts, does: [ {{SendStep(1, required)}}, {{SendStep(2, required)}} ] }
+              - { name: sends-again, does: [ {{SendStep(3, other)}}, {{SendStep(3, required)}} ] }
+            wrong:
+              - { name: only-one, fails: task-1, does: [ {{SendStep(3, other)}}, {{SendStep(1, required)}} ] }
+            """);
+    }
+
     [Fact]
     public async Task Fewer_records_are_no_mistake_where_any_number_was_chosen()
     {

@@ -138,10 +138,11 @@ internal static partial class ReadProposals
         return areAllLimited ? limits.Max(limit => long.Parse(limit.Groups[1].ValueSpan, CultureInfo.InvariantCulture)) : long.MaxValue;
     }
 
-    private static long CountOffsets(IEnumerable<JournalEntry> reads)
+    /// <summary>How many different records some reads or writes cover.</summary>
+    public static long CountOffsets(IEnumerable<JournalEntry> entries)
     {
         long count = 0;
-        foreach (var partition in reads.GroupBy(entry => entry.Partition))
+        foreach (var partition in entries.GroupBy(entry => entry.Partition))
         {
             long end = 0;
             foreach (var range in partition.OrderBy(entry => entry.From))

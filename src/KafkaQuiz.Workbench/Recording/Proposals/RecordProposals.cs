@@ -105,7 +105,7 @@ internal sealed class RecordProposals(StateChange change, TopicState topic, Topi
     }
 
     /// <summary>Of some of the author's new records, how many a learner must write too.</summary>
-    private long CountRequired(int fresh) => Math.Max(1, fresh - Math.Max(0, RecordNeeds.Written(change, topic) - _needed));
+    private long CountRequired(long fresh) => Math.Max(1, fresh - Math.Max(0, RecordNeeds.Written(change, topic) - _needed));
 
     private static ProposedCheck Together(List<ProposedCheck> parts, LocalizedText sentence) =>
         new(All(parts.Select(part => part.Check)), state => parts.TrueForAll(part => part.HoldsIn(state)), sentence);
@@ -314,19 +314,15 @@ internal sealed class RecordProposals(StateChange change, TopicState topic, Topi
         foreach (int acks in events.Where(entry => entry.Kind == JournalKind.Written).Select(entry => entry.Acks).Distinct())
         {
             if (acks < 0 && !change.Ran("acks")) continue;
-            string level = acks < 0 ? "all" : $"{acks}";
-            var sent = Sent(
-                entry => entry.Kind == JournalKind.Written && entry.Topic == Name && entry.Acks == acks,
-                ("acks", level),
-                new($"`{Name}` 토픽에 `acks={level}` 설정으로 레코드를 보냈습니다", $"Records were sent to `{Name}` with `acks={level}`"));
-            yield return sent with { IsRecommended = change.Ran("acks") };
+            yield return SentWithAcks(acks) with { IsRecommended = change.Ran("acks") };
         }
 
         foreach (string error in events.Where(entry => entry.Kind == JournalKind.Refused).Select(entry => entry.What).Distinct())
         {
-            var refused = Sent(
-                entry => entry.Kind == JournalKind.Refused && entry.Topic == Name && entry.What == error,
-                ("refused", error),
+            bool IsRefusal(JournalEntry entry) => entry.Kind == JournalKind.Refused && entry.Topic == Name && entry.What == error;
+            ProposedCheck refused = new(
+                Tagged("records-sent", ("topic", Name), ("refused", error), change.Since(IsRefusal), ("at-least", 1)),
+                state => state.JournalSince(change.Before).Any(IsRefusal),
                 new($"`{Name}` 토픽이 `{error}` 오류로 쓰기를 거부했습니다", $"`{Name}` refused a write with `{error}`"));
 
             // A producer also meets errors by chance, such as a leader that has just moved.
@@ -335,10 +331,21 @@ internal sealed class RecordProposals(StateChange change, TopicState topic, Topi
         }
     }
 
-    private ProposedCheck Sent(Func<JournalEntry, bool> matches, (string, JsonNode?) condition, LocalizedText sentence) => new(
-        Tagged("records-sent", ("topic", Name), condition, change.Since(matches), ("at-least", 1)),
-        state => state.JournalSince(change.Before).Any(matches),
-        sentence);
+    /// <summary>It counts the records, because one stray record from a producer with the default would otherwise meet it.</summary>
+    private ProposedCheck SentWithAcks(int acks)
+    {
+        bool IsCounted(JournalEntry entry) => entry.Kind == JournalKind.Written && entry.Topic == Name && entry.Acks == acks;
+        long Count(PracticeState state) => ReadProposals.CountOffsets(state.JournalSince(change.Before).Where(IsCounted));
+
+        string level = acks < 0 ? "all" : $"{acks}";
+        long count = CountRequired(Count(change.After));
+        return new(
+            Tagged("records-sent", ("topic", Name), ("acks", level), change.Since(IsCounted)),
+            Amount.AtLeast(count),
+            state => Count(state),
+            new($"`{Name}` 토픽에 `acks={level}` 설정으로 레코드를 {Slot}개 보냈습니다",
+                $"`{Name}` has received {Counted(count, "record")} with `acks={level}`"));
+    }
 
     /// <summary>The lab format has no blank texts.</summary>
     private static bool IsWritable(string? text) => !string.IsNullOrWhiteSpace(text);

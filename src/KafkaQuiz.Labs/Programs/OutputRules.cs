@@ -161,7 +161,7 @@ internal static class OutputRules
                 $"The committed offset {commit.Offset} of partition {first.Partition} is the next one to read, "
                     + $"so it does not cover {history.Noun.En} {first.Order}.");
         var refusal = history.Events.LastOrDefault(entry => entry.Kind == RunEventKind.CommitRefused);
-        var summary = new LocalizedText($"{ko}의 결과는 있지만 오프셋이 커밋되지 않았습니다.", $"No commit covers the processed {en}.");
+        var summary = new LocalizedText($"{ko}의 처리는 끝났지만 오프셋이 커밋되지 않았습니다.", $"No commit covers the processed {en}.");
         bool isOffByOne = commit is not null && !history.HasEverCaughtUp
             && uncommitted.Count(record => record.Partition == first.Partition) == 1;
         bool hasCommittedElsewhere = history.Events.Any(entry =>

@@ -138,8 +138,8 @@ public sealed record ClientTrait(string Name, string Value)
         (Start, "") => new("입력 토픽을 읽은 컨슈머가 없습니다.", "No consumer read the input topic."),
         (Start, _) => new("컨슈머가 토픽의 처음(earliest)부터 읽기 시작했습니다.", "The consumer started at the beginning of the topic (earliest)."),
         (Idle, _) => new(
-            $"입력을 {IdleSeconds}초 동안 보내지 않는 사이에 프로그램이 종료되었거나 읽기를 멈췄습니다.",
-            $"The program exited or stopped reading during a {IdleSeconds}-second pause in the input."),
+            $"입력을 {IdleSeconds}초 이상 보내지 않는 사이에 프로그램이 종료되었거나 읽기를 멈췄습니다.",
+            $"The program exited or stopped reading while there was no input for {IdleSeconds} s or more."),
         (CommitEvery, TooOften) => new("요구한 것보다 훨씬 자주 커밋했습니다.", "The program committed far more often than that."),
         (CommitEvery, _) => new(
             "그만큼의 레코드가 도착해도 바로 커밋하지 않았습니다. 타이머에 맞춰 커밋했거나, 더 드물게 커밋했거나, 커밋하지 않았습니다.",

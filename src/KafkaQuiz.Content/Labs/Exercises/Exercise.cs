@@ -46,6 +46,9 @@ public sealed record Exercise(ResultComparison Comparison, string Samples)
 
     public IEnumerable<ExerciseRecord> AllResults => Inputs.SelectMany(input => input.AllResults);
 
+    /// <summary>Whether a record can be right although the model never wrote its value.</summary>
+    public bool HasFreeValues() => Free.Any(part => part.StartsWith(ResultComparer.Value, StringComparison.Ordinal));
+
     /// <summary>How many records a producer without input must write; null for other programs, or without a fixed number.</summary>
     public int? CountProducedRecords() =>
         !HasInput && Inputs.Select(input => input.Results.Count).Distinct().ToList() is [> 0 and var count] ? count : null;

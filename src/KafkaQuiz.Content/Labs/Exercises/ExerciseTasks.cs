@@ -23,7 +23,10 @@ internal static class ExerciseTasks
         (rule, exercise.CountProducedRecords()) switch
         {
             (ProgramRule.Clients, _) => exercise.Required.Select(trait => trait.Ask()),
-            (ProgramRule.SameResults, > 1 and var count) => [new($"최소 {count}건이 필요합니다.", $"At least {count} records are required.")],
+            (ProgramRule.SameResults, > 1 and var count) when exercise.HasFreeValues() =>
+                [new($"최소 {count}건이 필요합니다.", $"At least {count} records are required.")],
+            (ProgramRule.SameResults, > 1 and var count) =>
+                [new($"{count}건이 모두 필요하고, 그 밖의 레코드는 오답입니다.", $"All {count} are required, and any other record is wrong.")],
             (ProgramRule.NoDuplicates, { } count) => [new($"모두 합쳐 정확히 {count}건이어야 합니다.", $"The total must be exactly {count}.")],
             _ => [],
         };

@@ -25,16 +25,23 @@ public sealed partial class OwnProgramLabTests
         Assert.Contains("저장되지 않았습니다", await SendAsync(4), StringComparison.Ordinal);
         Assert.Null(await SendAsync(5));
 
-        async Task<string?> SendAsync(int count)
-        {
-            var bench = await PrepareAsync(lab);
-            var config = new ProducerConfig { BootstrapServers = await bench.ServersAsync() };
-            using var producer = new ProducerBuilder<Null, string>(config).Build();
-            var messages = Enumerable.Range(0, count).Select(_ => new Message<Null, string> { Value = $"m{Guid.NewGuid():N}" });
-            await Task.WhenAll(messages.Select(message => producer.ProduceAsync("large-orders", message, Token)));
-            await bench.Bench.ProgramRuns.NoteProgramExitAsync();
-            return await FindCauseAsync(bench);
-        }
+        Task<string?> SendAsync(int count) => SendValuesAsync(lab, Enumerable.Range(0, count).Select(_ => $"m{Guid.NewGuid():N}"));
+    }
+
+    [Fact]
+    [Trait("Category", "External")]
+    public async Task A_producer_of_fixed_values_is_told_that_any_other_record_is_wrong()
+    {
+        string lab = await StartRecordingAsync(("kind", "producer"));
+        await SendAsync(3);
+        await SendAsync(3);
+        await RequireAsync(lab, ("compared", "value"));
+
+        Assert.Contains("3건이 모두 필요하고, 그 밖의 레코드는 오답입니다", Author.Text, StringComparison.Ordinal);
+        Assert.DoesNotContain("3건 이상", Author.Text, StringComparison.Ordinal);
+        Assert.Contains("쓰지 않아야 할 결과", await SendAsync(4), StringComparison.Ordinal);
+
+        Task<string?> SendAsync(int count) => SendValuesAsync(lab, Enumerable.Range(0, count).Select(number => $"m{number}"));
     }
 
     [Fact]
@@ -68,6 +75,16 @@ public sealed partial class OwnProgramLabTests
 
         await ConsumeAsync(await PrepareAsync(lab), _ => { });
         await AssertPublishableAsync(lab, bench);
+    }
+
+    private async Task<string?> SendValuesAsync(string lab, IEnumerable<string> values)
+    {
+        var bench = await PrepareAsync(lab);
+        var config = new ProducerConfig { BootstrapServers = await bench.ServersAsync() };
+        using var producer = new ProducerBuilder<Null, string>(config).Build();
+        await Task.WhenAll(values.Select(value => producer.ProduceAsync("large-orders", new() { Value = value }, Token)));
+        await bench.Bench.ProgramRuns.NoteProgramExitAsync();
+        return await FindCauseAsync(bench);
     }
 
     private async Task<string> RecordReaderAsync((string Name, string Value) setting)

@@ -160,6 +160,7 @@ tasks:
       - { share: 0.5, holds: true, earned: analytics }
     cap:
       share: 0.5
+      loss: true
       when:
         any:
           - earliest-offset: { topic: "{topic}", partition: 0, at-least: 1 }

@@ -172,6 +172,13 @@ tasks:
           all:
             - answer-given: { answer: broken }
             - group-read: { group: "{group}", topic: "{topic}", at-least: 30 }
+    cap:
+      share: 0.5
+      loss: true
+      when:
+        any:
+          - not: { same-topic: { topic: "{topic}" } }
+          - earliest-offset: { topic: "{topic}", at-least: 1 }
     hints:
       - when: { not: { group-exists: { group: "{group}" } } }
         say:

@@ -15,7 +15,7 @@ vars:
   limit: { from: 8000, to: 11000, step: 100 }
   broker: { from: 1, to: 3 }
   partitions: { from: 5, to: 8 }
-marking: { healthy: 0.75, remedy: 0.35, cause-only: 0.5, data-loss-cap: 0.45 }
+marking: { healthy: 0.75, remedy: 0.35, cause-only: 0.5, data-loss-cap: 0.45, repair-after-loss: 0.1 }
 service:
   topic: checkouts
   setup: "kafka-topics.sh --create --topic checkouts --partitions {partitions} --replication-factor 2 --config min.insync.replicas=2 --config max.message.bytes={limit}"

@@ -62,11 +62,10 @@ tasks:
             - earliest-offset: { topic: "{topic}", equals: 0 }
     cap:
       share: 0.35
+      loss: true
       when:
         any:
-          - all:
-              - topic-exists: { topic: "{topic}" }
-              - not: { same-topic: { topic: "{topic}" } }
+          - not: { same-topic: { topic: "{topic}" } }
           - earliest-offset: { topic: "{topic}", at-least: 1 }
     hints:
       - when: { all: [ { topic-exists: { topic: "{topic}" } }, { not: { same-topic: { topic: "{topic}" } } } ] }

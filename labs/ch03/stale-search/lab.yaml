@@ -14,7 +14,7 @@ vars:
   onset: { from: 28, to: 35 }
   limit: { from: 8000, to: 11000, step: 100 }
   group: { name: team }
-marking: { healthy: 0.75, remedy: 0.35, cause-only: 0.5, data-loss-cap: 0.45 }
+marking: { healthy: 0.75, remedy: 0.35, cause-only: 0.5, data-loss-cap: 0.45, repair-after-loss: 0.1 }
 service:
   topic: products
   idempotent: true

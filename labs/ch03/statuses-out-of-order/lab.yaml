@@ -29,7 +29,7 @@ guide:
       en: "Correct only the setting at fault, with `app set NAME SETTING=VALUE`."
     - ko: "시간을 15분쯤 앞당겨 증상 차트가 0에 머무는지 확인하고, **내 답**에 원인과 근거를 적으세요."
       en: "Fast-forward about 15 minutes, and check that the symptom stays at 0. Then enter the cause and its evidence under **My answers**."
-marking: { healthy: 0.75, remedy: 0.35, cause-only: 0.5, data-loss-cap: 0.45 }
+marking: { healthy: 0.75, remedy: 0.35, cause-only: 0.5, data-loss-cap: 0.45, repair-after-loss: 0.1 }
 service:
   topic: order-status
   ordered: true

@@ -51,6 +51,15 @@ tasks:
           all:
             - record-count: { topic: "{out}", at-least: 1000 }
             - group-read: { group: "{group}", topic: "{topic}", at-least: 1000 }
+    cap:
+      share: 0.2
+      loss: true
+      when:
+        all:
+          - any:
+              - not: { same-topic: { topic: "{topic}" } }
+              - earliest-offset: { topic: "{topic}", at-least: 1 }
+          - not: { setup-values: { topic: "{out}", of: "{topic}" } }
     hints:
       - when: { all: [ { group-lag: { group: "{group}", topic: "{topic}", equals: 0 } }, { record-count: { topic: "{out}", equals: 0 } } ] }
         share: 0

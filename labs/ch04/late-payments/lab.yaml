@@ -14,7 +14,7 @@ vars:
   onset: { from: 28, to: 35 }
   hot: { from: 4000, to: 9999 }
   ms: { from: 1010, to: 1150, step: 5 }
-marking: { healthy: 0.75, remedy: 0.35, cause-only: 0.5, data-loss-cap: 0.45 }
+marking: { healthy: 0.75, remedy: 0.35, cause-only: 0.5, data-loss-cap: 0.45, repair-after-loss: 0.1 }
 service:
   topic: payments
   setup: kafka-topics.sh --create --topic payments --partitions 6 --replication-factor 3 --config min.insync.replicas=2

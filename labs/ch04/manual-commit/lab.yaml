@@ -172,6 +172,7 @@ tasks:
       - { share: 0.8, holds: true, earned: settled }
     cap:
       share: 0.35
+      loss: true
       when:
         any:
           - earliest-offset: { topic: "{topic}", partition: 0, at-least: 1 }

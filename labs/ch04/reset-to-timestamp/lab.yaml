@@ -215,6 +215,7 @@ tasks:
       - { share: 0.7, holds: true, earned: rewound }
     cap:
       share: 0.35
+      loss: true
       when:
         any:
           - not: { same-topic: { topic: "{topic}" } }

@@ -14,7 +14,7 @@ vars:
   onset: { from: 28, to: 35 }
   interval: { from: 30000, to: 55000, step: 1000 }
   partitions: { from: 2, to: 3 }
-marking: { healthy: 0.75, remedy: 0.35, cause-only: 0.5, data-loss-cap: 0.45 }
+marking: { healthy: 0.75, remedy: 0.35, cause-only: 0.5, data-loss-cap: 0.45, repair-after-loss: 0.1 }
 service:
   topic: purchases
   idempotent: true

@@ -141,6 +141,13 @@ tasks:
             - answer-given: { answer: word }
             - group-lag: { group: "{group}", topic: "{topic}", equals: 0 }
             - group-read: { group: "{group}", topic: "{topic}", at-least: 120 }
+    cap:
+      share: 0.45
+      loss: true
+      when:
+        any:
+          - not: { same-topic: { topic: "{topic}" } }
+          - earliest-offset: { topic: "{topic}", at-least: 1 }
     hints:
       - when: { not: { committed-offset: { group: "{group}", topic: "{topic}", at-least: 0 } } }
         say:

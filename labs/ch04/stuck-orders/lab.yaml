@@ -14,7 +14,7 @@ vars:
   onset: { from: 28, to: 35 }
   broker: { from: 2, to: 3 }
   host: { name: kafka }
-marking: { healthy: 0.75, remedy: 0.35, cause-only: 0.5, data-loss-cap: 0.45 }
+marking: { healthy: 0.75, remedy: 0.35, cause-only: 0.5, data-loss-cap: 0.45, repair-after-loss: 0.1 }
 service:
   topic: orders
   setup: kafka-topics.sh --create --topic orders --partitions 6 --replication-factor 3 --config min.insync.replicas=2

@@ -188,7 +188,15 @@ tasks:
         - record-count: { topic: "{carts}", value: { contains: cart- }, at-least: 20 }
     credit:
       - { share: 0.6, holds: true, earned: drained }
-    cap: { share: 0.45 }
+    cap:
+      share: 0.45
+      loss: true
+      when:
+        any:
+          - not: { same-topic: { topic: "{clicks}" } }
+          - not: { same-topic: { topic: "{carts}" } }
+          - earliest-offset: { topic: "{clicks}", at-least: 1 }
+          - earliest-offset: { topic: "{carts}", at-least: 1 }
     hints:
       - when: { any: [ { earliest-offset: { topic: "{clicks}", at-least: 1 } }, { earliest-offset: { topic: "{carts}", at-least: 1 } } ] }
         dead-end: true

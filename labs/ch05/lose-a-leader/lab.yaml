@@ -189,9 +189,10 @@ tasks:
       - { share: 0.6, holds: true, earned: lost }
     cap:
       share: 0.5
+      loss: true
       when:
         any:
-          - topic-created: { topic: "{topic}" }
+          - not: { same-topic: { topic: "{topic}" } }
           - earliest-offset: { topic: "{topic}", partition: 0, at-least: 1 }
     hints:
       - when: { topic-created: { topic: "{topic}" } }

@@ -113,7 +113,13 @@ tasks:
             - same-topic: { topic: "{topic}" }
             - not: { preferred-leaders: { topic: "{topic}" } }
             - leader-elected: { topic: "{topic}", cause: preferred, since-start: true, at-least: 1 }
-    cap: { share: 0.25, when: { topic-created: { topic: "{topic}" } } }
+    cap:
+      share: 0.25
+      loss: true
+      when:
+        any:
+          - not: { same-topic: { topic: "{topic}" } }
+          - records-deleted: { topic: "{topic}", since-start: true, by: request, at-least: 1 }
     hints:
       - when: { topic-created: { topic: "{topic}" } }
         dead-end: true

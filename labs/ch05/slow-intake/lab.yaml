@@ -18,7 +18,7 @@ vars:
   c: { compute: "b % 3 + 1" }
   more: { from: 1, to: 3 }
   partitions: { compute: "3 * more + 3" }
-marking: { healthy: 0.75, remedy: 0.35, cause-only: 0.5, data-loss-cap: 0.45 }
+marking: { healthy: 0.75, remedy: 0.35, cause-only: 0.5, data-loss-cap: 0.45, repair-after-loss: 0.1 }
 service:
   topic: bookings
   broker-per-minute: 100

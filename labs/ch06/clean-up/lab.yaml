@@ -209,6 +209,7 @@ tasks:
       - { share: 1, earned: group-gone }
     cap:
       share: 0.4
+      loss: true
       when:
         any:
           - not: { same-topic: { topic: "{keep}" } }

@@ -15,7 +15,7 @@ vars:
   retention: { from: 180000, to: 360000, step: 10000 }
   before: { from: 2, to: 4 }
   after: { from: 5, to: 9 }
-marking: { healthy: 0.75, remedy: 0.35, cause-only: 0.5, data-loss-cap: 0.45 }
+marking: { healthy: 0.75, remedy: 0.35, cause-only: 0.5, data-loss-cap: 0.45, repair-after-loss: 0.1 }
 service:
   topic: sales
   idempotent: true

@@ -153,6 +153,7 @@ tasks:
       - { share: 0.5, holds: true, earned: policy }
     cap:
       share: 0.25
+      loss: true
       when:
         any:
           - not: { same-topic: { topic: "{topic}" } }

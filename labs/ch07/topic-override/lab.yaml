@@ -80,8 +80,8 @@ tasks:
       ko: "기본값과 같은 값이라도 토픽에 적어 두면 기본값이 바뀌어도 그대로입니다. `kafka-configs.sh --entity-type topics --entity-name {pinned} --describe --all`의 `synonyms`가 이제 `DYNAMIC_TOPIC_CONFIG`로 시작합니다."
       en: "A value set explicitly on the topic stays when the default changes, even if the two are equal today. `synonyms` in `kafka-configs.sh --entity-type topics --entity-name {pinned} --describe --all` now starts with `DYNAMIC_TOPIC_CONFIG`."
     ask:
-      ko: "거래 원장 `{pinned}`은 나중에 누가 기본값을 바꾸더라도 **7일**을 지키도록, 같은 값이라도 토픽에 **고정**하세요."
-      en: "Pin the ledger `{pinned}` to **7 days**. That matches today's default, but it must hold even if someone changes the default later."
+      ko: "거래 원장 `{pinned}`은 나중에 누가 기본값을 바꾸더라도 **7일**을 지키도록, 같은 값이라도 토픽에 **고정**하세요. 기록된 이체 20건은 그대로 남아 있어야 합니다."
+      en: "Pin the ledger `{pinned}` to **7 days**. That matches today's default, but it must hold even if someone changes the default later. Its 20 transfers must stay."
     command: "kafka-configs.sh --entity-type topics --entity-name {pinned} --alter --add-config [[retention.ms=604800000]]"
     expects:
       ko: "{pinned} 토픽 자체에 보존 기간 7일이 밀리초 단위로 지정되어 있어야 합니다. 메시지는 보존 기간이 지났을 때만 삭제되어야 하므로, 컴팩션이나 용량 제한을 켜면 안 됩니다."
@@ -92,6 +92,13 @@ tasks:
         - topic-config: { topic: "{pinned}", key: cleanup.policy, equals: delete }   # compaction drops older values of a key
         - topic-config: { topic: "{pinned}", key: retention.bytes, equals: -1 }      # so does a limit of size, before the time is over
         - same-topic: { topic: "{pinned}" }
+    cap:
+      share: 0.4
+      loss: true
+      when:
+        any:
+          - not: { same-topic: { topic: "{pinned}" } }
+          - earliest-offset: { topic: "{pinned}", at-least: 1 }
     hints:
       - when: { not: { same-topic: { topic: "{pinned}" } } }
         dead-end: true
@@ -99,6 +106,12 @@ tasks:
         say:
           ko: "원장 토픽이 없거나 새로 만들어져, 기록되어 있던 이체가 사라졌습니다. 설정은 토픽을 지우지 않고 바꿀 수 있습니다. 실습을 다시 시작하세요."
           en: "The ledger was deleted or recreated, and its transfers are lost. You can change a config without deleting the topic. Restart the lab."
+      - when: { earliest-offset: { topic: "{pinned}", at-least: 1 } }
+        dead-end: true
+        share: 0
+        say:
+          ko: "원장의 이체가 삭제되었습니다. 보존 기간을 잠깐만 짧게 설정해도 브로커는 기한이 지난 레코드를 지웁니다. `retention.ms`의 단위는 밀리초입니다. 실습을 되돌리거나 다시 시작하세요."
+          en: "Transfers were deleted from the ledger. A retention that is too short deletes records even if you correct it later. `retention.ms` is in milliseconds. Undo, or restart the lab."
       - when: { not: { topic-config: { topic: "{pinned}", key: cleanup.policy, equals: delete } } }
         share: 0.4
         say:

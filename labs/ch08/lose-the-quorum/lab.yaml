@@ -202,10 +202,10 @@ tasks:
       - { share: 0.6, holds: true, earned: restored }
     cap:
       share: 0.45
+      loss: true
       when:
         any:
-          - cluster-id: { same-as-start: false }
-          - topic-created: { topic: "{kept}" }
+          - not: { same-topic: { topic: "{kept}" } }
           - earliest-offset: { topic: "{kept}", at-least: 1 }
     hints:
       - when: { cluster-id: { same-as-start: false } }

@@ -17,7 +17,7 @@ vars:
   second: { compute: "(first + step - 1) % 5 + 1" }
   third: { compute: "(second + step - 1) % 5 + 1" }
   next: { compute: "first % 5 + 1" }
-marking: { healthy: 0.75, remedy: 0.35, cause-only: 0.5, data-loss-cap: 0.45 }
+marking: { healthy: 0.75, remedy: 0.35, cause-only: 0.5, data-loss-cap: 0.45, repair-after-loss: 0.1 }
 service:
   topic: transfers
   setup: "kafka-topics.sh --create --topic transfers --replica-assignment 1:2:3,2:3:4,3:4:5,4:5:1,5:1:2,1:2:3,2:3:4,3:4:5,4:5:1,5:1:2 --config min.insync.replicas=2"

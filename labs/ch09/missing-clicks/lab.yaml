@@ -15,7 +15,7 @@ vars:
   broker: { from: 2, to: 3 }
   host: { name: kafka }
   traces: { name: traces }
-marking: { healthy: 0.75, remedy: 0.35, cause-only: 0.5, data-loss-cap: 0.45 }
+marking: { healthy: 0.75, remedy: 0.35, cause-only: 0.5, data-loss-cap: 0.45, repair-after-loss: 0.1 }
 service:
   topic: clicks
   idempotent: true

@@ -38,7 +38,8 @@ internal static class MarkingForms
 
     public static Key Credit { get; } = Key.Optional("credit", new ListShape(rule, 1, 12));
 
-    public static Key Cap { get; } = Key.Optional("cap", new MapShape(Key.Required("share", Share), when));
+    public static Key Cap { get; } = Key.Optional(
+        "cap", new MapShape(Key.Required("share", Share), when, Key.Optional("loss", TruthShape.Any)));
 
     /// <summary>The task with the scheme that its node states, if any.</summary>
     public static LabTask AddScheme(LabTask task, YamlNode node, IReadOnlyList<LabStep> setup)
@@ -58,7 +59,7 @@ internal static class MarkingForms
             },
             Rules = [.. rules.OrderByDescending(item => item.Share)],
             HintShares = hintShares,
-            Cap = node["cap"] is { } cap ? new ScoreCap(ReadShare(cap) ?? 0, ReadWhen(cap, setup)) : null,
+            Cap = node["cap"] is { } cap ? new ScoreCap(ReadShare(cap) ?? 0, ReadWhen(cap, setup), LabShapes.Truth(cap["loss"])) : null,
         };
         return task with { Scheme = scheme };
     }

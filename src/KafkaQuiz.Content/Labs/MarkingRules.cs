@@ -34,6 +34,12 @@ internal static class MarkingRules
                 "`cut-short` needs a task whose check is a `program-rule`.");
         }
 
+        if (scheme.Cap is { IsLoss: true, When: null })
+        {
+            faults.Error(node["cap"]!, "missing-key", "`loss`에는 어떤 상태가 데이터 유실인지 정하는 `when`이 필요합니다.",
+                "`loss` needs a `when` that describes the lost data.");
+        }
+
         CheckTaskIds(lab, task, scheme, node, faults);
         foreach (var followThrough in scheme.Conditions.SelectMany(condition => condition.Follows))
             CheckFormula(lab, followThrough, node["credit"]!, faults);

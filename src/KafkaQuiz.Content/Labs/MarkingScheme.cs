@@ -1,6 +1,6 @@
 namespace KafkaQuiz.Content.Labs;
 
-/// <summary>What a task earns while it is not done. It never decides whether a task is done. All shares are from 0 to 1.</summary>
+/// <summary>What a task earns while it is not done. Only a loss keeps it from being done. All shares are from 0 to 1.</summary>
 internal sealed record MarkingScheme
 {
     /// <summary>When the task is marked although it waits for another; null for never.</summary>
@@ -61,4 +61,7 @@ internal sealed record HintShare(Check When, decimal? Share);
 /// <summary>A limit on the score of the whole lab, for damage that outweighs one task.</summary>
 /// <param name="Share">Of the lab's points.</param>
 /// <param name="When">Null for whenever the task's check fails.</param>
-internal sealed record ScoreCap(decimal Share, Check? When);
+/// <param name="IsLoss">
+/// <paramref name="When"/> describes lost data. Once it has held, the limit stays and the task cannot be passed, whatever its check says.
+/// </param>
+internal sealed record ScoreCap(decimal Share, Check? When, bool IsLoss);

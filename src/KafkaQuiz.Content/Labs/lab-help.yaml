@@ -268,6 +268,9 @@ cap:
 cap/share:
   ko: 실습 만점에 대한 비율(0~1)입니다.
   en: The share of the lab's points, from 0 to 1.
+cap/loss:
+  ko: when이 되돌릴 수 없는 데이터 유실을 뜻합니다. 통과 전에 한 번이라도 참이 되면 되돌리거나 다시 시작할 때까지 점수가 제한되고 통과할 수 없습니다.
+  en: The condition describes lost data. Once it holds before the pass, the limit stays and the lab cannot be passed until an undo or a restart.
 dead-end:
   ko: 이 상태에서는 완료할 수 없으므로 되돌리기를 안내합니다.
   en: The task cannot be passed from this state, so the page offers undo.

@@ -37,7 +37,8 @@ public sealed record Observation(string Task, IReadOnlyList<Finding> Findings)
         var observations = lab.Tasks.Zip(verdict.Tasks, (task, graded) => graded.State switch
         {
             TaskState.Open when task.Mode != TaskMode.Always => observer.Observe(task, after.Tasks.GetValueOrDefault(task.Id)),
-            TaskState.Broken => observer.Observe(task, after.Tasks[task.Id].Violation!),
+            TaskState.Broken when after.Tasks[task.Id].Violation is { } violation => observer.Observe(task, violation),
+            TaskState.Broken when task.Mode != TaskMode.Always => observer.Observe(task, after.Tasks[task.Id]),
             _ => null,
         });
         return [.. observations.OfType<Observation>()];

@@ -8,7 +8,4 @@ internal interface IMarker
 {
     /// <returns>Null if the scheme says nothing, so that the task keeps the points that it has.</returns>
     Award? Mark(LabTask task, TaskVerdict verdict);
-
-    /// <returns>The share of the lab's points to which this task limits the score, or null.</returns>
-    decimal? FindCap(LabTask task, TaskVerdict verdict);
 }

@@ -23,9 +23,6 @@ internal sealed class IncidentMarker(
         _ => null,
     };
 
-    public decimal? FindCap(LabTask task, TaskVerdict verdict) =>
-        task.Check is NoDamageCheck && seen.Damage.Any(IsDataLoss) ? scheme.DataLossCap : null;
-
     private Award? MarkRepair()
     {
         // Some symptoms come and go by themselves, so a quiet minute is no sign of work.
@@ -37,7 +34,4 @@ internal sealed class IncidentMarker(
     /// <summary>That a risk is justified would point to the cause, so it counts only for a learner who knows that.</summary>
     private bool IsHarmless(NoDamageCheck check) =>
         seen.Damage.Count == 0 && seen.Risks.All(risk => HasNamedCause && check.Justified.Contains(risk));
-
-    private static bool IsDataLoss(DamageSeen damage) =>
-        damage.Kind is IncidentDamage.Skipped or IncidentDamage.Destroyed or IncidentDamage.TopicDeleted or IncidentDamage.HistoryLost;
 }

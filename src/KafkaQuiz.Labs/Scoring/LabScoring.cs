@@ -41,31 +41,7 @@ internal static class LabScoring
             var first = unfinished[0];
             verdicts[first.Id] = verdicts[first.Id] with { Points = RoundDown(first.Points * MaxShareOfOpenTask) };
         }
-
-        var (cappingTask, cap) = unfinished
-            .Select(task => (task.Id, Share: marker.FindCap(task, verdicts[task.Id]) ?? 1))
-            .MinBy(found => found.Share);
-        if (cap < 1) ApplyCap(lab, cappingTask, cap, verdicts);
     }
 
-    /// <summary>Reduces all tasks alike, because reports and regrades rely on a lab's points being the sum of its tasks'.</summary>
-    private static void ApplyCap(Lab lab, string cappingTask, decimal cap, Dictionary<string, TaskVerdict> verdicts)
-    {
-        decimal allowed = cap * lab.Tasks.Sum(task => task.Points);
-        decimal earned = verdicts.Values.Sum(verdict => verdict.Points);
-        if (earned <= allowed) return;
-
-        // Rounding the running total makes the tasks add up to exactly the cap.
-        decimal total = 0;
-        foreach (var task in lab.Tasks)
-        {
-            var verdict = verdicts[task.Id];
-            decimal before = RoundDown(total * allowed / earned);
-            total += verdict.Points;
-            decimal points = RoundDown(total * allowed / earned) - before;
-            verdicts[task.Id] = verdict with { Points = points, LabCap = task.Id == cappingTask ? cap : null };
-        }
-    }
-
-    private static decimal RoundDown(decimal points) => Math.Round(points, 2, MidpointRounding.ToZero);
+    public static decimal RoundDown(decimal points) => Math.Round(points, 2, MidpointRounding.ToZero);
 }

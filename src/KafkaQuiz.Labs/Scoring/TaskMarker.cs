@@ -36,15 +36,6 @@ internal sealed class TaskMarker(
         return new Award(better.Share, better.Condition.Follows.Count > 0 ? CreditReason.FollowThrough : CreditReason.Partial);
     }
 
-    public decimal? FindCap(LabTask task, TaskVerdict verdict)
-    {
-        if (task.Scheme?.Cap is not { } cap || verdict.Check.Outcome != CheckOutcome.Fails) return null;
-
-        // A program's rule also fails where the run merely could not confirm it.
-        if (task.Check is ProgramRuleCheck && verdict.Check.CounterExample is null) return null;
-        return cap.When is null || conditions.Holds(cap.When) ? cap.Share : null;
-    }
-
     /// <summary>The share that the first matching hint states, if it states one.</summary>
     public static decimal? FindHintShare(MarkingScheme? scheme, ConditionCache conditions) =>
         scheme?.HintShares.FirstOrDefault(hint => conditions.Holds(hint.When))?.Share;

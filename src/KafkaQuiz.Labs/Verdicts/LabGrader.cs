@@ -27,9 +27,9 @@ public static class LabGrader
 
         var look = new Look(lab, baseline, memory, evidence);
         foreach (var task in InOrder(lab.Tasks)) look.Grade(task);
-        look.ApplyMarkingScheme();
+        decimal? lossCap = look.ApplyMarkingScheme();
         var tasks = VerdictRenderer.Render(lab, [.. lab.Tasks.Select(task => look.Verdicts[task.Id])], new Scene(evidence, baseline));
-        return (new LabVerdict(evidence.TakenAt, null, tasks, tasks.Sum(task => task.Points), max), look.Memory());
+        return (new LabVerdict(evidence.TakenAt, null, tasks, tasks.Sum(task => task.Points), max) { LossCap = lossCap }, look.Memory());
     }
 
     /// <summary>What makes the whole lab not gradable: the cluster was not seen, was reset, or is too small. A broker lost during the lab does not count.</summary>

@@ -24,6 +24,13 @@ public sealed record LabMemory(IReadOnlyDictionary<string, TaskMemory> Tasks)
     /// <summary>The values that still answer each question with <c>answers-later</c>; null if there are none.</summary>
     [JsonInclude]
     internal IReadOnlyDictionary<string, IReadOnlyList<FactSeen>>? EarlierFacts { get; init; }
+
+    /// <summary>
+    /// True while every task has been done at some time, but never all at once; else null. The exception is stored rather than the pass,
+    /// so that a lab that an earlier version saw passed counts as passed too.
+    /// </summary>
+    [JsonInclude]
+    internal bool? NeverAllDone { get; init; }
 }
 
 /// <summary>What is remembered of a task.</summary>
@@ -45,6 +52,10 @@ public sealed record TaskMemory(DateTimeOffset? HoldsSince, DateTimeOffset? Done
 
     /// <summary>The first violation of a task that must always hold; null while there was none.</summary>
     public Violation? Violation { get; init; }
+
+    /// <summary>The first snapshot before the pass that showed the loss which the task's cap describes; null while there was none.</summary>
+    [JsonInclude]
+    internal Violation? Loss { get; init; }
 }
 
 /// <summary>A look in which something did not hold that always must.</summary>

@@ -14,6 +14,13 @@ namespace KafkaQuiz.Labs.Verdicts;
 /// <param name="MaxPoints">All points of the lab.</param>
 public sealed record LabVerdict(DateTimeOffset TakenAt, NotGradable? Fault, IReadOnlyList<TaskVerdict> Tasks, decimal Points, decimal MaxPoints)
 {
+    /// <summary>
+    /// The share of the lab's points, from 0 to 1, to which data that was lost for good before the pass limits the attempt; otherwise null.
+    /// It is set even if <see cref="Points"/> are lower anyway.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public decimal? LossCap { get; init; }
+
     /// <summary>True where every task is done.</summary>
     public bool IsComplete => Fault is null && Tasks.All(task => task.State == TaskState.Done);
 
@@ -33,7 +40,7 @@ public enum TaskState
     /// <summary>As it must be, but not for long enough yet; of a task that must always hold: so far in every look.</summary>
     Holding,
 
-    /// <summary>Was violated once, of a task that must always hold: only a fresh start helps.</summary>
+    /// <summary>It must always hold and was violated once, or its data is lost: only an undo or a restart helps.</summary>
     Broken,
 
     /// <summary>Another task must be done first.</summary>

@@ -45,6 +45,8 @@ internal sealed class Look
 
     private ConditionCache Conditions => field ??= new ConditionCache(_scene);
 
+    private DataLosses Losses => field ??= new DataLosses(_lab, _before, _scene, Conditions);
+
     private DateTimeOffset Now => _scene.Now.TakenAt;
 
     public void Grade(LabTask task)
@@ -57,6 +59,16 @@ internal sealed class Look
         }
 
         var (verdict, kept) = task.Mode == TaskMode.Always ? GradeInvariant(task, before) : GradeGoal(task, before);
+        if (Losses.Find(task) is { } loss)
+        {
+            kept = kept with { Loss = loss };
+            if (!verdict.IsAccepted)
+            {
+                verdict = Losses.Break(verdict, loss) with { DoneAt = before?.DoneAt, Hint = Hint(task, TaskState.Broken)?.Say };
+                kept = kept with { HoldsSince = before?.HoldsSince, DoneAt = before?.DoneAt };
+            }
+        }
+
         Verdicts[task.Id] = verdict;
         bool wasWorkSeen = TaskWork.WasSeen(task, before);
         bool isWorkDone = wasWorkSeen || (task.AnswersLater && verdict.WaitsFor.Count == 0 && TaskWork.IsDone(task.Check, verdict.Check));
@@ -70,15 +82,27 @@ internal sealed class Look
     }
 
     /// <summary>Call it once all tasks are graded.</summary>
-    public void ApplyMarkingScheme() => LabScoring.Apply(_lab, _scene.Now, Conditions, Verdicts, _remembered);
+    /// <returns>The value of <see cref="LabVerdict.LossCap"/>.</returns>
+    public decimal? ApplyMarkingScheme()
+    {
+        LabScoring.Apply(_lab, _scene.Now, Conditions, Verdicts, _remembered);
+        return new ScoreCaps(_lab, _scene.Now, Conditions, Losses, Verdicts).Apply();
+    }
 
     public LabMemory Memory()
     {
         var same = _marks.Count == _before.Marks.Count && _marks.All(mark => ReferenceEquals(mark.Value, _before.Marks.GetValueOrDefault(mark.Key))) && _remembered.Count == _before.Tasks.Count
             && _remembered.All(task => _before.Tasks.TryGetValue(task.Key, out var before) && before == task.Value)
             && ReferenceEquals(_scene.EarlyTopics, _before.EarlyTopics) && ReferenceEquals(_earlierFacts, _before.EarlierFacts);
-        if (same) return _before;
-        return new LabMemory(_remembered) { Marks = _marks, EarlyTopics = _scene.EarlyTopics, EarlierFacts = _earlierFacts };
+        bool? neverAllDone = Losses.UpdateNeverAllDone(_remembered, Verdicts.Values);
+        if (same && neverAllDone == _before.NeverAllDone) return _before;
+        return new LabMemory(_remembered)
+        {
+            Marks = _marks,
+            EarlyTopics = _scene.EarlyTopics,
+            EarlierFacts = _earlierFacts,
+            NeverAllDone = neverAllDone,
+        };
     }
 
     private void SetMark(LabTask task, bool isSo)

@@ -1,0 +1,81 @@
+using KafkaQuiz.Content.Labs;
+using KafkaQuiz.Labs.Checks;
+using KafkaQuiz.Labs.Evidence;
+using KafkaQuiz.Labs.Verdicts;
+
+namespace KafkaQuiz.Labs.Scoring;
+
+/// <summary>Limits the score of a whole lab for damage that outweighs one task, once all tasks are marked.</summary>
+/// <param name="lab">The graded lab.</param>
+/// <param name="evidence">The snapshot.</param>
+/// <param name="conditions">Of that snapshot.</param>
+/// <param name="losses">Of the attempt.</param>
+/// <param name="verdicts">By task id. Their points are reduced.</param>
+internal sealed class ScoreCaps(
+    Lab lab, ClusterEvidence evidence, ConditionCache conditions, DataLosses losses, Dictionary<string, TaskVerdict> verdicts)
+{
+    private decimal MaxPoints => lab.Tasks.Sum(task => task.Points);
+
+    /// <returns>The value of <see cref="LabVerdict.LossCap"/>.</returns>
+    public decimal? Apply()
+    {
+        var caps = lab.TasksInMarkingOrder
+            .Where(task => verdicts[task.Id].State != TaskState.Done)
+            .Select(task => task.Check is NoDamageCheck ? FindIncidentCap(task) : FindCap(task))
+            .OfType<Cap>()
+            .Where(cap => cap.Share < 1)
+            .ToList();
+        if (caps.MinBy(cap => cap.Share) is { } lowest) Reduce(lowest);
+        return caps.Where(cap => cap.IsPermanent).MinBy(cap => cap.Share)?.Share;
+    }
+
+    private Cap? FindCap(LabTask task)
+    {
+        if (task.Scheme?.Cap is not { } cap) return null;
+        if (cap.IsLoss) return losses.Contains(task.Id) ? new Cap(task.Id, cap.Share, IsPermanent: true) : null;
+
+        var check = verdicts[task.Id].Check;
+        if (check.Outcome != CheckOutcome.Fails) return null;
+
+        // A program's rule also fails where the run merely could not confirm it.
+        if (task.Check is ProgramRuleCheck && check.CounterExample is null) return null;
+        return cap.When is null || conditions.Holds(cap.When) ? new Cap(task.Id, cap.Share, IsPermanent: false) : null;
+    }
+
+    /// <summary>The simulation remembers its damage. Skipped events are not lost for good, because they can still be processed.</summary>
+    private Cap? FindIncidentCap(LabTask task)
+    {
+        if (lab.Incident?.Scheme is not { } scheme || evidence.Incident?.Value is not { } seen) return null;
+        var lost = seen.Damage.Where(IsDataLoss).ToList();
+        if (lost.Count == 0) return null;
+
+        // Dropping the backlog makes any service healthy, so such a recovery must not be worth more than a diagnosis.
+        decimal diagnosis = verdicts[IncidentTasks.Diagnose].Points / MaxPoints;
+        decimal share = Math.Min(scheme.DataLossCap, scheme.RepairAfterLoss + diagnosis);
+        return new Cap(task.Id, share, IsPermanent: !losses.WasPassed && lost.Exists(damage => damage.IsPermanent()));
+    }
+
+    private static bool IsDataLoss(DamageSeen damage) =>
+        damage.Kind is IncidentDamage.Skipped or IncidentDamage.Destroyed or IncidentDamage.TopicDeleted or IncidentDamage.HistoryLost;
+
+    /// <summary>Reduces all tasks alike, because reports and regrades rely on a lab's points being the sum of its tasks'.</summary>
+    private void Reduce(Cap cap)
+    {
+        decimal allowed = cap.Share * MaxPoints;
+        decimal earned = verdicts.Values.Sum(verdict => verdict.Points);
+        if (earned <= allowed) return;
+
+        // Rounding the running total makes the tasks add up to exactly the cap.
+        decimal total = 0;
+        foreach (var task in lab.Tasks)
+        {
+            var verdict = verdicts[task.Id];
+            decimal before = LabScoring.RoundDown(total * allowed / earned);
+            total += verdict.Points;
+            decimal points = LabScoring.RoundDown(total * allowed / earned) - before;
+            verdicts[task.Id] = verdict with { Points = points, LabCap = task.Id == cap.TaskId ? cap.Share : null };
+        }
+    }
+
+    private sealed record Cap(string TaskId, decimal Share, bool IsPermanent);
+}

@@ -1,0 +1,57 @@
+using KafkaQuiz.Content;
+using KafkaQuiz.Content.Labs;
+using KafkaQuiz.Labs.Checks;
+using KafkaQuiz.Labs.Scoring;
+
+namespace KafkaQuiz.Labs.Verdicts;
+
+/// <summary>
+/// The data that an attempt has lost, according to the caps with <c>loss</c>. A loss is kept in the grader's memory, so only an undo or a
+/// restart ends it. What is deleted after the lab was passed is no loss.
+/// </summary>
+internal sealed class DataLosses(Lab lab, LabMemory memory, Scene scene, ConditionCache conditions)
+{
+    private static readonly LocalizedText wayBack = new(
+        "유실된 데이터는 설정을 고치거나 다시 보내도 복구되지 않습니다. 통과하려면 실습을 되돌리거나 다시 시작해야 합니다.",
+        "Correcting a setting or resending does not bring lost data back. Only an undo or a restart of the lab does.");
+
+    private readonly HashSet<string> _brokenTasks = new(StringComparer.Ordinal);
+
+    /// <summary>Whether an earlier snapshot found all tasks done.</summary>
+    public bool WasPassed { get; } = memory.NeverAllDone != true && WasEachDone(lab, memory.Tasks);
+
+    /// <summary>A learner's own cluster can be graded before the setup has run. Its topics are then missing, but not lost.</summary>
+    private bool IsUnprepared =>
+        lab.Setup.OfType<CreateTopic>().Any(step => scene.Baseline?.Topics.GetValueOrDefault(step.Topic) is { Value: null, Fault: null });
+
+    /// <summary>Whether a loss breaks this task.</summary>
+    public bool Contains(string taskId) => _brokenTasks.Contains(taskId);
+
+    /// <summary>The loss to remember for a task: the first that was seen, or null.</summary>
+    public Violation? Find(LabTask task)
+    {
+        // After a regrade, the task may no longer have the cap that recorded a loss.
+        if (task.Scheme?.Cap is not { IsLoss: true, When: { } when }) return null;
+        if (memory.Tasks.GetValueOrDefault(task.Id)?.Loss is { } remembered) return remembered;
+        if (WasPassed || !conditions.Holds(when) || IsUnprepared) return null;
+
+        var seen = CheckGrading.Evaluate(when, scene);
+        return new Violation(scene.Now.TakenAt, seen.Observed, seen.Source);
+    }
+
+    /// <summary>The verdict on a task whose data is lost, whatever its check says now.</summary>
+    public TaskVerdict Break(TaskVerdict verdict, Violation loss)
+    {
+        _brokenTasks.Add(verdict.Id);
+        var check = new CheckVerdict(
+            CheckOutcome.Fails, 0, verdict.Check.Expected, Words.Join(loss.Observed, wayBack), loss.Source, Fault: null, Parts: []);
+        return verdict with { State = TaskState.Broken, Points = 0, Check = check, HoldLeft = null, BrokenAt = loss.At, IsDeadEnd = true };
+    }
+
+    /// <summary>The value of <see cref="LabMemory.NeverAllDone"/> after this snapshot.</summary>
+    public bool? UpdateNeverAllDone(IReadOnlyDictionary<string, TaskMemory> remembered, IEnumerable<TaskVerdict> verdicts) =>
+        !WasPassed && WasEachDone(lab, remembered) && verdicts.Any(verdict => verdict.State != TaskState.Done) ? true : null;
+
+    private static bool WasEachDone(Lab lab, IReadOnlyDictionary<string, TaskMemory> tasks) =>
+        lab.Tasks.All(task => tasks.GetValueOrDefault(task.Id)?.DoneAt is not null);
+}

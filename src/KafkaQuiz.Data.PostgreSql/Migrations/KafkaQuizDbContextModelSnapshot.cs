@@ -2228,6 +2228,9 @@ namespace KafkaQuiz.Data.PostgreSql.Migrations
                         .HasMaxLength(64)
                         .HasColumnType("text");
 
+                    b.Property<int?>("LossCap")
+                        .HasColumnType("integer");
+
                     b.Property<int>("MaxPoints")
                         .HasColumnType("integer");
 
@@ -2281,6 +2284,9 @@ namespace KafkaQuiz.Data.PostgreSql.Migrations
                         .IsRequired()
                         .HasMaxLength(64)
                         .HasColumnType("text");
+
+                    b.Property<int?>("LossCap")
+                        .HasColumnType("integer");
 
                     b.Property<int>("MaxPoints")
                         .HasColumnType("integer");

@@ -2227,6 +2227,9 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
                         .HasMaxLength(64)
                         .HasColumnType("TEXT");
 
+                    b.Property<int?>("LossCap")
+                        .HasColumnType("INTEGER");
+
                     b.Property<int>("MaxPoints")
                         .HasColumnType("INTEGER");
 
@@ -2280,6 +2283,9 @@ namespace KafkaQuiz.Data.Sqlite.Migrations
                         .IsRequired()
                         .HasMaxLength(64)
                         .HasColumnType("TEXT");
+
+                    b.Property<int?>("LossCap")
+                        .HasColumnType("INTEGER");
 
                     b.Property<int>("MaxPoints")
                         .HasColumnType("INTEGER");

@@ -1826,3 +1826,10 @@ CREATE TABLE "QuestionSets" (
 INSERT INTO "__EFMigrationsHistory" ("MigrationId", "ProductVersion")
 VALUES ('20270103000400_AcceptedAndKeptContent', '10.0.14');
 
+ALTER TABLE "LabRegradings" ADD "LossCap" INTEGER NULL;
+
+ALTER TABLE "LabEvaluations" ADD "LossCap" INTEGER NULL;
+
+INSERT INTO "__EFMigrationsHistory" ("MigrationId", "ProductVersion")
+VALUES ('20270104030941_LossCaps', '10.0.14');
+

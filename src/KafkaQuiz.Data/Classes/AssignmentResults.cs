@@ -190,4 +190,18 @@ public static class AssignmentResults
         var gradings = await LabGradingRow.ReadOfMemberAsync(database, assignment.Id, member, regraded);
         return LabGradingRow.Counted(assignment, standing, gradings);
     }
+
+    /// <summary>The same for the preview of a regrade that also changes which evaluations show lost data.</summary>
+    internal static async ValueTask<List<HandedIn>> ForecastLabWorksAsync(
+        IReadTransaction database,
+        Assignment assignment,
+        AssignmentStanding? standing,
+        Guid member,
+        IReadOnlyDictionary<Guid, Fraction> shares,
+        IReadOnlyDictionary<Guid, Fraction?> lossCaps)
+    {
+        var gradings = await LabGradingRow.ReadOfMemberAsync(database, assignment.Id, member, shares);
+        var regraded = gradings.Select(grading => grading with { LossCap = lossCaps.GetValueOrDefault(grading.Work.Id, grading.LossCap) });
+        return LabGradingRow.Counted(assignment, standing, regraded);
+    }
 }

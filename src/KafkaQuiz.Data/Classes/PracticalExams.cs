@@ -106,6 +106,24 @@ public static class PracticalExams
         return start is { } startedAt ? handedInAt ?? EndOf(exam, standing, startedAt) : null;
     }
 
+    /// <summary>
+    /// Results as their learners may know them. While a practical exam runs, partial points would tell a near miss from a guess.
+    /// </summary>
+    internal static async ValueTask<List<AssignmentStanding>> HideRunningAsync(
+        IReadTransaction database, IEnumerable<Assignment> assignments, IEnumerable<AssignmentStanding> standings, DateTimeOffset now)
+    {
+        var exams = assignments.Where(IsPracticalExam).ToDictionary(exam => exam.Id);
+        var known = new List<AssignmentStanding>();
+        foreach (var standing in standings)
+        {
+            bool isRunning = exams.TryGetValue(standing.AssignmentId, out var exam)
+                && now < await FindEndAsync(database, exam, standing, standing.MemberId);
+            known.Add(isRunning ? standing.WithoutResults() : standing);
+        }
+
+        return known;
+    }
+
     /// <summary>When a member handed an exam in early; null if they have not. Later work does not count, whatever time is left.</summary>
     public static async ValueTask<DateTimeOffset?> FindHandInAsync(IReadTransaction database, Guid exam, Guid member)
     {

@@ -8,7 +8,7 @@ public enum LabEvaluationBy
     /// <summary>The learner pressed the button or called the API.</summary>
     Learner = 0,
 
-    /// <summary>The watch of an open page, where the state of a task or the evidence changed.</summary>
+    /// <summary>The server graded without being asked, and the state of a task or the evidence had changed.</summary>
     Watch = 1,
 
     /// <summary>The learner's own machine, which the server cannot reach, sent the evidence: graded here, but nobody saw that it is true.</summary>
@@ -24,7 +24,7 @@ public sealed class LabEvaluation
 
     public Guid SessionId { get; set; }
 
-    /// <summary>When the evidence was taken.</summary>
+    /// <summary>When the evidence was taken; or when the cluster changed, if a deadline passed before the server graded it.</summary>
     public DateTimeOffset TakenAt { get; set; }
 
     public LabEvaluationBy By { get; set; }
@@ -42,6 +42,9 @@ public sealed class LabEvaluation
     public int MaxPoints { get; set; }
 
     public bool Complete { get; set; }
+
+    /// <summary>The share of the points, in millionths, to which lost data limits the attempt; null if nothing is lost.</summary>
+    public int? LossCap { get; set; }
 
     /// <summary>
     /// It has newer evidence than the evaluation before it, but the same states and points. While it is the session's

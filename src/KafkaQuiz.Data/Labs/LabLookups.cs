@@ -81,6 +81,26 @@ public static class LabLookups
         return found.SingleOrDefault();
     }
 
+    /// <summary>
+    /// The verdict (JSON) and the lab's version of the regrade in force for a session's newest graded evaluation; null unless that is
+    /// another version than the session's.
+    /// </summary>
+    internal static async ValueTask<(string Verdict, string LabHash)?> FindCorrectedVerdictAsync(
+        IReadTransaction database, LabSession session)
+    {
+        var found = await database.QueryAsync(
+            """
+            SELECT again."Verdict", again."LabHash" FROM "LabRegradings" AS again
+            WHERE again."EvaluationId" = (
+                SELECT look."Id" FROM "LabEvaluations" AS look
+                WHERE look."SessionId" = @p1 AND look."Graded" ORDER BY look."TakenAt" DESC LIMIT 1)
+            ORDER BY again."At" DESC LIMIT 1
+            """,
+            row => (Verdict: row.GetString(0), LabHash: row.GetString(1)),
+            session.Id);
+        return found is [var latest] && latest.LabHash != session.LabHash ? latest : null;
+    }
+
     /// <summary>The verdict and the evidence (both JSON) of a session's newest evaluation, or null.</summary>
     public static async ValueTask<(string Verdict, string Evidence)?> FindLatestEvidenceAsync(IReadTransaction database, Guid session)
     {

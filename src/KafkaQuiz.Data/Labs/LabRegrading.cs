@@ -29,6 +29,9 @@ public sealed class LabRegrading
 
     public bool Complete { get; set; }
 
+    /// <inheritdoc cref="LabEvaluation.LossCap"/>
+    public int? LossCap { get; set; }
+
     /// <summary>The verdict (JSON).</summary>
     public string Verdict { get; set; } = "";
 

@@ -27,8 +27,9 @@ public sealed record RegradedEvaluation(
     /// <summary>Whose cluster was looked at.</summary>
     public LabEvidence VerifiedBy { get; init; }
 
-    /// <summary>Whether it earns a smaller share of the points than until now.</summary>
-    public bool IsLower => Verdict.Points * Math.Max(1, Given.MaxPoints) < Given.Points * Math.Max(1, Verdict.MaxPoints);
+    /// <summary>Whether it earns a smaller share of the points than until now, or limits the earlier scores of its attempt more.</summary>
+    public bool IsLower => Verdict.Points * Math.Max(1, Given.MaxPoints) < Given.Points * Math.Max(1, Verdict.MaxPoints)
+        || (!IsHigher && Verdict.LossCap < (Given.LossCap ?? 1));
 
     /// <summary>Whether it earns a larger share.</summary>
     internal bool IsHigher => Verdict.Points * Math.Max(1, Given.MaxPoints) > Given.Points * Math.Max(1, Verdict.MaxPoints);

@@ -64,7 +64,8 @@ internal sealed record SeenEvaluation(LabEvaluation Look, long Seed, Guid Learne
             VerdictJson.ReadMemory(Look.MemoryBefore),
             EvidenceJson.Read(Look.Evidence),
             given);
-        if (result.Changes.Count == 0 && result.Verdict.Points == given.Points && result.Verdict.MaxPoints == given.MaxPoints) return null;
+        bool hasSameScore = result.Verdict.Points == given.Points && result.Verdict.MaxPoints == given.MaxPoints;
+        if (result.Changes.Count == 0 && hasSameScore && result.Verdict.LossCap == given.LossCap) return null;
         var lacks = result.Verdict.Tasks.Where(task => task.Check.Fault?.Cause == NotGradableCause.NotCollected)
             .Select(task => task.Id)
             .Union(result.UndecidedCredit)

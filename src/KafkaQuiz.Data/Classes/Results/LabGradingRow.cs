@@ -22,7 +22,10 @@ internal sealed record LabGradingRow(HandedIn Work, Guid AssignmentId, ClassMemb
                 WHERE again."EvaluationId" = look."Id" ORDER BY again."At" DESC LIMIT 1),
             look."VerifiedBy", look."By", session."Id", session."StartedAt", standing."ExamHandedInAt", assignment."Id",
             member."Id", member."Role", member."GroupName", member."Team", member."AddedAt",
-            class."CreatedAt", class."TermStartsAt", class."NeedsNewWork", class."ArchivedAt"
+            class."CreatedAt", class."TermStartsAt", class."NeedsNewWork", class."ArchivedAt",
+            look."LossCap",
+            (SELECT again."LossCap" FROM "LabRegradings" AS again
+                WHERE again."EvaluationId" = look."Id" ORDER BY again."At" DESC LIMIT 1)
         FROM "ClassMembers" AS member
         JOIN "Classes" AS class ON class."Id" = member."ClassId"
         JOIN "Assignments" AS assignment ON assignment."ClassId" = member."ClassId"
@@ -40,13 +43,17 @@ internal sealed record LabGradingRow(HandedIn Work, Guid AssignmentId, ClassMemb
         ORDER BY look."TakenAt"
         """;
 
-    private Guid Session { get; init; }
+    /// <summary>The attempt that it belongs to.</summary>
+    public Guid Session { get; init; }
+
+    /// <summary>The share of the points to which lost data limits the attempt; null if nothing is lost.</summary>
+    public Fraction? LossCap { get; init; }
 
     private DateTimeOffset StartedAt { get; init; }
 
     private DateTimeOffset? ExamHandedInAt { get; init; }
 
-    /// <summary>An open page is graded without being asked. Until that earns something, the learner has only begun.</summary>
+    /// <summary>A lab is graded without being asked. Until that earns something, the learner has only begun.</summary>
     private bool IsIdle { get; init; }
 
     private bool IsOfCurrentAttempt => Session == PracticalExams.SessionId(AssignmentId, Member.Id);
@@ -70,12 +77,22 @@ internal sealed record LabGradingRow(HandedIn Work, Guid AssignmentId, ClassMemb
     public static ValueTask<List<LabGradingRow>> ReadUnsettledAsync(IReadTransaction database, Guid classId) =>
         database.QueryAsync(Unsettled, row => Read(row, regraded: null), classId);
 
+    /// <summary>Each member's newest grading that counts for an assignment, however little it earned, by member id.</summary>
+    public static async ValueTask<Dictionary<Guid, HandedIn>> ReadLatestAsync(IReadTransaction database, Assignment assignment)
+    {
+        var standings = await ResultRows.StandingsAsync(database, assignment.Id);
+        var gradings = await ReadOfAssignmentAsync(database, assignment.Id);
+        return gradings
+            .Where(grading => grading.IsCounted(assignment, standings.GetValueOrDefault(grading.Member.Id)))
+            .GroupBy(grading => grading.Member.Id)
+            .ToDictionary(own => own.Key, own => own.Last().Work);
+    }
+
     /// <summary>The work that makes what a member earned. That is still computed while a manual grade takes its place.</summary>
     public static List<HandedIn> Counted(Assignment assignment, AssignmentStanding? standing, IEnumerable<LabGradingRow> gradings)
     {
-        var counted = gradings
-            .Where(grading => grading.Judge(assignment, standing) is WorkVerdict.Counts or WorkVerdict.Overridden)
-            .ToList();
+        var counted = gradings.Where(grading => grading.IsCounted(assignment, standing)).ToList();
+        counted = LostDataRule.Apply(counted, grading => assignment.CreditAt(standing, grading.Work.HandedInAt));
         if (!assignment.IsPracticalExam()) return [.. counted.Where(grading => !grading.IsIdle).Select(grading => grading.Work)];
 
         // Starting an exam uses up the attempt, so 0 points are a result there.
@@ -101,6 +118,9 @@ internal sealed record LabGradingRow(HandedIn Work, Guid AssignmentId, ClassMemb
             IsEvidenceRefused = Work.VerifiedBy != LabEvidence.PracticeCluster,
         });
     }
+
+    private bool IsCounted(Assignment assignment, AssignmentStanding? standing) =>
+        Judge(assignment, standing) is WorkVerdict.Counts or WorkVerdict.Overridden;
 
     private bool IsReplacedByRetake(Assignment exam) =>
         !IsOfCurrentAttempt && exam.FindRetakeOf(Member.Id, Session) is not { KeepsEarlierAttempt: true };
@@ -137,8 +157,11 @@ internal sealed record LabGradingRow(HandedIn Work, Guid AssignmentId, ClassMemb
             NeedsNewWork = row.GetBoolean(19),
             ArchivedAt = row.GetInstantOrNull(20),
         };
+        bool isRegraded = !row.IsDBNull(4);
+        int capColumn = isRegraded ? 22 : 21;
         return new LabGradingRow(work, row.GetGuid(11), member, classroom)
         {
+            LossCap = row.IsDBNull(capColumn) ? null : new Fraction(row.GetInt32(capColumn), AssignmentStanding.Whole),
             IsIdle = (LabEvaluationBy)row.GetInt32(7) == LabEvaluationBy.Watch && row.GetInt32(2) == 0 && share == Fraction.Zero,
             Session = row.GetGuid(8),
             StartedAt = row.GetInstant(9),

@@ -57,19 +57,22 @@ internal sealed class ForecastResults(KafkaQuizDbContext database, IDatabaseRead
     /// <param name="lab">Id of the lab.</param>
     /// <param name="learners">Ids of the users whose results are asked for.</param>
     /// <param name="shares">Shares of the points that evaluations would have; those of all others stay.</param>
+    /// <param name="lossCaps">The shares to which lost data would limit the attempts of those evaluations.</param>
     /// <param name="cancellationToken">Ends the reading.</param>
     public async Task<IReadOnlyDictionary<Guid, ResultForecast>> OfLabAsync(
-        Guid classId, string lab, List<Guid> learners, IReadOnlyDictionary<Guid, Fraction> shares, CancellationToken cancellationToken)
+        Guid classId, string lab, List<Guid> learners, IReadOnlyDictionary<Guid, Fraction> shares,
+        IReadOnlyDictionary<Guid, Fraction?> lossCaps, CancellationToken cancellationToken)
     {
         var assignment = await database.Published().AsNoTracking().Where(one => one.ClassId == classId && one.Kind == AssignmentKind.Lab && one.Scope == lab)
             .OrderBy(one => one.CreatedAt).FirstOrDefaultAsync(cancellationToken);
         if (assignment is null) return new Dictionary<Guid, ResultForecast>();
-        return await OfLabAsync(assignment, learners, shares, cancellationToken);
+        return await OfLabAsync(assignment, learners, shares, lossCaps, cancellationToken);
     }
 
     /// <summary>The same for one assignment of the lab.</summary>
     public async Task<IReadOnlyDictionary<Guid, ResultForecast>> OfLabAsync(
-        Assignment assignment, List<Guid> learners, IReadOnlyDictionary<Guid, Fraction> shares, CancellationToken cancellationToken)
+        Assignment assignment, List<Guid> learners, IReadOnlyDictionary<Guid, Fraction> shares,
+        IReadOnlyDictionary<Guid, Fraction?> lossCaps, CancellationToken cancellationToken)
     {
         var classId = assignment.ClassId;
         var members = await database.EnrolledMembers().Where(member => member.ClassId == classId && member.UserId != null && learners.Contains(member.UserId.Value))
@@ -83,7 +86,8 @@ internal sealed class ForecastResults(KafkaQuizDbContext database, IDatabaseRead
         {
             var standing = standings.GetValueOrDefault(member.Id);
             var works = await reader.ReadAsync(
-                state => AssignmentResults.LabWorksAsync(state, assignment, standing, member.Id, shares), cancellationToken);
+                state => AssignmentResults.ForecastLabWorksAsync(state, assignment, standing, member.Id, shares, lossCaps),
+                cancellationToken);
             // Work that does not count is the learner's own, and a person's decision stays.
             if (isLocked || works.Count == 0 || standing is { Given: not null } or { Excused: true })
             {

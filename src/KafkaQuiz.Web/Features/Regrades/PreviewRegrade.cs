@@ -29,6 +29,9 @@ public sealed record RegradeChange(Guid Learner, Guid Work, DateTimeOffset At, F
 
     /// <summary>A chapter quiz that was not passed would be.</summary>
     public bool Passes { get; init; }
+
+    /// <summary>The share of a lab's points to which lost data would limit the attempt; null if none would.</summary>
+    internal Fraction? LossCap { get; init; }
 }
 
 /// <summary>A dry run.</summary>
@@ -99,7 +102,9 @@ internal sealed class PreviewRegrade(
         RegradeRun run, Guid classId, List<RegradeChange> changes, List<RegradeChange> shown, CancellationToken cancellationToken)
     {
         var shares = changes.Where(change => change.Unlike is null).ToDictionary(change => change.Work, change => change.Is / change.Max);
-        var results = await forecast.OfLabAsync(classId, run.Subject, [.. shown.Select(change => change.Learner).Distinct()], shares, cancellationToken);
+        var lossCaps = changes.Where(change => change.Unlike is null).ToDictionary(change => change.Work, change => change.LossCap);
+        List<Guid> learners = [.. shown.Select(change => change.Learner).Distinct()];
+        var results = await forecast.OfLabAsync(classId, run.Subject, learners, shares, lossCaps, cancellationToken);
         return shown.Where(change => results.ContainsKey(change.Learner)).ToDictionary(change => change.Work, change => results[change.Learner]);
     }
 
@@ -161,7 +166,10 @@ internal sealed class PreviewRegrade(
                let given = Fraction.Of(one.Given.Points)
                select new RegradeChange(
                    one.Learner, one.Evaluation, one.TakenAt, given, one.Lacks.Count > 0 ? given : Fraction.Of(one.Verdict.Points), Fraction.Of(one.Verdict.MaxPoints),
-                   WhySkipped(one)),
+                   WhySkipped(one))
+               {
+                   LossCap = one.Verdict.LossCap is { } cap ? Fraction.Of(cap) : null,
+               },
         ];
         return (changes, all - changes.Count);
     }

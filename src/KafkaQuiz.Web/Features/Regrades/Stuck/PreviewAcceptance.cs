@@ -44,7 +44,9 @@ internal sealed class PreviewAcceptance(ListStuckLearners stuck, KafkaQuizDbCont
         var learners = best.ConvertAll(change => change.Learner);
         var shares = regraded.ToDictionary(
             change => change.Evaluation, change => Fraction.Of(change.Verdict.Points) / Fraction.Of(change.Verdict.MaxPoints));
-        var results = await forecast.OfLabAsync(list.Assignment, learners, shares, cancellationToken);
+        var lossCaps = regraded.ToDictionary(
+            change => change.Evaluation, change => change.Verdict.LossCap is { } cap ? Fraction.Of(cap) : (Fraction?)null);
+        var results = await forecast.OfLabAsync(list.Assignment, learners, shares, lossCaps, cancellationToken);
         var named = await names.OfAsync(classId, learners, cancellationToken);
 
         var changes = best.Select(change => new AcceptanceChange(

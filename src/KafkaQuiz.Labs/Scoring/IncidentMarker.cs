@@ -19,7 +19,7 @@ internal sealed class IncidentMarker(
         _ when answers.ContainsKey(IncidentTasks.GaveUp) => null,
         RecoveryCheck => MarkRepair(),
         NoDamageCheck check when IsHarmless(check) => MarkRepair(),
-        DiagnosisCheck when HasNamedCause => new Award(scheme.CauseOnly),
+        DiagnosisCheck when HasNamedCause && !answers.ContainsKey(IncidentTasks.WrongBefore) => new Award(scheme.CauseOnly),
         _ => null,
     };
 

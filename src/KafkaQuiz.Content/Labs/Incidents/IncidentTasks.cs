@@ -45,6 +45,9 @@ public static class IncidentTasks
     /// </summary>
     public const string GaveUp = "gave-up";
 
+    /// <summary>Stored like an answer if an earlier attempt at the assigned incident named a wrong cause.</summary>
+    public const string WrongBefore = "wrong-before";
+
     private static readonly LabHint damageHint = new(null, new LocalizedText(
         "'작업 기록'을 보고 원인과 상관없이 바꾼 설정을 원래 값으로 되돌리세요. 건너뛴 레코드는 오프셋을 되돌려 처리하면 복구됩니다. "
         + "지운 레코드, 추가한 파티션, 내구성을 낮춘 기록은 되돌릴 수 없으므로 실습을 다시 시작하세요.",

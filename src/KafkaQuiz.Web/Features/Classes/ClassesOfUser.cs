@@ -1,6 +1,7 @@
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Classes.Exams;
+using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Classes.Assignments;
 using Microsoft.EntityFrameworkCore;
@@ -8,7 +9,7 @@ using Microsoft.EntityFrameworkCore;
 namespace KafkaQuiz.Web.Features.Classes;
 
 /// <summary>What classes know about a user, for the export of the account page. Guests belong to none, so that there is nothing to hand over.</summary>
-internal sealed class ClassesOfUser(KafkaQuizDbContext database, TimeProvider time) : IPersonalData
+internal sealed class ClassesOfUser(KafkaQuizDbContext database, ContextReader reader, TimeProvider time) : IPersonalData
 {
     public string Name => "classes";
 
@@ -28,6 +29,13 @@ internal sealed class ClassesOfUser(KafkaQuizDbContext database, TimeProvider ti
         // What the learner may not know yet on any page is in no file either.
         var now = time.GetUtcNow();
         var held = standings.Where(one => one.Role == ClassRole.Learner && one.Assignment.HoldsResults(now)).Select(one => one.Assignment.Id).ToHashSet();
+        foreach (var one in standings.Where(one => one.Role == ClassRole.Learner && one.Assignment.IsPracticalExam()))
+        {
+            var endsAt = await reader.ReadAsync(
+                state => PracticalExams.FindEndAsync(state, one.Assignment, one.Standing, one.Standing.MemberId), cancellationToken);
+            if (now < endsAt) held.Add(one.Assignment.Id);
+        }
+
         standings = [.. standings.Select(one => held.Contains(one.Assignment.Id) ? new { Standing = one.Standing.WithoutResults(), one.Assignment, one.Role } : one)];
         var changes = await members.Join(database.Set<GradeChange>().AsNoTracking(), member => member.Id, change => change.MemberId, (_, change) => change).ToListAsync(cancellationToken);
         var messages = await (

@@ -33,7 +33,7 @@ internal sealed class LabGrading(
     /// <summary>Looks and grades. A learner's snapshot is always stored, and a watch's if <paramref name="stored"/> says so.</summary>
     /// <returns>The verdict, or null where the session is gone.</returns>
     public async Task<LabVerdict?> LookAsync(LabRun run, LabEvaluationBy by, StoredEvidence? stored, CancellationToken cancellationToken) =>
-        (await GradeAsync(run, by, stored, cancellationToken)).Verdict;
+        (await GradeAsync(run, new GradingRequest(by, stored), cancellationToken)).Verdict;
 
     /// <summary>Brings the stored evidence up to date as a watch would, for a learner whose page has none.</summary>
     /// <returns>The verdict; null if the session is gone or its practice cluster is suspended.</returns>
@@ -46,14 +46,14 @@ internal sealed class LabGrading(
 
     /// <summary>The same as <see cref="LookAsync"/>, with the <see cref="ClusterEvidence.ValidFor"/> of what was seen.</summary>
     public async Task<(LabVerdict? Verdict, TimeSpan ValidFor)> GradeAsync(
-        LabRun run, LabEvaluationBy by, StoredEvidence? stored, CancellationToken cancellationToken)
+        LabRun run, GradingRequest request, CancellationToken cancellationToken)
     {
         if (run is { Cluster.Setup: SetupTrigger.Connection, Baseline: null })
         {
             if (await attach.HandleAsync(run, cancellationToken) is { } fault)
             {
                 var unseen = ClusterConnection.Unseen(fault, "", time.GetUtcNow());
-                return (await JudgeAsync(run, unseen, by, stored, cancellationToken), TimeSpan.Zero);
+                return (await JudgeAsync(run, unseen, request, cancellationToken), TimeSpan.Zero);
             }
 
             // The setup has stored the baseline.
@@ -63,14 +63,22 @@ internal sealed class LabGrading(
 
         var bench = benches.FindAwake(run.Session.Id);
         var evidence = await connections.CollectAsync(run.Session, EvidenceNeeds.Of(run.Lab), run.Baseline, run.Memory, cancellationToken);
-        var verdict = await JudgeAsync(run, evidence, by, stored, bench, cancellationToken);
+        if (run.Cluster.IsHosted && benches.FindAwake(run.Session.Id) is var present && present != bench)
+        {
+            // It was suspended or undone meanwhile. Its brokers stopped for that, which is not the learner's doing.
+            if (present is null) return (DescribeSuspension(run), TimeSpan.Zero);
+            if (await sessions.OpenAgainAsync(run, cancellationToken) is not { } restored) return (null, TimeSpan.Zero);
+            return await GradeAsync(restored, request, cancellationToken);
+        }
+
+        var verdict = await JudgeAsync(run, evidence, request with { Bench = bench }, cancellationToken);
 
         // Records are counted `since` a task only once it is known to be done, which this very snapshot may have shown.
         bool lacksEvidence = verdict?.Tasks.Any(task => task.Check.Fault?.Cause == NotGradableCause.NotCollected) == true;
         if (lacksEvidence
             && await sessions.OpenAgainAsync(run, cancellationToken) is { } marked
             && marked.Memory.Marks.Count > run.Memory.Marks.Count)
-            return await GradeAsync(marked, by, stored, cancellationToken);
+            return await GradeAsync(marked, request, cancellationToken);
         return (verdict, evidence.ValidFor);
     }
 
@@ -78,12 +86,15 @@ internal sealed class LabGrading(
     /// <returns>The verdict, or null where the session is gone.</returns>
     public Task<LabVerdict?> JudgeAsync(
         LabRun run, ClusterEvidence evidence, LabEvaluationBy by, StoredEvidence? stored, CancellationToken cancellationToken) =>
-        JudgeAsync(run, evidence, by, stored, bench: null, cancellationToken);
+        JudgeAsync(run, evidence, new GradingRequest(by, stored), cancellationToken);
+
+    private LabVerdict DescribeSuspension(LabRun run) =>
+        new(time.GetUtcNow(), new NotGradable(NotGradableCause.Asleep), [], 0, run.Lab.Tasks.Sum(task => task.Points));
 
     private async Task<LabVerdict?> JudgeAsync(
-        LabRun run, ClusterEvidence evidence, LabEvaluationBy by, StoredEvidence? stored, PracticeBench? bench,
-        CancellationToken cancellationToken)
+        LabRun run, ClusterEvidence evidence, GradingRequest request, CancellationToken cancellationToken)
     {
+        var (by, stored, bench) = (request.By, request.Stored, request.Bench);
         evidence = evidence with { Answers = run.Answers };
         for (var attempt = 1; ; attempt++)
         {
@@ -101,10 +112,12 @@ internal sealed class LabGrading(
             var isRemembered = !ReferenceEquals(baseline, run.Baseline) || !ReferenceEquals(memory, run.Memory);
             var isNews = write != EvidenceWrite.None || isRemembered;
             await benches.SecureProgressAsync(run.Session.Id, verdict, isRemembered);
-            var (isStored, isCompleteByRegrade) = await StoreAsync(run, by, evidence, baseline, verdict, memory, write, cancellationToken);
+            var (isStored, isCompleteByRegrade) =
+                await StoreAsync(run, request, evidence, baseline, verdict, memory, write, cancellationToken);
             if (isStored)
             {
                 stored?.Record(write, verdict, evidence);
+                if (write != EvidenceWrite.None) bench?.NoteStored(stored ?? new());
                 if ((verdict.IsComplete && isNews) || isCompleteByRegrade)
                     await progressEvents.RaiseAsync(run.Session.LearnerId, cancellationToken);
                 if (run.Cluster.IsHosted && !ReferenceEquals(memory, run.Memory)) benches.Ask(run.Session.Id, OpenFacts.Of(run.Lab, memory));
@@ -149,7 +162,7 @@ internal sealed class LabGrading(
 
     /// <returns>Nothing is stored if the session has changed since it was read.</returns>
     private async Task<(bool IsStored, bool IsCompleteByRegrade)> StoreAsync(
-        LabRun run, LabEvaluationBy by, ClusterEvidence evidence, ClusterEvidence? baseline, LabVerdict verdict, LabMemory memory,
+        LabRun run, GradingRequest request, ClusterEvidence evidence, ClusterEvidence? baseline, LabVerdict verdict, LabMemory memory,
         EvidenceWrite write, CancellationToken cancellationToken)
     {
         var (session, before) = (run.Session, run.Session.Memory);
@@ -168,14 +181,15 @@ internal sealed class LabGrading(
         {
             SessionId = session.Id,
             TakenAt = evidence.TakenAt,
-            By = by,
+            By = request.By,
             LabHash = session.LabHash,
             Graded = verdict.IsGraded,
             Points = (int)(verdict.Points * 100),
             MaxPoints = (int)(verdict.MaxPoints * 100),
             Complete = verdict.IsComplete,
+            LossCap = StoredLossCap.From(verdict),
             IsInterim = write == EvidenceWrite.Interim,
-            VerifiedBy = EvidenceOf(session, by, evidence),
+            VerifiedBy = EvidenceOf(session, request.By, evidence),
             Evidence = EvidenceJson.Write(evidence),
             Baseline = baselineJson,
             MemoryBefore = before,
@@ -185,19 +199,26 @@ internal sealed class LabGrading(
             async database =>
             {
                 if (changes && !await LabWrites.RememberAsync(database, session, after, remembered)) return (false, false);
-                return (true, await AddAsync(database, session, evaluation));
+
+                // A transaction that is repeated begins with the evaluation as it was.
+                evaluation.TakenAt = evidence.TakenAt;
+                return (true, await AddAsync(database, session, evaluation, request.ChangedAt));
             },
             cancellationToken);
     }
 
     /// <summary>Stores an evaluation with what follows from it: regrades in force, the lab's completion, and results in classes.</summary>
     /// <returns>Whether a regrade makes it complete.</returns>
-    private async ValueTask<bool> AddAsync(IWriteTransaction database, LabSession session, LabEvaluation evaluation)
+    private async ValueTask<bool> AddAsync(
+        IWriteTransaction database, LabSession session, LabEvaluation evaluation, DateTimeOffset? changedAt)
     {
         var now = time.GetUtcNow();
         var (regrades, assigned) = await database.BatchAsync(
             () => LabRegradeRows.InForceAsync(database, session, evaluation.TakenAt),
             () => AssignmentResults.AssignedLabsAsync(database, session.LearnerId, session.LabId));
+        if (changedAt is { } changed)
+            evaluation.TakenAt = await DelayedGrading.FindTimeAsync(database, session, assigned, changed, evaluation.TakenAt);
+
         var previous = evaluation.IsInterim ? await NewestEvaluation.FindAsync(database, session) : null;
         if (previous?.TakenAt > evaluation.TakenAt) return false;
 

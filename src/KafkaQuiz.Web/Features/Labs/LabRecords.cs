@@ -3,12 +3,14 @@ using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Accounts;
+using KafkaQuiz.Web.Features.Labs.Exams;
 using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Labs;
 
 /// <summary>What other features ask of labs: which are passed, a guest's hand-over, a user's export.</summary>
-internal sealed class LabRecords(KafkaQuizDbContext database, ResultWriter results, TimeProvider time) : IGuestWork, IPersonalData
+internal sealed class LabRecords(KafkaQuizDbContext database, ResultWriter results, LabExams exams, TimeProvider time)
+    : IGuestWork, IPersonalData
 {
     public string Name => "labs";
 
@@ -50,7 +52,20 @@ internal sealed class LabRecords(KafkaQuizDbContext database, ResultWriter resul
             await results.RecountLabsAsync(new ContextStatements(database), account, null, ResultCause.Enrolment, time.GetUtcNow());
     }
 
-    public async Task<object> ExportAsync(Guid user, CancellationToken cancellationToken) => new
+    public async Task<object> ExportAsync(Guid user, CancellationToken cancellationToken)
+    {
+        // What a practical exam withholds on the page is in no file either.
+        var sessions = database.Set<LabSession>().Where(session => session.LearnerId == user).Select(session => session.Id);
+        List<Guid> withheld = [];
+        foreach (var session in await sessions.ToListAsync(cancellationToken))
+        {
+            if (await exams.FindAsync(user, session, cancellationToken) is { IsRestricted: true }) withheld.Add(session);
+        }
+
+        return await ExportAsync(user, withheld, cancellationToken);
+    }
+
+    private async Task<object> ExportAsync(Guid user, List<Guid> withheld, CancellationToken cancellationToken) => new
     {
         Completions = await database.Set<LabCompletion>().Where(c => c.LearnerId == user).Select(c => new { c.LabId, c.CompletedAt }).ToListAsync(cancellationToken),
         Sessions = await database.Set<LabSession>().Where(s => s.LearnerId == user && s.LabId != LabSession.PlaygroundId)
@@ -64,7 +79,8 @@ internal sealed class LabRecords(KafkaQuizDbContext database, ResultWriter resul
             .Select(draft => new { draft.SessionId, draft.SavedAt, draft.Source }).ToListAsync(cancellationToken),
         ProgramRuns = await database.Set<ProgramSource>().Where(run => run.Session!.LearnerId == user).OrderBy(run => run.StartedAt)
             .Select(run => new { run.SessionId, run.StartedAt, run.Source }).ToListAsync(cancellationToken),
-        Evaluations = await database.Set<LabEvaluation>().Where(e => e.Session!.LearnerId == user).OrderBy(e => e.TakenAt)
+        Evaluations = await database.Set<LabEvaluation>().Where(e => e.Session!.LearnerId == user && !withheld.Contains(e.SessionId))
+            .OrderBy(e => e.TakenAt)
             .Select(e => new
             {
                 e.Id,

@@ -33,6 +33,9 @@ public sealed record LabRun(LabSession Session, Lab Lab)
     /// <summary>False in a practical exam, until it is over and its results are released.</summary>
     internal bool CanRestart => Exam is not { IsRestricted: true };
 
+    /// <summary>The server sees all of the work by itself: it runs the cluster, or the lab has only answers.</summary>
+    internal bool IsAlwaysWatched => Cluster.IsHosted || Lab.Definition.Cluster.Brokers == 0;
+
     /// <summary>The learner opened the review of an unsolved incident.</summary>
     internal bool HasGivenUp => Answers.ContainsKey(IncidentTasks.GaveUp);
 

@@ -19,11 +19,15 @@ internal sealed class LabVersions(CurrentCourse course) : IDisposable
     private readonly MemoryCache _filled = new(new MemoryCacheOptions { SizeLimit = MostKept });
 
     /// <summary>The lab of a session.</summary>
-    public async Task<Lab> OfAsync(KafkaQuizDbContext database, LabSession session, CancellationToken cancellationToken)
+    public Task<Lab> OfAsync(KafkaQuizDbContext database, LabSession session, CancellationToken cancellationToken) =>
+        OfAsync(database, session, session.LabHash, cancellationToken);
+
+    /// <summary>Any version of a session's lab, with the learner's variables.</summary>
+    public async Task<Lab> OfAsync(KafkaQuizDbContext database, LabSession session, string hash, CancellationToken cancellationToken)
     {
-        var key = (session.LabHash, session.Seed, session.AcceptedFindings);
+        var key = (hash, session.Seed, session.AcceptedFindings);
         if (_filled.TryGetValue(key, out Lab? lab)) return lab!;
-        var definition = await DefinitionAsync(database, session.LabId, session.LabHash, cancellationToken);
+        var definition = await DefinitionAsync(database, session.LabId, hash, cancellationToken);
         lab = Observation.Widen(definition.For(unchecked((ulong)session.Seed)), session.AcceptedFindings);
         return _filled.Set(key, lab, new MemoryCacheEntryOptions { Size = 1, SlidingExpiration = TimeSpan.FromMinutes(30) });
     }

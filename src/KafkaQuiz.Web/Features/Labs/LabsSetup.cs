@@ -48,6 +48,7 @@ internal static class LabsSetup
         services.AddSingleton<ClusterHosts>().AddSingleton<ClusterConnections>();
         services.AddSingleton<Preparations>();
         services.AddSingleton<LabVersions>();
+        // Hosted services stop in reverse order, so the watches grade the practice clusters before these are suspended.
         services.AddSingleton<LabWatches>();
         services.AddHostedService(provider => provider.GetRequiredService<LabWatches>());
         services.AddScoped<LabCatalog>();
@@ -61,7 +62,7 @@ internal static class LabsSetup
         services.AddScoped<PlaygroundSessions>().AddScoped<StartPlayground>().AddScoped<ActInPlayground>().AddScoped<RunNoteExample>();
         services.AddScoped<ChangeApplication>();
         services.AddScoped<IncidentReviews>();
-        services.AddScoped<LabExams>().AddScoped<HandInExam>().AddScoped<GradeExamWork>();
+        services.AddScoped<LabExams>().AddScoped<HandInExam>();
         services.AddScoped<PrepareRun>().AddScoped<DownloadStarter>().AddScoped<RunStarter>().AddSingleton<StarterRunLimit>();
         services.AddSingleton<OutageProbe>().AddHostedService(provider => provider.GetRequiredService<OutageProbe>());
         services.AddScoped<ProgramDrafts>().AddScoped<ProgramSources>().AddSingleton(BrowserLibraries.Find);
@@ -72,7 +73,7 @@ internal static class LabsSetup
         services.AddScoped<LabGrading>();
         services.AddScoped<SaveAnswers>();
         services.AddScoped<EvaluateLab>().AddScoped<SubmitEvidence>();
-        services.AddScoped<ListEvaluations>();
+        services.AddScoped<ListEvaluations>().AddScoped<LearnerVerdicts>();
         services.AddSingleton<WatchDuty>();
         services.AddScoped<LabView>();
         services.AddScoped<NextSteps>();

@@ -4,8 +4,8 @@ using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Verdicts;
-using KafkaQuiz.Web.Features.Labs.Exams;
 using KafkaQuiz.Web.Features.Labs.Practice;
+using KafkaQuiz.Web.Features.Labs.Watching;
 using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Labs;
@@ -16,7 +16,7 @@ namespace KafkaQuiz.Web.Features.Labs;
 /// often an answer was changed is kept also when it is cleared; see <see cref="AnswerSeen.After"/>.
 /// </summary>
 internal sealed class SaveAnswers(
-    IDurableWriter writer, LabSessions sessions, LabGrading grading, PracticeBenches benches, GradeExamWork gradeExam, TimeProvider time)
+    IDurableWriter writer, LabSessions sessions, LabGrading grading, PracticeBenches benches, LabWatches watches, TimeProvider time)
 {
     /// <summary>How often it is tried again because the session changed meanwhile: a watch remembers something in it.</summary>
     private const int MostTries = 8;
@@ -52,9 +52,7 @@ internal sealed class SaveAnswers(
                 database => LabWrites.SaveAnswersAsync(database, run.Session, written), cancellationToken);
             if (isSaved)
             {
-                if (run.Lab.Incident is not null) await GradeIncidentAsync(sessionId, cancellationToken);
-                else if (run.Exam is not null && await sessions.OpenAsync(sessionId, cancellationToken) is { } saved)
-                    await gradeExam.HandleAsync(saved, hasNewAnswer: true, cancellationToken);
+                await GradeAsync(run, cancellationToken);
                 return new Result(problems);
             }
 
@@ -80,13 +78,26 @@ internal sealed class SaveAnswers(
             : null;
     }
 
-    /// <summary>
-    /// The page shows the newest stored verdict, and a watch may put off storing one in which no task's state has changed.
-    /// </summary>
-    private async Task GradeIncidentAsync(Guid sessionId, CancellationToken cancellationToken)
+    /// <summary>Has new answers graded without the button. A learner's own cluster is graded only while it is watched.</summary>
+    private async Task GradeAsync(LabRun run, CancellationToken cancellationToken)
     {
-        if (benches.IsAwake(sessionId) && await sessions.OpenAsync(sessionId, cancellationToken) is { } run)
-            await grading.LookAsync(run, LabEvaluationBy.Watch, new StoredEvidence(), cancellationToken);
+        var sessionId = run.Session.Id;
+        bool needsCluster = run.Lab.Definition.Cluster.Brokers > 0;
+        if (needsCluster && (!run.Cluster.IsHosted || await benches.FindAsync(sessionId, makesRoom: true, cancellationToken) is null))
+            return;
+
+        // The watch grades a practice cluster, but may put off storing a verdict in which no task's state has changed. The page of an
+        // incident shows the stored verdict on a diagnosis, and every answer of an exam must be there for a regrade.
+        bool isAlwaysStored = run.Lab.Incident is not null || run.Exam is { IsRunning: true };
+        if (needsCluster && !isAlwaysStored) return;
+        if (await sessions.OpenAsync(sessionId, cancellationToken) is not { } saved) return;
+
+        var verdict = isAlwaysStored
+            ? await grading.LookAsync(saved, LabEvaluationBy.Watch, new StoredEvidence(), cancellationToken)
+            : await grading.RefreshAsync(saved, cancellationToken);
+
+        // A changed answer is judged after a delay, and no cluster is there to keep a watch going until then.
+        if (!needsCluster && verdict is not null && StableVerdict.IsWaiting(verdict, saved.Answers.Values)) watches.Keep(sessionId);
     }
 
     private static LocalizedText Unasked(string id, Lab lab)

@@ -9,6 +9,7 @@ using KafkaQuiz.Operations.Regrades;
 using KafkaQuiz.Web.Features.Labs.Clusters;
 using KafkaQuiz.Web.Features.Labs.Incidents;
 using KafkaQuiz.Web.Features.Labs.Practice;
+using KafkaQuiz.Web.Features.Labs.Watching;
 using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Labs;
@@ -24,7 +25,7 @@ internal enum ExamStart
 /// <summary>Starts a lab, or goes on with the session in use; with restart, ends that one and draws fresh variables.</summary>
 internal sealed class StartLab(
     KafkaQuizDbContext database, LabSessions sessions, PracticeBenches benches, StartPractice practice, LabCatalog catalog,
-    IDurableWriter writer, TimeProvider time)
+    LabWatches watches, IDurableWriter writer, TimeProvider time)
 {
     private const int MaxDraws = 20;
 
@@ -79,9 +80,12 @@ internal sealed class StartLab(
         var current = await sessions.CurrentAsync(learner, labId, cancellationToken);
         if (current is not null && !restart) return current;
 
+        // The last work of the attempt that ends counts, and so does its last loss.
+        if (current is not null) await watches.CatchUpAsync(current.Session.Id, cancellationToken);
+
         // An exam draws its own cause: the learner may know the one that they practised.
         var isExam = exam is not null;
-        var keptCause = isExam ? null : await AssignedCause.FindAsync(database, current, cancellationToken);
+        var retry = isExam ? null : await AssignedCause.FindAsync(database, current, cancellationToken);
         var now = time.GetUtcNow();
         var assigned = isExam ? [] : await LearnerLab.FindAsync(database, learner, labId, cancellationToken);
         List<Assignment> open = exam is null ? [.. assigned.Where(lab => lab.IsOpen(now)).Select(lab => lab.Assignment)] : [exam];
@@ -92,7 +96,8 @@ internal sealed class StartLab(
             LearnerId = learner,
             LabId = labId,
             LabHash = definition.ContentHash,
-            Seed = DrawSeed(definition, keptCause),
+            Seed = DrawSeed(definition, retry?.KeptCause),
+            Answers = retry?.WriteAnswers(now) ?? "",
             StartedAt = now,
             StartedAsAssigned = assigned.Exists(lab => lab.IsOpen(now)),
         };

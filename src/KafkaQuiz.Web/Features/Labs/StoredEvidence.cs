@@ -2,6 +2,7 @@ using System.Text.Json;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Programs;
 using KafkaQuiz.Labs.Verdicts;
+using KafkaQuiz.Operations.Regrades;
 
 namespace KafkaQuiz.Web.Features.Labs;
 
@@ -91,6 +92,6 @@ internal sealed class StoredEvidence
 
     private static string DescribeStates(LabVerdict verdict) => verdict.Fault is { } fault
         ? fault.Cause.ToString()
-        : string.Join(',', verdict.Tasks.Select(task =>
+        : $"{StoredLossCap.From(verdict)};" + string.Join(',', verdict.Tasks.Select(task =>
             (task.State == TaskState.Holding ? TaskState.Open : task.State, Hundredths: (int)(task.Points * 100))));
 }

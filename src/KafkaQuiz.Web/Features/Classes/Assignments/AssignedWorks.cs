@@ -38,7 +38,8 @@ public sealed record AssignedWork(ClassSeat Seat, Assignment Assignment, Assignm
     internal bool IsPracticalExamRunning => IsExamRunning && Running is null;
 
     /// <summary>Something was handed in, and the member is not told yet what came of it.</summary>
-    public bool IsHeldBack => !Seat.IsStaff && Standing?.HandedInAt is not null && Assignment.HoldsResults(Now);
+    public bool IsHeldBack => !Seat.IsStaff && Standing?.HandedInAt is not null
+        && (Assignment.HoldsResults(Now) || (Assignment.IsPracticalExam() && IsRunning));
 
     /// <summary>The percentage of its points that work handed in now keeps: 100 until it is due.</summary>
     public int LateCreditPercent => (int)(Assignment.CreditAt(Standing, Now).ToDecimal() * 100);
@@ -142,6 +143,11 @@ internal sealed class AssignedWorks(KafkaQuizDbContext database, ContextReader r
     {
         var attempt = await reader.ReadAsync(
             state => ExamAttempts.FindLatestAsync(state, work.Assignment, work.Standing, member.Id), cancellationToken);
-        return attempt is null ? work : work with { Begun = 1, RunsUntil = attempt.IsRunning(work.Now) ? attempt.EndsAt : null };
+        if (attempt is null) return work;
+        if (!attempt.IsRunning(work.Now)) return work with { Begun = 1, RunsUntil = null };
+
+        // Its result so far includes the partial points that the lab's page withholds.
+        var shown = work.Seat.IsStaff ? work.Standing : work.Standing?.WithoutResults();
+        return work with { Begun = 1, RunsUntil = attempt.EndsAt, Standing = shown };
     }
 }

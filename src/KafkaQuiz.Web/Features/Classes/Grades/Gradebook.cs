@@ -202,7 +202,11 @@ internal sealed class Gradebook(ClassAccess access, ClassMembers members, Contex
             state => state.BatchAsync(
                 () => ClassLookups.PublishedAsync(state, classroom.Id), () => GradeReads.StandingsAsync(state, classroom.Id, only)),
             cancellationToken);
-        return Compute(classroom, learners, assignments, read, isTold, now);
+        if (!isTold || only is null || !assignments.Any(PracticalExams.IsPracticalExam))
+            return Compute(classroom, learners, assignments, read, isTold, now);
+
+        var known = await reader.ReadAsync(state => PracticalExams.HideRunningAsync(state, assignments, read, now), cancellationToken);
+        return Compute(classroom, learners, assignments, known, isTold, now);
     }
 
     private static (IReadOnlyList<Assignment> Assignments, IReadOnlyList<GradeRow> Rows) Compute(

@@ -26,6 +26,9 @@ public sealed record LabLook(Guid Id, DateTimeOffset TakenAt, LabEvaluationBy By
 {
     /// <summary>How the points came to be others than at first, the oldest change first.</summary>
     public IReadOnlyList<LabChange> Changes { get; init; } = [];
+
+    /// <summary>Data was lost by then, which limits the earlier scores of the attempt too.</summary>
+    internal bool HasLostData { get; init; }
 }
 
 /// <summary>A grading that was done again.</summary>
@@ -139,7 +142,8 @@ internal sealed class MemberWork(
                 && (await gradebook.TotalAsync(seat.Class, entry.Member, isTold: !seat.IsStaff, cancellationToken))
                     .Dropped.Contains(assignmentId),
         };
-        if (!seat.IsStaff && assignment.HoldsResults(time.GetUtcNow())) return WithoutResults(view);
+        var now = time.GetUtcNow();
+        if (!seat.IsStaff && (assignment.HoldsResults(now) || now < view.ExamEndsAt)) return WithoutResults(view);
         if (!attempts.Exists(attempt => attempt.Points is not null)) return view;
         var works = await rows.ReadAsync(state => AssignmentResults.WorksAsync(state, assignment, standing, memberId), cancellationToken);
         return view with { Submitted = works.FindAll(work => !work.AwaitsMarking) };
@@ -161,7 +165,7 @@ internal sealed class MemberWork(
         // A grade that a person gave tells as much as one that was earned, and so may the reason for it.
         var told = view.Decisions.Where(one => one.Change.Given is null).ToList();
         foreach (var decision in told) (decision.Change.Earned, decision.Change.Comment) = (null, "");
-        return view with { Standing = view.Standing.WithoutResults(), Decisions = told, IsHeldBack = true };
+        return view with { Standing = view.Standing.WithoutResults(), Looks = [], Decisions = told, IsHeldBack = true };
     }
 
     /// <summary>The learners before and after this one on the list, for staff who grade one after the other.</summary>
@@ -242,11 +246,14 @@ internal sealed class MemberWork(
             .Where(look => look.Session!.LearnerId == learner && look.Session.LabId == assignment.Scope && look.Graded)
             .Where(look => look.TakenAt >= from || look.Id == standing.AcceptedEvaluationId)
             .OrderByDescending(look => look.Id == standing.WorkId).ThenByDescending(look => look.TakenAt).Take(MostLooks)
-            .Select(look => new LabLook(look.Id, look.TakenAt, look.By, look.Points, look.MaxPoints, look.VerifiedBy))
+            .Select(look => new LabLook(look.Id, look.TakenAt, look.By, look.Points, look.MaxPoints, look.VerifiedBy)
+            {
+                HasLostData = look.LossCap != null,
+            })
             .ToListAsync(cancellationToken);
         var ids = looks.ConvertAll(look => look.Id);
         var again = (await database.Set<LabRegrading>().AsNoTracking().Where(one => ids.Contains(one.EvaluationId)).OrderBy(one => one.At)
-            .Select(one => new { one.EvaluationId, one.At, one.By, one.Why, one.Points, one.MaxPoints }).ToListAsync(cancellationToken)).ToLookup(one => one.EvaluationId);
+            .Select(one => new { one.EvaluationId, one.At, one.By, one.Why, one.Points, one.MaxPoints, one.LossCap }).ToListAsync(cancellationToken)).ToLookup(one => one.EvaluationId);
         // Who did it on a page is there by their id, who did it on the command line by their name.
         var users = again.SelectMany(one => one).Select(one => Guid.TryParse(one.By, out var user) ? user : Guid.Empty).Distinct().ToList();
         Dictionary<Guid, string> names = [];
@@ -260,6 +267,7 @@ internal sealed class MemberWork(
                {
                    Points = changes[^1].Points,
                    MaxPoints = changes[^1].MaxPoints,
+                   HasLostData = changes[^1].LossCap is not null,
                    Changes = [.. changes.Select((one, at) => new LabChange(
                        one.At, Guid.TryParse(one.By, out var user) ? names.GetValueOrDefault(user, "") : one.By, one.Why, at == 0 ? look.Points : changes[at - 1].Points, one.Points))],
                },

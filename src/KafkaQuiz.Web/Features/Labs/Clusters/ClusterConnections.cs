@@ -5,7 +5,6 @@ using KafkaQuiz.Labs.Egress;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Relay;
 using KafkaQuiz.Labs.Verdicts;
-using KafkaQuiz.Web.Features.Labs.Practice;
 
 namespace KafkaQuiz.Web.Features.Labs.Clusters;
 
@@ -44,9 +43,9 @@ internal sealed class ClusterConnections : IAsyncDisposable
         LabSession session, EvidenceNeeds needs, ClusterEvidence? baseline, LabMemory? memory, CancellationToken cancellationToken)
     {
         var cluster = ISessionCluster.From(session);
-        if (cluster.IsHosted && await FindIncidentAsync(session.Id, cancellationToken) is { } incident)
+        if (cluster.IsHosted && _hosts.PracticeBenches.FindAwake(session.Id)?.Bench.Incident is { } incident)
             return await incident.CollectAsync(_time.GetUtcNow(), needs);
-        if (await TryReachAsync(session, cancellationToken) is not (var target, var policy))
+        if (await ReachAsync(session, cancellationToken) is not (var target, var policy))
         {
             var cause = await cluster.ExplainMissingRouteAsync(_hosts, cancellationToken);
             // Until the learner starts a server, there is nothing to see.
@@ -78,38 +77,6 @@ internal sealed class ClusterConnections : IAsyncDisposable
         }
     }
 
-    private async Task<ClusterRoute?> TryReachAsync(LabSession session, CancellationToken cancellationToken)
-    {
-        try
-        {
-            return await ReachAsync(session, cancellationToken);
-        }
-        catch (BenchElsewhereException)
-        {
-            // Another node took it over in this moment. It counts as asleep here: the learner's next request reaches it there.
-            return null;
-        }
-    }
-
-    private async Task<Bench.IncidentBench?> FindIncidentAsync(Guid session, CancellationToken cancellationToken)
-    {
-        try
-        {
-            return (await _hosts.PracticeBenches.FindAsync(session, makesRoom: false, cancellationToken))?.Bench.Incident;
-        }
-        catch (BenchElsewhereException)
-        {
-            // The caller finds the same, and reports it.
-            return null;
-        }
-    }
-
-    /// <summary>Keeps a session's connection as a look would. It knows the brokers that stand in for a bootstrap server.</summary>
-    public void Keep(Guid session)
-    {
-        if (_slots.TryGetValue(session, out var slot)) slot.UsedAt = _time.GetUtcNow();
-    }
-
     /// <summary>Closes a session's connection now.</summary>
     public async Task ForgetAsync(Guid session)
     {
@@ -139,6 +106,8 @@ internal sealed class ClusterConnections : IAsyncDisposable
         var limit = _time.GetUtcNow() - Idle;
         foreach (var (session, slot) in _slots)
         {
+            // That of a running practice cluster stays: it has the counts of records, and knows the brokers behind a stopped server.
+            if (_hosts.PracticeBenches.IsAwake(session)) continue;
             if (slot.UsedAt < limit && slot.Gate.CurrentCount > 0) await ForgetAsync(session);
         }
     }

@@ -2,13 +2,15 @@ using KafkaQuiz.Data;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Web.Features.Labs.Practice;
 using KafkaQuiz.Web.Features.Labs.Relay;
+using KafkaQuiz.Web.Features.Labs.Watching;
 using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Labs.Clusters;
 
 /// <summary>Forgets a session's cluster, its password included. Evaluations stay.</summary>
 internal sealed class DisconnectCluster(
-    KafkaQuizDbContext database, ClusterConnections connections, PracticeBenches benches, RelayBenches relayed, LabSessions sessions)
+    KafkaQuizDbContext database, ClusterConnections connections, PracticeBenches benches, RelayBenches relayed, LabSessions sessions,
+    LabWatches watches)
 {
     /// <returns>False where the learner has no such session, or an exam binds it to its cluster.</returns>
     public Task<bool> HandleAsync(Guid learner, Guid sessionId, CancellationToken cancellationToken) =>
@@ -18,6 +20,7 @@ internal sealed class DisconnectCluster(
     public async Task<bool> SwitchAsync(Guid learner, Guid sessionId, string? servers, CancellationToken cancellationToken)
     {
         if (await sessions.FindAsync(learner, sessionId, cancellationToken) is { Exam.IsRestricted: true }) return false;
+        await watches.CatchUpAsync(sessionId, cancellationToken);
         var changed = await database.Set<LabSession>().Where(s => s.Id == sessionId && s.LearnerId == learner).ExecuteUpdateAsync(
             set => set
                 .SetProperty(s => s.Servers, servers)

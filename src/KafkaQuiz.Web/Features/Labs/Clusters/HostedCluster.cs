@@ -23,10 +23,10 @@ internal sealed class HostedCluster(Guid session) : ISessionCluster
 
     public string? ChooseServers(IReadOnlyList<HostPort> advertised, bool labHasOwnPorts) => null;
 
-    /// <summary>A suspended cluster is resumed if there is room for it.</summary>
+    /// <summary>Grading neither resumes a suspended cluster nor keeps a running one from being suspended.</summary>
     public async Task<ClusterRoute?> FindRouteAsync(ClusterHosts hosts, CancellationToken cancellationToken)
     {
-        var bench = await hosts.PracticeBenches.FindAsync(session, makesRoom: false, cancellationToken);
+        var bench = hosts.PracticeBenches.FindAwake(session);
         if (bench is null || await bench.ServersAsync() is not { } servers) return null;
         var target = ClusterTarget.Of(servers) with
         {

@@ -135,9 +135,10 @@ internal static class LabApi
     }
 
     private static async Task<Results<Ok<LabVerdictJson>, ProblemHttpResult>> EvaluateAsync(
-        HttpContext http, Guid session, LabSessions sessions, EvaluateLab evaluate, CancellationToken cancellationToken) =>
+        HttpContext http, Guid session, LabSessions sessions, EvaluateLab evaluate, LearnerVerdicts verdicts,
+        CancellationToken cancellationToken) =>
         await sessions.FindAsync(http.User.UserId(), session, cancellationToken) is { } run && await evaluate.HandleAsync(http.User.UserId(), session, cancellationToken) is { } verdict
-            ? TypedResults.Ok(LabVerdictJson.Of(run, verdict))
+            ? TypedResults.Ok(LabVerdictJson.Of(await verdicts.ShowAsync(run, verdict, cancellationToken)))
             : NoSession();
 
     private static async Task<Results<Ok<CollectingJson>, ProblemHttpResult>> CollectingAsync(
@@ -147,29 +148,32 @@ internal static class LabApi
             : NoSession();
 
     private static async Task<Results<Ok<LabVerdictJson>, ProblemHttpResult>> SubmitAsync(
-        HttpContext http, Guid session, LabSessions sessions, SubmitEvidence submit, CancellationToken cancellationToken)
+        HttpContext http, Guid session, LabSessions sessions, SubmitEvidence submit, LearnerVerdicts verdicts,
+        CancellationToken cancellationToken)
     {
         if (await sessions.FindAsync(http.User.UserId(), session, cancellationToken) is not { } run) return NoSession();
         return await submit.HandleAsync(http.User.UserId(), session, http.Request.Body, cancellationToken) switch
         {
             null => NoSession(),
             { Problem: { } problem } refused => Problem(refused.Status, problem.Shown()),
-            var graded => TypedResults.Ok(LabVerdictJson.Of(run, graded.Verdict!)),
+            var graded => TypedResults.Ok(LabVerdictJson.Of(await verdicts.ShowAsync(run, graded.Verdict!, cancellationToken))),
         };
     }
 
     private static async Task<Results<Ok<EvaluationsJson>, ProblemHttpResult>> HistoryAsync(
-        HttpContext http, Guid session, LabSessions sessions, ListEvaluations list, CancellationToken cancellationToken) =>
-        await sessions.FindAsync(http.User.UserId(), session, cancellationToken) is null
-            ? NoSession()
-            : TypedResults.Ok(new EvaluationsJson(await list.HandleAsync(http.User.UserId(), session, cancellationToken)));
+        HttpContext http, Guid session, LabSessions sessions, LearnerVerdicts verdicts, CancellationToken cancellationToken) =>
+        await sessions.FindAsync(http.User.UserId(), session, cancellationToken) is { } run
+            ? TypedResults.Ok(new EvaluationsJson(await verdicts.ListHistoryAsync(run, cancellationToken)))
+            : NoSession();
 
     private static async Task<Results<Ok<LabVerdictJson>, ProblemHttpResult>> VerdictAsync(
-        HttpContext http, Guid session, LabSessions sessions, ListEvaluations list, CancellationToken cancellationToken)
+        HttpContext http, Guid session, LabSessions sessions, ListEvaluations list, LabWatches watches, LearnerVerdicts verdicts,
+        CancellationToken cancellationToken)
     {
         if (await sessions.FindAsync(http.User.UserId(), session, cancellationToken) is not { } run) return NoSession();
+        await watches.CatchUpAsync(session, cancellationToken);
         return await list.LatestVerdictAsync(session, cancellationToken) is { } latest
-            ? TypedResults.Ok(LabVerdictJson.Of(run, latest))
+            ? TypedResults.Ok(LabVerdictJson.Of(await verdicts.ShowAsync(run, latest, cancellationToken)))
             : Problem(404, T("아직 채점한 적이 없습니다.", "Nothing has been graded yet."));
     }
 
@@ -180,17 +184,23 @@ internal static class LabApi
         [Microsoft.AspNetCore.Mvc.FromQuery(Name = "poll")] string? _,
         LabSessions sessions,
         LabWatches watches,
-        IOptions<JsonOptions> json,
         TimeProvider time,
         CancellationToken cancellationToken) =>
         await sessions.FindAsync(http.User.UserId(), session, cancellationToken) is { } run
-            ? new EventStream(VerdictsAsync(run, watches.WatchAsync(session, cancellationToken), json.Value.SerializerOptions, cancellationToken), time)
+            ? new EventStream(VerdictsAsync(http.RequestServices, run, watches.WatchAsync(session, cancellationToken), cancellationToken), time)
             : NoSession();
 
     private static async IAsyncEnumerable<SseItem<string>> VerdictsAsync(
-        LabRun run, IAsyncEnumerable<LabVerdict> verdicts, JsonSerializerOptions json, [EnumeratorCancellation] CancellationToken cancellationToken)
+        IServiceProvider services, LabRun run, IAsyncEnumerable<LabVerdict> verdicts,
+        [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        await foreach (var verdict in verdicts.WithCancellation(cancellationToken)) yield return new SseItem<string>(JsonSerializer.Serialize(LabVerdictJson.Of(run, verdict), json), "verdict");
+        var json = services.GetRequiredService<IOptions<JsonOptions>>().Value.SerializerOptions;
+        var learnerVerdicts = services.GetRequiredService<LearnerVerdicts>();
+        await foreach (var verdict in verdicts.WithCancellation(cancellationToken))
+        {
+            var shown = await learnerVerdicts.ShowAsync(run, verdict, cancellationToken);
+            yield return new SseItem<string>(JsonSerializer.Serialize(LabVerdictJson.Of(shown), json), "verdict");
+        }
     }
 
     private static ProblemHttpResult NoSession() => Problem(404, T("해당 실습 세션을 찾을 수 없습니다.", "There is no such lab session."));

@@ -51,6 +51,12 @@ internal sealed record LabSessionJson(
     Guid Id, string Lab, DateTimeOffset StartedAt, IReadOnlyDictionary<string, string> Vars, string Page, IReadOnlyList<LabTaskJson> Tasks, string? Cluster, bool NeedsSetup,
     IReadOnlyList<string> SetupCommands, IReadOnlyList<LabAnswerJson> Answers)
 {
+    /// <summary>
+    /// Whether the server grades every change by itself. If not, a learner's own cluster is graded only on request, and while its page,
+    /// its event stream or its relay is open.
+    /// </summary>
+    public bool IsAlwaysWatched { get; init; }
+
     public static LabSessionJson Of(LabRun run, HttpContext http) => new(
         run.Session.Id,
         run.Session.LabId,
@@ -61,7 +67,10 @@ internal sealed record LabSessionJson(
         run.Session.Servers,
         run.NeedsSetup,
         LabSetup.Commands(run.Lab, run.Servers),
-        [.. run.Asked.Select(answer => LabAnswerJson.Of(answer, run.Answers.GetValueOrDefault(answer.Id)))]);
+        [.. run.Asked.Select(answer => LabAnswerJson.Of(answer, run.Answers.GetValueOrDefault(answer.Id)))])
+    {
+        IsAlwaysWatched = run.IsAlwaysWatched,
+    };
 }
 
 /// <summary>
@@ -139,9 +148,16 @@ internal sealed record LabTaskJson(string Id, decimal Points, string Ask, IReadO
 internal sealed record LabVerdictJson(
     DateTimeOffset TakenAt, NotGradableJson? NotGradable, bool Complete, decimal Points, decimal MaxPoints, IReadOnlyList<TaskVerdictJson> Tasks)
 {
-    /// <param name="run">The learner's session, which says what a done task shows.</param>
-    /// <param name="verdict">Of its lab.</param>
-    public static LabVerdictJson Of(LabRun run, LabVerdict verdict) => new(
+    /// <summary>The share of the points, from 0 to 1, to which lost data limits this attempt and its earlier scores; otherwise null.</summary>
+    public decimal? LossCap { get; init; }
+
+    /// <summary>Unfinished tasks show 0 points, because the results of this practical exam are not released yet.</summary>
+    public bool PartialPointsWithheld { get; init; }
+
+    public static LabVerdictJson Of(ShownVerdict shown) =>
+        Of(shown.Run, shown.Verdict) with { LossCap = shown.Verdict.LossCap, PartialPointsWithheld = shown.Run.Exam is { IsRestricted: true } };
+
+    private static LabVerdictJson Of(LabRun run, LabVerdict verdict) => new(
         verdict.TakenAt,
         verdict.Fault is { } fault ? new NotGradableJson(Names.Kebab(fault.Cause), fault.Message.Shown()) : null,
         verdict.IsComplete,

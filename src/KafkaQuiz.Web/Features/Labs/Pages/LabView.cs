@@ -4,11 +4,11 @@ using KafkaQuiz.Data.Regrades;
 using KafkaQuiz.Labs.Checks;
 using KafkaQuiz.Labs.Setup;
 using KafkaQuiz.Labs.Verdicts;
-using KafkaQuiz.Web.Features.Labs.Exams;
 using KafkaQuiz.Web.Features.Labs.Incidents;
 using KafkaQuiz.Web.Features.Labs.Practice;
 using KafkaQuiz.Web.Features.Labs.Programs;
 using KafkaQuiz.Web.Features.Labs.Relay;
+using KafkaQuiz.Web.Features.Labs.Watching;
 
 namespace KafkaQuiz.Web.Features.Labs.Pages;
 
@@ -50,11 +50,11 @@ public sealed record LabViewModel(
     public NextStep? Next { get; init; }
 }
 
-/// <summary>Reads what a lab's page shows. A running exam is graded first.</summary>
+/// <summary>Reads what a lab's page shows.</summary>
 internal sealed class LabView(
     LabCatalog catalog, LabSessions sessions, ListEvaluations evaluations, LabRecords records, NextSteps next, PracticeBenches benches,
-    GradeExamWork gradeExam, ReadRelayView relay, ProgramDrafts drafts, BrowserLibraries libraries, IDatabaseReader reader,
-    TimeProvider time)
+    LabWatches watches, LearnerVerdicts verdicts, ReadRelayView relay, ProgramDrafts drafts, BrowserLibraries libraries,
+    IDatabaseReader reader, TimeProvider time)
 {
     /// <returns>Null where there is no such lab.</returns>
     public async Task<LabViewModel?> OfAsync(Guid? learner, string lab, CancellationToken cancellationToken)
@@ -64,11 +64,17 @@ internal sealed class LabView(
         if (await sessions.CurrentAsync(id, lab, cancellationToken) is not { } run)
             return new LabViewModel(definition, null, null, [], [], (await records.OfAsync(id, cancellationToken)).Contains(lab));
         var bench = run.Cluster.IsHosted ? await benches.FindAsync(run.Session.Id, makesRoom: true, cancellationToken) : null;
+        await watches.CatchUpAsync(run.Session.Id, cancellationToken);
+        run = await sessions.OpenAgainAsync(run, cancellationToken) ?? run;
         benches.Ask(run.Session.Id, OpenFacts.Of(run.Lab, run.Memory));
-        await gradeExam.HandleAsync(run, hasNewAnswer: false, cancellationToken);
         var verdict = await evaluations.LatestVerdictAsync(run.Session.Id, cancellationToken);
-        if (verdict is not null) verdict = await evaluations.KeepPointsAsync(run.Session, verdict, cancellationToken);
-        var history = await evaluations.HandleAsync(id, run.Session.Id, cancellationToken);
+        if (verdict is not null)
+        {
+            verdict = await evaluations.KeepPointsAsync(run.Session, verdict, cancellationToken);
+            (run, verdict) = await verdicts.ShowAsync(run, verdict, cancellationToken);
+        }
+
+        var history = await verdicts.ListHistoryAsync(run, cancellationToken);
         var regrades = await reader.ReadAsync(
             state => LabRegradeRows.InForceAsync(state, run.Session, time.GetUtcNow()), cancellationToken);
         return new LabViewModel(

@@ -10,6 +10,9 @@ namespace KafkaQuiz.Web.Features.Labs.Practice;
 /// <summary>One session's workbench on this node, and when it was last worked at.</summary>
 internal sealed class PracticeBench(Guid session, BenchRecord record, Workbench bench, EgressPolicy policy) : LabBench, IAsyncDisposable
 {
+    private Func<CancellationToken, Task>? _gradingWait;
+    private StoredEvidence? _newestStored;
+
     public Guid Session => session;
 
     public Guid Learner => record.Learner;
@@ -44,6 +47,22 @@ internal sealed class PracticeBench(Guid session, BenchRecord record, Workbench 
         var before = SecuredVerdict?.Tasks.FirstOrDefault(other => other.Id == task.Id);
         return task.Points > (before?.Points ?? 0) || (task.State == TaskState.Done && before?.State != TaskState.Done);
     });
+
+    /// <summary>Sets what Kafka's tools and <see cref="WaitForGradingAsync"/> wait for.</summary>
+    public void SetGradingWait(Func<CancellationToken, Task> wait)
+    {
+        _gradingWait = wait;
+        foreach (var terminal in Terminals) terminal.Session.BeforeTool = wait;
+    }
+
+    /// <summary>Lets the grader see the present state, if a task could otherwise miss it.</summary>
+    public Task WaitForGradingAsync(CancellationToken cancellationToken) => _gradingWait?.Invoke(cancellationToken) ?? Task.CompletedTask;
+
+    /// <summary>An evaluation was stored by whoever keeps <paramref name="stored"/>.</summary>
+    public void NoteStored(StoredEvidence stored) => Volatile.Write(ref _newestStored, stored);
+
+    /// <summary>Tells a watch whether the newest evaluation is still its own; null if none was stored since it last asked.</summary>
+    public StoredEvidence? TakeNewestStored() => Interlocked.Exchange(ref _newestStored, null);
 
     /// <summary>The moment that it went on from, where the node that ran it before ended without putting it to sleep.</summary>
     public DateTimeOffset? RestoredFrom { get; set; }

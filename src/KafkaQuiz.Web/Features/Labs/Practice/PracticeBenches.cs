@@ -72,6 +72,9 @@ internal sealed class PracticeBenches : IHostedService, IAsyncDisposable
         _timer = time.CreateTimer(_ => Tend(), null, BetweenSaves, BetweenSaves);
     }
 
+    /// <summary>Set when the server starts. It needs the benches itself, so it cannot be injected.</summary>
+    public IBenchGrader? Grader { get; set; }
+
     /// <summary>Whether the server has stopped without having saved every bench.</summary>
     public bool HasLostWork { get; private set; }
 
@@ -287,6 +290,7 @@ internal sealed class PracticeBenches : IHostedService, IAsyncDisposable
     {
         foreach (var bench in Awake)
         {
+            if (IsUnusedFor(bench, _settings.PracticeIdle)) await GradeAsync(bench);
             var work = GuardAsync(bench, () =>
                 IsUnusedFor(bench, _settings.PracticeIdle) ? SleepAsync(bench, PauseReasons.Unused) : SaveIfChangedAsync(bench));
             await WaitAsync(bench.Session, work, SaveTimeout);
@@ -400,6 +404,7 @@ internal sealed class PracticeBenches : IHostedService, IAsyncDisposable
         {
             var bench = Put(kept.Session, kept.Record, await Workbench.WakeAsync(path, OptionsOf(kept.Record), CancellationToken.None));
             bench.RestoredFrom = kept.RestoredFrom;
+            Grader?.Follow(bench);
             return bench;
         }
         finally
@@ -476,8 +481,14 @@ internal sealed class PracticeBenches : IHostedService, IAsyncDisposable
         return kept == true;
     }
 
-    private Task<bool> SuspendAsync(PracticeBench bench, LocalizedText reason, TimeSpan timeout) =>
-        WaitAsync(bench.Session, GuardAsync(bench, () => SleepAsync(bench, reason)), timeout);
+    private async Task<bool> SuspendAsync(PracticeBench bench, LocalizedText reason, TimeSpan timeout)
+    {
+        await GradeAsync(bench);
+        return await WaitAsync(bench.Session, GuardAsync(bench, () => SleepAsync(bench, reason)), timeout);
+    }
+
+    /// <summary>A suspended cluster is not graded, and may not resume before its work is due.</summary>
+    private Task GradeAsync(PracticeBench bench) => Grader?.CatchUpAsync(bench.Session, CancellationToken.None) ?? Task.CompletedTask;
 
     /// <summary>Requests wait for the session's lock meanwhile. A bench that cannot be saved goes on.</summary>
     private async Task SleepAsync(PracticeBench bench, LocalizedText reason)
@@ -493,6 +504,7 @@ internal sealed class PracticeBenches : IHostedService, IAsyncDisposable
 
         _benches[bench.Session] = bench;
         _closing.TryRemove(bench, out _);
+        Grader?.Follow(bench);
     }
 
     private void Drop(PracticeBench bench)
@@ -507,6 +519,7 @@ internal sealed class PracticeBenches : IHostedService, IAsyncDisposable
     {
         _benches.TryRemove(bench.Session, out _);
         _capacity.ReleaseSlot(bench.Session);
+        Grader?.Release(bench.Session);
         return CloseAsync(bench);
     }
 

@@ -6,6 +6,7 @@ using KafkaQuiz.Labs.Egress;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Web.Features.Labs.Clusters;
 using KafkaQuiz.Web.Features.Labs.Programs;
+using KafkaQuiz.Web.Features.Labs.Watching;
 using Microsoft.EntityFrameworkCore;
 using Language = KafkaQuiz.Web.Languages.Language;
 
@@ -17,7 +18,7 @@ namespace KafkaQuiz.Web.Features.Labs.Practice;
 /// </summary>
 internal sealed class StartPractice(
     KafkaQuizDbContext database, LabSessions sessions, PracticeBenches benches, Preparations preparations, ClusterConnections connections,
-    Checkpoints checkpoints, ProgramSources sources, TimeProvider time, ILogger<StartPractice> log)
+    Checkpoints checkpoints, ProgramSources sources, LabWatches watches, TimeProvider time, ILogger<StartPractice> log)
 {
     public static LocalizedText NeedsNoCluster { get; } = new("이 실습은 클러스터 없이 답만 적습니다.", "This lab needs no cluster, only answers.");
 
@@ -57,6 +58,8 @@ internal sealed class StartPractice(
         {
             await PrepareAsync(learner, run, bench, cancellationToken);
             await benches.SecureAsync(bench);
+            watches.Follow(bench);
+            await watches.CatchUpAsync(sessionId, cancellationToken);
             return new Result(true, null);
         }
         catch (Exception fault) when (fault is InvalidOperationException or NotGradableException or IOException)

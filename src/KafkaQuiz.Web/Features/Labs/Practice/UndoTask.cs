@@ -2,6 +2,7 @@ using KafkaQuiz.Content;
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Web.Features.Labs.Clusters;
+using KafkaQuiz.Web.Features.Labs.Watching;
 using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Labs.Practice;
@@ -12,7 +13,7 @@ namespace KafkaQuiz.Web.Features.Labs.Practice;
 /// </summary>
 internal sealed class UndoTask(
     KafkaQuizDbContext database, LabSessions sessions, PracticeBenches benches, Checkpoints checkpoints, ClusterConnections connections,
-    LabGrading grading)
+    LabGrading grading, LabWatches watches)
 {
     private static readonly LocalizedText NotOffered = new(
         "되돌리기는 연습 클러스터의 일반 실습에서만 쓸 수 있고, 시험 중에는 쓸 수 없습니다.",
@@ -27,6 +28,9 @@ internal sealed class UndoTask(
         var run = await sessions.FindAsync(learner, session, cancellationToken);
         if (run is not { Cluster.CanUndo: true } || !Checkpoints.AreKeptFor(run)) return NotOffered;
         if (await benches.FindAsync(session, makesRoom: true, cancellationToken) is not { } bench) return WorkPractice.Gone;
+
+        // A task that was just finished has its checkpoint once it is graded.
+        await watches.CatchUpAsync(session, cancellationToken);
         if (await checkpoints.FindAsync(session, cancellationToken) is not { } checkpoint) return NoCheckpoint;
 
         // From here on it is not cancelled: the cluster and the row must go back together.

@@ -71,8 +71,12 @@ internal sealed class WorkPractice(LabSessions sessions, PlaygroundSessions play
 
         async Task ActAndRecordAsync(PracticeBench bench)
         {
+            await bench.WaitForGradingAsync(cancellationToken);
             await bench.Bench.ActAsync(what, node);
             await RecordStepAsync(bench, $"{action} {node}");
+
+            // A learner's own client does not wait for the grader, and may write as soon as this request returns.
+            await bench.WaitForGradingAsync(cancellationToken);
         }
     }
 
@@ -89,6 +93,7 @@ internal sealed class WorkPractice(LabSessions sessions, PlaygroundSessions play
 
         async Task AdvanceClockAsync(PracticeBench bench)
         {
+            await bench.WaitForGradingAsync(CancellationToken.None);
             await bench.Bench.Machine.AdvanceAsync(TimeSpan.FromSeconds(seconds));
             bench.Bench.Log?.Add(new(UserActionKind.Advanced, Number: seconds));
         }

@@ -19,7 +19,7 @@ internal sealed class PrepareRun(
         if (await benches.FindAsync(sessionId, makesRoom: true, cancellationToken) is not { } bench) return new Result(WorkPractice.Gone);
         try
         {
-            // The new run replaces the history. If no page was open when the last one ended, this is its only chance of a verdict.
+            // The new run replaces the history, which the watch may not have graded yet.
             if (await bench.Bench.ProgramRuns.ReadAsync() is { State: RunState.Finished })
                 await evaluate.HandleAsync(learner, sessionId, cancellationToken);
             if (await bench.Bench.ProgramRuns.PrepareAsync(run.Lab) is { } problem) return new Result(problem);

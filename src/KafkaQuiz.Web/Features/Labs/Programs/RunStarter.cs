@@ -16,6 +16,7 @@ internal sealed class RunStarter(
     PracticeBenches benches,
     PrepareRun prepare,
     EvaluateLab evaluate,
+    LearnerVerdicts verdicts,
     ProgramDrafts drafts,
     ProgramSources sources,
     OutageCounter outages,
@@ -53,6 +54,7 @@ internal sealed class RunStarter(
         if (fault is not null) return await GiveUpAsync(starter, fault.Message.Shown());
 
         string page = PublicAddress.Of(settings, request, LabPages.Address(run.Session.LabId));
+        (run, verdict) = await verdicts.ShowAsync(run, verdict, cancellationToken);
         await starter.PrintAsync(VerdictText.Write(run, verdict, page));
         return verdict.IsComplete ? StarterExit.Passed : StarterExit.Failed;
     }

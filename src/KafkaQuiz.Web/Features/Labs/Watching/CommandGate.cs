@@ -4,7 +4,7 @@ using KafkaQuiz.Labs.Verdicts;
 namespace KafkaQuiz.Web.Features.Labs.Watching;
 
 /// <summary>
-/// Holds a terminal's next Kafka tool until the watch has graded what came before it. The built-in tools take milliseconds, so pasted
+/// Holds the next Kafka tool or broker action until the watch has graded what came before it. They take milliseconds, so pasted
 /// commands would otherwise create and delete a topic, or do the work of two tasks, between two snapshots.
 /// </summary>
 internal sealed class CommandGate(TimeProvider time)
@@ -30,7 +30,7 @@ internal sealed class CommandGate(TimeProvider time)
     /// <summary>Whether an unfinished task can be missed between two snapshots, or others count from the moment at which it is done.</summary>
     public static bool IsNeeded(Lab lab, LabVerdict verdict) => lab.Incident is null && lab.Tasks
         .Where(task => verdict.Tasks.Any(graded => graded.Id == task.Id && graded.State != TaskState.Done))
-        .Any(task => task.Mode is TaskMode.Edge or TaskMode.Each || IsCountedFrom(task, lab));
+        .Any(task => task.Mode != TaskMode.Level || IsCountedFrom(task, lab));
 
     public async Task WaitAsync(CancellationToken cancellationToken)
     {

@@ -95,14 +95,15 @@ internal static class LabLive
 
             // In a scope of its own: a database context that lived as long as the stream would keep what it read.
             await using var scope = services.CreateAsyncScope();
-            var verdict = await scope.ServiceProvider.GetRequiredService<ListEvaluations>().KeepPointsAsync(
+            var kept = await scope.ServiceProvider.GetRequiredService<ListEvaluations>().KeepPointsAsync(
                 run.Session, latest, cancellationToken);
+            var (shown, verdict) = await scope.ServiceProvider.GetRequiredService<LearnerVerdicts>().ShowAsync(run, kept, cancellationToken);
             var next = verdict.IsComplete ? await scope.ServiceProvider.GetRequiredService<NextSteps>().AfterAsync(run, cancellationToken) : null;
             var records = scope.ServiceProvider.GetRequiredService<LabRecords>();
             bool isPassed = TaskList.WasUndone(verdict) && await records.IsPassedAsync(run, cancellationToken);
             string html = await Fragment.RenderAsync<LiveTasks>(
                 services,
-                (nameof(LiveTasks.Run), run),
+                (nameof(LiveTasks.Run), shown),
                 (nameof(LiveTasks.Verdict), verdict),
                 (nameof(LiveTasks.Next), next),
                 (nameof(LiveTasks.IsPassed), isPassed));

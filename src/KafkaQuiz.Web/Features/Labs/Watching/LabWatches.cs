@@ -7,12 +7,11 @@ using KafkaQuiz.Web.Features.Labs.Practice;
 namespace KafkaQuiz.Web.Features.Labs.Watching;
 
 /// <summary>
-/// Open lab pages of this node: one watch a session, however many windows show it. A page in view reads its verdicts; one that nobody looks at only keeps the watch
-/// going, so that what happens meanwhile is seen.
+/// The watches of this node: one for each session whose practice cluster runs here or whose page is open, however many windows show it.
 /// </summary>
 internal sealed class LabWatches(
     IServiceScopeFactory scopes, PracticeBenches benches, LabQueues queues, TimeProvider time, IHostApplicationLifetime lifetime,
-    ILogger<LabWatches> log) : IHostedService
+    ILogger<LabWatches> log) : IHostedService, IBenchGrader, IDisposable
 {
     /// <summary>
     /// Most sessions that one node watches by polling; a further page is graded by its button only, until there is room. Sessions whose
@@ -29,15 +28,19 @@ internal sealed class LabWatches(
 
     private readonly ConcurrentDictionary<Guid, LabWatch> _watches = new();
     private readonly Lock _joining = new();
+    private bool _isStopped;
 
     /// <inheritdoc cref="MostWatches"/>
     public int MaxPolled { get; set; } = MostWatches;
 
+    /// <summary>Completes when the present watches have ended.</summary>
+    public Task WhenAllEnded => Task.WhenAll(_watches.Values.Select(watch => watch.Completion));
+
     /// <summary>Whether the session's watch waits for a change, and polls nothing.</summary>
     public bool IsIdle(Guid session) => _watches.TryGetValue(session, out var watch) && watch.IsIdle;
 
-    /// <summary>Whether this node looks at the session's cluster.</summary>
-    public bool IsWatched(Guid session) => _watches.TryGetValue(session, out var watch) && !watch.HasEnded;
+    /// <summary>Whether this node watches the session for an open page.</summary>
+    public bool IsWatched(Guid session) => _watches.TryGetValue(session, out var watch) && watch.HasPage;
 
     /// <summary>Verdicts as they change, the present one first; ends when the session ends, the server stops or the reader goes.</summary>
     public async IAsyncEnumerable<LabVerdict> WatchAsync(Guid session, [EnumeratorCancellation] CancellationToken cancellationToken)
@@ -62,20 +65,46 @@ internal sealed class LabWatches(
     }
 
     /// <summary>A page of the session is open, though nobody looks at it: its cluster is looked at for <see cref="LabWatch.Outlasts"/> more.</summary>
-    public void Keep(Guid session)
+    public void Keep(Guid session) => Join(session, reader: null);
+
+    public void Follow(PracticeBench bench) => Attach(bench.Session, watch => watch.TryFollow(bench), mayDisplace: false);
+
+    public Task CatchUpAsync(Guid session, CancellationToken cancellationToken) =>
+        FindOfRunningCluster(session)?.CatchUpAsync(cancellationToken) ?? Task.CompletedTask;
+
+    /// <inheritdoc cref="LabWatch.CatchUpIfOverdueAsync"/>
+    public Task CatchUpIfOverdueAsync(Guid session, CancellationToken cancellationToken) =>
+        FindOfRunningCluster(session)?.CatchUpIfOverdueAsync(cancellationToken) ?? Task.CompletedTask;
+
+    public void Release(Guid session)
     {
-        lock (_joining) WatchOf(session, reads: false)?.Keep();
+        // The watch of an open page takes its turns anyway. Hurried, it would resume a cluster that has just made room.
+        if (_watches.GetValueOrDefault(session) is { HasPage: false } watch) watch.Wake();
     }
 
     /// <summary>A request may have changed the session's row, so its watch reads it now rather than when it renews its duty.</summary>
     public void Notify(Guid session) => _watches.GetValueOrDefault(session)?.Notify();
 
-    public Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+    public Task StartAsync(CancellationToken cancellationToken)
+    {
+        benches.Grader = this;
+        return Task.CompletedTask;
+    }
 
-    /// <summary>The watches end with the server. They give up their duties, so that another node can take over at once.</summary>
-    public async Task StopAsync(CancellationToken cancellationToken) =>
-        await Task.WhenAll(_watches.Values.Select(watch => watch.Completion))
-            .WaitAsync(MaxStopWait, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    /// <summary>
+    /// Runs after the last request and before the practice clusters are suspended, whose last changes it grades. The watches then give up
+    /// their duties, so that another node can take over at once.
+    /// </summary>
+    public async Task StopAsync(CancellationToken cancellationToken)
+    {
+        await Task.WhenAll(_watches.Keys.Select(session => CatchUpAsync(session, CancellationToken.None)));
+        EndAll();
+        await WhenAllEnded.WaitAsync(MaxStopWait, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    public void Dispose() => EndAll();
+
+    private LabWatch? FindOfRunningCluster(Guid session) => benches.IsAwake(session) ? _watches.GetValueOrDefault(session) : null;
 
     private static async Task<LabVerdict?> ReadAsync(Channel<LabVerdict> channel, CancellationToken cancellationToken)
     {
@@ -89,31 +118,41 @@ internal sealed class LabWatches(
         }
     }
 
-    private LabWatch? Join(Guid session, Channel<LabVerdict> channel)
+    /// <returns>The session's watch, which now has the page; null if this node has no room.</returns>
+    private LabWatch? Join(Guid session, Channel<LabVerdict>? reader) =>
+        Attach(session, watch => watch.TryAddPage(reader), mayDisplace: reader is not null);
+
+    /// <summary>Gives a page or a cluster to the session's watch, or to a new one if there is none or it ends at this moment.</summary>
+    private LabWatch? Attach(Guid session, Func<LabWatch, bool> tryAttach, bool mayDisplace)
     {
         lock (_joining)
         {
-            // One that ends in this moment takes no reader: the next begins anew.
-            while (WatchOf(session, reads: true) is { } watch)
-            {
-                if (watch.TryAdd(channel)) return watch;
-            }
-            return null;
+            if (_watches.TryGetValue(session, out var present) && tryAttach(present)) return present;
+            if (_isStopped || (!benches.IsAwake(session) && !MakeRoomToPoll(mayDisplace))) return null;
+
+            var watch = new LabWatch(session, _node, scopes, benches, queues.Gradings, time, log);
+            tryAttach(watch);
+            watch.Start();
+            _watches[session] = watch;
+            _ = watch.Completion.ContinueWith(_ => _watches.TryRemove(KeyValuePair.Create(session, watch)), TaskScheduler.Default);
+            return watch;
         }
     }
 
-    /// <summary>The session's watch, begun where there is none; null where this node has no room. Who reads goes before who only keeps.</summary>
-    private LabWatch? WatchOf(Guid session, bool reads)
+    /// <summary>A page that reads its verdicts takes the place of a hidden one.</summary>
+    private bool MakeRoomToPoll(bool mayDisplace)
     {
-        if (_watches.TryGetValue(session, out var present) && !present.HasEnded) return present;
-        foreach (var ended in _watches.Where(pair => pair.Value.HasEnded)) _watches.TryRemove(ended);
-        var polled = _watches.Where(pair => !benches.IsAwake(pair.Key));
-        if (!benches.IsAwake(session) && polled.Count() >= MaxPolled)
-        {
-            if (!reads || polled.FirstOrDefault(pair => pair.Value.IsUnread) is not { Value: { } spare } unread) return null;
-            spare.End();
-            _watches.TryRemove(unread);
-        }
-        return _watches[session] = new LabWatch(session, _node, scopes, queues.Gradings, time, log, lifetime.ApplicationStopping);
+        var polled = _watches.Where(pair => !pair.Value.HasEnded && !benches.IsAwake(pair.Key)).ToList();
+        if (polled.Count < MaxPolled) return true;
+        if (!mayDisplace || polled.Find(pair => pair.Value.IsUnread) is not { Value: { } spare } unread) return false;
+        spare.End();
+        _watches.TryRemove(unread);
+        return true;
+    }
+
+    private void EndAll()
+    {
+        lock (_joining) _isStopped = true;
+        foreach (var watch in _watches.Values) watch.End();
     }
 }

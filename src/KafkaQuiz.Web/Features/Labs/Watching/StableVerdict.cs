@@ -16,8 +16,11 @@ internal sealed record StableVerdict(PracticeBench Bench, int Revision, DateTime
     /// <param name="answers">The learner's. A changed one is judged only after a delay.</param>
     public static DateTimeOffset? FindExpiry(LabVerdict verdict, TimeSpan evidenceValidFor, IEnumerable<AnswerSeen> answers)
     {
-        if (evidenceValidFor <= TimeSpan.Zero || verdict.Tasks.Any(task => task.HoldLeft is not null)) return null;
-        if (answers.Any(answer => answer.CountsFrom > verdict.TakenAt)) return null;
+        if (evidenceValidFor <= TimeSpan.Zero || IsWaiting(verdict, answers)) return null;
         return evidenceValidFor == TimeSpan.MaxValue ? DateTimeOffset.MaxValue : verdict.TakenAt + evidenceValidFor;
     }
+
+    /// <summary>Whether a task's hold is counting, or a changed answer waits to be judged.</summary>
+    public static bool IsWaiting(LabVerdict verdict, IEnumerable<AnswerSeen> answers) =>
+        verdict.Tasks.Any(task => task.HoldLeft is not null) || answers.Any(answer => answer.CountsFrom > verdict.TakenAt);
 }

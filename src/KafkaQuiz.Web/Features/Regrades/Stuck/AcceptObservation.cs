@@ -76,8 +76,9 @@ internal sealed class AcceptObservation(
         await new LabRegrader(database, group.Lab.Definition).StartAsync(acceptance, cancellationToken);
         await runner.BeginAsync(acceptance.Id, cancellationToken);
 
-        // Idle watches on other nodes see the change when they next renew their lease.
-        var watched = database.Set<LabSession>().Where(session => session.LabId == labId && session.WatchedUntil > now);
+        // Idle watches on other nodes see the change when they next take a turn.
+        var watched = database.Set<LabSession>()
+            .Where(session => session.LabId == labId && session.EndedAt == null && session.AcceptedFindings != "");
         foreach (var session in await watched.Select(session => session.Id).ToListAsync(cancellationToken)) watches.Notify(session);
         return acceptance;
     }

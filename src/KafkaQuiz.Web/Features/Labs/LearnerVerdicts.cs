@@ -1,0 +1,58 @@
+using KafkaQuiz.Data;
+using KafkaQuiz.Data.Labs;
+using KafkaQuiz.Data.Reading;
+using KafkaQuiz.Labs.Verdicts;
+using KafkaQuiz.Web.Features.Labs.Exams;
+using Microsoft.EntityFrameworkCore;
+
+namespace KafkaQuiz.Web.Features.Labs;
+
+/// <summary>A verdict as its learner sees it.</summary>
+/// <param name="Run">The session, with the tasks that the verdict is about.</param>
+/// <param name="Verdict">The one that counts, without what an exam withholds.</param>
+internal sealed record ShownVerdict(LabRun Run, LabVerdict Verdict);
+
+/// <summary>Every verdict passes through here on its way to the learner: on pages, in streams, in the API and in a terminal.</summary>
+internal sealed class LearnerVerdicts(KafkaQuizDbContext database, IDatabaseReader reader, LabVersions versions, ListEvaluations evaluations)
+{
+    /// <param name="run">The learner's session.</param>
+    /// <param name="verdict">Its newest verdict.</param>
+    /// <param name="cancellationToken">Ends the reading.</param>
+    public async Task<ShownVerdict> ShowAsync(LabRun run, LabVerdict verdict, CancellationToken cancellationToken)
+    {
+        var shown = verdict.Tasks.Count > 0 ? await ApplyRegradeAsync(run, verdict, cancellationToken) : new ShownVerdict(run, verdict);
+        return run.Exam is { IsRestricted: true } ? shown with { Verdict = ExamPoints.Withhold(shown.Verdict) } : shown;
+    }
+
+    /// <summary>The session's evaluations, newest first.</summary>
+    public async Task<IReadOnlyList<EvaluationEntry>> ListHistoryAsync(LabRun run, CancellationToken cancellationToken)
+    {
+        var entries = await evaluations.HandleAsync(run.Session.LearnerId, run.Session.Id, cancellationToken);
+        if (run.Exam is not { IsRestricted: true }) return entries;
+
+        var partial = entries.Where(entry => entry.Points > 0 && !entry.Complete).Select(entry => entry.Id).ToList();
+        if (partial.Count == 0) return entries;
+
+        var stored = await database.Set<LabEvaluation>()
+            .Where(evaluation => partial.Contains(evaluation.Id))
+            .Select(evaluation => new { evaluation.Id, evaluation.Verdict })
+            .ToListAsync(cancellationToken);
+        var points = stored.ToDictionary(row => row.Id, row => ExamPoints.Withhold(VerdictJson.ReadVerdict(row.Verdict)).Points);
+        return [.. entries.Select(entry => entry.Complete ? entry : entry with { Points = points.GetValueOrDefault(entry.Id) })];
+    }
+
+    /// <summary>A session keeps its version of the lab, and each evaluation is regraded when it is stored. That verdict counts.</summary>
+    private async Task<ShownVerdict> ApplyRegradeAsync(LabRun run, LabVerdict verdict, CancellationToken cancellationToken)
+    {
+        var session = run.Session;
+        var found = await reader.ReadLatestAsync(state => LabLookups.FindCorrectedVerdictAsync(state, session), cancellationToken);
+        if (found is not var (stored, labHash)) return new ShownVerdict(run, verdict);
+
+        var corrected = await versions.OfAsync(database, session, labHash, cancellationToken);
+        if (run.Exam is { IsRestricted: true }) corrected = LabExams.WithoutHelp(corrected);
+
+        // The answers and the setup remain those of the session.
+        var shownRun = run with { Lab = run.Lab with { Tasks = corrected.Tasks } };
+        return new ShownVerdict(shownRun, VerdictJson.ReadVerdict(stored) with { Fault = verdict.Fault });
+    }
+}

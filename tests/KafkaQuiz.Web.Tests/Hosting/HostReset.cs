@@ -92,11 +92,14 @@ internal sealed class HostReset : IStartupFilter, IDisposable
         return sessions.Exists(services.GetRequiredService<LabWatches>().IsWatched);
     }
 
-    /// <returns>False if a sleeping cluster is left, which the host remembers.</returns>
+    /// <returns>False if a watch or a sleeping cluster is left, which the host remembers.</returns>
     private static async Task<bool> TryEndPracticeClustersAsync(SiteHost host)
     {
         var benches = host.Services.GetRequiredService<PracticeBenches>();
         foreach (var bench in benches.Awake) await benches.EndAsync(bench.Session);
+        var watchesEnded = host.Services.GetRequiredService<LabWatches>().WhenAllEnded;
+        if (await Task.WhenAny(watchesEnded, Task.Delay(TimeSpan.FromSeconds(5))) != watchesEnded) return false;
+
         // This waits for a save that the clock has set off.
         await benches.TendAsync();
         string folder = Path.Combine(host.Data, "practice");

@@ -106,13 +106,15 @@ public sealed class PracticalExamTests
         Assert.Null(learner.Browser.Page.QuerySelector(".lab-header .badge.good"));
         await learner.Browser.OpenAsync($"/classes/{room.ClassId}");
         await learner.Browser.OpenAsync(learner.Browser.Page.QuerySelector(".work h3 a")!.GetAttribute("href")!);
-        var listed = learner.Browser.Page.QuerySelectorAll(".work-attempts li > a + span");
-        Assert.NotEmpty(listed);
-        Assert.All(listed, points => Assert.StartsWith("0 / ", points.TextContent, StringComparison.Ordinal));
+        string resultPage = learner.Browser.Address;
         await learner.Browser.OpenAsync($"/labs/{Lab}");
         Assert.Equal("in-progress", await AssignedLabTests.StateAsync(room, exam));
         room.Site.Time.Advance(TimeSpan.FromMinutes(10));
         Assert.Equal("handed-in", await AssignedLabTests.StateAsync(room, exam));
+        var listed = (await learner.Browser.OpenAsync(resultPage)).QuerySelectorAll(".work-attempts li > a + span");
+        Assert.NotEmpty(listed);
+        Assert.All(listed, points => Assert.StartsWith("0 / ", points.TextContent, StringComparison.Ordinal));
+        await learner.Browser.OpenAsync($"/labs/{Lab}");
         await IncidentPageTests.SolveAsync(room.Site, work);
         await learner.Browser.SubmitAsync($"{work.Path}/evaluate");
 
@@ -416,11 +418,12 @@ public sealed class PracticalExamTests
         string correct = run!.Lab.Vars["stored"];
         await learner.Browser.SubmitAsync($"{work.Path}/answers", ("answer-stored", "1"));
         Assert.Contains("'1'", learner.Browser.Page.QuerySelector("[data-task=stored]")!.TextContent, StringComparison.Ordinal);
-        Assert.Equal(0, await ResultAsync(learner, exam));
+        var forStaff = learner with { Browser = room.Instructor };
+        Assert.Equal(0, await ResultAsync(forStaff, exam));
 
         room.Site.Time.Advance(TimeSpan.FromSeconds(56));
         await learner.Browser.SubmitAsync($"{work.Path}/answers", ("answer-stored", correct));
-        Assert.Equal(25, await ResultAsync(learner, exam));
+        Assert.Equal(25, await ResultAsync(forStaff, exam));
         await learner.Browser.SubmitAsync($"{work.Path}/answers", ("answer-stored", "2"));
         Assert.Contains("다시 바꿀 수 없습니다", learner.Browser.Page.QuerySelector("#answers .error")!.TextContent, StringComparison.Ordinal);
 

@@ -30,12 +30,13 @@ internal sealed class ClusterRecords(Dictionary<string, List<LogTail>> logs)
     public static async Task<ClusterRecords> OpenToDecodeAsync(PracticeCluster cluster, params ReadOnlyMemory<byte>?[] parts) =>
         parts.Any(part => WireFormat.ReadSchemaId(part.GetValueOrDefault().Span) is not null) ? await OpenAsync(cluster) : new([]);
 
-    /// <inheritdoc cref="RecordDecoder.Decode"/>
+    /// <returns>The text of a key or value; null for bytes of no known format.</returns>
     public static string? DecodeWithoutSchemas(ReadOnlyMemory<byte> bytes, bool isKey) => RecordDecoder.Decode(bytes, isKey);
 
-    /// <inheritdoc cref="RecordDecoder.Decode"/>
-    public string? Decode(ReadOnlyMemory<byte>? data, bool isKey) =>
-        data is { } bytes ? RecordDecoder.Decode(bytes, isKey, FindRegistry(bytes) is { } topic ? Registries[topic] : null) : null;
+    /// <returns>The same, and JSON for Avro with a registered schema.</returns>
+    public string? Decode(ReadOnlyMemory<byte>? data, bool isKey) => data is { } bytes
+        ? RecordDecoder.Decode(bytes, isKey, id => FindRegistry(bytes) is { } topic ? Registries[topic].FindSchema(id) : null)
+        : null;
 
     /// <returns>The topic that has the schema whose id is in these bytes; null if none does.</returns>
     public string? FindRegistry(ReadOnlyMemory<byte> bytes) =>

@@ -38,26 +38,12 @@ internal static class ConnectorConfigCheck
     private static bool Holds(FieldCondition condition, List<string> values)
     {
         if (!condition.Exists) return values.Count == 0;
-        var text = condition.MapTexts(wanted => Normalize(condition.Name, wanted)).Text ?? new();
+        var text = condition.Text ?? new();
         var rangeAndPart = condition with { Text = new(Contains: text.Contains) };
         return values.Exists(value => rangeAndPart.Holds(value, isNumber: false)
-            && ConfigValue.Holds(text with { Contains = null }, Normalize(condition.Name, value)));
-    }
-
-    /// <summary>Connect accepts a plugin's class without its package and suffix, and its own enums in any case.</summary>
-    private static string Normalize(string name, string value)
-    {
-        value = value.Trim();
-        return name switch
-        {
-            "connector.class" => ToAlias("Connector"),
-            "key.converter" or "value.converter" or "header.converter" => ToAlias("Converter"),
-            "errors.tolerance" => value.ToLowerInvariant(),
-            _ => value,
-        };
-
-        string ToAlias(string suffix) =>
-            value[(value.LastIndexOf('.') + 1)..^(value.EndsWith(suffix, StringComparison.Ordinal) ? suffix.Length : 0)];
+            && (text.EqualTo is null || ConnectorSettings.AreSame(condition.Name, text.EqualTo, value))
+            && (text.OneOf?.Any(wanted => ConnectorSettings.AreSame(condition.Name, wanted, value)) ?? true)
+            && (text.Not is null || !ConnectorSettings.AreSame(condition.Name, text.Not, value)));
     }
 
     private static LocalizedText Describe(FieldCondition condition, List<string> values)

@@ -16,8 +16,10 @@ namespace KafkaQuiz.Labs.Decoding;
 /// </summary>
 internal sealed class AvroReader
 {
-    private const int MaxValueBytes = 1024 * 1024;
+    public const int MaxValueBytes = 1024 * 1024;
+
     private const int MaxDecimalBytes = 32;
+    private const int MaxDecimalScale = 255;
 
     // Nulls and empty records take no bytes. Limiting the output by the input keeps the work proportional to what was fetched.
     private const int MinOutputLimit = 512;
@@ -28,6 +30,7 @@ internal sealed class AvroReader
     private readonly BinaryDecoder _decoder;
     private readonly Utf8JsonWriter _json;
     private readonly long _outputLimit;
+    private bool _isTooComplex;
 
     private AvroReader(Stream input, Utf8JsonWriter json)
     {
@@ -38,18 +41,29 @@ internal sealed class AvroReader
     /// <param name="data">A value in the <see cref="WireFormat"/>.</param>
     /// <param name="schema">The writer's schema.</param>
     /// <returns>JSON, or the text of a lone string. Null unless the body is exactly one value of the schema, within the limits.</returns>
-    public static string? Read(ReadOnlyMemory<byte> data, Schema schema)
+    public static string? Read(ReadOnlyMemory<byte> data, Schema schema) => Read(data, schema, out _);
+
+    /// <param name="data">A value in the <see cref="WireFormat"/>.</param>
+    /// <param name="schema">The writer's schema.</param>
+    /// <param name="isTooComplex">Whether it was given up for its depth, the size of its JSON or the digits of a decimal.</param>
+    /// <returns>JSON, or the text of a lone string. Null unless the body is exactly one value of the schema, within the limits.</returns>
+    public static string? Read(ReadOnlyMemory<byte> data, Schema schema, out bool isTooComplex)
     {
+        isTooComplex = false;
         if (data.Length > MaxValueBytes) return null;
         using var input = new MemoryStream(data[WireFormat.HeaderLength..].ToArray());
         var output = new ArrayBufferWriter<byte>();
+        using var json = new Utf8JsonWriter(output, new JsonWriterOptions { Encoder = EvidenceJson.Options.Encoder });
+        var reader = new AvroReader(input, json);
         try
         {
-            using var json = new Utf8JsonWriter(output, new JsonWriterOptions { Encoder = EvidenceJson.Options.Encoder });
-            new AvroReader(input, json).ReadValue(schema, depth: 0);
+            if (WireFormat.HasRawBody(schema)) reader.CopyBytes(input.Length, schema);
+            else reader.ReadValue(schema, depth: 0);
+            json.Flush();
         }
         catch (Exception error) when (error is AvroException or IOException)
         {
+            isTooComplex = reader._isTooComplex;
             return null;
         }
 
@@ -63,10 +77,16 @@ internal sealed class AvroReader
         if (!condition) throw new AvroException("The value does not fit its schema, or exceeds a limit.");
     }
 
+    private void RequireWithinLimit(bool condition)
+    {
+        _isTooComplex = !condition;
+        Require(condition);
+    }
+
     private void ReadValue(Schema schema, int depth)
     {
-        Require(depth < AvroSchemas.MaxDepth && _json.BytesCommitted + _json.BytesPending <= _outputLimit);
-        switch (schema)
+        RequireWithinLimit(depth < AvroSchemas.MaxDepth && _json.BytesCommitted + _json.BytesPending <= _outputLimit);
+        switch (AvroSchemas.GetBaseType(schema))
         {
             case RecordSchema record:
                 _json.WriteStartObject();
@@ -94,14 +114,14 @@ internal sealed class AvroReader
             case EnumSchema symbols:
                 _json.WriteStringValue(symbols[ReadIndex(symbols.Count)]);
                 break;
-            case LogicalSchema { LogicalTypeName: "decimal" } logical:
-                ReadDecimal(logical);
+            case FixedSchema sized:
+                CopyBytes(sized.Size, schema);
                 break;
-            case LogicalSchema logical:
-                ReadValue(logical.BaseSchema, depth + 1);
+            case { Tag: Schema.Type.Bytes }:
+                CopyBytes(_decoder.ReadLong(), schema);
                 break;
-            default:
-                ReadPrimitive(schema);
+            case var primitive:
+                ReadPrimitive(primitive);
                 break;
         }
     }
@@ -115,8 +135,7 @@ internal sealed class AvroReader
             case Schema.Type.Int or Schema.Type.Long: _json.WriteNumberValue(_decoder.ReadLong()); break;
             case Schema.Type.Float: WriteFloatingPoint(_decoder.ReadFloat()); break;
             case Schema.Type.Double: WriteFloatingPoint(_decoder.ReadDouble()); break;
-            case Schema.Type.String: _json.WriteStringValue(ReadUtf8()); break;
-            default: _json.WriteStringValue(Encoding.Latin1.GetString(ReadBytes(schema as FixedSchema))); break;
+            default: _json.WriteStringValue(ReadUtf8()); break;
         }
     }
 
@@ -133,11 +152,17 @@ internal sealed class AvroReader
         }
     }
 
-    private void ReadDecimal(LogicalSchema schema)
+    private void CopyBytes(long length, Schema schema)
     {
-        byte[] bytes = ReadBytes(schema.BaseSchema as FixedSchema);
-        Require(bytes.Length <= MaxDecimalBytes);
-        Require(byte.TryParse(schema.GetProperty("scale")?.Trim('"') ?? "0", CultureInfo.InvariantCulture, out byte scale));
+        byte[] bytes = ReadBytes(length);
+        if (AvroSchemas.FindDecimalScale(schema) is { } scale) WriteDecimal(bytes, scale);
+        else if (AvroSchemas.IsFixedUuid(schema)) _json.WriteStringValue(new Guid(bytes, bigEndian: true));
+        else _json.WriteStringValue(Encoding.Latin1.GetString(bytes));
+    }
+
+    private void WriteDecimal(byte[] bytes, int scale)
+    {
+        RequireWithinLimit(bytes.Length <= MaxDecimalBytes && scale <= MaxDecimalScale);
         var unscaled = new BigInteger(bytes, isBigEndian: true);
         string digits = BigInteger.Abs(unscaled).ToString(CultureInfo.InvariantCulture).PadLeft(scale + 1, '0');
         _json.WriteRawValue((unscaled.Sign < 0 ? "-" : "") + (scale == 0 ? digits : digits.Insert(digits.Length - scale, ".")));
@@ -160,14 +185,13 @@ internal sealed class AvroReader
 
     private byte[] ReadUtf8()
     {
-        byte[] bytes = ReadBytes(null);
+        byte[] bytes = ReadBytes(_decoder.ReadLong());
         Require(Utf8.IsValid(bytes));
         return bytes;
     }
 
-    private byte[] ReadBytes(FixedSchema? fixedSize)
+    private byte[] ReadBytes(long length)
     {
-        long length = fixedSize?.Size ?? _decoder.ReadLong();
         Require(length >= 0 && length <= _input.Length - _input.Position);
         byte[] bytes = new byte[length];
         _decoder.ReadFixed(bytes);

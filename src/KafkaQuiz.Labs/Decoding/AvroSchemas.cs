@@ -1,5 +1,8 @@
+using System.Globalization;
+using System.Text;
 using System.Text.Json;
 using Avro;
+using KafkaQuiz.Labs.Tallies;
 
 namespace KafkaQuiz.Labs.Decoding;
 
@@ -18,7 +21,7 @@ internal static class AvroSchemas
         try
         {
             using var document = JsonDocument.Parse(text, new JsonDocumentOptions { MaxDepth = MaxDepth });
-            return Schema.Parse(text.Trim());
+            return Schema.Parse(AvroSchemaRewriter.Rewrite(document.RootElement));
         }
         catch (Exception error) when (error is not OutOfMemoryException)
         {
@@ -28,6 +31,17 @@ internal static class AvroSchemas
     }
 
     public static Schema GetBaseType(Schema schema) => schema is LogicalSchema logical ? GetBaseType(logical.BaseSchema) : schema;
+
+    /// <returns>Null unless it is a valid decimal.</returns>
+    public static int? FindDecimalScale(Schema schema) =>
+        GetBaseType(schema).Tag is Schema.Type.Bytes or Schema.Type.Fixed
+        && FindProperty(schema, AvroSchemaRewriter.DecimalScale) is var text
+        && int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out int scale)
+            ? scale
+            : null;
+
+    public static bool IsFixedUuid(Schema schema) =>
+        GetBaseType(schema) is FixedSchema { Size: 16 } && FindProperty(schema, AvroSchemaRewriter.Uuid) is not null;
 
     /// <summary>A type as labs write it: <c>int</c>, <c>record</c>, <c>null|string</c>.</summary>
     public static string NameType(Schema schema) => GetBaseType(schema) switch
@@ -55,7 +69,12 @@ internal static class AvroSchemas
 
     /// <returns>Null if the field has no default.</returns>
     public static JsonElement? ReadDefault(Field field) =>
-        field.DefaultValue is { } value ? JsonElement.Parse(Newtonsoft.Json.JsonConvert.SerializeObject(value)) : null;
+        (string?)field.DefaultValue is { } text
+            ? JsonFields.Parse(Encoding.UTF8.GetBytes(text[AvroSchemaRewriter.DefaultPrefix.Length..]))
+            : null;
+
+    private static string? FindProperty(Schema schema, string name) =>
+        schema.GetProperty(name) ?? (schema is LogicalSchema wrapper ? FindProperty(wrapper.BaseSchema, name) : null);
 
     private static IEnumerable<RecordSchema> ListRecords(Schema schema) => schema switch
     {

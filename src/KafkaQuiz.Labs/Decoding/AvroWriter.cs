@@ -8,7 +8,7 @@ namespace KafkaQuiz.Labs.Decoding;
 
 /// <summary>
 /// Encodes plain JSON as Avro. Unlike in Avro's own JSON encoding, a union's value is not wrapped, and a field with a default may be left
-/// out. Logical types are written as their base types.
+/// out. Logical types are written as their base types; a fixed UUID may also be given in its usual form.
 /// </summary>
 internal sealed class AvroWriter
 {
@@ -29,6 +29,9 @@ internal sealed class AvroWriter
         if (JsonFields.Parse(Encoding.UTF8.GetBytes(json)) is not { } value) return null;
         using var output = new MemoryStream();
         output.Write(WireFormat.CreateHeader(schemaId));
+        if (WireFormat.HasRawBody(schema) && value.ValueKind == JsonValueKind.String)
+            return [.. output.ToArray(), .. Encoding.Latin1.GetBytes(value.GetString()!)];
+
         var writer = new AvroWriter(output, MinBudget + (BudgetPerCharacter * json.Length));
         return writer.TryWrite(value, schema, depth: 0) ? output.ToArray() : null;
     }
@@ -51,6 +54,8 @@ internal sealed class AvroWriter
             (MapSchema map, JsonValueKind.Object) => TryWriteBlock(
                 value.EnumerateObject().ToList(),
                 entry => Encode(_encoder.WriteString, entry.Name) && TryWrite(entry.Value, map.ValueSchema, depth + 1)),
+            (_, JsonValueKind.String) when AvroSchemas.IsFixedUuid(schema) && value.TryGetGuid(out var uuid) =>
+                Encode(_encoder.WriteFixed, uuid.ToByteArray(bigEndian: true)),
             (var type, JsonValueKind.String) => TryWriteText(value.GetString()!, type),
             (var type, JsonValueKind.Number) => TryWriteNumber(value, type),
             ({ Tag: Schema.Type.Boolean }, JsonValueKind.True or JsonValueKind.False) => Encode(_encoder.WriteBoolean, value.GetBoolean()),

@@ -2,7 +2,7 @@ using System.Buffers.Binary;
 using System.Globalization;
 using System.Text;
 using System.Text.Unicode;
-using KafkaQuiz.Labs.Components;
+using Avro;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Protocol;
 
@@ -13,9 +13,6 @@ internal static class RecordDecoder
 {
     /// <summary>The year 2100. Eight bytes with a larger number are not taken for the start of a window.</summary>
     private const long MaxTimestamp = 4_102_444_800_000;
-
-    /// <summary>Eight bytes that begin with a small length or tag, as Avro and Protobuf do, would be a double far below this.</summary>
-    private const double MinDoubleMagnitude = 1e-100;
 
     /// <summary>A record for tallies. Bytes of no known format are read as UTF-8, so that a check still finds text among them.</summary>
     public static RecordSeen Read(int partition, Record record)
@@ -38,22 +35,31 @@ internal static class RecordDecoder
     }
 
     /// <summary>Text stays as it is, Kafka's binary numbers become decimal, and Avro becomes JSON if its schema is registered.</summary>
+    /// <param name="data">A key, a value or a header's value.</param>
+    /// <param name="isKey">Whether it may be a windowed key.</param>
+    /// <param name="findSchema">Looks up a schema by its id.</param>
     /// <returns>Null for bytes of no known format.</returns>
-    public static string? Decode(ReadOnlyMemory<byte> data, bool isKey = false, SchemaCatalog? schemas = null)
+    public static string? Decode(ReadOnlyMemory<byte> data, bool isKey, Func<int, Schema?>? findSchema = null) =>
+        DecodeText(data, findSchema) ?? BinaryNumbers.Read(data.Span) ?? (isKey ? DecodeWindowedKey(data, findSchema) : null);
+
+    /// <summary>The reading of exercises. It must not change, because their expected results are stored in it.</summary>
+    /// <returns>Null for bytes of no known format.</returns>
+    public static string? Decode(ReadOnlyMemory<byte> data) => DecodeText(data, null) ?? BinaryNumbers.ReadAsExercisesDo(data.Span);
+
+    /// <returns>Null unless it is Avro with a registered schema.</returns>
+    public static string? DecodeAvro(ReadOnlyMemory<byte> data, Func<int, Schema?>? findSchema) =>
+        WireFormat.ReadSchemaId(data.Span) is { } id && findSchema?.Invoke(id) is { } schema ? AvroReader.Read(data, schema) : null;
+
+    private static string? DecodeText(ReadOnlyMemory<byte> data, Func<int, Schema?>? findSchema)
     {
         var bytes = data.Span;
 
         // A double such as 12.1 happens to be printable: "@(333333".
         if (IsText(bytes) && !IsPrintableDouble(bytes)) return Encoding.UTF8.GetString(bytes);
-        if (DecodeAvro(data, schemas) is { } avro) return avro;
-        if (WireFormat.SkipHeaderOfJson(data) is var json && json.Length < data.Length && IsText(json.Span))
-            return Encoding.UTF8.GetString(json.Span);
-        return DecodeNumber(bytes) ?? (isKey ? DecodeWindowedKey(data, schemas) : null);
+        if (DecodeAvro(data, findSchema) is { } avro) return avro;
+        var json = WireFormat.SkipHeaderOfJson(data);
+        return json.Length < data.Length && IsText(json.Span) ? Encoding.UTF8.GetString(json.Span) : null;
     }
-
-    /// <returns>Null unless it is Avro with a registered schema.</returns>
-    public static string? DecodeAvro(ReadOnlyMemory<byte> data, SchemaCatalog? schemas) =>
-        WireFormat.ReadSchemaId(data.Span) is { } id && schemas?.FindSchema(id) is { } schema ? AvroReader.Read(data, schema) : null;
 
     private static string? ReadStart(ReadOnlyMemory<byte>? data, bool isKey)
     {
@@ -76,20 +82,11 @@ internal static class RecordDecoder
         return Math.Abs(number - Math.Round(number, 4)) < 1e-11;
     }
 
-    private static string? DecodeNumber(ReadOnlySpan<byte> bytes) => bytes.Length switch
-    {
-        4 => BinaryPrimitives.ReadInt32BigEndian(bytes).ToString(CultureInfo.InvariantCulture),
-        8 when bytes[0] is 0x00 or 0xFF => BinaryPrimitives.ReadInt64BigEndian(bytes).ToString(CultureInfo.InvariantCulture),
-        8 when BinaryPrimitives.ReadDoubleBigEndian(bytes) is var number && Math.Abs(number) is not (> 0 and < MinDoubleMagnitude) =>
-            number.ToString(CultureInfo.InvariantCulture),
-        _ => null,
-    };
-
     /// <summary>
     /// Kafka Streams appends a session's end and start to the key (SessionKeySchema), or a window's start, which in a changelog is
     /// followed by a sequence number (WindowKeySchema).
     /// </summary>
-    private static string? DecodeWindowedKey(ReadOnlyMemory<byte> data, SchemaCatalog? schemas)
+    private static string? DecodeWindowedKey(ReadOnlyMemory<byte> data, Func<int, Schema?>? findSchema)
     {
         if (Split(16) is var (sessionKey, end) && ReadTimestamp(8) is { } sessionStart && sessionStart <= end)
             return string.Create(CultureInfo.InvariantCulture, $"{sessionKey}@{sessionStart}/{end}");
@@ -99,7 +96,7 @@ internal static class RecordDecoder
         return window is var (key, start) ? string.Create(CultureInfo.InvariantCulture, $"{key}@{start}") : null;
 
         (string Key, long Time)? Split(int suffix) =>
-            ReadTimestamp(suffix) is { } time && Decode(data[..^suffix], isKey: false, schemas) is { } inner ? (inner, time) : null;
+            ReadTimestamp(suffix) is { } time && Decode(data[..^suffix], isKey: false, findSchema) is { } inner ? (inner, time) : null;
 
         long? ReadTimestamp(int fromEnd) =>
             data.Length > fromEnd && BinaryPrimitives.ReadInt64BigEndian(data.Span[^fromEnd..]) is >= 0 and < MaxTimestamp and var time

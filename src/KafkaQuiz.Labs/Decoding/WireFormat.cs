@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using Avro;
 
 namespace KafkaQuiz.Labs.Decoding;
 
@@ -17,6 +18,9 @@ internal static class WireFormat
         BinaryPrimitives.WriteInt32BigEndian(header.AsSpan(1), schemaId);
         return header;
     }
+
+    /// <summary>If the whole schema is <c>bytes</c>, Confluent's serializer writes them without Avro's length.</summary>
+    public static bool HasRawBody(Schema schema) => AvroSchemas.GetBaseType(schema).Tag == Schema.Type.Bytes;
 
     /// <summary>With JSON Schema, the body is plain JSON. Any other value is returned whole.</summary>
     public static ReadOnlyMemory<byte> SkipHeaderOfJson(ReadOnlyMemory<byte> data) =>

@@ -22,11 +22,13 @@ internal sealed class AvroFilter(AvroFormat format, SchemaCatalog? schemas)
         if (format.NeedsRegistry && schemas?.Contains(id) != true) return Reject(AvroError.UnknownSchema, id);
         if ((format.SchemaId ?? id) != id || _wantedIds?.Contains(id) == false) return null;
 
-        var schema = format.Schema is null ? schemas!.FindSchema(id) : _givenSchema;
+        var schema = format.Schema is null ? schemas!.FindSchema(id, format.Subject) : _givenSchema;
         if (schema is null) return Reject(AvroError.InvalidSchema, id);
         if (AvroReader.Read(bytes, schema) is not { } json) return Reject(AvroError.BodyDoesNotFit, id);
 
-        string? key = record.RawKey is { } rawKey ? RecordDecoder.Decode(rawKey, isKey: true, schemas) : null;
+        string? key = record.RawKey is { } rawKey
+            ? RecordDecoder.Decode(rawKey, isKey: true, keyId => schemas?.FindSchema(keyId, format.Subject))
+            : null;
         return record with { Key = key ?? record.Key, Value = json, RawKey = null, RawValue = null };
     }
 
@@ -34,7 +36,8 @@ internal sealed class AvroFilter(AvroFormat format, SchemaCatalog? schemas)
     {
         if (format is { Subject: null, Version: null }) return null;
         var subjects = format.Subject is { } subject ? [subject] : schemas.Subjects;
-        var versions = subjects.SelectMany(name => schemas.Describe(name).Versions);
+        var versions = subjects.SelectMany(name => schemas.Describe(name).Versions
+            .Where(version => schemas.FindContext(version.Id, format.Subject) == SchemaCatalog.GetContext(name)));
         return [.. versions.Where(version => format.Version?.Holds(version.Version) ?? true).Select(version => version.Id)];
     }
 

@@ -21,7 +21,8 @@ internal static class JsonFields
     {
         if (conditions.Count == 0) return true;
         if (ParseContainer(text, raw) is { } root) return conditions.All(condition => Holds(condition, Find(root, condition.Name)));
-        return text is not null && conditions.All(condition => condition.Name == WholeValue && condition.Holds(text, isNumber: true));
+        return text is not null && conditions.All(condition =>
+            condition.Name == WholeValue && condition.Holds(BinaryNumbers.ChooseReading(condition.Text, text, raw), isNumber: true));
     }
 
     /// <returns>Null unless the value is a JSON object or array.</returns>

@@ -2,6 +2,7 @@ using System.Text.Json;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Checks;
 using KafkaQuiz.Labs.Collecting;
+using KafkaQuiz.Labs.Components;
 using KafkaQuiz.Labs.Egress;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Setup;
@@ -94,6 +95,90 @@ public sealed class ComponentCheckTests : IAsyncLifetime
         static string Config(string conditions) => $"connector-config: {{ connector: db, settings: {{ {conditions} }} }}";
     }
 
+    [Theory]
+    [InlineData("transforms.a.type", "org.apache.kafka.connect.transforms.RegexRouter", "RegexRouter", true)]
+    [InlineData("transforms.*.type", "RegexRouter", "org.apache.kafka.connect.transforms.RegexRouter", true)]
+    [InlineData("transforms.*.type", "com.example.MaskTransformation", "Mask", true)]
+    [InlineData("transforms.*.type", "org.apache.kafka.connect.transforms.Filter", "io.debezium.transforms.Filter", false)]
+    [InlineData("transforms.*.type", "a.HoistField$Key", "a.HoistField$Value", false)]
+    [InlineData("predicates.*.type", "org.apache.kafka.connect.transforms.predicates.HasHeaderKey", "HasHeaderKey", true)]
+    [InlineData("header.converter", "org.apache.kafka.connect.storage.SimpleHeaderConverter", "Simple", true)]
+    [InlineData("value.converter", "Json", "JsonConverter", true)]
+    [InlineData("transforms", "hoist,insert", "hoist, insert", true)]
+    [InlineData("transforms", "hoist,insert", "insert,hoist", false)]
+    [InlineData("transforms.*.regex", "a{1,2},b", "b,a{1,2}", false)]
+    [InlineData("predicates", "a,b", "b,a", true)]
+    [InlineData("topics", "a,b", "b, a", true)]
+    public void A_setting_has_the_value_that_Connect_reads(string name, string wanted, string value, bool isSame) =>
+        Assert.Equal(isSame, ConnectorSettings.AreSame(name, wanted, value));
+
+    [Fact]
+    public async Task Transforms_match_by_their_short_name_and_only_in_their_order()
+    {
+        const string settings = """{"properties":{"transforms":"route,mask","transforms.route.type":"RegexRouter"}}""";
+        await WriteAsync("connect-configs", ("connector-db", settings));
+
+        await AssertHoldsAsync("connector-config: { connector: db, settings: { transforms: 'route, mask', "
+            + "transforms.route.type: org.apache.kafka.connect.transforms.RegexRouter } }");
+        await AssertFailsAsync("connector-config: { connector: db, settings: { transforms: 'mask,route' } }", "is 'route,mask'");
+    }
+
+    [Fact]
+    public async Task A_new_connector_does_not_inherit_the_tasks_of_a_deleted_one()
+    {
+        await WriteAsync(
+            "connect-status",
+            ("status-task-db-0", Status("RUNNING")),
+            ("status-task-db-1", Status("FAILED")),
+            ("status-connector-db", null),
+            ("status-connector-db", Status("RUNNING")),
+            ("status-task-db-0", Status("RUNNING")));
+
+        await AssertHoldsAsync("connector-state: { connector: db, is: running, tasks: 1 }");
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_tombstone_removes_the_tasks_that_reported_before_it_in_whatever_order_partitions_are_read(bool isReadLast)
+    {
+        RecordSeen[] connector =
+        [
+            new(0, 0, "status-connector-db", null) { Timestamp = 20 },
+            new(0, 1, "status-connector-db", Status("RUNNING")) { Timestamp = 30 },
+        ];
+        RecordSeen[] tasks =
+        [
+            new(1, 0, "status-task-db-0", Status("RUNNING")) { Timestamp = 40 },
+            new(2, 0, "status-task-db-1", Status("FAILED")) { Timestamp = 10 },
+        ];
+        var tally = new ConnectorStatusQuestion("connect-status", "db").Begin();
+
+        foreach (var record in isReadLast ? tasks.Concat(connector) : connector.Concat(tasks)) tally.Add(record);
+
+        Assert.Equal([null, 0], tally.Digest(complete: true).Statuses!.Select(status => status.Task));
+    }
+
+    [Fact]
+    public async Task Each_context_of_a_registry_has_its_own_ids_and_default_level()
+    {
+        await WriteAsync("_schemas", ("""{"keytype":"CONFIG","subject":null}""", """{"compatibilityLevel":"NONE"}"""));
+        await WriteAsync("_schemas", ("""{"keytype":"CONFIG","subject":":.eu:"}""", """{"compatibilityLevel":"FULL"}"""));
+        await RegisterAsync(1, Make);
+        await RegisterAsync(":.eu:cars-value", 1, Color);
+        await RegisterAsync(":.eu:cars-value", 2, Color);
+        await ProduceAsync(new Produce("cars", 1, 0, null, """{"make":"Kia"}""", null) { AvroSchema = Car(Make), SchemaId = 1 });
+        await ProduceAsync(new Produce("cars", 1, 0, null, """{"color":"red"}""", null) { AvroSchema = Car(Color), SchemaId = 2 });
+
+        await AssertHoldsAsync("record-count: { topic: cars, subject: cars-value, json: { make: Kia }, equals: 1 }");
+        await AssertHoldsAsync("record-count: { topic: cars, avro: true, json: { make: Kia }, equals: 1 }");
+        await AssertHoldsAsync("record-count: { topic: cars, avro: true, json: { color: red }, equals: 1 }");
+        await AssertHoldsAsync("record-count: { topic: cars, subject: ':.eu:cars-value', json: { color: Kia }, equals: 1 }");
+        await AssertHoldsAsync("subject-compatibility: { subject: cars-value, is: none }");
+        await AssertHoldsAsync("subject-compatibility: { subject: ':.eu:cars-value', is: full }");
+        await AssertHoldsAsync("subject-compatibility: { subject: ':.us:cars-value', is: backward }");
+    }
+
     [Fact]
     public async Task Avro_counts_with_the_labs_schema_or_once_its_own_is_registered()
     {
@@ -158,10 +243,12 @@ public sealed class ComponentCheckTests : IAsyncLifetime
         "own-0123456789abcdef",
         ShippedCourse.Loaded.Content!);
 
-    private Task RegisterAsync(int version, params string[] fields) => WriteAsync(
+    private Task RegisterAsync(int version, params string[] fields) => RegisterAsync("cars-value", version, fields);
+
+    private Task RegisterAsync(string subject, int version, params string[] fields) => WriteAsync(
         "_schemas",
-        (JsonSerializer.Serialize(new { keytype = "SCHEMA", subject = "cars-value", version, magic = 1 }),
-            JsonSerializer.Serialize(new { subject = "cars-value", version, id = version, schema = Car(fields), deleted = false })));
+        (JsonSerializer.Serialize(new { keytype = "SCHEMA", subject, version, magic = 1 }),
+            JsonSerializer.Serialize(new { subject, version, id = version, schema = Car(fields), deleted = false })));
 
     private Task WriteAsync(string topic, params (string Key, string? Value)[] records) =>
         ProduceAsync(new Produce(topic, records.Length, 0, null, "", null)

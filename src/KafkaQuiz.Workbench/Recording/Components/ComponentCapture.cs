@@ -139,7 +139,7 @@ internal static partial class ComponentCapture
     {
         if (records.FindRegistry(value) is not { } registry) return null;
         var schemas = records.Registries[registry];
-        if (RecordDecoder.DecodeAvro(value, schemas) is null) return null;
+        if (RecordDecoder.DecodeAvro(value, id => schemas.FindSchema(id)) is null) return null;
 
         // With another subject name strategy, the check names no subject.
         string subject = $"{topic}-value";

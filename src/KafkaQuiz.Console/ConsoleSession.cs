@@ -131,9 +131,12 @@ public sealed class ConsoleSession : IAsyncDisposable
     /// <summary>Copies a server's log to where its start sent it, until it ends or the session does.</summary>
     private void Follow(IMachineServer server, TextWriter output) => _following.Add(CopyAsync(server, output));
 
-    /// <summary>The properties file that a server was started with in this session.</summary>
+    /// <summary>The properties file of a server. One that a page's button has restarted has a new process id, but the same text.</summary>
     internal string PathOf(IMachineServer server) =>
-        ServersByProcess.GetValueOrDefault(server.ProcessId)?.Properties ?? "server.properties";
+        ServersByProcess.GetValueOrDefault(server.ProcessId)?.Properties
+        ?? server.PropertiesFile
+        ?? StartedServers.Select(earlier => earlier.Properties).LastOrDefault(path => Files.Read(path) == server.Properties)
+        ?? "server.properties";
 
     internal IReadOnlyList<StartedServer> StartedServers => [.. ServersByProcess.Values.OrderBy(s => s.ProcessId)];
 

@@ -108,6 +108,9 @@ internal sealed class MachineOfConsole(PracticeMachine machine) : IConsoleMachin
 
         public string Properties => server.Properties;
 
+        public string? PropertiesFile =>
+            NodeProperties.IsProvisioned(server.NodeId, Properties) ? $"{VirtualFiles.Home}/{NodeProperties.PathOf(server.NodeId)}" : null;
+
         public bool IsHung => server.IsHung;
 
         public int? ExitCode => server.ExitCode;

@@ -24,6 +24,8 @@ public sealed class TutorialCommandTests
 
     private const string Format = "kafka-storage format --standalone -t MkU3OEVBNTcwNTJENDM2Qg -c config/server.properties";
 
+    private const string OffsetsFormatter = "consumer.OffsetsMessageFormatter";
+
     private const string NotFormatted = "java.lang.RuntimeException: No readable meta.properties files found.";
 
     [Fact]
@@ -59,6 +61,7 @@ public sealed class TutorialCommandTests
     [InlineData("bin/kafka-dump-log.sh --files 0.log", "kafka-console-consumer")]
     [InlineData("cat /opt/kafka/config/server.properties", "ls ~/config")]
     [InlineData("cd /opt/kafka/bin", "어느 폴더에서나")]
+    [InlineData("connect-distributed.sh config/connect-distributed.properties", "start.py")]
     [InlineData("exit", "그대로 열려 있습니다")]
     public async Task A_command_for_a_container_says_what_to_do_here(string line, string advice)
     {
@@ -66,6 +69,67 @@ public sealed class TutorialCommandTests
 
         Assert.Contains(advice, await EnterAsync(bench, line), StringComparison.Ordinal);
         Assert.Contains("server-1.properties", await EnterAsync(bench, "ls ~/config"), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("consumer", "--formatter kafka.tools.DefaultMessageFormatter", "consumer.DefaultMessageFormatter")]
+    [InlineData("consumer", "--formatter=kafka.tools.NoOpMessageFormatter", "consumer.NoOpMessageFormatter")]
+    [InlineData("consumer", "--formatter 'kafka.coordinator.group.GroupMetadataManager$OffsetsMessageFormatter'", OffsetsFormatter)]
+    [InlineData("consumer", "--formatter kafka.coordinator.group.GroupMetadataManager$OffsetsMessageFormatter", OffsetsFormatter)]
+    [InlineData("producer", "--line-reader 'kafka.tools.ConsoleProducer$LineMessageReader'", "LineMessageReader")]
+    public async Task A_class_of_an_older_Kafka_names_its_successor(string tool, string option, string successor)
+    {
+        await using var bench = await StartAsync();
+
+        string printed = await EnterAsync(bench, $"kafka-console-{tool}.sh {Bootstrap} --topic orders {option}");
+
+        Assert.Contains($"대신 org.apache.kafka.tools.{successor} 클래스를 쓰세요.", printed.TrimEnd().Split('\n')[^1], StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("echo “parse.key=true”", "“parse.key=true”", true)]
+    [InlineData("echo key.separator=‘:’", "key.separator=‘:’", true)]
+    [InlineData("printf '%s|' “a b”", "“a|b”|", true)]
+    [InlineData("echo '{“id”: 1}'", "{“id”: 1}", true)]
+    [InlineData("echo 'echo “a”' > a.sh; bash a.sh", "“a”", true)]
+    [InlineData("echo 'He said “hi”' \"‘so’\" # “why”", "He said “hi” ‘so’", false)]
+    [InlineData("echo it’s", "it’s", false)]
+    [InlineData("cat <<EOF\n“a”\nEOF", "“a”", false)]
+    public async Task Curly_quotes_are_ordinary_characters_and_are_named_where_straight_ones_were_meant(
+        string line, string output, bool isNamed)
+    {
+        await using var bench = await StartAsync();
+
+        string printed = await EnterAsync(bench, line);
+
+        Assert.Contains(output, printed, StringComparison.Ordinal);
+        Assert.Equal(isNamed, printed.Contains("둥근 따옴표", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task Curly_quotes_are_named_again_below_a_usage_text()
+    {
+        await using var bench = await StartAsync();
+
+        string printed = await EnterAsync(bench, $"kafka-console-consumer.sh {Bootstrap} “--topic” orders");
+
+        Assert.StartsWith("둥근 따옴표", printed.TrimEnd().Split('\n')[^1], StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("ps -ef", 2)]
+    [InlineData("ps aux", 2)]
+    [InlineData("ps ax", 1)]
+    [InlineData("jps -m", 1)]
+    public async Task A_broker_is_found_by_its_file_and_killed(string list, int column)
+    {
+        await using var bench = await Workbench.StartAsync(new() { Brokers = 3 }, TestContext.Current.CancellationToken);
+
+        await EnterAsync(bench, $"kill -9 $({list} | grep config/server-2.properties | awk '{{print ${column}}}')");
+
+        Assert.Equal([1, 3], bench.Machine.Servers.Where(server => server.ExitCode is null).Select(server => server.NodeId).Order());
+        await bench.ActAsync(Content.Labs.BrokerAction.Start, 2);
+        Assert.Contains("config/server-2.properties", await EnterAsync(bench, list), StringComparison.Ordinal);
     }
 
     [Theory]

@@ -55,6 +55,9 @@ public interface IMachineServer
     /// <summary>The text of the properties that it was started with.</summary>
     string Properties { get; }
 
+    /// <summary>The path of its properties file if the machine set the server up itself; otherwise null.</summary>
+    string? PropertiesFile => null;
+
     /// <summary>Stopped by SIGSTOP.</summary>
     bool IsHung { get; }
 

@@ -30,12 +30,24 @@ internal static class ProcessCommands
         return Task.FromResult(0);
     }
 
-    /// <summary>ps, ps ax, ps aux, ps -ef: always all of them, with their command lines.</summary>
+    /// <summary>ps, ps ax, ps aux, ps -ef: always all of them, with their command lines. The columns are where procps has them.</summary>
     public static Task<int> Ps(BuiltinContext context, CancellationToken cancel)
     {
-        context.Line("    PID TTY      STAT   TIME COMMAND");
+        string flags = string.Concat(context.Arguments.Where((word, index) => index == 0 || FileCommands.IsFlag(word)));
+        bool isFull = flags.StartsWith('-') && flags.Contains('f', StringComparison.Ordinal);
+        bool isUserFormat = flags.Contains('u', StringComparison.Ordinal);
+        context.Line(
+            isFull ? "UID          PID    PPID  C STIME TTY          TIME CMD"
+            : isUserFormat ? "USER         PID %CPU %MEM    VSZ   RSS TTY      STAT START   TIME COMMAND"
+            : "    PID TTY      STAT   TIME COMMAND");
         foreach (var process in All(context.Session))
-            context.Line($"{process.Id,7} ?        {(process.IsStopped ? "Tl" : "Sl"),-6} 0:01 java -cp /opt/kafka/libs/* {process.Class} {process.Arguments}");
+        {
+            string state = process.IsStopped ? "Tl" : "Sl";
+            string columns = isFull ? $"kafka    {process.Id,7}       1  0 00:00 ?        00:00:01"
+                : isUserFormat ? $"kafka    {process.Id,7}  0.0  0.0      0     0 ?        {state,-4} 00:00   0:01"
+                : $"{process.Id,7} ?        {state,-6} 0:01";
+            context.Line($"{columns} java -cp /opt/kafka/libs/* {process.Class} {process.Arguments}");
+        }
         return Task.FromResult(0);
     }
 

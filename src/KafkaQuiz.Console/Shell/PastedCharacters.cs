@@ -55,6 +55,36 @@ internal static partial class PastedCharacters
             $"{typed.Value}: this option begins with a typographic dash, as inserted by word processors. Type two hyphens: {option}");
     }
 
+    /// <summary>
+    /// Blogs turn straight quotation marks into curly ones, which a shell takes for ordinary characters. So does this one, but it says so.
+    /// </summary>
+    /// <returns>A line; null if there are none where straight ones were probably meant.</returns>
+    public static string? DescribeCurlyQuotes(ConsoleSession session, string text)
+    {
+        if (!text.AsSpan().ContainsAnyInRange('\u2018', '\u201F'))
+            return null;
+        bool hasUnquoted = QuotedOrCurly().Matches(text).Any(match => match.Groups["curly"].Success);
+        if (!hasUnquoted && !CurlyJsonName().IsMatch(text))
+            return null;
+        return session.Text(
+            "둥근 따옴표(“ ” ‘ ’)는 따옴표가 아닌 일반 문자로 전달됩니다. 웹 페이지에서 복사했다면 곧은 따옴표(\" 또는 ')로 고쳐 다시 실행하세요.\n",
+            "Curly quotation marks (“ ” ‘ ’) do not quote: they are passed on as ordinary characters. "
+            + "If you copied them from a web page, replace them with straight ones (\" or ') and run the command again.\n");
+    }
+
+    [GeneratedRegex(
+        """
+        '[^']*' | "(?>\\.|[^"\\])*" | \\. | (?<!\S)\#[^\n]*
+        | <<< | <<.*                                            # a here-document
+        | (?<=\w)\u2019(?=\w)                                   # an apostrophe
+        | (?<curly>[\u2018-\u201F])
+        """,
+        RegexOptions.IgnorePatternWhitespace | RegexOptions.Singleline)]
+    private static partial Regex QuotedOrCurly();
+
+    [GeneratedRegex(@"\{\s*[\u201C\u201D][\w.-]+[\u201C\u201D]\s*:")]
+    private static partial Regex CurlyJsonName();
+
     /// <summary>Kafka's older guides have the prompt &gt;, which elsewhere is a redirection.</summary>
     [GeneratedRegex(
         """

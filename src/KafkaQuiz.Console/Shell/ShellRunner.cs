@@ -27,7 +27,14 @@ internal sealed class ShellRunner(ConsoleSession session, ConsoleStreams streams
                 "#로 시작하는 줄은 주석이라 실행하지 않았습니다. 프롬프트까지 복사했다면 #를 빼고 입력하세요.\n",
                 "A line that begins with # is a comment, so it was not run. If that is a copied prompt, leave it out.\n"));
         }
+        // Said before the command, because a producer or consumer runs until it is interrupted.
+        string? curlyQuotes = streams.Interactive ? PastedCharacters.DescribeCurlyQuotes(session, text) : null;
+        if (curlyQuotes is not null)
+            streams.Error.Write(curlyQuotes);
         int code = await process.RunAsync(() => RunListsAsync(scope, text, new ShellIo(null, output, error)), signals.Interrupted);
+        // A usage text has pushed it out of sight.
+        if (curlyQuotes is not null && code != 0 && session.TakeAdvice() is { } advice)
+            session.Advise(advice + curlyQuotes);
         if (budget.HasCutLine)
             streams.Error.Write('\n');
         if (process.KillReason is { } reason)

@@ -80,9 +80,14 @@ internal static class Subshell
     public static bool IsScript(ConsoleSession session, string command) =>
         command.Contains('/', StringComparison.Ordinal) && ToolTable.FindEntry(command) is null && session.Files.IsFile(command);
 
-    private static async Task<string> ReadScriptAsync(ShellScope scope, string path, int codeIfMissing, CancellationToken stop) =>
-        await scope.Session.ReadFileAsync(path, stop)
-        ?? throw new ShellFault(codeIfMissing, $"{path}: 그런 파일이 없습니다.", $"{path}: No such file or directory");
+    private static async Task<string> ReadScriptAsync(ShellScope scope, string path, int codeIfMissing, CancellationToken stop)
+    {
+        string text = await scope.Session.ReadFileAsync(path, stop)
+            ?? throw new ShellFault(codeIfMissing, $"{path}: 그런 파일이 없습니다.", $"{path}: No such file or directory");
+        if (PastedCharacters.DescribeCurlyQuotes(scope.Session, text) is { } curlyQuotes)
+            scope.Session.Advise($"{path}: {curlyQuotes}");
+        return text;
+    }
 
     private static async Task<int> RunAsync(ShellScope scope, string text, ShellIo io, bool restoresFolder = true)
     {

@@ -12,10 +12,6 @@ internal sealed class ChangeConfirmation(ToolContext context, IReadOnlySet<strin
     private const int MaxNamesShown = 10;
     private const sbyte UncleanElection = 1;
 
-    /// <summary>The broker settings that decide which records are kept, by the start of their keys.</summary>
-    private static readonly string[] RetentionKeys =
-        ["log.retention.", "log.local.retention.", "log.cleanup.", "log.cleaner.", "log.roll.", "log.segment.", "unclean.leader."];
-
     private readonly HashSet<string> _asked = new(StringComparer.Ordinal);
 
     /// <summary>All questions so far, one after another. After a refusal it stays faulted, so the tool changes nothing more.</summary>
@@ -25,7 +21,7 @@ internal sealed class ChangeConfirmation(ToolContext context, IReadOnlySet<strin
     public async Task RequireAsync(IRequest request, CancellationToken cancel)
     {
         // The lab's own settings are no exception: its default retention applies to the learner's topics too.
-        if (CanDeleteFromAnyTopic(request) && await ListOtherTopicsAsync(cancel) is { Count: > 0 } topics)
+        if (await CanDeleteFromAnyTopicAsync(request, cancel) && await ListOtherTopicsAsync(cancel) is { Count: > 0 } topics)
             await RequireAsync(topics, canLoseRecords: true, cancel);
         else
             await RequireAsync([.. ListAffected(request).Where(name => !labNames.Contains(name))], canLoseRecords: false, cancel);
@@ -42,13 +38,9 @@ internal sealed class ChangeConfirmation(ToolContext context, IReadOnlySet<strin
         }
     }
 
-    /// <summary>Deleting a setting counts too, because the value that then applies may be shorter.</summary>
-    private static bool CanDeleteFromAnyTopic(IRequest request) => request switch
+    private async Task<bool> CanDeleteFromAnyTopicAsync(IRequest request, CancellationToken cancel) => request switch
     {
-        IncrementalAlterConfigsRequest alter => alter.Resources
-            .Where(resource => resource.ResourceType == ConfigResource.Broker)
-            .SelectMany(resource => resource.Configs)
-            .Any(config => RetentionKeys.Any(key => config.Name.StartsWith(key, StringComparison.Ordinal))),
+        IncrementalAlterConfigsRequest alter => await RetentionChanges.CanDeleteRecordsAsync(client, alter, cancel),
         ElectLeadersRequest { ElectionType: UncleanElection, TopicPartitions: null } => true,
         _ => false,
     };

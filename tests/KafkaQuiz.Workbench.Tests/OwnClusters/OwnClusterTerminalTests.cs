@@ -102,6 +102,23 @@ public sealed class OwnClusterTerminalTests : IAsyncLifetime
         Assert.Contains(" retention.ms=999999999 ", await RunAsync("kafka-configs.sh --describe --topic mine --all"), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("--broker-defaults --add-config log.retention.ms=604800001", false)]
+    [InlineData("--broker-defaults --add-config log.retention.ms=604799999", true)]
+    [InlineData("--broker 1 --add-config log.retention.ms=-1", false)]
+    [InlineData("--broker-defaults --add-config log.retention.bytes=-1", false)]
+    [InlineData("--broker-defaults --add-config log.retention.bytes=999999999999", true)]
+    [InlineData("--broker-defaults --add-config log.retention.ms=-1,log.retention.bytes=1", true)]
+    [InlineData("--broker-defaults --add-config log.cleaner.delete.retention.ms=172800000", false)]
+    [InlineData("--broker-defaults --add-config unclean.leader.election.enable=false", false)]
+    public async Task Only_a_change_that_keeps_less_warns_of_lost_records(string change, bool warns)
+    {
+        string output = await RunAsync($"kafka-configs.sh --alter {change}\nyes");
+
+        Assert.Equal(warns, output.Contains("permanently delete", StringComparison.Ordinal));
+        Assert.Contains("Completed updating", output, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task The_labs_setting_is_changed_at_once_on_a_cluster_without_other_topics()
     {

@@ -68,7 +68,7 @@ public static class PracticeSetup
 
     private static async Task RunCommandAsync(ConsoleStep step, ConsoleSteps commands, string servers, CancellationToken cancel)
     {
-        bool isInTime = await commands.RunAsync(step, IncidentSetup.AddServersToLine(step.Run, servers), cancel);
+        bool isInTime = await commands.RunAsync(step, BootstrapOption.AddTo(step.Run, servers), cancel);
         cancel.ThrowIfCancellationRequested();
 
         // Every learner would wait for it.

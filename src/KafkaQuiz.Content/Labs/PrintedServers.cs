@@ -39,9 +39,12 @@ public static partial class PrintedServers
     [GeneratedRegex(@"```.*?```|`[^`\n]+`", RegexOptions.CultureInvariant | RegexOptions.Singleline)]
     private static partial Regex Code();
 
-    /// <summary>A tool with at least one argument, up to the end of its command. A backslash continues the line.</summary>
+    /// <summary>
+    /// A tool with at least one argument, up to the end of its command. A backslash continues the line, and quoted text ends nothing.
+    /// </summary>
     [GeneratedRegex(
-        @"(?<=(^|[`|;&(]) *)(?<tool>kafka-[a-z-]+(\.sh|(?= --)))(?= +[-a-z\\])(?<subcommand> [a-z][a-z-]*)?(\\\n|[^`|;&\n])*",
+        @"(?<=(^|[`|;&(]) *(do +)?(timeout [0-9]+s? +)?(\./|bin/)?)(?<tool>kafka-[a-z-]+(\.sh|(?= --)))(?= +[-a-z\\])"
+        + @"(?<subcommand> [a-z][a-z-]*)?(\\\n|'[^'`\n]*'|""[^""`\n]*""|[^`|;&\n])*",
         RegexOptions.CultureInvariant | RegexOptions.Multiline)]
     private static partial Regex Command();
 

@@ -63,6 +63,9 @@ public sealed partial class EveryLabTests
     [InlineData("`kafka-features.sh describe`", "`kafka-features.sh --bootstrap-server localhost:9092 describe`")]
     [InlineData("`kafka-cluster.sh cluster-id`", "`kafka-cluster.sh cluster-id --bootstrap-server localhost:9092`")]
     [InlineData("`ls | kafka-console-producer --topic a`", "`ls | kafka-console-producer --bootstrap-server localhost:9092 --topic a`")]
+    [InlineData("`do kafka-topics.sh --list; done`", "`do kafka-topics.sh --bootstrap-server localhost:9092 --list; done`")]
+    [InlineData("`timeout 5 bin/kafka-topics.sh --list`", "`timeout 5 bin/kafka-topics.sh --bootstrap-server localhost:9092 --list`")]
+    [InlineData("`kafka-topics.sh --topic 'a|b' --bootstrap-server a:1`", "`kafka-topics.sh --topic 'a|b' --bootstrap-server a:1`")]
     [InlineData("```sh\nkafka-topics.sh --list\n```", "```sh\nkafka-topics.sh --bootstrap-server localhost:9092 --list\n```")]
     [InlineData("```\nkafka-acls.sh --list \\\n --bootstrap-server a:1\n```", "```\nkafka-acls.sh --list \\\n --bootstrap-server a:1\n```")]
     public void A_complete_inline_command_is_printed_with_an_address(string text, string printed) =>

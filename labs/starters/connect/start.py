@@ -7,6 +7,7 @@ import contextlib
 import http.client
 import io
 import os
+import re
 import shutil
 import signal
 import socket
@@ -60,6 +61,18 @@ class LocalWorker:
             process.terminate()
 
 
+def warn_if_rootless() -> None:
+    # Docker's API lists "rootless" among the security options, and Podman's own command prints "rootless: true".
+    info = subprocess.run(["docker", "info"], capture_output=True).stdout
+    if re.search(rb"(?m)^\s*rootless(: true)?\s*$", info):
+        say(
+            "경고: 루트리스(rootless) Podman이나 Docker의 컨테이너는 기본 설정에서 호스트의 루프백 주소에 접근할 수 없어 터널에 연결하지 못합니다. "
+            "Ctrl+C로 끝낸 뒤, Kafka 4.x의 압축을 푼 폴더를 KAFKA_HOME에 지정하고 --docker 없이 다시 실행하세요.",
+            "Warning: by default, containers of rootless Podman or Docker cannot reach the host's loopback, where the tunnel listens. "
+            "Press Ctrl+C, set KAFKA_HOME to an unpacked Kafka 4.x, and run this again without --docker.",
+        )
+
+
 class ContainerWorker:
     """Runs in Apache's image, with this folder mounted."""
 
@@ -75,6 +88,8 @@ class ContainerWorker:
         self.tunnel_options = ["--containers", host]
         self._name = f"kafkaquiz-connect-{uuid.uuid4().hex[:8]}"
         if has_tunnel:
+            if sys.platform == "linux" and b"Docker Desktop" not in version.stdout:
+                warn_if_rootless()
             self.rest_host = "0.0.0.0"
             # The REST API has no login, so it is published on loopback only.
             self._options = ["--network", "bridge", "--publish", f"127.0.0.1:{port}:{port}"]

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using KafkaQuiz.Bench.Saving;
 using KafkaQuiz.Console;
-using KafkaQuiz.Practice.Sleep;
 
 namespace KafkaQuiz.Bench;
 
@@ -14,12 +14,13 @@ internal static class TerminalFile
     /// <summary>The terminal's file beside a machine's.</summary>
     public static string Of(string machine) => machine + ".terminal";
 
-    public static Task WriteAsync(string path, TerminalMemory memory, CancellationToken cancel) => WholeFile.WriteAsync(path, file => JsonSerializer.SerializeAsync(file, memory, options, cancel));
+    public static Task WriteAsync(string path, TerminalMemory memory, SaveEncryption? encryption, CancellationToken cancel) =>
+        SavedFile.WriteAsync(path, encryption, file => JsonSerializer.SerializeAsync(file, memory, options, cancel));
 
     /// <exception cref="IOException">There is none, or it is damaged.</exception>
-    public static async Task<TerminalMemory> ReadAsync(string path, CancellationToken cancel)
+    public static async Task<TerminalMemory> ReadAsync(string path, SaveEncryption? encryption, CancellationToken cancel)
     {
-        await using var file = WholeFile.OpenRead(path);
+        await using var file = SavedFile.OpenRead(path, encryption);
         try
         {
             return await JsonSerializer.DeserializeAsync<TerminalMemory>(file, options, cancel) ?? throw new IOException($"{path} holds no terminal.");

@@ -1,3 +1,4 @@
+using KafkaQuiz.Bench.Saving;
 using KafkaQuiz.Console;
 using KafkaQuiz.Console.Terminal;
 using KafkaQuiz.Content.Labs;
@@ -37,10 +38,13 @@ public sealed class Workbench : IAsyncDisposable
     /// <summary>A machine that woke counts its changes from 0 again: numbers of before must not come back.</summary>
     private readonly long _born = TimeProvider.System.GetTimestamp();
 
+    private readonly SaveEncryption? _encryption;
+
     private Workbench(
         PracticeMachine machine, Func<ConsoleSession, ConsoleTerminal> terminal, WorkbenchOptions options, TerminalMemory? second = null)
     {
         Machine = machine;
+        _encryption = options.Encryption;
         ProgramRuns = new Programs.ProgramRuns(this, options.CountOutages);
         var adapter = new MachineOfConsole(machine) { OnBroker = LogBroker };
         Terminal = terminal(new ConsoleSession(ConsoleCluster.On(adapter))
@@ -115,9 +119,13 @@ public sealed class Workbench : IAsyncDisposable
     /// <exception cref="IOException">They cannot be written.</exception>
     public async Task SaveAsync(string path, CancellationToken cancel = default)
     {
-        await TerminalFile.WriteAsync(TerminalFile.Of(path), GetTerminalMemory(), cancel);
-        await Machine.SaveAsync(path, cancel);
+        await TerminalFile.WriteAsync(TerminalFile.Of(path), GetTerminalMemory(), _encryption, cancel);
+        await SaveMachineAsync(path, cancel);
     }
+
+    /// <summary>Saves the machine without the terminals, for <see cref="WithMachineAsync"/>.</summary>
+    /// <exception cref="IOException">It cannot be written.</exception>
+    internal Task SaveMachineAsync(string path, CancellationToken cancel) => MachineFile.SaveAsync(Machine, path, _encryption, cancel);
 
     /// <summary>Saves it and ends it, as if both were one moment: no client was told of anything that is not saved. It is still to be disposed of.</summary>
     /// <param name="path">As of <see cref="SaveAsync"/>.</param>
@@ -125,8 +133,8 @@ public sealed class Workbench : IAsyncDisposable
     /// <exception cref="IOException">They cannot be written; the bench goes on.</exception>
     public async Task SleepAsync(string path, CancellationToken cancel = default)
     {
-        await TerminalFile.WriteAsync(TerminalFile.Of(path), GetTerminalMemory(), cancel);
-        await Machine.SleepAsync(path, cancel);
+        await TerminalFile.WriteAsync(TerminalFile.Of(path), GetTerminalMemory(), _encryption, cancel);
+        await MachineFile.SleepAsync(Machine, path, _encryption, cancel);
     }
 
     /// <summary>Wakes one that was saved: its servers run on at the ports they had, as far as those are free; its terminal shows what it showed. The files stay.</summary>
@@ -137,7 +145,7 @@ public sealed class Workbench : IAsyncDisposable
     public static async Task<Workbench> WakeAsync(string path, WorkbenchOptions options, CancellationToken cancel = default)
     {
         ArgumentNullException.ThrowIfNull(options);
-        return await WakeAsync(path, await TerminalFile.ReadAsync(TerminalFile.Of(path), cancel), options, cancel);
+        return await WakeAsync(path, await TerminalFile.ReadAsync(TerminalFile.Of(path), options.Encryption, cancel), options, cancel);
     }
 
     /// <summary>
@@ -156,7 +164,7 @@ public sealed class Workbench : IAsyncDisposable
 
     private static async Task<Workbench> WakeAsync(string path, TerminalMemory memory, WorkbenchOptions options, CancellationToken cancel)
     {
-        var machine = await PracticeMachine.WakeAsync(path, MachineOptions(options), cancel);
+        var machine = await MachineFile.WakeAsync(path, MachineOptions(options), options.Encryption, cancel);
         try
         {
             var bench = new Workbench(machine, session => new ConsoleTerminal(session, memory), options, memory.Second);

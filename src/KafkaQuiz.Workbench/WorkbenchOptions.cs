@@ -1,3 +1,4 @@
+using KafkaQuiz.Bench.Saving;
 using KafkaQuiz.Console;
 using KafkaQuiz.Console.Budgets;
 using KafkaQuiz.Content.Labs;
@@ -46,6 +47,9 @@ public sealed record WorkbenchOptions
 
     /// <summary>A number that rises during an outage of the server through which programs connect. By default there is none.</summary>
     internal Func<long> CountOutages { get; init; } = () => 0;
+
+    /// <summary>Encrypts the files in which it is saved. Default: none. Pass it again when the workbench wakes.</summary>
+    internal SaveEncryption? Encryption { get; init; }
 
     /// <summary>How far its clock starts behind the wall clock. Default zero.</summary>
     public TimeSpan StartsEarlierBy { get; init; }

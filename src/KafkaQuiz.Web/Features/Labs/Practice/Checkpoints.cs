@@ -38,7 +38,7 @@ internal sealed class Checkpoints(Settings settings, ILogger<Checkpoints> log)
             Directory.CreateDirectory(FolderOf(settings));
             // The record comes last, so that it never stands beside the machine of another moment.
             File.Delete(path + ".json");
-            await bench.Bench.Machine.SaveAsync(path, CancellationToken.None);
+            await bench.Bench.SaveMachineAsync(path, CancellationToken.None);
             await WholeFile.WriteAsync(path + ".json", file => JsonSerializer.SerializeAsync(file, checkpoint));
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or InvalidOperationException)

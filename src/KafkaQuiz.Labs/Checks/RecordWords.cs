@@ -49,6 +49,10 @@ internal static class RecordWords
                 $"{avro.SchemasTopic} 토픽에 ID가 {id}인 스키마가 없습니다.", $"Topic {avro.SchemasTopic} has no schema with the id {id}."),
             AvroError.InvalidSchema => SubjectChecks.DescribeUnusable(
                 avro.Schema is null ? new($"ID가 {id}인 스키마", $"the schema with the id {id}") : SubjectChecks.GivenSchema),
+            AvroError.TooLarge => new("채점기가 읽는 한도인 1 MiB보다 큰 값이 있습니다.", "A value is larger than the 1 MiB that the grader reads."),
+            AvroError.TooComplex => new(
+                "채점기가 읽는 한도를 넘는 값이 있습니다. 중첩이 48단계를 넘거나, JSON으로 바꾼 크기 또는 decimal의 자릿수가 너무 큽니다.",
+                "A value exceeds the grader's limits: it has more than 48 levels, is too large as JSON, or has too long a decimal."),
             _ => new($"스키마 ID가 {id}인 값의 본문이 스키마와 맞지 않습니다.", $"A value with the schema id {id} does not fit the schema."),
         };
     }

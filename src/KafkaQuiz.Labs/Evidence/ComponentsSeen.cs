@@ -25,4 +25,6 @@ internal enum AvroError
     UnknownSchema,
     InvalidSchema,
     BodyDoesNotFit,
+    TooLarge,
+    TooComplex,
 }

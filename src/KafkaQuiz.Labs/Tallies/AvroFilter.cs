@@ -24,7 +24,9 @@ internal sealed class AvroFilter(AvroFormat format, SchemaCatalog? schemas)
 
         var schema = format.Schema is null ? schemas!.FindSchema(id, format.Subject) : _givenSchema;
         if (schema is null) return Reject(AvroError.InvalidSchema, id);
-        if (AvroReader.Read(bytes, schema) is not { } json) return Reject(AvroError.BodyDoesNotFit, id);
+        if (bytes.Length > AvroReader.MaxValueBytes) return Reject(AvroError.TooLarge, id);
+        if (AvroReader.Read(bytes, schema, out bool isTooComplex) is not { } json)
+            return Reject(isTooComplex ? AvroError.TooComplex : AvroError.BodyDoesNotFit, id);
 
         string? key = record.RawKey is { } rawKey
             ? RecordDecoder.Decode(rawKey, isKey: true, keyId => schemas?.FindSchema(keyId, format.Subject))

@@ -1,5 +1,6 @@
 using System.Text;
 using KafkaQuiz.Labs.Components;
+using KafkaQuiz.Labs.Decoding;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Protocol;
 
@@ -48,8 +49,8 @@ internal sealed class CountTally(CountQuestion question) : RecordTally(question)
             : null;
 
     private bool Matches(RecordSeen record) =>
-        (question.Key?.Holds(record.Key) ?? true)
-        && (question.Value?.Holds(record.Value) ?? true)
+        (question.Key?.Holds(BinaryNumbers.ChooseReading(question.Key, record.Key, record.RawKey)) ?? true)
+        && (question.Value?.Holds(BinaryNumbers.ChooseReading(question.Value, record.Value, record.RawValue)) ?? true)
         && (question.ValueBytes?.Holds(record.ValueBytes ?? Encoding.UTF8.GetByteCount(record.Value ?? "")) ?? true)
         && (question.HasKey is not { } hasKey || hasKey == (record.Key is not null))
         && (question.IsTombstone is not { } isTombstone || isTombstone == (record.Value is null))

@@ -43,8 +43,7 @@ internal sealed class ConsoleTool : IAsyncDisposable
     /// <summary>The command with the cluster's address, and with the options that a lab's page shows for this release.</summary>
     internal static IReadOnlyList<string> GetWords(string line, string? bootstrap, bool hasOlderTools)
     {
-        if (bootstrap is not null && ConsoleCommand.TakesServers(ShellText.Words(line)))
-            line = $"{line.TrimEnd()} --bootstrap-server {bootstrap}";
+        if (bootstrap is not null) line = ConsoleCommand.WithServers(line, bootstrap);
         return ShellText.Words(hasOlderTools ? OlderToolOptions.Rewrite(line) : line);
     }
 

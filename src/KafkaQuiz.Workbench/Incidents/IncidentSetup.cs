@@ -47,26 +47,13 @@ public static class IncidentSetup
     /// <exception cref="InvalidOperationException">It failed.</exception>
     internal static async Task RunCommandAsync(Workbench bench, string command, string servers, CancellationToken cancel)
     {
-        var line = AddServersToLine(command, servers);
+        var line = BootstrapOption.AddTo(command, servers);
         await using var output = new StringWriter();
         var writer = TextWriter.Synchronized(output);
         var exitCode = await KafkaConsole.RunAsync(line, bench.Terminal.Session, new ConsoleStreams(writer, writer), cancel);
         cancel.ThrowIfCancellationRequested();
         if (exitCode != 0)
             throw new InvalidOperationException($"{command} ended with {exitCode}: {output}");
-    }
-
-    internal static string AddServersToLine(string line, string servers) =>
-        string.Join(" | ", line.Split(" | ").Select(part => AddServers(part, servers)));
-
-    private static string AddServers(string command, string servers)
-    {
-        var needsServers = command.StartsWith("kafka-", StringComparison.Ordinal)
-            && command.Contains(' ', StringComparison.Ordinal)
-            && !command.StartsWith("kafka-server-", StringComparison.Ordinal)
-            && !command.StartsWith("kafka-storage", StringComparison.Ordinal)
-            && !command.Contains("--bootstrap-", StringComparison.Ordinal);
-        return needsServers ? command.Insert(command.IndexOf(' ', StringComparison.Ordinal), $" --bootstrap-server {servers}") : command;
     }
 
     private static async Task HappenAsync(

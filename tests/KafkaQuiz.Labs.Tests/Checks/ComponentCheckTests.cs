@@ -1,11 +1,14 @@
+using System.Buffers.Binary;
 using System.Text.Json;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Checks;
 using KafkaQuiz.Labs.Collecting;
 using KafkaQuiz.Labs.Components;
+using KafkaQuiz.Labs.Decoding;
 using KafkaQuiz.Labs.Egress;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Setup;
+using KafkaQuiz.Labs.Tallies;
 using KafkaQuiz.Practice;
 using KafkaQuiz.TestKit;
 
@@ -177,6 +180,33 @@ public sealed class ComponentCheckTests : IAsyncLifetime
         await AssertHoldsAsync("subject-compatibility: { subject: cars-value, is: none }");
         await AssertHoldsAsync("subject-compatibility: { subject: ':.eu:cars-value', is: full }");
         await AssertHoldsAsync("subject-compatibility: { subject: ':.us:cars-value', is: backward }");
+    }
+
+    [Theory]
+    [InlineData(1_833_700_000_000_000_123)]
+    [InlineData(4_611_686_018_427_387_905)]
+    public void A_long_of_19_digits_is_found_even_if_it_looks_like_a_double(long id)
+    {
+        byte[] bytes = new byte[sizeof(long)];
+        BinaryPrimitives.WriteInt64BigEndian(bytes, id);
+        var wanted = new TextCondition(JsonSerializer.Serialize(id));
+        var tally = new CountQuestion("orders", null, null, wanted, wanted).Begin();
+
+        tally.Add(RecordDecoder.Read(0, new Protocol.Record { Key = bytes, Value = bytes }));
+
+        Assert.Equal(1, tally.Digest(complete: true).Records);
+    }
+
+    [Fact]
+    public void An_Avro_value_above_the_size_limit_is_refused_for_its_size()
+    {
+        const string schema = "\"string\"";
+        string json = JsonSerializer.Serialize(new string('a', AvroReader.MaxValueBytes));
+        var record = new Protocol.Record { Value = AvroWriter.Write(json, AvroSchemas.Parse(schema)!, schemaId: 1) };
+        var filter = new AvroFilter(new AvroFormat { Schema = schema }, null);
+
+        Assert.Null(filter.Decode(RecordDecoder.Read(0, record)));
+        Assert.Equal(AvroError.TooLarge, filter.Undecoded?.Error);
     }
 
     [Fact]

@@ -23,7 +23,7 @@ public sealed class ReplayOnOtherKafkaTests
         Assert.Equal(areOlder, KafkaHome.HasOlderToolsIn(["kafka_2.13-4.3.1.jar", $"kafka-clients-{version}.jar"]));
 
     [Theory]
-    [InlineData(false, "kafka-producer-perf-test.sh --command-property acks=all --bootstrap-server a:1")]
+    [InlineData(false, "kafka-producer-perf-test.sh --bootstrap-server a:1 --command-property acks=all")]
     [InlineData(true, "kafka-producer-perf-test.sh --producer-props bootstrap.servers=a:1 acks=all")]
     public void A_command_gets_the_address_and_the_options_of_its_tools(bool areOlder, string expected)
     {

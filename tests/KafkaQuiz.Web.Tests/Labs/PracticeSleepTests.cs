@@ -1,3 +1,4 @@
+using KafkaQuiz.Bench.Saving;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Labs.Practice;
@@ -183,14 +184,17 @@ public sealed class PracticeSleepTests
         string topic = work.Topic;
         await work.RunAsync($"kafka-topics.sh --bootstrap-server localhost:9092 --create --topic {topic} --partitions 6 --replication-factor 3");
         await work.Browser.SubmitAsync($"{work.Path}/evaluate");
-        await using var afterTick = await Bench.Workbench.WakeAsync(saved, new(), Cancel);
+        var options = new Bench.WorkbenchOptions { Encryption = site.Services.GetRequiredService<SaveEncryption>() };
+        await using var afterTick = await Bench.Workbench.WakeAsync(saved, options, Cancel);
         var cluster = await afterTick.ClusterAsync();
         Assert.Contains((await cluster!.LookAsync()).Topics, found => found.Name == topic);
 
         using var response = await work.CallAsync(HttpMethod.Put, "/files", new { path = "notes", text = "kept" });
         response.EnsureSuccessStatusCode();
-        await using var afterFile = await Bench.Workbench.WakeAsync(saved, new(), Cancel);
+        await using var afterFile = await Bench.Workbench.WakeAsync(saved, options, Cancel);
         Assert.Equal("kept", afterFile.Terminal.Session.Files.Read("notes"));
+        Assert.DoesNotContain(topic, await File.ReadAllTextAsync(saved, Cancel), StringComparison.Ordinal);
+        Assert.DoesNotContain(topic, await File.ReadAllTextAsync(saved + ".terminal", Cancel), StringComparison.Ordinal);
     }
 
     [Fact]

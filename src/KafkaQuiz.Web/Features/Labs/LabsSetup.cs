@@ -1,3 +1,4 @@
+using KafkaQuiz.Bench.Saving;
 using KafkaQuiz.Labs.Egress;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Web.Features.Accounts;
@@ -18,6 +19,7 @@ using KafkaQuiz.Web.Features.Labs.Watching;
 using KafkaQuiz.Web.Features.Operations;
 using KafkaQuiz.Web.Host;
 using Microsoft.AspNetCore.Components.Web;
+using Microsoft.AspNetCore.DataProtection;
 
 namespace KafkaQuiz.Web.Features.Labs;
 
@@ -33,6 +35,11 @@ internal static class LabsSetup
         });
         services.AddHostedService<OwnPorts>();
         services.AddSingleton<ClusterSecret>();
+        services.AddSingleton(provider =>
+        {
+            var protector = provider.GetRequiredService<IDataProtectionProvider>().CreateProtector("KafkaQuiz.Labs.SavedCluster.v1");
+            return new SaveEncryption(protector.Protect, protector.Unprotect);
+        });
         services.AddSingleton<SleepingBenches>();
         if (settings.Database.Length > 0) services.AddSharedBenches();
         else services.AddSingleton<IKeptBenches>(provider => provider.GetRequiredService<SleepingBenches>());

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Net.Sockets;
 using KafkaQuiz.Bench;
+using KafkaQuiz.Bench.Saving;
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Egress;
@@ -51,6 +52,7 @@ internal sealed class PracticeBenches : IHostedService, IAsyncDisposable
     private readonly LearnerBudgets _budgets;
     private readonly OutageCounter _outages;
     private readonly EgressPolicy _everyones;
+    private readonly SaveEncryption? _encryption;
     private readonly TimeProvider _time;
     private readonly ILogger<PracticeBenches> _log;
     private readonly ITimer _timer;
@@ -60,10 +62,11 @@ internal sealed class PracticeBenches : IHostedService, IAsyncDisposable
 
     public PracticeBenches(
         Settings settings, IKeptBenches kept, LearnerBudgets budgets, OpenFileReserve files, OutageCounter outages, EgressPolicy everyones,
-        TimeProvider time, ILogger<PracticeBenches> log)
+        TimeProvider time, ILogger<PracticeBenches> log, SaveEncryption? encryption = null)
     {
         (_settings, _kept, _budgets, _everyones, _time, _log) = (settings, kept, budgets, everyones, time, log);
         _outages = outages;
+        _encryption = encryption;
         _locks = new SessionLocks(time);
         _capacity = new BenchCapacity(settings, files);
         _stopping = new Lazy<Task>(SuspendAllAsync);
@@ -271,6 +274,7 @@ internal sealed class PracticeBenches : IHostedService, IAsyncDisposable
         Shared = _capacity.Memory,
         Budget = _budgets.Get(record.Learner),
         CountOutages = _outages.Read,
+        Encryption = _encryption,
     };
 
     private PracticeBench Put(Guid session, BenchRecord record, Workbench workbench)

@@ -1,5 +1,6 @@
 using System.Globalization;
 using KafkaQuiz.Content.Labs;
+using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Web.Features.Labs.Pages;
 using KafkaQuiz.Web.Tests.Features.Classes;
 using KafkaQuiz.Web.Tests.Features.Regrades;
@@ -46,7 +47,7 @@ public sealed class LabScoreTests
         }
 
         await work.RunAsync("kafka-consumer-groups", "--delete --group {group}");
-        Assert.Equal(100, await ReadPercentAsync(work));
+        await work.WaitForAsync(newest => newest.Complete, "the lab is passed");
         await work.RunAsync("kafka-topics", "--delete --topic {keep}");
         await ReadPercentAsync(work);
         Assert.Equal(100, await ResultAsync(learner, lab));
@@ -186,6 +187,9 @@ public sealed class LabScoreTests
         await work.RunAsync("kafka-console-consumer", "--topic {topic} --group {group} --from-beginning --max-messages 40");
         await work.AnswerAsync(("result", work.Lab.Vars["word"]));
         await work.RunAsync("kafka-topics", "--delete --topic {topic}");
+        await work.WaitForAsync(
+            newest => VerdictJson.ReadVerdict(newest.Verdict).Tasks.Any(task => task is { Id: "topic-gone", State: TaskState.Done }),
+            "the topic has stayed away");
     }
 
     private static async Task<decimal> ReadPercentAsync(ApiLab work)

@@ -514,7 +514,7 @@ public sealed class PracticalExamTests
         room.Site.Time.Advance(TimeSpan.FromMinutes(11));
         var work = await BeginExamAsync(room, learner, exam);
         await learner.Browser.SubmitAsync($"{work.Path}/evaluate");
-        Assert.Equal(0, await ResultAsync(learner, exam));
+        Assert.Equal(0, await ResultAsync(learner with { Browser = room.Instructor }, exam));
     }
 
     [Fact]

@@ -51,10 +51,10 @@ internal static class DelayedGrading
     public static bool HasDeadlineBetween(
         Assignment assignment, AssignmentStanding? standing, DateTimeOffset? examStart, DateTimeOffset earlier, DateTimeOffset later)
     {
-        if (earlier >= later) return false;
+        if (earlier >= later || (assignment.IsPracticalExam() && examStart is null)) return false;
 
-        // Handing in grades the work itself, and nothing after it counts.
-        if (assignment.IsPracticalExam() && (examStart is null || standing?.ExamHandedInAt is not null)) return false;
+        // The staff can hand an exam in for its learner, and no grading precedes that.
+        if (standing?.ExamHandedInAt is { } handedInAt) return earlier <= handedInAt && handedInAt < later;
 
         var times = AssignmentTimes.Of(assignment, standing);
         var end = examStart is { } start ? times.ClosingOf(start) : times.EndsAt;

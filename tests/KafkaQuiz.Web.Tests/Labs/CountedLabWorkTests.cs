@@ -40,13 +40,16 @@ public sealed class CountedLabWorkTests
     }
 
     [Theory]
-    [InlineData(false, true)]
-    [InlineData(true, false)]
-    public void A_delay_matters_across_the_end_of_an_exam_unless_it_was_handed_in(bool isHandedIn, bool matters)
+    [InlineData(null, 599, true)]
+    [InlineData(null, 600, false)]
+    [InlineData(300, 300, true)]
+    [InlineData(300, 599, false)]
+    public void A_delay_matters_across_the_hand_in_of_an_exam_or_else_its_end(int? handedInAt, int changedAt, bool matters)
     {
         var exam = new Assignment { Kind = AssignmentKind.Lab, Minutes = 10 };
-        var standing = new AssignmentStanding { ExamHandedInAt = isHandedIn ? Noon.AddMinutes(5) : null };
-        Assert.Equal(matters, DelayedGrading.HasDeadlineBetween(exam, standing, Noon, Noon.AddSeconds(599), Noon.AddSeconds(600)));
+        var standing = new AssignmentStanding { ExamHandedInAt = handedInAt is { } seconds ? Noon.AddSeconds(seconds) : null };
+        var changed = Noon.AddSeconds(changedAt);
+        Assert.Equal(matters, DelayedGrading.HasDeadlineBetween(exam, standing, Noon, changed, changed.AddSeconds(1)));
     }
 
     private static List<LabGradingRow> Parse(string gradings) =>

@@ -23,6 +23,7 @@ public sealed class GradingWithoutPageTests
 
     [Theory]
     [InlineData("the staff close it")]
+    [InlineData("the staff hand it in")]
     [InlineData("its time ends")]
     [InlineData("its cluster is suspended")]
     public async Task An_exam_that_was_done_but_not_graded_yet_has_full_marks_when(string ending)
@@ -35,6 +36,8 @@ public sealed class GradingWithoutPageTests
         await work.RunAsync("kafka-topics", SixPartitions);
         room.Site.Time.Advance(TimeSpan.FromMilliseconds(10));
         if (ending == "the staff close it") await CallAsync(room.Instructor, HttpMethod.Post, exam + "/close");
+        if (ending == "the staff hand it in")
+            await CallAsync(room.Instructor, HttpMethod.Post, exam + "/close", new { members = new[] { learner.Member } });
         if (ending == "its cluster is suspended") await Benches(room.Site).HandOverAsync(work.Bench!);
         room.Site.Time.Advance(TimeSpan.FromMinutes(11));
 

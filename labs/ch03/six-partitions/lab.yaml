@@ -142,6 +142,11 @@ right:
       - stop-broker: 2
       - start-broker: 2
       - wait: { for: { in-sync-replicas: { topic: "{topic}", equals: 3 } }, at-most: 5m }
+  - name: misnamed-and-made-again
+    only: practice
+    does:
+      - create-topic: { topic: orders, partitions: 6, replication-factor: 3 }
+      - create-topic: { topic: "{topic}", partitions: 6, replication-factor: 3 }
 wrong:
   - name: replication-factor-one
     does:
@@ -203,3 +208,13 @@ wrong:
       - wait: { for: { replication-factor: { topic: "{topic}", partition: 5, equals: 2 } }, at-most: 5m }
     fails: three-replicas
     score: [65, 95]
+  - name: name-with-a-letter-too-many
+    does:
+      - create-topic: { topic: "{topic}s", partitions: 6, replication-factor: 3 }
+    fails: [six-partitions, three-replicas]
+    score: [50, 80]
+  - name: bare-name-in-the-singular-with-one-replica
+    does:
+      - create-topic: { topic: order, partitions: 6, replication-factor: 1 }
+    fails: [six-partitions, three-replicas]
+    score: [20, 45]

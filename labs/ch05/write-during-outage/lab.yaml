@@ -439,7 +439,7 @@ wrong:
       - start-broker: all
       - wait: { for: { in-sync-replicas: { topic: orders, equals: 3 } }, at-most: 10m }
     fails: [durable-topic, outage, written, recovered]
-    score: [0, 30]
+    score: [50, 80]
   - name: lowered-to-one-for-the-outage
     does:
       - create-topic: { topic: "{topic}", partitions: 3, replication-factor: 3, config: { min.insync.replicas: 3 } }

@@ -243,7 +243,7 @@ wrong:
       - produce: { topic: "{topic}x", records: 1, value: "{message}" }
       - consume: { topic: "{topic}x", group: "{group}", commit: auto }
     fails: [create, produce, consume]
-    score: [0, 30]
+    score: [50, 80]
   - name: created-by-the-producer
     does:
       - create-topic: { topic: "{topic}", partitions: 1 }

@@ -21,7 +21,7 @@ internal static class DidYouMean
             .FirstOrDefault();
 
     // Damerau–Levenshtein, optimal string alignment: a swap of neighbours counts as one slip.
-    private static int Distance(string a, string b)
+    public static int Distance(string a, string b)
     {
         int[,] d = new int[a.Length + 1, b.Length + 1];
         for (int i = 0; i <= a.Length; i++)

@@ -1,5 +1,6 @@
 using KafkaQuiz.Labs.Egress;
 using KafkaQuiz.Labs.Evidence;
+using KafkaQuiz.Labs.Misnamed;
 using KafkaQuiz.Labs.Relay;
 using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Protocol.Messages;
@@ -25,6 +26,9 @@ public sealed class ClusterConnection : IAsyncDisposable
     private readonly TransactionReader _transactions = new();
     private readonly RecordReader _records = new();
     private readonly LookChain _chain;
+
+    /// <summary>Reads misnamed topics over the same links, with tallies of its own; null until there is such a topic.</summary>
+    private ClusterConnection? _misnamedReader;
 
     /// <inheritdoc cref="BrokerLinks.WaitedInVain"/>
     internal int WaitedInVain => _links.WaitedInVain;
@@ -103,7 +107,8 @@ public sealed class ClusterConnection : IAsyncDisposable
                 if (!look.SawPassingError || last)
                 {
                     var validFor = EvidenceValidity.Compute(look, evidence, _records);
-                    return (evidence with { WatchedFor = _chain.End(needs, evidence.TakenAt), ValidFor = validFor }, false);
+                    evidence = evidence with { WatchedFor = _chain.End(needs, evidence.TakenAt), ValidFor = validFor };
+                    return (await AddMisnamedAsync(look, evidence), false);
                 }
 
                 await Task.Delay(Pause, limit.Token);
@@ -124,6 +129,24 @@ public sealed class ClusterConnection : IAsyncDisposable
             await limit.CancelAsync();
             await _links.SweepAsync();
         }
+    }
+
+    /// <summary>Collects the same again for the topics that the learner has named nearly right, if there are any.</summary>
+    private async Task<ClusterEvidence> AddMisnamedAsync(Collection look, ClusterEvidence evidence)
+    {
+        if (await MisnamedTopicFinder.FindAsync(look, evidence) is not { } names) return evidence;
+
+        var renamed = RenamedLab.For(look.Needs.Lab!, names);
+        var baseline = look.Baseline is null ? null : renamed.Adapt(look.Baseline);
+        var second = new Collection(_links, EvidenceNeeds.Of(renamed.Lab), baseline, renamed.FindMemory(look.Memory), _time, look.Cancel);
+        _misnamedReader ??= new ClusterConnection(_links, _time);
+        var seen = await _misnamedReader.CollectWavesAsync(second);
+        var validFor = EvidenceValidity.Compute(second, seen, _misnamedReader._records);
+        return evidence with
+        {
+            Misnamed = new MisnamedSeen(names, seen),
+            ValidFor = validFor < evidence.ValidFor ? validFor : evidence.ValidFor,
+        };
     }
 
     private async Task<ClusterEvidence> CollectWavesAsync(Collection look)

@@ -99,6 +99,10 @@ public sealed record ClusterEvidence
     /// <summary>How the service of an incident is doing; null in other labs. An incident needs no other evidence.</summary>
     public Reading<IncidentSeen>? Incident { get; init; }
 
+    /// <summary>What was done on topics whose names nearly match missing topics of the lab; null if there are none.</summary>
+    [JsonInclude]
+    internal MisnamedSeen? Misnamed { get; init; }
+
     /// <summary>What the learner wrote down, by id of the answer.</summary>
     public IReadOnlyDictionary<string, AnswerSeen> Answers { get; init; } = new Dictionary<string, AnswerSeen>();
 

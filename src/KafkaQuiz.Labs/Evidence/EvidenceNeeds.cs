@@ -114,6 +114,9 @@ public sealed class EvidenceNeeds
     /// <summary>The incident whose remedies are looked for; null in other labs.</summary>
     internal Incident? Incident { get; private set; }
 
+    /// <summary>The lab whose needs these are; null for those of single checks.</summary>
+    internal Lab? Lab { get; private set; }
+
     /// <summary>Whether it wrote that down: what happened to brokers, controllers and transactions, and what was done with the topics that are asked about.</summary>
     public bool Wants(JournalEvent entry) => entry.Topic is null ? entry.Kind is JournalEventKind.Node or JournalEventKind.Elected or JournalEventKind.TransactionEnded : _journalTopics.Contains(entry.Topic);
 
@@ -125,6 +128,7 @@ public sealed class EvidenceNeeds
         foreach (var topic in OfMarks(one).Offsets) needs.JournalOf(topic);
         needs.DeletedCommits = one.Tasks.Any(Verdicts.PastCommits.CanDecide);
         needs.Incident = one.Incident;
+        needs.Lab = one;
         var shortest = one.Tasks.Select(task => task.Hold).Where(hold => hold > TimeSpan.Zero).DefaultIfEmpty().Min();
         if (shortest > TimeSpan.Zero) needs.Gap = shortest / 2 > LeastGap ? shortest / 2 : LeastGap;
         return needs;

@@ -29,6 +29,7 @@ public static class LabGrader
         foreach (var task in InOrder(lab.Tasks)) look.Grade(task);
         decimal? lossCap = look.ApplyMarkingScheme();
         var tasks = VerdictRenderer.Render(lab, [.. lab.Tasks.Select(task => look.Verdicts[task.Id])], new Scene(evidence, baseline));
+        if (look.Misnamed is { } misnamed) tasks = [.. tasks.Select(misnamed.Explain)];
         return (new LabVerdict(evidence.TakenAt, null, tasks, tasks.Sum(task => task.Points), max) { LossCap = lossCap }, look.Memory());
     }
 

@@ -31,6 +31,10 @@ public sealed record LabMemory(IReadOnlyDictionary<string, TaskMemory> Tasks)
     /// </summary>
     [JsonInclude]
     internal bool? NeverAllDone { get; init; }
+
+    /// <summary>The memory of the work on topics with nearly the right names; null while there are none.</summary>
+    [JsonInclude]
+    internal LabMemory? Misnamed { get; init; }
 }
 
 /// <summary>What is remembered of a task.</summary>

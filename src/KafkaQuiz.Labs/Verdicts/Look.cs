@@ -1,6 +1,7 @@
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Checks;
 using KafkaQuiz.Labs.Evidence;
+using KafkaQuiz.Labs.Misnamed;
 using KafkaQuiz.Labs.Observations;
 using KafkaQuiz.Labs.Scoring;
 
@@ -32,6 +33,7 @@ internal sealed class Look
         _remembered = new Dictionary<string, TaskMemory>(memory.Tasks, StringComparer.Ordinal);
         _toMark = lab.Tasks.SelectMany(task => task.Checks).SelectMany(check => check.Marks).ToHashSet(StringComparer.Ordinal);
         _earlierFacts = memory.EarlierFacts;
+        Misnamed = MisnamedWork.Grade(lab, baseline, memory, evidence);
         _scene = new Scene(evidence, baseline, _marks)
         {
             EarlyTopics = EarlyTopics.Update(memory.EarlyTopics, lab, baseline, evidence),
@@ -42,6 +44,9 @@ internal sealed class Look
     }
 
     public Dictionary<string, TaskVerdict> Verdicts { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>Null unless the learner has worked on a topic with nearly the right name.</summary>
+    public MisnamedWork? Misnamed { get; }
 
     private ConditionCache Conditions => field ??= new ConditionCache(_scene);
 
@@ -86,6 +91,7 @@ internal sealed class Look
     public decimal? ApplyMarkingScheme()
     {
         LabScoring.Apply(_lab, _scene.Now, Conditions, Verdicts, _remembered);
+        Misnamed?.AddCredit(Verdicts);
         return new ScoreCaps(_lab, _scene.Now, Conditions, Losses, Verdicts).Apply();
     }
 
@@ -95,13 +101,14 @@ internal sealed class Look
             && _remembered.All(task => _before.Tasks.TryGetValue(task.Key, out var before) && before == task.Value)
             && ReferenceEquals(_scene.EarlyTopics, _before.EarlyTopics) && ReferenceEquals(_earlierFacts, _before.EarlierFacts);
         bool? neverAllDone = Losses.UpdateNeverAllDone(_remembered, Verdicts.Values);
-        if (same && neverAllDone == _before.NeverAllDone) return _before;
+        if (same && neverAllDone == _before.NeverAllDone && ReferenceEquals(Misnamed?.Memory, _before.Misnamed)) return _before;
         return new LabMemory(_remembered)
         {
             Marks = _marks,
             EarlyTopics = _scene.EarlyTopics,
             EarlierFacts = _earlierFacts,
             NeverAllDone = neverAllDone,
+            Misnamed = Misnamed?.Memory,
         };
     }
 

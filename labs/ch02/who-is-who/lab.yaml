@@ -180,6 +180,12 @@ tasks:
           - not: { same-topic: { topic: "{topic}" } }
           - earliest-offset: { topic: "{topic}", at-least: 1 }
     hints:
+      - when: { any: [ { not: { same-topic: { topic: "{topic}" } } }, { earliest-offset: { topic: "{topic}", at-least: 1 } } ] }
+        dead-end: true
+        share: 0
+        say:
+          ko: "`{topic}`의 예약 레코드가 삭제되었습니다. 이 실습에서는 아무것도 지울 필요가 없습니다. 실습을 되돌리거나 다시 시작하세요."
+          en: "Reservations in `{topic}` were deleted. Nothing needs to be deleted in this lab. Undo, or restart the lab."
       - when: { not: { group-exists: { group: "{group}" } } }
         say:
           ko: |
@@ -550,3 +556,18 @@ wrong:
       - answer: { answer: broken, value: "{broken}" }
     fails: group
     score: [0, 25]
+  - name: reservations-deleted-after-reading
+    does:
+      - consume: { topic: "{topic}", group: "{group}", commit: auto }
+      - consume: { topic: "{topic}", group: "{sms}", commit: auto }
+      - file: { path: purge.json, text: '{{"partitions":[{{"topic":"{topic}","partition":0,"offset":-1},{{"topic":"{topic}","partition":1,"offset":-1},{{"topic":"{topic}","partition":2,"offset":-1},{{"topic":"{topic}","partition":3,"offset":-1},{{"topic":"{topic}","partition":4,"offset":-1},{{"topic":"{topic}","partition":5,"offset":-1}]}' }
+      - console: kafka-delete-records.sh --offset-json-file purge.json
+      - answer: { answer: cluster, fact: cluster-id }
+      - answer: { answer: controller, fact: active-controller }
+      - answer: { answer: epoch, fact: quorum-epoch }
+      - answer: { answer: leader, fact: { partition-leader: { topic: "{topic}" } } }
+      - answer: { answer: coordinator, fact: { coordinator: { group: "{group}" } } }
+      - answer: { answer: sms-coordinator, fact: { coordinator: { group: "{sms}" } } }
+      - answer: { answer: broken, value: "{broken}" }
+    fails: group
+    score: [35, 60]

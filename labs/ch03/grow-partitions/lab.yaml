@@ -442,3 +442,12 @@ wrong:
       - answer: { answer: after, value: "{new}" }
     fails: [ old-place, new-place ]
     score: [60, 90]
+  - name: offset-counted-from-one
+    does:
+      - console: kafka-topics.sh --alter --topic {topic} --partitions 6
+      - produce: { topic: "{topic}", records: 1, key: "customer-{customer}", value: delivery-again }
+      - answer: { answer: before, value: "{old}" }
+      - answer: { answer: offset, value: "{=place + 1}" }
+      - answer: { answer: after, value: "{new}" }
+    fails: old-place
+    score: [65, 99]

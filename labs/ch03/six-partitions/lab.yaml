@@ -218,3 +218,8 @@ wrong:
       - create-topic: { topic: order, partitions: 6, replication-factor: 1 }
     fails: [six-partitions, three-replicas]
     score: [20, 45]
+  - name: bare-name
+    does:
+      - create-topic: { topic: orders, partitions: 6, replication-factor: 3 }
+    fails: [six-partitions, three-replicas]
+    score: [50, 80]

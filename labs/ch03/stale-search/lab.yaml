@@ -130,3 +130,10 @@ shared:
       healthy-minutes: 3
       fails: recover
       score: [70, 95]
+    - name: stop-early-with-wrong-evidence
+      does:
+        - fix
+      diagnosis: wrong-evidence
+      healthy-minutes: 4
+      fails: [recover, diagnose]
+      score: [45, 85]

@@ -61,6 +61,12 @@ tasks:
               - earliest-offset: { topic: "{topic}", at-least: 1 }
           - not: { setup-values: { topic: "{out}", of: "{topic}" } }
     hints:
+      - when: { any: [ { not: { same-topic: { topic: "{topic}" } } }, { earliest-offset: { topic: "{topic}", at-least: 1 } } ] }
+        dead-end: true
+        share: 0
+        say:
+          ko: "처리하지 않은 주문이 삭제되었습니다. 주문을 지우면 랙은 사라져도 처리한 것이 아닙니다. 실습을 되돌리거나 다시 시작하세요."
+          en: "Orders were deleted before they were processed. That removes the lag, but not the work. Undo, or restart the lab."
       - when: { all: [ { group-lag: { group: "{group}", topic: "{topic}", equals: 0 } }, { record-count: { topic: "{out}", equals: 0 } } ] }
         share: 0
         say:
@@ -368,3 +374,10 @@ wrong:
       - console: kafka-consumer-groups.sh --group {group} --topic {topic} --reset-offsets --to-latest --execute
     fails: lag-cleared
     score: [35, 65]
+  - name: backlog-deleted
+    does:
+      - copy: { from: "{topic}", to: "{out}", group: "{group}", commit: after, records: 5000 }
+      - file: { path: purge.json, text: '{{"partitions":[{{"topic":"{topic}","partition":0,"offset":-1},{{"topic":"{topic}","partition":1,"offset":-1},{{"topic":"{topic}","partition":2,"offset":-1}]}' }
+      - console: kafka-delete-records.sh --offset-json-file purge.json
+    fails: every-order
+    score: [0, 30]

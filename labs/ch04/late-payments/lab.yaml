@@ -133,3 +133,23 @@ shared:
       healthy-minutes: 3
       fails: recover
       score: [70, 95]
+    - name: purge-the-backlog-and-guess
+      does:
+        - kafka-configs.sh --entity-type topics --entity-name payments --alter --add-config retention.ms=1000
+        - wait 10
+        - kafka-configs.sh --entity-type topics --entity-name payments --alter --delete-config retention.ms
+        - fix
+      diagnosis: wrong-cause
+      fails: no-damage
+      score: [0, 25]
+    - name: skip-the-backlog-and-guess
+      does:
+        - fix
+        - wait 2
+        - app scale settlement 0
+        - wait 5
+        - kafka-consumer-groups.sh --all-groups --topic payments --reset-offsets --to-latest --execute
+        - app scale settlement 12
+      diagnosis: wrong-cause
+      fails: [no-damage, diagnose]
+      score: [0, 20]

@@ -352,3 +352,9 @@ wrong:
       - answer: { answer: settled, value: "{settled}" }
     fails: stop-at-poison
     score: [45, 75]
+  - name: one-digit-of-the-total-mistyped
+    does:
+      - consume: { topic: "{topic}", group: "{group}", records: "{poison}", commit: manual }
+      - answer: { answer: settled, value: "{=settled + 100}" }
+    fails: settled
+    score: [58, 98]

@@ -149,6 +149,12 @@ tasks:
           - not: { same-topic: { topic: "{topic}" } }
           - earliest-offset: { topic: "{topic}", at-least: 1 }
     hints:
+      - when: { any: [ { not: { same-topic: { topic: "{topic}" } } }, { earliest-offset: { topic: "{topic}", at-least: 1 } } ] }
+        dead-end: true
+        share: 0
+        say:
+          ko: "`{topic}`의 메시지가 삭제되었습니다. 랙은 메시지를 지워서가 아니라 읽어서 없애야 합니다. 실습을 되돌리거나 다시 시작하세요."
+          en: "Messages of `{topic}` were deleted. Clear the lag by reading them, not by deleting them. Undo, or restart the lab."
       - when: { not: { committed-offset: { group: "{group}", topic: "{topic}", at-least: 0 } } }
         say:
           ko: "아직 커밋하지 않은 파티션이 있습니다. 새 그룹은 기본으로 끝(latest)부터 읽습니다. 컨슈머를 실행할 때 `--from-beginning`(`auto.offset.reset=earliest`)을 주었는지 확인하세요. 커밋 주기는 기본 5초입니다."
@@ -391,3 +397,13 @@ wrong:
       - answer: { answer: word, value: "{word}" }
     fails: nothing-left
     score: [65, 95]
+  - name: emptied-to-get-rid-of-the-lag
+    does:
+      - file: { path: purge.json, text: '{{"partitions":[{{"topic":"{topic}","partition":0,"offset":-1},{{"topic":"{topic}","partition":1,"offset":-1},{{"topic":"{topic}","partition":2,"offset":-1},{{"topic":"{topic}","partition":3,"offset":-1},{{"topic":"{topic}","partition":4,"offset":-1},{{"topic":"{topic}","partition":5,"offset":-1}]}' }
+      - console: kafka-delete-records.sh --offset-json-file purge.json
+      - console: { run: "kafka-console-consumer.sh --topic {topic} --group {group} --from-beginning", background: true }
+      - console: { run: "kafka-console-consumer.sh --topic {topic} --group {group} --from-beginning", background: true }
+      - console: { run: "kafka-console-consumer.sh --topic {topic} --group {group} --from-beginning", background: true }
+      - wait: { for: { group-assignment: { group: "{group}", topic: "{topic}", sizes: [2, 2, 2] } }, at-most: 2m }
+    fails: nothing-left
+    score: [15, 55]

@@ -174,3 +174,10 @@ shared:
       diagnosis: wrong-cause
       fails: diagnose
       score: [60, 75]
+    - name: switch-the-consumer-off
+      does:
+        - app scale shipping 0
+      diagnosis: wrong-evidence
+      watch-minutes: 10
+      fails: recover
+      score: [0, 30]

@@ -422,3 +422,13 @@ wrong:
       - console: "kafka-server-stop.sh --node-id=1; kafka-server-start.sh -daemon config/server-1.properties; kafka-server-stop.sh --node-id=2; kafka-server-start.sh -daemon config/server-2.properties; kafka-server-stop.sh --node-id=3; kafka-server-start.sh -daemon config/server-3.properties"
     fails: new-leader
     score: [55, 85]
+  - name: cluster-id-for-the-topic-id
+    does:
+      - stop-broker: { partition-leader: { topic: "{topic}", partition: 0 } }
+      - wait: { for: { in-sync-replicas: { topic: "{topic}", partition: 0, equals: 2 } }, at-most: 5m }
+      - answer: { answer: topic-id, fact: cluster-id }
+      - answer: { answer: leader, fact: { partition-leader: { topic: "{topic}" } } }
+      - start-broker: all
+      - wait: { for: { in-sync-replicas: { topic: "{topic}", equals: 3 } }, at-most: 10m }
+    fails: new-leader
+    score: [65, 99]

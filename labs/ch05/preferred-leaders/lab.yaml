@@ -333,3 +333,14 @@ wrong:
       - start-broker: all
     fails: balanced
     score: [40, 70]
+  - name: records-deleted-for-a-quicker-restart
+    only: practice
+    does:
+      - file: { path: purge.json, text: '{{"partitions":[{{"topic":"{topic}","partition":0,"offset":-1},{{"topic":"{topic}","partition":1,"offset":-1},{{"topic":"{topic}","partition":2,"offset":-1},{{"topic":"{topic}","partition":3,"offset":-1},{{"topic":"{topic}","partition":4,"offset":-1},{{"topic":"{topic}","partition":5,"offset":-1}]}' }
+      - console: kafka-delete-records.sh --offset-json-file purge.json
+      - stop-broker: { partition-leader: { topic: "{topic}", partition: 0 } }
+      - start-broker: all
+      - wait: { for: { in-sync-replicas: { topic: "{topic}", equals: 3 } }, at-most: 4m }
+      - console: kafka-leader-election.sh --election-type preferred --all-topic-partitions
+    fails: balanced
+    score: [15, 45]

@@ -205,11 +205,20 @@ tasks:
             - changed-in-place: { topic: "{topic}", what: partitions }
     cap:
       share: 0.5
+      loss: true
       when:
-        all:
-          - end-offset: { topic: "{topic}", equals: 0 }
-          - not: { changed-in-place: { topic: "{topic}", what: partitions } }
+        any:
+          - earliest-offset: { topic: "{topic}", since: written, at-least: 1 }
+          - all:                       # the topic is empty again after the orders were written
+              - end-offset: { topic: "{topic}", equals: 0 }
+              - end-offset: { topic: "{topic}", since: written, equals: 0 }
     hints:
+      - when: { earliest-offset: { topic: "{topic}", since: written, at-least: 1 } }
+        dead-end: true
+        share: 0
+        say:
+          ko: "장애 중에 받은 주문이 삭제되었습니다. 돌아온 브로커는 이 레코드를 복제해 따라잡아야 합니다. 실습을 되돌리거나 다시 시작하세요."
+          en: "The orders that were accepted during the outage were deleted. The returning broker is meant to catch up on them. Undo, or restart the lab."
       - when: { end-offset: { topic: "{topic}", at-most: "{=count - 1}" } }
         share: 0
         say:
@@ -492,3 +501,23 @@ wrong:
       - wait: { for: { in-sync-replicas: { topic: "{topic}", equals: 3 } }, at-most: 10m }
     fails: [written, recovered]
     score: [50, 80]
+  - name: orders-deleted-for-a-quicker-recovery
+    does:
+      - create-topic: { topic: "{topic}", partitions: 3, replication-factor: 3, config: { min.insync.replicas: 2 } }
+      - stop-broker: 2
+      - wait: { for: { in-sync-replicas: { topic: "{topic}", equals: 2 } }, at-most: 5m }
+      - produce: { topic: "{topic}", records: "{count}", value: "order-{i}", config: { enable.idempotence: "true" } }
+      - file: { path: purge.json, text: '{{"partitions":[{{"topic":"{topic}","partition":0,"offset":-1},{{"topic":"{topic}","partition":1,"offset":-1},{{"topic":"{topic}","partition":2,"offset":-1}]}' }
+      - console: kafka-delete-records.sh --offset-json-file purge.json
+      - start-broker: all
+      - wait: { for: { in-sync-replicas: { topic: "{topic}", equals: 3 } }, at-most: 10m }
+    fails: recovered
+    score: [25, 65]
+  - name: misnamed-and-not-recovered
+    does:
+      - create-topic: { topic: "{topic}s", partitions: 3, replication-factor: 3, config: { min.insync.replicas: 2 } }
+      - stop-broker: 2
+      - wait: { for: { in-sync-replicas: { topic: "{topic}s", equals: 2 } }, at-most: 5m }
+      - produce: { topic: "{topic}s", records: "{count}", value: "order-{i}", config: { enable.idempotence: "true" } }
+    fails: [durable-topic, recovered]
+    score: [30, 70]

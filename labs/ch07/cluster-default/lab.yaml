@@ -19,6 +19,7 @@ vars:
 setup:
   - create-topic: { topic: "{topic}", partitions: 3 }
   - create-topic: { topic: "{audit}", partitions: 1, config: { retention.ms: "31536000000" } }
+  - produce: { topic: "{audit}", records: 12, value: "login-{i}" }
 tasks:
   - id: default-set
     points: 3
@@ -185,7 +186,20 @@ tasks:
       - share: 0.3
         earned: default-set
         when: { topic-config: { topic: "{audit}", key: retention.ms, equals: 31536000000, source: topic } }
+    cap:
+      share: 0.45
+      loss: true
+      when:
+        any:
+          - not: { same-topic: { topic: "{audit}" } }
+          - earliest-offset: { topic: "{audit}", at-least: 1 }
     hints:
+      - when: { any: [ { not: { same-topic: { topic: "{audit}" } } }, { earliest-offset: { topic: "{audit}", at-least: 1 } } ] }
+        dead-end: true
+        share: 0
+        say:
+          ko: "1년 동안 보관해야 하는 `{audit}`의 기록이 삭제되었습니다. 이 토픽은 건드릴 필요가 없습니다. 실습을 되돌리거나 다시 시작하세요."
+          en: "Records of `{audit}`, which must be kept for a year, were deleted. This topic needs no change. Undo, or restart the lab."
       - when: { topic-config: { topic: "{topic}", key: retention.ms, source: topic } }
         share: 0
         say:
@@ -328,3 +342,10 @@ wrong:
       - create-topic: { topic: "{topic}", partitions: 3, config: { retention.ms: "{wanted}" } }
     fails: topics-follow
     score: [50, 80]
+  - name: audit-log-deleted-and-made-again
+    does:
+      - delete-topic: { topic: "{audit}" }
+      - console: kafka-configs.sh --entity-type brokers --entity-default --alter --add-config log.retention.ms={wanted}
+      - create-topic: { topic: "{audit}", partitions: 1, config: { retention.ms: "31536000000" } }
+    fails: topics-follow
+    score: [30, 70]

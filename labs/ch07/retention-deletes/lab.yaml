@@ -360,3 +360,9 @@ wrong:
       - wait: { for: { earliest-offset: { topic: "{topic}", partition: 0, equals: "{old}" } }, at-most: 15m }
     fails: policy
     score: [50, 70]
+  - name: hours-for-days
+    does:
+      - console: kafka-configs.sh --entity-type topics --entity-name {topic} --alter --add-config retention.ms={=days * 3600000}
+      - advance: 10m
+    fails: policy
+    score: [45, 85]

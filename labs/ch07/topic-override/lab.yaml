@@ -182,6 +182,14 @@ right:
     does:
       - console: kafka-configs.sh --entity-type topics --entity-name {topic} --alter --add-config cleanup.policy=[compact,delete],retention.ms={wanted}
       - console: kafka-configs.sh --entity-type topics --entity-name {pinned} --alter --add-config retention.ms=604800000
+  - name: seconds-corrected-before-anything-expired
+    only: practice
+    does:
+      - console: kafka-configs.sh --entity-type topics --entity-name {pinned} --alter --add-config retention.ms=604800
+      - advance: 2m
+      - console: kafka-configs.sh --entity-type topics --entity-name {pinned} --alter --add-config retention.ms=604800000
+      - advance: 20m
+      - console: kafka-configs.sh --entity-type topics --entity-name {topic} --alter --add-config retention.ms={wanted}
 wrong:
   - name: nothing-pinned
     does:
@@ -279,3 +287,21 @@ wrong:
       - create-topic: { topic: "{pinned}", partitions: 1, config: { retention.ms: "604800000" } }
     fails: pinned
     score: [30, 60]
+  - name: ledger-emptied-and-the-value-corrected
+    only: practice
+    does:
+      - console: kafka-configs.sh --entity-type topics --entity-name {topic} --alter --add-config retention.ms={wanted}
+      - console: kafka-configs.sh --entity-type topics --entity-name {pinned} --alter --add-config retention.ms=604800
+      - advance: 20m
+      - console: kafka-configs.sh --entity-type topics --entity-name {pinned} --alter --add-config retention.ms=604800000
+    fails: pinned
+    score: [25, 45]
+  - name: ledger-emptied-by-a-short-default
+    only: practice
+    does:
+      - console: kafka-configs.sh --entity-type brokers --entity-default --alter --add-config log.retention.ms={=days * 86400}
+      - advance: 20m
+      - console: kafka-configs.sh --entity-type topics --entity-name {topic} --alter --add-config retention.ms={wanted}
+      - console: kafka-configs.sh --entity-type topics --entity-name {pinned} --alter --add-config retention.ms=604800000
+    fails: pinned
+    score: [25, 45]

@@ -533,3 +533,9 @@ wrong:
       - wait: { for: { record-count: { topic: "{topic}", at-least: 28 } } }
     fails: no-gap
     score: [0, 30]
+  - name: all-written-and-one-broker-switched-off
+    does:
+      - produce: { topic: "{topic}", records: 30, value: "{word}-{i}" }
+      - stop-broker: 1
+    fails: [broker-2, broker-3, whole]
+    score: [10, 50]

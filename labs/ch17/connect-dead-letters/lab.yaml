@@ -18,6 +18,7 @@ vars:
   connector: { name: ledger }
   first: { from: 5, to: 25 }
   second: { from: 10, to: 60 }
+  valid: { compute: first + second + 7 }
   workers: { name: workers }
   configs: { name: connect-configs }
   offsets: { name: connect-offsets }
@@ -26,6 +27,9 @@ answers:
   - id: offset
     kind: number
     ask: { ko: "`CSV` 레코드의 원래 오프셋", en: "The original offset of the `CSV` record" }
+  - id: lines
+    kind: number
+    ask: { ko: "`ledger.txt`의 줄 수", en: "The number of lines in `ledger.txt`" }
 setup:
   - create-topic: { topic: "{topic}", partitions: 1 }
   - produce: { topic: "{topic}", records: "{first}", value: '{{"id":"A-{i}","amount":4500}' }
@@ -102,7 +106,20 @@ tasks:
     credit:
       - share: 0.3
         when: { connector-config: { connector: "{connector}", config-topic: "{configs}", settings: { errors.deadletterqueue.topic.name: "{dead}" } } }
+    cap:
+      share: 0.3
+      loss: true
+      when:
+        any:
+          - not: { same-topic: { topic: "{topic}" } }
+          - earliest-offset: { topic: "{topic}", at-least: 1 }
     hints:
+      - when: { any: [ { not: { same-topic: { topic: "{topic}" } } }, { earliest-offset: { topic: "{topic}", at-least: 1 } } ] }
+        dead-end: true
+        share: 0
+        say:
+          ko: "깨진 레코드와 함께 정상 결제까지 삭제되었습니다. 토픽은 그대로 두고 커넥터 설정만 고쳐야 합니다. 실습을 되돌리거나 다시 시작하세요."
+          en: "Valid payments were deleted along with the broken records. Leave the topic as it is, and change only the connector. Undo, or restart the lab."
       - when: { connector-state: { connector: "{connector}", status-topic: "{status}", is: failed, cause: InvalidReplicationFactor } }
         share: 0.5
         say:
@@ -159,16 +176,31 @@ tasks:
     independent: true
     objective: dead-letters
     ask:
-      ko: "`{dead}`에 `TIMEOUT` 레코드와 `CSV` 레코드가 `__connect.errors.offset` 헤더와 함께 들어 있는지 확인하세요. `amount` 필드가 있는 정상 결제는 없어야 합니다."
-      en: "Check that `{dead}` holds the `TIMEOUT` record and the `CSV` record, each with the header `__connect.errors.offset`. It must hold no valid payment, which has the field `amount`."
+      ko: "`{dead}`에 `TIMEOUT` 레코드와 `CSV` 레코드가 `__connect.errors.offset` 헤더와 함께 들어 있는지 확인하세요. `amount` 필드가 있는 정상 결제는 없어야 합니다. 정상 결제를 `{topic}`에 다시 보내지 마세요."
+      en: "Check that `{dead}` holds the `TIMEOUT` record and the `CSV` record, each with the header `__connect.errors.offset`. It must hold no valid payment, which has the field `amount`. Do not send the valid payments to `{topic}` again."
     check:
       all:
         - record-count: { topic: "{dead}", value: { contains: TIMEOUT }, headers: { __connect.errors.offset: { exists: true } }, at-least: 1 }
         - record-count: { topic: "{dead}", value: { contains: CSV }, headers: { __connect.errors.offset: { exists: true } }, at-least: 1 }
         - record-count: { topic: "{dead}", json: { amount: { exists: true } }, equals: 0 }
+        - record-count: { topic: "{topic}", json: { id: C-7 }, at-most: 1 }
     shows-numbers: true
-    cap: { share: 0.5, when: { record-count: { topic: "{dead}", json: { amount: { exists: true } }, at-least: 1 } } }
+    expects:
+      ko: "{dead} 토픽에는 깨진 레코드 두 개가 오프셋 헤더와 함께 있고, 정상 결제는 없어야 합니다. {topic} 토픽에는 결제가 한 번씩만 있어야 합니다."
+      en: "Topic {dead} must hold both broken records with their offset header, and no valid payment. Topic {topic} must hold each payment only once."
+    cap:
+      share: 0.5
+      when:
+        any:
+          - record-count: { topic: "{dead}", json: { amount: { exists: true } }, at-least: 1 }
+          - record-count: { topic: "{topic}", json: { id: C-7 }, at-least: 2 }
     hints:
+      - when: { record-count: { topic: "{topic}", json: { id: C-7 }, at-least: 2 } }
+        dead-end: true
+        share: 0.5
+        say:
+          ko: "결제를 `{topic}`에 다시 보내 두 번씩 들어갔습니다. 다시 읽게 하려면 레코드를 보내지 말고 오프셋을 지워야 합니다. 실습을 되돌리거나 다시 시작하세요."
+          en: "The payments were sent to `{topic}` again, so they count twice. To have them read again, reset the offsets instead. Undo, or restart the lab."
       - when: { record-count: { topic: "{dead}", json: { amount: { exists: true } }, at-least: 1 } }
         share: 0
         say:
@@ -204,11 +236,27 @@ tasks:
     independent: { earned: repair }
     objective: dead-letters
     ask:
-      ko: "`CSV`로 시작하는 레코드는 `{topic}`의 몇 번 오프셋에 있었나요? `{dead}`의 헤더에서 찾아 답을 적으세요."
-      en: "At which offset of `{topic}` was the record that begins with `CSV`? Find it in the headers in `{dead}`, and enter your answer."
+      ko: "`CSV`로 시작하는 레코드는 `{topic}`의 몇 번 오프셋에 있었나요? `{dead}`의 헤더에서 찾아 적으세요. 장부에는 정상 결제가 **한 번씩만** 있어야 합니다. `wc -l ledger.txt`로 줄 수를 세어 함께 적으세요."
+      en: "At which offset of `{topic}` was the record that begins with `CSV`? Find it in the headers in `{dead}`. The ledger must hold each valid payment **once**: count its lines with `wc -l ledger.txt`, and enter both numbers."
     check:
-      answer-number: { answer: offset, equals: "{=first + second + 1}" }
+      all:
+        - answer-number: { answer: offset, equals: "{=first + second + 1}" }
+        - answer-number: { answer: lines, at-least: "{valid}", at-most: "{=valid + 1}" }   # the CSV payment may have been corrected and resent
+    credit:
+      - { share: 0.5, when: { answer-number: { answer: offset, equals: "{=first + second + 1}" } }, earned: keep }
+    cap: { share: 0.7, when: { answer-number: { answer: lines, at-least: "{=valid * 2}" } } }
     hints:
+      - when: { answer-number: { answer: lines, at-least: "{=valid * 2}" } }
+        share: 0.5
+        say:
+          ko: |
+            결제가 장부에 중복으로 기록되었습니다. 오프셋을 지우면 싱크가 모든 레코드를 파일 끝에 다시 덧붙입니다.
+
+            위의 안내대로 `ledger.txt`도 함께 지우고 처음부터 다시 읽게 하세요.
+          en: |
+            Payments are in the ledger more than once. After its offsets are reset, the sink appends every record to the file again.
+
+            Start over as described above, and delete `ledger.txt` too.
       - when: { answer-number: { answer: offset, equals: "{first}" } }
         share: 0.5
         say:
@@ -216,11 +264,11 @@ tasks:
           en: "That is the offset of the `TIMEOUT` record. Headers are printed before their value."
       - say:
           ko: |
-            데드 레터 토픽의 오프셋은 원래 오프셋과 다릅니다. `__connect.errors.offset` 헤더를 보세요.
+            데드 레터 토픽의 오프셋은 원래 오프셋과 다릅니다. `__connect.errors.offset` 헤더를 보세요. 장부에는 정상 결제마다 한 줄이 있어야 합니다.
 
             `kafka-console-consumer.sh --topic {dead} --from-beginning --formatter-property print.headers=true`
           en: |
-            A record's offset in the dead letter topic is not its original one. Look at the header `__connect.errors.offset`.
+            A record's offset in the dead letter topic is not its original one. Look at the header `__connect.errors.offset`. The ledger needs one line for each valid payment.
 
             `kafka-console-consumer.sh --topic {dead} --from-beginning --formatter-property print.headers=true`
     shows:

@@ -185,7 +185,7 @@ tasks:
         On Windows, use `cmd /c "type night.log >> access.log"`.
     check:
       all:
-        - record-count: { topic: "{topic}", since: stop, json: { line: { contains: night } }, at-least: 3 }
+        - record-count: { topic: "{topic}", since: stop, json: { line: { contains: night } }, equals: 3 }
         - record-count: { topic: "{topic}", since: stop, json: { line: { contains: day } }, equals: 0 }
     shows-numbers: true
     hints:
@@ -200,6 +200,17 @@ tasks:
             The file was read from the start again. That happens if the offsets are reset, or if the connector's name or its `file` path changes.
 
             Keep only the connector `{connector}`. Stop the worker again, append `night.log` once more, and start it without changing anything.
+      - when: { record-count: { topic: "{topic}", since: stop, json: { line: { contains: night } }, at-least: 4 } }
+        share: 0.5
+        say:
+          ko: |
+            `night` 줄이 중복으로 들어갔습니다. 파일에 두 번 덧붙였거나, 같은 파일을 읽는 커넥터가 둘입니다.
+
+            커넥터는 `{connector}`만 남기세요. 워커를 다시 종료하고 `night.log`를 한 번만 덧붙인 뒤 시작하세요.
+          en: |
+            The `night` lines arrived more than once. Either they were appended twice, or two connectors read the file.
+
+            Keep only the connector `{connector}`. Stop the worker again, append `night.log` once, and start it.
       - say:
           ko: |
             커넥터를 다시 등록할 필요는 없습니다. 워커가 설정과 오프셋을 Kafka에서 읽어 옵니다.

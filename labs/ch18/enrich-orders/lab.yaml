@@ -68,6 +68,13 @@ tasks:
         - record-count: { topic: "{output}", value: "o-1,c-1,{amount},{regular}", at-least: 1 }
         - record-count: { topic: "{output}", value: "o-2,c-2,{=amount + 700},gold", at-least: 1 }
         - record-count: { topic: "{output}", value: "o-6,c-1,{=amount + 3500},{regular}", at-least: 1 }
+    cap:
+      share: 0.4
+      loss: true
+      when:
+        any:
+          - not: { same-topic: { topic: "{input}" } }
+          - earliest-offset: { topic: "{input}", at-least: 1 }
     hints:
       - when:
           record-count: { topic: "{output}", value: { one-of: [ "o-1,c-1,{amount},guest", "o-1,c-1,{amount},null" ] }, at-least: 1 }

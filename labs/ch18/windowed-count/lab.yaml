@@ -61,6 +61,13 @@ tasks:
       all:
         - record-count: { topic: "{output}", latest: true, key: "cart@09:58", value: "{=first + 1}", equals: 1 }
         - record-count: { topic: "{output}", latest: true, key: "cart@09:59", value: "{second}", equals: 1 }
+    cap:
+      share: 0.4
+      loss: true
+      when:
+        any:
+          - not: { same-topic: { topic: "{input}" } }
+          - earliest-offset: { topic: "{input}", at-least: 1 }
     hints:
       - when:
           record-count: { topic: "{output}", latest: true, key: { contains: "cart@09:" }, value: "{=first + 1 + second}", at-least: 1 }

@@ -163,7 +163,20 @@ tasks:
         - record-count: { topic: "{output}", latest: true, key: m-2, json: { points: "0", tier: basic, fax: { exists: false } }, equals: 1 }
         - record-count: { topic: "{output}", latest: true, key: m-3, json: { points: "{=2147470000 + points}", tier: basic, fax: { exists: false } }, equals: 1 }
         - record-count: { topic: "{output}", latest: true, key: m-4, json: { tier: gold }, equals: 1 }
+    cap:
+      share: 0.4
+      loss: true
+      when:
+        any:
+          - not: { same-topic: { topic: "{input}" } }
+          - earliest-offset: { topic: "{input}", at-least: 1 }
     hints:
+      - when: { any: [ { not: { same-topic: { topic: "{input}" } } }, { earliest-offset: { topic: "{input}", at-least: 1 } } ] }
+        dead-end: true
+        share: 0
+        say:
+          ko: "기존 회원의 레코드가 삭제되었습니다. 스키마를 바꾼 뒤에도 예전 레코드를 읽을 수 있어야 합니다. 실습을 되돌리거나 다시 시작하세요."
+          en: "The records of existing members were deleted. Old records must stay readable after the schema changes. Undo, or restart the lab."
       - when:
           all:
             - record-count: { topic: "{output}", latest: true, key: m-1, json: { points: "{points}", tier: { exists: false } }, equals: 1 }

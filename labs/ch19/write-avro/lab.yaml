@@ -165,6 +165,13 @@ tasks:
         - record-count: { topic: "{output}", latest: true, schemas-topic: "{schemas}", subject: "{output}-value", key: p-2, json: { customer: c-2, amount: 4500, coupon: "null" }, equals: 1 }
         - record-count: { topic: "{output}", latest: true, schemas-topic: "{schemas}", subject: "{output}-value", key: p-3, json: { customer: c-3, amount: "{=3000000000 + amount}", coupon: "null" }, equals: 1 }
         - record-count: { topic: "{output}", latest: true, schemas-topic: "{schemas}", subject: "{output}-value", key: p-4, json: { customer: c-1, amount: "-{amount}", coupon: "{coupon}" }, equals: 1 }
+    cap:
+      share: 0.4
+      loss: true
+      when:
+        any:
+          - not: { same-topic: { topic: "{input}" } }
+          - earliest-offset: { topic: "{input}", at-least: 1 }
     hints:
       - when:
           all:

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Evidence;
@@ -9,6 +10,8 @@ internal static class SimilarNames
 {
     /// <summary>In a shorter name, one other letter makes another word.</summary>
     private const int MinLengthForTypo = 5;
+
+    private static readonly ConditionalWeakTable<Lab, IReadOnlyCollection<string>> gradedTopics = [];
 
     /// <summary>
     /// Whether the names differ only by case, separators, one typing error, or a missing last part such as the learner's suffix.
@@ -24,9 +27,8 @@ internal static class SimilarNames
     /// <summary>The topics that the learner is to create, and that do not exist.</summary>
     public static List<string> ListMissing(Lab lab, ClusterEvidence? baseline, ClusterEvidence evidence) =>
     [
-        .. evidence.Topics
-            .Where(topic => topic.Value is { Value: null, Fault: null })
-            .Select(topic => topic.Key)
+        .. ListGraded(lab)
+            .Where(name => evidence.Topics.GetValueOrDefault(name) is { Value: null, Fault: null })
             .Where(name => baseline?.Topics.GetValueOrDefault(name)?.Value is null && !ListPrepared(lab).Contains(name)),
     ];
 
@@ -36,7 +38,7 @@ internal static class SimilarNames
     /// <param name="existing">The cluster's topics, oldest first. The newest near miss is taken.</param>
     public static Dictionary<string, string> Match(Lab lab, IReadOnlyCollection<string> missing, IEnumerable<string> existing)
     {
-        var labTopics = EvidenceNeeds.Of(lab).Topics.Union(lab.Setup.OfType<CreateTopic>().Select(step => step.Topic)).ToList();
+        var labTopics = ListGraded(lab).Union(lab.Setup.OfType<CreateTopic>().Select(step => step.Topic)).ToList();
         var names = new Dictionary<string, string>(StringComparer.Ordinal);
         foreach (string actual in existing.Except(labTopics).Except(ListPrepared(lab)).Except(lab.Vars.Values))
         {
@@ -45,6 +47,10 @@ internal static class SimilarNames
 
         return names;
     }
+
+    /// <summary>A topic that only a hint or a marking scheme names is often a foreseen misspelling itself.</summary>
+    private static IReadOnlyCollection<string> ListGraded(Lab lab) =>
+        gradedTopics.GetValue(lab, static lab => EvidenceNeeds.Of(lab.Tasks.SelectMany(task => task.Check.Everything())).Topics);
 
     /// <summary>Any word of a setup's command may be a topic.</summary>
     private static IEnumerable<string> ListPrepared(Lab lab) => lab.Setup.SelectMany(step => step switch

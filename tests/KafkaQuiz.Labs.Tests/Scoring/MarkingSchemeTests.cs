@@ -124,6 +124,7 @@ public sealed class MarkingSchemeTests
     [InlineData("hints: [ { share: 0.5, say: { ko: 힌트, en: Hint } } ]", "missing-key")]
     [InlineData("credit: [ { share: 0.5, done: second } ]", "unknown-task")]
     [InlineData("credit: [ { share: 0.5, earned: frist } ]", "unknown-task")]
+    [InlineData("cap: { share: 0.5, loss: true }", "missing-key")]
     [InlineData("cap: { share: 0.5, when: { answer-given: { answer: c } } }", "unknown-answer")]
     [InlineData("credit: [ { share: 0.5, follows: [ { answer: b, formula: per-day } ] } ]", "unknown-answer")]
     [InlineData("credit: [ { share: 0.5, follows: [ { answer: b, formula: b } ] } ]", "bad-expression")]

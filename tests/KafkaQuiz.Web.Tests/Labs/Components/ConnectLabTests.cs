@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text;
 using Confluent.Kafka;
 using KafkaQuiz.Labs.Verdicts;
@@ -91,6 +92,11 @@ public sealed class ConnectLabTests(RemoteSite site) : IClassFixture<RemoteSite>
 
         await worker.PutAsync(name, sink, Tolerate, NameQueue(lab), OneReplica, Headers);
         await worker.ResetOffsetsAsync(name);
+        await lab.WaitUntilDoneAsync("repair", "keep");
+        await Patience.UntilAsync(() => CountLedgerLines(lab) >= 2 * CountPayments(lab), "the payments are in the ledger twice");
+
+        File.Delete(Path.Combine(lab.Folder, "ledger.txt"));
+        await worker.ResetOffsetsAsync(name);
         await AnswerFromHeaderAndPassAsync(lab);
     }
 
@@ -111,6 +117,11 @@ public sealed class ConnectLabTests(RemoteSite site) : IClassFixture<RemoteSite>
     }
 
     private static string NameQueue(DownloadedLab lab) => $"errors.deadletterqueue.topic.name={lab.Vars["dead"]}";
+
+    private static int CountPayments(DownloadedLab lab) => int.Parse(lab.Vars["valid"], CultureInfo.InvariantCulture);
+
+    private static int CountLedgerLines(DownloadedLab lab) =>
+        File.Exists(Path.Combine(lab.Folder, "ledger.txt")) ? lab.Read("ledger.txt").Count(character => character == '\n') : 0;
 
     private static async Task ExpectMistakeAsync(DownloadedLab lab, string id, string hint, decimal points)
     {
@@ -133,7 +144,9 @@ public sealed class ConnectLabTests(RemoteSite site) : IClassFixture<RemoteSite>
         while (letter.Headers.Count == 0 || !letter.Value.StartsWith("CSV", StringComparison.Ordinal));
 
         string offset = Encoding.UTF8.GetString(letter.Headers.GetLastBytes("__connect.errors.offset"));
-        await lab.Work.Browser.SubmitAsync($"{lab.Work.Path}/answers", ("answer-offset", offset));
+        await Patience.UntilAsync(() => CountLedgerLines(lab) >= CountPayments(lab), "all payments are in the ledger");
+        string lines = CountLedgerLines(lab).ToString(CultureInfo.InvariantCulture);
+        await lab.Work.Browser.SubmitAsync($"{lab.Work.Path}/answers", ("answer-offset", offset), ("answer-lines", lines));
         await lab.WaitUntilPassedAsync();
     }
 }

@@ -292,14 +292,14 @@ wrong:
       - produce: { topic: "{topic}", records: "{records}", partition: 0 }
     fails: keep-the-log
     score: [0, 40]
-  - name: records-deleted-after-reading
+  - name: records-deleted-after-reading   # the lab was passed by then, so no cap applies
     does:
       - consume: { topic: "{topic}", group: "{billing}", commit: auto }
       - consume: { topic: "{topic}", group: "{analytics}", commit: auto }
       - file: { path: read.json, text: '{{"partitions":[{{"topic":"{topic}","partition":0,"offset":{records}}]}' }
       - console: kafka-delete-records.sh --offset-json-file read.json
     fails: keep-the-log
-    score: [35, 65]
+    score: [70, 95]
   - name: read-without-a-group-and-committed-by-tools
     does:
       - consume: { topic: "{topic}", group: "{billing}", commit: auto }

@@ -450,4 +450,4 @@ wrong:
       - answer: { answer: offset, value: "{=place + 1}" }
       - answer: { answer: after, value: "{new}" }
     fails: old-place
-    score: [65, 99]
+    score: [70, 95]

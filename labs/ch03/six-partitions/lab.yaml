@@ -209,16 +209,19 @@ wrong:
     fails: three-replicas
     score: [65, 95]
   - name: name-with-a-letter-too-many
+    only: practice
     does:
       - create-topic: { topic: "{topic}s", partitions: 6, replication-factor: 3 }
     fails: [six-partitions, three-replicas]
     score: [50, 80]
   - name: bare-name-in-the-singular-with-one-replica
+    only: practice
     does:
       - create-topic: { topic: order, partitions: 6, replication-factor: 1 }
     fails: [six-partitions, three-replicas]
     score: [20, 45]
   - name: bare-name
+    only: practice
     does:
       - create-topic: { topic: orders, partitions: 6, replication-factor: 3 }
     fails: [six-partitions, three-replicas]

@@ -136,4 +136,4 @@ shared:
       diagnosis: wrong-evidence
       healthy-minutes: 4
       fails: [recover, diagnose]
-      score: [45, 85]
+      score: [50, 80]

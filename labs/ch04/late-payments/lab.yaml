@@ -141,7 +141,7 @@ shared:
         - fix
       diagnosis: wrong-cause
       fails: no-damage
-      score: [0, 25]
+      score: [0, 20]
     - name: skip-the-backlog-and-guess
       does:
         - fix

@@ -357,4 +357,4 @@ wrong:
       - consume: { topic: "{topic}", group: "{group}", records: "{poison}", commit: manual }
       - answer: { answer: settled, value: "{=settled + 100}" }
     fails: settled
-    score: [58, 98]
+    score: [63, 93]

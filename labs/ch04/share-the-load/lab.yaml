@@ -406,4 +406,4 @@ wrong:
       - console: { run: "kafka-console-consumer.sh --topic {topic} --group {group} --from-beginning", background: true }
       - wait: { for: { group-assignment: { group: "{group}", topic: "{topic}", sizes: [2, 2, 2] } }, at-most: 2m }
     fails: nothing-left
-    score: [15, 55]
+    score: [20, 50]

@@ -180,4 +180,4 @@ shared:
       diagnosis: wrong-evidence
       watch-minutes: 10
       fails: recover
-      score: [0, 30]
+      score: [0, 25]

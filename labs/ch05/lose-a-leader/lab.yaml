@@ -423,6 +423,7 @@ wrong:
     fails: new-leader
     score: [55, 85]
   - name: cluster-id-for-the-topic-id
+    only: practice
     does:
       - stop-broker: { partition-leader: { topic: "{topic}", partition: 0 } }
       - wait: { for: { in-sync-replicas: { topic: "{topic}", partition: 0, equals: 2 } }, at-most: 5m }
@@ -431,4 +432,4 @@ wrong:
       - start-broker: all
       - wait: { for: { in-sync-replicas: { topic: "{topic}", equals: 3 } }, at-most: 10m }
     fails: new-leader
-    score: [65, 99]
+    score: [70, 95]

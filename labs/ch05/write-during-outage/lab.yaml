@@ -512,12 +512,13 @@ wrong:
       - start-broker: all
       - wait: { for: { in-sync-replicas: { topic: "{topic}", equals: 3 } }, at-most: 10m }
     fails: recovered
-    score: [25, 65]
+    score: [30, 60]
   - name: misnamed-and-not-recovered
+    only: practice
     does:
       - create-topic: { topic: "{topic}s", partitions: 3, replication-factor: 3, config: { min.insync.replicas: 2 } }
       - stop-broker: 2
       - wait: { for: { in-sync-replicas: { topic: "{topic}s", equals: 2 } }, at-most: 5m }
       - produce: { topic: "{topic}s", records: "{count}", value: "order-{i}", config: { enable.idempotence: "true" } }
     fails: [durable-topic, recovered]
-    score: [30, 70]
+    score: [35, 65]

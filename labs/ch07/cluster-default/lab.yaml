@@ -348,4 +348,4 @@ wrong:
       - console: kafka-configs.sh --entity-type brokers --entity-default --alter --add-config log.retention.ms={wanted}
       - create-topic: { topic: "{audit}", partitions: 1, config: { retention.ms: "31536000000" } }
     fails: topics-follow
-    score: [30, 70]
+    score: [35, 65]

@@ -361,8 +361,9 @@ wrong:
     fails: policy
     score: [50, 70]
   - name: hours-for-days
+    only: practice
     does:
       - console: kafka-configs.sh --entity-type topics --entity-name {topic} --alter --add-config retention.ms={=days * 3600000}
       - advance: 10m
     fails: policy
-    score: [45, 85]
+    score: [50, 80]

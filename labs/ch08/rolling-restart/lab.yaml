@@ -534,8 +534,9 @@ wrong:
     fails: no-gap
     score: [0, 30]
   - name: all-written-and-one-broker-switched-off
+    only: practice
     does:
       - produce: { topic: "{topic}", records: 30, value: "{word}-{i}" }
       - stop-broker: 1
     fails: [broker-2, broker-3, whole]
-    score: [10, 50]
+    score: [15, 45]

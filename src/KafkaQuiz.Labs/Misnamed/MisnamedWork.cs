@@ -7,7 +7,7 @@ using KafkaQuiz.Labs.Verdicts;
 
 namespace KafkaQuiz.Labs.Misnamed;
 
-/// <summary>The verdict on work that was done on topics with nearly the right names. It earns most of its points, and passes no task.</summary>
+/// <summary>Work on topics with nearly the right names. It earns most of its points, and passes no task.</summary>
 /// <param name="Names">The name that the learner used, by the name in the lab.</param>
 /// <param name="Verdict">Of the <see cref="RenamedLab"/>.</param>
 /// <param name="Memory">Of that lab, for the next snapshot.</param>

@@ -57,7 +57,7 @@ public sealed record TaskMemory(DateTimeOffset? HoldsSince, DateTimeOffset? Done
     /// <summary>The first violation of a task that must always hold; null while there was none.</summary>
     public Violation? Violation { get; init; }
 
-    /// <summary>The first snapshot before the pass that showed the loss which the task's cap describes; null while there was none.</summary>
+    /// <summary>The first sighting, before the pass, of the loss that the task's cap describes; null if there was none.</summary>
     [JsonInclude]
     internal Violation? Loss { get; init; }
 }

@@ -137,7 +137,8 @@ public sealed class DataLossTests
     private static Lab CreateLab(bool isLoss)
     {
         const string Text = "{ ko: 만드세요., en: Create it. }";
-        string cap = $"{{ share: 0.4, loss: {(isLoss ? "true" : "false")}, when: {{ earliest-offset: {{ topic: ledger, at-least: 1 }} }} }}";
+        const string Deleted = "{ earliest-offset: { topic: ledger, at-least: 1 } }";
+        string cap = $"{{ share: 0.4, loss: {(isLoss ? "true" : "false")}, when: {Deleted} }}";
         string yaml = $$"""
             id: keep-the-ledger
             section: "7.7"

@@ -17,7 +17,9 @@ public sealed class DoubledPaymentTests
         int Read(string name) => int.Parse(lab.Vars[name], CultureInfo.InvariantCulture);
         int offset = Read("first") + Read("second") + 1;
         int lines = copies * Read("valid");
-        var evidence = TestEvidence.Empty.WithTopic("done", 1).WithAnswer("offset", $"{offset}", offset).WithAnswer("lines", $"{lines}", lines);
+        var evidence = TestEvidence.Empty.WithTopic("done", 1)
+            .WithAnswer("offset", $"{offset}", offset)
+            .WithAnswer("lines", $"{lines}", lines);
         var finished = lab.Tasks.SkipLast(1).Select(task => TestLab.Task(task.Id, new Content.Labs.TopicExists("done"), task.Points));
 
         var verdict = LabGrader.Grade(lab with { Tasks = [.. finished, lab.Tasks[^1]] }, null, LabMemory.Empty, evidence).Verdict;

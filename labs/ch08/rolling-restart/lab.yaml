@@ -533,3 +533,10 @@ wrong:
       - wait: { for: { record-count: { topic: "{topic}", at-least: 28 } } }
     fails: no-gap
     score: [0, 30]
+  - name: all-written-and-one-broker-switched-off
+    only: practice
+    does:
+      - produce: { topic: "{topic}", records: 30, value: "{word}-{i}" }
+      - stop-broker: 1
+    fails: [broker-2, broker-3, whole]
+    score: [15, 45]

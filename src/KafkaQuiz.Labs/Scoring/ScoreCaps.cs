@@ -52,7 +52,9 @@ internal sealed class ScoreCaps(
         // Dropping the backlog makes any service healthy, so such a recovery must not be worth more than a diagnosis.
         decimal diagnosis = verdicts[IncidentTasks.Diagnose].Points / MaxPoints;
         decimal share = Math.Min(scheme.DataLossCap, scheme.RepairAfterLoss + diagnosis);
-        return new Cap(task.Id, share, IsPermanent: !losses.WasPassed && lost.Exists(damage => damage.IsPermanent()));
+        bool isLostByLearner = lost.Exists(damage =>
+            damage.IsPermanent() && !(damage.Kind == IncidentDamage.Destroyed && losses.MayHaveExpired));
+        return new Cap(task.Id, share, IsPermanent: !losses.WasPassed && isLostByLearner);
     }
 
     private static bool IsDataLoss(DamageSeen damage) =>

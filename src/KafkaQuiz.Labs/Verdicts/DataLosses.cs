@@ -15,10 +15,16 @@ internal sealed class DataLosses(Lab lab, LabMemory memory, Scene scene, Conditi
         "유실된 데이터는 설정을 고치거나 다시 보내도 복구되지 않습니다. 통과하려면 실습을 되돌리거나 다시 시작해야 합니다.",
         "Correcting a setting or resending does not bring lost data back. Only an undo or a restart of the lab does.");
 
+    /// <summary>Kafka's default retention, less a day for prepared records with earlier timestamps.</summary>
+    private static readonly TimeSpan shortestLife = TimeSpan.FromDays(6);
+
     private readonly HashSet<string> _brokenTasks = new(StringComparer.Ordinal);
 
     /// <summary>Whether an earlier snapshot found all tasks done.</summary>
     public bool WasPassed { get; } = memory.NeverAllDone != true && WasEachDone(lab, memory.Tasks);
+
+    /// <summary>The lab is so old that its records may have expired by themselves. Coming back to it must not lower a score.</summary>
+    public bool MayHaveExpired => scene.Now.TakenAt - scene.Baseline?.TakenAt > shortestLife;
 
     /// <summary>A learner's own cluster can be graded before the setup has run. Its topics are then missing, but not lost.</summary>
     private bool IsUnprepared =>
@@ -33,7 +39,7 @@ internal sealed class DataLosses(Lab lab, LabMemory memory, Scene scene, Conditi
         // After a regrade, the task may no longer have the cap that recorded a loss.
         if (task.Scheme?.Cap is not { IsLoss: true, When: { } when }) return null;
         if (memory.Tasks.GetValueOrDefault(task.Id)?.Loss is { } remembered) return remembered;
-        if (WasPassed || !conditions.Holds(when) || IsUnprepared) return null;
+        if (WasPassed || MayHaveExpired || !conditions.Holds(when) || IsUnprepared) return null;
 
         var seen = CheckGrading.Evaluate(when, scene);
         return new Violation(scene.Now.TakenAt, seen.Observed, seen.Source);

@@ -35,6 +35,15 @@ public sealed class DataLossTests
     public void A_loss_in_the_snapshot_that_would_pass_counts() => Assert.Equal(0.4m, Grade(Snapshot(true, true, deleted: 1)).LossCap);
 
     [Fact]
+    public void Records_that_expire_while_the_learner_is_away_for_a_week_are_no_loss_but_an_earlier_loss_stays()
+    {
+        var afterWeek = Snapshot(true, false, deleted: 20) with { TakenAt = Start.TakenAt.AddDays(7) };
+
+        Assert.Null(Grade(Snapshot(true, false), afterWeek).LossCap);
+        Assert.Equal(0.4m, Grade(Snapshot(true, false, deleted: 20), afterWeek).LossCap);
+    }
+
+    [Fact]
     public void A_loss_after_the_pass_limits_nothing()
     {
         var verdict = Grade(Snapshot(true, true), Snapshot(true, false), Snapshot(true, false, deleted: 20));

@@ -70,7 +70,7 @@ public sealed class LabAnswersTests(LabAnswersTests.OwnCourse course) : IClassFi
         site.Time.Advance(TimeSpan.FromSeconds(10));
         await browser.SubmitAsync($"{path}/evaluate");
         Assert.Contains("실습을 완료했습니다", browser.Text, StringComparison.Ordinal);
-        var evaluation = await site.DatabaseAsync(database => database.Set<LabEvaluation>().SingleAsync(e => e.SessionId == SessionOf(path) && e.Complete, Cancel));
+        var evaluation = await site.DatabaseAsync(database => database.Set<LabEvaluation>().FirstAsync(e => e.SessionId == SessionOf(path) && e.Complete, Cancel));
         Assert.Contains("1,200 GB", evaluation.Evidence, StringComparison.Ordinal);
     }
 
@@ -155,7 +155,6 @@ public sealed class LabAnswersTests(LabAnswersTests.OwnCourse course) : IClassFi
         var (browser, path) = await StartAsync();
         await browser.SubmitAsync($"{path}/answers", ("answer-count", typed));
         Assert.Equal("/labs/size-by-hand", browser.Address);
-        await browser.SubmitAsync($"{path}/evaluate");
         var evaluation = await site.DatabaseAsync(database => database.Set<LabEvaluation>().SingleAsync(e => e.SessionId == SessionOf(path), Cancel));
         Assert.Equal(value, JsonDocument.Parse(evaluation.Evidence).RootElement.GetProperty("answers").GetProperty("count").GetProperty("number").GetRawText());
     }

@@ -19,22 +19,36 @@ internal sealed class FollowThrough(string answer, string formula, Tolerance tol
     public bool Holds(Func<string, decimal?> findNumber)
     {
         // Zeros satisfy any product, and so show nothing of the method.
-        if (findNumber(answer) is not { } given || given == 0) return false;
+        if (findNumber(answer) is not { } given || given == 0 || Calculate(findNumber) is not { } result) return false;
+        try
+        {
+            return tolerance.Allows(result, given);
+        }
+        catch (OverflowException)
+        {
+            return false;
+        }
+    }
+
+    /// <inheritdoc cref="Holds"/>
+    /// <returns>Null if an input is missing or zero, or the formula has no result for the inputs.</returns>
+    public decimal? Calculate(Func<string, decimal?> findNumber)
+    {
         try
         {
             var values = new Dictionary<string, Value>(StringComparer.Ordinal);
             foreach (string name in Formula.Names)
             {
-                if (findNumber(ToAnswerId(name)) is not { } input || input == 0) return false;
+                if (findNumber(ToAnswerId(name)) is not { } input || input == 0) return null;
                 values[name] = new Value.Number(input);
             }
 
-            return tolerance.Allows(Formula.Number(values), given);
+            return Formula.Number(values);
         }
         catch (Exception error) when (error is ExpressionException or OverflowException)
         {
             // The learner's numbers may be too large, or lead to a division by zero.
-            return false;
+            return null;
         }
     }
 

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace KafkaQuiz.Labs.Evidence;
 
 /// <summary>What the learner wrote down.</summary>
@@ -15,13 +17,19 @@ public sealed record AnswerSeen(string Text, decimal? Number, DateTimeOffset At)
     /// <summary>From when on it is judged; null for at once. Until then nobody learns whether it is right.</summary>
     public DateTimeOffset? CountsFrom { get; init; }
 
+    /// <summary>The value that this one replaced, so that a correction takes no credit away; null if there was none.</summary>
+    [JsonInclude]
+    internal AnswerSeen? Previous { get; init; }
+
     /// <summary>The answer to keep after <paramref name="given"/> was written down, null for nothing, where <paramref name="before"/> stood.</summary>
     public static AnswerSeen? After(AnswerSeen? before, AnswerSeen? given)
     {
         if (before is null) return given;
-        if (given is null) return before with { Text = "", Number = null, CountsFrom = null };
+        bool hasNewValue = before.Text.Length > 0 && (before.Number is null || before.Number != given?.Number);
+        var previous = hasNewValue ? new AnswerSeen(before.Text, before.Number, before.At) : before.Previous;
+        if (given is null) return before with { Text = "", Number = null, CountsFrom = null, Previous = previous };
         if (given.Text == before.Text) return before;
-        var changed = given with { Changes = (before.Changes ?? 0) + 1 };
+        var changed = given with { Changes = (before.Changes ?? 0) + 1, Previous = previous };
         return changed with { CountsFrom = changed.EndOfWait() };
     }
 

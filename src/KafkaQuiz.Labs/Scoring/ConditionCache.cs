@@ -11,6 +11,8 @@ internal sealed class ConditionCache(Scene scene)
 {
     private readonly Dictionary<Check, bool> _known = [];
 
+    public Scene Scene => scene;
+
     /// <summary>False also if it cannot be observed.</summary>
     public bool Holds(Check check)
     {

@@ -19,7 +19,7 @@ internal static class LabScoring
     {
         IMarker marker = lab.Incident is { Scheme: { } scheme } incident && evidence.Incident?.Value is { } seen
             ? new IncidentMarker(scheme, incident.Cause.Id, seen, evidence.Answers)
-            : new TaskMarker(evidence, conditions, verdicts, memory);
+            : new TaskMarker(lab, evidence, conditions, verdicts, memory);
         var unfinished = lab.TasksInMarkingOrder.Where(task => verdicts[task.Id].State != TaskState.Done).ToList();
         if (unfinished.Count == 0) return;
 

@@ -7,19 +7,38 @@ using KafkaQuiz.Labs.Verdicts;
 namespace KafkaQuiz.Labs.Scoring;
 
 /// <summary>Marks a task by its <see cref="MarkingScheme"/>: the highest share that applies counts.</summary>
+/// <param name="lab">The graded lab.</param>
 /// <param name="evidence">The snapshot.</param>
 /// <param name="conditions">Of that snapshot.</param>
 /// <param name="verdicts">By task id. Earlier tasks are already marked.</param>
 /// <param name="memory">By task id. Shares that are to be kept are written to it.</param>
 internal sealed class TaskMarker(
+    Lab lab,
     ClusterEvidence evidence,
     ConditionCache conditions,
     IReadOnlyDictionary<string, TaskVerdict> verdicts,
     Dictionary<string, TaskMemory> memory) : IMarker
 {
+    private FollowThroughJudge FollowThroughs => field ??= new(lab, conditions);
+
+    /// <summary>Each has a memory of its own, because only what holds now may be kept.</summary>
+    private List<TaskMarker> BeforeCorrections => field ??=
+        [.. Corrections.Undo(lab, conditions).Select(earlier => new TaskMarker(lab, earlier.Scene.Now, earlier, verdicts, []))];
+
     public Award? Mark(LabTask task, TaskVerdict verdict)
     {
         if (task.Scheme is not { } scheme) return null;
+        var best = Mark(task, scheme, verdict);
+        foreach (var earlier in BeforeCorrections.Select(marker => marker.Mark(task, scheme, verdict)))
+        {
+            if (earlier?.Share > (best?.Share ?? verdict.Points / task.Points)) best = earlier;
+        }
+
+        return best;
+    }
+
+    private Award? Mark(LabTask task, MarkingScheme scheme, TaskVerdict verdict)
+    {
         bool isIndependent = verdict.State == TaskState.Waiting && scheme.Independent is { } independent && IsMet(independent, verdict);
         bool hasFailed = verdict.Check.Outcome == CheckOutcome.Fails && (isIndependent || verdict.State != TaskState.Waiting);
         var best = hasFailed && FindHintShare(scheme, conditions) is { } share ? new Award(share) : null;
@@ -67,7 +86,7 @@ internal sealed class TaskMarker(
         (!condition.NeedsOwnCheck || verdict.Check.Outcome == CheckOutcome.Holds)
         && condition.Done.All(id => verdicts[id].State == TaskState.Done)
         && condition.Earned.All(id => verdicts[id].Points > 0)
-        && condition.Follows.All(followThrough => followThrough.Holds(FindNumber))
+        && condition.Follows.All(followThrough => FollowThroughs.Holds(followThrough))
         && (condition.CutShort is null || IsMet(condition.CutShort, verdict))
         && (condition.When is null || conditions.Holds(condition.When));
 
@@ -80,12 +99,5 @@ internal sealed class TaskMarker(
             && (!wanted.IsUnviolated || verdict.Check.CounterExample is null)
             && HasDone(RunEventKind.Written)
             && (!wanted.HasCommitted || HasDone(RunEventKind.Committed));
-    }
-
-    /// <summary>A changed answer waits here as it does in a check. Otherwise the points would allow fast guessing.</summary>
-    private decimal? FindNumber(string answerId)
-    {
-        var answer = evidence.Answers.GetValueOrDefault(answerId);
-        return answer?.CountsFrom > evidence.TakenAt ? null : answer?.Number;
     }
 }

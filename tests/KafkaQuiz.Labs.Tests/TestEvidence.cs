@@ -85,6 +85,15 @@ internal static class TestEvidence
     public static ClusterEvidence WithAnswer(this ClusterEvidence evidence, string id, string text, decimal? number = null) =>
         evidence with { Answers = new Dictionary<string, AnswerSeen>(evidence.Answers) { [id] = new(text, number, Noon) } };
 
+    /// <summary>Saves an answer as a learner does, and lets the wait for a changed one pass.</summary>
+    public static ClusterEvidence WithChangedAnswer(this ClusterEvidence evidence, string id, decimal? number)
+    {
+        var given = number is null ? null : new AnswerSeen(FormattableString.Invariant($"{number}"), number, evidence.TakenAt);
+        var saved = AnswerSeen.After(evidence.Answers.GetValueOrDefault(id), given)!;
+        var answers = new Dictionary<string, AnswerSeen>(evidence.Answers) { [id] = saved };
+        return evidence with { Answers = answers, TakenAt = evidence.TakenAt.AddMinutes(1) };
+    }
+
     private static TopicSeen Topic(int partitions, int replicas, string id, int? inSync) =>
         new(id, [.. Enumerable.Range(0, partitions).Select(p => new PartitionSeen(
             p, 1, [.. Enumerable.Range(1, replicas)], [.. Enumerable.Range(1, inSync ?? replicas)]))]);

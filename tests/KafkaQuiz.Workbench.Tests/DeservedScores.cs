@@ -1,3 +1,4 @@
+using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Replay;
 using KafkaQuiz.Replays.Replay;
 
@@ -9,4 +10,13 @@ internal static class DeservedScores
     public static IEnumerable<string> FindErrors(ReplayResult result) => result.Wrong
         .Where(wrong => wrong.Deserves is null || !wrong.IsScoredAsDeserved)
         .Select(wrong => $"{wrong.Name}: {AttemptScore.From(wrong.Verdict)}, stated {wrong.Deserves?.ToString() ?? "no range"}");
+
+    /// <summary>The attempts that need no author: without work the score stays low, and the solution needs no page.</summary>
+    public static void AssertProbesPass(LabDefinition lab, ReplayResult result)
+    {
+        Assert.Empty(result.Probes.ListMisses().Select(miss => miss.En));
+        Assert.NotNull(result.Probes.Untouched);
+        Assert.Equal(lab.For(0).AnswersOn(practice: true).Count > 0, result.Probes.Trivial is not null);
+        Assert.Equal(lab.RunsWith is null ? true : null, result.Probes.PassesWithoutPage);
+    }
 }

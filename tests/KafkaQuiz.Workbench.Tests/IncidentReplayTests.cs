@@ -26,6 +26,7 @@ public sealed class IncidentReplayTests
         Assert.All(result.Right, right => Assert.True(right.Accepted, $"{right.Name}: {right.Broken} {Describe(right.Verdict!)}"));
         Assert.All(result.Wrong, wrong => Assert.True(wrong.Rejected, $"{wrong.Name}: {wrong.Broken} {Describe(wrong.Verdict)}"));
         Assert.All(DeservedScores.FindErrors(result), Assert.Fail);
+        DeservedScores.AssertProbesPass(incident, result);
         Assert.All(incident.Causes, cause =>
         {
             Assert.InRange(result.Right.Count(right => right.Name.StartsWith(cause + "/", StringComparison.Ordinal)), 4, int.MaxValue);

@@ -69,6 +69,7 @@ public static class LabsOnPracticeClustersTests
         Assert.All(result.Wrong, wrong => Assert.True(wrong.Rejected, $"{id}/{wrong.Name}: {Seen(wrong.Verdict)}"));
         // Nothing is given for what was so from the start.
         Assert.True(result.Untouched!.Points == 0, $"{id}, untouched: {result.Untouched.Points} points; {string.Join("; ", result.Untouched.Tasks.Where(task => task.Points > 0).Select(task => $"{task.Id} {task.State} {task.Points}"))}");
+        DeservedScores.AssertProbesPass(lab, result);
         Assert.Empty(result.LeftOut);
         Assert.All(DeservedScores.FindErrors(result), Assert.Fail);
         foreach (var (_, attempt, task) in attemptsThatAchieveNothing.Where(row => row.Lab == id))

@@ -14,7 +14,8 @@ cluster: { brokers: 1 }
 vars:
   topic: { name: clicks }
   records: { from: 3000, to: 5000, step: 500 }
-  least: { pick: [200, 250, 300] }
+  # The same for all: a batch.size of 32 KB holds about 260 records, and must not pass for some learners and fail for others.
+  least: { compute: "200" }
   # Long enough that the default batch.size does not hold enough of them.
   click:
     pick:
@@ -84,6 +85,10 @@ tasks:
     credit:
       - { share: 0.9, holds: true, earned: records }
       - { share: 0.7, holds: true }
+      # More than the default batch.size holds.
+      - share: 0.5
+        earned: records
+        when: { record-batches: { topic: "{topic}", records-per-batch: { at-least: 150 } } }
     hints:
       - when: { record-batches: { topic: "{topic}", records-per-batch: { at-most: 1 } } }
         share: 0
@@ -214,6 +219,10 @@ right:
       - file: { path: click.txt, text: "{click}\n" }
       - file: { path: clicks.properties, text: "compression.type=zstd\nlinger.ms=500\nbatch.size=262144\n" }
       - console: kafka-producer-perf-test.sh --topic {topic} --num-records {records} --payload-file click.txt --throughput -1 --producer.config clicks.properties
+  - name: twice-the-default-batch-size
+    does:
+      - file: { path: click.txt, text: "{click}\n" }
+      - console: kafka-producer-perf-test.sh --topic {topic} --num-records {records} --payload-file click.txt --throughput -1 --producer-props batch.size=32768 linger.ms=500 compression.type=zstd
   - name: done-before-the-first-snapshot
     early: true
     does:

@@ -373,7 +373,7 @@ wrong:
       - answer: { answer: sent, value: "{sent}" }
       - answer: { answer: by-network, value: "{byNet}" }
       - answer: { answer: brokers, value: "{=max(ceil(stored / disk), byNet) + 1}" }
-      - answer: { answer: full, value: "{=round(full, 1)}" }
+      - answer: { answer: full, value: "{=round(stored * 100 / (disk * max(ceil(stored / disk), byNet)), 1)}" }
     fails: [by-disk, brokers]
     score: [55, 85]
   - name: rounded-down

@@ -33,7 +33,7 @@ internal static class LabTestCommand
         cluster.AcceptOnlyFromAmong("practice", "kafka");
         var attempts = new Option<string[]>("--attempt")
         {
-            Description = say.Of("이 이름의 시도만 재생합니다. 정답은 solution, 아무것도 하지 않는 시도는 untouched, 풀이의 변형은 mutants, 단계별 명령은 commands. 여러 번 쓸 수 있습니다", "Replays only the named attempt: solution for the reference solution, untouched for doing nothing, mutants for the mutants of the solution, commands for the tasks' commands. May be repeated"),
+            Description = say.Of("이 이름의 시도만 재생합니다. 정답은 solution, 아무것도 하지 않거나 답만 채우는 시도는 untouched, 풀이의 변형은 mutants, 단계별 명령은 commands. 여러 번 쓸 수 있습니다", "Replays only the named attempt: solution for the reference solution, untouched for doing nothing and trivial answers, mutants for the mutants of the solution, commands for the tasks' commands. May be repeated"),
             AllowMultipleArgumentsPerToken = true,
         };
         var noMutants = new Option<bool>("--no-mutants")
@@ -42,7 +42,8 @@ internal static class LabTestCommand
         };
         var strict = new Option<bool>("--strict")
         {
-            Description = say.Of("정답으로 처리되는 변형이 있어도 종료 코드 1로 끝납니다", "Also exits with 1 if a mutant passes"),
+            Description = say.Of(
+                "정답으로 처리되는 변형이나 그 밖의 경고가 있어도 종료 코드 1로 끝납니다", "Also exits with 1 if a mutant passes, or after another warning"),
         };
         var statusLines = new Option<FileInfo?>("--status-lines")
         {
@@ -96,7 +97,8 @@ internal static class LabTestCommand
             return 2;
         }
         var results = new List<ReplayResult>();
-        if (cluster != "kafka") await ReplayAsync(new PracticeReplayHost(), chosen, attempts, results, cancel);
+        var probes = new ProbeReport(say, strict);
+        if (cluster != "kafka") await ReplayAsync(new PracticeReplayHost(), chosen, attempts, probes, results, cancel);
         var mutants = new MutantResults(say);
         if (!noMutants && (attempts.Length == 0 || attempts.Contains(MutantResults.AttemptName)))
             await mutants.RunAsync(chosen.Where(lab => results.Exists(result => result.Lab == lab.Id && result.SolutionAccepted)), cancel);
@@ -112,18 +114,18 @@ internal static class LabTestCommand
             else
             {
                 await using var kafka = string.IsNullOrEmpty(running) ? new KafkaReplayHost(home!) : null;
-                await ReplayAsync(kafka ?? (IReplayHost)new GivenReplayHost(running!, home), chosen, attempts, results, cancel);
+                await ReplayAsync(kafka ?? (IReplayHost)new GivenReplayHost(running!, home), chosen, attempts, probes, results, cancel);
             }
         }
-        if (json) WriteJson(results, mutants);
-        else WriteTable(say, results, mutants);
+        if (json) WriteJson(results, mutants, probes);
+        else WriteTable(say, results, mutants, probes);
         if (statusLines is not null)
         {
             var report = new StatusLineReport();
             foreach (var result in results.Where(result => result.NotRun is null)) report.Add(content.Lab(result.Lab)!, result);
             await File.WriteAllTextAsync(statusLines.FullName, report.ToString(), cancel);
         }
-        if (results.Exists(result => FindLeftOut(result, mutants).Any())) return 1;
+        if (results.Exists(result => FindLeftOut(result, mutants).Any() || probes.IsError(result))) return 1;
         if (!mutants.AreSolutionsAccepted || (strict && mutants.HasPassingMistake)) return 1;
         return results.All(result => result.IsGood || result.NotRun is not null) ? 0 : 1;
     }
@@ -137,7 +139,8 @@ internal static class LabTestCommand
             .SelectMany(seed => lab.For((ulong)seed).Incident!.Cause.Attempts)
             .Select(attempt => attempt.Name);
 
-    private static async Task ReplayAsync(IReplayHost host, IEnumerable<LabDefinition> labs, string[] attempts, List<ReplayResult> results, CancellationToken cancel)
+    private static async Task ReplayAsync(
+        IReplayHost host, IEnumerable<LabDefinition> labs, string[] attempts, ProbeReport probes, List<ReplayResult> results, CancellationToken cancel)
     {
         var replay = host is PracticeReplayHost ? PracticeReplayHost.CreateParallelReplay() : new LabReplay(host);
         foreach (var lab in labs)
@@ -156,11 +159,13 @@ internal static class LabTestCommand
                 results.Add(new ReplayResult(lab.Id, host.Name, false, null, []) { Broken = fault.Message });
             }
             // How far it is, for whoever waits: a replay of all on real brokers takes a while.
-            Console.Error.WriteLine(FormattableString.Invariant($"{lab.Id} {host.Name} {(results[^1].IsGood ? "ok" : results[^1].NotRun is null ? "NOT OK" : "not run")} {Stopwatch.GetElapsedTime(began).TotalSeconds:0} s"));
+            string outcome = results[^1].IsGood ? "ok" : results[^1].NotRun is null ? "NOT OK" : "not run";
+            if (probes.IsError(results[^1])) outcome = "NOT OK";
+            Console.Error.WriteLine(FormattableString.Invariant($"{lab.Id} {host.Name} {outcome} {Stopwatch.GetElapsedTime(began).TotalSeconds:0} s"));
         }
     }
 
-    private static void WriteJson(List<ReplayResult> results, MutantResults mutants) => Console.WriteLine(JsonSerializer.Serialize(
+    private static void WriteJson(List<ReplayResult> results, MutantResults mutants, ProbeReport probes) => Console.WriteLine(JsonSerializer.Serialize(
         results.Select(result => new
         {
             lab = result.Lab,
@@ -182,6 +187,7 @@ internal static class LabTestCommand
             }),
             leftOut = FindLeftOut(result, mutants).Select(task => new { task = task.Id, points = task.Points, maxPoints = task.MaxPoints }),
             untouched = result.Untouched is { } nothing ? new { points = nothing.Points } : null,
+            probes = probes.ToJson(result),
             mutants = result.Cluster == "practice" ? mutants.ToJson(result.Lab) : null,
             counts = new
             {
@@ -195,7 +201,7 @@ internal static class LabTestCommand
         }),
         Indented));
 
-    private static void WriteTable(Speech say, List<ReplayResult> results, MutantResults mutants)
+    private static void WriteTable(Speech say, List<ReplayResult> results, MutantResults mutants, ProbeReport probes)
     {
         var table = new Table().AddColumns(say.Of("실습", "lab"), say.Of("클러스터", "cluster"), say.Of("시도", "attempt"), say.Of("판정", "verdict"), say.Of("미완료 단계", "open task"));
         table.AddColumn(say.Of("점수", "score"));
@@ -206,6 +212,7 @@ internal static class LabTestCommand
             {
                 table.AddRow(result.Lab, result.Cluster, "", Said(say, result.NotRun, result.Broken)!, "");
                 misjudged.Add($"{result.Lab}: {why}");
+                AddProbes(result);
                 continue;
             }
             table.AddRow(result.Lab, result.Cluster, "", "", "");
@@ -213,6 +220,7 @@ internal static class LabTestCommand
                 Row(result, $"commands/{task}", problem is null, isRight: true, null, null, problem?.In(say.Language), "");
             if (result.Solution is { } solution) Row(result, LabReplay.Solution, result.SolutionAccepted, isRight: true, solution, null, null, "");
             if (result.Untouched is { } nothing) Row(result, LabReplay.Untouched, nothing.Points == 0, isRight: false, nothing, null, null, "");
+            AddProbes(result);
             foreach (var right in result.Right) Row(result, right.Name, right.Accepted, isRight: true, right.Verdict, right.NotRun, right.Broken, "");
             foreach (var wrong in result.Wrong) Row(result, wrong.Name, wrong.Rejected, isRight: false, wrong.Verdict, wrong.NotRun, wrong.Broken, wrong.Task ?? "");
             var outOfRange = result.Wrong.Where(wrong => !wrong.IsScoredAsDeserved);
@@ -225,6 +233,12 @@ internal static class LabTestCommand
         foreach (var line in misjudged) Console.WriteLine(line);
         mutants.Print();
         WriteHighestWrongScore(say, results);
+
+        void AddProbes(ReplayResult result)
+        {
+            foreach (var (name, verdict, score) in probes.ListRows(result)) table.AddRow("", "", name, verdict, "", score);
+            misjudged.AddRange(probes.ListMisses(result));
+        }
 
         void Row(ReplayResult result, string name, bool isAsMeant, bool isRight, LabVerdict? verdict, string? notRun, string? broken, string task)
         {

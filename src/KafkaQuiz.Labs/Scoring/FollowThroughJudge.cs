@@ -36,10 +36,14 @@ internal sealed class FollowThroughJudge(Lab lab, ConditionCache conditions)
         if (FindNumber(answerId) is not { } given) return false;
 
         // An answer that no task compares is the learner's own choice or measurement.
-        if (AnswerKey.Judge(lab, answerId, check => conditions.Holds(check) || IsPlausible(given, check)) != false) return true;
+        if (AnswerKey.Judge(lab, answerId, conditions.Holds) is null or true) return true;
         if (lab.Tasks.Any(task => IsRecognisedMistake(answerId, task.Scheme))) return true;
-        return !dependents.Contains(answerId, StringComparer.Ordinal)
-            && ListFormulas(lab).Any(formula => formula.Answer == answerId && Holds(formula, dependents));
+
+        // A calculated value is as credible as its inputs, however near or far it lands.
+        var sources = ListFormulas(lab).Where(formula => formula.Answer == answerId && formula.Holds(FindNumber)).ToList();
+        if (sources.Count > 0 && !dependents.Contains(answerId, StringComparer.Ordinal))
+            return sources.Exists(formula => Holds(formula, dependents));
+        return AnswerKey.Judge(lab, answerId, check => conditions.Holds(check) || IsPlausible(given, check)) == true;
     }
 
     private bool IsPlausible(decimal given, Check comparison)

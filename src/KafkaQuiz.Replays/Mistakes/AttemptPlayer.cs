@@ -81,12 +81,14 @@ internal sealed class AttemptPlayer(MistakeTestOptions options)
 
         await LabReplay.PrepareAsync(lab, cluster, cancel);
         await using var look = new LabLook(lab, cluster);
+        if (trace.IsWithoutPage) look.ClosePage();
         await using var runner = new StepRunner(cluster, look);
         var replay = new Replay(trace, bench, look, runner, idleTime, cancel);
         trace.Latest = await look.GradeAsync(cancel);
         await replay.AddCheckpointAsync(AttemptTrace.StartPosition, trace.Latest);
         await script(replay);
         cancel.ThrowIfCancellationRequested();
+        if (steps.Count == 0) trace.Trivial = look.TryTrivialAnswers();
         return replay.Trace;
     }
 

@@ -1,6 +1,7 @@
 using KafkaQuiz.Bench.Recording;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Verdicts;
+using KafkaQuiz.Replays.Probes;
 
 namespace KafkaQuiz.Replays.Mistakes;
 
@@ -39,6 +40,12 @@ internal sealed class AttemptTrace(Lab lab)
     public const int EndPosition = int.MaxValue;
 
     public Lab Lab => lab;
+
+    /// <summary>Whether only the <see cref="GradingTriggers"/> cause snapshots.</summary>
+    public bool IsWithoutPage { get; init; }
+
+    /// <summary>What trivial answers would earn at the end of an attempt without steps.</summary>
+    public TrivialScore? Trivial { get; set; }
 
     /// <summary>At the start, at the end, and after each step with which the solution completes a task, by the step's index.</summary>
     public SortedDictionary<int, Checkpoint> Checkpoints { get; } = [];

@@ -69,7 +69,7 @@ internal sealed class MistakeJudge(AttemptPlayer player, AttemptTrace solution, 
                 cancel));
         }
 
-        return mistakes;
+        return [.. mistakes, .. ProbeWarnings.FindTrivialAnswers(traces)];
     }
 
     public async Task<Mistake> TryAsync(WrongAttempt attempt, CancellationToken cancel)

@@ -124,8 +124,20 @@ internal sealed class MistakeTest
             var heading = new LocalizedText(
                 $"이름, 숫자, 복제본 배치가 다른 학습자(시드 {lab.Seed})에게는 풀이가 통과하지 않습니다.",
                 $"The solution fails for a learner with other names, numbers and replica placement (seed {lab.Seed}).");
-            yield return cancel => TryCorrectAsync(lab, lab.Solution, heading, cancel);
+            bool closesPage = lab.Seed == seeds[^1] && OwnLab.IsOwn(lab.Definition.Id);
+            yield return cancel => closesPage ? TryWithoutPageAsync(lab, heading, cancel) : TryCorrectAsync(lab, lab.Solution, heading, cancel);
         }
+    }
+
+    /// <summary>Only a failure is replayed with a page, to find out whether that is why.</summary>
+    private async Task<MistakeReport> TryWithoutPageAsync(Lab lab, LocalizedText heading, CancellationToken cancel)
+    {
+        var trace = new AttemptTrace(lab) { IsWithoutPage = true };
+        var report = await TryCorrectAsync(trace, lab.Solution, heading, cancel);
+        if (report.Failures.Count == 0 || !trace.Checkpoints.ContainsKey(AttemptTrace.EndPosition)) return report;
+
+        var withPage = await TryCorrectAsync(lab, lab.Solution, heading, cancel);
+        return withPage.Seeds == 0 ? withPage : withPage with { Mistakes = [ProbeWarnings.DescribeNeedOfPage(trace)] };
     }
 
     /// <summary>The most important come first, in case the time runs out.</summary>
@@ -153,11 +165,15 @@ internal sealed class MistakeTest
         }
     }
 
-    private async Task<MistakeReport> TryCorrectAsync(Lab lab, IReadOnlyList<LabStep> steps, LocalizedText heading, CancellationToken cancel)
+    private Task<MistakeReport> TryCorrectAsync(Lab lab, IReadOnlyList<LabStep> steps, LocalizedText heading, CancellationToken cancel) =>
+        TryCorrectAsync(new AttemptTrace(lab), steps, heading, cancel);
+
+    private async Task<MistakeReport> TryCorrectAsync(
+        AttemptTrace trace, IReadOnlyList<LabStep> steps, LocalizedText heading, CancellationToken cancel)
     {
         try
         {
-            var trace = await _player.PlayCorrectAsync(lab, steps, cancel);
+            await _player.PlayCorrectAsync(trace, steps, cancel);
             if (trace.Failures.Exists(failure => failure.HitLimit)) return new() { NotTried = 1 };
             var failures = SolutionFailures.Find(trace);
             return failures.Count > 0 ? new() { Failures = [heading, .. failures] } : new() { Seeds = 1 };

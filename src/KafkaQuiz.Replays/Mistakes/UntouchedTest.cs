@@ -8,13 +8,14 @@ internal static class UntouchedTest
 {
     public static async Task<MistakeReport> RunAsync(Lab lab, AttemptPlayer player, CancellationToken cancel)
     {
-        var end = (await player.PlayWrongAsync(lab, [], cancel)).End;
+        var trace = await player.PlayWrongAsync(lab, [], cancel);
+        var end = trace.End;
         var accepted = JsonNode.Parse(lab.Definition.Canonical)!["fine"]?.AsArray().Select(id => $"{id}").ToList() ?? [];
         return new MistakeReport
         {
             IsOfProgram = true,
             Tasks = [.. lab.Tasks.Select(task => new TestedTask(task.Id, task.Ask))],
-            Mistakes = [.. lab.Tasks.Select(task => Judge(task.Id))],
+            Mistakes = [.. lab.Tasks.Select(task => Judge(task.Id)), .. ProbeWarnings.FindTrivialAnswers([trace])],
         };
 
         Mistake Judge(string task)

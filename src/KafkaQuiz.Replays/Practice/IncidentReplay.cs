@@ -6,6 +6,8 @@ using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Replay;
 using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Practice;
+using KafkaQuiz.Replays.Probes;
+using KafkaQuiz.Replays.Replay;
 
 namespace KafkaQuiz.Bench;
 
@@ -43,7 +45,16 @@ internal static class IncidentReplay
                 Deserves = result.Score,
                 Broken = result.outcome.Problem,
             });
-        return new ReplayResult(definition.Id, "practice", true, null, [.. wrong]) { Right = [.. right] };
+        var untouched = trials.Zip(outcomes).Where(pair => pair.First.Attempt.Name == LabReplay.Untouched).Select(pair => pair.Second).ToList();
+        var probes = new ProbeResults
+        {
+            Untouched = untouched.Select(outcome => AttemptScore.From(outcome.Verdict)).MaxBy(score => score?.Points),
+            Trivial = TrivialAnswers.Average([.. untouched.Select(outcome => outcome.Trivial).OfType<TrivialScore>()]),
+
+            // Every attempt is graded from one snapshot alone, without memory, so nothing can depend on a page.
+            PassesWithoutPage = right.Any() && right.All(attempt => attempt.Accepted) ? true : null,
+        };
+        return new ReplayResult(definition.Id, "practice", true, null, [.. wrong]) { Right = [.. right], Probes = probes };
     }
 
     private static IEnumerable<Trial> ChooseTrials(LabDefinition definition, ulong firstSeed, Func<string, bool> isChosen)
@@ -146,7 +157,14 @@ internal static class IncidentReplay
             // Permanent damage decides the verdict, but the score still depends on whether the service recovers.
             var isDecided = attempt is { Fails: [IncidentTasks.NoDamage], Score: null } && seen.Damage.Any(found => found.IsPermanent());
             if (hasPassed || isDecided || done.Contains(IncidentTasks.Recover) || hasStopped)
-                return new Outcome(verdict, hasPassed) { Problem = hasPassed ? null : FindWrongReason(attempt, verdict) };
+            {
+                return new Outcome(verdict, hasPassed)
+                {
+                    Problem = hasPassed ? null : FindWrongReason(attempt, verdict),
+                    Trivial = attempt.Name == LabReplay.Untouched ? TrivialAnswers.FindHighest(lab, null, LabMemory.Empty, evidence) : null,
+                };
+            }
+
             await bench.Machine.AdvanceAsync(interval);
         }
     }
@@ -163,5 +181,7 @@ internal static class IncidentReplay
     private sealed record Outcome(LabVerdict Verdict, bool HasPassed)
     {
         public string? Problem { get; init; }
+
+        public TrivialScore? Trivial { get; init; }
     }
 }

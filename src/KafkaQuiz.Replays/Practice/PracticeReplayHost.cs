@@ -4,6 +4,7 @@ using KafkaQuiz.Labs.Egress;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Replay;
 using KafkaQuiz.Labs.Setup;
+using KafkaQuiz.Replays.Probes;
 
 namespace KafkaQuiz.Bench;
 
@@ -45,6 +46,9 @@ internal sealed class PracticeReplayCluster(Workbench bench, Lab lab) : IReplayC
     public TimeProvider Time => bench.Time;
 
     public IncidentBench? Incident => bench.Incident;
+
+    public GradingTriggers CreateTriggers(GradingTriggers.Snapshot takeSnapshot) =>
+        new(bench, SeparateConsole ?? bench.Terminal.Session, takeSnapshot);
 
     public Task<string?> ServersAsync(CancellationToken cancel) => bench.ServersAsync(lab.Servers).WaitAsync(cancel);
 

@@ -1,4 +1,5 @@
 using System.Globalization;
+using KafkaQuiz.Bench;
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Checks;
@@ -8,6 +9,7 @@ using KafkaQuiz.Labs.Egress;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Setup;
 using KafkaQuiz.Labs.Verdicts;
+using KafkaQuiz.Replays.Probes;
 
 namespace KafkaQuiz.Labs.Replay;
 
@@ -27,15 +29,18 @@ public sealed class LabLook(Lab lab, IReplayCluster cluster) : IAsyncDisposable
     private EgressPolicy? _connectedBy;
     private ClusterEvidence? _baseline;
     private LabMemory _memory = LabMemory.Empty;
+    private ClusterEvidence? _latest;
+    private GradingTriggers? _triggers;
 
     /// <summary>Looks once. The first time that the cluster is seen is the baseline.</summary>
-    public async Task<LabVerdict> GradeAsync(CancellationToken cancel)
-    {
-        var evidence = await CollectAsync(_needs, cancel);
-        _baseline = LabStart.After(_baseline, evidence);
-        (var verdict, _memory) = LabGrader.Grade(lab, _baseline, _memory, evidence);
-        return verdict;
-    }
+    public async Task<LabVerdict> GradeAsync(CancellationToken cancel) =>
+        _triggers is null ? (await TakeSnapshotAsync(cancel)).Verdict : await _triggers.GradeIfDueAsync(cancel);
+
+    /// <summary>From now on, only the <see cref="GradingTriggers"/> cause snapshots. It needs a practice cluster.</summary>
+    internal void ClosePage() => _triggers = ((PracticeReplayCluster)cluster).CreateTriggers(TakeSnapshotAsync);
+
+    /// <summary>The most that <see cref="TrivialAnswers"/> would earn in the latest snapshot.</summary>
+    internal TrivialScore? TryTrivialAnswers() => _latest is null ? null : TrivialAnswers.FindHighest(lab, _baseline, _memory, _latest);
 
     /// <summary>
     /// Lets time pass as it does before an open page: while something must hold, it is looked at. <paramref name="longest"/> is the most that real time is waited for.
@@ -59,6 +64,7 @@ public sealed class LabLook(Lab lab, IReplayCluster cluster) : IAsyncDisposable
     /// <param name="cancel">Ends it.</param>
     public async Task<LabVerdict> SettleAsync(bool patient, CancellationToken cancel)
     {
+        _triggers?.Request();
         var before = "";
         var rebalanceWait = TimeSpan.Zero;
         for (var (unseen, incomplete) = (0, 0); ;)
@@ -93,6 +99,7 @@ public sealed class LabLook(Lab lab, IReplayCluster cluster) : IAsyncDisposable
         var text = step.Value ?? await FindAsync(step.Fact!, step.Plus, cancel);
         if (TypedAnswer.Read(lab.Answers.Single(asked => asked.Id == step.Id), text, cluster.Time.GetUtcNow(), out var answer) is null
             && AnswerSeen.After(_answers.GetValueOrDefault(step.Id), answer) is { } kept) _answers[step.Id] = kept;
+        _triggers?.Request();
     }
 
     /// <summary>A fact of this moment as a text; a number with <paramref name="plus"/> added.</summary>
@@ -125,7 +132,17 @@ public sealed class LabLook(Lab lab, IReplayCluster cluster) : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
+        if (_triggers is not null) await _triggers.DisposeAsync();
         if (_connection is not null) await _connection.DisposeAsync();
+    }
+
+    private async Task<(LabVerdict Verdict, ClusterEvidence Evidence)> TakeSnapshotAsync(CancellationToken cancel)
+    {
+        var evidence = await CollectAsync(_needs, cancel);
+        _latest = evidence;
+        _baseline = LabStart.After(_baseline, evidence);
+        (var verdict, _memory) = LabGrader.Grade(lab, _baseline, _memory, evidence);
+        return (verdict, evidence);
     }
 
     private static TimeSpan Least(TimeSpan one, TimeSpan other) => one < other ? one : other;

@@ -2,6 +2,7 @@ using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Egress;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Verdicts;
+using KafkaQuiz.Replays.Probes;
 using KafkaQuiz.Replays.Replay;
 
 namespace KafkaQuiz.Labs.Replay;
@@ -24,6 +25,8 @@ public sealed class LabReplay(IReplayHost host)
     /// </summary>
     public int MaxParallelAttempts { get; init; } = 1;
 
+    private bool IsPractice => host is Bench.PracticeReplayHost;
+
     /// <summary>Replays one lab.</summary>
     /// <param name="definition">The lab.</param>
     /// <param name="firstSeed">Seed of the solution; the other attempts take the next ones.</param>
@@ -37,35 +40,40 @@ public sealed class LabReplay(IReplayHost host)
         ArgumentNullException.ThrowIfNull(isChosen);
         if (definition.Kind == LabKind.Incident)
         {
-            return host is Bench.PracticeReplayHost
+            return IsPractice
                 ? await Bench.IncidentReplay.RunAsync(definition, firstSeed, isChosen, cancel)
                 : NotRun(definition, "an incident needs the simulated applications of a practice cluster");
         }
 
-        if (definition.RunsWith is { } program) return NotRun(definition, $"it is done with a real program: {program.En}");
+        if (definition.RunsWith is { } program)
+        {
+            var notRun = NotRun(definition, $"it is done with a real program: {program.En}");
+            if (!IsPractice || !isChosen(Untouched)) return notRun;
+            return notRun with { Probes = Probe(await DoNothingAsync(definition.For(firstSeed), cancel), null) };
+        }
 
         var first = definition.For(firstSeed);
         if (host.WhyNot(first) is { } reason) return NotRun(definition, reason);
-        LabVerdict? solution = null;
-        var solutionSteps = new List<LabVerdict>();
+        Played? solution = null;
+        bool? passesWithoutPage = null;
         if (isChosen(Solution))
         {
             try
             {
-                solution = await AttemptAsync(first, first.Solution, Solution, patient: true, isEarly: false, cancel, solutionSteps.Add);
+                (solution, passesWithoutPage) = await PlaySolutionAsync(first, cancel);
             }
             catch (StepNotHostedException step)
             {
                 return NotRun(definition, step.Message);
             }
-            if (solution.Fault is { Cause: NotGradableCause.TooFewBrokers } few) return NotRun(definition, few.Message.En);
+            if (solution.Verdict.Fault is { Cause: NotGradableCause.TooFewBrokers } few) return NotRun(definition, few.Message.En);
         }
 
         var rightIndexes = Enumerable.Range(0, first.Right.Count).Where(index => isChosen(first.Right[index].Name)).ToList();
         var wrongIndexes = Enumerable.Range(0, first.Wrong.Count).Where(index => isChosen(first.Wrong[index].Name)).ToList();
         var right = new RightResult[rightIndexes.Count];
         var wrong = new WrongResult[wrongIndexes.Count];
-        LabVerdict? untouched = null;
+        Played? untouched = null;
 
         var attempts = new List<Func<CancellationToken, Task>>();
         foreach (var (position, index) in rightIndexes.Index())
@@ -82,20 +90,21 @@ public sealed class LabReplay(IReplayHost host)
         if (isChosen(Untouched))
         {
             var lab = definition.For(firstSeed + 200);
-            attempts.Add(async token => untouched = await AttemptAsync(lab, [], Untouched, patient: false, isEarly: false, token));
+            attempts.Add(async token => untouched = await DoNothingAsync(lab, token));
         }
 
         var options = new ParallelOptions { MaxDegreeOfParallelism = MaxParallelAttempts, CancellationToken = cancel };
         await Parallel.ForEachAsync(attempts, options, async (attempt, token) => await attempt(token));
-        return new ReplayResult(definition.Id, host.Name, solution?.IsComplete ?? !isChosen(Solution), solution, wrong)
+        return new ReplayResult(definition.Id, host.Name, solution?.Verdict.IsComplete ?? !isChosen(Solution), solution?.Verdict, wrong)
         {
             Right = right,
-            Untouched = untouched,
-            SolutionSteps = solutionSteps,
+            Untouched = untouched?.Verdict,
+            Probes = IsPractice ? Probe(untouched, passesWithoutPage) : new(),
+            SolutionSteps = solution?.Steps ?? [],
             Seed = firstSeed,
 
             // A real cluster may show the result of a step only after the next one, which blurs where a task begins.
-            LeftOut = host is Bench.PracticeReplayHost ? LeftOutTask.FindInSolution(solutionSteps) : [],
+            LeftOut = IsPractice ? LeftOutTask.FindInSolution(solution?.Steps ?? []) : [],
         };
     }
 
@@ -109,6 +118,37 @@ public sealed class LabReplay(IReplayHost host)
         if (!setup.Done) throw new InvalidOperationException($"Setup of {lab.Definition.Id}: {setup.Problem!.En}");
     }
 
+    private static ProbeResults Probe(Played? untouched, bool? passesWithoutPage) => new()
+    {
+        Untouched = AttemptScore.From(untouched?.Verdict),
+        Trivial = untouched?.Trivial,
+        PassesWithoutPage = passesWithoutPage,
+    };
+
+    private Task<Played> DoNothingAsync(Lab lab, CancellationToken cancel) =>
+        AttemptAsync(lab, [], Untouched, patient: false, Watching.WithPage, cancel);
+
+    /// <summary>On a practice cluster the page stays closed. Only a failure is replayed with a page, to find out whether that is why.</summary>
+    private async Task<(Played Solution, bool? PassesWithoutPage)> PlaySolutionAsync(Lab lab, CancellationToken cancel)
+    {
+        if (IsPractice && await TryWithoutPageAsync(lab, cancel) is { Verdict.IsComplete: true } passed) return (passed, true);
+        var withPage = await AttemptAsync(lab, lab.Solution, Solution, patient: true, Watching.WithPage, cancel);
+        return (withPage, withPage.Verdict.IsComplete ? false : null);
+    }
+
+    private async Task<Played?> TryWithoutPageAsync(Lab lab, CancellationToken cancel)
+    {
+        try
+        {
+            return await AttemptAsync(lab, lab.Solution, Solution, patient: true, Watching.WithoutPage, cancel);
+        }
+        catch (StepFailedException)
+        {
+            // A step may wait for something that counts from a task which the grader has missed.
+            return null;
+        }
+    }
+
     private ReplayResult NotRun(LabDefinition definition, string why) => new(definition.Id, host.Name, false, null, [], why);
 
     /// <summary>Why an attempt is not replayed here; null where it is.</summary>
@@ -119,7 +159,8 @@ public sealed class LabReplay(IReplayHost host)
         if (WhyNot(attempt.OnlyPractice) is { } reason) return new RightResult(attempt.Name, false, null) { NotRun = reason };
         try
         {
-            var verdict = await AttemptAsync(lab, attempt.Does, attempt.Name, patient: true, attempt.IsEarly, cancel);
+            var watching = attempt.IsEarly ? Watching.OnlyAfterwards : Watching.WithPage;
+            var verdict = (await AttemptAsync(lab, attempt.Does, attempt.Name, patient: true, watching, cancel)).Verdict;
             return new RightResult(attempt.Name, verdict.IsComplete, verdict);
         }
         catch (StepNotHostedException step)
@@ -137,11 +178,11 @@ public sealed class LabReplay(IReplayHost host)
         if (WhyNot(attempt.OnlyPractice) is { } reason) return new WrongResult(attempt.Name, false, null, Nothing) { NotRun = reason };
         try
         {
-            var verdict = await AttemptAsync(lab, attempt.Does, attempt.Name, patient: false, isEarly: false, cancel);
+            var verdict = (await AttemptAsync(lab, attempt.Does, attempt.Name, patient: false, Watching.WithPage, cancel)).Verdict;
             var open = verdict.Tasks.Where(task => task.State is TaskState.Open or TaskState.Waiting or TaskState.Broken).Select(task => task.Id).ToList();
             return new WrongResult(attempt.Name, verdict.Fault is null && attempt.Fails.All(open.Contains), open.FirstOrDefault(), verdict)
             {
-                Deserves = host is Bench.PracticeReplayHost ? attempt.Score : null,
+                Deserves = IsPractice ? attempt.Score : null,
             };
         }
         catch (StepNotHostedException step)
@@ -156,23 +197,25 @@ public sealed class LabReplay(IReplayHost host)
 
     private static LabVerdict Nothing { get; } = new(default, null, [], 0, 0);
 
-    private async Task<LabVerdict> AttemptAsync(
+    private async Task<Played> AttemptAsync(
         Lab lab,
         IReadOnlyList<LabStep> steps,
         string attempt,
         bool patient,
-        bool isEarly,
-        CancellationToken cancel,
-        Action<LabVerdict>? afterStep = null)
+        Watching watching,
+        CancellationToken cancel)
     {
+        bool isEarly = watching == Watching.OnlyAfterwards;
         if (host is LocalKafka.GivenReplayHost given) await given.EnsureHarmlessAsync([.. lab.Setup, .. steps], cancel);
         await using var cluster = await host.OpenAsync(lab, cancel);
         await PrepareAsync(lab, cluster, cancel);
         await using var look = new LabLook(lab, cluster);
+        if (watching == Watching.WithoutPage) look.ClosePage();
         // Of a machine nothing is seen before a server runs.
-        if (!isEarly && await look.GradeAsync(cancel) is { Fault: not null } first && !lab.Definition.Cluster.Machine) return first;
+        if (!isEarly && await look.GradeAsync(cancel) is { Fault: not null } first && !lab.Definition.Cluster.Machine) return new(first, []);
 
         await using var runner = new StepRunner(cluster, look);
+        var afterEachStep = new List<LabVerdict>();
         var number = 0;
         foreach (var step in steps)
         {
@@ -186,12 +229,23 @@ public sealed class LabReplay(IReplayHost host)
             {
                 throw new StepFailedException($"{lab.Definition.Id}/{attempt}, step {number} ({step.GetType().Name}): {fault.Message}", fault);
             }
-            if (isEarly) continue;
-            var verdict = await look.GradeAsync(cancel);
-            afterStep?.Invoke(verdict);
+            if (!isEarly) afterEachStep.Add(await look.GradeAsync(cancel));
         }
         await cluster.AwaitStartsAsync(null, cancel);
-        return await look.SettleAsync(patient, cancel);
+        var verdict = await look.SettleAsync(patient, cancel);
+        return new Played(verdict, afterEachStep) { Trivial = steps.Count == 0 ? look.TryTrivialAnswers() : null };
+    }
+
+    private enum Watching
+    {
+        WithPage,
+        WithoutPage,
+        OnlyAfterwards,
+    }
+
+    private sealed record Played(LabVerdict Verdict, IReadOnlyList<LabVerdict> Steps)
+    {
+        public TrivialScore? Trivial { get; init; }
     }
 }
 

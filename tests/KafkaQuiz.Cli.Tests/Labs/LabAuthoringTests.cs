@@ -35,6 +35,7 @@ public sealed class LabAuthoringTests : IDisposable
         var test = await RunAsync("lab", "test", "share-work", "--cluster", "practice", "--json", "--strict");
         Assert.True(test.Code == 0, test.Output);
         Assert.Contains("\"solutionAccepted\": true", test.Output, StringComparison.Ordinal);
+        Assert.Contains("\"passesWithoutPage\": true", test.Output, StringComparison.Ordinal);
         Assert.Contains("\"cluster\": \"practice\"", test.Output, StringComparison.Ordinal);
         Assert.Contains("\"task\": \"topic\"", test.Output, StringComparison.Ordinal);
         Assert.Matches("\"lower-partitions-[0-9a-f]{4}\",\\s+\"outcome\": \"caught\"", test.Output);
@@ -75,6 +76,35 @@ public sealed class LabAuthoringTests : IDisposable
         Assert.Contains("'two' 단계를 건너뛰어도 1/2점을 받습니다.", test.Output, StringComparison.Ordinal);
         Assert.Contains("이 작업을 건너뜀 [3/4 (75%)]", test.Output, StringComparison.Ordinal);
         Assert.Contains("잘못된 시도의 최고 점수: 2/4 (50%), two-steps/only-one", test.Output, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("my-lab", false, 0, "경고")]
+    [InlineData("my-lab", true, 1, "오류")]
+    [InlineData("capacity", false, 1, "오류")]
+    public async Task Trivial_answers_that_pay_are_an_error_in_the_course_and_a_warning_elsewhere(string id, bool strict, int code, string kind)
+    {
+        Assert.Equal(0, (await RunAsync("lab", "new", id, "--section", "4.2")).Code);
+        string file = Path.Combine(_root, "labs", "ch04", id, "lab.yaml");
+        string scaffold = await File.ReadAllTextAsync(file, TestContext.Current.CancellationToken);
+        const string Tasks = """
+            answers: [ { id: count, kind: number, ask: { ko: 몇 개인가요?, en: How many? } } ]
+            tasks:
+              - { id: one, points: 4, ask: { ko: 만드세요., en: Create it. }, check: { topic-exists: { topic: "{topic}" } } }
+              - { id: two, points: 1, ask: { ko: 답하세요., en: Answer. }, check: { answer-number: { answer: count, equals: 1 } } }
+            solution: [ { create-topic: { topic: "{topic}" } }, { answer: { answer: count, value: "1" } } ]
+            wrong:
+              - { name: two, does: [ { answer: { answer: count, value: "2" } } ], fails: two }
+              - { name: three, does: [ { answer: { answer: count, value: "3" } } ], fails: two }
+              - { name: four, does: [ { answer: { answer: count, value: "4" } } ], fails: two }
+            """;
+        string head = scaffold[..scaffold.IndexOf("\ntasks:", StringComparison.Ordinal)];
+        await File.WriteAllTextAsync(file, $"{head}\n{Tasks}\n", TestContext.Current.CancellationToken);
+
+        var test = await RunAsync("lab", "test", id, "--cluster", "practice", "--attempt", "untouched", strict ? "--strict" : "--no-mutants");
+
+        Assert.True(test.Code == code, test.Output);
+        Assert.Contains($"{id}: {kind}: 실습을 하지 않고 답만 채워도 점수가 1/5 (20%)입니다", test.Output, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -28,18 +28,67 @@ public sealed class MarkingSchemeTests
     }
 
     [Theory]
-    [InlineData(500, 1000, 8)]
-    [InlineData(500, 1009, 8)]
+    [InlineData(15, 30, 8)]
+    [InlineData(15, 30.3, 8)]
+    [InlineData(15, 30.6, 0)]
+    [InlineData(90, 180, 8)]
+    [InlineData(1, 2, 0)]
+    [InlineData(500, 1000, 0)]
+    [InlineData(500, 1009, 0)]
     [InlineData(500, 1020, 0)]
     [InlineData(0, 0, 0)]
     [InlineData(7e28, 1, 0)]
-    public void An_answer_that_follows_from_an_earlier_one_earns_its_share(double first, double second, int points)
+    public void An_answer_earns_its_share_if_it_follows_from_a_plausible_value_or_a_known_mistake(double first, double second, int points)
     {
         var task = Grade(CreateLab(Doubled), Answers((decimal)first, (decimal)second)).Tasks[1];
 
         Assert.Equal(points, task.Points);
         Assert.Equal(points > 0 ? CreditReason.FollowThrough : null, task.CreditReason);
     }
+
+    [Theory]
+    [InlineData(20, 54.4, true)]
+    [InlineData(10, 54.4, false)]
+    [InlineData(11, 54.4, true)]
+    [InlineData(544.4, 54.4, true)]
+    [InlineData(777, 54.4, false)]
+    [InlineData(54400, 54.4, true)]
+    [InlineData(0.0531, 54.4, true)]
+    [InlineData(2.27, 54.4, true)]
+    [InlineData(-54.4, 54.4, false)]
+    [InlineData(1, 10, false)]
+    [InlineData(1, 0, false)]
+    public void A_value_is_plausible_if_it_is_near_or_in_another_unit(double given, double right, bool isPlausible) =>
+        Assert.Equal(isPlausible, Plausibility.IsPlausible((decimal)given, (decimal)right));
+
+    [Fact]
+    public void Two_made_up_answers_do_not_vouch_for_each_other()
+    {
+        var lab = CreateLab("""
+            credit: [ { share: 0.8, follows: [ { answer: b, formula: 'per_day * 2' } ] },
+                { share: 0.5, follows: [ { answer: per-day, formula: 'b / 2' } ] } ]
+            """.ReplaceLineEndings(" "));
+
+        Assert.Equal(0, Grade(lab, Answers(1, 2)).Points);
+    }
+
+    [Theory]
+    [InlineData(18, 7.0)]
+    [InlineData(18, 7.0, 7.0)]
+    [InlineData(18, null, 7.0)]
+    [InlineData(0, 8.0)]
+    [InlineData(10, 8.0, 7.0)]
+    public void Follow_through_outlasts_the_correction_of_its_input_but_no_other_change(int points, params double?[] changes)
+    {
+        var changed = changes.Aggregate(Answers(15, 30), (evidence, value) => evidence.WithChangedAnswer("per-day", (decimal?)value));
+        var stored = changed with { Answers = VerdictJson.ReadAnswers(VerdictJson.Write(changed.Answers)) };
+
+        Assert.Equal(points, Grade(CreateLab(Doubled), stored).Points);
+    }
+
+    [Fact]
+    public void A_correction_does_not_pay_for_what_followed_from_a_made_up_value() =>
+        Assert.Equal(10, Grade(CreateLab(Doubled), Answers(1, 2).WithChangedAnswer("per-day", 7)).Points);
 
     [Theory]
     [InlineData("per-day")]

@@ -345,6 +345,24 @@ public sealed class MistakeReportTests
         Assert.All(passing, mistake => Assert.NotNull(mistake.Suggestion?.Check["created-explicitly"]));
     }
 
+    [Theory]
+    [InlineData("1", "", "Passes")]
+    [InlineData("0", "", "Passes")]
+    [InlineData("1", "fine: [ trivial-answers ]", "Fine")]
+    [InlineData("9092", "", null)]
+    public async Task Trivial_answers_that_earn_points_are_a_warning(string answer, string fine, string? outcome)
+    {
+        var report = await RunAsync($$"""
+            answers: [ { id: port, kind: number, ask: Which one? } ]
+            tasks: [ { id: port, points: 1, ask: Answer., check: { answer-number: { answer: port, equals: {{answer}} } } } ]
+            solution: [ { answer: { answer: port, value: "{{answer}}" } } ]
+            {{fine}}
+            """);
+
+        Assert.Equal((0, 3), (report.Failures.Count, report.Seeds));
+        Assert.Equal(outcome, report.Mistakes.SingleOrDefault(mistake => mistake.Id == "trivial-answers")?.Outcome.ToString());
+    }
+
     private static Mistake Find(MistakeReport report, string id)
     {
         Assert.Empty(report.Failures);

@@ -60,6 +60,7 @@ public sealed class ProgramAttemptTests
     {
         if (!result.SolutionAccepted) yield return $"solution: {result.NotRun}{ProgramLabs.Describe(result.Solution)}";
         if (result.Untouched is { Points: > 0 }) yield return "doing nothing earns points";
+        foreach (var miss in result.Probes.ListMisses()) yield return miss.En;
         foreach (string error in DeservedScores.FindErrors(result)) yield return error;
         foreach (var right in result.Right.Where(right => !right.Accepted))
             yield return $"{right.Name}: {right.Broken}{ProgramLabs.Describe(right.Verdict)}";

@@ -84,11 +84,17 @@ tasks:
       record-batches: { topic: "{topic}", records-per-batch: { at-least: "{least}" } }
     credit:
       - { share: 0.9, holds: true, earned: records }
-      - { share: 0.7, holds: true }
+      - share: 0.7
+        holds: true
+        when:
+          any:
+            - record-count: { topic: "{topic}", at-least: "{=records / 2}" }
+            - record-count: { topic: "{topic}", value: { contains: "{click}" }, at-least: "{least}" }
       # More than the default batch.size holds.
       - share: 0.5
         earned: records
         when: { record-batches: { topic: "{topic}", records-per-batch: { at-least: 150 } } }
+      - { share: 0.2, holds: true }
     hints:
       - when: { record-batches: { topic: "{topic}", records-per-batch: { at-most: 1 } } }
         share: 0
@@ -124,10 +130,16 @@ tasks:
       - { share: 0.9, holds: true, earned: records }
       - share: 0.7
         holds: true
-        when: { record-count: { topic: "{topic}", at-least: "{least}" } }
+        when:
+          any:
+            - record-count: { topic: "{topic}", at-least: "{=records / 2}" }
+            - record-count: { topic: "{topic}", value: { contains: "{click}" }, at-least: "{least}" }
       - share: 0.45
         earned: records
         when: { not: { record-batches: { topic: "{topic}", codec: none } } }
+      - share: 0.3
+        holds: true
+        when: { record-count: { topic: "{topic}", at-least: "{least}" } }
     hints:
       - when: { record-batches: { topic: "{topic}", codec: none } }
         share: 0
@@ -327,3 +339,8 @@ wrong:
       - console: kafka-producer-perf-test.sh --topic {topic} --num-records {=records - 1} --payload-file click.txt --throughput -1 --producer-props compression.type=zstd linger.ms=500 batch.size=262144
     fails: records
     score: [70, 95]
+  - name: a-few-hundred-tiny-records
+    does:
+      - console: kafka-producer-perf-test.sh --topic {topic} --num-records 300 --record-size 1 --throughput -1 --producer-props linger.ms=500 compression.type=zstd
+    fails: [records]
+    score: [5, 35]

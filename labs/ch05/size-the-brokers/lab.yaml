@@ -108,6 +108,11 @@ tasks:
         say:
           ko: "하루를 24초로 계산했습니다. 하루는 86,400초입니다."
           en: "That treats a day as 24 seconds. A day has 86,400 seconds."
+      - when: { answer-number: { answer: stored, equals: "{=stored / 24}", tolerance: 1% } }
+        share: 0.35
+        say:
+          ko: "하루를 3,600초로 계산했습니다. 하루는 86,400초입니다."
+          en: "That treats a day as 3,600 seconds. A day has 86,400 seconds."
       - when: { answer-given: { answer: stored } }
         say:
           ko: "값이 맞지 않습니다. 표에서 저장량을 좌우하는 조건을 빠짐없이 썼는지, 초와 일, MB와 TB를 맞췄는지 확인하세요."
@@ -247,6 +252,11 @@ tasks:
         follows:
           - { answer: brokers, formula: "max(by_disk, by_network) + 1" }
           - { answer: full, formula: "stored * 100 / ({disk} * (brokers - 1))", tolerance: 1% }
+      # Rounding a small percentage to one decimal place changes it by more than 1 %.
+      - share: 0.9
+        follows:
+          - { answer: brokers, formula: "max(by_disk, by_network) + 1" }
+          - { answer: full, formula: "stored * 100 / ({disk} * (brokers - 1))", tolerance: 0.05 }
       - share: 0.45
         follows:
           - { answer: brokers, formula: "max(by_disk, by_network) + 1" }
@@ -532,3 +542,23 @@ wrong:
       - answer: { answer: stored, value: "{=stored / 3}" }
     fails: stored
     score: [0, 25]
+  - name: an-hour-for-a-day
+    does:
+      - answer: { answer: stored, value: "{=round(stored / 24, 3)}" }
+      - answer: { answer: by-disk, value: "{=ceil(stored / 24 * 100 / (disk * fill))}" }
+      - answer: { answer: sent, value: "{sent}" }
+      - answer: { answer: by-network, value: "{byNet}" }
+      - answer: { answer: brokers, value: "{=byNet + 1}" }
+      - answer: { answer: full, value: "{=round(stored / 24 * 100 / (disk * byNet), 1)}" }
+    fails: [stored]
+    score: [60, 90]
+  - name: ones-and-one-division
+    does:
+      - answer: { answer: stored, value: "1" }
+      - answer: { answer: by-disk, value: "1" }
+      - answer: { answer: sent, value: "1" }
+      - answer: { answer: by-network, value: "1" }
+      - answer: { answer: brokers, value: "2" }
+      - answer: { answer: full, value: "{=round(100 / disk, 1)}" }
+    fails: [stored, by-disk, by-network, brokers]
+    score: [0, 10]

@@ -142,6 +142,14 @@ tasks:
         say:
           ko: "여유 공간까지 넣은 값입니다. 여기서는 로그의 크기만 적으세요."
           en: "That includes the headroom. Enter only the size of the logs here."
+      - when:
+          any:
+            - answer-number: { answer: logs, equals: "{=daily * ceil(hours / 24) * replicas}", tolerance: 1% }
+            - answer-number: { answer: logs, equals: "{=daily * (ceil(hours / 24) - 1) * replicas}", tolerance: 1% }
+        share: 0.55
+        say:
+          ko: "보존 기간을 일수로 바꿀 때 오차가 생겼습니다. 올리거나 버리지 말고 소수점 아래까지 그대로 쓰세요."
+          en: "The number of days of retention is off. Convert it exactly, without rounding up or down."
       - when: { answer-given: { answer: logs } }
         say:
           ko: "값이 다릅니다. 토픽에 설정된 `retention.ms`를 그대로 썼는지, 밀리초를 바르게 바꾸었는지, 표의 조건 가운데 로그의 크기에 영향을 주는 것을 모두 넣었는지 확인하세요."
@@ -362,3 +370,10 @@ wrong:
       - answer: { answer: disk, value: "{=round(disk / replicas, 3)}" }
     fails: disk
     score: [60, 90]
+  - name: retention-cut-to-whole-days
+    does:
+      - answer: { answer: daily, value: "{=round(daily, 1)}" }
+      - answer: { answer: logs, value: "{=round(daily * (ceil(hours / 24) - 1) * replicas, 1)}" }
+      - answer: { answer: disk, value: "{=round(daily * (ceil(hours / 24) - 1) * replicas * 100 / fill, 1)}" }
+    fails: [logs, disk]
+    score: [55, 90]

@@ -393,3 +393,11 @@ wrong:
       - answer: { answer: log-dir, fact: { log-dir: { topic: "{topic}", partition: "{partition}" } } }
     fails: [part, where]
     score: [70, 95]
+  - name: half-the-records-and-everything-measured
+    does:
+      - console: kafka-producer-perf-test.sh --topic {topic} --num-records 10000 --record-size {size} --throughput -1
+      - answer: { answer: per-record, fact: { bytes-per-record: { topic: "{topic}" } } }
+      - answer: { answer: partition-size, fact: { log-size: { topic: "{topic}", partition: "{partition}" } } }
+      - answer: { answer: log-dir, fact: { log-dir: { topic: "{topic}", partition: "{partition}" } } }
+    fails: [written]
+    score: [65, 95]

@@ -583,3 +583,17 @@ wrong:
       - console: "kafka-topics.sh --describe --topic {topic}"
     fails: [writes, ram, cores, network, window, segments, descriptors, maps, swappiness]
     score: [0, 10]
+  - name: two-replicas-assumed-and-one-answer-corrected
+    does:
+      - answer: { answer: writes, value: "{=round(writes * 2 / 3, 2)}" }
+      - answer: { answer: ram, value: "{=round((ram - 10) * 2 / 3 + 10, 2)}" }
+      - answer: { answer: cores, value: "{cores}" }
+      - answer: { answer: network, value: "{=round(network * (1 + groups) / (2 + groups), 2)}" }
+      - answer: { answer: window, value: "{window}" }
+      - answer: { answer: segments, value: "{=round(segments * 2 / 3)}" }
+      - answer: { answer: descriptors, value: "{=round(segments * 2 / 3) + sockets}" }
+      - answer: { answer: maps, value: "{=round(segments * 2 / 3) * 2}" }
+      - answer: { answer: swappiness, value: "1" }
+      - answer: { answer: writes, value: "{writes}" }
+    fails: [ram, network, segments]
+    score: [55, 90]

@@ -15,7 +15,9 @@ internal static class DeservedScores
     public static void AssertProbesPass(LabDefinition lab, ReplayResult result)
     {
         Assert.Empty(result.Probes.ListMisses().Select(miss => miss.En));
-        Assert.NotNull(result.Probes.Untouched);
+
+        // Where the learner starts the servers, doing nothing leaves no cluster to grade.
+        Assert.Equal(lab.Cluster.Machine, result.Probes.Untouched is null);
         Assert.Equal(lab.For(0).AnswersOn(practice: true).Count > 0, result.Probes.Trivial is not null);
         Assert.Equal(lab.RunsWith is null ? true : null, result.Probes.PassesWithoutPage);
     }

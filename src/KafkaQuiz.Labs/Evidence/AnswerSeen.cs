@@ -26,7 +26,7 @@ public sealed record AnswerSeen(string Text, decimal? Number, DateTimeOffset At)
     {
         if (before is null) return given;
         bool hasNewValue = before.Text.Length > 0 && (before.Number is null || before.Number != given?.Number);
-        var previous = hasNewValue ? new AnswerSeen(before.Text, before.Number, before.At) : before.Previous;
+        var previous = hasNewValue ? before with { Changes = null, Previous = null } : before.Previous;
         if (given is null) return before with { Text = "", Number = null, CountsFrom = null, Previous = previous };
         if (given.Text == before.Text) return before;
         var changed = given with { Changes = (before.Changes ?? 0) + 1, Previous = previous };

@@ -9,18 +9,30 @@ namespace KafkaQuiz.Labs.Scoring;
 /// </summary>
 internal static class Corrections
 {
-    /// <summary>The snapshot with its latest correction undone, then with its latest two undone, and so on.</summary>
+    /// <summary>
+    /// The snapshot without the changes that still wait to be graded, then with its latest correction undone, its latest two, and so on.
+    /// </summary>
     public static IEnumerable<ConditionCache> Undo(Lab lab, ConditionCache conditions)
     {
-        var changed = conditions.Scene.Now.Answers
+        var now = conditions.Scene.Now;
+        var changed = now.Answers
             .Where(answer => answer.Value.Previous is not null)
             .OrderByDescending(answer => answer.Value.At)
-            .ThenBy(answer => answer.Key, StringComparer.Ordinal);
+            .ThenBy(answer => answer.Key, StringComparer.Ordinal)
+            .ToList();
+
         var later = conditions;
-        foreach (var (id, answer) in changed)
+        foreach (var (id, answer) in changed.Where(answer => answer.Value.CountsFrom > now.TakenAt))
         {
-            if (!AnswerKey.IsRight(lab, id, conditions)) continue;
-            var earlier = Replace(later, id, answer.Previous!);
+            // Grading a value that was replaced during its own wait would allow two guesses for one wait.
+            bool wasGraded = answer.Previous!.CountsFrom is not { } from || from <= answer.At;
+            if (wasGraded) later = Replace(later, id, answer.Previous);
+        }
+
+        if (later != conditions) yield return later;
+        foreach (var (id, answer) in changed.Where(answer => AnswerKey.IsRight(lab, answer.Key, conditions)))
+        {
+            var earlier = Replace(later, id, answer.Previous! with { CountsFrom = null });
             if (AnswerKey.IsRight(lab, id, earlier)) continue;
 
             yield return earlier;

@@ -29,12 +29,18 @@ internal sealed class TaskMarker(
     {
         if (task.Scheme is not { } scheme) return null;
         var best = Mark(task, scheme, verdict);
-        foreach (var earlier in BeforeCorrections.Select(marker => marker.Mark(task, scheme, verdict)))
+        foreach (var earlier in BeforeCorrections.Select(marker => marker.MarkAgain(task, scheme, verdict)))
         {
             if (earlier?.Share > (best?.Share ?? verdict.Points / task.Points)) best = earlier;
         }
 
         return best;
+    }
+
+    private Award? MarkAgain(LabTask task, MarkingScheme scheme, TaskVerdict verdict)
+    {
+        bool awaitsAnswer = verdict.Check.Fault?.Cause == NotGradableCause.AnswerWaits;
+        return Mark(task, scheme, awaitsAnswer ? verdict with { Check = CheckGrading.Evaluate(task.Check, conditions.Scene) } : verdict);
     }
 
     private Award? Mark(LabTask task, MarkingScheme scheme, TaskVerdict verdict)

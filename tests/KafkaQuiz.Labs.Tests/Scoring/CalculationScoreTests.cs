@@ -1,7 +1,9 @@
 using System.Globalization;
 using FsCheck.Fluent;
 using KafkaQuiz.Content.Labs;
+using KafkaQuiz.Labs.Checks;
 using KafkaQuiz.Labs.Evidence;
+using KafkaQuiz.Labs.Scoring;
 using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Replays.Probes;
 using KafkaQuiz.Replays.Replay;
@@ -48,7 +50,10 @@ public sealed class CalculationScoreTests
         Assert.False(ProbeResults.IsTooHigh(highest.Score), ProbeResults.DescribeTooHigh(highest).En);
     }
 
-    /// <summary>It starts from a wrong attempt, mixed with another, and corrects the answers one by one in a random order.</summary>
+    /// <summary>
+    /// It starts from a wrong attempt, mixed with another, and corrects the answers one by one in a random order. The score must also
+    /// hold while a correction waits to be graded.
+    /// </summary>
     [Theory]
     [MemberData(nameof(Labs))]
     public void Correcting_an_answer_never_lowers_the_score(string id)
@@ -67,8 +72,10 @@ public sealed class CalculationScoreTests
             foreach (var correction in corrections)
             {
                 decimal before = Score(lab, evidence);
+                bool wasWrong = !AnswerKey.IsRight(lab, correction.Id, new ConditionCache(new Scene(evidence, null)));
+                var savedAt = evidence.TakenAt;
                 evidence = evidence.WithChangedAnswer(correction.Id, Parse(correction));
-                decimal after = Score(lab, evidence);
+                decimal after = Math.Min(Score(lab, evidence), wasWrong ? Score(lab, evidence with { TakenAt = savedAt }) : 100);
                 Assert.True(after >= before, $"Seed {seed}: correcting {correction.Id} lowers {before} to {after}.");
             }
 

@@ -87,6 +87,17 @@ public sealed class MarkingSchemeTests
     }
 
     [Fact]
+    public void While_a_change_waits_only_a_value_that_was_already_graded_earns_credit()
+    {
+        var lab = CreateLab(Doubled);
+        var start = Answers(70, 1);
+        var guessed = Answers(1, 1).WithChangedAnswer("per-day", 70) with { TakenAt = start.TakenAt.AddSeconds(1) };
+
+        Assert.Equal(5, Grade(lab, start.WithChangedAnswer("per-day", 2) with { TakenAt = start.TakenAt }).Points);
+        Assert.Equal(0, Grade(lab, guessed.WithChangedAnswer("per-day", 2) with { TakenAt = start.TakenAt.AddSeconds(6) }).Points);
+    }
+
+    [Fact]
     public void A_correction_does_not_pay_for_what_followed_from_a_made_up_value() =>
         Assert.Equal(10, Grade(CreateLab(Doubled), Answers(1, 2).WithChangedAnswer("per-day", 7)).Points);
 

@@ -140,7 +140,8 @@ internal static class LabTestCommand
             .Select(attempt => attempt.Name);
 
     private static async Task ReplayAsync(
-        IReplayHost host, IEnumerable<LabDefinition> labs, string[] attempts, ProbeReport probes, List<ReplayResult> results, CancellationToken cancel)
+        IReplayHost host, IEnumerable<LabDefinition> labs, string[] attempts, ProbeReport probes, List<ReplayResult> results,
+        CancellationToken cancel)
     {
         var replay = host is PracticeReplayHost ? PracticeReplayHost.CreateParallelReplay() : new LabReplay(host);
         foreach (var lab in labs)

@@ -2,7 +2,7 @@ using KafkaQuiz.Content.Labs;
 
 namespace KafkaQuiz.Labs.Scoring;
 
-/// <summary>Judges a single answer by the parts of the tasks' checks that are about it, although a task may grade several together.</summary>
+/// <summary>Judges one answer by the checks that are about it, although a task may grade several together.</summary>
 internal static class AnswerKey
 {
     public static bool IsRight(Lab lab, string answerId, ConditionCache conditions) => Judge(lab, answerId, conditions.Holds) == true;

@@ -51,7 +51,8 @@ internal sealed class FollowThroughJudge(Lab lab, ConditionCache conditions)
         decimal? right = comparison switch
         {
             AnswerNumber number => number.EqualTo ?? (given < number.AtLeast ? number.AtLeast : number.AtMost),
-            AnswerFact fact when FactReading.TryRead(fact.Fact, conditions.Scene, AnswerChecks.Expected, out var seen, out _) => seen.Number,
+            AnswerFact fact when FactReading.TryRead(fact.Fact, conditions.Scene, AnswerChecks.Expected, out var seen, out _) =>
+                seen.Number,
             _ => null,
         };
         return right is not null && Plausibility.IsPlausible(given, right.Value);

@@ -102,6 +102,7 @@ internal sealed class MistakeTest
         if (parts.FirstOrDefault(part => part.Failures.Count > 0) is { } failed) return failed;
 
         var stepIndexes = mutants.ToDictionary(mutant => mutant.Id, mutant => mutant.StepIndex);
+        var mistakes = ProbeWarnings.RemoveRepeated([.. parts.SelectMany(part => part.Mistakes)], mutants);
         return new MistakeReport
         {
             Seeds = 1 + parts.Sum(part => part.Seeds),
@@ -110,7 +111,7 @@ internal sealed class MistakeTest
             Mistakes =
             [
                 .. changes is null ? [] : new UntoldRequirements(solution, changes).List(),
-                .. parts.SelectMany(part => part.Mistakes).OrderBy(mistake => stepIndexes.GetValueOrDefault(mistake.Id, -1)),
+                .. mistakes.OrderBy(mistake => stepIndexes.GetValueOrDefault(mistake.Id, -1)),
             ],
             Ignored = parts.Sum(part => part.Ignored),
             NotTried = parts.Sum(part => part.NotTried) + Math.Max(0, mutants.Count - MaxMutants),
@@ -125,7 +126,9 @@ internal sealed class MistakeTest
                 $"이름, 숫자, 복제본 배치가 다른 학습자(시드 {lab.Seed})에게는 풀이가 통과하지 않습니다.",
                 $"The solution fails for a learner with other names, numbers and replica placement (seed {lab.Seed}).");
             bool closesPage = lab.Seed == seeds[^1] && OwnLab.IsOwn(lab.Definition.Id);
-            yield return cancel => closesPage ? TryWithoutPageAsync(lab, heading, cancel) : TryCorrectAsync(lab, lab.Solution, heading, cancel);
+            yield return cancel => closesPage
+                ? TryWithoutPageAsync(lab, heading, cancel)
+                : TryCorrectAsync(lab, lab.Solution, heading, cancel);
         }
     }
 

@@ -8,6 +8,8 @@ namespace KafkaQuiz.Replays.Mistakes;
 /// <summary>Puts a missed probe into the report on an instructor's lab. <c>lab test</c> reports those of other labs by itself.</summary>
 internal static class ProbeWarnings
 {
+    private const string TrivialId = "trivial-answers";
+
     /// <param name="untouched">Replays in which nothing was done.</param>
     public static IEnumerable<Mistake> FindTrivialAnswers(IReadOnlyList<AttemptTrace> untouched)
     {
@@ -20,11 +22,21 @@ internal static class ProbeWarnings
             .MaxBy(found => found.Score.Points);
         if (trivial is null || !ProbeResults.IsTooHigh(trivial.Score)) return [];
 
-        const string Id = "trivial-answers";
-        bool isFine = LabEdits.ReadFine(JsonNode.Parse(lab.Definition.Canonical)!).Contains(Id);
+        bool isFine = LabEdits.ReadFine(JsonNode.Parse(lab.Definition.Canonical)!).Contains(TrivialId);
         var description = new LocalizedText("실습을 하지 않고 답만 채움", "Trivial answers without any work");
         var outcome = isFine ? MistakeOutcome.Fine : MistakeOutcome.Passes;
-        return [new Mistake(Id, trivial.TopTask, description, outcome) { Note = ProbeResults.DescribeTooHigh(trivial) }];
+        return [new Mistake(TrivialId, trivial.TopTask, description, outcome) { Note = ProbeResults.DescribeTooHigh(trivial) }];
+    }
+
+    /// <summary>If a task takes a wrong answer, that mutant has the same cause as the trivial answers, and comes with a check.</summary>
+    public static IEnumerable<Mistake> RemoveRepeated(IReadOnlyList<Mistake> mistakes, IEnumerable<Mutant> mutants)
+    {
+        var wrongAnswers = mutants.Where(mutant => mutant.Steps[mutant.StepIndex] is Answer).Select(mutant => mutant.Id).ToHashSet();
+        var lenientTasks = mistakes
+            .Where(mistake => mistake.Outcome is MistakeOutcome.Passes or MistakeOutcome.Fine && wrongAnswers.Contains(mistake.Id))
+            .Select(mistake => mistake.Task)
+            .ToHashSet();
+        return mistakes.Where(mistake => mistake.Id != TrivialId || !lenientTasks.Contains(mistake.Task));
     }
 
     /// <param name="withoutPage">The failed replay of a solution that passes with a page.</param>

@@ -45,7 +45,7 @@ internal static class IncidentReplay
                 Deserves = result.Score,
                 Broken = result.outcome.Problem,
             });
-        var untouched = trials.Zip(outcomes).Where(pair => pair.First.Attempt.Name == LabReplay.Untouched).Select(pair => pair.Second).ToList();
+        var untouched = outcomes.Where((_, index) => trials[index].Attempt.Name == LabReplay.Untouched).ToList();
         var probes = new ProbeResults
         {
             Untouched = untouched.Select(outcome => AttemptScore.From(outcome.Verdict)).MaxBy(score => score?.Points),

@@ -128,7 +128,7 @@ public sealed class LabReplay(IReplayHost host)
     private Task<Played> DoNothingAsync(Lab lab, CancellationToken cancel) =>
         AttemptAsync(lab, [], Untouched, patient: false, Watching.WithPage, cancel);
 
-    /// <summary>On a practice cluster the page stays closed. Only a failure is replayed with a page, to find out whether that is why.</summary>
+    /// <summary>On a practice cluster the page stays closed. Only a failure is replayed with a page, to see if that is why.</summary>
     private async Task<(Played Solution, bool? PassesWithoutPage)> PlaySolutionAsync(Lab lab, CancellationToken cancel)
     {
         if (IsPractice && await TryWithoutPageAsync(lab, cancel) is { Verdict.IsComplete: true } passed) return (passed, true);

@@ -26,7 +26,7 @@ public sealed record ReplayResult(string Lab, string Cluster, bool SolutionAccep
     /// <summary>The verdict where nothing was done for a while: it gives no points. Null where that was not replayed.</summary>
     public LabVerdict? Untouched { get; init; }
 
-    /// <summary>Only on practice clusters, and also for a lab that needs a real program. They are no part of <see cref="IsGood"/>.</summary>
+    /// <summary>Only on practice clusters, also for a lab with a real program. They are no part of <see cref="IsGood"/>.</summary>
     internal ProbeResults Probes { get; init; } = new();
 
     /// <summary>The tasks that earn points where the solution stops before their steps. Only on practice clusters.</summary>

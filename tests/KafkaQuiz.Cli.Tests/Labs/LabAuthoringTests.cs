@@ -82,7 +82,7 @@ public sealed class LabAuthoringTests : IDisposable
     [InlineData("my-lab", false, 0, "경고")]
     [InlineData("my-lab", true, 1, "오류")]
     [InlineData("capacity", false, 1, "오류")]
-    public async Task Trivial_answers_that_pay_are_an_error_in_the_course_and_a_warning_elsewhere(string id, bool strict, int code, string kind)
+    public async Task Trivial_answers_are_an_error_in_the_course_and_a_warning_elsewhere(string id, bool strict, int code, string kind)
     {
         Assert.Equal(0, (await RunAsync("lab", "new", id, "--section", "4.2")).Code);
         string file = Path.Combine(_root, "labs", "ch04", id, "lab.yaml");
@@ -101,7 +101,8 @@ public sealed class LabAuthoringTests : IDisposable
         string head = scaffold[..scaffold.IndexOf("\ntasks:", StringComparison.Ordinal)];
         await File.WriteAllTextAsync(file, $"{head}\n{Tasks}\n", TestContext.Current.CancellationToken);
 
-        var test = await RunAsync("lab", "test", id, "--cluster", "practice", "--attempt", "untouched", strict ? "--strict" : "--no-mutants");
+        string option = strict ? "--strict" : "--no-mutants";
+        var test = await RunAsync("lab", "test", id, "--cluster", "practice", "--attempt", "untouched", option);
 
         Assert.True(test.Code == code, test.Output);
         Assert.Contains($"{id}: {kind}: 실습을 하지 않고 답만 채워도 점수가 1/5 (20%)입니다", test.Output, StringComparison.Ordinal);

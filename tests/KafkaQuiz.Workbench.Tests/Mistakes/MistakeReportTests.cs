@@ -363,6 +363,18 @@ public sealed class MistakeReportTests
         Assert.Equal(outcome, report.Mistakes.SingleOrDefault(mistake => mistake.Id == "trivial-answers")?.Outcome.ToString());
     }
 
+    [Fact]
+    public async Task A_task_that_takes_any_answer_gets_one_warning()
+    {
+        var report = await RunAsync("""
+            answers: [ { id: port, kind: number, ask: Which one? } ]
+            tasks: [ { id: port, points: 1, ask: Answer., check: { answer-given: { answer: port } } } ]
+            solution: [ { answer: { answer: port, value: "9092" } } ]
+            """);
+
+        Assert.NotNull(Assert.Single(report.Mistakes, mistake => mistake.Outcome == MistakeOutcome.Passes).Suggestion);
+    }
+
     private static Mistake Find(MistakeReport report, string id)
     {
         Assert.Empty(report.Failures);

@@ -64,8 +64,9 @@ public sealed class UndoTests(TestSite site) : IClassFixture<TestSite>
         var work = await PracticeSession.StartAsync(site, "two-readers");
         var (group, topic) = (ListNames(work)[0], ListNames(work)[1]);
         string records = new([.. work.Browser.Page.QuerySelector(".lab-task .prose")!.TextContent.Split("레코드 ")[1].TakeWhile(char.IsDigit)]);
-        await work.RunAsync($"kafka-console-consumer.sh {Servers} --topic {topic} --group {group} --from-beginning --max-messages {records}");
-        await RunAndGradeAsync(work, $"echo slip | kafka-console-producer.sh {Servers} --topic {topic}");
+        await work.RunAsync($"echo slip | kafka-console-producer.sh {Servers} --topic {topic}");
+        string withSlip = $"--max-messages {int.Parse(records, provider: null) + 1}";
+        await RunAndGradeAsync(work, $"kafka-console-consumer.sh {Servers} --topic {topic} --group {group} --from-beginning {withSlip}");
         Assert.Equal("done", ListStates(work)[0]);
 
         await work.Browser.SubmitAsync($"{work.Path}/undo");

@@ -212,8 +212,8 @@ questions:
       - { given: { size: 20, saved: 100, sent: 191 }, text: "100" }
     solution:
       text:
-        ko: "`position`은 바이트 위치입니다. 그 뒤에 이미 보낸 줄을 다시 보냅니다."
-        en: "`position` counts bytes. The lines after it that were already sent are sent again."
+        ko: "ASCII 로그에서는 한 문자가 1바이트이므로 `position`이 곧 바이트 위치입니다. 그 뒤에 이미 보낸 줄을 다시 보냅니다."
+        en: "In an ASCII log a character is one byte, so `position` is also the byte position. The lines after it that were already sent are sent again."
       steps:
         - say:
             ko: "오프셋에 반영된 줄"

@@ -9,9 +9,10 @@ internal static class ColumnAssignment
     public static RosterTitles Decide(List<RawRow> rows, RosterOptions options)
     {
         var found = RosterTitles.Find(rows);
-        if (found is null && AcceptsUnknownTitles(options)) found = FindUnknownTitles(rows);
+        if (found is not null && FirstRows.ArePerson(found, rows)) found = null;
+        if (found is null && AcceptsUnknownTitles(options)) found = FirstRows.FindUnknownTitles(rows);
         if (found is null) throw new RefusedFileException(RosterRefusalCause.NoTitles);
-        if (rows[found.First].IsTooWide || rows[found.Last].IsTooWide)
+        if (found.HasRow ? rows[found.First].IsTooWide || rows[found.Last].IsTooWide : rows[0].IsTooWide)
             throw new RefusedFileException(RosterRefusalCause.TooManyColumns, RawRow.MostColumns);
 
         var columns = found.Columns.Where(column => !found.Ambiguous.Contains(column.Key)).ToDictionary();
@@ -26,15 +27,6 @@ internal static class ColumnAssignment
     }
 
     public static bool AcceptsUnknownTitles(RosterOptions options) => options.AllowsUnknownTitles || options.Mapping is { Count: > 0 };
-
-    /// <summary>The first of the widest rows, unless it holds a number or an address: then the file has no titles at all.</summary>
-    private static RosterTitles? FindUnknownTitles(List<RawRow> rows)
-    {
-        if (rows.Count < 2) return null;
-        var (index, row) = rows.Take(RosterTitles.Depth).Index().MaxBy(candidate => candidate.Item.Cells.Count(cell => !cell.IsEmpty));
-        bool holdsValues = row.Cells.Any(cell => cell.Text.Contains('@', StringComparison.Ordinal) || cell.Text.Count(char.IsAsciiDigit) >= 5);
-        return holdsValues ? null : new RosterTitles(index, index, new Dictionary<TitleKind, (int Column, string Title)>());
-    }
 
     private static void ResolveLogin(Dictionary<TitleKind, (int Column, string Title)> columns, IEnumerable<RawRow> people)
     {

@@ -22,7 +22,7 @@ internal static class OtherColumns
         if (!withValues) return roster;
 
         var assigned = titles.Columns.Values.Select(column => column.Column).ToHashSet();
-        var others = all.FindAll(found => !assigned.Contains(found.Index) && found.Column.Title.Length > 0);
+        var others = all.FindAll(found => !assigned.Contains(found.Index) && (found.Column.Title.Length > 0 || !titles.HasRow));
         return roster with
         {
             Others = others.ConvertAll(found => found.Column.Title),

@@ -76,6 +76,7 @@ internal sealed partial class RosterExplainer(RosterTitles titles)
         if (email is null && (name is null || number is null) && row.Cells.Any(cell => Footer().IsMatch(Letters().Replace(cell.Text, "")))) return Skipped(row, RosterCause.Footer);
         if (name is null && number is null && email is null && notes.All(note => note.Cause is RosterCause.OddNumber or RosterCause.OpenQuote or RosterCause.Hidden)) return Skipped(row, RosterCause.Nobody);
 
+        if (titles.PossibleTitleRows.Contains(row.Number)) notes.Add(new(RosterCause.MayBeTitles));
         bool hasNames = titles.Columns.Keys.Any(kind => kind is TitleKind.Name or TitleKind.NameAndNumber or TitleKind.FamilyName or TitleKind.GivenName);
         if (name is null && hasNames) notes.Add(new(RosterCause.NoName, RosterField.Name));
         if (number is null && email is null && notes.All(note => note.Field is not (RosterField.Number or RosterField.Email))) notes.Add(new(RosterCause.NameAlone));

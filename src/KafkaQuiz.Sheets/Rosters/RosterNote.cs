@@ -13,7 +13,7 @@ public sealed record RosterNote(RosterCause Cause, RosterField? Field = null, st
     /// <summary>What this means for the row.</summary>
     public RosterVerdict Verdict => Cause switch
     {
-        RosterCause.NotEnrolled => RosterVerdict.Doubtful,
+        RosterCause.NotEnrolled or RosterCause.MayBeTitles => RosterVerdict.Doubtful,
         < RosterCause.NumberTooShort => RosterVerdict.Taken,
         < RosterCause.Empty => RosterVerdict.Doubtful,
         _ => RosterVerdict.Skipped,
@@ -56,6 +56,8 @@ public sealed record RosterNote(RosterCause Cause, RosterField? Field = null, st
         RosterCause.Nobody => new("학번, 이름, 이메일이 모두 없는 행입니다.", "No student number, name or e-mail address."),
         RosterCause.Duplicate => new($"{Row}행과 같은 사람입니다.", $"The same person as in row {Row}."),
         RosterCause.NotEnrolled => new($"학적상태가 '{Value}'입니다.", $"The enrolment status is '{Value}'."),
+        RosterCause.MayBeTitles => new(
+            "열 제목일 수도 있는 행입니다. 사람이 맞으면 선택하세요.", "This row may be the header. Select it if it is a person."),
         RosterCause.MaximumPoints => new("만점이 적힌 행입니다.", "Row of maximum points."),
         RosterCause.AmbiguousTitle => new(
             $"{Of(Language.Ko)} 열이 여러 개여서 읽지 않았습니다. 열을 직접 선택하세요.",
@@ -140,4 +142,7 @@ public enum RosterCause
 
     /// <summary>On the row of titles: several columns have an equally good title for a field, so the field was not read.</summary>
     AmbiguousTitle,
+
+    /// <summary>In a file without known titles, nothing tells whether this row is a person or the titles. The row is doubtful.</summary>
+    MayBeTitles,
 }

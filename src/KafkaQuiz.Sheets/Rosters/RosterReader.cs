@@ -108,7 +108,8 @@ public static class RosterReader
             throw new RefusedFileException(RosterRefusalCause.TooManyPeople, options.MaxPeople);
         if (hasTooManyRows) throw new RefusedFileException(RosterRefusalCause.TooManyRows, options.MostRows);
 
-        var roster = new Roster(null, [], titles.ForPeople(), explained) { IsOwnGradebook = RosterTitles.IsOwnGradebook(rows[titles.First]) };
+        bool isOwnGradebook = titles.HasRow && RosterTitles.IsOwnGradebook(rows[titles.First]);
+        var roster = new Roster(null, [], titles.ForPeople(), explained) { IsOwnGradebook = isOwnGradebook };
         return OtherColumns.Add(roster, rows, titles, options.WithOthers);
     }
 }

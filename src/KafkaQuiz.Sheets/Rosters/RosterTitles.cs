@@ -25,13 +25,16 @@ internal enum TitleKind
 }
 
 /// <summary>The column titles of a roster: where they stand and what the columns hold.</summary>
-/// <param name="First">Index of their first row among the rows read.</param>
+/// <param name="First">Index of their first row among the rows read, or <see cref="NoRow"/>.</param>
 /// <param name="Last">Index of their last row: titles may take two.</param>
 /// <param name="Columns">The column of each kind that was found, and its title.</param>
 internal sealed record RosterTitles(int First, int Last, IReadOnlyDictionary<TitleKind, (int Column, string Title)> Columns)
 {
     /// <summary>Titles are looked for in so many rows. Above them stand a heading, the course and the date, hardly ever more than ten rows.</summary>
     public const int Depth = 50;
+
+    /// <summary>The index of the titles of a file that begins with its first person.</summary>
+    public const int NoRow = -1;
 
     /// <summary>A gradebook of KafkaQuiz begins with number, name, department, group and address.</summary>
     private const int OwnPersonColumns = 5;
@@ -83,6 +86,11 @@ internal sealed record RosterTitles(int First, int Last, IReadOnlyDictionary<Tit
     /// <summary>Kinds for which several columns have an equally good title.</summary>
     public IReadOnlyList<TitleKind> Ambiguous { get; init; } = [];
 
+    /// <summary>The numbers of the rows that are read as people, but may as well be titles.</summary>
+    public IReadOnlyList<int> PossibleTitleRows { get; init; } = [];
+
+    public bool HasRow => First != NoRow;
+
     /// <summary>The row, or two rows, whose titles tell the most; null where none names people.</summary>
     public static RosterTitles? Find(IReadOnlyList<RawRow> rows)
     {
@@ -110,13 +118,17 @@ internal sealed record RosterTitles(int First, int Last, IReadOnlyDictionary<Tit
         .Select(found => new RosterColumn(found.field, found.Value.Title, Letter(found.Value.Column)))];
 
     /// <summary>Whether a row says the titles again. Printed lists do on every page.</summary>
-    public bool StandIn(RawRow row) => Columns.Count > 0 && Columns.Values.All(column => row[column.Column].Text == column.Title);
+    public bool StandIn(RawRow row) =>
+        HasRow && Columns.Count > 0 && Columns.Values.All(column => row[column.Column].Text == column.Title);
 
     private bool NamesPeople => Columns.Keys.Any(kind => kind is <= TitleKind.Email or TitleKind.Login);
 
     /// <summary>The title of a column. Of titles in two rows the lower one stands nearer to the values.</summary>
-    public string TitleOf(IReadOnlyList<RawRow> rows, int column) =>
-        rows[Last][column] is { IsEmpty: false } below ? below.Text : rows[First][column].Text;
+    public string TitleOf(IReadOnlyList<RawRow> rows, int column)
+    {
+        if (!HasRow) return "";
+        return rows[Last][column] is { IsEmpty: false } below ? below.Text : rows[First][column].Text;
+    }
 
     /// <summary>Whether a row has the titles with which KafkaQuiz begins an exported gradebook.</summary>
     public static bool IsOwnGradebook(RawRow row)

@@ -224,6 +224,7 @@ questions:
             gone: [0, 1, 2]
         ```
     answer: "8"
+    quantity: { of: identifier, unit: offset }
     mistakes:
       - when: "5"
         why:
@@ -407,6 +408,7 @@ questions:
       ko: "방송사의 자막 서비스는 자막을 분당 {rate}줄씩 만들어 새 토픽 `subtitles`에 씁니다. 이 토픽을 읽는 앱은 느려서 분당 {app}줄만 읽습니다. {minutes}분 뒤 토픽에 저장되어 있는 자막은 **몇 줄**인가요?"
       en: "A broadcaster's subtitle service makes {rate} lines a minute and writes them to the new topic `subtitles`. The app that reads the topic is slow and manages only {app} lines a minute. **How many lines** does the topic hold after {minutes} minutes?"
     answer: rate * minutes
+    quantity: { of: count, unit: record }
     mistakes:
       - when: "app * minutes"
         why:
@@ -552,6 +554,7 @@ questions:
         A parcel-tracking topic receives {perDay} records a day and retains them for {kept} days. It has been in use for {age} days, and every night a statistics service reads all of that day's records.
         Assume that records are deleted as soon as they expire. **How many records** are in the topic now?
     answer: min(kept, age) * perDay
+    quantity: { of: count, unit: record }
     mistakes:
       - when: "0"
         why:
@@ -624,6 +627,7 @@ questions:
               8: mailing service
         ```
     answer: "5"
+    quantity: { of: count, unit: record }
     mistakes:
       - when: "0"
         why:

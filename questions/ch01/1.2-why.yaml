@@ -33,6 +33,7 @@ questions:
         After a redesign, the email and coupon services read sign-ups from a topic. The API saves the member, writes once to the topic ({write} ms) and responds.
         What is the response time now, in **ms**?
     answer: save + write
+    quantity: time
     unit: ms
     mistakes:
       - when: save + mail + coupon
@@ -99,6 +100,7 @@ questions:
 
         **How many seconds** after ordering does the customer get the order server's answer?
     answer: stock + points
+    quantity: { of: time, unit: s }
     mistakes:
       - when: "stock"
         why:
@@ -181,6 +183,7 @@ questions:
         When ticket sales open, {rate} requests per second are written to a topic for {minutes} minutes. The seat allocation service can handle {done} per second.
         **How many requests** are still waiting at the end of the {minutes} minutes?
     answer: max(0, rate - done) * minutes * 60
+    quantity: { of: count, unit: request }
     mistakes:
       - when: rate * minutes * 60
         why:
@@ -314,6 +317,7 @@ questions:
 
         The Kafka servers have now been doubled, and orders arrive as before. **At least how many** orders a day must the ticket service handle for the backlog to stop growing?
     answer: able + grow
+    quantity: { of: count-rate, unit: record/d }
     mistakes:
       - when: "able"
         why:
@@ -376,6 +380,7 @@ questions:
         A service that sends bank transfer notifications was down for {down} minutes. Transfers keep arriving in the topic at {rate} per second, both during and after the outage. The service can handle {speed} per second.
         After it restarts, how many **minutes** does it take to clear the backlog?
     answer: down * rate / (speed - rate)
+    quantity: time
     unit: min
     mistakes:
       - when: down * rate / speed
@@ -452,6 +457,7 @@ questions:
         Over a long weekend, a newspaper's indexing service was down for {down} hours. It had read every article up to the outage. The articles topic retains records for {kept} hours.
         When the service restarts, **how many hours** of articles have been deleted before it could read them? (Assume that records are deleted as soon as they expire.)
     answer: max(0, down - kept)
+    quantity: time
     unit: h
     mistakes:
       - when: down

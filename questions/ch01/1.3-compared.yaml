@@ -94,6 +94,7 @@ questions:
         A company uses queues that delete each message once it is consumed. {teams} teams need to be notified of every product review, so each team has its own queue with a copy of each message. There are {perDay} reviews a day.
         If a single Kafka topic replaces the queues, **how many fewer** messages are stored per day? (Do not count replicas on other brokers.)
     answer: perDay * (teams - 1)
+    quantity: { of: count-rate, unit: record/d }
     mistakes:
       - when: perDay * teams
         why:
@@ -212,6 +213,7 @@ questions:
       ko: "`tickets` 토픽의 파티션 0, 1, 2에 메시지가 {size}건씩 있고, 오프셋은 파티션마다 0부터 셉니다. 컨슈머 하나가 토픽을 처음부터 읽다가 방금 파티션 {part}의 오프셋 {seen}번 메시지를 받았습니다. 이 메시지를 포함해, 지금까지 받았다고 **확신할 수 있는** 메시지는 몇 건인가요?"
       en: "Partitions 0, 1 and 2 of the topic `tickets` hold {size} messages each, and offsets count from 0 in each partition. A single consumer reads the topic from the start and has just received offset {seen} of partition {part}. Including this one, how many messages can you be **certain** that it has received?"
     answer: seen + 1
+    quantity: { of: count, unit: record }
     mistakes:
       - when: "part * size + seen + 1"
         why:
@@ -299,6 +301,7 @@ questions:
         A navigation app writes {rate} location updates per second to a topic, spread evenly across its 24 partitions. One consumer can handle {each} per second, and the consumers in a group share the partitions.
         What is the **minimum number** of consumers needed to keep up? (Ignore the fact that the partitions may not divide evenly.)
     answer: ceil(rate / each)
+    quantity: { of: count, unit: consumer }
     mistakes:
       - when: floor(rate / each)
         why:

@@ -276,6 +276,7 @@ questions:
 
         What is the **offset** of the record that the last run prints?
     answer: "first + if(other = 'display', second, 0)"
+    quantity: { of: identifier, unit: offset }
     mistakes:
       - when: "0"
         why:
@@ -319,6 +320,7 @@ questions:
         A laundry's label printer reads its jobs from a single-partition topic. It had printed every job up to and including offset {done}, and saved its position, when it ran out of paper.
         The last record in the topic has offset {last}. Now that the paper has been refilled, **how many jobs** are waiting?
     answer: last - done
+    quantity: { of: count, unit: record }
     mistakes:
       - when: last - done + 1
         why:
@@ -369,6 +371,7 @@ questions:
         A vending machine company creates a new single-partition topic and writes {steps} records for each cup it sells. It has sold {cups} cups so far.
         What is the **offset of the last record** in the topic?
     answer: cups * steps - 1
+    quantity: { of: identifier, unit: offset }
     mistakes:
       - when: cups * steps
         why:

@@ -29,6 +29,7 @@ questions:
         On a smart farm, each of {senders} device servers sends its readings directly to each of {receivers} services for analysis, alarms and so on.
         If everything goes through Kafka instead, **how many fewer** connections are there? (Count one connection between Kafka and each server or service.)
     answer: senders * receivers - (senders + receivers)
+    quantity: { of: count, unit: connection }
     mistakes:
       - when: senders * receivers
         why:

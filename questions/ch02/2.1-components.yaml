@@ -76,6 +76,7 @@ questions:
         replication-offset-checkpoint
         ```
     answer: "2"
+    quantity: { of: count, unit: partition }
     mistakes:
       - when: "3"
         why:
@@ -162,6 +163,7 @@ questions:
 
         How many scores are **stored** in the topic?
     answer: if(shut = 1, n0 + n1, if(shut = 2, n1 + n2, n0 + n2))
+    quantity: { of: count, unit: record }
     mistakes:
       - when: "n0 + n1 + n2"
         why:
@@ -303,6 +305,7 @@ questions:
         CCTV analysis results are written at {rate} MB per second to a topic with {partitions} partitions. Each partition receives the same share, and the leaders are spread as evenly as possible across {brokers} brokers.
         How many MB per second does **each broker that leads a partition** receive from producers?
     answer: rate / min(partitions, brokers)
+    quantity: data-rate
     unit: MB/s
     units: { MB/s: 1, MB: 1, MBps: 1 }
     mistakes:
@@ -369,6 +372,7 @@ questions:
       ko: "경기 점수가 늦게 나와서 전광판 그룹의 컨슈머를 {consumers}대로, 브로커를 {brokers}대로 늘렸습니다. 점수 토픽의 파티션은 {parts}개이고, 컨슈머 한 대는 초당 {each}건을 처리합니다. 이 그룹은 초당 **최대 몇 건**을 처리할 수 있나요?"
       en: "Scores appear late, so the scoreboard group was grown to {consumers} consumers and the cluster to {brokers} brokers. The score topic has {parts} partitions, and a consumer handles {each} records a second. **At most how many** records a second can the group handle?"
     answer: parts * each
+    quantity: { of: count-rate, unit: record/s }
     mistakes:
       - when: "consumers * each"
         why:
@@ -526,6 +530,7 @@ questions:
         Partition: 2  Leader: 2        Partition: 5  Leader: 1
         ```
     answer: "1"
+    quantity: { of: identifier, unit: broker }
     mistakes:
       - when: "2"
         why:

@@ -197,6 +197,7 @@ questions:
         703  PARTITION_CHANGE_RECORD  1  isr [2,3,1]
         ```
     answer: if(part = 0, 3, 2)
+    quantity: { of: identifier, unit: broker }
     mistakes:
       - when: "1"
         why:
@@ -443,6 +444,7 @@ questions:
       ko: "파티션이 {parts}개인 KRaft 클러스터입니다. 대기 중인 컨트롤러 한 대가 메타데이터 로그를 {had}번 레코드까지 읽은 뒤 네트워크가 잠깐 끊겼습니다. 다시 연결되었을 때 로그의 마지막 레코드는 {end}번입니다. 이 컨트롤러가 최신 상태가 되려면 레코드를 **몇 건** 읽어야 하나요?"
       en: "A KRaft cluster has {parts} partitions. A standby controller has read the metadata log up to and including record {had} when its network drops briefly. When it reconnects, the last record of the log is number {end}. **How many records** must it read to be up to date?"
     answer: end - had
+    quantity: { of: count, unit: record }
     mistakes:
       - when: "parts"
         why:
@@ -598,6 +600,7 @@ questions:
       en: |
         A stockbroker takes {planned} of its controllers down for maintenance. It must still be able to create topics even if {failed} more fail in the meantime. What is the **minimum number** of controllers it needs?
     answer: 2 * (planned + failed) + 1
+    quantity: { of: count, unit: controller }
     mistakes:
       - when: planned + failed + 1
         why:

@@ -113,6 +113,7 @@ questions:
         A library's loans topic has {partitions} partitions and a replication factor of {copies}, and is spread evenly across {brokers} brokers.
         How many **replicas** does each broker hold? (Leaders count as replicas too.)
     answer: partitions * copies / brokers
+    quantity: { of: count, unit: replica }
     mistakes:
       - when: partitions / brokers
         why:
@@ -161,6 +162,7 @@ questions:
         An underground railway's ticket gates write {rate} MB per second to a topic with a replication factor of {copies}. Each of {groups} consumer groups reads every record without falling behind.
         In total, how many MB per second do the brokers **send to followers and consumers**? (Ignore compression.)
     answer: rate * (copies - 1) + rate * groups
+    quantity: data-rate
     unit: MB/s
     units: { MB/s: 1, MB: 1, MBps: 1 }
     mistakes:
@@ -232,6 +234,7 @@ questions:
         Partition: 3  Leader: 4  Replicas: 4,1,2  Isr: 4,1,2
         ```
     answer: if(part = 0, 2, if(part = 1, 4, 1))
+    quantity: { of: identifier, unit: broker }
     mistakes:
       - when: "3"
         why:
@@ -517,6 +520,7 @@ questions:
         Partition: 2  Leader: 3  Replicas: 3,1,2  Isr: 3,2
         ```
     answer: "1"
+    quantity: { of: identifier, unit: broker }
     mistakes:
       - when: "2"
         why:

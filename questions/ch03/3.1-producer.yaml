@@ -248,6 +248,7 @@ questions:
         A producer collects ticket gate events from a metro system and sends {rate} messages per second, each {size} KB in size, all day.
         Ignoring compression and replication, **how many GB** does it send per day? (1 GB = 1,000,000 KB)
     answer: rate * size * 86400 / 1000000
+    quantity: { of: data-rate, unit: GB/d }
     unit: GB
     units: { GB: 1, MB: 0.001, TB: 1000 }
     tolerance: 1%
@@ -299,6 +300,7 @@ questions:
       ko: "재고 서비스의 프로듀서가 {size} KB짜리 레코드 {count}건을 복제 계수가 {copies}인 토픽에 보냅니다. 이 토픽을 읽는 컨슈머 그룹은 {groups}개인데 지금은 모두 멈춰 있습니다. **프로듀서가** 네트워크로 내보내는 양은 몇 KB인가요? (압축, 재시도, 요청에 붙는 부가 정보는 무시합니다.)"
       en: "The producer of a stock service sends {count} records of {size} KB each to a topic with a replication factor of {copies}. The topic has {groups} consumer groups, all of which are stopped at the moment. How many KB does **the producer** send over the network? (Ignore compression, retries and request overhead.)"
     answer: count * size
+    quantity: { of: data-size, unit: KB }
     mistakes:
       - when: "count * size * copies"
         why:
@@ -747,6 +749,7 @@ questions:
         producer.close(Duration.ZERO);
         ```
     answer: early
+    quantity: { of: count, unit: record }
     mistakes:
       - when: early + late
         why:

@@ -405,6 +405,7 @@ questions:
 
         How many records are in the topic now? (There are no transactions and no compaction.)
     answer: (b0 - a0) + (b1 - a1)
+    quantity: { of: count, unit: record }
     mistakes:
       - when: b0 + b1
         why:
@@ -445,6 +446,7 @@ questions:
       ko: "출입문 기록을 {days}일 동안 보관하려고 합니다. 토픽의 `retention.ms`에 넣을 값은 얼마인가요?"
       en: "A building's door access log must be kept for {days} days. What value should you set for the topic's `retention.ms`?"
     answer: days * 86400000
+    quantity: time
     unit: ms
     mistakes:
       - when: days * 86400

@@ -105,6 +105,7 @@ questions:
         A streaming site's chat messages go to a topic with {partitions} partitions, and each partition receives {rate} MB per second.
         The leaders are spread as evenly as possible across {brokers} brokers. How many MB per second does the broker with the most leaders receive from producers?
     answer: ceil(partitions / brokers) * rate
+    quantity: data-rate
     unit: MB/s
     mistakes:
       - when: partitions * rate
@@ -202,6 +203,7 @@ questions:
         A card payments topic must handle {target} MB per second. In a test, one partition accepted {write} MB per second,
         and one consumer could process {read} MB per second. What is the **minimum number** of partitions for both writes and reads to keep up?
     answer: max(ceil(target / write), ceil(target / read))
+    quantity: { of: count, unit: partition }
     mistakes:
       - when: ceil(target / write)
         why:
@@ -252,6 +254,7 @@ questions:
       ko: "쿠폰 발급이 밀려서 한 그룹의 컨슈머를 {consumers}개로 늘렸습니다. 토픽의 파티션은 {parts}개입니다. 동료가 \"복제본에서도 나누어 읽게\" 복제 계수를 1에서 {copies}로 올렸습니다. 이제 **쉬는** 컨슈머는 몇 개인가요?"
       en: "Coupons are issued too slowly, so a group was grown to {consumers} consumers. The topic has {parts} partitions. A colleague raises the replication factor from 1 to {copies} \"so that the replicas can be shared out too\". How many consumers are **idle** now?"
     answer: consumers - parts
+    quantity: { of: count, unit: consumer }
     mistakes:
       - when: "max(0, consumers - parts * copies)"
         why:
@@ -349,6 +352,7 @@ questions:
 
         A train that was in a tunnel only now sends this partition its reading of 09:{minute}. What **offset** does that record get?
     answer: first + 4
+    quantity: { of: identifier, unit: offset }
     mistakes:
       - when: "first + slot + 1"
         why:

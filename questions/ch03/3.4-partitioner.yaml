@@ -25,6 +25,7 @@ questions:
         A chat topic has {n} partitions. For the key `{key}`, the Java producer computes the murmur2 hash {hash} (with the sign bit cleared).
         **Which partition** do messages with this key go to? Enter its number.
     answer: partition(key, n)
+    quantity: { of: identifier, unit: partition }
     mistakes:
       - when: partition(key, n) + 1
         why:
@@ -86,6 +87,7 @@ questions:
 
         The same producer sends one more record with key `{bus}`. Which **offset** does it get?
     answer: if(bus == 'bus-7', shared + 3, own + 1)
+    quantity: { of: identifier, unit: offset }
     mistakes:
       - when: if(bus == 'bus-7', shared + 1, shared + 3)
         why:
@@ -293,6 +295,7 @@ questions:
         A transfers topic was expanded from {old} to {new} partitions. The murmur2 hash of the key `{key}` is {hash}, and this account's earlier transfers are in partition {=partition(key, old)}.
         Once the producer knows the new partition count, **which partition** does this account's next transfer go to? Enter its number.
     answer: partition(key, new)
+    quantity: { of: identifier, unit: partition }
     mistakes:
       - when: partition(key, old)
         why:
@@ -397,6 +400,7 @@ questions:
         Weather readings are sent to a topic with {n} partitions. The key is the region name, and there are {regions} regions.
         What is the **minimum** number of partitions that receive no readings at all? (The answer may be 0.)
     answer: max(0, n - regions)
+    quantity: { of: count, unit: partition }
     mistakes:
       - when: min(n, regions)
         why:
@@ -530,6 +534,7 @@ questions:
 
         Members make {members} clicks a second, and their many ids spread evenly over the partitions. Visitors who are not signed in make {guests} a second. How many clicks a second does **the busiest partition** receive?
     answer: guests + members / parts
+    quantity: { of: count-rate, unit: record/s }
     mistakes:
       - when: "(guests + members) / parts"
         why:
@@ -566,6 +571,7 @@ questions:
       ko: "사내 채팅을 {teams}개 팀이 씁니다. 팀마다 대화방이 {rooms}개, 사용자가 {users}명이고, 한 사람이 여러 방에서 이야기합니다. 메시지는 파티션이 100개인 토픽에 보내며, **방마다** 대화 순서가 지켜져야 합니다. 팀 ID, 방 ID, 사용자 ID 가운데 이 순서를 지키면서 가장 널리 나뉘는 것을 키로 쓰면, 메시지가 들어가는 파티션은 **많아야 몇 개**인가요? (ID는 모두 회사 전체에서 고유합니다.)"
       en: "A company chat serves {teams} teams. Each team has {rooms} rooms and {users} users, who talk in several rooms. Messages go to a topic of 100 partitions, and must stay in order **within each room**. Of team id, room id and user id, the key is the one that keeps this order and spreads the widest. **At most how many** partitions receive messages? (Every id is unique across the company.)"
     answer: teams * rooms
+    quantity: { of: count, unit: partition }
     mistakes:
       - when: "teams * users"
         why:

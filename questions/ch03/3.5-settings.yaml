@@ -140,6 +140,7 @@ questions:
 
         The producer retries each of these once, with success. **How many records** does the topic hold?
     answer: "sent + if(acks = 'all', 0, unanswered)"
+    quantity: { of: count, unit: record }
     mistakes:
       - when: "sent + if(acks = 'all', unanswered, 0)"
         why:
@@ -278,6 +279,7 @@ questions:
 
         How many KB does a new batch hold when it becomes ready to send? (1 KB = 1,024 bytes. There is no compression, and you can ignore per-record overhead.)
     answer: min(size, rate * linger)
+    quantity: data-size
     unit: KB
     mistakes:
       - when: rate * linger
@@ -444,6 +446,7 @@ questions:
         A factory's sensor service sends {rate} MB per second. `buffer.memory` is {memory} MB, and all other settings are the defaults.
         The producer loses its connection to all the brokers. **After how many seconds** does `send()` start to block instead of returning immediately? (There is no compression, and the buffer starts empty.)
     answer: memory / rate
+    quantity: time
     unit: s
     mistakes:
       - when: memory / rate + 60
@@ -692,6 +695,7 @@ questions:
         }
         ```
     answer: tries
+    quantity: { of: count, unit: time }
     mistakes:
       - when: "1"
         why:

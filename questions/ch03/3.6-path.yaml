@@ -172,6 +172,7 @@ questions:
 
         `linger.ms` is {linger}, and the response arrives {trip} milliseconds after the batch is sent. What is the **maximum number** of records it can send per second? (Ignore all other delays.)
     answer: 1000 / (linger + trip)
+    quantity: { of: count-rate, unit: record/s }
     mistakes:
       - when: round(1000 / trip, 2)
         why:
@@ -262,6 +263,7 @@ questions:
 
         Small batches for partitions {a}, {b} and {c} become ready at the same moment, {times} times per second. **How many** requests per second does the producer make to send them?
     answer: times * (1 + if(b % 3 != a % 3, 1, 0) + if(c % 3 != a % 3 and c % 3 != b % 3, 1, 0))
+    quantity: { of: count-rate, unit: request/s }
     mistakes:
       - when: times * 3
         why:
@@ -658,6 +660,7 @@ questions:
         log(stored.get());
         ```
     answer: memos + photos
+    quantity: { of: count, unit: record }
     mistakes:
       - when: memos
         why:

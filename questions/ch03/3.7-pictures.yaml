@@ -40,6 +40,7 @@ questions:
 
         Over the summer, **all the remaining records** are deleted too. What offset does the first record of the next winter get?
     answer: last + 1
+    quantity: { of: identifier, unit: offset }
     mistakes:
       - when: "0"
         why:
@@ -435,6 +436,7 @@ questions:
 
         During the festival, traffic grows **by the same percentage** on every broker. By what percentage has it grown when the first broker reaches its limit?
     answer: 120 / max(one, two) * 100 - 100
+    quantity: percentage
     unit: "%"
     mistakes:
       - when: 120 / max(one, two) * 100
@@ -504,6 +506,7 @@ questions:
 
         How many calls has the leader written for which it **cannot report success yet**?
     answer: leader - follower
+    quantity: { of: count, unit: record }
     mistakes:
       - when: "0"
         why:
@@ -763,6 +766,7 @@ questions:
 
         At this rate, **how many minutes** after 9:03 does `send()` start to block?
     answer: (32 - start) / grow - 3
+    quantity: time
     unit: min
     mistakes:
       - when: (32 - start) / grow
@@ -978,6 +982,7 @@ questions:
 
         How many MB per second does the leader's broker **send out** for this partition?
     answer: rate * (copies - 1 + 2)
+    quantity: data-rate
     unit: MB/s
     units: { "MB/s": 1, MB: 1 }
     mistakes:
@@ -1114,6 +1119,7 @@ questions:
 
         The same producer sends {more} more reports with the key `lift-4`, and nothing else is written in the meantime. What is the offset of the **last** one?
     answer: p1 + more
+    quantity: { of: identifier, unit: offset }
     mistakes:
       - when: p0 + more
         why:
@@ -1320,6 +1326,7 @@ questions:
 
         At this moment, broker 1's disk fails and broker 2 becomes the leader. **How many** of those acknowledged records are lost?
     answer: leader - follower
+    quantity: { of: count, unit: record }
     mistakes:
       - when: "0"
         why:

@@ -23,6 +23,7 @@ questions:
       ko: "파티션이 하나인 `orders` 토픽에 오프셋 {first}부터 {last}까지 레코드가 있었습니다. 그 뒤 정산 그룹이 오프셋 {done}까지 읽고 처리한 다음 커밋했습니다. 그사이 새로 들어오거나 보존 기간이 지난 레코드는 없습니다. 새 통계 그룹이 가장 오래된 레코드부터 끝까지 읽으면 **몇 건**을 받나요?"
       en: "The single partition of the topic `orders` held offsets {first} to {last}. Then the billing group read and processed up to offset {done}, and committed. No record has arrived or expired since. A new statistics group reads from the oldest record to the end. **How many records** does it receive?"
     answer: last - first + 1
+    quantity: { of: count, unit: record }
     mistakes:
       - when: "last - done"
         why:
@@ -84,6 +85,7 @@ questions:
 
         **Which broker** does it fetch the records from?
     answer: if(part = 0, b0, if(part = 1, b1, b2))
+    quantity: { of: identifier, unit: broker }
     mistakes:
       - when: "b3"
         why:
@@ -468,6 +470,7 @@ questions:
         A topic holds {records} records and no more arrive. One consumer with `max.poll.records={batch:raw}` reads all of them.
         What is the **minimum number** of non-empty `poll()` calls it needs?
     answer: ceil(records / batch)
+    quantity: { of: count, unit: request }
     mistakes:
       - when: floor(records / batch)
         why:
@@ -647,6 +650,7 @@ questions:
         }
         ```
     answer: total / batch
+    quantity: { of: count, unit: time }
     mistakes:
       - when: total
         why:

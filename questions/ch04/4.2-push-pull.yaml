@@ -140,6 +140,7 @@ questions:
         Data then arrives at a steady {rate} KB per second. `fetch.min.bytes` is set to the equivalent of {need} KB, and
         `fetch.max.wait.ms={wait:raw}`. About how many ms after the request does the broker respond?
     answer: min(need * 1000 / rate, wait)
+    quantity: time
     unit: ms
     units: { ms: 1, s: 1000 }
     tolerance: 1%
@@ -202,6 +203,7 @@ questions:
 
         How many fetch requests does this consumer send **in 1 minute** at night? (Ignore network latency.)
     answer: 60000 / wait
+    quantity: { of: count-rate, unit: request/min }
     mistakes:
       - when: "0"
         why:
@@ -309,6 +311,7 @@ questions:
         A consumer is restarted after an outage. It has a backlog of {backlog} records, and {inrate} more arrive every second.
         It processes {outrate} per second. **How many seconds** does it take to catch up?
     answer: backlog / (outrate - inrate)
+    quantity: time
     unit: s
     units: { s: 1, sec: 1, seconds: 1, 초: 1, 분: 60, min: 60 }
     tolerance: 1%

@@ -439,6 +439,7 @@ questions:
       ko: "결제 서비스의 설정을 복사해 알림 서비스를 만들면서 `group.id=payment`를 바꾸지 않았습니다. 결제 컨슈머 {pay}개와 알림 컨슈머 {notify}개가 파티션이 12개인 `orders`만 구독합니다. 주문 {orders}건이 파티션마다 고르게 들어오면, **결제 서비스가 받는** 주문은 몇 건인가요?"
       en: "A notification service was made from a copy of the payment service's settings, and `group.id=payment` was left in. Both subscribe only to `orders`, which has 12 partitions. The number of consumers is {pay} for payment and {notify} for notification. If {orders} orders arrive, spread evenly over the partitions, how many does **the payment service receive**?"
     answer: orders * pay / (pay + notify)
+    quantity: { of: count, unit: record }
     mistakes:
       - when: "orders"
         why:
@@ -546,6 +547,7 @@ questions:
       ko: "파티션이 {parts}개인 `orders` 토픽만 구독하는 그룹이 둘 있습니다. `billing`에는 컨슈머가 {members}개, `audit`에는 {others}개 있습니다. `billing`에서 파티션을 맡고 있던 컨슈머 {gone}개가 종료되었습니다. 파티션을 다시 나눈 뒤 `billing`에서 **쉬는** 컨슈머는 몇 개인가요?"
       en: "Two groups subscribe only to `orders`, which has {parts} partitions: `billing` with {members} consumers and `audit` with {others}. In `billing`, {gone} consumers that owned partitions shut down. Once the partitions are shared out again, how many consumers of `billing` are **idle**?"
     answer: members - gone - parts
+    quantity: { of: count, unit: consumer }
     mistakes:
       - when: "members - parts"
         why:
@@ -724,6 +726,7 @@ questions:
         A consumer group with {consumers} consumers subscribes to a single topic with {partitions} partitions.
         How many consumers get no partition?
     answer: consumers - partitions
+    quantity: { of: count, unit: consumer }
     mistakes:
       - when: "0"
         why:
@@ -767,6 +770,7 @@ questions:
         {records} records come in and every group reads them all. How many records were delivered to consumers in total?
         (There were no restarts or rebalances.)
     answer: records * groups
+    quantity: { of: count, unit: record }
     mistakes:
       - when: records * groups * members
         why:

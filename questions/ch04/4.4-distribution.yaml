@@ -144,6 +144,7 @@ questions:
         A group of {consumers} consumers subscribes to one topic with {partitions} partitions, distributed as evenly as possible.
         How many partitions does the busiest consumer own?
     answer: ceil(partitions / consumers)
+    quantity: { of: count, unit: partition }
     mistakes:
       - when: floor(partitions / consumers)
         why:
@@ -397,6 +398,7 @@ questions:
         What is the **largest** `max.poll.records` that lets the consumer process all the records from one poll, one after another, within that time?
         (Ignore any time spent outside processing.)
     answer: floor(300000 / each)
+    quantity: { of: count, unit: record }
     mistakes:
       - when: ceil(300000 / each)
         why:
@@ -439,6 +441,7 @@ questions:
       ko: "컨슈머 `C2`가 파티션 `P2`의 오프셋 {done}까지 처리한 뒤 갑자기 중단되었습니다. 그룹이 마지막으로 커밋한 `P2`의 오프셋(다음에 읽을 번호)은 {committed}이고, `P2`에는 오프셋 0부터 {last}까지 레코드가 있습니다. 리밸런스로 `P2`를 넘겨받은 `C1`이 끝까지 읽으면 `P2`에서 **몇 건**을 받나요?"
       en: "Consumer `C2` crashes after processing partition `P2` up to offset {done}. The group's last committed offset for `P2` (the next one to read) is {committed}, and `P2` holds offsets 0 to {last}. The rebalance gives `P2` to `C1`, which reads to the end. **How many records** does it get from `P2`?"
     answer: last - committed + 1
+    quantity: { of: count, unit: record }
     mistakes:
       - when: "last - done"
         why:

@@ -57,6 +57,7 @@ questions:
         A consumer has processed `payments-0` up to and including the record at offset {last:raw}.
         Which offset must it commit to resume after a restart without repeating or skipping any records?
     answer: last + 1
+    quantity: { of: identifier, unit: offset }
     mistakes:
       - when: last
         why:
@@ -111,6 +112,7 @@ questions:
         | 1 | {c1:raw} | {e1:raw} |
         | 2 | {c2:raw} | {e2:raw} |
     answer: (e0 - c0) + (e1 - c1) + (e2 - c2)
+    quantity: { of: count, unit: record }
     mistakes:
       - when: e0 + e1 + e2
         why:
@@ -550,6 +552,7 @@ questions:
         the oldest offset left in this partition is {start:raw}. A consumer with `auto.offset.reset=earliest` is started.
         How many records will **never be processed**? (The topic is not compacted and its offsets have no gaps.)
     answer: start - committed
+    quantity: { of: count, unit: record }
     mistakes:
       - when: start - committed - 1
         why:
@@ -809,6 +812,7 @@ questions:
         }
         ```
     answer: last
+    quantity: { of: identifier, unit: offset }
     mistakes:
       - when: last + 1
         why:
@@ -856,6 +860,7 @@ questions:
           process(alarm);
         ```
     answer: end - committed
+    quantity: { of: count, unit: record }
     mistakes:
       - when: "0"
         why:

@@ -170,6 +170,7 @@ questions:
 
         You change it to commit **just once**, after all {n} are stored. How many **ms** does this save per `poll()`?
     answer: (n - 1) * commit
+    quantity: time
     unit: ms
     mistakes:
       - when: n * commit
@@ -561,6 +562,7 @@ questions:
         A consumer uses auto-commit with `auto.commit.interval.ms={interval:raw}` and processes a steady {rate} records per second in the polling thread. It has no backlog, so each `poll()` returns only a few records.
         It is killed just before the next auto-commit. About how many records are **processed again** after the restart?
     answer: rate * interval / 1000
+    quantity: { of: count, unit: record }
     tolerance: 5%
     mistakes:
       - when: rate * interval
@@ -740,6 +742,7 @@ questions:
         A consumer committed offset {committed:raw} and then processed up to and including record {=committed + done - 1},
         but was killed before its next commit. How many records does the consumer that takes over **process again**?
     answer: done
+    quantity: { of: count, unit: record }
     mistakes:
       - when: done - 1
         why:
@@ -779,6 +782,7 @@ questions:
       en: |
         A `poll()` returned 20 records, offsets {first:raw} to {=first + 19}. The first {bad} were processed, but the next one failed, so you want to stop the consumer. Which offset should it commit before exiting so that it resumes **with the failed record** once the problem is fixed?
     answer: first + bad
+    quantity: { of: identifier, unit: offset }
     mistakes:
       - when: first + bad + 1
         why:
@@ -936,6 +940,7 @@ questions:
         }
         ```
     answer: batch - done
+    quantity: { of: count, unit: record }
     mistakes:
       - when: "0"
         why:
@@ -989,6 +994,7 @@ questions:
         }
         ```
     answer: done % batch
+    quantity: { of: count, unit: record }
     mistakes:
       - when: done
         why:
@@ -1257,6 +1263,7 @@ questions:
         }
         ```
     answer: batch
+    quantity: { of: identifier, unit: offset }
     mistakes:
       - when: floor(done / every) * every
         why:

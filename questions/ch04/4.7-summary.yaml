@@ -126,6 +126,7 @@ questions:
 
         Now {more} more groups start reading all of `orders` and committing. How many **committed offsets** does Kafka store for `orders` in total?
     answer: (2 + more) * 4
+    quantity: { of: count, unit: offset }
     mistakes:
       - when: 2 + more
         why:
@@ -227,6 +228,7 @@ questions:
 
         The server running `C1` fails, and the rebalance completes. By how many records does the lag of `billing` now grow **each second**?
     answer: rate - able
+    quantity: { of: count-rate, unit: record/s }
     mistakes:
       - when: "0"
         why:
@@ -329,6 +331,7 @@ questions:
         A topic with {partitions} partitions receives {inrate} records per second, evenly distributed across the partitions.
         One consumer processes {each} per second. What is the **minimum number** of consumers that the group needs to keep the lag from growing?
     answer: ceil(inrate / each)
+    quantity: { of: count, unit: consumer }
     mistakes:
       - when: floor(inrate / each)
         why:
@@ -382,6 +385,7 @@ questions:
 
         What **lag** does the group show now?
     answer: got + more
+    quantity: { of: count, unit: record }
     mistakes:
       - when: "got - done + more"
         why:
@@ -784,6 +788,7 @@ questions:
         With the assignment shown in the figure, the producer sends {n} records, spread evenly over the four partitions.
         How many records do `C1` and `D1` receive **together**?
     answer: n / 2 + n / 4
+    quantity: { of: count, unit: record }
     mistakes:
       - when: n / 2
         credit: 0.3

@@ -51,6 +51,7 @@ questions:
         Partition: 5  Leader: {a:raw}
         ```
     answer: "total / 6 * led"
+    quantity: data-rate
     unit: MB/s
     mistakes:
       - when: "total / 3"
@@ -495,6 +496,7 @@ questions:
         A cluster's {total} replicas are spread evenly over {old} brokers. You add {added} more and want every broker to hold the same number,
         with **as few moves as possible**. How many replicas have to move?
     answer: even * added
+    quantity: { of: count, unit: replica }
     mistakes:
       - when: total / old * added
         why:

@@ -114,6 +114,7 @@ questions:
       en: |
         A broker receives writes at {rate} MB/s, and consumers are at most {minutes} minutes behind. How many **GB** of page cache are needed so that consumers never have to wait for the disk? (1 GB = 1000 MB)
     answer: rate * minutes * 60 / 1000
+    quantity: data-size
     unit: GB
     units: { GB: 1, MB: 0.001 }
     tolerance: 1%

@@ -44,6 +44,7 @@ questions:
         0000000000000000{fourth:raw}.log
         ```
     answer: wanted - if(wanted > fourth, fourth, if(wanted > third, third, second))
+    quantity: { of: count, unit: record }
     mistakes:
       - when: wanted
         why:
@@ -107,6 +108,7 @@ questions:
         7400.log    2 days ago     just now
         ```
     answer: if(days = 3, 5200, if(days = 5, 3500, 1800)) - 600
+    quantity: { of: count, unit: record }
     mistakes:
       - when: if(days = 3, 7400, if(days = 5, 5200, 3500)) - 600
         why:
@@ -216,6 +218,7 @@ questions:
         offset: 1119 position: 81025
         ```
     answer: if(wanted >= 1103, 64820, if(wanted >= 1087, 48615, 32410))
+    quantity: { of: data-size, unit: B }
     mistakes:
       - when: if(wanted >= 1103, 81025, if(wanted >= 1087, 64820, 48615))
         why:

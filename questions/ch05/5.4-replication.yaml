@@ -110,6 +110,7 @@ questions:
         A producer with `acks=all` writes to a topic with replication factor {rf} and `min.insync.replicas={minisr}`. All replicas are in the ISR, and the controllers run on separate servers.
         What is the **maximum number** of brokers hosting a replica that can fail, in any combination, without stopping writes?
     answer: rf - minisr
+    quantity: { of: count, unit: broker }
     mistakes:
       - when: rf - 1
         why:
@@ -390,6 +391,7 @@ questions:
             to: {behind}
         ```
     answer: copied
+    quantity: { of: identifier, unit: offset }
     mistakes:
       - when: end
         why:
@@ -772,6 +774,7 @@ questions:
         Producers have written {data} GB to a topic with replication factor {rf}. All of it is kept, spread evenly over {brokers} brokers.
         How many **GB** does the topic take up on one broker, on average?
     answer: data * rf / brokers
+    quantity: data-size
     unit: GB
     units: { GB: 1, MB: 0.001, TB: 1000 }
     tolerance: 1%

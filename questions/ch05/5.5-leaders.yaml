@@ -79,6 +79,7 @@ questions:
       en: |
         A team is used to a database in which the primary handles all writes and the standbys only replicate it. It now runs Kafka with {brokers} brokers and one topic, which has {partitions} partitions and replication factor 3. Leaders are spread as evenly as possible. How many brokers take writes directly from producers?
     answer: "min(brokers, partitions)"
+    quantity: { of: count, unit: broker }
     mistakes:
       - when: "1"
         why:
@@ -529,6 +530,7 @@ questions:
         Leadership of {partitions} partitions is spread evenly across {brokers} brokers. One broker stops, and the others take over its share evenly.
         **How many more** partitions does each remaining broker lead than before?
     answer: times
+    quantity: { of: count, unit: partition }
     mistakes:
       - when: partitions / (brokers - 1)
         why:

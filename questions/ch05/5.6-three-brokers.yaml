@@ -310,6 +310,7 @@ questions:
         A topic for auction bids has replication factor {rf} and a `min.insync.replicas` of 2. At the moment, all but {behind} of each partition's replicas are keeping up and are in the ISR.
         A bid written with `acks=all` has just been acknowledged. What is the **minimum number** of brokers that have it?
     answer: rf - behind
+    quantity: { of: count, unit: broker }
     mistakes:
       - when: "2"
         why:
@@ -628,6 +629,7 @@ questions:
         A cluster has {nodes} nodes, each acting as both broker and controller. Topics have replication factor {rf} and a `min.insync.replicas` of {minisr}, and producers use `acks=all`.
         What is the maximum number of nodes that can fail, **in any combination**, while all topics remain writable and new leaders can still be elected?
     answer: min(floor((nodes - 1) / 2), rf - minisr)
+    quantity: { of: count, unit: broker }
     mistakes:
       - when: floor((nodes - 1) / 2)
         why:

@@ -271,6 +271,7 @@ questions:
             to: {behind}
         ```
     answer: last - behind
+    quantity: { of: count, unit: record }
     mistakes:
       - when: behind + 1
         why:

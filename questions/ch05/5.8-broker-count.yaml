@@ -29,6 +29,7 @@ questions:
       en: |
         An app produces {daily} GB of usage data per day, which is retained for {days} days with replication factor 3. Each broker has a 2,000 GB disk that may be filled **up to 70%**. Considering only disk space, what is the **minimum number** of brokers?
     answer: ceil(daily * days * 3 / 1400)
+    quantity: { of: count, unit: broker }
     mistakes:
       - when: ceil(daily * days * 3 / 2000)
         why:
@@ -252,6 +253,7 @@ questions:
         A bus arrival information service makes {total} requests per second at peak. One broker can handle {each}.
         What is the **minimum number** of brokers needed to serve all requests with one broker down? Requests are spread evenly.
     answer: ceil(total / each) + 1
+    quantity: { of: count, unit: broker }
     mistakes:
       - when: ceil(total / each)
         why:

@@ -489,6 +489,7 @@ questions:
         4. `{op2:raw}`
         5. Send {third:raw} records.
     answer: "if(two = 2, third, if(one = 2, second + third, first + second + third))"
+    quantity: { of: count, unit: record }
     mistakes:
       - when: "first + second + third"
         why:

@@ -421,6 +421,7 @@ questions:
         greetings:2:{c:raw}
         ```
     answer: "a + b + c + sent"
+    quantity: { of: count, unit: record }
     mistakes:
       - when: "a + b + c + sent - read"
         why:

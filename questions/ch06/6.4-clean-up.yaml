@@ -250,6 +250,7 @@ questions:
         | kafka-3 | the container | {m3:raw} |
         | kafka-4 | the container | {m4:raw} |
     answer: "if(volume = 1, m2, m1) + if(box = 3, m4, m3)"
+    quantity: { of: count, unit: record }
     mistakes:
       - when: "if(box = 3, m4, m3)"
         why:
@@ -354,6 +355,7 @@ questions:
         | kafka-3 | {state3:raw} | {m3:raw} MB |
         | kafka-4 | {state4:raw} | {m4:raw} MB |
     answer: "if(r = 0, m2 + m3, if(r = 1, m3 + m4, if(r = 2, m4 + m1, m1 + m2)))"
+    quantity: data-size
     unit: MB
     mistakes:
       - when: "m1 + m2 + m3 + m4 - gone"

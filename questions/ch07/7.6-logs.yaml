@@ -41,6 +41,7 @@ questions:
         log.retention.hours={hours:raw}
         ```
     answer: "if(hidden = 1, mid, short)"
+    quantity: { of: time, unit: h }
     mistakes:
       - when: "hours"
         why:
@@ -72,6 +73,7 @@ questions:
       ko: "브로커가 레코드를 {days}일 동안 보관하도록 `log.retention.minutes`에 넣을 값은 얼마인가요?"
       en: "What value of `log.retention.minutes` keeps records for {days} days?"
     answer: days * 1440
+    quantity: { of: time, unit: min }
     mistakes:
       - when: days * 24
         why:
@@ -167,6 +169,7 @@ questions:
       ko: "파티션마다 {gib} GiB까지만 남기려면 `log.retention.bytes`에 얼마를 넣어야 하나요? (1 GiB = 1,073,741,824바이트)"
       en: "What value of `log.retention.bytes` retains up to {gib} GiB per partition? (1 GiB = 1,073,741,824 bytes)"
     answer: gib * 1073741824
+    quantity: { of: data-size, unit: B }
     mistakes:
       - when: gib * 1000000000
         why:

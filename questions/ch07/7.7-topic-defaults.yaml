@@ -353,6 +353,7 @@ questions:
       en: |
         A topic for drone footage will receive {rate} MB/s. It is read by a regular consumer group in which each consumer can process {each} MB/s. What is the **minimum** number of partitions that lets the group keep up?
     answer: ceil(rate / each)
+    quantity: { of: count, unit: partition }
     mistakes:
       - when: rate
         why:

@@ -327,6 +327,7 @@ questions:
       ko: "브로커가 레코드를 {mib} MiB까지 받게 하려면 `message.max.bytes`에 얼마를 넣어야 하나요? (1 MiB = 1,048,576바이트)"
       en: "What value of `message.max.bytes` lets brokers accept records of up to {mib} MiB? (1 MiB = 1,048,576 bytes)"
     answer: mib * 1048576
+    quantity: { of: data-size, unit: B }
     mistakes:
       - when: mib * 1000000
         why:
@@ -406,6 +407,7 @@ questions:
         retention.ms={=if(forever = 0, -1, days * 86400000):raw}
         ```
     answer: "if(forever = 0, age, days)"
+    quantity: { of: time, unit: d }
     mistakes:
       - when: "age"
         why:

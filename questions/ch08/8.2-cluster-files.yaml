@@ -329,6 +329,7 @@ questions:
 
         How many **named volumes** are created when you start the cluster?
     answer: 3 + brokers
+    quantity: { of: count, unit: volume }
     mistakes:
       - when: brokers
         why:

@@ -233,6 +233,7 @@ questions:
 
         How many records does the topic contain?
     answer: stop + rest
+    quantity: { of: count, unit: record }
     mistakes:
       - when: rest
         why:

@@ -286,6 +286,7 @@ questions:
         docker compose down{=if(flag = 1, ' --remove-orphans', ''):raw}
         ```
     answer: "if(flag = 1, others, others + dropped)"
+    quantity: { of: count, unit: container }
     mistakes:
       - when: "if(flag = 1, others + dropped, others)"
         why:
@@ -377,6 +378,7 @@ questions:
       en: |
         Producers have sent {data} GB of records, which three nodes store with a replication factor of 3. The nodes share one 0.4 GB image. Roughly how many GB are freed if you also remove the volumes? (The image is kept.)
     answer: data * 3
+    quantity: data-size
     unit: GB
     mistakes:
       - when: data
@@ -494,6 +496,7 @@ questions:
         | Tuesday | {second:raw} | `{op2}` |
         | Wednesday | {third:raw} | – |
     answer: "if(two = 2, third, if(one = 2, second + third, first + second + third))"
+    quantity: { of: count, unit: topic }
     mistakes:
       - when: "first + second + third"
         why:

@@ -27,6 +27,7 @@ questions:
       en: |
         A disk is handling {iops} writes per second, each of {size} KB. What is its throughput in MB/s? (1 MB = 1,000 KB)
     answer: iops * size / 1000
+    quantity: data-rate
     unit: MB/s
     units: { "MB/s": 1, MB: 1 }
     mistakes:
@@ -74,6 +75,7 @@ questions:
 
         An application writes continuously, {size} KB at a time. What is the most it can write **in one minute**, in MB? (1 MB = 1,000 KB)
     answer: min(3000 * size / 1000, 125) * 60
+    quantity: { of: data-rate, unit: MB/min }
     unit: MB
     units: { MB: 1, GB: 1000 }
     mistakes:
@@ -125,6 +127,7 @@ questions:
 
         The disk is rated at 10,000 IOPS. What is the maximum number of writes per second that this system can achieve?
     answer: 1000 / latency
+    quantity: { of: count-rate, unit: operation/s }
     mistakes:
       - when: "10000"
         why:
@@ -379,6 +382,7 @@ questions:
       en: |
         A server with {memory} GB of memory runs one broker with a JVM heap of {heap} GB. The operating system and everything else take 2 GB, and the broker writes {rate} MB/s. By about **how many seconds** can a consumer fall behind and still be served without disk reads? (1 GB = 1,000 MB)
     answer: "(memory - heap - 2) * 1000 / rate"
+    quantity: { of: time, unit: s }
     mistakes:
       - when: "heap * 1000 / rate"
         why:
@@ -502,6 +506,7 @@ questions:
       ko: "브로커가 {size}바이트짜리 레코드를 초당 {rate}건 저장합니다. 레코드를 빈틈없이 이어 붙여 4,096바이트 블록을 한 번에 하나씩 쓴다면, 최소 몇 IOPS가 필요한가요? 정수로 답하세요."
       en: "A broker stores {rate} records of {size} bytes per second. They are packed without gaps into blocks of 4,096 bytes, and each write is one block. How many IOPS does it need at least? Give a whole number."
     answer: ceil(rate * size / 4096)
+    quantity: count-rate
     unit: IOPS
     mistakes:
       - when: floor(rate * size / 4096)

@@ -208,6 +208,7 @@ questions:
 
         What is the minimum number of volumes you need?
     answer: ceil(need / limit)
+    quantity: { of: count, unit: volume }
     mistakes:
       - when: floor(need / limit)
         why:
@@ -329,6 +330,7 @@ questions:
 
         **How many minutes** does this take? (1 GB = 1,000 MB; ignore new records.)
     answer: size * 1000 / rate / 60
+    quantity: time
     unit: min
     tolerance: 1%
     mistakes:
@@ -465,6 +467,7 @@ questions:
         | A | 125 MB/s | 40 dollars |
         | B | 500 MB/s | {fast} dollars |
     answer: min(ceil(need / 125) * 40, fast)
+    quantity: { of: money, unit: USD }
     mistakes:
       - when: "40"
         why:
@@ -509,6 +512,7 @@ questions:
       en: |
         Producers have sent {tb} TB of data, all of it retained, and 1 TB of disk costs {price} dollars a month. With a replication factor of 3, what is the **total** monthly disk cost in dollars?
     answer: tb * price * 3
+    quantity: { of: money, unit: USD }
     mistakes:
       - when: tb * price
         why:

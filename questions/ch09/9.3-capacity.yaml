@@ -31,6 +31,7 @@ questions:
 
         How many GB do the logs take up across the whole cluster? (1 GB = 1,000 MB)
     answer: rate * 86400 * days * replicas / 1000
+    quantity: data-size
     unit: GB
     units: { GB: 1, TB: 1000 }
     tolerance: 1%
@@ -83,6 +84,7 @@ questions:
 
         (1 GB = 1 billion bytes; ignore compression and headers. Round to two decimal places.)
     answer: sensors * size * 8640 / 1000000000
+    quantity: { of: data-rate, unit: GB/d }
     unit: GB
     tolerance: 1%
     mistakes:
@@ -143,6 +145,7 @@ questions:
       en: |
         Bank transfer records amount to {daily} GB per day before compression, and producers compress them to **a third** of that size. They are retained for {days} days with a replication factor of 3, spread evenly across {brokers} brokers. If the disks should be **at most 75%** full, how many GB of disk does each broker need?
     answer: daily * days / brokers / 0.75
+    quantity: data-size
     unit: GB
     units: { GB: 1, TB: 1000 }
     tolerance: 1%
@@ -231,6 +234,7 @@ questions:
         Topic: chat   PartitionCount: {partitions:raw}   ReplicationFactor: 2   Configs: retention.bytes={=gb * 1000000000:raw},retention.ms=-1
         ```
     answer: gb * partitions * 2
+    quantity: data-size
     unit: GB
     mistakes:
       - when: gb

@@ -131,6 +131,7 @@ questions:
 
         If traffic **doubles** next year, how many MB/s must each broker's disk be able to write?
     answer: peak * 3 * 2 / brokers
+    quantity: data-rate
     unit: MB/s
     units: { "MB/s": 1, MB: 1 }
     mistakes:
@@ -202,6 +203,7 @@ questions:
         18-24    {rate4:raw}
         ```
     answer: "peak * factor / brokers"
+    quantity: data-rate
     unit: MB/s
     mistakes:
       - when: "(peak * 2 + 20) / 4 * factor / brokers"
@@ -367,6 +369,7 @@ questions:
         local.retention.ms={=local * 86400000:raw}
         ```
     answer: daily * local * 3
+    quantity: data-size
     unit: GB
     mistakes:
       - when: daily * total * 3

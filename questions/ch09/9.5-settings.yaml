@@ -141,6 +141,7 @@ questions:
       en: |
         A map app's location topic has {parts} partitions and receives {=write * parts} MB/s, spread evenly across them. A broker with {disks} disks hosts **one** of these partitions. How many MB/s does this broker's busiest disk write for the topic?
     answer: write
+    quantity: data-rate
     unit: MB/s
     units: { "MB/s": 1, MB: 1 }
     mistakes:
@@ -193,6 +194,7 @@ questions:
         24 h ago        just now        640 MB
         ```
     answer: "if(hours < 24, a + b + c, if(hours < 48, a + b, a))"
+    quantity: data-size
     unit: MB
     mistakes:
       - when: "if(hours < 24, a + b + c + 640, if(hours < 48, a + b + c, a + b))"
@@ -360,6 +362,7 @@ questions:
       en: |
         `log.dirs` lists {disks} directories, and `num.recovery.threads.per.data.dir` is {threads}. When the broker starts after a crash, what is the maximum number of threads that recover logs?
     answer: disks * threads
+    quantity: { of: count, unit: thread }
     mistakes:
       - when: threads
         why:
@@ -452,6 +455,7 @@ questions:
       en: |
         A disk has plenty of space, but `df -i` keeps rising. The broker has {replicas} replicas, each of which rolls a segment every {minutes} min and retains it for {hours} hours. Counting only the files that every segment has (its log and all of its indexes), how many inodes will they take? (Leave out active segments and files that await deletion.)
     answer: "replicas * (hours * 60 / minutes) * 3"
+    quantity: { of: count, unit: inode }
     mistakes:
       - when: "replicas * hours * 60 / minutes"
         why:

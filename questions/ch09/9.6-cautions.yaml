@@ -332,6 +332,7 @@ questions:
 
         In how many days will the disk be **80%** full?
     answer: (1600 - used) / growth
+    quantity: time
     unit: d
     units: { 일: 1 }
     mistakes:
@@ -500,6 +501,7 @@ questions:
       ko: "브로커에 {each} IOPS짜리 디스크 {disks}개를 JBOD로 구성했습니다. 이 브로커에서 쓰기를 받는 파티션은 {busy}개뿐이고 서로 다른 디스크에 있습니다. 이 파티션들이 쓸 수 있는 IOPS는 모두 합쳐 최대 얼마인가요?"
       en: "A broker has {disks} disks of {each} IOPS each as JBOD. Only {busy} of its partitions receive writes, and they are on different disks. How many IOPS can these partitions use in total, at most?"
     answer: busy * each
+    quantity: count-rate
     unit: IOPS
     mistakes:
       - when: disks * each

@@ -45,6 +45,7 @@ internal static class Samples
             require: [ load > 10, load != 15 ]
             explain: { ko: "{rate} MB를 {days}일, {=load * 86400} MB", en: "{rate} MB for {days} days, {=load * 86400} MB" }
             answer: load * 86400 / 1000
+            quantity: data-size
             unit: GB
             units: { MB: 0.001 }
             tolerance: 1%

@@ -29,6 +29,7 @@ questions:
 
         How many does a new audit service get when it reads from the beginning?
     answer: "recent + if(days > 5, middle, 0) + if(days > 10, old, 0)"
+    quantity: { of: count, unit: record }
     solution:
       text:
         ko: "읽었는지는 상관없습니다. 쓴 지 {days}일이 지나지 않은 이벤트만 모두 남아 있습니다."

@@ -108,6 +108,7 @@ questions:
         `{direct}` directly and waits for it. It then writes the booking to a topic that the other two read, and answers the guest. A
         write to the topic takes {write} ms. Ignoring all else, how many ms does the guest wait?
     answer: "write + if(direct = 'payment', payment, if(direct = 'rooms', rooms, fraud))"
+    quantity: time
     unit: ms
     solution:
       text:

@@ -33,6 +33,7 @@ questions:
 
         Once this consumer is up and reading, {fresh} more are sent. How many messages does it print in all?
     answer: "fresh + if(options = '--from-beginning', stored, if(options = '--group van', 0, stored - saved))"
+    quantity: { of: count, unit: record }
     solution:
       text:
         ko: "저장된 위치가 있으면 거기서 시작합니다. 없으면 `--from-beginning`이 있을 때 처음부터, 없을 때 끝에서 시작합니다."
@@ -233,6 +234,7 @@ questions:
 
         What is the offset of the message that the last run prints?
     answer: "first + if(group = 'oven', third, 0)"
+    quantity: { of: identifier, unit: offset }
     solution:
       text:
         ko: "`oven`으로 실행한 것만 그 그룹의 위치를 옮깁니다. 오프셋은 0부터이므로 그동안 읽은 개수가 곧 다음 오프셋입니다."

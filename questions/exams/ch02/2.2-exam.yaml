@@ -17,6 +17,7 @@ questions:
         A power cut hits a cluster of {controllers} dedicated controllers and {brokers} brokers. All brokers survive, but only {alive}
         of the controllers. At least how many more controllers must come back before topics can be created again?
     answer: "floor(controllers / 2) + 1 - alive"
+    quantity: { of: count, unit: controller }
     solution:
       text:
         ko: "컨트롤러 {controllers}대의 과반수는 {=floor(controllers / 2) + 1}대입니다. 브로커는 세지 않습니다."
@@ -62,6 +63,7 @@ questions:
 
         How many nodes may fail at once, whichever they are, with the quorum still able to change metadata?
     answer: "floor((dedicated + combined - 1) / 2)"
+    quantity: { of: count, unit: broker }
     solution:
       text:
         ko: "쿼럼은 {=dedicated + combined}대입니다. 멈춘 노드가 모두 컨트롤러여도 절반보다 많이 남아야 합니다."
@@ -160,6 +162,7 @@ questions:
         Nodes {first}, {second} and {third} are then switched off. How many more controllers can be switched off while keeping a
         majority?
     answer: "2 - if(first <= 5, 1, 0) - if(third <= 5, 1, 0)"
+    quantity: { of: count, unit: controller }
     solution:
       text:
         ko: "`CurrentVoters` 5대 중 3대가 남아야 합니다. 옵저버는 세지 않고, 활성 컨트롤러가 꺼지면 새로 선출합니다."
@@ -212,6 +215,7 @@ questions:
 
         Next, broker {dead} crashes too. A minute later, how many of the partitions are led by a running broker?
     answer: "if(lost * 2 < controllers, 6, 6 - dead)"
+    quantity: { of: count, unit: partition }
     solution:
       text:
         ko: "컨트롤러의 과반수가 남았으면 모든 파티션에 리더가 생깁니다. 아니면 기존 리더만 유지되고, 브로커 {dead}의 파티션에는 새 리더가 없습니다."
@@ -263,6 +267,7 @@ questions:
 
         How many of these operations needed a majority of the controllers?
     answer: "topics + configs + leaders"
+    quantity: { of: count, unit: operation }
     solution:
       text:
         ko: "토픽, 토픽 설정, 리더는 메타데이터입니다. 레코드와 그룹의 오프셋은 브로커의 토픽에 저장됩니다."

@@ -68,6 +68,7 @@ questions:
 
         How many records does a new group get when it reads from the beginning?
     answer: "left + second"
+    quantity: { of: count, unit: record }
     solution:
       text:
         ko: "파티션마다 다음 오프셋에서 가장 이른 오프셋을 빼서 더합니다. 다른 그룹의 위치는 상관없습니다."
@@ -101,6 +102,7 @@ questions:
         levels, {repairs} for repairs and 365 for payments, neither longer nor shorter. With no other requirement, what is the smallest
         number of topics that can do this?
     answer: "2 + if(battery = 3, 0, 1) + if(repairs = 365, 0, 1)"
+    quantity: { of: count, unit: topic }
     solution:
       text:
         ko: "보존 기간은 토픽 단위이므로 서로 다른 기간마다 토픽이 하나 필요합니다. 기기나 읽는 팀의 수는 상관없습니다."

@@ -34,6 +34,7 @@ questions:
 
         How many partitions does it have now?
     answer: "max(start, first, second)"
+    quantity: { of: count, unit: partition }
     solution:
       text:
         ko: "`--partitions`는 새 총수이고, 현재보다 크지 않으면 거부됩니다. 따라서 가장 큰 수가 남습니다."
@@ -67,6 +68,7 @@ questions:
         partition. One consumer group runs {consumers} consumers, each able to handle {speed} records a second. At most how many records
         a second does the group handle?
     answer: "min(partitions, consumers) * speed"
+    quantity: { of: count-rate, unit: record/s }
     solution:
       text:
         ko: "파티션 하나는 컨슈머 하나가 읽으므로 {=min(partitions, consumers)}개가 일합니다. 복제본은 작업을 나누지 않습니다."

@@ -142,6 +142,7 @@ questions:
 
         You want to fix it by **raising** a single value. What is the smallest new value of that setting?
     answer: "linger + request"
+    quantity: time
     unit: ms
     solution:
       text:

@@ -68,6 +68,7 @@ questions:
         host-c  client.id=worker  group.id=mail
         ```
     answer: "sent * (2 + if(third = 'push', 1, 0) + if(fourth = 'stats', 1, 0))"
+    quantity: { of: count, unit: record }
     mistakes:
       - when: "sent * 5"
         why:

@@ -90,6 +90,7 @@ questions:
         Empty   --to-earliest --dry-run
         ```
     answer: "committed - again - if(mode = 'execute', back, 0)"
+    quantity: { of: identifier, unit: offset }
     mistakes:
       - when: "target - again - if(mode = 'execute', back, 0)"
         why:

@@ -91,6 +91,7 @@ questions:
         t=29  kill -9
         ```
     answer: "base + batch * if(interval = 15, 2, 3)"
+    quantity: { of: identifier, unit: offset }
     mistakes:
       - when: "base + 4 * batch"
         why:

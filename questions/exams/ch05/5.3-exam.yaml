@@ -136,6 +136,7 @@ questions:
         Partition: 3  Leader: 4  Replicas: 4,1  32 GB
         ```
     answer: "if(broker = 1, small + 32, if(broker = 2, small + large, if(broker = 3, large + 25, 57)))"
+    quantity: data-size
     unit: GB
     mistakes:
       - when: "if(broker = 1, small, if(broker = 2, large, if(broker = 3, 25, 32)))"

@@ -81,6 +81,7 @@ questions:
         consumer-y  {plain}     -
         ```
     answer: "rate * (2 + if(producer = 'a', 0, 1) + if(plain = 'a', 0, 1))"
+    quantity: data-size
     unit: GB
     mistakes:
       - when: "rate * (3 + if(producer = 'a', 0, 1) + if(plain = 'a', 0, 1))"

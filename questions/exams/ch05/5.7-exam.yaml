@@ -108,6 +108,7 @@ questions:
         broker {last}  kill -9
         ```
     answer: "if(clean = 3, third, fourth)"
+    quantity: { of: identifier, unit: broker }
     mistakes:
       - when: "if(clean = 3, fourth, third)"
         why:

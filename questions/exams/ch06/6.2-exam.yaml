@@ -88,6 +88,7 @@ questions:
         send 5
         ```
     answer: "third + 5 + if(removed = 1, second, 0)"
+    quantity: { of: count, unit: record }
     mistakes:
       - when: "first + second + third + 5"
         why:

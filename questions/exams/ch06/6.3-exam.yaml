@@ -28,6 +28,7 @@ questions:
         --partitions {third} --replication-factor 1
         ```
     answer: "if(factor = 1, first, second) - 1"
+    quantity: { of: identifier, unit: partition }
     mistakes:
       - when: "third - 1"
         why:

@@ -70,6 +70,7 @@ questions:
         thu   thu-data  50       Up
         ```
     answer: "second + 50 + if(state = 'Up', first, third)"
+    quantity: { of: count, unit: record }
     mistakes:
       - when: "50 + if(state = 'Up', first, third)"
         why:

@@ -141,6 +141,7 @@ questions:
         3       {=second + 70 + slack}      {=second + 110}      {=second + 150}
         ```
     answer: "overlap"
+    quantity: time
     unit: s
     mistakes:
       - when: "0"

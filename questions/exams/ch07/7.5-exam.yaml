@@ -76,6 +76,7 @@ questions:
         22      {=end - 2}           Observer
         ```
     answer: "end - max(min(second, third), min(max(second, third), fourth))"
+    quantity: { of: identifier, unit: offset }
     mistakes:
       - when: "end - 80"
         why:

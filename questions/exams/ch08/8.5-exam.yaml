@@ -32,6 +32,7 @@ questions:
         Thu  10    docker compose down
         ```
     answer: "third + 10 + if(wiped = 1, second, 0)"
+    quantity: { of: count, unit: record }
     mistakes:
       - when: "0"
         why:

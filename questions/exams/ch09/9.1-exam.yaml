@@ -81,6 +81,7 @@ questions:
         export  150 GB  20 MB/s
         ```
     answer: "far + 20 + if(64 - heap < 35, middle, 0)"
+    quantity: data-rate
     unit: MB/s
     mistakes:
       - when: "far + 20 + if(64 - heap < 35, 0, middle)"

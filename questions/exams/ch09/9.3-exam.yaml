@@ -126,6 +126,7 @@ questions:
         | Retention (days) | 3 | {days} |
         | Compression | `none` | `zstd` |
     answer: "used * days / 2 / shrink"
+    quantity: data-size
     unit: GB
     mistakes:
       - when: "used * days / shrink"

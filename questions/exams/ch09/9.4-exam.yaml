@@ -103,6 +103,7 @@ questions:
         alerts  2           1 GB   -
         ```
     answer: "first * limit + second * own + 2"
+    quantity: data-size
     unit: GB
     mistakes:
       - when: "(first + second) * limit + 2"

@@ -132,6 +132,7 @@ questions:
         /disk1/clicks-1  260  1      35
         ```
     answer: "if(full = 1, video + 260, clicks + 230)"
+    quantity: data-size
     unit: GB
     mistakes:
       - when: "if(full = 1, video + 262, clicks + 232)"

@@ -19,6 +19,7 @@ questions:
       ko: "배차 서비스의 컨슈머는 배포할 때 {minutes}분 동안 멈춥니다. 브로커는 복제분을 포함해 초당 {rate} MB를 씁니다. 그동안 쓴 레코드를 모두 담으려면 페이지 캐시가 몇 GB 필요한가요? (1 GB = 1,000 MB)"
       en: "A dispatch service's consumers pause for {minutes} minutes during a deployment. A broker writes {rate} MB/s, replication included. How many GB of page cache hold everything written during the pause? (1 GB = 1,000 MB)"
     answer: rate * (minutes * 60) / 1000
+    quantity: data-size
     unit: GB
     tolerance: 1%
     mistakes:
@@ -58,6 +59,7 @@ questions:
       ko: "프로듀서들이 브로커 {brokers}대에 모두 합해 초당 {rate} MB를 보냅니다. 복제 계수는 3이고 부하는 고릅니다. **브로커 한 대**가 쓰는 30초 분량을 캐시에 두려면 몇 MB가 필요한가요?"
       en: "Producers send a total of {rate} MB/s to {brokers} brokers. The replication factor is 3 and the load is even. How many MB does **one broker** need to cache 30 seconds of its writes?"
     answer: rate * 3 / brokers * 30
+    quantity: data-size
     unit: MB
     mistakes:
       - when: rate / brokers * 30
@@ -169,6 +171,7 @@ questions:
         Mem:    {total:raw}    7600     300       9       {cache:raw}      {spare:raw}
         ```
     answer: cache / rate
+    quantity: { of: time, unit: s }
     tolerance: 1%
     mistakes:
       - when: "(cache + 7500) / rate"

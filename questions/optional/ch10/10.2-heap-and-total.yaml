@@ -19,6 +19,7 @@ questions:
       ko: "파티션 {partitions}개가 복제 계수 3으로 브로커 {brokers}대에 고르게 놓입니다. 브로커가 가진 복제본 1,000개당 힙 2 GB의 비율로 잡으면, 한 대의 힙은 몇 GB인가요? 반올림하지 마세요."
       en: "{partitions} partitions with replication factor 3 are spread evenly over {brokers} brokers. At a rate of 2 GB of heap per 1,000 replicas on a broker, how many GB of heap does each get? Do not round."
     answer: partitions * 3 / brokers / 1000 * 2
+    quantity: data-size
     unit: GB
     mistakes:
       - when: partitions / brokers / 1000 * 2
@@ -67,6 +68,7 @@ questions:
         12.50  98.31     22   {after}.289
         ```
     answer: "(after - before) / 60 * 100"
+    quantity: percentage
     unit: "%"
     tolerance: 1%
     mistakes:
@@ -167,6 +169,7 @@ questions:
       ko: "힙 {heap} GB, 버퍼를 포함한 힙 밖 메모리 2 GB, 운영 체제 3 GB를 잡았습니다. 여기에 초당 {rate} MB의 쓰기를 {seconds}초 동안 캐시에 두려고 합니다. 서버의 RAM은 최소 몇 GB인가요? (1 GB = 1,000 MB)"
       en: "You allow {heap} GB for the heap, 2 GB for off-heap memory including buffers, and 3 GB for the operating system. Writes of {rate} MB/s should also stay cached for {seconds} seconds. At least how many GB of RAM does the server need? (1 GB = 1,000 MB)"
     answer: heap + 2 + 3 + rate * seconds / 1000
+    quantity: data-size
     unit: GB
     mistakes:
       - when: heap + 5
@@ -208,6 +211,7 @@ questions:
       ko: "한 브로커의 리더들이 {size}바이트 레코드를 초당 {records}건 받습니다. 복제 계수는 3입니다. 레코드가 수신 버퍼에 한 번, 팔로워별 송신 버퍼에 한 번씩 각각 2초 머문다고 가정하면 버퍼는 모두 몇 MB인가요? (1 MB = 1,000,000바이트)"
       en: "The leaders on a broker receive {records} records of {size} bytes per second, with replication factor 3. Assume that a record spends 2 seconds in a receive buffer, and as long in a send buffer for each follower. How many MB of buffers is that? (1 MB = 1,000,000 bytes)"
     answer: records * size / 1000000 * (1 + 2) * 2
+    quantity: data-size
     unit: MB
     mistakes:
       - when: records * size / 1000000 * 4 * 2
@@ -259,6 +263,7 @@ questions:
           KAFKA_HEAP_OPTS: -Xms{heap}g -Xmx{heap}g
         ```
     answer: limit - heap - 1
+    quantity: data-size
     unit: GiB
     mistakes:
       - when: "64 - heap - 1"

@@ -73,6 +73,7 @@ questions:
       ko: "초당 {records}건의 레코드가 요청 하나에 5건씩 들어옵니다. 요청마다 크기와 상관없이 CPU 시간 0.1 ms가 든다고 합시다. 요청 하나에 {batch}건씩 담으면 코어 몇 개 분량을 **아끼나요**? 반올림하지 마세요."
       en: "{records} records per second arrive, 5 to a request. Suppose that a request costs 0.1 ms of CPU time whatever its size. How many cores' worth do you **save** with {batch} records per request? Do not round."
     answer: records / 5 * 0.1 / 1000 - records / batch * 0.1 / 1000
+    quantity: { of: count, unit: core }
     mistakes:
       - when: records / batch * 0.1 / 1000
         why: { ko: "바꾼 뒤에 쓰는 양입니다. 줄어든 양을 구하세요.", en: "That is what remains in use. Find the reduction." }
@@ -120,6 +121,7 @@ questions:
         11106 kafka  20   0  41.2g  6.4g S {cpu}.0  20.6 java
         ```
     answer: cpu / cores
+    quantity: percentage
     unit: "%"
     mistakes:
       - when: cpu / 100
@@ -244,6 +246,7 @@ questions:
         all   {usr}.00    6.00   10.00    2.00    0.00   {=82 - usr}.00
         ```
     answer: rate * 60 / (usr + 6 + 2)
+    quantity: data-rate
     unit: MB/s
     tolerance: 1%
     mistakes:

@@ -19,6 +19,7 @@ questions:
       ko: "브로커 {brokers}대가 피크에 각각 코어 {busy}개 분량을 씁니다. 한 대가 멈추면 그 일이 나머지에 고르게 넘어갑니다. 그때도 사용률이 60% 이하이려면 한 대에 코어가 최소 몇 개 필요한가요?"
       en: "At peak, each of {brokers} brokers keeps {busy} cores busy. If one stops, its work is spread evenly over the rest. At least how many cores does each need to stay at or below 60% even then?"
     answer: ceil(brokers * busy / ((brokers - 1) * 0.6))
+    quantity: { of: count, unit: core }
     mistakes:
       - when: ceil(busy / 0.6)
         why: { ko: "모든 브로커가 살아 있을 때의 값입니다.", en: "That is with all brokers running." }
@@ -67,6 +68,7 @@ questions:
         new      16   2.7   {ipc}
         ```
     answer: rate * (2.7 * ipc / (3 * 1.2))
+    quantity: data-rate
     unit: MB/s
     tolerance: 1%
     mistakes:
@@ -174,6 +176,7 @@ questions:
         RequestHandlerAvgIdlePercent  {idle}
         ```
     answer: ceil(threads * (1 - idle) / 0.6)
+    quantity: { of: count, unit: thread }
     mistakes:
       - when: ceil(threads * (1 - idle) / 0.4)
         why: { ko: "0.4는 노는 비율입니다. 바쁜 비율로 나누세요.", en: "0.4 is the idle share. Divide by the busy share." }
@@ -219,6 +222,7 @@ questions:
         num.io.threads={io}
         ```
     answer: "2 * network + io"
+    quantity: { of: count, unit: thread }
     mistakes:
       - when: network + io
         why: { ko: "리스너가 몇 개인지 보세요.", en: "Look at the number of listeners." }

@@ -19,6 +19,7 @@ questions:
       ko: "게임 로그가 초당 {rate} MB씩 복제 계수 3인 토픽에 들어오고, 그룹 2개가 읽습니다. 브로커 {brokers}대의 부하가 고르다면 한 대는 레코드를 몇 MB/s **수신**하나요?"
       en: "Game logs arrive at {rate} MB/s in a topic with replication factor 3, which 2 groups read. With an even load on {brokers} brokers, how many MB/s of records does each **receive**?"
     answer: rate * 3 / brokers
+    quantity: data-rate
     unit: MB/s
     mistakes:
       - when: rate / brokers
@@ -56,6 +57,7 @@ questions:
       ko: "컨슈머가 4개씩인 그룹 {groups}개가 시세 토픽 전체를 읽습니다. 유입량은 초당 {rate} MB, 복제 계수는 3이고 리더는 브로커 6대에 고르게 있습니다. 한 대의 **송신량**은 몇 MB/s인가요?"
       en: "{groups} groups of 4 consumers each read a whole topic of price quotes. Ingest is {rate} MB/s, the replication factor is 3, and leaders are spread evenly over 6 brokers. How many MB/s does one broker **send**?"
     answer: rate * (2 + groups) / 6
+    quantity: data-rate
     unit: MB/s
     mistakes:
       - when: rate * groups / 6
@@ -109,6 +111,7 @@ questions:
         Topic: bids  Partition: 2  Leader: 1  Replicas: 3,1  Isr: 1,3
         ```
     answer: rate * (1 + groups) * 2
+    quantity: data-rate
     unit: MB/s
     mistakes:
       - when: rate * (1 + groups)
@@ -176,6 +179,7 @@ questions:
       ko: "브로커가 {size}바이트 레코드를 초당 {records}건 내보냅니다. 헤더를 무시하면 몇 Gbps인가요? 소수 둘째 자리까지 구하세요."
       en: "A broker sends out {records} records of {size} bytes per second. Ignoring headers, how many Gbps is that? Give two decimal places."
     answer: records * size / 1000000 * 8 / 1000
+    quantity: data-rate
     unit: "Gbps"
     tolerance: 1%
     mistakes:
@@ -260,6 +264,7 @@ questions:
                 Duplex: Full
         ```
     answer: floor(speed / 8 / rate) - 2
+    quantity: { of: count, unit: group }
     mistakes:
       - when: floor(speed / 8 / rate)
         why: { ko: "팔로워도 같은 카드로 받아 갑니다.", en: "Followers are served through the same card." }
@@ -303,6 +308,7 @@ questions:
       ko: "압축 전 초당 {rate} MB인 로그를 프로듀서가 1/{ratio} 크기로 압축해 보냅니다. 다른 데이터 센터의 그룹 3개가 각각 전부 읽는다면 두 센터 사이의 회선에는 몇 Gbps가 흐르나요? 브로커와 프로듀서는 모두 한 센터에 있습니다. (1 Gbps = 125 MB/s)"
       en: "Producers compress {rate} MB/s of logs to 1/{ratio} of the size. 3 groups in another data center each read all of it. How many Gbps cross the link between the two sites? All brokers and producers are at one site. (1 Gbps = 125 MB/s)"
     answer: rate / ratio * 3 / 125
+    quantity: data-rate
     unit: "Gbps"
     tolerance: 1%
     mistakes:

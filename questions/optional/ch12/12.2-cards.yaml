@@ -18,6 +18,7 @@ questions:
       ko: "클러스터의 송신량은 복제를 포함해 초당 {total} MB이고 고르게 나뉩니다. 한 대가 빠진 채로 같은 양을 보내도 10 Gbps 카드의 60%를 넘지 않으려면 브로커가 최소 몇 대 필요한가요? (1 Gbps = 125 MB/s)"
       en: "A cluster sends {total} MB/s, replication included, spread evenly. At least how many brokers does it need to send the same amount with one of them down, using no more than 60% of their 10 Gbps cards? (1 Gbps = 125 MB/s)"
     answer: ceil(total / (10 * 125 * 0.6)) + 1
+    quantity: { of: count, unit: broker }
     mistakes:
       - when: ceil(total / (10 * 125 * 0.6))
         why: { ko: "이 대수에서 한 대가 빠지면 목표를 넘습니다.", en: "With that many, losing one exceeds the target." }
@@ -53,6 +54,7 @@ questions:
       ko: "초당 {rate} MB를 복제받던 브로커가 {minutes}분 동안 꺼져 있었습니다. 다시 켜면 초당 500 MB로 받을 수 있고, 프로듀서는 계속 같은 속도로 보냅니다. 따라잡는 데 몇 분이 걸리나요? 반올림하지 마세요."
       en: "A broker that replicates {rate} MB/s was off for {minutes} minutes. Once back, it can receive 500 MB/s, while producers carry on at the same rate. How many minutes does it take to catch up? Do not round."
     answer: rate * minutes * 60 / (500 - rate) / 60
+    quantity: { of: time, unit: min }
     tolerance: 1%
     mistakes:
       - when: rate * minutes * 60 / 500 / 60
@@ -111,6 +113,7 @@ questions:
         14:05:56     eth0   {rx:raw}.00   {tx:raw}.00
         ```
     answer: round(tx * 1024 * 8 / 1000000000 / 10 * 100)
+    quantity: percentage
     unit: "%"
     tolerance: 0.5
     mistakes:
@@ -226,6 +229,7 @@ questions:
       ko: "MTU 1,500에서 가득 찬 패킷을 초당 {packets}개 보냅니다. 패킷마다 MTU 중 40바이트는 헤더입니다. 같은 데이터를 MTU 9,000으로 보내면 패킷은 초당 몇 개인가요?"
       en: "With an MTU of 1,500, a broker sends {packets} full packets per second. Headers take 40 bytes of the MTU in each. How many packets per second carry the same data with an MTU of 9,000?"
     answer: packets * (1500 - 40) / (9000 - 40)
+    quantity: { of: count-rate, unit: packet/s }
     tolerance: 1%
     mistakes:
       - when: packets / 6

@@ -32,6 +32,7 @@ questions:
             {n} .timeindex
         ```
     answer: n * 1
+    quantity: { of: count, unit: descriptor }
     mistakes:
       - when: n * 3
         why:
@@ -65,6 +66,7 @@ questions:
       ko: "파드 {pods}개가 각각 `KafkaProducer`를 {each}개씩 만들고, 모든 프로듀서가 파티션 18개에 모두 씁니다. 리더는 브로커 3대에 고르게 있습니다. 부트스트랩 연결을 빼면 **브로커 한 대**에는 이들의 소켓이 몇 개 열리나요?"
       en: "{pods} pods each create {each} instances of `KafkaProducer`, all of which write to all 18 partitions of a topic. The leaders are spread evenly over 3 brokers. Not counting bootstrap connections, how many sockets does **one broker** hold for them?"
     answer: pods * each
+    quantity: { of: count, unit: connection }
     mistakes:
       - when: pods * each / 3
         why:
@@ -117,6 +119,7 @@ questions:
       ko: "크기가 {size} GiB씩인 파티션 {partitions}개를 복제 계수 3으로 브로커 4대에 고르게 둡니다. 세그먼트는 모두 512 MiB이고 브로커마다 연결이 {sockets}개입니다. 한 대가 세그먼트와 연결에 쓰는 디스크립터는 몇 개인가요?"
       en: "{partitions} partitions of {size} GiB each, with replication factor 3, are spread evenly over 4 brokers. Every segment is 512 MiB, and each broker has {sockets} connections. How many descriptors does one broker use for segments and connections?"
     answer: partitions * 3 / 4 * size * 1024 / 512 + sockets
+    quantity: { of: count, unit: descriptor }
     mistakes:
       - when: partitions * 3 / 4 * size * 1024 / 512
         why: { ko: "소켓도 디스크립터입니다.", en: "Sockets are descriptors too." }
@@ -170,6 +173,7 @@ questions:
         segment.ms={roll:raw}
         ```
     answer: keep / roll * held
+    quantity: { of: count, unit: segment }
     tolerance: 3%
     mistakes:
       - when: keep / 86400000 * held
@@ -208,6 +212,7 @@ questions:
       ko: "브로커가 1 GiB짜리 세그먼트 {files}개와 소켓 {sockets}개를 열고 있습니다. 데이터의 양은 그대로 두고 세그먼트 크기를 {size} MiB로 줄입니다. 옛 세그먼트가 모두 삭제된 뒤 둘의 합은 몇 개인가요?"
       en: "A broker has {files} segments of 1 GiB and {sockets} sockets open. You lower the segment size to {size} MiB and keep the same amount of data. What is the sum of the two once all old segments are gone?"
     answer: files * 1024 / size + sockets
+    quantity: { of: count, unit: descriptor }
     mistakes:
       - when: "(files + sockets) * 1024 / size"
         why: { ko: "연결 수는 세그먼트 크기와 상관없습니다.", en: "Connections do not depend on the segment size." }

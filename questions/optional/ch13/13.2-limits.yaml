@@ -41,6 +41,7 @@ questions:
         {used:raw}
         ```
     answer: limit - used
+    quantity: { of: count, unit: descriptor }
     mistakes:
       - when: "100000 - used"
         why:
@@ -144,6 +145,7 @@ questions:
         13:00   {files:raw}     30000
         ```
     answer: "(100000 - files - 30000) / growth"
+    quantity: { of: time, unit: h }
     mistakes:
       - when: "70000 / growth"
         why: { ko: "파일도 같은 한도에 들어갑니다.", en: "Files count towards the same limit." }

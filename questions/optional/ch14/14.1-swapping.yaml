@@ -33,6 +33,7 @@ questions:
         VmSwap:   {swapped:raw} kB
         ```
     answer: swapped / 4 * ms / 1000
+    quantity: { of: time, unit: s }
     tolerance: 1%
     mistakes:
       - when: swapped / 4 * ms / 1000 * 4
@@ -68,6 +69,7 @@ questions:
       ko: "하트비트가 {seconds}초 동안 없으면 브로커를 펜싱하는 클러스터입니다. 스왑 디스크는 4 KiB 페이지를 초당 {iops}개 읽습니다. GC가 다시 읽어야 할 힙이 몇 MiB이면 멈춤이 그 시간에 이르나요? (1 MiB = 1,024 KiB)"
       en: "A cluster fences a broker after {seconds} seconds without a heartbeat. The swap disk reads {iops} pages of 4 KiB per second. How many MiB of heap does a collection have to read back for its pause to last that long? (1 MiB = 1,024 KiB)"
     answer: iops * seconds * 4 / 1024
+    quantity: data-size
     unit: MiB
     mistakes:
       - when: iops * seconds / 1024
@@ -212,6 +214,7 @@ questions:
          2  6  118204   241876  2048 {b:raw}
         ```
     answer: "(a + b) * 5 / 1024"
+    quantity: data-size
     unit: MiB
     mistakes:
       - when: "(a + b) / 1024"
@@ -272,6 +275,7 @@ questions:
         VmSwap:  {swapped:raw} kB
         ```
     answer: swapped / 1024 / used * 100
+    quantity: percentage
     unit: "%"
     tolerance: 1%
     mistakes:

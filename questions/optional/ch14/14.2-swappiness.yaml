@@ -118,6 +118,7 @@ questions:
         vm.swappiness = {now}
         ```
     answer: base
+    quantity: number
     mistakes:
       - when: now
         why: { ko: "명령으로 바꾼 값은 재부팅하면 사라집니다.", en: "A value set by command does not survive a reboot." }
@@ -193,6 +194,7 @@ questions:
         Swap:    8191    {swapped:raw}    {left:raw}
         ```
     answer: swapped + keep - spare
+    quantity: data-size
     unit: MiB
     mistakes:
       - when: swapped + keep - 250

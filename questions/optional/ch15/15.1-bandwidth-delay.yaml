@@ -31,6 +31,7 @@ questions:
         rtt min/avg/max/mdev = {=rtt - 1}.712/{rtt}.000/{rtt}.431/0.204 ms
         ```
     answer: speed / 8 * rtt / 1000
+    quantity: data-size
     unit: MB
     tolerance: 2%
     mistakes:
@@ -84,6 +85,7 @@ questions:
         rtt min/avg/max/mdev = {=rtt - 1}.712/{rtt}.000/{rtt}.431/0.204 ms
         ```
     answer: window * (1000 / rtt) / 1000
+    quantity: data-rate
     unit: MB/s
     tolerance: 2%
     mistakes:
@@ -159,6 +161,7 @@ questions:
       ko: "왕복 {rtt} ms 거리의 클러스터로 초당 {rate} MB를 복사해야 합니다. 회선은 넉넉하지만 연결 하나의 윈도는 0.5 MB로 고정되어 있습니다. 동시에 보내는 연결이 최소 몇 개 필요한가요?"
       en: "You must copy {rate} MB/s to a cluster that is a round trip of {rtt} ms away. The link has ample capacity, but each connection's window is fixed at 0.5 MB. At least how many connections must send in parallel?"
     answer: ceil(rate * rtt / 1000 / 0.5)
+    quantity: { of: count, unit: connection }
     mistakes:
       - when: floor(rate * rtt / 1000 / 0.5)
         why: { ko: "내림하면 목표 속도에 못 미칩니다.", en: "Rounding down falls short of the rate." }
@@ -210,6 +213,7 @@ questions:
         net.ipv4.tcp_mem = {low:raw}  {pressure:raw}  {pages:raw}
         ```
     answer: pages * 4 / 1024 / (2 * size)
+    quantity: { of: count, unit: connection }
     mistakes:
       - when: pages * 4 / 1024 / size
         why: { ko: "연결마다 버퍼가 두 개입니다.", en: "Each connection has two buffers." }
@@ -246,6 +250,7 @@ questions:
       ko: "프로듀서 {producers}개가 연결 하나씩으로 {speed} Gbps 회선을 똑같이 나누어 씁니다. RTT는 {rtt} ms입니다. 함께 회선을 채우려면 연결마다 윈도가 몇 KB여야 하나요? (1 KB = 1,000바이트)"
       en: "{producers} producers, with one connection each, share a {speed} Gbps link equally. The RTT is {rtt} ms. How many KB of window does each need for them to fill the link together? (1 KB = 1,000 bytes)"
     answer: speed * 125 * rtt / producers
+    quantity: data-size
     unit: KB
     tolerance: 1%
     mistakes:

@@ -101,6 +101,7 @@ questions:
         net.ipv4.tcp_rmem = 4096  131072  33554432
         ```
     answer: "min(asked, cap) * 2"
+    quantity: { of: data-size, unit: B }
     mistakes:
       - when: cap
         why:
@@ -247,6 +248,7 @@ questions:
         net.ipv4.tcp_max_syn_backlog = 8192
         ```
     answer: "min(asked, cap)"
+    quantity: { of: count, unit: connection }
     mistakes:
       - when: "max(asked, cap)"
         why:

@@ -41,6 +41,7 @@ questions:
         {total:raw}
         ```
     answer: segments * 2 + other
+    quantity: { of: count, unit: map }
     mistakes:
       - when: segments * 2 + other + mapped
         why: { ko: "이미 매핑된 인덱스를 두 번 셌습니다.", en: "You counted the indexes that are already mapped twice." }
@@ -121,6 +122,7 @@ questions:
       ko: "브로커 5대가 복제 계수 3인 파티션 {partitions}개를 고르게 나누어 가집니다. 복제본마다 세그먼트는 {segments}개입니다. 한 대의 인덱스에 필요한 맵 수에 그 30%를 더하면 몇 개인가요?"
       en: "5 brokers evenly share {partitions} partitions with replication factor 3. Each replica has {segments} segments. How many maps do the indexes of one broker need, with 30% added on top?"
     answer: partitions * 3 / 5 * segments * 2 * 1.3
+    quantity: { of: count, unit: map }
     mistakes:
       - when: partitions * 3 / 5 * segments * 2 * 1.3 / 2
         why: { ko: "세그먼트마다 인덱스가 두 개입니다.", en: "Each segment has two indexes." }
@@ -173,6 +175,7 @@ questions:
         vm.max_map_count = {limit:raw}
         ```
     answer: floor((limit - 1000) / (segments * 2))
+    quantity: { of: count, unit: replica }
     mistakes:
       - when: floor((limit - 1000) / segments)
         why: { ko: "세그먼트 하나가 맵 두 개를 씁니다.", en: "One segment takes two maps." }

@@ -73,6 +73,7 @@ questions:
         {used:raw}
         ```
     answer: "(65530 - used) / (held * 24 / hours * 2)"
+    quantity: { of: time, unit: d }
     tolerance: 1%
     mistakes:
       - when: "(65530 - used) / (held * 24 / hours * 2) * 2"
@@ -151,6 +152,7 @@ questions:
         {other:raw}
         ```
     answer: "(262144 - own) / 2"
+    quantity: { of: count, unit: segment }
     mistakes:
       - when: "(262144 - own - other) / 2"
         why:

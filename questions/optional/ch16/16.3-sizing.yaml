@@ -19,6 +19,7 @@ questions:
       ko: "유입량은 초당 {rate} MB, 복제 계수는 3, 모두 읽는 그룹은 {groups}개입니다. 서버 한 대는 캐시 20,000 MB와 송신 600 MB/s를 쓸 수 있습니다. 쓰기 100초 분량을 캐시에 두고, 한 대가 빠져도 평소의 전체 송신량을 감당하려면 브로커가 최소 몇 대 필요한가요?"
       en: "Ingest is {rate} MB/s with replication factor 3, and {groups} groups read everything. A server offers 20,000 MB of cache and can send 600 MB/s. At least how many brokers keep 100 seconds of writes cached, and can send the usual total traffic with one of them down?"
     answer: "max(ceil(rate * 3 * 100 / 20000), ceil(rate * (2 + groups) / 600) + 1)"
+    quantity: { of: count, unit: broker }
     mistakes:
       - when: "min(ceil(rate * 3 * 100 / 20000), ceil(rate * (2 + groups) / 600) + 1)"
         why: { ko: "두 조건 중 하나만 만족합니다.", en: "That meets only one of the two conditions." }
@@ -96,6 +97,7 @@ questions:
         vm.max_map_count = {maps:raw}
         ```
     answer: "min(files - sockets, (maps - 600) / 2)"
+    quantity: { of: count, unit: segment }
     mistakes:
       - when: "max(files - sockets, (maps - 600) / 2)"
         why: { ko: "그 전에 다른 한도에 닿습니다.", en: "The other limit is reached before that." }
@@ -167,6 +169,7 @@ questions:
       ko: "브로커 {brokers}대에 세그먼트가 {segments}개씩 있습니다. 비용을 줄이려고 두 대를 없애고 그 복제본을 나머지에 고르게 재할당합니다. 세그먼트의 총수가 같다면 한 대의 인덱스에는 맵이 몇 개 필요한가요?"
       en: "Each of {brokers} brokers has {segments} segments. To save money you remove two and reassign their replicas evenly to the rest. With the same total of segments, how many maps do the indexes of one broker need?"
     answer: segments * brokers / (brokers - 2) * 2
+    quantity: { of: count, unit: map }
     mistakes:
       - when: segments * 2
         why: { ko: "장애와 달리 재할당은 복제본을 옮깁니다.", en: "Unlike an outage, a reassignment moves replicas." }

@@ -83,6 +83,7 @@ questions:
         "tasks.max": "{tasks}"
         ```
     answer: "tasks - parts"
+    quantity: { of: count, unit: task }
     mistakes:
       - when: "0"
         why:

@@ -206,6 +206,7 @@ questions:
       ko: "소스가 `JsonConverter`로 초당 {rate}건을 씁니다. 엔벌로프를 포함한 값은 {whole}바이트이고 그중 `payload`의 내용은 {data}바이트입니다. `schemas.enable=false`로 바꾸면 값의 양이 **한 시간에 몇 MB** 줄어드나요? 압축과 복제는 빼고, 1 MB는 1,000,000바이트로 계산합니다."
       en: "A source writes {rate} records a second with `JsonConverter`. With its envelope a value has {whole} bytes, of which the content of `payload` is {data}. How many **MB an hour** does `schemas.enable=false` save? Ignore compression and replication; 1 MB is 1,000,000 bytes."
     answer: "(whole - data) * rate * 3600 / 1000000"
+    quantity: { of: data-rate, unit: MB/h }
     unit: "MB"
     mistakes:
       - when: "data * rate * 3600 / 1000000"

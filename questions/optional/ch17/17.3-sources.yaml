@@ -193,6 +193,7 @@ questions:
         ["meter",{{"filename":"meter.log"}]  {{"position":{position:raw}}
         ```
     answer: "sent - saved"
+    quantity: { of: count, unit: record }
     mistakes:
       - when: "0"
         why:

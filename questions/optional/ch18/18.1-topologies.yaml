@@ -155,6 +155,7 @@ questions:
       ko: "파티션이 {p}개인 토픽을 읽어 `filter`만 하고 내보내는 애플리케이션입니다. `num.stream.threads={t}`로 인스턴스 {n}개를 실행하면 태스크를 받지 못하는 스레드는 모두 몇 개인가요?"
       en: "An application reads a topic with {p} partitions, applies a `filter` and writes the result. You run {n} instances with `num.stream.threads={t}`. How many threads get no task in total?"
     answer: n * t - p
+    quantity: { of: count, unit: thread }
     mistakes:
       - when: 0
         why: { ko: "태스크 하나를 여러 스레드가 나누어 처리하지는 않습니다.", en: "Threads do not share a task." }
@@ -312,6 +313,7 @@ questions:
       ko: "키 `tea`를 {before}건까지 세고 정상 종료한 뒤, 컨테이너와 로컬 상태 폴더를 지웠습니다. 같은 `application.id`로 다시 실행하고 `tea` 레코드 {more}건을 더 처리하면 건수는 얼마인가요?"
       en: "An application counts {before} records with the key `tea` and shuts down cleanly. Its container and local state folder are deleted. It restarts with the same `application.id` and processes {more} more `tea` records. What is the count?"
     answer: before + more
+    quantity: { of: count, unit: record }
     mistakes:
       - when: more
         why: { ko: "상태는 로컬 폴더에만 있는 것이 아닙니다.", en: "The local folder is not the only copy of the state." }

@@ -63,6 +63,7 @@ questions:
       ko: "새 태스크가 타임스탬프(초)가 {a}, {b}, {c}인 레코드를 차례로 처리했습니다. 그 뒤 60초 동안 입력이 없었습니다. 지금 스트림 시간은 몇 초인가요?"
       en: "A new task processes records with the timestamps {a}, {b} and {c} (in seconds), in that order. Then nothing arrives for 60 seconds. What is its stream time now, in seconds?"
     answer: max(a, b)
+    quantity: { of: time, unit: s }
     mistakes:
       - when: c
         why: { ko: "스트림 시간은 뒤로 가지 않습니다.", en: "Stream time never goes back." }
@@ -126,6 +127,7 @@ questions:
             .advanceBy(Duration.ofMinutes({step}))
         ```
     answer: size / step
+    quantity: { of: count, unit: window }
     mistakes:
       - when: 1
         why:
@@ -162,6 +164,7 @@ questions:
         09:00 09:03 09:07 09:15 09:17 09:30
         ```
     answer: 3
+    quantity: { of: count, unit: session }
     mistakes:
       - when: 4
         why:
@@ -203,6 +206,7 @@ questions:
         4       a    10:00:55
         ```
     answer: 2
+    quantity: { of: count, unit: record }
     mistakes:
       - when: 3
         why: { ko: "다른 키의 레코드도 스트림 시간을 앞으로 보냅니다.", en: "Records with other keys advance stream time too." }
@@ -229,6 +233,7 @@ questions:
       ko: "길이 60초, 유예 기간 {grace}초인 텀블링 윈도우입니다. 타임스탬프가 {at}초인 레코드의 윈도우는 스트림 시간이 몇 초가 되면 닫히나요? 시각은 모두 에포크부터 센 초입니다."
       en: "Tumbling windows have a size of 60 seconds and a grace period of {grace} seconds. At what stream time does the window of a record with the timestamp {at} close? All times are seconds since the epoch."
     answer: floor(at / 60) * 60 + 60 + grace
+    quantity: { of: time, unit: s }
     mistakes:
       - when: at + grace
         why:
@@ -298,6 +303,7 @@ questions:
         home@10:00  {last}
         ```
     answer: a + 3 + c
+    quantity: { of: count, unit: record }
     mistakes:
       - when: 2 * a + 3 + c
         why:

@@ -45,6 +45,7 @@ questions:
         rice  null
         ```
     answer: tea + milk
+    quantity: number
     mistakes:
       - when: tea + milk + 7
         why: { ko: "값이 없는 레코드도 테이블을 바꿉니다.", en: "A record without a value changes the table too." }
@@ -250,6 +251,7 @@ questions:
       ko: "상태 크기가 {size} GB이고 파티션이 12개인 상품 테이블을 `GlobalKTable`로 읽습니다. 인스턴스가 {n}개라면 이 테이블의 로컬 상태는 모두 합쳐 몇 GB인가요?"
       en: "A product table has {size} GB of state and 12 partitions. You read it as a `GlobalKTable` in {n} instances. How many GB of local state does it take in all of them together?"
     answer: size * n
+    quantity: data-size
     unit: GB
     mistakes:
       - when: size
@@ -297,6 +299,7 @@ questions:
         10:17  buys   a
         ```
     answer: 2
+    quantity: { of: count, unit: record }
     mistakes:
       - when: 1
         why:

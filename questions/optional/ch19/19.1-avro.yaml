@@ -192,6 +192,7 @@ questions:
          {{"name": "memo", "type": ["null", "string"]}]
         ```
     answer: n + 3
+    quantity: { of: data-size, unit: B }
     mistakes:
       - when: n + 2
         why:
@@ -289,6 +290,7 @@ questions:
       ko: "`int` 필드 하나뿐인 Avro 레코드의 본문이 1바이트이고, 그 바이트를 십진수로 읽으면 {byte}입니다. 필드의 값은 얼마인가요?"
       en: "The body of an Avro record with a single `int` field is 1 byte, whose decimal value is {byte}. What is the value of the field?"
     answer: byte / 2
+    quantity: number
     mistakes:
       - when: byte
         why:

@@ -80,6 +80,7 @@ questions:
         00 00 00 0{high} 0{low} 06 74 65 61
         ```
     answer: high * 256 + low
+    quantity: { of: identifier, unit: schema }
     mistakes:
       - when: high
         why: { ko: "맨 앞의 바이트는 ID에 속하지 않습니다.", en: "The first byte is not part of the id." }
@@ -146,6 +147,7 @@ questions:
       ko: "스키마 정의가 {schema}바이트이고 레코드 하나의 Avro 본문이 {body}바이트입니다. 스키마 ID를 값 앞에 붙이는 와이어 포맷에서 값 하나는 몇 바이트인가요?"
       en: "A schema's definition has {schema} bytes, and a record's Avro body has {body}. How many bytes is the value, in the wire format that prefixes it with the schema id?"
     answer: body + 5
+    quantity: { of: data-size, unit: B }
     mistakes:
       - when: body + 4
         why: { ko: "ID 앞에도 바이트가 있습니다.", en: "Something comes before the id." }
@@ -214,6 +216,7 @@ questions:
         users-value   2        {=first + 3}
         ```
     answer: first + 2
+    quantity: { of: identifier, unit: schema }
     mistakes:
       - when: 2
         why: { ko: "버전은 서브젝트 안에서만 의미가 있습니다.", en: "A version has a meaning only within its subject." }

@@ -192,6 +192,7 @@ questions:
         new: quantity int (default {fallback})
         ```
     answer: fallback
+    quantity: number
     mistakes:
       - when: qty
         why:

@@ -3,24 +3,29 @@ using System.Text.RegularExpressions;
 using KafkaQuiz.Assessment.Texts;
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Expressions;
+using KafkaQuiz.Content.Quantities;
 using KafkaQuiz.Content.Questions;
 
 namespace KafkaQuiz.Assessment.Numbers;
 
 /// <summary>Reads a number that answers a question: within its wording, and in the unit that is asked for. It never sees the key.</summary>
-internal sealed partial class NumberAnswer(Lazy<QuestionContext> context, string? declaredUnit, IReadOnlyDictionary<string, decimal>? units)
+internal sealed partial class NumberAnswer(
+    Lazy<QuestionContext> context, string? declaredUnit, IReadOnlyDictionary<string, decimal>? units, Quantity? stated = null)
 {
     private const RegexOptions Options = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.IgnorePatternWhitespace;
 
     private static readonly LocalizedText notOneNumber = new(
         "답을 숫자 하나로만 입력해 주세요.", "Enter a single number as your answer.");
 
-    private readonly Lazy<string?> unit = new(() => declaredUnit ?? QuestionUnits.FindAsked(context.Value));
+    private readonly Lazy<string?> unit =
+        new(() => stated is null ? declaredUnit ?? QuestionUnits.FindAsked(context.Value) : stated.Measure ?? declaredUnit);
 
     private Dictionary<string, decimal>? statedUnits;
 
+    private bool IsMeasured => stated?.Measure is not null || (declaredUnit is not null && UnitSpellings.StartsWithMeasure(declaredUnit));
+
     public static NumberAnswer For(NumericVariant question) =>
-        new(new(() => QuestionContext.For(question.Ask)), question.Unit, question.Units);
+        new(new(() => QuestionContext.For(question.Ask, question.Quantity)), question.Unit, question.Units, question.Quantity);
 
     /// <returns>The number or what to change, and the number as text if that differs from what was typed.</returns>
     public (decimal? Value, LocalizedText? Problem, string? ReadAs) Read(string typed)
@@ -63,9 +68,12 @@ internal sealed partial class NumberAnswer(Lazy<QuestionContext> context, string
         return null;
     }
 
-    /// <summary>45개 is no answer in milliseconds.</summary>
+    /// <summary>45개 and "45 brokers" are no answers in milliseconds.</summary>
     private bool HasCounter(string text, string core) =>
-        declaredUnit is not null && UnitSpellings.StartsWithMeasure(declaredUnit) && char.IsDigit(core[^1]) && Counted().IsMatch(text);
+        IsMeasured && char.IsDigit(core[^1]) && (Counted().IsMatch(text) || CountsThing(text));
+
+    private static bool CountsThing(string text) => NounAtEnd().Match(text) is { Success: true } noun
+        && UnitTables.Things.Any(thing => thing.IsSpelled(noun.Groups["noun"].Value));
 
     private decimal? ReadQuantity(string text)
     {
@@ -81,7 +89,7 @@ internal sealed partial class NumberAnswer(Lazy<QuestionContext> context, string
             if (isSmallerUnit && smaller < step) return larger + smaller;
         }
 
-        return Convert(quantity) ?? (declaredUnit is null ? NumberReader.Read(quantity).Value : null);
+        return Convert(quantity) ?? (declaredUnit is null && !IsMeasured ? NumberReader.Read(quantity).Value : null);
     }
 
     private decimal? Convert(string quantity) => NumberReader.Read(quantity, unit.Value, units).Value
@@ -98,6 +106,7 @@ internal sealed partial class NumberAnswer(Lazy<QuestionContext> context, string
         if (text.StartsWith(result, StringComparison.Ordinal))
         {
             if (Remarks.IsComment(working, context.Value) || Remarks.Enumerates(working, value)) return result;
+            if (Remarks.AddsUpTo(working, value)) return result;
             if (Remarks.NamesRelatedThing(working, context.Value, isAfterNumber: true)) return result;
         }
 
@@ -150,6 +159,9 @@ internal sealed partial class NumberAnswer(Lazy<QuestionContext> context, string
     [GeneratedRegex(@"[0-9] ?[개건대명번회]")]
     private static partial Regex Counted();
 
+    [GeneratedRegex(@"[0-9] ?(?<noun>\p{L}+)\.?\z")]
+    private static partial Regex NounAtEnd();
+
     [GeneratedRegex(@"\A(none|(하나도[ ]?)?없(음|다|습니다|어요))\z", Options)]
     private static partial Regex Nothing();
 
@@ -173,6 +185,10 @@ internal sealed partial class NumberAnswer(Lazy<QuestionContext> context, string
         """, Options)]
     private static partial Regex WithWorking();
 
-    [GeneratedRegex(@"[0-9][\p{L})]{0,4}[ ]?([-+*/×÷x%]|mod)[ ]?\(?[0-9]", Options)]
+    // The second form has labels or units beside its operands: 10 network + 8 I/O.
+    [GeneratedRegex("""
+        [0-9][\p{L})]{0,4}[ ]?([-+*/×÷x%]|mod)[ ]?\(?[0-9]
+        | [0-9][\p{L} /%)]{0,30}([+*×÷]|[ ][-/x][ ])[\p{L} /(]{0,30}[0-9]
+        """, Options)]
     private static partial Regex Calculation();
 }

@@ -1,6 +1,7 @@
 using System.Numerics;
 using System.Text.RegularExpressions;
 using KafkaQuiz.Assessment.Texts;
+using KafkaQuiz.Content.Quantities;
 
 namespace KafkaQuiz.Assessment.Numbers;
 
@@ -34,7 +35,7 @@ internal static partial class QuestionUnits
     /// <summary>Every number of a text, with its unit or an empty one. <c>retention.ms=5000</c> is 5000 ms.</summary>
     public static IEnumerable<(string Amount, string Unit)> FindQuantities(string text, IEnumerable<string>? ownUnits = null)
     {
-        foreach (Match quantity in Quantity().Matches(text))
+        foreach (Match quantity in AmountAndUnit().Matches(text))
         {
             string word = quantity.Groups["unit"].Value;
             string? unit = UnitSpellings.FindMeasure(word)
@@ -64,7 +65,7 @@ internal static partial class QuestionUnits
                 byteSteps.Add(factor == Power(1000, ranks) ? 1000 : factor == Power(1024, ranks) ? 1024 : null);
         }
 
-        if (byteSteps.ToList() is [{ } step] && GetByteRank(asked) is { } askedRank)
+        if (byteSteps.ToList() is [{ } step] && GetByteRank(Rate.Parse(asked).Amount) is { } askedRank)
         {
             var stated = factors.Keys.Select(UnitSpellings.GetSymbol).ToHashSet();
             foreach (var (rank, unit) in byteUnits.Index().Where(unit => !stated.Contains(unit.Item)))
@@ -152,5 +153,5 @@ internal static partial class QuestionUnits
         | (?<amount>[0-9]+(,[0-9]{3})*(\.[0-9]+)?[천만억]?) ([ -]?{{Unit}})?
         | \b(?<amount>one|two|three|four|five|six|seven|eight|nine|ten|twelve|한|두|세|네|다섯|여섯) [ -]{{Unit}}
         """, Options)]
-    private static partial Regex Quantity();
+    private static partial Regex AmountAndUnit();
 }

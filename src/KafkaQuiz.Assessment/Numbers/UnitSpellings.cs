@@ -1,54 +1,19 @@
 using System.Text.RegularExpressions;
+using KafkaQuiz.Content.Quantities;
 
 namespace KafkaQuiz.Assessment.Numbers;
 
 /// <summary>
 /// Which units may follow a number. What the question names counts first, as written, then in any case where only one of its units
-/// fits (<c>gb</c> for GB; Gb and GB both named: neither). Beside these, the common Korean and English words for the question's own
-/// unit are understood, and units of time convert among each other; bytes do not, because 1 GB is 1000 or 1024 MB.
+/// fits (<c>gb</c> for GB; Gb and GB both named: neither). Other spellings and conversions come from <see cref="UnitTables"/>.
 /// </summary>
 internal static partial class UnitSpellings
 {
-    private static readonly string[][] sameUnit =
-    [
-        ["ms", "msec", "millisecond", "milliseconds", "millis", "밀리초", "밀리세컨드"],
-        ["s", "sec", "secs", "second", "seconds", "초"],
-        ["min", "mins", "minute", "minutes", "분"],
-        ["h", "hr", "hrs", "hour", "hours", "시간"],
-        ["d", "day", "days", "일"],
-        ["week", "weeks", "주", "주일"],
-        ["B", "byte", "bytes", "바이트"],
-        ["KB", "kilobyte", "kilobytes", "킬로바이트", "킬로"],
-        ["MB", "megabyte", "megabytes", "메가바이트", "메가"],
-        ["GB", "gigabyte", "gigabytes", "gigs", "기가바이트", "기가"],
-        ["TB", "terabyte", "terabytes", "테라바이트", "테라"],
-        ["개", "건", "ea", "record", "records", "message", "messages", "레코드", "메시지"],
-        ["개", "partition", "partitions", "파티션"],
-        ["대", "개", "broker", "brokers", "브로커"],
-        ["명", "개", "consumer", "consumers", "컨슈머"],
-        ["번", "회", "time", "times"],
-        ["%", "percent", "per cent", "percentage", "퍼센트", "프로"],
-        ["USD", "$", "dollar", "dollars", "달러", "불"],
-        ["원", "KRW", "₩", "won"],
-    ];
-
-    private static readonly string[] perSecond = ["/s", "/sec", "/second", "/초", "per second", "per sec", "a second"];
-
     // Like the Korean counters below, for a question that asks how many there are.
     private static readonly string[] countedNouns = ["broker", "partition", "record", "message", "consumer", "replica", "node"];
 
     // Korean counts with a word after the number; it says nothing that the question did not.
     private static readonly string[] counters = ["개", "건", "대", "명", "번", "회"];
-
-    private static readonly Dictionary<string, decimal> milliseconds = new(StringComparer.OrdinalIgnoreCase)
-    {
-        ["ms"] = 1,
-        ["s"] = 1_000,
-        ["min"] = 60_000,
-        ["h"] = 3_600_000,
-        ["d"] = 86_400_000,
-        ["week"] = 604_800_000,
-    };
 
     /// <summary>
     /// What a number in the unit <paramref name="typed"/> is multiplied with, then divided by, to be in the answer's unit (two numbers, so that
@@ -65,14 +30,14 @@ internal static partial class UnitSpellings
             .Where(known => string.Equals(known.Key, typed, StringComparison.OrdinalIgnoreCase) && !MixesBitsAndBytes(typed, known.Key))
             .Select(known => known.Value).Distinct()];
         if (inAnyCase.Length > 0) return inAnyCase.Length == 1 ? (inAnyCase[0], 1) : null;
-        if (unit is null || MixesBitsAndBytes(typed, unit)) return null;
-        if (typed.Equals(unit, StringComparison.OrdinalIgnoreCase)) return (1, 1);
-        if (units?.Keys.FirstOrDefault(known => IsSameMeasure(typed, known)) is { } synonym) return (units[synonym], 1);
+        if (unit is null) return null;
+        if (typed.Equals(unit, StringComparison.OrdinalIgnoreCase) && !MixesBitsAndBytes(typed, unit)) return (1, 1);
 
         // The question has said "per second" already, so 876 MB is as good as 876 MB per second.
-        if (WithoutPerSecond(unit) is { } amount) return Factor(WithoutPerSecond(typed) ?? typed, amount, null);
-        if (sameUnit.Any(words => words.Contains(typed, StringComparer.OrdinalIgnoreCase) && words.Contains(unit, StringComparer.OrdinalIgnoreCase))) return (1, 1);
-        return Time(typed) is { } from && Time(unit) is { } to ? (from, to) : null;
+        var (given, asked) = (Rate.Parse(typed), Rate.Parse(unit));
+        if ((given.Period ?? asked.Period) == asked.Period && (given.Amount.Length == 0 || IsSpelling(given.Amount, asked.Amount)))
+            return (1, 1);
+        return FindNamedFactor(given, asked.Period, units) is { } factor ? (factor, 1) : Convert(given, asked);
     }
 
     /// <summary>The same for a unit after an English word for a power of ten: <c>2.5 million records</c>, <c>25k</c>.</summary>
@@ -81,7 +46,7 @@ internal static partial class UnitSpellings
         string[] words = [.. typed.Split(' ', 2), ""];
 
         // Where bytes are asked for, 16k may be 16 KB.
-        decimal? scale = words[0] is "k" or "K" && unit is null ? 1000 : EnglishNumerals.GetScale(words[0]);
+        decimal? scale = words[0] is "k" or "K" && (unit is null || HasNoPrefixes(unit)) ? 1000 : EnglishNumerals.GetScale(words[0]);
         return scale is not null && Factor(words[1], unit, units) is var (times, over) ? (times * scale.Value, over) : null;
     }
 
@@ -90,27 +55,49 @@ internal static partial class UnitSpellings
 
     public static bool StartsWithMeasure(string word) => Measure().IsMatch(word);
 
-    /// <summary>One spelling for all words for a unit.</summary>
-    public static string GetSymbol(string unit) =>
-        Array.Find(sameUnit, words => words.Contains(unit, StringComparer.OrdinalIgnoreCase))?[0] ?? unit;
+    /// <summary>Whether a word is a unit or begins with one, and so can be no remark.</summary>
+    public static bool NamesMeasure(string word) =>
+        StartsWithMeasure(word) || UnitTables.Measures.Find(Rate.Parse(word).Amount) is not null;
 
-    private static bool IsSameMeasure(string typed, string known) =>
-        StartsWithMeasure(known) && !Bits().IsMatch(known) && !Bits().IsMatch(typed) && GetSymbol(typed) == GetSymbol(known);
+    /// <summary>One spelling for all words for a unit.</summary>
+    public static string GetSymbol(string unit) => UnitTables.Measures.Find(unit)?.Symbol ?? unit;
+
+    private static bool IsSpelling(string typed, string known) => !MixesBitsAndBytes(typed, known)
+        && (typed.Equals(known, StringComparison.OrdinalIgnoreCase)
+            || FindDefinitions(known).Any(unit => unit.IsSpelled(typed) || unit.IsShortForm(typed)));
+
+    // 개 counts many kinds of things, while a measure is one unit.
+    private static IEnumerable<UnitDefinition> FindDefinitions(string unit) =>
+        UnitTables.Measures.Find(unit) is { } measure ? [measure] : UnitTables.Things.Where(thing => thing.IsNamedBy(unit));
+
+    /// <summary>The factor of another spelling of one of the question's own units. A bare prefix such as M does not choose one.</summary>
+    private static decimal? FindNamedFactor(Rate given, string? askedPeriod, IReadOnlyDictionary<string, decimal>? units)
+    {
+        if (units is null || given.Amount is [< '가'] and not ("B" or "s" or "h" or "d")) return null;
+        var factors =
+            from named in units
+            let known = Rate.Parse(named.Key)
+            let period = known.Period ?? askedPeriod
+            where (given.Period ?? askedPeriod) == period && UnitTables.Measures.Find(known.Amount) is not null
+            where IsSpelling(given.Amount, known.Amount)
+            select named.Value;
+        return factors.Distinct().ToList() is [var factor] ? factor : null;
+    }
+
+    private static (decimal Times, decimal Over)? Convert(Rate given, Rate asked)
+    {
+        if ((given.Period ?? asked.Period) != asked.Period) return null;
+        var (source, target) = (UnitTables.Measures.Find(given.Amount), UnitTables.Measures.Find(asked.Amount));
+        if (source?.Scale is null || target is null) return null;
+        return source.Scale == target.Scale && source.IsSpelled(given.Amount) ? (source.Size, target.Size) : null;
+    }
+
+    private static bool HasNoPrefixes(string unit) =>
+        UnitTables.All.Find(Rate.Parse(unit).Amount) is { } definition && !UnitTables.DataSize.Contains(definition);
 
     // Only the case tells Mb from MB. All in lower case, mb may be either, but mbps is always bits.
     private static bool MixesBitsAndBytes(string typed, string known) =>
         Bits().IsMatch(typed) ? !Bits().IsMatch(known) : Bits().IsMatch(known) && Bytes().IsMatch(typed);
-
-    private static string? WithoutPerSecond(string unit) =>
-        perSecond.FirstOrDefault(suffix => unit.EndsWith(suffix, StringComparison.OrdinalIgnoreCase)) is { } found
-            ? unit[..^found.Length].TrimEnd()
-            : unit.EndsWith("Bps", StringComparison.Ordinal) ? unit[..^2] : null;
-
-    private static decimal? Time(string unit)
-    {
-        string? common = sameUnit.Take(milliseconds.Count).FirstOrDefault(words => words.Contains(unit, StringComparer.OrdinalIgnoreCase))?[0];
-        return common is null ? null : milliseconds[common];
-    }
 
     [GeneratedRegex(@"\A([KMGT]i?b\b|[KMGTkmgt]?bps)|(?i:bits?\b)|비트")]
     private static partial Regex Bits();

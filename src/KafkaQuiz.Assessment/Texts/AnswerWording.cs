@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using KafkaQuiz.Assessment.Numbers;
+using KafkaQuiz.Content.Quantities;
 
 namespace KafkaQuiz.Assessment.Texts;
 
@@ -89,6 +90,7 @@ internal static partial class AnswerWording
 
         // The min of min.insync.replicas is no bound.
         string plain = SettingName().Replace(wording, name => context.Value.Uses(name.Value) ? " " : name.Value);
+        plain = CompoundTerm().Replace(plain, term => IsTermOfQuestion(term.Value, context.Value) ? " " : term.Value);
         if (Qualifiers.Remove(plain, context.Value) is not { } rest || Vocabulary.ChangesMeaning().IsMatch(rest))
             return WordingLevel.Content;
 
@@ -101,6 +103,10 @@ internal static partial class AnswerWording
 
         return level;
     }
+
+    private static bool IsTermOfQuestion(string term, QuestionContext context) =>
+        context.Request.Contains(term, StringComparison.OrdinalIgnoreCase) && Rate.Parse(term).Period is null
+        && !Vocabulary.ChangesMeaning().IsMatch(term);
 
     /// <summary>Korean joins nouns, counters and particles without spaces, so this finds the best way to divide a run.</summary>
     private static WordingLevel ClassifyHangul(string run, QuestionContext context)
@@ -139,8 +145,8 @@ internal static partial class AnswerWording
         return IsHangul(word[0]) && !isCandidate ? WordingLevel.AroundName : WordingLevel.AroundNumber;
     }
 
-    // An answer never begins or ends inside a name or a number, except as in broker23, broker-2 and 5brokers.
-    [GeneratedRegex($@"\A|(?<=[ (:=#*{Quotes}])(?=\S)|(?<=[가-힣])(?=[^\s.-])|(?<=[A-Za-z]{{3}}-?|[Nn]o\.)(?=[0-9])")]
+    // An answer never begins or ends inside a name or a number, except as in broker23, rb4096, broker-2 and 5brokers.
+    [GeneratedRegex($@"\A|(?<=[ (:=#*{Quotes}])(?=\S)|(?<=[가-힣])(?=[^\s.-])|(?<=[A-Za-z]{{2}}|[A-Za-z]{{3}}-|[Nn]o\.)(?=[0-9])")]
     private static partial Regex Start();
 
     [GeneratedRegex($@"(?<=\S)(?=[ ()/*가-힣{Quotes}]|[.。!,;:~]+(\z|[ {Quotes}]))|(?<=[0-9])(?=[A-Za-z]{{3}})|\z")]
@@ -155,6 +161,10 @@ internal static partial class AnswerWording
 
     [GeneratedRegex(@"[A-Za-z]+([._][A-Za-z]+)+(\(\))?")]
     private static partial Regex SettingName();
+
+    // I/O and Send-Q.
+    [GeneratedRegex(@"\b[A-Za-z]+[/-][A-Za-z]+\b")]
+    private static partial Regex CompoundTerm();
 
     [GeneratedRegex(@"\A`?(?<name>[A-Za-z][\w.]*) ?[=:] ?[""']?\z")]
     private static partial Regex Label();

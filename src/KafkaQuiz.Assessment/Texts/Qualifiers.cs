@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using KafkaQuiz.Content.Quantities;
 
 namespace KafkaQuiz.Assessment.Texts;
 
@@ -17,11 +18,11 @@ internal static class Qualifiers
         Kind(@"이후|뒤|후|만에|\b(after|later)\b", @"몇 ?(초|분|시간|ms)|며칠|how (long|many (ms|seconds|minutes|hours|days))|□ ?(초|분|시간|ms)"),
         Kind(@"다음|\bnext\b"),
         Kind("부터", @"먼저|\b(start|resume|first)"),
-        Period(@"1?초당|1초(에|마다)|매초|\b(iops|tps|rps)\b", "s|sec|second|초"),
-        Period("1?분당|1분(에|마다| ?동안)|매분", "min|minute|분"),
-        Period("시간당|(1|한 )시간(에|마다| ?동안)", "h|hr|hour|시간"),
-        Period(@"하루(에|당| ?동안)?|매일|일일|\bdaily\b", "d|day|일"),
-        Period(@"한 ?달에?|매[달월]|\b월\b|\bmonthly\b", "mo|month|월|달"),
+        Period($@"1?초당|1초(에|마다)|매초|\b(tps|{string.Join('|', Rate.Abbreviations.Keys)})\b", "s"),
+        Period("1?분당|1분(에|마다| ?동안)|매분", "min"),
+        Period("시간당|(1|한 )시간(에|마다| ?동안)", "h"),
+        Period(@"하루(에|당| ?동안)?|매일|일일|\bdaily\b", "d"),
+        Period(@"한 ?달에?|매[달월]|\b월\b|\bmonthly\b", "month"),
     ];
 
     /// <summary>The text without its qualifiers; null if it has one that the question does not.</summary>
@@ -30,15 +31,19 @@ internal static class Qualifiers
         foreach (var (inAnswer, inQuestion) in kinds)
         {
             if (!inAnswer.IsMatch(text)) continue;
-            if (!inQuestion.IsMatch(context.Request) && !inQuestion.IsMatch(context.Instruction)) return null;
+            bool isStated = context.Quantity?.Unit is { } unit && Rate.Parse(unit).Period is { } period && inAnswer.IsMatch("/" + period);
+            if (!isStated && !inQuestion.IsMatch(context.Request) && !inQuestion.IsMatch(context.Instruction)) return null;
             text = inAnswer.Replace(text, " ");
         }
 
         return text;
     }
 
-    private static (Regex, Regex) Period(string phrases, string units) =>
-        Kind($@"{phrases}|(/ ?|\b(per|an?|each|every|in (one|1)) )({units})\b");
+    private static (Regex, Regex) Period(string phrases, string unit)
+    {
+        string spellings = string.Join('|', UnitTables.Time.Find(unit)!.Spellings);
+        return Kind($@"{phrases}|(/ ?|\b(per|an?|each|every|in (one|1)) )({spellings})\b");
+    }
 
     private static (Regex, Regex) Kind(string phrases, string? onlyInQuestion = null)
     {

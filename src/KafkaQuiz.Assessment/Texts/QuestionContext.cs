@@ -1,13 +1,14 @@
 using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
 using KafkaQuiz.Content;
+using KafkaQuiz.Content.Quantities;
 using KafkaQuiz.Content.Questions;
 
 namespace KafkaQuiz.Assessment.Texts;
 
 /// <summary>
-/// The words of a question, in both languages, by which a typed answer is read. It is built only from what the learner sees, so that
-/// no reading or notice can reveal the key.
+/// The words of a question, in both languages, by which a typed answer is read. It is built only from what the learner sees and
+/// the stated quantity, so that no reading or notice can reveal the key.
 /// </summary>
 internal sealed partial class QuestionContext
 {
@@ -23,8 +24,9 @@ internal sealed partial class QuestionContext
     private readonly HashSet<string> words;
     private readonly HashSet<string> askedNouns;
 
-    private QuestionContext(string korean, string english)
+    private QuestionContext(string korean, string english, Quantity? quantity = null)
     {
+        Quantity = quantity;
         string[] texts = [.. new[] { korean, english }.Distinct().Select(Simplify)];
         string[] prose = Array.ConvertAll(texts, text => CodeBlock().Replace(text, "\n\n").Replace("`", "", StringComparison.Ordinal));
         Text = string.Join('\n', texts);
@@ -41,8 +43,12 @@ internal sealed partial class QuestionContext
 
         // A learner may know the term for what the question only calls a number.
         if (AsksFor("number") || Request.Contains("번호", StringComparison.Ordinal)) words.UnionWith(["offset", "index", "인덱스"]);
+        if (quantity?.Thing is { } thing) words.UnionWith(GetWords(string.Join(' ', thing.Spellings)));
         Vocabulary.AddSynonyms(words);
     }
+
+    /// <summary>What the question states its number to be, or null.</summary>
+    public Quantity? Quantity { get; }
 
     /// <summary>The whole question, with its code.</summary>
     public string Text { get; }
@@ -58,7 +64,11 @@ internal sealed partial class QuestionContext
 
     public bool IsBlank => Request.Contains(Blank, StringComparison.Ordinal);
 
-    public static QuestionContext For(LocalizedText ask) => byQuestion.GetValue(ask, text => new QuestionContext(text.Ko, text.En));
+    public static QuestionContext For(LocalizedText ask, Quantity? quantity = null)
+    {
+        var cached = byQuestion.GetValue(ask, text => new QuestionContext(text.Ko, text.En, quantity));
+        return cached.Quantity == quantity ? cached : new QuestionContext(ask.Ko, ask.En, quantity);
+    }
 
     public static QuestionContext For(ClozeVariant question, VariantBlank blank)
     {

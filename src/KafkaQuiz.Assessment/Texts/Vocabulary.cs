@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using KafkaQuiz.Content.Quantities;
 
 namespace KafkaQuiz.Assessment.Texts;
 
@@ -11,20 +12,14 @@ internal static partial class Vocabulary
     // A question that uses one noun of a row allows all of them.
     private static readonly string[][] synonyms = Array.ConvertAll(
         [
-            "broker node server machine 브로커 노드 서버",
             "setting option config configuration property parameter key 설정 옵션 속성 파라미터 프로퍼티 항목 키",
             "address ip host 주소 아이피 호스트",
-            "record message msg event entry 레코드 메시지 메세지 이벤트",
-            "replica copy 복제본 레플리카 사본",
             "variable environment env var 변수 환경",
             "column field 열 컬럼 칼럼 필드",
             "folder directory 폴더 디렉터리 디렉토리",
-            "request req call 요청 호출",
-            "connection link 연결 커넥션",
-            "consumer instance member 컨슈머 소비자 인스턴스 멤버",
             "factor rf 계수 팩터",
-            "topic 토픽", "partition 파티션", "offset 오프셋 옵셋", "port 포트", "producer 프로듀서", "controller 컨트롤러", "group 그룹",
-            "leader 리더", "volume 볼륨", "file 파일", "container 컨테이너", "version 버전", "thread 스레드 쓰레드", "lag 랙", "internal 내부",
+            "port 포트", "leader 리더", "file 파일", "version 버전", "lag 랙", "internal 내부",
+            .. UnitTables.Things.Select(thing => string.Join(' ', thing.Spellings.Where(noun => noun.All(char.IsLetter)))),
         ],
         (string row) => Array.ConvertAll(row.Split(' '), Stem));
 

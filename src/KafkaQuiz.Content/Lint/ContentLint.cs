@@ -21,6 +21,7 @@ public static class ContentLint
                 Lint.ExamPoolLint.Check([.. bank], read.Content!, found);
             else
                 LintBank([.. bank], [.. read.Content!.ObjectivesOf(section)], read.Content.Glossary, found);
+            Lint.QuantityLint.Check(bank, FaultSeverity.Error, found);
             faults.AddRange(found.All);
         }
 

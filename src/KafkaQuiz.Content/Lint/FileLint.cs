@@ -26,6 +26,7 @@ internal static class FileLint
         // Figures are named from the folder above the bank's own.
         var bank = BankReader.Read(text, Path.GetFileName(folder), sections, figure => Path.Combine(Path.GetDirectoryName(folder) ?? folder, figure) is var path && File.Exists(path) ? File.ReadAllBytes(path) : null, faults);
         ContentLint.LintBank(bank.Questions, bank.Objectives, content.Glossary, faults);
+        QuantityLint.Check(bank.Questions, FaultSeverity.Warning, faults);
         return faults.All;
     }
 }

@@ -13,7 +13,7 @@ public static class QuestionArchive
         return Read(item, canonical, contentHash);
     }
 
-    /// <summary>The same, with the worked solution and the mark <c>advanced</c> that <see cref="QuestionInfo.Annotations"/> held.</summary>
+    /// <summary>The same, with the worked solution and the other keys that <see cref="QuestionInfo.Annotations"/> held.</summary>
     /// <exception cref="FormatException">This is no canonical form of a question that this version can read.</exception>
     public static Question Read(string canonical, string contentHash, string annotations) =>
         Read(Annotate(Parse(canonical), annotations), canonical, contentHash);

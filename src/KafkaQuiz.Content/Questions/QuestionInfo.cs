@@ -52,8 +52,8 @@ public sealed record QuestionInfo
     public bool IsAdvanced { get; init; }
 
     /// <summary>
-    /// The keys <c>solution</c> and <c>advanced</c> as a JSON object. They stay out of <see cref="Canonical"/>, so that editing them keeps the content hash,
-    /// and with it the question's statistics and readings.
+    /// The keys <c>solution</c>, <c>advanced</c> and <c>quantity</c> as a JSON object. They stay out of <see cref="Canonical"/>, so that
+    /// editing them keeps the content hash, and with it the question's statistics and readings.
     /// </summary>
     public string Annotations { get; init; } = NoAnnotations;
 

@@ -104,7 +104,8 @@ internal static class QuestionReader
         return CanonicalJson.Write(new YamlMap(parts, 0, 0));
     }
 
-    private static bool IsAnnotation(YamlEntry entry) => entry.Key.Text is QuestionShapes.Solution or QuestionShapes.Advanced;
+    private static bool IsAnnotation(YamlEntry entry) =>
+        entry.Key.Text is QuestionShapes.Solution or QuestionShapes.Advanced or QuestionShapes.Quantity;
 
     private static string Annotations(YamlNode node)
     {

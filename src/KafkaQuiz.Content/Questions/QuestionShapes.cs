@@ -53,6 +53,9 @@ internal static class QuestionShapes
     /// <summary>The key of a question that goes beyond an introduction. It is not part of the canonical form.</summary>
     public const string Advanced = "advanced";
 
+    /// <summary>The key of what a number is. It is not part of the canonical form: it only repeats what the text asks for.</summary>
+    public const string Quantity = "quantity";
+
     /// <summary>The keys of every kind.</summary>
     public static MapShape Common(string kind, params Key[] keys) => new MapShape(
         Key.Required("id", Slug),

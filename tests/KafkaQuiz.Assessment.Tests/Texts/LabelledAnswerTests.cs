@@ -16,8 +16,7 @@ public sealed class LabelledAnswerTests(ITestOutputHelper output)
     [InlineData("typed-answers-held-out.tsv")]
     public void At_least_98_percent_of_right_answers_earn_full_marks_and_no_wrong_one_does(string file)
     {
-        using var reader = new StreamReader(typeof(LabelledAnswerTests).Assembly.GetManifestResourceStream(file)!);
-        var rows = reader.ReadToEnd().ReplaceLineEndings("\n").TrimEnd('\n').Split('\n').Skip(1).Select(line => line.Split('\t')).ToList();
+        var rows = ReadRows(file);
         var misgraded = rows.Where(row => Grade(row).IsRight != (row[3] == "right")).ToLookup(row => row[3]);
         foreach (string[] row in misgraded.SelectMany(group => group))
             output.WriteLine($"{row[3]}\t{row[0]}\t{row[4]}\t{Grade(row).Problem?.En}");
@@ -27,6 +26,18 @@ public sealed class LabelledAnswerTests(ITestOutputHelper output)
         output.WriteLine($"Accepted {accepted} of {right} right and {misgraded["wrong"].Count()} of {rows.Count - right} wrong answers.");
         Assert.Empty(misgraded["wrong"]);
         Assert.InRange(accepted, right * 98 / 100, right);
+    }
+
+    // Unlike the others, these were written with knowledge of the grader. The accepted wrong ones have the right number and a wrong noun.
+    [Fact]
+    public void Of_200_answers_to_the_optional_chapters_only_the_known_ones_are_misgraded() => Assert.Equal(
+        ["--group connect-backup", "t=345", "21 brokers", "12 cores", "12 more threads", "18 listeners", "1800 per partition"],
+        ReadRows("typed-answers-units.tsv").Where(row => Grade(row).IsRight != (row[3] == "right")).Select(row => row[4]));
+
+    private static List<string[]> ReadRows(string file)
+    {
+        using var reader = new StreamReader(typeof(LabelledAnswerTests).Assembly.GetManifestResourceStream(file)!);
+        return [.. reader.ReadToEnd().ReplaceLineEndings("\n").TrimEnd('\n').Split('\n').Skip(1).Select(line => line.Split('\t'))];
     }
 
     private static GradedResponse Grade(string[] row)

@@ -19,6 +19,18 @@ public sealed class TypedAnswerTests
         "@ (10.0.3.22)|@ (22)|@ (서버 22)|@ (파티션 2 아님)|@ (host 10.0.3.22)|@ (maybe partition 2)")]
     [InlineData("3.4/hash-of-a-room", "P@|p@|P-@|P@입니다|@ (브로커 99)", "B@|C@|P@ P99|P@x|@ (파티션 99)|@ (P99)|@ (broker 1, 99)")]
     [InlineData("5.4/isr-short", "B23|b-23", "P23|B23 B22")]
+    [InlineData("12.1/records-to-gigabits",
+        "@기가|@ Gbit/s|@ Gb/s|@G|@기가비트|@ gigabits per second|초당 @기가비트",
+        "@ GB/s|@ GBps|@기가바이트|@ Mbps|@M|@ Gbit/min|@ records")]
+    [InlineData("12.2/jumbo-packets", "@ pps|@ packets/s|@ pkts/sec|초당 패킷 @개", "@ bps|@ packets/min|@ bytes")]
+    [InlineData("15.2/what-ss-will-show", "rb@|rb=@|@ bytes|@바이트|@ B", "tb@|@ KB|@ bits|@k|@ brokers")]
+    [InlineData("11.2/threads-per-listener",
+        "@ (10 network + 8 I/O)|@개 (네트워크 10 + I/O 8)|10 network + 8 io = @|@ threads",
+        "@ (or 99)|@ (99)|@ (maybe 10 network + 3 I/O)|@ (10 network, 99 I/O)|@ (10 or 8 threads)")]
+    [InlineData("13.1/segments-and-sockets", "@ fds|@ file descriptors|FD @개|파일 디스크립터 @개", "@ MB|@ fds/s")]
+    [InlineData("15.2/length-of-the-queue", "Send-Q @|Send-Q: @|@ conns", "Recv-Q @")]
+    [InlineData("14.2/after-the-reboot", "@ (70-base.conf)|vm.swappiness = @", "@ (99.5)|@ (99-other.conf)")]
+    [InlineData("17.2/envelope-cost", "@ MB/h|시간당 @메가|@ MB per hour", "@ MB/s|초당 @MB")]
     [InlineData("4.3/empty-group",
         "Empty.|Empty 상태|STATE: Empty|'empty'|Empty가 나옵니다",
         "Empty Dead|Stable, Empty|Empty (Dead)|Dead: Empty|non-Empty")]
@@ -185,6 +197,12 @@ public sealed class TypedAnswerTests
         var variant = Variants.Command(Commands("a:9092")) with { Head = Variants.Head() with { Ask = Variants.Text(ask) } };
         Check(variant, Commands(right), Commands(wrong));
     }
+
+    [Fact]
+    public void A_remark_may_name_the_parts_that_add_up_to_the_answer() => Check(
+        Number("How many threads?", null, 18),
+        "18 (10 network, 8 I/O)|18 (10 network and 8 I/O)|18개 (네트워크 10개와 I/O 8개)",
+        "18 (10 network, 9 I/O)|18 (10 network or 8 I/O)|18 (maybe 10, or 8)");
 
     [Fact]
     public void A_listed_mistake_is_not_shortened_to_the_key()

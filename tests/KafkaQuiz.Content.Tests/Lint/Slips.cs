@@ -54,6 +54,7 @@ internal static class Slips
         ["needs-after"] = Lab("    after: stop\n", ""),
         ["needs-cluster"] = Lab("cluster: { brokers: 3 }", "cluster: { brokers: 0 }"),
         ["needs-quotes"] = () => File("section: 4.10\nquestions: []"),
+        ["no-quantity"] = () => Quantities(Samples.Numeric.Replace("quantity: data-size", "", StringComparison.Ordinal)),
         ["no-objective"] = () => Objectives(Samples.TrueFalse),
         ["no-hangul"] = Bank(Samples.TrueFalse, "ko: 묻습니다.", "ko: Is it so?"),
         ["not-for-mode"] = Lab("    mode: edge", "    mode: edge\n    until: stop"),
@@ -75,6 +76,7 @@ internal static class Slips
         ["solution-differs"] = Lint(Samples.Numeric, "unit: GB", "unit: GB\n    solution: { text: MB, steps: [ { say: MB, value: load } ] }"),
         ["together"] = Bank(Samples.TrueFalse, "answer: false", "answer: false\n    figure: figures/none.svg"),
         ["too-long"] = Bank(Samples.TrueFalse, "en: Asked.", "en: " + new string('a', 2001)),
+        ["unit-of-quantity"] = Bank(Samples.Numeric, "quantity: data-size", "quantity: time"),
         ["unknown-answer"] = Lab("answer: proof, equals", "answer: prof, equals"),
         ["unknown-blank"] = Bank(Samples.Cloze, "the lag [[lag]].", "the lag [[lag]], [[legs]]."),
         ["unknown-item"] = Bank(Samples.Assignment, "when: { orders-0:", "when: { order-0:"),
@@ -143,6 +145,14 @@ internal static class Slips
     {
         var faults = new FaultList("4.3.note.ko.md");
         NoteReader.Read(text, faults);
+        return faults.All;
+    }
+
+    private static IReadOnlyList<Fault> Quantities(string question)
+    {
+        var faults = new FaultList("4.3-test.yaml");
+        var bank = BankReader.Read("section: \"4.3\"\nquestions:\n" + question, "ch04", ["4.3"], _ => null, faults);
+        QuantityLint.Check(bank.Questions, FaultSeverity.Error, faults);
         return faults.All;
     }
 

@@ -1,4 +1,5 @@
 using KafkaQuiz.Content.Expressions;
+using KafkaQuiz.Content.Quantities;
 using KafkaQuiz.Content.Shapes;
 using KafkaQuiz.Content.Yaml;
 
@@ -26,6 +27,7 @@ public sealed record NumericQuestion(
 
     internal static MapShape Shape { get; } = QuestionShapes.Common("numeric",
         Key.Required("answer", TextShape.Any),
+        Key.Optional(QuestionShapes.Quantity, Quantity.Shape),
         Key.Optional("unit", TextShape.Any),
         Key.Optional("units", new DictionaryShape("^[^0-9., ]", new("단위", "a unit"), new NumberShape(0.000000000001m, 1e15m), 1, 12)),
         Key.Optional("tolerance", QuestionShapes.Tolerance),
@@ -36,6 +38,9 @@ public sealed record NumericQuestion(
     public override QuestionKind Kind => QuestionKind.Numeric;
 
     public override IReadOnlyList<Example> Examples { get; } = Examples;
+
+    /// <summary>Null if the question does not state it.</summary>
+    internal Quantity? Quantity { get; init; }
 
     internal static Question Read(ItemReader read, YamlNode node, QuestionInfo info)
     {
@@ -55,7 +60,10 @@ public sealed record NumericQuestion(
             units,
             [.. (node["mistakes"]?.Items ?? []).Select(item =>
                 new NumericMistakeTemplate(read.Expression(item["when"]!), ItemReader.Number(item["credit"], 0), read.Reason(item["why"])))],
-            read.Examples(node));
+            read.Examples(node))
+        {
+            Quantity = node[QuestionShapes.Quantity] is { } quantity ? Quantity.Read(quantity, unit, read.Faults) : null,
+        };
     }
 
     private protected override QuestionVariant Make(Drawn drawn)
@@ -68,7 +76,10 @@ public sealed record NumericQuestion(
             Unit,
             Units,
             [.. Mistakes.Select(mistake => new NumericMistake(drawn.Number(mistake.When), mistake.Credit, drawn.Fill(mistake.Why)))
-                .Where(mistake => !Tolerance.Allows(answer, mistake.Value))]);
+                .Where(mistake => !Tolerance.Allows(answer, mistake.Value))])
+        {
+            Quantity = Quantity,
+        };
     }
 }
 

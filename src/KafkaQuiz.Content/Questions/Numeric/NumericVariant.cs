@@ -1,4 +1,5 @@
 using KafkaQuiz.Content.Expressions;
+using KafkaQuiz.Content.Quantities;
 
 namespace KafkaQuiz.Content.Questions;
 
@@ -20,6 +21,9 @@ public sealed record NumericVariant(
     public override QuestionKind Kind => QuestionKind.Numeric;
 
     public override IReadOnlyList<string> Fields => ["text"];
+
+    /// <summary>Null if the question does not state it.</summary>
+    internal Quantity? Quantity { get; init; }
 
     public override Response RightResponse() => Response.Of("text", new Value.Number(Answer).ToString());
 }

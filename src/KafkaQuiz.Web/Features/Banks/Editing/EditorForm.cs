@@ -65,6 +65,9 @@ public sealed class EditorForm
             if (errors.ContainsKey(input.Path)) continue;
             Set(tree, input.Path.Split('.'), value);
             isChanged = true;
+
+            // A copy of a course question states its quantity, which has no field and may not fit the new text or unit.
+            if (input.Path.Split('.')[0] is "ask" or "unit") tree.Remove("quantity");
         }
 
         if (!isChanged) return _yaml;

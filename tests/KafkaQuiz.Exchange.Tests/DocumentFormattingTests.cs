@@ -145,6 +145,24 @@ public sealed class DocumentFormattingTests
         "Writes go to the ＿＿＿＿ | text: leader");
 
     [Theory]
+    [InlineData("<r><rPr><rFonts ascii='Symbol' hAnsi='Symbol'/></rPr><t>m</t></r>", "μ")]
+    [InlineData("<r><rPr><rFonts ascii='Symbol'/></rPr><t>\uF06D</t></r>", "μ")]
+    [InlineData("<r><sym font='Symbol' char='F06D'/></r>", "μ")]
+    [InlineData("<r><rPr><rFonts ascii='Symbol'/></rPr><t>\u00B3 2 \u00B4 DW초</t></r>", "≥ 2 × ΔΩ초")]
+    [InlineData("<r><rPr><rFonts ascii='Wingdings'/></rPr><t>\u00E0</t></r>", "→")]
+    [InlineData("<r><rPr><rFonts ascii='Segoe UI Symbol'/></rPr><t>m</t></r>", "m")]
+    [InlineData("<r><rPr><rFonts cs='Symbol'/></rPr><t>m</t></r>", "m")]
+    public void A_letter_in_a_symbol_font_is_read_as_it_is_printed(string run, string printed) =>
+        AssertSure(ReadWord(Paragraphs(Run("1. Is 5 ") + run + Run("s short?"), "Answer: True")), $"Is 5 {printed}s short? | true");
+
+    [Theory]
+    [InlineData("<font face='Symbol'>m</font>")]
+    [InlineData("<span style='font-family: Symbol'><span>m</span></span>")]
+    public void Html_that_was_pasted_from_word_keeps_its_symbols(string symbol) =>
+        Assert.Equal("Is 5 μs short? | true", Summarize(Read($"### 1. Is 5 {symbol}s short?\nAnswer: True").Items[0]));
+
+    [Theory]
+    [InlineData("<r><rPr><rFonts ascii='Wingdings'/></rPr><t>J</t></r>")]
     [InlineData("<r><t>\uE034\uE035</t></r>")]
     [InlineData("<r><t>\U000F02B1</t></r>")]
     [InlineData("<r><instrText>EQ \\f(1,2)</instrText></r>")]

@@ -10,6 +10,8 @@ namespace KafkaQuiz.Cli.Content;
 /// <summary><c>content import FILE</c>: reads a file of questions without a server, and accounts for every item.</summary>
 internal static class ImportCommand
 {
+    private const int MinItemsOfSharedNotice = 3;
+
     internal static readonly JsonSerializerOptions Json = new() { WriteIndented = true, Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     public static Command Make(Speech say)
@@ -199,6 +201,11 @@ internal static class ImportCommand
 
     private static string Printable(string text) => string.Concat(text.Select(letter => char.IsControl(letter) ? ' ' : letter));
 
+    private static string ListRanges(IEnumerable<int> numbers) => string.Join(", ",
+        from entry in numbers.Index()
+        group entry.Item by entry.Item - entry.Index into run
+        select run.Count() == 1 ? $"{run.First()}" : $"{run.First()}-{run.Last()}");
+
     private static void PrintSource(IEnumerable<SourceLine> lines)
     {
         foreach (var line in lines)
@@ -207,18 +214,23 @@ internal static class ImportCommand
 
     private static void Print(Speech say, ImportReport report)
     {
+        var shared = report.Items.SelectMany(item => item.Losses, (item, loss) => (item.Number, Loss: loss))
+            .GroupBy(entry => entry.Loss, entry => entry.Number).Where(numbers => numbers.Count() >= MinItemsOfSharedNotice).ToList();
         foreach (var item in report.Items)
         {
             string outcome = item.Question?.Kind.Name() ?? say.Of("건너뜀", "skipped");
             if (item.NeedsConfirmation)
                 outcome += say.Of(", 확인 필요", ", doubtful");
             Console.WriteLine($"{item.Number}. [{outcome}] {Printable(item.Title)} ({say.Of(item.Location)})");
-            foreach (var note in item.SkipReason is { } reason ? [reason] : item.Doubts.Concat(item.Losses))
+            var ownLosses = item.Losses.Except(shared.Select(numbers => numbers.Key));
+            foreach (var note in item.SkipReason is { } reason ? [reason] : item.Doubts.Concat(ownLosses))
                 Console.WriteLine("   " + Printable(say.Of(note)));
             if (item.NeedsConfirmation)
                 PrintSource(item.Source);
         }
 
+        foreach (var numbers in shared)
+            Console.WriteLine(say.Of($"항목 {ListRanges(numbers)}: ", $"Items {ListRanges(numbers)}: ") + Printable(say.Of(numbers.Key)));
         if (report.UnusedLines.Count > 0)
             Console.WriteLine(say.Of("어느 문제에도 쓰이지 않은 줄:", "Lines used in no question:"));
         PrintSource(report.UnusedLines);

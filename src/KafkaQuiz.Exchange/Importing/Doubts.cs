@@ -44,6 +44,10 @@ internal static class Doubts
         "정답에 설명이 섞여 있는 것 같습니다. 학습자는 전체를 그대로 입력해야 합니다.",
         "The answer seems to include a remark. Learners would have to type all of it.");
 
+    public static LocalizedText KeyMayBeHeading { get; } = new(
+        "정답으로 읽은 줄이 긴 모범 답안의 제목일 수 있습니다. 그렇다면 유형을 서술형으로 바꾸세요.",
+        "The line that was read as the key may be the heading of a longer model answer. If so, change the kind to essay.");
+
     public static LocalizedText KeyFromEmphasis { get; } = new(
         "정답이 따로 적혀 있지 않아 굵게 표시된 선택지를 정답으로 읽었습니다.", "No answer is stated, so the choice in bold was taken as the key.");
 

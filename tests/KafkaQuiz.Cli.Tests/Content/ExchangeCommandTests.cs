@@ -45,6 +45,17 @@ public sealed class ExchangeCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task A_notice_that_many_items_share_is_printed_once()
+    {
+        string notes = Write("notes.txt", "1. Explain a.\n2. Explain b.\n3. Explain c.\n4. Which?\nA) x\nB) y\nAnswer: B");
+
+        var (_, output) = await CliProgram.RunAsync(["content", "import", notes, "--lang", "en"]);
+
+        string notice = Assert.Single(output.Split('\n'), line => line.Contains("marked by hand", StringComparison.Ordinal));
+        Assert.StartsWith("Items 1-3: ", notice, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_file_in_no_known_format_ends_with_1_and_a_missing_one_with_2()
     {
         Assert.Equal(1, (await CliProgram.RunAsync(["content", "import", Write("notes.txt", "그냥 메모")])).Code);

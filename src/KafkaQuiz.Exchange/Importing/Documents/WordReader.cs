@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using System.Xml.Linq;
+using KafkaQuiz.Exchange.Importing.Texts;
 using static KafkaQuiz.Exchange.Importing.Documents.WordStyles;
 
 namespace KafkaQuiz.Exchange.Importing.Documents;
@@ -38,7 +39,7 @@ internal sealed class WordReader : XmlDocumentReader
 
     protected override List<Inline> ReadInline(XElement element, RunFormat format) => element.Name.LocalName switch
     {
-        "t" => [new Run(element.Value, format)],
+        "t" => [new Run(SymbolFonts.Decode(element.Value, styles.GetFont(element.Parent)), format)],
         "tab" or "ptab" => [new Run("\t", format)],
         "br" or "cr" => [new Run("\n", format)],
         "noBreakHyphen" => [new Run("-", format)],
@@ -138,11 +139,15 @@ internal sealed class WordReader : XmlDocumentReader
         return new(GetValue(level, "numFmt"), GetValue(level, "lvlText"), start);
     }
 
-    // AutoCorrect turns --> into an arrow of the font Wingdings. Other symbols have no meaning without their font.
-    private static Inline ReadSymbol(XElement symbol, RunFormat format) =>
-        GetAttribute(symbol, "font") == "Wingdings" && GetAttribute(symbol, "char") is "F0E0" or "F0E8"
-            ? new Run("→", format)
+    // A symbol of an unknown font has no meaning without it.
+    private static Inline ReadSymbol(XElement symbol, RunFormat format)
+    {
+        string stored = ReadCharacter(symbol) ?? "";
+        string font = GetAttribute(symbol, "font");
+        return SymbolFonts.Decode(stored, font) is [< '\uE000'] printed && (printed != stored || SymbolFonts.IsSymbol(font))
+            ? new Run(printed, format)
             : new Picture();
+    }
 
     private XElement? FindDefinition(XElement list)
     {

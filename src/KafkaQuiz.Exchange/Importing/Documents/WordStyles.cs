@@ -26,7 +26,7 @@ internal sealed class WordStyles(XElement? part)
 
     public RunFormat GetFormat(XElement run)
     {
-        var paragraph = run.Ancestors().FirstOrDefault(ancestor => ancestor.Name.LocalName == "p");
+        var paragraph = FindParagraph(run);
         var properties = GetRunProperties(run, paragraph).ToList();
         XElement? Get(string name) => properties.Find(property => property.Name.LocalName == name);
         bool IsSet(string name) => Get(name) is { } flag && GetAttribute(flag, "val") is not ("0" or "false" or "off" or "none");
@@ -49,6 +49,21 @@ internal sealed class WordStyles(XElement? part)
         bool isInvisible = colour is { } ink && !IsSet("highlight") && (shading ?? FindBackground(run))?.Matches(ink) == true;
         return new(emphasis, position, isInvisible ? Visibility.Invisible : Visibility.Shown);
     }
+
+    /// <summary>The font of a run's Latin letters; empty if it is the document's default or that of a theme.</summary>
+    public string GetFont(XElement? run)
+    {
+        if (run is null) return "";
+        foreach (var fonts in GetRunProperties(run, FindParagraph(run)).Where(property => property.Name.LocalName == "rFonts"))
+        {
+            if (GetAttribute(fonts, "asciiTheme").Length > 0) break;
+            if (GetAttribute(fonts, "ascii") is { Length: > 0 } font) return font;
+        }
+
+        return "";
+    }
+
+    private static XElement? FindParagraph(XElement run) => run.Ancestors().FirstOrDefault(ancestor => ancestor.Name.LocalName == "p");
 
     private static Colour? GetFill(XElement? shading) =>
         Colour.Parse(GetAttribute(shading, GetAttribute(shading, "val") == "solid" ? "color" : "fill"));

@@ -9,6 +9,9 @@ internal sealed record StatedAnswer(List<PastedLine> Lines, bool HasKeyword)
 
     /// <summary>The first line after the empty line that ends it, unless that begins with a keyword.</summary>
     public PastedLine? Next { get; set; }
+
+    /// <summary>The lines from that empty line to the next keyword. They explain a key, but belong to a model answer.</summary>
+    public List<PastedLine> Continuation { get; } = [];
 }
 
 /// <summary>Sorts the lines below a question, or those of its entry in an answer list, into key and explanation.</summary>
@@ -18,6 +21,7 @@ internal sealed class AnswerNotes(bool isListed)
     private Part openPart;
     private bool wasFolded;
     private bool mayHaveQuestionText;
+    private StatedAnswer? continued;
 
     private enum Part
     {
@@ -48,8 +52,11 @@ internal sealed class AnswerNotes(bool isListed)
     /// <summary>Takes the next line; false if it still belongs to the question and its choices.</summary>
     public bool TryAdd(PastedLine line)
     {
-        if (wasFolded && !line.IsFolded && !isListed)
+        bool endsFold = wasFolded && !line.IsFolded && !isListed;
+        if (endsFold)
             openPart = Answers.Count == 0 ? Part.None : Part.LeftOut;
+        if (endsFold || line.IsRule || line.Kind is LineKind.Answer or LineKind.Explanation)
+            continued = null;
         wasFolded = line.IsFolded;
 
         switch (line.Kind)
@@ -107,6 +114,10 @@ internal sealed class AnswerNotes(bool isListed)
             Answers[^1].Next = text;
             openPart = isListed || line.IsFolded ? Part.Explanation : Part.LeftOut;
         }
+
+        if (openPart == Part.Answer && isBlank && !line.IsRule)
+            continued = Answers[^1];
+        continued?.Continuation.Add(text);
 
         switch (openPart)
         {

@@ -127,6 +127,10 @@ internal sealed partial class AnswerTableFinder
         bool isFirst = numbers.Count > 0 && entry.Number == numbers.Min();
         if (isFirst && answerLines == 0 && hasKeyBelow && (entry.Prominence > Prominence.Plain || below!.Kind == LineKind.Answer))
             return true;
+
+        // Below the only question, a list of several items is its model answer.
+        if (numbers.Count == 1 && ListEntry.Parse(below)?.Number == entry.Number + 1)
+            return false;
         return hasOneAnswerLine && lines[heading].Kind == LineKind.Answer && entry.Number == 1;
     }
 

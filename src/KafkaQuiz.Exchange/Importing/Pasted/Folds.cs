@@ -16,7 +16,7 @@ internal static partial class Folds
         if (!Exist(text))
             return text.Split('\n').Select(line => (line, false));
 
-        string[] lines = ReplaceSummaries(text).Split('\n');
+        string[] lines = ReplaceSummaries(QuestionFolds.Rewrite(text)).Split('\n');
         bool[] isCode = CodeFences.Mark(lines);
         bool[] isFolded = new bool[lines.Length];
         int? start = null;
@@ -81,6 +81,6 @@ internal static partial class Folds
     [GeneratedRegex(@"(정답|Answer) ?[:：] ?([①-⑩]|[A-J1-9]번?\b)|\A(Q|Question |문제 ?)?[0-9]+[.):] .*\?")]
     private static partial Regex TitleWithContent();
 
-    [GeneratedRegex(@"answer|solution|정답|답안|해답|(?<![가-힣])답", RegexOptions.IgnoreCase)]
+    [GeneratedRegex(@"answer|solution|\Aresponse:?\z|정답|답안|해답|(?<![가-힣])답", RegexOptions.IgnoreCase)]
     private static partial Regex AnswerWord();
 }

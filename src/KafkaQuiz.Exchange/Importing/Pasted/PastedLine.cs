@@ -84,6 +84,12 @@ internal sealed partial record PastedLine(int Position, string Text, LineKind Ki
     /// <summary>Whether this is a page number (<c>- 1 -</c>) or the closing line of an exam.</summary>
     public bool IsFooter => Kind == LineKind.Text && Footer().IsMatch(Text);
 
+    /// <summary>Whether it begins with "Q." or 문제: without a number.</summary>
+    public bool HasQuestionLabel => Kind is LineKind.Text or LineKind.Heading && QuestionLabels.StartsWithLabel(Value);
+
+    /// <summary>Whether it is an item of a list without labels.</summary>
+    public bool IsBullet => Kind == LineKind.Text && Text.AsSpan().TrimStart() is ['-' or '*' or '+' or '•', ' ', ..];
+
     public int Indentation => Text.Length - Text.AsSpan().TrimStart().Length;
 
     /// <summary>Whether this is a choice that is marked as right: <c>- [x] leader</c> or <c>*b) leader</c>.</summary>
@@ -93,7 +99,7 @@ internal sealed partial record PastedLine(int Position, string Text, LineKind Ki
     public static List<PastedLine> ReadAll(string text)
     {
         // Outside a Markdown quiz, a comment is a part of a question's code.
-        var lines = Folds.Open(MarkdownSign().IsMatch(text) ? RemoveComments(text) : text).ToList();
+        var lines = Folds.Open(MarkdownSign().IsMatch(text) ? HtmlChoices.WriteLabels(RemoveComments(text)) : text).ToList();
         bool[] isCode = CodeFences.Mark(lines.ConvertAll(line => line.Text));
         var all = new List<PastedLine>();
         foreach (var (index, (written, isFolded)) in lines.Index())
@@ -102,7 +108,7 @@ internal sealed partial record PastedLine(int Position, string Text, LineKind Ki
             string circles = string.Concat(written.Where(letter => letter is (>= '①' and <= '⑩') or (>= '❶' and <= '➓')));
             var parts = isCode[index]
                 ? [new(index + 1, line, LineKind.Code, line)]
-                : Array.ConvertAll(SplitOffAnswer(line), part => Classify(index + 1, part));
+                : line.Split(QuestionFolds.LineSplit).SelectMany(SplitOffAnswer).Select(part => Classify(index + 1, part));
             all.AddRange(parts.Select(part => part with { IsFolded = isFolded, Circles = circles }));
         }
 
@@ -138,10 +144,14 @@ internal sealed partial record PastedLine(int Position, string Text, LineKind Ki
         var line = new PastedLine(position, text, LineKind.Text, text);
         if (Blank().IsMatch(text))
             return line with { Kind = LineKind.Blank, Text = "", Value = "", IsRule = text.AsSpan().Trim().Length > 2 };
+
+        // A link back to the top of the page is no part of a question, and not worth a notice. It is listed as unused.
+        if (Navigation().IsMatch(text))
+            return line with { Kind = LineKind.Blank, Text = "", Value = "" };
         if (Keyword().Match(text) is { Success: true } keyword)
         {
             LineKind[] kinds = [LineKind.Answer, LineKind.Explanation, LineKind.Points];
-            string value = Rest(text, keyword);
+            string value = BreakAfterLabel().Replace(Rest(text, keyword), "${label} - ");
 
             // The summary of a fold and its content may share a line.
             if (Keyword().Match(value) is { Success: true } inner && inner.Groups["Answer"].Success && Rest(value, inner).Length > 0)
@@ -191,7 +201,7 @@ internal sealed partial record PastedLine(int Position, string Text, LineKind Ki
     private static int ReadNumber(Match match, string group) => int.Parse(match.Groups[group].Value, CultureInfo.InvariantCulture);
 
     // In "**Answer: B**" the bold text that begins before the keyword ends after it.
-    private static string Rest(string text, Match start)
+    public static string Rest(string text, Match start)
     {
         string rest = text[start.Length..];
         int closer = start.ValueSpan.Count("**") % 2 == 1 ? rest.IndexOf("**", StringComparison.Ordinal) : -1;
@@ -249,13 +259,28 @@ internal sealed partial record PastedLine(int Position, string Text, LineKind Ki
 
     [GeneratedRegex("""
         \A(?>\s*) ((?<named>\#{1,6})[ ]+([\p{So}\p{Cs}\uFE0F]{1,4}[ ]?)? | [-*][ ](?=\*\*(Q|문)))? (\*\*)?
-        ( [\[【]? (?<named>문제|문항|문|퀴즈|질문|Question|QUESTION|Problem|Q) \.?\s?\#? (?<number>[0-9]{1,5}) 번? ([.):\]】]|(?=[\s*]|\z))
+        ( [\[【]? (?<named>문제|문항|문|퀴즈|질문|Question|QUESTION|Problem|Q) \.?\s?\#?
+          ( ([0-9]{1,2}[.-]){1,2} (?<number>[0-9]{1,3}) 번? ([.):\]】](?![0-9])|(?=[\s*]|\z))
+          | (?<number>[0-9]{1,5}) 번? ([.):\]】]|(?=[\s*]|\z)) )
         | [\[【] (?<number>[0-9]{1,5}) (?<style>[\]】])
         | (?<number>[0-9]{1,5}) \\? (?<style>\.\)|번?[.．)]) (?![0-9])
         | (?<number>[0-9]{1,3}) [ ] (?<style>\.) (?=[ ]+\p{L})
         | (?<number>[0-9]{2}) (?<style>[ ]) )
         """, RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex Numbered();
+
+    [GeneratedRegex("""
+        \A(?>([^\p{L}\p{N}\[<]|<(div|p|b|strong|sub|br)\b[^<>]{0,60}>){0,40})
+        ( \[ [^\[\]]{0,12} (back[ ]to|(go|return|scroll)[ ]to[ ](the[ ])?top|\btop\b|table[ ]of[ ]contents|위로|목차) [^\[\]]{0,30} \]
+          \(\#[^()]{0,100}\)
+        | <a[ ]href="\#[^<>]{0,100}> [^<>]{0,40} </a> )
+        ([^\p{L}\p{N}<]|</[a-z]{1,6}>){0,40}\z
+        """, RegexOptions.IgnoreCase | RegexOptions.IgnorePatternWhitespace)]
+    private static partial Regex Navigation();
+
+    // It begins the remark on the key.
+    [GeneratedRegex(@"\A(?<label>[A-Ja-j1-9]) ?<br ?/?>\s*(?=\S)")]
+    private static partial Regex BreakAfterLabel();
 
     [GeneratedRegex(@"\A#{1,6} ")]
     private static partial Regex Heading();

@@ -20,6 +20,10 @@ internal sealed partial class PastedQuestion
 
     // The doubts after these come from comparing it with the rest of the exam.
     private readonly int ownDoubtCount;
+
+    // The lines below the first paragraph of a model answer.
+    private readonly HashSet<int> restOfAnswer = [];
+    private readonly bool mayBeginWithHeading;
     private bool hasConflict;
 
     /// <param name="item">Its lines.</param>
@@ -34,9 +38,6 @@ internal sealed partial class PastedQuestion
         AnswerNotes[] notes = listed is null ? [item.Notes] : [item.Notes, listed];
         leftOut = [.. item.LeftOut, .. item.Notes.LeftOut];
         answers = [.. notes.SelectMany(note => note.Answers)];
-        foreach (var note in notes)
-            TakeNotes(note);
-
         Use(item.LeftOut.Where(line => line.Position > item.First.Position), QuestionParts.None);
         string body = item.BodyText;
         var statedKind = TakeKind(ref body);
@@ -50,15 +51,25 @@ internal sealed partial class PastedQuestion
             [item.Notes.Points?.Value ?? "", TakePoints(ref ask), listed?.Points?.Value ?? "", passagePoints, item.Section.Points];
 
         kind ??= choices is null ? item.Section.Kind : null;
-        var key = choices is null ? new(ReadTypedAnswer(kind, format)) : ReadChoiceAnswer(choices);
+        var typed = choices is null && answers is [var only] ? only : null;
+        bool hasModelAnswer = typed is not null && (kind is null or QuestionKind.Essay)
+            && (ModelAnswers.BeginsWithIntroduction(typed, ask) || (kind is not null && ModelAnswers.MayBeginWithHeading(typed)));
+        mayBeginWithHeading = typed is not null && kind is null && !hasModelAnswer && ModelAnswers.MayBeginWithHeading(typed);
+        if (hasModelAnswer)
+            restOfAnswer.UnionWith(answers[0].Continuation.Select(line => line.Position));
+        foreach (var note in notes)
+            TakeNotes(note);
+
+        var key = choices is not null ? ReadChoiceAnswer(choices) : new(hasModelAnswer ? ReadModelAnswer() : ReadTypedAnswer(kind, format));
         RightChoices = key.Numbers;
-        Written = new(ask, choices?.List.Choices ?? [], key.Answer)
+        Written = new(WithoutStrayBold(ask), choices?.List.Choices ?? [], key.Answer)
         {
             Format = format,
             Kind = kind,
             Explanation = string.Join('\n', explanation),
             IsExplanationMarkdown = isTableMarkdown,
             Points = points.FirstOrDefault(text => text.Length > 0, ""),
+            HasModelAnswer = hasModelAnswer,
             IsAnswerLabel = key.IsLabel,
             ChoiceDoubt = choices?.List.FindDoubt(StatedKey),
         };
@@ -135,7 +146,8 @@ internal sealed partial class PastedQuestion
     public void Build(QuestionBuilder builder, AnswerConvention convention)
     {
         // Where the choices are unsound, they may be a part of the text of a question with a typed answer.
-        bool mayBeTyped = !IsComplete || Written.ChoiceDoubt == Doubts.MayBeBlanks || (choices is not null && RightCount == 0);
+        bool mayBeTyped = !IsComplete || mayBeginWithHeading || Written.ChoiceDoubt == Doubts.MayBeBlanks
+            || (choices is not null && RightCount == 0);
         if (mayBeTyped)
         {
             builder.Kinds.Add(QuestionKind.Essay);
@@ -182,7 +194,10 @@ internal sealed partial class PastedQuestion
             builder.Lose("선택지 기호 가, 나, 다는 ①, ②, ③으로 표시됩니다.", "The labels 가, 나, 다 are shown as ①, ②, ③.");
         if (builder.Tree["answers"] is not null && Written.Answer.Contains('\n', StringComparison.Ordinal))
             builder.DoubtAsText(Doubts.SeveralTypedAnswers);
-        if (QuestionBuilder.Shorten(string.Join(' ', leftOut.Select(line => line.Text))) is { Length: > 0 } text)
+        if (mayBeginWithHeading && builder.Tree["answers"] is not null)
+            builder.DoubtAsText(Doubts.KeyMayBeHeading);
+        var unused = leftOut.Where(line => !restOfAnswer.Contains(line.Position) && Folds.HasText(line.Text));
+        if (QuestionBuilder.Shorten(string.Join(' ', unused.Select(line => line.Text))) is { Length: > 0 } text)
             builder.Lose($"문제에 속하지 않는 텍스트는 제외했습니다: {text}", $"Text that belongs to no question is left out: {text}");
         if (builder.Image is null && Picture().IsMatch(question.Ask))
         {
@@ -197,11 +212,31 @@ internal sealed partial class PastedQuestion
         {
             if (WrittenQuestion.ParseKind(tag.Value) is not { } kind)
                 continue;
-            body = body.Remove(tag.Index, tag.Length).TrimStart(' ');
+            body = RemoveTag(body, tag).TrimStart(' ');
             return kind;
         }
 
         return null;
+    }
+
+    // The asterisks of *(3 points)* go with the tag, and so does the space before those of "**Why? (3 points)**".
+    private static string RemoveTag(string text, Match tag)
+    {
+        string before = text[..tag.Index], after = text[(tag.Index + tag.Length)..];
+        var opener = OpeningMarks().Match(before);
+        if (opener.Success && tag.Value[0] != ' ' && after.StartsWith(opener.Groups["marks"].Value, StringComparison.Ordinal))
+            return before[..opener.Index] + after[opener.Groups["marks"].Length..];
+        if (opener.Success && tag.Value[0] != ' ')
+            return before + after.TrimStart(' ');
+        return after.StartsWith('*') ? before.TrimEnd(' ') + after : before + after;
+    }
+
+    // Bold text that begins before the question's number may end on a later line.
+    private string WithoutStrayBold(string ask)
+    {
+        var marks = BoldMark().Matches(CodeFences.Mask(ask));
+        bool opensBeforeNumber = Item.First.Text.AsSpan().Count("**") % 2 == 1 && Item.First.Value.AsSpan().Count("**") % 2 == 0;
+        return opensBeforeNumber && marks.Count % 2 == 1 ? ask.Remove(marks[0].Index, marks[0].Length) : ask;
     }
 
     // A long command wraps after a backslash or before an option.
@@ -214,7 +249,7 @@ internal sealed partial class PastedQuestion
         var tags = PointsTag().Matches(CodeFences.Mask(ask)).ToList();
         if ((tags.Count > 1 ? tags.FindAll(tag => tag.Groups["total"].Success) : tags) is not [var points])
             return "";
-        ask = ask.Remove(points.Index, points.Length);
+        ask = RemoveTag(ask, points);
         return points.Groups["points"].Value;
     }
 
@@ -226,8 +261,9 @@ internal sealed partial class PastedQuestion
 
     private void TakeNotes(AnswerNotes notes)
     {
-        explanation.AddRange(notes.Explanation.Select(line => line.Value));
-        Use(notes.Explanation, QuestionParts.Explanation);
+        var explaining = notes.Explanation.FindAll(line => !restOfAnswer.Contains(line.Position));
+        explanation.AddRange(explaining.Select(line => line.Value));
+        Use(explaining, QuestionParts.Explanation);
         Use(notes.Headings, QuestionParts.Key);
         Use(notes.LeftOut, QuestionParts.None);
         if (notes.Points is { } points)
@@ -267,6 +303,13 @@ internal sealed partial class PastedQuestion
     {
         explanation.InsertRange(0, lines.Select(line => line.Value));
         Use(lines, QuestionParts.Explanation);
+    }
+
+    private string ReadModelAnswer()
+    {
+        List<PastedLine> lines = [.. answers[0].Lines, .. answers[0].Continuation];
+        Use(lines, QuestionParts.Key);
+        return string.Join('\n', lines.Select(line => line.Value)).TrimEnd();
     }
 
     private string ReadTypedAnswer(QuestionKind? kind, TextFormat format)
@@ -375,6 +418,12 @@ internal sealed partial class PastedQuestion
     [GeneratedRegex(@"[\[(【][^\[\]()【】]{2,20}[\])】]")]
     private static partial Regex Tag();
 
+    [GeneratedRegex(@"(\A| )(?<marks>\*{1,3}|_{1,2})\z")]
+    private static partial Regex OpeningMarks();
+
+    [GeneratedRegex(@"\*\*")]
+    private static partial Regex BoldMark();
+
     [GeneratedRegex("""
         [ ]?[\[(] (배점:?[ ]?)? (?<total>(총점?|합계|total):?[ ]?)? (?<points>[0-9]{1,3}([.,][0-9]{1,2})?) [ ]?(점|points?|pts?|marks?)
         (?<total>[ ](in[ ])?total)? [\])]
@@ -383,7 +432,7 @@ internal sealed partial class PastedQuestion
 
     // "O (n)" and "X-Request-Id" are not truth values.
     [GeneratedRegex("""
-        \A( (?<truth>(?i:true|false)|참|거짓) (\z|[.,:]\s*|\s*(=>|[–—→])\s*|[ ]-[ ]|[ ]?(?=\())
+        \A( (?<truth>(?i:true|false)|참|거짓) (\z|[.,:;]\s*|\s*(=>|[–—→])\s*|[ ]-[ ]|[ ]?(?=\())
           | (?<truth>[OX]) (\z|[.,:]\s+|\s*(=>|[–—→])\s*|[ ]-[ ]|[ ]?(?=\(.{0,30}[가-힣])) ) (?<remark>.*)
         """, RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex TruthWithRemark();

@@ -204,6 +204,8 @@ internal sealed partial class PastedText
         var passages = items.Select(item => item.Passage).OfType<PastedItem>().CountBy(passage => passage);
         ImportLimits.CheckTextLength(passages.Sum(shared => shared.Value * shared.Key.Body.Sum(line => line.Value.Length + 1L)));
 
+        QuestionLabels.Remove(items);
+
         // Only the structure shows Markdown: within a question, # and * may be a part of its code.
         var structure = lines.Where(line => line.Kind is LineKind.Answer or LineKind.Choice).Concat(items.Select(item => item.First));
         bool hasTitle = lines.Find(line => line.Kind != LineKind.Blank)?.Kind == LineKind.Heading;
@@ -224,13 +226,26 @@ internal sealed partial class PastedText
     // A collection may begin with questions that have no numbers.
     private List<PastedItem> Split(string? style)
     {
-        var items = new QuestionSplitter(lines, style).Split();
+        var items = SplitWithSecondPart(lines, style);
         int start = style is null || items.Count == 0
             ? 0
             : lines.FindIndex(line => line.Position == (items[0].Passage ?? items[0]).First.Position);
         var above = new QuestionSplitter(lines[..start], style: null).Split();
         return above.Exists(item => item is { HasChoices: true, IsAnswered: true })
-            ? [.. above, .. new QuestionSplitter(lines[start..], style).Split()]
+            ? [.. above, .. SplitWithSecondPart(lines[start..], style)]
+            : items;
+    }
+
+    // A second part may number its questions in headings, although the first does not.
+    private static List<PastedItem> SplitWithSecondPart(List<PastedLine> lines, string? style)
+    {
+        var items = new QuestionSplitter(lines, style).Split();
+        if (style is null || style.StartsWith(PastedLine.Named, StringComparison.Ordinal) || items is not [.., { IsAnswered: true } last])
+            return items;
+        int start = lines.FindIndex(line => line is { Style: PastedLine.Named, Number: 1 } && line.Position > last.First.Position);
+        var below = start < 0 ? [] : new QuestionSplitter(lines[start..], PastedLine.Named).Split();
+        return below.Count(item => item is { HasChoices: true, IsAnswered: true }) > 1
+            ? [.. new QuestionSplitter(lines[..start], style).Split(), .. below]
             : items;
     }
 

@@ -117,7 +117,7 @@ internal sealed class QuestionSplitter(List<PastedLine> lines, string? style)
         var next = lines.Skip(index + 1).FirstOrDefault(other => other.Kind != LineKind.Blank);
         if (current is { IsAnswered: false, HasChoices: false })
             return next is not null && IsNamed && HasStyle(next);
-        return next is null || next.Kind == LineKind.Heading || HasStyle(next);
+        return next is null || next.Kind == LineKind.Heading || HasStyle(next) || (!IsNumbered && next.HasQuestionLabel);
     }
 
     /// <summary>The section of which a line is the title; null if the line may be a part of the current question.</summary>
@@ -199,6 +199,8 @@ internal sealed class QuestionSplitter(List<PastedLine> lines, string? style)
             return false;
         if (!current.IsAnswered)
             return current.HasChoices && followsBlank && (line.Kind == LineKind.Heading || line.Asks);
+        if (!followsBlank && line.IsBullet && !line.Asks && current.FurtherLines is [.., { IsBullet: true }] && !current.HasMarkedChoice)
+            return false;
         if (current.First.Kind == LineKind.Heading)
             return line.Kind == LineKind.Heading || (followsBlank && line.Asks);
         return followsBlank || line.Asks || !(current.IsInExplanation || current.HasMarkedChoice);

@@ -42,6 +42,7 @@ internal static partial class CodeFences
         return string.Join('\n', lines.Zip(Mark(lines), (line, isCode) => isCode ? new string('_', line.Length) : line));
     }
 
-    [GeneratedRegex(@"\A\s*(?<fence>```+|~~~+) ?(?<language>[A-Za-z][A-Za-z0-9#+-]*)?\s*\z")]
+    // The language may be followed by more: ```ecmascript 6, ```java title="Main.java" and ```{r}.
+    [GeneratedRegex(@"\A\s*(?<fence>```+|~~~+) ?(?<language>[{.]?[A-Za-z][^`~\n]{0,100})?\s*\z")]
     private static partial Regex Fence();
 }

@@ -18,6 +18,7 @@ internal sealed partial class HtmlSimplifier(QuestionBuilder builder, bool isQue
                 continue;
             }
 
+            DecodeSymbols(element);
             Simplify(element);
             Rewrite(element);
             ReportStyles(element);
@@ -77,6 +78,20 @@ internal sealed partial class HtmlSimplifier(QuestionBuilder builder, bool isQue
         if (QuestionBuilder.Shorten(element.TextContent) is { Length: > 0 } text)
             builder.Lose($"숨겨진 텍스트는 제외했습니다: {text}", $"Hidden text is left out: {text}");
         return true;
+    }
+
+    // Text that was pasted from Word keeps its font.
+    private static void DecodeSymbols(IElement element)
+    {
+        static string GetFont(IElement styled) =>
+            (styled.GetAttribute("face") ?? styled.Style("font-family")).Split(',')[0].Trim(' ', '"', '\'');
+        if (!SymbolFonts.IsSymbol(GetFont(element)))
+            return;
+        foreach (var text in element.Descendants<IText>().ToList())
+        {
+            if (text.Ancestors<IElement>().First(ancestor => GetFont(ancestor).Length > 0) == element)
+                text.Data = SymbolFonts.Decode(text.Data, GetFont(element));
+        }
     }
 
     private void Rewrite(IElement element)

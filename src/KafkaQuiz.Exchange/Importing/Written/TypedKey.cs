@@ -15,7 +15,8 @@ internal sealed partial class TypedKey
     {
         foreach (string line in key.Split('\n'))
         {
-            if (line.Length > MaxLength) Doubt = Doubts.TypedAnswerHasRemark;
+            bool hasLink = line.Contains("](http", StringComparison.Ordinal);
+            if (line.Length > MaxLength || hasLink) Doubt = Doubts.TypedAnswerHasRemark;
             else ReadAlternatives(Clean(line));
 
             // Whoever types the key just as it is written is right too.

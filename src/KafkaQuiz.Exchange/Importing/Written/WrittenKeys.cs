@@ -53,7 +53,7 @@ internal static partial class WrittenKeys
 
     /// <summary>Whether a question becomes a short answer or a number only because nothing else fits.</summary>
     public static bool IsTypedByDefault(WrittenQuestion question) =>
-        question is { Choices.Count: 0, Kind: null } && !AsksForEssay().IsMatch(question.Ask)
+        question is { Choices.Count: 0, Kind: null, HasModelAnswer: false } && !AsksForEssay().IsMatch(question.Ask)
         && ParseTruth(question.Answer, isStatement: false) is null;
 
     public static bool IsEssayTask(string ask) => AsksForEssay().IsMatch(ask);
@@ -75,6 +75,8 @@ internal static partial class WrittenKeys
     {
         if (question is not { Kind: null, Choices.Count: 0 })
             return false;
+        if (question.HasModelAnswer)
+            return true;
         bool isLong = question.Answer.Split('\n')[0].Split(' ').Length >= MinWordsOfSentence;
         return AsksForEssay().IsMatch(question.Ask) ? isLong || question.Answer.Length == 0 : isLong && question.Answer[^1] is '.' or '다';
     }

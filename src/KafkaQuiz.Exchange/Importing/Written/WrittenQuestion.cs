@@ -23,6 +23,9 @@ internal sealed record WrittenQuestion(string Ask, IReadOnlyList<WrittenChoice> 
     /// <summary>Whether the source lists the right choice first and the wrong ones after it, so that they must be shuffled.</summary>
     public bool IsKeyFirst { get; init; }
 
+    /// <summary>Whether the layout shows that the answer is a text to compare with, whatever its first line says.</summary>
+    public bool HasModelAnswer { get; init; }
+
     public string Points { get; init; } = "";
 
     /// <summary>Whether the source leaves no doubt that an answer such as 2 or B is a choice's label.</summary>

@@ -87,6 +87,13 @@ public static class PendingExams
             AND ({HasNotClosed} OR standing."ClosesAt" > @p2 OR standing."MoreMinutes" > 0)
         """;
 
+    private const string OfClass =
+        $"""
+        SELECT assignment."Id", assignment."ClassId", assignment."IsDraft", assignment."Questions", assignment."ClosesAt",
+            {OpenExams.ClosingColumns}
+        FROM "Assignments" AS assignment WHERE assignment."ClassId" = @p1 AND assignment."Questions" <> '' AND {ExamRules.IsExamSql}
+        """;
+
     /// <summary>A time limit or an access code makes an assignment an exam. <see cref="ExamRules.IsExamSql"/> is the same for queries.</summary>
     public static bool IsExam(Assignment assignment) => assignment.IsExam();
 
@@ -128,6 +135,18 @@ public static class PendingExams
         }
 
         return exams;
+    }
+
+    /// <summary>The exams of a class that somebody can still sit. One that has closed and shown its results may have a make-up.</summary>
+    internal static async ValueTask<List<PendingExam>> UnfinishedAsync(IReadTransaction database, Guid classId, DateTimeOffset now)
+    {
+        var unfinished = new List<PendingExam>();
+        foreach (var exam in await database.QueryAsync(OfClass, row => OpenExams.ReadClosing(ReadRow(row), row, first: 5), classId))
+        {
+            if (await OpenExams.IsOpenForAnybodyAsync(database, exam, now)) unfinished.Add(ToExam(exam));
+        }
+
+        return unfinished;
     }
 
     /// <summary>The published exams of the classes in which the user is a learner.</summary>

@@ -109,6 +109,21 @@ public static class QuestionAvailability
         return (attempt, question) => everywhere.Contains(question) || inClassWork.Contains((attempt, question));
     }
 
+    /// <summary>
+    /// Which of these questions a class's lesson may not show, on the projector or on a learner's device: those that its draws avoid,
+    /// and those that any class's open exam withholds from everybody. Teaching that exam exempts a presenter, but not their room.
+    /// </summary>
+    internal static async ValueTask<HashSet<string>> HiddenFromRoomAsync(
+        IReadTransaction database, Guid classId, IReadOnlyCollection<string> questions, DateTimeOffset now)
+    {
+        var exams = await PendingExams.ForClassAsync(database, classId, questions, Guid.Empty, now);
+        var (unfinished, withheld) = await database.BatchAsync(
+            () => PendingExams.UnfinishedAsync(database, classId, now),
+            () => OpenExams.PickedQuestionsAsync(database, Guid.Empty, now));
+        exams.AddRange(unfinished);
+        return [.. questions.Where(question => withheld.Contains(question) || exams.Exists(exam => exam.MayAsk(question)))];
+    }
+
     /// <summary>The questions that somebody may not see even as staff, because they sit an exam with them in another class.</summary>
     public static ValueTask<IReadOnlySet<string>> HiddenFromStaffAsync(IReadTransaction database, Guid user, DateTimeOffset now) =>
         HiddenFromStaffAsync(database, user, examPool: [], now);

@@ -5,6 +5,7 @@ using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Course;
+using KafkaQuiz.Web.Features.Quizzes;
 using static KafkaQuiz.Web.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Lessons;
@@ -12,7 +13,7 @@ namespace KafkaQuiz.Web.Features.Lessons;
 /// <summary>Checks and carries out a command of the staff who lead a lesson.</summary>
 internal sealed class LeadLesson(
     ClassAccess access, LessonCatalog catalog, AnonymousClusters clusters, CurrentCourse course, LessonWriter writer,
-    IDatabaseReader reader)
+    IDatabaseReader reader, ExamineeKeys examineeKeys)
 {
     public static FormErrors Archived => new("", T("보관한 수업에서는 강의를 진행할 수 없습니다.", "An archived class cannot have a lesson."));
 
@@ -39,9 +40,9 @@ internal sealed class LeadLesson(
             "close" when id is not null => await ChangeAsync(edit => edit.Advance(id, PollPhase.Closed)),
             "distribution" when id is not null =>
                 await ChangeAsync(edit => edit.Advance(id, PollPhase.Distribution, command.Approved?.Where(PollTally.IsAnswerId))),
-            "key" when await MayRevealAsync(user, classId, id, cancellationToken) =>
+            "key" when await MayShowAsync(user, classId, id, cancellationToken) =>
                 await ChangeAsync(edit => edit.Advance(id, PollPhase.Key)),
-            "again" when id is not null => await ChangeAsync(edit => edit.AskAgain(id)),
+            "again" when await MayShowAsync(user, classId, id, cancellationToken) => await ChangeAsync(edit => edit.AskAgain(id)),
             "note" when course.Content.Note(target) is not null => await ChangeAsync(edit => edit.Show(LessonStage.Note, target)),
             "lab" when (await catalog.ListLabsAsync(classId, cancellationToken)).Exists(lab => lab.Id == target) =>
                 await ChangeAsync(edit => edit.Show(LessonStage.Lab, target)),
@@ -63,11 +64,11 @@ internal sealed class LeadLesson(
     }
 
     /// <summary>An exam may have picked the question since it was asked.</summary>
-    private async Task<bool> MayRevealAsync(ClaimsPrincipal user, Guid classId, Guid? id, CancellationToken cancellationToken)
+    private async Task<bool> MayShowAsync(ClaimsPrincipal user, Guid classId, Guid? id, CancellationToken cancellationToken)
     {
         var poll = await reader.ReadLatestAsync(state => LessonReads.FindPollAsync(state, id), cancellationToken);
         if (poll?.ClassId != classId) return false;
-        return (await catalog.FindReservedAsync(user, classId, [poll.QuestionId], cancellationToken)).Count == 0;
+        return !await examineeKeys.WithholdsInLessonAsync(user, classId, poll.QuestionId, cancellationToken);
     }
 
     private async Task<ClassAnswer<Lesson>> SetMessageAsync(Guid classId, string text, CancellationToken cancellationToken)

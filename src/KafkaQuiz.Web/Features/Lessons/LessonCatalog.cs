@@ -68,21 +68,6 @@ internal sealed class LessonCatalog(
         return offered.Find(question => question.Id == id) is { } found ? Draw(found, classId) : null;
     }
 
-    /// <summary>Those of the questions that a pending exam may ask, or whose keys the presenter may not see.</summary>
-    public async Task<HashSet<string>> FindReservedAsync(
-        ClaimsPrincipal user, Guid classId, IReadOnlyList<string> questions, CancellationToken cancellationToken)
-    {
-        var withheld = await examineeKeys.WithheldAsync(user, cancellationToken);
-        var now = time.GetUtcNow();
-        var exams = await reader.ReadAsync(
-            state => PendingExams.ForClassAsync(state, classId, questions, Guid.Empty, now), cancellationToken);
-
-        // An exam that has closed and shown its results may still have a make-up.
-        var unfinished = await ListUnfinishedExamsAsync(classId, cancellationToken);
-        exams.AddRange(unfinished.Select(exam => new PendingExam(exam.Id, classId, exam.IsDraft, QuizPlan.Read(exam.Questions))));
-        return [.. questions.Where(question => withheld.Contains(question) || exams.Exists(exam => exam.MayAsk(question)))];
-    }
-
     public async Task<List<LabDefinition>> ListLabsAsync(Guid classId, CancellationToken cancellationToken)
     {
         var exams = await ListUnfinishedExamsAsync(classId, cancellationToken);
@@ -105,7 +90,8 @@ internal sealed class LessonCatalog(
     {
         var content = await banks.ContentAsync(user, [sectionOrBank], Array.Empty<string>(), cancellationToken);
         var questions = content.Bank(sectionOrBank).Where(question => question.Kind != QuestionKind.Essay).ToList();
-        var reserved = await FindReservedAsync(user, classId, questions.ConvertAll(question => question.Id), cancellationToken);
+        var ids = questions.ConvertAll(question => question.Id);
+        var reserved = await examineeKeys.WithheldInLessonAsync(user, classId, ids, cancellationToken);
         return questions.FindAll(question => !reserved.Contains(question.Id));
     }
 

@@ -11,7 +11,7 @@ namespace KafkaQuiz.Web.Features.Lessons;
 /// <param name="ClassId">The class.</param>
 /// <param name="Revision">See <see cref="Data.Lessons.Lesson.Revision"/>.</param>
 /// <param name="Lesson">Null while there is none to follow.</param>
-/// <param name="Poll">Null at other stages.</param>
+/// <param name="Poll">Null at other stages, and while an exam needs its question.</param>
 public sealed record OwnLesson(Guid ClassId, long Revision, Lesson? Lesson, OwnPoll? Poll);
 
 /// <summary>A poll with one learner's answer.</summary>
@@ -44,7 +44,7 @@ internal sealed class ReadOwnLesson(IDatabaseReader reader, WaitingRoomPresence 
         if (own.Lesson is not { } lesson || !lesson.IsOpenToLearners(now)) return new(classId, own.Lesson?.Revision ?? 0, null, null);
 
         presence.Renew(classId, own.MemberId);
-        if (poll is null) return new(classId, lesson.Revision, lesson, null);
+        if (poll is null || await IsHiddenFromRoomAsync(poll, now, cancellationToken)) return new(classId, lesson.Revision, lesson, null);
 
         bool hidesKey = poll.Phase == PollPhase.Key && await IsInOwnExamAsync(learner, poll.QuestionId, now, cancellationToken);
         var response = answer is not null && Response.TryParse(answer, out var given) ? given : Response.Empty;
@@ -65,6 +65,13 @@ internal sealed class ReadOwnLesson(IDatabaseReader reader, WaitingRoomPresence 
         var open = enrolments.Where(own => own.Lesson?.IsOpenToLearners(now) == true).MaxBy(own => own.Lesson!.OpenUntil);
         if (open is not null) presence.Renew(open.ClassId, open.MemberId);
         return new(enrolments.Count > 0, open?.Lesson, messages);
+    }
+
+    private async Task<bool> IsHiddenFromRoomAsync(LessonPoll poll, DateTimeOffset now, CancellationToken cancellationToken)
+    {
+        var hidden = await reader.ReadAsync(
+            state => QuestionAvailability.HiddenFromRoomAsync(state, poll.ClassId, [poll.QuestionId], now), cancellationToken);
+        return hidden.Count > 0;
     }
 
     private async Task<bool> IsInOwnExamAsync(Guid learner, string question, DateTimeOffset now, CancellationToken cancellationToken)

@@ -21,7 +21,7 @@ internal sealed class ReadProjection(
 {
     private const int MaxOutputLines = 6;
 
-    private (Guid Poll, PollTally Tally, bool IsWithheld)? _counted;
+    private (Guid Poll, PollTally Tally)? _counted;
 
     /// <returns>Null unless the user is on the staff of the class.</returns>
     public async Task<Projection?> HandleAsync(ClaimsPrincipal user, Guid classId, CancellationToken cancellationToken)
@@ -72,16 +72,12 @@ internal sealed class ReadProjection(
     {
         var poll = await reader.ReadLatestAsync(state => LessonReads.FindPollAsync(state, lesson.PollId), cancellationToken);
         if (poll is null) return null;
-        if (_counted?.Poll != poll.Id)
-        {
-            // A colleague may have asked a question of an exam that this user takes in another class.
-            bool isInOwnExam = await examineeKeys.WithholdsAsync(user, poll.QuestionId, cancellationToken);
-            _counted = (poll.Id, new PollTally(ShownVariants.Read(poll.Variant)), isInOwnExam);
-        }
 
-        var (_, tally, isWithheld) = _counted.Value;
-        if (isWithheld) return null;
+        // Checked on every read, because an exam may open while its question is on the screen.
+        if (await examineeKeys.WithholdsInLessonAsync(user, lesson.ClassId, poll.QuestionId, cancellationToken)) return null;
 
+        if (_counted?.Poll != poll.Id) _counted = (poll.Id, new PollTally(ShownVariants.Read(poll.Variant)));
+        var tally = _counted.Value.Tally;
         var (answers, before) = await reader.ReadLatestAsync(
             state => state.BatchAsync(
                 () => LessonReads.ListAnswersAsync(state, poll.Id),

@@ -28,6 +28,20 @@ internal sealed class ExamineeKeys(IDatabaseReader database, CurrentCourse cours
     public async Task<bool> WithholdsAsync(ClaimsPrincipal user, string? question, CancellationToken cancellationToken) =>
         question is not null && (await WithheldAsync(user, cancellationToken)).Contains(question);
 
+    /// <summary>Which of these questions the user may not present to a class now: for the room's sake, or for their own.</summary>
+    public async Task<HashSet<string>> WithheldInLessonAsync(
+        ClaimsPrincipal user, Guid classId, IReadOnlyCollection<string> questions, CancellationToken cancellationToken)
+    {
+        var withheld = await database.ReadAsync(
+            state => QuestionAvailability.HiddenFromRoomAsync(state, classId, questions, time.GetUtcNow()), cancellationToken);
+        withheld.UnionWith(questions.Intersect(await WithheldAsync(user, cancellationToken)));
+        return withheld;
+    }
+
+    public async Task<bool> WithholdsInLessonAsync(
+        ClaimsPrincipal user, Guid classId, string question, CancellationToken cancellationToken) =>
+        (await WithheldInLessonAsync(user, classId, [question], cancellationToken)).Count > 0;
+
     /// <summary>Whether a plan can ask a private or exam-only question among them, whose text is as secret as its key.</summary>
     public async Task<bool> WithholdsBankOfAsync(ClaimsPrincipal user, QuizPlan plan, CancellationToken cancellationToken)
     {

@@ -4,6 +4,9 @@ import { words } from "./words.js";
 
 const seenName = "kafkaquiz.lesson-seen";
 
+/** An exam that opens can withhold the question without a new revision. The stream reads again just as often. */
+const maxAge = 30_000;
+
 export class LessonDock {
   element = document.createElement("div");
 
@@ -14,6 +17,7 @@ export class LessonDock {
   #seenBefore = readSeen();
   /** @type {number | null} */
   #revision = null;
+  #refreshedAt = 0;
 
   /** @param {string} classId */
   constructor(classId) {
@@ -43,7 +47,10 @@ export class LessonDock {
    * @param {AbortSignal} signal
    */
   async update(revision, signal) {
-    if (this.isPolled && revision !== this.#revision && await this.#panel.refresh(signal)) this.#revision = revision;
+    const isCurrent = revision === this.#revision && performance.now() - this.#refreshedAt < maxAge;
+    if (!this.isPolled || isCurrent || !await this.#panel.refresh(signal)) return;
+    this.#revision = revision;
+    this.#refreshedAt = performance.now();
   }
 
   close() {

@@ -164,8 +164,45 @@ public sealed class LessonTests(ClassPeople people) : IClassFixture<ClassPeople>
 
         Assert.Null((await Instructor.OpenAsync(Present)).QuerySelector(button));
         await AssertRefusedAsync("key", Id(poll));
+        await AssertRefusedAsync("again", Id(poll));
         await AssertRefusedAsync("ask", question);
         await AssertRefusedAsync("ask", TestSite.RealCourse.ExamQuestions[0].Id);
+    }
+
+    [Theory]
+    [InlineData(Who.OtherInstructor, true)]
+    [InlineData(Who.OtherInstructor, false)]
+    [InlineData(Who.Instructor, true)]
+    public async Task A_poll_leaves_every_screen_while_another_classs_exam_withholds_its_question(Who examiner, bool isRevealed)
+    {
+        string question = QuestionOf(QuestionKind.MultipleChoice);
+        var poll = await AskAsync(question);
+        if (isRevealed) await LeadAsync("key", Id(poll));
+        var other = (await people.ClassAsync(examiner)).Class;
+        var exam = new { what = "questions", questions = new { pick = new[] { question } }, minutes = 30, release = "by-hand" };
+        await people[examiner].JsonAsync(HttpMethod.Post, $"/classes/{other.Id}/assignments", exam);
+
+        foreach (string view in (string[])[Present, Present + "?view=presenter"])
+        {
+            var page = await Instructor.OpenAsync(view);
+            Assert.Empty(page.QuerySelectorAll($".present-poll, .present-key, [value='ask:{question}']"));
+            Assert.Equal(view != Present, page.QuerySelector("[data-withheld]")!.TextContent.Contains("시험", StringComparison.Ordinal));
+        }
+
+        Assert.Equal(JsonValueKind.Null, (await PollAsync()).ValueKind);
+        Assert.Equal(JsonValueKind.Null, (await OwnPollAsync()).ValueKind);
+        Assert.Null((await Learner.OpenAsync(Home + "/lesson")).QuerySelector(".lesson-question"));
+        var answer = new { poll = Id(poll), response = new { choice = Choice(poll, isRight: true) } };
+        Assert.Equal(HttpStatusCode.BadRequest, await Learner.StatusAsync(HttpMethod.Put, Home + "/lesson/answer", answer));
+        await AssertRefusedAsync("again", Id(poll));
+        await AssertRefusedAsync("key", Id(poll));
+        await AssertRefusedAsync("ask", question);
+
+        await people.Site.DatabaseAsync(database => database.Set<Classroom>()
+            .Where(classroom => classroom.Id == other.Id)
+            .ExecuteUpdateAsync(set => set.SetProperty(classroom => classroom.ArchivedAt, other.CreatedAt), Token));
+        Assert.Equal(Id(poll), Id(await PollAsync()));
+        Assert.Equal(Id(poll), Id(await OwnPollAsync()));
     }
 
     [Fact]

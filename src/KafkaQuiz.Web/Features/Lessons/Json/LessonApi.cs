@@ -29,7 +29,7 @@ internal static class LessonApi
     /// <param name="Stage">Null while there is no lesson to follow.</param>
     /// <param name="Target">The section or lab that the room is called to; otherwise empty.</param>
     /// <param name="Message">To everybody; empty for none.</param>
-    /// <param name="Poll">Null at other stages.</param>
+    /// <param name="Poll">Null at other stages, and while its question is withheld.</param>
     internal sealed record OwnLessonJson([Values(typeof(LessonStage))] string? Stage, string Target, string Message, OwnPollJson? Poll);
 
     /// <param name="Id">Of this round.</param>

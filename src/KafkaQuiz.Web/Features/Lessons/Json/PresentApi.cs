@@ -24,7 +24,7 @@ internal static class PresentApi
     /// <param name="Stage">What the projector shows; null while no lesson is open.</param>
     /// <param name="Present">The learners who have a page open.</param>
     /// <param name="Enrolled">The learners who have joined the class.</param>
-    /// <param name="Poll">Null at other stages.</param>
+    /// <param name="Poll">Null at other stages, and while its question is withheld.</param>
     /// <param name="Lab">Null at other stages.</param>
     /// <param name="Exam">Null at other stages.</param>
     internal sealed record PresentationJson(

@@ -305,6 +305,17 @@ public sealed class LessonTests(ClassPeople people) : IClassFixture<ClassPeople>
     }
 
     [Fact]
+    public async Task A_quiz_can_be_printed_for_the_room_and_a_lab_offers_no_paper()
+    {
+        const string Print = "a[href$='/print']";
+        Assert.Null((await Instructor.OpenAsync($"{Home}/assignments/{_made.Lab.Id}")).QuerySelector(Print));
+
+        var link = (await Instructor.OpenAsync($"{Home}/assignments/{_made.Quiz.Id}")).QuerySelector(Print)!;
+        await Instructor.OpenAsync(link.GetAttribute("href")!);
+        Assert.Equal(HttpStatusCode.OK, Instructor.Status);
+    }
+
+    [Fact]
     public async Task An_exam_shows_its_code_clock_and_announcements_but_no_private_message_and_learners_follow_nothing()
     {
         string exam = await AssignAsync(

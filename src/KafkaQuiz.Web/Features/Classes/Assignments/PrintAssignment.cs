@@ -37,6 +37,8 @@ public sealed record ExamPaper(ClassSeat Seat, Assignment Assignment, string Tit
 internal sealed class PrintAssignment(
     ClassAccess access, AssignedWorks works, PublishedBanks banks, ShownVariants variants, IDatabaseReader reader, TimeProvider time)
 {
+    public static bool CanPrint(Assignment assignment) => assignment.Kind is not (AssignmentKind.Lab or AssignmentKind.Offline);
+
     /// <returns>Null if there is no such quiz or version, or the user does not manage the class.</returns>
     public async Task<ExamPaper?> HandleAsync(
         ClaimsPrincipal user, Guid classId, Guid assignmentId, string version, int? draw, CancellationToken cancellationToken)
@@ -44,7 +46,7 @@ internal sealed class PrintAssignment(
         if (version is not ("A" or "B")) return null;
         if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { } seat) return null;
         var assignment = await works.FindAsync(seat, assignmentId, cancellationToken);
-        if (assignment is null || assignment.Kind is AssignmentKind.Lab or AssignmentKind.Offline) return null;
+        if (assignment is null || !CanPrint(assignment)) return null;
 
         int number = draw ?? RandomNumberGenerator.GetInt32(int.MaxValue);
         ulong seed = unchecked((uint)number);

@@ -10,8 +10,8 @@ namespace KafkaQuiz.Web.Features.Analysis;
 public sealed record AnswerOption(LocalizedText Text, bool IsRight, bool IsTyped);
 
 /// <summary>
-/// What could be chosen, as the author wrote it, and who chose it. Each learner saw the options in another order and under other keys, so they are
-/// found again by their text in the variant that was shown. Where an answer is typed, the most frequent answers stand for options.
+/// What could be chosen, with sample values, and who chose it. Each learner saw the options in another order and under other keys, so
+/// they are found again by their text in the variant that was shown. Where an answer is typed, the most frequent answers stand for options.
 /// </summary>
 internal sealed class AnswerOptions
 {
@@ -42,13 +42,9 @@ internal sealed class AnswerOptions
 
     private List<AnswerOption> Choices(Question? question, IReadOnlyList<ShownAnswer> answers)
     {
-        List<AnswerOption> all = question switch
-        {
-            SingleChoiceQuestion single => [.. single.Choices.Select(choice => new AnswerOption(choice.Text, choice.Correct, false))],
-            MultipleChoiceQuestion multiple => [.. multiple.Choices.Select(choice => new AnswerOption(choice.Text, choice.Correct, false))],
-            TrueFalseQuestion => [.. ChoicesOf(question.Vary(0))!.Select(choice => new AnswerOption(choice.Text, choice.Correct, false))],
-            _ => [],
-        };
+        // A sample variant, because the file's texts have placeholders and escaped braces.
+        var sample = question is null ? null : ChoicesOf(WithoutShuffle(question).Vary(0));
+        List<AnswerOption> all = [.. (sample ?? []).Select(choice => new AnswerOption(choice.Text, choice.Correct, false))];
         var places = new Dictionary<ulong, Dictionary<string, int>>();
         foreach (var answer in answers)
         {
@@ -61,15 +57,16 @@ internal sealed class AnswerOptions
         return all.Count <= MostChoices ? all : [];
     }
 
+    private static Question WithoutShuffle(Question question) => question switch
+    {
+        SingleChoiceQuestion single => single with { Shuffle = false },
+        MultipleChoiceQuestion multiple => multiple with { Shuffle = false },
+        _ => question,
+    };
+
     private static Dictionary<string, int> InFile(Question question, QuestionVariant shown)
     {
-        var unshuffled = question switch
-        {
-            SingleChoiceQuestion single => single with { Shuffle = false },
-            MultipleChoiceQuestion multiple => multiple with { Shuffle = false },
-            _ => question,
-        };
-        var texts = ChoicesOf(unshuffled.Vary(shown.Seed))!.Select(choice => choice.Text).ToList();
+        var texts = ChoicesOf(WithoutShuffle(question).Vary(shown.Seed))!.Select(choice => choice.Text).ToList();
         return ChoicesOf(shown)!.ToDictionary(choice => choice.Key, choice => texts.IndexOf(choice.Text), StringComparer.Ordinal);
     }
 

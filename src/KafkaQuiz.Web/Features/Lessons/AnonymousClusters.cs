@@ -16,16 +16,32 @@ internal sealed partial class AnonymousClusters(ReadLabProgress progress, SeeLab
     private const string UsualWords =
         "kafkaquiz other member consumer offsets transaction share group state console producer perf client rdkafka kafkajs test";
 
+    /// <summary>Enough for <c>consumer-b</c> or <c>producer-12</c>, and too few for a phone number or a spelled-out name.</summary>
+    private const int MaxOwnCharacters = 2;
+
     /// <summary>
-    /// Whether the names of topics, groups or clients have a word that is not the lab's, or the learner's number. A search for the
-    /// learner's own name would miss its romanised spellings and nicknames.
+    /// Whether the name of a topic, group or client has a word or a number that is not the lab's. A search for the learner's own
+    /// details would miss romanised spellings, nicknames and phone numbers.
     /// </summary>
     public static bool MayIdentify(IEnumerable<string> names, string labText, string studentNumber)
     {
-        var known = Word().Matches($"{labText} {UsualWords}").Select(word => word.Value).ToHashSet(StringComparer.OrdinalIgnoreCase);
-        string chosen = string.Join(' ', names);
-        return Word().Matches(chosen).Any(word => !known.Contains(word.Value))
-            || (studentNumber.Length > 2 && chosen.Contains(studentNumber, StringComparison.Ordinal));
+        var knownWords = Word().Matches($"{labText} {UsualWords}").Select(word => word.Value).ToHashSet(StringComparer.OrdinalIgnoreCase);
+        var numberedNames = Name().Matches(labText).Select(name => name.Value)
+            .Where(name => name.Any(char.IsAsciiLetter) && name.Any(char.IsAsciiDigit))
+            .OrderByDescending(name => name.Length)
+            .ToList();
+        return names.Any(name => HasStudentNumber(name) || HasOwnText(name));
+
+        bool HasStudentNumber(string name) => studentNumber.Length > 2 && name.Contains(studentNumber, StringComparison.Ordinal);
+
+        bool HasOwnText(string name)
+        {
+            string rest = numberedNames.Aggregate(
+                GeneratedGroup().Replace(name, " "), (text, known) => text.Replace(known, " ", StringComparison.Ordinal));
+            return Word().Matches(rest).Any(word => !knownWords.Contains(word.Value))
+                || Word().Replace(rest, "").Count(character => char.IsLetterOrDigit(character) || !char.IsAscii(character))
+                    > MaxOwnCharacters;
+        }
     }
 
     /// <summary>Prefers learners who have a hint for the task. Asked again, it takes the one after the session that is shown.</summary>
@@ -54,9 +70,11 @@ internal sealed partial class AnonymousClusters(ReadLabProgress progress, SeeLab
 
         var shown = (await progress.ListWorkAsync(lesson, cancellationToken)).Find(work => work.Learner.Work == lesson.SessionId);
         var seen = shown is null ? null : await FindShowableAsync(user, lesson, shown.Learner, cancellationToken);
+        if (seen?.Picture is not { } picture) return null;
 
-        // A failed start quotes the learner's own files.
-        return seen?.Picture is { } picture ? picture with { Failed = null, Named = [] } : null;
+        // A failed start quotes the learner's own files, and the last change may be about a name that is gone by now.
+        var drawing = picture.Drawing is { } drawn ? drawn with { Explanation = null, Written = 0 } : null;
+        return picture with { Failed = null, Named = [], Drawing = drawing };
     }
 
     private async Task<SeenLab?> FindShowableAsync(
@@ -77,4 +95,11 @@ internal sealed partial class AnonymousClusters(ReadLabProgress progress, SeeLab
 
     [GeneratedRegex(@"[A-Za-z]{2,}|\p{Lo}+")]
     private static partial Regex Word();
+
+    [GeneratedRegex("[A-Za-z0-9]+(?:[._-][A-Za-z0-9]+)*")]
+    private static partial Regex Name();
+
+    /// <summary>The group that a console tool makes up if it is given none.</summary>
+    [GeneratedRegex("(?:console|perf)-consumer-[0-9]{1,5}(?![0-9])")]
+    private static partial Regex GeneratedGroup();
 }

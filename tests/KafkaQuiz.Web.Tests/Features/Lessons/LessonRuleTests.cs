@@ -97,6 +97,16 @@ public sealed class LessonRuleTests
     [InlineData("minsu-test", true)]
     [InlineData("민수", true)]
     [InlineData("orders-20271001", true)]
+    [InlineData("consumer-orders-7f3k-1", false)]
+    [InlineData("consumer-console-consumer-48211-1", false)]
+    [InlineData("producer-12", false)]
+    [InlineData("010-1234-5678", true)]
+    [InlineData("01.02.34.56.78", true)]
+    [InlineData("orders-7f3k-01012345678", true)]
+    [InlineData("console-consumer-01012345678", true)]
+    [InlineData("test-990314", true)]
+    [InlineData("k-i-m", true)]
+    [InlineData("Иван", true)]
     public void A_name_that_the_lab_did_not_give_may_identify_a_learner(string name, bool expected) =>
         Assert.Equal(expected, AnonymousClusters.MayIdentify([name], "Create `orders-7f3k`.", "20271001"));
 

@@ -31,7 +31,7 @@ public sealed class Lesson
     /// <summary>The id of the stage's note, lab or exam.</summary>
     public string Target { get; set; } = "";
 
-    /// <summary>Null unless the stage is a poll.</summary>
+    /// <summary>The current poll. It goes on while the projector shows the join screen, and is null at all other stages.</summary>
     public Guid? PollId { get; set; }
 
     /// <summary>The lab session whose cluster is shown: a scene's playground, or a learner's lab.</summary>

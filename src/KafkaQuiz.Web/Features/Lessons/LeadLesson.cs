@@ -31,7 +31,7 @@ internal sealed class LeadLesson(
         return command.Action switch
         {
             "start" => await ChangeAsync(Resume),
-            "join" => await ChangeAsync(edit => edit.Show(LessonStage.Join)),
+            "join" => await ChangeAsync(edit => edit.ShowJoinScreen()),
             "end" => await ChangeAsync(edit => edit.End()),
             "section" when course.Content.FindSection(target) is not null =>
                 await ChangeAsync(edit => edit.Lesson.Section = target),
@@ -61,6 +61,7 @@ internal sealed class LeadLesson(
     private static void Resume(LessonEdit edit)
     {
         if (edit.Lesson.Stage == LessonStage.Exam) edit.Show(LessonStage.Join);
+        edit.ReturnToPoll();
     }
 
     /// <summary>An exam may have picked the question since it was asked.</summary>

@@ -31,11 +31,24 @@ internal sealed class LessonEdit
 
     public void Show(LessonStage stage, string target = "")
     {
-        if (stage != LessonStage.Poll && (stage, target) == (Lesson.Stage, Lesson.Target)) return;
+        if (stage != LessonStage.Poll && Lesson.PollId is null && (stage, target) == (Lesson.Stage, Lesson.Target)) return;
 
         (Lesson.Stage, Lesson.Target, Lesson.StageStartedAt) = (stage, target, _now);
         (Poll, Lesson.PollId, Lesson.SessionId) = (null, null, null);
         FinishesPolls = true;
+    }
+
+    /// <summary>A poll whose key is still to come goes on behind it, so that a latecomer can join and answer.</summary>
+    public void ShowJoinScreen()
+    {
+        if (Poll is { Phase: < PollPhase.Key }) Lesson.Stage = LessonStage.Join;
+        else Show(LessonStage.Join);
+    }
+
+    /// <summary>Puts the current poll, if there is one, on the projector again.</summary>
+    public void ReturnToPoll()
+    {
+        if (Poll is not null) Lesson.Stage = LessonStage.Poll;
     }
 
     public void End()
@@ -52,6 +65,7 @@ internal sealed class LessonEdit
 
     public void Ask(QuestionVariant variant, bool isScene)
     {
+        ReturnToPoll();
         if (Poll is { Phase: PollPhase.Open } && Poll.QuestionId == variant.QuestionId) return;
 
         // A room discusses "number 3", so devices label the choices as the projector does.
@@ -69,6 +83,7 @@ internal sealed class LessonEdit
         DoNotReopen();
         if (Poll is not { Phase: not PollPhase.Open } last || last.Id != poll) return;
 
+        ReturnToPoll();
         Begin(new LessonPoll
         {
             QuestionId = last.QuestionId,
@@ -88,6 +103,7 @@ internal sealed class LessonEdit
         DoNotReopen();
         if (Poll is null || Poll.Id != poll) return;
 
+        ReturnToPoll();
         if (approved is not null) Poll.ApprovedAnswers = string.Join(' ', approved);
         if (phase <= Poll.Phase) return;
 

@@ -73,6 +73,26 @@ public sealed class LessonTests(ClassPeople people) : IClassFixture<ClassPeople>
     }
 
     [Fact]
+    public async Task A_poll_takes_answers_behind_the_join_screen_until_the_lesson_ends()
+    {
+        var poll = await AskAsync(QuestionOf(QuestionKind.SingleChoice));
+        await LeadAsync("join");
+        await LeadAsync("join");
+
+        var page = await Instructor.OpenAsync(Present);
+        Assert.NotNull(page.QuerySelector(".present-join"));
+        Assert.Equal("start", page.QuerySelector(".present-next button.primary")!.GetAttribute("value"));
+        await AnswerAsync(Who.Learner, poll, new { choice = Choice(poll, isRight: true) });
+        await LeadAsync("start");
+        Assert.Equal((Id(poll), 1), (Id(await PollAsync()), (await PollAsync()).GetProperty("answered").GetInt32()));
+
+        await LeadAsync("join");
+        await LeadAsync("end");
+        await LeadAsync("start");
+        Assert.Equal(JsonValueKind.Null, (await OwnPollAsync()).ValueKind);
+    }
+
+    [Fact]
     public async Task Every_kind_of_practice_question_can_be_asked_answered_and_revealed()
     {
         foreach (var question in people.Site.Questions.Where(question => question.Kind != QuestionKind.Essay).DistinctBy(one => one.Kind))

@@ -54,9 +54,11 @@ internal static class LessonApi
         HttpContext http, Guid id, ReadOwnLesson read, CancellationToken cancellationToken)
     {
         if (await read.HandleAsync(http.User.UserId(), id, cancellationToken) is not { } own) return TypedResults.NotFound();
-        return TypedResults.Ok(own.Lesson is { } lesson
-            ? new OwnLessonJson(Name(lesson.Stage), lesson.Target, lesson.Message, own.Poll is { } poll ? ToJson(poll) : null)
-            : new OwnLessonJson(null, "", "", null));
+        if (own.Lesson is not { } lesson) return TypedResults.Ok(new OwnLessonJson(null, "", "", null));
+
+        // For learners, a poll goes on while the projector shows the join screen.
+        var stage = own.Poll is null ? lesson.Stage : LessonStage.Poll;
+        return TypedResults.Ok(new OwnLessonJson(Name(stage), lesson.Target, lesson.Message, own.Poll is { } poll ? ToJson(poll) : null));
     }
 
     private static OwnPollJson ToJson(OwnPoll poll) => new(

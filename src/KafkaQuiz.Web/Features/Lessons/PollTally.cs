@@ -21,6 +21,9 @@ public sealed record PollBar(string Id, string Text, bool IsRight, int Count, in
 /// <summary>Counts the answers to one variant. It grades each distinct response once, however often it is asked.</summary>
 internal sealed class PollTally(QuestionVariant variant)
 {
+    /// <summary>How many groups of answers fit on the projector.</summary>
+    public const int MaxGroups = 4;
+
     private const int IdLength = 24;
 
     private readonly Dictionary<string, GivenAnswer> _read = new(StringComparer.Ordinal);
@@ -46,6 +49,19 @@ internal sealed class PollTally(QuestionVariant variant)
         ],
         _ => null,
     };
+
+    /// <summary>
+    /// The largest groups, and one bar without an id for the rest. A rare right answer gets its own only with the key, which it would
+    /// otherwise give away.
+    /// </summary>
+    public static List<PollBar> Condense(IReadOnlyList<PollBar> groups, bool showsKey)
+    {
+        var shown = groups.Where((bar, index) => index < MaxGroups || (showsKey && bar.IsRight)).ToList();
+        var rest = groups.Except(shown).ToList();
+        if (rest.Count > 0)
+            shown.Add(new("", T("그 밖의 답", "Other answers"), false, rest.Sum(bar => bar.Count), rest.Sum(bar => bar.CountBefore)));
+        return shown;
+    }
 
     /// <summary>Choices in their own order, or groups by size. The arguments are the stored responses of two rounds.</summary>
     public List<PollBar> Count(IEnumerable<string> current, IEnumerable<string> before)

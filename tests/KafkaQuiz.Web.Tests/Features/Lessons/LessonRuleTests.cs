@@ -34,6 +34,17 @@ public sealed class LessonRuleTests
     }
 
     [Fact]
+    public void A_rare_right_answer_gets_its_own_bar_with_the_key_and_not_before()
+    {
+        List<PollBar> groups = [.. Enumerable.Range(0, 7).Select(index => new PollBar($"{index}", "", IsRight: index == 5, 9 - index, 0))];
+
+        Assert.Equal([9, 8, 7, 6, 12], PollTally.Condense(groups, showsKey: false).Select(bar => bar.Count));
+        var revealed = PollTally.Condense(groups, showsKey: true);
+        Assert.Equal([9, 8, 7, 6, 4, 8], revealed.Select(bar => bar.Count));
+        Assert.Equal("5", Assert.Single(revealed, bar => bar.IsRight).Id);
+    }
+
+    [Fact]
     public void The_commonest_mistake_needs_two_learners_and_leaves_out_their_own_names()
     {
         (string, string)[] hints = [("a", "`log-kim` needs `--alter`"), ("b", "Something else"), ("a", "`log-lee` needs `--alter`")];

@@ -25,6 +25,9 @@ public sealed record Projection(Classroom Class, Lesson Lesson, bool IsOpen, int
 
     /// <summary>A scene's last command with its output.</summary>
     public string Output { get; init; } = "";
+
+    /// <summary>How many learners are waiting for help in a lab. Only the presenter view shows it.</summary>
+    internal int WaitingForHelp { get; init; }
 }
 
 /// <summary>A poll with its answers. Its phase decides how much of them the projector shows.</summary>

@@ -5,6 +5,7 @@ using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Lessons;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Features.Classes;
+using KafkaQuiz.Web.Features.Classes.HelpRequests;
 using KafkaQuiz.Web.Features.Classes.Live;
 using KafkaQuiz.Web.Features.Labs.Playground;
 using KafkaQuiz.Web.Features.Labs.Practice;
@@ -17,7 +18,7 @@ namespace KafkaQuiz.Web.Features.Lessons;
 internal sealed class ReadProjection(
     ClassAccess access, KafkaQuizDbContext database, IDatabaseReader reader, ReadLabProgress labs, ReadExamBoard exams,
     AnonymousClusters clusters, PlaygroundSessions playgrounds, PracticeBenches benches, SeeLab seeLab, ExamineeKeys examineeKeys,
-    TimeProvider time)
+    HelpQueue help, TimeProvider time)
 {
     private const int MaxOutputLines = 6;
 
@@ -41,7 +42,10 @@ internal sealed class ReadProjection(
             return new(seat.Class, closed, IsOpen: false, Present: 0, enrolled);
         }
 
-        var projection = new Projection(seat.Class, lesson, IsOpen: true, Math.Min(present.Count, enrolled), enrolled);
+        var projection = new Projection(seat.Class, lesson, IsOpen: true, Math.Min(present.Count, enrolled), enrolled)
+        {
+            WaitingForHelp = await help.CountWaitingAsync(seat.Class, cancellationToken),
+        };
         return lesson.Stage switch
         {
             LessonStage.Poll =>

@@ -307,6 +307,21 @@ public sealed class LessonTests(ClassPeople people) : IClassFixture<ClassPeople>
     }
 
     [Fact]
+    public async Task A_request_for_help_shows_in_the_presenter_view_and_not_on_the_projector()
+    {
+        string link = $".present-stage a[href='{Home}/help']";
+        await LeadAsync("start");
+        Assert.Null((await Instructor.OpenAsync(Present + "?view=presenter")).QuerySelector(link));
+
+        var work = await StartLabAsync(_made.Lab.Scope);
+        await work.Browser.SubmitAsync($"{Home}/labs/{work.Session}/help", ("task", "event"), ("text", "stuck"));
+
+        var shown = (await Instructor.OpenAsync(Present + "?view=presenter")).QuerySelector(link)!;
+        Assert.Contains("1명", shown.TextContent, StringComparison.Ordinal);
+        Assert.Null((await Instructor.OpenAsync(Present)).QuerySelector(link));
+    }
+
+    [Fact]
     public async Task A_cluster_is_shown_only_for_an_assigned_lab_and_only_while_nothing_in_it_names_its_learner()
     {
         await StartLabAsync("two-readers");

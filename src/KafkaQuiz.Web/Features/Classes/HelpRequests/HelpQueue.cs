@@ -26,12 +26,17 @@ internal sealed class HelpQueue(KafkaQuizDbContext database, ClassMembers member
 {
     public const string Kind = "help-requests";
 
+    public static string Describe(int waiting) =>
+        T($"실습에서 도움을 기다리는 학습자 {waiting}명", $"{Plural(waiting, "learner")} waiting for help in a lab");
+
     public async Task<IReadOnlyList<OpenItem>> ListAsync(ClassSeat seat, CancellationToken cancellationToken)
     {
-        int count = await FindOpen(seat.Class).Select(request => request.MemberId).Distinct().CountAsync(cancellationToken);
-        string text = T($"실습에서 도움을 기다리는 학습자 {count}명", $"{Plural(count, "learner")} waiting for help in a lab");
-        return [new(Kind, count, text, T("돕기", "Help"), HelpPages.QueueAddress(seat.Class.Id))];
+        int count = await CountWaitingAsync(seat.Class, cancellationToken);
+        return [new(Kind, count, Describe(count), T("돕기", "Help"), HelpPages.QueueAddress(seat.Class.Id))];
     }
+
+    public Task<int> CountWaitingAsync(Classroom classroom, CancellationToken cancellationToken) =>
+        FindOpen(classroom).Select(request => request.MemberId).Distinct().CountAsync(cancellationToken);
 
     /// <summary>The ids of the members who are waiting for help with one assignment.</summary>
     public Task<HashSet<Guid>> FindAskingAsync(Assignment assignment, CancellationToken cancellationToken) => database.Set<HelpRequest>()

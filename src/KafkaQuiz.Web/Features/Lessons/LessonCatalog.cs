@@ -29,7 +29,11 @@ public sealed record LessonMenu(
     IReadOnlyList<OpenBank> Banks,
     IReadOnlyList<LabDefinition> Labs,
     IReadOnlySet<string> OpenWork,
-    IReadOnlyList<Assignment> Exams);
+    IReadOnlyList<Assignment> Exams)
+{
+    /// <summary>The ids of the labs whose work no longer counts.</summary>
+    internal IReadOnlyList<string> ClosedLabs { get; init; } = [];
+}
 
 /// <summary>Decides what a lesson may use. It never offers what would give an exam away. The caller has checked access.</summary>
 internal sealed class LessonCatalog(
@@ -58,7 +62,10 @@ internal sealed class LessonCatalog(
             await banks.ListAsync(user, cancellationToken),
             await ListLabsAsync(classId, cancellationToken),
             open.Select(work => work.Scope).ToHashSet(),
-            await ListExamsAsync(classId, cancellationToken));
+            await ListExamsAsync(classId, cancellationToken))
+        {
+            ClosedLabs = (await ListClosedLabsAsync(classId, cancellationToken)).ConvertAll(lab => lab.Scope),
+        };
     }
 
     /// <returns>Null if the question is not offered.</returns>
@@ -76,6 +83,19 @@ internal sealed class LessonCatalog(
         var own = (await labs.ListAssignedAsync(classId, cancellationToken)).Where(lab => opened.Exists(work => work.Scope == lab.Id));
         var all = own.Concat(course.Content.Full.Labs).DistinctBy(lab => lab.Id);
         return [.. all.Where(lab => !exams.Exists(exam => exam.Scope == lab.Id))];
+    }
+
+    /// <summary>For each assigned lab of which all assignments have closed, the one that closed last.</summary>
+    public async Task<List<Assignment>> ListClosedLabsAsync(Guid classId, CancellationToken cancellationToken)
+    {
+        var now = time.GetUtcNow();
+        var closed =
+            from work in await ListAssignmentsAsync(classId, cancellationToken)
+            where work.Kind == AssignmentKind.Lab && !work.IsDraft && !work.IsExam()
+            group work by work.Scope into ofLab
+            where ofLab.All(one => AssignmentTimes.Of(one, null).IsOver(now))
+            select ofLab.OrderBy(one => one.ClosesAt).Last();
+        return [.. closed];
     }
 
     public async Task<List<Assignment>> ListExamsAsync(Guid classId, CancellationToken cancellationToken) =>

@@ -18,6 +18,12 @@ public sealed record Projection(Classroom Class, Lesson Lesson, bool IsOpen, int
 
     public LabProgress? Lab { get; init; }
 
+    /// <summary>The lab's assignment, if it has closed so that the room's work does not count.</summary>
+    internal Assignment? ClosedLab { get; init; }
+
+    /// <summary>Whether the presenter may change an assignment's times.</summary>
+    internal bool MayReopen { get; init; }
+
     public ExamBoard? Exam { get; init; }
 
     /// <summary>The cluster of a scene or of a learner; null if this node cannot show it.</summary>

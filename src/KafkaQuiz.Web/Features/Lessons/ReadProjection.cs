@@ -18,7 +18,7 @@ namespace KafkaQuiz.Web.Features.Lessons;
 internal sealed class ReadProjection(
     ClassAccess access, KafkaQuizDbContext database, IDatabaseReader reader, ReadLabProgress labs, ReadExamBoard exams,
     AnonymousClusters clusters, PlaygroundSessions playgrounds, PracticeBenches benches, SeeLab seeLab, ExamineeKeys examineeKeys,
-    HelpQueue help, TimeProvider time)
+    HelpQueue help, LessonCatalog catalog, TimeProvider time)
 {
     private const int MaxOutputLines = 6;
 
@@ -53,6 +53,8 @@ internal sealed class ReadProjection(
             LessonStage.Lab => projection with
             {
                 Lab = await labs.HandleAsync(lesson, cancellationToken),
+                ClosedLab = (await catalog.ListClosedLabsAsync(classId, cancellationToken)).Find(lab => lab.Scope == lesson.Target),
+                MayReopen = seat.Manages && !seat.Class.GradesLocked,
                 Picture = await clusters.FindPictureAsync(user, lesson, cancellationToken),
             },
             LessonStage.Exam => projection with { Exam = await exams.HandleAsync(classId, Guid.Parse(lesson.Target), cancellationToken) },

@@ -287,6 +287,20 @@ public sealed class LessonTests(ClassPeople people) : IClassFixture<ClassPeople>
     }
 
     [Fact]
+    public async Task A_lab_that_has_closed_says_that_it_does_not_count_and_offers_its_form_to_the_instructor()
+    {
+        await LeadAsync("lab", _made.Lab.Scope);
+        Assert.Null((await Instructor.OpenAsync(Present)).QuerySelector("[data-key=closed]"));
+
+        await Instructor.JsonAsync(HttpMethod.Post, $"{Home}/assignments/{_made.Lab.Id}/close");
+
+        var page = await Instructor.OpenAsync(Present);
+        Assert.Equal($"{Home}/assignments/{_made.Lab.Id}", page.QuerySelector("[data-key=closed] a")!.GetAttribute("href"));
+        Assert.Contains("마감됨", page.QuerySelector($"[value='lab:{_made.Lab.Scope}']")!.TextContent, StringComparison.Ordinal);
+        Assert.Null((await people[Who.Assistant].OpenAsync(Present)).QuerySelector("[data-key=closed]")!.QuerySelector("a"));
+    }
+
+    [Fact]
     public async Task A_lab_shows_how_many_finished_each_task_and_the_commonest_mistake_without_anybodys_topic()
     {
         await LeadAsync("lab", "six-partitions");

@@ -8,6 +8,7 @@ public enum LessonStage
     Note = 2,
     Lab = 3,
     Exam = 4,
+    Quiz = 5,
 }
 
 /// <summary>The state of a class's projector page. A class has one row, which each of its lessons reuses.</summary>
@@ -28,7 +29,7 @@ public sealed class Lesson
     /// <summary>The section whose questions are offered; empty until one is chosen.</summary>
     public string Section { get; set; } = "";
 
-    /// <summary>The id of the stage's note, lab or exam.</summary>
+    /// <summary>The id of the stage's note, lab, quiz or exam.</summary>
     public string Target { get; set; } = "";
 
     /// <summary>The current poll. It goes on while the projector shows the join screen, and is null at all other stages.</summary>

@@ -46,6 +46,8 @@ internal sealed class LeadLesson(
             "note" when course.Content.Note(target) is not null => await ChangeAsync(edit => edit.Show(LessonStage.Note, target)),
             "lab" when (await catalog.ListLabsAsync(classId, cancellationToken)).Exists(lab => lab.Id == target) =>
                 await ChangeAsync(edit => edit.Show(LessonStage.Lab, target)),
+            "quiz" when (await catalog.ListQuizzesAsync(classId, cancellationToken)).Exists(quiz => quiz.Id == id) =>
+                await ChangeAsync(edit => edit.Show(LessonStage.Quiz, parsed.ToString())),
             "exam" when (await catalog.ListExamsAsync(classId, cancellationToken)).Exists(exam => exam.Id == id) =>
                 await ChangeAsync(edit => edit.Show(LessonStage.Exam, parsed.ToString())),
             "cluster" => await ShowClusterAsync(user, classId, target, cancellationToken),

@@ -33,6 +33,9 @@ public sealed record LessonMenu(
 {
     /// <summary>The ids of the labs whose work no longer counts.</summary>
     internal IReadOnlyList<string> ClosedLabs { get; init; } = [];
+
+    /// <summary>The quizzes that the room can be called to.</summary>
+    internal IReadOnlyList<Assignment> Quizzes { get; init; } = [];
 }
 
 /// <summary>Decides what a lesson may use. It never offers what would give an exam away. The caller has checked access.</summary>
@@ -65,6 +68,7 @@ internal sealed class LessonCatalog(
             await ListExamsAsync(classId, cancellationToken))
         {
             ClosedLabs = (await ListClosedLabsAsync(classId, cancellationToken)).ConvertAll(lab => lab.Scope),
+            Quizzes = await ListQuizzesAsync(classId, cancellationToken),
         };
     }
 
@@ -96,6 +100,16 @@ internal sealed class LessonCatalog(
             where ofLab.All(one => AssignmentTimes.Of(one, null).IsOver(now))
             select ofLab.OrderBy(one => one.ClosesAt).Last();
         return [.. closed];
+    }
+
+    /// <summary>The quizzes that are open to the whole class, because a lesson calls all sections. Exams have their own stage.</summary>
+    public async Task<List<Assignment>> ListQuizzesAsync(Guid classId, CancellationToken cancellationToken)
+    {
+        var now = time.GetUtcNow();
+        return (await ListAssignmentsAsync(classId, cancellationToken)).FindAll(work =>
+            work is { Kind: AssignmentKind.Quiz or AssignmentKind.ChapterQuiz, IsDraft: false, AudienceGroup: "", AudienceTeam: "" }
+            && !work.IsExam()
+            && AssignmentTimes.Of(work, null).IsOpen(now));
     }
 
     public async Task<List<Assignment>> ListExamsAsync(Guid classId, CancellationToken cancellationToken) =>

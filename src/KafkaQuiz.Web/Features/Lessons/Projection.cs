@@ -26,6 +26,9 @@ public sealed record Projection(Classroom Class, Lesson Lesson, bool IsOpen, int
 
     public ExamBoard? Exam { get; init; }
 
+    /// <summary>The quiz that the room is called to; null once it has closed.</summary>
+    internal Assignment? Quiz { get; init; }
+
     /// <summary>The cluster of a scene or of a learner; null if this node cannot show it.</summary>
     public PracticePicture? Picture { get; init; }
 

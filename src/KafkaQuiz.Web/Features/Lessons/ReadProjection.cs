@@ -57,6 +57,10 @@ internal sealed class ReadProjection(
                 MayReopen = seat.Manages && !seat.Class.GradesLocked,
                 Picture = await clusters.FindPictureAsync(user, lesson, cancellationToken),
             },
+            LessonStage.Quiz => projection with
+            {
+                Quiz = (await catalog.ListQuizzesAsync(classId, cancellationToken)).Find(quiz => quiz.Id == Guid.Parse(lesson.Target)),
+            },
             LessonStage.Exam => projection with { Exam = await exams.HandleAsync(classId, Guid.Parse(lesson.Target), cancellationToken) },
             _ => projection,
         };

@@ -265,6 +265,24 @@ public sealed class LessonTests(ClassPeople people) : IClassFixture<ClassPeople>
     }
 
     [Fact]
+    public async Task The_room_can_be_called_to_an_open_quiz_but_not_to_an_exam_or_a_closed_one()
+    {
+        string quiz = await AssignAsync(new { what = "quiz:3" });
+        Assert.NotNull((await Instructor.OpenAsync(Present)).QuerySelector($"[value='quiz:{quiz}']"));
+        await LeadAsync("quiz", quiz);
+
+        var title = (await Instructor.OpenAsync(Present)).QuerySelector(".present-stage h2")!;
+        Assert.Contains("3장", title.TextContent, StringComparison.Ordinal);
+        var call = (await Learner.OpenAsync(Home + "/lesson")).QuerySelector("[data-call]")!;
+        Assert.NotNull((await Learner.OpenAsync(call.GetAttribute("href")!)).QuerySelector($"form[action$='{quiz}/start']"));
+
+        await AssertRefusedAsync("quiz", await AssignAsync(new { what = "quiz:2", minutes = 30 }));
+        await AssertRefusedAsync("quiz", _made.Lab.Id.ToString());
+        await Instructor.JsonAsync(HttpMethod.Post, $"{Home}/assignments/{quiz}/close");
+        await AssertRefusedAsync("quiz", quiz);
+    }
+
+    [Fact]
     public async Task A_scene_closes_the_vote_runs_each_step_once_and_shows_what_the_cluster_answers()
     {
         await Instructor.JsonAsync(HttpMethod.Post, Present + "/scene", new { scene = "same-key" });

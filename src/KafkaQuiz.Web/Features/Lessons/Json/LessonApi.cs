@@ -27,7 +27,7 @@ internal static class LessonApi
     public static string Name(Enum value) => JsonNamingPolicy.KebabCaseLower.ConvertName(value.ToString());
 
     /// <param name="Stage">Null while there is no lesson to follow.</param>
-    /// <param name="Target">The section or lab that the room is called to; otherwise empty.</param>
+    /// <param name="Target">The section, lab or assigned quiz that the room is called to; otherwise empty.</param>
     /// <param name="Message">To everybody; empty for none.</param>
     /// <param name="Poll">Null at other stages, and while its question is withheld.</param>
     internal sealed record OwnLessonJson([Values(typeof(LessonStage))] string? Stage, string Target, string Message, OwnPollJson? Poll);

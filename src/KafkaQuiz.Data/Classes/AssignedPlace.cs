@@ -17,6 +17,9 @@ public sealed record AssignedPlace(Guid ClassId, Guid AssignmentId, DateTimeOffs
     /// <summary>Whether the attempt has a limit of its own.</summary>
     public bool IsTimed { get; init; }
 
+    /// <summary>Whether the assignment has a time limit or an access code.</summary>
+    internal bool IsExam { get; init; }
+
     /// <summary>When the learner is told what came of it; whoever teaches the class is told at once.</summary>
     public ResultRelease Release { get; init; }
 
@@ -42,7 +45,7 @@ public sealed record AssignedPlace(Guid ClassId, Guid AssignmentId, DateTimeOffs
         $"""
         SELECT assignment."ClassId", assignment."Id", assignment."DueAt", standing."DueAt", assigned."ClosesAt",
             standing."MoreMinutes", assignment."Title", assignment."Minutes", assignment."Release", assignment."ReleaseAt", member."Role",
-            assigned."HeldBack", assigned."AwaitsMarking", assignment."ReleaseLevel",
+            assigned."HeldBack", assigned."AwaitsMarking", assignment."ReleaseLevel", CASE WHEN {ExamRules.IsExamSql} THEN 1 ELSE 0 END,
             {QuizEndFacts.Columns}
         FROM "AssignedAttempts" AS assigned
         JOIN "Assignments" AS assignment ON assignment."Id" = assigned."AssignmentId"
@@ -61,7 +64,8 @@ public sealed record AssignedPlace(Guid ClassId, Guid AssignmentId, DateTimeOffs
             ReleaseLevel = IsOfLearner(row) && !row.IsDBNull(13) ? (ReleaseLevel)row.GetInt32(13) : ReleaseLevel.Keys,
             IsStillToTell = row.GetBoolean(11),
             AwaitsMarking = row.GetBoolean(12),
-            Time = QuizEndFacts.Read(row, first: 14),
+            IsExam = row.GetInt32(14) == 1,
+            Time = QuizEndFacts.Read(row, first: 15),
         },
         attempt) is [var place] ? place : null;
 

@@ -70,7 +70,8 @@ try {
   if (isClassLearner) localStorage.setItem(learnerName, reader);
   isClassLearner = localStorage.getItem(learnerName) === reader;
 } catch { /* storage is off */ }
-if (reader && isClassLearner && !document.querySelector("[data-clock], [data-waiting-room], [data-exam-restriction], .present")) {
+const undisturbed = "[data-clock]:not([data-allows-notices]), [data-waiting-room], [data-exam-restriction], .present";
+if (reader && isClassLearner && !document.querySelector(undisturbed)) {
   // The import fails if the reader leaves the page meanwhile.
   import("./class-notices.js").then(({ watchNotices }) => watchNotices(() => localStorage.removeItem(learnerName)), () => {});
 }

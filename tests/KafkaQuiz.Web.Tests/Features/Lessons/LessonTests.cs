@@ -158,7 +158,10 @@ public sealed class LessonTests(ClassPeople people) : IClassFixture<ClassPeople>
         var remembered = await people.Site.DatabaseAsync(
             database => database.Set<QuestionMemory>().SingleAsync(memory => memory.QuestionId == question, Token));
         Assert.Equal(UserOf(Who.Classmate), remembered.LearnerId);
-        Assert.False(await people.Site.DatabaseAsync(database => database.Set<AttemptItem>().AnyAsync(Token)));
+        var (classmate, learner) = (UserOf(Who.Classmate), UserOf(Who.Learner));
+        Assert.False(await people.Site.DatabaseAsync(database => database.Set<AttemptItem>()
+            .Join(database.Set<Attempt>(), item => item.AttemptId, attempt => attempt.Id, (_, attempt) => attempt.LearnerId)
+            .AnyAsync(user => user == classmate || user == learner, Token)));
         var export = await people[Who.Classmate].JsonAsync(HttpMethod.Get, "/me/export");
         Assert.Contains(export.GetProperty("lessonAnswers").EnumerateArray(), row => row.GetProperty("questionId").GetString() == question);
 
@@ -417,6 +420,25 @@ public sealed class LessonTests(ClassPeople people) : IClassFixture<ClassPeople>
 
         async Task<List<JsonElement>> ListAsync(Who who) =>
             [.. (await people[who].JsonAsync(HttpMethod.Get, "/me/notices")).GetProperty("messages").EnumerateArray()];
+    }
+
+    [Theory]
+    [InlineData(0, "", true)]
+    [InlineData(0, "maple", false)]
+    [InlineData(30, "", false)]
+    public async Task An_assigned_quiz_lets_notices_in_unless_it_is_an_exam(int minutes, string accessCode, bool expected)
+    {
+        string quiz = await AssignAsync(new { what = "quiz:5", minutes = minutes > 0 ? minutes : (int?)null, accessCode });
+        var learner = people.Site.Browser();
+        var member = new ClassMember { Id = Guid.NewGuid(), ClassId = _made.Class.Id, AddedAt = _made.Class.CreatedAt };
+        member.UserId = await ClassPeople.AccountAsync(people.Site, learner, Roles.Learner);
+        await people.Site.DatabaseAsync(database => database.Add(member).Context.SaveChangesAsync(Token));
+
+        await learner.OpenAsync($"{Home}/assignments/{quiz}");
+        (string, string)[] typed = accessCode.Length > 0 ? [("accessCode", accessCode)] : [];
+        var page = await learner.SubmitAsync($"{Home}/assignments/{quiz}/start", typed);
+
+        Assert.Equal(expected, page.QuerySelector("[data-clock]")!.HasAttribute("data-allows-notices"));
     }
 
     [Theory]

@@ -150,6 +150,22 @@ public sealed class AdministrationTests
     }
 
     [Fact]
+    public async Task Without_mail_a_new_account_gets_its_first_password_by_a_short_code()
+    {
+        using var site = new TestSite();
+        var administrator = await AdministratorAsync(site);
+        await InviteAsync(administrator, "learner@example.com");
+        string code = administrator.Page.QuerySelector("#reset-code")!.TextContent;
+        var learner = site.Browser();
+
+        await learner.OpenAsync("/password/reset");
+        await learner.SubmitAsync("/password/reset", ("user", "learner@example.com"), ("code", code), ("password", AccountSteps.Password));
+        await learner.SignInAsync("learner@example.com");
+
+        Assert.True(learner.IsSignedIn());
+    }
+
+    [Fact]
     public async Task An_invited_person_has_a_week_to_set_the_first_password_and_reads_an_invitation()
     {
         using var site = new TestSite();

@@ -24,7 +24,7 @@ internal static class AdministrationEndpoints
     /// <param name="Mailed">False if the server does not send e-mail; in that case, pass the link on yourself.</param>
     internal sealed record CreatedAccountJson(string PasswordLink, bool Mailed)
     {
-        /// <summary>For a reset that was not mailed: a single-use code that works with the account's address for 15 minutes.</summary>
+        /// <summary>If the link was not mailed: a single-use code that works with the account's address for 15 minutes.</summary>
         public string? ResetCode { get; init; }
     }
 
@@ -74,7 +74,8 @@ internal static class AdministrationEndpoints
     private static async Task<Results<Created<CreatedAccountJson>, ValidationProblem>> PostAsync(HttpContext http, NewAccountJson body, CreateAccount create)
     {
         var (link, errors) = await create.HandleAsync(http, body.Email, body.Name);
-        return link is null ? errors.ToProblem() : TypedResults.Created("/api/v1/admin/users", new CreatedAccountJson(link.Address, link.IsMailed));
+        if (link is null) return errors.ToProblem();
+        return TypedResults.Created("/api/v1/admin/users", new CreatedAccountJson(link.Address, link.IsMailed) { ResetCode = link.Code });
     }
 
     private static async Task<RazorComponentResult> SubmitLink(

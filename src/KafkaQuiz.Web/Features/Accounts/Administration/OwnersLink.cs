@@ -29,7 +29,7 @@ internal sealed class OwnersLink(
         bool isMailed = mailed is not null && settings.Smtp is not null;
         return new(PublicAddress.ToShare(settings, http.Request, path), isInvitation, isMailed)
         {
-            Code = isMailed || isInvitation ? null : await ResetCode.CreateAsync(database, user, time.GetUtcNow(), http.RequestAborted),
+            Code = isMailed ? null : await ResetCode.CreateAsync(database, user, time.GetUtcNow(), http.RequestAborted),
         };
     }
 }

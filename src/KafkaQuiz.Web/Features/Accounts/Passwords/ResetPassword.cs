@@ -33,7 +33,7 @@ internal sealed class ResetPassword(
         if (PasswordRules.Fault(form.Password ?? "", user.Email, user.DisplayName) is { } fault) return new("password", fault);
 
         var token = PasswordLink.Token(form.Code);
-        var isInvited = await IsInvitedAsync(user, token);
+        bool isInvited = form.IsFromLink ? await IsInvitedAsync(user, token) : user.PasswordHash is null;
         bool isRecovery = await AdministratorRecovery.IsValidAsync(database, user, form.Code ?? "", time.GetUtcNow(), cancellationToken);
         if (form.IsFromLink && !isInvited && !isRecovery && !await IsResetTokenAsync(user, token)) return new("", expired);
 

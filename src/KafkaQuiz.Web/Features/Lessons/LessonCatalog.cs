@@ -29,7 +29,14 @@ public sealed record LessonMenu(
     IReadOnlyList<OpenBank> Banks,
     IReadOnlyList<LabDefinition> Labs,
     IReadOnlySet<string> OpenWork,
-    IReadOnlyList<Assignment> Exams);
+    IReadOnlyList<Assignment> Exams)
+{
+    /// <summary>The ids of the labs whose work no longer counts.</summary>
+    internal IReadOnlyList<string> ClosedLabs { get; init; } = [];
+
+    /// <summary>The quizzes that the room can be called to.</summary>
+    internal IReadOnlyList<Assignment> Quizzes { get; init; } = [];
+}
 
 /// <summary>Decides what a lesson may use. It never offers what would give an exam away. The caller has checked access.</summary>
 internal sealed class LessonCatalog(
@@ -58,7 +65,11 @@ internal sealed class LessonCatalog(
             await banks.ListAsync(user, cancellationToken),
             await ListLabsAsync(classId, cancellationToken),
             open.Select(work => work.Scope).ToHashSet(),
-            await ListExamsAsync(classId, cancellationToken));
+            await ListExamsAsync(classId, cancellationToken))
+        {
+            ClosedLabs = (await ListClosedLabsAsync(classId, cancellationToken)).ConvertAll(lab => lab.Scope),
+            Quizzes = await ListQuizzesAsync(classId, cancellationToken),
+        };
     }
 
     /// <returns>Null if the question is not offered.</returns>
@@ -66,21 +77,6 @@ internal sealed class LessonCatalog(
     {
         var offered = await ListQuestionsAsync(user, classId, id.Split('/')[0], cancellationToken);
         return offered.Find(question => question.Id == id) is { } found ? Draw(found, classId) : null;
-    }
-
-    /// <summary>Those of the questions that a pending exam may ask, or whose keys the presenter may not see.</summary>
-    public async Task<HashSet<string>> FindReservedAsync(
-        ClaimsPrincipal user, Guid classId, IReadOnlyList<string> questions, CancellationToken cancellationToken)
-    {
-        var withheld = await examineeKeys.WithheldAsync(user, cancellationToken);
-        var now = time.GetUtcNow();
-        var exams = await reader.ReadAsync(
-            state => PendingExams.ForClassAsync(state, classId, questions, Guid.Empty, now), cancellationToken);
-
-        // An exam that has closed and shown its results may still have a make-up.
-        var unfinished = await ListUnfinishedExamsAsync(classId, cancellationToken);
-        exams.AddRange(unfinished.Select(exam => new PendingExam(exam.Id, classId, exam.IsDraft, QuizPlan.Read(exam.Questions))));
-        return [.. questions.Where(question => withheld.Contains(question) || exams.Exists(exam => exam.MayAsk(question)))];
     }
 
     public async Task<List<LabDefinition>> ListLabsAsync(Guid classId, CancellationToken cancellationToken)
@@ -91,6 +87,29 @@ internal sealed class LessonCatalog(
         var own = (await labs.ListAssignedAsync(classId, cancellationToken)).Where(lab => opened.Exists(work => work.Scope == lab.Id));
         var all = own.Concat(course.Content.Full.Labs).DistinctBy(lab => lab.Id);
         return [.. all.Where(lab => !exams.Exists(exam => exam.Scope == lab.Id))];
+    }
+
+    /// <summary>For each assigned lab of which all assignments have closed, the one that closed last.</summary>
+    public async Task<List<Assignment>> ListClosedLabsAsync(Guid classId, CancellationToken cancellationToken)
+    {
+        var now = time.GetUtcNow();
+        var closed =
+            from work in await ListAssignmentsAsync(classId, cancellationToken)
+            where work.Kind == AssignmentKind.Lab && !work.IsDraft && !work.IsExam()
+            group work by work.Scope into ofLab
+            where ofLab.All(one => AssignmentTimes.Of(one, null).IsOver(now))
+            select ofLab.OrderBy(one => one.ClosesAt).Last();
+        return [.. closed];
+    }
+
+    /// <summary>The quizzes that are open to the whole class, because a lesson calls all sections. Exams have their own stage.</summary>
+    public async Task<List<Assignment>> ListQuizzesAsync(Guid classId, CancellationToken cancellationToken)
+    {
+        var now = time.GetUtcNow();
+        return (await ListAssignmentsAsync(classId, cancellationToken)).FindAll(work =>
+            work is { Kind: AssignmentKind.Quiz or AssignmentKind.ChapterQuiz, IsDraft: false, AudienceGroup: "", AudienceTeam: "" }
+            && !work.IsExam()
+            && AssignmentTimes.Of(work, null).IsOpen(now));
     }
 
     public async Task<List<Assignment>> ListExamsAsync(Guid classId, CancellationToken cancellationToken) =>
@@ -105,7 +124,8 @@ internal sealed class LessonCatalog(
     {
         var content = await banks.ContentAsync(user, [sectionOrBank], Array.Empty<string>(), cancellationToken);
         var questions = content.Bank(sectionOrBank).Where(question => question.Kind != QuestionKind.Essay).ToList();
-        var reserved = await FindReservedAsync(user, classId, questions.ConvertAll(question => question.Id), cancellationToken);
+        var ids = questions.ConvertAll(question => question.Id);
+        var reserved = await examineeKeys.WithheldInLessonAsync(user, classId, ids, cancellationToken);
         return questions.FindAll(question => !reserved.Contains(question.Id));
     }
 

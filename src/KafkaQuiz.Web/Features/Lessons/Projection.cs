@@ -18,13 +18,25 @@ public sealed record Projection(Classroom Class, Lesson Lesson, bool IsOpen, int
 
     public LabProgress? Lab { get; init; }
 
+    /// <summary>The lab's assignment, if it has closed so that the room's work does not count.</summary>
+    internal Assignment? ClosedLab { get; init; }
+
+    /// <summary>Whether the presenter may change an assignment's times.</summary>
+    internal bool MayReopen { get; init; }
+
     public ExamBoard? Exam { get; init; }
+
+    /// <summary>The quiz that the room is called to; null once it has closed.</summary>
+    internal Assignment? Quiz { get; init; }
 
     /// <summary>The cluster of a scene or of a learner; null if this node cannot show it.</summary>
     public PracticePicture? Picture { get; init; }
 
     /// <summary>A scene's last command with its output.</summary>
     public string Output { get; init; } = "";
+
+    /// <summary>How many learners are waiting for help in a lab. Only the presenter view shows it.</summary>
+    internal int WaitingForHelp { get; init; }
 }
 
 /// <summary>A poll with its answers. Its phase decides how much of them the projector shows.</summary>

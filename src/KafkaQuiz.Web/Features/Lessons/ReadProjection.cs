@@ -5,6 +5,7 @@ using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Lessons;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Features.Classes;
+using KafkaQuiz.Web.Features.Classes.HelpRequests;
 using KafkaQuiz.Web.Features.Classes.Live;
 using KafkaQuiz.Web.Features.Labs.Playground;
 using KafkaQuiz.Web.Features.Labs.Practice;
@@ -17,11 +18,11 @@ namespace KafkaQuiz.Web.Features.Lessons;
 internal sealed class ReadProjection(
     ClassAccess access, KafkaQuizDbContext database, IDatabaseReader reader, ReadLabProgress labs, ReadExamBoard exams,
     AnonymousClusters clusters, PlaygroundSessions playgrounds, PracticeBenches benches, SeeLab seeLab, ExamineeKeys examineeKeys,
-    TimeProvider time)
+    HelpQueue help, LessonCatalog catalog, TimeProvider time)
 {
     private const int MaxOutputLines = 6;
 
-    private (Guid Poll, PollTally Tally, bool IsWithheld)? _counted;
+    private (Guid Poll, PollTally Tally)? _counted;
 
     /// <returns>Null unless the user is on the staff of the class.</returns>
     public async Task<Projection?> HandleAsync(ClaimsPrincipal user, Guid classId, CancellationToken cancellationToken)
@@ -41,7 +42,10 @@ internal sealed class ReadProjection(
             return new(seat.Class, closed, IsOpen: false, Present: 0, enrolled);
         }
 
-        var projection = new Projection(seat.Class, lesson, IsOpen: true, Math.Min(present.Count, enrolled), enrolled);
+        var projection = new Projection(seat.Class, lesson, IsOpen: true, Math.Min(present.Count, enrolled), enrolled)
+        {
+            WaitingForHelp = await help.CountWaitingAsync(seat.Class, cancellationToken),
+        };
         return lesson.Stage switch
         {
             LessonStage.Poll =>
@@ -49,7 +53,13 @@ internal sealed class ReadProjection(
             LessonStage.Lab => projection with
             {
                 Lab = await labs.HandleAsync(lesson, cancellationToken),
+                ClosedLab = (await catalog.ListClosedLabsAsync(classId, cancellationToken)).Find(lab => lab.Scope == lesson.Target),
+                MayReopen = seat.Manages && !seat.Class.GradesLocked,
                 Picture = await clusters.FindPictureAsync(user, lesson, cancellationToken),
+            },
+            LessonStage.Quiz => projection with
+            {
+                Quiz = (await catalog.ListQuizzesAsync(classId, cancellationToken)).Find(quiz => quiz.Id == Guid.Parse(lesson.Target)),
             },
             LessonStage.Exam => projection with { Exam = await exams.HandleAsync(classId, Guid.Parse(lesson.Target), cancellationToken) },
             _ => projection,
@@ -72,16 +82,12 @@ internal sealed class ReadProjection(
     {
         var poll = await reader.ReadLatestAsync(state => LessonReads.FindPollAsync(state, lesson.PollId), cancellationToken);
         if (poll is null) return null;
-        if (_counted?.Poll != poll.Id)
-        {
-            // A colleague may have asked a question of an exam that this user takes in another class.
-            bool isInOwnExam = await examineeKeys.WithholdsAsync(user, poll.QuestionId, cancellationToken);
-            _counted = (poll.Id, new PollTally(ShownVariants.Read(poll.Variant)), isInOwnExam);
-        }
 
-        var (_, tally, isWithheld) = _counted.Value;
-        if (isWithheld) return null;
+        // Checked on every read, because an exam may open while its question is on the screen.
+        if (await examineeKeys.WithholdsInLessonAsync(user, lesson.ClassId, poll.QuestionId, cancellationToken)) return null;
 
+        if (_counted?.Poll != poll.Id) _counted = (poll.Id, new PollTally(ShownVariants.Read(poll.Variant)));
+        var tally = _counted.Value.Tally;
         var (answers, before) = await reader.ReadLatestAsync(
             state => state.BatchAsync(
                 () => LessonReads.ListAnswersAsync(state, poll.Id),

@@ -34,6 +34,17 @@ public sealed class LessonRuleTests
     }
 
     [Fact]
+    public void A_rare_right_answer_gets_its_own_bar_with_the_key_and_not_before()
+    {
+        List<PollBar> groups = [.. Enumerable.Range(0, 7).Select(index => new PollBar($"{index}", "", IsRight: index == 5, 9 - index, 0))];
+
+        Assert.Equal([9, 8, 7, 6, 12], PollTally.Condense(groups, showsKey: false).Select(bar => bar.Count));
+        var revealed = PollTally.Condense(groups, showsKey: true);
+        Assert.Equal([9, 8, 7, 6, 4, 8], revealed.Select(bar => bar.Count));
+        Assert.Equal("5", Assert.Single(revealed, bar => bar.IsRight).Id);
+    }
+
+    [Fact]
     public void The_commonest_mistake_needs_two_learners_and_leaves_out_their_own_names()
     {
         (string, string)[] hints = [("a", "`log-kim` needs `--alter`"), ("b", "Something else"), ("a", "`log-lee` needs `--alter`")];
@@ -97,6 +108,16 @@ public sealed class LessonRuleTests
     [InlineData("minsu-test", true)]
     [InlineData("민수", true)]
     [InlineData("orders-20271001", true)]
+    [InlineData("consumer-orders-7f3k-1", false)]
+    [InlineData("consumer-console-consumer-48211-1", false)]
+    [InlineData("producer-12", false)]
+    [InlineData("010-1234-5678", true)]
+    [InlineData("01.02.34.56.78", true)]
+    [InlineData("orders-7f3k-01012345678", true)]
+    [InlineData("console-consumer-01012345678", true)]
+    [InlineData("test-990314", true)]
+    [InlineData("k-i-m", true)]
+    [InlineData("Иван", true)]
     public void A_name_that_the_lab_did_not_give_may_identify_a_learner(string name, bool expected) =>
         Assert.Equal(expected, AnonymousClusters.MayIdentify([name], "Create `orders-7f3k`.", "20271001"));
 

@@ -73,6 +73,26 @@ public sealed class LessonTests(ClassPeople people) : IClassFixture<ClassPeople>
     }
 
     [Fact]
+    public async Task A_poll_takes_answers_behind_the_join_screen_until_the_lesson_ends()
+    {
+        var poll = await AskAsync(QuestionOf(QuestionKind.SingleChoice));
+        await LeadAsync("join");
+        await LeadAsync("join");
+
+        var page = await Instructor.OpenAsync(Present);
+        Assert.NotNull(page.QuerySelector(".present-join"));
+        Assert.Equal("start", page.QuerySelector(".present-next button.primary")!.GetAttribute("value"));
+        await AnswerAsync(Who.Learner, poll, new { choice = Choice(poll, isRight: true) });
+        await LeadAsync("start");
+        Assert.Equal((Id(poll), 1), (Id(await PollAsync()), (await PollAsync()).GetProperty("answered").GetInt32()));
+
+        await LeadAsync("join");
+        await LeadAsync("end");
+        await LeadAsync("start");
+        Assert.Equal(JsonValueKind.Null, (await OwnPollAsync()).ValueKind);
+    }
+
+    [Fact]
     public async Task Every_kind_of_practice_question_can_be_asked_answered_and_revealed()
     {
         foreach (var question in people.Site.Questions.Where(question => question.Kind != QuestionKind.Essay).DistinctBy(one => one.Kind))
@@ -138,7 +158,10 @@ public sealed class LessonTests(ClassPeople people) : IClassFixture<ClassPeople>
         var remembered = await people.Site.DatabaseAsync(
             database => database.Set<QuestionMemory>().SingleAsync(memory => memory.QuestionId == question, Token));
         Assert.Equal(UserOf(Who.Classmate), remembered.LearnerId);
-        Assert.False(await people.Site.DatabaseAsync(database => database.Set<AttemptItem>().AnyAsync(Token)));
+        var (classmate, learner) = (UserOf(Who.Classmate), UserOf(Who.Learner));
+        Assert.False(await people.Site.DatabaseAsync(database => database.Set<AttemptItem>()
+            .Join(database.Set<Attempt>(), item => item.AttemptId, attempt => attempt.Id, (_, attempt) => attempt.LearnerId)
+            .AnyAsync(user => user == classmate || user == learner, Token)));
         var export = await people[Who.Classmate].JsonAsync(HttpMethod.Get, "/me/export");
         Assert.Contains(export.GetProperty("lessonAnswers").EnumerateArray(), row => row.GetProperty("questionId").GetString() == question);
 
@@ -164,8 +187,45 @@ public sealed class LessonTests(ClassPeople people) : IClassFixture<ClassPeople>
 
         Assert.Null((await Instructor.OpenAsync(Present)).QuerySelector(button));
         await AssertRefusedAsync("key", Id(poll));
+        await AssertRefusedAsync("again", Id(poll));
         await AssertRefusedAsync("ask", question);
         await AssertRefusedAsync("ask", TestSite.RealCourse.ExamQuestions[0].Id);
+    }
+
+    [Theory]
+    [InlineData(Who.OtherInstructor, true)]
+    [InlineData(Who.OtherInstructor, false)]
+    [InlineData(Who.Instructor, true)]
+    public async Task A_poll_leaves_every_screen_while_another_classs_exam_withholds_its_question(Who examiner, bool isRevealed)
+    {
+        string question = QuestionOf(QuestionKind.MultipleChoice);
+        var poll = await AskAsync(question);
+        if (isRevealed) await LeadAsync("key", Id(poll));
+        var other = (await people.ClassAsync(examiner)).Class;
+        var exam = new { what = "questions", questions = new { pick = new[] { question } }, minutes = 30, release = "by-hand" };
+        await people[examiner].JsonAsync(HttpMethod.Post, $"/classes/{other.Id}/assignments", exam);
+
+        foreach (string view in (string[])[Present, Present + "?view=presenter"])
+        {
+            var page = await Instructor.OpenAsync(view);
+            Assert.Empty(page.QuerySelectorAll($".present-poll, .present-key, [value='ask:{question}']"));
+            Assert.Equal(view != Present, page.QuerySelector("[data-withheld]")!.TextContent.Contains("시험", StringComparison.Ordinal));
+        }
+
+        Assert.Equal(JsonValueKind.Null, (await PollAsync()).ValueKind);
+        Assert.Equal(JsonValueKind.Null, (await OwnPollAsync()).ValueKind);
+        Assert.Null((await Learner.OpenAsync(Home + "/lesson")).QuerySelector(".lesson-question"));
+        var answer = new { poll = Id(poll), response = new { choice = Choice(poll, isRight: true) } };
+        Assert.Equal(HttpStatusCode.BadRequest, await Learner.StatusAsync(HttpMethod.Put, Home + "/lesson/answer", answer));
+        await AssertRefusedAsync("again", Id(poll));
+        await AssertRefusedAsync("key", Id(poll));
+        await AssertRefusedAsync("ask", question);
+
+        await people.Site.DatabaseAsync(database => database.Set<Classroom>()
+            .Where(classroom => classroom.Id == other.Id)
+            .ExecuteUpdateAsync(set => set.SetProperty(classroom => classroom.ArchivedAt, other.CreatedAt), Token));
+        Assert.Equal(Id(poll), Id(await PollAsync()));
+        Assert.Equal(Id(poll), Id(await OwnPollAsync()));
     }
 
     [Fact]
@@ -208,6 +268,24 @@ public sealed class LessonTests(ClassPeople people) : IClassFixture<ClassPeople>
     }
 
     [Fact]
+    public async Task The_room_can_be_called_to_an_open_quiz_but_not_to_an_exam_or_a_closed_one()
+    {
+        string quiz = await AssignAsync(new { what = "quiz:3" });
+        Assert.NotNull((await Instructor.OpenAsync(Present)).QuerySelector($"[value='quiz:{quiz}']"));
+        await LeadAsync("quiz", quiz);
+
+        var title = (await Instructor.OpenAsync(Present)).QuerySelector(".present-stage h2")!;
+        Assert.Contains("3장", title.TextContent, StringComparison.Ordinal);
+        var call = (await Learner.OpenAsync(Home + "/lesson")).QuerySelector("[data-call]")!;
+        Assert.NotNull((await Learner.OpenAsync(call.GetAttribute("href")!)).QuerySelector($"form[action$='{quiz}/start']"));
+
+        await AssertRefusedAsync("quiz", await AssignAsync(new { what = "quiz:2", minutes = 30 }));
+        await AssertRefusedAsync("quiz", _made.Lab.Id.ToString());
+        await Instructor.JsonAsync(HttpMethod.Post, $"{Home}/assignments/{quiz}/close");
+        await AssertRefusedAsync("quiz", quiz);
+    }
+
+    [Fact]
     public async Task A_scene_closes_the_vote_runs_each_step_once_and_shows_what_the_cluster_answers()
     {
         await Instructor.JsonAsync(HttpMethod.Post, Present + "/scene", new { scene = "same-key" });
@@ -227,6 +305,20 @@ public sealed class LessonTests(ClassPeople people) : IClassFixture<ClassPeople>
         await Patience.UntilAsync(
             async () => (await Instructor.OpenAsync(Present)).Source.Text.Contains("orders:2:6", StringComparison.Ordinal),
             "the output shows");
+    }
+
+    [Fact]
+    public async Task A_lab_that_has_closed_says_that_it_does_not_count_and_offers_its_form_to_the_instructor()
+    {
+        await LeadAsync("lab", _made.Lab.Scope);
+        Assert.Null((await Instructor.OpenAsync(Present)).QuerySelector("[data-key=closed]"));
+
+        await Instructor.JsonAsync(HttpMethod.Post, $"{Home}/assignments/{_made.Lab.Id}/close");
+
+        var page = await Instructor.OpenAsync(Present);
+        Assert.Equal($"{Home}/assignments/{_made.Lab.Id}", page.QuerySelector("[data-key=closed] a")!.GetAttribute("href"));
+        Assert.Contains("마감됨", page.QuerySelector($"[value='lab:{_made.Lab.Scope}']")!.TextContent, StringComparison.Ordinal);
+        Assert.Null((await people[Who.Assistant].OpenAsync(Present)).QuerySelector("[data-key=closed]")!.QuerySelector("a"));
     }
 
     [Fact]
@@ -250,6 +342,21 @@ public sealed class LessonTests(ClassPeople people) : IClassFixture<ClassPeople>
     }
 
     [Fact]
+    public async Task A_request_for_help_shows_in_the_presenter_view_and_not_on_the_projector()
+    {
+        string link = $".present-stage a[href='{Home}/help']";
+        await LeadAsync("start");
+        Assert.Null((await Instructor.OpenAsync(Present + "?view=presenter")).QuerySelector(link));
+
+        var work = await StartLabAsync(_made.Lab.Scope);
+        await work.Browser.SubmitAsync($"{Home}/labs/{work.Session}/help", ("task", "event"), ("text", "stuck"));
+
+        var shown = (await Instructor.OpenAsync(Present + "?view=presenter")).QuerySelector(link)!;
+        Assert.Contains("1명", shown.TextContent, StringComparison.Ordinal);
+        Assert.Null((await Instructor.OpenAsync(Present)).QuerySelector(link));
+    }
+
+    [Fact]
     public async Task A_cluster_is_shown_only_for_an_assigned_lab_and_only_while_nothing_in_it_names_its_learner()
     {
         await StartLabAsync("two-readers");
@@ -265,6 +372,17 @@ public sealed class LessonTests(ClassPeople people) : IClassFixture<ClassPeople>
         await work.RunAsync("kafka-topics.sh --bootstrap-server localhost:9092 --create --topic gildong-test");
         Assert.Contains("Created topic", work.Browser.Text, StringComparison.Ordinal);
         Assert.Null((await Instructor.OpenAsync(Present)).QuerySelector("#picture [data-node]"));
+    }
+
+    [Fact]
+    public async Task A_quiz_can_be_printed_for_the_room_and_a_lab_offers_no_paper()
+    {
+        const string Print = "a[href$='/print']";
+        Assert.Null((await Instructor.OpenAsync($"{Home}/assignments/{_made.Lab.Id}")).QuerySelector(Print));
+
+        var link = (await Instructor.OpenAsync($"{Home}/assignments/{_made.Quiz.Id}")).QuerySelector(Print)!;
+        await Instructor.OpenAsync(link.GetAttribute("href")!);
+        Assert.Equal(HttpStatusCode.OK, Instructor.Status);
     }
 
     [Fact]
@@ -302,6 +420,25 @@ public sealed class LessonTests(ClassPeople people) : IClassFixture<ClassPeople>
 
         async Task<List<JsonElement>> ListAsync(Who who) =>
             [.. (await people[who].JsonAsync(HttpMethod.Get, "/me/notices")).GetProperty("messages").EnumerateArray()];
+    }
+
+    [Theory]
+    [InlineData(0, "", true)]
+    [InlineData(0, "maple", false)]
+    [InlineData(30, "", false)]
+    public async Task An_assigned_quiz_lets_notices_in_unless_it_is_an_exam(int minutes, string accessCode, bool expected)
+    {
+        string quiz = await AssignAsync(new { what = "quiz:5", minutes = minutes > 0 ? minutes : (int?)null, accessCode });
+        var learner = people.Site.Browser();
+        var member = new ClassMember { Id = Guid.NewGuid(), ClassId = _made.Class.Id, AddedAt = _made.Class.CreatedAt };
+        member.UserId = await ClassPeople.AccountAsync(people.Site, learner, Roles.Learner);
+        await people.Site.DatabaseAsync(database => database.Add(member).Context.SaveChangesAsync(Token));
+
+        await learner.OpenAsync($"{Home}/assignments/{quiz}");
+        (string, string)[] typed = accessCode.Length > 0 ? [("accessCode", accessCode)] : [];
+        var page = await learner.SubmitAsync($"{Home}/assignments/{quiz}/start", typed);
+
+        Assert.Equal(expected, page.QuerySelector("[data-clock]")!.HasAttribute("data-allows-notices"));
     }
 
     [Theory]

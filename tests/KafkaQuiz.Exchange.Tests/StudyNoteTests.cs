@@ -101,6 +101,10 @@ public sealed class StudyNoteTests
     }
 
     [Fact]
+    public void What_follows_the_language_is_not_shown_as_code() =>
+        AssertSure($"One?\n```java title=\"a > b\"\nf()\n```{Choices}", "One?\n\n```java\nf()\n``` | x / *y");
+
+    [Fact]
     public void A_list_below_the_answer_keyword_does_not_begin_the_next_question()
     {
         var items = Read($"What is printed?\n\n**Answer:**\n- first\n- second\n\nTwo?{Choices}").Items;

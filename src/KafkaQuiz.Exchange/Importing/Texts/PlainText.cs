@@ -70,7 +70,7 @@ internal static partial class PlainText
         : InlineCode().Replace(KeepSpaces(WebUtility.HtmlEncode(line)), "<code>$2</code>") + "<br>";
 
     private static void AppendCode(StringBuilder html, string[] lines, string language) => html
-        .Append("<pre><code class=\"language-").Append(language).Append("\">")
+        .Append("<pre><code class=\"language-").Append(WebUtility.HtmlEncode(language)).Append("\">")
         .Append(WebUtility.HtmlEncode(string.Join('\n', lines)))
         .Append("</code></pre>");
 

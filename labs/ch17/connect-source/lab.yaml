@@ -168,8 +168,8 @@ tasks:
           ko: "강제로 종료된 워커는 상태를 기록하지 못합니다. 이미 껐는데도 완료되지 않으면 다시 시작한 뒤 Ctrl+C로 종료하세요."
           en: "A killed worker cannot record its state. If it is already gone and this task stays open, start it again and use Ctrl+C."
     shows:
-      ko: "워커는 꺼졌지만 파일을 몇 바이트까지 읽었는지는 남아 있습니다: `kafka-console-consumer.sh --topic {offsets} --from-beginning`"
-      en: "The worker is gone, but its byte position in the file remains: `kafka-console-consumer.sh --topic {offsets} --from-beginning`"
+      ko: "워커는 꺼졌지만 파일을 어디까지 읽었는지는 남아 있습니다: `kafka-console-consumer.sh --topic {offsets} --from-beginning`"
+      en: "The worker is gone, but its position in the file remains: `kafka-console-consumer.sh --topic {offsets} --from-beginning`"
 
   - id: resume
     points: 3

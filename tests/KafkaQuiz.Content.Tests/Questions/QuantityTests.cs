@@ -57,7 +57,7 @@ public sealed class QuantityTests
 
     [Fact]
     public void No_two_units_share_a_spelling() =>
-        Assert.Empty(UnitTables.All.SelectMany(unit => unit.Spellings).CountBy(spelling => spelling).Where(uses => uses.Value > 1));
+        Assert.DoesNotContain(UnitTables.All.SelectMany(unit => unit.Spellings).CountBy(spelling => spelling), uses => uses.Value > 1);
 
     private static string With(string quantity) => Samples.Numeric.Replace(Stated, quantity, StringComparison.Ordinal);
 }

@@ -2,7 +2,6 @@ using System.Globalization;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Web.Features.Labs.Pages;
-using KafkaQuiz.Web.Tests.Features.Classes;
 using KafkaQuiz.Web.Tests.Features.Regrades;
 using static KafkaQuiz.Web.Tests.Features.Classes.ExamRoom;
 

@@ -37,7 +37,7 @@ public sealed class PagelessGradingMeasurement(ITestOutputHelper output)
             from lab in TestSite.RealCourse.Full.Labs
             where lab is { Kind: LabKind.Standard, RunsWith: null } && chosen?.Contains(lab.Id) != false
             let drawn = lab.For(1)
-            from attempt in drawn.Wrong.Select(wrong => (wrong.Name, Steps: wrong.Does)).Prepend(("solution", drawn.Solution))
+            from attempt in drawn.Wrong.Select(wrong => (wrong.Name, Steps: wrong.Does)).Prepend((Name: "solution", Steps: drawn.Solution))
             select (Lab: drawn, attempt.Name, attempt.Steps);
 
         var results = new ConcurrentQueue<(string Attempt, string WithPage, string WithoutPage)>();

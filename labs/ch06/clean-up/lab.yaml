@@ -216,8 +216,8 @@ tasks:
           - earliest-offset: { topic: "{keep}", at-least: 1 }
     hints:
       - say:
-          ko: "운영 토픽 `{keep}`이 바뀌었거나 삭제되었습니다. 실제였다면 되돌릴 수 없는 사고입니다. 삭제 명령은 이름을 다시 확인하고 실행하세요. 실습을 다시 시작해야 합니다."
-          en: "The production topic `{keep}` was changed or deleted. In production, that could not be undone. Double-check the name before you delete. You need to restart the lab."
+          ko: "운영 토픽 `{keep}`이 바뀌었거나 삭제되었습니다. 실제였다면 되돌릴 수 없는 사고입니다. 삭제 명령은 이름을 다시 확인하고 실행하세요. 되돌리거나 실습을 다시 시작하세요."
+          en: "The production topic `{keep}` was changed or deleted. In production, that could not be undone. Double-check the name before you delete. Undo, or restart the lab."
 solution:
   - console: { run: "kafka-console-consumer.sh --topic {topic} --group {group} --from-beginning --max-messages 40" }
   - answer: { answer: result, value: "{word}" }

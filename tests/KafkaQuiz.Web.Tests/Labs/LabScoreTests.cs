@@ -29,7 +29,10 @@ public sealed class LabScoreTests
 
         Assert.Equal(40, await ReadPercentAsync(work));
         Assert.Equal(40, await ResultAsync(learner, lab));
-        Assert.Contains("40%", (await learner.Browser.OpenAsync("/labs/clean-up")).QuerySelector("[data-loss]")!.TextContent, StringComparison.Ordinal);
+        var page = await learner.Browser.OpenAsync("/labs/clean-up");
+        var notice = page.QuerySelector("[data-loss]")!;
+        Assert.Contains("40%", notice.TextContent, StringComparison.Ordinal);
+        Assert.NotNull(page.QuerySelector(notice.QuerySelector("a")!.GetAttribute("href") + " a[href='#undo']"));
         await room.Instructor.OpenAsync($"{lab["/api/v1".Length..]}/members/{learner.Member}");
         Assert.Contains("데이터 유실", room.Instructor.Page.QuerySelector(".work-attempts li:has(.badge.good)")!.TextContent, StringComparison.Ordinal);
 

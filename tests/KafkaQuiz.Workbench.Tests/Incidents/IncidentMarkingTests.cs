@@ -37,7 +37,7 @@ public sealed class IncidentMarkingTests
         Assert.All(Enum.GetValues<IncidentRisk>(), risk => Assert.Equal([3, 0, 0], Grade(repaired with { Risks = [risk] })));
 
     [Theory]
-    [InlineData(IncidentDamage.Destroyed, 4.5)]
+    [InlineData(IncidentDamage.Destroyed, 2.5)]
     [InlineData(IncidentDamage.AcksLowered, 5.5)]
     public void Only_lost_events_limit_the_score(IncidentDamage damage, double points) =>
         Assert.Equal((decimal)points, Grade(repaired with { HealthyFor = TimeSpan.FromHours(1), Damage = [new(damage, 1)] }, Cause).Sum());

@@ -20,6 +20,7 @@ namespace KafkaQuiz.Web.Tests.Labs;
 public sealed class PagelessGradingMeasurement(ITestOutputHelper output)
 {
     private const int ParallelAttempts = 12;
+    private const int MaxRounds = 6;
 
     /// <summary>A quick learner's time between two steps.</summary>
     private static readonly TimeSpan StepPause = TimeSpan.FromMilliseconds(800);
@@ -40,20 +41,31 @@ public sealed class PagelessGradingMeasurement(ITestOutputHelper output)
             from attempt in drawn.Wrong.Select(wrong => (wrong.Name, Steps: wrong.Does)).Prepend((Name: "solution", Steps: drawn.Solution))
             select (Lab: drawn, attempt.Name, attempt.Steps);
 
-        var results = new ConcurrentQueue<(string Attempt, string WithPage, string WithoutPage)>();
+        var failures = new ConcurrentQueue<string>();
         var options = new ParallelOptions { MaxDegreeOfParallelism = ParallelAttempts, CancellationToken = Cancel };
         await Parallel.ForEachAsync(attempts, options, async (attempt, _) =>
         {
-            string[] both = await Task.WhenAll(
-                PlayAsync(site, attempt.Lab, attempt.Steps, hasPage: true), PlayAsync(site, attempt.Lab, attempt.Steps, hasPage: false));
-            results.Enqueue(($"{attempt.Lab.Definition.Id}/{attempt.Name}", both[0], both[1]));
-            output.WriteLine($"{attempt.Lab.Definition.Id}/{attempt.Name}: {both[0]} | {both[1]}");
+            string name = $"{attempt.Lab.Definition.Id}/{attempt.Name}";
+            if (!await HasSameResultAsync(site, attempt.Lab, attempt.Steps, name, mustPass: attempt.Name == "solution")) failures.Enqueue(name);
         });
 
-        Assert.DoesNotContain(results, result => result.WithPage != result.WithoutPage);
-        Assert.All(
-            results.Where(result => result.Attempt.EndsWith("/solution", StringComparison.Ordinal)),
-            result => Assert.StartsWith("passed", result.WithoutPage, StringComparison.Ordinal));
+        Assert.Empty(failures);
+    }
+
+    /// <summary>A producer chooses partitions at random, so a few attempts have two possible results. Those are played again.</summary>
+    private async Task<bool> HasSameResultAsync(TestSite site, Lab lab, IReadOnlyList<LabStep> steps, string name, bool mustPass)
+    {
+        HashSet<string> withPage = [], withoutPage = [];
+        for (int round = 0; round < MaxRounds; round++)
+        {
+            string[] both = await Task.WhenAll(PlayAsync(site, lab, steps, hasPage: true), PlayAsync(site, lab, steps, hasPage: false));
+            output.WriteLine($"{name}: {both[0]} | {both[1]}");
+            withPage.Add(both[0]);
+            withoutPage.Add(both[1]);
+            if (withPage.Intersect(withoutPage).Any(result => !mustPass || result.StartsWith("passed", StringComparison.Ordinal))) return true;
+        }
+
+        return false;
     }
 
     /// <returns>Whether it passed, and its best and last score.</returns>

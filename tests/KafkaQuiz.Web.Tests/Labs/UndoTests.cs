@@ -62,10 +62,12 @@ public sealed class UndoTests(TestSite site) : IClassFixture<TestSite>
     public async Task A_slip_that_spoils_a_task_before_its_turn_is_not_saved_with_the_task_that_is_finished_next()
     {
         var work = await PracticeSession.StartAsync(site, "two-readers");
-        var (group, topic) = (ListNames(work)[0], ListNames(work)[1]);
-        string records = new([.. work.Browser.Page.QuerySelector(".lab-task .prose")!.TextContent.Split("레코드 ")[1].TakeWhile(char.IsDigit)]);
-        await work.RunAsync($"echo slip | kafka-console-producer.sh {Servers} --topic {topic}");
-        await RunAndGradeAsync(work, $"kafka-console-consumer.sh {Servers} --topic {topic} --group {group} --from-beginning --max-messages {records}");
+
+        // No page is loaded and no time passes between the commands, so the grader sees the finished task and the slip together.
+        var api = await ApiLab.StartAsync(site, work.Browser, "two-readers");
+        await api.RunAsync("kafka-console-consumer", "--topic {topic} --group {billing} --from-beginning --max-messages {records}");
+        await api.RunAsync("kafka-console-producer", "--topic {topic}", input: "echo slip | ");
+        await work.Browser.SubmitAsync($"{work.Path}/evaluate");
         Assert.Equal("done", ListStates(work)[0]);
 
         await work.Browser.SubmitAsync($"{work.Path}/undo");

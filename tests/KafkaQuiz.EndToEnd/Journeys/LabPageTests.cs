@@ -24,6 +24,8 @@ public sealed class LabPageTests(Chromium chromium, SharedServer shared)
     {
         await using var profile = await chromium.NewProfileAsync(language, width: 1366, height: height);
         var page = await StartAsync(profile, lab);
+        // The page's script shortens the story to make room for the task.
+        await Expect(page.Locator(".lab-task[data-state=open] .prose").First).ToBeInViewportAsync(new() { Timeout = Patience.Milliseconds });
         foreach (var part in new[] { ".lab-task[data-state=open] .prose", "#picture [data-node='1']", "#terminal-1 .terminal-screen", "#line", "#prompt button" })
         {
             // The first live update replaces the element, which then has no box.

@@ -36,11 +36,12 @@ internal sealed record ImportedGrade(GradeValue Value, int? Result, decimal OutO
 
     public void ApplyTo(AssignmentStanding standing)
     {
+        bool isAbsence = Value.Kind == GradeValueKind.Absent;
         if (IsExcuse) standing.Excused = true;
-        // A grade that the work has earned by itself stays earned.
-        else if (!Restates(standing.Given ?? standing.Earned)) standing.Given = Result;
+        // A grade that the work has earned by itself stays earned. An absence is a decision, even where the work has earned 0 so far.
+        else if (isAbsence || !Restates(standing.Given ?? standing.Earned)) standing.Given = Result;
 
         // An export writes an absence as 0, so a 0 leaves the mark in place.
-        if (Value.Kind == GradeValueKind.Absent) standing.IsAbsent = true;
+        if (isAbsence) standing.IsAbsent = true;
     }
 }

@@ -33,7 +33,8 @@ internal sealed class GradePlanner(
         var standing = standings.GetValueOrDefault(member.Id);
         // What is missing when it has closed counts as 0 already.
         int? before = standing?.Given ?? standing?.Earned ?? (assignment.IsMissing(member, standing, now) ? (int?)0 : null);
-        bool isSameGrade = grade.IsExcuse ? standing?.Excused == true : grade.Restates(before);
+        bool overridesWork = grade.IsAbsence && standing is { Given: null, Earned: not null };
+        bool isSameGrade = grade.IsExcuse ? standing?.Excused == true : grade.Restates(before) && !overridesWork;
         bool isSame = isSameGrade && (comment.Length == 0 || comment == standing?.Comment);
         bool isRowSure = !row.Notes.Any(note => note.Cause is RosterCause.Hidden or RosterCause.OpenQuote or RosterCause.Differs);
         return skipped with

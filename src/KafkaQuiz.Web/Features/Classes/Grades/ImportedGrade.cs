@@ -12,6 +12,8 @@ internal sealed record ImportedGrade(GradeValue Value, int? Result, decimal OutO
 {
     public bool IsExcuse => Value.Kind == GradeValueKind.Excused;
 
+    public bool IsAbsence => Value.Kind == GradeValueKind.Absent;
+
     /// <returns>Null where the cell is blank or no grade.</returns>
     public static ImportedGrade? Parse(string? cell, decimal outOf)
     {
@@ -36,12 +38,11 @@ internal sealed record ImportedGrade(GradeValue Value, int? Result, decimal OutO
 
     public void ApplyTo(AssignmentStanding standing)
     {
-        bool isAbsence = Value.Kind == GradeValueKind.Absent;
         if (IsExcuse) standing.Excused = true;
         // A grade that the work has earned by itself stays earned. An absence is a decision, even where the work has earned 0 so far.
-        else if (isAbsence || !Restates(standing.Given ?? standing.Earned)) standing.Given = Result;
+        else if (IsAbsence || !Restates(standing.Given ?? standing.Earned)) standing.Given = Result;
 
         // An export writes an absence as 0, so a 0 leaves the mark in place.
-        if (isAbsence) standing.IsAbsent = true;
+        if (IsAbsence) standing.IsAbsent = true;
     }
 }

@@ -45,7 +45,7 @@ public sealed class OwnClusterUpkeepTests(RelayTests.Fixture fixture) : IClassFi
         var names = await ReadVarsAsync(learner);
         await RunAsync($"kafka-consumer-groups.sh --group {names["group"]} --topic {names["topic"]} --reset-offsets --to-latest --execute");
         await RunAsync("kafka-topics.sh --create --topic clicks-mine");
-        await RunAsync($"kafka-configs.sh {Defaults} --alter --add-config log.retention.ms=999999999\nyes");
+        await RunAsync($"kafka-configs.sh {Defaults} --alter --add-config log.retention.ms=555555555\nyes");
         Assert.Contains("not part of this lab: clicks-mine", learner.Browser.Text, StringComparison.Ordinal);
         Assert.DoesNotContain("affects the whole cluster", learner.Browser.Text, StringComparison.Ordinal);
 
@@ -63,7 +63,7 @@ public sealed class OwnClusterUpkeepTests(RelayTests.Fixture fixture) : IClassFi
         Assert.Equal(["clicks-mine", names["topic"], names["keep"]], await ListTopicsAsync(kafka));
         await learner.SeesAsync("Relay connected");
         await RunAsync($"kafka-configs.sh {Defaults} --describe");
-        Assert.Contains("log.retention.ms=999999999", learner.Browser.Text, StringComparison.Ordinal);
+        Assert.Contains("log.retention.ms=555555555", learner.Browser.Text, StringComparison.Ordinal);
 
         var listed = (await learner.CallAsync(HttpMethod.Get, "/clean-up")).GetProperty("items").EnumerateArray();
         var body = new { items = listed.Select(item => item.GetProperty("id").GetString()).Append("topic:clicks-mine") };

@@ -3,6 +3,7 @@ using System.Diagnostics;
 namespace KafkaQuiz.Architecture.Tests;
 
 /// <summary>Which tests CI runs, in a git checkout of one test project with a script in place of <c>dotnet</c>.</summary>
+[Trait("Category", "Slow")]
 public sealed class TestGroupTests : IDisposable
 {
     /// <summary>It lists the methods in the file <c>methods</c>, and reports those that the options select with the result given there.</summary>

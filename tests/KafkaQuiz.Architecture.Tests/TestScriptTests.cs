@@ -6,6 +6,7 @@ namespace KafkaQuiz.Architecture.Tests;
 /// <c>./test</c> in a checkout of one test project, with a script in place of <c>dotnet</c> that reports prepared results.
 /// KAFKAQUIZ_TEST_BASH names a folder with another bash, such as the 3.2 of macOS.
 /// </summary>
+[Trait("Category", "Slow")]
 public sealed class TestScriptTests : IDisposable
 {
     private const string Project = "KafkaQuiz.Web.Tests";

@@ -9,6 +9,7 @@ using KafkaQuiz.Credentials.Status;
 namespace KafkaQuiz.Credentials.Tests;
 
 /// <summary>Whoever has a badge finds out whether it is genuine and still counts.</summary>
+[Trait("Category", "Slow")]
 public sealed class BadgeReaderTests
 {
     private static readonly IssuerKey key = IssuerKey.Create();

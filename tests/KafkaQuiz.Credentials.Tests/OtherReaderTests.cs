@@ -9,6 +9,7 @@ namespace KafkaQuiz.Credentials.Tests;
 
 /// <summary>The JavaScript libraries that wallets are built on read what we sign. OtherReaders/check.mjs asks them; eng/test-tools.sh installs them.</summary>
 [Trait("Category", "External")]
+[Trait("Group", "tools")]
 public sealed class OtherReaderTests
 {
     private const int Revoked = 7;

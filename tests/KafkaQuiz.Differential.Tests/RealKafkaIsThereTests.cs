@@ -3,6 +3,7 @@ using KafkaQuiz.Labs.LocalKafka;
 namespace KafkaQuiz.Differential.Tests;
 
 /// <summary>The suite's one skip.</summary>
+[Trait("Group", "course-claims")]
 public sealed class RealKafkaIsThereTests
 {
     [Fact]

@@ -9,6 +9,7 @@ namespace KafkaQuiz.Exchange.Tests;
 /// A scrambled document is read or refused, and never throws. The files stay well-formed, so that the changes reach our readers.
 /// KAFKAQUIZ_FUZZ_SEED draws other cases.
 /// </summary>
+[Trait("Category", "Slow")]
 public sealed class DocumentFuzzTests
 {
     private const int Cases = 300;

@@ -6,6 +6,7 @@ using KafkaQuiz.Exchange.Importing;
 namespace KafkaQuiz.Exchange.Tests;
 
 /// <summary>Pastes known quizzes in many layouts. The expected questions are the generator's, not the importer's.</summary>
+[Trait("Category", "Slow")]
 public sealed class GeneratedQuizTests
 {
     [Fact]

@@ -6,6 +6,7 @@ using static KafkaQuiz.Exchange.Tests.Imports;
 namespace KafkaQuiz.Exchange.Tests;
 
 /// <summary>A .hwp file is read as the .hwpx file that Hangul would save it as.</summary>
+[Trait("Category", "Slow")]
 public sealed class HwpTests
 {
     private static readonly byte[] choices = [.. Paragraph("① 팔로워 ② 리더"), .. Paragraph("정답: ②")];

@@ -4,6 +4,7 @@ using static KafkaQuiz.Exchange.Tests.Imports;
 
 namespace KafkaQuiz.Exchange.Tests;
 
+[Trait("Category", "Slow")]
 public sealed class PastedTextTests
 {
     private const string Exam = "1. 하나?\n① x ② y ③ z\n2. 둘?\n① x ② y ③ z\n3. 셋?\n① x ② y ③ z\n\n";

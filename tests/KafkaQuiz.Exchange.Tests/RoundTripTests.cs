@@ -10,6 +10,7 @@ using Markdig;
 
 namespace KafkaQuiz.Exchange.Tests;
 
+[Trait("Category", "Slow")]
 public sealed partial class RoundTripTests
 {
     private static readonly Lazy<CourseContent> course = new(() => ContentLoader.Load(Repository.Root).Content!.Full);

@@ -3,6 +3,7 @@ using FsCheck.Fluent;
 
 namespace KafkaQuiz.Protocol.Tests;
 
+[Trait("Category", "Slow")]
 public sealed class RoundTripTests
 {
     [Fact]

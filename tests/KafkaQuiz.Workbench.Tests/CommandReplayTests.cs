@@ -6,6 +6,7 @@ using KafkaQuiz.TestKit;
 namespace KafkaQuiz.Bench.Tests;
 
 /// <summary>The commands that tasks name, run at their point of the lab.</summary>
+[Trait("Category", "Slow")]
 public sealed class CommandReplayTests
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
@@ -31,6 +32,7 @@ public sealed class CommandReplayTests
     [Theory]
     [MemberData(nameof(LabsWhoseCommandsFinishTasks))]
     [Trait("Category", "Slow")]
+    [Trait("Group", "labs")]
     public async Task A_command_that_is_still_offered_after_a_wrong_attempt_finishes_its_task(string id)
     {
         var lab = ShippedCourse.Loaded.Content!.Full.Lab(id)!.For(1);

@@ -6,6 +6,7 @@ using KafkaQuiz.Labs.Verdicts;
 namespace KafkaQuiz.Bench.Tests;
 
 /// <summary>What a learner meets in an incident, apart from the attempts that its file lists.</summary>
+[Trait("Category", "Slow")]
 public sealed class IncidentTests
 {
     private const string Servers = "--bootstrap-server localhost:9092";

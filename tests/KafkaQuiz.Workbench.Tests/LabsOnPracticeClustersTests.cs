@@ -36,6 +36,7 @@ public static class LabsOnPracticeClustersTests
     public static TheoryData<string> Third(int index) => [.. labs.Value.Where((_, position) => position % 3 == index).Select(lab => lab.Id)];
 
     [Trait("Category", "Slow")]
+    [Trait("Group", "labs")]
     public sealed class FirstThird
     {
         [Theory]
@@ -44,6 +45,7 @@ public static class LabsOnPracticeClustersTests
     }
 
     [Trait("Category", "Slow")]
+    [Trait("Group", "labs")]
     public sealed class SecondThird
     {
         [Theory]
@@ -52,6 +54,7 @@ public static class LabsOnPracticeClustersTests
     }
 
     [Trait("Category", "Slow")]
+    [Trait("Group", "labs")]
     public sealed class LastThird
     {
         [Theory]

@@ -11,6 +11,7 @@ namespace KafkaQuiz.Bench.Tests;
 
 /// <summary>Correct work passes whichever client did it and in whichever order: labs solved otherwise than by their reference solution.</summary>
 [Trait("Category", "Slow")]
+[Trait("Group", "labs")]
 public sealed class OtherWaysTests
 {
     private static readonly Lazy<IReadOnlyList<LabDefinition>> labs = new(() => ShippedCourse.Loaded.Content!.Labs);

@@ -6,6 +6,7 @@ using KafkaQuiz.TestKit;
 namespace KafkaQuiz.Bench.Tests;
 
 /// <summary>The commands in the labs' pages, tasks and hints, as a learner sees them.</summary>
+[Trait("Category", "Slow")]
 public sealed partial class PrintedCommandsTests
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

@@ -9,6 +9,7 @@ using KafkaQuiz.Content.Questions;
 namespace KafkaQuiz.Assessment.Tests.Drawing;
 
 /// <summary>A <see cref="RememberingScript"/> practises the course's sections and then retakes each chapter's quiz.</summary>
+[Trait("Category", "Slow")]
 public sealed class RetakeSimulationTests
 {
     private const int Scripts = 20;

@@ -7,6 +7,7 @@ using KafkaQuiz.Content.Questions;
 namespace KafkaQuiz.Assessment.Tests.Grading;
 
 /// <summary>Whoever may try again is told what is off, and has the answer still to find.</summary>
+[Trait("Category", "Slow")]
 public sealed class NudgesTests
 {
     [Fact]

@@ -6,6 +6,7 @@ using KafkaQuiz.Content;
 namespace KafkaQuiz.Assessment.Tests.Progress;
 
 /// <summary>The paths through the shipped course. The output has the figures of docs/reference/progress.md.</summary>
+[Trait("Category", "Slow")]
 public sealed class SimulatedPathTests(ITestOutputHelper output)
 {
     private const int Learners = 21;

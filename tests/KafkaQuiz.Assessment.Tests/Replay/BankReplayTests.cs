@@ -4,6 +4,7 @@ using KafkaQuiz.Content;
 namespace KafkaQuiz.Assessment.Tests.Replay;
 
 /// <summary>Every bank of the course grades as it says.</summary>
+[Trait("Category", "Slow")]
 public sealed class BankReplayTests
 {
     /// <summary>The course of this repository.</summary>

@@ -7,6 +7,7 @@ using KafkaQuiz.Content.Questions;
 namespace KafkaQuiz.Assessment.Tests.Texts;
 
 /// <summary>Each row has answers that earn full marks, then some that do not, separated by |. @ is the key.</summary>
+[Trait("Category", "Slow")]
 public sealed class TypedAnswerTests
 {
     [Theory]

@@ -8,6 +8,7 @@ namespace KafkaQuiz.Console.Tests.Shell;
 /// <summary>
 /// The shell against a real bash with GNU's tools. <c>KAFKAQUIZ_BASH_LINES</c> and <c>KAFKAQUIZ_BASH_SEED</c> choose a larger run.
 /// </summary>
+[Trait("Category", "Slow")]
 public sealed partial class BashComparisonTests
 {
     /// <summary>Runs each line file. A line that may change files gets its own copy of the folder.</summary>

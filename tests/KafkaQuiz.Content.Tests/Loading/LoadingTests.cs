@@ -3,6 +3,7 @@ using KafkaQuiz.Content.Tests.Questions;
 
 namespace KafkaQuiz.Content.Tests.Loading;
 
+[Trait("Category", "Slow")]
 public sealed class LoadingTests : IDisposable
 {
     private readonly string root = Directory.CreateTempSubdirectory("kafkaquiz-content-").FullName;

@@ -12,9 +12,11 @@ using KafkaQuiz.Operations;
 
 namespace KafkaQuiz.Data.Tests.Analysis;
 
+[Trait("Category", "Slow")]
 public sealed class CountedAnswersOnSqliteTests(TemporaryDatabase database) : CountedAnswersTests(database), IClassFixture<TemporaryDatabase>;
 
 [Trait("Category", "PostgreSql")]
+[Trait("Group", "postgresql")]
 public sealed class CountedAnswersOnPostgreSqlTests(PostgreSqlDatabase database) : CountedAnswersTests(database), IClassFixture<PostgreSqlDatabase>;
 
 /// <summary>What a server that has looked before tells of all answers, beside what the ledger itself says.</summary>

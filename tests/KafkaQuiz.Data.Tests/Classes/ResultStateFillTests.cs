@@ -8,6 +8,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Data.Tests.Classes;
 
+[Trait("Category", "Slow")]
 public sealed class ResultStateFillTests(TemporaryDatabase database) : IClassFixture<TemporaryDatabase>
 {
     private static readonly DateTimeOffset Midnight = new(2026, 12, 26, 0, 0, 0, TimeSpan.Zero);
@@ -77,6 +78,7 @@ public sealed class ResultStateFillTests(TemporaryDatabase database) : IClassFix
 
     [Fact]
     [Trait("Category", "PostgreSql")]
+    [Trait("Group", "postgresql")]
     public async Task The_upgrade_fills_the_same_on_PostgreSQL()
     {
         string address = await (await PostgreSqlServer.SharedAsync(Token)).CreateDatabaseAsync(Token);

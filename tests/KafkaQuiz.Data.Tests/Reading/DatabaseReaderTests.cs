@@ -29,6 +29,7 @@ public sealed class SnapshotReadsTests(TemporaryDatabase database) : DatabaseRea
     }
 }
 
+[Trait("Category", "Slow")]
 public sealed class RepeatableReadsTests(PostgreSqlDatabase database) : DatabaseReaderTests(database), IClassFixture<PostgreSqlDatabase>
 {
     protected override void IsRefusedToWrite(Exception fault) =>

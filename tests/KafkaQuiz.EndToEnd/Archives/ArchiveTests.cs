@@ -5,6 +5,7 @@ using KafkaQuiz.EndToEnd.Support;
 namespace KafkaQuiz.EndToEnd.Archives;
 
 /// <summary>The self-contained archives, as somebody has them who has no .NET. eng/try-archives.sh runs these tests.</summary>
+[Trait("Group", "archives")]
 public sealed class ArchiveTests
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

@@ -8,6 +8,7 @@ namespace KafkaQuiz.EndToEnd.Installed;
 /// program in the image is that of the package.
 /// </summary>
 [Collection(FreshClone.Tests)]
+[Trait("Group", "installed")]
 public sealed class ContainerTests(FreshClone clone)
 {
     private const string Official = "mcr.microsoft.com/dotnet/aspnet:10.0";

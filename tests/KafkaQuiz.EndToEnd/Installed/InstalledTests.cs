@@ -18,6 +18,7 @@ public sealed class InstalledTests(FreshClone clone)
 
     [Fact]
     [Trait("Release", "package")]
+    [Trait("Group", "package")]
     public async Task The_installed_package_does_the_main_job_in_an_empty_folder()
     {
         SkipUnlessAsked();
@@ -45,6 +46,7 @@ public sealed class InstalledTests(FreshClone clone)
 
     [Fact]
     [Trait("Release", "package")]
+    [Trait("Group", "package")]
     public async Task The_package_is_under_85_MB_with_symbols_and_has_the_version_that_its_program_and_site_name()
     {
         SkipUnlessAsked();
@@ -67,6 +69,7 @@ public sealed class InstalledTests(FreshClone clone)
 
     [Fact]
     [Trait("Release", "package")]
+    [Trait("Group", "package")]
     public async Task The_installed_package_serves_the_data_of_the_last_release()
     {
         SkipUnlessAsked();
@@ -91,6 +94,7 @@ public sealed class InstalledTests(FreshClone clone)
 
     [Fact]
     [Trait("Release", "package")]
+    [Trait("Group", "package")]
     public async Task The_installed_command_line_knows_the_course_and_the_settings_of_the_server()
     {
         SkipUnlessAsked();
@@ -108,6 +112,7 @@ public sealed class InstalledTests(FreshClone clone)
 
     [Fact]
     [Trait("Release", "package")]
+    [Trait("Group", "package")]
     public async Task Dnx_runs_the_package_without_installing_it()
     {
         SkipUnlessAsked();
@@ -120,6 +125,7 @@ public sealed class InstalledTests(FreshClone clone)
     }
 
     [Fact]
+    [Trait("Group", "installed")]
     public async Task A_clone_that_was_built_once_does_the_main_job_read_only_and_without_a_network()
     {
         SkipUnlessAsked();

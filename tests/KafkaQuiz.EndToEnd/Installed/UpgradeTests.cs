@@ -17,6 +17,7 @@ public sealed class UpgradeTests
     [InlineData(FirstRelease)]
     [InlineData(ReleaseOfFormat18)]
     [InlineData(LatestRelease)]
+    [Trait("Group", "installed")]
     public async Task A_server_of_a_release_comes_to_this_version_with_everything_in_it_and_goes_back(string release)
     {
         InstalledTests.SkipUnlessAsked();
@@ -58,6 +59,7 @@ public sealed class UpgradeTests
     }
 
     [Fact]
+    [Trait("Group", "package")]
     public async Task A_stored_database_of_the_first_release_is_copied_and_then_served()
     {
         using var data = new TemporaryFolder();

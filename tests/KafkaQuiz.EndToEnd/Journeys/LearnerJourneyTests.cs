@@ -9,6 +9,7 @@ namespace KafkaQuiz.EndToEnd.Journeys;
 
 /// <summary>The main job, once through, in a browser: sign up, take a quiz while the server dies, do a lab, see the progress.</summary>
 [Trait("Category", "External")]
+[Trait("Group", "browsers")]
 public sealed class LearnerJourneyTests(Chromium chromium, SharedServer shared, RealKafka kafka) : IClassFixture<RealKafka>
 {
     [Fact]

@@ -9,6 +9,7 @@ using KafkaQuiz.TestKit;
 namespace KafkaQuiz.EndToEnd.Nodes;
 
 /// <summary>Two web nodes with one PostgreSQL server, behind one address.</summary>
+[Trait("Group", "postgresql")]
 public sealed partial class NodesTests
 {
     [Fact]

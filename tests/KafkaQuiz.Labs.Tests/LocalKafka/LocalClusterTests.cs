@@ -5,6 +5,7 @@ using KafkaQuiz.TestKit;
 namespace KafkaQuiz.Labs.Tests.LocalKafka;
 
 [Trait("Category", "External")]
+[Trait("Group", "real-kafka")]
 public sealed class LocalClusterTests(RealKafka kafka)
 {
     [Fact]

@@ -10,6 +10,7 @@ using static KafkaQuiz.Labs.Tests.Programs.TestRuns;
 namespace KafkaQuiz.Labs.Tests.Programs;
 
 /// <summary>The hints and points that the course's programming labs give for short histories.</summary>
+[Trait("Category", "Slow")]
 public sealed class ProgramHintTests
 {
     private static readonly CourseContent content = ContentLoader.LoadForLearners(TestKit.Repository.Root).Content!;

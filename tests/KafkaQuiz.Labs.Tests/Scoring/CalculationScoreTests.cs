@@ -12,6 +12,7 @@ using KafkaQuiz.TestKit;
 namespace KafkaQuiz.Labs.Tests.Scoring;
 
 /// <summary>With some variables, two mistakes give the same number. A replay tries only one seed.</summary>
+[Trait("Category", "Slow")]
 public sealed class CalculationScoreTests
 {
     /// <summary>In percentage points.</summary>

@@ -5,6 +5,7 @@ using KafkaQuiz.Protocol.Messages;
 namespace KafkaQuiz.Practice.Tests.Network;
 
 /// <summary>Clients with ever new names. The brokers may remember 256 KiB of them.</summary>
+[Trait("Category", "Slow")]
 public sealed class RememberedLimitTests() : TransactionTest(new() { Brokers = 1, MemoryLimit = 1 << 20 })
 {
     [Fact]

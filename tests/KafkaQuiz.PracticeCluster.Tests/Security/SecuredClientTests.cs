@@ -86,6 +86,7 @@ public sealed class SecuredClientTests : IAsyncLifetime
 
     [Fact]
     [Trait("Category", "External")]
+    [Trait("Group", "practice-cluster")]
     public async Task Kafkas_tools_log_in_and_manage_acls_and_users()
     {
         KafkaTool.SkipIfMissing();

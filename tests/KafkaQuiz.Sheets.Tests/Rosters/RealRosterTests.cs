@@ -5,6 +5,7 @@ using KafkaQuiz.Sheets.Rosters;
 namespace KafkaQuiz.Sheets.Tests.Rosters;
 
 /// <summary>Rosters in the shapes that registrars, companies and learning platforms export.</summary>
+[Trait("Category", "Slow")]
 public sealed class RealRosterTests
 {
     [Fact]

@@ -7,6 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace KafkaQuiz.Web.Tests.Accounts;
 
+[Trait("Category", "Slow")]
 public sealed class AbandonedGuestsTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

@@ -13,6 +13,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace KafkaQuiz.Web.Tests.Accounts;
 
 /// <summary>What the account pages do, through the API.</summary>
+[Trait("Category", "Slow")]
 public sealed class AccountApiTests(TestSite site) : IClassFixture<TestSite>
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

@@ -10,6 +10,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace KafkaQuiz.Web.Tests.Accounts;
 
+[Trait("Category", "Slow")]
 public sealed class AdministrationTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

@@ -6,6 +6,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Tests.Accounts;
 
+[Trait("Category", "Slow")]
 public sealed class NormalPasswordsTests(TestSite site) : IClassFixture<TestSite>
 {
     [Theory]

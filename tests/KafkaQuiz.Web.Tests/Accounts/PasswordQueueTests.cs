@@ -6,6 +6,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace KafkaQuiz.Web.Tests.Accounts;
 
+[Trait("Category", "Slow")]
 public sealed class PasswordQueueTests
 {
     private const string Email = "waiting@example.com";

@@ -5,6 +5,7 @@ using Microsoft.EntityFrameworkCore;
 namespace KafkaQuiz.Web.Tests.Accounts;
 
 /// <summary>Where others enter their password again, an account without one must have signed in a moment ago.</summary>
+[Trait("Category", "Slow")]
 public sealed class RecentSignInTests(SingleSignOnSite fixture) : IClassFixture<SingleSignOnSite>
 {
     private readonly string _email = $"{Guid.NewGuid()}@example.com";

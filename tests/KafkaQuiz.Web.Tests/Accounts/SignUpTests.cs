@@ -12,6 +12,7 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace KafkaQuiz.Web.Tests.Accounts;
 
+[Trait("Category", "Slow")]
 public sealed class SignUpTests(TestSite site) : IClassFixture<TestSite>
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

@@ -34,6 +34,7 @@ public sealed class SingleSignOnSite : IDisposable
     }
 }
 
+[Trait("AlsoOnPostgreSql", "postgresql")]
 public sealed class SingleSignOnTests(SingleSignOnSite fixture) : IClassFixture<SingleSignOnSite>
 {
     private const string Create = "/sign-in/sso/create";

@@ -9,6 +9,7 @@ using Microsoft.OpenApi;
 namespace KafkaQuiz.Web.Tests.Api;
 
 /// <summary>What the OpenAPI document says. That every call fits it is checked in all tests, by <see cref="ContractMonitor"/>.</summary>
+[Trait("Category", "Slow")]
 public sealed class ApiDocumentTests(TestSite site) : IClassFixture<TestSite>
 {
     private const string Json = "application/json";

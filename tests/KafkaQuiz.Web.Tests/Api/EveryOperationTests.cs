@@ -7,6 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace KafkaQuiz.Web.Tests.Api;
 
 /// <summary>Sends an integrator's usual mistakes to every operation of the OpenAPI document.</summary>
+[Trait("Category", "Slow")]
 public sealed class EveryOperationTests(ClassPeople people) : IClassFixture<ClassPeople>
 {
     /// <summary>A browser session may call everything. It sends no anti-forgery header here, so no call changes anything.</summary>

@@ -13,6 +13,7 @@ namespace KafkaQuiz.Web.Tests.Api;
 
 /// <summary>Generates a client with openapi-typescript, compiles <c>TypeScriptClient/term.ts</c> against it in strict mode and runs it.</summary>
 [Trait("Category", "External")]
+[Trait("Group", "tools")]
 public sealed class TypeScriptClientTests : IDisposable
 {
     private static readonly string Packages = Path.Combine(

@@ -8,6 +8,7 @@ using Microsoft.EntityFrameworkCore;
 namespace KafkaQuiz.Web.Tests.Api;
 
 /// <summary>What the API returns can be sent back in a strict call, and a grade means the same on every route.</summary>
+[Trait("Category", "Slow")]
 public sealed class WriteBackTests(ClassPeople people) : IClassFixture<ClassPeople>, IAsyncLifetime
 {
     private ApiScript _script = null!;

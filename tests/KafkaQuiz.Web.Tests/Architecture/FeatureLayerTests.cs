@@ -10,6 +10,7 @@ namespace KafkaQuiz.Web.Tests.Architecture;
 /// Features use each other in one direction, in the order that docs/contributing/architecture.md gives. A type belongs to the folder of its source file,
 /// not to its namespace: a public type keeps the namespace under which it was released.
 /// </summary>
+[Trait("Category", "Slow")]
 public sealed partial class FeatureLayerTests
 {
     private static readonly string WebFolder = Path.Combine(Repository.Root, "src", "KafkaQuiz.Web");

@@ -12,6 +12,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace KafkaQuiz.Web.Tests.Host;
 
+[Trait("Category", "Slow")]
 public sealed class ClassroomTests
 {
     private static readonly LocalAddress WiFi = new(IPAddress.Parse("10.20.6.7"), 22, "Wi-Fi") { HasGateway = true, IsWireless = true };

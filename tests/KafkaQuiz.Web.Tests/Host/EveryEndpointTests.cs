@@ -19,6 +19,7 @@ namespace KafkaQuiz.Web.Tests.Host;
 /// Every address of the site, those that are yet to be written too. The tables of each feature say who else is let in (ClassAccessTests, CompletionAccessTests,
 /// RegradeAccessTests, AnalysisAccessTests); here is what holds for all.
 /// </summary>
+[Trait("Category", "Slow")]
 public sealed class EveryEndpointTests(ClassPeople people) : IClassFixture<ClassPeople>
 {
     /// <summary>What somebody needs before there is an account, and what is the same for everybody. All else refuses a visitor.</summary>

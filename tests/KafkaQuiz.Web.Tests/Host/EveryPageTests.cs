@@ -9,6 +9,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace KafkaQuiz.Web.Tests.Host;
 
 /// <summary>Rules that hold for all pages, those that are yet to be written too: the addresses come from the routes.</summary>
+[Trait("Category", "Slow")]
 public sealed partial class EveryPageTests(TestSite site) : IClassFixture<TestSite>
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

@@ -12,6 +12,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace KafkaQuiz.Web.Tests.Host;
 
 /// <summary>Where the OpenAPI document asks for no body, or allows none, a call without one reaches its endpoint.</summary>
+[Trait("Category", "Slow")]
 public sealed class OptionalBodyTests : IClassFixture<OptionalBodyTests.Site>
 {
     private readonly Site site;

@@ -6,6 +6,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace KafkaQuiz.Web.Tests.Host;
 
+[Trait("Category", "Slow")]
 public sealed class ProxyTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

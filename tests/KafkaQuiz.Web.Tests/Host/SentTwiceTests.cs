@@ -9,6 +9,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Tests.Host;
 
+[Trait("Category", "Slow")]
 public sealed class SentTwiceOnSqliteTests(ClassPeople people) : SentTwiceTests(people), IClassFixture<ClassPeople>;
 
 [Trait("Category", "PostgreSql")]

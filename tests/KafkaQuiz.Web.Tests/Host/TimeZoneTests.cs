@@ -6,6 +6,7 @@ using KafkaQuiz.Web.TimeZones;
 
 namespace KafkaQuiz.Web.Tests.Host;
 
+[Trait("Category", "Slow")]
 public sealed class TimeZoneTests(TestSite site) : IClassFixture<TestSite>
 {
     /// <summary>Far ahead, because the clock of a site starts at the real time and cannot go back.</summary>

@@ -10,6 +10,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace KafkaQuiz.Web.Tests.Hosting;
 
+[Trait("Category", "Slow")]
 public sealed class HostPoolTests : IAsyncDisposable
 {
     private readonly HostPool _pool = new();

@@ -15,6 +15,7 @@ using static KafkaQuiz.Web.Tests.Features.Classes.ExamRoom;
 namespace KafkaQuiz.Web.Tests.Labs;
 
 /// <summary>A running practice cluster is graded because it changed. The server's clock stands still unless a test moves it.</summary>
+[Trait("Category", "Slow")]
 public sealed class GradingWithoutPageTests
 {
     private const string SixPartitions = "--create --topic {topic} --partitions 6 --replication-factor 3";

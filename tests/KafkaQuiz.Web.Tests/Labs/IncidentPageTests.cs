@@ -7,6 +7,7 @@ using Microsoft.EntityFrameworkCore;
 namespace KafkaQuiz.Web.Tests.Labs;
 
 /// <summary>An incident in the browser, without JavaScript, and through the API.</summary>
+[Trait("Category", "Slow")]
 public sealed class IncidentPageTests(TestSite site) : IClassFixture<TestSite>
 {
     internal const string Lab = "late-payments";

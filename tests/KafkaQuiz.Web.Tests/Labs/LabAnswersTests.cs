@@ -13,6 +13,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace KafkaQuiz.Web.Tests.Labs;
 
 /// <summary>A lab that is done by answering alone, in a course of its own: forms without a script, and the API.</summary>
+[Trait("Category", "Slow")]
 public sealed class LabAnswersTests(LabAnswersTests.OwnCourse course) : IClassFixture<LabAnswersTests.OwnCourse>
 {
     private const string Lab = """

@@ -8,6 +8,8 @@ using static KafkaQuiz.Web.Tests.Features.Classes.ExamRoom;
 namespace KafkaQuiz.Web.Tests.Labs;
 
 /// <summary>The lab's page, the API and the gradebook agree on a score, and none of them reveals it early.</summary>
+[Trait("Category", "Slow")]
+[Trait("AlsoOnPostgreSql", "postgresql")]
 public sealed class LabScoreTests
 {
     private const string FivePartitions = "--create --topic {topic} --partitions 5 --replication-factor 3";

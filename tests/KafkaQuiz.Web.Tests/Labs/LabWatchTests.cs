@@ -17,6 +17,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace KafkaQuiz.Web.Tests.Labs;
 
 /// <summary>How long the grader looks at a cluster of its own accord.</summary>
+[Trait("Category", "Slow")]
 public sealed class LabWatchTests(TestSite site) : IClassFixture<TestSite>
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

@@ -15,6 +15,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace KafkaQuiz.Web.Tests.Labs;
 
 /// <summary>What labs promise to take is taken by the real server, whose limit for all other requests is 1 MiB.</summary>
+[Trait("Category", "Slow")]
 public sealed class LargeBodyTests : IDisposable
 {
     private const int Mebibyte = 1024 * 1024;

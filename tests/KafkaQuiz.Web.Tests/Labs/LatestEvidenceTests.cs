@@ -14,6 +14,8 @@ using static KafkaQuiz.Web.Tests.Features.Classes.ExamRoom;
 namespace KafkaQuiz.Web.Tests.Labs;
 
 /// <summary>The staff and regrades get a session's latest work, although it earned nothing and nobody pressed "Grade now".</summary>
+[Trait("Category", "Slow")]
+[Trait("AlsoOnPostgreSql", "postgresql")]
 public sealed class LatestEvidenceTests(TestSite site) : IClassFixture<TestSite>
 {
     private const string Topics = "kafka-topics.sh --bootstrap-server localhost:9092";

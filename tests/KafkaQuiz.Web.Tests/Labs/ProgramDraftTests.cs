@@ -14,6 +14,7 @@ using static KafkaQuiz.Web.Tests.Features.Classes.ExamRoom;
 namespace KafkaQuiz.Web.Tests.Labs;
 
 /// <summary>The server's side of a program that is written and run in the lab's page.</summary>
+[Trait("Category", "Slow")]
 public sealed class ProgramDraftTests(TestSite site) : IClassFixture<TestSite>
 {
     private const string Lab = "at-least-once";
@@ -101,6 +102,7 @@ public sealed class ProgramDraftTests(TestSite site) : IClassFixture<TestSite>
 
     [Fact]
     [Trait("Category", "External")]
+    [Trait("Group", "starters")]
     public async Task In_an_exam_the_staff_read_each_runs_source_as_text_until_the_account_is_deleted()
     {
         const string Source = "<script>alert('시험')</script>";

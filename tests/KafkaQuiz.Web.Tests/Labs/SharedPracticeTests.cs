@@ -9,6 +9,7 @@ namespace KafkaQuiz.Web.Tests.Labs;
 
 /// <summary>A practice cluster belongs to its learner, whichever of several web nodes answers.</summary>
 [Trait("Category", "PostgreSql")]
+[Trait("Group", "postgresql")]
 public sealed class SharedPracticeTests
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

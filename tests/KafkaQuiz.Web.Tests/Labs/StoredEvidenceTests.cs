@@ -9,6 +9,7 @@ using KafkaQuiz.Web.Features.Labs;
 namespace KafkaQuiz.Web.Tests.Labs;
 
 /// <summary>Which of a watch's snapshots are written, and which evidence their learner may read.</summary>
+[Trait("Category", "Slow")]
 public sealed class StoredEvidenceTests
 {
     private static readonly DateTimeOffset start = new(2027, 3, 2, 9, 0, 0, TimeSpan.Zero);

@@ -5,6 +5,7 @@ using KafkaQuiz.Web.Tests.Hosting;
 namespace KafkaQuiz.Web.Tests.Labs;
 
 /// <summary>A slip does not cost the lab.</summary>
+[Trait("Category", "Slow")]
 public sealed class UndoTests(TestSite site) : IClassFixture<TestSite>
 {
     private const string Servers = "--bootstrap-server localhost:9092";

@@ -4,6 +4,7 @@ using static MailKit.Net.Smtp.SmtpErrorCode;
 
 namespace KafkaQuiz.Web.Tests.Mail;
 
+[Trait("AlsoOnPostgreSql", "postgresql")]
 public sealed class MailFailureTests
 {
     [Theory]

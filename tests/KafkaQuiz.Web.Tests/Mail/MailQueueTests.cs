@@ -12,6 +12,8 @@ using Microsoft.Extensions.Logging;
 
 namespace KafkaQuiz.Web.Tests.Mail;
 
+[Trait("Category", "Slow")]
+[Trait("AlsoOnPostgreSql", "postgresql")]
 public sealed class MailQueueTests
 {
     private const string Link = "https://quiz.example/password/reset?code=secret";

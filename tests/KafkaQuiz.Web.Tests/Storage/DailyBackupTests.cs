@@ -55,6 +55,7 @@ public sealed class DailyBackupTests : IDisposable
     [InlineData(false)]
     [InlineData(true)]
     [Trait("Category", "PostgreSql")]
+    [Trait("Group", "postgresql")]
     public async Task An_unfinished_lab_continues_from_a_backup_on_another_machine_and_engine(bool isServerRunning)
     {
         string email, backup;

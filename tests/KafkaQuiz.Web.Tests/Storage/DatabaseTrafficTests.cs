@@ -14,6 +14,7 @@ namespace KafkaQuiz.Web.Tests.Storage;
 
 /// <summary>What an attempt costs on PostgreSQL, counted on the wire.</summary>
 [Trait("Category", "PostgreSql")]
+[Trait("Group", "postgresql")]
 public sealed class DatabaseTrafficTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

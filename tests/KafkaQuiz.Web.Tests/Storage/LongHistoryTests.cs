@@ -12,6 +12,7 @@ namespace KafkaQuiz.Web.Tests.Storage;
 
 /// <summary>Pages read the newest grades, not a learner's whole history.</summary>
 [Trait("Category", "Slow")]
+[Trait("Group", "postgresql")]
 public sealed class LongHistoryTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

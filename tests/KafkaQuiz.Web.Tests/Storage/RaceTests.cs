@@ -12,6 +12,7 @@ namespace KafkaQuiz.Web.Tests.Storage;
 
 /// <summary>What two requests find out at the same moment is written once, and nobody reads of it in the log.</summary>
 [Trait("Category", "Slow")]
+[Trait("AlsoOnPostgreSql", "always")]
 public sealed class RaceTests : IAsyncDisposable
 {
     private readonly LogMemory _log = new();

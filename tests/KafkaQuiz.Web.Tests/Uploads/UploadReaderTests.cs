@@ -13,6 +13,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace KafkaQuiz.Web.Tests.Uploads;
 
 /// <summary>Uploaded files are read in real child processes, with lower limits where that saves time.</summary>
+[Trait("Category", "Slow")]
 public sealed class UploadReaderTests(ClassPeople people) : IClassFixture<ClassPeople>
 {
     private const string Bank = "bank-test";

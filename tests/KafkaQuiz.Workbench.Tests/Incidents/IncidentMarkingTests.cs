@@ -6,6 +6,7 @@ using KafkaQuiz.TestKit;
 
 namespace KafkaQuiz.Bench.Tests.Incidents;
 
+[Trait("Category", "Slow")]
 public sealed class IncidentMarkingTests
 {
     private const string Cause = "poison-record";

@@ -8,6 +8,7 @@ using static KafkaQuiz.Bench.Tests.IncidentTests;
 namespace KafkaQuiz.Bench.Tests.Incidents;
 
 /// <summary>What an operator's actions do to an incident, and what its status, hints and review say about them.</summary>
+[Trait("Category", "Slow")]
 public sealed partial class IncidentOperationTests
 {
     private const string Servers = "--bootstrap-server localhost:9092,localhost:9094,localhost:9096";
@@ -141,6 +142,7 @@ public sealed partial class IncidentOperationTests
 
     [Fact]
     [Trait("Category", "Slow")]
+    [Trait("Group", "labs")]
     public async Task Each_cause_has_hints_of_its_own_whose_commands_print_something()
     {
         var silent = new List<string>();

@@ -4,6 +4,7 @@ using KafkaQuiz.TestKit;
 namespace KafkaQuiz.Bench.Tests.Incidents;
 
 /// <summary>What an incident shows before the learner has done anything.</summary>
+[Trait("Category", "Slow")]
 public sealed class SymptomTests
 {
     public static TheoryData<string, string> Causes =>

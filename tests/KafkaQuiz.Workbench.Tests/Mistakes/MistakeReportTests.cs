@@ -5,6 +5,7 @@ using KafkaQuiz.TestKit;
 
 namespace KafkaQuiz.Bench.Tests.Mistakes;
 
+[Trait("Category", "Slow")]
 public sealed class MistakeReportTests
 {
     private const string CreateTopic = """

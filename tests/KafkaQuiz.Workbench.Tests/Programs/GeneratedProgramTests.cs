@@ -10,6 +10,7 @@ namespace KafkaQuiz.Bench.Tests.Programs;
 /// <summary>Runs a sample of <see cref="GeneratedProgram"/>s. <c>docs/contributing/grader-trials.md</c> says how to run more.</summary>
 [Trait("Category", "External")]
 [Collection(typeof(RealTimePrograms))]
+[Trait("Group", "starters")]
 public sealed class GeneratedProgramTests(ITestOutputHelper output)
 {
     [Fact]

@@ -5,6 +5,7 @@ namespace KafkaQuiz.Bench.Tests.Programs;
 
 [Trait("Category", "External")]
 [Collection(typeof(RealTimePrograms))]
+[Trait("Group", "starters")]
 public sealed class KafkaJsCommitTests : IDisposable
 {
     private const string Yaml = """

@@ -3,6 +3,7 @@ using KafkaQuiz.Labs.Programs;
 
 namespace KafkaQuiz.Bench.Tests.Programs;
 
+[Trait("Category", "Slow")]
 public sealed class OutageRuleTests
 {
     public static TheoryData<RunEnding> EarlyEndings => [.. Enum.GetValues<RunEnding>().Except([RunEnding.Completed])];

@@ -7,6 +7,7 @@ namespace KafkaQuiz.Bench.Tests.Programs;
 /// <summary>The life of runs on a workbench.</summary>
 [Trait("Category", "External")]
 [Collection(typeof(RealTimePrograms))]
+[Trait("Group", "starters")]
 public sealed class ProgramRunsTests
 {
     private static readonly Lab lab = ProgramLabs.Get("at-least-once").For(1);

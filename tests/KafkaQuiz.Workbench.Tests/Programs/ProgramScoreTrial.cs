@@ -43,6 +43,7 @@ public sealed class ProgramScoreTrial(ITestOutputHelper output) : IDisposable
 
     [Fact]
     [Trait("Category", "External")]
+    [Trait("Group", "starters")]
     public async Task Programs_score_about_what_they_were_given_beforehand()
     {
         int seeds = ReadNumber("KAFKAQUIZ_TRIAL_SEEDS", 0);

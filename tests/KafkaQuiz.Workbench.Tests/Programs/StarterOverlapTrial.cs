@@ -26,6 +26,7 @@ public sealed class StarterOverlapTrial(ITestOutputHelper output) : IDisposable
 
     [Fact]
     [Trait("Category", "External")]
+    [Trait("Group", "starters")]
     public async Task Each_lab_names_exactly_the_starters_that_pass_it()
     {
         int seeds = ReadNumber("KAFKAQUIZ_TRIAL_SEEDS", 0);

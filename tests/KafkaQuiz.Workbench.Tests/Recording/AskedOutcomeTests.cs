@@ -4,6 +4,7 @@ namespace KafkaQuiz.Bench.Tests.Recording;
 
 /// <summary>Outcomes that an author can require, although the state at its end does not show them, or shows something else.</summary>
 [Trait("Category", "Slow")]
+[Trait("Group", "labs")]
 public sealed class AskedOutcomeTests
 {
     private const string Create = "kafka-topics.sh --create --topic shop";

@@ -5,6 +5,7 @@ namespace KafkaQuiz.Bench.Tests.Recording;
 
 /// <summary>Exercises as courses have them, recorded and then graded by the real grader.</summary>
 [Trait("Category", "Slow")]
+[Trait("Group", "labs")]
 public sealed class RecordedLabTests
 {
     private const string Producer = "kafka-console-producer.sh --topic ";

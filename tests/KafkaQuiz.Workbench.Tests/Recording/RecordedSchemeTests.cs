@@ -11,6 +11,7 @@ namespace KafkaQuiz.Bench.Tests.Recording;
 /// model-labelled. A score may be off by <see cref="Tolerance"/>, except that no work must earn exactly nothing.
 /// </summary>
 [Trait("Category", "Slow")]
+[Trait("Group", "labs")]
 public sealed class RecordedSchemeTests
 {
     private const int Tolerance = 20;

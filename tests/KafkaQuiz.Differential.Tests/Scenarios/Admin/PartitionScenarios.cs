@@ -7,6 +7,7 @@ namespace KafkaQuiz.Differential.Tests.Scenarios.Admin;
 
 /// <summary>CreatePartitions.</summary>
 [Collection(nameof(WholeClusters))]
+[Trait("Group", "practice-cluster")]
 public sealed class PartitionScenarios(ClusterPair clusters) : DifferentialTest(clusters)
 {
     [Scenario]

@@ -10,6 +10,7 @@ using Microsoft.EntityFrameworkCore;
 namespace KafkaQuiz.Web.Tests.Features.Analysis;
 
 /// <summary>What instructors read of the answers of a class. Each test has a chapter of its own.</summary>
+[Trait("Category", "Slow")]
 public sealed class AnalysisTests(TestSite site) : IClassFixture<TestSite>
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

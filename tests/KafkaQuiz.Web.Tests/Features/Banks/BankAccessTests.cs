@@ -14,6 +14,7 @@ using static KafkaQuiz.Web.Tests.Features.Banks.BankSteps;
 namespace KafkaQuiz.Web.Tests.Features.Banks;
 
 /// <summary>Who may do what with a bank, and that no other address of the site shows its questions.</summary>
+[Trait("Category", "Slow")]
 public sealed partial class BankAccessTests(ClassPeople people) : IClassFixture<ClassPeople>
 {
     // Every address of a bank, by the least role that it takes. A route that is missing here fails the test.
@@ -164,6 +165,7 @@ public sealed partial class BankAccessTests(ClassPeople people) : IClassFixture<
 
     [Fact]
     [Trait("Category", "Slow")]
+    [Trait("Group", "classes")]
     public async Task No_address_shows_an_answered_private_question_to_anybody_outside_its_class_and_bank()
     {
         var (made, bank, assignment, attempt) = await AnsweredAsync();

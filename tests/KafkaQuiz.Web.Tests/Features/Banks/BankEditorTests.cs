@@ -8,6 +8,7 @@ using Microsoft.Extensions.Primitives;
 
 namespace KafkaQuiz.Web.Tests.Features.Banks;
 
+[Trait("Category", "Slow")]
 public sealed class BankEditorTests(ClassPeople people) : IClassFixture<ClassPeople>
 {
     private TestBrowser Author => people[Who.Instructor];

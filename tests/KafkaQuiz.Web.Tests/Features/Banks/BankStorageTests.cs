@@ -13,6 +13,7 @@ using static KafkaQuiz.Web.Tests.Features.Banks.OwnLabSteps;
 namespace KafkaQuiz.Web.Tests.Features.Banks;
 
 /// <summary>Instructors' questions and labs are wherever the database is: on every node, in a backup, and after a move.</summary>
+[Trait("Category", "Slow")]
 public sealed class BankStorageTests
 {
     private static readonly byte[] Png = [0x89, 0x50, 0x4E, 0x47, 0, 255];
@@ -21,6 +22,7 @@ public sealed class BankStorageTests
 
     [Fact]
     [Trait("Category", "PostgreSql")]
+    [Trait("Group", "postgresql")]
     public async Task What_is_published_on_one_node_is_served_by_another_that_had_the_version_before()
     {
         await using var nodes = await TwoNodes.StartAsync();
@@ -72,6 +74,7 @@ public sealed class BankStorageTests
 
     [Fact]
     [Trait("Category", "PostgreSql")]
+    [Trait("Group", "postgresql")]
     public async Task A_move_takes_banks_and_labs_to_PostgreSQL()
     {
         await using var source = new TestSite();

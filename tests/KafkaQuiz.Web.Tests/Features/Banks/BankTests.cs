@@ -17,9 +17,11 @@ using static KafkaQuiz.Web.Tests.Features.Banks.BankSteps;
 
 namespace KafkaQuiz.Web.Tests.Features.Banks;
 
+[Trait("Category", "Slow")]
 public sealed class BanksOnSqliteTests(ClassPeople people) : BankTests(people), IClassFixture<ClassPeople>;
 
 [Trait("Category", "PostgreSql")]
+[Trait("Group", "postgresql")]
 public sealed class BanksOnPostgreSqlTests(ClassPeopleOnPostgreSql people) : BankTests(people), IClassFixture<ClassPeopleOnPostgreSql>;
 
 public abstract class BankTests(ClassPeople people)

@@ -9,6 +9,7 @@ using Microsoft.EntityFrameworkCore;
 namespace KafkaQuiz.Web.Tests.Features.Banks;
 
 /// <summary>The teacher finishes an exam on the review page, and can leave and come back.</summary>
+[Trait("Category", "Slow")]
 public sealed class ImportReviewTests(ClassPeople people) : IClassFixture<ClassPeople>
 {
     private const string Exam = "1. Who writes?\nA. follower\nB. leader\n2. Who copies?\nA. follower\nB. leader";

@@ -12,6 +12,7 @@ using KafkaQuiz.Web.Tests.Hosting;
 namespace KafkaQuiz.Web.Tests.Features.Banks;
 
 /// <summary>Follows imported questions to the learner's page. The files in ImportCases are invented.</summary>
+[Trait("Category", "Slow")]
 public sealed class ImportTests(ClassPeople people) : IClassFixture<ClassPeople>
 {
     // The keys of the second and third questions are only in bold.

@@ -13,6 +13,7 @@ using static KafkaQuiz.Web.Tests.Features.Banks.OwnLabSteps;
 namespace KafkaQuiz.Web.Tests.Features.Banks;
 
 /// <summary>What an instructor's lab may say and do, without a site.</summary>
+[Trait("Category", "Slow")]
 public sealed class OwnLabRulesTests
 {
     private const string Create = "console: kafka-topics.sh --create --topic orders --partitions 3";

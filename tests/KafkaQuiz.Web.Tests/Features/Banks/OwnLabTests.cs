@@ -15,9 +15,11 @@ using static KafkaQuiz.Web.Tests.Features.Banks.OwnLabSteps;
 
 namespace KafkaQuiz.Web.Tests.Features.Banks;
 
+[Trait("Category", "Slow")]
 public sealed class OwnLabsOnSqliteTests(ClassPeople people) : OwnLabTests(people), IClassFixture<ClassPeople>;
 
 [Trait("Category", "PostgreSql")]
+[Trait("Group", "postgresql")]
 public sealed class OwnLabsOnPostgreSqlTests(ClassPeopleOnPostgreSql people) : OwnLabTests(people), IClassFixture<ClassPeopleOnPostgreSql>;
 
 public abstract partial class OwnLabTests(ClassPeople people)

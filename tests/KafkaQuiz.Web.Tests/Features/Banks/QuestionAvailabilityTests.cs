@@ -10,9 +10,11 @@ using static KafkaQuiz.Web.Tests.Features.Banks.BankSteps;
 
 namespace KafkaQuiz.Web.Tests.Features.Banks;
 
+[Trait("Category", "Slow")]
 public sealed class QuestionAvailabilityOnSqliteTests(ClassPeople people) : QuestionAvailabilityTests(people), IClassFixture<ClassPeople>;
 
 [Trait("Category", "PostgreSql")]
+[Trait("Group", "postgresql")]
 public sealed class QuestionAvailabilityOnPostgreSqlTests(ClassPeopleOnPostgreSql people)
     : QuestionAvailabilityTests(people), IClassFixture<ClassPeopleOnPostgreSql>;
 

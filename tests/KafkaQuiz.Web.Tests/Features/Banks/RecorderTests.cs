@@ -9,6 +9,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace KafkaQuiz.Web.Tests.Features.Banks;
 
+[Trait("Category", "Slow")]
 public sealed class RecorderTests(ClassPeople people) : IClassFixture<ClassPeople>
 {
     private const string Topics = "kafka-topics.sh --bootstrap-server localhost:9092 ";

@@ -7,9 +7,11 @@ using static KafkaQuiz.Web.Tests.Features.Banks.BankSteps;
 
 namespace KafkaQuiz.Web.Tests.Features.Banks;
 
+[Trait("Category", "Slow")]
 public sealed class ReleaseLevelOnSqliteTests(ClassPeople people) : ReleaseLevelTests(people), IClassFixture<ClassPeople>;
 
 [Trait("Category", "PostgreSql")]
+[Trait("Group", "postgresql")]
 public sealed class ReleaseLevelOnPostgreSqlTests(ClassPeopleOnPostgreSql people)
     : ReleaseLevelTests(people), IClassFixture<ClassPeopleOnPostgreSql>;
 

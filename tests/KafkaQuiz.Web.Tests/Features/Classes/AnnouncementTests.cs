@@ -9,6 +9,7 @@ using Microsoft.EntityFrameworkCore;
 namespace KafkaQuiz.Web.Tests.Features.Classes;
 
 /// <summary>What the staff of a class tells all its members.</summary>
+[Trait("Category", "Slow")]
 public sealed class AnnouncementTests(ClassPeople people) : IClassFixture<ClassPeople>
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

@@ -6,6 +6,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Tests.Features.Classes;
 
+[Trait("Category", "Slow")]
 public sealed class AppealTests(ClassPeople people) : IClassFixture<ClassPeople>
 {
     private const string Publish = "/final-grades/publish";

@@ -7,6 +7,7 @@ using static KafkaQuiz.Web.Tests.Features.Classes.ExamRoom;
 namespace KafkaQuiz.Web.Tests.Features.Classes;
 
 /// <summary>When a learner's work on an assigned lab becomes a result.</summary>
+[Trait("Category", "Slow")]
 public sealed class AssignedLabTests
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

@@ -17,6 +17,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace KafkaQuiz.Web.Tests.Features.Classes;
 
 /// <summary>An instructor assigns, learners hand in; the server's clock decides.</summary>
+[Trait("Category", "Slow")]
 public sealed class AssignmentTests : IAsyncLifetime
 {
     // The clock is moved here and nobody else moves attempts.

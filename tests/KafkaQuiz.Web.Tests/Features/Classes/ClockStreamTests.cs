@@ -6,6 +6,7 @@ using static KafkaQuiz.Web.Tests.Features.Classes.ExamRoom;
 
 namespace KafkaQuiz.Web.Tests.Features.Classes;
 
+[Trait("Category", "Slow")]
 public sealed class ClockStreamTests
 {
     [Theory]

@@ -6,6 +6,7 @@ using static KafkaQuiz.Web.Tests.Features.Classes.ExamRoom;
 namespace KafkaQuiz.Web.Tests.Features.Classes;
 
 /// <summary>A learner who only copies keys, with the help of a guest and a second account, sits the exams of the shipped plans.</summary>
+[Trait("Category", "Slow")]
 public sealed class CopiedKeysTests
 {
     public static TheoryData<string> PlansWithExams =>

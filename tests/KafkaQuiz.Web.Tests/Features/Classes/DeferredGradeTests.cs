@@ -12,6 +12,7 @@ using static KafkaQuiz.Web.Tests.Features.Classes.ExamRoom;
 namespace KafkaQuiz.Web.Tests.Features.Classes;
 
 /// <summary>Somebody outside a class has answered a question that its exam then picks.</summary>
+[Trait("AlsoOnPostgreSql", "postgresql")]
 public sealed class DeferredGradeTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

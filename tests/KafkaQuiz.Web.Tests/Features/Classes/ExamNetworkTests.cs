@@ -9,6 +9,7 @@ using static KafkaQuiz.Web.Tests.Features.Classes.ExamRoom;
 
 namespace KafkaQuiz.Web.Tests.Features.Classes;
 
+[Trait("Category", "Slow")]
 public sealed class ExamNetworkTests
 {
     [Theory]

@@ -11,6 +11,8 @@ using static KafkaQuiz.Web.Tests.Features.Classes.ExamRoom;
 namespace KafkaQuiz.Web.Tests.Features.Classes;
 
 /// <summary>An exam's access code, order, points, audience and log of devices.</summary>
+[Trait("Category", "Slow")]
+[Trait("AlsoOnPostgreSql", "postgresql")]
 public sealed class ExamOptionTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

@@ -8,6 +8,7 @@ using static KafkaQuiz.Web.Tests.Features.Classes.ExamRoom;
 namespace KafkaQuiz.Web.Tests.Features.Classes;
 
 /// <summary>Where exam-only questions may appear, and what the staff is told about work that can be copied.</summary>
+[Trait("Category", "Slow")]
 public sealed class ExamPoolSecrecyTests
 {
     private const string Question = "2.1/exam-three-groups";

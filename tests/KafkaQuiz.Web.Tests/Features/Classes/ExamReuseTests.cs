@@ -10,6 +10,8 @@ using static KafkaQuiz.Web.Tests.Features.Classes.ExamRoom;
 namespace KafkaQuiz.Web.Tests.Features.Classes;
 
 /// <summary>What the learners of another class or term already know about an exam.</summary>
+[Trait("Category", "Slow")]
+[Trait("AlsoOnPostgreSql", "postgresql")]
 public sealed class ExamReuseTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

@@ -10,6 +10,7 @@ using static KafkaQuiz.Web.Tests.Features.Classes.ExamRoom;
 namespace KafkaQuiz.Web.Tests.Features.Classes;
 
 /// <summary>Who sees the keys of an exam's questions.</summary>
+[Trait("AlsoOnPostgreSql", "postgresql")]
 public sealed class ExamSecrecyTests
 {
     [Fact]

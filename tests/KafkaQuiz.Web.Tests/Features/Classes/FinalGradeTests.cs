@@ -10,9 +10,11 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace KafkaQuiz.Web.Tests.Features.Classes;
 
+[Trait("Category", "Slow")]
 public sealed class FinalGradeOnSqliteTests(ClassPeople people) : FinalGradeTests(people), IClassFixture<ClassPeople>;
 
 [Trait("Category", "PostgreSql")]
+[Trait("Group", "postgresql")]
 public sealed class FinalGradeOnPostgreSqlTests(ClassPeopleOnPostgreSql people)
     : FinalGradeTests(people), IClassFixture<ClassPeopleOnPostgreSql>;
 

@@ -15,6 +15,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace KafkaQuiz.Web.Tests.Features.Classes;
 
 /// <summary>A learner asks for help, and the staff see the workspace of an assigned lab and no other.</summary>
+[Trait("Category", "Slow")]
 public sealed class HelpRequestTests(ClassPeople people) : IClassFixture<ClassPeople>
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
@@ -143,6 +144,7 @@ public sealed class HelpRequestTests(ClassPeople people) : IClassFixture<ClassPe
 
     [Fact]
     [Trait("Category", "PostgreSql")]
+    [Trait("Group", "classes")]
     public async Task A_request_and_the_workspace_reach_the_node_that_runs_the_cluster()
     {
         await using var nodes = await TwoNodes.StartAsync();

@@ -13,6 +13,7 @@ using static KafkaQuiz.Web.Tests.Features.Classes.ExamRoom;
 namespace KafkaQuiz.Web.Tests.Features.Classes;
 
 /// <summary>A learner has ten minutes for a programming lab, and the server fails while their program runs.</summary>
+[Trait("Category", "Slow")]
 public sealed class InterruptedRunTests : IAsyncLifetime
 {
     private ExamRoom _room = null!;

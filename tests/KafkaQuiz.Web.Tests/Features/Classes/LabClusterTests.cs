@@ -9,6 +9,7 @@ using static KafkaQuiz.Web.Tests.Features.Classes.ExamRoom;
 namespace KafkaQuiz.Web.Tests.Features.Classes;
 
 /// <summary>The staff see on which cluster a lab was graded, and who else used it.</summary>
+[Trait("Category", "Slow")]
 public sealed class LabClusterTests
 {
     private const string Lab = "six-partitions";

@@ -10,6 +10,8 @@ using static KafkaQuiz.Web.Tests.Features.Classes.ExamRoom;
 namespace KafkaQuiz.Web.Tests.Features.Classes;
 
 /// <summary>When work is late, and which attempts count. Late work keeps half for an hour. Times are seconds after the due time.</summary>
+[Trait("Category", "Slow")]
+[Trait("AlsoOnPostgreSql", "postgresql")]
 public sealed class LateWorkTests : IAsyncLifetime
 {
     private static readonly object[] Half = [new { hours = 24, percent = 50 }];

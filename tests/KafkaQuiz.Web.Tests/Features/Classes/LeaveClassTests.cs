@@ -6,6 +6,7 @@ using Microsoft.EntityFrameworkCore;
 namespace KafkaQuiz.Web.Tests.Features.Classes;
 
 /// <summary>What nobody gains by leaving a class.</summary>
+[Trait("AlsoOnPostgreSql", "postgresql")]
 public sealed class LeaveClassTests(ClassPeople people) : IClassFixture<ClassPeople>
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

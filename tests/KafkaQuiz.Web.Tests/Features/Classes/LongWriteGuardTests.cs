@@ -42,6 +42,7 @@ public abstract class LongWriteGuardTests(ClassPeople people)
     }
 }
 
+[Trait("Category", "Slow")]
 public sealed class LongWriteGuardOnSqliteTests(ClassPeople people) : LongWriteGuardTests(people), IClassFixture<ClassPeople>
 {
     [Fact]
@@ -86,6 +87,7 @@ public sealed class LongWriteGuardOnSqliteTests(ClassPeople people) : LongWriteG
 }
 
 [Trait("Category", "PostgreSql")]
+[Trait("Group", "postgresql")]
 public sealed class LongWriteGuardOnPostgreSqlTests(ClassPeopleOnPostgreSql people)
     : LongWriteGuardTests(people), IClassFixture<ClassPeopleOnPostgreSql>
 {

@@ -11,6 +11,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace KafkaQuiz.Web.Tests.Features.Classes;
 
 /// <summary>A server that was away in the middle of an exam.</summary>
+[Trait("Category", "Slow")]
 public sealed class LostTimeTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

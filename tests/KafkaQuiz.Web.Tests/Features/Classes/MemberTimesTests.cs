@@ -4,6 +4,7 @@ using KafkaQuiz.Web.Tests.Features.Classes.Exams;
 namespace KafkaQuiz.Web.Tests.Features.Classes;
 
 /// <summary>What an extension does to the staff's pages and to its assignment.</summary>
+[Trait("Category", "Slow")]
 public sealed class MemberTimesTests(ClassPeople people) : IClassFixture<ClassPeople>
 {
     [Theory]

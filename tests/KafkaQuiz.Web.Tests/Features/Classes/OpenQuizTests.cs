@@ -6,6 +6,7 @@ using static KafkaQuiz.Web.Tests.Features.Classes.ExamRoom;
 namespace KafkaQuiz.Web.Tests.Features.Classes;
 
 /// <summary>A second tab does not show the keys of the chapter quiz that is open in the first.</summary>
+[Trait("Category", "Slow")]
 public sealed class OpenQuizTests
 {
     [Theory]

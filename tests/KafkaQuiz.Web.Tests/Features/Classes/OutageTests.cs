@@ -12,6 +12,8 @@ using static KafkaQuiz.Web.Tests.Features.Classes.ExamRoom;
 namespace KafkaQuiz.Web.Tests.Features.Classes;
 
 /// <summary>Outages of a server that keeps running. A learner has ten minutes for a quiz and for a practical exam.</summary>
+[Trait("Category", "Slow")]
+[Trait("AlsoOnPostgreSql", "postgresql")]
 public sealed class OutageTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

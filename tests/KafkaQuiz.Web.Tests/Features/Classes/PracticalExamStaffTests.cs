@@ -6,6 +6,7 @@ using static KafkaQuiz.Web.Tests.Features.Classes.ExamRoom;
 namespace KafkaQuiz.Web.Tests.Features.Classes;
 
 /// <summary>What the staff sees of a practical exam: the live view, extra time and a learner's result.</summary>
+[Trait("Category", "Slow")]
 public sealed class PracticalExamStaffTests
 {
     private const string Lab = "six-partitions";

@@ -11,6 +11,7 @@ using static KafkaQuiz.Web.Tests.Features.Classes.ExamRoom;
 namespace KafkaQuiz.Web.Tests.Features.Classes;
 
 /// <summary>A lab with a time limit: one attempt on a fresh cluster, without hints, and without a review until the release.</summary>
+[Trait("Category", "Slow")]
 public sealed class PracticalExamTests
 {
     private const string Lab = IncidentPageTests.Lab;

@@ -8,6 +8,7 @@ using static KafkaQuiz.Web.Tests.Features.Classes.ExamRoom;
 namespace KafkaQuiz.Web.Tests.Features.Classes;
 
 /// <summary>An assistant runs an exam from the live view, without scripts. Section A sits now, and section B in four hours.</summary>
+[Trait("Category", "Slow")]
 public sealed class ProctorTests : IAsyncLifetime
 {
     private static readonly string[] SectionB = ["B"];

@@ -13,6 +13,8 @@ using static KafkaQuiz.Web.Tests.Features.Classes.ExamRoom;
 namespace KafkaQuiz.Web.Tests.Features.Classes;
 
 /// <summary>When results are released, and what closing and releasing leave of an assignment's settings.</summary>
+[Trait("Category", "Slow")]
+[Trait("AlsoOnPostgreSql", "postgresql")]
 public sealed class ReleaseTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

@@ -11,6 +11,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace KafkaQuiz.Web.Tests.Features.Classes;
 
+[Trait("Category", "Slow")]
 public sealed class ScheduleTests(ClassPeople people) : IClassFixture<ClassPeople>
 {
     /// <summary>A Monday. Berlin changes to summer time on Sunday 29 March.</summary>

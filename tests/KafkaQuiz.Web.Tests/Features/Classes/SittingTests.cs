@@ -9,6 +9,8 @@ using static KafkaQuiz.Web.Tests.Features.Classes.ExamRoom;
 
 namespace KafkaQuiz.Web.Tests.Features.Classes;
 
+[Trait("Category", "Slow")]
+[Trait("AlsoOnPostgreSql", "postgresql")]
 public sealed class SittingTests(ClassPeople people) : IClassFixture<ClassPeople>
 {
     private static readonly string[] SectionB = ["B"];

@@ -11,6 +11,7 @@ using Microsoft.EntityFrameworkCore;
 namespace KafkaQuiz.Web.Tests.Features.Classes;
 
 /// <summary>The four tabs of a class, and the addresses of the pages that they replaced.</summary>
+[Trait("Category", "Slow")]
 public sealed class StaffTabsTests(ClassPeople people) : IClassFixture<ClassPeople>
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

@@ -6,6 +6,8 @@ using Microsoft.EntityFrameworkCore;
 namespace KafkaQuiz.Web.Tests.Features.Classes;
 
 /// <summary>The class page, the overview, means, analysis, regrades and final grades agree on who counts.</summary>
+[Trait("Category", "Slow")]
+[Trait("AlsoOnPostgreSql", "postgresql")]
 public sealed class WhoCountsTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

@@ -12,6 +12,7 @@ using Microsoft.EntityFrameworkCore;
 namespace KafkaQuiz.Web.Tests.Features.Completion;
 
 /// <summary>A certificate from the confirmed name to its revocation, as the learner, an administrator and a stranger see it.</summary>
+[Trait("Category", "Slow")]
 public sealed class CertificateTests : IClassFixture<CertificateTests.PublicSite>
 {
     private readonly TestSite _site;

@@ -15,6 +15,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace KafkaQuiz.Web.Tests.Features.Completion;
 
 /// <summary>What completes a class, as its instructor and a learner see it.</summary>
+[Trait("Category", "Slow")]
 public sealed class ClassCompletionTests(TestSite site) : IClassFixture<TestSite>
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

@@ -9,9 +9,11 @@ using Microsoft.Extensions.DependencyInjection;
 namespace KafkaQuiz.Web.Tests.Features.Completion;
 
 /// <summary>Instructors see the completions of everybody, as where nothing is set.</summary>
+[Trait("Category", "Slow")]
 public sealed class AllCompletionsAccessTests(CompletionAccessTests.People people) : CompletionAccessTests(people), IClassFixture<CompletionAccessTests.People>;
 
 /// <summary>Instructors see those of their own classes. <see cref="OwnCompletionsTests"/> has who that is; the same people are let in.</summary>
+[Trait("Category", "Slow")]
 public sealed class OwnCompletionsAccessTests(CompletionAccessTests.PeopleOfOwnClasses people)
     : CompletionAccessTests(people), IClassFixture<CompletionAccessTests.PeopleOfOwnClasses>;
 

@@ -11,6 +11,7 @@ using Microsoft.EntityFrameworkCore;
 namespace KafkaQuiz.Web.Tests.Features.Completion;
 
 /// <summary>An organisation sees who completed the course, by person and day.</summary>
+[Trait("Category", "Slow")]
 public sealed class CompletionReportTests(TestSite site) : IClassFixture<TestSite>
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

@@ -17,6 +17,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace KafkaQuiz.Web.Tests.Features.Completion;
 
 /// <summary>A class with two required assignments, 30 days into a plan of 50, so that the plan expects one of them.</summary>
+[Trait("Category", "Slow")]
 public sealed class DeadlineTests(ClassPeople people) : IClassFixture<ClassPeople>
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
@@ -98,6 +99,7 @@ public sealed class DeadlineTests(ClassPeople people) : IClassFixture<ClassPeopl
 
     [Fact]
     [Trait("Category", "PostgreSql")]
+    [Trait("Group", "classes")]
     public async Task Two_nodes_remind_each_learner_who_is_behind_once_and_nobody_who_opted_out_or_waits_for_a_result()
     {
         string shared = await MigratedDatabases.CreateAsync();

@@ -13,6 +13,7 @@ using static KafkaQuiz.Web.Tests.Features.Classes.ExamRoom;
 namespace KafkaQuiz.Web.Tests.Features.Completion;
 
 /// <summary>Learners who are idle, cannot go on, need more time or await approval.</summary>
+[Trait("Category", "Slow")]
 public sealed class FollowingUpTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

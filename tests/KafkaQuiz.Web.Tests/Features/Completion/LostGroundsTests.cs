@@ -12,6 +12,8 @@ using static KafkaQuiz.Web.Tests.Features.Finishing.FinishSteps;
 namespace KafkaQuiz.Web.Tests.Features.Completion;
 
 /// <summary>Completions that the grades no longer support.</summary>
+[Trait("Category", "Slow")]
+[Trait("AlsoOnPostgreSql", "postgresql")]
 public sealed class LostGroundsTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

@@ -14,6 +14,7 @@ using static KafkaQuiz.Web.Tests.Features.Classes.ExamRoom;
 namespace KafkaQuiz.Web.Tests.Features.Completion;
 
 /// <summary>Each person's own deadline, and whether they met it.</summary>
+[Trait("Category", "Slow")]
 public sealed class OnboardingTests
 {
     private static readonly DateTimeOffset Start = new(2027, 3, 1, 0, 0, 0, TimeSpan.Zero);

@@ -13,12 +13,14 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace KafkaQuiz.Web.Tests.Features.Completion;
 
+[Trait("Category", "Slow")]
 public sealed class OwnCompletionsOnSqliteTests : OwnCompletionsTests
 {
     protected override Task<TestSite> SiteAsync() => Task.FromResult(new TestSite());
 }
 
 [Trait("Category", "PostgreSql")]
+[Trait("Group", "postgresql")]
 public sealed class OwnCompletionsOnPostgreSqlTests : OwnCompletionsTests
 {
     protected override async Task<TestSite> SiteAsync() =>

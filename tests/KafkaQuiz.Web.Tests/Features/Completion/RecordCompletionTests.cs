@@ -14,6 +14,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace KafkaQuiz.Web.Tests.Features.Completion;
 
 /// <summary>Completions are written down when they happen, and stay.</summary>
+[Trait("Category", "Slow")]
 public sealed class RecordCompletionTests(TestSite site) : IClassFixture<TestSite>
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

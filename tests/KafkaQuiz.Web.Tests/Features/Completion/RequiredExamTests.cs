@@ -7,6 +7,8 @@ using static KafkaQuiz.Web.Tests.Features.Classes.ExamRoom;
 namespace KafkaQuiz.Web.Tests.Features.Completion;
 
 /// <summary>Which exams a learner must take to complete a class.</summary>
+[Trait("Category", "Slow")]
+[Trait("AlsoOnPostgreSql", "postgresql")]
 public sealed class RequiredExamTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

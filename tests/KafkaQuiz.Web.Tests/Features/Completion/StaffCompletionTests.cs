@@ -12,9 +12,11 @@ using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Tests.Features.Completion;
 
+[Trait("Category", "Slow")]
 public sealed class StaffCompletionOnSqliteTests(ClassPeople people) : StaffCompletionTests(people), IClassFixture<ClassPeople>;
 
 [Trait("Category", "PostgreSql")]
+[Trait("Group", "postgresql")]
 public sealed class StaffCompletionOnPostgreSqlTests(ClassPeopleOnPostgreSql people)
     : StaffCompletionTests(people), IClassFixture<ClassPeopleOnPostgreSql>;
 

@@ -8,6 +8,8 @@ using static KafkaQuiz.Web.Tests.Features.Classes.ExamRoom;
 
 namespace KafkaQuiz.Web.Tests.Features.Completion;
 
+[Trait("Category", "Slow")]
+[Trait("AlsoOnPostgreSql", "postgresql")]
 public sealed class SupervisionTests
 {
     private static readonly object Exam = new { what = "quiz:4", minutes = 30, closedBook = true };

@@ -23,6 +23,7 @@ namespace KafkaQuiz.Web.Tests.Features.Events;
 
 /// <summary>What other systems are told of learners.</summary>
 [Trait("Category", "Slow")]
+[Trait("Group", "classes")]
 public sealed class EventTests
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

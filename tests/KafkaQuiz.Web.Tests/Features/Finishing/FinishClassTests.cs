@@ -12,6 +12,7 @@ using static KafkaQuiz.Web.Tests.Features.Finishing.FinishSteps;
 namespace KafkaQuiz.Web.Tests.Features.Finishing;
 
 /// <summary>From the last submission to the download, in classes without a roster.</summary>
+[Trait("AlsoOnPostgreSql", "postgresql")]
 public sealed class FinishClassTests
 {
     [Fact]

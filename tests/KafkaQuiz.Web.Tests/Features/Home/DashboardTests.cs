@@ -10,6 +10,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Tests.Features.Home;
 
+[Trait("Category", "Slow")]
 public sealed class DashboardTests(ClassPeople people) : IClassFixture<ClassPeople>
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

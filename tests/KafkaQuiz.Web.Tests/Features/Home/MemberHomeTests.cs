@@ -7,6 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace KafkaQuiz.Web.Tests.Features.Home;
 
 /// <summary>What a member of a class reads on their pages, beside what the staff read about them.</summary>
+[Trait("Category", "Slow")]
 public sealed class MemberHomeTests(ClassPeople people) : IClassFixture<ClassPeople>, IAsyncLifetime
 {
     private RosteredClass _class = null!;

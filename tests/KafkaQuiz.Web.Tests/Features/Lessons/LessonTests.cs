@@ -20,6 +20,8 @@ using Microsoft.Extensions.DependencyInjection;
 namespace KafkaQuiz.Web.Tests.Features.Lessons;
 
 /// <summary>An instructor leads a room. Each test has a class of its own.</summary>
+[Trait("Category", "Slow")]
+[Trait("AlsoOnPostgreSql", "postgresql")]
 public sealed class LessonTests(ClassPeople people) : IClassFixture<ClassPeople>, IAsyncLifetime
 {
     private NewClass _made = null!;

@@ -4,6 +4,7 @@ using KafkaQuiz.Web.Tests.Hosting;
 namespace KafkaQuiz.Web.Tests.Features.Quizzes;
 
 /// <summary>What practising changes, and what it asks.</summary>
+[Trait("Category", "Slow")]
 public sealed class PracticeTests(TestSite site) : IClassFixture<TestSite>
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

@@ -7,6 +7,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Tests.Features.Quizzes;
 
+[Trait("Category", "Slow")]
 public sealed class RetakeTests(TestSite site) : IClassFixture<TestSite>
 {
     [Fact]

@@ -14,6 +14,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace KafkaQuiz.Web.Tests.Features.Regrades;
 
 /// <summary>"Accept this too", with learners on practice clusters.</summary>
+[Trait("AlsoOnPostgreSql", "postgresql")]
 public sealed class AcceptanceTests : IAsyncLifetime
 {
     private const string CourseLab = "six-partitions";

@@ -15,6 +15,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace KafkaQuiz.Web.Tests.Features.Regrades;
 
 /// <summary>The course changes while an assignment is open.</summary>
+[Trait("AlsoOnPostgreSql", "postgresql")]
 public sealed class KeptContentTests : IAsyncLifetime
 {
     private const string Picked = "4.3/empty-group";

@@ -17,6 +17,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace KafkaQuiz.Web.Tests.Features.Regrades;
 
 /// <summary>A lab or its scoring has changed since a class did it.</summary>
+[Trait("Category", "Slow")]
 public sealed class LabRegradeOfferTests(TestSite site) : IClassFixture<TestSite>
 {
     private readonly TestBrowser _instructor = site.Browser();

@@ -13,6 +13,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace KafkaQuiz.Web.Tests.Features.Regrades;
 
 /// <summary>Every address of the feature with everybody who may come to it. One that is not in the table fails, and so does one that lets in anybody whom the table does not name.</summary>
+[Trait("Category", "Slow")]
 public sealed partial class RegradeAccessTests(ClassPeople people) : IClassFixture<ClassPeople>
 {
     private static readonly Who[] all = Enum.GetValues<Who>();

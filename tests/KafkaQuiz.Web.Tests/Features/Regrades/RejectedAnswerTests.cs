@@ -9,6 +9,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Tests.Features.Regrades;
 
+[Trait("Category", "Slow")]
 public sealed class RejectedAnswerTests(ClassPeople people) : IClassFixture<ClassPeople>
 {
     private const string ShortText = "id: term\nkind: short-text\nask: 레코드의 위치를 나타내는 번호는?\nanswers: [오프셋]";

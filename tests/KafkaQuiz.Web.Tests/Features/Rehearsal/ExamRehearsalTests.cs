@@ -9,6 +9,7 @@ using Microsoft.Extensions.Hosting;
 
 namespace KafkaQuiz.Web.Tests.Features.Rehearsal;
 
+[Trait("Category", "Slow")]
 public sealed class ExamRehearsalTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
@@ -20,6 +21,7 @@ public sealed class ExamRehearsalTests
 
     [Fact]
     [Trait("Category", "PostgreSql")]
+    [Trait("Group", "classes")]
     public Task A_rehearsal_leaves_no_trace_in_PostgreSQL() => RehearseAsync("4", onPostgreSql: true);
 
     [Fact]

@@ -8,6 +8,7 @@ using KafkaQuiz.Web.Tests.Labs;
 namespace KafkaQuiz.Web.Tests.Features.Search;
 
 /// <summary>How a visitor finds things: search, the list of labs, the home page and the notes.</summary>
+[Trait("Category", "Slow")]
 public sealed class FindingTests(TestSite site) : IClassFixture<TestSite>
 {
     [Theory]

@@ -11,6 +11,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace KafkaQuiz.Web.Tests.Host.UnchangedForms;
 
 /// <summary>Saving a form as it was shown changes nothing. Forms are found by following links, so new ones are covered too.</summary>
+[Trait("Category", "Slow")]
 public sealed class UnchangedFormTests(MarkingPeople people) : IClassFixture<MarkingPeople>
 {
     /// <summary>The crawl must reach at least these.</summary>

@@ -9,6 +9,7 @@ namespace KafkaQuiz.Web.Tests.Labs.Components;
 
 /// <summary>The labs of chapter 17 with a real worker. A learner makes several mistakes, and recovers as the hints say.</summary>
 [Trait("Category", "External")]
+[Trait("Group", "components")]
 public sealed class ConnectLabTests(RemoteSite site) : IClassFixture<RemoteSite>
 {
     private const string Tolerate = "errors.tolerance=all";

@@ -12,6 +12,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace KafkaQuiz.Web.Tests.Labs.Pictures;
 
 /// <summary>Records of a real client in the picture and on their own page, without a script.</summary>
+[Trait("Category", "Slow")]
 public sealed class PictureRecordTests(TestSite site) : IClassFixture<TestSite>
 {
     private const string Tool = "--bootstrap-server localhost:9092";

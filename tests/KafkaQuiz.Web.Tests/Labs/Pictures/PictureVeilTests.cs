@@ -13,6 +13,7 @@ using static KafkaQuiz.Web.Tests.Labs.Pictures.Snapshots;
 namespace KafkaQuiz.Web.Tests.Labs.Pictures;
 
 /// <summary>The picture never reveals what a task asks the learner to find.</summary>
+[Trait("Category", "Slow")]
 public sealed class PictureVeilTests(TestSite site) : IClassFixture<TestSite>
 {
     /// <summary>For each fact that the picture can show, a cluster whose answer depends on a number, 1 or 2.</summary>

@@ -16,6 +16,7 @@ using Microsoft.Extensions.Time.Testing;
 namespace KafkaQuiz.Web.Tests.Labs.Remote;
 
 /// <summary>How the gateway admits, limits and closes connections. Behind it, an echo or a socket stands for the cluster.</summary>
+[Trait("Category", "Slow")]
 public sealed class GatewayLimitTests : IDisposable
 {
     private readonly TestCertificate _certificate = new(IPAddress.Loopback);

@@ -13,6 +13,7 @@ using Microsoft.Extensions.Time.Testing;
 namespace KafkaQuiz.Web.Tests.Labs.Remote;
 
 /// <summary>A program does not fail its lab because of an outage, even if the cluster's node never saw it being refused.</summary>
+[Trait("Category", "Slow")]
 public sealed class OutageRunTests
 {
     private const string Lab = "at-least-once";
@@ -25,6 +26,7 @@ public sealed class OutageRunTests
 
     [Fact]
     [Trait("Category", "PostgreSql")]
+    [Trait("Group", "starters")]
     public async Task A_program_that_another_node_refuses_while_PostgreSQL_is_down_gets_no_verdict()
     {
         await using var server = await PostgreSqlServer.StartAsync(Cancel);
@@ -73,6 +75,7 @@ public sealed class OutageRunTests
 
     [Fact]
     [Trait("Category", "PostgreSql")]
+    [Trait("Group", "starters")]
     public async Task Another_node_that_misses_two_heartbeats_or_stops_is_an_outage()
     {
         string database = await MigratedDatabases.CreateAsync();
@@ -106,6 +109,7 @@ public sealed class OutageRunTests
 
     [Fact]
     [Trait("Category", "PostgreSql")]
+    [Trait("Group", "starters")]
     public async Task A_node_that_stalled_while_relaying_tells_the_one_that_runs_the_lab_and_nobody_else_can()
     {
         string database = await MigratedDatabases.CreateAsync();

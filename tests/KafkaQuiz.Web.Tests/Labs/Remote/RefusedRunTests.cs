@@ -13,6 +13,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace KafkaQuiz.Web.Tests.Labs.Remote;
 
 /// <summary>A program does not fail its lab because the server refused its connection.</summary>
+[Trait("Category", "Slow")]
 public sealed class RefusedRunTests
 {
     private const string Lab = "at-least-once";
@@ -96,6 +97,7 @@ public sealed class RefusedRunTests
 
     [Fact]
     [Trait("Category", "PostgreSql")]
+    [Trait("Group", "starters")]
     public async Task A_node_that_refuses_a_connection_tells_the_one_that_runs_the_lab_and_nobody_else_can()
     {
         var database = await MigratedDatabases.CreateAsync();

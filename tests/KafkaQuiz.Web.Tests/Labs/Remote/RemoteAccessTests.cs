@@ -12,6 +12,7 @@ using Microsoft.EntityFrameworkCore;
 namespace KafkaQuiz.Web.Tests.Labs.Remote;
 
 /// <summary>A learner's own clients reach their practice cluster, and no other, through the gateway and through the tunnel.</summary>
+[Trait("Category", "Slow")]
 public sealed class RemoteAccessTests(RemoteSite site) : IClassFixture<RemoteSite>
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
@@ -136,6 +137,7 @@ public sealed class RemoteAccessTests(RemoteSite site) : IClassFixture<RemoteSit
     [InlineData(Way.Gateway)]
     [InlineData(Way.Tunnel)]
     [Trait("Category", "External")]
+    [Trait("Group", "starters")]
     public async Task Records_without_acknowledgement_arrive_although_the_client_leaves_at_once(Way way)
     {
         await using var learner = await RemoteLearner.StartAsync(site);

@@ -5,6 +5,7 @@ using KafkaQuiz.Web.Features.Labs.Remote;
 namespace KafkaQuiz.Web.Tests.Labs.Remote;
 
 /// <summary>Under a wildcard, each lab session has its own host name at the gateway.</summary>
+[Trait("Category", "Slow")]
 public sealed class SessionHostTests(WildcardSite fixture) : IClassFixture<WildcardSite>
 {
     private readonly RemoteSite _site = fixture.Site;

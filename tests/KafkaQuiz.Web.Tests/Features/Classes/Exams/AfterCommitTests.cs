@@ -16,6 +16,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace KafkaQuiz.Web.Tests.Features.Classes.Exams;
 
 /// <summary>A form that is taken once commits after its use case has returned. Effects outside the database wait for that.</summary>
+[Trait("AlsoOnPostgreSql", "postgresql")]
 public sealed class AfterCommitTests
 {
     private readonly CommitHook _hook = new();

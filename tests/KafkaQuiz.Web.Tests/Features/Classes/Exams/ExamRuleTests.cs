@@ -15,8 +15,11 @@ using static KafkaQuiz.Web.Tests.Features.Classes.ExamRoom;
 
 namespace KafkaQuiz.Web.Tests.Features.Classes.Exams;
 
+[Trait("Category", "Slow")]
 public sealed class QuizExamRuleTests() : ExamRuleTests(ExamKind.Quiz);
 
+[Trait("Category", "Slow")]
+[Trait("AlsoOnPostgreSql", "postgresql")]
 public sealed class PracticalExamRuleTests() : ExamRuleTests(ExamKind.Practical);
 
 /// <summary>The rules that hold for every exam. Each runs once for a quiz and once for a practical exam.</summary>

@@ -14,6 +14,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace KafkaQuiz.Web.Tests.Features.Classes.Exams;
 
 /// <summary>Opens data of earlier formats. The expected values are those that their servers reported.</summary>
+[Trait("Category", "Slow")]
 public sealed class ExamUpgradeTests
 {
     /// <summary>For each exam and learner: the result, the time limit, and when it opens, is due and closes.</summary>

@@ -4,6 +4,7 @@ using KafkaQuiz.Web.Tests.Features.Quizzes;
 namespace KafkaQuiz.Web.Tests.Features.Classes.Identity;
 
 /// <summary>Duplicate numbers and unapproved accounts, wherever grades are shown, exported or signed.</summary>
+[Trait("Category", "Slow")]
 public sealed class DuplicateFlagTests(ClassPeople people) : IClassFixture<ClassPeople>
 {
     private static readonly object passOrFail = new { method = "cutoffs", bands = new[] { new { letter = "P", limit = 60 } } };

@@ -14,6 +14,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace KafkaQuiz.Web.Tests.Features.Classes.Identity;
 
 /// <summary>Rosters and grade files as people bring them, from the upload to the gradebook.</summary>
+[Trait("Category", "Slow")]
 public sealed class FileImportTests(ClassPeople people) : IClassFixture<ClassPeople>
 {
     private const string Roster = "Student ID,Name,Email\n20260001,Amy Lee,amy@example.org\n20260002,May Lee,may@example.org\n";

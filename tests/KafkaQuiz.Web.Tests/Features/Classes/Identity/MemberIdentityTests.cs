@@ -12,9 +12,11 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace KafkaQuiz.Web.Tests.Features.Classes.Identity;
 
+[Trait("Category", "Slow")]
 public sealed class MemberIdentityOnSqliteTests(ClassPeople people) : MemberIdentityTests(people), IClassFixture<ClassPeople>;
 
 [Trait("Category", "PostgreSql")]
+[Trait("Group", "postgresql")]
 public sealed class MemberIdentityOnPostgreSqlTests(ClassPeopleOnPostgreSql people) : MemberIdentityTests(people), IClassFixture<ClassPeopleOnPostgreSql>;
 
 /// <summary>Whose grade it is: joining, approving, merging, leaving, and the name on a certificate.</summary>

@@ -5,6 +5,7 @@ using Microsoft.EntityFrameworkCore;
 namespace KafkaQuiz.Web.Tests.Features.Classes.Identity;
 
 /// <summary>Joining with a student number that comes from the organisation's sign-in provider.</summary>
+[Trait("Category", "Slow")]
 public sealed class ProvidedNumberTests(SingleSignOnSite fixture) : IClassFixture<SingleSignOnSite>
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

@@ -10,6 +10,7 @@ using static KafkaQuiz.Web.Tests.Features.Classes.RandomTerms.SectionedClass;
 namespace KafkaQuiz.Web.Tests.Features.Classes.RandomTerms;
 
 /// <summary>Work that a learner did is counted, or the learner and the staff are told. No learner here opens the class page.</summary>
+[Trait("Category", "Slow")]
 public sealed class CountedWorkTests(TermSite host) : IClassFixture<TermSite>
 {
     private TestSite Site => host.Site;

@@ -7,6 +7,7 @@ namespace KafkaQuiz.Web.Tests.Features.Classes.RandomTerms;
 /// Random terms against a model of the grading rules. KAFKAQUIZ_TERM_SEEDS sets how many run, and KAFKAQUIZ_FUZZ_SEED the first seed.
 /// </summary>
 [Collection(nameof(TermSite))]
+[Trait("Category", "Slow")]
 public sealed class RandomTermTests(TermSite host)
 {
     private const int StepsPerTerm = 50;
@@ -44,6 +45,7 @@ public sealed class RandomTermTests(TermSite host)
     [Theory]
     [MemberData(nameof(Seeds))]
     [Trait("Category", "Slow")]
+    [Trait("Group", "classes")]
     public async Task Every_grade_follows_from_the_work_and_the_decisions_in_force(int seed)
     {
         var term = await Term.CreateAsync(host.Site, learners: 3);

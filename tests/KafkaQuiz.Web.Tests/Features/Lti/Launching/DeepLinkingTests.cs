@@ -7,6 +7,7 @@ using static KafkaQuiz.Web.Tests.Features.Lti.Launching.LaunchingLms;
 
 namespace KafkaQuiz.Web.Tests.Features.Lti.Launching;
 
+[Trait("Category", "Slow")]
 public sealed class DeepLinkingTests(TestSite site) : IClassFixture<TestSite>
 {
     private const string Settings = TestLms.DeepLinkClaim + "deep_linking_settings";

@@ -8,6 +8,7 @@ using Microsoft.AspNetCore.Mvc.Testing;
 namespace KafkaQuiz.Web.Tests.Features.Lti.Launching;
 
 /// <summary>Headers and cookies in a frame. LmsLaunchTests shows the same in Chromium.</summary>
+[Trait("Category", "Slow")]
 public sealed class EmbeddingTests(TestSite site) : IClassFixture<TestSite>
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

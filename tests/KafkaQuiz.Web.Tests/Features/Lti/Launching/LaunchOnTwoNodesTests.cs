@@ -6,6 +6,7 @@ using KafkaQuiz.Web.Tests.Labs;
 namespace KafkaQuiz.Web.Tests.Features.Lti.Launching;
 
 [Trait("Category", "PostgreSql")]
+[Trait("Group", "postgresql")]
 public sealed class LaunchOnTwoNodesTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

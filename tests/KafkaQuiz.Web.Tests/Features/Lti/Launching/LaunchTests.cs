@@ -16,6 +16,7 @@ using static KafkaQuiz.Web.Tests.Features.Lti.Launching.LaunchingLms;
 namespace KafkaQuiz.Web.Tests.Features.Lti.Launching;
 
 /// <summary>From a valid token to the assignment: account, class and enrolment.</summary>
+[Trait("Category", "Slow")]
 public sealed class LaunchTests(TestSite site) : IClassFixture<TestSite>
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

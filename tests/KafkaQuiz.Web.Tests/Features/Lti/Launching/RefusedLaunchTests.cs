@@ -8,6 +8,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace KafkaQuiz.Web.Tests.Features.Lti.Launching;
 
+[Trait("Category", "Slow")]
 public sealed class RefusedLaunchTests(TestSite site) : IClassFixture<TestSite>
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

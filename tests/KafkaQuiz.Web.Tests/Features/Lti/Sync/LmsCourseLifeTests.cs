@@ -12,6 +12,7 @@ using static KafkaQuiz.Web.Tests.Features.Lti.Launching.LaunchingLms;
 namespace KafkaQuiz.Web.Tests.Features.Lti.Sync;
 
 /// <summary>Launches together with the roster and the columns: a course's first link, its staff, and its copy for the next term.</summary>
+[Trait("Category", "Slow")]
 public sealed class LmsCourseLifeTests(LmsPeople people) : IClassFixture<LmsPeople>
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

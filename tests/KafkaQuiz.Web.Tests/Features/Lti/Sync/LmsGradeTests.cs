@@ -12,6 +12,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace KafkaQuiz.Web.Tests.Features.Lti.Sync;
 
 /// <summary>Grades on their way to an LMS.</summary>
+[Trait("Category", "Slow")]
 public sealed class LmsGradeTests(LmsPeople people) : IClassFixture<LmsPeople>
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

@@ -5,6 +5,7 @@ using KafkaQuiz.Web.Tests.Features.Lti.Launching;
 namespace KafkaQuiz.Web.Tests.Features.Lti.Sync;
 
 /// <summary>Launches, deep linking, the roster and grades together, with no row written by the test.</summary>
+[Trait("Category", "Slow")]
 public sealed class LmsJourneyTests(LmsPeople people) : IClassFixture<LmsPeople>
 {
     [Theory]

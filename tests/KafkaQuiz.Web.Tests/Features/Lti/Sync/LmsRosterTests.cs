@@ -11,6 +11,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace KafkaQuiz.Web.Tests.Features.Lti.Sync;
 
 /// <summary>The roster of an LMS course and the members of its class.</summary>
+[Trait("Category", "Slow")]
 public sealed class LmsRosterTests(LmsPeople people) : IClassFixture<LmsPeople>
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

@@ -22,6 +22,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace KafkaQuiz.Web.Tests.Features.Lti.Sync;
 
 /// <summary>From a class to the gradebook of an LMS, with everything in between.</summary>
+[Trait("Category", "Slow")]
 public sealed class LmsTermTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
@@ -56,6 +57,7 @@ public sealed class LmsTermTests
     [Fact]
     [Trait("Category", "PostgreSql")]
     [Trait("Category", "Slow")]
+    [Trait("Group", "classes")]
     public async Task A_term_of_two_hundred_ends_with_equal_gradebooks_despite_outages_limits_new_keys_and_a_killed_node()
     {
         string connection = await MigratedDatabases.CreateAsync();

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Sourced by .ci/run --all: sets up the tests that otherwise run only on request.
+# Sourced by .ci/run for the parts of --all: sets up the tests that otherwise run only on request.
 
 export KAFKAQUIZ_TEST_RECORDINGS=check KAFKAQUIZ_TEST_VERSIONS=2.8
 

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Sourced by ./test and eng/test-containers.sh. The tests start Kafka's brokers and tools hundreds of times, and each JVM spends most of
+# Sourced by eng/test-queues.sh and eng/test-containers.sh. The tests start Kafka's brokers and tools hundreds of times, and each JVM spends most of
 # its start loading the same classes.
 
 # Most of these JVMs live for a second or two, and would compile methods that they never call again.

@@ -2,17 +2,17 @@
 # Runs one built test project for ./test and watches it, so that a test which never ends or eats all memory costs its project and not the whole run.
 #   eng/test-project.sh NAME FOLDER [options of xunit's runner]
 # FOLDER takes NAME.log and NAME.xml; NAME.ended says why it was ended, and NAME.crashed is there where it could not report.
-# If FOLDER has a file NAME.options, its lines are further options.
+# If FOLDER has a file "options", its lines are further options.
 # KAFKAQUIZ_TEST_MINUTES (25): how long one test may run. KAFKAQUIZ_TEST_MEMORY (10240): megabytes that the process may have.
 # KAFKAQUIZ_TEST_UNTIL: when everything has to be over, in seconds since 1970.
 # It prints each failure within seconds, and its progress every minute.
 set -uo pipefail
 cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/.." || exit 1
 . eng/test-results.sh
-name="$1" at="$2/$1" began=$SECONDS minutes=${KAFKAQUIZ_TEST_MINUTES:-25}
+name="$1" folder="$2" at="$2/$1" began=$SECONDS minutes=${KAFKAQUIZ_TEST_MINUTES:-25}
 shift 2
 options=("$@")
-if [ -f "$at.options" ]; then while read -r option; do options+=("$option"); done <"$at.options"; fi
+if [ -f "$folder/options" ]; then while read -r option; do options+=("$option"); done <"$folder/options"; fi
 label=$name${KAFKAQUIZ_TEST_DATABASE:+ on $KAFKAQUIZ_TEST_DATABASE}
 
 is_alive() { kill -0 "$1" 2>/dev/null; }
@@ -120,7 +120,7 @@ else
   # The second line of `times` is the user and system time of the runner. Far less of it than elapsed time means that tests wait.
   times >"$at.times"
   processor=$(awk -F '[ms ]' 'NR == 2 { print int(60 * ($1 + $4) + $2 + $5) }' "$at.times")
-  printf 'ran  %-36s %4d s, %4d s of CPU\n' "$label" $((SECONDS - began)) "$processor"
+  ! grep -q '<test ' "$at.xml" || printf 'ran  %-36s %4d s, %4d s of CPU\n' "$label" $((SECONDS - began)) "$processor"
   [ "$code" = 0 ] && exit
   # A runner that fails without a failed test (an error in a fixture's clean-up) fails the run as well.
   grep -q 'result="Fail"' "$at.xml" || { echo "FAIL $name: exit code $code"; tail -40 "$at.log"; : >"$at.crashed"; }

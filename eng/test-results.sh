@@ -1,13 +1,8 @@
 # shellcheck shell=bash
-# Sourced by ./test and eng/test-project.sh: reads what xunit's runner writes. Plain sed and awk, for a machine may have nothing else.
+# Reads what xunit's runner writes. Plain sed and awk, for a machine may have nothing else.
 
-# Functions of awk for the patterns in eng/tests. A pattern stands for whole parts of Namespace.Class.Method, and * for any letters in one.
-test_patterns='
-  function expression(pattern) { gsub(/\./, "[.]", pattern); gsub(/\*/, "[^.]*", pattern); return "[.]" pattern "[.]" }
-  function matches(method, regex) { return ("." method ".") ~ regex }'
-
-# results XML…: each test as RESULT, METHOD, NAME and REASON (of a skip, the start of a failure's message, or else its first warning),
-# separated by tabs.
+# results XML…: each test as RESULT, METHOD, NAME, REASON (of a skip, the start of a failure's message, or else its first warning) and
+# TRAITS (;NAME=VALUE;…;), separated by tabs.
 results() {
   # The sed of macOS takes a line break in a replacement only as a backslash and the break itself.
   local break=$'\\\n'
@@ -34,11 +29,16 @@ results() {
       sub(/[^ ]*$/, "...", text)
       return text
     }
+    function traits(    count, tags, i, text) {
+      count = split(content("traits"), tags, "<trait")
+      for (i = 2; i <= count; i++) text = text ";" value(tags[i], "name") "=" value(tags[i], "value")
+      return text ";"
+    }
     /^<test / {
       tag = substr($0, 1, index($0, ">")); reason = content("reason")
       if (reason == "") reason = first_words(content("message"))
       if (reason == "") reason = content("warning")
-      print value(tag, "result"), value(tag, "type") "." value(tag, "method"), plain(value(tag, "name")), plain(reason)
+      print value(tag, "result"), value(tag, "type") "." value(tag, "method"), plain(value(tag, "name")), plain(reason), traits()
     }'
 }
 
@@ -47,12 +47,8 @@ fixture_errors() {
   cat "$@" 2>/dev/null | grep -o '<assembly [^>]*>' | grep -o ' errors="[0-9]*"' | tr -dc '0-9\n' | awk '{ n += $1 } END { print n + 0 }'
 }
 
-# repeatable FILE <RESULTS: the methods that failed, and to which the file grants a second try.
-repeatable() {
-  PATTERNS=$(entries "$1" | awk '{ print $1 }') awk -F '\t' "$test_patterns"'
-    BEGIN { count = split(ENVIRON["PATTERNS"], pattern, "\n") }
-    $1 == "Fail" { for (i = 1; i <= count; i++) if (matches($2, expression(pattern[i]))) print $2 }' | sort -u
-}
+# repeatable <RESULTS: the methods that failed and have the trait SecondTry.
+repeatable() { awk -F '\t' '$1 == "Fail" && index($5, ";SecondTry=") { print $2 }' | sort -u; }
 
 # entries FILE: its lines without comments and empty lines.
 entries() { grep -vE '^(#|[[:space:]]*$)' "$1"; }

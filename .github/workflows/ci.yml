@@ -64,12 +64,17 @@ jobs:
             for release in 3.9.2 4.0.0 4.4.0; do download "$release" "/opt/kafka-releases/$release"; done
             echo KAFKAQUIZ_TEST_RELEASES=/opt/kafka-releases >>"$GITHUB_ENV"
           fi
-      - run: .ci/run ${{ env.FULL_RUN == 'true' && '--all' || '' }}
+      - name: Lint and test
+        env:
+          BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
+        run: if [ "$FULL_RUN" = true ]; then .ci/run --all; else .ci/run --base="$BASE"; fi
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         if: failure()
         with:
           name: test-logs
-          path: artifacts/tests
+          path: |
+            artifacts/tests
+            artifacts/parts
 
   containers:
     name: Tests that need a container engine

@@ -89,4 +89,5 @@ jobs:
       - uses: actions/setup-dotnet@a98b56852c35b8e3190ac28c8c2271da59106c68 # v6.0.0
         with:
           global-json-file: global.json
-      - run: dotnet test -c Release --filter "Category!=External&Category!=PostgreSql&Category!=Slow"
+      # The quick tests, and the slow ones that have no group and start no server process.
+      - run: dotnet test -c Release --filter "Category!=External&Category!=PostgreSql&FullyQualifiedName!~EndToEnd&Group!=browsers&Group!=classes&Group!=labs&Group!=postgresql&Group!=practice-cluster&Group!=real-kafka&Group!=tools"

@@ -19,6 +19,11 @@ internal static class SourceTree
         .EnumerateFiles(Path.Combine(Root, "src", project), "*.cs", SearchOption.AllDirectories)
         .Where(file => !Built(file));
 
+    /// <summary>Every C# file of the tests.</summary>
+    public static IEnumerable<string> TestSources => Directory
+        .EnumerateFiles(Path.Combine(Root, "tests"), "*.cs", SearchOption.AllDirectories)
+        .Where(file => !Built(file));
+
     /// <summary>Every folder of the tree that a person made.</summary>
     public static IEnumerable<string> Folders => new[] { "src", "tests", "eng", "questions", "labs" }
         .Select(top => Path.Combine(Root, top)).Where(Directory.Exists)

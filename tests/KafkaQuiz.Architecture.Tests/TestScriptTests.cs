@@ -26,7 +26,7 @@ public sealed class TestScriptTests : IDisposable
 
     /// <summary>Variables that a script under test must not inherit.</summary>
     internal static readonly string[] SettingsOfThisRun =
-        ["KAFKAQUIZ_TEST_DATABASE", "KAFKAQUIZ_TEST_SEED", "KAFKAQUIZ_TEST_INSTALLED", "KAFKAQUIZ_TEST_UNTIL", "KAFKA_HOME"];
+        ["KAFKAQUIZ_TEST_DATABASE", "KAFKAQUIZ_TEST_SEED", "KAFKAQUIZ_TEST_INSTALLED", "KAFKAQUIZ_TEST_UNTIL", "KAFKA_HOME", "CI"];
 
     private readonly string _root = Directory.CreateTempSubdirectory("kafkaquiz-script-").FullName;
 
@@ -50,7 +50,7 @@ public sealed class TestScriptTests : IDisposable
     [InlineData("Slow")]
     [InlineData("PostgreSql")]
     [InlineData("External")]
-    public async Task A_failed_test_that_is_not_listed_gets_no_second_try(string category)
+    public async Task A_failed_test_without_the_trait_gets_no_second_try(string category)
     {
         Report(1, Test("Pass", "One"), Test("Fail", "Race", category));
         Report(2, Test("Pass", "Race", category));
@@ -64,9 +64,9 @@ public sealed class TestScriptTests : IDisposable
     [Theory]
     [InlineData("Pass", 0, "2 passed, 0 failed, 0 skipped")]
     [InlineData("Fail", 1, "1 passed, 1 failed, 0 skipped")]
-    public async Task A_failed_test_that_is_listed_is_judged_by_a_second_try(string second, int expectedCode, string counts)
+    public async Task A_failed_test_with_the_trait_is_judged_by_a_second_try(string second, int expectedCode, string counts)
     {
-        Report(1, Test("Pass", "One"), Test("Fail", "Browser", "External"));
+        Report(1, Test("Pass", "One"), WithSecondTry(Test("Fail", "Browser", "External")));
         Report(2, Test(second, "Browser", "External"));
 
         var (code, output) = await RunAsync();
@@ -111,7 +111,7 @@ public sealed class TestScriptTests : IDisposable
 
         await RunAsync("--quick", "Web");
 
-        const string Filter = "-trait- Category=External -trait- Category=PostgreSql -trait- Category=Slow";
+        const string Filter = "-filter /[(Category!=External)&(Category!=PostgreSql)&(Category!=Slow)] -xml";
         Assert.Contains(Filter, Assert.Single(Calls), StringComparison.Ordinal);
     }
 
@@ -226,7 +226,7 @@ public sealed class TestScriptTests : IDisposable
     public async Task The_summary_gives_the_start_of_the_first_failures_message(string second)
     {
         string failure = $"<failure><message><![CDATA[Kafka did\nnot start: {new string('가', 500)}]]></message></failure></test>";
-        Report(1, Test("Fail", "Replay", "External").Replace("</test>", failure, StringComparison.Ordinal));
+        Report(1, WithSecondTry(Test("Fail", "Replay", "External")).Replace("</test>", failure, StringComparison.Ordinal));
         Report(2, Test(second, "Replay", "External"));
 
         var (_, output) = await RunAsync();
@@ -235,9 +235,9 @@ public sealed class TestScriptTests : IDisposable
     }
 
     [Fact]
-    public async Task A_test_whose_name_only_begins_like_a_listed_one_gets_no_second_try()
+    public async Task A_test_whose_name_only_begins_like_one_with_a_second_try_gets_none()
     {
-        Report(1, Test("Pass", "One"), Test("Fail", "Browser_crash", "External"));
+        Report(1, WithSecondTry(Test("Pass", "Browser")), Test("Fail", "Browser_crash", "External"));
         Report(2, Test("Pass", "Browser_crash", "External"));
 
         var (code, output) = await RunAsync();
@@ -246,9 +246,78 @@ public sealed class TestScriptTests : IDisposable
     }
 
     [Fact]
-    public void Every_second_try_has_a_reason() => Assert.All(
-        File.ReadLines(Path.Combine(SourceTree.Root, "eng", "tests", "second-tries.txt")).Where(line => !line.StartsWith('#')),
-        line => Assert.Matches(@"^\S+ +\S.*\.$", line));
+    public async Task The_tests_are_counted_by_category()
+    {
+        Report(1, Test("Pass", "One"), Test("Pass", "Two"), Test("Fail", "Three", "Slow"), Test("Pass", "Four", "External"));
+        Report(2, Test("Pass", "One"));
+
+        var (_, output) = await RunAsync("--postgresql");
+
+        Assert.Contains("By category: 2 quick, 1 Slow, 0 PostgreSql, 1 External, and 1 repeated on PostgreSQL.", output);
+    }
+
+    [Theory]
+    [InlineData("--quick", "Quick")]
+    [InlineData("--shuffle", "Quick Smoke")]
+    [InlineData("--all", "Quick Slow Race Smoke Journey Replay Nested")]
+    [InlineData("--groups=always", "Quick Slow Race")]
+    [InlineData("--groups=default,labs", "Quick Smoke Replay Nested")]
+    [InlineData("--groups=browsers", "Smoke Journey")]
+    [InlineData("--groups=browsers --filter=/*/*/ReplayTests", "Smoke Journey Replay")]
+    [InlineData("--filter=/*/*/ReplayTests+*", "Nested")]
+    public async Task The_filters_select_tests_by_their_traits(string arguments, string expected)
+    {
+        FilteredTest[] tests =
+        [
+            new("Quick", "RuleTests"),
+            new("Slow", "PageTests", "Category=Slow"),
+            new("Race", "RaceTests", "Category=PostgreSql"),
+            new("Smoke", "JourneyTests", "Category=External", "Group=browsers", "Tier=Smoke"),
+            new("Journey", "JourneyTests", "Category=External", "Group=browsers"),
+            new("Replay", "ReplayTests", "Category=Slow", "Group=labs"),
+            new("Nested", "ReplayTests+FirstHalf", "Category=Slow", "Group=labs"),
+        ];
+        Report(1, Test("Pass", "One"));
+
+        await RunAsync(arguments.Split(' '));
+
+        Assert.Equal(expected, FilteredTest.Select(tests, Calls.Single(call => call.StartsWith("sqlite", StringComparison.Ordinal))));
+    }
+
+    [Theory]
+    [InlineData("--groups=always", "Race")]
+    [InlineData("--groups=always,postgresql", "Race Roster")]
+    [InlineData("--groups=labs", "")]
+    [InlineData("--postgresql", "Race Roster")]
+    public async Task The_run_on_PostgreSQL_repeats_the_marked_tests_that_ran_on_SQLite(string argument, string expected)
+    {
+        FilteredTest[] tests =
+        [
+            new("Page", "PageTests"),
+            new("Race", "RaceTests", "AlsoOnPostgreSql=always"),
+            new("Roster", "RosterTests", "AlsoOnPostgreSql=postgresql", "Category=Slow"),
+            new("Native", "RosterTests", "AlsoOnPostgreSql=postgresql", "Category=PostgreSql"),
+            new("Kafka", "RosterTests", "AlsoOnPostgreSql=postgresql", "Category=External"),
+        ];
+        Report(1, Test("Pass", "One"));
+        Report(2, Test("Pass", "One"));
+
+        await RunAsync(argument);
+
+        Assert.Equal(expected, FilteredTest.Select(tests, Calls.Single(call => call.StartsWith("postgresql", StringComparison.Ordinal))));
+    }
+
+    [Fact]
+    public async Task An_unknown_group_is_refused()
+    {
+        var (code, output) = await RunAsync("--groups=browser");
+
+        Assert.Equal(1, code);
+        Assert.Contains("no such group", Assert.Single(output), StringComparison.Ordinal);
+    }
+
+    private static string WithSecondTry(string test) =>
+        test.Replace("</traits>", """<trait name="SecondTry" value="It may hang." /></traits>""", StringComparison.Ordinal);
 
     private static string Test(string result, string method, string category = "", string reason = "") => $"""
         <test name="C.{method}" result="{result}" type="C" method="{method}">
@@ -276,7 +345,6 @@ public sealed class TestScriptTests : IDisposable
         // The shell makes the executable files: one that this process had open for writing could be busy when another test starts a program.
         const string Script = """
             mkdir eng bin && cp "$0/test" . && cp -R "$0"/eng/*.sh "$0/eng/tests" eng && cp runner bin/dotnet && chmod +x bin/dotnet &&
-              printf 'C.Browser It may hang.\nC.Replay Kafka may be late.\n' >eng/tests/second-tries.txt &&
               PATH="$PWD/bin:${KAFKAQUIZ_TEST_BASH:+$KAFKAQUIZ_TEST_BASH:}$PATH" ./test --no-build "$@" 2>&1
             """;
         var start = new ProcessStartInfo("sh", ["-c", Script, SourceTree.Root, .. arguments])

@@ -150,6 +150,7 @@ internal static class SiteSetup
         app.UseBenchForwarding();
         app.UseAntiForgery();
         app.UseMiddleware<ApiCallCheck>();
+        app.UseEmptyQueryValues();
 
         app.MapSiteAssets();
         app.MapHealth();

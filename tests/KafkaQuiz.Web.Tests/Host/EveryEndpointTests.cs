@@ -1,4 +1,5 @@
 using System.Net;
+using System.Reflection;
 using System.Security.Claims;
 using System.Text;
 using KafkaQuiz.Data.Accounts;
@@ -87,6 +88,33 @@ public sealed class EveryEndpointTests(ClassPeople people) : IClassFixture<Class
         }
 
         Assert.Empty(wrong);
+    }
+
+    [Fact]
+    public async Task An_optional_number_flag_or_id_without_a_value_counts_as_absent()
+    {
+        using var emptyValues = people.Site.ExpectWrongRequests();
+        var tried = new List<string>();
+        foreach (var (_, route) in Calls().Where(call => call.Method == "GET"))
+        {
+            var parameters = route.Metadata.GetMetadata<MethodInfo>()?.GetParameters() ?? [];
+            var optional = parameters.Where(parameter => Nullable.GetUnderlyingType(parameter.ParameterType) is not null).ToList();
+            if (optional.Count == 0) continue;
+
+            string address = Path(route, Any);
+            string withEmptyValues = $"{address}?{string.Join('&', optional.Select(parameter => $"{parameter.Name}="))}";
+            Assert.Equal((withEmptyValues, await StatusAsync(address)), (withEmptyValues, await StatusAsync(withEmptyValues)));
+            tried.Add(withEmptyValues);
+        }
+
+        Assert.Contains("/privacy?agreed=", tried);
+
+        async Task<HttpStatusCode> StatusAsync(string address)
+        {
+            var uri = new Uri(address, UriKind.Relative);
+            using var answer = await people[Who.Instructor].Http.GetAsync(uri, HttpCompletionOption.ResponseHeadersRead, Token);
+            return answer.StatusCode;
+        }
     }
 
     [Theory]

@@ -24,6 +24,9 @@ const string Help = """
     start PROGRAM
         From the command to the last byte of the first page, and to three running brokers: medians of ten starts.
         PROGRAM is the path of an installed kafkaquiz.
+    first-run COMMIT…
+        For each commit, in a fresh clone and with a compiler server of its own: from ./run until /health/ready answers, and the same
+        after an edit of one page. Later commits are compared with the first. Build once before, so that no package is downloaded.
     """;
 
 if (args is ["--help"])
@@ -42,5 +45,7 @@ if (args is ["statistics"])
     return ItemTimes.Run();
 if (args is ["start", var program])
     return await ProgramStarts.RunAsync(program);
+if (args is ["first-run", _, ..])
+    return await FirstRuns.RunAsync(args[1..]);
 BenchmarkSwitcher.FromAssembly(typeof(Program).Assembly).Run(args);
 return 0;

@@ -87,20 +87,20 @@ internal static class ProgramStarts
     private static Process Start(string program, string folder, params string[] arguments) =>
         Process.Start(new ProcessStartInfo(program, arguments) { WorkingDirectory = folder, RedirectStandardInput = true, RedirectStandardOutput = true })!;
 
-    private static async Task UntilAsync(Process process, Func<string, bool> said)
+    public static async Task UntilAsync(Process process, Func<string, bool> said)
     {
         while (await process.StandardOutput.ReadLineAsync() is { } line)
             if (said(line)) return;
         throw new InvalidOperationException("The program ended before it was ready.");
     }
 
-    private static async Task EndAsync(Process process)
+    public static async Task EndAsync(Process process)
     {
         process.Kill(entireProcessTree: true);
         await process.WaitForExitAsync();
     }
 
-    private static int FreePort()
+    public static int FreePort()
     {
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();

@@ -1,7 +1,8 @@
 # shellcheck shell=bash
 # Sourced by ./run, ./test, ./kafkaquiz and eng/lint.sh: builds what is stale, says what it does.
 # usage: build_if_stale NAME PROJECT-OR-SOLUTION [analyzers]      (Release; the stamp of NAME lies under artifacts/)
-# The analyzers take much of a build's time and change nothing in its output, so only eng/lint.sh asks for them.
+# Without "analyzers" it is a quick build, which also leaves out the request delegate generator (src/KafkaQuiz.Web/Generators.targets).
+# The server then behaves the same but starts later, so what is released comes from pack or build_server_for_release.
 
 fail() { printf '%s\n' "$@" >&2; exit 1; }
 
@@ -28,11 +29,16 @@ restore() {
   fail "패키지를 복원하지 못했습니다. 위 오류를 확인해 주세요. (restore failed)"
 }
 
+# Runs a command of the SDK with runtime settings for a compiler that works for about a minute. Its own code is optimised without
+# profiling, early, and only after 512 calls (the runtime reads hexadecimal). Pauses do no harm, so it collects without a background thread.
+tuned_dotnet() {
+  DOTNET_TieredPGO=0 DOTNET_TC_CallCountingDelayMs=5 DOTNET_TC_CallCountThreshold=200 DOTNET_gcConcurrent=0 dotnet "$@"
+}
+
 # Prints each project when it is built, and any errors.
-compile() { # project or solution, whether the analyzers run
+compile() { # project or solution, properties…
   local line began=$SECONDS
-  # The compiler runs for about a minute, which is too short for profile-guided optimisation of its own code to pay off.
-  DOTNET_TieredPGO=0 dotnet build "$1" -c Release --no-restore -v m -nologo -tl:off -clp:NoSummary -p:RunAnalyzers="$2" |
+  tuned_dotnet build "$@" -c Release --no-restore -v m -nologo -tl:off -clp:NoSummary |
     while read -r line; do
       case "$line" in
         *": error "*) printf '%s\n' "$line" ;;
@@ -43,8 +49,8 @@ compile() { # project or solution, whether the analyzers run
 }
 
 build_if_stale() {
-  local stamp="artifacts/$1.built" what="$2" analyzers=false
-  [ "${3:-}" = analyzers ] && analyzers=true
+  local stamp="artifacts/$1.built" what="$2" properties=(-p:RunAnalyzers=false -p:EnableRequestDelegateGenerator=false)
+  [ "${3:-}" = analyzers ] && properties=(-p:RunAnalyzers=true)
   mkdir -p artifacts
   # A site that was built without the browser's libraries tries again: Node.js may be installed, or its registry reachable, by now.
   case "$what" in
@@ -62,7 +68,7 @@ build_if_stale() {
   echo "[1/2] 패키지를 복원하는 중입니다… (restoring packages)" >&2
   restore "$what"
   echo "[2/2] 빌드하는 중입니다… (building $what)" >&2
-  compile "$what" $analyzers >&2 || { rm -f "$started"; fail "빌드에 실패했습니다. (build failed)"; }
+  compile "$what" "${properties[@]}" >&2 || { rm -f "$started"; fail "빌드에 실패했습니다. (build failed)"; }
   mv -f "$started" "$stamp"
 }
 
@@ -72,11 +78,20 @@ build_with_analyzers() {
   touch -r artifacts/analyzed.built artifacts/all.built
 }
 
-# Packs what was last built.
+# Prints true or false. With another setting than the last build's, every library would be compiled again.
+last_build_ran_analyzers() {
+  # build_with_analyzers gives both stamps the same time.
+  if [ artifacts/all.built -nt artifacts/analyzed.built ]; then echo false; else echo true; fi
+}
+
+# After a quick build, this compiles the server again with the request delegate generator. The libraries stay as they are.
+build_server_for_release() {
+  compile src/KafkaQuiz.Web/KafkaQuiz.Web.csproj -p:RunAnalyzers="$(last_build_ran_analyzers)" >&2 ||
+    fail "빌드에 실패했습니다. (build failed)"
+}
+
+# Packs the libraries of the last build. `dotnet pack` builds the server as build_server_for_release does.
 pack() { # folder for the package
-  local analyzers=true
   rm -f "$1"/KafkaQuiz.*.nupkg
-  # With another setting than the last build's, everything would be compiled again. build_with_analyzers gives both stamps the same time.
-  [ artifacts/all.built -nt artifacts/analyzed.built ] && analyzers=false
-  DOTNET_TieredPGO=0 dotnet pack src/KafkaQuiz.Cli -c Release -o "$1" -p:RunAnalyzers=$analyzers -v q -nologo -tl:off
+  tuned_dotnet pack src/KafkaQuiz.Cli -c Release -o "$1" -p:RunAnalyzers="$(last_build_ran_analyzers)" -v q -nologo -tl:off
 }

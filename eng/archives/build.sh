@@ -37,6 +37,7 @@ build_archives() { # version, output folder, platforms (by default all)…
   [ $# -gt 0 ] || set -- "${archive_platforms[@]}"
   [ -f src/KafkaQuiz.Web/wwwroot/lib/licenses.txt ] ||
     fail "An archive needs the browser's libraries. Install Node.js 18 or later with npm, and check that its registry can be reached."
+  build_server_for_release
   rm -rf "$staging" "$output"
   mkdir -p "$output"
   copy_course "$staging/course"

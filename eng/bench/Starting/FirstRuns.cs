@@ -16,19 +16,17 @@ internal static class FirstRuns
         foreach (string commit in commits)
         {
             string id = await OutputOfAsync(repository, "git", "rev-parse", "--short", "--verify", commit);
-            var times = await MeasureAsync(repository, id);
+            var times = await MeasureAsync(repository, id, baseline);
             baseline ??= times;
-            Console.WriteLine($"{id}, first ./run: {Compare(times.First, baseline.First)}");
-            Console.WriteLine($"{id}, after an edit: {Compare(times.Edit, baseline.Edit)}");
         }
 
         return 0;
     }
 
-    private static string Compare(TimeSpan time, TimeSpan baseline) =>
-        string.Create(CultureInfo.InvariantCulture, $"{time.TotalSeconds:0.0} s ({time / baseline:0.00})");
+    private static void Report(string what, TimeSpan time, TimeSpan? baseline) =>
+        Console.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{what}: {time.TotalSeconds:0.0} s ({time / baseline ?? 1:0.00})"));
 
-    private static async Task<Times> MeasureAsync(string repository, string commit)
+    private static async Task<Times> MeasureAsync(string repository, string commit, Times? baseline)
     {
         var clone = Directory.CreateTempSubdirectory("kafkaquiz-bench-");
         try
@@ -36,8 +34,12 @@ internal static class FirstRuns
             await OutputOfAsync(clone.FullName, "git", "clone", "--quiet", "--no-checkout", repository, ".");
             await OutputOfAsync(clone.FullName, "git", "checkout", "--quiet", "--detach", commit);
             var first = await TimeUntilReadyAsync(clone);
+            Report($"{commit}, first ./run", first, baseline?.First);
+
             await File.AppendAllTextAsync(Path.Combine(clone.FullName, EditedPage), "\n<p>Edited</p>\n");
-            return new Times(first, await TimeUntilReadyAsync(clone));
+            var edit = await TimeUntilReadyAsync(clone);
+            Report($"{commit}, after an edit", edit, baseline?.Edit);
+            return new Times(first, edit);
         }
         finally
         {
@@ -52,7 +54,7 @@ internal static class FirstRuns
         string address = $"http://127.0.0.1:{ProgramStarts.FreePort()}";
         var start = new ProcessStartInfo(Path.Combine(clone.FullName, "run"), ["--listen", address]) { RedirectStandardOutput = true };
         // No commit may find a process that an earlier build has warmed up.
-        start.Environment["SharedCompilationId"] = clone.Name;
+        start.Environment["SharedCompilationId"] = CompilerPipe(clone);
         start.Environment["MSBUILDDISABLENODEREUSE"] = "1";
 
         long began = Stopwatch.GetTimestamp();
@@ -69,12 +71,15 @@ internal static class FirstRuns
         }
     }
 
+    /// <summary>On Unix the pipe is a file beside the clone, so it needs another name.</summary>
+    private static string CompilerPipe(DirectoryInfo clone) => $"{clone.Name}-compiler";
+
     /// <summary>Stops the clone's compiler server. <c>dotnet build-server shutdown</c> would stop the shared one.</summary>
     private static async Task StopCompilerAsync(DirectoryInfo clone)
     {
         string sdk = await OutputOfAsync(clone.FullName, "dotnet", "msbuild", "src/KafkaQuiz.Basics", "-getProperty:MSBuildToolsPath");
         string compiler = Path.Combine(sdk, "Roslyn", "bincore", "VBCSCompiler.dll");
-        await OutputOfAsync(clone.FullName, "dotnet", compiler, "-shutdown", $"-pipename:{clone.Name}");
+        await OutputOfAsync(clone.FullName, "dotnet", compiler, "-shutdown", $"-pipename:{CompilerPipe(clone)}");
     }
 
     private static async Task<string> OutputOfAsync(string folder, string program, params string[] arguments)

@@ -53,8 +53,8 @@ internal sealed record LoadOptions(Uri? Url, int Learners, int Seconds, int? Rat
                                       CPU time and allocations of each request of a quiz; with --engine postgresql its statements too
                                scaling: 엔진 비교, DB 시간, 1,000명과 3,000명(또는 --learners)의 시험을 표 하나로. 20분 이상 걸림
                                         one table: both engines, database time, exams of 1,000 and 3,000 (or --learners); over 20 minutes
-          --baseline FOLDER    빌드된 다른 버전. scaling, targets, overview, labs는 그것과 비교하고, exam, live, hall, costs는 그 서버에서 실행
-                               a built checkout of another version: scaling, targets, overview, labs compare with it;
+          --baseline FOLDER    빌드된 다른 버전. scaling, targets, overview, labs, crowded는 그것과 비교하고, exam, live, hall, costs는 그 서버에서 실행
+                               a built checkout of another version: scaling, targets, overview, labs, crowded compare with it;
                                exam, live, hall, costs run on it
                                설치된 kafkaquiz의 경로도 됨 / the path of an installed kafkaquiz works too
           --chapter N          어느 장의 퀴즈인지 / whose quiz   (4)

@@ -23,12 +23,14 @@ internal static class Methods
                    of its own, not a frame. KAFKAQUIZ_EXAM_REHEARSAL=off shows what the server's rehearsal saves.
         targets    Takes about 50 minutes. The JIT share is the runtime's compilation time divided by the server's CPU time; the former
                    includes waits for a core, so it is an upper bound. "thinking" counts the round trips of a learner who does nothing.
+                   "sign-in" copies to all accounts the hash that the server under test made for the instructor.
         scaling    Takes about 40 minutes, on a PostgreSQL that syncs to disk. For each ratio, two servers take turns for a warm-up and
                    three rounds, and the round with the median ratio is shown.
         labs       Guests open four standard labs and listen to their event streams, on SQLite and with the default limits. A tick is the
                    time from sending a command to receiving the new task list. After a warm-up round, the measured rounds and a rest of
                    65 s, CPU time is measured for 30 idle seconds; it includes the server's own background work.
-        crowded    Adds three consumers and three examinees for every ten labs, and a runaway command for every fifty.
+        crowded    Adds three consumers and three examinees for every ten labs, and a runaway command for every fifty. "Beside a
+                   runaway" are the ticks of those learners, who work in their other terminal; they count among all ticks too.
         lesson     Learners have the lesson page open. The time runs from sending the instructor's form to the last byte of the question in
                    each learner's stream, without a browser's drawing. One node uses SQLite, several share a PostgreSQL.
         overview   The classes have 40 assignments with results, but no stored answers, lab verdicts or date to complete by. The figure is

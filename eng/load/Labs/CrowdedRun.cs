@@ -6,7 +6,8 @@ namespace KafkaQuiz.Load.Labs;
 
 /// <summary>
 /// An exam on a server that is full of labs. Of 1,000 open labs, 300 have a running consumer and 20 a runaway command, and 300 other
-/// learners take the exam. Other sizes keep these shares. It writes a Markdown table.
+/// learners take the exam. Other sizes keep these shares. It writes a Markdown table with a row for this checkout and one
+/// for the baseline.
 /// </summary>
 internal static class CrowdedRun
 {
@@ -28,28 +29,39 @@ internal static class CrowdedRun
         $"{Forever} {PerfTest} --record-size 1000 --command-property batch.size=1000000; done 2> /dev/null",
     ];
 
-    /// <returns>False if a command got no tick, or the exam had an error.</returns>
+    /// <returns>False if a command of this checkout got no tick, or its exam had an error.</returns>
     public static async Task<bool> RunAsync(LoadOptions options, CancellationToken cancellationToken)
+    {
+        // The servers inherit it.
+        Environment.SetEnvironmentVariable("DOTNET_GCHeapHardLimit", HeapLimit);
+        Console.WriteLine(
+            "| server | labs | consumers | runaways | examinees | tick | missed ticks | tick beside a runaway | missed beside a runaway "
+            + "| save | lost answers | cores | peak memory |");
+        Console.WriteLine("|---|---|---|---|---|---|---|---|---|---|---|---|---|");
+        bool isFlawless = await MeasureAsync("this checkout", options with { Baseline = null }, cancellationToken);
+        if (options.Baseline is not null) await MeasureAsync("baseline", options, cancellationToken);
+        return isFlawless;
+    }
+
+    private static async Task<bool> MeasureAsync(string name, LoadOptions options, CancellationToken cancellationToken)
     {
         int consumers = options.Learners * 3 / 10;
         int runaways = Math.Max(1, options.Learners / 50);
         var examOptions = options with { Scenarios = [Scenario.Exam], Learners = Math.Max(1, consumers) };
 
-        // The server inherits it.
-        Environment.SetEnvironmentVariable("DOTNET_GCHeapHardLimit", HeapLimit);
         await using var servers = await ExamServers.StartAsync(examOptions, cancellationToken);
         await using var hall = new LabHall(servers.Address, options.Learners, cancellationToken);
-        Task<(Latencies Ticks, int Missed)>? work = null;
+        Task<Ticks[]>? work = null;
         var exam = await ExamRun.HoldAsync(examOptions, servers, BeginLabsAsync, cancellationToken);
-        var (ticks, missed) = await work!;
+        var labs = await work!;
+        var (all, besideRunaway) = (Ticks.Merge(labs), Ticks.Merge(labs[^runaways..]));
 
-        Console.WriteLine("| labs | consumers | runaways | examinees | tick | missed ticks | save | lost answers | cores | peak memory |");
-        Console.WriteLine("|---|---|---|---|---|---|---|---|---|---|");
         Console.WriteLine(
-            Invariant($"| {options.Learners} | {consumers} | {runaways} | {exam.Learners} | {Describe(ticks)} | {missed} of {ticks.Count} | ")
-            + Invariant($"{Describe(exam.Saves)} | {exam.Lost} | {exam.ServerCpu / exam.Seconds:0.00} | {servers.PeakMemory / 1e6:0} MB |"));
+            Invariant($"| {name} | {options.Learners} | {consumers} | {runaways} | {exam.Learners} | {Describe(all)} | ")
+            + Invariant($"{Describe(besideRunaway)} | {Describe(exam.Saves)} | {exam.Lost} | {exam.ServerCpu / exam.Seconds:0.00} | ")
+            + Invariant($"{servers.PeakMemory / 1e6:0} MB |"));
         foreach (string error in exam.Errors.Distinct()) Console.Error.WriteLine(error);
-        return missed == 0 && exam.IsFlawless;
+        return all.Missed == 0 && exam.IsFlawless;
 
         async Task BeginLabsAsync()
         {
@@ -69,6 +81,8 @@ internal static class CrowdedRun
             work = hall.WorkAsync(TimeSpan.FromSeconds(options.Seconds));
         }
     }
+
+    private static string Describe(Ticks ticks) => Invariant($"{Describe(ticks.Times)} | {ticks.Missed} of {ticks.Times.Count}");
 
     private static string Describe(Latencies times) =>
         Invariant($"p50 {times.Percentile(0.5):0}, p95 {times.Percentile(0.95):0}, max {times.Percentile(1):0} ms");

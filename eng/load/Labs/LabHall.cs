@@ -17,26 +17,26 @@ internal sealed class LabHall(Uri server, int count, CancellationToken cancellat
     }
 
     /// <summary>The commands of a round are spread evenly over the interval. Slow ticks do not delay the commands of others.</summary>
-    public async Task<(Latencies Ticks, int Missed)> WorkAsync(TimeSpan duration)
+    /// <returns>The ticks of each of the <see cref="Labs"/>.</returns>
+    public Task<Ticks[]> WorkAsync(TimeSpan duration)
     {
         int rounds = (int)Math.Ceiling(duration / CommandInterval);
         long began = Stopwatch.GetTimestamp();
-        int missed = 0;
-        var ticks = await Task.WhenAll(Labs.Select(async (lab, index) =>
+        return Task.WhenAll(Labs.Select(async (lab, index) =>
         {
             var own = new Latencies();
+            int missed = 0;
             for (int round = 0; round < rounds; round++)
             {
                 var wait = (CommandInterval * (round + ((double)index / Labs.Count))) - Stopwatch.GetElapsedTime(began);
                 if (wait > TimeSpan.Zero) await Task.Delay(wait, cancellationToken);
                 var (startedAt, endedAt, isTicked) = await lab.RunCommandAsync(cancellationToken);
                 own.Add(startedAt, endedAt);
-                if (!isTicked) Interlocked.Increment(ref missed);
+                if (!isTicked) missed++;
             }
 
-            return own;
+            return new Ticks(own, missed);
         }));
-        return (Latencies.Merge(ticks), missed);
     }
 
     public async ValueTask DisposeAsync()

@@ -9,9 +9,6 @@ namespace KafkaQuiz.Load.Labs;
 /// </summary>
 internal sealed class LabsRun(ServerProcess server, LoadOptions options, CancellationToken cancellationToken)
 {
-    /// <summary>Versions that poll every lab run 250 practice clusters by default, and watch at most 400 labs.</summary>
-    private const int MaxBaselineLabs = 200;
-
     /// <summary>A changed cluster is saved within a minute, which is a cost of the work and not of being idle.</summary>
     private static readonly TimeSpan Rest = TimeSpan.FromSeconds(65);
 
@@ -24,7 +21,7 @@ internal sealed class LabsRun(ServerProcess server, LoadOptions options, Cancell
         Console.WriteLine("|---|---|---|---|---|---|---|---|---|");
         bool isComplete = await RunAsync("this checkout", null, options.Learners, options, cancellationToken);
         if (options.Baseline is { } baseline)
-            isComplete &= await RunAsync("baseline", baseline, Math.Min(options.Learners, MaxBaselineLabs), options, cancellationToken);
+            isComplete &= await RunAsync("baseline", baseline, options.Learners, options, cancellationToken);
         return isComplete;
     }
 
@@ -46,7 +43,7 @@ internal sealed class LabsRun(ServerProcess server, LoadOptions options, Cancell
 
         Console.Error.WriteLine("명령 측정 / measuring commands");
         var workStart = ReadClocks();
-        var (ticks, missed) = await hall.WorkAsync(TimeSpan.FromSeconds(options.Seconds));
+        var (ticks, missed) = Ticks.Merge(await hall.WorkAsync(TimeSpan.FromSeconds(options.Seconds)));
         double workingCores = CoresSince(workStart);
 
         Console.Error.WriteLine("유휴 상태 측정 / measuring idle labs");

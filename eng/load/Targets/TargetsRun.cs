@@ -114,13 +114,32 @@ internal sealed class TargetsRun(LoadOptions options, PostgreSqlServer? postgres
             "at most 1");
     }
 
+    /// <summary>The sign-ins alone show what a hash costs. With the exam that follows, they show what its learners notice.</summary>
     private async Task SignInAsync(string engine)
     {
         int learners = Math.Min(options.Learners, ClassLearners);
-        var hall = options with { Scenarios = [Scenario.Hall], Learners = learners, Baseline = null };
-        var exam = await HoldAsync(hall with { SignsIn = true, UsesLms = false, KeepsLimits = true }, engine);
+        var hall = options with { Scenarios = [Scenario.Hall], Learners = learners, SignsIn = true, UsesLms = false, KeepsLimits = true };
         string what = Invariant($"{learners} password sign-ins from one address within {hall.Rush.TotalSeconds:0} s, {engine}");
-        Row(what, Outcome(exam), "no error");
+
+        var (runs, baseline) = await RunBothAsync(
+            hall, async side => await SignInRun.RunAsync(side with { Database = await DatabaseAsync(engine) }, cancellationToken));
+        Row($"{what}: server CPU time", Compare(runs, baseline, run => run.ServerCpu, "s"), "0.2");
+        Row($"{what}: page p95", Compare(runs, baseline, run => run.Pages.Percentile(0.95), "ms"), "");
+        Row($"{what}: peak memory", Compare(runs, baseline, run => run.PeakMegabytes, "MB"), "");
+
+        const string WithExam = "the same, and their exam";
+        var (exams, baselineExams) = await RunBothAsync(hall, side => HoldAsync(side, engine));
+        Row(WithExam, Outcome(exams[0]), "no error");
+        Row($"{WithExam}: server CPU time", Compare(exams, baselineExams, exam => exam.ServerCpu, "s"), "");
+        Row($"{WithExam}: page p95", Compare(exams, baselineExams, exam => exam.Pages.Percentile(0.95), "ms"), "");
+        Row($"{WithExam}: peak memory", Compare(exams, baselineExams, exam => exam.PeakMegabytes, "MB"), "");
+    }
+
+    /// <summary>One run of this checkout, and one of the baseline if there is one.</summary>
+    private static async Task<(List<T> Runs, List<T> Baseline)> RunBothAsync<T>(LoadOptions both, Func<LoadOptions, Task<T>> run)
+    {
+        var current = await run(both with { Baseline = null });
+        return ([current], both.Baseline is null ? [] : [await run(both)]);
     }
 
     private async Task FillHallAsync(string engine)

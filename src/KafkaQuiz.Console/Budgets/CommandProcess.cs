@@ -26,6 +26,9 @@ internal sealed class CommandProcess(ConsoleSession session, Action interrupt) :
     /// <summary>The name of the command that it started last.</summary>
     public string Command { get; set; } = "bash";
 
+    /// <summary>The <see cref="TurnCost.Total"/> of its turns so far.</summary>
+    public TimeSpan Cost { get; set; }
+
     public override void Post(SendOrPostCallback d, object? state) => session.Loop.Enqueue(this, d, state);
 
     /// <summary>Runs the commands. If they ignore <paramref name="interrupted"/>, they are abandoned and this returns anyway.</summary>

@@ -9,13 +9,11 @@ public sealed class ConsoleBudget
     internal const int MaxTools = 24;
 
     /// <summary>Used CPU time is given back at this share of the real time in which no command runs, is queued or is paused.</summary>
-    private const double RefillRate = 0.05;
-
-    /// <summary>CPU time that runs at full speed, before the host paces the learner's commands.</summary>
-    private static readonly TimeSpan Burst = TimeSpan.FromMilliseconds(300);
+    internal const double RefillRate = 0.05;
 
     private readonly Lock _lock = new();
     private readonly Stopwatch _clock = Stopwatch.StartNew();
+    private readonly DemandMeter _demand = new();
     private TimeSpan _cpuUsed;
     private TimeSpan _refillFrom;
     private long _memoryUsed;
@@ -68,25 +66,25 @@ public sealed class ConsoleBudget
         }
     }
 
-    /// <param name="used">The CPU time of a turn.</param>
+    /// <param name="turn">What a turn has cost.</param>
     /// <param name="sinceQueued">
     /// The time since that turn began to wait for a thread, for which nothing is given back. Otherwise runaway commands would never be
     /// paced on a busy server, where they wait far longer than they run.
     /// </param>
-    /// <returns>Whether the burst is used up, and whether the whole budget is.</returns>
-    internal (bool IsPaced, bool IsSpent) ChargeCpu(TimeSpan used, TimeSpan sinceQueued = default)
+    /// <returns>The learner's demand, and whether the whole budget is used up.</returns>
+    internal (CpuDemand Demand, bool IsSpent) ChargeCpu(TurnCost turn, TimeSpan sinceQueued = default)
     {
         lock (_lock)
         {
             var now = _clock.Elapsed;
-            var idle = now - sinceQueued - _refillFrom;
-            var refill = idle > TimeSpan.Zero ? idle * RefillRate : TimeSpan.Zero;
+            var idle = now - sinceQueued > _refillFrom ? now - sinceQueued - _refillFrom : TimeSpan.Zero;
             if (now > _refillFrom)
                 _refillFrom = now;
 
-            var total = (_cpuUsed > refill ? _cpuUsed - refill : TimeSpan.Zero) + used;
+            var refill = idle * RefillRate;
+            var total = (_cpuUsed > refill ? _cpuUsed - refill : TimeSpan.Zero) + turn.CpuTime;
             _cpuUsed = total < CpuTime ? total : CpuTime;
-            return (total > Burst, total >= CpuTime);
+            return (_demand.Add(turn, idle, CpuTime), total >= CpuTime);
         }
     }
 

@@ -4,18 +4,19 @@ namespace KafkaQuiz.Console.Budgets;
 
 /// <summary>What the commands of all learners on a server may use together, and where their failures are reported. Thread-safe.</summary>
 /// <param name="memoryLimit">Bytes that running commands may hold.</param>
-/// <param name="cores">Processor cores that long computations share. Short commands are never delayed.</param>
+/// <param name="cores">Processor cores that long computations share. Short commands are never paced.</param>
 public sealed class ConsoleHost(long memoryLimit, double cores)
 {
     /// <summary>Enough for ordinary commands, which must work however much other learners hold.</summary>
     private const long GuaranteedMemory = 2 * 1024 * 1024;
 
-    /// <summary>A paused terminal must still react to Ctrl+C, and its consumers must keep their sessions.</summary>
-    private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(2);
-
-    private readonly Lock _lock = new();
     private readonly Stopwatch _clock = Stopwatch.StartNew();
-    private TimeSpan _bookedUntil = TimeSpan.MinValue;
+    private readonly ThreadWaits _threadWaits = new();
+    private readonly CpuShare _sustained = new();
+
+    /// <summary>Apart from <see cref="_sustained"/>, so that a command of a tenth of a second does not queue behind runaways.</summary>
+    private readonly CpuShare _bursts = new();
+
     private long _memoryUsed;
     private int _stuckCommands;
 
@@ -25,7 +26,10 @@ public sealed class ConsoleHost(long memoryLimit, double cores)
     /// <summary>Whether a learner who runs the given number of Kafka's tools may open another socket. By default, always.</summary>
     public Func<int, bool> AllowsConnection { get; init; } = _ => true;
 
-    /// <summary>Whether the server is short of CPU time. Long computations then get a quarter as much. By default, never.</summary>
+    /// <summary>
+    /// Whether the server is short of CPU time, although commands get their threads promptly. By default, never. In either case long
+    /// computations get a quarter as much.
+    /// </summary>
     public Func<bool> IsOverloaded { get; init; } = () => false;
 
     /// <summary>Commands that were abandoned and still run.</summary>
@@ -37,20 +41,15 @@ public sealed class ConsoleHost(long memoryLimit, double cores)
 
     internal void AddMemory(long bytes) => Interlocked.Add(ref _memoryUsed, bytes);
 
-    /// <summary>Books CPU time that a long computation has just used.</summary>
-    /// <returns>How long it must pause, so that all of them together stay within their cores.</returns>
-    internal TimeSpan Book(TimeSpan used)
-    {
-        double available = IsOverloaded() ? cores / 4 : cores;
-        lock (_lock)
-        {
-            var now = _clock.Elapsed;
-            var start = _bookedUntil > now - used ? _bookedUntil : now - used;
-            var end = start + (used / available);
-            _bookedUntil = end < now + MaxPause ? end : now + MaxPause;
-            return _bookedUntil - now;
-        }
-    }
+    /// <summary>Notes how long a turn has waited for its thread.</summary>
+    /// <returns>Whether the server is busy.</returns>
+    internal bool NoteThreadWait(TimeSpan wait) => _threadWaits.Add(wait, _clock.Elapsed) || IsOverloaded();
+
+    /// <summary>Books what a computation has just cost.</summary>
+    /// <returns>How long it must pause, so that all of its kind together stay within their cores.</returns>
+    internal TimeSpan Book(TimeSpan cost, CpuDemand demand, bool isBusy) => demand == CpuDemand.Sustained
+        ? _sustained.Book(cost, isBusy ? cores / 4 : cores, _clock.Elapsed)
+        : _bursts.Book(cost, cores, _clock.Elapsed);
 
     internal void Report(CommandFailure failure) => CommandFailed?.Invoke(failure);
 

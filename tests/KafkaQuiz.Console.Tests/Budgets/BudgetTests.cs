@@ -67,6 +67,41 @@ public sealed class BudgetTests
         Assert.Equal(0, overlaps);
     }
 
+    [Fact]
+    public async Task A_short_command_does_not_take_turns_with_a_paused_runaway_in_the_other_terminal()
+    {
+        const int Steps = 10;
+        await using var session = Create(new() { Host = new ConsoleHost(64 * MiB, cores: 0.0001) });
+        await using var second = session.CreateSibling();
+        session.Budget.ChargeCpu(new(TimeSpan.FromSeconds(10)));
+        var (slices, slicesBetweenSteps) = (0, -1);
+        session.ExtraCommands["burn"] = async (_, _, _) =>
+        {
+            while (slicesBetweenSteps < 0)
+            {
+                var end = ThreadClock.Read() + DemandMeter.ShortCommand;
+                while (ThreadClock.Read() < end) Thread.SpinWait(100);
+                Interlocked.Increment(ref slices);
+                await Task.Yield();
+            }
+
+            return 0;
+        };
+        session.ExtraCommands["steps"] = async (_, _, _) =>
+        {
+            int before = slices;
+            for (int step = 0; step < Steps; step++) await Task.Yield();
+            slicesBetweenSteps = slices - before;
+            return 0;
+        };
+        await RunAsync(second, "burn &");
+        await Patience.UntilAsync(() => Volatile.Read(ref slices) > 0, "the runaway's first slice");
+
+        Assert.Equal((0, ""), await RunAsync(session, "steps"));
+
+        Assert.InRange(slicesBetweenSteps, 0, Steps - 1);
+    }
+
     [Theory]
     [InlineData("hang secret")]
     [InlineData("hang secret &")]
@@ -135,13 +170,34 @@ public sealed class BudgetTests
 
     [Fact]
     public void A_long_computation_pauses_for_the_rest_of_its_share() =>
-        Assert.Equal(TimeSpan.FromMilliseconds(3), new ConsoleHost(MiB, cores: 0.25).Book(TimeSpan.FromMilliseconds(1)));
+        Assert.Equal(
+            TimeSpan.FromMilliseconds(3),
+            new ConsoleHost(MiB, cores: 0.25).Book(TimeSpan.FromMilliseconds(1), CpuDemand.Sustained, isBusy: false));
 
     [Fact]
     public void An_overloaded_server_gives_long_computations_a_quarter_of_their_share()
     {
         var host = new ConsoleHost(MiB, cores: 0.25) { IsOverloaded = () => true };
-        Assert.Equal(TimeSpan.FromMilliseconds(15), host.Book(TimeSpan.FromMilliseconds(1)));
+        bool isBusy = host.NoteThreadWait(TimeSpan.Zero);
+
+        Assert.Equal(TimeSpan.FromMilliseconds(15), host.Book(TimeSpan.FromMilliseconds(1), CpuDemand.Sustained, isBusy));
+    }
+
+    [Fact]
+    public void A_burst_does_not_wait_behind_long_computations()
+    {
+        var host = new ConsoleHost(MiB, cores: 0.25);
+        host.Book(TimeSpan.FromDays(1), CpuDemand.Sustained, isBusy: true);
+
+        Assert.Equal(TimeSpan.FromMilliseconds(3), host.Book(TimeSpan.FromMilliseconds(1), CpuDemand.Burst, isBusy: true));
+    }
+
+    [Fact]
+    public void Allocations_slow_a_command_on_a_busy_server_but_do_not_end_it()
+    {
+        var turn = new TurnCost(TimeSpan.Zero, AllocatedBytes: 1L << 40, IsServerBusy: true);
+
+        Assert.Equal((CpuDemand.Sustained, IsSpent: false), new ConsoleBudget().ChargeCpu(turn));
     }
 
     [Theory]
@@ -150,10 +206,10 @@ public sealed class BudgetTests
     public void Cpu_time_is_given_back_while_idle_but_not_while_waiting_for_a_thread(int daysQueued, bool isSpent)
     {
         var budget = new ConsoleBudget();
-        budget.ChargeCpu(budget.CpuTime);
+        budget.ChargeCpu(new(budget.CpuTime));
         Thread.SpinWait(10_000);
 
-        Assert.Equal(isSpent, budget.ChargeCpu(TimeSpan.Zero, TimeSpan.FromDays(daysQueued)).IsSpent);
+        Assert.Equal(isSpent, budget.ChargeCpu(new(TimeSpan.Zero), TimeSpan.FromDays(daysQueued)).IsSpent);
     }
 
     [Fact]
@@ -161,10 +217,10 @@ public sealed class BudgetTests
     {
         var budget = new ConsoleBudget();
         budget.Pause(TimeSpan.FromDays(1));
-        budget.ChargeCpu(budget.CpuTime);
+        budget.ChargeCpu(new(budget.CpuTime));
         Thread.SpinWait(10_000);
 
-        Assert.Equal((IsPaced: true, IsSpent: true), budget.ChargeCpu(TimeSpan.Zero));
+        Assert.Equal((CpuDemand.Sustained, IsSpent: true), budget.ChargeCpu(new(TimeSpan.Zero)));
     }
 
     [Fact]

@@ -28,7 +28,8 @@ internal static class Methods
                    three rounds, and the round with the median ratio is shown.
         labs       Guests open four standard labs and listen to their event streams, on SQLite and with the default limits. A tick is the
                    time from sending a command to receiving the new task list. After a warm-up round, the measured rounds and a rest of
-                   65 s, CPU time is measured for 30 idle seconds; it includes the server's own background work.
+                   65 s, CPU time is measured for 30 idle seconds; it includes the server's own background work. Then nine
+                   learners, one after another, each run one of three heavy commands; the figures are medians.
         crowded    Adds three consumers and three examinees for every ten labs, and a runaway command for every fifty. "Beside a
                    runaway" are the ticks of those learners, who work in their other terminal; they count among all ticks too.
         lesson     Learners have the lesson page open. The time runs from sending the instructor's form to the last byte of the question in

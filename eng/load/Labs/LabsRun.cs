@@ -17,8 +17,10 @@ internal sealed class LabsRun(ServerProcess server, LoadOptions options, Cancell
     /// <returns>False if a command got no tick.</returns>
     public static async Task<bool> RunAsync(LoadOptions options, CancellationToken cancellationToken)
     {
-        Console.WriteLine("| server | labs | tick p50 | p95 | max | missed ticks | cores at work | idle CPU per lab | peak memory |");
-        Console.WriteLine("|---|---|---|---|---|---|---|---|---|");
+        Console.WriteLine(
+            "| server | labs | tick p50 | p95 | max | missed ticks | cores at work | idle CPU per lab | peak memory | "
+            + $"{HeavyCommands.Names} |");
+        Console.WriteLine("|---|---|---|---|---|---|---|---|---|" + string.Concat(Enumerable.Repeat("---|", HeavyCommands.Count)));
         bool isComplete = await RunAsync("this checkout", null, options.Learners, options, cancellationToken);
         if (options.Baseline is { } baseline)
             isComplete &= await RunAsync("baseline", baseline, options.Learners, options, cancellationToken);
@@ -54,7 +56,11 @@ internal sealed class LabsRun(ServerProcess server, LoadOptions options, Cancell
 
         string latencies = Invariant($"{ticks.Percentile(0.5):0} ms | {ticks.Percentile(0.95):0} ms | {ticks.Percentile(1):0} ms");
         string costs = Invariant($"{workingCores:0.00} | {idleMilliseconds:0.000} ms/s | {server.PeakMemory / 1_000_000} MB");
-        Console.WriteLine(Invariant($"| {name} | {count} | {latencies} | {missed} of {ticks.Count} | {costs} |"));
+
+        // Last, because their records would count towards the peak memory.
+        Console.Error.WriteLine("무거운 명령 측정 / measuring heavy commands");
+        string heavy = await HeavyCommands.MeasureAsync(hall.Labs, cancellationToken);
+        Console.WriteLine(Invariant($"| {name} | {count} | {latencies} | {missed} of {ticks.Count} | {costs} | {heavy} |"));
         return missed == 0;
     }
 

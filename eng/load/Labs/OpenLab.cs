@@ -8,6 +8,9 @@ namespace KafkaQuiz.Load.Labs;
 /// <summary>A guest with a lab's workspace open on a practice cluster. It listens to the page's event stream as a browser does.</summary>
 internal sealed partial class OpenLab(Uri server, LabScript script) : IAsyncDisposable
 {
+    /// <summary>The page is given no text for an exit code of 0.</summary>
+    private const string SecondTerminalExit = "data: {\"terminal\":2,\"kind\":\"exit\",\"text\":\"";
+
     private static readonly TimeSpan TickTimeout = TimeSpan.FromSeconds(15);
 
     private readonly SiteBrowser _browser = new(server, "");
@@ -15,6 +18,9 @@ internal sealed partial class OpenLab(Uri server, LabScript script) : IAsyncDisp
 
     /// <summary>When each task list arrived, as a <see cref="Stopwatch"/> timestamp.</summary>
     private readonly Channel<long> _ticks = Channel.CreateUnbounded<long>();
+
+    /// <summary>Whether each command of the second terminal has succeeded.</summary>
+    private readonly Channel<bool> _exits = Channel.CreateUnbounded<bool>();
 
     private Task _listening = Task.CompletedTask;
     private string _session = "";
@@ -63,6 +69,16 @@ internal sealed partial class OpenLab(Uri server, LabScript script) : IAsyncDisp
     public async Task EnterInSecondTerminalAsync(string line, CancellationToken cancellationToken) =>
         await _browser.CallAsync(HttpMethod.Post, $"lab-sessions/{_session}/practice/terminal?terminal=2", new { line }, cancellationToken);
 
+    /// <returns>The time until the page is told that the line has ended.</returns>
+    public async Task<TimeSpan> RunInSecondTerminalAsync(string line, CancellationToken cancellationToken)
+    {
+        long startedAt = Stopwatch.GetTimestamp();
+        await EnterInSecondTerminalAsync(line, cancellationToken);
+        if (!await _exits.Reader.ReadAsync(cancellationToken).AsTask().WaitAsync(TimeSpan.FromMinutes(1), cancellationToken))
+            throw new InvalidOperationException($"This command failed: {line}");
+        return Stopwatch.GetElapsedTime(startedAt);
+    }
+
     public async ValueTask DisposeAsync()
     {
         await _closed.CancelAsync();
@@ -76,6 +92,8 @@ internal sealed partial class OpenLab(Uri server, LabScript script) : IAsyncDisp
         await foreach (string line in _browser.FollowAsync($"/labs/sessions/{_session}/live", _closed.Token))
         {
             if (line == "event: tasks") _ticks.Writer.TryWrite(Stopwatch.GetTimestamp());
+            else if (line.StartsWith(SecondTerminalExit, StringComparison.Ordinal))
+                _exits.Writer.TryWrite(line[SecondTerminalExit.Length] == '"');
         }
     }
 

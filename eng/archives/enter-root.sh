@@ -17,7 +17,10 @@ environment=(HOME=/home/teacher USER=teacher PATH=/usr/bin:/usr/lib/wine LANG=C.
 case "${root##*/}" in
   win-x64)
     # Without a display, Wine's desktop and debugger can start each other without end.
-    environment+=(WINEDLLOVERRIDES="explorer.exe=d;winedbg.exe=d;mshtml=d" WINEDEBUG=-all DOTNET_SYSTEM_GLOBALIZATION_APPLOCALICU=72)
+    overrides="explorer.exe=d;winedbg.exe=d;mshtml=d"
+    # Wine has a Visual C++ runtime of its own, but a new Windows has none.
+    overrides+=";vcruntime140,vcruntime140_1,msvcp140=n"
+    environment+=(WINEDLLOVERRIDES="$overrides" WINEDEBUG=-all DOTNET_SYSTEM_GLOBALIZATION_APPLOCALICU=72)
     ;;
   linux-arm64)
     # QEMU tracks every page that the runtime reserves or remaps, which by default takes many minutes.

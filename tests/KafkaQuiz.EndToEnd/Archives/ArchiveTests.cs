@@ -8,6 +8,9 @@ namespace KafkaQuiz.EndToEnd.Archives;
 [Trait("Group", "archives")]
 public sealed class ArchiveTests
 {
+    private const int Arm64 = 0x0100000C;
+    private const int X64 = 0x01000007;
+
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
@@ -43,6 +46,37 @@ public sealed class ArchiveTests
         Assert.Contains("Another device has reached this site", server.Output, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("linux-x64", "libsodium.so")]
+    // The archive brings the Visual C++ runtime, which libsodium needs and Windows may lack.
+    [InlineData("win-x64", "vcruntime140.dll")]
+    public async Task Where_libsodium_cannot_be_loaded_managed_code_hashes_passwords_and_the_log_says_so(string platform, string missing)
+    {
+        await using var laptop = await Laptop.CreateAsync(platform);
+        var library = new FileInfo(Path.Combine(laptop.ProgramFolder, "app", missing));
+        Assert.True(library.Exists);
+        library.Delete();
+        await using var server = await laptop.StartClassroomAsync();
+
+        (await AccountHolder.SignUpAsync(laptop.Site, Cancel)).Dispose();
+        (await AccountHolder.SignInAsync(laptop.Site, Cancel)).Dispose();
+
+        await Patience.UntilAsync(() => server.Output.Contains(StoredPasswords.NoLibsodium, StringComparison.Ordinal), "the log says so");
+        await server.KillAsync();
+        Assert.StartsWith(StoredPasswords.Argon2id, laptop.PasswordHash, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task On_Linux_libsodium_needs_only_the_C_library()
+    {
+        await using var laptop = await Laptop.CreateAsync("linux-x64", root: "without-icu");
+
+        string dependencies = await laptop.ListDependenciesAsync("libsodium.so");
+
+        string found = Assert.Single(dependencies.Split('\n'), line => line.Contains("=>", StringComparison.Ordinal));
+        Assert.Contains("libc.so.6 =>", found, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task Without_ICU_and_OpenSSL_the_program_names_their_packages()
     {
@@ -58,8 +92,8 @@ public sealed class ArchiveTests
     }
 
     [Theory]
-    [InlineData("osx-arm64", 0x0100000C)]
-    [InlineData("osx-x64", 0x01000007)]
+    [InlineData("osx-arm64", Arm64)]
+    [InlineData("osx-x64", X64)]
     public async Task An_archive_for_macOS_has_executable_launchers_and_code_for_its_processor(string platform, int cpuType)
     {
         await using var laptop = await Laptop.CreateAsync(platform);
@@ -71,6 +105,22 @@ public sealed class ArchiveTests
             byte[] machO = await File.ReadAllBytesAsync(Path.Combine(laptop.ProgramFolder, "app", file), Cancel);
             Assert.Equal((file, cpuType), (file, BitConverter.ToInt32(machO, 4)));
         }
+    }
+
+    [Theory]
+    [InlineData("osx-arm64", Arm64)]
+    [InlineData("osx-x64", X64)]
+    public async Task An_archive_for_macOS_has_a_libsodium_that_needs_only_the_system_library(string platform, int cpuType)
+    {
+        await using var laptop = await Laptop.CreateAsync(platform);
+
+        var images = MachOImage.ReadAll(Path.Combine(laptop.ProgramFolder, "app", "libsodium.dylib"));
+
+        var image = images.First(candidate => candidate.CpuType == cpuType);
+        Assert.Equal(["/usr/lib/libSystem.B.dylib"], image.LinkedLibraries);
+        Assert.InRange(image.OldestMacOs, 10, 14);
+        // Apple's processors load only signed code.
+        if (cpuType == Arm64) Assert.True(image.IsSigned);
     }
 
     [Theory]
@@ -97,6 +147,8 @@ public sealed class ArchiveTests
         string quiz = await learner.TakeQuizAsync(4, Cancel);
         await learner.MakeSixPartitionsAsync(Cancel);
         await first.KillAsync();
+        Assert.StartsWith(StoredPasswords.Argon2id, laptop.PasswordHash, StringComparison.Ordinal);
+        Assert.DoesNotContain(StoredPasswords.NoLibsodium, first.Output, StringComparison.Ordinal);
 
         await laptop.UnpackAgainAsync();
         await AssertWorkIsKeptAsync();
@@ -112,6 +164,7 @@ public sealed class ArchiveTests
             using var returned = await AccountHolder.SignInAsync(laptop.Site, Cancel);
             Assert.Equal((true, true), await returned.DoneAsync(quiz, Cancel));
             Assert.Equal(6, await returned.PartitionsAsync(Cancel));
+            Assert.DoesNotContain(StoredPasswords.NoLibsodium, server.Output, StringComparison.Ordinal);
         }
     }
 }

@@ -28,6 +28,9 @@ internal sealed class Laptop : IAsyncDisposable
 
     public string Home => _home.Path;
 
+    /// <summary>The learner's password hash. The server must have stopped.</summary>
+    public string PasswordHash => StoredPasswords.ReadHash(Path.Combine(Home, DataFolder));
+
     public string ProgramFolder => Path.Combine(Home, _folder);
 
     private static string? Roots => Environment.GetEnvironmentVariable("KAFKAQUIZ_TEST_ROOTS");
@@ -80,6 +83,10 @@ internal sealed class Laptop : IAsyncDisposable
         "linux-arm64" => Enter(["qemu-aarch64-static", $"{_folder}/app/kafkaquiz", .. arguments]),
         _ => Enter([$"{_folder}/app/kafkaquiz", .. arguments]),
     };
+
+    /// <summary>Asks Linux's loader for the libraries that one of the program's needs. It fails if any is missing.</summary>
+    public Task<string> ListDependenciesAsync(string library) =>
+        Enter(["/usr/lib/x86_64-linux-gnu/ld-linux-x86-64.so.2", "--list", $"{_folder}/app/{library}"]).RunAsync(Cancel);
 
     /// <summary>Replaces the program's folder by a fresh one of another name, as an upgrade does.</summary>
     public async Task UnpackAgainAsync()

@@ -9,7 +9,7 @@ internal sealed class AccountHolder : IDisposable
 {
     public const string Password = "partition leader of orders 7";
 
-    private const string Email = "learner@example.com";
+    public const string Email = "learner@example.com";
 
     private readonly HttpClient _http;
 
@@ -69,18 +69,44 @@ internal sealed class AccountHolder : IDisposable
     /// <summary>Completes the lab "six-partitions" on a practice cluster, by the command that it asks for.</summary>
     public async Task MakeSixPartitionsAsync(CancellationToken cancel)
     {
-        // The first release found no route where a body that may be left out was left out.
-        var session = await SendAsync(HttpMethod.Post, "labs/six-partitions/sessions", new { }, cancel);
-        var path = $"lab-sessions/{session.GetProperty("id").GetString()}";
-        await SendAsync(HttpMethod.Put, $"{path}/practice", new { }, cancel);
-        var topic = session.GetProperty("vars").GetProperty("topic").GetString();
-        var line = $"kafka-topics.sh --bootstrap-server localhost:9092 --create --topic {topic} --partitions 6 --replication-factor 3";
-        await SendAsync(HttpMethod.Post, $"{path}/practice/terminal", new { line }, cancel);
-        await Patience.UntilAsync(
-            async () => !(await SendAsync(HttpMethod.Get, $"{path}/practice/terminal", null, cancel)).GetProperty("busy").GetBoolean(), "the command has ended", TimeSpan.FromMilliseconds(100));
-        // Grading is asked for at most thirty times a minute.
-        await Patience.UntilAsync(async () => (await SendAsync(HttpMethod.Post, $"{path}/evaluations", new { }, cancel)).GetProperty("complete").GetBoolean(), "the lab is complete", TimeSpan.FromSeconds(3));
+        var (session, topic) = await StartSixPartitionsAsync(cancel);
+        string line = $"kafka-topics.sh --bootstrap-server localhost:9092 --create --topic {topic} --partitions 6 --replication-factor 3";
+        await RunInTerminalAsync(session, line, cancel);
+        await UntilLabIsCompleteAsync(session, cancel);
     }
+
+    /// <summary>Starts the lab "six-partitions" on a practice cluster.</summary>
+    /// <returns>The path of its session, and the topic that it asks for.</returns>
+    public async Task<(string Session, string Topic)> StartSixPartitionsAsync(CancellationToken cancel)
+    {
+        // The first release found no route where a body that may be left out was left out.
+        var started = await SendAsync(HttpMethod.Post, "labs/six-partitions/sessions", new { }, cancel);
+        string session = $"lab-sessions/{started.GetProperty("id").GetString()}";
+        await SendAsync(HttpMethod.Put, $"{session}/practice", new { }, cancel);
+        return (session, started.GetProperty("vars").GetProperty("topic").GetString()!);
+    }
+
+    /// <returns>The terminal as JSON, once the command has ended.</returns>
+    public async Task<string> RunInTerminalAsync(string session, string line, CancellationToken cancel)
+    {
+        string path = $"{session}/practice/terminal";
+        await SendAsync(HttpMethod.Post, path, new { line }, cancel);
+        JsonElement terminal = default;
+        await Patience.UntilAsync(HasEndedAsync, "the command has ended", TimeSpan.FromMilliseconds(100));
+        return terminal.GetRawText();
+
+        async Task<bool> HasEndedAsync()
+        {
+            terminal = await SendAsync(HttpMethod.Get, path, null, cancel);
+            return !terminal.GetProperty("busy").GetBoolean();
+        }
+    }
+
+    // Grading is asked for at most thirty times a minute.
+    public Task UntilLabIsCompleteAsync(string session, CancellationToken cancel) => Patience.UntilAsync(
+        async () => (await SendAsync(HttpMethod.Post, $"{session}/evaluations", new { }, cancel)).GetProperty("complete").GetBoolean(),
+        "the lab is complete",
+        TimeSpan.FromSeconds(3));
 
     /// <summary>How many partitions the topic of the lab "six-partitions" has on the practice cluster.</summary>
     public async Task<int> PartitionsAsync(CancellationToken cancel)

@@ -4,8 +4,8 @@ using KafkaQuiz.EndToEnd.Support;
 namespace KafkaQuiz.EndToEnd.Installed;
 
 /// <summary>
-/// The container image. Where the official images of .NET cannot be had, KAFKAQUIZ_TEST_RUNTIME_IMAGE names another that holds its runtime (eng/container-images.sh), and the
-/// program in the image is that of the package.
+/// The container image, with the program of the package. Where the official images of .NET cannot be had, KAFKAQUIZ_TEST_RUNTIME_IMAGE
+/// names another that holds its runtime (eng/container-images.sh). The release workflow runs the Dockerfile's own build stage.
 /// </summary>
 [Collection(FreshClone.Tests)]
 [Trait("Group", "installed")]
@@ -24,19 +24,7 @@ public sealed class ContainerTests(FreshClone clone)
         Assert.SkipUnless(
             !string.IsNullOrEmpty(other) || await SucceedsAsync("pull", "--quiet", Official), $"Needs the image {Official}, or KAFKAQUIZ_TEST_RUNTIME_IMAGE (eng/container-images.sh makes one)");
         var image = $"kafkaquiz-test-{Guid.NewGuid():n}";
-        var checkout = await clone.CheckoutAsync();
-        List<string> build = ["build", "--tag", image, "--file", Path.Combine(checkout, "deploy", "Dockerfile")];
-        if (string.IsNullOrEmpty(other))
-        {
-            build.Add(checkout);
-        }
-        else
-        {
-            await Commands.In(checkout, Path.Combine(checkout, "eng", "container-images.sh"), "program", await clone.PackagesAsync()).RunAsync(Cancel);
-            build.AddRange(["--build-arg", $"RUNTIME={other}", "--build-arg", "PROGRAM=localhost/kafkaquiz-program", Path.Combine(checkout, "deploy")]);
-        }
-
-        await DockerAsync([.. build]);
+        await BuildImageAsync(image, string.IsNullOrEmpty(other) ? Official : other);
         try
         {
             int port = ServerProcess.FreePort();
@@ -63,6 +51,22 @@ public sealed class ContainerTests(FreshClone clone)
             await SucceedsAsync("volume", "rm", image);
             await SucceedsAsync("rmi", image);
         }
+    }
+
+    private async Task BuildImageAsync(string image, string runtime)
+    {
+        string deploy = Path.Combine(Repository.Root, "deploy");
+        string[] build = ["build", "--tag", image, "--file", Path.Combine(deploy, "Dockerfile"), "--build-arg", $"RUNTIME={runtime}"];
+        if (!OperatingSystem.IsLinux())
+        {
+            // This system's package does not run in a container.
+            await DockerAsync([.. build, Repository.Root]);
+            return;
+        }
+
+        string images = Path.Combine(Repository.Root, "eng", "container-images.sh");
+        await Commands.In(Repository.Root, images, "program", await clone.PackagesAsync()).RunAsync(Cancel);
+        await DockerAsync([.. build, "--build-arg", "PROGRAM=localhost/kafkaquiz-program", deploy]);
     }
 
     private static async Task UntilReadyAsync(string container)

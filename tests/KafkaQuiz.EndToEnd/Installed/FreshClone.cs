@@ -3,12 +3,13 @@ using KafkaQuiz.EndToEnd.Support;
 namespace KafkaQuiz.EndToEnd.Installed;
 
 /// <summary>
-/// This repository's last commit as somebody gets it who clones it, in a folder whose name has spaces and Hangul, and the package of this checkout. Each is made when a
-/// test first asks, and once, for it takes minutes. The package is made where these tests were built: nothing is compiled for it a second time.
+/// The package of this checkout's build, and this repository's last commit as somebody gets it who clones it, in a folder whose name has
+/// spaces and Hangul. Each is made once, when a test first asks. Only the clone is compiled: every test that is not about that build
+/// uses the package.
 /// </summary>
 public sealed class FreshClone : IDisposable
 {
-    /// <summary>The tests that share it. They run one after the other, for one of them lets nobody write in it.</summary>
+    /// <summary>The tests that share it. They run one at a time and beside no others, because their builds would starve those.</summary>
     public const string Tests = "fresh clone";
 
     private readonly TemporaryFolder _folder = new();
@@ -29,30 +30,11 @@ public sealed class FreshClone : IDisposable
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    /// <summary>The commit that this checkout stands at.</summary>
-    internal static async Task<string> CommitAsync() => (await Commands.In(Repository.Root, "git", "rev-parse", "HEAD").RunAsync(Cancel)).Trim();
-
-    /// <summary>Clones this repository into a new folder, and builds it there.</summary>
-    /// <param name="checkout">The folder.</param>
-    /// <param name="commit">Another version than that of this checkout.</param>
-    internal static async Task CloneToAsync(string checkout, string? commit = null)
-    {
-        Assert.SkipUnless(Path.Exists(Path.Combine(Repository.Root, ".git")), "These sources are no git checkout: there is nothing to clone");
-        await Commands.In(Repository.Root, "git", "clone", "--quiet", "--no-checkout", Repository.Root, checkout).RunAsync(Cancel);
-        var isShallow = (await Commands.In(checkout, "git", "rev-parse", "--is-shallow-repository").RunAsync(Cancel)).Trim() == "true";
-        Assert.SkipWhen(commit is not null && isShallow, "This checkout may lack older commits: git fetch --unshallow brings them");
-        await TakeAsync(checkout, commit ?? await CommitAsync());
-    }
-
-    /// <summary>Takes another version, and has <c>./run</c> build it.</summary>
-    internal static async Task TakeAsync(string checkout, string commit)
-    {
-        await Commands.In(checkout, "git", "checkout", "--quiet", "--detach", commit).RunAsync(Cancel);
-        await BuildAsync(checkout, "./run", "--help");
-    }
+    internal static void SkipWithoutGit() => Assert.SkipUnless(
+        Path.Exists(Path.Combine(Repository.Root, ".git")), "These sources are no git checkout: there is nothing to clone");
 
     /// <summary>A build takes minutes: the tests beside it go first, and no compiler stays behind.</summary>
-    internal static Task<string> BuildAsync(string folder, params string[] command)
+    private static Task<string> BuildAsync(string folder, params string[] command)
     {
         var start = Commands.In(folder, "nice", ["-n", "10", .. command]);
         start.Environment["MSBUILDDISABLENODEREUSE"] = "1";
@@ -64,8 +46,12 @@ public sealed class FreshClone : IDisposable
 
     private async Task<string> CloneAsync()
     {
+        SkipWithoutGit();
         var checkout = Path.Combine(_folder.Path, "카프카 퀴즈 1", "KafkaQuiz");
-        await CloneToAsync(checkout);
+        string commit = (await Commands.In(Repository.Root, "git", "rev-parse", "HEAD").RunAsync(Cancel)).Trim();
+        await Commands.In(Repository.Root, "git", "clone", "--quiet", "--no-checkout", Repository.Root, checkout).RunAsync(Cancel);
+        await Commands.In(checkout, "git", "checkout", "--quiet", "--detach", commit).RunAsync(Cancel);
+        await BuildAsync(checkout, "./run", "--help");
         return checkout;
     }
 
@@ -86,5 +72,5 @@ public sealed class FreshClone : IDisposable
 }
 
 /// <summary>See <see cref="FreshClone.Tests"/>.</summary>
-[CollectionDefinition(FreshClone.Tests)]
+[CollectionDefinition(FreshClone.Tests, DisableParallelization = true)]
 public sealed class FreshCloneShared : ICollectionFixture<FreshClone>;

@@ -14,7 +14,7 @@ public sealed class InstalledTests(FreshClone clone)
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     internal static void SkipUnlessAsked() => Assert.SkipUnless(
-        Environment.GetEnvironmentVariable("KAFKAQUIZ_TEST_INSTALLED") == "1", "Builds a clone of its own and packs it, for many minutes: set KAFKAQUIZ_TEST_INSTALLED=1");
+        Environment.GetEnvironmentVariable("KAFKAQUIZ_TEST_INSTALLED") == "1", "Installs the package and builds a clone, for many minutes: set KAFKAQUIZ_TEST_INSTALLED=1");
 
     [Fact]
     [Trait("Release", "package")]
@@ -35,6 +35,7 @@ public sealed class InstalledTests(FreshClone clone)
             await learner.MakeSixPartitionsAsync(Cancel);
             Assert.Equal((true, true), await learner.DoneAsync(quiz, Cancel));
             Assert.Equal(0, await server.StopAsync(Cancel));
+            Assert.DoesNotContain(StoredPasswords.NoLibsodium, server.Output, StringComparison.Ordinal);
         }
 
         Assert.Equal([Path.Combine(folder.Path, "data")], Directory.GetFileSystemEntries(folder.Path));

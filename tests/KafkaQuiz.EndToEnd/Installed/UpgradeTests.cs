@@ -3,59 +3,64 @@ using KafkaQuiz.EndToEnd.Support;
 
 namespace KafkaQuiz.EndToEnd.Installed;
 
-/// <summary>From the first and the latest release to this version and back, by the steps of docs/reference/operations.md.</summary>
+/// <summary>From earlier releases to this version's package and back, by the steps of docs/reference/operations.md.</summary>
 [Collection(FreshClone.Tests)]
-public sealed class UpgradeTests
+public sealed class UpgradeTests(FreshClone clone)
 {
     private const string FirstRelease = "10d6081706e9406af832a2e62efb2def65b15e6f";
-    private const string LatestRelease = "b9b263ca44ca6014778df5586779203ccc487f46";
     private const string ReleaseOfFormat18 = "95855933d102c9cdf0279412c3fb1a41226b9c8d";
+    private const string ReleaseOfFormat19 = "b9b263ca44ca6014778df5586779203ccc487f46";
+    private const string LatestRelease = "f4d12d6d5ba1132091c45f06a899ac221a5e4dec";
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Theory]
     [InlineData(FirstRelease)]
     [InlineData(ReleaseOfFormat18)]
+    [InlineData(ReleaseOfFormat19)]
     [InlineData(LatestRelease)]
     [Trait("Group", "installed")]
     public async Task A_server_of_a_release_comes_to_this_version_with_everything_in_it_and_goes_back(string release)
     {
         InstalledTests.SkipUnlessAsked();
-        using var folder = new TemporaryFolder();
-        var (checkout, old) = (Path.Combine(folder.Path, "KafkaQuiz"), Path.Combine(folder.Path, "old"));
-        var (data, practice) = (Path.Combine(checkout, "data"), Path.Combine(folder.Path, "practice-before-upgrade"));
-        await FreshClone.CloneToAsync(checkout, release);
-        var address = InstalledTests.FreeAddress();
-        await using var before = await RunAsync(checkout, address);
-        using var learner = await AccountHolder.SignUpAsync(address, Cancel);
-        var quiz = await learner.TakeQuizAsync(4, Cancel);
+        using var site = new UpgradedSite(await BuildOnceAsync(release), await clone.ToolAsync());
+        await using var before = await site.StartOldVersionAsync();
+        using var learner = await AccountHolder.SignUpAsync(site.Address, Cancel);
+        string quiz = await learner.TakeQuizAsync(4, Cancel);
         await learner.MakeSixPartitionsAsync(Cancel);
+        using var exam = release == LatestRelease ? await OpenExam.BeginAsync(before, site.DataFolder, site.OldCheckout) : null;
+        using var lab = release == LatestRelease ? await UnfinishedLab.BeginAsync(site.Address) : null;
 
-        await FreshClone.BuildAsync(checkout, "./kafkaquiz", "backup", "before-upgrade.db");
-        await before.StopAsync(Cancel);
-        await CopyAsync(Path.Combine(data, "practice"), practice);
-        // The way back takes the old version again. This spares building it twice.
-        await CopyAsync(checkout, old);
-        await FreshClone.TakeAsync(checkout, await FreshClone.CommitAsync());
-        await using var after = await RunAsync(checkout, address);
-        await FreshClone.BuildAsync(checkout, "./kafkaquiz", "health", "--address", address.ToString());
+        await site.BackUpAndStopAsync(before);
+        Assert.StartsWith(StoredPasswords.Pbkdf2, StoredPasswords.ReadHash(site.DataFolder), StringComparison.Ordinal);
+        await using var after = await site.StartThisVersionAsync();
 
-        // With the cookie of before: nobody has to sign in again.
-        Assert.Equal((true, true), await learner.DoneAsync(quiz, Cancel));
-        Assert.Equal(6, await learner.PartitionsAsync(Cancel));
-        // Only a database in an older format is copied before it is opened.
-        if (release == FirstRelease) Assert.NotEmpty(Directory.GetFiles(Path.Combine(data, "backups")));
+        (await AccountHolder.SignInAsync(site.Address, Cancel)).Dispose();
+        // With the cookies of before: neither the upgrade nor the new password hash ends a session.
+        await AssertWorkIsKeptAsync(learner);
+        if (exam is not null) await exam.FinishAsync();
+        if (lab is not null) await lab.FinishAsync();
+        // This sign-in verifies the hash that the first one stored.
+        (await AccountHolder.SignInAsync(site.Address, Cancel)).Dispose();
+        Assert.Equal(0, await after.StopAsync(Cancel));
+        Assert.StartsWith(StoredPasswords.Argon2id, StoredPasswords.ReadHash(site.DataFolder), StringComparison.Ordinal);
+        // A database in an older format is copied before it is opened.
+        Assert.NotEmpty(Directory.GetFiles(Path.Combine(site.DataFolder, "backups")));
 
-        await after.StopAsync(Cancel);
-        foreach (var file in Directory.GetFiles(data, "kafkaquiz.db*")) File.Delete(file);
-        Directory.Delete(Path.Combine(data, "practice"), recursive: true);
-        await CopyAsync(practice, Path.Combine(data, "practice"));
-        await FreshClone.BuildAsync(old, "./kafkaquiz", "restore", "before-upgrade.db", "--data", data);
-        await using var again = await RunAsync(old, address, "--data", data);
+        // The only way back is the backup, so what was done since the upgrade is lost.
+        if (release == LatestRelease) await site.AssertOldVersionRefusesTheDataAsync();
+        await site.RestoreAsync();
+        await using var again = await site.StartOldVersionAsync();
+        using var returned = await AccountHolder.SignInAsync(site.Address, Cancel);
+        await AssertWorkIsKeptAsync(returned);
 
-        using var returned = await AccountHolder.SignInAsync(address, Cancel);
-        Assert.Equal((true, true), await returned.DoneAsync(quiz, Cancel));
-        Assert.Equal(6, await returned.PartitionsAsync(Cancel));
+        async Task AssertWorkIsKeptAsync(AccountHolder owner)
+        {
+            Assert.Equal((true, true), await owner.DoneAsync(quiz, Cancel));
+            Assert.Equal(6, await owner.PartitionsAsync(Cancel));
+            if (exam is not null) await exam.AssertIsOpenWithItsFirstAnswersAsync();
+            if (lab is not null) await lab.AssertIsHalfDoneAsync();
+        }
     }
 
     [Fact]
@@ -78,9 +83,15 @@ public sealed class UpgradeTests
         await owner.AppointInstructorAsync(await server.AdministratorCodeAsync(Cancel), "learner@example.com", Cancel);
     }
 
-    private static Task<ServerProcess> RunAsync(string checkout, Uri address, params string[] options) =>
-        ServerProcess.StartAsync(Commands.In(checkout, Path.Combine(checkout, "run"), ["--listen", address.ToString().TrimEnd('/'), .. options]), address, Cancel);
-
-    /// <summary>With the times of the files, by which a checkout knows what is built.</summary>
-    private static Task<string> CopyAsync(string from, string to) => Commands.In(Path.GetTempPath(), "cp", "-a", from, to).RunAsync(Cancel);
+    /// <returns>A built checkout of the release, which later runs use too.</returns>
+    private static async Task<string> BuildOnceAsync(string release)
+    {
+        FreshClone.SkipWithoutGit();
+        string isShallow = await Commands.In(Repository.Root, "git", "rev-parse", "--is-shallow-repository").RunAsync(Cancel);
+        Assert.SkipWhen(isShallow.Trim() == "true", "This checkout may lack older commits: git fetch --unshallow brings them");
+        string script = Path.Combine(Repository.Root, "eng", "old-release.sh");
+        string output = await Commands.In(Repository.Root, script, release).RunAsync(Cancel);
+        // The build's messages follow the folder.
+        return output.Split('\n')[0];
+    }
 }

@@ -163,7 +163,13 @@ internal sealed class ServerProcess : IAsyncDisposable
         using var http = new HttpClient { BaseAddress = Address, Timeout = Patience.Limit };
         while (true)
         {
-            if (_process.HasExited) throw new InvalidOperationException($"The server ended with code {_process.ExitCode}:\n{Output}");
+            if (_process.HasExited)
+            {
+                // Its last lines may still be on their way.
+                await _process.WaitForExitAsync(cancel).WaitAsync(Patience.Limit, cancel);
+                throw new InvalidOperationException($"The server ended with code {_process.ExitCode}:\n{Output}");
+            }
+
             try
             {
                 using var answer = await http.GetAsync(new Uri("/health/ready", UriKind.Relative), limit.Token);

@@ -1,0 +1,76 @@
+using System.Diagnostics;
+using KafkaQuiz.EndToEnd.Support;
+
+namespace KafkaQuiz.EndToEnd.Installed;
+
+/// <summary>One address and data folder, which an operator takes from an earlier release to this version and back.</summary>
+/// <param name="oldCheckout">The built release. Other runs share it, so nothing is stored there.</param>
+/// <param name="tool">This version's installed <c>kafkaquiz</c>.</param>
+internal sealed class UpgradedSite(string oldCheckout, string tool) : IDisposable
+{
+    private readonly TemporaryFolder _folder = new();
+
+    public Uri Address { get; } = InstalledTests.FreeAddress();
+
+    public string OldCheckout => oldCheckout;
+
+    public string DataFolder => Path.Combine(_folder.Path, "data");
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    private string Backup => Path.Combine(_folder.Path, "before-upgrade.db");
+
+    private string Practice => Path.Combine(DataFolder, "practice");
+
+    private string PracticeCopy => Path.Combine(_folder.Path, "practice-before-upgrade");
+
+    private string[] ServerOptions => ["--listen", Address.ToString().TrimEnd('/'), "--data", DataFolder];
+
+    public Task<ServerProcess> StartOldVersionAsync() => ServerProcess.StartAsync(OldCommand("run", ServerOptions), Address, Cancel);
+
+    public async Task BackUpAndStopAsync(ServerProcess oldVersion)
+    {
+        await OldCommand("kafkaquiz", "backup", Backup, "--data", DataFolder).RunAsync(Cancel);
+        await oldVersion.StopAsync(Cancel);
+        await Commands.In(_folder.Path, "cp", "-a", Practice, PracticeCopy).RunAsync(Cancel);
+    }
+
+    public async Task<ServerProcess> StartThisVersionAsync()
+    {
+        var server = await ServerProcess.StartAsync(Commands.In(_folder.Path, tool, ["serve", .. ServerOptions]), Address, Cancel);
+        try
+        {
+            await Commands.In(_folder.Path, tool, "health", "--address", Address.ToString()).RunAsync(Cancel);
+            return server;
+        }
+        catch
+        {
+            await server.DisposeAsync();
+            throw;
+        }
+    }
+
+    public async Task AssertOldVersionRefusesTheDataAsync()
+    {
+        var refusal = await Assert.ThrowsAsync<InvalidOperationException>(async () =>
+        {
+            await using var server = await StartOldVersionAsync();
+        });
+        Assert.Contains("was used by a newer version", refusal.Message, StringComparison.Ordinal);
+    }
+
+    public async Task RestoreAsync()
+    {
+        foreach (string file in Directory.GetFiles(DataFolder, "kafkaquiz.db*")) File.Delete(file);
+        Directory.Delete(Practice, recursive: true);
+        string undo = Path.Combine(DataFolder, "undo");
+        if (Directory.Exists(undo)) Directory.Delete(undo, recursive: true);
+        Directory.Move(PracticeCopy, Practice);
+        await OldCommand("kafkaquiz", "restore", Backup, "--data", DataFolder).RunAsync(Cancel);
+    }
+
+    public void Dispose() => _folder.Dispose();
+
+    private ProcessStartInfo OldCommand(string script, params string[] arguments) =>
+        Commands.In(_folder.Path, Path.Combine(oldCheckout, script), arguments);
+}

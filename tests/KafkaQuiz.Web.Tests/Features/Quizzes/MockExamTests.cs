@@ -35,6 +35,7 @@ public sealed class MockExamTests(TestSite site) : IClassFixture<TestSite>
         page = await browser.SubmitAsync(attempt, ("action", "submit"));
         Assert.Equal("Mock exam for developers", page.QuerySelector("h1")!.TextContent);
         Assert.Equal(6, page.QuerySelectorAll(".area-scores li > a[href^='/sections/']").Length);
+        Assert.StartsWith("Study first", page.QuerySelector(".area-scores li > a")!.TextContent, StringComparison.Ordinal);
         Assert.Contains("predicts no result there", browser.Text, StringComparison.Ordinal);
         Assert.Equal(attempt, (await browser.OpenAsync("/mock-exams")).QuerySelector("main li a")!.GetAttribute("href"));
     }
@@ -127,6 +128,47 @@ public sealed class MockExamTests(TestSite site) : IClassFixture<TestSite>
         Assert.StartsWith("4.", Assert.Single(await QuizPlayer.VariantsAsync(site, IdOf(review))).QuestionId, StringComparison.Ordinal);
         var retry = await CallAsync(browser, HttpMethod.Post, $"/attempts/{id}/retry", new { });
         Assert.All(Ids(await QuizPlayer.VariantsAsync(site, IdOf(retry))), question => Assert.StartsWith("4.", question, StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("developer", "17.", "1.")]
+    [InlineData("developer", "22.1", "4.")]
+    [InlineData("administrator", "20.", "3.")]
+    public async Task The_main_button_the_weakest_area_and_the_API_advise_the_same_section(string exam, string weakest, string alsoMissed)
+    {
+        var (browser, id, variants) = await StartAsync(exam);
+        string[] missed = [weakest, alsoMissed];
+        await SaveAsync(browser, id, variants.Select((variant, index) =>
+            (index + 1, missed.Any(start => variant.QuestionId.StartsWith(start, StringComparison.Ordinal))
+                ? Miss(variant)
+                : variant.RightResponse())));
+        await CallAsync(browser, HttpMethod.Post, $"/attempts/{id}/submit");
+
+        string? section = (await CallAsync(browser, HttpMethod.Get, $"/mock-exams/{id}")).GetProperty("studyFirst").GetString();
+        var page = await browser.OpenAsync($"/attempts/{id}");
+
+        Assert.StartsWith(weakest, section, StringComparison.Ordinal);
+        var first = Assert.Single(
+            page.QuerySelectorAll(".area-scores a"), link => link.TextContent.StartsWith("Study first", StringComparison.Ordinal));
+        Assert.Equal($"/sections/{section}", first.GetAttribute("href"));
+        Assert.Equal($"/sections/{section}", page.QuerySelector(".score > .actions .primary")!.GetAttribute("href"));
+        Assert.Contains($"section {section} ", Assert.Single(page.QuerySelectorAll(".study-first")).TextContent, StringComparison.Ordinal);
+        Assert.DoesNotContain("Work on these first", browser.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Without_a_weak_area_only_the_queue_advises()
+    {
+        var (browser, id, variants) = await StartAsync("developer");
+        await SaveAsync(browser, id, variants.Select((variant, index) => (index + 1, variant.RightResponse())));
+        await CallAsync(browser, HttpMethod.Post, $"/attempts/{id}/submit");
+        string? onHome = (await browser.OpenAsync("/")).QuerySelector("[data-step-url]")!.GetAttribute("data-step-url");
+
+        var page = await browser.OpenAsync($"/attempts/{id}");
+
+        Assert.Empty(page.QuerySelectorAll(".area-scores a"));
+        Assert.Equal(onHome, page.QuerySelector("[data-step-url]")!.GetAttribute("data-step-url"));
+        Assert.Null((await CallAsync(browser, HttpMethod.Get, $"/mock-exams/{id}")).GetProperty("studyFirst").GetString());
     }
 
     private static Response Miss(QuestionVariant variant) => Response.Of(variant.Fields[0], "x");

@@ -1,4 +1,5 @@
 using KafkaQuiz.Assessment;
+using KafkaQuiz.Assessment.Totals;
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.MockExams;
 
@@ -12,6 +13,15 @@ namespace KafkaQuiz.Web.Features.Quizzes.MockExams;
 internal sealed record AreaScore(MockExamArea Area, int Questions, Fraction Points, string? WeakestSection)
 {
     public Fraction Share => Points / new Fraction(Questions, 1);
+
+    public bool NeedsWork(decimal pass) => !GradeRounding.Reaches(Share, Fraction.Of(pass));
+
+    /// <summary>
+    /// The area whose <see cref="WeakestSection"/> a result advises: that with the lowest share, and among equals the first, since an
+    /// exam begins with its fundamentals. Null if every area reaches the pass mark.
+    /// </summary>
+    public static AreaScore? FindWeakest(IEnumerable<AreaScore> scores, decimal pass) =>
+        scores.Where(score => score.NeedsWork(pass)).MinBy(score => score.Share.ToDecimal());
 
     /// <summary>None while the exam runs. A question whose key is withheld is left out, or a small area's score would reveal it.</summary>
     public static List<AreaScore> List(RunAttempt run, CourseContent content)

@@ -49,8 +49,10 @@ internal static class MockExamApi
     /// <param name="ClosesAt">When it stops accepting answers, UTC.</param>
     /// <param name="Flagged">The positions of the flagged questions. They are kept until you start the next mock exam.</param>
     /// <param name="Areas">Empty until it is submitted.</param>
+    /// <param name="StudyFirst">The weakest section of the weakest area; null until it is submitted, or if no area needs work.</param>
     internal sealed record SittingJson(
-        AttemptSummaryJson Attempt, DateTimeOffset ClosesAt, IReadOnlyList<int> Flagged, IReadOnlyList<AreaScoreJson> Areas);
+        AttemptSummaryJson Attempt, DateTimeOffset ClosesAt, IReadOnlyList<int> Flagged, IReadOnlyList<AreaScoreJson> Areas,
+        string? StudyFirst);
 
     /// <param name="Id">The area's id.</param>
     /// <param name="Title">In the request's language.</param>
@@ -86,9 +88,11 @@ internal static class MockExamApi
         HttpContext http, Guid id, SubmitAttempt submit, CurrentCourse course, CancellationToken cancellationToken)
     {
         if (await submit.ReadAsync(http.User.UserId(), id, cancellationToken) is not { IsMockExam: true } run) return AttemptApi.NoSuchAttempt();
-        var areas = AreaScore.List(run, course.Content).ConvertAll(score =>
+        var scores = AreaScore.List(run, course.Content);
+        var areas = scores.ConvertAll(score =>
             new AreaScoreJson(score.Area.Id, score.Area.Title.Shown(), score.Questions, score.Points.ToString(), score.WeakestSection));
-        return TypedResults.Ok(new SittingJson(AttemptSummaryJson.Of(run.Attempt), run.ClosesAt!.Value, run.Flagged, areas));
+        string? studyFirst = AreaScore.FindWeakest(scores, course.Content.Course.Completion.ChapterPass)?.WeakestSection;
+        return TypedResults.Ok(new SittingJson(AttemptSummaryJson.Of(run.Attempt), run.ClosesAt!.Value, run.Flagged, areas, studyFirst));
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> FlagAsync(

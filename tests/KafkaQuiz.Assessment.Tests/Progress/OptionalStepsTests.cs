@@ -45,6 +45,25 @@ public sealed class OptionalStepsTests
         Assert.Equal("1.2", Next.Scope);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_lab_leads_to_its_own_section_and_only_then_back_to_an_earlier_one(bool isChosen)
+    {
+        _chosen = isChosen ? [10] : [];
+        _labs.Add("sizing");
+        Assert.Equal("10.2", FindAfterLab(DateTimeOffset.UnixEpoch));
+
+        Practise("10.2");
+        Assert.Equal("10.1", FindAfterLab(DateTimeOffset.UnixEpoch.AddDays(1)));
+
+        string FindAfterLab(DateTimeOffset at)
+        {
+            var progress = Progress.AfterLab(Course, "sizing", at);
+            return (isChosen ? NextStep.Of(Course, progress, _labs) : OptionalSteps.FindAfter(Course, progress, "10.2", _labs))!.Scope;
+        }
+    }
+
     [Fact]
     public void Chosen_chapters_follow_the_completed_course_and_a_postponed_lab_blocks_none()
     {

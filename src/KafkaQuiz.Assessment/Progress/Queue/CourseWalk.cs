@@ -32,7 +32,7 @@ internal static class CourseWalk
     {
         var step = chapter switch
         {
-            { Chapter.IsOptional: true } => OptionalSteps.FindInChapter(content, chapter, passedLabs),
+            { Chapter.IsOptional: true } => OptionalSteps.FindInChapter(content, progress, chapter, passedLabs),
             { HasQuestions: true, Passed: false } => CourseOrder.InChapter(content, chapter, passedLabs),
             _ => CourseOrder.OpenLab(content, chapter, passedLabs),
         };

@@ -1,4 +1,5 @@
 using KafkaQuiz.Assessment.Progress;
+using KafkaQuiz.Content;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Labs;
@@ -25,6 +26,16 @@ public sealed record NextStep(LabDefinition Done, CourseStep? Step)
 
     /// <summary>The next lab for the same relay; null if this one used none, or none is left.</summary>
     internal LabDefinition? OnRelay { get; init; }
+
+    /// <summary>The section that the course's step returns to, if it comes before the lab's own; else null.</summary>
+    internal string? FindEarlierSection(CourseContent content)
+    {
+        // The first lab is meant to be done ahead of its section.
+        if (this is not { InPlan: null, CompletesCourse: false, Step.Kind: NextKind.PractiseSection } || Done.Id == content.Course.FirstLab)
+            return null;
+        var order = content.Full.Course.Sections.Select(section => section.Id).ToList();
+        return order.IndexOf(Step.Scope) < order.IndexOf(Done.Section) ? Step.Scope : null;
+    }
 }
 
 /// <summary>Finds it: the same step as on the home page.</summary>

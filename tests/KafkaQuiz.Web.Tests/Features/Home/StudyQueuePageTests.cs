@@ -9,6 +9,7 @@ using KafkaQuiz.Web.Features.Labs;
 using KafkaQuiz.Web.Tests.Accounts;
 using KafkaQuiz.Web.Tests.Features.Quizzes;
 using KafkaQuiz.Web.Tests.Hosting;
+using KafkaQuiz.Web.Tests.Labs;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace KafkaQuiz.Web.Tests.Features.Home;
@@ -101,6 +102,45 @@ public sealed class StudyQueuePageTests(TestSite site) : IClassFixture<TestSite>
 
         Assert.Equal(ReadStep(await player.Browser.OpenAsync("/")), next.InPlan!.Href);
         Assert.NotNull((await player.Browser.OpenAsync("/sections/4.3")).QuerySelector("#practice button[name=objective]"));
+    }
+
+    [Theory]
+    [InlineData("read-the-alerts", "21.2", "21.1")]
+    [InlineData("six-partitions", "3.3", "3.1")]
+    public async Task A_finished_lab_leads_to_its_own_section_and_says_so_if_it_goes_back_instead(string id, string own, string earlier)
+    {
+        var player = new QuizPlayer(site);
+        await player.Browser.SignUpByApiAsync();
+        var learner = (await GetAsync(player.Browser, "/me")).GetProperty("id").GetGuid();
+        Assert.Equal((own, null), await FindNextAsync());
+
+        await player.StartAsync($"/sections/{own}", AttemptKind.SectionPractice, FeedbackTiming.End);
+        await AnswerAsync(player, right: int.MaxValue);
+        Assert.Equal((earlier, earlier), await FindNextAsync());
+
+        async Task<(string Step, string? GoesBackTo)> FindNextAsync()
+        {
+            await using var scope = site.Services.CreateAsyncScope();
+            var next = await scope.ServiceProvider.GetRequiredService<NextSteps>()
+                .AfterAsync(learner, TestSite.RealCourse.Lab(id)!, TestContext.Current.CancellationToken);
+            return (next.Step!.Scope, next.FindEarlierSection(TestSite.RealCourse));
+        }
+    }
+
+    [Fact]
+    public async Task The_page_of_a_finished_lab_explains_a_step_back()
+    {
+        var player = new QuizPlayer(site, "en");
+        await player.StartAsync("/sections/3.3", AttemptKind.SectionPractice, FeedbackTiming.End);
+        await AnswerAsync(player, right: int.MaxValue);
+        var work = await PracticeSession.StartAsync(site, "six-partitions", player.Browser);
+        await work.RunAsync(
+            $"kafka-topics.sh --bootstrap-server localhost:9092 --create --topic {work.Topic} --partitions 6 --replication-factor 3");
+
+        var page = await work.Browser.SubmitAsync($"{work.Path}/evaluate");
+
+        Assert.Equal("/sections/3.1", page.QuerySelector(".lab-done a")!.GetAttribute("href"));
+        Assert.Contains("goes back to section 3.1", page.QuerySelector("[data-goes-back]")!.TextContent, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -2,6 +2,7 @@ using System.Net;
 using System.Text.Json;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Labs;
+using KafkaQuiz.Data.Privacy;
 using KafkaQuiz.Web.Features.Labs;
 using KafkaQuiz.Web.Features.Labs.Practice;
 using KafkaQuiz.Web.Tests.Features.Banks;
@@ -148,6 +149,39 @@ public sealed class AcceptanceTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Only_a_learner_whose_commands_the_preview_shows_finds_a_view_of_their_workspace_in_the_access_log()
+    {
+        var practice = await CreateTopicAsync(Who.Classmate, partitions: 8);
+        People.Site.Time.Advance(TimeSpan.FromMinutes(1));
+        await AssignAsync(CourseLab);
+        await GradeAsync(practice);
+        await CreateTopicAsync(Who.Learner, partitions: 8);
+        string preview = $"{Stuck}/preview?observation={await FindGroupAsync("8개")}";
+        await Instructor.JsonAsync(HttpMethod.Get, preview);
+        Assert.Equal(0, await CountViewsAsync(AccessKind.Workspace));
+
+        await Instructor.OpenAsync(preview);
+
+        Assert.Equal(1, await CountViewsAsync(AccessKind.Workspace));
+        Assert.Contains("내 작업 공간", (await People[Who.Learner].OpenAsync("/account")).Body!.TextContent);
+        Assert.DoesNotContain("내 작업 공간", (await People[Who.Classmate].OpenAsync("/account")).Body!.TextContent);
+    }
+
+    [Fact]
+    public async Task The_list_that_a_refused_preview_or_acceptance_shows_is_in_the_access_log()
+    {
+        await AssignAsync(CourseLab);
+        await CreateTopicAsync(Who.Learner, partitions: 8);
+        await Instructor.OpenAsync($"{Stuck}/preview?observation={await FindGroupAsync("8개")}");
+        int before = await CountViewsAsync(AccessKind.Regrades);
+
+        await Instructor.SubmitAsync(Stuck, ("observation", "gone"));
+        await Instructor.OpenAsync($"{Stuck}/preview?observation=gone");
+
+        Assert.Equal(before + 2, await CountViewsAsync(AccessKind.Regrades));
+    }
+
+    [Fact]
     public async Task Later_learners_of_the_class_pass_too_until_it_is_undone_and_outsiders_never_do()
     {
         await AssignAsync(CourseLab);
@@ -284,6 +318,9 @@ public sealed class AcceptanceTests : IAsyncLifetime
         _assignment = Guid.Parse(address.Split('/')[^1]);
         return address;
     }
+
+    private Task<int> CountViewsAsync(AccessKind kind) => People.Site.DatabaseAsync(database =>
+        database.Set<AccessRecord>().CountAsync(view => view.ClassId == _class.Class.Id && view.Kind == kind, Token));
 
     private async Task ClickAsync(string link) => await Instructor.OpenAsync(Instructor.Page.QuerySelector(link)!.GetAttribute("href")!);
 

@@ -49,7 +49,9 @@ internal sealed class NoteAccess(IDatabaseReader reader, IDurableWriter writer, 
     /// <summary>Whether the answer says whose work it shows, and not its address.</summary>
     private static bool IsSaid(AccessKind kind) => kind is AccessKind.Regrades or AccessKind.Requests;
 
-    /// <returns>One for each class whose list was shown, else a single one; none where the data is the reader's own.</returns>
+    /// <returns>
+    /// One for each class whose list was shown, else a single one, and one for each workspace; none where the data is the reader's own.
+    /// </returns>
     private async Task<List<AccessRecord>> RecordsAsync(HttpContext http, AccessKind kind)
     {
         var shown = IsSaid(kind) ? http.Features.Get<ShownWork>()
@@ -70,17 +72,24 @@ internal sealed class NoteAccess(IDatabaseReader reader, IDurableWriter writer, 
         }
 
         var now = time.GetUtcNow();
-        return (await ListsAsync(http, kind, shown.ClassId)).ConvertAll(list => new AccessRecord
+        var lists = await ListsAsync(http, kind, shown.ClassId);
+        return
+        [
+            .. lists.Select(list => Record(list.Kind, list.ClassId, member, shown.Subject)),
+            .. shown.Workspaces.Select(owner => Record(AccessKind.Workspace, shown.ClassId, owner, subject: "")),
+        ];
+
+        AccessRecord Record(AccessKind seen, Guid? classId, Guid? memberId, string subject) => new()
         {
             Id = Guid.CreateVersion7(now),
             At = now,
             ById = by,
             ByName = http.User.Identity?.Name ?? "",
-            Kind = list.Kind,
-            ClassId = list.ClassId,
-            MemberId = member,
-            Subject = shown.Subject,
-        });
+            Kind = seen,
+            ClassId = classId,
+            MemberId = memberId,
+            Subject = subject,
+        };
     }
 
     /// <summary>What was shown, with the class whose learners they were; without one for those of the whole server.</summary>
@@ -100,7 +109,8 @@ internal sealed class NoteAccess(IDatabaseReader reader, IDurableWriter writer, 
         _ => true,
     };
 
-    private static IResult Refuse(HttpContext http)
+    /// <summary>The answer in place of data whose access could not be logged.</summary>
+    public static IResult Refuse(HttpContext http)
     {
         http.Response.Headers.RetryAfter = "5";
         return http.Request.Path.StartsWithSegments("/api")

@@ -1,4 +1,5 @@
 using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Privacy;
 using KafkaQuiz.Labs.Observations;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Classes;
@@ -45,8 +46,8 @@ internal static class StuckPages
         if (answer.Errors is { } errors) return await RenderListAsync(http, id, assignment, stuck, errors);
         if (answer.Value is not { } found) return TypedResults.NotFound();
 
-        http.Shows(id, subject: found.List.Assignment.Scope);
         var typed = await commands.ReadAsync(found.List.Assignment, found.Group, http.RequestAborted);
+        http.Shows(new ShownWork(id, null, found.List.Assignment.Scope) { Workspaces = [.. typed.Select(one => one.Learner.Member)] });
         return new RazorComponentResult<AcceptancePage>(new { Preview = found with { Commands = typed } });
     }
 
@@ -69,6 +70,10 @@ internal static class StuckPages
         if (list is null) return TypedResults.NotFound();
 
         http.Shows(id, subject: list.Assignment.Scope);
+
+        // The log's filter skips posts and refusals, but this refusal shows the learners again.
+        if (errors.Count > 0 && !await http.RequestServices.GetRequiredService<NoteAccess>().TryRecordAsync(http, AccessKind.Regrades))
+            return NoteAccess.Refuse(http);
         return new RazorComponentResult<StuckPage>(new { List = list, Errors = errors }).WithStatus(errors);
     }
 }

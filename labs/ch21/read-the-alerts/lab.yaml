@@ -19,11 +19,14 @@ vars:
   # The batch's header has 61 bytes, and a record of this size 11 besides its value.
   rejected: { compute: "size + 72" }
 answers:
+  # The picture's partitions would show the first two answers without any metric.
   - id: offline
     kind: number
+    hides: partitions
     ask: { ko: "리더가 없는 파티션은 몇 개인가요?", en: "How many partitions have no leader?" }
   - id: short
     kind: text
+    hides: partitions
     ask: { ko: "리더는 있지만 ISR이 최솟값보다 작은 토픽은 무엇인가요?", en: "Which topic has leaders, but an ISR below its minimum?" }
   - id: rejecting
     kind: text

@@ -17,7 +17,7 @@ internal static class AnswerForms
         Key.Required("kind", new EnumShape("text", "number", "choice")),
         Key.Required("ask", LocalizedShape.Any),
         Key.Optional("only", new EnumShape("own")),
-        Key.Optional("hides", new EnumShape("end-offset", "group-lag")),
+        Key.Optional("hides", new EnumShape("end-offset", "group-lag", "partitions")),
     ];
 
     /// <summary>The shape of one answer.</summary>

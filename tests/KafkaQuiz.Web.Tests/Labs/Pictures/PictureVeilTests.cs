@@ -95,6 +95,23 @@ public sealed class PictureVeilTests(TestSite site) : IClassFixture<TestSite>
     }
 
     [Fact]
+    public async Task The_lab_on_metrics_shows_no_partition_in_the_drawing_its_table_or_the_API()
+    {
+        var work = await PracticeSession.StartAsync(site, "read-the-alerts");
+        var page = work.Browser.Page;
+
+        Assert.Equal(3, page.QuerySelectorAll("#picture [data-node]").Length);
+        Assert.Empty(page.QuerySelectorAll(".picture-partition, .diagram-replica, .picture-table tbody tr"));
+
+        // The client whose write was rejected would mark the topic of the second alert.
+        Assert.All(page.QuerySelectorAll(".picture-client"), client => Assert.Equal("kafkaquiz", client.TextContent));
+        Assert.DoesNotMatch("(리더|복제본) [0-9]", page.QuerySelector(".picture-table")!.TextContent);
+        var topics = (await work.LookAsync()).GetProperty("cluster").GetProperty("topics").EnumerateArray().ToList();
+        Assert.NotEmpty(topics);
+        Assert.All(topics, topic => Assert.Empty(topic.GetProperty("partitions").EnumerateArray()));
+    }
+
+    [Fact]
     public async Task Epochs_coordinators_and_topic_ids_are_not_drawn()
     {
         Assert.Equal(await RenderAsync(With(1)), await RenderAsync(With(2)));

@@ -58,17 +58,13 @@ internal sealed class PictureVeil(IReadOnlySet<string> asked)
         return cluster with
         {
             Controller = HidesBrokers && cluster.Controller >= 0 ? Hidden : cluster.Controller,
-            Nodes = HidesBrokers ? [] : [.. cluster.Nodes.Select(Apply)],
+            Nodes = HidesBrokers ? [] : cluster.Nodes,
             Topics = [.. cluster.Topics.Select(Apply)],
             Groups = [.. cluster.Groups.Select(group => Apply(group, cluster))],
         };
     }
 
-    private ClusterSnapshot.Node Apply(ClusterSnapshot.Node node) =>
-        HidesPartitions ? node with { Leads = Hidden, Replicas = Hidden } : node;
-
-    private ClusterSnapshot.Topic Apply(ClusterSnapshot.Topic topic) =>
-        topic with { Partitions = HidesPartitions ? [] : [.. topic.Partitions.Select(Apply)] };
+    private ClusterSnapshot.Topic Apply(ClusterSnapshot.Topic topic) => topic with { Partitions = [.. topic.Partitions.Select(Apply)] };
 
     private ClusterSnapshot.Partition Apply(ClusterSnapshot.Partition partition)
     {
@@ -90,7 +86,6 @@ internal sealed class PictureVeil(IReadOnlySet<string> asked)
 
     private ClusterSnapshot.Group Apply(ClusterSnapshot.Group group, ClusterSnapshot cluster)
     {
-        if (HidesPartitions) return group with { Members = [], Offsets = [] };
         if (!HidesCommits) return group;
         // Most clients commit only where they read something, so which partitions have a commit is hidden too.
         var read = group.Offsets.Select(commit => commit.Topic).ToHashSet(StringComparer.Ordinal);

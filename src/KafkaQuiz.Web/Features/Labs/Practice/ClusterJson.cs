@@ -28,6 +28,10 @@ internal sealed record ClusterJson(
         bool IsCutOff,
         int SlowMs);
 
+    /// <param name="Name">The topic's name.</param>
+    /// <param name="Id">Kafka's topic id; ? while a task asks for it.</param>
+    /// <param name="IsInternal">Whether it is one of Kafka's own topics.</param>
+    /// <param name="Partitions">By index; empty while a task asks about them.</param>
     internal sealed record TopicJson(string Name, string Id, bool IsInternal, IReadOnlyList<PartitionJson> Partitions);
 
     /// <param name="Index">From 0.</param>

@@ -120,6 +120,7 @@ public sealed record PracticePicture(ClusterSnapshot? Cluster, string? Servers, 
     public static ClusterSnapshot Without(ClusterSnapshot cluster, IReadOnlySet<string> asked)
     {
         if (asked.Count == 0) return cluster;
+        if (asked.Contains("partitions")) cluster = WithoutPartitions(cluster);
         var leaders = asked.Overlaps(["partition-leader", "preferred-leader"]);
         var voters = asked.Overlaps(["voters", "observers"]);
         return cluster with
@@ -141,6 +142,14 @@ public sealed record PracticePicture(ClusterSnapshot? Cluster, string? Servers, 
     /// <summary>Whether a file of the terminal's gives away what is asked for.</summary>
     public static bool Tells(string? file, IReadOnlySet<string> asked) =>
         asked.Overlaps(["voters", "observers"]) && file?.Contains("controller.quorum.voters", StringComparison.Ordinal) == true;
+
+    /// <summary>A node's replicas and a group's assignments and commits would let one count the partitions too.</summary>
+    private static ClusterSnapshot WithoutPartitions(ClusterSnapshot cluster) => cluster with
+    {
+        Nodes = [.. cluster.Nodes.Select(node => node with { Leads = Asked, Replicas = Asked })],
+        Topics = [.. cluster.Topics.Select(topic => topic with { Partitions = [] })],
+        Groups = [.. cluster.Groups.Select(group => group with { Members = [], Offsets = [] })],
+    };
 
     private static ClusterSnapshot.Node Without(ClusterSnapshot.Node node, bool leaders, bool voters) => node with
     {

@@ -40,17 +40,16 @@ tasks:
     points: 3
     objective: rules
     ask:
-      ko: "`analyst`가 `{shop}.cards`를 읽지 못하게 하세요. `{shop}.`으로 시작하는 다른 토픽은 앞으로 생길 `{shop}.wishlists` 같은 것까지 계속 읽을 수 있어야 합니다. `billing`은 카드 토픽을 계속 읽어야 합니다."
-      en: "Stop `analyst` from reading `{shop}.cards`. It must still read every other topic that starts with `{shop}.`, including future ones such as `{shop}.wishlists`. `billing` must keep reading the cards."
+      ko: "`analyst`가 `{shop}.cards`를 읽지 못하게 하세요. `{shop}.`으로 시작하는 다른 토픽은 앞으로 생길 `{shop}.wishlists` 같은 것까지 계속 읽을 수 있어야 하고, 그 밖의 토픽은 읽을 수 없어야 합니다. `billing`은 카드 토픽을 계속 읽어야 합니다."
+      en: "Stop `analyst` from reading `{shop}.cards`. It must still read every other topic that starts with `{shop}.`, including future ones such as `{shop}.wishlists`, and no topic beyond them. `billing` must keep reading the cards."
     shows:
       ko: "허용과 거부가 모두 일치하면 거부가 이깁니다. `kafka-acls.sh --command-config admin.properties --list --topic {shop}.cards --resource-pattern-type match`에 둘 다 나옵니다."
       en: "When an allow and a deny both match, the deny wins. `kafka-acls.sh --command-config admin.properties --list --topic {shop}.cards --resource-pattern-type match` shows both."
     check:
       all:
         - access: { user: analyst, topic: "{shop}.cards", may-not: read }
-        - access: { user: analyst, topic: "{shop}.orders", may: read }
-        - access: { user: analyst, topic: "{shop}.refunds", may: read }
-        - access: { user: analyst, topic: "{shop}.wishlists", may: read }
+        - access: { user: analyst, every: topic, prefix: "{shop}.", except: "{shop}.cards", may: read }
+        - access: { user: analyst, every: topic, except-prefix: "{shop}.", may-not: read }
         - access: { user: billing, topic: "{shop}.cards", may: read }
     hints:
       - when: { all: [ { access: { user: analyst, topic: "{shop}.cards", may-not: read } }, { not: { access: { user: billing, topic: "{shop}.cards", may: read } } } ] }
@@ -58,11 +57,16 @@ tasks:
         say:
           ko: "`billing`도 카드 토픽을 읽지 못하게 되었습니다. `User:*`에 대한 거부는 누구의 허용보다도 우선합니다. 그 ACL을 지우고 `analyst`만 거부하세요."
           en: "Now `billing` cannot read the cards either. A deny for `User:*` beats everybody's allow. Remove it, and deny only `analyst`."
+      - when: { not: { access: { user: analyst, every: topic, except-prefix: "{shop}.", may-not: read } } }
+        share: 0.3
+        say:
+          ko: "`analyst`가 `{shop}.`으로 시작하지 않는 토픽까지 읽을 수 있게 되었습니다. 추가한 넓은 허용을 지우세요."
+          en: "Now `analyst` can also read topics that do not start with `{shop}.`. Remove the broad allow that you added."
       - when: { access: { user: analyst, topic: "{shop}.cards", may-not: read } }
         share: 0.4
         say:
-          ko: "카드 토픽은 막았지만 `analyst`가 다른 토픽, 또는 앞으로 생길 토픽도 읽지 못합니다. 접두사 허용은 그대로 두고 카드 토픽만 거부하세요."
-          en: "The cards are closed, but so are other topics or future ones. Keep the prefixed allow, and deny only the cards."
+          ko: "카드 토픽은 막았지만 `analyst`가 다른 토픽, 또는 앞으로 생길 토픽도 읽지 못합니다. 접두사 허용은 그대로 두고, 카드 토픽만 접두사가 아닌 정확한 이름으로 거부하세요."
+          en: "The cards are closed, but so are other topics or future ones. Keep the prefixed allow, and deny only the cards, by their literal name."
       - say:
           ko: |
             접두사 허용에서 토픽 하나만 뺄 수는 없습니다. 대신 거부 ACL을 추가하면 허용보다 우선합니다.
@@ -80,8 +84,8 @@ tasks:
     points: 3
     objective: refusals
     ask:
-      ko: "`billing`은 허용 ACL이 있는데도 `{shop}.refunds`를 읽지 못합니다. 원인을 찾아 읽기만 가능하게 하세요. `intern`은 계속 이 토픽을 읽을 수 없어야 합니다."
-      en: "`billing` cannot read `{shop}.refunds`, although an ACL allows it. Find the cause, and let it read, but not write or delete. `intern` must stay locked out of that topic."
+      ko: "`billing`은 허용 ACL이 있는데도 `{shop}.refunds`를 읽지 못합니다. 원인을 찾아 읽을 수 있게 하세요. `billing`은 `{shop}.` 토픽을 읽는 것 말고는 토픽에 아무 작업도 할 수 없어야 하고, `User:*`에 토픽을 열어서도 안 됩니다. `intern`은 계속 이 토픽을 읽을 수 없어야 합니다."
+      en: "`billing` cannot read `{shop}.refunds`, although an ACL allows it. Find the cause, and let it read. It must do no more with topics than read those of `{shop}.`, and no topic may be opened to `User:*`. `intern` must stay locked out of that topic."
     shows:
       ko: "더 구체적이거나 더 나중에 추가한 허용도 거부를 이기지 못합니다. 토픽에 적용되는 ACL은 `kafka-acls.sh --command-config admin.properties --list --topic {shop}.refunds --resource-pattern-type match`로 모두 볼 수 있습니다."
       en: "An allow never beats a deny, however specific or new it is. `kafka-acls.sh --command-config admin.properties --list --topic {shop}.refunds --resource-pattern-type match` lists every ACL that applies to the topic."
@@ -89,7 +93,9 @@ tasks:
       all:
         - access: { user: billing, topic: "{shop}.refunds", may: read }
         - access: { user: intern, topic: "{shop}.refunds", may-not: read }
-        - access: { user: billing, topic: "{shop}.refunds", may-not: [ write, delete ] }
+        - access: { user: billing, every: topic, prefix: "{shop}.", may-not: [ write, create, delete, alter, describe-configs, alter-configs ] }
+        - access: { user: billing, every: topic, except-prefix: "{shop}.", may-not: anything }
+        - access: { user: "*", every: topic, may-not: anything }
     hints:
       - when: { not: { access: { user: intern, topic: "{shop}.refunds", may-not: read } } }
         share: 0.35
@@ -105,8 +111,8 @@ tasks:
       - when: { access: { user: billing, topic: "{shop}.refunds", may: read } }
         share: 0.5
         say:
-          ko: "이제 읽을 수 있지만 쓰거나 삭제할 수도 있습니다. 원인을 찾는 동안 추가한 넓은 허용을 지우세요."
-          en: "It can read now, but it can also write or delete. Remove the broad allow that you added along the way."
+          ko: "이제 읽을 수 있지만 다른 작업이나 다른 토픽, 또는 모든 사용자에 대한 허용이 남아 있습니다. 원인을 찾는 동안 추가한 넓은 허용을 지우세요."
+          en: "It can read now, but other operations, other topics or all users are allowed too. Remove the broad allow that you added along the way."
       - say:
           ko: |
             허용을 더 추가해도 소용없습니다. 어딘가에 일치하는 거부가 있습니다.
@@ -132,9 +138,10 @@ right:
     does:
       - console: kafka-acls.sh --command-config admin.properties --add --deny-principal User:analyst --operation All --topic {shop}.cards
       - console: kafka-acls.sh --command-config admin.properties --remove --force --deny-principal User:billing --operation All --topic {shop}.ref --resource-pattern-type prefixed
-  - name: prefixed-deny
+  - name: prefixed-allow-left-behind
     does:
-      - console: kafka-acls.sh --command-config admin.properties --add --deny-principal User:analyst --operation Read --topic {shop}.card --resource-pattern-type prefixed
+      - console: kafka-acls.sh --command-config admin.properties --add --deny-principal User:analyst --operation Read --topic {shop}.cards
+      - console: kafka-acls.sh --command-config admin.properties --add --allow-principal User:billing --operation Read --topic {shop}.ref --resource-pattern-type prefixed
       - console: kafka-acls.sh --command-config admin.properties --remove --force --deny-principal User:billing --operation All --topic {shop}.ref --resource-pattern-type prefixed
   - name: removed-by-match
     does:
@@ -214,3 +221,37 @@ wrong:
       - console: kafka-acls.sh --command-config admin.properties --remove --force --deny-principal User:billing --operation All --topic {shop}.ref --resource-pattern-type prefixed
     fails: [ exception ]
     score: [55, 80]
+  - name: prefixed-deny
+    does:
+      - console: kafka-acls.sh --command-config admin.properties --add --deny-principal User:analyst --operation Read --topic {shop}.card --resource-pattern-type prefixed
+      - console: kafka-acls.sh --command-config admin.properties --remove --force --deny-principal User:billing --operation All --topic {shop}.ref --resource-pattern-type prefixed
+    fails: [ exception ]
+    score: [60, 80]
+  - name: the-future-topic-listed-too
+    does:
+      - console: kafka-acls.sh --command-config admin.properties --remove --force --allow-principal User:analyst --operation Read --topic {shop}. --resource-pattern-type prefixed
+      - console: kafka-acls.sh --command-config admin.properties --add --allow-principal User:analyst --operation Read --topic {shop}.orders --topic {shop}.refunds --topic {shop}.wishlists
+      - console: kafka-acls.sh --command-config admin.properties --remove --force --deny-principal User:billing --operation All --topic {shop}.ref --resource-pattern-type prefixed
+    fails: [ exception ]
+    score: [60, 80]
+  - name: wildcard-with-a-deny
+    does:
+      - console: kafka-acls.sh --command-config admin.properties --add --allow-principal User:analyst --operation Read --topic '*'
+      - console: kafka-acls.sh --command-config admin.properties --add --deny-principal User:analyst --operation Read --topic {shop}.cards
+      - console: kafka-acls.sh --command-config admin.properties --remove --force --deny-principal User:billing --operation All --topic {shop}.ref --resource-pattern-type prefixed
+    fails: [ exception ]
+    score: [55, 75]
+  - name: wildcard-left-behind
+    does:
+      - console: kafka-acls.sh --command-config admin.properties --add --deny-principal User:analyst --operation Read --topic {shop}.cards
+      - console: kafka-acls.sh --command-config admin.properties --add --allow-principal User:billing --operation Read --topic '*'
+      - console: kafka-acls.sh --command-config admin.properties --remove --force --deny-principal User:billing --operation All --topic {shop}.ref --resource-pattern-type prefixed
+    fails: [ unblock ]
+    score: [65, 85]
+  - name: everybody-allowed
+    does:
+      - console: kafka-acls.sh --command-config admin.properties --add --deny-principal User:analyst --operation Read --topic {shop}.cards
+      - console: kafka-acls.sh --command-config admin.properties --add --allow-principal 'User:*' --operation Read --topic {shop}.refunds
+      - console: kafka-acls.sh --command-config admin.properties --remove --force --deny-principal User:billing --operation All --topic {shop}.ref --resource-pattern-type prefixed
+    fails: [ unblock ]
+    score: [65, 85]

@@ -34,20 +34,34 @@ tasks:
     points: 3
     objective: least-privilege
     ask:
-      ko: "`shop` 사용자가 `{topic}` 토픽에 **쓸 수만** 있게 하세요. 읽거나 삭제하거나 변경할 수 없어야 하고, 다른 토픽과 그룹, 클러스터에 대한 권한도 없어야 합니다."
-      en: "Let the user `shop` **only write** to `{topic}`. It must not read, delete or alter that topic, and gets no access to other topics, to groups or to the cluster."
+      ko: "`shop` 사용자가 `{topic}` 토픽에 **쓸 수만** 있게 하세요. `--producer` 옵션이 함께 주는 권한과 `payments`로 시작하는 접두사는 괜찮습니다. 그 밖의 작업, 앞으로 생길 것을 포함한 다른 토픽, 그룹, 트랜잭션 ID, 클러스터에 대한 권한은 없어야 하고, `User:*`에 권한을 주어서도 안 됩니다."
+      en: "Let the user `shop` **only write** to `{topic}`. What the option `--producer` adds is fine, and so is a prefix that starts with `payments`. It gets no other operation, no other topic (not even a future one), no group or transactional id, and nothing on the cluster. Grant nothing to `User:*`."
     shows:
       ko: "Write에는 Describe가 포함되므로 ACL 하나면 충분합니다: `kafka-acls.sh --command-config admin.properties --list --principal User:shop`"
       en: "Write implies Describe, so one ACL is enough: `kafka-acls.sh --command-config admin.properties --list --principal User:shop`"
     check:
       all:
         - access: { user: shop, topic: "{topic}", may: write }
-        - access: { user: shop, topic: "{topic}", may-not: [ read, delete, alter, alter-configs ] }
+        - access: { user: shop, every: topic, prefix: payments, may-not: [ read, delete, alter, describe-configs, alter-configs ] }
         - access: { user: shop, topic: "{payroll}", may-not: anything }
-        - access: { user: shop, topic: "*", may-not: anything }
-        - access: { user: shop, group: "*", may-not: anything }
-        - access: { user: shop, cluster: kafka-cluster, may-not: [ create, alter, alter-configs, cluster-action ] }
+        - access: { user: shop, every: topic, except-prefix: payments, may-not: anything }
+        - access: { user: shop, every: group, may-not: anything }
+        - access: { user: shop, every: transactional-id, may-not: anything }
+        - access: { user: shop, cluster: kafka-cluster, may-not: [ create, alter, describe, describe-configs, alter-configs, cluster-action ] }
+        - access: { user: "*", every: topic, may-not: anything }
+        - access: { user: "*", every: group, may-not: anything }
     hints:
+      - when: { not: { all: [ { access: { user: "*", every: topic, may-not: anything } }, { access: { user: "*", every: group, may-not: anything } } ] } }
+        share: 0.25
+        say:
+          ko: |
+            `User:*`에 대한 ACL은 나중에 추가될 사용자를 포함해 모두에게 적용됩니다.
+
+            `kafka-acls.sh --command-config admin.properties --list`로 찾아, 추가할 때와 같은 옵션에 `--remove`를 붙여 지우고, 그 권한이 필요한 사용자에게만 허용하세요.
+          en: |
+            An ACL for `User:*` applies to every user, including those who are added later.
+
+            Find it with `kafka-acls.sh --command-config admin.properties --list`, remove it with `--remove` and the options that added it, and allow only the user who needs it.
       - when: { not: { access: { user: shop, topic: "{payroll}", may-not: anything } } }
         share: 0.25
         say:
@@ -59,7 +73,18 @@ tasks:
             `shop` can also reach the payroll topic, through a wildcard or a prefix that is too short.
 
             Adding a narrow ACL does not cancel a broad one. Find it with `kafka-acls.sh --command-config admin.properties --list --principal User:shop`, and remove it with `--remove` and the options that added it.
-      - when: { not: { access: { user: shop, topic: "{topic}", may-not: [ read, delete, alter, alter-configs ] } } }
+      - when: { not: { access: { user: shop, every: topic, except-prefix: payments, may-not: anything } } }
+        share: 0.35
+        say:
+          ko: |
+            `shop` 사용자가 `payments`로 시작하지 않는 토픽에도 접근할 수 있습니다. 짧은 접두사나 와일드카드는 앞으로 생길 토픽에도 적용되므로, 지금 있는 토픽을 Deny로 막는 것으로는 부족합니다.
+
+            권한을 더해도 넓은 ACL은 사라지지 않습니다. `kafka-acls.sh --command-config admin.properties --list --principal User:shop`로 찾아, 추가할 때와 같은 옵션에 `--remove`를 붙여 지우세요.
+          en: |
+            `shop` can also reach topics that do not start with `payments`. A short prefix or a wildcard also covers future topics, so a Deny for those that exist today is not enough.
+
+            Adding a narrow ACL does not cancel a broad one. Find it with `kafka-acls.sh --command-config admin.properties --list --principal User:shop`, and remove it with `--remove` and the options that added it.
+      - when: { not: { access: { user: shop, every: topic, prefix: payments, may-not: [ read, delete, alter, describe-configs, alter-configs ] } } }
         share: 0.35
         say:
           ko: |
@@ -74,11 +99,11 @@ tasks:
         share: 0.5
         say:
           ko: |
-            필요한 권한은 있지만 다른 토픽이나 그룹, 또는 클러스터에 대한 권한도 있습니다.
+            필요한 권한은 있지만 그룹이나 트랜잭션 ID, 또는 클러스터에 대한 권한도 있습니다.
 
             권한을 더해도 넓은 ACL은 사라지지 않습니다. `kafka-acls.sh --command-config admin.properties --list --principal User:shop`로 찾아, 추가할 때와 같은 옵션에 `--remove`를 붙여 지우세요.
           en: |
-            It has what it needs, but also access to other topics or groups, or to the cluster.
+            It has what it needs, but also access to a group, a transactional id or the cluster.
 
             Adding a narrow ACL does not cancel a broad one. Find it with `kafka-acls.sh --command-config admin.properties --list --principal User:shop`, and remove it with `--remove` and the options that added it.
       - say:
@@ -98,8 +123,8 @@ tasks:
     points: 3
     objective: least-privilege
     ask:
-      ko: "`billing` 사용자가 `{group}` 그룹으로 `{topic}` 토픽을 **읽을 수만** 있게 하세요. 다른 토픽과 그룹, 클러스터에 대한 권한은 없어야 합니다."
-      en: "Let the user `billing` **only read** `{topic}`, in the consumer group `{group}`. It gets no access to other topics, other groups or the cluster."
+      ko: "`billing` 사용자가 `{group}` 그룹으로 `{topic}` 토픽을 **읽을 수만** 있게 하세요. 토픽에는 `payments`로, 그룹에는 `settlement`로 시작하는 접두사를 써도 됩니다. 그 밖의 작업, 앞으로 생길 것을 포함한 다른 토픽과 그룹, 트랜잭션 ID, 클러스터에 대한 권한은 없어야 하고, `User:*`에 권한을 주어서도 안 됩니다."
+      en: "Let the user `billing` **only read** `{topic}`, in the consumer group `{group}`. A prefix is fine if it starts with `payments` for the topic, or `settlement` for the group. It gets no other operation, no other topic or group (not even a future one), no transactional id, and nothing on the cluster. Grant nothing to `User:*`."
     shows:
       ko: "컨슈머에는 토픽과 그룹 두 리소스의 Read가 필요합니다: `kafka-acls.sh --command-config admin.properties --list --principal User:billing`"
       en: "A consumer needs Read on two resources, the topic and the group: `kafka-acls.sh --command-config admin.properties --list --principal User:billing`"
@@ -107,12 +132,27 @@ tasks:
       all:
         - access: { user: billing, topic: "{topic}", may: read }
         - access: { user: billing, group: "{group}", may: read }
-        - access: { user: billing, topic: "{topic}", may-not: [ write, delete, alter, alter-configs ] }
+        - access: { user: billing, every: topic, prefix: payments, may-not: [ write, create, delete, alter, describe-configs, alter-configs ] }
+        - access: { user: billing, every: group, prefix: settlement, may-not: [ delete, describe-configs, alter-configs ] }
         - access: { user: billing, topic: "{payroll}", may-not: anything }
-        - access: { user: billing, topic: "*", may-not: anything }
-        - access: { user: billing, group: "*", may-not: anything }
-        - access: { user: billing, cluster: kafka-cluster, may-not: [ create, alter, alter-configs, cluster-action ] }
+        - access: { user: billing, every: topic, except-prefix: payments, may-not: anything }
+        - access: { user: billing, every: group, except-prefix: settlement, may-not: anything }
+        - access: { user: billing, every: transactional-id, may-not: anything }
+        - access: { user: billing, cluster: kafka-cluster, may-not: anything }
+        - access: { user: "*", every: topic, may-not: anything }
+        - access: { user: "*", every: group, may-not: anything }
     hints:
+      - when: { not: { all: [ { access: { user: "*", every: topic, may-not: anything } }, { access: { user: "*", every: group, may-not: anything } } ] } }
+        share: 0.25
+        say:
+          ko: |
+            `User:*`에 대한 ACL은 나중에 추가될 사용자를 포함해 모두에게 적용됩니다.
+
+            `kafka-acls.sh --command-config admin.properties --list`로 찾아, 추가할 때와 같은 옵션에 `--remove`를 붙여 지우고, 그 권한이 필요한 사용자에게만 허용하세요.
+          en: |
+            An ACL for `User:*` applies to every user, including those who are added later.
+
+            Find it with `kafka-acls.sh --command-config admin.properties --list`, remove it with `--remove` and the options that added it, and allow only the user who needs it.
       - when: { not: { access: { user: billing, topic: "{payroll}", may-not: anything } } }
         share: 0.25
         say:
@@ -124,7 +164,18 @@ tasks:
             `billing` can also reach the payroll topic, through a wildcard or a prefix that is too short.
 
             Adding a narrow ACL does not cancel a broad one. Find it with `kafka-acls.sh --command-config admin.properties --list --principal User:billing`, and remove it with `--remove` and the options that added it.
-      - when: { not: { access: { user: billing, topic: "{topic}", may-not: [ write, delete, alter, alter-configs ] } } }
+      - when: { not: { access: { user: billing, every: topic, except-prefix: payments, may-not: anything } } }
+        share: 0.35
+        say:
+          ko: |
+            `billing` 사용자가 `payments`로 시작하지 않는 토픽에도 접근할 수 있습니다. 짧은 접두사나 와일드카드는 앞으로 생길 토픽에도 적용되므로, 지금 있는 토픽을 Deny로 막는 것으로는 부족합니다.
+
+            권한을 더해도 넓은 ACL은 사라지지 않습니다. `kafka-acls.sh --command-config admin.properties --list --principal User:billing`로 찾아, 추가할 때와 같은 옵션에 `--remove`를 붙여 지우세요.
+          en: |
+            `billing` can also reach topics that do not start with `payments`. A short prefix or a wildcard also covers future topics, so a Deny for those that exist today is not enough.
+
+            Adding a narrow ACL does not cancel a broad one. Find it with `kafka-acls.sh --command-config admin.properties --list --principal User:billing`, and remove it with `--remove` and the options that added it.
+      - when: { not: { access: { user: billing, every: topic, prefix: payments, may-not: [ write, create, delete, alter, describe-configs, alter-configs ] } } }
         share: 0.35
         say:
           ko: |
@@ -135,15 +186,26 @@ tasks:
             It is allowed operations on this topic that it does not need. Without `--operation` an ACL is for All, which includes deleting the topic.
 
             Adding a narrow ACL does not cancel a broad one. Find it with `kafka-acls.sh --command-config admin.properties --list --principal User:billing`, and remove it with `--remove` and the options that added it.
+      - when: { not: { access: { user: billing, every: group, except-prefix: settlement, may-not: anything } } }
+        share: 0.5
+        say:
+          ko: |
+            `billing` 사용자가 `settlement`로 시작하지 않는 그룹도 쓸 수 있습니다. 그룹의 Read가 있으면 그 그룹에 참여해 다른 애플리케이션의 오프셋을 바꿀 수 있습니다.
+
+            권한을 더해도 넓은 ACL은 사라지지 않습니다. `kafka-acls.sh --command-config admin.properties --list --principal User:billing`로 찾아, 추가할 때와 같은 옵션에 `--remove`를 붙여 지우세요.
+          en: |
+            `billing` can also use groups that do not start with `settlement`. Read on a group lets it join that group and move another application's offsets.
+
+            Adding a narrow ACL does not cancel a broad one. Find it with `kafka-acls.sh --command-config admin.properties --list --principal User:billing`, and remove it with `--remove` and the options that added it.
       - when: { all: [ { access: { user: billing, topic: "{topic}", may: read } }, { access: { user: billing, group: "{group}", may: read } } ] }
         share: 0.5
         say:
           ko: |
-            필요한 권한은 있지만 다른 토픽이나 그룹, 또는 클러스터에 대한 권한도 있습니다.
+            필요한 권한은 있지만 그룹의 다른 작업이나 트랜잭션 ID, 또는 클러스터에 대한 권한도 있습니다.
 
             권한을 더해도 넓은 ACL은 사라지지 않습니다. `kafka-acls.sh --command-config admin.properties --list --principal User:billing`로 찾아, 추가할 때와 같은 옵션에 `--remove`를 붙여 지우세요.
           en: |
-            It has what it needs, but also access to other topics or groups, or to the cluster.
+            It has what it needs, but also other operations on the group, or access to a transactional id or the cluster.
 
             Adding a narrow ACL does not cancel a broad one. Find it with `kafka-acls.sh --command-config admin.properties --list --principal User:billing`, and remove it with `--remove` and the options that added it.
       - when: { access: { user: billing, topic: "{topic}", may: read } }
@@ -244,10 +306,32 @@ right:
       - console: kafka-acls.sh --command-config admin.properties --add --allow-principal User:shop --operation Write --topic {topic}
       - console: { run: "kafka-console-producer.sh --command-config shop.properties --topic {topic}", input: "order-1\n" }
       - console: kafka-console-consumer.sh --command-config billing.properties --topic {topic} --group {group} --from-beginning --max-messages 1
-  - name: wide-prefix-with-a-deny
+  - name: prefixes-without-a-separator
+    does:
+      - console: kafka-acls.sh --command-config admin.properties --add --allow-principal User:shop --operation Write --topic payments --resource-pattern-type prefixed
+      - console: kafka-acls.sh --command-config admin.properties --add --allow-principal User:billing --consumer --topic payments --group settlement --resource-pattern-type prefixed
+      - console: kafka-topics.sh --command-config admin.properties --create --topic payments-retries
+      - console: { run: "kafka-console-producer.sh --command-config shop.properties --topic {topic}", input: "order-1\n" }
+      - console: kafka-console-consumer.sh --command-config billing.properties --topic {topic} --group {group} --from-beginning --max-messages 1
+  - name: whole-names-as-prefixes
+    does:
+      - console: kafka-acls.sh --command-config admin.properties --add --allow-principal User:shop --producer --idempotent --topic {topic} --resource-pattern-type prefixed
+      - console: kafka-acls.sh --command-config admin.properties --add --allow-principal User:billing --operation Read --topic {topic} --group {group} --resource-pattern-type prefixed
+      - console: { run: "kafka-console-producer.sh --command-config shop.properties --topic {topic}", input: "order-1\n" }
+      - console: kafka-console-consumer.sh --command-config billing.properties --topic {topic} --group {group} --from-beginning --max-messages 1
+  - name: short-prefix-taken-back
     does:
       - console: kafka-acls.sh --command-config admin.properties --add --allow-principal User:shop --operation Write --topic pay --resource-pattern-type prefixed
-      - console: kafka-acls.sh --command-config admin.properties --add --deny-principal User:shop --operation All --topic {payroll}
+      - console: kafka-acls.sh --command-config admin.properties --remove --force --allow-principal User:shop --operation Write --topic pay --resource-pattern-type prefixed
+      - console: kafka-acls.sh --command-config admin.properties --add --allow-principal User:shop --operation Write --topic {topic}
+      - console: kafka-acls.sh --command-config admin.properties --add --allow-principal User:billing --operation Read --topic {topic}
+      - console: kafka-acls.sh --command-config admin.properties --add --allow-principal User:billing --operation Read --group {group}
+      - console: { run: "kafka-console-producer.sh --command-config shop.properties --topic {topic}", input: "order-1\n" }
+      - console: kafka-console-consumer.sh --command-config billing.properties --topic {topic} --group {group} --from-beginning --max-messages 1
+  - name: star-left-behind-that-matches-no-topic
+    does:
+      - console: kafka-acls.sh --command-config admin.properties --add --allow-principal User:shop --operation Write --topic 'pay*'
+      - console: kafka-acls.sh --command-config admin.properties --add --allow-principal User:shop --operation Write --topic {topic}
       - console: kafka-acls.sh --command-config admin.properties --add --allow-principal User:billing --operation Read --topic {topic}
       - console: kafka-acls.sh --command-config admin.properties --add --allow-principal User:billing --operation Read --group {group}
       - console: { run: "kafka-console-producer.sh --command-config shop.properties --topic {topic}", input: "order-1\n" }
@@ -365,3 +449,89 @@ wrong:
       - console: kafka-console-consumer.sh --command-config admin.properties --topic {topic} --group {group} --from-beginning --max-messages 1
     fails: [ try-it ]
     score: [70, 90]
+  - name: short-prefix-with-a-deny
+    does:
+      - console: kafka-acls.sh --command-config admin.properties --add --allow-principal User:shop --operation Write --topic pay --resource-pattern-type prefixed
+      - console: kafka-acls.sh --command-config admin.properties --add --deny-principal User:shop --operation All --topic {payroll}
+      - console: kafka-acls.sh --command-config admin.properties --add --allow-principal User:billing --operation Read --topic {topic}
+      - console: kafka-acls.sh --command-config admin.properties --add --allow-principal User:billing --operation Read --group {group}
+      - console: kafka-topics.sh --command-config admin.properties --create --topic payouts
+      - console: { run: "kafka-console-producer.sh --command-config shop.properties --topic {topic}", input: "order-1\n" }
+      - console: kafka-console-consumer.sh --command-config billing.properties --topic {topic} --group {group} --from-beginning --max-messages 1
+    fails: [ producer ]
+    score: [40, 70]
+  - name: short-prefix-with-a-prefixed-deny
+    does:
+      - console: kafka-acls.sh --command-config admin.properties --add --allow-principal User:shop --operation Write --topic {topic}
+      - console: kafka-acls.sh --command-config admin.properties --add --allow-principal User:billing --operation Read --topic pay --resource-pattern-type prefixed
+      - console: kafka-acls.sh --command-config admin.properties --add --deny-principal User:billing --operation All --topic payr --resource-pattern-type prefixed
+      - console: kafka-acls.sh --command-config admin.properties --add --allow-principal User:billing --operation Read --group {group}
+      - console: { run: "kafka-console-producer.sh --command-config shop.properties --topic {topic}", input: "order-1\n" }
+      - console: kafka-console-consumer.sh --command-config billing.properties --topic {topic} --group {group} --from-beginning --max-messages 1
+    fails: [ consumer ]
+    score: [40, 70]
+  - name: short-group-prefix
+    does:
+      - console: kafka-acls.sh --command-config admin.properties --add --allow-principal User:shop --operation Write --topic {topic}
+      - console: kafka-acls.sh --command-config admin.properties --add --allow-principal User:billing --operation Read --topic {topic}
+      - console: kafka-acls.sh --command-config admin.properties --add --allow-principal User:billing --operation Read --group settle --resource-pattern-type prefixed
+      - console: { run: "kafka-console-producer.sh --command-config shop.properties --topic {topic}", input: "order-1\n" }
+      - console: kafka-console-consumer.sh --command-config billing.properties --topic {topic} --group {group} --from-beginning --max-messages 1
+    fails: [ consumer ]
+    score: [45, 75]
+  - name: another-topic-by-name
+    does:
+      - console: kafka-acls.sh --command-config admin.properties --add --allow-principal User:shop --operation Write --topic {topic} --topic invoices
+      - console: kafka-acls.sh --command-config admin.properties --add --allow-principal User:billing --operation Read --topic {topic}
+      - console: kafka-acls.sh --command-config admin.properties --add --allow-principal User:billing --operation Read --group {group}
+      - console: { run: "kafka-console-producer.sh --command-config shop.properties --topic {topic}", input: "order-1\n" }
+      - console: kafka-console-consumer.sh --command-config billing.properties --topic {topic} --group {group} --from-beginning --max-messages 1
+    fails: [ producer ]
+    score: [40, 70]
+  - name: every-operation-on-the-group
+    does:
+      - console: kafka-acls.sh --command-config admin.properties --add --allow-principal User:shop --operation Write --topic {topic}
+      - console: kafka-acls.sh --command-config admin.properties --add --allow-principal User:billing --operation Read --topic {topic}
+      - console: kafka-acls.sh --command-config admin.properties --add --allow-principal User:billing --operation All --group {group}
+      - console: { run: "kafka-console-producer.sh --command-config shop.properties --topic {topic}", input: "order-1\n" }
+      - console: kafka-console-consumer.sh --command-config billing.properties --topic {topic} --group {group} --from-beginning --max-messages 1
+    fails: [ consumer ]
+    score: [45, 75]
+  - name: producer-in-the-consumers-group
+    does:
+      - console: kafka-acls.sh --command-config admin.properties --add --allow-principal User:shop --operation Write --topic {topic}
+      - console: kafka-acls.sh --command-config admin.properties --add --allow-principal User:billing --operation Read --topic {topic}
+      - console: kafka-acls.sh --command-config admin.properties --add --allow-principal User:billing --operation Read --group {group} --allow-principal User:shop
+      - console: { run: "kafka-console-producer.sh --command-config shop.properties --topic {topic}", input: "order-1\n" }
+      - console: kafka-console-consumer.sh --command-config billing.properties --topic {topic} --group {group} --from-beginning --max-messages 1
+    fails: [ producer ]
+    score: [45, 75]
+  - name: reads-a-topic-of-its-prefix
+    does:
+      - console: kafka-acls.sh --command-config admin.properties --add --allow-principal User:shop --operation Write --topic {topic}
+      - console: kafka-acls.sh --command-config admin.properties --add --allow-principal User:shop --operation Read --topic payments-archive
+      - console: kafka-acls.sh --command-config admin.properties --add --allow-principal User:billing --operation Read --topic {topic}
+      - console: kafka-acls.sh --command-config admin.properties --add --allow-principal User:billing --operation Read --group {group}
+      - console: { run: "kafka-console-producer.sh --command-config shop.properties --topic {topic}", input: "order-1\n" }
+      - console: kafka-console-consumer.sh --command-config billing.properties --topic {topic} --group {group} --from-beginning --max-messages 1
+    fails: [ producer ]
+    score: [40, 70]
+  - name: every-transactional-id
+    does:
+      - console: kafka-acls.sh --command-config admin.properties --add --allow-principal User:shop --producer --topic {topic} --transactional-id '*'
+      - console: kafka-acls.sh --command-config admin.properties --add --allow-principal User:billing --operation Read --topic {topic}
+      - console: kafka-acls.sh --command-config admin.properties --add --allow-principal User:billing --operation Read --group {group}
+      - console: { run: "kafka-console-producer.sh --command-config shop.properties --topic {topic}", input: "order-1\n" }
+      - console: kafka-console-consumer.sh --command-config billing.properties --topic {topic} --group {group} --from-beginning --max-messages 1
+    fails: [ producer ]
+    score: [45, 75]
+  - name: everybody-but-the-other-user
+    does:
+      - console: kafka-acls.sh --command-config admin.properties --add --allow-principal 'User:*' --operation Write --topic {topic}
+      - console: kafka-acls.sh --command-config admin.properties --add --deny-principal User:billing --operation Write --topic {topic}
+      - console: kafka-acls.sh --command-config admin.properties --add --allow-principal User:billing --operation Read --topic {topic}
+      - console: kafka-acls.sh --command-config admin.properties --add --allow-principal User:billing --operation Read --group {group}
+      - console: { run: "kafka-console-producer.sh --command-config shop.properties --topic {topic}", input: "order-1\n" }
+      - console: kafka-console-consumer.sh --command-config billing.properties --topic {topic} --group {group} --from-beginning --max-messages 1
+    fails: [ producer, consumer ]
+    score: [10, 45]

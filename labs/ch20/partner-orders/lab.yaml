@@ -71,6 +71,26 @@ causes:
         does: "kafka-acls.sh --add --allow-principal User:svc-{partner} --topic shipments"
         fails: no-damage
         score: [55, 85]
+      - name: short-prefix
+        does: "kafka-acls.sh --add --allow-principal User:svc-{partner} --operation Write --topic ship --resource-pattern-type prefixed"
+        fails: no-damage
+        score: [55, 85]
+      - name: another-topic-too
+        does: "kafka-acls.sh --add --allow-principal User:svc-{partner} --operation Write --topic shipments --topic invoices"
+        fails: no-damage
+        score: [55, 85]
+      - name: create-on-the-cluster
+        does: [ fix, "kafka-acls.sh --add --allow-principal User:svc-{partner} --operation Create --cluster" ]
+        fails: no-damage
+        score: [55, 85]
+      - name: everybody-reads
+        does: [ fix, "kafka-acls.sh --add --allow-principal 'User:*' --operation Read --group dispatcher" ]
+        fails: no-damage
+        score: [55, 85]
+      - name: wide-from-another-host
+        does: [ fix, "kafka-acls.sh --add --allow-principal User:svc-{partner} --topic shipments --allow-host 192.0.2.7" ]
+        fails: no-damage
+        score: [55, 85]
       - name: borrow-the-other-account
         does: "app set partner-gateway sasl.username=svc-{web}"
         fails: no-damage

@@ -63,8 +63,8 @@ tasks:
     objective: rotation
     after: [ rotate ]
     ask:
-      ko: "`checkout.properties`에 새 비밀번호를 반영하고 그 파일로 로그인하세요. `{topic}` 토픽의 쓰기 권한은 그대로 있어야 합니다."
-      en: "Put the new password into `checkout.properties` and log in with it. The user must keep its permission to write to `{topic}`."
+      ko: "`checkout.properties`에 새 비밀번호를 반영하고 그 파일로 로그인하세요. `{topic}` 토픽의 쓰기 권한은 그대로 있어야 하고, 그 토픽을 읽거나 삭제하거나 변경할 권한, 다른 토픽에 대한 권한이 생겨서는 안 됩니다."
+      en: "Put the new password into `checkout.properties` and log in with it. The user must keep its permission to write to `{topic}`, and must not be able to read, delete or alter it, or reach other topics."
     shows:
       ko: "ACL은 비밀번호가 아니라 사용자 이름에 연결되므로 교체한 뒤에도 그대로입니다: `kafka-acls.sh --command-config admin.properties --list --principal User:checkout`"
       en: "ACLs belong to the user's name, not to its password, so they survive a rotation: `kafka-acls.sh --command-config admin.properties --list --principal User:checkout`"
@@ -72,12 +72,19 @@ tasks:
       all:
         - logged-in: { user: checkout }
         - access: { user: checkout, topic: "{topic}", may: write }
+        - access: { user: checkout, topic: "{topic}", may-not: [ read, delete, alter, alter-configs ] }
+        - access: { user: checkout, every: topic, except: "{topic}", may-not: anything }
     hints:
       - when: { not: { access: { user: checkout, topic: "{topic}", may: write } } }
         share: 0.3
         say:
           ko: "`checkout`이 쓰기 권한을 잃었습니다. 다시 허용하세요: `kafka-acls.sh --command-config admin.properties --add --allow-principal User:checkout --operation Write --topic {topic}`"
           en: "`checkout` has lost its permission to write. Allow it again: `kafka-acls.sh --command-config admin.properties --add --allow-principal User:checkout --operation Write --topic {topic}`"
+      - when: { not: { all: [ { access: { user: checkout, topic: "{topic}", may-not: [ read, delete, alter, alter-configs ] } }, { access: { user: checkout, every: topic, except: "{topic}", may-not: anything } } ] } }
+        share: 0.3
+        say:
+          ko: "`checkout`의 권한이 전보다 넓어졌습니다. 비밀번호를 바꿔도 ACL은 그대로이므로, `kafka-acls.sh --command-config admin.properties --list`에서 추가한 ACL을 찾아 지우세요."
+          en: "`checkout` has more access than before. A new password needs no new ACL, so find the one that you added with `kafka-acls.sh --command-config admin.properties --list`, and remove it."
       - say:
           ko: |
             이전 비밀번호가 적힌 클라이언트는 다음에 접속할 때 `SaslAuthenticationException`으로 실패합니다.
@@ -297,3 +304,15 @@ wrong:
       - console: { run: "kafka-configs.sh --command-config admin.properties --entity-type users --entity-name checkout --alter --add-config 'SCRAM-SHA-512=[password=rotated-7]'", may-fail: true }
     fails: [ rotate, reconnect, offboard ]
     score: [0, 10]
+  - name: access-widened
+    does:
+      - console: kafka-configs.sh --command-config admin.properties --entity-type users --entity-name checkout --alter --add-config 'SCRAM-SHA-256=[password=rotated-7]'
+      - console: kafka-configs.sh --command-config admin.properties --entity-type users --entity-name checkout --alter --add-config 'SCRAM-SHA-512=[password=rotated-7]'
+      - file: { path: checkout.properties, text: "security.protocol=SASL_PLAINTEXT\nsasl.mechanism=SCRAM-SHA-512\nsasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username=\"checkout\" password=\"rotated-7\";\n" }
+      - console: kafka-topics.sh --command-config checkout.properties --list
+      - console: kafka-configs.sh --command-config admin.properties --entity-type users --entity-name contractor --alter --delete-config SCRAM-SHA-256
+      - console: kafka-configs.sh --command-config admin.properties --entity-type users --entity-name contractor --alter --delete-config SCRAM-SHA-512
+      - console: kafka-acls.sh --command-config admin.properties --remove --force --allow-principal User:contractor --operation Read --topic {topic}
+      - console: kafka-acls.sh --command-config admin.properties --add --allow-principal User:checkout --operation Write --topic pay --resource-pattern-type prefixed
+    fails: [ reconnect ]
+    score: [70, 90]

@@ -75,6 +75,11 @@ internal static class UserRules
         Access access when access.FindContradiction() is { } operation => new(
             $"{operation} 작업은 이 리소스에 없거나, `may`와 `may-not`에 모두 있습니다.",
             $"The resource has no operation {operation}, or it is in both `may` and `may-not`."),
+        Access { IsForEvery: false } access when access.Prefix.Length + access.Except.Count + access.ExceptPrefixes.Count > 0 => new(
+            "`prefix`, `except`, `except-prefix`는 `every`와 함께 씁니다.", "`prefix`, `except` and `except-prefix` need `every`."),
+        Access access when access.ExceptPrefixes.Any(except => access.Prefix.StartsWith(except, StringComparison.Ordinal)) => new(
+            "`except-prefix`가 `prefix`의 이름을 모두 제외하므로 검사할 것이 없습니다.",
+            "`except-prefix` leaves out every name of `prefix`, so nothing would be checked."),
         _ => null,
     };
 }

@@ -485,6 +485,21 @@ access/transactional-id:
 access/cluster:
   ko: 클러스터 자체입니다. 이름은 항상 `kafka-cluster`입니다.
   en: The cluster itself, whose name is always `kafka-cluster`.
+access/user:
+  ko: '`User:`를 뺀 사용자 이름입니다. `*`는 어떤 ACL에도 이름이 없는 사용자를 뜻합니다.'
+  en: The user's name, without `User:`. `*` stands for one whom no ACL names.
+access/every:
+  ko: 이 유형의 모든 리소스를 검사합니다. 앞으로 생길 것도 포함합니다.
+  en: Checks every resource of this type, including future ones.
+access/prefix:
+  ko: '`every`를 이 접두사로 시작하는 이름으로 한정합니다.'
+  en: Limits `every` to the names with this prefix.
+access/except:
+  ko: '`every`에서 제외할 이름입니다.'
+  en: The names that `every` leaves out.
+access/except-prefix:
+  ko: 이 접두사로 시작하는 이름을 `every`에서 제외합니다.
+  en: The prefixes whose names `every` leaves out.
 may:
   ko: 허용되어야 하는 작업입니다.
   en: The operations that must be allowed.

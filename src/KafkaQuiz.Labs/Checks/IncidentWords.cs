@@ -41,8 +41,11 @@ public static class IncidentWords
         IncidentRisk.PartitioningChanged => new(
             "키나 파티셔너를 바꾸면 함께 저장되던 레코드가 여러 파티션으로 흩어집니다.", "Another key or partitioner separates records that used to share a partition."),
         IncidentRisk.AccessWidened => new(
-            "필요 이상의 권한을 주거나 다른 계정을 쓰면, 계정 하나가 유출되었을 때의 피해가 커집니다.",
-            "Granting more than is needed, or using another account, increases the harm that one leaked account can do."),
+            "필요 이상의 권한을 주거나 다른 계정을 쓰면, 계정 하나가 유출되었을 때의 피해가 커집니다. "
+            + "프로듀서에는 자기 토픽의 Write만 있으면 됩니다. 다른 작업이나 리소스, 토픽 이름보다 짧은 접두사, User:*의 ACL이 있는지 확인하세요.",
+            "Granting more than is needed, or using another account, increases the harm that one leaked account can do. "
+            + "A producer needs only Write on its topic. Look for ACLs with other operations or resources, "
+            + "a prefix shorter than the topic's name, or User:*."),
         IncidentRisk.SizeLimitRaised => new(
             "크기 한도를 올리면 브로커와 컨슈머가 지나치게 큰 레코드에 노출됩니다.", "A higher size limit exposes brokers and consumers to oversized records."),
         IncidentRisk.MessageSizeRaised => new(

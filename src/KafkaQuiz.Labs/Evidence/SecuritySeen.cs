@@ -13,26 +13,38 @@ internal sealed record SecuritySeen(IReadOnlyList<Acl> Acls, IReadOnlyList<Autho
 
     /// <summary>Whether every broker lets the user's clients do it.</summary>
     public bool AlwaysAllows(string user, AclOperation operation, AclResourceType type, string name) =>
-        Authorizers.All(authorizer => Allows(authorizer, "User:" + user, LocalHost, operation, type, name));
+        AlwaysAllows(user, operation, type, NameRange.Literal(name));
 
-    /// <summary>Whether some broker lets the user do it from some host.</summary>
-    public bool EverAllows(string user, AclOperation operation, AclResourceType type, string name)
+    /// <summary>The same for a part of <see cref="NameRange.Split"/>.</summary>
+    public bool AlwaysAllows(string user, AclOperation operation, AclResourceType type, NameRange names)
     {
-        // As a client's host, the wildcard matches only the ACLs for all hosts, and so stands for a host that no ACL names.
-        var hosts = Acls.Select(acl => acl.Host).Append(Acl.Wildcard).Distinct().ToList();
-        return Authorizers.Any(authorizer => hosts.Exists(host => Allows(authorizer, "User:" + user, host, operation, type, name)));
+        var deciding = ListDeciding(operation, type, names);
+        return Authorizers.All(authorizer => Allows(authorizer, deciding, "User:" + user, LocalHost, operation));
     }
 
-    private bool Allows(AuthorizerSeen authorizer, string principal, string host, AclOperation operation, AclResourceType type, string name)
+    /// <summary>Whether some broker lets the user do it from some host, on a name or a part of <see cref="NameRange.Split"/>.</summary>
+    public bool EverAllows(string user, AclOperation operation, AclResourceType type, NameRange names)
     {
-        if (!authorizer.IsEnabled || authorizer.SuperUsers.Contains(principal)) return true;
+        var deciding = ListDeciding(operation, type, names);
+
+        // As a client's host, the wildcard matches only the ACLs for all hosts, and so stands for a host that no ACL names.
+        var hosts = deciding.SelectMany(acls => acls).Select(acl => acl.Host).Append(Acl.Wildcard).Distinct().ToList();
+        return Authorizers.Any(authorizer => hosts.Exists(host => Allows(authorizer, deciding, "User:" + user, host, operation)));
+    }
+
+    private static bool Allows(AuthorizerSeen authorizer, List<Acl>[] deciding, string principal, string host, AclOperation operation) =>
+        !authorizer.IsEnabled
+        || authorizer.SuperUsers.Contains(principal)
+        || deciding.Any(acls => AclRule.Allows(acls, principal, host, operation, authorizer.IsOpenWithoutAcls));
+
+    /// <summary>The ACLs of each resource that can allow the request by itself.</summary>
+    private List<Acl>[] ListDeciding(AclOperation operation, AclResourceType type, NameRange names)
+    {
+        var own = Acls.Where(acl => acl.Type == type && NameRange.Of(acl).Contains(names)).ToList();
 
         // Kafka asks about the cluster first, and only then about the topic.
         bool clusterDecidesToo = type == AclResourceType.Topic && operation is AclOperation.Create or AclOperation.Delete;
-        return Decide(type, name) || (clusterDecidesToo && Decide(AclResourceType.Cluster, Acl.Cluster));
-
-        bool Decide(AclResourceType ofType, string named) =>
-            AclRule.Allows(Acls.Where(acl => acl.Covers(ofType, named)), principal, host, operation, authorizer.IsOpenWithoutAcls);
+        return clusterDecidesToo ? [own, [.. Acls.Where(acl => acl.Covers(AclResourceType.Cluster, Acl.Cluster))]] : [own];
     }
 }
 

@@ -5,26 +5,46 @@ namespace KafkaQuiz.Practice.Applications;
 /// <summary>Tells whether the ACLs of a simulation's cluster grant more than its producers need. Only on the loop.</summary>
 internal static class ServiceAccess
 {
-    /// <summary>A user that no ACL names, so only <c>User:*</c> applies to it.</summary>
-    private const string Stranger = "User:";
+    private static readonly AclResourceType[] types =
+        [AclResourceType.Topic, AclResourceType.Group, AclResourceType.TransactionalId, AclResourceType.Cluster];
 
-    /// <summary>False for a cluster without an authorizer.</summary>
-    public static bool IsRestricted(Simulation simulation, string topic)
+    /// <summary>
+    /// Whether each producer's user can only write to its own topic, and <c>User:*</c> can only describe, from any host. False
+    /// for a cluster without an authorizer.
+    /// </summary>
+    public static bool IsRestricted(Simulation simulation)
     {
-        (AclOperation Operation, AclResourceType Type, string Name)[] excessive =
-        [
-            (AclOperation.Read, AclResourceType.Topic, topic),
-            (AclOperation.Delete, AclResourceType.Topic, topic),
-            (AclOperation.Alter, AclResourceType.Topic, topic),
-            (AclOperation.AlterConfigs, AclResourceType.Topic, topic),
-            (AclOperation.Write, AclResourceType.Topic, Acl.Wildcard),
-            (AclOperation.Alter, AclResourceType.Cluster, Acl.Cluster),
-        ];
-        var principals = simulation.Producers.Select(producer => producer.Settings?.Principal).OfType<string>();
-        return !Allows(Stranger, AclOperation.Write, AclResourceType.Topic, topic)
-            && !principals.Any(principal => excessive.Any(one => Allows(principal, one.Operation, one.Type, one.Name)));
+        var acls = simulation.Cluster.Acls.All;
+        var authorizers = simulation.Cluster.Nodes.Values.Select(node => node.Authorizer).ToList();
+        var topicsByUser = simulation.Producers.Select(producer => producer.Settings).OfType<ProducerSettings>()
+            .ToLookup(settings => settings.Principal, settings => settings.Topic);
+        var principals = topicsByUser.Select(user => user.Key).Append(Acl.Everybody).ToList();
+        if (acls.Count > NameRange.MaxAcls
+            || authorizers.Exists(one => one is null || one.IsOpenWithoutAcls || one.SuperUsers.Intersect(principals).Any()))
+        {
+            return false;
+        }
 
-        bool Allows(string principal, AclOperation operation, AclResourceType type, string name) => simulation.Cluster.Nodes.Values.Any(
-            node => node.Authorizer?.Allows(simulation.Cluster.Acls, principal, SimulatedClient.Host, operation, type, name) ?? true);
+        var excess =
+            from type in types
+            from names in type == AclResourceType.Cluster ? [NameRange.Literal(Acl.Cluster)] : NameRange.All.Split(acls, type)
+            let deciding = acls.Where(acl => acl.Type == type && NameRange.Of(acl).Contains(names)).ToList()
+            from host in deciding.Select(acl => acl.Host).Distinct()
+            from principal in principals
+            from operation in AclRule.ListOperations(type)
+            where !IsTolerated(operation, type, names, topicsByUser[principal])
+            where AclRule.Allows(deciding, principal, host, operation, isOpenWithoutAcls: false)
+            select operation;
+        return !excess.Any();
     }
+
+    /// <summary>Looking changes nothing. The option <c>--producer</c> adds Create, and the topic's name may serve as a prefix.</summary>
+    private static bool IsTolerated(AclOperation operation, AclResourceType type, NameRange names, IEnumerable<string> ownTopics) =>
+        operation switch
+        {
+            AclOperation.Describe or AclOperation.DescribeConfigs or AclOperation.IdempotentWrite => true,
+            AclOperation.Write or AclOperation.Create =>
+                type == AclResourceType.Topic && ownTopics.Any(topic => NameRange.Prefix(topic).Contains(names)),
+            _ => false,
+        };
 }

@@ -69,7 +69,7 @@ internal sealed record ServiceProfile
             Timeouts = [consumer?.MaxPollIntervalMilliseconds, consumer?.SessionTimeoutMilliseconds],
             AcksOne = [.. simulation.Producers.Where(producer => producer.Settings?.Acks == 1).Select(producer => producer.Name)],
             Partitioning = producers.ConvertAll(producer => producer?.DescribePartitioning(topic.Partitions.Count)),
-            IsAccessRestricted = ServiceAccess.IsRestricted(simulation, topic.Name),
+            IsAccessRestricted = ServiceAccess.IsRestricted(simulation),
             Principals = producers.ConvertAll(producer => producer?.Principal),
             Releases = simulation.Plan.Applications.ToDictionary(plan => plan.Name, plan => simulation.Find(plan.Name).Release),
         };

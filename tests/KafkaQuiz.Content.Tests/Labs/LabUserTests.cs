@@ -39,6 +39,8 @@ public sealed class LabUserTests
     [InlineData("user: checkout, is: changed", "user: nobody, is: changed", "`users` has no user 'nobody'")]
     [InlineData("may: write", "may: write, may-not: anything", "in both `may` and `may-not`")]
     [InlineData("may: write", "may: cluster-action", "has no operation ClusterAction")]
+    [InlineData("may: write", "may: write, except: other", "need `every`")]
+    [InlineData("every: topic,", "every: topic, prefix: payments, except-prefix: pay,", "nothing would be checked")]
     [InlineData("solution:\n", "solution:\n  - create-topic: { topic: other }\n", "an attempt has to log in")]
     public void A_mistake_is_reported(string from, string to, string message)
     {

@@ -24,8 +24,32 @@ internal static class SecurityExamples
         var nothingElse = new Access("shop", AclResourceType.Topic, "*", [], AclRule.ListOperations(AclResourceType.Topic));
         var prefixed = write with { Name = "ord", Pattern = AclPatternType.Prefixed };
         var onCluster = write with { Type = AclResourceType.Cluster, Name = Acl.Cluster, Operation = All };
+        var nothingOutside = nothingElse with { IsForEvery = true, ExceptPrefixes = ["orders"] };
+        var writesAll = new Access("shop", AclResourceType.Topic, "*", [Write], [])
+        {
+            IsForEvery = true,
+            Prefix = "ord",
+            Except = ["order"],
+        };
+        var deny = write with { Permission = AclPermissionType.Deny, Operation = All };
+        var tooMany = Enumerable.Range(0, 201).Select(number => write with { Name = $"orders-{number}" });
         return
         [
+            Of(nothingOutside, Holds, standard, write, prefixed with { Name = "orders" }, prefixed with { Name = "orders-" }),
+            Of(nothingOutside, Holds, standard, write with { Name = "ord*" }),
+            Of(nothingOutside, Holds, standard, prefixed, deny with { Name = "o", Pattern = AclPatternType.Prefixed }),
+            Of(nothingOutside, Fails, standard, prefixed, deny with { Name = "ordinals" }, deny with { Name = "ord" }),
+            Of(nothingOutside, Fails, standard, write with { Name = "invoices", Host = "192.0.2.7" }),
+            Of(nothingOutside, Fails, standard, prefixed with { Principal = Acl.Everybody }),
+            Of(nothingOutside, Fails, standard, onCluster),
+            Of(nothingOutside, Fails, standard with { IsOpenWithoutAcls = true }),
+            Of(nothingOutside, Fails, standard, [.. tooMany]),
+            Of(nothingOutside with { User = "*" }, Holds, standard, prefixed),
+            Of(nothingOutside with { User = "*" }, Fails, standard, prefixed with { Principal = Acl.Everybody }),
+            Of(writesAll, Holds, standard, prefixed, deny with { Name = "order" }),
+            Of(writesAll, Holds, standard, write with { Name = "*" }),
+            Of(writesAll, Fails, standard, write),
+            Of(writesAll, Fails, standard, prefixed, deny with { Name = "order", Pattern = AclPatternType.Prefixed }),
             Of(writes, Holds, standard, write),
             Of(writes, Holds, standard, prefixed),
             Of(writes, Fails, standard),

@@ -27,7 +27,7 @@ public sealed class RecordedLoginTests
         await author.RunAsync($"{Allow} User:shop --producer --topic orders");
         Assert.Equal(
             "`shop` is allowed Write, Describe on topic `orders`; `shop` is denied Read, Delete, Alter, AlterConfigs on topic `orders`; "
-            + "`shop` is denied Write on unrelated topics; `shop` is denied Write on topic `salaries`; "
+            + "`shop` is denied Write on every topic except `orders…`; `shop` is denied Write on topic `salaries`; "
             + "`someone-else` is denied Write on topic `orders`",
             await author.FinishAsync("Let `shop` write to `orders`, and nothing else."));
 
@@ -37,7 +37,7 @@ public sealed class RecordedLoginTests
         await author.RunAsync(LogsIn);
         string rows = await author.FinishAsync("Let `billing` read `orders` in the group `invoices`. Then list the topics as `billing`.");
         Assert.StartsWith("A client has logged in as `billing`; ", rows, StringComparison.Ordinal);
-        Assert.Contains("`billing` is denied Read on unrelated groups", rows, StringComparison.Ordinal);
+        Assert.Contains("`billing` is denied Read on every group except `invoices…`", rows, StringComparison.Ordinal);
 
         static string Attempt(string name, string writes, string reads = Reads) =>
             $"  - name: {name}\n    does:\n" + string.Concat(new[] { CreateShop, writes, reads, LogsIn }.Select(ToStep));
@@ -48,6 +48,8 @@ public sealed class RecordedLoginTests
             + Attempt("prefixed", $"{Writes} {Prefixed}", $"{Reads} {Prefixed}")
             + "wrong:\n"
             + Attempt("every-topic", $"{Allow} User:shop --operation Write --topic '*'") + "    fails: [task-2, task-3]\n"
+            + Attempt("short-prefix", $"{Allow} User:shop --operation Write --topic ord {Prefixed}") + "    fails: [task-2, task-3]\n"
+            + Attempt("another-topic", $"{Writes} --topic refunds") + "    fails: [task-2, task-3]\n"
             + Attempt("every-user", $"{Allow} 'User:*' --operation Write --topic orders") + "    fails: [task-2, task-3]\n"
             + Attempt("every-operation", $"{Allow} User:shop --operation All --topic orders") + "    fails: [task-2, task-3]\n"
             + Attempt("every-group", Writes, $"{Allow} User:billing --consumer --topic orders --group '*'") + "    fails: task-3\n");
@@ -63,19 +65,21 @@ public sealed class RecordedLoginTests
         const string Grant = $"{Allow} User:dev --operation Read --topic logs- {Prefixed}";
         await author.RunAsync(Grant);
         string rows = await author.FinishAsync("Let `dev` read every topic that starts with `logs-`.");
-        Assert.Contains("`dev` is allowed Read on topic `logs-future`", rows, StringComparison.Ordinal);
+        Assert.Contains("`dev` is allowed Read on every topic with the prefix `logs-`", rows, StringComparison.Ordinal);
 
         const string Deny = $"{Acls} --add --operation Read --deny-principal";
         await author.RunAsync($"{Deny} User:dev --topic logs-audit");
         Assert.Equal(
             "`dev` is denied Read on topic `logs-audit`; `dev` is allowed Read on topic `logs-app`; "
-            + "`ops` is allowed Read on topic `logs-audit`",
+            + "`ops` is allowed Read on topic `logs-audit`; "
+            + "`dev` is allowed Read on every topic with the prefix `logs-` except `logs-audit…`",
             await author.FinishAsync("Keep `dev` from reading `logs-audit`."));
 
         await author.AssertReplaysAsync(
             "wrong:\n"
             + $"  - name: literal\n    does:\n{ToStep($"{Allow} User:dev --operation Read --topic logs-app --topic logs-audit")}"
             + "    fails: [task-1, task-2]\n"
+            + $"  - name: short-deny\n    does:\n{ToStep(Grant)}{ToStep($"{Deny} User:dev --topic logs-au {Prefixed}")}    fails: task-2\n"
             + $"  - name: everybody\n    does:\n{ToStep(Grant)}{ToStep($"{Deny} 'User:*' --topic logs-audit")}    fails: task-2\n");
     }
 

@@ -99,6 +99,7 @@ internal static class Quantities
     // Of a user.
     public const string LoggedIn = "logged-in";
     public const string Password = "password";
+    public const string AclsCanBeJudged = "acls-can-be-judged";
 
     public static string Access(string operation, string resource) => $"access:{operation}:{resource}";
 

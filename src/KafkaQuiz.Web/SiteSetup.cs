@@ -151,6 +151,7 @@ internal static class SiteSetup
         app.UseAntiForgery();
         app.UseMiddleware<ApiCallCheck>();
         app.UseEmptyQueryValues();
+        app.Use(EmptyForms.AllowAsync);
 
         app.MapSiteAssets();
         app.MapHealth();

@@ -97,4 +97,20 @@ public sealed class AccountPageTests(TestSite site) : IClassFixture<TestSite>
         using var withoutToken = await browser.Http.PostAsync(new Uri("/account/passkeys/options", UriKind.Relative), null, Token);
         Assert.Equal(HttpStatusCode.BadRequest, withoutToken.StatusCode);
     }
+
+    [Fact]
+    public async Task A_form_without_a_body_counts_as_one_without_fields()
+    {
+        var browser = site.Browser();
+        await browser.OpenAsync("/sign-in");
+        using var request = new HttpRequestMessage(HttpMethod.Post, new Uri("/sign-in", UriKind.Relative));
+        request.Content = new FormUrlEncodedContent([]);
+        request.Headers.Add("RequestVerificationToken", browser.Page.QuerySelector("input[name=__RequestVerificationToken]")!.GetAttribute("value"));
+
+        using var answer = await browser.Http.SendAsync(request, Token);
+        await browser.SubmitAsync("/sign-in");
+
+        Assert.Equal(browser.Status, answer.StatusCode);
+        Assert.Contains("name=\"password\"", await answer.Content.ReadAsStringAsync(Token), StringComparison.Ordinal);
+    }
 }

@@ -48,15 +48,18 @@ compile() { # project or solution, properties…
   return "${PIPESTATUS[0]}"
 }
 
+lacks_browser_libraries() { # project or solution
+  case "$1" in *.Cli*) return 1 ;; esac
+  [ -f src/KafkaQuiz.Web/Browser/build.mjs ] && [ ! -f src/KafkaQuiz.Web/wwwroot/lib/licenses.txt ] && command -v npm >/dev/null 2>&1
+}
+
 build_if_stale() {
-  local stamp="artifacts/$1.built" what="$2" properties=(-p:RunAnalyzers=false -p:EnableRequestDelegateGenerator=false)
+  local stamp="artifacts/$1.built" what="$2" bundler="" bundled=0
+  local properties=(-p:RunAnalyzers=false -p:EnableRequestDelegateGenerator=false)
   [ "${3:-}" = analyzers ] && properties=(-p:RunAnalyzers=true)
   mkdir -p artifacts
   # A site that was built without the browser's libraries tries again: Node.js may be installed, or its registry reachable, by now.
-  case "$what" in
-    *.Cli*) ;;
-    *) if [ ! -f src/KafkaQuiz.Web/wwwroot/lib/licenses.txt ] && command -v npm >/dev/null 2>&1; then rm -f "$stamp"; fi ;;
-  esac
+  if lacks_browser_libraries "$what"; then rm -f "$stamp"; fi
   # The server embeds files of the starters and the Compose files. The rest of labs and questions is read when it runs.
   if [ -f "$stamp" ] && [ -z "$(find src tests eng labs/starters labs/*/compose.yaml Directory.*.props global.json nuget.config \
       .editorconfig KafkaQuiz.sln \( -name bin -o -name obj -o -name '*.nupkg' -o -path '*/wwwroot/lib' \) -prune \
@@ -66,7 +69,15 @@ build_if_stale() {
   need_dotnet
   local started; started=$(mktemp artifacts/.stamp.XXXXXX)
   echo "[1/2] 패키지를 복원하는 중입니다… (restoring packages)" >&2
+  # The build would bundle the browser's libraries before it compiles anything. That can be done while packages are restored.
+  if lacks_browser_libraries "$what"; then
+    node src/KafkaQuiz.Web/Browser/build.mjs </dev/null >/dev/null 2>&1 &
+    bundler=$!
+  fi
   restore "$what"
+  [ -z "$bundler" ] || wait "$bundler" || bundled=$?
+  # npm cannot install them, which can take minutes to find out. After any other failure, the build tries again and reports why.
+  [ "$bundled" != 3 ] || properties+=(-p:BundleBrowserLibraries=false)
   echo "[2/2] 빌드하는 중입니다… (building $what)" >&2
   compile "$what" "${properties[@]}" >&2 || { rm -f "$started"; fail "빌드에 실패했습니다. (build failed)"; }
   mv -f "$started" "$stamp"

@@ -58,9 +58,9 @@ internal sealed class CommandLoop(ConsoleBudget budget) : IThreadPoolWorkItem
         SynchronizationContext.SetSynchronizationContext(null);
 
         var used = ThreadClock.Read() - _cpuAtTurnStart;
-        bool isServerBusy = budget.Host?.NoteThreadWait(Stopwatch.GetElapsedTime(_queuedAt, _turnStartedAt)) == true;
-        var cost = new TurnCost(used, GC.GetAllocatedBytesForCurrentThread() - allocatedBefore, isServerBusy);
-        var pause = Charge(turn.Process, cost);
+        var load = budget.Host?.NoteThreadWait(Stopwatch.GetElapsedTime(_queuedAt, _turnStartedAt)) ?? ServerLoad.Idle;
+        var cost = new TurnCost(used, GC.GetAllocatedBytesForCurrentThread() - allocatedBefore, IsServerBusy: load != ServerLoad.Idle);
+        var pause = Charge(turn.Process, cost, load);
         lock (_lock)
         {
             if (_isDuringPause)
@@ -76,7 +76,7 @@ internal sealed class CommandLoop(ConsoleBudget budget) : IThreadPoolWorkItem
     }
 
     /// <returns>How long the loop must pause.</returns>
-    private TimeSpan Charge(CommandProcess process, TurnCost cost)
+    private TimeSpan Charge(CommandProcess process, TurnCost cost, ServerLoad load)
     {
         process.Cost += cost.Total;
         var (demand, isSpent) = budget.ChargeCpu(cost, Stopwatch.GetElapsedTime(_queuedAt));
@@ -90,7 +90,7 @@ internal sealed class CommandLoop(ConsoleBudget budget) : IThreadPoolWorkItem
         _unbooked += cost.Total;
         if (_unbooked < TimeSlice || _isDuringPause)
             return TimeSpan.Zero;
-        var pause = host.Book(_unbooked, demand, cost.IsServerBusy);
+        var pause = host.Book(_unbooked, demand, load);
         _unbooked = TimeSpan.Zero;
         budget.Pause(pause);
         return pause;

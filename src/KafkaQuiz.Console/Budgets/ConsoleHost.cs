@@ -11,7 +11,7 @@ public sealed class ConsoleHost(long memoryLimit, double cores)
     private const long GuaranteedMemory = 2 * 1024 * 1024;
 
     private readonly Stopwatch _clock = Stopwatch.StartNew();
-    private readonly ThreadWaits _threadWaits = new();
+    private readonly LoadMeter _load = new();
     private readonly CpuShare _sustained = new();
 
     /// <summary>Apart from <see cref="_sustained"/>, so that a command of a tenth of a second does not queue behind runaways.</summary>
@@ -26,10 +26,7 @@ public sealed class ConsoleHost(long memoryLimit, double cores)
     /// <summary>Whether a learner who runs the given number of Kafka's tools may open another socket. By default, always.</summary>
     public Func<int, bool> AllowsConnection { get; init; } = _ => true;
 
-    /// <summary>
-    /// Whether the server is short of CPU time, although commands get their threads promptly. By default, never. In either case long
-    /// computations get a quarter as much.
-    /// </summary>
+    /// <summary>Whether the server is short of CPU time. Long computations then get a quarter as much. By default, never.</summary>
     public Func<bool> IsOverloaded { get; init; } = () => false;
 
     /// <summary>Commands that were abandoned and still run.</summary>
@@ -42,14 +39,13 @@ public sealed class ConsoleHost(long memoryLimit, double cores)
     internal void AddMemory(long bytes) => Interlocked.Add(ref _memoryUsed, bytes);
 
     /// <summary>Notes how long a turn has waited for its thread.</summary>
-    /// <returns>Whether the server is busy.</returns>
-    internal bool NoteThreadWait(TimeSpan wait) => _threadWaits.Add(wait, _clock.Elapsed) || IsOverloaded();
+    internal ServerLoad NoteThreadWait(TimeSpan wait) => _load.Add(wait, IsOverloaded(), _clock.Elapsed);
 
     /// <summary>Books what a computation has just cost.</summary>
     /// <returns>How long it must pause, so that all of its kind together stay within their cores.</returns>
-    internal TimeSpan Book(TimeSpan cost, CpuDemand demand, bool isBusy) => demand == CpuDemand.Sustained
-        ? _sustained.Book(cost, isBusy ? cores / 4 : cores, _clock.Elapsed)
-        : _bursts.Book(cost, cores, _clock.Elapsed);
+    internal TimeSpan Book(TimeSpan cost, CpuDemand demand, ServerLoad load) => demand == CpuDemand.Sustained
+        ? _sustained.Book(cost, load == ServerLoad.Idle ? cores : cores / 4, _clock.Elapsed)
+        : _bursts.Book(cost, load == ServerLoad.Crowded ? cores / 4 : cores, _clock.Elapsed);
 
     internal void Report(CommandFailure failure) => CommandFailed?.Invoke(failure);
 

@@ -172,25 +172,31 @@ public sealed class BudgetTests
     public void A_long_computation_pauses_for_the_rest_of_its_share() =>
         Assert.Equal(
             TimeSpan.FromMilliseconds(3),
-            new ConsoleHost(MiB, cores: 0.25).Book(TimeSpan.FromMilliseconds(1), CpuDemand.Sustained, isBusy: false));
+            new ConsoleHost(MiB, cores: 0.25).Book(TimeSpan.FromMilliseconds(1), CpuDemand.Sustained, ServerLoad.Idle));
 
     [Fact]
     public void An_overloaded_server_gives_long_computations_a_quarter_of_their_share()
     {
         var host = new ConsoleHost(MiB, cores: 0.25) { IsOverloaded = () => true };
-        bool isBusy = host.NoteThreadWait(TimeSpan.Zero);
+        var load = host.NoteThreadWait(TimeSpan.Zero);
 
-        Assert.Equal(TimeSpan.FromMilliseconds(15), host.Book(TimeSpan.FromMilliseconds(1), CpuDemand.Sustained, isBusy));
+        Assert.Equal(TimeSpan.FromMilliseconds(15), host.Book(TimeSpan.FromMilliseconds(1), CpuDemand.Sustained, load));
     }
 
     [Fact]
     public void A_burst_does_not_wait_behind_long_computations()
     {
         var host = new ConsoleHost(MiB, cores: 0.25);
-        host.Book(TimeSpan.FromDays(1), CpuDemand.Sustained, isBusy: true);
+        host.Book(TimeSpan.FromDays(1), CpuDemand.Sustained, ServerLoad.Busy);
 
-        Assert.Equal(TimeSpan.FromMilliseconds(3), host.Book(TimeSpan.FromMilliseconds(1), CpuDemand.Burst, isBusy: true));
+        Assert.Equal(TimeSpan.FromMilliseconds(3), host.Book(TimeSpan.FromMilliseconds(1), CpuDemand.Burst, ServerLoad.Busy));
     }
+
+    [Fact]
+    public void A_crowded_server_gives_bursts_a_quarter_of_their_share() =>
+        Assert.Equal(
+            TimeSpan.FromMilliseconds(15),
+            new ConsoleHost(MiB, cores: 0.25).Book(TimeSpan.FromMilliseconds(1), CpuDemand.Burst, ServerLoad.Crowded));
 
     [Fact]
     public void Allocations_slow_a_command_on_a_busy_server_but_do_not_end_it()

@@ -51,18 +51,44 @@ public sealed class PacingTests
     }
 
     [Fact]
-    public void One_long_wait_for_a_thread_does_not_make_the_server_busy() => Assert.False(new ThreadWaits().Add(Ms(100), now: Ms(100)));
+    public void One_long_wait_for_a_thread_does_not_make_the_server_busy() =>
+        Assert.Equal(ServerLoad.Idle, new LoadMeter().Add(Ms(1000), hasBacklog: false, now: Ms(1000)));
 
     [Theory]
     [InlineData(4, false)]
     [InlineData(8, true)]
     public void The_server_is_busy_while_turns_wait_more_than_five_milliseconds_and_not_after_a_rest(int wait, bool isBusy)
     {
-        var waits = new ThreadWaits();
-        for (int turn = 0; turn < 200; turn++) waits.Add(Ms(wait), now: Ms(turn));
+        var meter = AfterWaitsOf(Ms(wait));
 
-        Assert.Equal(isBusy, waits.Add(TimeSpan.Zero, now: Ms(200)));
-        Assert.False(waits.Add(TimeSpan.Zero, now: Ms(2000)));
+        Assert.Equal(isBusy ? ServerLoad.Busy : ServerLoad.Idle, meter.Add(TimeSpan.Zero, hasBacklog: false, now: Ms(200)));
+        Assert.Equal(ServerLoad.Idle, meter.Add(TimeSpan.Zero, hasBacklog: false, now: Ms(2000)));
+    }
+
+    [Fact]
+    public void A_backlog_without_long_waits_counts_only_while_it_lasts()
+    {
+        var meter = AfterWaitsOf(TimeSpan.Zero);
+
+        Assert.Equal(ServerLoad.Busy, meter.Add(TimeSpan.Zero, hasBacklog: true, now: Ms(200)));
+        Assert.Equal(ServerLoad.Idle, meter.Add(TimeSpan.Zero, hasBacklog: false, now: Ms(201)));
+    }
+
+    [Fact]
+    public void A_backlog_with_long_waits_makes_the_server_crowded_for_twenty_seconds()
+    {
+        var meter = AfterWaitsOf(Ms(8));
+
+        Assert.Equal(ServerLoad.Crowded, meter.Add(Ms(8), hasBacklog: true, now: Ms(200)));
+        Assert.Equal(ServerLoad.Crowded, meter.Add(TimeSpan.Zero, hasBacklog: false, now: Ms(20_199)));
+        Assert.Equal(ServerLoad.Idle, meter.Add(TimeSpan.Zero, hasBacklog: false, now: Ms(20_200)));
+    }
+
+    private static LoadMeter AfterWaitsOf(TimeSpan wait)
+    {
+        var meter = new LoadMeter();
+        for (int turn = 0; turn < 200; turn++) meter.Add(wait, hasBacklog: false, now: Ms(turn));
+        return meter;
     }
 
     private static TimeSpan Ms(double milliseconds) => TimeSpan.FromMilliseconds(milliseconds);

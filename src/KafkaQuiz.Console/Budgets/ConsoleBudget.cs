@@ -11,12 +11,16 @@ public sealed class ConsoleBudget
     /// <summary>Used CPU time is given back at this share of the real time in which no command runs, is queued or is paused.</summary>
     internal const double RefillRate = 0.05;
 
+    /// <summary>What small commands may hold beyond what the host has granted, so that they work beside a runaway that holds much.</summary>
+    internal const long SmallReserve = 256 * 1024;
+
     private readonly Lock _lock = new();
     private readonly Stopwatch _clock = Stopwatch.StartNew();
     private readonly DemandMeter _demand = new();
     private TimeSpan _cpuUsed;
     private TimeSpan _refillFrom;
     private long _memoryUsed;
+    private long _memoryGranted;
     private int _tools;
     private int _hostRefusals;
 
@@ -47,15 +51,24 @@ public sealed class ConsoleBudget
     }
 
     /// <param name="bytes">Negative to give memory back.</param>
+    /// <param name="isSmall">Whether the command may use the <see cref="SmallReserve"/>.</param>
     /// <exception cref="BudgetExceededException">There is no room, and nothing was added.</exception>
-    internal void AddMemory(long bytes)
+    internal void AddMemory(long bytes, bool isSmall = false)
     {
         lock (_lock)
         {
             long total = _memoryUsed + bytes;
             if (bytes > 0 && total > Memory)
                 throw BudgetExceededException.ForMemory(Memory);
-            if (bytes > 0 && Host?.HasRoom(bytes, total) == false)
+            if (bytes <= 0)
+            {
+                _memoryGranted = Math.Min(_memoryGranted, total);
+            }
+            else if (Host?.HasRoom(bytes, total) != false)
+            {
+                _memoryGranted = total;
+            }
+            else if (!isSmall || total > _memoryGranted + SmallReserve)
             {
                 Interlocked.Increment(ref _hostRefusals);
                 throw BudgetExceededException.ForServerMemory();

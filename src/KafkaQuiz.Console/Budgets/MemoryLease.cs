@@ -17,7 +17,7 @@ internal sealed class MemoryLease(ConsoleBudget budget) : IDisposable
     {
         if (bytes == 0)
             return;
-        budget.AddMemory(bytes);
+        budget.AddMemory(bytes, isSmall: Bytes + bytes <= ConsoleBudget.SmallReserve);
         Bytes += bytes;
     }
 

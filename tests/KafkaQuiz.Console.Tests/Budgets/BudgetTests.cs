@@ -138,6 +138,22 @@ public sealed class BudgetTests
         Assert.Equal((0, "2\n1\n"), await RunAsync(session, "seq 2 | sort -r"));
     }
 
+    [Fact]
+    public async Task A_server_that_is_short_of_memory_runs_a_small_command_beside_a_large_one_but_not_many()
+    {
+        var host = new ConsoleHost(16 * MiB, cores: 1);
+        await using var session = Create(new() { Host = host });
+        using MemoryLease large = new(session.Budget), small = new(session.Budget), next = new(session.Budget);
+        using var anotherLearners = new MemoryLease(new() { Host = host });
+        large.Add(7 * MiB);
+        anotherLearners.Add(4 * MiB);
+
+        Assert.Equal((0, "2\n1\n"), await RunAsync(session, "seq 2 | sort -r"));
+        Assert.Throws<BudgetExceededException>(() => large.Add(1));
+        small.Add(ConsoleBudget.SmallReserve);
+        Assert.Throws<BudgetExceededException>(() => next.Add(1));
+    }
+
     [Theory]
     [InlineData("kafka-topics.sh --list")]
     [InlineData("kafka-console-consumer.sh --topic t --group g")]

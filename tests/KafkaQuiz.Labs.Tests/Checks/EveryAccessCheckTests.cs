@@ -55,8 +55,8 @@ public sealed class EveryAccessCheckTests
             Acl[] acls = [.. Enumerable.Range(0, random.Next(5)).Select(_ => DrawAcl())];
             bool mustAllow = random.Next(2) == 0;
             var (prefix, except, exceptPrefix) = (Pick("", "a", "ab"), Pick(inAcls), Pick("b", "aa", "ba"));
-            var check = (mustAllow ? onlyPayments with { May = [AclOperation.Write], MayNot = [] } : onlyPayments)
-                with { Prefix = prefix, Except = [except], ExceptPrefixes = [exceptPrefix] };
+            var everyTopic = mustAllow ? onlyPayments with { May = [AclOperation.Write], MayNot = [] } : onlyPayments;
+            var check = everyTopic with { Prefix = prefix, Except = [except], ExceptPrefixes = [exceptPrefix] };
 
             var security = new SecuritySeen(acls, [standard], []);
             bool holds = names.Where(name => name.StartsWith(prefix, StringComparison.Ordinal))

@@ -13,8 +13,10 @@ namespace KafkaQuiz.Content.Labs.Checks;
 internal sealed record Access(
     string User, AclResourceType Type, string Name, IReadOnlyList<AclOperation> May, IReadOnlyList<AclOperation> MayNot) : Check
 {
+    /// <summary>How many names <c>except</c> and <c>except-prefix</c> can each list.</summary>
+    public const int MaxExceptions = 16;
+
     private const string Anything = "anything";
-    private const int MaxExceptions = 16;
 
     private static readonly string[] operations =
     [

@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Labs;
+using KafkaQuiz.Content.Labs.Checks;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Protocol.Acls;
 using static KafkaQuiz.Bench.Recording.LabSyntax;
@@ -20,7 +21,6 @@ internal sealed class AccessProposals(StateChange change, SecuritySeen before, S
 
     private const string UserPrefix = "User:";
     private const int MaxNeighbours = 3;
-    private const int MaxExceptions = 16;
     private const int MaxRows = 40;
 
     private static readonly LocalizedText CameWithOption = new(
@@ -92,7 +92,7 @@ internal sealed class AccessProposals(StateChange change, SecuritySeen before, S
     {
         var (user, type, names, _) = requests[0];
         var exceptions = names.IsPrefix ? ListExceptions(requests, isAllowed) : [];
-        if (exceptions.Count > MaxExceptions) return null;
+        if (exceptions.Count > Access.MaxExceptions) return null;
 
         var operations = requests.Select(request => request.Operation).Order().ToList();
         var keywords = new JsonArray([.. operations.Select(operation => (JsonNode)ToKeyword(operation))]);

@@ -32,6 +32,7 @@ internal static class Methods
                    learners, one after another, each run one of three heavy commands; the figures are medians.
         crowded    Adds three consumers and three examinees for every ten labs, and a runaway command for every fifty. "Beside a
                    runaway" are the ticks of those learners, who work in their other terminal; they count among all ticks too.
+                   Three other learners each run a perf test of 24,000 records of 1 KiB, as some labs ask.
         lesson     Learners have the lesson page open. The time runs from sending the instructor's form to the last byte of the question in
                    each learner's stream, without a browser's drawing. One node uses SQLite, several share a PostgreSQL.
         overview   The classes have 40 assignments with results, but no stored answers, lab verdicts or date to complete by. The figure is

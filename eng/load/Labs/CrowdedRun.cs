@@ -36,8 +36,8 @@ internal static class CrowdedRun
         Environment.SetEnvironmentVariable("DOTNET_GCHeapHardLimit", HeapLimit);
         Console.WriteLine(
             "| server | labs | consumers | runaways | examinees | tick | missed ticks | tick beside a runaway | missed beside a runaway "
-            + "| save | lost answers | cores | peak memory |");
-        Console.WriteLine("|---|---|---|---|---|---|---|---|---|---|---|---|---|");
+            + "| perf test of a lab | save | lost answers | cores | peak memory |");
+        Console.WriteLine("|---|---|---|---|---|---|---|---|---|---|---|---|---|---|");
         bool isFlawless = await MeasureAsync("this checkout", options with { Baseline = null }, cancellationToken);
         if (options.Baseline is not null) await MeasureAsync("baseline", options, cancellationToken);
         return isFlawless;
@@ -52,14 +52,16 @@ internal static class CrowdedRun
         await using var servers = await ExamServers.StartAsync(examOptions, cancellationToken);
         await using var hall = new LabHall(servers.Address, options.Learners, cancellationToken);
         Task<Ticks[]>? work = null;
+        Task<string>? perfTests = null;
         var exam = await ExamRun.HoldAsync(examOptions, servers, BeginLabsAsync, cancellationToken);
         var labs = await work!;
+        string perfTestTimes = await perfTests!;
         var (all, besideRunaway) = (Ticks.Merge(labs), Ticks.Merge(labs[^runaways..]));
 
         Console.WriteLine(
             Invariant($"| {name} | {options.Learners} | {consumers} | {runaways} | {exam.Learners} | {Describe(all)} | ")
-            + Invariant($"{Describe(besideRunaway)} | {Describe(exam.Saves)} | {exam.Lost} | {exam.ServerCpu / exam.Seconds:0.00} | ")
-            + Invariant($"{servers.PeakMemory / 1e6:0} MB |"));
+            + Invariant($"{Describe(besideRunaway)} | {perfTestTimes} | {Describe(exam.Saves)} | {exam.Lost} | ")
+            + Invariant($"{exam.ServerCpu / exam.Seconds:0.00} | {servers.PeakMemory / 1e6:0} MB |"));
         foreach (string error in exam.Errors.Distinct()) Console.Error.WriteLine(error);
         return all.Missed == 0 && exam.IsFlawless;
 
@@ -78,7 +80,9 @@ internal static class CrowdedRun
                 await lab.EnterInSecondTerminalAsync(lines, cancellationToken);
             }
 
-            work = hall.WorkAsync(TimeSpan.FromSeconds(options.Seconds));
+            var duration = TimeSpan.FromSeconds(options.Seconds);
+            work = hall.WorkAsync(duration);
+            perfTests = HeavyCommands.MeasureDuringAsync(duration, hall.Labs.Skip(consumers).SkipLast(runaways), cancellationToken);
         }
     }
 

@@ -3,12 +3,15 @@ using static System.FormattableString;
 
 namespace KafkaQuiz.Load.Labs;
 
-/// <summary>Times commands that are heavy but end, one at a time. Pacing runaways must not slow them on an idle server.</summary>
+/// <summary>Times commands that are heavy but end, to show what the pacing of runaways costs other learners.</summary>
 internal static class HeavyCommands
 {
     private const int Runs = 3;
     private const string Target = "--bootstrap-server localhost:9092 --topic heavy";
     private const string PerfTest = $"kafka-producer-perf-test.sh {Target} --throughput -1";
+
+    /// <summary>The perf test that the course's labs ask for most often.</summary>
+    private const string PerfTestOfLabs = $"{PerfTest} --num-records 24000 --record-size 1024";
 
     private static readonly (string Name, string Line)[] All =
     [
@@ -22,7 +25,27 @@ internal static class HeavyCommands
 
     public static int Count => All.Length;
 
-    /// <summary>Each run is another learner's, so that it begins with a whole budget and an empty cluster.</summary>
+    /// <summary>Learners enter a lab's perf test during other work, one at the start of each of the later quarters of it.</summary>
+    /// <returns>The time of each, as a cell of a Markdown table.</returns>
+    public static async Task<string> MeasureDuringAsync(TimeSpan work, IEnumerable<OpenLab> labs, CancellationToken cancellationToken)
+    {
+        string[] times = await Task.WhenAll(labs.Take(Runs).Select(async (lab, index) =>
+        {
+            await Task.Delay(work * (index + 1) / (Runs + 1), cancellationToken);
+            try
+            {
+                var time = await lab.RunInSecondTerminalAsync(PerfTestOfLabs, cancellationToken);
+                return Invariant($"{time.TotalSeconds:0.0} s");
+            }
+            catch (Exception error) when (error is TimeoutException or InvalidOperationException)
+            {
+                return error is TimeoutException ? "over a minute" : "failed";
+            }
+        }));
+        return string.Join(", ", times);
+    }
+
+    /// <summary>On an idle server. Each run is another learner's, so that it begins with a whole budget and an empty cluster.</summary>
     /// <returns>The median time of each command, as the cells of a Markdown table.</returns>
     public static async Task<string> MeasureAsync(IReadOnlyList<OpenLab> labs, CancellationToken cancellationToken)
     {

@@ -7,32 +7,35 @@ namespace KafkaQuiz.EndToEnd.Installed;
 [Collection(FreshClone.Tests)]
 public sealed class UpgradeTests(FreshClone clone)
 {
-    private const string FirstRelease = "10d6081706e9406af832a2e62efb2def65b15e6f";
-    private const string ReleaseOfFormat18 = "95855933d102c9cdf0279412c3fb1a41226b9c8d";
-    private const string ReleaseOfFormat19 = "b9b263ca44ca6014778df5586779203ccc487f46";
-    private const string LatestRelease = "f4d12d6d5ba1132091c45f06a899ac221a5e4dec";
+    /// <summary>Releases from this data format on are upgraded with an open exam and a suspended lab.</summary>
+    private const int FirstFormatWithOpenWork = 20;
+
+    private const int FirstFormatWithArgon2 = 22;
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Theory]
-    [InlineData(FirstRelease)]
-    [InlineData(ReleaseOfFormat18)]
-    [InlineData(ReleaseOfFormat19)]
-    [InlineData(LatestRelease)]
+    [InlineData("10d6081706e9406af832a2e62efb2def65b15e6f", 1)]
+    [InlineData("95855933d102c9cdf0279412c3fb1a41226b9c8d", 18)]
+    [InlineData("b9b263ca44ca6014778df5586779203ccc487f46", 19)]
+    [InlineData("f4d12d6d5ba1132091c45f06a899ac221a5e4dec", 20)]
     [Trait("Group", "installed")]
-    public async Task A_server_of_a_release_comes_to_this_version_with_everything_in_it_and_goes_back(string release)
+    public async Task A_server_of_a_release_comes_to_this_version_with_everything_in_it_and_goes_back(string release, int format)
     {
         InstalledTests.SkipUnlessAsked();
         using var site = new UpgradedSite(await BuildOnceAsync(release), await clone.ToolAsync());
+        bool hasOpenWork = format >= FirstFormatWithOpenWork;
+        bool isOlderFormat = format < await site.ReadFormatOfThisVersionAsync();
         await using var before = await site.StartOldVersionAsync();
         using var learner = await AccountHolder.SignUpAsync(site.Address, Cancel);
         string quiz = await learner.TakeQuizAsync(4, Cancel);
         await learner.MakeSixPartitionsAsync(Cancel);
-        using var exam = release == LatestRelease ? await OpenExam.BeginAsync(before, site.DataFolder, site.OldCheckout) : null;
-        using var lab = release == LatestRelease ? await UnfinishedLab.BeginAsync(site.Address) : null;
+        using var exam = hasOpenWork ? await OpenExam.BeginAsync(before, site.DataFolder, site.OldCheckout) : null;
+        using var lab = hasOpenWork ? await UnfinishedLab.BeginAsync(site.Address) : null;
 
         await site.BackUpAndStopAsync(before);
-        Assert.StartsWith(StoredPasswords.Pbkdf2, StoredPasswords.ReadHash(site.DataFolder), StringComparison.Ordinal);
+        string oldHash = format < FirstFormatWithArgon2 ? StoredPasswords.Pbkdf2 : StoredPasswords.Argon2id;
+        Assert.StartsWith(oldHash, StoredPasswords.ReadHash(site.DataFolder), StringComparison.Ordinal);
         await using var after = await site.StartThisVersionAsync();
 
         (await AccountHolder.SignInAsync(site.Address, Cancel)).Dispose();
@@ -45,10 +48,10 @@ public sealed class UpgradeTests(FreshClone clone)
         Assert.Equal(0, await after.StopAsync(Cancel));
         Assert.StartsWith(StoredPasswords.Argon2id, StoredPasswords.ReadHash(site.DataFolder), StringComparison.Ordinal);
         // A database in an older format is copied before it is opened.
-        Assert.NotEmpty(Directory.GetFiles(Path.Combine(site.DataFolder, "backups")));
+        if (isOlderFormat) Assert.NotEmpty(Directory.GetFiles(Path.Combine(site.DataFolder, "backups")));
 
         // The only way back is the backup, so what was done since the upgrade is lost.
-        if (release == LatestRelease) await site.AssertOldVersionRefusesTheDataAsync();
+        if (hasOpenWork && isOlderFormat) await site.AssertOldVersionRefusesTheDataAsync();
         await site.RestoreAsync();
         await using var again = await site.StartOldVersionAsync();
         using var returned = await AccountHolder.SignInAsync(site.Address, Cancel);

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Globalization;
 using KafkaQuiz.EndToEnd.Support;
 
 namespace KafkaQuiz.EndToEnd.Installed;
@@ -25,6 +26,13 @@ internal sealed class UpgradedSite(string oldCheckout, string tool) : IDisposabl
     private string PracticeCopy => Path.Combine(_folder.Path, "practice-before-upgrade");
 
     private string[] ServerOptions => ["--listen", Address.ToString().TrimEnd('/'), "--data", DataFolder];
+
+    public async Task<int> ReadFormatOfThisVersionAsync()
+    {
+        const string Label = "data format ";
+        string output = await Commands.In(_folder.Path, tool, "--version").RunAsync(Cancel);
+        return int.Parse(output.Split(Label)[1].Split('\n')[0], CultureInfo.InvariantCulture);
+    }
 
     public Task<ServerProcess> StartOldVersionAsync() => ServerProcess.StartAsync(OldCommand("run", ServerOptions), Address, Cancel);
 

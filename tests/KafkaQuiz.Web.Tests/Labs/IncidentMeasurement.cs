@@ -18,6 +18,8 @@ public sealed class IncidentMeasurement
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
+    private static List<LabDefinition> Incidents => [.. TestSite.RealCourse.LabsOfKind(LabKind.Incident)];
+
     [Fact]
     public async Task Three_hundred_learners_work_on_incidents_at_once()
     {
@@ -38,7 +40,7 @@ public sealed class IncidentMeasurement
         Print($"{Learners} incidents start in {starting}");
 
         var opening = new Phase();
-        var pages = sessions.Select(session => new OpenPage(session, Cancel)).ToList();
+        var pages = sessions.Select((session, index) => new OpenPage(session, ChooseCause(IncidentOf(index)), Cancel)).ToList();
         await Task.WhenAll(pages.Select(page => page.Connected));
         Print($"all pages show their tasks after {opening}");
         await Task.Delay(TimeSpan.FromSeconds(3), Cancel);
@@ -65,16 +67,21 @@ public sealed class IncidentMeasurement
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
     }
 
+    private static LabDefinition IncidentOf(int learner) => Incidents[learner % Incidents.Count];
+
+    /// <summary>A guided incident offers only some of the causes, and refuses the others.</summary>
+    private static string ChooseCause(LabDefinition incident) =>
+        incident.For(0).Answers.Single(answer => answer.Id == "cause").Choices[0].Value;
+
     private static async Task<PracticeSession[]> StartAsync(TestSite site, List<TestBrowser> browsers)
     {
-        var incidents = TestSite.RealCourse.LabsOfKind(LabKind.Incident).ToList();
         var sessions = new PracticeSession[browsers.Count];
         await Parallel.ForAsync(
             0,
             browsers.Count,
             new ParallelOptions { MaxDegreeOfParallelism = StartsAtOnce, CancellationToken = Cancel },
             async (index, _) =>
-                sessions[index] = await PracticeSession.StartAsync(site, incidents[index % incidents.Count].Id, browsers[index]));
+                sessions[index] = await PracticeSession.StartAsync(site, IncidentOf(index).Id, browsers[index]));
         return sessions;
     }
 
@@ -110,12 +117,14 @@ public sealed class IncidentMeasurement
     private sealed class OpenPage
     {
         private readonly PracticeSession _session;
+        private readonly string _cause;
         private readonly TaskCompletionSource _connected = new(TaskCreationOptions.RunContinuationsAsynchronously);
         private readonly TaskCompletionSource _graded = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-        public OpenPage(PracticeSession session, CancellationToken cancel)
+        public OpenPage(PracticeSession session, string cause, CancellationToken cancel)
         {
             _session = session;
+            _cause = cause;
             Reading = ReadAsync(cancel);
         }
 
@@ -126,7 +135,7 @@ public sealed class IncidentMeasurement
         public async Task<double> MeasureAsync()
         {
             var began = TimeProvider.System.GetTimestamp();
-            var answers = new { answers = new { cause = "hot-key", evidence = "a guess" } };
+            var answers = new { answers = new { cause = _cause, evidence = "a guess" } };
             using var saved = await _session.Browser.CallAsync(HttpMethod.Put, $"/api/v1/lab-sessions/{_session.Session}/answers", answers);
             saved.EnsureSuccessStatusCode();
             await Task.WhenAny(_graded.Task, Reading).Unwrap();

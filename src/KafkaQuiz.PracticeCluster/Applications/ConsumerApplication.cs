@@ -29,8 +29,11 @@ internal sealed class ConsumerApplication(Simulation simulation, ApplicationPlan
         if (isRunDue)
             _nextRunTick = Simulation.Tick + ScheduleTicks;
 
-        for (var index = 0; index < _slots.Count; index++)
+        // Real instances race each other. In a fixed order, they could read a customer's scattered events in order at every tick.
+        var isReversed = Simulation.Plan.IsOrdered && Simulation.Tick % 2 == 1;
+        for (var turn = 0; turn < _slots.Count; turn++)
         {
+            var index = isReversed ? _slots.Count - 1 - turn : turn;
             var slot = _slots[index];
             if (slot.Instance is null && (isRunDue || Simulation.Tick >= slot.StartTick))
                 slot.Instance = new ConsumerInstance(this, InstanceName(index));

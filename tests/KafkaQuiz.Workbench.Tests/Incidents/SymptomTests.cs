@@ -28,6 +28,25 @@ public sealed class SymptomTests
         Assert.InRange(samples[^1].Symptoms.Overdue, 1, int.MaxValue);
     }
 
+    /// <summary>A key then moves only to higher partitions, so consumers in a fixed order could read all its events in order.</summary>
+    [Fact]
+    public async Task Events_are_out_of_order_also_where_the_partition_count_was_multiplied()
+    {
+        var incident = IncidentReplayTests.Incidents.Single(lab => lab.Id == "statuses-out-of-order");
+        var labs = Enumerable.Range(0, 200).Select(seed => incident.For((ulong)seed))
+            .Where(lab => lab.Incident!.Cause.Evidence.Values is ["3", "9"] or ["4", "8"])
+            .ToList();
+
+        Assert.NotEmpty(labs);
+        foreach (var lab in labs)
+        {
+            await using var bench = await IncidentTests.StartAsync(lab);
+            var samples = (await bench.Incident!.Simulation.GetSnapshotAsync()).Samples;
+            int affected = samples.Count(sample => sample.Symptoms.OutOfOrder > 0);
+            Assert.True(affected >= 20, $"Seed {lab.Seed} has events out of order in {affected} samples.");
+        }
+    }
+
     [Theory]
     [MemberData(nameof(Causes))]
     public async Task The_chart_shows_the_symptom_and_the_status_never_says_to_wait(string id, string cause)

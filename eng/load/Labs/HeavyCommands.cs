@@ -25,7 +25,7 @@ internal static class HeavyCommands
 
     public static int Count => All.Length;
 
-    /// <summary>Learners enter a lab's perf test during other work, one at the start of each of the later quarters of it.</summary>
+    /// <summary>Three learners each start a lab's perf test, after a quarter, half and three quarters of the other work.</summary>
     /// <returns>The time of each, as a cell of a Markdown table.</returns>
     public static async Task<string> MeasureDuringAsync(TimeSpan work, IEnumerable<OpenLab> labs, CancellationToken cancellationToken)
     {

@@ -71,7 +71,7 @@ public sealed class IncidentMeasurement
 
     /// <summary>A guided incident offers only some of the causes, and refuses the others.</summary>
     private static string ChooseCause(LabDefinition incident) =>
-        incident.For(0).Answers.Single(answer => answer.Id == "cause").Choices[0].Value;
+        incident.For(0).Answers.Single(answer => answer.Id == IncidentTasks.CauseAnswer).Choices[0].Value;
 
     private static async Task<PracticeSession[]> StartAsync(TestSite site, List<TestBrowser> browsers)
     {

@@ -252,8 +252,11 @@ internal sealed class Machine : IAsyncDisposable
         return await CloseAsync(node);
     });
 
-    /// <summary>Closes the sockets of a node that has ended by itself.</summary>
-    public void CloseSoon(Node node) => _ = Task.Run(() => OneAtATimeAsync(async () => node.IsThere ? 0 : await CloseAsync(node)));
+    /// <summary>
+    /// Closes the sockets of a node that has ended by itself, off the loop. It takes its place in the queue before it returns, since a
+    /// later start that overtook it would find the node's ports taken.
+    /// </summary>
+    public void CloseSoon(Node node) => _ = OneAtATimeAsync(() => Task.Run(async () => node.IsThere ? 0 : await CloseAsync(node)));
 
     /// <summary>Saves what there is and ends, as if both were one moment: no client was told of anything that is not saved.</summary>
     /// <param name="look">What is saved; on the loop.</param>

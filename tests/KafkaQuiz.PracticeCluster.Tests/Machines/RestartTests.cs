@@ -2,6 +2,7 @@ using System.Buffers.Binary;
 using System.Net;
 using System.Net.Sockets;
 using Confluent.Kafka;
+using KafkaQuiz.Practice.Applications;
 using KafkaQuiz.Practice.Tests.Clients;
 
 namespace KafkaQuiz.Practice.Tests.Machines;
@@ -94,6 +95,28 @@ public sealed class RestartTests : MachineTest
         await Machine.StopAsync(Machine.Servers[0]);
         await StartAsync(second);
         Assert.Equal("other", (await AskAsync(9091, new Protocol.Messages.DescribeClusterRequest())).ClusterId);
+    }
+
+    /// <summary>A server that ends by itself closes its sockets in the background, which a start must not overtake.</summary>
+    [Fact]
+    public async Task A_server_that_has_just_halted_does_not_block_the_ports_of_its_next_start()
+    {
+        var properties = Combined(1, Voters(1));
+        var halted = (await FormatAndStartAsync(properties)).Single();
+        await CreateAsync(9091, "orders", 1);
+
+        var restarted = await Machine.Machine.Loop.RunAsync(async () =>
+        {
+            var partition = halted.Node.Cluster.Topics.Partitions.Single();
+            BrokerWatcher.Halt(halted.Node, partition, "node-1", "java.io.IOException: No space left on device");
+            return await Machine.StartAsync(properties);
+        });
+
+        Assert.Equal(1, halted.ExitCode);
+        Assert.True(restarted.ExitCode is null, string.Join('\n', restarted.Log));
+        // The broker registers once the session of the halted one has expired.
+        await Machine.AdvanceAsync(TimeSpan.FromSeconds(30));
+        Assert.Equal(ClusterId, (await AskAsync(9091, new Protocol.Messages.DescribeClusterRequest())).ClusterId);
     }
 
     [Fact]

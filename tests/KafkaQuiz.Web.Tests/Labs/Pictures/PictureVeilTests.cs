@@ -1,4 +1,5 @@
 using System.Net;
+using System.Text.Json;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Checks;
 using KafkaQuiz.Labs.Verdicts;
@@ -62,6 +63,40 @@ public sealed class PictureVeilTests(TestSite site) : IClassFixture<TestSite>
         Assert.True(veil.HidesSomething);
         Assert.Null(ChangeExplanation.Between(veil.Apply(first), veil.Apply(second)));
         Assert.Null(ChangeExplanation.Between(veil.Apply(second), veil.Apply(first)));
+    }
+
+    [Theory]
+    [MemberData(nameof(DrawnFacts))]
+    public void Clusters_that_differ_in_the_answer_are_the_same_in_the_API(string fact)
+    {
+        var (first, second) = (Drawn[fact](1), Drawn[fact](2));
+
+        Assert.NotEqual(Serialize(first), Serialize(second));
+        Assert.Equal(Serialize(first, fact), Serialize(second, fact));
+        Assert.DoesNotMatch($@"[:,\[]{PracticePicture.Asked}\b", Serialize(first, fact));
+    }
+
+    [Fact]
+    public void The_API_gives_no_leader_epoch_while_a_task_asks_for_it()
+    {
+        var cluster = Cluster(Partition() with { LeaderEpoch = 7 });
+
+        Assert.Contains("\"LeaderEpoch\":7,", Serialize(cluster), StringComparison.Ordinal);
+        Assert.Contains("\"LeaderEpoch\":-1,", Serialize(cluster, "leader-epoch"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_API_lists_no_commits_from_which_an_asked_lag_could_be_computed()
+    {
+        var work = await PracticeSession.StartAsync(site, "reset-to-timestamp");
+        await work.RunAsync("kafka-topics.sh --bootstrap-server localhost:9092 --create --topic notes");
+        await work.RunAsync(
+            "kafka-consumer-groups.sh --bootstrap-server localhost:9092 --group readers --topic notes --reset-offsets --to-earliest --execute");
+
+        var cluster = await site.Services.GetRequiredService<PracticeBenches>().FindAwake(work.Session)!.Bench.ClusterAsync();
+        Assert.NotEmpty(Assert.Single((await cluster!.LookAsync()).Groups).Offsets);
+        var shown = Assert.Single((await work.LookAsync()).GetProperty("cluster").GetProperty("groups").EnumerateArray());
+        Assert.Empty(shown.GetProperty("offsets").EnumerateArray());
     }
 
     [Theory]
@@ -184,6 +219,9 @@ public sealed class PictureVeilTests(TestSite site) : IClassFixture<TestSite>
             .WithNode(Node(5) with { Roles = n == 1 ? NodeRoles.Controller : default, IsVoter = n == 1 });
 
     private static PictureVeil Veil(params string[] asked) => new(asked.ToHashSet(StringComparer.Ordinal));
+
+    private static string Serialize(ClusterSnapshot cluster, params string[] asked) =>
+        JsonSerializer.Serialize(ClusterJson.Of(Veil(asked).Apply(cluster)));
 
     private Task<string> RenderAsync(ClusterSnapshot cluster, params string[] asked)
     {

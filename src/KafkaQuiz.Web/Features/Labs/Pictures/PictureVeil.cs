@@ -7,7 +7,7 @@ namespace KafkaQuiz.Web.Features.Labs.Pictures;
 
 /// <summary>
 /// Removes from a snapshot what a task asks for, and whatever a drawing would let one count, subtract or see it from. The drawing,
-/// its table and its sentences are made from the result alone.
+/// its table, its sentences and the API's answer are made from the result alone.
 /// </summary>
 /// <param name="asked">From <see cref="OpenFacts"/>.</param>
 internal sealed class PictureVeil(IReadOnlySet<string> asked)
@@ -79,6 +79,7 @@ internal sealed class PictureVeil(IReadOnlySet<string> asked)
             };
         }
         if (HidesIsr) partition = partition with { Isr = [Hidden] };
+        if (asked.Contains("leader-epoch")) partition = partition with { LeaderEpoch = Hidden };
         // The longest log is the leader's, and a shorter one is not in sync.
         if (HidesLeaders || HidesIsr || HidesOffsets) partition = partition with { ReplicaEnds = [] };
         return HidesOffsets ? partition with { StartOffset = Hidden, HighWatermark = Hidden, EndOffset = Hidden } : partition;

@@ -74,10 +74,12 @@ internal sealed class PracticeBench(Guid session, BenchRecord record, Workbench 
         var snapshot = cluster is null ? null : await cluster.LookAsync();
         List<NamedAddress> named = [];
         foreach (var address in record.Servers) named.Add(new(address, await bench.ServingAsync([address]) is not null));
-        return new PracticePicture(snapshot is null ? null : PracticePicture.Without(snapshot, Asked), await ServersAsync(), named, FailedStart())
+        var drawing = cluster is null || snapshot is null ? null : await Pictures.DrawAsync(cluster, snapshot);
+        // The API gets the drawing's snapshot, so that it hides what the page hides.
+        return new PracticePicture(drawing?.Cluster, await ServersAsync(), named, FailedStart())
         {
             RestoredFrom = RestoredFrom,
-            Drawing = cluster is null || snapshot is null ? null : await Pictures.DrawAsync(cluster, snapshot),
+            Drawing = drawing,
         };
     }
 

@@ -46,6 +46,7 @@ internal sealed class FaultInjector(PracticeCluster practice, RunRecorder run, I
     private Func<bool>? _isReleased;
     private int _refusals;
     private bool _hasStalled;
+    private bool _hasRefused;
     private TimeSpan _acksHeldUntil;
 
     /// <summary>The write that was refused last, and how long after its orders it arrived.</summary>
@@ -174,10 +175,25 @@ internal sealed class FaultInjector(PracticeCluster practice, RunRecorder run, I
         return response;
     }
 
+    /// <summary>
+    /// A write that was in flight behind a refused one skips sequence numbers, and librdkafka fails the whole transaction for that. The
+    /// verdict would then depend on whether the program's records happened to fit into one request. So it gets the same refusal, as from a
+    /// broker that still lacks replicas, and the client retries both.
+    /// </summary>
+    private static async ValueTask<IResponse?> RefuseWritesBehindAsync(ValueTask<IResponse?> answer)
+    {
+        var response = await answer;
+        var partitions = (response as ProduceResponse)?.Responses.SelectMany(topic => topic.PartitionResponses) ?? [];
+        foreach (var partition in partitions.Where(partition => partition.ErrorCode == ErrorCode.OutOfOrderSequenceNumber))
+            (partition.ErrorCode, partition.ErrorMessage) = (ErrorCode.NotEnoughReplicas, null);
+        return response;
+    }
+
     private ValueTask<IResponse?> AppendAsync(RequestContext context, ProduceRequest request, ApiEntry api)
     {
         writes.Acks = request.Acks;
-        return api.AnswerAsync(context, request);
+        var answer = api.AnswerAsync(context, request);
+        return _hasRefused && request.TransactionalId is not null ? RefuseWritesBehindAsync(answer) : answer;
     }
 
     private void Arm(ProgramRound fault, IEnumerable<int> orders) =>
@@ -234,6 +250,7 @@ internal sealed class FaultInjector(PracticeCluster practice, RunRecorder run, I
 
     private ProduceResponse RecordAndRefuse(ProduceRequest request, List<int> orders)
     {
+        _hasRefused = true;
         Record(RunEventKind.WriteRefused, request, orders);
         return request.Acks == 0 ? throw new IOException("With acks=0, an error closes the connection.") : Refuse(request);
     }

@@ -53,6 +53,20 @@ public sealed class StarterOverlapTrial(ITestOutputHelper output) : IDisposable
         Assert.Equal(named.Order(), passed.Distinct().Order());
     }
 
+    /// <summary>The starter's slower orders split a poll into two requests. The second is in flight when the first is refused.</summary>
+    [Fact]
+    [Trait("Category", "External")]
+    [Trait("Group", "starters")]
+    public async Task A_transaction_of_librdkafka_survives_a_refused_write_with_another_behind_it()
+    {
+        string? missing = StarterBuilds.FindMissing(Language);
+        Assert.SkipWhen(missing is not null, missing ?? "");
+        var transactional = ProgramLabs.All.Single(lab => lab.Id == "exactly-once");
+        var keepOrder = ProgramLabs.All.Single(lab => lab.Id == "keep-order").For(1);
+
+        Assert.True(await PassesAsync(transactional, keepOrder, TestContext.Current.CancellationToken));
+    }
+
     private async Task<bool> PassesAsync(LabDefinition starter, Lab lab, CancellationToken cancel)
     {
         var project = Project.Create(lab, Language, isSolution: false, Path.Combine(_folder, Path.GetRandomFileName()));

@@ -19,6 +19,7 @@ public sealed class UpgradeTests(FreshClone clone)
     [InlineData("95855933d102c9cdf0279412c3fb1a41226b9c8d", 18)]
     [InlineData("b9b263ca44ca6014778df5586779203ccc487f46", 19)]
     [InlineData("f4d12d6d5ba1132091c45f06a899ac221a5e4dec", 20)]
+    [InlineData("e02e703b674951e2328ef8838bcaf35cbd55a683", 22)]
     [Trait("Group", "installed")]
     public async Task A_server_of_a_release_comes_to_this_version_with_everything_in_it_and_goes_back(string release, int format)
     {

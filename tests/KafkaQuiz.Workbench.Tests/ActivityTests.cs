@@ -88,8 +88,7 @@ public sealed class ActivityTests
     public async Task The_session_timeout_of_a_consumer_that_vanished_is_activity()
     {
         await using var bench = await LabEnvironment.StartAsync(new LabEnvironmentOptions { Time = _time }, Cancel);
-        var broker = IPEndPoint.Parse((await bench.ServersAsync(["localhost:9092"]))!);
-        await using (var consumer = await KafkaConnection.OpenAsync(broker, new KafkaClientOptions { ClientId = "consumer" }, Cancel))
+        await using (var consumer = await OpenConsumerAsync(bench))
         {
             await consumer.SendAsync(new FindCoordinatorRequest { CoordinatorKeys = ["billing"] }, cancel: Cancel);
             var join = new ConsumerGroupHeartbeatRequest
@@ -110,8 +109,7 @@ public sealed class ActivityTests
     public async Task The_requests_of_an_idle_consumer_are_no_activity_unless_they_create_a_topic()
     {
         await using var bench = await LabEnvironment.StartAsync(new LabEnvironmentOptions { Time = _time }, Cancel);
-        var broker = IPEndPoint.Parse((await bench.ServersAsync(["localhost:9092"]))!);
-        await using var consumer = await KafkaConnection.OpenAsync(broker, new KafkaClientOptions { ClientId = "consumer" }, Cancel);
+        await using var consumer = await OpenConsumerAsync(bench);
         var activity = await WaitUntilIdleAsync(bench);
 
         await consumer.SendAsync(new HeartbeatRequest { GroupId = "billing", MemberId = "member" }, cancel: Cancel);
@@ -120,6 +118,53 @@ public sealed class ActivityTests
         Assert.False(activity.IsCompleted);
 
         await consumer.SendAsync(new MetadataRequest { Topics = [new() { Name = "orders" }], AllowAutoTopicCreation = true }, cancel: Cancel);
+        await activity.WaitAsync(Patience.Limit, Cancel);
+    }
+
+    [Fact]
+    public async Task Finding_a_coordinator_is_activity_only_when_it_creates_the_offsets_topic()
+    {
+        await using var bench = await LabEnvironment.StartAsync(new LabEnvironmentOptions { Time = _time }, Cancel);
+        await using var consumer = await OpenConsumerAsync(bench);
+        var request = new FindCoordinatorRequest { CoordinatorKeys = ["billing"] };
+        var activity = await WaitUntilIdleAsync(bench);
+        await consumer.SendAsync(request, cancel: Cancel);
+        await activity.WaitAsync(Patience.Limit, Cancel);
+
+        activity = await WaitUntilIdleAsync(bench);
+        await consumer.SendAsync(request, cancel: Cancel);
+        await LookAsync(bench);
+
+        Assert.False(activity.IsCompleted);
+    }
+
+    [Fact]
+    public async Task An_empty_heartbeat_of_the_consumer_protocol_is_activity_only_when_it_brings_a_new_assignment()
+    {
+        await using var bench = await LabEnvironment.StartAsync(new LabEnvironmentOptions { Time = _time }, Cancel);
+        await using var consumer = await OpenConsumerAsync(bench);
+        await consumer.SendAsync(new FindCoordinatorRequest { CoordinatorKeys = ["billing"] }, cancel: Cancel);
+        var join = new ConsumerGroupHeartbeatRequest
+        {
+            GroupId = "billing",
+            MemberId = "member",
+            RebalanceTimeoutMs = 300_000,
+            SubscribedTopicNames = ["orders"],
+            TopicPartitions = [],
+        };
+        int epoch = (await consumer.SendAsync(join, cancel: Cancel)).MemberEpoch;
+        var heartbeat = new ConsumerGroupHeartbeatRequest { GroupId = "billing", MemberId = "member", MemberEpoch = epoch };
+
+        var activity = await WaitUntilIdleAsync(bench);
+        Assert.Equal(epoch, (await consumer.SendAsync(heartbeat, cancel: Cancel)).MemberEpoch);
+        await LookAsync(bench);
+        Assert.False(activity.IsCompleted);
+
+        var creation = new MetadataRequest { Topics = [new() { Name = "orders" }], AllowAutoTopicCreation = true };
+        await consumer.SendAsync(creation, cancel: Cancel);
+        _time.Advance(TimeSpan.FromSeconds(5));
+        activity = await WaitUntilIdleAsync(bench);
+        Assert.NotNull((await consumer.SendAsync(heartbeat, cancel: Cancel)).Assignment);
         await activity.WaitAsync(Patience.Limit, Cancel);
     }
 
@@ -195,6 +240,9 @@ public sealed class ActivityTests
         await RunAsync(bench, $"echo created | kafka-console-producer.sh {Orders}");
         return bench;
     }
+
+    private static async Task<KafkaConnection> OpenConsumerAsync(LabEnvironment bench) => await KafkaConnection.OpenAsync(
+        IPEndPoint.Parse((await bench.ServersAsync(["localhost:9092"]))!), new KafkaClientOptions { ClientId = "consumer" }, Cancel);
 
     private static async Task RunAsync(LabEnvironment bench, string line) =>
         Assert.Equal(0, await KafkaConsole.RunAsync(line, bench.Terminal.Session, new(TextWriter.Null, TextWriter.Null), Cancel));

@@ -196,6 +196,9 @@ internal sealed class ClientConnection(Node node, Listener listener, ConnectionC
             Session = _sasl?.Session ?? _session,
             Size = call.Size,
         };
+        // An interceptor may act on any request.
+        bool isKeepAlive = _machine.Interceptor is null && KeepAliveRequests.Contains(request);
+        bool changesGroups = entry.ChangesGroups && !isKeepAlive;
         var response = await _machine.Loop.RunAsync(async () =>
         {
             await WaitWhileMutedAsync(asked.Gone);
@@ -203,24 +206,18 @@ internal sealed class ClientConnection(Node node, Listener listener, ConnectionC
             // What has ended meanwhile answers nothing.
             if (!node.IsUp || _machine.IsAsleep)
                 throw new OperationCanceledException();
-            if (entry.ChangesGroups)
+            if (changesGroups)
                 _machine.Changes.Note();
             Journal.AttributeTo(asked);
             var answered = await (_machine.Interceptor?.AnswerAsync(asked, request!, entry) ?? entry.AnswerAsync(asked, request!));
             _mutedUntil = asked.MutedUntil;
-            if (entry.ChangesGroups)
+            if (changesGroups)
                 _machine.Changes.Note();
             // Nobody is told what may not have been saved.
             return _machine.IsAsleep ? throw new OperationCanceledException() : answered;
-        }, GraderRequests.IsRead(header.ClientId, entry.Key) || IsKeepAlive(entry.Key));
+        }, GraderRequests.IsRead(header.ClientId, entry.Key) || isKeepAlive);
         return response is null ? null : Frame.Write(response, header.Version, header.CorrelationId);
     }
-
-    /// <summary>
-    /// What idle consumers send every few seconds, and what would have their labs graded each time. If such a request creates a topic,
-    /// <see cref="ChangeCounter"/> reports that. An interceptor may act on any request.
-    /// </summary>
-    private bool IsKeepAlive(ApiKey key) => key is ApiKey.Heartbeat or ApiKey.Metadata && _machine.Interceptor is null;
 
     /// <summary>On the loop. This holds back even a client that ignores the throttle time in a response, or gets no response.</summary>
     private async ValueTask WaitWhileMutedAsync(CancellationToken gone)

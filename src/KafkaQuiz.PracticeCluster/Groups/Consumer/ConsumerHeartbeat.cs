@@ -20,6 +20,7 @@ internal static class ConsumerHeartbeat
         var id = request.MemberId.Length > 0 ? request.MemberId : KafkaId.Text(context.Cluster.NewId());
         var claimed = request.TopicPartitions?.SelectMany(t => t.Partitions.Select(p => new TopicIdPartition(t.TopicId, p))).ToHashSet();
         var member = Find(group, request, id, claimed);
+        var before = ProgressOf(group, member);
         var update = new MemberUpdate(group, member, Updated(context, request, member), claimed) { MaySee = t => context.Allows(AclOperation.Describe, AclResourceType.Topic, t) };
         update.Work();
 
@@ -36,6 +37,9 @@ internal static class ConsumerHeartbeat
         var isFull = request.RebalanceTimeoutMs != -1 && (request.SubscribedTopicNames is not null || request.SubscribedTopicRegex is not null) && claimed is not null;
         if (joins || isFull || HasReconnected(member, context) || !ConsumerMembers.Same(member.Assigned, now.Assigned))
             answer.Assignment = new() { TopicPartitions = [.. now.Assigned.Keys.GroupBy(p => p.Topic).Select(t => new ConsumerGroupHeartbeatResponse.TopicPartitionsData { TopicId = t.Key, Partitions = [.. t.Select(p => p.Partition).Order()] })] };
+        // A heartbeat that brings nothing new is no change by itself (KeepAliveRequests).
+        if (answer.Assignment is not null || ProgressOf(group, now) != before)
+            context.Cluster.Machine.Changes.Note();
         return answer;
     }
 
@@ -54,6 +58,9 @@ internal static class ConsumerHeartbeat
     /// </summary>
     private static bool HasReconnected(ConsumerMember member, RequestContext context) =>
         member.LastHeartbeat is { } last && last.Node == context.Node.Id && last.Connection != context.Session.Connection;
+
+    private static (int Group, int Target, int Member, MemberState State) ProgressOf(ConsumerGroup group, ConsumerMember member) =>
+        (group.Epoch, group.TargetEpoch, member.Epoch, member.State);
 
     private static ConsumerMember Find(ConsumerGroup group, ConsumerGroupHeartbeatRequest request, string id, IReadOnlySet<TopicIdPartition>? claimed)
     {

@@ -43,7 +43,7 @@ internal sealed class ClassMemberConfiguration : IEntityTypeConfiguration<ClassM
         builder.HasIndex(member => new { member.ClassId, member.UserId }).IsUnique();
         // Those who teach and those who were removed, who are few: statistics leave them out.
         builder.HasIndex(member => member.ClassId, "IX_ClassMembers_NotLearning").HasFilter("\"Role\" <> 0 OR \"RemovedAt\" IS NOT NULL");
-        // Every request of an exam asks whether the class has a roster. Without this, "no" takes a read of all members.
+        // The pages that lead to an exam ask whether the class has a roster. Without this, "no" takes a read of all members.
         builder.HasIndex(member => member.ClassId, "IX_ClassMembers_Roster").HasFilter(RosterRule.IndexFilter);
     }
 }

@@ -51,11 +51,17 @@ public static class GradeReads
         }
 
         var grid = new StandingGrid(await ClassLookups.PublishedAsync(database, classId), members);
-        await database.RunBatchAsync([.. grid.Assignments.Select(ReadColumn)]);
+        await FillAsync(database, grid, Enumerable.Range(0, grid.Assignments.Count));
         return grid;
+    }
 
-        Func<ValueTask> ReadColumn(Assignment assignment, int column) =>
-            async () => await database.QueryAsync(OfAssignment, row => Place(row, grid, column), assignment.Id);
+    /// <summary>Reads some columns of a grid that has many members, in a single batch.</summary>
+    internal static async ValueTask FillAsync(IReadTransaction database, StandingGrid grid, IEnumerable<int> columns)
+    {
+        await database.RunBatchAsync([.. columns.Select(ReadColumn)]);
+
+        Func<ValueTask> ReadColumn(int column) =>
+            async () => await database.QueryAsync(OfAssignment, row => Place(row, grid, column), grid.Assignments[column].Id);
     }
 
     private static ValueTask<List<AssignmentStanding>> ReadOfMembersAsync(IReadTransaction database, Guid[] members) => members switch

@@ -16,8 +16,6 @@ public sealed class AssignedChapters
             AND ("Kind" = {(int)AssignmentKind.ChapterQuiz} OR {ExamRules.IsExamSql})
         """;
 
-    private static readonly string OfCandidates = $"""WHERE "AssignmentId" IN (SELECT "Id" FROM "Assignments" {Candidates})""";
-
     private static readonly string OfMembers = $"""WHERE "MemberId" IN ({ManyIds.Places})""";
 
     private static readonly AssignedChapters None = new([], [], _ => MemberStandings.None);
@@ -39,20 +37,19 @@ public sealed class AssignedChapters
         return QuizPlan.Read(assignment.Questions) is { ExamPool: true, Picked: [], Parts: [var part] } ? part.Scope : null;
     }
 
-    /// <summary>Reads them in a single batch, and only if the class and its rule need them.</summary>
+    /// <summary>Reads them only if the class and its rule need them, and for a few members in a single batch.</summary>
     public static async ValueTask<AssignedChapters> ReadAsync(
         IReadTransaction database, Classroom classroom, ClassRule rule, IReadOnlyList<ClassMember> members, DateTimeOffset now)
     {
         if (rule.NoCompletion || (!NeedsQuizzes(classroom, rule) && classroom.NeedsExams != true)) return None;
         Guid[] ids = [.. members.Select(member => member.Id)];
+        if (ids.Length is 0 or > ManyIds.Most) return await ReadOfManyAsync(database, classroom, rule, ids, now);
+
         var (assignments, standings) = await database.BatchAsync(
             () => ClassRows.Assignments.ReadAsync(database, Candidates, classroom.Id),
-            () => ids switch
-            {
-                [var single] => ClassRows.Standings.ReadAsync(database, """WHERE "MemberId" = @p1""", single),
-                { Length: > 1 and <= ManyIds.Most } => ClassRows.Standings.ReadAsync(database, OfMembers, ManyIds.Filled(ids)),
-                _ => ClassRows.Standings.ReadAsync(database, OfCandidates, classroom.Id),
-            });
+            () => ids is [var single]
+                ? ClassRows.Standings.ReadAsync(database, """WHERE "MemberId" = @p1""", single)
+                : ClassRows.Standings.ReadAsync(database, OfMembers, ManyIds.Filled(ids)));
 
         // A practical exam has points while it runs. Only one whose result awaits its release can be running.
         var awaiting = standings.Where(standing => standing.AwaitsRelease).Select(standing => standing.AssignmentId).ToHashSet();
@@ -107,6 +104,22 @@ public sealed class AssignedChapters
     internal Dictionary<Guid, int> GetExamPassMarks() =>
         _exams.Select(required => required.Exam).Where(exam => exam.RetakeAfterDays > 0)
             .ToDictionary(exam => exam.Id, exam => exam.RetakeBelow);
+
+    /// <summary>Every change of a class judges all its members again, so this reads only the assignments that decide something.</summary>
+    private static async ValueTask<AssignedChapters> ReadOfManyAsync(
+        IReadTransaction database, Classroom classroom, ClassRule rule, Guid[] members, DateTimeOffset now)
+    {
+        var grid = new StandingGrid(await ClassRows.Assignments.ReadAsync(database, Candidates, classroom.Id), members);
+        var assigned = Create(classroom, rule, grid.Assignments, member => grid.Find(member)!);
+        var columns = assigned._quizzes.Select(quiz => quiz.Column).Union(assigned._exams.Select(exam => exam.Column)).ToList();
+        if (columns.Count == 0) return assigned;
+
+        await GradeReads.FillAsync(database, grid, columns);
+        var released = grid.Assignments.Where(exam => !exam.HoldsResults(now));
+        if (grid.ListOfPracticalExams() is { Count: > 0 } results)
+            grid.Add(await PracticalExams.HideRunningAsync(database, released, results, now));
+        return assigned;
+    }
 
     private static bool NeedsQuizzes(Classroom classroom, ClassRule rule) => classroom.NeedsAssignedQuizzes && rule.Chapters.Count > 0;
 

@@ -53,7 +53,7 @@ internal sealed record LoadOptions(Uri? Url, int Learners, int Seconds, int? Rat
                                costs: 퀴즈의 요청마다 드는 CPU 시간과 할당량. --engine postgresql이면 SQL 문의 수도
                                       CPU time and allocations of each request of a quiz; with --engine postgresql its statements too
                                features: 화면, API, 다운로드, 명령마다 드는 CPU 시간과 크기. 학습자 300명(--learners)과 그 열 배의 수업에서 잼
-                                         CPU time and size of each page, API read, download and command, with 300 --learners and ten times that
+                                         CPU time and size of each page, API call, download and command, with 300 --learners and ten times that
                                scaling: 엔진 비교, DB 시간, 1,000명과 3,000명(또는 --learners)의 시험을 표 하나로. 20분 이상 걸림
                                         one table: both engines, database time, exams of 1,000 and 3,000 (or --learners); over 20 minutes
           --baseline FOLDER    빌드된 다른 버전. features, scaling, targets, overview, labs, crowded는 그것과 비교하고, exam, live, hall, costs는 그 서버에서 실행

@@ -13,11 +13,13 @@ internal static class Methods
         journey    Eight learners at a time go from the chapter's page to the result. Each figure is the median of three turns of
                    64 attempts, after eight turns of warm-up. PostgreSQL's own CPU time is not included.
         costs      Averages of 400 requests. Allocations and statements hardly depend on the machine, so they suit git bisect.
-        features   Takes about ten minutes, on SQLite; the commands need src/KafkaQuiz.Cli built. A class of 300 (--learners, 10 to 500) has
+        features   Takes about 20 minutes, on SQLite; the commands need src/KafkaQuiz.Cli built. A class of 300 (--learners, 10 to 500) has
                    40 assignments with results, a quiz that 40 learners took, a work log of 30 commands and a bank of 30 questions; the
                    larger one has ten times the people, commands and questions. Each request is sent once, and then averaged over 250 ms
                    of CPU time or 30 repeats. The servers run without tiered compilation, so that one request warms them up; a server
                    that has run for long is somewhat faster. Sizes are before compression. A dash is a feature that a version lacks.
+                   Writes come last (--only write). One through a page includes its form and the page that follows. Background work
+                   counts as far as it runs before the answer, so the rows that change a whole class vary most.
         exam       Learners start within 10 s, answer at different speeds and submit. Each opens the pages, listens to the clock's event
                    stream, and resends unacknowledged answers. A page is timed from the click to the last byte, including redirects.
                    Accounts are seeded beforehand, and 30 learners take another quiz as a warm-up. --kill strikes when half of the answers

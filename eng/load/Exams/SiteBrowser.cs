@@ -9,7 +9,11 @@ namespace KafkaQuiz.Load.Exams;
 /// <summary>A page as it was shown.</summary>
 /// <param name="Address">Where it came from, after redirections.</param>
 /// <param name="Html">What it holds.</param>
-internal sealed record Page(string Address, string Html);
+internal sealed record Page(string Address, string Html)
+{
+    /// <summary>Whether a form was accepted: one that is refused, or needs a confirmation, answers with a page at once.</summary>
+    public bool IsRedirected { get; init; }
+}
 
 /// <summary>
 /// Somebody's browser with its cookies: pages with their forms, and the API with the header that scripts send. What does not come or is refused throws an
@@ -198,7 +202,7 @@ internal sealed partial class SiteBrowser(Uri server, string email, Decompressio
         string address, KeyValuePair<string, string>[]? form, Latencies pages, CancellationToken cancellationToken)
     {
         long startedAt = Stopwatch.GetTimestamp();
-        while (true)
+        for (bool isRedirected = false; ; isRedirected = true)
         {
             var method = form is null ? HttpMethod.Get : HttpMethod.Post;
             using var request = new HttpRequestMessage(method, new Uri(address, UriKind.Relative));
@@ -209,7 +213,7 @@ internal sealed partial class SiteBrowser(Uri server, string email, Decompressio
             {
                 if (!answer.IsSuccessStatusCode) throw new HttpRequestException($"{method} {address}: {(int)answer.StatusCode}", null, answer.StatusCode);
                 pages.Add(startedAt);
-                return new Page(address, html);
+                return new Page(address, html) { IsRedirected = isRedirected };
             }
 
             address = location.IsAbsoluteUri ? location.PathAndQuery : location.OriginalString.Split('#')[0];

@@ -17,15 +17,15 @@ internal sealed record FeatureRow(string Feature, Interface Interface, string Ad
 {
     public bool IsOfLearner { get; init; }
 
-    /// <summary>Whether the address is that of an assigned quiz, which is taken from its start to its result.</summary>
-    public bool TakesQuiz { get; init; }
+    /// <summary>The requests of a feature that writes, which has no address.</summary>
+    public Func<FeatureWriter, Task>? Write { get; init; }
 
     /// <summary>Whether the class's size can matter. If not, the row is measured at the usual size only.</summary>
     public bool Grows { get; init; } = true;
 
     public string InterfaceName => Interface == Interface.Api ? "API" : Interface.ToString().ToLowerInvariant();
 
-    public string Name => $"{Feature} {InterfaceName}";
+    public string Name => $"{Feature} {InterfaceName}{(Write is null ? "" : " write")}";
 }
 
 /// <summary>What <see cref="FeaturesRun"/> measures. A new page, API read, download or command is one line here.</summary>
@@ -47,6 +47,8 @@ internal static class FeatureRows
         Command("content lint", "content lint"),
         Command("content stats", "content stats"),
         Command("lab test", "lab test first-event"),
+        // The last, because they change what the others read.
+        .. WriteRows.All,
     ];
 
     /// <summary>Those whose name contains one of the words; all, if there is no word.</summary>
@@ -113,8 +115,6 @@ internal static class FeatureRows
         .. Both("learner's progress", "/progress"),
         .. Both("quiz result", "/attempts/{attempt}"),
         Download("personal data", "/me/export"),
-        // The last of a learner's rows, because it lengthens their history.
-        Page("assigned quiz of 20", Class + "/assignments/{open-quiz}") with { TakesQuiz = true },
     ];
 
     private static FeatureRow[] OfCourse() =>

@@ -23,7 +23,7 @@ internal sealed class FeatureSite(ServerProcess server, string? checkout, string
 
     private readonly SiteBrowser _instructor = new(server.Url, SeededClass.InstructorEmail, DecompressionMethods.Brotli);
     private readonly SiteBrowser _learner = new(server.Url, SeededClass.LearnerEmail, DecompressionMethods.Brotli);
-    private Dictionary<string, string> _ids = [];
+    private ClassIds _class = new(new Dictionary<string, string>(), [], []);
 
     public ServerProcess Server => server;
 
@@ -40,12 +40,23 @@ internal sealed class FeatureSite(ServerProcess server, string? checkout, string
 
     public async Task SignInAsync()
     {
-        string ids = await File.ReadAllTextAsync(Path.Combine(server.Folder, IdsFile), cancellationToken);
-        _ids = JsonSerializer.Deserialize<Dictionary<string, string>>(ids)!;
-        (_ids["data"], _ids["file"]) = (server.Folder, Path.Combine(server.Folder, "measured-backup"));
+        string json = await File.ReadAllTextAsync(Path.Combine(server.Folder, IdsFile), cancellationToken);
+        var ids = JsonSerializer.Deserialize<Dictionary<string, string>>(json)!;
+        (ids["data"], ids["file"]) = (server.Folder, Path.Combine(server.Folder, "measured-backup"));
+        _class = _class with { Placeholders = ids };
         await _instructor.SignInAgainAsync(cancellationToken);
         await _learner.SignInAgainAsync(cancellationToken);
+        var members = (await ListAsync("classes/{class}/members"))
+            .Where(member => member.GetProperty("email").GetString() != SeededClass.InstructorEmail);
+        var assignments = (await ListAsync("classes/{class}/assignments")).Select(work => work.GetProperty("assignment"))
+            .Where(assignment => !ids.ContainsValue(assignment.GetProperty("id").GetString()!));
+        _class = new(ids, [.. members.Select(IdOf)], [.. assignments.Select(IdOf)]);
         await WaitUntilIdleAsync();
+
+        async Task<IEnumerable<JsonElement>> ListAsync(string path) =>
+            (await _instructor.CallAsync(HttpMethod.Get, _class.Fill(path), null, cancellationToken)).EnumerateArray();
+
+        static Guid IdOf(JsonElement item) => item.GetProperty("id").GetGuid();
     }
 
     /// <exception cref="HttpRequestException">The server refused, or has no such address.</exception>
@@ -54,11 +65,12 @@ internal sealed class FeatureSite(ServerProcess server, string? checkout, string
         if (row.Interface == Interface.Command) return await RunCommandAsync(row);
 
         // The first use compiles the code.
-        await UseAsync(row);
+        await UseAsync(row, turn: 0);
+        if (row.Write is not null) await WaitUntilQuietAsync();
         var before = server.ProcessorTime;
         int repeats = 0;
         long bytes;
-        do bytes = await UseAsync(row);
+        do bytes = await UseAsync(row, turn: repeats + 1);
         while (++repeats < MaxRepeats && server.ProcessorTime - before < Enough);
 
         return new((server.ProcessorTime - before).TotalMilliseconds / repeats, bytes);
@@ -82,30 +94,33 @@ internal sealed class FeatureSite(ServerProcess server, string? checkout, string
         }
     }
 
-    private string Fill(string address) => _ids.Aggregate(address, (text, id) => text.Replace($"{{{id.Key}}}", id.Value, StringComparison.Ordinal));
-
-    private Task<long> UseAsync(FeatureRow row) => row.TakesQuiz
-        ? TakeQuizAsync(Fill(row.Address))
-        : (row.IsOfLearner ? _learner : _instructor).CountBytesAsync(Fill(row.Address), cancellationToken);
-
-    private async Task<long> TakeQuizAsync(string assignment)
+    /// <summary>What an earlier write has left to the background must not count for the next row.</summary>
+    private async Task WaitUntilQuietAsync()
     {
-        var times = new Latencies();
-        var classPage = await _learner.OpenAsync(Fill("/classes/{class}"), times, cancellationToken);
-        var attempt = await _learner.PostAsync(classPage, assignment + "/start", [], times, cancellationToken);
-        var review = await _learner.PostAsync(
-            attempt, attempt.Address, [new("action", "review"), .. attempt.FieldsWithoutScripts()], times, cancellationToken);
-        var result = await _learner.PressAsync(review, attempt.Address, "submit", times, cancellationToken);
-        if (!result.Html.Contains("data-submitted", StringComparison.Ordinal))
-            throw new InvalidOperationException($"{attempt.Address} was not submitted.");
-        return new[] { classPage, attempt, review, result }.Sum(page => Encoding.UTF8.GetByteCount(page.Html));
+        for (int looks = 0; looks < 100; looks++)
+        {
+            var before = server.ProcessorTime;
+            await Task.Delay(TimeSpan.FromMilliseconds(200), cancellationToken);
+            if (server.ProcessorTime - before < TimeSpan.FromMilliseconds(20)) return;
+        }
+    }
+
+    /// <returns>The bytes of its answers.</returns>
+    private async Task<long> UseAsync(FeatureRow row, int turn)
+    {
+        var browser = row.IsOfLearner ? _learner : _instructor;
+        if (row.Write is not { } write) return await browser.CountBytesAsync(_class.Fill(row.Address), cancellationToken);
+
+        var writer = new FeatureWriter(browser, _class, turn, cancellationToken);
+        await write(writer);
+        return writer.Bytes;
     }
 
     /// <summary>The CPU time is that of the whole process, with its start.</summary>
     private async Task<Cost> RunCommandAsync(FeatureRow row)
     {
         string timeFile = Path.Combine(server.Folder, "command-time");
-        string[] command = [.. ServerProcess.FindCommandLine(checkout), .. row.Address.Split(' ').Select(Fill)];
+        string[] command = [.. ServerProcess.FindCommandLine(checkout), .. row.Address.Split(' ').Select(_class.Fill)];
         using var process = Process.Start(new ProcessStartInfo(command[0], command[1..])
         {
             RedirectStandardOutput = true,
@@ -119,7 +134,7 @@ internal sealed class FeatureSite(ServerProcess server, string? checkout, string
         if (process.ExitCode != 0) throw new InvalidOperationException($"exit code {process.ExitCode}: {output[1]}");
 
         long bytes = row.Address.Contains("{file}", StringComparison.Ordinal)
-            ? new FileInfo(_ids["file"]).Length
+            ? new FileInfo(_class.Placeholders["file"]).Length
             : Encoding.UTF8.GetByteCount(output[0]);
         return new(JsonSerializer.Deserialize<double>(await File.ReadAllTextAsync(timeFile, cancellationToken)), bytes);
     }

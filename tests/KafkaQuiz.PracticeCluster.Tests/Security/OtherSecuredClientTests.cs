@@ -58,9 +58,7 @@ public sealed class OtherSecuredClientTests : IAsyncLifetime
         var (code, _, error) = await ExternalProgram.RunAsync("kcat", [.. Login("PLAIN", "admin-secret"), "-P", "-t", "orders"], "hello\n");
         Assert.True(code == 0, error);
         Assert.Equal("hello\n", (await ExternalProgram.RunAsync("kcat", [.. Login("PLAIN", "admin-secret"), "-C", "-t", "orders", "-e", "-q"])).Output);
-        (code, _, error) = await ExternalProgram.RunAsync("kcat", [.. Login("PLAIN", "wrong"), "-L", "-m", "3"]);
-        Assert.NotEqual(0, code);
-        Assert.Contains("uthentication failed", error, StringComparison.Ordinal);
+        Assert.Contains("uthentication failed", await ReadRefusalAsync("PLAIN", "wrong"), StringComparison.Ordinal);
     }
 
     /// <summary>librdkafka 2.0 sends another nonce back than it got; Kafka 4.3.1 answers it the same (CVE-2024-56128 is mended there).</summary>
@@ -71,8 +69,7 @@ public sealed class OtherSecuredClientTests : IAsyncLifetime
     {
         Assert.SkipUnless(ExternalProgram.Find("kcat") is not null, "kcat is not on the PATH (apt install kcat)");
         Assert.SkipUnless((await ExternalProgram.RunAsync("kcat", ["-V"])).Output.Contains("librdkafka 2.0.", StringComparison.Ordinal), "kcat is of another librdkafka");
-        var (code, _, error) = await ExternalProgram.RunAsync("kcat", [.. Login(mechanism, "admin-secret"), "-L", "-m", "3"]);
-        Assert.NotEqual(0, code);
+        string error = await ReadRefusalAsync(mechanism, "admin-secret");
         Assert.Contains($"Authentication failed during authentication due to invalid credentials with SASL mechanism {mechanism}", error, StringComparison.Ordinal);
     }
 
@@ -106,4 +103,19 @@ public sealed class OtherSecuredClientTests : IAsyncLifetime
 
     private string[] Login(string mechanism, string password) =>
         ["-b", _cluster.BootstrapServers, "-X", "security.protocol=SASL_PLAINTEXT", "-X", $"sasl.mechanism={mechanism}", "-X", "sasl.username=admin", "-X", $"sasl.password={password}"];
+
+    /// <summary>kcat always waits out its timeout, and on a busy machine that may end before the login does.</summary>
+    private async Task<string> ReadRefusalAsync(string mechanism, string password)
+    {
+        string refusal = "";
+        await Patience.UntilAsync(
+            async () =>
+            {
+                (int code, _, refusal) = await ExternalProgram.RunAsync("kcat", [.. Login(mechanism, password), "-L", "-m", "3"]);
+                Assert.NotEqual(0, code);
+                return refusal.Contains("uthentication", StringComparison.Ordinal);
+            },
+            "kcat has tried to log in");
+        return refusal;
+    }
 }

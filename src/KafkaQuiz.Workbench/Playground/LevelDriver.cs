@@ -42,6 +42,9 @@ public static class LevelDriver
         ArgumentNullException.ThrowIfNull(bench);
         var outcome = await CompleteAsync(bench, action, cancel);
         if (outcome.Problem is not null || step?.Check is not { } check || await HoldsAsync(bench, policy, check, cancel)) return outcome;
+
+        // A background consumer with a misspelt option may not have failed yet, and the page quotes its error.
+        await WaitUntilAsync(bench, HaveConsumersJoinedOrFailed, cancel);
         return outcome with { Problem = step.IsTyped ? LevelMistakes.Describe(step.Parts, outcome.Command ?? "") : NotYet };
     }
 
@@ -58,11 +61,7 @@ public static class LevelDriver
     public static async Task SettleAsync(LabEnvironment bench, CancellationToken cancel)
     {
         ArgumentNullException.ThrowIfNull(bench);
-        for (var waited = TimeSpan.Zero; waited < SettleTimeout; waited += PollInterval)
-        {
-            if (await bench.ClusterAsync() is not { } cluster || IsSettled(bench, await cluster.LookAsync())) return;
-            await Task.Delay(PollInterval, cancel);
-        }
+        await WaitUntilAsync(bench, IsSettled, cancel);
     }
 
     /// <summary>The last line that was entered, and what it printed. Of background commands, only errors count.</summary>
@@ -109,6 +108,19 @@ public static class LevelDriver
         bench.Terminal.Interrupt();
         await Task.WhenAny(bench.Terminal.WhenIdle, Task.Delay(CommandTimeout, cancel));
     }
+
+    private static async Task WaitUntilAsync(
+        LabEnvironment bench, Func<LabEnvironment, ClusterSnapshot, bool> holds, CancellationToken cancel)
+    {
+        for (var waited = TimeSpan.Zero; waited < SettleTimeout; waited += PollInterval)
+        {
+            if (await bench.ClusterAsync() is not { } cluster || holds(bench, await cluster.LookAsync())) return;
+            await Task.Delay(PollInterval, cancel);
+        }
+    }
+
+    private static bool HaveConsumersJoinedOrFailed(LabEnvironment bench, ClusterSnapshot cluster) =>
+        cluster.Groups.Sum(group => group.Members.Count) >= PlaygroundCommands.CountSubscribingConsumers(bench.Terminal.Session.Jobs.All);
 
     private static bool IsSettled(LabEnvironment bench, ClusterSnapshot cluster)
     {

@@ -47,6 +47,10 @@ internal static partial class PlaygroundCommands
     public static int CountConsumers(IReadOnlyList<ConsoleJob> jobs) =>
         jobs.Count(job => job.State == ConsoleJobState.Running && ConsumerGroup().IsMatch(job.Command));
 
+    /// <summary>The same with those that lack <c>--group</c>: they join a group of their own, or fail.</summary>
+    internal static int CountSubscribingConsumers(IReadOnlyList<ConsoleJob> jobs) =>
+        jobs.Count(job => job.State == ConsoleJobState.Running && SubscribingConsumer().IsMatch(job.Command));
+
     public static string StopBroker(int broker) => $"kafka-server-stop.sh --node-id={broker}";
 
     public static string StartBroker(int broker) => $"kafka-server-start.sh -daemon {NodeProperties.PathOf(broker)}";
@@ -59,6 +63,9 @@ internal static partial class PlaygroundCommands
 
     [GeneratedRegex(@"kafka-console-consumer.* --group[ =](\S+)")]
     private static partial Regex ConsumerGroup();
+
+    [GeneratedRegex("kafka-console-consumer(?!.* --partition[ =])")]
+    private static partial Regex SubscribingConsumer();
 
     [GeneratedRegex(@"client\.id=\S*-([0-9]{1,6})(\s|$)")]
     private static partial Regex ClientNumber();

@@ -100,10 +100,10 @@ public sealed class StarterLevelTests(TestSite site) : IClassFixture<TestSite>
     [InlineData("level-stop-broker", "--node-id=1", "--node-id=2", "“--node-id=1” is missing")]
     [InlineData("level-add-consumer", "billing", "biling", "“--group billing” is missing")]
     [InlineData("level-add-consumer", " &", "", "“&” is missing")]
+    [InlineData("level-add-consumer", "--group billing", "", "“--group billing” is missing")]
     [InlineData("level-keys", "kim", "Kim", "“echo kim:soup” differs in its capital letters")]
     [InlineData("level-second-group", "--group", "--gruop", "gruop is not a recognized option")]
-    // This one runs in the background. If it has not failed yet, the page names the piece instead.
-    [InlineData("level-add-consumer", "--group", "--gruop", "gruop is not a recognized option|“--group billing” is missing")]
+    [InlineData("level-add-consumer", "--group", "--gruop", "gruop is not a recognized option")]
     public async Task A_mistake_is_named_and_does_not_spoil_the_next_try(string id, string right, string wrong, string told)
     {
         var scene = Levels.Single(level => level.Id == id);
@@ -112,7 +112,7 @@ public sealed class StarterLevelTests(TestSite site) : IClassFixture<TestSite>
         var browser = await StartAsync(id);
 
         await PlayAsync(browser, mistyped);
-        Assert.Matches(told, ReadProblem(browser));
+        Assert.Contains(told, ReadProblem(browser), StringComparison.Ordinal);
         Assert.Equal(mistyped, browser.Page.QuerySelector("#line")!.TextContent);
 
         await PlayAsync(browser, command);

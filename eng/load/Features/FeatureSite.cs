@@ -66,7 +66,9 @@ internal sealed class FeatureSite(ServerProcess server, string? checkout, string
 
         // The first use compiles the code.
         await UseAsync(row, turn: 0);
-        if (row.Write is not null) await WaitUntilQuietAsync();
+
+        // What an earlier write has left to the background must not count either.
+        if (row.Write is not null) await WaitUntilIdleAsync(TimeSpan.FromMilliseconds(200), TimeSpan.FromMilliseconds(20), maxLooks: 100);
         var before = server.ProcessorTime;
         int repeats = 0;
         long bytes;
@@ -84,24 +86,16 @@ internal sealed class FeatureSite(ServerProcess server, string? checkout, string
     }
 
     /// <summary>Background work, such as recording completions every five seconds, must not count for a row.</summary>
-    private async Task WaitUntilIdleAsync()
-    {
-        for (int looks = 0; looks < 30; looks++)
-        {
-            var before = server.ProcessorTime;
-            await Task.Delay(TimeSpan.FromSeconds(6), cancellationToken);
-            if (server.ProcessorTime - before < Enough) return;
-        }
-    }
+    private Task WaitUntilIdleAsync() => WaitUntilIdleAsync(TimeSpan.FromSeconds(6), Enough, maxLooks: 30);
 
-    /// <summary>What an earlier write has left to the background must not count for the next row.</summary>
-    private async Task WaitUntilQuietAsync()
+    /// <summary>Waits for a period in which the server uses less than the given CPU time.</summary>
+    private async Task WaitUntilIdleAsync(TimeSpan period, TimeSpan cpuTime, int maxLooks)
     {
-        for (int looks = 0; looks < 100; looks++)
+        for (int looks = 0; looks < maxLooks; looks++)
         {
             var before = server.ProcessorTime;
-            await Task.Delay(TimeSpan.FromMilliseconds(200), cancellationToken);
-            if (server.ProcessorTime - before < TimeSpan.FromMilliseconds(20)) return;
+            await Task.Delay(period, cancellationToken);
+            if (server.ProcessorTime - before < cpuTime) return;
         }
     }
 

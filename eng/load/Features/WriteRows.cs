@@ -27,7 +27,7 @@ internal static class WriteRows
         Api("practice of a chapter", async use =>
             await AnswerAsync(use, AttemptOf(await use.PostAsync("attempts", new { kind = "chapter-practice", scope = "6" })))),
         Api("mock exam", async use => await AnswerAsync(use, AttemptOf(await use.PostAsync("mock-exams", new { exam = "developer" })))),
-        Api("assigned lab: start, a command, check", WorkInLabAsync),
+        Api("assigned lab: resume, a command, check", WorkInLabAsync),
         Api("sign in by password", use => use.SignInAsync()),
     ];
 
@@ -46,9 +46,11 @@ internal static class WriteRows
             $"{Class}/assignments/{use.Class.Assignments[0]}", new { dueAt = Day(use) + "T09:00", closesAt = "2099-12-31T09:00" })),
         Api("extra time for everybody", use =>
             use.PostAsync($"{Class}/assignments/{use.Class.Assignments[^1]}/time", new { minutes = 5, why = "정전" })),
-        Api("grade categories", use =>
-            use.PutAsync(Class + "/categories", new { categories = (object[])[new { name = $"시험 {use.Turn}", weight = 100 }] })),
-        Api("remove the categories", use => use.PutAsync(Class + "/categories", new { categories = Array.Empty<object>() })),
+        Api("set and remove grade categories", async use =>
+        {
+            await use.PutAsync(Class + "/categories", new { categories = (object[])[new { name = "시험", weight = 100 }] });
+            await use.PutAsync(Class + "/categories", new { categories = Array.Empty<object>() });
+        }),
         Api("grade scale", use =>
         {
             object[] bands = [new { letter = "A+", limit = 90 }, new { letter = "B+", limit = 40 + use.Turn }];

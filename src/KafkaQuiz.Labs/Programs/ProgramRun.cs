@@ -78,7 +78,9 @@ public enum RunState
     /// <summary>The server had an outage during the run, which may have changed its result.</summary>
     Outage,
 
-    /// <summary>The page or the starter that ran the program went away without reporting its exit, as on a reload.</summary>
+    /// <summary>
+    /// The page or the starter that ran the program went away without reporting its exit, as on a reload, or its client library hung.
+    /// </summary>
     Interrupted,
 
     /// <summary>The lab has no expected results yet, so the run was taken for one of its model solution.</summary>

@@ -147,7 +147,7 @@ internal sealed class RunDirector
         Rounds = _plan?.Rounds ?? Script.Rounds.Count,
         Exercise = CompareResults(state),
         Note = _run.Note,
-        Notice = _exercise?.Notice,
+        Notice = _run.HasClientHung ? TransactionalCommits.HangNotice : _exercise?.Notice,
         Language = _run.Language,
         HasGroup = Script.Group is not null,
         Ending = ending,

@@ -46,6 +46,7 @@ internal sealed class RunInterceptor(
             run.UseGroup(chosen);
         }
 
+        run.Commits.Observe(request);
         if (request is ApiVersionsRequest versions) _clients.Observe(versions, context.Version, context.Gone);
         if (exercise is not null && !IsOnlooker(context.Header.ClientId))
         {
@@ -62,6 +63,7 @@ internal sealed class RunInterceptor(
             ProduceRequest produce => ProduceAsync(context, produce, api),
             HeartbeatRequest beat when beat.GroupId == id => HeartbeatAsync(context, beat, api),
             OffsetCommitRequest commit when commit.GroupId == id => CommitAsync(context, commit, api),
+            AddOffsetsToTxnRequest add when add.GroupId == id => AddOffsetsAsync(context, add, api),
             TxnOffsetCommitRequest commit when commit.GroupId == id => CommitInTransactionAsync(context, commit, api),
             JoinGroupRequest join when join.GroupId == id => ChangeGroupAsync(context, request, api, isLeave: false),
             SyncGroupRequest sync when sync.GroupId == id => ChangeGroupAsync(context, request, api, isLeave: false),
@@ -125,6 +127,13 @@ internal sealed class RunInterceptor(
             foreach (var (partition, answer) in topic.Partitions.Zip(answers.Partitions))
                 RecordCommit(partition.PartitionIndex, partition.CommittedOffset, answer.ErrorCode, transaction: null);
         }
+        return response;
+    }
+
+    private async ValueTask<IResponse?> AddOffsetsAsync(RequestContext context, AddOffsetsToTxnRequest request, ApiEntry api)
+    {
+        var response = await api.AnswerAsync(context, request);
+        if (response is AddOffsetsToTxnResponse { ErrorCode: ErrorCode.None }) run.Commits.NoteAccepted(request, context.Gone);
         return response;
     }
 

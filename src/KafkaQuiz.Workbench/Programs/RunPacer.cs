@@ -69,7 +69,9 @@ internal sealed class RunPacer(RunRecorder run)
             // A run that can no longer pass need not be as patient.
             var limit = run.Open.Stall is null ? maxSilence : maxSilence - RunContract.MaxSilence + PromptCommit;
             bool hasChanged = await run.WaitUntilAsync(() => isDone() || before != Progress, limit);
-            if (!hasChanged && !run.IsHolding && !run.Open.TryGiveUp()) run.Finish(RunEnding.NoProgress);
+            if (hasChanged || run.IsHolding) continue;
+            run.VoidIfClientHangs();
+            if (!run.IsOver && !run.Open.TryGiveUp()) run.Finish(RunEnding.NoProgress);
         }
     }
 }

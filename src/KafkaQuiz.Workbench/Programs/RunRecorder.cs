@@ -58,6 +58,11 @@ internal sealed class RunRecorder(ClusterState cluster, ProgramScript script)
 
     public RunLedger Ledger { get; } = new();
 
+    public TransactionalCommits Commits { get; } = new();
+
+    /// <summary>Whether the run is void because the program's client library hung.</summary>
+    public bool HasClientHung { get; private set; }
+
     public IReadOnlyList<RunEvent> Events => _events;
 
     public RunState State { get; private set; } = RunState.Waiting;
@@ -71,6 +76,8 @@ internal sealed class RunRecorder(ClusterState cluster, ProgramScript script)
 
     /// <summary>True while the lab, not the program, is the reason that nothing happens.</summary>
     public bool IsHolding => _holds > 0;
+
+    private bool IsInExtraRound => Round <= script.Rounds.Count && ProgramScript.IsExtra(script.Rounds[Round - 1]);
 
     public bool IsInput(string? name, Guid id) => cluster.Topics.NameOf(name, id) == script.Input.Name;
 
@@ -132,6 +139,15 @@ internal sealed class RunRecorder(ClusterState cluster, ProgramScript script)
     public void Void(RunState reason)
     {
         if (!IsOver) End(reason);
+    }
+
+    /// <summary>Call it when the program has been silent for too long. That is not held against it if its client library hangs.</summary>
+    public void VoidIfClientHangs()
+    {
+        // An extra round need not be finished, and a run that has stalled before has failed anyway.
+        if (IsOver || !Commits.IsHalfSent || Open.Stall is not null || IsInExtraRound) return;
+        HasClientHung = true;
+        End(RunState.Interrupted);
     }
 
     public void Disturb() => Void(RunState.Disturbed);

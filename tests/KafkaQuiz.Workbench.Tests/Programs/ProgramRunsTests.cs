@@ -1,7 +1,10 @@
+using System.Net;
 using Confluent.Kafka;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Labs.Steps;
 using KafkaQuiz.Labs.Programs;
+using KafkaQuiz.Protocol.Client;
+using KafkaQuiz.Protocol.Messages;
 
 namespace KafkaQuiz.Workbench.Tests.Programs;
 
@@ -81,6 +84,29 @@ public sealed class ProgramRunsTests
         Assert.Null(await bench.ProgramRuns.PrepareAsync(lab));
     }
 
+    [Theory]
+    [InlineData("hangs", true)]
+    [InlineData("sends-offsets", false)]
+    [InlineData("aborts", false)]
+    public async Task Silence_voids_a_run_only_between_the_two_requests_that_send_a_transactions_offsets(string client, bool isVoid)
+    {
+        await using var bench = await LabEnvironment.StartAsync(options, Cancel);
+        await bench.ProgramRuns.PrepareAsync(lab);
+        using var program = await ConnectAsync(bench);
+        int port = new Uri($"tcp://{(await bench.ServersAsync([]))!.Split(',')[0]}").Port;
+        await using var producer = await KafkaConnection.OpenAsync(new IPEndPoint(IPAddress.Loopback, port), new(), Cancel);
+        var add = await BeginSendingOffsetsAsync(producer);
+        if (client == "sends-offsets")
+            await producer.SendAsync(new TxnOffsetCommitRequest { TransactionalId = add.TransactionalId, GroupId = add.GroupId }, 3, Cancel);
+        if (client == "aborts") await producer.SendAsync(new EndTxnRequest { TransactionalId = add.TransactionalId }, 3, Cancel);
+
+        await bench.Machine.AdvanceAsync(RunContract.MaxDuration);
+
+        var run = await bench.ProgramRuns.ReadAsync();
+        Assert.Equal(isVoid ? RunState.Interrupted : RunState.Disturbed, run.State);
+        Assert.Equal(isVoid, RunNarration.Status(run).En.Contains("librdkafka 2.16.0", StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task A_run_whose_starter_reports_an_exit_is_graded()
     {
@@ -144,6 +170,30 @@ public sealed class ProgramRunsTests
     }
 
     /// <summary>A client that reads the first order and then does nothing. A program shows itself with a commit.</summary>
+    private static async Task<AddOffsetsToTxnRequest> BeginSendingOffsetsAsync(KafkaConnection producer)
+    {
+        const string Id = "billing-1";
+        var started = new InitProducerIdResponse();
+        await Patience.UntilAsync(
+            async () =>
+            {
+                await producer.SendAsync(new FindCoordinatorRequest { Key = Id, KeyType = 1 }, 3, Cancel);
+                var init = new InitProducerIdRequest { TransactionalId = Id, TransactionTimeoutMs = 60_000 };
+                started = await producer.SendAsync(init, 2, Cancel);
+                return started.ErrorCode == Protocol.ErrorCode.None;
+            },
+            "the producer has an id");
+        var add = new AddOffsetsToTxnRequest
+        {
+            TransactionalId = Id,
+            ProducerId = started.ProducerId,
+            ProducerEpoch = started.ProducerEpoch,
+            GroupId = "billing",
+        };
+        Assert.Equal(Protocol.ErrorCode.None, (await producer.SendAsync(add, 3, Cancel)).ErrorCode);
+        return add;
+    }
+
     private static async Task<IConsumer<Ignore, string>> ConnectAsync(LabEnvironment bench, bool isProgram = true)
     {
         var config = new ConsumerConfig

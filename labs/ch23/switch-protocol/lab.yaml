@@ -29,7 +29,18 @@ tasks:
       all:
         - group-members: { group: "{group}", topic: "{topic}", client-id: old, at-least: 1 }
         - group-type: { group: "{group}", is: classic }
+    credit:
+      - share: 0.5
+        keep: true
+        when: { all: [ { group-members: { group: "{group}", at-least: 1 } }, { group-type: { group: "{group}", is: classic } } ] }
+      - share: 0.4
+        keep: true
+        when: { all: [ { group-read: { topic: "{topic}", at-least: 1 } }, { not: { group-exists: { group: "{group}" } } } ] }
     hints:
+      - when: { all: [ { group-read: { topic: "{topic}", at-least: 1 } }, { not: { group-exists: { group: "{group}" } } } ] }
+        say:
+          ko: "`{topic}`을 읽은 컨슈머가 그룹 `{group}`의 멤버가 아닙니다. `--group`을 빼면 콘솔 컨슈머는 그룹을 따로 만듭니다. 끝내고 `--group {group}`을 붙여 다시 실행하세요."
+          en: "The consumer that read `{topic}` is not in `{group}`. Without `--group`, a console consumer makes a group of its own. Stop it, and start it with `--group {group}`."
       - when: { group-type: { group: "{group}", is: consumer } }
         share: 0
         say:
@@ -95,6 +106,17 @@ tasks:
         - group-members: { group: "{group}", client-id: old, equals: 0 }
         - group-members: { group: "{group}", topic: "{topic}", at-least: 1 }
         - group-type: { group: "{group}", is: consumer }
+    credit:
+      - { share: 1, holds: true, done: classic }
+      - { share: 0.75, holds: true, earned: classic }
+      # The new consumer reads another topic.
+      - share: 0.5
+        done: classic
+        when:
+          all:
+            - group-members: { group: "{group}", client-id: old, equals: 0 }
+            - group-members: { group: "{group}", at-least: 1 }
+            - group-type: { group: "{group}", is: consumer }
     hints:
       - when: { group-type: { group: "{group}", is: classic } }
         share: 0
@@ -191,6 +213,23 @@ wrong:
       - wait: { for: { group-members: { group: "{group}", topic: "{topic}", equals: 1 } }, at-most: 2m }
     fails: classic
     score: [0, 30]
+  - name: old-consumer-without-the-group
+    only: practice
+    does:
+      - console: { run: "kafka-console-consumer.sh --topic {topic} --from-beginning --command-property client.id=old", background: true }
+      - wait: { for: { group-read: { topic: "{topic}", at-least: 12 } }, at-most: 2m }
+    fails: classic
+    score: [5, 20]
+  - name: old-consumer-without-the-group-and-then-replaced
+    only: practice
+    does:
+      - console: { run: "kafka-console-consumer.sh --topic {topic} --from-beginning --command-property client.id=old", background: true }
+      - wait: { for: { group-read: { topic: "{topic}", at-least: 12 } }, at-most: 2m }
+      - console: { run: "kafka-console-consumer.sh --topic {topic} --group {group} --from-beginning --command-property group.protocol=consumer", background: true }
+      - wait: { for: { group-members: { group: "{group}", topic: "{topic}", equals: 1 } }, at-most: 2m }
+      - interrupt: 1
+    fails: classic
+    score: [25, 50]
   - name: setting-forgotten
     does:
       - console: { run: "kafka-console-consumer.sh --topic {topic} --group {group} --from-beginning --command-property client.id=old", background: true }

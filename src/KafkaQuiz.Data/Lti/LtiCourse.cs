@@ -3,6 +3,9 @@ namespace KafkaQuiz.Data.Lti;
 /// <summary>A course of an LMS (an LTI context) and the class that it is linked to. Several courses may share a class.</summary>
 public sealed class LtiCourse
 {
+    /// <summary>The <see cref="GradeProblem"/> from a restore until the grades were compared with the LMS's, or the staff go on.</summary>
+    public const string Restored = "Restored";
+
     public Guid Id { get; set; }
 
     public Guid RegistrationId { get; set; }

@@ -25,6 +25,7 @@ internal sealed class WithdrawalTransfer(IDatabaseEngine live, DateTimeOffset no
         try
         {
             await using var target = DatabaseMove.Open(new SqliteEngine(staged, Path.GetDirectoryName(staged)!));
+            await RestoredLmsCourses.MarkAsync(target, cancel);
             var restored = await AccessState.ReadAsync(target, cancel);
             var replaced = isLiveReadable ? await ReadLiveAsync(cancel) : AccessState.Unknown;
             if (!replaced.KnowsAnybodyOf(restored))

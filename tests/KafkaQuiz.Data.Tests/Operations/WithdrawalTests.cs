@@ -106,6 +106,28 @@ public abstract class WithdrawalTests(ITestDatabase database) : IDisposable
         Assert.Equal((2, 1, null), (report.ClassPlaces, report.Certificates, report.LateFailure));
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_restore_has_each_LMS_course_compared_first_also_in_a_new_database(bool isNew)
+    {
+        await AddAccountAsync();
+        var classroom = new Classroom { Id = Guid.NewGuid(), CreatedAt = Now };
+        var lms = new LtiRegistration { Id = Guid.NewGuid(), ClientId = $"{classroom.Id}", CreatedAt = Now };
+        var course = new LtiCourse { Id = Guid.NewGuid(), RegistrationId = lms.Id, ClassId = classroom.Id, CreatedAt = Now };
+        var column = new LtiLineItem { Id = Guid.NewGuid(), CourseId = course.Id, ResultsReadAt = Now };
+        await using var context = database.Open();
+        context.AddRange(classroom, lms, course, column);
+        await context.SaveChangesAsync(Token);
+        var target = isNew ? new Sqlite.SqliteEngine(Path.Combine(_folder, "new.db"), _folder) : database.Engine;
+
+        await ServerBackup.RestoreAsync(target, await BackUpAsync(), _folder, Now, Token);
+
+        await using var restored = DatabaseMove.Open(target);
+        Assert.Equal(LtiCourse.Restored, (await restored.Set<LtiCourse>().SingleAsync(row => row.Id == course.Id, Token)).GradeProblem);
+        Assert.Null((await restored.Set<LtiLineItem>().SingleAsync(row => row.Id == column.Id, Token)).ResultsReadAt);
+    }
+
     [Fact]
     public async Task What_is_withdrawn_while_the_backup_is_being_copied_stays_withdrawn()
     {

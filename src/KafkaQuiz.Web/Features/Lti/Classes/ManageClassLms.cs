@@ -48,7 +48,7 @@ internal sealed class ManageClassLms(
         return total;
     }
 
-    /// <summary>Ends the pauses of waiting and refused grades.</summary>
+    /// <summary>Ends the pauses of waiting and refused grades and, if it is for everybody, the pause after a restore.</summary>
     /// <param name="user">Who asks.</param>
     /// <param name="classId">The class.</param>
     /// <param name="member">Only this learner's grades; null for everybody's.</param>
@@ -68,6 +68,12 @@ internal sealed class ManageClassLms(
                 cancellationToken);
             if (includesSent)
                 await OverwriteAsync(scores.Where(score => score.SentValue != "" || score.LmsResult != null), cancellationToken);
+        }
+
+        if (member is null)
+        {
+            await Courses(classId).Where(course => course.GradeProblem == LtiCourse.Restored)
+                .ExecuteUpdateAsync(set => set.SetProperty(course => course.GradeProblem, ""), cancellationToken);
         }
 
         await SendSoonAsync(classId, cancellationToken);

@@ -14,6 +14,9 @@ internal sealed record GradeRound(LtiRegistration Registration, LtiCourse Course
     /// <summary>Whether the LMS has taken any score.</summary>
     public bool HasProgressed { get; set; }
 
+    /// <summary>True after a restore, until all grades were compared with the LMS's. Until then, none is sent unread.</summary>
+    public bool IsRestored { get; set; } = Course.GradeProblem == LtiCourse.Restored;
+
     /// <summary>A failure to find, create or read columns, which did not stop the scores of the others.</summary>
     public LmsException? ColumnError { get; set; }
 

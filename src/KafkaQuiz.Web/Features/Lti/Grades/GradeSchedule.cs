@@ -80,16 +80,18 @@ internal sealed class GradeSchedule(
             await leased.ExecuteUpdateAsync(set => set.SetProperty(course => course.GradesDueAt, retryAt), cancellationToken);
         }
 
+        // The staff may have resumed sending during the round, so the mark of a restore is left as it is.
         string problem = error?.Problem.ToString() ?? "";
+        bool keepsProblem = round.IsRestored;
         await leased.ExecuteUpdateAsync(
             set => set
                 .SetProperty(course => course.GradesLeasedUntil, (DateTimeOffset?)null)
                 .SetProperty(course => course.GradeFailures, failures)
-                .SetProperty(course => course.GradeProblem, problem),
+                .SetProperty(course => course.GradeProblem, course => keepsProblem ? course.GradeProblem : problem),
             cancellationToken);
 
         // One entry for an outage, however long it lasts.
-        if (error is not null && problem != round.Course.GradeProblem)
+        if (error is not null && !keepsProblem && problem != round.Course.GradeProblem)
             await log.WriteAsync(round.Registration.Id, LtiActivity.Score, error.Diagnose(round.Course), cancellationToken);
     }
 

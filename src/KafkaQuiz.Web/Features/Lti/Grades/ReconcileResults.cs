@@ -21,10 +21,11 @@ internal sealed class ReconcileResults(KafkaQuizDbContext database, LmsServices 
     private static readonly TimeSpan SendingTime = TimeSpan.FromSeconds(30);
 
     /// <returns>The grades with their corrected records. Columns for which there was no time are left to the next round.</returns>
+    /// <remarks>After a restore, it also leaves out the columns that cannot be read.</remarks>
     /// <exception cref="LmsException">The LMS is unavailable.</exception>
     public async Task<List<LmsGrade>> HandleAsync(GradeRound round, List<LmsGrade> grades, CancellationToken cancellationToken)
     {
-        if (!GradeColumns.Offers(round.Course, Scope)) return grades;
+        if (!GradeColumns.Offers(round.Course, Scope)) return round.IsRestored ? [] : grades;
 
         var reconciled = new List<LmsGrade>();
         foreach (var column in grades.GroupBy(grade => grade.Column))
@@ -44,10 +45,11 @@ internal sealed class ReconcileResults(KafkaQuizDbContext database, LmsServices 
                 // An LMS that refuses to show results may still take scores. Those report a deleted column or learner themselves.
                 if (error.Problem is not (LmsProblem.NotFound or LmsProblem.Unpublished or LmsProblem.NotALearner))
                     round.ColumnError = error;
-                reconciled.AddRange(column);
+                if (!round.IsRestored) reconciled.AddRange(column);
             }
         }
 
+        if (reconciled.Count == grades.Count && round.ColumnError is null) round.IsRestored = false;
         return reconciled;
     }
 

@@ -19,6 +19,9 @@ internal enum LmsProblem
     EmptyRoster = 13,
     Disabled = 14,
     AwaitsLaunch = 15,
+
+    /// <summary>Its name is <see cref="Data.Lti.LtiCourse.Restored"/>.</summary>
+    Restored = 16,
 }
 
 /// <summary>The problems in plain words, for instructors and for the diagnostics log.</summary>
@@ -88,6 +91,12 @@ internal static class LmsProblems
             "awaits-launch",
             "LMS에서 KafkaQuiz 링크를 한 번 열면 명단을 가져옵니다.",
             "The roster arrives once somebody opens a KafkaQuiz link in the LMS."),
+        LmsProblem.Restored => new(
+            "restored",
+            "사이트를 백업에서 복원해 LMS의 점수가 더 최신일 수 있습니다. LMS의 점수와 비교할 수 없는 동안에는 점수를 보내지 않습니다. "
+            + "LMS 성적부에만 있는 점수를 여기에 입력한 뒤 전송을 재개하세요.",
+            "The site was restored from a backup, so the LMS may have newer grades. None are sent while they cannot be compared. "
+            + "Enter the grades that only the LMS has, then resume sending."),
         _ => new("refused", "LMS가 요청을 거부했습니다.", "The LMS rejected the request."),
     };
 }

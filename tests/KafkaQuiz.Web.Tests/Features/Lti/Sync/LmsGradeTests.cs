@@ -51,6 +51,50 @@ public sealed class LmsGradeTests(LmsPeople people) : IClassFixture<LmsPeople>
         Assert.Equal(3, room.Linked.Lms.Requests.Count(request => request.Path.Contains("token", StringComparison.Ordinal)));
     }
 
+    [Theory]
+    [InlineData("not-granted")]
+    [InlineData("refused")]
+    public async Task A_restored_site_sends_nothing_to_an_LMS_that_it_cannot_read_until_the_staff_resume(string reading)
+    {
+        await using var room = await Room.OpenAsync(people, LmsMode.Moodle);
+        await room.MarkRestoredAsync(canRead: reading != "not-granted");
+        room.Linked.Lms.Intercept = http =>
+        {
+            bool isRead = http.Request.Path.Value!.EndsWith("/results", StringComparison.Ordinal);
+            if (isRead) http.Response.StatusCode = StatusCodes.Status403Forbidden;
+            return Task.FromResult(isRead);
+        };
+        await room.GradeAsync("0");
+
+        room.Linked.Lms.IsDown = true;
+        await room.Linked.SendAsync();
+        room.Linked.Lms.IsDown = false;
+        await room.Class.CallAsync(HttpMethod.Post, $"/lms/resend?member={room.Class.Member(Who.Learner)}");
+        await room.Linked.SendAsync();
+        await room.Linked.SendAsync();
+        Assert.Equal((0, "restored"), (room.Linked.ScoreRequests, await room.GradeProblemAsync()));
+
+        string page = $"/classes/{room.Linked.Link.ClassId}/lms";
+        await room.Class.Instructor.OpenAsync(page);
+        await room.Class.Instructor.SubmitAsync(page + "/resend");
+        await room.Linked.SendAsync();
+        Assert.Equal(0, room.Result.Points);
+        Assert.NotEqual("restored", await room.GradeProblemAsync());
+    }
+
+    [Fact]
+    public async Task A_restored_site_goes_on_by_itself_with_an_LMS_that_it_can_read()
+    {
+        await using var room = await Room.OpenAsync(people, LmsMode.Moodle);
+        await room.MarkRestoredAsync(canRead: true);
+        await room.GradeAsync("70");
+
+        await room.Linked.SendAsync();
+
+        Assert.Equal(70, room.Result.Points);
+        Assert.Null(await room.GradeProblemAsync());
+    }
+
     [Fact]
     public async Task A_withheld_result_is_in_neither_its_column_nor_the_total_until_its_time_has_come()
     {
@@ -577,6 +621,14 @@ public sealed class LmsGradeTests(LmsPeople people) : IClassFixture<LmsPeople>
             var learners = new List<LmsMember>();
             foreach (var member in members) learners.Add(await Linked.EnrolAsync(member.Id, member.Name));
             return learners;
+        }
+
+        public Task<int> MarkRestoredAsync(bool canRead)
+        {
+            string scopes = canRead ? Linked.Link.GradeScopes : $"{TestLms.LineItemScope} {TestLms.ScoreScope}";
+            return People.Site.DatabaseAsync(database => database.Set<LtiCourse>().Where(row => row.Id == Linked.Link.Id)
+                .ExecuteUpdateAsync(
+                    set => set.SetProperty(row => row.GradeProblem, LtiCourse.Restored).SetProperty(row => row.GradeScopes, scopes), Token));
         }
 
         public async Task ReconcileAsync()

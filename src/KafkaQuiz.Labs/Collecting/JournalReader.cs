@@ -11,9 +11,8 @@ internal static class JournalReader
         var source = new Source("Journal", look.Links.Target.BootstrapServers, look.Now);
         if (look.Links.Target.Journal is not { } journal) return new Reading<JournalSeen>(source, null, new NotGradable(NotGradableCause.NoJournal));
         var (position, events) = await journal(look.Needs.Wants).WaitAsync(look.Cancel);
-        var standIns = look.Memory.Tasks.Values.Select(task => task.Work?.Mark);
-        var from = standIns.Concat(look.Memory.Marks.Values).Append(look.Baseline)
-            .Select(then => then?.Journal?.Value?.Position).OfType<long>().ToHashSet();
+        var from = look.Memory.ListJournalPositions().ToHashSet();
+        if (look.Baseline?.Journal?.Value?.Position is { } start) from.Add(start);
         return new Reading<JournalSeen>(source, JournalSeen.Of(position, events, from));
     }
 }

@@ -36,6 +36,10 @@ public sealed record LabMemory(IReadOnlyDictionary<string, TaskMemory> Tasks)
     /// <summary>The memory of the work on topics with nearly the right names; null while there are none.</summary>
     [JsonInclude]
     internal LabMemory? Misnamed { get; init; }
+
+    /// <summary>Where the journal stood at the marks, and at those that stand in for the marks of unfinished tasks.</summary>
+    internal IEnumerable<long> ListJournalPositions() => Tasks.Values.Select(task => task.Work?.Mark).Concat(Marks.Values)
+        .Select(then => then?.Journal?.Value?.Position).OfType<long>();
 }
 
 /// <summary>What is remembered of a task.</summary>

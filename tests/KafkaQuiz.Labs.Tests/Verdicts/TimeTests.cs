@@ -28,6 +28,29 @@ public sealed class TimeTests
     }
 
     [Theory]
+    [InlineData(false, true)]
+    [InlineData(true, false)]
+    public void A_finished_task_needs_no_second_look_unless_another_counts_from_it(bool isCountedFrom, bool isSame)
+    {
+        var lab = isCountedFrom ? TestLab.Of(Down, Written) : TestLab.Of(Down);
+        var (verdict, memory) = LabGrader.Grade(lab, State(3), LabMemory.Empty, State(2));
+
+        Assert.NotSame(LabMemory.Empty, memory);
+        Assert.Equal(isSame, RepeatedLook.IsSame(lab, State(3), LabMemory.Empty, Session.Reread(memory), State(2), verdict));
+    }
+
+    [Fact]
+    public void A_second_look_is_needed_if_it_would_remember_something_or_give_another_verdict()
+    {
+        var lab = TestLab.Of(Down);
+        var (done, memory) = LabGrader.Grade(lab, State(3), LabMemory.Empty, State(2));
+        var (open, _) = LabGrader.Grade(lab, State(3), LabMemory.Empty, State(3));
+
+        Assert.False(RepeatedLook.IsSame(lab, State(3), LabMemory.Empty, LabMemory.Empty, State(2), done));
+        Assert.False(RepeatedLook.IsSame(lab, State(3), LabMemory.Empty, memory, State(3), open));
+    }
+
+    [Theory]
     [InlineData(true, TaskState.Done)]
     [InlineData(false, TaskState.Waiting)]
     public void Work_counts_ahead_of_an_answer_only_if_the_answer_may_come_later(bool answersLater, TaskState next)

@@ -62,8 +62,8 @@ internal sealed class LabGrading(
         await JudgeAsync(run, snapshot with { TakenAt = now }, request, cancellationToken);
     }
 
-    /// <summary>The same as <see cref="LookAsync"/>, with the <see cref="ClusterEvidence.ValidFor"/> of what was seen.</summary>
-    public async Task<(LabVerdict? Verdict, TimeSpan ValidFor)> GradeAsync(
+    /// <summary>The same as <see cref="LookAsync"/>, with what was seen on the cluster; null if nothing was.</summary>
+    public async Task<(LabVerdict? Verdict, ClusterEvidence? Evidence)> GradeAsync(
         LabRun run, GradingRequest request, CancellationToken cancellationToken)
     {
         if (run is { Cluster.Setup: SetupTrigger.Connection, Baseline: null })
@@ -71,11 +71,11 @@ internal sealed class LabGrading(
             if (await attach.HandleAsync(run, cancellationToken) is { } fault)
             {
                 var unseen = ClusterConnection.Unseen(fault, "", time.GetUtcNow());
-                return (await JudgeAsync(run, unseen, request, cancellationToken), TimeSpan.Zero);
+                return (await JudgeAsync(run, unseen, request, cancellationToken), null);
             }
 
             // The setup has stored the baseline.
-            if (await sessions.OpenAgainAsync(run, cancellationToken) is not { } prepared) return (null, TimeSpan.Zero);
+            if (await sessions.OpenAgainAsync(run, cancellationToken) is not { } prepared) return (null, null);
             run = prepared;
         }
 
@@ -85,8 +85,8 @@ internal sealed class LabGrading(
         if (run.Cluster.IsHosted && benches.FindAwake(run.Session.Id) is var present && present != bench)
         {
             // It was suspended or undone meanwhile. Its brokers stopped for that, which is not the learner's doing.
-            if (present is null) return (DescribeSuspension(run), TimeSpan.Zero);
-            if (await sessions.OpenAgainAsync(run, cancellationToken) is not { } restored) return (null, TimeSpan.Zero);
+            if (present is null) return (DescribeSuspension(run), null);
+            if (await sessions.OpenAgainAsync(run, cancellationToken) is not { } restored) return (null, null);
             return await GradeAsync(restored, request, cancellationToken);
         }
 
@@ -98,7 +98,7 @@ internal sealed class LabGrading(
             && await sessions.OpenAgainAsync(run, cancellationToken) is { } marked
             && marked.Memory.Marks.Count > run.Memory.Marks.Count)
             return await GradeAsync(marked, request, cancellationToken);
-        return (verdict, evidence.ValidFor);
+        return (verdict, evidence);
     }
 
     /// <summary>Grades and stores evidence of the session's cluster, whoever collected it. The learner's answers are the server's own.</summary>

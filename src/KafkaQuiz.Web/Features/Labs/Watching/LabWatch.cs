@@ -383,14 +383,15 @@ internal sealed class LabWatch : IDisposable
         if (bench?.TakeNewestStored() is { } newest && newest != _stored) _stored = null;
         _stored ??= await services.GetRequiredService<ListEvaluations>().ReadStoredAsync(_session, cancellationToken);
         var request = new GradingRequest(LabEvaluationBy.Watch, _stored) { ChangedAt = bench is null ? null : changedAt };
-        var (verdict, validFor) = await services.GetRequiredService<LabGrading>().GradeAsync(run, request, cancellationToken);
-        if (bench is null || verdict is null || _benches.FindAwake(_session) != bench) return verdict;
-        if (StableVerdict.FindExpiry(verdict, validFor, run.Answers.Values) is not { } validUntil) return verdict;
+        var (verdict, evidence) = await services.GetRequiredService<LabGrading>().GradeAsync(run, request, cancellationToken);
+        if (bench is null || verdict is null || evidence is null || _benches.FindAwake(_session) != bench) return verdict;
+        if (StableVerdict.FindExpiry(verdict, evidence.ValidFor, run.Answers.Values) is not { } validUntil) return verdict;
         if (_stored.RetryAt is { } retryAt && retryAt < validUntil) validUntil = retryAt;
 
-        // What the snapshot itself has stored, such as a finished task, changes what the next one reads.
+        // What the snapshot itself has stored, such as a finished task, may change what the next one reads.
         var stored = await services.GetRequiredService<LabSessions>().OpenAgainAsync(run, cancellationToken);
-        if (ReferenceEquals(stored, run)) _stable = new StableVerdict(bench, run.Session.Revision, validUntil);
+        if (stored is not null && StableVerdict.StillHolds(verdict, evidence, run, stored))
+            _stable = new StableVerdict(bench, stored.Session.Revision, validUntil);
         _run = stored;
         return verdict;
     }

@@ -20,6 +20,22 @@ internal sealed record StableVerdict(PracticeBench Bench, int Revision, DateTime
         return evidenceValidFor == TimeSpan.MaxValue ? DateTimeOffset.MaxValue : verdict.TakenAt + evidenceValidFor;
     }
 
+    /// <summary>Whether a verdict is also that of the session as it is stored after the grading.</summary>
+    /// <param name="verdict">Of the last look.</param>
+    /// <param name="evidence">Of that look.</param>
+    /// <param name="graded">The session as that look found it.</param>
+    /// <param name="stored">The session now; the same object if it has not changed.</param>
+    public static bool StillHolds(LabVerdict verdict, ClusterEvidence evidence, LabRun graded, LabRun stored)
+    {
+        if (ReferenceEquals(stored, graded)) return true;
+        var (before, after) = (graded.Session, stored.Session);
+        bool hasOnlyRemembered = after.Revision == before.Revision + 1
+            && after.Memory != before.Memory
+            && (after.Baseline, after.Answers, after.LabHash) == (before.Baseline, before.Answers, before.LabHash);
+        return hasOnlyRemembered && RepeatedLook.IsSame(
+            stored.Lab, stored.Baseline, graded.Memory, stored.Memory, evidence with { Answers = stored.Answers }, verdict);
+    }
+
     /// <summary>Whether a task's hold is counting, or a changed answer waits to be judged.</summary>
     public static bool IsWaiting(LabVerdict verdict, IEnumerable<AnswerSeen> answers) =>
         verdict.Tasks.Any(task => task.HoldLeft is not null) || answers.Any(answer => answer.CountsFrom > verdict.TakenAt);

@@ -5,7 +5,10 @@ using KafkaQuiz.Load.Exams;
 
 namespace KafkaQuiz.Load.Gradebooks;
 
-/// <summary>How long an examinee's saves wait while the instructor of another, large class changes things.</summary>
+/// <summary>
+/// What the changes to a large class cost, and how long an examinee of another class waits for their saves meanwhile. The CPU time includes
+/// those saves.
+/// </summary>
 internal static class StaffRun
 {
     /// <summary>A class of this size goes first, and shows what the first use of each action costs after a start.</summary>
@@ -39,7 +42,7 @@ internal static class StaffRun
             var essay = await StaffEssay.CreateAsync(database, exam, classroom, cancellationToken);
             var lab = new StaffLab(instructor, classroom);
 
-            Console.WriteLine($"{$"{learners} learners",-32}{"status",7}{"takes ms",10}{"longest save ms",17}");
+            Console.WriteLine($"{$"{learners} learners",-32}{"status",7}{"takes ms",10}{"CPU ms",8}{"longest save ms",17}");
             var actions = new StaffActions(classroom, lms, essay, lab, bank.GetProperty("key").GetString()!);
             foreach (var action in actions.List()) await MeasureAsync(action);
         }
@@ -50,6 +53,7 @@ internal static class StaffRun
             if (action.Prepare is { } prepare) await prepare(database, cancellationToken);
             var saves = new Latencies();
             var duration = Stopwatch.StartNew();
+            var cpuBefore = servers.ProcessorTime;
             var acting = ActAsync(instructor, action, database, cancellationToken);
             do
             {
@@ -62,8 +66,9 @@ internal static class StaffRun
 
             int status = await acting;
             double longest = Latencies.Merge([saves]).Percentile(1);
-            Console.WriteLine(
-                string.Create(CultureInfo.InvariantCulture, $"{action.Name,-32}{status,7}{duration.ElapsedMilliseconds,10}{longest,17:0}"));
+            double cpu = (servers.ProcessorTime - cpuBefore).TotalMilliseconds;
+            Console.WriteLine(string.Create(
+                CultureInfo.InvariantCulture, $"{action.Name,-32}{status,7}{duration.ElapsedMilliseconds,10}{cpu,8:0}{longest,17:0}"));
         }
 
         Task SaveAsync() =>

@@ -125,6 +125,37 @@ public sealed class GradingWithoutPageTests
     }
 
     [Fact]
+    public async Task An_idle_page_renews_its_duty_without_a_place_in_the_queue_of_gradings()
+    {
+        await using var room = await OpenAsync();
+        var work = await ApiLab.StartAsync(room.Site, (await room.EnrolAsync()).Browser, "six-partitions");
+        var watches = room.Site.Services.GetRequiredService<LabWatches>();
+        await AdvanceWithPageUntilAsync(async () => await ReadDutyAsync() is not null && watches.IsIdle(work.Session), "the watch sleeps");
+        var heldUntil = await ReadDutyAsync();
+        var queue = GetTurns(room.Site.Services.GetRequiredService<LabQueues>().Gradings);
+        int width = 2 * Environment.ProcessorCount;
+        for (int turn = 0; turn < width; turn++) await queue.WaitAsync(Cancel);
+
+        await AdvanceWithPageUntilAsync(async () => await ReadDutyAsync() > heldUntil, "the duty is renewed");
+
+        Assert.Equal(0, room.Site.Services.GetRequiredService<LabQueues>().Gradings.Waiting);
+        queue.Release(width);
+
+        Task<DateTimeOffset?> ReadDutyAsync() => room.Site.DatabaseAsync(
+            database => database.Set<LabSession>().Where(row => row.Id == work.Session).Select(row => row.WatchedUntil).SingleAsync(Cancel));
+
+        Task AdvanceWithPageUntilAsync(Func<Task<bool>> isReached, string what) => Patience.UntilAsync(
+            async () =>
+            {
+                watches.Keep(work.Session);
+                if (await isReached()) return true;
+                room.Site.Time.Advance(TimeSpan.FromSeconds(1));
+                return false;
+            },
+            what);
+    }
+
+    [Fact]
     public async Task Grading_neither_keeps_a_cluster_running_nor_resumes_it_nor_shows_the_learner_as_present()
     {
         await using var room = await OpenAsync();

@@ -246,7 +246,10 @@ internal sealed class LabWatch : IDisposable
 
         lock (_lock) _pages.Show(verdict);
         await WaitForNextTurnAsync(run, verdict, began, cancellationToken);
-        if (!holdsCommands && CanWait(run, verdict) && !_turns.WhenHurried.IsCompleted)
+
+        // A turn that only renews the duty costs little. In the queue, those of idle pages would take most places from the gradings.
+        bool isRenewal = !_turns.WhenChanged.IsCompleted && IsStillValid(run, bench);
+        if (!isRenewal && !holdsCommands && CanWait(run, verdict) && !_turns.WhenHurried.IsCompleted)
             await Task.WhenAny(_queue.WaitAsync(cancellationToken), _turns.WhenHurried).Unwrap();
         return true;
     }

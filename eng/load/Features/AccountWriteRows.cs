@@ -2,7 +2,7 @@ using static KafkaQuiz.Load.Features.WriteRows;
 
 namespace KafkaQuiz.Load.Features;
 
-/// <summary>The <see cref="WriteRows"/> of the site's administration and of one's own account. The instructor is its administrator.</summary>
+/// <summary>The <see cref="WriteRows"/> of administration and of one's own account. The instructor is the administrator.</summary>
 internal static class AccountWriteRows
 {
     private const string Users = "admin/users";

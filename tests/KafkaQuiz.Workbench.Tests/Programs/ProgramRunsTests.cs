@@ -96,8 +96,8 @@ public sealed class ProgramRunsTests
         int port = new Uri($"tcp://{(await bench.ServersAsync([]))!.Split(',')[0]}").Port;
         await using var producer = await KafkaConnection.OpenAsync(new IPEndPoint(IPAddress.Loopback, port), new(), Cancel);
         var add = await BeginSendingOffsetsAsync(producer);
-        if (client == "sends-offsets")
-            await producer.SendAsync(new TxnOffsetCommitRequest { TransactionalId = add.TransactionalId, GroupId = add.GroupId }, 3, Cancel);
+        var offsets = new TxnOffsetCommitRequest { TransactionalId = add.TransactionalId, GroupId = add.GroupId };
+        if (client == "sends-offsets") await producer.SendAsync(offsets, 3, Cancel);
         if (client == "aborts") await producer.SendAsync(new EndTxnRequest { TransactionalId = add.TransactionalId }, 3, Cancel);
 
         await bench.Machine.AdvanceAsync(RunContract.MaxDuration);

@@ -141,8 +141,8 @@ public sealed class GradingWithoutPageTests
         Assert.Equal(0, room.Site.Services.GetRequiredService<LabQueues>().Gradings.Waiting);
         queue.Release(width);
 
-        Task<DateTimeOffset?> ReadDutyAsync() => room.Site.DatabaseAsync(
-            database => database.Set<LabSession>().Where(row => row.Id == work.Session).Select(row => row.WatchedUntil).SingleAsync(Cancel));
+        Task<DateTimeOffset?> ReadDutyAsync() => room.Site.DatabaseAsync(database =>
+            database.Set<LabSession>().Where(row => row.Id == work.Session).Select(row => row.WatchedUntil).SingleAsync(Cancel));
 
         Task AdvanceWithPageUntilAsync(Func<Task<bool>> isReached, string what) => Patience.UntilAsync(
             async () =>

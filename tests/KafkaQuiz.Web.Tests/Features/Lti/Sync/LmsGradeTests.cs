@@ -628,7 +628,8 @@ public sealed class LmsGradeTests(LmsPeople people) : IClassFixture<LmsPeople>
             string scopes = canRead ? Linked.Link.GradeScopes : $"{TestLms.LineItemScope} {TestLms.ScoreScope}";
             return People.Site.DatabaseAsync(database => database.Set<LtiCourse>().Where(row => row.Id == Linked.Link.Id)
                 .ExecuteUpdateAsync(
-                    set => set.SetProperty(row => row.GradeProblem, LtiCourse.Restored).SetProperty(row => row.GradeScopes, scopes), Token));
+                    set => set.SetProperty(row => row.GradeProblem, LtiCourse.Restored).SetProperty(row => row.GradeScopes, scopes),
+                    Token));
         }
 
         public async Task ReconcileAsync()

@@ -251,7 +251,9 @@ right:
       - answer: { answer: partition-size, fact: { log-size: { topic: "{topic}", partition: "{partition}" } }, plus: 8 }
   - name: a-batch-for-each-record
     does:
-      - console: kafka-producer-perf-test.sh --topic {topic} --num-records 20000 --record-size {size} --throughput -1 --producer-props batch.size=0
+      - console:
+          run: "kafka-producer-perf-test.sh --topic {topic} --num-records 20000 --record-size {size} --throughput -1 --producer-props batch.size=0"
+          seconds: 120
       - answer: { answer: per-record, fact: { bytes-per-record: { topic: "{topic}" } } }
       - answer: { answer: partition-size, fact: { log-size: { topic: "{topic}", partition: "{partition}" } } }
       - answer: { answer: log-dir, fact: { log-dir: { topic: "{topic}", partition: "{partition}" } } }

@@ -52,8 +52,11 @@ internal sealed class UpgradedSite(string oldCheckout, string tool) : IDisposabl
 
     public async Task BackUpAndStopAsync(ServerProcess oldVersion)
     {
+        // On PostgreSQL the practice clusters come back from the backup alone, and only a stop saves their latest work for certain.
+        bool stopsFirst = Database.Length > 0;
+        if (stopsFirst) await oldVersion.StopAsync(Cancel);
         await OldCommand("kafkaquiz", "backup", Backup, "--data", DataFolder).RunAsync(Cancel);
-        await oldVersion.StopAsync(Cancel);
+        if (!stopsFirst) await oldVersion.StopAsync(Cancel);
         await Commands.In(_folder.Path, "cp", "-a", Practice, PracticeCopy).RunAsync(Cancel);
     }
 

@@ -156,10 +156,14 @@ public sealed partial class OwnProgramLabTests
 
         async Task ReadAsync()
         {
-            using var consumer = new ConsumerBuilder<string, string>(config).Build();
+            // A notice can appear while the consumer joins. librdkafka may hang if it is closed while its assignment is on the way.
+            bool mayClose = until is null;
+            using var consumer = new ConsumerBuilder<string, string>(config)
+                .SetPartitionsAssignedHandler((_, _) => { mayClose = true; })
+                .Build();
             consumer.Subscribe("orders");
             int count = 0;
-            while (!IsDone(await bench.Bench.ProgramRuns.ReadAsync()))
+            while (!mayClose || !IsDone(await bench.Bench.ProgramRuns.ReadAsync()))
             {
                 if (consumer.Consume(TimeSpan.Zero) is not { } record) await Task.Delay(TimeSpan.FromMilliseconds(20), timeout.Token);
                 else if (config.EnableAutoCommit == false && ++count % commitEvery == 0) consumer.Commit(record);

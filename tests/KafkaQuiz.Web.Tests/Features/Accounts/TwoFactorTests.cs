@@ -57,6 +57,40 @@ public sealed class TwoFactorTests(TestSite site) : IClassFixture<TestSite>
     }
 
     [Fact]
+    public async Task Each_of_the_ten_recovery_codes_signs_in_once_however_its_hyphen_is_typed()
+    {
+        var (email, _, recovery) = await TurnOnAsync();
+        string[] dashes = ["-", "", " ", "–", " - "];
+
+        foreach (var (index, code) in recovery.Index())
+        {
+            var browser = await SignInWithAsync(email, code.Replace("-", dashes[index % dashes.Length], StringComparison.Ordinal));
+            Assert.True(browser.IsSignedIn(), $"code {index + 1}");
+            await browser.OpenAsync("/account/two-factor");
+            Assert.Contains($"남은 복구 코드는 {9 - index}개", browser.Text, StringComparison.Ordinal);
+        }
+
+        Assert.False((await SignInWithAsync(email, recovery[3])).IsSignedIn());
+    }
+
+    [Fact]
+    public async Task Codes_that_release_0_5_hashed_twice_work_again_and_their_hashes_do_not()
+    {
+        var (email, _, recovery) = await TurnOnAsync();
+        await using var scope = site.Services.CreateAsyncScope();
+        var user = (await scope.ServiceProvider.GetRequiredService<UserManager<User>>().FindByNameAsync(email))!;
+        var hasher = site.Services.GetRequiredService<RecoveryCodeHasher>();
+        string twice = string.Join(';', recovery.Skip(1).Select(code => hasher.Hash(user.Id, hasher.Hash(user.Id, code))));
+        await site.DatabaseAsync(database => database.UserTokens.Where(token => token.UserId == user.Id && token.Name == "RecoveryCodes")
+            .ExecuteUpdateAsync(set => set.SetProperty(token => token.Value, twice), Token));
+
+        Assert.False((await SignInWithAsync(email, hasher.Hash(user.Id, recovery[1]))).IsSignedIn());
+        Assert.True((await SignInWithAsync(email, recovery[1])).IsSignedIn());
+        Assert.True((await SignInWithAsync(email, recovery[2])).IsSignedIn());
+        Assert.False((await SignInWithAsync(email, recovery[1])).IsSignedIn());
+    }
+
+    [Fact]
     public void A_recovery_code_is_hashed_as_in_earlier_releases_with_100000_rounds_of_PBKDF2()
     {
         // Computed with Python's hashlib.pbkdf2_hmac. Test sites use fewer rounds.
@@ -171,6 +205,14 @@ public sealed class TwoFactorTests(TestSite site) : IClassFixture<TestSite>
         await browser.SubmitAsync("/account/two-factor/off", ("password", AccountSteps.Password));
 
         Assert.NotNull(browser.Page.QuerySelector("#authenticator-key"));
+    }
+
+    private async Task<TestBrowser> SignInWithAsync(string email, string code)
+    {
+        var browser = site.Browser();
+        await browser.SignInAsync(email);
+        await browser.SubmitAsync("/sign-in/second-factor", ("code", code));
+        return browser;
     }
 
     private async Task<(string Email, string Key, List<string> Recovery)> TurnOnAsync(TestBrowser? browser = null)

@@ -17,6 +17,10 @@ internal sealed class AccountStore(
     KafkaQuizDbContext database, IDatabaseEngine engine, IDataProtectionProvider protection, RecoveryCodeHasher recoveryHasher)
     : UserStore<User, Role, KafkaQuizDbContext, Guid>(database)
 {
+    // Where Identity keeps the recovery codes, separated by semicolons. Its own constants are private.
+    private const string TokenProvider = "[AspNetUserStore]";
+    private const string RecoveryCodesToken = "RecoveryCodes";
+
     private readonly IDataProtector _keys = protection.CreateProtector("KafkaQuiz.Accounts.AuthenticatorKey.v1");
 
     public override Task<IdentityResult> CreateAsync(User user, CancellationToken cancellationToken = default) =>
@@ -28,8 +32,15 @@ internal sealed class AccountStore(
     public override Task ReplaceCodesAsync(User user, IEnumerable<string> recoveryCodes, CancellationToken cancellationToken) =>
         base.ReplaceCodesAsync(user, recoveryCodes.Select(code => recoveryHasher.Hash(user.Id, code)), cancellationToken);
 
-    public override Task<bool> RedeemCodeAsync(User user, string code, CancellationToken cancellationToken) =>
-        base.RedeemCodeAsync(user, recoveryHasher.Hash(user.Id, code), cancellationToken);
+    /// <remarks>Identity's own method would pass the remaining hashes to <see cref="ReplaceCodesAsync"/>, which hashes them again.</remarks>
+    public override async Task<bool> RedeemCodeAsync(User user, string code, CancellationToken cancellationToken)
+    {
+        string[] stored = (await GetTokenAsync(user, TokenProvider, RecoveryCodesToken, cancellationToken) ?? "").Split(';');
+        if (recoveryHasher.Find(user.Id, code, stored) is not { } used) return false;
+
+        await base.ReplaceCodesAsync(user, stored.Where(hash => hash != used), cancellationToken);
+        return true;
+    }
 
     public override Task SetAuthenticatorKeyAsync(User user, string key, CancellationToken cancellationToken) =>
         base.SetAuthenticatorKeyAsync(user, _keys.Protect(key), cancellationToken);

@@ -13,8 +13,9 @@ public static class KafkaId
     {
         var digits = text.TrimEnd('=');
         if (digits.Length != 22 || text.Length == 23 || !digits.All(IsDigit)) return null;
-        Span<byte> bytes = stackalloc byte[18];
-        return Convert.TryFromBase64String(digits.Replace('-', '+').Replace('_', '/') + "==", bytes, out var length) && length == 16 ? new Guid(bytes[..16], bigEndian: true) : null;
+
+        // The last digit has four bits to spare. Java ignores them, and .NET refuses them unless they belong to a further byte.
+        return new Guid(Base64Url.DecodeFromChars(digits + "AA").AsSpan(0, 16), bigEndian: true);
     }
 
     /// <summary>What Uuid.fromString says of a text that is no id.</summary>

@@ -16,6 +16,12 @@ public sealed class KafkaIdTests
     }
 
     [Theory]
+    [InlineData("MkU3OEVBNTcwNTJENDM2Qk")]
+    [InlineData("MkU3OEVBNTcwNTJENDM2Qv==")]
+    public void The_spare_bits_of_the_last_character_are_ignored_as_in_Java(string text) =>
+        Assert.Equal("MkU3OEVBNTcwNTJENDM2Qg", KafkaId.Text(KafkaId.Read(text)!.Value));
+
+    [Theory]
     [InlineData("orders", "Input string `orders` decoded as 4 bytes, which is not equal to the expected 16 bytes of a base64-encoded UUID")]
     [InlineData("order", "Last unit does not have enough valid bits")]
     [InlineData("AAAAAQABAAEAAAAAAAAA+w", "Illegal base64 character 2b")]

@@ -41,12 +41,13 @@ internal static class Api19CreateTopics
         }
         var active = await context.Cluster.Quorum.WaitUntilActiveAsync(TimeSpan.FromMilliseconds(request.TimeoutMs), context.Gone);
         var twice = Twice(request);
+        var validated = 0;
         return new()
         {
             Topics = [.. request.Topics.DistinctBy(t => t.Name).Select(t =>
                 !active ? Fault(t.Name, ErrorCode.RequestTimedOut, "The active controller was not found within the timeout.")
                 : twice.Contains(t.Name) ? Fault(t.Name, ErrorCode.InvalidRequest, "Duplicate topic name.")
-                : One(context.Cluster, t, request.ValidateOnly))],
+                : One(context.Cluster, t, request.ValidateOnly, ref validated))],
         };
     }
 
@@ -61,7 +62,8 @@ internal static class Api19CreateTopics
         Configs = [],
     };
 
-    private static CreateTopicsResponse.CreatableTopicResult One(ClusterState cluster, CreateTopicsRequest.CreatableTopic wanted, bool validateOnly)
+    private static CreateTopicsResponse.CreatableTopicResult One(
+        ClusterState cluster, CreateTopicsRequest.CreatableTopic wanted, bool validateOnly, ref int validated)
     {
         if (wanted.Name == "__cluster_metadata")
             return Fault(wanted.Name, ErrorCode.InvalidRequest, "Creation of internal topic __cluster_metadata is prohibited.");
@@ -80,19 +82,22 @@ internal static class Api19CreateTopics
             ReplicationFactor = wanted.ReplicationFactor,
             Assignments = [.. wanted.Assignments.Select(a => (a.PartitionIndex, (IReadOnlyList<int>)a.BrokerIds))],
             Configs = configs,
+            Validated = validated,
         };
         var (code, message) = creation.Check(cluster);
         if (code != ErrorCode.None)
             return Fault(wanted.Name, code, message);
         if (!validateOnly && !cluster.Remembered.TryTake(RememberedBudget.Configs(configs)))
             return Fault(wanted.Name, ErrorCode.PolicyViolation, RememberedBudget.Full);
+        if (validateOnly)
+            validated += creation.Placed.Count;
         var topic = validateOnly ? creation.Preview(cluster) : creation.Create(cluster);
         return new()
         {
             Name = topic.Name,
             TopicId = topic.Id,
-            NumPartitions = topic.Partitions.Count,
-            ReplicationFactor = (short)topic.Partitions[0].Assignment.Count,
+            NumPartitions = creation.Placed.Count,
+            ReplicationFactor = (short)creation.Placed[0].Count,
             Configs = [.. ConfigCatalog.Topic.Values.Where(d => !d.IsInternal).OrderBy(d => d.Name, StringComparer.Ordinal).Select(d => Show(cluster, topic, d))],
         };
     }

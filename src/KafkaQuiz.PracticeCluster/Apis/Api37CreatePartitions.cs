@@ -28,17 +28,19 @@ internal static class Api37CreatePartitions
         var active = await context.Cluster.Quorum.WaitUntilActiveAsync(TimeSpan.FromMilliseconds(request.TimeoutMs), context.Gone);
         var twice = Twice(request);
         var response = new CreatePartitionsResponse();
+        var validated = 0;
         foreach (var wanted in request.Topics.DistinctBy(t => t.Name))
         {
             var (code, message) = !active ? (ErrorCode.RequestTimedOut, "The active controller was not found within the timeout.")
                 : twice.Contains(wanted.Name) ? (ErrorCode.InvalidRequest, "Duplicate topic name.")
-                : One(context.Cluster, wanted, request.ValidateOnly);
+                : One(context.Cluster, wanted, request.ValidateOnly, ref validated);
             response.Results.Add(new() { Name = wanted.Name, ErrorCode = code, ErrorMessage = message });
         }
         return response;
     }
 
-    private static (ErrorCode Code, string? Message) One(ClusterState cluster, CreatePartitionsRequest.CreatePartitionsTopic wanted, bool validateOnly)
+    private static (ErrorCode Code, string? Message) One(
+        ClusterState cluster, CreatePartitionsRequest.CreatePartitionsTopic wanted, bool validateOnly, ref int validated)
     {
         if (!cluster.Topics.TryGet(wanted.Name, out var topic))
             return (ErrorCode.UnknownTopicOrPartition, null);
@@ -50,7 +52,7 @@ internal static class Api37CreatePartitions
             return (ErrorCode.InvalidPartitions, $"The topic {topic.Name} currently has {present} partition(s); {wanted.Count} would not be an increase.");
         if (added > TopicCreation.MaxPartitions)
             return (ErrorCode.PolicyViolation, "Excessively large number of partitions per request.");
-        if (TopicCreation.RoomFault(cluster, added) is { } full)
+        if (TopicCreation.RoomFault(cluster, added, validated) is { } full)
             return (ErrorCode.PolicyViolation, full);
         var factor = topic.Partitions[0].Assignment.Count;
         List<List<int>>? placed;
@@ -70,7 +72,11 @@ internal static class Api37CreatePartitions
         else if (!TopicCreation.TryPlace(cluster, added, factor, out placed, out var fault))
             return (ErrorCode.InvalidReplicationFactor, fault);
         if (validateOnly)
+        {
+            validated += added;
             return (ErrorCode.None, null);
+        }
+
         foreach (var replicas in placed)
             TopicCreation.AddPartition(cluster, topic, replicas);
         cluster.Quorum.Wrote(added);

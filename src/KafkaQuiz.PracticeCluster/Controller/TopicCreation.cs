@@ -27,6 +27,12 @@ internal sealed record TopicCreation(string Name)
     /// <summary>Whether <c>auto.create.topics.enable</c> causes it, rather than a request to create the topic.</summary>
     public bool IsAutomatic { get; init; }
 
+    /// <summary>The partitions that a validate-only request has accepted so far. They take room as if they had been created.</summary>
+    public int Validated { get; init; }
+
+    /// <summary>The replicas of each partition, once <see cref="Check"/> has found no fault.</summary>
+    public IReadOnlyList<List<int>> Placed => _placed;
+
     private List<List<int>> _placed = [];
 
     /// <summary>Checks everything and places the replicas without making anything.</summary>
@@ -45,6 +51,8 @@ internal sealed record TopicCreation(string Name)
     public Topic Create(ClusterState cluster)
     {
         var topic = Preview(cluster);
+        foreach (var replicas in _placed)
+            AddPartition(cluster, topic, replicas);
         cluster.Topics.Add(topic);
         if (!topic.IsInternal)
             cluster.Machine.Journal.Note(JournalKind.Topic, entry => entry with { Topic = Name, What = "created" });
@@ -56,14 +64,8 @@ internal sealed record TopicCreation(string Name)
         return topic;
     }
 
-    /// <summary>The topic as it would be, belonging to no cluster.</summary>
-    public Topic Preview(ClusterState cluster)
-    {
-        var topic = new Topic(Name, cluster.NewId(), cluster.Configs, new Dictionary<string, string>(Configs));
-        foreach (var replicas in _placed)
-            AddPartition(cluster, topic, replicas);
-        return topic;
-    }
+    /// <summary>The topic as it would be, without its partitions and belonging to no cluster.</summary>
+    public Topic Preview(ClusterState cluster) => new(Name, cluster.NewId(), cluster.Configs, new Dictionary<string, string>(Configs));
 
     /// <summary>Adds one partition with these replicas to a topic.</summary>
     public static void AddPartition(ClusterState cluster, Topic topic, List<int> replicas)
@@ -80,9 +82,9 @@ internal sealed record TopicCreation(string Name)
     }
 
     /// <summary>Null when the cluster takes <paramref name="added"/> more partitions, else why not.</summary>
-    public static string? RoomFault(ClusterState cluster, int added)
+    public static string? RoomFault(ClusterState cluster, int added, int validated)
     {
-        if ((long)cluster.Topics.PartitionCount + added > MaxPartitionsOfCluster)
+        if ((long)cluster.Topics.PartitionCount + validated + added > MaxPartitionsOfCluster)
             return $"The practice cluster has at most {MaxPartitionsOfCluster} partitions: delete a topic.";
         return cluster.Remembered.TryTakePartitions(added) ? null : "The server has no memory for so many partitions right now: use fewer.";
     }
@@ -114,7 +116,7 @@ internal sealed record TopicCreation(string Name)
         var factor = ReplicationFactor == -1 ? (int)cluster.Configs.Number("default.replication.factor") : ReplicationFactor;
         if (count > MaxPartitions)
             return (ErrorCode.PolicyViolation, "Excessively large number of partitions per request.");
-        if (RoomFault(cluster, count) is { } full)
+        if (RoomFault(cluster, count, Validated) is { } full)
             return (ErrorCode.PolicyViolation, full);
         if (!TryPlace(cluster, count, factor, out var placed, out var fault))
             return (ErrorCode.InvalidReplicationFactor, fault);
@@ -140,7 +142,7 @@ internal sealed record TopicCreation(string Name)
             if (!replicas.Any(cluster.IsActive))
                 return (ErrorCode.InvalidReplicaAssignment, $"All brokers specified in the manual partition assignment for partition {index} are fenced or in controlled shutdown.");
         }
-        if (RoomFault(cluster, ordered.Count) is { } full)
+        if (RoomFault(cluster, ordered.Count, Validated) is { } full)
             return (ErrorCode.PolicyViolation, full);
         _placed = [.. ordered.Select(a => a.Replicas.ToList())];
         return (ErrorCode.None, null);

@@ -48,6 +48,42 @@ public sealed class MetadataLimitTests : IAsyncLifetime
         await _machine.DisposeAsync();
     }
 
+    [Fact]
+    public async Task A_validate_only_request_has_room_for_no_more_partitions_than_a_real_one()
+    {
+        var creation = new CreateTopicsRequest
+        {
+            ValidateOnly = true,
+            Topics = [.. Enumerable.Range(0, 100).Select(number => new CreateTopicsRequest.CreatableTopic
+            {
+                Name = $"t{number}",
+                NumPartitions = 1000,
+                ReplicationFactor = 1,
+            })],
+        };
+
+        var validated = (await _client.SendAsync(creation, cancel: Cancel)).Topics;
+
+        Assert.Equal((1000, (short)1), (validated[0].NumPartitions, validated[0].ReplicationFactor));
+        Assert.InRange(validated.Count(topic => topic.ErrorCode == ErrorCode.None), 1, 20);
+        Assert.Equal(ErrorCode.PolicyViolation, validated[^1].ErrorCode);
+
+        creation.ValidateOnly = false;
+        creation.Topics.ForEach(topic => topic.NumPartitions = 1);
+        Assert.All((await _client.SendAsync(creation, cancel: Cancel)).Topics, topic => Assert.Equal(ErrorCode.None, topic.ErrorCode));
+        var growth = new CreatePartitionsRequest
+        {
+            ValidateOnly = true,
+            Topics = [.. creation.Topics.Select(topic => new CreatePartitionsRequest.CreatePartitionsTopic
+            {
+                Name = topic.Name,
+                Count = 1000,
+                Assignments = null,
+            })],
+        };
+        Assert.InRange((await _client.SendAsync(growth, cancel: Cancel)).Results.Count(topic => topic.ErrorCode == ErrorCode.None), 1, 20);
+    }
+
     [Theory]
     [InlineData("quotas")]
     [InlineData("acls")]

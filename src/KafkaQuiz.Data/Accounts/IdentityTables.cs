@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Identity;
 using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.ChangeTracking;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
 namespace KafkaQuiz.Data.Accounts;
@@ -26,11 +27,12 @@ internal sealed class IdentityTables :
         // Each provider has its own way to write bytes and times in JSON, and a move or a backup copies the document as it is.
         builder.ComplexProperty(passkey => passkey.Data, data =>
         {
-            // No page shows the make of an authenticator.
+            // No page shows the make of an authenticator. Identity has mapped it, and ignoring a mapped property logs a warning.
+            data.Metadata.ComplexType.RemoveProperty(nameof(IdentityPasskeyData.Aaguid));
             data.Ignore(row => row.Aaguid);
-            data.Property(row => row.PublicKey).HasConversion<PasskeyBytesConverter>();
-            data.Property(row => row.AttestationObject).HasConversion<PasskeyBytesConverter>();
-            data.Property(row => row.ClientDataJson).HasConversion<PasskeyBytesConverter>();
+            data.Property(row => row.PublicKey).HasConversion<PasskeyBytesConverter, ArrayStructuralComparer<byte>>();
+            data.Property(row => row.AttestationObject).HasConversion<PasskeyBytesConverter, ArrayStructuralComparer<byte>>();
+            data.Property(row => row.ClientDataJson).HasConversion<PasskeyBytesConverter, ArrayStructuralComparer<byte>>();
             data.Property(row => row.CreatedAt).HasConversion<PasskeyTimeConverter>();
         });
     }

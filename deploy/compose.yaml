@@ -10,6 +10,9 @@ services:
       dockerfile: deploy/Dockerfile
     # Any setting of `kafkaquiz serve --help` may stand there.
     env_file: .env
+    # Room for 1,000 open labs beside an exam of 10,000 learners. It cannot exceed the engine's own limit.
+    ulimits:
+      nofile: ${OPEN_FILES:-131072}
     environment:
       KAFKAQUIZ_DATABASE: Host=database;Database=kafkaquiz;Username=kafkaquiz;Password=${POSTGRES_PASSWORD:?set it in deploy/.env}
       KAFKAQUIZ_BACKUP_FOLDER: ${KAFKAQUIZ_BACKUP_FOLDER:-/data/backups}

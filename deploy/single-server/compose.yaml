@@ -10,6 +10,9 @@ services:
       dockerfile: deploy/Dockerfile
     # Add any other setting of `kafkaquiz serve --help` there.
     env_file: .env
+    # Room for 1,000 open labs beside an exam of 10,000 learners. It cannot exceed the engine's own limit.
+    ulimits:
+      nofile: ${OPEN_FILES:-131072}
     environment:
       KAFKAQUIZ_PUBLIC_URL: https://${DOMAIN:?set it in .env}
       # Docker takes its networks from these ranges. The service publishes no port, so requests come only from Caddy.

@@ -35,6 +35,7 @@ using KafkaQuiz.Web.Platform.Api;
 using KafkaQuiz.Web.Platform.Api.Reference;
 using KafkaQuiz.Web.Platform.Events;
 using KafkaQuiz.Web.Platform.Host;
+using KafkaQuiz.Web.Platform.Host.Connections;
 using KafkaQuiz.Web.Platform.Host.Files;
 using KafkaQuiz.Web.Platform.Host.Keys;
 using KafkaQuiz.Web.Platform.Host.Networks;
@@ -134,6 +135,7 @@ internal static class SiteSetup
     /// <param name="limitsRates">False for a host that ends before its process: ASP.NET Core never stops the limiters' timers.</param>
     public static void UseSite(this WebApplication app, Settings settings, bool limitsRates = true)
     {
+        app.Use(app.Services.GetRequiredService<WebConnections>().TrackAsync);
         app.Use(app.Services.GetRequiredService<OwnMachineAccess>().ObserveAsync);
         app.UseProxyHeaders(settings);
         app.UseClassroom(settings);

@@ -1,3 +1,4 @@
+using System.Net.Sockets;
 using KafkaQuiz.EndToEnd.Remote;
 using KafkaQuiz.EndToEnd.Support;
 
@@ -40,6 +41,37 @@ public sealed class OpenFileLimitTests : IDisposable
             var transcripts = await Task.WhenAll(labs.Select(lab => lab.Guest.GetAsync(lab.Terminal)));
             return transcripts.Any(transcript => transcript.GetRawText().Contains("too many open connections", StringComparison.Ordinal));
         }
+    }
+
+    [Fact]
+    public async Task Idle_visitors_make_way_for_a_learner_at_work_and_leave_the_site_unharmed()
+    {
+        using var folder = new TemporaryFolder();
+        await using var server = await ServerProcess.StartAsync(folder.Path, Cancel, maxOpenFiles: 1024);
+        using var learner = await Learner.StartQuizAsync(server, "4", Cancel);
+        var visitors = new List<TcpClient>();
+        try
+        {
+            while (visitors.Count < 1500)
+            {
+                visitors.Add(new TcpClient());
+                await visitors[^1].ConnectAsync(server.Address.Host, server.Address.Port, Cancel);
+            }
+
+            // These pages are the first of their kind, so the server has to open assemblies for them.
+            foreach (string page in (string[])["/", "/labs", "/search?q=offset", "/help", "/sign-in"])
+                await Connect(server).GetStringAsync(new Uri(page, UriKind.Relative), Cancel);
+            using var newcomer = await Learner.StartQuizAsync(server, "5", Cancel);
+            await newcomer.SaveAsync(position: 1, sequence: 1, "saved", Cancel);
+        }
+        finally
+        {
+            visitors.ForEach(visitor => visitor.Dispose());
+        }
+
+        await learner.SaveAsync(position: 1, sequence: 1, "saved", Cancel);
+        Assert.Equal((1, "saved"), (await learner.AnswersAsync(Cancel))[1]);
+        Assert.DoesNotContain("fail:", server.Output, StringComparison.Ordinal);
     }
 
     public void Dispose() => _clients.ForEach(client => client.Dispose());

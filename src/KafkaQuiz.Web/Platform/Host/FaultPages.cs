@@ -19,6 +19,8 @@ internal static partial class FaultPages
         {
             ExceptionHandler = http => AnswerAsync(http, http.Response.StatusCode),
             SuppressDiagnosticsCallback = context => IsToldBriefly(app.Logger, engine, context.Exception, context.HttpContext),
+            // A page that failed half way has left its sections in the request's renderer, which could not render a second layout.
+            CreateScopeForErrors = true,
             StatusCodeSelector = fault => StatusOf(fault, engine),
         });
         app.UseStatusCodePages(context =>

@@ -1,6 +1,9 @@
 using System.IO.Compression;
+using KafkaQuiz.Web.Platform.Host.Connections;
+using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.HttpOverrides;
 using Microsoft.AspNetCore.ResponseCompression;
+using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 
 namespace KafkaQuiz.Web.Platform.Host;
 
@@ -18,6 +21,8 @@ internal static class HostSetup
         builder.Services.AddTransient<RequestQueue>();
         builder.Services.AddSingleton<OutageCounter>();
         builder.Services.AddSingleton(OpenFileReserve.ForThisProcess());
+        builder.Services.AddSingleton<WebConnections>().AddSingleton<SocketTransportFactory>();
+        builder.Services.AddSingleton<IConnectionListenerFactory, AdmittingTransport>();
         builder.Services.Configure<HostOptions>(options => options.ShutdownTimeout = DrainFor);
         builder.WebHost.UseUrls(settings.Listen);
         builder.WebHost.ConfigureKestrel(kestrel =>

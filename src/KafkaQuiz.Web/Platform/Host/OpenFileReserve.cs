@@ -3,8 +3,8 @@ using System.Net.Sockets;
 namespace KafkaQuiz.Web.Platform.Host;
 
 /// <summary>
-/// Keeps the last fifth of the process's file descriptors from labs, for pages, exams, grading and the database. Without a free one,
-/// .NET cannot even load an assembly.
+/// Keeps the last fifth of the process's file descriptors from labs, for pages, exams, grading and the database, and the last tenth
+/// from web connections too. Without a free one, .NET fails to load an assembly, and remembers that until it is restarted.
 /// </summary>
 /// <param name="limit">The limit of open files; null where there is none.</param>
 /// <param name="findNextDescriptor">The number that the system would give to the next connection.</param>
@@ -23,6 +23,12 @@ internal sealed class OpenFileReserve(long? limit, Func<long> findNextDescriptor
 
     public bool HasRefusedRecently => time.GetUtcNow().UtcTicks < Interlocked.Read(ref _warnUntilTicks);
 
+    /// <summary>From this descriptor on, idle web connections make way. It is below the point at which new labs are refused.</summary>
+    public long IdleWebLimit => limit * 7 / 10 ?? long.MaxValue;
+
+    /// <summary>From this descriptor on, a new web connection has to replace an idle one.</summary>
+    public long WebLimit => limit * 9 / 10 ?? long.MaxValue;
+
     public static OpenFileReserve ForThisProcess() => new(ProcessLimits.Current.OpenFiles, ProbeNextDescriptor, TimeProvider.System);
 
     /// <summary>New labs are refused earlier than connections, so that the open labs can still run commands.</summary>
@@ -32,9 +38,11 @@ internal sealed class OpenFileReserve(long? limit, Func<long> findNextDescriptor
     public bool HasRoom(long heldFiles)
     {
         if (limit is not { } files || findNextDescriptor() + heldFiles < files - (files / 5)) return true;
-        Interlocked.Exchange(ref _warnUntilTicks, (time.GetUtcNow() + WarningDuration).UtcTicks);
+        NoteRefusal();
         return false;
     }
+
+    public void NoteRefusal() => Interlocked.Exchange(ref _warnUntilTicks, (time.GetUtcNow() + WarningDuration).UtcTicks);
 
     /// <summary>
     /// POSIX gives out the lowest free descriptor, so opening a socket is enough; counting thousands would be too slow. It opens

@@ -15,6 +15,22 @@ public sealed class ApiDocumentTests(TestSite site) : IClassFixture<TestSite>
     private const string Json = "application/json";
 
     [Fact]
+    public async Task The_stored_document_describes_the_routes_as_they_are()
+    {
+        string generated = await ApiDocument.GenerateAsync(site.Services);
+        if (Environment.GetEnvironmentVariable("KAFKAQUIZ_GOLDEN") == "write")
+        {
+            string file = Path.Combine(TestKit.Repository.Root, "src/KafkaQuiz.Web/Platform/Api/Document/openapi.json");
+            await File.WriteAllTextAsync(file, generated, TestContext.Current.CancellationToken);
+            return;
+        }
+
+        Assert.True(
+            generated == (await JsonAsync()).ReplaceLineEndings("\n"),
+            "openapi.json is out of date. To write it: KAFKAQUIZ_GOLDEN=write ./test --filter='/*/*/ApiDocumentTests/The_stored*'");
+    }
+
+    [Fact]
     public async Task The_document_is_valid_OpenAPI()
     {
         var read = OpenApiDocument.Parse(await JsonAsync(), "json");
@@ -225,7 +241,7 @@ public sealed class ApiDocumentTests(TestSite site) : IClassFixture<TestSite>
         _ => [],
     };
 
-    private Task<string> JsonAsync() => site.Services.GetRequiredService<ApiDocument>().GetJsonAsync();
+    private Task<string> JsonAsync() => site.CreateClient().GetStringAsync(ApiDocument.Address, TestContext.Current.CancellationToken);
 
     private async Task<JsonNode> DocumentAsync() => JsonNode.Parse(await JsonAsync())!;
 }

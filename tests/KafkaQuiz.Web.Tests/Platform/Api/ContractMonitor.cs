@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.IO.Compression;
+using System.Text;
 using System.Text.RegularExpressions;
 using KafkaQuiz.Web.Platform.Api.Document;
 using Microsoft.AspNetCore.Builder;
@@ -51,9 +52,7 @@ internal sealed partial class ContractMonitor : IStartupFilter
     private static Task<ApiContract> GetContractAsync(IServiceProvider services)
     {
         lock (Gate)
-            return sharedContract ??= ReadAsync(services.GetRequiredService<ApiDocument>());
-
-        static async Task<ApiContract> ReadAsync(ApiDocument document) => new(await document.GetJsonAsync());
+            return sharedContract ??= Task.FromResult(new ApiContract(Encoding.UTF8.GetString(services.GetRequiredService<ApiDocument>().Json)));
     }
 
     private static bool IsJson(string? contentType) => contentType?.Contains("json", StringComparison.Ordinal) == true;

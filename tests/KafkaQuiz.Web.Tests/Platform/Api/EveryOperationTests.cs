@@ -164,7 +164,7 @@ public sealed class EveryOperationTests(ClassPeople people) : IClassFixture<Clas
 
     private async Task<List<Operation>> ListOperationsAsync()
     {
-        var document = JsonNode.Parse(await people.Site.Services.GetRequiredService<ApiDocument>().GetJsonAsync())!;
+        var document = JsonNode.Parse(people.Site.Services.GetRequiredService<ApiDocument>().Json)!;
         return
         [
             .. from path in document["paths"]!.AsObject()

@@ -1,3 +1,5 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
 using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Paths;
 using Microsoft.AspNetCore.OpenApi;
@@ -5,16 +7,19 @@ using Microsoft.OpenApi;
 
 namespace KafkaQuiz.Web.Platform.Api.Document;
 
-/// <summary>The OpenAPI document. Anyone may fetch it and it takes about a second to generate, so that happens once, on first use.</summary>
-internal sealed class ApiDocument([FromKeyedServices(ApiDocument.Name)] IOpenApiDocumentProvider provider)
+/// <summary>
+/// The OpenAPI document. Anyone may fetch it, and generating it takes seconds and much memory, so the server only hands out
+/// <c>openapi.json</c>. <c>ApiDocumentTests</c> writes that file, and fails when it is out of date.
+/// </summary>
+internal sealed class ApiDocument(Settings settings)
 {
     public const string Name = "v1";
-
     public const string Address = $"/openapi/{Name}.json";
 
-    private readonly Lazy<Task<string>> _json = new(() => GenerateAsync(provider));
+    private readonly Lazy<byte[]> _json = new(() => Read(settings.SitePath));
 
-    public Task<string> GetJsonAsync() => _json.Value;
+    /// <summary>In UTF-8.</summary>
+    public byte[] Json => _json.Value;
 
     public static void Add(IServiceCollection services)
     {
@@ -28,7 +33,7 @@ internal sealed class ApiDocument([FromKeyedServices(ApiDocument.Name)] IOpenApi
             options.AddOperationTransformer(OperationConventions.ApplyAsync);
             options.AddDocumentTransformer((document, context, _) =>
             {
-                DescribeApi(document, context.ApplicationServices.GetRequiredService<Settings>().SitePath);
+                DescribeApi(document);
                 SchemaConventions.Apply(document, context, names);
                 PlainDescriptions.Apply(document);
                 return Task.CompletedTask;
@@ -36,22 +41,41 @@ internal sealed class ApiDocument([FromKeyedServices(ApiDocument.Name)] IOpenApi
         });
     }
 
-    public static void Map(IEndpointRouteBuilder app) => app.MapGet("/openapi/{documentName}.json", ServeAsync).ExcludeFromDescription();
+    public static void Map(IEndpointRouteBuilder app) => app.MapGet("/openapi/{documentName}.json", Serve).ExcludeFromDescription();
 
-    private static async Task<IResult> ServeAsync(string documentName, ApiDocument document)
+    /// <summary>The content of <c>openapi.json</c>, from the routes of a running site.</summary>
+    public static async Task<string> GenerateAsync(IServiceProvider services)
     {
-        if (!documentName.Equals(Name, StringComparison.OrdinalIgnoreCase))
-            return TypedResults.NotFound();
-        return TypedResults.Text(await document.GetJsonAsync(), "application/json; charset=utf-8");
+        var document = await services.GetRequiredKeyedService<IOpenApiDocumentProvider>(Name).GetOpenApiDocumentAsync();
+        return (await document.SerializeAsJsonAsync(OpenApiSpecVersion.OpenApi3_1)).ReplaceLineEndings("\n") + "\n";
     }
 
-    private static async Task<string> GenerateAsync(IOpenApiDocumentProvider provider)
+    private static IResult Serve(string documentName, ApiDocument document) => documentName.Equals(Name, StringComparison.OrdinalIgnoreCase)
+        ? TypedResults.Bytes(document.Json, "application/json; charset=utf-8")
+        : TypedResults.NotFound();
+
+    /// <summary>The file describes a site at the root of its host.</summary>
+    private static byte[] Read(SitePath path)
     {
-        var document = await provider.GetOpenApiDocumentAsync();
-        return await document.SerializeAsJsonAsync(OpenApiSpecVersion.OpenApi3_1);
+        using var file = typeof(ApiDocument).Assembly.GetManifestResourceStream("openapi.json")!;
+        if (path.IsRoot)
+        {
+            var bytes = new byte[file.Length];
+            file.ReadExactly(bytes);
+            return bytes;
+        }
+
+        var document = JsonNode.Parse(file)!;
+        document["servers"]![0]!["url"] = path.Prefix;
+        document["components"]!["securitySchemes"]![ApiSecurity.Cookie]!["description"] = DescribeCookie(path);
+        return JsonSerializer.SerializeToUtf8Bytes(document);
     }
 
-    private static void DescribeApi(OpenApiDocument document, SitePath path)
+    private static string DescribeCookie(SitePath path) =>
+        $"The session cookie set at sign-in; over HTTPS it is called {CookieNames.GetPrefix(path)}kq.session. "
+        + "Write requests must also send the header returned by GET /api/v1/anti-forgery-token.";
+
+    private static void DescribeApi(OpenApiDocument document)
     {
         document.Info = new OpenApiInfo
         {
@@ -61,7 +85,7 @@ internal sealed class ApiDocument([FromKeyedServices(ApiDocument.Name)] IOpenApi
                 + "`Accept-Language` (`ko` or `en`) selects the language of texts. Errors are problem details (RFC 9457).",
         };
         // Relative, so that one document is right under every host name.
-        document.Servers = [new OpenApiServer { Url = path.IsRoot ? "/" : path.Prefix }];
+        document.Servers = [new OpenApiServer { Url = "/" }];
         document.Components ??= new OpenApiComponents();
         document.Components.SecuritySchemes = new Dictionary<string, IOpenApiSecurityScheme>
         {
@@ -76,8 +100,7 @@ internal sealed class ApiDocument([FromKeyedServices(ApiDocument.Name)] IOpenApi
                 Type = SecuritySchemeType.ApiKey,
                 In = ParameterLocation.Cookie,
                 Name = "kq.session",
-                Description = $"The session cookie set at sign-in; over HTTPS it is called {CookieNames.GetPrefix(path)}kq.session. "
-                    + "Write requests must also send the header returned by GET /api/v1/anti-forgery-token.",
+                Description = DescribeCookie(SitePath.FromUrl(null)),
             },
         };
     }

@@ -35,7 +35,7 @@ public sealed class ApiReference
 
     public ILookup<string, ReferenceOperation> OperationsByTag { get; }
 
-    public static void Map(IEndpointRouteBuilder site) => site.MapGet(Address, ShowAsync);
+    public static void Map(IEndpointRouteBuilder site) => site.MapGet(Address, Show);
 
     public static string TagAddress(string tag) => $"{Address}?tag={Uri.EscapeDataString(tag)}";
 
@@ -55,9 +55,9 @@ public sealed class ApiReference
         return found;
     }
 
-    private static async Task<Results<RazorComponentResult, NotFound>> ShowAsync(string? tag, ApiDocument document)
+    private static Results<RazorComponentResult, NotFound> Show(string? tag, ApiDocument document)
     {
-        var reference = new ApiReference(JsonNode.Parse(await document.GetJsonAsync())!);
+        var reference = new ApiReference(JsonNode.Parse(document.Json)!);
         if (tag is not null && !reference.OperationsByTag.Contains(tag))
             return TypedResults.NotFound();
         RazorComponentResult page = new RazorComponentResult<ApiReferencePage>(new { Reference = reference, Tag = tag });

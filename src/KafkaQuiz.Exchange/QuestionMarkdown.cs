@@ -1,3 +1,4 @@
+using KafkaQuiz.Content;
 using Markdig;
 using Markdig.Extensions.EmphasisExtras;
 
@@ -7,7 +8,16 @@ namespace KafkaQuiz.Exchange;
 public static class QuestionMarkdown
 {
     /// <summary>Renders raw HTML as text.</summary>
-    public static MarkdownPipeline Pipeline { get; } = CreateBuilder().DisableHtml().Build();
+    private static readonly MarkdownPipeline withTables = CreateBuilder().DisableHtml().Build();
+
+    private static readonly MarkdownPipeline withoutTables = new MarkdownPipelineBuilder().DisableHtml().Build();
+
+    /// <summary>The pipeline for a text. One that exceeds <see cref="MarkdownTables"/>, stored or in a preview, shows its tables as text.</summary>
+    public static MarkdownPipeline GetPipeline(string markdown) => MarkdownTables.FindExcess(markdown) is null ? withTables : withoutTables;
+
+    public static string ToHtml(string markdown) => Markdown.ToHtml(markdown, GetPipeline(markdown));
+
+    public static string ToPlainText(string markdown) => Markdown.ToPlainText(markdown, GetPipeline(markdown));
 
     /// <summary>A drop-down cannot show formatting, so the backquotes around code are left out.</summary>
     public static string ToMenuText(string text) => text.Replace("`", "", StringComparison.Ordinal);

@@ -72,7 +72,7 @@ public sealed partial class GeneratedTextTests
 
     private static string Shown(LocalizedText markdown)
     {
-        string html = Markdown.ToHtml(markdown.Ko, QuestionMarkdown.Pipeline);
+        string html = QuestionMarkdown.ToHtml(markdown.Ko);
 
         // A browser shows a line break within a paragraph only after <br>.
         html = Paragraph().Replace(

@@ -148,7 +148,7 @@ public sealed partial class RoundTripTests
     }
 
     private static string Letters(LocalizedText text) =>
-        string.Concat(Markdown.ToPlainText(text.Ko, QuestionMarkdown.Pipeline).Where(letter => !char.IsWhiteSpace(letter)));
+        string.Concat(QuestionMarkdown.ToPlainText(text.Ko).Where(letter => !char.IsWhiteSpace(letter)));
 
     [GeneratedRegex("fraction=\"([^\"]+)\"")]
     private static partial Regex Fraction();

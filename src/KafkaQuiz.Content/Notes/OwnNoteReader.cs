@@ -33,6 +33,8 @@ internal sealed partial class OwnNoteReader
     public static OwnNoteText Read(string markdown)
     {
         const int max = OwnNoteText.MaxLength;
+        if (markdown.Length <= max && MarkdownTables.FindExcess(markdown) is { } line)
+            return new([], NoteSetup.Default, [new(line, MarkdownTables.TooLarge)]);
         if (markdown.Length <= max)
             return new OwnNoteReader().ReadAll(WikiSyntax.WithoutFrontMatter(markdown.ReplaceLineEndings("\n")));
 

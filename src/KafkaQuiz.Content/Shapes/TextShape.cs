@@ -23,6 +23,8 @@ internal sealed class TextShape : Shape
             Wrong(node, faults);
         else if (!AllowsEmpty && string.IsNullOrWhiteSpace(node.Text))
             faults.Error(node, "empty-value", "글이 비어 있습니다.", "The text is empty.");
+        else if (!AllowsEmpty && MarkdownTables.FindExcess(node.Text) is not null)
+            faults.Error(node, "bad-form", MarkdownTables.TooLarge.Ko, MarkdownTables.TooLarge.En);
     }
 
     public override JsonObject Schema(SchemaDefinitions definitions)

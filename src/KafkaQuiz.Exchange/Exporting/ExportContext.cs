@@ -80,7 +80,7 @@ internal sealed partial class ExportContext(Question question, ExportOptions opt
         {
             if (part.Figure is not null)
                 Lose("데이터로 그리는 그림은 설명 글로 바꿨습니다.", "Figures generated from data are replaced by their descriptions.");
-            html.Append(Markdown.ToHtml(part.Figure?.Alt ?? part.Markdown, QuestionMarkdown.Pipeline));
+            html.Append(QuestionMarkdown.ToHtml(part.Figure?.Alt ?? part.Markdown));
         }
 
         return html.ToString().Trim();

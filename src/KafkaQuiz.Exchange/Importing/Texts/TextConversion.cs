@@ -26,6 +26,9 @@ internal static partial class TextConversion
         string html = text.Format == TextFormat.Plain ? PlainText.ToHtml(text.Text) : text.Text;
         if (text.Format == TextFormat.Markdown)
         {
+            // The check of the question refuses it, and says why.
+            if (Content.MarkdownTables.FindExcess(text.Text) is not null)
+                return text.Text;
             html = Render(text.Text, withHtml);
             if (!Markdown.Parse(text.Text, withHtml).Descendants().Any(IsHtmlOrImage))
                 return text.Text;
@@ -98,7 +101,7 @@ internal static partial class TextConversion
     {
         var actual = OnlyWords().IsMatch(markdown) && markdown.Length > 0
             ? [markdown]
-            : VisibleText.ReadLines(HtmlFragment.Parse(Render(markdown, QuestionMarkdown.Pipeline)));
+            : VisibleText.ReadLines(HtmlFragment.Parse(Render(markdown, QuestionMarkdown.GetPipeline(markdown))));
         if (expected.SequenceEqual(actual))
             return null;
         int index = expected.Zip(actual).TakeWhile(pair => pair.First == pair.Second).Count();

@@ -57,7 +57,7 @@ internal static class Words
     {
         const int maxLength = 60;
         if (markdown is null) return id;
-        var line = new StringInfo(Markdig.Markdown.ToPlainText(markdown, Exchange.QuestionMarkdown.Pipeline).Trim().Split('\n')[0]);
+        var line = new StringInfo(Exchange.QuestionMarkdown.ToPlainText(markdown).Trim().Split('\n')[0]);
         if (line.LengthInTextElements == 0) return id;
         return line.LengthInTextElements > maxLength ? line.SubstringByTextElements(0, maxLength) + "…" : line.String;
     }

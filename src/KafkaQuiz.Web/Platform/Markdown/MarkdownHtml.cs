@@ -40,7 +40,6 @@ public sealed partial class MarkdownHtml : IDisposable
     private const int HighestHeading = 3;
     private const int LowestHeading = 5;
 
-    private static readonly MarkdownPipeline Pipeline = QuestionMarkdown.Pipeline;
 
     private static readonly HtmlSanitizer Sanitizer = CreateSanitizer();
 
@@ -98,9 +97,10 @@ public sealed partial class MarkdownHtml : IDisposable
     {
         try
         {
-            var document = Markdig.Markdown.Parse(markdown, Pipeline);
+            var pipeline = QuestionMarkdown.GetPipeline(markdown);
+            var document = Markdig.Markdown.Parse(markdown, pipeline);
             if (isPost) PostedText.Adapt(document);
-            return ToHtml(document);
+            return ToHtml(document, pipeline);
         }
         catch (ArgumentException)
         {
@@ -109,7 +109,7 @@ public sealed partial class MarkdownHtml : IDisposable
         }
     }
 
-    private static string ToHtml(MarkdownDocument document)
+    private static string ToHtml(MarkdownDocument document, MarkdownPipeline pipeline)
     {
         // Pages have their own first and second headings: an author's `#` becomes the third, and those below it follow.
         var headings = document.Descendants<HeadingBlock>().ToList();
@@ -130,7 +130,7 @@ public sealed partial class MarkdownHtml : IDisposable
         // "1 MB" stays on one line.
         foreach (var text in document.Descendants<LiteralInline>().Where(text => Unit().IsMatch(text.Content.ToString())))
             text.Content = new(Unit().Replace(text.Content.ToString(), "\u00A0"));
-        string html = Sanitizer.Sanitize(document.ToHtml(Pipeline)).Trim();
+        string html = Sanitizer.Sanitize(document.ToHtml(pipeline)).Trim();
         html = CodeInText().Replace(html, code => WholeNames(WholeOptions(code.Value)));
         html = BeforeParticle().Replace(html, WordJoiner);
         html = Cell().Replace(html, cell => CodeInText().Replace(cell.Value, code => NameJoint().Replace(code.Value, JointMayBreak)));

@@ -1,5 +1,7 @@
 using System.Text.Json.Serialization;
+using KafkaQuiz.Content;
 using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Web.Platform.Languages;
 using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Classes.Announcements;
@@ -25,6 +27,7 @@ public sealed record AnnouncementForm(string? Title, string? Text, bool? ByMail)
         else if (Remark.Fault(title, ClassAnnouncement.TitleMaxLength) is { } fault) errors["title"] = fault;
         if (text.Length == 0) errors["text"] = T("공지 내용을 입력해 주세요.", "Enter the text of the announcement.");
         else if (Remark.Fault(text, ClassAnnouncement.TextMaxLength) is { } fault) errors["text"] = fault;
+        else if (MarkdownTables.FindExcess(text) is not null) errors["text"] = MarkdownTables.TooLarge.Shown();
         if (errors.Count == 0) (announcement.Title, announcement.Text) = (title, text);
         return errors;
     }

@@ -8,7 +8,6 @@ using KafkaQuiz.Content.Notes;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Course.Help;
 using KafkaQuiz.Web.Features.Labs.Pages;
-using Markdig;
 
 namespace KafkaQuiz.Web.Features.Home.Search;
 
@@ -20,7 +19,6 @@ internal static partial class SearchSources
 {
     private const string LearnerGuide = "learner";
 
-    private static readonly MarkdownPipeline Pipeline = new MarkdownPipelineBuilder().UsePipeTables().DisableHtml().Build();
 
     public static List<SearchEntry> Collect(CourseContent content)
     {
@@ -137,7 +135,7 @@ internal static partial class SearchSources
     private static string ToText(string markdown)
     {
         var prose = FigureText.Split(markdown).Where(part => part.Figure is null).Select(part => part.Markdown);
-        return StripTags(Markdig.Markdown.ToHtml(string.Join("\n\n", prose), Pipeline));
+        return StripTags(Exchange.QuestionMarkdown.ToHtml(string.Join("\n\n", prose)));
     }
 
     internal static string StripTags(string html) => WhiteSpace().Replace(WebUtility.HtmlDecode(Tag().Replace(html, "")), " ").Trim();

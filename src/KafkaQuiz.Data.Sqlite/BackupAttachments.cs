@@ -46,6 +46,8 @@ public sealed class BackupAttachments : IDisposable
     /// <summary>The XML of the backup's Data Protection keys, with which some of its files are encrypted.</summary>
     public IReadOnlyList<string> ListProtectionKeys() => _backup.Names("""SELECT "Xml" FROM "DataProtectionKeys" WHERE "Xml" <> '' """);
 
+    public HashSet<Guid> ListGuests() => [.. _backup.Names("""SELECT "Id" FROM "Users" WHERE "IsGuest" """).Select(Guid.Parse)];
+
     public void Add(string name, Stream content)
     {
         for (int number = 0, length = PieceSize; length == PieceSize; number++)

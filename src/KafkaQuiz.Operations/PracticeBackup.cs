@@ -105,11 +105,16 @@ public static partial class PracticeBackup
         string folder = GetFolder(dataFolder);
         if (!Directory.Exists(folder)) return;
         using var attachments = BackupAttachments.Create(backup);
-        foreach (string path in Directory.GetFiles(folder, "*", SearchOption.AllDirectories).Distinct())
+        var files = Directory.GetFiles(folder, "*", SearchOption.AllDirectories).Distinct()
+            .Select(path => (Path: path, Name: Path.GetRelativePath(folder, path).Replace('\\', '/')))
+            .Where(file => FileName().IsMatch(file.Name) && !file.Name.Contains(UndoEnding, StringComparison.Ordinal))
+            .ToLookup(file => file.Name.Split('.')[0]);
+        var sizes = files.ToDictionary(
+            cluster => cluster.Key, cluster => cluster.Sum(file => GetLength(file.Path)) + GetUndoLength(dataFolder, cluster.Key));
+        var leftOut = GuestClusters.ListLeftOut(backup, attachments, sizes);
+        foreach (var (path, name) in files.Where(cluster => !leftOut.Contains(cluster.Key)).SelectMany(cluster => cluster))
         {
             cancellationToken.ThrowIfCancellationRequested();
-            string name = Path.GetRelativePath(folder, path).Replace('\\', '/');
-            if (!FileName().IsMatch(name) || name.Contains(UndoEnding, StringComparison.Ordinal)) continue;
             try
             {
                 using var file = OpenLatest(path);
@@ -130,14 +135,22 @@ public static partial class PracticeBackup
         if (!attachments.HasTable(PracticeWrites.Leases.Table)) return;
         await using var database = DatabaseMove.Open(server);
         var leases = database.Set<PracticeLease>().Where(lease => lease.Save != null);
-        foreach (var cluster in await leases.Select(lease => new { lease.SessionId, lease.Record }).ToListAsync(cancellationToken))
+        var clusters = await leases
+            .Select(lease => new
+            {
+                lease.SessionId,
+                lease.Record,
+                Size = database.Set<PracticePiece>().Where(piece => piece.Save == lease.Save).Sum(piece => (long)piece.Bytes.Length),
+            })
+            .ToDictionaryAsync(cluster => GetName(cluster.Record, cluster.SessionId), cancellationToken);
+        var sizes = clusters.ToDictionary(cluster => cluster.Key, cluster => cluster.Value.Size + GetUndoLength(dataFolder, cluster.Key));
+        var leftOut = GuestClusters.ListLeftOut(backup, attachments, sizes);
+        foreach (var (name, cluster) in clusters.Where(cluster => !leftOut.Contains(cluster.Key)))
         {
             // One statement, because the next save deletes these pieces.
             var pieces = await database.Set<PracticePiece>().AsNoTracking()
                 .Where(piece => leases.Any(lease => lease.SessionId == cluster.SessionId && lease.Save == piece.Save))
                 .ToListAsync(cancellationToken);
-            using var record = JsonDocument.Parse(cluster.Record);
-            string name = $"{record.RootElement.GetProperty("Learner").GetGuid()}/{cluster.SessionId}";
             attachments.AddPiece(name + ".json", 0, Encoding.UTF8.GetBytes(cluster.Record));
             foreach (var piece in pieces.Where(piece => FileName().IsMatch(name + piece.Ending)))
                 attachments.AddPiece(name + piece.Ending, piece.Number, piece.Bytes);
@@ -145,6 +158,16 @@ public static partial class PracticeBackup
             if (!pieces.Exists(piece => piece.Ending == UndoEnding)) AddUndoPoint(attachments, dataFolder, name);
         }
     }
+
+    private static string GetName(string record, Guid session)
+    {
+        using var parsed = JsonDocument.Parse(record);
+        return $"{parsed.RootElement.GetProperty("Learner").GetGuid()}/{session}";
+    }
+
+    private static long GetLength(string path) => new FileInfo(path) is { Exists: true } file ? file.Length : 0;
+
+    private static long GetUndoLength(string dataFolder, string cluster) => GetLength(Locate(dataFolder, cluster + UndoEnding));
 
     private static void AddUndoPoint(BackupAttachments attachments, string dataFolder, string cluster)
     {

@@ -4,7 +4,7 @@ using KafkaQuiz.Data.Sqlite;
 
 namespace KafkaQuiz.Operations;
 
-/// <summary>What to do about a damaged SQLite database: the newest intact backup, and the command that restores it.</summary>
+/// <summary>What to do about a damaged or emptied database: the newest intact backup, and the command that restores it.</summary>
 internal static class RestoreAdvice
 {
     /// <returns>One line in Korean and English, which ends with the command.</returns>
@@ -14,11 +14,7 @@ internal static class RestoreAdvice
         string data = Path.GetDirectoryName(database)!;
         List<string> folders = [Path.Combine(data, "backups"), data];
         if (!string.IsNullOrEmpty(dailyBackupFolder)) folders.Insert(0, Path.GetFullPath(dailyBackupFolder));
-        var newest = folders.Distinct().SelectMany(ListFiles)
-            .Where(file => file.FullName != database && !file.Name.StartsWith("restoring-", StringComparison.Ordinal))
-            .OrderByDescending(file => file.LastWriteTimeUtc)
-            .ThenByDescending(file => file.Name, StringComparer.Ordinal)
-            .FirstOrDefault(IsIntact);
+        var newest = FindNewestIntact(folders, database);
 
         string searched = string.Join(", ", folders.Distinct());
         string? time = newest?.LastWriteTimeUtc.ToString("yyyy-MM-dd HH:mm 'UTC'", CultureInfo.InvariantCulture);
@@ -30,6 +26,25 @@ internal static class RestoreAdvice
         return $"{database}: 데이터베이스 파일이 아니거나 손상되었습니다. {ko} 서버를 멈춘 뒤 서버와 같은 계정으로 맨 끝의 명령을 실행하세요. / "
             + $"not a database, or corrupt. {en} With the server stopped, and as its user, run: {FormatCommand(arguments)}";
     }
+
+    /// <summary>The same for a database that is missing or empty, although there is a backup.</summary>
+    public static string DescribeEmptied(string place, FileInfo backup, string? data)
+    {
+        string time = backup.LastWriteTimeUtc.ToString("yyyy-MM-dd HH:mm 'UTC'", CultureInfo.InvariantCulture);
+        string arguments = $"restore {Quote(backup.FullName)}" + (data is null ? "" : $" --data {Quote(Path.GetFullPath(data))}");
+        return $"{place}: 데이터베이스가 없거나 비어 있는데 {time}에 만든 백업이 있어 시작하지 않았습니다. "
+            + $"빈 사이트로 새로 시작하려면 {backup.DirectoryName}의 백업을 다른 곳으로 옮기세요. 복원하려면 맨 끝의 명령을 실행하세요. / "
+            + $"the database is missing or empty, but there is a backup of {time}, so the server did not start. "
+            + $"To start with an empty site, move the backups out of {backup.DirectoryName}. To restore, run: {FormatCommand(arguments)}";
+    }
+
+    /// <param name="folders">Where to look.</param>
+    /// <param name="database">The database's own file, which may be in one of them.</param>
+    public static FileInfo? FindNewestIntact(IEnumerable<string> folders, string? database) => folders.Distinct().SelectMany(ListFiles)
+        .Where(file => file.FullName != database && !file.Name.StartsWith("restoring-", StringComparison.Ordinal))
+        .OrderByDescending(file => file.LastWriteTimeUtc)
+        .ThenByDescending(file => file.Name, StringComparer.Ordinal)
+        .FirstOrDefault(IsIntact);
 
     private static string FormatCommand(string arguments)
     {

@@ -46,7 +46,7 @@ public static class ServerDatabase
     /// <param name="dailyBackupFolder">Where to look for a backup of a damaged database, besides its data folder.</param>
     public static string? Explain(IDatabaseEngine engine, Exception fault, string? dailyBackupFolder) => fault switch
     {
-        UnsoundSqliteException or MovedDatabaseException or EmptyDatabaseException => fault.Message,
+        UnsoundSqliteException or MovedDatabaseException or EmptyDatabaseException or EmptiedDatabaseException => fault.Message,
         _ when FileOf(engine) is { } file && SqliteFaults.IsCorrupt(fault) && fault is not InvalidDataException =>
             RestoreAdvice.Describe(file, dailyBackupFolder),
         _ => engine.Explain(fault),

@@ -30,12 +30,15 @@ internal static class DatabaseSetup
 
     public static async Task MigrateDatabaseAsync(this WebApplication app)
     {
-        OwnerOnly.CreateFolder(app.Services.GetRequiredService<Settings>().Data);
+        var settings = app.Services.GetRequiredService<Settings>();
+        OwnerOnly.CreateFolder(settings.Data);
         var engine = app.Services.GetRequiredService<IDatabaseEngine>();
         MovedDatabase.ThrowIfMoved(engine);
+        EmptiedDatabase.ThrowIfFileEmptied(engine, settings.BackupFolder, settings.DailyBackupFolder);
         if (await engine.TryPrepareAsync(app.Lifetime.ApplicationStopping)) return;
         using var scope = app.Services.CreateScope();
-        await engine.MigrateAsync(
-            scope.ServiceProvider.GetRequiredService<KafkaQuizDbContext>(), app.Lifetime.ApplicationStopping);
+        var database = scope.ServiceProvider.GetRequiredService<KafkaQuizDbContext>();
+        await EmptiedDatabase.ThrowIfServerEmptiedAsync(engine, database, settings.DailyBackupFolder, app.Lifetime.ApplicationStopping);
+        await engine.MigrateAsync(database, app.Lifetime.ApplicationStopping);
     }
 }

@@ -11,11 +11,17 @@ namespace KafkaQuiz.Web.Platform.Operations;
 internal sealed partial class BackupRetention(Settings settings, TimeProvider time)
 {
     /// <summary>Deletes the backups that are older than <c>--backup-days</c>, among the safety copies and the given ones.</summary>
+    /// <remarks>
+    /// A daily backup ages only from the day before its successor. After a pause, as on a laptop, the last one before it is therefore
+    /// kept for the whole period, in case the database was harmed meanwhile.
+    /// </remarks>
+    /// <param name="daily">Oldest first.</param>
     /// <returns>How many there were.</returns>
-    public int DeleteExpired(IEnumerable<BackupFile> daily)
+    public int DeleteExpired(List<BackupFile> daily)
     {
         var limit = time.GetUtcNow().AddDays(-settings.BackupDays);
-        return Delete(daily.Concat(ListSafetyCopies()).Where(backup => backup.TakenAt <= limit));
+        var superseded = daily.Zip(daily.Skip(1)).Where(pair => pair.Second.TakenAt - DailyBackups.Interval <= limit);
+        return Delete(superseded.Select(pair => pair.First).Concat(ListSafetyCopies()).Where(backup => backup.TakenAt <= limit));
     }
 
     /// <summary>Deletes the oldest backups in the daily folder until they take no more space than is free beside them.</summary>

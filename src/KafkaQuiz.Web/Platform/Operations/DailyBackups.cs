@@ -16,8 +16,20 @@ internal sealed class DailyBackups(
 
     private const string NameFormat = "'kafkaquiz-daily-'yyyyMMdd-HHmmss'.db'";
 
+    private const string UnfinishedFiles = "kafkaquiz-daily-*.db.partial*";
+
     /// <summary>The folder may share its disk with the database, which must still be able to save answers.</summary>
     private const long ReservedBytes = 100L << 20;
+
+    /// <summary>A backup that is running, on this node or another, writes its file more often than this.</summary>
+    private static readonly TimeSpan MaxSilence = TimeSpan.FromMinutes(10);
+
+    private readonly DateTimeOffset _startedAt = time.GetUtcNow();
+
+    /// <summary>Whether the backup that is due was begun by a process that ended before it was done.</summary>
+    public bool WasInterrupted =>
+        IsDue && ListUnfinished().Max(file => (DateTimeOffset?)file.LastWriteTimeUtc) is { } written
+        && (written < _startedAt || written < time.GetUtcNow() - MaxSilence);
 
     /// <summary>A backup that was taken while the clock ran far ahead must not hold up the following ones.</summary>
     public bool IsDue => !List().Exists(backup => (time.GetUtcNow() - backup.TakenAt).Duration() < Interval);
@@ -42,7 +54,8 @@ internal sealed class DailyBackups(
     public async Task TakeAsync(CancellationToken cancellationToken)
     {
         var folder = OwnerOnly.CreateFolder(settings.DailyBackupFolder!);
-        foreach (var abandoned in folder.GetFiles("kafkaquiz-daily-*.db.partial*")) abandoned.Delete();
+        if (WasInterrupted) log.LogWarning("The last daily backup was interrupted, and is taken again");
+        foreach (var abandoned in ListUnfinished()) abandoned.Delete();
         EnsureRoom(folder.FullName);
 
         var now = time.GetUtcNow();
@@ -59,6 +72,10 @@ internal sealed class DailyBackups(
 
         log.LogInformation("The daily backup {File} was created and verified; {Count} old ones were deleted", file, deleted);
     }
+
+    private FileInfo[] ListUnfinished() => Directory.Exists(settings.DailyBackupFolder)
+        ? new DirectoryInfo(settings.DailyBackupFolder).GetFiles(UnfinishedFiles, new EnumerationOptions { IgnoreInaccessible = true })
+        : [];
 
     private void EnsureRoom(string folder)
     {
@@ -86,12 +103,22 @@ internal sealed class DailyBackups(
     }
 }
 
-/// <summary>Takes a backup whenever the newest is a day old. A failed one is tried again after an hour.</summary>
+/// <summary>
+/// Takes a backup whenever the newest is a day old. A failed one is tried again after an hour, and an interrupted one at once. That
+/// happens only once an hour, because the backup itself may be what ends the process.
+/// </summary>
 internal sealed class DailyBackupTimer(DailyBackups backups, IServiceScopeFactory scopes, TimeProvider time, ILogger<DailyBackupTimer> log)
     : RecurringWork("daily-backup", TimeSpan.FromMinutes(1), scopes, time, log)
 {
-    protected override async Task<bool> IsDueAsync(IServiceProvider services, CancellationToken cancellationToken) =>
-        backups.IsDue && await services.GetRequiredService<NodeDuty>().TakeAsync(Name, TimeSpan.FromHours(1), cancellationToken);
+    private static readonly TimeSpan RetryAfter = TimeSpan.FromHours(1);
+
+    protected override async Task<bool> IsDueAsync(IServiceProvider services, CancellationToken cancellationToken)
+    {
+        if (!backups.IsDue) return false;
+        var duty = services.GetRequiredService<NodeDuty>();
+        return await duty.TakeAsync(Name, RetryAfter, cancellationToken)
+            || (backups.WasInterrupted && await duty.TakeAsync($"{Name}-retry", RetryAfter, cancellationToken));
+    }
 
     protected override Task TurnAsync(IServiceProvider services, CancellationToken cancellationToken) => backups.TakeAsync(cancellationToken);
 }

@@ -32,7 +32,7 @@ public sealed class DailyBackupTests : IDisposable
         string manual = Path.Combine(_folder, "kafkaquiz-20200101-000000.db");
         await File.WriteAllTextAsync(manual, "", Token);
 
-        foreach (var (days, kept) in ((int, int)[])[(0, 1), (13, 2), (1, 2), (30, 1)])
+        foreach (var (days, kept) in ((int, int)[])[(0, 1), (1, 2), (13, 2), (1, 3), (30, 2), (14, 2)])
         {
             site.Time.Advance(TimeSpan.FromDays(days));
             Assert.True(backups.IsDue);
@@ -123,6 +123,100 @@ public sealed class DailyBackupTests : IDisposable
 
         Assert.EndsWith($"{lab.Session}{reported}.", damage.Message, StringComparison.Ordinal);
         Assert.False(backups.IsDue);
+    }
+
+    [Fact]
+    public async Task After_a_pause_the_last_backup_before_it_stays_for_the_whole_period()
+    {
+        await using var site = CreateSite("");
+        var backups = site.Services.GetRequiredService<DailyBackups>();
+        await backups.TakeAsync(Token);
+        var beforePause = backups.List()[0].File;
+        site.Time.Advance(TimeSpan.FromDays(20));
+
+        int days = 0;
+        for (; File.Exists(beforePause.FullName); days++)
+        {
+            site.Time.Advance(TimeSpan.FromDays(1));
+            await backups.TakeAsync(Token);
+        }
+
+        Assert.Equal(14, days);
+    }
+
+    [Theory]
+    [InlineData("emptied")]
+    [InlineData("deleted")]
+    public async Task A_server_does_not_start_on_a_lost_database_and_names_its_backup(string fate)
+    {
+        string data = Path.Combine(_folder, "data");
+        string backup;
+        var first = new TestSite { Data = data, KeepsData = true }.With("KAFKAQUIZ_BACKUP_FOLDER", Path.Combine(data, "backups"));
+        await using (var site = first.With("KAFKAQUIZ_DATABASE", "").Without<DailyBackupTimer>())
+        {
+            var backups = site.Services.GetRequiredService<DailyBackups>();
+            await backups.TakeAsync(Token);
+            backup = backups.List()[0].File.FullName;
+        }
+
+        var engine = ServerDatabase.Open(null, data);
+        engine.ReleaseFiles();
+        foreach (string file in Directory.GetFiles(data, "kafkaquiz.db*")) File.Delete(file);
+        if (fate == "emptied") await File.WriteAllBytesAsync(engine.Place, [], Token);
+        var settings = SettingsReader.Read(new ConfigurationBuilder().AddInMemoryCollection([new("KAFKAQUIZ_DATA", data)]).Build()).Settings!;
+        var builder = Microsoft.AspNetCore.Builder.WebApplication.CreateSlimBuilder();
+        builder.Services.AddSingleton(settings).AddSingleton(engine);
+        await using var app = builder.Build();
+
+        var refused = await Assert.ThrowsAsync<EmptiedDatabaseException>(app.MigrateDatabaseAsync);
+
+        Assert.EndsWith($"restore {backup} --data {data}", StartFaults.Explain(refused, settings), StringComparison.Ordinal);
+        Directory.Move(settings.BackupFolder, data + "-old-backups");
+        await app.MigrateDatabaseAsync();
+        engine.ReleaseFiles();
+    }
+
+    [Fact]
+    public async Task A_backup_that_was_killed_is_reported_and_taken_again_within_its_hour()
+    {
+        string unfinished = Path.Combine(_folder, "kafkaquiz-daily-20200101-000000.db.partial");
+        await File.WriteAllTextAsync(unfinished, "", Token);
+        File.SetLastWriteTimeUtc(unfinished, TimeProvider.System.GetUtcNow().UtcDateTime.AddMinutes(-1));
+        await using var site = new TestSite { Data = Path.Combine(_folder, "data") }.With("KAFKAQUIZ_BACKUP_FOLDER", _folder);
+        await using var scope = site.Services.CreateAsyncScope();
+        Assert.True(await scope.ServiceProvider.GetRequiredService<NodeDuty>().TakeAsync("daily-backup", TimeSpan.FromDays(1), Token));
+        var status = scope.ServiceProvider.GetRequiredService<Web.Features.Admin.Status.ReadStatus>();
+        Assert.True((await status.HandleAsync(Token)).WasBackupInterrupted);
+
+        var backups = site.Services.GetRequiredService<DailyBackups>();
+        await site.WhileTimePassesAsync(TestKit.Patience.UntilAsync(() => !backups.IsDue, "the backup"), TimeSpan.FromSeconds(10));
+
+        Assert.False((await status.HandleAsync(Token)).WasBackupInterrupted);
+        Assert.False(File.Exists(unfinished));
+    }
+
+    [Fact]
+    public async Task A_backup_leaves_out_a_guests_cluster_that_outweighs_the_database_and_keeps_the_others()
+    {
+        await using var site = CreateSite("");
+        var member = site.Browser();
+        await member.SignUpByApiAsync();
+        var (small, large) = (await PracticeSession.StartAsync(site, Lab), await PracticeSession.StartAsync(site, Lab));
+        var ofAccount = await PracticeSession.StartAsync(site, Lab, member);
+        var benches = site.Services.GetRequiredService<PracticeBenches>();
+        foreach (var lab in (PracticeSession[])[large, ofAccount])
+        {
+            await benches.HandOverAsync(benches.FindAwake(lab.Session)!);
+            string file = Directory.GetFiles(Path.Combine(site.Data, "practice"), $"{lab.Session}.terminal", SearchOption.AllDirectories)[0];
+            await File.WriteAllBytesAsync(file, new byte[8 << 20], Token);
+        }
+
+        string backup = Path.Combine(_folder, "manual.db");
+        await ServerBackup.SaveAsync(site.Services.GetRequiredService<IDatabaseEngine>(), backup, site.Data, Token);
+
+        using var attachments = Data.Sqlite.BackupAttachments.OpenRead(backup);
+        var sessions = attachments.ListNames().Select(name => Guid.Parse(Path.GetFileName(name).Split('.')[0])).Distinct();
+        Assert.Equal(new[] { small.Session, ofAccount.Session }.Order(), sessions.Order());
     }
 
     [Fact]

@@ -53,6 +53,7 @@ internal sealed class ReadStatus(
             DelayedMails = await mails.CountAsync(mail => mail.GivenUpAt == null && mail.Fault != "", cancellationToken),
             FailedMails = await mails.CountAsync(mail => mail.GivenUpAt > yesterday, cancellationToken),
             LastBackupAt = backups.List().LastOrDefault()?.TakenAt,
+            WasBackupInterrupted = backups.WasInterrupted,
             RunsOnLaptop = settings.IsLaunched,
         };
         return status with { Problems = [.. StatusProblems.Find(status, now)] };

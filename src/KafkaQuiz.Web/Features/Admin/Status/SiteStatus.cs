@@ -67,6 +67,9 @@ internal sealed record SiteStatus
     /// <summary>When the newest daily backup was taken; null if there is none.</summary>
     public required DateTimeOffset? LastBackupAt { get; init; }
 
+    /// <summary>Whether the server stopped in the middle of a daily backup, and has not completed one since.</summary>
+    internal bool WasBackupInterrupted { get; init; }
+
     /// <summary>What needs action and what to do, in the request's language.</summary>
     public IReadOnlyList<string> Problems { get; init; } = [];
 

@@ -47,8 +47,8 @@ internal static class StatusProblems
         if (status.IsShortOfFiles)
         {
             yield return T(
-                "최근 한 시간 안에 실습이 열린 파일 수 한도에 도달했습니다. 서버의 한도(ulimit -Hn, LimitNOFILE)를 늘리세요.",
-                "Labs reached the limit of open files within the last hour. Raise the server's limit (ulimit -Hn, LimitNOFILE).");
+                "최근 한 시간 안에 서버가 열린 파일 수 한도에 도달했습니다. 서버의 한도(ulimit -Hn, LimitNOFILE)를 늘리세요.",
+                "The server reached its limit of open files within the last hour. Raise the limit (ulimit -Hn, LimitNOFILE).");
         }
 
         foreach (var job in status.FailingJobs)
@@ -59,6 +59,13 @@ internal static class StatusProblems
             yield return T(
                 $"메일 {unsent}통을 보내지 못했습니다. 사용자 관리나 수업의 학습자 목록에서 원인을 확인하세요.",
                 $"{Plural(unsent, "e-mail")} could not be sent. The Users page or the class's member list has the reason.");
+        }
+
+        if (status.WasBackupInterrupted)
+        {
+            yield return T(
+                "일일 백업 도중에 서버가 종료되었습니다. 자동으로 다시 시도합니다. 이 메시지가 계속 보이면 서버 로그와 메모리를 확인하세요.",
+                "The server stopped during the daily backup, which will be tried again. If this stays, check the server's log and memory.");
         }
 
         if (!status.RunsOnLaptop && now - status.LastBackupAt > MaxBackupAge)

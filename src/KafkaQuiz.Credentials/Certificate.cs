@@ -41,6 +41,12 @@ public sealed record Certificate(
     /// <summary>The last moment at which it is valid; null if it never expires.</summary>
     public DateTimeOffset? ValidUntil { get; init; }
 
+    /// <summary>When it was last renewed; null before the first time.</summary>
+    public DateTimeOffset? RenewedAt { get; init; }
+
+    /// <summary>A renewal issues the badge again. Of two with one id, wallets keep the later one (Open Badges 3.0, section 10).</summary>
+    internal DateTimeOffset BadgeIssuedAt => RenewedAt > IssuedAt ? RenewedAt.Value : IssuedAt;
+
     /// <summary>The time zone of the completion and issue dates; null for Korean time.</summary>
     public TimeZoneInfo? Zone { get; init; }
 

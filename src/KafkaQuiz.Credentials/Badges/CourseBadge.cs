@@ -48,7 +48,7 @@ public static class CourseBadge
             ["type"] = new JsonArray("VerifiableCredential", "AchievementCredential"),
             ["name"] = certificate.CourseEn,
             ["issuer"] = new JsonObject { ["id"] = did, ["type"] = new JsonArray("Profile"), ["name"] = certificate.Issuer, ["url"] = site },
-            ["validFrom"] = Instant.Text(certificate.IssuedAt),
+            ["validFrom"] = Instant.Text(certificate.BadgeIssuedAt),
             ["awardedDate"] = Instant.Text(certificate.CompletedAt),
             ["credentialSubject"] = new JsonObject
             {
@@ -95,7 +95,7 @@ public static class CourseBadge
     public static JsonObject Sign(Certificate certificate, JsonObject badge, IssuerKey key, string did)
     {
         ArgumentNullException.ThrowIfNull(certificate);
-        var signed = DataIntegrity.Sign(badge, key, did, certificate.IssuedAt);
+        var signed = DataIntegrity.Sign(badge, key, did, certificate.BadgeIssuedAt);
         // To readers of plain JSON, whatever there may be several of is a list: so says the published schema.
         if (certificate.BadgeForm > 0) signed["proof"] = new JsonArray(signed["proof"]!.DeepClone());
         return signed;

@@ -17,7 +17,7 @@ partial class KafkaQuizDbContextModelSnapshot : ModelSnapshot
     // If you encounter a merge conflict in the line below, it means you need to
     // discard one of the migration branches and recreate its migrations on top of
     // the other branch. See https://aka.ms/efcore-docs-migrations-conflicts for more info.
-    public override string LastMigrationId => "20270108140858_RosterIndex";
+    public override string LastMigrationId => "20270109215745_ExamWork";
 
     protected override void BuildModel(ModelBuilder modelBuilder)
     {
@@ -616,6 +616,16 @@ partial class KafkaQuizDbContextModelSnapshot : ModelSnapshot
                 b.Property<string>("Published")
                     .HasColumnType("text");
 
+                b.Property<string>("PublishedSection")
+                    .IsRequired()
+                    .HasMaxLength(16)
+                    .HasColumnType("text");
+
+                b.Property<string>("PublishedTitle")
+                    .IsRequired()
+                    .HasMaxLength(100)
+                    .HasColumnType("text");
+
                 b.Property<int>("Revision")
                     .HasColumnType("integer");
 
@@ -1009,6 +1019,9 @@ partial class KafkaQuizDbContextModelSnapshot : ModelSnapshot
                     .HasColumnType("timestamp with time zone");
 
                 b.Property<DateTime?>("PlannedDueAt")
+                    .HasColumnType("timestamp with time zone");
+
+                b.Property<DateTime?>("PublishedAt")
                     .HasColumnType("timestamp with time zone");
 
                 b.Property<string>("Questions")
@@ -1980,6 +1993,12 @@ partial class KafkaQuizDbContextModelSnapshot : ModelSnapshot
                 b.Property<Guid>("LearnerId")
                     .HasColumnType("uuid");
 
+                b.Property<DateTime?>("LiftedRenewableFrom")
+                    .HasColumnType("timestamp with time zone");
+
+                b.Property<DateTime?>("LiftedValidUntil")
+                    .HasColumnType("timestamp with time zone");
+
                 b.Property<string>("Record")
                     .IsRequired()
                     .HasColumnType("text");
@@ -2573,6 +2592,9 @@ partial class KafkaQuizDbContextModelSnapshot : ModelSnapshot
                 b.Property<DateTime?>("EndedAt")
                     .HasColumnType("timestamp with time zone");
 
+                b.Property<Guid?>("ExamId")
+                    .HasColumnType("uuid");
+
                 b.Property<bool>("IsSetAside")
                     .HasColumnType("boolean");
 
@@ -2598,9 +2620,6 @@ partial class KafkaQuizDbContextModelSnapshot : ModelSnapshot
 
                 b.Property<string>("ProtectedPassword")
                     .HasColumnType("text");
-
-                b.Property<Guid?>("RetakenExamId")
-                    .HasColumnType("uuid");
 
                 b.Property<int>("Revision")
                     .IsConcurrencyToken()

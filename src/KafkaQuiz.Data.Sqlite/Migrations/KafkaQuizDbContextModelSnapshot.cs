@@ -16,7 +16,7 @@ partial class KafkaQuizDbContextModelSnapshot : ModelSnapshot
     // If you encounter a merge conflict in the line below, it means you need to
     // discard one of the migration branches and recreate its migrations on top of
     // the other branch. See https://aka.ms/efcore-docs-migrations-conflicts for more info.
-    public override string LastMigrationId => "20270108140852_RosterIndex";
+    public override string LastMigrationId => "20270109215742_ExamWork";
 
     protected override void BuildModel(ModelBuilder modelBuilder)
     {
@@ -617,6 +617,16 @@ partial class KafkaQuizDbContextModelSnapshot : ModelSnapshot
                 b.Property<string>("Published")
                     .HasColumnType("TEXT");
 
+                b.Property<string>("PublishedSection")
+                    .IsRequired()
+                    .HasMaxLength(16)
+                    .HasColumnType("TEXT");
+
+                b.Property<string>("PublishedTitle")
+                    .IsRequired()
+                    .HasMaxLength(100)
+                    .HasColumnType("TEXT");
+
                 b.Property<int>("Revision")
                     .HasColumnType("INTEGER");
 
@@ -1010,6 +1020,9 @@ partial class KafkaQuizDbContextModelSnapshot : ModelSnapshot
                     .HasColumnType("TEXT");
 
                 b.Property<DateTime?>("PlannedDueAt")
+                    .HasColumnType("TEXT");
+
+                b.Property<DateTime?>("PublishedAt")
                     .HasColumnType("TEXT");
 
                 b.Property<string>("Questions")
@@ -1981,6 +1994,12 @@ partial class KafkaQuizDbContextModelSnapshot : ModelSnapshot
                 b.Property<Guid>("LearnerId")
                     .HasColumnType("TEXT");
 
+                b.Property<DateTime?>("LiftedRenewableFrom")
+                    .HasColumnType("TEXT");
+
+                b.Property<DateTime?>("LiftedValidUntil")
+                    .HasColumnType("TEXT");
+
                 b.Property<string>("Record")
                     .IsRequired()
                     .HasColumnType("TEXT");
@@ -2572,6 +2591,9 @@ partial class KafkaQuizDbContextModelSnapshot : ModelSnapshot
                 b.Property<DateTime?>("EndedAt")
                     .HasColumnType("TEXT");
 
+                b.Property<Guid?>("ExamId")
+                    .HasColumnType("TEXT");
+
                 b.Property<bool>("IsSetAside")
                     .HasColumnType("INTEGER");
 
@@ -2596,9 +2618,6 @@ partial class KafkaQuizDbContextModelSnapshot : ModelSnapshot
                     .HasColumnType("TEXT");
 
                 b.Property<string>("ProtectedPassword")
-                    .HasColumnType("TEXT");
-
-                b.Property<Guid?>("RetakenExamId")
                     .HasColumnType("TEXT");
 
                 b.Property<int>("Revision")

@@ -1998,3 +1998,45 @@ CREATE INDEX "IX_ClassMembers_Roster" ON "ClassMembers" ("ClassId") WHERE "Role"
 INSERT INTO "__EFMigrationsHistory" ("MigrationId", "ProductVersion")
 VALUES ('20270108140852_RosterIndex', '11.0.1');
 
+ALTER TABLE "LabSessions" RENAME COLUMN "RetakenExamId" TO "ExamId";
+
+ALTER TABLE "CompletedCourses" ADD "LiftedRenewableFrom" TEXT NULL;
+
+ALTER TABLE "CompletedCourses" ADD "LiftedValidUntil" TEXT NULL;
+
+ALTER TABLE "BankNotes" ADD "PublishedSection" TEXT NOT NULL DEFAULT '';
+
+ALTER TABLE "BankNotes" ADD "PublishedTitle" TEXT NOT NULL DEFAULT '';
+
+ALTER TABLE "Assignments" ADD "PublishedAt" TEXT NULL;
+
+UPDATE "LabSessions" SET "ExamId" = COALESCE(
+    (SELECT exam."Id" FROM "ClassMembers" AS member
+JOIN "Assignments" AS exam ON exam."ClassId" = member."ClassId" AND exam."Kind" = 1 AND exam."Minutes" > 0
+WHERE member."UserId" = "LabSessions"."LearnerId"
+    AND (exam."Scope" = "LabSessions"."LabId" OR exam."Parts" LIKE ('%"lab":"' || "LabSessions"."LabId" || '"%')) AND EXISTS (
+        SELECT 1 FROM "AssignmentStandings" AS standing JOIN "LabEvaluations" AS evaluation ON evaluation."Id" = standing."WorkId"
+        WHERE standing."AssignmentId" = exam."Id" AND standing."MemberId" = member."Id"
+            AND evaluation."SessionId" = "LabSessions"."Id") LIMIT 1),
+    (SELECT exam."Id" FROM "ClassMembers" AS member
+JOIN "Assignments" AS exam ON exam."ClassId" = member."ClassId" AND exam."Kind" = 1 AND exam."Minutes" > 0
+WHERE member."UserId" = "LabSessions"."LearnerId"
+    AND (exam."Scope" = "LabSessions"."LabId" OR exam."Parts" LIKE ('%"lab":"' || "LabSessions"."LabId" || '"%')) AND COALESCE(exam."OpensAt", exam."CreatedAt") <= "LabSessions"."StartedAt"
+        ORDER BY COALESCE(exam."OpensAt", exam."CreatedAt") DESC LIMIT 1),
+    (SELECT exam."Id" FROM "ClassMembers" AS member
+JOIN "Assignments" AS exam ON exam."ClassId" = member."ClassId" AND exam."Kind" = 1 AND exam."Minutes" > 0
+WHERE member."UserId" = "LabSessions"."LearnerId"
+    AND (exam."Scope" = "LabSessions"."LabId" OR exam."Parts" LIKE ('%"lab":"' || "LabSessions"."LabId" || '"%')) LIMIT 1))
+WHERE "ExamId" IS NULL AND SUBSTR(CAST("Id" AS TEXT), 15, 1) = '8';
+
+UPDATE "LabSessions" SET "ExamId" = (SELECT exam."Id" FROM "ClassMembers" AS member
+JOIN "Assignments" AS exam ON exam."ClassId" = member."ClassId" AND exam."Kind" = 1 AND exam."Minutes" > 0
+WHERE member."UserId" = "LabSessions"."LearnerId"
+    AND (exam."Scope" = "LabSessions"."LabId" OR exam."Parts" LIKE ('%"lab":"' || "LabSessions"."LabId" || '"%')) AND exam."Sittings" LIKE ('%' || LOWER(CAST("LabSessions"."Id" AS TEXT)) || '%') LIMIT 1)
+WHERE "ExamId" IS NULL AND "LabId" IN (SELECT "Scope" FROM "Assignments" WHERE "Sittings" LIKE '%sessionId%');
+
+UPDATE "BankNotes" SET "PublishedTitle" = "Title", "PublishedSection" = "Section" WHERE "Published" IS NOT NULL;
+
+INSERT INTO "__EFMigrationsHistory" ("MigrationId", "ProductVersion")
+VALUES ('20270109215742_ExamWork', '11.0.1');
+

@@ -11,8 +11,7 @@ public static class BankErasure
     /// <returns>Whether it was deleted.</returns>
     public static async Task<bool> DeleteUnusedAsync(KafkaQuizDbContext database, string key, CancellationToken cancellationToken)
     {
-        if (await database.Set<Assignment>().AnyAsync(assignment => assignment.Questions.Contains(key), cancellationToken)) return false;
-        if (await database.ClassesWithNotes(key).AnyAsync(cancellationToken)) return false;
+        if (await database.IsBankUsedAsync(key, cancellationToken)) return false;
 
         // Attempts keep the images that they showed.
         string prefix = key + "/";

@@ -29,6 +29,15 @@ public sealed class BankNote
     /// <summary>What learners read; null until it is published.</summary>
     public string? Published { get; set; }
 
+    /// <summary>The <see cref="Title"/> that learners see; empty until it is published.</summary>
+    public string PublishedTitle { get; set; } = "";
+
+    /// <summary>The <see cref="Section"/> beside which learners find it.</summary>
+    public string PublishedSection { get; set; } = "";
+
+    /// <summary>Whether the working copy differs from what learners get.</summary>
+    public bool HasDraft => (Title, Section, Draft) != (PublishedTitle, PublishedSection, Published);
+
     /// <summary>Raised by every save. A save that began from another revision is refused.</summary>
     public int Revision { get; set; }
 }
@@ -41,6 +50,8 @@ internal sealed class BankNoteConfiguration : IEntityTypeConfiguration<BankNote>
         builder.Property(note => note.Id).HasMaxLength(BankNote.IdMaxLength);
         builder.Property(note => note.Title).HasMaxLength(BankNote.TitleMaxLength);
         builder.Property(note => note.Section).HasMaxLength(16);
+        builder.Property(note => note.PublishedTitle).HasMaxLength(BankNote.TitleMaxLength);
+        builder.Property(note => note.PublishedSection).HasMaxLength(16);
         builder.HasOne<QuestionBank>().WithMany().HasForeignKey(note => note.BankKey).OnDelete(DeleteBehavior.Cascade);
     }
 }

@@ -25,7 +25,7 @@ public static class BankOwnership
         var colleague = await database.Set<BankShare>().Where(share => share.BankKey == key)
             .OrderByDescending(share => share.CanEdit).ThenBy(share => share.UserId)
             .Select(share => (Guid?)share.UserId).FirstOrDefaultAsync(cancellationToken);
-        var assignments = database.Set<Assignment>().Where(assignment => assignment.Questions.Contains(key));
+        var assignments = database.AssignmentsWithBank(key);
         var withNotes = database.ClassesWithNotes(key).Select(classroom => classroom.Id);
         return colleague
             ?? await FindCoInstructorAsync(database, assignments, owner, cancellationToken)

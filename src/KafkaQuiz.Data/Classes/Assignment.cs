@@ -99,6 +99,9 @@ public sealed class Assignment
     /// <summary>Only the staff of the class knows of it yet (<see cref="PublishedAssignments"/>). Nobody has begun a draft, and nobody has a result of it.</summary>
     public bool IsDraft { get; set; }
 
+    /// <summary>When it last stopped being a draft; null if it never was one.</summary>
+    public DateTimeOffset? PublishedAt { get; set; }
+
     /// <summary>How much of an attempt a release shows to its learner; null for everything.</summary>
     public ReleaseLevel? ReleaseLevel { get; set; }
 

@@ -32,6 +32,14 @@ public static class Enrolments
     /// <summary>The members of all classes for whom <see cref="IsEnrolled"/> holds.</summary>
     public static IQueryable<ClassMember> EnrolledMembers(this KafkaQuizDbContext database) => database.Set<ClassMember>().Enrolled();
 
+    /// <summary>The enrolled members of all classes who do not await approval. Only they get a class's own content.</summary>
+    public static IQueryable<ClassMember> ApprovedMembers(this KafkaQuizDbContext database)
+    {
+        var roster = RosterRule.Entries(database.Set<ClassMember>());
+        return database.EnrolledMembers().Where(member =>
+            member.Role != ClassRole.Learner || !member.IsUnverified || !roster.Any(entry => entry.ClassId == member.ClassId));
+    }
+
     /// <summary>Those of some members for whom <see cref="IsEnrolled"/> holds.</summary>
     public static IQueryable<ClassMember> Enrolled(this IQueryable<ClassMember> members) =>
         members.Where(member => member.RemovedAt == null);

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using KafkaQuiz.Data.Classes.Exams;
+using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Reading;
 
 namespace KafkaQuiz.Data.Classes;
@@ -170,7 +171,26 @@ public static class PracticalExams
         learner,
         lab);
 
-    /// <summary>False for most ordinary sessions, which saves them a query.</summary>
+    /// <summary>A learner's sessions that were done in a practical exam, whichever id they have now.</summary>
+    internal static ValueTask<List<(Guid Session, Guid Exam)>> ListWorkAsync(IReadTransaction database, Guid learner) =>
+        database.QueryAsync(
+            """SELECT "Id", "ExamId" FROM "LabSessions" WHERE "LearnerId" = @p1 AND "ExamId" IS NOT NULL""",
+            row => (row.GetGuid(0), row.GetGuid(1)),
+            learner);
+
+    /// <summary>An exam, and a user's entry in its class. Either may be gone.</summary>
+    internal static async ValueTask<(Assignment? Exam, ClassMember? Member)> FindWithMemberAsync(
+        IReadTransaction database, Guid examId, Guid user)
+    {
+        if (await ResultRows.AssignmentAsync(database, examId) is not { } exam) return default;
+        var members = await ClassRows.Members.ReadAsync(database, """WHERE "ClassId" = @p1 AND "UserId" = @p2""", exam.ClassId, user);
+        return (exam, members.FirstOrDefault());
+    }
+
+    /// <summary>
+    /// False for most sessions that are no current attempt, which saves them a query. Whether work was done in an exam is
+    /// <see cref="Labs.LabSession.ExamId"/>.
+    /// </summary>
     public static bool MayBeSessionId(Guid session) => session.Version == CustomVersion;
 
     /// <summary>The statement for the time of a hand-in, given SQL expressions for the two ids.</summary>

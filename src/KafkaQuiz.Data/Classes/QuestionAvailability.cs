@@ -87,6 +87,10 @@ public static class QuestionAvailability
         return [.. questions.Where(question => exams.Exists(exam => exam.Hides(question, place.AssignmentId)))];
     }
 
+    /// <summary>Whether a released assignment hides its own questions from a learner, because they can attempt it again.</summary>
+    internal static async ValueTask<bool> IsStillToSitAsync(IReadTransaction database, Guid learner, Guid assignment, DateTimeOffset now) =>
+        (await PendingExams.StillToSitAsync(database, learner, now)).Exists(exam => exam.Id == assignment && !exam.ShowsOwnResults);
+
     /// <summary>Both rules for all of a learner's attempts: whether an attempt, by its id, hides even the points of a question.</summary>
     public static async ValueTask<Func<Guid, string, bool>> HiddenInAttemptsAsync(
         IReadTransaction database, Guid learner, DateTimeOffset now)

@@ -1,3 +1,5 @@
+using KafkaQuiz.Data.Reading;
+
 namespace KafkaQuiz.Data.Classes;
 
 /// <summary>
@@ -11,6 +13,9 @@ internal static class UnapprovedMembers
 
     /// <summary>For statements whose first parameter is an assignment.</summary>
     public static readonly string InClassOfAssignment = SelectIds("""(SELECT "ClassId" FROM "Assignments" WHERE "Id" = @p1)""");
+
+    public static async ValueTask<bool> ContainsAsync(IReadTransaction database, Guid classId, Guid member) =>
+        (await database.QueryAsync($"""{InClass} AND waiting."Id" = @p2""", _ => true, classId, member)).Count > 0;
 
     private static string SelectIds(string classId) =>
         $"""

@@ -69,6 +69,12 @@ public sealed class CompletedCourse
     /// <summary>From when work counts towards its next renewal; null if it never expires.</summary>
     public DateTimeOffset? RenewableFrom { get; set; }
 
+    /// <summary>The <see cref="ValidUntil"/> that it had when its class's validity was removed, so that this can be taken back.</summary>
+    public DateTimeOffset? LiftedValidUntil { get; set; }
+
+    /// <summary>The same for <see cref="RenewableFrom"/>.</summary>
+    public DateTimeOffset? LiftedRenewableFrom { get; set; }
+
     /// <summary>When the work of its latest renewal was done; null before the first.</summary>
     public DateTimeOffset? RenewedAt { get; set; }
 

@@ -11,7 +11,7 @@ public static class InstructorLabErasure
     /// <returns>Whether it was deleted.</returns>
     public static async Task<bool> DeleteUnusedAsync(KafkaQuizDbContext database, string id, CancellationToken cancellationToken)
     {
-        if (await database.Set<Assignment>().AnyAsync(assignment => assignment.Scope == id, cancellationToken)) return false;
+        if (await database.IsLabUsedAsync(id, cancellationToken)) return false;
 
         await database.Set<LabCompletion>().Where(completion => completion.LabId == id).ExecuteDeleteAsync(cancellationToken);
         await database.Set<LabSession>().Where(session => session.LabId == id).ExecuteDeleteAsync(cancellationToken);

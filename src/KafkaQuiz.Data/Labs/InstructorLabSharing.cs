@@ -33,7 +33,7 @@ public static class InstructorLabSharing
         var colleague = await database.Set<InstructorLabShare>().Where(share => share.LabId == id)
             .OrderByDescending(share => share.CanEdit).ThenBy(share => share.UserId)
             .Select(share => (Guid?)share.UserId).FirstOrDefaultAsync(cancellationToken);
-        var assignments = database.Set<Assignment>().WithLab(id);
+        var assignments = database.AssignmentsWithLab(id);
         return colleague ?? await Banks.BankOwnership.FindCoInstructorAsync(database, assignments, owner, cancellationToken);
     }
 

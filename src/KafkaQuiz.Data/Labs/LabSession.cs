@@ -40,10 +40,10 @@ public sealed class LabSession
     /// <summary>It has ended only to make way for another session of its lab. It keeps its cluster, and can be resumed.</summary>
     public bool IsSetAside { get; set; }
 
-    /// <summary>The practical exam at which it was an attempt, if a retake has taken its id since; otherwise null.</summary>
-    public Guid? RetakenExamId { get; set; }
+    /// <summary>The practical exam in which this work was done; null for any other. It stays when the session is moved or copied.</summary>
+    public Guid? ExamId { get; set; }
 
-    /// <summary>The last moment whose grading counts for that exam.</summary>
+    /// <summary>Once a retake has taken its id, the last moment whose grading counts for that exam; otherwise null.</summary>
     public DateTimeOffset? CountsUntil { get; set; }
 
     /// <summary>What <see cref="Servers"/> says of a practice cluster, whose addresses are the web node's to know.</summary>
@@ -103,4 +103,7 @@ public sealed class LabSession
     public DateTimeOffset? WatchedUntil { get; set; }
 
     public User? Learner { get; set; }
+
+    /// <summary>Whether it was its learner's attempt at this exam before a retake.</summary>
+    public bool IsEarlierAttemptAt(Guid exam) => ExamId == exam && CountsUntil is not null;
 }

@@ -13,7 +13,9 @@ internal sealed record ExamCandidate(
     ClassMember Member, Guid? SittingId, WorkState Status, AssignmentStanding? Standing, AssignmentTimes Times, ExamAttempt? Attempt)
 {
     /// <summary>They cannot start until their account is approved. The sitting and times are those of the entry that it claims.</summary>
-    public bool NeedsApproval { get; init; }
+    public bool NeedsApproval => Hold != AdmissionHold.None;
+
+    public AdmissionHold Hold { get; init; }
 
     /// <summary>When the attempt in progress ends, and why; null without one.</summary>
     public AttemptEnd? End { get; init; }

@@ -68,19 +68,23 @@ internal sealed class ExamRoll
     /// <param name="moreTime">The <see cref="ClassMember.MoreTime"/> of the members who have any, which follows the time limit.</param>
     /// <param name="now">The server's time.</param>
     public int CountEndedBy(Assignment edited, IReadOnlyDictionary<Guid, int> moreTime, DateTimeOffset now) =>
-        GetRunning(now).Count(attempt =>
-        {
-            var standing = Standings.GetValueOrDefault(attempt.MemberId)?.Copy() ?? new AssignmentStanding();
-            if (moreTime.TryGetValue(attempt.MemberId, out int share)) standing.Accommodate(edited, share, now);
-            return attempt.GetEnd(edited, standing) <= now;
-        });
+        GetRunning(now).Count(attempt => GetEndUnder(edited, attempt, moreTime, now) <= now);
+
+    /// <summary>When an attempt would end if the exam had these settings, given the accommodations by member.</summary>
+    public DateTimeOffset? GetEndUnder(Assignment edited, ExamAttempt attempt, IReadOnlyDictionary<Guid, int> moreTime, DateTimeOffset now)
+    {
+        var standing = Standings.GetValueOrDefault(attempt.MemberId)?.Copy() ?? new AssignmentStanding();
+        if (moreTime.TryGetValue(attempt.MemberId, out int share)) standing.Accommodate(edited, share, now);
+        return attempt.GetEnd(edited, standing);
+    }
 
     /// <param name="member">A learner.</param>
     /// <param name="now">The server's time.</param>
-    /// <param name="awaitsApproval">Whether the class has a roster, and the account is not matched to it yet.</param>
+    /// <param name="admission">That of the class; by default, nobody waits.</param>
     /// <param name="claimedEntry">The roster entry that such an account probably belongs to.</param>
-    public ExamCandidate Get(ClassMember member, DateTimeOffset now, bool awaitsApproval = false, ClassMember? claimedEntry = null)
+    public ExamCandidate Get(ClassMember member, DateTimeOffset now, AdmissionRule admission = default, ClassMember? claimedEntry = null)
     {
+        bool awaitsApproval = admission.HasRoster && member.IsUnverified;
         var standing = Standings.GetValueOrDefault(member.Id);
         var attempt = FindAttempt(member.Id);
         bool isRunning = attempt?.IsRunning(now) == true;
@@ -90,9 +94,12 @@ internal sealed class ExamRoll
         var times = AssignmentTimes.Of(Exam, placement);
         return new(member, placement?.SittingId, GetStatus(), standing, times, awaitsRetake ? null : attempt)
         {
-            NeedsApproval = awaitsApproval && attempt is null && (!Exam.IsFor(member) || Exam.RequiresApproval(member, standing, now)),
+            Hold = attempt is null ? GetHold() : AdmissionHold.None,
             End = isRunning ? AttemptEnd.Derive(Exam, standing, attempt!) : null,
         };
+
+        AdmissionHold GetHold() =>
+            awaitsApproval && !Exam.IsFor(member) ? AdmissionHold.Unapproved : admission.GetHold(Exam, member, standing, now);
 
         WorkState GetStatus()
         {

@@ -41,21 +41,6 @@ internal static class ExamTimetable
         return timetable.FindLast(sitting => sitting.IsOpen(now)) ?? timetable.Find(sitting => sitting.OpensAt > now) ?? timetable[^1];
     }
 
-    /// <summary>
-    /// Whether the member needs approval to open the exam, provided that the class has a roster. Anybody with the class code can make a
-    /// second account to read the questions. The answer does not depend on the entry that an account claims, and so reveals nothing of it.
-    /// </summary>
-    public static bool RequiresApproval(this Assignment exam, ClassMember member, AssignmentStanding? standing, DateTimeOffset now)
-    {
-        if (member is not { IsUnverified: true, Role: ClassRole.Learner }) return false;
-        if (!exam.IsExam() && exam.Sittings.Length == 0) return false;
-        if (standing?.SittingId is not null || standing.HasSat()) return false;
-        if (AssignmentTimes.Of(exam, standing).IsOver(now)) return exam.GetSittings().Exists(sitting => sitting.EndsAt > now);
-
-        // A proctor who admits them has decided that the first sitting is theirs.
-        return standing is not { IsAdmitted: true };
-    }
-
     /// <summary>Whether the member is named in a sitting that has yet to open.</summary>
     public static bool HasMakeUpAhead(this Assignment exam, AssignmentStanding standing, DateTimeOffset now) =>
         standing.SittingOpensAt > now && exam.GetSittings().Exists(sitting => sitting.Members.Contains(standing.MemberId));

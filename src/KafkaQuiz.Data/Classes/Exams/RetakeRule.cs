@@ -42,7 +42,7 @@ internal static class RetakeRule
     private static async ValueTask<DateTimeOffset?> FindEarlierEndAsync(IReadTransaction database, Assignment exam, ClassMember member)
     {
         var ends = await database.QueryAsync(
-            """SELECT "CountsUntil" FROM "LabSessions" WHERE "LearnerId" = @p1 AND "LabId" = @p2 AND "RetakenExamId" = @p3""",
+            """SELECT "CountsUntil" FROM "LabSessions" WHERE "LearnerId" = @p1 AND "LabId" = @p2 AND "ExamId" = @p3""",
             row => row.GetInstantOrNull(0),
             member.UserId,
             exam.Scope,

@@ -180,6 +180,10 @@ public static class AssignmentSchedule
         {
             var standing = standings.GetValueOrDefault(attempt.MemberId);
             var endsAt = attempt.GetEnd(assignment, standing);
+
+            // Less time ends an attempt now at the earliest: the answers until then were saved in time.
+            var earliest = attempt.EndsAt < now ? attempt.EndsAt : now;
+            if (endsAt < earliest) endsAt = earliest;
             ends.Add((attempt.MemberId, RoundUp(endsAt, AssignmentTimes.Of(assignment, standing).EndsAt)));
 
             // Only a quiz attempt stores its end, so no other can be out of date.

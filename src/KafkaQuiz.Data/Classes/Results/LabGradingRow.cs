@@ -15,16 +15,15 @@ namespace KafkaQuiz.Data.Classes.Results;
 internal sealed record LabGradingRow(HandedIn Work, Guid AssignmentId, ClassMember Member, Classroom Class)
 {
     /// <summary>
-    /// Whether an ordinary lab must wait for the release of its learner's practical exam on the same lab, in any class. What already
-    /// counts stays. SQL cannot tell which sessions are an exam's, so <see cref="QueryAsync"/> completes the rule.
+    /// Whether the work of a practical exam, in any class, must wait for its release before it counts for an ordinary lab. What already
+    /// counts stays.
     /// </summary>
-    private static readonly string WaitsForExam =
-        $"""
-        assignment."Minutes" = 0 AND (standing."WorkId" IS NULL OR standing."WorkId" <> look."Id") AND EXISTS (
+    private const string WaitsForExam =
+        """
+        assignment."Minutes" = 0 AND session."ExamId" IS NOT NULL AND (standing."WorkId" IS NULL OR standing."WorkId" <> look."Id")
+        AND EXISTS (
             SELECT 1 FROM "ClassMembers" AS examinee
-            JOIN "Assignments" AS exam ON exam."ClassId" = examinee."ClassId" AND exam."Minutes" > 0
-                AND {ExamParts.HasLabSql("exam", "assignment.\"Scope\"")}
-            JOIN "AssignmentStandings" AS result ON result."AssignmentId" = exam."Id" AND result."MemberId" = examinee."Id"
+            JOIN "AssignmentStandings" AS result ON result."AssignmentId" = session."ExamId" AND result."MemberId" = examinee."Id"
             WHERE examinee."UserId" = member."UserId" AND result."AwaitsRelease")
         """;
 
@@ -41,7 +40,7 @@ internal sealed record LabGradingRow(HandedIn Work, Guid AssignmentId, ClassMemb
             (SELECT again."LossCap" FROM "LabRegradings" AS again
                 WHERE again."EvaluationId" = look."Id" ORDER BY again."At" DESC LIMIT 1),
             CASE WHEN {WaitsForExam} THEN 1 ELSE 0 END,
-            session."LabId", CASE WHEN session."RetakenExamId" = assignment."Id" THEN session."CountsUntil" END, session."CompanyRules"
+            session."LabId", CASE WHEN session."ExamId" = assignment."Id" THEN session."CountsUntil" END, session."CompanyRules"
         FROM "ClassMembers" AS member
         JOIN "Classes" AS class ON class."Id" = member."ClassId"
         JOIN "Assignments" AS assignment ON assignment."ClassId" = member."ClassId"
@@ -196,7 +195,7 @@ internal sealed record LabGradingRow(HandedIn Work, Guid AssignmentId, ClassMemb
         IReadTransaction database, string sql, IReadOnlyDictionary<Guid, Fraction>? regraded, params object?[] parameters)
     {
         var rows = await database.QueryAsync(sql, row => (Grading: Read(row, regraded), WaitsForExam: row.GetInt32(23) == 1), parameters);
-        return [.. rows.Where(row => !row.WaitsForExam || !PracticalExams.MayBeSessionId(row.Grading.Session)).Select(row => row.Grading)];
+        return [.. rows.Where(row => !row.WaitsForExam).Select(row => row.Grading)];
     }
 
     private static LabGradingRow Read(DbDataReader row, IReadOnlyDictionary<Guid, Fraction>? regraded)

@@ -58,6 +58,7 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
             // An accommodation skips what is over, so it has to catch up when an extension reopens the assignment.
             if (IsReopenedByExtension(assignment, before, after, edit.At))
                 after.Accommodate(assignment, roster[after.MemberId].MoreTime, edit.At);
+            if (await CutsRunningWorkAsync(database, assignment, before, after, edit.At)) after.ExamHandedInAt = edit.At;
             await ResultRows.SaveAsync(database, after);
             stored[after.MemberId] = after;
         }
@@ -145,6 +146,24 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
         }
     }
 
+    /// <summary>
+    /// Hands in the attempts at a practical exam whose end an edit would move into the past, each as of its end so far or of now. That
+    /// end is derived from the settings, so the work after the new one would otherwise stop counting.
+    /// </summary>
+    internal static async ValueTask HandInCutAttemptsAsync(
+        IWriteTransaction database, ExamRoll before, Assignment edited, IReadOnlyDictionary<Guid, int> moreTime, ResultEdit edit)
+    {
+        foreach (var attempt in before.Attempts.Where(attempt => attempt.HandedInAt is null))
+        {
+            var standing = before.Standings.GetValueOrDefault(attempt.MemberId) ?? Empty(edited, attempt.MemberId);
+            var newEnd = before.GetEndUnder(edited, attempt, moreTime, edit.At);
+            if (attempt.IsRunning(edit.At) && newEnd <= edit.At)
+                await HandInAsync(database, standing, edit);
+            else if (newEnd < attempt.EndsAt && newEnd <= standing.HandedInAt)
+                await HandInAsync(database, standing, edit with { At = attempt.EndsAt.Value });
+        }
+    }
+
     /// <summary>Call it just before two members' sessions of a practical exam are exchanged: a hand-in stays with its session.</summary>
     public static async ValueTask ExchangeHandInsAsync(IWriteTransaction database, Guid examId, Guid first, Guid second)
     {
@@ -160,6 +179,32 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
         (firstStanding.ExamHandedInAt, secondStanding.ExamHandedInAt) = (secondStanding.ExamHandedInAt, firstStanding.ExamHandedInAt);
         await ResultRows.SaveAsync(database, firstStanding);
         await ResultRows.SaveAsync(database, secondStanding);
+    }
+
+    /// <summary>
+    /// For two members who exchange their identities in a restore. What the staff decided moves with its history, except where an account
+    /// has done the work. The caller recounts both.
+    /// </summary>
+    internal static async ValueTask ExchangeDecisionsAsync(IWriteTransaction database, Guid first, Guid second)
+    {
+        var standings = await ClassRows.Standings.ReadAsync(database, """WHERE "MemberId" IN (@p1, @p2)""", first, second);
+        foreach (var pair in standings.GroupBy(standing => standing.AssignmentId).Where(pair => pair.All(row => row.HandedInAt is null)))
+        {
+            await database.ExecuteAsync(
+                """DELETE FROM "AssignmentStandings" WHERE "AssignmentId" = @p1 AND "MemberId" IN (@p2, @p3)""", pair.Key, first, second);
+            foreach (var standing in pair)
+            {
+                standing.MemberId = standing.MemberId == first ? second : first;
+                await ResultRows.SaveAsync(database, standing);
+            }
+
+            await database.ExecuteAsync(
+                $"""
+                UPDATE "{ResultRows.History.Table}" SET "MemberId" = CASE WHEN "MemberId" = @p2 THEN @p3 ELSE @p2 END
+                WHERE "AssignmentId" = @p1 AND "MemberId" IN (@p2, @p3)
+                """,
+                pair.Key, first, second);
+        }
     }
 
     /// <summary>Counts what a user's lab work earns in their classes.</summary>
@@ -242,7 +287,10 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
     {
         if (await ResultRows.MemberAsync(database, memberId) is not { } member) return;
         await DueMarks.MarkLearnerAsync(database, member.UserId);
-        foreach (var assignment in await ClassRows.Assignments.ReadAsync(database, """WHERE "ClassId" = @p1""", member.ClassId))
+        var assignments = await ClassRows.Assignments.ReadAsync(database, """WHERE "ClassId" = @p1""", member.ClassId);
+
+        // Only once it is counted does an exam keep its work out of the homework on its lab.
+        foreach (var assignment in assignments.OrderByDescending(PracticalExams.IsPracticalExam))
         {
             await SittingPlacement.UpdateMemberAsync(database, assignment, member, at);
             var stored = await ResultRows.StandingAsync(database, assignment.Id, memberId);
@@ -428,6 +476,18 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
     /// <summary>Skills also depend on which work counts, and on when the staff entered a grade.</summary>
     private static (int?, bool, Guid?, int?, DateTimeOffset?) GetGrounds(AssignmentStanding standing) =>
         (standing.InForce, standing.AwaitsMarking, standing.WorkId, standing.Given, standing.DecidedAt);
+
+    /// <summary>Whether a member's own times would end their running practical exam before work that already counts.</summary>
+    private static async ValueTask<bool> CutsRunningWorkAsync(
+        IReadTransaction database, Assignment exam, AssignmentStanding before, AssignmentStanding after, DateTimeOffset now)
+    {
+        if (!exam.IsPracticalExam() || before.HandedInAt is not { } workedAt || after.ExamHandedInAt is not null) return false;
+        if (AssignmentTimes.Of(exam, before) == AssignmentTimes.Of(exam, after)) return false;
+        return await ExamAttempts.FindLatestAsync(database, exam, before, before.MemberId) is { } attempt
+            && attempt.IsRunning(now)
+            && attempt.StartedAt <= workedAt
+            && attempt.GetEnd(exam, after) <= workedAt;
+    }
 
     private static bool IsReopenedByExtension(Assignment exam, AssignmentStanding before, AssignmentStanding after, DateTimeOffset now) =>
         AssignmentTimes.Of(exam, before).IsOver(now) && after.GetGrants().ExtendedTo > now;

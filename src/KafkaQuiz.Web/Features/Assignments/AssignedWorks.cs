@@ -23,8 +23,10 @@ public sealed record AssignedWork(ClassSeat Seat, Assignment Assignment, Assignm
         ? AssignmentTimes.Of(Assignment, Standing) with { DueAt = last, ClosesAt = last }
         : AssignmentTimes.Of(Assignment, Standing);
 
-    /// <summary>The member has no sitting, and cannot start, until their account is approved.</summary>
-    internal bool NeedsApproval { get; init; }
+    internal AdmissionHold Hold { get; init; }
+
+    /// <summary>The member has no sitting, and cannot start, until the staff approve or admit them.</summary>
+    internal bool NeedsApproval => Hold != AdmissionHold.None;
 
     /// <summary>When the attempt that runs is handed in by itself; null where none runs, or none has an end.</summary>
     public DateTimeOffset? RunsUntil { get; init; }
@@ -140,9 +142,10 @@ internal sealed class AssignedWorks(KafkaQuizDbContext database, ContextReader r
                 work = work with { RetakeAt = retakeAt };
             }
 
-            bool needsApproval = work.Begun == 0 && assignment.RequiresApproval(member, standing, now)
-                && await reader.ReadAsync(state => ClassLookups.HasRosterAsync(state, member.ClassId), cancellationToken);
-            works.Add(needsApproval ? work with { NeedsApproval = true } : work);
+            var hold = work.Begun == 0
+                ? await AdmissionRule.FindHoldAsync(reader, assignment, member, standing, now, cancellationToken)
+                : AdmissionHold.None;
+            works.Add(hold == AdmissionHold.None ? work : work with { Hold = hold });
         }
 
         return works;

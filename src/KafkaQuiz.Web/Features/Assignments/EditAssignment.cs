@@ -55,6 +55,7 @@ internal sealed class EditAssignment(
                 var classroom = await database.ReadClassroomAsync(classId, cancellationToken);
                 if (GradeLock.Check(classroom) is { } locked) return locked;
                 var oldClosingTime = assignment.ClosesAt;
+                bool wasDraft = assignment.IsDraft;
                 decimal oldMaximum = assignment.FullMarks;
                 bool couldRenew = RenewalExams.CanRenew(assignment);
                 bool lackedCategory = id is not null && GradeTexts.LacksCategory(assignment, classroom.GetCategories());
@@ -81,6 +82,8 @@ internal sealed class EditAssignment(
                     if (tooHigh is not null) return tooHigh;
                 }
 
+                if (id is not null) await EndCutAttemptsAsync(assignment, user.UserId(), cancellationToken);
+                if (wasDraft && !assignment.IsDraft) assignment.PublishedAt = time.GetUtcNow();
                 database.Entry(assignment).State = id is null ? EntityState.Added : EntityState.Modified;
                 await database.SaveChangesAsync(cancellationToken);
                 database.ChangeTracker.Clear();
@@ -167,6 +170,20 @@ internal sealed class EditAssignment(
         bool hasLearnerStarted = await database.Set<ClassMember>()
             .AnyAsync(member => EF.Parameter(starters).Contains(member.Id) && member.Role == ClassRole.Learner, cancellationToken);
         return hasLearnerStarted || !await Untouched(edited.Id).AnyAsync(cancellationToken) ? Begun() : null;
+    }
+
+    /// <summary>Call it before the edit is stored. A shorter time ends attempts at a practical exam now, not at a time that has passed.</summary>
+    private async Task EndCutAttemptsAsync(Assignment edited, Guid by, CancellationToken cancellationToken)
+    {
+        if (!edited.IsPracticalExam()) return;
+        var statements = new ContextStatements(database);
+        var stored = await database.Set<Assignment>().AsNoTracking().SingleAsync(row => row.Id == edited.Id, cancellationToken);
+        if (!stored.IsPracticalExam() || (stored.Minutes, stored.ClosesAt) == (edited.Minutes, edited.ClosesAt)) return;
+
+        var roll = await ExamRoll.ReadAsync(statements, stored);
+        var shares = await times.ReadSharesAsync(edited.ClassId, cancellationToken);
+        var edit = new ResultEdit(GradeChangeKind.HandedInEarly, by, StandardReasons.SettingsChanged, time.GetUtcNow());
+        await ResultWriter.HandInCutAttemptsAsync(statements, roll, edited, shares, edit);
     }
 
     private FormErrors WouldEnd(Assignment assignment, int attempts) => new(assignment.ClosesAt <= time.GetUtcNow() ? "dueAt" : "minutes", T(

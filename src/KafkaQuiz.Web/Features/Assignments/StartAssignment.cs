@@ -64,8 +64,10 @@ internal sealed class StartAssignment(
             return new FormErrors("", T("마무리한 수업입니다. 더 이상 제출할 수 없습니다.", "This class is finished and no longer accepts submissions."));
         if (seat.Class.ArchivedAt is not null)
             return new FormErrors("", T("보관한 수업입니다. 더 이상 제출할 수 없습니다.", "This class is archived and no longer accepts submissions."));
-        if (await NeedsApprovalAsync(assignment, member, standing, cancellationToken))
-            return new FormErrors("", PendingClaims.ExamRefusal);
+        var hold = await AdmissionRule.FindHoldAsync(reader, assignment, member, standing, time.GetUtcNow(), cancellationToken);
+        // A learner who has started can always continue.
+        if (hold != AdmissionHold.None && !await HasStartedAsync(assignment, member, standing, cancellationToken))
+            return new FormErrors("", PendingClaims.DescribeHold(hold, assignment));
         string? outsideNetwork = ExamNetworks.FindRefusal(assignment, standing, address);
         string? learnerRefusal = outsideNetwork ?? LearnerRefusal(assignment, member, standing, accessCode);
         var retakeAt = await FindRetakeAsync(assignment, member, standing, cancellationToken);
@@ -120,13 +122,6 @@ internal sealed class StartAssignment(
             ? null
             : await reader.ReadAsync(
                 state => RetakeRule.FindOpeningAsync(state, exam, standing, member, time.GetUtcNow()), cancellationToken);
-
-    /// <summary>A learner who has started can always continue.</summary>
-    private async Task<bool> NeedsApprovalAsync(
-        Assignment exam, ClassMember member, AssignmentStanding? standing, CancellationToken cancellationToken) =>
-        exam.RequiresApproval(member, standing, time.GetUtcNow())
-        && await members.AwaitsApprovalAsync(member, cancellationToken)
-        && !await HasStartedAsync(exam, member, standing, cancellationToken);
 
     private async Task<bool> HasStartedAsync(
         Assignment exam, ClassMember member, AssignmentStanding? standing, CancellationToken cancellationToken) =>

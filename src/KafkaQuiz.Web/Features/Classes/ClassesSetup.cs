@@ -58,6 +58,7 @@ internal static class ClassesSetup
         .AddScoped<RecountAfterUnlock>().AddScoped<KeepPoints>().AddScoped<IPersonalData, FinalGradesOfUser>()
         .AddScoped<EnterGrades>().AddScoped<FinalGradeLog>().AddScoped<FinalGradeChecks>()
         .AddScoped<IOpenItemSource, AssignmentOpenItems>().AddSingleton<OverviewCache>()
+            .AddScoped<IOpenItemSource, LateJoinerOpenItems>()
         .AddPagePart<Labs.Pages.LabPage, LabCounting>().AddPagePart<Quizzes.Pages.RunningAttempt, QuizCounting>().AddScoped<ChangePreview>()
         .AddScoped<ReadInbox>().AddScoped<IOpenItemSource, ClassInboxRows>().AddScoped<AssignSeveral>()
         .AddScoped<AppealPeriod>().AddScoped<OwnAppeals>().AddScoped<IPersonalData, AppealsOfUser>()

@@ -123,6 +123,7 @@ internal sealed class CopyClass(ClassAccess access, KafkaQuizDbContext database,
         assignment.ScheduledReleaseAt = assignment.TypedReleaseAt;
         if (!ExamDefaults.IsImmediateByChoice(assignment)) assignment.ReleaseRequestedAt = null;
         assignment.ErasedAttemptStartedAt = null;
+        assignment.PublishedAt = null;
         (assignment.ContentHash, assignment.DeclinedContentHash, assignment.IsUpgradeAcknowledged) = ("", "", true);
         assignment.ReleaseAt = assignment.Release == ResultRelease.WhenClosed ? assignment.ClosesAt : assignment.ScheduledReleaseAt;
     }

@@ -83,8 +83,8 @@ public sealed record WorkView(
     /// <summary>The quiz attempts that the server submitted because their time ran out.</summary>
     internal HashSet<Guid> TimedOutAttempts { get; init; } = [];
 
-    /// <summary>The member has no sitting, and cannot start, until their account is approved.</summary>
-    internal bool NeedsApproval { get; init; }
+    /// <summary>Why the member cannot start until the staff let them.</summary>
+    internal AdmissionHold Hold { get; init; }
 }
 
 /// <summary>Reads a member's work for an assignment: for the class's staff, and for the member.</summary>
@@ -142,8 +142,9 @@ internal sealed class MemberWork(
             TimedOutAttempts = [.. begun.Where(row => row.Assigned.WasSubmittedAtTimeUp()).Select(row => row.Attempt.Id)],
             ExamEndsAt = assignment.IsPracticalExam() ? latest?.HandedInAt ?? latest?.EndsAt : null,
             End = ExplainEnd(assignment, standing, latest),
-            NeedsApproval = latest is null && assignment.RequiresApproval(entry.Member, standing, time.GetUtcNow())
-                && await members.AwaitsApprovalAsync(entry.Member, cancellationToken),
+            Hold = latest is null
+                ? await AdmissionRule.FindHoldAsync(rows, assignment, entry.Member, standing, time.GetUtcNow(), cancellationToken)
+                : AdmissionHold.None,
             IsDropped = seat.Class is not { DropLowest: 0, GradeCategories: null }
                 && (await gradebook.TotalAsync(seat.Class, entry.Member, isTold: !seat.IsStaff, cancellationToken))
                     .Dropped.Contains(assignmentId),
@@ -213,17 +214,15 @@ internal sealed class MemberWork(
             .SingleOrDefaultAsync(one => one.Id == evaluationId && one.Session!.LearnerId == work.Entry.Member.UserId, cancellationToken);
         // What was done before the assignment opened is the learner's own.
         if (evaluation is null || !work.Assignment.HasLab(evaluation.Session!.LabId)) return null;
-        var exam = work.Seat.IsStaff ? null : await exams.FindAsync(user.UserId(), evaluation.SessionId, cancellationToken);
-        if (exam is { IsRestricted: true }) return null;
+        if (!work.Seat.IsStaff && await exams.IsRestrictedAsync(evaluation.Session, cancellationToken)) return null;
         bool countsUntilRetake = work.Assignment.IsExam()
-            && (evaluation.Id == work.Standing.WorkId || evaluation.Session.RetakenExamId == assignmentId);
+            && (evaluation.Id == work.Standing.WorkId || evaluation.Session.IsEarlierAttemptAt(assignmentId));
         if (!countsUntilRetake && AssignmentTimes.Of(work.Assignment, work.Standing).IsAhead(evaluation.TakenAt)) return null;
         return (work, new LabRun(evaluation.Session!, await versions.OfAsync(database, evaluation.Session!, cancellationToken)), VerdictJson.ReadVerdict(evaluation.Verdict), evaluation);
     }
 
     /// <summary>Whether a grading's program may be shown. The staff see work for this assignment, not practice or another exam.</summary>
-    public async Task<bool> ShowsSourceAsync(
-        ClaimsPrincipal user, WorkView work, LabEvaluation evaluation, CancellationToken cancellationToken)
+    public static bool ShowsSource(ClaimsPrincipal user, WorkView work, LabEvaluation evaluation)
     {
         var (assignment, member) = (work.Assignment, work.Entry.Member);
         if (user.UserId() == member.UserId || evaluation.Id == work.Standing.WorkId) return true;
@@ -231,10 +230,7 @@ internal sealed class MemberWork(
 
         bool wasAssigned = evaluation.TakenAt >= assignment.CreatedAt && evaluation.TakenAt >= member.AddedAt;
         bool wasOpen = AssignmentTimes.Of(assignment, work.Standing).IsOpen(evaluation.TakenAt);
-        if (!wasAssigned || !wasOpen || member.UserId is not { } learner) return false;
-
-        var exam = await rows.ReadAsync(state => PracticalExams.FindAttemptAsync(state, learner, evaluation.SessionId), cancellationToken);
-        return exam is null;
+        return wasAssigned && wasOpen && member.UserId is not null && evaluation.Session!.ExamId is null;
     }
 
     private async Task<IReadOnlyList<LabLook>> LooksAsync(
@@ -252,11 +248,7 @@ internal sealed class MemberWork(
         else if (!seat.IsStaff && learner is { } own)
         {
             // Nor does homework show the work of an exam before its release.
-            var sessions = await database.Set<LabSession>()
-                .Where(session => session.LearnerId == own && session.LabId == assignment.Scope)
-                .Select(session => session.Id)
-                .ToListAsync(cancellationToken);
-            var withheld = await exams.FindRestrictedAsync(own, sessions, cancellationToken);
+            var withheld = await exams.ListRestrictedAsync(own, cancellationToken);
             if (withheld.Count > 0) evaluations = evaluations.Where(look => !withheld.Contains(look.SessionId));
         }
 

@@ -17,8 +17,8 @@ internal sealed class AssignedRules(KafkaQuizDbContext database, TimeProvider ti
     public async Task<string> FindAsync(Guid learner, string lab, CancellationToken cancellationToken)
     {
         var rows = await (
-            from member in database.EnrolledLearners()
-            where member.UserId == learner
+            from member in database.ApprovedMembers()
+            where member.UserId == learner && member.Role == ClassRole.Learner
             join assignment in database.Set<Assignment>() on member.ClassId equals assignment.ClassId
             where assignment.Kind == AssignmentKind.Lab && assignment.Scope == lab && assignment.CompanyRules != ""
             join classroom in database.Set<Classroom>() on member.ClassId equals classroom.Id

@@ -93,14 +93,14 @@ internal sealed class LabCatalog(
         return false;
     }
 
-    /// <summary>An account that may not start a practical exam may not read its lab either.</summary>
+    /// <summary>An account that may not start an assignment may not read its lab either.</summary>
     private async Task<bool> IsLockedOutAsync(Assignment exam, ClassMember learner, CancellationToken cancellationToken)
     {
-        if (!learner.IsUnverified || !exam.IsPracticalExam()) return false;
+        if (!learner.IsUnverified) return false;
         var standing = await database.Set<AssignmentStanding>().AsNoTracking()
             .SingleOrDefaultAsync(row => row.AssignmentId == exam.Id && row.MemberId == learner.Id, cancellationToken);
-        return exam.RequiresApproval(learner, standing, time.GetUtcNow())
-            && await reader.ReadAsync(state => ClassLookups.HasRosterAsync(state, learner.ClassId), cancellationToken)
+        var hold = await AdmissionRule.FindHoldAsync(reader, exam, learner, standing, time.GetUtcNow(), cancellationToken);
+        return hold != AdmissionHold.None
             && await reader.ReadAsync(state => ExamAttempts.FindLatestAsync(state, exam, standing, learner.Id), cancellationToken) is null;
     }
 

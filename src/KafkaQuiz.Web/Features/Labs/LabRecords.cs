@@ -55,8 +55,7 @@ internal sealed class LabRecords(KafkaQuizDbContext database, ResultWriter resul
     public async Task<object> ExportAsync(Guid user, CancellationToken cancellationToken)
     {
         // What a practical exam withholds on the page is in no file either.
-        var sessions = database.Set<LabSession>().Where(session => session.LearnerId == user).Select(session => session.Id);
-        var withheld = await exams.FindRestrictedAsync(user, await sessions.ToListAsync(cancellationToken), cancellationToken);
+        var withheld = await exams.ListRestrictedAsync(user, cancellationToken);
         return await ExportAsync(user, withheld, cancellationToken);
     }
 

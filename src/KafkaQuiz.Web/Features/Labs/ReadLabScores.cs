@@ -26,7 +26,7 @@ internal sealed class ReadLabScores(KafkaQuizDbContext database, LabExams exams,
         sessions.RemoveAll(session => session.Latest is null);
         if (sessions.Count == 0) return new Dictionary<string, Fraction>();
 
-        var withheld = await exams.FindRestrictedAsync(learner, sessions.Select(session => session.Id), cancellationToken);
+        var withheld = await exams.ListRestrictedAsync(learner, cancellationToken);
         sessions.RemoveAll(session => withheld.Contains(session.Id));
         var ids = sessions.ConvertAll(session => session.Latest!.Value);
         var entries = await evaluations.ReadEntriesAsync(

@@ -38,11 +38,15 @@ internal sealed class AttemptReader(IDatabaseReader database, CurrentCourse cour
         if (attempt.Kind == AttemptKind.Trial)
             withheld = await QuestionAvailability.HiddenFromStaffAsync(state, learner, course.Content.ExamQuestions, now);
 
+        bool canAttemptAgain = false;
+
         // An exam whose results are withheld shows no key anyway, so its many requests are spared this query.
         if (place is not null && !place.HoldsResults(now))
         {
             var questions = items.ConvertAll(item => item.QuestionId);
             var hidden = await QuestionAvailability.HiddenInClassWorkAsync(state, learner, place, questions, now);
+            canAttemptAgain = hidden.Count > 0 && attempt.SubmittedAt is not null
+                && await QuestionAvailability.IsStillToSitAsync(state, learner, place.AssignmentId, now);
             hidden.UnionWith(withheld);
             withheld = hidden;
         }
@@ -69,6 +73,7 @@ internal sealed class AttemptReader(IDatabaseReader database, CurrentCourse cour
             IsHeldBack = place?.HoldsResults(now) == true,
             Level = place?.ReleaseLevel ?? attempt.ReleaseLevel ?? ReleaseLevel.Keys,
             Withheld = withheld,
+            IsHiddenForNextAttempt = canAttemptAgain,
             Flagged = attempt.Kind == AttemptKind.MockExam ? [.. (await QuestionFlags.ReadByAttemptAsync(state, learner))[id].Order()] : [],
             InOpenQuizzes = attempt.Kind == AttemptKind.Trial ? [] : inOpenQuizzes,
             Requests = place is null || attempt.SubmittedAt is null ? [] : await RegradeLookups.RequestsAsync(state, id),

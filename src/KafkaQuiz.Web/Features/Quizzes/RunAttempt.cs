@@ -24,6 +24,9 @@ public sealed record RunAttempt(Attempt Attempt, IReadOnlyList<RunItem> Items, i
     /// <summary>Ids of questions whose answers may not be told now, because the learner is asked them elsewhere: in an exam.</summary>
     public IReadOnlySet<string> Withheld { get; init; } = new HashSet<string>();
 
+    /// <summary>Whether questions are withheld because the learner can attempt this very assignment again.</summary>
+    internal bool IsHiddenForNextAttempt { get; init; }
+
     /// <summary>Ids of the questions in the learner's other open chapter quizzes, whose answers are withheld as well.</summary>
     internal IReadOnlyList<string> InOpenQuizzes { get; init; } = [];
 

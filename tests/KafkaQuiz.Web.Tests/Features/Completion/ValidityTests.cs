@@ -53,6 +53,7 @@ public sealed class ValidityTests
 
         Assert.True((await CallAsync(room.Instructor, HttpMethod.Get, "/api/v1/certificates/" + number)).GetProperty("qualified").GetBoolean());
         Assert.True(await ReadBadgeEndAsync(room, number) > room.Site.Time.GetUtcNow().AddDays(27));
+        Assert.InRange(await ReadBadgeEndAsync(room, number, "validFrom"), firstEnd, room.Site.Time.GetUtcNow());
         byte[] pdf = await learner.Browser.Http.GetByteArrayAsync(new Uri(room.Address + "/certificate/pdf", UriKind.Relative), Token);
         FinishSteps.AssertSays(FinishSteps.ReadPages(pdf).Single(), "Valid until");
     }
@@ -72,6 +73,65 @@ public sealed class ValidityTests
 
         await SetAsync(room, null);
         Assert.Equal(JsonValueKind.Null, (await room.ReadCompletionAsync(later)).GetProperty("validUntil").ValueKind);
+    }
+
+    [Fact]
+    public async Task An_omitted_field_keeps_its_value_and_months_that_are_put_back_restore_the_expiries()
+    {
+        await using var room = await OpenAsync();
+        await SetAsync(room, 12);
+        var (learner, _) = await room.AddPassingLearnerAsync();
+        await room.ReadCompletionAsync(learner);
+        var ends = await ReadEndsAsync(room);
+
+        await room.StaffAsync(HttpMethod.Put, "/completion/validity", new { renewal = (string[])["quiz:1"] });
+        await room.StaffAsync(HttpMethod.Put, "/completion/validity", new { months = 6 });
+        await room.StaffAsync(HttpMethod.Put, "/completion/validity", new { });
+
+        Assert.NotNull(Assert.Single(ends));
+        Assert.Equal("""{"months":6,"renewal":["quiz:1"]}""", $"{await room.StaffAsync(HttpMethod.Get, "/completion/validity")}");
+        Assert.Equal(ends, await ReadEndsAsync(room));
+        for (int round = 0; round < 2; round++)
+        {
+            await SetAsync(room, null);
+            Assert.Null(Assert.Single(await ReadEndsAsync(room)));
+            await SetAsync(room, 3);
+            Assert.Equal(ends, await ReadEndsAsync(room));
+        }
+    }
+
+    [Fact]
+    public async Task The_form_asks_before_it_lifts_expiries()
+    {
+        await using var room = await OpenAsync();
+        await SetAsync(room, 12);
+        var (learner, _) = await room.AddPassingLearnerAsync();
+        await room.ReadCompletionAsync(learner);
+        string form = $"/classes/{room.ClassId}/completion/validity";
+        await room.Instructor.OpenAsync($"/classes/{room.ClassId}/schedule");
+
+        var question = await room.Instructor.SubmitAsync(form, ("months", ""));
+
+        Assert.Contains("수료 1건", question.QuerySelector("#lifted-expiries")!.TextContent, StringComparison.Ordinal);
+        Assert.NotNull(Assert.Single(await ReadEndsAsync(room)));
+        await room.Instructor.SubmitAsync(form, ("liftsExpiries", "true"));
+        Assert.Null(Assert.Single(await ReadEndsAsync(room)));
+    }
+
+    [Theory]
+    [InlineData("/completion/deadline", """{"withinDays":30}""", """{"reminders":true}""", "withinDays", "30")]
+    [InlineData("/completion/deadline", """{"completeBy":"2099-06-01"}""", """{"reminderLimit":3}""", "completeBy", "2099-06-01")]
+    [InlineData("/completion/certificate", """{"start":"2099-03-02","end":"2099-06-01"}""", """{"hours":8}""", "end", "2099-06-01")]
+    [InlineData("/completion/certificate", """{"hours":8}""", """{"start":"2099-03-02","end":"2099-06-01"}""", "hours", "8")]
+    public async Task Other_settings_of_completion_keep_an_omitted_field_too(
+        string path, string first, string second, string field, string kept)
+    {
+        await using var room = await OpenAsync();
+
+        foreach (string body in (string[])[first, second])
+            await room.StaffAsync(HttpMethod.Put, path, JsonSerializer.Deserialize<JsonElement>(body));
+
+        Assert.Equal(kept, $"{(await room.StaffAsync(HttpMethod.Get, path)).GetProperty(field)}");
     }
 
     [Fact]
@@ -265,14 +325,14 @@ public sealed class ValidityTests
         room.StaffAsync(HttpMethod.Put, "/completion/validity", new { months, renewal = (string[])["lab:" + Incident] });
 
     /// <summary>As a site with a public address would sign it.</summary>
-    private static async Task<DateTimeOffset> ReadBadgeEndAsync(ExamRoom room, string number)
+    private static async Task<DateTimeOffset> ReadBadgeEndAsync(ExamRoom room, string number, string field = "validUntil")
     {
         await using var scope = room.Site.Services.CreateAsyncScope();
         var services = scope.ServiceProvider;
         var settings = services.GetRequiredService<Settings>() with { PublicUrl = new("https://quiz.example.com") };
         var certificate = await services.GetRequiredService<CheckCertificate>().InForceAsync(number, Token);
         string? badge = await ActivatorUtilities.CreateInstance<CertificateFiles>(services, settings).BadgeAsync(certificate!, Token);
-        return JsonSerializer.Deserialize<JsonElement>(badge!).GetProperty("validUntil").GetDateTimeOffset();
+        return JsonSerializer.Deserialize<JsonElement>(badge!).GetProperty(field).GetDateTimeOffset();
     }
 
     /// <summary>Both come back often enough to stay signed in.</summary>

@@ -404,7 +404,7 @@ public sealed class SittingTests(ClassPeople people) : IClassFixture<ClassPeople
             var stored = await database.Set<Assignment>().AsTracking().SingleAsync(Token);
             stored.Sittings = stored.Sittings.Replace(",\"keepsEarlierAttempt\":true", "", StringComparison.Ordinal);
             await database.Set<LabSession>().ExecuteUpdateAsync(
-                set => set.SetProperty(row => row.RetakenExamId, (Guid?)null).SetProperty(row => row.CountsUntil, (DateTimeOffset?)null),
+                set => set.SetProperty(row => row.CountsUntil, (DateTimeOffset?)null),
                 Token);
             return await database.SaveChangesAsync(Token);
         });

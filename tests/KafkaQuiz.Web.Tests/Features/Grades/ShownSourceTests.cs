@@ -22,6 +22,7 @@ public sealed class ShownSourceTests(ClassPeople people) : IClassFixture<ClassPe
         var session = new LabSession
         {
             Id = PracticalExams.SessionId(isExam ? other.Lab.Id : Guid.NewGuid(), other.Members[Who.Learner].Id),
+            ExamId = isExam ? other.Lab.Id : null,
             LearnerId = here.Members[Who.Learner].UserId!.Value,
             LabId = here.Lab.Scope,
             StartedAt = now,
@@ -39,9 +40,9 @@ public sealed class ShownSourceTests(ClassPeople people) : IClassFixture<ClassPe
         var members = scope.ServiceProvider.GetRequiredService<ClassMembers>();
         var entry = await members.FindAsync(here.Class.Id, here.Members[Who.Learner].Id, Token);
         var view = new WorkView(new(here.Class, instructor, instructor.Role), here.Lab, entry!, new(), [], [], []);
-        var evaluation = new LabEvaluation { Id = Guid.NewGuid(), SessionId = session.Id, TakenAt = now };
+        var evaluation = new LabEvaluation { Id = Guid.NewGuid(), SessionId = session.Id, Session = session, TakenAt = now };
 
-        bool isShown = await scope.ServiceProvider.GetRequiredService<MemberWork>().ShowsSourceAsync(user, view, evaluation, Token);
+        bool isShown = MemberWork.ShowsSource(user, view, evaluation);
 
         Assert.Equal(!isExam, isShown);
     }

@@ -255,10 +255,14 @@ internal static class AssignmentPages
     }
 
     private static async Task<IResult> ReleaseAsync(
-        HttpContext http, Guid id, Guid assignment, IFormCollection form, ReleaseResults release, CancellationToken cancellationToken) =>
-        (await release.HandleAsync(http.User, id, assignment, form["releaseLevel"], cancellationToken)).IsDone
-            ? new SeeOther($"{ClassPages.Address(id)}?{ReleasedParameter}={assignment}")
-            : TypedResults.NotFound();
+        HttpContext http, Guid id, Guid assignment, IFormCollection form, ReleaseResults release, CloseAssignment close,
+        CancellationToken cancellationToken)
+    {
+        if (!(await release.HandleAsync(http.User, id, assignment, form["releaseLevel"], cancellationToken)).IsDone)
+            return TypedResults.NotFound();
+        if (form.ContainsKey(ReleaseNow.CloseField)) await close.HandleAsync(http.User, id, assignment, cancellationToken);
+        return new SeeOther($"{ClassPages.Address(id)}?{ReleasedParameter}={assignment}");
+    }
 
     private static RazorComponentResult Page(ClassSeat seat, Assignment? assignment, AssignmentForm form, FormErrors errors, CurrentCourse course)
     {

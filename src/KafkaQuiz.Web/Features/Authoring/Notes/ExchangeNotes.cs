@@ -22,7 +22,8 @@ internal sealed class ExchangeNotes(
     public async Task<BankNotes> CollectAsync(OpenBank bank, Dictionary<string, QuestionImage> images, CancellationToken cancellationToken)
     {
         var rows = await read.Query(bank).Where(note => note.Published != null).OrderBy(note => note.Id).ToListAsync(cancellationToken);
-        var notes = rows.ConvertAll(row => new ArchivedText(ReadBankNotes.GetName(row.Id), row.Title, row.Published!, row.Section));
+        var notes = rows.ConvertAll(
+            row => new ArchivedText(ReadBankNotes.GetName(row.Id), row.PublishedTitle, row.Published!, row.PublishedSection));
         var labIds = ListTargets(notes, NotePartKind.Lab);
         var ownLabs = await (
             from lab in database.LabsReadableBy(bank.UserId)

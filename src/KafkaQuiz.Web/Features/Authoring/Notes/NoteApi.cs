@@ -88,8 +88,7 @@ internal static class NoteApi
     {
         var found = await check.HandleAsync(bank, OwnNoteText.Parse(note.Draft), cancellationToken);
         var problems = found.ConvertAll(problem => new NoteProblemJson(problem.Line, problem.Message.Shown(), problem.IsError));
-        bool hasDraft = note.Draft != note.Published;
-        return new(note.Id, note.Title, note.Section, note.Draft, note.Revision, note.Published is not null, hasDraft, problems);
+        return new(note.Id, note.Title, note.Section, note.Draft, note.Revision, note.Published is not null, note.HasDraft, problems);
     }
 
     private static async Task<Results<Ok<List<BankNoteEntry>>, NotFound>> ListAsync(

@@ -25,7 +25,11 @@ internal sealed class ReadBankNotes(KafkaQuizDbContext database)
 
     public Task<List<BankNoteEntry>> ListAsync(OpenBank bank, CancellationToken cancellationToken) => Query(bank)
         .OrderBy(note => note.Title).ThenBy(note => note.Id)
-        .Select(note => new BankNoteEntry(note.Id, note.Title, note.Published != null, note.Draft != note.Published))
+        .Select(note => new BankNoteEntry(
+            note.Id,
+            note.Title,
+            note.Published != null,
+            note.Draft != note.Published || note.Title != note.PublishedTitle || note.Section != note.PublishedSection))
         .ToListAsync(cancellationToken);
 
     public Task<BankNote?> FindAsync(OpenBank bank, string name, CancellationToken cancellationToken)

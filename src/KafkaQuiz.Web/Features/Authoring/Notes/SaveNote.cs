@@ -63,8 +63,7 @@ internal sealed class SaveNote(KafkaQuizDbContext database, CheckNote check, Cur
             async () =>
             {
                 string id = ReadBankNotes.GetId(bank, name);
-                var classes = await database.ReadNotesAsync(database.ClassesWithNotes(bank.Key), cancellationToken);
-                if (classes.Exists(notes => notes.Ids.Contains(id)))
+                if (await database.IsNoteUsedAsync(bank.Key, id, cancellationToken))
                     return new("", T("수업의 목록에 있는 노트는 삭제할 수 없습니다.", "A note cannot be deleted while a class has it in its list."));
                 return await database.Set<BankNote>().Where(note => note.Id == id).ExecuteDeleteAsync(cancellationToken) == 0 ? null : [];
             },
@@ -113,9 +112,10 @@ internal sealed class SaveNote(KafkaQuizDbContext database, CheckNote check, Cur
             return new(SaveStatus.Invalid, null, BankIsFull);
 
         row ??= notes.Add(new() { Id = typed.Id, BankKey = typed.BankKey }).Entity;
-        string? published = form.Publish == true ? typed.Draft : row.Published;
-        if (!isSame || published != row.Published) row.Revision++;
-        (row.Title, row.Section, row.Draft, row.Published) = (typed.Title, typed.Section, typed.Draft, published);
+        bool isPublishing = form.Publish == true;
+        if (!isSame || (isPublishing && row.HasDraft)) row.Revision++;
+        (row.Title, row.Section, row.Draft) = (typed.Title, typed.Section, typed.Draft);
+        if (isPublishing) (row.PublishedTitle, row.PublishedSection, row.Published) = (row.Title, row.Section, row.Draft);
         await database.SaveChangesAsync(cancellationToken);
         database.Entry(row).State = EntityState.Detached;
         return new(SaveStatus.Saved, row, []);

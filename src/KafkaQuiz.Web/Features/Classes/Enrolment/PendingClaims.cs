@@ -1,4 +1,5 @@
 using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Classes.Exams;
 using KafkaQuiz.Web.Features.Classes.Enrolment.Rosters;
 using static KafkaQuiz.Web.Platform.Languages.Language;
 
@@ -12,10 +13,20 @@ internal static class PendingClaims
         "분반이나 조별 과제와 시험은 강사가 명단에서 본인을 확인한 뒤에 열립니다. 강사에게 승인을 요청하세요.",
         "Assignments and exams for a section or team open once your instructor has matched you to the roster. Ask them to approve you."));
 
-    /// <summary>Likewise the same for every exam and sitting.</summary>
-    public static string ExamRefusal => T(
-        "계정이 승인되어야 시험에 응시할 수 있습니다. 개인 코드를 받았다면 ‘수업 참여’에 입력하고, 없다면 강사나 감독관에게 승인을 요청하세요.",
-        "Exams open once your account is approved. Enter your personal code under “Join a class”, or tell your instructor or proctor.");
+    /// <summary>Why an assignment does not open for a learner yet. It is likewise the same for every exam and sitting.</summary>
+    public static string DescribeHold(AdmissionHold hold, Assignment work) => hold switch
+    {
+        AdmissionHold.JoinedLate => T(
+            "시험이 열린 뒤에 수업에 참여했기 때문에 입장 허용이 필요합니다. 강사나 감독관에게 요청하세요.",
+            "You joined the class after this exam opened. Ask your instructor or proctor to admit you."),
+        _ when !work.IsExam() && work.Sittings.Length == 0 => T(
+            "이 수업만의 자료로 만든 과제는 계정이 승인된 뒤에 열립니다. 개인 코드를 받았다면 ‘수업 참여’에 입력하고, 없다면 강사에게 승인을 요청하세요.",
+            "Work with this class's own content opens once your account is approved. "
+            + "Enter your personal code under “Join a class”, or ask your instructor."),
+        _ => T(
+            "계정이 승인되어야 시험에 응시할 수 있습니다. 개인 코드를 받았다면 ‘수업 참여’에 입력하고, 없다면 강사나 감독관에게 승인을 요청하세요.",
+            "Exams open once your account is approved. Enter your personal code under “Join a class”, or tell your instructor or proctor."),
+    };
 
     /// <summary>Sets <see cref="MemberEntry.IsClaimed"/> and <see cref="MemberEntry.ClaimedEntry"/> among all members of a class.</summary>
     public static List<MemberEntry> Mark(List<MemberEntry> entries)

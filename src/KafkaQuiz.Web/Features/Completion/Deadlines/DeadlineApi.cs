@@ -1,5 +1,6 @@
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Completion.Reports;
+using KafkaQuiz.Web.Platform.Api.Input;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Completion.Deadlines;
@@ -40,8 +41,18 @@ internal static class DeadlineApi
             : TypedResults.NotFound();
 
     private static async Task<Results<NoContent, NotFound, ValidationProblem>> SetAsync(
-        HttpContext http, Guid id, DeadlineForm body, SetDeadline set, CancellationToken cancellationToken) =>
-        (await set.HandleAsync(http.User, id, body, cancellationToken)).ToApi();
+        HttpContext http, Guid id, DeadlineForm body, ClassAccess access, SetDeadline set, CancellationToken cancellationToken)
+    {
+        if (await access.FindAsync(http.User, id, ClassAct.Manage, cancellationToken) is not { } seat) return TypedResults.NotFound();
+        var sent = SentFields.Of(http);
+        if (!sent.Has(nameof(body.CompleteBy)) && !sent.Has(nameof(body.WithinDays)))
+        {
+            var stored = SetDeadline.ToForm(seat.Class);
+            body = body with { CompleteBy = stored.CompleteBy, WithinDays = stored.WithinDays };
+        }
+
+        return (await set.HandleAsync(http.User, id, body, cancellationToken)).ToApi();
+    }
 
     private static async Task<Results<NoContent, NotFound, ValidationProblem>> MoveAsync(
         HttpContext http, Guid id, Guid member, MemberDeadlineJson body, MoveDeadline move, CancellationToken cancellationToken) =>

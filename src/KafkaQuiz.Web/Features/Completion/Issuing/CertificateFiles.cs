@@ -65,6 +65,7 @@ internal sealed class CertificateFiles(IssuerKeys keys, CertificateDesigns desig
         {
             BadgeForm = issued.BadgeForm,
             ValidUntil = completion.ValidUntil,
+            RenewedAt = completion.RenewedAt,
             Zone = ReaderZone.Find(issued.TimeZone),
             Period = issued is { PeriodStart: { } start, PeriodEnd: { } end } ? (Certificate.Day(start), Certificate.Day(end)) : null,
             Hours = TrainingHours.FromMinutes(issued.TrainingMinutes),

@@ -141,6 +141,7 @@ internal sealed class ReadLabPasses(KafkaQuizDbContext database, ContextReader r
             {
                 StartedAt = session.StartedAt,
                 StartedAsAssigned = session.StartedAsAssigned,
+                IsExam = session.ExamId != null,
                 LoggedHelp = log == null ? null : log.UsedHints || log.UsedOfferedCommands,
             }).ToListAsync(cancellationToken);
         var withheld = await (
@@ -163,7 +164,7 @@ internal sealed class ReadLabPasses(KafkaQuizDbContext database, ContextReader r
         /// <summary>Null for a session without a work log.</summary>
         public bool? LoggedHelp { get; init; }
 
-        public bool IsExam => PracticalExams.MayBeSessionId(Session);
+        public bool IsExam { get; init; }
 
         /// <summary>An exam offers no help. On the learner's own machine, the log cannot see whether a command was copied.</summary>
         public bool? UsedHelp

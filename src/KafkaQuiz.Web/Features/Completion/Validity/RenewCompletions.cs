@@ -84,7 +84,7 @@ internal sealed class RenewCompletions(
             where evaluation.Complete || regradings.Any(again => again.EvaluationId == evaluation.Id && again.Complete)
             select new
             {
-                session.Id,
+                session.ExamId,
                 session.LearnerId,
                 session.StartedAt,
                 session.LabId,
@@ -102,7 +102,7 @@ internal sealed class RenewCompletions(
             labs.RemoveAll(lab => !ruled.Accepts(lab.LearnerId, lab.LabId, lab.CompanyRules));
 
         // A practical exam counts only as a listed exam: as a lab, it would reveal its result before the release.
-        var labsByLearner = labs.Where(lab => !PracticalExams.MayBeSessionId(lab.Id)).ToLookup(lab => lab.LearnerId);
+        var labsByLearner = labs.Where(lab => lab.ExamId is null).ToLookup(lab => lab.LearnerId);
         var quizzesByLearner = quizzes.ToLookup(quiz => quiz.LearnerId);
         var standings = completions.ToDictionary(completion => completion.Id, completion =>
         {

@@ -12,10 +12,12 @@ using static KafkaQuiz.Web.Platform.Languages.Language;
 namespace KafkaQuiz.Web.Features.Completion.Validity;
 
 /// <summary>How long the completions of a class are valid, and what renews them.</summary>
-/// <param name="Months">1 to 60, for later completions and renewals. Null for ever, which also lifts every existing expiry.</param>
+/// <param name="Months">
+/// 1 to 60, for later completions and renewals; unchanged if omitted. Null lifts every expiry, until months are set again.
+/// </param>
 /// <param name="Renewal">
 /// With <c>months</c>: 1 to 5 items to do again, each <c>lab:ID</c> (a lab, programming lab or incident), <c>quiz:CHAPTER</c>, or
-/// <c>exam:ID</c> (a quiz exam or practical exam of the class that has retakes).
+/// <c>exam:ID</c> (a quiz exam or practical exam of the class that has retakes). Unchanged if omitted.
 /// </param>
 public sealed record ValidityForm(int? Months, IReadOnlyList<string>? Renewal);
 
@@ -54,6 +56,13 @@ internal sealed class SetValidity(ClassAccess access, KafkaQuizDbContext databas
         return classroom;
     }
 
+    /// <summary>How many completions of the class would stop expiring if its months were removed.</summary>
+    public Task<int> CountExpiringAsync(Guid classId, CancellationToken cancellationToken) =>
+        Expiring(classId).CountAsync(row => row.RevokedAt == null, cancellationToken);
+
+    private IQueryable<CompletedCourse> Expiring(Guid classId) =>
+        database.Set<CompletedCourse>().Where(row => row.ClassId == classId && row.ValidUntil != null);
+
     private ClassRule ReadRenewal(ValidityForm form, List<(Assignment Exam, decimal PassMark)> offered, FormErrors errors)
     {
         var keys = (form.Renewal ?? []).Where(key => !string.IsNullOrEmpty(key)).Distinct().ToList();
@@ -77,13 +86,22 @@ internal sealed class SetValidity(ClassAccess access, KafkaQuizDbContext databas
         {
             var validity = new ClassValidity { ClassId = classId, Months = months.Value, Renewal = CompletionJson.Write(renewal) };
             await database.InsertIfAbsentAsync(validity, cancellationToken);
+            await database.Set<CompletedCourse>().Where(row => row.ClassId == classId && row.LiftedValidUntil != null).ExecuteUpdateAsync(
+                set => set
+                    .SetProperty(row => row.ValidUntil, row => row.LiftedValidUntil)
+                    .SetProperty(row => row.RenewableFrom, row => row.LiftedRenewableFrom)
+                    .SetProperty(row => row.LiftedValidUntil, (DateTimeOffset?)null)
+                    .SetProperty(row => row.LiftedRenewableFrom, (DateTimeOffset?)null),
+                cancellationToken);
             await database.MarkClassDueAsync(classId);
             return;
         }
 
         // Without a renewal list, nobody could keep a completion that expires.
-        await database.Set<CompletedCourse>().Where(row => row.ClassId == classId && row.ValidUntil != null).ExecuteUpdateAsync(
+        await Expiring(classId).ExecuteUpdateAsync(
             set => set
+                .SetProperty(row => row.LiftedValidUntil, row => row.ValidUntil)
+                .SetProperty(row => row.LiftedRenewableFrom, row => row.RenewableFrom)
                 .SetProperty(row => row.ValidUntil, (DateTimeOffset?)null)
                 .SetProperty(row => row.RenewableFrom, (DateTimeOffset?)null),
             cancellationToken);

@@ -1,5 +1,6 @@
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Classes.Pages;
+using KafkaQuiz.Web.Platform.Api.Input;
 using KafkaQuiz.Web.Platform.Host;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -8,6 +9,9 @@ namespace KafkaQuiz.Web.Features.Completion.Validity;
 /// <summary>The validity of a class's completions, for its form and the API.</summary>
 internal static class ValidityEndpoints
 {
+    /// <summary>The box with which an instructor agrees that existing completions stop expiring.</summary>
+    public const string ConfirmedField = "liftsExpiries";
+
     private const string Route = "{id:guid}/completion/validity";
 
     public static string Address(Guid classId) => ClassPages.Address(classId) + "/completion/validity";
@@ -27,8 +31,15 @@ internal static class ValidityEndpoints
             : TypedResults.Ok(await validity.ReadAsync(id, cancellationToken));
 
     private static async Task<Results<NoContent, NotFound, ValidationProblem>> SetAsync(
-        HttpContext http, Guid id, ValidityForm body, SetValidity validity, CancellationToken cancellationToken) =>
-        (await validity.HandleAsync(http.User, id, body, cancellationToken)).ToApi();
+        HttpContext http, Guid id, ValidityForm body, SetValidity validity, CancellationToken cancellationToken)
+    {
+        var stored = await validity.ReadAsync(id, cancellationToken);
+        var form = SentFields.Of(http).Has(nameof(body.Months))
+            ? body with { Renewal = body.Renewal ?? stored.Renewal }
+            // A list without stored months would have no effect. 0 is refused with the allowed range.
+            : new(stored.Months ?? (body.Renewal is [_, ..] ? 0 : null), body.Renewal ?? stored.Renewal);
+        return (await validity.HandleAsync(http.User, id, form, cancellationToken)).ToApi();
+    }
 
     private static async Task<IResult> SubmitAsync(
         HttpContext http, Guid id, IFormCollection form, ClassAccess access, SetValidity validity, CancellationToken cancellationToken)
@@ -39,6 +50,15 @@ internal static class ValidityEndpoints
         string months = form["months"].ToString();
         var typed = new ValidityForm(
             string.IsNullOrWhiteSpace(months) ? null : TypedNumber.Whole(months, "개월") ?? 0, [.. form["renewal"].OfType<string>()]);
+        int lifted = typed.Months is null && !form.ContainsKey(ConfirmedField) ? await validity.CountExpiringAsync(id, cancellationToken) : 0;
+        if (lifted > 0)
+        {
+            return new RazorComponentResult<ValidityPage>(new { Seat = seat, Typed = typed, Lifted = lifted })
+            {
+                StatusCode = StatusCodes.Status409Conflict,
+            };
+        }
+
         var answer = await validity.HandleAsync(http.User, id, typed, cancellationToken);
         if (answer.Errors is not { } errors) return new SeeOther($"{ClassPages.Address(id)}/schedule?saved=validity#validity");
 

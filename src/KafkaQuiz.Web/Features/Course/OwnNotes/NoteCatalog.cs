@@ -7,8 +7,8 @@ using Microsoft.EntityFrameworkCore;
 namespace KafkaQuiz.Web.Features.Course.OwnNotes;
 
 /// <summary>
-/// Finds instructors' published notes. One is found by those who can open its bank, and by the members of a class that has it in its
-/// list, unless the bank's owner has revoked that class's access.
+/// Finds instructors' published notes. One is found by those who can open its bank, and by the approved members of a class that has it
+/// in its list, unless the bank's owner has revoked that class's access.
 /// </summary>
 internal sealed class NoteCatalog(KafkaQuizDbContext database)
 {
@@ -53,7 +53,11 @@ internal sealed class NoteCatalog(KafkaQuizDbContext database)
     public async Task<List<PublishedNote>> ReadAsync(List<string> ids, CancellationToken cancellationToken)
     {
         var rows = await Published.Where(note => ids.Contains(note.Id)).OrderBy(note => note.Id)
-            .Select(note => new { Entry = new NoteEntry(note.Id, note.Title, note.Section, note.Revision), note.Published })
+            .Select(note => new
+            {
+                Entry = new NoteEntry(note.Id, note.PublishedTitle, note.PublishedSection, note.Revision),
+                note.Published,
+            })
             .ToListAsync(cancellationToken);
         return rows.ConvertAll(row => new PublishedNote(row.Entry, row.Published!));
     }
@@ -66,8 +70,8 @@ internal sealed class NoteCatalog(KafkaQuizDbContext database)
     private static bool IsId(string id) => OwnQuestion.IsOwn(id) && !id.Contains('\0', StringComparison.Ordinal);
 
     private static Task<List<NoteEntry>> ListAsync(IQueryable<BankNote> notes, CancellationToken cancellationToken) => notes
-        .OrderBy(note => note.Title).ThenBy(note => note.Id)
-        .Select(note => new NoteEntry(note.Id, note.Title, note.Section, note.Revision))
+        .OrderBy(note => note.PublishedTitle).ThenBy(note => note.Id)
+        .Select(note => new NoteEntry(note.Id, note.PublishedTitle, note.PublishedSection, note.Revision))
         .ToListAsync(cancellationToken);
 
     private IQueryable<BankNote> InBanksOf(Guid user)
@@ -79,7 +83,7 @@ internal sealed class NoteCatalog(KafkaQuizDbContext database)
 
     private IQueryable<Classroom> ClassesOf(Guid user)
     {
-        var joined = database.EnrolledMembers().Where(member => member.UserId == user).Select(member => member.ClassId);
+        var joined = database.ApprovedMembers().Where(member => member.UserId == user).Select(member => member.ClassId);
         return database.Set<Classroom>().Where(classroom => joined.Contains(classroom.Id));
     }
 

@@ -12,6 +12,9 @@ internal sealed record LiveCandidate(WorkState Status, AttemptEnd? End)
     /// <inheritdoc cref="ExamCandidate.NeedsApproval"/>
     public bool NeedsApproval { get; init; }
 
+    /// <summary>Whether that is only because they joined after the exam had opened.</summary>
+    internal bool HasJoinedLate { get; init; }
+
     /// <summary>The last time that they were turned away, unless they have got in since.</summary>
     public ExamRefusal? Refusal { get; init; }
 

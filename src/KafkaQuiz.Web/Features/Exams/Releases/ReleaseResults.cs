@@ -7,6 +7,7 @@ using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Exams.Retakes;
 using KafkaQuiz.Web.Features.Quizzes;
 using Microsoft.EntityFrameworkCore;
+using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Exams.Releases;
 
@@ -16,6 +17,15 @@ namespace KafkaQuiz.Web.Features.Exams.Releases;
 /// </summary>
 internal sealed class ReleaseResults(ClassAccess access, KafkaQuizDbContext database, ResultWriter results, TimeProvider time)
 {
+    public static string AttemptsLeftWarning => T(
+        "시도가 남은 학습자에게는 점수만 보입니다. 시도를 모두 쓰거나 과제가 마감될 때까지 문제와 채점 기준을 볼 수 없고, 재채점도 요청할 수 없습니다.",
+        "Learners with attempts left see only their score. Until they have used them or the assignment closes, "
+        + "they see neither the questions nor the rubric, and cannot ask for a regrade.");
+
+    /// <summary>Whether some learners who have submitted may attempt it again, so that a release hides its questions from them.</summary>
+    public static bool HidesFromNextAttempts(Assignment assignment, DateTimeOffset now) =>
+        assignment is { Kind: AssignmentKind.Quiz, Attempts: > 1 } && assignment.CanBeClosed(now);
+
     /// <summary>Sets what a quiz's release shows. Other work has no questions or keys, and ignores the level.</summary>
     public static void FillLevel(Assignment assignment, string? typed, FormErrors errors)
     {

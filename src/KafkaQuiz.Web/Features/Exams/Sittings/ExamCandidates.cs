@@ -11,8 +11,9 @@ internal static class ExamCandidates
     /// Everybody who is expected at the exam or has started it. A person who awaits approval is listed once, as their account.
     /// </summary>
     public static List<(MemberEntry Entry, ExamCandidate Candidate)> ListCandidates(
-        this ExamRoll roll, IEnumerable<MemberEntry> entries, DateTimeOffset now)
+        this ExamRoll roll, IReadOnlyCollection<MemberEntry> entries, DateTimeOffset now)
     {
+        var admission = AdmissionRule.From(entries.Select(entry => entry.Member));
         var learners = entries
             .Where(entry => entry.Member.IsNamedLearner())
             .Where(entry => roll.Exam.IsFor(entry.Listed) || roll.CountAttempts(entry.Member.Id) > 0 || HasUnknownSection(entry))
@@ -20,7 +21,7 @@ internal static class ExamCandidates
         return
         [
             .. from entry in PendingClaims.PreferAccounts(learners)
-               select (entry, roll.Get(entry.Member, now, entry.AwaitsApproval, entry.ClaimedEntry)),
+               select (entry, roll.Get(entry.Member, now, admission, entry.ClaimedEntry)),
         ];
     }
 

@@ -46,7 +46,7 @@ internal sealed class WaitingRoom(
             return default;
         }
 
-        if (work.NeedsApproval) return new FormErrors("", PendingClaims.ExamRefusal);
+        if (work.NeedsApproval) return new FormErrors("", PendingClaims.DescribeHold(work.Hold, work.Assignment));
         if (IsOpen(work) || MayStart(work)) return work;
         return new FormErrors("", T(
             "지금은 대기실에 입장할 수 없습니다. 대기실은 시험 시작 1시간 전에 열립니다.",

@@ -280,7 +280,7 @@ internal static class GradeApi
                 || LearnerEvidence.IsShown(found.Evidence, found.Complete, found.Session is { EndedAt: not null, IsSetAside: false })
                     ? JsonSerializer.Deserialize<JsonElement>(found.Evidence)
                     : null,
-                await work.ShowsSourceAsync(http.User, view, found, cancellationToken)
+                MemberWork.ShowsSource(http.User, view, found)
                     ? await sources.FindAsync(found, cancellationToken)
                     : null))
             : TypedResults.NotFound();

@@ -32,7 +32,7 @@ internal static class GradePages
 
         var evidence = await work.EvidenceAsync(http.User, id, assignment, member, grading.Value, cancellationToken);
         if (evidence is not (var view, var run, var verdict, var found)) return TypedResults.NotFound();
-        bool showsSource = await work.ShowsSourceAsync(http.User, view, found, cancellationToken);
+        bool showsSource = MemberWork.ShowsSource(http.User, view, found);
         string? source = showsSource ? await http.RequestServices.GetRequiredService<ProgramSources>().FindAsync(found, cancellationToken) : null;
         return await RenderWorkAsync(http, view, work, null, null, [], new ShownGrading(run, verdict, source));
     }

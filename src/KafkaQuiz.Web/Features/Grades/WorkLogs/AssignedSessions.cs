@@ -80,7 +80,7 @@ internal sealed class AssignedSessions(KafkaQuizDbContext database, LabExams exa
                     LabId = session.LabId,
                     StartedAt = session.StartedAt,
                     StartedAsAssigned = session.StartedAsAssigned,
-                    RetakenExamId = session.RetakenExamId,
+                    ExamId = session.ExamId,
                     CountsUntil = session.CountsUntil,
                 },
                 log.ConsentVersion,
@@ -97,7 +97,7 @@ internal sealed class AssignedSessions(KafkaQuizDbContext database, LabExams exa
         foreach (var (member, session, consent, _) in rows)
         {
             // An attempt that a retake replaced may still be the one that counts.
-            bool isEarlierAttempt = session.RetakenExamId == assignment.Id;
+            bool isEarlierAttempt = session.IsEarlierAttemptAt(assignment.Id);
             var exam = await exams.FindAsync(member.UserId!.Value, session.Id, cancellationToken);
             if (!isEarlierAttempt && exam?.AssignmentId != assignment.Id) continue;
             bool wasTold = Math.Max(consent, member.ConsentVersion) >= PrivacyNotice.FirstWithExamLogs;

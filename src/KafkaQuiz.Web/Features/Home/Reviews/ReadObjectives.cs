@@ -40,7 +40,7 @@ internal sealed class ReadObjectives(KafkaQuizDbContext database, GradeHistory h
                 Verdict = database.Set<LabEvaluation>().Where(look => look.SessionId == session.Id && look.Graded).OrderByDescending(look => look.TakenAt)
                     .Select(look => look.Verdict).FirstOrDefault(),
             }).ToListAsync(cancellationToken);
-        var withheld = await exams.FindRestrictedAsync(learner, open.Select(session => session.Id), cancellationToken);
+        var withheld = await exams.ListRestrictedAsync(learner, cancellationToken);
         var earned = new Dictionary<(string Lab, string Task), Fraction>();
         foreach (var lab in completed)
             foreach (var task in course.Content.Lab(lab)?.Tasks ?? []) earned[(lab, task.Id)] = Fraction.One;

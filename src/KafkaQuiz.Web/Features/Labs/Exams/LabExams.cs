@@ -1,6 +1,7 @@
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Classes.Exams;
+using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Web.Platform.Messages;
@@ -63,17 +64,21 @@ internal sealed class LabExams(ContextReader reader, TimeProvider time)
         return lab with { Tasks = [.. lab.Tasks.Select(task => task with { Hints = [], Commands = [], Shows = null })] };
     }
 
-    /// <summary>Which of the learner's sessions belong to an exam that runs or withholds its results.</summary>
-    public async Task<List<Guid>> FindRestrictedAsync(Guid learner, IEnumerable<Guid> sessions, CancellationToken cancellationToken)
+    /// <summary>Those of a learner's sessions whose exam runs or withholds its results, including the attempts before a retake.</summary>
+    public async Task<List<Guid>> ListRestrictedAsync(Guid learner, CancellationToken cancellationToken)
     {
         List<Guid> restricted = [];
-        foreach (var session in sessions)
+        foreach (var (session, exam) in await reader.ReadAsync(state => PracticalExams.ListWorkAsync(state, learner), cancellationToken))
         {
-            if (await FindAsync(learner, session, cancellationToken) is { IsRestricted: true }) restricted.Add(session);
+            if (await IsRestrictedAsync(learner, session, exam, cancellationToken)) restricted.Add(session);
         }
 
         return restricted;
     }
+
+    /// <summary>The same for one session. Ask it before a learner sees the grading of a session that may have ended.</summary>
+    public async Task<bool> IsRestrictedAsync(LabSession session, CancellationToken cancellationToken) =>
+        session.ExamId is { } exam && await IsRestrictedAsync(session.LearnerId, session.Id, exam, cancellationToken);
 
     /// <summary>The learner's homework or practice of a lab that an exam has set aside; null if there is none.</summary>
     public async Task<Guid?> FindEarlierWorkAsync(Guid learner, string lab, CancellationToken cancellationToken)
@@ -86,7 +91,7 @@ internal sealed class LabExams(ContextReader reader, TimeProvider time)
         return null;
     }
 
-    /// <summary>The exam of one of the learner's sessions. Pages ask every few seconds, so it reads neither lab nor evidence.</summary>
+    /// <summary>The exam of which a session is the current attempt. Pages ask every few seconds, so it reads neither lab nor evidence.</summary>
     /// <returns>Null if the learner has no such session, or it is no exam.</returns>
     public async Task<LabExam?> FindAsync(Guid learner, Guid session, CancellationToken cancellationToken)
     {
@@ -109,5 +114,17 @@ internal sealed class LabExams(ContextReader reader, TimeProvider time)
             MemberId = attempt.Member,
             ClassId = attempt.Exam.ClassId,
         };
+    }
+
+    private async Task<bool> IsRestrictedAsync(Guid learner, Guid session, Guid examId, CancellationToken cancellationToken)
+    {
+        if (await FindAsync(learner, session, cancellationToken) is { } attempt) return attempt.IsRestricted;
+
+        // An earlier attempt is withheld as long as the exam's results are, and as long as the attempt that has replaced it.
+        var (exam, member) = await reader.ReadAsync(state => PracticalExams.FindWithMemberAsync(state, examId, learner), cancellationToken);
+        if (exam is null || member is { Role: not ClassRole.Learner }) return false;
+        if (exam.HoldsResults(time.GetUtcNow())) return true;
+        return member is not null
+            && await FindAsync(learner, PracticalExams.SessionId(examId, member.Id), cancellationToken) is { IsRestricted: true };
     }
 }

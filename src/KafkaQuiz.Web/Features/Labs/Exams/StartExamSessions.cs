@@ -81,7 +81,7 @@ internal sealed class StartExamSessions(
         Guid learner, Assignment exam, Guid member, List<LabDefinition> labs, CancellationToken cancellationToken)
     {
         var earlier = await database.Set<LabSession>()
-            .Where(session => session.LearnerId == learner && session.RetakenExamId == exam.Id)
+            .Where(session => session.LearnerId == learner && session.ExamId == exam.Id && session.CountsUntil != null)
             .OrderByDescending(session => session.StartedAt)
             .Select(session => new { session.LabId, session.Seed })
             .ToListAsync(cancellationToken);
@@ -92,6 +92,7 @@ internal sealed class StartExamSessions(
         return labs.ConvertAll(lab => new LabSession
         {
             Id = exam.GetSessionId(member, lab.Id),
+            ExamId = exam.Id,
             LearnerId = learner,
             LabId = lab.Id,
             LabHash = lab.ContentHash,

@@ -31,7 +31,7 @@ internal sealed class ReadOwnLog(
         if (session is null or { LabId: LabSession.PlaygroundId }) return null;
 
         var exam = await exams.FindAsync(learner, sessionId, cancellationToken);
-        if (exam is { IsRestricted: true } || await IsSittingExamAsync(session, cancellationToken)) return new(session.LabId, null, []);
+        if (await IsWithheldAsync(session, cancellationToken)) return new(session.LabId, null, []);
 
         var run = new LabRun(session, await versions.OfAsync(database, session, cancellationToken)) { Exam = exam };
         var logs = database.Set<WorkLog>().AsNoTracking();
@@ -40,7 +40,7 @@ internal sealed class ReadOwnLog(
         var standing = await FindStandingAsync(session, cancellationToken);
         var scope = new LogScope
         {
-            IsVeiled = IsVeiled(session, WorkLogState.Parse(state ?? ""), isExam: exam is not null),
+            IsVeiled = IsVeiled(session, WorkLogState.Parse(state ?? "")),
             Counted = standing?.WorkId,
             Given = standing is null ? null : LogScope.FindGiven(standing),
         };
@@ -59,11 +59,10 @@ internal sealed class ReadOwnLog(
         foreach (var log in logs)
         {
             var session = log.Session!;
-            var exam = await exams.FindAsync(user, session.Id, cancellationToken);
-            if (exam is { IsRestricted: true } || await IsSittingExamAsync(session, cancellationToken)) continue;
+            if (await IsWithheldAsync(session, cancellationToken)) continue;
 
             var state = WorkLogState.Parse(log.State);
-            bool isVeiled = IsVeiled(session, state, isExam: exam is not null);
+            bool isVeiled = IsVeiled(session, state);
             var stored = await database.Set<WorkLogStep>().Where(step => step.SessionId == session.Id)
                 .OrderBy(step => step.Number).Select(step => step.Content).ToListAsync(cancellationToken);
             var steps = stored.Select(WorkStep.Parse).Select(step => isVeiled ? WorkLogReader.Veil(step, state.IsIncident) : step);
@@ -82,9 +81,9 @@ internal sealed class ReadOwnLog(
     }
 
     /// <summary>A restart draws new values, but may keep an incident's cause. So only solving it or giving up opens its log.</summary>
-    private static bool IsVeiled(LabSession session, WorkLogState state, bool isExam)
+    private static bool IsVeiled(LabSession session, WorkLogState state)
     {
-        if (isExam || state.Standing?.IsPassed == true) return false;
+        if (session.ExamId is not null || state.Standing?.IsPassed == true) return false;
         return state.IsIncident ? !VerdictJson.ReadAnswers(session.Answers).ContainsKey(IncidentTasks.GaveUp) : session.EndedAt is null;
     }
 
@@ -102,16 +101,16 @@ internal sealed class ReadOwnLog(
         return found.Find(row => !row.Assignment.HoldsResults(time.GetUtcNow()))?.Standing;
     }
 
-    /// <summary>The log of her homework or of an earlier attempt would be a worked solution of an exam on the same lab.</summary>
-    private async Task<bool> IsSittingExamAsync(LabSession session, CancellationToken cancellationToken)
+    /// <summary>Besides an exam's own logs, that of her homework is withheld while she sits an exam on the same lab: it is a solution.</summary>
+    private async Task<bool> IsWithheldAsync(LabSession session, CancellationToken cancellationToken)
     {
+        if (await exams.IsRestrictedAsync(session, cancellationToken)) return true;
         var open = await database.Set<LabSession>()
             .Where(row => row.LearnerId == session.LearnerId && row.LabId == session.LabId && row.EndedAt == null && row.Id != session.Id)
             .Select(row => row.Id).ToListAsync(cancellationToken);
         foreach (var other in open)
         {
-            var exam = await exams.FindAsync(session.LearnerId, other, cancellationToken);
-            if (exam is { IsRunning: true } || (exam is { IsRestricted: true } && session.RetakenExamId == exam.AssignmentId)) return true;
+            if (await exams.FindAsync(session.LearnerId, other, cancellationToken) is { IsRunning: true }) return true;
         }
 
         return false;

@@ -1,4 +1,5 @@
 using KafkaQuiz.Content.Questions;
+using KafkaQuiz.Content.Questions.Own;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Lessons;
 using KafkaQuiz.Data.Reading;
@@ -11,7 +12,9 @@ namespace KafkaQuiz.Web.Features.Teaching.Lessons;
 /// <param name="ClassId">The class.</param>
 /// <param name="Revision">See <see cref="Data.Lessons.Lesson.Revision"/>.</param>
 /// <param name="Lesson">Null while there is none to follow.</param>
-/// <param name="Poll">Null at other stages, and while an exam needs its question.</param>
+/// <param name="Poll">
+/// Null at other stages, while an exam needs its question, and for an instructor's question until the learner is approved.
+/// </param>
 public sealed record OwnLesson(Guid ClassId, long Revision, Lesson? Lesson, OwnPoll? Poll);
 
 /// <summary>A poll with one learner's answer.</summary>
@@ -45,6 +48,10 @@ internal sealed class ReadOwnLesson(IDatabaseReader reader, WaitingRoomPresence 
 
         presence.Renew(classId, own.MemberId);
         if (poll is null || await IsHiddenFromRoomAsync(poll, now, cancellationToken)) return new(classId, lesson.Revision, lesson, null);
+
+        bool lacksApproval = OwnQuestion.IsOwn(poll.QuestionId)
+            && await reader.ReadAsync(state => UnapprovedMembers.ContainsAsync(state, classId, own.MemberId), cancellationToken);
+        if (lacksApproval) return new(classId, lesson.Revision, lesson, null);
 
         bool hidesKey = poll.Phase == PollPhase.Key && await IsInOwnExamAsync(learner, poll.QuestionId, now, cancellationToken);
         var response = answer is not null && Response.TryParse(answer, out var given) ? given : Response.Empty;

@@ -28,7 +28,8 @@ internal sealed class BodyCheck(JsonSerializerOptions serializer, InputReport re
         }
     }
 
-    public void Check(ArraySegment<byte> body, Type type, bool isOptional)
+    /// <returns>Null if the body is no object.</returns>
+    public SentFields? Check(ArraySegment<byte> body, Type type, bool isOptional)
     {
         try
         {
@@ -36,15 +37,18 @@ internal sealed class BodyCheck(JsonSerializerOptions serializer, InputReport re
             if (document is null || document.RootElement.ValueKind == JsonValueKind.Null)
             {
                 if (!isOptional) report.Refuse(InputReport.Body, InputTexts.ExpectedObject);
-                return;
+                return null;
             }
 
-            CheckValue(document.RootElement, type, InputReport.Body, rule: null);
+            var root = document.RootElement;
+            CheckValue(root, type, InputReport.Body, rule: null);
+            return root.ValueKind == JsonValueKind.Object ? new SentFields(root.EnumerateObject().Select(sent => sent.Name)) : null;
         }
         catch (Exception error) when (error is JsonException or InvalidOperationException)
         {
             // A name that is not valid UTF-8 is noticed only when it is read, with the second exception.
             report.Refuse(InputReport.Body, InputTexts.MalformedJson(error as JsonException));
+            return null;
         }
     }
 

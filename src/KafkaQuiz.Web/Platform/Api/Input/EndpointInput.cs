@@ -28,7 +28,7 @@ internal sealed class EndpointInput
             {
                 // ASP.NET Core answers 415 for a body of another media type.
                 if (HasBody(http) && !http.Request.HasJsonContentType()) return null;
-                new BodyCheck(serializer, report).Check(await ReadJsonAsync(http), type, accepts.IsOptional);
+                http.Features.Set(new BodyCheck(serializer, report).Check(await ReadJsonAsync(http), type, accepts.IsOptional));
             }
             else if (HasBody(http) && !IsUpload(endpoint))
             {

@@ -69,6 +69,60 @@ public sealed partial class OwnNoteTests(ClassPeople people) : IClassFixture<Cla
     }
 
     [Fact]
+    public async Task A_drafts_title_and_section_reach_learners_only_when_it_is_published()
+    {
+        await PublishAsync("내용", "4.3");
+        await ListAsync(new { item = Key });
+        var draft = new { title = "구조조정 계획", section = "5.1", text = "내용", revision = 1, publish = false };
+
+        Assert.True((await Author.JsonAsync(HttpMethod.Put, Editor, draft)).GetProperty("hasDraft").GetBoolean());
+
+        Assert.Equal(Title, (await _learner.OpenAsync(Page)).QuerySelector("h1")!.TextContent);
+        Assert.NotNull((await _learner.OpenAsync("/sections/4.3")).QuerySelector($"a[href='{Page}']"));
+        await Author.JsonAsync(HttpMethod.Put, Editor, draft with { revision = 2, publish = true });
+        Assert.Equal(draft.title, (await _learner.OpenAsync(Page)).QuerySelector("h1")!.TextContent);
+    }
+
+    [Theory]
+    [InlineData("note")]
+    [InlineData("question")]
+    [InlineData("lab")]
+    [InlineData("announcement")]
+    public async Task A_table_that_would_be_padded_to_a_huge_one_is_refused_and_a_long_ordinary_one_is_not(string place)
+    {
+        using var huge = await SendAsync(CreateTable(columns: 500, rows: 500));
+        using var ordinary = await SendAsync(CreateTable(columns: 8, rows: 300));
+
+        Assert.Contains("표가 너무 큽니다", await huge.Content.ReadAsStringAsync(Token), StringComparison.Ordinal);
+        ordinary.EnsureSuccessStatusCode();
+
+        async Task<HttpResponseMessage> SendAsync(string text)
+        {
+            string lab = await OwnLabs.OwnLabSteps.CreateLabAsync(Author);
+            string quoted = JsonSerializer.Serialize(text);
+            string question = BankSteps.Yaml("wide").Replace($"{BankSteps.Secret} 쓰기를 받는 것은?", quoted, StringComparison.Ordinal);
+            string yaml = OwnLabs.OwnLabSteps.AnswerLab().Replace(BankSteps.Secret, quoted, StringComparison.Ordinal);
+            return await (place switch
+            {
+                "note" => Author.CallAsync(HttpMethod.Put, "/api/v1" + Editor, new { title = Title, text, publish = true }),
+                "question" => Author.CallAsync(
+                    HttpMethod.Put, $"/api/v1/banks/{_bank}/questions/wide", new { yaml = question, revision = 0, publish = true }),
+                "lab" => Author.CallAsync(HttpMethod.Put, $"/api/v1/own-labs/{lab}", new { yaml, revision = 1, publish = true }),
+                _ => Author.CallAsync(HttpMethod.Post, _class.Api + "/announcements", new { title = Title, text }),
+            });
+        }
+    }
+
+    [Fact]
+    public void A_huge_table_that_is_stored_or_previewed_is_shown_as_text()
+    {
+        using var markdown = new Web.Platform.Markdown.MarkdownHtml();
+
+        Assert.DoesNotContain("<table", markdown.Block(CreateTable(columns: 1000, rows: 1000)).Value, StringComparison.Ordinal);
+        Assert.Contains("<table", markdown.Block(CreateTable(columns: 8, rows: 300)).Value, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_newcomer_presses_new_note_and_publishes_a_pasted_page_without_making_a_bank_or_typing_a_title()
     {
         var newcomer = new TestBrowser(people.Site, "ko");
@@ -327,6 +381,11 @@ public sealed partial class OwnNoteTests(ClassPeople people) : IClassFixture<Cla
         Assert.Equal(HttpStatusCode.NoContent, await Author.StatusAsync(HttpMethod.Delete, Editor));
         Assert.Equal(HttpStatusCode.NoContent, await Author.StatusAsync(HttpMethod.Delete, "/banks/" + _bank));
     }
+
+    private static string CreateTable(int columns, int rows) =>
+        string.Join('\n', ["|" + Repeat("a|", columns), "|" + Repeat("-|", columns), Repeat("|b\n", rows)]);
+
+    private static string Repeat(string text, int count) => string.Concat(Enumerable.Repeat(text, count));
 
     private static async Task<HttpStatusCode> GetAsync(TestBrowser browser, string address)
     {

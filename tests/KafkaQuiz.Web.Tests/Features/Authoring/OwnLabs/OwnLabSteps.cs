@@ -43,6 +43,14 @@ internal static class OwnLabSteps
 
         """;
 
+    /// <summary>Solves an <see cref="AnswerLab"/> in the learner's session of it.</summary>
+    public static async Task AnswerAsync(TestBrowser learner, string lab)
+    {
+        string session = $"/lab-sessions/{(await learner.JsonAsync(HttpMethod.Post, $"/labs/{lab}/sessions", new { })).GetProperty("id")}";
+        await learner.JsonAsync(HttpMethod.Put, session + "/answers", new { answers = new { port = "9092" } });
+        await learner.JsonAsync(HttpMethod.Post, session + "/evaluations");
+    }
+
     public static async Task<string> CreateLabAsync(this TestBrowser browser) =>
         (await browser.JsonAsync(HttpMethod.Post, "/own-labs", new { })).GetProperty("id").GetString()!;
 

@@ -5,16 +5,17 @@ using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.WorkLogs;
 using KafkaQuiz.Data.Writing;
+using KafkaQuiz.Web.Features.Labs.Exams;
 using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Classes.Enrolment.Rosters;
 
 /// <summary>The part of <see cref="MoveWork"/> that concerns labs. Evidence, sources, logs and regrades come along; clusters do not.</summary>
-internal sealed class MoveLabWork(KafkaQuizDbContext database, TimeProvider time)
+internal sealed class MoveLabWork(KafkaQuizDbContext database, LabExams exams, ResultWriter results, TimeProvider time)
 {
     /// <summary>
     /// Copies an account's graded sessions of the labs that a class is assigned. They are not moved, because the same work may count in
-    /// another class of that account.
+    /// another class of that account. What an exam withholds is left out: the copy would count at once.
     /// </summary>
     /// <returns>The ids of the copies.</returns>
     public async Task<List<Guid>> CopyAsync(Guid classId, Guid from, Guid to, CancellationToken cancellationToken)
@@ -28,6 +29,7 @@ internal sealed class MoveLabWork(KafkaQuizDbContext database, TimeProvider time
         var copies = new List<Guid>();
         foreach (var session in sessions)
         {
+            if (await exams.IsRestrictedAsync(session, cancellationToken)) continue;
             var graded = EvaluationsOf(session.Id).Where(evaluation => evaluation.Graded);
             var evaluations = await graded.AsNoTracking().ToListAsync(cancellationToken);
             if (evaluations.Count == 0) continue;
@@ -37,7 +39,7 @@ internal sealed class MoveLabWork(KafkaQuizDbContext database, TimeProvider time
             var sources = await SourcesOf(session.Id).AsNoTracking().ToListAsync(cancellationToken);
 
             var original = session.Id;
-            (session.RetakenExamId, session.CountsUntil) = (null, null);
+            session.CountsUntil = null;
             AddEnded(session, NewId(), to);
             foreach (var source in sources)
             {
@@ -85,11 +87,17 @@ internal sealed class MoveLabWork(KafkaQuizDbContext database, TimeProvider time
 
         // A session that a make-up's record names moves together with that record.
         var earlier = await database.Set<LabSession>()
-            .Where(row => row.RetakenExamId == examId && (row.LearnerId == firstAccount || row.LearnerId == secondAccount))
+            .Where(row => row.ExamId == examId && row.CountsUntil != null)
+            .Where(row => row.LearnerId == firstAccount || row.LearnerId == secondAccount)
             .Select(row => new { row.Id, row.LearnerId })
             .ToListAsync(cancellationToken);
         foreach (var session in earlier.Where(row => !exam.GetRetakes().Any(retake => retake.SessionId == row.Id)))
             await MoveDetachedExamAsync(session.Id, session.LearnerId == firstAccount ? secondAccount : firstAccount, cancellationToken);
+
+        // A withheld result keeps its work out of homework, so it must have arrived before any homework is counted again.
+        if (!exam.HoldsResults(time.GetUtcNow())) return;
+        foreach (var member in (Guid[])[first.Id, second.Id])
+            await results.RecountAsync(new ContextStatements(database), examId, member, ResultCause.Enrolment, time.GetUtcNow());
     }
 
     /// <summary>
@@ -117,11 +125,12 @@ internal sealed class MoveLabWork(KafkaQuizDbContext database, TimeProvider time
         var own = database.Set<LabSession>().AsNoTracking().Where(row => row.LearnerId == owner);
         if (await own.SingleOrDefaultAsync(row => row.Id == firstPart, cancellationToken) is not { } first) return false;
 
-        var others = await own.Where(row => row.RetakenExamId == exam.Id && row.StartedAt == first.StartedAt && row.LabId != first.LabId)
+        var others = await own.Where(row => row.ExamId == exam.Id && row.CountsUntil != null)
+            .Where(row => row.StartedAt == first.StartedAt && row.LabId != first.LabId)
             .ToListAsync(cancellationToken);
         foreach (var session in others.DistinctBy(row => row.LabId).Append(first))
             await MoveSessionAsync(session.Id, exam.GetSessionId(member.Id, session.LabId), owner, cancellationToken);
-        await MarkAsync(exam.GetSessionIds(member.Id), retakenExam: null, countsUntil: null, cancellationToken);
+        await MarkAsync(exam.GetSessionIds(member.Id), exam.Id, countsUntil: null, cancellationToken);
         return true;
     }
 
@@ -134,9 +143,9 @@ internal sealed class MoveLabWork(KafkaQuizDbContext database, TimeProvider time
         return moved;
     }
 
-    private Task<int> MarkAsync(List<Guid> sessions, Guid? retakenExam, DateTimeOffset? countsUntil, CancellationToken cancellationToken) =>
+    private Task<int> MarkAsync(List<Guid> sessions, Guid exam, DateTimeOffset? countsUntil, CancellationToken cancellationToken) =>
         database.Set<LabSession>().Where(row => sessions.Contains(row.Id)).ExecuteUpdateAsync(
-            set => set.SetProperty(row => row.RetakenExamId, retakenExam).SetProperty(row => row.CountsUntil, countsUntil),
+            set => set.SetProperty(row => row.ExamId, exam).SetProperty(row => row.CountsUntil, countsUntil),
             cancellationToken);
 
     /// <summary>The id of an exam's session is derived from its member, so moving it means storing it under another id.</summary>

@@ -1,3 +1,5 @@
+using KafkaQuiz.Data.Classes;
+
 namespace KafkaQuiz.Web.Features.Classes.Enrolment.Rosters;
 
 /// <summary>

@@ -1,6 +1,7 @@
 using System.Globalization;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Completion.Issuing;
+using KafkaQuiz.Web.Platform.Api.Input;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Completion.OfClasses.Json;
@@ -17,7 +18,7 @@ internal static class CompletionSettingApi
         classes.MapGet("{id:guid}/completion/certificate", GetTrainingAsync)
             .WithSummary("Get the period and hours shown on new class certificates");
         classes.MapPut("{id:guid}/completion/certificate", SetTrainingAsync)
-            .WithSummary("Replace the period and hours shown on new class certificates");
+            .WithSummary("Change the period and hours shown on new class certificates");
     }
 
     /// <param name="Member">Id of the member.</param>
@@ -58,9 +59,14 @@ internal static class CompletionSettingApi
     }
 
     private static async Task<Results<NoContent, NotFound, ValidationProblem>> SetTrainingAsync(
-        HttpContext http, Guid id, TrainingJson body, SetTrainingDetails training, CancellationToken cancellationToken)
+        HttpContext http, Guid id, TrainingJson body, ClassAccess access, SetTrainingDetails training, CancellationToken cancellationToken)
     {
-        var form = new TrainingForm(body.Start, body.End, body.Hours?.ToString(CultureInfo.InvariantCulture));
+        if (await access.FindAsync(http.User, id, ClassAct.Manage, cancellationToken) is not { } seat) return TypedResults.NotFound();
+        var (sent, stored) = (SentFields.Of(http), SetTrainingDetails.ToForm(seat.Class));
+        var form = new TrainingForm(
+            sent.Has(nameof(body.Start)) ? body.Start : stored.Start,
+            sent.Has(nameof(body.End)) ? body.End : stored.End,
+            sent.Has(nameof(body.Hours)) ? body.Hours?.ToString(CultureInfo.InvariantCulture) : stored.Hours);
         return (await training.HandleAsync(http.User, id, form, cancellationToken)).ToApi();
     }
 

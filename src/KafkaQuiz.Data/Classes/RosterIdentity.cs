@@ -1,6 +1,4 @@
-using KafkaQuiz.Data.Classes;
-
-namespace KafkaQuiz.Web.Features.Classes.Enrolment.Rosters;
+namespace KafkaQuiz.Data.Classes;
 
 /// <summary>The part of a member that says who the person is, as opposed to the account and its work.</summary>
 internal sealed record RosterIdentity(
